@@ -26,7 +26,7 @@ void command_free(struct command *c)
     free(c->group);
     free(c->name);
     free(c->path);
-    free(c->text);
+    mem_free_secret(c->text); /* may be an invitation */
     mem_free_secret(c->secret);
     mem_free_secret(c->secret2);
     free(c);

@@ -7,24 +7,52 @@
 
 /* Each line: X(NAME) and the fields it reads. Every command is answered by
  * exactly one EVENT_REPLY with its request number; ROWS_... names the rows of
- * the answer. */
+ * the answer, COMMAND_... a bit of `number`. One that needs the password and
+ * has no `secret` fails with P2P_EPASSWORD, and is sent again with it. */
 #define COMMAND_KINDS(X)                                                       \
-    X(CREATE_USER) /* user, secret; logs in as well */                         \
-    X(LOGIN)       /* user, secret */                                          \
-    X(LOGOUT)                                                                  \
+    X(MAKE_PASSWORD)  /* ROWS_FIELDS password; nothing is stored */            \
+    X(CREATE_USER)    /* user, secret, COMMAND_KEEP_COPY; logs in as well;     \
+                         ROWS_FIELDS, the note: tracker, user, and password    \
+                         (a made-up one) or spare */                           \
+    X(NOTE)           /* the note, from the kept copy; text = its fourth word  \
+                         deletes the copy */                                   \
+    X(LOGIN)          /* user, secret */                                       \
+    X(LOGOUT)         /* refused while the password is not written down */     \
     X(WHOAMI)         /* ROWS_FIELDS */                                        \
-    X(PASSWD)         /* secret = old, secret2 = new */                        \
-    X(CREATE_GROUP)   /* group */                                              \
-    X(JOIN_GROUP)     /* group, text = message or NULL */                      \
+    X(PASSWD)         /* secret = old, secret2 = new, COMMAND_STOLEN,          \
+                         COMMAND_KEEP_COPY; the note */                        \
+    X(SESSIONS)       /* ROWS_SESSIONS */                                      \
+    X(CREATE_GROUP)   /* group, COMMAND_HIDDEN */                              \
+    X(JOIN_GROUP)     /* group, text = message or NULL; ROWS_FIELDS group,     \
+                         owner, numbers */                                     \
     X(LEAVE_GROUP)    /* group */                                              \
-    X(DELETE_GROUP)   /* group */                                              \
-    X(TRANSFER_GROUP) /* group, user */                                        \
-    X(SET_ROLE)       /* group, user, text = role word */                      \
-    X(REMOVE_MEMBER)  /* group, user */                                        \
+    X(DELETE_GROUP)   /* group, secret */                                      \
+    X(TRANSFER_GROUP) /* group, user, secret */                                \
+    X(SETTLE)         /* group, secret: our history counts */                  \
+    X(SET_ROLE)       /* group, user, text = role word; secret for an owner    \
+                       */                                                      \
+    X(REMOVE_MEMBER)  /* group, user; secret for an owner */                   \
+    X(NUMBERS)        /* group, user or NULL for mine; ROWS_FIELDS numbers */  \
+    X(COMPARE)        /* group, user, text = numbers; P2P_EVERIFY if wrong */  \
+    X(INVITE)         /* group, text = role word or NULL, number = uses or 0,  \
+                         seconds or 0; ROWS_FIELDS line, id, group, role,      \
+                         uses, until */                                        \
+    X(INVITES)        /* group; ROWS_INVITES */                                \
+    X(UNINVITE)       /* group, text = id or NULL for all */                   \
+    X(INVITATION)     /* text = pasted message, only looked at; ROWS_FIELDS    \
+                         tracker, group, by, role, people (one a line),        \
+                         files, newest, newest_size */                         \
+    X(JOIN)           /* text = pasted message; without an account also what   \
+                         CREATE_USER takes; ROWS_FIELDS group, and the note    \
+                         */                                                    \
+    X(HISTORY)        /* group; ROWS_HISTORY */                                \
+    X(IMPORT)         /* path = .torrent, group or NULL, text = place of the   \
+                         data or NULL (both absolute) */                       \
     X(LIST_GROUPS)    /* ROWS_GROUPS, all */                                   \
     X(LIST_MY_GROUPS) /* ROWS_GROUPS, member or pending */                     \
     X(LIST_REQUESTS)  /* group or NULL for all I may decide; ROWS_REQUESTS */  \
-    X(ACCEPT_REQUEST) /* group, user */                                        \
+    X(ACCEPT_REQUEST) /* group, user, text = numbers or NULL,                  \
+                         COMMAND_AS_READER; P2P_EVERIFY if they are wrong */   \
     X(REJECT_REQUEST) /* group, user, text = reason or NULL */                 \
     X(MEMBERS)        /* group; ROWS_MEMBERS */                                \
     X(LIST_FILES)     /* group; ROWS_FILES */                                  \
@@ -86,7 +114,11 @@ enum command_kind {
 enum {
     COMMAND_WATCH_TAKERS = 1,    /* ROWS_TAKERS too, of all items */
     COMMAND_DELETE_ORIGINAL = 1, /* see REMOVE */
-    COMMAND_USUAL_PLACE = 1      /* see DOWNLOAD_FILE */
+    COMMAND_USUAL_PLACE = 1,     /* see DOWNLOAD_FILE */
+    COMMAND_KEEP_COPY = 1,       /* of the note, until it is written down */
+    COMMAND_STOLEN = 2,          /* the spare password is made anew, too */
+    COMMAND_HIDDEN = 1,          /* the group stands in no list */
+    COMMAND_AS_READER = 1        /* may load, but not share */
 };
 
 struct command {
@@ -95,6 +127,7 @@ struct command {
     char *user, *group, *name, *path, *text; /* owned; NULL when not used */
     char *secret, *secret2;                  /* owned; wiped when freed */
     int64_t number;
+    int64_t seconds; /* how long something lasts */
 };
 
 /* A zeroed command; the receiver frees it with command_free() (NULL allowed).

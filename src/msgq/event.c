@@ -32,6 +32,7 @@ static const struct rowfield fields[] = {
     PART(I32, "code", code),
     PART(TEXT, "text", text),
     ENUM("level", level, NOTICE_ERROR),
+    PART(TEXT, "warning", warning),
     PART(I64, "time", time),
     PART(TEXT, "group", group),
     PART(TEXT, "name", name),
@@ -43,6 +44,7 @@ static const struct rowfield fields[] = {
     PART(U32, "peers", progress.peers),
     PART(BOOL, "connected", session.connected),
     PART(BOOL, "logged_in", session.logged_in),
+    PART(BOOL, "has_note", session.has_note),
     PART(TEXT, "tracker", session.tracker),
     PART(TEXT, "user", session.user),
     PART(TEXT, "problem", session.problem),
@@ -78,6 +80,7 @@ void event_free(struct event *e)
         return;
     }
     free(e->text);
+    free(e->warning);
     free(e->group);
     free(e->name);
     rows_close(&e->rows);

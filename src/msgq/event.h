@@ -35,6 +35,7 @@ enum notice_level {
 struct event_session {
     bool connected; /* to a tracker */
     bool logged_in;
+    bool has_note; /* a copy of the password waits to be written down */
     char *tracker; /* "host:port" in use or last tried; NULL without any */
     char *user;    /* NULL when not logged in */
     char *problem; /* sentence, NULL when all is well */
@@ -94,6 +95,7 @@ struct event {
     char *text;       /* REPLY: sentence for people (may be NULL on success);
                          NOTICE: the sentence */
     enum notice_level level;
+    char *warning;      /* NOTICE: a fixed word for scripts, or NULL */
     int64_t time;       /* NOTICE: seconds since 1970 */
     char *group, *name; /* ROWS, PIECES, NOTICE: what it is about, or NULL; a
                            NOTICE with a name alone is about the tracker of

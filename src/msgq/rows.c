@@ -71,6 +71,10 @@ static const struct rowfield group_fields[] = {
     FIELD(I64, group, created, "created"),
     FIELD(U64, group, bytes, "bytes"),
     FIELD(TEXT, group, key, "key"),
+    FIELD(U32, group, owners, "owners"),
+    FIELD(U32, group, invites, "invites"),
+    FIELD(BOOL, group, is_hidden, "hidden"),
+    FIELD(BOOL, group, has_two_histories, "two_histories"),
     END,
 };
 
@@ -96,7 +100,34 @@ static const struct rowfield member_fields[] = {
     FIELD(I64, member, since, "since"),
     FIELD(I64, member, seen, "seen"),
     FIELD(TEXT, member, key, "key"),
+    FIELD(TEXT, member, id, "id"),
+    FIELD(TEXT, member, numbers, "numbers"),
+    FIELD(BOOL, member, is_compared, "compared"),
+    FIELD(BOOL, member, is_unchecked, "unchecked"),
     END,
+};
+
+static const struct rowfield session_fields[] = {
+    FIELD(TEXT, session, address, "address"),
+    FIELD(I64, session, since, "since"),
+    FIELD(BOOL, session, is_own, "own"),
+    END,
+};
+
+static const struct rowfield invite_fields[] = {
+    FIELD(TEXT, invite, id, "id"),
+    FIELD(TEXT, invite, by, "by"),
+    ENUM(invite, role, role_words),
+    FIELD(U32, invite, uses, "uses"),
+    FIELD(I64, invite, made, "made"),
+    FIELD(I64, invite, until, "until"),
+    END,
+};
+
+static const struct rowfield history_fields[] = {
+    FIELD(U32, history, number, "number"), FIELD(I64, history, time, "time"),
+    FIELD(TEXT, history, by, "by"),        FIELD(TEXT, history, act, "act"),
+    FIELD(TEXT, history, text, "text"),    END,
 };
 
 static const struct rowfield file_fields[] = {
@@ -223,6 +254,9 @@ static const struct {
     [ROWS_PEERS] = {"peers", sizeof(struct row_peer), peer_fields},
     [ROWS_TRACKERS] = {"trackers", sizeof(struct row_tracker), tracker_fields},
     [ROWS_TAKERS] = {"takers", sizeof(struct row_taker), taker_fields},
+    [ROWS_SESSIONS] = {"sessions", sizeof(struct row_session), session_fields},
+    [ROWS_INVITES] = {"invites", sizeof(struct row_invite), invite_fields},
+    [ROWS_HISTORY] = {"history", sizeof(struct row_history), history_fields},
     [ROWS_FIELDS] = {"fields", sizeof(struct row_field), field_fields},
 };
 
@@ -321,6 +355,16 @@ void rows_copy(struct rows *to, const struct rows *from)
             }
         }
     }
+}
+
+const char *rows_value(const struct rows *r, const char *key)
+{
+    for (size_t i = 0; r->kind == ROWS_FIELDS && i < r->count; i++) {
+        if (r->fields[i].key != NULL && strcmp(r->fields[i].key, key) == 0) {
+            return r->fields[i].value;
+        }
+    }
+    return NULL;
 }
 
 static int compare_texts(const void *left, const void *right, void *arg)

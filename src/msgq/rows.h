@@ -22,6 +22,9 @@ enum rows_kind {
     ROWS_PEERS,
     ROWS_TRACKERS,
     ROWS_TAKERS,
+    ROWS_SESSIONS,
+    ROWS_INVITES,
+    ROWS_HISTORY,
     ROWS_FIELDS,
 };
 
@@ -46,6 +49,10 @@ struct row_group {
     uint32_t requests; /* waiting; 0 unless I may decide them */
     int64_t created;   /* seconds since 1970; 0 unknown, as all times here */
     uint64_t bytes;    /* of all items; 0 to outsiders */
+    uint32_t owners;
+    uint32_t invites;       /* that are open */
+    bool is_hidden;         /* stands in no list of the tracker */
+    bool has_two_histories; /* somebody shows another one than ours */
 };
 
 struct row_request {
@@ -63,6 +70,35 @@ struct row_member {
     int64_t seen;  /* last online; 0: is, or not known */
     char *key;     /* SHA-256 of the public key of the newest certificate, hex;
                       NULL without any */
+    char *id;      /* 32 hex digits; never changes */
+    char *numbers; /* five, to compare; NULL in watched tables */
+    bool is_compared;  /* I have compared them */
+    bool is_unchecked; /* I let this person in without */
+};
+
+/* A computer that is connected to the tracker as me. */
+struct row_session {
+    char *address;
+    int64_t since; /* seconds since 1970 */
+    bool is_own;   /* this one */
+};
+
+/* An open invitation. Its line is kept nowhere. */
+struct row_invite {
+    char *id; /* 8 hex digits */
+    char *by;
+    enum group_role role;
+    uint32_t uses;       /* that are left */
+    int64_t made, until; /* seconds since 1970 */
+};
+
+/* Something that was done to a group. */
+struct row_history {
+    uint32_t number;
+    int64_t time; /* seconds since 1970 */
+    char *by;
+    char *act;  /* a stable word: "add" */
+    char *text; /* a translated sentence */
 };
 
 /* What this computer does with an item. */
@@ -207,6 +243,9 @@ struct rows {
         struct row_peer *peers;
         struct row_tracker *trackers;
         struct row_taker *takers;
+        struct row_session *sessions;
+        struct row_invite *invites;
+        struct row_history *history;
         struct row_field *fields;
         void *any;
     };
@@ -221,6 +260,9 @@ void *rows_at(const struct rows *r, size_t n); /* the n-th, from 0 */
 /* Make `to` (not in use) equal to `from`, with strings of its own. */
 void rows_copy(struct rows *to, const struct rows *from);
 void rows_close(struct rows *r);
+
+/* The value under `key` in ROWS_FIELDS; NULL without one, or in other rows. */
+const char *rows_value(const struct rows *r, const char *key);
 
 /* Order rows by one of their texts ("name"), whatever its case; rows without
  * it come last. The kind must have such a field. */

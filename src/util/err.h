@@ -37,7 +37,8 @@
     X(EINTERNAL, -25, "internal", N_("internal error"))                    \
     X(EROFS, -26, "read_only", N_("the file system is read-only"))         \
     X(ENAMETOOLONG, -27, "name_too_long", N_("the name is too long"))      \
-    X(EMFILE, -28, "open_files", N_("too many files are open"))
+    X(EMFILE, -28, "open_files", N_("too many files are open"))            \
+    X(EPASSWORD, -29, "needs_password", N_("the password is needed"))
 
 enum {
 #define ERR_ENUM(name, number, word, text) P2P_##name = number,

@@ -114,22 +114,45 @@ void core_reply_rows(struct core *c, uint64_t request, struct rows *rows)
     core_post(c, e);
 }
 
-void core_notice(struct core *c, enum notice_level level, const char *group,
-                 const char *name, const char *format, ...)
+static struct event *__attribute__((format(printf, 3, 0)))
+notice_new(enum notice_level level, const char *group, const char *format,
+           va_list args)
 {
     struct event *e = event_new(EVENT_NOTICE);
     char text[ERR_TEXT_MAX];
-    va_list args;
 
-    va_start(args, format);
     vsnprintf(text, sizeof text, format, args);
-    va_end(args);
     e->level = level;
     e->time = clock_wall();
     e->text = mem_strdup(text);
     e->group = mem_strdup(group);
-    e->name = mem_strdup(name);
     log_trace("engine", "%s", text);
+    return e;
+}
+
+void core_notice(struct core *c, enum notice_level level, const char *group,
+                 const char *name, const char *format, ...)
+{
+    struct event *e;
+    va_list args;
+
+    va_start(args, format);
+    e = notice_new(level, group, format, args);
+    va_end(args);
+    e->name = mem_strdup(name);
+    core_post(c, e);
+}
+
+void core_warn(struct core *c, const char *word, const char *group,
+               const char *format, ...)
+{
+    struct event *e;
+    va_list args;
+
+    va_start(args, format);
+    e = notice_new(NOTICE_WARNING, group, format, args);
+    va_end(args);
+    e->warning = mem_strdup(word);
     core_post(c, e);
 }
 

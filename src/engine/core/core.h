@@ -117,6 +117,12 @@ void core_notice(struct core *c, enum notice_level level, const char *group,
                  const char *name, const char *format, ...)
     __attribute__((format(printf, 5, 6)));
 
+/* A warning that scripts know by `word`: two_histories, other_tracker,
+ * weak_password, one_owner. They get it with the next answer, so it is posted
+ * before the one it belongs to. `group` may be NULL. */
+void core_warn(struct core *c, const char *word, const char *group,
+               const char *format, ...) __attribute__((format(printf, 4, 5)));
+
 /* Post a table that changed; takes the content of `rows`. Nothing happens, but
  * the release, when no screen watches. */
 void core_post_rows(struct core *c, const char *group, const char *name,

@@ -405,6 +405,7 @@ int plainout_status(int code)
         return 3;
     case P2P_EACCES:
     case P2P_EAUTH:
+    case P2P_EPASSWORD:
     case P2P_ENOTLOGIN:
         return 4;
     case P2P_ENOENT:
