@@ -39,6 +39,7 @@ enum {
 };
 
 #define URI_USER "p2p:user:"
+#define TIME_MAX (INT64_C(1) << 37) /* seconds since 1970 */
 #define URI_GROUP "p2p:group:"
 
 struct key {
@@ -202,6 +203,18 @@ char *cert_to_pem(const struct cert *c)
 
     must(b != NULL && PEM_write_bio_X509(b, c->x509) == 1);
     return take_text(b);
+}
+
+char *cert_to_base64(const struct cert *c)
+{
+    unsigned char *der = NULL;
+    int size = i2d_X509(c->x509, &der);
+    char *text;
+
+    must(size > 0);
+    text = base64_encode(der, (size_t)size);
+    OPENSSL_free(der);
+    return text;
 }
 
 int cert_from_pem(const char *pem, struct cert **out, struct err *e)
@@ -382,6 +395,8 @@ static int start_self_signed(const struct key *k, const char *name, int64_t now,
     X509 *x = X509_new();
 
     must(x != NULL && X509_set_version(x, X509_V3) == 1);
+    /* The time may be a tracker's, and no year has five digits. */
+    now = now < 0 ? 0 : now > TIME_MAX ? TIME_MAX : now;
     random_fill(serial, sizeof serial);
     serial[0] |= 1; /* not zero */
     if (!set_common_name(X509_get_subject_name(x), name)) {
@@ -455,6 +470,37 @@ int cert_make_group_root(const struct key *k, const char *group,
         *out = finish_self_signed(k, x, extensions);
     }
     return rv;
+}
+
+struct cert *cert_issue(const struct key *root_key, const struct cert *root,
+                        const struct key *member, int64_t now, int64_t life)
+{
+    /* libtorrent wants the name "*", and a usage for each of its roles. */
+    static const struct extension extensions[] = {
+        {NID_basic_constraints, "critical,CA:FALSE"},
+        {NID_key_usage, "critical,digitalSignature"},
+        {NID_ext_key_usage, "serverAuth,clientAuth"},
+        {NID_subject_alt_name, "DNS:*"},
+        {0, NULL},
+    };
+    X509 *x = NULL;
+
+    if (X509_check_private_key(root->x509, root_key->pkey) != 1 ||
+        start_self_signed(member, "member", now, life, &x) < 0) {
+        ERR_clear_error();
+        return NULL;
+    }
+    must(X509_set_issuer_name(x, X509_get_subject_name(root->x509)) == 1);
+    return finish_self_signed(root_key, x, extensions);
+}
+
+bool cert_is_issued(const struct cert *c, const struct cert *root)
+{
+    EVP_PKEY *pkey = X509_get0_pubkey(root->x509);
+    bool ok = pkey != NULL && X509_verify(c->x509, pkey) == 1;
+
+    ERR_clear_error();
+    return ok;
 }
 
 char *cert_make_request(const struct key *k, const char *user)

@@ -9,6 +9,7 @@
 #ifndef P2P_CRYPTO_CERT_H
 #define P2P_CRYPTO_CERT_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -41,6 +42,14 @@ int cert_make_group_root(const struct key *k, const char *group,
  * key; names come from those who know it. */
 struct cert *cert_make_member(const struct key *k, int64_t now);
 
+/* The same, signed by a group's root for `life` seconds. Of `member` the public
+ * half is enough. NULL when `root_key` is not the key of `root`. */
+struct cert *cert_issue(const struct key *root_key, const struct cert *root,
+                        const struct key *member, int64_t now, int64_t life);
+
+/* Did the key of `root` sign it? Dates are not looked at. */
+bool cert_is_issued(const struct cert *c, const struct cert *root);
+
 /* A certificate request for the user's key, PEM. */
 char *cert_make_request(const struct key *k, const char *user);
 
@@ -61,6 +70,7 @@ int cert_sign_member(const struct key *root_key, const struct cert *root,
 
 void cert_free(struct cert *c); /* NULL is allowed. */
 char *cert_to_pem(const struct cert *c);
+char *cert_to_base64(const struct cert *c); /* of its DER form */
 int cert_from_pem(const char *pem, struct cert **out, struct err *e);
 void cert_pin(const struct cert *c, uint8_t out[CERT_PIN_SIZE]);
 /* SHA-256 of its public key in DER form (SubjectPublicKeyInfo). */

@@ -19,7 +19,6 @@
 
 #include "crypto/cert.h"
 #include "crypto/cert_internal.h"
-#include "crypto/sign.h"
 #include "util/err.h"
 #include "util/hex.h"
 #include "util/mem.h"
@@ -28,6 +27,7 @@ enum {
     POINT = 33,      /* bytes of a compressed point */
     LONG_POINT = 65, /* of one that is not */
     SCALAR = 32,
+    SIGN_MAX = 80, /* bytes of a signature; P-256 needs 72 */
     SPREAD = 48, /* bytes that are reduced to a private key: no visible bias */
 };
 
@@ -41,36 +41,38 @@ static void must(bool ok)
     }
 }
 
-void pubkey_of(const struct key *k, char out[PUBKEY_SIZE])
+/* False for the point at infinity, which a stranger's certificate may hold. */
+static bool write_point(const EVP_PKEY *pkey, char out[PUBKEY_SIZE])
 {
     uint8_t point[LONG_POINT];
     size_t size;
 
-    must(EVP_PKEY_get_octet_string_param(key_handle(k), OSSL_PKEY_PARAM_PUB_KEY,
-                                         point, sizeof point, &size) == 1);
+    if (EVP_PKEY_get_octet_string_param(pkey, OSSL_PKEY_PARAM_PUB_KEY, point,
+                                        sizeof point, &size) != 1 ||
+        size < POINT) {
+        return false;
+    }
     if (size == LONG_POINT) { /* 4, x, y -> 2 or 3, x */
         point[0] = (uint8_t)(2 + (point[LONG_POINT - 1] & 1));
     }
     hex_encode(point, POINT, out);
+    return true;
+}
+
+void pubkey_of(const struct key *k, char out[PUBKEY_SIZE])
+{
+    must(write_point(key_handle(k), out));
 }
 
 bool pubkey_of_cert(const struct cert *c, char out[PUBKEY_SIZE])
 {
-    EVP_PKEY *pkey = X509_get_pubkey(cert_handle(c));
+    const EVP_PKEY *pkey = X509_get0_pubkey(cert_handle(c));
     char curve[sizeof SN_X9_62_prime256v1] = "";
     bool ok = pkey != NULL && EVP_PKEY_is_a(pkey, "EC") == 1 &&
               EVP_PKEY_get_group_name(pkey, curve, sizeof curve, NULL) == 1 &&
-              strcmp(curve, SN_X9_62_prime256v1) == 0;
+              strcmp(curve, SN_X9_62_prime256v1) == 0 && write_point(pkey, out);
 
-    if (ok) {
-        struct key *k = key_wrap(pkey);
-
-        pubkey_of(k, out);
-        key_free(k);
-    } else {
-        EVP_PKEY_free(pkey);
-        ERR_clear_error();
-    }
+    ERR_clear_error();
     return ok;
 }
 
@@ -85,30 +87,52 @@ void pubkey_sign(const struct key *k, const void *data, size_t size,
                  char out[PUBKEY_SIGNATURE_MAX])
 {
     uint8_t signature[SIGN_MAX];
-    size_t length;
+    size_t length = sizeof signature;
+    EVP_MD_CTX *ctx = EVP_MD_CTX_new();
 
-    sign_make(k, data, size, signature, &length);
+    must(ctx != NULL &&
+         EVP_DigestSignInit(ctx, NULL, EVP_sha256(), NULL, key_handle(k)) ==
+             1 &&
+         EVP_DigestSign(ctx, signature, &length, data, size) == 1);
+    EVP_MD_CTX_free(ctx);
     out[base64_write(signature, length, out)] = '\0';
 }
 
-/* NULL for a point that is not on the curve. */
-static EVP_PKEY *load(const uint8_t point[POINT])
+/* NULL for what is no point of the curve. */
+static EVP_PKEY *load(const char *pubkey)
 {
+    uint8_t point[POINT] = {0};
     OSSL_PARAM params[] = {
         OSSL_PARAM_construct_utf8_string(OSSL_PKEY_PARAM_GROUP_NAME,
                                          (char[]){SN_X9_62_prime256v1}, 0),
-        OSSL_PARAM_construct_octet_string(OSSL_PKEY_PARAM_PUB_KEY,
-                                          (void *)(uintptr_t)point, POINT),
+        OSSL_PARAM_construct_octet_string(OSSL_PKEY_PARAM_PUB_KEY, point,
+                                          POINT),
         OSSL_PARAM_construct_end()};
     EVP_PKEY_CTX *ctx = EVP_PKEY_CTX_new_from_name(NULL, "EC", NULL);
     EVP_PKEY *key = NULL;
 
     must(ctx != NULL && EVP_PKEY_fromdata_init(ctx) == 1);
-    if (EVP_PKEY_fromdata(ctx, &key, EVP_PKEY_PUBLIC_KEY, params) != 1) {
+    if (!pubkey_is_valid(pubkey) || hex_decode(pubkey, point, POINT) < 0 ||
+        EVP_PKEY_fromdata(ctx, &key, EVP_PKEY_PUBLIC_KEY, params) != 1) {
         key = NULL;
     }
     EVP_PKEY_CTX_free(ctx);
     return key;
+}
+
+struct key *pubkey_read(const char *pubkey)
+{
+    EVP_PKEY *key = load(pubkey);
+
+    if (key == NULL) {
+        ERR_clear_error();
+        return NULL;
+    }
+    /* Not every TLS library reads the short form in a certificate. */
+    must(EVP_PKEY_set_utf8_string_param(
+             key, OSSL_PKEY_PARAM_EC_POINT_CONVERSION_FORMAT, "uncompressed") ==
+         1);
+    return key_wrap(key);
 }
 
 static bool verify(EVP_PKEY *key, const void *data, size_t size,
@@ -127,16 +151,15 @@ static bool verify(EVP_PKEY *key, const void *data, size_t size,
 bool pubkey_check(const char *pubkey, const void *data, size_t size,
                   const char *signature)
 {
-    uint8_t point[POINT], *bytes = NULL;
+    uint8_t *bytes = NULL;
     size_t length;
     EVP_PKEY *key;
     bool ok = false;
 
-    if (!pubkey_is_valid(pubkey) || hex_decode(pubkey, point, POINT) < 0 ||
-        base64_decode(signature, SIGN_MAX, &bytes, &length) < 0) {
+    if (base64_decode(signature, SIGN_MAX, &bytes, &length) < 0) {
         return false;
     }
-    key = load(point);
+    key = load(pubkey);
     if (key != NULL) {
         ok = verify(key, data, size, bytes, length);
         EVP_PKEY_free(key);

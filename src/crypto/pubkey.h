@@ -31,6 +31,10 @@ bool pubkey_of_cert(const struct cert *c, char out[PUBKEY_SIZE]);
  * signature is checked. */
 bool pubkey_is_valid(const char *pubkey);
 
+/* A key without its private half, to make a certificate for; key_free() it.
+ * NULL when it is none. */
+struct key *pubkey_read(const char *pubkey);
+
 void pubkey_sign(const struct key *k, const void *data, size_t size,
                  char out[PUBKEY_SIGNATURE_MAX]);
 

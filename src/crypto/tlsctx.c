@@ -14,19 +14,15 @@
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 #include <openssl/x509_vfy.h>
-#include <openssl/x509v3.h>
 
 #include "crypto/cert.h"
 #include "crypto/cert_internal.h"
-#include "util/clock.h"
-#include "util/err.h"
 #include "util/mem.h"
 
-/* Life of the objects: in its ex_data an SSL holds references to the tlsctx it
- * was made from and to the group it entered; a tlsctx holds one to its SSL_CTX.
- * So a context that its owner has dropped stays until its last connection is
- * freed: its callback may still run, for the second ClientHello after a retry
- * request, and a pointer from tlsctx_of_ssl() stays unique. */
+/* In its ex_data an SSL holds a reference to the tlsctx it was made from. So a
+ * context that its owner has dropped stays until its last connection is freed:
+ * its callback may still run, for the second ClientHello after a retry request.
+ */
 
 enum kind {
     CONTROL_SERVER,
@@ -44,20 +40,14 @@ struct tlsctx {
 };
 
 enum {
-    /* Certificates between leaf and root that OpenSSL follows. None counts,
-     * see check_peer(); but with 0 a stranger's leaf gets the confusing text
-     * "certificate chain too long" instead of "unable to get local issuer". */
-    MIDDLES_MAX = 1,
     /* Bytes of certificates the other side may send: one leaf of ours has
      * about 600, and the limit bounds what a stranger can make us hold. */
     CERTIFICATES_MAX = 16 * 1024,
     SNI_DIGITS = 40,
 };
 
-/* Places of tlsctx references in an SSL's ex_data. */
 static pthread_once_t index_once = PTHREAD_ONCE_INIT;
-static int origin_index = -1; /* the context the SSL was made from */
-static int group_index = -1;  /* the group whose rules it follows */
+static int origin_index = -1; /* of that reference in the ex_data */
 
 static void must(bool ok)
 {
@@ -79,20 +69,10 @@ static void free_reference(void *parent, void *ptr, CRYPTO_EX_DATA *ad, int idx,
     tlsctx_unref(ptr);
 }
 
-static void make_indices(void)
+static void make_index(void)
 {
     origin_index = SSL_get_ex_new_index(0, NULL, NULL, NULL, free_reference);
-    group_index = SSL_get_ex_new_index(0, NULL, NULL, NULL, free_reference);
-    must(origin_index >= 0 && group_index >= 0);
-}
-
-/* Keep a reference to `t` in `ssl` instead of the one before. */
-static void hold(SSL *ssl, int index, struct tlsctx *t)
-{
-    struct tlsctx *before = SSL_get_ex_data(ssl, index);
-
-    must(SSL_set_ex_data(ssl, index, tlsctx_ref(t)) == 1);
-    tlsctx_unref(before);
+    must(origin_index >= 0);
 }
 
 /* ---- What all contexts share ------------------------------------------- */
@@ -109,8 +89,7 @@ static SSL_CTX *new_ssl_ctx(void)
                                      "TLS_CHACHA20_POLY1305_SHA256") == 1);
     must(SSL_CTX_set1_groups_list(c, groups) == 1);
 
-    /* A resumed session skips the certificates, so that one of another group,
-     * or one that has expired meanwhile, would let its owner in. In TLS 1.3
+    /* A resumed session skips the proof that one has the key. In TLS 1.3
      * NO_TICKET alone still hands out tickets that point into the cache. */
     SSL_CTX_set_options(c, SSL_OP_NO_TICKET);
     must(SSL_CTX_set_num_tickets(c, 0) == 1);
@@ -121,7 +100,7 @@ static SSL_CTX *new_ssl_ctx(void)
                SSL_OP_CIPHER_SERVER_PREFERENCE | SSL_OP_NO_COMPRESSION);
     SSL_CTX_set_mode(c, SSL_MODE_ENABLE_PARTIAL_WRITE |
                             SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER |
-                            SSL_MODE_RELEASE_BUFFERS);
+                            SSL_MODE_RELEASE_BUFFERS | SSL_MODE_NO_AUTO_CHAIN);
     SSL_CTX_set_max_cert_list(c, CERTIFICATES_MAX);
     return c;
 }
@@ -130,7 +109,7 @@ static struct tlsctx *new_tlsctx(enum kind kind)
 {
     struct tlsctx *t = mem_calloc(1, sizeof *t);
 
-    must(pthread_once(&index_once, make_indices) == 0);
+    must(pthread_once(&index_once, make_index) == 0);
     atomic_init(&t->references, 1);
     t->kind = kind;
     t->ssl_ctx = new_ssl_ctx();
@@ -165,16 +144,16 @@ static bool use_identity(SSL_CTX *c, const struct key *k,
     return ok;
 }
 
-/* ---- Control plane ----------------------------------------------------- */
-
-/* Any certificate will do: TLS proves that the client has its key, and accounts
- * say whose key that is. */
+/* Any certificate will do: TLS proves that the other side has its key, and
+ * accounts or the members of a group say whose key that is. */
 static int accept_any(X509_STORE_CTX *ctx, void *arg)
 {
     (void)ctx;
     (void)arg;
     return 1;
 }
+
+/* ---- Control plane ----------------------------------------------------- */
 
 struct tlsctx *tlsctx_new_tracker_server(const struct key *k,
                                          const struct cert *c)
@@ -206,85 +185,20 @@ struct tlsctx *tlsctx_new_tracker_user(const struct key *k,
     return t;
 }
 
-/* ---- Peers: checking the other side ------------------------------------ */
-
-/* Runs for every certificate of the chain, after OpenSSL's own checks. */
-static int check_peer(int ok, X509_STORE_CTX *ctx)
-{
-    const SSL *ssl =
-        X509_STORE_CTX_get_ex_data(ctx, SSL_get_ex_data_X509_STORE_CTX_idx());
-    X509 *x = X509_STORE_CTX_get_current_cert(ctx);
-
-    if (ok != 1) {
-        return 0;
-    }
-    if (tlsctx_of_ssl(ssl) == NULL) { /* no group, no trust */
-        X509_STORE_CTX_set_error(ctx, X509_V_ERR_CERT_UNTRUSTED);
-        return 0;
-    }
-    if (X509_STORE_CTX_get_error_depth(ctx) > 0) {
-        return 1;
-    }
-    if (sk_X509_num(X509_STORE_CTX_get0_chain(ctx)) != 2) {
-        /* The root itself, or something between: no leaf of the tracker. */
-        X509_STORE_CTX_set_error(ctx, X509_V_ERR_PATH_LENGTH_EXCEEDED);
-        return 0;
-    }
-    /* OpenSSL lets a certificate without extended key usage pass for any. */
-    if ((X509_get_extension_flags(x) & EXFLAG_XKUSAGE) == 0) {
-        X509_STORE_CTX_set_error(ctx, X509_V_ERR_INVALID_PURPOSE);
-        return 0;
-    }
-    if (cert_identity_of(x, NULL, NULL) != 0) {
-        X509_STORE_CTX_set_error(ctx, X509_V_ERR_APPLICATION_VERIFICATION);
-        return 0;
-    }
-    return 1;
-}
+/* ---- Peers ------------------------------------------------------------- */
 
 static const int verify_mode =
     SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT;
 
-/* Put a connection under the rules of a group. SSL_set_SSL_CTX() exchanges the
- * certificate and, if none was set, the store, but leaves verification as it
- * was; so everything that decides about trust is set here, for both roles. */
-static void enter_group(SSL *ssl, struct tlsctx *group)
+struct tlsctx *tlsctx_new_group(const struct key *k, const struct cert *own)
 {
-    X509_VERIFY_PARAM *param = SSL_get0_param(ssl);
+    struct tlsctx *t = new_tlsctx(GROUP);
 
-    must(SSL_set_SSL_CTX(ssl, group->ssl_ctx) == group->ssl_ctx);
-    hold(ssl, group_index, group);
-    SSL_set_verify(ssl, verify_mode, check_peer);
-    must(SSL_set1_verify_cert_store(
-             ssl, SSL_CTX_get_cert_store(group->ssl_ctx)) == 1);
-    X509_VERIFY_PARAM_set_depth(param, MIDDLES_MAX);
-    X509_VERIFY_PARAM_set_time(param, (time_t)clock_wall());
+    SSL_CTX_set_verify(t->ssl_ctx, verify_mode, NULL);
+    SSL_CTX_set_cert_verify_callback(t->ssl_ctx, accept_any, NULL);
+    must(use_identity(t->ssl_ctx, k, own));
+    return t;
 }
-
-int tlsctx_new_group(const struct key *k, const struct cert *own,
-                     const struct cert *root, struct tlsctx **out,
-                     struct err *e)
-{
-    struct tlsctx *t;
-    int rv = cert_check_member(own, root, clock_wall(), e);
-
-    if (rv < 0) {
-        return rv;
-    }
-    t = new_tlsctx(GROUP);
-    SSL_CTX_set_verify(t->ssl_ctx, verify_mode, check_peer);
-    if (!use_identity(t->ssl_ctx, k, own)) {
-        tlsctx_unref(t);
-        return err_set(e, P2P_EINVAL,
-                       "the key does not belong to the certificate");
-    }
-    must(X509_STORE_add_cert(SSL_CTX_get_cert_store(t->ssl_ctx),
-                             cert_handle(root)) == 1);
-    *out = t;
-    return 0;
-}
-
-/* ---- Peers: choosing the group of an incoming connection ---------------- */
 
 /* 40 hex digits at the start of the name, as libtorrent reads it: either case,
  * and what follows is ignored. */
@@ -316,7 +230,7 @@ static int on_servername(SSL *ssl, int *alert, void *arg)
         return SSL_TLSEXT_ERR_ALERT_FATAL;
     }
     assert(group->kind == GROUP);
-    enter_group(ssl, group);
+    must(SSL_set_SSL_CTX(ssl, group->ssl_ctx) == group->ssl_ctx);
     return SSL_TLSEXT_ERR_OK;
 }
 
@@ -326,7 +240,7 @@ struct tlsctx *tlsctx_new_peer_server(tlsctx_find_cb find, void *arg)
 
     t->find = find;
     t->find_arg = arg;
-    SSL_CTX_set_verify(t->ssl_ctx, verify_mode, check_peer);
+    SSL_CTX_set_verify(t->ssl_ctx, verify_mode, NULL);
     SSL_CTX_set_tlsext_servername_callback(t->ssl_ctx, on_servername);
     SSL_CTX_set_tlsext_servername_arg(t->ssl_ctx, t);
     return t;
@@ -338,11 +252,7 @@ SSL *tlsctx_new_ssl(struct tlsctx *t, bool is_server, const char *sni)
 {
     SSL *ssl = SSL_new(t->ssl_ctx);
 
-    must(ssl != NULL);
-    hold(ssl, origin_index, t);
-    if (t->kind == GROUP) {
-        enter_group(ssl, t);
-    }
+    must(ssl != NULL && SSL_set_ex_data(ssl, origin_index, tlsctx_ref(t)) == 1);
     if (is_server) {
         assert(t->kind != CONTROL_CLIENT);
         SSL_set_accept_state(ssl);
@@ -358,11 +268,6 @@ SSL *tlsctx_new_ssl(struct tlsctx *t, bool is_server, const char *sni)
         }
     }
     return ssl;
-}
-
-struct tlsctx *tlsctx_of_ssl(const SSL *ssl)
-{
-    return SSL_get_ex_data(ssl, group_index);
 }
 
 bool tlsctx_sni(const SSL *ssl, char out[41])
@@ -390,21 +295,14 @@ static const char *alert_text(int alert)
                : SSL_alert_desc_string_long(alert);
 }
 
-void tlsctx_explain(const SSL *ssl, char *out, size_t size)
+void tlsctx_explain(char *out, size_t size)
 {
     unsigned long code = ERR_peek_last_error();
     int reason = ERR_GET_REASON(code);
-    long verify = ssl == NULL ? X509_V_OK : SSL_get_verify_result(ssl);
     const char *text;
 
     ERR_clear_error();
-    if (verify == X509_V_ERR_APPLICATION_VERIFICATION) {
-        snprintf(out, size, "the other side's certificate names no member");
-    } else if (verify != X509_V_OK && ssl != NULL &&
-               SSL_get_verify_mode(ssl) != SSL_VERIFY_NONE) {
-        snprintf(out, size, "the other side's certificate was refused: %s",
-                 X509_verify_cert_error_string(verify));
-    } else if (code == 0) {
+    if (code == 0) {
         snprintf(out, size, "the other side closed the connection");
     } else if (ERR_GET_LIB(code) == ERR_LIB_SSL &&
                reason > SSL_AD_REASON_OFFSET) {

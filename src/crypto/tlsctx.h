@@ -9,9 +9,9 @@
  *          its DER form), or accepted and reported when there is none yet. Its
  *          own, if it has one, says whose account it uses.
  *          server: the tracker's certificate; takes any from the client.
- * peers    mutual. A group context holds the own member certificate and the
- *          group root as the only trust anchor. A server picks the group by
- *          SNI: 40 hex digits, the first 20 bytes of the item's hash.
+ * peers    mutual. A group context holds the certificate that we show there. A
+ *          server picks the group by SNI: 40 hex digits, the first 20 bytes of
+ *          the item's hash.
  */
 #ifndef P2P_CRYPTO_TLSCTX_H
 #define P2P_CRYPTO_TLSCTX_H
@@ -23,7 +23,6 @@
 struct tlsctx; /* Reference-counted; may be shared by threads. */
 struct key;
 struct cert;
-struct err;
 struct ssl_st; /* OpenSSL's SSL */
 
 struct tlsctx *tlsctx_new_tracker_server(const struct key *k,
@@ -33,12 +32,10 @@ struct tlsctx *tlsctx_new_tracker_client(void);
 struct tlsctx *tlsctx_new_tracker_user(const struct key *k,
                                        const struct cert *c);
 
-/* For one group: `own` (signed by `root`) and its key. Used by both roles.
- * The leaf of the other side must verify to `root` with the right extended key
- * usage, carry SAN DNS:* and exactly one URI p2p:user:<id>. */
-int tlsctx_new_group(const struct key *k, const struct cert *own,
-                     const struct cert *root, struct tlsctx **out,
-                     struct err *e);
+/* For one group, in both roles; `own` carries the key `k`. The other side has
+ * to show a certificate and prove that it has its key, no more: the caller
+ * looks whose key that is before it reads or writes a byte. */
+struct tlsctx *tlsctx_new_group(const struct key *k, const struct cert *own);
 
 /* A listening context that finds the group for an SNI. `find` runs on the
  * thread that drives the handshake; it returns a group context (borrowed; the
@@ -54,10 +51,6 @@ void tlsctx_unref(struct tlsctx *t); /* NULL is allowed. */
 struct ssl_st *tlsctx_new_ssl(struct tlsctx *t, bool is_server,
                               const char *sni);
 
-/* After the handshake. The group context the connection really uses (borrowed
- * pointer, for comparison only), or NULL. */
-struct tlsctx *tlsctx_of_ssl(const struct ssl_st *ssl);
-
 /* The item that an incoming connection named by SNI: 40 hex digits in lower
  * case. False when there is none. */
 bool tlsctx_sni(const struct ssl_st *ssl, char out[41]);
@@ -66,6 +59,6 @@ bool tlsctx_sni(const struct ssl_st *ssl, char out[41]);
 struct cert *tlsctx_peer_cert(const struct ssl_st *ssl);
 
 /* One sentence for the last OpenSSL errors of this thread; clears them. */
-void tlsctx_explain(const struct ssl_st *ssl, char *out, size_t size);
+void tlsctx_explain(char *out, size_t size);
 
 #endif /* P2P_CRYPTO_TLSCTX_H */

@@ -747,6 +747,14 @@ struct conn *conn_new(const struct conn_setup *setup)
     return c;
 }
 
+void conn_cut(struct conn *c)
+{
+    struct linger none = {.l_onoff = 1, .l_linger = 0};
+
+    (void)setsockopt(c->stream.fd, SOL_SOCKET, SO_LINGER, &none, sizeof none);
+    conn_close(c);
+}
+
 void conn_close(struct conn *c)
 {
     bool is_quiet =
@@ -924,11 +932,6 @@ uint64_t conn_bytes_out(const struct conn *c)
 struct cert *conn_peer_cert(const struct conn *c)
 {
     return c->stream.ssl == NULL ? NULL : tlsctx_peer_cert(c->stream.ssl);
-}
-
-struct tlsctx *conn_tlsctx(const struct conn *c)
-{
-    return c->stream.ssl == NULL ? NULL : tlsctx_of_ssl(c->stream.ssl);
 }
 
 bool conn_sni(const struct conn *c, char out[41])

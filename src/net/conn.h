@@ -66,6 +66,9 @@ struct conn *conn_new(const struct conn_setup *setup);
 /* Stop all activity; queued bytes are dropped. No callback runs afterwards. */
 void conn_close(struct conn *c);
 
+/* The same, and what the kernel has not sent yet is dropped too. */
+void conn_cut(struct conn *c);
+
 /* Send what is queued, say so (close_notify, FIN) and wait a moment for the
  * other side to close; on_close(0) follows, or an error. Nothing is read any
  * more. */
@@ -115,11 +118,10 @@ uint64_t conn_bytes_in(const struct conn *c);
 uint64_t conn_bytes_out(const struct conn *c);
 
 /* After on_open. The other side's certificate (cert_free() it; NULL without),
- * the group context in use (compare only), the item that an incoming one named
+ * the item that an incoming one named
  * (see tlsctx_sni()), "addr:port" of the other side, smoothed round-trip time
  * of the kernel in microseconds (0 unknown). */
 struct cert *conn_peer_cert(const struct conn *c);
-struct tlsctx *conn_tlsctx(const struct conn *c);
 bool conn_sni(const struct conn *c, char out[41]);
 const char *conn_address(const struct conn *c);
 bool conn_is_stranded(const struct conn *c); /* see interfaces_have() */

@@ -267,7 +267,7 @@ int stream_explain(struct stream *s, struct err *e)
     char text[256];
 
     if (s->number == 0 && s->ssl != NULL) {
-        tlsctx_explain(s->ssl, text, sizeof(text));
+        tlsctx_explain(text, sizeof(text));
         return err_set(e, P2P_ETLS, "%s", text);
     }
     if (s->number == ECONNRESET || s->number == EPIPE) {

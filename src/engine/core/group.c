@@ -16,6 +16,7 @@
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
 #include "net/loop.h"
+#include "trust/history.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/hex.h"
@@ -73,10 +74,12 @@ static void tell_waiters(struct group *g, int code, const char *text)
 /* A new certificate or denial makes a new membership for everybody. */
 static void rebuild(struct group *g)
 {
+    struct history *none = history_new();
     struct membership *fresh;
 
     fresh = membership_new(g->name, profile_user_id(g->core->profile), g->tls,
-                           g->not_after, g->denials.list, g->denials.count);
+                           none);
+    history_free(none);
     membership_unref(g->membership);
     g->membership = fresh;
     g->core->on_membership(g->core, fresh);
@@ -117,7 +120,7 @@ static int adopt(struct group *g, const char *cert_pem, const char *root_pem,
         rv = cert_check_member(cert, root, clock_wall(), e);
     }
     if (rv == 0) {
-        rv = tlsctx_new_group(key, cert, root, &tls, e);
+        tls = tlsctx_new_group(key, cert);
     }
     if (rv == 0) {
         tlsctx_unref(g->tls);

@@ -9,6 +9,7 @@
 #include <sys/queue.h>
 #include <unistd.h>
 
+#include "crypto/cert.h"
 #include "net/conn.h"
 #include "net/crowd.h"
 #include "net/listener.h"
@@ -34,6 +35,7 @@ struct doorway {
     struct loop *loop;
     struct listener *listener;
     struct tlsctx *tls;
+    doorway_admits_cb admits;
     void (*on_guest)(void *arg, struct conn *parcel,
                      const uint8_t handshake[PEERMSG_HANDSHAKE]);
     void *arg;
@@ -64,8 +66,18 @@ static void on_late(void *arg)
 static void on_open(void *arg)
 {
     struct guest *g = arg;
+    struct doorway *d = g->doorway;
+    struct cert *leaf = conn_peer_cert(g->conn);
+    char named[41];
 
-    timer_start(g->timer, CONN_HANDSHAKE_MS);
+    if (leaf != NULL && conn_sni(g->conn, named) &&
+        d->admits(d->arg, named, leaf)) {
+        timer_start(g->timer, CONN_HANDSHAKE_MS);
+    } else {
+        log_trace("doorway", "%s: no member has this key", g->address);
+        turn_away(g);
+    }
+    cert_free(leaf);
 }
 
 /* TLS chose the group by the SNI; the handshake must mean the same item, so
@@ -161,6 +173,7 @@ int doorway_new(const struct doorway_setup *setup, struct doorway **out,
     int rv;
 
     d->loop = setup->loop;
+    d->admits = setup->admits;
     d->on_guest = setup->on_guest;
     d->arg = setup->arg;
     rv = listener_new(setup->loop, setup->host, setup->port, on_accept, d,

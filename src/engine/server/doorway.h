@@ -20,11 +20,16 @@ enum {
                             may stay */
 };
 
+/* Is this a member of the item's group? Nothing is read of who is not. */
+typedef bool (*doorway_admits_cb)(void *arg, const char sni_hex[41],
+                                  const struct cert *leaf);
+
 struct doorway_setup {
     struct loop *loop;
     const char *host;    /* "" = all addresses */
     uint16_t port;       /* 0 = a free one */
     tlsctx_find_cb find; /* the group of an SNI */
+    doorway_admits_cb admits;
     /* A connection that said what it wants, detached. Taken. The item is the
      * one its SNI named. */
     void (*on_guest)(void *arg, struct conn *parcel,

@@ -44,6 +44,7 @@ enum letter_kind {
     LETTER_CALL,       /* hash, endpoint */
     LETTER_INCOMING,   /* to p2p-dl: hash, parcel, handshake */
     LETTER_CHANGED,    /* hash, why */
+    LETTER_STRANGER,   /* membership */
     LETTER_BUSY,
     LETTER_STATS,  /* items, count, peers, cb, arg */
     LETTER_TAKERS, /* peers, takers_cb, arg */
@@ -215,7 +216,26 @@ static void on_linger(void *arg)
     }
 }
 
+/* NULL is allowed: the item was withdrawn meanwhile. */
+static void tell_stranger(const struct served *v)
+{
+    if (v != NULL) {
+        struct letter *t = letter_new(LETTER_STRANGER, NULL);
+
+        t->membership = membership_ref(v->membership);
+        mailbox_send(v->server->to_dl, t);
+    }
+}
+
+static void on_shop_stranger(void *arg)
+{
+    const struct shop *h = arg;
+
+    tell_stranger(h->served);
+}
+
 static const struct swarm_ops shop_calls = {
+    .on_stranger = on_shop_stranger,
     .on_stopped = on_shop_stopped,
     .on_unreadable = on_shop_unreadable,
     .on_empty = on_shop_empty,
@@ -262,16 +282,31 @@ static void open_shop(struct served *v)
 
 /* ---- On p2p-serve: who comes in ---------------------------------------- */
 
+static struct served *find_named(const struct server *s, const char sni_hex[41])
+{
+    uint8_t id[MANIFEST_ID];
+
+    return hex_decode(sni_hex, id, sizeof id) == 0
+               ? map_get(s->served, id, sizeof id)
+               : NULL;
+}
+
 static struct tlsctx *on_sni(void *arg, const char sni_hex[41])
 {
-    struct server *s = arg;
-    uint8_t id[MANIFEST_ID];
-    struct served *v = NULL;
+    const struct served *v = find_named(arg, sni_hex);
 
-    if (hex_decode(sni_hex, id, sizeof id) == 0) {
-        v = map_get(s->served, id, sizeof id);
-    }
     return v != NULL ? membership_tls(v->membership) : NULL;
+}
+
+static bool admits(void *arg, const char sni_hex[41], const struct cert *leaf)
+{
+    const struct served *v = find_named(arg, sni_hex);
+
+    if (v == NULL || membership_check(v->membership, leaf) == NULL) {
+        tell_stranger(v);
+        return false;
+    }
+    return true;
 }
 
 static void on_guest(void *arg, struct conn *parcel,
@@ -515,6 +550,11 @@ static void on_dl_mail(void *arg, void *message)
     case LETTER_CHANGED:
         s->ops->on_changed(s->arg, t->hash, t->why);
         break;
+    case LETTER_STRANGER:
+        if (s->ops->on_stranger != NULL) {
+            s->ops->on_stranger(s->arg, membership_group(t->membership));
+        }
+        break;
     case LETTER_BUSY:
         if (s->ops->on_busy != NULL) {
             s->ops->on_busy(s->arg);
@@ -552,6 +592,7 @@ int server_new(const struct server_setup *setup, struct server **out,
     struct doorway_setup door = {.host = setup->host,
                                  .port = setup->port,
                                  .find = on_sni,
+                                 .admits = admits,
                                  .on_guest = on_guest,
                                  .arg = s};
     int rv;

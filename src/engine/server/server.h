@@ -35,6 +35,8 @@ struct server_ops {
     /* Somebody connected for a served item: its numbers begin to change. May
      * be NULL. */
     void (*on_busy)(void *arg);
+    /* As in struct swarm_ops. May be NULL. */
+    void (*on_stranger)(void *arg, const char *group);
 };
 
 struct server_setup {

@@ -330,10 +330,10 @@ void book_connected(struct book_entry *e, const char *address)
     e->ask_ms = INT64_MAX;
 }
 
-void book_ended(struct book *b, struct book_entry *e, bool good, int64_t now_ms)
+/* `wait` is that after the first failure. */
+static void rest(struct book *b, struct book_entry *e, bool good, int64_t wait,
+                 int64_t now_ms)
 {
-    int64_t wait = BOOK_RETRY_MS;
-
     e->dial = NULL;
     e->owner = NULL;
     if (e->state == BOOK_NEVER) {
@@ -362,6 +362,11 @@ void book_ended(struct book *b, struct book_entry *e, bool good, int64_t now_ms)
     }
 }
 
+void book_ended(struct book *b, struct book_entry *e, bool good, int64_t now_ms)
+{
+    rest(b, e, good, BOOK_RETRY_MS, now_ms);
+}
+
 void book_missed(struct book *b, struct book_entry *e, const char *address,
                  int64_t now_ms)
 {
@@ -372,7 +377,7 @@ void book_missed(struct book *b, struct book_entry *e, const char *address,
     }
     e->misses++;
     if (e->misses >= e->count || e->dropped || e->state == BOOK_NEVER) {
-        book_ended(b, e, false, now_ms);
+        rest(b, e, false, BOOK_MISSED_MS, now_ms);
         return;
     }
     e->dial = NULL;

@@ -20,7 +20,9 @@ struct dial;
 enum {
     BOOK_ENTRIES = 2000, /* most computers of a swarm */
     BOOK_ADDRESS = ENDPOINT_ADDRESS,
-    BOOK_RETRY_MS = 2000, /* after the first failure, then doubled */
+    BOOK_RETRY_MS = 2000,  /* after the first failure, then doubled */
+    BOOK_MISSED_MS = 1000, /* the same when somebody answered: one of the two
+                              may just be learning that the other is a member */
     BOOK_RETRY_MAX_MS = 300000,
     BOOK_ASK_MS = 300, /* who did not answer by then is asked to call us */
     BOOK_ASK_AGAIN_MS = 10000, /* then doubled */

@@ -7,7 +7,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "crypto/cert.h"
 #include "engine/swarm/book.h"
 #include "engine/store/content.h"
 #include "engine/tracker/membership.h"
@@ -20,7 +19,6 @@
 #include "net/conn.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
-#include "util/clock.h"
 #include "util/err.h"
 #include "util/log.h"
 #include "util/map.h"
@@ -229,47 +227,39 @@ void member_blame(struct swarm *s, uint32_t party, uint32_t piece)
 
 /* ---- Peer's calls: who is it ------------------------------------------- */
 
-static int check_user(struct swarm *s, const struct cert *leaf,
-                      struct tlsctx *context, char *user, char *user_id,
+static int check_user(const struct swarm *s, const struct membership_user *u,
                       struct err *e)
 {
-    uintptr_t known;
+    uintptr_t known = (uintptr_t)map_get_text(s->party_by_id, u->id);
 
-    /* The connection was made for this group, not for another one that this
-     * computer is in too. */
-    if (context != membership_tls(s->membership) &&
-        (s->before == NULL || context != membership_tls(s->before))) {
-        return err_set(e, P2P_EACCES, "the connection is for another group");
-    }
-    if (membership_check(s->membership, leaf, clock_wall(), user, user_id, e) <
-        0) {
-        return P2P_EACCES;
-    }
-    known = (uintptr_t)map_get_text(s->party_by_id, user_id);
     if (known != 0 && s->parties[known - 1].banned) {
-        return err_set(e, P2P_EACCES, "%s is banned for bad data", user);
+        return err_set(e, P2P_EACCES, "%s is banned for bad data", u->name);
     }
-    known = (uintptr_t)map_get_text(s->refused, user);
+    known = (uintptr_t)map_get_text(s->refused, u->name);
     if (known > (uintptr_t)(loop_now_ms(s->loop) / 1000)) {
-        return err_set(e, P2P_EACCES, "%s was dropped a while ago", user);
+        return err_set(e, P2P_EACCES, "%s was dropped a while ago", u->name);
     }
     return 0;
 }
 
 static int on_open(void *arg, struct peer *p, const struct cert *leaf,
-                   struct tlsctx *context, struct err *e)
+                   struct err *e)
 {
     struct member *m = arg;
     struct swarm *s = m->swarm;
-    char user[SWARM_NAME] = "", user_id[SWARM_NAME] = "";
-    int rv = check_user(s, leaf, context, user, user_id, e);
+    const struct membership_user *u = membership_check(s->membership, leaf);
 
-    if (rv < 0) {
-        return rv;
+    if (u == NULL) {
+        if (s->ops->on_stranger != NULL) {
+            s->ops->on_stranger(s->arg);
+        }
+        return err_set(e, P2P_EACCES, "no member has this key");
     }
-    m->party = party_of(s, user, user_id);
-    m->not_before = cert_not_before(leaf);
-    m->not_after = cert_not_after(leaf);
+    if (check_user(s, u, e) < 0) {
+        return P2P_EACCES;
+    }
+    m->party = party_of(s, u->name, u->id);
+    memcpy(m->key, u->key, sizeof m->key);
     (void)snprintf(s->parties[m->party].address,
                    sizeof s->parties[m->party].address, "%s", peer_address(p));
     return 0;

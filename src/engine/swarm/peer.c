@@ -105,7 +105,7 @@ static void leave(struct peer *p)
     }
 }
 
-void peer_close(struct peer *p)
+static void end(struct peer *p, void (*close_conn)(struct conn *c))
 {
     if (p->state.now == PEER_CLOSED) {
         return;
@@ -114,8 +114,19 @@ void peer_close(struct peer *p)
     if (p->upload != NULL) {
         upload_stop(p->upload); /* first: what is unsent is released now */
     }
+    close_conn(p->conn);
     conn_free(p->conn);
     p->conn = NULL;
+}
+
+void peer_close(struct peer *p)
+{
+    end(p, conn_close);
+}
+
+void peer_cut(struct peer *p)
+{
+    end(p, conn_cut);
 }
 
 void peer_free(struct peer *p)
@@ -667,7 +678,7 @@ static bool let_in(struct peer *p)
 
     (void)snprintf(p->address, sizeof p->address, "%s", conn_address(p->conn));
     if (leaf != NULL) {
-        rv = p->ops->on_open(p->arg, p, leaf, conn_tlsctx(p->conn), &e);
+        rv = p->ops->on_open(p->arg, p, leaf, &e);
     } else {
         (void)err_set(&e, rv, "no certificate");
     }

@@ -50,7 +50,7 @@ struct peer_ops {
     /* TLS is up, nothing was sent yet. `leaf` is the other side's certificate.
      * 0 lets it in; otherwise the code it is closed with, reason in `e`. */
     int (*on_open)(void *arg, struct peer *p, const struct cert *leaf,
-                   struct tlsctx *context, struct err *e);
+                   struct err *e);
     /* The handshake was read: its peer id is known. 0 or as above. */
     int (*on_handshake)(void *arg, struct peer *p, struct err *e);
     void (*on_active)(void *arg, struct peer *p);   /* may be written to */
@@ -108,6 +108,7 @@ void peer_admit(struct peer *p);
 
 /* End it without a call back. */
 void peer_close(struct peer *p);
+void peer_cut(struct peer *p);  /* see conn_cut() */
 void peer_free(struct peer *p); /* closes; allowed in any call back */
 
 /* What is known of the other side. */

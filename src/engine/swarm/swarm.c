@@ -26,7 +26,6 @@
 #include "net/conn.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
-#include "util/clock.h"
 #include "util/err.h"
 #include "util/log.h"
 #include "util/map.h"
@@ -133,7 +132,6 @@ void swarm_free(struct swarm *s)
     map_free(s->party_by_id, NULL);
     map_free(s->refused, NULL);
     membership_unref(s->membership);
-    membership_unref(s->before);
     content_unref(s->content);
     free(s->parties);
     free(s->sources);
@@ -181,15 +179,15 @@ void swarm_retry(struct swarm *s)
 void swarm_set_membership(struct swarm *s, struct membership *m)
 {
     loop_assert_owner(s->loop);
-    membership_unref(s->before);
-    s->before = s->membership;
-    s->membership = membership_ref(m);
+    membership_ref(m);
+    membership_unref(s->membership);
+    s->membership = m;
     for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
         struct member *o = s->members[i];
 
         if (o != NULL && o->party != INTAKE_NOBODY &&
-            membership_is_denied(m, s->parties[o->party].user_id,
-                                 o->not_before)) {
+            membership_find(m, o->key) == NULL) {
+            peer_cut(o->peer);
             member_end(s, o, true);
         }
     }
@@ -295,39 +293,26 @@ static bool sample_all(struct swarm *s, int64_t now_ms)
 
 static int64_t next_tick(struct swarm *s, bool moves)
 {
-    int64_t wait = moves ? SWARM_TICK_MS : SWARM_IDLE_TICK_MS;
-    int64_t wall = clock_wall();
-
     for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
         const struct member *m = s->members[i];
 
         if (m != NULL && !m->was_active) {
             return SWARM_TICK_MS;
         }
-        if (m != NULL && (m->not_after - wall + 1) * 1000 < wait) {
-            wait = (m->not_after - wall + 1) * 1000;
-        }
     }
-    return wait < SWARM_TICK_MS ? SWARM_TICK_MS : wait;
+    return moves ? SWARM_TICK_MS : SWARM_IDLE_TICK_MS;
 }
 
 static void on_tick(void *arg)
 {
     struct swarm *s = arg;
     int64_t now = loop_now_ms(s->loop);
-    int64_t wall = clock_wall();
     bool moves = sample_all(s, now);
 
     for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
         struct member *m = s->members[i];
 
-        if (m == NULL) {
-            continue;
-        }
-        if (m->party != INTAKE_NOBODY && m->not_after < wall) {
-            log_trace("swarm", "%s: certificate ended", peer_address(m->peer));
-            member_end(s, m, true);
-        } else if (peer_tick(m->peer, now)) {
+        if (m != NULL && peer_tick(m->peer, now)) {
             (void)member_end_seed(s, m);
         }
     }

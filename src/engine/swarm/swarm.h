@@ -78,8 +78,7 @@ bool swarm_refuse_user(struct swarm *s, const char *user, int64_t until_ms);
 void swarm_add_incoming(struct swarm *s, struct conn *parcel,
                         const uint8_t handshake[68]);
 
-/* New certificate or denials: connections of denied users end now; others go
- * on until their own certificate ends. */
+/* The group has changed: connections of keys that are gone end now. */
 void swarm_set_membership(struct swarm *s, struct membership *m);
 
 /* Pause: no requests, no serving, connections closed; addresses are kept. */

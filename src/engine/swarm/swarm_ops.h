@@ -21,6 +21,9 @@ enum {
 
 /* Calls up; all on the loop. Any may be NULL but on_stopped. */
 struct swarm_ops {
+    /* Somebody showed a key that no member has, and was refused. It may be that
+     * of a new one. */
+    void (*on_stranger)(void *arg);
     void (*on_piece)(void *arg, uint32_t piece); /* verified and on disk */
     void (*on_complete)(void *arg);              /* renamed; now serving */
     /* Loading stopped: P2P_ENOSPC (goes on by itself) or another code. code 0:

@@ -14,6 +14,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "crypto/pubkey.h"
 #include "engine/tracker/endpoint.h"
 #include "engine/swarm/intake.h"
 #include "engine/tracker/introduce.h"
@@ -79,7 +80,7 @@ struct rate {
     double age, still; /* seconds since it began, and since the last byte */
 };
 
-/* Who gave something: a user, as the certificate names it. Never forgotten
+/* Who gave something: a user, as the group names it. Never forgotten
  * while the swarm lives, so that blame finds the user after it left. */
 struct party {
     char user[SWARM_NAME], user_id[SWARM_NAME];
@@ -98,7 +99,7 @@ struct member {
     uint32_t slot;              /* in swarm->members and the picker */
     uint32_t party;             /* index; INTAKE_NOBODY before TLS is up */
     char letter;
-    int64_t not_before, not_after; /* of the certificate, seconds since 1970 */
+    char key[PUBKEY_SIZE]; /* that it has shown */
     bool was_active, in_picker;
     bool has_moved; /* the tracker says so: silence is no hiccup then */
     struct rate down, up;
@@ -166,7 +167,7 @@ struct swarm {
     struct disk_port *port;
     struct content *content;
     const struct manifest *m;
-    struct membership *membership, *before; /* before: the last but one */
+    struct membership *membership;
     const struct swarm_ops *ops;
     void *arg;
     bool load, sequential;

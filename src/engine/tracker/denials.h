@@ -19,6 +19,11 @@ enum {
     DENIALS_TEXT = DENIALS_MAX * DENIALS_LINE,
 };
 
+struct membership_denial {
+    char user_id[65];
+    int64_t since;
+};
+
 struct denials {
     struct membership_denial *list;        /* owned */
     char (*signatures)[DENIALS_SIGNATURE]; /* of each; "": kept by a version

@@ -7,9 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "crypto/cert.h"
 #include "crypto/tlsctx.h"
-#include "util/err.h"
+#include "trust/history.h"
 #include "util/mem.h"
 
 struct membership {
@@ -17,38 +16,32 @@ struct membership {
     char *group;
     char *own_user_id;
     struct tlsctx *tls;
-    int64_t not_after;
-    struct membership_denial *denials; /* sorted by user_id, then since */
-    size_t denial_count;
+    uint32_t entries;
+    char head[ENTRY_HASH_SIZE];
+    struct membership_user *users;
+    uint32_t user_count;
 };
 
-static int compare_denials(const void *a, const void *b)
-{
-    const struct membership_denial *left = a;
-    const struct membership_denial *right = b;
-    int order = strcmp(left->user_id, right->user_id);
-
-    return order != 0
-               ? order
-               : (left->since > right->since) - (left->since < right->since);
-}
-
 struct membership *membership_new(const char *group, const char *own_user_id,
-                                  struct tlsctx *tls, int64_t not_after,
-                                  const struct membership_denial *denials,
-                                  size_t denial_count)
+                                  struct tlsctx *tls, const struct history *h)
 {
+    const struct roster *r = h->roster;
     struct membership *m = mem_calloc(1, sizeof *m);
 
     atomic_init(&m->refs, 1);
     m->group = mem_strdup(group);
     m->own_user_id = mem_strdup(own_user_id);
     m->tls = tls == NULL ? NULL : tlsctx_ref(tls);
-    m->not_after = not_after;
-    if (denial_count > 0) {
-        m->denials = mem_dup(denials, denial_count * sizeof *denials);
-        m->denial_count = denial_count;
-        qsort(m->denials, denial_count, sizeof *denials, compare_denials);
+    m->entries = r->count;
+    memcpy(m->head, r->head, sizeof m->head);
+    m->user_count = r->is_deleted ? 0 : r->member_count;
+    m->users = mem_calloc(m->user_count + 1, sizeof *m->users);
+    for (uint32_t i = 0; i < m->user_count; i++) {
+        const struct card *c = &r->members[i].card;
+
+        memcpy(m->users[i].key, c->key, sizeof c->key);
+        memcpy(m->users[i].name, c->name, sizeof c->name);
+        memcpy(m->users[i].id, c->id, sizeof c->id);
     }
     return m;
 }
@@ -66,7 +59,7 @@ void membership_unref(struct membership *m)
         return;
     }
     tlsctx_unref(m->tls);
-    free(m->denials);
+    free(m->users);
     free(m->own_user_id);
     free(m->group);
     free(m);
@@ -87,49 +80,31 @@ const char *membership_own_user_id(const struct membership *m)
     return m->own_user_id;
 }
 
-int64_t membership_not_after(const struct membership *m)
+uint32_t membership_entries(const struct membership *m)
 {
-    return m->not_after;
+    return m->entries;
 }
 
-bool membership_is_denied(const struct membership *m, const char *user_id,
-                          int64_t not_before)
+const char *membership_head(const struct membership *m)
 {
-    size_t low = 0;
-    size_t high = m->denial_count;
+    return m->head;
+}
 
-    while (low < high) { /* the first entry behind all of this user */
-        size_t middle = low + (high - low) / 2;
-
-        if (strcmp(m->denials[middle].user_id, user_id) <= 0) {
-            low = middle + 1;
-        } else {
-            high = middle;
+const struct membership_user *membership_find(const struct membership *m,
+                                              const char *key)
+{
+    for (uint32_t i = 0; i < m->user_count; i++) {
+        if (strcmp(m->users[i].key, key) == 0) {
+            return &m->users[i];
         }
     }
-    return low > 0 && strcmp(m->denials[low - 1].user_id, user_id) == 0 &&
-           not_before < m->denials[low - 1].since;
+    return NULL;
 }
 
-int membership_check(const struct membership *m, const struct cert *leaf,
-                     int64_t now, char *user, char *user_id, struct err *e)
+const struct membership_user *membership_check(const struct membership *m,
+                                               const struct cert *leaf)
 {
-    char name[CERT_USER_MAX];
-    char id[CERT_USER_MAX];
+    char key[PUBKEY_SIZE];
 
-    if (cert_member_identity(leaf, name, id) < 0) {
-        return err_set(e, P2P_EACCES,
-                       "the certificate is not that of a member");
-    }
-    if (now > cert_not_after(leaf)) {
-        return err_set(e, P2P_EACCES, "the certificate of %s has expired",
-                       name);
-    }
-    if (membership_is_denied(m, id, cert_not_before(leaf))) {
-        return err_set(e, P2P_EACCES, "%s was removed from the group %s", name,
-                       m->group);
-    }
-    memcpy(user, name, sizeof name);
-    memcpy(user_id, id, sizeof id);
-    return 0;
+    return pubkey_of_cert(leaf, key) ? membership_find(m, key) : NULL;
 }

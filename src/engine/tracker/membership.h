@@ -1,45 +1,47 @@
 /* SPDX-License-Identifier: MIT */
 /* membership: a group as the data plane sees it: our certificate as a TLS
- * context, and who is denied. Reference-counted and immutable: a renewed
- * certificate or a new deny entry makes a new membership that replaces the old.
+ * context, the keys of its members, and where its history ends.
+ * Reference-counted and immutable: each change of the group makes a new
+ * membership that replaces the old.
  */
 #ifndef P2P_ENGINE_MEMBERSHIP_H
 #define P2P_ENGINE_MEMBERSHIP_H
 
-#include <stdbool.h>
-#include <stddef.h>
 #include <stdint.h>
+
+#include "trust/card.h"
 
 struct membership;
 struct tlsctx;
 struct cert;
-struct err;
+struct history;
 
-struct membership_denial {
-    char user_id[65];
-    int64_t since; /* certificates issued before this second are refused */
+struct membership_user {
+    char key[PUBKEY_SIZE];
+    char name[CARD_NAME_SIZE];
+    char id[CARD_ID_SIZE];
 };
 
+/* `tls` is referenced; nothing points into `h` afterwards. */
 struct membership *membership_new(const char *group, const char *own_user_id,
-                                  struct tlsctx *tls, /* referenced */
-                                  int64_t not_after,
-                                  const struct membership_denial *denials,
-                                  size_t denial_count);
+                                  struct tlsctx *tls, const struct history *h);
 struct membership *membership_ref(struct membership *m);
 void membership_unref(struct membership *m); /* NULL is allowed */
 struct tlsctx *membership_tls(const struct membership *m);
 const char *membership_group(const struct membership *m);
 const char *membership_own_user_id(const struct membership *m);
-int64_t membership_not_after(const struct membership *m);
 
-/* May the holder of this certificate exchange data with us now? 0, or
- * P2P_EACCES with a sentence (denied, expired). Signature and names were
- * checked by TLS. Writes the user's name and id (65 bytes each). */
-int membership_check(const struct membership *m, const struct cert *leaf,
-                     int64_t now, char *user, char *user_id, struct err *e);
+/* How many entries the history has, and the hash of the last, in hex. */
+uint32_t membership_entries(const struct membership *m);
+const char *membership_head(const struct membership *m);
 
-/* Is this user denied for certificates issued at `not_before`? */
-bool membership_is_denied(const struct membership *m, const char *user_id,
-                          int64_t not_before);
+/* The member who has this key now, or NULL. Valid as long as `m`. */
+const struct membership_user *membership_find(const struct membership *m,
+                                              const char *key);
+
+/* The same for the key of a certificate. Its names, dates and issuer do not
+ * matter. */
+const struct membership_user *membership_check(const struct membership *m,
+                                               const struct cert *leaf);
 
 #endif /* P2P_ENGINE_MEMBERSHIP_H */
