@@ -13,7 +13,7 @@
 
 #include "tui/terminal/cell.h"
 #include "tui/widget/edit.h"
-#include "tui/widget/history.h"
+#include "tui/widget/typed.h"
 #include "tui/terminal/key.h"
 
 static void type(struct edit *e, const char *text)
@@ -161,29 +161,29 @@ static void edit_draw_scrolls(void **state)
 }
 
 /* Older and newer lines, without neighbours that are the same. */
-static void history_walk(void **state)
+static void typed_walk(void **state)
 {
     struct typed_history h = {0};
     int i;
 
     (void)state;
-    assert_null(history_older(&h));
-    history_add(&h, "one");
-    history_add(&h, "two");
-    history_add(&h, "two");
-    history_add(&h, "");
+    assert_null(typed_older(&h));
+    typed_add(&h, "one");
+    typed_add(&h, "two");
+    typed_add(&h, "two");
+    typed_add(&h, "");
     assert_int_equal(h.count, 2);
-    assert_string_equal(history_older(&h), "two");
-    assert_string_equal(history_older(&h), "one");
-    assert_null(history_older(&h));
-    assert_string_equal(history_newer(&h), "two");
-    assert_string_equal(history_newer(&h), "");
-    assert_null(history_newer(&h));
-    for (i = 0; i < HISTORY_LINES + 10; i++) {
-        history_add(&h, i % 2 == 0 ? "a" : "b");
+    assert_string_equal(typed_older(&h), "two");
+    assert_string_equal(typed_older(&h), "one");
+    assert_null(typed_older(&h));
+    assert_string_equal(typed_newer(&h), "two");
+    assert_string_equal(typed_newer(&h), "");
+    assert_null(typed_newer(&h));
+    for (i = 0; i < TYPED_LINES + 10; i++) {
+        typed_add(&h, i % 2 == 0 ? "a" : "b");
     }
-    assert_int_equal(h.count, HISTORY_LINES);
-    history_close(&h);
+    assert_int_equal(h.count, TYPED_LINES);
+    typed_close(&h);
 }
 
 int main(void)
@@ -195,7 +195,7 @@ int main(void)
         cmocka_unit_test(edit_insert_hostile),
         cmocka_unit_test(edit_secret_is_hidden_and_wiped),
         cmocka_unit_test(edit_draw_scrolls),
-        cmocka_unit_test(history_walk),
+        cmocka_unit_test(typed_walk),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

@@ -25,7 +25,7 @@ enum {
 void prompt_close(struct prompt *p)
 {
     edit_close(&p->edit);
-    history_close(&p->history);
+    typed_close(&p->history);
 }
 
 void prompt_open(struct prompt *p, const char *text)
@@ -42,7 +42,7 @@ static void run(struct prompt *p, struct ui *ui)
     p->open = false;
     edit_set(&p->edit, "");
     if (!perform_line(ui, line)) {
-        history_add(&p->history, line);
+        typed_add(&p->history, line);
     }
     mem_free_secret(line);
 }
@@ -93,10 +93,10 @@ void prompt_key(struct prompt *p, struct ui *ui, int key)
         }
         return;
     case KEY_ARROW_UP:
-        line = history_older(&p->history);
+        line = typed_older(&p->history);
         break;
     case KEY_ARROW_DOWN:
-        line = history_newer(&p->history);
+        line = typed_newer(&p->history);
         break;
     case KEY_ERASE:
         if (p->edit.length == 0) {

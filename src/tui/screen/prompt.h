@@ -6,7 +6,7 @@
 #include <stdbool.h>
 
 #include "tui/widget/edit.h"
-#include "tui/widget/history.h"
+#include "tui/widget/typed.h"
 
 struct canvas;
 struct ui;

@@ -75,7 +75,7 @@ struct screen *screen_new(struct link *link, const struct tui_setup *setup,
     edit_init(&s->prompt.edit, 0, false);
     if (setup->history_path != NULL &&
         settings_on(setup->settings, SETTING_HISTORY)) {
-        history_load(&s->prompt.history, setup->history_path);
+        typed_load(&s->prompt.history, setup->history_path);
     }
     if (setup->first_run) {
         form_wizard(s->ui);
@@ -92,7 +92,7 @@ void screen_free(struct screen *s)
     }
     if (s->ui->setup->history_path != NULL &&
         settings_on(s->ui->setup->settings, SETTING_HISTORY)) {
-        history_save(&s->prompt.history, s->ui->setup->history_path);
+        typed_save(&s->prompt.history, s->ui->setup->history_path);
     }
     prompt_close(&s->prompt);
     help_close(&s->help);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "tui/widget/history.h"
+#include "tui/widget/typed.h"
 
 #include <stdint.h>
 #include <stdlib.h>
@@ -13,9 +13,9 @@
 #include "util/mem.h"
 #include "util/text.h"
 
-enum { HISTORY_FILE_MAX = HISTORY_LINES * (EDIT_MAX + 1) };
+enum { TYPED_FILE_MAX = TYPED_LINES * (EDIT_MAX + 1) };
 
-void history_close(struct typed_history *h)
+void typed_close(struct typed_history *h)
 {
     size_t i;
 
@@ -25,14 +25,14 @@ void history_close(struct typed_history *h)
     memset(h, 0, sizeof(*h));
 }
 
-void history_add(struct typed_history *h, const char *line)
+void typed_add(struct typed_history *h, const char *line)
 {
     if (line[0] != '\0' &&
         (h->count == 0 || strcmp(h->lines[h->count - 1], line) != 0)) {
-        if (h->count == HISTORY_LINES) {
+        if (h->count == TYPED_LINES) {
             free(h->lines[0]);
             memmove(h->lines, h->lines + 1,
-                    (HISTORY_LINES - 1) * sizeof(h->lines[0]));
+                    (TYPED_LINES - 1) * sizeof(h->lines[0]));
             h->count--;
         }
         h->lines[h->count++] = mem_strdup(line);
@@ -40,7 +40,7 @@ void history_add(struct typed_history *h, const char *line)
     h->at = h->count;
 }
 
-const char *history_older(struct typed_history *h)
+const char *typed_older(struct typed_history *h)
 {
     if (h->at == 0) {
         return NULL;
@@ -49,7 +49,7 @@ const char *history_older(struct typed_history *h)
     return h->lines[h->at];
 }
 
-const char *history_newer(struct typed_history *h)
+const char *typed_newer(struct typed_history *h)
 {
     if (h->at >= h->count) {
         return NULL;
@@ -58,33 +58,33 @@ const char *history_newer(struct typed_history *h)
     return h->at == h->count ? "" : h->lines[h->at];
 }
 
-void history_load(struct typed_history *h, const char *path)
+void typed_load(struct typed_history *h, const char *path)
 {
     uint8_t *data = NULL;
     size_t size = 0;
     char *line, *end;
 
-    if (fd_read_file(path, HISTORY_FILE_MAX, &data, &size) < 0) {
+    if (fd_read_file(path, TYPED_FILE_MAX, &data, &size) < 0) {
         return;
     }
     line = (char *)data;
     for (end = strchr(line, '\n'); end != NULL; end = strchr(line, '\n')) {
         *end = '\0';
         if (strlen(line) <= EDIT_MAX && text_is_utf8(line, strlen(line))) {
-            history_add(h, line);
+            typed_add(h, line);
         }
         line = end + 1;
     }
     free(data);
 }
 
-int history_save(const struct typed_history *h, const char *path)
+int typed_save(const struct typed_history *h, const char *path)
 {
     struct buf b;
     size_t i;
     int rv;
 
-    buf_init(&b, HISTORY_FILE_MAX);
+    buf_init(&b, TYPED_FILE_MAX);
     for (i = 0; i < h->count; i++) {
         buf_append_text(&b, h->lines[i]);
         buf_append_text(&b, "\n");
