@@ -60,6 +60,7 @@ static const struct field fields[] = {
     FIELD(32, BLOB, box, COMMAND_TEXT_MAX),
     FIELD(33, BLOB, box_spare, COMMAND_TEXT_MAX),
     FIELD(34, TEXT, signer, COMMAND_TEXT_MAX),
+    FIELD(40, INT, is_restored, 8),
 };
 
 enum { FIELDS = sizeof(fields) / sizeof(fields[0]) };

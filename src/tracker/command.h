@@ -82,6 +82,7 @@ struct command {
     int64_t piece_length;         /* bytes */
     int64_t pieces;
     int64_t is_directory;
+    int64_t is_restored; /* the item is brought back by a holder */
     int64_t role;        /* enum role */
     int64_t quota_bytes; /* new quota; with a new item: that of its publisher */
     int64_t quota_items;

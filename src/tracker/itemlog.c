@@ -13,14 +13,14 @@
 struct changed {
     TAILQ_ENTRY(changed) link;
     uint64_t revision;
-    char name[];
+    char hash[];
 };
 
 TAILQ_HEAD(changes, changed);
 
 struct itemlog_group {
     struct changes list; /* the last change comes last */
-    struct map *names;   /* -> struct changed, of the list */
+    struct map *hashes;  /* -> struct changed, of the list */
     uint64_t floor;      /* what changed up to here is forgotten */
 };
 
@@ -44,7 +44,7 @@ static void history_free(void *value)
 {
     struct itemlog_group *h = value;
 
-    map_free(h->names, free);
+    map_free(h->hashes, free);
     free(h);
 }
 
@@ -69,7 +69,7 @@ static struct itemlog_group *history_of(struct itemlog *l, const char *group_id)
 
     if (h == NULL) {
         h = mem_calloc(1, sizeof(*h));
-        h->names = map_new();
+        h->hashes = map_new();
         h->floor = l->first;
         TAILQ_INIT(&h->list);
         map_put_text(l->groups, group_id, h);
@@ -83,25 +83,25 @@ static void forget_oldest(struct itemlog_group *h)
 
     h->floor = c->revision;
     TAILQ_REMOVE(&h->list, c, link);
-    free(map_remove_text(h->names, c->name));
+    free(map_remove_text(h->hashes, c->hash));
 }
 
-uint64_t itemlog_note(struct itemlog *l, const char *group_id, const char *name)
+uint64_t itemlog_note(struct itemlog *l, const char *group_id, const char *hash)
 {
     struct itemlog_group *h = history_of(l, group_id);
-    struct changed *c = map_get_text(h->names, name);
-    size_t size = strlen(name) + 1;
+    struct changed *c = map_get_text(h->hashes, hash);
+    size_t size = strlen(hash) + 1;
 
     if (c != NULL) {
         TAILQ_REMOVE(&h->list, c, link);
     } else {
         c = mem_alloc(sizeof(*c) + size);
-        memcpy(c->name, name, size);
-        map_put_text(h->names, name, c);
+        memcpy(c->hash, hash, size);
+        map_put_text(h->hashes, hash, c);
     }
     c->revision = ++l->last;
     TAILQ_INSERT_TAIL(&h->list, c, link);
-    if (map_count(h->names) > ITEMLOG_MAX) {
+    if (map_count(h->hashes) > ITEMLOG_MAX) {
         forget_oldest(h);
     }
     return c->revision;
@@ -117,7 +117,7 @@ void itemlog_drop_group(struct itemlog *l, const char *group_id)
 }
 
 bool itemlog_since(const struct itemlog *l, const char *group_id,
-                   uint64_t since, void (*cb)(void *arg, const char *name),
+                   uint64_t since, void (*cb)(void *arg, const char *hash),
                    void *arg)
 {
     const struct itemlog_group *h = map_get_text(l->groups, group_id);
@@ -129,7 +129,7 @@ bool itemlog_since(const struct itemlog *l, const char *group_id,
     }
     for (c = h == NULL ? NULL : TAILQ_LAST(&h->list, changes);
          c != NULL && c->revision > since; c = TAILQ_PREV(c, changes, link)) {
-        cb(arg, c->name);
+        cb(arg, c->hash);
     }
     return true;
 }

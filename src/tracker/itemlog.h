@@ -23,13 +23,13 @@ uint64_t itemlog_revision(const struct itemlog *l, const char *group_id);
 
 /* An item has changed, or is gone. Returns the new revision. */
 uint64_t itemlog_note(struct itemlog *l, const char *group_id,
-                      const char *name);
+                      const char *hash);
 void itemlog_drop_group(struct itemlog *l, const char *group_id);
 
-/* Show the names of all that changed after `since`, each once. False when that
+/* Show the hashes of all that changed after `since`, each once. False when that
  * is too long ago or never was: the whole list is needed. */
 bool itemlog_since(const struct itemlog *l, const char *group_id,
-                   uint64_t since, void (*cb)(void *arg, const char *name),
+                   uint64_t since, void (*cb)(void *arg, const char *hash),
                    void *arg);
 
 #endif /* P2P_TRACKER_ITEMLOG_H */

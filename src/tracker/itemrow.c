@@ -23,7 +23,8 @@ void itemrow_write_text(const char *text, struct buf *out)
 static void write_listing(const struct registry *r, const struct record_item *i,
                           struct buf *out)
 {
-    const struct record_listing *l = registry_listing(r, i->group_id, i->name);
+    const struct record_listing *l =
+        registry_listing(r, i->group_id, i->by_id, i->name);
 
     if (l != NULL) {
         buf_append_text(out, ",\"by\":");

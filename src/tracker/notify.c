@@ -44,8 +44,8 @@ struct notify {
 /* More than this many changes a second would make revisions meet. */
 enum {
     ITEMS_A_SECOND = 1000000,
-    NOTICE_MAX = 4 * 1024 * 1024,            /* more goes into the next one */
-    COUNTS_MAX = 2 * TEXT_COMPONENT_MAX + 32 /* of one, every byte quoted */
+    NOTICE_MAX = 4 * 1024 * 1024, /* more goes into the next one */
+    COUNTS_MAX = RECORD_HASH + 32 /* bytes of one */
 };
 
 struct notify *notify_new(struct registry *r, struct sessions *sessions,
@@ -396,18 +396,21 @@ static void begin_change(const struct record_group *g, uint64_t since,
 static void on_publish(struct notify *n, const struct command *c,
                        const struct record_group *g)
 {
-    const struct record_item *i = registry_item(n->registry, g->id, c->name);
+    const struct record_item *i = registry_item_hashed(n->registry, c->hash);
     uint64_t since = itemlog_revision(n->items, g->id);
     struct buf text;
     size_t length;
     char *line;
 
-    itemlog_note(n->items, g->id, c->name);
+    itemlog_note(n->items, g->id, c->hash);
     if (i == NULL) { /* a later command, whose notice comes, took it away */
         return;
     }
     buf_init(&text, NOTICE_MAX);
     begin_change(g, since, itemlog_revision(n->items, g->id), &text);
+    if (c->type == COMMAND_SIGN || c->is_restored) {
+        buf_append_text(&text, "\"again\":true,");
+    }
     itemrow_write(n->registry, n->swarmdb, i, &text);
     buf_append_text(&text, "}");
     line = jsonrpc_write_notification_text("item.published", &text, &length);
@@ -417,11 +420,10 @@ static void on_publish(struct notify *n, const struct command *c,
 
 static void on_unpublish(struct notify *n, const struct command *c,
                          const struct record_group *g,
-                         const struct effects *effects)
+                         const struct record_item *i)
 {
-    const struct record_item *i = effects->list[0].previous;
     uint64_t since = itemlog_revision(n->items, g->id);
-    uint64_t revision = itemlog_note(n->items, g->id, i->name);
+    uint64_t revision = itemlog_note(n->items, g->id, i->hash);
 
     drop_swarm(n, i);
     tell_group(n, g->id, ROLE_READER, "item.unpublished",
@@ -429,6 +431,25 @@ static void on_unpublish(struct notify *n, const struct command *c,
                          "since", (json_int_t)since, "revision",
                          (json_int_t)revision, "name", i->name, "hash", i->hash,
                          "by", user_name(n, c->actor_id)));
+}
+
+/* A new item may replace one. */
+static void on_items(struct notify *n, const struct command *c,
+                     const struct record_group *g,
+                     const struct effects *effects)
+{
+    for (size_t i = 0; i < effects->count; i++) {
+        const struct effect *f = &effects->list[i];
+        const struct record_item *old = f->previous;
+
+        if (f->kind == RECORD_ITEM && old != NULL &&
+            (c->type == COMMAND_UNPUBLISH || strcmp(old->hash, c->hash) != 0)) {
+            on_unpublish(n, c, g, old);
+        }
+    }
+    if (c->type != COMMAND_UNPUBLISH) {
+        on_publish(n, c, g);
+    }
 }
 
 /* Sessions that logged in with a token that is gone are anonymous again. */
@@ -525,10 +546,9 @@ void notify_applied(struct notify *n, const struct command *c,
     if (g == NULL) { /* deleted by a later command of the same transaction */
         return;
     }
-    if (c->type == COMMAND_PUBLISH || c->type == COMMAND_SIGN) {
-        on_publish(n, c, g);
-    } else if (c->type == COMMAND_UNPUBLISH) {
-        on_unpublish(n, c, g, effects);
+    if (c->type == COMMAND_PUBLISH || c->type == COMMAND_SIGN ||
+        c->type == COMMAND_UNPUBLISH) {
+        on_items(n, c, g, effects);
     } else {
         on_membership(n, c, g);
     }
@@ -645,10 +665,10 @@ static void add_counts(void *arg, const uint8_t hash[SWARMDB_HASH])
     if (buf_length(&r->text) == 0) {
         r->since = itemlog_revision(n->items, i->group_id);
     }
-    itemlog_note(n->items, i->group_id, i->name);
+    itemlog_note(n->items, i->group_id, i->hash);
     swarmdb_counts(n->swarmdb, hash, &seeders, &leechers);
     buf_append_text(&r->text, buf_length(&r->text) == 0 ? "" : ",");
-    itemrow_write_text(i->name, &r->text);
+    itemrow_write_text(i->hash, &r->text);
     buf_printf(&r->text, ":[%u,%u]", seeders, leechers);
 }
 

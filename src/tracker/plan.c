@@ -564,13 +564,6 @@ static int plan_publish(struct plan *p)
     if (!has_parts(p)) {
         return err_set(p->e, P2P_ENOENT, "a part of the manifest is missing");
     }
-    if (registry_item(p->r, c->group_id, c->name) != NULL) {
-        return err_set(p->e, P2P_EEXIST,
-                       "the group has an item of this name already");
-    }
-    if (registry_item_hashed(p->r, c->hash) != NULL) {
-        return err_set(p->e, P2P_EEXIST, "this item is published already");
-    }
     if (registry_group_count(p->r, c->group_id, RECORD_ITEM) >=
         PLAN_ITEMS_PER_GROUP) {
         return err_set(p->e, P2P_EFULL, "the group has %d items already",
@@ -591,9 +584,7 @@ static int plan_publish(struct plan *p)
     record_set_blob(&i->parts, c->parts.data, c->parts.size);
     effects_put(p->out, RECORD_ITEM, i);
     set_outcome(p, c->hash);
-    return p->group->roster == NULL
-               ? 0
-               : plan_listing_put(p->r, i, c, p->out, p->e);
+    return plan_listing_put(p->r, i, c, p->out, p->e);
 }
 
 static int plan_sign(struct plan *p)
@@ -602,26 +593,26 @@ static int plan_sign(struct plan *p)
 
     set_outcome(p, p->c->hash);
     return i == NULL ? err_set(p->e, P2P_ENOENT, "no such item")
-                     : plan_listing_put(p->r, i, p->c, p->out, p->e);
+                     : plan_listing_renew(p->r, i, p->c, p->out, p->e);
 }
 
 static int plan_unpublish(struct plan *p)
 {
+    const struct command *c = p->c;
     const struct record_item *i =
-        registry_item(p->r, p->c->group_id, text_or_empty(p->c->name));
+        c->hash[0] != '\0'
+            ? registry_item_hashed(p->r, c->hash)
+            : registry_item(p->r, c->group_id, text_or_empty(c->name));
 
-    /* By its hash, too: another one may have got the name meanwhile. */
-    if (i == NULL ||
-        (p->c->hash[0] != '\0' && strcmp(i->hash, p->c->hash) != 0)) {
+    if (i == NULL || strcmp(i->group_id, c->group_id) != 0 ||
+        strcmp(i->name, text_or_empty(c->name)) != 0) {
         return err_set(p->e, P2P_ENOENT, "no such item");
     }
-    if (p->role < ROLE_ADMIN && strcmp(i->publisher_id, p->c->actor_id) != 0 &&
-        !plan_listing_is_by(p->r, i, p->c->actor_id)) {
+    if (p->role < ROLE_ADMIN && !plan_listing_is_by(p->r, i, c->actor_id)) {
         return err_set(p->e, P2P_EACCES,
                        "only the publisher, an admin or the owner may do this");
     }
-    effects_drop(p->out, RECORD_ITEM, i);
-    plan_listing_drop(p->r, i, p->out);
+    plan_listing_withdraw(p->r, i, c, p->out);
     return 0;
 }
 

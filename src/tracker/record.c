@@ -66,7 +66,8 @@ static const struct record_column item_columns[] = {
     COLUMN(item, ID, publisher_id),  COLUMN(item, INT, time),
     COLUMN(item, INT, is_directory), COLUMN(item, INT, piece_length),
     COLUMN(item, INT, pieces),       STORED(item, BLOB, info),
-    STORED(item, BLOB, layers),      COLUMN(item, BLOB, parts)};
+    STORED(item, BLOB, layers),      COLUMN(item, BLOB, parts),
+    COLUMN(item, ID, by_id)};
 
 static const struct record_column part_columns[] = {
     COLUMN(part, HASH, hash), COLUMN(part, ID, user_id),
@@ -79,10 +80,11 @@ static const struct record_column entry_columns[] = {
     COLUMN(entry, TEXT, signature),  STORED(entry, BLOB, text)};
 
 static const struct record_column listing_columns[] = {
-    COLUMN(listing, ID, group_id),   COLUMN(listing, TEXT, name),
-    COLUMN(listing, ID, by_id),      COLUMN(listing, INT, serial),
-    COLUMN(listing, INT, entries),   COLUMN(listing, TEXT, signer),
-    COLUMN(listing, TEXT, signature)};
+    COLUMN(listing, ID, group_id),    COLUMN(listing, TEXT, name),
+    COLUMN(listing, ID, by_id),       COLUMN(listing, INT, serial),
+    COLUMN(listing, INT, entries),    COLUMN(listing, TEXT, signer),
+    COLUMN(listing, TEXT, signature), COLUMN(listing, HASH, hash),
+    COLUMN(listing, INT, withdrawn)};
 
 static const struct record_column ban_columns[] = {COLUMN(ban, ID, id),
                                                    COLUMN(ban, INT, time)};
@@ -112,14 +114,14 @@ static const struct record_table tables[RECORD_KINDS] = {
     [RECORD_DENY] = {"denies", sizeof(struct record_deny), 2,
                      sizeof(deny_columns) / sizeof(deny_columns[0]),
                      deny_columns},
-    [RECORD_ITEM] = TABLE(item, 2),
+    [RECORD_ITEM] = TABLE(item, 3),
     [RECORD_SERIAL] = TABLE(serial, 1),
     [RECORD_OP] = TABLE(op, 2),
     [RECORD_PART] = TABLE(part, 1),
     [RECORD_ENTRY] = {"entries", sizeof(struct record_entry), 2,
                       sizeof(entry_columns) / sizeof(entry_columns[0]),
                       entry_columns},
-    [RECORD_LISTING] = TABLE(listing, 2),
+    [RECORD_LISTING] = TABLE(listing, 3),
     [RECORD_BAN] = TABLE(ban, 1),
 };
 
@@ -226,6 +228,11 @@ void record_key(enum record_kind kind, const void *record,
 
     if (t->key_columns == 1) {
         snprintf(out, RECORD_KEY_MAX, "%s", column_text(&t->column[0], record));
+    } else if (t->key_columns == 3) {
+        snprintf(out, RECORD_KEY_MAX, "%s/%s/%s",
+                 column_text(&t->column[0], record),
+                 column_text(&t->column[1], record),
+                 column_text(&t->column[2], record));
     } else if (t->column[1].type == RECORD_T_INT) {
         snprintf(out, RECORD_KEY_MAX, "%s/%" PRId64,
                  column_text(&t->column[0], record),

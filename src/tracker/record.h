@@ -149,7 +149,8 @@ struct record_item {
     char *name;
     char hash[RECORD_HASH];
     int64_t size;
-    char publisher_id[RECORD_ID];
+    char publisher_id[RECORD_ID]; /* who brought it: it counts for his quota */
+    char by_id[RECORD_ID];        /* as in its listing */
     int64_t time;
     int64_t is_directory;
     int64_t piece_length;
@@ -187,6 +188,8 @@ struct record_listing {
     char group_id[RECORD_ID];
     char *name;            /* of the item */
     char by_id[RECORD_ID]; /* who shared it first */
+    char hash[RECORD_HASH];
+    int64_t withdrawn; /* when its item was; 0: that is there */
     int64_t serial;
     int64_t entries; /* that the signer knew */
     char *signer;

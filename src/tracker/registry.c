@@ -213,7 +213,8 @@ struct record_place {
     const char *key_of_user;
 };
 
-static struct record_place place_of(enum record_kind kind, const void *record)
+static struct record_place place_of(enum record_kind kind, const void *record,
+                                    char key[RECORD_KEY_MAX])
 {
     struct record_place p = {NULL, NULL, NULL, NULL};
 
@@ -258,7 +259,7 @@ static struct record_place place_of(enum record_kind kind, const void *record)
         const struct record_item *i = record;
 
         p.group_id = i->group_id;
-        p.key_in_group = i->name;
+        p.key_in_group = i->hash;
         p.user_id = i->publisher_id;
         p.key_of_user = i->hash;
         break;
@@ -276,7 +277,8 @@ static struct record_place place_of(enum record_kind kind, const void *record)
         const struct record_listing *l = record;
 
         p.group_id = l->group_id;
-        p.key_in_group = l->name;
+        record_key(kind, l, key);
+        p.key_in_group = key;
         break;
     }
     case RECORD_USER:
@@ -350,7 +352,8 @@ static const char *key_of(enum record_kind kind, const void *record)
 
 static void index_add(struct registry *r, enum record_kind kind, void *record)
 {
-    struct record_place p = place_of(kind, record);
+    char key[RECORD_KEY_MAX];
+    struct record_place p = place_of(kind, record, key);
     uint8_t number[8] = {0};
     char *text;
     struct map *extra = extra_index(r, kind, record, &text, number);
@@ -387,7 +390,8 @@ static void index_add(struct registry *r, enum record_kind kind, void *record)
 static void index_remove(struct registry *r, enum record_kind kind,
                          const void *record)
 {
-    struct record_place p = place_of(kind, record);
+    char key[RECORD_KEY_MAX];
+    struct record_place p = place_of(kind, record, key);
     uint8_t number[8] = {0};
     char *text;
     struct map *extra = extra_index(r, kind, record, &text, number);
@@ -663,7 +667,18 @@ const struct record_deny *registry_deny(const struct registry *r,
 const struct record_item *registry_item(const struct registry *r,
                                         const char *group_id, const char *name)
 {
-    return get(r, RECORD_ITEM, group_id, name);
+    const struct record_item *i, *found = NULL;
+    size_t cursor = 0;
+
+    while ((i = registry_group_next(r, group_id, RECORD_ITEM, &cursor))) {
+        if (strcmp(i->name, name) == 0) {
+            if (found != NULL) {
+                return NULL;
+            }
+            found = i;
+        }
+    }
+    return found;
 }
 
 const struct record_item *registry_item_hashed(const struct registry *r,
@@ -674,9 +689,13 @@ const struct record_item *registry_item_hashed(const struct registry *r,
 
 const struct record_listing *registry_listing(const struct registry *r,
                                               const char *group_id,
+                                              const char *by_id,
                                               const char *name)
 {
-    return get(r, RECORD_LISTING, group_id, name);
+    char key[RECORD_KEY_MAX];
+
+    snprintf(key, sizeof(key), "%s/%s/%s", group_id, name, by_id);
+    return map_get_text(r->all[RECORD_LISTING], key);
 }
 
 const struct record_ban *registry_ban(const struct registry *r, const char *id)

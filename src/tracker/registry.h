@@ -103,12 +103,14 @@ const struct record_rejection *registry_rejection(const struct registry *r,
 const struct record_deny *registry_deny(const struct registry *r,
                                         const char *group_id,
                                         const char *user_id);
+/* The only one of this name; it walks all of the group. */
 const struct record_item *registry_item(const struct registry *r,
                                         const char *group_id, const char *name);
 const struct record_item *registry_item_hashed(const struct registry *r,
                                                const char *hash);
 const struct record_listing *registry_listing(const struct registry *r,
                                               const char *group_id,
+                                              const char *by_id,
                                               const char *name);
 const struct record_ban *registry_ban(const struct registry *r, const char *id);
 const struct record_serial *registry_serial(const struct registry *r,

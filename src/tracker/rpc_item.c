@@ -147,14 +147,11 @@ static int check_root(const struct command *command, const char *root_pem,
     return 0;
 }
 
-/* In a group with a history the signature of a member makes it an item. */
+/* The signature of a member makes it an item. */
 static int take_listing(struct call *c, struct command *command)
 {
     const char *text = NULL, *signer = NULL, *signature = NULL;
 
-    if (c->group->roster == NULL) {
-        return 0;
-    }
     if (jsonrpc_get_text(c->params, "listing", true, LISTING_TEXT_MAX, &text,
                          &c->error) < 0 ||
         jsonrpc_get_text(c->params, "signer", true, PUBKEY_SIZE, &signer,
@@ -163,6 +160,7 @@ static int take_listing(struct call *c, struct command *command)
                          &signature, &c->error) < 0) {
         return c->error.code;
     }
+    command->is_restored = json_is_true(json_object_get(c->params, "restore"));
     command->text = mem_strdup(text);
     command->signer = mem_strdup(signer);
     command->signature = mem_strdup(signature);
@@ -429,7 +427,7 @@ int rpc_item_unpublish(struct call *c, json_t **result)
 struct item_rows {
     struct call *call;
     unsigned count;
-    struct buf removed; /* names, as members of a list */
+    struct buf removed; /* hashes, as members of a list */
 };
 
 static void add_row(struct item_rows *r, const struct record_item *i)
@@ -441,18 +439,18 @@ static void add_row(struct item_rows *r, const struct record_item *i)
     buf_append_text(r->call->text, "}");
 }
 
-static void add_changed(void *arg, const char *name)
+static void add_changed(void *arg, const char *hash)
 {
     struct item_rows *r = arg;
     const struct record_item *i =
-        registry_item(r->call->rpc->registry, r->call->group->id, name);
+        registry_item_hashed(r->call->rpc->registry, hash);
 
-    if (i != NULL) {
+    if (i != NULL && strcmp(i->group_id, r->call->group->id) == 0) {
         add_row(r, i);
         return;
     }
     buf_append_text(&r->removed, buf_length(&r->removed) == 0 ? "" : ",");
-    itemrow_write_text(name, &r->removed);
+    itemrow_write_text(hash, &r->removed);
 }
 
 static void add_all(struct item_rows *r)

@@ -278,8 +278,7 @@ int reader_item(struct reader *r, const struct record_item *item,
                 struct record_blob *info, struct record_blob *layers,
                 struct err *e)
 {
-    const struct record_item *i =
-        registry_item(written, item->group_id, item->name);
+    const struct record_item *i = registry_item_hashed(written, item->hash);
 
     (void)r;
     if (i == NULL) {

@@ -605,7 +605,7 @@ static int sign(struct fixture *f, enum command_type type, const char *hash,
     memcpy(l.by, by->card.id, sizeof(l.by));
     memcpy(l.hash, hash, sizeof(l.hash));
     listing_sign(&l, signer->key);
-    memcpy(c->actor_id, f->people[0]->card.id, RECORD_ID);
+    memcpy(c->actor_id, signer->card.id, RECORD_ID);
     memcpy(c->group_id, l.group, RECORD_ID - 1);
     memcpy(c->hash, HASH, sizeof(HASH));
     c->name = mem_strdup("film");
@@ -647,13 +647,80 @@ static void listing_signer_decides(void **state)
     assert_int_equal(sign(f, COMMAND_SIGN, HASH, alice, alice, 4), P2P_EINVAL);
     assert_int_equal(sign(f, COMMAND_SIGN, HASH, bob, alice, 4), 0);
     assert_agree_after_restart(f);
-    l = registry_listing(f->registry, group_of(f)->id, "film");
+    l = registry_listing(f->registry, group_of(f)->id, bob->card.id, "film");
     assert_string_equal(l->signer, alice->card.key);
     assert_string_equal(l->by_id, bob->card.id);
     assert_int_equal(
         act(f, people_entry(f->h, alice->master, ENTRY_DELETE, NULL)), 0);
     assert_int_equal(registry_count(f->registry, RECORD_ITEM), 0);
     assert_int_equal(registry_count(f->registry, RECORD_LISTING), 0);
+}
+
+/* A "film" whose hash begins with the digit `version`, which is its serial. */
+static int film(struct fixture *f, enum command_type type, bool is_restored,
+                int by, int signer, int version)
+{
+    struct command *c = command_new(type, f->now);
+    struct listing l = {.name = "film", .hash = HASH, .serial = version};
+
+    l.hash[0] = (char)('0' + version);
+    memcpy(l.group, f->h->roster->group, sizeof(l.group));
+    memcpy(l.by, f->people[by]->card.id, sizeof(l.by));
+    listing_sign(&l, f->people[signer]->key);
+    memcpy(c->actor_id, f->people[signer]->card.id, RECORD_ID);
+    memcpy(c->group_id, l.group, RECORD_ID - 1);
+    memcpy(c->hash, l.hash, sizeof(l.hash));
+    c->name = mem_strdup(l.name);
+    c->is_restored = is_restored;
+    record_set_blob(&c->blob, "info", 4);
+    c->text = listing_text(&l);
+    c->signer = mem_strdup(l.signer);
+    c->signature = mem_strdup(l.signature);
+    ledger_submit(f->ledger, c, on_done, f);
+    ledger_settle(f->ledger);
+    return f->code;
+}
+
+static void listing_one_for_each_person_and_name(void **state)
+{
+    struct fixture *f = *state;
+
+    make_group(f);
+    add(f, 1, "member");
+    assert_int_equal(film(f, COMMAND_PUBLISH, false, 0, 0, 1), 0);
+    assert_int_equal(film(f, COMMAND_PUBLISH, false, 0, 0, 2), P2P_EEXIST);
+    assert_int_equal(film(f, COMMAND_PUBLISH, false, 1, 1, 1), P2P_EEXIST);
+    assert_int_equal(film(f, COMMAND_PUBLISH, false, 1, 1, 2), 0);
+    /* Nobody takes over what another one stands for. */
+    assert_int_equal(film(f, COMMAND_PUBLISH, true, 0, 1, 3), P2P_EEXIST);
+    assert_int_equal(film(f, COMMAND_SIGN, false, 0, 1, 1), P2P_EEXIST);
+    assert_int_equal(film(f, COMMAND_UNPUBLISH, false, 0, 1, 1), P2P_EACCES);
+    /* What no longer counts is in nobody's way. */
+    person_new_password(f->people[1]);
+    assert_int_equal(act(f, people_entry(f->h, f->people[1]->key, ENTRY_CARD,
+                                         f->people[1]->card_base64,
+                                         f->people[1]->signature, NULL)),
+                     0);
+    assert_int_equal(film(f, COMMAND_UNPUBLISH, false, 0, 0, 1), 0);
+    assert_int_equal(film(f, COMMAND_PUBLISH, false, 0, 0, 2), 0);
+    assert_agree_after_restart(f);
+    assert_int_equal(registry_count(f->registry, RECORD_ITEM), 1);
+    assert_int_equal(registry_count(f->registry, RECORD_LISTING), 1);
+}
+
+static void listing_brought_back_unless_withdrawn(void **state)
+{
+    struct fixture *f = *state;
+
+    make_group(f);
+    assert_int_equal(film(f, COMMAND_PUBLISH, true, 0, 0, 1), 0);
+    assert_int_equal(film(f, COMMAND_PUBLISH, true, 0, 0, 2), 0);
+    assert_int_equal(registry_count(f->registry, RECORD_ITEM), 1);
+    assert_int_equal(film(f, COMMAND_PUBLISH, true, 0, 0, 1), P2P_EVERIFY);
+    assert_int_equal(film(f, COMMAND_UNPUBLISH, false, 0, 0, 2), 0);
+    assert_agree_after_restart(f);
+    assert_int_equal(film(f, COMMAND_PUBLISH, true, 0, 0, 2), P2P_EVERIFY);
+    assert_int_equal(film(f, COMMAND_PUBLISH, false, 0, 0, 2), 0);
 }
 
 #define ON_STAGE(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
@@ -670,6 +737,8 @@ int main(void)
         ON_STAGE(history_member_has_a_limit),
         ON_STAGE(history_only_entries_count),
         ON_STAGE(listing_signer_decides),
+        ON_STAGE(listing_one_for_each_person_and_name),
+        ON_STAGE(listing_brought_back_unless_withdrawn),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -42,6 +42,7 @@ static const char *const sentences[] = {
     N_("the item is not valid"),
     N_("the group has an item of this name already"),
     N_("this item is published already"),
+    N_("the file was withdrawn or replaced"),
     N_("the group has %d items already"),
     N_("the account is locked"),
     N_("your quota on this tracker is used up"),
