@@ -10,6 +10,7 @@
 
 #include "tracker/ledger.h"
 #include "util/clock.h"
+#include "util/hex.h"
 #include "util/mem.h"
 #include "util/text.h"
 #include "wire/jsonrpc.h"
@@ -68,8 +69,6 @@ struct call_later *call_defer(struct call *c)
 static void later_free(struct call_later *later)
 {
     json_decref(later->id);
-    free(later->text);
-    mem_free_secret(later->secret);
     free(later);
 }
 
@@ -138,8 +137,7 @@ static void on_done(void *arg, int code, const char *outcome, const char *text)
     } else if (later->finish != NULL && s != NULL) {
         call_later_result(later, later->finish(later, s, outcome));
     } else {
-        call_later_result(later,
-                          call_outcome(later->rpc, later->writes, outcome));
+        call_later_result(later, call_outcome(later->writes, outcome));
     }
 }
 
@@ -154,21 +152,9 @@ int call_submit(struct call *c, struct command *command)
     return CALL_LATER;
 }
 
-json_t *call_outcome(const struct rpc *r, enum command_type type,
-                     const char *outcome)
+json_t *call_outcome(enum command_type type, const char *outcome)
 {
-    const struct record_group *g;
-
     switch ((int)type) {
-    case COMMAND_USER_CREATE:
-        return json_pack("{s:s}", "user_id", outcome);
-    case COMMAND_GROUP_CREATE:
-        g = registry_group(r->registry, outcome);
-        if (g == NULL) { /* deleted since: a late retry */
-            return json_pack("{s:s}", "group_id", outcome);
-        }
-        return json_pack("{s:s, s:s, s:s}", "group", g->name, "group_id", g->id,
-                         "root", g->root_pem);
     case COMMAND_WRITE:
         return json_pack("{s:s}", "hash", outcome);
     case COMMAND_JOIN:
@@ -246,6 +232,21 @@ const struct record_user *call_user(struct call *c)
         call_refuse(c, P2P_ENOENT, "no such user");
     }
     return u;
+}
+
+int call_group_id(struct call *c, char out[RECORD_ID])
+{
+    uint8_t id[(RECORD_ID - 1) / 2];
+
+    memset(out, 0, RECORD_ID);
+    if (json_object_get(c->params, "group_id") == NULL) {
+        return 0;
+    }
+    if (jsonrpc_get_hex(c->params, "group_id", id, sizeof(id), &c->error) < 0) {
+        return c->error.code;
+    }
+    hex_encode(id, sizeof(id), out);
+    return 0;
 }
 
 const char *call_user_name(const struct rpc *r, const char *user_id)

@@ -3,8 +3,8 @@
  *
  * The dispatcher (tracker/rpc.c) has checked the session, the group and the
  * role before a handler sees the call; handlers answer at once, or return
- * CALL_LATER and the answer comes when the command is on disk or the password
- * is hashed. A session that ended meanwhile gets no answer.
+ * CALL_LATER and the answer comes when the command is on disk or a worker
+ * is done. A session that ended meanwhile gets no answer.
  */
 #ifndef P2P_TRACKER_CALL_H
 #define P2P_TRACKER_CALL_H
@@ -20,7 +20,7 @@
 #include "util/err.h"
 
 struct buf;
-struct groupkey_signer;
+struct delivery;
 struct ledger;
 struct notify;
 struct reader;
@@ -33,10 +33,9 @@ struct writer;
 enum { CALL_LATER = 1 };
 
 enum {
-    CALL_INTERVAL = 600,          /* seconds between announces: sessions tell of
-                                     changes themselves, this only heals */
-    CALL_TOKEN_LIFE = 30 * 86400, /* seconds; prolonged when half is over */
-    CALL_CLUSTER_KEY = 32
+    CALL_INTERVAL = 600, /* seconds between announces: sessions tell of
+                            changes themselves, this only heals */
+    CALL_DELIVERIES = 16,
 };
 
 /* What an account may take; settings of the operator. 0: no limit. */
@@ -60,18 +59,16 @@ struct rpc {
     struct swarmdb *swarmdb;
     struct sessions *sessions;
     struct throttle *throttle;
-    struct worker *hasher; /* of passwords */
     struct worker *parser; /* of long lines */
     struct worker *loader; /* of manifests; the reader belongs to it */
     struct reader *reader;
-    struct worker *checker; /* of manifests in parts, with a reader of its own:
-                               that may take seconds */
+    struct worker *checker; /* of manifests in parts and of histories, with a
+                               reader of its own: that may take seconds */
     struct reader *part_reader;
+    struct delivery *deliveries[CALL_DELIVERIES]; /* that wait for a page */
     struct notify *notify;
-    struct groupkey_signer *signer;
-    uint8_t cluster_key[CALL_CLUSTER_KEY]; /* seals the keys of group roots */
-    char pin[65];                          /* of the tracker, hex */
-    int64_t started_ms;                    /* monotonic */
+    char pin[65];       /* of the tracker, hex */
+    int64_t started_ms; /* monotonic */
     int64_t cert_until; /* end of the own certificate, since 1970 */
     struct meter meter;
     uint64_t requests;
@@ -117,11 +114,6 @@ struct call_later {
     json_t *(*finish)(struct call_later *later, struct session *s,
                       const char *outcome);
     char op[RECORD_ID];
-    char user_id[RECORD_ID];
-    char group_id[RECORD_ID];
-    char *text;   /* owned */
-    char *secret; /* owned, wiped */
-    int64_t number;
 };
 
 /* Say no: a code with a sentence as by printf; returns the code. */
@@ -156,8 +148,7 @@ void call_later_result(struct call_later *later, json_t *result);
 void call_later_line(struct call_later *later, char *line, size_t length);
 
 /* The usual result of a write with this outcome. */
-json_t *call_outcome(const struct rpc *r, enum command_type type,
-                     const char *outcome);
+json_t *call_outcome(enum command_type type, const char *outcome);
 
 /* Send an answer; `result` is taken. */
 void call_answer(struct rpc *r, struct session *s, json_t *id, json_t *result);
@@ -178,6 +169,9 @@ int call_page(struct call *c, enum record_kind kind, const char *name,
 
 /* The user of parameter "user", or NULL with the call refused. */
 const struct record_user *call_user(struct call *c);
+
+/* Parameter "group_id"; "" when it is absent. 0, or the call is refused. */
+int call_group_id(struct call *c, char out[RECORD_ID]);
 
 /* Name of a user for people; "" for an id that is not known. */
 const char *call_user_name(const struct rpc *r, const char *user_id);

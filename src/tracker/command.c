@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "trust/roster.h"
 #include "util/buf.h"
 #include "util/err.h"
 #include "util/mem.h"
@@ -31,21 +32,16 @@ static const struct field fields[] = {
     FIELD(3, ID, actor_id, 32),
     FIELD(4, ID, user_id, 32),
     FIELD(5, ID, group_id, 32),
-    FIELD(6, ID, serial, 32),
-    FIELD(7, HASH, token, 64),
     FIELD(8, HASH, hash, 64),
     FIELD(9, TEXT, name, COMMAND_TEXT_MAX),
     FIELD(10, TEXT, text, COMMAND_TEXT_MAX),
-    FIELD(11, TEXT, password, COMMAND_TEXT_MAX),
     FIELD(12, TEXT, root_pem, COMMAND_TEXT_MAX),
     FIELD(13, BLOB, blob, COMMAND_BLOB_MAX),
     FIELD(14, BLOB, layers, COMMAND_BLOB_MAX),
-    FIELD(15, INT, until, 8),
     FIELD(16, INT, size, 8),
     FIELD(17, INT, piece_length, 8),
     FIELD(18, INT, pieces, 8),
     FIELD(19, INT, is_directory, 8),
-    FIELD(20, INT, role, 8),
     FIELD(21, INT, quota_bytes, 8),
     FIELD(22, INT, quota_items, 8),
     FIELD(23, INT, group_bytes, 8),
@@ -61,28 +57,18 @@ static const struct field fields[] = {
     FIELD(33, BLOB, box_spare, COMMAND_TEXT_MAX),
     FIELD(34, TEXT, signer, COMMAND_TEXT_MAX),
     FIELD(40, INT, is_restored, 8),
+    FIELD(41, INT, from, 8),
 };
 
 enum { FIELDS = sizeof(fields) / sizeof(fields[0]) };
 
 static const char *const words[COMMAND_TYPES] = {
     [COMMAND_NONE] = "none",
-    [COMMAND_USER_CREATE] = "user.create",
-    [COMMAND_TOKEN_PUT] = "token.put",
-    [COMMAND_TOKEN_DROP] = "token.drop",
-    [COMMAND_PASSWD] = "user.passwd",
-    [COMMAND_GROUP_CREATE] = "group.create",
     [COMMAND_JOIN] = "group.join",
-    [COMMAND_ACCEPT] = "group.accept",
     [COMMAND_REJECT] = "group.reject",
     [COMMAND_LEAVE] = "group.leave",
-    [COMMAND_SET_ROLE] = "group.set_role",
-    [COMMAND_TRANSFER] = "group.transfer",
-    [COMMAND_REMOVE] = "group.remove_member",
-    [COMMAND_GROUP_DELETE] = "group.delete",
     [COMMAND_PUBLISH] = "item.publish",
     [COMMAND_UNPUBLISH] = "item.unpublish",
-    [COMMAND_SERIAL] = "serial.put",
     [COMMAND_EXPIRE] = "expire",
     [COMMAND_LOCK] = "user.lock",
     [COMMAND_UNLOCK] = "user.unlock",
@@ -116,16 +102,35 @@ void command_free(struct command *c)
     }
     free(c->name);
     free(c->text);
+    free(c->root_pem);
     free(c->signer);
     free(c->signature);
-    mem_free_secret(c->password);
-    free(c->root_pem);
     free(c->blob.data);
     free(c->layers.data);
     free(c->parts.data);
     free(c->box.data);
     free(c->box_spare.data);
+    roster_free(c->common);
     free(c);
+}
+
+static const char *next_string(const struct record_blob *b, size_t *at)
+{
+    const char *text = *at < b->size ? (const char *)b->data + *at : NULL;
+
+    if (text == NULL || memchr(text, '\0', b->size - *at) == NULL) {
+        return NULL;
+    }
+    *at += strlen(text) + 1;
+    return text;
+}
+
+bool command_next_entry(const struct command *c, struct command_entry *n)
+{
+    n->number = n->next == 0 ? c->from : n->number + 1;
+    n->text = next_string(&c->blob, &n->next);
+    n->signature = next_string(&c->blob, &n->next);
+    return n->signature != NULL;
 }
 
 static void *field_at(const struct field *f, const struct command *c)

@@ -3,13 +3,11 @@
 
 #include "tracker/keys.h"
 
-#include <assert.h>
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
-#include "crypto/random.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -95,30 +93,6 @@ static int open_cert(const char *dir, struct keys *k, struct err *e)
     return rv;
 }
 
-static int open_cluster_key(const char *dir, struct keys *k, struct err *e)
-{
-    char hex[2 * SEAL_KEY + 1];
-    char *text = NULL;
-    int rv = read_private(dir, "cluster.key", &text, e);
-
-    if (rv == P2P_ENOENT) {
-        random_fill(k->cluster_key, sizeof(k->cluster_key));
-        hex_encode(k->cluster_key, sizeof(k->cluster_key), hex);
-        rv = write_private(dir, "cluster.key", hex, e);
-        mem_wipe(hex, sizeof(hex));
-    } else if (rv == 0) {
-        assert(text != NULL);
-        text[strcspn(text, "\r\n")] = '\0';
-        rv = hex_decode(text, k->cluster_key, sizeof(k->cluster_key));
-        if (rv < 0) {
-            err_set(e, rv, "%s/cluster.key is not %d hexadecimal digits", dir,
-                    2 * SEAL_KEY);
-        }
-    }
-    mem_free_secret(text);
-    return rv;
-}
-
 int keys_open(const char *dir, struct keys *out, struct err *e)
 {
     uint8_t pin[CERT_PIN_SIZE];
@@ -131,9 +105,6 @@ int keys_open(const char *dir, struct keys *out, struct err *e)
     rv = open_key(dir, out, e);
     if (rv == 0) {
         rv = open_cert(dir, out, e);
-    }
-    if (rv == 0) {
-        rv = open_cluster_key(dir, out, e);
     }
     if (rv < 0) {
         keys_close(out);

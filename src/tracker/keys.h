@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* keys: the tracker's identity and its secrets, files of the data directory.
+/* keys: the tracker's identity, files of the data directory.
  *
  * tracker.key, tracker.crt  for TLS; clients pin the certificate
- * cluster.key               seals the keys of group roots in the database
  * Made on first start, mode 0600; looser files are refused, as ssh does.
  */
 #ifndef P2P_TRACKER_KEYS_H
@@ -11,14 +10,12 @@
 #include <stdint.h>
 
 #include "crypto/cert.h"
-#include "crypto/seal.h"
 
 struct err;
 
 struct keys {
     struct key *key;
     struct cert *cert;
-    uint8_t cluster_key[SEAL_KEY];
     char pin[2 * CERT_PIN_SIZE + 1]; /* hex */
 };
 

@@ -94,8 +94,6 @@ static void write_state(const struct rpc *r, struct buf *b)
           registry_count(g, RECORD_REQUEST));
     gauge(b, "p2p_tracker_items", "Published items.",
           registry_count(g, RECORD_ITEM));
-    gauge(b, "p2p_tracker_tokens", "Logins that have not ended.",
-          registry_count(g, RECORD_TOKEN));
     gauge(b, "p2p_tracker_manifest_bytes", "Size of all manifests.",
           (uint64_t)registry_stored(g));
     gauge(b, "p2p_tracker_manifest_limit_bytes", "What they may take.",

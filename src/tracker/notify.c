@@ -10,7 +10,6 @@
 
 #include "crypto/random.h"
 #include "tracker/command.h"
-#include "tracker/groupkey.h"
 #include "tracker/itemlog.h"
 #include "tracker/itemrow.h"
 #include "tracker/peercard.h"
@@ -36,7 +35,6 @@ struct notify {
     struct registry *registry;
     struct sessions *sessions;
     struct swarmdb *swarmdb;
-    struct notify_seal seal;
     struct itemlog *items;
     struct map *changed; /* group id -> struct presence */
 };
@@ -49,14 +47,13 @@ enum {
 };
 
 struct notify *notify_new(struct registry *r, struct sessions *sessions,
-                          struct swarmdb *swarmdb, struct notify_seal seal)
+                          struct swarmdb *swarmdb)
 {
     struct notify *n = mem_calloc(1, sizeof(*n));
 
     n->registry = r;
     n->sessions = sessions;
     n->swarmdb = swarmdb;
-    n->seal = seal;
     n->changed = map_new();
     /* Later starts begin higher, and no two trackers at the same number. */
     n->items = itemlog_new((uint64_t)clock_wall() * ITEMS_A_SECOND +
@@ -135,11 +132,10 @@ json_t *notify_member(const struct notify *n, const struct record_member *m)
     bool online = sessions_of_user(n->sessions, m->user_id) != NULL;
     int64_t seen = online ? 0 : sessions_seen(n->sessions, m->user_id);
     json_t *one =
-        json_pack("{s:s, s:s, s:s, s:I, s:b, s:s}", "user",
+        json_pack("{s:s, s:s, s:s, s:I, s:b}", "user",
                   registry_member_name(n->registry, m->group_id, m->user_id),
                   "user_id", m->user_id, "role", role_word((enum role)m->role),
-                  "since", (json_int_t)m->since, "online", (int)online, "key",
-                  registry_member_key(n->registry, m->group_id, m->user_id));
+                  "since", (json_int_t)m->since, "online", (int)online);
 
     if (seen > 0) {
         json_object_set_new(one, "seen", json_integer(seen));
@@ -158,34 +154,6 @@ size_t notify_online(const struct notify *n, const char *group_id)
         count += sessions_of_user(n->sessions, m->user_id) != NULL;
     }
     return count;
-}
-
-/* Tell what has become of up to two users, by their ids: they are new, have
- * another role, or are gone. */
-static void tell_changed(struct notify *n, const struct record_group *g,
-                         const char *one, const char *other)
-{
-    const char *const ids[] = {one, other};
-    json_t *changed = json_array();
-    json_t *notice = json_pack(
-        "{s:s, s:s, s:I, s:I, s:o}", "group", g->name, "owner",
-        user_name(n, g->owner_id), "members",
-        (json_int_t)registry_group_count(n->registry, g->id, RECORD_MEMBER),
-        "online", (json_int_t)notify_online(n, g->id), "changed", changed);
-    size_t i;
-
-    for (i = 0; i < 2 && ids[i] != NULL; i++) {
-        const struct record_member *m =
-            registry_member(n->registry, g->id, ids[i]);
-
-        if (m != NULL) {
-            json_array_append_new(changed, notify_member(n, m));
-        } else {
-            json_object_set_new(notice, "gone",
-                                json_string(user_name(n, ids[i])));
-        }
-    }
-    tell_group(n, g->id, ROLE_READER, "group.changed", notice);
 }
 
 /* ---- Leaving ------------------------------------------------------------ */
@@ -209,23 +177,6 @@ static void leave_swarms(struct notify *n, const char *group_id,
             }
         }
     }
-}
-
-static void on_departure(struct notify *n, const struct record_group *g,
-                         const char *user_id)
-{
-    const struct record_deny *d = registry_deny(n->registry, g->id, user_id);
-
-    leave_swarms(n, g->id, user_id);
-    if (d != NULL) {
-        tell_group(n, g->id, ROLE_READER, "group.deny",
-                   json_pack("{s:s, s:s, s:I, s:I, s:s*}", "group", g->name,
-                             "user_id", user_id, "since", (json_int_t)d->since,
-                             "epoch", (json_int_t)d->epoch, "signature",
-                             groupkey_sign_deny(n->seal.signer,
-                                                n->seal.cluster_key, g, d)));
-    }
-    tell_changed(n, g, user_id, NULL);
 }
 
 static void drop_swarm(struct notify *n, const struct record_item *i)
@@ -279,8 +230,18 @@ static void on_delete(struct notify *n, const struct effects *effects)
 
 /* ---- Commands ----------------------------------------------------------- */
 
-static void on_membership(struct notify *n, const struct command *c,
-                          const struct record_group *g)
+/* A request does not wait any more. */
+static void tell_decided(struct notify *n, const struct record_group *g,
+                         const char *user_id)
+{
+    json_t *notice = json_pack("{s:s}", "group", g->roster->name);
+
+    tell_user(n, user_id, "group.changed", json_incref(notice));
+    tell_group(n, g->id, ROLE_ADMIN, "group.changed", notice);
+}
+
+static void on_request(struct notify *n, const struct command *c,
+                       const struct record_group *g)
 {
     switch ((int)c->type) {
     case COMMAND_JOIN:
@@ -290,13 +251,6 @@ static void on_membership(struct notify *n, const struct command *c,
                              c->text == NULL ? "" : c->text, "time",
                              (json_int_t)c->time));
         break;
-    case COMMAND_ACCEPT:
-        tell_user(n, c->user_id, "group.accepted",
-                  json_pack("{s:s, s:s}", "group", g->name, "role",
-                            role_word(registry_role(n->registry, g->id,
-                                                    c->user_id))));
-        tell_changed(n, g, c->user_id, NULL);
-        break;
     case COMMAND_REJECT:
         tell_user(n, c->user_id, "group.rejected",
                   json_pack("{s:s, s:s}", "group", g->name, "reason",
@@ -305,21 +259,7 @@ static void on_membership(struct notify *n, const struct command *c,
                    json_pack("{s:s}", "group", g->name));
         break;
     case COMMAND_LEAVE:
-        on_departure(n, g, c->actor_id);
-        break;
-    case COMMAND_REMOVE:
-        tell_user(n, c->user_id, "group.removed",
-                  json_pack("{s:s}", "group", g->name));
-        on_departure(n, g, c->user_id);
-        break;
-    case COMMAND_GROUP_CREATE:
-        tell_changed(n, g, c->actor_id, NULL);
-        break;
-    case COMMAND_SET_ROLE:
-        tell_changed(n, g, c->user_id, NULL);
-        break;
-    case COMMAND_TRANSFER:
-        tell_changed(n, g, c->user_id, c->actor_id);
+        tell_decided(n, g, c->actor_id);
         break;
     default:
         break;
@@ -328,58 +268,63 @@ static void on_membership(struct notify *n, const struct command *c,
 
 /* ---- Histories ----------------------------------------------------------- */
 
-/* The members whose records an entry changed, or who are gone by it. */
-static void tell_members_changed(struct notify *n, const struct record_group *g,
-                                 const struct effects *effects)
+/* The notice of the command's entry with this number, else of its last one. */
+static json_t *entry_json(const struct command *c, int64_t number)
 {
-    size_t i;
+    struct command_entry n = {0}, found = {0};
 
-    for (i = 0; i < effects->count; i++) {
-        const struct effect *f = &effects->list[i];
-        const struct record_member *m = f->next != NULL ? f->next : f->previous;
+    while (command_next_entry(c, &n)) {
+        found = n;
+        if (n.number == number) {
+            break;
+        }
+    }
+    return json_pack("{s:s, s:I, s:s, s:s}", "group_id", c->group_id, "number",
+                     (json_int_t)found.number, "text", found.text, "signature",
+                     found.signature);
+}
 
-        if (f->kind != RECORD_MEMBER || m == NULL) {
-            continue;
-        }
-        if (f->next == NULL) {
-            leave_swarms(n, g->id, m->user_id);
-        }
-        tell_changed(n, g, m->user_id, NULL);
+/* Who is no member any more gets the entry that says so, and no later one. */
+static void on_member(struct notify *n, const struct command *c,
+                      const struct record_group *g, const struct effect *f)
+{
+    const struct record_member *m = f->next != NULL ? f->next : f->previous;
+
+    if (f->next == NULL) {
+        leave_swarms(n, g->id, m->user_id);
+        tell_user(
+            n, m->user_id, "group.entry",
+            entry_json(c, (int64_t)roster_left(g->roster, m->user_id) - 1));
+    } else if (f->previous == NULL &&
+               sessions_of_user(n->sessions, m->user_id) != NULL) {
+        notify_presence(n, m->user_id);
     }
 }
 
-/* An entry goes to all members, and to those who are none any more by it: only
- * the signed entry tells them so. */
+/* Members get the last entry, and ask for what they lack before it. */
 static void on_write(struct notify *n, const struct command *c,
                      const struct effects *effects)
 {
-    const struct record_entry *entry = effects->list[0].next;
-    const struct record_group *g = registry_group(n->registry, entry->group_id);
-    size_t length, i;
-    char *line = jsonrpc_write_notification(
-        "group.entry",
-        json_pack("{s:s, s:I, s:s%, s:s}", "group_id", entry->group_id,
-                  "number", (json_int_t)entry->number, "text", c->blob.data,
-                  c->blob.size, "signature", c->signature),
-        &length);
+    const struct record_group *g = registry_group(n->registry, c->group_id);
 
-    for (i = 0; i < effects->count; i++) {
-        const struct effect *f = &effects->list[i];
-        const struct record_member *m = f->previous;
-
-        if (f->kind == RECORD_MEMBER && f->next == NULL && m != NULL) {
-            sessions_send_user(n->sessions, m->user_id, line, length);
-        }
-    }
-    tell_members(n, entry->group_id, ROLE_READER, line, length);
     on_delete(n, effects);
-    if (g == NULL) { /* deleted by an operator in the same transaction */
-        return;
+    if (g == NULL || effects->count == 0 ||
+        effects->list[0].kind != RECORD_ENTRY) {
+        return; /* deleted in the same transaction, or nothing was new */
+    }
+    tell_group(n, g->id, ROLE_READER, "group.entry", entry_json(c, -1));
+    for (size_t i = 0; i < effects->count; i++) {
+        const struct effect *f = &effects->list[i];
+
+        if (f->kind == RECORD_MEMBER) {
+            on_member(n, c, g, f);
+        } else if (f->kind == RECORD_REQUEST) {
+            tell_decided(n, g,
+                         ((const struct record_request *)f->previous)->user_id);
+        }
     }
     if (g->roster->is_deleted) {
         itemlog_drop_group(n->items, g->id);
-    } else {
-        tell_members_changed(n, g, effects);
     }
 }
 
@@ -452,31 +397,6 @@ static void on_items(struct notify *n, const struct command *c,
     }
 }
 
-/* Sessions that logged in with a token that is gone are anonymous again. */
-static void on_tokens(struct notify *n, const struct effects *effects)
-{
-    size_t i;
-
-    for (i = 0; i < effects->count; i++) {
-        const struct effect *f = &effects->list[i];
-        const struct record_token *t = f->previous;
-        struct session *s;
-
-        if (f->kind != RECORD_TOKEN || f->next != NULL || t == NULL) {
-            continue;
-        }
-        s = sessions_of_user(n->sessions, t->user_id);
-        while (s != NULL) {
-            struct session *next = sessions_next_of_user(s);
-
-            if (strcmp(s->token, t->digest) == 0) {
-                notify_log_out(n, s);
-            }
-            s = next;
-        }
-    }
-}
-
 /* Who has the old key is out. */
 static void on_card(struct notify *n, const struct effects *effects)
 {
@@ -489,41 +409,12 @@ static void on_card(struct notify *n, const struct effects *effects)
     }
 }
 
-static void on_user_deleted(struct notify *n, const struct command *c,
-                            const struct effects *effects)
-{
-    size_t i;
-
-    on_delete(n, effects);
-    for (i = 0; i < effects->count; i++) {
-        const struct effect *f = &effects->list[i];
-        const struct record_member *m = f->previous;
-        const struct record_group *g =
-            f->kind == RECORD_MEMBER && f->next == NULL && m != NULL
-                ? registry_group(n->registry, m->group_id)
-                : NULL;
-
-        if (g != NULL && strcmp(m->user_id, c->user_id) == 0) {
-            on_departure(n, g, m->user_id);
-        }
-    }
-    sessions_dismiss(n->sessions, c->user_id, "the account was deleted");
-    on_tokens(n, effects);
-}
-
 void notify_applied(struct notify *n, const struct command *c,
                     const struct effects *effects)
 {
     const struct record_group *g = registry_group(n->registry, c->group_id);
 
     switch ((int)c->type) {
-    case COMMAND_TOKEN_PUT:
-    case COMMAND_TOKEN_DROP:
-    case COMMAND_PASSWD:
-    case COMMAND_EXPIRE:
-        on_tokens(n, effects);
-        return;
-    case COMMAND_GROUP_DELETE:
     case COMMAND_GROUP_DROP:
         on_delete(n, effects);
         return;
@@ -535,10 +426,9 @@ void notify_applied(struct notify *n, const struct command *c,
         return;
     case COMMAND_LOCK:
         sessions_dismiss(n->sessions, c->user_id, "the account was locked");
-        on_tokens(n, effects);
         return;
     case COMMAND_USER_DELETE:
-        on_user_deleted(n, c, effects);
+        sessions_dismiss(n->sessions, c->user_id, "the account was deleted");
         return;
     default:
         break;
@@ -550,7 +440,7 @@ void notify_applied(struct notify *n, const struct command *c,
         c->type == COMMAND_UNPUBLISH) {
         on_items(n, c, g, effects);
     } else {
-        on_membership(n, c, g);
+        on_request(n, c, g);
     }
 }
 

@@ -3,7 +3,7 @@
  *
  * Notices are made from the command and its effects, not from the session that
  * asked, so every tracker of a cluster can send them to its own sessions.
- * Revoked tokens end logins here, and removed members leave the swarms.
+ * New passwords end logins here, and removed members leave the swarms.
  */
 #ifndef P2P_TRACKER_NOTIFY_H
 #define P2P_TRACKER_NOTIFY_H
@@ -14,7 +14,6 @@
 
 struct command;
 struct effects;
-struct groupkey_signer;
 struct itemlog;
 struct notify;
 struct record_member;
@@ -24,15 +23,9 @@ struct sessions;
 struct swarmdb;
 struct swarmdb_notice;
 
-/* What signs deny entries. */
-struct notify_seal {
-    struct groupkey_signer *signer;
-    const uint8_t *cluster_key;
-};
-
 /* All are borrowed and outlive the result. */
 struct notify *notify_new(struct registry *r, struct sessions *sessions,
-                          struct swarmdb *swarmdb, struct notify_seal seal);
+                          struct swarmdb *swarmdb);
 void notify_free(struct notify *n); /* NULL is allowed. */
 
 /* A command is committed; `effects` still hold what was there before. */

@@ -18,25 +18,15 @@ struct registry;
 
 /* Quotas: each bounds what one account can make others store. */
 enum {
-    PLAN_GROUPS_PER_USER = 64,    /* owned */
-    PLAN_TOKENS_PER_USER = 64,    /* sessions that are logged in; the oldest
-                                     is forgotten */
-    PLAN_SERIALS_PER_USER = 1024, /* certificates that have not ended; the one
-                                     that ends first is forgotten */
-    PLAN_PENDING_PER_USER = 32,   /* requests to join */
+    PLAN_PENDING_PER_USER = 32, /* requests to join */
     PLAN_REQUESTS_PER_GROUP = 1024,
-    PLAN_MEMBERS_PER_GROUP = 10000,
     PLAN_ITEMS_PER_GROUP = 10000,
-    PLAN_PART_KEEP = 3600, /* seconds that a part waits for its item */
-    PLAN_USERS = 1000000,
+    PLAN_PART_KEEP = 3600,  /* seconds that a part waits for its item */
     PLAN_MESSAGE_MAX = 512, /* bytes of a message or reason */
     PLAN_OPS = 65536,       /* operation ids remembered at most, */
     PLAN_OP_KEEP = 86400,   /* and for how many seconds */
     PLAN_COOL_DOWN = 3600,  /* seconds between a rejection and the next
                                request */
-    PLAN_CERTIFICATE_LIFE = 72 * 3600,                 /* seconds */
-    PLAN_DENY_KEEP = PLAN_CERTIFICATE_LIFE + 2 * 3600, /* until the last old
-                                     certificate has ended, skew included */
 };
 
 enum { PLAN_REPEATED = 1 };

@@ -45,6 +45,9 @@ static int check(const struct registry *r, const struct command *c,
                    ? 0
                    : err_set(e, P2P_EFULL, "there are too many accounts");
     }
+    if (known->locked != 0) {
+        return err_set(e, P2P_EACCES, "the account is locked");
+    }
     if (card->number < known->number ||
         (card->number == known->number && strcmp(c->text, known->card) != 0)) {
         return err_set(e, P2P_EEXIST, "the account has a newer password");
@@ -70,7 +73,6 @@ static void put(const struct command *c, const struct card *card,
     if (known == NULL) {
         memcpy(u->id, card->id, RECORD_ID);
         record_set_text(&u->name, card->name);
-        record_set_text(&u->password, "");
         u->created = c->time;
     }
     if (card->number > u->number) {
@@ -113,12 +115,10 @@ int plan_card_put(const struct registry *r, const struct command *c,
 void plan_card_drop(const struct record_user *u, int64_t now,
                     struct effects *out)
 {
-    if (u->number > 0) {
-        struct record_ban *ban = record_new(RECORD_BAN);
+    struct record_ban *ban = record_new(RECORD_BAN);
 
-        memcpy(ban->id, u->id, RECORD_ID);
-        ban->time = now;
-        effects_put(out, RECORD_BAN, ban);
-    }
+    memcpy(ban->id, u->id, RECORD_ID);
+    ban->time = now;
+    effects_put(out, RECORD_BAN, ban);
     effects_drop(out, RECORD_USER, u);
 }

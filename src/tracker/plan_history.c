@@ -11,82 +11,107 @@
 #include "tracker/registry.h"
 #include "trust/entry.h"
 #include "trust/history.h"
+#include "trust/root.h"
 #include "trust/roster.h"
-#include "util/buf.h"
 #include "util/err.h"
+#include "util/map.h"
 #include "util/mem.h"
 
-enum { PEM_LINE = 64 };
+enum { CLOCKS_DIFFER = 60 /* seconds, of a client that has asked for ours */ };
 
-/* An entry on its way into a group. */
+/* Entries on their way into a group. */
 struct plan_act {
     const struct registry *r;
     const struct command *c;
     struct effects *out;
     struct err *e;
-    const struct entry *entry;
-    const struct record_group *group; /* NULL: the entry makes it */
-    const struct roster *before;      /* of the group, or an empty one */
-    struct roster *after;
-    char group_id[RECORD_ID];
-    char by_id[RECORD_ID];
+    const char *group_id;
+    const struct record_group *group; /* NULL: the entries make it */
+    struct roster *after;             /* those that have acted until now */
+    int64_t made; /* the time in the first entry, if that is one of them */
+    struct map *counts; /* user id -> int: his entries of the last hour */
+    /* What speaks against an entry, unless an admin has built on it: then it is
+     * one that the tracker had lost. */
+    struct err doubt;
 };
 
 /* ---- What the tracker refuses besides the rules of a roster -------------- */
 
-static bool is_admin(const struct plan_act *a, const char *user_id)
+static enum roster_role role_of(const struct plan_act *a, const char *user_id)
 {
-    const struct roster_member *m = roster_find(a->before, user_id);
+    const struct roster_member *m = roster_find(a->after, user_id);
 
-    return m != NULL && m->role >= ROSTER_ADMIN;
+    return m == NULL ? ROSTER_NOBODY : m->role;
 }
 
-/* Members and the invited may write a little; who lets people in and out is
- * trusted not to fill the history, also when he brings what others wrote. */
-static int check_rate(const struct plan_act *a)
+/* Admins are trusted with what others wrote, and so is who is just bringing a
+ * whole group back. */
+static bool is_believed(const struct plan_act *a)
 {
-    int64_t since = a->c->time - PLAN_HISTORY_TIME;
-    int64_t number = a->before->count;
-    const struct record_entry *n;
-    int count = 0;
+    return a->group == NULL || role_of(a, a->c->actor_id) >= ROSTER_ADMIN ||
+           (strcmp(a->group->brought_by, a->c->actor_id) == 0 &&
+            a->group->created > a->c->time - PLAN_HISTORY_TIME);
+}
 
-    if (is_admin(a, a->by_id) || is_admin(a, a->c->actor_id)) {
-        return 0;
+static int count_one(struct map *counts, const char *user_id)
+{
+    int *count = map_get_text(counts, user_id);
+
+    if (count == NULL) {
+        count = mem_calloc(1, sizeof(*count));
+        map_put_text(counts, user_id, count);
     }
-    while ((n = registry_entry(a->r, a->group_id, --number)) != NULL &&
-           n->time > since) {
-        count += strcmp(n->by_id, a->by_id) == 0;
-    }
-    return count < PLAN_HISTORY_ENTRIES
-               ? 0
-               : err_set(a->e, P2P_EBUSY,
-                         "you have changed this group %d times within an "
-                         "hour; try again later",
-                         count);
+    return ++*count;
 }
 
-/* An invitation that is over lets nobody in. But a tracker may have lost the
- * entry of somebody who came in time: admins bring that again. */
-static int check_invitation(const struct plan_act *a)
+/* Members and the invited may write a little, and not fill the history. */
+static void check_rate(struct plan_act *a, const char *by_id)
 {
-    const struct roster_invite *i =
-        roster_find_invite(a->before, a->entry->signer);
+    if (a->counts == NULL) {
+        int64_t number = a->group->roster->count;
+        const struct record_entry *n;
 
-    return i == NULL || i->end > a->c->time || is_admin(a, a->c->actor_id)
-               ? 0
-               : err_set(a->e, P2P_EACCES, "this invitation is over");
+        a->counts = map_new();
+        while ((n = registry_entry(a->r, a->group_id, --number)) != NULL &&
+               n->time > a->c->time - PLAN_HISTORY_TIME) {
+            count_one(a->counts, n->by_id);
+        }
+    }
+    if (count_one(a->counts, by_id) > PLAN_HISTORY_ENTRIES) {
+        err_set(&a->doubt, P2P_EBUSY,
+                "you have changed this group %d times within an hour; try "
+                "again later",
+                PLAN_HISTORY_ENTRIES);
+    }
 }
 
+/* An invitation that is over lets nobody in. But the tracker may have lost the
+ * entry of somebody who came in time: an older member brings it, or the
+ * invitation was lost with it. */
+static void check_invitation(struct plan_act *a, const struct entry *entry,
+                             const struct roster_invite *i)
+{
+    bool was_lost = entry->time < i->end &&
+                    (role_of(a, a->c->actor_id) != ROSTER_NOBODY ||
+                     roster_find_invite(a->group->roster, i->key) == NULL);
+
+    if (i->end <= a->c->time && !was_lost) {
+        err_set(&a->doubt, P2P_EACCES, "this invitation is over");
+    }
+}
+
+/* Who takes the name of a group that the tracker has lost does not keep it
+ * out. To lie about its age gains nothing: a namesake is not listed. */
 static int check_new_group(const struct plan_act *a)
 {
+    const struct record_group *twin = registry_group_twin(a->r, a->after->name);
+
     if (registry_ban(a->r, a->group_id) != NULL) {
         return err_set(a->e, P2P_EACCES,
                        "the operator of this tracker has deleted the group");
     }
-    if (registry_group(a->r, a->group_id) != NULL) {
-        return err_set(a->e, P2P_EEXIST, "the group is here already");
-    }
-    if (registry_group_twin(a->r, a->after->name) != NULL) {
+    if (twin != NULL && a->after->past_count == 1 &&
+        a->made > twin->created - CLOCKS_DIFFER) {
         return err_set(a->e, P2P_EEXIST, "there is a group of this name");
     }
     if (registry_user_count(a->r, a->c->actor_id, RECORD_GROUP) >=
@@ -112,41 +137,41 @@ static void drop_waiting(const struct plan_act *a, const char *user_id)
     }
 }
 
-static void put_member(const struct plan_act *a, const struct roster_member *m)
+/* Returns whether he was a member before. */
+static bool put_member(const struct plan_act *a, const struct roster_member *m)
 {
     const struct record_member *known =
         registry_member(a->r, a->group_id, m->card.id);
-    struct record_member *n = record_new(RECORD_MEMBER);
+    int64_t role = (int64_t)ROLE_READER + m->role - ROSTER_READER;
 
-    memcpy(n->group_id, a->group_id, RECORD_ID);
-    memcpy(n->user_id, m->card.id, RECORD_ID);
-    n->role = (int64_t)ROLE_READER + m->role - ROSTER_READER;
-    n->since = known == NULL ? a->c->time : known->since;
-    effects_put(a->out, RECORD_MEMBER, n);
-    drop_waiting(a, m->card.id);
+    if (known == NULL || known->role != role) {
+        struct record_member *n = record_new(RECORD_MEMBER);
+
+        memcpy(n->group_id, a->group_id, RECORD_ID);
+        memcpy(n->user_id, m->card.id, RECORD_ID);
+        n->role = role;
+        n->since = known == NULL ? a->c->time : known->since;
+        effects_put(a->out, RECORD_MEMBER, n);
+        drop_waiting(a, m->card.id);
+    }
+    return known != NULL;
 }
 
-/* Both rosters have their members in the order in which they came. */
 static void put_members(const struct plan_act *a)
 {
-    const struct roster_member *old = a->before->members;
-    const struct roster_member *old_end = old + a->before->member_count;
-    const struct roster_member *m = a->after->members;
-    const struct roster_member *end = m + a->after->member_count;
+    size_t gone = registry_group_count(a->r, a->group_id, RECORD_MEMBER);
+    const struct record_member *m;
+    size_t cursor = 0;
 
-    for (; old < old_end; old++) {
-        if (m == end || strcmp(old->card.id, m->card.id) != 0) {
-            effects_drop(a->out, RECORD_MEMBER,
-                         registry_member(a->r, a->group_id, old->card.id));
-        } else {
-            if (m->role != old->role) {
-                put_member(a, m);
-            }
-            m++;
-        }
+    for (uint32_t i = 0; i < a->after->member_count; i++) {
+        gone -= put_member(a, &a->after->members[i]);
     }
-    for (; m < end; m++) {
-        put_member(a, m);
+    while (gone > 0 && (m = registry_group_next(a->r, a->group_id,
+                                                RECORD_MEMBER, &cursor))) {
+        if (roster_find(a->after, m->user_id) == NULL) {
+            effects_drop(a->out, RECORD_MEMBER, m);
+            gone--;
+        }
     }
 }
 
@@ -170,30 +195,11 @@ static const char *first_owner(const struct roster *r)
     return r->members[i].card.id;
 }
 
-/* The certificate as it stands in manifests. */
-static char *pem_of(const char *base64)
-{
-    struct buf pem;
-    char *text;
-
-    buf_init(&pem, 2 * ROSTER_ROOT_MAX);
-    buf_append_text(&pem, "-----BEGIN CERTIFICATE-----\n");
-    while (*base64 != '\0') {
-        int length = (int)strnlen(base64, PEM_LINE);
-
-        buf_printf(&pem, "%.*s\n", length, base64);
-        base64 += length;
-    }
-    buf_append_text(&pem, "-----END CERTIFICATE-----\n");
-    text = mem_strndup((const char *)buf_head(&pem), buf_length(&pem));
-    buf_close(&pem);
-    return text;
-}
-
 /* A deleted group keeps its history, so that members who come later see who
  * deleted it. Its name is free: no group can be called what stands there. */
 static void put_group(const struct plan_act *a)
 {
+    const struct record_group *twin = registry_group_twin(a->r, a->after->name);
     struct record_group *g = a->group == NULL
                                  ? record_new(RECORD_GROUP)
                                  : record_copy(RECORD_GROUP, a->group);
@@ -201,11 +207,12 @@ static void put_group(const struct plan_act *a)
     if (a->group == NULL) {
         memcpy(g->id, a->group_id, RECORD_ID);
         memcpy(g->brought_by, a->c->actor_id, RECORD_ID);
-        record_set_text(&g->name, a->after->name);
-        g->root_pem = pem_of(a->after->root);
+        g->root_pem = root_pem(a->after);
         g->created = a->c->time;
         g->is_hidden = a->c->is_hidden != 0;
     }
+    record_set_text(&g->name, a->after->name);
+    g->is_namesake = twin != NULL && twin != a->group;
     if (a->after->is_deleted) {
         free(g->name);
         g->name = mem_printf(" %s", g->id);
@@ -217,20 +224,43 @@ static void put_group(const struct plan_act *a)
     effects_put(a->out, RECORD_GROUP, g);
 }
 
-static void put_entry(const struct plan_act *a)
+static void put_entry(const struct plan_act *a, const struct entry *entry,
+                      const char *by_id, bool is_last_use)
 {
     struct record_entry *n = record_new(RECORD_ENTRY);
 
     memcpy(n->group_id, a->group_id, RECORD_ID);
-    n->number = a->before->count;
-    memcpy(n->hash, a->entry->hash, RECORD_HASH);
-    memcpy(n->by_id, a->by_id, RECORD_ID);
+    n->number = a->after->count - 1;
+    memcpy(n->hash, entry->hash, RECORD_HASH);
+    memcpy(n->by_id, by_id, RECORD_ID);
     record_set_text(&n->invitation,
-                    a->entry->act == ENTRY_INVITE ? a->entry->argument[0] : "");
+                    entry->act == ENTRY_INVITE ? entry->argument[0] : "");
+    record_set_text(&n->used_up, is_last_use ? entry->signer : "");
     n->time = a->c->time;
-    record_set_text(&n->signature, a->c->signature);
-    record_lend_blob(&n->text, &a->c->blob);
+    record_set_text(&n->signature, entry->signature);
+    record_set_blob(&n->text, entry->text, strlen(entry->text));
     effects_put(a->out, RECORD_ENTRY, n);
+}
+
+/* What follows from all entries together. */
+static void put_outcome(const struct plan_act *a)
+{
+    int64_t number = a->after->count;
+    const struct record_entry *given_up;
+
+    while ((given_up = registry_entry(a->r, a->group_id, number++)) != NULL) {
+        effects_drop(a->out, RECORD_ENTRY, given_up);
+    }
+    put_group(a);
+    if (a->after->is_deleted) {
+        drop_all(a, RECORD_ITEM);
+        drop_all(a, RECORD_LISTING);
+        drop_all(a, RECORD_REQUEST);
+        drop_all(a, RECORD_REJECTION);
+        drop_all(a, RECORD_MEMBER);
+    } else {
+        put_members(a);
+    }
 }
 
 /* ---- An entry ------------------------------------------------------------ */
@@ -251,107 +281,109 @@ static const struct roster_member *signed_by(const struct roster *r,
     return NULL;
 }
 
-/* Whose act it was: the member's whose key signed, also when it is new or he
- * has just left; else his who let himself in with an invitation. */
-static void find_actor(struct plan_act *a)
+/* Who signed with a key that no member had before: it is his new one, or that
+ * of the invitation with which he has just come. */
+static const struct roster_member *new_signer(const struct roster *r,
+                                              const char *signer)
 {
-    const struct roster_member *m = signed_by(a->after, a->entry->signer);
+    const struct roster_member *m = signed_by(r, signer);
 
-    if (m == NULL) {
-        m = signed_by(a->before, a->entry->signer);
-    }
-    if (m == NULL) {
-        m = &a->after->members[a->after->member_count - 1];
-    }
-    memcpy(a->by_id, m->card.id, RECORD_ID);
+    return m != NULL ? m : &r->members[r->member_count - 1];
 }
 
-static int apply(struct plan_act *a)
+static int apply(struct plan_act *a, const struct entry *entry)
 {
-    int rv = a->before->count < HISTORY_ENTRIES_MAX
-                 ? check_invitation(a)
-                 : err_set(a->e, P2P_EFULL,
-                           "the group has the most entries that it can have");
+    const struct roster_invite *i = roster_find_invite(a->after, entry->signer);
+    const struct roster_member *m = signed_by(a->after, entry->signer);
+    struct roster_member by = m != NULL ? *m : (struct roster_member){0};
+    bool is_last_use = i != NULL && i->uses == 1;
+    bool is_checked = !is_believed(a);
+    int rv;
 
-    if (rv == 0) {
-        rv = roster_apply(a->after, a->entry, a->e);
+    if (i != NULL && is_checked) {
+        check_invitation(a, entry, i);
     }
+    rv = roster_apply(a->after, entry, a->e);
     if (rv < 0) {
         return rv;
     }
-    find_actor(a);
-    if (a->group == NULL) {
-        memcpy(a->group_id, a->entry->hash, RECORD_ID - 1);
-        rv = check_new_group(a);
-    } else {
-        rv = check_rate(a);
+    if (by.role == ROSTER_NOBODY) {
+        by = *new_signer(a->after, entry->signer);
     }
-    if (rv < 0) {
-        return rv;
+    if (by.role >= ROSTER_ADMIN) {
+        a->doubt.code = 0;
+    } else if (is_checked) {
+        check_rate(a, by.card.id);
     }
-    put_entry(a);
-    put_group(a);
-    if (a->after->is_deleted) {
-        drop_all(a, RECORD_ITEM);
-        drop_all(a, RECORD_LISTING);
-        drop_all(a, RECORD_REQUEST);
-        drop_all(a, RECORD_REJECTION);
-        drop_all(a, RECORD_MEMBER);
-    } else {
-        put_members(a);
-    }
-    snprintf(a->out->outcome, sizeof(a->out->outcome), "%s", a->entry->hash);
+    put_entry(a, entry, by.card.id, is_last_use);
     return 0;
 }
 
-static int find_group(struct plan_act *a)
+static int has_changed(const struct plan_act *a)
 {
-    if (a->c->group_id[0] == '\0') {
-        return 0;
-    }
-    memcpy(a->group_id, a->c->group_id, RECORD_ID);
-    a->group = registry_group(a->r, a->group_id);
-    return a->group != NULL && a->group->roster != NULL
-               ? 0
-               : err_set(a->e, P2P_ENOENT, "no such group");
+    return err_set(a->e, P2P_EAGAIN, "the group has changed");
 }
 
-static int read_entry(const struct command *c, struct entry **out,
-                      struct err *e)
+/* Two members may bring the same entry at once. */
+static int take(struct plan_act *a, const struct command_entry *n)
 {
-    char *text;
-    int rv;
+    const struct record_entry *known =
+        registry_entry(a->r, a->group_id, n->number);
+    struct entry *entry = NULL;
+    int rv = entry_read_known(n->text, n->signature, &entry, a->e);
 
-    if (c->blob.size == 0 || c->signature == NULL ||
-        memchr(c->blob.data, '\0', c->blob.size) != NULL) {
-        return err_set(e, P2P_EINVAL, "this is no entry of a group's history");
+    if (rv < 0) {
+        return rv;
     }
-    text = mem_strndup((const char *)c->blob.data, c->blob.size);
-    rv = entry_read(text, c->signature, out, e);
-    free(text);
+    if (n->number == a->after->count) {
+        a->made = n->number == 0 ? entry->time : a->made;
+        rv = apply(a, entry);
+    } else if (known == NULL || strcmp(known->hash, entry->hash) != 0) {
+        rv = has_changed(a);
+    }
+    memcpy(a->out->outcome, entry->hash, RECORD_HASH);
+    entry_free(entry);
     return rv;
+}
+
+/* Find the roster that the entries follow. */
+static int begin(struct plan_act *a)
+{
+    const struct command *c = a->c;
+
+    a->group = registry_group(a->r, a->group_id);
+    if (a->group == NULL) {
+        a->after = roster_new();
+        return c->from == 0 ? 0 : err_set(a->e, P2P_ENOENT, "no such group");
+    }
+    a->after = roster_copy(c->common != NULL ? c->common : a->group->roster);
+    return c->common == NULL || strcmp(c->hash, a->group->roster->head) == 0
+               ? 0
+               : has_changed(a);
 }
 
 int plan_history_write(const struct registry *r, const struct command *c,
                        struct effects *out, struct err *e)
 {
-    struct plan_act a = {.r = r, .c = c, .out = out, .e = e};
-    struct roster *none = roster_new();
-    struct entry *entry = NULL;
-    int rv = find_group(&a);
+    struct plan_act a = {
+        .r = r, .c = c, .out = out, .e = e, .group_id = c->group_id};
+    struct command_entry n = {0};
+    int rv = begin(&a);
 
-    if (rv == 0) {
-        rv = read_entry(c, &entry, e);
+    while (rv == 0 && command_next_entry(c, &n)) {
+        rv = take(&a, &n);
     }
-    if (rv == 0 && entry != NULL) {
-        a.entry = entry;
-        a.before = a.group == NULL ? none : a.group->roster;
-        a.after = roster_copy(a.before);
-        rv = apply(&a);
-        roster_free(a.after);
-        entry_free(entry);
+    if (rv == 0 && a.doubt.code < 0) {
+        rv = err_set(e, a.doubt.code, "%s", a.doubt.text);
     }
-    roster_free(none);
+    if (rv == 0 && a.group == NULL) {
+        rv = check_new_group(&a);
+    }
+    if (rv == 0 && out->count > 0) {
+        put_outcome(&a);
+    }
+    roster_free(a.after);
+    map_free(a.counts, free);
     return rv;
 }
 
@@ -363,12 +395,8 @@ bool plan_history_consents(const struct registry *r, const struct command *c,
     char *text;
     bool ok;
 
-    if (roster == NULL) {
-        return true;
-    }
     text = entry_consent(roster->group, u->id);
-    ok = consent != NULL && u->number > 0 &&
-         pubkey_check(u->key, text, strlen(text), consent);
+    ok = consent != NULL && pubkey_check(u->key, text, strlen(text), consent);
     free(text);
     return ok;
 }
@@ -382,15 +410,12 @@ bool plan_history_is_asked(const struct registry *r, const struct command *c)
 void plan_history_drop(const struct registry *r, const struct record_group *g,
                        int64_t now, struct effects *out)
 {
-    int64_t number = g->roster == NULL ? 0 : g->roster->count;
+    int64_t number = g->roster->count;
+    struct record_ban *ban = record_new(RECORD_BAN);
 
-    if (number > 0) {
-        struct record_ban *ban = record_new(RECORD_BAN);
-
-        memcpy(ban->id, g->id, RECORD_ID);
-        ban->time = now;
-        effects_put(out, RECORD_BAN, ban);
-    }
+    memcpy(ban->id, g->id, RECORD_ID);
+    ban->time = now;
+    effects_put(out, RECORD_BAN, ban);
     while (number-- > 0) {
         effects_drop(out, RECORD_ENTRY, registry_entry(r, g->id, number));
     }

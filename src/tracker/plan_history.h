@@ -23,14 +23,14 @@ enum {
     PLAN_HISTORY_TIME = 3600,  /* seconds */
 };
 
-/* List the effects of an entry. 0; P2P_EAGAIN: the group has changed since it
- * was signed; P2P_EBUSY: too many at once; or what roster_apply() says. */
+/* List the effects of entries, all or none. 0; P2P_EAGAIN: the group has
+ * changed since they were signed; P2P_EBUSY: too many at once; or what
+ * roster_apply() says. */
 int plan_history_write(const struct registry *r, const struct command *c,
                        struct effects *out, struct err *e);
 
-/* Who asks to be let into a group with a history consents with his member key:
- * admins need that for their entry. Is this his consent? Without a history none
- * is needed. */
+/* Who asks to be let into a group consents with his member key:
+ * admins need that for their entry. Is this his consent? */
 bool plan_history_consents(const struct registry *r, const struct command *c,
                            const char *consent);
 

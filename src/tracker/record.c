@@ -24,24 +24,19 @@
 
 static const struct record_column user_columns[] = {
     COLUMN(user, ID, id),           COLUMN(user, TEXT, name),
-    COLUMN(user, TEXT, password),   COLUMN(user, INT, created),
-    COLUMN(user, INT, locked),      COLUMN(user, INT, quota_bytes),
-    COLUMN(user, INT, quota_items), COLUMN(user, TEXT, card),
-    COLUMN(user, TEXT, signature),  COLUMN(user, TEXT, key),
-    COLUMN(user, INT, number),      COLUMN(user, BLOB, box),
-    COLUMN(user, BLOB, box_spare),  COLUMN(user, INT, renewed)};
-
-static const struct record_column token_columns[] = {
-    COLUMN(token, HASH, digest), COLUMN(token, ID, user_id),
-    COLUMN(token, INT, created), COLUMN(token, INT, expires)};
+    COLUMN(user, INT, created),     COLUMN(user, INT, locked),
+    COLUMN(user, INT, quota_bytes), COLUMN(user, INT, quota_items),
+    COLUMN(user, TEXT, card),       COLUMN(user, TEXT, signature),
+    COLUMN(user, TEXT, key),        COLUMN(user, INT, number),
+    COLUMN(user, BLOB, box),        COLUMN(user, BLOB, box_spare),
+    COLUMN(user, INT, renewed)};
 
 static const struct record_column group_columns[] = {
     COLUMN(group, ID, id),           COLUMN(group, TEXT, name),
     COLUMN(group, ID, owner_id),     COLUMN(group, INT, created),
-    COLUMN(group, TEXT, root_pem),   COLUMN(group, BLOB, sealed_key),
-    COLUMN(group, INT, epoch),       COLUMN(group, INT, quota_bytes),
+    COLUMN(group, TEXT, root_pem),   COLUMN(group, INT, quota_bytes),
     COLUMN(group, INT, quota_items), COLUMN(group, ID, brought_by),
-    COLUMN(group, INT, is_hidden)};
+    COLUMN(group, INT, is_hidden),   COLUMN(group, INT, is_namesake)};
 
 static const struct record_column member_columns[] = {
     COLUMN(member, ID, group_id), COLUMN(member, ID, user_id),
@@ -55,10 +50,6 @@ static const struct record_column request_columns[] = {
 static const struct record_column rejection_columns[] = {
     COLUMN(rejection, ID, group_id), COLUMN(rejection, ID, user_id),
     COLUMN(rejection, TEXT, reason), COLUMN(rejection, INT, until)};
-
-static const struct record_column deny_columns[] = {
-    COLUMN(deny, ID, group_id), COLUMN(deny, ID, user_id),
-    COLUMN(deny, INT, since), COLUMN(deny, INT, epoch)};
 
 static const struct record_column item_columns[] = {
     COLUMN(item, ID, group_id),      COLUMN(item, TEXT, name),
@@ -76,8 +67,9 @@ static const struct record_column part_columns[] = {
 static const struct record_column entry_columns[] = {
     COLUMN(entry, ID, group_id),     COLUMN(entry, INT, number),
     COLUMN(entry, HASH, hash),       COLUMN(entry, ID, by_id),
-    COLUMN(entry, TEXT, invitation), COLUMN(entry, INT, time),
-    COLUMN(entry, TEXT, signature),  STORED(entry, BLOB, text)};
+    COLUMN(entry, TEXT, invitation), COLUMN(entry, TEXT, used_up),
+    COLUMN(entry, INT, time),        COLUMN(entry, TEXT, signature),
+    STORED(entry, BLOB, text)};
 
 static const struct record_column listing_columns[] = {
     COLUMN(listing, ID, group_id),    COLUMN(listing, TEXT, name),
@@ -88,11 +80,6 @@ static const struct record_column listing_columns[] = {
 
 static const struct record_column ban_columns[] = {COLUMN(ban, ID, id),
                                                    COLUMN(ban, INT, time)};
-
-static const struct record_column serial_columns[] = {
-    COLUMN(serial, ID, serial), COLUMN(serial, ID, group_id),
-    COLUMN(serial, ID, user_id), COLUMN(serial, INT, not_after),
-    COLUMN(serial, HASH, key)};
 
 static const struct record_column op_columns[] = {
     COLUMN(op, TEXT, subject), COLUMN(op, ID, op),    COLUMN(op, INT, type),
@@ -106,16 +93,11 @@ static const struct record_column op_columns[] = {
 
 static const struct record_table tables[RECORD_KINDS] = {
     [RECORD_USER] = TABLE(user, 1),
-    [RECORD_TOKEN] = TABLE(token, 1),
     [RECORD_GROUP] = TABLE(group, 1),
     [RECORD_MEMBER] = TABLE(member, 2),
     [RECORD_REQUEST] = TABLE(request, 2),
     [RECORD_REJECTION] = TABLE(rejection, 2),
-    [RECORD_DENY] = {"denies", sizeof(struct record_deny), 2,
-                     sizeof(deny_columns) / sizeof(deny_columns[0]),
-                     deny_columns},
     [RECORD_ITEM] = TABLE(item, 3),
-    [RECORD_SERIAL] = TABLE(serial, 1),
     [RECORD_OP] = TABLE(op, 2),
     [RECORD_PART] = TABLE(part, 1),
     [RECORD_ENTRY] = {"entries", sizeof(struct record_entry), 2,
@@ -132,18 +114,6 @@ const char *role_word(enum role role)
 {
     assert(role <= ROLE_OWNER);
     return role_words[role];
-}
-
-enum role role_from_word(const char *word)
-{
-    enum role role;
-
-    for (role = ROLE_READER; role <= ROLE_ADMIN; role++) {
-        if (strcmp(word, role_words[role]) == 0) {
-            return role;
-        }
-    }
-    return ROLE_NONE;
 }
 
 const struct record_table *record_table(enum record_kind kind)

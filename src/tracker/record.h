@@ -25,14 +25,11 @@ struct roster;
 
 enum record_kind {
     RECORD_USER,
-    RECORD_TOKEN,
     RECORD_GROUP,
     RECORD_MEMBER,
     RECORD_REQUEST,
     RECORD_REJECTION,
-    RECORD_DENY,
     RECORD_ITEM,
-    RECORD_SERIAL,
     RECORD_OP,
     RECORD_PART,
     RECORD_ENTRY,
@@ -54,10 +51,6 @@ enum role {
 /* "none", "pending", ...; static. */
 const char *role_word(enum role role);
 
-/* The role for a word that a member may be given (reader, member, admin), or
- * ROLE_NONE. */
-enum role role_from_word(const char *word);
-
 struct record_blob {
     uint8_t *data; /* NULL when empty or when only the store has it */
     size_t size;
@@ -67,28 +60,19 @@ struct record_blob {
 struct record_user {
     char id[RECORD_ID];
     char *name;
-    char *password; /* Argon2id, PHC form */
     int64_t created;
     int64_t locked;      /* 1: cannot log in */
     int64_t quota_bytes; /* of manifests; 0: the tracker's default */
     int64_t quota_items; /* the same for items */
-    /* Of an account with a card (trust/card.h); else "", 0 and empty. */
-    char *card;
-    char *signature; /* of the card */
-    char *key;       /* the member key in it */
-    int64_t number;  /* of the card */
-    int64_t renewed; /* when that came */
+    char *card;          /* trust/card.h */
+    char *signature;     /* of the card */
+    char *key;           /* the member key in it */
+    int64_t number;      /* of the card */
+    int64_t renewed;     /* when that came */
     /* The seed under the password, and under the spare password; empty while
      * not known. */
     struct record_blob box;
     struct record_blob box_spare;
-};
-
-struct record_token {
-    char digest[RECORD_HASH]; /* SHA-256 of the token */
-    char user_id[RECORD_ID];
-    int64_t created;
-    int64_t expires;
 };
 
 struct record_group {
@@ -97,13 +81,12 @@ struct record_group {
     char owner_id[RECORD_ID];
     int64_t created;
     char *root_pem;
-    struct record_blob sealed_key; /* the root's key, sealed with cluster.key */
-    int64_t epoch;                 /* number of the last deny entry */
-    int64_t quota_bytes;           /* as of an account */
+    int64_t quota_bytes; /* as of an account */
     int64_t quota_items;
-    char brought_by[RECORD_ID]; /* who gave its first entry; "" without a
-                                   history, or when it is deleted */
+    char brought_by[RECORD_ID]; /* who gave its first entry; "" when it is
+                                   deleted */
     int64_t is_hidden;          /* only members and the invited hear of it */
+    int64_t is_namesake;        /* it came back, and another one had its name */
     struct roster *roster; /* after its last entry; no column: it follows from
                               the entries. Nobody changes it. */
 };
@@ -120,11 +103,11 @@ struct record_request {
     char user_id[RECORD_ID];
     char *message;
     int64_t time;
-    char *consent; /* to be in a group with a history: a signature; else "" */
+    char *consent; /* to be in the group: a signature */
 };
 
-/* What an operator has deleted: an account with a card, or a group with a
- * history. Its people could bring it back. */
+/* What an operator has deleted: an account or a group.
+ * Its people could bring it back. */
 struct record_ban {
     char id[RECORD_ID];
     int64_t time;
@@ -135,13 +118,6 @@ struct record_rejection {
     char user_id[RECORD_ID];
     char *reason;
     int64_t until; /* no new request before */
-};
-
-struct record_deny {
-    char group_id[RECORD_ID];
-    char user_id[RECORD_ID];
-    int64_t since; /* certificates issued before are refused */
-    int64_t epoch;
 };
 
 struct record_item {
@@ -177,6 +153,7 @@ struct record_entry {
     char by_id[RECORD_ID]; /* whose act it is; who comes with an invitation
                               lets himself in */
     char *invitation;      /* key of the invitation that it makes, or "" */
+    char *used_up;         /* key of the one whose last use it is, or "" */
     int64_t time;          /* when it came here */
     char *signature;
     struct record_blob text; /* in memory only until it is stored */
@@ -196,16 +173,8 @@ struct record_listing {
     char *signature;
 };
 
-struct record_serial {
-    char serial[RECORD_ID];
-    char group_id[RECORD_ID];
-    char user_id[RECORD_ID];
-    int64_t not_after;
-    char key[RECORD_HASH]; /* SHA-256 of the public key; "" before schema 2 */
-};
-
 struct record_op {
-    char *subject; /* user id, or "name:" and the name of a new account */
+    char *subject; /* user id */
     char op[RECORD_ID];
     int64_t type; /* enum command_type */
     char *outcome;

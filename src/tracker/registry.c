@@ -9,13 +9,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "crypto/cert.h"
 #include "crypto/sha256.h"
 #include "tracker/roll.h"
 #include "trust/entry.h"
 #include "trust/roster.h"
 #include "util/err.h"
-#include "util/hex.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/twin.h"
@@ -37,13 +35,13 @@ struct registry {
     struct map *user_keys;            /* member key -> record_user */
     struct map *group_names;          /* folded name -> record_group */
     struct map *item_hashes;          /* hash -> record_item */
-    struct map *invitations;          /* half a hash -> record_entry */
-    struct map *op_order;             /* seq, 8 bytes -> record_op */
-    uint64_t item_bytes;              /* content of all items together */
-    int64_t stored;         /* bytes of all manifests, parts included */
-    struct map *group_keys; /* group id -> hex digits, when asked for */
-    int64_t op_floor;       /* no remembered op has a lower seq */
-    int64_t op_ceiling;     /* no remembered op has a higher seq */
+    struct map *invitations; /* half a hash, or group/key of one that is used up
+                                -> record_entry */
+    struct map *op_order;    /* seq, 8 bytes -> record_op */
+    uint64_t item_bytes;     /* content of all items together */
+    int64_t stored;          /* bytes of all manifests, parts included */
+    int64_t op_floor;        /* no remembered op has a lower seq */
+    int64_t op_ceiling;      /* no remembered op has a higher seq */
 };
 
 void effects_init(struct effects *e)
@@ -112,7 +110,6 @@ struct registry *registry_new(void)
     r->item_hashes = map_new();
     r->invitations = map_new();
     r->op_order = map_new();
-    r->group_keys = map_new();
     r->op_floor = INT64_MAX;
     return r;
 }
@@ -154,7 +151,6 @@ void registry_free(struct registry *r)
     map_free(r->item_hashes, NULL);
     map_free(r->invitations, NULL);
     map_free(r->op_order, NULL);
-    map_free(r->group_keys, free);
     free(r);
 }
 
@@ -219,18 +215,10 @@ static struct record_place place_of(enum record_kind kind, const void *record,
     struct record_place p = {NULL, NULL, NULL, NULL};
 
     switch (kind) {
-    case RECORD_TOKEN: {
-        const struct record_token *t = record;
-
-        p.user_id = t->user_id;
-        p.key_of_user = t->digest;
-        break;
-    }
     case RECORD_MEMBER:
     case RECORD_REQUEST:
-    case RECORD_REJECTION:
-    case RECORD_DENY: {
-        /* These four begin with the same two columns. */
+    case RECORD_REJECTION: {
+        /* These three begin with the same two columns. */
         const struct record_member *m = record;
 
         p.group_id = m->group_id;
@@ -239,13 +227,6 @@ static struct record_place place_of(enum record_kind kind, const void *record,
             p.user_id = m->user_id;
             p.key_of_user = m->group_id;
         }
-        break;
-    }
-    case RECORD_SERIAL: {
-        const struct record_serial *s = record;
-
-        p.user_id = s->user_id;
-        p.key_of_user = s->serial;
         break;
     }
     case RECORD_PART: {
@@ -301,7 +282,8 @@ static struct map *extra_index(struct registry *r, enum record_kind kind,
         *text = twin_of(((const struct record_user *)record)->name);
         return r->user_names;
     }
-    if (kind == RECORD_GROUP) {
+    if (kind == RECORD_GROUP &&
+        !((const struct record_group *)record)->is_namesake) {
         *text = twin_of(((const struct record_group *)record)->name);
         return r->group_names;
     }
@@ -312,6 +294,10 @@ static struct map *extra_index(struct registry *r, enum record_kind kind,
     if (kind == RECORD_ENTRY) {
         const struct record_entry *n = record;
 
+        if (n->used_up[0] != '\0') {
+            *text = mem_printf("%s/%s", n->group_id, n->used_up);
+            return r->invitations;
+        }
         if (n->invitation[0] == '\0') {
             return NULL;
         }
@@ -406,10 +392,6 @@ static void index_remove(struct registry *r, enum record_kind kind,
         count_item(r, record, -1);
     } else if (kind == RECORD_PART) {
         r->stored -= (int64_t)((const struct record_part *)record)->data.size;
-    }
-    if (kind == RECORD_GROUP) {
-        free(map_remove_text(r->group_keys,
-                             ((const struct record_group *)record)->id));
     }
     if (p.group_id != NULL) {
         shelf_remove(r->groups, p.group_id, kind, p.key_in_group);
@@ -610,12 +592,6 @@ const struct record_user *registry_user_keyed(const struct registry *r,
     return map_get_text(r->user_keys, key);
 }
 
-const struct record_token *registry_token(const struct registry *r,
-                                          const char *digest)
-{
-    return get(r, RECORD_TOKEN, digest, NULL);
-}
-
 const struct record_group *registry_group(const struct registry *r,
                                           const char *id)
 {
@@ -634,6 +610,27 @@ const struct record_group *registry_group_named(const struct registry *r,
     const struct record_group *g = registry_group_twin(r, name);
 
     return g != NULL && strcmp(g->name, name) == 0 ? g : NULL;
+}
+
+const struct record_group *registry_group_meant(const struct registry *r,
+                                                const char *name,
+                                                const char *user_id)
+{
+    const struct record_group *named = registry_group_named(r, name);
+    const struct record_member *m;
+    size_t cursor = 0;
+
+    if (named != NULL && registry_member(r, named->id, user_id) != NULL) {
+        return named;
+    }
+    while ((m = registry_user_next(r, user_id, RECORD_MEMBER, &cursor))) {
+        const struct record_group *own = registry_group(r, m->group_id);
+
+        if (strcmp(own->name, name) == 0) {
+            return own;
+        }
+    }
+    return named;
 }
 
 const struct record_member *registry_member(const struct registry *r,
@@ -655,13 +652,6 @@ const struct record_rejection *registry_rejection(const struct registry *r,
                                                   const char *user_id)
 {
     return get(r, RECORD_REJECTION, group_id, user_id);
-}
-
-const struct record_deny *registry_deny(const struct registry *r,
-                                        const char *group_id,
-                                        const char *user_id)
-{
-    return get(r, RECORD_DENY, group_id, user_id);
 }
 
 const struct record_item *registry_item(const struct registry *r,
@@ -703,12 +693,6 @@ const struct record_ban *registry_ban(const struct registry *r, const char *id)
     return get(r, RECORD_BAN, id, NULL);
 }
 
-const struct record_serial *registry_serial(const struct registry *r,
-                                            const char *serial)
-{
-    return get(r, RECORD_SERIAL, serial, NULL);
-}
-
 const struct record_part *registry_part(const struct registry *r,
                                         const char *hash)
 {
@@ -728,6 +712,15 @@ const struct record_entry *registry_invitation(const struct registry *r,
                                                const char *half)
 {
     return map_get_text(r->invitations, half);
+}
+
+const struct record_entry *registry_last_use(const struct registry *r,
+                                             const struct record_entry *made)
+{
+    char key[RECORD_KEY_MAX];
+
+    snprintf(key, sizeof(key), "%s/%s", made->group_id, made->invitation);
+    return map_get_text(r->invitations, key);
 }
 
 const struct record_op *registry_op(const struct registry *r,
@@ -760,8 +753,8 @@ enum role registry_role(const struct registry *r, const char *group_id,
 
 bool registry_is_shown(const struct record_group *g, enum role role)
 {
-    return g->roster == NULL ||
-           (!g->roster->is_deleted && (!g->is_hidden || role >= ROLE_READER));
+    return !g->roster->is_deleted &&
+           (role >= ROLE_READER || !(g->is_hidden || g->is_namesake));
 }
 
 static const struct map *on_shelf(const struct map *m, const char *id,
@@ -816,45 +809,6 @@ int64_t registry_user_stored(const struct registry *r, const char *user_id)
     return s == NULL ? 0 : s->stored;
 }
 
-const char *registry_group_key(struct registry *r, const char *group_id)
-{
-    const struct record_group *g = registry_group(r, group_id);
-    char *key = map_get_text(r->group_keys, group_id);
-    uint8_t pin[CERT_PIN_SIZE];
-    struct cert *root = NULL;
-    struct err e = {.code = 0};
-
-    if (key != NULL) {
-        return key;
-    }
-    if (g == NULL || cert_from_pem(g->root_pem, &root, &e) < 0) {
-        return "";
-    }
-    cert_pin(root, pin);
-    cert_free(root);
-    key = mem_alloc(RECORD_HASH);
-    hex_encode(pin, sizeof(pin), key);
-    map_put_text(r->group_keys, group_id, key);
-    return key;
-}
-
-const char *registry_member_key(const struct registry *r, const char *group_id,
-                                const char *user_id)
-{
-    const struct record_serial *newest = NULL, *s;
-    size_t cursor = 0;
-
-    while ((s = registry_user_next(r, user_id, RECORD_SERIAL, &cursor))) {
-        if (strcmp(s->group_id, group_id) == 0 &&
-            (newest == NULL || s->not_after > newest->not_after ||
-             (s->not_after == newest->not_after &&
-              strcmp(s->serial, newest->serial) > 0))) {
-            newest = s;
-        }
-    }
-    return newest == NULL ? "" : newest->key;
-}
-
 const char *registry_member_name(const struct registry *r, const char *group_id,
                                  const char *user_id)
 {
@@ -862,7 +816,7 @@ const char *registry_member_name(const struct registry *r, const char *group_id,
     const struct record_group *g = registry_group(r, group_id);
     const struct roster_member *m = NULL;
 
-    if (u == NULL && g != NULL && g->roster != NULL) {
+    if (u == NULL && g != NULL) {
         m = roster_find(g->roster, user_id);
     }
     return u != NULL ? u->name : m != NULL ? m->card.name : "";

@@ -83,12 +83,14 @@ const struct record_user *registry_user_twin(const struct registry *r,
 /* Whose member key it is now. */
 const struct record_user *registry_user_keyed(const struct registry *r,
                                               const char *key);
-const struct record_token *registry_token(const struct registry *r,
-                                          const char *digest);
 const struct record_group *registry_group(const struct registry *r,
                                           const char *id);
 const struct record_group *registry_group_named(const struct registry *r,
                                                 const char *name);
+/* What a user means by a name: a group that he is in comes first. */
+const struct record_group *registry_group_meant(const struct registry *r,
+                                                const char *name,
+                                                const char *user_id);
 const struct record_group *registry_group_twin(const struct registry *r,
                                                const char *name);
 const struct record_member *registry_member(const struct registry *r,
@@ -100,9 +102,6 @@ const struct record_request *registry_request(const struct registry *r,
 const struct record_rejection *registry_rejection(const struct registry *r,
                                                   const char *group_id,
                                                   const char *user_id);
-const struct record_deny *registry_deny(const struct registry *r,
-                                        const char *group_id,
-                                        const char *user_id);
 /* The only one of this name; it walks all of the group. */
 const struct record_item *registry_item(const struct registry *r,
                                         const char *group_id, const char *name);
@@ -113,8 +112,6 @@ const struct record_listing *registry_listing(const struct registry *r,
                                               const char *by_id,
                                               const char *name);
 const struct record_ban *registry_ban(const struct registry *r, const char *id);
-const struct record_serial *registry_serial(const struct registry *r,
-                                            const char *serial);
 const struct record_part *registry_part(const struct registry *r,
                                         const char *hash);
 const struct record_entry *registry_entry(const struct registry *r,
@@ -122,6 +119,9 @@ const struct record_entry *registry_entry(const struct registry *r,
 /* The entry that made an invitation, by the first 32 digits of its hash. */
 const struct record_entry *registry_invitation(const struct registry *r,
                                                const char *half);
+/* The entry that used up the invitation of this one. */
+const struct record_entry *registry_last_use(const struct registry *r,
+                                             const struct record_entry *made);
 const struct record_op *registry_op(const struct registry *r,
                                     const char *subject, const char *op);
 const struct record_op *registry_oldest_op(const struct registry *r);
@@ -134,8 +134,8 @@ enum role registry_role(const struct registry *r, const char *group_id,
 bool registry_is_shown(const struct record_group *g, enum role role);
 
 /* How many there are: of a kind, of a kind in a group (MEMBER, REQUEST,
- * REJECTION, DENY, ITEM), of a kind of a user (TOKEN, MEMBER, REQUEST,
- * SERIAL, PART, ITEM that he published, GROUP that he brought). */
+ * REJECTION, ITEM), of a kind of a user (MEMBER, REQUEST,
+ * PART, ITEM that he published, GROUP that he brought). */
 size_t registry_count(const struct registry *r, enum record_kind kind);
 size_t registry_group_count(const struct registry *r, const char *group_id,
                             enum record_kind kind);
@@ -153,14 +153,6 @@ int64_t registry_group_bytes(const struct registry *r, const char *group_id);
 int64_t registry_stored(const struct registry *r);
 int64_t registry_group_stored(const struct registry *r, const char *group_id);
 int64_t registry_user_stored(const struct registry *r, const char *user_id);
-
-/* SHA-256 of the group's root certificate as hex digits; "" when that cannot
- * be read. Kept once it has been asked for. */
-const char *registry_group_key(struct registry *r, const char *group_id);
-
-/* The key of the newest certificate of a user in a group, or "". */
-const char *registry_member_key(const struct registry *r, const char *group_id,
-                                const char *user_id);
 
 /* What a member is called, also one who has no account here; "" when he is not
  * known. */

@@ -9,7 +9,6 @@
 #include <string.h>
 
 #include "tracker/call.h"
-#include "tracker/rpc_account.h"
 #include "tracker/rpc_card.h"
 #include "tracker/rpc_group.h"
 #include "tracker/rpc_history.h"
@@ -17,6 +16,7 @@
 #include "tracker/rpc_operator.h"
 #include "tracker/rpc_status.h"
 #include "tracker/rpc_swarm.h"
+#include "tracker/rpc_write.h"
 #include "tracker/swarmdb.h"
 #include "tracker/worker.h"
 #include "util/buf.h"
@@ -62,34 +62,16 @@ static const struct method methods[] = {
     READ("account.get", ANY, NONE, rpc_card_get),
     READ("account.card", ANY, NONE, rpc_card_show),
     READ("account.sessions", USER, NONE, rpc_card_sessions),
-    WRITE("account.create", ANY, NONE, USER_CREATE, rpc_account_create),
-    {{"account.login", RPC_ANY, ROLE_NONE, COMMAND_TOKEN_PUT, false},
-     rpc_account_login,
-     NULL},
-    READ("account.resume", ANY, NONE, rpc_account_resume),
-    {{"account.logout", RPC_USER, ROLE_NONE, COMMAND_TOKEN_DROP, false},
-     rpc_account_logout,
-     NULL},
-    WRITE("account.passwd", USER, NONE, PASSWD, rpc_account_passwd),
-    READ("account.whoami", USER, NONE, rpc_account_whoami),
-    WRITE("group.write", USER, NONE, WRITE, rpc_history_write),
+    READ("account.whoami", USER, NONE, rpc_card_whoami),
+    WRITE("group.write", USER, NONE, WRITE, rpc_write_entries),
+    WRITE("group.settle", USER, NONE, WRITE, rpc_write_settle),
     READ("group.entries", ANY, NONE, rpc_history_entries),
-    WRITE("group.create", USER, NONE, GROUP_CREATE, rpc_group_create),
     READ("group.list", USER, NONE, rpc_group_list),
     WRITE("group.join", GROUP, NONE, JOIN, rpc_group_join),
     READ("group.requests", GROUP_OPTIONAL, ADMIN, rpc_group_requests),
-    WRITE("group.accept", GROUP, ADMIN, ACCEPT, rpc_group_accept),
     WRITE("group.reject", GROUP, ADMIN, REJECT, rpc_group_reject),
-    WRITE("group.leave", GROUP, PENDING, LEAVE, rpc_group_simple),
+    WRITE("group.leave", GROUP, PENDING, LEAVE, rpc_group_leave),
     READ("group.members", GROUP, READER, rpc_group_members),
-    WRITE("group.set_role", GROUP, ADMIN, SET_ROLE, rpc_group_set_role),
-    WRITE("group.transfer", GROUP, OWNER, TRANSFER, rpc_group_of_user),
-    WRITE("group.remove_member", GROUP, ADMIN, REMOVE, rpc_group_of_user),
-    WRITE("group.delete", GROUP, OWNER, GROUP_DELETE, rpc_group_simple),
-    {{"group.certificate", RPC_GROUP, ROLE_READER, COMMAND_SERIAL, false},
-     rpc_group_certificate,
-     NULL},
-    READ("group.denied", GROUP, READER, rpc_group_denied),
     {{"item.publish", RPC_GROUP, ROLE_MEMBER, COMMAND_PUBLISH, true},
      rpc_item_publish,
      rpc_item_draft},
@@ -138,22 +120,12 @@ static const struct method *find_method(const char *name)
 
 /* ---- Rules -------------------------------------------------------------- */
 
-static bool has_token(const struct call *c)
-{
-    const struct record_token *t =
-        registry_token(c->rpc->registry, c->session->token);
-
-    return t != NULL && t->expires > clock_wall();
-}
-
-/* The login lasts as long as its token, or as the account has the session's
- * key. */
+/* The login lasts as long as the account has the session's key. */
 static int check_login(struct call *c)
 {
     const struct session *s = c->session;
 
-    if (!s->is_logged_in ||
-        !(s->token[0] == '\0' ? rpc_card_has_key(c->rpc, s) : has_token(c))) {
+    if (!s->is_logged_in || !rpc_card_has_key(c->rpc, s)) {
         return call_refuse(c, P2P_ENOTLOGIN, "%s", err_text(P2P_ENOTLOGIN));
     }
     return 0;
@@ -168,7 +140,8 @@ static int check_group(struct call *c, enum role least)
     if (rv < 0) {
         return rv;
     }
-    c->group = registry_group_named(c->rpc->registry, name);
+    c->group =
+        registry_group_meant(c->rpc->registry, name, c->session->user_id);
     if (c->group == NULL) {
         return call_refuse(c, P2P_ENOENT, "no such group");
     }
@@ -240,8 +213,6 @@ static int check_op(struct call *c, const struct rpc_rule *rule,
 {
     const struct record_op *done;
     uint8_t op[OP_SIZE];
-    const char *user = NULL;
-    char *subject;
     int rv;
 
     if (!rule->has_op) {
@@ -252,18 +223,7 @@ static int check_op(struct call *c, const struct rpc_rule *rule,
         return rv;
     }
     hex_encode(op, sizeof(op), c->op);
-    if (rule->writes == COMMAND_USER_CREATE) {
-        rv = jsonrpc_get_text(c->params, "user", true, TEXT_NAME_MAX, &user,
-                              &c->error);
-        if (rv < 0) {
-            return rv;
-        }
-        subject = mem_printf("name:%s", user);
-    } else {
-        subject = mem_strdup(c->session->user_id);
-    }
-    done = registry_op(c->rpc->registry, subject, c->op);
-    free(subject);
+    done = registry_op(c->rpc->registry, c->session->user_id, c->op);
     if (done == NULL) {
         return 0;
     }
@@ -271,7 +231,7 @@ static int check_op(struct call *c, const struct rpc_rule *rule,
         return call_refuse(c, P2P_EINVAL,
                            "the operation id was used for something else");
     }
-    *result = call_outcome(c->rpc, rule->writes, done->outcome);
+    *result = call_outcome(rule->writes, done->outcome);
     return CALL_REPEATED;
 }
 
@@ -523,8 +483,8 @@ void rpc_handle_long(struct rpc *r, struct session *s, struct buf *line,
 
 void rpc_forget(struct rpc *r, const struct session *s)
 {
+    rpc_write_forget(r, s->id);
     if (s->pending > 0) {
-        worker_cancel(r->hasher, s->id);
         worker_cancel(r->parser, s->id);
         worker_cancel(r->loader, s->id);
         worker_cancel(r->checker, s->id);

@@ -18,14 +18,12 @@
 
 /* ---- Sessions ------------------------------------------------------------ */
 
-void rpc_card_enter(struct rpc *r, struct session *s, const char *user_id,
-                    const char *token)
+static void enter(struct rpc *r, struct session *s, const char *user_id)
 {
     if (s->is_logged_in && strcmp(s->user_id, user_id) != 0) {
         notify_log_out(r->notify, s);
     }
-    if (sessions_log_in(r->sessions, s, user_id, call_user_name(r, user_id),
-                        token)) {
+    if (sessions_log_in(r->sessions, s, user_id, call_user_name(r, user_id))) {
         notify_presence(r->notify, user_id);
     }
     sessions_trim(r->sessions, s, r->limits.sessions_per_account);
@@ -53,7 +51,7 @@ bool rpc_card_greet(struct rpc *r, struct session *s)
 
     if (u != NULL && !(s->is_logged_in && rpc_card_has_key(r, s))) {
         r->logins++;
-        rpc_card_enter(r, s, u->id, "");
+        enter(r, s, u->id);
     }
     return u != NULL;
 }
@@ -189,17 +187,20 @@ int rpc_card_get(struct call *c, json_t **result)
         return call_refuse_for_now(c, wait);
     }
     u = registry_user_twin(r->registry, name);
-    if (u != NULL && u->card[0] != '\0') {
+    if (u != NULL) {
         card_parse(u->card, &card, NULL);
     }
     account_login_hash(login, login_hash);
     is_password = opens(u == NULL ? NULL : &u->box, card.password, login_hash);
     is_spare = opens(u == NULL ? NULL : &u->box_spare, card.spare, login_hash);
-    if (!is_password && !is_spare) {
+    if (u == NULL || (!is_password && !is_spare)) {
         r->login_failures++;
         return call_refuse(c, P2P_EAUTH, "%s", err_text(P2P_EAUTH));
     }
     throttle_login_was_right(r->throttle, name, s->host, clock_now_ms());
+    if (u->locked != 0) {
+        return call_refuse(c, P2P_EACCES, "the account is locked");
+    }
     *result = account_json(u, is_password ? &u->box : &u->box_spare);
     return 0;
 }
@@ -219,11 +220,21 @@ int rpc_card_show(struct call *c, json_t **result)
     }
     hex_encode(id, sizeof(id), hex);
     u = registry_user(c->rpc->registry, hex);
-    if (u == NULL || u->number == 0) {
+    if (u == NULL) {
         return call_refuse(c, P2P_ENOENT, "no such user");
     }
     *result = json_pack("{s:s, s:s, s:I}", "card", u->card, "signature",
                         u->signature, "since", (json_int_t)u->renewed);
+    return 0;
+}
+
+int rpc_card_whoami(struct call *c, json_t **result)
+{
+    const struct record_user *u =
+        registry_user(c->rpc->registry, c->session->user_id);
+
+    *result = json_pack("{s:s, s:s, s:I}", "user", u->name, "user_id", u->id,
+                        "created", (json_int_t)u->created);
     return 0;
 }
 

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* rpc_card: methods account.put, get, card and sessions, and whose a session
- * is.
+/* rpc_card: methods account.*, and whose a session is.
  *
  * A client shows its member key as its TLS certificate, and the account whose
  * card has that key is its own: there is nothing to send, to keep or to steal.
@@ -20,6 +19,7 @@ struct session;
 int rpc_card_put(struct call *c, json_t **result);
 int rpc_card_get(struct call *c, json_t **result);
 int rpc_card_show(struct call *c, json_t **result);
+int rpc_card_whoami(struct call *c, json_t **result);
 int rpc_card_sessions(struct call *c, json_t **result);
 
 /* Does the session's account have its key still? */
@@ -27,9 +27,5 @@ bool rpc_card_has_key(const struct rpc *r, const struct session *s);
 
 /* Log the session in when an account has its key. Is it now? */
 bool rpc_card_greet(struct rpc *r, struct session *s);
-
-/* Log it in as this user, with the digest of a token or "". */
-void rpc_card_enter(struct rpc *r, struct session *s, const char *user_id,
-                    const char *token);
 
 #endif /* P2P_TRACKER_RPC_CARD_H */

@@ -6,65 +6,21 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "crypto/cert.h"
 #include "crypto/pubkey.h"
-#include "crypto/random.h"
 #include "tracker/call.h"
-#include "tracker/groupkey.h"
-#include "tracker/ledger.h"
 #include "tracker/notify.h"
 #include "tracker/plan.h"
 #include "tracker/throttle.h"
 #include "util/clock.h"
-#include "util/hex.h"
 #include "util/mem.h"
 #include "util/text.h"
 #include "wire/jsonrpc.h"
 
 enum {
-    SERIAL_SIZE = 16,
     COMMON_MAX = 16, /* groups in common that are named */
 };
 
-/* ---- Create, join, leave ------------------------------------------------ */
-
-int rpc_group_create(struct call *c, json_t **result)
-{
-    const char *name = NULL;
-    struct command *command;
-    struct cert *root = NULL;
-    struct key *k;
-    int rv;
-
-    (void)result;
-    if (jsonrpc_get_text(c->params, "group", true, TEXT_NAME_MAX, &name,
-                         &c->error) < 0) {
-        return c->error.code;
-    }
-    if (!text_is_name(name)) {
-        return call_refuse(c, P2P_EINVAL, "the name is not valid");
-    }
-    if (registry_group_twin(c->rpc->registry, name) != NULL) {
-        return call_refuse(c, P2P_EEXIST, "there is a group of this name");
-    }
-    command = call_command(c);
-    command->name = mem_strdup(name);
-    random_hex((RECORD_ID - 1) / 2, command->group_id);
-    k = key_new();
-    rv = cert_make_group_root(k, name, command->group_id, command->time, &root);
-    if (rv == 0) {
-        command->root_pem = cert_to_pem(root);
-        groupkey_seal(c->rpc->cluster_key, command->group_id, k,
-                      &command->blob);
-    }
-    cert_free(root);
-    key_free(k);
-    if (rv < 0) {
-        command_free(command);
-        return call_refuse(c, rv, "cannot make the group's certificate");
-    }
-    return call_submit(c, command);
-}
+/* ---- Asking to join ----- ------------------------------------------------ */
 
 /* Submit a command with an optional text parameter. */
 static int submit_with_text(struct call *c, struct command *command,
@@ -103,7 +59,7 @@ int rpc_group_join(struct call *c, json_t **result)
     return submit_with_text(c, command, "message");
 }
 
-int rpc_group_simple(struct call *c, json_t **result)
+int rpc_group_leave(struct call *c, json_t **result)
 {
     (void)result;
     return call_submit(c, call_command(c));
@@ -146,8 +102,7 @@ static json_t *group_json(const struct call *c, const struct record_group *g,
     if (role >= ROLE_READER) {
         json_object_set_new(one, "bytes",
                             json_integer(registry_group_bytes(r, g->id)));
-        json_object_set_new(one, "key",
-                            json_string(registry_group_key(r, g->id)));
+        json_object_set_new(one, "hidden", json_boolean(g->is_hidden));
     }
     return one;
 }
@@ -236,7 +191,7 @@ static void add_requests(const struct call *c, const struct record_group *g,
                       (json_int_t)(u == NULL ? 0 : u->created), "common",
                       common_groups(c, q->user_id));
 
-        if (u != NULL && g->roster != NULL) { /* what an entry needs */
+        if (u != NULL) { /* what an entry needs */
             json_object_set_new(one, "card", json_string(u->card));
             json_object_set_new(one, "signature", json_string(u->signature));
             json_object_set_new(one, "consent", json_string(q->consent));
@@ -280,27 +235,7 @@ int rpc_group_members(struct call *c, json_t **result)
     return 0;
 }
 
-int rpc_group_denied(struct call *c, json_t **result)
-{
-    const struct record_deny *d;
-    json_t *list = json_array();
-    size_t cursor = 0;
-
-    while ((d = registry_group_next(c->rpc->registry, c->group->id, RECORD_DENY,
-                                    &cursor))) {
-        json_array_append_new(
-            list,
-            json_pack("{s:s, s:I, s:s*}", "user_id", d->user_id, "since",
-                      (json_int_t)d->since, "signature",
-                      groupkey_sign_deny(c->rpc->signer, c->rpc->cluster_key,
-                                         c->group, d)));
-    }
-    *result = json_pack("{s:I, s:o}", "epoch", (json_int_t)c->group->epoch,
-                        "users", list);
-    return 0;
-}
-
-/* ---- Membership --------------------------------------------------------- */
+/* ---- Rejecting - --------------------------------------------------------- */
 
 /* A command about the user of parameter "user", or NULL and refused. */
 static struct command *user_command(struct call *c)
@@ -316,50 +251,6 @@ static struct command *user_command(struct call *c)
     return command;
 }
 
-static int submit_with_role(struct call *c, bool is_required)
-{
-    struct command *command;
-    const char *word = NULL;
-    enum role role = ROLE_MEMBER;
-
-    if (jsonrpc_get_text(c->params, "role", is_required, 16, &word, &c->error) <
-        0) {
-        return c->error.code;
-    }
-    if (word != NULL) {
-        role = role_from_word(word);
-    }
-    if (role == ROLE_NONE) {
-        return call_refuse(c, P2P_EINVAL, "no such role");
-    }
-    command = user_command(c);
-    if (command == NULL) {
-        return c->error.code;
-    }
-    command->role = role;
-    return call_submit(c, command);
-}
-
-int rpc_group_accept(struct call *c, json_t **result)
-{
-    (void)result;
-    return submit_with_role(c, false);
-}
-
-int rpc_group_set_role(struct call *c, json_t **result)
-{
-    (void)result;
-    return submit_with_role(c, true);
-}
-
-int rpc_group_of_user(struct call *c, json_t **result)
-{
-    struct command *command = user_command(c);
-
-    (void)result;
-    return command == NULL ? c->error.code : call_submit(c, command);
-}
-
 int rpc_group_reject(struct call *c, json_t **result)
 {
     struct command *command = user_command(c);
@@ -367,92 +258,4 @@ int rpc_group_reject(struct call *c, json_t **result)
     (void)result;
     return command == NULL ? c->error.code
                            : submit_with_text(c, command, "reason");
-}
-
-/* ---- Certificates ------------------------------------------------------- */
-
-static json_t *finish_certificate(struct call_later *later, struct session *s,
-                                  const char *outcome)
-{
-    const struct record_group *g =
-        registry_group(later->rpc->registry, later->group_id);
-
-    (void)s;
-    (void)outcome;
-    return json_pack("{s:s, s:s, s:I, s:s}", "cert", later->text, "root",
-                     g == NULL ? "" : g->root_pem, "not_after",
-                     (json_int_t)later->number, "group_id", later->group_id);
-}
-
-/* Who was removed and taken back gets a certificate that begins after the
- * removal, so that peers do not take it for an old one. */
-static int64_t begin_of(const struct call *c, int64_t now)
-{
-    const struct record_deny *d =
-        registry_deny(c->rpc->registry, c->group->id, c->session->user_id);
-    int64_t begin = now - CERT_BACKDATE;
-
-    return d != NULL && d->since > begin ? d->since : begin;
-}
-
-static int sign(struct call *c, const char *request,
-                const struct cert_member *m, char **pem, char key[RECORD_HASH])
-{
-    uint8_t pin[CERT_PIN_SIZE];
-    struct key *k = NULL;
-    struct cert *root = NULL;
-    struct cert *leaf = NULL;
-    int rv = groupkey_open(c->rpc->cluster_key, c->group, &k, &c->error);
-
-    if (rv == 0) {
-        rv = cert_from_pem(c->group->root_pem, &root, &c->error);
-    }
-    if (rv == 0) {
-        rv = cert_sign_member(k, root, request, m, &leaf, &c->error);
-    }
-    if (rv == 0) {
-        *pem = cert_to_pem(leaf);
-        cert_key_pin(leaf, pin);
-        hex_encode(pin, sizeof(pin), key);
-    }
-    cert_free(leaf);
-    cert_free(root);
-    key_free(k);
-    return rv;
-}
-
-int rpc_group_certificate(struct call *c, json_t **result)
-{
-    struct cert_member m = {c->session->user, c->session->user_id, 0, 0, {0}};
-    const char *request = NULL;
-    struct call_later *later;
-    struct command *command;
-    char *pem = NULL;
-    int rv;
-
-    (void)result;
-    rv = jsonrpc_get_text(c->params, "csr", true, CERT_PEM_MAX, &request,
-                          &c->error);
-    if (rv < 0) {
-        return rv;
-    }
-    command = call_command(c);
-    m.not_before = begin_of(c, command->time);
-    m.not_after = command->time + PLAN_CERTIFICATE_LIFE;
-    random_fill(m.serial, sizeof(m.serial));
-    m.serial[0] &= 0x7f; /* a positive number (RFC 5280) */
-    rv = sign(c, request, &m, &pem, command->hash);
-    if (rv < 0) {
-        command_free(command);
-        return rv;
-    }
-    hex_encode(m.serial, SERIAL_SIZE, command->serial);
-    command->until = m.not_after;
-    later = call_defer(c);
-    later->finish = finish_certificate;
-    later->text = pem;
-    later->number = m.not_after;
-    memcpy(later->group_id, c->group->id, sizeof(later->group_id));
-    call_submit_later(later, command);
-    return CALL_LATER;
 }

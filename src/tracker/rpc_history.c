@@ -8,72 +8,14 @@
 
 #include "tracker/call.h"
 #include "tracker/reader.h"
-#include "tracker/throttle.h"
 #include "tracker/worker.h"
 #include "trust/entry.h"
 #include "trust/history.h"
 #include "util/clock.h"
 #include "util/hex.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "wire/jsonrpc.h"
-
-/* The group by its id: others may have got its name. `out` stays "" when the
- * parameter is absent. */
-static int get_group_id(struct call *c, char out[RECORD_ID])
-{
-    uint8_t id[(RECORD_ID - 1) / 2];
-
-    out[0] = '\0';
-    if (json_object_get(c->params, "group_id") == NULL) {
-        return 0;
-    }
-    if (jsonrpc_get_hex(c->params, "group_id", id, sizeof(id), &c->error) < 0) {
-        return c->error.code;
-    }
-    hex_encode(id, sizeof(id), out);
-    return 0;
-}
-
-/* ---- group.write ----------------------------------------------------------
- */
-
-/* The signature says who wants this, so the caller may be anybody who has an
- * account: a member brings what a tracker has lost, a newcomer lets himself
- * in. */
-int rpc_history_write(struct call *c, json_t **result)
-{
-    const char *text = NULL;
-    const char *signature = NULL;
-    char group_id[RECORD_ID];
-    struct command *command;
-    bool is_hidden = false;
-    int64_t wait;
-
-    (void)result;
-    if (jsonrpc_get_text(c->params, "text", true, ENTRY_MAX, &text, &c->error) <
-            0 ||
-        jsonrpc_get_text(c->params, "signature", true, PUBKEY_SIGNATURE_MAX,
-                         &signature, &c->error) < 0 ||
-        jsonrpc_get_bool(c->params, "hidden", &is_hidden, &c->error) < 0 ||
-        get_group_id(c, group_id) < 0) {
-        return c->error.code;
-    }
-    wait =
-        throttle_write(c->rpc->throttle, c->session->user_id, clock_now_ms());
-    if (wait > 0) {
-        c->rpc->throttled++;
-        return call_refuse_for_now(c, wait);
-    }
-    command = call_command(c);
-    memcpy(command->group_id, group_id, sizeof(group_id));
-    record_set_blob(&command->blob, text, strlen(text));
-    command->signature = mem_strdup(signature);
-    command->is_hidden = is_hidden;
-    return call_submit(c, command);
-}
-
-/* ---- group.entries --------------------------------------------------------
- */
 
 enum { PAGE = 250, ENTRY_USUAL = 1024 /* bytes */ };
 
@@ -126,9 +68,9 @@ static void on_entries(struct worker_job *job)
     free(l);
 }
 
-/* Answer with a page of the first `count` entries. */
+/* Answer with a page of the first `count` entries, added to `result`. */
 static int load(struct call *c, const struct record_group *g, int64_t count,
-                int64_t from)
+                int64_t from, json_t *result)
 {
     struct history_load *l = mem_calloc(1, sizeof(*l));
 
@@ -141,8 +83,11 @@ static int load(struct call *c, const struct record_group *g, int64_t count,
     l->until = from + PAGE < count ? from + PAGE : count;
     l->id = json_copy(c->id);
     l->entries = json_array();
-    l->result = json_pack("{s:s, s:I, s:o}", "group_id", g->id, "count",
-                          (json_int_t)count, "entries", l->entries);
+    l->result = result;
+    json_object_update_new(result,
+                           json_pack("{s:s, s:I, s:b, s:o}", "group_id", g->id,
+                                     "count", (json_int_t)count, "hidden",
+                                     g->is_hidden != 0, "entries", l->entries));
     l->later = call_defer(c);
     c->session->promised =
         from < l->until ? (size_t)(l->until - from) * ENTRY_USUAL : 0;
@@ -166,7 +111,37 @@ static int64_t count_for(const struct call *c, const struct record_group *g)
     return left > 0 ? left : registry_is_shown(g, ROLE_NONE) ? 1 : 0;
 }
 
-/* The group of an open invitation, or NULL and refused. */
+/* What waits for somebody who is invited. */
+static json_t *preview(const struct registry *r, const struct record_group *g)
+{
+    const struct record_item *newest = NULL, *i;
+    size_t cursor = 0;
+
+    while ((i = registry_group_next(r, g->id, RECORD_ITEM, &cursor))) {
+        newest = newest == NULL || i->time > newest->time ? i : newest;
+    }
+    return json_pack(
+        "{s:I, s:o*}", "items",
+        (json_int_t)registry_group_count(r, g->id, RECORD_ITEM), "newest",
+        newest == NULL ? NULL
+                       : json_pack("{s:s, s:I}", "name", newest->name, "size",
+                                   (json_int_t)newest->size));
+}
+
+static void refuse_invitation(struct call *c, const struct record_entry *made)
+{
+    const struct record_entry *use = registry_last_use(c->rpc->registry, made);
+
+    if (use != NULL) {
+        call_refuse(c, P2P_EACCES, "this invitation was used at %lld",
+                    (long long)use->time);
+    } else {
+        call_refuse(c, P2P_EACCES, "this invitation is over");
+    }
+}
+
+/* The group of an invitation that is open, or that a member names; else NULL
+ * and refused. */
 static const struct record_group *invited_to(struct call *c)
 {
     const struct registry *r = c->rpc->registry;
@@ -189,8 +164,9 @@ static const struct record_group *invited_to(struct call *c)
     g = registry_group(r, n->group_id);
     i = g->roster->is_deleted ? NULL
                               : roster_find_invite(g->roster, n->invitation);
-    if (i == NULL || i->end <= clock_wall()) {
-        call_refuse(c, P2P_EACCES, "%s", err_text(P2P_EACCES));
+    if ((i == NULL || i->end <= clock_wall()) &&
+        registry_member(r, g->id, c->session->user_id) == NULL) {
+        refuse_invitation(c, n);
         return NULL;
     }
     return g;
@@ -199,6 +175,8 @@ static const struct record_group *invited_to(struct call *c)
 int rpc_history_entries(struct call *c, json_t **result)
 {
     const struct record_group *g;
+    const struct registry *r = c->rpc->registry;
+    const char *name = "";
     char group_id[RECORD_ID];
     int64_t count, from = 0;
 
@@ -209,16 +187,21 @@ int rpc_history_entries(struct call *c, json_t **result)
     }
     if (json_object_get(c->params, "invite") != NULL) {
         g = invited_to(c);
-        return g == NULL ? c->error.code : load(c, g, g->roster->count, from);
+        return g == NULL ? c->error.code
+                         : load(c, g, g->roster->count, from, preview(r, g));
     }
     if (!c->session->is_logged_in) {
         return call_refuse(c, P2P_ENOTLOGIN, "%s", err_text(P2P_ENOTLOGIN));
     }
-    if (get_group_id(c, group_id) < 0) {
+    if (call_group_id(c, group_id) < 0 ||
+        jsonrpc_get_text(c->params, "group", group_id[0] == '\0', TEXT_NAME_MAX,
+                         &name, &c->error) < 0) {
         return c->error.code;
     }
-    g = registry_group(c->rpc->registry, group_id);
-    count = g == NULL || g->roster == NULL ? 0 : count_for(c, g);
-    return count > 0 ? load(c, g, count, from)
+    g = group_id[0] != '\0'
+            ? registry_group(r, group_id)
+            : registry_group_meant(r, name, c->session->user_id);
+    count = g == NULL ? 0 : count_for(c, g);
+    return count > 0 ? load(c, g, count, from, json_object())
                      : call_refuse(c, P2P_ENOENT, "no such group");
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* rpc_history: methods group.write and group.entries: the signed entries that
+/* rpc_history: method group.entries: the signed entries that
  * say who is in a group. */
 #ifndef P2P_TRACKER_RPC_HISTORY_H
 #define P2P_TRACKER_RPC_HISTORY_H
@@ -8,8 +8,7 @@
 
 struct call;
 
-/* Each returns 0 with *result, CALL_LATER, or a code with c->error set. */
-int rpc_history_write(struct call *c, json_t **result);
+/* Returns 0 with *result, CALL_LATER, or a code with c->error set. */
 int rpc_history_entries(struct call *c, json_t **result);
 
 #endif /* P2P_TRACKER_RPC_HISTORY_H */

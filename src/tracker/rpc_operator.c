@@ -55,7 +55,8 @@ static void add_group(void *arg, const void *record)
     json_array_append_new(
         p->list,
         json_pack(
-            "{s:s, s:s, s:I, s:I, s:I, s:I, s:o}", "group", g->name, "owner",
+            "{s:s, s:s, s:I, s:I, s:I, s:I, s:o}", "group",
+            g->is_namesake ? g->id : g->name, "owner",
             registry_member_name(r, g->id, g->owner_id), "created",
             (json_int_t)g->created, "members",
             (json_int_t)registry_group_count(r, g->id, RECORD_MEMBER), "items",
@@ -79,7 +80,11 @@ static const struct record_group *named_group(struct call *c)
                          &c->error) < 0) {
         return NULL;
     }
-    g = registry_group_named(c->rpc->registry, name);
+    /* One whose name another group has is listed by its id. */
+    g = registry_group(c->rpc->registry, name);
+    if (g == NULL || !g->is_namesake) {
+        g = registry_group_named(c->rpc->registry, name);
+    }
     if (g == NULL) {
         call_refuse(c, P2P_ENOENT, "no such group");
     }

@@ -4,9 +4,13 @@
 #include "tracker/rpc_status.h"
 
 #include "tracker/call.h"
+#include "tracker/rpc_card.h"
 #include "tracker/store.h"
 #include "tracker/swarmdb.h"
 #include "util/clock.h"
+#include "wire/jsonrpc.h"
+
+enum { PROTOCOL = 1 };
 
 static void put(json_t *o, const char *key, uint64_t value)
 {
@@ -58,5 +62,35 @@ int rpc_server_status(struct call *c, json_t **result)
                   "cert_until", (json_int_t)r->cert_until);
     put_state(*result, r);
     put_load(*result, r);
+    return 0;
+}
+
+int rpc_server_hello(struct call *c, json_t **result)
+{
+    const char *host = NULL;
+
+    if (jsonrpc_get_text(c->params, "host", false, PLACE_TEXT_MAX, &host,
+                         &c->error) < 0) {
+        return c->error.code;
+    }
+    if (host != NULL) {
+        place_reader_set_tracker(&c->session->reader, host);
+    }
+    *result = json_pack("{s:s, s:s, s:i, s:I, s:s, s:s}", "name", "p2p-tracker",
+                        "version", PACKAGE_VERSION, "protocol", PROTOCOL,
+                        "time", (json_int_t)clock_wall(), "tracker",
+                        c->rpc->pin, "address", c->session->address);
+    if (rpc_card_greet(c->rpc, c->session)) {
+        json_object_set_new(*result, "user", json_string(c->session->user));
+        json_object_set_new(*result, "user_id",
+                            json_string(c->session->user_id));
+    }
+    return 0;
+}
+
+int rpc_server_ping(struct call *c, json_t **result)
+{
+    (void)c;
+    *result = json_pack("{s:I}", "time", (json_int_t)clock_wall());
     return 0;
 }

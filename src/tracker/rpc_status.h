@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* rpc_status: how this tracker is, for whoever is logged in. Figures only: no
- * names of users, groups or items. */
+/* rpc_status: methods server.hello, ping and status (p2p-protocol(7)). */
 #ifndef P2P_TRACKER_RPC_STATUS_H
 #define P2P_TRACKER_RPC_STATUS_H
 
@@ -8,6 +7,8 @@
 
 struct call;
 
+int rpc_server_hello(struct call *c, json_t **result);
+int rpc_server_ping(struct call *c, json_t **result);
 int rpc_server_status(struct call *c, json_t **result);
 
 #endif /* P2P_TRACKER_RPC_STATUS_H */

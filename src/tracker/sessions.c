@@ -149,7 +149,7 @@ static void tell_login(struct sessions *t, struct session *s)
 }
 
 bool sessions_log_in(struct sessions *t, struct session *s, const char *user_id,
-                     const char *user, const char *token)
+                     const char *user)
 {
     struct bunch *b;
 
@@ -158,7 +158,6 @@ bool sessions_log_in(struct sessions *t, struct session *s, const char *user_id,
     s->is_logged_in = true;
     snprintf(s->user_id, sizeof(s->user_id), "%s", user_id);
     snprintf(s->user, sizeof(s->user), "%s", user);
-    snprintf(s->token, sizeof(s->token), "%s", token);
     b = bunch_of(t->users, s->user_id);
     LIST_INSERT_HEAD(&b->list, s, of_user);
     tell_login(t, s);
@@ -177,7 +176,6 @@ bool sessions_log_out(struct sessions *t, struct session *s)
     s->is_logged_in = false;
     s->user_id[0] = '\0';
     s->user[0] = '\0';
-    mem_wipe(s->token, sizeof(s->token));
     t->anonymous++;
     tell_login(t, s);
     return was_last;

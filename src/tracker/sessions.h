@@ -3,7 +3,7 @@
  *
  * The top (tracker/client.c) owns the connections and gives the functions
  * that send and close. Others keep session ids, not pointers: a session may
- * end while a command or a password is on its way.
+ * end while a command is on its way.
  */
 #ifndef P2P_TRACKER_SESSIONS_H
 #define P2P_TRACKER_SESSIONS_H
@@ -32,7 +32,6 @@ struct session {
     char user_id[RECORD_ID];
     char user[65];
     char key[PUBKEY_SIZE];    /* of its certificate, or "" */
-    char token[RECORD_HASH];  /* digest; "": the key is the login */
     char looks_at[RECORD_ID]; /* the group whose list it shows, or "" */
     bool has_announced;
     bool is_ending;         /* sessions_trim() has chosen it */
@@ -71,7 +70,7 @@ struct session *sessions_get(const struct sessions *t, uint64_t id);
 /* Log in (out first when somebody else was), or out. Returns whether this was
  * the user's first, or last, session: he came online, or went offline. */
 bool sessions_log_in(struct sessions *t, struct session *s, const char *user_id,
-                     const char *user, const char *token);
+                     const char *user);
 bool sessions_log_out(struct sessions *t, struct session *s);
 
 /* When (seconds since 1970) a user who is offline was here last, as long as

@@ -24,7 +24,7 @@
 #include "util/units.h"
 
 enum {
-    STORE_VERSION = 8,             /* PRAGMA user_version */
+    STORE_VERSION = 20,            /* PRAGMA user_version */
     STORE_APPLICATION = 0x50325054 /* "P2PT" */
 };
 
@@ -265,58 +265,7 @@ static int read_integer(struct store *s, const char *sql, int64_t *out,
     return rv;
 }
 
-/* What leads from schema n + 1 to the next one. */
-static const char *const upgrades[STORE_VERSION - 1] = {
-    "ALTER TABLE serials ADD COLUMN key TEXT NOT NULL DEFAULT ''",
-    "ALTER TABLE users ADD COLUMN locked INTEGER NOT NULL DEFAULT 0;"
-    "ALTER TABLE users ADD COLUMN quota_bytes INTEGER NOT NULL DEFAULT 0;"
-    "ALTER TABLE users ADD COLUMN quota_items INTEGER NOT NULL DEFAULT 0;"
-    "ALTER TABLE groups ADD COLUMN quota_bytes INTEGER NOT NULL DEFAULT 0;"
-    "ALTER TABLE groups ADD COLUMN quota_items INTEGER NOT NULL DEFAULT 0",
-    "CREATE TABLE parts (hash TEXT NOT NULL, user_id TEXT NOT NULL, time "
-    "INTEGER NOT NULL, data BLOB NOT NULL, PRIMARY KEY (hash)) STRICT; ALTER "
-    "TABLE items ADD COLUMN parts BLOB NOT NULL DEFAULT x''",
-    "CREATE TABLE entries (group_id TEXT NOT NULL, number INTEGER NOT NULL, "
-    "hash TEXT NOT NULL, by_id TEXT NOT NULL, "
-    "invitation TEXT NOT NULL, time INTEGER NOT NULL, signature TEXT NOT NULL, "
-    "text BLOB NOT NULL, PRIMARY KEY (group_id, number)) STRICT;"
-    "ALTER TABLE groups ADD COLUMN brought_by TEXT NOT NULL DEFAULT '';"
-    "ALTER TABLE groups ADD COLUMN is_hidden INTEGER NOT NULL DEFAULT 0",
-    "ALTER TABLE users ADD COLUMN card TEXT NOT NULL DEFAULT '';"
-    "ALTER TABLE users ADD COLUMN signature TEXT NOT NULL DEFAULT '';"
-    "ALTER TABLE users ADD COLUMN key TEXT NOT NULL DEFAULT '';"
-    "ALTER TABLE users ADD COLUMN number INTEGER NOT NULL DEFAULT 0;"
-    "ALTER TABLE users ADD COLUMN box BLOB NOT NULL DEFAULT x'';"
-    "ALTER TABLE users ADD COLUMN box_spare BLOB NOT NULL DEFAULT x''",
-    "CREATE TABLE listings (group_id TEXT NOT NULL, name TEXT NOT NULL, by_id "
-    "TEXT NOT NULL, serial INTEGER NOT NULL, entries INTEGER NOT NULL, signer "
-    "TEXT NOT NULL, signature TEXT NOT NULL, PRIMARY KEY (group_id, name)) "
-    "STRICT",
-    "CREATE TABLE bans (id TEXT NOT NULL, time INTEGER NOT NULL, PRIMARY KEY "
-    "(id)) STRICT;"
-    "ALTER TABLE requests ADD COLUMN consent TEXT NOT NULL DEFAULT '';"
-    "ALTER TABLE users ADD COLUMN renewed INTEGER NOT NULL DEFAULT 0",
-};
-
-static int upgrade(struct store *s, int version, struct err *e)
-{
-    char *sql = mem_printf("BEGIN IMMEDIATE; %s; PRAGMA user_version = %d; "
-                           "COMMIT;",
-                           upgrades[version - 1], version + 1);
-    int rv = run(s, sql, e);
-
-    if (rv < 0) {
-        sqlite3_exec(s->db, "ROLLBACK", NULL, NULL, NULL);
-    } else {
-        log_info("store", "%s: schema %d", s->path, version + 1);
-    }
-    free(sql);
-    return rv;
-}
-
-/* Bring the schema to STORE_VERSION, each step in one transaction that also
- * raises user_version. */
-static int migrate(struct store *s, struct err *e)
+static int check_schema(struct store *s, struct err *e)
 {
     int64_t version = 0;
     int64_t application = 0;
@@ -335,9 +284,12 @@ static int migrate(struct store *s, struct err *e)
         return err_set(e, P2P_ENOTSUP, "%s is not a tracker's database",
                        s->path);
     }
-    if (version < 1) {
-        return err_set(e, P2P_ENOTSUP, "%s is damaged (schema %" PRId64 ")",
-                       s->path, version);
+    if (version < STORE_VERSION) {
+        return err_set(
+            e, P2P_ENOTSUP,
+            "%s is from a version in which trackers held the keys of groups: "
+            "move it away, then make accounts and groups anew",
+            s->path);
     }
     if (version > STORE_VERSION) {
         return err_set(e, P2P_ENOTSUP,
@@ -345,10 +297,7 @@ static int migrate(struct store *s, struct err *e)
                        ", this program knows %d)",
                        s->path, version, STORE_VERSION);
     }
-    for (; rv == 0 && version < STORE_VERSION; version++) {
-        rv = upgrade(s, (int)version, e);
-    }
-    return rv;
+    return 0;
 }
 
 static int open_database(struct store *s, struct err *e)
@@ -370,7 +319,7 @@ static int open_database(struct store *s, struct err *e)
              "PRAGMA trusted_schema = OFF;",
              e);
     if (rv == 0) {
-        rv = migrate(s, e);
+        rv = check_schema(s, e);
     }
     for (kind = 0; rv == 0 && kind < RECORD_KINDS; kind++) {
         rv = prepare_kind(s, kind, e);
@@ -520,6 +469,22 @@ static int load_kind(struct store *s, enum record_kind kind, struct registry *r,
     return rv;
 }
 
+static int check_rosters(const struct store *s, const struct registry *r,
+                         struct err *e)
+{
+    const struct record_group *g;
+    size_t cursor = 0;
+
+    while ((g = registry_next(r, RECORD_GROUP, &cursor)) != NULL) {
+        if (g->roster == NULL) {
+            return err_set(e, P2P_EVERIFY,
+                           "%s is damaged: group %s has no history", s->path,
+                           g->id);
+        }
+    }
+    return 0;
+}
+
 /* Who is in a group follows from its entries. */
 static int load_histories(struct store *s, struct registry *r, struct err *e)
 {
@@ -539,7 +504,7 @@ static int load_histories(struct store *s, struct registry *r, struct err *e)
         rv = store_error(s, e);
     }
     sqlite3_finalize(q);
-    return rv;
+    return rv < 0 ? rv : check_rosters(s, r, e);
 }
 
 int store_load(struct store *s, struct registry *r, struct err *e)

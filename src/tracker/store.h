@@ -19,7 +19,7 @@ struct registry;
 struct store;
 
 /* Open (and make) DIR/tracker.db. P2P_EBUSY when another process has it,
- * P2P_ENOTSUP when a newer version of the program made it; reason in `e`. */
+ * P2P_ENOTSUP when another version of the program made it; reason in `e`. */
 int store_open(const char *dir, struct store **out, struct err *e);
 void store_close(struct store *s); /* NULL is allowed. */
 

@@ -229,18 +229,6 @@ static void give_back(struct throttle *t, const char *address, int64_t now_ms)
     add_token(address_bucket(t, &logins, address, now_ms));
 }
 
-void throttle_login_undo(struct throttle *t, const char *user,
-                         const char *address, int64_t now_ms)
-{
-    struct throttle_entry *u = user_entry(t, user, address, now_ms);
-
-    if (u->failures > 0) {
-        u->failures--;
-        u->next_ms = now_ms;
-    }
-    give_back(t, address, now_ms);
-}
-
 void throttle_login_was_right(struct throttle *t, const char *user,
                               const char *address, int64_t now_ms)
 {
@@ -265,7 +253,8 @@ int64_t throttle_account(struct throttle *t, const char *address,
 
 /* What a user may do `burst` times at once, then once in `every` seconds. */
 static int64_t user_budget(struct throttle *t, char kind, const char *user_id,
-                           double every, double burst, int64_t now_ms)
+                           double every, double burst, int64_t count,
+                           int64_t now_ms)
 {
     char key[KEY_MAX];
     struct ratelimit *bucket;
@@ -277,18 +266,19 @@ static int64_t user_budget(struct throttle *t, char kind, const char *user_id,
     if (wait > 0) {
         return seconds_up(wait);
     }
-    ratelimit_spend(bucket, 1, now_ms);
+    ratelimit_spend(bucket, (double)count, now_ms);
     return 0;
 }
 
 int64_t throttle_join(struct throttle *t, const char *user_id, int64_t now_ms)
 {
-    return user_budget(t, 'j', user_id, THROTTLE_JOINS_EVERY, THROTTLE_JOINS,
+    return user_budget(t, 'j', user_id, THROTTLE_JOINS_EVERY, THROTTLE_JOINS, 1,
                        now_ms);
 }
 
-int64_t throttle_write(struct throttle *t, const char *user_id, int64_t now_ms)
+int64_t throttle_write(struct throttle *t, const char *user_id, int64_t count,
+                       int64_t now_ms)
 {
     return user_budget(t, 'w', user_id, THROTTLE_WRITES_EVERY, THROTTLE_WRITES,
-                       now_ms);
+                       count, now_ms);
 }

@@ -30,7 +30,7 @@ enum {
     THROTTLE_JOINS = 64, /* requests of a user at once, each of which calls
                             those who decide; then one */
     THROTTLE_JOINS_EVERY = 60, /* every so many seconds */
-    THROTTLE_WRITES = 4096, /* entries of histories that a user brings at once:
+    THROTTLE_WRITES = 16384, /* entries of histories that a user brings at once:
                                to a tracker that has lost them he may bring
                                all; then one */
     THROTTLE_WRITES_EVERY = 5, /* every so many seconds */
@@ -49,10 +49,6 @@ int64_t throttle_login(struct throttle *t, const char *user,
 void throttle_login_was_right(struct throttle *t, const char *user,
                               const char *address, int64_t now_ms);
 
-/* The attempt was not made: everything is as before. */
-void throttle_login_undo(struct throttle *t, const char *user,
-                         const char *address, int64_t now_ms);
-
 /* How many accounts an address may make at once. */
 void throttle_set_accounts(struct throttle *t, unsigned count);
 
@@ -63,7 +59,8 @@ int64_t throttle_account(struct throttle *t, const char *address,
 /* May the user ask to be let into a group now? As above. */
 int64_t throttle_join(struct throttle *t, const char *user_id, int64_t now_ms);
 
-/* May the user bring an entry of a group's history now? As above. */
-int64_t throttle_write(struct throttle *t, const char *user_id, int64_t now_ms);
+/* May the user bring `count` entries of a group's history now? As above. */
+int64_t throttle_write(struct throttle *t, const char *user_id, int64_t count,
+                       int64_t now_ms);
 
 #endif /* P2P_TRACKER_THROTTLE_H */

@@ -16,8 +16,6 @@
 #include "tracker/client.h"
 #include "tracker/http.h"
 #include "tracker/keys.h"
-#include "tracker/groupkey.h"
-#include "tracker/hashing.h"
 #include "tracker/ledger.h"
 #include "tracker/metrics.h"
 #include "tracker/notify.h"
@@ -263,16 +261,12 @@ static int open_state(struct tracker *t, struct err *e)
     t->clients = clients_new(t->loop, t->wake, r, t->tls, &t->setup.clients);
     r->throttle = throttle_new();
     set_limits(t);
-    r->signer = groupkey_signer_new();
-    r->notify = notify_new(r->registry, r->sessions, r->swarmdb,
-                           (struct notify_seal){r->signer, r->cluster_key});
+    r->notify = notify_new(r->registry, r->sessions, r->swarmdb);
     r->writer = writer_new(t->loop, r->store);
     r->ledger = ledger_new(r->registry, r->writer, &ledger_callbacks, t);
-    r->hasher = worker_new(t->loop, "p2p-hash", HASHING_THREADS, HASHING_QUEUE);
     r->parser = worker_new(t->loop, "p2p-parse", 1, SLOW_REQUESTS);
     r->loader = worker_new(t->loop, "p2p-load", 1, SLOW_REQUESTS);
     r->checker = worker_new(t->loop, "p2p-check", 1, SLOW_REQUESTS);
-    memcpy(r->cluster_key, t->keys.cluster_key, sizeof(r->cluster_key));
     memcpy(r->pin, t->keys.pin, sizeof(r->pin));
     r->cert_until = cert_not_after(t->keys.cert);
     r->started_ms = clock_now_ms();
@@ -407,8 +401,7 @@ void tracker_free(struct tracker *t)
     worker_free(r->parser); /* first: its requests may need the others */
     worker_free(r->loader);
     worker_free(r->checker);
-    worker_free(r->hasher);
-    r->parser = r->loader = r->checker = r->hasher = NULL;
+    r->parser = r->loader = r->checker = NULL;
     if (r->ledger != NULL) {
         ledger_settle(r->ledger);
     }
@@ -416,7 +409,6 @@ void tracker_free(struct tracker *t)
     ledger_free(r->ledger);
     writer_free(r->writer);
     notify_free(r->notify);
-    groupkey_signer_free(r->signer);
     sessions_free(r->sessions);
     swarmdb_free(r->swarmdb);
     throttle_free(r->throttle);
@@ -424,7 +416,6 @@ void tracker_free(struct tracker *t)
     reader_close(r->reader);
     reader_close(r->part_reader);
     store_close(r->store);
-    mem_wipe(r->cluster_key, sizeof(r->cluster_key));
     tlsctx_unref(t->tls);
     keys_close(&t->keys);
     timer_free(t->tick);

@@ -13,8 +13,8 @@ import socket
 import threading
 import time
 
-from trackerlib import (LIMIT, Refused, Tracker, check, manifest, publish,
-                        publish_long, read_long)
+from trackerlib import (LIMIT, Member, Refused, Tracker, check, manifest,
+                        publish, publish_long, read_long)
 
 GROWTH = 300 << 20  # bytes; 67 unread answers alone are 840 MB
 MANIFEST = 9 << 20
@@ -44,19 +44,16 @@ def answers_nobody_reads():
     t = Tracker().start()
     try:
         owner = t.member("owner")
-        root = owner.write("group.create", group="films")["root"]
+        root = owner.create("films").root
         info = manifest("big", b"x", root, source="y" * MANIFEST)
         digest = publish_long(owner, "films", "big", info)
-        token = owner.call("account.login", user="owner",
-                           password="correct horse")["token"]
         friend = t.member("friend")
-        friend.write("group.join", group="films")
-        owner.write("group.accept", group="films", user="friend")
+        friend.join("films")
+        owner.accept("films", "friend")
         before = memory(t)
         lazy = []
         for n in range(67):
-            c = t.client()
-            c.call("account.resume", token=token)
+            c = owner.again()
             c.numbers = [c.send("item.get_part", {"hash": digest, "part": n})
                          for n in range(PARTS)]
             lazy.append(c)
@@ -85,10 +82,10 @@ def halves_of_lines():
     t = Tracker().start()
     try:
         owner = t.member("owner")
-        root = owner.write("group.create", group="films")["root"]
+        root = owner.create("films").root
         for n in range(20):
             c = t.member("half%d" % n)
-            c.write("group.create", group="group%d" % n)
+            c.create("group%d" % n)
             c.send_line(b'{"jsonrpc":"2.0","id":9,"method":"item.publish",'
                         b'"params":{"x":"' + b"A" * (200 << 10))
             t.halves = getattr(t, "halves", []) + [c]
@@ -118,12 +115,10 @@ def little_lines_for_much_work():
     t = Tracker().start()
     try:
         owner = t.member("owner")
-        root = owner.write("group.create", group="films")["root"]
-        token = owner.call("account.login", user="owner",
-                           password="correct horse")["token"]
+        root = owner.create("films").root
         friend = t.member("friend")
         publish(friend, "books", "book",
-                friend.write("group.create", group="books")["root"])
+                friend.create("books").root)
         hashes = 60 * PART
         head = manifest("big", b"x", root) + b"d32:" + b"r" * 32 + b"%d:" % hashes
         parts = [head + b"h" * (PART - len(head)), b"h" * PART,
@@ -132,12 +127,10 @@ def little_lines_for_much_work():
             owner.write("item.put_part", group="films",
                         data=base64.b64encode(p).decode())["part"]
             for p in parts]
-        many = [t.client() for n in range(30)]
-        for c in many:
-            c.call("account.resume", token=token)
+        many = [owner.again() for n in range(30)]
         for c in many:
             c.number = c.send("item.publish", {
-                "op": secrets.token_hex(16), "group": "films", "name": "big",
+                "op": secrets.token_hex(16), **c.signed("films", "big", head),
                 "parts": [first] + [middle] * 59 + [last]})
         try:
             many[0].answer(many[0].number)
@@ -185,9 +178,7 @@ def people_behind_one_address():
     away."""
     t = Tracker().start()
     try:
-        for n in range(50):
-            t.client().write("account.create", user="user%d" % n,
-                             password="correct horse")
+        known = [t.member("user%d" % n).person for n in range(50)]
         problems = []
         inside = []
         # So many handshakes in one slow program would outlast their 10 seconds.
@@ -195,11 +186,13 @@ def people_behind_one_address():
 
         def go(number):
             try:
+                person = known[number % 50]
                 with door:
                     c = t.client()
-                c.socket.settimeout(120)
-                c.call("account.login", user="user%d" % (number % 50),
-                       password="correct horse")
+                    c.call("account.get", user=person.name,
+                           login=person.secret.login)
+                    c.close()
+                    c = Member(t.port, person)
                 inside.append(c)
             except Exception as e:
                 problems.append(repr(e))
@@ -211,7 +204,7 @@ def people_behind_one_address():
         check(not problems, "%d had trouble: %s" % (len(problems),
                                                    problems[:3]))
         for c in inside:
-            check(c.call("account.whoami")["sessions"] == 4, "is inside")
+            check(len(c.call("account.sessions")["sessions"]) == 4, "is inside")
     finally:
         t.kill()
         t.remove()
@@ -223,17 +216,14 @@ def lists_without_end():
     t = Tracker().start()
     try:
         owner = t.member("owner")
-        root = owner.write("group.create", group="films")["root"]
-        token = owner.call("account.login", user="owner",
-                           password="correct horse")["token"]
-        many = [t.client() for n in range(40)]
+        root = owner.create("films").root
+        many = [owner.again() for n in range(40)]
         for n, c in enumerate(many):
-            c.call("account.resume", token=token)
             c.numbers = [
                 c.send("item.publish", {
-                    "op": secrets.token_hex(16), "group": "films",
-                    "name": "%d %d" % (n, k), "info": base64.b64encode(
-                        manifest("%d %d" % (n, k), b"x", root)).decode()})
+                    "op": secrets.token_hex(16), **c.item(
+                        "films", "%d %d" % (n, k),
+                        manifest("%d %d" % (n, k), b"x", root))})
                 for k in range(20)]
         for c in many:
             for number in c.numbers:

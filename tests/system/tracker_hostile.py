@@ -14,6 +14,7 @@ import time
 
 from trackerlib import (LIMIT, PROGRAM, Refused, Tracker, check, manifest,
                         publish_long, put_parts, read_long)
+from trustlib import History
 
 t = Tracker(config="requests-per-second = 1000000\n"
                    "requests-burst = 1000000\n").start()
@@ -35,6 +36,11 @@ def raw(source):
     s = socket.create_connection(("127.0.0.1", t.port), LIMIT, (source, 0))
     s.settimeout(LIMIT)
     return s
+
+
+def refused_group(c, name):
+    return c.refused_write("group.write",
+                           **History.create(c.person, name).page(0))
 
 
 def threads():
@@ -72,16 +78,16 @@ try:
         check(m["error"]["data"]["code"] in ("protocol", "unsupported"),
               "wrong error %r" % m)
     check(c.call("server.ping")["time"] > 0, "goes on after broken lines")
-    for params in ({"user": 1, "password": "x"}, {"user": "x"}, {},
-                   {"user": "x", "password": "y" * 1025},
-                   {"user": "x" * 1000, "password": "y"}):
-        check(c.refused("account.login", **params) == "invalid", "types")
+    for params in ({"user": 1, "login": "x"}, {"user": "x"}, {},
+                   {"user": "x", "login": "y" * 1025},
+                   {"user": "x" * 1000, "login": "y"}):
+        check(c.refused("account.get", **params) == "invalid", "types")
 
     # A peer that announced and is silent is gone after 30 seconds;
     # the rest of this script is the waiting.
     quiet = t.member("quiet")
     silence_begins = time.monotonic()
-    quiet.write("group.create", group="quiet")
+    quiet.create("quiet")
     quiet.call("swarm.announce", id="0" * 16, port=7777, items=[])
 
     # A long line before the login, and of another method after it. Limits
@@ -100,27 +106,25 @@ try:
 
     # A member may publish a manifest of 10 MiB, in parts.
     alice = t.member("alice")
-    root = alice.write("group.create", group="films")["root"]
+    root = alice.create("films").root
     big = manifest("big", b"x", root, source="y" * (9 << 20))
     digest = publish_long(alice, "films", "big", big)
     check(read_long(alice, digest, 10) == big, "9 MiB come back as they were")
     huge = manifest("huge", b"x", root, source="y" * (10 << 20))
-    check(alice.refused_write("item.publish", group="films", name="huge",
+    check(alice.refused_write("item.publish", **alice.signed("films", "huge", huge),
                               parts=put_parts(alice, "films", huge)) ==
           "too_big", "a manifest of more than 10 MiB")
     check(alice.refused_write("item.put_part", group="films",
                               data="A" * (1400 << 10)) == "invalid",
           "a part of more than 1 MiB")
-    c = t.client()
-    c.call("account.login", user="alice", password="correct horse")
+    c = alice.again(t.port)
     try:
         c.send_line('{"jsonrpc":"2.0","id":1,"method":"item.publish",'
                     '"params":{"x":"' + "A" * (2 << 20))
     except OSError:
         pass
     closed(c)
-    c = t.client()
-    c.call("account.login", user="alice", password="correct horse")
+    c = alice.again(t.port)
     try:
         c.send_line('{"jsonrpc":"2.0","id":1,"method":"group.list",'
                     '"params":{"x":"\\"item.publish\\"' + "A" * 100000 + '"}}')
@@ -130,8 +134,7 @@ try:
 
     # A report of a thousand items is longer than an ordinary line. Not from
     # the session that is used below: one that announced may not be silent.
-    reporter = t.client()
-    reporter.call("account.login", user="alice", password="correct horse")
+    reporter = alice.again(t.port)
     hashes = [i["hash"] for i in
               alice.call("item.list", group="films")["items"]]
     items = [{"hash": h, "have": 0, "left": 1, "event": "started"}
@@ -156,7 +159,7 @@ try:
     delay = None
     while delay is None:
         try:
-            guesser.call("account.login", user="alice", password="wrong")
+            guesser.call("account.get", user="alice", login="0" * 64)
         except Refused as e:
             check(e.code in ("bad_password", "busy"), "a guess: " + e.code)
             delay = e.data["retry_after"] if e.code == "busy" else None
@@ -166,18 +169,11 @@ try:
     check(alice.call("account.whoami")["user"] == "alice", "the session")
     check(t.metric("p2p_tracker_login_failures_total") == guesses, "metric")
 
-    # A login flood is bounded: two at work, 256 wait, the rest is told so, and
-    # what nobody waits for any more is not worked on.
-    flood = [t.client("127.0.0.%d" % (4 + n % 3)) for n in range(320)]
-    ids = [c.send("account.login", {"user": "u%d" % n, "password": "12345678"})
-           for n, c in enumerate(flood)]
-    try:
-        flood[-1].answer(ids[-1])
-        check(False, "the last of 320 logins was right")
-    except Refused as e:
-        check(e.code == "busy", "flood: " + e.code)
-    for c in flood:
-        c.close()
+    # One address cannot try name after name.
+    flood = t.client("127.0.0.4")
+    check({flood.refused("account.get", user="u%d" % n, login="0" * 64)
+           for n in range(400)} == {"bad_password", "busy"}, "a flood of logins")
+    flood.close()
     check(t.member("after").call("account.whoami")["user"] == "after",
           "a login after the flood")
 
@@ -244,7 +240,7 @@ try:
     resource.prlimit(pid, resource.RLIMIT_FSIZE, (4096, unlimited[1]))
     words = set()
     for n in range(20):
-        words.add(alice.refused_write("group.create", group="full %d" % n))
+        words.add(refused_group(alice, "full %d" % n))
     check(words == {"disk_full"}, "disk full: %r" % words)
     check(len(alice.call("group.list")["groups"]) == 2, "reads go on")
     check(t.metric("p2p_tracker_writable") == 0, "metric")
@@ -255,7 +251,7 @@ try:
     while t.get("/healthz")[1] != "ok\n":  # without anybody writing
         check(time.monotonic() < end, "healthz sees that there is room")
         time.sleep(0.1)
-    alice.write("group.create", group="room")
+    alice.create("room")
     check(t.metric("p2p_tracker_writable") == 1, "metric")
     check(sorted(g["group"] for g in alice.call("group.list")["groups"]) ==
           ["films", "quiet", "room"], "only what was acknowledged")
@@ -265,7 +261,7 @@ try:
     size = t.log_size()
     t.process.send_signal(1)
     t.wait_log("reloaded", size)
-    check(alice.refused_write("group.create", group="no") == "disk_full",
+    check(refused_group(alice, "no") == "disk_full",
           "min-free")
     check("min-free" in t.get("/healthz")[1], "healthz: min-free")
     t.write_config("min-free = 1 MiB\nrequests-per-second = 50\n"
@@ -273,7 +269,7 @@ try:
     size = t.log_size()
     t.process.send_signal(1)
     t.wait_log("reloaded", size)
-    alice.write("group.create", group="yes")
+    alice.create("yes")
 
     # Requests beyond the rate wait, they are not lost.
     c = t.client()
@@ -292,22 +288,22 @@ try:
     groups = alice.call("group.list")["groups"]
     t.kill()
     t.start()
-    alice = t.client()
-    alice.call("account.login", user="alice", password="correct horse")
+    alice = alice.again(t.port)
     now = alice.call("group.list")["groups"]
     check(sorted(g["group_id"] for g in groups) ==
           sorted(g["group_id"] for g in now), "after kill -9")
     check(t.stop() == 0, "ends")
 
-    # A database of a version from the future is left alone.
-    db = sqlite3.connect(os.path.join(t.data, "tracker.db"))
-    db.execute("PRAGMA user_version = 99")
-    db.close()
-    late = subprocess.run([PROGRAM, "--data-dir", t.data, "--listen",
-                           "127.0.0.1:0", "--http", "off"],
-                          capture_output=True, text=True, timeout=LIMIT)
-    check(late.returncode == 1 and "newer version" in late.stderr,
-          "schema 99: %r" % late.stderr)
+    # A database of another version is left alone.
+    for schema, said in (99, "newer version"), (8, "move it away"):
+        db = sqlite3.connect(os.path.join(t.data, "tracker.db"))
+        db.execute("PRAGMA user_version = %d" % schema)
+        db.close()
+        late = subprocess.run([PROGRAM, "--data-dir", t.data, "--listen",
+                               "127.0.0.1:0", "--http", "off"],
+                              capture_output=True, text=True, timeout=LIMIT)
+        check(late.returncode == 1 and said in late.stderr,
+              "schema %d: %r" % (schema, late.stderr))
 finally:
     t.kill()
     t.remove()

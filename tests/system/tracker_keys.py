@@ -20,6 +20,7 @@ if shutil.which("openssl") is None:
     print("openssl is not installed")
     sys.exit(77)
 t = Tracker().start()
+written = []
 
 
 def openssl(*words, data=None):
@@ -88,9 +89,9 @@ class Person:
 
 def write(c, key, previous, *act, group=None):
     text = lines("p2p entry 1", previous, int(time.time()), key, *act)
-    where = {} if group is None else {"group_id": group}
-    answer = c.write("group.write", text=text, signature=key.sign(text),
-                     **where)
+    where = {"from": len(written), **({"group_id": group} if group else {})}
+    written.append({"text": text, "signature": key.sign(text)})
+    answer = c.write("group.write", entries=written[-1:], **where)
     check(answer["hash"] == sha256(text), "hash of an entry")
     return answer["hash"]
 
@@ -124,9 +125,6 @@ try:
     members = at[bob].call("group.members", group="films")["members"]
     check(sorted((m["user"], m["role"]) for m in members) ==
           [("alice", "owner"), ("bob", "member")], "members")
-    check(at[alice].refused_write("group.remove_member", group="films",
-                                  user="bob") == "unsupported",
-          "the tracker removes nobody")
 
     # What a member signs is a file of the group.
     info = manifest("film", b"film", root)
@@ -191,9 +189,8 @@ try:
         if path is not None:
             have = at[alice].call("group.entries", group_id=group)["count"]
             check(have == 2, "the old copy")
-        for n, entry in list(enumerate(full))[have:]:
-            at[alice].write("group.write", **entry,
-                            **({"group_id": group} if n > 0 else {}))
+        at[alice].write("group.write", group_id=group, entries=full[have:],
+                        **{"from": have})
         check(at[alice].call("group.entries", group_id=group)["entries"] ==
               full, "the history is whole again")
         at[bob] = bob.connect()[0]

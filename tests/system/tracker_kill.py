@@ -6,7 +6,6 @@ exec /usr/bin/python3 -B "$0" "$@"
 # kill -9 while clients write: nothing that was acknowledged is lost, and a
 # retry of what was not acknowledged has its effect once.
 # The number of rounds is the first argument or P2P_KILLS (50).
-import base64
 import os
 import random
 import secrets
@@ -24,14 +23,12 @@ GONE = (ConnectionError, socket.timeout, ssl.SSLError, OSError)
 
 t = Tracker(config="requests-per-second = 1000000\n"
                    "requests-burst = 1000000\n").start()
-tokens = []
+writers = []
 roots = []
 for n in range(WRITERS):
-    c = t.client()
-    c.write("account.create", user="writer%d" % n, password="correct horse")
-    tokens.append(c.call("account.login", user="writer%d" % n,
-                         password="correct horse")["token"])
-    roots.append(c.write("group.create", group="group%d" % n)["root"])
+    c = t.member("writer%d" % n)
+    writers.append(c)
+    roots.append(c.create("group%d" % n).root)
     c.close()
 
 names = [set() for n in range(WRITERS)]  # acknowledged
@@ -43,21 +40,18 @@ repeated = [0] * WRITERS
 def write(n, stop):
     """Publish one item after the other until the tracker is gone."""
     try:
-        c = t.client()
-        c.call("account.resume", token=tokens[n])
+        c = writers[n].again(t.port)
         root = roots[n]
         while not stop.is_set():
             if open_ops[n] is None:
                 name = "item %d" % sent[n]
                 sent[n] += 1
-                info = base64.b64encode(
-                    manifest(name, name.encode(), root)).decode()
+                info = manifest(name, name.encode(), root)
                 open_ops[n] = (secrets.token_hex(16), name, info)
             else:
                 repeated[n] += 1
             op, name, info = open_ops[n]
-            c.call("item.publish", op=op, group="group%d" % n, name=name,
-                   info=info)
+            c.call("item.publish", op=op, **c.item("group%d" % n, name, info))
             names[n].add(name)
             open_ops[n] = None
     except GONE:
@@ -79,8 +73,7 @@ try:
         t.start()
     total = 0
     for n in range(WRITERS):
-        c = t.client()
-        c.call("account.resume", token=tokens[n])
+        c = writers[n].again(t.port)
         have = [i["name"] for i in
                 c.call("item.list", group="group%d" % n)["items"]]
         check(len(have) == len(set(have)), "no item is there twice")

@@ -5,13 +5,14 @@ exec /usr/bin/python3 -B "$0" "$@"
 """
 # What whoever runs a tracker can do while it runs: list, lock and delete
 # accounts and groups, and give them quotas.
-import base64
+import copy
 import os
 import signal
 import stat
 import subprocess
 
-from trackerlib import LIMIT, PROGRAM, Refused, Tracker, check, manifest
+from trackerlib import (LIMIT, PROGRAM, Member, Refused, Tracker, check,
+                        manifest)
 
 t = Tracker().start()
 
@@ -26,8 +27,7 @@ def order(*words, status=0):
 
 def publish(member, group, name, root, size=0):
     info = manifest(name, name.encode(), root, source="y" * size)
-    return member.write("item.publish", group=group, name=name,
-                        info=base64.b64encode(info).decode())
+    return member.write("item.publish", **member.item(group, name, info))
 
 
 def refused(what, text, do):
@@ -49,21 +49,16 @@ try:
     mode = os.stat(os.path.join(t.data, "control")).st_mode
     check(stat.S_ISSOCK(mode) and mode & 0o777 == 0o600, "mode %o" % mode)
     alice, bob, carol = (t.member(n) for n in ("alice", "bob", "carol"))
-    root = alice.write("group.create", group="films")["root"]
-    alice.write("group.create", group="lonely")
-    for member, role in ((carol, "member"), (bob, "admin")):
-        name = member.call("account.whoami")["user"]
-        member.write("group.join", group="films")
-        alice.write("group.accept", group="films", user=name)
-        if role == "admin":
-            alice.write("group.set_role", group="films", user=name, role=role)
+    root = alice.create("films").root
+    for member in bob, carol:
+        films = alice.add("films", member.person)
     publish(alice, "films", "one", root)
 
     # Members have none of these methods.
     check(alice.refused("operator.accounts") == "not_authorised", "by members")
 
     rows = order("list-accounts").splitlines()
-    check(len(rows) == 4 and rows[1].split()[:3] == ["alice", "2", "1"],
+    check(len(rows) == 4 and rows[1].split()[:3] == ["alice", "1", "1"],
           "accounts: %r" % rows)
     rows = order("list-groups").splitlines()
     check(rows[1].split()[:3] == ["films", "3", "1"] and
@@ -104,21 +99,22 @@ try:
     # A locked account is out at once, and stays out.
     order("lock-account", "carol")
     check(closed(carol), "the session ended")
-    c = t.client()
-    refused("a login", "the account is locked", lambda: c.call(
-        "account.login", user="carol", password="correct horse"))
+    refused("a login", "the account is locked", lambda: t.client().call(
+        "account.get", user="carol", login=carol.person.secret.login))
+    check(carol.again().user is None, "her key opens nothing")
+    renewed = copy.copy(carol.person)
+    renewed.new_password()
+    refused("a new password", "the account is locked",
+            Member(t.port, renewed).put_account)
     check("locked" in order("list-accounts"), "it is shown")
     order("unlock-account", "carol")
-    c.call("account.login", user="carol", password="correct horse")
+    check(carol.again().user == "carol", "unlocked")
 
-    # Groups of a deleted account go to its first admin, or with it.
+    # A deleted account does not come back; its groups are not touched.
     order("delete-account", "alice")
     check(closed(alice), "the session ended")
-    bob.notice("group.deny", group="films")
-    mine = {g["group"]: g["role"] for g in bob.call("group.list")["groups"]
-            if g.get("role")}
-    check(mine.get("films") == "owner", "the heir: %r" % mine)
-    check("lonely" not in order("list-groups"), "nobody's group")
+    refused("her card", "has deleted the account", alice.again().put_account)
+    check(bob.history("films").entries == films.entries, "members decide")
     check(len(bob.call("item.list", group="films")["items"]) == 4,
           "what was published stays")
     t.member("alice")  # the name is free
@@ -137,6 +133,8 @@ try:
     after = order("list-accounts").splitlines()
     check([r.split()[:4] for r in before] == [r.split()[:4] for r in after],
           "after kill -9")
+    refused("a deleted group", "has deleted the group",
+            lambda: bob.again(t.port).bring(films))
     check(t.stop() == 0, "ends")
     check("no tracker runs" in order("list-accounts", status=1), "stopped")
 finally:

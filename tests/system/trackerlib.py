@@ -15,8 +15,11 @@ import sys
 import tempfile
 import time
 
+from trustlib import History, Person, Secret, b64, sha256
+
 PROGRAM = os.path.join(os.environ.get("builddir", "."), "p2p-tracker")
 LIMIT = 120  # seconds for what happens at once, where nobody else is at work
+PAGE = 40  # entries that fit into one line
 PART = 1 << 20  # bytes of a manifest that go into one line
 
 
@@ -106,27 +109,25 @@ class Tracker:
     def client(self, source="127.0.0.1", identity=None):
         return Client(self.port, source, identity)
 
-    def member(self, user, password="correct horse"):
-        """A client that is logged in to a new account."""
-        c = self.client()
-        c.write("account.create", user=user, password=password)
-        c.call("account.login", user=user, password=password)
-        return c
+    def member(self, user, password=None):
+        return register(self.port, user, password)
 
     def remove(self):
         shutil.rmtree(self.directory, ignore_errors=True)
 
 
 class Client:
-    """One session: calls, and the notices that came meanwhile. `identity` is the
-    files of a certificate and its key."""
+    """One session: calls, and the notices that came meanwhile. `identity` is a
+    Key, or the files of a certificate and its key."""
 
     def __init__(self, port, source="127.0.0.1", identity=None):
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         context.check_hostname = False
         context.verify_mode = ssl.CERT_NONE
-        if identity is not None:
+        if isinstance(identity, tuple):
             context.load_cert_chain(*identity)
+        elif identity is not None:
+            identity.show(context)
         raw = socket.create_connection(("127.0.0.1", port), LIMIT,
                                        (source, 0))
         self.socket = context.wrap_socket(raw)
@@ -211,6 +212,97 @@ class Client:
             self.notices.append((m["method"], m["params"]))
 
 
+class Member(Client):
+    """A session that shows the key of a Person.  `groups` has the histories by
+    name, as they were when it last asked."""
+
+    def __init__(self, port, person, source="127.0.0.1"):
+        super().__init__(port, source, person.key)
+        self.port, self.person, self.groups = port, person, {}
+        self.user = self.call("server.hello").get("user")
+
+    def again(self, port=None):
+        """Another session of the same person."""
+        other = Member(port or self.port, self.person)
+        other.groups = dict(self.groups)
+        return other
+
+    def put_account(self):
+        self.call("account.put", **self.person.account())
+        return self
+
+    def history(self, group):
+        """As much of it as the tracker shows now."""
+        h = History()
+        while True:
+            got = self.call("group.entries", group=group,
+                            **{"from": len(h.entries)})
+            h.entries += got["entries"]
+            if len(h.entries) >= got["count"]:
+                self.groups[group] = h
+                return h
+
+    def bring(self, history, start=0, **more):
+        """Write the entries from number `start` on; -1: the last one."""
+        count = len(history.entries)
+        for at in range(start % count, count, PAGE):
+            self.write("group.write", **history.page(at, at + PAGE), **more)
+        return history
+
+    def create(self, group, **more):
+        self.groups[group] = History.create(self.person, group)
+        return self.bring(self.groups[group], **more)
+
+    def act(self, group, *act, key=None):
+        """Sign an entry, such as "remove", ID, and write it."""
+        return self.bring(self.history(group).sign(key or self.person.key, *act),
+                          -1)
+
+    def add(self, group, person, role="member"):
+        return self.bring(self.history(group).add(self.person.key, person, role),
+                          -1)
+
+    def join(self, group, **more):
+        return self.write("group.join", group=group, **more,
+                          consent=self.person.consent(self.history(group)))
+
+    def accept(self, group, user, role="member"):
+        q, = [q for q in self.call("group.requests", group=group)["requests"]
+              if q["user"] == user]
+        return self.act(group, "add", b64(q["card"]), q["signature"],
+                        q["consent"], role)
+
+    def signed(self, group, name, info, **more):
+        """The parameters of item.publish, but for the manifest itself."""
+        size = sum(map(int, re.findall(rb"0:d(?:4:attr\d:\w+?)?6:lengthi(\d+)e", info)))
+        h = self.groups.get(group) or self.history(group)
+        return dict(h.listing(self.person, name, sha256(info), size, **more),
+                    group=group, name=name)
+
+    def item(self, group, name, info, **more):
+        """All of them, for a short manifest."""
+        return dict(self.signed(group, name, info, **more), info=b64(info))
+
+
+def register(port, user, password=None):
+    """The Member of a new account.  With a password p2ptui can log in to it."""
+    secret = None
+    if password is not None:
+        c = Client(port)
+        c.close()
+        secret = Secret(password, c.pin, user)
+    return Member(port, Person(user, secret)).put_account()
+
+
+def log_in(port, user, password):
+    """The Member of an account that exists, also of one that p2ptui has made."""
+    c = Client(port)
+    secret = Secret(password, c.pin, user)
+    found = c.call("account.get", user=user, login=secret.login)
+    c.close()
+    return Member(port, Person(user, secret, found))
+
+
 def bencode(value):
     if isinstance(value, int):
         return b"i%de" % value
@@ -239,8 +331,7 @@ def manifest(name, content, root, piece_length=16384, **more):
 
 def publish(client, group, name, root, content=None):
     info = manifest(name, content or name.encode(), root)
-    result = client.write("item.publish", group=group, name=name,
-                          info=base64.b64encode(info).decode())
+    result = client.write("item.publish", **client.item(group, name, info))
     assert result["hash"] == hashlib.sha256(info).hexdigest()
     return result["hash"]
 
@@ -253,7 +344,7 @@ def put_parts(client, group, data):
 
 
 def publish_long(client, group, name, info, layers=b""):
-    return client.write("item.publish", group=group, name=name,
+    return client.write("item.publish", **client.signed(group, name, info),
                         parts=put_parts(client, group, info + layers))["hash"]
 
 
@@ -261,18 +352,6 @@ def read_long(client, digest, count):
     return b"".join(base64.b64decode(
         client.call("item.get_part", hash=digest, part=n)["data"])
         for n in range(count))
-
-
-def csr(directory):
-    """A certificate request for a new P-256 key."""
-    if shutil.which("openssl") is None:
-        print("openssl is not installed")
-        sys.exit(77)
-    return subprocess.run(
-        ["openssl", "req", "-new", "-newkey", "ec", "-pkeyopt",
-         "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=x", "-keyout",
-         os.path.join(directory, "member.key")],
-        check=True, capture_output=True, text=True).stdout
 
 
 def check(condition, text):

@@ -4,9 +4,14 @@
 #include "engine/tracker/trackertext.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
+#include "util/clock.h"
 #include "util/intl.h"
+
+enum { WEEKDAYS_TELL = 6 * 86400 /* seconds back which day is meant */ };
 
 /* All that the plan*.c and rpc_*.c of the tracker refuse with, which
  * tests/check-po makes sure of; "%d" stands for the one number of a sentence.
@@ -15,30 +20,16 @@ static const char *const sentences[] = {
     N_("the name is not valid"),
     N_("the name is taken"),
     N_("there are too many accounts"),
-    N_("the account is not valid"),
-    N_("the token is not valid"),
     N_("there is a group of this name"),
-    N_("you own %d groups already"),
-    N_("the group is not valid"),
     N_("you are a member already"),
     N_("your request is waiting already"),
     N_("the message is too long"),
     N_("your request was rejected; ask again in %d minutes"),
     N_("too many attempts; try again in %d s"),
     N_("too many requests are waiting"),
-    N_("the role must be reader or member"),
     N_("there is no such request"),
-    N_("the group is full"),
     N_("the reason is too long"),
-    N_("hand the group over or delete it first"),
-    N_("you are not a member of this group"),
-    N_("the role must be reader, member or admin"),
     N_("no such member"),
-    N_("hand the group over instead"),
-    N_("only the owner decides about admins"),
-    N_("you own the group already"),
-    N_("the new owner has %d groups already"),
-    N_("the serial number is not new"),
     N_("the item is not valid"),
     N_("the group has an item of this name already"),
     N_("this item is published already"),
@@ -53,32 +44,26 @@ static const char *const sentences[] = {
     N_("only the publisher, an admin or the owner may do this"),
     N_("the operation id was used for something else"),
     N_("no such group"),
-    N_("the session has ended; log in"),
     N_("unknown command"),
     N_("no such method"),
     N_("not a call"),
     N_("the line is too long"),
     N_("no such user"),
-    N_("a password has at least %d characters"),
-    N_("cannot make the group's certificate"),
-    N_("no such role"),
     N_("the manifest is for an item of another name"),
     N_("the manifest is not private"),
     N_("the manifest does not carry the group's certificate"),
     N_("parameter items must be a list of at most %d"),
     N_("announce the item first"),
     N_("the addresses are not valid"),
-    N_("you cannot remove the owner"),
-    N_("you cannot remove an admin"),
     N_("the account has a newer password"),
     N_("the card is for another password"),
     N_("the group has changed"),
     N_("the group has the most entries that it can have"),
-    N_("the group is here already"),
     N_("the operator of this tracker has deleted the account"),
     N_("the operator of this tracker has deleted the group"),
     N_("the signature is for another file"),
-    N_("this invitation is over"),
+    N_("no owner has said that this history counts"),
+    N_("the two histories parted too long ago"),
     N_("this is no card"),
     N_("this is no entry of a group's history"),
     N_("you have brought %d groups already"),
@@ -99,10 +84,48 @@ static size_t digits_of(const char *said, const char *sentence, size_t at)
     return strcmp(said + at + length, rest) == 0 ? length : 0;
 }
 
+/* Who reads these is new, and is told what to do. NULL for all others. */
+static const char *about_invitation(const char *said, char *out, size_t size)
+{
+    static const char used[] = "this invitation was used at %lld";
+    size_t at = strcspn(used, "%");
+    char day[64], hour[16];
+    struct tm local;
+    time_t when;
+
+    if (strcmp(said, "this invitation is over") == 0) {
+        return _("This invitation is over. Ask the friend who sent it for a "
+                 "new one.");
+    }
+    if (strncmp(said, used, at) != 0) {
+        return NULL;
+    }
+    when = (time_t)strtoll(said + at, NULL, 10);
+    if (localtime_r(&when, &local) == NULL ||
+        strftime(day, sizeof(day), "%A", &local) == 0) {
+        return NULL;
+    }
+    if (when < clock_wall() - WEEKDAYS_TELL) {
+        strftime(day, sizeof(day), "%Y-%m-%d", &local);
+    }
+    strftime(hour, sizeof(hour), "%H:%M", &local);
+    snprintf(out, size,
+             _("This invitation was used on %s at %s. Was it not you? Tell the "
+               "friend who sent it: that person can be taken out, and you get "
+               "a new one."),
+             day, hour);
+    return out;
+}
+
 const char *trackertext(const char *said, char *out, size_t size)
 {
+    const char *advice =
+        said == NULL ? NULL : about_invitation(said, out, size);
     size_t i;
 
+    if (advice != NULL) {
+        return advice;
+    }
     for (i = 0; said != NULL && i < sizeof(sentences) / sizeof(sentences[0]);
          i++) {
         const char *number = strstr(sentences[i], "%d");
