@@ -136,6 +136,7 @@ enum peermsg_extension {
     PEERMSG_EXT_LOAD,     /* p2p_load */
     PEERMSG_EXT_PEERS,    /* p2p_peers */
     PEERMSG_EXT_DONTHAVE, /* lt_donthave, BEP 54 */
+    PEERMSG_EXT_HISTORY,  /* p2p_history */
     PEERMSG_EXTENSIONS,
 };
 
@@ -195,5 +196,35 @@ struct peermsg_load {
 int peermsg_put_load(struct buf *b, uint8_t id, const struct peermsg_load *l);
 int peermsg_read_load(const uint8_t *data, size_t size,
                       struct peermsg_load *out); /* or P2P_EPROTO */
+
+/* p2p_history: where the sender's history of the group ends, and pages of it.
+ */
+enum {
+    PEERMSG_HEADS_PER_SECOND = 1, /* to one peer, after the first few */
+    PEERMSG_HEADS_BURST = 4,
+    PEERMSG_PAGE_ENTRIES = 16,  /* checked in a few milliseconds */
+    PEERMSG_PAGE_BYTES = 15000, /* of their texts and signatures, with NULs */
+};
+enum peermsg_history_kind {
+    PEERMSG_HEAD,
+    PEERMSG_WANT, /* a page; the next one only after it came */
+    PEERMSG_PAGE, /* only as the answer to that */
+};
+struct peermsg_history {
+    enum peermsg_history_kind kind;
+    uint32_t length; /* entries that the sender has, from 1 */
+    char head[65];   /* hash of the last, in hex */
+    uint32_t from;   /* entries before the page */
+    uint32_t count;  /* in the page */
+    size_t size;
+    char page[PEERMSG_PAGE_BYTES]; /* text, NUL, signature, NUL, text ... */
+};
+/* False, and nothing is added, when the page is full. */
+bool peermsg_add_entry(struct peermsg_history *h, const char *text,
+                       const char *signature);
+int peermsg_put_history(struct buf *b, uint8_t id,
+                        const struct peermsg_history *h);
+int peermsg_read_history(const uint8_t *data, size_t size,
+                         struct peermsg_history *out); /* or P2P_EPROTO */
 
 #endif /* P2P_WIRE_PEERMSG_H */

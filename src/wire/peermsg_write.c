@@ -202,6 +202,7 @@ static const struct {
     enum peermsg_extension extension;
 } extensions[] = {
     {"lt_donthave", PEERMSG_EXT_DONTHAVE},
+    {"p2p_history", PEERMSG_EXT_HISTORY},
     {"p2p_load", PEERMSG_EXT_LOAD},
     {"p2p_peers", PEERMSG_EXT_PEERS},
 };

@@ -223,6 +223,29 @@ static void check_load(const uint8_t *data, size_t size)
     buf_close(&b);
 }
 
+static void check_history(const uint8_t *data, size_t size)
+{
+    struct peermsg_history x, y;
+    size_t ends = 0;
+    struct buf b;
+
+    if (peermsg_read_history(data, size, &x) < 0) {
+        return;
+    }
+    for (size_t i = 0; i < x.size; i++) {
+        ends += x.page[i] == '\0';
+    }
+    REQUIRE(x.count <= PEERMSG_PAGE_ENTRIES && ends == 2 * (size_t)x.count);
+    buf_init(&b, 2 * PEERMSG_EXTENDED_MAX);
+    REQUIRE(peermsg_put_history(&b, 7, &x) == 0);
+    REQUIRE(peermsg_read_history(buf_head(&b) + 6, buf_length(&b) - 6, &y) ==
+            0);
+    REQUIRE(x.kind == y.kind && x.length == y.length && x.from == y.from);
+    REQUIRE(strcmp(x.head, y.head) == 0);
+    REQUIRE(x.size == y.size && memcmp(x.page, y.page, x.size) == 0);
+    buf_close(&b);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct session gulps;
@@ -232,6 +255,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     check_extensions(data, size);
     check_peers(data, size);
     check_load(data, size);
+    check_history(data, size);
     if (size < HEAD || size > STREAM_MAX) {
         return 0;
     }

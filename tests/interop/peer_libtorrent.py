@@ -29,34 +29,10 @@ CASES = {
 LIMIT = 60
 
 
-def run(*command):
-    subprocess.run(command, check=True, stdout=subprocess.DEVNULL,
-                   stderr=subprocess.DEVNULL)
-
-
 def make_group(top):
-    """A group root and members with the names the protocol asks for."""
-    root = f"{top}/root"
-    run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt",
-        "ec_paramgen_curve:P-256", "-nodes", "-keyout", root + ".key", "-out",
-        root + ".pem", "-subj", "/CN=group", "-days", "3650", "-addext",
-        "basicConstraints=critical,CA:TRUE", "-addext",
-        "keyUsage=critical,keyCertSign,cRLSign")
-    for name in ("ours", "theirs"):
-        d = f"{top}/{name}"
-        os.makedirs(d)
-        with open(f"{d}/ext", "w") as f:
-            f.write("basicConstraints=critical,CA:FALSE\n"
-                    "keyUsage=critical,digitalSignature\n"
-                    "extendedKeyUsage=serverAuth,clientAuth\n"
-                    f"subjectAltName=DNS:*,URI:p2p:user:{name}\n")
-        run("openssl", "req", "-new", "-newkey", "ec", "-pkeyopt",
-            "ec_paramgen_curve:P-256", "-nodes", "-keyout", f"{d}/key.pem",
-            "-out", f"{d}/csr", "-subj", f"/CN={name}")
-        run("openssl", "x509", "-req", "-in", f"{d}/csr", "-CA",
-            root + ".pem", "-CAkey", root + ".key", "-CAcreateserial",
-            "-extfile", f"{d}/ext", "-days", "2", "-out", f"{d}/cert.pem")
-        shutil.copy(root + ".pem", f"{d}/root.pem")
+    """What libtorrent needs to be the other member of the tool's group."""
+    os.mkdir(f"{top}/theirs")
+    subprocess.run([TOOL, "member", f"{top}/theirs"], check=True)
 
 
 def make_item(top, name, files):
@@ -74,7 +50,7 @@ def make_item(top, name, files):
     lt.add_files(storage, f"{data}/{item}")
     torrent = lt.create_torrent(storage, PIECE, lt.create_torrent.v2_only)
     torrent.set_priv(True)
-    with open(f"{top}/root.pem") as f:
+    with open(f"{top}/theirs/root.pem") as f:
         torrent.set_root_cert(f.read())
     lt.set_piece_hashes(torrent, data)
     path = f"{top}/{name}.torrent"
@@ -172,7 +148,7 @@ def load_from_libtorrent(top, torrent, data, item):
     with Session() as s:
         port = s.ssl_port()
         add(s, top, torrent, data, True)
-        tool = subprocess.Popen([TOOL, "load", torrent, out, f"{top}/ours",
+        tool = subprocess.Popen([TOOL, "load", torrent, out,
                                  "--peer", f"127.0.0.1:{port}"],
                                 stdout=subprocess.PIPE, text=True)
         until = time.monotonic() + LIMIT
@@ -208,7 +184,7 @@ def serve_hashes_to_libtorrent(top, torrent, data, item):
 
 
 def serve_to_libtorrent(top, torrent, data, item, bare=False):
-    tool = subprocess.Popen([TOOL, "serve", torrent, data, f"{top}/ours"],
+    tool = subprocess.Popen([TOOL, "serve", torrent, data],
                             stdout=subprocess.PIPE, text=True)
     port = int(tool.stdout.readline().split()[1])
     out = tempfile.mkdtemp(dir=top)

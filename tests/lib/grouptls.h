@@ -3,6 +3,8 @@
 #ifndef P2P_TESTS_LIB_GROUPTLS_H
 #define P2P_TESTS_LIB_GROUPTLS_H
 
+#include "crypto/pubkey.h"
+
 struct tlsctx;
 
 /* A name that a listening context of the group recognises. */
@@ -12,9 +14,9 @@ struct grouptls {
     struct tlsctx *anna;   /* a member */
     struct tlsctx *bert;   /* another member of the same group */
     struct tlsctx *listen; /* picks `anna` for GROUPTLS_SNI */
+    char anna_key[PUBKEY_SIZE], bert_key[PUBKEY_SIZE];
 };
 
-/* A new group with its own root; groups do not trust each other. */
 struct grouptls *grouptls_new(void);
 void grouptls_free(struct grouptls *g);
 

@@ -2,10 +2,12 @@
 /* peer_tool: serve or load one .torrent with the real server and swarm, for
  * tests against other programs and for measurements.
  *
- *   peer_tool serve TORRENT DIRECTORY MEMBER [--listen PORT]
- *   peer_tool load  TORRENT DIRECTORY MEMBER --peer ADDR:PORT... [--stay]
+ *   peer_tool member DIRECTORY
+ *   peer_tool serve TORRENT DIRECTORY [--listen PORT]
+ *   peer_tool load  TORRENT DIRECTORY --peer ADDR:PORT... [--stay]
  *
- * MEMBER is a directory with key.pem, cert.pem and root.pem. Says "port N",
+ * The group is always the same and has two members. The first form writes
+ * key.pem, cert.pem and root.pem of the other one. The others say "port N",
  * then "complete", on standard output; at the end "cpu USER SYSTEM" and "bytes
  * DOWN UP WASTED BANS". Ends when loaded (without --stay), or at SIGTERM.
  */
@@ -32,9 +34,12 @@
 #include "engine/server/server.h"
 #include "engine/store/storage.h"
 #include "engine/swarm/swarm.h"
+#include "lib/people.h"
 #include "net/conn.h"
 #include "net/loop.h"
+#include "trust/root.h"
 #include "util/bitfield.h"
+#include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/hex.h"
@@ -45,7 +50,7 @@ enum { PEERS_MAX = 64, TORRENT_MAX = 80 * 1024 * 1024 };
 
 static struct tool {
     bool load, stay, done;
-    const char *torrent, *directory, *member;
+    const char *torrent, *directory;
     const char *peers[PEERS_MAX];
     unsigned peer_count, bans;
     uint16_t port;
@@ -67,46 +72,62 @@ static void die(const char *what, const char *why)
     exit(1);
 }
 
-static char *read_pem(const char *name)
+/* Takes `pem`. */
+static void write_pem(const char *directory, const char *name, char *pem)
 {
-    char *path = mem_printf("%s/%s", tool.member, name);
-    uint8_t *data = NULL;
-    int rv = fd_read_file(path, CERT_PEM_MAX, &data, NULL);
+    char *path = mem_printf("%s/%s", directory, name);
 
-    if (rv < 0) {
-        die(path, err_text(rv));
+    if (fd_create_file(path, pem, strlen(pem), 0600) < 0) {
+        die(path, "cannot write it");
     }
     free(path);
-    return (char *)data;
+    free(pem);
 }
 
-static void open_membership(void)
+static struct history *make_group(const struct person *we,
+                                  const struct person *they)
 {
-    char *key_pem = read_pem("key.pem");
-    char *cert_pem = read_pem("cert.pem");
-    char *root_pem = read_pem("root.pem");
-    char user[CERT_USER_MAX] = "", user_id[CERT_USER_MAX] = "";
-    struct key *key = NULL;
-    struct cert *cert = NULL, *root = NULL;
-    struct tlsctx *tls = NULL;
-    struct err e = {0};
+    static const char random[] = "00112233445566778899aabbccddeeff";
+    char *root = root_make(we->key, random, clock_wall());
+    struct history *h = history_new();
 
-    if (key_from_pem(key_pem, &key, &e) < 0 ||
-        cert_from_pem(cert_pem, &cert, &e) < 0 ||
-        cert_from_pem(root_pem, &root, &e) < 0 ||
-        tlsctx_new_group(key, cert, root, &tls, &e) < 0) {
-        die(tool.member, e.text);
+    if (people_act(h, we->key, ENTRY_CREATE, "group", we->card_base64,
+                   we->signature, root, random, NULL) < 0 ||
+        people_add(h, we->key, they, "member") < 0) {
+        die("group", people_error.text);
     }
-    (void)cert_member_identity(cert, user, user_id);
-    tool.membership =
-        membership_new("group", user_id, tls, cert_not_after(cert), NULL, 0);
-    tlsctx_unref(tls);
+    free(root);
+    return h;
+}
+
+/* Ours; with a directory that of the other member is written there instead. */
+static void open_membership(const char *directory)
+{
+    struct person *we = person_new("ours"), *they = person_new("theirs");
+    struct history *h = make_group(we, they);
+    struct key *signer = root_key(we->key, h->roster->random);
+    struct cert *root = root_cert(h->roster);
+    struct key *key = pubkey_read((directory != NULL ? they : we)->card.key);
+    struct cert *cert =
+        cert_issue(signer, root, key, clock_wall(), ROOT_SIGNS_FOR);
+
+    if (directory != NULL) {
+        write_pem(directory, "key.pem", key_to_pem(they->key));
+        write_pem(directory, "cert.pem", cert_to_pem(cert));
+        write_pem(directory, "root.pem", root_pem(h->roster));
+    } else {
+        struct tlsctx *tls = tlsctx_new_group(we->key, cert);
+
+        tool.membership = membership_new("group", we->card.id, tls, h);
+        tlsctx_unref(tls);
+    }
     cert_free(cert);
-    cert_free(root);
     key_free(key);
-    mem_free_secret(key_pem);
-    free(cert_pem);
-    free(root_pem);
+    cert_free(root);
+    key_free(signer);
+    history_free(h);
+    person_free(they);
+    person_free(we);
 }
 
 static struct manifest *open_manifest(void)
@@ -349,14 +370,13 @@ static void finish(void)
 
 static void parse(int argc, char **argv)
 {
-    if (argc < 5) {
-        die("usage", "serve|load TORRENT DIRECTORY MEMBER [OPTION]...");
+    if (argc < 4) {
+        die("usage", "serve|load TORRENT DIRECTORY [OPTION]...");
     }
     tool.load = strcmp(argv[1], "load") == 0;
     tool.torrent = argv[2];
     tool.directory = argv[3];
-    tool.member = argv[4];
-    for (int i = 5; i < argc; i++) {
+    for (int i = 4; i < argc; i++) {
         if (strcmp(argv[i], "--stay") == 0) {
             tool.stay = true;
         } else if (strcmp(argv[i], "--peer") == 0 && i + 1 < argc &&
@@ -373,6 +393,10 @@ static void parse(int argc, char **argv)
 
 int main(int argc, char **argv)
 {
+    if (argc == 3 && strcmp(argv[1], "member") == 0) {
+        open_membership(argv[2]);
+        return 0;
+    }
     parse(argc, argv);
     (void)signal(SIGPIPE, SIG_IGN);
     (void)snprintf(tool.state, sizeof tool.state, "%s/peer_tool-XXXXXX",
@@ -380,7 +404,7 @@ int main(int argc, char **argv)
     if (mkdtemp(tool.state) == NULL) {
         die(tool.state, "cannot make it");
     }
-    open_membership();
+    open_membership(NULL);
     open_content();
     tool.loop = loop_new();
     tool.disk = disk_new(0);

@@ -24,8 +24,10 @@
 #include "engine/store/leaves.h"
 #include "engine/tracker/membership.h"
 #include "engine/store/storage.h"
+#include "lib/people.h"
 #include "net/conn.h"
 #include "net/loop.h"
+#include "trust/root.h"
 #include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -47,56 +49,61 @@ struct lab *lab_new(void)
     l->loop = loop_new();
     l->disk = disk_new(2);
     l->port = disk_port_new(l->disk, l->loop);
-    l->root_key = key_new();
-    assert(cert_make_group_root(l->root_key, "lab", "g1", clock_wall(),
-                                &l->root) == 0);
-    l->root_pem = cert_to_pem(l->root);
+    l->owner = person_new("the-owner");
+    l->history = history_new();
+    assert(people_create(l->history, l->owner) == 0);
+    l->root_pem = root_pem(l->history->roster);
     return l;
 }
 
-static struct membership *make_membership(const struct key *root_key,
-                                          const struct cert *root,
-                                          const char *user, int64_t life)
+static void tell_nodes(struct lab *l)
 {
-    struct key *k = key_new();
-    char *request = cert_make_request(k, user);
-    struct cert_member who = {.user = user,
-                              .user_id = user,
-                              .not_before = clock_wall() - 60,
-                              .not_after = clock_wall() + life};
-    struct cert *leaf;
-    struct tlsctx *tls;
-    struct membership *m;
-    struct err e = {0};
+    for (unsigned i = 0; i < l->node_count; i++) {
+        struct lab_node *n = &l->nodes[i];
+        struct membership *old = n->membership;
 
-    random_fill(who.serial, sizeof who.serial);
-    assert(cert_sign_member(root_key, root, request, &who, &leaf, &e) == 0);
-    assert(tlsctx_new_group(k, leaf, root, &tls, &e) == 0);
-    m = membership_new("lab", user, tls, cert_not_after(leaf), NULL, 0);
-    tlsctx_unref(tls);
-    cert_free(leaf);
-    free(request);
-    key_free(k);
-    return m;
-}
-
-struct membership *lab_membership(struct lab *l, const char *user, int64_t life)
-{
-    return make_membership(l->root_key, l->root, user, life);
+        if (old != NULL) {
+            n->membership = membership_new("lab", membership_own_user_id(old),
+                                           membership_tls(old), l->history);
+            membership_unref(old);
+        }
+        if (n->swarm != NULL) {
+            swarm_set_membership(n->swarm, n->membership);
+        }
+    }
 }
 
 struct membership *lab_foreign_membership(struct lab *l, const char *user)
 {
-    struct key *k = key_new();
-    struct cert *root;
-    struct membership *m;
+    struct person *p = person_new(user);
+    struct cert *leaf = cert_make_member(p->key, 0); /* dates do not matter */
+    struct tlsctx *tls = tlsctx_new_group(p->key, leaf);
+    struct membership *m = membership_new("lab", p->card.id, tls, l->history);
 
-    (void)l;
-    assert(cert_make_group_root(k, "lab", "g1", clock_wall(), &root) == 0);
-    m = make_membership(k, root, user, 3600);
-    cert_free(root);
-    key_free(k);
+    tlsctx_unref(tls);
+    cert_free(leaf);
+    person_free(p);
     return m;
+}
+
+struct membership *lab_membership(struct lab *l, const char *user)
+{
+    if (roster_find_name(l->history->roster, user) == NULL) {
+        struct person *p = person_new(user);
+
+        assert(people_add(l->history, l->owner->key, p, "member") == 0);
+        person_free(p);
+        tell_nodes(l);
+    }
+    return lab_foreign_membership(l, user);
+}
+
+void lab_remove(struct lab *l, const char *user)
+{
+    const char *id = roster_find_name(l->history->roster, user)->card.id;
+
+    assert(people_act(l->history, l->owner->key, ENTRY_REMOVE, id, NULL) == 0);
+    tell_nodes(l);
 }
 
 /* ---- Item -------------------------------------------------------------- */
@@ -377,7 +384,27 @@ static void on_unreadable(void *arg, int code, const char *why)
     n->unreadable++;
 }
 
+static void on_stranger(void *arg)
+{
+    struct lab_node *n = arg;
+
+    n->strangers++;
+}
+
+static void on_history(void *arg, uint64_t ticket, const char *user,
+                       const struct peermsg_history *h)
+{
+    struct lab_node *n = arg;
+
+    (void)user;
+    (void)h;
+    (void)ticket;
+    n->histories++;
+}
+
 static const struct swarm_ops calls = {
+    .on_stranger = on_stranger,
+    .on_history = on_history,
     .on_piece = on_piece,
     .on_complete = on_complete,
     .on_parked = on_parked,
@@ -394,6 +421,14 @@ static struct tlsctx *on_sni(void *arg, const char sni_hex[41])
 
     (void)sni_hex;
     return membership_tls(n->membership);
+}
+
+bool lab_admits(void *arg, const char sni_hex[41], const struct cert *leaf)
+{
+    (void)arg;
+    (void)sni_hex;
+    (void)leaf;
+    return true;
 }
 
 static void on_guest(void *arg, struct conn *parcel,
@@ -452,7 +487,7 @@ struct lab_node *lab_node(struct lab *l, const char *name, struct membership *m,
     if (complete) {
         write_leaves(n);
     }
-    n->membership = m != NULL ? m : lab_membership(l, name, 3600);
+    n->membership = m != NULL ? m : lab_membership(l, name);
     (void)memcpy(n->peer_id, "-P20100-", 8);
     random_fill(n->peer_id + 8, 12);
     return n;
@@ -463,6 +498,7 @@ void lab_start(struct lab_node *n, bool load)
     struct doorway_setup door = {.loop = n->lab->loop,
                                  .host = "127.0.0.1",
                                  .find = on_sni,
+                                 .admits = lab_admits,
                                  .on_guest = on_guest,
                                  .arg = n};
     struct swarm_setup setup = {.loop = n->lab->loop,
@@ -510,7 +546,7 @@ struct endpoint lab_endpoint(const struct lab_node *n)
     struct endpoint p = {.has_all = true, .count = 1};
 
     endpoint_id(n->peer_id, p.id);
-    assert(endpoint_key(n->name, p.id, p.key));
+    assert(endpoint_key(membership_own_user_id(n->membership), p.id, p.key));
     (void)snprintf(p.addresses[0], sizeof p.addresses[0], "%s", n->address);
     return p;
 }
@@ -606,8 +642,8 @@ void lab_free(struct lab *l)
     disk_free(l->disk);
     loop_free(l->loop);
     manifest_free(l->manifest);
-    cert_free(l->root);
-    key_free(l->root_key);
+    history_free(l->history);
+    person_free(l->owner);
     free(l->root_pem);
     (void)nftw(l->dir, remove_entry, 16, FTW_DEPTH | FTW_PHYS);
     free(l);

@@ -16,7 +16,8 @@ struct content;
 struct disk;
 struct disk_port;
 struct doorway;
-struct key;
+struct history;
+struct person;
 struct loop;
 struct manifest;
 struct membership;
@@ -45,7 +46,8 @@ struct lab_node {
     int park_code;
     char asked[ENDPOINT_KEY]; /* to call, because it cannot be reached */
     char banned[65];
-    unsigned bans;
+    unsigned bans, strangers;
+    unsigned histories; /* messages */
 };
 
 struct lab {
@@ -53,8 +55,8 @@ struct lab {
     struct loop *loop;
     struct disk *disk;
     struct disk_port *port;
-    struct key *root_key;
-    struct cert *root;
+    struct person *owner;
+    struct history *history;
     char *root_pem;
     struct manifest *manifest; /* of the item; each node has its own copy */
     struct lab_file files[LAB_FILES + 1];
@@ -71,11 +73,18 @@ void lab_free(struct lab *l); /* stops all nodes; removes the directory */
 void lab_item(struct lab *l, const struct lab_file *files, bool is_directory,
               uint32_t piece_length);
 
-/* A certificate for a member of the lab's group, or of a foreign one with the
- * same name (root NULL), valid until now + life seconds. */
-struct membership *lab_membership(struct lab *l, const char *user,
-                                  int64_t life);
+/* Of a member of the lab's group. Who is none yet is let in, and all nodes hear
+ * of it. */
+struct membership *lab_membership(struct lab *l, const char *user);
+
+/* Of somebody who knows the members, and is not let in. */
 struct membership *lab_foreign_membership(struct lab *l, const char *user);
+
+/* Remove a member; all nodes hear of it. */
+void lab_remove(struct lab *l, const char *user);
+
+/* For a doorway that leaves it to the swarm to refuse. */
+bool lab_admits(void *arg, const char sni_hex[41], const struct cert *leaf);
 
 /* A computer that has everything, or nothing. `m` (taken) NULL: a good one. */
 struct lab_node *lab_seeder(struct lab *l, const char *name,

@@ -229,7 +229,7 @@ static void book_missed_tries_next_address(void **state)
     book_call(e, 1000);
     book_missed(b, e, "192.0.2.1:7000", 1000);
     assert_null(book_next(b, 1000, &wait));
-    assert_int_equal(wait, BOOK_RETRY_MS);
+    assert_int_equal(wait, BOOK_MISSED_MS);
 }
 
 /* The public address of `a` led to `c`, its neighbour. */

@@ -89,7 +89,6 @@ struct fixture {
 };
 
 static struct grouptls *group;
-static struct grouptls *strangers;
 
 static void on_guard(void *arg)
 {
@@ -411,18 +410,16 @@ static void reset_descriptor(int fd)
 
 static void check_identity(struct conn *c, const char *expected)
 {
-    char user[CERT_USER_MAX];
-    char id[CERT_USER_MAX];
+    char key[PUBKEY_SIZE];
     struct cert *cert = conn_peer_cert(c);
 
     assert_non_null(cert);
-    assert_int_equal(cert_member_identity(cert, user, id), 0);
-    assert_string_equal(id, expected);
+    assert_true(pubkey_of_cert(cert, key));
+    assert_string_equal(key, expected);
     cert_free(cert);
 }
 
-/* After the handshake each side knows who the other is and which group the
- * connection belongs to. */
+/* After the handshake each side knows the key of the other. */
 static void conn_new_handshake(void **state)
 {
     struct fixture *f = *state;
@@ -430,10 +427,8 @@ static void conn_new_handshake(void **state)
     open_tls(f);
     assert_null(conn_peer_cert(f->client.conn));
     run_open(f);
-    check_identity(f->client.conn, "anna");
-    check_identity(f->server.conn, "bert");
-    assert_ptr_equal(conn_tlsctx(f->server.conn), group->anna);
-    assert_ptr_equal(conn_tlsctx(f->client.conn), group->bert);
+    check_identity(f->client.conn, group->anna_key);
+    check_identity(f->server.conn, group->bert_key);
     assert_memory_equal(conn_address(f->client.conn), "127.0.0.1:", 10);
     assert_true(conn_rtt_us(f->client.conn) > 0);
     assert_int_equal(f->client.opened, 1);
@@ -449,7 +444,6 @@ static void conn_new_clear_text(void **state)
     assert_int_equal(f->client.opened, 0); /* never inside conn_new() */
     run_open(f);
     assert_null(conn_peer_cert(f->server.conn));
-    assert_null(conn_tlsctx(f->server.conn));
     f->server.wanted = 100000;
     send_copy(&f->client, 100000);
     run(f);
@@ -507,30 +501,6 @@ static void conn_new_unknown_name(void **state)
     assert_int_equal(f->client.code, P2P_ETLS);
     assert_int_equal(f->server.code, P2P_ETLS);
     assert_int_equal(f->client.opened, 0);
-}
-
-/* Members of different groups refuse each other. */
-static void conn_new_stranger_is_refused(void **state)
-{
-    struct fixture *f = *state;
-    int round;
-
-    for (round = 0; round < 20; round++) {
-        int fds[2];
-
-        f->client.closed = 0;
-        f->server.closed = 0;
-        f->open_ends = 0;
-        tcppair_make(fds);
-        open_side(&f->client, fds[0], strangers->bert, false, GROUPTLS_SNI);
-        open_side(&f->server, fds[1], group->listen, true, NULL);
-        run(f);
-        assert_int_equal(f->server.code, P2P_ETLS);
-        assert_int_equal(f->client.code, P2P_ETLS);
-        assert_int_equal(f->server.opened, 0);
-        close_side(&f->client);
-        close_side(&f->server);
-    }
 }
 
 /* A client without a certificate finishes its half of the handshake, so the
@@ -1253,7 +1223,6 @@ static int group_set_up(void **state)
 {
     (void)state;
     group = grouptls_new();
-    strangers = grouptls_new();
     return 0;
 }
 
@@ -1261,7 +1230,6 @@ static int group_tear_down(void **state)
 {
     (void)state;
     grouptls_free(group);
-    grouptls_free(strangers);
     return 0;
 }
 
@@ -1275,7 +1243,6 @@ int main(void)
         TEST(conn_new_garbage),
         TEST(conn_new_end_in_handshake),
         TEST(conn_new_unknown_name),
-        TEST(conn_new_stranger_is_refused),
         TEST(conn_read_refusal_after_open),
         TEST(conn_new_bad_descriptor),
         TEST(conn_write_before_open),

@@ -59,12 +59,11 @@ struct crowd {
 };
 
 static int on_open(void *arg, struct peer *p, const struct cert *leaf,
-                   struct tlsctx *context, struct err *e)
+                   struct err *e)
 {
     (void)arg;
     (void)p;
     (void)leaf;
-    (void)context;
     (void)e;
     return 0;
 }
@@ -124,7 +123,17 @@ static void on_closed(void *arg, struct peer *p, int code, const char *why)
     fail_msg("closed: %s: %s", err_word(code), why);
 }
 
+static int on_history(void *arg, struct peer *p,
+                      const struct peermsg_history *h)
+{
+    (void)arg;
+    (void)p;
+    (void)h;
+    return 0;
+}
+
 static const struct peer_ops taker_calls = {
+    .on_history = on_history,
     .on_open = on_open,
     .on_handshake = on_handshake,
     .on_active = on_active,
@@ -172,7 +181,7 @@ static void add_taker(struct crowd *c)
 
         (void)snprintf(name, sizeof name, "user%u", c->count);
         membership_unref(c->user);
-        c->user = lab_membership(c->lab, name, 3600);
+        c->user = lab_membership(c->lab, name);
     }
     t->crowd = c;
     random_fill(id, sizeof id);

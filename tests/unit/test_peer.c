@@ -109,12 +109,13 @@ static void actor_start(struct actor *a, struct lab *l, const char *user)
     struct doorway_setup setup = {.loop = l->loop,
                                   .host = "127.0.0.1",
                                   .find = on_sni,
+                                  .admits = lab_admits,
                                   .on_guest = on_guest,
                                   .arg = a};
 
     memset(a, 0, sizeof *a);
     a->lab = l;
-    a->membership = lab_membership(l, user, 3600);
+    a->membership = lab_membership(l, user);
     buf_init(&a->say, 1 << 20);
     buf_init(&a->heard, 64 << 20);
     assert_int_equal(doorway_new(&setup, &a->doorway, NULL), 0);
@@ -307,6 +308,32 @@ static void say_harmless_things(struct buf *b)
     peermsg_put_extended(b, PEERMSG_EXT_PEERS, "de", 2); /* of nobody */
 }
 
+static void say_history(struct buf *b, enum peermsg_history_kind kind)
+{
+    const struct peermsg_history h = {.kind = kind, .length = 9};
+
+    assert_int_equal(peermsg_put_history(b, PEERMSG_EXT_HISTORY, &h), 0);
+}
+
+static void say_unasked_page(struct buf *b)
+{
+    say_history(b, PEERMSG_PAGE);
+}
+
+static void say_two_wants(struct buf *b)
+{
+    say_history(b, PEERMSG_WANT);
+    say_history(b, PEERMSG_WANT);
+}
+
+static void say_heads_and_go(struct buf *b)
+{
+    for (int i = 0; i < 1000; i++) {
+        say_history(b, PEERMSG_HEAD);
+    }
+    say_unknown_id(b);
+}
+
 struct stage {
     struct lab *lab;
     struct lab_node *loader;
@@ -333,6 +360,17 @@ static void stage_close(struct stage *t)
     lab_free(t->lab);
 }
 
+static void peer_floods_with_heads(void **state)
+{
+    struct stage t;
+
+    (void)state;
+    stage_open(&t, say_heads_and_go);
+    assert_true(lab_run(t.lab, was_cut, &t.actor, 20000));
+    assert_in_range(t.loader->histories, 1, 20);
+    stage_close(&t);
+}
+
 /* Each breach of the protocol ends the connection, and only that. */
 static void peer_breaks_protocol(void **state)
 {
@@ -345,7 +383,8 @@ static void peer_breaks_protocol(void **state)
         say_donthave_outside,  say_bad_extension_handshake,
         say_too_many_requests, say_too_many_hash_requests,
         say_have_and_have_not, say_peers_of_garbage,
-        say_peers_too_often,
+        say_peers_too_often,   say_unasked_page,
+        say_two_wants,
     };
 
     (void)state;
@@ -623,6 +662,7 @@ static void peer_chokes_for_ever(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(peer_floods_with_heads),
         cmocka_unit_test(peer_breaks_protocol),
         cmocka_unit_test(peer_says_harmless_things),
         cmocka_unit_test(peer_floods_with_addresses),

@@ -906,9 +906,68 @@ static void peermsg_peers_refused(void **state)
 
 #define WITH(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
 
+#define HEAD "4:head32:hhhhhhhhhhhhhhhhhhhhhhhhhhhhhhhh"
+
+static void peermsg_read_history_forms(void **state)
+{
+    static const struct {
+        const char *text;
+        int kind;
+    } cases[] = {
+        {"d" HEAD "6:lengthi1ee", PEERMSG_HEAD},
+        {"d4:fromi0e" HEAD "6:lengthi1ee", PEERMSG_WANT},
+        {"d4:fromi0e" HEAD "6:lengthi1e4:pagel1:t1:see", PEERMSG_PAGE},
+        {"d" HEAD "6:lengthi0ee", P2P_EPROTO},
+        {"d" HEAD "6:lengthi4294967297ee", P2P_EPROTO},
+        {"d4:head1:h6:lengthi1ee", P2P_EPROTO},
+        {"d4:fromi-1e" HEAD "6:lengthi1ee", P2P_EPROTO},
+        {"d" HEAD "6:lengthi1e4:pagelee", P2P_EPROTO},
+        {"d4:fromi0e" HEAD "6:lengthi1e4:pagel1:tee", P2P_EPROTO},
+        {"d4:fromi0e" HEAD "6:lengthi1e4:pagel1:ti1eee", P2P_EPROTO},
+        {"d4:fromi0e" HEAD "6:lengthi1e4:pagei1ee", P2P_EPROTO},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct peermsg_history h;
+        int rv = peermsg_read_history((const uint8_t *)cases[i].text,
+                                      strlen(cases[i].text), &h);
+
+        assert_int_equal(rv < 0 ? rv : (int)h.kind, cases[i].kind);
+    }
+}
+
+/* A page is full by its entries or by its bytes, and fits a message then. */
+static void peermsg_add_entry_fills_a_page(void **state)
+{
+    static const size_t lengths[] = {1, 934, 3749}, counts[] = {16, 16, 3};
+
+    (void)state;
+    for (size_t i = 0; i < 3; i++) {
+        struct peermsg_history h = {.kind = PEERMSG_PAGE, .length = 1}, got;
+        char text[4000] = "";
+        struct buf b;
+
+        memset(text, 't', lengths[i]);
+        for (size_t n = 0; n <= counts[i]; n++) {
+            assert_int_equal(peermsg_add_entry(&h, text, "s"), n < counts[i]);
+        }
+        buf_init(&b, 2 * PEERMSG_EXTENDED_MAX);
+        assert_int_equal(peermsg_put_history(&b, 9, &h), 0);
+        assert_int_equal(
+            peermsg_read_history(buf_head(&b) + 6, buf_length(&b) - 6, &got),
+            0);
+        assert_int_equal(got.count, counts[i]);
+        assert_memory_equal(got.page, h.page, h.size);
+        buf_close(&b);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(peermsg_read_history_forms),
+        cmocka_unit_test(peermsg_add_entry_fills_a_page),
         WITH(peermsg_golden_vectors),
         WITH(peermsg_golden_vectors_of_others),
         WITH(peermsg_golden_vector_of_piece),

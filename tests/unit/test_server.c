@@ -192,21 +192,17 @@ static bool has_nobody(void *node)
     return lab_stats(node).peers == 0;
 }
 
-/* A new deny entry ends the user's connections on both threads at once. */
-static void server_ends_denied_member(void **state)
+/* A removal ends the user's connections on both threads at once. */
+static void server_ends_removed_member(void **state)
 {
-    const struct membership_denial denial = {"lena", INT64_MAX};
-    struct membership *m;
     struct stage t;
 
     (void)state;
     stage_open(&t, 64 * 1024 * KIB, true);
     server_serve(t.server, t.host->content, t.host->membership);
     assert_true(lab_run(t.lab, has_some, t.loader, LIMIT_MS));
-    m = membership_new("lab", "sara", membership_tls(t.host->membership),
-                       membership_not_after(t.host->membership), &denial, 1);
-    server_set_membership(t.server, m);
-    membership_unref(m);
+    lab_remove(t.lab, "lena");
+    server_set_membership(t.server, t.host->membership);
     assert_true(lab_run(t.lab, has_nobody, t.loader, 2000));
     (void)lab_run(t.lab, lab_is_complete, t.loader, 300);
     assert_int_equal(t.loader->completed, 0);
@@ -367,7 +363,7 @@ int main(void)
         cmocka_unit_test(server_hands_over_expected_item),
         cmocka_unit_test(server_refuses_unknown_item),
         cmocka_unit_test(server_tells_of_changed_file),
-        cmocka_unit_test(server_ends_denied_member),
+        cmocka_unit_test(server_ends_removed_member),
         cmocka_unit_test(server_drops_user),
         cmocka_unit_test(server_free_in_the_middle),
         cmocka_unit_test(server_new_port_is_taken),

@@ -276,58 +276,36 @@ static bool gave_up(void *node)
     return s.peers == 0 && s.dialing == 0 && n->hungry > 0;
 }
 
-static void refuse(struct membership *(*make)(struct lab *l), bool deny)
+static bool met_stranger(void *node)
 {
-    struct lab *l = lab_new();
-    struct lab_node *seeder, *loader;
-
-    one_file(l, 1024 * KIB, PIECE);
-    seeder = lab_seeder(l, "sara", NULL);
-    if (deny) {
-        const struct membership_denial denial = {"lena", clock_wall() + 60};
-        struct membership *m = membership_new(
-            "lab", "sara", membership_tls(seeder->membership),
-            membership_not_after(seeder->membership), &denial, 1);
-
-        swarm_set_membership(seeder->swarm, m);
-        membership_unref(m);
-    }
-    loader = lab_loader(l, "lena", make(l));
-    lab_connect(loader, seeder);
-    (void)lab_run(l, gave_up, loader, 700);
-    assert_int_equal(loader->completed, 0);
-    assert_int_equal(loader->pieces, 0);
-    assert_int_equal(lab_stats(loader).total_down, 0);
-    assert_int_equal(lab_stats(seeder).total_up, 0);
-    lab_free(l);
+    return ((struct lab_node *)node)->strangers > 0;
 }
 
-static struct membership *make_foreign(struct lab *l)
-{
-    return lab_foreign_membership(l, "lena");
-}
-
-static struct membership *make_expired(struct lab *l)
-{
-    struct membership *m = lab_membership(l, "lena", 1);
-
-    (void)lab_run(l, never, NULL, 2200); /* until it is over */
-    return m;
-}
-
-static struct membership *make_good(struct lab *l)
-{
-    return lab_membership(l, "lena", 3600);
-}
-
-/* No certificate of the group, an expired one, a denied user: not one
- * byte. */
+/* Nothing goes to a stranger, and nothing is taken from one. The owner of the
+ * swarm hears of it, and when the key turns out to be a new member's, the
+ * caller gets in by itself. */
 static void swarm_refuses_strangers(void **state)
 {
     (void)state;
-    refuse(make_foreign, false);
-    refuse(make_expired, false);
-    refuse(make_good, true);
+    for (int calls = 0; calls < 2; calls++) {
+        struct lab *l = lab_new();
+        struct membership *known = lab_membership(l, "sara");
+        struct membership *unknown = lab_foreign_membership(l, "lena");
+        struct lab_node *seeder, *loader;
+
+        one_file(l, 1024 * KIB, PIECE);
+        seeder = lab_seeder(l, "seeder", calls ? known : unknown);
+        loader = lab_loader(l, "loader", calls ? unknown : known);
+        lab_connect(loader, seeder);
+        assert_true(
+            lab_run(l, met_stranger, calls ? seeder : loader, LIMIT_MS));
+        (void)lab_run(l, never, NULL, 200);
+        assert_int_equal(lab_stats(loader).total_down, 0);
+        assert_int_equal(lab_stats(seeder).total_up, 0);
+        membership_unref(lab_membership(l, "lena"));
+        assert_true(lab_run(l, lab_is_complete, loader, LIMIT_MS));
+        lab_free(l);
+    }
 }
 
 static bool has_nobody(void *node)
@@ -335,14 +313,12 @@ static bool has_nobody(void *node)
     return lab_stats(node).peers == 0;
 }
 
-/* A member that is denied in the middle is cut off at once: not one more byte
+/* A member that is removed in the middle is cut off at once: not one more byte
  * is sent, whatever was under way still arrives or does not. */
-static void swarm_ends_denied_member(void **state)
+static void swarm_ends_removed_member(void **state)
 {
-    const struct membership_denial denial = {"lena", INT64_MAX};
     struct lab *l = lab_new();
     struct lab_node *seeder, *loader;
-    struct membership *m;
     uint64_t sent;
 
     (void)state;
@@ -351,10 +327,7 @@ static void swarm_ends_denied_member(void **state)
     loader = lab_loader(l, "lena", NULL);
     lab_connect(loader, seeder);
     assert_true(lab_run(l, has_quarter, loader, LIMIT_MS));
-    m = membership_new("lab", "sara", membership_tls(seeder->membership),
-                       membership_not_after(seeder->membership), &denial, 1);
-    swarm_set_membership(seeder->swarm, m);
-    membership_unref(m);
+    lab_remove(l, "lena");
     assert_int_equal(lab_stats(seeder).peers, 0);
     sent = lab_stats(seeder).total_up;
     assert_true(sent < (uint64_t)64 * 1024 * KIB);
@@ -363,23 +336,6 @@ static void swarm_ends_denied_member(void **state)
     assert_int_equal(lab_stats(seeder).total_up, sent);
     assert_int_equal(loader->completed, 0);
     assert_true(loader->pieces <= sent / (256 * KIB));
-    lab_free(l);
-}
-
-/* A certificate that ends ends the connection, also of an idle one. */
-static void swarm_ends_expired_member(void **state)
-{
-    struct lab *l = lab_new();
-    struct lab_node *first, *second;
-
-    (void)state;
-    one_file(l, 1024 * KIB, PIECE);
-    first = lab_loader(l, "lena", NULL);
-    second = lab_loader(l, "mia", lab_membership(l, "mia", 2));
-    lab_connect(first, second);
-    (void)lab_run(l, has_quarter, first, 1000);
-    assert_int_equal(lab_stats(first).peers, 1);
-    assert_true(lab_run(l, has_nobody, first, 6000));
     lab_free(l);
 }
 
@@ -421,8 +377,8 @@ static void swarm_serves_one_user_twice(void **state)
     (void)state;
     one_file(l, 4 * 1024 * KIB, PIECE);
     seeder = lab_seeder(l, "sara", NULL);
-    one = lab_loader(l, "lena1", lab_membership(l, "lena", 3600));
-    two = lab_loader(l, "lena2", lab_membership(l, "lena", 3600));
+    one = lab_loader(l, "lena1", lab_membership(l, "lena"));
+    two = lab_loader(l, "lena2", lab_membership(l, "lena"));
     lab_connect(one, seeder);
     lab_connect(two, seeder);
     assert_true(lab_run(l, lab_is_complete, one, LIMIT_MS));
@@ -597,8 +553,7 @@ int main(void)
         cmocka_unit_test(swarm_survives_lost_seeder),
         cmocka_unit_test(swarm_serves_while_loading),
         cmocka_unit_test(swarm_refuses_strangers),
-        cmocka_unit_test(swarm_ends_denied_member),
-        cmocka_unit_test(swarm_ends_expired_member),
+        cmocka_unit_test(swarm_ends_removed_member),
         cmocka_unit_test(swarm_keeps_one_of_two_connections),
         cmocka_unit_test(swarm_serves_one_user_twice),
         cmocka_unit_test(swarm_does_not_connect_to_itself),

@@ -55,13 +55,7 @@ static struct tlsctx *find_group(void *arg, const char sni_hex[41])
 
 static struct tlsctx *group_ctx(const struct certcraft_group *g)
 {
-    struct tlsctx *t = NULL;
-    struct err e = {0};
-
-    if (tlsctx_new_group(g->key, g->member, g->root, &t, &e) != 0) {
-        fail_msg("%s", e.text);
-    }
-    return t;
+    return tlsctx_new_group(g->key, g->member);
 }
 
 static int set_up(void **state)
@@ -123,7 +117,7 @@ static bool step(SSL *ssl, bool *done, char why[256])
     case SSL_ERROR_WANT_WRITE:
         return BIO_pending(SSL_get_rbio(ssl)) > 0;
     default:
-        tlsctx_explain(ssl, why, 256);
+        tlsctx_explain(why, 256);
         return false;
     }
 }
@@ -250,25 +244,19 @@ static void assert_refused_by_client(struct fixture *f, const struct key *k,
 
 /* ---- Members ------------------------------------------------------------ */
 
-/* Two members of a group connect; each sees the other's certificate and the
- * group's context, and TLS is what the profile says. */
+/* Two members of a group connect; each sees the other's certificate,
+ * and TLS is what the profile says. */
 static void peers_good_member(void **state)
 {
     struct fixture *f = *state;
-    char user[CERT_USER_MAX];
-    char id[CERT_USER_MAX];
     struct cert *seen;
     struct link l;
 
     link_open(&l, tlsctx_new_ssl(f->ctx_a, false, SNI_A), our_server(f));
     assert_open(&l);
-    assert_ptr_equal(tlsctx_of_ssl(l.client), f->ctx_a);
-    assert_ptr_equal(tlsctx_of_ssl(l.server), f->ctx_a);
     assert_string_equal(f->asked, SNI_A);
     seen = tlsctx_peer_cert(l.server);
-    assert_int_equal(cert_member_identity(seen, user, id), 0);
-    assert_string_equal(user, "alice");
-    assert_string_equal(id, "7");
+    assert_int_equal(X509_cmp(cert_handle(seen), cert_handle(f->a.member)), 0);
     cert_free(seen);
     seen = tlsctx_peer_cert(l.client);
     assert_int_equal(X509_cmp(cert_handle(seen), cert_handle(f->a.member)), 0);
@@ -282,7 +270,7 @@ static void peers_good_member(void **state)
     link_close(&l);
 }
 
-/* The listener gives each name its own group: certificate, trust and all. */
+/* The listener gives each name the certificate of its own group. */
 static void peers_listener_serves_several_groups(void **state)
 {
     struct fixture *f = *state;
@@ -291,7 +279,6 @@ static void peers_listener_serves_several_groups(void **state)
 
     link_open(&l, tlsctx_new_ssl(f->ctx_b, false, SNI_B), our_server(f));
     assert_open(&l);
-    assert_ptr_equal(tlsctx_of_ssl(l.server), f->ctx_b);
     seen = tlsctx_peer_cert(l.client);
     assert_int_equal(X509_cmp(cert_handle(seen), cert_handle(f->b.member)), 0);
     cert_free(seen);
@@ -309,10 +296,6 @@ static void peers_group_context_as_server(void **state)
               tlsctx_new_ssl(f->ctx_a, true, NULL));
     assert_open(&l);
     assert_false(tlsctx_sni(l.server, named));
-    link_close(&l);
-    link_open(&l, tlsctx_new_ssl(f->ctx_b, false, NULL),
-              tlsctx_new_ssl(f->ctx_a, true, NULL));
-    assert_false(l.client_done && l.server_done);
     link_close(&l);
 }
 
@@ -359,7 +342,6 @@ static void peers_hello_retry_after_listener_is_dropped(void **state)
     link_open(&l, plain_client(ctx, SNI_A), server);
     assert_open(&l);
     assert_int_equal(SSL_get_negotiated_group(l.server), NID_X9_62_prime256v1);
-    assert_ptr_equal(tlsctx_of_ssl(l.server), f->ctx_a);
     link_close(&l);
     SSL_CTX_free(ctx);
 }
@@ -372,7 +354,6 @@ static void peers_connection_keeps_contexts(void **state)
     struct link l;
 
     link_open(&l, tlsctx_new_ssl(own, false, SNI_A), our_server(f));
-    assert_ptr_equal(tlsctx_of_ssl(l.client), own);
     tlsctx_unref(own);
     assert_carries(l.client, l.server);
     assert_carries(l.server, l.client);
@@ -381,25 +362,6 @@ static void peers_connection_keeps_contexts(void **state)
 }
 
 /* ---- Refused ------------------------------------------------------------ */
-
-/* Another group's member, though the group has the same name: by the server
- * (also with an honest client certificate but no check on the client's side),
- * and by the client. */
-static void peers_refuse_other_group(void **state)
-{
-    struct fixture *f = *state;
-    struct link l;
-
-    assert_refused_by_server(f, f->b.key, f->b.member,
-                             "unable to get local issuer certificate",
-                             "refused: unknown CA");
-    assert_refused_by_client(f, f->b.key, f->b.member,
-                             "unable to get local issuer certificate");
-    link_open(&l, tlsctx_new_ssl(f->ctx_b, false, SNI_A), our_server(f));
-    assert_false(l.client_done);
-    assert_false(l.server_done);
-    link_close(&l);
-}
 
 /* Nobody gets in without a certificate. */
 static void peers_refuse_no_certificate(void **state)
@@ -410,176 +372,40 @@ static void peers_refuse_no_certificate(void **state)
                              "certificate required");
 }
 
-/* An expired certificate, and one from the future. */
-static void peers_refuse_outside_of_life(void **state)
+/* Issuer and dates do not matter: each side learns the key of the other. */
+static void peers_take_any_certificate(void **state)
 {
     struct fixture *f = *state;
-    struct cert *old =
-        certcraft_sign(&f->a, f->a.key, "alice", "7", NOW - 3 * DAY, NOW - 1);
-    struct cert *early =
-        certcraft_sign(&f->a, f->a.key, "alice", "7", NOW + 60, NOW + DAY);
+    struct cert *old = cert_make_member(f->b.key, 0);
+    struct tlsctx *t = tlsctx_new_group(f->b.key, old);
+    struct link l;
 
-    assert_refused_by_server(f, f->a.key, old, "has expired",
-                             "certificate expired");
-    assert_refused_by_client(f, f->a.key, old, "has expired");
-    assert_refused_by_server(f, f->a.key, early, "not yet valid",
-                             "bad certificate");
-    assert_refused_by_client(f, f->a.key, early, "not yet valid");
+    link_open(&l, tlsctx_new_ssl(t, false, SNI_A), our_server(f));
+    assert_open(&l);
+    assert_int_equal(
+        X509_cmp(SSL_get0_peer_certificate(l.server), cert_handle(old)), 0);
+    link_close(&l);
+    tlsctx_unref(t);
     cert_free(old);
-    cert_free(early);
 }
 
-/* A context made in time stops to work when its certificate ends: the other
- * side looks at the clock for each connection. */
-static void peers_refuse_after_expiry(void **state)
+/* Everybody can get a member's certificate; it is nothing without the key. The
+ * thief's OpenSSL is made to believe that the two belong together. */
+static void peers_refuse_stolen_certificate(void **state)
 {
     struct fixture *f = *state;
-    struct link l;
+    struct key *thief = key_new();
+    unsigned char *point = NULL;
+    size_t size =
+        EVP_PKEY_get1_encoded_public_key(key_handle(f->a.key), &point);
 
-    clock_freeze(0, NOW + 4 * DAY);
-    link_open(&l, tlsctx_new_ssl(f->ctx_a, false, SNI_A), our_server(f));
-    assert_false(l.client_done);
-    assert_non_null(strstr(l.client_why, "has expired"));
-    link_close(&l);
-    clock_freeze(0, NOW);
-}
-
-/* Leaves that the group's root did sign but that are no member's. */
-static void peers_refuse_wrong_shapes(void **state)
-{
-    static const struct {
-        const char *usage;
-        const char *names;
-        const char *constraints;
-        bool as_client; /* is it refused in this role? */
-        bool as_server;
-    } cases[] = {
-        {"serverAuth", "DNS:*,URI:p2p:user:13", NULL, true, false},
-        {"clientAuth", "DNS:*,URI:p2p:user:13", NULL, false, true},
-        {NULL, "DNS:*,URI:p2p:user:13", NULL, true, true},
-        {"emailProtection", "DNS:*,URI:p2p:user:13", NULL, true, true},
-        {"serverAuth,clientAuth", "URI:p2p:user:13", NULL, true, true},
-        {"serverAuth,clientAuth", "DNS:*", NULL, true, true},
-        {"serverAuth,clientAuth", NULL, NULL, true, true},
-        {"serverAuth,clientAuth", "DNS:*,URI:p2p:user:1,URI:p2p:user:2", NULL,
-         true, true},
-        {"serverAuth,clientAuth", "DNS:*,URI:p2p:user:13", "critical,CA:FALSE",
-         false, false},
-    };
-    struct fixture *f = *state;
-
-    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct certcraft shape = certcraft_member(NOW);
-        struct cert *c;
-
-        shape.usage = cases[i].usage;
-        shape.names = cases[i].names;
-        shape.constraints = cases[i].constraints;
-        c = certcraft_make(&shape, f->a.key, f->a.root_key, f->a.root);
-        if (cases[i].as_client) {
-            assert_refused_by_server(f, f->a.key, c, "certificate", "refused");
-        }
-        if (cases[i].as_server) {
-            assert_refused_by_client(f, f->a.key, c, "certificate");
-        }
-        cert_free(c);
-    }
-}
-
-/* The root's own certificate is no leaf, nor is one that signs itself. */
-static void peers_refuse_root_and_self_signed(void **state)
-{
-    struct fixture *f = *state;
-    struct certcraft shape = certcraft_member(NOW);
-    struct cert *self = certcraft_make(&shape, f->a.key, NULL, NULL);
-
-    assert_refused_by_server(f, f->a.root_key, f->a.root, "certificate",
-                             "refused");
-    assert_refused_by_client(f, f->a.root_key, f->a.root, "certificate");
-    assert_refused_by_server(f, f->a.key, self, "certificate", "refused");
-    assert_refused_by_client(f, f->a.key, self, "certificate");
-    cert_free(self);
-}
-
-/* A group whose root has a member's shape and would allow authorities below
- * it, with one of these and a leaf of that one. */
-struct wide {
-    struct key *root_key;
-    struct key *middle_key;
-    struct key *key;
-    struct cert *root;
-    struct cert *middle;
-    struct cert *own;  /* signed by the root */
-    struct cert *leaf; /* signed by the middle */
-    struct tlsctx *group;
-};
-
-static void wide_init(struct wide *w)
-{
-    struct certcraft member = certcraft_member(NOW);
-    struct certcraft authority = member;
-
-    authority.cn = "wide";
-    authority.constraints = "critical,CA:TRUE";
-    w->root_key = key_new();
-    w->middle_key = key_new();
-    w->key = key_new();
-    w->root = certcraft_make(&authority, w->root_key, NULL, NULL);
-    authority.cn = "middle";
-    w->middle = certcraft_make(&authority, w->middle_key, w->root_key, w->root);
-    w->own = certcraft_make(&member, w->key, w->root_key, w->root);
-    w->leaf = certcraft_make(&member, w->key, w->middle_key, w->middle);
-    w->group = NULL;
-    assert_int_equal(tlsctx_new_group(w->key, w->own, w->root, &w->group, NULL),
-                     0);
-}
-
-static void wide_close(struct wide *w)
-{
-    tlsctx_unref(w->group);
-    cert_free(w->leaf);
-    cert_free(w->own);
-    cert_free(w->middle);
-    cert_free(w->root);
-    key_free(w->key);
-    key_free(w->middle_key);
-    key_free(w->root_key);
-}
-
-/* Does the group's server let this client in? `middle` is sent along. */
-static bool wide_accepts(struct wide *w, const struct key *k,
-                         const struct cert *c, const struct cert *middle)
-{
-    SSL_CTX *ctx = plain_ctx(k, c);
-    struct link l;
-    bool accepted;
-
-    if (middle != NULL) {
-        assert_int_equal(SSL_CTX_add1_chain_cert(ctx, cert_handle(middle)), 1);
-    }
-    link_open(&l, plain_client(ctx, SNI_A),
-              tlsctx_new_ssl(w->group, true, NULL));
-    accepted = l.server_done;
-    assert_true(accepted || strstr(l.server_why, "certificate") != NULL);
-    link_close(&l);
-    SSL_CTX_free(ctx);
-    return accepted;
-}
-
-/* Only leaves that the root itself has signed count, whatever else its shape
- * would allow: no authority in between, nor itself, and not the root. */
-static void peers_refuse_other_chain_lengths(void **state)
-{
-    struct wide w;
-
-    (void)state;
-    wide_init(&w);
-    assert_true(wide_accepts(&w, w.key, w.own, NULL));
-    assert_false(wide_accepts(&w, w.key, w.leaf, w.middle));
-    assert_false(wide_accepts(&w, w.key, w.leaf, NULL));
-    assert_false(wide_accepts(&w, w.middle_key, w.middle, NULL));
-    assert_false(wide_accepts(&w, w.root_key, w.root, NULL));
-    wide_close(&w);
+    assert_int_equal(
+        EVP_PKEY_set1_encoded_public_key(key_handle(thief), point, size), 1);
+    assert_refused_by_server(f, thief, f->a.member, "bad signature",
+                             "decrypt error");
+    assert_refused_by_client(f, thief, f->a.member, "bad signature");
+    OPENSSL_free(point);
+    key_free(thief);
 }
 
 /* Unknown, missing, short and odd names end with unrecognized_name, before any
@@ -603,7 +429,6 @@ static void peers_refuse_unknown_names(void **state)
         assert_false(l.client_done);
         assert_false(l.server_done);
         assert_null(tlsctx_peer_cert(l.client));
-        assert_null(tlsctx_of_ssl(l.server));
         assert_string_equal(l.client_why,
                             "the other side refused: unrecognized name");
         link_close(&l);
@@ -731,12 +556,12 @@ static int keep_ticket(SSL *ssl, SSL_SESSION *session)
 }
 
 /* A ticket from elsewhere (libtorrent gives them out) opens nothing here: who
- * has it but no certificate of the group stays outside. */
+ * has it but no certificate stays outside. */
 static void peers_refuse_foreign_ticket(void **state)
 {
     struct fixture *f = *state;
     SSL_CTX *server_ctx = plain_ctx(f->a.key, f->a.member);
-    SSL_CTX *client_ctx = plain_ctx(f->b.key, f->b.member);
+    SSL_CTX *client_ctx = plain_ctx(NULL, NULL);
     SSL *ssl = SSL_new(server_ctx);
     struct link l;
 
@@ -761,33 +586,10 @@ static void peers_refuse_foreign_ticket(void **state)
     SSL_CTX_free(server_ctx);
 }
 
-/* ---- Making a group context ---------------------------------------------- */
-
-/* A key of somebody else, a certificate of another group, and an expired one
- * are refused when the context is made, with a reason. */
-static void tlsctx_new_group_refuses_what_cannot_work(void **state)
-{
-    struct fixture *f = *state;
-    struct tlsctx *t = NULL;
-    struct err e = {0};
-
-    assert_int_equal(tlsctx_new_group(f->b.key, f->a.member, f->a.root, &t, &e),
-                     P2P_EINVAL);
-    assert_string_not_equal(e.text, "");
-    assert_int_equal(tlsctx_new_group(f->a.key, f->a.member, f->b.root, &t, &e),
-                     P2P_EVERIFY);
-    clock_freeze(0, NOW + 4 * DAY);
-    assert_int_equal(tlsctx_new_group(f->a.key, f->a.member, f->a.root, &t, &e),
-                     P2P_EVERIFY);
-    clock_freeze(0, NOW);
-    assert_null(t);
-    assert_int_equal(ERR_peek_error(), 0); /* nothing left to confuse others */
-}
-
 /* ---- Control plane ------------------------------------------------------- */
 
 /* A client sees the tracker's certificate and compares the pin; the tracker
- * takes a client without one; neither belongs to a group. */
+ * takes a client without one. */
 static void control_pin_of_the_tracker(void **state)
 {
     struct key *k = key_new();
@@ -815,8 +617,6 @@ static void control_pin_of_the_tracker(void **state)
     cert_pin(changed, seen_pin);
     assert_memory_not_equal(seen_pin, pin, sizeof pin);
     assert_null(tlsctx_peer_cert(l.server));
-    assert_null(tlsctx_of_ssl(l.client));
-    assert_null(tlsctx_of_ssl(l.server));
     assert_int_equal(SSL_version(l.client), TLS1_3_VERSION);
     assert_int_equal(SSL_get_num_tickets(l.server), 0);
     assert_carries(l.client, l.server);
@@ -888,24 +688,19 @@ static void control_refuses_tls12(void **state)
  * list is empty afterwards. */
 static void tlsctx_explain_edges(void **state)
 {
-    struct fixture *f = *state;
     char text[64];
-    SSL *ssl;
 
+    (void)state;
     ERR_clear_error();
-    tlsctx_explain(NULL, text, sizeof text);
+    tlsctx_explain(text, sizeof text);
     assert_string_equal(text, "the other side closed the connection");
     ERR_raise(ERR_LIB_SSL, SSL_R_UNEXPECTED_EOF_WHILE_READING);
-    tlsctx_explain(NULL, text, sizeof text);
+    tlsctx_explain(text, sizeof text);
     assert_non_null(strstr(text, "unexpected eof"));
     assert_int_equal(ERR_peek_error(), 0);
     ERR_raise(ERR_LIB_SSL, SSL_R_UNEXPECTED_EOF_WHILE_READING);
-    tlsctx_explain(NULL, text, 4);
+    tlsctx_explain(text, 4);
     assert_string_equal(text, "TLS");
-    ssl = our_server(f);
-    tlsctx_explain(ssl, text, sizeof text);
-    assert_string_equal(text, "the other side closed the connection");
-    SSL_free(ssl);
 }
 
 static void *handshake_often(void *arg)
@@ -952,19 +747,14 @@ int main(void)
         cmocka_unit_test(peers_plain_openssl_member),
         cmocka_unit_test(peers_hello_retry_after_listener_is_dropped),
         cmocka_unit_test(peers_connection_keeps_contexts),
-        cmocka_unit_test(peers_refuse_other_group),
         cmocka_unit_test(peers_refuse_no_certificate),
-        cmocka_unit_test(peers_refuse_outside_of_life),
-        cmocka_unit_test(peers_refuse_after_expiry),
-        cmocka_unit_test(peers_refuse_wrong_shapes),
-        cmocka_unit_test(peers_refuse_root_and_self_signed),
-        cmocka_unit_test(peers_refuse_other_chain_lengths),
+        cmocka_unit_test(peers_take_any_certificate),
+        cmocka_unit_test(peers_refuse_stolen_certificate),
         cmocka_unit_test(peers_refuse_unknown_names),
         cmocka_unit_test(peers_refuse_tls12),
         cmocka_unit_test(peers_refuse_garbage),
         cmocka_unit_test(peers_never_resume),
         cmocka_unit_test(peers_refuse_foreign_ticket),
-        cmocka_unit_test(tlsctx_new_group_refuses_what_cannot_work),
         cmocka_unit_test(control_pin_of_the_tracker),
         cmocka_unit_test(control_learns_the_clients_key),
         cmocka_unit_test(control_refuses_tls12),

@@ -42,6 +42,7 @@ enum letter_kind {
     LETTER_ASK_TAKERS, /* takers_cb, arg */
     LETTER_DROP,       /* hash, user */
     LETTER_CALL,       /* hash, endpoint */
+    LETTER_HISTORY,    /* both ways: hash, ticket, history, user */
     LETTER_INCOMING,   /* to p2p-dl: hash, parcel, handshake */
     LETTER_CHANGED,    /* hash, why */
     LETTER_STRANGER,   /* membership */
@@ -60,6 +61,8 @@ struct letter {
     char *why;
     char *user;
     struct endpoint *endpoint;
+    uint64_t ticket;
+    struct peermsg_history *history;
     bool has_detail;
     server_stats_cb cb;
     server_takers_cb takers_cb;
@@ -121,6 +124,7 @@ static void letter_free(void *message)
     free(t->why);
     free(t->user);
     free(t->endpoint);
+    free(t->history);
     free(t->items);
     free(t->stats);
     rows_close(&t->peers);
@@ -136,6 +140,16 @@ static struct letter *letter_new(enum letter_kind kind, const uint8_t *hash)
         memcpy(t->hash, hash, sizeof t->hash);
     }
     rows_init(&t->peers, ROWS_PEERS);
+    return t;
+}
+
+static struct letter *letter_of_history(const uint8_t *hash, uint64_t ticket,
+                                        const struct peermsg_history *h)
+{
+    struct letter *t = letter_new(LETTER_HISTORY, hash);
+
+    t->ticket = ticket;
+    t->history = mem_dup(h, sizeof *h);
     return t;
 }
 
@@ -234,7 +248,21 @@ static void on_shop_stranger(void *arg)
     tell_stranger(h->served);
 }
 
+static void on_shop_history(void *arg, uint64_t ticket, const char *user,
+                            const struct peermsg_history *history)
+{
+    const struct shop *h = arg;
+
+    if (h->served != NULL) {
+        struct letter *t = letter_of_history(h->served->hash, ticket, history);
+
+        t->user = mem_strdup(user);
+        mailbox_send(h->server->to_dl, t);
+    }
+}
+
 static const struct swarm_ops shop_calls = {
+    .on_history = on_shop_history,
     .on_stranger = on_shop_stranger,
     .on_stopped = on_shop_stopped,
     .on_unreadable = on_shop_unreadable,
@@ -505,6 +533,12 @@ static void on_serve_mail(void *arg, void *message)
     case LETTER_MEMBERSHIP:
         take_membership(s, t);
         break;
+    case LETTER_HISTORY:
+        v = map_get(s->served, t->hash, MANIFEST_ID);
+        if (v != NULL && v->shop != NULL) {
+            swarm_answer_history(v->shop->swarm, t->ticket, t->history);
+        }
+        break;
     case LETTER_ASK:
         answer_stats(s, t);
         break;
@@ -553,6 +587,11 @@ static void on_dl_mail(void *arg, void *message)
     case LETTER_STRANGER:
         if (s->ops->on_stranger != NULL) {
             s->ops->on_stranger(s->arg, membership_group(t->membership));
+        }
+        break;
+    case LETTER_HISTORY:
+        if (s->ops->on_history != NULL) {
+            s->ops->on_history(s->arg, t->hash, t->ticket, t->user, t->history);
         }
         break;
     case LETTER_BUSY:
@@ -703,6 +742,13 @@ void server_set_membership(struct server *s, struct membership *m)
     loop_assert_owner(s->loop);
     t->membership = membership_ref(m);
     mailbox_send(s->to_serve, t);
+}
+
+void server_answer_history(struct server *s, const uint8_t hash[32],
+                           uint64_t ticket, const struct peermsg_history *h)
+{
+    loop_assert_owner(s->loop);
+    mailbox_send(s->to_serve, letter_of_history(hash, ticket, h));
 }
 
 void server_ask_stats(struct server *s, const uint8_t *detail,

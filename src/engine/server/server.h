@@ -24,6 +24,7 @@ struct err;
 struct rows;
 struct swarm_stats;
 struct endpoint;
+struct peermsg_history;
 
 struct server_ops {
     /* A connection for an item that was announced with server_expect(). Taken:
@@ -37,6 +38,8 @@ struct server_ops {
     void (*on_busy)(void *arg);
     /* As in struct swarm_ops. May be NULL. */
     void (*on_stranger)(void *arg, const char *group);
+    void (*on_history)(void *arg, const uint8_t hash[32], uint64_t ticket,
+                       const char *user, const struct peermsg_history *h);
 };
 
 struct server_setup {
@@ -72,6 +75,10 @@ void server_withdraw(struct server *s, const uint8_t hash[32]);
 
 /* A new membership for all items of its group. */
 void server_set_membership(struct server *s, struct membership *m);
+
+/* As swarm_answer_history(). */
+void server_answer_history(struct server *s, const uint8_t hash[32],
+                           uint64_t ticket, const struct peermsg_history *h);
 
 /* Numbers for the screen, answered later on p2p-dl's loop: one call of `cb`
  * with everything served (stats by hash; peers of the one item `detail`, NULL

@@ -11,6 +11,7 @@
 #include "engine/store/content.h"
 #include "engine/tracker/membership.h"
 #include "engine/swarm/fetch.h"
+#include "engine/swarm/heads.h"
 #include "engine/swarm/meet.h"
 #include "engine/swarm/serve.h"
 #include "engine/swarm/spread.h"
@@ -60,6 +61,7 @@ static struct member *new_member(struct swarm *s)
     m->slot = slot;
     m->party = INTAKE_NOBODY;
     m->letter = ' ';
+    heads_start(s, m);
     s->members[slot] = m;
     s->member_count++;
     return m;
@@ -356,11 +358,21 @@ static void on_extended(void *arg, struct peer *p)
 {
     struct member *m = arg;
 
+    heads_tell(m->swarm, m);
     if (peer_extensions(p)->p2p_origin) {
         fetch_origin(m->swarm, m);
     }
     meet_listening(m->swarm, m);
     meet_tell(m->swarm, m, loop_now_ms(m->swarm->loop));
+}
+
+static int on_history(void *arg, struct peer *p,
+                      const struct peermsg_history *h)
+{
+    struct member *m = arg;
+
+    (void)p;
+    return heads_take(m->swarm, m, h);
 }
 
 static void on_told(void *arg, struct peer *p, const struct peermsg_peers *list)
@@ -380,7 +392,7 @@ bool member_end_seed(struct swarm *s, struct member *m)
 
     if (s->state.now != SWARM_SERVING || u == NULL ||
         !bitfield_is_full(peer_have(m->peer)) || !upload_is_idle(u) ||
-        peer_queued(m->peer) > 0 ||
+        peer_queued(m->peer) > 0 || heads_are_busy(s, m) ||
         !bitfield_is_full(content_verified(s->content))) {
         return false;
     }
@@ -542,6 +554,7 @@ static const struct peer_ops peer_calls = {
     .on_handshake = on_handshake,
     .on_active = on_active,
     .on_extended = on_extended,
+    .on_history = on_history,
     .on_told = on_told,
     .on_load = on_load,
     .on_pieces = on_pieces,

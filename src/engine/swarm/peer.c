@@ -332,6 +332,14 @@ void peer_send_load(struct peer *p, const struct peermsg_load *l)
     }
 }
 
+void peer_send_history(struct peer *p, const struct peermsg_history *h)
+{
+    if (p->state.now == PEER_ACTIVE && p->ext.ids[PEERMSG_EXT_HISTORY] != 0) {
+        (void)peermsg_put_history(&p->out, p->ext.ids[PEERMSG_EXT_HISTORY], h);
+        flush(p);
+    }
+}
+
 void peer_set_interested(struct peer *p, bool interested)
 {
     if (p->state.now == PEER_ACTIVE && interested != p->we_want) {
@@ -473,6 +481,14 @@ static int take_load(struct peer *p, const struct peermsg *m)
     return 0;
 }
 
+static int take_history(struct peer *p, const struct peermsg *m)
+{
+    struct peermsg_history h;
+    int rv = peermsg_read_history(m->data, m->size, &h);
+
+    return rv < 0 ? rv : p->ops->on_history(p->arg, p, &h);
+}
+
 static int take_donthave(struct peer *p, const struct peermsg *m)
 {
     uint32_t piece;
@@ -514,6 +530,7 @@ static int (*const extensions[PEERMSG_EXTENSIONS])(struct peer *p,
     [PEERMSG_EXT_LOAD] = take_load,
     [PEERMSG_EXT_PEERS] = take_peers,
     [PEERMSG_EXT_DONTHAVE] = take_donthave,
+    [PEERMSG_EXT_HISTORY] = take_history,
 };
 
 static int take_extended(struct peer *p, const struct peermsg *m)

@@ -58,6 +58,9 @@ struct peer_ops {
     void (*on_told)(void *arg, struct peer *p,
                     const struct peermsg_peers *list); /* of other members */
     void (*on_load)(void *arg, struct peer *p, const struct peermsg_load *l);
+    /* 0, or the code it is closed with. */
+    int (*on_history)(void *arg, struct peer *p,
+                      const struct peermsg_history *h);
     void (*on_pieces)(void *arg, struct peer *p); /* peer_have() is set */
     void (*on_have)(void *arg, struct peer *p, uint32_t piece);
     void (*on_lost)(void *arg, struct peer *p, uint32_t piece);
@@ -134,6 +137,7 @@ void peer_send_suggest(struct peer *p, uint32_t piece); /* ask for it next */
 void peer_send_donthave(struct peer *p, uint32_t piece);
 void peer_send_peers(struct peer *p, const struct peermsg_peers *list);
 void peer_send_load(struct peer *p, const struct peermsg_load *l);
+void peer_send_history(struct peer *p, const struct peermsg_history *h);
 void peer_set_interested(struct peer *p, bool interested);
 void peer_set_choked(struct peer *p, bool choked);
 

@@ -13,6 +13,7 @@
 #include "engine/store/content.h"
 #include "engine/swarm/fetch.h"
 #include "engine/swarm/hashes.h"
+#include "engine/swarm/heads.h"
 #include "engine/swarm/meet.h"
 #include "engine/swarm/member.h"
 #include "engine/tracker/membership.h"
@@ -185,10 +186,26 @@ void swarm_set_membership(struct swarm *s, struct membership *m)
     for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
         struct member *o = s->members[i];
 
-        if (o != NULL && o->party != INTAKE_NOBODY &&
-            membership_find(m, o->key) == NULL) {
+        if (o == NULL || o->party == INTAKE_NOBODY) {
+            continue;
+        }
+        if (membership_find(m, o->key) == NULL) {
             peer_cut(o->peer);
             member_end(s, o, true);
+        } else {
+            o->heads.is_told = false;
+            heads_tell(s, o);
+        }
+    }
+}
+
+void swarm_answer_history(struct swarm *s, uint64_t ticket,
+                          const struct peermsg_history *h)
+{
+    loop_assert_owner(s->loop);
+    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+        if (s->members[i] != NULL && s->members[i]->heads.ticket == ticket) {
+            heads_answer(s->members[i], h);
         }
     }
 }
@@ -283,7 +300,7 @@ static bool sample_all(struct swarm *s, int64_t now_ms)
         sample(&m->up, seconds);
         moves = moves || m->down.per_second > 0 || m->up.per_second > 0 ||
                 peer_requests(m->peer) > 0 || !upload_is_idle(u) ||
-                peer_we_want(m->peer) ||
+                peer_we_want(m->peer) || heads_are_busy(s, m) ||
                 (peer_wants_us(m->peer) && upload_is_choked(u));
     }
     sample(&s->down, seconds);
@@ -313,6 +330,7 @@ static void on_tick(void *arg)
         struct member *m = s->members[i];
 
         if (m != NULL && peer_tick(m->peer, now)) {
+            heads_tick(s, m);
             (void)member_end_seed(s, m);
         }
     }

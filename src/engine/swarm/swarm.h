@@ -81,6 +81,10 @@ void swarm_add_incoming(struct swarm *s, struct conn *parcel,
 /* The group has changed: connections of keys that are gone end now. */
 void swarm_set_membership(struct swarm *s, struct membership *m);
 
+/* The answer to on_history(), inside that call or later. */
+void swarm_answer_history(struct swarm *s, uint64_t ticket,
+                          const struct peermsg_history *h);
+
 /* Pause: no requests, no serving, connections closed; addresses are kept. */
 void swarm_set_paused(struct swarm *s, bool paused);
 

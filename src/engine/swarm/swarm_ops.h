@@ -5,6 +5,8 @@
 
 #include <stdint.h>
 
+struct peermsg_history;
+
 enum {
     SWARM_PEERS_MAX = 200, /* connections for one item */
     /* Dial until this many are connected; a slow line has better things to
@@ -24,6 +26,10 @@ struct swarm_ops {
     /* Somebody showed a key that no member has, and was refused. It may be that
      * of a new one. */
     void (*on_stranger)(void *arg);
+    /* The history of `user` ends elsewhere than ours, or it wants a page, or
+     * gives one. The swarm must not be changed inside this call. */
+    void (*on_history)(void *arg, uint64_t ticket, const char *user,
+                       const struct peermsg_history *h);
     void (*on_piece)(void *arg, uint32_t piece); /* verified and on disk */
     void (*on_complete)(void *arg);              /* renamed; now serving */
     /* Loading stopped: P2P_ENOSPC (goes on by itself) or another code. code 0:

@@ -3,7 +3,7 @@
  *
  * Calls go down: swarm (life), swarm_peers (whom the tracker names) and
  * swarm_view (numbers) > member (connections) > meet (who introduces whom) >
- * swarm_dial (whom to call) > fetch (what to ask whom) > room, busy >
+ * swarm_dial (whom to call) > fetch (what to ask whom) > room, busy, heads >
  * serve (whom we give something) > spread > this. The other way go the calls of
  * struct swarm_above.
  */
@@ -91,6 +91,19 @@ struct party {
     struct ratelimit names; /* addresses it may still name */
 };
 
+/* What a connection knows of the other side's history of the group. */
+struct heads {
+    uint64_t ticket; /* names the connection to the swarm's owner */
+    uint32_t length; /* theirs; 0: not told */
+    char head[65];
+    bool is_told;   /* of ours as it is now */
+    bool is_asked;  /* for the page at `from` */
+    bool is_asking; /* we owe it a page */
+    uint32_t from;
+    int64_t heard_ms;              /* it last said something of it */
+    struct ratelimit said, passed; /* heads to it, and from it to the owner */
+};
+
 struct member {
     struct swarm *swarm;
     struct peer *peer;
@@ -103,6 +116,7 @@ struct member {
     bool was_active, in_picker;
     bool has_moved; /* the tracker says so: silence is no hiccup then */
     struct rate down, up;
+    struct heads heads;
     /* fetch */
     struct intake_landing landing;
     bool refuses_hashes, is_slow, is_snubbed;
