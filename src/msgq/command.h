@@ -96,6 +96,10 @@
     X(TRACKER_USE)    /* text = HOST:PORT: our calls go there */               \
     X(TRACKER_RETRY)  /* dial all that are not connected, now */               \
     X(TRACKER_CERT)   /* text = HOST:PORT or NULL; ROWS_FIELDS */              \
+    X(HOST)           /* the tracker at this computer; ROWS_FIELDS */          \
+    X(HOST_START)     /* text = its public name or NULL; answered as HOST */   \
+    X(HOST_STOP)      /* it stays off until HOST_START */                      \
+    X(HOST_BACKUP)    /* path: a new directory for its data and its key */     \
     X(WATCH_TRACKERS) /* number = 1: send ROWS_TRACKERS with figures every 2 s \
                          from now on; 0: no more */                            \
     X(CANCEL)         /* number = request to give up; it fails ECANCELED */    \
