@@ -48,7 +48,7 @@ static int complain(const struct options *o, const struct err *e)
     reply->code = e->code;
     reply->text = mem_strdup(e->text);
     buf_init(&b, 64 * 1024);
-    plainout_json(&b, NULL, reply);
+    plainout_json(&b, NULL, reply, NULL);
     fwrite(buf_head(&b), 1, buf_length(&b), stdout);
     buf_close(&b);
     event_free(reply);
@@ -147,6 +147,7 @@ static int run_plain(struct options *o, struct link *link)
         .quiet = o->quiet,
         .timeout_s = o->timeout_s,
         .password = o->password,
+        .password_file = o->password_file,
         .settings = &o->settings,
     };
 

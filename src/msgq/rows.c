@@ -357,14 +357,34 @@ void rows_copy(struct rows *to, const struct rows *from)
     }
 }
 
-const char *rows_value(const struct rows *r, const char *key)
+static struct row_field *find_field(const struct rows *r, const char *key)
 {
     for (size_t i = 0; r->kind == ROWS_FIELDS && i < r->count; i++) {
-        if (r->fields[i].key != NULL && strcmp(r->fields[i].key, key) == 0) {
-            return r->fields[i].value;
+        if (text_equal(r->fields[i].key, key)) {
+            return &r->fields[i];
         }
     }
     return NULL;
+}
+
+const char *rows_value(const struct rows *r, const char *key)
+{
+    const struct row_field *f = find_field(r, key);
+
+    return f == NULL ? NULL : f->value;
+}
+
+void rows_drop_value(struct rows *r, const char *key)
+{
+    struct row_field *f = find_field(r, key);
+
+    if (f != NULL) {
+        free(f->key);
+        free(f->label);
+        mem_free_secret(f->value);
+        r->count--;
+        memmove(f, f + 1, (size_t)(r->fields + r->count - f) * sizeof(*f));
+    }
 }
 
 static int compare_texts(const void *left, const void *right, void *arg)
@@ -406,7 +426,9 @@ void rows_close(struct rows *r)
 
     for (size_t n = 0; n < r->count; n++) {
         for (f = kinds[r->kind].fields; f->type != ROWFIELD_END; f++) {
-            if (f->type == ROWFIELD_TEXT) {
+            if (r->kind == ROWS_FIELDS) { /* a password may be among them */
+                mem_free_secret(*text_at(rows_at(r, n), f));
+            } else if (f->type == ROWFIELD_TEXT) {
                 free(*text_at(rows_at(r, n), f));
             }
         }

@@ -263,6 +263,7 @@ void rows_close(struct rows *r);
 
 /* The value under `key` in ROWS_FIELDS; NULL without one, or in other rows. */
 const char *rows_value(const struct rows *r, const char *key);
+void rows_drop_value(struct rows *r, const char *key); /* with its row */
 
 /* Order rows by one of their texts ("name"), whatever its case; rows without
  * it come last. The kind must have such a field. */

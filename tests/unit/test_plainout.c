@@ -38,7 +38,7 @@ static void plainout_json_success(void **state)
     g->role = GROUP_OWNER;
     g->members = 3;
     buf_init(&b, 65536);
-    plainout_json(&b, "list_groups", e);
+    plainout_json(&b, "list_groups", e, NULL);
     assert_string_equal(
         text_of(&b),
         "{\"command\":\"list_groups\",\"ok\":true,\"result\":[{\"group\":"
@@ -63,7 +63,7 @@ static void plainout_json_request(void **state)
     r->common = mem_strdup("film club\nzine-lab");
     r->created = 7;
     buf_init(&b, 65536);
-    plainout_json(&b, "list_requests", e);
+    plainout_json(&b, "list_requests", e, NULL);
     assert_non_null(strstr(text_of(&b),
                            "\"created\":7,"
                            "\"common\":[\"film club\",\"zine-lab\"]"));
@@ -81,7 +81,7 @@ static void plainout_json_failure(void **state)
     e->code = P2P_EACCES;
     e->text = mem_strdup("only the owner can do that");
     buf_init(&b, 65536);
-    plainout_json(&b, "delete_group", e);
+    plainout_json(&b, "delete_group", e, NULL);
     assert_string_equal(text_of(&b),
                         "{\"command\":\"delete_group\",\"ok\":false,\"error\":"
                         "{\"code\":\"not_authorised\",\"message\":\"only the "

@@ -17,7 +17,10 @@
 #include "util/text.h"
 #include "util/units.h"
 
-enum { FIELDS_MAX = 6 /* names in the longest argument text, and some */ };
+enum {
+    FIELDS_MAX = 6, /* names in the longest argument text, and some */
+    COUNT_DIGITS = 9,
+};
 
 /* ---- Words ------------------------------------------------------------- */
 
@@ -105,6 +108,69 @@ static int set_number(struct command *c, const char *name, const char *word,
     return 0;
 }
 
+/* The number that `word` begins with, and what follows; 0: none that counts. */
+static int64_t read_count(const char *word, const char **rest)
+{
+    size_t digits = strspn(word, "0123456789");
+
+    *rest = word + digits;
+    return digits > COUNT_DIGITS || digits == 0 ? 0 : strtoll(word, NULL, 10);
+}
+
+static int set_count(struct command *c, const char *word, struct err *e)
+{
+    const char *rest;
+
+    c->number = read_count(word, &rest);
+    if (c->number == 0 || *rest != '\0') {
+        return err_set(e, P2P_EUSAGE,
+                       _("N must be a number from 1 on, not '%s'"), word);
+    }
+    return 0;
+}
+
+static int set_time(struct command *c, const char *word, struct err *e)
+{
+    static const char units[] = "smhdw";
+    static const int seconds[] = {1, 60, 3600, 86400, 7 * 86400};
+    const char *rest;
+    int64_t count = read_count(word, &rest);
+    const char *unit = strlen(rest) == 1 ? strchr(units, *rest) : NULL;
+
+    if (count == 0 || unit == NULL) {
+        return err_set(e, P2P_EUSAGE,
+                       _("TIME must be like 30m, 12h or 7d, not '%s'"), word);
+    }
+    c->seconds = count * seconds[unit - units];
+    return 0;
+}
+
+/* Where numbers take the text, the role is a bit. */
+static bool is_role_bit(const struct action *a, const char *name)
+{
+    return a->kind == COMMAND_ACCEPT_REQUEST && strcmp(name, "ROLE") == 0;
+}
+
+static int set_role_bit(struct command *c, const char *word, struct err *e)
+{
+    int role = group_role_from_word(word);
+
+    if (role != GROUP_READER && role != GROUP_MEMBER) {
+        return err_set(e, P2P_EUSAGE, _("ROLE must be member or reader"));
+    }
+    c->number = role == GROUP_READER ? COMMAND_AS_READER : 0;
+    return 0;
+}
+
+/* Words in place of numbers are most likely a password. */
+static bool is_secret(const char *name, const char *word)
+{
+    return strstr(name, "PASSWORD") != NULL || strcmp(name, "WORD") == 0 ||
+           (strcmp(name, "NUMBERS") == 0 &&
+            word[strspn(word, "0123456789 ")] != '\0') ||
+           argument_is_invitation(word);
+}
+
 static int set_field(struct lineparse *p, const char *name, const char *word,
                      struct err *e)
 {
@@ -112,13 +178,18 @@ static int set_field(struct lineparse *p, const char *name, const char *word,
     char **field = argument_field(c, name);
 
     if (!text_is_utf8(word, strlen(word)) && strcmp(name, "PATH") != 0 &&
-        strcmp(name, "TO") != 0) {
+        strcmp(name, "TO") != 0 && strcmp(name, "DATA") != 0) {
         return err_set(e, P2P_EUSAGE, _("%s is not valid UTF-8"), name);
     }
     if (field == NULL) {
-        return set_number(c, name, word, e);
+        return strcmp(name, "N") == 0      ? set_count(c, word, e)
+               : strcmp(name, "TIME") == 0 ? set_time(c, word, e)
+                                           : set_number(c, name, word, e);
     }
-    p->had_secret |= field == &c->secret || field == &c->secret2;
+    if (is_role_bit(p->action, name)) {
+        return set_role_bit(c, word, e);
+    }
+    p->had_secret |= is_secret(name, word);
     argument_set(c, name, word);
     return 0;
 }
@@ -153,13 +224,14 @@ static bool is_place(const char *word)
            strcmp(word, "..") == 0 || strcmp(word, "~") == 0;
 }
 
-/* "download FILE ./there/" leaves the group out. */
+/* "download FILE ./there/" and "import PATH ./there/" leave the group out. */
 static bool skips_group(const struct argument *fields, size_t field_count,
                         char **words, size_t count)
 {
     return field_count == 3 && count == 2 &&
-           strcmp(fields[0].name, "GROUP") == 0 && fields[0].optional &&
-           strcmp(fields[2].name, "TO") == 0 && is_place(words[1]);
+           (strcmp(fields[2].name, "TO") == 0 ||
+            strcmp(fields[2].name, "DATA") == 0) &&
+           is_place(words[1]);
 }
 
 /* "download FILE OUT" may mean a group and its file as well: which, only the
@@ -186,7 +258,7 @@ static size_t read_arguments(const struct action *a, struct argument *out)
 {
     size_t n = 0;
 
-    /* "--delete" is no place of its own. */
+    /* Options have no place of their own. */
     while (n < FIELDS_MAX && argument_at(a->arguments, n, &out[n]) &&
            out[n].name[0] != '-') {
         n++;
@@ -208,10 +280,15 @@ static int fill(struct lineparse *p, char **words, size_t count, struct err *e)
     }
     spare = count - required;
     for (i = 0; i < field_count && rv == 0; i++) {
-        if (i == 0 && skips_group(fields, field_count, words, count)) {
+        if (strcmp(fields[i].name, "GROUP") == 0 &&
+            skips_group(fields, field_count, words, count)) {
             continue;
         }
         if (fields[i].optional && spare == 0) {
+            continue;
+        }
+        if (is_role_bit(p->action, fields[i].name) &&
+            group_role_from_word(words[used]) < 0) {
             continue;
         }
         spare -= fields[i].optional ? 1 : 0;
@@ -228,24 +305,67 @@ static int fill(struct lineparse *p, char **words, size_t count, struct err *e)
     return rv == 0 && used < count ? usage(p->action, e) : rv;
 }
 
-/* "--delete" is no argument but says how; it may stand anywhere behind the
- * command. Returns how many words are left. */
-static size_t take_option(const struct action *a, char **words, size_t count,
-                          bool *deletes)
-{
-    static const char option[] = "--delete";
-    size_t left = 0, i;
+/* ---- Options ----------------------------------------------------------- */
 
-    for (i = 0; i < count; i++) {
-        if (strstr(a->arguments, option) != NULL &&
-            strcmp(words[i], option) == 0) {
-            *deletes = true;
-            free(words[i]);
-        } else {
-            words[left++] = words[i];
+static bool find_option(const struct action *a, const char *word,
+                        struct argument *out)
+{
+    for (size_t n = 0; argument_at(a->arguments, n, out); n++) {
+        size_t length = strlen(out->name);
+
+        if (out->name[0] == '-' && strncmp(word, out->name, length) == 0 &&
+            (word[length] == '\0' ||
+             (word[length] == '=' && out->value[0] != '\0'))) {
+            return true;
         }
     }
-    return left;
+    return false;
+}
+
+static int option_bit(const char *name)
+{
+    static const struct {
+        const char *name;
+        int bit;
+    } bits[] = {
+        {"--delete", COMMAND_DELETE_ORIGINAL},
+        {"--hidden", COMMAND_HIDDEN},
+        {"--stolen", COMMAND_STOLEN},
+    };
+
+    for (size_t i = 0; i < sizeof bits / sizeof bits[0]; i++) {
+        if (strcmp(bits[i].name, name) == 0) {
+            return bits[i].bit;
+        }
+    }
+    return 0;
+}
+
+/* The options are taken, and the other words fill the places. */
+static int fill_with_options(struct lineparse *p, char **words, size_t count,
+                             struct err *e)
+{
+    char *others[LINEPARSE_WORDS_MAX + 1];
+    struct argument option;
+    size_t left = 0;
+    int rv = 0;
+
+    for (size_t i = 0; i < count && rv == 0; i++) {
+        const char *equals = strchr(words[i], '=');
+
+        if (!find_option(p->action, words[i], &option)) {
+            others[left++] = words[i];
+        } else if (option.value[0] == '\0') {
+            p->command->number |= option_bit(option.name);
+        } else if (equals != NULL) {
+            rv = set_field(p, option.value, equals + 1, e);
+        } else if (i + 1 < count) {
+            rv = set_field(p, option.value, words[++i], e);
+        } else {
+            rv = usage(p->action, e);
+        }
+    }
+    return rv < 0 ? rv : fill(p, others, left, e);
 }
 
 /* ---- Lines ------------------------------------------------------------- */
@@ -256,7 +376,10 @@ static int unknown(const char *word, struct err *e)
     char *safe = text_safe_string(word);
     int rv;
 
-    if (near != NULL) {
+    if (argument_is_invitation(word)) { /* not repeated: errors are logged */
+        rv = err_set(e, P2P_EUSAGE,
+                     _("this is an invitation; type 'join' in front of it"));
+    } else if (near != NULL) {
         rv = err_set(e, P2P_EUSAGE,
                      _("there is no command '%s'; did you mean '%s'? 'help' "
                        "lists all"),
@@ -280,6 +403,7 @@ static void settle_group(struct command *c, const char *arguments,
     }
     if (c->group == NULL && group != NULL &&
         strstr(arguments, "[GROUP]") != NULL &&
+        c->kind != COMMAND_IMPORT && /* its file names the group */
         (c->name != NULL || c->path != NULL)) {
         c->group = mem_strdup(group);
     }
@@ -291,7 +415,7 @@ static int fill_with_group(struct lineparse *p, char **words, size_t count,
 {
     char *more[LINEPARSE_WORDS_MAX + 1];
     char *copy;
-    int rv = fill(p, words, count, e);
+    int rv = fill_with_options(p, words, count, e);
 
     if (rv != P2P_EUSAGE || group == NULL || !p->action->group_in_use) {
         return rv;
@@ -301,9 +425,28 @@ static int fill_with_group(struct lineparse *p, char **words, size_t count,
     copy = mem_strdup(group);
     more[0] = copy;
     memcpy(more + 1, words, count * sizeof *words);
-    rv = fill(p, more, count + 1, e);
+    rv = fill_with_options(p, more, count + 1, e);
     free(copy);
     return rv;
+}
+
+/* What is joined tells how: so an invitation never goes to a tracker as the
+ * name of a group, or as a message. */
+static const struct action *find_action(char **words, size_t count,
+                                        size_t *used)
+{
+    const struct action *a = action_find_words(words, count, used);
+
+    if (a == NULL || count == *used ||
+        (a->kind != COMMAND_JOIN && a->kind != COMMAND_JOIN_GROUP)) {
+        return a;
+    }
+    for (size_t i = *used; i < count; i++) {
+        if (argument_is_invitation(words[i])) {
+            return action_for_kind(COMMAND_JOIN);
+        }
+    }
+    return action_for_kind(COMMAND_JOIN_GROUP);
 }
 
 int lineparse_line(const char *line, const char *group, struct lineparse *out,
@@ -312,11 +455,11 @@ int lineparse_line(const char *line, const char *group, struct lineparse *out,
     struct lineparse p = {0};
     char **words = NULL;
     size_t count = 0, used = 0;
-    bool deletes = false;
     int rv;
 
     line += strspn(line, " \t:");
     if (*line == '#') {
+        p.had_secret = argument_is_invitation(line);
         *out = p;
         return 0;
     }
@@ -325,17 +468,13 @@ int lineparse_line(const char *line, const char *group, struct lineparse *out,
         return rv;
     }
     if (count > 0) {
-        p.action = action_find_words(words, count, &used);
+        p.action = find_action(words, count, &used);
         rv = p.action == NULL ? unknown(words[0], e) : 0;
     }
     if (p.action != NULL) {
         p.command = command_new(p.action->kind, 0);
-        count =
-            used + take_option(p.action, words + used, count - used, &deletes);
         rv = fill_with_group(&p, words + used, count - used, group, e);
         note_other_meaning(&p, words + used, count - used);
-        p.command->number =
-            deletes ? COMMAND_DELETE_ORIGINAL : p.command->number;
     }
     lineparse_free_words(words, count);
     if (rv < 0) {

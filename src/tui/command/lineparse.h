@@ -4,8 +4,8 @@
  *
  * Words are separated by blanks; quotes ("..." and '...') and backslashes keep
  * blanks inside a word. Of the arguments (ui/argument.h) those that may be left
- * out are left out in their order. "[--delete]" stands last and sets number to
- * COMMAND_DELETE_ORIGINAL.
+ * out are left out in their order. Options may stand anywhere behind the
+ * command, their value behind "=" or as the next word.
  */
 #ifndef P2P_TUI_LINEPARSE_H
 #define P2P_TUI_LINEPARSE_H
@@ -26,8 +26,8 @@ struct lineparse {
     const struct action *action; /* NULL for an empty line or a comment */
     struct command *command;     /* fields filled from the words (kind is the
                                     action's; meaningless for local ones) */
-    bool had_secret;             /* the line held a password: keep it out of
-                                    histories */
+    bool had_secret; /* the line held a password or an invitation: keep it out
+                        of histories */
 };
 
 /* Parse `line`. `group` is the group in use (NULL: none): it fills GROUP when

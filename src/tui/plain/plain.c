@@ -17,8 +17,8 @@
 #include "msgq/link.h"
 #include "tui/command/action.h"
 #include "tui/command/lineparse.h"
+#include "tui/plain/askpass.h"
 #include "tui/plain/plainout.h"
-#include "tui/setting/secret.h"
 #include "tui/setting/setting_store.h"
 #include "tui/ui/argument.h"
 #include "tui/ui/wording.h"
@@ -46,8 +46,12 @@ struct plain {
     uint64_t waiting;    /* request of the command that runs; 0: none */
     int64_t until_ms;    /* when it is given up; 0: never */
     bool timed_out;
-    char *command;      /* its name */
-    char *after_group;  /* group to use when it succeeds */
+    const char *command;    /* its name */
+    struct command *typed;  /* itself, to be sent again; NULL for a local one */
+    enum command_kind sent; /* for it, last */
+    bool was_refused;       /* for want of the password */
+    struct askpass askpass;
+    char *warnings;     /* since the last answer, a word a line; or NULL */
     int shown_percent;  /* of the progress line */
     bool has_live_line; /* a progress line stands on the terminal */
     bool input_is_tty, error_is_tty;
@@ -146,7 +150,8 @@ static void print_event(struct plain *p, const char *name, struct event *e)
     buf_init(&b, PLAIN_OUTPUT_MAX);
     end_live_line(p);
     if (p->setup->json) {
-        plainout_json(&b, name, e);
+        plainout_json(&b, name, e, p->warnings);
+        mem_set_string(&p->warnings, NULL);
     } else if (e->code != 0) {
         say(p, 2, mem_printf("p2ptui: %s\n", safe));
     } else {
@@ -293,13 +298,14 @@ static void send(struct plain *p, struct command *c, const char *name)
     uint64_t request = link_next_request(p->link);
 
     c->request = request;
+    p->sent = c->kind;
     if (!link_send(p->link, c)) {
         command_free(c);
         fail(p, name, P2P_EBUSY, _("too many commands at once"));
         return;
     }
     p->waiting = request; /* the command itself is the engine's now */
-    mem_set_string(&p->command, name);
+    p->command = name;
     p->shown_percent = -1;
     p->timed_out = false;
     p->until_ms = p->setup->timeout_s > 0
@@ -442,54 +448,44 @@ static void run_local(struct plain *p, const struct lineparse *line)
 
 /* ---- Commands of the engine -------------------------------------------- */
 
-static int ask_secret(struct plain *p, const struct lineparse *line, char **out,
-                      struct err *e)
+/* Send the typed command with the passwords that it lacks. */
+static void send_with_password(struct plain *p, const char *made_up)
 {
-    char *again = NULL;
+    struct err e = {0};
     int rv;
 
-    if (p->setup->password != NULL) {
-        *out = mem_strdup(p->setup->password);
-        return 0;
+    if (made_up == NULL && askpass_wants_made_up(&p->askpass, p->typed)) {
+        send(p, command_new(COMMAND_MAKE_PASSWORD, 0), p->command);
+        return;
     }
-    rv = secret_ask(_("Password: "), out, e);
-    if (rv == 0 && line->action->kind == COMMAND_CREATE_USER) {
-        rv = secret_ask(_("The same again: "), &again, e);
-        if (rv == 0 && strcmp(*out, again) != 0) {
-            rv = err_set(e, P2P_EUSAGE, _("the two passwords differ"));
-        }
-        mem_free_secret(again);
+    end_live_line(p);
+    rv = askpass_fill(&p->askpass, p->typed, made_up, &e);
+    if (rv < 0) {
+        fail(p, p->command,
+             rv == P2P_EUSAGE && p->was_refused ? P2P_EPASSWORD : rv, e.text);
+    } else {
+        send(p, command_copy(p->typed), p->command);
     }
-    return rv;
 }
 
-static int complete_secrets(struct plain *p, struct lineparse *line,
-                            struct err *e)
+static void run_remote(struct plain *p, const struct lineparse *line)
 {
-    const char *fresh = getenv("P2PTUI_NEW_PASSWORD");
-    int rv = 0;
-
-    if (lineparse_missing_secret(line) == 1) {
-        rv = ask_secret(p, line, &line->command->secret, e);
+    p->typed = command_copy(line->command);
+    p->command = line->action->command;
+    p->was_refused = false;
+    if (lineparse_missing_secret(line) != 0) {
+        send_with_password(p, NULL);
+    } else {
+        send(p, command_copy(p->typed), p->command);
     }
-    if (rv == 0 && lineparse_missing_secret(line) == 2) {
-        if (fresh != NULL) {
-            line->command->secret2 = mem_strdup(fresh);
-        } else {
-            rv = secret_ask(_("New password: "), &line->command->secret2, e);
-        }
-    }
-    return rv;
 }
 
-/* What follows when it succeeds: the group it named is the one in use. */
-static void remember_group(struct plain *p, const struct lineparse *line)
+/* It is not kept longer than it runs: it may hold a password. */
+static void forget_typed(struct plain *p)
 {
-    free(p->after_group);
-    p->after_group = NULL;
-    if (line->action->kind == COMMAND_CREATE_GROUP ||
-        line->action->kind == COMMAND_LIST_FILES) {
-        p->after_group = mem_strdup(line->command->group);
+    if (p->waiting == 0) {
+        command_free(p->typed);
+        p->typed = NULL;
     }
 }
 
@@ -504,7 +500,7 @@ static void fail_line(struct plain *p, const char *text, int code,
     length = strcspn(text, " \t");
     word = mem_strndup(text, length);
     safe = text_safe_string(word);
-    fail(p, safe, code, why);
+    fail(p, argument_is_invitation(word) ? NULL : safe, code, why);
     free(safe);
     free(word);
 }
@@ -513,7 +509,6 @@ static void run_line(struct plain *p, const char *text)
 {
     struct lineparse line;
     struct err e = {0};
-    const char *name;
     int rv = lineparse_line(text, p->group, &line, &e);
 
     if (rv < 0) {
@@ -523,18 +518,11 @@ static void run_line(struct plain *p, const char *text)
     if (line.action == NULL) {
         return;
     }
-    name = line.action->command;
     if (line.action->kind == ACTION_LOCAL) {
         run_local(p, &line);
     } else {
-        rv = complete_secrets(p, &line, &e);
-        if (rv < 0) {
-            fail(p, name, rv, e.text);
-        } else {
-            remember_group(p, &line);
-            send(p, line.command, name);
-            line.command = NULL;
-        }
+        run_remote(p, &line);
+        forget_typed(p);
     }
     lineparse_close(&line);
 }
@@ -579,6 +567,44 @@ static void say_timed_out(const struct plain *p, struct event *e)
         p->setup->timeout_s);
 }
 
+/* False when the answer is the last word on the typed command. */
+static bool go_on_with_password(struct plain *p, const struct event *e)
+{
+    const char *made_up = rows_value(&e->rows, "password");
+
+    if (p->sent == COMMAND_MAKE_PASSWORD && made_up != NULL) {
+        if (p->leaving) {
+            fail(p, p->command, P2P_ECANCELED, _("p2ptui was stopped"));
+        } else {
+            send_with_password(p, made_up);
+        }
+        return true;
+    }
+    if (e->code != P2P_EPASSWORD || p->typed == NULL ||
+        p->typed->secret != NULL || p->leaving) {
+        return false;
+    }
+    p->was_refused = true;
+    send_with_password(p, NULL);
+    return true;
+}
+
+static void finish(struct plain *p, struct event *e)
+{
+    const struct command *c = p->typed;
+
+    if (e->code == 0 && c != NULL) {
+        askpass_done(&p->askpass, c, &e->rows);
+        if (c->kind == COMMAND_JOIN) {
+            use_group(p, rows_value(&e->rows, "group"));
+        } else if (c->kind == COMMAND_CREATE_GROUP ||
+                   c->kind == COMMAND_LIST_FILES) {
+            use_group(p, c->group);
+        }
+    }
+    print_event(p, p->command, e);
+}
+
 static void on_reply(struct plain *p, struct event *e)
 {
     if (e->request != p->waiting || p->waiting == 0) {
@@ -597,10 +623,10 @@ static void on_reply(struct plain *p, struct event *e)
         rows_close(&e->rows);
         rows_init(&e->rows, ROWS_NONE);
     }
-    print_event(p, p->command, e);
-    if (e->code == 0 && p->after_group != NULL) {
-        use_group(p, p->after_group);
+    if (!go_on_with_password(p, e)) {
+        finish(p, e);
     }
+    forget_typed(p);
     prompt(p);
 }
 
@@ -635,18 +661,34 @@ static void on_progress(struct plain *p, const struct event *e)
     buf_close(&b);
 }
 
+/* Each word once, so they stay few however long no command comes. */
+static void keep_warning(struct plain *p, const char *word)
+{
+    char *before = p->warnings;
+
+    if (before == NULL || strstr(before, word) == NULL) {
+        p->warnings = mem_printf("%s%s\n", before == NULL ? "" : before, word);
+        free(before);
+    }
+}
+
 static void on_notice(struct plain *p, const struct event *e)
 {
     char when[WORDING_MAX];
     char *safe;
 
+    if (e->warning != NULL) {
+        keep_warning(p, e->warning);
+    }
     if (p->setup->quiet || (!p->setup->reads_input && !p->setup->serves &&
                             e->level < NOTICE_WARNING)) {
         return; /* -c prints answers; only trouble is said besides */
     }
     wording_clock(e->time, false, when);
     safe = text_safe_string(e->text);
-    say(p, 2, mem_printf("* %s %s\n", when, safe));
+    say(p, 2,
+        e->warning != NULL ? mem_printf(_("warning: %s\n"), safe)
+                           : mem_printf("* %s %s\n", when, safe));
     free(safe);
 }
 
@@ -870,6 +912,8 @@ int plain_run(const struct plain_setup *setup)
 {
     struct plain p = {.setup = setup, .link = setup->link};
 
+    p.askpass.given = mem_strdup(setup->password);
+    p.askpass.new_file = setup->password_file;
     p.input_is_tty = setup->reads_input && isatty(0);
     p.error_is_tty = isatty(2) && !setup->quiet;
     buf_init(&p.in, 2 * LINEPARSE_LINE_MAX);
@@ -883,8 +927,9 @@ int plain_run(const struct plain_setup *setup)
     close(p.signals);
     buf_close(&p.in);
     free(p.group);
-    free(p.command);
-    free(p.after_group);
+    command_free(p.typed);
+    mem_free_secret(p.askpass.given);
+    free(p.warnings);
     free(p.to_accept);
     return p.interrupted ? PLAIN_INTERRUPTED : p.status;
 }

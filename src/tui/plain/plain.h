@@ -21,6 +21,7 @@ struct plain_setup {
     bool quiet;                /* no progress and no notices */
     long timeout_s;            /* a command may take so long; 0: for ever */
     const char *password;      /* instead of asking; NULL: ask */
+    const char *password_file; /* is to get a made-up one; or NULL */
     struct settings *settings; /* shown and changed by "set" */
 };
 

@@ -71,6 +71,28 @@ static const struct plain_column member_columns[] = {
     COLUMN(N_("ROLE"), ROLE, member, role),
     COLUMN(N_("ONLINE"), YES, member, online),
     COLUMN(N_("SINCE"), TIME, member, since),
+    COLUMN(N_("NUMBERS"), TEXT, member, numbers),
+    COLUMN(N_("COMPARED"), YES, member, is_compared),
+};
+
+static const struct plain_column session_columns[] = {
+    COLUMN(N_("ADDRESS"), TEXT, session, address),
+    COLUMN(N_("SINCE"), TIME, session, since),
+    COLUMN(N_("THIS COMPUTER"), YES, session, is_own),
+};
+
+static const struct plain_column invite_columns[] = {
+    COLUMN(N_("ID"), TEXT, invite, id),
+    COLUMN(N_("FROM"), TEXT, invite, by),
+    COLUMN(N_("ROLE"), ROLE, invite, role),
+    COLUMN(N_("PEOPLE"), NUMBER, invite, uses),
+    COLUMN(N_("SINCE"), TIME, invite, made),
+    COLUMN(N_("UNTIL"), TIME, invite, until),
+};
+
+static const struct plain_column history_columns[] = {
+    COLUMN(N_("WHEN"), TIME, history, time),
+    COLUMN(N_("WHAT"), TEXT, history, text),
 };
 
 static const struct plain_column file_columns[] = {
@@ -125,7 +147,9 @@ static const struct {
     [ROWS_GROUPS] = TABLE(group),       [ROWS_REQUESTS] = TABLE(request),
     [ROWS_MEMBERS] = TABLE(member),     [ROWS_FILES] = TABLE(file),
     [ROWS_TRANSFERS] = TABLE(transfer), [ROWS_PEERS] = TABLE(peer),
-    [ROWS_TRACKERS] = TABLE(tracker),   [ROWS_FIELDS] = {NULL, 0},
+    [ROWS_TRACKERS] = TABLE(tracker),   [ROWS_SESSIONS] = TABLE(session),
+    [ROWS_INVITES] = TABLE(invite),     [ROWS_HISTORY] = TABLE(history),
+    [ROWS_FIELDS] = {NULL, 0},
 };
 
 static char *share_text(uint64_t part, uint64_t whole)
@@ -267,9 +291,22 @@ static void fields_table(struct buf *out, const struct rows *r)
     }
 }
 
+/* What is handed on through a pipe stands alone; NULL: nothing is. */
+static const char *lone_value(const struct rows *r)
+{
+    const char *line = rows_value(r, "line");
+
+    return line == NULL && r->count == 1 ? rows_value(r, "numbers") : line;
+}
+
 void plainout_table(struct buf *out, const struct rows *rows)
 {
-    if (rows->kind == ROWS_FIELDS) {
+    if (lone_value(rows) != NULL) {
+        char *safe = text_safe_string(lone_value(rows));
+
+        buf_printf(out, "%s\n", safe);
+        mem_free_secret(safe);
+    } else if (rows->kind == ROWS_FIELDS) {
         fields_table(out, rows);
     } else if (tables[rows->kind].count > 0) {
         rows_table(out, rows);
@@ -368,7 +405,7 @@ static void result_json(struct jsonout *j, const struct rows *r)
 }
 
 void plainout_json(struct buf *out, const char *command,
-                   const struct event *reply)
+                   const struct event *reply, const char *warnings)
 {
     struct jsonout j;
 
@@ -386,6 +423,10 @@ void plainout_json(struct buf *out, const char *command,
         member_text(&j, "message",
                     reply->text != NULL ? reply->text : err_text(reply->code));
         jsonout_end_object(&j);
+    }
+    if (warnings != NULL) {
+        jsonout_key(&j, "warnings");
+        lines_json(&j, warnings);
     }
     jsonout_end_object(&j);
     buf_append(out, "\n", 1);

@@ -15,9 +15,10 @@ struct rows;
 void plainout_table(struct buf *out, const struct rows *rows);
 
 /* Append one line: {"command":...,"ok":true,"result":...} or "error".
- * `command` is NULL when it failed before there was one. */
+ * `command` is NULL when it failed before there was one. `warnings` are
+ * fixed words, one a line, or NULL. */
 void plainout_json(struct buf *out, const char *command,
-                   const struct event *reply);
+                   const struct event *reply, const char *warnings);
 
 /* The exit status for a result code, as p2ptui(1) lists them. */
 int plainout_status(int code);

@@ -214,7 +214,10 @@ static void add_kind(struct complete *k, const struct ui *ui, const char *name,
     } else if (strcmp(name, "HOST:PORT") == 0) {
         add_trackers(k, ui, prefix);
     } else if (strcmp(name, "ROLE") == 0) {
-        add(k, "admin", prefix);
+        if (k->action->kind == COMMAND_SET_ROLE) {
+            add(k, "admin", prefix);
+            add(k, "owner", prefix);
+        }
         add(k, "member", prefix);
         add(k, "reader", prefix);
     } else if (strcmp(name, "VIEW") == 0) {
@@ -229,10 +232,10 @@ static void add_kind(struct complete *k, const struct ui *ui, const char *name,
         add_choices(k, SETTING_THEME, prefix);
     } else if (strcmp(name, "COMMAND") == 0) {
         add_commands(k, prefix);
-    } else if (strcmp(name, "--delete") == 0 && prefix[0] == '-') {
-        add(k, "--delete", prefix);
+    } else if (name[0] == '-' && prefix[0] == '-') {
+        add(k, name, prefix);
     } else if (strcmp(name, "PATH") == 0 || strcmp(name, "TO") == 0 ||
-               strcmp(name, "DIRECTORY") == 0) {
+               strcmp(name, "DIRECTORY") == 0 || strcmp(name, "DATA") == 0) {
         add_path(k, prefix);
     }
 }
@@ -246,7 +249,10 @@ static void add_arguments(struct complete *k, const struct ui *ui, size_t index,
     size_t place, skipped = 0;
 
     for (place = 0; argument_at(k->action->arguments, place, &g); place++) {
-        if (place >= index && place <= index + skipped) {
+        if (g.value[0] != '\0' && strcmp(before, g.name) == 0) {
+            add_kind(k, ui, g.value, before, prefix);
+        } else if (g.name[0] == '-' ||
+                   (place >= index && place <= index + skipped)) {
             size_t count = k->count;
 
             add_kind(k, ui, g.name, before, prefix);

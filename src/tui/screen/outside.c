@@ -11,6 +11,7 @@
 #include "tui/setting/setting.h"
 #include "tui/terminal/spawn.h"
 #include "tui/terminal/term.h"
+#include "tui/ui/argument.h"
 #include "tui/ui/ui.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -167,7 +168,9 @@ static void copy(struct outside *o, struct ui *ui, const char *text)
 {
     const char *program = copy_program();
     char *sequence = osc_copy(text);
-    char *shown = osc_text(text);
+    /* What is said here stays in the log. */
+    char *shown =
+        osc_text(argument_is_invitation(text) ? _("the invitation") : text);
 
     if (sequence == NULL) {
         ui_notice(ui, NOTICE_WARNING, "%s", _("This is too long to copy."));

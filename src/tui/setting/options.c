@@ -265,18 +265,20 @@ static int set_profile(struct options *o, const char *name, struct err *e)
     return 0;
 }
 
+/* One that is not there may get the password of a new account. */
 static int set_password_file(struct reading *r, const char *text, struct err *e)
 {
     char *path = pathname_absolute(text);
-    char *password;
+    char *password = NULL;
     int rv = secret_from_file(path, &password, e);
 
-    free(path);
-    if (rv == 0) {
+    if (rv == 0 || rv == P2P_ENOENT) {
         mem_free_secret(r->o->password);
         r->o->password = password;
+        mem_set_string(&r->o->password_file, rv == 0 ? NULL : path);
         rv = put(r, SETTING_PASSWORD_FILE, text, e);
     }
+    free(path);
     return rv < 0 ? P2P_EUSAGE : 0;
 }
 
@@ -752,6 +754,7 @@ void options_close(struct options *o)
     free(o->download_dir);
     free(o->demo);
     free(o->record);
+    free(o->password_file);
     settings_close(&o->settings);
     mem_free_secret(o->password);
 }

@@ -43,6 +43,7 @@ struct options {
     bool json, quiet;
     long timeout_s;           /* a command may take so long; 0: for ever */
     struct settings settings; /* with all of the above that may be kept */
+    char *password_file;      /* that was named, and is not there yet */
     char *password;           /* from a file or the environment; wiped */
     const char *commands[OPTIONS_COMMANDS_MAX]; /* borrowed from argv */
     size_t command_count;

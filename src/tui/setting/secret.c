@@ -52,6 +52,22 @@ int secret_from_file(const char *path, char **out, struct err *e)
     return 0;
 }
 
+int secret_to_file(const char *path, const char *secret, struct err *e)
+{
+    char *line = mem_printf("%s\n", secret);
+    int rv = fd_create_file(path, line, strlen(line), 0600);
+
+    if (rv == 0) { /* the name is ours; this way it outlasts a power cut */
+        rv = fd_replace_file(path, line, strlen(line), 0600);
+    }
+    mem_free_secret(line);
+    if (rv < 0) {
+        return err_set(e, rv, _("cannot write the password to %s: %s"), path,
+                       _(err_file_text(rv)));
+    }
+    return 0;
+}
+
 /* Read a line byte by byte, so that nothing behind it is lost. 1 on a line, 0
  * at the end of input. */
 static int read_line(int fd, char *line)

@@ -10,6 +10,9 @@ struct err;
 /* The first line of a file. A file that others may read is refused. */
 int secret_from_file(const char *path, char **out, struct err *e);
 
+/* Make such a file, for the user alone. One that is there stays as it is. */
+int secret_to_file(const char *path, const char *secret, struct err *e);
+
 /* Ask on the controlling terminal without echo. P2P_EUSAGE when there is none,
  * P2P_ECANCELED after Ctrl-C or Ctrl-D. */
 int secret_ask(const char *prompt, char **out, struct err *e);

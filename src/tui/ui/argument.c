@@ -10,6 +10,8 @@
 #include "tui/setting/pathname.h"
 #include "util/mem.h"
 
+enum { ARGUMENT_CODE = 80 /* letters behind the slash of an invitation */ };
+
 bool argument_at(const char *text, size_t n, struct argument *out)
 {
     size_t length;
@@ -22,7 +24,11 @@ bool argument_at(const char *text, size_t n, struct argument *out)
     out->optional = text[0] == '[';
     out->rest = memmem(text, length, "...", 3) != NULL;
     text += out->optional ? 1 : 0;
-    snprintf(out->name, sizeof out->name, "%.*s", (int)strcspn(text, "]. "),
+    snprintf(out->name, sizeof out->name, "%.*s", (int)strcspn(text, "]=. "),
+             text);
+    text += strlen(out->name);
+    text += text[0] == '=' ? 1 : 0;
+    snprintf(out->value, sizeof out->value, "%.*s", (int)strcspn(text, "]. "),
              text);
     return length > 0;
 }
@@ -57,6 +63,8 @@ char **argument_field(struct command *c, const char *name)
         {"NEW_PASSWORD", &c->secret2},
         {"PIECE", NULL},
         {"PIECE_SIZE", NULL},
+        {"N", NULL},
+        {"TIME", NULL},
     };
     size_t i;
 
@@ -71,8 +79,18 @@ char **argument_field(struct command *c, const char *name)
 void argument_set(struct command *c, const char *name, const char *word)
 {
     char **field = argument_field(c, name);
+    bool is_path = field == &c->path || strcmp(name, "DATA") == 0;
 
     mem_free_secret(*field);
-    *field = word != NULL && field == &c->path ? pathname_absolute(word)
-                                               : mem_strdup(word);
+    *field =
+        word != NULL && is_path ? pathname_absolute(word) : mem_strdup(word);
+}
+
+bool argument_is_invitation(const char *text)
+{
+    static const char base32[] = "abcdefghijklmnopqrstuvwxyz234567";
+    const char *slash = strrchr(text, '/');
+
+    return strcasestr(text, "p2p:") != NULL ||
+           strspn(slash != NULL ? slash + 1 : text, base32) >= ARGUMENT_CODE;
 }

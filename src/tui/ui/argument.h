@@ -7,7 +7,13 @@
  *   PATH TO DIRECTORY   path (made absolute; "~/" is the home directory)
  *   PASSWORD NEW_PASSWORD  secret, secret2
  *   MESSAGE REASON ROLE TEXT COMMAND VALUE THEME PICTURE   text
- *   PIECE PIECE_SIZE    number
+ *   LINE WORD NUMBERS ID   text
+ *   DATA                text (made absolute)
+ *   PIECE PIECE_SIZE N  number
+ *   TIME                seconds ("7d")
+ *
+ * Options stand last: "[--hidden]" sets a bit of number, "[--for=TIME]" has a
+ * value.
  *
  * Typed lines, completion and the fields of forms use the same names.
  */
@@ -22,19 +28,23 @@ struct command;
 enum { ARGUMENT_NAME = 24 /* bytes, with the NUL */ };
 
 struct argument {
-    char name[ARGUMENT_NAME]; /* "GROUP", "--delete" */
-    bool optional;            /* "[TO]" may be left out */
-    bool rest;                /* "TEXT..." takes the rest of the line */
+    char name[ARGUMENT_NAME];  /* "GROUP", "--delete" */
+    char value[ARGUMENT_NAME]; /* of an option: "TIME"; or "" */
+    bool optional;             /* "[TO]" may be left out */
+    bool rest;                 /* "TEXT..." takes the rest of the line */
 };
 
 /* The n-th of the text (from 0); false after the last. */
 bool argument_at(const char *text, size_t n, struct argument *out);
 bool argument_has(const char *text, const char *name);
 
-/* Where the command keeps it; NULL: in `number`. */
+/* Where the command keeps it; NULL: it is a number. */
 char **argument_field(struct command *c, const char *name);
 
 /* Put a word there (NULL: none). Not for numbers. */
 void argument_set(struct command *c, const char *name, const char *word);
+
+/* Is there an invitation in it, or what is left of one? It is a secret. */
+bool argument_is_invitation(const char *text);
 
 #endif /* P2P_TUI_ARGUMENT_H */

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "msgq/event.h"
 #include "msgq/tape.h"
 #include "util/buf.h"
 #include "util/err.h"
@@ -65,10 +66,18 @@ void recorder_free(struct recorder *r)
     free(r);
 }
 
+/* Recordings are sent along with reports of problems. */
+static bool holds_secret(const struct event *e)
+{
+    return rows_value(&e->rows, "password") != NULL ||
+           rows_value(&e->rows, "spare") != NULL ||
+           rows_value(&e->rows, "line") != NULL;
+}
+
 void recorder_add(struct recorder *r, int64_t now_ms, const struct event *e,
                   enum command_kind asked)
 {
-    if (r == NULL || r->fd < 0) {
+    if (r == NULL || r->fd < 0 || holds_secret(e)) {
         return;
     }
     if (tape_write(&r->line, now_ms - r->start_ms, e, asked) < 0) {

@@ -1,0 +1,128 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "tui/plain/askpass.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "msgq/command.h"
+#include "msgq/rows.h"
+#include "tui/setting/secret.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+
+static const char new_variable[] = "P2PTUI_NEW_PASSWORD";
+
+static bool makes_account(const struct command *c)
+{
+    return c->kind == COMMAND_CREATE_USER ||
+           (c->kind == COMMAND_JOIN && c->user != NULL);
+}
+
+bool askpass_wants_made_up(const struct askpass *a, const struct command *c)
+{
+    if (c->kind == COMMAND_PASSWD) {
+        return c->secret2 == NULL && getenv(new_variable) == NULL;
+    }
+    return makes_account(c) && c->secret == NULL && a->given == NULL;
+}
+
+/* One's own is typed twice, since it cannot be seen. */
+static int choose(const char *prompt, const char *made_up, char **out,
+                  struct err *e)
+{
+    char *offer = mem_printf(
+        _("Made up for you: %s\nEnter takes it; or type your own.\n%s"),
+        made_up, prompt);
+    char *again = NULL;
+    int rv = secret_ask(offer, out, e);
+
+    if (rv == 0 && **out == '\0') {
+        mem_set_string(out, made_up);
+    } else if (rv == 0) {
+        rv = secret_ask(_("The same again: "), &again, e);
+        if (rv == 0 && strcmp(*out, again) != 0) {
+            rv = err_set(e, P2P_EUSAGE, _("the two passwords differ"));
+        }
+    }
+    mem_free_secret(again);
+    mem_free_secret(offer);
+    return rv;
+}
+
+static int fill_present(struct askpass *a, struct command *c, struct err *e)
+{
+    if (a->given == NULL && a->new_file != NULL &&
+        secret_from_file(a->new_file, &a->given, e) < 0) {
+        return P2P_EUSAGE;
+    }
+    if (a->given == NULL) {
+        return secret_ask(_("Password: "), &c->secret, e);
+    }
+    c->secret = mem_strdup(a->given);
+    return 0;
+}
+
+static int fill_first(struct askpass *a, struct command *c, const char *made_up,
+                      struct err *e)
+{
+    int rv;
+
+    if (a->new_file == NULL) {
+        c->number |= COMMAND_KEEP_COPY;
+        return choose(_("Password: "), made_up, &c->secret, e);
+    }
+    /* The file comes first: no account is made whose password nobody has. */
+    rv = secret_to_file(a->new_file, made_up, e);
+    return rv < 0 ? rv : fill_present(a, c, e);
+}
+
+static int fill_next(struct command *c, const char *made_up, struct err *e)
+{
+    int rv;
+
+    if (made_up == NULL) {
+        c->secret2 = mem_strdup(getenv(new_variable));
+        return 0;
+    }
+    c->number |= COMMAND_KEEP_COPY;
+    rv = choose(_("New password: "), made_up, &c->secret2, e);
+    if (rv == P2P_EUSAGE && c->secret2 == NULL) {
+        return err_set(e, rv,
+                       _("there is no terminal to ask for the new password on; "
+                         "use the environment's %s"),
+                       new_variable);
+    }
+    return rv;
+}
+
+int askpass_fill(struct askpass *a, struct command *c, const char *made_up,
+                 struct err *e)
+{
+    int rv = 0;
+
+    if (makes_account(c) && made_up != NULL) {
+        return fill_first(a, c, made_up, e);
+    }
+    if (c->secret == NULL) {
+        rv = fill_present(a, c, e);
+    }
+    if (rv == 0 && c->kind == COMMAND_PASSWD && c->secret2 == NULL) {
+        rv = fill_next(c, made_up, e);
+    }
+    return rv;
+}
+
+void askpass_done(struct askpass *a, const struct command *c,
+                  struct rows *answer)
+{
+    if (c->kind == COMMAND_PASSWD && a->given != NULL) {
+        mem_free_secret(a->given);
+        a->given = mem_strdup(c->secret2);
+    }
+    if (c->secret != NULL && (c->number & COMMAND_KEEP_COPY) == 0) {
+        rows_drop_value(answer, "password");
+    }
+}

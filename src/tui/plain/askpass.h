@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: MIT */
+/* askpass: where commands get their passwords when there is no screen: from a
+ * file, the environment or the terminal.
+ *
+ * Who types is offered a made-up password, and the engine keeps a copy until it
+ * is written down. A script looks after its password itself.
+ */
+#ifndef P2P_TUI_ASKPASS_H
+#define P2P_TUI_ASKPASS_H
+
+#include <stdbool.h>
+
+struct command;
+struct err;
+struct rows;
+
+struct askpass {
+    char *given;          /* owned; instead of asking, or NULL */
+    const char *new_file; /* is to get the made-up password, or NULL */
+};
+
+/* Must the engine make up a password before askpass_fill()? */
+bool askpass_wants_made_up(const struct askpass *a, const struct command *c);
+
+/* Put the passwords that `c` lacks into it. `made_up` is NULL unless wanted.
+ * P2P_EUSAGE when there is nowhere to get them from. */
+int askpass_fill(struct askpass *a, struct command *c, const char *made_up,
+                 struct err *e);
+
+/* `c` has succeeded. A password that the script has is taken out of the answer,
+ * which may end up in a log. */
+void askpass_done(struct askpass *a, const struct command *c,
+                  struct rows *answer);
+
+#endif /* P2P_TUI_ASKPASS_H */
