@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* rowfield: a field of a plain struct, for code that frees, copies, writes and
- * reads rows and events without knowing each of them.
+/* rowfield: a field of a plain struct, for code that frees, copies, writes,
+ * reads and shows rows and events without knowing each of them.
  */
 #ifndef P2P_MSGQ_ROWFIELD_H
 #define P2P_MSGQ_ROWFIELD_H
@@ -23,6 +23,28 @@ enum rowfield_type {
     ROWFIELD_U64S,
 };
 
+/* What a value is, which decides how it is worded for people. */
+enum rowfield_unit {
+    UNIT_TEXT,
+    UNIT_NAME, /* a text whose end matters as much as its beginning */
+    UNIT_LETTER,
+    UNIT_TIME,
+    UNIT_YES,
+    UNIT_ROLE,
+    UNIT_STATE,
+    UNIT_REASON,  /* the state of a transfer, with why it is so */
+    UNIT_TRACKER, /* the state of one */
+    UNIT_COUNT,   /* from here on they are numbers, and stand at the right */
+    UNIT_FIGURE,  /* a count that may be large, or not known */
+    UNIT_BYTES,
+    UNIT_RATE,
+    UNIT_MS,
+    UNIT_SECONDS,
+    UNIT_PERCENT,
+    UNIT_PART,      /* of a transfer's size */
+    UNIT_FILE_PART, /* of a file's, which may not be here at all */
+};
+
 struct rowfield {
     enum rowfield_type type;
     const char *key; /* stable word */
@@ -30,6 +52,9 @@ struct rowfield {
     const char *json;         /* its name there; NULL: it is not told */
     const char *const *words; /* of an enum, for JSON and people */
     bool lines;               /* of a text: JSON has a string for each */
+    enum rowfield_unit unit;
+    const char *title;   /* above it on the screen; N_() or NC_() */
+    const char *heading; /* and in a text table */
 };
 
 #endif /* P2P_MSGQ_ROWFIELD_H */

@@ -8,17 +8,21 @@
 #include <string.h>
 
 #include "msgq/rowfield.h"
+#include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
 
-/* What is in no table is neither freed, nor copied, nor kept by tape; what has
- * a name in JSON stands there, in this order. */
-#define FIELD(kind_of, row, field, name)                         \
+/* Each kind of row is described once, here. What is in no table is neither
+ * freed, nor copied, nor kept by tape; what has a name in JSON stands there, in
+ * this order; what is SHOWN can be named by panes, dialogs and text tables. */
+#define FIELD(kind_of, row, field, name, ...)                    \
     {                                                            \
         .type = ROWFIELD_##kind_of, .key = #field,               \
         .offset = offsetof(struct row_##row, field), .count = 1, \
-        .json = (name)                                           \
+        .json = (name), __VA_ARGS__                              \
     }
+#define SHOWN(as, on_screen, in_text) \
+    .unit = UNIT_##as, .title = (on_screen), .heading = (in_text)
 #define ARRAY(kind_of, row, field, length, name)                        \
     {                                                                   \
         .type = ROWFIELD_##kind_of, .key = #field,                      \
@@ -26,11 +30,11 @@
         .json = (name)                                                  \
     }
 /* The place of one of these words. */
-#define ENUM(row, field, list)                                             \
+#define ENUM(row, field, list, ...)                                        \
     {                                                                      \
         .type = ROWFIELD_ENUM, .key = #field,                              \
         .offset = offsetof(struct row_##row, field), .count = COUNT(list), \
-        .json = #field, .words = (list)                                    \
+        .json = #field, .words = (list), __VA_ARGS__                       \
     }
 #define END                  \
     {                        \
@@ -60,13 +64,14 @@ static const char *const state_words[] = {
 };
 
 static const struct rowfield group_fields[] = {
-    FIELD(TEXT, group, name, "group"),
-    FIELD(TEXT, group, owner, "owner"),
-    ENUM(group, role, role_words),
-    FIELD(U32, group, members, "members"),
+    FIELD(TEXT, group, name, "group", SHOWN(NAME, N_("Group"), N_("GROUP"))),
+    FIELD(TEXT, group, owner, "owner", SHOWN(NAME, N_("Owner"), N_("OWNER"))),
+    ENUM(group, role, role_words, SHOWN(ROLE, N_("You"), N_("YOU ARE"))),
+    FIELD(U32, group, members, "members",
+          SHOWN(COUNT, N_("Members"), N_("MEMBERS"))),
     FIELD(U32, group, online, "online"),
-    FIELD(U32, group, items, "files"),
-    FIELD(U32, group, requests, "requests"),
+    FIELD(U32, group, items, "files", SHOWN(COUNT, NULL, N_("FILES"))),
+    FIELD(U32, group, requests, "requests", SHOWN(COUNT, NULL, N_("WAITING"))),
     FIELD(TEXT, group, note, "note"),
     FIELD(I64, group, created, "created"),
     FIELD(U64, group, bytes, "bytes"),
@@ -79,93 +84,99 @@ static const struct rowfield group_fields[] = {
 };
 
 static const struct rowfield request_fields[] = {
-    FIELD(TEXT, request, group, "group"),
-    FIELD(TEXT, request, user, "user"),
-    FIELD(TEXT, request, message, "message"),
-    FIELD(I64, request, time, "time"),
+    FIELD(TEXT, request, group, "group", SHOWN(NAME, NULL, N_("GROUP"))),
+    FIELD(TEXT, request, user, "user", SHOWN(NAME, N_("Who"), N_("USER"))),
+    FIELD(TEXT, request, message, "message",
+          SHOWN(TEXT, N_("Says"), N_("MESSAGE"))),
+    FIELD(I64, request, time, "time", SHOWN(TIME, N_("When"), N_("SINCE"))),
     FIELD(I64, request, created, "created"),
-    {.type = ROWFIELD_TEXT,
-     .key = "common",
-     .offset = offsetof(struct row_request, common),
-     .count = 1,
-     .json = "common",
-     .lines = true},
+    FIELD(TEXT, request, common, "common", .lines = true),
     END,
 };
 
 static const struct rowfield member_fields[] = {
-    FIELD(TEXT, member, user, "user"),
-    ENUM(member, role, role_words),
-    FIELD(BOOL, member, online, "online"),
-    FIELD(I64, member, since, "since"),
+    FIELD(TEXT, member, user, "user", SHOWN(NAME, N_("Who"), N_("USER"))),
+    ENUM(member, role, role_words, SHOWN(ROLE, N_("Role"), N_("ROLE"))),
+    FIELD(BOOL, member, online, "online", SHOWN(YES, N_("Seen"), N_("ONLINE"))),
+    FIELD(I64, member, since, "since", SHOWN(TIME, N_("Since"), N_("SINCE"))),
     FIELD(I64, member, seen, "seen"),
-    FIELD(TEXT, member, key, "key"),
+    FIELD(TEXT, member, key, "key", SHOWN(TEXT, N_("Key"), NULL)),
     FIELD(TEXT, member, id, "id"),
-    FIELD(TEXT, member, numbers, "numbers"),
-    FIELD(BOOL, member, is_compared, "compared"),
+    FIELD(TEXT, member, numbers, "numbers", SHOWN(TEXT, NULL, N_("NUMBERS"))),
+    FIELD(BOOL, member, is_compared, "compared",
+          SHOWN(YES, NULL, N_("COMPARED"))),
     FIELD(BOOL, member, is_unchecked, "unchecked"),
     END,
 };
 
 static const struct rowfield session_fields[] = {
-    FIELD(TEXT, session, address, "address"),
-    FIELD(I64, session, since, "since"),
-    FIELD(BOOL, session, is_own, "own"),
+    FIELD(TEXT, session, address, "address",
+          SHOWN(TEXT, N_("Address"), N_("ADDRESS"))),
+    FIELD(I64, session, since, "since", SHOWN(TIME, N_("Since"), N_("SINCE"))),
+    FIELD(BOOL, session, is_own, "own",
+          SHOWN(YES, N_("This one"), N_("THIS ONE"))),
     END,
 };
 
 static const struct rowfield invite_fields[] = {
-    FIELD(TEXT, invite, id, "id"),
-    FIELD(TEXT, invite, by, "by"),
-    ENUM(invite, role, role_words),
-    FIELD(U32, invite, uses, "uses"),
-    FIELD(I64, invite, made, "made"),
-    FIELD(I64, invite, until, "until"),
+    FIELD(TEXT, invite, id, "id", SHOWN(TEXT, NULL, N_("ID"))),
+    FIELD(TEXT, invite, by, "by", SHOWN(NAME, N_("From"), N_("FROM"))),
+    ENUM(invite, role, role_words, SHOWN(ROLE, N_("Role"), N_("ROLE"))),
+    FIELD(U32, invite, uses, "uses", SHOWN(COUNT, N_("People"), N_("PEOPLE"))),
+    FIELD(I64, invite, made, "made", SHOWN(TIME, N_("Since"), N_("SINCE"))),
+    FIELD(I64, invite, until, "until", SHOWN(TIME, N_("Until"), N_("UNTIL"))),
     END,
 };
 
 static const struct rowfield history_fields[] = {
-    FIELD(U32, history, number, "number"), FIELD(I64, history, time, "time"),
-    FIELD(TEXT, history, by, "by"),        FIELD(TEXT, history, act, "act"),
-    FIELD(TEXT, history, text, "text"),    END,
+    FIELD(U32, history, number, "number"),
+    FIELD(I64, history, time, "time", SHOWN(TIME, N_("When"), N_("WHEN"))),
+    FIELD(TEXT, history, by, "by"),
+    FIELD(TEXT, history, act, "act"),
+    FIELD(TEXT, history, text, "text", SHOWN(TEXT, N_("What"), N_("WHAT"))),
+    END,
 };
 
 static const struct rowfield file_fields[] = {
     FIELD(TEXT, file, group, "group"),
-    FIELD(TEXT, file, name, "name"),
+    FIELD(TEXT, file, name, "name", SHOWN(NAME, NULL, N_("NAME"))),
     FIELD(TEXT, file, hash, "hash"),
-    FIELD(U64, file, size, "size"),
+    FIELD(U64, file, size, "size", SHOWN(BYTES, NULL, N_("SIZE"))),
     FIELD(BOOL, file, is_directory, "directory"),
-    FIELD(TEXT, file, publisher, "publisher"),
-    FIELD(I64, file, time, "time"),
-    FIELD(U32, file, seeders, "seeders"),
+    FIELD(TEXT, file, publisher, "publisher", SHOWN(NAME, NULL, N_("FROM"))),
+    FIELD(I64, file, time, "time", SHOWN(TIME, NULL, N_("SHARED"))),
+    FIELD(U32, file, seeders, "seeders", SHOWN(COUNT, NULL, N_("SEEDERS"))),
     FIELD(U32, file, leechers, "leechers"),
     FIELD(U32, file, piece_count, "pieces"),
     FIELD(U32, file, piece_length, "piece_length"),
-    ENUM(file, state, state_words),
-    FIELD(U64, file, have, "have"),
+    ENUM(file, state, state_words, SHOWN(STATE, NULL, N_("STATE"))),
+    FIELD(U64, file, have, "have", SHOWN(FILE_PART, NULL, N_("HAVE"))),
     END,
 };
 
 static const struct rowfield transfer_fields[] = {
-    FIELD(TEXT, transfer, group, "group"),
-    FIELD(TEXT, transfer, name, "name"),
+    FIELD(TEXT, transfer, group, "group",
+          SHOWN(NAME, N_("Group"), N_("GROUP"))),
+    FIELD(TEXT, transfer, name, "name", SHOWN(NAME, N_("Name"), N_("NAME"))),
     FIELD(TEXT, transfer, hash, "hash"),
     FIELD(TEXT, transfer, path, "path"),
-    ENUM(transfer, state, state_words),
+    ENUM(transfer, state, state_words,
+         SHOWN(REASON, N_("Status"), N_("STATE"))),
     FIELD(TEXT, transfer, reason, "reason"),
-    FIELD(U64, transfer, size, "size"),
-    FIELD(U64, transfer, have, "have"),
+    FIELD(U64, transfer, size, "size", SHOWN(BYTES, N_("Size"), N_("SIZE"))),
+    FIELD(U64, transfer, have, "have", SHOWN(PART, N_("Have"), N_("HAVE"))),
     FIELD(U32, transfer, piece_count, "pieces"),
-    FIELD(U32, transfer, pieces_have, "pieces_have"),
+    FIELD(U32, transfer, pieces_have, "pieces_have",
+          SHOWN(COUNT, N_("Pieces"), NULL)),
     FIELD(U32, transfer, piece_length, "piece_length"),
-    FIELD(U64, transfer, rate_down, "rate_down"),
-    FIELD(U64, transfer, rate_up, "rate_up"),
+    FIELD(U64, transfer, rate_down, "rate_down", SHOWN(RATE, NULL, N_("DOWN"))),
+    FIELD(U64, transfer, rate_up, "rate_up", SHOWN(RATE, NULL, N_("UP"))),
     FIELD(U64, transfer, total_down, "total_down"),
-    FIELD(U64, transfer, total_up, "total_up"),
-    FIELD(I64, transfer, eta, "eta"),
-    FIELD(U32, transfer, peers, "peers"),
-    FIELD(U32, transfer, seeders, "seeders"),
+    FIELD(U64, transfer, total_up, "total_up", SHOWN(BYTES, NULL, NULL)),
+    FIELD(I64, transfer, eta, "eta", SHOWN(SECONDS, N_("Left"), NULL)),
+    FIELD(U32, transfer, peers, "peers",
+          SHOWN(COUNT, N_("Peers"), N_("PEERS"))),
+    FIELD(U32, transfer, seeders, "seeders", SHOWN(COUNT, N_("From"), NULL)),
     FIELD(U32, transfer, bad_blocks, "bad_blocks"),
     FIELD(BOOL, transfer, is_origin, "origin"),
     FIELD(BOOL, transfer, is_original, "original"),
@@ -175,25 +186,28 @@ static const struct rowfield transfer_fields[] = {
 };
 
 static const struct rowfield peer_fields[] = {
-    FIELD(CHAR, peer, letter, NULL),
-    FIELD(TEXT, peer, user, "user"),
-    FIELD(TEXT, peer, address, "address"),
-    FIELD(TEXT, peer, client, "client"),
-    FIELD(U64, peer, rate_down, "rate_down"),
-    FIELD(U64, peer, rate_up, "rate_up"),
-    FIELD(U64, peer, total_down, "total_down"),
-    FIELD(U64, peer, total_up, "total_up"),
-    FIELD(I32, peer, load, "load"),
+    FIELD(CHAR, peer, letter, NULL, SHOWN(LETTER, NULL, NULL)),
+    FIELD(TEXT, peer, user, "user", SHOWN(NAME, N_("Who"), N_("USER"))),
+    FIELD(TEXT, peer, address, "address",
+          SHOWN(TEXT, N_("Address"), N_("ADDRESS"))),
+    FIELD(TEXT, peer, client, "client", SHOWN(TEXT, NULL, N_("CLIENT"))),
+    FIELD(U64, peer, rate_down, "rate_down",
+          SHOWN(RATE, N_("Down"), N_("DOWN"))),
+    FIELD(U64, peer, rate_up, "rate_up", SHOWN(RATE, N_("Up"), N_("UP"))),
+    FIELD(U64, peer, total_down, "total_down",
+          SHOWN(BYTES, N_("Gave"), N_("GAVE"))),
+    FIELD(U64, peer, total_up, "total_up", SHOWN(BYTES, NULL, N_("TOOK"))),
+    FIELD(I32, peer, load, "load", SHOWN(PERCENT, N_("Load"), NULL)),
     FIELD(U32, peer, queue, "queue"),
-    FIELD(I32, peer, rtt_ms, "rtt_ms"),
-    FIELD(U32, peer, pieces, "pieces"),
+    FIELD(I32, peer, rtt_ms, "rtt_ms", SHOWN(MS, N_("Ping"), NULL)),
+    FIELD(U32, peer, pieces, "pieces", SHOWN(COUNT, N_("Here"), NULL)),
     FIELD(BOOL, peer, is_seed, "seed"),
     FIELD(BOOL, peer, is_origin, "origin"),
-    FIELD(BOOL, peer, is_incoming, "incoming"),
+    FIELD(BOOL, peer, is_incoming, "incoming", SHOWN(YES, N_("Net"), NULL)),
     FIELD(BOOL, peer, chokes_us, "chokes_us"),
-    FIELD(U32, peer, bad_blocks, "bad_blocks"),
+    FIELD(U32, peer, bad_blocks, "bad_blocks", SHOWN(COUNT, N_("Bad"), NULL)),
     FIELD(BOOL, peer, banned, "banned"),
-    FIELD(TEXT, peer, reason, "reason"),
+    FIELD(TEXT, peer, reason, "reason", SHOWN(TEXT, N_("State"), NULL)),
     FIELD(BOOL, peer, we_choke, NULL),
     FIELD(BOOL, peer, interested, NULL),
     FIELD(BOOL, peer, is_slow, NULL),
@@ -201,23 +215,29 @@ static const struct rowfield peer_fields[] = {
 };
 
 static const struct rowfield tracker_fields[] = {
-    FIELD(TEXT, tracker, address, "address"),
-    FIELD(BOOL, tracker, connected, "connected"),
-    FIELD(TEXT, tracker, pin, "pin"),
-    FIELD(TEXT, tracker, version, "version"),
-    FIELD(I32, tracker, delay_ms, "delay_ms"),
+    FIELD(TEXT, tracker, address, "address",
+          SHOWN(NAME, N_("Tracker"), N_("TRACKER"))),
+    FIELD(BOOL, tracker, connected, "connected",
+          SHOWN(TRACKER, N_("State"), N_("STATE"))),
+    FIELD(TEXT, tracker, pin, "pin", SHOWN(TEXT, NULL, N_("PIN"))),
+    FIELD(TEXT, tracker, version, "version",
+          SHOWN(TEXT, N_("Version"), N_("VERSION"))),
+    FIELD(I32, tracker, delay_ms, "delay_ms",
+          SHOWN(MS, N_("Ping"), N_("DELAY"))),
     FIELD(TEXT, tracker, problem, "problem"),
     FIELD(I32, tracker, problem_code, NULL),
     FIELD(BOOL, tracker, is_primary, "primary"),
     FIELD(BOOL, tracker, logged_in, "logged_in"),
-    FIELD(I64, tracker, cert_until, "cert_until"),
-    FIELD(TEXT, tracker, role, "role"),
+    FIELD(I64, tracker, cert_until, "cert_until",
+          SHOWN(TIME, N_("Certificate until"), NULL)),
+    FIELD(TEXT, tracker, role, "role", SHOWN(TEXT, N_("Role"), NULL)),
 #define TRACKER_FIGURE(name, word)                                    \
     {.type = ROWFIELD_I64,                                            \
      .key = (word),                                                   \
      .offset = offsetof(struct row_tracker, figures[TRACKER_##name]), \
      .count = 1,                                                      \
-     .json = (word)},
+     .json = (word),                                                  \
+     .unit = UNIT_FIGURE},
     TRACKER_FIGURES_X(TRACKER_FIGURE)
 #undef TRACKER_FIGURE
     /* Signed ones keep their bits. */
@@ -226,10 +246,14 @@ static const struct rowfield tracker_fields[] = {
 };
 
 static const struct rowfield taker_fields[] = {
-    FIELD(TEXT, taker, group, NULL),      FIELD(TEXT, taker, name, NULL),
-    FIELD(TEXT, taker, user, NULL),       FIELD(U64, taker, rate_up, NULL),
-    FIELD(U64, taker, total_up, NULL),    FIELD(U32, taker, pieces, NULL),
-    FIELD(U32, taker, piece_count, NULL), END,
+    FIELD(TEXT, taker, group, NULL),
+    FIELD(TEXT, taker, name, NULL, SHOWN(NAME, NULL, NULL)),
+    FIELD(TEXT, taker, user, NULL, SHOWN(NAME, NULL, NULL)),
+    FIELD(U64, taker, rate_up, NULL, SHOWN(RATE, NULL, NULL)),
+    FIELD(U64, taker, total_up, NULL, SHOWN(BYTES, NULL, NULL)),
+    FIELD(U32, taker, pieces, NULL),
+    FIELD(U32, taker, piece_count, NULL),
+    END,
 };
 
 static const struct rowfield field_fields[] = {
@@ -263,6 +287,17 @@ static const struct {
 const struct rowfield *rows_fields(enum rows_kind kind)
 {
     return kinds[kind].fields;
+}
+
+const struct rowfield *rows_field(enum rows_kind kind, const char *key)
+{
+    const struct rowfield *f = kinds[kind].fields;
+
+    while (f->type != ROWFIELD_END && strcmp(f->key, key) != 0) {
+        f++;
+    }
+    assert(f->type != ROWFIELD_END);
+    return f;
 }
 
 size_t rows_row_size(enum rows_kind kind)
@@ -408,11 +443,8 @@ static int compare_texts(const void *left, const void *right, void *arg)
 
 void rows_sort(struct rows *r, const char *key)
 {
-    const struct rowfield *f = kinds[r->kind].fields;
+    const struct rowfield *f = rows_field(r->kind, key);
 
-    while (f->type != ROWFIELD_END && strcmp(f->key, key) != 0) {
-        f++;
-    }
     assert(f->type == ROWFIELD_TEXT);
     if (r->count > 1) {
         qsort_r(r->any, r->count, kinds[r->kind].size, compare_texts,

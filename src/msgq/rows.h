@@ -277,6 +277,9 @@ size_t rows_row_size(enum rows_kind kind);
 const char *rows_kind_word(enum rows_kind kind);
 enum rows_kind rows_kind_from_word(const char *word);
 
+/* One field, by its name in the struct. The kind must have it. */
+const struct rowfield *rows_field(enum rows_kind kind, const char *key);
+
 /* The value of a field that is a single number; signed ones keep their bits. */
 int64_t rows_number(const struct rowfield *f, const void *row);
 

@@ -11,16 +11,15 @@
 
 enum { NAME, SIZE, PING, COUNT };
 
-static const struct column table[COUNT] = {
-    [NAME] = {"Name", {{2, COLUMNS_REST}, {2, COLUMNS_REST}}},
-    [SIZE] = {"Size", {{1, 8, true}, {0, 0}}, .goes = 2},
-    [PING] = {"Ping", {{1, 5, true}, {3, 6, true}}, .goes = 1},
+static const struct column table[COUNT + 1] = {
+    [NAME] = {"user", {{2, COLUMNS_REST}, {2, COLUMNS_REST}}},
+    [SIZE] = {"total_down", {{1, 8, true}, {0, 0}}, .goes = 2},
+    [PING] = {"rtt_ms", {{1, 5, true}, {3, 6, true}}, .goes = 1},
 };
 
 static struct columns place(int look, int least, int room)
 {
-    struct columns k = {
-        .all = table, .count = COUNT, .look = look, .least = least};
+    struct columns k = {.all = table, .look = look, .least = least};
 
     columns_place(&k, room);
     return k;

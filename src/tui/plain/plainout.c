@@ -5,10 +5,10 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include "msgq/event.h"
 #include "msgq/rowfield.h"
+#include "tui/ui/rowtext.h"
 #include "tui/ui/wording.h"
 #include "util/buf.h"
 #include "util/err.h"
@@ -22,213 +22,23 @@ enum { PLAINOUT_COLUMNS = 8 /* most columns of a table */ };
 
 /* ---- Tables ------------------------------------------------------------ */
 
-/* How a field is written; numbers stand at the right. */
-enum look {
-    LOOK_TEXT,
-    LOOK_TIME,
-    LOOK_YES,
-    LOOK_ROLE,
-    LOOK_STATE,
-    LOOK_REASON,  /* the state of a transfer, with why it is so */
-    LOOK_TRACKER, /* the state of one */
-    LOOK_NUMBER,  /* the first at the right */
-    LOOK_SIZE,
-    LOOK_RATE,
-    LOOK_DELAY,
-    LOOK_SHARE,      /* of a transfer that is here */
-    LOOK_FILE_SHARE, /* the same of a file, which may not be */
+/* The columns of each kind that is an answer, by their names in rows.c. */
+static const char *const tables[ROWS_FIELDS][PLAINOUT_COLUMNS + 1] = {
+    [ROWS_GROUPS] = {"name", "owner", "role", "members", "items", "requests"},
+    [ROWS_REQUESTS] = {"group", "user", "time", "message"},
+    [ROWS_MEMBERS] = {"user", "role", "online", "since", "numbers",
+                      "is_compared"},
+    [ROWS_FILES] = {"name", "size", "have", "seeders", "publisher", "time",
+                    "state"},
+    [ROWS_TRANSFERS] = {"group", "name", "size", "have", "rate_down", "rate_up",
+                        "peers", "state"},
+    [ROWS_PEERS] = {"user", "address", "rate_down", "rate_up", "total_down",
+                    "total_up", "client"},
+    [ROWS_TRACKERS] = {"address", "connected", "delay_ms", "version", "pin"},
+    [ROWS_SESSIONS] = {"address", "since", "is_own"},
+    [ROWS_INVITES] = {"id", "by", "role", "uses", "made", "until"},
+    [ROWS_HISTORY] = {"time", "text"},
 };
-
-struct plain_column {
-    const char *title;
-    enum look look;
-    size_t offset; /* of the field */
-};
-
-#define COLUMN(title, look, kind, field)                       \
-    {                                                          \
-        title, LOOK_##look, offsetof(struct row_##kind, field) \
-    }
-
-static const struct plain_column group_columns[] = {
-    COLUMN(N_("GROUP"), TEXT, group, name),
-    COLUMN(N_("OWNER"), TEXT, group, owner),
-    COLUMN(N_("YOU ARE"), ROLE, group, role),
-    COLUMN(N_("MEMBERS"), NUMBER, group, members),
-    COLUMN(N_("FILES"), NUMBER, group, items),
-    COLUMN(N_("WAITING"), NUMBER, group, requests),
-};
-
-static const struct plain_column request_columns[] = {
-    COLUMN(N_("GROUP"), TEXT, request, group),
-    COLUMN(N_("USER"), TEXT, request, user),
-    COLUMN(N_("SINCE"), TIME, request, time),
-    COLUMN(N_("MESSAGE"), TEXT, request, message),
-};
-
-static const struct plain_column member_columns[] = {
-    COLUMN(N_("USER"), TEXT, member, user),
-    COLUMN(N_("ROLE"), ROLE, member, role),
-    COLUMN(N_("ONLINE"), YES, member, online),
-    COLUMN(N_("SINCE"), TIME, member, since),
-    COLUMN(N_("NUMBERS"), TEXT, member, numbers),
-    COLUMN(N_("COMPARED"), YES, member, is_compared),
-};
-
-static const struct plain_column session_columns[] = {
-    COLUMN(N_("ADDRESS"), TEXT, session, address),
-    COLUMN(N_("SINCE"), TIME, session, since),
-    COLUMN(N_("THIS COMPUTER"), YES, session, is_own),
-};
-
-static const struct plain_column invite_columns[] = {
-    COLUMN(N_("ID"), TEXT, invite, id),
-    COLUMN(N_("FROM"), TEXT, invite, by),
-    COLUMN(N_("ROLE"), ROLE, invite, role),
-    COLUMN(N_("PEOPLE"), NUMBER, invite, uses),
-    COLUMN(N_("SINCE"), TIME, invite, made),
-    COLUMN(N_("UNTIL"), TIME, invite, until),
-};
-
-static const struct plain_column history_columns[] = {
-    COLUMN(N_("WHEN"), TIME, history, time),
-    COLUMN(N_("WHAT"), TEXT, history, text),
-};
-
-static const struct plain_column file_columns[] = {
-    COLUMN(N_("NAME"), TEXT, file, name),
-    COLUMN(N_("SIZE"), SIZE, file, size),
-    COLUMN(N_("HAVE"), FILE_SHARE, file, have),
-    COLUMN(N_("SEEDERS"), NUMBER, file, seeders),
-    COLUMN(N_("FROM"), TEXT, file, publisher),
-    COLUMN(N_("SHARED"), TIME, file, time),
-    COLUMN(N_("STATE"), STATE, file, state),
-};
-
-static const struct plain_column transfer_columns[] = {
-    COLUMN(N_("GROUP"), TEXT, transfer, group),
-    COLUMN(N_("NAME"), TEXT, transfer, name),
-    COLUMN(N_("SIZE"), SIZE, transfer, size),
-    COLUMN(N_("HAVE"), SHARE, transfer, have),
-    COLUMN(N_("DOWN"), RATE, transfer, rate_down),
-    COLUMN(N_("UP"), RATE, transfer, rate_up),
-    COLUMN(N_("PEERS"), NUMBER, transfer, peers),
-    COLUMN(N_("STATE"), REASON, transfer, state),
-};
-
-static const struct plain_column peer_columns[] = {
-    COLUMN(N_("USER"), TEXT, peer, user),
-    COLUMN(N_("ADDRESS"), TEXT, peer, address),
-    COLUMN(N_("DOWN"), RATE, peer, rate_down),
-    COLUMN(N_("UP"), RATE, peer, rate_up),
-    COLUMN(N_("GAVE"), SIZE, peer, total_down),
-    COLUMN(N_("TOOK"), SIZE, peer, total_up),
-    COLUMN(N_("CLIENT"), TEXT, peer, client),
-};
-
-static const struct plain_column tracker_columns[] = {
-    COLUMN(N_("TRACKER"), TEXT, tracker, address),
-    COLUMN(N_("STATE"), TRACKER, tracker, connected),
-    COLUMN(N_("DELAY"), DELAY, tracker, delay_ms),
-    COLUMN(N_("VERSION"), TEXT, tracker, version),
-    COLUMN(N_("PIN"), TEXT, tracker, pin),
-};
-
-#define TABLE(kind)                                                        \
-    {                                                                      \
-        kind##_columns, sizeof(kind##_columns) / sizeof(kind##_columns[0]) \
-    }
-
-/* Of each kind that is an answer; fields are written without a header. */
-static const struct {
-    const struct plain_column *columns;
-    size_t count;
-} tables[] = {
-    [ROWS_GROUPS] = TABLE(group),       [ROWS_REQUESTS] = TABLE(request),
-    [ROWS_MEMBERS] = TABLE(member),     [ROWS_FILES] = TABLE(file),
-    [ROWS_TRANSFERS] = TABLE(transfer), [ROWS_PEERS] = TABLE(peer),
-    [ROWS_TRACKERS] = TABLE(tracker),   [ROWS_SESSIONS] = TABLE(session),
-    [ROWS_INVITES] = TABLE(invite),     [ROWS_HISTORY] = TABLE(history),
-    [ROWS_FIELDS] = {NULL, 0},
-};
-
-static char *share_text(uint64_t part, uint64_t whole)
-{
-    unsigned percent = 100;
-
-    if (whole > 0) {
-        percent = (unsigned)((double)part * 100.0 / (double)whole);
-        percent = percent > 99 && part < whole ? 99 : percent;
-    }
-    return mem_printf("%u%%", percent);
-}
-
-static char *time_text(int64_t seconds)
-{
-    time_t when = (time_t)seconds;
-    struct tm tm;
-    char text[32];
-
-    if (localtime_r(&when, &tm) == NULL ||
-        strftime(text, sizeof text, "%Y-%m-%d %H:%M", &tm) == 0) {
-        text[0] = '\0';
-    }
-    return mem_strdup(text);
-}
-
-static char *state_text(enum transfer_state state, const char *reason)
-{
-    const char *word = wording_word(transfer_state_word(state));
-
-    return reason == NULL ? mem_strdup(word)
-                          : mem_printf("%s (%s)", word, reason);
-}
-
-/* Safe text, to be freed. */
-static char *cell_text(const struct plain_column *c, const void *row)
-{
-    const void *at = (const char *)row + c->offset;
-    const struct row_transfer *t = row;
-    const struct row_file *f = row;
-    char text[UNITS_TEXT];
-
-    switch (c->look) {
-    case LOOK_TEXT:
-        return text_safe_string(*(char *const *)at != NULL ? *(char *const *)at
-                                                           : "-");
-    case LOOK_TIME:
-        return time_text(*(const int64_t *)at);
-    case LOOK_YES:
-        return mem_strdup(*(const bool *)at ? _("yes") : _("no"));
-    case LOOK_ROLE:
-        return mem_strdup(
-            wording_word(group_role_word(*(const enum group_role *)at)));
-    case LOOK_STATE:
-        return state_text(f->state, NULL);
-    case LOOK_REASON:
-        return state_text(t->state, t->reason);
-    case LOOK_TRACKER:
-        return text_safe_string(wording_tracker(row));
-    case LOOK_NUMBER:
-        return mem_printf("%u", *(const uint32_t *)at);
-    case LOOK_SIZE:
-        return mem_strdup(units_size(*(const uint64_t *)at, text));
-    case LOOK_RATE:
-        return mem_strdup(*(const uint64_t *)at == 0
-                              ? "-"
-                              : units_rate(*(const uint64_t *)at, text));
-    case LOOK_DELAY:
-        return *(const int32_t *)at < 0
-                   ? mem_strdup("-")
-                   : mem_printf("%d ms", (int)*(const int32_t *)at);
-    case LOOK_SHARE:
-        return share_text(t->have, t->size);
-    case LOOK_FILE_SHARE:
-        break;
-    }
-    return f->state == TRANSFER_NONE ? mem_strdup("-")
-                                     : share_text(f->have, f->size);
-}
 
 static void pad(struct buf *out, int columns)
 {
@@ -241,22 +51,26 @@ static void pad(struct buf *out, int columns)
  * first row is the header. */
 static void rows_table(struct buf *out, const struct rows *r)
 {
-    const struct plain_column *columns = tables[r->kind].columns;
-    size_t i, k, count = tables[r->kind].count;
-    char **cells = mem_calloc((r->count + 1) * count, sizeof(*cells));
+    const struct rowfield *columns[PLAINOUT_COLUMNS];
     int widths[PLAINOUT_COLUMNS] = {0}, width;
+    size_t i, k, count;
+    char **cells;
 
+    for (count = 0; tables[r->kind][count] != NULL; count++) {
+        columns[count] = rows_field(r->kind, tables[r->kind][count]);
+    }
+    cells = mem_calloc((r->count + 1) * count, sizeof(*cells));
     for (i = 0; i <= r->count; i++) {
         for (k = 0; k < count; k++) {
             cells[i * count + k] =
-                i == 0 ? mem_strdup(_(columns[k].title))
-                       : cell_text(&columns[k], rows_at(r, i - 1));
+                i == 0 ? mem_strdup(_(columns[k]->heading))
+                       : rowtext_full(columns[k], rows_at(r, i - 1));
             width = text_width(cells[i * count + k]);
             widths[k] = width > widths[k] ? width : widths[k];
         }
     }
     for (i = 0; i < (r->count + 1) * count; i++) {
-        bool right = columns[i % count].look >= LOOK_NUMBER;
+        bool right = columns[i % count]->unit >= UNIT_COUNT;
         bool last = i % count + 1 == count;
 
         width = widths[i % count] - text_width(cells[i]);
@@ -308,7 +122,7 @@ void plainout_table(struct buf *out, const struct rows *rows)
         mem_free_secret(safe);
     } else if (rows->kind == ROWS_FIELDS) {
         fields_table(out, rows);
-    } else if (tables[rows->kind].count > 0) {
+    } else if (tables[rows->kind][0] != NULL) {
         rows_table(out, rows);
     }
 }

@@ -3,17 +3,24 @@
 
 #include "tui/ui/columns.h"
 
+#include "msgq/rowfield.h"
 #include "tui/terminal/draw.h"
+#include "tui/ui/rowtext.h"
+#include "tui/ui/tables.h"
+#include "tui/ui/ui.h"
 #include "util/intl.h"
+#include "util/text.h"
 
-enum { COLUMNS_TITLE = 6 /* columns that a title has before it is cut */ };
+/* Columns that the title of numbers has at least: behind other numbers, and
+ * behind a text, whose title leaves room. */
+enum { COLUMNS_TITLE = 6, COLUMNS_TITLE_LONG = 10 };
 
 /* What the others leave to the column that takes the rest. */
 static int rest_of(const struct columns *k, int room)
 {
     int i;
 
-    for (i = 0; i < k->count; i++) {
+    for (i = 0; k->all[i].key != NULL; i++) {
         if (k->width[i] > 0) {
             room -= k->all[i].look[k->look].gap;
             room -= k->width[i] == COLUMNS_REST ? 0 : k->width[i];
@@ -27,7 +34,7 @@ static bool drop_column(struct columns *k)
 {
     int i, next = -1;
 
-    for (i = 0; i < k->count; i++) {
+    for (i = 0; k->all[i].key != NULL; i++) {
         if (k->width[i] > 0 && k->all[i].goes > 0 &&
             (next < 0 || k->all[i].goes < k->all[next].goes)) {
             next = i;
@@ -43,15 +50,15 @@ void columns_place(struct columns *k, int room)
 {
     int i, x = 0;
 
-    for (i = 0; i < k->count; i++) {
+    for (i = 0; k->all[i].key != NULL; i++) {
         k->width[i] =
-            (k->without & 1u << i) != 0 ? 0 : k->all[i].look[k->look].width;
+            k->all[i].extra && !k->extras ? 0 : k->all[i].look[k->look].width;
     }
     while (rest_of(k, room) < k->least && drop_column(k)) {
     }
     room = rest_of(k, room);
     room = k->most > 0 && room > k->most ? k->most : room;
-    for (i = 0; i < k->count; i++) {
+    for (i = 0; k->all[i].key != NULL; i++) {
         if (k->width[i] > 0) {
             k->width[i] = k->width[i] == COLUMNS_REST ? room : k->width[i];
             k->x[i] = x += k->all[i].look[k->look].gap;
@@ -60,40 +67,100 @@ void columns_place(struct columns *k, int room)
     }
 }
 
-void columns_put(const struct columns *k, struct canvas *c, int y, int column,
-                 enum theme_role role, const char *text)
+void columns_widen(struct columns *k, int n, int by)
 {
-    int x = k->x[column], width = k->width[column];
+    k->width[n - 1] -= by;
+    k->x[n] -= by;
+    k->width[n] += by;
+}
 
-    if (width > 0 && k->all[column].look[k->look].right) {
-        draw_right(c, x + width, y, width, role, text);
-    } else if (width > 0) {
-        draw_cut(c, x, y, width, role, text);
+static void draw_heading(const struct columns *k, int n, struct canvas *c,
+                         enum theme_role role)
+{
+    const struct column *a = &k->all[n];
+    const char *title =
+        a->title != NULL ? a->title : rows_field(k->kind, a->key)->title;
+    bool sorted = k->sorted != NULL && text_equal(title, k->sorted);
+    int end = k->x[n] + k->width[n];
+
+    if (a->arrow != 0) {
+        canvas_sign(c, end - 3, 0, a->arrow, role);
+        draw_right(c, end, 0, 2, role, "/s");
+    } else if (a->look[k->look].right) {
+        int room = n > 0 && a[-1].look[k->look].right ? COLUMNS_TITLE
+                                                      : COLUMNS_TITLE_LONG;
+
+        end -= sorted ? 2 : 0;
+        draw_right(c, end, 0, room > k->width[n] ? room : k->width[n], role,
+                   intl_in_context(title));
+    } else {
+        end = k->x[n] + draw_cut(c, k->x[n], 0, k->width[n], role,
+                                 intl_in_context(title));
+    }
+    if (sorted) {
+        canvas_sign(c, end + 1, 0,
+                    k->reverse ? GLYPH_SORTED_UP : GLYPH_SORTED_DOWN,
+                    ROLE_ACCENT);
     }
 }
 
 void columns_draw_titles(const struct columns *k, struct canvas *c,
                          enum theme_role role)
 {
-    int i;
+    for (int i = 0; k->all[i].key != NULL; i++) {
+        if (k->width[i] > 0) {
+            draw_heading(k, i, c, role);
+        }
+    }
+}
 
-    for (i = 0; i < k->count; i++) {
+void columns_put(const struct spot *s, enum theme_role role, const char *text)
+{
+    if (s->right) {
+        draw_right(s->c, s->x + s->width, s->y, s->width, role, text);
+    } else {
+        draw_cut(s->c, s->x, s->y, s->width, role, text);
+    }
+}
+
+void columns_draw_row(const struct columns *k, struct ui *ui, struct canvas *c,
+                      int y, const void *row)
+{
+    struct spot s = {.ui = ui, .c = c, .y = y, .look = k->look, .row = row};
+    char text[WORDING_MAX];
+
+    for (int i = 0; k->all[i].key != NULL; i++) {
         const struct column *a = &k->all[i];
-        int end = k->x[i] + k->width[i];
+        const struct rowfield *f = rows_field(k->kind, a->key);
 
-        if (k->width[i] <= 0 || a->title == NULL) {
+        if (k->width[i] <= 0 || (a->quiet && rows_number(f, row) == 0)) {
             continue;
         }
-        if (a->look[k->look].right) {
-            draw_right(c, end, 0,
-                       k->width[i] > COLUMNS_TITLE ? k->width[i]
-                                                   : COLUMNS_TITLE,
-                       role, intl_in_context(a->title));
+        s.x = k->x[i];
+        s.width = k->width[i];
+        s.right = a->look[k->look].right;
+        s.text = rowtext_brief(f, row, ui_wall(ui), text);
+        if (a->draw != NULL) {
+            a->draw(&s);
+        } else if (f->unit == UNIT_NAME) {
+            draw_name(c, s.x, y, s.width, ROLE_TEXT, s.text);
         } else {
-            columns_put(k, c, 0, i, role, intl_in_context(a->title));
+            columns_put(&s, ROLE_TEXT, s.text);
         }
-        if (a->arrow != 0) {
-            canvas_sign(c, end - 3, 0, a->arrow, role);
+    }
+}
+
+void columns_draw(const struct columns *k, struct ui *ui, int pane,
+                  struct canvas *c)
+{
+    const struct table *t = &tables_of(ui)->table[pane];
+    int lines = tables_scroll(ui, pane, c);
+
+    for (int y = 0; y < lines; y++) {
+        columns_draw_row(k, ui, c, y, t->rows[t->list.top + y]);
+        tables_draw_mark(ui, pane, c, y, t->rows[t->list.top + y]);
+        if (t->list.top + y == t->list.row) {
+            tables_draw_chosen(ui, pane, c, y);
         }
     }
 }

@@ -6,38 +6,15 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
+#include "msgq/rowfield.h"
 #include "msgq/rows.h"
 #include "tui/terminal/cell.h"
-#include "tui/ui/wording.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
 #include "util/units.h"
-
-/* Text filled up with blanks, or cut, to `width` columns; free(). */
-static char *column_text(const char *text, int width)
-{
-    char *safe = text_safe_string(text);
-    size_t length = strlen(safe), used = 0;
-    int columns = 0;
-    char *out;
-
-    while (used < length) {
-        uint32_t character;
-        int w;
-        size_t bytes = cell_next(safe + used, length - used, &character, &w);
-
-        if (columns + w > width) {
-            break;
-        }
-        columns += w;
-        used += bytes;
-    }
-    out = mem_printf("%.*s%*s", (int)used, safe, width - columns, "");
-    free(safe);
-    return out;
-}
 
 const char *rowtext_role(int role)
 {
@@ -60,59 +37,202 @@ const char *rowtext_role(int role)
     return "-";
 }
 
-/* Join columns of the given widths; a width of 0 takes the text as it is. */
-static char *join(const char *const *texts, const int *widths, int count)
+enum theme_role rowtext_relation(const struct row_group *g, bool chosen,
+                                 char *out, size_t size)
 {
-    char *line = mem_strdup("");
-    int i;
+    if (g->requests > 0 && !chosen) {
+        snprintf(out, size, _("%u ask"), g->requests);
+        return ROLE_WARNING;
+    }
+    snprintf(out, size, "%s", rowtext_role(g->role));
+    return g->role == GROUP_OWNER || g->role == GROUP_ADMIN ? ROLE_OWN
+           : g->role == GROUP_REJECTED                      ? ROLE_ERROR
+           : g->role >= GROUP_READER                        ? ROLE_TEXT
+                                                            : ROLE_FRAME;
+}
 
-    for (i = 0; i < count; i++) {
-        char *column = widths[i] > 0 ? column_text(texts[i], widths[i])
-                                     : text_safe_string(texts[i]);
-        char *longer = mem_printf("%s%s%s", line, i > 0 ? "  " : "", column);
+/* ---- A field ------------------------------------------------------------ */
 
-        free(column);
-        free(line);
-        line = longer;
+static const char *text_of(const struct rowfield *f, const void *row)
+{
+    return *(char *const *)((const char *)row + f->offset);
+}
+
+const char *rowtext_brief(const struct rowfield *f, const void *row,
+                          int64_t now, char out[WORDING_MAX])
+{
+    int64_t n;
+
+    if (f->type == ROWFIELD_TEXT) {
+        return text_of(f, row) != NULL ? text_of(f, row) : "";
+    }
+    n = rows_number(f, row);
+    switch (f->unit) {
+    case UNIT_TIME:
+        return wording_day(n, now, out);
+    case UNIT_YES:
+        return n != 0 ? _("yes") : _("no");
+    case UNIT_ROLE:
+        return rowtext_role((int)n);
+    case UNIT_STATE:
+    case UNIT_REASON:
+        return wording_word(f->words[n]);
+    case UNIT_TRACKER:
+        return wording_tracker(row);
+    case UNIT_FIGURE:
+        return n < 0 ? "?" : units_count((uint64_t)n, out);
+    case UNIT_BYTES:
+        return units_size((uint64_t)n, out);
+    case UNIT_RATE:
+        return units_short((uint64_t)n, out);
+    case UNIT_SECONDS:
+        return wording_time_left(n, out);
+    case UNIT_PART:
+        return wording_percent((uint64_t)n,
+                               ((const struct row_transfer *)row)->size, out);
+    case UNIT_FILE_PART:
+        return wording_percent((uint64_t)n,
+                               ((const struct row_file *)row)->size, out);
+    case UNIT_LETTER:
+        snprintf(out, WORDING_MAX, "%c", (int)n);
+        return out;
+    case UNIT_MS:
+        snprintf(out, WORDING_MAX, _("%dms"), (int)n);
+        return n < 0 ? "" : out;
+    case UNIT_PERCENT:
+        snprintf(out, WORDING_MAX, "%d%%", (int)n);
+        return n < 0 ? "?" : out;
+    default:
+        snprintf(out, WORDING_MAX, "%lld", (long long)n);
+        return out;
+    }
+}
+
+static char *part_text(uint64_t part, uint64_t whole)
+{
+    unsigned percent = 100;
+
+    if (whole > 0) {
+        percent = (unsigned)((double)part * 100.0 / (double)whole);
+        percent = percent > 99 && part < whole ? 99 : percent;
+    }
+    return mem_printf("%u%%", percent);
+}
+
+static char *time_text(int64_t seconds)
+{
+    time_t when = (time_t)seconds;
+    struct tm tm;
+    char text[32];
+
+    if (localtime_r(&when, &tm) == NULL ||
+        strftime(text, sizeof text, "%Y-%m-%d %H:%M", &tm) == 0) {
+        text[0] = '\0';
+    }
+    return mem_strdup(text);
+}
+
+static char *reason_text(const struct row_transfer *t)
+{
+    const char *word = wording_word(transfer_state_word(t->state));
+
+    return t->reason == NULL ? mem_strdup(word)
+                             : mem_printf("%s (%s)", word, t->reason);
+}
+
+char *rowtext_full(const struct rowfield *f, const void *row)
+{
+    const struct row_transfer *t = row;
+    const struct row_file *file = row;
+    char text[WORDING_MAX];
+    int64_t n;
+
+    if (f->type == ROWFIELD_TEXT) {
+        return text_safe_string(text_of(f, row) != NULL ? text_of(f, row)
+                                                        : "-");
+    }
+    n = rows_number(f, row);
+    switch (f->unit) {
+    case UNIT_TIME:
+        return time_text(n);
+    case UNIT_ROLE:
+        return mem_strdup(wording_word(f->words[n]));
+    case UNIT_REASON:
+        return reason_text(t);
+    case UNIT_RATE:
+        return mem_strdup(n == 0 ? "-" : units_rate((uint64_t)n, text));
+    case UNIT_MS:
+        return n < 0 ? mem_strdup("-") : mem_printf("%d ms", (int)n);
+    case UNIT_PART:
+        return part_text(t->have, t->size);
+    case UNIT_FILE_PART:
+        return file->state == TRANSFER_NONE ? mem_strdup("-")
+                                            : part_text(file->have, file->size);
+    default:
+        return text_safe_string(rowtext_brief(f, row, 0, text));
+    }
+}
+
+/* ---- Lines of dialogs --------------------------------------------------- */
+
+/* Other kinds have a view. */
+static const struct line_column {
+    const char *key;
+    int width;
+} lines[ROWS_FIELDS + 1][8] = {
+    [ROWS_GROUPS] = {{"name", 20}, {"owner", 14}, {"members", 10}, {"role", 9}},
+    [ROWS_PEERS] = {{"letter", 2},
+                    {"user", 14},
+                    {"address", 22},
+                    {"load", 5},
+                    {"rate_down", 9},
+                    {"rate_up", 9}},
+};
+
+/* `line` (taken), `gap`, and a text filled up or cut to `width` columns. */
+static char *add_column(char *line, const char *gap, const char *text,
+                        int width)
+{
+    char *safe = text_safe_string(text), *longer;
+    size_t length = strlen(safe), used = 0;
+
+    while (used < length) {
+        uint32_t character;
+        int w;
+        size_t bytes = cell_next(safe + used, length - used, &character, &w);
+
+        if (w > width) {
+            break;
+        }
+        width -= w;
+        used += bytes;
+    }
+    longer = mem_printf("%s%s%.*s%*s", line, gap, (int)used, safe, width, "");
+    free(safe);
+    free(line);
+    return longer;
+}
+
+/* Without a row: the titles, which leave room for the mark of the list. */
+static char *line_of(enum rows_kind kind, const void *row)
+{
+    char *line = mem_strdup(row == NULL ? " " : ""), text[WORDING_MAX];
+
+    for (const struct line_column *c = lines[kind]; c->key != NULL; c++) {
+        const struct rowfield *f = rows_field(kind, c->key);
+
+        line = add_column(line, c == lines[kind] ? "" : "  ",
+                          row != NULL        ? rowtext_brief(f, row, 0, text)
+                          : f->title != NULL ? intl_in_context(f->title)
+                                             : "",
+                          c->width);
     }
     return line;
 }
 
-static const int group_widths[] = {20, 14, 10, 9};
-static const int peer_widths[] = {2, 14, 22, 5, 9, 9};
-static const int field_widths[] = {ROWTEXT_VALUE - 2, 0};
-
-#define JOIN(texts, widths)                      \
-    join((const char *const *)(texts), (widths), \
-         (int)(sizeof(widths) / sizeof((widths)[0])))
-
-/* Rows of a list stand behind its mark. */
 char *rowtext_header(const struct rows *r)
 {
-    const char *group[] = {_("Group"), _("Owner"), _("Members"), _("You")};
-    const char *peer[] = {"",        _("Who"),  _("Address"),
-                          _("Load"), _("Down"), _("Up")};
-    char *columns = r->kind == ROWS_GROUPS  ? JOIN(group, group_widths)
-                    : r->kind == ROWS_PEERS ? JOIN(peer, peer_widths)
-                                            : NULL;
-    char *line = columns == NULL ? NULL : mem_printf(" %s", columns);
-
-    free(columns);
-    return line;
-}
-
-static char *peer_line(const struct row_peer *p)
-{
-    char letter[2] = {p->letter == '\0' ? ' ' : p->letter, '\0'};
-    char load[16] = "?", down[UNITS_TEXT], up[UNITS_TEXT];
-    const char *texts[] = {letter, p->user, p->address, load, down, up};
-
-    if (p->load >= 0) {
-        snprintf(load, sizeof(load), "%d%%", p->load);
-    }
-    units_short(p->rate_down, down);
-    units_short(p->rate_up, up);
-    return JOIN(texts, peer_widths);
+    return lines[r->kind][0].key == NULL ? NULL : line_of(r->kind, NULL);
 }
 
 /* Is the value of this field a number of bytes? */
@@ -132,60 +252,25 @@ static bool is_size(const struct row_field *f)
 
 static char *field_line(const struct row_field *f)
 {
+    uint64_t n =
+        is_size(f) && f->value != NULL ? strtoull(f->value, NULL, 10) : 0;
     char size[UNITS_TEXT], bytes[UNITS_TEXT];
-    char *value = NULL, *line;
+    char *label =
+        add_column(mem_strdup(""), "", f->label != NULL ? f->label : f->key,
+                   ROWTEXT_VALUE - 2);
+    char *value = n >= 1024
+                      ? mem_printf(_("%s (%s bytes)"), units_size(n, size),
+                                   units_count(n, bytes))
+                      : text_safe_string(wording_value(f));
+    char *line = mem_printf("%s  %s", label, value);
 
-    if (is_size(f) && f->value != NULL) {
-        uint64_t number = strtoull(f->value, NULL, 10);
-
-        if (number >= 1024) {
-            value = mem_printf(_("%s (%s bytes)"), units_size(number, size),
-                               units_count(number, bytes));
-        }
-    }
-    {
-        const char *t[] = {f->label != NULL ? f->label : f->key,
-                           value != NULL ? value : wording_value(f)};
-
-        line = JOIN(t, field_widths);
-    }
+    free(label);
     free(value);
     return line;
 }
 
-static char *group_line(const struct row_group *g)
-{
-    char members[16];
-    const char *texts[] = {g->name, g->owner, members, rowtext_role(g->role)};
-
-    snprintf(members, sizeof(members), "%u", g->members);
-    return JOIN(texts, group_widths);
-}
-
 char *rowtext_line(const struct rows *r, size_t i)
 {
-    switch (r->kind) {
-    case ROWS_GROUPS:
-        return group_line(&r->groups[i]);
-    case ROWS_PEERS:
-        return peer_line(&r->peers[i]);
-    case ROWS_FIELDS:
-        return field_line(&r->fields[i]);
-    default: /* have a view */
-        return mem_strdup("");
-    }
-}
-
-enum theme_role rowtext_relation(const struct row_group *g, bool chosen,
-                                 char *out, size_t size)
-{
-    if (g->requests > 0 && !chosen) {
-        snprintf(out, size, _("%u ask"), g->requests);
-        return ROLE_WARNING;
-    }
-    snprintf(out, size, "%s", rowtext_role(g->role));
-    return g->role == GROUP_OWNER || g->role == GROUP_ADMIN ? ROLE_OWN
-           : g->role == GROUP_REJECTED                      ? ROLE_ERROR
-           : g->role >= GROUP_READER                        ? ROLE_TEXT
-                                                            : ROLE_FRAME;
+    return r->kind == ROWS_FIELDS ? field_line(&r->fields[i])
+                                  : line_of(r->kind, rows_at(r, i));
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* rowtext: what dialogs list of an answer, in columns: groups, peers and
- * fields. Other kinds of rows have a view.
+/* rowtext: the fields of rows (msgq/rows.c) in words, by their units; and the
+ * lines that dialogs make of groups, peers and fields.
  */
 #ifndef P2P_TUI_ROWTEXT_H
 #define P2P_TUI_ROWTEXT_H
@@ -9,11 +9,19 @@
 #include <stddef.h>
 
 #include "tui/terminal/theme.h"
+#include "tui/ui/wording.h"
 
-struct row_group;
-struct rows;
+struct rowfield;
 
 enum { ROWTEXT_VALUE = 20 /* column where the value of a field begins */ };
+
+/* For a narrow column: "8.4M", "yesterday" (seen from `now`). The result is
+ * `out`, a constant, or the row's own text, which is not safe yet. */
+const char *rowtext_brief(const struct rowfield *f, const void *row,
+                          int64_t now, char out[WORDING_MAX]);
+
+/* For a text table: "8.4 MiB/s", "2026-11-18 13:20". Safe; free(). */
+char *rowtext_full(const struct rowfield *f, const void *row);
 
 /* The titles of the columns, or NULL where they say themselves; free(). */
 char *rowtext_header(const struct rows *r);

@@ -357,15 +357,23 @@ void tables_draw_mark(const struct ui *ui, int pane, struct canvas *c, int y,
     }
 }
 
-void tables_draw(struct ui *ui, int pane, struct canvas *c,
-                 tables_draw_cb *draw)
+int tables_scroll(struct ui *ui, int pane, struct canvas *c)
 {
     struct table *t = &tables_of(ui)->table[pane];
-    int y;
 
     list_scroll(&t->list, t->count, c->height);
     canvas_hit_rows(c, 0, 0, c->width, c->height, pane, t->list.top);
-    for (y = 0; y < c->height && t->list.top + y < t->count; y++) {
+    return t->count - t->list.top < c->height ? t->count - t->list.top
+                                              : c->height;
+}
+
+void tables_draw(struct ui *ui, int pane, struct canvas *c,
+                 tables_draw_cb *draw)
+{
+    const struct table *t = &tables_of(ui)->table[pane];
+    int lines = tables_scroll(ui, pane, c);
+
+    for (int y = 0; y < lines; y++) {
         draw(ui, c, y, pane, t->rows[t->list.top + y]);
         if (t->list.top + y == t->list.row) {
             tables_draw_chosen(ui, pane, c, y);

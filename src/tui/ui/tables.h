@@ -119,6 +119,9 @@ void tables_drop_marks(struct tables *v, int pane); /* of rows that are gone */
 
 bool tables_has_focus(const struct ui *ui, int pane);
 
+/* Make the chosen row one of those in `c`; returns how many are there. */
+int tables_scroll(struct ui *ui, int pane, struct canvas *c);
+
 /* Draw the rows and what is chosen; `draw` fills a line. */
 typedef void tables_draw_cb(struct ui *ui, struct canvas *c, int y, int pane,
                             const void *row);

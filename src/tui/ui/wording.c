@@ -9,6 +9,7 @@
 #include <wctype.h>
 
 #include "msgq/rows.h"
+#include "tui/terminal/draw.h"
 #include "util/intl.h"
 #include "util/text.h"
 #include "util/units.h"
@@ -164,6 +165,13 @@ const char *wording_amount(uint64_t part, uint64_t whole, char out[WORDING_MAX])
         *unit_a = '\0';
     }
     snprintf(out, WORDING_MAX, _("%s of %s"), a, b);
+    return out;
+}
+
+const char *wording_percent(uint64_t part, uint64_t whole,
+                            char out[WORDING_MAX])
+{
+    snprintf(out, WORDING_MAX, "%d%%", draw_percent(part, whole));
     return out;
 }
 

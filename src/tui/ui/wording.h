@@ -54,6 +54,10 @@ const char *wording_time_left(int64_t seconds, char out[WORDING_MAX]);
 const char *wording_amount(uint64_t part, uint64_t whole,
                            char out[WORDING_MAX]);
 
+/* "62%". */
+const char *wording_percent(uint64_t part, uint64_t whole,
+                            char out[WORDING_MAX]);
+
 /* From now on times have 12 hours, in the whole process. For the thread that
  * shows them. */
 void wording_use_12_hours(bool twelve);

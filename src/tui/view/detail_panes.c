@@ -207,118 +207,60 @@ void detail_origin(const struct ui *ui, const struct main_item *item, bool wide,
 
 /* ---- Peers -------------------------------------------------------------- */
 
-enum peer_column {
-    PEER_NAME, /* its letter stands in the gap */
-    PEER_BAR,
-    PEER_LOAD,
-    PEER_DOWN,
-    PEER_UP,
-    PEER_HERE,
-    PEER_GAVE,
-    PEER_BAD,
-    PEER_PING,
-    PEER_STATE,
-    PEER_COLUMNS
+static void draw_here(const struct spot *s)
+{
+    const struct row_peer *p = s->row;
+    uint32_t all = main_item_pieces(main_state_item(s->ui));
+    char text[WORDING_MAX];
+
+    columns_put(s, ROLE_TEXT, wording_percent(p->pieces, all, text));
+}
+
+static void draw_bad(const struct spot *s)
+{
+    const struct row_peer *p = s->row;
+
+    columns_put(s, p->bad_blocks > 0 ? ROLE_ERROR : ROLE_TEXT, s->text);
+}
+
+static void draw_state(const struct spot *s)
+{
+    const struct row_peer *p = s->row;
+    bool hinders = p->is_slow || p->chokes_us || p->load >= WORDING_BUSY;
+
+    columns_put(s,
+                p->banned ? ROLE_ERROR
+                : hinders ? ROLE_WARNING
+                          : ROLE_TEXT,
+                wording_peer(p));
+}
+
+/* The second look has a bit more air, for the usual 80 columns. */
+static const struct column columns[] = {
+    {"user", .look = {{3, 10}, {3, 10}}, main_peers_draw_who, N_("Peer")},
+    {"load", .look = {{0, COLUMNS_REST}, {0, COLUMNS_REST}},
+     main_peers_draw_load},
+    {"rate_down", .look = {{0, 7, true}, {0, 8, true}}, .arrow = GLYPH_DOWN,
+     .quiet = true},
+    {"rate_up", .look = {{0, 7, true}, {0, 7, true}}, .arrow = GLYPH_UP,
+     .quiet = true, .goes = 3},
+    {"pieces", .look = {{0, 7, true}, {0, 7, true}}, draw_here, .goes = 4},
+    {"total_down", .look = {{0, 5, true}, {0, 5, true}}, main_peers_draw_gave,
+     .goes = 5},
+    {"bad_blocks", .look = {{0, 5, true}, {0, 5, true}}, draw_bad, .goes = 1},
+    {"rtt_ms", .look = {{0, 6, true}, {0, 6, true}}, .goes = 2},
+    {"reason", .look = {{1, 7}, {2, 8}}, draw_state},
+    {NULL},
 };
-
-static const struct column columns[PEER_COLUMNS] = {
-    [PEER_NAME] = {N_("Peer"), {{3, 10}, {3, 10}}},
-    [PEER_BAR] = {N_("Load"), {{0, COLUMNS_REST}, {0, COLUMNS_REST}}},
-    [PEER_LOAD] = {NULL, {{0, 5, true}, {0, 5, true}}},
-    [PEER_DOWN] = {"/s", {{0, 7, true}, {0, 8, true}}, GLYPH_DOWN},
-    [PEER_UP] = {"/s", {{0, 7, true}, {0, 7, true}}, GLYPH_UP, .goes = 3},
-    [PEER_HERE] = {N_("Here"), {{0, 7, true}, {0, 7, true}}, .goes = 4},
-    [PEER_GAVE] = {N_("Gave"), {{0, 5, true}, {0, 5, true}}, .goes = 5},
-    [PEER_BAD] = {N_("Bad"), {{0, 5, true}, {0, 5, true}}, .goes = 1},
-    [PEER_PING] = {N_("Ping"), {{0, 6, true}, {0, 6, true}}, .goes = 2},
-    [PEER_STATE] = {N_("State"), {{1, 7}, {2, 8}}},
-};
-
-/* There is a bit more air on the usual 80 columns. */
-static struct columns columns_for(int width)
-{
-    struct columns k = {.all = columns,
-                        .count = PEER_COLUMNS,
-                        .look = width >= 78 && width < 100,
-                        .least = 8};
-
-    columns_place(&k, width);
-    return k;
-}
-
-static enum theme_role peer_role(const struct row_peer *p)
-{
-    if (p->banned) {
-        return ROLE_ERROR;
-    }
-    return p->is_slow || p->chokes_us || p->load >= WORDING_BUSY ? ROLE_WARNING
-                                                                 : ROLE_TEXT;
-}
-
-/* What stands in a column of figures; "" without any. */
-static const char *figure(const struct ui *ui, const struct row_peer *p,
-                          int column, char out[UNITS_TEXT])
-{
-    uint64_t rate = column == PEER_DOWN ? p->rate_down
-                    : column == PEER_UP ? p->rate_up
-                                        : 0;
-
-    out[0] = '\0';
-    if (rate > 0) {
-        units_short(rate, out);
-    } else if (column == PEER_HERE) {
-        snprintf(
-            out, UNITS_TEXT, "%d%%",
-            draw_percent(p->pieces, main_item_pieces(main_state_item(ui))));
-    } else if (column == PEER_GAVE) {
-        snprintf(out, UNITS_TEXT, "%d%%",
-                 draw_percent(p->total_down, main_state_given(ui)));
-    } else if (column == PEER_BAD) {
-        snprintf(out, UNITS_TEXT, "%u", p->bad_blocks);
-    } else if (column == PEER_PING && p->rtt_ms >= 0) {
-        snprintf(out, UNITS_TEXT, "%dms", p->rtt_ms);
-    }
-    return out;
-}
-
-static void draw_peer(struct ui *ui, struct canvas *c, int y, int pane,
-                      const void *row)
-{
-    const struct row_peer *p = row;
-    struct columns k = columns_for(c->width);
-    char text[UNITS_TEXT];
-    int i;
-
-    (void)pane;
-    main_peers_draw_who(p, c, 1, y, 9);
-    main_peers_draw_load(p, c, k.x[PEER_BAR], y, k.width[PEER_BAR],
-                         k.x[PEER_DOWN]);
-    for (i = PEER_DOWN; i < PEER_STATE; i++) {
-        columns_put(&k, c, y, i,
-                    i == PEER_BAD && p->bad_blocks > 0 ? ROLE_ERROR : ROLE_TEXT,
-                    figure(ui, p, i, text));
-    }
-    columns_put(&k, c, y, PEER_STATE, peer_role(p), wording_peer(p));
-}
 
 /* "a bob     #####::::  54%   3.1M sending" */
-static void draw_tight(struct ui *ui, struct canvas *c, int y, int pane,
-                       const void *row)
-{
-    const struct row_peer *p = row;
-    int bar = c->width - 31;
-    char text[UNITS_TEXT];
-
-    (void)ui;
-    (void)pane;
-    main_peers_draw_who(p, c, 0, y, 7);
-    main_peers_draw_load(p, c, 10, y, bar, 10 + bar + 5);
-    if (p->rate_down > 0) {
-        draw_right(c, c->width - 9, y, 7, ROLE_TEXT,
-                   units_short(p->rate_down, text));
-    }
-    canvas_text(c, c->width - 8, y, 8, peer_role(p), wording_peer(p));
-}
+static const struct column tight_columns[] = {
+    {"user", .look = {{2, 8}}, main_peers_draw_who},
+    {"load", .look = {{0, COLUMNS_REST}}, main_peers_draw_load},
+    {"rate_down", .look = {{0, 7, true}}, .quiet = true},
+    {"reason", .look = {{1, 8}}, draw_state},
+    {NULL},
+};
 
 static void draw_no_peers(const struct ui *ui, struct canvas *c)
 {
@@ -342,9 +284,11 @@ static void draw_tight_peers(struct ui *ui, int pane, struct canvas *c)
     int room =
         t->count > c->height && c->height > 1 ? c->height - 1 : c->height;
     struct canvas rows = canvas_inside(c, 0, 0, c->width, room);
+    struct columns k = {ROWS_PEERS, .all = tight_columns};
     unsigned more;
 
-    tables_draw(ui, pane, &rows, draw_tight);
+    columns_place(&k, c->width);
+    columns_draw(&k, ui, pane, &rows);
     if (room < c->height && t->count > t->list.top + room) {
         more = (unsigned)(t->count - t->list.top - room);
         canvas_sign(c, 0, room, GLYPH_SORTED_DOWN, ROLE_FRAME);
@@ -355,7 +299,8 @@ static void draw_tight_peers(struct ui *ui, int pane, struct canvas *c)
 
 void detail_peers_draw(struct ui *ui, int pane, struct canvas *c)
 {
-    struct columns k = columns_for(c->width);
+    struct columns k = {ROWS_PEERS, columns,
+                        .look = c->width >= 78 && c->width < 100, .least = 13};
     struct canvas rows = canvas_inside(c, 0, 1, c->width, c->height - 1);
 
     if (tables_has_focus(ui, pane)) {
@@ -366,8 +311,9 @@ void detail_peers_draw(struct ui *ui, int pane, struct canvas *c)
     } else if (tables_of(ui)->layout < LAYOUT_NARROW) {
         draw_tight_peers(ui, pane, c);
     } else {
+        columns_place(&k, c->width);
         columns_draw_titles(&k, c, ROLE_FRAME);
-        tables_draw(ui, pane, &rows, draw_peer);
+        columns_draw(&k, ui, pane, &rows);
     }
 }
 

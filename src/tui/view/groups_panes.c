@@ -96,45 +96,43 @@ static void draw_user(const struct ui *ui, struct canvas *c, int x, int y,
     }
 }
 
+static void draw_who(const struct spot *s)
+{
+    draw_user(s->ui, s->c, s->x, s->y, s->width, s->text);
+}
+
 /* ---- All groups ------------------------------------------------------- */
 
-static void draw_group_row(struct ui *ui, struct canvas *c, int y, int table,
-                           const void *row)
+static void draw_relation(const struct spot *s)
+{
+    bool chosen = tables_chosen(tables_of(s->ui), GROUPS_ALL) == s->row;
+    char text[PANE_TEXT_MAX];
+
+    columns_put(s, rowtext_relation(s->row, chosen, text, sizeof(text)), text);
+}
+
+static const struct column group_columns[] = {
+    {"name", .look = {{2, COLUMNS_REST}}, .title = N_("Name")},
+    {"owner", .look = {{1, 11}}, draw_who},
+    {"members", .look = {{1, 6, true}}},
+    {"role", .look = {{2, 9}}, draw_relation},
+    {NULL},
+};
+
+/* The name has all the room that the relation leaves. */
+static void draw_group_tight(struct ui *ui, struct canvas *c, int y, int table,
+                             const void *row)
 {
     const struct row_group *g = row;
-    bool wide = c->width >= GROUPS_LIST_WIDE;
     bool chosen = tables_chosen(tables_of(ui), table) == row;
     char text[PANE_TEXT_MAX];
     enum theme_role role = rowtext_relation(g, chosen, text, sizeof(text));
     int width = cell_text_width(text, strlen(text));
 
-    if (wide) {
-        int name = c->width - 31;
-        char members[16];
-
-        draw_name(c, 2, y, name - 1, ROLE_TEXT, g->name);
-        draw_user(ui, c, name + 2, y, 11, g->owner);
-        snprintf(members, sizeof(members), "%u", g->members);
-        draw_right(c, name + 20, y, 6, ROLE_TEXT, members);
-        draw_cut(c, name + 22, y, 9, role, text);
-    } else {
-        draw_name(c, 1, y, c->width - width - 3, ROLE_TEXT, g->name);
-        if (g->role != GROUP_NONE) {
-            draw_right(c, c->width - 1, y, width, role, text);
-        }
+    draw_name(c, 1, y, c->width - width - 3, ROLE_TEXT, g->name);
+    if (g->role != GROUP_NONE) {
+        draw_right(c, c->width - 1, y, width, role, text);
     }
-}
-
-static void draw_groups_header(struct canvas *c)
-{
-    int name = c->width - 31;
-    int members = cell_text_width(_("Members"), strlen(_("Members")));
-
-    members = members > 10 ? 10 : members;
-    canvas_text(c, 2, 0, name, ROLE_TITLE, _("Name"));
-    canvas_text(c, name + 2, 0, 17 - members, ROLE_TITLE, _("Owner"));
-    draw_right(c, name + 20, 0, members, ROLE_TITLE, _("Members"));
-    canvas_text(c, name + 22, 0, 9, ROLE_TITLE, _("You"));
 }
 
 static void draw_no_groups(struct ui *ui, struct canvas *c)
@@ -162,15 +160,19 @@ static void draw_groups_rows(struct ui *ui, struct canvas *c)
     const struct tables *v = tables_of(ui);
     int head = c->width >= GROUPS_LIST_WIDE && c->height > 2 ? 1 : 0;
     struct canvas rows = canvas_inside(c, 0, head, c->width, c->height - head);
+    struct columns k = {ROWS_GROUPS, .all = group_columns};
 
     if (v->table[GROUPS_ALL].count == 0) {
         draw_no_groups(ui, c);
-        return;
+    } else if (c->width < GROUPS_LIST_WIDE) {
+        tables_draw(ui, GROUPS_ALL, c, draw_group_tight);
+    } else {
+        columns_place(&k, c->width);
+        if (head > 0) {
+            columns_draw_titles(&k, c, ROLE_TITLE);
+        }
+        columns_draw(&k, ui, GROUPS_ALL, &rows);
     }
-    if (head > 0) {
-        draw_groups_header(c);
-    }
-    tables_draw(ui, GROUPS_ALL, &rows, draw_group_row);
 }
 
 /* ---- About a group ---------------------------------------------------- */
@@ -348,20 +350,31 @@ void groups_all_draw(struct ui *ui, int pane, struct canvas *c)
 
 /* ---- Requests --------------------------------------------------------- */
 
+static const struct column request_columns[] = {
+    {"user", .look = {{2, 9}, {2, 10}}},
+    {"time", .look = {{1, 13}, {1, 13}}},
+    {"message", .look = {{1, COLUMNS_REST}, {1, COLUMNS_REST}}},
+    {NULL},
+};
+
+static struct columns request_places(int width)
+{
+    struct columns k = {ROWS_REQUESTS, request_columns,
+                        .look = width >= GROUPS_KEY_WIDE};
+
+    columns_place(&k, width - 1);
+    return k;
+}
+
 static void draw_request_row(struct ui *ui, struct canvas *c, int y, int table,
                              const void *row)
 {
-    const struct row_request *q = row;
-    int who = c->width >= GROUPS_KEY_WIDE ? 11 : 10;
-    char day[WORDING_MAX];
+    struct columns k = request_places(c->width);
 
-    if (tables_is_marked(tables_of(ui), table, q)) {
+    if (tables_is_marked(tables_of(ui), table, row)) {
         canvas_put(c, 1, y, '*', ROLE_ACCENT);
     }
-    draw_name(c, 2, y, who - 1, ROLE_TEXT, q->user);
-    canvas_text(c, 2 + who, y, 13, ROLE_TEXT,
-                wording_day(q->time, ui_wall(ui), day));
-    draw_cut(c, 16 + who, y, c->width - 17 - who, ROLE_TEXT, q->message);
+    columns_draw_row(&k, ui, c, y, row);
 }
 
 /* "also in film-club, zine-lab". */
@@ -526,7 +539,7 @@ void groups_requests_draw(struct ui *ui, int pane, struct canvas *c)
     const struct tables *v = tables_of(ui);
     int count = v->table[GROUPS_REQUESTS].count;
     struct request_layout l = layout_of(count, c->height);
-    int who = c->width >= GROUPS_KEY_WIDE ? 11 : 10;
+    struct columns k = request_places(c->width);
     struct canvas rows = canvas_inside(c, 0, 1, c->width, l.rows), box;
 
     if (count == 0) {
@@ -537,9 +550,7 @@ void groups_requests_draw(struct ui *ui, int pane, struct canvas *c)
         draw_requests_tight(ui, c);
         return;
     }
-    canvas_text(c, 2, 0, who, ROLE_TITLE, _("Who"));
-    canvas_text(c, 2 + who, 0, 13, ROLE_TITLE, _("When"));
-    canvas_text(c, 16 + who, 0, c->width - 17 - who, ROLE_TITLE, _("Says"));
+    columns_draw_titles(&k, c, ROLE_TITLE);
     tables_draw(ui, pane, &rows, draw_request_row);
     if (l.about > 0) {
         box = canvas_inside(c, 0, l.about, c->width,
@@ -557,74 +568,53 @@ void groups_requests_draw(struct ui *ui, int pane, struct canvas *c)
 
 /* ---- Members ---------------------------------------------------------- */
 
-static enum theme_role seen_text(const struct ui *ui,
-                                 const struct row_member *m, char *out,
-                                 size_t size)
+static void draw_seen(const struct spot *s)
 {
+    const struct row_member *m = s->row;
+    int64_t now = ui_wall(s->ui);
     char ago[WORDING_MAX];
 
-    if (m->online) {
-        snprintf(out, size, "%s", _("here"));
-        return ROLE_HAVE;
-    }
-    if (m->seen > 0 && m->seen <= ui_wall(ui)) {
-        snprintf(out, size, _("%s ago"),
-                 wording_time_left(ui_wall(ui) - m->seen, ago));
+    if (!m->online && m->seen > 0 && m->seen <= now) {
+        draw_format(s->c, s->x, s->y, s->width, ROLE_FRAME, _("%s ago"),
+                    wording_time_left(now - m->seen, ago));
     } else {
-        snprintf(out, size, "%s", _("away"));
+        canvas_text(s->c, s->x, s->y, s->width,
+                    m->online ? ROLE_HAVE : ROLE_FRAME,
+                    m->online ? _("here") : _("away"));
     }
-    return ROLE_FRAME;
 }
 
-enum member_column {
-    MEMBER_USER,
-    MEMBER_ROLE,
-    MEMBER_SEEN,
-    MEMBER_SINCE,
-    MEMBER_KEY,
-    MEMBER_COLUMNS
+static void draw_role(const struct spot *s)
+{
+    const struct row_member *m = s->row;
+
+    columns_put(s, m->role >= GROUP_ADMIN ? ROLE_OWN : ROLE_TEXT, s->text);
+}
+
+static void draw_key(const struct spot *s)
+{
+    if (s->look > 0) {
+        draw_fingerprint(s->c, s->x, s->y, 2, 2, s->text);
+    } else {
+        draw_key_begin(s->c, s->x, s->y, s->text);
+    }
+}
+
+static const struct column member_columns[] = {
+    {"user", .look = {{2, COLUMNS_REST}, {2, COLUMNS_REST}}, draw_who},
+    {"role", .look = {{1, 8}, {1, 10}}, draw_role},
+    {"online", .look = {{1, 10}, {1, 13}}, draw_seen},
+    {"since", .look = {{1, 11}, {1, 14}}},
+    {"key", .look = {{1, 7}, {1, 13}}, draw_key},
+    {NULL},
 };
 
-static const struct column member_columns[MEMBER_COLUMNS] = {
-    [MEMBER_USER] = {N_("Who"), {{2, COLUMNS_REST}, {2, COLUMNS_REST}}},
-    [MEMBER_ROLE] = {N_("Role"), {{1, 8}, {1, 10}}},
-    [MEMBER_SEEN] = {N_("Seen"), {{1, 10}, {1, 13}}},
-    [MEMBER_SINCE] = {N_("Since"), {{1, 11}, {1, 14}}},
-    [MEMBER_KEY] = {N_("Key"), {{1, 7}, {1, 13}}},
+static const struct column tight_member_columns[] = {
+    {"user", .look = {{1, COLUMNS_REST}, {1, COLUMNS_REST}}, draw_who},
+    {"role", .look = {{0, 0}, {1, 7}}},
+    {"online", .look = {{1, 5}, {1, 10}}, draw_seen},
+    {NULL},
 };
-
-static struct columns columns_for(int width)
-{
-    struct columns k = {.all = member_columns,
-                        .count = MEMBER_COLUMNS,
-                        .look = width >= GROUPS_KEY_WIDE};
-
-    columns_place(&k, width);
-    return k;
-}
-
-static void draw_member_row(struct ui *ui, struct canvas *c, int y, int table,
-                            const void *row)
-{
-    const struct row_member *m = row;
-    struct columns k = columns_for(c->width);
-    char text[WORDING_MAX];
-    enum theme_role role = seen_text(ui, m, text, sizeof(text));
-
-    (void)table;
-    draw_user(ui, c, k.x[MEMBER_USER], y, k.width[MEMBER_USER], m->user);
-    columns_put(&k, c, y, MEMBER_SEEN, role, text);
-    columns_put(&k, c, y, MEMBER_ROLE,
-                m->role >= GROUP_ADMIN ? ROLE_OWN : ROLE_TEXT,
-                rowtext_role(m->role));
-    columns_put(&k, c, y, MEMBER_SINCE, ROLE_TEXT,
-                wording_day(m->since, ui_wall(ui), text));
-    if (k.look > 0) {
-        draw_fingerprint(c, k.x[MEMBER_KEY], y, 2, 2, m->key);
-    } else {
-        draw_key_begin(c, k.x[MEMBER_KEY], y, m->key);
-    }
-}
 
 /* What may be done with a member, and what it means. */
 static void draw_member_keys(struct ui *ui, struct canvas *c)
@@ -654,27 +644,13 @@ static void draw_member_keys(struct ui *ui, struct canvas *c)
                  : _("Members can read every file of the group."));
 }
 
-static void draw_member_tight(struct ui *ui, struct canvas *c, int y, int table,
-                              const void *row)
-{
-    const struct row_member *m = row;
-    bool roles = c->width >= 30;
-    int seen = c->width - (roles ? 10 : 5);
-    char text[WORDING_MAX];
-    enum theme_role role = seen_text(ui, m, text, sizeof(text));
-
-    (void)table;
-    canvas_text(c, seen, y, c->width - seen, role, text);
-    if (roles) {
-        canvas_text(c, seen - 8, y, 7, ROLE_TEXT, rowtext_role(m->role));
-    }
-    draw_user(ui, c, 1, y, seen - (roles ? 10 : 2), m->user);
-}
-
 void groups_members_draw(struct ui *ui, int pane, struct canvas *c)
 {
     const struct tables *v = tables_of(ui);
-    struct columns k = columns_for(c->width);
+    bool tight = v->layout < LAYOUT_NARROW;
+    struct columns k = {ROWS_MEMBERS,
+                        tight ? tight_member_columns : member_columns,
+                        .look = c->width >= (tight ? 30 : GROUPS_KEY_WIDE)};
     bool keys = c->height >= 6;
     struct canvas rows =
         canvas_inside(c, 0, 1, c->width, c->height - 1 - (keys ? 3 : 0));
@@ -686,12 +662,13 @@ void groups_members_draw(struct ui *ui, int pane, struct canvas *c)
                        : _("Asking who is in the group..."));
         return;
     }
-    if (v->layout < LAYOUT_NARROW) {
-        tables_draw(ui, pane, c, draw_member_tight);
+    columns_place(&k, c->width);
+    if (tight) {
+        columns_draw(&k, ui, pane, c);
         return;
     }
     columns_draw_titles(&k, c, ROLE_TITLE);
-    tables_draw(ui, pane, &rows, draw_member_row);
+    columns_draw(&k, ui, pane, &rows);
     if (keys) {
         draw_member_keys(ui, c);
     }

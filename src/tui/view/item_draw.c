@@ -6,8 +6,10 @@
 #include <stdio.h>
 
 #include "tui/terminal/draw.h"
+#include "tui/ui/columns.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/panes.h"
+#include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
 #include "util/intl.h"
 
@@ -93,4 +95,20 @@ void item_draw_tiny(const struct main_item *item, struct canvas *c)
     draw_format(c, 0, 0, c->width, ROLE_TEXT, "%s %d%%",
                 wording_state(main_item_state(item), main_item_sources(item)),
                 draw_percent(main_item_have(item), main_item_size(item)));
+}
+
+void item_draw_strip(const struct spot *s)
+{
+    const struct row_transfer *t = s->row;
+
+    piecemap_strip(s->c, s->x, s->y, s->width,
+                   model_pieces(&s->ui->model, t->group, t->name), t->have,
+                   t->size);
+}
+
+void item_draw_loading(const struct spot *s)
+{
+    const struct row_transfer *t = s->row;
+
+    columns_put(s, ROLE_TEXT, t->state == TRANSFER_LOADING ? s->text : "");
 }

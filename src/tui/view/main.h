@@ -10,7 +10,7 @@
 
 struct canvas;
 struct pane_title;
-struct row_peer;
+struct spot;
 struct ui;
 
 void main_groups_draw(struct ui *ui, int pane, struct canvas *c);
@@ -24,12 +24,11 @@ void main_pieces_click(struct ui *ui, int row, int column);
 void main_peers_draw(struct ui *ui, int pane, struct canvas *c);
 void main_peers_describe(const struct ui *ui, int pane, struct pane_title *t);
 
-/* A peer's letter and name, and how busy it is: a bar at `x`, and percent that
- * end at `end`. */
-void main_peers_draw_who(const struct row_peer *p, struct canvas *c, int x,
-                         int y, int room);
-void main_peers_draw_load(const struct row_peer *p, struct canvas *c, int x,
-                          int y, int bar, int end);
+/* Columns of peers: letter and name, how busy it is as a bar and in percent,
+ * and its part of what was given. */
+void main_peers_draw_who(const struct spot *s);
+void main_peers_draw_load(const struct spot *s);
+void main_peers_draw_gave(const struct spot *s);
 
 /* The map alone, from edge to edge. */
 void main_pieces_strip(struct ui *ui, struct canvas *c);

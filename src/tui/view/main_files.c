@@ -7,19 +7,15 @@
 #include <string.h>
 
 #include "tui/terminal/draw.h"
+#include "tui/ui/columns.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
+#include "tui/view/item_draw.h"
 #include "util/intl.h"
 #include "util/units.h"
 
-enum {
-    FILES_WIDE = 90,   /* columns from which all columns are shown */
-    FILES_STRIP = 18,  /* columns of the small map of pieces */
-    FILES_STATUS = 10, /* columns of the state */
-    FILES_STANDARD = 9 + 6 + 6 + 2 + FILES_STATUS, /* right of the name */
-    FILES_ALL = 9 + 6 + 1 + FILES_STRIP + 6 + 8 + 7 + 1 + FILES_STATUS,
-};
+enum { FILES_WIDE = 90 /* columns from which all columns are shown */ };
 
 void main_files_describe(const struct ui *ui, int pane, struct pane_title *t)
 {
@@ -50,119 +46,79 @@ void main_files_describe(const struct ui *ui, int pane, struct pane_title *t)
     }
 }
 
-/* Beside the title of the column that the list is sorted by. */
-static void draw_arrow(const struct ui *ui, struct canvas *c, int x)
+/* "v 8.4M/s", "^ sharing", "not here"; the word where the rate has a column. */
+static void draw_status(const struct spot *s)
 {
-    canvas_sign(c, x, 0,
-                tables_of(ui)->reverse ? GLYPH_SORTED_UP : GLYPH_SORTED_DOWN,
-                ROLE_ACCENT);
-}
-
-/* The title of a column of numbers, which ends at `end`. */
-static void draw_heading(const struct ui *ui, struct canvas *c, int end,
-                         int column)
-{
-    if (tables_of(ui)->sort == column) {
-        draw_arrow(ui, c, end - 1);
-        end -= 2;
-    }
-    draw_right(c, end, 0, 20, ROLE_FRAME, tables_column(ui, column));
-}
-
-/* The same where a text begins. */
-static void draw_text_heading(const struct ui *ui, struct canvas *c, int x,
-                              int room, int column)
-{
-    int used =
-        canvas_text(c, x, 0, room, ROLE_FRAME, tables_column(ui, column));
-
-    if (tables_of(ui)->sort == column) {
-        draw_arrow(ui, c, x + used + 1);
-    }
-}
-
-static void draw_header(const struct ui *ui, struct canvas *c, int name)
-{
-    int x = 2 + name;
-    bool all = c->width >= FILES_WIDE;
-
-    draw_text_heading(ui, c, 2, name, MAIN_BY_NAME);
-    draw_heading(ui, c, x + 9, MAIN_BY_SIZE);
-    draw_heading(ui, c, x + 15, MAIN_BY_HAVE);
-    x += 15;
-    if (all) {
-        canvas_text(c, x + 1, 0, FILES_STRIP, ROLE_FRAME, _("Pieces"));
-        x += 1 + FILES_STRIP;
-    }
-    draw_heading(ui, c, x + 6, MAIN_BY_FROM);
-    x += 6;
-    if (all) {
-        canvas_sign(c, x + 5, 0, GLYPH_DOWN, ROLE_FRAME);
-        draw_right(c, x + 8, 0, 2, ROLE_FRAME, "/s");
-        draw_right(c, x + 15, 0, 6, ROLE_FRAME, _("Left"));
-        x += 14;
-    }
-    draw_text_heading(ui, c, x + 2, FILES_STATUS, MAIN_BY_STATUS);
-}
-
-/* "v 8.4M/s", "^ sharing", "not here"; without `rate` always the word. */
-static void draw_status(const struct main_item *item, struct canvas *c, int x,
-                        int y, bool rate)
-{
-    enum transfer_state state = main_item_state(item);
-    const struct wording_look *look = wording_look(state);
+    const struct row_transfer *t = s->row;
+    const struct wording_look *look = wording_look(t->state);
+    bool rate = s->look == 0;
     char number[UNITS_TEXT];
+    int x = s->x;
 
-    if (look->sign != 0 && (rate || state == TRANSFER_PAUSED)) {
-        canvas_sign(c, x, y, look->sign, look->role);
+    if (look->sign != 0 && (rate || t->state == TRANSFER_PAUSED)) {
+        canvas_sign(s->c, x, s->y, look->sign, look->role);
         x += 2;
     } else if (look->character != '\0') {
-        canvas_put(c, x, y, (uint32_t)look->character, look->role);
+        canvas_put(s->c, x, s->y, (uint32_t)look->character, look->role);
         x += 2;
     }
-    if (rate && state == TRANSFER_LOADING && item->transfer != NULL &&
-        item->transfer->rate_down > 0) {
-        draw_format(c, x, y, FILES_STATUS, look->role, "%s/s",
-                    units_short(item->transfer->rate_down, number));
-        return;
+    if (rate && t->state == TRANSFER_LOADING && t->rate_down > 0) {
+        draw_format(s->c, x, s->y, s->width, look->role, "%s/s",
+                    units_short(t->rate_down, number));
+    } else {
+        canvas_text(s->c, x, s->y, s->width, look->role,
+                    wording_state(t->state, t->seeders));
     }
-    canvas_text(c, x, y, FILES_STATUS, look->role,
-                wording_state(state, main_item_sources(item)));
 }
 
-static void draw_columns(struct ui *ui, const struct main_item *item,
-                         struct canvas *c, int x, int y)
+/* Of a file alone it is not known. */
+static void draw_rate(const struct spot *s)
 {
-    bool all = c->width >= FILES_WIDE;
-    char text[UNITS_TEXT], left[WORDING_MAX];
-    const struct row_transfer *t = item->transfer;
+    const struct row_transfer *t = s->row;
 
-    draw_right(c, x + 9, y, 9, ROLE_TEXT,
-               units_size(main_item_size(item), text));
-    snprintf(text, sizeof(text), "%d%%",
-             draw_percent(main_item_have(item), main_item_size(item)));
-    draw_right(c, x + 15, y, 6, ROLE_TEXT, text);
-    x += 15;
-    if (all) {
-        piecemap_strip(
-            c, x + 1, y, FILES_STRIP,
-            model_pieces(&ui->model, main_state_group_name(ui), item->name),
-            main_item_have(item), main_item_size(item));
-        x += 1 + FILES_STRIP;
+    if (model_transfer(&s->ui->model, t->group, t->name) != NULL) {
+        item_draw_loading(s);
     }
-    snprintf(text, sizeof(text), "%u", main_item_sources(item));
-    draw_right(c, x + 6, y, 6, ROLE_TEXT, text);
-    x += 6;
-    if (all) {
-        if (t != NULL && t->state == TRANSFER_LOADING) {
-            draw_right(c, x + 8, y, 8, ROLE_TEXT,
-                       units_short(t->rate_down, text));
-            draw_right(c, x + 15, y, 7, ROLE_TEXT,
-                       wording_time_left(t->eta, left));
-        }
-        x += 14;
-    }
-    draw_status(item, c, x + 2, y, !all);
+}
+
+static const struct column columns[] = {
+    {"name", .look = {{2, COLUMNS_REST}, {2, COLUMNS_REST}}},
+    {"size", .look = {{0, 9, true}, {0, 9, true}}},
+    {"have", .look = {{0, 6, true}, {0, 6, true}}},
+    {"pieces_have", .look = {{0, 0}, {1, 18}}, item_draw_strip},
+    {"seeders", .look = {{0, 6, true}, {0, 6, true}}},
+    {"rate_down", .look = {{0, 0}, {0, 8, true}}, draw_rate,
+     .arrow = GLYPH_DOWN},
+    {"eta", .look = {{0, 0}, {0, 7, true}}, item_draw_loading},
+    {"state", .look = {{2, 10}, {1, 10}}, draw_status},
+    {NULL},
+};
+
+static struct columns columns_for(const struct ui *ui, int width)
+{
+    struct columns k = {ROWS_TRANSFERS, columns, .look = width >= FILES_WIDE,
+                        .sorted = ui->view->columns[tables_of(ui)->sort],
+                        .reverse = tables_of(ui)->reverse};
+
+    columns_place(&k, width);
+    return k;
+}
+
+/* A file is shown as the transfer that it has, or would have. */
+static struct row_transfer as_transfer(const struct main_item *item)
+{
+    struct row_transfer t =
+        item->transfer != NULL
+            ? *item->transfer
+            : (struct row_transfer){.group = item->file->group,
+                                    .name = item->file->name,
+                                    .state = item->file->state,
+                                    .have = item->file->have,
+                                    .eta = -1};
+
+    t.size = main_item_size(item);
+    t.seeders = main_item_sources(item);
+    return t;
 }
 
 /* The word of a state that has no sign, for 40 columns; NULL otherwise. */
@@ -205,11 +161,6 @@ static int draw_tight(const struct main_item *item, struct canvas *c, int y)
     return x - 6;
 }
 
-static int name_width(const struct canvas *c)
-{
-    return c->width - 2 - (c->width >= FILES_WIDE ? FILES_ALL : FILES_STANDARD);
-}
-
 static void draw_row(struct ui *ui, struct canvas *c, int y, int pane,
                      const void *row)
 {
@@ -218,8 +169,10 @@ static void draw_row(struct ui *ui, struct canvas *c, int y, int pane,
     if (tables_of(ui)->layout < LAYOUT_NARROW) {
         draw_name(c, 1, y, draw_tight(item, c, y), ROLE_TEXT, item->name);
     } else {
-        draw_name(c, 2, y, name_width(c), ROLE_TEXT, item->name);
-        draw_columns(ui, item, c, 2 + name_width(c), y);
+        struct columns k = columns_for(ui, c->width);
+        struct row_transfer t = as_transfer(item);
+
+        columns_draw_row(&k, ui, c, y, &t);
     }
     tables_draw_mark(ui, pane, c, y, row);
 }
@@ -293,7 +246,9 @@ void main_files_draw(struct ui *ui, int pane, struct canvas *c)
         return;
     }
     if (top > 0) {
-        draw_header(ui, c, name_width(c));
+        struct columns k = columns_for(ui, c->width);
+
+        columns_draw_titles(&k, c, ROLE_FRAME);
     }
     if (c->width >= FILES_WIDE && count + 3 <= rows.height) {
         draw_marks(ui, pane, c);

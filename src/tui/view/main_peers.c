@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "tui/terminal/draw.h"
+#include "tui/ui/columns.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
@@ -20,40 +21,6 @@ enum {
     PEERS_GAVE = 30, /* and from which the share given has */
     PEERS_NAME = 16, /* no name column is broader */
 };
-
-/* Where the columns of this width are. */
-struct peer_columns {
-    int lead, name, bar; /* widths */
-    bool gave, wide;
-};
-
-static struct peer_columns columns_for(int width)
-{
-    struct peer_columns k = {.bar = 8};
-    int fixed;
-
-    k.wide = width >= PEERS_WIDE;
-    k.gave = width >= PEERS_GAVE;
-    k.lead = k.wide ? 1 : 0;
-    if (!k.gave) {
-        k.bar = 6;
-    }
-    fixed = k.lead + 2 + k.bar + 5 + 6 + (k.gave ? k.wide ? 5 : 4 : 0) +
-            (k.wide ? 10 : 0);
-    k.name = width - fixed;
-    if (k.name > PEERS_NAME) {
-        k.bar += k.name - PEERS_NAME;
-        k.name = PEERS_NAME;
-    }
-    if (k.name < 4) {
-        k.bar += k.name - 4;
-        k.name = 4;
-    }
-    if (k.bar < 0) {
-        k.bar = 0;
-    }
-    return k;
-}
 
 static uint32_t holders(const struct rows *peers)
 {
@@ -93,85 +60,91 @@ void main_peers_describe(const struct ui *ui, int pane, struct pane_title *t)
     }
 }
 
-static void draw_header(struct canvas *c, const struct peer_columns *k)
+/* The letter stands in the gap. */
+void main_peers_draw_who(const struct spot *s)
 {
-    int x = k->lead + 2;
+    const struct row_peer *p = s->row;
 
-    canvas_text(c, x, 0, k->name, ROLE_FRAME, _("Peer"));
-    x += k->name;
-    canvas_text(c, x, 0, k->bar + 4, ROLE_FRAME, _("Load"));
-    x += k->bar + 5 - (k->gave && !k->wide ? 1 : 0);
-    canvas_sign(c, x + 3, 0, GLYPH_DOWN, ROLE_FRAME);
-    draw_right(c, x + 6, 0, 2, ROLE_FRAME, "/s");
-    x += 6 + (k->gave && !k->wide ? 1 : 0);
-    if (k->gave) {
-        x += k->wide ? 5 : 4;
-        draw_right(c, x, 0, k->wide ? 5 : 4, ROLE_FRAME, _("Gave"));
-    }
-    if (k->wide) {
-        draw_right(c, x + 6, 0, 5, ROLE_FRAME, _("Ping"));
-        canvas_text(c, x + 7, 0, 3, ROLE_FRAME, _("Net"));
-    }
-}
-
-void main_peers_draw_load(const struct row_peer *p, struct canvas *c, int x,
-                          int y, int bar, int end)
-{
-    char text[16];
-
-    if (p->load < 0) {
-        draw_right(c, end, y, 4, ROLE_FRAME, "?");
-        return;
-    }
-    draw_bar(c, x, y, bar, (uint64_t)p->load, 100);
-    snprintf(text, sizeof(text), "%d%%", p->load > 100 ? 100 : p->load);
-    draw_right(c, end, y, 4, p->load >= WORDING_BUSY ? ROLE_WARNING : ROLE_TEXT,
-               text);
-}
-
-void main_peers_draw_who(const struct row_peer *p, struct canvas *c, int x,
-                         int y, int room)
-{
-    canvas_put(c, x, y,
+    canvas_put(s->c, s->x - 2, s->y,
                p->letter >= 'a' && p->letter <= 'z' ? (uint32_t)p->letter : ' ',
                ROLE_ACCENT);
-    draw_name(c, x + 2, y, room, ROLE_TEXT,
+    draw_name(s->c, s->x, s->y, s->width - 1, ROLE_TEXT,
               p->user != NULL ? p->user : p->address);
 }
 
-static void draw_peer(struct ui *ui, struct canvas *c, int y, int pane,
-                      const void *row)
+void main_peers_draw_load(const struct spot *s)
 {
-    const struct row_peer *p = row;
-    struct peer_columns columns = columns_for(c->width), *k = &columns;
-    char text[UNITS_TEXT];
-    int x = k->lead + 2;
+    const struct row_peer *p = s->row;
 
-    (void)pane;
-    main_peers_draw_who(p, c, k->lead, y, k->name - 1);
-    x += k->name;
+    if (p->load >= 0) {
+        draw_bar(s->c, s->x, s->y, s->width - 5, (uint64_t)p->load, 100);
+    }
+    draw_right(s->c, s->x + s->width, s->y, 4,
+               p->load < 0               ? ROLE_FRAME
+               : p->load >= WORDING_BUSY ? ROLE_WARNING
+                                         : ROLE_TEXT,
+               p->load > 100 ? "100%" : s->text);
+}
+
+void main_peers_draw_gave(const struct spot *s)
+{
+    const struct row_peer *p = s->row;
+    char text[WORDING_MAX];
+
+    columns_put(s, ROLE_TEXT,
+                wording_percent(p->total_down, main_state_given(s->ui), text));
+}
+
+static void draw_load(const struct spot *s)
+{
+    const struct row_peer *p = s->row;
+
     if (p->banned) {
-        canvas_text(c, x, y, k->bar + 5, ROLE_ERROR, _("banned"));
+        columns_put(s, ROLE_ERROR, _("banned"));
     } else {
-        main_peers_draw_load(p, c, x, y, k->bar, x + k->bar + 5);
+        main_peers_draw_load(s);
     }
-    x += k->bar + 5;
-    draw_right(c, x + 6, y, 6, ROLE_TEXT, units_short(p->rate_down, text));
-    x += 6;
-    if (k->gave) {
-        x += k->wide ? 5 : 4;
-        snprintf(text, sizeof(text), "%d%%",
-                 draw_percent(p->total_down, main_state_given(ui)));
-        draw_right(c, x, y, k->wide ? 5 : 4, ROLE_TEXT, text);
+}
+
+static void draw_direction(const struct spot *s)
+{
+    const struct row_peer *p = s->row;
+
+    columns_put(s, ROLE_FRAME, p->is_incoming ? _("in") : _("out"));
+}
+
+enum { PEER_WHO, PEER_LOAD, PEER_RATE };
+
+static const struct column columns[] = {
+    {"user", .look = {{2, COLUMNS_REST}, {3, COLUMNS_REST}},
+     main_peers_draw_who, N_("Peer")},
+    {"load", .look = {{0, 13}, {0, 13}}, draw_load},
+    {"rate_down", .look = {{0, 6, true}, {0, 6, true}}, .arrow = GLYPH_DOWN},
+    {"total_down", .look = {{0, 4, true}, {0, 5, true}}, main_peers_draw_gave,
+     .extra = true},
+    {"rtt_ms", .look = {{0, 0}, {0, 6, true}}},
+    {"is_incoming", .look = {{0, 0}, {1, 3}}, draw_direction},
+    {NULL},
+};
+
+/* The bar gives way on a narrow screen, and gets what no name needs. */
+static void draw_peers(struct ui *ui, int pane, struct canvas *c, int height)
+{
+    struct canvas rows = canvas_inside(c, 0, 1, c->width, height - 1);
+    struct columns k = {ROWS_PEERS, columns, .look = c->width >= PEERS_WIDE,
+                        .extras = c->width >= PEERS_GAVE};
+
+    columns_place(&k, c->width);
+    if (!k.extras) {
+        columns_widen(&k, PEER_LOAD, -2);
+    } else if (k.width[PEER_WHO] > PEERS_NAME) {
+        columns_widen(&k, PEER_LOAD, k.width[PEER_WHO] - PEERS_NAME);
     }
-    if (k->wide) {
-        if (p->rtt_ms >= 0) {
-            snprintf(text, sizeof(text), "%dms", p->rtt_ms);
-            draw_right(c, x + 6, y, 6, ROLE_TEXT, text);
-        }
-        canvas_text(c, x + 7, y, 3, ROLE_FRAME,
-                    p->is_incoming ? _("in") : _("out"));
+    columns_draw(&k, ui, pane, &rows);
+    if (k.extras && k.look == 0) {
+        k.x[PEER_RATE]--; /* or its title would touch the next */
     }
+    columns_draw_titles(&k, c, ROLE_FRAME);
 }
 
 /* Who is asked rather than others: the two that have most to spare. */
@@ -301,8 +274,6 @@ static void draw_empty(struct ui *ui, struct canvas *c)
 void main_peers_draw(struct ui *ui, int pane, struct canvas *c)
 {
     bool focused = tables_has_focus(ui, pane);
-    struct peer_columns k = columns_for(c->width);
-    struct canvas rows;
 
     if (focused) {
         canvas_cursor(c, 0, c->height > 1 ? 1 : 0, false);
@@ -311,8 +282,5 @@ void main_peers_draw(struct ui *ui, int pane, struct canvas *c)
         draw_empty(ui, c);
         return;
     }
-    draw_header(c, &k);
-    rows = canvas_inside(c, 0, 1, c->width,
-                         c->height - 1 - draw_below(ui, c, focused));
-    tables_draw(ui, pane, &rows, draw_peer);
+    draw_peers(ui, pane, c, c->height - draw_below(ui, c, focused));
 }

@@ -12,7 +12,7 @@
 #include "tui/ui/tables.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
-#include "tui/widget/piecemap.h"
+#include "tui/view/item_draw.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -22,12 +22,7 @@ enum {
     DOWNLOADS_WIDE = 108, /* columns from which all columns are shown */
     DOWNLOADS_STRIP = 76, /* and from which the small map is */
     SHARING_HOLDERS = 70, /* and how many hold it */
-    GROUP = 11,           /* columns of a group's name */
-    GROUP_WIDE = 16,
-    USER = 8,
-    USER_WIDE = 14,
-    TAIL = 10,      /* free columns behind a taker's rate */
-    TAIL_WIDE = 34, /* there its share and sum are told */
+    TAKERS_TAIL = 10,     /* free columns behind the rate of one */
 };
 
 bool transfers_is_done(const struct row_transfer *t)
@@ -158,170 +153,119 @@ static enum theme_role state_role(const struct row_transfer *t)
     }
 }
 
-enum download_column {
-    DOWNLOAD_NAME,
-    DOWNLOAD_GROUP,
-    DOWNLOAD_SIZE,
-    DOWNLOAD_HAVE,
-    DOWNLOAD_STRIP,
-    DOWNLOAD_RATE,
-    DOWNLOAD_LEFT,
-    DOWNLOAD_PEERS,
-    DOWNLOAD_STATUS,
-    DOWNLOAD_COLUMNS
+static void draw_state(const struct spot *s)
+{
+    const struct row_transfer *t = s->row;
+
+    columns_put(s, state_role(t),
+                t->state == TRANSFER_LOADING ? _("loading") : short_state(t));
+}
+
+/* A state that has no column stands in the place of the rate. */
+static void draw_rate(const struct spot *s)
+{
+    const struct row_transfer *t = s->row;
+
+    if (t->state == TRANSFER_LOADING) {
+        columns_put(s, ROLE_TEXT, s->text);
+    } else if (s->look == 0) {
+        draw_right(s->c, s->x + s->width, s->y, 9, state_role(t),
+                   short_state(t));
+    }
+}
+
+static const struct column download_columns[] = {
+    {"name", .look = {{2, COLUMNS_REST}, {2, COLUMNS_REST}}},
+    {"group", .look = {{2, 11}, {2, 16}}},
+    {"size", .look = {{0, 0}, {0, 10, true}}},
+    {"have", .look = {{0, 5, true}, {0, 6, true}}},
+    {"pieces_have", .look = {{2, 12}, {2, 18}}, item_draw_strip, .extra = true},
+    {"rate_down", .look = {{0, 7, true}, {0, 8, true}}, draw_rate,
+     .arrow = GLYPH_DOWN},
+    {"eta", .look = {{0, 7, true}, {0, 7, true}}, item_draw_loading},
+    {"peers", .look = {{0, 6, true}, {0, 6, true}}, .quiet = true},
+    {"state", .look = {{0, 0}, {1, 10}}, draw_state},
+    {NULL},
 };
-
-static const struct column columns[DOWNLOAD_COLUMNS] = {
-    [DOWNLOAD_NAME] = {N_("Name"), {{2, COLUMNS_REST}, {2, COLUMNS_REST}}},
-    [DOWNLOAD_GROUP] = {N_("Group"), {{2, GROUP}, {2, GROUP_WIDE}}},
-    [DOWNLOAD_SIZE] = {N_("Size"), {{0, 0}, {0, 10, true}}},
-    [DOWNLOAD_HAVE] = {N_("Have"), {{0, 5, true}, {0, 6, true}}},
-    [DOWNLOAD_STRIP] = {N_("Pieces"), {{2, 12}, {2, 18}}},
-    [DOWNLOAD_RATE] = {"/s", {{0, 7, true}, {0, 8, true}}, GLYPH_DOWN},
-    [DOWNLOAD_LEFT] = {N_("Left"), {{0, 7, true}, {0, 7, true}}},
-    [DOWNLOAD_PEERS] = {N_("Peers"), {{0, 6, true}, {0, 6, true}}},
-    [DOWNLOAD_STATUS] = {N_("Status"), {{0, 0}, {1, 10}}},
-};
-
-static struct columns columns_for(int width)
-{
-    struct columns k = {
-        .all = columns,
-        .count = DOWNLOAD_COLUMNS,
-        .look = width >= DOWNLOADS_WIDE,
-        .without = width >= DOWNLOADS_STRIP ? 0 : 1u << DOWNLOAD_STRIP};
-
-    columns_place(&k, width);
-    return k;
-}
-
-/* What stands in a column of figures; "" without any. */
-static const char *figure(const struct row_transfer *t, int column,
-                          char out[WORDING_MAX])
-{
-    bool loading = t->state == TRANSFER_LOADING;
-
-    out[0] = '\0';
-    if (column == DOWNLOAD_SIZE) {
-        units_size(t->size, out);
-    } else if (column == DOWNLOAD_HAVE) {
-        snprintf(out, WORDING_MAX, "%d%%", draw_percent(t->have, t->size));
-    } else if (column == DOWNLOAD_RATE && loading) {
-        units_short(t->rate_down, out);
-    } else if (column == DOWNLOAD_LEFT && loading) {
-        wording_time_left(t->eta, out);
-    } else if (column == DOWNLOAD_PEERS && t->peers > 0) {
-        snprintf(out, WORDING_MAX, "%u", t->peers);
-    }
-    return out;
-}
-
-static void draw_download(struct ui *ui, const struct row_transfer *t,
-                          struct canvas *c, int y)
-{
-    struct columns k = columns_for(c->width);
-    char text[WORDING_MAX];
-    int i;
-
-    draw_name(c, k.x[DOWNLOAD_NAME], y, k.width[DOWNLOAD_NAME], ROLE_TEXT,
-              t->name);
-    draw_name(c, k.x[DOWNLOAD_GROUP], y, k.width[DOWNLOAD_GROUP], ROLE_TEXT,
-              t->group);
-    for (i = DOWNLOAD_SIZE; i < DOWNLOAD_STATUS; i++) {
-        columns_put(&k, c, y, i, ROLE_TEXT, figure(t, i, text));
-    }
-    if (k.width[DOWNLOAD_STRIP] > 0) {
-        piecemap_strip(c, k.x[DOWNLOAD_STRIP], y, k.width[DOWNLOAD_STRIP],
-                       model_pieces(&ui->model, t->group, t->name), t->have,
-                       t->size);
-    }
-    if (k.width[DOWNLOAD_STATUS] > 0) {
-        columns_put(&k, c, y, DOWNLOAD_STATUS, state_role(t),
-                    t->state == TRANSFER_LOADING ? _("loading")
-                                                 : short_state(t));
-    } else if (t->state != TRANSFER_LOADING) { /* in the place of a rate */
-        draw_right(c, k.x[DOWNLOAD_RATE] + k.width[DOWNLOAD_RATE], y, 9,
-                   state_role(t), short_state(t));
-    }
-}
 
 /* ---- Sharing ------------------------------------------------------------ */
 
 /* Who holds a file is known of the group in the main view; of others only who
  * is connected. */
-static void describe_holders(const struct ui *ui, const struct row_transfer *t,
-                             char *out, size_t size)
+static void draw_holders(const struct spot *s)
 {
-    const struct row_file *f = model_file(&ui->model, t->group, t->name);
+    const struct row_transfer *t = s->row;
+    const struct row_file *f = model_file(&s->ui->model, t->group, t->name);
 
-    out[0] = '\0';
     if (f != NULL) {
-        uint32_t holders = f->seeders;
-
         /* The tracker may not know of us yet. */
-        holders += holders == 0 && transfers_is_done(t) ? 1 : 0;
-        snprintf(out, size, ngettext("%u holds it", "%u hold it", holders),
-                 holders);
+        uint32_t n = f->seeders == 0 && transfers_is_done(t) ? 1 : f->seeders;
+
+        draw_format(s->c, s->x, s->y, s->width, ROLE_TEXT,
+                    ngettext("%u holds it", "%u hold it", n), n);
     } else if (t->peers > 0) {
-        snprintf(out, size, _("%u connected"), t->peers);
+        draw_format(s->c, s->x, s->y, s->width, ROLE_TEXT, _("%u connected"),
+                    t->peers);
     }
 }
 
-static void draw_shared(struct ui *ui, const struct row_transfer *t,
-                        struct canvas *c, int y)
+static void draw_rate_up(const struct spot *s)
 {
-    bool wide = c->width >= DOWNLOADS_WIDE;
-    int group_width = wide ? GROUP_WIDE : GROUP;
-    int holders = c->width < SHARING_HOLDERS ? 0 : wide ? 20 : 13;
-    int name = c->width - 30 - group_width - holders;
-    char text[WORDING_MAX], total[UNITS_TEXT];
-    int x = 2 + name + 2;
-
-    draw_name(c, 2, y, name, ROLE_TEXT, t->name);
-    draw_name(c, x, y, group_width, ROLE_TEXT, t->group);
-    x += group_width + 1;
-    if (holders > 0) {
-        describe_holders(ui, t, text, sizeof(text));
-        canvas_text(c, x, y, holders - 1, ROLE_TEXT, text);
-        x += holders;
-    }
-    if (t->rate_up > 0) {
-        canvas_sign(c, x, y, GLYPH_UP, ROLE_HAVE);
-        canvas_text(c, x + 2, y, 6, ROLE_TEXT, units_short(t->rate_up, text));
-    }
-    if (t->total_up > 0) {
-        snprintf(text, sizeof(text), _("given %s"),
-                 units_size(t->total_up, total));
-        draw_right(c, c->width, y, 16, ROLE_TEXT, text);
-    }
+    canvas_sign(s->c, s->x, s->y, GLYPH_UP, ROLE_HAVE);
+    canvas_text(s->c, s->x + 2, s->y, 6, ROLE_TEXT, s->text);
 }
+
+static void draw_given(const struct spot *s)
+{
+    char text[WORDING_MAX];
+
+    snprintf(text, sizeof(text), _("given %s"), s->text);
+    columns_put(s, ROLE_TEXT, text);
+}
+
+static const struct column sharing_columns[] = {
+    {"name", .look = {{2, COLUMNS_REST}, {2, COLUMNS_REST}}},
+    {"group", .look = {{2, 11}, {2, 16}}},
+    {"seeders", .look = {{1, 12}, {1, 19}}, draw_holders, .extra = true},
+    {"rate_up", .look = {{1, 9}, {1, 9}}, draw_rate_up, .quiet = true},
+    {"total_up", .look = {{0, 16, true}, {0, 16, true}}, draw_given,
+     .quiet = true},
+    {NULL},
+};
 
 /* ---- Who takes ---------------------------------------------------------- */
 
-static void draw_taker(const struct row_taker *k, struct canvas *c, int y)
+/* The file, and a bar of how much of it is there. */
+static void draw_taken(const struct spot *s)
 {
-    bool wide = c->width >= DOWNLOADS_WIDE;
-    int user = wide ? USER_WIDE : USER;
-    int tail = wide ? TAIL_WIDE : c->width >= DOWNLOADS_STRIP ? TAIL : 0;
-    int rest = c->width - 2 - user - 1 - 2 - 2 - 6 - tail;
-    int bar = rest * 20 / 47, x = 2;
-    char text[UNITS_TEXT];
+    const struct row_taker *k = s->row;
+    int bar = (s->width - 2) * 20 / 47;
 
-    draw_name(c, x, y, user, ROLE_TEXT, k->user);
-    x += user + 1;
-    draw_name(c, x, y, rest - bar, ROLE_TEXT, k->name);
-    x += rest - bar + 2;
-    draw_bar(c, x, y, bar, k->pieces, k->piece_count);
-    x += bar + 2;
-    canvas_sign(c, x, y, GLYPH_UP, ROLE_HAVE);
-    canvas_text(c, x + 2, y, 6, ROLE_TEXT, units_short(k->rate_up, text));
-    if (wide) {
-        draw_format(c, x + 9, y, 9, ROLE_TEXT, _("has %d%%"),
-                    draw_percent(k->pieces, k->piece_count));
-        draw_format(c, x + 20, y, 16, ROLE_TEXT, _("took %s"),
-                    units_size(k->total_up, text));
-    }
+    draw_name(s->c, s->x, s->y, s->width - 2 - bar, ROLE_TEXT, s->text);
+    draw_bar(s->c, s->x + s->width - bar, s->y, bar, k->pieces, k->piece_count);
 }
+
+static void draw_has(const struct spot *s)
+{
+    const struct row_taker *k = s->row;
+
+    draw_format(s->c, s->x, s->y, s->width, ROLE_TEXT, _("has %d%%"),
+                draw_percent(k->pieces, k->piece_count));
+}
+
+static void draw_took(const struct spot *s)
+{
+    draw_format(s->c, s->x, s->y, 16, ROLE_TEXT, _("took %s"), s->text);
+}
+
+static const struct column taker_columns[] = {
+    {"user", .look = {{2, 8}, {2, 14}}},
+    {"name", .look = {{1, COLUMNS_REST}, {1, COLUMNS_REST}}, draw_taken},
+    {"rate_up", .look = {{2, 6}, {2, 6}}, draw_rate_up},
+    {"pieces", .look = {{0, 0}, {3, 9}}, draw_has},
+    {"total_up", .look = {{0, 0}, {2, 20}}, draw_took},
+    {NULL},
+};
 
 /* ---- Lists -------------------------------------------------------------- */
 
@@ -368,17 +312,22 @@ static void draw_tight(struct ui *ui, struct canvas *c, int y, int pane,
     tables_draw_mark(ui, pane, c, y, row);
 }
 
-static void draw_row(struct ui *ui, struct canvas *c, int y, int pane,
-                     const void *row)
+static struct columns columns_for(int pane, int width)
 {
-    if (pane == TRANSFERS_DOWNLOADS) {
-        draw_download(ui, row, c, y);
-    } else if (pane == TRANSFERS_SHARING) {
-        draw_shared(ui, row, c, y);
-    } else {
-        draw_taker(row, c, y);
+    struct columns k = {ROWS_TRANSFERS, download_columns,
+                        .look = width >= DOWNLOADS_WIDE,
+                        .extras = width >= DOWNLOADS_STRIP};
+
+    if (pane == TRANSFERS_SHARING) {
+        k.all = sharing_columns;
+        k.extras = width >= SHARING_HOLDERS;
+    } else if (pane == TRANSFERS_TAKERS) {
+        k.kind = ROWS_TAKERS;
+        k.all = taker_columns;
+        width -= k.extras && k.look == 0 ? TAKERS_TAIL : 0;
     }
-    tables_draw_mark(ui, pane, c, y, row);
+    columns_place(&k, width);
+    return k;
 }
 
 /* What stands under the downloads when there is room. */
@@ -413,7 +362,7 @@ void transfers_draw(struct ui *ui, int pane, struct canvas *c)
     bool tight = v->layout < LAYOUT_NARROW;
     bool header = pane == TRANSFERS_DOWNLOADS && !tight;
     int count = v->table[pane].count, top = header ? 1 : 0, below = 0;
-    struct columns k = columns_for(c->width);
+    struct columns k = columns_for(pane, c->width);
     struct canvas rows;
 
     if (tables_has_focus(ui, pane)) {
@@ -429,7 +378,11 @@ void transfers_draw(struct ui *ui, int pane, struct canvas *c)
         below = count + 4 <= c->height ? 3 : 0;
     }
     rows = canvas_inside(c, 0, top, c->width, c->height - top - below);
-    tables_draw(ui, pane, &rows, tight ? draw_tight : draw_row);
+    if (tight) {
+        tables_draw(ui, pane, &rows, draw_tight);
+    } else {
+        columns_draw(&k, ui, pane, &rows);
+    }
     if (below > 0) {
         draw_note(v, c, c->height - 2);
     }
