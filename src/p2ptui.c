@@ -230,10 +230,10 @@ static bool has_file(const struct parts *p, const char *name)
 }
 
 /* Who never had an account here is led to one. Who logged out still has the
- * keys of it. */
+ * card of it. */
 static bool is_first_run(const struct parts *p)
 {
-    return !has_file(p, "session") && !has_file(p, "keys");
+    return !has_file(p, "account");
 }
 
 /* Who logged in last, or NULL. */

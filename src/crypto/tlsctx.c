@@ -17,6 +17,7 @@
 
 #include "crypto/cert.h"
 #include "crypto/cert_internal.h"
+#include "util/clock.h"
 #include "util/mem.h"
 
 /* In its ex_data an SSL holds a reference to the tlsctx it was made from. So a
@@ -37,6 +38,8 @@ struct tlsctx {
     SSL_CTX *ssl_ctx;
     tlsctx_find_cb find; /* PEER_SERVER only */
     void *find_arg;
+    tlsctx_key_cb ask; /* CONTROL_CLIENT only */
+    void *ask_arg;
 };
 
 enum {
@@ -173,6 +176,41 @@ struct tlsctx *tlsctx_new_tracker_client(void)
     /* No authority vouches for a tracker: the caller compares the pin. TLS
      * itself proves that the other side has the certificate's key. */
     SSL_CTX_set_verify(t->ssl_ctx, SSL_VERIFY_NONE, NULL);
+    return t;
+}
+
+/* In TLS 1.3 this comes after the other side has signed the handshake. */
+static int choose_key(SSL *ssl, void *arg)
+{
+    const struct tlsctx *t = arg;
+    struct cert *c = tlsctx_peer_cert(ssl);
+    uint8_t pin[CERT_PIN_SIZE];
+    const struct key *k;
+    bool ok;
+
+    if (c == NULL) {
+        return 1;
+    }
+    cert_pin(c, pin);
+    cert_free(c);
+    k = t->ask(t->ask_arg, pin);
+    if (k == NULL) {
+        return 1;
+    }
+    c = cert_make_member(k, clock_wall());
+    ok = SSL_use_certificate(ssl, cert_handle(c)) == 1 &&
+         SSL_use_PrivateKey(ssl, key_handle(k)) == 1;
+    cert_free(c);
+    return ok;
+}
+
+struct tlsctx *tlsctx_new_tracker_asking(tlsctx_key_cb ask, void *arg)
+{
+    struct tlsctx *t = tlsctx_new_tracker_client();
+
+    t->ask = ask;
+    t->ask_arg = arg;
+    SSL_CTX_set_cert_cb(t->ssl_ctx, choose_key, t);
     return t;
 }
 

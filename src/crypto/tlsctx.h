@@ -28,6 +28,10 @@ struct ssl_st; /* OpenSSL's SSL */
 struct tlsctx *tlsctx_new_tracker_server(const struct key *k,
                                          const struct cert *c);
 struct tlsctx *tlsctx_new_tracker_client(void);
+/* The same that asks which key to show (borrowed; NULL: none) when the tracker
+ * has proved its pin: who answers in its place does not learn who called. */
+typedef const struct key *(*tlsctx_key_cb)(void *arg, const uint8_t pin[32]);
+struct tlsctx *tlsctx_new_tracker_asking(tlsctx_key_cb ask, void *arg);
 /* The same for somebody whose account has this key: that is the login. */
 struct tlsctx *tlsctx_new_tracker_user(const struct key *k,
                                        const struct cert *c);

@@ -12,6 +12,7 @@
 #include "engine/command/accountcmd.h"
 #include "engine/core/announce.h"
 #include "engine/core/core.h"
+#include "engine/core/login.h"
 #include "engine/store/disk.h"
 #include "engine/command/downloadcmd.h"
 #include "engine/core/filelist.h"
@@ -84,6 +85,9 @@ static void do_cancel(struct core *c, const struct command *command)
 static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
                                                   const struct command *) = {
     [COMMAND_CREATE_USER] = accountcmd_create,
+    [COMMAND_MAKE_PASSWORD] = accountcmd_make_password,
+    [COMMAND_NOTE] = accountcmd_note,
+    [COMMAND_SESSIONS] = accountcmd_sessions,
     [COMMAND_LOGIN] = accountcmd_login,
     [COMMAND_LOGOUT] = accountcmd_logout,
     [COMMAND_WHOAMI] = accountcmd_whoami,
@@ -223,13 +227,15 @@ static void on_new_pin(void *arg, const char *address, const char *pin_hex)
                 address, pin_hex);
 }
 
-static void on_login_end(void *arg, const char *why)
+static void on_account(void *arg, const struct uplink *u, enum uplink_news news,
+                       int64_t since)
 {
     struct engine *e = arg;
 
-    core_notice(&e->core, NOTICE_WARNING, NULL, NULL,
-                _("The login has ended (%s); log in again with 'login USER'"),
-                why);
+    trackernews_account(e->news, u, news, since);
+    if (news == UPLINK_OUTDATED) {
+        e->core.on_user_change(&e->core);
+    }
 }
 
 static void on_login(void *arg, size_t n)
@@ -245,7 +251,7 @@ static const struct session_ops engine_session_ops = {
     .on_state = on_session_state,
     .on_push = on_push,
     .on_new_pin = on_new_pin,
-    .on_login_end = on_login_end,
+    .on_account = on_account,
     .on_login = on_login,
 };
 
@@ -524,6 +530,7 @@ static void start_stop(struct engine *e, uint64_t request)
     if (e->core.session != NULL) {
         session_stop(e->core.session); /* who waits for an answer is told */
     }
+    login_cancel_all(&e->core);
     trackercmd_stop(e->core.trackers);
     sharecmd_cancel_all(&e->core);
     transfer_shut_down_all(&e->core);

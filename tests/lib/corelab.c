@@ -12,11 +12,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "crypto/sha256.h"
+#include "engine/tracker/identity.h"
 #include "engine/tracker/profile.h"
 #include "lib/sample.h"
 #include "msgq/event.h"
 #include "msgq/link.h"
 #include "net/loop.h"
+#include "util/clock.h"
 #include "util/map.h"
 #include "util/mem.h"
 
@@ -79,9 +82,48 @@ bool session_is_logged_in(const struct session *s)
     return s->lab->is_logged_in;
 }
 
-void session_set_logged_in(struct session *s, bool logged_in)
+void session_renew(struct session *s)
 {
-    s->lab->is_logged_in = logged_in;
+    s->lab->is_logged_in = profile_user(s->lab->core.profile) != NULL;
+}
+
+void session_call_to(struct session *s, const char *pin, const char *method,
+                     json_t *params, session_answer_cb cb, void *arg)
+{
+    assert_string_equal(pin, CORELAB_PIN);
+    session_call(s, method, params, cb, arg);
+}
+
+void session_call_as(struct session *s, const char *pin, const struct key *key,
+                     const char *method, json_t *params, session_answer_cb cb,
+                     void *arg)
+{
+    assert_non_null(key);
+    session_call_to(s, pin, method, params, cb, arg);
+}
+
+bool session_is_in_at(const struct session *s, const char *pin)
+{
+    return s->lab->is_logged_in && strcmp(pin, CORELAB_PIN) == 0;
+}
+
+const char *session_address_at(const struct session *s, const char *pin)
+{
+    (void)pin;
+    return session_tracker(s);
+}
+
+const char *session_refusal_at(const struct session *s, const char *pin)
+{
+    (void)s;
+    (void)pin;
+    return NULL;
+}
+
+int64_t session_time(const struct session *s)
+{
+    (void)s;
+    return clock_wall();
 }
 
 int session_save_trackers(const struct session *s, bool all, struct err *e)
@@ -107,7 +149,7 @@ const char *session_problem(const struct session *s)
 const char *session_pin(const struct session *s)
 {
     (void)s;
-    return NULL;
+    return CORELAB_PIN;
 }
 
 char *session_wrong_clock(const struct session *s, int64_t most)
@@ -163,6 +205,21 @@ static void on_timer(void *arg)
     (void)arg;
 }
 
+/* With the keys of person_new(name), and no password. */
+static void log_in(struct profile *p, const char *name)
+{
+    struct identity *i = identity_new();
+    struct deposit *d = identity_place(i, CORELAB_PIN);
+    uint8_t seed[ACCOUNT_SEED];
+
+    sha256_digest(name, strlen(name), seed);
+    memcpy(d->card.name, name, strlen(name) + 1);
+    deposit_sign(d, seed, 1);
+    deposit_settle(d, d);
+    identity_derive_keys(i, seed, 1);
+    assert_int_equal(profile_set_identity(p, i, NULL), 0);
+}
+
 void corelab_init(struct corelab *l)
 {
     struct core *c = &l->core;
@@ -175,8 +232,7 @@ void corelab_init(struct corelab *l)
     c->session = mem_calloc(1, sizeof *c->session);
     c->session->lab = l;
     assert_int_equal(profile_open(l->directory, &c->profile, NULL), 0);
-    assert_int_equal(
-        profile_set_login(c->profile, "anna", "user-1", "token", NULL), 0);
+    log_in(c->profile, "anna");
     c->state_dir = l->directory;
     c->groups = map_new();
     c->transfers = map_new();

@@ -12,6 +12,9 @@
 #include "engine/core/core.h"
 #include "engine/tracker/session.h"
 
+#define CORELAB_PIN \
+    "1111111111111111111111111111111111111111111111111111111111111111"
+
 enum { CORELAB_CALLS = 16, CORELAB_REQUESTS = 64 };
 
 struct corelab_call {

@@ -6,129 +6,85 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
+#include "crypto/random.h"
 #include "engine/core/core.h"
+#include "engine/core/group.h"
+#include "engine/core/login.h"
+#include "engine/tracker/identity.h"
 #include "engine/tracker/profile.h"
 #include "engine/server/server.h"
 #include "engine/tracker/session.h"
 #include "util/err.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
-#include "util/text.h"
 
 enum {
-    ACCOUNT_PASSWORD_MIN = 8,    /* bytes; the tracker refuses shorter ones */
-    ACCOUNT_PASSWORD_MAX = 1024, /* bytes */
+    ACCOUNT_WORD = 5,            /* letters of a made-up word */
+    ACCOUNT_WORD_ASKED = 3,      /* words before the one that is typed */
+    ACCOUNT_SESSIONS_MAX = 1024, /* that a tracker is believed */
 };
 
-/* A login under way; the password is needed once more after creating. */
-struct login {
+/* An answer that waits for the groups. */
+struct account_answer {
     struct core *core;
-    uint64_t request;
-    char *user;
-    char *password;
+    struct event *reply;
+    enum command_kind kind;
 };
 
-static void login_free(struct login *l)
+static struct account_answer *answer_new(struct core *c,
+                                         const struct command *command)
 {
-    free(l->user);
-    mem_free_secret(l->password);
-    free(l);
+    struct account_answer *a = mem_calloc(1, sizeof *a);
+
+    a->core = c;
+    a->kind = command->kind;
+    a->reply = event_new(EVENT_REPLY);
+    a->reply->request = command->request;
+    return a;
 }
 
-static bool refuse_bad_user(struct core *c, const struct command *command)
+static void send_answer(void *arg)
 {
-    size_t length;
+    struct account_answer *a = arg;
+    const char *user = profile_user(a->core->profile);
+    size_t count = map_count(a->core->groups);
 
-    if (command->user == NULL || !text_is_name(command->user)) {
-        core_reply(c, command->request, P2P_EINVAL,
-                   _("a user name has 1 to 64 bytes of text, without control "
-                     "or invisible characters and without blanks at its "
-                     "ends"));
-        return true;
+    if (a->kind == COMMAND_PASSWD) {
+        a->reply->text =
+            mem_strdup(_("Done. All other computers must log in again."));
+    } else if (a->kind == COMMAND_LOGIN && user != NULL) {
+        a->reply->text =
+            mem_printf(ngettext("Welcome back, %s. %zu group.",
+                                "Welcome back, %s. %zu groups.", count),
+                       user, count);
     }
-    length = command->secret != NULL ? strlen(command->secret) : 0;
-    if (length < ACCOUNT_PASSWORD_MIN || length > ACCOUNT_PASSWORD_MAX) {
-        core_reply(c, command->request, P2P_EINVAL,
-                   _("a password has 8 to 1024 bytes"));
-        return true;
-    }
-    return false;
+    core_post(a->core, a->reply);
+    free(a);
 }
 
-static void on_login(void *arg, int code, const char *text, json_t *result)
+static void on_done(void *arg, int code, const char *text, struct rows *fields)
 {
-    struct login *l = arg;
-    struct core *c = l->core;
-    const char *token = json_string_value(json_object_get(result, "token"));
-    const char *id = json_string_value(json_object_get(result, "user_id"));
-    struct err e = {0};
+    struct account_answer *a = arg;
 
-    if (code == 0 && (token == NULL || id == NULL)) {
-        code = P2P_EPROTO;
-        text = _("the tracker's answer to the login was not complete");
-    }
-    if (code == 0) {
-        if (profile_user_id(c->profile) != NULL &&
-            strcmp(profile_user_id(c->profile), id) != 0) {
-            c->on_user_change(c);
-        }
-        code = profile_set_login(c->profile, l->user, id, token, &e);
-        text = e.text;
-    }
-    if (code == 0) {
-        code = session_save_trackers(c->session, true, &e);
-        text = e.text;
-    }
-    if (code == 0) {
-        session_set_logged_in(c->session, true);
-    }
-    core_reply(c, l->request, code, text);
-    login_free(l);
-}
-
-static void start_login(struct login *l)
-{
-    session_call(
-        l->core->session, "account.login",
-        json_pack("{s:s,s:s}", "user", l->user, "password", l->password),
-        on_login, l);
-}
-
-static void on_created(void *arg, int code, const char *text, json_t *result)
-{
-    struct login *l = arg;
-
-    (void)result;
     if (code != 0) {
-        core_reply(l->core, l->request, code, text);
-        login_free(l);
+        core_reply(a->core, a->reply->request, code, text);
+        event_free(a->reply);
+        free(a);
         return;
     }
-    start_login(l);
-}
-
-static struct login *login_new(struct core *c, const struct command *command)
-{
-    struct login *l = mem_calloc(1, sizeof *l);
-
-    l->core = c;
-    l->request = command->request;
-    l->user = mem_strdup(command->user);
-    l->password = mem_strdup(command->secret);
-    return l;
+    if (a->kind != COMMAND_LOGIN) {
+        a->reply->rows = *fields;
+        rows_init(fields, ROWS_NONE);
+    }
+    send_answer(a);
 }
 
 void accountcmd_create(struct core *c, const struct command *command)
 {
-    if (refuse_bad_user(c, command) ||
-        core_refuse_without_tracker(c, command->request)) {
-        return;
-    }
-    session_write(c->session, "account.create",
-                  json_pack("{s:s,s:s}", "user", command->user, "password",
-                            command->secret),
-                  on_created, login_new(c, command));
+    login_create(c, command, on_done, answer_new(c, command));
 }
 
 void accountcmd_login(struct core *c, const struct command *command)
@@ -138,45 +94,96 @@ void accountcmd_login(struct core *c, const struct command *command)
                    _("login needs a user name and a password"));
         return;
     }
-    if (core_refuse_without_tracker(c, command->request)) {
-        return;
-    }
-    start_login(login_new(c, command));
+    login_enter(c, command, on_done, answer_new(c, command));
 }
 
-static void on_logout(void *arg, int code, const char *text, json_t *result)
+void accountcmd_passwd(struct core *c, const struct command *command)
+{
+    login_passwd(c, command, on_done, answer_new(c, command));
+}
+
+void accountcmd_make_password(struct core *c, const struct command *command)
+{
+    uint8_t random[WORDS_COUNT * 2];
+    char words[WORDS_SIZE];
+    struct rows rows;
+
+    random_fill(random, sizeof random);
+    words_make(random, words);
+    rows_init(&rows, ROWS_FIELDS);
+    core_add_field(&rows, "password", _("Password"), words);
+    core_reply_rows(c, command->request, &rows);
+    mem_wipe(random, sizeof random);
+    mem_wipe(words, sizeof words);
+}
+
+static bool is_asked_word(const char *note, const char *typed)
+{
+    const char *word = note + (size_t)ACCOUNT_WORD_ASKED * (ACCOUNT_WORD + 1);
+
+    typed += strspn(typed, " ");
+    return strncasecmp(typed, word, ACCOUNT_WORD) == 0 &&
+           typed[ACCOUNT_WORD + strspn(typed + ACCOUNT_WORD, " ")] == '\0';
+}
+
+void accountcmd_note(struct core *c, const struct command *command)
+{
+    const char *note = profile_note(c->profile);
+    struct err e = {0};
+    struct rows rows;
+
+    if (note == NULL) {
+        core_reply(c, command->request, P2P_ENOENT,
+                   _("This computer keeps no copy of a password."));
+    } else if (command->text == NULL) {
+        rows_init(&rows, ROWS_FIELDS);
+        login_add_note(c, note, profile_identity(c->profile)->note_is_spare,
+                       &rows);
+        core_reply_rows(c, command->request, &rows);
+    } else if (!is_asked_word(note, command->text)) {
+        core_reply(c, command->request, P2P_EVERIFY,
+                   _("That is not the fourth word. Look at your note again."));
+    } else if (profile_drop_note(c->profile, &e) < 0) {
+        core_reply(c, command->request, e.code, e.text);
+    } else {
+        core_post_session(c);
+        core_reply(c, command->request, 0, NULL);
+    }
+}
+
+static void on_sessions(void *arg, int code, const char *text, json_t *result)
 {
     struct core_request *r = arg;
+    json_t *list = json_object_get(result, "sessions");
+    struct rows rows;
 
-    (void)result;
-    /* Here it ends in any case. ENOTLOGIN: it had ended there before. */
-    if (code != 0 && code != P2P_ENOTLOGIN) {
-        core_notice(r->core, NOTICE_WARNING, NULL, NULL,
-                    _("logged out on this computer only, the tracker was not "
-                      "told: %s"),
-                    text);
+    rows_init(&rows, ROWS_SESSIONS);
+    for (size_t i = 0; i < json_array_size(list) && i < ACCOUNT_SESSIONS_MAX;
+         i++) {
+        json_t *one = json_array_get(list, i);
+        struct row_session *row;
+
+        if (json_is_string(json_object_get(one, "address"))) {
+            row = rows_add(&rows);
+            row->address = core_json_text(one, "address");
+            row->since = core_json_integer(one, "since");
+            row->is_own = json_is_true(json_object_get(one, "own"));
+        }
     }
-    r->core->on_user_change(r->core);
-    profile_clear_login(r->core->profile);
-    session_set_logged_in(r->core->session, false);
-    core_reply(r->core, r->request, 0, NULL);
+    if (code == 0) {
+        core_reply_rows(r->core, r->request, &rows);
+    } else {
+        core_reply(r->core, r->request, code, text);
+    }
     core_request_free(r);
 }
 
-void accountcmd_logout(struct core *c, const struct command *command)
+void accountcmd_sessions(struct core *c, const struct command *command)
 {
-    if (profile_user(c->profile) == NULL) {
-        core_reply(c, command->request, P2P_ENOTLOGIN, _("not logged in"));
-        return;
+    if (!core_refuse_without_tracker(c, command->request)) {
+        session_call(c->session, "account.sessions", NULL, on_sessions,
+                     core_request_new(c, command));
     }
-    if (c->session == NULL) {
-        c->on_user_change(c);
-        profile_clear_login(c->profile);
-        core_reply(c, command->request, 0, NULL);
-        return;
-    }
-    session_call(c->session, "account.logout", NULL, on_logout,
-                 core_request_new(c, command));
 }
 
 static void reply_whoami(struct core *c, uint64_t request)
@@ -249,20 +256,27 @@ void accountcmd_whoami(struct core *c, const struct command *command)
     reply_when_known(c, command->request, reply_whoami);
 }
 
-void accountcmd_passwd(struct core *c, const struct command *command)
+static void reply_logout(struct core *c, uint64_t request)
 {
-    size_t length = command->secret2 != NULL ? strlen(command->secret2) : 0;
+    core_post_session(c);
+    core_reply(c, request, 0, NULL);
+}
 
-    if (command->secret == NULL || length < ACCOUNT_PASSWORD_MIN ||
-        length > ACCOUNT_PASSWORD_MAX) {
-        core_reply(c, command->request, P2P_EINVAL,
-                   _("a password has 8 to 1024 bytes"));
-        return;
+void accountcmd_logout(struct core *c, const struct command *command)
+{
+    struct err e = {0};
+
+    if (profile_user(c->profile) == NULL) {
+        core_reply(c, command->request, P2P_ENOTLOGIN, _("not logged in"));
+    } else if (c->logins != NULL) {
+        core_reply(c, command->request, P2P_EBUSY, NULL);
+    } else if (profile_log_out(c->profile, &e) < 0) {
+        core_reply(c, command->request, e.code, e.text);
+    } else {
+        if (c->session != NULL) {
+            session_renew(c->session);
+        }
+        c->on_user_change(c);
+        reply_when_known(c, command->request, reply_logout);
     }
-    if (core_refuse_without_tracker(c, command->request)) {
-        return;
-    }
-    core_call_plain(c, command->request, "account.passwd",
-                    json_pack("{s:s,s:s}", "old", command->secret, "new",
-                              command->secret2));
 }

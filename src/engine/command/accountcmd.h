@@ -11,5 +11,8 @@ void accountcmd_login(struct core *c, const struct command *command);
 void accountcmd_logout(struct core *c, const struct command *command);
 void accountcmd_whoami(struct core *c, const struct command *command);
 void accountcmd_passwd(struct core *c, const struct command *command);
+void accountcmd_make_password(struct core *c, const struct command *command);
+void accountcmd_note(struct core *c, const struct command *command);
+void accountcmd_sessions(struct core *c, const struct command *command);
 
 #endif /* P2P_ENGINE_ACCOUNTCMD_H */

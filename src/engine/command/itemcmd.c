@@ -568,7 +568,6 @@ static void on_group_to_export(void *arg, int code, const char *text,
     struct core_request *r = arg;
     char *cert = NULL, *root = NULL, *pem = NULL;
     struct err e = {0};
-    struct key *key;
 
     (void)g;
     if (code == 0) {
@@ -576,9 +575,7 @@ static void on_group_to_export(void *arg, int code, const char *text,
         text = _(err_text(code));
     }
     if (code == 0) {
-        code = profile_key(r->core->profile, &key, &e);
-        pem = code == 0 ? key_to_pem(key) : NULL;
-        text = e.text;
+        pem = key_to_pem(profile_key(r->core->profile));
     }
     if (code == 0) {
         code = fd_make_dirs(r->path);

@@ -12,8 +12,10 @@
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
 #include "net/loop.h"
+#include "trust/invitation.h"
 #include "util/contact.h"
 #include "util/err.h"
+#include "util/hex.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -38,12 +40,26 @@ struct question {
     void (*finish)(struct question *q);
 };
 
+/* Somebody waits for the tracker of a line. */
+struct reach {
+    LIST_ENTRY(reach) link;
+    struct core *core;
+    struct contact places[INVITATION_HOSTS];
+    bool is_new[INVITATION_HOSTS]; /* in the list */
+    int count;
+    char half[2 * INVITATION_HALF + 1];
+    struct timer *end;
+    trackercmd_reach_cb cb;
+    void *arg;
+};
+
 struct trackers {
     struct core *core;
     struct contact named[CONTACT_LIST_MAX];
     size_t named_count;
     struct map *known; /* "host:port" -> struct known */
     TAILQ_HEAD(, question) questions;
+    LIST_HEAD(, reach) reaches;
     bool is_watched;
     unsigned pending;    /* figures that are asked for, by the watching */
     struct timer *again; /* the next look; runs while watched */
@@ -427,7 +443,7 @@ static void finish_use(struct question *q)
     } else {
         session_use(c->session, n);
         rv = session_save_trackers(c->session, false, &e);
-        if (profile_token(c->profile) != NULL && !uplink_is_logged_in(u)) {
+        if (profile_user(c->profile) != NULL && !uplink_is_logged_in(u)) {
             core_notice(c, NOTICE_WARNING, NULL, uplink_address(u),
                         _("You are not logged in at %s: use 'login USER'"),
                         uplink_address(u));
@@ -506,6 +522,117 @@ void trackercmd_cert(struct core *c, const struct command *command)
     }
 }
 
+/* ---- The tracker of a line ----------------------------------------------- */
+
+/* Its place in the list, under whatever address; else session_count(). */
+static size_t find_reached(const struct reach *r)
+{
+    const struct session *s = r->core->session;
+
+    for (size_t i = 0; i < session_count(s); i++) {
+        size_t n = (session_primary(s) + i) % session_count(s);
+        const struct uplink *u = session_uplink(s, n);
+
+        if (uplink_is_ready(u) &&
+            strncmp(uplink_pin(u), r->half, strlen(r->half)) == 0) {
+            return n;
+        }
+    }
+    return session_count(s);
+}
+
+/* P2P_EAGAIN while an address may still answer. */
+static int reach_outcome(const struct reach *r)
+{
+    const struct session *s = r->core->session;
+    int code = P2P_ENOTRACKER;
+
+    if (find_reached(r) < session_count(s)) {
+        return 0;
+    }
+    for (int i = 0; i < r->count; i++) {
+        size_t n = session_find(s, &r->places[i]);
+        const struct uplink *u =
+            n < session_count(s) ? session_uplink(s, n) : NULL;
+
+        if (u != NULL && !is_clear(u)) {
+            return P2P_EAGAIN;
+        }
+        if (u != NULL &&
+            (uplink_is_ready(u) || uplink_problem_code(u) == P2P_EPIN)) {
+            code = P2P_EPIN;
+        }
+    }
+    return code;
+}
+
+static void reach_end(struct reach *r, int code, const char *text)
+{
+    LIST_REMOVE(r, link);
+    timer_free(r->end);
+    r->cb(r->arg, code, text);
+    free(r);
+}
+
+static void on_reach_end(void *arg)
+{
+    struct reach *r = arg;
+    struct session *s = r->core->session;
+    int code = reach_outcome(r);
+    struct err e = {0};
+
+    if (code == 0) {
+        session_use(s, find_reached(r));
+        reach_end(r, 0, NULL);
+        return;
+    }
+    for (int i = 0; i < r->count; i++) {
+        size_t n = session_find(s, &r->places[i]);
+
+        if (r->is_new[i] && n < session_count(s)) {
+            session_remove(s, n, NULL); /* the last one stays */
+        }
+    }
+    if (code == P2P_EPIN) {
+        err_set(&e, code,
+                _("What answers at %s is not what your invitation means. "
+                  "Nothing was sent. Tell the friend who sent it."),
+                r->places[0].host);
+    } else {
+        err_set(&e, P2P_ENOTRACKER, _("%s does not answer."),
+                r->places[0].host);
+    }
+    reach_end(r, e.code, e.text);
+}
+
+void trackercmd_reach(struct core *c, const struct invitation *line,
+                      trackercmd_reach_cb cb, void *arg)
+{
+    struct reach *r = mem_calloc(1, sizeof *r);
+
+    *r = (struct reach){
+        .core = c, .count = line->tracker_count, .cb = cb, .arg = arg};
+    hex_encode(line->pin, sizeof line->pin, r->half);
+    if (c->session == NULL) {
+        c->on_first_tracker(c, &line->trackers[0]);
+    }
+    for (int i = 0; i < r->count; i++) {
+        size_t n;
+
+        r->places[i] = line->trackers[i];
+        r->is_new[i] = find_reached(r) == session_count(c->session) &&
+                       session_add(c->session, &r->places[i], NULL) == 0;
+        n = session_find(c->session, &r->places[i]);
+        if (n < session_count(c->session)) {
+            session_expect(c->session, n, line->pin);
+        }
+    }
+    r->end = timer_new(c->loop, on_reach_end, r);
+    timer_start(r->end,
+                reach_outcome(r) == P2P_EAGAIN ? TRACKERCMD_REACH_MS : 0);
+    LIST_INSERT_HEAD(&c->trackers->reaches, r, link);
+}
+
 /* ---- Watching ------------------------------------------------------------ */
 
 static void look(struct trackers *t)
@@ -559,7 +686,14 @@ struct trackers *trackercmd_new(struct core *c, const struct contact *named,
 void trackercmd_update(struct trackers *t)
 {
     struct question *q, *next;
+    struct reach *r;
 
+    LIST_FOREACH(r, &t->reaches, link)
+    {
+        if (reach_outcome(r) != P2P_EAGAIN) {
+            timer_start(r->end, 0); /* the list is not changed from here */
+        }
+    }
     for (q = TAILQ_FIRST(&t->questions); q != NULL; q = next) {
         next = TAILQ_NEXT(q, link);
         if (advance(q)) {
@@ -575,6 +709,10 @@ void trackercmd_stop(struct trackers *t)
 
     timer_stop(t->again);
     t->is_watched = false;
+    while (!LIST_EMPTY(&t->reaches)) {
+        reach_end(LIST_FIRST(&t->reaches), P2P_ECANCELED,
+                  _(err_text(P2P_ECANCELED)));
+    }
     while (q != NULL) {
         core_reply(t->core, q->request, P2P_ECANCELED, NULL);
         question_free(q);

@@ -10,10 +10,12 @@
 struct core;
 struct command;
 struct contact;
+struct invitation;
 struct trackers;
 
 enum {
     TRACKERCMD_SETTLE_MS = 2000, /* for answers right after the start */
+    TRACKERCMD_REACH_MS = 20000, /* for the tracker of a line */
     TRACKERCMD_WATCH_MS = 2000,  /* between looks while a screen watches */
 };
 
@@ -28,6 +30,12 @@ void trackercmd_update(struct trackers *t);
 
 /* No answers are waited for any more: who asked is told so. */
 void trackercmd_stop(struct trackers *t);
+
+/* Connect to the tracker of a line and make it the primary; nothing is stored.
+ * `cb` comes exactly once, never inside the call. */
+typedef void (*trackercmd_reach_cb)(void *arg, int code, const char *text);
+void trackercmd_reach(struct core *c, const struct invitation *line,
+                      trackercmd_reach_cb cb, void *arg);
 
 void trackercmd_list(struct core *c, const struct command *command);
 void trackercmd_add(struct core *c, const struct command *command);

@@ -188,6 +188,7 @@ void core_post_session(struct core *c)
     }
     s->user = mem_strdup(profile_user(c->profile));
     s->logged_in = s->user != NULL;
+    s->has_note = profile_note(c->profile) != NULL;
     core_post(c, e);
 }
 

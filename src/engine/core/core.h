@@ -15,6 +15,7 @@
 #include "msgq/event.h"
 
 struct link;
+struct login;
 struct loop;
 struct wake;
 struct timer;
@@ -59,6 +60,7 @@ struct core {
     struct reversal *reversal;
     struct mirrors *mirrors;
     struct undo *undo;
+    struct login *logins;      /* the one under way, then those that wait */
     struct trackers *trackers; /* what is known of each, and who waits */
     char *state_dir;
     char *download_dir; /* where downloads go that name no place */

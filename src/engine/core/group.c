@@ -107,8 +107,8 @@ static int adopt(struct group *g, const char *cert_pem, const char *root_pem,
 {
     struct cert *cert = NULL, *root = NULL;
     struct tlsctx *tls = NULL;
-    struct key *key;
-    int rv = profile_key(g->core->profile, &key, e);
+    const struct key *key = profile_key(g->core->profile);
+    int rv = key != NULL ? 0 : err_set(e, P2P_ENOTLOGIN, "not logged in");
 
     if (rv == 0) {
         rv = cert_from_pem(cert_pem, &cert, e);
@@ -239,14 +239,14 @@ static void ask_certificate(struct group *g)
 {
     struct core *c = g->core;
     struct err e = {0};
-    struct key *key;
+    const struct key *key = profile_key(c->profile);
     char *request;
     int rv;
 
     if (g->is_asking || c->session == NULL) {
         return;
     }
-    rv = profile_key(c->profile, &key, &e);
+    rv = key != NULL ? 0 : err_set(&e, P2P_ENOTLOGIN, "not logged in");
     if (rv < 0) {
         tell_waiters(g, rv, e.text);
         return;

@@ -5,16 +5,20 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 #include "engine/core/core.h"
+#include "engine/tracker/identity.h"
+#include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
+#include "engine/tracker/trackertext.h"
 #include "engine/tracker/uplink.h"
 #include "util/contact.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
 
-enum { CLOCK_WRONG = 1800 /* seconds; an hour is the most that still works */ };
+enum { CLOCK_WRONG = 1800 /* seconds; times that are shown would mislead */ };
 
 /* What is known of a tracker since it came into the list. */
 struct seen {
@@ -102,16 +106,19 @@ static void look(struct trackernews *n, const struct uplink *u)
 {
     struct seen *s = find_or_add(n, uplink_address(u));
     bool is_ready = uplink_is_ready(u);
-    bool is_doubtful = uplink_problem_code(u) == P2P_EPIN;
+    bool is_doubtful =
+        uplink_problem_code(u) == P2P_EPIN && uplink_known_pin(u) != NULL;
 
-    if (s == NULL) {
+    if (s == NULL || uplink_is_renewing(u)) {
         return;
     }
     if (is_doubtful && !s->is_doubtful) {
-        core_notice(n->core, NOTICE_ERROR, NULL, uplink_address(u),
-                    _("Tracker %s shows another certificate than before and "
-                      "is not used"),
-                    uplink_address(u));
+        core_warn(n->core, "other_tracker", NULL,
+                  _("What answers at %s is not the tracker you know. It was "
+                    "set up anew, or somebody has taken its place. It learned "
+                    "nothing about you. Loading from friends goes on. Ask "
+                    "whoever runs it for its new line."),
+                  uplink_address(u));
     } else if (s->is_ready && !is_ready) {
         tell_loss(n, u);
     } else if (s->is_lost && is_ready) {
@@ -134,6 +141,47 @@ void trackernews_update(struct trackernews *n)
     forget_removed(n);
     for (i = 0; i < session_count(s); i++) {
         look(n, session_uplink(s, i));
+    }
+}
+
+static void tell_outdated(struct core *c, time_t since)
+{
+    char date[32] = "?", hour[16] = "?";
+    struct tm tm;
+
+    if (since > 0 && localtime_r(&since, &tm) != NULL) {
+        strftime(date, sizeof date, "%Y-%m-%d", &tm);
+        strftime(hour, sizeof hour, "%H:%M", &tm);
+    }
+    core_notice(
+        c, NOTICE_WARNING, NULL, NULL,
+        _("Your password was changed on %s at %s. Log in with the new one. Was "
+          "it not you? Somebody knows it: tell the owners of your groups."),
+        date, hour);
+}
+
+void trackernews_account(struct trackernews *n, const struct uplink *u,
+                         enum uplink_news news, int64_t since)
+{
+    struct core *c = n->core;
+    const char *address = uplink_address(u);
+    char text[ERR_TEXT_MAX];
+
+    if (news == UPLINK_OUTDATED) {
+        tell_outdated(c, (time_t)since);
+    } else if (news == UPLINK_REFUSED) {
+        core_notice(c, NOTICE_WARNING, NULL, address,
+                    _("%s does not let you in. It says: %s"), address,
+                    trackertext(uplink_refusal(u), text, sizeof text));
+    } else if (profile_deposit(c->profile, uplink_pin(u))->password.is_there) {
+        core_notice(c, NOTICE_INFO, NULL, address,
+                    _("%s had lost your account, and has it again."), address);
+    } else {
+        core_notice(c, NOTICE_WARNING, NULL, address,
+                    _("%s had lost your account, and has it again, but not "
+                      "your password. Set it with 'passwd': type the spare "
+                      "password as the old one."),
+                    address);
     }
 }
 

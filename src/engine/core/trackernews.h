@@ -6,6 +6,8 @@
 #ifndef P2P_ENGINE_TRACKERNEWS_H
 #define P2P_ENGINE_TRACKERNEWS_H
 
+#include "engine/tracker/uplink.h"
+
 struct core;
 struct trackernews;
 
@@ -14,5 +16,9 @@ void trackernews_free(struct trackernews *n);
 
 /* The session's state has changed: compare it with the last look. */
 void trackernews_update(struct trackernews *n);
+
+/* What a tracker says of the account. */
+void trackernews_account(struct trackernews *n, const struct uplink *u,
+                         enum uplink_news news, int64_t since);
 
 #endif /* P2P_ENGINE_TRACKERNEWS_H */

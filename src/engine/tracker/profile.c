@@ -13,6 +13,7 @@
 #include "crypto/cert.h"
 #include "crypto/sha256.h"
 #include "engine/tracker/denials.h"
+#include "engine/tracker/identity.h"
 #include "util/buf.h"
 #include "util/conf.h"
 #include "util/contact.h"
@@ -32,8 +33,7 @@ enum {
 struct profile {
     char *dir;
     int lock;
-    char *user, *user_id, *token;
-    struct key *key; /* of user_id; loaded when first asked for */
+    struct identity *identity; /* or NULL */
     struct contact *pins;
     size_t pin_count;
 };
@@ -43,7 +43,7 @@ static char *path_of(const struct profile *p, const char *name)
     return mem_printf("%s/%s", p->dir, name);
 }
 
-/* A loose state directory would show tokens and keys to other users. */
+/* A loose state directory would show the keys to other users. */
 static int check_private(const char *dir, struct err *e)
 {
     struct stat st;
@@ -79,27 +79,44 @@ static char *name_line(const char *key, const char *name)
     return line;
 }
 
-static void load_session(struct profile *p)
+static bool has_file(const struct profile *p, const char *name)
 {
-    struct conf *c = NULL;
-    char *path = path_of(p, "session");
-    struct err e = {0};
-    int rv;
+    char *path = path_of(p, name);
+    bool is_there = access(path, F_OK) == 0;
 
-    rv = conf_load(path, &c, &e);
+    free(path);
+    return is_there;
+}
+
+/* A damaged file is not written over: it may hold the only copy of a password.
+ */
+static int load_identity(struct profile *p, struct err *e)
+{
+    char *path = path_of(p, "account");
+    uint8_t *text = NULL;
+    int rv = fd_read_file(path, IDENTITY_TEXT_MAX, &text, NULL);
+
     if (rv == 0) {
-        p->user = mem_strdup(conf_get(c, "user"));
-        p->user_id = mem_strdup(conf_get(c, "user_id"));
-        p->token = mem_strdup(conf_get(c, "token"));
-        if (p->user == NULL || p->user_id == NULL || p->token == NULL) {
-            log_warn("profile", "%s is not complete; log in again", path);
-            profile_clear_login(p);
+        p->identity = identity_read((char *)text);
+        if (p->identity == NULL) {
+            rv = err_set(e, P2P_EIO,
+                         _("%s is damaged; move it away and log in again"),
+                         path);
         }
     } else if (rv != P2P_ENOENT) {
-        log_warn("profile", "%s", e.text);
+        err_set(e, rv, _("cannot read %s: %s"), path, _(err_text(rv)));
+    } else if (has_file(p, "session") || has_file(p, "keys")) {
+        rv = err_set(e, P2P_ENOTSUP,
+                     _("the profile in %s is from an earlier p2ptui, whose "
+                       "accounts work no more; move it away and make a new "
+                       "account (your files stay where they are)"),
+                     p->dir);
+    } else {
+        rv = 0;
     }
-    conf_free(c);
+    mem_free_secret((char *)text);
     free(path);
+    return rv;
 }
 
 static void add_pin(struct profile *p, const struct contact *c)
@@ -163,7 +180,10 @@ int profile_open(const char *state_dir, struct profile **out, struct err *e)
                           _(err_text(p->lock)));
         goto out;
     }
-    load_session(p);
+    rv = load_identity(p, e);
+    if (rv < 0) {
+        goto out;
+    }
     load_pins(p);
     *out = p;
     p = NULL;
@@ -183,10 +203,7 @@ void profile_close(struct profile *p)
     if (p->lock >= 0) {
         close(p->lock);
     }
-    key_free(p->key);
-    free(p->user);
-    free(p->user_id);
-    mem_free_secret(p->token);
+    identity_free(p->identity);
     free(p->pins);
     free(p->dir);
     free(p);
@@ -197,19 +214,58 @@ const char *profile_dir(const struct profile *p)
     return p->dir;
 }
 
+static bool is_logged_in(const struct profile *p)
+{
+    return p->identity != NULL && p->identity->key_count > 0;
+}
+
+const struct identity *profile_identity(const struct profile *p)
+{
+    return p->identity;
+}
+
+const struct card *profile_card(const struct profile *p)
+{
+    return is_logged_in(p) ? &p->identity->deposits->card : NULL;
+}
+
+const char *profile_card_signature(const struct profile *p)
+{
+    return is_logged_in(p) ? p->identity->deposits->signature : NULL;
+}
+
 const char *profile_user(const struct profile *p)
 {
-    return p->user;
+    return is_logged_in(p) ? p->identity->deposits->card.name : NULL;
 }
 
 const char *profile_user_id(const struct profile *p)
 {
-    return p->user_id;
+    return is_logged_in(p) ? p->identity->deposits->card.id : NULL;
 }
 
-const char *profile_token(const struct profile *p)
+const struct key *profile_earlier_key(const struct profile *p, uint32_t number)
 {
-    return p->token;
+    return is_logged_in(p) && number > 0 && number <= p->identity->key_count
+               ? p->identity->keys[number - 1]
+               : NULL;
+}
+
+const struct key *profile_key(const struct profile *p)
+{
+    return is_logged_in(p) ? profile_earlier_key(p, p->identity->key_count)
+                           : NULL;
+}
+
+const struct deposit *profile_deposit(const struct profile *p, const char *pin)
+{
+    return is_logged_in(p) ? identity_find(p->identity, pin) : NULL;
+}
+
+const char *profile_note(const struct profile *p)
+{
+    return is_logged_in(p) && p->identity->note[0] != '\0' ? p->identity->note
+                                                           : NULL;
 }
 
 int profile_write_private(const char *path, const char *text, struct err *e)
@@ -252,18 +308,6 @@ int profile_save_port(struct profile *p, uint16_t port, struct err *e)
     return rv;
 }
 
-static void drop_login(struct profile *p)
-{
-    key_free(p->key);
-    p->key = NULL;
-    free(p->user);
-    free(p->user_id);
-    mem_free_secret(p->token);
-    p->user = NULL;
-    p->user_id = NULL;
-    p->token = NULL;
-}
-
 /* Offered by the next login form. */
 static void keep_name(const struct profile *p, const char *user)
 {
@@ -278,86 +322,96 @@ static void keep_name(const struct profile *p, const char *user)
     free(path);
 }
 
-int profile_set_login(struct profile *p, const char *user, const char *user_id,
-                      const char *token, struct err *e)
+static int save_identity(const struct profile *p, const struct identity *i,
+                         struct err *e)
 {
-    char *path = path_of(p, "session");
-    char *line = name_line("user", user);
-    char *text =
-        mem_printf("%suser_id = %s\ntoken = %s\n", line, user_id, token);
+    char *path = path_of(p, "account");
+    char *text = identity_write(i);
     int rv = profile_write_private(path, text, e);
 
-    if (rv == 0) {
-        keep_name(p, user);
-        drop_login(p);
-        p->user = mem_strdup(user);
-        p->user_id = mem_strdup(user_id);
-        p->token = mem_strdup(token);
-    }
     mem_free_secret(text);
-    free(line);
     free(path);
     return rv;
 }
 
-void profile_clear_login(struct profile *p)
+int profile_set_identity(struct profile *p, struct identity *i, struct err *e)
 {
-    char *path = path_of(p, "session");
+    int rv = save_identity(p, i, e);
 
-    drop_login(p);
-    if (unlink(path) != 0 && errno != ENOENT) {
-        log_warn("profile", "cannot remove %s: %s", path, strerror(errno));
-    }
-    free(path);
-}
-
-/* User and group ids come from the tracker; only plain ones become a name. */
-static bool is_plain_id(const char *id)
-{
-    size_t length = strspn(id, "0123456789abcdefghijklmnopqrstuvwxyz-");
-
-    return length > 0 && length <= 64 && id[length] == '\0';
-}
-
-int profile_key(struct profile *p, struct key **out, struct err *e)
-{
-    char *dir = NULL, *path = NULL, *pem = NULL;
-    uint8_t *text = NULL;
-    int rv;
-
-    if (p->user_id == NULL || !is_plain_id(p->user_id)) {
-        return err_set(e, P2P_ENOTLOGIN, "not logged in");
-    }
-    if (p->key != NULL) {
-        *out = p->key;
-        return 0;
-    }
-    dir = path_of(p, "keys");
-    path = mem_printf("%s/%s.pem", dir, p->user_id);
-    rv = fd_read_file(path, PROFILE_FILE_MAX, &text, NULL);
     if (rv == 0) {
-        rv = key_from_pem((char *)text, &p->key, e);
-    } else if (rv == P2P_ENOENT) {
-        p->key = key_new();
-        pem = key_to_pem(p->key);
-        rv = fd_make_dirs(dir);
-        if (rv == 0) {
-            rv = profile_write_private(path, pem, e);
+        keep_name(p, i->deposits->card.name);
+        identity_free(p->identity);
+        p->identity = i;
+    }
+    return rv;
+}
+
+void profile_settle(struct profile *p, const char *pin,
+                    const struct deposit *theirs)
+{
+    struct identity *i = p->identity;
+    struct deposit *d = identity_find(i, pin);
+    struct err e = {0};
+
+    if (d->spare.is_there && strcmp(d->card.spare, theirs->card.spare) != 0) {
+        mem_wipe(i->note, sizeof i->note); /* these words open nothing now */
+    }
+    if (theirs->card.number > i->key_count) {
+        identity_drop_keys(i);
+        for (size_t n = 0; n < i->count; n++) {
+            if (&i->deposits[n] != d) { /* the old words would open them */
+                mem_wipe(&i->deposits[n].password, sizeof d->password);
+                mem_wipe(&i->deposits[n].spare, sizeof d->spare);
+            }
         }
-    } else {
-        rv = err_set(e, rv, _("cannot read %s: %s"), path, _(err_text(rv)));
     }
+    deposit_settle(d, theirs);
+    if (save_identity(p, i, &e) < 0) { /* the tracker says it again */
+        log_warn("profile", "%s", e.text);
+    }
+}
+
+/* What cannot be taken off the disk stays in memory, too. */
+static int drop_secrets(struct profile *p, bool with_keys, struct err *e)
+{
+    struct identity less = {
+        .deposits = p->identity->deposits,
+        .count = p->identity->count,
+        .keys = p->identity->keys,
+        .key_count = with_keys ? 0 : p->identity->key_count,
+    };
+    int rv = save_identity(p, &less, e);
+
     if (rv == 0) {
-        *out = p->key;
-    } else {
-        key_free(p->key);
-        p->key = NULL;
+        mem_wipe(p->identity->note, sizeof p->identity->note);
+        if (with_keys) {
+            identity_drop_keys(p->identity);
+        }
     }
-    mem_free_secret(pem);
-    mem_free_secret((char *)text);
-    free(path);
-    free(dir);
     return rv;
+}
+
+int profile_drop_note(struct profile *p, struct err *e)
+{
+    return drop_secrets(p, false, e);
+}
+
+int profile_may_log_out(const struct profile *p, struct err *e)
+{
+    if (profile_note(p) != NULL && !p->identity->note_is_spare) {
+        return err_set(e, P2P_EACCES,
+                       _("The password of %s is not written down yet, and "
+                         "without it the account is lost. 'note' shows it."),
+                       profile_user(p));
+    }
+    return 0;
+}
+
+int profile_log_out(struct profile *p, struct err *e)
+{
+    int rv = profile_may_log_out(p, e);
+
+    return rv < 0 || !is_logged_in(p) ? rv : drop_secrets(p, true, e);
 }
 
 static int load_contacts(const struct profile *p, const char *name,
@@ -516,36 +570,11 @@ int profile_add_pin(struct profile *p, const struct contact *c,
     return save_contacts(p, "known-trackers", p->pins, p->pin_count, e);
 }
 
-bool profile_token_is_for(const struct profile *p, const struct contact *c,
-                          const uint8_t pin[32])
-{
-    struct contact list[CONTACT_LIST_MAX];
-    uint8_t known[CONTACT_PIN_SIZE];
-    int count = profile_trackers(p, list);
-    int i;
-
-    for (i = 0; i < count; i++) {
-        if (contact_same_place(&list[i], c)) {
-            return true;
-        }
-        if (!list[i].has_pin && !profile_find_pin(p, &list[i], known)) {
-            continue;
-        }
-        if (list[i].has_pin) {
-            memcpy(known, list[i].pin, sizeof known);
-        }
-        if (memcmp(known, pin, sizeof known) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Group names may hold any letter, so their directory is named by a hash. The
  * user is part of it: another account has other certificates. */
 static char *group_dir(const struct profile *p, const char *group)
 {
-    char *label = mem_printf("%s/%s", p->user_id, group);
+    char *label = mem_printf("%s/%s", profile_user_id(p), group);
     uint8_t digest[SHA256_SIZE];
     char hex[2 * SHA256_SIZE + 1];
 
@@ -573,7 +602,7 @@ int profile_save_group(struct profile *p, const char *group,
     char *line, *about;
     int rv;
 
-    if (p->user_id == NULL) {
+    if (profile_user_id(p) == NULL) {
         return err_set(e, P2P_ENOTLOGIN, "not logged in");
     }
     dir = group_dir(p, group);
@@ -613,7 +642,7 @@ int profile_load_group(const struct profile *p, const char *group,
 {
     char *dir, *cert, *root;
 
-    if (p->user_id == NULL) {
+    if (profile_user_id(p) == NULL) {
         return P2P_ENOTLOGIN;
     }
     dir = group_dir(p, group);
@@ -636,7 +665,7 @@ int profile_save_denied(struct profile *p, const char *group, const char *text,
     char *dir;
     int rv;
 
-    if (p->user_id == NULL) {
+    if (profile_user_id(p) == NULL) {
         return err_set(e, P2P_ENOTLOGIN, "not logged in");
     }
     dir = group_dir(p, group);
@@ -649,7 +678,7 @@ char *profile_load_denied(const struct profile *p, const char *group)
 {
     char *dir, *text;
 
-    if (p->user_id == NULL) {
+    if (profile_user_id(p) == NULL) {
         return NULL;
     }
     dir = group_dir(p, group);
@@ -665,7 +694,7 @@ void profile_forget_group(struct profile *p, const char *group)
     char *dir, *path;
     size_t i;
 
-    if (p->user_id == NULL) {
+    if (profile_user_id(p) == NULL) {
         return;
     }
     dir = group_dir(p, group);

@@ -3,13 +3,12 @@
  * and the pins of trackers. Secrets are 0600 in a 0700 directory.
  *
  *   lock            held while a p2ptui uses the profile
- *   session         user, user id and token of the login that lasts
+ *   account         see engine/tracker/identity.h
  *   last-user       the name alone, kept after a logout
  *   trackers        HOST:PORT sha256:PIN, one a line: the trackers in use
  *   added-trackers  the same form: trackers that the user added by a command
  *   known-trackers  the same form: every pin ever seen (trust on first use)
  *   port            where members connected to last, for the next start
- *   keys/ID.pem     the private key of user ID
  *   groups/GID/     cert.pem and root.pem of a membership, its name, and who is
  *                   denied there
  *   items/HASH/     see engine/store/item.h
@@ -22,7 +21,10 @@
 #include <stdint.h>
 
 struct profile;
+struct card;
 struct contact;
+struct deposit;
+struct identity;
 struct key;
 struct err;
 
@@ -32,21 +34,34 @@ int profile_open(const char *state_dir, struct profile **out, struct err *e);
 void profile_close(struct profile *p); /* NULL is allowed. */
 const char *profile_dir(const struct profile *p);
 
-/* The login that lasts. NULL when there is none. */
+/* Who is logged in; NULL when nobody is. Borrowed until the loop runs on. */
 const char *profile_user(const struct profile *p);
 const char *profile_user_id(const struct profile *p);
-const char *profile_token(const struct profile *p);
-int profile_set_login(struct profile *p, const char *user, const char *user_id,
-                      const char *token, struct err *e);
-void profile_clear_login(struct profile *p);
+const struct card *profile_card(const struct profile *p);
+const char *profile_card_signature(const struct profile *p);
+const struct key *profile_key(const struct profile *p);
+/* The member key of an earlier card, or of the present one; else NULL. */
+const struct key *profile_earlier_key(const struct profile *p, uint32_t number);
+/* NULL too when the account is not at the tracker with this pin (hex). */
+const struct deposit *profile_deposit(const struct profile *p, const char *pin);
 
-/* Is the token meant for this tracker? Those of profile_save_trackers() are,
- * by address or by pin. */
-bool profile_token_is_for(const struct profile *p, const struct contact *c,
-                          const uint8_t pin[32]);
+/* The account that was here last, also after a logout; or NULL. */
+const struct identity *profile_identity(const struct profile *p);
+/* Takes `i` when it could be written; else nothing has changed. */
+int profile_set_identity(struct profile *p, struct identity *i, struct err *e);
 
-/* The key of the logged-in user, made when there is none yet. Borrowed. */
-int profile_key(struct profile *p, struct key **out, struct err *e);
+/* The tracker with `pin` has this card of the account. One of a newer password
+ * ends the login. */
+void profile_settle(struct profile *p, const char *pin,
+                    const struct deposit *theirs);
+
+/* The kept copy of five words, or NULL. */
+const char *profile_note(const struct profile *p);
+int profile_drop_note(struct profile *p, struct err *e);
+
+/* Refused while the kept copy is all there is of the password. */
+int profile_may_log_out(const struct profile *p, struct err *e);
+int profile_log_out(struct profile *p, struct err *e);
 
 /* Trackers of the last login, for when none are named: returns how many were
  * written to `out` (at most CONTACT_LIST_MAX). */

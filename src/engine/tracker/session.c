@@ -12,9 +12,11 @@
 #include "net/loop.h"
 #include "util/contact.h"
 #include "util/err.h"
+#include "util/hex.h"
 #include "util/intl.h"
 #include "util/log.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 enum { SESSION_OP_BYTES = 16 /* random bytes of an operation id */ };
 
@@ -38,6 +40,11 @@ struct session {
     bool is_stopped;
     const struct uplink *served_by; /* the primary of this epoch, or NULL */
     uint64_t epoch;
+    struct uplink *nowhere;     /* never dialled: has calls to unknown pins */
+    struct uplink *guest;       /* of session_call_as(), or NULL */
+    session_answer_cb guest_cb; /* NULL when that is answered */
+    void *guest_arg;
+    struct timer *tidy; /* ends these two in the next turn */
     struct timer *ping; /* runs while there is a connection */
     struct timer *home; /* runs while the tracker of the last login has time */
 };
@@ -50,6 +57,28 @@ static struct uplink *primary(const struct session *s)
 static bool is_in(const struct uplink *u)
 {
     return uplink_is_ready(u) && uplink_is_logged_in(u);
+}
+
+static bool has_pin(const struct uplink *u, const char *pin)
+{
+    return pin != NULL && text_equal(uplink_known_pin(u), pin);
+}
+
+/* Of the addresses of a tracker the one that serves; NULL when it has none. */
+static struct uplink *serving(const struct session *s, const char *pin)
+{
+    struct uplink *best = has_pin(primary(s), pin) ? primary(s) : NULL;
+
+    for (size_t i = 0; i < s->count && best != primary(s); i++) {
+        struct uplink *u = s->places[i].uplink;
+
+        if (has_pin(u, pin) &&
+            (best == NULL || is_in(u) + uplink_is_ready(u) >
+                                 is_in(best) + uplink_is_ready(best))) {
+            best = u;
+        }
+    }
+    return best;
 }
 
 /* ---- Who is the primary -------------------------------------------------- */
@@ -73,9 +102,16 @@ static size_t choose(const struct session *s)
     const struct uplink *now = primary(s);
     size_t i;
 
-    if (is_in(now) || (uplink_is_ready(now) && s->is_chosen) ||
+    if (is_in(now) || uplink_is_renewing(now) ||
+        (uplink_is_ready(now) && s->is_chosen) ||
         (timer_is_running(s->home) && !uplink_is_vain(now))) {
         return s->primary;
+    }
+    for (i = 0; i < s->count; i++) {
+        if (is_in(s->places[i].uplink) &&
+            has_pin(s->places[i].uplink, uplink_known_pin(now))) {
+            return i;
+        }
     }
     for (i = 0; i < s->count; i++) {
         if (is_in(s->places[i].uplink)) {
@@ -142,6 +178,46 @@ static void fail_calls(struct session *s)
     uplink_fail_calls(primary(s), is_pin ? P2P_EPIN : P2P_ENOTRACKER, text);
 }
 
+static bool is_away(const struct session *s, const char *pin)
+{
+    for (size_t i = 0; i < s->count; i++) {
+        if (has_pin(s->places[i].uplink, pin) &&
+            !uplink_is_vain(s->places[i].uplink)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static void fail_calls_of(struct uplink *u)
+{
+    bool is_pin = uplink_problem_code(u) == P2P_EPIN;
+    char text[ERR_TEXT_MAX];
+
+    snprintf(text, sizeof text, _("%s cannot be reached: %s"),
+             uplink_address(u),
+             uplink_problem(u) != NULL ? uplink_problem(u) : _("no answer"));
+    uplink_fail_calls(u, is_pin ? P2P_EPIN : P2P_ENOTRACKER, text);
+}
+
+/* Calls for a tracker go to that address of it which answers, or fail. */
+static void pass_calls(struct session *s)
+{
+    for (size_t i = 0; i < s->count; i++) {
+        struct uplink *u = s->places[i].uplink;
+        struct uplink *best = serving(s, uplink_known_pin(u));
+
+        if (best == NULL || uplink_is_ready(u) || i == s->primary) {
+            continue;
+        }
+        if (uplink_is_ready(best)) {
+            uplink_hand_over(u, best, true);
+        } else if (is_away(s, uplink_known_pin(u))) {
+            fail_calls_of(u);
+        }
+    }
+}
+
 static void update_epoch(struct session *s)
 {
     const struct uplink *now = is_in(primary(s)) ? primary(s) : NULL;
@@ -179,6 +255,7 @@ static void look_again(struct session *s)
     update_epoch(s);
     s->ops->on_state(s->arg);
     greet(s);
+    pass_calls(s);
     if (is_hopeless(s)) {
         fail_calls(s);
     }
@@ -201,6 +278,12 @@ static void on_state(void *arg, struct uplink *u)
     struct session *s = arg;
     size_t i;
 
+    if (u == s->guest) {
+        if (uplink_is_vain(u)) {
+            fail_calls_of(u);
+        }
+        return;
+    }
     for (i = 0; i < s->count; i++) {
         if (s->places[i].uplink == u && !uplink_is_ready(u)) {
             s->places[i].was_in = false;
@@ -243,59 +326,15 @@ static void on_new_pin(void *arg, struct uplink *u)
     s->ops->on_new_pin(s->arg, uplink_address(u), uplink_pin(u));
 }
 
-/* Is the login alive somewhere, or may it be? A primary that was chosen, or
- * that stands in for one that is away, does not know. */
-static bool is_login_elsewhere(const struct session *s, const struct uplink *u)
-{
-    size_t i;
-
-    for (i = 0; i < s->count; i++) {
-        const struct uplink *other = s->places[i].uplink;
-
-        if (other != u &&
-            (is_in(other) || (s->is_chosen && uplink_may_know_us(other)))) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* What is refused here may have ended there meanwhile. */
-static void ask_the_others(struct session *s, const struct uplink *u)
-{
-    size_t i;
-
-    for (i = 0; i < s->count; i++) {
-        if (s->places[i].uplink != u && is_in(s->places[i].uplink)) {
-            uplink_resume(s->places[i].uplink);
-        }
-    }
-}
-
-/* Was this the last tracker that could know the login? The primary's word
- * counts; once it has refused, or when it never saw the token because the user
- * chose a stranger, that of the last of the others does. */
-static bool is_end_of_login(const struct session *s, const struct uplink *u)
-{
-    return profile_token(s->profile) != NULL &&
-           (u == primary(s) || !uplink_may_know_us(primary(s))) &&
-           !is_login_elsewhere(s, u);
-}
-
-static void on_refused(void *arg, struct uplink *u, const char *why)
+static void on_account(void *arg, struct uplink *u, enum uplink_news news,
+                       int64_t since)
 {
     struct session *s = arg;
 
-    if (!is_end_of_login(s, u)) {
-        log_info("session", "not logged in at %s: %s", uplink_address(u), why);
-        if (u == primary(s)) {
-            ask_the_others(s, u);
-        }
-        return;
+    if (news == UPLINK_OUTDATED) {
+        session_renew(s);
     }
-    log_info("session", "the login has ended: %s", why);
-    profile_clear_login(s->profile);
-    s->ops->on_login_end(s->arg, why);
+    s->ops->on_account(s->arg, u, news, since);
 }
 
 static bool is_spare(void *arg, struct uplink *u)
@@ -310,9 +349,39 @@ static const struct uplink_ops session_uplink_ops = {
     .on_state = on_state,
     .on_push = on_push,
     .on_new_pin = on_new_pin,
-    .on_refused = on_refused,
+    .on_account = on_account,
     .is_spare = is_spare,
 };
+
+static struct uplink *new_uplink(struct session *s, const struct contact *c,
+                                 const struct key *key)
+{
+    struct uplink_setup setup = {
+        .loop = s->loop,
+        .profile = s->profile,
+        .tracker = c,
+        .ops = &session_uplink_ops,
+        .arg = s,
+        .call_ms = s->call_ms,
+        .from = s->from,
+        .key = key,
+    };
+
+    return uplink_new(&setup);
+}
+
+static void on_tidy(void *arg)
+{
+    struct session *s = arg;
+
+    if (s->guest_cb == NULL) {
+        uplink_free(s->guest);
+        s->guest = NULL;
+    }
+    uplink_fail_calls(s->nowhere, P2P_ENOTRACKER,
+                      _("the tracker for this is not in the list; 'tracker add "
+                        "HOST' adds it"));
+}
 
 static void on_ping(void *arg)
 {
@@ -343,6 +412,52 @@ void session_call(struct session *s, const char *method, json_t *params,
     if (!uplink_is_ready(primary(s))) {
         session_retry(s); /* somebody wants it now */
     }
+}
+
+void session_call_to(struct session *s, const char *pin, const char *method,
+                     json_t *params, session_answer_cb cb, void *arg)
+{
+    struct uplink *u = serving(s, pin);
+
+    uplink_call_tied(u != NULL ? u : s->nowhere, method, params, cb, arg);
+    if (u == NULL) {
+        timer_start(s->tidy, 0);
+    } else if (!uplink_is_ready(u)) {
+        session_retry(s);
+    }
+}
+
+static void on_guest_answer(void *arg, int code, const char *text,
+                            json_t *result)
+{
+    struct session *s = arg;
+    session_answer_cb cb = s->guest_cb;
+
+    s->guest_cb = NULL;
+    uplink_stop(s->guest);
+    timer_start(s->tidy, 0);
+    cb(s->guest_arg, code, text, result);
+}
+
+void session_call_as(struct session *s, const char *pin, const struct key *key,
+                     const char *method, json_t *params, session_answer_cb cb,
+                     void *arg)
+{
+    const struct uplink *u = serving(s, pin);
+    struct contact tracker;
+
+    if (u == NULL) {
+        session_call_to(s, pin, method, params, cb, arg); /* which fails */
+        return;
+    }
+    tracker = *uplink_contact(u);
+    tracker.has_pin = hex_decode(pin, tracker.pin, sizeof tracker.pin) == 0;
+    uplink_free(s->guest);
+    s->guest = new_uplink(s, &tracker, key);
+    s->guest_cb = cb;
+    s->guest_arg = arg;
+    uplink_call(s->guest, method, params, on_guest_answer, s);
+    uplink_start(s->guest);
 }
 
 void session_write(struct session *s, const char *method, json_t *params,
@@ -384,31 +499,18 @@ void session_forget(struct session *s, const void *arg)
     for (i = 0; i < s->count; i++) {
         uplink_forget(s->places[i].uplink, arg);
     }
+    uplink_forget(s->nowhere, arg);
 }
 
-void session_set_logged_in(struct session *s, bool logged_in)
+void session_renew(struct session *s)
 {
-    size_t i;
-
-    for (i = 0; i < s->count; i++) {
-        struct uplink *u = s->places[i].uplink;
-
-        s->places[i].was_in = false; /* as somebody else, perhaps */
-        if (i == s->primary) {
-            continue;
-        }
-        if (!logged_in && is_in(u)) {
-            uplink_call_now(u, "account.logout", NULL, NULL, NULL);
-        }
-        uplink_set_logged_in(u, false);
-        if (logged_in) {
-            uplink_resume(u);
-        }
+    for (size_t i = 0; i < s->count; i++) {
+        uplink_renew(s->places[i].uplink);
+        s->places[i].was_in &= is_in(s->places[i].uplink);
     }
-    s->served_by = NULL;
-    s->is_chosen = false;
-    uplink_set_logged_in(primary(s), logged_in);
-    look_again(s);
+    if (!is_in(primary(s))) {
+        s->served_by = NULL;
+    }
 }
 
 int session_save_trackers(const struct session *s, bool all, struct err *e)
@@ -431,19 +533,8 @@ int session_save_trackers(const struct session *s, bool all, struct err *e)
 
 static void add_place(struct session *s, const struct contact *c)
 {
-    struct uplink_setup setup = {
-        .loop = s->loop,
-        .profile = s->profile,
-        .tracker = c,
-        .ops = &session_uplink_ops,
-        .arg = s,
-        .call_ms = s->call_ms,
-        .from = s->from,
-    };
-    struct session_place *p = &s->places[s->count++];
-
-    memset(p, 0, sizeof *p);
-    p->uplink = uplink_new(&setup);
+    s->places[s->count++] =
+        (struct session_place){.uplink = new_uplink(s, c, NULL)};
 }
 
 size_t session_find(const struct session *s, const struct contact *c)
@@ -507,6 +598,11 @@ int session_remove(struct session *s, size_t n, struct err *e)
     return 0;
 }
 
+void session_expect(struct session *s, size_t n, const uint8_t half[16])
+{
+    uplink_expect(s->places[n].uplink, half);
+}
+
 void session_use(struct session *s, size_t n)
 {
     make_primary(s, n);
@@ -565,6 +661,8 @@ struct session *session_new(const struct session_setup *setup)
     s->call_ms = setup->call_ms > 0 ? setup->call_ms : UPLINK_CALL_MS;
     s->ping = timer_new(s->loop, on_ping, s);
     s->home = timer_new(s->loop, on_home, s);
+    s->tidy = timer_new(s->loop, on_tidy, s);
+    s->nowhere = new_uplink(s, &(struct contact){.port = 0}, NULL);
     for (i = 0; i < setup->tracker_count && i < CONTACT_LIST_MAX; i++) {
         if (session_find(s, &setup->trackers[i]) == s->count) {
             add_place(s, &setup->trackers[i]);
@@ -598,6 +696,10 @@ void session_stop(struct session *s)
     for (i = 0; i < s->count; i++) {
         uplink_stop(s->places[i].uplink);
     }
+    uplink_stop(s->nowhere);
+    if (s->guest != NULL) {
+        uplink_stop(s->guest);
+    }
 }
 
 void session_free(struct session *s)
@@ -611,6 +713,9 @@ void session_free(struct session *s)
     for (i = 0; i < s->count; i++) {
         uplink_free(s->places[i].uplink);
     }
+    uplink_free(s->nowhere);
+    uplink_free(s->guest);
+    timer_free(s->tidy);
     timer_free(s->ping);
     timer_free(s->home);
     free(s);
@@ -694,4 +799,30 @@ char *session_wrong_clock(const struct session *s, int64_t most)
 int32_t session_delay_ms(const struct session *s)
 {
     return uplink_delay_ms(primary(s));
+}
+
+int64_t session_time(const struct session *s)
+{
+    return uplink_time(primary(s));
+}
+
+bool session_is_in_at(const struct session *s, const char *pin)
+{
+    const struct uplink *u = serving(s, pin);
+
+    return u != NULL && is_in(u);
+}
+
+const char *session_address_at(const struct session *s, const char *pin)
+{
+    const struct uplink *u = serving(s, pin);
+
+    return u != NULL ? uplink_address(u) : pin;
+}
+
+const char *session_refusal_at(const struct session *s, const char *pin)
+{
+    const struct uplink *u = serving(s, pin);
+
+    return u != NULL ? uplink_refusal(u) : NULL;
 }

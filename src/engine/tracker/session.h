@@ -9,9 +9,8 @@
  * several trackers send count once: those of the primary; that others joined a
  * swarm, and whom a group denies, is taken from all.
  *
- * The token is shown only to trackers that were in the list when the login was
- * made, or have their pins. Only the primary's refusal ends the login: another
- * one may stand alone and know nothing of it.
+ * Trackers are told apart by their pins (in hex); addresses with one pin are
+ * one tracker, and stand in for each other.
  */
 #ifndef P2P_ENGINE_SESSION_H
 #define P2P_ENGINE_SESSION_H
@@ -44,8 +43,9 @@ struct session_ops {
     void (*on_push)(void *arg, const char *method, json_t *params);
     /* A tracker was met for the first time and its pin is now remembered. */
     void (*on_new_pin)(void *arg, const char *address, const char *pin_hex);
-    /* The tracker no longer takes the token; the login was forgotten. */
-    void (*on_login_end)(void *arg, const char *why);
+    /* What a tracker says of the account; as in uplink.h. */
+    void (*on_account)(void *arg, const struct uplink *u, enum uplink_news news,
+                       int64_t since);
     /* We are logged in at tracker `n` and it knows nothing of us yet. May be
      * NULL. */
     void (*on_login)(void *arg, size_t n);
@@ -53,7 +53,7 @@ struct session_ops {
 
 struct session_setup {
     struct loop *loop;
-    struct profile *profile;        /* borrowed: pins, token */
+    struct profile *profile;        /* borrowed: pins, account */
     const struct contact *trackers; /* copied; at least one */
     size_t tracker_count;
     const struct session_ops *ops;
@@ -86,6 +86,16 @@ void session_call(struct session *s, const char *method, json_t *params,
 void session_write(struct session *s, const char *method, json_t *params,
                    session_answer_cb cb, void *arg);
 
+/* As session_call(), at the tracker with this pin and no other. */
+void session_call_to(struct session *s, const char *pin, const char *method,
+                     json_t *params, session_answer_cb cb, void *arg);
+
+/* The same on a connection of its own that shows `key` (borrowed until the
+ * answer). One at a time. */
+void session_call_as(struct session *s, const char *pin, const struct key *key,
+                     const char *method, json_t *params, session_answer_cb cb,
+                     void *arg);
+
 /* Call it at every tracker where we are logged in: as many answers come. A
  * connection that is lost ends its call with P2P_ECLOSED. */
 void session_call_all(struct session *s, const char *method, json_t *params,
@@ -98,11 +108,11 @@ void session_call_at(struct session *s, size_t n, const char *method,
 /* Forget all answers wanted by `arg` (its owner goes away). */
 void session_forget(struct session *s, const void *arg);
 
-/* After a login or logout by a call: what the session knows of it. */
-void session_set_logged_in(struct session *s, bool logged_in);
+/* The profile has another account, password or none. */
+void session_renew(struct session *s);
 
-/* Keep the list for the next start, the primary first. The trackers that are
- * kept may see the token: `all` after a login, else those that could before. */
+/* Keep the list for the next start, the primary first: `all` of it, or the
+ * trackers where the account is. */
 int session_save_trackers(const struct session *s, bool all, struct err *e);
 
 /* ---- The primary --------------------------------------------------------- */
@@ -115,11 +125,20 @@ const char *session_pin(const struct session *s);     /* hex or NULL */
 const char *session_version(const struct session *s); /* or NULL */
 char *session_wrong_clock(const struct session *s, int64_t most); /* uplink.h */
 int32_t session_delay_ms(const struct session *s); /* -1 unknown */
+int64_t session_time(const struct session *s);     /* its clock */
 size_t session_primary(const struct session *s);
 
 /* Counts the times that a primary was there anew: connected and logged in, or
  * another one took over. */
 uint64_t session_epoch(const struct session *s);
+
+/* ---- The tracker with a pin ---------------------------------------------- */
+
+bool session_is_in_at(const struct session *s, const char *pin);
+/* "host:port"; the pin itself when no address is known. */
+const char *session_address_at(const struct session *s, const char *pin);
+/* Why it does not let the account in, or NULL. */
+const char *session_refusal_at(const struct session *s, const char *pin);
 
 /* ---- The list ------------------------------------------------------------ */
 
@@ -136,6 +155,9 @@ int session_add(struct session *s, const struct contact *c, struct err *e);
 
 /* Take tracker `n` out of the list; not the last one (P2P_EINVAL). */
 int session_remove(struct session *s, size_t n, struct err *e);
+
+/* As uplink_expect(). */
+void session_expect(struct session *s, size_t n, const uint8_t half[16]);
 
 /* Make tracker `n` the primary until it is lost. */
 void session_use(struct session *s, size_t n);

@@ -11,6 +11,7 @@
 #include "crypto/cert.h"
 #include "crypto/random.h"
 #include "crypto/tlsctx.h"
+#include "engine/tracker/identity.h"
 #include "engine/tracker/profile.h"
 #include "net/conn.h"
 #include "net/dial.h"
@@ -24,6 +25,7 @@
 #include "util/log.h"
 #include "util/mem.h"
 #include "util/state.h"
+#include "util/text.h"
 #include "util/units.h"
 #include "wire/jsonrpc.h"
 
@@ -32,7 +34,6 @@ enum uplink_state {
     UPLINK_DIALING,
     UPLINK_HANDSHAKE,
     UPLINK_GREETING,
-    UPLINK_RESUMING,
     UPLINK_READY,
     UPLINK_WAITING,
     UPLINK_ENDED,
@@ -43,9 +44,7 @@ static const struct state_rule uplink_rules[] = {
     [UPLINK_IDLE] = {"idle", TO(DIALING) | TO(ENDED)},
     [UPLINK_DIALING] = {"dialing", TO(HANDSHAKE) | TO(WAITING) | TO(ENDED)},
     [UPLINK_HANDSHAKE] = {"handshake", TO(GREETING) | TO(WAITING) | TO(ENDED)},
-    [UPLINK_GREETING] = {"greeting",
-                         TO(RESUMING) | TO(READY) | TO(WAITING) | TO(ENDED)},
-    [UPLINK_RESUMING] = {"resuming", TO(READY) | TO(WAITING) | TO(ENDED)},
+    [UPLINK_GREETING] = {"greeting", TO(READY) | TO(WAITING) | TO(ENDED)},
     [UPLINK_READY] = {"ready", TO(WAITING) | TO(ENDED)},
     [UPLINK_WAITING] = {"waiting", TO(DIALING) | TO(ENDED)},
     [UPLINK_ENDED] = {"ended", 0},
@@ -62,8 +61,9 @@ struct uplink_call {
     int64_t deadline_ms;
     bool sent;     /* on the connection there is now */
     bool was_sent; /* on any connection: waits for the next one */
-    bool internal; /* hello and resume: belong to one connection */
+    bool internal; /* of the greeting: belongs to one connection */
     bool bound;    /* so does this one; its end is told */
+    bool tied;     /* for this pin only */
 };
 TAILQ_HEAD(call_list, uplink_call);
 
@@ -91,7 +91,13 @@ struct uplink {
     int64_t call_ms;   /* a call without an answer by then timed out */
     uint64_t sent_out; /* conn_bytes_out() when last looked at */
     bool logged_in;
-    bool was_refused; /* the token, since the last login */
+    bool is_renewing;
+    bool has_put;  /* the account, on this connection */
+    char *refusal; /* why the account is not let in, or NULL */
+    const struct key *key;
+    char shown[PUBKEY_SIZE]; /* the profile's key on this connection, or "" */
+    char half[CONTACT_PIN_SIZE + 1];      /* of a line, or "" */
+    char known[2 * CONTACT_PIN_SIZE + 1]; /* or "" */
     char address[CONTACT_HOST_MAX + 16];
     char pin[2 * CONTACT_PIN_SIZE + 1];
     int64_t cert_until;
@@ -111,7 +117,7 @@ static bool is_in(const struct uplink *u, enum uplink_state state)
 
 /* ---- Calls ------------------------------------------------------------- */
 
-/* Passwords and tokens are strings at the top of the parameters. */
+/* Login secrets are strings at the top of the parameters. */
 static void wipe_params(json_t *object)
 {
     const char *key;
@@ -218,7 +224,7 @@ static void on_deadline(void *arg)
 static void send_line(struct uplink *u, char *line, size_t length)
 {
     conn_write(u->conn, line, length);
-    mem_wipe(line, length); /* passwords and tokens pass through here */
+    mem_wipe(line, length); /* login secrets pass through here */
     free(line);
     u->asked_ms = loop_now_ms(u->loop);
 }
@@ -262,6 +268,13 @@ void uplink_call(struct uplink *u, const char *method, json_t *params,
     }
 }
 
+void uplink_call_tied(struct uplink *u, const char *method, json_t *params,
+                      uplink_answer_cb cb, void *arg)
+{
+    uplink_call(u, method, params, cb, arg);
+    TAILQ_LAST(&u->calls, call_list)->tied = true;
+}
+
 void uplink_call_now(struct uplink *u, const char *method, json_t *params,
                      uplink_answer_cb cb, void *arg)
 {
@@ -278,12 +291,16 @@ void uplink_call_now(struct uplink *u, const char *method, json_t *params,
 
 void uplink_hand_over(struct uplink *from, struct uplink *to, bool with_sent)
 {
+    bool is_same = strcmp(from->known, to->known) == 0;
     struct uplink_call *c, *next;
 
     for (c = TAILQ_FIRST(&from->calls); c != NULL; c = next) {
         next = TAILQ_NEXT(c, link);
         if (c->internal || c->bound || (c->sent && !with_sent)) {
             continue;
+        }
+        if (!is_same && (c->tied || (c->was_sent && from->logged_in))) {
+            continue; /* another tracker would not know if it is done already */
         }
         TAILQ_REMOVE(&from->calls, c, link);
         c->id = ++to->next_id;
@@ -320,6 +337,7 @@ static void set_problem(struct uplink *u, int code, const char *text)
 
 static void tell_state(struct uplink *u)
 {
+    u->is_renewing = false;
     u->ops->on_state(u->arg, u);
 }
 
@@ -334,76 +352,133 @@ static void become_ready(struct uplink *u)
     tell_state(u);
     TAILQ_FOREACH(c, &u->calls, link)
     {
-        if (!c->sent && !c->internal) {
+        if (!c->sent && !c->internal && is_in(u, UPLINK_READY)) {
             send_call(u, c);
         }
     }
 }
 
-/* The tracker does not take the token, and will not take it later either. */
-static bool is_refusal(int code)
+static void remember_pin(struct uplink *u)
 {
-    return code == P2P_ENOTLOGIN || code == P2P_EINVAL || code == P2P_EACCES ||
-           code == P2P_ENOENT;
-}
+    uint8_t pin[CONTACT_PIN_SIZE], kept[CONTACT_PIN_SIZE];
+    struct err e = {0};
 
-static void on_resumed(void *arg, int code, const char *text, json_t *result)
-{
-    struct uplink *u = arg;
-    bool is_late = is_in(u, UPLINK_READY); /* somebody logged in meanwhile */
-
-    (void)result;
-    if (!is_late && !is_in(u, UPLINK_RESUMING)) {
-        return;
-    }
-    if (code != 0 && !is_refusal(code)) {
-        if (!is_late) {
-            lose(u, code, text);
-        }
-        return;
-    }
-    u->logged_in = code == 0;
-    u->was_refused = code != 0;
-    if (code != 0) {
-        u->ops->on_refused(u->arg, u, text);
-    }
-    if (is_late) {
-        tell_state(u);
-    } else {
-        become_ready(u);
+    if (hex_decode(u->known, pin, sizeof pin) == 0 &&
+        (!profile_find_pin(u->profile, &u->tracker, kept) ||
+         memcmp(pin, kept, sizeof pin) != 0) &&
+        profile_add_pin(u->profile, &u->tracker, pin, &e) < 0) {
+        log_warn("uplink", "%s", e.text);
     }
 }
 
-/* A token is only for the trackers it came from: another one that is named by
- * mistake must neither learn nor end the login. */
-static bool may_resume(const struct uplink *u)
-{
-    uint8_t pin[CONTACT_PIN_SIZE];
-    bool is_met = hex_decode(u->pin, pin, sizeof pin) == 0;
+/* ---- Greeting ---------------------------------------------------------- */
 
-    if (!is_met && !profile_find_pin(u->profile, &u->tracker, pin)) {
-        memset(pin, 0, sizeof pin); /* only the address can say it */
-    }
-    return profile_token(u->profile) != NULL &&
-           profile_token_is_for(u->profile, &u->tracker, pin);
-}
+static void on_hello(void *arg, int code, const char *text, json_t *result);
 
-static void send_resume(struct uplink *u)
+static void greet_with(struct uplink *u, const char *method, json_t *params,
+                       uplink_answer_cb cb)
 {
-    struct uplink_call *c = add_call(
-        u, "account.resume",
-        json_pack("{s:s}", "token", profile_token(u->profile)), on_resumed, u);
+    struct uplink_call *c = add_call(u, method, params, cb, u);
 
     c->internal = true;
     send_call(u, c);
 }
 
-void uplink_resume(struct uplink *u)
+/* Members in the tracker's own network are found at `host` as well. */
+static void say_hello(struct uplink *u)
 {
-    u->was_refused = false;
-    if (is_in(u, UPLINK_READY) && may_resume(u)) {
-        send_resume(u);
+    greet_with(u, "server.hello",
+               json_pack("{s:s}", "host", conn_address(u->conn)), on_hello);
+}
+
+static const struct deposit *deposit_of(const struct uplink *u)
+{
+    return u->key == NULL ? profile_deposit(u->profile, u->known) : NULL;
+}
+
+static void end_greeting(struct uplink *u)
+{
+    if (u->logged_in) {
+        mem_set_string(&u->refusal, NULL);
+        remember_pin(u);
+    } else if (u->refusal != NULL) {
+        u->ops->on_account(u->arg, u, UPLINK_REFUSED, 0);
     }
+    become_ready(u);
+}
+
+/* No word of a tracker ends the login, only what the master key has signed. */
+static void on_card(void *arg, int code, const char *text, json_t *result)
+{
+    struct uplink *u = arg;
+    const struct deposit *own = deposit_of(u);
+    struct deposit theirs;
+    int64_t since = 0;
+
+    (void)text;
+    if (code == 0 && own != NULL && deposit_read(result, &theirs) &&
+        strcmp(theirs.card.id, own->card.id) == 0 &&
+        theirs.card.number >= own->card.number + !u->logged_in) {
+        profile_settle(u->profile, u->known, &theirs);
+        if (deposit_of(u) == NULL) {
+            jsonrpc_get_integer(result, "since", false, 1, UINT32_MAX, &since,
+                                NULL);
+            u->ops->on_account(u->arg, u, UPLINK_OUTDATED, since);
+            return; /* which has renewed it */
+        }
+    }
+    end_greeting(u);
+}
+
+/* It will not take the account later either. */
+static bool is_refusal(int code)
+{
+    return code == P2P_EEXIST || code == P2P_EACCES || code == P2P_EFULL ||
+           code == P2P_EVERIFY || code == P2P_EINVAL;
+}
+
+static void on_put(void *arg, int code, const char *text, json_t *result)
+{
+    struct uplink *u = arg;
+    const struct deposit *own = deposit_of(u);
+
+    (void)result;
+    if (own == NULL || (code != 0 && !is_refusal(code))) {
+        lose(u, code, text);
+    } else if (code != 0) {
+        mem_set_string(&u->refusal, text != NULL ? text : err_text(code));
+        greet_with(u, "account.card",
+                   json_pack("{s:s}", "user_id", own->card.id), on_card);
+    } else {
+        say_hello(u);
+    }
+}
+
+static void check_account(struct uplink *u, json_t *hello)
+{
+    const struct deposit *own = deposit_of(u);
+    const char *id = json_string_value(json_object_get(hello, "user_id"));
+    bool was_in = u->logged_in;
+
+    u->logged_in = own != NULL && text_equal(id, own->card.id);
+    mem_set_string(&u->refusal, NULL);
+    if (own != NULL && u->has_put) {
+        if (!u->logged_in) {
+            mem_set_string(&u->refusal, "the account is locked");
+        } else if (own->is_due) {
+            profile_settle(u->profile, u->known, own);
+        } else if (!was_in) {
+            u->ops->on_account(u->arg, u, UPLINK_RESTORED, 0);
+        }
+    } else if (own != NULL &&
+               (!u->logged_in || own->is_due ||
+                (json_is_true(json_object_get(hello, "lacks_spare")) &&
+                 own->spare.login[0] != '\0'))) {
+        u->has_put = true;
+        greet_with(u, "account.put", deposit_json(own), on_put);
+        return;
+    }
+    end_greeting(u);
 }
 
 static void on_hello(void *arg, int code, const char *text, json_t *result)
@@ -431,34 +506,44 @@ static void on_hello(void *arg, int code, const char *text, json_t *result)
     free(u->version);
     u->version = mem_strdup(version);
     u->delay_ms = (int32_t)(loop_now_ms(u->loop) - u->asked_ms);
-    if (!may_resume(u)) {
-        u->logged_in = false;
-        become_ready(u);
-        return;
-    }
-    state_move(&u->state, UPLINK_RESUMING);
-    send_resume(u);
+    check_account(u, result);
 }
 
 /* ---- One connection ---------------------------------------------------- */
 
-static void remember_pin(struct uplink *u, const uint8_t *pin)
+static bool fits_line(const struct uplink *u, const char *pin)
 {
-    struct err e = {0};
-
-    if (profile_add_pin(u->profile, &u->tracker, pin, &e) < 0) {
-        log_warn("uplink", "%s", e.text);
-    }
+    return u->half[0] != '\0' && strncmp(pin, u->half, strlen(u->half)) == 0;
 }
 
-/* Trust on first use: a tracker without a known pin is accepted once. */
+/* Trust on first use: a tracker of which nothing is known is accepted once. */
+static bool is_acceptable(const struct uplink *u, const char *pin)
+{
+    return strcmp(pin, u->known) == 0 || fits_line(u, pin) ||
+           (u->known[0] == '\0' && u->half[0] == '\0');
+}
+
+static const struct key *key_for(void *arg, const uint8_t pin[32])
+{
+    struct uplink *u = arg;
+    char hex[sizeof u->pin];
+
+    hex_encode(pin, CONTACT_PIN_SIZE, hex);
+    if (!is_acceptable(u, hex)) {
+        return NULL;
+    }
+    if (u->key != NULL || profile_deposit(u->profile, hex) == NULL) {
+        return u->key;
+    }
+    pubkey_of(profile_key(u->profile), u->shown);
+    return profile_key(u->profile);
+}
+
 static int check_pin(struct uplink *u, struct err *e)
 {
-    const struct contact *t = &u->tracker;
     struct cert *cert = conn_peer_cert(u->conn);
-    uint8_t pin[CONTACT_PIN_SIZE], known[CONTACT_PIN_SIZE];
-    char known_hex[2 * CONTACT_PIN_SIZE + 1];
-    bool is_known;
+    bool is_first = u->known[0] == '\0';
+    uint8_t pin[CONTACT_PIN_SIZE];
 
     if (cert == NULL) {
         return err_set(e, P2P_ETLS, _("%s showed no certificate"), u->address);
@@ -467,38 +552,38 @@ static int check_pin(struct uplink *u, struct err *e)
     u->cert_until = cert_not_after(cert);
     cert_free(cert);
     hex_encode(pin, sizeof pin, u->pin);
-    is_known = profile_find_pin(u->profile, t, known);
-    if (!is_known && !t->has_pin) {
-        remember_pin(u, pin);
+    if (!is_acceptable(u, u->pin)) {
+        return err_set(
+            e, P2P_EPIN,
+            _("the certificate of %s is not the one that was pinned "
+              "(expected sha256:%s, got sha256:%s). Somebody may be in "
+              "between, or the tracker was set up anew. Ask its operator "
+              "for the output of 'p2p-tracker --fingerprint'; then remove "
+              "its line from %s/known-trackers or correct the pin"),
+            u->address, is_first ? u->half : u->known, u->pin,
+            profile_dir(u->profile));
+    }
+    if (!is_first && strcmp(u->known, u->pin) != 0) {
+        uplink_fail_calls(u, P2P_EPIN,
+                          err_text(P2P_EPIN)); /* they meant the one before */
+    }
+    memcpy(u->known, u->pin, sizeof u->known);
+    if (fits_line(u, u->pin)) { /* looking at a line stores nothing */
+        u->tracker.has_pin = true;
+        memcpy(u->tracker.pin, pin, sizeof pin);
+        return 0;
+    }
+    remember_pin(u);
+    if (is_first) {
         u->ops->on_new_pin(u->arg, u);
-        return 0;
     }
-    if (t->has_pin) { /* what the user says now counts for more */
-        is_known = is_known && memcmp(known, t->pin, sizeof known) == 0;
-        memcpy(known, t->pin, sizeof known);
-    }
-    if (memcmp(pin, known, sizeof pin) == 0) {
-        if (!is_known) {
-            remember_pin(u, pin);
-        }
-        return 0;
-    }
-    hex_encode(known, sizeof known, known_hex);
-    return err_set(
-        e, P2P_EPIN,
-        _("the certificate of %s is not the one that was pinned "
-          "(expected sha256:%s, got sha256:%s). Somebody may be in "
-          "between, or the tracker was set up anew. Ask its operator "
-          "for the output of 'p2p-tracker --fingerprint'; then remove "
-          "its line from %s/known-trackers or correct the pin"),
-        u->address, known_hex, u->pin, profile_dir(u->profile));
+    return 0;
 }
 
 static void on_conn_open(void *arg)
 {
     struct uplink *u = arg;
     struct err e = {0};
-    struct uplink_call *c;
 
     if (check_pin(u, &e) < 0) {
         lose(u, e.code, e.text);
@@ -508,12 +593,7 @@ static void on_conn_open(void *arg)
     u->heard_ms = loop_now_ms(u->loop);
     u->sent_out = 0;
     u->ops->on_open(u->arg, u);
-    /* Members in the tracker's own network are found there as well. */
-    c = add_call(u, "server.hello",
-                 json_pack("{s:s}", "host", conn_address(u->conn)), on_hello,
-                 u);
-    c->internal = true;
-    send_call(u, c);
+    say_hello(u);
 }
 
 static struct uplink_call *find_call(struct uplink *u, json_t *id)
@@ -586,7 +666,7 @@ static void take_lines(struct uplink *u)
             lose(u, P2P_EPROTO, "the tracker sent something broken");
             return;
         }
-        mem_wipe(line, length); /* it may have held a token */
+        mem_wipe(line, length); /* it may have held a sealed seed */
         buf_consume(&u->in, used);
         handle_message(u, &m);
         jsonrpc_close(&m);
@@ -670,6 +750,8 @@ static void drop_conn(struct uplink *u)
     u->conn = NULL;
     buf_clear(&u->in);
     u->searched = 0;
+    u->shown[0] = '\0';
+    u->has_put = false;
     u->delay_ms = -1;
     for (c = TAILQ_FIRST(&u->calls); c != NULL; c = next) {
         next = TAILQ_NEXT(c, link);
@@ -756,6 +838,34 @@ void uplink_hurry(struct uplink *u)
     }
 }
 
+void uplink_renew(struct uplink *u)
+{
+    const struct deposit *own = deposit_of(u);
+
+    if (u->conn != NULL && u->refusal == NULL &&
+        strcmp(u->shown, own != NULL ? own->card.key : "") == 0) {
+        return;
+    }
+    u->logged_in = false;
+    mem_set_string(&u->refusal, NULL);
+    if (u->conn != NULL) {
+        u->is_renewing = true;
+        drop_conn(u);
+        state_move(&u->state, UPLINK_WAITING);
+        end_bound(u, err_text(P2P_ECLOSED));
+    }
+    uplink_hurry(u);
+}
+
+void uplink_expect(struct uplink *u, const uint8_t half[16])
+{
+    hex_encode(half, CONTACT_PIN_SIZE / 2, u->half);
+    if (!is_in(u, UPLINK_READY)) {
+        set_problem(u, 0, NULL); /* the next try tells */
+    }
+    uplink_hurry(u);
+}
+
 void uplink_moved(struct uplink *u)
 {
     if (is_in(u, UPLINK_DIALING) ||
@@ -810,7 +920,13 @@ struct uplink *uplink_new(const struct uplink_setup *setup)
     u->tracker = *setup->tracker;
     u->retry_ms = UPLINK_RETRY_MIN_MS;
     u->delay_ms = -1;
-    u->tls = tlsctx_new_tracker_client();
+    u->key = setup->key;
+    u->tls = tlsctx_new_tracker_asking(key_for, u);
+    /* What the user says now counts for more than what was seen. */
+    if (u->tracker.has_pin ||
+        profile_find_pin(u->profile, &u->tracker, u->tracker.pin)) {
+        hex_encode(u->tracker.pin, CONTACT_PIN_SIZE, u->known);
+    }
     buf_init(&u->in, JSONRPC_ANSWER_MAX + CONN_RECORD);
     TAILQ_INIT(&u->calls);
     u->retry = timer_new(u->loop, on_retry, u);
@@ -861,13 +977,13 @@ void uplink_free(struct uplink *u)
     buf_close(&u->in);
     free(u->version);
     free(u->problem);
+    free(u->refusal);
     free(u);
 }
 
-void uplink_set_logged_in(struct uplink *u, bool logged_in)
+bool uplink_is_renewing(const struct uplink *u)
 {
-    u->logged_in = logged_in;
-    u->was_refused = false;
+    return u->is_renewing;
 }
 
 bool uplink_is_ready(const struct uplink *u)
@@ -892,7 +1008,7 @@ bool uplink_is_vain(const struct uplink *u)
 
 bool uplink_may_know_us(const struct uplink *u)
 {
-    return !u->was_refused && may_resume(u);
+    return u->refusal == NULL && deposit_of(u) != NULL;
 }
 
 const struct contact *uplink_contact(const struct uplink *u)
@@ -923,6 +1039,21 @@ int uplink_problem_code(const struct uplink *u)
 const char *uplink_pin(const struct uplink *u)
 {
     return u->pin[0] != '\0' ? u->pin : NULL;
+}
+
+const char *uplink_known_pin(const struct uplink *u)
+{
+    return u->known[0] != '\0' ? u->known : NULL;
+}
+
+const char *uplink_refusal(const struct uplink *u)
+{
+    return u->refusal;
+}
+
+int64_t uplink_time(const struct uplink *u)
+{
+    return clock_wall() + u->clock_ahead;
 }
 
 int64_t uplink_cert_until(const struct uplink *u)

@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: MIT */
 /* uplink: the connection to one tracker: dial, TLS with a pinned certificate,
- * log in again by token, calls, pushes, and reconnecting.
+ * log in by the member key, calls, pushes, and reconnecting.
  *
  *   IDLE --uplink_start--> DIALING --connected--> HANDSHAKE --pin fits-->
- *   GREETING --hello answered--> RESUMING (only with a token) --> READY
+ *   GREETING --hello answered--> READY
+ *   any --uplink_renew--> WAITING
  *   any --lost or refused--> WAITING --timer or uplink_hurry--> DIALING
  *   any --uplink_stop--> ENDED
+ *
+ * The key is shown only to a pin where the profile has its account. Greeting
+ * brings the account to a tracker that lacks it, or its newest password.
  *
  * Calls survive a lost connection: they are sent again on the next one, or are
  * handed over to another tracker. engine/tracker/session.h keeps one of these
@@ -22,6 +26,7 @@ struct uplink;
 struct loop;
 struct profile;
 struct contact;
+struct key;
 
 enum {
     UPLINK_CALL_MS = 30000, /* a call without an answer by then timed out */
@@ -31,6 +36,13 @@ enum {
     UPLINK_RETRY_MAX_MS = 2000, /* so that a tracker that comes back is seen
                                    within 2 s */
     UPLINK_SPARE_MAX_MS = 5000, /* the same while another tracker serves us */
+};
+
+enum uplink_news {
+    UPLINK_RESTORED, /* it had lost the account, and has it again */
+    UPLINK_REFUSED, /* uplink_refusal() says why; the profile keeps the login */
+    UPLINK_OUTDATED, /* it showed the card of a newer password: the login ended
+                      */
 };
 
 struct uplink_ops {
@@ -43,20 +55,23 @@ struct uplink_ops {
                     json_t *params);
     /* The tracker was met for the first time and its pin is now remembered. */
     void (*on_new_pin)(void *arg, struct uplink *u);
-    /* The tracker does not take the token. */
-    void (*on_refused)(void *arg, struct uplink *u, const char *why);
+    /* Of the account; `since` is when it says the password changed, or 0. */
+    void (*on_account)(void *arg, struct uplink *u, enum uplink_news news,
+                       int64_t since);
     /* Does another tracker serve us meanwhile? Then retries may be slower. */
     bool (*is_spare)(void *arg, struct uplink *u);
 };
 
 struct uplink_setup {
     struct loop *loop;
-    struct profile *profile;       /* borrowed: pins, token */
+    struct profile *profile;       /* borrowed: pins, account */
     const struct contact *tracker; /* copied */
     const struct uplink_ops *ops;
     void *arg;
     int64_t call_ms;
-    const char *from; /* borrowed: local address of calls; NULL: any */
+    const char *from;      /* borrowed: local address of calls; NULL: any */
+    const struct key *key; /* borrowed: shown instead of the profile's, to the
+                              pin of `tracker` */
 };
 struct uplink *uplink_new(const struct uplink_setup *setup);
 void uplink_start(struct uplink *u);
@@ -73,6 +88,10 @@ typedef void (*uplink_answer_cb)(void *arg, int code, const char *text,
  * this call. Without a connection it waits for one. */
 void uplink_call(struct uplink *u, const char *method, json_t *params,
                  uplink_answer_cb cb, void *arg);
+
+/* The same for what no tracker with another pin may be handed. */
+void uplink_call_tied(struct uplink *u, const char *method, json_t *params,
+                      uplink_answer_cb cb, void *arg);
 
 /* The same for what means this connection only: it is sent at once, and ends
  * with P2P_ECLOSED when the connection is lost or is not ready. */
@@ -99,11 +118,14 @@ void uplink_moved(struct uplink *u);
 /* Ask for a sign of life, and hang up when there was none for too long. */
 void uplink_ping(struct uplink *u);
 
-/* Show the token that the profile has now, when this tracker may see it. */
-void uplink_resume(struct uplink *u);
+/* The profile has another account, password or none: connect anew if this
+ * tracker is concerned. That is no loss, and on_state comes when it is over. */
+void uplink_renew(struct uplink *u);
+bool uplink_is_renewing(const struct uplink *u);
 
-/* What the owner knows of the login; does not call on_state. */
-void uplink_set_logged_in(struct uplink *u, bool logged_in);
+/* A line names the first half of the pin: one that fits is taken, and no other
+ * that is not known. */
+void uplink_expect(struct uplink *u, const uint8_t half[16]);
 
 bool uplink_is_ready(const struct uplink *u);     /* connected and greeted */
 bool uplink_is_logged_in(const struct uplink *u); /* now, or when last ready */
@@ -112,7 +134,7 @@ bool uplink_is_open(const struct uplink *u);      /* there is a connection */
 /* Every try since the last success, or since uplink_hurry, was in vain. */
 bool uplink_is_vain(const struct uplink *u);
 
-/* It may see the token, and did not refuse it. */
+/* The account is there, and it did not refuse the key. */
 bool uplink_may_know_us(const struct uplink *u);
 
 const struct contact *uplink_contact(const struct uplink *u);
@@ -120,13 +142,16 @@ const char *uplink_address(const struct uplink *u); /* "host:port" */
 const char *uplink_version(const struct uplink *u); /* or NULL */
 const char *uplink_problem(const struct uplink *u); /* or NULL */
 int uplink_problem_code(const struct uplink *u);
-const char *uplink_pin(const struct uplink *u); /* hex or NULL */
+const char *uplink_refusal(const struct uplink *u); /* or NULL */
+/* Hex or NULL: the pin that it showed last, and the one that it must show. */
+const char *uplink_pin(const struct uplink *u);
+const char *uplink_known_pin(const struct uplink *u);
+int64_t uplink_time(const struct uplink *u); /* its clock */
 /* End of its certificate, seconds since 1970; 0 before it was ever met. */
 int64_t uplink_cert_until(const struct uplink *u);
 
 /* A sentence when this computer's clock and that of the tracker are more than
- * `most` seconds apart: then certificates count as not valid yet, or not any
- * more. NULL or free(). */
+ * `most` seconds apart. NULL or free(). */
 char *uplink_wrong_clock(const struct uplink *u, int64_t most);
 
 int32_t uplink_delay_ms(const struct uplink *u); /* -1 unknown */
