@@ -78,6 +78,7 @@ static const char *const words[COMMAND_TYPES] = {
     [COMMAND_PUT_PART] = "item.put_part",
     [COMMAND_WRITE] = "group.write",
     [COMMAND_CARD] = "account.put",
+    [COMMAND_CERTIFY] = "group.certify",
     [COMMAND_SIGN] = "item.sign",
 };
 

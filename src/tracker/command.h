@@ -34,6 +34,7 @@ enum command_type {
     COMMAND_WRITE = 24,    /* entries of a group's history */
     COMMAND_CARD = 25,     /* a new account, or a new password */
     COMMAND_SIGN = 26,     /* an item anew */
+    COMMAND_CERTIFY = 27,  /* blob: key, NUL, certificate, NUL, key ... */
     COMMAND_TYPES
 };
 

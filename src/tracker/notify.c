@@ -409,6 +409,19 @@ static void on_card(struct notify *n, const struct effects *effects)
     }
 }
 
+static void on_certify(struct notify *n, const struct record_group *g,
+                       const struct effects *effects)
+{
+    for (size_t i = 0; i < effects->count; i++) {
+        const struct record_member *m = effects->list[i].previous;
+
+        if (effects->list[i].kind == RECORD_MEMBER) {
+            tell_user(n, m->user_id, "group.certified",
+                      json_pack("{s:s}", "group", g->name));
+        }
+    }
+}
+
 void notify_applied(struct notify *n, const struct command *c,
                     const struct effects *effects)
 {
@@ -439,6 +452,8 @@ void notify_applied(struct notify *n, const struct command *c,
     if (c->type == COMMAND_PUBLISH || c->type == COMMAND_SIGN ||
         c->type == COMMAND_UNPUBLISH) {
         on_items(n, c, g, effects);
+    } else if (c->type == COMMAND_CERTIFY) {
+        on_certify(n, g, effects);
     } else {
         on_request(n, c, g);
     }

@@ -12,6 +12,7 @@
 #include "crypto/sha256.h"
 #include "tracker/command.h"
 #include "tracker/plan_card.h"
+#include "tracker/plan_certificate.h"
 #include "tracker/plan_history.h"
 #include "tracker/plan_listing.h"
 #include "tracker/registry.h"
@@ -162,6 +163,11 @@ static int plan_group_delete(struct plan *p)
 static int plan_write(struct plan *p)
 {
     return plan_history_write(p->r, p->c, p->out, p->e);
+}
+
+static int plan_certify(struct plan *p)
+{
+    return plan_certificate_put(p->r, p->c, p->out, p->e);
 }
 
 /* ---- Items -------------------------------------------------------------- */
@@ -438,6 +444,7 @@ static const struct rule rules[COMMAND_TYPES] = {
     [COMMAND_SIGN] = {plan_sign, true, true, ROLE_MEMBER},
     [COMMAND_UNPUBLISH] = {plan_unpublish, true, true, ROLE_READER},
     [COMMAND_PUT_PART] = {plan_put_part, true, true, ROLE_MEMBER},
+    [COMMAND_CERTIFY] = {plan_certify, true, true, ROLE_READER},
     [COMMAND_WRITE] = {plan_write, true, false, ROLE_NONE},
     [COMMAND_EXPIRE] = {plan_expire, false, false, ROLE_NONE},
     [COMMAND_LOCK] = {plan_lock, false, false, ROLE_NONE},

@@ -145,12 +145,18 @@ static bool put_member(const struct plan_act *a, const struct roster_member *m)
     int64_t role = (int64_t)ROLE_READER + m->role - ROSTER_READER;
 
     if (known == NULL || known->role != role) {
-        struct record_member *n = record_new(RECORD_MEMBER);
+        struct record_member *n = known == NULL
+                                      ? record_new(RECORD_MEMBER)
+                                      : record_copy(RECORD_MEMBER, known);
 
         memcpy(n->group_id, a->group_id, RECORD_ID);
         memcpy(n->user_id, m->card.id, RECORD_ID);
         n->role = role;
-        n->since = known == NULL ? a->c->time : known->since;
+        if (known == NULL) {
+            n->since = a->c->time;
+            record_set_text(&n->certificate, "");
+            record_set_text(&n->certified_key, "");
+        }
         effects_put(a->out, RECORD_MEMBER, n);
         drop_waiting(a, m->card.id);
     }

@@ -39,8 +39,10 @@ static const struct record_column group_columns[] = {
     COLUMN(group, INT, is_hidden),   COLUMN(group, INT, is_namesake)};
 
 static const struct record_column member_columns[] = {
-    COLUMN(member, ID, group_id), COLUMN(member, ID, user_id),
-    COLUMN(member, INT, role), COLUMN(member, INT, since)};
+    COLUMN(member, ID, group_id),      COLUMN(member, ID, user_id),
+    COLUMN(member, INT, role),         COLUMN(member, INT, since),
+    COLUMN(member, TEXT, certificate), COLUMN(member, TEXT, certified_key),
+    COLUMN(member, INT, certified)};
 
 static const struct record_column request_columns[] = {
     COLUMN(request, ID, group_id), COLUMN(request, ID, user_id),

@@ -96,6 +96,9 @@ struct record_member {
     char user_id[RECORD_ID];
     int64_t role; /* enum role, ROLE_READER or more */
     int64_t since;
+    char *certificate;   /* from the group's creator, PEM; or "" */
+    char *certified_key; /* the member key that it is for */
+    int64_t certified;   /* when it came */
 };
 
 struct record_request {

@@ -10,6 +10,7 @@
 
 #include "tracker/call.h"
 #include "tracker/rpc_card.h"
+#include "tracker/rpc_certificate.h"
 #include "tracker/rpc_group.h"
 #include "tracker/rpc_history.h"
 #include "tracker/rpc_item.h"
@@ -72,6 +73,8 @@ static const struct method methods[] = {
     WRITE("group.reject", GROUP, ADMIN, REJECT, rpc_group_reject),
     WRITE("group.leave", GROUP, PENDING, LEAVE, rpc_group_leave),
     READ("group.members", GROUP, READER, rpc_group_members),
+    READ("group.certificate", GROUP, READER, rpc_certificate_get),
+    WRITE("group.certify", GROUP, READER, CERTIFY, rpc_certificate_put),
     {{"item.publish", RPC_GROUP, ROLE_MEMBER, COMMAND_PUBLISH, true},
      rpc_item_publish,
      rpc_item_draft},

@@ -14,8 +14,12 @@ struct cert;
 struct key;
 struct roster;
 
+/* Of the certificates that it signs for members. */
 enum {
-    ROOT_SIGNS_FOR = 30 * 86400 /* seconds that a member's certificate lasts */
+    ROOT_SIGNS_FOR = 30 * 86400, /* seconds */
+    ROOT_SIGNS_AGAIN = 86400,    /* then the next one is due */
+    ROOT_SIGNS_AT_ONCE = 16,     /* that takes some milliseconds */
+    ROOT_CERTIFICATE_MAX = 1024, /* bytes of PEM; ours have 600 */
 };
 
 /* The key of a root; key_free() it. `random` is that of the first entry. */
