@@ -234,6 +234,23 @@ int cert_from_pem(const char *pem, struct cert **out, struct err *e)
     return 0;
 }
 
+struct cert *cert_for_key(const struct key *k, const char *pem)
+{
+    struct cert *c = NULL;
+
+    if (pem == NULL || cert_from_pem(pem, &c, NULL) < 0) {
+        return NULL;
+    }
+    /* TLS would refuse to show one with a weaker signature. */
+    if (X509_get_signature_nid(c->x509) != NID_ecdsa_with_SHA256 ||
+        X509_check_private_key(c->x509, k->pkey) != 1) {
+        ERR_clear_error();
+        cert_free(c);
+        return NULL;
+    }
+    return c;
+}
+
 void cert_pin(const struct cert *c, uint8_t out[CERT_PIN_SIZE])
 {
     unsigned size = 0;

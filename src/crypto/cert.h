@@ -72,6 +72,8 @@ void cert_free(struct cert *c); /* NULL is allowed. */
 char *cert_to_pem(const struct cert *c);
 char *cert_to_base64(const struct cert *c); /* of its DER form */
 int cert_from_pem(const char *pem, struct cert **out, struct err *e);
+/* The same, if it carries this key; else NULL, as for a `pem` of NULL. */
+struct cert *cert_for_key(const struct key *k, const char *pem);
 void cert_pin(const struct cert *c, uint8_t out[CERT_PIN_SIZE]);
 /* SHA-256 of its public key in DER form (SubjectPublicKeyInfo). */
 void cert_key_pin(const struct cert *c, uint8_t out[CERT_PIN_SIZE]);
