@@ -122,6 +122,12 @@ struct key *key_new(void)
     return key_wrap(pkey);
 }
 
+struct key *key_copy(const struct key *k)
+{
+    must(EVP_PKEY_up_ref(k->pkey) == 1);
+    return key_wrap(k->pkey);
+}
+
 void key_free(struct key *k)
 {
     if (k == NULL) {

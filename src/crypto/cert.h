@@ -28,6 +28,7 @@ enum {
 /* Keys. PEM strings are NUL-terminated, in new memory; free() them (private
  * ones with mem_free_secret()). */
 struct key *key_new(void); /* a fresh P-256 key; never NULL */
+struct key *key_copy(const struct key *k);
 void key_free(struct key *k);
 char *key_to_pem(const struct key *k);
 int key_from_pem(const char *pem, struct key **out, struct err *e);

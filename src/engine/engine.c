@@ -18,6 +18,9 @@
 #include "engine/core/filelist.h"
 #include "engine/core/group.h"
 #include "engine/command/groupcmd.h"
+#include "engine/command/grouplist.h"
+#include "engine/command/invitecmd.h"
+#include "engine/command/requestcmd.h"
 #include "engine/command/inquiry.h"
 #include "engine/store/item.h"
 #include "engine/command/itemcmd.h"
@@ -47,6 +50,7 @@
 #include "util/log.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "wire/manifest.h"
 
 struct engine {
@@ -93,18 +97,27 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_WHOAMI] = accountcmd_whoami,
     [COMMAND_PASSWD] = accountcmd_passwd,
     [COMMAND_CREATE_GROUP] = groupcmd_create,
-    [COMMAND_JOIN_GROUP] = groupcmd_join,
+    [COMMAND_JOIN_GROUP] = requestcmd_join,
     [COMMAND_LEAVE_GROUP] = groupcmd_leave,
     [COMMAND_DELETE_GROUP] = groupcmd_delete,
     [COMMAND_TRANSFER_GROUP] = groupcmd_transfer,
     [COMMAND_SET_ROLE] = groupcmd_set_role,
     [COMMAND_REMOVE_MEMBER] = groupcmd_remove_member,
-    [COMMAND_LIST_GROUPS] = groupcmd_list,
-    [COMMAND_LIST_MY_GROUPS] = groupcmd_list_mine,
-    [COMMAND_LIST_REQUESTS] = groupcmd_requests,
-    [COMMAND_ACCEPT_REQUEST] = groupcmd_accept,
-    [COMMAND_REJECT_REQUEST] = groupcmd_reject,
-    [COMMAND_MEMBERS] = groupcmd_members,
+    [COMMAND_LIST_GROUPS] = grouplist_groups,
+    [COMMAND_LIST_MY_GROUPS] = grouplist_groups,
+    [COMMAND_LIST_REQUESTS] = grouplist_requests,
+    [COMMAND_ACCEPT_REQUEST] = requestcmd_accept,
+    [COMMAND_REJECT_REQUEST] = requestcmd_reject,
+    [COMMAND_MEMBERS] = grouplist_members,
+    [COMMAND_NUMBERS] = requestcmd_numbers,
+    [COMMAND_COMPARE] = requestcmd_compare,
+    [COMMAND_HISTORY] = groupcmd_history,
+    [COMMAND_SETTLE] = groupcmd_settle,
+    [COMMAND_INVITE] = invitecmd_make,
+    [COMMAND_INVITES] = invitecmd_list,
+    [COMMAND_UNINVITE] = invitecmd_end,
+    [COMMAND_INVITATION] = invitecmd_follow,
+    [COMMAND_JOIN] = invitecmd_follow,
     [COMMAND_LIST_FILES] = itemcmd_list_files,
     [COMMAND_UPLOAD_FILE] = sharecmd_run,
     [COMMAND_DOWNLOAD_FILE] = downloadcmd_run,
@@ -206,7 +219,7 @@ static void on_session_state(void *arg)
     group_session_ready(c);
     transfer_resume_all(c);
     mirrors_session_ready(c->mirrors);
-    groupcmd_refresh(c);
+    grouplist_refresh(c->lists);
     itemcmd_refresh_files(c);
 }
 
@@ -287,18 +300,28 @@ static void on_membership(struct core *c, struct membership *m)
 {
     server_set_membership(c->server, m);
     transfer_set_membership(c, m);
+    grouplist_show(c->lists);
+}
+
+static void on_group(struct core *c, struct group *g)
+{
+    grouplist_changed(c->lists, g);
+}
+
+static void on_group_joined(struct core *c, const char *group)
+{
+    transfer_enter_group(c, group);
+    if (text_equal(group, c->watched_group)) {
+        itemcmd_refresh_files(c);
+    }
 }
 
 static void on_group_lost(struct core *c, const char *group)
 {
-    char *name = mem_strdup(group); /* it may be a part of what is forgotten */
-
-    mirrors_group_lost(c->mirrors, name);
-    transfer_leave_group(c, name, _("you are not in its group"));
-    group_removed(c, name);
-    groupcmd_refresh(c);
+    mirrors_group_lost(c->mirrors, group);
+    transfer_leave_group(c, group, _("you are not in its group"));
+    grouplist_refresh(c->lists);
     itemcmd_refresh_files(c);
-    free(name);
 }
 
 static void on_user_change(struct core *c)
@@ -308,6 +331,7 @@ static void on_user_change(struct core *c)
     mirrors_user_changed(c->mirrors);
     transfer_leave_group(c, NULL, _("nobody is logged in who may load it"));
     group_forget_all(c);
+    group_load_all(c);
     e->epoch = 0; /* the next login starts everything anew */
 }
 
@@ -602,6 +626,7 @@ static void *engine_thread(void *arg)
     if (e->core.session != NULL) {
         session_start(e->core.session);
     }
+    group_load_all(&e->core);
     if (item_load_all(e->core.state_dir, on_found, e, &err) < 0) {
         log_warn("engine", "%s", err.text);
     }
@@ -624,6 +649,8 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->transfers = map_new();
     c->shares = map_new();
     c->on_membership = on_membership;
+    c->on_group = on_group;
+    c->on_group_joined = on_group_joined;
     c->on_group_lost = on_group_lost;
     c->on_user_change = on_user_change;
     c->on_first_tracker = on_first_tracker;
@@ -641,6 +668,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->files_timer = timer_new(c->loop, on_files_timer, e);
     c->patience = timer_new(c->loop, on_patience, e);
     c->copies = map_new();
+    c->lists = grouplist_new(c);
     c->files = filelist_new(c);
     c->announce = announce_new(c, &engine_announce_ops, e);
     c->reversal = reversal_new(c);
@@ -692,11 +720,12 @@ static void close_core(struct engine *e)
     sharecmd_drop_all(c);
     map_free(c->shares, NULL);
     map_free(c->transfers, transfer_drop);
-    map_free(c->groups, group_drop);
+    map_free(c->groups, NULL);
     timer_free(c->tick);
     timer_free(c->files_timer);
     timer_free(c->patience);
     map_free(c->copies, NULL);
+    grouplist_free(c->lists);
     filelist_free(c->files);
     timer_free(e->stopping);
     timer_free(e->drain);
@@ -708,8 +737,6 @@ static void close_core(struct engine *e)
     profile_close(c->profile);
     free(c->watched_group);
     free(c->watched_name);
-    json_decref(c->group_list);
-    json_decref(c->member_list);
     free(c->state_dir);
     free(c->download_dir);
 }

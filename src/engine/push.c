@@ -10,7 +10,7 @@
 #include "engine/tracker/endpoint.h"
 #include "engine/core/filelist.h"
 #include "engine/core/group.h"
-#include "engine/command/groupcmd.h"
+#include "engine/command/grouplist.h"
 #include "engine/command/itemcmd.h"
 #include "engine/tracker/profile.h"
 #include "engine/core/reversal.h"
@@ -34,19 +34,7 @@ static void on_requested(struct core *c, json_t *params)
     core_notice(c, NOTICE_ASK, text_of(params, "group"), NULL,
                 _("%s asks to join %s"), text_of(params, "user"),
                 text_of(params, "group"));
-    groupcmd_refresh(c);
-}
-
-static void on_accepted(struct core *c, json_t *params)
-{
-    const char *group = text_of(params, "group");
-
-    core_notice(c, NOTICE_DONE, group, NULL, _("You are now a member of %s"),
-                group);
-    group_refresh(c, group);
-    transfer_resume_all(c);
-    groupcmd_refresh(c);
-    itemcmd_refresh_files(c);
+    grouplist_refresh(c->lists);
 }
 
 static void on_rejected(struct core *c, json_t *params)
@@ -61,42 +49,31 @@ static void on_rejected(struct core *c, json_t *params)
         core_notice(c, NOTICE_WARNING, group, NULL, _("%s did not accept you"),
                     group);
     }
-    groupcmd_refresh(c);
+    grouplist_refresh(c->lists);
 }
 
-/* Who is in it, or what they may. */
+/* A request does not wait any more. */
 static void on_group_changed(struct core *c, json_t *params)
 {
-    groupcmd_changed(c, params);
+    (void)params;
+    grouplist_refresh(c->lists);
 }
 
 /* Who came and left. */
 static void on_presence(struct core *c, json_t *params)
 {
-    groupcmd_presence(c, params);
+    grouplist_presence(c->lists, params);
 }
 
-static void on_removed(struct core *c, json_t *params)
-{
-    const char *group = text_of(params, "group");
-
-    core_notice(c, NOTICE_WARNING, group, NULL,
-                _("You are no longer a member of %s"), group);
-    c->on_group_lost(c, group);
-}
-
+/* By the operator, who can end what his tracker does for a group, but not the
+ * group. Asking brings his refusal. */
 static void on_deleted(struct core *c, json_t *params)
 {
-    const char *group = text_of(params, "group");
+    struct group *g = group_find(c, text_of(params, "group"));
 
-    core_notice(c, NOTICE_WARNING, group, NULL, _("The group %s was deleted"),
-                group);
-    c->on_group_lost(c, group);
-}
-
-static void on_deny(struct core *c, json_t *params)
-{
-    group_deny(c, text_of(params, "group"), params);
+    if (g != NULL) {
+        group_doubt(g);
+    }
 }
 
 static void on_published(struct core *c, json_t *params)
@@ -154,19 +131,12 @@ static const struct {
     const char *method;
     void (*handle)(struct core *c, json_t *params);
 } pushes[] = {
-    {"group.requested", on_requested},
-    {"group.accepted", on_accepted},
-    {"group.rejected", on_rejected},
-    {"group.changed", on_group_changed},
+    {"group.requested", on_requested},    {"group.entry", group_push},
+    {"group.rejected", on_rejected},      {"group.changed", on_group_changed},
     {"group.presence", on_presence}, /* of its members */
-    {"group.removed", on_removed},
-    {"group.deleted", on_deleted},
-    {"group.deny", on_deny},
-    {"item.published", on_published},
-    {"item.unpublished", on_unpublished},
-    {"item.counts", on_counts},
-    {"swarm.changed", on_swarm},
-    {"swarm.meet", on_meet},
+    {"group.deleted", on_deleted},        {"item.published", on_published},
+    {"item.unpublished", on_unpublished}, {"item.counts", on_counts},
+    {"swarm.changed", on_swarm},          {"swarm.meet", on_meet},
 };
 
 void push_handle(struct core *c, const char *method, json_t *params)

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "trust/card.h"
 #include "trust/lines.h"
 #include "util/buf.h"
 #include "util/err.h"
@@ -28,6 +29,15 @@ static const struct {
 char *entry_consent(const char *group, const char *id)
 {
     return mem_printf("p2p consent 1\n%s\n%s\n", group, id);
+}
+
+void entry_sign_consent(const struct key *k, const char *group, const char *id,
+                        char out[PUBKEY_SIGNATURE_MAX])
+{
+    char *text = entry_consent(group, id);
+
+    pubkey_sign(k, text, strlen(text), out);
+    free(text);
 }
 
 static bool find_act(const char *word, int arguments, enum entry_act *out)
@@ -117,6 +127,27 @@ void entry_free(struct entry *entry)
         free(entry->lines);
         free(entry);
     }
+}
+
+void entry_check_ahead(struct entry *entry, const char *group)
+{
+    const char *const *arg = entry->argument;
+    struct card c;
+    char *text;
+
+    if (entry->act == ENTRY_CARD) {
+        entry->is_known = card_unpack(arg[0], arg[1], &c, NULL) == 0;
+    } else if (entry->act == ENTRY_ADD && group != NULL &&
+               card_unpack(arg[0], arg[1], &c, NULL) == 0) {
+        text = entry_consent(group, c.id);
+        entry->is_known = pubkey_check(c.key, text, strlen(text), arg[2]);
+        free(text);
+    }
+}
+
+const char *entry_act_word(enum entry_act act)
+{
+    return acts[act].word;
 }
 
 int entry_make(const struct key *k, const char *previous, int64_t time,

@@ -67,6 +67,13 @@ int entry_read_known(const char *text, const char *signature,
                      struct entry **out, struct err *e);
 void entry_free(struct entry *entry); /* NULL is allowed */
 
+/* Check the card and the consent inside an entry of `group` (NULL for its
+ * first) ahead of roster_apply(), on any thread. It is known afterwards, if
+ * they are good. */
+void entry_check_ahead(struct entry *entry, const char *group);
+
+const char *entry_act_word(enum entry_act act); /* "create", ... */
+
 /* Sign an entry. `arguments` ends with NULL. What does not have the form of its
  * act is refused as by entry_read(). */
 int entry_make(const struct key *k, const char *previous, int64_t time,
@@ -77,5 +84,9 @@ int entry_make(const struct key *k, const char *previous, int64_t time,
  * the group. It names the id because a card may name anybody's member key: else
  * one could take the consent of another for his own. In new memory. */
 char *entry_consent(const char *group, const char *id);
+
+/* The same, signed with that person's member key. */
+void entry_sign_consent(const struct key *k, const char *group, const char *id,
+                        char out[PUBKEY_SIGNATURE_MAX]);
 
 #endif /* P2P_TRUST_ENTRY_H */

@@ -131,3 +131,56 @@ enum history_relation history_compare(const struct history *known,
     }
     return is_settled(known, other, i) ? HISTORY_SETTLED : HISTORY_PARTED;
 }
+
+bool history_has(const struct history *h, uint32_t number, const char *hash)
+{
+    return h != NULL && number < h->roster->count &&
+           strcmp(h->entries[number]->hash, hash) == 0;
+}
+
+/* `*rival` becomes the first `number` entries of `base`, and `entry`. */
+static int branch(const struct history *base, struct history **rival,
+                  uint32_t number, struct entry *entry, struct err *e)
+{
+    struct history *h = history_new();
+    struct entry *copy;
+    int rv;
+
+    for (uint32_t i = 0; i < number; i++) {
+        if (entry_read_known(base->entries[i]->text,
+                             base->entries[i]->signature, &copy, NULL) == 0) {
+            (void)history_add(h, copy, NULL); /* it was taken once */
+        }
+    }
+    rv = history_add(h, entry, e);
+    if (rv < 0) {
+        history_free(h);
+        return rv;
+    }
+    history_free(*rival);
+    *rival = h;
+    return HISTORY_PARTED;
+}
+
+int history_offer(struct history *known, struct history **rival,
+                  uint32_t number, struct entry *entry, struct err *e)
+{
+    bool is_ours = history_has(known, number - 1, entry->previous);
+    struct history *base = is_ours ? known : *rival;
+    int rv;
+
+    if (history_has(known, number, entry->hash)) {
+        rv = HISTORY_SAME;
+    } else if (history_has(*rival, number, entry->hash)) {
+        rv = HISTORY_PARTED;
+    } else if (!history_has(base, number - 1, entry->previous)) {
+        rv = err_set(e, P2P_EAGAIN, "the group has changed");
+    } else if (number < base->roster->count) {
+        return branch(base, rival, number, entry, e);
+    } else {
+        rv = history_add(base, entry, e);
+        return rv < 0 ? rv : is_ours ? HISTORY_LONGER : HISTORY_PARTED;
+    }
+    entry_free(entry);
+    return rv;
+}

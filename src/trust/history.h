@@ -47,4 +47,15 @@ enum history_relation history_compare(const struct history *known,
                                       const struct history *other,
                                       uint32_t *parted);
 
+/* Is this the entry with that number? */
+bool history_has(const struct history *h, uint32_t number, const char *hash);
+
+/* Take somebody's entry with this number: nothing happens when `known` has it,
+ * it is added when it follows the last, and it goes to `*rival` (NULL at first;
+ * the caller frees it) when it belongs to a history that parts from `known`.
+ * HISTORY_SAME, HISTORY_LONGER or HISTORY_PARTED say which. P2P_EAGAIN: it
+ * follows nothing that is here. `entry` is taken over. */
+int history_offer(struct history *known, struct history **rival,
+                  uint32_t number, struct entry *entry, struct err *e);
+
 #endif /* P2P_TRUST_HISTORY_H */

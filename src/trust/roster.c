@@ -213,6 +213,16 @@ unsigned roster_owners(const struct roster *r)
     return owners;
 }
 
+const struct roster_member *roster_first_owner(const struct roster *r)
+{
+    const struct roster_member *m = r->members;
+
+    while (m->role != ROSTER_OWNER) { /* the last one cannot go */
+        m++;
+    }
+    return m;
+}
+
 /* Whoever signs is found by a key, so no key may stand for two. */
 static bool is_key_taken(const struct roster *r, const char *key)
 {

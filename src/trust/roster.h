@@ -106,6 +106,7 @@ const struct roster_member *roster_find_key(const struct roster *r,
 const struct roster_invite *roster_find_invite(const struct roster *r,
                                                const char *key);
 unsigned roster_owners(const struct roster *r);
+const struct roster_member *roster_first_owner(const struct roster *r);
 
 /* How many entries there were when somebody left, that one included; 0: he is
  * in the group, or never was. */

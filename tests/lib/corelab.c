@@ -261,8 +261,6 @@ void corelab_close(struct corelab *l)
     for (unsigned i = 0; i < CORELAB_REQUESTS; i++) {
         rows_close(&l->replies[i].rows);
     }
-    json_decref(c->group_list);
-    json_decref(c->member_list);
     map_free(c->groups, NULL);
     map_free(c->transfers, NULL);
     timer_free(c->files_timer);

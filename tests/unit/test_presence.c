@@ -39,29 +39,6 @@ static void presence_in_members_who_came_and_left(void **state)
     json_decref(notice);
 }
 
-/* Who has another role takes his place, who is new comes behind, who is gone
- * goes. */
-static void presence_in_members_who_changed(void **state)
-{
-    json_t *list =
-        json_loads("{\"members\":[{\"user\":\"a\",\"role\":\"member\"},"
-                   "{\"user\":\"b\"},{\"user\":\"c\"}]}",
-                   0, NULL);
-    json_t *notice = json_loads("{\"group\":\"g\",\"gone\":\"b\",\"changed\":["
-                                "{\"user\":\"a\",\"role\":\"admin\"},"
-                                "{\"user\":\"d\"}]}",
-                                0, NULL);
-
-    (void)state;
-    assert_true(presence_in_members(list, notice));
-    assert_list(list, "{\"members\":[{\"user\":\"a\",\"role\":\"admin\"},"
-                      "{\"user\":\"c\"},{\"user\":\"d\"}]}");
-    assert_true(presence_names(notice, "d"));
-    assert_false(presence_names(notice, "c"));
-    assert_false(presence_names(notice, NULL));
-    json_decref(notice);
-}
-
 static void presence_in_groups_sets_the_numbers(void **state)
 {
     json_t *list =
@@ -72,7 +49,6 @@ static void presence_in_groups_sets_the_numbers(void **state)
 
     (void)state;
     assert_true(presence_in_groups(list, notice));
-    assert_string_equal(presence_role(list, notice), "admin");
     assert_list(list, "{\"groups\":[{\"group\":\"f\",\"online\":4},"
                       "{\"group\":\"g\",\"role\":\"admin\",\"online\":3}]}");
     json_decref(notice);
@@ -98,7 +74,6 @@ static void presence_of_strangers_changes_nothing(void **state)
         assert_false(presence_in_groups(list, notice));
         assert_false(presence_in_members(list, notice));
         assert_false(presence_in_groups(NULL, notice));
-        assert_null(presence_role(list, notice));
         assert_false(presence_in_members(NULL, notice));
         json_decref(notice);
         json_decref(list);
@@ -109,7 +84,6 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(presence_in_members_who_came_and_left),
-        cmocka_unit_test(presence_in_members_who_changed),
         cmocka_unit_test(presence_in_groups_sets_the_numbers),
         cmocka_unit_test(presence_of_strangers_changes_nothing),
     };

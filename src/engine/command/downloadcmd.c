@@ -8,7 +8,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "engine/command/grouplist.h"
 #include "engine/core/core.h"
 #include "engine/core/group.h"
 #include "engine/command/inquiry.h"
@@ -395,23 +394,15 @@ static void run(struct core *c, const struct command *command)
 
 /* "download A B": the file B of the group A, or, when there is no such group,
  * the file A to the place B. */
-static void on_all_groups(void *arg, int code, const char *text, json_t *result)
+static void on_first_word(void *arg, int code, const char *text,
+                          struct group *g)
 {
     struct pending_download *k = arg;
     struct command *command = &k->command;
-    bool is_group = code != 0;
-    json_t *one;
-    size_t i;
 
     (void)text;
-    json_array_foreach(json_object_get(result, "groups"), i, one)
-    {
-        const char *group = json_string_value(json_object_get(one, "group"));
-
-        is_group =
-            is_group || (group != NULL && strcmp(group, command->group) == 0);
-    }
-    if (!is_group) {
+    (void)g;
+    if (code == P2P_ENOENT) {
         free(command->name);
         command->name = command->group;
         command->group = NULL;
@@ -438,5 +429,5 @@ void downloadcmd_run(struct core *c, const struct command *command)
     k->command.group = mem_strdup(command->group);
     k->command.name = mem_strdup(command->name);
     k->command.text = mem_strdup(command->text);
-    grouplist_ask(c, on_all_groups, k);
+    group_need(c, command->group, on_first_word, k);
 }

@@ -6,383 +6,327 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/command/grouplist.h"
-#include "engine/core/core.h"
+#include "crypto/random.h"
+#include "engine/command/errand.h"
+#include "engine/core/groupnews.h"
+#include "engine/tracker/entries.h"
 #include "engine/tracker/profile.h"
-#include "engine/core/presence.h"
 #include "engine/tracker/session.h"
-#include "util/err.h"
+#include "trust/chronicle.h"
+#include "trust/root.h"
 #include "util/intl.h"
 #include "util/mem.h"
-#include "util/text.h"
 
-/* ---- Answers into rows ------------------------------------------------- */
+/* ---- A new group ------------------------------------------------------- */
 
-static enum group_role role_of(json_t *object)
+static int sign_first_entry(struct errand *e, struct err *err)
 {
-    const char *word = json_string_value(json_object_get(object, "role"));
-    int role = word != NULL ? group_role_from_word(word) : -1;
+    const struct profile *p = e->core->profile;
+    int64_t now = session_time(e->core->session);
+    char random[ROSTER_RANDOM_SIZE], *card = card_pack(profile_card(p)), *root;
+    struct entry *entry;
+    int rv;
 
-    return role < 0 ? GROUP_NONE : (enum group_role)role;
+    random_hex(sizeof random / 2, random);
+    root = root_make(profile_key(p), random, now);
+    rv = entry_make(profile_key(p), ENTRY_NONE, now, ENTRY_CREATE,
+                    (const char *const[]){e->command->group, card,
+                                          profile_card_signature(p), root,
+                                          random, NULL},
+                    &entry, err);
+    free(root);
+    free(card);
+    e->history = history_new();
+    return rv < 0 ? rv : history_add(e->history, entry, err);
 }
 
-/* A text that may be missing or empty: NULL then. */
-static char *known_text(json_t *object, const char *key)
+static void keep_new_group(struct errand *e)
 {
-    char *text = core_json_text(object, key);
-
-    if (text != NULL && text[0] == '\0') {
-        free(text);
-        text = NULL;
+    if (!errand_adopt(e)) {
+        return;
     }
-    return text;
-}
-
-/* The texts of an array, one a line; NULL when there is none. */
-static char *lines_of(json_t *array)
-{
-    char *lines = NULL;
-    json_t *one;
-    size_t i;
-
-    json_array_foreach(array, i, one)
-    {
-        const char *text = json_string_value(one);
-        char *longer;
-
-        if (text == NULL) {
-            continue;
-        }
-        longer = lines == NULL ? mem_strdup(text)
-                               : mem_printf("%s\n%s", lines, text);
-        free(lines);
-        lines = longer;
+    if (e->command->number & COMMAND_HIDDEN) {
+        group_set_note(e->group, "group", "hidden", "yes");
     }
-    return lines;
+    errand_certify(e, errand_done);
 }
 
-static void fill_groups(json_t *result, struct rows *rows)
+static void create(struct errand *e)
 {
-    struct row_group *g;
-    json_t *one;
-    size_t i;
+    struct err err = {0};
+    uint32_t one = 1;
+    json_t *params;
 
-    rows_init(rows, ROWS_GROUPS);
-    json_array_foreach(json_object_get(result, "groups"), i, one)
-    {
-        g = rows_add(rows);
-        g->name = core_json_text(one, "group");
-        g->owner = core_json_text(one, "owner");
-        g->note = core_json_text(one, "note");
-        g->role = role_of(one);
-        g->members = (uint32_t)core_json_integer(one, "members");
-        g->online = (uint32_t)core_json_integer(one, "online");
-        g->items = (uint32_t)core_json_integer(one, "items");
-        g->requests = (uint32_t)core_json_integer(one, "requests");
-        g->created = core_json_integer(one, "created");
-        g->bytes = (uint64_t)core_json_integer(one, "bytes");
-        g->key = known_text(one, "key");
-    }
-    rows_sort(rows, "name"); /* the tracker has them in no order */
-}
-
-static void fill_requests(json_t *result, struct rows *rows)
-{
-    struct row_request *r;
-    json_t *one;
-    size_t i;
-
-    rows_init(rows, ROWS_REQUESTS);
-    json_array_foreach(json_object_get(result, "requests"), i, one)
-    {
-        r = rows_add(rows);
-        r->group = core_json_text(one, "group");
-        r->user = core_json_text(one, "user");
-        r->message = core_json_text(one, "message");
-        r->time = core_json_integer(one, "time");
-        r->created = core_json_integer(one, "created");
-        r->common = lines_of(json_object_get(one, "common"));
+    if (profile_card(e->core->profile) == NULL) {
+        errand_fail(e, P2P_ENOTLOGIN, NULL);
+    } else if (group_find(e->core, e->command->group) != NULL) {
+        errand_fail(e, P2P_EEXIST, "there is a group of this name");
+    } else if (sign_first_entry(e, &err) < 0) {
+        errand_fail(e, err.code, err.text);
+    } else {
+        params = entries_pack(NULL, 0, e->history->entries, &one);
+        json_object_set_new(params, "hidden",
+                            json_boolean(e->command->number & COMMAND_HIDDEN));
+        errand_write(e, "group.write", params, keep_new_group);
     }
 }
-
-static void fill_members(json_t *result, struct rows *rows)
-{
-    struct row_member *m;
-    json_t *one;
-    size_t i;
-
-    rows_init(rows, ROWS_MEMBERS);
-    json_array_foreach(json_object_get(result, "members"), i, one)
-    {
-        m = rows_add(rows);
-        m->user = core_json_text(one, "user");
-        m->role = role_of(one);
-        m->online = json_is_true(json_object_get(one, "online"));
-        m->since = core_json_integer(one, "since");
-        m->seen = core_json_integer(one, "seen");
-        m->key = known_text(one, "key");
-    }
-}
-
-/* A table that a command asked for, or (request 0) that a screen watches. */
-static void deliver(struct core_request *r, int code, const char *text,
-                    struct rows *rows)
-{
-    if (r->request != 0) {
-        if (code != 0) {
-            core_reply(r->core, r->request, code, text);
-        } else {
-            core_reply_rows(r->core, r->request, rows);
-        }
-    } else if (code == 0) {
-        core_post_rows(r->core, r->group, NULL, rows);
-    }
-    core_request_free(r);
-}
-
-/* Keep an answer for groupcmd_presence(). */
-static void keep(json_t **at, json_t *result)
-{
-    if (result != NULL) {
-        json_decref(*at);
-        *at = json_incref(result);
-    }
-}
-
-static void on_my_groups(void *arg, int code, const char *text, json_t *result)
-{
-    struct rows rows;
-
-    fill_groups(result, &rows);
-    deliver(arg, code, text, &rows);
-    rows_close(&rows);
-}
-
-static void on_groups(void *arg, int code, const char *text, json_t *result)
-{
-    const struct core_request *r = arg;
-
-    keep(&r->core->group_list, result);
-    on_my_groups(arg, code, text, result);
-}
-
-static void on_requests(void *arg, int code, const char *text, json_t *result)
-{
-    struct rows rows;
-
-    fill_requests(result, &rows);
-    deliver(arg, code, text, &rows);
-    rows_close(&rows);
-}
-
-static bool is_watched(const struct core *c, const char *group)
-{
-    return c->watched_group != NULL && group != NULL &&
-           strcmp(c->watched_group, group) == 0;
-}
-
-static void on_members(void *arg, int code, const char *text, json_t *result)
-{
-    const struct core_request *r = arg;
-    struct rows rows;
-
-    if (is_watched(r->core, r->group)) {
-        keep(&r->core->member_list, result);
-    }
-    fill_members(result, &rows);
-    deliver(arg, code, text, &rows);
-    rows_close(&rows);
-}
-
-/* ---- Checks ------------------------------------------------------------ */
-
-static bool refuse(struct core *c, const struct command *command,
-                   bool needs_user)
-{
-    if (command->group == NULL || !text_is_name(command->group)) {
-        core_reply(c, command->request, P2P_EINVAL,
-                   _("a group name has 1 to 64 bytes of text, without control "
-                     "or invisible characters and without blanks at its "
-                     "ends"));
-        return true;
-    }
-    if (needs_user && (command->user == NULL || command->user[0] == '\0')) {
-        core_reply(c, command->request, P2P_EUSAGE,
-                   _("name the user this is about"));
-        return true;
-    }
-    return core_refuse_without_tracker(c, command->request);
-}
-
-static json_t *pack(const struct command *command, const char *text_key)
-{
-    json_t *params = json_pack("{s:s}", "group", command->group);
-
-    if (command->user != NULL) {
-        json_object_set_new(params, "user", json_string(command->user));
-    }
-    if (text_key != NULL && command->text != NULL) {
-        json_object_set_new(params, text_key, json_string(command->text));
-    }
-    return params;
-}
-
-static void call(struct core *c, const struct command *command,
-                 const char *method, const char *text_key, bool needs_user)
-{
-    if (!refuse(c, command, needs_user)) {
-        core_call_plain(c, command->request, method, pack(command, text_key));
-    }
-}
-
-/* ---- Commands ---------------------------------------------------------- */
 
 void groupcmd_create(struct core *c, const struct command *command)
 {
-    call(c, command, "group.create", NULL, false);
-}
+    struct errand *e = errand_about_group(c, command);
 
-void groupcmd_join(struct core *c, const struct command *command)
-{
-    call(c, command, "group.join", "message", false);
-}
-
-/* The tracker tells the others, not us. */
-static void on_left(void *arg, int code, const char *text, json_t *result)
-{
-    struct core_request *r = arg;
-
-    (void)result;
-    if (code == 0) {
-        r->core->on_group_lost(r->core, r->group);
+    if (e == NULL) {
+        return;
     }
-    core_reply(r->core, r->request, code, text);
-    core_request_free(r);
+    if (group_find(c, command->group) != NULL) { /* it may be gone by now */
+        e->next = create;
+        group_sync_all(c, errand_go_on, e);
+    } else { /* the entry has the tracker's time */
+        errand_call(e, "server.ping", NULL, create);
+    }
+}
+
+/* ---- People ------------------------------------------------------------ */
+
+/* Go on about `whom`; with the password when an owner is touched. */
+static void decide(struct errand *e, const struct roster_member *whom,
+                   enum roster_role role, errand_step next)
+{
+    e->person = whom->card;
+    if (whom->role != ROSTER_OWNER && role != ROSTER_OWNER) {
+        next(e);
+    } else if (!errand_may(e, ROSTER_OWNER)) {
+        return;
+    } else if (role != ROSTER_OWNER &&
+               roster_owners(group_roster(e->group)) == 1) {
+        errand_end(e, P2P_EACCES,
+                   _("you are the only owner of %s: hand it over with "
+                     "'transfer_group', or end it with 'delete_group'"),
+                   e->command->group);
+    } else {
+        errand_unlock(e, next);
+    }
+}
+
+static void take_out(struct errand *e)
+{
+    errand_act(e,
+               &(struct act_order){.act = ENTRY_REMOVE,
+                                   .argument = {e->person.id},
+                                   .about = e->person.id,
+                                   .key = e->master},
+               errand_done);
+}
+
+static void remove_member(struct errand *e)
+{
+    const struct roster_member *whom =
+        errand_may(e, ROSTER_ADMIN) ? errand_member(e) : NULL;
+
+    if (whom != NULL) {
+        decide(e, whom, ROSTER_NOBODY, take_out);
+    }
+}
+
+void groupcmd_remove_member(struct core *c, const struct command *command)
+{
+    errand_open(errand_about_group(c, command), remove_member);
+}
+
+static void leave(struct errand *e)
+{
+    int code = e->trouble.code;
+
+    if (code == 0) {
+        decide(e, group_me(e->group), ROSTER_NOBODY, take_out);
+    } else if (code == P2P_EACCES || code == P2P_EEXIST || code == P2P_ENOENT ||
+               code == P2P_EVERIFY) {
+        group_set_abandoned(e->group, true);
+        errand_end(e, 0,
+                   _("You left %s on this computer. The others were not told: "
+                     "its tracker does not take changes."),
+                   e->command->group);
+    } else {
+        errand_fail(e, code, e->trouble.text);
+    }
+}
+
+static void on_group_to_leave(void *arg, int code, const char *text,
+                              struct group *g)
+{
+    struct errand *e = arg;
+
+    (void)g;
+    if (code == 0) {
+        errand_view(e, leave);
+    } else if (code == P2P_EACCES) { /* a request is taken back */
+        errand_write(e, "group.leave",
+                     json_pack("{s:s}", "group", e->command->group),
+                     errand_done);
+    } else {
+        errand_fail(e, code, text);
+    }
 }
 
 void groupcmd_leave(struct core *c, const struct command *command)
 {
-    if (!refuse(c, command, false)) {
-        session_write(c->session, "group.leave", pack(command, NULL), on_left,
-                      core_request_new(c, command));
+    struct errand *e = errand_about_group(c, command);
+
+    if (e != NULL) {
+        group_need(c, command->group, on_group_to_leave, e);
+    }
+}
+
+static void give_role(struct errand *e, const char *id, enum roster_role role,
+                      errand_step next)
+{
+    const struct roster_member *m = roster_find(group_roster(e->group), id);
+
+    if (m != NULL && m->role == role) {
+        next(e);
+        return;
+    }
+    errand_act(e,
+               &(struct act_order){.act = ENTRY_ROLE,
+                                   .argument = {id, roster_role_word(role)},
+                                   .about = id,
+                                   .key = e->master},
+               next);
+}
+
+static void give_named_role(struct errand *e)
+{
+    give_role(e, e->person.id, roster_role_from(e->command->text), errand_done);
+}
+
+static void set_role(struct errand *e)
+{
+    enum roster_role role =
+        roster_role_from(e->command->text != NULL ? e->command->text : "");
+    const struct roster_member *whom =
+        errand_may(e, ROSTER_ADMIN) ? errand_member(e) : NULL;
+
+    if (whom != NULL && role == ROSTER_NOBODY) {
+        errand_fail(e, P2P_EINVAL,
+                    _("a role is reader, member, admin or owner"));
+    } else if (whom != NULL) {
+        decide(e, whom, role, give_named_role);
+    }
+}
+
+void groupcmd_set_role(struct core *c, const struct command *command)
+{
+    errand_open(errand_about_group(c, command), set_role);
+}
+
+static void step_down(struct errand *e)
+{
+    give_role(e, profile_user_id(e->core->profile), ROSTER_ADMIN, errand_done);
+}
+
+static void make_owner(struct errand *e)
+{
+    give_role(e, e->person.id, ROSTER_OWNER, step_down);
+}
+
+static void transfer(struct errand *e)
+{
+    const struct roster_member *whom =
+        errand_may(e, ROSTER_OWNER) ? errand_member(e) : NULL;
+
+    if (whom != NULL && whom == group_me(e->group)) {
+        errand_fail(e, P2P_EINVAL,
+                    _("the group is yours already; name somebody else"));
+    } else if (whom != NULL) {
+        decide(e, whom, ROSTER_OWNER, make_owner);
+    }
+}
+
+void groupcmd_transfer(struct core *c, const struct command *command)
+{
+    errand_open(errand_about_group(c, command), transfer);
+}
+
+/* ---- The group itself -------------------------------------------------- */
+
+static void sign_end(struct errand *e)
+{
+    errand_act(e, &(struct act_order){.act = ENTRY_DELETE, .key = e->master},
+               errand_done);
+}
+
+static void end_group(struct errand *e)
+{
+    if (errand_may(e, ROSTER_OWNER)) {
+        errand_unlock(e, sign_end);
     }
 }
 
 void groupcmd_delete(struct core *c, const struct command *command)
 {
-    call(c, command, "group.delete", NULL, false);
+    errand_open(errand_about_group(c, command), end_group);
 }
 
-void groupcmd_transfer(struct core *c, const struct command *command)
+/* An entry for each of the other histories. */
+static void settle_next(struct errand *e)
 {
-    call(c, command, "group.transfer", NULL, true);
-}
+    const char *other = group_quarrel(e->group);
 
-void groupcmd_set_role(struct core *c, const struct command *command)
-{
-    call(c, command, "group.set_role", "role", true);
-}
-
-void groupcmd_remove_member(struct core *c, const struct command *command)
-{
-    call(c, command, "group.remove_member", NULL, true);
-}
-
-void groupcmd_accept(struct core *c, const struct command *command)
-{
-    call(c, command, "group.accept", "role", true);
-}
-
-void groupcmd_reject(struct core *c, const struct command *command)
-{
-    call(c, command, "group.reject", "reason", true);
-}
-
-static void list(struct core *c, const struct command *command, bool mine)
-{
-    if (core_refuse_without_tracker(c, command->request)) {
+    if (other == NULL) {
+        errand_end(e, 0, _("Your history of %s counts now."),
+                   e->command->group);
         return;
     }
-    if (mine) {
-        session_call(c->session, "group.list", json_pack("{s:b}", "mine", 1),
-                     on_my_groups, core_request_new(c, command));
+    errand_act(e,
+               &(struct act_order){
+                   .act = ENTRY_SETTLE, .argument = {other}, .key = e->master},
+               settle_next);
+}
+
+static void settle(struct errand *e)
+{
+    if (!errand_may(e, ROSTER_OWNER)) {
+        return;
+    }
+    if (group_quarrel(e->group) != NULL) {
+        errand_unlock(e, settle_next);
+    } else if (group_is_parted(e->group)) {
+        errand_end(e, P2P_EACCES,
+                   _("only somebody who is an owner in both histories of %s "
+                     "can end this"),
+                   e->command->group);
+    } else if (e->trouble.code != 0) {
+        errand_fail(e, e->trouble.code, e->trouble.text);
     } else {
-        grouplist_ask(c, on_groups, core_request_new(c, command));
+        errand_end(
+            e, P2P_EINVAL,
+            _("nobody shows another history of %s; there is nothing to settle"),
+            e->command->group);
     }
 }
 
-void groupcmd_list(struct core *c, const struct command *command)
+void groupcmd_settle(struct core *c, const struct command *command)
 {
-    list(c, command, false);
+    errand_view(errand_about_group(c, command), settle);
 }
 
-void groupcmd_list_mine(struct core *c, const struct command *command)
+static void list_history(struct errand *e)
 {
-    list(c, command, true);
-}
+    rows_init(&e->rows, ROWS_HISTORY);
+    for (uint32_t i = 0; i < group_roster(e->group)->count; i++) {
+        const struct deed *d = chronicle_deed(group_chronicle(e->group), i);
+        struct row_history *row = rows_add(&e->rows);
 
-void groupcmd_requests(struct core *c, const struct command *command)
-{
-    if (core_refuse_without_tracker(c, command->request)) {
-        return;
+        row->number = i + 1;
+        row->time = d->entry->time;
+        row->by = mem_strdup(d->by->name);
+        row->act = mem_strdup(entry_act_word(d->entry->act));
+        row->text = groupnews_sentence(d);
     }
-    session_call(c->session, "group.requests",
-                 command->group != NULL
-                     ? json_pack("{s:s}", "group", command->group)
-                     : NULL,
-                 on_requests, core_request_new(c, command));
+    errand_done(e);
 }
 
-void groupcmd_members(struct core *c, const struct command *command)
+void groupcmd_history(struct core *c, const struct command *command)
 {
-    if (refuse(c, command, false)) {
-        return;
-    }
-    session_call(c->session, "group.members", pack(command, NULL), on_members,
-                 core_request_new(c, command));
-}
-
-void groupcmd_refresh(struct core *c)
-{
-    static const struct command none = {0};
-
-    if (!c->is_watched || c->session == NULL ||
-        !session_is_logged_in(c->session)) {
-        return;
-    }
-    grouplist_ask(c, on_groups, core_request_new(c, &none));
-    session_call(c->session, "group.requests", NULL, on_requests,
-                 core_request_new(c, &none));
-}
-
-void groupcmd_presence(struct core *c, json_t *notice)
-{
-    const char *group = json_string_value(json_object_get(notice, "group"));
-    struct rows rows;
-
-    if (presence_in_groups(c->group_list, notice)) {
-        fill_groups(c->group_list, &rows);
-        core_post_rows(c, NULL, NULL, &rows);
-    }
-    if (is_watched(c, group) && presence_in_members(c->member_list, notice)) {
-        fill_members(c->member_list, &rows);
-        core_post_rows(c, group, NULL, &rows);
-    }
-}
-
-/* Whether I decide about requests in the group of a notice. */
-static bool is_admin(const struct core *c, json_t *notice)
-{
-    const char *word = presence_role(c->group_list, notice);
-
-    return word != NULL && group_role_from_word(word) >= GROUP_ADMIN;
-}
-
-void groupcmd_changed(struct core *c, json_t *notice)
-{
-    groupcmd_presence(c, notice);
-    if (is_admin(c, notice) ||
-        presence_names(notice, profile_user(c->profile))) {
-        groupcmd_refresh(c); /* requests, and my own role */
-    }
+    errand_view(errand_about_group(c, command), list_history);
 }

@@ -4,62 +4,471 @@
 #include "engine/command/grouplist.h"
 
 #include <stdlib.h>
+#include <string.h>
 
-#include "engine/core/core.h"
+#include "engine/command/errand.h"
+#include "engine/core/presence.h"
+#include "engine/tracker/session.h"
+#include "net/loop.h"
+#include "trust/chronicle.h"
+#include "trust/lines.h"
+#include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
+
+enum {
+    GROUPLIST_SOON_MS = 50, /* gathers the changes of a burst */
+    GROUPLIST_MAX = 200000, /* groups that are taken from a tracker */
+    GROUPLIST_NUMBERS = 32, /* made for one command; each takes 0.2 s */
+};
 
 struct grouplist {
     struct core *core;
-    session_answer_cb cb;
-    void *arg;
-    json_t *all; /* the first answer, with the groups of the others */
+    json_t *groups;  /* the last answers of the tracker, */
+    json_t *members; /* this one of the group `members_of`; NULL: none */
+    char *members_of;
+    struct timer *soon;
+    bool is_stale; /* the tracker is asked then */
+};
+
+/* ---- Rows -------------------------------------------------------------- */
+
+static enum group_role role_of(const struct roster_member *m)
+{
+    return (enum group_role)(GROUP_READER + (m->role - ROSTER_READER));
+}
+
+static const char *text_of(json_t *object, const char *key)
+{
+    const char *text = json_string_value(json_object_get(object, key));
+
+    return text != NULL ? text : "";
+}
+
+/* The objects of an array by one of their texts; they are borrowed. */
+static struct map *index_by(json_t *array, const char *key)
+{
+    struct map *index = map_new();
+    json_t *one;
+    size_t i;
+
+    json_array_foreach(array, i, one)
+    {
+        map_put_text(index, text_of(one, key), one);
+    }
+    return index;
+}
+
+static struct row_group *add_figures(struct rows *rows, json_t *told)
+{
+    struct row_group *row = rows_add(rows);
+
+    row->online = (uint32_t)core_json_integer(told, "online");
+    row->items = (uint32_t)core_json_integer(told, "items");
+    row->requests = (uint32_t)core_json_integer(told, "requests");
+    row->bytes = (uint64_t)core_json_integer(told, "bytes");
+    row->note = mem_strdup(text_of(told, "note"));
+    return row;
+}
+
+static void add_own_group(struct rows *rows, const struct group *g,
+                          json_t *told)
+{
+    struct row_group *row = add_figures(rows, told);
+    const struct roster *r = group_roster(g);
+
+    row->name = mem_strdup(group_name(g));
+    row->owner = mem_strdup(roster_first_owner(r)->card.name);
+    row->key = mem_strdup(r->group);
+    row->role = role_of(group_me(g));
+    row->members = r->member_count;
+    row->created = group_history(g)->entries[0]->time;
+    row->owners = roster_owners(r);
+    row->invites = (uint32_t)r->invite_count;
+    row->is_hidden = group_is_hidden(g);
+    row->has_two_histories = group_is_parted(g) || group_quarrel(g) != NULL;
+}
+
+/* No tracker makes me a member by saying so. */
+static void add_other_group(struct rows *rows, json_t *told, bool only_mine)
+{
+    int role = group_role_from_word(text_of(told, "role"));
+    bool has_asked = role == GROUP_PENDING || role == GROUP_REJECTED;
+    struct row_group *row;
+
+    if (has_asked || !only_mine) {
+        row = add_figures(rows, told);
+        row->name = mem_strdup(text_of(told, "group"));
+        row->owner = mem_strdup(text_of(told, "owner"));
+        row->role = has_asked ? (enum group_role)role : GROUP_NONE;
+        row->members = (uint32_t)core_json_integer(told, "members");
+        row->created = core_json_integer(told, "created");
+    }
+}
+
+static void fill_groups(struct core *c, json_t *result, bool only_mine,
+                        struct rows *rows)
+{
+    json_t *list = json_object_get(result, "groups"), *one;
+    struct map *told = index_by(list, "group_id");
+    const struct group *g;
+    size_t i = 0;
+
+    rows_init(rows, ROWS_GROUPS);
+    while ((g = map_next(c->groups, &i, NULL, NULL)) != NULL) {
+        add_own_group(rows, g, map_get_text(told, group_id(g)));
+    }
+    json_array_foreach(list, i, one)
+    {
+        if (group_find(c, text_of(one, "group")) == NULL) {
+            add_other_group(rows, one, only_mine);
+        }
+    }
+    map_free(told, NULL);
+    rows_sort(rows, "name");
+}
+
+/* My groups that who asks is in, by his id; one a line, or NULL. */
+static char *common_groups(struct core *c, json_t *request)
+{
+    const struct group *g;
+    struct card card;
+    char *lines = NULL, *longer;
+    size_t cursor = 0;
+
+    if (card_parse(text_of(request, "card"), &card, NULL) < 0 ||
+        strcmp(card.name, text_of(request, "user")) != 0) {
+        return NULL;
+    }
+    while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
+        const struct roster_member *m = roster_find(group_roster(g), card.id);
+
+        if (m != NULL && strcmp(m->card.name, card.name) == 0) {
+            longer = lines == NULL ? mem_strdup(group_name(g))
+                                   : mem_printf("%s\n%s", lines, group_name(g));
+            free(lines);
+            lines = longer;
+        }
+    }
+    return lines;
+}
+
+static void fill_requests(struct core *c, json_t *result, struct rows *rows)
+{
+    json_t *one;
+    size_t i;
+
+    rows_init(rows, ROWS_REQUESTS);
+    json_array_foreach(json_object_get(result, "requests"), i, one)
+    {
+        struct row_request *row = rows_add(rows);
+
+        row->group = mem_strdup(text_of(one, "group"));
+        row->user = mem_strdup(text_of(one, "user"));
+        row->message = core_json_text(one, "message");
+        row->time = core_json_integer(one, "time");
+        row->created = core_json_integer(one, "created");
+        row->common = common_groups(c, one);
+    }
+}
+
+static void fill_members(const struct group *g, json_t *result,
+                         struct rows *rows)
+{
+    const struct roster *r = group_roster(g);
+    struct map *told = index_by(json_object_get(result, "members"), "user_id");
+    char key[CARD_HASH_SIZE];
+
+    rows_init(rows, ROWS_MEMBERS);
+    for (uint32_t i = 0; i < r->member_count; i++) {
+        const struct card *card = &r->members[i].card;
+        json_t *presence = map_get_text(told, card->id);
+        struct row_member *row = rows_add(rows);
+
+        lines_hash(card->key, key);
+        row->user = mem_strdup(card->name);
+        row->id = mem_strdup(card->id);
+        row->key = mem_strdup(key);
+        row->role = role_of(&r->members[i]);
+        row->since =
+            chronicle_arrival(group_chronicle(g), card->id)->entry->time;
+        row->online = json_is_true(json_object_get(presence, "online"));
+        row->seen = core_json_integer(presence, "seen");
+        row->numbers = mem_strdup(group_note(g, "numbers", card->id));
+        row->is_compared = group_note(g, "compared", card->id) != NULL;
+        row->is_unchecked =
+            !row->is_compared && group_note(g, "unchecked", card->id) != NULL;
+    }
+    map_free(told, NULL);
+}
+
+/* ---- All groups of the tracker, in pages ------------------------------- */
+
+struct grouplist_pages {
+    struct grouplist *lists;
+    struct errand *errand; /* NULL: for the screen */
+    json_t *all;
     int64_t from;
 };
 
-static void ask(struct grouplist *q);
-
-static void end(struct grouplist *q, int code, const char *text)
-{
-    q->cb(q->arg, code, text, code == 0 ? q->all : NULL);
-    json_decref(q->all);
-    free(q);
-}
-
 static void on_page(void *arg, int code, const char *text, json_t *result)
 {
-    struct grouplist *q = arg;
+    struct grouplist_pages *p = arg;
+    struct grouplist *l = p->lists;
     int64_t next = core_json_integer(result, "next");
 
-    if (code != 0) {
-        end(q, code, text);
+    json_array_extend(p->all, json_object_get(result, "groups"));
+    if (code == 0 && next > p->from &&
+        json_array_size(p->all) < GROUPLIST_MAX) {
+        p->from = next;
+        session_call(l->core->session, "group.list",
+                     json_pack("{s:I}", "from", (json_int_t)next), on_page, p);
         return;
     }
-    if (q->all == NULL) {
-        q->all = json_incref(result);
-    } else {
-        json_array_extend(json_object_get(q->all, "groups"),
-                          json_object_get(result, "groups"));
+    if (code == 0) {
+        json_decref(l->groups);
+        l->groups = json_pack("{s:O}", "groups", p->all);
     }
-    if (next > q->from) {
-        q->from = next;
-        ask(q);
+    if (p->errand != NULL) {
+        errand_resume(p->errand, code, text);
     } else {
-        end(q, 0, NULL);
+        grouplist_show(l);
+    }
+    json_decref(p->all);
+    free(p);
+}
+
+static void ask_all_groups(struct grouplist *l, struct errand *e)
+{
+    struct grouplist_pages *p = mem_alloc(sizeof *p);
+
+    *p = (struct grouplist_pages){.lists = l, .errand = e, .all = json_array()};
+    session_call(l->core->session, "group.list", json_pack("{s:i}", "from", 0),
+                 on_page, p);
+}
+
+/* ---- Commands ---------------------------------------------------------- */
+
+static void tell_groups(struct errand *e)
+{
+    bool only_mine = e->command->kind == COMMAND_LIST_MY_GROUPS;
+
+    fill_groups(e->core, only_mine ? e->result : e->core->lists->groups,
+                only_mine, &e->rows);
+    errand_done(e);
+}
+
+static void ask_groups(struct errand *e)
+{
+    if (e->command->kind == COMMAND_LIST_MY_GROUPS) {
+        errand_call(e, "group.list", json_pack("{s:b}", "mine", 1),
+                    tell_groups);
+    } else {
+        e->next = tell_groups;
+        ask_all_groups(e->core->lists, e);
     }
 }
 
-static void ask(struct grouplist *q)
+static void sync_groups(struct errand *e)
 {
-    session_call(q->core->session, "group.list",
-                 json_pack("{s:I}", "from", (json_int_t)q->from), on_page, q);
+    e->next = ask_groups;
+    group_sync_all(e->core, errand_go_on, e);
 }
 
-void grouplist_ask(struct core *c, session_answer_cb cb, void *arg)
+/* A tracker that is away is waited for once, not at each step. */
+void grouplist_groups(struct core *c, const struct command *command)
 {
-    struct grouplist *q = mem_calloc(1, sizeof *q);
+    if (!core_refuse_without_tracker(c, command->request)) {
+        errand_call(errand_new(c, command), "server.ping", NULL, sync_groups);
+    }
+}
 
-    q->core = c;
-    q->cb = cb;
-    q->arg = arg;
-    ask(q);
+static void tell_requests(struct errand *e)
+{
+    fill_requests(e->core, e->result, &e->rows);
+    errand_done(e);
+}
+
+void grouplist_requests(struct core *c, const struct command *command)
+{
+    if (!core_refuse_without_tracker(c, command->request)) {
+        errand_call(errand_new(c, command), "group.requests",
+                    json_pack("{s:s*}", "group", command->group),
+                    tell_requests);
+    }
+}
+
+static void keep_members(struct grouplist *l, const char *group, json_t *result)
+{
+    if (text_equal(group, l->core->watched_group)) {
+        json_decref(l->members);
+        l->members = json_incref(result);
+        mem_set_string(&l->members_of, group);
+    }
+}
+
+/* Numbers that are not known yet are made first; a screen asks for those of
+ * one person when it shows them. */
+static void tell_members(struct errand *e)
+{
+    const struct roster *r = group_roster(e->group);
+
+    for (uint32_t i = 0; i < r->member_count && !e->core->is_watched; i++) {
+        if (group_note(e->group, "numbers", r->members[i].card.id) == NULL &&
+            e->round++ < GROUPLIST_NUMBERS) {
+            e->person = r->members[i].card;
+            errand_numbers(e, r->group, tell_members);
+            return;
+        }
+    }
+    keep_members(e->core->lists, e->command->group, e->result);
+    fill_members(e->group, e->result, &e->rows);
+    errand_done(e);
+}
+
+/* The members are known also when the tracker does not say who is online. */
+static void on_presence(void *arg, int code, const char *text, json_t *result)
+{
+    struct errand *e = arg;
+
+    (void)code;
+    (void)text;
+    e->result = json_incref(result);
+    errand_go_on(e);
+}
+
+static void ask_members(struct errand *e)
+{
+    e->next = tell_members;
+    if (e->trouble.code != 0) {
+        tell_members(e);
+    } else {
+        session_call(e->core->session, "group.members",
+                     json_pack("{s:s}", "group", e->command->group),
+                     on_presence, e);
+    }
+}
+
+void grouplist_members(struct core *c, const struct command *command)
+{
+    errand_view(errand_about_group(c, command), ask_members);
+}
+
+/* ---- The screen -------------------------------------------------------- */
+
+static void on_requests(void *arg, int code, const char *text, json_t *result)
+{
+    const struct grouplist *l = arg;
+    struct rows rows;
+
+    (void)text;
+    if (code == 0) {
+        fill_requests(l->core, result, &rows);
+        core_post_rows(l->core, NULL, NULL, &rows);
+    }
+}
+
+static void on_members(void *arg, int code, const char *text, json_t *result)
+{
+    struct core_request *r = arg;
+
+    (void)text;
+    if (code == 0) {
+        keep_members(r->core->lists, r->group, result);
+        grouplist_show(r->core->lists);
+    }
+    core_request_free(r);
+}
+
+static void ask_tracker(struct grouplist *l)
+{
+    struct core *c = l->core;
+
+    ask_all_groups(l, NULL);
+    session_call(c->session, "group.requests", NULL, on_requests, l);
+    if (c->watched_group != NULL) {
+        session_call(
+            c->session, "group.members",
+            json_pack("{s:s}", "group", c->watched_group), on_members,
+            core_request_new(c, &(struct command){.group = c->watched_group}));
+    }
+}
+
+static void on_soon(void *arg)
+{
+    struct grouplist *l = arg;
+    struct core *c = l->core;
+    const struct group *g =
+        c->watched_group != NULL ? group_find(c, c->watched_group) : NULL;
+    struct rows rows;
+
+    if (c->known == NULL) {
+        return;
+    }
+    if (l->is_stale && c->session != NULL && session_is_logged_in(c->session)) {
+        l->is_stale = false;
+        ask_tracker(l);
+    }
+    fill_groups(c, l->groups, false, &rows);
+    core_post_rows(c, NULL, NULL, &rows);
+    if (g != NULL && text_equal(l->members_of, c->watched_group)) {
+        fill_members(g, l->members, &rows);
+        core_post_rows(c, c->watched_group, NULL, &rows);
+    }
+}
+
+void grouplist_show(struct grouplist *l)
+{
+    if (l->core->is_watched && !l->core->is_stopping &&
+        !timer_is_running(l->soon)) {
+        timer_start(l->soon, GROUPLIST_SOON_MS);
+    }
+}
+
+void grouplist_refresh(struct grouplist *l)
+{
+    l->is_stale = true;
+    grouplist_show(l);
+}
+
+void grouplist_changed(struct grouplist *l, const struct group *g)
+{
+    const struct roster *r = group_roster(g);
+    const struct deed *last = chronicle_deed(group_chronicle(g), r->count - 1);
+
+    /* Only the tracker knows whether who came is online, and who waits for me
+     * in a new role. */
+    l->is_stale |= last->about != NULL &&
+                   (strcmp(last->about->id, group_me(g)->card.id) == 0 ||
+                    (last->entry->act == ENTRY_ADD &&
+                     text_equal(l->members_of, group_name(g))));
+    grouplist_show(l);
+}
+
+void grouplist_presence(struct grouplist *l, json_t *notice)
+{
+    presence_in_groups(l->groups, notice);
+    if (text_equal(l->members_of, text_of(notice, "group"))) {
+        presence_in_members(l->members, notice);
+    }
+    grouplist_show(l);
+}
+
+struct grouplist *grouplist_new(struct core *c)
+{
+    struct grouplist *l = mem_calloc(1, sizeof *l);
+
+    l->core = c;
+    l->soon = timer_new(c->loop, on_soon, l);
+    return l;
+}
+
+void grouplist_free(struct grouplist *l)
+{
+    timer_free(l->soon);
+    json_decref(l->groups);
+    json_decref(l->members);
+    free(l->members_of);
+    free(l);
 }

@@ -1,14 +1,37 @@
 /* SPDX-License-Identifier: MIT */
-/* grouplist: all groups of the tracker, which come in pages. */
-#ifndef P2P_ENGINE_COMMAND_GROUPLIST_H
-#define P2P_ENGINE_COMMAND_GROUPLIST_H
+/* grouplist: the tables of groups, requests and members, for commands and for a
+ * screen that watches.
+ *
+ * Who is in my groups, and as what, is taken from their histories. The tracker
+ * adds what only it knows: who is online, who asks, and the groups of others.
+ */
+#ifndef P2P_ENGINE_GROUPLIST_H
+#define P2P_ENGINE_GROUPLIST_H
 
-#include "engine/tracker/session.h"
+#include <jansson.h>
 
 struct core;
+struct command;
+struct group;
+struct grouplist;
 
-/* Like session_call() of group.list, with the rows of all pages in one answer.
- */
-void grouplist_ask(struct core *c, session_answer_cb cb, void *arg);
+struct grouplist *grouplist_new(struct core *c);
+void grouplist_free(struct grouplist *l);
 
-#endif /* P2P_ENGINE_COMMAND_GROUPLIST_H */
+void grouplist_groups(struct core *c,
+                      const struct command *command); /* all, or mine */
+void grouplist_requests(struct core *c, const struct command *command);
+void grouplist_members(struct core *c, const struct command *command);
+
+/* Post the tables soon, with what else changes meanwhile: as they are known, or
+ * after the tracker was asked anew. */
+void grouplist_show(struct grouplist *l);
+void grouplist_refresh(struct grouplist *l);
+
+/* The one or the other, as a change of this group needs. */
+void grouplist_changed(struct grouplist *l, const struct group *g);
+
+void grouplist_presence(struct grouplist *l,
+                        json_t *notice); /* group.presence */
+
+#endif /* P2P_ENGINE_GROUPLIST_H */

@@ -8,7 +8,7 @@
 
 #include "engine/core/core.h"
 #include "engine/store/disk.h"
-#include "engine/command/groupcmd.h"
+#include "engine/command/grouplist.h"
 #include "engine/command/itemcmd.h"
 #include "engine/core/transfer.h"
 #include "engine/core/transferview.h"
@@ -51,11 +51,7 @@ void watch_command(struct core *c, const struct command *command)
     c->watched_group = mem_strdup(command->group);
     c->watched_name = mem_strdup(command->name);
     if (first) {
-        groupcmd_refresh(c);
-    }
-    if (new_group) {
-        json_decref(c->member_list); /* of the other one */
-        c->member_list = NULL;
+        grouplist_refresh(c->lists);
     }
     if (first || new_group) {
         itemcmd_refresh_files(c);

@@ -62,9 +62,7 @@ static const struct saying {
      N_("there is a group of this name; choose another one")},
 };
 
-/* A refusal that only repeats its code should say what to do. `out`, of
- * ERR_TEXT_MAX bytes, holds what has a number in it. */
-static const char *explain(int code, const char *text, char *out)
+const char *core_explain(int code, const char *text, char *out)
 {
     for (size_t i = 0; text != NULL && i < sizeof sayings / sizeof sayings[0];
          i++) {
@@ -100,7 +98,7 @@ void core_reply(struct core *c, uint64_t request, int code, const char *text)
     e = event_new(EVENT_REPLY);
     e->request = request;
     e->code = code;
-    e->text = mem_strdup(explain(code, text, out));
+    e->text = mem_strdup(core_explain(code, text, out));
     core_post(c, e);
 }
 

@@ -29,6 +29,7 @@ struct reversal;
 struct mirrors;
 struct contact;
 struct filelist;
+struct group;
 struct trackers;
 struct undo;
 struct map;
@@ -65,7 +66,8 @@ struct core {
     char *state_dir;
     char *download_dir; /* where downloads go that name no place */
     uint8_t peer_id[CORE_PEER_ID];
-    struct map *groups;    /* name -> struct group */
+    struct map *groups;    /* name -> struct group: those that I am in */
+    struct groups *known;  /* all of them; NULL while nobody is logged in */
     struct map *transfers; /* 32 bytes of hash -> struct transfer */
     struct map *shares;    /* request number -> struct sharecmd */
     struct map *copies;    /* request number -> struct copying */
@@ -77,20 +79,22 @@ struct core {
     bool watches_takers;
     char *watched_group;
     char *watched_name;
-    json_t *group_list;  /* the last answers of the tracker, */
-    json_t *member_list; /* this one of the watched group; NULL: none */
-    struct {             /* fingerprints of what was posted last */
+    struct grouplist *lists; /* of groups, requests and members */
+    struct {                 /* fingerprints of what was posted last */
         uint64_t transfers, rates, pieces, peers, takers;
     } seen;
     bool is_stopping;
     unsigned asks; /* commands that wait for numbers of the server */
     /* Something that was under way has ended: perhaps the engine can stop. */
     void (*on_ended)(struct core *c);
-    /* A group has a new certificate or deny list; set by engine.c so that group
-     * need not know who uses it. */
+    /* A group has other members; set by engine.c so that group need not know
+     * who uses it. */
     void (*on_membership)(struct core *c, struct membership *m);
-    /* The tracker says we are no member of `group` any more: stop what runs in
-     * it and forget it. */
+    /* The tracker has the same history as we, after a change or a new
+     * connection. */
+    void (*on_group)(struct core *c, struct group *g);
+    /* I am a member from now on, or none any more. */
+    void (*on_group_joined)(struct core *c, const char *group);
     void (*on_group_lost)(struct core *c, const char *group);
     /* Logged out, or in as somebody else: forget groups, stop transfers. */
     void (*on_user_change)(struct core *c);
@@ -108,6 +112,10 @@ struct core {
 /* Post an event. Facts are kept until there is room; pictures are dropped.
  * Taken in any case. */
 void core_post(struct core *c, struct event *e);
+
+/* A refusal that only repeats its code should say what to do. `out`, of
+ * ERR_TEXT_MAX bytes, holds what has a number in it. */
+const char *core_explain(int code, const char *text, char *out);
 
 /* Answer a command. */
 void core_reply(struct core *c, uint64_t request, int code, const char *text);

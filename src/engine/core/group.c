@@ -3,491 +3,278 @@
 
 #include "engine/core/group.h"
 
+#include <dirent.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/queue.h>
 
-#include "crypto/cert.h"
-#include "crypto/sign.h"
 #include "crypto/tlsctx.h"
+#include "engine/core/act.h"
+#include "engine/core/chores.h"
 #include "engine/core/core.h"
-#include "engine/tracker/denials.h"
-#include "engine/tracker/membership.h"
+#include "engine/core/groupstate.h"
+#include "engine/core/groupsync.h"
+#include "engine/tracker/entries.h"
+#include "engine/tracker/groupfile.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
 #include "net/loop.h"
-#include "trust/history.h"
-#include "util/clock.h"
+#include "trust/lines.h"
 #include "util/err.h"
-#include "util/hex.h"
 #include "util/intl.h"
-#include "util/log.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "wire/denial.h"
+#include "util/text.h"
 
-struct waiter {
-    STAILQ_ENTRY(waiter) link;
-    group_ready_cb cb;
-    void *arg;
-};
+enum { GROUP_LOOKUPS_MAX = 4096 /* that a tracker can make us line up */ };
 
-struct group {
+/* A history that is asked for from its beginning. */
+struct group_lookup {
+    STAILQ_ENTRY(group_lookup) link;
     struct core *core;
-    char *name;
-    char *group_id;
-    char *root_pem;
-    struct cert *root; /* the same, read */
-    struct tlsctx *tls;
-    int64_t not_after;
-    struct membership *membership; /* NULL until there is a certificate */
-    struct denials denials;
-    STAILQ_HEAD(, waiter) waiters;
-    struct timer *renew;
-    bool is_asking;
-    bool told_other_root;
+    bool is_by_name;
+    char *key; /* the name, or the id */
+    struct entries *reading;
+    struct history *history;
+    struct group_waiters waiters;
 };
 
-static void ask_certificate(struct group *g);
-static void ask_denials(struct group *g);
+/* Those of who is logged in. */
+struct groups {
+    struct map *by_id;                   /* also those that I am out of */
+    STAILQ_HEAD(, group_lookup) lookups; /* one at a time: each may be long */
+    size_t lookup_count;
+};
 
-/* Does an error of the tracker say that we are not a member? */
-static bool says_not_member(int code)
+/* ---- Life -------------------------------------------------------------- */
+
+static void on_chores(void *arg)
 {
-    return code == P2P_EACCES || code == P2P_ENOENT;
+    chores_run(arg);
 }
 
-static void tell_waiters(struct group *g, int code, const char *text)
+static struct group *known(const struct core *c, const char *id)
 {
-    struct waiter *w;
-
-    while (!STAILQ_EMPTY(&g->waiters)) {
-        w = STAILQ_FIRST(&g->waiters);
-        STAILQ_REMOVE_HEAD(&g->waiters, link);
-        if (w->cb != NULL) {
-            w->cb(w->arg, code, text, g);
-        }
-        free(w);
-    }
+    return c->known != NULL && id != NULL
+               ? map_get(c->known->by_id, id, strnlen(id, CARD_ID_SIZE - 1))
+               : NULL;
 }
 
-/* A new certificate or denial makes a new membership for everybody. */
-static void rebuild(struct group *g)
+static struct group *add(struct core *c, struct history *h, bool is_saved)
 {
-    struct history *none = history_new();
-    struct membership *fresh;
+    struct group *g = groupstate_new(c, h, is_saved);
 
-    fresh = membership_new(g->name, profile_user_id(g->core->profile), g->tls,
-                           none);
-    history_free(none);
-    membership_unref(g->membership);
-    g->membership = fresh;
-    g->core->on_membership(g->core, fresh);
+    g->sync = groupsync_new(g);
+    g->chores = timer_new(c->loop, on_chores, g);
+    map_put(c->known->by_id, g->id, strlen(g->id), g);
+    groupstate_publish(g);
+    return g;
 }
 
-static void schedule_renewal(struct group *g)
+static void drop(void *group)
 {
-    int64_t due = (g->not_after - GROUP_RENEW_BEFORE - clock_wall()) * 1000;
+    struct group *g = group;
 
-    /* A clock that is days off must not make this a loop. */
-    timer_start(g->renew, due > GROUP_RETRY_MS ? due : GROUP_RETRY_MS);
+    act_cancel_all(g);
+    groupsync_free(g->sync);
+    timer_free(g->chores);
+    groupstate_free(g);
 }
 
-/* Takes `root`, which is `root_pem` read. */
-static void set_root(struct group *g, const char *root_pem, struct cert *root)
+struct group *group_adopt(struct core *c, struct history *h)
 {
-    free(g->root_pem);
-    g->root_pem = mem_strdup(root_pem);
-    cert_free(g->root);
-    g->root = root;
-}
+    struct group *g = known(c, h->roster->group);
 
-static int adopt(struct group *g, const char *cert_pem, const char *root_pem,
-                 struct err *e)
-{
-    struct cert *cert = NULL, *root = NULL;
-    struct tlsctx *tls = NULL;
-    const struct key *key = profile_key(g->core->profile);
-    int rv = key != NULL ? 0 : err_set(e, P2P_ENOTLOGIN, "not logged in");
-
-    if (rv == 0) {
-        rv = cert_from_pem(cert_pem, &cert, e);
+    if (g == NULL) {
+        g = add(c, h, false);
+        groupsync_agree(g->sync);
+        return g;
     }
-    if (rv == 0) {
-        rv = cert_from_pem(root_pem, &root, e);
-    }
-    if (rv == 0) {
-        rv = cert_check_member(cert, root, clock_wall(), e);
-    }
-    if (rv == 0) {
-        tls = tlsctx_new_group(key, cert);
-    }
-    if (rv == 0) {
-        tlsctx_unref(g->tls);
-        g->tls = tls;
-        g->not_after = cert_not_after(cert);
-        set_root(g, root_pem, root);
-        root = NULL;
-        rebuild(g);
-    }
-    cert_free(cert);
-    cert_free(root);
-    return rv;
-}
-
-/* By our clock: seconds until it is valid, or minus those since it ended; 0
- * when it is valid, or is none at all. */
-static int64_t time_off(const char *cert_pem)
-{
-    int64_t now = clock_wall(), until = 0, ended = 0;
-    struct cert *cert = NULL;
-    struct err e = {0};
-
-    if (cert_from_pem(cert_pem, &cert, &e) == 0) {
-        until = cert_not_before(cert) - now;
-        ended = now - cert_not_after(cert);
-        cert_free(cert);
-    }
-    return until > 0 ? until : ended > 0 ? -ended : 0;
-}
-
-/* The root of a group is inside each of its manifests and never changes. With
- * another one the tracker could put its own people among the members. */
-static int check_root(struct group *g, const char *root)
-{
-    if (g->root_pem == NULL || strcmp(g->root_pem, root) == 0) {
-        g->told_other_root = false;
-        return 0;
-    }
-    log_warn("group", "refused another root of %s", g->name);
-    if (!g->told_other_root) {
-        g->told_other_root = true;
-        core_notice(g->core, NOTICE_ERROR, g->name, NULL,
-                    _("The tracker shows another root certificate for %s than "
-                      "before; it is not used. Ask the owner: if the group was "
-                      "made anew, leave it and join again. If not, somebody "
-                      "may be trying to read along: do not trust this "
-                      "tracker."),
-                    g->name);
-    }
-    return P2P_EVERIFY;
-}
-
-static void on_certificate(void *arg, int code, const char *text,
-                           json_t *result)
-{
-    struct group *g = arg;
-    const char *cert = json_string_value(json_object_get(result, "cert"));
-    const char *root = json_string_value(json_object_get(result, "root"));
-    struct err e = {0};
-    bool had = g->membership != NULL;
-    int64_t off;
-    char *clock = NULL;
-
-    g->is_asking = false;
-    if (code == 0 && (cert == NULL || root == NULL)) {
-        code = P2P_EPROTO;
-        text = "the tracker sent no certificate";
-    }
-    if (code == 0 && check_root(g, root) < 0) {
-        code = P2P_EVERIFY;
-        text = _("the tracker shows another root certificate for this group "
-                 "than before");
-    }
-    off = code == 0 ? time_off(cert) : 0;
-    if (off > 0 && off <= GROUP_EARLY) {
-        timer_start(g->renew, off * 1000); /* who waits goes on waiting */
-        return;
-    }
-    if (code == 0) {
-        code = adopt(g, cert, root, &e);
-        /* A fresh one that is not valid means that a clock is wrong. */
-        clock = off != 0 ? session_wrong_clock(g->core->session, GROUP_EARLY)
-                         : NULL;
-        text = clock != NULL ? clock : e.text;
-    }
-    if (code == 0) {
-        free(g->group_id);
-        g->group_id = core_json_text(result, "group_id");
-        profile_save_group(g->core->profile, g->name,
-                           g->group_id != NULL ? g->group_id : "", cert, root,
-                           &e);
-        schedule_renewal(g);
-        ask_denials(g);
-    } else {
-        log_info("group", "no certificate for %s: %s", g->name, text);
-        /* Forget the root too, although the certificate may have ended: a new
-         * group of this name has another one. */
-        if (g->root_pem != NULL && says_not_member(code)) {
-            g->core->on_group_lost(g->core, g->name); /* frees g */
-            free(clock);
-            return;
-        }
-        if (!says_not_member(code)) {
-            timer_start(g->renew, GROUP_RETRY_MS);
-        }
-    }
-    /* One that is kept from before is good enough until its end. */
-    if (code != 0 && had && g->not_after > clock_wall()) {
-        code = 0;
-    }
-    tell_waiters(g, code, text);
-    free(clock);
-}
-
-static void ask_certificate(struct group *g)
-{
-    struct core *c = g->core;
-    struct err e = {0};
-    const struct key *key = profile_key(c->profile);
-    char *request;
-    int rv;
-
-    if (g->is_asking || c->session == NULL) {
-        return;
-    }
-    rv = key != NULL ? 0 : err_set(&e, P2P_ENOTLOGIN, "not logged in");
-    if (rv < 0) {
-        tell_waiters(g, rv, e.text);
-        return;
-    }
-    g->is_asking = true;
-    request = cert_make_request(key, profile_user(c->profile));
-    session_call(c->session, "group.certificate",
-                 json_pack("{s:s,s:s}", "group", g->name, "csr", request),
-                 on_certificate, g);
-    free(request);
-}
-
-/* Did the group's root sign this? Whoever speaks for the tracker could shut
- * anybody out otherwise. */
-static bool is_genuine(void *arg, const char *user_id, int64_t since,
-                       const char *signature)
-{
-    const struct group *g = arg;
-    uint8_t *bytes = NULL;
-    size_t size = 0;
-    char *text;
-    int rv;
-
-    if (g->root == NULL || signature == NULL ||
-        base64_decode(signature, SIGN_MAX, &bytes, &size) < 0) {
-        return false;
-    }
-    text = denial_text(g->name, user_id, since);
-    rv = sign_check(g->root, text, strlen(text), bytes, size);
-    free(text);
-    free(bytes);
-    return rv == 0;
-}
-
-/* 1 when this says something new, 0 when it was known, or a code. */
-static int add_denial(struct group *g, json_t *one)
-{
-    const char *user_id = json_string_value(json_object_get(one, "user_id"));
-    const char *proof = json_string_value(json_object_get(one, "signature"));
-    int64_t since = core_json_integer(one, "since");
-    int rv = P2P_EPROTO;
-
-    if (user_id != NULL && !is_genuine(g, user_id, since, proof)) {
-        log_warn("group",
-                 "refused a denial in %s: the root of the group did not sign "
-                 "it",
-                 g->name);
-        return P2P_EVERIFY;
-    }
-    if (user_id != NULL) {
-        rv = denials_add(&g->denials, user_id, since, proof);
-    }
-    if (rv < 0) {
-        log_warn("group", "a denial in %s was not usable", g->name);
-    }
-    return rv;
-}
-
-/* Who is shut out stays so at the next start, tracker or not. */
-static void take_denials(struct group *g)
-{
-    struct err e = {0};
-    char *text;
-
-    if (g->membership == NULL) {
-        return; /* asked for anew when there is one */
-    }
-    rebuild(g);
-    text = denials_format(&g->denials);
-    if (profile_save_denied(g->core->profile, g->name, text, &e) < 0) {
-        log_warn("group", "%s", e.text);
-    }
-    free(text);
-}
-
-static void on_denials(void *arg, int code, const char *text, json_t *result)
-{
-    struct group *g = arg;
-    json_t *list = json_object_get(result, "users");
-    json_t *one;
-    bool is_new = false, is_whole = json_is_array(list);
-    size_t i;
-
-    if (code != 0) {
-        log_info("group", "no deny list of %s: %s", g->name, text);
-        if (says_not_member(code)) { /* it happened while we were away */
-            g->core->on_group_lost(g->core, g->name);
-        }
-        return;
-    }
-    json_array_foreach(list, i, one)
-    {
-        int rv = add_denial(g, one);
-
-        is_new |= rv == 1;
-        is_whole &= rv >= 0;
-    }
-    /* What was kept unsigned is either in this list, or not true. */
-    if (is_whole && denials_drop_unsigned(&g->denials) > 0) {
-        is_new = true;
-    }
-    if (is_new) {
-        take_denials(g);
-    }
-}
-
-static void ask_denials(struct group *g)
-{
-    if (g->core->session != NULL) {
-        session_call(g->core->session, "group.denied",
-                     json_pack("{s:s}", "group", g->name), on_denials, g);
-    }
-}
-
-static void on_renew(void *arg)
-{
-    ask_certificate(arg);
-}
-
-static void load_denied(struct group *g)
-{
-    char *text = profile_load_denied(g->core->profile, g->name);
-    size_t bad = text != NULL ? denials_parse(&g->denials, text) : 0;
-
-    bad += denials_check(&g->denials, is_genuine, g);
-
-    if (bad > 0) {
-        log_warn("group", "%zu lines of the kept deny list of %s are damaged",
-                 bad, g->name);
-    }
-    free(text);
-}
-
-static void load_kept(struct group *g)
-{
-    char *cert = NULL, *root_pem = NULL;
-    struct cert *root = NULL;
-    struct err e = {0};
-    int rv;
-
-    if (profile_load_group(g->core->profile, g->name, &cert, &root_pem) < 0) {
-        return;
-    }
-    rv = cert_from_pem(root_pem, &root, &e);
-    if (rv == 0) {
-        set_root(g, root_pem, root);
-        load_denied(g); /* first: nobody who is denied gets in meanwhile */
-        rv = adopt(g, cert, root_pem, &e);
-    }
-    if (rv < 0) {
-        log_info("group", "the kept certificate of %s: %s", g->name, e.text);
-    }
-    free(cert);
-    free(root_pem);
-}
-
-static struct group *group_new(struct core *c, const char *name)
-{
-    struct group *g = mem_calloc(1, sizeof *g);
-
-    g->core = c;
-    g->name = mem_strdup(name);
-    STAILQ_INIT(&g->waiters);
-    g->renew = timer_new(c->loop, on_renew, g);
-    map_put_text(c->groups, name, g);
-    load_kept(g);
-    if (g->membership != NULL) {
-        schedule_renewal(g);
-        ask_denials(g);
+    (void)groupstate_take(g, NULL, 0, h->entries, h->roster->count, NULL);
+    h->roster->count = 0; /* its entries were taken */
+    history_free(h);
+    if (g->is_listed) {
+        groupsync_start(g->sync, NULL, NULL);
     }
     return g;
 }
 
-static void end_group(struct group *g, int code, const char *why)
+static void load(struct core *c, const char *parent, const char *id)
 {
-    if (g->core->session != NULL) {
-        session_forget(g->core->session, g);
+    char *dir = mem_printf("%s/%s", parent, id);
+    struct history *h = groupfile_load_history(dir);
+
+    if (h != NULL && strncmp(h->roster->group, id, CARD_ID_SIZE - 1) == 0) {
+        add(c, h, true);
+    } else {
+        history_free(h);
     }
-    tell_waiters(g, code, why);
-    timer_free(g->renew);
-    membership_unref(g->membership);
-    tlsctx_unref(g->tls);
-    denials_close(&g->denials);
-    free(g->root_pem);
-    cert_free(g->root);
-    free(g->group_id);
-    free(g->name);
-    free(g);
+    free(dir);
 }
 
-void group_drop(void *group)
+void group_load_all(struct core *c)
 {
-    end_group(group, P2P_ECANCELED, err_text(P2P_ECANCELED));
+    const struct dirent *one;
+    char *path;
+    DIR *dir;
+
+    if (profile_user_id(c->profile) == NULL) {
+        return;
+    }
+    c->known = mem_calloc(1, sizeof *c->known);
+    c->known->by_id = map_new();
+    STAILQ_INIT(&c->known->lookups);
+    path = mem_printf("%s/groups/%s", profile_dir(c->profile),
+                      profile_user_id(c->profile));
+    dir = opendir(path);
+    while (dir != NULL && (one = readdir(dir)) != NULL) {
+        if (lines_is_hex(one->d_name, CARD_ID_SIZE - 1)) {
+            load(c, path, one->d_name);
+        }
+    }
+    if (dir != NULL) {
+        closedir(dir);
+    }
+    free(path);
+}
+
+static void end_first_lookup(struct groups *all, int code, const char *text,
+                             struct group *g)
+{
+    struct group_lookup *l = STAILQ_FIRST(&all->lookups);
+
+    entries_cancel(l->reading);
+    group_waiters_tell(&l->waiters, code, text, g);
+    STAILQ_REMOVE_HEAD(&all->lookups, link);
+    all->lookup_count--;
+    history_free(l->history);
+    free(l->key);
+    free(l);
 }
 
 void group_forget_all(struct core *c)
 {
-    struct map *old = c->groups;
+    struct groups *all = c->known;
 
-    c->groups = map_new(); /* who is told of the end may ask for one */
-    map_free(old, group_drop);
-}
-
-void group_need(struct core *c, const char *name, group_ready_cb cb, void *arg)
-{
-    struct group *g = group_find(c, name);
-    struct waiter *w;
-
-    if (g == NULL) {
-        g = group_new(c, name);
-    }
-    if (g->membership != NULL && g->not_after > clock_wall()) {
-        cb(arg, 0, NULL, g);
+    if (all == NULL) {
         return;
     }
-    if (c->session == NULL) {
-        cb(arg, P2P_ENOTRACKER,
-           _("no tracker is known; name one with --tracker HOST:PORT"), g);
-        return;
+    c->known = NULL; /* who is told of the end finds none any more */
+    map_free(c->groups, NULL);
+    c->groups = map_new();
+    while (!STAILQ_EMPTY(&all->lookups)) {
+        end_first_lookup(all, P2P_ECANCELED, err_text(P2P_ECANCELED), NULL);
     }
-    w = mem_calloc(1, sizeof *w);
-    w->cb = cb;
-    w->arg = arg;
-    STAILQ_INSERT_TAIL(&g->waiters, w, link);
-    ask_certificate(g);
+    map_free(all->by_id, drop);
+    free(all);
 }
 
-void group_forget_waiter(struct core *c, const void *arg)
-{
-    struct group *g;
-    struct waiter *w;
-    size_t cursor = 0;
+/* ---- Groups that are not here yet -------------------------------------- */
 
-    for (g = map_next(c->groups, &cursor, NULL, NULL); g != NULL;
-         g = map_next(c->groups, &cursor, NULL, NULL)) {
-        STAILQ_FOREACH(w, &g->waiters, link)
-        {
-            if (w->arg == arg) {
-                w->cb = NULL;
-            }
+static void begin_lookup(struct group_lookup *l);
+
+static int take_page(void *arg, uint32_t from, struct entry **entries,
+                     size_t count, struct err *e)
+{
+    const struct group_lookup *l = arg;
+
+    (void)from;
+    return entries_append(l->history, entries, count, e);
+}
+
+/* Only a history with my consent in it is kept: a tracker has no such one that
+ * I did not ask for. */
+static int conclude(struct group_lookup *l, json_t *result, struct group **out,
+                    struct err *e)
+{
+    struct core *c = l->core;
+    const struct roster *r = l->history->roster;
+
+    if (!r->is_deleted && roster_find(r, profile_user_id(c->profile)) != NULL) {
+        struct group *g = group_adopt(c, l->history);
+
+        l->history = NULL;
+        if (json_is_true(json_object_get(result, "hidden"))) {
+            groupstate_set_note(g, "group", "hidden", "yes");
         }
+    }
+    *out = l->is_by_name ? group_find(c, l->key) : group_find_id(c, l->key);
+    return *out != NULL ? 0
+                        : err_set(e, P2P_EACCES,
+                                  _("you are not a member of %s"), l->key);
+}
+
+static void on_looked_up(void *arg, int code, const char *text, json_t *result)
+{
+    struct group_lookup *l = arg;
+    struct groups *all = l->core->known;
+    struct group *g = NULL;
+    struct err e = {0};
+
+    l->reading = NULL;
+    if (code == 0 && conclude(l, result, &g, &e) < 0) {
+        code = e.code;
+        text = e.text;
+    }
+    end_first_lookup(all, code, text, g);
+    if (!STAILQ_EMPTY(&all->lookups)) {
+        begin_lookup(STAILQ_FIRST(&all->lookups));
+    }
+}
+
+static void begin_lookup(struct group_lookup *l)
+{
+    l->history = history_new();
+    l->reading = entries_read(&(struct entries_setup){
+        .session = l->core->session,
+        .port = l->core->port,
+        .which =
+            json_pack("{s:s}", l->is_by_name ? "group" : "group_id", l->key),
+        .take = take_page,
+        .on_end = on_looked_up,
+        .arg = l,
+    });
+}
+
+static void look_up(struct core *c, bool is_by_name, const char *key,
+                    group_ready_cb cb, void *arg)
+{
+    struct groups *all = c->known;
+    struct group_lookup *l;
+
+    STAILQ_FOREACH(l, &all->lookups, link)
+    {
+        /* One that has begun may bring what is old by now. */
+        if (l != STAILQ_FIRST(&all->lookups) && l->is_by_name == is_by_name &&
+            strcmp(l->key, key) == 0) {
+            group_waiters_add(&l->waiters, cb, arg);
+            return;
+        }
+    }
+    l = mem_calloc(1, sizeof *l);
+    l->core = c;
+    l->is_by_name = is_by_name;
+    l->key = mem_strdup(key);
+    STAILQ_INIT(&l->waiters);
+    group_waiters_add(&l->waiters, cb, arg);
+    STAILQ_INSERT_TAIL(&all->lookups, l, link);
+    if (all->lookup_count++ == 0) {
+        begin_lookup(l);
+    }
+}
+
+/* The tracker says that I am in the group with this id. */
+static void look_into(struct core *c, const char *id, group_ready_cb cb,
+                      void *arg)
+{
+    struct group *g = known(c, id);
+
+    if (g != NULL) {
+        groupsync_start(g->sync, cb, arg);
+    } else if (c->known != NULL && lines_is_hex(id, CARD_ID_SIZE - 1) &&
+               c->known->lookup_count < GROUP_LOOKUPS_MAX) {
+        look_up(c, false, id, cb, arg);
+    } else if (cb != NULL) {
+        cb(arg, P2P_EPROTO, NULL, NULL);
     }
 }
 
@@ -496,46 +283,121 @@ struct group *group_find(struct core *c, const char *name)
     return map_get_text(c->groups, name);
 }
 
-struct membership *group_membership(const struct group *g)
+struct group *group_find_id(struct core *c, const char *id)
 {
-    return g->membership;
+    struct group *g = known(c, id);
+
+    return g != NULL && g->is_listed ? g : NULL;
 }
 
-const char *group_root_pem(const struct group *g)
-{
-    return g->root_pem;
-}
-
-void group_deny(struct core *c, const char *name, json_t *entry)
+void group_need(struct core *c, const char *name, group_ready_cb cb, void *arg)
 {
     struct group *g = group_find(c, name);
+    char why[ERR_TEXT_MAX];
 
-    if (g != NULL && add_denial(g, entry) == 1) {
-        take_denials(g);
+    if (g != NULL) {
+        cb(arg, 0, NULL, g);
+    } else if (c->session == NULL) {
+        cb(arg, P2P_ENOTRACKER,
+           _("no tracker is known; name one with --tracker HOST:PORT"), NULL);
+    } else if (c->known == NULL) {
+        cb(arg, P2P_ENOTLOGIN, core_explain(P2P_ENOTLOGIN, NULL, why), NULL);
+    } else if (!text_is_name(name)) {
+        cb(arg, P2P_ENOENT, core_explain(P2P_ENOENT, "no such group", why),
+           NULL);
+    } else {
+        look_up(c, true, name, cb, arg);
     }
 }
 
-void group_refresh(struct core *c, const char *name)
+void group_forget_waiter(struct core *c, const void *arg)
 {
-    struct group *g = group_find(c, name);
+    struct group_lookup *l;
+    const struct group *g;
+    size_t cursor = 0;
 
-    if (g != NULL) {
-        ask_certificate(g);
+    if (c->known == NULL) {
+        return;
+    }
+    STAILQ_FOREACH(l, &c->known->lookups, link)
+    {
+        group_waiters_forget(&l->waiters, arg);
+    }
+    while ((g = map_next(c->known->by_id, &cursor, NULL, NULL)) != NULL) {
+        groupsync_forget(g->sync, arg);
     }
 }
 
-void group_removed(struct core *c, const char *name)
-{
-    struct group *g = map_remove_text(c->groups, name);
-    char *group = mem_strdup(name); /* it may be a part of `g` */
-    char *text = mem_printf(_("you are not a member of %s"), name);
+/* ---- All at once ------------------------------------------------------- */
 
-    if (g != NULL) {
-        end_group(g, P2P_EACCES, text);
+struct group_tour {
+    struct core *core;
+    size_t open; /* answers that it waits for */
+    void (*cb)(void *arg);
+    void *arg;
+};
+
+static void on_visited(void *arg, int code, const char *text, struct group *g)
+{
+    struct group_tour *t = arg;
+
+    (void)code;
+    (void)text;
+    (void)g;
+    if (--t->open == 0) {
+        if (t->cb != NULL) {
+            t->cb(t->arg);
+        }
+        free(t);
     }
-    profile_forget_group(c->profile, group);
-    free(text);
-    free(group);
+}
+
+static void on_equal(void *arg, int code, const char *text, struct group *g)
+{
+    if (code == 0) {
+        act_renew_card(g, on_visited, arg);
+    } else {
+        on_visited(arg, code, text, g);
+    }
+}
+
+static void on_my_groups(void *arg, int code, const char *text, json_t *result)
+{
+    struct group_tour *t = arg;
+    const char *id, *role;
+    json_t *one;
+    size_t i;
+
+    json_array_foreach(json_object_get(result, "groups"), i, one)
+    {
+        if (json_unpack(one, "{s:s,s:s}", "group_id", &id, "role", &role) ==
+                0 &&
+            roster_role_from(role) != ROSTER_NOBODY &&
+            group_find_id(t->core, id) == NULL) {
+            t->open++;
+            look_into(t->core, id, on_equal, t);
+        }
+    }
+    on_visited(t, code, text, NULL);
+}
+
+void group_sync_all(struct core *c, void (*cb)(void *arg), void *arg)
+{
+    struct group_tour *t = mem_alloc(sizeof *t);
+    struct group *g;
+    size_t cursor = 0;
+
+    *t = (struct group_tour){.core = c, .open = 1, .cb = cb, .arg = arg};
+    if (c->known == NULL || c->session == NULL) {
+        on_visited(t, 0, NULL, NULL);
+        return;
+    }
+    while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
+        t->open++;
+        groupsync_start(g->sync, on_equal, t);
+    }
+    session_call(c->session, "group.list", json_pack("{s:b}", "mine", 1),
+                 on_my_groups, t);
 }
 
 void group_session_ready(struct core *c)
@@ -543,13 +405,157 @@ void group_session_ready(struct core *c)
     struct group *g;
     size_t cursor = 0;
 
-    for (g = map_next(c->groups, &cursor, NULL, NULL); g != NULL;
-         g = map_next(c->groups, &cursor, NULL, NULL)) {
-        if (g->membership == NULL ||
-            g->not_after - clock_wall() < GROUP_RENEW_BEFORE) {
-            ask_certificate(g);
-        } else {
-            ask_denials(g);
-        }
+    while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
+        g->is_new = true;
     }
+    group_sync_all(c, NULL, NULL);
+}
+
+/* ---- News -------------------------------------------------------------- */
+
+static void on_let_in(void *arg, int code, const char *text, struct group *g)
+{
+    (void)arg;
+    (void)text;
+    if (code == 0 && g->is_listed) {
+        core_notice(g->core, NOTICE_DONE, g->name, NULL,
+                    _("You are now a member of %s"), g->name);
+    }
+}
+
+void group_push(struct core *c, json_t *params)
+{
+    const char *id, *text, *signature;
+    struct entry *entry;
+    struct group *g;
+    json_int_t number;
+
+    if (json_unpack(params, "{s:s,s:I,s:s,s:s}", "group_id", &id, "number",
+                    &number, "text", &text, "signature", &signature) < 0) {
+        return;
+    }
+    g = known(c, id);
+    if (g == NULL || (!g->is_listed && STAILQ_EMPTY(&g->acts))) {
+        look_into(c, id, number > 0 ? on_let_in : NULL, NULL);
+    } else if (entry_read(text, signature, &entry, NULL) == 0) {
+        groupsync_take(g->sync, (uint32_t)number, entry);
+    } else {
+        groupsync_doubt(g->sync);
+    }
+}
+
+int group_offer(struct group *g, const char *who, uint32_t from,
+                struct entry **entries, size_t count)
+{
+    char head[ENTRY_HASH_SIZE];
+    int rv;
+
+    memcpy(head, g->history->roster->head, sizeof head);
+    rv = groupstate_take(g, who, from, entries, count, NULL);
+    if (strcmp(head, g->history->roster->head) !=
+        0) { /* the tracker may not have them */
+        groupsync_start(g->sync, NULL, NULL);
+    }
+    return rv < 0 ? rv : 0;
+}
+
+void group_sync(struct group *g, group_ready_cb cb, void *arg)
+{
+    groupsync_start(g->sync, cb, arg);
+}
+
+void group_doubt(struct group *g)
+{
+    groupsync_doubt(g->sync);
+}
+
+/* ---- What is known of one ---------------------------------------------- */
+
+const char *group_name(const struct group *g)
+{
+    return g->name;
+}
+
+const char *group_id(const struct group *g)
+{
+    return g->id;
+}
+
+const char *group_dir(const struct group *g)
+{
+    return g->dir;
+}
+
+const char *group_root_pem(const struct group *g)
+{
+    return g->root_pem;
+}
+
+const struct roster *group_roster(const struct group *g)
+{
+    return g->history->roster;
+}
+
+const struct history *group_history(const struct group *g)
+{
+    return g->history;
+}
+
+struct chronicle *group_chronicle(const struct group *g)
+{
+    return g->chronicle;
+}
+
+const struct roster_member *group_me(const struct group *g)
+{
+    return groupstate_me(g);
+}
+
+struct membership *group_membership(const struct group *g)
+{
+    return g->membership;
+}
+
+bool group_is_parted(const struct group *g)
+{
+    return g->is_parted;
+}
+
+const char *group_quarrel(const struct group *g)
+{
+    return json_object_iter_key(
+        json_object_iter(json_object_get(g->notes, "quarrels")));
+}
+
+bool group_is_hidden(const struct group *g)
+{
+    return groupstate_note(g, "group", "hidden") != NULL;
+}
+
+const char *group_note(const struct group *g, const char *subject,
+                       const char *key)
+{
+    return groupstate_note(g, subject, key);
+}
+
+void group_set_note(struct group *g, const char *subject, const char *key,
+                    const char *text)
+{
+    groupstate_set_note(g, subject, key, text);
+}
+
+void group_set_certificate(struct group *g, const struct cert *own)
+{
+    bool is_new = g->is_new;
+
+    tlsctx_unref(g->tls);
+    g->tls = tlsctx_new_group(profile_key(g->core->profile), own);
+    groupstate_publish(g);
+    g->is_new = is_new;
+}
+
+void group_set_abandoned(struct group *g, bool is_abandoned)
+{
+    groupstate_set_note(g, "group", "abandoned", is_abandoned ? "yes" : NULL);
+    groupstate_publish(g);
 }

@@ -1,56 +1,119 @@
 /* SPDX-License-Identifier: MIT */
-/* group: my membership in one group: certificate, TLS context, who is denied.
+/* group: a group as this computer knows it: its history, checked and kept.
  *
- * A certificate is asked for when the group is first needed, kept in the
- * profile, and renewed by itself long before it ends. Everything works with
- * the kept one while no tracker answers.
+ * Nothing else says who is a member, also not whether I am one. Everything but
+ * changes works while no tracker answers. The history of a group that I am out
+ * of is kept, too: else a tracker could show me an older one.
+ *
+ *   group.c       all groups, and finding those that are not here yet
+ *   chores.c      what is done without being asked
+ *   act.c         signing a change, anew when somebody else was faster
+ *   groupsync.c   making the tracker's history and ours equal
+ *   groupstate.c  the object; taking entries, and noticing two histories
+ *   groupnews.c   what people are told of it
+ *
+ * A group lives until group_forget_all(); who waits for it is told then.
  */
 #ifndef P2P_ENGINE_GROUP_H
 #define P2P_ENGINE_GROUP_H
 
 #include <jansson.h>
+#include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
+struct cert;
+struct chronicle;
 struct core;
+struct entry;
 struct group;
+struct history;
 struct membership;
+struct roster;
+struct roster_member;
 
-enum {
-    GROUP_RENEW_BEFORE = 48 * 3600, /* seconds before its end; certificates last
-                                       72 h, so this renews daily */
-    GROUP_RETRY_MS = 60000,         /* after a renewal that failed */
-    GROUP_EARLY = 30, /* seconds that a certificate may lie ahead of our clock:
-                         one made right after a removal begins after it */
-};
+enum { GROUP_DOUBT_MS = 5000 /* between two questions that strangers cause */ };
 
-/* Called when the membership is there (code 0), or cannot be had. */
+/* `g` may be NULL when `code` is not 0. */
 typedef void (*group_ready_cb)(void *arg, int code, const char *text,
                                struct group *g);
 
-/* Get the membership of a group; `cb` may run inside this call. */
-void group_need(struct core *c, const char *name, group_ready_cb cb, void *arg);
+/* ---- All groups ---------------------------------------------------------- */
 
-/* Forget what `arg` waits for. */
-void group_forget_waiter(struct core *c, const void *arg);
-
-struct group *group_find(struct core *c, const char *name); /* or NULL */
-struct membership *group_membership(const struct group *g); /* borrowed */
-const char *group_root_pem(const struct group *g);
-
-/* Events of the tracker. */
-/* {user_id, since, signature}: taken when the group's root has signed it. */
-void group_deny(struct core *c, const char *name, json_t *entry);
-void group_refresh(struct core *c, const char *name); /* ask for all anew */
-void group_removed(struct core *c, const char *name); /* no longer a member */
-
-/* Nobody is logged in, or somebody else: forget all groups, but not what the
- * profile keeps of them. */
+/* Read what the profile keeps for who is logged in; and forget it again. */
+void group_load_all(struct core *c);
 void group_forget_all(struct core *c);
 
-/* A session is there: renew what is due and ask for denials missed. */
+/* One that I am in, by its name or id; or NULL. */
+struct group *group_find(struct core *c, const char *name);
+struct group *group_find_id(struct core *c, const char *id);
+
+/* The same, from the tracker when it is not here; `cb` may run inside this
+ * call. */
+void group_need(struct core *c, const char *name, group_ready_cb cb, void *arg);
+
+/* Forget what `arg` waits for with group_need() and group_sync(). */
+void group_forget_waiter(struct core *c, const void *arg);
+
+/* The group of a history that the tracker showed or took; `h` is taken over. */
+struct group *group_adopt(struct core *c, struct history *h);
+
+/* Find all my groups at the tracker, make them equal to it, and put my newest
+ * card into each. `cb` (NULL allowed) comes once, whatever went wrong. */
+void group_sync_all(struct core *c, void (*cb)(void *arg), void *arg);
+
+/* The same at a new connection, to a tracker that may have lost anything. */
 void group_session_ready(struct core *c);
 
-/* For map_free() of core->groups. */
-void group_drop(void *group);
+void group_push(struct core *c, json_t *params); /* a notice group.entry */
+
+/* ---- One of them --------------------------------------------------------- */
+
+const char *group_name(const struct group *g);
+const char *group_id(const struct group *g);  /* 32 digits */
+const char *group_dir(const struct group *g); /* in the profile */
+const char *group_root_pem(const struct group *g);
+
+/* All borrowed, until the group changes. */
+const struct roster *group_roster(const struct group *g);
+const struct history *group_history(const struct group *g);
+struct chronicle *group_chronicle(const struct group *g);
+const struct roster_member *
+group_me(const struct group *g); /* NULL: I am out */
+struct membership *group_membership(const struct group *g);
+
+/* The tracker has another history: nothing may be written to it. */
+bool group_is_parted(const struct group *g);
+
+/* The first entry of another history that somebody shows, and that no owner has
+ * settled; or NULL. */
+const char *group_quarrel(const struct group *g);
+
+/* Ask the tracker what is new, and hand over what it lacks. `cb` may be NULL,
+ * and may run inside this call. */
+void group_sync(struct group *g, group_ready_cb cb, void *arg);
+
+/* An unknown key was met, which may be new: the same, but not often. */
+void group_doubt(struct group *g);
+
+/* Entries of the member `who`, from number `from` on; they are taken over, the
+ * array is not. P2P_EAGAIN: they follow nothing that is known here. */
+int group_offer(struct group *g, const char *who, uint32_t from,
+                struct entry **entries, size_t count);
+
+/* Show this to peers instead of a certificate of our own making. */
+void group_set_certificate(struct group *g, const struct cert *own);
+
+/* What only this computer knows: a text (NULL: none) for a subject and key. */
+const char *group_note(const struct group *g, const char *subject,
+                       const char *key);
+void group_set_note(struct group *g, const char *subject, const char *key,
+                    const char *text);
+
+bool group_is_hidden(const struct group *g);
+
+/* Be out of a group whose tracker will never take that as a change; or not any
+ * more. */
+void group_set_abandoned(struct group *g, bool is_abandoned);
 
 #endif /* P2P_ENGINE_GROUP_H */

@@ -5,8 +5,6 @@
 
 #include <string.h>
 
-enum { PRESENCE_MAX = 100000 /* members; no tracker allows so many */ };
-
 /* Where in an array the entry stands whose `key` is this text; the length of
  * the array when there is none. */
 static size_t find(json_t *array, const char *key, json_t *text)
@@ -36,20 +34,8 @@ static json_t *find_group(json_t *list, json_t *notice)
 
 bool presence_in_groups(json_t *list, json_t *notice)
 {
-    static const char *const keys[] = {"owner", "members", "online"};
-    json_t *group = find_group(list, notice);
-    bool found = false;
-    size_t i;
-
-    for (i = 0; group != NULL && i < sizeof keys / sizeof keys[0]; i++) {
-        json_t *value = json_object_get(notice, keys[i]);
-
-        if (value != NULL) {
-            json_object_set(group, keys[i], value);
-            found = true;
-        }
-    }
-    return found;
+    return json_object_set(find_group(list, notice), "online",
+                           json_object_get(notice, "online")) == 0;
 }
 
 /* Those who came, or left at the time of the notice. */
@@ -78,27 +64,6 @@ static bool set_online(json_t *members, json_t *users, bool online,
     return found;
 }
 
-/* Those who are new or have another role. */
-static bool put(json_t *members, json_t *changed)
-{
-    bool found = false;
-    json_t *one;
-    size_t i;
-
-    json_array_foreach(changed, i, one)
-    {
-        size_t count = json_array_size(members);
-        size_t at = find(members, "user", json_object_get(one, "user"));
-
-        if (at < count) {
-            found |= json_array_set(members, at, one) == 0;
-        } else if (count < PRESENCE_MAX) {
-            found |= json_array_append(members, one) == 0;
-        }
-    }
-    return found;
-}
-
 bool presence_in_members(json_t *list, json_t *notice)
 {
     json_t *members = json_object_get(list, "members");
@@ -107,24 +72,5 @@ bool presence_in_members(json_t *list, json_t *notice)
         set_online(members, json_object_get(notice, "came"), true, time);
 
     found |= set_online(members, json_object_get(notice, "left"), false, time);
-    found |= put(members, json_object_get(notice, "changed"));
-    found |=
-        json_array_remove(members, find(members, "user",
-                                        json_object_get(notice, "gone"))) == 0;
-    return found;
-}
-
-const char *presence_role(json_t *list, json_t *notice)
-{
-    return json_string_value(json_object_get(find_group(list, notice), "role"));
-}
-
-bool presence_names(json_t *notice, const char *user)
-{
-    json_t *changed = json_object_get(notice, "changed");
-    json_t *text = json_string(user);
-    bool found = find(changed, "user", text) < json_array_size(changed);
-
-    json_decref(text);
     return found;
 }

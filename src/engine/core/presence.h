@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* presence: who is in a group, and who of them is online: the lists that the
- * tracker has answered, kept equal by its notices group.changed and
- * group.presence. So nobody loads them anew because of one member. No I/O.
+/* presence: who of a group is online: the lists that the tracker has answered,
+ * kept equal by its notice group.presence. So nobody loads them anew because of
+ * one member. No I/O.
  */
 #ifndef P2P_ENGINE_PRESENCE_H
 #define P2P_ENGINE_PRESENCE_H
@@ -13,11 +13,5 @@
  * list is NULL or has nothing of it. */
 bool presence_in_groups(json_t *list, json_t *notice);
 bool presence_in_members(json_t *list, json_t *notice);
-
-/* My role in the group of the notice, by an answer to group.list; or NULL. */
-const char *presence_role(json_t *list, json_t *notice);
-
-/* Whether a member of this name is among those who changed. */
-bool presence_names(json_t *notice, const char *user);
 
 #endif /* P2P_ENGINE_PRESENCE_H */

@@ -825,6 +825,19 @@ void transfer_leave_group(struct core *c, const char *group, const char *why)
     }
 }
 
+void transfer_enter_group(struct core *c, const char *group)
+{
+    struct transfer *t;
+    size_t cursor = 0;
+
+    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
+        if (strcmp(t->record->group, group) == 0 && t->jobs == 0 &&
+            t->swarm == NULL && !transfer_is_announced(t)) {
+            run(t);
+        }
+    }
+}
+
 void transfer_resume_all(struct core *c)
 {
     struct transfer *t;

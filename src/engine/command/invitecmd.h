@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: MIT */
+/* invitecmd: making, listing and ending invitations, and coming in with one.
+ * The secret of a line is kept nowhere, and sent to nobody.
+ */
+#ifndef P2P_ENGINE_INVITECMD_H
+#define P2P_ENGINE_INVITECMD_H
+
+struct core;
+struct command;
+
+void invitecmd_make(struct core *c, const struct command *command);
+void invitecmd_list(struct core *c, const struct command *command);
+void invitecmd_end(struct core *c, const struct command *command);
+
+/* Look at where a line leads, or join. */
+void invitecmd_follow(struct core *c, const struct command *command);
+
+#endif /* P2P_ENGINE_INVITECMD_H */

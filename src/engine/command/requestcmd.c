@@ -1,0 +1,382 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/command/requestcmd.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/command/errand.h"
+#include "engine/command/grouplist.h"
+#include "engine/tracker/groupfile.h"
+#include "engine/tracker/profile.h"
+#include "trust/chronicle.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/twin.h"
+
+enum { ALL_RIGHT = (1 << NUMBERS_COUNT) - 1 };
+
+static bool is_twin(const char *a, const char *b)
+{
+    char *left = twin_of(a), *right = twin_of(b);
+    bool is_same = strcmp(left, right) == 0;
+
+    free(left);
+    free(right);
+    return is_same;
+}
+
+static json_t *name_group(const struct errand *e)
+{
+    return json_pack("{s:s}", "group", e->command->group);
+}
+
+static void tell_numbers(struct errand *e)
+{
+    if (e->rows.kind == ROWS_NONE) {
+        rows_init(&e->rows, ROWS_FIELDS);
+    }
+    core_add_field(&e->rows, "numbers", _("Numbers"), e->numbers);
+    errand_done(e);
+}
+
+/* ---- Asking ------------------------------------------------------------ */
+
+/* The numbers that I read out must be of the group that I consented to, not of
+ * one that the tracker shows later. */
+static char *asked_path(const struct errand *e)
+{
+    const struct profile *p = e->core->profile;
+
+    return mem_printf("%s/groups/%s", profile_dir(p), e->person.id);
+}
+
+static void remember_asked(struct errand *e)
+{
+    char *dir = asked_path(e);
+    json_t *asked = groupfile_load_notes(dir);
+
+    json_object_set_new(asked, e->command->group, json_string(e->numbers));
+    (void)groupfile_save_notes(e->core->port, dir, asked, NULL);
+    json_decref(asked);
+    free(dir);
+    tell_numbers(e);
+}
+
+static void on_asked(struct errand *e)
+{
+    const struct roster *r = e->history->roster;
+
+    rows_init(&e->rows, ROWS_FIELDS);
+    core_add_field(&e->rows, "group", _("Group"), r->name);
+    core_add_field(&e->rows, "owner", _("Owner"),
+                   roster_first_owner(r)->card.name);
+    errand_numbers(e, r->group, remember_asked);
+}
+
+static void ask(struct errand *e)
+{
+    const struct profile *p = e->core->profile;
+    const struct roster *r = e->history->roster;
+    const struct group *mine = group_find(e->core, e->command->group);
+    char consent[PUBKEY_SIGNATURE_MAX];
+
+    if (profile_card(p) == NULL) {
+        errand_fail(e, P2P_ENOTLOGIN, NULL);
+    } else if (!is_twin(r->name, e->command->group)) {
+        errand_fail(e, P2P_EVERIFY,
+                    _("the tracker shows another group than you asked for"));
+    } else if (mine != NULL) {
+        errand_end(e, P2P_EEXIST, _("you are in %s already"), group_name(mine));
+    } else if (roster_find(r, profile_user_id(p)) != NULL) {
+        if (errand_adopt(e)) { /* it was left on this computer alone */
+            group_set_abandoned(e->group, false);
+            errand_end(e, P2P_EEXIST, _("you are in %s already"),
+                       e->command->group);
+        }
+    } else {
+        e->person = *profile_card(p);
+        entry_sign_consent(profile_key(p), r->group, e->person.id, consent);
+        errand_write(e, "group.join",
+                     json_pack("{s:s,s:s,s:s*}", "group", r->name, "consent",
+                               consent, "message", e->command->text),
+                     on_asked);
+    }
+}
+
+static void read_group(struct errand *e)
+{
+    errand_read(e, name_group(e), ask);
+}
+
+void requestcmd_join(struct core *c, const struct command *command)
+{
+    struct errand *e = errand_about_group(c, command);
+
+    if (e != NULL) { /* I may have been taken out meanwhile */
+        e->next = read_group;
+        group_sync_all(c, errand_go_on, e);
+    }
+}
+
+/* ---- Deciding ---------------------------------------------------------- */
+
+/* Keep in `result` only what the entry that adds `person` needs. */
+static void keep_proof(struct errand *e, const char *signature,
+                       const char *consent)
+{
+    json_t *proof = json_pack("[s,s]", signature, consent);
+
+    json_decref(e->result);
+    e->result = proof;
+}
+
+/* Whom a thief took out need not ask again: his consent is in the history. */
+static bool find_victim(struct errand *e)
+{
+    const struct roster *r = group_roster(e->group);
+    struct chronicle *chronicle = group_chronicle(e->group);
+    const struct roster_member *by;
+    const struct deed *d = NULL;
+
+    for (uint32_t i = r->count; i-- > 0 && d == NULL;) {
+        d = chronicle_deed(chronicle, i);
+        if (d->about == NULL || strcmp(d->about->name, e->command->user) != 0) {
+            d = NULL;
+        }
+    }
+    by = d != NULL && d->entry->act == ENTRY_REMOVE ? roster_find(r, d->by->id)
+                                                    : NULL;
+    if (by == NULL || by->card.number == d->by->number) {
+        return false;
+    }
+    d = chronicle_arrival(chronicle, d->about->id);
+    if (d->entry->act != ENTRY_ADD) {
+        return false;
+    }
+    e->person = *d->about;
+    keep_proof(e, d->entry->argument[1], d->entry->argument[2]);
+    return true;
+}
+
+/* The command's user, in an answer to group.requests. False: it has ended. */
+static bool find_request(struct errand *e)
+{
+    const char *user, *card, *signature, *consent;
+    json_t *one;
+    size_t i;
+
+    json_array_foreach(json_object_get(e->result, "requests"), i, one)
+    {
+        if (json_unpack(one, "{s:s,s:s,s:s,s:s}", "user", &user, "card", &card,
+                        "signature", &signature, "consent", &consent) < 0 ||
+            !is_twin(user, e->command->user)) {
+            continue;
+        }
+        if (card_read(card, signature, &e->person, NULL) < 0 ||
+            !is_twin(e->person.name, user)) {
+            errand_end(e, P2P_EVERIFY,
+                       _("this request is not from %s. Nobody was let in."),
+                       e->command->user);
+            return false;
+        }
+        keep_proof(e, signature, consent);
+        return true;
+    }
+    if (!find_victim(e)) {
+        errand_fail(e, P2P_ENOENT, "there is no such request");
+        return false;
+    }
+    return true;
+}
+
+/* Are the command's numbers those of `person`? Else it has ended with `wrong`.
+ */
+static bool check_numbers(struct errand *e, const char *wrong)
+{
+    int typed = 0;
+    int right = numbers_compare(
+        e->numbers, e->command->text != NULL ? e->command->text : "", &typed);
+
+    if (right < 0 || typed < NUMBERS_COUNT) {
+        errand_fail(e, right < 0 ? P2P_EUSAGE : P2P_EVERIFY,
+                    _("These are not five numbers of five digits. Words are "
+                      "passwords: never tell them, and never ask for them."));
+    } else if (right != ALL_RIGHT) {
+        errand_fail(e, P2P_EVERIFY, wrong);
+    }
+    return right == ALL_RIGHT;
+}
+
+static void tell_added(struct errand *e)
+{
+    errand_end(e, 0,
+               e->command->text != NULL ? _("%s is in \"%s\", compared.")
+                                        : _("%s is in \"%s\", unchecked."),
+               e->person.name, e->command->group);
+}
+
+static void on_added(struct errand *e)
+{
+    group_set_note(e->group,
+                   e->command->text != NULL ? "compared" : "unchecked",
+                   e->person.id, e->person.name);
+    grouplist_show(e->core->lists);
+    errand_certify(e, tell_added);
+}
+
+static void add(struct errand *e)
+{
+    char *card = card_pack(&e->person);
+    struct act_order order = {
+        .act = ENTRY_ADD,
+        .argument = {card, json_string_value(json_array_get(e->result, 0)),
+                     json_string_value(json_array_get(e->result, 1)),
+                     (e->command->number & COMMAND_AS_READER) ? "reader"
+                                                              : "member"},
+        .about = e->person.id,
+    };
+
+    errand_act(e, &order, on_added);
+    free(card);
+}
+
+static void add_if_right(struct errand *e)
+{
+    if (check_numbers(e, _("The numbers are wrong. Nobody was let in."))) {
+        add(e);
+    }
+}
+
+static void accept_found(struct errand *e)
+{
+    if (!find_request(e)) {
+        return;
+    }
+    if (e->command->text != NULL) {
+        errand_numbers(e, group_roster(e->group)->group, add_if_right);
+    } else {
+        add(e);
+    }
+}
+
+static bool may_decide(struct errand *e)
+{
+    if (e->command->user == NULL || e->command->user[0] == '\0') {
+        errand_fail(e, P2P_EUSAGE, _("name the user this is about"));
+        return false;
+    }
+    return errand_may(e, ROSTER_ADMIN);
+}
+
+static void accept_request(struct errand *e)
+{
+    if (may_decide(e)) {
+        errand_call(e, "group.requests", name_group(e), accept_found);
+    }
+}
+
+void requestcmd_accept(struct core *c, const struct command *command)
+{
+    errand_open(errand_about_group(c, command), accept_request);
+}
+
+static void reject_request(struct errand *e)
+{
+    if (may_decide(e)) {
+        errand_write(e, "group.reject",
+                     json_pack("{s:s,s:s,s:s*}", "group", e->command->group,
+                               "user", e->command->user, "reason",
+                               e->command->text),
+                     errand_done);
+    }
+}
+
+void requestcmd_reject(struct core *c, const struct command *command)
+{
+    errand_open(errand_about_group(c, command), reject_request);
+}
+
+/* ---- Numbers ----------------------------------------------------------- */
+
+static void numbers_of_request(struct errand *e)
+{
+    if (find_request(e)) {
+        errand_numbers(e, group_roster(e->group)->group, tell_numbers);
+    }
+}
+
+static void numbers_in_group(struct errand *e)
+{
+    const struct roster *r = group_roster(e->group);
+    const struct roster_member *me = group_me(e->group);
+    const struct roster_member *m =
+        e->command->user != NULL ? roster_find_name(r, e->command->user) : me;
+
+    if (m != NULL) {
+        e->person = m->card;
+        errand_numbers(e, r->group, tell_numbers);
+    } else if (me->role >= ROSTER_ADMIN) {
+        errand_call(e, "group.requests", name_group(e), numbers_of_request);
+    } else {
+        errand_fail(e, P2P_ENOENT, "no such member");
+    }
+}
+
+static bool recall_asked(struct errand *e)
+{
+    char *dir = asked_path(e);
+    json_t *asked = groupfile_load_notes(dir);
+    const char *numbers =
+        json_string_value(json_object_get(asked, e->command->group));
+
+    snprintf(e->numbers, sizeof e->numbers, "%s",
+             numbers != NULL ? numbers : "");
+    json_decref(asked);
+    free(dir);
+    return e->numbers[0] != '\0';
+}
+
+void requestcmd_numbers(struct core *c, const struct command *command)
+{
+    struct errand *e = errand_about_group(c, command);
+
+    if (e != NULL && command->user == NULL &&
+        profile_card(c->profile) != NULL &&
+        group_find(c, command->group) == NULL) {
+        e->person = *profile_card(c->profile);
+        if (recall_asked(e)) {
+            tell_numbers(e);
+            return;
+        }
+    }
+    errand_view(e, numbers_in_group);
+}
+
+static void mark_if_right(struct errand *e)
+{
+    if (check_numbers(e, _("The numbers are wrong. Ask for them again; if they "
+                           "stay wrong, this is somebody else."))) {
+        group_set_note(e->group, "compared", e->person.id, e->person.name);
+        grouplist_show(e->core->lists);
+        errand_end(e, 0, _("The numbers are right: this is the %s you know."),
+                   e->person.name);
+    }
+}
+
+static void compare(struct errand *e)
+{
+    const struct roster_member *m = errand_member(e);
+
+    if (m != NULL) {
+        e->person = m->card;
+        errand_numbers(e, group_roster(e->group)->group, mark_if_right);
+    }
+}
+
+void requestcmd_compare(struct core *c, const struct command *command)
+{
+    errand_view(errand_about_group(c, command), compare);
+}

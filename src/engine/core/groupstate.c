@@ -1,0 +1,378 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/core/groupstate.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "crypto/cert.h"
+#include "crypto/tlsctx.h"
+#include "engine/core/core.h"
+#include "engine/core/groupnews.h"
+#include "engine/tracker/groupfile.h"
+#include "engine/tracker/membership.h"
+#include "engine/tracker/profile.h"
+#include "engine/tracker/session.h"
+#include "trust/chronicle.h"
+#include "trust/root.h"
+#include "util/clock.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+enum { GROUP_QUARRELS_MAX = 16 /* other histories that are remembered */ };
+
+/* ---- Who waits --------------------------------------------------------- */
+
+void group_waiters_add(struct group_waiters *list, group_ready_cb cb, void *arg)
+{
+    struct group_waiter *w;
+
+    if (cb != NULL) {
+        w = mem_calloc(1, sizeof *w);
+        w->cb = cb;
+        w->arg = arg;
+        STAILQ_INSERT_TAIL(list, w, link);
+    }
+}
+
+void group_waiters_forget(struct group_waiters *list, const void *arg)
+{
+    struct group_waiter *w;
+
+    STAILQ_FOREACH(w, list, link)
+    {
+        if (w->arg == arg) {
+            w->cb = NULL;
+        }
+    }
+}
+
+void group_waiters_tell(struct group_waiters *list, int code, const char *text,
+                        struct group *g)
+{
+    struct group_waiter *w;
+
+    while ((w = STAILQ_FIRST(list)) != NULL) {
+        STAILQ_REMOVE_HEAD(list, link);
+        if (w->cb != NULL) {
+            w->cb(w->arg, code, text, g);
+        }
+        free(w);
+    }
+}
+
+/* ---- Notes ------------------------------------------------------------- */
+
+static void save_notes(struct group *g)
+{
+    struct err e = {0};
+
+    if (groupfile_save_notes(g->core->port, g->dir, g->notes, &e) < 0) {
+        core_notice(g->core, NOTICE_ERROR, g->name, NULL, "%s", e.text);
+    }
+}
+
+const char *groupstate_note(const struct group *g, const char *subject,
+                            const char *key)
+{
+    return json_string_value(
+        json_object_get(json_object_get(g->notes, subject), key));
+}
+
+void groupstate_set_note(struct group *g, const char *subject, const char *key,
+                         const char *text)
+{
+    json_t *notes = json_object_get(g->notes, subject);
+
+    if (text_compare(text, groupstate_note(g, subject, key)) == 0) {
+        return;
+    }
+    if (!json_is_object(notes)) {
+        notes = json_object();
+        json_object_set_new(g->notes, subject, notes);
+    }
+    if (text == NULL) {
+        json_object_del(notes, key);
+    } else {
+        json_object_set_new(notes, key, json_string(text));
+    }
+    save_notes(g);
+}
+
+static size_t count_notes(const struct group *g, const char *subject)
+{
+    return json_object_size(json_object_get(g->notes, subject));
+}
+
+/* ---- Life -------------------------------------------------------------- */
+
+struct group *groupstate_new(struct core *c, struct history *h, bool is_saved)
+{
+    struct group *g = mem_calloc(1, sizeof *g);
+
+    g->core = c;
+    memcpy(g->id, h->roster->group, sizeof g->id - 1);
+    g->name = mem_strdup(h->roster->name);
+    g->dir = mem_printf("%s/groups/%s/%s", profile_dir(c->profile),
+                        profile_user_id(c->profile), g->id);
+    g->root_pem = root_pem(h->roster);
+    g->history = h;
+    g->chronicle = chronicle_new(h);
+    g->saved = is_saved ? h->roster->count : 0;
+    g->notes = groupfile_load_notes(g->dir);
+    STAILQ_INIT(&g->acts);
+    return g;
+}
+
+void groupstate_free(struct group *g)
+{
+    membership_unref(g->membership);
+    tlsctx_unref(g->tls);
+    chronicle_free(g->chronicle);
+    history_free(g->history);
+    history_free(g->of_tracker.history);
+    history_free(g->of_peers.history);
+    history_free(g->lost);
+    json_decref(g->notes);
+    free(g->root_pem);
+    free(g->dir);
+    free(g->name);
+    free(g);
+}
+
+/* ---- What follows from the history ------------------------------------- */
+
+const struct roster_member *groupstate_me(const struct group *g)
+{
+    const struct roster *r = g->history->roster;
+    const char *id = profile_user_id(g->core->profile);
+
+    if (id == NULL || r->is_deleted ||
+        groupstate_note(g, "group", "abandoned") != NULL) {
+        return NULL;
+    }
+    return roster_find(r, id);
+}
+
+static void save_history(struct group *g)
+{
+    struct err e = {0};
+
+    if (g->saved == g->history->roster->count) {
+        return;
+    }
+    if (groupfile_save_history(g->core->port, g->dir, g->history, g->saved,
+                               &e) < 0) {
+        core_notice(g->core, NOTICE_ERROR, g->name, NULL, "%s", e.text);
+    } else {
+        g->saved = g->history->roster->count;
+    }
+}
+
+static void renew_membership(struct group *g)
+{
+    struct core *c = g->core;
+    struct history shown = {g->history->entries,
+                            roster_copy(g->history->roster)};
+    struct cert *own;
+
+    for (uint32_t i = 0; i < shown.roster->member_count; i++) {
+        struct card *card = &shown.roster->members[i].card;
+
+        if (groupstate_note(g, "suspended", card->id) != NULL) {
+            card->key[0] = '\0';
+        }
+    }
+    if (g->tls == NULL) {
+        own = cert_make_member(profile_key(c->profile), clock_wall());
+        g->tls = tlsctx_new_group(profile_key(c->profile), own);
+        cert_free(own);
+    }
+    membership_unref(g->membership);
+    g->membership =
+        membership_new(g->name, profile_user_id(c->profile), g->tls, &shown);
+    roster_free(shown.roster);
+    c->on_membership(c, g->membership);
+}
+
+static void enlist(struct group *g)
+{
+    if (map_get_text(g->core->groups, g->name) != NULL) {
+        core_notice(g->core, NOTICE_WARNING, g->name, NULL,
+                    _("You are in two groups called %s; leave the first to use "
+                      "the second"),
+                    g->name);
+        return;
+    }
+    map_put_text(g->core->groups, g->name, g);
+    g->is_listed = true;
+    renew_membership(g);
+    g->core->on_group_joined(g->core, g->name);
+}
+
+void groupstate_publish(struct group *g)
+{
+    struct core *c = g->core;
+    bool is_in = groupstate_me(g) != NULL;
+
+    g->is_new = true;
+    if (is_in || g->saved > 0) {
+        save_history(g);
+    }
+    if (is_in && !g->is_listed) {
+        enlist(g);
+    } else if (is_in) {
+        renew_membership(g);
+    } else if (g->is_listed) {
+        g->is_listed = false;
+        map_remove_text(c->groups, g->name);
+        c->on_group_lost(c, g->name);
+    }
+}
+
+/* ---- Two histories ----------------------------------------------------- */
+
+/* Who is about to be taken out could part a member from the others with one
+ * entry of his own, and go on loading from him. So whom the other history takes
+ * out gets nothing while the quarrel lasts, if its signer may do that here. */
+static void suspend_removed(struct group *g, const struct history *other,
+                            uint32_t parted)
+{
+    const struct roster *r = g->history->roster;
+
+    for (uint32_t i = parted; i < other->roster->count; i++) {
+        const struct entry *entry = other->entries[i];
+        const struct roster_member *by, *whom;
+
+        if (entry->act != ENTRY_REMOVE) {
+            continue;
+        }
+        by = roster_find_key(r, entry->signer);
+        whom = roster_find(r, entry->argument[0]);
+        if (by != NULL && whom != NULL && by->role >= ROSTER_ADMIN &&
+            by->role > whom->role) {
+            groupstate_set_note(g, "suspended", whom->card.id, whom->card.name);
+        }
+    }
+}
+
+/* True when there is news. */
+static bool note_quarrel(struct group *g, struct group_rival *rival,
+                         const char *who, uint32_t parted)
+{
+    const char *first = rival->history->entries[parted]->hash;
+    size_t suspended = count_notes(g, "suspended");
+
+    suspend_removed(g, rival->history, parted);
+    if (strcmp(rival->told, first) == 0) {
+        return suspended != count_notes(g, "suspended");
+    }
+    memcpy(rival->told, first, sizeof rival->told);
+    if (count_notes(g, "quarrels") < GROUP_QUARRELS_MAX) {
+        groupstate_set_note(g, "quarrels", first, who);
+        groupnews_parted(g->core, g->name, who, g->history, rival->history);
+    }
+    return true;
+}
+
+/* Those that the entries from `from` on have decided. */
+static void end_quarrels(struct group *g, uint32_t from)
+{
+    for (uint32_t i = from; i < g->history->roster->count; i++) {
+        const struct entry *entry = g->history->entries[i];
+
+        groupstate_set_note(g, "quarrels", entry->hash, NULL);
+        if (entry->act == ENTRY_SETTLE) {
+            groupstate_set_note(g, "quarrels", entry->argument[0], NULL);
+        }
+    }
+    if (count_notes(g, "quarrels") == 0 &&
+        json_object_del(g->notes, "suspended") == 0) {
+        save_notes(g);
+    }
+}
+
+static void change_over(struct group *g, struct group_rival *rival,
+                        uint32_t parted)
+{
+    history_free(g->lost);
+    g->lost = g->history;
+    g->history = rival->history;
+    rival->history = NULL;
+    chronicle_free(g->chronicle);
+    g->chronicle = chronicle_new(g->history);
+    if (g->saved > parted) {
+        g->saved = parted;
+    }
+}
+
+/* ---- Taking entries ---------------------------------------------------- */
+
+/* Those from `from` on are new here. */
+static void take_effect(struct group *g, uint32_t from, bool was_in)
+{
+    end_quarrels(g, from);
+    groupnews_changed(g->core, g->name, g->history, g->chronicle, from, was_in);
+    groupstate_publish(g);
+}
+
+static int weigh_rival(struct group *g, struct group_rival *rival,
+                       const char *who)
+{
+    bool was_in = groupstate_me(g) != NULL;
+    uint32_t parted;
+
+    switch (history_compare(g->history, rival->history, &parted)) {
+    case HISTORY_SETTLED:
+        change_over(g, rival, parted);
+        take_effect(g, parted, was_in);
+        return 0;
+    case HISTORY_PARTED:
+        if (history_compare(rival->history, g->history, &parted) !=
+                HISTORY_SETTLED &&
+            note_quarrel(g, rival, who, parted)) {
+            groupstate_publish(g);
+        }
+        return HISTORY_PARTED;
+    default: /* ours has become that one meanwhile */
+        history_free(rival->history);
+        rival->history = NULL;
+        return P2P_EAGAIN;
+    }
+}
+
+int groupstate_take(struct group *g, const char *who, uint32_t from,
+                    struct entry **entries, size_t count, struct err *e)
+{
+    struct group_rival *rival = who != NULL ? &g->of_peers : &g->of_tracker;
+    uint32_t before = g->history->roster->count;
+    bool was_in = groupstate_me(g) != NULL, is_other = false;
+    int rv = 0, verdict = 0;
+
+    for (uint32_t i = 0; i < count; i++) {
+        /* A branch costs a replay, so there is one for a page at most. */
+        if (rv >= 0 && is_other &&
+            !history_has(rival->history, from + i - 1, entries[i]->previous)) {
+            rv = err_set(e, P2P_EPROTO, "%s", err_text(P2P_EPROTO));
+        }
+        if (rv < 0) {
+            entry_free(entries[i]);
+            continue;
+        }
+        rv =
+            history_offer(g->history, &rival->history, from + i, entries[i], e);
+        is_other |= rv == HISTORY_PARTED;
+    }
+    if (g->history->roster->count > before) {
+        take_effect(g, before, was_in);
+    }
+    if (is_other) {
+        verdict = weigh_rival(
+            g, rival, who != NULL ? who : session_tracker(g->core->session));
+    }
+    return rv < 0 ? rv : verdict;
+}

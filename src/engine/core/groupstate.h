@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: MIT */
+/* groupstate: a group, laid open to the files that group.h lists. */
+#ifndef P2P_ENGINE_GROUPSTATE_H
+#define P2P_ENGINE_GROUPSTATE_H
+
+#include <sys/queue.h>
+
+#include "engine/core/group.h"
+#include "trust/history.h"
+
+struct group_waiter {
+    STAILQ_ENTRY(group_waiter) link;
+    group_ready_cb cb; /* NULL: forgotten */
+    void *arg;
+};
+STAILQ_HEAD(group_waiters, group_waiter);
+
+/* Another history than ours, as far as it was shown. */
+struct group_rival {
+    struct history *history;
+    char told[ENTRY_HASH_SIZE]; /* first entry of the one that people know of */
+};
+
+struct group {
+    struct core *core;
+    char id[CARD_ID_SIZE];
+    char *name, *dir, *root_pem;
+    struct history *history;
+    struct chronicle *chronicle;
+    uint32_t saved; /* entries that the profile has */
+    json_t *notes;
+    struct tlsctx *tls;
+    struct membership *membership; /* NULL until I was in it */
+    bool is_listed;                /* in core->groups: I am in it */
+    struct group_rival of_tracker, of_peers;
+    bool is_parted;
+    bool is_new;          /* on_group() has not seen it as it is */
+    struct history *lost; /* ours before it was settled against; for chores.c */
+    char invitation[CARD_ID_SIZE]; /* that lets me read it while I am not in */
+    struct groupsync *sync;
+    STAILQ_HEAD(, act) acts; /* the first is under way */
+    struct timer *chores;
+    bool is_ending;
+};
+
+/* `h` is taken over; `is_saved`: it is from the profile. Nobody else knows of
+ * the group before groupstate_publish(). */
+struct group *groupstate_new(struct core *c, struct history *h, bool is_saved);
+void groupstate_free(struct group *g);
+
+/* Keep it, and let connections and lists follow. */
+void groupstate_publish(struct group *g);
+
+const struct roster_member *groupstate_me(const struct group *g);
+
+/* As group_offer(); `who` is NULL for the tracker. HISTORY_PARTED when they are
+ * of another history and ours stays. */
+int groupstate_take(struct group *g, const char *who, uint32_t from,
+                    struct entry **entries, size_t count, struct err *e);
+
+const char *groupstate_note(const struct group *g, const char *subject,
+                            const char *key);
+void groupstate_set_note(struct group *g, const char *subject, const char *key,
+                         const char *text);
+
+void group_waiters_add(struct group_waiters *list, group_ready_cb cb,
+                       void *arg);
+void group_waiters_forget(struct group_waiters *list, const void *arg);
+void group_waiters_tell(struct group_waiters *list, int code, const char *text,
+                        struct group *g);
+
+#endif /* P2P_ENGINE_GROUPSTATE_H */
