@@ -84,7 +84,8 @@ static const char *const words[COMMAND_TYPES] = {
 
 const char *command_word(enum command_type type)
 {
-    return type < COMMAND_TYPES ? words[type] : "unknown";
+    return type < COMMAND_TYPES && words[type] != NULL ? words[type]
+                                                       : "unknown";
 }
 
 struct command *command_new(enum command_type type, int64_t time)

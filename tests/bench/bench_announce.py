@@ -61,8 +61,8 @@ def run_first(pid):
 class Member:
     """A session whose bytes are counted and not parsed."""
 
-    def __init__(self, n, port, token, hashes):
-        self.n, self.port, self.token = n, port, token
+    def __init__(self, n, account, hashes):
+        self.n, self.account = n, account
         lists = [hashes[k:k + BATCH] for k in range(0, len(hashes), BATCH)]
         self.lines = [line_of(k, 'swarm.announce', id='%016x' % (n + 1),
                               port=7000 + n,
@@ -89,8 +89,7 @@ class Member:
                 self.done.set()
 
     def come_back(self):
-        client = Client(self.port)
-        client.call('account.resume', token=self.token)
+        client = self.account.again()
         threading.Thread(target=self.read, args=(client,), daemon=True).start()
         client.socket.sendall(b''.join(self.lines))
         self.done.wait(120)
@@ -118,8 +117,8 @@ def ping_all_the_time(port):
     os._exit(0)
 
 
-def storm(t, tokens, hashes):
-    members = [Member(n, t.port, tokens[n % ACCOUNTS], hashes)
+def storm(t, accounts, hashes):
+    members = [Member(n, accounts[n % ACCOUNTS], hashes)
                for n in range(SESSIONS)]
     pinger = subprocess.Popen([sys.executable, __file__, 'ping', str(t.port)],
                               stdin=subprocess.PIPE, stdout=subprocess.PIPE)
@@ -161,20 +160,18 @@ def main():
                        'max-per-address = 1000\n').start()
     try:
         owner = t.member('owner')
-        root = owner.write('group.create', group='bench')['root']
+        root = owner.create('bench').root
         hashes = [publish(owner, 'bench', 'item %d' % n, root)
                   for n in range(ITEMS)]
-        tokens = []
+        accounts = []
         for n in range(ACCOUNTS):
             one = t.member('member-%d' % n)
-            one.write('group.join', group='bench')
-            owner.write('group.accept', group='bench', user='member-%d' % n)
-            tokens.append(one.call('account.login', user='member-%d' % n,
-                                   password='correct horse')['token'])
+            one.join('bench')
+            owner.accept('bench', 'member-%d' % n)
+            accounts.append(one)
             one.close()
-        members = storm(t, tokens, hashes)
-        loader = Client(t.port)
-        loader.call('account.resume', token=tokens[0])
+        members = storm(t, accounts, hashes)
+        loader = accounts[0].again()
         listed = loader.call('swarm.announce', id='f' * 16, port=9000, items=[
             {'hash': hashes[0], 'have': 0, 'left': 1}])
         count = len(listed['swarms'][hashes[0]]['peers'])

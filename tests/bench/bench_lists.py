@@ -7,7 +7,6 @@ the loop that everybody waits for, in the mean of several changes.
 Environment: BENCH_ITEMS (9900; 10000 is the most), BENCH_SCREENS (18), BENCH_TRACKER (the
 program).
 """
-import base64
 import hashlib
 import json
 import os
@@ -45,8 +44,7 @@ def fill(owner, group, root):
         info = manifest(name, b'%d' % n, root)
         hashes.append(hashlib.sha256(info).hexdigest())
         calls.append(owner.send('item.publish', {
-            'op': secrets.token_hex(16), 'group': group, 'name': name,
-            'info': base64.b64encode(info).decode()}))
+            'op': secrets.token_hex(16), **owner.item(group, name, info)}))
         if len(calls) == 100:
             for c in calls:
                 owner.answer(c)
@@ -84,23 +82,19 @@ def main():
     t = Tracker(config=CONFIG).start()
     try:
         owner = t.member('owner')
-        token = owner.call('account.login', user='owner',
-                           password='correct horse')['token']
-        root = owner.write('group.create', group='large')['root']
+        root = owner.create('large').root
         hashes = fill(owner, 'large', root)
-        screens = [t.client() for n in range(SCREENS)]
+        screens = [owner.again() for n in range(SCREENS)]
         cpu = loop_ms(t)
         size = 0
         for s in screens:
-            s.call('account.resume', token=token)
             size += len(json.dumps(s.call('item.list', group='large',
                                           watch=True), separators=(',', ':')))
         print('%d items, %d screens' % (ITEMS, SCREENS))
         print('%-34s %10.0f bytes %8.2f ms' % (
             'the whole list, one screen', size / SCREENS,
             (loop_ms(t) - cpu) / SCREENS), flush=True)
-        author = t.client()
-        author.call('account.resume', token=token)
+        author = owner.again()
         measure('one item published', t, screens, CHANGES,
                 lambda n: publish(author, 'large', 'new %d' % n, root),
                 'item.published')

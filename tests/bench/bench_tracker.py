@@ -43,9 +43,8 @@ def big_manifest(name, root):
     return info.replace(b'9:file treede', b'9:file treed' + tree + b'e')
 
 
-def publisher(tracker, token, root, number):
-    c = tracker.client()
-    c.call('account.resume', token=token)
+def publisher(owner, root, number):
+    c = owner.again()
     parts = big_manifest('SOME-NAME', root).split(b'SOME-NAME')
     n = 0
     while True:
@@ -55,9 +54,8 @@ def publisher(tracker, token, root, number):
         n += 1
 
 
-def getter(tracker, token, root, number):
-    c = tracker.client()
-    c.call('account.resume', token=token)
+def getter(owner, root, number):
+    c = owner.again()
     there = c.call('item.get', group='big', name='there')['hash']
     line = json.dumps({'jsonrpc': '2.0', 'id': 1, 'method': 'item.get_part',
                        'params': {'hash': there, 'part': 0}}) + '\n'
@@ -67,9 +65,8 @@ def getter(tracker, token, root, number):
             pass
 
 
-def writer(tracker, token, root, number):
-    c = tracker.client()
-    c.call('account.resume', token=token)
+def writer(owner, root, number):
+    c = owner.again()
     while True:
         publish(c, 'big', secrets.token_hex(8), root)
 
@@ -103,15 +100,13 @@ def measure(title, workers, sync_ms=0):
     pids = []
     try:
         owner = t.member('owner')
-        token = owner.call('account.login', user='owner',
-                           password='correct horse')['token']
-        root = owner.write('group.create', group='big')['root']
+        root = owner.create('big').root
         publish_long(owner, 'big', 'there', big_manifest('there', root))
         other = t.member('other')
-        other_root = other.write('group.create', group='small')['root']
+        other_root = other.create('small').root
         for n in range(20):
             publish(other, 'small', 'item %d' % n, other_root)
-        pids = [spawn(work, t, token, root, n)
+        pids = [spawn(work, owner, root, n)
                 for n, work in enumerate(workers)]
         pings, lists = [], []
         end = time.monotonic() + SECONDS

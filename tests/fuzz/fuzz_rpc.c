@@ -7,14 +7,14 @@
 
 #include <string.h>
 
+#include "lib/deeds.h"
 #include "tests/fuzz/fuzz.h"
 #include "tests/fuzz/rpc_fakes.h"
 #include "tracker/call.h"
-#include "tracker/groupkey.h"
-#include "tracker/hashing.h"
 #include "tracker/ledger.h"
 #include "tracker/notify.h"
 #include "tracker/rpc.h"
+#include "tracker/rpc_card.h"
 #include "tracker/swarmdb.h"
 #include "tracker/throttle.h"
 #include "tracker/worker.h"
@@ -25,9 +25,8 @@
 
 enum { SESSIONS = 4, OWNER = 3, MEMBER = 2, OUTSIDER = 1 };
 
-/* Of the card in corpus/rpc/account.put: all sessions show it. */
-#define KEY "02d1003a534ef2df73f3077ccb967c64d5ea72e4d9257ac55401c8683dc6628ba4"
-
+/* They and their group are the same in each run: the corpus names them. */
+static struct person *people[SESSIONS];
 static struct rpc rpc;
 static struct session *sessions[SESSIONS];
 static struct session *operating; /* says the lines that begin with P */
@@ -77,49 +76,22 @@ static void on_end(void *arg, struct session *s, const char *why)
 static const struct sessions_ops session_ops = {on_send, on_idle, NULL, on_end};
 static const struct ledger_ops ledger_ops = {on_wake, on_applied};
 
-static struct command *command_by(enum command_type type, unsigned actor)
-{
-    struct command *c = command_new(type, clock_wall());
-
-    memset(c->group_id, 'a', RECORD_ID - 1);
-    snprintf(c->actor_id, sizeof(c->actor_id), "%032x", actor);
-    return c;
-}
-
-static void put_user(unsigned n)
-{
-    struct command *c = command_by(COMMAND_USER_CREATE, n);
-
-    memcpy(c->user_id, c->actor_id, RECORD_ID);
-    c->name = mem_printf("user%u", n);
-    c->password = mem_strdup("x");
-    ledger_submit(rpc.ledger, c, NULL, NULL);
-    c = command_by(COMMAND_TOKEN_PUT, n);
-    memcpy(c->user_id, c->actor_id, RECORD_ID);
-    c->text = mem_strdup("x");
-    snprintf(c->token, sizeof(c->token), "%064x", n);
-    c->until = clock_wall() + 1000;
-    ledger_submit(rpc.ledger, c, NULL, NULL);
-}
-
 static void put_group(void)
 {
-    struct command *c = command_by(COMMAND_GROUP_CREATE, OWNER);
+    struct history *h = history_new();
+    struct command *c;
 
-    c->name = mem_strdup("g");
-    c->root_pem = mem_strdup("PEM");
-    record_set_blob(&c->blob, "x", 1);
-    ledger_submit(rpc.ledger, c, NULL, NULL);
-    ledger_submit(rpc.ledger, command_by(COMMAND_JOIN, MEMBER), NULL, NULL);
-    c = command_by(COMMAND_ACCEPT, OWNER);
-    snprintf(c->user_id, sizeof(c->user_id), "%032x", (unsigned)MEMBER);
-    ledger_submit(rpc.ledger, c, NULL, NULL);
-    c = command_by(COMMAND_PUBLISH, OWNER);
+    people_create(h, people[OWNER]);
+    people_add(h, people[OWNER]->key, people[MEMBER], "member");
+    ledger_submit(rpc.ledger, deed_entries(people[OWNER], h, 0, clock_wall()),
+                  NULL, NULL);
+    c = deed(COMMAND_PUBLISH, people[OWNER], h, clock_wall());
     c->name = mem_strdup("i");
     memset(c->hash, 'b', RECORD_HASH - 1);
     record_set_blob(&c->blob, "x", 1);
     c->pieces = 9;
-    ledger_submit(rpc.ledger, c, NULL, NULL);
+    ledger_submit(rpc.ledger, deed_sign(c, people[OWNER], h), NULL, NULL);
+    history_free(h);
 }
 
 /* Everybody is who he was at the start. */
@@ -128,17 +100,8 @@ static void log_in_all(void)
     unsigned n;
 
     for (n = 0; n < SESSIONS; n++) {
-        struct session *s = sessions[n];
-        char id[RECORD_ID];
-        char token[RECORD_HASH];
-
-        snprintf(id, sizeof(id), "%032x", n);
-        snprintf(token, sizeof(token), "%064x", n);
-        if (n == 0) {
-            notify_log_out(rpc.notify, s);
-        } else if (!s->is_logged_in || strcmp(s->token, token) != 0) {
-            notify_log_out(rpc.notify, s);
-            sessions_log_in(rpc.sessions, s, id, "user", token);
+        if (!rpc_card_greet(&rpc, sessions[n])) {
+            notify_log_out(rpc.notify, sessions[n]);
         }
     }
 }
@@ -147,32 +110,37 @@ static void begin(void)
 {
     unsigned n;
 
-    log_open("/dev/null"); /* the group's key is none, which is told often */
+    log_open("/dev/null"); /* what operators do is told */
     memset(&rpc, 0, sizeof(rpc));
-    rpc.hasher = worker_new(NULL, "", HASHING_THREADS, HASHING_QUEUE);
     rpc.loader = worker_new(NULL, "", 1, SESSIONS);
     rpc.checker = worker_new(NULL, "", 1, SESSIONS);
     rpc.registry = registry_new();
     rpc.swarmdb = swarmdb_new();
     rpc.sessions = sessions_new(&session_ops, NULL);
     rpc.throttle = throttle_new();
-    rpc.signer = groupkey_signer_new();
-    rpc.notify = notify_new(rpc.registry, rpc.sessions, rpc.swarmdb,
-                            (struct notify_seal){rpc.signer, rpc.cluster_key});
+    rpc.notify = notify_new(rpc.registry, rpc.sessions, rpc.swarmdb);
     rpc.writer = writer_new(NULL, NULL);
     rpc.ledger = ledger_new(rpc.registry, rpc.writer, &ledger_ops, NULL);
-    for (n = OUTSIDER; n < SESSIONS; n++) {
-        put_user(n);
+    for (n = 0; n < SESSIONS; n++) {
+        char name[16];
+
+        snprintf(name, sizeof(name), "user%u", n);
+        people[n] = person_new(name);
+        if (n >= OUTSIDER) {
+            ledger_submit(rpc.ledger, deed_account(people[n], clock_wall()),
+                          NULL, NULL);
+        }
     }
     put_group();
     ledger_settle(rpc.ledger);
+    REQUIRE(registry_count(rpc.registry, RECORD_ITEM) == 1);
     operating = sessions_add(rpc.sessions, "?", "?", 0);
     operating->is_operator = true;
     fakes_keep();
     registry_hash(rpc.registry, as_made);
     for (n = 0; n < SESSIONS; n++) {
         sessions[n] = sessions_add(rpc.sessions, "127.0.0.1", "127.0.0.1:1", 0);
-        memcpy(sessions[n]->key, KEY, sizeof(KEY));
+        memcpy(sessions[n]->key, people[n]->card.key, PUBKEY_SIZE);
     }
 }
 
@@ -185,6 +153,7 @@ static void take_back(void)
     unsigned n;
 
     for (n = 0; n < SESSIONS; n++) {
+        rpc_forget(&rpc, sessions[n]);
         swarmdb_drop_session(rpc.swarmdb, sessions[n]->id);
         sessions[n]->has_announced = false;
     }
@@ -232,7 +201,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
                 (const char *)data + 1, length - 1);
             worker_wait(rpc.loader);
             worker_wait(rpc.checker);
-            worker_wait(rpc.hasher); /* a password, then perhaps a write */
             ledger_settle(rpc.ledger);
             REQUIRE(answers - before <= 1);
             swarmdb_flush(rpc.swarmdb, INT64_MAX / 2, notify_swarm, rpc.notify);

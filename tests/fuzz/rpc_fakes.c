@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "crypto/password.h"
+#include "crypto/pubkey.h"
 #include "tracker/reader.h"
 #include "tracker/registry.h"
 #include "tracker/store.h"
@@ -80,44 +80,30 @@ void worker_cancel(struct worker *w, uint64_t session)
     (void)session;
 }
 
-/* ---- Passwords: the hash is the password -------------------------------- */
+/* ---- Signatures: one fits all, so changed texts reach the rules --------- */
 
-int password_hash(const char *password, char out[PASSWORD_HASH_MAX])
+static const char good[] = "good";
+
+void __wrap_pubkey_sign(const struct key *k, const void *data, size_t size,
+                        char out[PUBKEY_SIGNATURE_MAX]);
+bool __wrap_pubkey_check(const char *key, const void *data, size_t size,
+                         const char *signature);
+
+void __wrap_pubkey_sign(const struct key *k, const void *data, size_t size,
+                        char out[PUBKEY_SIGNATURE_MAX])
 {
-    size_t length = strlen(password);
-
-    if (length >= PASSWORD_HASH_MAX) {
-        length = PASSWORD_HASH_MAX - 1;
-    }
-    memset(out, 0, PASSWORD_HASH_MAX);
-    memcpy(out, password, length);
-    return 0;
-}
-
-int password_verify(const char *password, const char *hash)
-{
-    return strcmp(password, hash) == 0 ? 0 : P2P_EAUTH;
-}
-
-bool password_is_outdated(const char *hash)
-{
-    return hash[0] == 'x';
-}
-
-const char *password_decoy(void)
-{
-    return "";
-}
-
-/* Only clients call it. */
-int password_stretch(const char *password, const uint8_t salt[PASSWORD_SALT],
-                     void *out, size_t size)
-{
-    (void)password;
-    (void)salt;
-    (void)out;
+    (void)k;
+    (void)data;
     (void)size;
-    return P2P_ENOTSUP;
+    memcpy(out, good, sizeof(good));
+}
+
+bool __wrap_pubkey_check(const char *key, const void *data, size_t size,
+                         const char *signature)
+{
+    (void)data;
+    (void)size;
+    return pubkey_is_valid(key) && strcmp(signature, good) == 0;
 }
 
 /* ---- Writer and reader: a registry that forgets nothing ----------------- */

@@ -24,31 +24,28 @@ def zeros(name, root):
 
 def main():
     with Lab() as lab:
-        owner = trackerlib.Client(lab.tracker.port)
-        owner.call('account.create', user='owner', password='correct horse',
-                   op=os.urandom(16).hex())
-        owner.call('account.login', user='owner', password='correct horse')
-        root = owner.write('group.create', group='club')['root']
+        owner = trackerlib.register(lab.tracker.port, 'owner')
+        root = owner.create('club').root
         taker = lab.client('taker')
         taker.do('create_user taker')
         taker.do('join_group club')
-        owner.write('group.accept', group='club', user='taker')
+        owner.accept('club', 'taker')
 
         info, layers = zeros('vast', root)
         names = trackerlib.put_parts(owner, 'club', info + layers)
         check(names[0] == hashlib.sha256((info + layers)[:trackerlib.PART])
               .hexdigest(), '%d parts are stored' % len(names))
 
+        signed = owner.signed('club', 'vast', info)
+
         def refused(parts):
-            return owner.refused_write('item.publish', group='club',
-                                       name='vast', parts=parts)
+            return owner.refused_write('item.publish', **signed, parts=parts)
         check(refused(names[:-1]) == 'invalid', 'one is missing at the end')
         check(refused(names[:3] + names[4:]) == 'invalid', 'or in the middle')
         check(refused(names[:-1] + ['00' * 32]) == 'not_found', 'or nowhere')
         check(refused([]) == 'invalid', 'no parts')
         check(refused(names * 3) in ('invalid', 'too_big'), 'too many')
-        published = owner.write('item.publish', group='club', name='vast',
-                                parts=names)['hash']
+        published = owner.write('item.publish', **signed, parts=names)['hash']
         check(published == hashlib.sha256(info).hexdigest(), 'published')
 
         item = owner.call('item.get', group='club', name='vast')
@@ -76,7 +73,7 @@ def main():
         giver = lab.client('giver')
         giver.do('create_user giver')
         giver.do('join_group club')
-        owner.write('group.accept', group='club', user='giver')
+        owner.accept('club', 'giver')
         wait_for(lambda: giver.ask('list_files club')['ok'], 'the membership')
         giver.do("upload_file '%s' club" % top)
         check(owner.call('item.get', group='club', name='names')['parts'] == 2,

@@ -87,14 +87,12 @@ openssl s_client -quiet -connect "127.0.0.1:$port" <"$dir/in" >"$dir/answers" 2>
 client=$!
 exec 3>"$dir/in"
 say() { printf '%s\n' "$2" >&3; wait_for "$dir/answers" "\"id\":$1,"; }
-say 1 '{"jsonrpc":"2.0","id":1,"method":"account.create","params":{"op":"000102030405060708090a0b0c0d0e0f","user":"carol","password":"correct horse"}}'
-say 2 '{"jsonrpc":"2.0","id":2,"method":"account.login","params":{"user":"carol","password":"correct horse"}}'
-say 3 '{"jsonrpc":"2.0","id":3,"method":"group.create","params":{"op":"000102030405060708090a0b0c0d0e10","group":"by hand"}}'
-say 4 '{"jsonrpc":"2.0","id":4,"method":"group.list"}'
+say 1 '{"jsonrpc":"2.0","id":1,"method":"server.hello"}'
+say 2 '{"jsonrpc":"2.0","id":2,"method":"group.list"}'
 exec 3>&-
 kill $client 2>/dev/null
 wait $client 2>/dev/null
-grep '"id":4' "$dir/answers" | grep -q '"group":"by hand"' || fail "typed by hand: $(cat "$dir/answers")"
+grep '"id":2' "$dir/answers" | grep -q not_logged_in || fail "typed by hand: $(cat "$dir/answers")"
 
 # No secret in sight of other processes, and no core file of it.
 if [ -r "/proc/$pid/cmdline" ]; then

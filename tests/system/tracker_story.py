@@ -4,39 +4,16 @@
 exec /usr/bin/python3 -B "$0" "$@"
 """
 # The story of a group, with every method of the control protocol:
-# account, group, join, accept, certificate, publish, announce, locate, remove.
+# account, group, join, accept, publish, announce, locate, remove.
 import base64
 import glob
 import hashlib
 import os
 import secrets
-import subprocess
 import time
 
-from trackerlib import Tracker, check, csr, manifest, publish
-
-
-def check_signature(t, root, denied):
-    """Any program can check a deny entry with the group's root."""
-    files = {"root.pem": root.encode(),
-             "deny.sig": base64.b64decode(denied["signature"]),
-             "deny.txt": ("p2p group.deny 1\n%s\n%s\n%d\n"
-                          % (denied["group"], denied["user_id"],
-                             denied["since"])).encode()}
-    for name, content in files.items():
-        with open(t.directory + "/" + name, "wb") as f:
-            f.write(content)
-    public = subprocess.run(["openssl", "x509", "-in", "root.pem", "-noout",
-                             "-pubkey"], cwd=t.directory, check=True,
-                            capture_output=True).stdout
-    with open(t.directory + "/root.pub", "wb") as f:
-        f.write(public)
-    verdict = subprocess.run(["openssl", "dgst", "-sha256", "-verify",
-                              "root.pub", "-signature", "deny.sig",
-                              "deny.txt"], cwd=t.directory,
-                             capture_output=True)
-    check(verdict.returncode == 0, "the root signed it: %s" % verdict.stderr)
-
+from trackerlib import Member, Tracker, check, log_in, manifest, publish
+from trustlib import History, Person, Secret
 
 t = Tracker().start()
 try:
@@ -51,57 +28,44 @@ try:
     check(anonymous.refused("no.such") == "unsupported", "unknown method")
 
     # Accounts.
-    op = secrets.token_hex(16)
-    made = anonymous.call("account.create", op=op, user="alice",
-                          password="correct horse")
-    again = anonymous.call("account.create", op=op, user="alice",
-                           password="correct horse")
-    check(made == again, "a retry makes no second account")
-    check(anonymous.refused_write("account.create", user="Alice",
-                                  password="another one") == "exists", "twin")
-    for user, password in (("b", "short"), ("", "long enough"),
-                           ("a" * 65, "long enough"), (" x", "long enough"),
-                           ("a\u202eb", "long enough")):
-        check(anonymous.refused_write("account.create", user=user,
-                                      password=password) == "invalid",
-              "bad name or password %r" % user)
-    check(anonymous.refused("account.login", user="alice",
-                            password="wrong one") == "bad_password", "wrong")
-    check(anonymous.refused("account.login", user="nobody",
-                            password="wrong one") == "bad_password", "unknown")
-    alice = t.client()
-    login = alice.call("account.login", user="alice", password="correct horse")
-    check(len(login["token"]) == 64 and login["user_id"] == made["user_id"],
-          "login")
-    who = alice.call("account.whoami")
-    check(who["user"] == "alice" and who["sessions"] == 1, "whoami")
-    check(who["expires"] == login["expires"], "expires")
-    resumed = t.client()
-    check(resumed.call("account.resume", token=login["token"])["user"] ==
-          "alice", "resume")
-    check(resumed.refused("account.resume", token="0" * 64) ==
-          "not_logged_in", "bad token")
+    alice = t.member("alice")
+    check(alice.call("account.put", **alice.person.account()) ==
+          {"user_id": alice.person.id}, "a retry makes no second account")
+    for user in "Alice", "", "a" * 65, " x", "a\u202eb":
+        p = Person(user)
+        check(Member(t.port, p).refused("account.put", **p.account()) ==
+              ("exists" if user == "Alice" else "invalid"), "name %r" % user)
+    for user in "alice", "nobody":
+        check(anonymous.refused("account.get", user=user, login="0" * 64) ==
+              "bad_password", "wrong or unknown")
+    check(alice.call("account.whoami")["user"] == "alice", "whoami")
+    resumed = alice.again()
+    check(sorted(s["own"] for s in alice.call("account.sessions")["sessions"])
+          == [False, True], "sessions")
 
     # A group.
     op = secrets.token_hex(16)
-    group = alice.call("group.create", op=op, group="films")
-    check(group == alice.call("group.create", op=op, group="films"), "retry")
+    group = History.create(alice.person, "films")
+    for attempt in "first", "retry":
+        check(alice.call("group.write", op=op, **group.page(0)) ==
+              {"hash": group.hash()}, attempt)
     check(alice.refused("group.join", op=op, group="films") == "invalid",
           "an operation id is for one operation")
-    root = group["root"]
-    check("BEGIN CERTIFICATE" in root, "root")
-    bob = t.member("bob")
+    root = group.root
+    bob = t.member("bob", "correct horse")
+    bob_id = bob.person.id
     eve = t.member("eve")
-    check(bob.refused_write("group.create", group="Films") == "exists", "twin")
+    check(bob.refused_write("group.write", **History.create(
+        bob.person, "Films").page(0)) == "exists", "twin")
     seen = bob.call("group.list")["groups"]
     created = seen[0].pop("created")
     check(abs(created - time.time()) < 60, "created")
     check(seen == [
-        {"group": "films", "group_id": group["group_id"], "owner": "alice",
+        {"group": "films", "group_id": group.id, "owner": "alice",
          "role": "none", "note": "", "members": 1, "online": 1, "items": 0,
          "requests": 0}], "an outsider sees existence and counts")
     check(bob.call("group.list", mine=True)["groups"] == [], "mine")
-    check(bob.write("group.join", group="films", message="it's me")["state"] ==
+    check(bob.join("films", message="it's me")["state"] ==
           "pending", "join")
     asked = alice.notice("group.requested", group="films", user="bob")
     check(asked["message"] == "it's me", "message")
@@ -112,65 +76,31 @@ try:
     check(bob.refused("item.list", group="films") == "not_authorised",
           "pending is no member")
     # Who decides learns of groups both are in, and of no other.
-    bob.write("group.create", group="of bob alone")
-    bob.write("group.create", group="of both")
-    alice.write("group.join", group="of both")
-    bob.write("group.accept", group="of both", user="alice")
+    bob.create("of bob alone")
+    bob.create("of both")
+    alice.join("of both")
+    bob.accept("of both", "alice")
     asking = alice.call("group.requests")["requests"]
     check([(r["user"], r["common"]) for r in asking] == [("bob", ["of both"])],
           "requests")
     check(abs(asking[0]["created"] - time.time()) < 60, "age of the account")
-    alice.write("group.accept", group="films", user="bob")
-    bob.notice("group.accepted", group="films", role="member")
+    alice.accept("films", "bob")
+    bob.notice("group.entry", group_id=group.id, number=1)
     members = alice.call("group.members", group="films")["members"]
     check(sorted((m["user"], m["role"], m["online"]) for m in members) ==
           [("alice", "owner", True), ("bob", "member", True)], "members")
 
     # Reject, and the time until the next request.
-    eve.write("group.join", group="films")
+    eve.join("films")
     alice.write("group.reject", group="films", user="eve", reason="who?")
     eve.notice("group.rejected", group="films", reason="who?")
-    check(eve.refused_write("group.join", group="films") == "not_authorised",
-          "cool-down")
+    check(eve.refused_write("group.join", group="films",
+                            consent=eve.person.consent(group)) ==
+          "not_authorised", "cool-down")
     mine = [g for g in eve.call("group.list")["groups"]
             if g["group"] == "films"][0]
     check((mine["role"], mine["note"]) == ("rejected", "who?"), "note")
-    check("key" not in mine and "bytes" not in mine, "not for outsiders")
-
-    # Certificates.
-    request = csr(t.directory)
-    got = bob.call("group.certificate", group="films", csr=request)
-    check(got["root"] == root and got["group_id"] == group["group_id"], "root")
-    check(71 * 3600 < got["not_after"] - time.time() <= 72 * 3600, "72 h")
-    with open(t.directory + "/root.pem", "w") as f:
-        f.write(root)
-    with open(t.directory + "/leaf.pem", "w") as f:
-        f.write(got["cert"])
-    subprocess.run(["openssl", "verify", "-CAfile", t.directory + "/root.pem",
-                    t.directory + "/leaf.pem"], check=True,
-                   capture_output=True)
-    text = subprocess.run(["openssl", "x509", "-in", t.directory + "/leaf.pem",
-                           "-noout", "-text"], check=True, capture_output=True,
-                          text=True).stdout
-    bob_id = bob.call("account.whoami")["user_id"]
-    key = subprocess.run(
-        "openssl x509 -in %s/leaf.pem -noout -pubkey | "
-        "openssl pkey -pubin -outform der | sha256sum" % t.directory,
-        shell=True, check=True, capture_output=True, text=True).stdout[:64]
-    keys = {m["user"]: m["key"]
-            for m in alice.call("group.members", group="films")["members"]}
-    check(keys == {"alice": "", "bob": key}, "keys of members")
-    pin = subprocess.run(
-        "openssl x509 -in %s/root.pem -outform der | sha256sum" % t.directory,
-        shell=True, check=True, capture_output=True, text=True).stdout[:64]
-    mine = [g for g in bob.call("group.list")["groups"]
-            if g["group"] == "films"][0]
-    check((mine["key"], mine["bytes"]) == (pin, 0), "key of the group")
-    check("p2p:user:" + bob_id in text and "CN = bob" in text, "identity")
-    check(eve.refused("group.certificate", group="films", csr=request) ==
-          "not_authorised", "outsiders get none")
-    check(bob.refused("group.certificate", group="films", csr="x") ==
-          "invalid", "broken request")
+    check("bytes" not in mine, "not for outsiders")
 
     # Items.
     digest = publish(bob, "films", "a film.mkv", root)
@@ -179,8 +109,7 @@ try:
     check(eve.notices == [], "outsiders hear nothing")
 
     def refused_publish(name, info):
-        return bob.refused_write("item.publish", group="films", name=name,
-                                 info=base64.b64encode(info).decode())
+        return bob.refused_write("item.publish", **bob.item("films", name, info))
 
     check(refused_publish("a film.mkv", manifest("a film.mkv", b"2", root)) ==
           "exists", "same name")
@@ -221,7 +150,7 @@ try:
     check(alice.notice("item.unpublished", group="films")["since"] ==
           newer["revision"], "no gap")
     newest = alice.call("item.list", group="films", since=newer["revision"])
-    check((newest["items"], newest["removed"]) == ([], ["another"]), "removed")
+    check((newest["items"], newest["removed"]) == ([], [other]), "removed")
     check(len(alice.call("item.list", group="films", since=1)["items"]) == 1,
           "a revision of another tracker")
 
@@ -232,7 +161,7 @@ try:
                                       "peers": []}, "alone")
     told = alice.notice("item.counts", group="films")
     check((told["since"], told["counts"]) ==
-          (newest["revision"], {"a film.mkv": [1, 0]}),
+          (newest["revision"], {digest: [1, 0]}),
           "who looks at the list hears who holds what")
     second = alice.call("swarm.announce", id="a" * 16, port=7002, items=[
         {"hash": digest, "have": 0, "left": 10}])
@@ -285,9 +214,9 @@ try:
 
     # Who is offline was seen a moment ago.
     gone = t.member("gone")
-    gone.write("group.join", group="films")
+    gone.join("films")
     alice.notice("group.requested", user="gone")
-    alice.write("group.accept", group="films", user="gone")
+    alice.accept("films", "gone")
     gone.close()
 
     def last_seen():
@@ -305,88 +234,60 @@ try:
     check(abs(last_seen() - time.time()) < 60, "last seen")
 
     # Roles and hand-over.
-    check(alice.refused_write("group.leave", group="films") ==
-          "not_authorised", "the owner stays")
-    alice.write("group.set_role", group="films", user="bob", role="reader")
-    while True:
-        notice = bob.notice("group.changed", group="films")
-        changed = [(m["user"], m["role"]) for m in notice["changed"]]
-        if changed == [("bob", "reader")]:
-            break
-    check(notice["changed"][0] in
-          bob.call("group.members", group="films")["members"], "the row")
+    def refused_act(member, key, *act):
+        return member.refused_write(
+            "group.write", **member.history("films").sign(key, *act).page(-1))
+
+    alice_id, master = alice.person.id, alice.person.master
+    check(refused_act(alice, master, "remove", alice_id) == "not_authorised",
+          "the owner stays")
+    h = alice.act("films", "role", bob_id, "reader")
+    bob.notice("group.entry", **h.entries[-1])
     check(bob.refused_write("item.publish", group="films", name="x",
                             info="") == "not_authorised", "readers read")
-    alice.write("group.transfer", group="films", user="bob")
-    check(alice.refused_write("group.delete", group="films") ==
-          "not_authorised", "no longer the owner")
+    alice.act("films", "role", bob_id, "owner", key=master)
+    alice.act("films", "role", alice_id, "admin", key=master)
+    check(refused_act(alice, master, "delete") == "not_authorised",
+          "no longer the owner")
 
-    # Removal.
-    op = secrets.token_hex(16)
-    alice_id = made["user_id"]
-    bob.call("group.remove_member", op=op, group="films", user="alice")
-    bob.call("group.remove_member", op=op, group="films", user="alice")
-    alice.notice("group.removed", group="films")
-    denied = bob.notice("group.deny", group="films", user_id=alice_id)
-    check(bob.call("group.denied", group="films") ==
-          {"epoch": 1, "users": [{"user_id": alice_id,
-                                  "since": denied["since"],
-                                  "signature": denied["signature"]}]}, "denied")
-    check_signature(t, root, denied)
+    # Removal, and a request that is taken back.
+    h = bob.act("films", "remove", alice_id)
+    alice.notice("group.entry", **h.entries[-1])
     check(alice.refused("item.list", group="films") == "not_authorised",
           "removed")
-    alice.write("group.join", group="films")
-    bob.write("group.accept", group="films", user="alice", role="reader")
-    got = alice.call("group.certificate", group="films", csr=request)
-    with open(t.directory + "/leaf.pem", "w") as f:
-        f.write(got["cert"])
-    begin = subprocess.run(["openssl", "x509", "-in", t.directory +
-                            "/leaf.pem", "-noout", "-startdate"], check=True,
-                           capture_output=True, text=True).stdout
-    begin = time.mktime(time.strptime(begin.strip(),
-                                      "notBefore=%b %d %H:%M:%S %Y GMT"))
-    check(begin - time.timezone >= denied["since"],
-          "a certificate after the removal does not look like one before")
+    alice.join("films")
     op = secrets.token_hex(16)
     alice.call("group.leave", op=op, group="films")
     alice.call("group.leave", op=op, group="films")  # a retry is answered
+    check(bob.call("group.requests")["requests"] == [], "taken back")
 
     # Unpublish, delete.
     bob.write("item.unpublish", group="films", name="a film.mkv")
     bob.notice("item.unpublished", group="films", hash=digest)
     publish(bob, "films", "a film.mkv", root)
-    op = secrets.token_hex(16)
-    bob.call("group.delete", op=op, group="films")
-    bob.call("group.delete", op=op, group="films")
-    bob.notice("group.deleted", group="films")
+    h = bob.act("films", "delete", key=bob.person.master)
+    bob.notice("group.entry", **h.entries[-1])
+    check(gone.again().call("group.entries", group_id=h.id)["entries"] ==
+          h.entries, "who was away sees who deleted it")
     check(bob.refused("item.get", hash=digest) == "not_found", "gone")
     check("films" not in [g["group"]
                           for g in bob.call("group.list")["groups"]], "gone")
 
-    # Passwords and logout.
-    other = t.client()
-    token = other.call("account.login", user="bob",
-                       password="correct horse")["token"]
-    check(bob.refused_write("account.passwd", old="wrong one",
-                            new="battery staple") == "bad_password", "old")
-    bob.write("account.passwd", old="correct horse", new="battery staple")
-    check(other.refused("account.whoami") == "not_logged_in",
-          "other logins end")
-    check(t.client().refused("account.resume", token=token) ==
-          "not_logged_in", "other tokens are revoked")
-    token = other.call("account.login", user="bob",
-                       password="battery staple")["token"]
-    other.call("account.logout")
-    check(other.refused("account.whoami") == "not_logged_in", "logged out")
-    check(other.refused("account.resume", token=token) == "not_logged_in",
-          "the token is revoked")
+    # A new password, on another computer.
+    other = log_in(t.port, "bob", "correct horse").person
+    other.new_password(Secret("battery staple", t.pin, "bob"))
+    Member(t.port, other).put_account()
+    check(bob.again().user is None, "the old key is out")
+    check(anonymous.refused("account.get", user="bob",
+                            login=bob.person.secret.login) == "bad_password",
+          "and so is the old password")
+    login = bob.person.secret.login
 
     # Nothing secret and nothing of this on disk or in the log.
     for path in filter(os.path.isfile, glob.glob(t.data + "/*") + [t.log]):
         with open(path, "rb") as f:
             data = f.read()
-        for secret in (b"correct horse", b"battery staple", token.encode(),
-                       bytes.fromhex(token)):
+        for secret in (other.seed, login.encode(), bytes.fromhex(login)):
             check(secret not in data, "%r in %s" % (secret, path))
         if not path.endswith("tracker.key"):
             check(b"PRIVATE KEY" not in data, "a private key in " + path)
@@ -394,8 +295,7 @@ try:
     # All of it is there after a restart.
     check(t.stop() == 0, "SIGTERM ends it with 0")
     t.start()
-    bob = t.client()
-    bob.call("account.login", user="bob", password="battery staple")
+    bob = log_in(t.port, "bob", "battery staple")
     check(bob.call("account.whoami")["user_id"] == bob_id, "restart")
     check(t.stop() == 0, "SIGTERM ends it with 0")
 finally:

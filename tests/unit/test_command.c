@@ -25,21 +25,19 @@ static struct command *full_command(void)
     memcpy(c->actor_id, ID_A, RECORD_ID);
     memcpy(c->user_id, ID_A, RECORD_ID);
     memcpy(c->group_id, ID_A, RECORD_ID);
-    memcpy(c->serial, ID_A, RECORD_ID);
-    memcpy(c->token, HASH_A, RECORD_HASH);
+    memcpy(c->login, HASH_A, RECORD_HASH);
     memcpy(c->hash, HASH_A, RECORD_HASH);
     c->name = mem_strdup("a film \xc3\xa9.mkv");
     c->text = mem_strdup("why not");
-    c->password = mem_strdup("$argon2id$v=19$...");
+    c->signature = mem_strdup("MEUC");
     c->root_pem = mem_strdup("-----BEGIN CERTIFICATE-----\n");
     record_set_blob(&c->blob, "\0\1\2", 3);
     record_set_blob(&c->layers, "\xff\0", 2);
-    c->until = -5;
+    c->from = -5;
     c->size = INT64_MAX;
     c->piece_length = 16384;
     c->pieces = 1;
     c->is_directory = 1;
-    c->role = ROLE_ADMIN;
     return c;
 }
 
@@ -49,18 +47,17 @@ static void assert_same(const struct command *a, const struct command *b)
     assert_int_equal(a->time, b->time);
     assert_string_equal(a->op, b->op);
     assert_string_equal(a->actor_id, b->actor_id);
-    assert_string_equal(a->token, b->token);
+    assert_string_equal(a->login, b->login);
     assert_string_equal(a->hash, b->hash);
     assert_string_equal(a->name, b->name);
     assert_string_equal(a->text, b->text);
-    assert_string_equal(a->password, b->password);
+    assert_string_equal(a->signature, b->signature);
     assert_string_equal(a->root_pem, b->root_pem);
     assert_int_equal(a->blob.size, b->blob.size);
     assert_memory_equal(a->blob.data, b->blob.data, b->blob.size);
     assert_memory_equal(a->layers.data, b->layers.data, b->layers.size);
-    assert_int_equal(a->until, b->until);
+    assert_int_equal(a->from, b->from);
     assert_int_equal(a->size, b->size);
-    assert_int_equal(a->role, b->role);
 }
 
 /* Every field survives the way into the log and back. */

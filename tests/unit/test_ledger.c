@@ -17,11 +17,13 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "lib/deeds.h"
 #include "net/loop.h"
 #include "tests/lib/faultydisk.h"
 #include "tracker/command.h"
 #include "tracker/ledger.h"
 #include "tracker/plan.h"
+#include "tracker/plan_history.h"
 #include "tracker/room.h"
 #include "tracker/reader.h"
 #include "tracker/registry.h"
@@ -33,6 +35,12 @@
 #include "util/mem.h"
 
 #define T0 INT64_C(1700000000)
+
+/* People and groups go by numbers, groups from FIRST_GROUP on. */
+enum { FIRST_GROUP = 100, NUMBERS = 200 };
+
+static struct person *people[NUMBERS];
+static struct history *groups[NUMBERS];
 
 struct fixture {
     char dir[32];
@@ -127,6 +135,14 @@ static int tear_down(void **state)
         unlink(path);
         free(path);
     }
+    for (i = 0; i < NUMBERS; i++) {
+        if (people[i] != NULL) {
+            person_free(people[i]);
+        }
+        history_free(groups[i]);
+        people[i] = NULL;
+        groups[i] = NULL;
+    }
     rmdir(f->dir);
     buf_close(&f->log);
     return 0;
@@ -134,7 +150,7 @@ static int tear_down(void **state)
 
 /* ---- Builders ----------------------------------------------------------- */
 
-/* 32 digits that end with `n`. */
+/* Of the person or group; else 32 digits that end with `n`. */
 static const char *id(unsigned n)
 {
     static char text[4][RECORD_ID];
@@ -142,6 +158,11 @@ static const char *id(unsigned n)
     char *out = text[turn++ % 4];
 
     snprintf(out, RECORD_ID, "%032x", n);
+    if (n < NUMBERS && groups[n] != NULL) {
+        memcpy(out, groups[n]->roster->group, RECORD_ID - 1);
+    } else if (n < NUMBERS && people[n] != NULL) {
+        memcpy(out, people[n]->card.id, RECORD_ID);
+    }
     return out;
 }
 
@@ -181,38 +202,56 @@ static struct command *by(enum command_type type, unsigned actor)
     return c;
 }
 
+static struct command *user_command(unsigned n, const char *name)
+{
+    if (people[n] == NULL) {
+        people[n] = person_new(name);
+    }
+    return deed_account(people[n], T0);
+}
+
 static int make_user(struct fixture *f, unsigned n, const char *name)
 {
-    struct command *c = by(COMMAND_USER_CREATE, 0);
+    return submit(f, user_command(n, name));
+}
 
-    set_id(c->user_id, n);
-    c->name = mem_strdup(name);
-    c->password = mem_strdup("$argon2id$hash");
-    return submit(f, c);
+static struct command *group_command(unsigned owner, unsigned n,
+                                     const char *name)
+{
+    const struct person *p = people[owner];
+
+    history_free(groups[n]);
+    groups[n] = history_new();
+    assert_int_equal(people_act(groups[n], p->key, ENTRY_CREATE, name,
+                                p->card_base64, p->signature, "cm9vdA==", id(0),
+                                NULL),
+                     0);
+    return deed_entries(p, groups[n], 0, T0);
 }
 
 static int make_group(struct fixture *f, unsigned owner, unsigned n,
                       const char *name)
 {
-    struct command *c = by(COMMAND_GROUP_CREATE, owner);
-
-    set_id(c->group_id, n);
-    c->name = mem_strdup(name);
-    c->root_pem = mem_strdup("PEM");
-    record_set_blob(&c->blob, "sealed", 6);
-    return submit(f, c);
+    return submit(f, group_command(owner, n, name));
 }
 
 static int in_group(struct fixture *f, enum command_type type, unsigned actor,
                     unsigned group, unsigned user)
 {
-    struct command *c = by(type, actor);
+    struct command *c = deed(type, people[actor], groups[group], T0);
 
-    set_id(c->group_id, group);
-    if (user > 0) {
-        set_id(c->user_id, user);
-    }
+    set_id(c->user_id, user);
     return submit(f, c);
+}
+
+static int let_in(struct fixture *f, unsigned actor, unsigned group,
+                  unsigned user)
+{
+    struct history *h = groups[group];
+
+    assert_int_equal(people_add(h, people[actor]->key, people[user], "member"),
+                     0);
+    return submit(f, deed_entries(people[actor], h, h->roster->count - 1, T0));
 }
 
 static struct command *publish_command(unsigned actor, unsigned group,
@@ -228,18 +267,7 @@ static struct command *publish_command(unsigned actor, unsigned group,
     c->size = n;
     c->pieces = 1;
     c->piece_length = 16384;
-    return c;
-}
-
-static int set_role(struct fixture *f, unsigned actor, unsigned group,
-                    unsigned user, enum role role)
-{
-    struct command *c = by(COMMAND_SET_ROLE, actor);
-
-    set_id(c->group_id, group);
-    set_id(c->user_id, user);
-    c->role = role;
-    return submit(f, c);
+    return deed_sign(c, people[actor], groups[group]);
 }
 
 /* Users 1 (owner), 2 (member), 3 (outsider) and group 100. */
@@ -250,7 +278,7 @@ static void make_story(struct fixture *f)
     assert_int_equal(make_user(f, 3, "eve"), 0);
     assert_int_equal(make_group(f, 1, 100, "films"), 0);
     assert_int_equal(in_group(f, COMMAND_JOIN, 2, 100, 0), 0);
-    assert_int_equal(in_group(f, COMMAND_ACCEPT, 1, 100, 2), 0);
+    assert_int_equal(let_in(f, 1, 100, 2), 0);
 }
 
 static void hash_of(const struct fixture *f, uint8_t out[32])
@@ -405,9 +433,9 @@ static void ledger_refused_command_changes_nothing(void **state)
     hash_of(f, before);
     assert_int_equal(make_user(f, 9, "Alice"), P2P_EEXIST);
     assert_int_equal(make_group(f, 2, 101, "FILMS"), P2P_EEXIST);
-    assert_int_equal(in_group(f, COMMAND_ACCEPT, 2, 100, 3), P2P_EACCES);
-    assert_int_equal(in_group(f, COMMAND_LEAVE, 1, 100, 0), P2P_EACCES);
-    assert_int_equal(in_group(f, COMMAND_JOIN, 3, 999, 0), P2P_ENOENT);
+    assert_int_equal(in_group(f, COMMAND_REJECT, 2, 100, 3), P2P_EACCES);
+    assert_int_equal(in_group(f, COMMAND_LEAVE, 1, 100, 0), P2P_ENOENT);
+    assert_int_equal(in_group(f, COMMAND_JOIN, 3, 101, 0), P2P_ENOENT);
     assert_int_equal(submit(f, publish_command(3, 100, 1)), P2P_EACCES);
     hash_of(f, after);
     assert_memory_equal(before, after, 32);
@@ -422,39 +450,67 @@ static unsigned next_random(unsigned *seed)
     return *seed >> 16 & 0x7fff;
 }
 
-static struct command *random_command(unsigned *seed, unsigned n)
+/* Somebody is let in or out, if the rules allow it; the last entries come. */
+static struct command *random_entries(unsigned *seed, unsigned user,
+                                      struct history *h)
 {
+    const struct person *whom = people[1 + next_random(seed) % 6];
+
+    if (next_random(seed) % 3 == 0) {
+        people_act(h, people[1]->key, ENTRY_REMOVE, whom->card.id, NULL);
+    } else {
+        people_add(h, people[1]->key, whom, "member");
+    }
+    return deed_entries(people[user], h, next_random(seed) % h->roster->count,
+                        T0);
+}
+
+/* What an operator deletes is gone for good, so others come in its place. */
+static void renew(const struct registry *r, unsigned n)
+{
+    char name[32];
+
+    for (unsigned i = 1; i <= 6; i++) {
+        snprintf(name, sizeof(name), "name %u %u", i, n);
+        if (registry_ban(r, id(i)) != NULL) {
+            person_free(people[i]);
+            people[i] = NULL;
+        }
+        command_free(user_command(i, name));
+        if (groups[FIRST_GROUP + i] == NULL ||
+            registry_ban(r, id(FIRST_GROUP + i)) != NULL) {
+            command_free(group_command(1, FIRST_GROUP + i, name));
+        }
+    }
+}
+
+static struct command *random_command(const struct registry *r, unsigned *seed,
+                                      unsigned n)
+{
+    static const enum command_type usual[] = {COMMAND_CARD, COMMAND_WRITE,
+                                              COMMAND_PUBLISH, COMMAND_JOIN};
     unsigned user = 1 + next_random(seed) % 6;
-    unsigned group = 100 + next_random(seed) % 4;
-    unsigned kind = 1 + next_random(seed) % (COMMAND_TYPES - 1);
+    unsigned group = FIRST_GROUP + 1 + next_random(seed) % 4;
+    unsigned kind = n % 2 == 0 ? usual[next_random(seed) % 4]
+                               : 1 + next_random(seed) % (COMMAND_TYPES - 1);
     struct command *c;
 
+    renew(r, n);
     if (kind == COMMAND_PUBLISH) {
-        c = publish_command(user, group, next_random(seed) % 30);
+        c = publish_command(user, group, next_random(seed) % 10);
+    } else if (kind == COMMAND_CARD) {
+        c = deed_account(people[user], T0);
+    } else if (kind == COMMAND_WRITE) {
+        c = random_entries(seed, user, groups[group]);
     } else {
-        c = by((enum command_type)kind, user);
+        c = deed((enum command_type)kind, people[user], groups[group], T0);
+        c->name = mem_printf("item %u", next_random(seed) % 10);
     }
     c->time = T0 + (int64_t)n * 60;
-    set_id(c->group_id, group);
     if (next_random(seed) % 2 == 0) {
         set_id(c->op, next_random(seed) % 400);
     }
-    set_id(c->user_id, 1 + next_random(seed) % 6);
-    set_id(c->serial, n);
-    snprintf(c->token, sizeof(c->token), "%064x", next_random(seed) % 20);
-    c->until = c->time + 5000;
-    c->role = next_random(seed) % 7;
-    if (kind == COMMAND_USER_CREATE || kind == COMMAND_GROUP_CREATE) {
-        c->name =
-            mem_printf("name %u", kind == COMMAND_USER_CREATE ? user : group);
-        c->root_pem = mem_strdup("PEM");
-        record_set_blob(&c->blob, "sealed", 6);
-    }
-    c->password = mem_strdup("$argon2id$hash");
-    c->text = mem_strdup("$argon2id$hash");
-    if (kind == COMMAND_UNPUBLISH) {
-        c->name = mem_printf("item %u", next_random(seed) % 30);
-    }
+    set_id(c->user_id, 2 + next_random(seed) % 5);
     return c;
 }
 
@@ -472,9 +528,10 @@ static void plan_replay_gives_the_same_state(void **state)
 
     f->keeps_log = true;
     for (n = 0; n < 3000; n++) {
-        submit(f, random_command(&seed, n));
+        submit(f, random_command(f->registry, &seed, n));
     }
     assert_true(store_applied(f->store) > 300); /* not only refusals */
+    assert_true(registry_count(f->registry, RECORD_LISTING) > 0);
     while (buf_length(&f->log) > 0) {
         struct command *c = NULL;
         struct effects effects;
@@ -511,7 +568,7 @@ static void registry_undo_restores_the_state(void **state)
     unsigned n;
 
     for (n = 0; n < 2000; n++) {
-        struct command *c = random_command(&seed, n);
+        struct command *c = random_command(f->registry, &seed, n);
         struct effects effects;
         uint8_t before[32];
         uint8_t after[32];
@@ -539,14 +596,10 @@ static void plan_repeated_operation(void **state)
 
     make_story(f);
     for (turn = 0; turn < 3; turn++) {
-        c = by(COMMAND_GROUP_CREATE, 2);
+        c = group_command(2, 110 + (unsigned)turn, id(500 + (unsigned)turn));
         set_id(c->op, 5);
-        set_id(c->group_id, 200 + (unsigned)turn); /* a retry makes new ids */
-        c->name = mem_strdup("music");
-        c->root_pem = mem_strdup("PEM");
-        record_set_blob(&c->blob, "sealed", 6);
         assert_int_equal(submit(f, c), 0);
-        assert_string_equal(f->outcome, id(200));
+        assert_string_equal(f->outcome, groups[110]->roster->head);
         assert_int_equal(registry_count(f->registry, RECORD_GROUP), 2);
         assert_disk_agrees(f);
     }
@@ -555,7 +608,7 @@ static void plan_repeated_operation(void **state)
     set_id(c->group_id, 100);
     assert_int_equal(submit(f, c), P2P_EINVAL);
     /* Another user's ids are apart. */
-    c = by(COMMAND_JOIN, 3);
+    c = deed(COMMAND_JOIN, people[3], groups[100], T0);
     set_id(c->op, 5);
     set_id(c->group_id, 100);
     assert_int_equal(submit(f, c), 0);
@@ -679,18 +732,10 @@ static void store_min_free_refuses(void **state)
 static void ledger_group_commit(void **state)
 {
     struct fixture *f = *state;
-    struct command *c = by(COMMAND_USER_CREATE, 0);
+    struct command *c;
 
-    set_id(c->user_id, 1);
-    c->name = mem_strdup("alice");
-    c->password = mem_strdup("x");
-    ledger_submit(f->ledger, c, NULL, NULL);
-    c = by(COMMAND_GROUP_CREATE, 1);
-    set_id(c->group_id, 100);
-    c->name = mem_strdup("films");
-    c->root_pem = mem_strdup("PEM");
-    record_set_blob(&c->blob, "sealed", 6);
-    ledger_submit(f->ledger, c, NULL, NULL);
+    ledger_submit(f->ledger, user_command(1, "alice"), NULL, NULL);
+    ledger_submit(f->ledger, group_command(1, 100, "films"), NULL, NULL);
     ledger_submit(f->ledger, publish_command(1, 100, 1), NULL, NULL);
     c = by(COMMAND_UNPUBLISH, 1);
     set_id(c->group_id, 100);
@@ -707,36 +752,6 @@ static void ledger_group_commit(void **state)
     assert_disk_agrees(f);
 }
 
-/* What admins may not do to admins and the owner. */
-static void plan_roles(void **state)
-{
-    struct fixture *f = *state;
-
-    make_story(f);
-    assert_int_equal(in_group(f, COMMAND_JOIN, 3, 100, 0), 0);
-    assert_int_equal(in_group(f, COMMAND_ACCEPT, 1, 100, 3), 0);
-    assert_int_equal(set_role(f, 1, 100, 2, ROLE_ADMIN), 0);
-    assert_int_equal(set_role(f, 2, 100, 3, ROLE_READER), 0);
-    assert_int_equal(set_role(f, 2, 100, 3, ROLE_ADMIN), P2P_EACCES);
-    assert_int_equal(set_role(f, 2, 100, 1, ROLE_MEMBER), P2P_EACCES);
-    assert_int_equal(set_role(f, 3, 100, 3, ROLE_MEMBER), P2P_EACCES);
-    assert_int_equal(set_role(f, 1, 100, 3, ROLE_OWNER), P2P_EINVAL);
-    assert_int_equal(set_role(f, 1, 100, 3, ROLE_PENDING), P2P_EINVAL);
-    assert_int_equal(submit(f, publish_command(3, 100, 1)), P2P_EACCES);
-    assert_int_equal(in_group(f, COMMAND_REMOVE, 2, 100, 1), P2P_EACCES);
-    assert_int_equal(in_group(f, COMMAND_REMOVE, 2, 100, 2), P2P_EACCES);
-    assert_int_equal(in_group(f, COMMAND_TRANSFER, 2, 100, 3), P2P_EACCES);
-    assert_int_equal(in_group(f, COMMAND_TRANSFER, 1, 100, 1), P2P_EINVAL);
-    assert_int_equal(in_group(f, COMMAND_REMOVE, 2, 100, 3), 0);
-    assert_non_null(registry_deny(f->registry, id(100), id(3)));
-    assert_int_equal(registry_group(f->registry, id(100))->epoch, 1);
-    assert_int_equal(in_group(f, COMMAND_TRANSFER, 1, 100, 2), 0);
-    assert_int_equal(registry_role(f->registry, id(100), id(1)), ROLE_ADMIN);
-    assert_int_equal(registry_role(f->registry, id(100), id(2)), ROLE_OWNER);
-    assert_string_equal(registry_group(f->registry, id(100))->owner_id, id(2));
-    assert_disk_agrees(f);
-}
-
 /* Quotas: 64 groups of one owner, 32 requests of one user. */
 static void plan_quotas(void **state)
 {
@@ -744,22 +759,18 @@ static void plan_quotas(void **state)
     unsigned n;
 
     make_story(f);
-    for (n = 1; n < PLAN_GROUPS_PER_USER; n++) {
+    for (n = 1; n < PLAN_HISTORY_GROUPS; n++) {
         char *name = mem_printf("group %u", n);
 
-        assert_int_equal(make_group(f, 1, 1000 + n, name), 0);
+        assert_int_equal(make_group(f, 1, FIRST_GROUP + n, name), 0);
         free(name);
     }
-    assert_int_equal(make_group(f, 1, 2000, "one more"), P2P_EFULL);
+    assert_int_equal(make_group(f, 1, FIRST_GROUP + n, "one more"), P2P_EFULL);
     for (n = 1; n <= PLAN_PENDING_PER_USER; n++) {
-        assert_int_equal(in_group(f, COMMAND_JOIN, 3, 1000 + n, 0), 0);
+        assert_int_equal(in_group(f, COMMAND_JOIN, 3, FIRST_GROUP + n, 0), 0);
     }
-    assert_int_equal(in_group(f, COMMAND_JOIN, 3, 1000 + n, 0), P2P_EFULL);
-    /* An owner who has 64 groups cannot be handed another. */
-    assert_int_equal(make_group(f, 2, 2000, "bobs"), 0);
-    assert_int_equal(in_group(f, COMMAND_JOIN, 1, 2000, 0), 0);
-    assert_int_equal(in_group(f, COMMAND_ACCEPT, 2, 2000, 1), 0);
-    assert_int_equal(in_group(f, COMMAND_TRANSFER, 2, 2000, 1), P2P_EFULL);
+    assert_int_equal(in_group(f, COMMAND_JOIN, 3, FIRST_GROUP + n, 0),
+                     P2P_EFULL);
 }
 
 /* A manifest of so many bytes, where all may take 4 MiB. */
@@ -833,7 +844,7 @@ static void plan_items_of_all(void **state)
         snprintf(name, sizeof name, "eve%u", i);
         assert_int_equal(make_user(f, i, name), 0);
         assert_int_equal(in_group(f, COMMAND_JOIN, i, 100, 0), 0);
-        assert_int_equal(in_group(f, COMMAND_ACCEPT, 1, 100, i), 0);
+        assert_int_equal(let_in(f, 1, 100, i), 0);
     }
     do {
         for (more = 0, i = FIRST; i < FIRST + ACCOUNTS; i++) {
@@ -845,96 +856,28 @@ static void plan_items_of_all(void **state)
     assert_true(publish_up_to(f, 2, each) > each / 2);
 }
 
-/* Expiry forgets tokens, operation ids, rejections, denies and serials at
- * their time and not before. */
+/* Expiry forgets operation ids and rejections at their time and not before. */
 static void plan_expire(void **state)
 {
     struct fixture *f = *state;
     struct command *c;
 
     make_story(f);
-    c = by(COMMAND_TOKEN_PUT, 0);
-    set_id(c->user_id, 1);
-    c->text = mem_strdup("$argon2id$hash");
-    snprintf(c->token, sizeof(c->token), "%064x", 1);
-    c->until = T0 + 100;
+    assert_int_equal(in_group(f, COMMAND_JOIN, 3, 100, 0), 0);
+    c = deed(COMMAND_REJECT, people[1], groups[100], T0);
+    set_id(c->user_id, 3);
     set_id(c->op, 1);
     assert_int_equal(submit(f, c), 0);
-    c = command_new(COMMAND_EXPIRE, T0 + 99);
+    c = command_new(COMMAND_EXPIRE, T0 + PLAN_COOL_DOWN - 1);
     assert_int_equal(submit(f, c), 0);
-    assert_int_equal(registry_count(f->registry, RECORD_TOKEN), 1);
-    c = command_new(COMMAND_EXPIRE, T0 + 100);
+    assert_int_equal(registry_count(f->registry, RECORD_REJECTION), 1);
+    c = command_new(COMMAND_EXPIRE, T0 + PLAN_COOL_DOWN);
     assert_int_equal(submit(f, c), 0);
-    assert_int_equal(registry_count(f->registry, RECORD_TOKEN), 0);
+    assert_int_equal(registry_count(f->registry, RECORD_REJECTION), 0);
     assert_int_equal(registry_count(f->registry, RECORD_OP), 1);
     c = command_new(COMMAND_EXPIRE, T0 + PLAN_OP_KEEP);
     assert_int_equal(submit(f, c), 0);
     assert_int_equal(registry_count(f->registry, RECORD_OP), 0);
-    assert_disk_agrees(f);
-}
-
-/* Certificates and logins of one user are bounded: the oldest is forgotten. */
-static void plan_oldest_is_forgotten(void **state)
-{
-    struct fixture *f = *state;
-    unsigned n;
-
-    make_story(f);
-    for (n = 0; n < PLAN_SERIALS_PER_USER + 10; n++) {
-        struct command *c = by(COMMAND_SERIAL, 2);
-
-        set_id(c->group_id, 100);
-        set_id(c->serial, n);
-        c->until = T0 + n;
-        ledger_submit(f->ledger, c, on_done, f);
-        if (n < PLAN_TOKENS_PER_USER + 10) {
-            c = by(COMMAND_TOKEN_PUT, 0);
-            c->time = T0 + n;
-            set_id(c->user_id, 2);
-            c->text = mem_strdup("$argon2id$hash");
-            snprintf(c->token, sizeof(c->token), "%064x", n);
-            ledger_submit(f->ledger, c, on_done, f);
-        }
-    }
-    ledger_settle(f->ledger);
-    assert_int_equal(f->code, 0);
-    assert_int_equal(registry_count(f->registry, RECORD_SERIAL),
-                     PLAN_SERIALS_PER_USER);
-    assert_null(registry_serial(f->registry, id(9)));
-    assert_non_null(registry_serial(f->registry, id(10)));
-    assert_int_equal(registry_user_count(f->registry, id(2), RECORD_TOKEN),
-                     PLAN_TOKENS_PER_USER);
-    assert_disk_agrees(f);
-}
-
-/* A password that was changed meanwhile makes a login fail, and changing it
- * ends all logins but the own. */
-static void plan_login_races_with_passwd(void **state)
-{
-    struct fixture *f = *state;
-    struct command *c;
-    unsigned n;
-
-    make_story(f);
-    for (n = 1; n <= 3; n++) {
-        c = by(COMMAND_TOKEN_PUT, 0);
-        set_id(c->user_id, 1);
-        c->text = mem_strdup("$argon2id$hash");
-        snprintf(c->token, sizeof(c->token), "%064x", n);
-        c->until = T0 + 100;
-        assert_int_equal(submit(f, c), 0);
-    }
-    c = by(COMMAND_PASSWD, 1);
-    c->text = mem_strdup("$argon2id$hash");
-    c->password = mem_strdup("$argon2id$new");
-    snprintf(c->token, sizeof(c->token), "%064x", 2);
-    assert_int_equal(submit(f, c), 0);
-    assert_int_equal(registry_count(f->registry, RECORD_TOKEN), 1);
-    c = by(COMMAND_TOKEN_PUT, 0);
-    set_id(c->user_id, 1);
-    c->text = mem_strdup("$argon2id$hash");
-    snprintf(c->token, sizeof(c->token), "%064x", 9);
-    assert_int_equal(submit(f, c), P2P_EAUTH);
     assert_disk_agrees(f);
 }
 
@@ -1013,14 +956,14 @@ static void run_sql(const char *path, const char *sql)
     sqlite3_close(db);
 }
 
-/* A database of a newer version, of another program, or with a version that
+/* A database of another version, of another program, or with a version that
  * there never was is left alone. */
 static void store_open_leaves_others_alone(void **state)
 {
     static const char *const strange[] = {
         "PRAGMA user_version = 1000", "PRAGMA user_version = 0",
-        "PRAGMA user_version = -7",
-        "PRAGMA user_version = 8; PRAGMA application_id = 7"};
+        "PRAGMA user_version = -7", "PRAGMA user_version = 8",
+        "PRAGMA user_version = 9; PRAGMA application_id = 7"};
     struct fixture *f = *state;
     char *path = mem_printf("%s/tracker.db", f->dir);
     struct store *s = NULL;
@@ -1034,64 +977,9 @@ static void store_open_leaves_others_alone(void **state)
         assert_int_equal(store_open(f->dir, &s, &e), P2P_ENOTSUP);
     }
     run_sql(path,
-            "PRAGMA user_version = 8; PRAGMA application_id = 1345474644");
+            "PRAGMA user_version = 9; PRAGMA application_id = 1345474644");
     open_all(f);
     assert_int_equal(registry_count(f->registry, RECORD_USER), 3);
-    free(path);
-}
-
-/* A database of the first schema is brought up to this one, with all that is
- * in it; what it did not know is empty. */
-static void store_open_upgrades(void **state)
-{
-    struct fixture *f = *state;
-    struct command *c;
-    char *path = mem_printf("%s/tracker.db", f->dir);
-
-    make_story(f);
-    c = by(COMMAND_SERIAL, 2);
-    set_id(c->group_id, 100);
-    set_id(c->serial, 7);
-    snprintf(c->hash, sizeof(c->hash), "%064x", 5);
-    c->until = T0 + 1;
-    assert_int_equal(submit(f, c), 0);
-    assert_disk_agrees(f);
-    assert_string_equal(registry_member_key(f->registry, id(100), id(2)) + 60,
-                        "0005");
-    close_all(f);
-    run_sql(path, "ALTER TABLE serials DROP COLUMN key;"
-                  "ALTER TABLE users DROP COLUMN locked;"
-                  "ALTER TABLE users DROP COLUMN quota_bytes;"
-                  "ALTER TABLE users DROP COLUMN quota_items;"
-                  "ALTER TABLE groups DROP COLUMN quota_bytes;"
-                  "ALTER TABLE groups DROP COLUMN quota_items;"
-                  "ALTER TABLE items DROP COLUMN parts; DROP TABLE parts; "
-                  "ALTER TABLE groups DROP COLUMN brought_by;"
-                  "ALTER TABLE groups DROP COLUMN is_hidden;"
-                  "DROP TABLE entries; DROP TABLE listings;"
-                  "DROP TABLE bans;"
-                  "ALTER TABLE requests DROP COLUMN consent;"
-                  "ALTER TABLE users DROP COLUMN renewed;"
-                  "ALTER TABLE users DROP COLUMN card;"
-                  "ALTER TABLE users DROP COLUMN signature;"
-                  "ALTER TABLE users DROP COLUMN key;"
-                  "ALTER TABLE users DROP COLUMN number;"
-                  "ALTER TABLE users DROP COLUMN box;"
-                  "ALTER TABLE users DROP COLUMN box_spare;"
-                  "PRAGMA user_version = 1");
-    open_all(f);
-    assert_non_null(registry_serial(f->registry, id(7)));
-    assert_string_equal(registry_member_key(f->registry, id(100), id(2)), "");
-    assert_int_equal(registry_count(f->registry, RECORD_USER), 3);
-    c = by(COMMAND_SERIAL, 2);
-    set_id(c->group_id, 100);
-    set_id(c->serial, 8);
-    snprintf(c->hash, sizeof(c->hash), "%064x", 6);
-    c->until = T0 + 2;
-    assert_int_equal(submit(f, c), 0);
-    assert_string_equal(registry_member_key(f->registry, id(100), id(2)) + 60,
-                        "0006");
-    assert_disk_agrees(f);
     free(path);
 }
 
@@ -1103,16 +991,14 @@ static void registry_group_bytes_follow_items(void **state)
 
     make_story(f);
     assert_int_equal(registry_group_bytes(f->registry, id(100)), 0);
-    c = publish_command(2, 100, 1);
-    c->size = 1000;
+    c = publish_command(2, 100, 1000);
     assert_int_equal(submit(f, c), 0);
-    c = publish_command(2, 100, 2);
-    c->size = 234;
+    c = publish_command(2, 100, 234);
     assert_int_equal(submit(f, c), 0);
     assert_int_equal(registry_group_bytes(f->registry, id(100)), 1234);
     c = by(COMMAND_UNPUBLISH, 2);
     set_id(c->group_id, 100);
-    c->name = mem_strdup("item 1");
+    c->name = mem_strdup("item 1000");
     assert_int_equal(submit(f, c), 0);
     assert_int_equal(registry_group_bytes(f->registry, id(100)), 234);
     assert_disk_agrees(f);
@@ -1136,17 +1022,13 @@ int main(void)
         TEST(ledger_failed_sync_is_not_acknowledged),
         TEST(store_min_free_refuses),
         TEST(ledger_group_commit),
-        TEST(plan_roles),
         TEST(plan_quotas),
         TEST(plan_room_for_all),
         TEST(plan_items_of_all),
         TEST(plan_expire),
-        TEST(plan_oldest_is_forgotten),
-        TEST(plan_login_races_with_passwd),
         TEST(store_kill_keeps_what_was_acknowledged),
         TEST(store_open_refuses),
         TEST(store_open_leaves_others_alone),
-        TEST(store_open_upgrades),
         TEST(registry_group_bytes_follow_items),
     };
     return cmocka_run_group_tests_name("tracker/ledger", tests, NULL, NULL);

@@ -13,7 +13,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "lib/people.h"
+#include "lib/deeds.h"
 #include "net/loop.h"
 #include "tracker/command.h"
 #include "tracker/ledger.h"
@@ -94,11 +94,7 @@ static void close_all(struct fixture *f)
 
 static void make_account(struct fixture *f, const struct person *p)
 {
-    struct command *c = command_new(COMMAND_CARD, f->now);
-
-    c->text = card_text(&p->card);
-    c->signature = mem_strdup(p->signature);
-    ledger_submit(f->ledger, c, on_done, f);
+    ledger_submit(f->ledger, deed_account(p, f->now), on_done, f);
 }
 
 static int set_up(void **state)
@@ -149,15 +145,8 @@ static int tear_down(void **state)
 /* Give an entry to the tracker. */
 static void put(struct fixture *f, const struct entry *entry)
 {
-    struct command *c = command_new(COMMAND_WRITE, f->now);
-
-    memcpy(c->actor_id, f->bringer->card.id, RECORD_ID);
-    if (strcmp(entry->previous, ENTRY_NONE) != 0) {
-        memcpy(c->group_id, f->h->roster->group, RECORD_ID - 1);
-    }
-    record_set_blob(&c->blob, entry->text, strlen(entry->text));
-    c->signature = mem_strdup(entry->signature);
-    ledger_submit(f->ledger, c, on_done, f);
+    ledger_submit(f->ledger, deed_entry(f->bringer, f->h, entry, f->now),
+                  on_done, f);
 }
 
 static int write_entry(struct fixture *f, const struct entry *entry)
@@ -369,18 +358,14 @@ static struct entry *try(struct fixture *f, struct admin *a)
 {
     const char *arguments[] = {a->whom->card.id,
                                a->is_reader ? "member" : "reader", NULL};
-    struct command *c = command_new(COMMAND_WRITE, f->now);
     struct entry *entry = NULL;
 
     assert_int_equal(entry_make(a->person->key, a->h->roster->head,
                                 rand() % 4000000000, ENTRY_ROLE, arguments,
                                 &entry, NULL),
                      0);
-    memcpy(c->actor_id, a->person->card.id, RECORD_ID);
-    memcpy(c->group_id, a->h->roster->group, RECORD_ID - 1);
-    record_set_blob(&c->blob, entry->text, strlen(entry->text));
-    c->signature = mem_strdup(entry->signature);
-    ledger_submit(f->ledger, c, on_admin_done, a);
+    ledger_submit(f->ledger, deed_entry(a->person, a->h, entry, f->now),
+                  on_admin_done, a);
     return entry;
 }
 
@@ -459,7 +444,8 @@ static void history_deleted_group_is_remembered(void **state)
     assert_int_equal(
         registry_user_count(f->registry, f->people[0]->card.id, RECORD_GROUP),
         0);
-    assert_int_equal(write_entry(f, f->h->entries[0]), P2P_EEXIST);
+    assert_int_equal(write_entry(f, f->h->entries[0]), 0);
+    assert_true(group_of(f)->roster->is_deleted);
     /* The name is free. */
     assert_int_equal(people_create(other, f->people[1]), 0);
     assert_int_equal(write_entry(f, other->entries[0]), 0);
@@ -542,7 +528,6 @@ static int in_group(struct fixture *f, enum command_type type, int actor,
     memcpy(c->actor_id, f->people[actor]->card.id, RECORD_ID);
     memcpy(c->user_id, f->people[user]->card.id, RECORD_ID);
     memcpy(c->group_id, f->h->roster->group, RECORD_ID - 1);
-    c->role = ROLE_READER;
     c->signature =
         mem_strdup(person_consent(f->people[actor], f->h->roster->group));
     ledger_submit(f->ledger, c, on_done, f);
@@ -554,11 +539,7 @@ static int in_group(struct fixture *f, enum command_type type, int actor,
  * newcomer in. */
 static void history_only_entries_count(void **state)
 {
-    static const enum command_type unsigned_acts[] = {
-        COMMAND_ACCEPT, COMMAND_SET_ROLE, COMMAND_TRANSFER,    COMMAND_REMOVE,
-        COMMAND_SERIAL, COMMAND_LEAVE,    COMMAND_GROUP_DELETE};
     struct fixture *f = *state;
-    size_t i;
 
     make_group(f);
     add(f, 1, "member");
@@ -568,9 +549,7 @@ static void history_only_entries_count(void **state)
     assert_int_equal(in_group(f, COMMAND_JOIN, 2, 2), P2P_EEXIST);
     make_account(f, f->people[2]);
     assert_int_equal(in_group(f, COMMAND_JOIN, 2, 2), 0);
-    for (i = 0; i < sizeof(unsigned_acts) / sizeof(unsigned_acts[0]); i++) {
-        assert_int_equal(in_group(f, unsigned_acts[i], 0, 1), P2P_ENOTSUP);
-    }
+    assert_int_equal(in_group(f, COMMAND_LEAVE, 1, 1), P2P_ENOENT);
     assert_int_equal(in_group(f, COMMAND_USER_DELETE, 0, 1), 0);
     assert_agree_after_restart(f);
     assert_string_equal(registry_member_name(f->registry, group_of(f)->id,

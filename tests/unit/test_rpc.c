@@ -11,20 +11,22 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "crypto/sha256.h"
+#include "lib/deeds.h"
 #include "net/loop.h"
 #include "tests/lib/faultydisk.h"
 #include "tracker/call.h"
-#include "tracker/groupkey.h"
-#include "tracker/hashing.h"
 #include "tracker/ledger.h"
 #include "tracker/notify.h"
 #include "tracker/reader.h"
 #include "tracker/rpc.h"
+#include "tracker/rpc_card.h"
 #include "tracker/store.h"
 #include "tracker/swarmdb.h"
 #include "tracker/throttle.h"
 #include "tracker/worker.h"
 #include "tracker/writer.h"
+#include "trust/root.h"
 #include "util/buf.h"
 #include "util/clock.h"
 #include "util/hex.h"
@@ -32,17 +34,12 @@
 #include "util/text.h"
 #include "wire/jsonrpc.h"
 
-#define GROUP "000000000000000000000000000000aa"
 #define OTHER_HASH \
     "00000000000000000000000000000000000000000000000000000000000000cc"
 #define UNPUBLISH(op, hash)                                        \
     "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"item.unpublish\"," \
     "\"params\":{\"op\":\"000000000000000000000000000000" op "\"," \
-    "\"group\":\"films\",\"name\":\"item\",\"hash\":\"" hash "\"}}"
-#define LEAVE(op)                                                  \
-    "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"group.leave\","    \
-    "\"params\":{\"op\":\"000000000000000000000000000000" op "\"," \
-    "\"group\":\"films\"}}"
+    "\"group\":\"lab\",\"name\":\"item\",\"hash\":\"" hash "\"}}"
 #define HASH "00000000000000000000000000000000000000000000000000000000000000bb"
 #define RUN "\"id\":\"00000000000000aa\","
 
@@ -79,29 +76,16 @@ static const struct {
     {"account.get", "yyyyyyyyy", "\"user\":\"owner\",\"login\":\"x\""},
     {"account.card", "yyyyyyyyy", ""},
     {"account.sessions", "nyyyyyyyy", ""},
-    {"account.create", "yyyyyyyyy",
-     "\"user\":\"zoe\",\"password\":\"12345678\""},
-    {"account.login", "yyyyyyyyy", "\"user\":\"owner\""},
-    {"account.resume", "yyyyyyyyy", ""},
-    {"account.logout", "nyyyyyyyy", ""},
-    {"account.passwd", "nyyyyyyyy", ""},
     {"account.whoami", "nyyyyyyyy", ""},
-    {"group.write", "nyyyyyyyy", "\"text\":\"x\",\"signature\":\"x\""},
+    {"group.write", "nyyyyyyyy", ""},
+    {"group.settle", "nyyyyyyyy", ""},
     {"group.entries", "nyyyyyyyy", ""},
-    {"group.create", "nyyyyyyyy", "\"group\":\"other\""},
     {"group.list", "nyyyyyyyy", ""},
     {"group.join", "nyynyyyyy", ""},
     {"group.requests", "nnnnnnyyn", ""},
-    {"group.accept", "nnnnnnyyn", "\"user\":\"pending\""},
     {"group.reject", "nnnnnnyyn", "\"user\":\"pending\""},
-    {"group.leave", "nnynyyynn", ""},
+    {"group.leave", "nnynyyyyn", ""},
     {"group.members", "nnnnyyyyn", ""},
-    {"group.set_role", "nnnnnnyyn", "\"user\":\"reader\",\"role\":\"member\""},
-    {"group.transfer", "nnnnnnnyn", "\"user\":\"member\""},
-    {"group.remove_member", "nnnnnnyyn", "\"user\":\"reader\""},
-    {"group.delete", "nnnnnnnyn", ""},
-    {"group.certificate", "nnnnyyyyn", "\"csr\":\"x\""},
-    {"group.denied", "nnnnyyyyn", ""},
     {"item.publish", "nnnnnyyyn", "\"name\":\"x\",\"info\":\"eA==\""},
     {"item.sign", "nnnnnyyyn", ""},
     {"item.put_part", "nnnnnyyyn", "\"data\":\"eA==\""},
@@ -133,6 +117,9 @@ struct fixture {
     char dir[32];
     struct loop *loop;
     struct rpc rpc;
+    struct person *people[WHOS];
+    struct history *h;
+    char group_id[RECORD_ID];
     struct session *sessions[WHOS];
     json_t *answer;      /* the last one with an id */
     size_t counted;      /* rows of item.counts */
@@ -210,70 +197,46 @@ static const struct ledger_ops ledger_ops = {on_wake, on_applied};
 
 /* ---- The situation ------------------------------------------------------ */
 
-static struct command *command_of(enum command_type type, int actor, int user)
-{
-    struct command *c = command_new(type, clock_wall());
-
-    snprintf(c->group_id, sizeof(c->group_id), "%s", GROUP);
-    if (actor >= 0) {
-        snprintf(c->actor_id, sizeof(c->actor_id), "%032x", (unsigned)actor);
-    }
-    if (user >= 0) {
-        snprintf(c->user_id, sizeof(c->user_id), "%032x", (unsigned)user);
-    }
-    return c;
-}
-
 static void put(struct fixture *f, struct command *c)
 {
     ledger_submit(f->rpc.ledger, c, NULL, NULL);
 }
 
-static void put_user(struct fixture *f, int who)
+static void put_item(struct fixture *f, const char *name, unsigned hash)
 {
-    struct command *c = command_of(COMMAND_USER_CREATE, -1, who);
+    struct command *c =
+        deed(COMMAND_PUBLISH, f->people[OWNER], f->h, clock_wall());
 
-    c->name = mem_strdup(who_names[who]);
-    c->password = mem_strdup("x");
-    put(f, c);
-    c = command_of(COMMAND_TOKEN_PUT, -1, who);
-    snprintf(c->token, sizeof(c->token), "%064x", (unsigned)who);
-    c->text = mem_strdup("x");
-    c->until = clock_wall() + 1000;
-    put(f, c);
+    c->name = mem_strdup(name);
+    snprintf(c->hash, sizeof(c->hash), "%064x", hash);
+    record_set_blob(&c->blob, "info", 4);
+    c->pieces = 1;
+    c->size = ITEM_SIZE;
+    put(f, deed_sign(c, f->people[OWNER], f->h));
 }
 
 static void put_group(struct fixture *f)
 {
-    struct command *c = command_of(COMMAND_GROUP_CREATE, OWNER, -1);
-    int who;
+    struct person *const *p = f->people;
+    const struct key *k = p[OWNER]->key;
+    struct command *c;
 
-    c->name = mem_strdup("films");
-    c->root_pem = mem_strdup("PEM");
-    record_set_blob(&c->blob, "sealed", 6);
+    f->h = history_new();
+    people_create(f->h, p[OWNER]);
+    memcpy(f->group_id, f->h->roster->group, RECORD_ID - 1);
+    people_add(f->h, k, p[READER], "reader");
+    people_add(f->h, k, p[MEMBER], "member");
+    people_add(f->h, k, p[ADMIN], "member");
+    people_add(f->h, k, p[REMOVED], "member");
+    people_act(f->h, k, ENTRY_ROLE, p[ADMIN]->card.id, "admin", NULL);
+    people_act(f->h, k, ENTRY_REMOVE, p[REMOVED]->card.id, NULL);
+    put(f, deed_entries(p[OWNER], f->h, 0, clock_wall()));
+    put(f, deed(COMMAND_JOIN, p[PENDING], f->h, clock_wall()));
+    put(f, deed(COMMAND_JOIN, p[REJECTED], f->h, clock_wall()));
+    c = deed(COMMAND_REJECT, p[OWNER], f->h, clock_wall());
+    memcpy(c->user_id, p[REJECTED]->card.id, RECORD_ID);
     put(f, c);
-    for (who = PENDING; who <= REMOVED; who++) {
-        if (who != OWNER) {
-            put(f, command_of(COMMAND_JOIN, who, -1));
-        }
-        if (who >= READER && who != OWNER) {
-            c = command_of(COMMAND_ACCEPT, OWNER, who);
-            c->role = who == READER ? ROLE_READER : ROLE_MEMBER;
-            put(f, c);
-        }
-    }
-    put(f, command_of(COMMAND_REJECT, OWNER, REJECTED));
-    c = command_of(COMMAND_SET_ROLE, OWNER, ADMIN);
-    c->role = ROLE_ADMIN;
-    put(f, c);
-    put(f, command_of(COMMAND_REMOVE, OWNER, REMOVED));
-    c = command_of(COMMAND_PUBLISH, OWNER, -1);
-    c->name = mem_strdup("item");
-    snprintf(c->hash, sizeof(c->hash), "%s", HASH);
-    record_set_blob(&c->blob, "info", 4);
-    c->pieces = 1;
-    c->size = ITEM_SIZE;
-    put(f, c);
+    put_item(f, "item", 0xbb);
 }
 
 static void log_in(struct fixture *f)
@@ -284,13 +247,8 @@ static void log_in(struct fixture *f)
         f->sessions[who] =
             sessions_add(f->rpc.sessions, "127.0.0.1", "127.0.0.1:1", 0);
         if (who != ANONYMOUS) {
-            char user_id[RECORD_ID];
-            char token[RECORD_HASH];
-
-            snprintf(user_id, sizeof(user_id), "%032x", (unsigned)who);
-            snprintf(token, sizeof(token), "%064x", (unsigned)who);
-            sessions_log_in(f->rpc.sessions, f->sessions[who], user_id,
-                            who_names[who], token);
+            pubkey_of(f->people[who]->key, f->sessions[who]->key);
+            assert_true(rpc_card_greet(&f->rpc, f->sessions[who]));
         }
     }
 }
@@ -313,23 +271,21 @@ static int set_up(void **state)
     r->swarmdb = swarmdb_new();
     r->sessions = sessions_new(&session_ops, &f);
     r->throttle = throttle_new();
-    r->signer = groupkey_signer_new();
-    r->notify = notify_new(r->registry, r->sessions, r->swarmdb,
-                           (struct notify_seal){r->signer, r->cluster_key});
+    r->notify = notify_new(r->registry, r->sessions, r->swarmdb);
     r->writer = writer_new(f.loop, r->store);
     r->ledger = ledger_new(r->registry, r->writer, &ledger_ops, &f);
-    r->hasher = worker_new(f.loop, "hash", HASHING_THREADS, HASHING_QUEUE);
     r->parser = worker_new(f.loop, "parse", 1, WHOS);
     r->loader = worker_new(f.loop, "load", 1, WHOS);
     r->checker = worker_new(f.loop, "check", 1, WHOS);
     for (who = OUTSIDER; who < WHOS; who++) {
-        put_user(&f, who);
+        f.people[who] = person_new(who_names[who]);
+        put(&f, deed_account(f.people[who], clock_wall()));
     }
     put_group(&f);
     ledger_settle(r->ledger);
     assert_int_equal(registry_count(r->registry, RECORD_ITEM), 1);
     assert_int_equal(registry_count(r->registry, RECORD_MEMBER), 4);
-    assert_int_equal(registry_count(r->registry, RECORD_TOKEN), WHOS - 1);
+    assert_int_equal(registry_count(r->registry, RECORD_USER), WHOS - 1);
     log_in(&f);
     *state = &f;
     return 0;
@@ -346,7 +302,6 @@ static int tear_down(void **state)
     worker_free(r->parser);
     worker_free(r->loader);
     worker_free(r->checker);
-    worker_free(r->hasher);
     ledger_settle(r->ledger);
     for (i = 0; i < WHOS; i++) {
         notify_log_out(r->notify, f->sessions[i]);
@@ -355,7 +310,6 @@ static int tear_down(void **state)
     ledger_free(r->ledger);
     writer_free(r->writer);
     notify_free(r->notify);
-    groupkey_signer_free(r->signer);
     sessions_free(r->sessions);
     swarmdb_free(r->swarmdb);
     throttle_free(r->throttle);
@@ -364,6 +318,10 @@ static int tear_down(void **state)
     reader_close(r->part_reader);
     store_close(r->store);
     loop_free(f->loop);
+    history_free(f->h);
+    for (i = OUTSIDER; i < WHOS; i++) {
+        person_free(f->people[i]);
+    }
     json_decref(f->answer);
     json_decref(f->push);
     for (i = 0; i < sizeof(files) / sizeof(files[0]); i++) {
@@ -403,7 +361,7 @@ static const char *begin(struct fixture *f, int who, const char *line)
     return answer(f);
 }
 
-/* Send a line and write; the answer, unless a password is hashed for it. */
+/* Send a line and write; the answer. */
 static const char *say(struct fixture *f, int who, const char *line)
 {
     begin(f, who, line);
@@ -422,9 +380,39 @@ static const char *call(struct fixture *f, int who, const char *method,
     snprintf(line, sizeof(line),
              "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"%s\",\"params\":{"
              "\"op\":\"%032x\",\"hash\":\"" HASH "\"%s%s%s}}",
-             method, ++op, has_group ? "" : ",\"group\":\"films\"",
+             method, ++op, has_group ? "" : ",\"group\":\"lab\"",
              params[0] == '\0' ? "" : ",", params);
     return say(f, who, line);
+}
+
+/* A line for these parameters, which are taken; free() it. */
+static char *line_of(const char *method, json_t *params)
+{
+    json_t *m = json_pack("{s:s, s:i, s:s, s:o}", "jsonrpc", "2.0", "id", 1,
+                          "method", method, "params", params);
+    char *line = json_dumps(m, JSON_COMPACT);
+
+    json_decref(m);
+    return line;
+}
+
+/* Begin to write that somebody is out. */
+static const char *begin_removal(struct fixture *f, int by, int whom)
+{
+    int from = (int)f->h->roster->count;
+    const char *id = f->people[whom]->card.id;
+    char *line;
+
+    assert_int_equal(
+        people_act(f->h, f->people[by]->key, ENTRY_REMOVE, id, NULL), 0);
+    line = line_of("group.write",
+                   json_pack("{s:s, s:s, s:i, s:[{s:s, s:s}]}", "op", id,
+                             "group_id", f->group_id, "from", from, "entries",
+                             "text", f->h->entries[from]->text, "signature",
+                             f->h->entries[from]->signature));
+    begin(f, by, line);
+    free(line);
+    return answer(f);
 }
 
 /* ---- Tests -------------------------------------------------------------- */
@@ -540,27 +528,28 @@ static void rpc_handle_needs_op(void **state)
         char line[256];
 
         snprintf(line, sizeof(line),
-                 "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"group.delete\","
-                 "\"params\":{\"group\":\"films\"%s}}",
+                 "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"group.leave\","
+                 "\"params\":{\"group\":\"lab\"%s}}",
                  ops[i]);
-        assert_string_equal(say(f, OWNER, line), "invalid");
+        assert_string_equal(say(f, PENDING, line), "invalid");
     }
-    assert_int_equal(registry_count(f->rpc.registry, RECORD_GROUP), 1);
+    assert_int_equal(registry_count(f->rpc.registry, RECORD_REQUEST), 1);
 }
+
+static const char take_back[] =
+    "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"group.leave\",\"params\":"
+    "{\"group\":\"lab\",\"op\":\"000000000000000000000000ffffffff\"}}";
 
 /* A retry is answered even where the operation took away the right to ask. */
 static void rpc_handle_retry_after_leaving(void **state)
 {
-    static const char line[] =
-        "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"group.leave\",\"params\":"
-        "{\"group\":\"films\",\"op\":\"000000000000000000000000ffffffff\"}}";
     struct fixture *f = *state;
 
-    assert_string_equal(say(f, MEMBER, line), "");
-    assert_string_equal(say(f, MEMBER, line), "");
-    assert_string_equal(say(f, READER, line), ""); /* another user's own id */
-    assert_int_equal(
-        registry_group_count(f->rpc.registry, GROUP, RECORD_MEMBER), 2);
+    assert_string_equal(say(f, PENDING, take_back), "");
+    assert_string_equal(say(f, PENDING, take_back), "");
+    /* Another user's ids are his own. */
+    assert_string_equal(say(f, OUTSIDER, take_back), "not_authorised");
+    assert_int_equal(registry_count(f->rpc.registry, RECORD_REQUEST), 0);
 }
 
 static json_int_t figure(struct fixture *f, const char *key)
@@ -616,32 +605,30 @@ static void rpc_handle_unpublish_is_exact(void **state)
     assert_string_equal(say(f, OWNER, UNPUBLISH("01", OTHER_HASH)),
                         "not_found");
     assert_string_equal(say(f, OWNER, UNPUBLISH("02", "zz")), "invalid");
-    assert_non_null(registry_item(r, GROUP, "item"));
+    assert_non_null(registry_item(r, f->group_id, "item"));
     assert_string_equal(say(f, OWNER, UNPUBLISH("03", HASH)), "");
-    assert_null(registry_item(r, GROUP, "item"));
+    assert_null(registry_item(r, f->group_id, "item"));
 }
 
-/* A token that is gone ends the login at once, and so does its end. */
-static void rpc_handle_token_is_checked(void **state)
+/* A lock ends the login at once, before the connection is closed. */
+static void rpc_handle_lock_is_checked(void **state)
 {
     struct fixture *f = *state;
     struct command *c;
 
     assert_string_equal(call(f, MEMBER, "item.list", ""), "");
-    c = command_of(COMMAND_TOKEN_DROP, MEMBER, -1);
-    snprintf(c->token, sizeof(c->token), "%064x", (unsigned)MEMBER);
+    c = command_new(COMMAND_LOCK, clock_wall());
+    memcpy(c->user_id, f->people[MEMBER]->card.id, RECORD_ID);
     put(f, c);
     ledger_settle(f->rpc.ledger);
     assert_string_equal(call(f, MEMBER, "item.list", ""), "not_logged_in");
-    clock_freeze(0, clock_wall() + 1000);
-    assert_string_equal(call(f, OWNER, "item.list", ""), "not_logged_in");
-    clock_thaw();
 }
 
 /* Whoever asks to be let in calls people, so it cannot go on for ever. */
 static void rpc_group_join_has_a_limit(void **state)
 {
     struct fixture *f = *state;
+    char consent[256];
     int n;
 
     for (n = 0; n < THROTTLE_JOINS; n++) {
@@ -651,7 +638,9 @@ static void rpc_group_join_has_a_limit(void **state)
                          0);
     }
     assert_string_equal(call(f, OUTSIDER, "group.join", ""), "busy");
-    assert_string_equal(call(f, REMOVED, "group.join", ""), "");
+    snprintf(consent, sizeof(consent), "\"consent\":\"%s\"",
+             person_consent(f->people[REMOVED], f->h->roster->group));
+    assert_string_equal(call(f, REMOVED, "group.join", consent), "");
 }
 
 /* The list of all groups comes in pages, with each group once. */
@@ -669,6 +658,7 @@ static void rpc_group_list_in_pages(void **state)
 
         snprintf(g->id, sizeof(g->id), "%08x%024x", n * 2654435769u, n);
         g->name = mem_printf("group %u", n);
+        g->roster = roster_new();
         registry_load(f->rpc.registry, RECORD_GROUP, g);
     }
     do {
@@ -704,15 +694,9 @@ static void rpc_counts_of_many_items(void **state)
     int n;
 
     for (n = 0; n < MANY; n++) {
-        struct command *c = command_of(COMMAND_PUBLISH, OWNER, -1);
-
         memset(name, '"', sizeof(name));
         snprintf(name + sizeof(name) - 5, 5, "%04d", n);
-        c->name = mem_strdup(name);
-        snprintf(c->hash, sizeof(c->hash), "%064x", (unsigned)n);
-        record_set_blob(&c->blob, "info", 4);
-        c->pieces = 1;
-        put(f, c);
+        put_item(f, name, (unsigned)n);
     }
     ledger_settle(f->rpc.ledger);
     assert_string_equal(call(f, READER, "item.list", "\"watch\":true"), "");
@@ -747,8 +731,8 @@ static void rpc_handle_removed_member_leaves_swarms(void **state)
                                  "\",\"have\":1}]"),
                         "");
     assert_int_equal(swarmdb_peer_count(f->rpc.swarmdb), 1);
-    assert_string_equal(
-        call(f, OWNER, "group.remove_member", "\"user\":\"reader\""), "");
+    begin_removal(f, OWNER, READER);
+    ledger_settle(f->rpc.ledger);
     assert_int_equal(swarmdb_peer_count(f->rpc.swarmdb), 0);
 }
 
@@ -759,14 +743,14 @@ static void rpc_handle_meet(void **state)
     static const char announce[] =
         "\"port\":9,\"id\":\"%016x\","
         "\"items\":[{\"hash\":\"" HASH "\",\"have\":%d}]";
-    static const char meet[] =
-        "\"id\":\"0000000000000007\","
-        "\"user_id\":\"00000000000000000000000000000007\"";
+    char meet[128];
     struct fixture *f = *state;
     char params[256];
     json_t *peer;
     int n;
 
+    snprintf(meet, sizeof(meet), "\"id\":\"%016x\",\"user_id\":\"%s\"", 7,
+             f->people[OWNER]->card.id);
     assert_string_equal(call(f, READER, "swarm.meet", meet), "invalid");
     snprintf(params, sizeof(params), announce, 5, 0);
     assert_string_equal(call(f, READER, "swarm.announce", params), "");
@@ -846,11 +830,10 @@ static void rpc_handle_notification(void **state)
 
 static size_t listed(struct fixture *f)
 {
-    assert_string_equal(
-        begin(f, READER,
-              "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":"
-              "\"item.list\",\"params\":{\"group\":\"films\"}}"),
-        "");
+    assert_string_equal(begin(f, READER,
+                              "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":"
+                              "\"item.list\",\"params\":{\"group\":\"lab\"}}"),
+                        "");
     return json_array_size(
         json_object_get(json_object_get(f->answer, "result"), "items"));
 }
@@ -882,10 +865,10 @@ static void rpc_handle_reads_do_not_wait_for_the_disk(void **state)
     faultydisk_wait();
     lines = f->lines;
     assert_int_equal(listed(f), 1);
-    assert_string_equal(begin(f, MEMBER, LEAVE("02")), "later");
-    assert_string_equal(begin(f, ADMIN, LEAVE("03")), "later");
+    assert_string_equal(begin_removal(f, MEMBER, MEMBER), "later");
+    assert_string_equal(begin(f, PENDING, take_back), "later");
     assert_int_equal(
-        registry_group_count(f->rpc.registry, GROUP, RECORD_MEMBER), 4);
+        registry_group_count(f->rpc.registry, f->group_id, RECORD_MEMBER), 4);
     assert_int_equal(listed(f), 1);
     assert_int_equal(f->lines, lines + 2); /* the two lists */
     assert_null(ledger_problem(f->rpc.ledger));
@@ -897,33 +880,47 @@ static void rpc_handle_reads_do_not_wait_for_the_disk(void **state)
     assert_string_equal(answer(f), "");
     assert_int_equal(listed(f), 0);
     assert_int_equal(
-        registry_group_count(f->rpc.registry, GROUP, RECORD_MEMBER), 2);
+        registry_group_count(f->rpc.registry, f->group_id, RECORD_MEMBER), 3);
+    assert_int_equal(registry_count(f->rpc.registry, RECORD_REQUEST), 0);
     assert_int_equal(ledger_stats(f->rpc.ledger)->commits, commits + 2);
 }
 
 /* The line of item.publish for an item of one byte, with `fill` bytes that mean
  * nothing. */
-static void publish_line(struct buf *line, size_t fill)
+static void publish_line(const struct fixture *f, struct buf *line, size_t fill)
 {
-    static const char id[] = "{\"jsonrpc\":\"2.0\",\"id\":7,\"method\":";
+    struct command *c = command_new(COMMAND_PUBLISH, 0);
+    char *root = root_pem(f->h->roster);
+    uint8_t hash[SHA256_SIZE];
+    char *encoded;
     struct buf info;
     char *text;
 
     buf_init(&info, 16 << 20);
     buf_append_text(&info, "d9:file treed1:xd0:d6:lengthi1e11:pieces root32:");
-    buf_append(&info, GROUP, 32);
+    buf_append(&info, f->group_id, 32);
     buf_append_text(&info, "eee12:meta versioni2e4:name1:x12:piece "
                            "lengthi65536e7:privatei1e6:source");
     buf_printf(&info, "%zu:", fill);
     memset(buf_reserve(&info, fill), 'y', fill);
     buf_commit(&info, fill);
-    buf_append_text(&info, "8:ssl-cert3:PEMe");
-    text = base64_encode(buf_head(&info), buf_length(&info));
+    buf_printf(&info, "8:ssl-cert%zu:%se", strlen(root), root);
+    sha256_digest(buf_head(&info), buf_length(&info), hash);
+    hex_encode(hash, sizeof(hash), c->hash);
+    c->name = mem_strdup("x");
+    c->size = 1;
+    deed_sign(c, f->people[MEMBER], f->h);
+    encoded = base64_encode(buf_head(&info), buf_length(&info));
+    text = line_of("item.publish",
+                   json_pack("{s:s, s:s, s:s, s:s, s:s, s:s, s:s}", "op",
+                             f->group_id, "group", "lab", "name", "x",
+                             "listing", c->text, "signer", c->signer,
+                             "signature", c->signature, "info", encoded));
     buf_init(line, 16 << 20);
-    buf_printf(line,
-               "%s\"item.publish\",\"params\":{\"op\":\"" GROUP "\",\"group\""
-               ":\"films\",\"name\":\"x\",\"info\":\"%s\"}}",
-               id, text);
+    buf_append_text(line, text);
+    command_free(c);
+    free(root);
+    free(encoded);
     free(text);
     buf_close(&info);
 }
@@ -938,7 +935,7 @@ static void rpc_handle_long_line(void **state)
     char *sent;
     const char *info;
 
-    publish_line(&line, 1 << 20);
+    publish_line(f, &line, 1 << 20);
     sent = mem_strndup((char *)buf_head(&line), buf_length(&line));
     rpc_handle_long(&f->rpc, s, &line, buf_length(&line));
     assert_int_equal(s->pending, 1);
@@ -950,7 +947,7 @@ static void rpc_handle_long_line(void **state)
     assert_string_equal(answer(f), "");
     assert_string_equal(say(f, READER,
                             "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":"
-                            "\"item.get\",\"params\":{\"group\":\"films\","
+                            "\"item.get\",\"params\":{\"group\":\"lab\","
                             "\"name\":\"x\"}}"),
                         "");
     info = json_string_value(
@@ -967,26 +964,26 @@ static void rpc_handle_long_line_fails(void **state)
     struct fixture *f = *state;
     struct buf line;
 
-    publish_line(&line, 1 << 20);
+    publish_line(f, &line, 1 << 20);
     rpc_handle_long(&f->rpc, f->sessions[READER], &line, buf_length(&line));
     worker_wait(f->rpc.parser);
     assert_string_equal(answer(f), "not_authorised");
-    publish_line(&line, 1 << 20);
+    publish_line(f, &line, 1 << 20);
     buf_head(&line)[buf_length(&line) - 5] = '!';
     rpc_handle_long(&f->rpc, f->sessions[MEMBER], &line, buf_length(&line));
     worker_wait(f->rpc.parser);
     assert_string_equal(answer(f), "invalid");
-    publish_line(&line, 1 << 20);
+    publish_line(f, &line, 1 << 20);
     rpc_handle_long(&f->rpc, f->sessions[MEMBER], &line, buf_length(&line) - 1);
     worker_wait(f->rpc.parser);
     assert_string_equal(answer(f), "protocol");
-    publish_line(&line, 1 << 20);
+    publish_line(f, &line, 1 << 20);
     rpc_handle_long(&f->rpc, f->sessions[MEMBER], &line, buf_length(&line));
     notify_log_out(f->rpc.notify, f->sessions[MEMBER]);
     sessions_remove(f->rpc.sessions, f->sessions[MEMBER]);
     worker_wait(f->rpc.parser);
     ledger_settle(f->rpc.ledger);
-    assert_null(registry_item(f->rpc.registry, GROUP, "x"));
+    assert_null(registry_item(f->rpc.registry, f->group_id, "x"));
     f->sessions[MEMBER] = sessions_add(f->rpc.sessions, "127.0.0.1", "", 0);
 }
 
@@ -998,7 +995,7 @@ static void rpc_handle_failed_write_was_never_there(void **state)
     faultydisk_hold(true);
     assert_string_equal(begin(f, OWNER, UNPUBLISH("01", HASH)), "later");
     faultydisk_wait();
-    assert_string_equal(begin(f, MEMBER, LEAVE("02")), "later");
+    assert_string_equal(begin_removal(f, MEMBER, MEMBER), "later");
     faultydisk_fail(true);
     faultydisk_hold(false);
     ledger_settle(f->rpc.ledger);
@@ -1006,7 +1003,7 @@ static void rpc_handle_failed_write_was_never_there(void **state)
     assert_string_equal(answer(f), "io");
     assert_int_equal(listed(f), 1);
     assert_int_equal(
-        registry_group_count(f->rpc.registry, GROUP, RECORD_MEMBER), 4);
+        registry_group_count(f->rpc.registry, f->group_id, RECORD_MEMBER), 4);
 }
 
 /* Long lines are for those who may send what they are for. */
@@ -1048,7 +1045,7 @@ int main(void)
         TEST(rpc_handle_retry_after_leaving),
         TEST(rpc_handle_status),
         TEST(rpc_handle_unpublish_is_exact),
-        TEST(rpc_handle_token_is_checked),
+        TEST(rpc_handle_lock_is_checked),
         TEST(rpc_handle_removed_member_leaves_swarms),
         TEST(rpc_counts_of_many_items),
         TEST(rpc_group_list_in_pages),

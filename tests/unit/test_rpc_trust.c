@@ -16,7 +16,6 @@
 #include "lib/people.h"
 #include "net/loop.h"
 #include "tracker/call.h"
-#include "tracker/groupkey.h"
 #include "tracker/ledger.h"
 #include "tracker/notify.h"
 #include "tracker/reader.h"
@@ -215,9 +214,7 @@ static int set_up(void **state)
     r->swarmdb = swarmdb_new();
     r->sessions = sessions_new(&session_ops, f);
     r->throttle = throttle_new();
-    r->signer = groupkey_signer_new();
-    r->notify = notify_new(r->registry, r->sessions, r->swarmdb,
-                           (struct notify_seal){r->signer, r->cluster_key});
+    r->notify = notify_new(r->registry, r->sessions, r->swarmdb);
     r->writer = writer_new(f->loop, r->store);
     r->ledger = ledger_new(r->registry, r->writer, &ledger_ops, f);
     r->loader = worker_new(f->loop, "load", 1, WHOS);
@@ -252,7 +249,6 @@ static int tear_down(void **state)
     ledger_free(r->ledger);
     writer_free(r->writer);
     notify_free(r->notify);
-    groupkey_signer_free(r->signer);
     sessions_free(r->sessions);
     swarmdb_free(r->swarmdb);
     throttle_free(r->throttle);
@@ -398,8 +394,10 @@ static const char *write_last(struct fixture *f, struct line *line,
                               bool is_hidden)
 {
     const struct entry *n = f->h->entries[f->h->roster->count - 1];
-    json_t *params = json_pack("{s:s, s:s, s:b}", "text", n->text, "signature",
-                               n->signature, "hidden", is_hidden);
+    json_t *params =
+        json_pack("{s:i, s:[{s:s, s:s}], s:b}", "from",
+                  (int)f->h->roster->count - 1, "entries", "text", n->text,
+                  "signature", n->signature, "hidden", is_hidden);
 
     if (f->h->roster->count > 1) {
         json_object_set_new(params, "group_id",

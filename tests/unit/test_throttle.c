@@ -156,16 +156,16 @@ static void throttle_entries_are_bounded(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
-/* An attempt that was not made changes nothing. */
-static void throttle_login_undo_leaves_no_trace(void **state)
+/* A page counts as its entries do, and for who brings it only. */
+static void throttle_write_counts_entries(void **state)
 {
     struct throttle *t = *state;
-    int n;
 
-    for (n = 0; n < 10 * THROTTLE_ADDRESS; n++) {
-        assert_int_equal(throttle_login(t, "busy", "10.9.0.1", 1000), 0);
-        throttle_login_undo(t, "busy", "10.9.0.1", 1000);
-    }
+    assert_int_equal(throttle_write(t, "a", THROTTLE_WRITES - 1, 1000), 0);
+    assert_int_equal(throttle_write(t, "a", 100, 1000), 0);
+    assert_in_range(throttle_write(t, "a", 1, 1000), 99 * THROTTLE_WRITES_EVERY,
+                    101 * THROTTLE_WRITES_EVERY);
+    assert_int_equal(throttle_write(t, "b", 1, 1000), 0);
 }
 
 /* Who has a network of its own has many addresses, but not as many logins and
@@ -225,7 +225,7 @@ int main(void)
         TEST(throttle_entries_are_bounded),
         TEST(throttle_login_names_push_nothing_out),
         TEST(throttle_network_has_a_budget),
-        TEST(throttle_login_undo_leaves_no_trace),
+        TEST(throttle_write_counts_entries),
     };
     return cmocka_run_group_tests_name("tracker/throttle", tests, NULL, NULL);
 }

@@ -96,11 +96,26 @@ static void trackertext_foreign(void **state)
     assert_null(trackertext(NULL, out, sizeof(out)));
 }
 
+/* A newcomer is told when his invitation was used, and what to do. */
+static void trackertext_invitation(void **state)
+{
+    char out[256];
+
+    (void)state;
+    assert_non_null(strstr(
+        trackertext("this invitation was used at 1700000000", out, sizeof(out)),
+        "was used on 2023-11-1"));
+    assert_non_null(
+        strstr(trackertext("this invitation is over", out, sizeof(out)),
+               "Ask the friend"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(trackertext_known),
         cmocka_unit_test(trackertext_number),
+        cmocka_unit_test(trackertext_invitation),
         cmocka_unit_test(trackertext_foreign),
     };
 
