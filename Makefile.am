@@ -9,7 +9,8 @@ AM_CFLAGS = $(P2P_CFLAGS) $(OPENSSL_CFLAGS) $(UV_CFLAGS) $(JANSSON_CFLAGS) \
 	$(VTERM_CFLAGS)
 AM_LDFLAGS = $(P2P_LDFLAGS)
 
-EXTRA_DIST = .clang-format .clang-tidy autogen.sh quickstart HACKING build-aux/tap-driver.sh \
+EXTRA_DIST = .clang-format .clang-tidy autogen.sh quickstart HACKING SECURITY \
+	build-aux/tap-driver.sh \
 	src/layers tests/check-layers tests/check-circles tests/check-source \
 	tests/check-format tests/check-hardening tests/check-po \
 	tests/run-python tests/run-test tests/lint

@@ -71,9 +71,6 @@ static int plan_join(struct plan *p)
     if (p->role == ROLE_PENDING && plan_history_is_asked(p->r, c)) {
         return err_set(p->e, P2P_EEXIST, "your request is waiting already");
     }
-    if (!plan_history_consents(p->r, c, c->signature)) {
-        return err_set(p->e, P2P_EVERIFY, "%s", err_text(P2P_EVERIFY));
-    }
     if (no != NULL && no->until > c->time) {
         return err_set(p->e, P2P_EACCES,
                        "your request was rejected; ask again in %d minutes",
@@ -87,6 +84,9 @@ static int plan_join(struct plan *p)
         registry_group_count(p->r, c->group_id, RECORD_REQUEST) >=
             PLAN_REQUESTS_PER_GROUP) {
         return err_set(p->e, P2P_EFULL, "too many requests are waiting");
+    }
+    if (!plan_history_consents(p->r, c, c->signature)) {
+        return err_set(p->e, P2P_EVERIFY, "%s", err_text(P2P_EVERIFY));
     }
     if (no != NULL) {
         effects_drop(p->out, RECORD_REJECTION, no);

@@ -82,7 +82,7 @@ void worker_cancel(struct worker *w, uint64_t session)
 
 /* ---- Signatures: one fits all, so changed texts reach the rules --------- */
 
-static const char good[] = "good";
+static const char fitting[] = "good";
 
 void __wrap_pubkey_sign(const struct key *k, const void *data, size_t size,
                         char out[PUBKEY_SIGNATURE_MAX]);
@@ -95,7 +95,7 @@ void __wrap_pubkey_sign(const struct key *k, const void *data, size_t size,
     (void)k;
     (void)data;
     (void)size;
-    memcpy(out, good, sizeof(good));
+    memcpy(out, fitting, sizeof(fitting));
 }
 
 bool __wrap_pubkey_check(const char *key, const void *data, size_t size,
@@ -103,7 +103,7 @@ bool __wrap_pubkey_check(const char *key, const void *data, size_t size,
 {
     (void)data;
     (void)size;
-    return pubkey_is_valid(key) && strcmp(signature, good) == 0;
+    return pubkey_is_valid(key) && strcmp(signature, fitting) == 0;
 }
 
 /* ---- Writer and reader: a registry that forgets nothing ----------------- */

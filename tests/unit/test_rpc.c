@@ -86,6 +86,8 @@ static const struct {
     {"group.reject", "nnnnnnyyn", "\"user\":\"pending\""},
     {"group.leave", "nnynyyyyn", ""},
     {"group.members", "nnnnyyyyn", ""},
+    {"group.certificate", "nnnnyyyyn", ""},
+    {"group.certify", "nnnnyyyyn", "\"certificates\":[]"},
     {"item.publish", "nnnnnyyyn", "\"name\":\"x\",\"info\":\"eA==\""},
     {"item.sign", "nnnnnyyyn", ""},
     {"item.put_part", "nnnnnyyyn", "\"data\":\"eA==\""},
