@@ -7,67 +7,159 @@
 #include <stdint.h>
 #include <cmocka.h>
 
+#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
-#include "crypto/cert.h"
-#include "crypto/sign.h"
+#include "engine/command/groupcmd.h"
+#include "engine/command/grouplist.h"
+#include "engine/command/requestcmd.h"
+#include "engine/core/act.h"
 #include "engine/core/group.h"
+#include "engine/store/disk.h"
+#include "engine/tracker/entries.h"
 #include "engine/tracker/membership.h"
 #include "lib/corelab.h"
-#include "util/clock.h"
+#include "lib/people.h"
+#include "net/loop.h"
+#include "trust/chronicle.h"
 #include "util/err.h"
-#include "util/hex.h"
-#include "util/map.h"
-#include "wire/denial.h"
+#include "util/mem.h"
 
-/* A group as the tracker makes it. */
-struct root {
-    struct key *key;
-    struct cert *cert;
-    char *pem;
-};
+enum { WAITS = 1, AT_FIRST = 4 /* entries */ };
 
+/* olga owns "lab"; anna, who is logged in, is an admin, and bob a member. */
 static struct corelab lab;
-static struct root club, impostor;
+static struct person *olga, *anna, *bob, *eve;
+static struct history *tracker;
+static struct group *group;
+static int outcome;
 
-/* What group_need() said last. */
-static struct {
-    unsigned count;
-    int code;
-} said;
-
-static void on_ready(void *arg, int code, const char *text, struct group *g)
+static void on_end(void *arg, int code, const char *text, struct group *g)
 {
     (void)arg;
     (void)text;
     (void)g;
-    said.count++;
-    said.code = code;
+    assert_int_equal(outcome, WAITS);
+    outcome = code;
 }
 
-static void root_init(struct root *r)
+static struct history *first_of(const struct history *h, uint32_t count)
 {
-    r->key = key_new();
-    assert_int_equal(
-        cert_make_group_root(r->key, "club", "g1", clock_wall(), &r->cert), 0);
-    r->pem = cert_to_pem(r->cert);
+    struct history *copy = history_new();
+
+    for (uint32_t i = 0; i < count; i++) {
+        assert_int_equal(history_read(copy, h->entries[i]->text,
+                                      h->entries[i]->signature, NULL),
+                         0);
+    }
+    return copy;
 }
 
-static void root_close(struct root *r)
+static void on_idle(void *arg)
 {
-    key_free(r->key);
-    cert_free(r->cert);
-    free(r->pem);
+    loop_stop(arg);
+}
+
+static void run_workers(void)
+{
+    if (disk_pending(lab.core.port) > 0) {
+        loop_run(lab.core.loop, "test");
+    }
+}
+
+/* Answer the question for entries with those of `h`. */
+static void show(const struct history *h)
+{
+    uint32_t all = h->roster->count;
+    uint32_t from = (uint32_t)core_json_integer(
+        corelab_call(&lab, "group.entries")->params, "from");
+    uint32_t count = from < all ? all - from : 0;
+    json_t *result =
+        entries_pack(h->roster->group, from, h->entries + all - count, &count);
+
+    json_object_set_new(result, "count", json_integer(all));
+    corelab_answer(&lab, "group.entries", 0, result);
+    run_workers();
+}
+
+/* What an honest tracker makes of the entry that is written. */
+static int apply_write(void)
+{
+    const char *text, *signature;
+
+    assert_int_equal(json_unpack(corelab_call(&lab, "group.write")->params,
+                                 "{s:[{s:s,s:s}]}", "entries", "text", &text,
+                                 "signature", &signature),
+                     0);
+    return history_read(tracker, text, signature, NULL);
+}
+
+static void answer_write(int expected)
+{
+    assert_int_equal(apply_write(), expected);
+    corelab_answer(&lab, "group.write", expected, NULL);
+}
+
+static void sync_with(const struct history *h)
+{
+    outcome = WAITS;
+    group_sync(group, on_end, NULL);
+    show(h);
+}
+
+static void restart(void)
+{
+    group_forget_all(&lab.core);
+    group_load_all(&lab.core);
+    group = group_find(&lab.core, "lab");
+}
+
+static bool is_served(const struct person *p)
+{
+    return membership_find(group_membership(group), p->card.key) != NULL;
+}
+
+static void remove_by_owner(struct history *h, const struct person *p)
+{
+    assert_int_equal(people_act(h, olga->key, ENTRY_REMOVE, p->card.id, NULL),
+                     0);
+}
+
+static void on_group(struct core *c, struct group *g)
+{
+    (void)c;
+    (void)g;
+}
+
+static void on_joined(struct core *c, const char *name)
+{
+    (void)c;
+    (void)name;
 }
 
 static int set_up(void **state)
 {
     (void)state;
-    memset(&said, 0, sizeof said);
     corelab_init(&lab);
-    root_init(&club);
-    root_init(&impostor);
+    lab.core.disk = disk_new(1);
+    lab.core.port = disk_port_new(lab.core.disk, lab.core.loop);
+    lab.core.on_group = on_group;
+    lab.core.on_group_joined = on_joined;
+    disk_port_on_idle(lab.core.port, on_idle, lab.core.loop);
+    olga = person_new("olga");
+    anna = person_new("anna");
+    bob = person_new("bob");
+    eve = person_new("eve");
+    tracker = history_new();
+    people_create(tracker, olga);
+    people_add(tracker, olga->key, anna, "member");
+    people_add(tracker, olga->key, bob, "member");
+    people_act(tracker, olga->key, ENTRY_ROLE, anna->card.id, "admin", NULL);
+    group_load_all(&lab.core);
+    group = group_adopt(&lab.core, first_of(tracker, AT_FIRST));
+    outcome = WAITS;
     return 0;
 }
 
@@ -75,216 +167,260 @@ static int tear_down(void **state)
 {
     (void)state;
     group_forget_all(&lab.core);
-    root_close(&club);
-    root_close(&impostor);
+    disk_port_free(lab.core.port);
+    disk_free(lab.core.disk);
     corelab_close(&lab);
+    history_free(tracker);
+    person_free(olga);
+    person_free(anna);
+    person_free(bob);
+    person_free(eve);
     return 0;
 }
 
-static void need(void)
-{
-    group_need(&lab.core, "club", on_ready, &said);
-}
+/* ---- Keeping ----------------------------------------------------------- */
 
-/* The tracker signs the request that waits; valid from `ahead` seconds on. */
-static void certify(const struct root *r, int64_t ahead, int64_t life)
-{
-    struct cert_member m = {.user = "anna",
-                            .serial = {1},
-                            .user_id = "user-1",
-                            .not_before = clock_wall() + ahead,
-                            .not_after = clock_wall() + life};
-    const json_t *params = corelab_call(&lab, "group.certificate")->params;
-    struct cert *leaf;
-    char *pem;
-
-    assert_int_equal(
-        cert_sign_member(r->key, r->cert,
-                         json_string_value(json_object_get(params, "csr")), &m,
-                         &leaf, NULL),
-        0);
-    pem = cert_to_pem(leaf);
-    corelab_answer(&lab, "group.certificate", 0,
-                   json_pack("{s:s,s:s,s:s}", "cert", pem, "root", r->pem,
-                             "group_id", "g1"));
-    free(pem);
-    cert_free(leaf);
-}
-
-static void join(void)
-{
-    need();
-    certify(&club, -60, 3 * 86400);
-    corelab_answer(&lab, "group.denied", 0, json_pack("{s:[]}", "users"));
-    assert_int_equal(said.code, 0);
-    assert_int_equal(said.count, 1);
-}
-
-static void assert_said(unsigned count, int code)
-{
-    assert_int_equal(said.count, count);
-    assert_int_equal(said.code, code);
-}
-
-/* ---- Certificates ------------------------------------------------------ */
-
-static void group_need_asks_once(void **state)
+static void group_need_works_without_a_tracker(void **state)
 {
     (void)state;
-    need();
-    need();
-    assert_int_equal(lab.call_count, 1);
-    assert_int_equal(said.count, 0);
-    certify(&club, -60, 3 * 86400);
-    assert_said(2, 0);
-    assert_int_equal(lab.memberships, 1);
-    need(); /* it is known now */
-    assert_said(3, 0);
+    remove_by_owner(tracker, bob);
+    sync_with(tracker);
+    restart();
+    outcome = WAITS;
+    group_need(&lab.core, "lab", on_end, NULL);
+    assert_int_equal(outcome, 0);
+    assert_true(is_served(olga));
+    assert_false(is_served(bob));
 }
 
-/* Everything goes on without a tracker, also after a start. */
-static void group_need_keeps_certificate(void **state)
+static void group_load_mends_a_damaged_end(void **state)
 {
-    struct session *session = lab.core.session;
+    char *path = mem_printf("%s/history", group_dir(group));
+    int fd = open(path, O_WRONLY);
 
     (void)state;
-    join();
-    group_forget_all(&lab.core);
-    lab.core.session = NULL;
-    need();
-    assert_said(2, 0);
-    group_need(&lab.core, "other", on_ready, &said);
-    assert_said(3, P2P_ENOTRACKER);
-    lab.core.session = session;
+    /* Still an entry that the rules allow, but not the one that was signed. */
+    assert_true(lseek(fd, -6, SEEK_END) > 0);
+    assert_int_equal(write(fd, "reader\nhalf", 11), 11);
+    close(fd);
+    free(path);
+    restart();
+    assert_int_equal(group_roster(group)->count, AT_FIRST - 1);
+    sync_with(tracker);
+    restart();
+    assert_int_equal(group_me(group)->role, ROSTER_ADMIN);
 }
 
-static void group_need_forgotten(void **state)
+static void group_need_remembers_my_removal(void **state)
 {
-    (void)state;
-    need();
-    group_forget_waiter(&lab.core, &said);
-    certify(&club, -60, 3 * 86400);
-    assert_int_equal(said.count, 0);
-}
-
-static void group_need_refused(void **state)
-{
-    (void)state;
-    need();
-    corelab_answer(&lab, "group.certificate", P2P_EACCES, NULL);
-    assert_said(1, P2P_EACCES);
-    assert_int_equal(lab.groups_lost, 0); /* it never was ours */
-}
-
-/* With another root a tracker could put its own people among the members. */
-static void group_refuses_other_root(void **state)
-{
-    struct membership *before;
+    struct history *old = first_of(tracker, AT_FIRST);
 
     (void)state;
-    join();
-    before = group_membership(group_find(&lab.core, "club"));
-    group_refresh(&lab.core, "club");
-    certify(&impostor, -60, 3 * 86400);
-    assert_ptr_equal(group_membership(group_find(&lab.core, "club")), before);
-    corelab_assert_waits(&lab, 1); /* reads the notices */
-    assert_int_equal(lab.notices, 1);
-    need(); /* the one of before is good enough */
-    assert_said(2, 0);
-}
-
-/* The membership ended while we were away. */
-static void group_lost_when_refused_later(void **state)
-{
-    (void)state;
-    join();
-    group_refresh(&lab.core, "club");
-    corelab_answer(&lab, "group.certificate", P2P_EACCES, NULL);
+    remove_by_owner(tracker, anna);
+    sync_with(tracker);
     assert_int_equal(lab.groups_lost, 1);
+    restart();
+    outcome = WAITS;
+    group_need(&lab.core, "lab", on_end, NULL);
+    show(old);
+    assert_int_equal(outcome, P2P_EACCES);
+    history_free(old);
 }
 
-/* A clock that is a little behind waits, one that is wrong is told. */
-static void group_certificate_begins_later(void **state)
+static void group_sync_takes_no_answer_for_a_removal(void **state)
 {
     (void)state;
-    need();
-    certify(&club, GROUP_EARLY - 5, 3 * 86400);
-    assert_int_equal(said.count, 0);
-    group_refresh(&lab.core, "club");
-    certify(&club, GROUP_EARLY + 60, 3 * 86400);
-    assert_said(1, P2P_EVERIFY);
+    group_sync(group, on_end, NULL);
+    corelab_answer(&lab, "group.entries", P2P_EACCES, NULL);
+    assert_int_equal(outcome, P2P_EACCES);
+    assert_non_null(group_find(&lab.core, "lab"));
 }
 
-/* ---- Who is shut out --------------------------------------------------- */
-
-static json_t *denial(const struct root *by, const char *user_id)
+static void group_forget_all_tells_who_waits(void **state)
 {
-    int64_t since = clock_wall();
-    char *text = denial_text("club", user_id, since);
-    uint8_t signature[SIGN_MAX];
-    size_t size;
-    char *proof;
-    json_t *one;
-
-    sign_make(by->key, text, strlen(text), signature, &size);
-    proof = base64_encode(signature, size);
-    one = json_pack("{s:s,s:I,s:s}", "user_id", user_id, "since",
-                    (json_int_t)since, "signature", proof);
-    free(proof);
-    free(text);
-    return one;
+    (void)state;
+    group_sync(group, on_end, NULL);
+    corelab_answer(&lab, "group.entries", 0, json_object());
+    group_forget_all(&lab.core); /* a worker has the page */
+    run_workers();
+    assert_int_equal(outcome, P2P_ECANCELED);
 }
 
-static bool is_denied(const char *user_id)
-{
-    return membership_is_denied(group_membership(group_find(&lab.core, "club")),
-                                user_id, 0);
-}
+/* ---- Two histories ----------------------------------------------------- */
 
-static void group_deny_signed_by_root(void **state)
+static void group_offer_is_no_way_round_a_removal(void **state)
 {
-    json_t *one = denial(&club, "user-2");
+    struct entry *entry;
 
     (void)state;
-    join();
-    group_deny(&lab.core, "club", one);
-    assert_true(is_denied("user-2"));
-    assert_false(is_denied("user-3"));
-    assert_int_equal(lab.memberships, 2); /* all who serve are told */
-    group_deny(&lab.core, "club", one);
-    assert_int_equal(lab.memberships, 2);
-    group_forget_all(&lab.core); /* and it is kept */
-    need();
-    assert_true(is_denied("user-2"));
-    json_decref(one);
+    person_new_password(bob);
+    entry = people_entry(tracker, bob->key, ENTRY_CARD, bob->card_base64,
+                         bob->signature, NULL);
+    remove_by_owner(tracker, bob);
+    assert_int_equal(group_offer(group, "bob", AT_FIRST, &entry, 1), 0);
+    assert_true(is_served(bob));
+    show(tracker);
+    assert_true(group_is_parted(group));
+    restart();
+    assert_false(is_served(bob));
+    assert_string_equal(group_quarrel(group), tracker->roster->head);
 }
 
-/* Whoever speaks for the tracker could shut anybody out otherwise. */
-static void group_deny_signed_by_other(void **state)
+static void group_sync_follows_a_settle_not_a_length(void **state)
 {
-    json_t *one = denial(&impostor, "user-2");
+    struct history *other = first_of(tracker, AT_FIRST);
 
     (void)state;
-    join();
-    group_deny(&lab.core, "club", one);
-    assert_false(is_denied("user-2"));
-    json_decref(one);
+    remove_by_owner(tracker, bob);
+    sync_with(tracker);
+    people_add(other, olga->key, eve, "member");
+    people_act(other, olga->key, ENTRY_ROLE, eve->card.id, "admin", NULL);
+    sync_with(other);
+    assert_int_equal(outcome, P2P_EVERIFY);
+    assert_false(is_served(eve));
+    people_act(other, olga->master, ENTRY_SETTLE, tracker->roster->head, NULL);
+    sync_with(other);
+    assert_int_equal(outcome, 0);
+    restart();
+    assert_true(is_served(eve));
+    assert_null(group_quarrel(group));
+    history_free(other);
 }
+
+/* ---- Acting ------------------------------------------------------------ */
+
+static void make_bob_a_reader(void)
+{
+    act_start(group,
+              &(struct act_order){.act = ENTRY_ROLE,
+                                  .argument = {bob->card.id, "reader"},
+                                  .about = bob->card.id},
+              on_end, NULL);
+}
+
+static void act_start_signs_anew_behind_another(void **state)
+{
+    const struct deed *d;
+
+    (void)state;
+    people_add(tracker, olga->key, eve, "member");
+    make_bob_a_reader();
+    assert_int_equal(group_roster(group)->count, AT_FIRST);
+    answer_write(P2P_EAGAIN);
+    show(tracker);
+    answer_write(0);
+    assert_int_equal(outcome, 0);
+    d = chronicle_last(group_chronicle(group), bob->card.id);
+    assert_string_equal(d->entry->hash, tracker->roster->head);
+    assert_string_equal(d->by->name, "anna");
+}
+
+static void act_start_stops_when_the_person_changed(void **state)
+{
+    (void)state;
+    remove_by_owner(tracker, bob);
+    make_bob_a_reader();
+    answer_write(P2P_EAGAIN);
+    show(tracker);
+    assert_int_equal(outcome, P2P_EAGAIN);
+    assert_int_equal(lab.call_count, 0);
+}
+
+static void act_start_finds_its_entry_after_a_lost_answer(void **state)
+{
+    (void)state;
+    make_bob_a_reader();
+    assert_int_equal(apply_write(), 0);
+    remove_by_owner(tracker, bob);
+    corelab_answer(&lab, "group.write", P2P_ETIMEDOUT, NULL);
+    show(tracker);
+    assert_int_equal(outcome, 0);
+    assert_int_equal(lab.call_count, 0);
+}
+
+static void act_start_is_not_sent_round_in_circles(void **state)
+{
+    (void)state;
+    make_bob_a_reader();
+    corelab_answer(&lab, "group.write", P2P_EAGAIN, NULL);
+    show(tracker);
+    assert_int_equal(outcome, P2P_EAGAIN);
+}
+
+/* ---- Commands ---------------------------------------------------------- */
+
+static char name[] = "lab", other_name[] = "club", blank[] = " lab",
+            owner[] = "olga";
+
+static void commands_refuse_before_they_sign(void **state)
+{
+    (void)state;
+    groupcmd_create(&lab.core, &(struct command){.request = 1, .group = blank});
+    corelab_assert_reply(&lab, 1, P2P_EINVAL);
+    groupcmd_remove_member(&lab.core,
+                           &(struct command){.request = 2, .group = name});
+    show(tracker);
+    corelab_assert_reply(&lab, 2, P2P_EUSAGE);
+    groupcmd_remove_member(
+        &lab.core,
+        &(struct command){.request = 3, .group = name, .user = owner});
+    show(tracker);
+    corelab_assert_reply(&lab, 3, P2P_EACCES);
+    assert_int_equal(lab.call_count, 0);
+}
+
+static void requestcmd_join_consents_to_no_other_group(void **state)
+{
+    (void)state;
+    requestcmd_join(&lab.core,
+                    &(struct command){.request = 1, .group = other_name});
+    show(tracker);
+    corelab_answer(&lab, "group.list", 0, NULL);
+    show(tracker);
+    corelab_assert_reply(&lab, 1, P2P_EVERIFY);
+}
+
+static void grouplist_members_believes_only_who_is_online(void **state)
+{
+    const struct rows *rows = &lab.replies[1].rows;
+
+    (void)state;
+    lab.core.is_watched = true;
+    lab.core.lists = grouplist_new(&lab.core);
+    grouplist_members(&lab.core,
+                      &(struct command){.request = 1, .group = name});
+    show(tracker);
+    corelab_answer(&lab, "group.members", 0,
+                   json_pack("{s:[{s:s,s:s,s:b},{s:s}]}", "members", "user_id",
+                             bob->card.id, "role", "owner", "online", 1,
+                             "user_id", eve->card.id));
+    corelab_assert_reply(&lab, 1, 0);
+    assert_int_equal(rows->count, 3);
+    assert_int_equal(rows->members[2].role, GROUP_MEMBER);
+    assert_true(rows->members[2].online);
+    grouplist_free(lab.core.lists);
+}
+
+#define IN_LAB(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
 
 int main(void)
 {
-#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
     const struct CMUnitTest tests[] = {
-        TEST(group_need_asks_once),
-        TEST(group_need_keeps_certificate),
-        TEST(group_need_forgotten),
-        TEST(group_need_refused),
-        TEST(group_refuses_other_root),
-        TEST(group_lost_when_refused_later),
-        TEST(group_certificate_begins_later),
-        TEST(group_deny_signed_by_root),
-        TEST(group_deny_signed_by_other),
+        IN_LAB(group_need_works_without_a_tracker),
+        IN_LAB(group_load_mends_a_damaged_end),
+        IN_LAB(group_need_remembers_my_removal),
+        IN_LAB(group_sync_takes_no_answer_for_a_removal),
+        IN_LAB(group_forget_all_tells_who_waits),
+        IN_LAB(group_offer_is_no_way_round_a_removal),
+        IN_LAB(group_sync_follows_a_settle_not_a_length),
+        IN_LAB(act_start_signs_anew_behind_another),
+        IN_LAB(act_start_stops_when_the_person_changed),
+        IN_LAB(act_start_finds_its_entry_after_a_lost_answer),
+        IN_LAB(act_start_is_not_sent_round_in_circles),
+        IN_LAB(commands_refuse_before_they_sign),
+        IN_LAB(requestcmd_join_consents_to_no_other_group),
+        IN_LAB(grouplist_members_believes_only_who_is_online),
     };
 
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return cmocka_run_group_tests_name("engine/group", tests, NULL, NULL);
 }
