@@ -329,7 +329,7 @@ static int check_newcomer(struct roster_act *a, const struct card *c)
     const struct roster_past *past = past_of(a->r, c->id);
 
     if (find(a->r, c->id) != NULL) {
-        return err_set(a->e, P2P_EEXIST, "%s is in the group", c->name);
+        return err_set(a->e, P2P_EEXIST, "%s is in the group already", c->name);
     }
     if (roster_find_name(a->r, c->name) != NULL) {
         return err_set(a->e, P2P_EEXIST, "somebody else is called %s here",

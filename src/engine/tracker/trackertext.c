@@ -14,7 +14,8 @@
 enum { WEEKDAYS_TELL = 6 * 86400 /* seconds back which day is meant */ };
 
 /* All that the plan*.c and rpc_*.c of the tracker refuse with, which
- * tests/check-po makes sure of; "%d" stands for the one number of a sentence.
+ * tests/check-po makes sure of; and the rules of trust/roster.c. A sentence has
+ * one number or name at most.
  */
 static const char *const sentences[] = {
     N_("the name is not valid"),
@@ -68,20 +69,37 @@ static const char *const sentences[] = {
     N_("this is no entry of a group's history"),
     N_("you have brought %d groups already"),
     N_("you have changed this group %d times within an hour; try again later"),
+    N_("%s is in the group already"),
+    N_("somebody else is called %s here"),
+    N_("%s has a newer password by now"),
+    N_("a group has at most %d members"),
+    N_("%s did not ask for this group"),
+    N_("only admins and open invitations let people in"),
+    N_("%s is the last owner; make somebody else an owner first"),
+    N_("there is no such member"),
+    N_("only an owner with the password decides about owners"),
+    N_("you may not take %s out"),
+    N_("you may not decide that"),
+    N_("a group has at most %d open invitations"),
+    N_("the group is deleted"),
+    N_("only an owner with the password may do that"),
+    N_("only admins may do that"),
 };
 
-/* Is `said` the sentence with a number? Its digits begin at `at`, where the
- * sentence has its "%d". */
-static size_t digits_of(const char *said, const char *sentence, size_t at)
+/* How long is what `said` has in place of the "%d" or "%s" at `at` in the
+ * sentence? 0 when it is another sentence. */
+static size_t length_of_blank(const char *said, const char *sentence, size_t at)
 {
     const char *rest = sentence + at + 2;
-    size_t length;
+    size_t all = strlen(said), length = all - at - strlen(rest);
 
-    if (strncmp(said, sentence, at) != 0) {
+    if (all <= at + strlen(rest) || strncmp(said, sentence, at) != 0 ||
+        strcmp(said + at + length, rest) != 0) {
         return 0;
     }
-    length = strspn(said + at, "0123456789");
-    return strcmp(said + at + length, rest) == 0 ? length : 0;
+    return sentence[at + 1] == 's' || strspn(said + at, "0123456789") == length
+               ? length
+               : 0;
 }
 
 /* Who reads these is new, and is told what to do. NULL for all others. */
@@ -128,17 +146,18 @@ const char *trackertext(const char *said, char *out, size_t size)
     }
     for (i = 0; said != NULL && i < sizeof(sentences) / sizeof(sentences[0]);
          i++) {
-        const char *number = strstr(sentences[i], "%d");
-        size_t at = number == NULL ? 0 : (size_t)(number - sentences[i]);
-        size_t digits = number == NULL ? 0 : digits_of(said, sentences[i], at);
-        const char *text = _(sentences[i]), *place = strstr(text, "%d");
+        const char *blank = strchr(sentences[i], '%');
+        size_t at = blank == NULL ? 0 : (size_t)(blank - sentences[i]);
+        size_t length =
+            blank == NULL ? 0 : length_of_blank(said, sentences[i], at);
+        const char *text = _(sentences[i]), *place = strchr(text, '%');
 
-        if (number == NULL && strcmp(said, sentences[i]) == 0) {
+        if (blank == NULL && strcmp(said, sentences[i]) == 0) {
             return text;
         }
-        if (digits > 0 && place != NULL) {
+        if (length > 0 && place != NULL) {
             snprintf(out, size, "%.*s%.*s%s", (int)(place - text), text,
-                     (int)digits, said + at, place + 2);
+                     (int)length, said + at, place + 2);
             return out;
         }
     }
