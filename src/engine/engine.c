@@ -11,12 +11,15 @@
 #include "crypto/random.h"
 #include "engine/command/accountcmd.h"
 #include "engine/core/announce.h"
+#include "engine/core/certify.h"
 #include "engine/core/core.h"
 #include "engine/core/login.h"
 #include "engine/store/disk.h"
 #include "engine/command/downloadcmd.h"
 #include "engine/core/filelist.h"
+#include "engine/core/gossip.h"
 #include "engine/core/group.h"
+#include "engine/command/exportcmd.h"
 #include "engine/command/groupcmd.h"
 #include "engine/command/grouplist.h"
 #include "engine/command/invitecmd.h"
@@ -60,6 +63,7 @@ struct engine {
     struct timer *stopping; /* ends a stop that takes too long */
     struct sweep *sweep;    /* closes files that nobody reads */
     struct timer *drain;    /* looks whether all is shut, in the next turn */
+    struct timer *certify;
     uint64_t quit_request;
     struct contact trackers[CONTACT_LIST_MAX];
     size_t tracker_count;
@@ -140,7 +144,7 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_ANNOUNCE] = itemcmd_announce,
     [COMMAND_DROP_PEER] = itemcmd_drop_peer,
     [COMMAND_EXPORT] = itemcmd_export,
-    [COMMAND_EXPORT_MEMBER] = itemcmd_export_member,
+    [COMMAND_EXPORT_MEMBER] = exportcmd_member,
     [COMMAND_TRACKERS] = trackercmd_list,
     [COMMAND_TRACKER_ADD] = trackercmd_add,
     [COMMAND_TRACKER_FORGET] = trackercmd_forget,
@@ -290,7 +294,33 @@ static void on_busy(void *arg)
     core_stir(&e->core);
 }
 
+static void on_stranger(void *arg, const char *group)
+{
+    struct engine *e = arg;
+
+    gossip_doubt(e->core.gossip, group);
+}
+
+static void answer_history(struct core *c, const struct gossip_way *way,
+                           const struct peermsg_history *h)
+{
+    server_answer_history(c->server, way->item, way->ticket, h);
+}
+
+static void on_history(void *arg, const char *group, const uint8_t hash[32],
+                       uint64_t ticket, const char *user,
+                       const struct peermsg_history *h)
+{
+    struct engine *e = arg;
+    struct gossip_way way = {.ticket = ticket, .send = answer_history};
+
+    memcpy(way.item, hash, sizeof way.item);
+    gossip_hear(e->core.gossip, group, user, &way, h);
+}
+
 static const struct server_ops engine_server_ops = {
+    .on_stranger = on_stranger,
+    .on_history = on_history,
     .on_incoming = on_incoming,
     .on_changed = on_changed,
     .on_busy = on_busy,
@@ -306,6 +336,7 @@ static void on_membership(struct core *c, struct membership *m)
 static void on_group(struct core *c, struct group *g)
 {
     grouplist_changed(c->lists, g);
+    certify_members(c, g, NULL, NULL);
 }
 
 static void on_group_joined(struct core *c, const char *group)
@@ -445,6 +476,14 @@ static void on_files_timer(void *arg)
     struct engine *e = arg;
 
     filelist_show(e->core.files);
+}
+
+static void on_certify(void *arg)
+{
+    struct engine *e = arg;
+
+    certify_all(&e->core);
+    timer_start(e->certify, CERTIFY_LOOK_MS);
 }
 
 static void on_patience(void *arg)
@@ -632,6 +671,7 @@ static void *engine_thread(void *arg)
     }
     mirrors_load(e->core.mirrors);
     core_post_session(&e->core);
+    timer_start(e->certify, CERTIFY_LOOK_MS);
     on_commands(e);
     loop_run(e->core.loop, "p2p-dl");
     return NULL;
@@ -671,6 +711,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->lists = grouplist_new(c);
     c->files = filelist_new(c);
     c->announce = announce_new(c, &engine_announce_ops, e);
+    c->gossip = gossip_new(c);
     c->reversal = reversal_new(c);
     c->mirrors = mirrors_new(c);
     e->news = trackernews_new(c);
@@ -678,6 +719,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     e->sweep = sweep_new(c->loop, c->port, SWEEP_MS);
     c->undo = undo_new(c);
     e->stopping = timer_new(c->loop, on_stop_takes_too_long, e);
+    e->certify = timer_new(c->loop, on_certify, e);
     e->drain = timer_new(c->loop, on_drain, e);
     e->commands = wake_new(c->loop, on_commands, e);
     e->netwatch = netwatch_new(c->loop, on_moved, e);
@@ -729,6 +771,8 @@ static void close_core(struct engine *e)
     filelist_free(c->files);
     timer_free(e->stopping);
     timer_free(e->drain);
+    timer_free(e->certify);
+    gossip_free(c->gossip);
     wake_free(e->commands);
     netwatch_free(e->netwatch);
     free(e->served_by);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "engine/core/announce.h"
+#include "engine/core/certify.h"
 #include "engine/core/core.h"
 #include "engine/tracker/endpoint.h"
 #include "engine/core/filelist.h"
@@ -102,6 +103,16 @@ static void on_unpublished(struct core *c, json_t *params)
     filelist_push(c->files, "item.unpublished", params);
 }
 
+static void on_certified(struct core *c, json_t *params)
+{
+    const char *name = json_string_value(json_object_get(params, "group"));
+    struct group *g = name != NULL ? group_find(c, name) : NULL;
+
+    if (g != NULL) {
+        certify_members(c, g, NULL, NULL);
+    }
+}
+
 static void on_counts(struct core *c, json_t *params)
 {
     filelist_push(c->files, "item.counts", params);
@@ -131,12 +142,13 @@ static const struct {
     const char *method;
     void (*handle)(struct core *c, json_t *params);
 } pushes[] = {
-    {"group.requested", on_requested},    {"group.entry", group_push},
-    {"group.rejected", on_rejected},      {"group.changed", on_group_changed},
+    {"group.requested", on_requested}, {"group.entry", group_push},
+    {"group.rejected", on_rejected},   {"group.changed", on_group_changed},
     {"group.presence", on_presence}, /* of its members */
-    {"group.deleted", on_deleted},        {"item.published", on_published},
-    {"item.unpublished", on_unpublished}, {"item.counts", on_counts},
-    {"swarm.changed", on_swarm},          {"swarm.meet", on_meet},
+    {"group.deleted", on_deleted},     {"group.certified", on_certified},
+    {"item.published", on_published},  {"item.unpublished", on_unpublished},
+    {"item.counts", on_counts},        {"swarm.changed", on_swarm},
+    {"swarm.meet", on_meet},
 };
 
 void push_handle(struct core *c, const char *method, json_t *params)

@@ -31,11 +31,9 @@ struct key *root_key(const struct key *member_key, const char *random)
 char *root_make(const struct key *member_key, const char *random, int64_t now)
 {
     struct key *k = root_key(member_key, random);
-    struct cert *root = NULL;
-    char *text;
+    struct cert *root = cert_make_root(k, random, now);
+    char *text = cert_to_base64(root);
 
-    (void)cert_make_group_root(k, "group", random, now, &root);
-    text = cert_to_base64(root);
     cert_free(root);
     key_free(k);
     return text;

@@ -5,12 +5,11 @@
 
 #include "crypto/cert.h"
 
-void certcraft_group_init(struct certcraft_group *g, const char *name,
+void certcraft_group_init(struct certcraft_group *g, const char *random,
                           int64_t now)
 {
     g->root_key = key_new();
-    g->root = NULL;
-    (void)cert_make_group_root(g->root_key, name, "g1", now, &g->root);
+    g->root = cert_make_root(g->root_key, random, now);
     g->key = key_new();
     g->member =
         cert_issue(g->root_key, g->root, g->key, now, 3 * CERTCRAFT_DAY);

@@ -17,7 +17,7 @@ struct certcraft_group {
     struct key *key; /* the member's */
     struct cert *member;
 };
-void certcraft_group_init(struct certcraft_group *g, const char *name,
+void certcraft_group_init(struct certcraft_group *g, const char *random,
                           int64_t now);
 void certcraft_group_close(struct certcraft_group *g);
 

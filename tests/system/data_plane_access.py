@@ -6,6 +6,7 @@ a certificate, with a foreign one, with a wrong name, as a member who was
 removed, and with garbage. Only a member of the item's group gets payload.
 """
 import os
+import re
 import socket
 import ssl
 import struct
@@ -16,6 +17,7 @@ import time
 from clientlib import Lab, check, make_file, run, sha256, wait_for
 from peerlib import (BITFIELD, BLOCK, HAVE, PIECE, REJECT, Ended, Peer, Pems,
                      Torrent, context, piece_root)
+from trustlib import Key
 
 SIZE = 6 * 1024 * 1024 + 777
 BIG = 64 * 1024 * 1024
@@ -71,29 +73,25 @@ def refused(door, what, info_hash=None, **changes):
     check(ended, '%s: the connection was ended' % what)
 
 
-def foreign_pems(lab):
-    """A root and a member certificate that nobody here knows."""
+def ghost_pems(lab, creator):
+    """A stranger's key, with a certificate that the group's own root signed."""
     folder = lab.path('foreign')
     os.mkdir(folder)
-    pems = Pems(folder)
 
     def openssl(*words):
-        subprocess.run(['openssl'] + list(words), check=True, cwd=folder,
-                       stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-    with open(os.path.join(folder, 'ext'), 'w') as f:
-        f.write('subjectAltName=DNS:*,URI:p2p:user:1\n'
-                'extendedKeyUsage=serverAuth,clientAuth\n')
-    for name in ('root-key.pem', 'key.pem'):
-        openssl('genpkey', '-algorithm', 'EC', '-pkeyopt',
-                'ec_paramgen_curve:P-256', '-out', name)
-    openssl('req', '-x509', '-new', '-key', 'root-key.pem', '-subj', '/CN=club',
-            '-days', '2', '-out', 'root.pem')
-    openssl('req', '-new', '-key', 'key.pem', '-subj', '/CN=seeder', '-out',
-            'csr.pem')
-    openssl('x509', '-req', '-in', 'csr.pem', '-CA', 'root.pem', '-CAkey',
-            'root-key.pem', '-CAcreateserial', '-days', '1', '-extfile', 'ext',
+        return subprocess.run(('openssl',) + words, check=True, cwd=folder,
+                              capture_output=True, text=True).stdout
+    random = re.search(r'p2p:group:(\w+)',
+                       openssl('x509', '-text', '-in', creator.root)).group(1)
+    root = Key(Key.read(creator.key).secret(), 'p2p root 1 ' + random)
+    for name, key in ('root-key.pem', root), ('key.pem', Key()):
+        with open(os.path.join(folder, name), 'w') as f:
+            f.write(key.pem())
+    openssl('req', '-new', '-key', 'key.pem', '-subj', '/CN=member', '-addext',
+            'subjectAltName=DNS:*', '-CA', creator.root, '-CAkey', 'root-key.pem',
             '-out', 'cert.pem')
-    return pems
+    openssl('verify', '-CAfile', creator.root, 'cert.pem')
+    return Pems(folder)
 
 
 def exported(client, group, folder):
@@ -136,10 +134,10 @@ def no_resumption(door, peer):
     second.close()
 
 
-def keys_and_names(lab, door, other, tls12):
+def keys_and_names(ghost, door, other, tls12):
     refused(door, 'no certificate', certificate=False)
-    refused(door, 'a foreign root', pems=foreign_pems(lab))
-    refused(door, 'the certificate of another group', pems=other.pems)
+    refused(door, 'a ghost whom the root has signed', pems=ghost)
+    refused(door, 'the key of a member of another group', pems=other.pems)
     refused(door, 'an unknown SNI', sni='0123456789' * 4)
     refused(door, 'no SNI', sni=None)
     refused(door, 'an SNI that is no hash', sni='club.example')
@@ -290,7 +288,7 @@ def removal(lab, owner, door, item, group):
     for what in ('at once', 'again'):
         refused(door, 'the old certificate of a removed member, ' + what)
     victim.refused('list_files %s' % group, 'not_authorised')
-    # The way back in is a new request; the new certificate is good again.
+    # The way back in is a new request.
     victim.do('join_group %s' % group)
     owner.do('accept_request %s victim' % group)
     wait_for(lambda: victim.ask('list_files %s' % group)['ok'],
@@ -364,7 +362,8 @@ def main():
         peer = good_member(door, torrent, source)
         no_resumption(door, peer)
         peer.close()
-        keys_and_names(lab, door, far,
+        ghost = ghost_pems(lab, exported(seeder, 'club', lab.path('creator')))
+        keys_and_names(ghost, door, far,
                        context(door.pems, highest=ssl.TLSVersion.TLSv1_2))
         refused(door, 'the SNI of one item, the hash of another of the group',
                 info_hash=bytes.fromhex(neighbour['hash'][:40]))

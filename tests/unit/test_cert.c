@@ -30,7 +30,7 @@ static int set_up(void **state)
 {
     static struct certcraft_group g;
 
-    certcraft_group_init(&g, "lab", NOW);
+    certcraft_group_init(&g, "01", NOW);
     *state = &g;
     return 0;
 }
@@ -126,7 +126,6 @@ static void cert_make_tracker_self_signed(void **state)
     unsigned char *der = NULL;
     uint8_t expected[SHA256_SIZE];
     uint8_t pin[CERT_PIN_SIZE];
-    char serial[CERT_SERIAL_HEX];
     int size;
 
     (void)state;
@@ -140,8 +139,6 @@ static void cert_make_tracker_self_signed(void **state)
     sha256_digest(der, (size_t)size, expected);
     cert_pin(c, pin);
     assert_memory_equal(pin, expected, sizeof pin);
-    cert_serial(c, serial);
-    assert_in_range(strlen(serial), 30, 32);
     OPENSSL_free(der);
     cert_free(c);
     cert_free(NULL);
@@ -161,17 +158,9 @@ static void cert_make_refuses_bad_names(void **state)
     assert_int_equal(cert_make_tracker(k, "", NOW, &c), P2P_EINVAL);
     assert_int_equal(cert_make_tracker(k, longest, NOW, &c), P2P_EINVAL);
     assert_int_equal(cert_make_tracker(k, "\xff\xfe", NOW, &c), P2P_EINVAL);
-    assert_int_equal(cert_make_group_root(k, longest, "1", NOW, &c),
-                     P2P_EINVAL);
-    assert_int_equal(cert_make_group_root(k, "g", "", NOW, &c), P2P_EINVAL);
-    assert_int_equal(cert_make_group_root(k, "g", "a b", NOW, &c), P2P_EINVAL);
-    assert_int_equal(cert_make_group_root(k, "g", "a,URI:x", NOW, &c),
-                     P2P_EINVAL);
-    assert_int_equal(cert_make_group_root(k, "g", longest, NOW, &c),
-                     P2P_EINVAL);
     assert_null(c);
     longest[64] = '\0';
-    assert_int_equal(cert_make_group_root(k, longest, longest, NOW, &c), 0);
+    assert_int_equal(cert_make_tracker(k, longest, NOW, &c), 0);
     cert_free(c);
     c = NULL;
     assert_int_equal(cert_make_tracker(k, "gr\xc3\xbc\xc3\x9f", NOW, &c), 0);
@@ -181,7 +170,7 @@ static void cert_make_refuses_bad_names(void **state)
 
 /* A group's root may sign members only (pathlen 0), fits into the PEM limit,
  * and two roots of the same name have different serials and pins. */
-static void cert_make_group_root_shape(void **state)
+static void cert_make_root_shape(void **state)
 {
     struct key *k = key_new();
     struct cert *a = NULL;
@@ -191,8 +180,8 @@ static void cert_make_group_root_shape(void **state)
     char *pem;
 
     (void)state;
-    assert_int_equal(cert_make_group_root(k, "lab", "g1", NOW, &a), 0);
-    assert_int_equal(cert_make_group_root(k, "lab", "g1", NOW, &b), 0);
+    a = cert_make_root(k, "01", NOW);
+    b = cert_make_root(k, "01", NOW);
     assert_int_equal(X509_check_ca(cert_handle(a)), 1);
     assert_int_equal(X509_get_pathlen(cert_handle(a)), 0);
     assert_int_equal(X509_get_key_usage(cert_handle(a)),
@@ -260,7 +249,7 @@ static void cert_is_issued_by_its_root_only(void **state)
     struct certcraft_group *g = *state;
     struct certcraft_group twin;
 
-    certcraft_group_init(&twin, "lab", NOW);
+    certcraft_group_init(&twin, "01", NOW);
     assert_true(cert_is_issued(g->member, g->root));
     assert_false(cert_is_issued(twin.member, g->root));
     assert_null(cert_issue(twin.root_key, g->root, g->key, NOW, DAY));
@@ -288,7 +277,7 @@ int main(void)
         cmocka_unit_test(key_from_pem_refuses_what_is_no_key_of_ours),
         cmocka_unit_test(cert_make_tracker_self_signed),
         cmocka_unit_test(cert_make_refuses_bad_names),
-        cmocka_unit_test(cert_make_group_root_shape),
+        cmocka_unit_test(cert_make_root_shape),
         cmocka_unit_test(cert_from_pem_round_trip),
         cmocka_unit_test(cert_issue_shape),
         cmocka_unit_test(cert_is_issued_by_its_root_only),

@@ -35,7 +35,7 @@ struct stage {
     struct lab_node *host, *loader;
     struct server *server;
     char address[64];
-    unsigned changed, incoming, takers;
+    unsigned changed, incoming, takers, strangers;
     bool is_answered;
     uint64_t total_up;
 };
@@ -59,7 +59,16 @@ static void on_changed(void *arg, const uint8_t hash[32], const char *why)
     t->changed++;
 }
 
-static const struct server_ops calls = {.on_incoming = on_incoming,
+static void on_stranger(void *arg, const char *group)
+{
+    struct stage *t = arg;
+
+    assert_string_equal(group, "lab");
+    t->strangers++;
+}
+
+static const struct server_ops calls = {.on_stranger = on_stranger,
+                                        .on_incoming = on_incoming,
                                         .on_changed = on_changed};
 
 static void stage_open(struct stage *t, uint64_t size, bool complete)
@@ -112,6 +121,29 @@ static bool never(void *arg)
 {
     (void)arg;
     return false;
+}
+
+static bool met_stranger(void *arg)
+{
+    return ((struct stage *)arg)->strangers > 0;
+}
+
+/* An unknown key does not get past the door, and is told of; when it has become
+ * known, its next try works. */
+static void server_tells_of_stranger(void **state)
+{
+    struct stage t;
+
+    (void)state;
+    stage_open(&t, PIECE, true);
+    lab_remove(t.lab, "lena");
+    server_expect(t.server, t.lab->manifest->hash, t.host->membership);
+    assert_true(lab_run(t.lab, met_stranger, &t, LIMIT_MS));
+    assert_int_equal(t.incoming, 0);
+    membership_unref(lab_membership(t.lab, "lena"));
+    server_serve(t.server, t.host->content, t.host->membership);
+    assert_true(lab_run(t.lab, lab_is_complete, t.loader, LIMIT_MS));
+    stage_close(&t);
 }
 
 /* A complete item is served from the other thread, and counted. */
@@ -359,6 +391,7 @@ static void server_call_in_vain(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(server_tells_of_stranger),
         cmocka_unit_test(server_serves_complete_item),
         cmocka_unit_test(server_hands_over_expected_item),
         cmocka_unit_test(server_refuses_unknown_item),

@@ -63,8 +63,8 @@ static int set_up(void **state)
     static struct fixture f;
 
     clock_freeze(0, NOW);
-    certcraft_group_init(&f.a, "lab", NOW);
-    certcraft_group_init(&f.b, "lab", NOW);
+    certcraft_group_init(&f.a, "01", NOW);
+    certcraft_group_init(&f.b, "01", NOW);
     f.ctx_a = group_ctx(&f.a);
     f.ctx_b = group_ctx(&f.b);
     f.listening = tlsctx_new_peer_server(find_group, &f);

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "crypto/cert.h"
+#include "engine/core/certify.h"
 #include "engine/core/login.h"
 #include "engine/store/disk.h"
 #include "engine/tracker/entries.h"
@@ -212,7 +213,7 @@ void errand_go_on(void *errand)
 void errand_certify(struct errand *e, errand_step next)
 {
     e->next = next;
-    errand_go_on(e);
+    certify_members(e->core, e->group, errand_go_on, e);
 }
 
 /* ---- The tracker ------------------------------------------------------- */

@@ -7,7 +7,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "crypto/cert.h"
 #include "engine/core/core.h"
 #include "engine/core/filelist.h"
 #include "engine/core/group.h"
@@ -550,59 +549,4 @@ void itemcmd_export(struct core *c, const struct command *command)
         inquiry_start(c, command->group, command->name, on_item_to_export,
                       core_request_new(c, command));
     }
-}
-
-static int write_pem(const char *directory, const char *name, const char *pem,
-                     struct err *e)
-{
-    char *path = mem_printf("%s/%s", directory, name);
-    int rv = profile_write_private(path, pem, e);
-
-    free(path);
-    return rv;
-}
-
-static void on_group_to_export(void *arg, int code, const char *text,
-                               struct group *g)
-{
-    struct core_request *r = arg;
-    char *cert = NULL, *root = NULL, *pem = NULL;
-    struct err e = {0};
-
-    (void)g;
-    if (code == 0) {
-        code = profile_load_group(r->core->profile, r->group, &cert, &root);
-        text = _(err_text(code));
-    }
-    if (code == 0) {
-        pem = key_to_pem(profile_key(r->core->profile));
-    }
-    if (code == 0) {
-        code = fd_make_dirs(r->path);
-    }
-    if (code == 0) {
-        code = write_pem(r->path, "key.pem", pem, &e);
-    }
-    if (code == 0) {
-        code = write_pem(r->path, "cert.pem", cert, &e);
-    }
-    if (code == 0) {
-        code = write_pem(r->path, "root.pem", root, &e);
-    }
-    core_reply(r->core, r->request, code, text);
-    mem_free_secret(pem);
-    free(cert);
-    free(root);
-    core_request_free(r);
-}
-
-void itemcmd_export_member(struct core *c, const struct command *command)
-{
-    if (command->group == NULL || command->path == NULL) {
-        core_reply(c, command->request, P2P_EUSAGE,
-                   _("export_member needs a group and a directory"));
-        return;
-    }
-    group_need(c, command->group, on_group_to_export,
-               core_request_new(c, command));
 }

@@ -25,7 +25,6 @@ void itemcmd_clear(struct core *c, const struct command *command);
 void itemcmd_announce(struct core *c, const struct command *command);
 void itemcmd_drop_peer(struct core *c, const struct command *command);
 void itemcmd_export(struct core *c, const struct command *command);
-void itemcmd_export_member(struct core *c, const struct command *command);
 
 /* Post the files of the watched group anew. */
 void itemcmd_refresh_files(struct core *c);

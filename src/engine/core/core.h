@@ -26,6 +26,7 @@ struct disk_port;
 struct server;
 struct announce;
 struct reversal;
+struct gossip;
 struct mirrors;
 struct contact;
 struct filelist;
@@ -59,6 +60,7 @@ struct core {
     struct server *server;
     struct announce *announce;
     struct reversal *reversal;
+    struct gossip *gossip;
     struct mirrors *mirrors;
     struct undo *undo;
     struct login *logins;      /* the one under way, then those that wait */

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "crypto/cert.h"
 #include "crypto/tlsctx.h"
 #include "engine/core/act.h"
 #include "engine/core/chores.h"
@@ -547,9 +548,12 @@ void group_set_note(struct group *g, const char *subject, const char *key,
 void group_set_certificate(struct group *g, const struct cert *own)
 {
     bool is_new = g->is_new;
+    char *pem = cert_to_pem(own);
 
+    groupstate_set_note(g, "group", "certificate", pem);
+    free(pem);
     tlsctx_unref(g->tls);
-    g->tls = tlsctx_new_group(profile_key(g->core->profile), own);
+    g->tls = NULL;
     groupstate_publish(g);
     g->is_new = is_new;
 }

@@ -101,7 +101,8 @@ void group_doubt(struct group *g);
 int group_offer(struct group *g, const char *who, uint32_t from,
                 struct entry **entries, size_t count);
 
-/* Show this to peers instead of a certificate of our own making. */
+/* Keep this, and show it to peers instead of a certificate of our own making.
+ */
 void group_set_certificate(struct group *g, const struct cert *own);
 
 /* What only this computer knows: a text (NULL: none) for a subject and key. */

@@ -173,12 +173,26 @@ static void save_history(struct group *g)
     }
 }
 
+static struct tlsctx *make_tls(const struct group *g)
+{
+    const struct key *k = profile_key(g->core->profile);
+    struct cert *own =
+        cert_for_key(k, groupstate_note(g, "group", "certificate"));
+    struct tlsctx *tls;
+
+    if (own == NULL) {
+        own = cert_make_member(k, clock_wall());
+    }
+    tls = tlsctx_new_group(k, own);
+    cert_free(own);
+    return tls;
+}
+
 static void renew_membership(struct group *g)
 {
     struct core *c = g->core;
     struct history shown = {g->history->entries,
                             roster_copy(g->history->roster)};
-    struct cert *own;
 
     for (uint32_t i = 0; i < shown.roster->member_count; i++) {
         struct card *card = &shown.roster->members[i].card;
@@ -188,9 +202,7 @@ static void renew_membership(struct group *g)
         }
     }
     if (g->tls == NULL) {
-        own = cert_make_member(profile_key(c->profile), clock_wall());
-        g->tls = tlsctx_new_group(profile_key(c->profile), own);
-        cert_free(own);
+        g->tls = make_tls(g);
     }
     membership_unref(g->membership);
     g->membership =

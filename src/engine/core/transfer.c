@@ -11,6 +11,7 @@
 #include "engine/store/content.h"
 #include "engine/core/core.h"
 #include "engine/store/filejob.h"
+#include "engine/core/gossip.h"
 #include "engine/core/group.h"
 #include "engine/store/item.h"
 #include "engine/tracker/membership.h"
@@ -305,7 +306,36 @@ static void on_unreadable(void *arg, int code, const char *why)
     transfer_changed_on_disk(t->core, t->hash, why);
 }
 
+static void on_stranger(void *arg)
+{
+    struct transfer *t = arg;
+
+    gossip_doubt(t->core->gossip, t->record->group);
+}
+
+static void answer_history(struct core *c, const struct gossip_way *way,
+                           const struct peermsg_history *h)
+{
+    struct transfer *t = transfer_find_hash(c, way->item);
+
+    if (t != NULL && t->swarm != NULL) {
+        swarm_answer_history(t->swarm, way->ticket, h);
+    }
+}
+
+static void on_history(void *arg, uint64_t ticket, const char *user,
+                       const struct peermsg_history *h)
+{
+    struct transfer *t = arg;
+    struct gossip_way way = {.ticket = ticket, .send = answer_history};
+
+    memcpy(way.item, t->hash, sizeof way.item);
+    gossip_hear(t->core->gossip, t->record->group, user, &way, h);
+}
+
 static const struct swarm_ops transfer_swarm_ops = {
+    .on_stranger = on_stranger,
+    .on_history = on_history,
     .on_unreadable = on_unreadable,
     .on_piece = on_piece,
     .on_complete = on_complete,

@@ -42,10 +42,10 @@ enum letter_kind {
     LETTER_ASK_TAKERS, /* takers_cb, arg */
     LETTER_DROP,       /* hash, user */
     LETTER_CALL,       /* hash, endpoint */
-    LETTER_HISTORY,    /* both ways: hash, ticket, history, user */
-    LETTER_INCOMING,   /* to p2p-dl: hash, parcel, handshake */
-    LETTER_CHANGED,    /* hash, why */
-    LETTER_STRANGER,   /* membership */
+    LETTER_HISTORY, /* both ways: hash, ticket, history; up: user, membership */
+    LETTER_INCOMING, /* to p2p-dl: hash, parcel, handshake */
+    LETTER_CHANGED,  /* hash, why */
+    LETTER_STRANGER, /* membership */
     LETTER_BUSY,
     LETTER_STATS,  /* items, count, peers, cb, arg */
     LETTER_TAKERS, /* peers, takers_cb, arg */
@@ -256,6 +256,7 @@ static void on_shop_history(void *arg, uint64_t ticket, const char *user,
     if (h->served != NULL) {
         struct letter *t = letter_of_history(h->served->hash, ticket, history);
 
+        t->membership = membership_ref(h->served->membership);
         t->user = mem_strdup(user);
         mailbox_send(h->server->to_dl, t);
     }
@@ -591,7 +592,8 @@ static void on_dl_mail(void *arg, void *message)
         break;
     case LETTER_HISTORY:
         if (s->ops->on_history != NULL) {
-            s->ops->on_history(s->arg, t->hash, t->ticket, t->user, t->history);
+            s->ops->on_history(s->arg, membership_group(t->membership), t->hash,
+                               t->ticket, t->user, t->history);
         }
         break;
     case LETTER_BUSY:

@@ -38,8 +38,9 @@ struct server_ops {
     void (*on_busy)(void *arg);
     /* As in struct swarm_ops. May be NULL. */
     void (*on_stranger)(void *arg, const char *group);
-    void (*on_history)(void *arg, const uint8_t hash[32], uint64_t ticket,
-                       const char *user, const struct peermsg_history *h);
+    void (*on_history)(void *arg, const char *group, const uint8_t hash[32],
+                       uint64_t ticket, const char *user,
+                       const struct peermsg_history *h);
 };
 
 struct server_setup {

@@ -12,7 +12,6 @@
 
 #include "crypto/cert.h"
 #include "crypto/sha256.h"
-#include "engine/tracker/denials.h"
 #include "engine/tracker/identity.h"
 #include "util/buf.h"
 #include "util/conf.h"
@@ -657,34 +656,6 @@ int profile_load_group(const struct profile *p, const char *group,
     *cert_pem = cert;
     *root_pem = root;
     return 0;
-}
-
-int profile_save_denied(struct profile *p, const char *group, const char *text,
-                        struct err *e)
-{
-    char *dir;
-    int rv;
-
-    if (profile_user_id(p) == NULL) {
-        return err_set(e, P2P_ENOTLOGIN, "not logged in");
-    }
-    dir = group_dir(p, group);
-    rv = save_in(dir, "denied", text, e);
-    free(dir);
-    return rv;
-}
-
-char *profile_load_denied(const struct profile *p, const char *group)
-{
-    char *dir, *text;
-
-    if (profile_user_id(p) == NULL) {
-        return NULL;
-    }
-    dir = group_dir(p, group);
-    text = load_from(dir, "denied", DENIALS_TEXT);
-    free(dir);
-    return text;
 }
 
 void profile_forget_group(struct profile *p, const char *group)

@@ -91,12 +91,6 @@ int profile_save_group(struct profile *p, const char *group,
                        const char *root_pem, struct err *e);
 int profile_load_group(const struct profile *p, const char *group,
                        char **cert_pem, char **root_pem);
-/* Who is denied in it, as engine/tracker/denials.h writes it. The group was
- * saved. */
-int profile_save_denied(struct profile *p, const char *group, const char *text,
-                        struct err *e);
-char *profile_load_denied(const struct profile *p,
-                          const char *group); /* NULL or free() */
 void profile_forget_group(struct profile *p, const char *group);
 
 /* The port that members know this computer by; 0 when there is none. */
