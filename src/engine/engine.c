@@ -10,10 +10,12 @@
 
 #include "crypto/random.h"
 #include "engine/command/accountcmd.h"
+#include "engine/command/torrentcmd.h"
 #include "engine/core/announce.h"
 #include "engine/core/certify.h"
 #include "engine/core/core.h"
 #include "engine/core/login.h"
+#include "engine/core/upkeep.h"
 #include "engine/store/disk.h"
 #include "engine/command/downloadcmd.h"
 #include "engine/core/filelist.h"
@@ -143,8 +145,9 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_CLEAR] = itemcmd_clear,
     [COMMAND_ANNOUNCE] = itemcmd_announce,
     [COMMAND_DROP_PEER] = itemcmd_drop_peer,
-    [COMMAND_EXPORT] = itemcmd_export,
     [COMMAND_EXPORT_MEMBER] = exportcmd_member,
+    [COMMAND_EXPORT] = torrentcmd_export,
+    [COMMAND_IMPORT] = torrentcmd_import,
     [COMMAND_TRACKERS] = trackercmd_list,
     [COMMAND_TRACKER_ADD] = trackercmd_add,
     [COMMAND_TRACKER_FORGET] = trackercmd_forget,
@@ -337,6 +340,14 @@ static void on_group(struct core *c, struct group *g)
 {
     grouplist_changed(c->lists, g);
     certify_members(c, g, NULL, NULL);
+    filelist_refresh(c->files);
+    upkeep_look(c->upkeep, group_name(g));
+    mirrors_session_ready(c->mirrors);
+}
+
+static void on_unsigned(struct core *c, const char *group)
+{
+    upkeep_look(c->upkeep, group);
 }
 
 static void on_group_joined(struct core *c, const char *group)
@@ -694,6 +705,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->on_group_lost = on_group_lost;
     c->on_user_change = on_user_change;
     c->on_first_tracker = on_first_tracker;
+    c->on_unsigned = on_unsigned;
     c->on_ended = on_ended;
     STAILQ_INIT(&c->outbox);
     make_peer_id(c->peer_id);
@@ -710,6 +722,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->copies = map_new();
     c->lists = grouplist_new(c);
     c->files = filelist_new(c);
+    c->upkeep = upkeep_new(c);
     c->announce = announce_new(c, &engine_announce_ops, e);
     c->gossip = gossip_new(c);
     c->reversal = reversal_new(c);
@@ -749,6 +762,8 @@ static void close_core(struct engine *e)
     group_forget_all(c);
     session_free(c->session);
     c->session = NULL;
+    upkeep_free(c->upkeep);
+    filelist_free(c->files);
     inquiry_cancel_all(c);
     trackercmd_free(c->trackers);
     trackernews_free(e->news);
@@ -768,7 +783,6 @@ static void close_core(struct engine *e)
     timer_free(c->patience);
     map_free(c->copies, NULL);
     grouplist_free(c->lists);
-    filelist_free(c->files);
     timer_free(e->stopping);
     timer_free(e->drain);
     timer_free(e->certify);

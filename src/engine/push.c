@@ -13,7 +13,6 @@
 #include "engine/core/group.h"
 #include "engine/command/grouplist.h"
 #include "engine/command/itemcmd.h"
-#include "engine/tracker/profile.h"
 #include "engine/core/reversal.h"
 #include "engine/mirror/mirrors.h"
 #include "engine/core/transfer.h"
@@ -79,14 +78,12 @@ static void on_deleted(struct core *c, json_t *params)
 
 static void on_published(struct core *c, json_t *params)
 {
-    const char *group = text_of(params, "group");
-    const char *publisher = text_of(params, "publisher");
-    const char *own = profile_user(c->profile);
+    uint8_t hash[MANIFEST_HASH];
 
-    if (own == NULL || strcmp(own, publisher) != 0) { /* who did it knows */
-        core_notice(c, NOTICE_INFO, group, text_of(params, "name"),
-                    _("%s shared %s with %s"), publisher,
-                    text_of(params, "name"), group);
+    /* A tracker that had lost the item did not note who holds it. */
+    if (hex_decode(text_of(params, "hash"), hash, sizeof hash) == 0 &&
+        transfer_find_hash(c, hash) != NULL) {
+        announce_item(c->announce, hash, NULL);
     }
     filelist_push(c->files, "item.published", params);
 }

@@ -61,6 +61,7 @@ static const char *const state_words[] = {
     [TRANSFER_STOPPED] = "stopped",
     [TRANSFER_FAILED] = "failed",
     [TRANSFER_PUBLISHING] = "publishing",
+    [TRANSFER_OLDER] = "older",
 };
 
 static const struct rowfield group_fields[] = {

@@ -114,6 +114,7 @@ enum transfer_state {
     TRANSFER_STOPPED,    /* complete, not offered */
     TRANSFER_FAILED,     /* needs the user; `reason` says what to do */
     TRANSFER_PUBLISHING, /* hashed: a long description goes to the tracker */
+    TRANSFER_OLDER,      /* in lists of files: a newer one was seen before */
 };
 
 struct row_file {

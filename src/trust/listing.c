@@ -76,6 +76,46 @@ int listing_read(const char *text, const char *signer, const char *signature,
     return 0;
 }
 
+bool listing_is_signed(const struct listing *l)
+{
+    char *text = listing_text(l);
+    struct listing read;
+    int rv = listing_read(text, l->signer, l->signature, &read, NULL);
+
+    free(text);
+    return rv == 0;
+}
+
+bool listing_equal(const struct listing *a, const struct listing *b)
+{
+    return a->size == b->size && a->serial == b->serial &&
+           a->entries == b->entries && strcmp(a->group, b->group) == 0 &&
+           strcmp(a->by, b->by) == 0 && strcmp(a->name, b->name) == 0 &&
+           strcmp(a->hash, b->hash) == 0 && strcmp(a->signer, b->signer) == 0 &&
+           strcmp(a->signature, b->signature) == 0;
+}
+
+const char *listing_name_in(const char *words)
+{
+    const char *slash = strrchr(words, '/');
+
+    return slash != NULL ? slash + 1 : words;
+}
+
+bool listing_is_called(const struct listing *l, const char *publisher,
+                       const char *words)
+{
+    const char *name = listing_name_in(words);
+    size_t length = name == words ? 0 : (size_t)(name - words) - 1;
+
+    return strcmp(name, l->name) == 0 &&
+           (name == words ||
+            (strlen(publisher) == length &&
+             memcmp(words, publisher, length) == 0) ||
+            (length >= LISTING_HASH_SHORT &&
+             strncmp(words, l->hash, length) == 0));
+}
+
 enum listing_state listing_state(const struct listing *l,
                                  const struct roster *r)
 {

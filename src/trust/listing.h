@@ -15,6 +15,7 @@
 
 enum {
     LISTING_NAME_SIZE = 241, /* bytes of the name with its NUL */
+    LISTING_HASH_SHORT = 8,  /* digits that people type */
     LISTING_TEXT_MAX = 1024, /* bytes of the text */
 };
 
@@ -43,6 +44,19 @@ void listing_sign(struct listing *l, const struct key *k);
 int listing_read(const char *text, const char *signer, const char *signature,
                  struct listing *out, struct err *e);
 char *listing_text(const struct listing *l); /* what is signed; new memory */
+
+/* Has one that was put together from its fields the right form, and a good
+ * signature? */
+bool listing_is_signed(const struct listing *l);
+
+bool listing_equal(const struct listing *a, const struct listing *b);
+
+/* Do people mean it when they type `words`? Names have no slash, so files of
+ * one name are told apart as "PUBLISHER/NAME", or as "HASH/NAME" with the first
+ * LISTING_HASH_SHORT or more digits. */
+bool listing_is_called(const struct listing *l, const char *publisher,
+                       const char *words);
+const char *listing_name_in(const char *words);
 
 enum listing_state listing_state(const struct listing *l,
                                  const struct roster *r);

@@ -115,11 +115,20 @@ size_t manifest_size(const struct manifest *m);
 void manifest_copy(const struct manifest *m, size_t offset, size_t size,
                    uint8_t *out);
 
-/* Parse a .torrent file: {"announce"?, "info", "p2p trackers"?,
- * "piece layers"}. */
+/* Parse a .torrent file: {"announce"?, "info", "p2p listing"?,
+ * "p2p trackers"?, "piece layers"}. */
 int manifest_parse_torrent(const uint8_t *data, size_t size,
                            const struct manifest_hasher *hasher,
                            struct manifest **out, struct err *e);
+
+/* Its "p2p listing": the signed text, its signer and the signature, unchecked.
+ * False when it has none; otherwise free() each. */
+enum { MANIFEST_LISTING = 3 };
+bool manifest_read_listing(const uint8_t *data, size_t size,
+                           char *out[MANIFEST_LISTING]);
+
+/* Is it private to the group with this root? */
+bool manifest_is_for(const struct manifest *m, const char *root_pem);
 void manifest_free(struct manifest *m); /* NULL is allowed. */
 
 /* What is needed to make one. `files` are in any order; roots and layers are
@@ -155,6 +164,7 @@ struct manifest_places {
     size_t announce_count;
     const char *const *trackers;
     size_t tracker_count;
+    const char *const *listing; /* as manifest_read_listing() gives; or NULL */
 };
 int manifest_write_torrent(const struct manifest *m,
                            const struct manifest_places *places,

@@ -353,17 +353,17 @@ static void put_announce(struct buf *b, const char *const *announce,
     bencode_put_end(b);
 }
 
-/* Ours: the trackers of the control protocol. */
-static void put_trackers(struct buf *b, const char *const *trackers,
-                         size_t count)
+/* A key of our own, unless its list is empty. */
+static void put_texts(struct buf *b, const char *key, const char *const *texts,
+                      size_t count)
 {
     if (count == 0) {
         return;
     }
-    bencode_put_text(b, "p2p trackers");
+    bencode_put_text(b, key);
     bencode_put_begin_list(b);
     for (size_t i = 0; i < count; i++) {
-        bencode_put_text(b, trackers[i]);
+        bencode_put_text(b, texts[i]);
     }
     bencode_put_end(b);
 }
@@ -372,7 +372,9 @@ int manifest_write_torrent(const struct manifest *m,
                            const struct manifest_places *places,
                            struct buf *out)
 {
+    size_t signed_count = places->listing != NULL ? MANIFEST_LISTING : 0;
     size_t most = m->info_size + m->layers_size + 6 * TOKEN_MAX +
+                  list_size(places->listing, signed_count) +
                   list_size(places->announce, places->announce_count) +
                   list_size(places->trackers, places->tracker_count);
 
@@ -383,7 +385,8 @@ int manifest_write_torrent(const struct manifest *m,
     put_announce(out, places->announce, places->announce_count);
     bencode_put_text(out, "info");
     (void)buf_append(out, m->info, m->info_size);
-    put_trackers(out, places->trackers, places->tracker_count);
+    put_texts(out, "p2p listing", places->listing, signed_count);
+    put_texts(out, "p2p trackers", places->trackers, places->tracker_count);
     if (m->layers != NULL) {
         bencode_put_text(out, "piece layers");
         (void)buf_append(out, m->layers, m->layers_size);

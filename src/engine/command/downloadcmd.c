@@ -9,15 +9,15 @@
 #include <sys/stat.h>
 
 #include "engine/core/core.h"
+#include "engine/core/filelist.h"
 #include "engine/core/group.h"
 #include "engine/command/inquiry.h"
 #include "engine/store/item.h"
+#include "engine/tracker/catalog.h"
 #include "engine/tracker/session.h"
 #include "engine/core/transfer.h"
 #include "engine/core/transferview.h"
-#include "engine/core/transferwait.h"
 #include "util/err.h"
-#include "util/hex.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
@@ -33,11 +33,12 @@ struct download {
     unsigned lists;     /* answers still to come while searching */
     char *list_problem; /* why a list could not be read */
     struct manifest *manifest;
-    char *publisher;
+    struct listing listing;
+    char publisher[CARD_NAME_SIZE];
     bool is_usual; /* nobody asked for `path` */
 };
 
-/* One item.list of the search. */
+/* One group of the search. */
 struct search {
     struct download *fetch;
     char *group;
@@ -51,7 +52,6 @@ static void download_free(struct download *f)
     free(f->name);
     free(f->path);
     free(f->list_problem);
-    free(f->publisher);
     free(f);
 }
 
@@ -93,17 +93,18 @@ static void choose_place(const struct core *c, const char *wanted,
 }
 
 /* It is here, or will be; who names a place wants it there. */
-static void wait_for(struct core *c, struct transfer *there, const char *wanted,
-                     uint64_t request)
+static void wait_for(struct download *f, struct transfer *there)
 {
     char *directory = NULL, *file_name = NULL;
 
-    if (wanted != NULL) {
-        choose_place(c, wanted, transfer_name(there), &directory, &file_name);
+    if (f->path != NULL && !f->is_usual) {
+        choose_place(f->core, f->path, transfer_name(there), &directory,
+                     &file_name);
     }
-    transfer_wait_at(there, directory, file_name, request);
+    transfer_wait_at(there, directory, file_name, f->request);
     free(directory);
     free(file_name);
+    download_free(f);
 }
 
 /* ---- Starting ---------------------------------------------------------- */
@@ -116,12 +117,12 @@ static void start(struct download *f)
                  &r->file_name);
     r->group = mem_strdup(f->group);
     r->name = mem_strdup(f->manifest->name);
+    r->listing = f->listing;
+    memcpy(r->publisher, f->publisher, sizeof r->publisher);
     r->wish = ITEM_RUN;
     r->manifest = f->manifest;
     f->manifest = NULL;
     transfer_adopt(f->core, r, FILEJOB_DOWNLOAD, NULL, f->request);
-    transfer_set_publisher(transfer_find_hash(f->core, r->manifest->hash),
-                           f->publisher);
     core_stir(f->core);
     download_free(f);
 }
@@ -145,15 +146,13 @@ static void on_group(void *arg, int code, const char *text, struct group *g)
     /* Another command may have started it meanwhile. */
     there = transfer_find_hash(f->core, f->manifest->hash);
     if (there != NULL) {
-        wait_for(f->core, there, f->is_usual ? NULL : f->path, f->request);
-        download_free(f);
+        wait_for(f, there);
         return;
     }
     start(f);
 }
 
-static void on_item(void *arg, int code, const char *text, struct manifest *m,
-                    const char *publisher)
+static void on_item(void *arg, int code, const char *text, struct manifest *m)
 {
     struct download *f = arg;
     char why[ERR_TEXT_MAX];
@@ -163,7 +162,6 @@ static void on_item(void *arg, int code, const char *text, struct manifest *m,
         give_up(f, code, text);
         return;
     }
-    f->publisher = mem_strdup(publisher);
     /* Such files are not seen, and programs obey some of them: none appears
      * where nobody asked for it. */
     if (f->manifest->has_hidden && f->path == NULL) {
@@ -177,9 +175,36 @@ static void on_item(void *arg, int code, const char *text, struct manifest *m,
     group_need(f->core, f->group, on_group, f);
 }
 
+/* What is here under this name may have been replaced in the group while we
+ * were away. When the tracker has nothing better, it is what counts. */
+static void on_listed(void *arg, int code, const char *text,
+                      const struct catalog *k)
+{
+    struct download *f = arg;
+    struct err e = {0};
+    const struct catalog_file *file =
+        k != NULL ? catalog_choose(k, f->name, &e) : NULL;
+    struct transfer *there = NULL;
+
+    if (file != NULL) {
+        there = transfer_find_listed(f->core, &file->listing);
+    } else if (code != P2P_ECANCELED && e.code != P2P_EINVAL) {
+        there = transfer_find(f->core, f->group, f->name);
+    }
+    if (there != NULL) {
+        wait_for(f, there);
+    } else if (file == NULL) {
+        give_up(f, code != 0 ? code : e.code, code != 0 ? text : e.text);
+    } else {
+        f->listing = file->listing;
+        snprintf(f->publisher, sizeof f->publisher, "%s", file->publisher);
+        inquiry_start(f->core, &f->listing, on_item, f);
+    }
+}
+
 static void get_item(struct download *f)
 {
-    inquiry_start(f->core, f->group, f->name, on_item, f);
+    filelist_ask(f->core->files, f->group, f->name, on_listed, f);
 }
 
 /* ---- Searching my groups ----------------------------------------------- */
@@ -216,23 +241,19 @@ static void note_match(struct download *f, const char *group)
     }
 }
 
-static void on_list(void *arg, int code, const char *text, json_t *result)
+static void on_list(void *arg, int code, const char *text,
+                    const struct catalog *k)
 {
     struct search *s = arg;
     struct download *f = s->fetch;
-    const char *name;
-    json_t *one;
-    size_t i;
+    struct err e = {0};
 
     if (code != 0 && f->list_problem == NULL) {
         f->list_problem = mem_strdup(text);
     }
-    json_array_foreach(json_object_get(result, "items"), i, one)
-    {
-        name = json_string_value(json_object_get(one, "name"));
-        if (name != NULL && strcmp(name, f->name) == 0) {
-            note_match(f, s->group);
-        }
+    if (k != NULL &&
+        (catalog_find(k, f->name, &e) != NULL || e.code == P2P_EINVAL)) {
+        note_match(f, s->group);
     }
     free(s->group);
     free(s);
@@ -267,19 +288,12 @@ static void on_groups(void *arg, int code, const char *text, json_t *result)
         s->fetch = f;
         s->group = mem_strdup(group);
         f->lists++;
-        session_call(f->core->session, "item.list",
-                     json_pack("{s:s}", "group", group), on_list, s);
+        filelist_ask(f->core->files, group, f->name, on_list, s);
     }
     f->lists--;
     if (f->lists == 0) {
         end_search(f);
     }
-}
-
-/* The place that somebody asked for, or NULL. */
-static const char *place_of(const struct command *command)
-{
-    return command->number == COMMAND_USUAL_PLACE ? NULL : command->path;
 }
 
 /* A command that waits for an answer of the tracker. */
@@ -297,56 +311,8 @@ static void pending_free(struct pending_download *k)
     free(k);
 }
 
-static void download_new(struct core *c, const struct command *command);
-
-static void on_rechecked(void *arg, int code, const char *text, json_t *result)
-{
-    struct pending_download *k = arg;
-    struct transfer *there =
-        transfer_find(k->core, k->command.group, k->command.name);
-    const char *hex = json_string_value(json_object_get(result, "hash"));
-    uint8_t hash[MANIFEST_HASH];
-
-    (void)text;
-    if (code == 0 && hex != NULL && hex_decode(hex, hash, sizeof hash) == 0) {
-        there = transfer_find_hash(k->core, hash);
-    }
-    if (there != NULL) {
-        transfer_set_publisher(
-            there, json_string_value(json_object_get(result, "publisher")));
-        wait_for(k->core, there, place_of(&k->command), k->command.request);
-    } else {
-        download_new(k->core, &k->command);
-    }
-    pending_free(k);
-}
-
-/* What is here under this name may have been replaced in the group while we
- * were away, so the tracker is asked; without one, what is here is what counts.
- */
-static void recheck(struct core *c, struct transfer *there,
-                    const struct command *command)
-{
-    struct pending_download *k;
-
-    if (c->session == NULL) {
-        wait_for(c, there, place_of(command), command->request);
-        return;
-    }
-    k = mem_calloc(1, sizeof *k);
-    k->core = c;
-    k->command.request = command->request;
-    k->command.group = mem_strdup(transfer_group(there));
-    k->command.name = mem_strdup(command->name);
-    k->command.path = mem_strdup(command->path);
-    k->command.number = command->number;
-    session_call(c->session, "item.get",
-                 json_pack("{s:s,s:s}", "group", k->command.group, "name",
-                           k->command.name),
-                 on_rechecked, k);
-}
-
-static void download_new(struct core *c, const struct command *command)
+static struct download *download_new(struct core *c,
+                                     const struct command *command)
 {
     struct download *f = mem_calloc(1, sizeof *f);
 
@@ -356,11 +322,33 @@ static void download_new(struct core *c, const struct command *command)
     f->name = mem_strdup(command->name);
     f->path = mem_strdup(command->path);
     f->is_usual = command->number == COMMAND_USUAL_PLACE;
-    if (f->group != NULL) {
+    return f;
+}
+
+void downloadcmd_known(struct core *c, const struct command *command,
+                       struct manifest *m, const struct listing *l,
+                       const char *publisher)
+{
+    struct download *f = download_new(c, command);
+
+    f->listing = *l;
+    snprintf(f->publisher, sizeof f->publisher, "%s", publisher);
+    on_item(f, 0, NULL, m);
+}
+
+/* `there` is what this computer has under that name, or NULL. */
+static void look_for(struct download *f, struct transfer *there)
+{
+    if (there != NULL && f->group == NULL) {
+        f->group = mem_strdup(transfer_group(there));
+    }
+    if (f->core->session == NULL) {
+        wait_for(f, there);
+    } else if (f->group != NULL) {
         get_item(f);
     } else {
-        session_call(c->session, "group.list", json_pack("{s:b}", "mine", 1),
-                     on_groups, f);
+        session_call(f->core->session, "group.list",
+                     json_pack("{s:b}", "mine", 1), on_groups, f);
     }
 }
 
@@ -385,10 +373,8 @@ static void run(struct core *c, const struct command *command)
         transfer_remove(there, false, 0); /* somebody deleted the files */
         there = NULL;
     }
-    if (there != NULL) {
-        recheck(c, there, command);
-    } else if (!core_refuse_without_tracker(c, command->request)) {
-        download_new(c, command);
+    if (there != NULL || !core_refuse_without_tracker(c, command->request)) {
+        look_for(download_new(c, command), there);
     }
 }
 

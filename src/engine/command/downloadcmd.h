@@ -7,7 +7,15 @@
 
 struct core;
 struct command;
+struct listing;
+struct manifest;
 
 void downloadcmd_run(struct core *c, const struct command *command);
+
+/* The same without asking a tracker: `l` counts in the command's group, and
+ * `m`, which is taken, is what it names. */
+void downloadcmd_known(struct core *c, const struct command *command,
+                       struct manifest *m, const struct listing *l,
+                       const char *publisher);
 
 #endif /* P2P_ENGINE_DOWNLOADCMD_H */

@@ -16,6 +16,7 @@
 #include "engine/store/disk.h"
 #include "engine/store/hasher.h"
 #include "engine/tracker/session.h"
+#include "trust/listing.h"
 #include "util/buf.h"
 #include "util/err.h"
 #include "util/hex.h"
@@ -29,8 +30,7 @@ enum { INQUIRY_MAX = MANIFEST_INFO_MAX + MANIFEST_LAYERS_MAX /* bytes */ };
 struct inquiry {
     LIST_ENTRY(inquiry) link;
     struct core *core;
-    char *name, *publisher;
-    char hash[2 * MANIFEST_HASH + 1];
+    struct listing listing;
     struct buf data; /* what is here of the manifest */
     int64_t parts, next;
     inquiry_cb cb;
@@ -50,17 +50,23 @@ static void end(struct inquiry *q, int code, const char *text,
 {
     inquiry_cb cb = q->cb;
     void *arg = q->arg;
-    char *publisher = q->publisher;
 
     LIST_REMOVE(q, link);
     buf_close(&q->data);
-    free(q->name);
     free(q);
-    cb(arg, code, text, m, m != NULL ? publisher : NULL);
-    free(publisher);
+    cb(arg, code, text, m);
 }
 
 /* ---- Check -------------------------------------------------------------- */
+
+bool inquiry_fits(const struct listing *l, const struct manifest *m)
+{
+    char hash[2 * MANIFEST_HASH + 1];
+
+    hex_encode(m->hash, MANIFEST_HASH, hash);
+    return strcmp(l->hash, hash) == 0 && strcmp(l->name, m->name) == 0 &&
+           l->size == m->size;
+}
 
 static void parse_work(void *arg)
 {
@@ -84,15 +90,13 @@ static void parse_done(void *arg)
     struct parsing *p = arg;
     struct inquiry *q = p->inquiry;
     struct manifest *m = p->m;
-    char hash[2 * MANIFEST_HASH + 1];
 
     if (m == NULL) {
         end(q, p->err.code, p->err.text, NULL);
         parsing_free(p);
         return;
     }
-    hex_encode(m->hash, MANIFEST_HASH, hash);
-    if (strcmp(q->hash, hash) != 0 || strcmp(m->name, q->name) != 0) {
+    if (!inquiry_fits(&q->listing, m)) {
         end(q, P2P_EVERIFY,
             _("the tracker's description of the item does not fit its name "
               "and hash"),
@@ -143,10 +147,10 @@ static void go_on(struct inquiry *q)
         parse(q);
         return;
     }
-    session_call(
-        q->core->session, "item.get_part",
-        json_pack("{s:s,s:I}", "hash", q->hash, "part", (json_int_t)q->next),
-        on_part, q);
+    session_call(q->core->session, "item.get_part",
+                 json_pack("{s:s,s:I}", "hash", q->listing.hash, "part",
+                           (json_int_t)q->next),
+                 on_part, q);
     q->next++;
 }
 
@@ -168,14 +172,8 @@ static void on_part(void *arg, int code, const char *text, json_t *result)
 
 static int take_item(struct inquiry *q, json_t *result, struct err *e)
 {
-    uint8_t hash[MANIFEST_HASH];
-    int rv = jsonrpc_get_hex(result, "hash", hash, sizeof hash, e);
+    int rv;
 
-    if (rv < 0) {
-        return rv;
-    }
-    hex_encode(hash, sizeof hash, q->hash);
-    q->publisher = core_json_text(result, "publisher");
     if (json_object_get(result, "parts") != NULL) {
         return jsonrpc_get_integer(result, "parts", true, 1,
                                    INQUIRY_MAX / MANIFEST_PART + 1, &q->parts,
@@ -204,20 +202,19 @@ static void on_item(void *arg, int code, const char *text, json_t *result)
     }
 }
 
-void inquiry_start(struct core *c, const char *group, const char *name,
-                   inquiry_cb cb, void *arg)
+void inquiry_start(struct core *c, const struct listing *l, inquiry_cb cb,
+                   void *arg)
 {
     struct inquiry *q = mem_calloc(1, sizeof *q);
 
     q->core = c;
-    q->name = mem_strdup(name);
+    q->listing = *l;
     buf_init(&q->data, INQUIRY_MAX);
     q->cb = cb;
     q->arg = arg;
     LIST_INSERT_HEAD(&c->inquiries, q, link);
-    session_call(c->session, "item.get",
-                 json_pack("{s:s,s:s}", "group", group, "name", name), on_item,
-                 q);
+    session_call(c->session, "item.get", json_pack("{s:s}", "hash", l->hash),
+                 on_item, q);
 }
 
 void inquiry_cancel_all(struct core *c)

@@ -1,21 +1,25 @@
 /* SPDX-License-Identifier: MIT */
 /* inquiry: read the manifest of an item from the tracker, in parts when it is
- * long. A worker checks it.
+ * long. A worker checks that it is the one that was signed.
  */
 #ifndef P2P_ENGINE_INQUIRY_H
 #define P2P_ENGINE_INQUIRY_H
 
+#include <stdbool.h>
+
 struct core;
+struct listing;
 struct manifest;
 
-/* code 0: `m` is the caller's; `publisher` (borrowed) may be NULL. Otherwise
- * both are NULL and `text` is a sentence. */
+/* code 0: `m` is the caller's. Otherwise it is NULL and `text` a sentence. */
 typedef void (*inquiry_cb)(void *arg, int code, const char *text,
-                           struct manifest *m, const char *publisher);
+                           struct manifest *m);
 
 /* The answer comes later, in any case. */
-void inquiry_start(struct core *c, const char *group, const char *name,
-                   inquiry_cb cb, void *arg);
+void inquiry_start(struct core *c, const struct listing *l, inquiry_cb cb,
+                   void *arg);
+
+bool inquiry_fits(const struct listing *l, const struct manifest *m);
 
 /* The engine ends, and the session is gone: who still waits gets
  * P2P_ECANCELED. */

@@ -9,55 +9,41 @@
 
 #include "engine/core/core.h"
 #include "engine/core/filelist.h"
-#include "engine/core/group.h"
-#include "engine/command/inquiry.h"
-#include "engine/tracker/profile.h"
+#include "engine/core/publication.h"
+#include "engine/tracker/catalog.h"
 #include "engine/server/server.h"
 #include "engine/tracker/session.h"
 #include "engine/core/transfer.h"
 #include "engine/core/transferview.h"
 #include "engine/core/undo.h"
 #include "engine/command/sharecmd.h"
-#include "net/loop.h"
-#include "util/buf.h"
-#include "util/contact.h"
 #include "util/err.h"
-#include "util/fd.h"
-#include "util/hex.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/units.h"
-#include "wire/manifest.h"
-
-enum {
-    ITEMCMD_TORRENT_MAX = MANIFEST_INFO_MAX + MANIFEST_LAYERS_MAX + 65536,
-};
 
 /* ---- Files of a group -------------------------------------------------- */
 
-static void on_files(void *arg, int code, const char *text, json_t *result)
+static void answer(void *arg, int code, const char *text)
+{
+    struct core_request *r = arg;
+
+    core_reply(r->core, r->request, code, text);
+    core_request_free(r);
+}
+
+static void on_files(void *arg, int code, const char *text,
+                     const struct catalog *k)
 {
     struct core_request *r = arg;
     struct rows rows;
-    struct row_file *row;
-    json_t *one;
-    size_t i;
 
-    rows_init(&rows, ROWS_FILES);
-    json_array_foreach(json_object_get(result, "items"), i, one)
-    {
-        row = rows_add(&rows);
-        row->group = mem_strdup(r->group);
-        filelist_read_row(one, row);
-        filelist_add_state(r->core, row);
+    if (k == NULL) {
+        answer(r, code, text);
+        return;
     }
-    if (code == 0) {
-        core_reply_rows(r->core, r->request, &rows);
-    } else {
-        core_reply(r->core, r->request, code, text);
-    }
-    rows_close(&rows);
+    filelist_fill(r->core->files, r->group, true, &rows);
+    core_reply_rows(r->core, r->request, &rows);
     core_request_free(r);
 }
 
@@ -69,8 +55,7 @@ void itemcmd_list_files(struct core *c, const struct command *command)
         return;
     }
     if (!core_refuse_without_tracker(c, command->request)) {
-        session_call(c->session, "item.list",
-                     json_pack("{s:s}", "group", command->group), on_files,
+        filelist_ask(c->files, command->group, NULL, on_files,
                      core_request_new(c, command));
     }
 }
@@ -110,6 +95,7 @@ static void on_numbers(void *arg, const struct server_item_stats *items,
             transfer_fill_row(t, rows_add(&rows));
         }
     }
+    transfer_tell_apart(l->core, &rows);
     sharecmd_fill_rows(l->core, &rows);
     core_reply_rows(l->core, l->request, &rows);
     core_ask_ended(l->core);
@@ -269,22 +255,23 @@ static void on_located(void *arg, int code, const char *text, json_t *result)
     core_request_free(r);
 }
 
-/* The tracker locates by hash, which item.get tells for a name. */
 static void on_item_to_locate(void *arg, int code, const char *text,
-                              json_t *result)
+                              const struct catalog *k)
 {
     struct core_request *r = arg;
-    const char *hash = json_string_value(json_object_get(result, "hash"));
+    const struct catalog_file *f;
+    struct err e = {0};
 
-    if (code != 0 || hash == NULL) {
-        core_reply(r->core, r->request, code != 0 ? code : P2P_EPROTO, text);
-        core_request_free(r);
-        return;
+    if (code != 0) {
+        answer(r, code, text);
+    } else if ((f = catalog_find(k, r->name, &e)) == NULL) {
+        answer(r, e.code, e.text);
+    } else {
+        session_call(r->core->session, "swarm.locate",
+                     json_pack("{s:s,s:I}", "hash", f->listing.hash, "piece",
+                               (json_int_t)strtoll(r->text, NULL, 10)),
+                     on_located, r);
     }
-    session_call(r->core->session, "swarm.locate",
-                 json_pack("{s:s,s:I}", "hash", hash, "piece",
-                           (json_int_t)strtoll(r->text, NULL, 10)),
-                 on_located, r);
 }
 
 void itemcmd_locate(struct core *c, const struct command *command)
@@ -303,10 +290,7 @@ void itemcmd_locate(struct core *c, const struct command *command)
     r = core_request_new(c, command);
     free(r->text);
     r->text = mem_printf("%lld", (long long)command->number);
-    session_call(
-        c->session, "item.get",
-        json_pack("{s:s,s:s}", "group", command->group, "name", command->name),
-        on_item_to_locate, r);
+    filelist_ask(c->files, command->group, command->name, on_item_to_locate, r);
 }
 
 /* ---- Pause, stop, remove ----------------------------------------------- */
@@ -369,6 +353,29 @@ void itemcmd_stop_share(struct core *c, const struct command *command)
     }
 }
 
+static void on_item_to_withdraw(void *arg, int code, const char *text,
+                                const struct catalog *k)
+{
+    static const struct publication_ops ops = {.on_done = answer};
+    struct core_request *r = arg;
+    const struct catalog_file *f;
+    struct err e = {0};
+
+    if (code != 0) {
+        answer(r, code, text);
+        return;
+    }
+    f = catalog_find(k, r->name, &e);
+    if (e.code == P2P_EVERIFY) { /* what a former member left may go, too */
+        f = catalog_named(k, r->name);
+        f = f != NULL && f->check == CATALOG_SIGNED ? f : NULL;
+    }
+    if (f == NULL || publication_start(r->core, PUBLICATION_WITHDRAW, r->group,
+                                       &f->listing, &ops, r, &e) == NULL) {
+        answer(r, e.code, e.text);
+    }
+}
+
 void itemcmd_unpublish(struct core *c, const struct command *command)
 {
     if (command->group == NULL || command->name == NULL) {
@@ -377,9 +384,8 @@ void itemcmd_unpublish(struct core *c, const struct command *command)
         return;
     }
     if (!core_refuse_without_tracker(c, command->request)) {
-        core_call_plain(c, command->request, "item.unpublish",
-                        json_pack("{s:s,s:s}", "group", command->group, "name",
-                                  command->name));
+        filelist_ask(c->files, command->group, command->name,
+                     on_item_to_withdraw, core_request_new(c, command));
     }
 }
 
@@ -465,88 +471,4 @@ void itemcmd_drop_peer(struct core *c, const struct command *command)
     snprintf(text, sizeof text,
              _("%s is dropped; it may come back in 10 minutes"), command->user);
     core_reply(c, command->request, 0, text);
-}
-
-/* ---- Export ------------------------------------------------------------ */
-
-/* The trackers where its holders are found, as --tracker takes them; the
- * primary first. Returns how many; free() each. */
-static size_t list_trackers(const struct core *c, char *out[CONTACT_LIST_MAX])
-{
-    const struct uplink *u;
-    size_t i, count;
-
-    count = c->session != NULL ? session_count(c->session) : 0;
-    for (i = 0; i < count; i++) {
-        u = session_uplink(c->session,
-                           (session_primary(c->session) + i) % count);
-        out[i] =
-            uplink_pin(u) != NULL
-                ? mem_printf("%s,sha256:%s", uplink_address(u), uplink_pin(u))
-                : mem_strdup(uplink_address(u));
-    }
-    return count;
-}
-
-static void write_torrent(struct core *c, uint64_t request, const char *path,
-                          const struct manifest *m)
-{
-    char *trackers[CONTACT_LIST_MAX];
-    struct manifest_places places = {
-        .trackers = (const char *const *)trackers,
-        .tracker_count = list_trackers(c, trackers),
-    };
-    struct buf torrent;
-    char text[ERR_TEXT_MAX];
-    size_t i;
-    int rv;
-
-    buf_init(&torrent, ITEMCMD_TORRENT_MAX);
-    rv = manifest_write_torrent(m, &places, &torrent);
-    if (rv == 0) {
-        rv = fd_replace_file(path, buf_head(&torrent), buf_length(&torrent),
-                             0644);
-    }
-    for (i = 0; i < places.tracker_count; i++) {
-        free(trackers[i]);
-    }
-    snprintf(text, sizeof text, _("cannot write %s: %s"), path,
-             _(err_text(rv)));
-    core_reply(c, request, rv, rv == 0 ? NULL : text);
-    buf_close(&torrent);
-}
-
-static void on_item_to_export(void *arg, int code, const char *text,
-                              struct manifest *m, const char *publisher)
-{
-    struct core_request *r = arg;
-
-    (void)publisher;
-    if (code == 0) {
-        write_torrent(r->core, r->request, r->path, m);
-    } else {
-        core_reply(r->core, r->request, code, text);
-    }
-    manifest_free(m);
-    core_request_free(r);
-}
-
-/* The other program may be the one that is going to load the item, so it need
- * not be here. */
-void itemcmd_export(struct core *c, const struct command *command)
-{
-    struct transfer *t;
-
-    if (command->group == NULL || command->name == NULL ||
-        command->path == NULL) {
-        core_reply(c, command->request, P2P_EUSAGE, err_text(P2P_EUSAGE));
-        return;
-    }
-    t = transfer_find(c, command->group, command->name);
-    if (t != NULL) {
-        write_torrent(c, command->request, command->path, transfer_manifest(t));
-    } else if (!core_refuse_without_tracker(c, command->request)) {
-        inquiry_start(c, command->group, command->name, on_item_to_export,
-                      core_request_new(c, command));
-    }
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* itemcmd: the commands about items: lists, details, pause, stop, remove,
- * export; and the tables a screen watches.
+/* itemcmd: the commands about items: lists, details, pause, stop, remove;
+ * and the tables a screen watches.
  */
 #ifndef P2P_ENGINE_ITEMCMD_H
 #define P2P_ENGINE_ITEMCMD_H
@@ -24,7 +24,6 @@ void itemcmd_forget(struct core *c, const struct command *command);
 void itemcmd_clear(struct core *c, const struct command *command);
 void itemcmd_announce(struct core *c, const struct command *command);
 void itemcmd_drop_peer(struct core *c, const struct command *command);
-void itemcmd_export(struct core *c, const struct command *command);
 
 /* Post the files of the watched group anew. */
 void itemcmd_refresh_files(struct core *c);

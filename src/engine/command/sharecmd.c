@@ -11,9 +11,13 @@
 #include <unistd.h>
 
 #include "crypto/random.h"
+#include "engine/command/inquiry.h"
 #include "engine/core/core.h"
+#include "engine/core/filelist.h"
 #include "engine/core/group.h"
+#include "engine/core/publication.h"
 #include "engine/store/item.h"
+#include "engine/tracker/catalog.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
 #include "engine/store/share.h"
@@ -22,11 +26,9 @@
 #include "engine/core/transferview.h"
 #include "net/loop.h"
 #include "util/err.h"
-#include "util/hex.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "wire/jsonrpc.h"
 #include "wire/manifest.h"
 
 /* One upload_file under way: group -> hashing -> publishing -> a transfer. */
@@ -42,15 +44,18 @@ struct sharecmd {
     struct share *share; /* while hashing */
     enum transfer_state phase;
     uint64_t done, total;
-    int64_t started_ms; /* the phase */
-    json_t *parts;      /* names of those the tracker has of a long manifest */
+    int64_t started_ms;              /* the phase */
+    struct publication *publication; /* while the tracker is written to */
+    struct listing listing;
+    char publisher[CARD_NAME_SIZE];
+    struct manifest *model; /* of an import */
     struct manifest *manifest;
     struct storage_stamp *stamps;
     /* Of an order; NULL when a command asked for it. */
     char *top, *item_name;
     uint8_t replaces[MANIFEST_HASH];
     bool has_old, has_withdrawn;
-    char in_the_way[2 * MANIFEST_HASH + 1]; /* what withdraw_old() withdraws */
+    struct listing in_the_way; /* what withdraw_old() withdraws */
     bool (*is_wanted)(void *arg);
     void (*on_end)(void *arg, int code, const char *text);
     void *arg;
@@ -63,7 +68,7 @@ static void sharing_free(struct sharecmd *s)
     }
     map_remove(s->core->shares, &s->request, sizeof s->request);
     manifest_free(s->manifest);
-    json_decref(s->parts);
+    manifest_free(s->model);
     free(s->stamps);
     free(s->leaves_path);
     free(s->top);
@@ -108,6 +113,7 @@ static void adopt(struct sharecmd *s)
         there = NULL;
     }
     if (there != NULL) {
+        transfer_set_listing(there, &s->listing, s->publisher);
         if (transfer_is_going(there)) {
             give_up(s, P2P_EBUSY,
                     _("it is being removed; try again in a moment"));
@@ -129,6 +135,9 @@ static void adopt(struct sharecmd *s)
     r->name = mem_strdup(s->manifest->name);
     r->directory = mem_strdup(s->directory);
     r->file_name = mem_strdup(s->name);
+    r->listing = s->listing;
+    memcpy(r->publisher, s->publisher, sizeof r->publisher);
+    r->is_served = s->on_end != NULL;
     r->wish = ITEM_RUN;
     r->complete = true;
     r->manifest = s->manifest;
@@ -187,47 +196,53 @@ static void on_holders(void *arg, int code, const char *text, json_t *result)
 
 /* We published it and do not have it any more: this computer lost its power
  * between the publishing and the note of it, and then the file changed. */
-static bool is_left_over(const struct sharecmd *s, json_t *item,
-                         const char *hash)
+static const struct listing *find_left_over(const struct sharecmd *s,
+                                            const struct catalog *k)
 {
-    const char *publisher =
-        json_string_value(json_object_get(item, "publisher"));
-    const char *own = profile_user(s->core->profile);
-    uint8_t bytes[MANIFEST_HASH];
+    const struct catalog_file *f = catalog_named(k, s->listing.name);
 
-    return s->on_end != NULL && !s->has_withdrawn && publisher != NULL &&
-           own != NULL && strcmp(publisher, own) == 0 && hash != NULL &&
-           hex_decode(hash, bytes, sizeof bytes) == 0 &&
-           transfer_find_hash(s->core, bytes) == NULL;
+    while (f != NULL && (f->publisher == NULL ||
+                         strcmp(f->listing.by, s->listing.by) != 0)) {
+        f = LIST_NEXT(f, namesakes);
+    }
+    return f != NULL && s->on_end != NULL && !s->has_withdrawn &&
+                   transfer_find_listed(s->core, &f->listing) == NULL
+               ? &f->listing
+               : NULL;
 }
 
-static void on_compared(void *arg, int code, const char *text, json_t *result)
+static void on_compared(void *arg, int code, const char *text,
+                        const struct catalog *k)
 {
     struct sharecmd *s = arg;
-    const char *hash = json_string_value(json_object_get(result, "hash"));
-    char own[2 * MANIFEST_HASH + 1];
+    const struct catalog_file *same;
+    const struct listing *left;
 
     if (code != 0) {
         give_up(s, code, text);
         return;
     }
-    hex_encode(s->manifest->hash, MANIFEST_HASH, own);
-    if (hash != NULL && strcmp(hash, own) == 0) {
+    same = catalog_get(k, s->listing.hash);
+    left = find_left_over(s, k);
+    if (same != NULL && same->publisher != NULL &&
+        inquiry_fits(&same->listing, s->manifest)) {
+        s->listing = same->listing;
+        snprintf(s->publisher, sizeof s->publisher, "%s", same->publisher);
         adopt(s);
-    } else if (is_left_over(s, result, hash)) {
-        (void)snprintf(s->in_the_way, sizeof s->in_the_way, "%s", hash);
+    } else if (left != NULL) {
+        s->in_the_way = *left;
         session_call(s->core->session, "swarm.peers",
-                     json_pack("{s:s}", "hash", hash), on_holders, s);
+                     json_pack("{s:s}", "hash", left->hash), on_holders, s);
     } else {
         refuse_twin(s);
     }
 }
 
-static void on_published(void *arg, int code, const char *text, json_t *result)
+static void on_published(void *arg, int code, const char *text)
 {
     struct sharecmd *s = arg;
 
-    (void)result;
+    s->publication = NULL;
     if (code == 0 && s->on_end == NULL) {
         core_notice(s->core, NOTICE_DONE, s->group, s->manifest->name,
                     _("%s is shared with %s"), s->manifest->name, s->group);
@@ -235,10 +250,7 @@ static void on_published(void *arg, int code, const char *text, json_t *result)
     if (code == 0) {
         adopt(s);
     } else if (code == P2P_EEXIST) {
-        session_call(s->core->session, "item.get",
-                     json_pack("{s:s,s:s}", "group", s->group, "name",
-                               s->manifest->name),
-                     on_compared, s);
+        filelist_ask(s->core->files, s->group, s->listing.name, on_compared, s);
     } else {
         give_up(s, code, text);
     }
@@ -273,85 +285,35 @@ static void tell_progress(struct sharecmd *s, enum transfer_state phase,
     core_post(s->core, e);
 }
 
-/* The manifest in the line itself. */
-static void add_manifest(json_t *params, const struct manifest *m)
+static const struct manifest *manifest_of(void *arg)
 {
-    char *text = base64_encode(m->info, m->info_size);
+    const struct sharecmd *s = arg;
 
-    json_object_set_new(params, "info", json_string(text));
-    free(text);
-    if (m->layers != NULL) {
-        text = base64_encode(m->layers, m->layers_size);
-        json_object_set_new(params, "layers", json_string(text));
-        free(text);
-    }
+    return s->manifest;
 }
 
-static void send_part(struct sharecmd *s);
-
-static void on_part_stored(void *arg, int code, const char *text,
-                           json_t *result)
+static void on_sent(void *arg, uint64_t done, uint64_t total)
 {
-    struct sharecmd *s = arg;
-    json_t *part = json_object_get(result, "part");
-
-    if (code == 0 && !json_is_string(part)) {
-        code = P2P_EPROTO;
-        text = _(err_text(code));
-    }
-    if (code != 0) {
-        give_up(s, code, text);
-        return;
-    }
-    json_array_append(s->parts, part);
-    send_part(s);
-}
-
-/* One after the other, so that others get their turn at the tracker. When all
- * are there the item is published; what is left behind by a failure the tracker
- * forgets. */
-static void send_part(struct sharecmd *s)
-{
-    const struct manifest *m = s->manifest;
-    size_t offset = json_array_size(s->parts) * (size_t)MANIFEST_PART;
-    size_t size;
-    uint8_t *data;
-    char *text;
-
-    if (offset >= manifest_size(m)) {
-        session_write(s->core->session, "item.publish",
-                      json_pack("{s:s,s:s,s:O}", "group", s->group, "name",
-                                m->name, "parts", s->parts),
-                      on_published, s);
-        return;
-    }
-    tell_progress(s, TRANSFER_PUBLISHING, offset, manifest_size(m));
-    size = manifest_size(m) - offset;
-    size = size < MANIFEST_PART ? size : MANIFEST_PART;
-    data = mem_alloc(size);
-    manifest_copy(m, offset, size, data);
-    text = base64_encode(data, size);
-    session_write(s->core->session, "item.put_part",
-                  json_pack("{s:s,s:s}", "group", s->group, "data", text),
-                  on_part_stored, s);
-    free(text);
-    free(data);
+    tell_progress(arg, TRANSFER_PUBLISHING, done, total);
 }
 
 static void publish(struct sharecmd *s)
 {
-    json_t *params;
+    static const struct publication_ops ops = {.manifest = manifest_of,
+                                               .on_progress = on_sent,
+                                               .on_done = on_published};
+    struct err e = {0};
 
-    if (manifest_size(s->manifest) > MANIFEST_PART) {
-        json_decref(s->parts);
-        s->parts = json_array();
-        send_part(s);
-        return;
+    if (publication_sign(s->core, s->group, s->manifest, &s->listing, &e) ==
+        0) {
+        snprintf(s->publisher, sizeof s->publisher, "%s",
+                 profile_user(s->core->profile));
+        s->publication = publication_start(s->core, PUBLICATION_NEW, s->group,
+                                           &s->listing, &ops, s, &e);
     }
-    params =
-        json_pack("{s:s,s:s}", "group", s->group, "name", s->manifest->name);
-    add_manifest(params, s->manifest);
-    session_write(s->core->session, "item.publish", params, on_published, s);
+    if (s->publication == NULL) {
+        give_up(s, e.code, e.text);
+    }
 }
 
 static void on_progress(void *arg, uint64_t done, uint64_t total)
@@ -359,14 +321,15 @@ static void on_progress(void *arg, uint64_t done, uint64_t total)
     tell_progress(arg, TRANSFER_HASHING, done, total);
 }
 
-static void on_withdrawn(void *arg, int code, const char *text, json_t *result)
+static void on_withdrawn(void *arg, int code, const char *text)
 {
     struct sharecmd *s = arg;
     struct transfer *old =
         s->has_old ? transfer_find_hash(s->core, s->replaces) : NULL;
 
-    (void)result;
-    if (code != 0 && code != P2P_ENOENT) {
+    s->publication = NULL;
+    /* What somebody else shared first stays, beside the new one. */
+    if (code != 0 && code != P2P_ENOENT && code != P2P_EACCES) {
         give_up(s, code, text);
         return;
     }
@@ -378,11 +341,15 @@ static void on_withdrawn(void *arg, int code, const char *text, json_t *result)
 
 static void withdraw_old(struct sharecmd *s)
 {
+    static const struct publication_ops ops = {.on_done = on_withdrawn};
+    struct err e = {0};
+
     s->has_withdrawn = true;
-    session_write(s->core->session, "item.unpublish",
-                  json_pack("{s:s,s:s,s:s}", "group", s->group, "name",
-                            s->item_name, "hash", s->in_the_way),
-                  on_withdrawn, s);
+    s->publication = publication_start(s->core, PUBLICATION_WITHDRAW, s->group,
+                                       &s->in_the_way, &ops, s, &e);
+    if (s->publication == NULL) {
+        give_up(s, e.code, e.text);
+    }
 }
 
 /* The file that was served before as another item. */
@@ -390,14 +357,52 @@ static void replace(struct sharecmd *s)
 {
     struct transfer *old = transfer_find_hash(s->core, s->replaces);
 
-    if (memcmp(s->manifest->hash, s->replaces, MANIFEST_HASH) != 0) {
-        hex_encode(s->replaces, MANIFEST_HASH, s->in_the_way);
+    if (old != NULL &&
+        memcmp(s->manifest->hash, s->replaces, MANIFEST_HASH) != 0) {
+        s->in_the_way = *transfer_listing(old);
         withdraw_old(s);
     } else if (old == NULL || transfer_is_lost(old)) {
         publish(s);
     } else { /* touched, not changed */
         transfer_restamp(old);
         give_up(s, 0, NULL);
+    }
+}
+
+static bool has_same_files(const struct manifest *a, const struct manifest *b)
+{
+    bool is_same =
+        a->is_directory == b->is_directory && a->file_count == b->file_count;
+
+    for (size_t i = 0; is_same && i < a->file_count; i++) {
+        const struct manifest_file *x = &a->files[i], *y = &b->files[i];
+
+        is_same =
+            strcmp(x->path, y->path) == 0 && x->size == y->size &&
+            (x->size == 0 || memcmp(x->root, y->root, sizeof x->root) == 0);
+    }
+    return is_same;
+}
+
+/* A .torrent that was made for the group keeps its hash, so that the program
+ * which made it is in the same swarm. */
+static void follow_model(struct sharecmd *s)
+{
+    struct manifest *model = s->model;
+
+    if (!has_same_files(model, s->manifest)) {
+        give_up(s, P2P_EVERIFY,
+                _("the data is not what the .torrent describes"));
+        return;
+    }
+    if (manifest_is_for(model, s->manifest->root_pem)) {
+        s->model = s->manifest;
+        s->manifest = model;
+    }
+    if (inquiry_fits(&s->listing, s->manifest)) {
+        adopt(s);
+    } else {
+        publish(s);
     }
 }
 
@@ -415,8 +420,8 @@ static void on_hashed(void *arg, int code, const char *why, struct manifest *m,
     s->stamps = stamps;
     if (s->is_wanted != NULL && !s->is_wanted(s->arg)) {
         give_up(s, P2P_EVERIFY, _("the file is being written"));
-    } else if (s->core->session == NULL) {
-        give_up(s, P2P_ENOTRACKER, err_text(P2P_ENOTRACKER));
+    } else if (s->model != NULL) {
+        follow_model(s);
     } else if (s->has_old) {
         replace(s);
     } else {
@@ -519,7 +524,7 @@ uint64_t sharecmd_order(struct core *c, const struct sharecmd_order *order)
     struct group *g = group_find(c, order->group);
     struct sharecmd *s;
 
-    if (g == NULL || group_root_pem(g) == NULL) {
+    if (g == NULL) {
         return 0;
     }
     s = sharing_new(c, ++last, order->group);
@@ -568,6 +573,26 @@ void sharecmd_run(struct core *c, const struct command *command)
     group_need(c, s->group, on_group, s);
 }
 
+void sharecmd_import(struct core *c, const struct command *command,
+                     struct manifest *model, const struct listing *l,
+                     const char *publisher)
+{
+    struct sharecmd *s = sharing_new(c, command->request, command->group);
+
+    s->model = model;
+    s->piece_length = model->piece_length;
+    s->item_name = mem_strdup(model->name);
+    if (l != NULL) {
+        s->listing = *l;
+        snprintf(s->publisher, sizeof s->publisher, "%s", publisher);
+    }
+    if (split_path(s, command->path)) {
+        group_need(c, s->group, on_group, s);
+    } else {
+        give_up(s, P2P_EINVAL, _("the root directory cannot be shared"));
+    }
+}
+
 /* Hashing says itself when it has stopped. A publishing that is under way may
  * take effect; sharing the same again continues from there. */
 static void cancel(struct sharecmd *s)
@@ -576,6 +601,8 @@ static void cancel(struct sharecmd *s)
         share_cancel(s->share);
         return;
     }
+    publication_cancel(s->publication);
+    filelist_forget(s->core->files, s);
     group_forget_waiter(s->core, s);
     session_forget(s->core->session, s);
     give_up(s, P2P_ECANCELED, _("canceled"));

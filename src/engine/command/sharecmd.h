@@ -9,9 +9,18 @@
 
 struct core;
 struct command;
+struct listing;
+struct manifest;
 struct rows;
 
 void sharecmd_run(struct core *c, const struct command *command);
+
+/* The same for data that a .torrent describes; `model` is taken. With a listing
+ * that counts (else NULL) it is a copy of that item, and nothing is published.
+ */
+void sharecmd_import(struct core *c, const struct command *command,
+                     struct manifest *model, const struct listing *l,
+                     const char *publisher);
 
 /* The same for a file that is served: its answer is a call. */
 struct sharecmd_order {

@@ -196,6 +196,7 @@ static void post_transfers(struct core *c)
          t = map_next(c->transfers, &cursor, NULL, NULL)) {
         transfer_fill_row(t, rows_add(&rows));
     }
+    transfer_tell_apart(c, &rows);
     sharecmd_fill_rows(c, &rows);
     if (has_changed(&c->seen.transfers, sum_transfers(&rows))) {
         core_post_rows(c, NULL, NULL, &rows);
@@ -209,7 +210,7 @@ static void post_pieces(struct core *c, struct transfer *t)
     struct event *e = event_new(EVENT_PIECES);
 
     e->group = mem_strdup(transfer_group(t));
-    e->name = mem_strdup(transfer_name(t));
+    e->name = mem_strdup(c->watched_name);
     transfer_get_pieces(t, &e->pieces);
     if (has_changed(&c->seen.pieces, sum_pieces(&e->pieces))) {
         core_post(c, e);

@@ -33,6 +33,7 @@ struct filelist;
 struct group;
 struct trackers;
 struct undo;
+struct upkeep;
 struct map;
 struct membership;
 struct err;
@@ -63,6 +64,7 @@ struct core {
     struct gossip *gossip;
     struct mirrors *mirrors;
     struct undo *undo;
+    struct upkeep *upkeep;
     struct login *logins;      /* the one under way, then those that wait */
     struct trackers *trackers; /* what is known of each, and who waits */
     char *state_dir;
@@ -100,10 +102,12 @@ struct core {
     void (*on_group_lost)(struct core *c, const char *group);
     /* Logged out, or in as somebody else: forget groups, stop transfers. */
     void (*on_user_change)(struct core *c);
+    /* A download is complete whose signer went meanwhile. */
+    void (*on_unsigned)(struct core *c, const char *group);
     /* There was no session yet: open one to this tracker. */
     void (*on_first_tracker)(struct core *c, const struct contact *tracker);
     uint64_t reserve;            /* bytes of a disk that downloads leave free */
-    struct filelist *files;      /* of the watched group */
+    struct filelist *files;      /* of my groups */
     struct timer *files_timer;   /* shows them soon */
     uint64_t disk_free;          /* bytes where downloads go; 0 unknown */
     int64_t disk_ms;             /* when that was looked up */

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: MIT */
-/* filelist: the files of the group that the screen shows, kept equal to the
- * tracker's list by its notices. The whole list is asked for only once: later
- * questions name the revision that is here.
+/* filelist: the catalogs of my groups, kept equal to the tracker's lists. All
+ * that is shown, told or loaded comes from here.
+ *
+ * A whole list is asked for only once: notices bring what changes, and later
+ * questions name the revision that is here. Workers check the signatures.
  */
 #ifndef P2P_ENGINE_FILELIST_H
 #define P2P_ENGINE_FILELIST_H
@@ -9,30 +11,53 @@
 #include <jansson.h>
 #include <stdbool.h>
 
+struct catalog;
 struct core;
 struct filelist;
-struct row_file;
+struct listing;
 struct rows;
 
+enum {
+    FILELIST_BATCH = 128,       /* signatures in one job */
+    FILELIST_QUIET_MS = 1000,   /* without a new file: they are told as one */
+    FILELIST_BURST_MS = 120000, /* or after so long */
+};
+
 struct filelist *filelist_new(struct core *c);
+
+/* After the groups and the session. Who waits gets P2P_ECANCELED. */
 void filelist_free(struct filelist *f); /* NULL is allowed. */
 
-/* Ask the tracker what is new in the watched group, then show it. Its notices
- * are taken from the answer on. */
-void filelist_refresh(struct filelist *f);
+/* `k` is borrowed, and NULL unless the code is 0. */
+typedef void (*filelist_cb)(void *arg, int code, const char *text,
+                            const struct catalog *k);
 
-/* Show it again: something changed here. */
-void filelist_show(struct filelist *f);
+/* Bring history and catalog of a group up to date, and check the files of one
+ * name; of all with NULL; those that are on this computer with FILELIST_HELD.
+ * `cb` may run inside this call. */
+#define FILELIST_HELD ""
+void filelist_ask(struct filelist *f, const char *group, const char *name,
+                  filelist_cb cb, void *arg);
+void filelist_forget(struct filelist *f, const void *arg);
+
+/* As it is now, borrowed; NULL when we are not in this group. */
+const struct catalog *filelist_catalog(struct filelist *f, const char *group);
+
+/* This computer has published or withdrawn it. */
+void filelist_note(struct filelist *f, const char *group,
+                   const struct listing *l, bool is_withdrawn);
 
 /* A notice item.published, item.unpublished or item.counts. */
 void filelist_push(struct filelist *f, const char *method, json_t *params);
 
-/* The parts of these two, for tests: an answer to item.list, and the table. */
-void filelist_take(struct filelist *f, json_t *result);
-void filelist_fill(const struct filelist *f, struct rows *rows);
+/* The table of the files that count. Notices tell of the others: `always`, or
+ * when there are more than last time. */
+void filelist_fill(struct filelist *f, const char *group, bool always,
+                   struct rows *rows);
 
-/* Fill a row from an item as the tracker lists it, and from what is here. */
-void filelist_read_row(json_t *item, struct row_file *row);
-void filelist_add_state(struct core *c, struct row_file *row);
+/* Show the watched group: after asking what is new, or because something
+ * changed here. */
+void filelist_refresh(struct filelist *f);
+void filelist_show(struct filelist *f);
 
 #endif /* P2P_ENGINE_FILELIST_H */

@@ -103,7 +103,6 @@ void transfer_drop(void *transfer)
     bitfield_free(t->known);
     free(t->reason);
     free(t->unreadable);
-    free(t->publisher);
     free(t);
 }
 
@@ -230,12 +229,17 @@ static void take_stamps(struct transfer *t, enum filejob_stamps which)
 static void on_complete(void *arg)
 {
     struct transfer *t = arg;
+    const struct group *g = group_find(t->core, t->record->group);
 
     t->record->complete = true;
     core_notice(t->core, NOTICE_DONE, t->record->group, t->record->name,
                 _("%s is verified: %s/%s"), t->record->name,
                 t->record->directory, t->record->file_name);
     take_stamps(t, FILEJOB_STAMPS_HASHED);
+    if (g != NULL &&
+        listing_state(&t->record->listing, group_roster(g)) != LISTING_COUNTS) {
+        t->core->on_unsigned(t->core, t->record->group);
+    }
 }
 
 static void on_parked(void *arg, int code, const char *why)
@@ -405,12 +409,16 @@ static void on_group_ready(void *arg, int code, const char *text,
 {
     struct transfer *t = arg;
 
-    (void)g;
     t->jobs--;
     t->waits_for_group = false;
     if (t->core->is_stopping || transfer_is_checking(t) ||
         transfer_is_in(t, STAGE_FAILED)) {
         return; /* after a check it runs again */
+    }
+    if (code == 0 &&
+        strcmp(t->record->listing.group, group_roster(g)->group) != 0) {
+        code = P2P_EACCES;
+        text = _("it belongs to an earlier group of this name; 'forget' it");
     }
     if (code != 0) {
         if (!transfer_is_in(t, STAGE_SHARING)) {
@@ -740,6 +748,30 @@ void transfer_set_origin(struct transfer *t, bool is_origin)
     }
 }
 
+void transfer_set_listing(struct transfer *t, const struct listing *l,
+                          const char *publisher)
+{
+    struct item_record *r = t->record;
+
+    /* Another group may copy the root, and so have an item of the same hash. */
+    if (t->content != NULL && !transfer_is_going(t) &&
+        strcmp(r->listing.group, l->group) == 0 &&
+        (r->is_withdrawn || !listing_equal(&r->listing, l))) {
+        r->listing = *l;
+        r->is_withdrawn = false;
+        snprintf(r->publisher, sizeof r->publisher, "%s", publisher);
+        remember(t);
+    }
+}
+
+void transfer_set_withdrawn(struct transfer *t)
+{
+    if (t->content != NULL && !transfer_is_going(t)) {
+        t->record->is_withdrawn = true;
+        remember(t);
+    }
+}
+
 void transfer_restamp(struct transfer *t)
 {
     if (t->content == NULL || transfer_is_checking(t) || transfer_is_going(t)) {
@@ -829,7 +861,8 @@ void transfer_unpublished(struct core *c, const uint8_t hash[32],
         return;
     }
     core_notice(c, NOTICE_INFO, t->record->group, t->record->name,
-                _("%s was withdrawn from %s by %s; your copy stays on disk"),
+                _("%s was withdrawn from %s by %s, says the tracker; your copy "
+                  "stays on disk"),
                 t->record->name, t->record->group, by);
     transfer_remove(t, false, 0);
 }

@@ -23,6 +23,7 @@ struct core;
 struct endpoint;
 struct transfer;
 struct item_record;
+struct listing;
 struct membership;
 struct conn;
 struct server_item_stats;
@@ -38,6 +39,12 @@ void transfer_adopt(struct core *c, struct item_record *r,
 /* Mark it as served from a directory: others take it from here last. What
  * changes on the disk is then the directory's business, not the user's. */
 void transfer_set_origin(struct transfer *t, bool is_origin);
+
+/* Keep a signature that counts, or that the item is out of its group. Not while
+ * a worker has the record: upkeep comes again. */
+void transfer_set_listing(struct transfer *t, const struct listing *l,
+                          const char *publisher);
+void transfer_set_withdrawn(struct transfer *t);
 
 /* Its files were touched and hashed anew: the content is the same. */
 void transfer_restamp(struct transfer *t);

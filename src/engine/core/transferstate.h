@@ -97,7 +97,6 @@ struct transfer {
     /* transferwait.c */
     STAILQ_HEAD(, waiting) waiters; /* commands answered when complete */
     STAILQ_HEAD(, postponed) postponed;
-    char *publisher;   /* NULL: not known */
     bool is_explained; /* who waits knows why nothing comes */
 
     enum transfer_data data;

@@ -15,6 +15,7 @@
 #include "engine/server/server.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
+#include "util/hex.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -152,20 +153,60 @@ struct transfer *transfer_find_hash(struct core *c, const uint8_t hash[32])
     return map_get(c->transfers, hash, MANIFEST_HASH);
 }
 
+struct transfer *transfer_find_listed(struct core *c, const struct listing *l)
+{
+    uint8_t hash[MANIFEST_HASH];
+
+    return hex_decode(l->hash, hash, sizeof hash) == 0
+               ? transfer_find_hash(c, hash)
+               : NULL;
+}
+
+static bool is_called(const struct item_record *r, const char *group,
+                      const char *name)
+{
+    return (strcmp(r->name, name) == 0 ||
+            listing_is_called(&r->listing, r->publisher, name)) &&
+           (group == NULL || strcmp(r->group, group) == 0);
+}
+
 struct transfer *transfer_find(struct core *c, const char *group,
                                const char *name)
 {
-    struct transfer *t;
+    struct transfer *t, *found = NULL;
     size_t cursor = 0;
 
-    for (t = map_next(c->transfers, &cursor, NULL, NULL); t != NULL;
-         t = map_next(c->transfers, &cursor, NULL, NULL)) {
-        if (strcmp(t->record->name, name) == 0 &&
-            (group == NULL || strcmp(t->record->group, group) == 0)) {
-            return t;
+    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
+        if (is_called(t->record, group, name) &&
+            (found == NULL ||
+             t->record->listing.serial > found->record->listing.serial)) {
+            found = t;
         }
     }
-    return NULL;
+    return found;
+}
+
+/* How `r` is told from another file of its name; free(). */
+static char *label_beside(const struct item_record *r,
+                          const struct item_record *other)
+{
+    return strcmp(r->publisher, other->publisher) != 0
+               ? mem_printf("%s/%s", r->publisher, r->name)
+               : mem_printf("%.*s/%s", LISTING_HASH_SHORT, r->listing.hash,
+                            r->name);
+}
+
+static int refuse_namesakes(const struct item_record *a,
+                            const struct item_record *b, struct err *e)
+{
+    char *one = label_beside(a, b), *other = label_beside(b, a);
+
+    err_set(e, P2P_EINVAL,
+            _("several files have this name; say which, as in %s or %s"), one,
+            other);
+    free(one);
+    free(other);
+    return P2P_EINVAL;
 }
 
 int transfer_find_named(struct core *c, const char *group, const char *name,
@@ -180,14 +221,34 @@ int transfer_find_named(struct core *c, const char *group, const char *name,
     }
     for (t = map_next(c->transfers, &cursor, NULL, NULL); t != NULL;
          t = map_next(c->transfers, &cursor, NULL, NULL)) {
-        if (group == NULL && strcmp(t->record->name, name) == 0 &&
-            strcmp(t->record->group, (*out)->record->group) != 0) {
+        if (!is_called(t->record, group, name)) {
+            continue;
+        }
+        if (strcmp(t->record->group, (*out)->record->group) != 0) {
             return err_set(e, P2P_EINVAL,
                            _("%s is in %s and in %s; say which group you mean"),
                            name, (*out)->record->group, t->record->group);
         }
+        if (strcmp(t->record->listing.by, (*out)->record->listing.by) != 0) {
+            return refuse_namesakes((*out)->record, t->record, e);
+        }
     }
     return 0;
+}
+
+const struct listing *transfer_listing(const struct transfer *t)
+{
+    return &t->record->listing;
+}
+
+const char *transfer_publisher(const struct transfer *t)
+{
+    return t->record->publisher;
+}
+
+bool transfer_is_withdrawn(const struct transfer *t)
+{
+    return t->record->is_withdrawn;
 }
 
 bool transfer_is_lost(const struct transfer *t)
@@ -432,6 +493,45 @@ void transfer_fill_row(const struct transfer *t, struct row_transfer *row)
     row->bad_blocks = loaded.bad_blocks;
     row->is_origin = t->is_origin;
     row->is_original = t->record->is_original;
+}
+
+static const struct item_record *record_of(struct core *c,
+                                           const struct row_transfer *row)
+{
+    uint8_t hash[MANIFEST_HASH];
+
+    (void)hex_decode(row->hash, hash, sizeof hash);
+    return transfer_find_hash(c, hash)->record;
+}
+
+static void label_pair(struct core *c, struct row_transfer *one,
+                       struct row_transfer *other)
+{
+    const struct item_record *a = record_of(c, one), *b = record_of(c, other);
+
+    if (strcmp(a->listing.by, b->listing.by) != 0) {
+        free(one->name);
+        free(other->name);
+        one->name = label_beside(a, b);
+        other->name = label_beside(b, a);
+    }
+}
+
+void transfer_tell_apart(struct core *c, struct rows *rows)
+{
+    struct map *names = map_new();
+
+    for (size_t i = 0; i < rows->count; i++) {
+        struct row_transfer *row = &rows->transfers[i];
+        char *key = mem_printf("%s/%s", row->group, row->name);
+        struct row_transfer *other = map_put_text(names, key, row);
+
+        if (other != NULL) {
+            label_pair(c, row, other);
+        }
+        free(key);
+    }
+    map_free(names, NULL);
 }
 
 void transfer_fill_file(const struct transfer *t, struct row_file *row)

@@ -12,6 +12,7 @@
 struct core;
 struct err;
 struct transfer;
+struct listing;
 struct manifest;
 struct server_item_stats;
 struct event_pieces;
@@ -30,13 +31,15 @@ enum transfer_pace transfer_tick_all(struct core *c,
                                      const struct server_item_stats *served,
                                      size_t count);
 
-/* Find by hash, or by group and name (as published). NULL when not here. */
+/* Find by hash, or by group and name (listing_is_called()), of several the
+ * newest. NULL when not here. */
 struct transfer *transfer_find_hash(struct core *c, const uint8_t hash[32]);
+struct transfer *transfer_find_listed(struct core *c, const struct listing *l);
 struct transfer *transfer_find(struct core *c, const char *group,
                                const char *name);
 
 /* The same for what a user named: P2P_ENOENT when it is not here, P2P_EINVAL
- * when no group is given and it is here in several. */
+ * when it is here in several groups, or from several people. */
 int transfer_find_named(struct core *c, const char *group, const char *name,
                         struct transfer **out, struct err *e);
 
@@ -48,6 +51,9 @@ struct core *transfer_core(const struct transfer *t);
 const uint8_t *transfer_hash(const struct transfer *t);
 const char *transfer_group(const struct transfer *t);
 const char *transfer_name(const struct transfer *t);
+const struct listing *transfer_listing(const struct transfer *t);
+const char *transfer_publisher(const struct transfer *t);
+bool transfer_is_withdrawn(const struct transfer *t);
 const char *transfer_directory(const struct transfer *t); /* of its data */
 const char *transfer_file_name(const struct transfer *t); /* in there */
 bool transfer_is_going(const struct transfer *t);         /* is being removed */
@@ -74,6 +80,8 @@ char *transfer_parked_text(int code, const char *why);
  */
 char *transfer_stopped_text(const struct transfer *t);
 void transfer_fill_row(const struct transfer *t, struct row_transfer *row);
+/* Give such rows of one name, but from several people, names that differ. */
+void transfer_tell_apart(struct core *c, struct rows *rows);
 void transfer_fill_file(const struct transfer *t, struct row_file *row);
 void transfer_get_peers(const struct transfer *t, struct rows *out);
 void transfer_get_takers(const struct transfer *t, struct rows *out);

@@ -265,12 +265,6 @@ void transfer_refuse_postponed(struct transfer *t, int code, const char *why)
 
 /* ---- Patience ----------------------------------------------------------- */
 
-void transfer_set_publisher(struct transfer *t, const char *publisher)
-{
-    free(t->publisher);
-    t->publisher = mem_strdup(publisher);
-}
-
 struct asking {
     struct core *core;
     uint8_t hash[MANIFEST_HASH];
@@ -299,10 +293,10 @@ static void tell(struct transfer *t, const char *why, int64_t seen)
     const struct item_record *r = t->record;
     char ago[UNITS_TEXT];
 
-    if (seen > 0 && t->publisher != NULL) {
+    if (seen > 0) {
         core_notice(t->core, NOTICE_WARNING, r->group, r->name,
                     _("%s waits: %s; %s shared it, and was here %s ago"),
-                    r->name, why, t->publisher,
+                    r->name, why, t->record->publisher,
                     units_duration(clock_wall() - seen, ago));
     } else {
         core_notice(t->core, NOTICE_WARNING, r->group, r->name,
@@ -333,9 +327,7 @@ static void on_members(void *arg, int code, const char *text, json_t *result)
 
     (void)text;
     if (why != NULL) {
-        tell(t, why,
-             code == 0 && t->publisher != NULL ? last_seen(result, t->publisher)
-                                               : 0);
+        tell(t, why, code == 0 ? last_seen(result, t->record->publisher) : 0);
     }
     free(why);
     free(a);
@@ -347,7 +339,7 @@ static void explain(struct transfer *t, const char *why)
     struct asking *a;
 
     t->is_explained = true;
-    if (t->publisher == NULL || c->session == NULL ||
+    if (t->record->publisher[0] == '\0' || c->session == NULL ||
         !session_is_logged_in(c->session)) {
         tell(t, why, 0);
         return;

@@ -30,9 +30,6 @@ void transfer_postpone(struct transfer *t, uint64_t request,
 void transfer_do_postponed(struct transfer *t);
 void transfer_refuse_postponed(struct transfer *t, int code, const char *why);
 
-/* Who shared it: named when nobody who has it is there. */
-void transfer_set_publisher(struct transfer *t, const char *publisher);
-
 /* For core->patience: say why those stand still that somebody waits for. */
 void transfer_lose_patience(struct core *c);
 

@@ -13,14 +13,15 @@
 #include <unistd.h>
 
 #include "engine/core/core.h"
+#include "engine/core/publication.h"
 #include "engine/mirror/dirscan.h"
+#include "engine/mirror/mirrornews.h"
 #include "engine/store/disk.h"
 #include "engine/store/storage_stamp.h"
 #include "engine/core/group.h"
 #include "engine/tracker/profile.h"
 #include "engine/mirror/dirwatch.h"
 #include "engine/mirror/mirrorplan.h"
-#include "engine/tracker/session.h"
 #include "engine/core/transfer.h"
 #include "engine/core/transferview.h"
 #include "engine/command/sharecmd.h"
@@ -28,7 +29,6 @@
 #include "net/loop.h"
 #include "net/readable.h"
 #include "util/err.h"
-#include "util/hex.h"
 #include "util/intl.h"
 #include "util/log.h"
 #include "util/map.h"
@@ -63,6 +63,7 @@ struct work {
     uint8_t hash[MANIFEST_HASH]; /* of the item before */
     bool has_old;
     uint64_t order; /* of sharecmd */
+    struct publication *withdrawal;
 };
 
 /* A file that is not shared as long as it is as it was. */
@@ -109,6 +110,7 @@ struct mirror {
     bool is_settled; /* once everything found was shared */
     bool told_limits;
     unsigned notices;
+    struct mirrornews shared, withdrawn;
     unsigned files, refusals; /* of the last scan */
     uint64_t bytes;
     struct err problem; /* what keeps it from being settled */
@@ -358,14 +360,6 @@ static struct mirror *work_ended(struct work *w)
     return s;
 }
 
-static void tell_shared(struct mirror *s, const struct work *w)
-{
-    if (s->is_settled) {
-        core_notice(s->core, NOTICE_DONE, s->group, NULL,
-                    _("%s is shared with %s"), w->path, s->group);
-    }
-}
-
 static void on_shared(void *arg, int code, const char *text)
 {
     struct work *w = arg;
@@ -375,7 +369,9 @@ static void on_shared(void *arg, int code, const char *text)
         return;
     }
     if (code == 0) {
-        tell_shared(s, w);
+        if (s->is_settled) {
+            mirrornews_add(&s->shared, w->path);
+        }
     } else if (code == P2P_EVERIFY || code == P2P_ENOENT) {
         scan_soon(s, MIRROR_RETRY_MS); /* it changed while it was hashed */
     } else if (is_passing(code)) {
@@ -388,13 +384,12 @@ static void on_shared(void *arg, int code, const char *text)
     pump(s);
 }
 
-static void on_dropped(void *arg, int code, const char *text, json_t *result)
+static void on_dropped(void *arg, int code, const char *text)
 {
     struct work *w = arg;
     struct mirror *s = work_ended(w);
     struct transfer *t;
 
-    (void)result;
     if (s == NULL) {
         return;
     }
@@ -404,8 +399,7 @@ static void on_dropped(void *arg, int code, const char *text, json_t *result)
         note_problem(s, code, text);
     } else if (t != NULL) {
         transfer_remove(t, false, 0);
-        core_notice(s->core, NOTICE_INFO, s->group, NULL,
-                    _("%s is gone and withdrawn from %s"), w->path, s->group);
+        mirrornews_add(&s->withdrawn, w->path);
     }
     work_free(w);
     pump(s);
@@ -444,16 +438,15 @@ static bool start_sharing(struct mirror *s, struct work *w)
 
 static bool start_dropping(struct mirror *s, struct work *w)
 {
-    char *name = mirrorplan_item_name(w->path);
-    char hash[2 * MANIFEST_HASH + 1];
+    static const struct publication_ops ops = {.on_done = on_dropped};
+    const struct transfer *t = transfer_find_hash(s->core, w->hash);
 
-    hex_encode(w->hash, MANIFEST_HASH, hash);
-    session_write(s->core->session, "item.unpublish",
-                  json_pack("{s:s,s:s,s:s}", "group", s->group, "name", name,
-                            "hash", hash),
-                  on_dropped, w);
-    free(name);
-    return true;
+    if (t != NULL) {
+        w->withdrawal =
+            publication_start(s->core, PUBLICATION_WITHDRAW, s->group,
+                              transfer_listing(t), &ops, w, NULL);
+    }
+    return w->withdrawal != NULL;
 }
 
 static size_t count_work(const struct mirror *s)
@@ -468,6 +461,7 @@ static void settle(struct mirror *s)
         s->state.now != MIRROR_ON) {
         return;
     }
+    mirrornews_tell(s->core, s->group, &s->shared, &s->withdrawn);
     if (s->problem.code != 0) {
         answer(s, s->problem.code, s->problem.text);
         return;
@@ -492,14 +486,13 @@ static void pump(struct mirror *s)
 
         STAILQ_REMOVE_HEAD(&s->queue, link);
         (void)map_put_text(s->working, w->path, w);
-        if (s->core->session != NULL) {
+        if (publication_check(s->core, s->group, &s->problem) == 0) {
             has_begun = w->act == MIRRORPLAN_DROP ? start_dropping(s, w)
                                                   : start_sharing(s, w);
         }
         if (!has_begun) {
             (void)map_remove_text(s->working, w->path);
             work_free(w);
-            note_problem(s, P2P_ENOTRACKER, NULL);
         }
     }
     if (STAILQ_EMPTY(&s->queue) && count_work(s) == 0 && s->again) {
@@ -778,7 +771,7 @@ static void give_up_work(struct mirror *s)
         if (w->order != 0) {
             (void)sharecmd_cancel(s->core, w->order); /* frees it, or later */
         } else {
-            session_forget(s->core->session, w);
+            publication_cancel(w->withdrawal);
             work_free(w);
         }
     }

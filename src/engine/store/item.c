@@ -11,6 +11,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -20,6 +21,7 @@
 #include "crypto/sha256.h"
 #include "engine/store/hasher.h"
 #include "engine/store/storage.h"
+#include "trust/lines.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
 #include "util/conf.h"
@@ -133,6 +135,23 @@ static int put_text(struct buf *out, const char *key, const char *value)
     return rv == 0 ? buf_append_text(out, "\"\n") : rv;
 }
 
+static int format_listing(const struct item_record *r, struct buf *out)
+{
+    const struct listing *l = &r->listing;
+    int rv = put_text(out, "group_id", l->group);
+
+    rv = rv == 0 ? put_text(out, "by", l->by) : rv;
+    rv = rv == 0 ? put_text(out, "signer", l->signer) : rv;
+    rv = rv == 0 ? put_text(out, "signature", l->signature) : rv;
+    rv = rv == 0 ? put_text(out, "publisher", r->publisher) : rv;
+    return rv == 0 ? buf_printf(out,
+                                "serial = %" PRIu64 "\nentries = %" PRIu32
+                                "\nwithdrawn = %s\n",
+                                l->serial, l->entries,
+                                r->is_withdrawn ? "yes" : "no")
+                   : rv;
+}
+
 static int format_record(const struct item_record *r, struct buf *out)
 {
     int rv = buf_append_text(out, "# one item of p2ptui; written by it\n");
@@ -148,7 +167,7 @@ static int format_record(const struct item_record *r, struct buf *out)
     rv = rv == 0
              ? buf_printf(out, "original = %s\n", r->is_original ? "yes" : "no")
              : rv;
-    return rv;
+    return rv == 0 ? format_listing(r, out) : rv;
 }
 
 static void put64(uint8_t *out, uint64_t value)
@@ -199,11 +218,28 @@ static uint8_t *format_stamps(const struct item_record *r, size_t *size)
     return data;
 }
 
-static int write_part(const char *directory, const char *name, const void *data,
-                      size_t size, struct err *e)
+typedef int (*file_writer)(const char *path, const void *data, size_t size,
+                           mode_t mode);
+
+/* A new file that the system puts on the disk when it likes. */
+static int write_unsynced(const char *path, const void *data, size_t size,
+                          mode_t mode)
+{
+    int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
+    int rv;
+
+    if (fd < 0) {
+        return err_from_errno(errno);
+    }
+    rv = fd_write_all(fd, data, size);
+    return close(fd) < 0 && rv == 0 ? err_from_errno(errno) : rv;
+}
+
+static int write_part(file_writer put, const char *directory, const char *name,
+                      const void *data, size_t size, struct err *e)
 {
     char *path = mem_printf("%s/%s", directory, name);
-    int rv = fd_replace_file(path, data, size, 0600);
+    int rv = put(path, data, size, 0600);
 
     if (rv < 0) {
         (void)err_set(e, rv, "cannot write %s: %s", path, err_text(rv));
@@ -213,8 +249,8 @@ static int write_part(const char *directory, const char *name, const void *data,
 }
 
 /* Stamps first: a record that says "complete" has them. */
-static int write_record(const char *directory, const struct item_record *r,
-                        struct err *e)
+static int write_record(file_writer put, const char *directory,
+                        const struct item_record *r, struct err *e)
 {
     struct buf text;
     int rv = 0;
@@ -224,7 +260,7 @@ static int write_record(const char *directory, const struct item_record *r,
         size_t size;
         uint8_t *stamps = format_stamps(r, &size);
 
-        rv = write_part(directory, "stamps", stamps, size, e);
+        rv = write_part(put, directory, "stamps", stamps, size, e);
         free(stamps);
     }
     if (rv == 0) {
@@ -234,8 +270,8 @@ static int write_record(const char *directory, const struct item_record *r,
         }
     }
     if (rv == 0) {
-        rv = write_part(directory, "item", buf_head(&text), buf_length(&text),
-                        e);
+        rv = write_part(put, directory, "item", buf_head(&text),
+                        buf_length(&text), e);
     }
     buf_close(&text);
     return rv;
@@ -245,31 +281,36 @@ static int write_all(const char *directory, const struct item_record *r,
                      struct err *e)
 {
     const struct manifest *m = r->manifest;
-    int rv = write_part(directory, "info", m->info, m->info_size, e);
+    file_writer put = r->is_served ? write_unsynced : fd_replace_file;
+    int rv = write_part(put, directory, "info", m->info, m->info_size, e);
 
     if (rv == 0 && m->layers != NULL) {
-        rv = write_part(directory, "layers", m->layers, m->layers_size, e);
+        rv = write_part(put, directory, "layers", m->layers, m->layers_size, e);
     }
-    return rv == 0 ? write_record(directory, r, e) : rv;
+    return rv == 0 ? write_record(put, directory, r, e) : rv;
 }
 
-/* Give the finished directory its name. What is there already stays, unless it
- * is no item at all. */
-static int put_in_place(const char *from, const char *to, struct err *e)
-{
-    char *record = mem_printf("%s/item", to);
-    int rv = 0;
+static int load_item(const char *items, const char *prefix, const char *hex,
+                     struct item_record **out, struct err *e);
 
-    if (access(record, F_OK) == 0) {
-        rv = err_set(e, P2P_EEXIST, "this item is there already");
-    } else {
-        remove_directory(to);
-        if (rename(from, to) < 0) {
-            rv = err_set_errno(e, errno, "cannot make %s", to);
+/* Give the finished directory its name. What is there already stays, unless it
+ * is no whole item. */
+static int put_in_place(const char *items, const char *from, const char *to,
+                        struct err *e)
+{
+    struct item_record *there = NULL;
+    struct err why = {0};
+
+    if (access(to, F_OK) == 0) {
+        if (load_item(items, "", strrchr(to, '/') + 1, &there, &why) == 0) {
+            item_record_free(there);
+            return err_set(e, P2P_EEXIST, "this item is there already");
         }
+        remove_directory(to);
     }
-    free(record);
-    return rv;
+    return rename(from, to) == 0
+               ? 0
+               : err_set_errno(e, errno, "cannot make %s", to);
 }
 
 int item_save(const char *state_dir, const struct item_record *r, struct err *e)
@@ -289,13 +330,13 @@ int item_save(const char *state_dir, const struct item_record *r, struct err *e)
     }
     rv = write_all(from, r, e);
     if (rv == 0) {
-        rv = put_in_place(from, to, e);
+        rv = put_in_place(items, from, to, e);
     }
     if (rv < 0) {
         remove_directory(from);
         goto out;
     }
-    rv = fd_sync_dir(items);
+    rv = r->is_served ? 0 : fd_sync_dir(items);
     if (rv < 0) {
         (void)err_set(e, rv, "cannot sync %s: %s", items, err_text(rv));
     }
@@ -311,7 +352,7 @@ int item_update(const char *state_dir, const struct item_record *r,
                 struct err *e)
 {
     char *directory = item_directory(state_dir, "", r->manifest->hash);
-    int rv = write_record(directory, r, e);
+    int rv = write_record(fd_replace_file, directory, r, e);
 
     free(directory);
     return rv;
@@ -413,6 +454,37 @@ static bool is_yes(const struct conf *c, const char *key)
     return value != NULL && strcmp(value, "yes") == 0;
 }
 
+static void copy_text(const struct conf *c, const char *key, char *out,
+                      size_t size)
+{
+    const char *value = conf_get(c, key);
+
+    snprintf(out, size, "%s", value != NULL ? value : "");
+}
+
+static uint64_t get_number(const struct conf *c, const char *key, uint64_t max)
+{
+    const char *value = conf_get(c, key);
+    uint64_t number;
+
+    return value != NULL && lines_number(value, max, &number) ? number : 0;
+}
+
+/* The manifest has the rest. Without a listing it belongs to no group. */
+static void read_listing(const struct conf *c, struct item_record *r)
+{
+    struct listing *l = &r->listing;
+
+    copy_text(c, "group_id", l->group, sizeof l->group);
+    copy_text(c, "by", l->by, sizeof l->by);
+    copy_text(c, "signer", l->signer, sizeof l->signer);
+    copy_text(c, "signature", l->signature, sizeof l->signature);
+    copy_text(c, "publisher", r->publisher, sizeof r->publisher);
+    l->serial = get_number(c, "serial", INT64_MAX);
+    l->entries = (uint32_t)get_number(c, "entries", UINT32_MAX);
+    r->is_withdrawn = is_yes(c, "withdrawn");
+}
+
 static int check_record(const struct item_record *r, const char *path,
                         struct err *e)
 {
@@ -444,6 +516,7 @@ static int read_record(const char *directory, struct item_record *r,
     rv = rv == 0 ? check_record(r, path, e) : rv;
     r->complete = is_yes(c, "complete");
     r->is_original = is_yes(c, "original");
+    read_listing(c, r);
 
 out:
     conf_free(c);
@@ -519,6 +592,10 @@ static int load_item(const char *items, const char *prefix, const char *hex,
         }
     }
     if (rv == 0) {
+        snprintf(r->listing.name, sizeof r->listing.name, "%s",
+                 r->manifest->name);
+        memcpy(r->listing.hash, found, sizeof found);
+        r->listing.size = r->manifest->size;
         if (r->complete) {
             read_stamps(directory, r);
         }

@@ -2,7 +2,8 @@
 /* item: one item this computer shares or loads, as it is remembered on disk.
  *
  * In the profile's state directory, items/HASH/ holds:
- *   item      key = value: group, name, directory, file name, what is wanted
+ *   item      key = value: group, name, directory, file name, what is wanted,
+ *             and who signed it
  *   info, layers     the manifest, exact bytes
  *   leaves    32 bytes for each 16 KiB block, at their places; served to peers
  *   journal   verified pieces (downloads)
@@ -18,6 +19,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "trust/listing.h"
+
 struct manifest;
 struct storage;
 struct storage_stamp;
@@ -27,9 +30,13 @@ struct err;
 enum item_wish { ITEM_RUN, ITEM_PAUSED, ITEM_STOPPED };
 
 struct item_record {
-    char *group, *name; /* as published */
-    char *directory;    /* absolute, where the data lies */
-    char *file_name;    /* name there (differs from `name` on request) */
+    char *group, *name;     /* as published */
+    char *directory;        /* absolute, where the data lies */
+    char *file_name;        /* name there (differs from `name` on request) */
+    struct listing listing; /* as it counted when it came */
+    char publisher[CARD_NAME_SIZE]; /* who signed that */
+    bool is_withdrawn;              /* from its group, while we were away */
+    bool is_served; /* of a directory, which gives it again; not kept */
     enum item_wish wish;
     bool complete;                /* all verified, under its final name */
     bool is_original;             /* shared from where it lies, not loaded */
@@ -39,7 +46,8 @@ struct item_record {
 };
 
 /* Write everything of a new item (manifest, record) so that after a crash it
- * is there as a whole or not at all. Worker. */
+ * is there as a whole or not at all. One that is served does not wait for the
+ * disk: what a power cut leaves of it is replaced. Worker. */
 int item_save(const char *state_dir, const struct item_record *r,
               struct err *e);
 

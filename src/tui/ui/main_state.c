@@ -93,6 +93,19 @@ static struct map *find_transfers(const struct rows *r, const char *group)
     return known;
 }
 
+/* "bob/notes" of the group is just "notes" while no other one is here. */
+static const struct row_transfer *take_transfer(struct map *known,
+                                                const struct row_file *f)
+{
+    const char *slash = strrchr(f->name, '/');
+    const struct row_transfer *t =
+        slash != NULL ? map_get_text(known, slash + 1) : NULL;
+    bool is_it = t != NULL && t->hash != NULL && f->hash != NULL &&
+                 strcmp(t->hash, f->hash) == 0;
+
+    return map_remove_text(known, is_it ? t->name : f->name);
+}
+
 /* The files of the group, then transfers the tracker does not list now (it may
  * be away). Files come as they were sorted last: sorting thousands anew for
  * each figure that moved would take long. */
@@ -120,8 +133,7 @@ static void build_items(const struct ui *ui, struct main_view *v)
 
         if (f->name != NULL) {
             add_item(v, n, f,
-                     map_count(known) == 0 ? NULL
-                                           : map_remove_text(known, f->name));
+                     map_count(known) == 0 ? NULL : take_transfer(known, f));
         }
     }
     v->place_count = v->item_count == files->count ? files->count : 0;

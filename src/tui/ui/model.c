@@ -189,10 +189,15 @@ const struct row_transfer *model_transfer(const struct model *m,
                                           const char *group, const char *name)
 {
     const struct rows *r = model_rows(m, ROWS_TRANSFERS);
+    /* "bob/notes" of the group is just "notes" while no other one is here. */
+    const struct row_file *f = name != NULL && strchr(name, '/') != NULL
+                                   ? model_file(m, group, name)
+                                   : NULL;
     size_t i;
 
     for (i = 0; name != NULL && i < r->count; i++) {
-        if (is_same(name, r->transfers[i].name) &&
+        if ((f != NULL ? is_same(f->hash, r->transfers[i].hash)
+                       : is_same(name, r->transfers[i].name)) &&
             is_same(group, r->transfers[i].group)) {
             return &r->transfers[i];
         }

@@ -61,6 +61,7 @@ const struct wording_look *wording_look(enum transfer_state state)
         [TRANSFER_SHARING] = {N_("sharing"), GLYPH_UP, '\0', ROLE_HAVE},
         [TRANSFER_STOPPED] = {N_("stopped"), 0, '\0', ROLE_TEXT},
         [TRANSFER_FAILED] = {N_("failed"), 0, '!', ROLE_ERROR},
+        [TRANSFER_OLDER] = {N_("older"), 0, '\0', ROLE_WARNING},
         [TRANSFER_PUBLISHING] = {N_("publishing"), 0, '?', ROLE_PART},
     };
 

@@ -40,8 +40,8 @@ int transfers_rank(const struct row_transfer *t)
         [TRANSFER_PUBLISHING] = CHECKED, [TRANSFER_CHECKING] = CHECKED,
         [TRANSFER_LOADING] = LOADING,    [TRANSFER_PAUSED] = PAUSED,
         [TRANSFER_QUEUED] = WAITING,     [TRANSFER_WAITING] = WAITING,
-        [TRANSFER_NONE] = DONE,          [TRANSFER_SHARING] = DONE,
-        [TRANSFER_STOPPED] = DONE,
+        [TRANSFER_NONE] = DONE,          [TRANSFER_OLDER] = DONE,
+        [TRANSFER_SHARING] = DONE,       [TRANSFER_STOPPED] = DONE,
     };
 
     return t->state == TRANSFER_STOPPED && t->have < t->size ? PAUSED

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: MIT */
+/* serials: the newest version that was seen of each person's file in a group.
+ *
+ * Old signatures stay good, so a tracker could offer last year's file as the
+ * present one. Lines are appended to a file; losing the last ones in a power
+ * cut only means to have seen less.
+ */
+#ifndef P2P_ENGINE_SERIALS_H
+#define P2P_ENGINE_SERIALS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct disk_port;
+struct listing;
+struct serials;
+
+enum { SERIALS_MAX = 100000 /* names of a group that are remembered */ };
+
+/* Read what `directory` keeps. Never NULL. */
+struct serials *serials_open(const char *directory);
+void serials_free(struct serials *s); /* NULL is allowed. */
+
+/* For the `by` and `name` of a listing; 0 when none was seen. */
+uint64_t serials_newest(const struct serials *s, const struct listing *l);
+
+/* Was this very version withdrawn from this computer? */
+bool serials_is_withdrawn(const struct serials *s, const struct listing *l);
+bool serials_has_withdrawn(const struct serials *s); /* any */
+
+/* What is older than the newest changes nothing. */
+void serials_note(struct serials *s, const struct listing *l,
+                  bool is_withdrawn);
+
+/* Let a worker write what was noted. */
+void serials_save(struct serials *s, struct disk_port *port);
+
+#endif /* P2P_ENGINE_SERIALS_H */
