@@ -85,7 +85,8 @@ void invitation_write(const struct invitation *i, char out[INVITATION_MAX])
 /* Mail breaks lines, and begins each with the sign of a quotation. */
 static bool is_filling(char c)
 {
-    return isspace((unsigned char)c) || c == '>' || c == '|';
+    return isspace((unsigned char)c) || c == '>' || c == '|' ||
+           (unsigned char)c >= 0x80; /* a frame that was selected with it */
 }
 
 /* Copy what comes before the slash. */

@@ -451,6 +451,60 @@ void fixture_post(struct link *l)
                            "dev_team"));
 }
 
+void fixture_post_worries(struct link *l)
+{
+    struct event *session = fixture_session(true), *groups = fixture_groups();
+
+    session->session.has_note = true;
+    groups->rows.groups[0].has_two_histories = true;
+    post(l, session);
+    post(l, groups);
+}
+
+#define FIELDS(...) fields((const char *const[]){__VA_ARGS__, NULL})
+
+/* Keys and values in turn. */
+static struct event *fields(const char *const *texts)
+{
+    struct event *e = event_new(EVENT_ROWS);
+
+    rows_init(&e->rows, ROWS_FIELDS);
+    for (; *texts != NULL; texts += 2) {
+        *(struct row_field *)rows_add(&e->rows) = (struct row_field){
+            .key = mem_strdup(texts[0]), .value = mem_strdup(texts[1])};
+    }
+    return e;
+}
+
+static struct event *two_rows(enum rows_kind kind)
+{
+    struct event *e = event_new(EVENT_ROWS);
+
+    rows_init(&e->rows, kind);
+    for (unsigned i = 0; i < 2; i++) {
+        const char *who = i == 0 ? "alice" : "bob";
+        int64_t time = FIXTURE_NOW - 90000 + i * 86000;
+
+        rows_add(&e->rows);
+        if (kind == ROWS_INVITES) {
+            e->rows.invites[i] = (struct row_invite){mem_printf("7f3a901%u", i),
+                                                     mem_strdup(who),
+                                                     GROUP_MEMBER,
+                                                     1 + 4 * i,
+                                                     time,
+                                                     time + 7 * 86400};
+        } else if (kind == ROWS_SESSIONS) {
+            e->rows.sessions[i] = (struct row_session){
+                mem_printf("192.0.2.%u", i + 7), time, i == 0};
+        } else {
+            e->rows.history[i] = (struct row_history){
+                i, time, mem_strdup(who), mem_strdup("add"),
+                mem_printf("%s: erin joined " GROUP, who)};
+        }
+    }
+    return e;
+}
+
 static struct event *rows_for(const struct command *c)
 {
     switch (c->kind) {
@@ -465,6 +519,27 @@ static struct event *rows_for(const struct command *c)
         return fixture_members();
     case COMMAND_TRACKERS:
         return fixture_tracker();
+    case COMMAND_MAKE_PASSWORD:
+        return FIELDS("password", FIXTURE_WORDS);
+    case COMMAND_NOTE:
+    case COMMAND_PASSWD:
+        return FIELDS("tracker", "t2.lab", "user", "alice", "password",
+                      FIXTURE_WORDS);
+    case COMMAND_NUMBERS:
+        return FIELDS("numbers", FIXTURE_NUMBERS);
+    case COMMAND_JOIN_GROUP:
+        return FIELDS("owner", "erin", "numbers", FIXTURE_NUMBERS);
+    case COMMAND_INVITE:
+        return FIELDS("line", FIXTURE_LINE, "uses", "1", "until", "1795874531");
+    case COMMAND_INVITATION:
+        return FIELDS("tracker", "t2.lab", "group", "zine-lab", "by", "grace",
+                      "people", "grace\nheidi", "files", "34");
+    case COMMAND_INVITES:
+        return two_rows(ROWS_INVITES);
+    case COMMAND_SESSIONS:
+        return two_rows(ROWS_SESSIONS);
+    case COMMAND_HISTORY:
+        return two_rows(ROWS_HISTORY);
     default:
         return NULL;
     }
@@ -481,8 +556,9 @@ struct event *fixture_answer(const struct command *c)
         event_free(rows);
     }
     reply->request = c->request;
-    if (c->kind == COMMAND_LOGIN && c->secret != NULL &&
-        strcmp(c->secret, "wrong") == 0) {
+    if (c->kind == COMMAND_SETTLE && c->secret == NULL) {
+        reply->code = P2P_EPASSWORD;
+    } else if (c->secret != NULL && strcmp(c->secret, "wrong") == 0) {
         reply->code = P2P_EAUTH;
         reply->text = mem_strdup("Wrong name or password.");
     }

@@ -13,6 +13,13 @@ struct link;
 
 enum { FIXTURE_NOW = 1795269731 /* 2026-11-21 14:02:11 UTC */ };
 
+#define FIXTURE_WORDS "lusab babad gutih tugad nofin"
+#define FIXTURE_NUMBERS "48213 90517 33846 07125 66190"
+#define FIXTURE_CODE                                                           \
+    "e3dg22ii3s4eb5js65jl7hc2uz3q2fr4lz5oy6bv7id2se3ch4b2v27bf5o2hd6ox7a3ee56" \
+    "mu7jr25u"
+#define FIXTURE_LINE "p2p:t2.lab/" FIXTURE_CODE
+
 /* Post all of it to the screen's side of the link. */
 void fixture_post(struct link *l);
 
@@ -33,6 +40,10 @@ struct event *fixture_notice(int level, int seconds_ago, const char *text);
 /* The same, about the group. */
 struct event *fixture_group_notice(int level, int seconds_ago,
                                    const char *text);
+
+/* Post that the password is not written down, and the group has two
+ * histories. */
+void fixture_post_worries(struct link *l);
 
 /* Answer a command as an engine would; the caller owns the event. */
 struct event *fixture_answer(const struct command *c);

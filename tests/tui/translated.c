@@ -383,6 +383,10 @@ static void check_lines(void)
         "logout",
         "info debian-12.11-netinst.iso",
         "help login",
+        "passwd --stolen",
+        "join_group book-swap",
+        ("join " FIXTURE_LINE),
+        "settle dev_team",
     };
     size_t i;
 

@@ -142,10 +142,17 @@ static void at_setting(void)
     stage_key(&s, KEY_TAB);
 }
 
+static void at_worries(void)
+{
+    fixture_post_worries(s.link);
+    stage_receive(&s);
+}
+
 static void (*const places[])(void) = {
-    at_loading,      at_shared,   at_missing, at_pieces,    at_peers,
-    at_groups,       at_requests, at_member,  at_transfers, at_takers,
-    at_joined_group, at_log,      at_setting, at_paused,    at_trackers,
+    at_loading,   at_shared, at_missing,      at_pieces,
+    at_peers,     at_groups, at_requests,     at_member,
+    at_transfers, at_takers, at_joined_group, at_log,
+    at_setting,   at_paused, at_trackers,     at_worries,
 };
 
 static void open_at(void (*place)(void))
@@ -258,19 +265,12 @@ static void every_action_by_its_keys(void **state)
 /* What cannot be taken back by another key. */
 static bool is_heavy(enum command_kind kind)
 {
-    static const enum command_kind heavy[] = {COMMAND_REMOVE,
-                                              COMMAND_FORGET,
-                                              COMMAND_STOP_SHARE,
-                                              COMMAND_UNPUBLISH,
-                                              COMMAND_LEAVE_GROUP,
-                                              COMMAND_DELETE_GROUP,
-                                              COMMAND_REJECT_REQUEST,
-                                              COMMAND_REMOVE_MEMBER,
-                                              COMMAND_TRANSFER_GROUP,
-                                              COMMAND_DROP_PEER,
-                                              COMMAND_CLEAR,
-                                              COMMAND_LOGOUT,
-                                              COMMAND_QUIT};
+    static const enum command_kind heavy[] = {
+        COMMAND_REMOVE,         COMMAND_FORGET,        COMMAND_STOP_SHARE,
+        COMMAND_UNPUBLISH,      COMMAND_LEAVE_GROUP,   COMMAND_DELETE_GROUP,
+        COMMAND_REJECT_REQUEST, COMMAND_REMOVE_MEMBER, COMMAND_TRANSFER_GROUP,
+        COMMAND_DROP_PEER,      COMMAND_CLEAR,         COMMAND_SETTLE,
+        COMMAND_UNINVITE,       COMMAND_LOGOUT,        COMMAND_QUIT};
     size_t i;
 
     for (i = 0; i < sizeof(heavy) / sizeof(heavy[0]); i++) {
@@ -331,6 +331,8 @@ static const struct {
 } not_in_menu[] = {
     {"group.open", "opening a row is Enter everywhere"},
     {"group.use", "on the screen the chosen group is the one in use"},
+    {"group.uninvite", "\"Open invitations\" has the button"},
+    {"group.numbers", "\"Compare numbers...\" shows one's own"},
     {"transfer.resume", "\"Pause or go on\" does it for what rests"},
     {"transfer.pieces_of", "has the entry of transfer.pieces"},
     {"transfer.zoom_in", "is about the cursor, which an open menu hides"},
@@ -406,6 +408,7 @@ static const struct {
     const char *id, *line, *why;
 } not_typed[] = {
     {"group.open", "list_files dev_team", NULL},
+    {"account.stolen", "passwd --stolen", NULL},
     {"file.download_to", "download_file dev_team team-offsite.mkv ./x", NULL},
     {"transfer.pause_all", "pause", NULL},
     {"tracker.details", NULL, "is about the cursor; \"trackers\" lists all"},
@@ -460,6 +463,16 @@ static const struct {
     {"COMMAND", "login"},
     {"HOST:PORT", "t9:7070"},
     {"--delete", "--delete"},
+    {"--hidden", "--hidden"},
+    {"--stolen", "--stolen"},
+    {"--role=ROLE", "--role reader"},
+    {"--uses=N", "--uses 5"},
+    {"--for=TIME", "--for=30d"},
+    {"LINE", FIXTURE_LINE},
+    {"WORD", "tugad"},
+    {"NUMBERS", FIXTURE_NUMBERS},
+    {"ID", "7f3a9010"},
+    {"DATA", "./x"},
 };
 
 static const char *word_for(const char *argument, size_t length)
@@ -569,7 +582,7 @@ static const struct {
     {"Create account...", "account.create", NULL},
     {"Change password...", "account.password", NULL},
     {"Account and keys", "account.show", NULL},
-    {"Use an invite...", NULL, "no invites"},
+    {"Use an invitation...", "account.join", NULL},
     {"Log out", "account.logout", NULL},
     {"Settings", "view.settings", NULL}, /* one entry, in View */
     {"To the shell", "screen.suspend", NULL},
@@ -578,9 +591,9 @@ static const struct {
     {"My groups", "group.mine", NULL},
     {"Create...", "group.create", NULL},
     {"Ask to join...", "group.join", NULL},
-    {"Invite somebody...", NULL, "no invites"},
+    {"Invite somebody...", "group.invite", NULL},
     {"Requests", "group.requests", NULL},
-    {"Accept", "group.accept", NULL},
+    {"Accept...", "group.accept", NULL},
     {"Accept marked", "group.accept_all", NULL},
     {"Reject...", "group.reject", NULL},
     {"Members", "group.members", NULL},

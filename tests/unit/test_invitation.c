@@ -59,7 +59,7 @@ static void invitation_is_found_in_a_message(void **state)
     assert_int_equal(invitation_find(text, &out, &e), 0);
     same(&i, &out);
     for (cut = 5; cut < strlen(line); cut += 7) { /* mail breaks lines */
-        snprintf(text, sizeof text, "> %.*s\r\n> %s\n> alice invites you",
+        snprintf(text, sizeof text, "> %.*s │\r\n│ > %s\n> alice invites you",
                  (int)cut, line, line + cut);
         assert_int_equal(invitation_find(text, &out, &e), 0);
         same(&i, &out);

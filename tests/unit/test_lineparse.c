@@ -318,9 +318,67 @@ static void pathname_quote_round_trip(void **state)
     }
 }
 
+static void lineparse_line_takes_options(void **state)
+{
+    struct lineparse p = parsed("invite --uses 5 --for=30d --role reader", "g");
+
+    (void)state;
+    assert_string_equal(p.command->group, "g");
+    assert_string_equal(p.command->text, "reader");
+    assert_int_equal(p.command->number, 5);
+    assert_int_equal(p.command->seconds, 30 * 86400);
+    lineparse_close(&p);
+    refused("invite g --uses 0", NULL, "from 1 on");
+    refused("invite g --uses 5K", NULL, "from 1 on");
+    refused("invite g --for 7", NULL, "like 30m");
+    refused("invite g --for 99999999999999999w", NULL, "like 30m");
+    refused("invite g --role", NULL, "usage");
+    refused("create_group --hidden", NULL, "usage");
+    /* A mistyped option must not become a name. */
+    refused("create_group --hiden", NULL, "usage");
+}
+
+static void lineparse_line_tells_role_from_numbers(void **state)
+{
+    struct lineparse p = parsed("accept g erin 1 2 3 4 5", NULL);
+
+    (void)state;
+    assert_string_equal(p.command->text, "1 2 3 4 5");
+    assert_int_equal(p.command->number, 0);
+    assert_false(p.had_secret);
+    lineparse_close(&p);
+    p = parsed("accept g erin reader", NULL);
+    assert_null(p.command->text);
+    assert_int_equal(p.command->number, COMMAND_AS_READER);
+    lineparse_close(&p);
+    refused("accept g erin owner", NULL, "member or reader");
+}
+
+static void lineparse_line_knows_secrets(void **state)
+{
+    static const char *const lines[] = {"join p2p:t1/abc bob",
+                                        "join_group p2p:t1/abc", "note tugad",
+                                        "compare g erin lusab babad"};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
+        struct lineparse p = parsed(lines[i], NULL);
+
+        assert_true(p.had_secret);
+        assert_int_equal(p.command->kind == COMMAND_JOIN, i < 2);
+        lineparse_close(&p);
+    }
+    refused("p2p:t1/abc", NULL, "this is an invitation");
+    refused("join lab p2p:t1/abc", NULL, "this is an invitation");
+    refused("members p2p:t1/abc", NULL, "this is an invitation");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(lineparse_line_takes_options),
+        cmocka_unit_test(lineparse_line_tells_role_from_numbers),
+        cmocka_unit_test(lineparse_line_knows_secrets),
         cmocka_unit_test(lineparse_line_knows_every_seed_command),
         cmocka_unit_test(lineparse_line_two_words),
         cmocka_unit_test(lineparse_line_remove_deletes_original_on_demand),

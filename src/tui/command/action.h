@@ -85,6 +85,8 @@ struct action {
     /* Show the answer in a view. False: the engine must be asked. */
     bool (*show)(struct ui *ui, struct command *c);
     bool shows_rows; /* of the answer, in a dialog */
+    /* Or shows the answer in its own way; nothing else is said. */
+    void (*answer)(struct ui *ui, struct ui_request *r, struct event *e);
 
     /* The question before it, which takes the command; or one about several
      * files, which takes the commands, not the array. The setting turns it off

@@ -29,8 +29,72 @@ static void create_account(struct ui *ui, struct command *c)
 
 static void change_password(struct ui *ui, struct command *c)
 {
+    form_password(ui, c->number);
+}
+
+static void lock_out(struct ui *ui, struct command *c)
+{
     (void)c;
-    form_password(ui);
+    form_password(ui, COMMAND_STOLEN);
+}
+
+static void paste_invitation(struct ui *ui, struct command *c)
+{
+    form_invitation(ui, c->text, c->user);
+}
+
+/* Also a typed one is looked at first. */
+static void ask_to_join(struct ui *ui, struct command *c)
+{
+    paste_invitation(ui, c);
+    command_free(c);
+}
+
+static void show_joined(struct ui *ui, struct ui_request *r, struct event *e)
+{
+    (void)r;
+    mem_set_string(&ui->new_group, rows_value(&e->rows, "group"));
+    ui_notice_about(ui, NOTICE_DONE, ui->new_group, "%s", ui_reply_text(e));
+    ui_refresh(ui, COMMAND_LIST_GROUPS, NULL);
+}
+
+/* The old note is worth nothing now. */
+static void show_changed(struct ui *ui, struct ui_request *r, struct event *e)
+{
+    (void)r;
+    ui_notice(ui, NOTICE_DONE, "%s",
+              e->text != NULL ? e->text : _("The password is changed"));
+    form_note(ui, &e->rows);
+}
+
+static void show_note(struct ui *ui, struct ui_request *r, struct event *e)
+{
+    if (r->again->text != NULL) { /* the word was right */
+        ui_notice(ui, NOTICE_DONE, "%s", ui_reply_text(e));
+    } else {
+        form_note(ui, &e->rows);
+    }
+}
+
+static const char *why_not_note(const struct ui *ui, const struct selection *at)
+{
+    (void)at;
+    return model_has_note(&ui->model) ? NULL
+                                      : _("no copy of it is on this computer");
+}
+
+/* The note comes first: logging out would take the only copy away. */
+static const struct action *log_out_means(const struct ui *ui,
+                                          const struct selection *at)
+{
+    const struct action *a = action_account.rows;
+
+    (void)at;
+    while (a->kind !=
+           (model_has_note(&ui->model) ? COMMAND_NOTE : COMMAND_LOGOUT)) {
+        a++;
+    }
+    return a;
 }
 
 static const char *why_not_log_out(const struct ui *ui,
@@ -220,16 +284,22 @@ static const struct action rows[] = {
     {"account.join", ACTION_MENU_ACCOUNT, N_("Use an invitation..."), "U", NULL,
      "join", NULL, "LINE [USER]",
      N_("join the group that a friend has invited you to"),
-     ACTION_ANYWHERE, COMMAND_JOIN, .offline = true},
+     ACTION_ANYWHERE, COMMAND_JOIN, .offline = true, .form = paste_invitation,
+     .ask = ask_to_join, .answer = show_joined},
     {"account.note", ACTION_MENU_ACCOUNT, N_("Write password down"), "w", NULL,
      "note", NULL, "[WORD]",
      N_("show what to write down; its fourth WORD deletes the copy here"),
-     ACTION_ANYWHERE, COMMAND_NOTE, .separator = true, .shows_rows = true},
+     ACTION_ANYWHERE, COMMAND_NOTE, .separator = true, .offline = true,
+     .why_not = why_not_note, .answer = show_note},
     {"account.password", ACTION_MENU_ACCOUNT, N_("Change password..."), NULL, NULL,
      "passwd", NULL, "[PASSWORD] [NEW_PASSWORD] [--stolen]",
      N_("change your password; other logins of yours end"),
      ACTION_ANYWHERE, COMMAND_PASSWD, .form = change_password,
-     .done = N_("The password is changed")},
+     .answer = show_changed},
+    {"account.stolen", ACTION_MENU_ACCOUNT, N_("A computer is gone..."), NULL, NULL,
+     NULL, NULL, "",
+     N_("lock out a computer of yours that is lost or stolen"),
+     ACTION_ANYWHERE, COMMAND_PASSWD, .form = lock_out},
     {"account.sessions", ACTION_MENU_ACCOUNT, N_("Your computers"), NULL, NULL,
      "sessions", NULL, "",
      N_("list where your account is connected now"),
@@ -242,8 +312,9 @@ static const struct action rows[] = {
      "logout", NULL, "",
      N_("end the login; transfers stop until you log in again"),
      ACTION_ANYWHERE, COMMAND_LOGOUT, .separator = true, .offline = true,
-     .why_not = why_not_log_out, .asks = SETTING_ASK_LOGOUT,
-     .ask = ask_to_log_out, .done = N_("You are logged out")},
+     .why_not = why_not_log_out, .means = log_out_means,
+     .asks = SETTING_ASK_LOGOUT, .ask = ask_to_log_out,
+     .done = N_("You are logged out")},
     {"screen.suspend", ACTION_MENU_ACCOUNT, N_("To the shell"), "^Z", NULL,
      "suspend", NULL, "",
      N_("stop the screen and go to the shell; 'fg' comes back"),

@@ -19,6 +19,7 @@
 #include "tui/widget/dialog.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "util/units.h"
 
 enum {
@@ -294,6 +295,36 @@ static void write_to(struct ui *ui, struct command *c)
     ui_open(ui, d);
 }
 
+static const struct form import_form = {
+    .title = N_("Import"),
+    .lines = {{.kind = PART_BLANK},
+              {PART_FIELD, N_(".torrent file"), "PATH",
+               .must = N_("Type where the file is.")},
+              {PART_FIELD, N_("Group"), "GROUP", .max = TEXT_NAME_MAX},
+              {PART_FIELD, N_("Its data"), .name = "DATA"},
+              {.kind = PART_BLANK},
+              {.kind = PART_TEXT,
+               .text = N_("Leave the last field empty if the data is not on "
+                          "this computer.")}},
+    .send = N_("Import"),
+    .close = N_("Cancel"),
+    .hint = N_("Tab Complete, next field  Enter Import  Esc Cancel"),
+    .closes = true,
+};
+
+static bool complete_import(struct ui *ui, struct dialog *d, struct edit *e)
+{
+    return e != dialog_part(d, "GROUP")->edit && form_complete_path(ui, d, e);
+}
+
+static void import_from(struct ui *ui, struct command *c)
+{
+    struct dialog *d = form_new(ui, &import_form, c);
+
+    d->on_complete = complete_import;
+    ui_open(ui, d);
+}
+
 /* ---- Questions ---------------------------------------------------------- */
 
 /* "concert-cut.mkv, 88% of 3.1 GiB, from film-club" */
@@ -566,7 +597,8 @@ static const struct action rows[] = {
     {"file.import", ACTION_MENU_FILE, N_("Import .torrent..."), NULL, NULL,
      "import", NULL, "PATH [GROUP] [DATA]",
      N_("take an item from a .torrent file; DATA is where it lies"),
-     ACTION_ANYWHERE, COMMAND_IMPORT, .done = N_("Imported")},
+     ACTION_ANYWHERE, COMMAND_IMPORT, .form = import_from,
+     .done = N_("Imported")},
     {"transfer.list", ACTION_MENU_TRANSFER, N_("All transfers"), NULL, NULL,
      "show_downloads", "downloads", "",
      N_("list everything that is loaded or shared here"),

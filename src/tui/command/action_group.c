@@ -43,14 +43,14 @@ static const char *why_not_own(const struct ui *ui, const struct selection *at)
 {
     return is_one_of(model_group(&ui->model, at->group), OWNS)
                ? NULL
-               : _("only the owner of the group can do that");
+               : _("only an owner of the group can do that");
 }
 
 static const char *why_not_admin(const struct row_group *g)
 {
     return is_one_of(g, DECIDES)
                ? NULL
-               : _("only the owner or an admin of the group can do that");
+               : _("only an owner or an admin of the group can do that");
 }
 
 static const char *why_not_invite(const struct ui *ui,
@@ -86,12 +86,27 @@ static const char *why_not_member(const struct ui *ui,
     if (me != NULL && strcmp(m->user, me) == 0) {
         return _("that is you");
     }
-    if (m->role == GROUP_OWNER) {
-        return _("that is the owner");
-    }
-    return m->role == GROUP_ADMIN && g->role != GROUP_OWNER
-               ? _("only the owner decides about admins")
+    return m->role >= GROUP_ADMIN && g->role != GROUP_OWNER
+               ? _("only an owner decides about admins and owners")
                : NULL;
+}
+
+static const char *why_not_inside(const struct ui *ui,
+                                  const struct selection *at)
+{
+    const struct row_group *g = model_group(&ui->model, at->group);
+
+    return g == NULL || g->role >= GROUP_READER
+               ? NULL
+               : _("you are not in this group");
+}
+
+static const char *why_not_settle(const struct ui *ui,
+                                  const struct selection *at)
+{
+    return model_parted_group(&ui->model, at->group) != NULL
+               ? NULL
+               : _("each of your groups has one history");
 }
 
 static const char *why_not_hand_over(const struct ui *ui,
@@ -107,7 +122,8 @@ static const char *why_not_leave(const struct ui *ui,
 {
     const struct row_group *g = model_group(&ui->model, at->group);
 
-    if (g == NULL || is_one_of(g, MAY_LEAVE)) {
+    if (g == NULL || is_one_of(g, MAY_LEAVE) ||
+        (g->role == GROUP_OWNER && g->owners > 1)) {
         return NULL;
     }
     return g->role == GROUP_OWNER ? _("hand the group over or delete it first")
@@ -139,7 +155,12 @@ static const struct form create_form = {
               {.kind = PART_BLANK},
               {.kind = PART_TEXT,
                .text = N_("You are its owner and decide who may join. Only "
-                          "members see and get its files.")}},
+                          "members see and get its files.")},
+              {.kind = PART_BLANK},
+              {PART_RADIO, N_("listed: others may ask to join"), "listed",
+               .value = "yes"},
+              {PART_RADIO, N_("hidden: only by invitation"), "listed",
+               .value = "no", .bit = COMMAND_HIDDEN}},
     .send = N_("Create"),
     .close = N_("Cancel"),
 };
@@ -238,6 +259,8 @@ static const struct form role_form = {
                .value = "member"},
               {PART_RADIO, N_("admin: may let others in as well"), "ROLE",
                .value = "admin"},
+              {PART_RADIO, N_("owner: may do all that you may"), "ROLE",
+               .value = "owner"},
               {.kind = PART_BLANK}},
     .send = N_("Change"),
     .close = N_("Cancel"),
@@ -248,10 +271,10 @@ static void change_role(struct ui *ui, struct command *c)
 {
     const char *now = group_role_word(groups_state_member(ui)->role);
     struct dialog *d = form_new(ui, &role_form, c);
+    bool owns = is_one_of(model_group(&ui->model, c->group), OWNS);
 
-    /* Only the owner makes admins. */
-    dialog_choose(d, "ROLE", "admin")->hidden =
-        !is_one_of(model_group(&ui->model, c->group), OWNS);
+    dialog_choose(d, "ROLE", "admin")->hidden = !owns;
+    dialog_choose(d, "ROLE", "owner")->hidden = !owns;
     dialog_focus(d, dialog_choose(d, "ROLE", now));
     ui_open(ui, d);
 }
@@ -354,7 +377,8 @@ static void list_requests(struct ui *ui, struct command *c)
     show_people(ui, c);
 }
 
-/* Its files, or the question whether one may see them. */
+/* Its files, the question whether one may see them, or the numbers that go
+ * with that. */
 static void open_group(struct ui *ui)
 {
     struct selection at;
@@ -366,6 +390,10 @@ static void open_group(struct ui *ui)
         struct command c = {.kind = COMMAND_JOIN_GROUP, .group = g->name};
 
         form_open(ui, &join_form, &c);
+    } else if (is_one_of(g, 1 << GROUP_PENDING)) {
+        struct command c = {.kind = COMMAND_NUMBERS, .group = g->name};
+
+        ui_send(ui, command_copy(&c), NULL);
     } else if (g != NULL) {
         main_state_choose_group(ui, g->name);
         views_show(ui, VIEW_MAIN);
@@ -388,17 +416,68 @@ static void ask_to_remove(struct ui *ui, struct command *c)
 {
     const struct row_group *g = model_group(&ui->model, c->group);
     unsigned files = g == NULL ? 0 : g->items;
+    struct dialog *d =
+        confirm_new(mem_printf(_("Remove %s from the group?"), c->user), &c, 1);
 
-    confirm(ui, c, mem_printf(_("Remove %s from the group?"), c->user),
-            mem_printf(ngettext("Running transfers to %s end at once, and the "
-                                "group's %u file can no longer be loaded. What "
-                                "was downloaded stays where it is.",
-                                "Running transfers to %s end at once, and the "
-                                "group's %u files can no longer be loaded. "
-                                "What was downloaded stays where it is.",
-                                files),
-                       c->user, files),
-            _("Remove"), _("Keep it"));
+    dialog_add_format(d,
+                      ngettext("Running transfers to %s end at once, and the "
+                               "group's %u file can no longer be loaded. What "
+                               "was downloaded stays where it is.",
+                               "Running transfers to %s end at once, and the "
+                               "group's %u files can no longer be loaded. "
+                               "What was downloaded stays where it is.",
+                               files),
+                      c->user, files);
+    if (g != NULL && g->invites > 0) {
+        dialog_add_blank(d);
+        dialog_add_format(d,
+                          ngettext("Taking %s out ends %u open invitation.",
+                                   "Taking %s out ends %u open invitations.",
+                                   g->invites),
+                          c->user, g->invites);
+        dialog_add_text(d, _("Who is gone may know their lines. Make new ones "
+                             "for the friends who have not come yet."));
+    }
+    confirm_open(ui, d, _("Remove"), _("Keep it"));
+}
+
+/* Takes `c`. Who is no owner is told as much, and whom to ask. */
+static void ask_to_settle(struct ui *ui, struct command *c)
+{
+    const struct row_group *g = model_group(&ui->model, c->group);
+    struct dialog *d;
+
+    if (g == NULL || !g->has_two_histories) {
+        ui_send(ui, c, NULL); /* the engine says what is wrong */
+        return;
+    }
+    d = confirm_new(mem_printf(_("Two histories of %s"), c->group), &c, 1);
+    dialog_add_text(d, _("Somebody shows other members of this group than you "
+                         "know; the log (5) says who, and what differs."));
+    dialog_add_blank(d);
+    dialog_add_text(
+        d, _("A tracker restored from an old backup looks like this, and so "
+             "does a break-in. You stay with the people you know; nothing new "
+             "goes to such a tracker for this group."));
+    dialog_add_blank(d);
+    if (g->role == GROUP_OWNER) {
+        dialog_add_text(d, _("If you keep yours, who came only in the other "
+                             "history is out, with the files shared there."));
+        confirm_open(ui, d, _("Keep mine"), _("Later"));
+        return;
+    }
+    dialog_add_format(d, _("Call %s: only an owner can end this."),
+                      g->owner != NULL ? g->owner : "?");
+    dialog_add_button(d, CONFIRM_NO, _("OK"), 0);
+    d->hint = _("Enter OK  PgDn Scroll  Esc Close");
+    ui_open(ui, d);
+}
+
+/* Of the chosen group, or else the one that the line below warns of. */
+static void settle(struct ui *ui, struct command *c)
+{
+    argument_set(c, "GROUP", model_parted_group(&ui->model, c->group)->name);
+    ask_to_settle(ui, command_copy(c));
 }
 
 static void ask_to_hand_over(struct ui *ui, struct command *c)
@@ -580,19 +659,20 @@ static const struct action rows[] = {
      "join_group", NULL, "GROUP [MESSAGE...]",
      N_("ask the owner of a group to let you in"),
      ACTION_ANYWHERE, COMMAND_JOIN_GROUP, .any_group = true, .roles = STRANGER,
-     .form = join_group, .done = N_("Asked to join %s"),
+     .form = join_group, .answer = form_numbers,
      .failed = N_("Cannot join %s"), .after = refresh_groups},
     {"group.invite", ACTION_MENU_GROUP, N_("Invite somebody..."), "i", N_("Invite"),
      "invite", NULL, "GROUP [--role=ROLE] [--uses=N] [--for=TIME]",
      N_("make a line that lets a friend into GROUP"),
      ACTION_ANYWHERE, COMMAND_INVITE, .separator = true, .group_in_use = true,
-     .roles = DECIDES, .why_not = why_not_invite, .shows_rows = true,
-     .failed = N_("Cannot invite to %s")},
+     .roles = DECIDES, .why_not = why_not_invite, .form = form_invite,
+     .answer = form_invited, .failed = N_("Cannot invite to %s"),
+     .after = refresh_groups},
     {"group.invites", ACTION_MENU_GROUP, N_("Open invitations"), "O", NULL,
      "invites", NULL, "GROUP",
      N_("list the invitations that can still be used"),
      ACTION_ANYWHERE, COMMAND_INVITES, .group_in_use = true, .roles = DECIDES,
-     .why_not = why_not_invite, .shows_rows = true},
+     .why_not = why_not_invite, .answer = form_invites},
     {"group.uninvite", ACTION_MENU_NONE, N_("Take back"), NULL, NULL,
      "uninvite", NULL, "GROUP [ID]",
      N_("take an invitation back, or all of them"),
@@ -604,16 +684,16 @@ static const struct action rows[] = {
      ACTION_ANYWHERE, COMMAND_LIST_REQUESTS,
      .roles = DECIDES, .why_not = why_not_requests, .form = list_requests,
      .show = show_people},
-    {"group.accept", ACTION_MENU_GROUP, N_("Accept"), "a", N_("Accept"),
+    {"group.accept", ACTION_MENU_GROUP, N_("Accept..."), "a", N_("Accept"),
      "accept_request", "accept approve", "GROUP USER [ROLE] [NUMBERS...]",
      N_("let USER into GROUP, if the five NUMBERS are right"),
      ACTION_IN_GROUPS | ACTION_IN_REQUESTS, COMMAND_ACCEPT_REQUEST,
      .group_in_use = true, .roles = DECIDES, .why_not = why_not_decide,
      .done = N_("%s is a member now"), .failed = N_("Cannot accept %s"),
-     .after = refresh_all},
+     .form = form_accept, .after = refresh_all},
     {"group.accept_all", ACTION_MENU_GROUP, N_("Accept marked"), "A", NULL,
      "accept_all", NULL, "GROUP",
-     N_("let everyone who asked into GROUP, or who is marked"),
+     N_("let everyone who asked into GROUP unchecked, or who is marked"),
      ACTION_IN_GROUPS | ACTION_IN_REQUESTS, ACTION_LOCAL, .group_in_use = true,
      .roles = DECIDES, .why_not = why_not_decide, .run = accept_all},
     {"group.reject", ACTION_MENU_GROUP, N_("Reject..."), "x", N_("Reject"),
@@ -631,20 +711,22 @@ static const struct action rows[] = {
     {"group.compare", ACTION_MENU_GROUP, N_("Compare numbers..."), "Enter", NULL,
      "compare", NULL, "GROUP USER NUMBERS...",
      N_("make sure that USER is who you think, by five numbers"),
-     ACTION_IN_MEMBERS, COMMAND_COMPARE,
+     ACTION_IN_MEMBERS, COMMAND_COMPARE, .why_not = why_not_inside,
+     .form = form_compare, .failed = N_("%s is not compared"),
      .advice = N_("Choose a member; Enter compares the numbers."),
      .done = N_("The numbers of %s are right"), .after = refresh_members},
     {"group.numbers", ACTION_MENU_NONE, N_("Your numbers"), NULL, NULL,
      "numbers", NULL, "GROUP [USER]",
      N_("show your five numbers in GROUP, or those of USER"),
-     ACTION_ANYWHERE, COMMAND_NUMBERS, .group_in_use = true, .shows_rows = true},
+     ACTION_ANYWHERE, COMMAND_NUMBERS, .group_in_use = true,
+     .answer = form_numbers},
     {"group.set_role", ACTION_MENU_GROUP, N_("Change role..."), "R", N_("Role"),
      "set_role", NULL, "GROUP USER ROLE",
      N_("make USER a reader, member, admin or owner of GROUP"),
      ACTION_IN_MEMBERS, COMMAND_SET_ROLE, .roles = DECIDES,
      .why_not = why_not_member,
      .advice = N_("Choose a member; R changes its role."), .form = change_role,
-     .done = N_("%s has another role now"), .after = refresh_members},
+     .done = N_("%s has another role now"), .after = refresh_all},
     {"group.remove_member", ACTION_MENU_GROUP, N_("Remove member..."), "x", N_("Remove"),
      "remove_member", NULL, "GROUP USER",
      N_("take USER out of GROUP; running transfers to USER end at once"),
@@ -652,7 +734,7 @@ static const struct action rows[] = {
      .roles = DECIDES, .why_not = why_not_member,
      .advice = N_("Choose a member; x removes it."), .asks = SETTING_ASK_MEMBER,
      .ask = ask_to_remove, .done = N_("%s is no member any more"),
-     .failed = N_("Cannot remove %s"), .after = refresh_members},
+     .failed = N_("Cannot remove %s"), .after = refresh_all},
     {"group.transfer", ACTION_MENU_GROUP, N_("Hand over..."), "o", NULL,
      "transfer_group", NULL, "GROUP USER",
      N_("make USER an owner of GROUP, and step down"),
@@ -664,11 +746,13 @@ static const struct action rows[] = {
     {"group.history", ACTION_MENU_GROUP, N_("History"), "H", NULL,
      "history", NULL, "GROUP",
      N_("show who came and went, and who decided it"),
-     ACTION_ANYWHERE, COMMAND_HISTORY, .group_in_use = true, .shows_rows = true},
+     ACTION_ANYWHERE, COMMAND_HISTORY, .group_in_use = true,
+     .why_not = why_not_inside, .shows_rows = true},
     {"group.settle", ACTION_MENU_GROUP, N_("Two histories..."), "K", NULL,
      "settle", NULL, "GROUP",
      N_("of two histories of GROUP keep yours; only an owner can"),
-     ACTION_ANYWHERE, COMMAND_SETTLE, .roles = OWNS,
+     ACTION_ANYWHERE, COMMAND_SETTLE, .roles = OWNS, .any_group = true,
+     .why_not = why_not_settle, .form = settle, .ask = ask_to_settle,
      .done = N_("Your history of %s counts"), .after = refresh_all},
     {"group.leave", ACTION_MENU_GROUP, N_("Leave..."), "L", N_("Leave"),
      "leave_group", "leave", "GROUP",

@@ -94,6 +94,12 @@ void lineparse_free_words(char **words, size_t count)
 
 /* ---- Fields ------------------------------------------------------------ */
 
+static int usage(const struct action *a, struct err *e)
+{
+    return err_set(e, P2P_EUSAGE, _("usage: %s%s%s"), a->command,
+                   a->arguments[0] != '\0' ? " " : "", a->arguments);
+}
+
 static int set_number(struct command *c, const char *name, const char *word,
                       struct err *e)
 {
@@ -171,6 +177,13 @@ static bool is_secret(const char *name, const char *word)
            argument_is_invitation(word);
 }
 
+/* The line is not repeated: errors are logged. */
+static int misplaced(struct err *e)
+{
+    return err_set(e, P2P_EUSAGE,
+                   _("this is an invitation; type 'join' in front of it"));
+}
+
 static int set_field(struct lineparse *p, const char *name, const char *word,
                      struct err *e)
 {
@@ -180,6 +193,14 @@ static int set_field(struct lineparse *p, const char *name, const char *word,
     if (!text_is_utf8(word, strlen(word)) && strcmp(name, "PATH") != 0 &&
         strcmp(name, "TO") != 0 && strcmp(name, "DATA") != 0) {
         return err_set(e, P2P_EUSAGE, _("%s is not valid UTF-8"), name);
+    }
+    if ((field == &c->group || field == &c->user) &&
+        argument_is_invitation(word)) {
+        return misplaced(e); /* names go to the tracker */
+    }
+    if (field == &c->group && strncmp(word, "--", 2) == 0 &&
+        c->kind == COMMAND_CREATE_GROUP) {
+        return usage(p->action, e);
     }
     if (field == NULL) {
         return strcmp(name, "N") == 0      ? set_count(c, word, e)
@@ -208,12 +229,6 @@ static char *join(char **words, size_t count)
         text = longer;
     }
     return text;
-}
-
-static int usage(const struct action *a, struct err *e)
-{
-    return err_set(e, P2P_EUSAGE, _("usage: %s%s%s"), a->command,
-                   a->arguments[0] != '\0' ? " " : "", a->arguments);
 }
 
 /* ".hidden" and "~x" may be names of items: a place has a slash, or is one of
@@ -376,9 +391,8 @@ static int unknown(const char *word, struct err *e)
     char *safe = text_safe_string(word);
     int rv;
 
-    if (argument_is_invitation(word)) { /* not repeated: errors are logged */
-        rv = err_set(e, P2P_EUSAGE,
-                     _("this is an invitation; type 'join' in front of it"));
+    if (argument_is_invitation(word)) {
+        rv = misplaced(e);
     } else if (near != NULL) {
         rv = err_set(e, P2P_EUSAGE,
                      _("there is no command '%s'; did you mean '%s'? 'help' "

@@ -322,9 +322,15 @@ static void say_failed(struct ui *ui, const struct action *a,
 void perform_answered(struct ui *ui, struct ui_request *r, struct event *e)
 {
     const struct action *a = action_for_kind(r->kind);
+    char title[WORDING_MAX];
     char *done;
 
     if (e->code == P2P_ECANCELED) {
+        return;
+    }
+    wording_title(_(a->label), title, sizeof(title));
+    if (e->code == P2P_EPASSWORD && r->again != NULL) {
+        form_unlock(ui, r->again, title);
         return;
     }
     if (e->code != 0) {
@@ -332,14 +338,15 @@ void perform_answered(struct ui *ui, struct ui_request *r, struct event *e)
         return;
     }
     if (a->shows_rows && e->rows.kind != ROWS_NONE) {
-        char title[WORDING_MAX];
-
-        form_rows(ui, wording_title(_(a->label), title, sizeof(title)),
-                  r->name != NULL ? r->name : r->group, e);
+        form_rows(ui, title, r->name != NULL ? r->name : r->group, e);
         return;
     }
     if (a->after != NULL) {
         a->after(ui, r);
+    }
+    if (a->answer != NULL) {
+        a->answer(ui, r, e);
+        return;
     }
     if (a->is_said != NULL && a->is_said(ui, r)) {
         return;

@@ -23,7 +23,8 @@ enum { FORM_ROW = 71 /* columns of a row in an answer */ };
 
 static void on_form_reply(struct ui *ui, struct ui_request *r, struct event *e)
 {
-    if (r->dialog == NULL || e->code == 0) {
+    if (r->dialog == NULL || e->code == 0 ||
+        (e->code == P2P_EPASSWORD && r->again != NULL)) {
         struct dialog *d = r->dialog;
 
         ui->answered(ui, r, e);
@@ -57,6 +58,7 @@ static void fill(const struct dialog *d, struct command *c)
 
             argument_set(c, p->name, text[0] == '\0' ? NULL : text);
         }
+        c->number |= p->on ? p->bit : 0;
     }
 }
 
@@ -132,7 +134,7 @@ static void add_line(struct dialog *d, const struct form_line *l,
                              l->max);
         p->must = l->must == NULL ? NULL : _(l->must);
     } else if (l->kind == PART_RADIO) {
-        dialog_add_radio(d, l->name, l->value, text);
+        dialog_add_radio(d, l->name, l->value, text)->bit = l->bit;
     } else {
         dialog_add(d, l->kind, text);
     }
@@ -293,10 +295,10 @@ void form_about(struct ui *ui)
     free(text);
 }
 
-/* Bytes of `text` that fit into that many columns. */
+/* Bytes of `text` that fit into that many columns, in whole words. */
 static size_t fitting(const char *text, int width)
 {
-    size_t length = strlen(text), used = 0;
+    size_t length = strlen(text), used = 0, word = 0;
     uint32_t character;
     int columns = 0, w;
 
@@ -308,8 +310,9 @@ static size_t fitting(const char *text, int width)
         }
         columns += w;
         used += bytes;
+        word = character == ' ' && columns > width / 2 ? used : word;
     }
-    return used;
+    return word > 0 ? word : used;
 }
 
 /* One row of an answer; a long value goes on in the rows below it. */
@@ -359,8 +362,12 @@ void form_rows(struct ui *ui, const char *title, const char *about,
     list = dialog_add_list(d, NULL);
     for (i = 0; i < e->rows.count; i++) {
         line = rowtext_line(&e->rows, i);
-        add_row(d, list, line, e->rows.kind == ROWS_FIELDS);
+        add_row(d, list, line,
+                e->rows.kind == ROWS_FIELDS || e->rows.kind == ROWS_HISTORY);
         free(line);
+    }
+    if (e->rows.kind == ROWS_HISTORY) {
+        list->row = list->row_count - 1; /* the newest */
     }
     dialog_add_button(d, FORM_CLOSE, _("OK"), 0);
     d->hint = _("Up Down Choose  Enter OK  Esc Close");

@@ -20,8 +20,6 @@ enum {
     ACCOUNT_WIDTH = 46,
     ACCOUNT_LARGE = 72, /* on a wide screen, with a picture */
     ACCOUNT_INDENT = 8,
-    ACCOUNT_SECRET_MIN = 8,    /* bytes of a password */
-    ACCOUNT_SECRET_MAX = 1024, /* bytes of a password */
 };
 
 /* "t2.lab" of "t2.lab:7070". */
@@ -93,27 +91,10 @@ static bool on_login(struct ui *ui, struct dialog *d, int button)
     return false;
 }
 
-/* Enter in the first password leads to the second. */
-static bool is_repeated(struct dialog *d, const char *password,
-                        const char *differ)
-{
-    const char *again = dialog_text(d, "again");
-
-    if (strcmp(dialog_text(d, password), again) == 0) {
-        return true;
-    }
-    if (again[0] == '\0') {
-        dialog_set_note(d, _("Type the password once more."));
-    } else {
-        dialog_set_problem(d, differ);
-    }
-    dialog_set_text(dialog_part(d, "again"), "");
-    dialog_focus(d, dialog_part(d, "again"));
-    return false;
-}
-
 static bool on_create(struct ui *ui, struct dialog *d, int button)
 {
+    const char *password;
+
     if (button == DIALOG_CANCEL) {
         return true;
     }
@@ -121,15 +102,12 @@ static bool on_create(struct ui *ui, struct dialog *d, int button)
         form_login(ui, dialog_text(d, "USER"));
         return true;
     }
-    if (!form_is_complete(d)) {
-        return false;
-    }
-    if (strlen(dialog_text(d, "PASSWORD")) < ACCOUNT_SECRET_MIN) {
-        dialog_set_problem(d, _("At least 8 characters. Nobody can tell you "
-                                "when it is lost."));
-        dialog_focus(d, dialog_part(d, "PASSWORD"));
-    } else if (is_repeated(d, "PASSWORD", _("The two passwords differ."))) {
-        form_send(ui, d, command_new(COMMAND_CREATE_USER, 0));
+    password = form_is_complete(d) ? form_new_password(d) : NULL;
+    if (password != NULL) {
+        struct command *c = command_new(COMMAND_CREATE_USER, 0);
+
+        c->secret = mem_strdup(password);
+        form_send(ui, d, c);
     }
     return false;
 }
@@ -157,17 +135,14 @@ static void on_layout(struct dialog *d, bool wide)
         p->hidden = !wide;
     }
     for (; p < d->parts + d->part_count; p++) {
-        p->indent = wide && p->kind == PART_FIELD ? ACCOUNT_INDENT : 0;
+        p->indent = p->indent % ACCOUNT_INDENT + (wide ? ACCOUNT_INDENT : 0);
     }
     for (i = ACCOUNT_ALWAYS; i < d->button_count; i++) {
         d->buttons[i].hidden = !wide;
     }
     d->width = wide ? ACCOUNT_LARGE : ACCOUNT_WIDTH;
     dialog_set_title(d, NULL, note);
-    d->after = wide ? _("The tracker keeps only a salted Argon2id hash of your "
-                        "password.\nNobody can read it: when it is lost, a new "
-                        "account is the only way.")
-                    : _("The tracker does not keep your password.");
+    d->after = _("The tracker never learns your password.");
     free(note);
 }
 
@@ -176,7 +151,6 @@ static struct dialog *account_dialog(struct ui *ui, const char *title,
 {
     char *host = tracker_host(ui);
     struct dialog *d = dialog_new(title, NULL);
-    struct part *password;
 
     dialog_set_bare(d, bare_title, host, NULL);
     free(host);
@@ -186,13 +160,6 @@ static struct dialog *account_dialog(struct ui *ui, const char *title,
                      TEXT_NAME_MAX)
         ->must = _("Type a name, without blanks at its ends.");
     dialog_add_blank(d);
-    password =
-        dialog_add_secret(d, "PASSWORD", _("Password"), ACCOUNT_SECRET_MAX);
-    password->must = _("Type the password.");
-    dialog_add_blank(d);
-    if (user != NULL && user[0] != '\0') {
-        dialog_focus(d, password);
-    }
     d->on_layout = on_layout;
     return d;
 }
@@ -201,7 +168,12 @@ void form_login(struct ui *ui, const char *user)
 {
     struct dialog *d = account_dialog(ui, _("Log in"), _("p2ptui: log in"),
                                       user != NULL ? user : ui->setup->user);
+    struct part *password = form_add_password(d, _("Password"));
 
+    dialog_add_blank(d);
+    if (dialog_text(d, "USER")[0] != '\0') {
+        dialog_focus(d, password);
+    }
     dialog_add_button(d, FORM_SEND, _("Log in"), 0);
     dialog_add_button(d, ACCOUNT_OTHER, _("Create account"), 0);
     dialog_add_button(d, ACCOUNT_OFFLINE, _("Work offline"), 0);
@@ -218,10 +190,9 @@ void form_create_user(struct ui *ui, const char *user)
     struct dialog *d =
         account_dialog(ui, _("Create account"), _("p2ptui: new account"), user);
 
-    dialog_add_secret(d, "again", _("Repeat it"), ACCOUNT_SECRET_MAX);
+    form_add_new_password(d, _("Your password, made up for you:"));
     dialog_add_blank(d);
-    dialog_add_text(d, _("At least 8 characters. Nobody can tell you when it "
-                         "is lost."));
+    dialog_add_text(d, _("p2ptui will ask you to write it down."));
     dialog_add_button(d, FORM_SEND, _("Create"), 0);
     dialog_add_button(d, ACCOUNT_OTHER, _("Log in instead"), 0);
     d->hint = ui->wizard_step > 0 ? _("Tab Next field  Enter Create  Ctrl-T "
@@ -229,37 +200,5 @@ void form_create_user(struct ui *ui, const char *user)
                                   : _("Tab Next field  Enter Create  Ctrl-T "
                                       "Show password  Esc Cancel");
     d->on_button = on_create;
-    ui_open(ui, d);
-}
-
-static bool on_password(struct ui *ui, struct dialog *d, int button)
-{
-    if (button == FORM_SEND && form_is_complete(d) &&
-        is_repeated(d, "NEW_PASSWORD", _("The two new passwords differ."))) {
-        form_send(ui, d, command_new(COMMAND_PASSWD, 0));
-    }
-    return button != FORM_SEND;
-}
-
-void form_password(struct ui *ui)
-{
-    struct dialog *d = dialog_new(_("Change password"), NULL);
-
-    d->width = ACCOUNT_WIDTH;
-    dialog_add_blank(d);
-    dialog_add_secret(d, "PASSWORD", _("Password now"), ACCOUNT_SECRET_MAX)
-        ->must = _("Type your present password.");
-    dialog_add_blank(d);
-    dialog_add_secret(d, "NEW_PASSWORD", _("New one"), ACCOUNT_SECRET_MAX)
-        ->must = _("Type the new password.");
-    dialog_add_blank(d);
-    dialog_add_secret(d, "again", _("Repeat it"), ACCOUNT_SECRET_MAX);
-    dialog_add_blank(d);
-    dialog_add_text(d, _("Other logins of yours end."));
-    dialog_add_button(d, FORM_SEND, _("Change"), 0);
-    dialog_add_button(d, FORM_CLOSE, _("Cancel"), 0);
-    d->hint =
-        _("Tab Next field  Enter Change  Ctrl-T Show password  Esc Cancel");
-    d->on_button = on_password;
-    ui_open(ui, d);
+    form_make_password(ui, d);
 }

@@ -23,8 +23,13 @@ enum {
 };
 
 /* What helps in most cases; NULL when nothing is sure to. */
-static const char *advice(int code)
+static const char *advice(enum command_kind kind, int code)
 {
+    if (code == P2P_EVERIFY &&
+        (kind == COMMAND_ACCEPT_REQUEST || kind == COMMAND_COMPARE)) {
+        return _("Ask for the numbers again. If they stay wrong, it is "
+                 "somebody else.");
+    }
     switch (code) {
     case P2P_EACCES:
         return _(
@@ -97,13 +102,14 @@ bool form_error_fits(const struct ui *ui, const struct ui_request *r)
 static bool says_more(int code, const char *what)
 {
     return code != P2P_ENOENT && code != P2P_EEXIST && code != P2P_EINVAL &&
-           strstr(what, _(err_text(code))) == NULL;
+           code != P2P_EVERIFY && strstr(what, _(err_text(code))) == NULL;
 }
 
-static void add_reason(struct dialog *d, const char *what, int code)
+static void add_reason(struct dialog *d, enum command_kind kind,
+                       const char *what, int code)
 {
     char why[WORDING_SENTENCE];
-    const char *help = advice(code);
+    const char *help = kind == COMMAND_NOTE ? NULL : advice(kind, code);
 
     if (says_more(code, what)) {
         wording_sentence(_(err_text(code)), why, sizeof(why));
@@ -130,7 +136,7 @@ void form_error(struct ui *ui, const struct ui_request *r,
     d->copying = true;
     dialog_add_blank(d);
     dialog_add_text(d, what);
-    add_reason(d, ui_reply_text(e), e->code);
+    add_reason(d, r->kind, ui_reply_text(e), e->code);
     dialog_add_blank(d);
     dialog_add_entry(d, _("Code"), code, ERROR_LABELS);
     dialog_add_blank(d);

@@ -323,4 +323,10 @@ void menu_draw(struct menu *m, struct canvas *c, const struct ui *ui)
     canvas_hit_nothing(&box);
     draw_frame(&box, 0, 0, MENU_WIDTH, height);
     draw_entries(m, &box, true, ui);
+    if (m->top > 0) {
+        canvas_sign(&box, MENU_WIDTH - 3, 0, GLYPH_UP, ROLE_TEXT);
+    }
+    if (m->top + height - 2 < rows) {
+        canvas_sign(&box, MENU_WIDTH - 3, height - 1, GLYPH_DOWN, ROLE_TEXT);
+    }
 }

@@ -24,6 +24,7 @@
 #include "tui/form/sharing.h"
 #include "tui/screen/statusline.h"
 #include "tui/ui/tables.h"
+#include "tui/ui/argument.h"
 #include "tui/ui/ui.h"
 #include "tui/view/views.h"
 #include "tui/ui/wording.h"
@@ -456,6 +457,10 @@ void screen_paste(struct screen *s, const char *text, int64_t now_ms)
         taken = dialog_paste(d, text);
     } else if (s->prompt.open) {
         taken = edit_insert(&s->prompt.edit, text);
+    } else if (argument_is_invitation(text)) {
+        s->menu.open = false;
+        form_invitation(s->ui, text, NULL);
+        taken = true;
     }
     if (!taken) {
         ui_notice(s->ui, NOTICE_INFO, "%s",
@@ -636,8 +641,10 @@ static void draw_below(struct screen *s, struct canvas *c)
         if (dialog_takes_status(d, c->width, c->height)) {
             /* it is drawn over */
         } else if (d->problem != NULL) {
-            statusline_say(c, y, NOTICE_ERROR,
-                           wording_sentence(d->problem, text, sizeof(text)));
+            if (statusline_problem(
+                    c, y, wording_sentence(d->problem, text, sizeof(text)))) {
+                return;
+            }
         } else if (dialog_note(d) != NULL && dialog_note_is_same(d)) {
             draw_cut(c, 1, y, c->width - 1, ROLE_TEXT, dialog_note(d));
         } else if (dialog_note(d) != NULL) {

@@ -154,6 +154,21 @@ static int room_for(const char *text, struct canvas *c, const struct rates *r)
                : room;
 }
 
+/* What stands there until it is dealt with; false when nothing does. */
+static bool reminds(const struct ui *ui, char *out, size_t size)
+{
+    const struct row_group *g = model_parted_group(&ui->model, ui->group);
+    const struct action *w = action_for_key("w", tables_contexts(ui));
+
+    if (g != NULL) {
+        snprintf(out, size, _("%s has two histories; K says what to do"),
+                 g->name);
+        return true;
+    }
+    snprintf(out, size, "%s", _("Write down your password: w"));
+    return model_has_note(&ui->model) && w->kind == COMMAND_NOTE;
+}
+
 static int draw_sentence(const struct ui *ui, struct canvas *c, int y,
                          const struct rates *r)
 {
@@ -178,6 +193,10 @@ static int draw_sentence(const struct ui *ui, struct canvas *c, int y,
         x += draw_level(c, x, y, NOTICE_WARNING);
         draw_cut(c, x, y, room - x, ROLE_TEXT, text);
         free(text);
+    } else if (ui_dialog(ui) == NULL && reminds(ui, said, sizeof(said))) {
+        room = room_for(said, c, r);
+        x += draw_level(c, x, y, NOTICE_WARNING);
+        draw_cut(c, x, y, room - x, ROLE_WARNING, said);
     } else if (ui->view->says != NULL &&
                ui->view->says(ui, &level, said, sizeof(said))) {
         room = room_for(said, c, r);
@@ -208,6 +227,14 @@ void statusline_say(struct canvas *c, int y, enum notice_level level,
 
     x += draw_level(c, x, y, level);
     draw_cut(c, x, y, c->width - x, ROLE_TEXT, text);
+}
+
+bool statusline_problem(struct canvas *c, int y, const char *text)
+{
+    int x = c->width < STATUS_TIGHT ? 0 : 1;
+
+    x += draw_level(c, x, y, NOTICE_ERROR);
+    return draw_wrapped(c, x, y, c->width - x, 0, 2, ROLE_TEXT, text) > 1;
 }
 
 /* A sentence from column 1 to `end`, in two lines if it must be; true: it is.

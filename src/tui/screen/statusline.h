@@ -18,6 +18,9 @@ void statusline_draw(const struct ui *ui, struct canvas *c, int y);
 void statusline_say(struct canvas *c, int y, enum notice_level level,
                     const char *text);
 
+/* What went wrong in a dialog. True: it takes the line of keys as well. */
+bool statusline_problem(struct canvas *c, int y, const char *text);
+
 /* What a menu entry does and its command, or why it cannot be used; true when
  * that took the row below too. */
 bool statusline_entry(struct canvas *c, int y, const struct action *a,

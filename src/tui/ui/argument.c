@@ -90,7 +90,8 @@ bool argument_is_invitation(const char *text)
 {
     static const char base32[] = "abcdefghijklmnopqrstuvwxyz234567";
     const char *slash = strrchr(text, '/');
+    const char *scheme = strcasestr(text, "p2p:");
 
-    return strcasestr(text, "p2p:") != NULL ||
+    return (scheme != NULL && strchr(scheme, '/') != NULL) ||
            strspn(slash != NULL ? slash + 1 : text, base32) >= ARGUMENT_CODE;
 }

@@ -135,6 +135,28 @@ const struct model_notice *model_notice(const struct model *m, size_t n)
                        MODEL_NOTICES];
 }
 
+const struct row_group *model_parted_group(const struct model *m,
+                                           const char *first)
+{
+    const struct rows *r = model_rows(m, ROWS_GROUPS);
+    const struct row_group *g = model_group(m, first);
+
+    if (g != NULL && g->has_two_histories) {
+        return g;
+    }
+    for (size_t i = 0; i < r->count; i++) {
+        if (r->groups[i].has_two_histories && r->groups[i].name != NULL) {
+            return &r->groups[i];
+        }
+    }
+    return NULL;
+}
+
+bool model_has_note(const struct model *m)
+{
+    return m->session != NULL && m->session->session.has_note;
+}
+
 bool model_is_logged_in(const struct model *m)
 {
     return m->session != NULL && m->session->session.logged_in;

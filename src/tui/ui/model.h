@@ -46,6 +46,11 @@ const struct model_notice *model_notice(const struct model *m, size_t n);
 void model_add_notice(struct model *m, enum notice_level level, int64_t time,
                       const char *group, const char *name, const char *text);
 
+/* A group with two histories: `first` (NULL allowed) if it is one; or NULL. */
+const struct row_group *model_parted_group(const struct model *m,
+                                           const char *first);
+
+bool model_has_note(const struct model *m); /* a password to be written down */
 bool model_is_logged_in(const struct model *m);
 bool model_is_connected(const struct model *m);
 const char *model_user(const struct model *m); /* NULL when nobody */

@@ -40,6 +40,10 @@ const char *rowtext_role(int role)
 enum theme_role rowtext_relation(const struct row_group *g, bool chosen,
                                  char *out, size_t size)
 {
+    if (g->has_two_histories) {
+        snprintf(out, size, "! %s", rowtext_role(g->role));
+        return ROLE_ERROR;
+    }
     if (g->requests > 0 && !chosen) {
         snprintf(out, size, _("%u ask"), g->requests);
         return ROLE_WARNING;
@@ -178,7 +182,7 @@ char *rowtext_full(const struct rowfield *f, const void *row)
 /* Other kinds have a view. */
 static const struct line_column {
     const char *key;
-    int width;
+    int width; /* 0: all of it */
 } lines[ROWS_FIELDS + 1][8] = {
     [ROWS_GROUPS] = {{"name", 20}, {"owner", 14}, {"members", 10}, {"role", 9}},
     [ROWS_PEERS] = {{"letter", 2},
@@ -187,6 +191,10 @@ static const struct line_column {
                     {"load", 5},
                     {"rate_down", 9},
                     {"rate_up", 9}},
+    [ROWS_SESSIONS] = {{"address", 39}, {"since", 16}, {"is_own", 12}},
+    [ROWS_INVITES] =
+        {{"by", 13}, {"role", 10}, {"uses", 8}, {"made", 16}, {"until", 16}},
+    [ROWS_HISTORY] = {{"time", ROWTEXT_VALUE - 2}, {"text", 0}},
 };
 
 /* `line` (taken), `gap`, and a text filled up or cut to `width` columns. */
@@ -194,7 +202,7 @@ static char *add_column(char *line, const char *gap, const char *text,
                         int width)
 {
     char *safe = text_safe_string(text), *longer;
-    size_t length = strlen(safe), used = 0;
+    size_t length = strlen(safe), used = width == 0 ? length : 0;
 
     while (used < length) {
         uint32_t character;
@@ -220,12 +228,16 @@ static char *line_of(enum rows_kind kind, const void *row)
 
     for (const struct line_column *c = lines[kind]; c->key != NULL; c++) {
         const struct rowfield *f = rows_field(kind, c->key);
+        char *time =
+            row != NULL && f->unit == UNIT_TIME ? rowtext_full(f, row) : NULL;
 
         line = add_column(line, c == lines[kind] ? "" : "  ",
-                          row != NULL        ? rowtext_brief(f, row, 0, text)
+                          time != NULL       ? time
+                          : row != NULL      ? rowtext_brief(f, row, 0, text)
                           : f->title != NULL ? intl_in_context(f->title)
                                              : "",
                           c->width);
+        free(time);
     }
     return line;
 }

@@ -40,6 +40,7 @@ static void request_free(struct ui_request *r)
     free(r->user);
     free(r->group);
     free(r->name);
+    command_free(r->again);
     free(r);
 }
 
@@ -71,7 +72,7 @@ void ui_free(struct ui *ui)
     free(ui->new_group);
     free(ui->find_text);
     free(ui->wants_word);
-    free(ui->wants_copy);
+    mem_free_secret(ui->wants_copy);
     free(ui->wants_call);
     free(ui->name);
     free(ui);
@@ -109,6 +110,10 @@ struct ui_request *ui_send(struct ui *ui, struct command *c,
                   _("Not possible before a tracker is chosen."));
         return NULL;
     }
+    if (c->kind == COMMAND_CREATE_USER || c->kind == COMMAND_PASSWD ||
+        c->kind == COMMAND_JOIN) {
+        c->number |= COMMAND_KEEP_COPY; /* it is written down later */
+    }
     c->request = link_next_request(ui->link);
     r = mem_calloc(1, sizeof(*r));
     r->id = c->request;
@@ -117,6 +122,7 @@ struct ui_request *ui_send(struct ui *ui, struct command *c,
     r->group = mem_strdup(c->group);
     r->name = mem_strdup(c->kind == COMMAND_UPLOAD_FILE ? pathname_base(c->path)
                                                         : c->name);
+    r->again = c->secret == NULL ? command_copy(c) : NULL;
     r->keys = ui->keys;
     r->sent_ms = ui->now_ms;
     r->on_reply = on_reply != NULL ? on_reply : ui->answered;

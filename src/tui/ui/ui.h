@@ -48,7 +48,8 @@ struct ui_request {
     uint64_t id;
     enum command_kind kind;
     char *user, *group, *name; /* owned; of the command, or NULL */
-    unsigned long keys;        /* pressed when it was sent */
+    struct command *again; /* owned; for when the password is needed, or NULL */
+    unsigned long keys;    /* pressed when it was sent */
     int64_t sent_ms;
     struct dialog *dialog; /* waits for it; NULL when closed meanwhile */
     ui_reply_cb *on_reply;

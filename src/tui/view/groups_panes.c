@@ -266,7 +266,12 @@ void groups_about_draw(struct ui *ui, int pane, struct canvas *c)
         return;
     }
     canvas_text(c, 1, 0, x - 2, ROLE_FRAME, _("Owner"));
-    draw_user(ui, c, x, 0, c->width - x, g->owner);
+    if (g->owners > 1 && g->owner != NULL) {
+        draw_format(c, x, 0, c->width - x, ROLE_TEXT, "%s +%u", g->owner,
+                    g->owners - 1);
+    } else {
+        draw_user(ui, c, x, 0, c->width - x, g->owner);
+    }
     canvas_text(c, 1, 1, x - 2, ROLE_FRAME, _("Members"));
     draw_format(c, x, 1, c->width - x, ROLE_TEXT, _("%u, %u online"),
                 g->members, g->online);
@@ -475,10 +480,14 @@ static void draw_no_requests(struct ui *ui, struct canvas *c)
     switch (groups_state_role(ui)) {
     case GROUP_OWNER:
     case GROUP_ADMIN:
-        text = _("Nobody waits to join.\n\nWho asks appears here by itself.");
+        text = g->is_hidden ? _("This group is hidden: nobody can ask to "
+                                "join.\n\ni invite somebody")
+                            : _("Nobody waits to join.\n\nWho asks appears "
+                                "here by itself.");
         break;
     case GROUP_PENDING:
         text = _("You asked to join. The owner decides, and you are told.\n\n"
+                 "Enter on the group shows your five numbers\n"
                  "L takes the request back");
         break;
     case GROUP_REJECTED:
@@ -600,8 +609,24 @@ static void draw_key(const struct spot *s)
     }
 }
 
+/* Behind the name stands whether the numbers were compared. */
+static void draw_member(const struct spot *s)
+{
+    const struct row_member *m = s->row;
+    struct spot name = *s;
+    int x = s->x + s->width - 1;
+
+    name.width -= m->is_unchecked || m->is_compared ? 2 : 0;
+    draw_who(&name);
+    if (m->is_compared) {
+        canvas_sign(s->c, x, s->y, GLYPH_DONE, ROLE_HAVE);
+    } else if (m->is_unchecked) {
+        canvas_put(s->c, x, s->y, '?', ROLE_WARNING);
+    }
+}
+
 static const struct column member_columns[] = {
-    {"user", .look = {{2, COLUMNS_REST}, {2, COLUMNS_REST}}, draw_who},
+    {"user", .look = {{2, COLUMNS_REST}, {2, COLUMNS_REST}}, draw_member},
     {"role", .look = {{1, 8}, {1, 10}}, draw_role},
     {"online", .look = {{1, 10}, {1, 13}}, draw_seen},
     {"since", .look = {{1, 11}, {1, 14}}},
@@ -610,7 +635,7 @@ static const struct column member_columns[] = {
 };
 
 static const struct column tight_member_columns[] = {
-    {"user", .look = {{1, COLUMNS_REST}, {1, COLUMNS_REST}}, draw_who},
+    {"user", .look = {{1, COLUMNS_REST}, {1, COLUMNS_REST}}, draw_member},
     {"role", .look = {{0, 0}, {1, 7}}},
     {"online", .look = {{1, 5}, {1, 10}}, draw_seen},
     {NULL},

@@ -174,7 +174,7 @@ static const struct pane panes[GROUPS_PANES] = {
                         .name = offsetof(struct row_member, user),
                         .compare = compare_members,
                         .bold = true},
-    [GROUPS_HISTORY] = {.title = N_("History"),
+    [GROUPS_HISTORY] = {.title = N_("What is new"),
                         .least = LAYOUT_LARGE,
                         .contexts = ACTION_IN_LOG,
                         .draw = groups_history_draw,
@@ -421,6 +421,26 @@ static const char *copied(const struct ui *ui)
     return groups_state_name(ui);
 }
 
+/* A second owner is asked for when there is somebody to choose. */
+static bool says(const struct ui *ui, enum notice_level *level, char *out,
+                 size_t size)
+{
+    const struct row_group *g = groups_state_group(ui);
+    const struct row_member *m = groups_state_member(ui);
+
+    if (m != NULL && m->is_unchecked && tables_has_focus(ui, GROUPS_MEMBERS)) {
+        *level = NOTICE_ASK;
+        snprintf(out, size, _("%s is unchecked; Enter compares the numbers"),
+                 m->user);
+        return true;
+    }
+    *level = NOTICE_INFO;
+    snprintf(out, size, "%s",
+             _("You are the only owner; R on a member makes a second one"));
+    return g != NULL && g->role == GROUP_OWNER && g->owners == 1 &&
+           g->members > 1;
+}
+
 const struct view_ops view_groups = {
     .name = "groups",
     .size = sizeof(struct groups_view),
@@ -430,6 +450,7 @@ const struct view_ops view_groups = {
     .moved = forget_old,
     .settled = watch,
     .enter = enter,
+    .says = says,
     .draw = {[LAYOUT_TINY] = draw_tiny,
              [LAYOUT_MICRO] = draw_micro,
              [LAYOUT_STACK] = draw_stack,

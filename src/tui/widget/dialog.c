@@ -4,6 +4,8 @@
 #include "tui/widget/dialog.h"
 
 #include <assert.h>
+#include <stdarg.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -38,7 +40,7 @@ static void part_close(struct part *p)
     }
     free(p->rows);
     free(p->values);
-    free(p->text);
+    mem_free_secret(p->text); /* may show a password */
     free(p->lead);
 }
 
@@ -136,18 +138,30 @@ struct part *dialog_add_text(struct dialog *d, const char *text)
     return dialog_add(d, PART_TEXT, text);
 }
 
+struct part *dialog_add_format(struct dialog *d, const char *format, ...)
+{
+    char text[EDIT_MAX];
+    va_list arguments;
+
+    va_start(arguments, format);
+    vsnprintf(text, sizeof text, format, arguments);
+    va_end(arguments);
+    return dialog_add_text(d, text);
+}
+
 void dialog_add_blank(struct dialog *d)
 {
     dialog_add(d, PART_BLANK, NULL);
 }
 
-void dialog_add_entry(struct dialog *d, const char *label, const char *text,
-                      int indent)
+struct part *dialog_add_entry(struct dialog *d, const char *label,
+                              const char *text, int indent)
 {
     struct part *p = dialog_add_text(d, text);
 
     p->lead = mem_strdup(label);
     p->indent = indent;
+    return p;
 }
 
 struct part *dialog_add_field(struct dialog *d, const char *name,

@@ -80,6 +80,7 @@ struct part {
     char *text;        /* or label */
     char *lead;        /* in front of a text that is indented, or NULL */
     struct edit *edit;
+    int bit; /* that a radio button sets in the number of a command */
     bool on;
     bool hidden;
     bool beside; /* a radio button in the row of the one before */
@@ -161,10 +162,12 @@ void dialog_set_bare(struct dialog *d, const char *title, const char *about,
 struct part *dialog_add(struct dialog *d, enum part_kind kind,
                         const char *text);
 struct part *dialog_add_text(struct dialog *d, const char *text);
+struct part *dialog_add_format(struct dialog *d, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
 void dialog_add_blank(struct dialog *d);
 /* A line of "label  text", the text broken at `indent` columns. */
-void dialog_add_entry(struct dialog *d, const char *label, const char *text,
-                      int indent);
+struct part *dialog_add_entry(struct dialog *d, const char *label,
+                              const char *text, int indent);
 struct part *dialog_add_field(struct dialog *d, const char *name,
                               const char *label, const char *text, size_t max);
 struct part *dialog_add_secret(struct dialog *d, const char *name,

@@ -1,0 +1,330 @@
+/* SPDX-License-Identifier: MIT */
+/* Passwords, invitations and numbers on the screen: what is sent, what is
+ * shown, and what is kept nowhere.
+ */
+#include "config.h"
+
+#include <stdarg.h>
+#include <stddef.h>
+#include <setjmp.h>
+#include <stdint.h>
+#include <cmocka.h>
+
+#include <locale.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include "msgq/event.h"
+#include "tests/tui/fixture.h"
+#include "tests/tui/stage.h"
+#include "tui/screen/screen.h"
+#include "tui/terminal/key.h"
+#include "tui/ui/ui.h"
+#include "util/mem.h"
+
+static struct stage s;
+static struct command *taken;
+
+static int open_stage(void **state)
+{
+    (void)state;
+    stage_open(&s, GLYPH_FULL);
+    stage_answer_all(&s);
+    return 0;
+}
+
+static int close_stage(void **state)
+{
+    (void)state;
+    command_free(taken);
+    taken = NULL;
+    stage_close(&s);
+    return 0;
+}
+
+/* With \n for Enter and \t for Tab. */
+static void press(const char *keys)
+{
+    for (; *keys != '\0'; keys++) {
+        stage_key(&s, *keys == '\n'   ? KEY_RETURN
+                      : *keys == '\t' ? KEY_TAB
+                                      : *keys);
+    }
+}
+
+/* The command must have been sent; it is answered. Valid until the next. */
+static const struct command *sent(enum command_kind kind)
+{
+    command_free(taken);
+    taken = stage_take(&s, kind);
+    assert_non_null(taken);
+    stage_post(&s, fixture_answer(taken));
+    return taken;
+}
+
+static void assert_look(const char *name)
+{
+    stage_assert_size(&s, name, 80, 24);
+    stage_assert_size(&s, name, 40, 12);
+}
+
+static void let_notice_go(void)
+{
+    toast_close(&screen_ui(s.screen)->toast);
+    screen_ui(s.screen)->toast = (struct toast){0};
+}
+
+static void go_to_members(void)
+{
+    press("3");
+    stage_answer_all(&s);
+    press("\t\t");
+}
+
+static void form_invite_copies_the_message(void **state)
+{
+    (void)state;
+    press("ix\n");
+    assert_null(stage_take(&s, COMMAND_INVITE));
+    stage_key(&s, KEY_ERASE);
+    assert_look("dialog-invite");
+    press("2\t\t\t\n");
+    assert_int_equal(sent(COMMAND_INVITE)->number, 12);
+    assert_int_equal(taken->seconds, 7 * 86400);
+    assert_string_equal(taken->text, "reader");
+    assert_look("dialog-invited");
+    assert_non_null(strstr(screen_ui(s.screen)->wants_copy,
+                           FIXTURE_LINE "\nalice invites you to \"dev_team\""));
+    press("y");
+    assert_string_equal(screen_ui(s.screen)->wants_copy, FIXTURE_LINE);
+}
+
+static void form_invites_takes_the_chosen_one_back(void **state)
+{
+    (void)state;
+    press("O");
+    sent(COMMAND_INVITES);
+    assert_look("dialog-invites");
+    press("jx");
+    assert_string_equal(sent(COMMAND_UNINVITE)->text, "7f3a9011");
+    assert_string_equal(taken->group, "dev_team");
+}
+
+static void form_invitation_is_looked_at_first(void **state)
+{
+    (void)state;
+    screen_paste(s.screen, "Hi!\n" FIXTURE_LINE "\nbye", s.now_ms);
+    sent(COMMAND_INVITATION);
+    assert_true(stage_shows(&s, "grace invites you to zine-lab"));
+    assert_null(stage_take(&s, COMMAND_JOIN));
+    press("\n");
+    assert_non_null(strstr(sent(COMMAND_JOIN)->text, FIXTURE_LINE));
+    assert_null(taken->secret);
+}
+
+static void form_invitation_makes_an_account(void **state)
+{
+    (void)state;
+    stage_post(&s, fixture_session(false));
+    stage_key(&s, KEY_ESCAPE);
+    press(":join " FIXTURE_LINE " maria\n");
+    stage_answer_all(&s);
+    assert_look("dialog-invitation");
+    press("\n");
+    assert_string_equal(sent(COMMAND_JOIN)->user, "maria");
+    assert_string_equal(taken->secret, FIXTURE_WORDS);
+    assert_int_equal(taken->number, COMMAND_KEEP_COPY);
+}
+
+static void form_password_offers_five_words(void **state)
+{
+    (void)state;
+    press(":passwd --stolen\n");
+    sent(COMMAND_MAKE_PASSWORD);
+    assert_look("dialog-stolen");
+    press("old one\n");
+    assert_string_equal(sent(COMMAND_PASSWD)->secret, "old one");
+    assert_string_equal(taken->secret2, FIXTURE_WORDS);
+    assert_int_equal(taken->number, COMMAND_STOLEN | COMMAND_KEEP_COPY);
+    assert_true(stage_shows(&s, "Write this down"));
+}
+
+static void form_password_warns_of_a_weak_one(void **state)
+{
+    (void)state;
+    press(":passwd\n");
+    sent(COMMAND_MAKE_PASSWORD);
+    press("old one\thunter2\n\n");
+    assert_true(stage_shows(&s, "At least 8"));
+    press("2\n");
+    assert_true(stage_shows(&s, "or 15 characters"));
+    assert_null(stage_take(&s, COMMAND_PASSWD));
+    press("\n");
+    assert_string_equal(sent(COMMAND_PASSWD)->secret2, "hunter22");
+    assert_int_equal(taken->number, COMMAND_KEEP_COPY);
+}
+
+static void form_note_is_covered_while_typing(void **state)
+{
+    (void)state;
+    fixture_post_worries(s.link);
+    stage_post(&s, fixture_groups());
+    let_notice_go();
+    assert_true(stage_shows(&s, "Write down your password: w"));
+    press("w");
+    assert_null(sent(COMMAND_NOTE)->text);
+    assert_look("dialog-note");
+    press("t");
+    assert_false(stage_shows(&s, "lusab"));
+    press("ugad\n");
+    assert_string_equal(sent(COMMAND_NOTE)->text, "tugad");
+    assert_null(ui_dialog(screen_ui(s.screen)));
+}
+
+static void form_unlock_sends_again(void **state)
+{
+    (void)state;
+    fixture_post_worries(s.link);
+    stage_receive(&s);
+    let_notice_go();
+    assert_true(stage_shows(&s, "dev_team has two histories"));
+    press("K");
+    assert_look("dialog-settle");
+    press("y");
+    assert_null(sent(COMMAND_SETTLE)->secret);
+    assert_look("dialog-unlock");
+    press("wrong\n");
+    sent(COMMAND_SETTLE);
+    press("right\n");
+    assert_string_equal(sent(COMMAND_SETTLE)->secret, "right");
+    assert_string_equal(taken->group, "dev_team");
+    assert_null(ui_dialog(screen_ui(s.screen)));
+}
+
+static void form_accept_wants_numbers(void **state)
+{
+    (void)state;
+    press("r");
+    stage_answer_all(&s);
+    press("a");
+    assert_look("dialog-accept");
+    press("\n");
+    assert_null(stage_take(&s, COMMAND_ACCEPT_REQUEST));
+    press(FIXTURE_NUMBERS "\t\t\n");
+    assert_string_equal(sent(COMMAND_ACCEPT_REQUEST)->text, FIXTURE_NUMBERS);
+    assert_int_equal(taken->number, COMMAND_AS_READER);
+    press("a48");
+    stage_key(&s, KEY_BACK_TAB);
+    press("\n");
+    assert_null(sent(COMMAND_ACCEPT_REQUEST)->text);
+    assert_int_equal(taken->number, 0);
+}
+
+static void form_compare_the_unchecked(void **state)
+{
+    struct event *e = fixture_members();
+
+    (void)state;
+    go_to_members();
+    e->rows.members[1].is_unchecked = true;
+    e->rows.members[2].is_compared = true;
+    stage_post(&s, e);
+    press("\n");
+    assert_null(sent(COMMAND_NUMBERS)->user);
+    assert_true(stage_shows(&s, FIXTURE_NUMBERS));
+    press("\nj");
+    let_notice_go();
+    assert_look("groups-unchecked");
+    press("\n" FIXTURE_NUMBERS "\n");
+    assert_string_equal(sent(COMMAND_COMPARE)->user, "bob");
+    assert_string_equal(taken->text, FIXTURE_NUMBERS);
+}
+
+static void post_group(uint32_t owners, uint32_t invites)
+{
+    struct event *e = fixture_groups();
+
+    e->rows.groups[0].owners = owners;
+    e->rows.groups[0].invites = invites;
+    stage_post(&s, e);
+    let_notice_go();
+}
+
+static void group_with_one_owner_or_two(void **state)
+{
+    (void)state;
+    go_to_members();
+    post_group(1, 0);
+    assert_true(stage_shows(&s, "You are the only owner"));
+    press("L");
+    assert_false(stage_shows(&s, "Leave dev_team?"));
+    press("jR\t\n");
+    assert_string_equal(sent(COMMAND_SET_ROLE)->text, "owner");
+    post_group(2, 0);
+    assert_false(stage_shows(&s, "You are the only owner"));
+    press("L");
+    assert_true(stage_shows(&s, "Leave dev_team?"));
+}
+
+static void group_removal_ends_invitations(void **state)
+{
+    (void)state;
+    go_to_members();
+    post_group(1, 2);
+    press("jx");
+    assert_true(stage_shows(&s, "Taking bob out ends 2 open invitations."));
+}
+
+static void group_is_hidden_on_request(void **state)
+{
+    (void)state;
+    press("cattic\n");
+    assert_int_equal(sent(COMMAND_CREATE_GROUP)->number, 0);
+    press("ccellar\t\t\n");
+    assert_int_equal(sent(COMMAND_CREATE_GROUP)->number, COMMAND_HIDDEN);
+}
+
+static void history_has_whole_sentences(void **state)
+{
+    struct event *e;
+
+    (void)state;
+    press("H");
+    taken = stage_take(&s, COMMAND_HISTORY);
+    e = fixture_answer(taken);
+    mem_set_string(&e->rows.history[1].text,
+                   "maximiliane came in with the invitation of bartholomew, "
+                   "and may only load.");
+    stage_post(&s, e);
+    assert_true(stage_shows(&s, "may only load."));
+    assert_look("dialog-history");
+}
+
+#define STAGED(test) \
+    cmocka_unit_test_setup_teardown(test, open_stage, close_stage)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        STAGED(form_invite_copies_the_message),
+        STAGED(form_invites_takes_the_chosen_one_back),
+        STAGED(form_invitation_is_looked_at_first),
+        STAGED(form_invitation_makes_an_account),
+        STAGED(form_password_offers_five_words),
+        STAGED(form_password_warns_of_a_weak_one),
+        STAGED(form_note_is_covered_while_typing),
+        STAGED(form_unlock_sends_again),
+        STAGED(form_accept_wants_numbers),
+        STAGED(form_compare_the_unchecked),
+        STAGED(group_with_one_owner_or_two),
+        STAGED(group_removal_ends_invitations),
+        STAGED(group_is_hidden_on_request),
+        STAGED(history_has_whole_sentences),
+    };
+
+    setlocale(LC_ALL, "C.UTF-8");
+    setenv("TZ", "UTC", 1);
+    tzset();
+    return cmocka_run_group_tests_name("tui/form_trust", tests, NULL, NULL);
+}
