@@ -377,6 +377,22 @@ static const char *deletion(size_t count, bool is_original, bool complete)
                       : _("From the list, and delete the unfinished file");
 }
 
+/* What keeps its data is only forgotten. Originals go too: the question said
+ * so. */
+static bool on_remove(struct ui *ui, struct dialog *d, int button)
+{
+    struct command *c;
+
+    for (size_t i = 0; (c = confirm_command(d, i)) != NULL; i++) {
+        if (dialog_chosen(d, "data") == 0) {
+            c->kind = COMMAND_FORGET;
+        } else {
+            c->number = COMMAND_DELETE_ORIGINAL;
+        }
+    }
+    return confirm_answer(ui, d, button);
+}
+
 static void ask_to_remove(struct ui *ui, struct command *const *c, size_t count)
 {
     bool complete = true, is_original = false;
@@ -403,8 +419,14 @@ static void ask_to_remove(struct ui *ui, struct command *const *c, size_t count)
                   c, count);
     keep = mem_printf(_("Only from the list; keep the %s on disk"),
                       units_size(bytes, size));
-    confirm_add_choice(d, keep, deletion(count, is_original, complete),
-                       !complete || c[0]->number == COMMAND_DELETE_ORIGINAL);
+    dialog_add_radio(d, "data", "keep", keep);
+    dialog_add_radio(d, "data", "delete",
+                     deletion(count, is_original, complete));
+    dialog_choose(d, "data",
+                  !complete || c[0]->number == COMMAND_DELETE_ORIGINAL
+                      ? "delete"
+                      : "keep");
+    d->on_button = on_remove;
     free(keep);
     dialog_add_blank(d);
     dialog_add_text(d, count > 1

@@ -32,21 +32,21 @@ static void pending_free(void *data)
     free(p);
 }
 
+struct command *confirm_command(const struct dialog *d, size_t n)
+{
+    const struct pending *p = d->data;
+
+    return n < p->count ? p->commands[n] : NULL;
+}
+
 bool confirm_answer(struct ui *ui, struct dialog *d, int button)
 {
     struct pending *p = d->data;
     size_t i;
 
     for (i = 0; i < p->count && button == CONFIRM_YES; i++) {
-        struct command *c = p->commands[i];
-
+        ui_send(ui, p->commands[i], NULL);
         p->commands[i] = NULL;
-        if (c->kind == COMMAND_REMOVE && dialog_chosen(d, "data") == 0) {
-            c->kind = COMMAND_FORGET;
-        } else if (c->kind == COMMAND_REMOVE) {
-            c->number = COMMAND_DELETE_ORIGINAL; /* the question said so */
-        }
-        ui_send(ui, c, NULL);
     }
     return true;
 }
@@ -103,12 +103,4 @@ void confirm_add_names(struct dialog *d, struct command *const *c, size_t count,
         dialog_add_text(d, more)->indent = indent;
         free(more);
     }
-}
-
-void confirm_add_choice(struct dialog *d, const char *keep, const char *delete,
-                        bool deletes)
-{
-    dialog_add_radio(d, "data", "keep", keep);
-    dialog_add_radio(d, "data", "delete", delete);
-    dialog_choose(d, "data", deletes ? "delete" : "keep");
 }

@@ -30,9 +30,8 @@ void confirm_open(struct ui *ui, struct dialog *d, const char *yes,
 void confirm_add_names(struct dialog *d, struct command *const *c, size_t count,
                        int indent);
 
-/* Whether what is removed is only forgotten, or deleted too. */
-void confirm_add_choice(struct dialog *d, const char *keep, const char *delete,
-                        bool deletes);
+/* The n-th command that waits for the answer; NULL after the last. */
+struct command *confirm_command(const struct dialog *d, size_t n);
 
 /* Its dialog_button_cb, for those that look at more before. */
 bool confirm_answer(struct ui *ui, struct dialog *d, int button);
