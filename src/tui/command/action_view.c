@@ -34,26 +34,25 @@ static const char *why_not(bool can)
 static const char *why_not_pane(const struct ui *ui, const struct selection *at)
 {
     (void)at;
-    return why_not(ui->view->next_pane != NULL);
+    return why_not(ui->view->pane_count > 1);
 }
 
 static const char *why_not_zoom(const struct ui *ui, const struct selection *at)
 {
     (void)at;
-    return why_not(ui->view->zoom != NULL);
-}
-
-static const char *why_not_find(const struct ui *ui, const struct selection *at)
-{
-    (void)at;
-    return why_not(ui->view->find != NULL);
+    return why_not(ui->view->pane_count > 1 && !ui->view->no_zoom);
 }
 
 static const char *why_not_filter(const struct ui *ui,
                                   const struct selection *at)
 {
+    bool can = false;
+
     (void)at;
-    return why_not(ui->view->filter != NULL);
+    for (int i = 0; i < ui->view->pane_count; i++) {
+        can = can || ui->view->panes[i].filtered;
+    }
+    return why_not(can);
 }
 
 static const char *why_not_sort(const struct ui *ui, const struct selection *at)
@@ -78,19 +77,16 @@ static void show_named_view(struct ui *ui, const struct command *c)
 
 static void next_pane(struct ui *ui, const struct command *c)
 {
-    ui->view->next_pane(ui, (int)c->number);
-}
-
-static void zoom(struct ui *ui)
-{
-    ui->view->zoom(ui);
+    (ui->view->next_pane != NULL ? ui->view->next_pane
+                                 : tables_next_pane)(ui, (int)c->number);
 }
 
 static void find_again(struct ui *ui, const struct command *c)
 {
     if (ui->find_text == NULL) {
         ui->wants_prompt = "find";
-    } else if (!ui->view->find(ui, ui->find_text, (int)c->number)) {
+    } else if (!(ui->view->find != NULL ? ui->view->find : tables_find)(
+                   ui, ui->find_text, (int)c->number)) {
         ui_notice(ui, NOTICE_INFO, _("No name here contains %s"),
                   ui->find_text);
     }
@@ -104,16 +100,15 @@ static void find(struct ui *ui, const struct command *c)
 
 static void filter(struct ui *ui, const struct command *c)
 {
-    ui->view->filter(ui, c->text);
+    views_filter(ui, c->text);
 }
 
 /* Its key takes a filter away, or asks for one. */
 static void turn_filter(struct ui *ui, struct command *c)
 {
-    if (ui->view->filtered(ui) == NULL) {
+    (void)c;
+    if (!views_filter(ui, NULL)) {
         ui->wants_prompt = "filter";
-    } else {
-        filter(ui, c);
     }
 }
 
@@ -322,21 +317,21 @@ static const struct action rows[] = {
     {"view.zoom", ACTION_MENU_VIEW, N_("This pane alone"), "z", NULL,
      NULL, NULL, "",
      N_("show this pane alone, or all again"),
-     ACTION_ANYWHERE, ACTION_LOCAL, .why_not = why_not_zoom, .act = zoom},
+     ACTION_ANYWHERE, ACTION_LOCAL, .why_not = why_not_zoom, .act = tables_zoom},
     {"view.find", ACTION_MENU_VIEW, N_("Find..."), "/ F3", N_("Find"),
      "find", NULL, "TEXT...",
      N_("go to the next name with TEXT in it"),
-     ACTION_ANYWHERE, ACTION_LOCAL, .why_not = why_not_find, .run = find,
+     ACTION_ANYWHERE, ACTION_LOCAL, .run = find,
      .value = 1},
     {"view.find_next", ACTION_MENU_NONE, N_("Find next"), "n", NULL,
      NULL, NULL, "",
      N_("go to the next name with the text that was looked for"),
-     ACTION_ANYWHERE, ACTION_LOCAL, .why_not = why_not_find, .run = find_again,
+     ACTION_ANYWHERE, ACTION_LOCAL, .run = find_again,
      .value = 1},
     {"view.find_before", ACTION_MENU_NONE, N_("Find previous"), "N", NULL,
      NULL, NULL, "",
      N_("go to the previous name with the text that was looked for"),
-     ACTION_ANYWHERE, ACTION_LOCAL, .why_not = why_not_find, .run = find_again,
+     ACTION_ANYWHERE, ACTION_LOCAL, .run = find_again,
      .value = -1},
     {"view.filter", ACTION_MENU_VIEW, N_("Filter..."), "f F4", NULL,
      "filter", NULL, "[TEXT...]",

@@ -356,9 +356,7 @@ static bool opens_menu(struct screen *s, int key)
 /* Esc first takes a filter away; then it leaves the view, as q does. */
 static bool leads_back(struct ui *ui, int key)
 {
-    if (key == KEY_ESCAPE && ui->view->filtered != NULL &&
-        ui->view->filtered(ui) != NULL) {
-        ui->view->filter(ui, NULL);
+    if (key == KEY_ESCAPE && views_filter(ui, NULL)) {
         return true;
     }
     return views_back(ui);
@@ -375,7 +373,7 @@ static void view_key(struct screen *s, int key)
         prompt_open(&s->prompt, "");
         return;
     }
-    if (s->ui->view->key(s->ui, key)) {
+    if (views_key(s->ui, key)) {
         return;
     }
     if ((key == 'q' || key == KEY_ESCAPE) && leads_back(s->ui, key)) {

@@ -149,10 +149,14 @@ uint64_t tables_row_id(const struct ui *ui, int pane, int row);
 unsigned tables_contexts(const struct ui *ui); /* of the pane in use */
 void tables_unmark(struct ui *ui);
 
-/* For struct view_ops, which explains them. */
-void tables_next_pane(struct ui *ui, int step);
-void tables_zoom(struct ui *ui);
+void tables_next_pane(struct ui *ui, int step); /* 1 or -1 */
+void tables_zoom(struct ui *ui);                /* this pane alone, or all */
+
+/* Go to the next (step 1) or previous (-1) row with `text` in it, whatever its
+ * case; false when there is none. */
 bool tables_find(struct ui *ui, const char *text, int step);
+
+/* Show only rows with `text` in them; NULL: all. */
 void tables_filter(struct ui *ui, const char *text);
 const char *tables_filtered(const struct ui *ui);
 

@@ -55,11 +55,13 @@ struct selection {
 };
 
 /* What a view adds to its panes (tables.h). Only `name`, `size`, `panes`, their
- * number, `draw` and `key` are a must; NULL: the view has nothing of the kind.
+ * number and `draw` are a must; NULL: the view has nothing of the kind.
  */
 struct view_ops {
-    const char *name; /* as in ":view NAME" */
-    bool for_copying; /* its text is selected: leave the mouse alone */
+    const char *name;  /* as in ":view NAME" */
+    bool for_copying;  /* its text is selected: leave the mouse alone */
+    bool offers_login; /* Enter logs in, while nobody is */
+    bool no_zoom;      /* its panes make no sense alone */
 
     size_t size; /* of its ui->view_state, which begins with struct tables */
     const struct pane *panes;
@@ -81,9 +83,6 @@ struct view_ops {
     /* Draw all but the two lowest rows, at each size; NULL: as the next smaller
      * one. */
     void (*draw[LAYOUTS])(struct ui *ui, struct canvas *c);
-
-    /* Moving about; false for keys that mean an action. */
-    bool (*key)(struct ui *ui, int key);
 
     /* The model has changed: keep the choice on what is still there. Called
      * before any other function when that is so, and once after enter(). NULL:
@@ -107,16 +106,13 @@ struct view_ops {
     bool (*says)(const struct ui *ui, enum notice_level *level, char *out,
                  size_t size);
 
-    void (*next_pane)(struct ui *ui, int step); /* 1 or -1 */
-    void (*zoom)(struct ui *ui);                /* this pane alone, or all */
-
-    /* Go to the next (step 1) or previous (-1) row with `text` in it,
-     * whatever its case; false when there is none. */
+    /* For a view that does more than the function of that name in tables.h;
+     * NULL: it does just that. */
+    bool (*key)(struct ui *ui, int key);
+    void (*next_pane)(struct ui *ui, int step);
     bool (*find)(struct ui *ui, const char *text, int step);
-
-    /* Show only rows with `text` in them; NULL: all again. */
     void (*filter)(struct ui *ui, const char *text);
-    const char *(*filtered)(const struct ui *ui); /* NULL: all are shown */
+    const char *(*filtered)(const struct ui *ui);
 };
 
 #endif /* P2P_TUI_VIEW_H */

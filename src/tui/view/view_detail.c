@@ -49,14 +49,6 @@ static struct detail_view *state_of(const struct ui *ui)
     return ui->view_state[VIEW_DETAIL];
 }
 
-static void set_string(char **slot, const char *text)
-{
-    char *copy = mem_strdup(text);
-
-    free(*slot);
-    *slot = copy;
-}
-
 static bool is_same(const char *a, const char *b)
 {
     return a != NULL && b != NULL && strcmp(a, b) == 0;
@@ -78,8 +70,8 @@ bool view_detail_choose(struct ui *ui, const char *group, const char *name)
         !main_item_find(ui, group, name, &item)) {
         return false;
     }
-    set_string(&v->group, group);
-    set_string(&v->name, name);
+    mem_set_string(&v->group, group);
+    mem_set_string(&v->name, name);
     main_state_choose_group(ui, v->group);
     if (ui->main->t.filter != NULL &&
         !list_matches(v->name, ui->main->t.filter)) {
@@ -325,10 +317,6 @@ const struct view_ops view_detail = {
              [LAYOUT_STACK] = draw_stack,
              [LAYOUT_NARROW] = draw_standard,
              [LAYOUT_LARGE] = draw_large},
-    .key = tables_key,
     .is_over = is_over,
     .chosen = chosen,
-    .next_pane = tables_next_pane,
-    .zoom = tables_zoom,
-    .find = tables_find,
 };

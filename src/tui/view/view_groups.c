@@ -371,10 +371,6 @@ static bool press(struct ui *ui, int key)
 {
     struct groups_view *v = groups_state(ui);
 
-    if (key == KEY_RETURN && !model_is_logged_in(&ui->model)) {
-        ui->wants_action = "account.login";
-        return true;
-    }
     if (v->t.focus == GROUPS_ALL && key == 'v') {
         v->mine = !v->mine;
         ui->stale = true;
@@ -457,13 +453,9 @@ const struct view_ops view_groups = {
              [LAYOUT_NARROW] = draw_narrow,
              [LAYOUT_FULL] = draw_full},
     .key = press,
+    .offers_login = true,
     .update = groups_state_update,
     .chosen = chosen,
     .marked = marked,
     .copied = copied,
-    .next_pane = tables_next_pane,
-    .zoom = tables_zoom,
-    .find = tables_find,
-    .filter = tables_filter,
-    .filtered = tables_filtered,
 };

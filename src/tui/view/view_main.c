@@ -299,16 +299,7 @@ static void draw_tiny(struct ui *ui, struct canvas *c)
     item_draw_tiny(main_state_item(ui), c);
 }
 
-/* ---- Keys, and what is chosen ----------------------------------------- */
-
-static bool press(struct ui *ui, int key)
-{
-    if (key == KEY_RETURN && !model_is_logged_in(&ui->model)) {
-        ui->wants_action = "account.login";
-        return true;
-    }
-    return tables_key(ui, key);
-}
+/* ---- What is chosen --------------------------------------------------- */
 
 static void chosen(const struct ui *ui, struct selection *out)
 {
@@ -361,14 +352,9 @@ const struct view_ops view_main = {
              [LAYOUT_STACK] = draw_stack,
              [LAYOUT_NARROW] = draw_narrow,
              [LAYOUT_FULL] = draw_full},
-    .key = press,
+    .offers_login = true,
     .update = main_state_update,
     .chosen = chosen,
     .marked = marked,
     .copied = copied,
-    .next_pane = tables_next_pane,
-    .zoom = tables_zoom,
-    .find = tables_find,
-    .filter = tables_filter,
-    .filtered = tables_filtered,
 };

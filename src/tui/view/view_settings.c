@@ -626,7 +626,7 @@ const struct view_ops view_settings = {
     .draw = {[LAYOUT_TINY] = draw_tiny,
              [LAYOUT_MICRO] = draw_stack,
              [LAYOUT_NARROW] = draw_full},
-    .key = tables_key,
+    .no_zoom = true,
     .next_pane = next_pane,
     .find = find,
 };

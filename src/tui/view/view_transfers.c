@@ -273,12 +273,6 @@ const struct view_ops view_transfers = {
              [LAYOUT_MICRO] = draw_micro,
              [LAYOUT_STACK] = draw_stack,
              [LAYOUT_NARROW] = draw_three},
-    .key = tables_key,
     .chosen = chosen,
     .marked = marked,
-    .next_pane = tables_next_pane,
-    .zoom = tables_zoom,
-    .find = tables_find,
-    .filter = tables_filter,
-    .filtered = tables_filtered,
 };

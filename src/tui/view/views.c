@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tui/terminal/key.h"
 #include "tui/view/groups_state.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/panes.h"
@@ -131,6 +132,28 @@ bool views_marked(const struct ui *ui, size_t *cursor, struct selection *out)
 {
     memset(out, 0, sizeof(*out));
     return ui->view->marked != NULL && ui->view->marked(ui, cursor, out);
+}
+
+bool views_key(struct ui *ui, int key)
+{
+    if (key == KEY_RETURN && ui->view->offers_login &&
+        !model_is_logged_in(&ui->model)) {
+        ui->wants_action = "account.login";
+        return true;
+    }
+    return (ui->view->key != NULL ? ui->view->key : tables_key)(ui, key);
+}
+
+bool views_filter(struct ui *ui, const char *text)
+{
+    const struct view_ops *v = ui->view;
+
+    if (text == NULL &&
+        (v->filtered != NULL ? v->filtered : tables_filtered)(ui) == NULL) {
+        return false;
+    }
+    (v->filter != NULL ? v->filter : tables_filter)(ui, text);
+    return true;
 }
 
 void views_draw(struct ui *ui, struct canvas *c)

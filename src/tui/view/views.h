@@ -33,4 +33,9 @@ void views_draw(struct ui *ui, struct canvas *c);
 /* The model has changed since the last call: let the views look. */
 void views_update(struct ui *ui);
 
+bool views_key(struct ui *ui, int key); /* false: it means an action */
+
+/* Show only rows with `text` in them. NULL: all; false when they were shown. */
+bool views_filter(struct ui *ui, const char *text);
+
 #endif /* P2P_TUI_VIEWS_H */
