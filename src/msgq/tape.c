@@ -28,47 +28,54 @@ enum { EVENT_WORDS = sizeof(event_words) / sizeof(event_words[0]) };
 
 /* ---- Writing ----------------------------------------------------------- */
 
-/* A value in quotes when it must be. */
-static int put_text(struct buf *b, const char *key, const char *text)
-{
-    size_t i;
-    int rv = buf_printf(b, " %s=\"", key);
+/* After the first error nothing more is written, so it is asked for once. */
+struct tape_writer {
+    struct buf *b;
+    int rv;
+};
 
-    for (i = 0; text[i] != '\0' && rv == 0; i++) {
-        unsigned char c = (unsigned char)text[i];
+#define PUT(w, ...) \
+    ((w)->rv = (w)->rv != 0 ? (w)->rv : buf_printf((w)->b, __VA_ARGS__))
+
+static void put_text(struct tape_writer *w, const char *key, const char *text)
+{
+    PUT(w, " %s=\"", key);
+    for (; *text != '\0' && w->rv == 0; text++) {
+        unsigned char c = (unsigned char)*text;
 
         if (c == '"' || c == '\\') {
-            rv = buf_printf(b, "\\%c", c);
+            PUT(w, "\\%c", c);
         } else if (c < 0x20 || c == 0x7f) {
-            rv = buf_printf(b, "\\x%02x", c);
+            PUT(w, "\\x%02x", c);
         } else {
-            rv = buf_append(b, &c, 1);
+            w->rv = buf_append(w->b, &c, 1);
         }
     }
-    return rv == 0 ? buf_append_text(b, "\"") : rv;
+    PUT(w, "\"");
 }
 
-/* Numbers as runs: "3*0,1,2*7". */
-static int put_runs(struct buf *b, const char *key, size_t count,
-                    uint64_t (*at)(const void *array, size_t n),
-                    const void *array)
+/* Numbers as runs: "3*0,1,2*7". Without any the key is left out, too. */
+static void put_runs(struct tape_writer *w, const char *key, size_t count,
+                     uint64_t (*at)(const void *array, size_t n),
+                     const void *array)
 {
-    size_t i = 0, run;
-    int rv = buf_printf(b, " %s=", key);
+    size_t i, run;
 
-    while (i < count && rv == 0) {
+    if (array == NULL || count == 0) {
+        return;
+    }
+    PUT(w, " %s", key);
+    for (i = 0; i < count; i += run) {
         uint64_t value = at(array, i);
 
         for (run = 1; i + run < count && at(array, i + run) == value; run++) {
         }
-        rv = buf_printf(b, i > 0 ? "," : "");
-        if (rv == 0) {
-            rv = run > 1 ? buf_printf(b, "%zu*%" PRIu64, run, value)
-                         : buf_printf(b, "%" PRIu64, value);
+        PUT(w, i > 0 ? "," : "=");
+        if (run > 1) {
+            PUT(w, "%zu*", run);
         }
-        i += run;
+        PUT(w, "%" PRIu64, value);
     }
-    return rv;
 }
 
 static uint64_t at_u64(const void *array, size_t n)
@@ -116,116 +123,57 @@ static uint64_t at_letter(const void *array, size_t n)
     return (uint8_t)((const struct event_piece_arriving *)array)[n].letter;
 }
 
-/* Arrays of which every number is 0 are left out. */
-static int put_array(struct buf *b, const struct rowfield *f, const void *array)
+/* The same, left out when every number is 0. */
+static void put_array(struct tape_writer *w, const char *key, size_t count,
+                      uint64_t (*at)(const void *array, size_t n),
+                      const void *array)
 {
-    uint64_t (*at)(const void *, size_t) =
-        f->type == ROWFIELD_U64S ? at_u64 : at_u32;
-    size_t i;
-
-    for (i = 0; i < f->count; i++) {
+    for (size_t i = 0; i < count; i++) {
         if (at(array, i) != 0) {
-            return put_runs(b, f->key, f->count, at, array);
+            put_runs(w, key, count, at, array);
+            return;
         }
     }
-    return 0;
 }
 
-static int put_field(struct buf *b, const struct rowfield *f, const void *row)
+static void put_fields(struct tape_writer *w, const struct rowfield *f,
+                       const void *row)
 {
-    const void *at = (const char *)row + f->offset;
-    int64_t number;
+    for (; f->type != ROWFIELD_END; f++) {
+        const void *at = (const char *)row + f->offset;
 
-    if (f->type == ROWFIELD_TEXT) {
-        const char *text = *(char *const *)at;
-
-        return text == NULL ? 0 : put_text(b, f->key, text);
-    }
-    if (f->type == ROWFIELD_U64S || f->type == ROWFIELD_U32S) {
-        return put_array(b, f, at);
-    }
-    number = rows_number(f, row);
-    return number == 0 ? 0 : buf_printf(b, " %s=%" PRId64, f->key, number);
-}
-
-static int put_fields(struct buf *b, const struct rowfield *f, const void *row)
-{
-    int rv = 0;
-
-    for (; f->type != ROWFIELD_END && rv == 0; f++) {
-        rv = put_field(b, f, row);
-    }
-    return rv;
-}
-
-static int put_arriving(struct buf *b, const struct event_pieces *p)
-{
-    static const struct {
-        const char *key;
-        uint64_t (*at)(const void *array, size_t n);
-    } parts[] = {{"arriving", at_arriving},
-                 {"letters", at_letter},
-                 {"blocks_done", at_done},
-                 {"blocks_total", at_total}};
-    size_t i;
-    int rv = 0;
-
-    for (i = 0; i < sizeof(parts) / sizeof(parts[0]) && rv == 0; i++) {
-        rv = put_runs(b, parts[i].key, p->arriving_count, parts[i].at,
-                      p->arriving);
-    }
-    return rv;
-}
-
-/* Who gave a bad piece stands behind them, in their order. */
-static int put_bad(struct buf *b, const struct event_pieces *p)
-{
-    uint32_t i;
-    int rv = put_runs(b, "bad", p->bad_count, at_bad, p->bad);
-
-    for (i = 0; i < p->bad_count && rv == 0; i++) {
-        rv =
-            put_text(b, "blamed", p->bad[i].user == NULL ? "" : p->bad[i].user);
-    }
-    return rv;
-}
-
-static bool has_rates(const struct event_pieces *p)
-{
-    size_t i;
-
-    for (i = 0; i < EVENT_HISTORY; i++) {
-        if (p->rates_down[i] > 0 || p->rates_up[i] > 0) {
-            return true;
+        if (f->type == ROWFIELD_TEXT) {
+            if (*(char *const *)at != NULL) {
+                put_text(w, f->key, *(char *const *)at);
+            }
+        } else if (f->type == ROWFIELD_U64S) {
+            put_array(w, f->key, f->count, at_u64, at);
+        } else if (f->type == ROWFIELD_U32S) {
+            put_array(w, f->key, f->count, at_u32, at);
+        } else if (rows_number(f, row) != 0) {
+            PUT(w, " %s=%" PRId64, f->key, rows_number(f, row));
         }
     }
-    return false;
 }
 
-static int put_pieces(struct buf *b, const struct event_pieces *p)
+static void put_pieces(struct tape_writer *w, const struct event_pieces *p)
 {
-    int rv = buf_printf(b, " pieces=%" PRIu32 " length=%" PRIu32,
-                        p->piece_count, p->piece_length);
-
-    if (rv == 0 && p->have != NULL) {
-        rv = put_runs(b, "have", p->piece_count, at_bit, p->have);
+    PUT(w, " pieces=%" PRIu32 " length=%" PRIu32, p->piece_count,
+        p->piece_length);
+    put_runs(w, "have", p->piece_count, at_bit, p->have);
+    put_runs(w, "copies", p->piece_count, at_byte, p->copies);
+    put_runs(w, "source", p->piece_count, at_byte, p->source);
+    put_runs(w, "arriving", p->arriving_count, at_arriving, p->arriving);
+    put_runs(w, "letters", p->arriving_count, at_letter, p->arriving);
+    put_runs(w, "blocks_done", p->arriving_count, at_done, p->arriving);
+    put_runs(w, "blocks_total", p->arriving_count, at_total, p->arriving);
+    put_array(w, "down", EVENT_HISTORY, at_u32, p->rates_down);
+    put_array(w, "up", EVENT_HISTORY, at_u32, p->rates_up);
+    put_runs(w, "bad", p->bad_count, at_bad, p->bad);
+    /* Who gave a bad piece stands behind them, in their order. */
+    for (uint32_t i = 0; i < p->bad_count; i++) {
+        put_text(w, "blamed", p->bad[i].user == NULL ? "" : p->bad[i].user);
     }
-    if (rv == 0 && p->copies != NULL) {
-        rv = put_runs(b, "copies", p->piece_count, at_byte, p->copies);
-    }
-    if (rv == 0 && p->source != NULL) {
-        rv = put_runs(b, "source", p->piece_count, at_byte, p->source);
-    }
-    if (rv == 0 && p->arriving_count > 0) {
-        rv = put_arriving(b, p);
-    }
-    if (rv == 0 && has_rates(p)) {
-        rv = put_runs(b, "down", EVENT_HISTORY, at_u32, p->rates_down);
-    }
-    if (rv == 0 && has_rates(p)) {
-        rv = put_runs(b, "up", EVENT_HISTORY, at_u32, p->rates_up);
-    }
-    return rv == 0 && p->bad_count > 0 ? put_bad(b, p) : rv;
 }
 
 int tape_write_start(struct buf *b, int64_t now)
@@ -233,41 +181,31 @@ int tape_write_start(struct buf *b, int64_t now)
     return buf_printf(b, TAPE_MAGIC "%" PRId64 "\n", now);
 }
 
-/* A row that knows nothing is a line all the same: one with a blank. */
-static int put_row(struct buf *b, const struct rowfield *f, const void *row)
-{
-    size_t before = buf_length(b);
-    int rv = put_fields(b, f, row);
-
-    return rv == 0 ? buf_append_text(b, buf_length(b) > before ? "\n" : " \n")
-                   : rv;
-}
-
 int tape_write(struct buf *b, int64_t at_ms, const struct event *e,
                enum command_kind asked)
 {
-    size_t i, size;
-    int rv = buf_printf(b, "%" PRId64 " %s", at_ms, event_words[e->kind]);
+    struct tape_writer w = {.b = b};
 
-    if (rv == 0 && asked != COMMAND_KIND_COUNT) {
-        rv = buf_printf(b, " asked=%s", command_kind_name(asked));
+    PUT(&w, "%" PRId64 " %s", at_ms, event_words[e->kind]);
+    if (asked != COMMAND_KIND_COUNT) {
+        PUT(&w, " asked=%s", command_kind_name(asked));
     }
-    if (rv == 0) {
-        rv = put_fields(b, event_fields(), e);
+    put_fields(&w, event_fields(), e);
+    if (e->kind == EVENT_PIECES) {
+        put_pieces(&w, &e->pieces);
     }
-    if (rv == 0 && e->kind == EVENT_PIECES) {
-        rv = put_pieces(b, &e->pieces);
+    if (e->rows.kind != ROWS_NONE) {
+        PUT(&w, " rows=%s", rows_kind_word(e->rows.kind));
     }
-    if (rv == 0 && e->rows.kind != ROWS_NONE) {
-        rv = buf_printf(b, " rows=%s", rows_kind_word(e->rows.kind));
+    PUT(&w, "\n");
+    for (size_t i = 0; i < e->rows.count; i++) {
+        size_t before = buf_length(b);
+
+        put_fields(&w, rows_fields(e->rows.kind), rows_at(&e->rows, i));
+        /* A row that knows nothing is a line all the same, with a blank. */
+        PUT(&w, buf_length(b) > before ? "\n" : " \n");
     }
-    rv = rv == 0 ? buf_append_text(b, "\n") : rv;
-    size = rows_row_size(e->rows.kind);
-    for (i = 0; i < e->rows.count && rv == 0; i++) {
-        rv = put_row(b, rows_fields(e->rows.kind),
-                     (const char *)e->rows.any + i * size);
-    }
-    return rv;
+    return w.rv;
 }
 
 /* ---- Reading ----------------------------------------------------------- */
@@ -276,6 +214,8 @@ struct tape_reader {
     const char *at; /* the rest of the text */
     unsigned line;
     struct err *e;
+    uint64_t *numbers; /* of the runs that were read last */
+    size_t count, room;
 };
 
 static int complain(const struct tape_reader *r, const char *what)
@@ -356,42 +296,33 @@ static int read_text(struct tape_reader *r, char **out)
     return rv;
 }
 
-/* "3*0,1": at most `max` numbers into new memory. */
-static int read_runs(struct tape_reader *r, size_t max, uint64_t **out,
-                     size_t *count)
+/* "3*0,1": at most `max` numbers into r->numbers, also when it fails. */
+static int read_runs(struct tape_reader *r, size_t max)
 {
-    uint64_t *values = NULL;
-    size_t used = 0, room = 0;
-    int rv = 0;
-
-    do {
+    for (r->count = 0;; r->at++) {
         int64_t times = 1, value = 0;
+        int rv = read_number(r, &value);
 
-        rv = read_number(r, &value);
         if (rv == 0 && *r->at == '*') {
             r->at++;
             times = value;
             rv = read_number(r, &value);
         }
-        if (rv == 0 && (times < 1 || (uint64_t)times > max - used)) {
+        if (rv == 0 && (times < 1 || (uint64_t)times > max - r->count)) {
             rv = complain(r, "more numbers than pieces");
         }
         while (rv == 0 && times-- > 0) {
-            if (used == room) {
-                room = room == 0 ? 16 : room * 2;
-                values = mem_resize(values, room, sizeof(*values));
+            if (r->count == r->room) {
+                r->room = r->room == 0 ? 16 : r->room * 2;
+                r->numbers =
+                    mem_resize(r->numbers, r->room, sizeof(*r->numbers));
             }
-            values[used++] = (uint64_t)value;
+            r->numbers[r->count++] = (uint64_t)value;
         }
-    } while (rv == 0 && *r->at++ == ',');
-    r->at -= rv == 0 ? 1 : 0;
-    if (rv != 0) {
-        free(values);
-        return rv;
+        if (rv != 0 || *r->at != ',') {
+            return rv;
+        }
     }
-    *out = values;
-    *count = used;
-    return 0;
 }
 
 static bool fits(const struct rowfield *f, int64_t value)
@@ -441,25 +372,21 @@ static void set_number(const struct rowfield *f, void *row, int64_t value)
     }
 }
 
-static int read_array(struct tape_reader *r, const struct rowfield *f, void *at)
+static int read_array(struct tape_reader *r, enum rowfield_type type,
+                      size_t count, void *at)
 {
-    uint64_t *values;
-    size_t count, i;
-    int rv = read_runs(r, f->count, &values, &count);
+    int rv = read_runs(r, count);
 
-    if (rv != 0) {
-        return rv;
-    }
-    for (i = 0; i < count; i++) {
-        if (f->type == ROWFIELD_U64S) {
-            ((uint64_t *)at)[i] = values[i];
+    for (size_t i = 0; i < r->count; i++) {
+        uint64_t n = r->numbers[i];
+
+        if (type == ROWFIELD_U64S) {
+            ((uint64_t *)at)[i] = n;
         } else {
-            ((uint32_t *)at)[i] =
-                values[i] > UINT32_MAX ? UINT32_MAX : (uint32_t)values[i];
+            ((uint32_t *)at)[i] = n > UINT32_MAX ? UINT32_MAX : (uint32_t)n;
         }
     }
-    free(values);
-    return 0;
+    return rv;
 }
 
 static int read_field(struct tape_reader *r, const struct rowfield *f,
@@ -473,7 +400,7 @@ static int read_field(struct tape_reader *r, const struct rowfield *f,
         return read_text(r, (char **)at);
     }
     if (f->type == ROWFIELD_U64S || f->type == ROWFIELD_U32S) {
-        return read_array(r, f, at);
+        return read_array(r, f->type, f->count, at);
     }
     rv = read_number(r, &value);
     if (rv == 0 && !fits(f, value)) {
@@ -536,67 +463,50 @@ static int read_word(struct tape_reader *r, char *out, size_t size)
 static int read_bytes(struct tape_reader *r, uint32_t count, bool as_bits,
                       uint8_t **out)
 {
-    uint64_t *values;
-    size_t used, i;
-    int rv = read_runs(r, count, &values, &used);
+    int rv = read_runs(r, count);
 
-    if (rv != 0) {
-        return rv;
-    }
     free(*out);
     *out = mem_calloc(as_bits ? (count + 7) / 8 + 1 : count + 1, 1);
-    for (i = 0; i < used; i++) {
+    for (size_t i = 0; i < r->count; i++) {
         if (!as_bits) {
-            (*out)[i] = values[i] > 255 ? 255 : (uint8_t)values[i];
-        } else if (values[i] != 0) {
+            (*out)[i] = r->numbers[i] > 255 ? 255 : (uint8_t)r->numbers[i];
+        } else if (r->numbers[i] != 0) {
             (*out)[i / 8] |= (uint8_t)(0x80u >> i % 8);
         }
     }
-    free(values);
-    return 0;
+    return rv;
 }
 
 /* Numbers of pieces, each of which exists. */
 static int read_piece_numbers(struct tape_reader *r,
-                              const struct event_pieces *p, uint64_t **out,
-                              size_t *count)
+                              const struct event_pieces *p)
 {
-    size_t i;
-    int rv;
+    int rv = read_runs(r, p->piece_count);
 
-    *out = NULL;
-    rv = read_runs(r, p->piece_count, out, count);
-    if (rv != 0) {
-        return rv;
-    }
-    for (i = 0; i < *count; i++) {
-        if ((*out)[i] >= p->piece_count) {
-            free(*out);
-            return complain(r, "no such piece");
+    for (size_t i = 0; i < r->count && rv == 0; i++) {
+        if (r->numbers[i] >= p->piece_count) {
+            rv = complain(r, "no such piece");
         }
     }
-    return 0;
+    return rv;
 }
 
 static int read_bad(struct tape_reader *r, struct event_pieces *p)
 {
-    uint64_t *values;
-    size_t count, i;
     int rv;
 
     if (p->bad != NULL) {
         return complain(r, "bad pieces are told twice");
     }
-    rv = read_piece_numbers(r, p, &values, &count);
+    rv = read_piece_numbers(r, p);
     if (rv != 0) {
         return rv;
     }
-    p->bad = mem_calloc(count, sizeof(*p->bad));
-    p->bad_count = (uint32_t)count;
-    for (i = 0; i < count; i++) {
-        p->bad[i].piece = (uint32_t)values[i];
+    p->bad = mem_calloc(r->count, sizeof(*p->bad));
+    p->bad_count = (uint32_t)r->count;
+    for (size_t i = 0; i < r->count; i++) {
+        p->bad[i].piece = (uint32_t)r->numbers[i];
     }
-    free(values);
     return 0;
 }
 
@@ -622,36 +532,17 @@ static int read_blamed(struct tape_reader *r, struct event_pieces *p)
 
 static int read_arriving(struct tape_reader *r, struct event_pieces *p)
 {
-    uint64_t *values;
-    size_t count, i;
-    int rv = read_piece_numbers(r, p, &values, &count);
+    int rv = read_piece_numbers(r, p);
 
     if (rv != 0) {
         return rv;
     }
     free(p->arriving);
-    p->arriving = mem_calloc(count, sizeof(*p->arriving));
-    p->arriving_count = (uint32_t)count;
-    for (i = 0; i < count; i++) {
-        p->arriving[i].piece = (uint32_t)values[i];
+    p->arriving = mem_calloc(r->count, sizeof(*p->arriving));
+    p->arriving_count = (uint32_t)r->count;
+    for (size_t i = 0; i < r->count; i++) {
+        p->arriving[i].piece = (uint32_t)r->numbers[i];
     }
-    free(values);
-    return 0;
-}
-
-static int read_rates(struct tape_reader *r, uint32_t *rates)
-{
-    uint64_t *values;
-    size_t count, i;
-    int rv = read_runs(r, EVENT_HISTORY, &values, &count);
-
-    if (rv != 0) {
-        return rv;
-    }
-    for (i = 0; i < count; i++) {
-        rates[i] = (uint32_t)values[i];
-    }
-    free(values);
     return 0;
 }
 
@@ -659,29 +550,22 @@ static int read_rates(struct tape_reader *r, uint32_t *rates)
 static int read_arriving_part(struct tape_reader *r, struct event_pieces *p,
                               const char *key)
 {
-    uint64_t *values;
-    size_t count, i;
-    int rv = read_runs(r, p->arriving_count, &values, &count);
+    int rv = read_runs(r, p->arriving_count);
 
-    if (rv != 0) {
-        return rv;
-    }
-    for (i = 0; i < count; i++) {
+    for (size_t i = 0; i < r->count; i++) {
         struct event_piece_arriving *a = &p->arriving[i];
 
         if (key[0] == 'l') {
-            a->letter = (char)(values[i] & 0x7f);
+            a->letter = (char)(r->numbers[i] & 0x7f);
         } else if (key[7] == 'd') {
-            a->done = (uint32_t)values[i];
+            a->done = (uint32_t)r->numbers[i];
         } else {
-            a->total = (uint32_t)values[i];
+            a->total = (uint32_t)r->numbers[i];
         }
     }
-    free(values);
-    return 0;
+    return rv;
 }
 
-/* 1 when it was one of the keys of pieces. */
 static int read_piece_size(struct tape_reader *r, struct event_pieces *p,
                            bool is_count)
 {
@@ -720,17 +604,17 @@ static int read_piece_key(struct tape_reader *r, const char *key, size_t length,
                is_key(key, length, "blocks_total")) {
         rv = read_arriving_part(r, p, key);
     } else if (is_key(key, length, "down")) {
-        rv = read_rates(r, p->rates_down);
+        rv = read_array(r, ROWFIELD_U32S, EVENT_HISTORY, p->rates_down);
     } else if (is_key(key, length, "up")) {
-        rv = read_rates(r, p->rates_up);
+        rv = read_array(r, ROWFIELD_U32S, EVENT_HISTORY, p->rates_up);
     } else if (is_key(key, length, "bad")) {
         rv = read_bad(r, p);
     } else if (is_key(key, length, "blamed")) {
         rv = read_blamed(r, p);
     } else {
-        return 0;
+        rv = complain(r, "an unknown key");
     }
-    return rv == 0 ? 1 : rv;
+    return rv;
 }
 
 static int read_asked(struct tape_reader *r, struct tape_event *out)
@@ -785,7 +669,6 @@ static int read_event_keys(struct tape_reader *r, struct tape_event *out)
             rv = read_rows_kind(r, out->event);
         } else {
             rv = read_piece_key(r, key, length, &out->event->pieces);
-            rv = rv == 1 ? 0 : rv == 0 ? complain(r, "an unknown key") : rv;
         }
         rv = rv == 0 ? read_key(r, &key, &length) : rv;
     }
@@ -894,6 +777,7 @@ int tape_read(const char *text, struct tape *out, struct err *e)
         r.at++;
         rv = read_lines(&r, &t);
     }
+    free(r.numbers);
     if (rv != 0) {
         tape_close(&t);
         return rv;
