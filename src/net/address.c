@@ -46,11 +46,8 @@ void address_host(const struct sockaddr *a, char out[ADDRESS_TEXT_MAX])
     uint16_t port;
     bool is_v6;
 
-    if (!address_parts(a, host, &port, &is_v6)) {
-        snprintf(out, ADDRESS_TEXT_MAX, "?");
-        return;
-    }
-    snprintf(out, ADDRESS_TEXT_MAX, "%s", host);
+    snprintf(out, ADDRESS_TEXT_MAX, "%s",
+             address_parts(a, host, &port, &is_v6) ? host : "?");
 }
 
 void address_format(const struct sockaddr *a, char out[ADDRESS_TEXT_MAX])

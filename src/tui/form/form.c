@@ -321,7 +321,7 @@ static void add_row(struct dialog *d, struct part *list, const char *line,
 {
     char *part = mem_strdup(line);
 
-    while (field && cell_text_width(part, strlen(part)) > FORM_ROW) {
+    while (field && cell_width(part) > FORM_ROW) {
         size_t used = fitting(part, FORM_ROW);
         char *head = mem_strndup(part, used);
         char *rest = mem_printf("%*s%s", ROWTEXT_VALUE, "", part + used);

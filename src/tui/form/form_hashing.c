@@ -102,7 +102,7 @@ static void draw_all(const struct ui *ui, struct canvas *c, int y)
     struct sharing_total total;
     char left[UNITS_TEXT], rate[UNITS_TEXT], text[128];
     const char *all = _("All");
-    int x = cell_text_width(all, strlen(all)) + 2;
+    int x = cell_width(all) + 2;
     int bar, used;
 
     sharing_sum(ui, &total);

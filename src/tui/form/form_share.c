@@ -380,8 +380,7 @@ static void label_groups(struct form_share *s)
 
     for (i = 0; i < s->count; i++) {
         const struct share_group *g = &s->groups[i];
-        int room =
-            SHARE_GROUP_WIDTH - cell_text_width(g->name, strlen(g->name));
+        int room = SHARE_GROUP_WIDTH - cell_width(g->name);
         char *label;
 
         if (!s->wide) {

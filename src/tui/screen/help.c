@@ -373,7 +373,7 @@ enum { HELP_INDENT = 3 };
  * there is no room beside them. */
 static int text_x(const struct help *h, int width, const char *left)
 {
-    int used = cell_text_width(left, strlen(left));
+    int used = cell_width(left);
 
     if (width - left_width(h) < 20) {
         return -1;
@@ -486,8 +486,8 @@ static void draw_page(struct help *h, struct canvas *c, const char *title)
     if (small && h->search.length == 0) {
         canvas_text(&search, 0, 0, search.width, ROLE_TITLE, title);
         draw_right(&search, search.width, 0,
-                   search.width - cell_text_width(title, strlen(title)) - 2,
-                   ROLE_FRAME, _("type to search"));
+                   search.width - cell_width(title) - 2, ROLE_FRAME,
+                   _("type to search"));
     } else {
         draw_search(h, &search);
     }

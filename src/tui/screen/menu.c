@@ -155,8 +155,7 @@ const struct action *menu_key(struct menu *m, int key)
  * letter in parentheses one blank is enough: the next title shares it. */
 static int bar_columns(const char *title)
 {
-    return cell_text_width(title, strlen(title)) +
-           (letter_at(title) > 0 ? 1 : 2);
+    return cell_width(title) + (letter_at(title) > 0 ? 1 : 2);
 }
 
 /* Where the menu's title stands in the bar. */
@@ -212,7 +211,7 @@ void menu_draw_bar(const struct menu *m, struct canvas *c, const char *right)
     hit_titles(c);
     room = c->width - menu_bar_width();
     /* The parts are separated by two blanks or more; the last ones go first. */
-    while (right[0] != '\0' && cell_text_width(right, strlen(right)) > room) {
+    while (right[0] != '\0' && cell_width(right) > room) {
         const char *gap = strstr(right, "  ");
 
         if (gap == NULL) {
@@ -234,8 +233,7 @@ static void draw_entry(struct canvas *c, int y, const struct action *a,
     }
     key_shown(name, key, sizeof(key));
     canvas_put(c, 0, y, here ? '>' : ' ', role);
-    draw_cut(c, 1, y, c->width - 4 - cell_text_width(key, strlen(key)), role,
-             _(a->label));
+    draw_cut(c, 1, y, c->width - 4 - cell_width(key), role, _(a->label));
     draw_right(c, c->width - 1, y, 7, role, key);
     if (here) {
         canvas_highlight(c, 0, y, c->width, THEME_REVERSE);

@@ -132,8 +132,7 @@ static void draw_command(struct canvas *c, int y, const struct action *a)
         key_shown(name, shown, sizeof(shown));
         snprintf(key, sizeof(key), _("key %s"), shown);
     }
-    draw_cut(c, room + 3, y,
-             c->width - room - 5 - cell_text_width(key, strlen(key)), ROLE_TEXT,
+    draw_cut(c, room + 3, y, c->width - room - 5 - cell_width(key), ROLE_TEXT,
              wording_sentence(_(a->help), help, sizeof(help)));
     draw_right(c, c->width - 1, y, 12, ROLE_KEY, key);
 }
@@ -164,7 +163,7 @@ static int draw_words(struct canvas *c, int x, int y, const struct complete *k,
         x += canvas_text(c, x, y, c->width - x, ROLE_FRAME, _("can be: "));
     }
     for (i = 0; i < k->count && x < c->width - 4; i++) {
-        int width = cell_text_width(k->words[i], strlen(k->words[i]));
+        int width = cell_width(k->words[i]);
         int used;
 
         if (i > 0 && x + width > c->width - 1) {

@@ -63,7 +63,7 @@ static void make_rates(const struct event *e, int columns, struct rates *r)
     }
     r->width = (int)(strlen(r->down) + strlen(r->up)) +
                (columns < STATUS_TIGHT ? 3 : 6) + (wide ? 1 : 0) +
-               cell_text_width(r->disk, strlen(r->disk));
+               cell_width(r->disk);
 }
 
 static void draw_rates(const struct rates *r, struct canvas *c, int y)
@@ -100,7 +100,7 @@ static void draw_toast(const struct ui *ui, struct canvas *c, int y, int room)
     if (t->missed > 0) {
         snprintf(more, sizeof(more), _("  (+%u more)"), t->missed);
     }
-    left = room - x - cell_text_width(more, strlen(more));
+    left = room - x - cell_width(more);
     x += draw_cut(c, x, y, left, ROLE_TEXT, t->text);
     canvas_text(c, x, y, room - x, ROLE_FRAME, more);
 }
@@ -148,10 +148,8 @@ static int room_for(const char *text, struct canvas *c, const struct rates *r)
 {
     int room = c->width - r->width - (r->width > 0 ? 1 : 0);
 
-    return c->width < STATUS_TIGHT &&
-                   2 + cell_text_width(text, strlen(text)) > room
-               ? c->width
-               : room;
+    return c->width < STATUS_TIGHT && 2 + cell_width(text) > room ? c->width
+                                                                  : room;
 }
 
 /* What stands there until it is dealt with; false when nothing does. */
@@ -242,7 +240,7 @@ bool statusline_problem(struct canvas *c, int y, const char *text)
 static bool draw_in_two(struct canvas *c, int y, int end, enum theme_role role,
                         const char *text)
 {
-    if (cell_text_width(text, strlen(text)) <= end - 2) {
+    if (cell_width(text) <= end - 2) {
         canvas_text(c, 1, y, end - 2, role, text);
         return false;
     }
@@ -269,7 +267,7 @@ bool statusline_entry(struct canvas *c, int y, const struct action *a,
     }
     if (a->command != NULL) {
         text = mem_printf(":%s", a->command);
-        end -= cell_text_width(text, strlen(text)) + 1;
+        end -= cell_width(text) + 1;
         if (end > STATUS_MICRO) {
             draw_right(c, c->width, y, c->width - end, ROLE_KEY, text);
         } else {
@@ -287,11 +285,11 @@ static int draw_key(struct canvas *c, int x, int y, int end, const char *key,
                     const char *what)
 {
     char shown[KEY_SHOWN_MAX];
-    int width = cell_text_width(what, strlen(what)) + 1;
+    int width = cell_width(what) + 1;
     int used;
 
     key_shown(key, shown, sizeof(shown));
-    width += cell_text_width(shown, strlen(shown));
+    width += cell_width(shown);
 
     if (x + width > end) {
         return x;
@@ -390,8 +388,7 @@ void statusline_keys(const struct ui *ui, struct canvas *c, int y, bool fkeys)
     const char *menu_key = fkeys ? "F9" : "m", *help_key = fkeys ? "F1" : "?";
     const char *menu = _("Menu"), *help = _("Help"), *quit = _("Quit");
     const char *command = _("Cmd");
-    int fixed = cell_text_width(menu, strlen(menu)) +
-                cell_text_width(help, strlen(help)) + (fkeys ? 8 : 6);
+    int fixed = cell_width(menu) + cell_width(help) + (fkeys ? 8 : 6);
     int x = tight ? 0 : 1;
 
     if (c->width < STATUS_MICRO) {
@@ -401,7 +398,7 @@ void statusline_keys(const struct ui *ui, struct canvas *c, int y, bool fkeys)
         return;
     }
     if (!tight) {
-        fixed += cell_text_width(command, strlen(command)) + 4;
+        fixed += cell_width(command) + 4;
     }
     x = draw_actions(c, x, y, c->width - fixed - 2, ui, fkeys);
     if (!tight) {
@@ -482,7 +479,7 @@ void statusline_session(const struct ui *ui, int width, char *out, size_t size)
         snprintf(out, size, _("%s@%.*s  %u/%u up%s"), user, host, s->tracker,
                  s->trackers_up, s->trackers_total, width < 80 ? "" : "  TLS");
         if (model_user(&ui->model) == NULL ||
-            cell_text_width(out, strlen(out)) > width - menu_bar_width()) {
+            cell_width(out) > width - menu_bar_width()) {
             snprintf(out, size, _("%s  %u/%u up"), user, s->trackers_up,
                      s->trackers_total);
         }

@@ -364,3 +364,8 @@ int cell_text_width(const char *text, size_t length)
     }
     return total;
 }
+
+int cell_width(const char *text)
+{
+    return cell_text_width(text, strlen(text));
+}

@@ -99,6 +99,7 @@ void canvas_hit_nothing(struct canvas *c);
 
 /* Columns that canvas_text() would use for the first `length` bytes. */
 int cell_text_width(const char *text, size_t length);
+int cell_width(const char *text); /* and for all of it */
 
 /* Read one character of foreign text: its bytes, the character to show (0
  * for what must not be shown) and its columns (0 for a combining mark). */

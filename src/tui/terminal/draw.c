@@ -28,7 +28,7 @@ int draw_format(struct canvas *c, int x, int y, int room, enum theme_role role,
 void draw_right(struct canvas *c, int end, int y, int room,
                 enum theme_role role, const char *text)
 {
-    int width = cell_text_width(text, strlen(text));
+    int width = cell_width(text);
 
     if (width > room) {
         width = room;
@@ -39,7 +39,7 @@ void draw_right(struct canvas *c, int end, int y, int room,
 /* Where in `text` the last characters of at most `room` columns start. */
 static const char *tail_of(const char *text, int room)
 {
-    int skip = cell_text_width(text, strlen(text)) - room;
+    int skip = cell_width(text) - room;
     size_t length = strlen(text);
 
     while (length > 0 && skip > 0) {
@@ -62,7 +62,7 @@ int draw_name(struct canvas *c, int x, int y, int room, enum theme_role role,
     if (name == NULL || room <= 0) {
         return 0;
     }
-    if (cell_text_width(name, strlen(name)) <= room) {
+    if (cell_width(name) <= room) {
         return canvas_text(c, x, y, room, role, name);
     }
     head = room / 2;
@@ -81,7 +81,7 @@ int draw_cut(struct canvas *c, int x, int y, int room, enum theme_role role,
     if (text == NULL || room <= 0) {
         return 0;
     }
-    if (cell_text_width(text, strlen(text)) <= room) {
+    if (cell_width(text) <= room) {
         return canvas_text(c, x, y, room, role, text);
     }
     used = canvas_text(c, x, y, room - 1, role, text);
@@ -197,7 +197,7 @@ int draw_title(struct canvas *c, int x, int y, int width,
         used += more + 1;
     }
     if (t->right != NULL && t->right[0] != '\0') {
-        int right = cell_text_width(t->right, strlen(t->right));
+        int right = cell_width(t->right);
 
         if (used + right + 3 <= width) {
             canvas_put(c, x + width - right - 2, y, ' ', ROLE_TEXT);

@@ -8,7 +8,7 @@
 
 #include <stddef.h>
 
-enum key {
+enum {
     KEY_NONE = 0,
     KEY_CTRL_A = 1,
     KEY_CTRL_C = 3,

@@ -75,7 +75,7 @@ static int draw_trackers(const struct ui *ui, struct canvas *c)
     snprintf(text, sizeof(text), _("%u/%u up"), e->session.trackers_up,
              e->session.trackers_total);
     draw_right(c, c->width, 0, 12, ROLE_TEXT, text);
-    return c->width - cell_text_width(text, strlen(text)) - 1;
+    return c->width - cell_width(text) - 1;
 }
 
 void panes_tabs(struct ui *ui, struct canvas *c, const char *first)

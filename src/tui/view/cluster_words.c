@@ -80,7 +80,7 @@ int cluster_name_width(const struct ui *ui, bool tight)
 
     for (i = 0; (t = cluster_at(ui, i)) != NULL; i++) {
         cluster_name(ui, t, tight, name);
-        width = cell_text_width(name, strlen(name));
+        width = cell_width(name);
         most = width > most ? width : most;
     }
     return most;

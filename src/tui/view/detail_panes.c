@@ -99,7 +99,7 @@ static void draw_counts(const struct main_item *item,
     if (p != NULL) {
         snprintf(text, sizeof(text), _("%u arriving   %u bad"),
                  grid_arriving(p), p->bad_count);
-        if (cell_text_width(text, strlen(text)) <= c->width - x - 3) {
+        if (cell_width(text) <= c->width - x - 3) {
             canvas_text(c, x + 3, 1, c->width - x - 3, ROLE_TEXT, text);
         }
     }

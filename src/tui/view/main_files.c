@@ -140,7 +140,7 @@ static int draw_tight(const struct main_item *item, struct canvas *c, int y)
     const struct wording_look *look = wording_look(state);
     char text[UNITS_TEXT];
     const char *word = tight_word(item);
-    int width = word == NULL ? 0 : cell_text_width(word, strlen(word));
+    int width = word == NULL ? 0 : cell_width(word);
     int x = c->width - (width < 6 ? 6 : width);
 
     snprintf(text, sizeof(text), "%d%%",

@@ -173,7 +173,7 @@ static void describe_spare(const struct rows *peers, int room, char *out,
     if (second != NULL) {
         used = snprintf(out, size, _("Next pieces go to %s, %s"), first->user,
                         second->user);
-        if (cell_text_width(out, strlen(out)) > room) {
+        if (cell_width(out) > room) {
             used = snprintf(out, size, _("Next: %s, %s"), first->user,
                             second->user);
         }
@@ -237,7 +237,7 @@ static void draw_waiting(struct canvas *c, const struct main_item *item)
         percent);
     int lines = draw_wrapped_lines(c->width - 2, text);
     const char *again = _("Ask again now");
-    int width = 3 + cell_text_width(again, strlen(again));
+    int width = 3 + cell_width(again);
 
     draw_wrapped(c, 1, 1, c->width - 2, 0, c->height - 1, ROLE_TEXT, text);
     free(text);

@@ -120,7 +120,7 @@ static void draw_progress(const struct main_item *item, struct canvas *c)
         units_duration(t->eta, left);
     }
     if (!wide) {
-        int room = cell_text_width(amount, strlen(amount));
+        int room = cell_width(amount);
 
         draw_name(c, 1, 0, c->width - room - 4, ROLE_TITLE, item->name);
         draw_right(c, c->width - 1, 0, room, ROLE_TEXT, amount);
@@ -129,7 +129,7 @@ static void draw_progress(const struct main_item *item, struct canvas *c)
         int used;
 
         snprintf(beside, sizeof(beside), "%.30s  %.16s", amount, left);
-        used = cell_text_width(beside, strlen(beside));
+        used = cell_width(beside);
         bar = bar < c->width - used - 9 ? bar : c->width - used - 9;
     }
     draw_bar(c, 1, y, bar, have, size);

@@ -173,8 +173,8 @@ static void draw_small_title(struct ui *ui, struct canvas *c)
     int length;
 
     cluster_health(ui, false, right);
-    length = cell_text_width(right, strlen(right));
-    if (length + 2 + cell_text_width(title, strlen(title)) > c->width) {
+    length = cell_width(right);
+    if (length + 2 + cell_width(title) > c->width) {
         title = "";
     }
     canvas_text(c, 0, 0, c->width, ROLE_TITLE, title);

@@ -257,7 +257,7 @@ static void draw_summary(struct ui *ui, struct canvas *c, int y)
             ngettext("%u waits to join  r", "%u wait to join  r", g->requests),
             g->requests);
     }
-    width = cell_text_width(waiting, strlen(waiting));
+    width = cell_width(waiting);
     draw_right(c, c->width, y, c->width, ROLE_WARNING, waiting);
     main_pieces_summary(ui, text, sizeof(text));
     draw_cut(c, 0, y, c->width - width - (width > 0 ? 1 : 0), ROLE_TEXT, text);

@@ -142,7 +142,7 @@ static void other_choices(const struct setting *a, int chosen, int most,
 static bool draw_if_fits(struct canvas *c, int x, int y, int end,
                          const char *text)
 {
-    bool fits = x + cell_text_width(text, strlen(text)) <= end;
+    bool fits = x + cell_width(text) <= end;
 
     if (fits) {
         canvas_text(c, x, y, end - x, ROLE_FRAME, text);
@@ -214,7 +214,7 @@ static void draw_short_value(const struct ui *ui, struct canvas *c, int y,
 {
     char *shown = settings_shown(settings_of(ui), id);
     int room = c->width - label - 3;
-    int width = cell_text_width(shown, strlen(shown));
+    int width = cell_width(shown);
 
     width = width > room ? room : width;
     draw_cut(c, c->width - width, y, width, ROLE_TEXT, shown);
@@ -301,7 +301,7 @@ static char *how_to_type(const struct settings *s, enum setting_id id, int room)
     }
     text = mem_printf(_("Setting: %s = %s   :set %s %s   default: %s"), a->key,
                       value, a->key, value, initial);
-    if (cell_text_width(text, strlen(text)) > room) {
+    if (cell_width(text) > room) {
         free(text);
         text = mem_printf(_("Setting: %s = %s   default: %s"), a->key, value,
                           initial);
@@ -370,7 +370,7 @@ static void draw_explanation(const struct ui *ui, struct canvas *c)
 
 static void draw_two_lists(struct ui *ui, struct canvas *c)
 {
-    int title = cell_text_width(_("Settings"), strlen(_("Settings"))) + 4;
+    int title = cell_width(_("Settings")) + 4;
     int least =
         c->width >= LAYOUT_WIDE_FROM ? VIEW_SECTIONS_WIDE : VIEW_SECTIONS;
     int split = (title > least ? title : least) + 1;

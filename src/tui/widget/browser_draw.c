@@ -163,7 +163,7 @@ static void draw_find(struct browser *b, struct canvas *c, int x, int y,
     const char *label = _("Find: ");
     const char *none = b->found ? "" : _("not here");
     int used = canvas_text(c, x, y, width, ROLE_KEY, label);
-    int end = cell_text_width(none, strlen(none)) + 1;
+    int end = cell_width(none) + 1;
 
     edit_draw(&b->find, c, x + used, y, width - used - end, focused);
     draw_right(c, x + width, y, end, ROLE_WARNING, none);
@@ -205,7 +205,7 @@ static void draw_path(const struct browser *b, struct canvas *c)
                  ? _("%s entries ...")
                  : ngettext("%s entry", "%s entries", (unsigned long)count),
              units_count(count, number));
-    width = cell_text_width(text, strlen(text));
+    width = cell_width(text);
     draw_right(c, c->width - 1, 0, width, ROLE_FRAME, text);
     draw_name(c, 1, 0, c->width - width - 4, ROLE_TITLE, path);
     free(path);

@@ -17,7 +17,7 @@ static int label_width(const struct dialog *d)
         const struct part *p = &d->parts[i];
 
         if (p->kind == PART_FIELD && p->text[0] != '\0') {
-            int width = cell_text_width(p->text, strlen(p->text));
+            int width = cell_width(p->text);
 
             most = width > most ? width : most;
         }
@@ -53,7 +53,7 @@ static int choice_lines(const struct part *p, int width)
 {
     int room = width - p->indent - 4;
 
-    if (cell_text_width(p->text, strlen(p->text)) <= room || room < 8) {
+    if (cell_width(p->text) <= room || room < 8) {
         return 1;
     }
     return draw_wrapped_lines(room, p->text);
@@ -126,7 +126,7 @@ static int choice_column(const struct dialog *d, int index)
     while (p->beside && index > 0) {
         const struct part *before = &d->parts[--index];
 
-        x += 6 + cell_text_width(before->text, strlen(before->text));
+        x += 6 + cell_width(before->text);
         p = before;
     }
     return x;
@@ -138,8 +138,7 @@ static void draw_choice(const struct dialog *d, int index, struct canvas *c,
     const struct part *p = &d->parts[index];
     bool in_row = p->beside || (index + 1 < d->part_count && p[1].beside);
     int x = choice_column(d, index);
-    int width =
-        in_row ? 4 + cell_text_width(p->text, strlen(p->text)) : c->width - x;
+    int width = in_row ? 4 + cell_width(p->text) : c->width - x;
     int lines = in_row ? 1 : choice_lines(p, c->width);
     int i;
 
@@ -283,8 +282,7 @@ enum button_style { BUTTON_FULL, BUTTON_NO_KEY, BUTTON_TIGHT };
 
 static int button_width(const struct button *b, enum button_style style)
 {
-    return cell_text_width(b->label, strlen(b->label)) +
-           (style == BUTTON_TIGHT ? 2 : 4) +
+    return cell_width(b->label) + (style == BUTTON_TIGHT ? 2 : 4) +
            (b->key != 0 && style == BUTTON_FULL ? 3 : 0);
 }
 
