@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """A download onto a disk that is too small parks and says why; once
-there is room it goes on by itself and ends right (R9). Needs a file system of its own,
+there is room it goes on by itself and ends right. Needs a file system of its own,
 so it runs as root or in a user namespace; else it is skipped."""
 import os
 import signal
@@ -77,18 +77,18 @@ def with_small_disk(lab, small):
     wait_for(lambda: 'data.bin: ' in taker.log(), 'the disk to be too small')
     line = [row for row in taker.log().splitlines() if 'data.bin: ' in row][-1]
     check('40 MiB is needed' in line and '8.0 MiB is free' in line,
-          'R9 it says why, before it starts: ' + line)
+          'it says why, before it starts: ' + line)
     check(room(small) > 7 * 1024 * 1024, 'and leaves the disk alone')
-    check(taker.process.poll() is None, 'R9 nobody ends')
+    check(taker.process.poll() is None, 'nobody ends')
     check(not os.path.exists(small + '/data.bin'), 'no finished name is there')
 
     grow(lab, small, '64m')
     began = time.monotonic()
     reply = taker.answer()
-    check(reply['ok'], 'R9 it goes on by itself and ends: %s'
+    check(reply['ok'], 'it goes on by itself and ends: %s'
           % reply.get('error'))
     print('%.1f s after there was room' % (time.monotonic() - began))
-    check(sha256(small + '/data.bin') == sha256(source), 'R9 and is right')
+    check(sha256(small + '/data.bin') == sha256(source), 'and is right')
     check(os.listdir(small) == ['data.bin'], 'nothing else is left')
 
     # Another program takes the room meanwhile; parked, killed, started, and
@@ -112,7 +112,7 @@ def with_small_disk(lab, small):
     wait_for(lambda: taker.transfer('data.bin')['state'] == 'sharing',
              'the end of the download')
     check(sha256(small + '/data.bin') == sha256(source),
-          'R9 right after a restart, too')
+          'right after a restart, too')
     taker.stop()
 
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* What a real terminal shows: colours and attributes of each role, the kinds
- * of terminals, character sets, and the cursor on the focus (S1 screen).
+ * of terminals, character sets, and the cursor on the focus.
  */
 #include "config.h"
 
