@@ -557,6 +557,41 @@ static void main_marks_many_files(void **state)
     stage_close(&s);
 }
 
+/* The key to pause says "Go on" when all that is marked rests. To see that
+ * costs about as much as to list and mark them. */
+static void main_draws_many_marked_and_paused(void **state)
+{
+    int64_t cost[2];
+
+    (void)state;
+    for (int paused = 0; paused < 2; paused++) {
+        struct event *e = event_new(EVENT_ROWS);
+        struct stage s;
+        char *text;
+
+        stage_open(&s, GLYPH_FULL);
+        post_many_files(&s);
+        rows_init(&e->rows, ROWS_TRANSFERS);
+        for (int i = 0; i < MANY; i++) {
+            struct row_transfer *t = rows_add(&e->rows);
+
+            t->group = mem_strdup("dev_team");
+            t->name = mem_printf("file-%05d", i);
+            t->size = 1;
+            t->state = paused ? TRANSFER_PAUSED : TRANSFER_LOADING;
+        }
+        cost[paused] = -clock_cpu_us();
+        stage_post(&s, e);
+        stage_key(&s, '*');
+        text = stage_draw(&s, 120, 36);
+        cost[paused] += clock_cpu_us();
+        assert_non_null(strstr(text, paused ? "p Go on" : "p Pause"));
+        free(text);
+        stage_close(&s);
+    }
+    assert_true(cost[1] < 8 * cost[0]);
+}
+
 /* Who quits does not wait for what has not begun. */
 static void main_quits_with_many_commands(void **state)
 {
@@ -607,6 +642,7 @@ int main(void)
         cmocka_unit_test(main_downloads_all_marked),
         cmocka_unit_test(main_counts_many_files),
         cmocka_unit_test(main_marks_many_files),
+        cmocka_unit_test(main_draws_many_marked_and_paused),
         cmocka_unit_test(main_quits_with_many_commands),
     };
 

@@ -110,15 +110,8 @@ static const char *why_not_pieces(const struct ui *ui,
 
 /* ---- What a key means now ----------------------------------------------- */
 
-static bool rests(const struct ui *ui, const struct selection *at)
+static bool rests(enum transfer_state state)
 {
-    struct main_item item;
-    enum transfer_state state;
-
-    if (!main_item_find(ui, at->group, at->name, &item)) {
-        return false;
-    }
-    state = main_item_state(&item);
     return state == TRANSFER_PAUSED || state == TRANSFER_STOPPED ||
            state == TRANSFER_FAILED;
 }
@@ -140,11 +133,13 @@ static const struct action *pause_or_resume(const struct ui *ui,
 {
     struct selection mark;
     size_t cursor = 0;
-    bool rest =
-        views_marked(ui, &cursor, &mark) ? rests(ui, &mark) : rests(ui, at);
+    struct main_item item;
+    bool rest = views_marked(ui, &cursor, &mark)
+                    ? rests(mark.state)
+                    : is_item(ui, at, &item) && rests(main_item_state(&item));
 
     while (rest && views_marked(ui, &cursor, &mark)) {
-        rest = rests(ui, &mark);
+        rest = rests(mark.state);
     }
     return row_for(rest ? COMMAND_RESUME : COMMAND_PAUSE);
 }

@@ -52,6 +52,7 @@ struct selection {
     const char *user;    /* a member, who asks to join, or who is connected */
     const char *tracker; /* its address */
     char peer;           /* letter of a connection */
+    enum transfer_state state; /* of an item that is marked */
 };
 
 /* What a view adds to its panes (tables.h). Only `name`, `size`, `panes`, their

@@ -321,6 +321,7 @@ static bool marked(const struct ui *ui, size_t *cursor, struct selection *out)
     if (item != NULL) {
         out->group = main_state_group_name(ui);
         out->name = item->name;
+        out->state = main_item_state(item);
     }
     return item != NULL;
 }

@@ -255,6 +255,7 @@ static bool marked(const struct ui *ui, size_t *cursor, struct selection *out)
             tables_is_marked(tables_of(ui), TRANSFERS_DOWNLOADS, t)) {
             out->group = t->group;
             out->name = t->name;
+            out->state = t->state;
             return true;
         }
     }
