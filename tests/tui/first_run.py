@@ -35,8 +35,8 @@ def owner_begins(alice, lab):
 def guest_joins(alice, bob, lab):
     steps.first_steps(bob, lab.tracker, is_named=True)
     steps.create_account(bob)
-    steps.ask_to_join(bob, GROUP, 'it is me')
-    steps.accept(alice, 'bob', 'it is me')
+    numbers = steps.ask_to_join(bob, GROUP, 'it is me')
+    steps.accept(alice, 'bob', 'it is me', numbers)
     bob.wait('You are now a member of', steps.row(FILE, r'(·|not here)'))
     print('ok: the owner saw the request and accepted')
 
@@ -86,12 +86,18 @@ def pause_stop_leave(alice, bob):
     print('ok: bob paused, went on, stopped sharing and left')
 
 
-def log_out_and_in(stage, bob):
+def choose_log_out(bob):
     bob.keys('M-a')
     bob.wait('>Log in')
     bob.keys('l')
     bob.wait('>Log out')
     bob.keys('Enter')
+
+
+def log_out_and_in(stage, bob):
+    choose_log_out(bob)
+    steps.write_note(bob)  # it comes first
+    choose_log_out(bob)
     bob.wait('[lL]og in', 'Name +.bob ')
     bob.leave_dialog('Name +.bob ')
     steps.quit_all(bob)

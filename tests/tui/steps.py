@@ -8,6 +8,9 @@ import re
 from screenlib import Failure, clientlib
 from clientlib import check
 
+NUMBERS = r'\d{5}(?: \d{5}){4}'
+WORDS = r'(?:(?:[b-z][aiou]){2}[b-z] ){4}(?:[b-z][aiou]){2}[b-z]'
+
 
 def pin_of(tracker):
     return re.search(r'pin sha256:([0-9a-f]{64})', tracker.log()).group(1)
@@ -27,7 +30,7 @@ def first_steps(screen, tracker, is_named=False):
     check(shown == pin_of(tracker),
           '%s sees the fingerprint that the tracker tells' % screen.name)
     screen.keys('Enter')
-    screen.wait('Repeat it', '> ?Create ?<')
+    screen.wait('made up for you', '> ?Create ?<')
 
 
 def refuse_tracker(screen, tracker):
@@ -52,13 +55,26 @@ def create_account(screen):
     screen.type(screen.name)
     screen.keys('Tab')
     screen.type(password)
-    screen.keys('Enter')
-    screen.wait('Type the password once more')
-    screen.type(password)
-    text = screen.wait('Repeat it +.•')
+    text = screen.wait('Or your own +.•')
     check(password not in text, 'the password is not shown')
     screen.keys('Enter')
     screen.wait('Ask to join', 'Create one')
+
+
+def write_note(screen):
+    """The note is open; returns its five words."""
+    words = re.search(WORDS, screen.wait('Write this down', WORDS))[0]
+    screen.type(words.split()[3])
+    screen.wait(words, gone=True)
+    screen.keys('Enter')
+    screen.wait('Write this down', gone=True)
+    return words
+
+
+def give_password(screen):
+    screen.wait('This needs your password')
+    screen.type('password of ' + screen.name)
+    screen.keys('Enter')
 
 
 def create_group(screen, group):
@@ -94,16 +110,21 @@ def ask_to_join(screen, group, message):
     screen.type(message)
     screen.wait(message)
     screen.keys('Enter')
-    screen.wait('You asked to join')
+    numbers = re.search(NUMBERS, screen.wait('You asked to join', NUMBERS))[0]
+    screen.leave_dialog(numbers)
+    return numbers
 
 
-def accept(screen, user, message):
+def accept(screen, user, message, numbers):
     """Somebody asks; the screen says who, and which key leads there."""
     screen.wait('%s asks to join ' % user, r'1 waits to join')
     screen.keys('r')
     screen.wait(r'\[Requests\]', '> ?%s ' % user, message)
     screen.keys('a')
-    screen.wait('%s is a member now' % user, 'Nobody waits to join')
+    screen.wait(r'Let %s in\?' % user)
+    screen.type(numbers)
+    screen.keys('Enter')
+    screen.wait('%s is in .*compared' % user, 'Nobody waits to join')
     screen.keys('q')
     screen.wait(r'\[Files\]')
     screen.wait('waits to join', gone=True)

@@ -8,8 +8,8 @@ import re
 import time
 
 from screenlib import Stage, clientlib, require_tmux
-from steps import (ask, check, create_account, first_steps, press_until_gone,
-                   press_until_shown)
+from steps import (ask, check, create_account, first_steps, give_password,
+                   press_until_gone, press_until_shown)
 
 GROUP = 'dev_team'
 
@@ -26,6 +26,10 @@ def find(screen, name):
     screen.type(':find ' + name)
     screen.keys('Enter')
     screen.wait(r'> %s' % name)
+
+
+def numbers_of(client):
+    return client.do('numbers ' + GROUP)['numbers']
 
 
 def owner_looks(alice, lab):
@@ -65,7 +69,14 @@ def owner_decides(alice, clients):
     find(alice, 'bob')
     alice.wait('bob, account made today', 'In no other group of yours')
     alice.keys('a')
-    alice.wait('bob is a member now', 'bob +member +here', '2 wait to join')
+    alice.wait(r'Let bob in\?')
+    alice.type(numbers_of(clients['eve']))
+    alice.keys('Enter')
+    alice.wait('Nobody was let in')
+    alice.keys('C-u')
+    alice.type(numbers_of(clients['bob']))
+    alice.keys('Enter')
+    alice.wait('bob +✓ member +here', '2 wait to join')
     check(clients['bob'].do('list_my_groups')[0]['role'] == 'member',
           'bob is in')
     find(alice, 'eve')
@@ -82,15 +93,19 @@ def owner_decides(alice, clients):
     alice.keys('Space')
     alice.wait(r'\*carol')
     alice.keys('A')
-    alice.wait('carol is a member now', 'carol +member +here',
-               'Nobody waits to join')
+    alice.wait(r'carol +\? member +here', 'Nobody waits to join')
 
 
 def members_change(alice, clients):
     alice.keys('Tab')
     alice.wait(r'\[Members\]')
+    find(alice, 'carol')
+    ask(alice, 'Enter', 'Is this the carol you know')
+    alice.type(numbers_of(clients['carol']))
+    alice.keys('Enter')
+    alice.wait('carol +✓ member')
     clients['carol'].stop()
-    alice.wait('carol +member +[0-9]+ [sm] ago', '3, 2 online')
+    alice.wait('carol +✓ member +[0-9]+ [sm] ago', '3, 2 online')
     print('ok: who goes offline is seen without asking')
     find(alice, 'bob')
     ask(alice, 'R', 'What may bob do')
@@ -98,12 +113,12 @@ def members_change(alice, clients):
     alice.keys('Down', 'Space')
     alice.wait(r'\(o\) admin')
     alice.keys('Enter')
-    alice.wait('bob +admin')
+    alice.wait('bob +✓ admin')
     find(alice, 'carol')
     ask(alice, 'x', 'Remove carol from the group')
     press_until_gone(alice, 'y', 'Remove carol')
     alice.wait('carol is no member any more', '2, 2 online')
-    alice.wait('carol +member', gone=True)
+    alice.wait('carol +✓ member', gone=True)
 
 
 def owner_leaves(alice, clients):
@@ -111,7 +126,8 @@ def owner_leaves(alice, clients):
     alice.keys('o')
     alice.wait('Hand %s over to bob' % GROUP)
     press_until_gone(alice, 'y', 'Hand %s over' % GROUP)
-    alice.wait('bob is the owner now', 'bob +owner', 'Owner +bob')
+    give_password(alice)
+    alice.wait('bob is the owner now', 'bob +✓ owner', 'Owner +bob')
     check(clients['bob'].do('list_my_groups')[0]['role'] == 'owner',
           'bob owns it')
     alice.keys('L')
@@ -121,7 +137,9 @@ def owner_leaves(alice, clients):
     alice.keys('J')
     alice.wait(r'Ask to join %s\?' % GROUP)
     alice.keys('Enter')
-    alice.wait('Asked to join ' + GROUP, '%s +asked' % GROUP)
+    alice.wait('Asked to join ' + GROUP, 'bob decides')
+    alice.leave_dialog('bob decides')
+    alice.wait('%s +asked' % GROUP)
     alice.keys('L')
     alice.wait('Take back the request')
     press_until_gone(alice, 'y', 'Take back the request')
@@ -145,6 +163,7 @@ def group_is_deleted(alice):
     alice.keys('Tab')
     alice.wait(r'\[> Delete <\]')
     alice.keys('Enter')
+    give_password(alice)
     alice.wait('Group attic is deleted')
     alice.wait('attic +owner', gone=True)
 

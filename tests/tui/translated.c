@@ -386,7 +386,6 @@ static void check_lines(void)
         "passwd --stolen",
         "join_group book-swap",
         ("join " FIXTURE_LINE),
-        "settle dev_team",
     };
     size_t i;
 
@@ -397,6 +396,23 @@ static void check_lines(void)
         stage_key(&s, KEY_RETURN);
         stage_answer_all(&s);
         check(lines[i]);
+        close_all("main");
+    }
+}
+
+/* What opens only while something is amiss, or on a member. */
+static void check_worries(void)
+{
+    static const char *const keys[] = {"w", "Ky", "i\n", "ra", "r\tj\n"};
+
+    for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
+        fixture_post_worries(s.link);
+        stage_receive(&s);
+        for (const char *k = keys[i]; *k != '\0'; k++) {
+            stage_key(&s, *k == '\n' ? KEY_RETURN : *k == '\t' ? KEY_TAB : *k);
+            stage_answer_all(&s);
+            check("a moment of trust");
+        }
         close_all("main");
     }
 }
@@ -466,6 +482,9 @@ static void check_all(void)
             check_action(action_at(i));
         }
     }
+    stage_close(&s);
+    stage_open(&s, GLYPH_FULL);
+    check_worries();
     stage_close(&s);
     check_first_steps();
 }

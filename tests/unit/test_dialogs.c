@@ -728,6 +728,7 @@ static void open_password(void)
 {
     stage_type(&s, ":passwd");
     stage_key(&s, KEY_RETURN);
+    stage_answer_all(&s);
 }
 
 static void dialogs_download_looks(void **state)
@@ -817,6 +818,7 @@ static void open_step_3(void)
 {
     open_step_2();
     stage_key(&s, KEY_RETURN);
+    stage_answer_all(&s);
 }
 
 /* A new account, in no group. */
@@ -825,9 +827,6 @@ static void open_step_4(void)
     struct command *c;
 
     open_step_3();
-    stage_type(&s, "secret words");
-    stage_key(&s, KEY_TAB);
-    stage_type(&s, "secret words");
     stage_key(&s, KEY_RETURN);
     c = stage_take(&s, COMMAND_CREATE_USER);
     stage_post(&s, fixture_session(true));

@@ -103,7 +103,7 @@ static void form_invite_copies_the_message(void **state)
 static void form_invites_takes_the_chosen_one_back(void **state)
 {
     (void)state;
-    press("O");
+    press("3O");
     sent(COMMAND_INVITES);
     assert_look("dialog-invites");
     press("jx");
@@ -290,7 +290,7 @@ static void history_has_whole_sentences(void **state)
     struct event *e;
 
     (void)state;
-    press("H");
+    press("3H");
     taken = stage_take(&s, COMMAND_HISTORY);
     e = fixture_answer(taken);
     mem_set_string(&e->rows.history[1].text,
@@ -299,6 +299,8 @@ static void history_has_whole_sentences(void **state)
     stage_post(&s, e);
     assert_true(stage_shows(&s, "may only load."));
     assert_look("dialog-history");
+    press("z");
+    stage_assert_size(&s, "dialog-history-line", 40, 12);
 }
 
 #define STAGED(test) \

@@ -78,7 +78,8 @@ static void screen_accepts_a_request(void **state)
     stage_type(&s, "r");
     stage_answer_all(&s);
     assert_true(stage_shows(&s, "heidi"));
-    stage_type(&s, "a");
+    stage_type(&s, "a" FIXTURE_NUMBERS);
+    stage_key(&s, KEY_RETURN);
     c = stage_take(&s, COMMAND_ACCEPT_REQUEST);
     assert_non_null(c);
     assert_string_equal(c->group, "dev_team");
@@ -374,7 +375,7 @@ static void screen_command_line_proposes_what_fits(void **state)
     assert_true(stage_shows(&s, "USER can be: heidi  ivan"));
     stage_key(&s, KEY_ESCAPE);
     stage_type(&s, ":join ");
-    assert_true(stage_shows(&s, "GROUP can be: book-swap  zine-lab"));
+    assert_true(stage_shows(&s, "can be: book-swap  zine-lab"));
     stage_key(&s, KEY_ESCAPE);
 }
 
@@ -537,16 +538,13 @@ static void screen_refuses_bad_passwords(void **state)
 
     (void)state;
     form_create_user(screen_ui(s.screen), "zoe");
+    stage_key(&s, KEY_TAB);
     stage_type(&s, "short");
     stage_key(&s, KEY_RETURN);
-    assert_false(stage_shows(&s, "once more"));
+    assert_true(stage_shows(&s, "At least 8"));
     stage_type(&s, " no more");
     stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "once more"));
-    stage_type(&s, "short no");
-    stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "differ"));
-    stage_type(&s, "short no more");
+    assert_null(stage_take(&s, COMMAND_CREATE_USER));
     stage_key(&s, KEY_RETURN);
     c = stage_take(&s, COMMAND_CREATE_USER);
     assert_non_null(c);
@@ -615,14 +613,11 @@ static void screen_first_run(void **state)
     stage_key(&s, KEY_RETURN);
     assert_true(stage_shows(&s, "Step 3 of 4"));
     stage_type(&s, "alice");
-    stage_key(&s, KEY_TAB);
-    stage_type(&s, "correct horse");
-    stage_key(&s, KEY_TAB);
-    stage_type(&s, "correct horse");
+    stage_answer_all(&s);
     stage_key(&s, KEY_RETURN);
     c = stage_take(&s, COMMAND_CREATE_USER);
     assert_non_null(c);
-    assert_string_equal(c->secret, "correct horse");
+    assert_string_equal(c->secret, FIXTURE_WORDS);
     stage_post(&s, fixture_session(true));
     stage_post(&s, fixture_answer(c));
     command_free(c);
@@ -673,7 +668,7 @@ static void screen_first_run_with_a_tracker(void **state)
     stage_answer_all(&s);
     assert_true(stage_shows(&s, "Is this your tracker"));
     stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "Repeat it"));
+    assert_true(stage_shows(&s, "made up for you"));
     assert_int_equal(calls, 0);
 }
 
@@ -691,7 +686,7 @@ static void screen_first_run_with_a_pin(void **state)
     stage_open_with(&s, &setup);
     stage_post(&s, fixture_session(false));
     stage_answer_all(&s);
-    assert_true(stage_shows(&s, "Repeat it"));
+    assert_true(stage_shows(&s, "made up for you"));
 }
 
 static void make_group(const char *name)

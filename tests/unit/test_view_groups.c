@@ -101,8 +101,9 @@ static void groups_view_accepts(void **state)
     (void)state;
     open_requests(&s);
     stage_key(&s, KEY_ARROW_DOWN);
-    stage_key(&s, 'a');
-    assert_sent(&s, COMMAND_ACCEPT_REQUEST, "ivan", NULL);
+    stage_type(&s, "a" FIXTURE_NUMBERS);
+    stage_key(&s, KEY_RETURN);
+    assert_sent(&s, COMMAND_ACCEPT_REQUEST, "ivan", FIXTURE_NUMBERS);
     stage_close(&s);
 }
 
@@ -271,16 +272,18 @@ static void groups_view_names_harm_last(void **state)
     (void)state;
     open_view(&s, GLYPH_FULL);
     stage_post(&s, groups_without_requests());
-    assert_true(stage_shows(&s, "\n c Create  J Join  r Requests  D Delete"));
+    assert_true(
+        stage_shows(&s, "\n c Create  J Join  i Invite  r Requests  D Delete"));
     stage_close(&s);
     open_requests(&s);
     assert_true(stage_shows(&s, "\n a Accept  x Reject  c Create  J Join  "
-                                "r Requests  "));
+                                "i Invite  "));
     rows_init(&e->rows, ROWS_REQUESTS);
     e->group = mem_strdup("dev_team");
     stage_post(&s, e);
     stage_post(&s, groups_without_requests());
-    assert_true(stage_shows(&s, "\n c Create  J Join  r Requests  D Delete"));
+    assert_true(
+        stage_shows(&s, "\n c Create  J Join  i Invite  r Requests  D Delete"));
     stage_close(&s);
 }
 

@@ -326,13 +326,22 @@ static void add_row(struct dialog *d, struct part *list, const char *line,
         char *head = mem_strndup(part, used);
         char *rest = mem_printf("%*s%s", ROWTEXT_VALUE, "", part + used);
 
-        dialog_list_add(d, list, head, NULL);
+        dialog_list_add(d, list, head, line);
         free(head);
         free(part);
         part = rest;
     }
-    dialog_list_add(d, list, part, NULL);
+    dialog_list_add(d, list, part, line);
     free(part);
+}
+
+/* A narrow screen cuts the rows. */
+static bool show_whole_row(struct ui *ui, struct dialog *d, int button)
+{
+    if (button == FORM_SEND) {
+        form_message(ui, d->title, dialog_text(d, "row"));
+    }
+    return button != FORM_SEND;
 }
 
 void form_rows(struct ui *ui, const char *title, const char *about,
@@ -359,7 +368,7 @@ void form_rows(struct ui *ui, const char *title, const char *about,
         dialog_add(d, PART_HEADER, line);
     }
     free(line);
-    list = dialog_add_list(d, NULL);
+    list = dialog_add_list(d, "row");
     for (i = 0; i < e->rows.count; i++) {
         line = rowtext_line(&e->rows, i);
         add_row(d, list, line,
@@ -368,8 +377,12 @@ void form_rows(struct ui *ui, const char *title, const char *about,
     }
     if (e->rows.kind == ROWS_HISTORY) {
         list->row = list->row_count - 1; /* the newest */
+        dialog_add_key(d, FORM_SEND, 'z');
+        d->on_button = show_whole_row;
     }
     dialog_add_button(d, FORM_CLOSE, _("OK"), 0);
-    d->hint = _("Up Down Choose  Enter OK  Esc Close");
+    d->hint = d->on_button != NULL
+                  ? _("z Whole line  Up Down Choose  Esc Close")
+                  : _("Up Down Choose  Enter OK  Esc Close");
     ui_open(ui, d);
 }

@@ -113,10 +113,10 @@ void form_invited(struct ui *ui, struct ui_request *r, struct event *e)
                                line, me != NULL ? me : "", r->group),
                     drop_message);
     dialog_add_blank(d);
+    dialog_add_text(d, line)->name = "line";
+    dialog_add_blank(d);
     dialog_add_text(d, _("Paste it into a message to your friend, where you "
                          "usually write to each other. It is shown only now."));
-    dialog_add_blank(d);
-    dialog_add_text(d, line)->name = "line";
     dialog_add_blank(d);
     dialog_add_format(
         d,
@@ -210,12 +210,22 @@ static bool on_join_anew(struct ui *ui, struct dialog *d, int button)
     return button != FORM_SEND;
 }
 
+static void add_account(struct dialog *d, const char *user)
+{
+    dialog_add_field(d, "USER", _("Your name"), user, TEXT_NAME_MAX)->must =
+        _("Type a name, without blanks at its ends.");
+    dialog_add_blank(d);
+    form_add_new_password(d, _("Your password, made up for you:"));
+    dialog_add_blank(d);
+}
+
 static void show_invitation(struct ui *ui, const struct command *asked,
                             const struct event *e)
 {
     struct command c = {.kind = COMMAND_JOIN, .text = asked->text};
     struct dialog *d = dialog_new(_("Invitation"), value_of(e, "tracker"));
     unsigned long files = number_of(e, "files");
+    bool is_new = model_user(&ui->model) == NULL;
 
     dialog_set_data(d, command_copy(&c), command_drop);
     dialog_add_format(d, _("%s invites you to %s"), value_of(e, "by"),
@@ -225,26 +235,21 @@ static void show_invitation(struct ui *ui, const struct command *asked,
         d, ngettext("%lu file is shared.", "%lu files are shared.", files),
         files);
     dialog_add_blank(d);
+    if (is_new) {
+        add_account(d, asked->user != NULL ? asked->user : ui->setup->user);
+    }
     dialog_add_text(d, _("People choose their names themselves. Go on if you "
                          "know who sent you this invitation."));
     dialog_add_button(d, FORM_SEND, _("Join"), 0);
     dialog_add_button(d, FORM_CLOSE, _("Not now"), 0);
     dialog_set_guard(d, ui->now_ms);
     d->hint = _("Enter Join  Tab Next field  Esc Not now");
-    if (model_user(&ui->model) != NULL) {
-        d->on_button = form_answer;
+    d->on_button = is_new ? on_join_anew : form_answer;
+    if (is_new) {
+        form_make_password(ui, d);
+    } else {
         ui_open(ui, d);
-        return;
     }
-    dialog_add_blank(d);
-    dialog_add_field(d, "USER", _("Your name"),
-                     asked->user != NULL ? asked->user : ui->setup->user,
-                     TEXT_NAME_MAX)
-        ->must = _("Type a name, without blanks at its ends.");
-    dialog_add_blank(d);
-    form_add_new_password(d, _("Your password, made up for you:"));
-    d->on_button = on_join_anew;
-    form_make_password(ui, d);
 }
 
 static void on_looked_at(struct ui *ui, struct ui_request *r, struct event *e)

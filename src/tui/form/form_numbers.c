@@ -86,7 +86,7 @@ static const struct form accept_form = {
           .value = "member"},
          {PART_RADIO, N_("reader: may load, not share"), "role",
           .value = "reader", .bit = COMMAND_AS_READER}},
-    .send = N_("Compare, let in"),
+    .send = N_("Compare"),
     .close = N_("Later"),
     .hint = N_("Enter Compare and let in  Tab Next field  Esc Later"),
 };
@@ -105,7 +105,10 @@ void form_accept(struct ui *ui, struct command *c)
 {
     struct dialog *d = form_new(ui, &accept_form, c);
 
-    dialog_add_button(d, NUMBERS_UNCHECKED, _("Let in unchecked"), 0);
+    dialog_add_blank(d);
+    dialog_add_text(
+        d, _("Who is let in unchecked stays marked until you compare."));
+    dialog_add_button(d, NUMBERS_UNCHECKED, _("Unchecked"), 0);
     d->on_button = on_accept;
     ui_open(ui, d);
 }

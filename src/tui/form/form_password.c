@@ -190,8 +190,7 @@ static void add_note(struct dialog *d, const struct rows *note)
     dialog_add_entry(d, intl_in_context(NC_("account", "Name")),
                      rows_value(note, "user"), PASSWORD_INDENT);
     if (spare != NULL) {
-        dialog_add_entry(d, _("Password"),
-                         _("your own; the spare one does the same"),
+        dialog_add_entry(d, _("Password"), _("your own, or the spare one"),
                          PASSWORD_INDENT);
     }
     dialog_add_entry(d, label, words, PASSWORD_INDENT)->name = "words";
@@ -211,19 +210,20 @@ void form_note(struct ui *ui, const struct rows *note)
     d->width = 76;
     d->copying = true;
     dialog_set_data(d, command_new(COMMAND_NOTE, 0), command_drop);
-    dialog_add_text(d, _("On paper, or in your password manager:"));
     dialog_add_blank(d);
-    add_note(d, note);
+    add_note(d, note); /* on a small screen only what is near the field shows */
+    dialog_add_blank(d);
+    dialog_add_field(d, "WORD", _("Fourth word"), "", PASSWORD_WORD_MAX)->must =
+        _("Type the fourth word from your note.");
+    dialog_add_blank(d);
+    dialog_add_text(d,
+                    _("Write it on paper, or into your password manager. A "
+                      "copy stays on this computer, where a thief could find "
+                      "it, until you type the fourth word from your note."));
     dialog_add_blank(d);
     dialog_add_text(d, _("Nobody can tell it to you again. If it is lost, so "
                          "is the account. Nobody has a reason to ask you for "
                          "it: whoever asks is trying to be you."));
-    dialog_add_blank(d);
-    dialog_add_text(d,
-                    _("A copy stays on this computer, where a thief could find "
-                      "it, until you type the fourth word from your note."));
-    dialog_add_field(d, "WORD", _("Fourth word"), "", PASSWORD_WORD_MAX)->must =
-        _("Type the fourth word from your note.");
     dialog_add_button(d, FORM_SEND, _("Delete the copy"), 0);
     dialog_add_button(d, FORM_CLOSE, _("Later"), 0);
     d->hint = _("Enter I have it, delete the copy  Esc Later");

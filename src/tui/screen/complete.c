@@ -205,7 +205,8 @@ static void add_values(struct complete *k, const char *key, const char *prefix)
 static void add_kind(struct complete *k, const struct ui *ui, const char *name,
                      const char *before, const char *prefix)
 {
-    if (strcmp(name, "GROUP") == 0) {
+    /* "join" takes a group as well. */
+    if (strcmp(name, "GROUP") == 0 || strcmp(name, "LINE") == 0) {
         add_groups(k, ui, prefix);
     } else if (strcmp(name, "USER") == 0) {
         add_users(k, ui, before, prefix);

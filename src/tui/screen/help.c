@@ -64,9 +64,8 @@ static const struct {
     {N_("File"),
      N_("%s loading, %s sharing, ? being checked, ! needs you"),
      {GLYPH_DOWN, GLYPH_UP}},
-    {N_("Lists"), N_("> here, * marked"), {0}},
-    {N_("Members"),
-     N_("%s numbers compared, ? let in unchecked"),
+    {N_("Lists"),
+     N_("> here, * marked; of members: %s numbers compared, ? unchecked"),
      {GLYPH_DONE}},
     {N_("Load"),
      N_("what a peer says of itself: uploads in use, queue, limit. "
