@@ -15,9 +15,9 @@ NUMBERS = set('''members online files requests created bytes time since seen
     total_down total_up eta peers bad_blocks load queue rtt_ms delay_ms
     cert_until users users_online groups items item_bytes join_requests swarms
     sessions database_bytes uptime refused latency_median_us latency_slow_us
-    term log_index behind'''.split())
+    term log_index behind owners invites uses made until number'''.split())
 FLAGS = set('''directory origin original seed incoming chokes_us banned connected primary
-    logged_in'''.split())
+    logged_in hidden two_histories compared unchecked own'''.split())
 # The same word is a count in one list and something else in another.
 OTHER = {('members', 'online'): bool, ('trackers', 'requests'): list,
          ('list_requests', 'common'): list}
@@ -30,6 +30,8 @@ def documented():
     out = {}
     for part in text.split('\n.It Cm ')[1:]:
         head, body = part.split('\n', 1)
+        if body.startswith('strings:'):
+            continue  # see objects()
         body = re.sub(r'\([^)]*\)', '', body)
         body = body.split('\\-1 and null')[0]
         for lead in ('of the last ten minutes', 'of replicated\ntrackers'):
@@ -73,6 +75,19 @@ def texts(client, line):
     return result
 
 
+def objects(owner, asker, invited):
+    """Answers that are one object."""
+    def has(client, line, fields):
+        result = texts(client, line)
+        same_fields(line, result, set(fields.split()))
+        return result
+    has(asker, 'create_user carol', 'tracker user spare')
+    has(asker, 'join_group lab "let me in"', 'group owner numbers')
+    has(asker, 'numbers lab', 'numbers')
+    made = has(owner, 'invite lab --uses 2', 'line id group role uses until')
+    has(invited, 'join %s dora' % made['line'], 'group tracker user spare')
+
+
 def loading(lab, giver, member):
     """A peer that stays connected, as one in the middle of a download does."""
     member.do('export_member lab %s' % lab.path('pems'))
@@ -90,8 +105,7 @@ def main():
         alice = lab.member('alice', 'lab')
         bob = lab.member('bob', 'lab', alice)
         carol = lab.client('carol')
-        carol.do('create_user carol')
-        carol.do('join_group lab "let me in"')
+        objects(alice, carol, lab.client('dora'))
         alice.do('share %s lab' % make_file(lab.path('data.bin'), SIZE))
         os.mkdir(lab.path('archive'))
         make_file(lab.path('archive/old.bin'), 1000)
@@ -102,6 +116,9 @@ def main():
             'list_my_groups': (alice, 'list_my_groups'),
             'list_requests': (alice, 'list_requests lab'),
             'members': (alice, 'members lab'),
+            'invites': (alice, 'invites lab'),
+            'history': (bob, 'history lab'),
+            'sessions': (bob, 'sessions'),
             'list_files': (bob, 'list_files lab'),
             'list': (alice, 'list'),
             'show_downloads': (bob, 'show_downloads'),

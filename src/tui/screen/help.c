@@ -58,8 +58,7 @@ static const struct {
 } signs[] = {
     {N_("Grid"),
      N_("%s verified, %s%s%s partly, %s missing, - nobody holds it, a-z "
-        "arriving from that peer, ? being checked, ! was bad and is asked "
-        "again"),
+        "from that peer, ? being checked, ! was bad"),
      {GLYPH_BLOCK, GLYPH_DARK, GLYPH_MEDIUM, GLYPH_LIGHT, GLYPH_NONE}},
     {N_("File"),
      N_("%s loading, %s sharing, ? being checked, ! needs you"),
