@@ -247,13 +247,13 @@ static void on_new_pin(void *arg, const char *address, const char *pin_hex)
                 address, pin_hex);
 }
 
-static void on_account(void *arg, const struct uplink *u, enum uplink_news news,
-                       int64_t since)
+static void on_account(void *arg, const struct uplink *u,
+                       const struct greeting *g)
 {
     struct engine *e = arg;
 
-    trackernews_account(e->news, u, news, since);
-    if (news == UPLINK_OUTDATED) {
+    trackernews_account(e->news, u, g);
+    if (g->news == GREETING_OUTDATED) {
         e->core.on_user_change(&e->core);
     }
 }

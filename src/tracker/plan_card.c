@@ -76,9 +76,15 @@ static void put(const struct command *c, const struct card *card,
         u->created = c->time;
     }
     if (card->number > u->number) {
+        struct card old;
+
         u->renewed = c->time;
         record_set_blob(&u->box, NULL, 0);
-        record_set_blob(&u->box_spare, NULL, 0);
+        /* The spare password stays when the new card names it again. */
+        if (known == NULL || card_parse(known->card, &old, NULL) < 0 ||
+            strcmp(old.spare, card->spare) != 0) {
+            record_set_blob(&u->box_spare, NULL, 0);
+        }
     }
     record_set_text(&u->card, c->text);
     record_set_text(&u->signature, c->signature);

@@ -161,6 +161,11 @@ static json_t *account_json(const struct record_user *u,
                   u->signature, "box", sealed, "spare", box == &u->box_spare);
 
     free(sealed);
+    if (u->box_spare.size > 0) { /* for the day when this tracker is lost */
+        sealed = base64_encode(u->box_spare.data, u->box_spare.size);
+        json_object_set_new(one, "box_spare", json_string(sealed));
+        free(sealed);
+    }
     return one;
 }
 

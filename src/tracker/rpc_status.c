@@ -81,6 +81,10 @@ int rpc_server_hello(struct call *c, json_t **result)
                         "time", (json_int_t)clock_wall(), "tracker",
                         c->rpc->pin, "address", c->session->address);
     if (rpc_card_greet(c->rpc, c->session)) {
+        if (registry_user(c->rpc->registry, c->session->user_id)
+                ->box_spare.size == 0) {
+            json_object_set_new(*result, "lacks_spare", json_true());
+        }
         json_object_set_new(*result, "user", json_string(c->session->user));
         json_object_set_new(*result, "user_id",
                             json_string(c->session->user_id));

@@ -12,10 +12,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "crypto/sha256.h"
-#include "engine/tracker/identity.h"
 #include "engine/tracker/profile.h"
 #include "lib/sample.h"
+#include "lib/signin.h"
 #include "msgq/event.h"
 #include "msgq/link.h"
 #include "net/loop.h"
@@ -152,13 +151,6 @@ const char *session_pin(const struct session *s)
     return CORELAB_PIN;
 }
 
-char *session_wrong_clock(const struct session *s, int64_t most)
-{
-    (void)s;
-    (void)most;
-    return NULL;
-}
-
 size_t session_count(const struct session *s)
 {
     (void)s;
@@ -205,24 +197,10 @@ static void on_timer(void *arg)
     (void)arg;
 }
 
-/* With the keys of person_new(name), and no password. */
-static void log_in(struct profile *p, const char *name)
-{
-    struct identity *i = identity_new();
-    struct deposit *d = identity_place(i, CORELAB_PIN);
-    uint8_t seed[ACCOUNT_SEED];
-
-    sha256_digest(name, strlen(name), seed);
-    memcpy(d->card.name, name, strlen(name) + 1);
-    deposit_sign(d, seed, 1);
-    deposit_settle(d, d);
-    identity_derive_keys(i, seed, 1);
-    assert_int_equal(profile_set_identity(p, i, NULL), 0);
-}
-
 void corelab_init(struct corelab *l)
 {
     struct core *c = &l->core;
+    uint8_t pin[32];
 
     memset(l, 0, sizeof *l);
     l->directory = sample_directory();
@@ -232,7 +210,8 @@ void corelab_init(struct corelab *l)
     c->session = mem_calloc(1, sizeof *c->session);
     c->session->lab = l;
     assert_int_equal(profile_open(l->directory, &c->profile, NULL), 0);
-    log_in(c->profile, "anna");
+    hex_decode(CORELAB_PIN, pin, sizeof pin);
+    assert_int_equal(signin(c->profile, "anna", pin), 0);
     c->state_dir = l->directory;
     c->groups = map_new();
     c->transfers = map_new();

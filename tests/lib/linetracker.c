@@ -23,6 +23,7 @@ struct line_conn {
     struct linetracker *tracker;
     struct conn *conn; /* NULL: this place is free */
     struct buf in;
+    bool has_key;
 };
 
 struct linetracker_parts {
@@ -44,23 +45,25 @@ static void send_and_free(struct line_conn *k, char *line, size_t length)
     free(line);
 }
 
-static json_t *result_of(const struct linetracker *t, const char *method)
+static json_t *result_of(const struct line_conn *k, const char *method)
 {
+    struct linetracker *t = k->tracker;
+
     if (strcmp(method, "server.hello") == 0) {
-        return json_pack("{s:s,s:s,s:i}", "name", "p2p-tracker", "version",
-                         "test", "protocol", t->protocol);
+        return json_pack("{s:s,s:s,s:i,s:s*}", "name", "p2p-tracker", "version",
+                         "test", "protocol", t->protocol, "user_id",
+                         k->has_key && !t->is_empty ? t->user_id : NULL);
+    }
+    if (strcmp(method, "account.put") == 0) {
+        t->is_empty = false;
+    }
+    if (t->card != NULL && strcmp(method, "account.card") == 0) {
+        return json_incref(t->card);
     }
     if (t->status != NULL && strcmp(method, "server.status") == 0) {
         return json_loads(t->status, 0, NULL);
     }
     return json_pack("{s:s}", "echo", method);
-}
-
-static bool takes_token(const struct linetracker *t, json_t *params)
-{
-    const char *token = json_string_value(json_object_get(params, "token"));
-
-    return t->token != NULL && token != NULL && strcmp(token, t->token) == 0;
 }
 
 static void answer(struct line_conn *k, struct jsonrpc_message *m)
@@ -69,12 +72,11 @@ static void answer(struct line_conn *k, struct jsonrpc_message *m)
     size_t length;
     char *line;
 
-    if (strcmp(m->method, "account.resume") == 0 &&
-        !takes_token(t, m->params)) {
-        line = jsonrpc_write_error(json_incref(m->id), P2P_ENOTLOGIN,
-                                   "the session has ended", &length);
+    if (strcmp(m->method, "account.put") == 0 && t->user_id[0] == '\0') {
+        line = jsonrpc_write_error(json_incref(m->id), P2P_EEXIST,
+                                   "the account has a newer password", &length);
     } else {
-        line = jsonrpc_write_result(json_incref(m->id), result_of(t, m->method),
+        line = jsonrpc_write_result(json_incref(m->id), result_of(k, m->method),
                                     &length);
     }
     send_and_free(k, line, length);
@@ -126,8 +128,12 @@ static void handle(struct line_conn *k, const char *text, size_t size)
 static void on_open(void *arg)
 {
     struct line_conn *k = arg;
+    struct cert *c = conn_peer_cert(k->conn);
 
+    k->has_key = c != NULL;
+    k->tracker->keys += k->has_key;
     k->tracker->opened++;
+    cert_free(c);
 }
 
 static void on_readable(void *arg)
@@ -226,6 +232,13 @@ void linetracker_init(struct linetracker *t, struct loop *l, uint16_t port)
     linetracker_restart(t);
 }
 
+void linetracker_be_twin(struct linetracker *t, const struct linetracker *other)
+{
+    tlsctx_unref(t->parts->tls);
+    t->parts->tls = tlsctx_ref(other->parts->tls);
+    memcpy(t->pin, other->pin, sizeof t->pin);
+}
+
 void linetracker_stop(struct linetracker *t)
 {
     size_t i;
@@ -246,6 +259,7 @@ void linetracker_close(struct linetracker *t)
     linetracker_stop(t);
     tlsctx_unref(t->parts->tls);
     free(t->parts);
+    json_decref(t->card);
     for (i = 0; i < t->seen_count; i++) {
         json_decref(t->seen[i].params);
     }

@@ -23,18 +23,21 @@ struct linetracker {
     uint16_t port;
     uint8_t pin[32];
     /* The script. */
-    const char *drops_at;   /* close the connection instead of answering this */
-    unsigned drops;         /* so often */
-    const char *silent_at;  /* never answer this */
-    const char *token;      /* the one that it takes; NULL: none */
-    int protocol;           /* what hello says */
-    const char *status;     /* result of server.status as JSON; NULL: an echo */
+    const char *drops_at;  /* close the connection instead of answering this */
+    unsigned drops;        /* so often */
+    const char *silent_at; /* never answer this */
+    char user_id[33];   /* whom it takes any key for; "": it refuses accounts */
+    bool is_empty;      /* it knows no key until account.put */
+    json_t *card;       /* result of account.card, a reference; NULL: an echo */
+    int protocol;       /* what hello says */
+    const char *status; /* result of server.status as JSON; NULL: an echo */
     const char *garbage_at; /* answer this with a line that is not JSON */
     /* Called after each line; may be NULL. */
     void (*on_line)(void *arg);
     void *arg;
     /* What happened. */
     unsigned accepted, opened;
+    unsigned keys; /* connections that showed one */
     struct linetracker_seen seen[LINETRACKER_SEEN];
     unsigned seen_count;
     struct linetracker_parts *parts;
@@ -43,6 +46,10 @@ struct linetracker {
 /* A new key each time, so each has its own pin. `port` 0: a free one. */
 void linetracker_init(struct linetracker *t, struct loop *l, uint16_t port);
 void linetracker_close(struct linetracker *t);
+
+/* Be another address of `other`, with its pin. */
+void linetracker_be_twin(struct linetracker *t,
+                         const struct linetracker *other);
 
 /* Stop listening and drop all connections; come back with the same key. */
 void linetracker_stop(struct linetracker *t);

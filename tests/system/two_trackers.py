@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""Several trackers in a client's list: those that share a state are all told
-what the client holds, and one takes over when another dies; one
+"""Several trackers in a client's list: addresses with one pin are all told
+what the client holds, and one takes over when another dies; a tracker
 that stands alone neither ends the login nor learns of it."""
 import os
 import shutil
@@ -19,10 +19,8 @@ class Second(Tracker):
         self.host, self.prefix, self.ip = None, [], '127.0.0.1'
         self.port = 0
         self.process = None
-        if like is not None:  # the same state under a certificate of its own
+        if like is not None:  # the same state and certificate
             shutil.copytree(like.data, self.data)
-            os.unlink(os.path.join(self.data, 'tracker.key'))
-            os.unlink(os.path.join(self.data, 'tracker.crt'))
         self.start()
 
     def address(self):
@@ -55,24 +53,6 @@ def replicated(lab):
     for client in (giver, taker):
         client.start()
         client.do('tracker add ' + twin.address())
-        wait_for(lambda: row(client, twin)['connected'], 'both trackers')
-        check(not is_in(client, twin),
-              'a tracker that was added does not learn the login')
-    # Both know the account, but a login is made at one of them. Its state goes
-    # to the other as replication would bring it.
-    for client in (giver, taker):
-        client.do('login ' + client.name)
-    twin.stop()
-    for client in (giver, taker):
-        client.stop()
-    lab.tracker.stop()
-    for name in os.listdir(lab.tracker.data):
-        if name.startswith('tracker.db'):
-            shutil.copy(os.path.join(lab.tracker.data, name), twin.data)
-    lab.tracker.start()
-    twin.start()
-    for client in (giver, taker):
-        client.start()
         wait_for(lambda: is_in(client, lab.tracker) and is_in(client, twin),
                  'both logins')
         check(row(client, lab.tracker)['primary'] !=
@@ -114,14 +94,14 @@ def lone(lab, taker):
     taker.do('tracker add ' + alone.address())
     taker.refused('tracker add ' + alone.address(), 'exists')
     wait_for(lambda: row(taker, alone)['connected'], 'the third')
-    taker.do('login taker')  # from now on it may see the token
+    taker.do('login taker')
     check(taker.do('list_my_groups')[0]['group'] == 'club',
           'the login goes on at the others')
     taker.stop()
     taker.start()
     wait_for(lambda: row(taker, alone) is not None and
              row(taker, alone)['connected'], 'it to be known after a restart')
-    check(not is_in(taker, alone), 'it refused the login')
+    check(not is_in(taker, alone), 'it is not shown the key')
     check(taker.do('whoami')['user'] == 'taker', 'still logged in')
     taker.do('tracker use ' + alone.address())
     taker.refused('list_my_groups', 'not_logged_in')

@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
-"""A member whose clock is hours or days off is told so, when it connects and
-when something fails because of it."""
+"""A member whose clock is hours or years off is told so, and can do everything."""
 import os
 import subprocess
 import sys
+import time
 
-from clientlib import Lab, check, make_file, run
+from clientlib import Lab, check, make_file, run, sha256
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 HOUR = 3600
@@ -35,17 +35,27 @@ def main():
         path = make_file(lab.path('a.bin'), 100000)
         alice.do('upload_file %s lab' % path)
         for name, shift, said in (('bob', -3 * HOUR, '3 h behind'),
-                                  ('carol', 100 * HOUR, '4 d 4 h ahead of')):
+                                  ('carol', 100 * HOUR, '4 d 4 h ahead of'),
+                                  ('dora', -30000 * HOUR, 'behind'),
+                                  ('erin', 90000 * HOUR, 'ahead of')):
             member = with_clock(lab, name, library, shift)
             member.do('create_user ' + name)
             member.do('join_group lab')
             alice.do('accept_request lab ' + name)
-            said = "Set this computer's clock: it is %s the tracker's" % said
-            check(said in member.log(), '%s is told at once' % name)
-            for line in ('download_file lab a.bin', 'upload_file %s lab' % path):
-                check(member.refused(line, 'verify') == said,
-                      'and why this fails: ' + line.split()[0])
-            member.do('whoami')  # its last command gives the exit status
+            check("Set this computer's clock" in member.log() and
+                  said + " the tracker's" in member.log(), name + ' is told')
+            own = make_file(lab.path(name + '.bin'), 100000, name)
+            member.do('download_file lab a.bin')
+            member.do('upload_file %s lab' % own)
+            alice.do('download_file lab %s.bin' % name)
+            check(sha256(member.home + '/a.bin') == sha256(path) and
+                  sha256('%s/%s.bin' % (alice.home, name)) == sha256(own),
+                  'and loads and shares')
+            member.do('passwd "password of %s" another-long-password' % name)
+            last = member.do('history lab')[-1]
+            check(last['act'] == 'card' and
+                  abs(last['time'] - time.time()) < HOUR,
+                  "the history has the tracker's time")
 
 
 run(main)

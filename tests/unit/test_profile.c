@@ -19,12 +19,10 @@
 #include "crypto/cert.h"
 #include "engine/tracker/profile.h"
 #include "lib/sample.h"
+#include "lib/signin.h"
 #include "util/contact.h"
 #include "util/err.h"
 #include "util/mem.h"
-
-#define ID "0123456789abcdef"
-#define TOKEN "00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff"
 
 struct fixture {
     char *parent;
@@ -81,12 +79,11 @@ static unsigned mode_of(const struct fixture *f, const char *name)
     return st.st_mode & 0777;
 }
 
+static const uint8_t some_pin[32] = {7};
+
 static void log_in(struct fixture *f)
 {
-    struct err e = {0};
-
-    assert_int_equal(
-        profile_set_login(f->p, "anna \"the\" o'\\x\\", ID, TOKEN, &e), 0);
+    assert_int_equal(signin(f->p, "anna", some_pin), 0);
 }
 
 static struct contact contact_of(const char *text)
@@ -107,17 +104,13 @@ static void profile_open_private(void **state)
     struct contact c = contact_of("tracker.example:16666");
     uint8_t pin[32] = {1};
     struct err e = {0};
-    struct key *key;
 
     log_in(f);
-    assert_int_equal(profile_key(f->p, &key, &e), 0);
     assert_int_equal(profile_add_pin(f->p, &c, pin, &e), 0);
     assert_int_equal(profile_save_trackers(f->p, &c, 1, &e), 0);
     assert_int_equal(mode_of(f, "."), 0700);
     assert_int_equal(mode_of(f, "lock"), 0600);
-    assert_int_equal(mode_of(f, "session"), 0600);
-    assert_int_equal(mode_of(f, "keys"), 0700);
-    assert_int_equal(mode_of(f, "keys/" ID ".pem"), 0600);
+    assert_int_equal(mode_of(f, "account"), 0600);
     assert_int_equal(mode_of(f, "known-trackers"), 0600);
     assert_int_equal(mode_of(f, "trackers"), 0600);
 }
@@ -163,134 +156,86 @@ static void profile_open_impossible(void **state)
 
 /* ---- The login ----------------------------------------------------------- */
 
-/* A login lasts over a restart, with a name of any letters. */
-static void profile_set_login_lasts(void **state)
+/* A login lasts over a restart, with a name of any letters and all its keys. */
+static void profile_set_identity_lasts(void **state)
 {
     struct fixture *f = *state;
+    struct identity *i = identity_new();
+    struct card first = signin_deposit(i, "\"o'\\x", 1, some_pin)->card;
+    struct card third = signin_deposit(i, "\"o'\\x", 3, some_pin)->card;
+    char key[PUBKEY_SIZE];
 
-    log_in(f);
+    assert_int_equal(profile_set_identity(f->p, i, NULL), 0);
     open_again(f);
-    assert_string_equal(profile_user(f->p), "anna \"the\" o'\\x\\");
-    assert_string_equal(profile_user_id(f->p), ID);
-    assert_string_equal(profile_token(f->p), TOKEN);
+    assert_string_equal(profile_user(f->p), first.name);
+    assert_string_equal(profile_user_id(f->p), first.id);
+    pubkey_of(profile_key(f->p), key);
+    assert_string_equal(key, third.key);
+    pubkey_of(profile_earlier_key(f->p, 1), key);
+    assert_string_equal(key, first.key);
+    assert_null(profile_earlier_key(f->p, 0));
+    assert_null(profile_earlier_key(f->p, 4));
 }
 
-/* A cleared login leaves no trace. */
-static void profile_clear_login_lasts(void **state)
+/* Not while the account would be lost by it. */
+static void profile_log_out_after_the_note(void **state)
 {
     struct fixture *f = *state;
-    char *path = mem_printf("%s/session", f->dir);
+    struct identity *i = identity_new();
 
-    log_in(f);
-    profile_clear_login(f->p);
+    signin_deposit(i, "anna", 1, some_pin);
+    words_make(some_pin, i->note);
+    assert_int_equal(profile_set_identity(f->p, i, NULL), 0);
+    open_again(f);
+    assert_int_equal(profile_log_out(f->p, NULL), P2P_EACCES);
+    assert_int_equal(profile_drop_note(f->p, NULL), 0);
+    open_again(f);
+    assert_null(profile_note(f->p));
+    assert_non_null(profile_key(f->p));
+    assert_int_equal(profile_log_out(f->p, NULL), 0);
+    assert_null(profile_key(f->p));
+    open_again(f);
     assert_null(profile_user(f->p));
-    assert_null(profile_token(f->p));
-    assert_int_not_equal(access(path, F_OK), 0);
-    profile_clear_login(f->p);
-    open_again(f);
-    assert_null(profile_token(f->p));
-    free(path);
 }
 
-static void write_session(struct fixture *f, const char *text)
+static void assert_refused_with(struct fixture *f, const char *name,
+                                const char *text, const char *said)
 {
-    char *path = mem_printf("%s/session", f->dir);
+    char *path = mem_printf("%s/%s", f->dir, name);
     struct err e = {0};
 
+    profile_close(f->p);
+    f->p = NULL;
     assert_int_equal(profile_write_private(path, text, &e), 0);
+    assert_true(profile_open(f->dir, &f->p, &e) < 0);
+    assert_non_null(strstr(e.text, said));
+    assert_non_null(strstr(e.text, f->dir));
     free(path);
 }
 
-/* Half a login counts as none; the program starts. */
-static void profile_open_broken_session(void **state)
+static void profile_open_old_or_damaged(void **state)
 {
-    static const char *const texts[] = {"", "user = anna\n", "\x01\xff\n",
-                                        "user = a\nuser_id = b\n"};
     struct fixture *f = *state;
-    size_t i;
 
-    for (i = 0; i < sizeof texts / sizeof texts[0]; i++) {
-        write_session(f, texts[i]);
-        open_again(f);
-        assert_null(profile_user(f->p));
-        assert_null(profile_token(f->p));
-    }
+    assert_refused_with(f, "session", "user = a\n", "earlier p2ptui");
+    assert_refused_with(f, "account", "", "damaged");
+    assert_refused_with(f, "account", "{\"keys\":[1]}", "damaged");
+    assert_refused_with(f, "account", "{\"trackers\":{\"a\":{}}}", "damaged");
 }
 
 /* When the disk takes nothing the login of before stays whole. */
-static void profile_set_login_no_room(void **state)
+static void profile_set_identity_no_room(void **state)
 {
     struct fixture *f = *state;
-    char *path = mem_printf("%s/session", f->dir);
-    struct err e = {0};
+    char *path = mem_printf("%s/account", f->dir);
 
+    log_in(f);
     /* A directory in the way stands for a disk that refuses, also for root. */
+    assert_int_equal(unlink(path), 0);
     assert_int_equal(mkdir(path, 0700), 0);
-    assert_true(profile_set_login(f->p, "bert", ID, TOKEN, &e) < 0);
-    assert_non_null(strstr(e.text, path));
-    assert_null(profile_user(f->p));
-    assert_int_equal(rmdir(path), 0);
-    free(path);
-}
-
-/* ---- Keys ---------------------------------------------------------------- */
-
-/* Each user has one key, which stays; another user gets another one. */
-static void profile_key_per_user(void **state)
-{
-    struct fixture *f = *state;
-    struct err e = {0};
-    struct key *key;
-    char *first, *again, *other;
-
-    assert_int_equal(profile_key(f->p, &key, &e), P2P_ENOTLOGIN);
-    log_in(f);
-    assert_int_equal(profile_key(f->p, &key, &e), 0);
-    first = key_to_pem(key);
-    open_again(f);
-    assert_int_equal(profile_key(f->p, &key, &e), 0);
-    again = key_to_pem(key);
-    assert_int_equal(profile_set_login(f->p, "bert", "b", TOKEN, &e), 0);
-    assert_int_equal(profile_key(f->p, &key, &e), 0);
-    other = key_to_pem(key);
-    assert_string_equal(first, again);
-    assert_string_not_equal(first, other);
-    free(first);
-    free(again);
-    free(other);
-}
-
-/* A tracker cannot choose a place outside with a user id. */
-static void profile_key_hostile_id(void **state)
-{
-    static const char *const ids[] = {"../../x", "a/b",  "",   ".",
-                                      "A",       "a\nb", "..", NULL};
-    struct fixture *f = *state;
-    struct err e = {0};
-    struct key *key;
-    size_t i;
-
-    for (i = 0; ids[i] != NULL; i++) {
-        assert_int_equal(profile_set_login(f->p, "anna", ids[i], TOKEN, &e), 0);
-        assert_true(profile_key(f->p, &key, &e) < 0);
-    }
-}
-
-/* A key file that is no key is an error, not replaced: certificates hang on
- * it. */
-static void profile_key_broken(void **state)
-{
-    struct fixture *f = *state;
-    char *path = mem_printf("%s/keys/" ID ".pem", f->dir);
-    struct err e = {0};
-    struct key *key;
-
-    log_in(f);
-    assert_int_equal(profile_key(f->p, &key, &e), 0);
-    assert_int_equal(profile_write_private(path, "no key", &e), 0);
-    open_again(f);
-    assert_true(profile_key(f->p, &key, &e) < 0);
-    assert_true(e.text[0] != '\0');
+    assert_true(signin(f->p, "bert", some_pin) < 0);
+    assert_true(profile_log_out(f->p, NULL) < 0);
+    assert_string_equal(profile_user(f->p), "anna");
     free(path);
 }
 
@@ -342,53 +287,6 @@ static void profile_save_trackers_lasts(void **state)
 }
 
 /* ---- Groups -------------------------------------------------------------- */
-
-/* Certificates are kept by group and user, whatever letters the name has. */
-static void profile_save_group_by_user(void **state)
-{
-    struct fixture *f = *state;
-    char *cert, *root;
-    struct err e = {0};
-
-    assert_true(profile_save_group(f->p, "lab", "1", "c", "r", &e) < 0);
-    log_in(f);
-    assert_int_equal(
-        profile_save_group(f->p, "../../la b\xc3\xa4", "1", "cert", "root", &e),
-        0);
-    open_again(f);
-    assert_int_equal(
-        profile_load_group(f->p, "../../la b\xc3\xa4", &cert, &root), 0);
-    assert_string_equal(cert, "cert");
-    assert_string_equal(root, "root");
-    free(cert);
-    free(root);
-    assert_int_equal(profile_load_group(f->p, "lab", &cert, &root), P2P_ENOENT);
-    assert_int_equal(profile_set_login(f->p, "bert", "b", TOKEN, &e), 0);
-    assert_int_equal(
-        profile_load_group(f->p, "../../la b\xc3\xa4", &cert, &root),
-        P2P_ENOENT);
-}
-
-/* A forgotten group leaves nothing, and can be forgotten twice. */
-static void profile_forget_group_twice(void **state)
-{
-    struct fixture *f = *state;
-    char *denied;
-    char *cert, *root;
-    struct err e = {0};
-
-    log_in(f);
-    assert_int_equal(profile_save_group(f->p, "lab", "1", "c", "r", &e), 0);
-    assert_null(profile_load_denied(f->p, "lab"));
-    assert_int_equal(profile_save_denied(f->p, "lab", "u1 7\n", &e), 0);
-    denied = profile_load_denied(f->p, "lab");
-    assert_string_equal(denied, "u1 7\n");
-    free(denied);
-    profile_forget_group(f->p, "lab");
-    assert_null(profile_load_denied(f->p, "lab"));
-    profile_forget_group(f->p, "lab");
-    assert_int_equal(profile_load_group(f->p, "lab", &cert, &root), P2P_ENOENT);
-}
 
 /* What the user adds lasts beside the trackers of the login, and is forgotten
  * in both places; an empty list is no error. */
@@ -448,13 +346,10 @@ int main(void)
     const struct CMUnitTest tests[] = {
         T(profile_open_private),        T(profile_open_loose_directory),
         T(profile_open_twice),          T(profile_open_impossible),
-        T(profile_set_login_lasts),     T(profile_clear_login_lasts),
-        T(profile_open_broken_session), T(profile_set_login_no_room),
-        T(profile_key_per_user),        T(profile_key_hostile_id),
-        T(profile_key_broken),          T(profile_add_pin_replaces),
-        T(profile_save_trackers_lasts), T(profile_save_group_by_user),
-        T(profile_forget_group_twice),  T(profile_save_port_lasts),
-        T(profile_added_trackers_last),
+        T(profile_set_identity_lasts),  T(profile_log_out_after_the_note),
+        T(profile_open_old_or_damaged), T(profile_set_identity_no_room),
+        T(profile_add_pin_replaces),    T(profile_save_trackers_lasts),
+        T(profile_added_trackers_last), T(profile_save_port_lasts),
     };
 #undef T
 

@@ -21,12 +21,11 @@
 #include "engine/tracker/session.h"
 #include "lib/linetracker.h"
 #include "lib/sample.h"
+#include "lib/signin.h"
 #include "net/loop.h"
 #include "util/contact.h"
 #include "util/err.h"
 #include "util/mem.h"
-
-#define TOKEN "00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff"
 
 enum {
     GUARD_MS = 30000, /* ends a run that hangs */
@@ -53,7 +52,8 @@ struct fixture {
     struct session *session;
     bool (*until)(struct fixture *f);
     struct answer answers[ANSWERS];
-    unsigned states, new_pins, login_ends, pushes;
+    unsigned states, new_pins, pushes;
+    unsigned news[GREETING_OUTDATED + 1];
     char new_pin[65], push[64];
     json_t *push_params;
 };
@@ -117,19 +117,20 @@ static void on_new_pin(void *arg, const char *address, const char *pin_hex)
     snprintf(f->new_pin, sizeof f->new_pin, "%s", pin_hex);
 }
 
-static void on_login_end(void *arg, const char *why)
+static void on_account(void *arg, const struct uplink *u,
+                       const struct greeting *g)
 {
     struct fixture *f = arg;
 
-    assert_non_null(why);
-    f->login_ends++;
+    assert_non_null(u);
+    f->news[g->news]++;
 }
 
 static const struct session_ops ops = {
     .on_state = on_state,
     .on_push = on_push,
     .on_new_pin = on_new_pin,
-    .on_login_end = on_login_end,
+    .on_account = on_account,
 };
 
 static void on_answer(void *arg, int code, const char *text, json_t *result)
@@ -238,6 +239,11 @@ static int tear_down(void **state)
     sample_remove(f->dir);
     free(f);
     return 0;
+}
+
+static bool has_problem(struct fixture *f)
+{
+    return session_problem(f->session) != NULL;
 }
 
 static bool is_ready(struct fixture *f)
@@ -584,74 +590,117 @@ static void session_push_arrives(void **state)
 
 /* ---- The login ----------------------------------------------------------- */
 
-static void log_in(struct fixture *f, const struct contact *list, size_t count)
+/* The address is not kept: a tracker is known by its pin. */
+static void log_in(struct fixture *f, struct linetracker *t)
 {
-    struct err e = {0};
-
-    assert_int_equal(
-        profile_set_login(f->profile, "anna", "0123456789abcdef", TOKEN, &e),
-        0);
-    assert_int_equal(profile_save_trackers(f->profile, list, count, &e), 0);
+    assert_int_equal(signin(f->profile, "anna", t->pin), 0);
+    memcpy(t->user_id, profile_user_id(f->profile), sizeof t->user_id);
 }
 
-/* The kept token makes a new connection a logged-in one. */
-static void session_start_resumes(void **state)
+static void session_start_shows_key(void **state)
 {
     struct fixture *f = *state;
-    struct contact c = contact_of(f->one.port);
 
-    f->one.token = TOKEN;
-    log_in(f, &c, 1);
+    log_in(f, &f->one);
     start(f);
     run(f, is_ready);
     assert_true(session_is_logged_in(f->session));
-    assert_int_equal(linetracker_count(&f->one, "account.resume"), 1);
+    assert_int_equal(f->one.seen_count, 1);
 }
 
-/* A token that the tracker no longer takes is forgotten, and that is told. */
-static void session_start_login_has_ended(void **state)
-{
-    struct fixture *f = *state;
-    struct contact c = contact_of(f->one.port);
-
-    log_in(f, &c, 1);
-    start(f);
-    run(f, is_ready);
-    assert_false(session_is_logged_in(f->session));
-    assert_int_equal(f->login_ends, 1);
-    assert_null(profile_token(f->profile));
-    restart_profile(f);
-    assert_null(profile_user(f->profile));
-}
-
-/* Another tracker than those of the login neither learns nor ends it. */
+/* Another tracker learns nothing of the account, and cannot claim it. */
 static void session_start_foreign_tracker(void **state)
 {
     struct fixture *f = *state;
-    struct contact c = contact_of(f->two.port);
 
-    log_in(f, &c, 1);
+    log_in(f, &f->two);
     start(f);
     run(f, is_ready);
     assert_false(session_is_logged_in(f->session));
-    assert_int_equal(linetracker_count(&f->one, "account.resume"), 0);
-    assert_int_equal(f->login_ends, 0);
-    assert_string_equal(profile_token(f->profile), TOKEN);
+    assert_int_equal(f->one.keys, 0);
+    assert_int_equal(f->one.seen_count, 1);
 }
 
-/* The same tracker under another address is known by its pin. */
-static void session_start_tracker_has_moved(void **state)
+static void session_start_emptied_tracker(void **state)
 {
     struct fixture *f = *state;
-    struct contact old = contact_of(f->two.port);
-    struct err e = {0};
 
-    f->one.token = TOKEN;
-    log_in(f, &old, 1);
-    assert_int_equal(profile_add_pin(f->profile, &old, f->one.pin, &e), 0);
+    log_in(f, &f->one);
+    f->one.is_empty = true;
     start(f);
     run(f, is_ready);
     assert_true(session_is_logged_in(f->session));
+    assert_int_equal(f->news[GREETING_RESTORED], 1);
+}
+
+/* The process died when the profile had a new password and the tracker not;
+ * then an answer is lost, too. */
+static void session_start_password_is_due(void **state)
+{
+    struct fixture *f = *state;
+    struct identity *i = identity_new();
+
+    log_in(f, &f->one);
+    signin_deposit(i, "anna", 2, f->one.pin)->is_due = true;
+    assert_int_equal(profile_set_identity(f->profile, i, NULL), 0);
+    restart_profile(f);
+    f->one.drops_at = "account.put";
+    f->one.drops = 1;
+    start(f);
+    run(f, is_ready);
+    assert_int_equal(linetracker_count(&f->one, "account.put"), 2);
+    restart_profile(f);
+    assert_false(profile_identity(f->profile)->deposits->is_due);
+}
+
+/* The tracker refuses the key and shows a card. */
+static void show_card(struct fixture *f, const char *name, uint32_t signed_as,
+                      uint32_t number)
+{
+    struct identity *i = identity_new();
+    struct deposit *d = signin_deposit(i, name, signed_as, f->one.pin);
+
+    d->card.number = number;
+    json_decref(f->one.card);
+    f->one.card = deposit_json(d);
+    f->one.user_id[0] = '\0';
+    identity_free(i);
+    start(f);
+    run(f, is_ready);
+    assert_false(session_is_logged_in(f->session));
+    restart_profile(f);
+}
+
+static void session_start_password_was_changed(void **state)
+{
+    struct fixture *f = *state;
+
+    log_in(f, &f->one);
+    show_card(f, "anna", 1, 1);
+    show_card(f, "anna", 1, 2); /* forged */
+    show_card(f, "bert", 2, 2);
+    assert_int_equal(f->news[GREETING_REFUSED], 3);
+    assert_non_null(profile_key(f->profile));
+    show_card(f, "anna", 2, 2);
+    assert_int_equal(f->news[GREETING_OUTDATED], 1);
+    assert_null(profile_key(f->profile));
+}
+
+/* Half a pin from a line leaves no room for trust on first use. */
+static void session_expect_half_a_pin(void **state)
+{
+    struct fixture *f = *state;
+    struct contact c = contact_of(f->one.port);
+    uint8_t pin[32];
+
+    start(f);
+    session_expect(f->session, 0, f->two.pin);
+    run(f, has_problem);
+    assert_int_equal(f->one.seen_count, 0);
+    session_expect(f->session, 0, f->one.pin);
+    run(f, is_ready);
+    assert_int_equal(f->new_pins, 0);
+    assert_false(profile_find_pin(f->profile, &c, pin));
 }
 
 int main(void)
@@ -675,10 +724,12 @@ int main(void)
         T(session_write_tracker_dies),
         T(session_call_tracker_comes_back),
         T(session_push_arrives),
-        T(session_start_resumes),
-        T(session_start_login_has_ended),
+        T(session_start_shows_key),
         T(session_start_foreign_tracker),
-        T(session_start_tracker_has_moved),
+        T(session_start_emptied_tracker),
+        T(session_start_password_is_due),
+        T(session_start_password_was_changed),
+        T(session_expect_half_a_pin),
     };
 #undef T
 

@@ -17,15 +17,13 @@
 #include "engine/tracker/session.h"
 #include "lib/linetracker.h"
 #include "lib/sample.h"
+#include "lib/signin.h"
 #include "net/loop.h"
 #include "util/contact.h"
 #include "util/err.h"
 #include "util/mem.h"
 
 /* A session to several trackers at once. */
-
-#define TOKEN "00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff"
-#define OTHER "ffeeddccbbaa99887766554433221100ffeeddccbbaa99887766554433221100"
 
 enum { TRACKERS = 3, GUARD_MS = 30000 };
 
@@ -39,7 +37,8 @@ struct fixture {
     struct contact list[TRACKERS];
     struct session *session;
     bool (*until)(struct fixture *f);
-    unsigned answers, login_ends, pushes;
+    unsigned answers, pushes;
+    unsigned news[GREETING_OUTDATED + 1];
     unsigned logins[TRACKERS];   /* on_login, for each tracker */
     unsigned goal;               /* of the `until` that count */
     int64_t pinged_ms[TRACKERS]; /* first seen */
@@ -97,12 +96,13 @@ static void on_new_pin(void *arg, const char *address, const char *pin_hex)
     assert_int_equal(strlen(pin_hex), 64);
 }
 
-static void on_login_end(void *arg, const char *why)
+static void on_account(void *arg, const struct uplink *u,
+                       const struct greeting *g)
 {
     struct fixture *f = arg;
 
-    assert_non_null(why);
-    f->login_ends++;
+    assert_non_null(u);
+    f->news[g->news]++;
 }
 
 static void on_login(void *arg, size_t n)
@@ -117,7 +117,7 @@ static const struct session_ops ops = {
     .on_state = check,
     .on_push = on_push,
     .on_new_pin = on_new_pin,
-    .on_login_end = on_login_end,
+    .on_account = on_account,
     .on_login = on_login,
 };
 
@@ -147,14 +147,21 @@ static void start(struct fixture *f, size_t count)
     session_start(f->session);
 }
 
-/* As after a login with these trackers in the list, the first in charge. */
+/* As after a login with these addresses of one tracker, the first in charge. */
 static void log_in(struct fixture *f, const struct contact *list, size_t count)
 {
     struct err e = {0};
 
+    assert_int_equal(signin(f->profile, "anna", f->trackers[0].pin), 0);
     assert_int_equal(
-        profile_set_login(f->profile, "anna", "0123456789abcdef", TOKEN, &e),
-        0);
+        profile_add_pin(f->profile, f->list, f->trackers[0].pin, &e), 0);
+    for (size_t i = 0; i < count; i++) {
+        memcpy(f->trackers[i].user_id, profile_user_id(f->profile),
+               CARD_ID_SIZE);
+        if (i > 0) {
+            linetracker_be_twin(&f->trackers[i], &f->trackers[0]);
+        }
+    }
     assert_int_equal(profile_save_trackers(f->profile, list, count, &e), 0);
 }
 
@@ -172,7 +179,6 @@ static int set_up(void **state)
         linetracker_init(&f->trackers[i], f->loop, 0);
         f->trackers[i].on_line = check;
         f->trackers[i].arg = f;
-        f->trackers[i].token = TOKEN;
         snprintf(f->list[i].host, sizeof f->list[i].host, "127.0.0.1");
         f->list[i].port = f->trackers[i].port;
     }
@@ -243,8 +249,7 @@ static void session_start_every_tracker(void **state)
     run_to(f, are_in, TRACKERS);
     assert_int_equal(session_connected(f->session), TRACKERS);
     for (i = 0; i < TRACKERS; i++) {
-        assert_int_equal(linetracker_count(&f->trackers[i], "account.resume"),
-                         1);
+        assert_int_equal(f->trackers[i].keys, 1);
         assert_int_equal(f->logins[i], 1);
     }
     call(f, "group.list");
@@ -330,7 +335,7 @@ static void session_primary_is_lost(void **state)
     run_to(f, are_answered, 1);
     assert_int_equal(f->code, 0);
     assert_int_equal(linetracker_count(&f->trackers[1], "group.list"), 1);
-    assert_int_equal(f->login_ends, 0);
+    assert_int_equal(f->news[GREETING_OUTDATED], 0);
     /* It keeps it when the other one is back. */
     linetracker_restart(&f->trackers[0]);
     run_to(f, are_in, 2);
@@ -376,14 +381,13 @@ static void session_refused_by_another(void **state)
 {
     struct fixture *f = *state;
 
-    f->trackers[1].token = NULL;
-    log_in(f, f->list, 2);
+    log_in(f, f->list, 1);
     start(f, 2);
     run_to(f, are_connected, 2);
     run_to(f, are_in, 1);
-    assert_int_equal(linetracker_count(&f->trackers[1], "account.resume"), 1);
-    assert_int_equal(f->login_ends, 0);
-    assert_string_equal(profile_token(f->profile), TOKEN);
+    assert_int_equal(f->trackers[1].keys, 0);
+    assert_int_equal(f->news[GREETING_OUTDATED], 0);
+    assert_non_null(profile_key(f->profile));
     session_call_all(f->session, "swarm.announce", NULL, on_answer, f);
     run_to(f, are_answered, 1);
     assert_int_equal(linetracker_count(&f->trackers[1], "swarm.announce"), 0);
@@ -394,8 +398,7 @@ static void session_call_only_stranger_is_up(void **state)
 {
     struct fixture *f = *state;
 
-    f->trackers[1].token = NULL;
-    log_in(f, f->list, 2);
+    log_in(f, f->list, 1);
     linetracker_stop(&f->trackers[0]);
     start(f, 2);
     run_to(f, are_connected, 1);
@@ -404,102 +407,33 @@ static void session_call_only_stranger_is_up(void **state)
     assert_int_equal(f->code, P2P_ENOTRACKER);
     assert_non_null(strstr(f->text, "refused"));
     assert_int_equal(linetracker_count(&f->trackers[1], "group.list"), 0);
-    assert_string_equal(profile_token(f->profile), TOKEN);
+    assert_non_null(profile_key(f->profile));
 }
 
-/* The primary's refusal counts, but not while another one takes the token. */
-static void session_refused_by_primary(void **state)
+/* What is meant for one tracker goes to no other, where the account is too. */
+static void session_call_to_stays_with_its_pin(void **state)
 {
     struct fixture *f = *state;
+    char pin[IDENTITY_PIN_SIZE];
 
-    f->trackers[0].token = NULL;
     log_in(f, f->list, 2);
-    f->trackers[0].silent_at = "server.hello";
-    start(f, 2);
-    run(f, is_second_in_charge); /* the first does not say hello yet */
-    f->trackers[0].silent_at = NULL;
+    assert_int_equal(signin(f->profile, "anna", f->trackers[2].pin), 0);
+    memcpy(f->trackers[2].user_id, f->trackers[0].user_id, CARD_ID_SIZE);
+    hex_encode(f->trackers[0].pin, 32, pin);
+    start(f, TRACKERS);
+    run_to(f, are_in, TRACKERS);
+    session_use(f->session, 2);
     linetracker_stop(&f->trackers[0]);
-    linetracker_restart(&f->trackers[0]);
-    run_to(f, are_connected, 2);
-    assert_int_equal(f->login_ends, 0);
-    f->trackers[1].token = NULL;
+    session_call_to(f->session, pin, "group.list", NULL, on_answer, f);
+    run_to(f, are_answered, 1);
+    assert_int_equal(linetracker_count(&f->trackers[1], "group.list"), 1);
     linetracker_stop(&f->trackers[1]);
-    linetracker_restart(&f->trackers[1]);
-    run_to(f, are_connected, 1);
-    run_to(f, are_connected, 2);
-    assert_int_equal(f->login_ends, 1);
-    assert_null(profile_token(f->profile));
-}
-
-static void come_back(struct fixture *f, unsigned n, unsigned count)
-{
-    linetracker_stop(&f->trackers[n]);
-    run_to(f, are_connected, count - 1);
-    linetracker_restart(&f->trackers[n]);
-    run_to(f, are_connected, count);
-}
-
-/* The user chose one that refuses; when the others refuse too, there is no
- * login any more, and the user is told at once. */
-static void session_refused_by_chosen_then_by_all(void **state)
-{
-    struct fixture *f = *state;
-
-    f->trackers[1].token = NULL;
-    log_in(f, f->list, TRACKERS);
-    start(f, TRACKERS);
-    run_to(f, are_connected, TRACKERS);
-    session_use(f->session, 1);
-    f->trackers[0].token = NULL;
-    come_back(f, 0, TRACKERS);
-    assert_int_equal(linetracker_count(&f->trackers[0], "account.resume"), 2);
-    assert_int_equal(session_primary(f->session), 1);
-    assert_int_equal(f->login_ends, 0); /* the third takes it */
-    f->trackers[2].token = NULL;
-    come_back(f, 2, TRACKERS);
-    assert_int_equal(f->login_ends, 1);
-    assert_null(profile_token(f->profile));
-    come_back(f, 0, TRACKERS); /* it is not told again */
-    assert_int_equal(f->login_ends, 1);
-}
-
-/* One that may still know the login is away: who can tell? */
-static void session_refused_while_one_is_away(void **state)
-{
-    struct fixture *f = *state;
-
-    f->trackers[1].token = NULL;
-    log_in(f, f->list, TRACKERS);
-    start(f, TRACKERS);
-    run_to(f, are_connected, TRACKERS);
-    session_use(f->session, 1);
-    linetracker_stop(&f->trackers[2]);
-    run_to(f, are_connected, TRACKERS - 1);
-    f->trackers[0].token = NULL;
-    come_back(f, 0, TRACKERS - 1);
-    assert_int_equal(f->login_ends, 0);
-    assert_string_equal(profile_token(f->profile), TOKEN);
-    linetracker_restart(&f->trackers[2]);
     run_to(f, are_in, 1);
-    assert_int_equal(f->login_ends, 0);
-}
-
-/* The chosen one was added later and never saw the token. */
-static void session_refused_while_a_stranger_is_chosen(void **state)
-{
-    struct fixture *f = *state;
-    struct err e = {0};
-
-    log_in(f, f->list, 1);
-    start(f, 1);
-    run_to(f, are_in, 1);
-    assert_int_equal(session_add(f->session, &f->list[1], &e), 0);
-    run_to(f, are_connected, 2);
-    session_use(f->session, 1);
-    f->trackers[0].token = NULL;
-    come_back(f, 0, 2);
-    assert_int_equal(f->login_ends, 1);
-    assert_null(profile_token(f->profile));
+    session_call_to(f->session, pin, "group.list", NULL, on_answer, f);
+    session_call_to(f->session, "unknown", "group.list", NULL, on_answer, f);
+    run_to(f, are_answered, 3);
+    assert_int_equal(f->code, P2P_ENOTRACKER);
+    assert_int_equal(linetracker_count(&f->trackers[2], "group.list"), 0);
 }
 
 /* The tracker of the last login is asked first, wherever it is in the list. */
@@ -530,9 +464,9 @@ static void session_push_of_several(void **state)
     run_to(f, are_pushed, 1);
     assert_string_equal(f->push, "swarm.changed");
     assert_false(f->push_has_left);
-    linetracker_push(&f->trackers[1], "group.deny", json_object());
+    linetracker_push(&f->trackers[1], "group.entry", json_object());
     run_to(f, are_pushed, 2);
-    assert_string_equal(f->push, "group.deny");
+    assert_string_equal(f->push, "group.entry");
     linetracker_push(&f->trackers[0], "swarm.changed",
                      json_pack("{s:[s]}", "left", "y"));
     run_to(f, are_pushed, 3);
@@ -547,8 +481,8 @@ static void session_push_of_several(void **state)
 
 /* ---- The list ------------------------------------------------------------ */
 
-/* A tracker that is added after the login does not learn the token; after the
- * next login it does. */
+/* A tracker that is added sees the key only when the account is made there;
+ * the others are not disturbed by that. */
 static void session_add_after_login(void **state)
 {
     struct fixture *f = *state;
@@ -560,24 +494,12 @@ static void session_add_after_login(void **state)
     assert_int_equal(session_add(f->session, &f->list[1], &e), 0);
     assert_int_equal(session_add(f->session, &f->list[1], &e), P2P_EEXIST);
     run_to(f, are_connected, 2);
-    assert_int_equal(linetracker_count(&f->trackers[1], "account.resume"), 0);
-    /* Keeping the list must not give it away either. */
-    assert_int_equal(session_save_trackers(f->session, false, &e), 0);
-    linetracker_stop(&f->trackers[1]);
-    linetracker_restart(&f->trackers[1]);
-    run_to(f, are_connected, 1);
-    run_to(f, are_connected, 2);
-    assert_int_equal(linetracker_count(&f->trackers[1], "account.resume"), 0);
-
-    f->trackers[0].token = OTHER;
-    f->trackers[1].token = OTHER;
-    assert_int_equal(
-        profile_set_login(f->profile, "anna", "0123456789abcdef", OTHER, &e),
-        0);
-    assert_int_equal(session_save_trackers(f->session, true, &e), 0);
-    session_set_logged_in(f->session, true);
+    assert_int_equal(f->trackers[1].keys, 0);
+    assert_int_equal(signin(f->profile, "anna", f->trackers[1].pin), 0);
+    memcpy(f->trackers[1].user_id, f->trackers[0].user_id, CARD_ID_SIZE);
+    session_renew(f->session);
     run_to(f, are_in, 2);
-    assert_int_equal(linetracker_count(&f->trackers[1], "account.resume"), 1);
+    assert_int_equal(f->trackers[0].opened, 1);
 }
 
 /* Calls go to the one that is used, and to another when it is forgotten. */
@@ -609,13 +531,12 @@ static void session_log_out_everywhere(void **state)
     log_in(f, f->list, 2);
     start(f, 2);
     run_to(f, are_in, 2);
-    profile_clear_login(f->profile);
-    session_set_logged_in(f->session, false);
+    assert_int_equal(profile_log_out(f->profile, NULL), 0);
+    session_renew(f->session);
+    run_to(f, are_connected, 2);
     assert_int_equal(session_logins(f->session), 0);
-    call(f, "group.list");
-    session_call_at(f->session, 1, "server.ping", NULL, on_answer, f);
-    run_to(f, are_answered, 2);
-    assert_int_equal(linetracker_count(&f->trackers[1], "account.logout"), 1);
+    assert_int_equal(f->trackers[1].opened, 2);
+    assert_int_equal(f->trackers[1].keys, 1);
 }
 
 int main(void)
@@ -630,10 +551,7 @@ int main(void)
         T(session_pings_coincide),
         T(session_refused_by_another),
         T(session_call_only_stranger_is_up),
-        T(session_refused_by_primary),
-        T(session_refused_by_chosen_then_by_all),
-        T(session_refused_while_one_is_away),
-        T(session_refused_while_a_stranger_is_chosen),
+        T(session_call_to_stays_with_its_pin),
         T(session_start_where_login_was),
         T(session_push_of_several),
         T(session_add_after_login),

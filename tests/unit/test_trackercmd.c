@@ -18,6 +18,7 @@
 #include "engine/tracker/profile.h"
 #include "lib/linetracker.h"
 #include "lib/sample.h"
+#include "lib/signin.h"
 #include "msgq/command.h"
 #include "msgq/event.h"
 #include "msgq/link.h"
@@ -27,8 +28,6 @@
 #include "util/mem.h"
 
 /* A whole engine, and two trackers on a thread of their own. */
-
-#define TOKEN "00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff"
 
 enum { TRACKERS = 2, WAIT_MS = 30000 };
 
@@ -105,8 +104,10 @@ static void log_in(struct fixture *f)
     struct err e = {0};
 
     assert_int_equal(profile_open(f->dir, &p, &e), 0);
-    assert_int_equal(
-        profile_set_login(p, "anna", "0123456789abcdef", TOKEN, &e), 0);
+    for (size_t i = 0; i < TRACKERS; i++) {
+        assert_int_equal(signin(p, "anna", f->trackers[i].pin), 0);
+        memcpy(f->trackers[i].user_id, profile_user_id(p), CARD_ID_SIZE);
+    }
     assert_int_equal(profile_save_trackers(p, f->list, TRACKERS, &e), 0);
     profile_close(p);
 }
@@ -126,7 +127,6 @@ static int set_up(void **state)
     write_status(f);
     for (i = 0; i < TRACKERS; i++) {
         linetracker_init(&f->trackers[i], f->loop, 0);
-        f->trackers[i].token = TOKEN;
         f->trackers[i].status = f->status;
         snprintf(f->list[i].host, sizeof f->list[i].host, "127.0.0.1");
         f->list[i].port = f->trackers[i].port;
@@ -333,6 +333,12 @@ static void await_told(struct fixture *f, const char *address, const char *part,
     event_free(next(f, is_told, &t));
 }
 
+static bool is_other_tracker(const struct event *e, const void *address)
+{
+    return text_equal(e->warning, "other_tracker") &&
+           strstr(e->text, address) != NULL;
+}
+
 static bool are_all_up(const struct event *e, const void *arg)
 {
     (void)arg;
@@ -357,7 +363,7 @@ static void trackercmd_tells_news(void **state)
     wake_send(f->renew);
     await_told(f, address, "lost: ", NOTICE_WARNING);
     send(f, COMMAND_TRACKER_RETRY, NULL, 0);
-    await_told(f, address, "another certificate", NOTICE_ERROR);
+    event_free(next(f, is_other_tracker, address));
 }
 
 int main(void)

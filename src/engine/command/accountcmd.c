@@ -79,7 +79,11 @@ static void on_done(void *arg, int code, const char *text, struct rows *fields)
         a->reply->rows = *fields;
         rows_init(fields, ROWS_NONE);
     }
-    send_answer(a);
+    if (a->kind == COMMAND_CREATE_USER) {
+        send_answer(a);
+    } else {
+        group_sync_all(a->core, send_answer, a);
+    }
 }
 
 void accountcmd_create(struct core *c, const struct command *command)

@@ -464,6 +464,7 @@ void trackercmd_use(struct core *c, const struct command *command)
 void trackercmd_retry(struct core *c, const struct command *command)
 {
     if (!core_refuse_without_tracker(c, command->request)) {
+        session_renew(c->session); /* who has refused is asked again */
         session_retry(c->session);
         core_reply(c, command->request, 0, NULL);
     }

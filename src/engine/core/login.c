@@ -362,6 +362,9 @@ static void make_words(struct login *l)
 {
     uint8_t random[WORDS_COUNT * 2];
 
+    if (!l->next->note_is_spare) {
+        mem_wipe(l->next->note, WORDS_SIZE); /* the password before */
+    }
     l->words_are_spare = !words_read(l->fresh, l->words);
     if (l->words_are_spare && l->keeps_spare) {
         l->words[0] = '\0';

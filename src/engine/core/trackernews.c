@@ -13,10 +13,12 @@
 #include "engine/tracker/session.h"
 #include "engine/tracker/trackertext.h"
 #include "engine/tracker/uplink.h"
+#include "util/clock.h"
 #include "util/contact.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/units.h"
 
 enum { CLOCK_WRONG = 1800 /* seconds; times that are shown would mislead */ };
 
@@ -93,13 +95,18 @@ static void tell_loss(const struct trackernews *n, const struct uplink *u)
 
 static void tell_clock(const struct trackernews *n, const struct uplink *u)
 {
-    char *wrong = uplink_wrong_clock(u, CLOCK_WRONG);
+    int64_t ahead = uplink_time(u) - clock_wall();
+    char time[UNITS_TEXT];
 
-    if (wrong != NULL) {
-        core_notice(n->core, NOTICE_WARNING, NULL, uplink_address(u), "%s",
-                    wrong);
+    if (llabs(ahead) > CLOCK_WRONG) {
+        core_notice(
+            n->core, NOTICE_WARNING, NULL, uplink_address(u),
+            ahead > 0
+                ? _("Set this computer's clock: it is %s behind the tracker's")
+                : _("Set this computer's clock: it is %s ahead of the "
+                    "tracker's"),
+            units_duration(llabs(ahead), time));
     }
-    free(wrong);
 }
 
 static void look(struct trackernews *n, const struct uplink *u)
@@ -161,15 +168,15 @@ static void tell_outdated(struct core *c, time_t since)
 }
 
 void trackernews_account(struct trackernews *n, const struct uplink *u,
-                         enum uplink_news news, int64_t since)
+                         const struct greeting *g)
 {
     struct core *c = n->core;
     const char *address = uplink_address(u);
     char text[ERR_TEXT_MAX];
 
-    if (news == UPLINK_OUTDATED) {
-        tell_outdated(c, (time_t)since);
-    } else if (news == UPLINK_REFUSED) {
+    if (g->news == GREETING_OUTDATED) {
+        tell_outdated(c, (time_t)g->since);
+    } else if (g->news == GREETING_REFUSED) {
         core_notice(c, NOTICE_WARNING, NULL, address,
                     _("%s does not let you in. It says: %s"), address,
                     trackertext(uplink_refusal(u), text, sizeof text));

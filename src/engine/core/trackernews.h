@@ -19,6 +19,6 @@ void trackernews_update(struct trackernews *n);
 
 /* What a tracker says of the account. */
 void trackernews_account(struct trackernews *n, const struct uplink *u,
-                         enum uplink_news news, int64_t since);
+                         const struct greeting *g);
 
 #endif /* P2P_ENGINE_TRACKERNEWS_H */

@@ -10,11 +10,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "crypto/cert.h"
-#include "crypto/sha256.h"
 #include "engine/tracker/identity.h"
 #include "util/buf.h"
-#include "util/conf.h"
 #include "util/contact.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -57,25 +54,6 @@ static int check_private(const char *dir, struct err *e)
         return err_set_errno(e, errno, _("cannot make %s private"), dir);
     }
     return 0;
-}
-
-/* key = "name" with quotes and backslashes escaped; free(). */
-static char *name_line(const char *key, const char *name)
-{
-    char *quoted = mem_alloc(2 * strlen(name) + 1);
-    char *to = quoted;
-    char *line;
-
-    for (; *name != '\0'; name++) {
-        if (*name == '"' || *name == '\\') {
-            *to++ = '\\';
-        }
-        *to++ = *name;
-    }
-    *to = '\0';
-    line = mem_printf("%s = \"%s\"\n", key, quoted);
-    free(quoted);
-    return line;
 }
 
 static bool has_file(const struct profile *p, const char *name)
@@ -559,6 +537,9 @@ int profile_add_pin(struct profile *p, const struct contact *c,
     struct contact *known = find_pin(p, c);
     struct contact fresh = *c;
 
+    if (known != NULL && memcmp(known->pin, pin, CONTACT_PIN_SIZE) == 0) {
+        return 0;
+    }
     fresh.has_pin = true;
     memcpy(fresh.pin, pin, CONTACT_PIN_SIZE);
     if (known != NULL) {
@@ -567,113 +548,4 @@ int profile_add_pin(struct profile *p, const struct contact *c,
         add_pin(p, &fresh);
     }
     return save_contacts(p, "known-trackers", p->pins, p->pin_count, e);
-}
-
-/* Group names may hold any letter, so their directory is named by a hash. The
- * user is part of it: another account has other certificates. */
-static char *group_dir(const struct profile *p, const char *group)
-{
-    char *label = mem_printf("%s/%s", profile_user_id(p), group);
-    uint8_t digest[SHA256_SIZE];
-    char hex[2 * SHA256_SIZE + 1];
-
-    sha256_digest(label, strlen(label), digest);
-    hex_encode(digest, 16, hex);
-    free(label);
-    return mem_printf("%s/groups/%s", p->dir, hex);
-}
-
-static int save_in(const char *dir, const char *name, const char *text,
-                   struct err *e)
-{
-    char *path = mem_printf("%s/%s", dir, name);
-    int rv = profile_write_private(path, text, e);
-
-    free(path);
-    return rv;
-}
-
-int profile_save_group(struct profile *p, const char *group,
-                       const char *group_id, const char *cert_pem,
-                       const char *root_pem, struct err *e)
-{
-    char *dir;
-    char *line, *about;
-    int rv;
-
-    if (profile_user_id(p) == NULL) {
-        return err_set(e, P2P_ENOTLOGIN, "not logged in");
-    }
-    dir = group_dir(p, group);
-    line = name_line("group", group);
-    about = mem_printf("%sgroup_id = %s\n", line, group_id);
-    free(line);
-    rv = fd_make_dirs(dir);
-    if (rv < 0) {
-        err_set(e, rv, _("cannot make %s: %s"), dir, _(err_text(rv)));
-    }
-    if (rv == 0) {
-        rv = save_in(dir, "root.pem", root_pem, e);
-    }
-    if (rv == 0) {
-        rv = save_in(dir, "group", about, e);
-    }
-    if (rv == 0) { /* last: its presence says that the others are there */
-        rv = save_in(dir, "cert.pem", cert_pem, e);
-    }
-    free(about);
-    free(dir);
-    return rv;
-}
-
-static char *load_from(const char *dir, const char *name, size_t max)
-{
-    char *path = mem_printf("%s/%s", dir, name);
-    uint8_t *text = NULL;
-    int rv = fd_read_file(path, max, &text, NULL);
-
-    free(path);
-    return rv == 0 ? (char *)text : NULL;
-}
-
-int profile_load_group(const struct profile *p, const char *group,
-                       char **cert_pem, char **root_pem)
-{
-    char *dir, *cert, *root;
-
-    if (profile_user_id(p) == NULL) {
-        return P2P_ENOTLOGIN;
-    }
-    dir = group_dir(p, group);
-    cert = load_from(dir, "cert.pem", PROFILE_FILE_MAX);
-    root = load_from(dir, "root.pem", PROFILE_FILE_MAX);
-    free(dir);
-    if (cert == NULL || root == NULL) {
-        free(cert);
-        free(root);
-        return P2P_ENOENT;
-    }
-    *cert_pem = cert;
-    *root_pem = root;
-    return 0;
-}
-
-void profile_forget_group(struct profile *p, const char *group)
-{
-    static const char *const names[] = {"cert.pem", "denied", "group",
-                                        "root.pem"};
-    char *dir, *path;
-    size_t i;
-
-    if (profile_user_id(p) == NULL) {
-        return;
-    }
-    dir = group_dir(p, group);
-    for (i = 0; i < sizeof names / sizeof names[0]; i++) {
-        path = mem_printf("%s/%s", dir, names[i]);
-        unlink(path);
-        free(path);
-    }
-    rmdir(dir);
-    free(dir);
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* profile: one identity's state directory: lock, keys, certificates, the login,
+/* profile: one identity's state directory: lock, the account, groups,
  * and the pins of trackers. Secrets are 0600 in a 0700 directory.
  *
  *   lock            held while a p2ptui uses the profile
@@ -9,8 +9,7 @@
  *   added-trackers  the same form: trackers that the user added by a command
  *   known-trackers  the same form: every pin ever seen (trust on first use)
  *   port            where members connected to last, for the next start
- *   groups/GID/     cert.pem and root.pem of a membership, its name, and who is
- *                   denied there
+ *   groups/ID/GID/  see engine/tracker/groupfile.h
  *   items/HASH/     see engine/store/item.h
  */
 #ifndef P2P_ENGINE_PROFILE_H
@@ -83,15 +82,6 @@ bool profile_find_pin(const struct profile *p, const struct contact *c,
                       uint8_t pin[32]);
 int profile_add_pin(struct profile *p, const struct contact *c,
                     const uint8_t pin[32], struct err *e);
-
-/* Certificates of a group for the logged-in user, so that members find each
- * other's trust while no tracker answers. PEM strings, free(). */
-int profile_save_group(struct profile *p, const char *group,
-                       const char *group_id, const char *cert_pem,
-                       const char *root_pem, struct err *e);
-int profile_load_group(const struct profile *p, const char *group,
-                       char **cert_pem, char **root_pem);
-void profile_forget_group(struct profile *p, const char *group);
 
 /* The port that members know this computer by; 0 when there is none. */
 uint16_t profile_port(const struct profile *p);

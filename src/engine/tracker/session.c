@@ -298,7 +298,7 @@ static void on_state(void *arg, struct uplink *u)
 /* What others tell us that only their tracker may know of. */
 static bool counts_from_all(const char *method)
 {
-    return strcmp(method, "group.deny") == 0 ||
+    return strcmp(method, "group.entry") == 0 ||
            strcmp(method, "swarm.meet") == 0;
 }
 
@@ -326,15 +326,14 @@ static void on_new_pin(void *arg, struct uplink *u)
     s->ops->on_new_pin(s->arg, uplink_address(u), uplink_pin(u));
 }
 
-static void on_account(void *arg, struct uplink *u, enum uplink_news news,
-                       int64_t since)
+static void on_account(void *arg, struct uplink *u, const struct greeting *g)
 {
     struct session *s = arg;
 
-    if (news == UPLINK_OUTDATED) {
+    if (g->news == GREETING_OUTDATED) {
         session_renew(s);
     }
-    s->ops->on_account(s->arg, u, news, since);
+    s->ops->on_account(s->arg, u, g);
 }
 
 static bool is_spare(void *arg, struct uplink *u)
@@ -789,11 +788,6 @@ const char *session_problem(const struct session *s)
 const char *session_pin(const struct session *s)
 {
     return uplink_pin(primary(s));
-}
-
-char *session_wrong_clock(const struct session *s, int64_t most)
-{
-    return uplink_wrong_clock(primary(s), most);
 }
 
 int32_t session_delay_ms(const struct session *s)

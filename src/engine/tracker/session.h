@@ -44,8 +44,8 @@ struct session_ops {
     /* A tracker was met for the first time and its pin is now remembered. */
     void (*on_new_pin)(void *arg, const char *address, const char *pin_hex);
     /* What a tracker says of the account; as in uplink.h. */
-    void (*on_account)(void *arg, const struct uplink *u, enum uplink_news news,
-                       int64_t since);
+    void (*on_account)(void *arg, const struct uplink *u,
+                       const struct greeting *g);
     /* We are logged in at tracker `n` and it knows nothing of us yet. May be
      * NULL. */
     void (*on_login)(void *arg, size_t n);
@@ -123,9 +123,8 @@ const char *session_tracker(const struct session *s); /* "host:port" */
 const char *session_problem(const struct session *s); /* or NULL */
 const char *session_pin(const struct session *s);     /* hex or NULL */
 const char *session_version(const struct session *s); /* or NULL */
-char *session_wrong_clock(const struct session *s, int64_t most); /* uplink.h */
-int32_t session_delay_ms(const struct session *s); /* -1 unknown */
-int64_t session_time(const struct session *s);     /* its clock */
+int32_t session_delay_ms(const struct session *s);    /* -1 unknown */
+int64_t session_time(const struct session *s);        /* its clock */
 size_t session_primary(const struct session *s);
 
 /* Counts the times that a primary was there anew: connected and logged in, or

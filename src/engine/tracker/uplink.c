@@ -25,8 +25,6 @@
 #include "util/log.h"
 #include "util/mem.h"
 #include "util/state.h"
-#include "util/text.h"
-#include "util/units.h"
 #include "wire/jsonrpc.h"
 
 enum uplink_state {
@@ -92,8 +90,7 @@ struct uplink {
     uint64_t sent_out; /* conn_bytes_out() when last looked at */
     bool logged_in;
     bool is_renewing;
-    bool has_put;  /* the account, on this connection */
-    char *refusal; /* why the account is not let in, or NULL */
+    struct greeting greeting; /* of the last connection */
     const struct key *key;
     char shown[PUBKEY_SIZE]; /* the profile's key on this connection, or "" */
     char half[CONTACT_PIN_SIZE + 1];      /* of a line, or "" */
@@ -360,12 +357,10 @@ static void become_ready(struct uplink *u)
 
 static void remember_pin(struct uplink *u)
 {
-    uint8_t pin[CONTACT_PIN_SIZE], kept[CONTACT_PIN_SIZE];
+    uint8_t pin[CONTACT_PIN_SIZE];
     struct err e = {0};
 
     if (hex_decode(u->known, pin, sizeof pin) == 0 &&
-        (!profile_find_pin(u->profile, &u->tracker, kept) ||
-         memcmp(pin, kept, sizeof pin) != 0) &&
         profile_add_pin(u->profile, &u->tracker, pin, &e) < 0) {
         log_warn("uplink", "%s", e.text);
     }
@@ -373,23 +368,7 @@ static void remember_pin(struct uplink *u)
 
 /* ---- Greeting ---------------------------------------------------------- */
 
-static void on_hello(void *arg, int code, const char *text, json_t *result);
-
-static void greet_with(struct uplink *u, const char *method, json_t *params,
-                       uplink_answer_cb cb)
-{
-    struct uplink_call *c = add_call(u, method, params, cb, u);
-
-    c->internal = true;
-    send_call(u, c);
-}
-
-/* Members in the tracker's own network are found at `host` as well. */
-static void say_hello(struct uplink *u)
-{
-    greet_with(u, "server.hello",
-               json_pack("{s:s}", "host", conn_address(u->conn)), on_hello);
-}
+static void greet(struct uplink *u);
 
 static const struct deposit *deposit_of(const struct uplink *u)
 {
@@ -398,115 +377,63 @@ static const struct deposit *deposit_of(const struct uplink *u)
 
 static void end_greeting(struct uplink *u)
 {
+    struct greeting outcome = u->greeting; /* who hears it may renew */
+
+    u->logged_in = outcome.is_logged_in;
     if (u->logged_in) {
-        mem_set_string(&u->refusal, NULL);
         remember_pin(u);
-    } else if (u->refusal != NULL) {
-        u->ops->on_account(u->arg, u, UPLINK_REFUSED, 0);
     }
-    become_ready(u);
-}
-
-/* No word of a tracker ends the login, only what the master key has signed. */
-static void on_card(void *arg, int code, const char *text, json_t *result)
-{
-    struct uplink *u = arg;
-    const struct deposit *own = deposit_of(u);
-    struct deposit theirs;
-    int64_t since = 0;
-
-    (void)text;
-    if (code == 0 && own != NULL && deposit_read(result, &theirs) &&
-        strcmp(theirs.card.id, own->card.id) == 0 &&
-        theirs.card.number >= own->card.number + !u->logged_in) {
-        profile_settle(u->profile, u->known, &theirs);
-        if (deposit_of(u) == NULL) {
-            jsonrpc_get_integer(result, "since", false, 1, UINT32_MAX, &since,
-                                NULL);
-            u->ops->on_account(u->arg, u, UPLINK_OUTDATED, since);
-            return; /* which has renewed it */
-        }
+    if (outcome.news != GREETING_AS_USUAL) {
+        u->ops->on_account(u->arg, u, &outcome);
     }
-    end_greeting(u);
-}
-
-/* It will not take the account later either. */
-static bool is_refusal(int code)
-{
-    return code == P2P_EEXIST || code == P2P_EACCES || code == P2P_EFULL ||
-           code == P2P_EVERIFY || code == P2P_EINVAL;
-}
-
-static void on_put(void *arg, int code, const char *text, json_t *result)
-{
-    struct uplink *u = arg;
-    const struct deposit *own = deposit_of(u);
-
-    (void)result;
-    if (own == NULL || (code != 0 && !is_refusal(code))) {
-        lose(u, code, text);
-    } else if (code != 0) {
-        mem_set_string(&u->refusal, text != NULL ? text : err_text(code));
-        greet_with(u, "account.card",
-                   json_pack("{s:s}", "user_id", own->card.id), on_card);
-    } else {
-        say_hello(u);
+    if (is_in(u, UPLINK_GREETING)) {
+        become_ready(u);
     }
 }
 
-static void check_account(struct uplink *u, json_t *hello)
+static bool read_hello(struct uplink *u, json_t *result)
 {
-    const struct deposit *own = deposit_of(u);
-    const char *id = json_string_value(json_object_get(hello, "user_id"));
-    bool was_in = u->logged_in;
-
-    u->logged_in = own != NULL && text_equal(id, own->card.id);
-    mem_set_string(&u->refusal, NULL);
-    if (own != NULL && u->has_put) {
-        if (!u->logged_in) {
-            mem_set_string(&u->refusal, "the account is locked");
-        } else if (own->is_due) {
-            profile_settle(u->profile, u->known, own);
-        } else if (!was_in) {
-            u->ops->on_account(u->arg, u, UPLINK_RESTORED, 0);
-        }
-    } else if (own != NULL &&
-               (!u->logged_in || own->is_due ||
-                (json_is_true(json_object_get(hello, "lacks_spare")) &&
-                 own->spare.login[0] != '\0'))) {
-        u->has_put = true;
-        greet_with(u, "account.put", deposit_json(own), on_put);
-        return;
-    }
-    end_greeting(u);
-}
-
-static void on_hello(void *arg, int code, const char *text, json_t *result)
-{
-    struct uplink *u = arg;
     const char *version = NULL;
-    int64_t protocol = 0, time = 0;
+    int64_t time = 0;
 
-    if (!is_in(u, UPLINK_GREETING)) {
-        return;
-    }
-    if (code == 0) {
-        code = jsonrpc_get_integer(result, "protocol", true, 1, INT32_MAX,
-                                   &protocol, NULL);
-        text = "it does not speak the protocol of p2p-tracker";
-    }
-    if (code != 0) {
-        lose(u, code, text);
-        return;
-    }
     jsonrpc_get_text(result, "version", false, 64, &version, NULL);
     jsonrpc_get_integer(result, "time", false, 1, INT32_MAX * INT64_C(4), &time,
                         NULL);
     u->clock_ahead = time > 0 ? time - clock_wall() : 0;
-    free(u->version);
-    u->version = mem_strdup(version);
+    mem_set_string(&u->version, version);
     u->delay_ms = (int32_t)(loop_now_ms(u->loop) - u->asked_ms);
-    check_account(u, result);
+    return json_integer_value(json_object_get(result, "protocol")) > 0;
+}
+
+static void on_greeting(void *arg, int code, const char *text, json_t *result)
+{
+    struct uplink *u = arg;
+
+    if (u->greeting.step == GREETING_HELLO && code == 0 &&
+        !read_hello(u, result)) {
+        code = P2P_EPROTO;
+        text = "it does not speak the protocol of p2p-tracker";
+    }
+    greeting_hear(&u->greeting, u->profile, u->key == NULL ? u->known : NULL,
+                  code, text, result);
+    if (u->greeting.step == GREETING_DONE) {
+        end_greeting(u);
+    } else if (u->greeting.step == GREETING_FAILED) {
+        lose(u, code, text);
+    } else {
+        greet(u);
+    }
+}
+
+static void greet(struct uplink *u)
+{
+    json_t *params;
+    const char *method = greeting_say(&u->greeting, u->profile, u->known,
+                                      conn_address(u->conn), &params);
+    struct uplink_call *c = add_call(u, method, params, on_greeting, u);
+
+    c->internal = true;
+    send_call(u, c);
 }
 
 /* ---- One connection ---------------------------------------------------- */
@@ -592,8 +519,9 @@ static void on_conn_open(void *arg)
     state_move(&u->state, UPLINK_GREETING);
     u->heard_ms = loop_now_ms(u->loop);
     u->sent_out = 0;
+    memset(&u->greeting, 0, sizeof u->greeting);
     u->ops->on_open(u->arg, u);
-    say_hello(u);
+    greet(u);
 }
 
 static struct uplink_call *find_call(struct uplink *u, json_t *id)
@@ -751,7 +679,6 @@ static void drop_conn(struct uplink *u)
     buf_clear(&u->in);
     u->searched = 0;
     u->shown[0] = '\0';
-    u->has_put = false;
     u->delay_ms = -1;
     for (c = TAILQ_FIRST(&u->calls); c != NULL; c = next) {
         next = TAILQ_NEXT(c, link);
@@ -842,12 +769,12 @@ void uplink_renew(struct uplink *u)
 {
     const struct deposit *own = deposit_of(u);
 
-    if (u->conn != NULL && u->refusal == NULL &&
+    if (u->conn != NULL && uplink_refusal(u) == NULL &&
         strcmp(u->shown, own != NULL ? own->card.key : "") == 0) {
         return;
     }
     u->logged_in = false;
-    mem_set_string(&u->refusal, NULL);
+    u->greeting.news = GREETING_AS_USUAL;
     if (u->conn != NULL) {
         u->is_renewing = true;
         drop_conn(u);
@@ -977,7 +904,6 @@ void uplink_free(struct uplink *u)
     buf_close(&u->in);
     free(u->version);
     free(u->problem);
-    free(u->refusal);
     free(u);
 }
 
@@ -1008,7 +934,7 @@ bool uplink_is_vain(const struct uplink *u)
 
 bool uplink_may_know_us(const struct uplink *u)
 {
-    return u->refusal == NULL && deposit_of(u) != NULL;
+    return uplink_refusal(u) == NULL && deposit_of(u) != NULL;
 }
 
 const struct contact *uplink_contact(const struct uplink *u)
@@ -1048,7 +974,7 @@ const char *uplink_known_pin(const struct uplink *u)
 
 const char *uplink_refusal(const struct uplink *u)
 {
-    return u->refusal;
+    return u->greeting.news == GREETING_REFUSED ? u->greeting.refusal : NULL;
 }
 
 int64_t uplink_time(const struct uplink *u)
@@ -1059,22 +985,6 @@ int64_t uplink_time(const struct uplink *u)
 int64_t uplink_cert_until(const struct uplink *u)
 {
     return u->cert_until;
-}
-
-char *uplink_wrong_clock(const struct uplink *u, int64_t most)
-{
-    int64_t ahead = u->clock_ahead;
-    char time[UNITS_TEXT];
-
-    if (ahead >= -most && ahead <= most) {
-        return NULL;
-    }
-    return mem_printf(ahead > 0
-                          ? _("Set this computer's clock: it is %s behind the "
-                              "tracker's")
-                          : _("Set this computer's clock: it is %s ahead of "
-                              "the tracker's"),
-                      units_duration(ahead > 0 ? ahead : -ahead, time));
 }
 
 int32_t uplink_delay_ms(const struct uplink *u)

@@ -22,6 +22,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "engine/tracker/greeting.h"
+
 struct uplink;
 struct loop;
 struct profile;
@@ -38,13 +40,6 @@ enum {
     UPLINK_SPARE_MAX_MS = 5000, /* the same while another tracker serves us */
 };
 
-enum uplink_news {
-    UPLINK_RESTORED, /* it had lost the account, and has it again */
-    UPLINK_REFUSED, /* uplink_refusal() says why; the profile keeps the login */
-    UPLINK_OUTDATED, /* it showed the card of a newer password: the login ended
-                      */
-};
-
 struct uplink_ops {
     /* A connection stands, but nothing was said yet. */
     void (*on_open)(void *arg, struct uplink *u);
@@ -55,9 +50,8 @@ struct uplink_ops {
                     json_t *params);
     /* The tracker was met for the first time and its pin is now remembered. */
     void (*on_new_pin)(void *arg, struct uplink *u);
-    /* Of the account; `since` is when it says the password changed, or 0. */
-    void (*on_account)(void *arg, struct uplink *u, enum uplink_news news,
-                       int64_t since);
+    /* The greeting has brought news of the account. */
+    void (*on_account)(void *arg, struct uplink *u, const struct greeting *g);
     /* Does another tracker serve us meanwhile? Then retries may be slower. */
     bool (*is_spare)(void *arg, struct uplink *u);
 };
@@ -149,10 +143,6 @@ const char *uplink_known_pin(const struct uplink *u);
 int64_t uplink_time(const struct uplink *u); /* its clock */
 /* End of its certificate, seconds since 1970; 0 before it was ever met. */
 int64_t uplink_cert_until(const struct uplink *u);
-
-/* A sentence when this computer's clock and that of the tracker are more than
- * `most` seconds apart. NULL or free(). */
-char *uplink_wrong_clock(const struct uplink *u, int64_t most);
 
 int32_t uplink_delay_ms(const struct uplink *u); /* -1 unknown */
 

@@ -125,13 +125,15 @@ static void prompt(struct plain *p)
     free(safe);
 }
 
-/* Errors say what to do; most do already, behind a semicolon. */
+/* Errors say what to do; most do already, behind a semicolon or in whole
+ * sentences. */
 static void add_hint(struct event *e)
 {
     const char *hint = plainout_hint(e->code), *gap = _("; ");
     char *text;
 
-    if (hint == NULL || e->text == NULL || strstr(e->text, gap) != NULL) {
+    if (hint == NULL || e->text == NULL || strstr(e->text, gap) != NULL ||
+        strstr(e->text, ". ") != NULL) {
         return;
     }
     text = mem_printf("%s%s%s", e->text, gap, hint);

@@ -1,0 +1,79 @@
+#!/usr/bin/env python3
+"""A thief has the whole profile of a group's owner. He cannot take the account
+or the group, and a new password, set on a fresh computer, puts him out."""
+import json
+import os
+import shutil
+import time
+
+import trackerlib
+from clientlib import Lab, check, make_file, run, sha256, wait_for
+from trustlib import Key, Person
+
+GUESS = 'password of thief'
+
+
+def by_hand(lab, thief, bob_id):
+    """A program of his own asks for no password."""
+    with open(thief.state + '/account') as f:
+        account = json.load(f)
+    with open(lab.path('stolen.pem'), 'w') as f:
+        f.write(account['keys'][-1])
+    person = Person('alice')
+    person.key = Key.read(lab.path('stolen.pem'))
+    own = trackerlib.Member(lab.tracker.port, person)
+    check(own.user == 'alice', 'the stolen key logs in')
+    for act in (('delete',), ('role', bob_id, 'owner')):
+        try:
+            code = own.act('club', *act)
+        except trackerlib.Refused as refusal:
+            code = refusal.code
+        check(code == 'not_authorised', 'it cannot sign: ' + act[0])
+    deposit, = account['trackers'].values()
+    card = deposit['card'].replace('alice\n1\n', 'alice\n2\n')
+    check(own.refused('account.put', card=card,
+                      signature=person.key.sign(card)) == 'verify',
+          'nor a new password')
+    check(own.refused('account.get', user='alice',
+                      login=deposit['login_spare']) == 'bad_password',
+          'and what the profile keeps of the spare one opens nothing')
+    return own
+
+
+def main():
+    with Lab() as lab:
+        alice = lab.member('alice', 'club')
+        bob = lab.member('bob', 'club', alice)
+        source = make_file(lab.path('a.bin'), 300000)
+        bob.do('upload_file %s club' % source)
+        alice.stop()
+        shutil.copytree(alice.state, lab.path('thief'))
+        thief = lab.client('thief')
+        for line in ('passwd "%s" now-it-is-all-mine' % GUESS,
+                     'delete_group club', 'transfer_group club bob'):
+            thief.refused(line, 'bad_password')
+        own = by_hand(lab, thief, bob.do('whoami')['user_id'])
+
+        fresh = lab.client('fresh')
+        fresh.do('login alice "password of alice"')
+        check([g['group'] for g in fresh.do('list_my_groups')] == ['club'],
+              'name and password give the groups')
+        fresh.do('passwd "password of alice" a-new-long-password --stolen')
+        began = time.monotonic()
+        while own.read_line() is not None:
+            pass
+        wait_for(lambda: bob.do('history club')[-1]['act'] == 'card',
+                 'bob to know the new key')
+        took = time.monotonic() - began
+        check(took < 2, 'tracker and bob have dropped the key: %.2f s' % took)
+        check(own.again().user is None, 'it logs in no more')
+        wait_for(lambda: 'password was changed' in thief.log(), 'the thief')
+        thief.refused('download_file club a.bin', 'not_logged_in')
+        check(os.listdir(thief.home) == [], 'he gets no file')
+        thief.kill()
+        fresh.do('download_file club a.bin')
+        check(sha256(fresh.home + '/a.bin') == sha256(source), 'but she does')
+        fresh.do('delete_group club')
+
+
+run(main)
