@@ -11,6 +11,7 @@
 
 #include "engine/core/act.h"
 #include "engine/core/core.h"
+#include "engine/core/group.h"
 #include "trust/invitation.h"
 #include "trust/roster.h"
 #include "trust/words.h"

@@ -8,7 +8,7 @@
 #ifndef P2P_ENGINE_ACT_H
 #define P2P_ENGINE_ACT_H
 
-#include "engine/core/group.h"
+#include "engine/core/groupwait.h"
 #include "trust/entry.h"
 
 struct act_order {

@@ -36,7 +36,7 @@ struct group_lookup {
     char *key; /* the name, or the id */
     struct entries *reading;
     struct history *history;
-    struct group_waiters waiters;
+    struct groupwait waiters;
 };
 
 /* Those of who is logged in. */
@@ -144,7 +144,7 @@ static void end_first_lookup(struct groups *all, int code, const char *text,
     struct group_lookup *l = STAILQ_FIRST(&all->lookups);
 
     entries_cancel(l->reading);
-    group_waiters_tell(&l->waiters, code, text, g);
+    groupwait_tell(&l->waiters, code, text, g);
     STAILQ_REMOVE_HEAD(&all->lookups, link);
     all->lookup_count--;
     history_free(l->history);
@@ -247,7 +247,7 @@ static void look_up(struct core *c, bool is_by_name, const char *key,
         /* One that has begun may bring what is old by now. */
         if (l != STAILQ_FIRST(&all->lookups) && l->is_by_name == is_by_name &&
             strcmp(l->key, key) == 0) {
-            group_waiters_add(&l->waiters, cb, arg);
+            groupwait_add(&l->waiters, cb, arg);
             return;
         }
     }
@@ -256,7 +256,7 @@ static void look_up(struct core *c, bool is_by_name, const char *key,
     l->is_by_name = is_by_name;
     l->key = mem_strdup(key);
     STAILQ_INIT(&l->waiters);
-    group_waiters_add(&l->waiters, cb, arg);
+    groupwait_add(&l->waiters, cb, arg);
     STAILQ_INSERT_TAIL(&all->lookups, l, link);
     if (all->lookup_count++ == 0) {
         begin_lookup(l);
@@ -322,7 +322,7 @@ void group_forget_waiter(struct core *c, const void *arg)
     }
     STAILQ_FOREACH(l, &c->known->lookups, link)
     {
-        group_waiters_forget(&l->waiters, arg);
+        groupwait_forget(&l->waiters, arg);
     }
     while ((g = map_next(c->known->by_id, &cursor, NULL, NULL)) != NULL) {
         groupsync_forget(g->sync, arg);

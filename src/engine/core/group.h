@@ -22,6 +22,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "engine/core/groupwait.h"
+
 struct cert;
 struct chronicle;
 struct core;
@@ -31,12 +33,6 @@ struct history;
 struct membership;
 struct roster;
 struct roster_member;
-
-enum { GROUP_DOUBT_MS = 5000 /* between two questions that strangers cause */ };
-
-/* `g` may be NULL when `code` is not 0. */
-typedef void (*group_ready_cb)(void *arg, int code, const char *text,
-                               struct group *g);
 
 /* ---- All groups ---------------------------------------------------------- */
 

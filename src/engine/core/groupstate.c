@@ -25,46 +25,6 @@
 
 enum { GROUP_QUARRELS_MAX = 16 /* other histories that are remembered */ };
 
-/* ---- Who waits --------------------------------------------------------- */
-
-void group_waiters_add(struct group_waiters *list, group_ready_cb cb, void *arg)
-{
-    struct group_waiter *w;
-
-    if (cb != NULL) {
-        w = mem_calloc(1, sizeof *w);
-        w->cb = cb;
-        w->arg = arg;
-        STAILQ_INSERT_TAIL(list, w, link);
-    }
-}
-
-void group_waiters_forget(struct group_waiters *list, const void *arg)
-{
-    struct group_waiter *w;
-
-    STAILQ_FOREACH(w, list, link)
-    {
-        if (w->arg == arg) {
-            w->cb = NULL;
-        }
-    }
-}
-
-void group_waiters_tell(struct group_waiters *list, int code, const char *text,
-                        struct group *g)
-{
-    struct group_waiter *w;
-
-    while ((w = STAILQ_FIRST(list)) != NULL) {
-        STAILQ_REMOVE_HEAD(list, link);
-        if (w->cb != NULL) {
-            w->cb(w->arg, code, text, g);
-        }
-        free(w);
-    }
-}
-
 /* ---- Notes ------------------------------------------------------------- */
 
 static void save_notes(struct group *g)

@@ -3,17 +3,10 @@
 #ifndef P2P_ENGINE_GROUPSTATE_H
 #define P2P_ENGINE_GROUPSTATE_H
 
+#include <jansson.h>
 #include <sys/queue.h>
 
-#include "engine/core/group.h"
 #include "trust/history.h"
-
-struct group_waiter {
-    STAILQ_ENTRY(group_waiter) link;
-    group_ready_cb cb; /* NULL: forgotten */
-    void *arg;
-};
-STAILQ_HEAD(group_waiters, group_waiter);
 
 /* Another history than ours, as far as it was shown. */
 struct group_rival {
@@ -62,11 +55,5 @@ const char *groupstate_note(const struct group *g, const char *subject,
                             const char *key);
 void groupstate_set_note(struct group *g, const char *subject, const char *key,
                          const char *text);
-
-void group_waiters_add(struct group_waiters *list, group_ready_cb cb,
-                       void *arg);
-void group_waiters_forget(struct group_waiters *list, const void *arg);
-void group_waiters_tell(struct group_waiters *list, int code, const char *text,
-                        struct group *g);
 
 #endif /* P2P_ENGINE_GROUPSTATE_H */

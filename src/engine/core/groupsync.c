@@ -18,7 +18,8 @@
 #include "util/mem.h"
 
 enum {
-    GROUPSYNC_BUSY_MS = 60000 /* until a tracker that was busy is asked again */
+    GROUPSYNC_BUSY_MS = 60000, /* until a busy tracker is asked again */
+    GROUPSYNC_DOUBT_MS = 5000, /* between two questions that strangers cause */
 };
 
 /* One try to make both equal. */
@@ -37,9 +38,9 @@ struct groupsync {
     struct group *group;
     struct groupsync_round round;
     struct entries *reading;
-    struct group_waiters waiters; /* for this round */
-    struct group_waiters later;   /* came too late for it */
-    bool is_wanted;               /* another round */
+    struct groupwait waiters; /* for this round */
+    struct groupwait later;   /* came too late for it */
+    bool is_wanted;           /* another round */
     struct timer *timer;
     int64_t doubt_ms; /* from then on a doubt is asked about at once */
     int told;         /* the code of the refusal that people know of */
@@ -70,7 +71,7 @@ static void end(struct groupsync *s, int code, const char *text)
     } else if (code == P2P_EBUSY) {
         timer_start(s->timer, GROUPSYNC_BUSY_MS);
     }
-    group_waiters_tell(&s->waiters, code, text, s->group);
+    groupwait_tell(&s->waiters, code, text, s->group);
     s->round.is_running = false;
     if (s->is_wanted) {
         begin(s);
@@ -284,7 +285,7 @@ static void begin(struct groupsync *s)
 
 void groupsync_start(struct groupsync *s, group_ready_cb cb, void *arg)
 {
-    group_waiters_add(&s->later, cb, arg);
+    groupwait_add(&s->later, cb, arg);
     s->is_wanted = true;
     if (!s->round.is_running) {
         begin(s);
@@ -295,7 +296,7 @@ static void on_timer(void *arg)
 {
     struct groupsync *s = arg;
 
-    s->doubt_ms = clock_now_ms() + GROUP_DOUBT_MS;
+    s->doubt_ms = clock_now_ms() + GROUPSYNC_DOUBT_MS;
     groupsync_start(s, NULL, NULL);
 }
 
@@ -327,8 +328,8 @@ void groupsync_take(struct groupsync *s, uint32_t number, struct entry *entry)
 
 void groupsync_forget(struct groupsync *s, const void *arg)
 {
-    group_waiters_forget(&s->waiters, arg);
-    group_waiters_forget(&s->later, arg);
+    groupwait_forget(&s->waiters, arg);
+    groupwait_forget(&s->later, arg);
 }
 
 struct groupsync *groupsync_new(struct group *g)
@@ -351,8 +352,8 @@ void groupsync_free(struct groupsync *s)
         session_forget(s->group->core->session, s);
     }
     s->round.is_running = true; /* nobody who is told begins another */
-    group_waiters_tell(&s->waiters, P2P_ECANCELED, why, s->group);
-    group_waiters_tell(&s->later, P2P_ECANCELED, why, s->group);
+    groupwait_tell(&s->waiters, P2P_ECANCELED, why, s->group);
+    groupwait_tell(&s->later, P2P_ECANCELED, why, s->group);
     timer_free(s->timer);
     free(s);
 }

@@ -10,8 +10,11 @@
 #ifndef P2P_ENGINE_GROUPSYNC_H
 #define P2P_ENGINE_GROUPSYNC_H
 
-#include "engine/core/group.h"
+#include <stdint.h>
 
+#include "engine/core/groupwait.h"
+
+struct entry;
 struct groupsync;
 
 struct groupsync *groupsync_new(struct group *g);
