@@ -26,6 +26,13 @@ def free_port():
         return s.getsockname()[1]
 
 
+def refused(client, line):
+    """The sentence. A command follows: the last one makes the exit status."""
+    text = client.refused(line, 'verify')
+    client.do('version')
+    return text
+
+
 class World:
     """alice owns the group and shares a file, bob is a member.  mallory was an
     admin and made an invitation; there is a backup from that time."""
@@ -170,8 +177,8 @@ def swap_a_key(w):
              w.mallory.master.sign(hers))):
         evil.changes['group.requests'] = lambda r: r['requests'][0].update(
             card=text, signature=signed, consent=person.consent(w.true))
-        check('Nobody was let in' in w.alice.refused(
-            'accept_request lab erin ' + numbers, 'verify'), 'alice is told')
+        check('Nobody was let in' in refused(
+            w.alice, 'accept_request lab erin ' + numbers), 'alice is told')
         w.holds(what)
     evil.changes.clear()
     w.alice.do('accept_request lab erin ' + numbers)
@@ -184,7 +191,8 @@ def exchange_a_file(w):
     evil.answers['item.get'] = lambda params: {
         'group': 'lab', 'name': 'plans', 'publisher': 'alice', 'time': 1,
         'hash': params.get('hash', w.hash), 'info': b64(info)}
-    print(w.bob.refused('download_file lab plans', 'verify'))
+    check('does not fit' in refused(w.bob, 'download_file lab plans'),
+          'another file behind the true signature')
     for what, signer in (('her signature', None), ('his', w.ghost),
                          ("the former admin's, from her time", w.mallory)):
         row = {'hash': hash_of(info), 'size': 4}
@@ -195,7 +203,7 @@ def exchange_a_file(w):
         evil.changes['item.list'] = lambda r: [i.update(row) for i in r['items']]
         w.restart(w.bob)
         check('no present member has signed' in
-              w.bob.refused('download_file lab plans', 'verify') and
+              refused(w.bob, 'download_file lab plans') and
               w.bob.do('list_files lab') == w.bob.do('show_downloads') == [],
               'another file with %s: not listed, not loaded' % what)
     evil.changes.clear()
@@ -213,12 +221,12 @@ def replay_old_members(w):
     for client in w.alice, w.bob:
         w.told(client, 'an older state of lab')
     w.holds('the time when mallory was an admin')
-    check('not what your invitation means' in w.lab.client('erin').refused(
-        'join %s erin' % line, 'verify'), 'who is invited is not shown that')
+    check('not what your invitation means' in refused(
+        w.lab.client('erin'), 'join %s erin' % line), 'who is invited is not shown that')
 
     # A computer that knows nothing believes it, until it meets a member.
     fresh = w.lab.client('bob2')
-    fresh.stop()
+    fresh.kill()
     fresh.name = 'bob'  # for his password
     fresh.start()
     fresh.do('login bob')
@@ -244,7 +252,7 @@ def show_two_histories(w):
         check(client.do('list_my_groups')[0]['two_histories'], 'it is marked')
     w.holds('a longer one, in which the admin was never removed')
     del evil.heard[:]
-    w.alice.refused('set_role lab bob admin', 'verify')
+    refused(w.alice, 'set_role lab bob admin')
     check(all(m != 'group.write' for _, m, _ in evil.heard), 'nothing is written')
     evil.show(other.sign(w.mallory.master, 'settle', w.true.hash()))
     w.restart(w.alice)
@@ -316,8 +324,13 @@ def use_a_login_elsewhere(w):
         evil.changes['account.get'] = lambda r: r.update(Person('bob').account())
         w.bob.stop()
         w.bob.start()
-        check('not your account' in w.bob.refused('login bob', 'verify'),
+        check('not your account' in refused(w.bob, 'login bob'),
               'an account of his making is refused')
+        w.bob.stop()
+        w.lab.tracker.port = other.port
+        w.bob.state += '-elsewhere'
+        w.bob.start()
+        w.bob.do('login bob')  # the account there is one that he can use
     finally:
         other.kill()
         other.remove()

@@ -171,12 +171,15 @@ static void renew_membership(struct group *g)
     c->on_membership(c, g->membership);
 }
 
+/* A second group of a name may be the tracker's own, for which it once got my
+ * consent. It never takes the name by itself, also not at the next start. */
 static void enlist(struct group *g)
 {
     if (map_get_text(g->core->groups, g->name) != NULL) {
+        groupstate_set_note(g, "group", "abandoned", "yes");
         core_notice(g->core, NOTICE_WARNING, g->name, NULL,
-                    _("You are in two groups called %s; leave the first to use "
-                      "the second"),
+                    _("You are in two groups called %s; to use the second, "
+                      "leave the first and join again"),
                     g->name);
         return;
     }
