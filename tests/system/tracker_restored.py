@@ -120,8 +120,8 @@ def main():
         check(any(n.endswith('.db') for n in os.listdir(lab.tracker.data)),
               'there is a database to lose')
         older(lab, alice, bob, witness)
-        empty(lab, alice, bob, witness)
         two_histories(lab, alice, bob)
+        empty(lab, alice, bob, witness)
 
 
 run(main)
