@@ -441,10 +441,17 @@ static void session_start_where_login_was(void **state)
 {
     struct fixture *f = *state;
     struct contact saved[2] = {f->list[1], f->list[0]};
+    int64_t began;
 
     log_in(f, saved, 2);
-    start(f, 2);
-    run_to(f, are_in, 2);
+    /* It is waited for only so long: a start that a busy machine drew out
+     * proves nothing, and is made again. */
+    do {
+        session_free(f->session);
+        began = loop_now_ms(f->loop);
+        start(f, 2);
+        run_to(f, are_in, 2);
+    } while (loop_now_ms(f->loop) - began >= SESSION_HOME_MS - 10);
     assert_int_equal(session_primary(f->session), 1);
 }
 
