@@ -13,6 +13,7 @@
 #include "msgq/rowfield.h"
 #include "util/buf.h"
 #include "util/err.h"
+#include "util/hex.h"
 #include "util/mem.h"
 
 #define TAPE_MAGIC "p2ptui-tape 1 now="
@@ -243,19 +244,12 @@ static int read_number(struct tape_reader *r, int64_t *out)
     return 0;
 }
 
-static int hex_digit(char c)
-{
-    return c >= '0' && c <= '9'   ? c - '0'
-           : c >= 'a' && c <= 'f' ? c - 'a' + 10
-                                  : -1;
-}
-
 static int read_escape(struct tape_reader *r, struct buf *b)
 {
     char c = r->at[0];
 
-    if (c == 'x' && hex_digit(r->at[1]) >= 0 && hex_digit(r->at[2]) >= 0) {
-        c = (char)(hex_digit(r->at[1]) * 16 + hex_digit(r->at[2]));
+    if (c == 'x' && hex_byte(r->at + 1) >= 0) {
+        c = (char)hex_byte(r->at + 1);
         r->at += 2;
     } else if (c != '"' && c != '\\') {
         return complain(r, "an unknown escape");

@@ -30,6 +30,14 @@ static const uint8_t hex_values[256] = {
     ['C'] = 13, ['D'] = 14, ['E'] = 15, ['F'] = 16,
 };
 
+int hex_byte(const char *text)
+{
+    int high = hex_values[(uint8_t)text[0]];
+    int low = high == 0 ? 0 : hex_values[(uint8_t)text[1]];
+
+    return low == 0 ? -1 : (high - 1) << 4 | (low - 1);
+}
+
 int hex_decode(const char *text, void *out, size_t size)
 {
     const uint8_t *from = (const uint8_t *)text;

@@ -9,6 +9,9 @@
 /* Write 2*size lower-case digits and a NUL to `out`. */
 void hex_encode(const void *data, size_t size, char *out);
 
+/* What the two digits at `text` stand for; -1 when there are no two. */
+int hex_byte(const char *text);
+
 /* Decode exactly `size` bytes from 2*size digits (either case) that end at the
  * NUL. P2P_EINVAL for anything else. */
 int hex_decode(const char *text, void *out, size_t size);

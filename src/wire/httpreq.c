@@ -12,6 +12,7 @@
 #include "util/buf.h"
 #include "util/clock.h"
 #include "util/err.h"
+#include "util/hex.h"
 
 enum {
     BAD_REQUEST = -400,
@@ -115,15 +116,6 @@ static void trim(struct span *s)
     }
 }
 
-static int hex_value(char c)
-{
-    if (c >= '0' && c <= '9') {
-        return c - '0';
-    }
-    c = (char)(c | 0x20);
-    return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
-}
-
 /* Decode %XX of a path. Control characters may not hide in it. */
 static bool decode_path(struct span s, char *out)
 {
@@ -131,13 +123,7 @@ static bool decode_path(struct span s, char *out)
         int c = (unsigned char)s.text[i];
 
         if (c == '%') {
-            int high = s.length - i > 2 ? hex_value(s.text[i + 1]) : -1;
-            int low = s.length - i > 2 ? hex_value(s.text[i + 2]) : -1;
-
-            if (high < 0 || low < 0) {
-                return false;
-            }
-            c = high * 16 + low;
+            c = s.length - i > 2 ? hex_byte(s.text + i + 1) : -1;
             i += 2;
         }
         if (c < 0x20 || c == 0x7f) {
