@@ -410,27 +410,7 @@ void statusline_keys(const struct ui *ui, struct canvas *c, int y, bool fkeys)
 
 void statusline_hint(struct canvas *c, int y, const char *hint)
 {
-    int x = c->width < STATUS_TIGHT ? 0 : 1;
-
-    while (*hint != '\0') {
-        const char *gap = strstr(hint, "  ");
-        size_t length = gap == NULL ? strlen(hint) : (size_t)(gap - hint);
-        char *pair = mem_strndup(hint, length);
-        int width = cell_text_width(pair, length);
-        bool fits = x + width <= c->width;
-
-        if (fits) {
-            canvas_text(c, x, y, width, ROLE_TEXT, pair);
-            canvas_highlight(c, x, y, cell_text_width(pair, strcspn(pair, " ")),
-                             THEME_BOLD);
-            canvas_hit_key(c, x, y, width,
-                           key_from_name(pair, strcspn(pair, " ")));
-            x += width + 2;
-        }
-        free(pair);
-        hint += length;
-        hint += strspn(hint, " ");
-    }
+    draw_keys(c, c->width < STATUS_TIGHT ? 0 : 1, y, hint);
 }
 
 /* "leader t2   " where trackers are looked at. */

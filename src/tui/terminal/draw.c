@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tui/terminal/key.h"
 #include "util/mem.h"
 
 enum { DRAW_FORMAT_MAX = 1024 /* bytes of one formatted line */ };
@@ -416,4 +417,25 @@ int draw_wrapped(struct canvas *c, int x, int y, int width, int skip,
 int draw_wrapped_lines(int width, const char *text)
 {
     return draw_wrapped(NULL, 0, 0, width, 0, 0, ROLE_TEXT, text);
+}
+
+void draw_keys(struct canvas *c, int x, int y, const char *hint)
+{
+    while (*hint != '\0') {
+        const char *gap = strstr(hint, "  ");
+        size_t length = gap == NULL ? strlen(hint) : (size_t)(gap - hint);
+        char *pair = mem_strndup(hint, length);
+        size_t key = strcspn(pair, " ");
+        int width = cell_text_width(pair, length);
+
+        if (x + width <= c->width) {
+            canvas_text(c, x, y, width, ROLE_TEXT, pair);
+            canvas_highlight(c, x, y, cell_text_width(pair, key), THEME_BOLD);
+            canvas_hit_key(c, x, y, width, key_from_name(pair, key));
+            x += width + 2;
+        }
+        free(pair);
+        hint += length;
+        hint += strspn(hint, " ");
+    }
 }

@@ -77,4 +77,8 @@ int draw_wrapped(struct canvas *c, int x, int y, int width, int skip,
                  int height, enum theme_role role, const char *text);
 int draw_wrapped_lines(int width, const char *text);
 
+/* "a Accept  x Reject": keys and what they do, as much as fits; a click on
+ * one presses its key. */
+void draw_keys(struct canvas *c, int x, int y, const char *hint);
+
 #endif /* P2P_TUI_DRAW_H */

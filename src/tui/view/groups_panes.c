@@ -9,7 +9,6 @@
 #include <string.h>
 
 #include "tui/terminal/draw.h"
-#include "tui/terminal/key.h"
 #include "tui/ui/columns.h"
 #include "tui/ui/notice.h"
 #include "tui/ui/rowtext.h"
@@ -42,29 +41,6 @@ static void draw_key_begin(struct canvas *c, int x, int y, const char *hex)
                    ROLE_TEXT);
     }
     canvas_sign(c, x + 4, y, GLYPH_CUT, ROLE_FRAME);
-}
-
-void groups_keys_draw(struct canvas *c, int x, int y, const char *hint)
-{
-    while (*hint != '\0') {
-        const char *gap = strstr(hint, "  ");
-        size_t length = gap == NULL ? strlen(hint) : (size_t)(gap - hint);
-        char *pair = mem_strndup(hint, length);
-        size_t key = strcspn(pair, " ");
-        int width = cell_text_width(pair, length);
-
-        if (x + width <= c->width) {
-            canvas_text(c, x, y, width, ROLE_TEXT, pair);
-            canvas_highlight(c, x, y, cell_text_width(pair, key), THEME_BOLD);
-            canvas_hit_key(c, x, y, width,
-                           key == 1 ? (unsigned char)pair[0]
-                                    : key_from_name(pair, key));
-            x += width + 2;
-        }
-        free(pair);
-        hint += length;
-        hint += strspn(hint, " ");
-    }
 }
 
 /* Why a pane is empty and what to do about it. */
@@ -313,13 +289,13 @@ static void draw_show(struct ui *ui, struct canvas *c, int y)
 {
     const struct groups_view *v = groups_state(ui);
 
-    groups_keys_draw(
-        c, 1, y, v->mine ? _("v Show: only mine") : _("v Show: all groups"));
+    draw_keys(c, 1, y,
+              v->mine ? _("v Show: only mine") : _("v Show: all groups"));
     if (v->t.filter != NULL) {
         draw_format(c, 1, y + 1, c->width - 2, ROLE_WARNING, _("f Filter: %s"),
                     v->t.filter);
     } else {
-        groups_keys_draw(c, 1, y + 1, _("f Filter  c Create"));
+        draw_keys(c, 1, y + 1, _("f Filter  c Create"));
     }
 }
 
@@ -349,7 +325,7 @@ void groups_all_draw(struct ui *ui, int pane, struct canvas *c)
 
         draw_name(c, 1, y, c->width - 2, ROLE_TITLE, g->name);
         groups_about_draw(ui, GROUPS_ABOUT, &box);
-        groups_keys_draw(c, 1, c->height - 1, group_keys(ui));
+        draw_keys(c, 1, c->height - 1, group_keys(ui));
     }
 }
 
@@ -567,11 +543,11 @@ void groups_requests_draw(struct ui *ui, int pane, struct canvas *c)
         draw_asker(ui, &box, l.wide);
     }
     if (l.keys) {
-        groups_keys_draw(
-            c, 2, c->height - 1,
-            l.wide ? _("a Accept  x Reject  Space Mark  A Accept marked"
-                       "  y Copy name")
-                   : _("a Accept  x Reject  Space Mark  A Accept marked"));
+        draw_keys(c, 2, c->height - 1,
+                  l.wide
+                      ? _("a Accept  x Reject  Space Mark  A Accept marked"
+                          "  y Copy name")
+                      : _("a Accept  x Reject  Space Mark  A Accept marked"));
     }
 }
 
@@ -649,18 +625,18 @@ static void draw_member_keys(struct ui *ui, struct canvas *c)
 
     switch (groups_state_role(ui)) {
     case GROUP_OWNER:
-        groups_keys_draw(c, 2, y,
-                         wide ? _("x Remove member  R Change role"
-                                  "  o Hand over the group  y Copy key")
-                              : _("x Remove  R Role  o Hand over  y Copy key"));
+        draw_keys(c, 2, y,
+                  wide ? _("x Remove member  R Change role"
+                           "  o Hand over the group  y Copy key")
+                       : _("x Remove  R Role  o Hand over  y Copy key"));
         break;
     case GROUP_ADMIN:
-        groups_keys_draw(c, 2, y,
-                         wide ? _("x Remove member  R Change role  y Copy key")
-                              : _("x Remove  R Role  y Copy key"));
+        draw_keys(c, 2, y,
+                  wide ? _("x Remove member  R Change role  y Copy key")
+                       : _("x Remove  R Role  y Copy key"));
         break;
     default:
-        groups_keys_draw(c, 2, y, _("y Copy key"));
+        draw_keys(c, 2, y, _("y Copy key"));
         break;
     }
     draw_cut(c, 2, y + 1, c->width - 3, ROLE_FRAME,

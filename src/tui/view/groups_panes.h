@@ -14,8 +14,4 @@ void groups_history_draw(struct ui *ui, int pane, struct canvas *c);
 /* Owner, members, files, age and key of the chosen group. */
 void groups_about_draw(struct ui *ui, int pane, struct canvas *c);
 
-/* "a Accept  x Reject": keys and what they do, as much as fits; a click on
- * one presses its key. */
-void groups_keys_draw(struct canvas *c, int x, int y, const char *hint);
-
 #endif /* P2P_TUI_GROUPS_PANES_H */

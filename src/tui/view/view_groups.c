@@ -314,9 +314,9 @@ static void draw_stack(struct ui *ui, struct canvas *c)
         canvas_text(c, 0, c->height - 1, c->width, ROLE_FRAME,
                     _("Space marks, A accepts all marked."));
     } else if (v->focus == GROUPS_ALL) {
-        groups_keys_draw(c, 0, c->height - 1,
-                         groups_state(ui)->mine ? _("v Show: only mine")
-                                                : _("v Show: all groups"));
+        draw_keys(c, 0, c->height - 1,
+                  groups_state(ui)->mine ? _("v Show: only mine")
+                                         : _("v Show: all groups"));
     }
 }
 
