@@ -610,7 +610,7 @@ static bool is_keyless(const struct screen *s)
            ui_dialog(s->ui) == NULL;
 }
 
-static void draw_keys(struct screen *s, struct canvas *c, int y)
+static void draw_key_line(struct screen *s, struct canvas *c, int y)
 {
     if (model_is_logged_in(&s->ui->model) || s->ui->view_id == VIEW_LOG ||
         s->ui->view_id == VIEW_CLUSTER || s->ui->view_id == VIEW_SETTINGS) {
@@ -667,7 +667,7 @@ static void draw_below(struct screen *s, struct canvas *c)
         statusline_draw(ui, c, y + 1);
     } else {
         statusline_draw(ui, c, y);
-        draw_keys(s, c, y + 1);
+        draw_key_line(s, c, y + 1);
     }
 }
 
