@@ -24,7 +24,7 @@
 #include "util/err.h"
 #include "wire/manifest.h"
 
-enum { KIB = 1024, BLOCK = 16 * KIB, PIECE = 64 * KIB, LIMIT_MS = 60000 };
+enum { KIB = 1024, BLOCK = 16 * KIB, PIECE = 64 * KIB, LIMIT_MS = 20000 };
 
 static void one_file(struct lab *l, uint64_t size, uint32_t piece_length)
 {
