@@ -5,6 +5,7 @@ cp; and nobody waits for members who are away without a word. What a one-shot
 command lists and verifies is all that is here."""
 import json
 import os
+import shutil
 import subprocess
 
 from clientlib import BUILD, Lab, check, make_file, run, sha256
@@ -46,6 +47,36 @@ def copies(lab, giver, taker, expected):
     # The publisher's own original as well.
     giver.do('download_file club data.bin %s/third' % place)
     check(sha256(place + '/third') == expected, 'a copy of an original')
+
+
+def there_already(lab, giver, taker):
+    """Nobody gives meanwhile, so nothing can have been loaded."""
+    path = make_file(lab.path('kept.bin'), SIZE, 7)
+    here = taker.home + '/kept.bin'
+    giver.do('upload_file %s club' % path)
+    taker.do('download_file club kept.bin')
+    giver.do('forget club kept.bin')
+    for name in here, here + '.part':
+        taker.do('forget club kept.bin')
+        os.rename(here, name)
+        taker.do('download_file club kept.bin')
+        check(sha256(here) == sha256(path), name + ' is taken again')
+    taker.do('remove club kept.bin')
+    for offset in SIZE - 1, SIZE:
+        shutil.copyfile(path, here)
+        with open(here, 'r+b') as f:
+            f.seek(offset)
+            f.write(b'!')
+        before = sha256(here)
+        taker.refused('download_file club kept.bin', 'exists')
+        check(sha256(here) == before, 'one byte differs: refused, and left')
+    shutil.copyfile(path, here)
+    taker.do('download_file club kept.bin')
+    giver.do('download_file club kept.bin')
+    check(sha256(giver.home + '/kept.bin') == sha256(path),
+          'a copy made by hand is taken, and given to others')
+    taker.do('remove club kept.bin')
+    check(os.path.exists(here), 'it is an original, which stays')
 
 
 def one_shots(lab, taker, expected):
@@ -109,6 +140,7 @@ def main():
         taker = lab.member('taker', 'club', giver)
         giver.do('upload_file %s club' % path)
         copies(lab, giver, taker, sha256(path))
+        there_already(lab, giver, taker)
         one_shots(lab, taker, sha256(path))
         checks_at_start(lab, taker)
         holders_away(lab, giver, taker)

@@ -532,8 +532,19 @@ static void on_opened(void *arg, const struct filejob_opened *result)
     setup.verified = result->verified;
     t->content = content_new(&setup);
     content_set_origin(t->content, t->is_origin);
+    if (result->is_original) {
+        t->record->is_original = true;
+        if (t->data == TRANSFER_DATA_GOES) { /* asked for before we knew */
+            t->data = TRANSFER_DATA_KEPT;
+        }
+    }
     if (transfer_is_going(t)) {
         try_remove(t);
+        return;
+    }
+    if (result->was_there) {
+        transfer_move(t, STAGE_QUEUED, NULL);
+        on_complete(t);
         return;
     }
     if (!STAILQ_EMPTY(&t->waiters)) { /* somebody wants it now */

@@ -87,9 +87,43 @@ static int open_shared(struct opening *o)
     return rv == 0 ? keep_leaves(o) : rv;
 }
 
+/* Pieces written after the last sync before a power cut: look at them. */
+static int check_doubtful(struct opening *o, const struct bitfield *doubtful)
+{
+    const struct manifest *m = o->record->manifest;
+    uint8_t(*leaves)[32] =
+        mem_calloc(m->piece_length / MANIFEST_BLOCK, sizeof *leaves);
+    uint32_t piece = bitfield_next_set(doubtful, 0);
+    bool matches;
+    int rv = 0;
+
+    while (rv == 0 && piece != BITFIELD_NONE) {
+        rv = storage_hash_piece(o->result.storage, piece, leaves, &matches,
+                                &o->result.err);
+        if (rv == 0 && matches) {
+            bitfield_set(o->result.verified, piece);
+        }
+        piece = bitfield_next_set(doubtful, piece + 1);
+    }
+    free(leaves);
+    return rv;
+}
+
+/* A download that was forgotten half way has no journal any more. */
+static int check_all(struct opening *o)
+{
+    struct bitfield *all = bitfield_new(o->record->manifest->piece_count);
+    int rv;
+
+    bitfield_set_all(all);
+    rv = check_doubtful(o, all);
+    bitfield_free(all);
+    return rv;
+}
+
 /* First the item, then its files: a kill between the two leaves no file that
  * nobody knows of, and open_remembered() makes what is missing. */
-static int open_download(struct opening *o)
+static int begin_download(struct opening *o)
 {
     struct item_record *r = o->record;
     struct err why = {0};
@@ -100,9 +134,35 @@ static int open_download(struct opening *o)
     }
     rv = storage_create(r->manifest, r->directory, r->file_name,
                         &o->result.storage, &o->result.err);
+    if (rv == 0 && storage_was_begun(o->result.storage)) {
+        rv = check_all(o);
+    }
     if (rv < 0 && item_forget(o->state_dir, r->manifest->hash, &why) < 0) {
         log_warn("item", "%s", why.text);
     }
+    return rv;
+}
+
+/* What lies there already need not be loaded. Unless we put it there it is
+ * somebody's original. The loop reads the record, so a copy is changed. */
+static int open_download(struct opening *o)
+{
+    struct item_record r = *o->record;
+    bool was_loaded = false;
+    int rv = storage_find(r.manifest, r.directory, r.file_name,
+                          &o->result.storage, &was_loaded, &o->result.err);
+
+    if (rv < 0) {
+        return rv == P2P_ENOENT ? begin_download(o) : rv;
+    }
+    bitfield_set_all(o->result.verified);
+    o->result.was_there = true;
+    o->result.is_original = !was_loaded;
+    r.complete = true;
+    r.is_original = !was_loaded;
+    r.stamps = storage_expected(o->result.storage);
+    rv = item_save(o->state_dir, &r, &o->result.err);
+    free(r.stamps);
     return rv;
 }
 
@@ -128,28 +188,6 @@ static int open_files(struct opening *o)
         rv = storage_create(r->manifest, r->directory, r->file_name,
                             &o->result.storage, &o->result.err);
     }
-    return rv;
-}
-
-/* Pieces written after the last sync before a power cut: look at them. */
-static int check_doubtful(struct opening *o, const struct bitfield *doubtful)
-{
-    const struct manifest *m = o->record->manifest;
-    uint8_t(*leaves)[32] =
-        mem_calloc(m->piece_length / MANIFEST_BLOCK, sizeof *leaves);
-    uint32_t piece = bitfield_next_set(doubtful, 0);
-    bool matches;
-    int rv = 0;
-
-    while (rv == 0 && piece != BITFIELD_NONE) {
-        rv = storage_hash_piece(o->result.storage, piece, leaves, &matches,
-                                &o->result.err);
-        if (rv == 0 && matches) {
-            bitfield_set(o->result.verified, piece);
-        }
-        piece = bitfield_next_set(doubtful, piece + 1);
-    }
-    free(leaves);
     return rv;
 }
 

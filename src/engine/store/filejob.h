@@ -20,7 +20,7 @@ struct storage_stamp;
 enum filejob_origin {
     FILEJOB_DISK,     /* remembered: open what is there */
     FILEJOB_SHARE,    /* new: remember it; the files are complete */
-    FILEJOB_DOWNLOAD, /* new: remember it; make the files */
+    FILEJOB_DOWNLOAD, /* new: remember it; find or make the files */
 };
 
 /* What opening found. On failure `storage` is NULL. */
@@ -30,6 +30,8 @@ struct filejob_opened {
     struct bitfield *verified; /* pieces that are there; handed over */
     bool has_changed; /* complete once, but some files are not what was hashed:
                          their pieces are not among `verified` */
+    bool was_there;   /* a new download is complete: its files were found, */
+    bool is_original; /* and somebody else had put them there */
 };
 typedef void (*filejob_opened_cb)(void *arg,
                                   const struct filejob_opened *result);

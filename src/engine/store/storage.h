@@ -33,6 +33,16 @@ struct iovec;
 int storage_create(const struct manifest *m, const char *directory,
                    const char *name, struct storage **out, struct err *e);
 
+/* Did storage_create() find a .part of this item, which may hold pieces? */
+bool storage_was_begun(const struct storage *s);
+
+/* Take what has the final name already, when every piece of it matches: the
+ * storage is complete and has its stamps. No file is written to. P2P_ENOENT
+ * when there is nothing, or something else. Worker. */
+int storage_find(const struct manifest *m, const char *directory,
+                 const char *name, struct storage **out, bool *was_loaded,
+                 struct err *e);
+
 /* Open what a former run left (.part, or the complete item). Worker. P2P_ENOENT
  * when it is gone. Without `complete` the storage may still turn out to be
  * complete: the former run ended right after the rename. */

@@ -34,6 +34,7 @@ struct storage {
     char *name;
     char *path; /* directory/name */
     atomic_bool is_complete;
+    bool was_begun; /* its .part was there before */
 
     pthread_mutex_t lock;
     struct storage_stamp *stamps; /* what files must look like, or NULL */

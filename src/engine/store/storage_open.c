@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "crypto/merkle.h"
+#include "engine/store/extras.h"
 #include "engine/store/filecache.h"
 #include "engine/store/part.h"
 #include "engine/store/storage_files.h"
@@ -37,13 +38,15 @@ static int check_arguments(const char *directory, const char *name,
     return 0;
 }
 
-static int begin_part(const struct storage *s, int dir, struct err *e)
+static int begin_part(struct storage *s, int dir, struct err *e)
 {
     char *part = storage_part_name(s);
     struct stat status;
     int rv = 0;
 
     if (part_adopt(s->m, dir, part)) {
+        s->was_begun = true;
+        bitfield_set_all(s->dirty); /* it may never have been synced */
         goto out;
     }
     if (fstatat(dir, s->name, &status, AT_SYMLINK_NOFOLLOW) == 0) {
@@ -87,6 +90,11 @@ int storage_create(const struct manifest *m, const char *directory,
     }
     *out = s;
     return 0;
+}
+
+bool storage_was_begun(const struct storage *s)
+{
+    return s->was_begun;
 }
 
 /* All pieces match what the manifest says? 1 or 0; a code when the answer
@@ -185,6 +193,63 @@ int storage_open(const struct manifest *m, const char *directory,
         return rv;
     }
     bitfield_set_all(s->dirty); /* the former run may not have synced */
+    *out = s;
+    return 0;
+}
+
+/* Stamps come first, so that a write during the hashing is noticed. 1, 0 or a
+ * code. */
+static int is_the_item(struct storage *s, struct err *e)
+{
+    struct storage_stamp *now = mem_calloc(s->m->file_count + 1, sizeof *now);
+    size_t missing;
+    bool fits = storage_look(s, now, &missing, NULL) == 0 && missing == 0;
+
+    for (size_t i = 0; i < s->m->file_count && fits; i++) {
+        fits = now[i].size == s->m->files[i].size;
+    }
+    storage_expect(s, now);
+    free(now);
+    return fits ? everything_matches(s, e) : 0;
+}
+
+/* A copy that somebody made may lack the links, and not be on the disk yet. */
+static int take_found(struct storage *s, bool *was_loaded, struct err *e)
+{
+    int dir = storage_open_directory(s, e);
+    int top, rv = 0;
+
+    if (dir < 0) {
+        return dir;
+    }
+    top = part_open(s->m, dir, s->name);
+    *was_loaded = top >= 0 && part_owner(s->m, top) == PART_OURS;
+    fd_close(top);
+    if (extras_make(s->m, dir, s->name) < 0) {
+        rv = STORAGE_FAIL(s, _("cannot make %s/%s"), s->name, e);
+    }
+    close(dir);
+    return rv == 0 ? storage_sync(s, e) : rv;
+}
+
+int storage_find(const struct manifest *m, const char *directory,
+                 const char *name, struct storage **out, bool *was_loaded,
+                 struct err *e)
+{
+    struct storage *s;
+    int rv;
+
+    if (storage_open(m, directory, name, true, &s, e) < 0) {
+        return P2P_ENOENT;
+    }
+    rv = is_the_item(s, e);
+    if (rv >= 0) {
+        rv = rv > 0 ? take_found(s, was_loaded, e) : P2P_ENOENT;
+    }
+    if (rv < 0) {
+        storage_unref(s);
+        return rv;
+    }
     *out = s;
     return 0;
 }
