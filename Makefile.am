@@ -4,7 +4,7 @@ SUBDIRS = . po
 
 AM_CPPFLAGS = -I$(top_srcdir)/src -DLOCALEDIR='"$(localedir)"' \
 	-DSYSCONFDIR='"$(sysconfdir)"'
-AM_CFLAGS = $(P2P_CFLAGS) $(OPENSSL_CFLAGS) $(UV_CFLAGS) $(JANSSON_CFLAGS) \
+AM_CFLAGS = $(P2P_CFLAGS) $(OPENSSL_CFLAGS) $(UV_CFLAGS) $(UPNP_CFLAGS) $(JANSSON_CFLAGS) \
 	$(SQLITE_CFLAGS) $(ARGON2_CFLAGS) $(NCURSES_CFLAGS) $(CMOCKA_CFLAGS) \
 	$(VTERM_CFLAGS)
 AM_LDFLAGS = $(P2P_LDFLAGS)
@@ -62,6 +62,7 @@ include src/trust/module.am
 include src/wire/module.am
 include src/msgq/module.am
 include src/net/module.am
+include src/router/module.am
 include src/engine/module.am
 include src/tracker/module.am
 include src/tui/module.am

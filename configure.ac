@@ -99,6 +99,8 @@ AC_SUBST([P2P_CFLAGS])
 AC_SUBST([P2P_LDFLAGS])
 AM_CONDITIONAL([HARDENED], [test $hardened = yes])
 AM_CONDITIONAL([INSTRUMENTED], [test $instrumented = yes])
+AS_IF([test $instrumented = yes],
+  [AC_DEFINE([P2P_INSTRUMENTED], [1], [Built with sanitizers or for coverage.])])
 AC_DEFINE([OPENSSL_API_COMPAT], [30000], [Only the OpenSSL 3.0 interface is used.])
 AC_DEFINE([OPENSSL_NO_DEPRECATED], [1], [No deprecated OpenSSL functions.])
 
@@ -112,6 +114,7 @@ P2P_NEED([UV], [libuv >= 1.42], [libuv1-dev])
 P2P_NEED([JANSSON], [jansson >= 2.13], [libjansson-dev])
 P2P_NEED([SQLITE], [sqlite3 >= 3.34], [libsqlite3-dev])
 P2P_NEED([ARGON2], [libargon2], [libargon2-dev])
+P2P_NEED([UPNP], [miniupnpc >= 2.1], [libminiupnpc-dev])
 dnl Without them files are opened component by component, and served directories
 dnl are looked at once a minute.
 AC_CHECK_HEADERS([linux/openat2.h sys/inotify.h])

@@ -17,10 +17,14 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "router/router.h"
+#include "tracker/backup.h"
 #include "tracker/keys.h"
 #include "tracker/operate.h"
+#include "tracker/service.h"
 #include "tracker/status.h"
 #include "tracker/tracker.h"
+#include "util/child.h"
 #include "util/conf.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -107,6 +111,13 @@ static int show_help(void)
           "      --help                 show this help and exit\n"
           "      --version              show the version and exit\n"),
         stdout);
+    fputs(_("\nCommands for a tracker of your own:\n"
+            "  start        run it in the background, also after logout\n"
+            "  stop         end it\n"
+            "  restart      end it and run it anew\n"
+            "  line         print the line to give to its users\n"
+            "  backup DIR   copy its data and keys, also while it runs\n"),
+          stdout);
     puts(_("\nCOMMAND is for the tracker that runs on the same data:"));
     operate_help(stdout);
     printf(_("\nReport bugs to: %s\n%s home page: <%s>\n"), PACKAGE_BUGREPORT,
@@ -166,6 +177,14 @@ static int read_level(const char *text, enum log_level *out, struct err *e)
     }
     return err_set(e, P2P_EINVAL, "'%s' is not error, warn, info or debug",
                    text);
+}
+
+static int read_switch(const char *text, bool *out, struct err *e)
+{
+    *out = strcmp(text, "on") == 0;
+    return *out || strcmp(text, "off") == 0
+               ? 0
+               : err_set(e, P2P_EINVAL, "'%s' is not on or off", text);
 }
 
 static void set_text(char **at, const char *text)
@@ -250,6 +269,12 @@ static int apply_key(struct tracker_options *o, const char *key,
     }
     if (strcmp(key, "http") == 0) {
         return read_http(value, s, e);
+    }
+    if (strcmp(key, "address") == 0) {
+        return contact_parse_tracker(value, &s->address, e);
+    }
+    if (strcmp(key, "router") == 0) {
+        return read_switch(value, &s->asks_router, e);
     }
     if (strcmp(key, "log-level") == 0) {
         return read_level(value, &o->level, e);
@@ -364,6 +389,9 @@ static int use_trackers_file(struct tracker_options *o, const char *file,
     return EXIT_SUCCESS;
 }
 
+/* A command that this process does itself; NULL: there is none of the name. */
+static const struct tracker_chore *chore_named(const char *name);
+
 static int use_arguments(struct tracker_options *o, int count, char **arguments)
 {
     struct contact c;
@@ -376,7 +404,7 @@ static int use_arguments(struct tracker_options *o, int count, char **arguments)
         o->wants_status = true;
         return EXIT_SUCCESS;
     }
-    if (operate_knows(arguments[0])) {
+    if (operate_knows(arguments[0]) || chore_named(arguments[0]) != NULL) {
         o->order = arguments;
         o->order_words = count;
         return EXIT_SUCCESS;
@@ -536,7 +564,9 @@ static int run(struct tracker_options *o)
     char http[CONTACT_HOST_MAX + 10];
 
     o->setup.data_dir = o->data_dir;
-    if (tracker_new(&o->setup, &r.tracker, &e) < 0) {
+    e.code = tracker_new(&o->setup, &r.tracker, &e);
+    if (e.code < 0) {
+        service_report(&e);
         fprintf(stderr, "%s: %s\n", PROGRAM, e.text);
         return EXIT_FAILURE;
     }
@@ -546,6 +576,7 @@ static int run(struct tracker_options *o)
     log_info("tracker", "listening on %s, http %s, pin sha256:%s, data in %s",
              address, http, tracker_pin(r.tracker), o->data_dir);
     tell_manager("READY=1");
+    service_report(NULL);
     tracker_run(r.tracker);
     tell_manager("STOPPING=1");
     tracker_free(r.tracker);
@@ -580,11 +611,113 @@ static int show_status(const struct tracker_options *o)
     return close_output();
 }
 
-static int give_order(const struct tracker_options *o)
-{
-    struct err e = {0, ""};
-    int rv = operate(o->data_dir, o->order, o->order_words, stdout, &e);
+/* ---- Commands ----------------------------------------------------------- */
 
+/* A service has another working directory. */
+static void make_real(char **path)
+{
+    char *real = realpath(*path, NULL);
+
+    if (real != NULL) {
+        free(*path);
+        *path = real;
+    }
+}
+
+static const char **add_option(const char **at, const char *name,
+                               const char *value)
+{
+    if (value != NULL) {
+        *at++ = name;
+        *at++ = value;
+    }
+    return at;
+}
+
+static int start_service(struct tracker_options *o, struct err *e)
+{
+    const char *argv[2 * sizeof(long_options) / sizeof(long_options[0])] = {
+        NULL};
+    const char **at = argv;
+    char *program;
+    int rv = fd_make_dirs(o->data_dir);
+
+    if (rv < 0) {
+        return err_set(e, rv, "cannot make %s: %s", o->data_dir, err_text(rv));
+    }
+    make_real(&o->data_dir);
+    make_real(&o->config);
+    program = child_beside(PROGRAM);
+    *at++ = program;
+    at = add_option(at, "--data-dir", o->data_dir);
+    at = add_option(at, "--config", o->config_is_given ? o->config : NULL);
+    at = add_option(at, "--listen", o->listen);
+    add_option(at, "--http", o->http);
+    rv = service_start(o->data_dir, argv, e);
+    free(program);
+    return rv;
+}
+
+static int stop_service(struct tracker_options *o, struct err *e)
+{
+    make_real(&o->data_dir);
+    return service_stop(o->data_dir, e);
+}
+
+static int restart_service(struct tracker_options *o, struct err *e)
+{
+    int rv = stop_service(o, e);
+
+    return rv < 0 ? rv : start_service(o, e);
+}
+
+static int print_line(struct tracker_options *o, struct err *e)
+{
+    return service_print_line(o->data_dir, stdout, e);
+}
+
+static int back_up(struct tracker_options *o, struct err *e)
+{
+    return backup_make(o->data_dir, o->order[1], e);
+}
+
+static const struct tracker_chore {
+    const char *name;
+    const char *argument; /* with a blank before it, or "" */
+    int (*run)(struct tracker_options *o, struct err *e);
+} chores[] = {
+    {"start", "", start_service}, {"restart", "", restart_service},
+    {"stop", "", stop_service},   {"line", "", print_line},
+    {"backup", " DIR", back_up},
+};
+
+static const struct tracker_chore *chore_named(const char *name)
+{
+    for (size_t i = 0; i < sizeof(chores) / sizeof(chores[0]); i++) {
+        if (strcmp(chores[i].name, name) == 0) {
+            return &chores[i];
+        }
+    }
+    return NULL;
+}
+
+static int give_order(struct tracker_options *o)
+{
+    const struct tracker_chore *chore = chore_named(o->order[0]);
+    struct err e = {0, ""};
+    int rv;
+
+    if (chore == NULL) {
+        rv = operate(o->data_dir, o->order, o->order_words, stdout, &e);
+    } else if (o->order_words != 1 + (chore->argument[0] != '\0')) {
+        rv = err_set(&e, P2P_EINVAL, "usage: %s %s%s", PROGRAM, chore->name,
+                     chore->argument);
+    } else {
+        rv = chore->run(o, &e);
+    }
+    if (rv == SERVICE_IS_ME) {
+        return run(o);
+    }
     if (rv < 0) {
         fprintf(stderr, "%s: %s\n", PROGRAM, e.text);
         return rv == P2P_EINVAL ? EXIT_USAGE : EXIT_FAILURE;
@@ -621,6 +754,7 @@ int main(int argc, char **argv)
     struct tracker_options o = {0};
     int status;
 
+    router_take_over(argc, argv);
     setlocale(LC_ALL, "");
     bindtextdomain(PACKAGE, LOCALEDIR);
     textdomain(PACKAGE);

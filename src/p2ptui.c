@@ -16,6 +16,8 @@
 #include "msgq/command.h"
 #include "msgq/event.h"
 #include "msgq/link.h"
+#include "router/router.h"
+#include "trust/invitation.h"
 #include "tui/view/adopt.h"
 #include "tui/screen/demo.h"
 #include "tui/setting/options.h"
@@ -113,6 +115,39 @@ static void unblock_signals_but_ends(void)
     sigprocmask(SIG_UNBLOCK, &set, NULL);
 }
 
+static int add_line(struct options *o, const char *text, struct err *e)
+{
+    struct invitation line;
+
+    if (invitation_find(text, &line, NULL) < 0) {
+        return err_set(e, P2P_EUSAGE, "%s",
+                       _("This line is not complete. Copy it again."));
+    }
+    for (int i = 0;
+         i < line.tracker_count && o->tracker_count < CONTACT_LIST_MAX; i++) {
+        line.trackers[i].has_half_pin = true;
+        memcpy(line.trackers[i].pin, line.pin, sizeof line.pin);
+        o->trackers[o->tracker_count++] = line.trackers[i];
+    }
+    return 0;
+}
+
+/* Trackers that are named by their lines, which the options cannot read. */
+static int add_lines(struct options *o, struct err *e)
+{
+    char *all = mem_strdup(settings_value(&o->settings, SETTING_TRACKER));
+    char *rest = all;
+    int rv = 0;
+
+    while (rv == 0 && rest != NULL) {
+        const char *word = strsep(&rest, " ");
+
+        rv = contact_is_line(word) ? add_line(o, word, e) : 0;
+    }
+    free(all);
+    return rv;
+}
+
 static int start_engine(const struct options *o, struct link *link,
                         struct engine **out, struct err *e)
 {
@@ -126,6 +161,7 @@ static int start_engine(const struct options *o, struct link *link,
                    << 20,
         .listen_host = o->listen.host,
         .listen_port = o->listen.port,
+        .asks_router = settings_on(&o->settings, SETTING_ROUTER),
         .disk_threads =
             (unsigned)settings_number(&o->settings, SETTING_DISK_THREADS),
         .disk_memory =
@@ -420,10 +456,12 @@ int main(int argc, char **argv)
     int status = 0;
     int rv;
 
+    router_take_over(argc, argv);
     prepare_process();
     log_set_level(LOG_LEVEL_WARN);
     rv = options_read(argc, argv, &options, &e);
     use_language(&options);
+    rv = rv < 0 ? rv : add_lines(&options, &e);
     if (rv < 0) {
         e.code = rv;
         status = complain(&options, &e);

@@ -31,6 +31,7 @@
 #include "engine/command/itemcmd.h"
 #include "engine/tracker/membership.h"
 #include "engine/tracker/profile.h"
+#include "engine/host/hostcmd.h"
 #include "engine/push.h"
 #include "engine/core/reversal.h"
 #include "engine/mirror/mirrors.h"
@@ -119,7 +120,7 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_COMPARE] = requestcmd_compare,
     [COMMAND_HISTORY] = groupcmd_history,
     [COMMAND_SETTLE] = groupcmd_settle,
-    [COMMAND_INVITE] = invitecmd_make,
+    [COMMAND_INVITE] = hostcmd_invite,
     [COMMAND_INVITES] = invitecmd_list,
     [COMMAND_UNINVITE] = invitecmd_end,
     [COMMAND_INVITATION] = invitecmd_follow,
@@ -155,6 +156,10 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_TRACKER_RETRY] = trackercmd_retry,
     [COMMAND_TRACKER_CERT] = trackercmd_cert,
     [COMMAND_WATCH_TRACKERS] = trackercmd_watch,
+    [COMMAND_HOST] = hostcmd_show,
+    [COMMAND_HOST_START] = hostcmd_start,
+    [COMMAND_HOST_STOP] = hostcmd_stop,
+    [COMMAND_HOST_BACKUP] = hostcmd_backup,
     [COMMAND_CANCEL] = do_cancel,
     [COMMAND_WATCH] = watch_command,
 };
@@ -225,6 +230,7 @@ static void on_session_state(void *arg)
     }
     group_session_ready(c);
     transfer_resume_all(c);
+    hostcmd_session_ready(c->host);
     mirrors_session_ready(c->mirrors);
     grouplist_refresh(c->lists);
     itemcmd_refresh_files(c);
@@ -606,6 +612,7 @@ static void start_stop(struct engine *e, uint64_t request)
     }
     login_cancel_all(&e->core);
     trackercmd_stop(e->core.trackers);
+    hostcmd_cancel_all(e->core.host);
     sharecmd_cancel_all(&e->core);
     transfer_shut_down_all(&e->core);
     timer_start(e->stopping, ENGINE_STOP_MS);
@@ -673,6 +680,7 @@ static void *engine_thread(void *arg)
     struct engine *e = arg;
     struct err err = {0};
 
+    hostcmd_resume(e->core.host);
     if (e->core.session != NULL) {
         session_start(e->core.session);
     }
@@ -710,6 +718,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     STAILQ_INIT(&c->outbox);
     make_peer_id(c->peer_id);
     c->reserve = setup->reserve > 0 ? setup->reserve : 1;
+    c->asks_router = setup->asks_router;
     c->disk = disk_new(setup->disk_threads);
     if (setup->disk_memory > 0) {
         disk_limit_memory(c->disk, setup->disk_memory);
@@ -729,6 +738,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->mirrors = mirrors_new(c);
     e->news = trackernews_new(c);
     c->trackers = trackercmd_new(c, setup->trackers, setup->tracker_count);
+    c->host = hostcmd_new(c);
     e->sweep = sweep_new(c->loop, c->port, SWEEP_MS);
     c->undo = undo_new(c);
     e->stopping = timer_new(c->loop, on_stop_takes_too_long, e);
@@ -766,6 +776,7 @@ static void close_core(struct engine *e)
     filelist_free(c->files);
     inquiry_cancel_all(c);
     trackercmd_free(c->trackers);
+    hostcmd_free(c->host);
     trackernews_free(e->news);
     server_free(c->server);
     /* Then the workers: after a stop that took too long they may still use

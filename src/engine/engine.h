@@ -5,6 +5,7 @@
 #ifndef P2P_ENGINE_ENGINE_H
 #define P2P_ENGINE_ENGINE_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -25,9 +26,10 @@ struct engine_setup {
     size_t tracker_count;    /* 0: those of the last login */
     const char *listen_host; /* "" = all addresses */
     uint16_t listen_port;    /* 0 = the one of the last run, or a free one */
-    uint64_t reserve;        /* bytes that downloads leave free on a disk */
-    unsigned disk_threads;   /* 0 = by the processors */
-    size_t disk_memory;      /* bytes that may wait for the disk; 0 = default */
+    bool asks_router;      /* for ports; main() must call router_take_over() */
+    uint64_t reserve;      /* bytes that downloads leave free on a disk */
+    unsigned disk_threads; /* 0 = by the processors */
+    size_t disk_memory;    /* bytes that may wait for the disk; 0 = default */
 };
 
 /* Lock the profile, listen, start the threads. P2P_EBUSY with a sentence when

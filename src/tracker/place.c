@@ -114,7 +114,8 @@ static bool is_same(const struct place_address *a,
 
 bool place_is_equal(const struct place *a, const struct place *b)
 {
-    if (!is_same(&a->seen, &b->seen) || a->local_count != b->local_count) {
+    if (!is_same(&a->seen, &b->seen) || a->outside != b->outside ||
+        a->local_count != b->local_count) {
         return false;
     }
     for (size_t i = 0; i < a->local_count; i++) {
@@ -170,14 +171,24 @@ static void add(struct place_list *l, const struct place_address *a)
     l->of[l->count++] = *a;
 }
 
+static uint16_t outside_port(const struct place *p)
+{
+    return p->outside != 0 ? p->outside : p->seen.port;
+}
+
 /* The session's own address is proven, and its only one for the internet. */
 static void add_seen(struct place_list *l, const struct place *p,
                      enum place_view view)
 {
+    struct place_address a = p->seen;
+
+    if (p->scope == IPSCOPE_FAR && is_v4(&a)) {
+        a.port = outside_port(p);
+    }
     if (p->scope == IPSCOPE_FAR ||
         (p->scope == IPSCOPE_HOME && view != PLACE_FAR) ||
         (p->scope == IPSCOPE_SELF && view == PLACE_SAME_HOST)) {
-        add(l, &p->seen);
+        add(l, &a);
     }
 }
 
@@ -226,11 +237,13 @@ size_t place_addresses(const struct place *of, enum place_view view,
 bool place_at_tracker(const struct place *of, const struct place_reader *reader,
                       char out[PLACE_TEXT_MAX])
 {
+    uint16_t port =
+        reader->tracker[0] == '[' ? of->seen.port : outside_port(of);
+
     if (!is_inside(of->scope) || reader->tracker[0] == '\0' ||
-        of->seen.port < PLACE_PORT_MIN) {
+        port < PLACE_PORT_MIN) {
         return false;
     }
-    snprintf(out, PLACE_TEXT_MAX, "%s:%u", reader->tracker,
-             (unsigned)of->seen.port);
+    snprintf(out, PLACE_TEXT_MAX, "%s:%u", reader->tracker, (unsigned)port);
     return true;
 }

@@ -37,6 +37,7 @@ struct place {
     enum ipscope scope;        /* of it */
     struct place_address local[PLACE_LOCAL_MAX];
     size_t local_count;
+    uint16_t outside; /* the port that its router passes on in IPv4, or 0 */
 };
 
 /* Who is told of others. */

@@ -99,13 +99,16 @@ static int read_local(json_t *local, struct place *p)
 /* Where the caller says that it can be reached. */
 static int read_place(struct call *c, struct place *p)
 {
-    int64_t port = 0;
+    int64_t port = 0, outside = 0;
 
     if (jsonrpc_get_integer(c->params, "port", true, 1, UINT16_MAX, &port,
-                            &c->error) < 0) {
+                            &c->error) < 0 ||
+        jsonrpc_get_integer(c->params, "outside", false, 1, UINT16_MAX,
+                            &outside, &c->error) < 0) {
         return c->error.code;
     }
     place_init(p, c->session->host, (uint16_t)port);
+    p->outside = (uint16_t)outside;
     if (read_local(json_object_get(c->params, "local"), p) < 0) {
         return call_refuse(c, P2P_EINVAL, "the addresses are not valid");
     }

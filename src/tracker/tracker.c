@@ -24,6 +24,7 @@
 #include "tracker/reader.h"
 #include "tracker/room.h"
 #include "tracker/rpc.h"
+#include "tracker/signpost.h"
 #include "tracker/store.h"
 #include "tracker/swarmdb.h"
 #include "tracker/throttle.h"
@@ -54,6 +55,7 @@ struct tracker {
     struct listener *listener;
     struct listener *control; /* for operators */
     char *control_path;
+    struct signpost *signpost;
     struct http *http;
     struct rpc rpc;
     struct wake *wake;
@@ -273,6 +275,21 @@ static int open_state(struct tracker *t, struct err *e)
     return 0;
 }
 
+static void put_up_signpost(struct tracker *t)
+{
+    struct signpost_setup setup = {
+        .data_dir = t->setup.data_dir,
+        .pin = t->keys.pin,
+        .listen.port = listener_port(t->listener),
+        .address = t->setup.address,
+        .asks_router = t->setup.asks_router,
+    };
+
+    snprintf(setup.listen.host, sizeof(setup.listen.host), "%s",
+             listener_host(t->listener));
+    t->signpost = signpost_new(t->loop, &setup);
+}
+
 static int start(struct tracker *t, struct err *e)
 {
     int rv = keys_open(t->setup.data_dir, &t->keys, e);
@@ -290,6 +307,7 @@ static int start(struct tracker *t, struct err *e)
         rv = start_http(t, e);
     }
     if (rv == 0) {
+        put_up_signpost(t);
         t->control_path = operate_path(t->setup.data_dir);
         if (listener_new_local(t->loop, t->control_path,
                                clients_accept_operator, t->clients, &t->control,
@@ -418,6 +436,7 @@ void tracker_free(struct tracker *t)
     store_close(r->store);
     tlsctx_unref(t->tls);
     keys_close(&t->keys);
+    signpost_free(t->signpost);
     timer_free(t->tick);
     timer_free(t->swarm_timer);
     wake_free(t->wake);

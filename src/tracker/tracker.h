@@ -24,6 +24,8 @@ struct tracker_setup {
     const char *data_dir;
     struct contact
         listen; /* host "" for all addresses, port 0 for a free one */
+    struct contact address; /* by which others know it; host "": not named */
+    bool asks_router; /* for its port; main() must call router_take_over() */
     bool has_http;
     struct contact http;
     uint64_t min_free; /* bytes that writes leave on the disk */

@@ -220,6 +220,12 @@ int contact_parse_tracker(const char *text, struct contact *out, struct err *e)
     return rv;
 }
 
+bool contact_is_line(const char *text)
+{
+    return strncmp(text, "p2p:", strlen("p2p:")) == 0 &&
+           strchr(text, '/') != NULL;
+}
+
 int contact_parse_listen(const char *text, struct contact *out, struct err *e)
 {
     struct contact found = {.has_pin = false};

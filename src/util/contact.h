@@ -20,6 +20,7 @@ struct contact {
     char host[CONTACT_HOST_MAX]; /* name or address, IPv6 without brackets */
     uint16_t port;               /* 0 only where the caller allows it */
     bool has_pin;
+    bool has_half_pin; /* of a line: only the first half of `pin` is known */
     uint8_t pin[CONTACT_PIN_SIZE];
 };
 
@@ -29,6 +30,9 @@ int contact_parse(const char *text, struct contact *out, struct err *e);
 
 /* The same as people type it: without a port it is CONTACT_TRACKER_PORT. */
 int contact_parse_tracker(const char *text, struct contact *out, struct err *e);
+
+/* Is it meant as "p2p:HOST/CODE", which trust/invitation.h reads? */
+bool contact_is_line(const char *text);
 
 /* Read "[ADDR:]PORT"; the host is "" when no address is given. */
 int contact_parse_listen(const char *text, struct contact *out, struct err *e);

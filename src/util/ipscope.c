@@ -3,6 +3,7 @@
 
 #include "util/ipscope.h"
 
+#include <arpa/inet.h>
 #include <stdbool.h>
 #include <string.h>
 
@@ -43,4 +44,14 @@ enum ipscope ipscope_v6(const uint8_t ip[16])
         return IPSCOPE_HOME;
     }
     return (ip[0] & 0xe0) == 0x20 ? IPSCOPE_FAR : IPSCOPE_NONE;
+}
+
+enum ipscope ipscope_text(const char *host)
+{
+    uint8_t ip[16];
+
+    if (inet_pton(AF_INET, host, ip) == 1) {
+        return ipscope_v4(ip);
+    }
+    return inet_pton(AF_INET6, host, ip) == 1 ? ipscope_v6(ip) : IPSCOPE_NONE;
 }

@@ -16,5 +16,6 @@ enum ipscope {
 
 enum ipscope ipscope_v4(const uint8_t ip[4]);
 enum ipscope ipscope_v6(const uint8_t ip[16]); /* IPv4 inside counts as such */
+enum ipscope ipscope_text(const char *host);   /* a name has IPSCOPE_NONE */
 
 #endif /* P2P_UTIL_IPSCOPE_H */

@@ -18,6 +18,10 @@ import time
 BUILD = os.environ.get('builddir', '.')
 DEADLINE = 120  # seconds; instrumented builds on a busy machine are slow
 
+# As in run-test, for tests that are started by hand.
+os.environ['P2PTUI_NET_ROUTER'] = 'off'
+os.environ.pop('XDG_RUNTIME_DIR', None)
+
 
 class Failure(Exception):
     pass
@@ -140,9 +144,8 @@ class Client:
         self.process = subprocess.Popen(
             self.prefix + [os.path.join(BUILD, 'p2ptui'), '--plain', '--json',
              '--config', self.lab.config,
-             '--state-dir', self.state, '--download-dir', self.home,
-             '-t', '%s:%d' % (self.lab.tracker.ip, self.lab.tracker.port)]
-            + self.listen + self.options,
+             '--state-dir', self.state, '--download-dir', self.home]
+            + self.lab.tracker_options() + self.listen + self.options,
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log,
             env=environment)
         log.close()
@@ -258,6 +261,9 @@ class Lab:
                     print('--- log of %s ---\n%s' % (client.name, client.log()[-4000:]))
             shutil.rmtree(self.dir, ignore_errors=True)
 
+    def tracker_options(self):
+        return ['-t', '%s:%d' % (self.tracker.ip, self.tracker.port)]
+
     def client(self, name, options=(), host=None):
         client = Client(self, name, options, host)
         self.clients.append(client)
@@ -276,6 +282,36 @@ class Lab:
 
     def path(self, *parts):
         return os.path.join(self.dir, *parts)
+
+
+class HomeLab(Lab):
+    """No tracker is there until a client starts its own."""
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, kind, value, trace):
+        try:
+            for client in self.clients:
+                if kind is None:
+                    client.stop()
+                else:
+                    print('--- log of %s ---\n%s' % (client.name, client.log()[-4000:]))
+        finally:
+            for client in self.clients:
+                client.kill()
+                self.operate(client, 'stop')
+            shutil.rmtree(self.dir, ignore_errors=True)
+
+    def tracker_options(self):
+        return []
+
+    def operate(self, client, *words):
+        """p2p-tracker on the data of this client's tracker."""
+        return subprocess.run(
+            [os.path.join(BUILD, 'p2p-tracker'), '--config', self.config,
+             '--data-dir', os.path.join(client.state, 'tracker'), *words],
+            capture_output=True, text=True, timeout=DEADLINE)
 
 
 def check(condition, what):

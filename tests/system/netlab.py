@@ -14,11 +14,12 @@ what a cable can be told (`up`, `down`, `delay`, `jitter`, `loss`, `disorder`,
 `queue`, `cable`).
 """
 import os
+import re
 import shutil
 import subprocess
 import sys
 
-from clientlib import BUILD, Failure
+from clientlib import BUILD, Failure, wait_for
 
 SWITCH = os.path.join(BUILD, 'tests/lib/netswitch')
 
@@ -53,6 +54,31 @@ table inet filter {
     ct status dnat accept
   }
 }
+'''
+
+MINIUPNPD = shutil.which('miniupnpd', path=os.environ['PATH'] + ':/usr/sbin')
+
+MAPPER_RULES = '''
+table inet miniupnpd {
+  chain miniupnpd { }
+  chain prerouting_miniupnpd { }
+  chain postrouting_miniupnpd { }
+  chain pre { type nat hook prerouting priority -100; jump prerouting_miniupnpd; }
+}
+flush chain inet miniupnpd miniupnpd
+flush chain inet miniupnpd prerouting_miniupnpd
+'''
+
+MAPPER_CONFIG = '''
+ext_ifname=wan0
+listening_ip=lan0
+enable_natpmp=%s
+enable_upnp=%s
+secure_mode=yes
+uuid=00000000-0000-0000-0000-000000000001
+upnp_table_name=miniupnpd
+upnp_nat_table_name=miniupnpd
+%s 0-65535 0.0.0.0/0 0-65535
 '''
 
 
@@ -141,6 +167,33 @@ class Router(Host):
         pre, mode = KINDS[kind]
         self.run('nft', '-f', '-',
                  input=RULES % (pre % ('192.168.%d.2' % number) if pre else '', mode))
+
+    def open_ports(self, directory, pmp='yes', upnp='yes', rule='allow'):
+        """Run miniupnpd, as many real routers do. Returns its process."""
+        path = os.path.join(directory, self.name + '-miniupnpd')
+        with open(path + '.conf', 'w') as f:
+            f.write(MAPPER_CONFIG % (pmp, upnp, rule))
+        self.run('nft', '-f', '-', input=MAPPER_RULES)
+        with open(path + '.log', 'w') as log:
+            process = subprocess.Popen(
+                self.prefix + [MINIUPNPD, '-d', '-f', path + '.conf', '-P', path + '.pid'],
+                stdout=log, stderr=log)
+        port = ':5351 ' if pmp == 'yes' else ':1900 '
+        wait_for(lambda: port in self.run('ss', '-uan'), 'miniupnpd')
+        return process
+
+    def passed_on(self):
+        """{outside port: 'address:port' inside} of what miniupnpd has opened."""
+        rules = self.run('nft', '-n', 'list', 'chain', 'inet', 'miniupnpd',
+                         'prerouting_miniupnpd')
+        return {int(port): to for port, to in
+                re.findall(r'dport (\d+) .*dnat ip to (\S+)', rules)}
+
+    def redial(self, number):
+        """Another public address, as many providers give each night."""
+        self.ip('addr', 'del', self.address + '/24', 'dev', 'wan0')
+        self.address = '11.78.0.%d' % number
+        self.ip('addr', 'add', self.address + '/24', 'dev', 'wan0')
 
     def connect(self, host):
         """A cable of the house, as fast as it gets."""

@@ -461,6 +461,7 @@ static const struct {
     {"VALUE", "dark"},
     {"THEME", "dark"},
     {"COMMAND", "login"},
+    {"ADDRESS", "home.example"},
     {"HOST:PORT", "t9:7070"},
     {"--delete", "--delete"},
     {"--hidden", "--hidden"},

@@ -222,11 +222,30 @@ static void place_parse_refuses(void **state)
     }
 }
 
+static void place_addresses_port_of_the_router(void **state)
+{
+    char out[PLACE_ADDRESSES_MAX][PLACE_TEXT_MAX];
+    struct place p, before;
+
+    (void)state;
+    place_init(&before, "198.51.100.1", 7000);
+    p = before;
+    p.outside = 7001;
+    assert_false(place_is_equal(&p, &before));
+    assert_int_equal(place_addresses(&p, PLACE_FAR, out), 1);
+    assert_string_equal(out[0], "198.51.100.1:7001");
+    place_init(&p, "192.168.1.5", 7000);
+    p.outside = 7001;
+    assert_int_equal(place_addresses(&p, PLACE_NEAR, out), 1);
+    assert_string_equal(out[0], "192.168.1.5:7000");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(place_addresses_by_reader),
         cmocka_unit_test(place_at_tracker_no_low_port),
+        cmocka_unit_test(place_addresses_port_of_the_router),
         cmocka_unit_test(place_addresses_most),
         cmocka_unit_test(place_parse_refuses),
     };

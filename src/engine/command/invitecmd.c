@@ -45,6 +45,10 @@ static void name_tracker(struct errand *e)
     uint8_t pin[CONTACT_PIN_SIZE] = {0};
 
     (void)hex_decode(session_pin(s), pin, sizeof pin);
+    if (e->line.tracker_count > 0 &&
+        memcmp(e->line.pin, pin, sizeof e->line.pin) == 0) {
+        return; /* it is at this computer */
+    }
     memcpy(e->line.pin, pin, sizeof e->line.pin);
     (void)contact_parse(session_tracker(s), &e->line.trackers[0], NULL);
     e->line.tracker_count = 1;
@@ -108,9 +112,16 @@ static void make(struct errand *e)
                tell_line);
 }
 
-void invitecmd_make(struct core *c, const struct command *command)
+void invitecmd_make(struct core *c, const struct command *command,
+                    const struct invitation *own)
 {
-    errand_open(errand_about_group(c, command), make);
+    struct errand *e = errand_about_group(c, command);
+
+    if (e != NULL && own != NULL) {
+        e->line = *own;
+        e->line.is_tracker = false;
+    }
+    errand_open(e, make);
 }
 
 /* ---- Those that are open ----------------------------------------------- */

@@ -6,9 +6,14 @@
 #define P2P_ENGINE_INVITECMD_H
 
 struct core;
+struct invitation;
 struct command;
 
-void invitecmd_make(struct core *c, const struct command *command);
+/* `own` is the line of a tracker at this computer, or NULL: friends reach that
+ * one at other addresses than we do. */
+void invitecmd_make(struct core *c, const struct command *command,
+                    const struct invitation *own);
+
 void invitecmd_list(struct core *c, const struct command *command);
 void invitecmd_end(struct core *c, const struct command *command);
 

@@ -358,6 +358,12 @@ static int remember_added(struct core *c, const struct contact *contact,
     struct contact list[CONTACT_LIST_MAX];
     size_t count = (size_t)profile_added_trackers(c->profile, list);
 
+    for (size_t i = 0; i < count; i++) {
+        if (contact_same_place(&list[i], contact)) {
+            list[i] = *contact;
+            return profile_save_added_trackers(c->profile, list, count, e);
+        }
+    }
     if (count == CONTACT_LIST_MAX) {
         return err_set(e, P2P_ETOOBIG,
                        _("more than %d trackers; forget one first"),
@@ -367,12 +373,51 @@ static int remember_added(struct core *c, const struct contact *contact,
     return profile_save_added_trackers(c->profile, list, count, e);
 }
 
+int trackercmd_keep_primary(struct core *c, struct err *e)
+{
+    const struct session *s = c->session;
+    struct contact at = *uplink_contact(session_uplink(s, session_primary(s)));
+
+    at.has_pin = hex_decode(session_pin(s), at.pin, sizeof at.pin) == 0;
+    return remember_added(c, &at, e);
+}
+
+static void on_line_reached(void *arg, int code, const char *text)
+{
+    struct core_request *r = arg;
+    struct err e = {0};
+
+    if (code == 0) {
+        code = trackercmd_keep_primary(r->core, &e);
+        text = code < 0 ? e.text : NULL;
+    }
+    core_reply(r->core, r->request, code, text);
+    core_request_free(r);
+}
+
+static void add_line(struct core *c, const struct command *command)
+{
+    struct invitation line;
+
+    if (invitation_find(command->text, &line, NULL) < 0) {
+        core_reply(c, command->request, P2P_EINVAL,
+                   _("This line is not complete. Copy it again."));
+    } else {
+        trackercmd_reach(c, &line, on_line_reached,
+                         core_request_new(c, command));
+    }
+}
+
 void trackercmd_add(struct core *c, const struct command *command)
 {
     struct contact contact;
     struct err e = {0};
     int rv = 0;
 
+    if (command->text != NULL && contact_is_line(command->text)) {
+        add_line(c, command);
+        return;
+    }
     if (!read_contact(c, command, &contact)) {
         return;
     }

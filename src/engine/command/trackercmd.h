@@ -10,6 +10,7 @@
 struct core;
 struct command;
 struct contact;
+struct err;
 struct invitation;
 struct trackers;
 
@@ -36,6 +37,9 @@ void trackercmd_stop(struct trackers *t);
 typedef void (*trackercmd_reach_cb)(void *arg, int code, const char *text);
 void trackercmd_reach(struct core *c, const struct invitation *line,
                       trackercmd_reach_cb cb, void *arg);
+
+/* After that, have it in the list at every start. */
+int trackercmd_keep_primary(struct core *c, struct err *e);
 
 void trackercmd_list(struct core *c, const struct command *command);
 void trackercmd_add(struct core *c, const struct command *command);

@@ -14,6 +14,7 @@
 #include "engine/tracker/session.h"
 #include "net/interfaces.h"
 #include "net/loop.h"
+#include "net/portmap.h"
 #include "util/err.h"
 #include "util/hex.h"
 #include "util/log.h"
@@ -44,6 +45,8 @@ struct announce {
     char id[ENDPOINT_ID]; /* of this run */
     char local[ANNOUNCE_LOCAL][ADDRESS_TEXT_MAX];
     size_t local_count;
+    struct portmap *portmap; /* NULL until there is something to announce */
+    uint16_t outside;        /* the port that the router passes on, or 0 */
     struct timer *soon;
     struct timer *hungry;
     struct timer *again;
@@ -205,6 +208,17 @@ struct announce_batch {
     size_t size; /* bytes in the line, about */
 };
 
+static void on_router(void *arg)
+{
+    struct announce *a = arg;
+    uint16_t outside = portmap_state(a->portmap)->port;
+
+    if (outside != a->outside) {
+        a->outside = outside;
+        announce_moved(a);
+    }
+}
+
 /* Where this computer can be called: addresses come and go while it runs. */
 static json_t *pack_place(struct announce *a)
 {
@@ -216,8 +230,9 @@ static json_t *pack_place(struct announce *a)
     for (size_t i = 0; i < a->local_count; i++) {
         json_array_append_new(local, json_string(a->local[i]));
     }
-    return json_pack("{s:s,s:i,s:o}", "id", a->id, "port", (int)server_port(s),
-                     "local", local);
+    return json_pack("{s:s,s:i,s:o,s:o*}", "id", a->id, "port",
+                     (int)server_port(s), "local", local, "outside",
+                     a->outside != 0 ? json_integer(a->outside) : NULL);
 }
 
 static void send_batch(struct announce_batch *b)
@@ -395,6 +410,7 @@ void announce_free(struct announce *a)
     if (a->core->session != NULL) {
         session_forget(a->core->session, a);
     }
+    portmap_free(a->portmap);
     timer_free(a->soon);
     timer_free(a->hungry);
     timer_free(a->again);
@@ -405,8 +421,13 @@ void announce_free(struct announce *a)
 void announce_item(struct announce *a, const uint8_t hash[32],
                    const char *event)
 {
+    const struct core *c = a->core;
     struct told *t = get_told(a, hash);
 
+    if (a->portmap == NULL && c->asks_router) {
+        a->portmap = portmap_new(c->loop, server_host(c->server),
+                                 server_port(c->server), on_router, a);
+    }
     t->is_dirty = true;
     if (event != NULL) {
         t->event = event;

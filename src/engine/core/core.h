@@ -32,6 +32,7 @@ struct contact;
 struct filelist;
 struct group;
 struct trackers;
+struct hostcmd;
 struct undo;
 struct upkeep;
 struct map;
@@ -63,6 +64,7 @@ struct core {
     struct reversal *reversal;
     struct gossip *gossip;
     struct mirrors *mirrors;
+    struct hostcmd *host;
     struct undo *undo;
     struct upkeep *upkeep;
     struct login *logins;      /* the one under way, then those that wait */
@@ -87,6 +89,7 @@ struct core {
     struct {                 /* fingerprints of what was posted last */
         uint64_t transfers, rates, pieces, peers, takers;
     } seen;
+    bool asks_router; /* to pass on our ports */
     bool is_stopping;
     unsigned asks; /* commands that wait for numbers of the server */
     /* Something that was under way has ended: perhaps the engine can stop. */

@@ -854,6 +854,12 @@ struct uplink *uplink_new(const struct uplink_setup *setup)
         profile_find_pin(u->profile, &u->tracker, u->tracker.pin)) {
         hex_encode(u->tracker.pin, CONTACT_PIN_SIZE, u->known);
     }
+    if (u->tracker.has_half_pin) {
+        hex_encode(setup->tracker->pin, CONTACT_PIN_SIZE / 2, u->half);
+        if (!fits_line(u, u->known)) {
+            u->known[0] = '\0';
+        }
+    }
     buf_init(&u->in, JSONRPC_ANSWER_MAX + CONN_RECORD);
     TAILQ_INIT(&u->calls);
     u->retry = timer_new(u->loop, on_retry, u);

@@ -185,6 +185,23 @@ static const struct action rows[] = {
      "log cluster", NULL, "",
      N_("show what happened to trackers"),
      ACTION_ANYWHERE, ACTION_LOCAL, .act = show_events},
+    {"host.start", ACTION_MENU_CLUSTER, N_("Start my tracker"), NULL, NULL,
+     "host start", NULL, "[ADDRESS]",
+     N_("meet at this computer: run a tracker, and ask the router to let friends in"),
+     ACTION_ANYWHERE, COMMAND_HOST_START, .separator = true, .offline = true,
+     .shows_rows = true},
+    {"host.show", ACTION_MENU_CLUSTER, N_("My tracker"), NULL, NULL,
+     "host", NULL, "",
+     N_("show whether your tracker runs, and where friends find it"),
+     ACTION_ANYWHERE, COMMAND_HOST, .offline = true, .shows_rows = true},
+    {"host.backup", ACTION_MENU_CLUSTER, N_("Back it up..."), NULL, NULL,
+     "host backup", NULL, "DIRECTORY",
+     N_("copy your tracker's data and key into a new directory"),
+     ACTION_ANYWHERE, COMMAND_HOST_BACKUP, .offline = true},
+    {"host.stop", ACTION_MENU_CLUSTER, N_("Stop my tracker"), NULL, NULL,
+     "host stop", NULL, "",
+     N_("stop your tracker until you start it again; its data stays"),
+     ACTION_ANYWHERE, COMMAND_HOST_STOP, .takes_away = true, .offline = true},
 };
 /* clang-format on */
 

@@ -210,6 +210,9 @@ static int add_tracker(struct reading *r, const char *text, struct err *e)
         return err_set(e, P2P_EUSAGE, _("more than %d trackers"),
                        CONTACT_LIST_MAX);
     }
+    if (contact_is_line(text)) { /* main() reads it from the setting */
+        return put(r, SETTING_TRACKER, text, e);
+    }
     rv = contact_parse_tracker(text, &c, e);
     if (rv == 0) {
         o->trackers[o->tracker_count++] = c;

@@ -150,7 +150,9 @@ static int check_list(const char *text, struct err *e)
     int rv = 0;
 
     while (word != NULL && rv == 0) {
-        rv = contact_parse_tracker(word, &c, e) < 0 ? P2P_EUSAGE : 0;
+        rv = !contact_is_line(word) && contact_parse_tracker(word, &c, e) < 0
+                 ? P2P_EUSAGE
+                 : 0;
         free(word);
         word = rv < 0 ? NULL : next_word(&text);
     }

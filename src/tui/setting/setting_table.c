@@ -182,6 +182,10 @@ static const struct setting table[SETTING_COUNT] = {
         "net.listen", "listen", "", N_("Listen on"), N_("[address:]port"),
         N_("Where other members connect to. Empty is a free port, which suits no firewall rule."),
         NULL, SECTION_NETWORK, SETTING_TEXT, 0, 0, false},
+    [SETTING_ROUTER] = {
+        "net.router", NULL, "on", N_("Ask the router"), N_("to let friends in"),
+        N_("Asks your router to open that port, and the one of a tracker at this computer."),
+        NULL, SECTION_NETWORK, SETTING_BOOL, 0, 0, false},
 
     /* ---- Trackers ---- */
     [SETTING_TRACKER] = {

@@ -1,0 +1,309 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/host/hostcmd.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/queue.h>
+
+#include "engine/command/invitecmd.h"
+#include "engine/command/trackercmd.h"
+#include "engine/core/core.h"
+#include "engine/host/hostfiles.h"
+#include "engine/host/hosting.h"
+#include "engine/host/hostnews.h"
+#include "engine/tracker/session.h"
+#include "net/loop.h"
+#include "net/readable.h"
+#include "util/child.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+
+enum { HOSTCMD_NEWS_MS = 25000 /* more than a router is given */ };
+
+/* A command under way. It waits for p2p-tracker to end, or for the news. */
+struct hostjob {
+    LIST_ENTRY(hostjob) link;
+    struct core *core;
+    struct command *command;
+    struct child child;
+    struct readable *output; /* while the child runs */
+    struct timer *wait;      /* runs while the news are waited for */
+    void (*next)(struct hostjob *j);
+};
+
+struct hostcmd {
+    struct core *core;
+    struct hosting *hosting;
+    LIST_HEAD(, hostjob) jobs;
+};
+
+/* ---- Jobs ---------------------------------------------------------------- */
+
+static void on_waited(void *arg)
+{
+    struct hostjob *j = arg;
+
+    j->next(j);
+}
+
+static struct hostjob *job_new(struct core *c, const struct command *command)
+{
+    struct hostjob *j = mem_calloc(1, sizeof *j);
+
+    j->core = c;
+    j->command = command_copy(command);
+    j->wait = timer_new(c->loop, on_waited, j);
+    LIST_INSERT_HEAD(&c->host->jobs, j, link);
+    return j;
+}
+
+static void job_free(struct hostjob *j)
+{
+    LIST_REMOVE(j, link);
+    readable_free(j->output);
+    if (j->child.pid != 0) {
+        hostfiles_finish(&j->child, NULL);
+    }
+    timer_free(j->wait);
+    command_free(j->command);
+    free(j);
+}
+
+static void job_end(struct hostjob *j, int code, const char *text)
+{
+    core_reply(j->core, j->command->request, code, text);
+    job_free(j);
+}
+
+static void on_output(void *arg)
+{
+    struct hostjob *j = arg;
+    struct err e = {0};
+
+    if (child_read(&j->child) == 0) {
+        return;
+    }
+    readable_free(j->output);
+    j->output = NULL;
+    if (hostfiles_finish(&j->child, &e) < 0) {
+        job_end(j, e.code, e.text);
+    } else {
+        j->next(j);
+    }
+}
+
+/* `e` says whether the child could be started. */
+static void after_child(struct hostjob *j, const struct err *e,
+                        void (*next)(struct hostjob *j))
+{
+    j->next = next;
+    if (e->code < 0) {
+        job_end(j, e->code, e->text);
+    } else if (readable_new(j->core->loop, j->child.fd, on_output, j,
+                            &j->output) < 0) {
+        job_end(j, P2P_EINTERNAL, NULL);
+    }
+}
+
+static void after_news(struct hostjob *j, void (*next)(struct hostjob *j))
+{
+    j->next = next;
+    if (hosting_is_asking(j->core->host->hosting)) {
+        timer_start(j->wait, HOSTCMD_NEWS_MS);
+    } else {
+        next(j);
+    }
+}
+
+static void on_news(void *arg)
+{
+    struct hostcmd *h = arg;
+    struct hostjob *j;
+
+    if (hosting_is_asking(h->hosting)) {
+        return;
+    }
+    LIST_FOREACH(j, &h->jobs, link)
+    {
+        if (timer_is_running(j->wait)) {
+            timer_start(j->wait, 0);
+        }
+    }
+}
+
+/* ---- Commands ------------------------------------------------------------ */
+
+static void describe(struct hostjob *j)
+{
+    const struct hosting *hosting = j->core->host->hosting;
+    struct rows rows;
+    char *dir;
+
+    if (hosting_is_asking(hosting)) {
+        job_end(j, P2P_ETIMEDOUT, _("your tracker does not answer"));
+        return;
+    }
+    dir = hostfiles_dir(j->core);
+    hostnews_describe(hosting_news(hosting), dir, &rows);
+    core_reply_rows(j->core, j->command->request, &rows);
+    free(dir);
+    job_free(j);
+}
+
+void hostcmd_show(struct core *c, const struct command *command)
+{
+    hosting_look(c->host->hosting);
+    after_news(job_new(c, command), describe);
+}
+
+static void on_reached(void *arg, int code, const char *text)
+{
+    struct hostjob *j = arg;
+    struct err e = {0};
+
+    if (code < 0) {
+        job_end(j, code, text);
+    } else if (trackercmd_keep_primary(j->core, &e) < 0) {
+        job_end(j, e.code, e.text);
+    } else {
+        after_news(j, describe);
+    }
+}
+
+static void reach(struct hostjob *j)
+{
+    const struct hostnews *n = hosting_news(j->core->host->hosting);
+    struct invitation line;
+
+    if (n == NULL) {
+        job_end(j, P2P_ENOTRACKER, _("your tracker does not answer"));
+        return;
+    }
+    line = n->line;
+    line.trackers[0] = n->local;
+    line.tracker_count = 1;
+    trackercmd_reach(j->core, &line, on_reached, j);
+}
+
+static void started(struct hostjob *j)
+{
+    struct err e = {0};
+
+    if (hostfiles_want(j->core, true, &e) < 0) {
+        job_end(j, e.code, e.text);
+        return;
+    }
+    hosting_look(j->core->host->hosting);
+    after_news(j, reach);
+}
+
+void hostcmd_start(struct core *c, const struct command *command)
+{
+    struct hostjob *j = job_new(c, command);
+    struct err e = {0};
+
+    hostfiles_start(c, command->text, &j->child, &e);
+    after_child(j, &e, started);
+}
+
+static void stopped(struct hostjob *j)
+{
+    job_end(j, 0,
+            _("Your tracker is off. Its groups cannot be joined or changed "
+              "until 'host start'."));
+}
+
+void hostcmd_stop(struct core *c, const struct command *command)
+{
+    struct hostjob *j = job_new(c, command);
+    struct err e = {0};
+
+    if (hostfiles_want(c, false, &e) == 0) {
+        hostfiles_run(c, "stop", NULL, &j->child, &e);
+    }
+    after_child(j, &e, stopped);
+}
+
+static void saved(struct hostjob *j)
+{
+    char *text = mem_printf(_("The copy is in %s. Keep it to yourself: it "
+                              "holds the tracker's key."),
+                            j->command->path);
+
+    job_end(j, 0, text);
+    free(text);
+}
+
+void hostcmd_backup(struct core *c, const struct command *command)
+{
+    struct hostjob *j = job_new(c, command);
+    struct err e = {0};
+
+    hostfiles_run(c, "backup", command->path, &j->child, &e);
+    after_child(j, &e, saved);
+}
+
+static void invite(struct hostjob *j)
+{
+    const struct hostnews *n = hosting_news(j->core->host->hosting);
+
+    invitecmd_make(j->core, j->command, n != NULL ? &n->line : NULL);
+    job_free(j);
+}
+
+void hostcmd_invite(struct core *c, const struct command *command)
+{
+    after_news(job_new(c, command), invite);
+}
+
+/* ---- Life ---------------------------------------------------------------- */
+
+struct hostcmd *hostcmd_new(struct core *c)
+{
+    struct hostcmd *h = mem_calloc(1, sizeof *h);
+
+    h->core = c;
+    h->hosting = hosting_new(c, on_news, h);
+    return h;
+}
+
+void hostcmd_resume(struct hostcmd *h)
+{
+    struct child child;
+    struct err e = {0};
+
+    if (hostfiles_is_wanted(h->core) &&
+        (hostfiles_start(h->core, NULL, &child, &e) < 0 ||
+         hostfiles_finish(&child, &e) < 0)) {
+        core_notice(h->core, NOTICE_WARNING, NULL, NULL,
+                    _("Your tracker does not start: %s"), e.text);
+    }
+    hosting_look(h->hosting);
+}
+
+void hostcmd_session_ready(struct hostcmd *h)
+{
+    if (hosting_news(h->hosting) == NULL && !hosting_is_asking(h->hosting)) {
+        hosting_look(h->hosting);
+    }
+}
+
+void hostcmd_cancel_all(struct hostcmd *h)
+{
+    struct hostjob *j, *next;
+
+    for (j = LIST_FIRST(&h->jobs); j != NULL; j = next) {
+        next = LIST_NEXT(j, link);
+        job_end(j, P2P_ECANCELED, NULL);
+    }
+}
+
+void hostcmd_free(struct hostcmd *h)
+{
+    hostcmd_cancel_all(h);
+    hosting_free(h->hosting);
+    free(h);
+}

@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: MIT */
+/* hostcmd: "meet at this computer": the commands about the profile's own
+ * tracker.
+ */
+#ifndef P2P_ENGINE_HOSTCMD_H
+#define P2P_ENGINE_HOSTCMD_H
+
+struct command;
+struct core;
+struct hostcmd;
+
+struct hostcmd *hostcmd_new(struct core *c);
+void hostcmd_free(struct hostcmd *h); /* after trackercmd_free() */
+
+/* Start the tracker unless the user stopped it. It blocks, before the loop
+ * runs, so that the first command finds it. */
+void hostcmd_resume(struct hostcmd *h);
+
+/* A tracker is connected anew: it may be ours, started by somebody else. */
+void hostcmd_session_ready(struct hostcmd *h);
+
+/* Answer who still waits; after trackercmd_stop(). */
+void hostcmd_cancel_all(struct hostcmd *h);
+
+void hostcmd_show(struct core *c, const struct command *command);
+void hostcmd_start(struct core *c, const struct command *command);
+void hostcmd_stop(struct core *c, const struct command *command);
+void hostcmd_backup(struct core *c, const struct command *command);
+
+/* An invitation waits until it is known where friends find that tracker. */
+void hostcmd_invite(struct core *c, const struct command *command);
+
+#endif /* P2P_ENGINE_HOSTCMD_H */

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: MIT */
+/* hostfiles: what a profile keeps of its tracker, and p2p-tracker run on that.
+ *
+ *   tracker/                  its data
+ *   tracker/p2p-tracker.conf  made at the first start; the user may change it
+ *   hosting                   is there from 'host start' until 'host stop'
+ */
+#ifndef P2P_ENGINE_HOSTFILES_H
+#define P2P_ENGINE_HOSTFILES_H
+
+#include <stdbool.h>
+
+struct child;
+struct core;
+struct err;
+
+char *hostfiles_dir(const struct core *c); /* free() it */
+
+bool hostfiles_is_wanted(const struct core *c);
+int hostfiles_want(const struct core *c, bool is_wanted, struct err *e);
+
+/* Begin "p2p-tracker VERB [ARGUMENT]". */
+int hostfiles_run(const struct core *c, const char *verb, const char *argument,
+                  struct child *out, struct err *e);
+
+/* Begin its start, a new one if its configuration had to change. `address` is
+ * its public name, "auto" for none, or NULL for what it was. */
+int hostfiles_start(const struct core *c, const char *address,
+                    struct child *out, struct err *e);
+
+/* Wait for what was begun; `e` gets its complaint. */
+int hostfiles_finish(struct child *child, struct err *e);
+
+#endif /* P2P_ENGINE_HOSTFILES_H */

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: MIT */
+/* hosting: keeps an eye on the tracker of this profile, which is a process of
+ * its own and outlives this one.
+ */
+#ifndef P2P_ENGINE_HOSTING_H
+#define P2P_ENGINE_HOSTING_H
+
+#include <stdbool.h>
+
+struct core;
+struct hosting;
+struct hostnews;
+
+/* `cb` runs when the tracker says something, or ends. */
+struct hosting *hosting_new(struct core *c, void (*cb)(void *arg), void *arg);
+void hosting_free(struct hosting *h);
+
+/* Find out whether it runs; it may have been started by others. */
+void hosting_look(struct hosting *h);
+
+/* It runs, and will soon say where friends find it. */
+bool hosting_is_asking(const struct hosting *h);
+
+/* NULL unless it runs and has said that. */
+const struct hostnews *hosting_news(const struct hosting *h);
+
+#endif /* P2P_ENGINE_HOSTING_H */

@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: MIT */
+/* hostnews: what the tracker at this computer says of itself, and what people
+ * are told of that.
+ */
+#ifndef P2P_ENGINE_HOSTNEWS_H
+#define P2P_ENGINE_HOSTNEWS_H
+
+#include <stdbool.h>
+
+#include "net/portmap.h"
+#include "trust/invitation.h"
+
+struct rows;
+
+enum hostnews_reach { HOSTNEWS_COMPUTER, HOSTNEWS_HOME, HOSTNEWS_EVERYWHERE };
+
+struct hostnews {
+    struct invitation line; /* for friends */
+    struct contact local;   /* for us, with the whole pin */
+    enum portmap_result router;
+    enum hostnews_reach reach;
+    char inside[sizeof "255.255.255.255"]; /* or "" */
+};
+
+/* From a bulletin of the tracker. */
+bool hostnews_read(const char *text, struct hostnews *out);
+
+/* Make ROWS_FIELDS. `n` is NULL when no tracker runs. */
+void hostnews_describe(const struct hostnews *n, const char *dir,
+                       struct rows *rows);
+
+#endif /* P2P_ENGINE_HOSTNEWS_H */

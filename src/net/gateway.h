@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: MIT */
+/* gateway: the router through which this computer reaches the IPv4 internet. */
+#ifndef P2P_NET_GATEWAY_H
+#define P2P_NET_GATEWAY_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct gateway {
+    uint8_t address[4];
+    uint8_t inside[4]; /* this computer, as the router sees it */
+};
+
+/* False when there is none. Nothing is sent. */
+bool gateway_find(struct gateway *out);
+
+/* Let a UDP socket send to this port of the router, and hear nobody else. */
+bool gateway_connect(const struct gateway *g, int fd, uint16_t port);
+
+#endif /* P2P_NET_GATEWAY_H */

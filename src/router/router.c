@@ -1,0 +1,227 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "router/router.h"
+
+#include <arpa/inet.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "net/portmap.h"
+#include "router/natpmp.h"
+#include "router/upnp.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/ipscope.h"
+
+enum {
+    ROUTER_MEMORY = 64 << 20,
+    ROUTER_TRY_S = 15,   /* then SIGALRM ends the process */
+    ROUTER_REST_S = 2,   /* between tries, whatever the router says */
+    ROUTER_RETRY_S = 15, /* after a failure; doubled each time */
+    ROUTER_LOOK_S = 300, /* few routers tell of a restart or a new address */
+};
+
+struct router {
+    const char *host; /* where the listener is */
+    struct lease lease;
+    const struct lease_way *held; /* by which a port was got, or NULL */
+    int news;                     /* socket, or -1 */
+};
+
+/* From the moment that a port may be open, only the end of the input ends us.
+ */
+static void hold_on(bool on)
+{
+    sigset_t set;
+
+    sigemptyset(&set);
+    sigaddset(&set, SIGTERM);
+    sigprocmask(on ? SIG_BLOCK : SIG_UNBLOCK, &set, NULL);
+}
+
+static enum portmap_result judge(int rv, const struct pmp_answer *got)
+{
+    enum ipscope scope = ipscope_v4(got->outside);
+
+    if (scope == IPSCOPE_HOME) {
+        return PORTMAP_HIDDEN;
+    }
+    if (rv == P2P_ETIMEDOUT) {
+        return PORTMAP_SILENT;
+    }
+    if (rv == P2P_EACCES) {
+        return PORTMAP_REFUSED;
+    }
+    return rv == 0 && scope == IPSCOPE_FAR && got->port != 0 && got->seconds > 0
+               ? PORTMAP_OPEN
+               : PORTMAP_NONSENSE;
+}
+
+/* `best` keeps what says most. */
+static void try_way(struct router *r, const struct lease_way *way,
+                    struct portmap_state *best)
+{
+    struct lease *l = &r->lease;
+    enum portmap_result result;
+    int rv;
+
+    memset(&l->got, 0, sizeof l->got);
+    rv = way->find(l);
+    if (rv == 0) {
+        hold_on(true);
+        rv = way->take(l);
+    }
+    if (rv == 0 && l->got.port != 0) {
+        r->held = way;
+        l->wish = l->got.port;
+    }
+    hold_on(r->held != NULL);
+    result = judge(rv, &l->got);
+    best->result = (uint16_t)MAX(best->result, result);
+    best->port = result == PORTMAP_OPEN ? l->got.port : 0;
+    if (result >= PORTMAP_REFUSED &&
+        ipscope_v4(l->got.outside) == IPSCOPE_FAR) {
+        memcpy(best->outside, l->got.outside, sizeof best->outside);
+    }
+}
+
+static int open_news(const struct gateway *g)
+{
+    struct sockaddr_in at = {.sin_family = AF_INET,
+                             .sin_port = htons(PMP_NEWS_PORT),
+                             .sin_addr.s_addr = htonl(INADDR_ALLHOSTS_GROUP)};
+    int fd = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+    int on = 1;
+
+    if (fd < 0 ||
+        setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) != 0 ||
+        bind(fd, (struct sockaddr *)&at, sizeof at) != 0 ||
+        !gateway_connect(g, fd, PMP_PORT)) {
+        fd_close(fd);
+        return -1;
+    }
+    return fd;
+}
+
+static bool listens_at(const char *host, const uint8_t ip[4])
+{
+    char text[INET_ADDRSTRLEN];
+
+    inet_ntop(AF_INET, ip, text, sizeof text);
+    return strcmp(host, text) == 0 || strcmp(host, "0.0.0.0") == 0 ||
+           strcmp(host, "::") == 0 || host[0] == '\0';
+}
+
+/* PORTMAP_ASKING when there is a router to ask. */
+static enum portmap_result look_around(struct router *r)
+{
+    struct gateway g;
+
+    fd_close(r->news);
+    r->news = -1;
+    if (!gateway_find(&g)) {
+        return PORTMAP_SILENT;
+    }
+    if (memcmp(&g, &r->lease.gateway, sizeof g) != 0) {
+        r->lease.gateway = g;
+        r->lease.wish = r->lease.port;
+        r->held = NULL; /* out of reach: it runs out by itself */
+    }
+    if (!listens_at(r->host, g.inside)) {
+        return PORTMAP_OFF;
+    }
+    if (ipscope_v4(g.inside) == IPSCOPE_FAR) {
+        return PORTMAP_NEEDLESS;
+    }
+    r->news = open_news(&g);
+    return PORTMAP_ASKING;
+}
+
+/* NAT-PMP takes milliseconds where it is, UPnP a second. */
+static struct portmap_state ask(struct router *r)
+{
+    struct portmap_state s = {.result = (uint16_t)look_around(r)};
+    bool upnp_first = r->held == &upnp_way;
+
+    if (s.result == PORTMAP_ASKING) {
+        try_way(r, upnp_first ? &upnp_way : &natpmp_way, &s);
+        if (s.result < PORTMAP_HIDDEN) {
+            try_way(r, upnp_first ? &natpmp_way : &upnp_way, &s);
+        }
+    }
+    return s;
+}
+
+/* Until it is time, or there is a reason, to ask again. False: the input ended.
+ */
+static bool rest(const struct router *r, uint32_t seconds)
+{
+    struct pollfd p[] = {{.fd = STDIN_FILENO, .events = POLLIN},
+                         {.fd = r->news, .events = POLLIN}};
+    char byte;
+
+    if (poll(p, 1, ROUTER_REST_S * 1000) == 0 && seconds > ROUTER_REST_S) {
+        poll(p, 2, (int)(MIN(seconds, ROUTER_LOOK_S) - ROUTER_REST_S) * 1000);
+    }
+    return p[0].revents == 0 || read(STDIN_FILENO, &byte, 1) == 1;
+}
+
+static void keep_open(struct router *r)
+{
+    uint32_t retry = ROUTER_RETRY_S, seconds;
+
+    do {
+        struct portmap_state s;
+
+        alarm(ROUTER_TRY_S);
+        s = ask(r);
+        alarm(0);
+        send(STDIN_FILENO, &s, sizeof s, MSG_NOSIGNAL);
+        seconds = s.port != 0 ? r->lease.got.seconds / 2 : retry;
+        retry = s.port != 0 ? ROUTER_RETRY_S : MIN(2 * retry, ROUTER_LOOK_S);
+    } while (rest(r, seconds));
+    if (r->held != NULL) {
+        alarm(ROUTER_TRY_S);
+        r->held->give_back(&r->lease);
+    }
+}
+
+static void confine(void)
+{
+    int null = open("/dev/null", O_WRONLY | O_CLOEXEC);
+
+    if (null >= 0) { /* the library prints its complaints */
+        dup2(null, STDOUT_FILENO);
+        dup2(null, STDERR_FILENO);
+        close(null);
+    }
+    prctl(PR_SET_NAME, PORTMAP_PROGRAM);
+    signal(SIGPIPE, SIG_IGN);
+    setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
+#ifndef P2P_INSTRUMENTED /* sanitizers reserve terabytes */
+    setrlimit(RLIMIT_DATA, &(struct rlimit){ROUTER_MEMORY, ROUTER_MEMORY});
+#endif
+}
+
+void router_take_over(int argc, char **argv)
+{
+    struct router r = {.news = -1};
+
+    if (argc != 3 || strcmp(argv[0], PORTMAP_PROGRAM) != 0) {
+        return;
+    }
+    r.host = argv[1];
+    r.lease.port = (uint16_t)strtoul(argv[2], NULL, 10);
+    confine();
+    keep_open(&r);
+    exit(EXIT_SUCCESS);
+}

@@ -1,0 +1,152 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "router/upnp.h"
+
+#include <arpa/inet.h>
+#include <miniupnpc/miniupnpc.h>
+#include <miniupnpc/upnpcommands.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "util/err.h"
+
+enum {
+    UPNP_SEARCH_MS = 1000, /* for each kind of device */
+    UPNP_HOPS = 1,
+    UPNP_PORTS = 8, /* outside ones that are tried when others have ours */
+    UPNP_TEXT = 64,
+    UPNP_ERROR_TAKEN = 718,
+    UPNP_ERROR_ONLY_PERMANENT = 725,
+};
+
+/* Of the router that was found last. */
+static struct UPNPUrls urls;
+static struct IGDdatas device;
+
+/* Nobody in the network can make us talk to another machine than the router. */
+static bool is_at_router(const struct lease *l, const char *url)
+{
+    const uint8_t *ip = l->gateway.address;
+    char start[UPNP_TEXT];
+    int length = snprintf(start, sizeof start, "http://%d.%d.%d.%d", ip[0],
+                          ip[1], ip[2], ip[3]);
+
+    if (url == NULL || strncmp(url, start, (size_t)length) != 0) {
+        return false;
+    }
+    url += length;
+    if (*url == ':') {
+        url += 1 + strspn(url + 1, "0123456789");
+    }
+    return *url == '/';
+}
+
+static bool read_outside(struct lease *l)
+{
+    char text[UPNP_TEXT] = "";
+
+    return is_at_router(l, urls.controlURL) &&
+           UPNP_GetExternalIPAddress(urls.controlURL, device.first.servicetype,
+                                     text) == 0 &&
+           inet_pton(AF_INET, text, l->got.outside) == 1 &&
+           l->got.outside[0] != 0;
+}
+
+/* Not UPNP_GetValidIGD(), which calls whatever the description names. */
+static bool read_device(struct lease *l, const char *url)
+{
+    char own[UPNP_TEXT];
+
+    FreeUPNPUrls(&urls);
+    if (UPNP_GetIGDFromUrl(url, &urls, &device, own, sizeof own) != 1) {
+        return false;
+    }
+    if (read_outside(l)) {
+        return true;
+    }
+    if (device.second.servicetype[0] == '\0') {
+        return false;
+    }
+    /* It has a service for cable and one for DSL, and uses the other. */
+    device.first = device.second;
+    FreeUPNPUrls(&urls);
+    GetUPNPUrls(&urls, &device, url, 0);
+    return read_outside(l);
+}
+
+static int find(struct lease *l)
+{
+    static const char *const kinds[] = {
+        "urn:schemas-upnp-org:device:InternetGatewayDevice:1",
+        "urn:schemas-upnp-org:device:InternetGatewayDevice:2", NULL};
+    char own[INET_ADDRSTRLEN];
+    struct UPNPDev *all;
+    int rv = P2P_ETIMEDOUT;
+
+    if (read_outside(l)) {
+        return 0;
+    }
+    inet_ntop(AF_INET, l->gateway.inside, own, sizeof own);
+    all = upnpDiscoverDevices(kinds, UPNP_SEARCH_MS, own, "",
+                              UPNP_LOCAL_PORT_ANY, 0, UPNP_HOPS, NULL, 0);
+    for (const struct UPNPDev *d = all; d != NULL && rv < 0; d = d->pNext) {
+        if (is_at_router(l, d->descURL)) {
+            rv = read_device(l, d->descURL) ? 0 : P2P_EPROTO;
+        }
+    }
+    freeUPNPDevlist(all);
+    return rv;
+}
+
+/* The library's own failures are negative, those of the router positive. */
+static int code_of(int status)
+{
+    if (status == 0) {
+        return 0;
+    }
+    return status > 0 ? P2P_EACCES : P2P_EPROTO;
+}
+
+static int add(const struct lease *l, int seconds)
+{
+    char own[INET_ADDRSTRLEN], port[UPNP_TEXT], outside[UPNP_TEXT],
+        lasts[UPNP_TEXT];
+
+    inet_ntop(AF_INET, l->gateway.inside, own, sizeof own);
+    snprintf(port, sizeof port, "%d", l->port);
+    snprintf(outside, sizeof outside, "%d", l->got.port);
+    snprintf(lasts, sizeof lasts, "%d", seconds);
+    return UPNP_AddPortMapping(urls.controlURL, device.first.servicetype,
+                               outside, port, own, PACKAGE, "TCP", NULL, lasts);
+}
+
+static int take(struct lease *l)
+{
+    int step = l->wish > UINT16_MAX - UPNP_PORTS ? -1 : 1;
+    int status = UPNP_ERROR_TAKEN;
+
+    l->got.seconds = LEASE_SECONDS;
+    for (int i = 0; i < UPNP_PORTS && status == UPNP_ERROR_TAKEN; i++) {
+        l->got.port = (uint16_t)(l->wish + i * step);
+        status = add(l, LEASE_SECONDS);
+        if (status == UPNP_ERROR_ONLY_PERMANENT) {
+            status = add(l, 0);
+        }
+    }
+    return code_of(status);
+}
+
+static int give_back(struct lease *l)
+{
+    char outside[UPNP_TEXT];
+
+    if (!is_at_router(l, urls.controlURL)) {
+        return P2P_EPROTO;
+    }
+    snprintf(outside, sizeof outside, "%d", l->wish);
+    return code_of(UPNP_DeletePortMapping(
+        urls.controlURL, device.first.servicetype, outside, "TCP", NULL));
+}
+
+const struct lease_way upnp_way = {find, take, give_back};

@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: MIT */
+/* service: a tracker in the background, for a user who has no server. It goes
+ * on after logout: as a unit of systemd (userunit.h), or else detached, with
+ * its log in the directory of its data. `data_dir` is a real path. All calls
+ * block.
+ */
+#ifndef P2P_TRACKER_SERVICE_H
+#define P2P_TRACKER_SERVICE_H
+
+#include <stdio.h>
+
+struct err;
+
+enum { SERVICE_IS_ME = 1 };
+
+/* 0 when a tracker runs on the data, be it one from before. `argv` would run it
+ * in the foreground. Call it before any thread is made: it may return in a new
+ * process as well, with SERVICE_IS_ME, and that one must be the tracker. */
+int service_start(const char *data_dir, const char *const *argv, struct err *e);
+
+/* There, tell the starter how it went: `e` is NULL when the tracker listens.
+ * Does nothing in other processes. */
+void service_report(const struct err *e);
+
+/* 0 when none runs any more, however it was started. */
+int service_stop(const char *data_dir, struct err *e);
+
+/* Print the line of the tracker that runs, once its router has answered. */
+int service_print_line(const char *data_dir, FILE *out, struct err *e);
+
+#endif /* P2P_TRACKER_SERVICE_H */

@@ -1,0 +1,183 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "tracker/signpost.h"
+
+#include <arpa/inet.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "net/bulletin.h"
+#include "net/gateway.h"
+#include "net/interfaces.h"
+#include "net/loop.h"
+#include "net/netwatch.h"
+#include "net/portmap.h"
+#include "trust/invitation.h"
+#include "util/err.h"
+#include "util/hex.h"
+#include "util/log.h"
+#include "util/mem.h"
+
+enum { SIGNPOST_INTERFACES = 32 };
+
+struct signpost {
+    struct signpost_setup setup;
+    struct bulletin *bulletin; /* NULL when it could not be made */
+    struct portmap *portmap;
+    struct netwatch *netwatch;
+    struct timer *first;
+    char line[INVITATION_MAX]; /* that was logged last */
+};
+
+/* The best address of this computer in each family; host "": there is none. */
+struct signpost_own {
+    struct contact v4, v6;
+};
+
+/* Bridges of containers and the like have private addresses, too: of those only
+ * the one counts that the router sees. */
+static void find_own(const struct contact *listen, struct signpost_own *own)
+{
+    char all[SIGNPOST_INTERFACES][ADDRESS_TEXT_MAX],
+        inside[INET_ADDRSTRLEN] = "";
+    size_t count =
+        interfaces_list(listen->host, listen->port, all, SIGNPOST_INTERFACES);
+    struct gateway g;
+    struct contact c;
+    int best = -1;
+
+    memset(own, 0, sizeof *own);
+    if (gateway_find(&g)) {
+        inet_ntop(AF_INET, g.inside, inside, sizeof inside);
+    }
+    for (size_t i = 0; i < count && contact_parse(all[i], &c, NULL) == 0; i++) {
+        bool is_far = ipscope_text(c.host) == IPSCOPE_FAR;
+        int rank = 2 * (strcmp(c.host, inside) == 0) + is_far;
+
+        if (all[i][0] == '[' && is_far) {
+            own->v6 = c; /* temporary ones come first */
+        } else if (all[i][0] != '[' && rank > best) {
+            own->v4 = c;
+            best = rank;
+        }
+    }
+}
+
+static struct contact local_of(const struct signpost *s)
+{
+    struct contact c = s->setup.listen;
+
+    if (ipscope_text(c.host) == IPSCOPE_NONE) {
+        snprintf(c.host, sizeof c.host, "127.0.0.1");
+    }
+    return c;
+}
+
+/* Also of a router that said no: the port may be opened by hand. */
+static struct contact outside_of(const struct signpost *s)
+{
+    const struct portmap_state *router = portmap_state(s->portmap);
+    struct contact c = s->setup.address;
+
+    if (c.host[0] == '\0' && ipscope_v4(router->outside) == IPSCOPE_FAR) {
+        inet_ntop(AF_INET, router->outside, c.host, sizeof c.host);
+        c.port = router->port != 0 ? router->port : s->setup.listen.port;
+    }
+    return c;
+}
+
+static void add(struct invitation *i, struct contact c)
+{
+    if (c.host[0] != '\0') {
+        i->trackers[i->tracker_count++] = c;
+    }
+}
+
+/* Returns who can come. The address at home is named, too, since few routers
+ * lead from the inside back in. */
+static const char *gather(const struct signpost *s,
+                          const struct signpost_own *own, struct invitation *i)
+{
+    bool is_named = s->setup.address.host[0] != '\0';
+    bool is_public = ipscope_text(own->v4.host) == IPSCOPE_FAR;
+
+    add(i, outside_of(s));
+    if (!is_named || !is_public) {
+        add(i, own->v4);
+    }
+    if (is_named || is_public || portmap_state(s->portmap)->port != 0) {
+        return "everywhere";
+    }
+    add(i, own->v6); /* some routers let it through */
+    if (i->tracker_count > 0) {
+        return "home";
+    }
+    add(i, local_of(s));
+    return "computer";
+}
+
+static void post(void *arg)
+{
+    struct signpost *s = arg;
+    enum portmap_result router = portmap_state(s->portmap)->result;
+    struct invitation i = {.is_tracker = true};
+    struct contact local = local_of(s);
+    struct signpost_own own;
+    char line[INVITATION_MAX], address[CONTACT_HOST_MAX + 10],
+        text[BULLETIN_MAX];
+    const char *reach;
+
+    find_own(&s->setup.listen, &own);
+    reach = gather(s, &own, &i);
+    hex_decode(s->setup.pin, local.pin, sizeof local.pin);
+    memcpy(i.pin, local.pin, sizeof i.pin);
+    invitation_write(&i, line);
+    if (router != PORTMAP_ASKING && strcmp(line, s->line) != 0) {
+        log_info("tracker", "its line is %s", line);
+        memcpy(s->line, line, sizeof line);
+    }
+    contact_format(&local, address, sizeof address);
+    snprintf(text, sizeof text,
+             "line = %s\nlocal = %s,sha256:%s\nrouter = %s\nreach = %s\ninside "
+             "= %s\n",
+             line, address, s->setup.pin, portmap_word(router), reach,
+             own.v4.host);
+    if (s->bulletin != NULL) {
+        bulletin_post(s->bulletin, text);
+    }
+}
+
+struct signpost *signpost_new(struct loop *l,
+                              const struct signpost_setup *setup)
+{
+    struct signpost *s = mem_calloc(1, sizeof *s);
+    int rv = bulletin_new(l, setup->data_dir, &s->bulletin);
+
+    if (rv < 0) {
+        log_warn("tracker", "'line' and 'stop' will not find it: %s",
+                 err_text(rv));
+    }
+    s->setup = *setup;
+    if (setup->asks_router) {
+        s->portmap =
+            portmap_new(l, setup->listen.host, setup->listen.port, post, s);
+    }
+    s->netwatch = netwatch_new(l, post, s);
+    s->first = timer_new(l, post, s);
+    timer_start(s->first, 0);
+    return s;
+}
+
+void signpost_free(struct signpost *s)
+{
+    if (s == NULL) {
+        return;
+    }
+    portmap_free(s->portmap);
+    netwatch_free(s->netwatch);
+    timer_free(s->first);
+    bulletin_free(s->bulletin);
+    free(s);
+}

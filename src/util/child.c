@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "util/child.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <poll.h>
+#include <signal.h>
+#include <spawn.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "util/clock.h"
+#include "util/err.h"
+#include "util/mem.h"
+
+static int spawn(pid_t *pid, const char *program, const char *const *argv,
+                 int fd)
+{
+    union {
+        const char *const *given;
+        char *const *wanted; /* for old programs' sake; nothing is changed */
+    } words = {argv};
+    posix_spawn_file_actions_t files;
+    posix_spawnattr_t how;
+    sigset_t set;
+    int number;
+
+    posix_spawn_file_actions_init(&files);
+    for (int i = STDIN_FILENO; i <= STDERR_FILENO; i++) {
+        posix_spawn_file_actions_adddup2(&files, fd, i);
+    }
+    posix_spawnattr_init(&how);
+    sigemptyset(&set);
+    posix_spawnattr_setsigmask(&how, &set);
+    sigfillset(&set);
+    posix_spawnattr_setsigdefault(&how, &set);
+    posix_spawnattr_setflags(&how, POSIX_SPAWN_SETSID | POSIX_SPAWN_SETSIGMASK |
+                                       POSIX_SPAWN_SETSIGDEF);
+    number = posix_spawnp(pid, program, &files, &how, words.wanted, environ);
+    posix_spawnattr_destroy(&how);
+    posix_spawn_file_actions_destroy(&files);
+    return number == 0 ? 0 : err_from_errno(number);
+}
+
+int child_start(struct child *c, const char *program, const char *const *argv)
+{
+    int pair[2];
+    int rv;
+
+    memset(c, 0, sizeof *c);
+    if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, pair) != 0) {
+        return err_from_errno(errno);
+    }
+    rv = spawn(&c->pid, program, argv, pair[1]);
+    close(pair[1]);
+    if (rv < 0) {
+        close(pair[0]);
+        c->pid = 0;
+        return rv;
+    }
+    c->fd = pair[0];
+    return 0;
+}
+
+int child_read(struct child *c)
+{
+    size_t length = strlen(c->said);
+    ssize_t got = recv(c->fd, c->said + length, sizeof c->said - length - 1,
+                       MSG_DONTWAIT | MSG_TRUNC);
+
+    return got > 0 || (got < 0 && errno == EAGAIN) ? 0 : P2P_ECLOSED;
+}
+
+int child_end(struct child *c, int ms)
+{
+    struct pollfd p = {.fd = c->fd, .events = POLLIN};
+    int64_t end = clock_now_ms() + ms;
+    int status = 0;
+    pid_t ended;
+
+    shutdown(c->fd, SHUT_WR);
+    while (child_read(c) == 0) {
+        int64_t left = end - clock_now_ms();
+
+        if (left <= 0) {
+            kill(c->pid, SIGKILL);
+            break;
+        }
+        poll(&p, 1, (int)left);
+    }
+    do {
+        ended = waitpid(c->pid, &status, 0);
+    } while (ended < 0 && errno == EINTR);
+    close(c->fd);
+    c->pid = 0;
+    return WIFEXITED(status) ? WEXITSTATUS(status) : P2P_ETIMEDOUT;
+}
+
+char *child_beside(const char *name)
+{
+    char self[PATH_MAX];
+    ssize_t length = readlink(CHILD_SELF, self, sizeof self);
+    const char *slash = length > 0 ? memrchr(self, '/', (size_t)length) : NULL;
+    char *path;
+
+    if (slash == NULL) {
+        return mem_strdup(name);
+    }
+    path = mem_printf("%.*s/%s", (int)(slash - self), self, name);
+    if (access(path, X_OK) != 0) {
+        mem_set_string(&path, name);
+    }
+    return path;
+}

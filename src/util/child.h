@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: MIT */
+/* child: another program, started from any thread. It has a session of its own,
+ * so that no key of the terminal ends it, and no signal is blocked or ignored.
+ */
+#ifndef P2P_UTIL_CHILD_H
+#define P2P_UTIL_CHILD_H
+
+#include <stddef.h>
+#include <sys/types.h>
+
+#define CHILD_SELF "/proc/self/exe"
+
+enum { CHILD_SAID_MAX = 400 /* bytes that are kept of its output */ };
+
+struct child {
+    pid_t pid; /* 0: there is none */
+    int fd;    /* its input and both outputs; each write is one message */
+    char said[CHILD_SAID_MAX];
+};
+
+/* A `program` without a slash is looked for in PATH. 0 or a code. */
+int child_start(struct child *c, const char *program, const char *const *argv);
+
+/* Add to `said` what it wrote. P2P_ECLOSED when it has ended, else 0. */
+int child_read(struct child *c);
+
+/* Wait for its end, and kill it after `ms`. Returns its exit status, or
+ * P2P_ETIMEDOUT when it did not end by itself. */
+int child_end(struct child *c, int ms);
+
+/* The path of `name` in the directory of this program, or `name` itself when it
+ * is not there; free() it. */
+char *child_beside(const char *name);
+
+#endif /* P2P_UTIL_CHILD_H */

@@ -1,0 +1,170 @@
+#!/usr/bin/env python3
+"""Asking routers for a port: a real one in each of its protocols, one that says
+no, and those that talk nonsense. Each story has a home of its own."""
+import os
+import subprocess
+import sys
+import threading
+from concurrent.futures import ThreadPoolExecutor
+
+import clientlib
+import netlab
+from clientlib import HomeLab, check, wait_for
+
+ON = ['--set', 'net.router=on']
+WIRING = threading.Lock()
+
+
+class Home:
+    def __init__(self, net, lab, name):
+        self.net, self.lab, self.name = net, lab, name
+        self.clients = []
+        with WIRING:
+            self.router = net.router(name)
+
+    def computer(self, options=ON):
+        name = '%s%d' % (self.name, len(self.clients))
+        with WIRING:
+            host = self.net.host(name, behind=self.router)
+        self.clients.append(self.lab.client(name, options, host))
+        self.clients[-1].host = host
+        return self.clients[-1]
+
+    def odd(self, mode):
+        """Returns a function that gives the words which it has printed."""
+        path = self.lab.path(self.name + '.odd')
+        with open(path, 'w') as out:
+            subprocess.Popen(self.router.prefix + [
+                sys.executable, os.path.join(os.path.dirname(__file__), 'oddrouter.py'),
+                mode, '192.168.%d.1' % self.router.number, self.router.address],
+                stdout=out)
+
+        def said():
+            with open(path) as f:
+                return f.read().split()
+        wait_for(said, 'the router')
+        return said
+
+    def leave(self):
+        for client in self.clients:
+            client.do('host stop')
+            client.stop()
+        for pid in self.router.pids():
+            os.kill(pid, 9)
+
+
+def process_named(host, name):
+    for pid in host.pids():
+        with open('/proc/%d/comm' % pid) as f:
+            if f.read().strip() == name:
+                return pid
+    return None
+
+
+def real(home):
+    router, way = home.router, home.name
+    router.open_ports(home.lab.dir, **{'pmp' if way == 'upnp' else 'upnp': 'no'})
+    if way == 'pcp':  # miniupnpd speaks both, so NAT-PMP is led past it
+        home.odd('pcp')
+        router.run('nft', 'add rule ip nat pre udp dport 5351 udp length < 30 '
+                   'redirect to 5352')
+    one, two = home.computer(), home.computer()
+    first = one.do('host start')
+    check((first['router'], first['reach']) == ('open', 'everywhere')
+          and first['addresses'] == '%s:16666 %s:16666' % (router.address, one.host.address),
+          way + ': the port is opened')
+    port = int(two.do('host start')['addresses'].split()[0].split(':')[1])
+    check(router.passed_on() == {16666: one.host.address + ':16666',
+                                 port: two.host.address + ':16666'},
+          way + ': a second computer gets another one')
+    two.do('host stop')
+    check(list(router.passed_on()) == [16666], way + ': it is closed at the end')
+    os.kill(process_named(one.host, 'p2p-tracker'), 9)
+    wait_for(lambda: not router.passed_on(), 'the port to be closed after kill -9')
+
+
+def changes(home):
+    daemon = home.router.open_ports(home.lab.dir)
+    one = home.computer()
+    one.do('host start')
+    daemon.kill()
+    daemon.wait()
+    home.router.open_ports(home.lab.dir)
+    wait_for(home.router.passed_on, 'the port after a restart of the router')
+    one.host.move(77)
+    wait_for(lambda: one.host.address + ':16666' in home.router.passed_on().values(),
+             'a port for the new address of the computer')
+
+
+def refuses(home):
+    home.router.open_ports(home.lab.dir, pmp='no', rule='deny')
+    one = home.computer()
+    said = one.do('host start')
+    check((said['router'], said['reach']) == ('refused', 'home')
+          and 'port 16666. Open it by hand (TCP, to %s)' % one.host.address in said['advice'],
+          'a router says no: the answer says what to do')
+    check(home.router.address in said['line'], 'and the line is good once that is done')
+    home.computer(['-t', said['line']]).do('create_user sister')
+
+
+def off(home):
+    home.router.open_ports(home.lab.dir)
+    for options in ['--set', 'net.router=off'], ON + ['-l', '127.0.0.1:0']:
+        one = home.computer(options)
+        said = one.do('host start')
+        one.do('create_user alice')
+        one.do('create_group lab')
+        one.do('upload_file %s lab' % clientlib.make_file(one.home + '/a', 1))
+        check(said['router'] == 'off' and not home.router.passed_on()
+              and process_named(one.host, 'p2p-router') is None,
+              'no router is asked with ' + options[-1])
+
+
+def silent(home):
+    one = home.computer()
+    said = one.do('host start')
+    check(said['router'] == 'silent' and 'host start ADDRESS' in said['advice'],
+          'a router that says nothing: the user is asked for its address')
+    check(one.do('host start home.example')['line'].startswith('p2p:home.example,192.168.'),
+          'which is in the line then')
+
+
+def brief(home):
+    said = home.odd('brief')
+    home.computer().do('host start')
+    wait_for(lambda: said().count('map') >= 2, 'a short lease to be renewed')
+
+
+ODD = {'drip': 'nonsense', 'flood': 'nonsense', 'noise': 'nonsense',
+       'loopback': 'nonsense', 'escape': 'nonsense', 'detour': 'nonsense',
+       'elsewhere': 'silent', 'hidden': 'hidden', 'no': 'refused',
+       'permanent': 'open'}
+
+
+def odd(home):
+    words = home.odd(home.name)
+    one = home.computer()
+    said = one.do('host start')
+    check(said['router'] == ODD[home.name], '%s: %s' % (home.name, said['router']))
+    if said['router'] not in ('open', 'refused'):
+        check(said['addresses'].startswith(one.host.address) and 'stranger' not in words(),
+              home.name + ': nothing of it is repeated or called')
+    if home.name == 'flood' and os.environ.get('INSTRUMENTED') != '':
+        check('swallowed' not in words(), 'flood: memory is limited')
+
+
+def main():
+    if netlab.MINIUPNPD is None:
+        netlab.skip('miniupnpd is not installed')
+    stories = dict.fromkeys(ODD, odd)
+    stories.update(pmp=real, pcp=real, upnp=real, changes=changes, refuses=refuses,
+                   off=off, silent=silent, brief=brief)
+    with netlab.Net() as net, HomeLab() as lab, ThreadPoolExecutor(3) as pool:
+        def play(name):
+            home = Home(net, lab, name)
+            stories[name](home)
+            home.leave()
+        list(pool.map(play, sys.argv[1:] or stories))
+
+
+clientlib.run(main)

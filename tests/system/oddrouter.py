@@ -1,0 +1,98 @@
+"""oddrouter.py MODE ADDRESS STRANGER: a router that misbehaves, for a namespace.
+
+It prints "ready", and then a word for each mapping that it is asked for."""
+import os
+import socket
+import struct
+import sys
+import threading
+import time
+
+MODE, ME, STRANGER = sys.argv[1:]
+OUTSIDE = {'loopback': '127.0.0.1', 'hidden': '100.64.0.9',
+           'escape': '\x1b]0;owned\x07'}.get(MODE, '11.78.0.99')
+DEVICE = '''<root>%s<device><serviceList><service>
+<serviceType>urn:schemas-upnp-org:service:WANIPConnection:1</serviceType>
+<controlURL>/c</controlURL><SCPDURL>/s</SCPDURL>
+</service></serviceList></device></root>''' % (
+    '<URLBase>http://%s:5000</URLBase>' % STRANGER if MODE == 'detour' else '')
+
+
+def udp(port):
+    s = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+    s.bind(('', port))
+    return s
+
+
+def pmp_answer(request):
+    if MODE == 'noise':
+        return b'\xff' * 4 + os.urandom(1000)
+    if MODE == 'pcp':  # "not this version"
+        return bytes([2, 0x80, 0, 1]) + bytes(20)
+    head = struct.pack('!BBHI', 0, 0x80 | request[1], 2 if MODE == 'no' else 0, 1)
+    if request[1] == 0:
+        return head + socket.inet_aton(OUTSIDE)
+    print('map', flush=True)
+    return head + request[4:8] + struct.pack('!I', 1)  # for one second
+
+
+def pmp():
+    s = udp(5352 if MODE == 'pcp' else 5351)
+    print('ready', flush=True)
+    while True:
+        request, who = s.recvfrom(2000)
+        s.sendto(pmp_answer(request), who)
+
+
+def body_for(request):
+    if request.startswith('GET'):
+        return DEVICE
+    if 'GetExternal' in request:
+        return '<r><NewExternalIPAddress>%s</NewExternalIPAddress></r>' % OUTSIDE
+    if '<NewLeaseDuration>0<' in request:
+        return '<r></r>'
+    return '<r><errorCode>725</errorCode></r>'  # only permanent ones
+
+
+def web(c):
+    request = c.recv(4096).decode()
+    if c.getsockname()[0] != ME:
+        print('stranger', flush=True)
+    c.sendall(b'HTTP/1.1 200 OK\r\n\r\n')
+    while MODE == 'drip':
+        c.sendall(b'<')
+        time.sleep(1)
+    if MODE == 'flood':
+        for _ in range(256):
+            c.sendall(bytes(1 << 20))
+        print('swallowed', flush=True)
+    c.sendall(body_for(request).encode())
+
+
+def serve(server):
+    while True:
+        with server.accept()[0] as c:
+            try:
+                web(c)
+            except OSError:
+                pass
+
+
+def upnp():
+    threading.Thread(target=serve, args=[socket.create_server(('', 5000))]).start()
+    s = udp(1900)
+    s.setsockopt(socket.IPPROTO_IP, socket.IP_ADD_MEMBERSHIP,
+                 socket.inet_aton('239.255.255.250') + socket.inet_aton(ME))
+    print('ready', flush=True)
+    while True:
+        s.sendto(('HTTP/1.1 200 OK\r\nUSN: uuid:1\r\n'
+                  'ST: urn:schemas-upnp-org:device:InternetGatewayDevice:1\r\n'
+                  'LOCATION: http://%s:5000/d\r\n\r\n'
+                  % (STRANGER if MODE == 'elsewhere' else ME)).encode(),
+                 s.recvfrom(2000)[1])
+
+
+if MODE in ('noise', 'pcp', 'loopback', 'hidden', 'brief', 'no'):
+    pmp()
+else:
+    upnp()
