@@ -26,7 +26,7 @@
 
 /* Happy path
  *   clients_accept -> TLS handshake -> on_open -> lines: link_pump() takes one
- * line after the other; a request that is answered later (a write, a password)
+ * line after the other; a request that is answered later (a write, a manifest)
  *   stops the pump until its answer, so answers keep their order.
  *   clients_turn() goes on with the sessions that were answered.
  * Failures
@@ -211,7 +211,7 @@ static void link_free(struct client_link *k)
     crowd_leave(t->crowd, &k->place, false);
     usage_leave(t->usage, &k->usage, loop_now_ms(t->loop));
     timer_free(k->timer);
-    mem_wipe(buf_head(&k->in), buf_length(&k->in)); /* may hold a password */
+    mem_wipe(buf_head(&k->in), buf_length(&k->in)); /* may hold a secret */
     buf_close(&k->in);
     conn_free(k->conn);
     free(k);
@@ -360,7 +360,7 @@ static void take_line(struct client_link *k, const char *line, size_t length,
         rpc_handle(t->rpc, k->session, line, length);
         link_count_unread(k);
         charge(k, now); /* before others of the account go on */
-        /* It may have held a password. */
+        /* It may have held a login secret. */
         mem_wipe(buf_head(&k->in), length);
     }
     buf_consume(&k->in, used);

@@ -146,7 +146,7 @@ void metrics_write(const struct rpc *r, struct buf *out)
             r->requests);
     counter(out, "p2p_tracker_request_errors_total", "Requests refused.",
             r->errors);
-    counter(out, "p2p_tracker_logins_total", "Passwords that were right.",
+    counter(out, "p2p_tracker_logins_total", "Sessions that logged in.",
             r->logins);
     counter(out, "p2p_tracker_login_failures_total",
             "Passwords that were wrong.", r->login_failures);

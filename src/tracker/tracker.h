@@ -2,7 +2,7 @@
 /* tracker: the whole of it on one loop: listening, sessions, state, HTTP.
  *
  * Create, run, free; everything between happens on the thread that runs it,
- * except password hashing. Ends on SIGTERM and SIGINT.
+ * except what takes long. Ends on SIGTERM and SIGINT.
  */
 #ifndef P2P_TRACKER_TRACKER_H
 #define P2P_TRACKER_TRACKER_H

@@ -142,7 +142,9 @@ static struct command *random_command(struct storm *s)
         COMMAND_UPLOAD_FILE,   COMMAND_DOWNLOAD_FILE,  COMMAND_DOWNLOAD_FILE,
         COMMAND_DOWNLOAD_FILE, COMMAND_MEMBERS,        COMMAND_LIST_REQUESTS,
         COMMAND_RESUME,        COMMAND_CREATE_GROUP,   COMMAND_TRACKER_RETRY,
-        COMMAND_TRACKER_CERT,  COMMAND_WATCH_TRACKERS,
+        COMMAND_TRACKER_CERT,  COMMAND_WATCH_TRACKERS, COMMAND_HISTORY,
+        COMMAND_INVITE,        COMMAND_INVITES,        COMMAND_UNINVITE,
+        COMMAND_SESSIONS,
     };
     unsigned n = dice(s, 4);
     enum command_kind kind = calm[dice(s, sizeof calm / sizeof calm[0])];
