@@ -14,6 +14,7 @@ import threading
 
 from clientlib import BUILD, Lab, check, run, sha256, wait_for
 from peerlib import PIECE, REJECT, Peer, Pems
+from trackerlib import log_in
 
 MARKER = hashlib.sha512(b'payload').digest()  # 64 bytes, like any others
 ITEMS = 12
@@ -88,9 +89,12 @@ def found(needles, haystacks):
             for path, data in haystacks for needle in needles if needle in data]
 
 
-def token_of(client):
-    with open(os.path.join(client.state, 'session')) as f:
-        return re.search(r'[0-9a-f]{64}', f.read()).group(0)
+def keys_of(port, client):
+    """Its seed, its private keys and its login secret, raw and as text."""
+    person = log_in(port, client.name, 'password of ' + client.name).person
+    return {form for raw in (person.seed, person.master.secret(),
+                             person.key.secret(), bytes.fromhex(person.secret.login))
+            for form in (raw, raw.hex().encode(), base64.b64encode(raw)[:40])}
 
 
 def of_process(pid, name):
@@ -114,7 +118,7 @@ def marked_file(path, seed):
     return path
 
 
-def secrets_stay(lab, tap, clients, tokens, places):
+def secrets_stay(lab, tap, clients, keys, places):
     passwords = ['password of ' + c.name for c in clients]
     lab.tracker.stop()  # so that everything is on its disk
     disk = list(bytes_below(lab.tracker.data))
@@ -123,9 +127,7 @@ def secrets_stay(lab, tap, clients, tokens, places):
     for password in passwords:
         check(found(forms(password), disk) == [],
               'no password and no fast hash of one at the tracker')
-    for token in tokens:
-        raw = {token.encode(), bytes.fromhex(token), token.upper().encode()}
-        check(found(raw, disk) == [], 'no token at the tracker')
+    check(found(keys, disk) == [], 'no key and no login secret at the tracker')
     payload = {MARKER, base64.b64encode(MARKER)[:80],
                MARKER.hex().encode()}
     check(found(payload, disk) == [], 'no payload at the tracker')
@@ -134,7 +136,7 @@ def secrets_stay(lab, tap, clients, tokens, places):
 
     logs = [(c.name, c.log().encode()) for c in clients]
     secret = set().union(*[forms(p) for p in passwords])
-    secret |= {t.encode() for t in tokens} | {b'PRIVATE KEY'}
+    secret |= keys | {b'PRIVATE KEY'}
     check(all(len(text) > 1000 for _, text in logs), 'the logs say much')
     check(found(secret, logs) == [], 'no secret in a log of everything')
 
@@ -265,14 +267,14 @@ def main():
         for client in (giver, taker):
             line = of_process(client.process.pid, 'cmdline')
             check(b'password of' not in line, 'no password in the arguments')
-        tokens = [token_of(giver), token_of(taker)]
+        keys = keys_of(straight, giver) | keys_of(straight, taker)
         many_links(lab, giver, taker, items)
         one_shot(lab, taker)
         full_screen(lab)
         lab.tracker.port = straight
         for client in (giver, taker):
             client.stop()
-        secrets_stay(lab, tap, (giver, taker), tokens, places)
+        secrets_stay(lab, tap, (giver, taker), keys, places)
         tap.close()
 
 

@@ -257,4 +257,5 @@ def main():
         two_histories(club)
 
 
-run(main)
+if __name__ == '__main__':
+    run(main)

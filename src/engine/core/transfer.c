@@ -845,7 +845,7 @@ void transfer_set_membership(struct core *c, struct membership *m)
         if (t->swarm != NULL) {
             swarm_set_membership(t->swarm, m);
         } else if (transfer_is_in(t, STAGE_WAITING) && t->jobs == 0) {
-            run(t); /* it waited for this certificate */
+            run(t); /* it waited for its group */
         }
     }
 }

@@ -2,7 +2,7 @@
 /* transfer: one item on this computer from the engine's point of view: loading
  * (a swarm on this thread), served (by the server), paused, stopped, checked.
  *
- *   OPENING --files are open--> QUEUED --there is a certificate--> LOADING
+ *   OPENING --files are open--> QUEUED --its group is known------> LOADING
  *           --they changed--> HASHING     --it is complete--> SHARING
  *   LOADING --complete--> SHARING;  LOADING <--> PAUSED, SHARING <--> STOPPED
  *   SHARING --files changed--> LOOKING --> HASHING --what fits--> QUEUED

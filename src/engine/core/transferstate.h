@@ -29,7 +29,7 @@ enum transfer_stage {
     STAGE_OPENING,
     STAGE_LOST,    /* they could not be opened: it can only be removed */
     STAGE_QUEUED,  /* runs when its group and its last swarm let it */
-    STAGE_WAITING, /* for a certificate, or for room on the disk */
+    STAGE_WAITING, /* for its group, or for room on the disk */
     STAGE_LOADING,
     STAGE_PAUSED,
     STAGE_SHARING, /* by the server thread */

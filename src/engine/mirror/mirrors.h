@@ -2,7 +2,7 @@
 /* mirrors: directories that are served as origins: every file in them is an
  * item of a group, and what changes on the disk changes in the group.
  *
- *   OFF --login, command, start--> ASKING --the group's certificate is
+ *   OFF --login, command, start--> ASKING --the group's history is
  *   there--> ON;  ASKING --refused--> OFF
  *   ON --logout, the directory cannot be read--> OFF;  any --unserve--> gone
  *

@@ -3,7 +3,7 @@
  * that a swarm lives on while no tracker answers.
  *
  * An introduction is a hint, nothing more: it is dialled after what the tracker
- * names, few at a time, and whoever answers must have a certificate. Each user
+ * names, few at a time, and whoever answers must be a member. Each user
  * may name so many addresses in a time, whatever it does.
  */
 #ifndef P2P_ENGINE_MEET_H

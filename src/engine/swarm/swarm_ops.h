@@ -38,7 +38,7 @@ struct swarm_ops {
     /* Another program wrote to the files; what was bad is loaded again. May be
      * NULL. */
     void (*on_touched)(void *arg, const char *why);
-    /* A peer sent bad data and is banned by its certificate. */
+    /* A peer sent bad data and is banned as a user. */
     void (*on_banned)(void *arg, const char *user, const char *address,
                       uint32_t piece);
     /* Needs more addresses (nobody has what is missing, or too few peers). */
