@@ -201,7 +201,7 @@ int peermsg_read_load(const uint8_t *data, size_t size,
  */
 enum {
     PEERMSG_HEADS_PER_SECOND = 1, /* to one peer, after the first few */
-    PEERMSG_HEADS_BURST = 4,
+    PEERMSG_HEADS_BURST = 8,
     PEERMSG_PAGE_ENTRIES = 16,  /* checked in a few milliseconds */
     PEERMSG_PAGE_BYTES = 15000, /* of their texts and signatures, with NULs */
 };
