@@ -184,8 +184,10 @@ try:
     # Nobody makes others call a stranger, also where the tracker sees no public
     # address at all. From outside, its network is where the tracker is.
     stranger = "203.0.113.9:8080"
+    check(bob.refused("swarm.announce", id="b" * 16, port=7001, items=[],
+                      outside=stranger) == "invalid", "a port, no address")
     bob.call("swarm.announce", id="b" * 16, port=7001, items=[],
-             outside=stranger, local=[stranger, "[2001:db8::9]:8080"])
+             local=[stranger, "[2001:db8::9]:8080"])
     alice.call("server.hello", host="198.51.100.7:16666")
     check([p["addresses"] for p in alice.call(
         "swarm.peers", hash=digest)["peers"]] ==
