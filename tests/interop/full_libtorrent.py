@@ -115,6 +115,43 @@ def names_tracker(lab, torrent):
           'an exported file names the tracker and its pin')
 
 
+def make_torrent(path, flags, root=None):
+    storage = lt.file_storage()
+    lt.add_files(storage, path)
+    maker = lt.create_torrent(storage, 32768, flags)
+    if root:
+        maker.set_root_cert(root)
+        maker.set_priv(True)
+    lt.set_piece_hashes(maker, os.path.dirname(path))
+    with open(path + '.torrent', 'wb') as f:
+        f.write(lt.bencode(maker.generate()))
+    return path + '.torrent'
+
+
+def imports(lab, bob, carl, pems):
+    """Files that libtorrent has made."""
+    top = lab.path('album')
+    os.makedirs(os.path.join(top, 'b'))
+    for i, name in enumerate(('a', 'b/c', 'b.d')):
+        make_file(os.path.join(top, name), 1 + 100000 * i, i)
+    for flags in lt.create_torrent.v1_only, 0:
+        text = bob.refused('import %s club %s' % (make_torrent(top, flags), top),
+                           'invalid')
+        check('upload_file' in text, 'refused: ' + text)
+    with open(os.path.join(pems, 'root.pem')) as f:
+        root = f.read()
+    for path, cert in (top, root), (make_file(lab.path('open'), 99999), None):
+        name = os.path.basename(path)
+        torrent = make_torrent(path, lt.create_torrent.v2_only, cert)
+        bob.refused('import %s club' % torrent, 'verify')
+        bob.do('import %s club %s' % (torrent, path))
+        row = carl.do('download_file club ' + name)[0]
+        check(digests(row['path']) == digests(path), name + ' is imported')
+        theirs = str(lt.torrent_info(torrent).info_hashes().v2)
+        check((row['hash'] == theirs) == bool(cert),
+              'it keeps its hash if it was made for the group')
+
+
 def main():
     with Lab() as lab:
         port = free_port()
@@ -150,6 +187,7 @@ def main():
                 raise Failure('download_file %s: %s' % (name, reply['error']))
             check(digests(os.path.join(carl.home, name)) == digests(path),
                   'p2ptui loads %s from libtorrent' % name)
+        imports(lab, bob, carl, pems)
 
 
 if __name__ == '__main__':

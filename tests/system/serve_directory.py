@@ -245,7 +245,7 @@ def main():
         check(int(row['files']) == COUNT + 1 and int(row['refused']) == 0,
               '%d files are served (%.1f s)'
               % (COUNT + 1, time.monotonic() - begun))
-        server.refused('serve %s/keys club' % server.state, 'invalid')
+        server.refused('serve %s/items club' % server.state, 'invalid')
         found = names(member)
         check(len(found) == COUNT + 1 and 'sub--f0001.bin' in found and
               'sub--dir--big.bin' in found, 'all are in the list of the group')

@@ -1,0 +1,111 @@
+#!/usr/bin/env python3
+"""Files stay in a group when their signer goes or has a new password, and when
+the tracker loses them; what was withdrawn does not come back."""
+import os
+import shutil
+import subprocess
+
+from clientlib import (BUILD, DEADLINE, Lab, check, make_file, run, sha256,
+                       wait_for)
+
+
+def signers(client):
+    reply = client.ask('list_files club')
+    return reply['ok'] and {r['name']: r['publisher'] for r in reply['result']}
+
+
+def share(lab, client, name, seed=1):
+    client.do('upload_file %s club' % make_file(lab.path(name), 70000, seed))
+
+
+def signer_goes(lab, anna, carl):
+    bob = lab.member('bob', 'club', anna)
+    for name in 'kept', 'lone':
+        share(lab, bob, name)
+    anna.do('download_file club kept')
+    anna.stop()
+    bob.do('stop_share club kept')
+    carl.send('download_file club kept')
+    wait_for(lambda: os.listdir(carl.home), 'carl to begin')
+    bob.do('leave_group club')
+    bob.stop()
+    anna.start()
+    check(carl.answer()['ok'], 'what is loading goes on')
+    wait_for(lambda: 'kept' in signers(carl), 'a new signature')
+    check(signers(carl) in ({'kept': 'anna'}, {'kept': 'carl'}),
+          'a holder signs anew; what nobody holds is not shown')
+    anna.do('unpublish club lone')
+    anna.do('unpublish club kept')
+
+
+def new_password(lab, anna, carl):
+    for name in 'one', 'two', 'three':
+        share(lab, anna, name)
+    anna.stop()
+    subprocess.run(
+        [os.path.join(BUILD, 'p2ptui'), '--config', lab.config, '--state-dir',
+         anna.state, '-l', '127.0.0.1:0', '-c', 'passwd'],
+        env=dict(os.environ, HOME=anna.home, P2PTUI_PASSWORD='password of anna',
+                 P2PTUI_NEW_PASSWORD='another password of anna'),
+        stdin=subprocess.DEVNULL, timeout=DEADLINE, check=True)
+    check(carl.do('history club')[-1]['act'] == 'card', 'anna has a new key')
+    check(signers(carl) == dict.fromkeys(('one', 'two', 'three'), 'anna'),
+          'her files are signed with it when the command ends')
+    anna.start()
+
+
+def backup_restored(lab, anna, carl):
+    lab.tracker.stop()
+    shutil.copytree(lab.tracker.data, lab.path('backup'))
+    lab.tracker.start()
+    wait_for(lambda: signers(anna), 'the tracker')
+    anna.do('unpublish club one')
+    anna.do('unpublish club two')
+    share(lab, anna, 'two', 2)
+    share(lab, anna, 'four')
+    lab.tracker.stop()
+    shutil.rmtree(lab.tracker.data)
+    os.rename(lab.path('backup'), lab.tracker.data)
+    lab.tracker.start()
+    digest = anna.transfer('two')['hash']
+    wait_for(lambda: set(signers(carl) or ()) == {'two', 'three', 'four'} and
+             digest.encode() in carl.last_line, 'the list as it was')
+    carl.do('download_file club two')
+    check(sha256(carl.home + '/two') == sha256(lab.path('two')),
+          'a backup gets what was shared, replaced and withdrawn since')
+
+
+def tracker_emptied(lab, anna, carl):
+    digest = carl.do('download_file club three')[0]['hash']
+    carl.stop()
+    anna.do('unpublish club three')
+    anna.stop()
+    carl.start()
+
+    def knows():
+        with open(os.path.join(carl.state, 'items', digest, 'item')) as f:
+            return 'withdrawn = yes' in f.read()
+    wait_for(knows, 'carl to learn of it')
+    check('three' not in signers(carl), 'who was away does not bring it back')
+    lab.tracker.stop()
+    for name in os.listdir(lab.tracker.data):
+        if name.startswith('tracker.db'):
+            os.unlink(os.path.join(lab.tracker.data, name))
+    lab.tracker.start()
+    wait_for(lambda: signers(carl), 'carl to bring what he has')
+    check(signers(carl) == {'two': 'anna'}, "a holder brings anna's file")
+    anna.start()
+    wait_for(lambda: 'four' in signers(carl), 'anna to bring the rest')
+    carl.do('download_file club four')
+    check(set(signers(carl)) == {'two', 'four'}, 'an empty tracker is whole')
+
+
+def main():
+    with Lab() as lab:
+        anna = lab.member('anna', 'club')
+        carl = lab.member('carl', 'club', anna)
+        for step in signer_goes, new_password, backup_restored, tracker_emptied:
+            step(lab, anna, carl)
+
+
+run(main)

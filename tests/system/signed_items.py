@@ -1,0 +1,99 @@
+#!/usr/bin/env python3
+"""Only what a member signed is listed and loaded, whatever stands in the
+tracker's database; and two people may share files of one name."""
+import os
+import shutil
+import sqlite3
+
+from clientlib import Lab, check, make_file, run, sha256, wait_for
+
+
+def files(client):
+    return {row['name']: row for row in client.do('list_files club')}
+
+
+def share(lab, client, name, seed):
+    os.makedirs(lab.path('from', str(seed)))
+    path = make_file(lab.path('from', str(seed), name), 3000, seed)
+    client.do('upload_file %s club' % path)
+    return sha256(path)
+
+
+def start_tracker(lab, client):
+    lab.tracker.start()
+    wait_for(lambda: client.ask('list_files club')['ok'], 'the tracker')
+
+
+def one_name_twice(lab, anna, bob, carl):
+    sums = {'anna': share(lab, anna, 'notes', 1),
+            'bob': share(lab, bob, 'notes', 2)}
+    check(set(files(carl)) == {'anna/notes', 'bob/notes'}, 'both are listed')
+    text = carl.refused('download_file club notes', 'invalid')
+    check('anna/notes' in text and 'bob/notes' in text, 'which one: ' + text)
+    for who, digest in sums.items():
+        carl.do('download_file club %s/notes %s' % (who, lab.path(who + '.txt')))
+        check(sha256(lab.path(who + '.txt')) == digest, 'that of ' + who)
+    carl.refused('remove club notes', 'invalid')
+    check(carl.transfer('bob/notes')['path'] == lab.path('bob.txt'),
+          'they are told apart on this computer, too')
+    bob.refused('unpublish club anna/notes', 'not_authorised')
+    bob.do('unpublish club bob/notes')
+    wait_for(lambda: len(carl.do('show_downloads')) == 1, 'the withdrawal')
+    check(files(carl)['notes']['publisher'] == 'anna', 'the other one stays')
+    check(sha256(lab.path('bob.txt')) == sums['bob'],
+          "the tracker's word deletes no data")
+
+
+def older_one(lab, anna, carl):
+    share(lab, anna, 'prices', 3)
+    lab.tracker.stop()
+    shutil.copytree(lab.tracker.data, lab.path('backup'))
+    start_tracker(lab, anna)
+    anna.do('unpublish club prices')
+    share(lab, anna, 'prices', 4)
+    wait_for(lambda: carl.ask('list_files club')['ok'], 'the new one')
+    for one in anna, carl, lab.tracker:
+        one.stop()
+    shutil.rmtree(lab.tracker.data)
+    os.rename(lab.path('backup'), lab.tracker.data)
+    carl.start()
+    start_tracker(lab, carl)
+    check(files(carl)['prices']['state'] == 'older', 'known after a restart')
+    text = carl.refused('download_file club prices', 'verify')
+    check('older than what you saw' in text, 'not loaded: ' + text)
+    carl.do('export club %s %s' % (text.split()[-1], lab.path('old.torrent')))
+
+
+def exchanged(lab, carl):
+    lab.tracker.stop()
+    db = sqlite3.connect(os.path.join(lab.tracker.data, 'tracker.db'))
+    with db:
+        db.execute("UPDATE items SET info = (SELECT info FROM items WHERE "
+                   "name = 'prices') WHERE name = 'plan'")
+        db.execute("UPDATE listings SET serial = serial + 1000 "
+                   "WHERE name = 'prices'")
+        db.execute("UPDATE items SET publisher_id = (SELECT id FROM users "
+                   "WHERE name = 'bob')")
+    db.close()
+    start_tracker(lab, carl)
+    found = files(carl)
+    check(set(found) == {'notes', 'plan'}, 'a changed line is not listed')
+    check('1 file of club is not shown' in carl.log(), 'but counted')
+    check(found['plan']['publisher'] == 'anna', 'names come from the group')
+    carl.refused('download_file club prices', 'verify')
+    carl.refused('download_file club plan', 'verify')
+    check(os.listdir(carl.home) == [], 'nor is another manifest loaded')
+
+
+def main():
+    with Lab() as lab:
+        anna = lab.member('anna', 'club')
+        bob = lab.member('bob', 'club', anna)
+        carl = lab.member('carl', 'club', anna)
+        share(lab, anna, 'plan', 5)
+        one_name_twice(lab, anna, bob, carl)
+        older_one(lab, anna, carl)
+        exchanged(lab, carl)
+
+
+run(main)
