@@ -255,8 +255,9 @@ static int plan_sign(struct plan *p)
     const struct record_item *i = registry_item_hashed(p->r, p->c->hash);
 
     set_outcome(p, p->c->hash);
-    return i == NULL ? err_set(p->e, P2P_ENOENT, "no such item")
-                     : plan_listing_renew(p->r, i, p->c, p->out, p->e);
+    return i == NULL || strcmp(i->group_id, p->c->group_id) != 0
+               ? err_set(p->e, P2P_ENOENT, "no such item")
+               : plan_listing_renew(p->r, i, p->c, p->out, p->e);
 }
 
 static int plan_unpublish(struct plan *p)

@@ -82,6 +82,8 @@ static const struct method methods[] = {
     {{"item.put_part", RPC_GROUP, ROLE_MEMBER, COMMAND_PUT_PART, true},
      rpc_item_put_part,
      rpc_item_draft_part},
+    /* Each of its writes has an op, and the rule of its command. */
+    READ("item.batch", GROUP, READER, rpc_item_batch),
     READ("item.list", GROUP, READER, rpc_item_list),
     READ("item.get", ITEM_OR_NAME, READER, rpc_item_get),
     READ("item.get_part", ITEM, READER, rpc_item_get_part),

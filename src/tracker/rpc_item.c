@@ -25,7 +25,10 @@
 #include "wire/jsonrpc.h"
 #include "wire/manifest.h"
 
-enum { PARTS_MAX = (MANIFEST_INFO_MAX + MANIFEST_LAYERS_MAX) / MANIFEST_PART };
+enum {
+    PARTS_MAX = (MANIFEST_INFO_MAX + MANIFEST_LAYERS_MAX) / MANIFEST_PART,
+    WRITE_COST = 4096, /* bytes of traffic that one of a batch counts as */
+};
 
 static const struct manifest_hasher hasher = {sha256_digest, merkle_file_root};
 
@@ -183,35 +186,40 @@ int rpc_item_sign(struct call *c, json_t **result)
 
 static int publish_parts(struct call *c);
 
-int rpc_item_publish(struct call *c, json_t **result)
+/* Of a manifest that stands in the line; NULL after refusing. */
+static struct command *take_draft(struct call *c)
 {
     struct call_draft *draft = c->draft;
     struct command *command;
-    int rv;
 
-    (void)result;
-    if (json_object_get(c->params, "parts") != NULL) {
-        return publish_parts(c);
-    }
     if (!draft->is_made) {
         rpc_item_draft(c->params, draft);
     }
     command = draft->command;
     if (command == NULL) {
         c->error = draft->error;
-        return c->error.code;
+        return NULL;
     }
-    rv = check_root(command, c->group->root_pem, &c->error);
-    if (rv == 0) {
-        rv = take_listing(c, command);
-    }
-    if (rv < 0) {
-        return rv;
+    if (check_root(command, c->group->root_pem, &c->error) < 0 ||
+        take_listing(c, command) < 0) {
+        return NULL;
     }
     draft->command = NULL;
     call_sign(c, command);
     bring_quotas(c, command);
-    return call_submit(c, command);
+    return command;
+}
+
+int rpc_item_publish(struct call *c, json_t **result)
+{
+    struct command *command;
+
+    (void)result;
+    if (json_object_get(c->params, "parts") != NULL) {
+        return publish_parts(c);
+    }
+    command = take_draft(c);
+    return command != NULL ? call_submit(c, command) : c->error.code;
 }
 
 /* ---- Parts -------------------------------------------------------------- */
@@ -419,6 +427,121 @@ int rpc_item_unpublish(struct call *c, json_t **result)
         hex_encode(hash, sizeof(hash), command->hash);
     }
     return call_submit(c, command);
+}
+
+/* ---- Many at once ------------------------------------------------------- */
+
+/* A session has one request under way, and each would wait for the disk. */
+struct item_batch {
+    struct call_later *later;
+    json_t *results;
+    size_t open; /* writes that have not ended */
+    struct item_write {
+        struct item_batch *batch;
+        json_t *result; /* in `results` */
+    } writes[JSONRPC_BATCH_MAX];
+};
+
+static void on_written(void *arg, int code, const char *outcome,
+                       const char *text)
+{
+    struct item_write *w = arg;
+    struct item_batch *b = w->batch;
+
+    (void)outcome;
+    if (code < 0) {
+        json_object_set_new(w->result, "error", json_string(err_word(code)));
+        json_object_set_new(w->result, "message", json_string(text));
+    }
+    if (--b->open == 0) {
+        call_later_result(b->later, json_pack("{s:o}", "results", b->results));
+        free(b);
+    }
+}
+
+/* Of item.sign or item.unpublish; NULL after refusing. */
+static struct command *take_change(struct call *c)
+{
+    struct command *command = call_command(c);
+    uint8_t hash[SWARMDB_HASH];
+    const char *name = NULL;
+
+    if (jsonrpc_get_text(c->params, "name", true, TEXT_COMPONENT_MAX, &name,
+                         &c->error) < 0 ||
+        jsonrpc_get_hex(c->params, "hash", hash, sizeof(hash), &c->error) < 0 ||
+        (c->writes == COMMAND_SIGN && take_listing(c, command) < 0)) {
+        command_free(command);
+        return NULL;
+    }
+    command->name = mem_strdup(name);
+    hex_encode(hash, sizeof(hash), command->hash);
+    return command;
+}
+
+static struct command *take_write(struct call *c)
+{
+    static const enum command_type types[] = {COMMAND_PUBLISH, COMMAND_SIGN,
+                                              COMMAND_UNPUBLISH};
+    const char *method =
+        json_string_value(json_object_get(c->params, "method"));
+    uint8_t op[RECORD_ID / 2];
+
+    for (size_t i = 0; method != NULL && i < sizeof types / sizeof *types;
+         i++) {
+        if (strcmp(method, command_word(types[i])) == 0) {
+            c->writes = types[i];
+        }
+    }
+    if (c->writes == COMMAND_NONE) {
+        call_refuse(c, P2P_ENOTSUP, "no such method");
+        return NULL;
+    }
+    if (jsonrpc_get_hex(c->params, "op", op, sizeof(op), &c->error) < 0) {
+        return NULL;
+    }
+    hex_encode(op, sizeof(op), c->op);
+    return c->writes == COMMAND_PUBLISH ? take_draft(c) : take_change(c);
+}
+
+static void submit_write(const struct call *whole, json_t *params,
+                         struct item_write *w)
+{
+    struct call_draft draft = {.command = NULL};
+    struct call c = *whole;
+    struct command *command;
+
+    c.params = params;
+    c.draft = &draft;
+    command = take_write(&c);
+    command_free(draft.command);
+    if (command != NULL) {
+        ledger_submit(c.rpc->ledger, command, on_written, w);
+    } else {
+        on_written(w, c.error.code, NULL, c.error.text);
+    }
+}
+
+int rpc_item_batch(struct call *c, json_t **result)
+{
+    json_t *writes = json_object_get(c->params, "writes");
+    size_t count = json_array_size(writes);
+    struct item_batch *b;
+
+    (void)result;
+    if (count == 0 || count > JSONRPC_BATCH_MAX) {
+        return call_refuse(c, P2P_EINVAL, "the item is not valid");
+    }
+    c->session->answered += count * WRITE_COST;
+    b = mem_calloc(1, sizeof(*b));
+    b->later = call_defer(c);
+    b->results = json_array();
+    b->open = count;
+    for (size_t i = 0; i < count; i++) {
+        b->writes[i] = (struct item_write){b, json_object()};
+        json_array_append_new(b->results, b->writes[i].result);
+        submit_write(c, json_array_get(writes, i), &b->writes[i]);
+    }
+    return CALL_LATER;
 }
 
 /* ---- Look --------------------------------------------------------------- */

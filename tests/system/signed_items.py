@@ -27,7 +27,8 @@ def start_tracker(lab, client):
 def one_name_twice(lab, anna, bob, carl):
     sums = {'anna': share(lab, anna, 'notes', 1),
             'bob': share(lab, bob, 'notes', 2)}
-    check(set(files(carl)) == {'anna/notes', 'bob/notes'}, 'both are listed')
+    check(set(files(carl)) == {'anna/notes', 'bob/notes', 'plan'},
+          'both are listed')
     text = carl.refused('download_file club notes', 'invalid')
     check('anna/notes' in text and 'bob/notes' in text, 'which one: ' + text)
     for who, digest in sums.items():
@@ -94,6 +95,8 @@ def main():
         one_name_twice(lab, anna, bob, carl)
         older_one(lab, anna, carl)
         exchanged(lab, carl)
+        for one in bob, carl:
+            one.do('list')  # a run ends with the status of its last command
 
 
 run(main)

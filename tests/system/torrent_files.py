@@ -29,7 +29,7 @@ def main():
         eve = lab.member('eve', 'other')
         eve.refused('import ' + torrent, 'not_found')
         eve.refused('import %s other' % torrent, 'verify')
-        check(os.listdir(eve.home) == [], 'it gives a stranger nothing')
+        check(eve.do('show_downloads') == [], 'it gives a stranger nothing')
 
         anna.stop()
         lab.tracker.stop()

@@ -12,6 +12,7 @@
 #include "engine/core/core.h"
 #include "engine/core/group.h"
 #include "engine/core/login.h"
+#include "engine/core/upkeep.h"
 #include "engine/tracker/identity.h"
 #include "engine/tracker/profile.h"
 #include "engine/server/server.h"
@@ -65,6 +66,14 @@ static void send_answer(void *arg)
     free(a);
 }
 
+/* What was shared with an old key counts again before the program may end. */
+static void on_synced(void *arg)
+{
+    struct account_answer *a = arg;
+
+    upkeep_wait(a->core->upkeep, send_answer, a);
+}
+
 static void on_done(void *arg, int code, const char *text, struct rows *fields)
 {
     struct account_answer *a = arg;
@@ -82,7 +91,7 @@ static void on_done(void *arg, int code, const char *text, struct rows *fields)
     if (a->kind == COMMAND_CREATE_USER) {
         send_answer(a);
     } else {
-        group_sync_all(a->core, send_answer, a);
+        group_sync_all(a->core, on_synced, a);
     }
 }
 

@@ -32,6 +32,7 @@ struct contact;
 struct filelist;
 struct group;
 struct trackers;
+struct publications;
 struct hostcmd;
 struct undo;
 struct upkeep;
@@ -67,6 +68,7 @@ struct core {
     struct hostcmd *host;
     struct undo *undo;
     struct upkeep *upkeep;
+    struct publications *publications; /* under way; NULL: none */
     struct login *logins;      /* the one under way, then those that wait */
     struct trackers *trackers; /* what is known of each, and who waits */
     char *state_dir;

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "crypto/random.h"
 #include "engine/core/core.h"
 #include "engine/core/filelist.h"
 #include "engine/core/group.h"
@@ -18,9 +19,26 @@
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "wire/jsonrpc.h"
 #include "wire/manifest.h"
 
+enum {
+    BATCH_BYTES =
+        JSONRPC_LINE_MAX - 4096, /* of the writes, without their ops */
+    OP_BYTES = 16,
+};
+
+struct publications {
+    struct core *core;
+    struct publication *sent[JSONRPC_BATCH_MAX]; /* NULL: canceled, or told */
+    size_t count;
+    TAILQ_HEAD(, publication) waiting;
+};
+
 struct publication {
+    TAILQ_ENTRY(publication) link;
+    json_t *params; /* while it is among those that wait */
+    size_t size;    /* of them in a line */
     struct core *core;
     enum publication_kind kind;
     char *group;
@@ -35,6 +53,9 @@ int publication_check(struct core *c, const char *group, struct err *e)
 {
     const struct group *g = group_find(c, group);
 
+    if (c->is_stopping) {
+        return err_set(e, P2P_ECANCELED, "%s", _("p2ptui is stopping"));
+    }
     if (c->session == NULL) {
         return err_set(e, P2P_ENOTRACKER, "%s", _(err_text(P2P_ENOTRACKER)));
     }
@@ -115,12 +136,10 @@ static void on_synced(void *arg, int code, const char *text, struct group *g)
     go_on(arg, code, text);
 }
 
-static void on_written(void *arg, int code, const char *text, json_t *result)
+static void on_written(struct publication *p, int code, const char *text)
 {
-    struct publication *p = arg;
     struct group *g = code == P2P_EAGAIN ? group_find(p->core, p->group) : NULL;
 
-    (void)result;
     if (g != NULL && !p->has_synced) { /* it lacks a part of the history */
         p->has_synced = true;
         group_sync(g, on_synced, p);
@@ -128,6 +147,142 @@ static void on_written(void *arg, int code, const char *text, json_t *result)
         end(p, code, text);
     }
 }
+
+/* ---- Together ----------------------------------------------------------- */
+
+static const char *const methods[] = {
+    [PUBLICATION_NEW] = "item.publish",
+    [PUBLICATION_RESTORE] = "item.publish",
+    [PUBLICATION_SIGN] = "item.sign",
+    [PUBLICATION_WITHDRAW] = "item.unpublish",
+};
+
+static void send_waiting(struct publications *all);
+
+/* What became of one write of a batch. */
+static void take_result(struct publication *p, json_t *result)
+{
+    const char *word = json_string_value(json_object_get(result, "error"));
+    const char *text = json_string_value(json_object_get(result, "message"));
+    int code = result == NULL ? P2P_EPROTO
+               : word != NULL ? err_from_word(word)
+                              : 0;
+
+    on_written(p, code, code != 0 && text == NULL ? err_text(code) : text);
+}
+
+static void on_answer(void *arg, int code, const char *text, json_t *result)
+{
+    struct publications *all = arg;
+
+    for (size_t i = 0; i < all->count; i++) {
+        struct publication *p = all->sent[i];
+
+        all->sent[i] = NULL;
+        if (p != NULL && code == 0 && all->count > 1) {
+            take_result(p,
+                        json_array_get(json_object_get(result, "results"), i));
+        } else if (p != NULL) {
+            on_written(p, code, text);
+        }
+    }
+    all->count = 0;
+    send_waiting(all);
+}
+
+/* It waits no longer; its parameters are the caller's. */
+static json_t *dequeue(struct publication *p)
+{
+    json_t *params = p->params;
+
+    TAILQ_REMOVE(&p->core->publications->waiting, p, link);
+    p->params = NULL;
+    return params;
+}
+
+/* The first that waits, and those of its group that fit into the line. */
+static void gather(struct publications *all)
+{
+    struct publication *first = TAILQ_FIRST(&all->waiting), *p;
+    size_t size = 0;
+
+    for (p = first; p != NULL && all->count < JSONRPC_BATCH_MAX;
+         p = TAILQ_NEXT(p, link)) {
+        if (p == first || (size + p->size <= BATCH_BYTES &&
+                           strcmp(p->group, first->group) == 0)) {
+            all->sent[all->count++] = p;
+            size += p->size;
+        }
+    }
+}
+
+static void send_batch(struct publications *all)
+{
+    json_t *writes = json_array();
+    char op[2 * OP_BYTES + 1];
+
+    for (size_t i = 0; i < all->count; i++) {
+        json_t *one = dequeue(all->sent[i]);
+
+        random_hex(OP_BYTES, op);
+        json_object_set_new(one, "op", json_string(op));
+        json_object_set_new(one, "method",
+                            json_string(methods[all->sent[i]->kind]));
+        json_array_append_new(writes, one);
+    }
+    session_call(
+        all->core->session, "item.batch",
+        json_pack("{s:s,s:o}", "group", all->sent[0]->group, "writes", writes),
+        on_answer, all);
+}
+
+static void send_waiting(struct publications *all)
+{
+    struct publication *p;
+    struct err e = {0};
+
+    while ((p = TAILQ_FIRST(&all->waiting)) != NULL &&
+           publication_check(all->core, p->group, &e) < 0) {
+        json_decref(dequeue(p));
+        end(p, e.code, e.text);
+    }
+    if (p == NULL) {
+        all->core->publications = NULL;
+        free(all);
+        return;
+    }
+    gather(all);
+    if (all->count > 1) {
+        send_batch(all);
+    } else {
+        session_write(all->core->session, methods[p->kind], dequeue(p),
+                      on_answer, all);
+    }
+}
+
+/* Takes `params`. */
+static void enqueue(struct publication *p, json_t *params)
+{
+    struct core *c = p->core;
+    bool is_first = c->publications == NULL;
+
+    if (is_first) {
+        c->publications = mem_calloc(1, sizeof *c->publications);
+        c->publications->core = c;
+        TAILQ_INIT(&c->publications->waiting);
+    }
+    p->params = params;
+    p->size =
+        json_array_size(p->parts) > 0
+            ? BATCH_BYTES /* alone */
+            : json_dumpb(params, NULL, 0, JSON_COMPACT | JSON_ENSURE_ASCII);
+    TAILQ_INSERT_TAIL(&c->publications->waiting, p, link);
+    if (is_first) {
+        send_waiting(c->publications);
+    }
+}
+
+/* ---- One of them -------------------------------------------------------- */
 
 static void on_part_stored(void *arg, int code, const char *text,
                            json_t *result)
@@ -210,12 +365,11 @@ static void send_manifest(struct publication *p, const struct manifest *m)
             add_bytes(params, "layers", m->layers, m->layers_size);
         }
     }
-    session_write(p->core->session, "item.publish", params, on_written, p);
+    enqueue(p, params);
 }
 
 static int send_next(struct publication *p, struct err *e)
 {
-    struct session *session = p->core->session;
     const struct manifest *m;
     int rv = publication_check(p->core, p->group, e);
 
@@ -223,9 +377,9 @@ static int send_next(struct publication *p, struct err *e)
         return rv;
     }
     if (p->kind == PUBLICATION_WITHDRAW) {
-        session_write(session, "item.unpublish", pack_item(p), on_written, p);
+        enqueue(p, pack_item(p));
     } else if (p->kind == PUBLICATION_SIGN) {
-        session_write(session, "item.sign", pack_signed(p), on_written, p);
+        enqueue(p, pack_signed(p));
     } else if ((m = p->ops->manifest(p->arg)) != NULL) {
         send_manifest(p, m);
     } else {
@@ -257,9 +411,19 @@ publication_start(struct core *c, enum publication_kind kind, const char *group,
 
 void publication_cancel(struct publication *p)
 {
-    if (p != NULL) {
-        group_forget_waiter(p->core, p);
-        session_forget(p->core->session, p);
-        publication_free(p);
+    struct publications *all;
+
+    if (p == NULL) {
+        return;
     }
+    all = p->core->publications;
+    for (size_t i = 0; all != NULL && i < all->count; i++) {
+        all->sent[i] = all->sent[i] == p ? NULL : all->sent[i];
+    }
+    if (p->params != NULL) {
+        json_decref(dequeue(p));
+    }
+    group_forget_waiter(p->core, p);
+    session_forget(p->core->session, p);
+    publication_free(p);
 }

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: MIT */
 /* publication: an item with its signature on the way to the tracker, or out of
  * it. Nothing is written to a tracker that shows another history of the group.
+ *
+ * Those that begin while one waits for its answer go together: the tracker
+ * takes one request at a time, and waits for its disk with each.
  */
 #ifndef P2P_ENGINE_PUBLICATION_H
 #define P2P_ENGINE_PUBLICATION_H

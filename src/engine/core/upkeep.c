@@ -192,7 +192,7 @@ static const struct publication_ops step_ops = {.manifest = manifest_of,
 static void start_step(struct upkeep_group *k, struct upkeep_step *s)
 {
     s->group = k;
-    while (s->publication == NULL && k->count > 0 && !k->core->is_stopping &&
+    while (s->publication == NULL && k->count > 0 &&
            publication_check(k->core, k->name, NULL) == 0) {
         s->listing = k->todo[--k->count];
         if (plan(s, filelist_catalog(k->core->files, k->name))) {

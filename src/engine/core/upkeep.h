@@ -14,7 +14,7 @@ struct upkeep;
 enum {
     UPKEEP_MEMBER_MS = 1000, /* the longest wait grows so with each member */
     UPKEEP_WAIT_MS = 60000,  /* up to this; also after a busy tracker */
-    UPKEEP_PARALLEL = 8,     /* writes under way for a group */
+    UPKEEP_PARALLEL = 32,    /* writes under way for a group */
 };
 
 struct upkeep *upkeep_new(struct core *c);

@@ -454,6 +454,13 @@ static size_t count_work(const struct mirror *s)
     return map_count(s->working);
 }
 
+static bool has_room(const struct mirror *s, const struct work *w)
+{
+    return count_work(s) < (w->stamp.size <= MIRROR_SMALL
+                                ? MIRROR_PARALLEL_SMALL
+                                : MIRROR_PARALLEL);
+}
+
 /* Nothing is left to do: that is what a "serve" waits for. */
 static void settle(struct mirror *s)
 {
@@ -479,7 +486,7 @@ static void settle(struct mirror *s)
 
 static void pump(struct mirror *s)
 {
-    while (!STAILQ_EMPTY(&s->queue) && count_work(s) < MIRROR_PARALLEL &&
+    while (!STAILQ_EMPTY(&s->queue) && has_room(s, STAILQ_FIRST(&s->queue)) &&
            s->state.now == MIRROR_ON && !s->core->is_stopping) {
         struct work *w = STAILQ_FIRST(&s->queue);
         bool has_begun = false;

@@ -17,7 +17,10 @@ enum {
     MIRROR_RETRY_MS = 5000, /* after the tracker was busy or did not answer */
     MIRROR_LOOK_MS = 60000, /* between scans where the system tells nothing */
     MIRROR_PARALLEL = 8,    /* files hashed or published at once */
-    MIRROR_NOTICES = 5,     /* refused files that are told one by one */
+    MIRROR_SMALL =
+        256 * 1024, /* bytes of files that mostly wait for the tracker */
+    MIRROR_PARALLEL_SMALL = 64,
+    MIRROR_NOTICES = 5, /* refused files that are told one by one */
 };
 
 struct mirror_setup {
