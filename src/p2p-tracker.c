@@ -18,11 +18,11 @@
 #include <unistd.h>
 
 #include "router/router.h"
+#include "tracker/admin/operate.h"
+#include "tracker/admin/status.h"
 #include "tracker/backup.h"
-#include "tracker/keys.h"
-#include "tracker/operate.h"
 #include "tracker/service.h"
-#include "tracker/status.h"
+#include "tracker/store/keys.h"
 #include "tracker/tracker.h"
 #include "util/child.h"
 #include "util/conf.h"

@@ -5,18 +5,18 @@
 
 #include <string.h>
 
+#include "engine/command/grouplist.h"
+#include "engine/command/itemcmd.h"
 #include "engine/core/announce.h"
 #include "engine/core/certify.h"
 #include "engine/core/core.h"
-#include "engine/tracker/endpoint.h"
 #include "engine/core/filelist.h"
 #include "engine/core/group.h"
-#include "engine/command/grouplist.h"
-#include "engine/command/itemcmd.h"
 #include "engine/core/reversal.h"
-#include "engine/mirror/mirrors.h"
 #include "engine/core/transfer.h"
-#include "engine/core/transferview.h"
+#include "engine/core/transfer_view.h"
+#include "engine/mirror/mirrors.h"
+#include "engine/tracker/endpoint.h"
 #include "util/hex.h"
 #include "util/intl.h"
 #include "wire/manifest.h"

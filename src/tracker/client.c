@@ -14,9 +14,9 @@
 #include "net/conn.h"
 #include "net/crowd.h"
 #include "net/loop.h"
-#include "tracker/call.h"
-#include "tracker/notify.h"
-#include "tracker/rpc.h"
+#include "tracker/online/notify.h"
+#include "tracker/rpc/call.h"
+#include "tracker/rpc/rpc.h"
 #include "util/buf.h"
 #include "util/err.h"
 #include "util/log.h"
@@ -32,10 +32,10 @@
  * Failures
  *   A link that must end (slow reader, line too long, silence) is marked
  *   doomed and freed by clients_turn(), never inside a function that still uses
- * it. A request whose answer would be too much (tracker/usage.c) stays in the
- *   buffer until older answers were read. Who neither reads nor sends on ends.
- * Closing
- *   on_close() of the connection frees the link, the session, its swarms.
+ * it. A request whose answer would be too much (tracker/online/usage.c) stays
+ * in the buffer until older answers were read. Who neither reads nor sends on
+ * ends. Closing on_close() of the connection frees the link, the session, its
+ * swarms.
  */
 enum { READ_SIZE = 16 * 1024, IN_MAX = JSONRPC_PUBLISH_MAX + READ_SIZE };
 
@@ -50,7 +50,7 @@ struct client_link {
     struct usage_part usage;
     struct clients *clients;
     struct conn *conn;
-    struct session *session;
+    struct client_session *session;
     struct timer *timer; /* until the next request is allowed; may be NULL */
     struct ratelimit bucket;
     struct buf in;
@@ -502,7 +502,8 @@ static const struct conn_ops link_ops = {on_open, on_readable, on_drained,
 
 /* ---- Sessions ----------------------------------------------------------- */
 
-static void send_line(void *arg, struct session *s, char *line, size_t length)
+static void send_line(void *arg, struct client_session *s, char *line,
+                      size_t length)
 {
     struct client_link *k = s->link;
 
@@ -520,7 +521,7 @@ static void send_line(void *arg, struct session *s, char *line, size_t length)
     link_count_unread(k);
 }
 
-static void on_idle(void *arg, struct session *s)
+static void on_idle(void *arg, struct client_session *s)
 {
     (void)arg;
     end_long_line(s->link);
@@ -528,7 +529,7 @@ static void on_idle(void *arg, struct session *s)
     link_make_ready(s->link);
 }
 
-static void on_login(void *arg, struct session *s)
+static void on_login(void *arg, struct client_session *s)
 {
     struct clients *t = arg;
     struct client_link *k = s->link;
@@ -542,7 +543,7 @@ static void on_login(void *arg, struct session *s)
     }
 }
 
-static void end_session(void *arg, struct session *s, const char *why)
+static void end_session(void *arg, struct client_session *s, const char *why)
 {
     (void)arg;
     link_doom(s->link, why);
@@ -560,7 +561,7 @@ static bool may_leave(const struct crowd_place *p)
 static bool make_room(struct clients *t, const char *address, int64_t now)
 {
     struct crowd_place *leaves;
-    struct session *surplus;
+    struct client_session *surplus;
 
     if (!crowd_knock(t->crowd, address, now, &leaves)) {
         return false;
@@ -621,7 +622,7 @@ void clients_accept_operator(void *arg, int fd, const char *address)
     add_link(t, fd, address, NULL)->session->is_operator = true;
 }
 
-static int64_t silence_limit(const struct session *s)
+static int64_t silence_limit(const struct client_session *s)
 {
     if (s->has_announced) {
         return CLIENT_SILENT_MS;
@@ -668,7 +669,7 @@ static void sweep_stuck(struct clients *t, int64_t now)
 
 void clients_sweep(struct clients *t, int64_t now)
 {
-    struct session *s = sessions_first(t->rpc->sessions);
+    struct client_session *s = sessions_first(t->rpc->sessions);
 
     sweep_stuck(t, now);
     for (; s != NULL && now - s->last_ms > CLIENT_SILENT_MS;
@@ -746,7 +747,7 @@ void clients_set_limits(struct clients *t, const struct client_limits *limits)
 
 void clients_free(struct clients *t)
 {
-    struct session *s;
+    struct client_session *s;
 
     if (t == NULL) {
         return;

@@ -9,7 +9,7 @@
 
 #include <stdint.h>
 
-#include "tracker/usage.h"
+#include "tracker/online/usage.h"
 
 struct clients;
 struct loop;

@@ -12,24 +12,24 @@
 #include "crypto/tlsctx.h"
 #include "net/listener.h"
 #include "net/loop.h"
-#include "tracker/call.h"
+#include "tracker/admin/http.h"
+#include "tracker/admin/metrics.h"
+#include "tracker/admin/operate.h"
 #include "tracker/client.h"
-#include "tracker/http.h"
-#include "tracker/keys.h"
-#include "tracker/ledger.h"
-#include "tracker/metrics.h"
-#include "tracker/notify.h"
-#include "tracker/operate.h"
-#include "tracker/plan.h"
-#include "tracker/reader.h"
-#include "tracker/room.h"
-#include "tracker/rpc.h"
+#include "tracker/online/notify.h"
+#include "tracker/online/swarmdb.h"
+#include "tracker/online/throttle.h"
+#include "tracker/rpc/call.h"
+#include "tracker/rpc/rpc.h"
 #include "tracker/signpost.h"
-#include "tracker/store.h"
-#include "tracker/swarmdb.h"
-#include "tracker/throttle.h"
-#include "tracker/worker.h"
-#include "tracker/writer.h"
+#include "tracker/state/plan.h"
+#include "tracker/state/quota.h"
+#include "tracker/store/keys.h"
+#include "tracker/store/ledger.h"
+#include "tracker/store/reader.h"
+#include "tracker/store/store.h"
+#include "tracker/store/worker.h"
+#include "tracker/store/writer.h"
 #include "util/buf.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -122,7 +122,7 @@ static void wake_ledger(void *arg)
     wake_send(t->wake);
 }
 
-static void on_applied(void *arg, const struct command *c,
+static void on_applied(void *arg, const struct mutation *c,
                        const struct effects *effects)
 {
     struct tracker *t = arg;
@@ -158,7 +158,7 @@ static void on_turn(void *arg)
 
 static void expire(struct tracker *t)
 {
-    ledger_submit(t->rpc.ledger, command_new(COMMAND_EXPIRE, clock_wall()),
+    ledger_submit(t->rpc.ledger, mutation_new(MUTATION_EXPIRE, clock_wall()),
                   NULL, NULL);
 }
 
@@ -214,11 +214,11 @@ static const char *problem(void *arg)
         return t->problem.text;
     }
     if ((int64_t)registry_count(t->rpc.registry, RECORD_ITEM) >=
-        room_for_many(t->rpc.limits.total_items)) {
+        quota_for_many(t->rpc.limits.total_items)) {
         return "there are too many items (items-total): only small accounts "
                "can publish";
     }
-    if (stored + ROOM_LITTLE > room_for_many(total)) {
+    if (stored + QUOTA_LITTLE > quota_for_many(total)) {
         err_set(&t->problem, P2P_EFULL,
                 "manifests take %s of %s (quota-total): only small accounts "
                 "can publish",

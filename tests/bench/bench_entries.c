@@ -12,8 +12,8 @@
 #include <string.h>
 #include <time.h>
 
-#include "tracker/peercard.h"
-#include "tracker/swarmdb.h"
+#include "tracker/online/peercard.h"
+#include "tracker/online/swarmdb.h"
 #include "util/buf.h"
 
 enum { LISTS = 100000 };

@@ -10,15 +10,15 @@
 #include "lib/deeds.h"
 #include "tests/fuzz/fuzz.h"
 #include "tests/fuzz/rpc_fakes.h"
-#include "tracker/call.h"
-#include "tracker/ledger.h"
-#include "tracker/notify.h"
-#include "tracker/rpc.h"
-#include "tracker/rpc_card.h"
-#include "tracker/swarmdb.h"
-#include "tracker/throttle.h"
-#include "tracker/worker.h"
-#include "tracker/writer.h"
+#include "tracker/online/notify.h"
+#include "tracker/online/swarmdb.h"
+#include "tracker/online/throttle.h"
+#include "tracker/rpc/call.h"
+#include "tracker/rpc/rpc.h"
+#include "tracker/rpc/rpc_card.h"
+#include "tracker/store/ledger.h"
+#include "tracker/store/worker.h"
+#include "tracker/store/writer.h"
 #include "util/clock.h"
 #include "util/log.h"
 #include "util/mem.h"
@@ -28,12 +28,13 @@ enum { SESSIONS = 4, OWNER = 3, MEMBER = 2, OUTSIDER = 1 };
 /* They and their group are the same in each run: the corpus names them. */
 static struct person *people[SESSIONS];
 static struct rpc rpc;
-static struct session *sessions[SESSIONS];
-static struct session *operating; /* says the lines that begin with P */
-static uint8_t as_made[32];       /* registry_hash() of the start */
+static struct client_session *sessions[SESSIONS];
+static struct client_session *operating; /* says the lines that begin with P */
+static uint8_t as_made[32];              /* registry_hash() of the start */
 static unsigned answers;
 
-static void on_send(void *arg, struct session *s, char *line, size_t length)
+static void on_send(void *arg, struct client_session *s, char *line,
+                    size_t length)
 {
     json_t *m;
 
@@ -48,7 +49,7 @@ static void on_send(void *arg, struct session *s, char *line, size_t length)
     free(line);
 }
 
-static void on_idle(void *arg, struct session *s)
+static void on_idle(void *arg, struct client_session *s)
 {
     (void)arg;
     (void)s;
@@ -59,14 +60,14 @@ static void on_wake(void *arg)
     (void)arg;
 }
 
-static void on_applied(void *arg, const struct command *c,
+static void on_applied(void *arg, const struct mutation *c,
                        const struct effects *effects)
 {
     (void)arg;
     notify_applied(rpc.notify, c, effects);
 }
 
-static void on_end(void *arg, struct session *s, const char *why)
+static void on_end(void *arg, struct client_session *s, const char *why)
 {
     (void)arg;
     (void)s;
@@ -79,13 +80,13 @@ static const struct ledger_ops ledger_ops = {on_wake, on_applied};
 static void put_group(void)
 {
     struct history *h = history_new();
-    struct command *c;
+    struct mutation *c;
 
     people_create(h, people[OWNER]);
     people_add(h, people[OWNER]->key, people[MEMBER], "member");
     ledger_submit(rpc.ledger, deed_entries(people[OWNER], h, 0, clock_wall()),
                   NULL, NULL);
-    c = deed(COMMAND_PUBLISH, people[OWNER], h, clock_wall());
+    c = deed(MUTATION_PUBLISH, people[OWNER], h, clock_wall());
     c->name = mem_strdup("i");
     memset(c->hash, 'b', RECORD_HASH - 1);
     record_set_blob(&c->blob, "x", 1);

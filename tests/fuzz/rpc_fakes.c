@@ -7,11 +7,11 @@
 #include <string.h>
 
 #include "crypto/pubkey.h"
-#include "tracker/reader.h"
-#include "tracker/registry.h"
-#include "tracker/store.h"
-#include "tracker/worker.h"
-#include "tracker/writer.h"
+#include "tracker/state/registry.h"
+#include "tracker/store/reader.h"
+#include "tracker/store/store.h"
+#include "tracker/store/worker.h"
+#include "tracker/store/writer.h"
 #include "util/err.h"
 #include "util/mem.h"
 
@@ -108,7 +108,7 @@ bool __wrap_pubkey_check(const char *key, const void *data, size_t size,
 
 /* ---- Writer and reader: a registry that forgets nothing ----------------- */
 
-enum { CHANGES = 4096 /* commands between two calls of fakes_undo() */ };
+enum { CHANGES = 4096 /* mutations between two calls of fakes_undo() */ };
 
 struct writer {
     const struct batch *batch;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* rpc_fakes: what costs time in a tracker, replaced for fuzz_rpc: threads,
  * the database and signatures. It defines the functions of
- * tracker/worker.h, tracker/writer.h and tracker/reader.h;
+ * tracker/store/worker.h, tracker/store/writer.h and tracker/store/reader.h;
  * the linker takes those of the libraries only where there are none. */
 #ifndef P2P_TESTS_RPC_FAKES_H
 #define P2P_TESTS_RPC_FAKES_H

@@ -10,7 +10,7 @@
 
 #include "engine/command/accountcmd.h"
 #include "engine/core/login.h"
-#include "engine/store/disk.h"
+#include "engine/disk/disk.h"
 #include "lib/corelab.h"
 #include "lib/signin.h"
 #include "net/loop.h"

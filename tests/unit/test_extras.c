@@ -14,7 +14,7 @@
 #include <unistd.h>
 
 #include "../lib/sample.h"
-#include "engine/store/extras.h"
+#include "engine/disk/extras.h"
 #include "engine/store/hasher.h"
 #include "util/err.h"
 #include "util/mem.h"

@@ -16,9 +16,9 @@
 #include <unistd.h>
 
 #include "../lib/sample.h"
+#include "engine/disk/disk.h"
+#include "engine/disk/filecache.h"
 #include "engine/store/content.h"
-#include "engine/store/disk.h"
-#include "engine/store/filecache.h"
 #include "engine/store/filejob.h"
 #include "engine/store/item.h"
 #include "engine/store/journal.h"

@@ -17,7 +17,7 @@
 #include "engine/command/requestcmd.h"
 #include "engine/core/act.h"
 #include "engine/core/group.h"
-#include "engine/store/disk.h"
+#include "engine/disk/disk.h"
 #include "engine/tracker/entries.h"
 #include "engine/tracker/membership.h"
 #include "lib/corelab.h"

@@ -14,8 +14,8 @@
 #include <unistd.h>
 
 #include "crypto/merkle.h"
+#include "engine/peer/hashes.h"
 #include "engine/store/content.h"
-#include "engine/swarm/hashes.h"
 #include "engine/store/leaves.h"
 #include "lib/swarmlab.h"
 #include "util/bitfield.h"

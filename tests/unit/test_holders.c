@@ -7,7 +7,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include "tracker/holders.h"
+#include "tracker/online/holders.h"
 
 /* Who has clearly more gives way, of several each in turn; equals and those
  * with less never. */

@@ -17,7 +17,7 @@
 
 #include "net/loop.h"
 #include "net/readable.h"
-#include "tracker/http.h"
+#include "tracker/admin/http.h"
 #include "util/buf.h"
 #include "util/err.h"
 

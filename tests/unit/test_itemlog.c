@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tracker/itemlog.h"
+#include "tracker/online/itemlog.h"
 
 static void add(void *arg, const char *name)
 {

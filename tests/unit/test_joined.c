@@ -8,7 +8,7 @@
 #include <cmocka.h>
 #include <stdbool.h>
 
-#include "tracker/joined.h"
+#include "tracker/online/joined.h"
 
 enum { SWARMS = 2000 };
 

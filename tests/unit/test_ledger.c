@@ -20,15 +20,15 @@
 #include "lib/deeds.h"
 #include "net/loop.h"
 #include "tests/lib/faultydisk.h"
-#include "tracker/command.h"
-#include "tracker/ledger.h"
-#include "tracker/plan.h"
-#include "tracker/plan_history.h"
-#include "tracker/room.h"
-#include "tracker/reader.h"
-#include "tracker/registry.h"
-#include "tracker/store.h"
-#include "tracker/writer.h"
+#include "tracker/state/mutation.h"
+#include "tracker/state/plan.h"
+#include "tracker/state/plan_history.h"
+#include "tracker/state/quota.h"
+#include "tracker/state/registry.h"
+#include "tracker/store/ledger.h"
+#include "tracker/store/reader.h"
+#include "tracker/store/store.h"
+#include "tracker/store/writer.h"
 #include "util/buf.h"
 #include "util/err.h"
 #include "util/log.h"
@@ -51,9 +51,9 @@ struct fixture {
     struct ledger *ledger;
     int wakes;
     int applied;
-    int code; /* of the last command */
+    int code; /* of the last mutation */
     char outcome[RECORD_HASH];
-    struct buf log; /* encoded commands, each behind its length */
+    struct buf log; /* encoded mutations, each behind its length */
     bool keeps_log;
 };
 
@@ -64,7 +64,7 @@ static void on_wake(void *arg)
     f->wakes++;
 }
 
-static void on_applied(void *arg, const struct command *c,
+static void on_applied(void *arg, const struct mutation *c,
                        const struct effects *effects)
 {
     struct fixture *f = arg;
@@ -171,8 +171,8 @@ static void set_id(char out[RECORD_ID], unsigned n)
     memcpy(out, id(n), RECORD_ID);
 }
 
-/* Submit and flush; the code of the command. */
-static int submit(struct fixture *f, struct command *c)
+/* Submit and flush; the code of the mutation. */
+static int submit(struct fixture *f, struct mutation *c)
 {
     if (f->keeps_log) {
         uint8_t length[4];
@@ -180,7 +180,7 @@ static int submit(struct fixture *f, struct command *c)
         uint32_t size;
 
         buf_init(&one, 16 << 20);
-        assert_int_equal(command_encode(c, &one), 0);
+        assert_int_equal(mutation_encode(c, &one), 0);
         size = (uint32_t)buf_length(&one);
         memcpy(length, &size, 4);
         buf_append(&f->log, length, 4);
@@ -192,9 +192,9 @@ static int submit(struct fixture *f, struct command *c)
     return f->code;
 }
 
-static struct command *by(enum command_type type, unsigned actor)
+static struct mutation *by(enum mutation_type type, unsigned actor)
 {
-    struct command *c = command_new(type, T0);
+    struct mutation *c = mutation_new(type, T0);
 
     if (actor > 0) {
         set_id(c->actor_id, actor);
@@ -202,7 +202,7 @@ static struct command *by(enum command_type type, unsigned actor)
     return c;
 }
 
-static struct command *user_command(unsigned n, const char *name)
+static struct mutation *user_mutation(unsigned n, const char *name)
 {
     if (people[n] == NULL) {
         people[n] = person_new(name);
@@ -212,11 +212,11 @@ static struct command *user_command(unsigned n, const char *name)
 
 static int make_user(struct fixture *f, unsigned n, const char *name)
 {
-    return submit(f, user_command(n, name));
+    return submit(f, user_mutation(n, name));
 }
 
-static struct command *group_command(unsigned owner, unsigned n,
-                                     const char *name)
+static struct mutation *group_mutation(unsigned owner, unsigned n,
+                                       const char *name)
 {
     const struct person *p = people[owner];
 
@@ -232,13 +232,13 @@ static struct command *group_command(unsigned owner, unsigned n,
 static int make_group(struct fixture *f, unsigned owner, unsigned n,
                       const char *name)
 {
-    return submit(f, group_command(owner, n, name));
+    return submit(f, group_mutation(owner, n, name));
 }
 
-static int in_group(struct fixture *f, enum command_type type, unsigned actor,
+static int in_group(struct fixture *f, enum mutation_type type, unsigned actor,
                     unsigned group, unsigned user)
 {
-    struct command *c = deed(type, people[actor], groups[group], T0);
+    struct mutation *c = deed(type, people[actor], groups[group], T0);
 
     set_id(c->user_id, user);
     return submit(f, c);
@@ -254,10 +254,10 @@ static int let_in(struct fixture *f, unsigned actor, unsigned group,
     return submit(f, deed_entries(people[actor], h, h->roster->count - 1, T0));
 }
 
-static struct command *publish_command(unsigned actor, unsigned group,
-                                       unsigned n)
+static struct mutation *publish_mutation(unsigned actor, unsigned group,
+                                         unsigned n)
 {
-    struct command *c = by(COMMAND_PUBLISH, actor);
+    struct mutation *c = by(MUTATION_PUBLISH, actor);
 
     set_id(c->group_id, group);
     c->name = mem_printf("item %u", n);
@@ -277,7 +277,7 @@ static void make_story(struct fixture *f)
     assert_int_equal(make_user(f, 2, "bob"), 0);
     assert_int_equal(make_user(f, 3, "eve"), 0);
     assert_int_equal(make_group(f, 1, 100, "films"), 0);
-    assert_int_equal(in_group(f, COMMAND_JOIN, 2, 100, 0), 0);
+    assert_int_equal(in_group(f, MUTATION_JOIN, 2, 100, 0), 0);
     assert_int_equal(let_in(f, 1, 100, 2), 0);
 }
 
@@ -309,7 +309,7 @@ static void ledger_reopen_finds_everything(void **state)
     struct fixture *f = *state;
 
     make_story(f);
-    assert_int_equal(submit(f, publish_command(2, 100, 7)), 0);
+    assert_int_equal(submit(f, publish_mutation(2, 100, 7)), 0);
     assert_string_equal(f->outcome, "0000000000000000000000000000000000000000"
                                     "000000000000000000000007");
     assert_int_equal(store_applied(f->store), 7);
@@ -332,7 +332,7 @@ static void ledger_manifest_is_on_disk_only(void **state)
     struct err e;
 
     make_story(f);
-    assert_int_equal(submit(f, publish_command(2, 100, 7)), 0);
+    assert_int_equal(submit(f, publish_mutation(2, 100, 7)), 0);
     i = record_copy(RECORD_ITEM, registry_item(f->registry, id(100), "item 7"));
     assert_null(i->info.data);
     assert_int_equal(i->info.size, 4);
@@ -349,9 +349,9 @@ static void ledger_manifest_is_on_disk_only(void **state)
     free(layers.data);
 }
 
-static struct command *part_command(unsigned actor, unsigned n)
+static struct mutation *part_mutation(unsigned actor, unsigned n)
 {
-    struct command *c = by(COMMAND_PUT_PART, actor);
+    struct mutation *c = by(MUTATION_PUT_PART, actor);
 
     set_id(c->group_id, 100);
     snprintf(c->hash, sizeof(c->hash), "%064x", n);
@@ -360,9 +360,9 @@ static struct command *part_command(unsigned actor, unsigned n)
 }
 
 /* An item of the parts 1 and `second`. */
-static struct command *publish_parts(unsigned n, uint8_t second)
+static struct mutation *publish_parts(unsigned n, uint8_t second)
 {
-    struct command *c = publish_command(2, 100, n);
+    struct mutation *c = publish_mutation(2, 100, n);
     uint8_t parts[64] = {[31] = 1, [63] = second};
 
     record_set_blob(&c->blob, NULL, 0);
@@ -373,7 +373,7 @@ static struct command *publish_parts(unsigned n, uint8_t second)
 
 static void expire_at(struct fixture *f, int64_t time)
 {
-    assert_int_equal(submit(f, command_new(COMMAND_EXPIRE, time)), 0);
+    assert_int_equal(submit(f, mutation_new(MUTATION_EXPIRE, time)), 0);
 }
 
 /* Parts wait an hour for their item, live as long as one has them, and go with
@@ -381,12 +381,12 @@ static void expire_at(struct fixture *f, int64_t time)
 static void ledger_parts_belong_to_items(void **state)
 {
     struct fixture *f = *state;
-    struct command *c;
+    struct mutation *c;
 
     make_story(f);
-    assert_int_equal(submit(f, part_command(3, 1)), P2P_EACCES);
+    assert_int_equal(submit(f, part_mutation(3, 1)), P2P_EACCES);
     for (unsigned n = 1; n <= 3; n++) {
-        assert_int_equal(submit(f, part_command(2, n)), 0);
+        assert_int_equal(submit(f, part_mutation(2, n)), 0);
     }
     assert_int_equal(submit(f, publish_parts(7, 4)), P2P_ENOENT);
     assert_int_equal(submit(f, publish_parts(7, 2)), 0);
@@ -398,7 +398,7 @@ static void ledger_parts_belong_to_items(void **state)
     expire_at(f, T0 + PLAN_PART_KEEP);
     assert_int_equal(registry_count(f->registry, RECORD_PART), 2);
     for (unsigned n = 7; n <= 8; n++) {
-        c = by(COMMAND_UNPUBLISH, 2);
+        c = by(MUTATION_UNPUBLISH, 2);
         set_id(c->group_id, 100);
         c->name = mem_printf("item %u", n);
         assert_int_equal(submit(f, c), 0);
@@ -414,16 +414,16 @@ static void ledger_parts_have_a_limit(void **state)
     struct fixture *f = *state;
 
     make_story(f);
-    for (unsigned n = 1; n <= ROOM_PARTS_PER_USER; n++) {
-        assert_int_equal(submit(f, part_command(2, n)), 0);
+    for (unsigned n = 1; n <= QUOTA_PARTS_PER_USER; n++) {
+        assert_int_equal(submit(f, part_mutation(2, n)), 0);
     }
-    assert_int_equal(submit(f, part_command(2, 0)), P2P_EFULL);
-    assert_int_equal(submit(f, part_command(2, 1)), 0); /* it is there */
-    assert_int_equal(submit(f, part_command(1, 0)), 0);
+    assert_int_equal(submit(f, part_mutation(2, 0)), P2P_EFULL);
+    assert_int_equal(submit(f, part_mutation(2, 1)), 0); /* it is there */
+    assert_int_equal(submit(f, part_mutation(1, 0)), 0);
 }
 
-/* A refused command changes neither memory, disk nor index. */
-static void ledger_refused_command_changes_nothing(void **state)
+/* A refused mutation changes neither memory, disk nor index. */
+static void ledger_refused_mutation_changes_nothing(void **state)
 {
     struct fixture *f = *state;
     uint8_t before[32];
@@ -433,17 +433,17 @@ static void ledger_refused_command_changes_nothing(void **state)
     hash_of(f, before);
     assert_int_equal(make_user(f, 9, "Alice"), P2P_EEXIST);
     assert_int_equal(make_group(f, 2, 101, "FILMS"), P2P_EEXIST);
-    assert_int_equal(in_group(f, COMMAND_REJECT, 2, 100, 3), P2P_EACCES);
-    assert_int_equal(in_group(f, COMMAND_LEAVE, 1, 100, 0), P2P_ENOENT);
-    assert_int_equal(in_group(f, COMMAND_JOIN, 3, 101, 0), P2P_ENOENT);
-    assert_int_equal(submit(f, publish_command(3, 100, 1)), P2P_EACCES);
+    assert_int_equal(in_group(f, MUTATION_REJECT, 2, 100, 3), P2P_EACCES);
+    assert_int_equal(in_group(f, MUTATION_LEAVE, 1, 100, 0), P2P_ENOENT);
+    assert_int_equal(in_group(f, MUTATION_JOIN, 3, 101, 0), P2P_ENOENT);
+    assert_int_equal(submit(f, publish_mutation(3, 100, 1)), P2P_EACCES);
     hash_of(f, after);
     assert_memory_equal(before, after, 32);
     assert_int_equal(store_applied(f->store), 6);
     assert_disk_agrees(f);
 }
 
-/* Random histories of valid and invalid commands, the same for each run. */
+/* Random histories of valid and invalid mutations, the same for each run. */
 static unsigned next_random(unsigned *seed)
 {
     *seed = *seed * 1103515245u + 12345u;
@@ -451,8 +451,8 @@ static unsigned next_random(unsigned *seed)
 }
 
 /* Somebody is let in or out, if the rules allow it; the last entries come. */
-static struct command *random_entries(unsigned *seed, unsigned user,
-                                      struct history *h)
+static struct mutation *random_entries(unsigned *seed, unsigned user,
+                                       struct history *h)
 {
     const struct person *whom = people[1 + next_random(seed) % 6];
 
@@ -476,34 +476,34 @@ static void renew(const struct registry *r, unsigned n)
             person_free(people[i]);
             people[i] = NULL;
         }
-        command_free(user_command(i, name));
+        mutation_free(user_mutation(i, name));
         if (groups[FIRST_GROUP + i] == NULL ||
             registry_ban(r, id(FIRST_GROUP + i)) != NULL) {
-            command_free(group_command(1, FIRST_GROUP + i, name));
+            mutation_free(group_mutation(1, FIRST_GROUP + i, name));
         }
     }
 }
 
-static struct command *random_command(const struct registry *r, unsigned *seed,
-                                      unsigned n)
+static struct mutation *random_mutation(const struct registry *r,
+                                        unsigned *seed, unsigned n)
 {
-    static const enum command_type usual[] = {COMMAND_CARD, COMMAND_WRITE,
-                                              COMMAND_PUBLISH, COMMAND_JOIN};
+    static const enum mutation_type usual[] = {MUTATION_CARD, MUTATION_WRITE,
+                                               MUTATION_PUBLISH, MUTATION_JOIN};
     unsigned user = 1 + next_random(seed) % 6;
     unsigned group = FIRST_GROUP + 1 + next_random(seed) % 4;
     unsigned kind = n % 2 == 0 ? usual[next_random(seed) % 4]
-                               : 1 + next_random(seed) % (COMMAND_TYPES - 1);
-    struct command *c;
+                               : 1 + next_random(seed) % (MUTATION_TYPES - 1);
+    struct mutation *c;
 
     renew(r, n);
-    if (kind == COMMAND_PUBLISH) {
-        c = publish_command(user, group, next_random(seed) % 10);
-    } else if (kind == COMMAND_CARD) {
+    if (kind == MUTATION_PUBLISH) {
+        c = publish_mutation(user, group, next_random(seed) % 10);
+    } else if (kind == MUTATION_CARD) {
         c = deed_account(people[user], T0);
-    } else if (kind == COMMAND_WRITE) {
+    } else if (kind == MUTATION_WRITE) {
         c = random_entries(seed, user, groups[group]);
     } else {
-        c = deed((enum command_type)kind, people[user], groups[group], T0);
+        c = deed((enum mutation_type)kind, people[user], groups[group], T0);
         c->name = mem_printf("item %u", next_random(seed) % 10);
     }
     c->time = T0 + (int64_t)n * 60;
@@ -528,26 +528,26 @@ static void plan_replay_gives_the_same_state(void **state)
 
     f->keeps_log = true;
     for (n = 0; n < 3000; n++) {
-        submit(f, random_command(f->registry, &seed, n));
+        submit(f, random_mutation(f->registry, &seed, n));
     }
     assert_true(store_applied(f->store) > 300); /* not only refusals */
     assert_true(registry_count(f->registry, RECORD_LISTING) > 0);
     while (buf_length(&f->log) > 0) {
-        struct command *c = NULL;
+        struct mutation *c = NULL;
         struct effects effects;
         uint32_t size;
 
         memcpy(&size, buf_head(&f->log), 4);
-        assert_int_equal(command_decode(buf_head(&f->log) + 4, size, &c, NULL),
+        assert_int_equal(mutation_decode(buf_head(&f->log) + 4, size, &c, NULL),
                          0);
         buf_consume(&f->log, 4 + size);
-        if (plan_command(again, c, index + 1, &effects, NULL) == 0) {
+        if (plan_mutation(again, c, index + 1, &effects, NULL) == 0) {
             index++;
             registry_perform(again, &effects);
             registry_shrink(again, &effects);
         }
         effects_close(&effects);
-        command_free(c);
+        mutation_free(c);
     }
     registry_hash(again, a);
     hash_of(f, b);
@@ -568,13 +568,13 @@ static void registry_undo_restores_the_state(void **state)
     unsigned n;
 
     for (n = 0; n < 2000; n++) {
-        struct command *c = random_command(f->registry, &seed, n);
+        struct mutation *c = random_mutation(f->registry, &seed, n);
         struct effects effects;
         uint8_t before[32];
         uint8_t after[32];
 
         hash_of(f, before);
-        if (plan_command(f->registry, c, n + 1, &effects, NULL) == 0) {
+        if (plan_mutation(f->registry, c, n + 1, &effects, NULL) == 0) {
             registry_perform(f->registry, &effects);
             registry_undo(f->registry, &effects);
             hash_of(f, after);
@@ -591,24 +591,24 @@ static void registry_undo_restores_the_state(void **state)
 static void plan_repeated_operation(void **state)
 {
     struct fixture *f = *state;
-    struct command *c;
+    struct mutation *c;
     int turn;
 
     make_story(f);
     for (turn = 0; turn < 3; turn++) {
-        c = group_command(2, 110 + (unsigned)turn, id(500 + (unsigned)turn));
+        c = group_mutation(2, 110 + (unsigned)turn, id(500 + (unsigned)turn));
         set_id(c->op, 5);
         assert_int_equal(submit(f, c), 0);
         assert_string_equal(f->outcome, groups[110]->roster->head);
         assert_int_equal(registry_count(f->registry, RECORD_GROUP), 2);
         assert_disk_agrees(f);
     }
-    c = by(COMMAND_JOIN, 2);
+    c = by(MUTATION_JOIN, 2);
     set_id(c->op, 5);
     set_id(c->group_id, 100);
     assert_int_equal(submit(f, c), P2P_EINVAL);
     /* Another user's ids are apart. */
-    c = deed(COMMAND_JOIN, people[3], groups[100], T0);
+    c = deed(MUTATION_JOIN, people[3], groups[100], T0);
     set_id(c->op, 5);
     set_id(c->group_id, 100);
     assert_int_equal(submit(f, c), 0);
@@ -621,7 +621,7 @@ static void ledger_disk_full_changes_nothing(void **state)
     struct fixture *f = *state;
     struct rlimit before;
     struct rlimit small;
-    struct command *big;
+    struct mutation *big;
     uint8_t a[32];
     uint8_t b[32];
     unsigned n;
@@ -634,7 +634,7 @@ static void ledger_disk_full_changes_nothing(void **state)
     small.rlim_cur = 4096;
     assert_int_equal(setrlimit(RLIMIT_FSIZE, &small), 0);
     for (n = 0; n < 10; n++) {
-        ledger_submit(f->ledger, publish_command(2, 100, n), on_done, f);
+        ledger_submit(f->ledger, publish_mutation(2, 100, n), on_done, f);
     }
     ledger_settle(f->ledger);
     assert_int_equal(f->code, P2P_ENOSPC);
@@ -648,12 +648,12 @@ static void ledger_disk_full_changes_nothing(void **state)
     /* One that is too big among small ones: only that one is refused. */
     small.rlim_cur = 2 << 20;
     assert_int_equal(setrlimit(RLIMIT_FSIZE, &small), 0);
-    big = publish_command(2, 100, 50);
+    big = publish_mutation(2, 100, 50);
     free(big->blob.data);
     big->blob.size = 8 << 20;
     big->blob.data = mem_calloc(1, big->blob.size);
     for (n = 0; n < 3; n++) {
-        ledger_submit(f->ledger, publish_command(2, 100, n), NULL, NULL);
+        ledger_submit(f->ledger, publish_mutation(2, 100, n), NULL, NULL);
     }
     ledger_submit(f->ledger, big, on_done, f);
     f->code = 1;
@@ -663,7 +663,7 @@ static void ledger_disk_full_changes_nothing(void **state)
                      3);
 
     assert_int_equal(setrlimit(RLIMIT_FSIZE, &before), 0);
-    assert_int_equal(submit(f, publish_command(2, 100, 4)), 0);
+    assert_int_equal(submit(f, publish_mutation(2, 100, 4)), 0);
     assert_null(ledger_problem(f->ledger));
     assert_disk_agrees(f);
     assert_int_equal(registry_group_count(f->registry, id(100), RECORD_ITEM),
@@ -696,11 +696,11 @@ static void ledger_failed_sync_is_not_acknowledged(void **state)
     assert_null(ledger_problem(f->ledger));
     log_set_hook(on_log);
     faultydisk_fail(true);
-    ledger_submit(f->ledger, publish_command(2, 100, 1), NULL, NULL);
-    assert_int_equal(submit(f, publish_command(2, 100, 2)), P2P_EIO);
+    ledger_submit(f->ledger, publish_mutation(2, 100, 1), NULL, NULL);
+    assert_int_equal(submit(f, publish_mutation(2, 100, 2)), P2P_EIO);
     faultydisk_fail(false);
     assert_int_equal(faultydisk_failures(), 1); /* not even tried once more */
-    assert_int_equal(submit(f, publish_command(2, 100, 3)), P2P_EIO);
+    assert_int_equal(submit(f, publish_mutation(2, 100, 3)), P2P_EIO);
     log_set_hook(NULL);
     assert_int_equal(advices, 1);
     assert_non_null(strstr(ledger_problem(f->ledger), "restart"));
@@ -709,7 +709,7 @@ static void ledger_failed_sync_is_not_acknowledged(void **state)
     assert_memory_equal(a, b, 32);
     assert_disk_agrees(f); /* a restart */
     assert_null(ledger_problem(f->ledger));
-    assert_int_equal(submit(f, publish_command(2, 100, 4)), 0);
+    assert_int_equal(submit(f, publish_mutation(2, 100, 4)), 0);
     assert_int_equal(f->applied, told + 1);
     assert_disk_agrees(f);
     assert_int_equal(registry_group_count(f->registry, id(100), RECORD_ITEM),
@@ -728,16 +728,16 @@ static void store_min_free_refuses(void **state)
     assert_int_equal(make_user(f, 1, "alice"), 0);
 }
 
-/* Commands of one turn share a transaction and see each other. */
+/* Mutations of one turn share a transaction and see each other. */
 static void ledger_group_commit(void **state)
 {
     struct fixture *f = *state;
-    struct command *c;
+    struct mutation *c;
 
-    ledger_submit(f->ledger, user_command(1, "alice"), NULL, NULL);
-    ledger_submit(f->ledger, group_command(1, 100, "films"), NULL, NULL);
-    ledger_submit(f->ledger, publish_command(1, 100, 1), NULL, NULL);
-    c = by(COMMAND_UNPUBLISH, 1);
+    ledger_submit(f->ledger, user_mutation(1, "alice"), NULL, NULL);
+    ledger_submit(f->ledger, group_mutation(1, 100, "films"), NULL, NULL);
+    ledger_submit(f->ledger, publish_mutation(1, 100, 1), NULL, NULL);
+    c = by(MUTATION_UNPUBLISH, 1);
     set_id(c->group_id, 100);
     c->name = mem_strdup("item 1");
     ledger_submit(f->ledger, c, on_done, f);
@@ -767,9 +767,9 @@ static void plan_quotas(void **state)
     }
     assert_int_equal(make_group(f, 1, FIRST_GROUP + n, "one more"), P2P_EFULL);
     for (n = 1; n <= PLAN_PENDING_PER_USER; n++) {
-        assert_int_equal(in_group(f, COMMAND_JOIN, 3, FIRST_GROUP + n, 0), 0);
+        assert_int_equal(in_group(f, MUTATION_JOIN, 3, FIRST_GROUP + n, 0), 0);
     }
-    assert_int_equal(in_group(f, COMMAND_JOIN, 3, FIRST_GROUP + n, 0),
+    assert_int_equal(in_group(f, MUTATION_JOIN, 3, FIRST_GROUP + n, 0),
                      P2P_EFULL);
 }
 
@@ -777,7 +777,7 @@ static void plan_quotas(void **state)
 static int publish_much(struct fixture *f, unsigned actor, unsigned n,
                         size_t size)
 {
-    struct command *c = publish_command(actor, 100, n);
+    struct mutation *c = publish_mutation(actor, 100, n);
     uint8_t *bytes = mem_calloc(size, 1);
 
     record_set_blob(&c->blob, bytes, size);
@@ -793,7 +793,7 @@ static int publish_much(struct fixture *f, unsigned actor, unsigned n,
 static void plan_room_for_all(void **state)
 {
     struct fixture *f = *state;
-    struct command *c;
+    struct mutation *c;
 
     make_story(f);
     assert_int_equal(publish_much(f, 1, 501, 600000), 0);
@@ -802,7 +802,7 @@ static void plan_room_for_all(void **state)
     assert_int_equal(publish_much(f, 2, 504, 100000), 0);
     assert_int_equal(publish_much(f, 2, 505, 100000), P2P_EFULL);
     assert_int_equal(registry_stored(f->registry), 1300000);
-    c = by(COMMAND_UNPUBLISH, 1);
+    c = by(MUTATION_UNPUBLISH, 1);
     set_id(c->group_id, 100);
     c->name = mem_strdup("item 501");
     assert_int_equal(submit(f, c), 0);
@@ -817,10 +817,10 @@ static unsigned publish_up_to(struct fixture *f, unsigned actor, unsigned most)
 {
     static unsigned n = 1000;
     unsigned done = 0;
-    struct command *c;
+    struct mutation *c;
 
     while (done < most) {
-        c = publish_command(actor, 100, n++);
+        c = publish_mutation(actor, 100, n++);
         c->total_items = 1000;
         if (submit(f, c) < 0) {
             break;
@@ -843,7 +843,7 @@ static void plan_items_of_all(void **state)
     for (i = FIRST; i < FIRST + ACCOUNTS; i++) {
         snprintf(name, sizeof name, "eve%u", i);
         assert_int_equal(make_user(f, i, name), 0);
-        assert_int_equal(in_group(f, COMMAND_JOIN, i, 100, 0), 0);
+        assert_int_equal(in_group(f, MUTATION_JOIN, i, 100, 0), 0);
         assert_int_equal(let_in(f, 1, 100, i), 0);
     }
     do {
@@ -860,22 +860,22 @@ static void plan_items_of_all(void **state)
 static void plan_expire(void **state)
 {
     struct fixture *f = *state;
-    struct command *c;
+    struct mutation *c;
 
     make_story(f);
-    assert_int_equal(in_group(f, COMMAND_JOIN, 3, 100, 0), 0);
-    c = deed(COMMAND_REJECT, people[1], groups[100], T0);
+    assert_int_equal(in_group(f, MUTATION_JOIN, 3, 100, 0), 0);
+    c = deed(MUTATION_REJECT, people[1], groups[100], T0);
     set_id(c->user_id, 3);
     set_id(c->op, 1);
     assert_int_equal(submit(f, c), 0);
-    c = command_new(COMMAND_EXPIRE, T0 + PLAN_COOL_DOWN - 1);
+    c = mutation_new(MUTATION_EXPIRE, T0 + PLAN_COOL_DOWN - 1);
     assert_int_equal(submit(f, c), 0);
     assert_int_equal(registry_count(f->registry, RECORD_REJECTION), 1);
-    c = command_new(COMMAND_EXPIRE, T0 + PLAN_COOL_DOWN);
+    c = mutation_new(MUTATION_EXPIRE, T0 + PLAN_COOL_DOWN);
     assert_int_equal(submit(f, c), 0);
     assert_int_equal(registry_count(f->registry, RECORD_REJECTION), 0);
     assert_int_equal(registry_count(f->registry, RECORD_OP), 1);
-    c = command_new(COMMAND_EXPIRE, T0 + PLAN_OP_KEEP);
+    c = mutation_new(MUTATION_EXPIRE, T0 + PLAN_OP_KEEP);
     assert_int_equal(submit(f, c), 0);
     assert_int_equal(registry_count(f->registry, RECORD_OP), 0);
     assert_disk_agrees(f);
@@ -903,7 +903,7 @@ static void store_kill_keeps_what_was_acknowledged(void **state)
             for (told = 1;; told++) {
                 unsigned n = (unsigned)round * 100000 + told;
 
-                if (submit(f, publish_command(2, 100, n)) != 0 ||
+                if (submit(f, publish_mutation(2, 100, n)) != 0 ||
                     write(pipe_fds[1], &n, sizeof(n)) != sizeof(n)) {
                     _exit(1);
                 }
@@ -987,16 +987,16 @@ static void store_open_leaves_others_alone(void **state)
 static void registry_group_bytes_follow_items(void **state)
 {
     struct fixture *f = *state;
-    struct command *c;
+    struct mutation *c;
 
     make_story(f);
     assert_int_equal(registry_group_bytes(f->registry, id(100)), 0);
-    c = publish_command(2, 100, 1000);
+    c = publish_mutation(2, 100, 1000);
     assert_int_equal(submit(f, c), 0);
-    c = publish_command(2, 100, 234);
+    c = publish_mutation(2, 100, 234);
     assert_int_equal(submit(f, c), 0);
     assert_int_equal(registry_group_bytes(f->registry, id(100)), 1234);
-    c = by(COMMAND_UNPUBLISH, 2);
+    c = by(MUTATION_UNPUBLISH, 2);
     set_id(c->group_id, 100);
     c->name = mem_strdup("item 1000");
     assert_int_equal(submit(f, c), 0);
@@ -1014,7 +1014,7 @@ int main(void)
         TEST(ledger_manifest_is_on_disk_only),
         TEST(ledger_parts_belong_to_items),
         TEST(ledger_parts_have_a_limit),
-        TEST(ledger_refused_command_changes_nothing),
+        TEST(ledger_refused_mutation_changes_nothing),
         TEST(plan_replay_gives_the_same_state),
         TEST(registry_undo_restores_the_state),
         TEST(plan_repeated_operation),

@@ -14,7 +14,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "engine/store/disk.h"
+#include "engine/disk/disk.h"
 #include "engine/server/doorway.h"
 #include "engine/store/item.h"
 #include "engine/swarm/swarm.h"

@@ -18,12 +18,12 @@
 #include <unistd.h>
 
 #include "crypto/random.h"
+#include "engine/peer/hashes.h"
+#include "engine/peer/peer.h"
+#include "engine/peer/runpool.h"
+#include "engine/policy/turns.h"
 #include "engine/store/content.h"
-#include "engine/swarm/hashes.h"
 #include "engine/tracker/membership.h"
-#include "engine/swarm/peer.h"
-#include "engine/swarm/runpool.h"
-#include "engine/swarm/turns.h"
 #include "lib/swarmlab.h"
 #include "net/loop.h"
 #include "util/clock.h"

@@ -7,7 +7,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include "tracker/meter.h"
+#include "tracker/online/meter.h"
 
 static struct meter_report at(const struct meter *m, int64_t now_ms)
 {

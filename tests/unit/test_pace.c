@@ -12,7 +12,7 @@
 
 #include <string.h>
 
-#include "engine/swarm/pace.h"
+#include "engine/policy/pace.h"
 
 enum {
     TAKERS = 20,

@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tracker/place.h"
+#include "tracker/online/place.h"
 #include "util/err.h"
 
 /* What a member on port 7 says of itself, from where the tracker sees it, and

@@ -15,12 +15,12 @@
 
 #include "lib/deeds.h"
 #include "net/loop.h"
-#include "tracker/command.h"
-#include "tracker/ledger.h"
-#include "tracker/plan_history.h"
-#include "tracker/registry.h"
-#include "tracker/store.h"
-#include "tracker/writer.h"
+#include "tracker/state/mutation.h"
+#include "tracker/state/plan_history.h"
+#include "tracker/state/registry.h"
+#include "tracker/store/ledger.h"
+#include "tracker/store/store.h"
+#include "tracker/store/writer.h"
 #include "trust/listing.h"
 #include "util/err.h"
 #include "util/mem.h"
@@ -43,7 +43,7 @@ struct fixture {
     struct history *h;            /* as members know it */
     const struct person *bringer; /* whose account gives entries */
     int64_t now;
-    int code; /* of the last command */
+    int code; /* of the last mutation */
     struct err error;
 };
 
@@ -52,7 +52,7 @@ static void on_wake(void *arg)
     (void)arg;
 }
 
-static void on_applied(void *arg, const struct command *c,
+static void on_applied(void *arg, const struct mutation *c,
                        const struct effects *effects)
 {
     (void)arg;
@@ -520,10 +520,10 @@ static void history_member_has_a_limit(void **state)
     assert_agree(f);
 }
 
-static int in_group(struct fixture *f, enum command_type type, int actor,
+static int in_group(struct fixture *f, enum mutation_type type, int actor,
                     int user)
 {
-    struct command *c = command_new(type, f->now);
+    struct mutation *c = mutation_new(type, f->now);
 
     memcpy(c->actor_id, f->people[actor]->card.id, RECORD_ID);
     memcpy(c->user_id, f->people[user]->card.id, RECORD_ID);
@@ -543,21 +543,21 @@ static void history_only_entries_count(void **state)
 
     make_group(f);
     add(f, 1, "member");
-    assert_int_equal(in_group(f, COMMAND_JOIN, 2, 2), 0);
-    assert_int_equal(in_group(f, COMMAND_JOIN, 2, 2), P2P_EEXIST);
+    assert_int_equal(in_group(f, MUTATION_JOIN, 2, 2), 0);
+    assert_int_equal(in_group(f, MUTATION_JOIN, 2, 2), P2P_EEXIST);
     person_new_password(f->people[2]); /* so another consent is needed */
-    assert_int_equal(in_group(f, COMMAND_JOIN, 2, 2), P2P_EEXIST);
+    assert_int_equal(in_group(f, MUTATION_JOIN, 2, 2), P2P_EEXIST);
     make_account(f, f->people[2]);
-    assert_int_equal(in_group(f, COMMAND_JOIN, 2, 2), 0);
-    assert_int_equal(in_group(f, COMMAND_LEAVE, 1, 1), P2P_ENOENT);
-    assert_int_equal(in_group(f, COMMAND_USER_DELETE, 0, 1), 0);
+    assert_int_equal(in_group(f, MUTATION_JOIN, 2, 2), 0);
+    assert_int_equal(in_group(f, MUTATION_LEAVE, 1, 1), P2P_ENOENT);
+    assert_int_equal(in_group(f, MUTATION_USER_DELETE, 0, 1), 0);
     assert_agree_after_restart(f);
     assert_string_equal(registry_member_name(f->registry, group_of(f)->id,
                                              f->people[1]->card.id),
                         "bob");
     add(f, 2, "member");
     assert_int_equal(registry_count(f->registry, RECORD_REQUEST), 0);
-    assert_int_equal(in_group(f, COMMAND_GROUP_DROP, 0, 0), 0);
+    assert_int_equal(in_group(f, MUTATION_GROUP_DROP, 0, 0), 0);
     assert_int_equal(registry_count(f->registry, RECORD_ENTRY), 0);
     /* What an operator has deleted is not brought back. */
     assert_int_equal(write_entry(f, f->h->entries[0]), P2P_EACCES);
@@ -572,11 +572,11 @@ static void history_only_entries_count(void **state)
 #define HASH "00000000000000000000000000000000000000000000000000000000000000bb"
 
 /* Give an item of 7 bytes to the group, or its new signature. */
-static int sign(struct fixture *f, enum command_type type, const char *hash,
+static int sign(struct fixture *f, enum mutation_type type, const char *hash,
                 const struct person *by, const struct person *signer,
                 uint32_t entries)
 {
-    struct command *c = command_new(type, f->now);
+    struct mutation *c = mutation_new(type, f->now);
     struct listing l = {
         .name = "film", .size = 7, .serial = 3, .entries = entries};
 
@@ -612,19 +612,21 @@ static void listing_signer_decides(void **state)
     make_group(f);
     add(f, 1, "member");
     add(f, 2, "reader");
-    assert_int_equal(sign(f, COMMAND_PUBLISH, HASH, bob, carol, 3), P2P_EACCES);
-    assert_int_equal(sign(f, COMMAND_PUBLISH, HASH, bob, bob, 4), P2P_EAGAIN);
-    assert_int_equal(sign(f, COMMAND_PUBLISH, other, bob, bob, 3), P2P_EINVAL);
+    assert_int_equal(sign(f, MUTATION_PUBLISH, HASH, bob, carol, 3),
+                     P2P_EACCES);
+    assert_int_equal(sign(f, MUTATION_PUBLISH, HASH, bob, bob, 4), P2P_EAGAIN);
+    assert_int_equal(sign(f, MUTATION_PUBLISH, other, bob, bob, 3), P2P_EINVAL);
     /* Nobody shares under another name. */
-    assert_int_equal(sign(f, COMMAND_PUBLISH, HASH, bob, alice, 3), P2P_EINVAL);
+    assert_int_equal(sign(f, MUTATION_PUBLISH, HASH, bob, alice, 3),
+                     P2P_EINVAL);
     assert_int_equal(registry_count(f->registry, RECORD_ITEM), 0);
-    assert_int_equal(sign(f, COMMAND_PUBLISH, HASH, bob, bob, 3), 0);
+    assert_int_equal(sign(f, MUTATION_PUBLISH, HASH, bob, bob, 3), 0);
     assert_int_equal(act(f, people_entry(f->h, alice->key, ENTRY_REMOVE,
                                          bob->card.id, NULL)),
                      0);
-    assert_int_equal(sign(f, COMMAND_SIGN, HASH, bob, bob, 4), P2P_EACCES);
-    assert_int_equal(sign(f, COMMAND_SIGN, HASH, alice, alice, 4), P2P_EINVAL);
-    assert_int_equal(sign(f, COMMAND_SIGN, HASH, bob, alice, 4), 0);
+    assert_int_equal(sign(f, MUTATION_SIGN, HASH, bob, bob, 4), P2P_EACCES);
+    assert_int_equal(sign(f, MUTATION_SIGN, HASH, alice, alice, 4), P2P_EINVAL);
+    assert_int_equal(sign(f, MUTATION_SIGN, HASH, bob, alice, 4), 0);
     assert_agree_after_restart(f);
     l = registry_listing(f->registry, group_of(f)->id, bob->card.id, "film");
     assert_string_equal(l->signer, alice->card.key);
@@ -636,10 +638,10 @@ static void listing_signer_decides(void **state)
 }
 
 /* A "film" whose hash begins with the digit `version`, which is its serial. */
-static int film(struct fixture *f, enum command_type type, bool is_restored,
+static int film(struct fixture *f, enum mutation_type type, bool is_restored,
                 int by, int signer, int version)
 {
-    struct command *c = command_new(type, f->now);
+    struct mutation *c = mutation_new(type, f->now);
     struct listing l = {.name = "film", .hash = HASH, .serial = version};
 
     l.hash[0] = (char)('0' + version);
@@ -666,22 +668,22 @@ static void listing_one_for_each_person_and_name(void **state)
 
     make_group(f);
     add(f, 1, "member");
-    assert_int_equal(film(f, COMMAND_PUBLISH, false, 0, 0, 1), 0);
-    assert_int_equal(film(f, COMMAND_PUBLISH, false, 0, 0, 2), P2P_EEXIST);
-    assert_int_equal(film(f, COMMAND_PUBLISH, false, 1, 1, 1), P2P_EEXIST);
-    assert_int_equal(film(f, COMMAND_PUBLISH, false, 1, 1, 2), 0);
+    assert_int_equal(film(f, MUTATION_PUBLISH, false, 0, 0, 1), 0);
+    assert_int_equal(film(f, MUTATION_PUBLISH, false, 0, 0, 2), P2P_EEXIST);
+    assert_int_equal(film(f, MUTATION_PUBLISH, false, 1, 1, 1), P2P_EEXIST);
+    assert_int_equal(film(f, MUTATION_PUBLISH, false, 1, 1, 2), 0);
     /* Nobody takes over what another one stands for. */
-    assert_int_equal(film(f, COMMAND_PUBLISH, true, 0, 1, 3), P2P_EEXIST);
-    assert_int_equal(film(f, COMMAND_SIGN, false, 0, 1, 1), P2P_EEXIST);
-    assert_int_equal(film(f, COMMAND_UNPUBLISH, false, 0, 1, 1), P2P_EACCES);
+    assert_int_equal(film(f, MUTATION_PUBLISH, true, 0, 1, 3), P2P_EEXIST);
+    assert_int_equal(film(f, MUTATION_SIGN, false, 0, 1, 1), P2P_EEXIST);
+    assert_int_equal(film(f, MUTATION_UNPUBLISH, false, 0, 1, 1), P2P_EACCES);
     /* What no longer counts is in nobody's way. */
     person_new_password(f->people[1]);
     assert_int_equal(act(f, people_entry(f->h, f->people[1]->key, ENTRY_CARD,
                                          f->people[1]->card_base64,
                                          f->people[1]->signature, NULL)),
                      0);
-    assert_int_equal(film(f, COMMAND_UNPUBLISH, false, 0, 0, 1), 0);
-    assert_int_equal(film(f, COMMAND_PUBLISH, false, 0, 0, 2), 0);
+    assert_int_equal(film(f, MUTATION_UNPUBLISH, false, 0, 0, 1), 0);
+    assert_int_equal(film(f, MUTATION_PUBLISH, false, 0, 0, 2), 0);
     assert_agree_after_restart(f);
     assert_int_equal(registry_count(f->registry, RECORD_ITEM), 1);
     assert_int_equal(registry_count(f->registry, RECORD_LISTING), 1);
@@ -692,14 +694,14 @@ static void listing_brought_back_unless_withdrawn(void **state)
     struct fixture *f = *state;
 
     make_group(f);
-    assert_int_equal(film(f, COMMAND_PUBLISH, true, 0, 0, 1), 0);
-    assert_int_equal(film(f, COMMAND_PUBLISH, true, 0, 0, 2), 0);
+    assert_int_equal(film(f, MUTATION_PUBLISH, true, 0, 0, 1), 0);
+    assert_int_equal(film(f, MUTATION_PUBLISH, true, 0, 0, 2), 0);
     assert_int_equal(registry_count(f->registry, RECORD_ITEM), 1);
-    assert_int_equal(film(f, COMMAND_PUBLISH, true, 0, 0, 1), P2P_EVERIFY);
-    assert_int_equal(film(f, COMMAND_UNPUBLISH, false, 0, 0, 2), 0);
+    assert_int_equal(film(f, MUTATION_PUBLISH, true, 0, 0, 1), P2P_EVERIFY);
+    assert_int_equal(film(f, MUTATION_UNPUBLISH, false, 0, 0, 2), 0);
     assert_agree_after_restart(f);
-    assert_int_equal(film(f, COMMAND_PUBLISH, true, 0, 0, 2), P2P_EVERIFY);
-    assert_int_equal(film(f, COMMAND_PUBLISH, false, 0, 0, 2), 0);
+    assert_int_equal(film(f, MUTATION_PUBLISH, true, 0, 0, 2), P2P_EVERIFY);
+    assert_int_equal(film(f, MUTATION_PUBLISH, false, 0, 0, 2), 0);
 }
 
 #define ON_STAGE(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)

@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tracker/roll.h"
+#include "tracker/state/roll.h"
 
 enum { MANY = 10000, PAGE = 100 };
 

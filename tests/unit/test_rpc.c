@@ -15,17 +15,17 @@
 #include "lib/deeds.h"
 #include "net/loop.h"
 #include "tests/lib/faultydisk.h"
-#include "tracker/call.h"
-#include "tracker/ledger.h"
-#include "tracker/notify.h"
-#include "tracker/reader.h"
-#include "tracker/rpc.h"
-#include "tracker/rpc_card.h"
-#include "tracker/store.h"
-#include "tracker/swarmdb.h"
-#include "tracker/throttle.h"
-#include "tracker/worker.h"
-#include "tracker/writer.h"
+#include "tracker/online/notify.h"
+#include "tracker/online/swarmdb.h"
+#include "tracker/online/throttle.h"
+#include "tracker/rpc/call.h"
+#include "tracker/rpc/rpc.h"
+#include "tracker/rpc/rpc_card.h"
+#include "tracker/store/ledger.h"
+#include "tracker/store/reader.h"
+#include "tracker/store/store.h"
+#include "tracker/store/worker.h"
+#include "tracker/store/writer.h"
 #include "trust/root.h"
 #include "util/buf.h"
 #include "util/clock.h"
@@ -123,12 +123,12 @@ struct fixture {
     struct person *people[WHOS];
     struct history *h;
     char group_id[RECORD_ID];
-    struct session *sessions[WHOS];
+    struct client_session *sessions[WHOS];
     json_t *answer;      /* the last one with an id */
     size_t counted;      /* rows of item.counts */
     json_int_t revision; /* of the last one */
     json_t *push;        /* the last one, and to whom */
-    const struct session *pushed;
+    const struct client_session *pushed;
     unsigned lines;
     unsigned idle;
 };
@@ -143,7 +143,8 @@ static void take_counts(struct fixture *f, const json_t *params)
     f->counted += json_object_size(json_object_get(params, "counts"));
 }
 
-static void on_send(void *arg, struct session *s, char *line, size_t length)
+static void on_send(void *arg, struct client_session *s, char *line,
+                    size_t length)
 {
     struct fixture *f = arg;
     json_t *m = json_loadb(line, length - 1, 0, NULL);
@@ -167,7 +168,7 @@ static void on_send(void *arg, struct session *s, char *line, size_t length)
     free(line);
 }
 
-static void on_idle(void *arg, struct session *s)
+static void on_idle(void *arg, struct client_session *s)
 {
     struct fixture *f = arg;
 
@@ -180,7 +181,7 @@ static void on_wake(void *arg)
     (void)arg;
 }
 
-static void on_applied(void *arg, const struct command *c,
+static void on_applied(void *arg, const struct mutation *c,
                        const struct effects *effects)
 {
     struct fixture *f = arg;
@@ -188,7 +189,7 @@ static void on_applied(void *arg, const struct command *c,
     notify_applied(f->rpc.notify, c, effects);
 }
 
-static void on_end(void *arg, struct session *s, const char *why)
+static void on_end(void *arg, struct client_session *s, const char *why)
 {
     (void)arg;
     (void)s;
@@ -200,15 +201,15 @@ static const struct ledger_ops ledger_ops = {on_wake, on_applied};
 
 /* ---- The situation ------------------------------------------------------ */
 
-static void put(struct fixture *f, struct command *c)
+static void put(struct fixture *f, struct mutation *c)
 {
     ledger_submit(f->rpc.ledger, c, NULL, NULL);
 }
 
 static void put_item(struct fixture *f, const char *name, unsigned hash)
 {
-    struct command *c =
-        deed(COMMAND_PUBLISH, f->people[OWNER], f->h, clock_wall());
+    struct mutation *c =
+        deed(MUTATION_PUBLISH, f->people[OWNER], f->h, clock_wall());
 
     c->name = mem_strdup(name);
     snprintf(c->hash, sizeof(c->hash), "%064x", hash);
@@ -222,7 +223,7 @@ static void put_group(struct fixture *f)
 {
     struct person *const *p = f->people;
     const struct key *k = p[OWNER]->key;
-    struct command *c;
+    struct mutation *c;
 
     f->h = history_new();
     people_create(f->h, p[OWNER]);
@@ -234,9 +235,9 @@ static void put_group(struct fixture *f)
     people_act(f->h, k, ENTRY_ROLE, p[ADMIN]->card.id, "admin", NULL);
     people_act(f->h, k, ENTRY_REMOVE, p[REMOVED]->card.id, NULL);
     put(f, deed_entries(p[OWNER], f->h, 0, clock_wall()));
-    put(f, deed(COMMAND_JOIN, p[PENDING], f->h, clock_wall()));
-    put(f, deed(COMMAND_JOIN, p[REJECTED], f->h, clock_wall()));
-    c = deed(COMMAND_REJECT, p[OWNER], f->h, clock_wall());
+    put(f, deed(MUTATION_JOIN, p[PENDING], f->h, clock_wall()));
+    put(f, deed(MUTATION_JOIN, p[REJECTED], f->h, clock_wall()));
+    c = deed(MUTATION_REJECT, p[OWNER], f->h, clock_wall());
     memcpy(c->user_id, p[REJECTED]->card.id, RECORD_ID);
     put(f, c);
     put_item(f, "item", 0xbb);
@@ -617,10 +618,10 @@ static void rpc_handle_unpublish_is_exact(void **state)
 static void rpc_handle_lock_is_checked(void **state)
 {
     struct fixture *f = *state;
-    struct command *c;
+    struct mutation *c;
 
     assert_string_equal(call(f, MEMBER, "item.list", ""), "");
-    c = command_new(COMMAND_LOCK, clock_wall());
+    c = mutation_new(MUTATION_LOCK, clock_wall());
     memcpy(c->user_id, f->people[MEMBER]->card.id, RECORD_ID);
     put(f, c);
     ledger_settle(f->rpc.ledger);
@@ -892,7 +893,7 @@ static void rpc_handle_reads_do_not_wait_for_the_disk(void **state)
  * nothing. */
 static void publish_line(const struct fixture *f, struct buf *line, size_t fill)
 {
-    struct command *c = command_new(COMMAND_PUBLISH, 0);
+    struct mutation *c = mutation_new(MUTATION_PUBLISH, 0);
     char *root = root_pem(f->h->roster);
     uint8_t hash[SHA256_SIZE];
     char *encoded;
@@ -921,7 +922,7 @@ static void publish_line(const struct fixture *f, struct buf *line, size_t fill)
                              "signature", c->signature, "info", encoded));
     buf_init(line, 16 << 20);
     buf_append_text(line, text);
-    command_free(c);
+    mutation_free(c);
     free(root);
     free(encoded);
     free(text);
@@ -933,7 +934,7 @@ static void publish_line(const struct fixture *f, struct buf *line, size_t fill)
 static void rpc_handle_long_line(void **state)
 {
     struct fixture *f = *state;
-    struct session *s = f->sessions[MEMBER];
+    struct client_session *s = f->sessions[MEMBER];
     struct buf line;
     char *sent;
     const char *info;
@@ -1023,7 +1024,7 @@ static void rpc_line_limit_by_method_and_role(void **state)
 
     for (who = 0; who < WHOS; who++) {
         bool publishes = who == MEMBER || who == ADMIN || who == OWNER;
-        const struct session *one = f->sessions[who];
+        const struct client_session *one = f->sessions[who];
 
         assert_int_equal(rpc_line_limit(&f->rpc, one, start, sizeof(start)),
                          publishes ? JSONRPC_PUBLISH_MAX : 64 << 10);

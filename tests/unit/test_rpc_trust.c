@@ -15,16 +15,16 @@
 
 #include "lib/people.h"
 #include "net/loop.h"
-#include "tracker/call.h"
-#include "tracker/ledger.h"
-#include "tracker/notify.h"
-#include "tracker/reader.h"
-#include "tracker/rpc.h"
-#include "tracker/store.h"
-#include "tracker/swarmdb.h"
-#include "tracker/throttle.h"
-#include "tracker/worker.h"
-#include "tracker/writer.h"
+#include "tracker/online/notify.h"
+#include "tracker/online/swarmdb.h"
+#include "tracker/online/throttle.h"
+#include "tracker/rpc/call.h"
+#include "tracker/rpc/rpc.h"
+#include "tracker/store/ledger.h"
+#include "tracker/store/reader.h"
+#include "tracker/store/store.h"
+#include "tracker/store/worker.h"
+#include "tracker/store/writer.h"
 #include "util/clock.h"
 #include "util/hex.h"
 #include "util/mem.h"
@@ -34,7 +34,7 @@ enum who { ALICE, BOB, CAROL, NOBODY, WHOS };
 
 /* A connection, and what came to it. */
 struct line {
-    struct session *session;
+    struct client_session *session;
     bool has_ended;
     unsigned entries; /* notices group.entry */
 };
@@ -54,7 +54,7 @@ struct fixture {
 /* ---- The tracker ----------------------------------------------------------
  */
 
-static struct line *line_of(struct fixture *f, const struct session *s)
+static struct line *line_of(struct fixture *f, const struct client_session *s)
 {
     int i;
 
@@ -64,7 +64,8 @@ static struct line *line_of(struct fixture *f, const struct session *s)
     return &f->lines[i];
 }
 
-static void on_send(void *arg, struct session *s, char *text, size_t length)
+static void on_send(void *arg, struct client_session *s, char *text,
+                    size_t length)
 {
     struct fixture *f = arg;
     json_t *m = json_loadb(text, length - 1, 0, NULL);
@@ -80,13 +81,13 @@ static void on_send(void *arg, struct session *s, char *text, size_t length)
     free(text);
 }
 
-static void on_idle(void *arg, struct session *s)
+static void on_idle(void *arg, struct client_session *s)
 {
     (void)arg;
     (void)s;
 }
 
-static void on_end(void *arg, struct session *s, const char *why)
+static void on_end(void *arg, struct client_session *s, const char *why)
 {
     (void)why;
     line_of(arg, s)->has_ended = true;
@@ -97,7 +98,7 @@ static void on_wake(void *arg)
     (void)arg;
 }
 
-static void on_applied(void *arg, const struct command *c,
+static void on_applied(void *arg, const struct mutation *c,
                        const struct effects *effects)
 {
     struct fixture *f = arg;

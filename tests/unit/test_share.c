@@ -16,7 +16,7 @@
 
 #include "../lib/sample.h"
 #include "crypto/sha256.h"
-#include "engine/store/disk.h"
+#include "engine/disk/disk.h"
 #include "engine/store/item.h"
 #include "engine/store/removal.h"
 #include "engine/store/share.h"

@@ -13,7 +13,7 @@
 #include "engine/command/sharecmd.h"
 #include "engine/core/group.h"
 #include "engine/core/transfer.h"
-#include "engine/core/transferview.h"
+#include "engine/core/transfer_view.h"
 #include "engine/store/item.h"
 #include "engine/store/share.h"
 #include "engine/store/storage_stamp.h"

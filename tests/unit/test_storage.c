@@ -20,14 +20,14 @@
 #include <unistd.h>
 
 #include "../lib/sample.h"
-#include "engine/store/beneath.h"
-#include "engine/store/disk.h"
-#include "engine/store/filecache.h"
+#include "engine/disk/beneath.h"
+#include "engine/disk/disk.h"
+#include "engine/disk/filecache.h"
 #include "engine/store/storage.h"
 #include "net/loop.h"
+#include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/err.h"
-#include "util/bitfield.h"
 #include "util/fd.h"
 #include "util/mem.h"
 #include "wire/manifest.h"

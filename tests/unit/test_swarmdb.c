@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tracker/swarmdb.h"
+#include "tracker/online/swarmdb.h"
 #include "util/err.h"
 
 static const uint8_t hash_a[SWARMDB_HASH] = {1};

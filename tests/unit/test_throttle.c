@@ -8,7 +8,7 @@
 #include <cmocka.h>
 #include <stdio.h>
 
-#include "tracker/throttle.h"
+#include "tracker/online/throttle.h"
 
 static int set_up(void **state)
 {

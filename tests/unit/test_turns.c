@@ -12,7 +12,7 @@
 
 #include <string.h>
 
-#include "engine/swarm/turns.h"
+#include "engine/policy/turns.h"
 
 enum {
     MEMBERS = 200,

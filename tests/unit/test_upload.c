@@ -14,10 +14,10 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "engine/peer/hashes.h"
+#include "engine/peer/runpool.h"
+#include "engine/peer/upload.h"
 #include "engine/store/content.h"
-#include "engine/swarm/hashes.h"
-#include "engine/swarm/runpool.h"
-#include "engine/swarm/upload.h"
 #include "lib/swarmlab.h"
 #include "lib/tcppair.h"
 #include "net/conn.h"

@@ -7,8 +7,8 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include "tracker/sessions.h"
-#include "tracker/usage.h"
+#include "tracker/online/sessions.h"
+#include "tracker/online/usage.h"
 
 static const struct usage_limits limits = {.unread = 1000,
                                            .unread_per_address = 500,
@@ -143,9 +143,9 @@ static void usage_begin_line_of_account(void **state)
 
 /* ---- Sessions ----------------------------------------------------------- */
 
-static struct session *ended;
+static struct client_session *ended;
 
-static void on_end(void *arg, struct session *s, const char *why)
+static void on_end(void *arg, struct client_session *s, const char *why)
 {
     (void)arg;
     (void)why;
@@ -158,7 +158,7 @@ static const struct sessions_ops ops = {NULL, NULL, NULL, on_end};
 static void sessions_surplus_of_address(void **state)
 {
     struct sessions *t = sessions_new(&ops, NULL);
-    struct session *s[5];
+    struct client_session *s[5];
     int n;
 
     (void)state;
@@ -188,7 +188,7 @@ static void sessions_surplus_of_address(void **state)
 static void sessions_trim_idlest(void **state)
 {
     struct sessions *t = sessions_new(&ops, NULL);
-    struct session *s[3];
+    struct client_session *s[3];
     int n;
 
     (void)state;

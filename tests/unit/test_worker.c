@@ -9,7 +9,7 @@
 #include <pthread.h>
 
 #include "net/loop.h"
-#include "tracker/worker.h"
+#include "tracker/store/worker.h"
 
 enum { JOBS = 4 };
 

@@ -8,15 +8,15 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "engine/command/inquiry.h"
 #include "engine/core/core.h"
 #include "engine/core/filelist.h"
 #include "engine/core/group.h"
-#include "engine/command/inquiry.h"
+#include "engine/core/transfer.h"
+#include "engine/core/transfer_view.h"
 #include "engine/store/item.h"
 #include "engine/tracker/catalog.h"
 #include "engine/tracker/session.h"
-#include "engine/core/transfer.h"
-#include "engine/core/transferview.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"

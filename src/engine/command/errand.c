@@ -11,7 +11,7 @@
 #include "crypto/cert.h"
 #include "engine/core/certify.h"
 #include "engine/core/login.h"
-#include "engine/store/disk.h"
+#include "engine/disk/disk.h"
 #include "engine/tracker/entries.h"
 #include "engine/tracker/session.h"
 #include "trust/history.h"

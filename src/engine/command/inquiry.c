@@ -13,7 +13,7 @@
 #include <string.h>
 
 #include "engine/core/core.h"
-#include "engine/store/disk.h"
+#include "engine/disk/disk.h"
 #include "engine/store/hasher.h"
 #include "engine/tracker/session.h"
 #include "trust/listing.h"

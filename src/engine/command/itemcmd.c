@@ -7,16 +7,16 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/command/sharecmd.h"
 #include "engine/core/core.h"
 #include "engine/core/filelist.h"
 #include "engine/core/publication.h"
-#include "engine/tracker/catalog.h"
-#include "engine/server/server.h"
-#include "engine/tracker/session.h"
 #include "engine/core/transfer.h"
-#include "engine/core/transferview.h"
+#include "engine/core/transfer_view.h"
 #include "engine/core/undo.h"
-#include "engine/command/sharecmd.h"
+#include "engine/server/server.h"
+#include "engine/tracker/catalog.h"
+#include "engine/tracker/session.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/map.h"

@@ -6,13 +6,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/core.h"
-#include "engine/store/disk.h"
 #include "engine/command/grouplist.h"
 #include "engine/command/itemcmd.h"
-#include "engine/core/transfer.h"
-#include "engine/core/transferview.h"
 #include "engine/command/sharecmd.h"
+#include "engine/core/core.h"
+#include "engine/core/transfer.h"
+#include "engine/core/transfer_view.h"
+#include "engine/disk/disk.h"
 #include "net/loop.h"
 #include "util/fd.h"
 #include "util/map.h"

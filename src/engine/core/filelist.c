@@ -8,8 +8,8 @@
 
 #include "engine/core/core.h"
 #include "engine/core/group.h"
-#include "engine/core/transferview.h"
-#include "engine/store/disk.h"
+#include "engine/core/transfer_view.h"
+#include "engine/disk/disk.h"
 #include "engine/store/serials.h"
 #include "engine/tracker/catalog.h"
 #include "engine/tracker/profile.h"

@@ -10,7 +10,7 @@
 #include "crypto/cert.h"
 #include "crypto/random.h"
 #include "engine/core/core.h"
-#include "engine/store/disk.h"
+#include "engine/disk/disk.h"
 #include "engine/tracker/identity.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"

@@ -8,7 +8,7 @@
  *   SHARING --files changed--> LOOKING --> HASHING --what fits--> QUEUED
  *   any --transfer_remove--> REMOVING --nothing uses it--> FORGETTING --> gone
  *
- * The table of all moves is in transferstate.c.
+ * The table of all moves is in transfer_stage.c.
  */
 #ifndef P2P_ENGINE_TRANSFER_H
 #define P2P_ENGINE_TRANSFER_H

@@ -6,12 +6,12 @@
 
 #include "engine/core/announce.h"
 #include "engine/core/core.h"
-#include "engine/tracker/endpoint.h"
-#include "engine/core/transferstate.h"
-#include "engine/store/item.h"
 #include "engine/core/reversal.h"
+#include "engine/core/transfer_stage.h"
 #include "engine/server/server.h"
+#include "engine/store/item.h"
 #include "engine/swarm/swarm.h"
+#include "engine/tracker/endpoint.h"
 #include "net/loop.h"
 #include "util/map.h"
 

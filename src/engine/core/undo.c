@@ -6,11 +6,11 @@
 #include <stdlib.h>
 
 #include "engine/core/core.h"
-#include "engine/store/disk.h"
+#include "engine/core/transfer.h"
+#include "engine/core/transfer_view.h"
+#include "engine/disk/disk.h"
 #include "engine/store/item.h"
 #include "engine/store/removal.h"
-#include "engine/core/transfer.h"
-#include "engine/core/transferview.h"
 #include "net/loop.h"
 #include "util/err.h"
 #include "util/intl.h"

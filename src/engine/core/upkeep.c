@@ -12,7 +12,7 @@
 #include "engine/core/group.h"
 #include "engine/core/publication.h"
 #include "engine/core/transfer.h"
-#include "engine/core/transferview.h"
+#include "engine/core/transfer_view.h"
 #include "engine/store/serials.h"
 #include "engine/tracker/catalog.h"
 #include "engine/tracker/profile.h"

@@ -11,13 +11,13 @@
 #include <unistd.h>
 
 #include "crypto/tlsctx.h"
-#include "engine/store/content.h"
-#include "engine/store/disk.h"
+#include "engine/disk/disk.h"
 #include "engine/server/doorway.h"
-#include "engine/tracker/endpoint.h"
 #include "engine/server/mailbox.h"
-#include "engine/tracker/membership.h"
+#include "engine/store/content.h"
 #include "engine/swarm/swarm.h"
+#include "engine/tracker/endpoint.h"
+#include "engine/tracker/membership.h"
 #include "msgq/rows.h"
 #include "net/conn.h"
 #include "net/loop.h"

@@ -10,8 +10,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "engine/disk/disk.h"
 #include "engine/store/content.h"
-#include "engine/store/disk.h"
 #include "engine/store/item.h"
 #include "engine/store/journal.h"
 #include "engine/store/leaves.h"

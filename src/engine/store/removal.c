@@ -11,8 +11,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "engine/store/beneath.h"
-#include "engine/store/extras.h"
+#include "engine/disk/beneath.h"
+#include "engine/disk/extras.h"
 #include "engine/store/item.h"
 #include "util/clock.h"
 #include "util/err.h"

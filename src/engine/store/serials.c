@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/store/disk.h"
+#include "engine/disk/disk.h"
 #include "trust/lines.h"
 #include "trust/listing.h"
 #include "util/buf.h"

@@ -27,7 +27,7 @@
 
 #include "crypto/merkle.h"
 #include "crypto/sha256.h"
-#include "engine/store/disk.h"
+#include "engine/disk/disk.h"
 #include "engine/store/hasher.h"
 #include "engine/store/tree.h"
 #include "util/clock.h"

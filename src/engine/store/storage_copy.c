@@ -11,7 +11,7 @@
 #include <sys/uio.h>
 #include <unistd.h>
 
-#include "engine/store/disk.h"
+#include "engine/disk/disk.h"
 #include "engine/store/removal.h"
 #include "engine/store/storage.h"
 #include "engine/store/storage_files.h"

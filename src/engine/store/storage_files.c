@@ -10,8 +10,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "engine/store/beneath.h"
-#include "engine/store/guard.h"
+#include "engine/disk/beneath.h"
+#include "engine/disk/guard.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/fd.h"

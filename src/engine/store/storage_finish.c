@@ -12,10 +12,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "engine/store/beneath.h"
-#include "engine/store/extras.h"
-#include "engine/store/filecache.h"
-#include "engine/store/guard.h"
+#include "engine/disk/beneath.h"
+#include "engine/disk/extras.h"
+#include "engine/disk/filecache.h"
+#include "engine/disk/guard.h"
 #include "engine/store/storage_files.h"
 #include "util/bitfield.h"
 #include "util/err.h"

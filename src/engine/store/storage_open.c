@@ -13,9 +13,9 @@
 #include <unistd.h>
 
 #include "crypto/merkle.h"
-#include "engine/store/extras.h"
-#include "engine/store/filecache.h"
-#include "engine/store/part.h"
+#include "engine/disk/extras.h"
+#include "engine/disk/filecache.h"
+#include "engine/disk/part.h"
 #include "engine/store/storage_files.h"
 #include "util/bitfield.h"
 #include "util/err.h"

@@ -6,7 +6,7 @@
 #include <stdbool.h>
 #include <stdlib.h>
 
-#include "engine/store/disk.h"
+#include "engine/disk/disk.h"
 #include "engine/store/storage.h"
 #include "net/loop.h"
 #include "util/mem.h"

@@ -13,7 +13,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "engine/store/beneath.h"
+#include "engine/disk/beneath.h"
 #include "engine/store/removal.h"
 #include "util/err.h"
 #include "util/intl.h"

@@ -3,7 +3,7 @@
 
 #include "engine/swarm/busy.h"
 
-#include "engine/swarm/serve.h"
+#include "engine/swarm/choke.h"
 #include "engine/swarm/swarm_parts.h"
 #include "wire/peermsg.h"
 
@@ -29,7 +29,7 @@ static bool is_news(const struct peermsg_load *now,
 
 static struct peermsg_load measure(struct swarm *s)
 {
-    struct peermsg_load l = {.slots = serve_free(s)};
+    struct peermsg_load l = {.slots = choke_free(s)};
 
     for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
         const struct member *m = s->members[i];

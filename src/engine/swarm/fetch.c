@@ -7,13 +7,13 @@
 #include <string.h>
 
 #include "crypto/random.h"
-#include "engine/swarm/book.h"
+#include "engine/disk/disk.h"
+#include "engine/peer/hashes.h"
+#include "engine/policy/book.h"
+#include "engine/policy/picker.h"
 #include "engine/store/content.h"
-#include "engine/store/disk.h"
-#include "engine/swarm/hashes.h"
-#include "engine/swarm/picker.h"
-#include "engine/swarm/room.h"
 #include "engine/store/storage.h"
+#include "engine/swarm/room.h"
 #include "engine/swarm/swarm_parts.h"
 #include "net/loop.h"
 #include "util/bitfield.h"

@@ -5,8 +5,8 @@
 
 #include <stdlib.h>
 
+#include "engine/disk/disk.h"
 #include "engine/store/content.h"
-#include "engine/store/disk.h"
 #include "engine/store/item.h"
 #include "engine/store/journal.h"
 #include "engine/store/leaves.h"

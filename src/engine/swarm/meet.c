@@ -8,9 +8,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/swarm/book.h"
+#include "engine/disk/disk.h"
+#include "engine/policy/book.h"
 #include "engine/store/content.h"
-#include "engine/store/disk.h"
 #include "engine/store/item.h"
 #include "engine/swarm/swarm_dial.h"
 #include "engine/swarm/swarm_parts.h"

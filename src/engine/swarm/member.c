@@ -7,16 +7,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/swarm/book.h"
+#include "engine/policy/book.h"
 #include "engine/store/content.h"
-#include "engine/tracker/membership.h"
+#include "engine/swarm/choke.h"
 #include "engine/swarm/fetch.h"
 #include "engine/swarm/heads.h"
 #include "engine/swarm/meet.h"
-#include "engine/swarm/serve.h"
 #include "engine/swarm/spread.h"
 #include "engine/swarm/swarm_dial.h"
 #include "engine/swarm/swarm_parts.h"
+#include "engine/tracker/membership.h"
 #include "net/conn.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
@@ -98,7 +98,7 @@ void member_end(struct swarm *s, struct member *m, bool failed)
     }
     free(m);
     if (s->state.now < SWARM_STOPPING) {
-        serve_look(s);
+        choke_look(s);
         fetch_fill_all(s); /* what it was asked for goes elsewhere at once */
         swarm_dial_more(s);
         if (s->member_count == 0 && s->ops->on_empty != NULL) {
@@ -349,7 +349,7 @@ static void on_active(void *arg, struct peer *p)
     m->letter = free_letter(s);
     s->parties[m->party].letter = m->letter;
     peer_send_pieces(p, content_verified(s->content));
-    serve_joined(s, m);
+    choke_joined(s, m);
     swarm_wake_tick(s);
     meet_known(s, m);
 }
@@ -456,7 +456,7 @@ static void on_interest(void *arg, struct peer *p)
     struct member *m = arg;
 
     (void)p;
-    serve_look(m->swarm);
+    choke_look(m->swarm);
 }
 
 static void on_unreadable(void *arg, struct peer *p, uint32_t piece, int code,
@@ -530,7 +530,7 @@ static void on_turn(void *arg, struct peer *p)
     }
     if (!member_end_seed(s, m)) {
         if (s->is_crowded) {
-            serve_look(s); /* it may be done with a piece */
+            choke_look(s); /* it may be done with a piece */
         }
         if (!upload_is_choked(peer_upload(p))) {
             spread_suggest(s, m);

@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <sys/statvfs.h>
 
+#include "engine/disk/disk.h"
 #include "engine/store/content.h"
-#include "engine/store/disk.h"
 #include "engine/store/removal.h"
 #include "engine/store/storage.h"
 #include "engine/swarm/swarm_parts.h"

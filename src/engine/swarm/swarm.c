@@ -8,22 +8,22 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/swarm/book.h"
-#include "engine/swarm/busy.h"
+#include "engine/peer/hashes.h"
+#include "engine/peer/runpool.h"
+#include "engine/policy/book.h"
+#include "engine/policy/picker.h"
 #include "engine/store/content.h"
+#include "engine/swarm/busy.h"
+#include "engine/swarm/choke.h"
 #include "engine/swarm/fetch.h"
-#include "engine/swarm/hashes.h"
 #include "engine/swarm/heads.h"
 #include "engine/swarm/meet.h"
 #include "engine/swarm/member.h"
-#include "engine/tracker/membership.h"
-#include "engine/swarm/picker.h"
 #include "engine/swarm/room.h"
-#include "engine/swarm/runpool.h"
-#include "engine/swarm/serve.h"
 #include "engine/swarm/spread.h"
 #include "engine/swarm/swarm_dial.h"
 #include "engine/swarm/swarm_parts.h"
+#include "engine/tracker/membership.h"
 #include "net/conn.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
@@ -334,7 +334,7 @@ static void on_tick(void *arg)
             (void)member_end_seed(s, m);
         }
     }
-    serve_look(s);
+    choke_look(s);
     busy_tick(s);
     spread_tick(s, now);
     meet_tick(s, now);

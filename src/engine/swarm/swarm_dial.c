@@ -7,10 +7,10 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "engine/swarm/book.h"
-#include "engine/tracker/membership.h"
+#include "engine/policy/book.h"
 #include "engine/swarm/fetch.h"
 #include "engine/swarm/swarm_parts.h"
+#include "engine/tracker/membership.h"
 #include "net/dial.h"
 #include "net/interfaces.h"
 #include "net/loop.h"

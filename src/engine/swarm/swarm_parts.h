@@ -15,14 +15,14 @@
 #include <stdint.h>
 
 #include "crypto/pubkey.h"
-#include "engine/tracker/endpoint.h"
+#include "engine/peer/peer.h"
+#include "engine/policy/origin.h"
+#include "engine/policy/pace.h"
 #include "engine/swarm/intake.h"
-#include "engine/tracker/introduce.h"
-#include "engine/swarm/origin.h"
-#include "engine/swarm/pace.h"
-#include "engine/swarm/peer.h"
 #include "engine/swarm/peercache.h"
 #include "engine/swarm/swarm_ops.h"
+#include "engine/tracker/endpoint.h"
+#include "engine/tracker/introduce.h"
 #include "util/ratelimit.h"
 #include "util/state.h"
 

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "engine/swarm/book.h"
+#include "engine/policy/book.h"
 #include "engine/swarm/meet.h"
 #include "engine/swarm/member.h"
 #include "engine/swarm/swarm_dial.h"

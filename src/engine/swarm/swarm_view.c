@@ -8,11 +8,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/swarm/book.h"
+#include "engine/policy/book.h"
+#include "engine/policy/picker.h"
 #include "engine/store/content.h"
-#include "engine/tracker/membership.h"
-#include "engine/swarm/picker.h"
 #include "engine/swarm/swarm.h"
+#include "engine/tracker/membership.h"
 #include "msgq/event.h"
 #include "msgq/rows.h"
 #include "net/loop.h"

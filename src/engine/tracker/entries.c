@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/store/disk.h"
+#include "engine/disk/disk.h"
 #include "engine/tracker/session.h"
 #include "trust/history.h"
 #include "util/err.h"

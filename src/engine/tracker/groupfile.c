@@ -10,7 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "engine/store/disk.h"
+#include "engine/disk/disk.h"
 #include "trust/history.h"
 #include "util/buf.h"
 #include "util/err.h"

@@ -9,7 +9,7 @@
 
 #include "tui/command/action.h"
 #include "tui/command/perform.h"
-#include "tui/view/cluster_words.h"
+#include "tui/pane/cluster_words.h"
 #include "tui/terminal/draw.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/notice.h"

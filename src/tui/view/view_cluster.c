@@ -7,14 +7,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tui/pane/cluster_panes.h"
+#include "tui/pane/cluster_state.h"
+#include "tui/pane/cluster_table.h"
+#include "tui/pane/cluster_words.h"
 #include "tui/terminal/draw.h"
 #include "tui/ui/notice.h"
 #include "tui/ui/panes.h"
 #include "tui/ui/ui.h"
-#include "tui/view/cluster_panes.h"
-#include "tui/view/cluster_state.h"
-#include "tui/view/cluster_table.h"
-#include "tui/view/cluster_words.h"
 #include "util/intl.h"
 #include "util/mem.h"
 

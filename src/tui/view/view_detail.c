@@ -7,14 +7,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tui/pane/detail_panes.h"
+#include "tui/pane/item_draw.h"
+#include "tui/pane/main.h"
 #include "tui/terminal/draw.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/panes.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
-#include "tui/view/detail_panes.h"
-#include "tui/view/item_draw.h"
-#include "tui/view/main.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"

@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "tui/pane/groups_panes.h"
+#include "tui/pane/groups_state.h"
 #include "tui/terminal/draw.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/main_state.h"
@@ -13,8 +15,6 @@
 #include "tui/ui/panes.h"
 #include "tui/ui/rowtext.h"
 #include "tui/ui/ui.h"
-#include "tui/view/groups_panes.h"
-#include "tui/view/groups_state.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"

@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "tui/pane/item_draw.h"
+#include "tui/pane/main.h"
 #include "tui/setting/setting.h"
 #include "tui/terminal/draw.h"
 #include "tui/terminal/key.h"
@@ -14,8 +16,6 @@
 #include "tui/ui/panes.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
-#include "tui/view/item_draw.h"
-#include "tui/view/main.h"
 #include "util/intl.h"
 
 enum {

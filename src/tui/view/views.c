@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tui/pane/groups_state.h"
 #include "tui/terminal/key.h"
-#include "tui/view/groups_state.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/panes.h"
 #include "tui/ui/tables.h"
@@ -18,8 +18,8 @@
 #include "tui/view/view_groups.h"
 #include "tui/view/view_log.h"
 #include "tui/view/view_main.h"
-#include "tui/view/view_transfers.h"
 #include "tui/view/view_settings.h"
+#include "tui/view/view_transfers.h"
 
 static const struct view_ops *const views[VIEW_COUNT] = {
     [VIEW_MAIN] = &view_main,     [VIEW_TRANSFERS] = &view_transfers,

@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: MIT */
+/* transfer_stage: what a transfer is made of, and which state follows which;
+ * for the files transfer*.c alone.
+ *
+ * They call each other one way: transfer moves it, transfercheck looks at its
+ * files, transferwait answers who waits, transferview reads it, and this is
+ * below them all.
+ */
+#ifndef P2P_ENGINE_TRANSFER_STAGE_H
+#define P2P_ENGINE_TRANSFER_STAGE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <sys/queue.h>
+
+#include "engine/store/filejob.h"
+#include "engine/swarm/swarm.h"
+#include "msgq/event.h"
+#include "util/state.h"
+#include "wire/manifest.h"
+
+struct core;
+struct content;
+struct item_record;
+struct transfer;
+
+/* Its files are open in all but the first two. */
+enum transfer_stage {
+    STAGE_OPENING,
+    STAGE_LOST,    /* they could not be opened: it can only be removed */
+    STAGE_QUEUED,  /* runs when its group and its last swarm let it */
+    STAGE_WAITING, /* for its group, or for room on the disk */
+    STAGE_LOADING,
+    STAGE_PAUSED,
+    STAGE_SHARING, /* by the server thread */
+    STAGE_STOPPED,
+    STAGE_FAILED,
+    STAGE_LOOKING,  /* nothing is offered: are the files as they were? */
+    STAGE_HASHING,  /* and those that are not are hashed */
+    STAGE_REMOVING, /* nothing may use it any more */
+    STAGE_FORGETTING,
+};
+
+/* A command that is answered when the transfer is complete. */
+struct waiting {
+    STAILQ_ENTRY(waiting) link;
+    uint64_t request;
+    char *directory, *file_name; /* a copy is wanted there; NULL: none */
+};
+
+/* Something asked for while the files were being opened, or a verification
+ * while some of them were checked; done after that. */
+struct postponed {
+    STAILQ_ENTRY(postponed) link;
+    void (*act)(struct transfer *t, uint64_t request);
+    uint64_t request;
+};
+
+/* What becomes of the data when it is removed. */
+enum transfer_data {
+    TRANSFER_DATA_STAYS,
+    TRANSFER_DATA_GOES,
+    TRANSFER_DATA_KEPT, /* it was asked to go, but is an original */
+};
+
+struct transfer {
+    struct core *core;
+    char hex[2 * MANIFEST_HASH + 1];
+    uint8_t hash[MANIFEST_HASH];
+    struct item_record *record; /* its manifest is the content's */
+    enum filejob_origin origin;
+    bool is_origin;          /* of a directory that is served */
+    struct content *content; /* NULL while opening */
+    struct state stage;
+    char *reason;         /* of the stage, for people; or NULL */
+    unsigned jobs;        /* callbacks that will still come */
+    bool waits_for_group; /* one of them is group_need() */
+
+    struct swarm *swarm;  /* loading, or serving those it had */
+    struct swarm *ending; /* the last one, until it has stopped */
+    struct swarm_stats loaded, served;
+    uint64_t given_before; /* bytes served before it was withdrawn last */
+    uint32_t rates_down[EVENT_HISTORY], rates_up[EVENT_HISTORY]; /* as there */
+    int64_t rates_ms, told_ms;
+
+    /* transfer_check.c */
+    struct bitfield *known; /* pieces that need not be hashed; NULL when no
+                               check is due */
+    struct filejob_verify *verify;
+    uint64_t verify_done;
+    uint64_t verify_request;
+    void (*on_checked)(struct transfer *t);
+    bool is_damaged;  /* complete once, but not every piece fits */
+    char *unreadable; /* why: pieces could not be read; NULL: changed */
+    int unreadable_code;
+
+    /* transfer_wait.c */
+    STAILQ_HEAD(, waiting) waiters; /* commands answered when complete */
+    STAILQ_HEAD(, postponed) postponed;
+    bool is_explained; /* who waits knows why nothing comes */
+
+    enum transfer_data data;
+    uint64_t remove_request;
+};
+
+void transfer_stage_init(struct transfer *t);
+
+/* Go to `stage`, or stay there; `reason` (copied) is shown, or NULL. */
+void transfer_move(struct transfer *t, enum transfer_stage stage,
+                   const char *reason);
+
+/* The word for it that people know. */
+enum transfer_state transfer_stage_shown(const struct transfer *t);
+
+bool transfer_is_in(const struct transfer *t, enum transfer_stage stage);
+bool transfer_is_checking(const struct transfer *t);
+
+/* Offer it no longer. */
+void transfer_withdraw(struct transfer *t);
+
+/* Its swarm becomes the ending one, which calls on_stopped: then forget it. */
+void transfer_end_swarm(struct transfer *t);
+void transfer_swarm_ended(struct transfer *t);
+
+#endif /* P2P_ENGINE_TRANSFER_STAGE_H */

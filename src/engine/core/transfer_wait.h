@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: MIT */
+/* transfer_wait: commands that wait until an item is complete: what they are
+ * answered, the copy they may want elsewhere, and what they are told while
+ * nothing comes. Also what was asked too early, and is done a little later.
+ */
+#ifndef P2P_ENGINE_TRANSFER_WAIT_H
+#define P2P_ENGINE_TRANSFER_WAIT_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct core;
+struct transfer;
+
+/* Answer with the transfer's row, at once. `request` 0: nobody. */
+void transfer_reply_row(struct transfer *t, uint64_t request);
+
+/* Answer `request` (0: nobody) together with those who wait. When a place is
+ * named where the item does not lie, it is copied there first. */
+void transfer_answer_later(struct transfer *t, uint64_t request,
+                           const char *directory, const char *file_name);
+void transfer_answer_waiters(struct transfer *t, int code, const char *why);
+bool transfer_cancel_wait(struct core *c, uint64_t request);
+void transfer_cancel_copies(struct core *c);
+
+/* Do `act` with the next transfer_do_postponed(); or refuse all of them, since
+ * the item goes away or could not be opened. */
+void transfer_postpone(struct transfer *t, uint64_t request,
+                       void (*act)(struct transfer *t, uint64_t request));
+void transfer_do_postponed(struct transfer *t);
+void transfer_refuse_postponed(struct transfer *t, int code, const char *why);
+
+/* For core->patience: say why those stand still that somebody waits for. */
+void transfer_lose_patience(struct core *c);
+
+#endif /* P2P_ENGINE_TRANSFER_WAIT_H */

@@ -1,0 +1,172 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/disk/extras.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdbool.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "engine/disk/beneath.h"
+#include "util/err.h"
+#include "util/log.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+/* What a link at `path` has to say to lead to `target`; both are paths in the
+ * item. free() it. */
+static char *link_text(const char *path, const char *target)
+{
+    const char *rest = path;
+    const char *to = target;
+    size_t ups = 0;
+    char *text, *at;
+
+    for (;;) { /* past the directories that both are in */
+        size_t length = strcspn(rest, "/");
+
+        if (rest[length] == '\0' || strncmp(rest, to, length) != 0 ||
+            (to[length] != '/' && to[length] != '\0')) {
+            break;
+        }
+        rest += length + 1;
+        to += length + (to[length] == '/');
+    }
+    for (const char *c = rest; *c != '\0'; c++) {
+        ups += *c == '/';
+    }
+    text = mem_alloc(3 * ups + strlen(to) + 2);
+    at = text;
+    for (; ups > 0; ups--) {
+        memcpy(at, "../", 3);
+        at += 3;
+    }
+    memcpy(at, to, strlen(to) + 1);
+    if (*to == '\0' && at > text) {
+        at[-1] = '\0'; /* ".." */
+    } else if (*to == '\0') {
+        memcpy(at, ".", 2);
+    }
+    return text;
+}
+
+static int make_one(const struct manifest_extra *x, int parent,
+                    const char *name)
+{
+    char *text;
+    int rv;
+
+    if (x->target == NULL) {
+        return mkdirat(parent, name, 0777);
+    }
+    text = link_text(x->path, x->target);
+    rv = symlinkat(text, parent, name);
+    free(text);
+    if (rv < 0 && (errno == EPERM || errno == EOPNOTSUPP)) {
+        log_warn("extras", "no links on this file system: %s is left out",
+                 x->path);
+        return 0;
+    }
+    return rv;
+}
+
+static int make_all(const struct manifest *m, int dir, const char *top,
+                    bool links)
+{
+    int rv = 0;
+
+    for (size_t i = 0; i < m->extra_count && rv == 0; i++) {
+        const struct manifest_extra *x = &m->extras[i];
+        const char *name;
+        char *path;
+        int parent;
+
+        if ((x->target != NULL) != links) {
+            continue;
+        }
+        path = mem_printf("%s/%s", top, x->path);
+        parent = beneath_open_parent(dir, path, true, &name);
+        rv = parent < 0 ? -1 : make_one(x, parent, name);
+        if (parent >= 0) {
+            rv = rv < 0 && errno == EEXIST ? 0 : rv; /* of a former run */
+            close(parent);
+        }
+        free(path);
+    }
+    return rv;
+}
+
+/* Put on disk what the directories got. Neighbours share one, and the extras
+ * are in order. */
+static int sync_directories(const struct manifest *m, int dir, const char *top)
+{
+    char *before = NULL;
+    int rv = 0;
+
+    for (size_t i = 0; i < m->extra_count && rv == 0; i++) {
+        char *parent = mem_printf("%s/%s", top, m->extras[i].path);
+
+        *strrchr(parent, '/') = '\0';
+        if (before == NULL || strcmp(before, parent) != 0) {
+            rv = beneath_sync(dir, parent);
+        }
+        free(before);
+        before = parent;
+    }
+    free(before);
+    return rv;
+}
+
+int extras_make(const struct manifest *m, int dir, const char *top)
+{
+    int rv = make_all(m, dir, top, false);
+
+    if (rv == 0) {
+        rv = make_all(m, dir, top, true);
+    }
+    return rv == 0 ? sync_directories(m, dir, top) : rv;
+}
+
+void extras_delete(const struct manifest *m, int dir, const char *top)
+{
+    for (size_t i = m->extra_count; i > 0; i--) {
+        const struct manifest_extra *x = &m->extras[i - 1];
+        char *path = mem_printf("%s/%s", top, x->path);
+        const char *name;
+        int parent = beneath_open_parent(dir, path, false, &name);
+        struct stat status;
+
+        if (parent >= 0) {
+            if (x->target == NULL) {
+                (void)unlinkat(parent, name, AT_REMOVEDIR);
+            } else if (fstatat(parent, name, &status, AT_SYMLINK_NOFOLLOW) ==
+                           0 &&
+                       S_ISLNK(status.st_mode)) {
+                (void)unlinkat(parent, name, 0);
+            }
+            close(parent);
+        }
+        beneath_remove_parents(dir, path);
+        free(path);
+    }
+}
+
+void extras_allow_run(int dir, const char *path)
+{
+    struct stat status;
+    int fd = beneath_open_file(dir, path, O_RDONLY, &status);
+
+    if (fd < 0) {
+        return;
+    }
+    if (fchmod(fd, (status.st_mode | (status.st_mode & 0444) >> 2) & 0777) <
+        0) {
+        log_warn("extras", "cannot make %s executable: %s", path,
+                 err_text(err_from_errno(errno)));
+    }
+    close(fd);
+}

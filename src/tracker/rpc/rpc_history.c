@@ -1,0 +1,207 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "tracker/rpc/rpc_history.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "tracker/rpc/call.h"
+#include "tracker/store/reader.h"
+#include "tracker/store/worker.h"
+#include "trust/entry.h"
+#include "trust/history.h"
+#include "util/clock.h"
+#include "util/hex.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "wire/jsonrpc.h"
+
+enum { PAGE = 250, ENTRY_USUAL = 1024 /* bytes */ };
+
+/* A page on its way from the database. */
+struct history_load {
+    struct worker_job job; /* first */
+    struct reader *reader; /* of the worker */
+    struct call_later *later;
+    char group_id[RECORD_ID];
+    int64_t from, until;
+    json_t *id; /* a copy: it is another thread that writes the line */
+    json_t *result;
+    json_t *entries; /* in the result */
+    char *line;
+    size_t length;
+    struct err error;
+};
+
+static void add_entry(void *arg, const char *text, const char *signature)
+{
+    json_array_append_new(
+        arg, json_pack("{s:s, s:s}", "text", text, "signature", signature));
+}
+
+static void read_entries(struct worker_job *job)
+{
+    struct history_load *l = (struct history_load *)job;
+
+    if (reader_entries(l->reader, l->group_id, l->from, l->until, add_entry,
+                       l->entries, &l->error) == 0) {
+        l->line = jsonrpc_write_result(json_incref(l->id),
+                                       json_incref(l->result), &l->length);
+    }
+}
+
+static void on_entries(struct worker_job *job)
+{
+    struct history_load *l = (struct history_load *)job;
+
+    if (job->is_canceled) {
+        err_set(&l->error, P2P_ECANCELED, "%s", err_text(P2P_ECANCELED));
+    }
+    if (l->error.code < 0) {
+        call_later_error(l->later, l->error.code, l->error.text, 0);
+    } else {
+        call_later_line(l->later, l->line, l->length);
+    }
+    json_decref(l->id);
+    json_decref(l->result);
+    free(l);
+}
+
+/* Answer with a page of the first `count` entries, added to `result`. */
+static int load(struct call *c, const struct record_group *g, int64_t count,
+                int64_t from, json_t *result)
+{
+    struct history_load *l = mem_calloc(1, sizeof(*l));
+
+    l->job.work = read_entries;
+    l->job.done = on_entries;
+    l->job.session = c->session->id;
+    l->reader = c->rpc->reader;
+    memcpy(l->group_id, g->id, sizeof(l->group_id));
+    l->from = from;
+    l->until = from + PAGE < count ? from + PAGE : count;
+    l->id = json_copy(c->id);
+    l->entries = json_array();
+    l->result = result;
+    json_object_update_new(result,
+                           json_pack("{s:s, s:I, s:b, s:o}", "group_id", g->id,
+                                     "count", (json_int_t)count, "hidden",
+                                     g->is_hidden != 0, "entries", l->entries));
+    l->later = call_defer(c);
+    c->session->promised =
+        from < l->until ? (size_t)(l->until - from) * ENTRY_USUAL : 0;
+    if (worker_submit(c->rpc->loader, &l->job) < 0) {
+        err_set(&l->error, P2P_EBUSY, "%s", err_text(P2P_EBUSY));
+        on_entries(&l->job);
+    }
+    return CALL_LATER;
+}
+
+/* How many entries somebody may see: all as a member, those until he left, or
+ * the first one of a group that is listed. */
+static int64_t count_for(const struct call *c, const struct record_group *g)
+{
+    const char *user_id = c->session->user_id;
+    uint32_t left = roster_left(g->roster, user_id);
+
+    if (roster_find(g->roster, user_id) != NULL) {
+        return g->roster->count;
+    }
+    return left > 0 ? left : registry_is_shown(g, ROLE_NONE) ? 1 : 0;
+}
+
+/* What waits for somebody who is invited. */
+static json_t *preview(const struct registry *r, const struct record_group *g)
+{
+    const struct record_item *newest = NULL, *i;
+    size_t cursor = 0;
+
+    while ((i = registry_group_next(r, g->id, RECORD_ITEM, &cursor))) {
+        newest = newest == NULL || i->time > newest->time ? i : newest;
+    }
+    return json_pack(
+        "{s:I, s:o*}", "items",
+        (json_int_t)registry_group_count(r, g->id, RECORD_ITEM), "newest",
+        newest == NULL ? NULL
+                       : json_pack("{s:s, s:I}", "name", newest->name, "size",
+                                   (json_int_t)newest->size));
+}
+
+static void refuse_invitation(struct call *c, const struct record_entry *made)
+{
+    const struct record_entry *use = registry_last_use(c->rpc->registry, made);
+
+    if (use != NULL) {
+        call_refuse(c, P2P_EACCES, "this invitation was used at %lld",
+                    (long long)use->time);
+    } else {
+        call_refuse(c, P2P_EACCES, "this invitation is over");
+    }
+}
+
+/* The group of an invitation that is open, or that a member names; else NULL
+ * and refused. */
+static const struct record_group *invited_to(struct call *c)
+{
+    const struct registry *r = c->rpc->registry;
+    const struct record_entry *n;
+    const struct record_group *g;
+    const struct roster_invite *i;
+    uint8_t half[(RECORD_ID - 1) / 2];
+    char hex[RECORD_ID];
+
+    if (jsonrpc_get_hex(c->params, "invite", half, sizeof(half), &c->error) <
+        0) {
+        return NULL;
+    }
+    hex_encode(half, sizeof(half), hex);
+    n = registry_invitation(r, hex);
+    if (n == NULL) {
+        call_refuse(c, P2P_ENOENT, "no such group");
+        return NULL;
+    }
+    g = registry_group(r, n->group_id);
+    i = g->roster->is_deleted ? NULL
+                              : roster_find_invite(g->roster, n->invitation);
+    if ((i == NULL || i->end <= clock_wall()) &&
+        registry_member(r, g->id, c->session->user_id) == NULL) {
+        refuse_invitation(c, n);
+        return NULL;
+    }
+    return g;
+}
+
+int rpc_history_entries(struct call *c, json_t **result)
+{
+    const struct record_group *g;
+    const struct registry *r = c->rpc->registry;
+    const char *name = "";
+    char group_id[RECORD_ID];
+    int64_t count, from = 0;
+
+    (void)result;
+    if (jsonrpc_get_integer(c->params, "from", false, 0, HISTORY_ENTRIES_MAX,
+                            &from, &c->error) < 0) {
+        return c->error.code;
+    }
+    if (json_object_get(c->params, "invite") != NULL) {
+        g = invited_to(c);
+        return g == NULL ? c->error.code
+                         : load(c, g, g->roster->count, from, preview(r, g));
+    }
+    if (!c->session->is_logged_in) {
+        return call_refuse(c, P2P_ENOTLOGIN, "%s", err_text(P2P_ENOTLOGIN));
+    }
+    if (call_group_id(c, group_id) < 0 ||
+        jsonrpc_get_text(c->params, "group", group_id[0] == '\0', TEXT_NAME_MAX,
+                         &name, &c->error) < 0) {
+        return c->error.code;
+    }
+    g = group_id[0] != '\0'
+            ? registry_group(r, group_id)
+            : registry_group_meant(r, name, c->session->user_id);
+    count = g == NULL ? 0 : count_for(c, g);
+    return count > 0 ? load(c, g, count, from, json_object())
+                     : call_refuse(c, P2P_ENOENT, "no such group");
+}

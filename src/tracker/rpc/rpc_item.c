@@ -1,0 +1,765 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "tracker/rpc/rpc_item.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "crypto/merkle.h"
+#include "crypto/sha256.h"
+#include "tracker/online/itemlog.h"
+#include "tracker/online/itemrow.h"
+#include "tracker/online/notify.h"
+#include "tracker/online/swarmdb.h"
+#include "tracker/rpc/call.h"
+#include "tracker/store/ledger.h"
+#include "tracker/store/reader.h"
+#include "tracker/store/worker.h"
+#include "trust/listing.h"
+#include "util/buf.h"
+#include "util/hex.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "wire/jsonrpc.h"
+#include "wire/manifest.h"
+
+enum {
+    PARTS_MAX = (MANIFEST_INFO_MAX + MANIFEST_LAYERS_MAX) / MANIFEST_PART,
+    WRITE_COST = 4096, /* bytes of traffic that one of a batch counts as */
+};
+
+static const struct manifest_hasher hasher = {sha256_digest, merkle_file_root};
+
+/* ---- Publish ------------------------------------------------------------ */
+
+/* What is wrong with a manifest whatever the group. */
+static int check_manifest(const struct manifest *m, const char *name,
+                          struct err *e)
+{
+    if (strcmp(m->name, name) != 0) {
+        return err_set(e, P2P_EINVAL,
+                       "the manifest is for an item of another name");
+    }
+    if (!m->is_private) {
+        return err_set(e, P2P_EINVAL, "the manifest is not private");
+    }
+    return 0;
+}
+
+/* Move bytes to a mutation. */
+static void move_blob(struct record_blob *to, uint8_t **from, size_t size)
+{
+    to->data = *from;
+    to->size = size;
+    *from = NULL;
+}
+
+/* Everything but the manifest itself. */
+static void describe_item(struct mutation *mutation, const struct manifest *m)
+{
+    mutation->name = mem_strdup(m->name);
+    hex_encode(m->hash, MANIFEST_HASH, mutation->hash);
+    if (m->root_pem != NULL) {
+        mutation->root_pem = mem_strdup(m->root_pem);
+    }
+    mutation->size = (int64_t)m->size;
+    mutation->piece_length = m->piece_length;
+    mutation->pieces = m->piece_count;
+    mutation->is_directory = m->is_directory;
+}
+
+static struct mutation *publish_mutation(struct manifest *m)
+{
+    struct mutation *mutation = mutation_new(MUTATION_PUBLISH, 0);
+
+    describe_item(mutation, m);
+    move_blob(&mutation->blob, &m->info, m->info_size);
+    if (m->layers != NULL) {
+        move_blob(&mutation->layers, &m->layers, m->layers_size);
+    }
+    return mutation;
+}
+
+void rpc_item_draft(json_t *params, struct call_draft *draft)
+{
+    struct manifest *m = NULL;
+    const char *name = NULL;
+    uint8_t *info = NULL;
+    uint8_t *layers = NULL;
+    size_t info_size = 0;
+    size_t layers_size = 0;
+    struct err *e = &draft->error;
+    int rv;
+
+    draft->is_made = true;
+    rv = jsonrpc_get_text(params, "name", true, TEXT_COMPONENT_MAX, &name, e);
+    if (rv == 0) {
+        rv = jsonrpc_get_base64(params, "info", MANIFEST_INFO_MAX, &info,
+                                &info_size, e);
+    }
+    if (rv == 0 && json_object_get(params, "layers") != NULL) {
+        rv = jsonrpc_get_base64(params, "layers", MANIFEST_LAYERS_MAX, &layers,
+                                &layers_size, e);
+    }
+    if (rv == 0) {
+        rv = manifest_parse(info, info_size, layers, layers_size, &hasher, &m,
+                            e);
+    }
+    if (rv == 0) {
+        rv = check_manifest(m, name, e);
+    }
+    if (rv == 0) {
+        draft->mutation = publish_mutation(m);
+    }
+    manifest_free(m);
+    free(info);
+    free(layers);
+    json_object_del(params, "info");
+    json_object_del(params, "layers");
+}
+
+static int64_t quota_or(int64_t quota, int64_t otherwise)
+{
+    return quota != 0 ? quota : otherwise;
+}
+
+/* Settings are no part of the state, so what counts travels in the mutation. */
+static void bring_quotas(const struct call *c, struct mutation *mutation)
+{
+    const struct record_user *u =
+        registry_user(c->rpc->registry, c->session->user_id);
+    const struct rpc_limits *limits = &c->rpc->limits;
+
+    mutation->quota_bytes = quota_or(u->quota_bytes, limits->account_bytes);
+    mutation->quota_items = quota_or(u->quota_items, limits->account_items);
+    mutation->group_bytes =
+        quota_or(c->group->quota_bytes, limits->group_bytes);
+    mutation->group_items =
+        quota_or(c->group->quota_items, limits->group_items);
+    mutation->total_bytes = limits->total_bytes;
+    mutation->total_items = limits->total_items;
+}
+
+static int check_root(const struct mutation *mutation, const char *root_pem,
+                      struct err *e)
+{
+    if (mutation->root_pem == NULL ||
+        strcmp(mutation->root_pem, root_pem) != 0) {
+        return err_set(e, P2P_EINVAL,
+                       "the manifest does not carry the group's certificate");
+    }
+    return 0;
+}
+
+/* The signature of a member makes it an item. */
+static int take_listing(struct call *c, struct mutation *mutation)
+{
+    const char *text = NULL, *signer = NULL, *signature = NULL;
+
+    if (jsonrpc_get_text(c->params, "listing", true, LISTING_TEXT_MAX, &text,
+                         &c->error) < 0 ||
+        jsonrpc_get_text(c->params, "signer", true, PUBKEY_SIZE, &signer,
+                         &c->error) < 0 ||
+        jsonrpc_get_text(c->params, "signature", true, PUBKEY_SIGNATURE_MAX,
+                         &signature, &c->error) < 0) {
+        return c->error.code;
+    }
+    mutation->is_restored = json_is_true(json_object_get(c->params, "restore"));
+    mutation->text = mem_strdup(text);
+    mutation->signer = mem_strdup(signer);
+    mutation->signature = mem_strdup(signature);
+    return 0;
+}
+
+int rpc_item_sign(struct call *c, json_t **result)
+{
+    struct mutation *mutation = call_mutation(c);
+
+    (void)result;
+    if (take_listing(c, mutation) < 0) {
+        mutation_free(mutation);
+        return c->error.code;
+    }
+    memcpy(mutation->hash, c->item->hash, sizeof(mutation->hash));
+    mutation->name = mem_strdup(c->item->name);
+    return call_submit(c, mutation);
+}
+
+static int publish_parts(struct call *c);
+
+/* Of a manifest that stands in the line; NULL after refusing. */
+static struct mutation *take_draft(struct call *c)
+{
+    struct call_draft *draft = c->draft;
+    struct mutation *mutation;
+
+    if (!draft->is_made) {
+        rpc_item_draft(c->params, draft);
+    }
+    mutation = draft->mutation;
+    if (mutation == NULL) {
+        c->error = draft->error;
+        return NULL;
+    }
+    if (check_root(mutation, c->group->root_pem, &c->error) < 0 ||
+        take_listing(c, mutation) < 0) {
+        return NULL;
+    }
+    draft->mutation = NULL;
+    call_sign(c, mutation);
+    bring_quotas(c, mutation);
+    return mutation;
+}
+
+int rpc_item_publish(struct call *c, json_t **result)
+{
+    struct mutation *mutation;
+
+    (void)result;
+    if (json_object_get(c->params, "parts") != NULL) {
+        return publish_parts(c);
+    }
+    mutation = take_draft(c);
+    return mutation != NULL ? call_submit(c, mutation) : c->error.code;
+}
+
+/* ---- Parts -------------------------------------------------------------- */
+
+void rpc_item_draft_part(json_t *params, struct call_draft *draft)
+{
+    struct mutation *mutation;
+    uint8_t digest[SHA256_SIZE];
+    uint8_t *data = NULL;
+    size_t size = 0;
+
+    draft->is_made = true;
+    if (jsonrpc_get_base64(params, "data", MANIFEST_PART, &data, &size,
+                           &draft->error) < 0) {
+        return;
+    }
+    json_object_del(params, "data");
+    mutation = mutation_new(MUTATION_PUT_PART, 0);
+    sha256_digest(data, size, digest);
+    hex_encode(digest, sizeof(digest), mutation->hash);
+    move_blob(&mutation->blob, &data, size);
+    draft->mutation = mutation;
+}
+
+int rpc_item_put_part(struct call *c, json_t **result)
+{
+    struct call_draft *draft = c->draft;
+    struct mutation *mutation;
+
+    (void)result;
+    if (!draft->is_made) {
+        rpc_item_draft_part(c->params, draft);
+    }
+    mutation = draft->mutation;
+    if (mutation == NULL) {
+        c->error = draft->error;
+        return c->error.code;
+    }
+    draft->mutation = NULL;
+    call_sign(c, mutation);
+    bring_quotas(c, mutation);
+    return call_submit(c, mutation);
+}
+
+/* A manifest that is put together again, to be checked as a whole. */
+struct assembly {
+    struct worker_job job; /* first */
+    struct reader *reader; /* of the worker */
+    struct call_later *later;
+    struct mutation *mutation; /* has the parts */
+    char *name;
+    char *root_pem;
+    struct err error;
+};
+
+/* All parts behind each other. */
+static int join_parts(struct assembly *a, uint8_t *data, size_t *size)
+{
+    const struct record_blob *parts = &a->mutation->parts;
+
+    *size = 0;
+    for (size_t i = 0; i < parts->size; i += SHA256_SIZE) {
+        struct record_blob part = {.data = NULL};
+        char hash[RECORD_HASH];
+        int rv;
+
+        hex_encode(parts->data + i, SHA256_SIZE, hash);
+        rv = reader_part(a->reader, hash, &part, &a->error);
+        if (rv < 0) {
+            return rv;
+        }
+        memcpy(data + *size, part.data, part.size);
+        *size += part.size;
+        record_drop_blob(&part);
+        if (i + SHA256_SIZE < parts->size && part.size != MANIFEST_PART) {
+            return err_set(&a->error, P2P_EINVAL, "the item is not valid");
+        }
+    }
+    return 0;
+}
+
+static void check_parts(struct worker_job *job)
+{
+    struct assembly *a = (struct assembly *)job;
+    uint8_t *data =
+        mem_alloc(a->mutation->parts.size / SHA256_SIZE * MANIFEST_PART);
+    struct manifest *m = NULL;
+    size_t size;
+    int rv = join_parts(a, data, &size);
+
+    if (rv == 0) {
+        rv = manifest_parse_bytes(data, size, &hasher, &m, &a->error);
+    }
+    free(data);
+    if (rv == 0) {
+        rv = check_manifest(m, a->name, &a->error);
+    }
+    if (rv == 0) {
+        describe_item(a->mutation, m);
+        (void)check_root(a->mutation, a->root_pem, &a->error);
+    }
+    manifest_free(m);
+}
+
+static void on_parts_checked(struct worker_job *job)
+{
+    struct assembly *a = (struct assembly *)job;
+
+    if (job->is_canceled) {
+        err_set(&a->error, P2P_ECANCELED, "%s", err_text(P2P_ECANCELED));
+    }
+    if (a->error.code < 0) {
+        call_later_error(a->later, a->error.code, a->error.text, 0);
+        mutation_free(a->mutation);
+    } else {
+        call_submit_later(a->later, a->mutation);
+    }
+    free(a->name);
+    free(a->root_pem);
+    free(a);
+}
+
+/* The list of parts as bytes. */
+static int read_parts(struct call *c, struct record_blob *out)
+{
+    json_t *list = json_object_get(c->params, "parts");
+    size_t count = json_array_size(list);
+    size_t i = 0;
+
+    if (count > 0 && count <= PARTS_MAX) {
+        out->data = mem_calloc(count, SHA256_SIZE);
+        out->size = count * SHA256_SIZE;
+        while (i < count) {
+            const char *hex = json_string_value(json_array_get(list, i));
+
+            if (hex == NULL ||
+                hex_decode(hex, out->data + i * SHA256_SIZE, SHA256_SIZE) < 0) {
+                break;
+            }
+            i++;
+        }
+    }
+    return i > 0 && i == count
+               ? 0
+               : call_refuse(c, P2P_EINVAL, "the item is not valid");
+}
+
+static int publish_parts(struct call *c)
+{
+    struct mutation *mutation = call_mutation(c);
+    const char *name = NULL;
+    struct assembly *a;
+    int rv = jsonrpc_get_text(c->params, "name", true, TEXT_COMPONENT_MAX,
+                              &name, &c->error);
+
+    if (rv == 0) {
+        rv = read_parts(c, &mutation->parts);
+    }
+    if (rv == 0) {
+        rv = take_listing(c, mutation);
+    }
+    if (rv < 0) {
+        mutation_free(mutation);
+        return rv;
+    }
+    bring_quotas(c, mutation);
+    a = mem_calloc(1, sizeof(*a));
+    a->job.work = check_parts;
+    a->job.done = on_parts_checked;
+    a->job.session = c->session->id;
+    a->reader = c->rpc->part_reader;
+    a->mutation = mutation;
+    a->name = mem_strdup(name);
+    a->root_pem = mem_strdup(c->group->root_pem);
+    a->later = call_defer(c);
+    /* A short line, but as much work as if all had come with it: one part may
+     * be named many times. */
+    c->session->answered += mutation->parts.size / SHA256_SIZE * MANIFEST_PART;
+    if (worker_submit(c->rpc->checker, &a->job) < 0) {
+        err_set(&a->error, P2P_EBUSY, "%s", err_text(P2P_EBUSY));
+        on_parts_checked(&a->job);
+    }
+    return CALL_LATER;
+}
+
+int rpc_item_unpublish(struct call *c, json_t **result)
+{
+    bool is_exact = json_object_get(c->params, "hash") != NULL;
+    uint8_t hash[SWARMDB_HASH];
+    struct mutation *mutation;
+    const char *name = NULL;
+    int rv = jsonrpc_get_text(c->params, "name", true, TEXT_COMPONENT_MAX,
+                              &name, &c->error);
+
+    (void)result;
+    if (rv == 0 && is_exact) {
+        rv = jsonrpc_get_hex(c->params, "hash", hash, sizeof(hash), &c->error);
+    }
+    if (rv < 0) {
+        return rv;
+    }
+    mutation = call_mutation(c);
+    mutation->name = mem_strdup(name);
+    if (is_exact) {
+        hex_encode(hash, sizeof(hash), mutation->hash);
+    }
+    return call_submit(c, mutation);
+}
+
+/* ---- Many at once ------------------------------------------------------- */
+
+/* A session has one request under way, and each would wait for the disk. */
+struct item_batch {
+    struct call_later *later;
+    json_t *results;
+    size_t open; /* writes that have not ended */
+    struct item_write {
+        struct item_batch *batch;
+        json_t *result; /* in `results` */
+    } writes[JSONRPC_BATCH_MAX];
+};
+
+static void on_written(void *arg, int code, const char *outcome,
+                       const char *text)
+{
+    struct item_write *w = arg;
+    struct item_batch *b = w->batch;
+
+    (void)outcome;
+    if (code < 0) {
+        json_object_set_new(w->result, "error", json_string(err_word(code)));
+        json_object_set_new(w->result, "message", json_string(text));
+    }
+    if (--b->open == 0) {
+        call_later_result(b->later, json_pack("{s:o}", "results", b->results));
+        free(b);
+    }
+}
+
+/* Of item.sign or item.unpublish; NULL after refusing. */
+static struct mutation *take_change(struct call *c)
+{
+    struct mutation *mutation = call_mutation(c);
+    uint8_t hash[SWARMDB_HASH];
+    const char *name = NULL;
+
+    if (jsonrpc_get_text(c->params, "name", true, TEXT_COMPONENT_MAX, &name,
+                         &c->error) < 0 ||
+        jsonrpc_get_hex(c->params, "hash", hash, sizeof(hash), &c->error) < 0 ||
+        (c->writes == MUTATION_SIGN && take_listing(c, mutation) < 0)) {
+        mutation_free(mutation);
+        return NULL;
+    }
+    mutation->name = mem_strdup(name);
+    hex_encode(hash, sizeof(hash), mutation->hash);
+    return mutation;
+}
+
+static struct mutation *take_write(struct call *c)
+{
+    static const enum mutation_type types[] = {MUTATION_PUBLISH, MUTATION_SIGN,
+                                               MUTATION_UNPUBLISH};
+    const char *method =
+        json_string_value(json_object_get(c->params, "method"));
+    uint8_t op[RECORD_ID / 2];
+
+    for (size_t i = 0; method != NULL && i < sizeof types / sizeof *types;
+         i++) {
+        if (strcmp(method, mutation_word(types[i])) == 0) {
+            c->writes = types[i];
+        }
+    }
+    if (c->writes == MUTATION_NONE) {
+        call_refuse(c, P2P_ENOTSUP, "no such method");
+        return NULL;
+    }
+    if (jsonrpc_get_hex(c->params, "op", op, sizeof(op), &c->error) < 0) {
+        return NULL;
+    }
+    hex_encode(op, sizeof(op), c->op);
+    return c->writes == MUTATION_PUBLISH ? take_draft(c) : take_change(c);
+}
+
+static void submit_write(const struct call *whole, json_t *params,
+                         struct item_write *w)
+{
+    struct call_draft draft = {.mutation = NULL};
+    struct call c = *whole;
+    struct mutation *mutation;
+
+    c.params = params;
+    c.draft = &draft;
+    mutation = take_write(&c);
+    mutation_free(draft.mutation);
+    if (mutation != NULL) {
+        ledger_submit(c.rpc->ledger, mutation, on_written, w);
+    } else {
+        on_written(w, c.error.code, NULL, c.error.text);
+    }
+}
+
+int rpc_item_batch(struct call *c, json_t **result)
+{
+    json_t *writes = json_object_get(c->params, "writes");
+    size_t count = json_array_size(writes);
+    struct item_batch *b;
+
+    (void)result;
+    if (count == 0 || count > JSONRPC_BATCH_MAX) {
+        return call_refuse(c, P2P_EINVAL, "the item is not valid");
+    }
+    c->session->answered += count * WRITE_COST;
+    b = mem_calloc(1, sizeof(*b));
+    b->later = call_defer(c);
+    b->results = json_array();
+    b->open = count;
+    for (size_t i = 0; i < count; i++) {
+        b->writes[i] = (struct item_write){b, json_object()};
+        json_array_append_new(b->results, b->writes[i].result);
+        submit_write(c, json_array_get(writes, i), &b->writes[i]);
+    }
+    return CALL_LATER;
+}
+
+/* ---- Look --------------------------------------------------------------- */
+
+/* The rows of a list, or of what changed in it. */
+struct item_rows {
+    struct call *call;
+    unsigned count;
+    struct buf removed; /* hashes, as members of a list */
+};
+
+static void add_row(struct item_rows *r, const struct record_item *i)
+{
+    const struct rpc *rpc = r->call->rpc;
+
+    buf_append_text(r->call->text, r->count++ == 0 ? "{" : ",{");
+    itemrow_write(rpc->registry, rpc->swarmdb, i, r->call->text);
+    buf_append_text(r->call->text, "}");
+}
+
+static void add_changed(void *arg, const char *hash)
+{
+    struct item_rows *r = arg;
+    const struct record_item *i =
+        registry_item_hashed(r->call->rpc->registry, hash);
+
+    if (i != NULL && strcmp(i->group_id, r->call->group->id) == 0) {
+        add_row(r, i);
+        return;
+    }
+    buf_append_text(&r->removed, buf_length(&r->removed) == 0 ? "" : ",");
+    itemrow_write_text(hash, &r->removed);
+}
+
+static void add_all(struct item_rows *r)
+{
+    const struct record_item *i;
+    size_t cursor = 0;
+
+    while ((i = registry_group_next(r->call->rpc->registry, r->call->group->id,
+                                    RECORD_ITEM, &cursor))) {
+        add_row(r, i);
+    }
+}
+
+int rpc_item_list(struct call *c, json_t **result)
+{
+    const struct itemlog *log = notify_items(c->rpc->notify);
+    struct item_rows r = {.call = c};
+    int64_t since = 0;
+    bool watch = false;
+
+    (void)result; /* written as text */
+    if (jsonrpc_get_integer(c->params, "since", false, 0, INT64_MAX, &since,
+                            &c->error) < 0 ||
+        jsonrpc_get_bool(c->params, "watch", &watch, &c->error) < 0) {
+        return c->error.code;
+    }
+    if (watch) {
+        memcpy(c->session->looks_at, c->group->id, sizeof(c->group->id));
+    }
+    buf_init(&r.removed, JSONRPC_ANSWER_MAX);
+    buf_printf(c->text, "{\"revision\":%" PRIu64 ",\"items\":[",
+               itemlog_revision(log, c->group->id));
+    if (itemlog_since(log, c->group->id, (uint64_t)since, add_changed, &r)) {
+        buf_append_text(c->text, "],\"removed\":[");
+        buf_append(c->text, buf_head(&r.removed), buf_length(&r.removed));
+    } else {
+        add_all(&r);
+    }
+    buf_append_text(c->text, "]}");
+    buf_close(&r.removed);
+    return 0;
+}
+
+/* A manifest, or a part of one, on its way from the database to its line. */
+struct item_load {
+    struct worker_job job; /* first */
+    struct reader *reader; /* of the worker */
+    struct call_later *later;
+    struct record_item *item; /* a copy, like the id */
+    char part[RECORD_HASH];   /* or "" */
+    json_t *id;
+    json_t *result; /* without the manifest */
+    char *line;
+    size_t length;
+    struct err error;
+};
+
+static void read_manifest(struct worker_job *job)
+{
+    struct item_load *l = (struct item_load *)job;
+    struct record_blob info = {.data = NULL};
+    struct record_blob layers = {.data = NULL};
+
+    if (l->part[0] != '\0') {
+        if (reader_part(l->reader, l->part, &info, &l->error) == 0) {
+            const struct jsonrpc_bytes data = {"data", info.data, info.size};
+
+            l->line = jsonrpc_write_result_bytes(json_incref(l->id),
+                                                 json_incref(l->result), &data,
+                                                 1, &l->length);
+        }
+    } else if (reader_item(l->reader, l->item, &info, &layers, &l->error) ==
+               0) {
+        const struct jsonrpc_bytes bytes[] = {
+            {"info", info.data, info.size},
+            {"layers", layers.data, layers.size}};
+
+        l->line = jsonrpc_write_result_bytes(
+            json_incref(l->id), json_incref(l->result), bytes,
+            layers.size > 0 ? 2 : 1, &l->length);
+    }
+    record_drop_blob(&info);
+    record_drop_blob(&layers);
+}
+
+static void on_manifest(struct worker_job *job)
+{
+    struct item_load *l = (struct item_load *)job;
+
+    if (job->is_canceled) {
+        err_set(&l->error, P2P_ECANCELED, "%s", err_text(P2P_ECANCELED));
+    }
+    if (l->error.code < 0) {
+        call_later_error(l->later, l->error.code, l->error.text, 0);
+    } else {
+        call_later_line(l->later, l->line, l->length);
+    }
+    json_decref(l->id);
+    json_decref(l->result);
+    record_free(RECORD_ITEM, l->item);
+    free(l);
+}
+
+static int find_item(struct call *c, const struct record_item **out)
+{
+    const char *name = NULL;
+    int rv;
+
+    *out = c->item;
+    if (*out == NULL) {
+        rv = jsonrpc_get_text(c->params, "name", true, TEXT_COMPONENT_MAX,
+                              &name, &c->error);
+        if (rv < 0) {
+            return rv;
+        }
+        *out = registry_item(c->rpc->registry, c->group->id, name);
+    }
+    return *out == NULL ? call_refuse(c, P2P_ENOENT, "no such item") : 0;
+}
+
+/* Takes `result`, to which the manifest or the part is added. */
+static int load(struct call *c, const struct record_item *item,
+                const char *part, json_t *result)
+{
+    struct item_load *l = mem_calloc(1, sizeof(*l));
+
+    l->job.work = read_manifest;
+    l->job.done = on_manifest;
+    l->job.session = c->session->id;
+    l->reader = c->rpc->reader;
+    l->item = record_copy(RECORD_ITEM, item);
+    memcpy(l->part, part, strlen(part) + 1);
+    l->id = json_copy(c->id);
+    l->result = result;
+    l->later = call_defer(c);
+    c->session->promised =
+        (*part != '\0' ? MANIFEST_PART : item->info.size + item->layers.size) /
+        3 * 4;
+    if (worker_submit(c->rpc->loader, &l->job) < 0) {
+        err_set(&l->error, P2P_EBUSY, "%s", err_text(P2P_EBUSY));
+        on_manifest(&l->job);
+    }
+    return CALL_LATER;
+}
+
+int rpc_item_get(struct call *c, json_t **result)
+{
+    const struct record_item *i;
+    json_t *answer;
+    int rv = find_item(c, &i);
+
+    if (rv < 0 || c->id == NULL) {
+        return rv;
+    }
+    answer = json_pack("{s:s, s:s, s:s, s:s, s:I}", "group", c->group->name,
+                       "name", i->name, "hash", i->hash, "publisher",
+                       call_user_name(c->rpc, i->publisher_id), "time",
+                       (json_int_t)i->time);
+    if (i->parts.size == 0) {
+        return load(c, i, "", answer);
+    }
+    json_object_set_new(
+        answer, "parts",
+        json_integer((json_int_t)(i->parts.size / SHA256_SIZE)));
+    *result = answer;
+    return 0;
+}
+
+int rpc_item_get_part(struct call *c, json_t **result)
+{
+    const struct record_blob *parts = &c->item->parts;
+    char hash[RECORD_HASH];
+    int64_t part = 0;
+    int rv = jsonrpc_get_integer(c->params, "part", true, 0, PARTS_MAX, &part,
+                                 &c->error);
+
+    (void)result;
+    if (rv < 0 || c->id == NULL) {
+        return rv;
+    }
+    if ((size_t)part >= parts->size / SHA256_SIZE) {
+        return call_refuse(c, P2P_ENOENT, "a part of the manifest is missing");
+    }
+    hex_encode(parts->data + (size_t)part * SHA256_SIZE, SHA256_SIZE, hash);
+    return load(c, c->item, hash, json_pack("{s:I}", "part", (json_int_t)part));
+}

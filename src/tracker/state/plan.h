@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: MIT */
+/* plan: what a mutation changes, decided from the state alone.
+ *
+ * plan_mutation() validates and lists the effects; it changes nothing. Whoever
+ * performs them writes the same list to the store, so memory and disk cannot
+ * differ. Deterministic: every tracker that holds the same records decides the
+ * same way. No clock, no random, no I/O.
+ */
+#ifndef P2P_TRACKER_PLAN_H
+#define P2P_TRACKER_PLAN_H
+
+#include <stdint.h>
+
+struct mutation;
+struct effects;
+struct err;
+struct registry;
+
+/* Quotas: each bounds what one account can make others store. */
+enum {
+    PLAN_PENDING_PER_USER = 32, /* requests to join */
+    PLAN_REQUESTS_PER_GROUP = 1024,
+    PLAN_ITEMS_PER_GROUP = 10000,
+    PLAN_PART_KEEP = 3600,  /* seconds that a part waits for its item */
+    PLAN_MESSAGE_MAX = 512, /* bytes of a message or reason */
+    PLAN_OPS = 65536,       /* operation ids remembered at most, */
+    PLAN_OP_KEEP = 86400,   /* and for how many seconds */
+    PLAN_COOL_DOWN = 3600,  /* seconds between a rejection and the next
+                               request */
+};
+
+enum { PLAN_REPEATED = 1 };
+
+/* Decide about the mutation that has `index` in the log. Returns
+ *   0              `out` holds the effects and the outcome
+ *   PLAN_REPEATED  the operation was done before; out->outcome is its outcome
+ *   P2P_E...       refused, with a sentence in `e`; `out` has no effects
+ * `out` is initialised here; release it with effects_close() in any case. The
+ * manifest of a new item is lent by the mutation until registry_shrink(). */
+int plan_mutation(const struct registry *r, const struct mutation *c,
+                  uint64_t index, struct effects *out, struct err *e);
+
+#endif /* P2P_TRACKER_PLAN_H */

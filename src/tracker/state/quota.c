@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "tracker/state/quota.h"
+
+#include <stdbool.h>
+#include <string.h>
+
+#include "crypto/sha256.h"
+#include "tracker/state/mutation.h"
+#include "tracker/state/registry.h"
+#include "util/err.h"
+
+int64_t quota_for_many(int64_t total)
+{
+    return total / 4 * 3;
+}
+
+/* `own` with what comes now. */
+static bool is_fair(int64_t total, int64_t used, int64_t own)
+{
+    return total <= 0 || own <= (total - used) / QUOTA_SHARE;
+}
+
+static int check_total(const struct registry *r, const struct mutation *c,
+                       struct err *e)
+{
+    int64_t size = (int64_t)(c->blob.size + c->layers.size);
+    int64_t own = registry_user_stored(r, c->actor_id) + size;
+    int64_t parts = (int64_t)registry_user_count(r, c->actor_id, RECORD_PART);
+    int64_t items = (int64_t)registry_user_count(r, c->actor_id, RECORD_ITEM);
+
+    return is_fair(c->total_bytes, registry_stored(r),
+                   own + parts * RECORD_PART_MAX) &&
+                   is_fair(c->total_items,
+                           (int64_t)registry_count(r, RECORD_ITEM), items + 1)
+               ? 0
+               : err_set(e, P2P_EFULL,
+                         "this tracker has no room for more files");
+}
+
+int quota_for_item(const struct registry *r, const struct mutation *c,
+                   struct err *e)
+{
+    int64_t size = (int64_t)(c->blob.size + c->layers.size +
+                             c->parts.size / SHA256_SIZE * RECORD_PART_MAX);
+
+    if ((c->quota_bytes > 0 &&
+         registry_user_stored(r, c->actor_id) + size > c->quota_bytes) ||
+        (c->quota_items > 0 &&
+         (int64_t)registry_user_count(r, c->actor_id, RECORD_ITEM) >=
+             c->quota_items)) {
+        return err_set(e, P2P_EFULL, "your quota on this tracker is used up");
+    }
+    if ((c->group_bytes > 0 &&
+         registry_group_stored(r, c->group_id) + size > c->group_bytes) ||
+        (c->group_items > 0 &&
+         (int64_t)registry_group_count(r, c->group_id, RECORD_ITEM) >=
+             c->group_items)) {
+        return err_set(e, P2P_EFULL,
+                       "the group's quota on this tracker is used up");
+    }
+    return check_total(r, c, e);
+}
+
+int quota_for_part(const struct registry *r, const struct mutation *c,
+                   struct err *e)
+{
+    const struct record_part *there = registry_part(r, c->hash);
+    size_t count = registry_user_count(r, c->actor_id, RECORD_PART) + 1;
+    bool is_his = there != NULL && strcmp(there->user_id, c->actor_id) == 0;
+
+    /* Parts count before they belong to an item, too. */
+    if (!is_his && (count > QUOTA_PARTS_PER_USER ||
+                    (c->quota_bytes > 0 &&
+                     (int64_t)count * RECORD_PART_MAX > c->quota_bytes))) {
+        return err_set(e, P2P_EFULL, "your quota on this tracker is used up");
+    }
+    return there == NULL ? check_total(r, c, e) : 0;
+}

@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: MIT */
+/* store: the tracker's durable state on disk, in one SQLite file.
+ *
+ * WAL with synchronous=FULL: the only setting of SQLite's usual ones that lost
+ * no committed transaction at any crash point. Effects are written inside a
+ * transaction together with the index of the last mutation; manifests stay here
+ * (tracker/reader reads them). One process: a lock file beside the database.
+ * After the start it belongs to the thread of tracker/writer.
+ */
+#ifndef P2P_TRACKER_STORE_H
+#define P2P_TRACKER_STORE_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+struct effects;
+struct err;
+struct registry;
+struct store;
+
+/* Open (and make) DIR/tracker.db. P2P_EBUSY when another process has it,
+ * P2P_ENOTSUP when another version of the program made it; reason in `e`. */
+int store_open(const char *dir, struct store **out, struct err *e);
+void store_close(struct store *s); /* NULL is allowed. */
+
+/* Put all records into `r`, which is empty. 0 or a code with a reason. */
+int store_load(struct store *s, struct registry *r, struct err *e);
+
+/* Index of the last mutation whose effects are committed. */
+uint64_t store_applied(const struct store *s);
+
+/* Refuse to begin when the file system has less than `bytes` free: reading
+ * and the check-point need room. From any thread. */
+void store_set_min_free(struct store *s, uint64_t bytes);
+
+/* Bytes that the file system has free; UINT64_MAX when it does not say. */
+uint64_t store_free(const struct store *s);
+
+/* P2P_ENOSPC, with a sentence for the operator, when there is less. From any
+ * thread. */
+int store_check_room(const struct store *s, struct err *e);
+
+/* One transaction. After a failure call store_rollback(). P2P_ENOSPC when the
+ * disk is full (it may work again later); P2P_EIO when fsync failed: then
+ * nothing is written any more until the next start, because the file's
+ * content is not known. */
+int store_begin(struct store *s, struct err *e);
+int store_write(struct store *s, const struct effects *effects, struct err *e);
+int store_touch(struct store *s, struct err *e); /* write, change nothing */
+int store_commit(struct store *s, uint64_t applied, struct err *e);
+void store_rollback(struct store *s);
+
+/* Bytes of the database file. From any thread. */
+uint64_t store_size(const struct store *s);
+
+#endif /* P2P_TRACKER_STORE_H */

@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "tui/pane/groups_state.h"
+
+#include "tui/ui/main_state.h"
+#include "tui/ui/ui.h"
+
+struct groups_view *groups_state(const struct ui *ui)
+{
+    return ui->view_state[VIEW_GROUPS];
+}
+
+void groups_state_choose(struct ui *ui, const char *group)
+{
+    tables_choose(ui, &groups_state(ui)->t, GROUPS_ALL, group);
+}
+
+void groups_state_update(struct ui *ui)
+{
+    struct tables *v = &groups_state(ui)->t;
+
+    if (v->table[GROUPS_ALL].key == NULL && main_state_group_name(ui) != NULL) {
+        groups_state_choose(ui, main_state_group_name(ui));
+    } else {
+        tables_update(ui, v, GROUPS_ALL);
+    }
+    tables_drop_marks(v, GROUPS_REQUESTS); /* who does not wait any more */
+}
+
+const char *groups_state_name(const struct ui *ui)
+{
+    return groups_state(ui)->t.table[GROUPS_ALL].key;
+}
+
+const struct row_group *groups_state_group(const struct ui *ui)
+{
+    return model_group(&ui->model, groups_state_name(ui));
+}
+
+enum group_role groups_state_role(const struct ui *ui)
+{
+    const struct row_group *g = groups_state_group(ui);
+
+    return g == NULL ? GROUP_NONE : g->role;
+}
+
+const struct row_request *groups_state_request(const struct ui *ui)
+{
+    return tables_chosen(&groups_state(ui)->t, GROUPS_REQUESTS);
+}
+
+const struct row_member *groups_state_member(const struct ui *ui)
+{
+    return tables_chosen(&groups_state(ui)->t, GROUPS_MEMBERS);
+}
+
+const char *groups_state_wanted(const struct ui *ui)
+{
+    const struct rows *r = model_rows(&ui->model, ROWS_GROUPS);
+    const struct row_group *g = groups_state_group(ui);
+    size_t i;
+
+    if (g != NULL && g->requests > 0) {
+        return g->name;
+    }
+    for (i = 0; i < r->count; i++) {
+        if (r->groups[i].requests > 0) {
+            return r->groups[i].name;
+        }
+    }
+    return NULL;
+}
