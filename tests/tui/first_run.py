@@ -37,7 +37,7 @@ def guest_joins(alice, bob, lab):
     steps.create_account(bob)
     numbers = steps.ask_to_join(bob, GROUP, 'it is me')
     steps.accept(alice, 'bob', 'it is me', numbers)
-    bob.wait('You are now a member of', steps.row(FILE, r'(·|not here)'))
+    bob.wait('You are in .?' + GROUP, steps.row(FILE, r'(·|not here)'))
     print('ok: the owner saw the request and accepted')
 
 

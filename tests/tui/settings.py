@@ -30,8 +30,8 @@ done
 def open_settings(screen):
     screen.wait('Is this your tracker')
     screen.keys('Enter')
-    screen.wait('Password')
-    screen.leave_dialog('Password')
+    screen.wait('Create account')
+    screen.leave_dialog('Create account')
     screen.keys('6')
     screen.wait(r'\[Look\]', '> Theme')
 

@@ -55,7 +55,7 @@ def maria_joins(maria, lab, over, line):
     text = maria.wait('alice invites you to ' + GROUP, '1 person: alice',
                       r'Your name +\[maria', steps.WORDS)
     steps.press_until_gone(maria, 'Enter', 'alice invites you to')
-    maria.wait('>%s +2' % GROUP, 'maria@')
+    maria.wait('>%s +2' % GROUP)
     maria.keys('w')
     words = steps.write_note(maria)
     check(words in text, 'the note has the password that was offered')
