@@ -37,7 +37,12 @@ def guest_joins(alice, bob, lab):
     steps.create_account(bob)
     numbers = steps.ask_to_join(bob, GROUP, 'it is me')
     steps.accept(alice, 'bob', 'it is me', numbers)
-    bob.wait('You are in .?' + GROUP, steps.row(FILE, r'(·|not here)'))
+    for screen, told in ((alice, 'bob is in .*compa'),
+                         (bob, 'You are in ' + GROUP)):
+        screen.keys('5')  # below, a notice stands only for a while
+        screen.wait(told)
+        screen.keys('1')
+    bob.wait(steps.row(FILE, r'(·|not here)'))
     print('ok: the owner saw the request and accepted')
 
 

@@ -207,8 +207,10 @@ static void mouse_is_let_go(void **state)
     pty_wait_text(&pty, "Mouse on.", true);
     assert_true(pty_has_mouse(&pty));
     pty_type(&pty, "?"); /* a page that people copy from */
+    pty_wait_text(&pty, "Letters Search", true);
     assert_false(pty_has_mouse(&pty));
     pty_type(&pty, "q");
+    pty_wait_text(&pty, "Letters Search", false);
     assert_true(pty_has_mouse(&pty));
     tear_down(NULL);
     start("xterm-256color", "keys.mouse=off");

@@ -292,15 +292,17 @@ static void write_to(struct ui *ui, struct command *c)
 
 static const struct form import_form = {
     .title = N_("Import"),
-    .lines = {{.kind = PART_BLANK},
-              {PART_FIELD, N_(".torrent file"), "PATH",
-               .must = N_("Type where the file is.")},
-              {PART_FIELD, N_("Group"), "GROUP", .max = TEXT_NAME_MAX},
-              {PART_FIELD, N_("Its data"), .name = "DATA"},
-              {.kind = PART_BLANK},
-              {.kind = PART_TEXT,
-               .text = N_("Leave the last field empty if the data is not on "
-                          "this computer.")}},
+    .lines =
+        {{.kind = PART_BLANK},
+         {PART_FIELD, N_(".torrent file"), "PATH",
+          .must = N_("Type where the file is.")},
+         {PART_FIELD, N_("Group"), "GROUP", .max = TEXT_NAME_MAX},
+         {PART_FIELD, N_("Its data"), .name = "DATA"},
+         {.kind = PART_BLANK},
+         {.kind = PART_TEXT,
+          .text = N_(
+              "What a member has exported needs only the file, and is loaded. "
+              "For any other, say the group and where its data lies.")}},
     .send = N_("Import"),
     .close = N_("Cancel"),
     .hint = N_("Tab Complete, next field  Enter Import  Esc Cancel"),
@@ -316,6 +318,7 @@ static void import_from(struct ui *ui, struct command *c)
 {
     struct dialog *d = form_new(ui, &import_form, c);
 
+    dialog_set_text(dialog_part(d, "GROUP"), ""); /* the file knows better */
     d->on_complete = complete_import;
     ui_open(ui, d);
 }
