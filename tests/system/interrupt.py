@@ -58,6 +58,8 @@ def command_line(lab, alice):
     os.kill(alice.process.pid, signal.SIGSTOP)
     try:
         for number, status in ((signal.SIGINT, 130), (signal.SIGTERM, 1)):
+            if loading(lab, 'bob'):  # else nothing shows that the next began
+                start(lab, 'bob', '-c', 'remove lab big.bin').communicate()
             before = connections_to(lab.tracker.port)
             p = start(lab, 'bob', '--json', '-c', 'download_file lab big.bin', '-c',
                       'whoami')

@@ -111,11 +111,11 @@ def log_out_and_in(stage, bob):
     print('ok: the next start remembers the name, too')
     bob.type('not the password')
     bob.keys('Enter')
-    bob.wait('User or password is wrong')
+    bob.wait('Name or password is wrong')
     bob.keys('C-u')
     bob.type('password of bob')
     bob.keys('Enter')
-    bob.wait('Logged in as bob', 'You are in no|Files of the group you')
+    bob.wait('Welcome back, bob', 'You are in no|Files of the group you')
     print('ok: bob logged out, and in again')
     return bob
 

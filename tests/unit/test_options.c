@@ -428,7 +428,7 @@ static void options_read_bad_line(void **state)
     is_refused(f, "--set look.theme", "KEY=VALUE");
     is_refused(f, "--set look.frame=on", "look.frame");
     is_refused(f, "--set look.theme=mauve", "mauve");
-    is_refused(f, "--password-file /dev/null", "/dev/null");
+    is_refused(f, "--password-file /nowhere/pw", "/nowhere/pw");
     is_refused(f, "--timeout soon", "soon");
     is_refused(f, "--timeout 0", "--timeout");
 }

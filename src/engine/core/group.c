@@ -420,7 +420,9 @@ static void on_let_in(void *arg, int code, const char *text, struct group *g)
     (void)text;
     if (code == 0 && g->is_listed) {
         core_notice(g->core, NOTICE_DONE, g->name, NULL,
-                    _("You are now a member of %s"), g->name);
+                    _("You are in %s. Were your numbers compared? If not, do "
+                      "it before you share something private."),
+                    g->name);
     }
 }
 

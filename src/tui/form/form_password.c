@@ -15,7 +15,7 @@ enum {
     PASSWORD_MAX = 1024,    /* bytes */
     PASSWORD_STRONG = 15,   /* characters */
     PASSWORD_WORD_MAX = 32, /* bytes of what is typed from the note */
-    PASSWORD_INDENT = 14,   /* columns of the labels of the note */
+    PASSWORD_INDENT = 11,   /* of the note: five words fit 40 columns */
 };
 
 /* ---- Parts of dialogs --------------------------------------------------- */

@@ -268,6 +268,15 @@ static int set_profile(struct options *o, const char *name, struct err *e)
     return 0;
 }
 
+static bool can_be_made(const char *path)
+{
+    char *directory = mem_strndup(path, (size_t)(pathname_base(path) - path));
+    bool can = access(directory, W_OK | X_OK) == 0;
+
+    free(directory);
+    return can;
+}
+
 /* One that is not there may get the password of a new account. */
 static int set_password_file(struct reading *r, const char *text, struct err *e)
 {
@@ -275,7 +284,7 @@ static int set_password_file(struct reading *r, const char *text, struct err *e)
     char *password = NULL;
     int rv = secret_from_file(path, &password, e);
 
-    if (rv == 0 || rv == P2P_ENOENT) {
+    if (rv == 0 || (rv == P2P_ENOENT && can_be_made(path))) {
         mem_free_secret(r->o->password);
         r->o->password = password;
         mem_set_string(&r->o->password_file, rv == 0 ? NULL : path);
