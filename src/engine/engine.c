@@ -11,6 +11,7 @@
 #include "crypto/random.h"
 #include "engine/command/accountcmd.h"
 #include "engine/command/downloadcmd.h"
+#include "engine/command/errand.h"
 #include "engine/command/exportcmd.h"
 #include "engine/command/groupcmd.h"
 #include "engine/command/grouplist.h"
@@ -43,6 +44,7 @@
 #include "engine/server/server.h"
 #include "engine/store/item.h"
 #include "engine/store/sweep.h"
+#include "engine/tracker/identity.h"
 #include "engine/tracker/membership.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
@@ -72,8 +74,7 @@ struct engine {
     size_t tracker_count;
     struct trackernews *news;
     struct netwatch *netwatch;
-    char *served_by;  /* address of the tracker of that time, or NULL */
-    uint64_t epoch;   /* of the session when all was started anew */
+    char *served_by;  /* address of the last primary, or NULL */
     bool is_finished; /* ends when the last fact is delivered */
 };
 
@@ -119,6 +120,7 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_NUMBERS] = requestcmd_numbers,
     [COMMAND_COMPARE] = requestcmd_compare,
     [COMMAND_HISTORY] = groupcmd_history,
+    [COMMAND_MOVE_GROUP] = hostcmd_move,
     [COMMAND_SETTLE] = groupcmd_settle,
     [COMMAND_INVITE] = hostcmd_invite,
     [COMMAND_INVITES] = invitecmd_list,
@@ -180,7 +182,7 @@ static void on_commands(void *arg)
             core_reply(&e->core, command->request, P2P_ECANCELED,
                        _("p2ptui is stopping"));
         } else if (handlers[command->kind] != NULL) {
-            handlers[command->kind](&e->core, command);
+            errand_dispatch(&e->core, command, handlers[command->kind]);
         } else {
             core_reply(&e->core, command->request, P2P_ENOTSUP, NULL);
         }
@@ -205,8 +207,9 @@ static void on_session_state(void *arg)
 {
     struct engine *e = arg;
     struct core *c = &e->core;
-    struct err err = {0};
 
+    group_follow_all(c);
+    grouplist_show(c->lists);
     core_post_session(c);
     trackernews_update(e->news);
     trackercmd_update(c->trackers);
@@ -214,10 +217,6 @@ static void on_session_state(void *arg)
         !session_is_logged_in(c->session)) {
         return;
     }
-    if (e->epoch == session_epoch(c->session)) {
-        return;
-    }
-    e->epoch = session_epoch(c->session);
     if (e->served_by != NULL &&
         strcmp(e->served_by, session_tracker(c->session)) != 0) {
         core_notice(c, NOTICE_INFO, NULL, session_tracker(c->session),
@@ -225,10 +224,22 @@ static void on_session_state(void *arg)
     }
     free(e->served_by);
     e->served_by = mem_strdup(session_tracker(c->session));
-    if (session_save_trackers(c->session, false, &err) < 0) {
+}
+
+static void on_login(void *arg, size_t n, bool serves)
+{
+    struct core *c = &((struct engine *)arg)->core;
+    const char *pin = uplink_known_pin(session_uplink(c->session, n));
+    struct err err = {0};
+
+    if (session_save_trackers(c->session, &err) < 0) {
         log_warn("engine", "%s", err.text);
     }
-    group_session_ready(c);
+    if (!serves) {
+        announce_all_to(c->announce, pin, n);
+        return;
+    }
+    group_session_ready(c, pin);
     transfer_resume_all(c);
     hostcmd_session_ready(c->host);
     mirrors_session_ready(c->mirrors);
@@ -236,17 +247,21 @@ static void on_session_state(void *arg)
     itemcmd_refresh_files(c);
 }
 
-static void on_push(void *arg, const char *method, json_t *params)
+static void on_push(void *arg, const char *pin, const char *method,
+                    json_t *params)
 {
     struct engine *e = arg;
 
-    push_handle(&e->core, method, params);
+    push_handle(&e->core, pin, method, params);
 }
 
 static void on_new_pin(void *arg, const char *address, const char *pin_hex)
 {
     struct engine *e = arg;
 
+    if (identity_find(profile_identity(e->core.profile), pin_hex) != NULL) {
+        return; /* only its address is new */
+    }
     core_notice(&e->core, NOTICE_WARNING, NULL, address,
                 _("First contact with %s: compare its pin with 'p2p-tracker "
                   "--fingerprint': sha256:%s"),
@@ -261,15 +276,6 @@ static void on_account(void *arg, const struct uplink *u,
     trackernews_account(e->news, u, g);
     if (g->news == GREETING_OUTDATED) {
         e->core.on_user_change(&e->core);
-    }
-}
-
-static void on_login(void *arg, size_t n)
-{
-    struct engine *e = arg;
-
-    if (n != session_primary(e->core.session)) { /* there all is resumed */
-        announce_all_to(e->core.announce, n);
     }
 }
 
@@ -364,6 +370,12 @@ static void on_group_joined(struct core *c, const char *group)
     }
 }
 
+static void on_group_moved(struct core *c)
+{
+    transfer_resume_all(c);
+    grouplist_refresh(c->lists);
+}
+
 static void on_group_lost(struct core *c, const char *group)
 {
     mirrors_group_lost(c->mirrors, group);
@@ -374,13 +386,10 @@ static void on_group_lost(struct core *c, const char *group)
 
 static void on_user_change(struct core *c)
 {
-    struct engine *e = (struct engine *)c; /* its first member */
-
     mirrors_user_changed(c->mirrors);
     transfer_leave_group(c, NULL, _("nobody is logged in who may load it"));
     group_forget_all(c);
     group_load_all(c);
-    e->epoch = 0; /* the next login starts everything anew */
 }
 
 static bool describe_item(void *arg, const uint8_t hash[32],
@@ -388,10 +397,13 @@ static bool describe_item(void *arg, const uint8_t hash[32],
 {
     struct engine *e = arg;
     struct transfer *t = transfer_find_hash(&e->core, hash);
+    const struct group *g =
+        t != NULL ? group_find(&e->core, transfer_group(t)) : NULL;
 
-    if (t == NULL || !transfer_is_announced(t)) {
+    if (g == NULL || !transfer_is_announced(t)) {
         return false;
     }
+    out->pin = group_pin(g);
     out->have = transfer_pieces_have(t);
     out->left = transfer_bytes_left(t);
     out->bitmap = transfer_bitmap(t, &out->bitmap_size);
@@ -710,6 +722,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->on_membership = on_membership;
     c->on_group = on_group;
     c->on_group_joined = on_group_joined;
+    c->on_group_moved = on_group_moved;
     c->on_group_lost = on_group_lost;
     c->on_user_change = on_user_change;
     c->on_first_tracker = on_first_tracker;

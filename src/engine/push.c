@@ -13,6 +13,7 @@
 #include "engine/core/filelist.h"
 #include "engine/core/group.h"
 #include "engine/core/reversal.h"
+#include "engine/core/route.h"
 #include "engine/core/transfer.h"
 #include "engine/core/transfer_view.h"
 #include "engine/mirror/mirrors.h"
@@ -139,19 +140,45 @@ static const struct {
     const char *method;
     void (*handle)(struct core *c, json_t *params);
 } pushes[] = {
-    {"group.requested", on_requested}, {"group.entry", group_push},
-    {"group.rejected", on_rejected},   {"group.changed", on_group_changed},
+    {"group.requested", on_requested},
+    {"group.rejected", on_rejected},
+    {"group.changed", on_group_changed},
     {"group.presence", on_presence}, /* of its members */
-    {"group.deleted", on_deleted},     {"group.certified", on_certified},
-    {"item.published", on_published},  {"item.unpublished", on_unpublished},
-    {"item.counts", on_counts},        {"swarm.changed", on_swarm},
+    {"group.deleted", on_deleted},
+    {"group.certified", on_certified},
+    {"item.published", on_published},
+    {"item.unpublished", on_unpublished},
+    {"item.counts", on_counts},
+    {"swarm.changed", on_swarm},
     {"swarm.meet", on_meet},
 };
 
-void push_handle(struct core *c, const char *method, json_t *params)
+/* A tracker has no say about the files of another one's groups. */
+static bool is_meddling(struct core *c, const char *pin, json_t *params)
+{
+    uint8_t hash[MANIFEST_HASH];
+    const struct transfer *t =
+        hex_decode(text_of(params, "hash"), hash, sizeof hash) == 0
+            ? transfer_find_hash(c, hash)
+            : NULL;
+    const struct group *g = t != NULL ? group_find(c, transfer_group(t)) : NULL;
+
+    return t != NULL && (g == NULL || strcmp(group_pin(g), pin) != 0);
+}
+
+void push_handle(struct core *c, const char *pin, const char *method,
+                 json_t *params)
 {
     size_t i;
 
+    if (strcmp(method, "group.entry") == 0) {
+        group_push(c, pin, params);
+        return;
+    }
+    if (is_meddling(c, pin, params)) {
+        return;
+    }
+    route_relabel(c, pin, params);
     for (i = 0; i < sizeof pushes / sizeof pushes[0]; i++) {
         if (strcmp(pushes[i].method, method) == 0) {
             pushes[i].handle(c, params);

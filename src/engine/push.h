@@ -8,6 +8,7 @@
 struct core;
 
 /* Act on one notification; unknown ones are ignored. `params` is borrowed. */
-void push_handle(struct core *c, const char *method, json_t *params);
+void push_handle(struct core *c, const char *pin, const char *method,
+                 json_t *params);
 
 #endif /* P2P_ENGINE_PUSH_H */

@@ -28,6 +28,7 @@
     X(LEAVE_GROUP)    /* group */                                              \
     X(DELETE_GROUP)   /* group, secret */                                      \
     X(TRANSFER_GROUP) /* group, user, secret */                                \
+    X(MOVE_GROUP)     /* group, text: address or line of a tracker; secret */  \
     X(SETTLE)         /* group, secret: our history counts */                  \
     X(SET_ROLE)       /* group, user, text = role word; secret for an owner    \
                        */                                                      \

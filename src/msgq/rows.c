@@ -81,6 +81,8 @@ static const struct rowfield group_fields[] = {
     FIELD(U32, group, invites, "invites"),
     FIELD(BOOL, group, is_hidden, "hidden"),
     FIELD(BOOL, group, has_two_histories, "two_histories"),
+    FIELD(TEXT, group, tracker, "tracker"),
+    FIELD(BOOL, group, is_away, "away"),
     END,
 };
 

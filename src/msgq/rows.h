@@ -53,6 +53,8 @@ struct row_group {
     uint32_t invites;       /* that are open */
     bool is_hidden;         /* stands in no list of the tracker */
     bool has_two_histories; /* somebody shows another one than ours */
+    bool is_away;           /* its tracker is: it cannot be changed now */
+    char *tracker;          /* "host:port", or NULL */
 };
 
 struct row_request {

@@ -22,7 +22,7 @@ static const struct {
     [ENTRY_CREATE] = {"create", 5, 5}, [ENTRY_ADD] = {"add", 4, 4},
     [ENTRY_ROLE] = {"role", 2, 2},     [ENTRY_REMOVE] = {"remove", 1, 1},
     [ENTRY_INVITE] = {"invite", 4, 4}, [ENTRY_UNINVITE] = {"uninvite", 1, 1},
-    [ENTRY_CARD] = {"card", 2, 2},     [ENTRY_MEET] = {"meet", 1, 9},
+    [ENTRY_CARD] = {"card", 2, 2},     [ENTRY_MEET] = {"meet", 2, 9},
     [ENTRY_SETTLE] = {"settle", 1, 1}, [ENTRY_DELETE] = {"delete", 0, 0},
 };
 

@@ -25,7 +25,7 @@ enum entry_act {
     ENTRY_INVITE,   /* KEY ROLE USES END */
     ENTRY_UNINVITE, /* KEY */
     ENTRY_CARD,     /* CARD SIGNATURE */
-    ENTRY_MEET,     /* PIN [ADDRESS...] */
+    ENTRY_MEET,     /* PIN ADDRESS... */
     ENTRY_SETTLE,   /* HASH */
     ENTRY_DELETE,
     ENTRY_ACTS

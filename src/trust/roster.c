@@ -81,33 +81,23 @@ struct roster *roster_share(struct roster *r)
 struct roster *roster_copy(const struct roster *r)
 {
     struct roster *copy = mem_dup(r, sizeof *r);
-    int i, j;
 
     atomic_init(&copy->holders, 0);
     copy->members = mem_dup(r->members, r->member_count * sizeof *r->members);
     copy->past = mem_dup(r->past, r->past_count * sizeof *r->past);
-    for (i = 0; i < r->place_count; i++) {
-        for (j = 0; j < ROSTER_ADDRESSES_MAX; j++) {
-            const char *address = r->places[i].addresses[j];
-
-            copy->places[i].addresses[j] =
-                address == NULL ? NULL : mem_strdup(address);
-        }
+    for (int i = 0; i < ROSTER_ADDRESSES_MAX; i++) {
+        copy->place.addresses[i] = mem_strdup(r->place.addresses[i]);
     }
     return copy;
 }
 
 void roster_free(struct roster *r)
 {
-    int i;
-
     if (r == NULL ||
         atomic_fetch_sub_explicit(&r->holders, 1, memory_order_acq_rel) > 0) {
         return;
     }
-    for (i = 0; i < r->place_count; i++) {
-        clear_place(&r->places[i]);
-    }
+    clear_place(&r->place);
     free(r->members);
     free(r->past);
     free(r);
@@ -589,24 +579,10 @@ static int uninvite(struct roster_act *a)
     return 0;
 }
 
-static struct roster_place *find_place(struct roster *r, const char *pin)
-{
-    int i;
-
-    for (i = 0; i < r->place_count; i++) {
-        if (strcmp(r->places[i].pin, pin) == 0) {
-            return &r->places[i];
-        }
-    }
-    return NULL;
-}
-
-/* A place without addresses is one where the group does not meet any more. */
 static int meet(struct roster_act *a)
 {
     const char *const *arg = a->entry->argument;
-    struct roster *r = a->r;
-    struct roster_place *p = find_place(r, arg[0]);
+    struct roster_place *p = &a->r->place;
     int i;
 
     for (i = 1; i < ENTRY_ARGUMENTS && arg[i] != NULL; i++) {
@@ -617,20 +593,7 @@ static int meet(struct roster_act *a)
     if (!lines_is_hex(arg[0], CARD_HASH_SIZE - 1)) {
         return err_set(a->e, P2P_EINVAL, "this is no tracker");
     }
-    if (p == NULL && arg[1] == NULL) {
-        return err_set(a->e, P2P_ENOENT, "the group does not meet there");
-    }
-    if (p == NULL && r->place_count == ROSTER_PLACES_MAX) {
-        return err_set(a->e, P2P_EFULL, "a group meets at most at %d trackers",
-                       ROSTER_PLACES_MAX);
-    }
-    p = p != NULL ? p : &r->places[r->place_count++];
     clear_place(p);
-    if (arg[1] == NULL) {
-        *p = r->places[--r->place_count];
-        memset(&r->places[r->place_count], 0, sizeof *p);
-        return 0;
-    }
     memcpy(p->pin, arg[0], sizeof p->pin);
     for (i = 1; i < ENTRY_ARGUMENTS && arg[i] != NULL; i++) {
         p->addresses[i - 1] = mem_strdup(arg[i]);

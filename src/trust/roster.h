@@ -22,7 +22,6 @@ enum {
     ROSTER_MEMBERS_MAX = 1024,
     ROSTER_INVITES_MAX = 16,  /* open at the same time */
     ROSTER_USES_MAX = 1000,   /* people who may come with one of them */
-    ROSTER_PLACES_MAX = 8,    /* trackers where a group meets */
     ROSTER_ADDRESSES_MAX = 8, /* of one of them */
     ROSTER_ADDRESS_MAX = 262, /* bytes of HOST:PORT with its NUL */
     ROSTER_ROOT_MAX = 1500,   /* characters of the root certificate */
@@ -51,7 +50,7 @@ struct roster_invite {
     int64_t end;   /* seconds since 1970; kept by trackers and admins */
 };
 
-/* A tracker where the group meets. */
+/* The tracker where the group meets. */
 struct roster_place {
     char pin[CARD_HASH_SIZE];
     char *addresses[ROSTER_ADDRESSES_MAX]; /* NULL after the last */
@@ -73,8 +72,7 @@ struct roster {
     uint32_t member_count;
     struct roster_invite invites[ROSTER_INVITES_MAX];
     int invite_count;
-    struct roster_place places[ROSTER_PLACES_MAX];
-    int place_count;
+    struct roster_place place; /* its pin is "" until one is named */
     struct roster_past *past;
     uint32_t past_count;
 };

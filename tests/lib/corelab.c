@@ -9,6 +9,7 @@
 
 #include "lib/corelab.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -42,16 +43,16 @@ void session_call(struct session *s, const char *method, json_t *params,
     }
 }
 
-void session_write(struct session *s, const char *method, json_t *params,
-                   session_answer_cb cb, void *arg)
+void session_write(struct session *s, const char *pin, const char *method,
+                   json_t *params, session_answer_cb cb, void *arg)
 {
-    session_call(s, method, params, cb, arg);
+    session_call_to(s, pin, method, params, cb, arg);
 }
 
-void session_call_all(struct session *s, const char *method, json_t *params,
-                      session_answer_cb cb, void *arg)
+void session_call_all(struct session *s, const char *pin, const char *method,
+                      json_t *params, session_answer_cb cb, void *arg)
 {
-    session_call(s, method, params, cb, arg);
+    session_call_to(s, pin, method, params, cb, arg);
 }
 
 void session_call_at(struct session *s, size_t n, const char *method,
@@ -89,7 +90,7 @@ void session_renew(struct session *s)
 void session_call_to(struct session *s, const char *pin, const char *method,
                      json_t *params, session_answer_cb cb, void *arg)
 {
-    assert_string_equal(pin, CORELAB_PIN);
+    snprintf(s->lab->pin, sizeof s->lab->pin, "%s", pin);
     session_call(s, method, params, cb, arg);
 }
 
@@ -103,13 +104,38 @@ void session_call_as(struct session *s, const char *pin, const struct key *key,
 
 bool session_is_in_at(const struct session *s, const char *pin)
 {
-    return s->lab->is_logged_in && strcmp(pin, CORELAB_PIN) == 0;
+    return s->lab->is_logged_in &&
+           (pin[0] == '\0' || strcmp(pin, CORELAB_PIN) == 0);
 }
 
 const char *session_address_at(const struct session *s, const char *pin)
 {
     (void)pin;
     return session_tracker(s);
+}
+
+const char *session_host_at(const struct session *s, const char *pin)
+{
+    (void)s;
+    return strcmp(pin, CORELAB_PIN) == 0 ? "localhost" : "elsewhere";
+}
+
+const char *session_pin_of(const struct session *s, const char *host)
+{
+    (void)s;
+    return strcmp(host, "localhost") == 0 ? CORELAB_PIN : NULL;
+}
+
+void session_gather(struct session *s, session_answer_cb cb, void *arg)
+{
+    (void)s;
+    cb(arg, 0, NULL, NULL);
+}
+
+void session_suggest(struct session *s, const struct contact *c)
+{
+    (void)s;
+    (void)c;
 }
 
 const char *session_refusal_at(const struct session *s, const char *pin)
@@ -119,16 +145,16 @@ const char *session_refusal_at(const struct session *s, const char *pin)
     return NULL;
 }
 
-int64_t session_time(const struct session *s)
+int64_t session_time(const struct session *s, const char *pin)
 {
+    (void)pin;
     (void)s;
     return clock_wall();
 }
 
-int session_save_trackers(const struct session *s, bool all, struct err *e)
+int session_save_trackers(const struct session *s, struct err *e)
 {
     (void)s;
-    (void)all;
     (void)e;
     return 0;
 }

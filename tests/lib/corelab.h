@@ -30,6 +30,7 @@ struct corelab {
     bool is_logged_in;
     struct corelab_call calls[CORELAB_CALLS]; /* that wait for an answer */
     unsigned call_count;
+    char pin[SESSION_PIN_SIZE];         /* that was named last */
     void (*on_call)(struct corelab *l); /* after each; may be NULL */
     /* What the screen was told. */
     struct {

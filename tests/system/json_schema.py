@@ -17,7 +17,7 @@ NUMBERS = set('''members online files requests created bytes time since seen
     sessions database_bytes uptime refused latency_median_us latency_slow_us
     term log_index behind owners invites uses made until number'''.split())
 FLAGS = set('''directory origin original seed incoming chokes_us banned connected primary
-    logged_in hidden two_histories compared unchecked own'''.split())
+    logged_in hidden away two_histories compared unchecked own'''.split())
 # The same word is a count in one list and something else in another.
 OTHER = {('members', 'online'): bool, ('trackers', 'requests'): list,
          ('list_requests', 'common'): list}

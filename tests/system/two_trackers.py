@@ -104,7 +104,7 @@ def lone(lab, taker):
     check(not is_in(taker, alone), 'it is not shown the key')
     check(taker.do('whoami')['user'] == 'taker', 'still logged in')
     taker.do('tracker use ' + alone.address())
-    taker.refused('list_my_groups', 'not_logged_in')
+    taker.refused('create_group more', 'not_logged_in')
     check(taker.do('tracker cert')['tracker'] == alone.address(),
           'the one in use is shown')
     taker.do('tracker forget ' + alone.address())

@@ -143,7 +143,7 @@ static void accountcmd_passwd_is_on_disk_first(void **state)
                                         .secret = words,
                                         .secret2 = own,
                                         .number = COMMAND_KEEP_COPY});
-    answer("server.ping", 0, NULL);
+    loop_run(lab.core.loop, NULL);
     corelab_assert_waits(&lab, 2);
     profile_close(lab.core.profile);
     assert_int_equal(profile_open(lab.directory, &lab.core.profile, NULL), 0);

@@ -18,7 +18,7 @@
 #include "util/err.h"
 #include "util/hex.h"
 
-enum { PORT = 4711 };
+enum { PORT = 4711, ELSEWHERE = 1000000 };
 
 static struct corelab lab;
 static struct announce *announce;
@@ -47,9 +47,10 @@ static bool describe(void *arg, const uint8_t hash[32],
 
     (void)arg;
     memcpy(&item, hash, sizeof item);
+    out->pin = item == ELSEWHERE ? "other" : CORELAB_PIN;
     out->have = item;
     out->left = 7;
-    return item < items;
+    return item < items || item == ELSEWHERE;
 }
 
 static void add_peer(void *arg, const uint8_t hash[32],
@@ -185,7 +186,7 @@ static void announce_waits_for_login(void **state)
     items = 1;
     lab.is_logged_in = false;
     tell(0, NULL);
-    announce_all_to(announce, 0); /* the login */
+    announce_all_to(announce, CORELAB_PIN, 0); /* the login */
     assert_int_equal(lab.call_count, 1);
     corelab_answer(&lab, "swarm.announce", 0, NULL);
 }
@@ -207,7 +208,7 @@ static void announce_leave_tells_it(void **state)
                             corelab_call(&lab, "swarm.leave")->params, "hash")),
                         hex);
     corelab_answer(&lab, "swarm.leave", 0, NULL);
-    announce_all_to(announce, 0);
+    announce_all_to(announce, CORELAB_PIN, 0);
     assert_int_equal(lab.call_count, 0); /* nothing is left */
 }
 
@@ -245,13 +246,43 @@ static void announce_brings_peers(void **state)
     assert_string_equal(dropped, key);
 }
 
+static void check_tracker(struct corelab *l)
+{
+    json_t *list = json_object_get(l->calls[l->call_count - 1].params, "items");
+    int64_t item = core_json_integer(json_array_get(list, 0), "have");
+
+    assert_int_equal(json_array_size(list), 1);
+    assert_string_equal(l->pin, item == ELSEWHERE ? "other" : CORELAB_PIN);
+    end_loop(l);
+}
+
+/* No tracker hears what is held in the groups of another. */
+static void announce_keeps_trackers_apart(void **state)
+{
+    uint8_t hash[32] = {0};
+    const unsigned other = ELSEWHERE;
+
+    (void)state;
+    items = 1;
+    announce_item(announce, hash, NULL);
+    memcpy(hash, &other, sizeof other);
+    announce_item(announce, hash, NULL);
+    lab.on_call = check_tracker;
+    while (lab.call_count < 2) {
+        loop_run(lab.core.loop, NULL);
+    }
+    lab.on_call = NULL;
+    announce_leave(announce, hash);
+    assert_string_equal(lab.pin, "other");
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
     const struct CMUnitTest tests[] = {
-        TEST(announce_gathers_items),   TEST(announce_many_in_batches),
-        TEST(announce_waits_for_login), TEST(announce_leave_tells_it),
-        TEST(announce_brings_peers),
+        TEST(announce_gathers_items),        TEST(announce_many_in_batches),
+        TEST(announce_waits_for_login),      TEST(announce_leave_tells_it),
+        TEST(announce_keeps_trackers_apart), TEST(announce_brings_peers),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

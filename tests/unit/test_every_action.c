@@ -462,7 +462,7 @@ static const struct {
     {"THEME", "dark"},
     {"COMMAND", "login"},
     {"ADDRESS", "home.example"},
-    {"HOST:PORT", "t9:7070"},
+    {"HOST:PORT", "t9:7070"}, {"HOST", "t9:7070"},
     {"--delete", "--delete"},
     {"--hidden", "--hidden"},
     {"--stolen", "--stolen"},

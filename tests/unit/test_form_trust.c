@@ -182,6 +182,22 @@ static void form_note_is_covered_while_typing(void **state)
     assert_null(ui_dialog(screen_ui(s.screen)));
 }
 
+/* The other trackers answer, so only this says why nothing can be done. */
+static void group_whose_tracker_is_away(void **state)
+{
+    struct event *groups = fixture_groups();
+
+    (void)state;
+    for (size_t i = 0; i < groups->rows.count; i++) {
+        groups->rows.groups[i].is_away = true;
+        groups->rows.groups[i].tracker = mem_strdup("t2.lab:16666");
+    }
+    stage_post(&s, groups);
+    assert_true(stage_shows(&s, " away"));
+    let_notice_go();
+    assert_true(stage_shows(&s, "cannot be changed now: t2.lab:16666"));
+}
+
 static void form_unlock_sends_again(void **state)
 {
     (void)state;
@@ -316,7 +332,7 @@ int main(void)
         STAGED(form_password_offers_five_words),
         STAGED(form_password_warns_of_a_weak_one),
         STAGED(form_note_is_covered_while_typing),
-        STAGED(form_unlock_sends_again),
+        STAGED(form_unlock_sends_again), STAGED(group_whose_tracker_is_away),
         STAGED(form_accept_wants_numbers),
         STAGED(form_compare_the_unchecked),
         STAGED(group_with_one_owner_or_two),

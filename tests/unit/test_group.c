@@ -158,7 +158,7 @@ static int set_up(void **state)
     people_add(tracker, olga->key, bob, "member");
     people_act(tracker, olga->key, ENTRY_ROLE, anna->card.id, "admin", NULL);
     group_load_all(&lab.core);
-    group = group_adopt(&lab.core, first_of(tracker, AT_FIRST));
+    group = group_adopt(&lab.core, CORELAB_PIN, first_of(tracker, AT_FIRST));
     outcome = WAITS;
     return 0;
 }

@@ -13,6 +13,7 @@
 #include "engine/tracker/endpoint.h"
 #include "engine/core/reversal.h"
 #include "net/loop.h"
+#include "util/map.h"
 
 static void stop(void *loop)
 {
@@ -23,23 +24,25 @@ static void stop(void *loop)
  * nothing is sent, and nothing is left waiting. */
 static void reversal_remembers_silent_ones(void **state)
 {
-    struct core c = {.loop = loop_new()};
+    struct core c = {.loop = loop_new(), .groups = map_new()};
     struct reversal *r = reversal_new(&c);
     const uint8_t hash[32] = {1};
     struct timer *end;
 
     (void)state;
     assert_false(reversal_is_silent(r, "0123456789abcdef"));
-    reversal_ask(r, hash, "0123456789abcdef");
-    reversal_ask(r, hash, "0123456789abcdef");
+    reversal_ask(r, "lab", hash, "0123456789abcdef");
+    reversal_ask(r, "lab", hash, "0123456789abcdef");
     assert_true(reversal_is_silent(r, "0123456789abcdef"));
     assert_false(reversal_is_silent(r, "0123456789abcdee"));
     end = timer_new(c.loop, stop, c.loop);
     timer_start(end, 5);
     loop_run(c.loop, "test");
-    reversal_ask(r, hash, "0123456789abcdef"); /* still waits when it ends */
+    reversal_ask(r, "lab", hash,
+                 "0123456789abcdef"); /* still waits when it ends */
     reversal_free(r);
     timer_free(end);
+    map_free(c.groups, NULL);
     loop_free(c.loop);
 }
 

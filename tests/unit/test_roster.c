@@ -88,8 +88,8 @@ static char *describe(const struct roster *r)
         buf_printf(&b, "%s %s %u\n", r->invites[n].key,
                    roster_role_word(r->invites[n].role), r->invites[n].uses);
     }
-    for (n = 0; n < r->place_count; n++) {
-        buf_printf(&b, "%s %s\n", r->places[n].pin, r->places[n].addresses[0]);
+    if (r->place.pin[0] != '\0') {
+        buf_printf(&b, "%s %s\n", r->place.pin, r->place.addresses[0]);
     }
     buf_append(&b, "", 1);
     return (char *)b.data;
@@ -426,17 +426,17 @@ static void roster_knows_where_it_meets(void **state)
     const struct key *bob = s->who[BOB]->key;
     const char *pin = ENTRY_NONE;
 
-    REFUSED(P2P_ENOENT, people_act(s->h, bob, ENTRY_MEET, pin, NULL));
+    REFUSED(P2P_EINVAL, people_act(s->h, bob, ENTRY_MEET, "x", "t", NULL));
     assert_int_equal(
         people_act(s->h, bob, ENTRY_MEET, pin, "t1.lab:1", "t2.lab:1", NULL),
         0);
     assert_int_equal(people_act(s->h, bob, ENTRY_MEET, pin, "t3.lab:1", NULL),
                      0);
-    assert_int_equal(s->h->roster->place_count, 1);
-    assert_string_equal(s->h->roster->places[0].addresses[0], "t3.lab:1");
-    assert_null(s->h->roster->places[0].addresses[1]);
-    assert_int_equal(people_act(s->h, bob, ENTRY_MEET, pin, NULL), 0);
-    assert_int_equal(s->h->roster->place_count, 0);
+    assert_string_equal(s->h->roster->place.addresses[0], "t3.lab:1");
+    assert_null(s->h->roster->place.addresses[1]);
+    assert_int_equal(
+        people_act(s->h, bob, ENTRY_MEET, s->h->roster->group, "t4", NULL), 0);
+    assert_string_equal(s->h->roster->place.pin, s->h->roster->group);
 }
 
 /* ---- Many acts of all kinds -------------------------------------------- */

@@ -97,10 +97,12 @@ static void on_state(void *arg)
     check(f);
 }
 
-static void on_push(void *arg, const char *method, json_t *params)
+static void on_push(void *arg, const char *pin, const char *method,
+                    json_t *params)
 {
     struct fixture *f = arg;
 
+    assert_non_null(profile_deposit(f->profile, pin));
     f->pushes++;
     snprintf(f->push, sizeof f->push, "%s", method);
     json_decref(f->push_params);
@@ -279,8 +281,8 @@ static void session_start_first_contact(void **state)
     run(f, is_ready);
     assert_int_equal(f->new_pins, 1);
     assert_string_equal(f->new_pin, session_pin(f->session));
-    assert_string_equal(session_version(f->session), "test");
-    assert_true(session_delay_ms(f->session) >= 0);
+    assert_string_equal(uplink_version(session_uplink(f->session, 0)), "test");
+    assert_true(uplink_delay_ms(session_uplink(f->session, 0)) >= 0);
     restart_profile(f);
     assert_true(profile_find_pin(f->profile, &c, pin));
     assert_memory_equal(pin, f->one.pin, sizeof pin);
@@ -378,8 +380,8 @@ static void session_write_connection_lost(void **state)
     f->one.drops_at = "group.create";
     f->one.drops = 1;
     start(f);
-    session_write(f->session, "group.create", json_pack("{s:s}", "group", "g"),
-                  on_answer, &f->answers[0]);
+    session_write(f->session, "", "group.create",
+                  json_pack("{s:s}", "group", "g"), on_answer, &f->answers[0]);
     run(f, is_answered);
     assert_int_equal(f->answers[0].code, 0);
     assert_int_equal(f->answers[0].times, 1);
@@ -396,8 +398,10 @@ static void session_write_twice(void **state)
     struct fixture *f = *state;
 
     start(f);
-    session_write(f->session, "group.create", NULL, on_answer, &f->answers[1]);
-    session_write(f->session, "group.create", NULL, on_answer, &f->answers[0]);
+    session_write(f->session, "", "group.create", NULL, on_answer,
+                  &f->answers[1]);
+    session_write(f->session, "", "group.create", NULL, on_answer,
+                  &f->answers[0]);
     run(f, is_answered);
     assert_false(json_equal(linetracker_params(&f->one, "group.create", 0),
                             linetracker_params(&f->one, "group.create", 1)));
@@ -529,7 +533,8 @@ static void session_write_tracker_dies(void **state)
     make(f, list, 2, 0);
     session_start(f->session);
     run(f, is_ready);
-    session_write(f->session, "group.create", NULL, on_answer, &f->answers[0]);
+    session_write(f->session, "", "group.create", NULL, on_answer,
+                  &f->answers[0]);
     /* The line reaches the first, which dies over it. */
     f->one.drops_at = "group.create";
     f->one.drops = 1;
@@ -578,6 +583,7 @@ static void session_push_arrives(void **state)
 {
     struct fixture *f = *state;
 
+    assert_int_equal(signin(f->profile, "anna", f->one.pin), 0);
     start(f);
     run(f, is_ready);
     linetracker_push(&f->one, "group.changed",

@@ -37,7 +37,7 @@ struct fixture {
     struct contact list[TRACKERS];
     struct session *session;
     bool (*until)(struct fixture *f);
-    unsigned answers, pushes;
+    unsigned answers, servings, pushes;
     unsigned news[GREETING_OUTDATED + 1];
     unsigned logins[TRACKERS];   /* on_login, for each tracker */
     unsigned goal;               /* of the `until` that count */
@@ -79,10 +79,12 @@ static void run(struct fixture *f, bool (*until)(struct fixture *f))
     assert_false(f->timed_out);
 }
 
-static void on_push(void *arg, const char *method, json_t *params)
+static void on_push(void *arg, const char *pin, const char *method,
+                    json_t *params)
 {
     struct fixture *f = arg;
 
+    assert_non_null(profile_deposit(f->profile, pin));
     f->pushes++;
     snprintf(f->push, sizeof f->push, "%s", method);
     f->push_has_left = json_object_get(params, "left") != NULL;
@@ -105,11 +107,12 @@ static void on_account(void *arg, const struct uplink *u,
     f->news[g->news]++;
 }
 
-static void on_login(void *arg, size_t n)
+static void on_login(void *arg, size_t n, bool serves)
 {
     struct fixture *f = arg;
 
     f->logins[n]++;
+    f->servings += serves;
     check(f);
 }
 
@@ -255,7 +258,7 @@ static void session_start_every_tracker(void **state)
     call(f, "group.list");
     run_to(f, are_answered, 1);
     assert_int_equal(linetracker_count(&f->trackers[0], "group.list"), 1);
-    assert_int_equal(session_epoch(f->session), 1);
+    assert_int_equal(f->servings, 1);
 }
 
 /* What is announced reaches all of them, and each answers. */
@@ -267,8 +270,8 @@ static void session_call_all_reaches_all(void **state)
     log_in(f, f->list, TRACKERS);
     start(f, TRACKERS);
     run_to(f, are_in, TRACKERS);
-    session_call_all(f->session, "swarm.announce", json_pack("{s:s}", "a", "b"),
-                     on_answer, f);
+    session_call_all(f->session, session_pin(f->session), "swarm.announce",
+                     json_pack("{s:s}", "a", "b"), on_answer, f);
     run_to(f, are_answered, TRACKERS);
     for (i = 0; i < TRACKERS; i++) {
         assert_string_equal(
@@ -288,7 +291,8 @@ static void session_call_all_one_dies(void **state)
     f->trackers[1].drops = 1;
     start(f, 2);
     run_to(f, are_in, 2);
-    session_call_all(f->session, "swarm.announce", NULL, on_answer, f);
+    session_call_all(f->session, session_pin(f->session), "swarm.announce",
+                     NULL, on_answer, f);
     run_to(f, are_answered, 2);
     run_to(f, are_in, 2);
     assert_int_equal(linetracker_count(&f->trackers[1], "swarm.announce"), 1);
@@ -310,7 +314,7 @@ static void session_login_of_one_that_comes_back(void **state)
     assert_int_equal(f->logins[0], 1);
     assert_int_equal(f->logins[1], 2);
     assert_int_equal(f->logins[2], 1);
-    assert_int_equal(session_epoch(f->session), 1);
+    assert_int_equal(f->servings, 1);
 }
 
 static bool is_second_in_charge(struct fixture *f)
@@ -330,7 +334,7 @@ static void session_primary_is_lost(void **state)
     linetracker_stop(&f->trackers[0]);
     run(f, is_second_in_charge);
     assert_true(session_is_logged_in(f->session));
-    assert_int_equal(session_epoch(f->session), 2);
+    assert_int_equal(f->servings, 2);
     call(f, "group.list");
     run_to(f, are_answered, 1);
     assert_int_equal(f->code, 0);
@@ -388,7 +392,8 @@ static void session_refused_by_another(void **state)
     assert_int_equal(f->trackers[1].keys, 0);
     assert_int_equal(f->news[GREETING_OUTDATED], 0);
     assert_non_null(profile_key(f->profile));
-    session_call_all(f->session, "swarm.announce", NULL, on_answer, f);
+    session_call_all(f->session, session_pin(f->session), "swarm.announce",
+                     NULL, on_answer, f);
     run_to(f, are_answered, 1);
     assert_int_equal(linetracker_count(&f->trackers[1], "swarm.announce"), 0);
 }

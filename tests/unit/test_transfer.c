@@ -335,8 +335,10 @@ void announce_hungry(struct announce *a, const uint8_t hash[32])
     (void)hash;
 }
 
-void reversal_ask(struct reversal *r, const uint8_t hash[32], const char *whom)
+void reversal_ask(struct reversal *r, const char *group, const uint8_t hash[32],
+                  const char *whom)
 {
+    (void)group;
     (void)r;
     (void)hash;
     (void)whom;

@@ -12,6 +12,7 @@
 #include "engine/core/core.h"
 #include "engine/core/group.h"
 #include "engine/core/login.h"
+#include "engine/core/survey.h"
 #include "engine/core/upkeep.h"
 #include "engine/tracker/identity.h"
 #include "engine/tracker/profile.h"
@@ -194,8 +195,8 @@ static void on_sessions(void *arg, int code, const char *text, json_t *result)
 void accountcmd_sessions(struct core *c, const struct command *command)
 {
     if (!core_refuse_without_tracker(c, command->request)) {
-        session_call(c->session, "account.sessions", NULL, on_sessions,
-                     core_request_new(c, command));
+        survey_start(c, "account.sessions", json_object(), "sessions",
+                     on_sessions, core_request_new(c, command));
     }
 }
 

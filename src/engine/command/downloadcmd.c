@@ -12,6 +12,7 @@
 #include "engine/core/core.h"
 #include "engine/core/filelist.h"
 #include "engine/core/group.h"
+#include "engine/core/survey.h"
 #include "engine/core/transfer.h"
 #include "engine/core/transfer_view.h"
 #include "engine/store/item.h"
@@ -347,8 +348,8 @@ static void look_for(struct download *f, struct transfer *there)
     } else if (f->group != NULL) {
         get_item(f);
     } else {
-        session_call(f->core->session, "group.list",
-                     json_pack("{s:b}", "mine", 1), on_groups, f);
+        survey_start(f->core, "group.list", json_pack("{s:b}", "mine", 1),
+                     "groups", on_groups, f);
     }
 }
 

@@ -13,6 +13,8 @@
 #include "engine/core/login.h"
 #include "engine/disk/disk.h"
 #include "engine/tracker/entries.h"
+#include "engine/tracker/identity.h"
+#include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
 #include "trust/history.h"
 #include "util/intl.h"
@@ -21,18 +23,27 @@
 
 /* ---- Life -------------------------------------------------------------- */
 
+static void find_route(struct errand *e)
+{
+    struct route to = route_of(e->core, e->command->group);
+
+    memcpy(e->pin, to.pin, sizeof e->pin);
+    memcpy(e->name, to.name, sizeof e->name);
+}
+
 struct errand *errand_new(struct core *c, const struct command *command)
 {
     struct errand *e = mem_calloc(1, sizeof *e);
 
     e->core = c;
     e->command = command_copy(command);
+    find_route(e);
     return e;
 }
 
 struct errand *errand_about_group(struct core *c, const struct command *command)
 {
-    if (command->group == NULL || !text_is_name(command->group)) {
+    if (route_of(c, command->group).name[0] == '\0') {
         core_reply(c, command->request, P2P_EINVAL,
                    _("a group name has 1 to 64 bytes of text, without control "
                      "or invisible characters and without blanks at its "
@@ -113,11 +124,48 @@ void errand_resume(void *errand, int code, const char *text)
 
 /* ---- The group --------------------------------------------------------- */
 
+static void dispatch(struct errand *e)
+{
+    const struct group *g;
+
+    find_route(e);
+    g = route_group(e->core, e->pin, e->name);
+    if (g != NULL) {
+        mem_set_string(&e->command->group, group_name(g));
+    }
+    e->handler(e->core, e->command);
+    release(e);
+}
+
+void errand_dispatch(struct core *c, const struct command *command,
+                     errand_handler handler)
+{
+    struct errand *e;
+
+    if (command->group == NULL || command->kind == COMMAND_WATCH ||
+        c->known == NULL) {
+        handler(c, command);
+        return;
+    }
+    e = errand_new(c, command);
+    e->handler = handler;
+    e->next = dispatch;
+    if (route_group(c, e->pin, e->name) == NULL &&
+        (profile_identity(c->profile)->count > 1 ||
+         strchr(command->group, '@') != NULL)) {
+        group_sync_all(c, errand_go_on, e);
+    } else {
+        dispatch(e);
+    }
+}
+
 static void set_group(struct errand *e, struct group *g)
 {
     e->group = g;
     memcpy(e->group_id, group_id(g), sizeof e->group_id);
     mem_set_string(&e->command->group, group_name(g));
+    memcpy(e->pin, group_pin(g), sizeof e->pin);
+    memcpy(e->name, group_roster(g)->name, sizeof e->name);
 }
 
 bool errand_adopt(struct errand *e)
@@ -126,7 +174,7 @@ bool errand_adopt(struct errand *e)
         errand_fail(e, P2P_ENOTLOGIN, NULL);
         return false;
     }
-    set_group(e, group_adopt(e->core, e->history));
+    set_group(e, group_adopt(e->core, e->pin, e->history));
     e->history = NULL;
     return true;
 }
@@ -222,6 +270,9 @@ static void on_answer(void *arg, int code, const char *text, json_t *result)
 {
     struct errand *e = arg;
 
+    if (code == 0 && e->pin[0] == '\0') { /* it stays with who has answered */
+        snprintf(e->pin, sizeof e->pin, "%s", session_pin(e->core->session));
+    }
     json_decref(e->result);
     e->result = json_incref(result);
     errand_resume(e, code, text);
@@ -231,14 +282,14 @@ void errand_call(struct errand *e, const char *method, json_t *params,
                  errand_step next)
 {
     e->next = next;
-    session_call(e->core->session, method, params, on_answer, e);
+    session_call_to(e->core->session, e->pin, method, params, on_answer, e);
 }
 
 void errand_write(struct errand *e, const char *method, json_t *params,
                   errand_step next)
 {
     e->next = next;
-    session_write(e->core->session, method, params, on_answer, e);
+    session_write(e->core->session, e->pin, method, params, on_answer, e);
 }
 
 static int take_page(void *arg, uint32_t from, struct entry **entries,
@@ -258,6 +309,7 @@ void errand_read(struct errand *e, json_t *which, errand_step next)
     history_free(e->history);
     e->history = history_new();
     entries_read(&(struct entries_setup){.session = e->core->session,
+                                         .pin = e->pin,
                                          .port = e->core->port,
                                          .which = which,
                                          .take = take_page,

@@ -12,6 +12,7 @@
 #include "engine/core/act.h"
 #include "engine/core/core.h"
 #include "engine/core/group.h"
+#include "engine/core/route.h"
 #include "trust/invitation.h"
 #include "trust/roster.h"
 #include "trust/words.h"
@@ -20,10 +21,15 @@
 struct errand;
 typedef void (*errand_step)(struct errand *e);
 
+typedef void (*errand_handler)(struct core *c, const struct command *command);
+
 struct errand {
     struct core *core;
     struct command *command; /* a copy */
     errand_step next;
+    errand_handler handler;       /* of errand_dispatch() */
+    char pin[SESSION_PIN_SIZE];   /* of the tracker that it calls */
+    char name[TEXT_NAME_MAX + 1]; /* of its group there */
     /* What the steps bring. */
     struct group *group; /* found anew for each step */
     char group_id[CARD_ID_SIZE];
@@ -38,6 +44,11 @@ struct errand {
     unsigned round;
     struct rows rows; /* of the answer */
 };
+
+/* Give any command to its handler, with the label of the group that it means.
+ * One that is not known here is first looked for at all trackers. */
+void errand_dispatch(struct core *c, const struct command *command,
+                     errand_handler handler);
 
 struct errand *errand_new(struct core *c, const struct command *command);
 

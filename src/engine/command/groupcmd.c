@@ -22,7 +22,7 @@
 static int sign_first_entry(struct errand *e, struct err *err)
 {
     const struct profile *p = e->core->profile;
-    int64_t now = session_time(e->core->session);
+    int64_t now = session_time(e->core->session, e->pin);
     char random[ROSTER_RANDOM_SIZE], *card = card_pack(profile_card(p)), *root;
     struct entry *entry;
     int rv;
@@ -30,7 +30,7 @@ static int sign_first_entry(struct errand *e, struct err *err)
     random_hex(sizeof random / 2, random);
     root = root_make(profile_key(p), random, now);
     rv = entry_make(profile_key(p), ENTRY_NONE, now, ENTRY_CREATE,
-                    (const char *const[]){e->command->group, card,
+                    (const char *const[]){e->name, card,
                                           profile_card_signature(p), root,
                                           random, NULL},
                     &entry, err);
@@ -59,7 +59,7 @@ static void create(struct errand *e)
 
     if (profile_card(e->core->profile) == NULL) {
         errand_fail(e, P2P_ENOTLOGIN, NULL);
-    } else if (group_find(e->core, e->command->group) != NULL) {
+    } else if (route_group(e->core, e->pin, e->name) != NULL) {
         errand_fail(e, P2P_EEXIST, "there is a group of this name");
     } else if (sign_first_entry(e, &err) < 0) {
         errand_fail(e, err.code, err.text);
@@ -160,8 +160,7 @@ static void on_group_to_leave(void *arg, int code, const char *text,
     if (code == 0) {
         errand_view(e, leave);
     } else if (code == P2P_EACCES) { /* a request is taken back */
-        errand_write(e, "group.leave",
-                     json_pack("{s:s}", "group", e->command->group),
+        errand_write(e, "group.leave", json_pack("{s:s}", "group", e->name),
                      errand_done);
     } else {
         errand_fail(e, code, text);

@@ -8,6 +8,7 @@
 
 #include "engine/command/errand.h"
 #include "engine/core/presence.h"
+#include "engine/core/survey.h"
 #include "engine/tracker/session.h"
 #include "net/loop.h"
 #include "trust/chronicle.h"
@@ -19,7 +20,6 @@
 
 enum {
     GROUPLIST_SOON_MS = 50, /* gathers the changes of a burst */
-    GROUPLIST_MAX = 200000, /* groups that are taken from a tracker */
     GROUPLIST_NUMBERS = 32, /* made for one command; each takes 0.2 s */
 };
 
@@ -72,8 +72,8 @@ static struct row_group *add_figures(struct rows *rows, json_t *told)
     return row;
 }
 
-static void add_own_group(struct rows *rows, const struct group *g,
-                          json_t *told)
+static void add_own_group(const struct core *c, struct rows *rows,
+                          const struct group *g, json_t *told)
 {
     struct row_group *row = add_figures(rows, told);
     const struct roster *r = group_roster(g);
@@ -86,12 +86,18 @@ static void add_own_group(struct rows *rows, const struct group *g,
     row->created = group_history(g)->entries[0]->time;
     row->owners = roster_owners(r);
     row->invites = (uint32_t)r->invite_count;
+    row->is_away = !route_is_open(c, row->name);
+    row->tracker =
+        c->session != NULL
+            ? mem_strdup(session_address_at(c->session, group_pin(g)))
+            : NULL;
     row->is_hidden = group_is_hidden(g);
     row->has_two_histories = group_is_parted(g) || group_quarrel(g) != NULL;
 }
 
 /* No tracker makes me a member by saying so. */
-static void add_other_group(struct rows *rows, json_t *told, bool only_mine)
+static void add_other_group(const struct core *c, struct rows *rows,
+                            json_t *told, bool only_mine)
 {
     int role = group_role_from_word(text_of(told, "role"));
     bool has_asked = role == GROUP_PENDING || role == GROUP_REJECTED;
@@ -101,6 +107,8 @@ static void add_other_group(struct rows *rows, json_t *told, bool only_mine)
         row = add_figures(rows, told);
         row->name = mem_strdup(text_of(told, "group"));
         row->owner = mem_strdup(text_of(told, "owner"));
+        row->tracker =
+            mem_strdup(session_address_at(c->session, text_of(told, "pin")));
         row->role = has_asked ? (enum group_role)role : GROUP_NONE;
         row->members = (uint32_t)core_json_integer(told, "members");
         row->created = core_json_integer(told, "created");
@@ -111,19 +119,22 @@ static void fill_groups(struct core *c, json_t *result, bool only_mine,
                         struct rows *rows)
 {
     json_t *list = json_object_get(result, "groups"), *one;
-    struct map *told = index_by(list, "group_id");
+    struct map *told = map_new();
     const struct group *g;
-    size_t i = 0;
+    size_t i, cursor = 0;
 
     rows_init(rows, ROWS_GROUPS);
-    while ((g = map_next(c->groups, &i, NULL, NULL)) != NULL) {
-        add_own_group(rows, g, map_get_text(told, group_id(g)));
-    }
     json_array_foreach(list, i, one)
     {
-        if (group_find(c, text_of(one, "group")) == NULL) {
-            add_other_group(rows, one, only_mine);
+        g = group_find_id(c, text_of(one, "group_id"));
+        if (g != NULL && strcmp(group_pin(g), text_of(one, "pin")) == 0) {
+            map_put_text(told, group_id(g), one);
+        } else if (g == NULL && group_find(c, text_of(one, "group")) == NULL) {
+            add_other_group(c, rows, one, only_mine);
         }
+    }
+    while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
+        add_own_group(c, rows, g, map_get_text(told, group_id(g)));
     }
     map_free(told, NULL);
     rows_sort(rows, "name");
@@ -203,71 +214,51 @@ static void fill_members(const struct group *g, json_t *result,
     map_free(told, NULL);
 }
 
-/* ---- All groups of the tracker, in pages ------------------------------- */
-
-struct grouplist_pages {
-    struct grouplist *lists;
-    struct errand *errand; /* NULL: for the screen */
-    json_t *all;
-    int64_t from;
-};
-
-static void on_page(void *arg, int code, const char *text, json_t *result)
-{
-    struct grouplist_pages *p = arg;
-    struct grouplist *l = p->lists;
-    int64_t next = core_json_integer(result, "next");
-
-    json_array_extend(p->all, json_object_get(result, "groups"));
-    if (code == 0 && next > p->from &&
-        json_array_size(p->all) < GROUPLIST_MAX) {
-        p->from = next;
-        session_call(l->core->session, "group.list",
-                     json_pack("{s:I}", "from", (json_int_t)next), on_page, p);
-        return;
-    }
-    if (code == 0) {
-        json_decref(l->groups);
-        l->groups = json_pack("{s:O}", "groups", p->all);
-    }
-    if (p->errand != NULL) {
-        errand_resume(p->errand, code, text);
-    } else {
-        grouplist_show(l);
-    }
-    json_decref(p->all);
-    free(p);
-}
-
-static void ask_all_groups(struct grouplist *l, struct errand *e)
-{
-    struct grouplist_pages *p = mem_alloc(sizeof *p);
-
-    *p = (struct grouplist_pages){.lists = l, .errand = e, .all = json_array()};
-    session_call(l->core->session, "group.list", json_pack("{s:i}", "from", 0),
-                 on_page, p);
-}
-
 /* ---- Commands ---------------------------------------------------------- */
+
+static void on_surveyed(void *arg, int code, const char *text, json_t *result)
+{
+    struct errand *e = arg;
+
+    json_decref(e->result);
+    e->result = json_incref(result);
+    errand_resume(e, code, text);
+}
+
+static void keep_groups(struct grouplist *l, json_t *result)
+{
+    json_decref(l->groups);
+    l->groups = json_incref(result);
+}
 
 static void tell_groups(struct errand *e)
 {
     bool only_mine = e->command->kind == COMMAND_LIST_MY_GROUPS;
 
-    fill_groups(e->core, only_mine ? e->result : e->core->lists->groups,
-                only_mine, &e->rows);
+    if (!only_mine) {
+        keep_groups(e->core->lists, e->result);
+    }
+    fill_groups(e->core, e->result, only_mine, &e->rows);
+    for (size_t i = 0; i < e->rows.count && !e->core->is_watched; i++) {
+        const struct row_group *row = &e->rows.groups[i];
+
+        if (row->is_away) {
+            core_notice(e->core, NOTICE_WARNING, row->name, NULL,
+                        _("%s cannot be changed now: %s is away"), row->name,
+                        row->tracker);
+        }
+    }
     errand_done(e);
 }
 
 static void ask_groups(struct errand *e)
 {
-    if (e->command->kind == COMMAND_LIST_MY_GROUPS) {
-        errand_call(e, "group.list", json_pack("{s:b}", "mine", 1),
-                    tell_groups);
-    } else {
-        e->next = tell_groups;
-        ask_all_groups(e->core->lists, e);
-    }
+    e->next = tell_groups;
+    survey_start(e->core, "group.list",
+                 e->command->kind == COMMAND_LIST_MY_GROUPS
+                     ? json_pack("{s:b}", "mine", 1)
+                     : json_pack("{s:i}", "from", 0),
+                 "groups", on_surveyed, e);
 }
 
 static void sync_groups(struct errand *e)
@@ -280,7 +271,10 @@ static void sync_groups(struct errand *e)
 void grouplist_groups(struct core *c, const struct command *command)
 {
     if (!core_refuse_without_tracker(c, command->request)) {
-        errand_call(errand_new(c, command), "server.ping", NULL, sync_groups);
+        struct errand *e = errand_new(c, command);
+
+        e->next = sync_groups;
+        survey_start(c, "server.ping", json_object(), "", on_surveyed, e);
     }
 }
 
@@ -290,12 +284,33 @@ static void tell_requests(struct errand *e)
     errand_done(e);
 }
 
+static void tell_requests_of_group(struct errand *e)
+{
+    json_t *one;
+    size_t i;
+
+    json_array_foreach(json_object_get(e->result, "requests"), i, one)
+    {
+        route_relabel(e->core, e->pin, one);
+    }
+    tell_requests(e);
+}
+
 void grouplist_requests(struct core *c, const struct command *command)
 {
-    if (!core_refuse_without_tracker(c, command->request)) {
-        errand_call(errand_new(c, command), "group.requests",
-                    json_pack("{s:s*}", "group", command->group),
-                    tell_requests);
+    struct errand *e;
+
+    if (core_refuse_without_tracker(c, command->request)) {
+        return;
+    }
+    e = errand_new(c, command);
+    if (command->group != NULL) {
+        errand_call(e, "group.requests", json_pack("{s:s}", "group", e->name),
+                    tell_requests_of_group);
+    } else {
+        e->next = tell_requests;
+        survey_start(c, "group.requests", json_object(), "requests",
+                     on_surveyed, e);
     }
 }
 
@@ -344,9 +359,9 @@ static void ask_members(struct errand *e)
     if (e->trouble.code != 0) {
         tell_members(e);
     } else {
-        session_call(e->core->session, "group.members",
-                     json_pack("{s:s}", "group", e->command->group),
-                     on_presence, e);
+        route_call(e->core, e->command->group, "group.members",
+                   json_pack("{s:s}", "group", e->command->group), on_presence,
+                   e);
     }
 }
 
@@ -356,6 +371,15 @@ void grouplist_members(struct core *c, const struct command *command)
 }
 
 /* ---- The screen -------------------------------------------------------- */
+
+static void on_groups(void *arg, int code, const char *text, json_t *result)
+{
+    (void)text;
+    if (code == 0) {
+        keep_groups(arg, result);
+    }
+    grouplist_show(arg);
+}
 
 static void on_requests(void *arg, int code, const char *text, json_t *result)
 {
@@ -385,11 +409,13 @@ static void ask_tracker(struct grouplist *l)
 {
     struct core *c = l->core;
 
-    ask_all_groups(l, NULL);
-    session_call(c->session, "group.requests", NULL, on_requests, l);
+    survey_start(c, "group.list", json_pack("{s:i}", "from", 0), "groups",
+                 on_groups, l);
+    survey_start(c, "group.requests", json_object(), "requests", on_requests,
+                 l);
     if (c->watched_group != NULL) {
-        session_call(
-            c->session, "group.members",
+        route_call(
+            c, c->watched_group, "group.members",
             json_pack("{s:s}", "group", c->watched_group), on_members,
             core_request_new(c, &(struct command){.group = c->watched_group}));
     }
@@ -406,14 +432,16 @@ static void on_soon(void *arg)
     if (c->known == NULL) {
         return;
     }
-    if (l->is_stale && c->session != NULL && session_is_logged_in(c->session)) {
+    if (l->is_stale && c->session != NULL && session_logins(c->session) > 0) {
         l->is_stale = false;
         ask_tracker(l);
     }
     fill_groups(c, l->groups, false, &rows);
     core_post_rows(c, NULL, NULL, &rows);
-    if (g != NULL && text_equal(l->members_of, c->watched_group)) {
-        fill_members(g, l->members, &rows);
+    if (g != NULL && (text_equal(l->members_of, c->watched_group) ||
+                      !route_is_open(c, c->watched_group))) {
+        fill_members(g, route_is_open(c, c->watched_group) ? l->members : NULL,
+                     &rows);
         core_post_rows(c, c->watched_group, NULL, &rows);
     }
 }

@@ -9,10 +9,12 @@
 
 #include "engine/command/inquiry.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/core/group.h"
 #include "engine/disk/disk.h"
 #include "engine/store/hasher.h"
 #include "engine/tracker/session.h"
@@ -30,6 +32,7 @@ enum { INQUIRY_MAX = MANIFEST_INFO_MAX + MANIFEST_LAYERS_MAX /* bytes */ };
 struct inquiry {
     LIST_ENTRY(inquiry) link;
     struct core *core;
+    char pin[SESSION_PIN_SIZE];
     struct listing listing;
     struct buf data; /* what is here of the manifest */
     int64_t parts, next;
@@ -147,10 +150,10 @@ static void go_on(struct inquiry *q)
         parse(q);
         return;
     }
-    session_call(q->core->session, "item.get_part",
-                 json_pack("{s:s,s:I}", "hash", q->listing.hash, "part",
-                           (json_int_t)q->next),
-                 on_part, q);
+    session_call_to(q->core->session, q->pin, "item.get_part",
+                    json_pack("{s:s,s:I}", "hash", q->listing.hash, "part",
+                              (json_int_t)q->next),
+                    on_part, q);
     q->next++;
 }
 
@@ -206,15 +209,17 @@ void inquiry_start(struct core *c, const struct listing *l, inquiry_cb cb,
                    void *arg)
 {
     struct inquiry *q = mem_calloc(1, sizeof *q);
+    const struct group *g = group_find_id(c, l->group);
 
     q->core = c;
+    snprintf(q->pin, sizeof q->pin, "%s", g != NULL ? group_pin(g) : "none");
     q->listing = *l;
     buf_init(&q->data, INQUIRY_MAX);
     q->cb = cb;
     q->arg = arg;
     LIST_INSERT_HEAD(&c->inquiries, q, link);
-    session_call(c->session, "item.get", json_pack("{s:s}", "hash", l->hash),
-                 on_item, q);
+    session_call_to(c->session, q->pin, "item.get",
+                    json_pack("{s:s}", "hash", l->hash), on_item, q);
 }
 
 void inquiry_cancel_all(struct core *c)

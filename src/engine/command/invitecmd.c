@@ -12,6 +12,7 @@
 #include "crypto/random.h"
 #include "engine/command/errand.h"
 #include "engine/command/trackercmd.h"
+#include "engine/core/groupplace.h"
 #include "engine/core/login.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
@@ -44,13 +45,14 @@ static void name_tracker(struct errand *e)
     const struct session *s = e->core->session;
     uint8_t pin[CONTACT_PIN_SIZE] = {0};
 
-    (void)hex_decode(session_pin(s), pin, sizeof pin);
+    (void)hex_decode(e->pin, pin, sizeof pin);
     if (e->line.tracker_count > 0 &&
         memcmp(e->line.pin, pin, sizeof e->line.pin) == 0) {
         return; /* it is at this computer */
     }
     memcpy(e->line.pin, pin, sizeof e->line.pin);
-    (void)contact_parse(session_tracker(s), &e->line.trackers[0], NULL);
+    (void)contact_parse(session_address_at(s, e->pin), &e->line.trackers[0],
+                        NULL);
     e->line.tracker_count = 1;
 }
 
@@ -104,7 +106,7 @@ static void make(struct errand *e)
     public_half(&e->line, key);
     snprintf(uses, sizeof uses, "%" PRId64, c->number > 0 ? c->number : 1);
     snprintf(end, sizeof end, "%" PRId64,
-             session_time(e->core->session) +
+             session_time(e->core->session, e->pin) +
                  (c->seconds > 0 ? c->seconds : INVITE_USUAL));
     errand_act(e,
                &(struct act_order){.act = ENTRY_INVITE,
@@ -200,6 +202,7 @@ static const char *over(void)
 
 static void tell_joined(struct errand *e)
 {
+    mem_set_string(&e->command->group, group_name(e->group));
     core_add_field(&e->rows, "group", _("Group"), e->command->group);
     errand_end(e, 0, _("You are in \"%s\" as %s."), e->command->group,
                profile_user(e->core->profile));
@@ -238,7 +241,7 @@ static void come_in(struct errand *e)
     if (!errand_adopt(e)) {
         return;
     }
-    namesake = group_find(e->core, e->command->group);
+    namesake = route_group(e->core, e->pin, e->name);
     if (namesake != NULL && namesake != e->group) {
         errand_end(e, P2P_EEXIST,
                    _("you are in another group called %s; leave that first"),
@@ -253,6 +256,8 @@ static void come_in(struct errand *e)
     } else if (open == NULL) {
         errand_fail(e, P2P_EACCES, over());
     } else {
+        /* The group may have moved since the line was made. */
+        groupplace_follow(e->core, group_roster(e->group), e->name);
         sign_myself_in(e, open->role);
     }
 }
@@ -290,7 +295,7 @@ static void describe(struct errand *e, const struct deed *d)
 
     rows_init(&e->rows, ROWS_FIELDS);
     core_add_field(&e->rows, "tracker", _("Tracker"),
-                   session_tracker(e->core->session));
+                   session_address_at(e->core->session, e->pin));
     core_add_field(&e->rows, "group", _("Group"), e->history->roster->name);
     core_add_field(&e->rows, "by", _("By"), d->by->name);
     core_add_field(&e->rows, "role", _("Role"), d->entry->argument[1]);
@@ -321,7 +326,7 @@ static void check_line(struct errand *e)
         errand_end(e, P2P_EVERIFY,
                    _("What answers at %s is not what your invitation means. "
                      "Nothing was sent. Tell the friend who sent it."),
-                   session_tracker(e->core->session));
+                   session_address_at(e->core->session, e->pin));
     } else if (r->is_deleted || (roster_find_invite(r, key) == NULL &&
                                  (me == NULL || roster_find(r, me) == NULL))) {
         errand_fail(e, P2P_EACCES, over());
@@ -329,7 +334,7 @@ static void check_line(struct errand *e)
         describe(e, d);
     } else {
         e->next = come_in;
-        login_ensure(e->core, e->command, on_account, e);
+        login_ensure(e->core, e->pin, e->command, on_account, e);
     }
     chronicle_free(chronicle);
 }
@@ -357,6 +362,6 @@ void invitecmd_follow(struct core *c, const struct command *command)
                       "for an invitation."));
     } else {
         e->next = read_group;
-        trackercmd_reach(c, &e->line, errand_resume, e);
+        trackercmd_visit(c, &e->line, e->pin, errand_resume, e);
     }
 }

@@ -11,6 +11,7 @@
 #include "engine/core/core.h"
 #include "engine/core/filelist.h"
 #include "engine/core/publication.h"
+#include "engine/core/route.h"
 #include "engine/core/transfer.h"
 #include "engine/core/transfer_view.h"
 #include "engine/core/undo.h"
@@ -267,10 +268,10 @@ static void on_item_to_locate(void *arg, int code, const char *text,
     } else if ((f = catalog_find(k, r->name, &e)) == NULL) {
         answer(r, e.code, e.text);
     } else {
-        session_call(r->core->session, "swarm.locate",
-                     json_pack("{s:s,s:I}", "hash", f->listing.hash, "piece",
-                               (json_int_t)strtoll(r->text, NULL, 10)),
-                     on_located, r);
+        route_call(r->core, r->group, "swarm.locate",
+                   json_pack("{s:s,s:I}", "hash", f->listing.hash, "piece",
+                             (json_int_t)strtoll(r->text, NULL, 10)),
+                   on_located, r);
     }
 }
 

@@ -30,7 +30,7 @@ static bool is_twin(const char *a, const char *b)
 
 static json_t *name_group(const struct errand *e)
 {
-    return json_pack("{s:s}", "group", e->command->group);
+    return json_pack("{s:s}", "group", e->name);
 }
 
 static void tell_numbers(struct errand *e)
@@ -80,12 +80,12 @@ static void ask(struct errand *e)
 {
     const struct profile *p = e->core->profile;
     const struct roster *r = e->history->roster;
-    const struct group *mine = group_find(e->core, e->command->group);
+    const struct group *mine = route_group(e->core, e->pin, e->name);
     char consent[PUBKEY_SIGNATURE_MAX];
 
     if (profile_card(p) == NULL) {
         errand_fail(e, P2P_ENOTLOGIN, NULL);
-    } else if (!is_twin(r->name, e->command->group)) {
+    } else if (!is_twin(r->name, e->name)) {
         errand_fail(e, P2P_EVERIFY,
                     _("the tracker shows another group than you asked for"));
     } else if (mine != NULL) {
@@ -287,9 +287,8 @@ static void reject_request(struct errand *e)
 {
     if (may_decide(e)) {
         errand_write(e, "group.reject",
-                     json_pack("{s:s,s:s,s:s*}", "group", e->command->group,
-                               "user", e->command->user, "reason",
-                               e->command->text),
+                     json_pack("{s:s,s:s,s:s*}", "group", e->name, "user",
+                               e->command->user, "reason", e->command->text),
                      errand_done);
     }
 }

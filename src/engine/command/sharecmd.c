@@ -16,6 +16,7 @@
 #include "engine/core/filelist.h"
 #include "engine/core/group.h"
 #include "engine/core/publication.h"
+#include "engine/core/route.h"
 #include "engine/core/transfer.h"
 #include "engine/core/transfer_view.h"
 #include "engine/store/item.h"
@@ -231,8 +232,8 @@ static void on_compared(void *arg, int code, const char *text,
         adopt(s);
     } else if (left != NULL) {
         s->in_the_way = *left;
-        session_call(s->core->session, "swarm.peers",
-                     json_pack("{s:s}", "hash", left->hash), on_holders, s);
+        route_call(s->core, s->group, "swarm.peers",
+                   json_pack("{s:s}", "hash", left->hash), on_holders, s);
     } else {
         refuse_twin(s);
     }

@@ -26,6 +26,7 @@
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "wire/manifest.h"
 
 enum {
@@ -70,21 +71,22 @@ static void answer(struct torrentcmd *t, int code, const char *text)
 
 /* ---- Export ------------------------------------------------------------- */
 
-/* The trackers where its holders are found, as --tracker takes them; the
- * primary first. Returns how many; free() each. */
-static size_t list_trackers(const struct core *c, char *out[CONTACT_LIST_MAX])
+/* The addresses of the group's tracker, as --tracker takes them. Returns how
+ * many; free() each. */
+static size_t list_trackers(const struct torrentcmd *t,
+                            char *out[CONTACT_LIST_MAX])
 {
-    const struct uplink *u;
-    size_t i, count;
+    const struct session *s = t->r->core->session;
+    const struct group *g = group_find_id(t->r->core, t->listing.group);
+    size_t count = 0;
 
-    count = c->session != NULL ? session_count(c->session) : 0;
-    for (i = 0; i < count; i++) {
-        u = session_uplink(c->session,
-                           (session_primary(c->session) + i) % count);
-        out[i] =
-            uplink_pin(u) != NULL
-                ? mem_printf("%s,sha256:%s", uplink_address(u), uplink_pin(u))
-                : mem_strdup(uplink_address(u));
+    for (size_t i = 0; s != NULL && g != NULL && i < session_count(s); i++) {
+        const struct uplink *u = session_uplink(s, i);
+
+        if (text_equal(uplink_known_pin(u), group_pin(g))) {
+            out[count++] =
+                mem_printf("%s,sha256:%s", uplink_address(u), group_pin(g));
+        }
     }
     return count;
 }
@@ -97,7 +99,7 @@ static void write_torrent(struct torrentcmd *t, const struct manifest *m)
                              t->listing.signature};
     struct manifest_places places = {
         .trackers = (const char *const *)trackers,
-        .tracker_count = list_trackers(t->r->core, trackers),
+        .tracker_count = list_trackers(t, trackers),
         .listing = listing,
     };
     struct buf torrent;

@@ -47,7 +47,8 @@ struct reach {
     struct contact places[INVITATION_HOSTS];
     bool is_new[INVITATION_HOSTS]; /* in the list */
     int count;
-    char half[2 * INVITATION_HALF + 1];
+    char half[2 * INVITATION_HALF + 1]; /* "": the address alone says it */
+    char *pin; /* where that of a visit goes, or NULL */
     struct timer *end;
     trackercmd_reach_cb cb;
     void *arg;
@@ -487,7 +488,7 @@ static void finish_use(struct question *q)
                                                : _("no answer"));
     } else {
         session_use(c->session, n);
-        rv = session_save_trackers(c->session, false, &e);
+        rv = session_save_trackers(c->session, &e);
         if (profile_user(c->profile) != NULL && !uplink_is_logged_in(u)) {
             core_notice(c, NOTICE_WARNING, NULL, uplink_address(u),
                         _("You are not logged in at %s: use 'login USER'"),
@@ -580,7 +581,8 @@ static size_t find_reached(const struct reach *r)
         const struct uplink *u = session_uplink(s, n);
 
         if (uplink_is_ready(u) &&
-            strncmp(uplink_pin(u), r->half, strlen(r->half)) == 0) {
+            strncmp(uplink_pin(u), r->half, strlen(r->half)) == 0 &&
+            (r->half[0] != '\0' || n == session_find(s, r->places))) {
             return n;
         }
     }
@@ -628,14 +630,18 @@ static void on_reach_end(void *arg)
     struct err e = {0};
 
     if (code == 0) {
-        session_use(s, find_reached(r));
-        reach_end(r, 0, NULL);
-        return;
+        if (r->pin != NULL) {
+            memcpy(r->pin, uplink_pin(session_uplink(s, find_reached(r))),
+                   SESSION_PIN_SIZE);
+        }
+        if (r->pin == NULL || profile_user(r->core->profile) == NULL) {
+            session_use(s, find_reached(r));
+        }
     }
     for (int i = 0; i < r->count; i++) {
         size_t n = session_find(s, &r->places[i]);
 
-        if (r->is_new[i] && n < session_count(s)) {
+        if (r->is_new[i] && n < session_count(s) && n != find_reached(r)) {
             session_remove(s, n, NULL); /* the last one stays */
         }
     }
@@ -644,39 +650,66 @@ static void on_reach_end(void *arg)
                 _("What answers at %s is not what your invitation means. "
                   "Nothing was sent. Tell the friend who sent it."),
                 r->places[0].host);
-    } else {
+    } else if (code != 0) {
         err_set(&e, P2P_ENOTRACKER, _("%s does not answer."),
                 r->places[0].host);
     }
-    reach_end(r, e.code, e.text);
+    reach_end(r, e.code, code != 0 ? e.text : NULL);
 }
 
-void trackercmd_reach(struct core *c, const struct invitation *line,
-                      trackercmd_reach_cb cb, void *arg)
+static void reach_start(const struct reach *plan, const uint8_t *half)
 {
-    struct reach *r = mem_calloc(1, sizeof *r);
+    struct reach *r = mem_dup(plan, sizeof *r);
+    struct core *c = r->core;
 
-    *r = (struct reach){
-        .core = c, .count = line->tracker_count, .cb = cb, .arg = arg};
-    hex_encode(line->pin, sizeof line->pin, r->half);
+    if (half != NULL) {
+        hex_encode(half, INVITATION_HALF, r->half);
+    }
     if (c->session == NULL) {
-        c->on_first_tracker(c, &line->trackers[0]);
+        c->on_first_tracker(c, r->places);
+        r->is_new[0] = true;
     }
     for (int i = 0; i < r->count; i++) {
         size_t n;
 
-        r->places[i] = line->trackers[i];
-        r->is_new[i] = find_reached(r) == session_count(c->session) &&
-                       session_add(c->session, &r->places[i], NULL) == 0;
+        r->is_new[i] |= find_reached(r) == session_count(c->session) &&
+                        session_add(c->session, &r->places[i], NULL) == 0;
         n = session_find(c->session, &r->places[i]);
-        if (n < session_count(c->session)) {
-            session_expect(c->session, n, line->pin);
+        if (n < session_count(c->session) && half != NULL) {
+            session_expect(c->session, n, half);
         }
     }
     r->end = timer_new(c->loop, on_reach_end, r);
     timer_start(r->end,
                 reach_outcome(r) == P2P_EAGAIN ? TRACKERCMD_REACH_MS : 0);
     LIST_INSERT_HEAD(&c->trackers->reaches, r, link);
+}
+
+void trackercmd_visit(struct core *c, const struct invitation *line, char *pin,
+                      trackercmd_reach_cb cb, void *arg)
+{
+    struct reach r = {
+        .core = c, .count = line->tracker_count, .cb = cb, .arg = arg};
+
+    r.pin = pin;
+    memcpy(r.places, line->trackers, sizeof r.places);
+    reach_start(&r, line->pin);
+}
+
+void trackercmd_visit_address(struct core *c, const struct contact *at,
+                              char *pin, trackercmd_reach_cb cb, void *arg)
+{
+    struct reach r = {
+        .core = c, .places = {*at}, .count = 1, .cb = cb, .arg = arg};
+
+    r.pin = pin;
+    reach_start(&r, at->has_pin ? at->pin : NULL);
+}
+
+void trackercmd_reach(struct core *c, const struct invitation *line,
+                      trackercmd_reach_cb cb, void *arg)
+{
+    trackercmd_visit(c, line, NULL, cb, arg);
 }
 
 /* ---- Watching ------------------------------------------------------------ */

@@ -38,7 +38,14 @@ typedef void (*trackercmd_reach_cb)(void *arg, int code, const char *text);
 void trackercmd_reach(struct core *c, const struct invitation *line,
                       trackercmd_reach_cb cb, void *arg);
 
-/* After that, have it in the list at every start. */
+/* The same, but who is logged in keeps the primary; the tracker's pin is put
+ * into `pin` (SESSION_PIN_SIZE bytes). */
+void trackercmd_visit(struct core *c, const struct invitation *line, char *pin,
+                      trackercmd_reach_cb cb, void *arg);
+void trackercmd_visit_address(struct core *c, const struct contact *at,
+                              char *pin, trackercmd_reach_cb cb, void *arg);
+
+/* After trackercmd_reach(), have it in the list at every start. */
 int trackercmd_keep_primary(struct core *c, struct err *e);
 
 void trackercmd_list(struct core *c, const struct command *command);

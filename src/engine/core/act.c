@@ -32,6 +32,7 @@ struct act {
     struct roster_member was; /* he, when it was decided; zeros: not in */
     struct entry *entry;      /* as it was signed last, */
     uint32_t number;          /* for this place */
+    bool is_flight;
     unsigned tries;
     struct err refusal; /* of the last try */
     group_ready_cb cb;
@@ -143,8 +144,8 @@ static int sign(struct act *a, struct err *e)
     a->entry = NULL;
     a->number = trial->count;
     rv = entry_make(a->key != NULL ? a->key : profile_key(c->profile),
-                    trial->head, session_time(c->session), a->act,
-                    (const char *const *)a->argument, &a->entry, e);
+                    trial->head, session_time(c->session, a->group->pin),
+                    a->act, (const char *const *)a->argument, &a->entry, e);
     if (rv == 0) {
         rv = roster_apply(trial, a->entry, e);
     }
@@ -206,11 +207,11 @@ static int check_tracker(const struct act *a, struct err *e)
     if (rv < 0) {
         return err_set(e, rv, "%s", err_text(rv));
     }
-    if (g->is_parted && a->act != ENTRY_SETTLE) {
+    if (g->is_parted && a->act != ENTRY_SETTLE && !a->is_flight) {
         return err_set(e, P2P_EVERIFY,
                        _("%s shows another history of %s than you know; an "
                          "owner can end this with 'settle'"),
-                       session_tracker(g->core->session), g->name);
+                       session_address_at(g->core->session, g->pin), g->name);
     }
     return 0;
 }
@@ -226,10 +227,11 @@ static void attempt(struct act *a)
     } else if (check_tracker(a, &e) < 0 || check_subject(a, &e) < 0 ||
                sign(a, &e) < 0) {
         end(a, e.code, e.text);
-    } else if (g->is_parted) {
+    } else if (g->is_parted && !a->is_flight) {
         settle_here(a);
     } else {
-        session_write(g->core->session, "group.write",
+        session_write(g->core->session, a->is_flight ? a->argument[0] : g->pin,
+                      "group.write",
                       entries_pack(g->id, a->number, &a->entry, &one),
                       on_written, a);
     }
@@ -249,6 +251,7 @@ static void line_up(struct group *g, const struct act_order *order,
     }
     a->key = order->key != NULL ? key_copy(order->key) : NULL;
     a->about = mem_strdup(order->about);
+    a->is_flight = order->is_flight;
     a->was = subject(a);
     a->cb = cb;
     a->arg = arg;

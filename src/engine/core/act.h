@@ -17,6 +17,7 @@ struct act_order {
     const char *about;                     /* id of the person; or NULL */
     const struct key *key;                 /* NULL: my member key */
     const char *invitation; /* whose key that is, as a line names it; or NULL */
+    bool is_flight; /* a meet that is written to the tracker which it names */
 };
 
 /* Acts of a group are done in their order; all of `order` is copied. `cb` may

@@ -31,7 +31,8 @@ enum {
 /* One item that waits to be told, and when it was told last. */
 struct told {
     uint8_t hash[ANNOUNCE_HASH];
-    const char *event; /* static word or NULL */
+    char pin[SESSION_PIN_SIZE]; /* where it was told, or "" */
+    const char *event;          /* static word or NULL */
     bool is_dirty;
     bool is_hungry;
     int64_t asked_ms; /* for more peers */
@@ -200,9 +201,10 @@ static json_t *pack_item(const struct announce_item *item, const char *event,
 
 static const size_t to_all = SIZE_MAX;
 
-/* Items on their way into calls, to one tracker or to all. */
+/* Items on their way into calls, to one address of a tracker or to all. */
 struct announce_batch {
     struct announce *announce;
+    char pin[SESSION_PIN_SIZE];
     size_t to; /* place in the session's list, or to_all */
     json_t *list;
     size_t size; /* bytes in the line, about */
@@ -244,7 +246,7 @@ static void send_batch(struct announce_batch *b)
         params = pack_place(a);
         json_object_set(params, "items", b->list);
         if (b->to == to_all) {
-            session_call_all(a->core->session, "swarm.announce", params,
+            session_call_all(a->core->session, b->pin, "swarm.announce", params,
                              on_announced, a);
         } else {
             session_call_at(a->core->session, b->to, "swarm.announce", params,
@@ -256,16 +258,47 @@ static void send_batch(struct announce_batch *b)
     b->size = 0;
 }
 
-/* Describe an item; false when nobody does any more. */
-static bool add_item(struct announce_batch *b, struct told *t,
-                     const char *event)
+static void on_left(void *arg, int code, const char *text, json_t *result)
+{
+    struct announce *a = arg;
+
+    (void)code;
+    (void)text;
+    (void)result;
+    core_refresh_files_soon(a->core); /* we count no longer */
+}
+
+static void leave(struct announce *a, const struct told *t)
+{
+    char hex[2 * ANNOUNCE_HASH + 1];
+
+    if (t != NULL && t->pin[0] != '\0') {
+        hex_encode(t->hash, ANNOUNCE_HASH, hex);
+        session_call_all(a->core->session, t->pin, "swarm.leave",
+                         json_pack("{s:s}", "hash", hex), on_left, a);
+    }
+}
+
+/* A batch without a pin takes that of its first item. P2P_ENOENT: nobody
+ * describes it any more; P2P_EAGAIN: it is for another tracker. */
+static int add_item(struct announce_batch *b, struct told *t, const char *event)
 {
     struct announce *a = b->announce;
     struct announce_item item = {0};
 
     memcpy(item.hash, t->hash, sizeof item.hash);
     if (!a->ops->describe(a->arg, t->hash, &item)) {
-        return false;
+        return P2P_ENOENT;
+    }
+    if (strcmp(t->pin, item.pin) != 0) {
+        leave(a, t);
+        snprintf(t->pin, sizeof t->pin, "%s", item.pin);
+    }
+    if (b->pin[0] == '\0') {
+        memcpy(b->pin, t->pin, sizeof b->pin);
+    } else if (strcmp(b->pin, t->pin) != 0) {
+        free(item.bitmap);
+        return P2P_EAGAIN;
     }
     json_array_append_new(b->list, pack_item(&item, event, &b->size));
     free(item.bitmap);
@@ -273,7 +306,7 @@ static bool add_item(struct announce_batch *b, struct told *t,
         b->size >= ANNOUNCE_BYTES / 2) {
         send_batch(b);
     }
-    return true;
+    return 0;
 }
 
 static bool is_in(const struct announce *a)
@@ -281,7 +314,8 @@ static bool is_in(const struct announce *a)
     return a->core->session != NULL && session_logins(a->core->session) > 0;
 }
 
-/* Everything that changed goes out; items nobody describes are forgotten. */
+/* Everything that changed goes out, to one tracker in each turn; items nobody
+ * describes are forgotten. */
 static void on_soon(void *arg)
 {
     struct announce *a = arg;
@@ -293,14 +327,14 @@ static void on_soon(void *arg)
         return; /* announce_item is called for all when a session is there */
     }
     b.list = json_array();
-    for (t = map_next(a->items, &cursor, NULL, NULL); t != NULL;
-         t = map_next(a->items, &cursor, NULL, NULL)) {
-        if (!t->is_dirty) {
-            continue;
-        }
-        t->is_dirty = false;
-        if (add_item(&b, t, t->event)) {
+    while ((t = map_next(a->items, &cursor, NULL, NULL)) != NULL) {
+        int rv = t->is_dirty ? add_item(&b, t, t->event) : 0;
+
+        if (rv == 0) {
+            t->is_dirty = false;
             t->event = NULL;
+        } else if (rv == P2P_EAGAIN) {
+            timer_start(a->soon, 0);
         } else {
             free(map_remove(a->items, t->hash, ANNOUNCE_HASH));
         }
@@ -309,14 +343,14 @@ static void on_soon(void *arg)
     json_decref(b.list);
 }
 
-void announce_all_to(struct announce *a, size_t n)
+void announce_all_to(struct announce *a, const char *pin, size_t n)
 {
     struct announce_batch b = {.announce = a, .to = n, .list = json_array()};
     struct told *t;
     size_t cursor = 0;
 
-    for (t = map_next(a->items, &cursor, NULL, NULL); t != NULL;
-         t = map_next(a->items, &cursor, NULL, NULL)) {
+    snprintf(b.pin, sizeof b.pin, "%s", pin);
+    while ((t = map_next(a->items, &cursor, NULL, NULL)) != NULL) {
         add_item(&b, t, NULL);
     }
     send_batch(&b);
@@ -361,14 +395,21 @@ static void on_hungry(void *arg)
 
 static void tell_place(struct announce *a)
 {
+    struct map *pins = map_new();
+    struct told *t;
+    size_t cursor = 0;
     json_t *params;
 
-    if (is_in(a) && map_count(a->items) > 0) {
-        params = pack_place(a);
-        json_object_set_new(params, "items", json_array());
-        session_call_all(a->core->session, "swarm.announce", params,
-                         on_announced, a);
+    while (is_in(a) && (t = map_next(a->items, &cursor, NULL, NULL)) != NULL) {
+        if (t->pin[0] != '\0' && map_get_text(pins, t->pin) == NULL) {
+            map_put_text(pins, t->pin, t);
+            params = pack_place(a);
+            json_object_set_new(params, "items", json_array());
+            session_call_all(a->core->session, t->pin, "swarm.announce", params,
+                             on_announced, a);
+        }
     }
+    map_free(pins, NULL);
 }
 
 /* This computer may have moved. A new session tells that anyway. */
@@ -437,27 +478,14 @@ void announce_item(struct announce *a, const uint8_t hash[32],
     }
 }
 
-static void on_left(void *arg, int code, const char *text, json_t *result)
-{
-    struct announce *a = arg;
-
-    (void)code;
-    (void)text;
-    (void)result;
-    core_refresh_files_soon(a->core); /* we count no longer */
-}
-
 void announce_leave(struct announce *a, const uint8_t hash[32])
 {
-    char hex[2 * ANNOUNCE_HASH + 1];
     struct told *t = map_remove(a->items, hash, ANNOUNCE_HASH);
 
-    free(t);
     if (is_in(a)) {
-        hex_encode(hash, ANNOUNCE_HASH, hex);
-        session_call_all(a->core->session, "swarm.leave",
-                         json_pack("{s:s}", "hash", hex), on_left, a);
+        leave(a, t);
     }
+    free(t);
 }
 
 void announce_hungry(struct announce *a, const uint8_t hash[32])

@@ -28,6 +28,7 @@ enum {
  * transfer. */
 struct announce_item {
     uint8_t hash[32];
+    const char *pin; /* of the only tracker that may hear of it */
     uint32_t have;   /* pieces */
     uint64_t left;   /* bytes */
     uint8_t *bitmap; /* or NULL; released by announce */
@@ -51,8 +52,8 @@ void announce_item(struct announce *a, const uint8_t hash[32],
                    const char *event);
 void announce_leave(struct announce *a, const uint8_t hash[32]);
 
-/* Tracker `n` of the session knows nothing of us: tell it everything. */
-void announce_all_to(struct announce *a, size_t n);
+/* Address `n` of this tracker knows nothing of us: tell it everything. */
+void announce_all_to(struct announce *a, const char *pin, size_t n);
 
 /* This computer has other addresses than before: tell where it is now. */
 void announce_moved(struct announce *a);

@@ -9,6 +9,7 @@
 #include "crypto/cert.h"
 #include "engine/core/core.h"
 #include "engine/core/group.h"
+#include "engine/core/route.h"
 #include "engine/tracker/membership.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
@@ -92,9 +93,9 @@ static const struct key *first_key(const struct core *c, const struct group *g)
 
 /* The earlier of two clocks: a tracker must not get certificates for a time
  * when their holders may be gone. */
-static int64_t signing_time(const struct core *c)
+static int64_t signing_time(const struct core *c, const struct group *g)
 {
-    int64_t ours = clock_wall(), theirs = session_time(c->session);
+    int64_t ours = clock_wall(), theirs = route_time(c, group_name(g));
 
     return ours < theirs ? ours : theirs;
 }
@@ -131,7 +132,7 @@ static void sign_due(const struct core *c, const struct group *g,
         const char *key = json_string_value(json_array_get(due, i));
 
         if (key != NULL && membership_find(group_membership(g), key) != NULL) {
-            sign_one(signer, root, key, signing_time(c), out);
+            sign_one(signer, root, key, signing_time(c, g), out);
         }
     }
     key_free(signer);
@@ -191,10 +192,10 @@ static void on_told(void *arg, int code, const char *text, json_t *result)
         sign_due(j->core, g, root, json_object_get(result, "due"), made);
     }
     if (json_object_size(made) > 0 && j->rounds++ < ROUNDS_MAX) {
-        session_write(j->core->session, "group.certify",
-                      json_pack("{s:s,s:O}", "group", group_name(g),
-                                "certificates", made),
-                      on_left, j);
+        route_write(j->core, group_name(g), "group.certify",
+                    json_pack("{s:s,s:O}", "group", group_name(g),
+                              "certificates", made),
+                    on_left, j);
     } else {
         finish(j);
     }
@@ -204,8 +205,8 @@ static void on_told(void *arg, int code, const char *text, json_t *result)
 
 static void ask(struct certifying *j, const struct group *g)
 {
-    session_call(j->core->session, "group.certificate",
-                 json_pack("{s:s}", "group", group_name(g)), on_told, j);
+    route_call(j->core, group_name(g), "group.certificate",
+               json_pack("{s:s}", "group", group_name(g)), on_told, j);
 }
 
 static bool is_worth_asking(const struct core *c, const struct group *g)

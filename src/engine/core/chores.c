@@ -27,7 +27,8 @@ enum {
 static void end_old_invitations(struct group *g)
 {
     const struct roster *r = g->history->roster;
-    int64_t now = session_time(g->core->session), wait = CHORES_WAIT_MAX;
+    int64_t now = session_time(g->core->session, g->pin),
+            wait = CHORES_WAIT_MAX;
 
     for (int i = 0; i < r->invite_count; i++) {
         const struct roster_invite *invite = &r->invites[i];

@@ -178,9 +178,11 @@ void core_post_session(struct core *c)
 
     s->listen_port = c->server != NULL ? server_port(c->server) : 0;
     if (c->session != NULL) {
-        s->connected = session_is_connected(c->session);
+        s->connected =
+            session_is_connected(c->session) || session_logins(c->session) > 0;
         s->tracker = mem_strdup(session_tracker(c->session));
-        s->problem = mem_strdup(session_problem(c->session));
+        s->problem =
+            s->connected ? NULL : mem_strdup(session_problem(c->session));
         s->trackers_up = (uint32_t)session_connected(c->session);
         s->trackers_total = (uint32_t)session_count(c->session);
     }
@@ -228,26 +230,6 @@ void core_refresh_files_soon(struct core *c)
     if (c->is_watched && !c->is_stopping && !timer_is_running(c->files_timer)) {
         timer_start(c->files_timer, CORE_FILES_MS);
     }
-}
-
-static void on_plain_answer(void *arg, int code, const char *text,
-                            json_t *result)
-{
-    struct core_request *r = arg;
-
-    (void)result;
-    core_reply(r->core, r->request, code, text);
-    core_request_free(r);
-}
-
-void core_call_plain(struct core *c, uint64_t request, const char *method,
-                     json_t *params)
-{
-    struct core_request *r = mem_calloc(1, sizeof *r);
-
-    r->core = c;
-    r->request = request;
-    session_write(c->session, method, params, on_plain_answer, r);
 }
 
 struct core_request *core_request_new(struct core *c,

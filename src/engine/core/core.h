@@ -32,7 +32,6 @@ struct contact;
 struct filelist;
 struct group;
 struct trackers;
-struct publications;
 struct hostcmd;
 struct undo;
 struct upkeep;
@@ -68,7 +67,7 @@ struct core {
     struct hostcmd *host;
     struct undo *undo;
     struct upkeep *upkeep;
-    struct publications *publications; /* under way; NULL: none */
+    LIST_HEAD(, publications) publications; /* under way, for each group */
     struct login *logins;      /* the one under way, then those that wait */
     struct trackers *trackers; /* what is known of each, and who waits */
     char *state_dir;
@@ -105,6 +104,8 @@ struct core {
     /* I am a member from now on, or none any more. */
     void (*on_group_joined)(struct core *c, const char *group);
     void (*on_group_lost)(struct core *c, const char *group);
+    /* A group has arrived at another tracker. */
+    void (*on_group_moved)(struct core *c);
     /* Logged out, or in as somebody else: forget groups, stop transfers. */
     void (*on_user_change)(struct core *c);
     /* A download is complete whose signer went meanwhile. */
@@ -166,10 +167,6 @@ void core_stir(struct core *c);
 
 /* Ask for the watched group's files soon, with what else changes meanwhile. */
 void core_refresh_files_soon(struct core *c);
-
-/* A call whose answer is only "done" or an error for command `request`. */
-void core_call_plain(struct core *c, uint64_t request, const char *method,
-                     json_t *params);
 
 /* Remember which core and request an answer belongs to. free() it in the
  * callback. */

@@ -8,6 +8,7 @@
 
 #include "engine/core/core.h"
 #include "engine/core/group.h"
+#include "engine/core/route.h"
 #include "engine/core/transfer_view.h"
 #include "engine/disk/disk.h"
 #include "engine/store/serials.h"
@@ -58,7 +59,8 @@ struct group_files {
     char *directory; /* of the group that the next two are of, or NULL */
     struct serials *seen;
     struct catalog *catalog;
-    int64_t revision; /* of the tracker's list; -1: not known yet */
+    struct route route; /* that the revision is from */
+    int64_t revision;   /* of the tracker's list; -1: not known yet */
     struct state round;
     STAILQ_HEAD(, filelist_ask) asks;
     bool is_for_command; /* the round: somebody wants the newest history */
@@ -109,10 +111,15 @@ static void close_catalog(struct group_files *s)
 static struct group *follow_group(struct group_files *s)
 {
     struct group *g = group_find(s->core, s->group);
+    struct route now = route_of(s->core, s->group);
 
     if (g == NULL) {
         close_catalog(s);
         return NULL;
+    }
+    if (strcmp(now.pin, s->route.pin) != 0) {
+        s->route = now;
+        s->revision = -1;
     }
     if (s->catalog == NULL || strcmp(s->directory, group_dir(g)) != 0) {
         close_catalog(s);
@@ -311,7 +318,7 @@ static void on_synced(void *arg, int code, const char *text, struct group *g)
         json_object_set_new(params, "since", json_integer(s->revision));
     }
     state_move(&s->round, ROUND_LISTING);
-    session_call(s->core->session, "item.list", params, on_listed, s);
+    route_call(s->core, s->group, "item.list", params, on_listed, s);
 }
 
 /* The history that is kept may not know yet that a signer was removed. The
@@ -672,8 +679,8 @@ void filelist_refresh(struct filelist *f)
     const struct filelist_ask *a;
     struct group_files *s;
 
-    if (!c->is_watched || c->watched_group == NULL || c->session == NULL ||
-        !session_is_logged_in(c->session) ||
+    if (!c->is_watched || c->watched_group == NULL ||
+        !route_is_open(c, c->watched_group) ||
         group_find(c, c->watched_group) == NULL) {
         return;
     }

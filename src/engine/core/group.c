@@ -4,6 +4,7 @@
 #include "engine/core/group.h"
 
 #include <dirent.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,8 +13,11 @@
 #include "engine/core/act.h"
 #include "engine/core/chores.h"
 #include "engine/core/core.h"
+#include "engine/core/groupplace.h"
 #include "engine/core/groupstate.h"
 #include "engine/core/groupsync.h"
+#include "engine/core/route.h"
+#include "engine/core/survey.h"
 #include "engine/tracker/entries.h"
 #include "engine/tracker/groupfile.h"
 #include "engine/tracker/profile.h"
@@ -32,6 +36,7 @@ enum { GROUP_LOOKUPS_MAX = 4096 /* that a tracker can make us line up */ };
 struct group_lookup {
     STAILQ_ENTRY(group_lookup) link;
     struct core *core;
+    char pin[SESSION_PIN_SIZE];
     bool is_by_name;
     char *key; /* the name, or the id */
     struct entries *reading;
@@ -60,9 +65,9 @@ static struct group *known(const struct core *c, const char *id)
                : NULL;
 }
 
-static struct group *add(struct core *c, struct history *h, bool is_saved)
+static struct group *add(struct core *c, struct history *h, const char *pin)
 {
-    struct group *g = groupstate_new(c, h, is_saved);
+    struct group *g = groupstate_new(c, h, pin);
 
     g->sync = groupsync_new(g);
     g->chores = timer_new(c->loop, on_chores, g);
@@ -75,18 +80,21 @@ static void drop(void *group)
 {
     struct group *g = group;
 
+    if (g->core->session != NULL) {
+        session_forget(g->core->session, g);
+    }
     act_cancel_all(g);
     groupsync_free(g->sync);
     timer_free(g->chores);
     groupstate_free(g);
 }
 
-struct group *group_adopt(struct core *c, struct history *h)
+struct group *group_adopt(struct core *c, const char *pin, struct history *h)
 {
     struct group *g = known(c, h->roster->group);
 
     if (g == NULL) {
-        g = add(c, h, false);
+        g = add(c, h, pin);
         groupsync_agree(g->sync);
         return g;
     }
@@ -105,7 +113,7 @@ static void load(struct core *c, const char *parent, const char *id)
     struct history *h = groupfile_load_history(dir);
 
     if (h != NULL && strncmp(h->roster->group, id, CARD_ID_SIZE - 1) == 0) {
-        add(c, h, true);
+        add(c, h, NULL);
     } else {
         history_free(h);
     }
@@ -191,14 +199,17 @@ static int conclude(struct group_lookup *l, json_t *result, struct group **out,
     const struct roster *r = l->history->roster;
 
     if (!r->is_deleted && roster_find(r, profile_user_id(c->profile)) != NULL) {
-        struct group *g = group_adopt(c, l->history);
+        struct group *g =
+            group_adopt(c, l->pin[0] != '\0' ? l->pin : session_pin(c->session),
+                        l->history);
 
         l->history = NULL;
         if (json_is_true(json_object_get(result, "hidden"))) {
             groupstate_set_note(g, "group", "hidden", "yes");
         }
     }
-    *out = l->is_by_name ? group_find(c, l->key) : group_find_id(c, l->key);
+    *out = l->is_by_name ? route_group(c, l->pin, l->key)
+                         : group_find_id(c, l->key);
     return *out != NULL ? 0
                         : err_set(e, P2P_EACCES,
                                   _("you are not a member of %s"), l->key);
@@ -227,6 +238,7 @@ static void begin_lookup(struct group_lookup *l)
     l->history = history_new();
     l->reading = entries_read(&(struct entries_setup){
         .session = l->core->session,
+        .pin = l->pin,
         .port = l->core->port,
         .which =
             json_pack("{s:s}", l->is_by_name ? "group" : "group_id", l->key),
@@ -236,8 +248,8 @@ static void begin_lookup(struct group_lookup *l)
     });
 }
 
-static void look_up(struct core *c, bool is_by_name, const char *key,
-                    group_ready_cb cb, void *arg)
+static void look_up(struct core *c, const char *pin, bool is_by_name,
+                    const char *key, group_ready_cb cb, void *arg)
 {
     struct groups *all = c->known;
     struct group_lookup *l;
@@ -246,13 +258,14 @@ static void look_up(struct core *c, bool is_by_name, const char *key,
     {
         /* One that has begun may bring what is old by now. */
         if (l != STAILQ_FIRST(&all->lookups) && l->is_by_name == is_by_name &&
-            strcmp(l->key, key) == 0) {
+            strcmp(l->key, key) == 0 && strcmp(l->pin, pin) == 0) {
             groupwait_add(&l->waiters, cb, arg);
             return;
         }
     }
     l = mem_calloc(1, sizeof *l);
     l->core = c;
+    snprintf(l->pin, sizeof l->pin, "%s", pin);
     l->is_by_name = is_by_name;
     l->key = mem_strdup(key);
     STAILQ_INIT(&l->waiters);
@@ -264,16 +277,16 @@ static void look_up(struct core *c, bool is_by_name, const char *key,
 }
 
 /* The tracker says that I am in the group with this id. */
-static void look_into(struct core *c, const char *id, group_ready_cb cb,
-                      void *arg)
+static void look_into(struct core *c, const char *pin, const char *id,
+                      group_ready_cb cb, void *arg)
 {
     struct group *g = known(c, id);
 
-    if (g != NULL) {
+    if (g != NULL && strcmp(g->pin, pin) == 0) {
         groupsync_start(g->sync, cb, arg);
     } else if (c->known != NULL && lines_is_hex(id, CARD_ID_SIZE - 1) &&
                c->known->lookup_count < GROUP_LOOKUPS_MAX) {
-        look_up(c, false, id, cb, arg);
+        look_up(c, pin, false, id, cb, arg);
     } else if (cb != NULL) {
         cb(arg, P2P_EPROTO, NULL, NULL);
     }
@@ -294,6 +307,7 @@ struct group *group_find_id(struct core *c, const char *id)
 void group_need(struct core *c, const char *name, group_ready_cb cb, void *arg)
 {
     struct group *g = group_find(c, name);
+    struct route to = route_of(c, name);
     char why[ERR_TEXT_MAX];
 
     if (g != NULL) {
@@ -303,11 +317,11 @@ void group_need(struct core *c, const char *name, group_ready_cb cb, void *arg)
            _("no tracker is known; name one with --tracker HOST:PORT"), NULL);
     } else if (c->known == NULL) {
         cb(arg, P2P_ENOTLOGIN, core_explain(P2P_ENOTLOGIN, NULL, why), NULL);
-    } else if (!text_is_name(name)) {
+    } else if (to.name[0] == '\0') {
         cb(arg, P2P_ENOENT, core_explain(P2P_ENOENT, "no such group", why),
            NULL);
     } else {
-        look_up(c, true, name, cb, arg);
+        look_up(c, to.pin, true, to.name, cb, arg);
     }
 }
 
@@ -333,7 +347,8 @@ void group_forget_waiter(struct core *c, const void *arg)
 
 struct group_tour {
     struct core *core;
-    size_t open; /* answers that it waits for */
+    char pin[SESSION_PIN_SIZE]; /* the only tracker that it goes to, or "" */
+    size_t open;                /* answers that it waits for */
     void (*cb)(void *arg);
     void *arg;
 };
@@ -362,54 +377,134 @@ static void on_equal(void *arg, int code, const char *text, struct group *g)
     }
 }
 
+/* A group whose tracker is of no use may have fled to this one. */
+static bool is_news(struct core *c, const char *pin, const char *id)
+{
+    const struct group *g = group_find_id(c, id);
+
+    return g == NULL ||
+           (strcmp(g->pin, pin) != 0 &&
+            (g->is_parted || !session_is_in_at(c->session, g->pin)));
+}
+
 static void on_my_groups(void *arg, int code, const char *text, json_t *result)
 {
     struct group_tour *t = arg;
-    const char *id, *role;
+    const char *id, *role, *pin = t->pin;
     json_t *one;
     size_t i;
 
     json_array_foreach(json_object_get(result, "groups"), i, one)
     {
+        if (t->pin[0] == '\0') {
+            pin = json_string_value(json_object_get(one, "pin"));
+        }
         if (json_unpack(one, "{s:s,s:s}", "group_id", &id, "role", &role) ==
                 0 &&
             roster_role_from(role) != ROSTER_NOBODY &&
-            group_find_id(t->core, id) == NULL) {
+            is_news(t->core, pin, id)) {
             t->open++;
-            look_into(t->core, id, on_equal, t);
+            look_into(t->core, pin, id, on_equal, t);
         }
     }
     on_visited(t, code, text, NULL);
 }
 
+/* Trackers that are away are waited for only when there is no other. */
+static void on_gathered(void *arg, int code, const char *text, json_t *result)
+{
+    struct group_tour *t = arg;
+    struct core *c = t->core;
+    struct group *g;
+    size_t cursor = 0;
+
+    (void)result;
+    if (code != 0) {
+        on_visited(t, code, text, NULL);
+        return;
+    }
+    while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
+        if (session_logins(c->session) == 0 ||
+            session_is_in_at(c->session, g->pin)) {
+            t->open++;
+            groupsync_start(g->sync, on_equal, t);
+        }
+    }
+    survey_start(c, "group.list", json_pack("{s:b}", "mine", 1), "groups",
+                 on_my_groups, t);
+}
+
 void group_sync_all(struct core *c, void (*cb)(void *arg), void *arg)
+{
+    struct group_tour *t = mem_alloc(sizeof *t);
+
+    *t = (struct group_tour){.core = c, .open = 1, .cb = cb, .arg = arg};
+    if (c->known == NULL || c->session == NULL) {
+        on_visited(t, 0, NULL, NULL);
+    } else {
+        session_gather(c->session, on_gathered, t);
+    }
+}
+
+static void on_former_told(void *arg, int code, const char *text,
+                           json_t *result)
+{
+    (void)text;
+    (void)result;
+    if (code != P2P_ECANCELED && code != P2P_ENOTRACKER) {
+        groupstate_set_note(arg, "group", "former", NULL);
+    }
+}
+
+/* It may have been off when the group left, and members still go there. It gets
+ * the entry that led away, and nothing that came after. */
+static void tell_former(struct group *g, const char *pin)
+{
+    struct entry *const *entries = g->history->entries;
+    uint32_t left = 0, one = 1;
+
+    for (uint32_t i = 0; i < g->history->roster->count; i++) {
+        if (entries[i]->act == ENTRY_MEET &&
+            strcmp(entries[i]->argument[0], g->pin) != 0) {
+            left = 0;
+        } else if (entries[i]->act == ENTRY_MEET && left == 0) {
+            left = i;
+        }
+    }
+    session_write(g->core->session, pin, "group.write",
+                  entries_pack(g->id, left, entries + left, &one),
+                  on_former_told, g);
+}
+
+void group_session_ready(struct core *c, const char *pin)
 {
     struct group_tour *t = mem_alloc(sizeof *t);
     struct group *g;
     size_t cursor = 0;
 
-    *t = (struct group_tour){.core = c, .open = 1, .cb = cb, .arg = arg};
-    if (c->known == NULL || c->session == NULL) {
-        on_visited(t, 0, NULL, NULL);
-        return;
-    }
+    *t = (struct group_tour){.core = c, .open = 1};
+    snprintf(t->pin, sizeof t->pin, "%s", pin);
     while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
-        t->open++;
-        groupsync_start(g->sync, on_equal, t);
+        if (strcmp(g->pin, pin) == 0) {
+            g->is_new = true;
+            t->open++;
+            groupsync_start(g->sync, on_equal, t);
+        } else if (text_equal(groupstate_note(g, "group", "former"), pin)) {
+            tell_former(g, pin);
+        }
     }
-    session_call(c->session, "group.list", json_pack("{s:b}", "mine", 1),
-                 on_my_groups, t);
+    session_call_to(c->session, pin, "group.list",
+                    json_pack("{s:b}", "mine", 1), on_my_groups, t);
 }
 
-void group_session_ready(struct core *c)
+void group_follow_all(struct core *c)
 {
-    struct group *g;
+    const struct group *g;
     size_t cursor = 0;
 
     while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
-        g->is_new = true;
+        groupplace_follow(c, g->history->roster, g->name);
     }
-    group_sync_all(c, NULL, NULL);
 }
 
 /* ---- News -------------------------------------------------------------- */
@@ -426,7 +521,7 @@ static void on_let_in(void *arg, int code, const char *text, struct group *g)
     }
 }
 
-void group_push(struct core *c, json_t *params)
+void group_push(struct core *c, const char *pin, json_t *params)
 {
     const char *id, *text, *signature;
     struct entry *entry;
@@ -439,7 +534,11 @@ void group_push(struct core *c, json_t *params)
     }
     g = known(c, id);
     if (g == NULL || (!g->is_listed && STAILQ_EMPTY(&g->acts))) {
-        look_into(c, id, number > 0 ? on_let_in : NULL, NULL);
+        look_into(c, pin, id, number > 0 ? on_let_in : NULL, NULL);
+    } else if (strcmp(g->pin, pin) != 0) { /* it may be moving there */
+        if (number >= g->history->roster->count) {
+            look_into(c, pin, id, NULL, NULL);
+        }
     } else if (entry_read(text, signature, &entry, NULL) == 0) {
         groupsync_take(g->sync, (uint32_t)number, entry);
     } else {
@@ -477,6 +576,11 @@ void group_doubt(struct group *g)
 const char *group_name(const struct group *g)
 {
     return g->name;
+}
+
+const char *group_pin(const struct group *g)
+{
+    return g->pin;
 }
 
 const char *group_id(const struct group *g)

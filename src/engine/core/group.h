@@ -10,6 +10,7 @@
  *   act.c         signing a change, anew when somebody else was faster
  *   groupsync.c   making the tracker's history and ours equal
  *   groupstate.c  the object; taking entries, and noticing two histories
+ *   groupplace.c  its tracker
  *   groupnews.c   what people are told of it
  *
  * A group lives until group_forget_all(); who waits for it is told then.
@@ -52,22 +53,27 @@ void group_need(struct core *c, const char *name, group_ready_cb cb, void *arg);
 void group_forget_waiter(struct core *c, const void *arg);
 
 /* The group of a history that the tracker showed or took; `h` is taken over. */
-struct group *group_adopt(struct core *c, struct history *h);
+struct group *group_adopt(struct core *c, const char *pin, struct history *h);
 
-/* Find all my groups at the tracker, make them equal to it, and put my newest
+/* Find all my groups at the trackers, make them equal there, and put my newest
  * card into each. `cb` (NULL allowed) comes once, whatever went wrong. */
 void group_sync_all(struct core *c, void (*cb)(void *arg), void *arg);
 
 /* The same at a new connection, to a tracker that may have lost anything. */
-void group_session_ready(struct core *c);
+void group_session_ready(struct core *c, const char *pin);
 
-void group_push(struct core *c, json_t *params); /* a notice group.entry */
+/* Trackers have come or gone: look for those that have other addresses. */
+void group_follow_all(struct core *c);
+
+void group_push(struct core *c, const char *pin,
+                json_t *params); /* a notice group.entry */
 
 /* ---- One of them --------------------------------------------------------- */
 
-const char *group_name(const struct group *g);
-const char *group_id(const struct group *g);  /* 32 digits */
-const char *group_dir(const struct group *g); /* in the profile */
+const char *group_name(const struct group *g); /* its label: route.h */
+const char *group_pin(const struct group *g);  /* of its tracker */
+const char *group_id(const struct group *g);   /* 32 digits */
+const char *group_dir(const struct group *g);  /* in the profile */
 const char *group_root_pem(const struct group *g);
 
 /* All borrowed, until the group changes. */

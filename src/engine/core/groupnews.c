@@ -76,10 +76,8 @@ char *groupnews_sentence(const struct deed *d)
     case ENTRY_CARD:
         return mem_printf(_("%s took a new password"), by);
     case ENTRY_MEET:
-        return d->entry->argument[1] != NULL
-                   ? mem_printf(_("%s said that the group meets at %s"), by,
-                                d->entry->argument[1])
-                   : mem_printf(_("%s took the group away from a tracker"), by);
+        return mem_printf(_("%s said that the group meets at %s"), by,
+                          d->entry->argument[1]);
     case ENTRY_SETTLE:
         return mem_printf(_("%s decided that this history counts"), by);
     default:

@@ -3,6 +3,7 @@
 
 #include "engine/core/groupstate.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,7 +11,9 @@
 #include "crypto/tlsctx.h"
 #include "engine/core/core.h"
 #include "engine/core/groupnews.h"
+#include "engine/core/groupplace.h"
 #include "engine/tracker/groupfile.h"
+#include "engine/tracker/identity.h"
 #include "engine/tracker/membership.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
@@ -70,7 +73,7 @@ static size_t count_notes(const struct group *g, const char *subject)
 
 /* ---- Life -------------------------------------------------------------- */
 
-struct group *groupstate_new(struct core *c, struct history *h, bool is_saved)
+struct group *groupstate_new(struct core *c, struct history *h, const char *pin)
 {
     struct group *g = mem_calloc(1, sizeof *g);
 
@@ -82,8 +85,14 @@ struct group *groupstate_new(struct core *c, struct history *h, bool is_saved)
     g->root_pem = root_pem(h->roster);
     g->history = h;
     g->chronicle = chronicle_new(h);
-    g->saved = is_saved ? h->roster->count : 0;
+    g->saved = pin == NULL ? h->roster->count : 0;
     g->notes = groupfile_load_notes(g->dir);
+    if (groupstate_note(g, "group", "label") != NULL) {
+        mem_set_string(&g->name, groupstate_note(g, "group", "label"));
+    }
+    pin = pin != NULL ? pin : groupstate_note(g, "group", "tracker");
+    snprintf(g->pin, sizeof g->pin, "%s",
+             pin != NULL ? pin : profile_identity(c->profile)->deposits->pin);
     STAILQ_INIT(&g->acts);
     return g;
 }
@@ -171,17 +180,53 @@ static void renew_membership(struct group *g)
     c->on_membership(c, g->membership);
 }
 
-/* A second group of a name may be the tracker's own, for which it once got my
- * consent. It never takes the name by itself, also not at the next start. */
+/* A second group of a name at one tracker may be the tracker's own, for which
+ * it once got my consent. It never takes the name by itself, also not at the
+ * next start. */
+static void yield_to_namesake(struct group *g)
+{
+    const struct group *other;
+    size_t cursor = 0;
+
+    while ((other = map_next(g->core->groups, &cursor, NULL, NULL)) != NULL) {
+        if (other != g && strcmp(other->pin, g->pin) == 0 &&
+            strcmp(other->history->roster->name, g->history->roster->name) ==
+                0) {
+            groupstate_set_note(g, "group", "abandoned", "yes");
+            core_notice(g->core, NOTICE_WARNING, g->name, NULL,
+                        _("You are in two groups called %s; to use the second, "
+                          "leave the first and join again"),
+                        g->history->roster->name);
+        }
+    }
+}
+
+static void take_place(struct group *g)
+{
+    const struct roster *r = g->history->roster;
+
+    if (r->place.pin[0] != '\0' && strcmp(r->place.pin, g->pin) != 0) {
+        groupstate_set_note(g, "group", "former", g->pin);
+        memcpy(g->pin, r->place.pin, sizeof g->pin);
+        g->has_moved = true;
+    }
+    if (groupstate_me(g) != NULL && (g->has_moved || !g->is_listed)) {
+        yield_to_namesake(g);
+    }
+    if (groupstate_me(g) != NULL) {
+        groupstate_set_note(g, "group", "tracker", g->pin);
+        groupplace_follow(g->core, r, g->name);
+    }
+}
+
+/* The label stays, because files and served directories are kept under it. */
 static void enlist(struct group *g)
 {
-    if (map_get_text(g->core->groups, g->name) != NULL) {
-        groupstate_set_note(g, "group", "abandoned", "yes");
-        core_notice(g->core, NOTICE_WARNING, g->name, NULL,
-                    _("You are in two groups called %s; to use the second, "
-                      "leave the first and join again"),
-                    g->name);
-        return;
+    if (groupstate_note(g, "group", "label") == NULL ||
+        map_get_text(g->core->groups, g->name) != NULL) {
+        free(g->name);
+        g->name = groupplace_label(g->core, g->history->roster, g->pin);
+        groupstate_set_note(g, "group", "label", g->name);
     }
     map_put_text(g->core->groups, g->name, g);
     g->is_listed = true;
@@ -192,8 +237,10 @@ static void enlist(struct group *g)
 void groupstate_publish(struct group *g)
 {
     struct core *c = g->core;
-    bool is_in = groupstate_me(g) != NULL;
+    bool is_in;
 
+    take_place(g);
+    is_in = groupstate_me(g) != NULL;
     g->is_new = true;
     if (is_in || g->saved > 0) {
         save_history(g);
@@ -347,7 +394,8 @@ int groupstate_take(struct group *g, const char *who, uint32_t from,
     }
     if (is_other) {
         verdict = weigh_rival(
-            g, rival, who != NULL ? who : session_tracker(g->core->session));
+            g, rival,
+            who != NULL ? who : session_address_at(g->core->session, g->pin));
     }
     return rv < 0 ? rv : verdict;
 }

@@ -17,7 +17,10 @@ struct group_rival {
 struct group {
     struct core *core;
     char id[CARD_ID_SIZE];
-    char *name, *dir, *root_pem;
+    char *name; /* its label: engine/core/route.h */
+    char *dir, *root_pem;
+    char pin[CARD_HASH_SIZE]; /* of its tracker */
+    bool has_moved;           /* and that one was not asked yet */
     struct history *history;
     struct chronicle *chronicle;
     uint32_t saved; /* entries that the profile has */
@@ -36,9 +39,10 @@ struct group {
     bool is_ending;
 };
 
-/* `h` is taken over; `is_saved`: it is from the profile. Nobody else knows of
- * the group before groupstate_publish(). */
-struct group *groupstate_new(struct core *c, struct history *h, bool is_saved);
+/* `h` is taken over; it is from the tracker with `pin`, or (NULL) from the
+ * profile. Nobody else knows of the group before groupstate_publish(). */
+struct group *groupstate_new(struct core *c, struct history *h,
+                             const char *pin);
 void groupstate_free(struct group *g);
 
 /* Keep it, and let connections and lists follow. */

@@ -43,6 +43,7 @@ struct groupsync {
     bool is_wanted;           /* another round */
     struct timer *timer;
     int64_t doubt_ms; /* from then on a doubt is asked about at once */
+    bool is_arriving; /* at another tracker, which may lack anything */
     int told;         /* the code of the refusal that people know of */
 };
 
@@ -54,6 +55,14 @@ void groupsync_agree(struct groupsync *s)
 {
     struct group *g = s->group;
 
+    if (g->has_moved && g->is_listed) { /* it is the old one that agrees */
+        timer_start(s->timer, 0);
+        return;
+    }
+    if (s->is_arriving) {
+        s->is_arriving = false;
+        g->core->on_group_moved(g->core);
+    }
     g->is_new |= g->is_parted;
     g->is_parted = false;
     if (g->is_new && g->is_listed) {
@@ -82,7 +91,7 @@ static void end(struct groupsync *s, int code, const char *text)
 static void end_refused(struct groupsync *s, int code, const char *text)
 {
     struct group *g = s->group;
-    const char *tracker = session_tracker(g->core->session);
+    const char *tracker = session_address_at(g->core->session, g->pin);
     char why[ERR_TEXT_MAX], *sentence;
 
     if (code == P2P_EVERIFY) {
@@ -108,7 +117,7 @@ static void end_refused(struct groupsync *s, int code, const char *text)
 static void end_parted(struct groupsync *s)
 {
     struct group *g = s->group;
-    const char *tracker = session_tracker(g->core->session);
+    const char *tracker = session_address_at(g->core->session, g->pin);
     char *text = mem_printf(_("%s shows another history of %s than you know; "
                               "an owner can end this with 'settle'"),
                             tracker, g->name);
@@ -156,11 +165,12 @@ static void end_handed(struct groupsync *s)
     struct group *g = s->group;
 
     g->is_new = true; /* it may lack files, too */
-    if (!s->round.is_settling && s->round.had < s->round.known) {
+    if (!s->round.is_settling && !s->is_arriving &&
+        s->round.had < s->round.known) {
         core_notice(g->core, NOTICE_WARNING, g->name, NULL,
                     _("%s showed an older state of %s than you know; it was "
                       "given what it lacked"),
-                    session_tracker(g->core->session), g->name);
+                    session_address_at(g->core->session, g->pin), g->name);
     }
     end(s, 0, NULL);
 }
@@ -204,7 +214,7 @@ static void hand_over(struct groupsync *s, uint32_t from)
     } else if (groupstate_note(g, "group", "hidden") != NULL) {
         json_object_set_new(params, "hidden", json_true());
     }
-    session_write(g->core->session,
+    session_write(g->core->session, g->pin,
                   s->round.is_settling ? "group.settle" : "group.write", params,
                   on_handed, s);
 }
@@ -253,6 +263,7 @@ static void read_from(struct groupsync *s, uint32_t from)
     s->round.has_read_all = from == 0;
     s->reading = entries_read(&(struct entries_setup){
         .session = g->core->session,
+        .pin = g->pin,
         .port = g->core->port,
         .which = is_invited ? json_pack("{s:s}", "invite", g->invitation)
                             : json_pack("{s:s}", "group_id", g->id),
@@ -270,6 +281,8 @@ static void begin(struct groupsync *s)
 
     s->round = (struct groupsync_round){.is_running = true, .known = known};
     s->is_wanted = false;
+    s->is_arriving |= s->group->has_moved;
+    s->group->has_moved = false;
     STAILQ_CONCAT(&s->waiters, &s->later);
     timer_stop(s->timer);
     if (s->group->core->is_stopping) {

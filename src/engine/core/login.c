@@ -17,6 +17,7 @@
 #include "util/err.h"
 #include "util/hex.h"
 #include "util/intl.h"
+#include "util/log.h"
 #include "util/mem.h"
 #include "util/text.h"
 
@@ -168,7 +169,9 @@ static void on_reached(void *arg, int code, const char *text, json_t *result)
     const char *pin = session_pin(l->core->session);
 
     (void)result;
-    snprintf(l->target, sizeof l->target, "%s", pin != NULL ? pin : "");
+    if (l->target[0] == '\0' && pin != NULL) {
+        snprintf(l->target, sizeof l->target, "%s", pin);
+    }
     memcpy(l->source, l->target, sizeof l->source);
     proceed(l, code, text);
 }
@@ -179,7 +182,28 @@ static void reach(struct login *l)
         proceed(l, P2P_ENOTRACKER,
                 _("no tracker is known; name one with --tracker HOST:PORT"));
     } else {
-        session_call(l->core->session, "server.ping", NULL, on_reached, l);
+        session_call_to(l->core->session, l->target, "server.ping", NULL,
+                        on_reached, l);
+    }
+}
+
+static void on_gathered(void *arg, int code, const char *text, json_t *result)
+{
+    struct login *l = arg;
+
+    if (code == 0 && session_logins(l->core->session) == 0) {
+        reach(l);
+    } else {
+        on_reached(l, code, text, result);
+    }
+}
+
+static void reach_any(struct login *l)
+{
+    if (l->core->session == NULL) {
+        reach(l);
+    } else {
+        session_gather(l->core->session, on_gathered, l);
     }
 }
 
@@ -190,6 +214,9 @@ static int rank_source(const struct login *l, const struct deposit *d)
     bool is_here = d->spare.is_there && words_read(l->password, words);
 
     mem_wipe(words, sizeof words);
+    if (d->is_bare) {
+        return -1;
+    }
     return 4 * is_here + 2 * session_is_in_at(l->core->session, d->pin) +
            (strcmp(d->pin, l->target) == 0);
 }
@@ -268,7 +295,12 @@ static void on_fetched(void *arg, int code, const char *text, json_t *result)
 {
     struct login *l = arg;
 
-    if (code == P2P_EAUTH && l->may_enter) {
+    if (code == P2P_EAUTH && l->may_enter &&
+        profile_user(l->core->profile) != NULL) {
+        proceed(l, P2P_EACCES,
+                _("Somebody else has your name at this tracker. Use another "
+                  "account for it, with --profile."));
+    } else if (code == P2P_EAUTH && l->may_enter) {
         proceed(l, P2P_EEXIST, _("this name is taken; choose another one"));
     } else if (code == P2P_EAUTH) {
         proceed(l, code,
@@ -450,7 +482,7 @@ static void take_found(struct login *l, struct deposit *d)
         core_notice(l->core, NOTICE_WARNING, NULL, NULL,
                     _("%s still has an earlier password of yours; 'passwd' "
                       "sets one for all your trackers."),
-                    session_tracker(l->core->session));
+                    session_address_at(l->core->session, l->target));
     } else {
         deposit_settle(d, d);
     }
@@ -524,13 +556,15 @@ static void commit(struct login *l)
     struct err e = {0};
 
     memcpy(l->proof, card->password, sizeof l->proof);
-    if (session_save_trackers(c->session, true, &e) < 0 ||
-        profile_set_identity(c->profile, l->next, &e) < 0) {
+    if (profile_set_identity(c->profile, l->next, &e) < 0) {
         proceed(l, e.code, e.text);
         return;
     }
     l->next = NULL;
     session_renew(c->session);
+    if (session_save_trackers(c->session, &e) < 0) {
+        log_warn("login", "%s", e.text);
+    }
     if (is_other) {
         c->on_user_change(c);
     }
@@ -594,11 +628,16 @@ static void check_taken(struct login *l)
         return;
     }
     for (size_t n = 0; n < own->count; n++) {
-        if (own->deposits[n].is_due) {
+        const char *address =
+            session_address_at(c->session, own->deposits[n].pin);
+
+        /* Not of one that was forgotten, which has no address. */
+        if (own->deposits[n].is_due &&
+            strcmp(address, own->deposits[n].pin) != 0) {
             core_notice(c, NOTICE_WARNING, NULL, NULL,
                         _("%s gets the new password as soon as this computer "
                           "reaches it. Until then the old one works there."),
-                        session_address_at(c->session, own->deposits[n].pin));
+                        address);
         }
     }
     go_on(l);
@@ -743,19 +782,21 @@ void login_enter(struct core *c, const struct command *command, login_cb cb,
     enqueue(c, login_new(command, command->secret, cb, arg), enter_steps);
 }
 
-void login_ensure(struct core *c, const struct command *command, login_cb cb,
-                  void *arg)
+void login_ensure(struct core *c, const char *pin,
+                  const struct command *command, login_cb cb, void *arg)
 {
     static const login_step steps[] = {reach, decide_ensure, NULL};
+    struct login *l = login_new(command, command->secret, cb, arg);
 
-    enqueue(c, login_new(command, command->secret, cb, arg), steps);
+    snprintf(l->target, sizeof l->target, "%s", pin);
+    enqueue(c, l, steps);
 }
 
 void login_passwd(struct core *c, const struct command *command, login_cb cb,
                   void *arg)
 {
     static const login_step steps[] = {
-        check_fresh, reach,        choose_source, stretch, fetch,
+        check_fresh, reach_any,    choose_source, stretch, fetch,
         check_own,   plan_passwd,  seal,          commit,  greet_all,
         check_taken, warn_if_weak, NULL};
 
@@ -765,8 +806,8 @@ void login_passwd(struct core *c, const struct command *command, login_cb cb,
 void login_unlock(struct core *c, const char *password, login_unlock_cb cb,
                   void *arg)
 {
-    static const login_step steps[] = {reach, choose_source, stretch,
-                                       fetch, check_own,     NULL};
+    static const login_step steps[] = {reach_any, choose_source, stretch,
+                                       fetch,     check_own,     NULL};
     struct login *l = mem_calloc(1, sizeof *l);
 
     l->password = mem_strdup(password);

@@ -38,11 +38,11 @@ void login_enter(struct core *c, const struct command *command, login_cb cb,
 void login_passwd(struct core *c, const struct command *command, login_cb cb,
                   void *arg);
 
-/* Be logged in at the primary. Who has an account gets the same one there; else
- * one is made, or entered when name and password fit. P2P_EPASSWORD when the
- * command has none and one is needed. */
-void login_ensure(struct core *c, const struct command *command, login_cb cb,
-                  void *arg);
+/* Be logged in at the tracker with `pin`. Who has an account gets the same one
+ * there; else one is made, or entered when name and password fit. P2P_EPASSWORD
+ * when the command has none and one is needed. */
+void login_ensure(struct core *c, const char *pin,
+                  const struct command *command, login_cb cb, void *arg);
 
 /* The master key, which ends with the callback. P2P_EPASSWORD for NULL. */
 typedef void (*login_unlock_cb)(void *arg, int code, const char *text,

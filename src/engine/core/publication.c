@@ -11,6 +11,7 @@
 #include "engine/core/core.h"
 #include "engine/core/filelist.h"
 #include "engine/core/group.h"
+#include "engine/core/route.h"
 #include "engine/store/serials.h"
 #include "engine/tracker/catalog.h"
 #include "engine/tracker/profile.h"
@@ -28,7 +29,10 @@ enum {
     OP_BYTES = 16,
 };
 
+/* Of one group: a tracker that is slow holds up no other. */
 struct publications {
+    LIST_ENTRY(publications) link;
+    char *group;
     struct core *core;
     struct publication *sent[JSONRPC_BATCH_MAX]; /* NULL: canceled, or told */
     size_t count;
@@ -94,7 +98,7 @@ int publication_sign(struct core *c, const char *group,
     hex_encode(m->hash, MANIFEST_HASH, out->hash);
     newest =
         serials_newest(catalog_seen(filelist_catalog(c->files, group)), out);
-    now = session_time(c->session);
+    now = route_time(c, group);
     out->serial = now > (int64_t)newest ? (uint64_t)now : newest + 1;
     listing_sign(out, profile_key(c->profile));
     return 0;
@@ -190,17 +194,27 @@ static void on_answer(void *arg, int code, const char *text, json_t *result)
     send_waiting(all);
 }
 
+static struct publications *queue_of(const struct publication *p)
+{
+    struct publications *all = LIST_FIRST(&p->core->publications);
+
+    while (all != NULL && strcmp(all->group, p->group) != 0) {
+        all = LIST_NEXT(all, link);
+    }
+    return all;
+}
+
 /* It waits no longer; its parameters are the caller's. */
 static json_t *dequeue(struct publication *p)
 {
     json_t *params = p->params;
 
-    TAILQ_REMOVE(&p->core->publications->waiting, p, link);
+    TAILQ_REMOVE(&queue_of(p)->waiting, p, link);
     p->params = NULL;
     return params;
 }
 
-/* The first that waits, and those of its group that fit into the line. */
+/* The first that waits, and those that fit into the line. */
 static void gather(struct publications *all)
 {
     struct publication *first = TAILQ_FIRST(&all->waiting), *p;
@@ -208,8 +222,7 @@ static void gather(struct publications *all)
 
     for (p = first; p != NULL && all->count < JSONRPC_BATCH_MAX;
          p = TAILQ_NEXT(p, link)) {
-        if (p == first || (size + p->size <= BATCH_BYTES &&
-                           strcmp(p->group, first->group) == 0)) {
+        if (p == first || size + p->size <= BATCH_BYTES) {
             all->sent[all->count++] = p;
             size += p->size;
         }
@@ -230,8 +243,8 @@ static void send_batch(struct publications *all)
                             json_string(methods[all->sent[i]->kind]));
         json_array_append_new(writes, one);
     }
-    session_call(
-        all->core->session, "item.batch",
+    route_call(
+        all->core, all->group, "item.batch",
         json_pack("{s:s,s:o}", "group", all->sent[0]->group, "writes", writes),
         on_answer, all);
 }
@@ -247,7 +260,8 @@ static void send_waiting(struct publications *all)
         end(p, e.code, e.text);
     }
     if (p == NULL) {
-        all->core->publications = NULL;
+        LIST_REMOVE(all, link);
+        free(all->group);
         free(all);
         return;
     }
@@ -255,8 +269,8 @@ static void send_waiting(struct publications *all)
     if (all->count > 1) {
         send_batch(all);
     } else {
-        session_write(all->core->session, methods[p->kind], dequeue(p),
-                      on_answer, all);
+        route_write(all->core, all->group, methods[p->kind], dequeue(p),
+                    on_answer, all);
     }
 }
 
@@ -264,21 +278,24 @@ static void send_waiting(struct publications *all)
 static void enqueue(struct publication *p, json_t *params)
 {
     struct core *c = p->core;
-    bool is_first = c->publications == NULL;
+    struct publications *all = queue_of(p);
+    bool is_first = all == NULL;
 
     if (is_first) {
-        c->publications = mem_calloc(1, sizeof *c->publications);
-        c->publications->core = c;
-        TAILQ_INIT(&c->publications->waiting);
+        all = mem_calloc(1, sizeof *all);
+        all->core = c;
+        all->group = mem_strdup(p->group);
+        LIST_INSERT_HEAD(&c->publications, all, link);
+        TAILQ_INIT(&all->waiting);
     }
     p->params = params;
     p->size =
         json_array_size(p->parts) > 0
             ? BATCH_BYTES /* alone */
             : json_dumpb(params, NULL, 0, JSON_COMPACT | JSON_ENSURE_ASCII);
-    TAILQ_INSERT_TAIL(&c->publications->waiting, p, link);
+    TAILQ_INSERT_TAIL(&all->waiting, p, link);
     if (is_first) {
-        send_waiting(c->publications);
+        send_waiting(all);
     }
 }
 
@@ -322,7 +339,7 @@ static void send_part(struct publication *p, const struct manifest *m,
     }
     manifest_copy(m, offset, size, data);
     add_bytes(params, "data", data, size);
-    session_write(p->core->session, "item.put_part", params, on_part_stored, p);
+    route_write(p->core, p->group, "item.put_part", params, on_part_stored, p);
     free(data);
 }
 
@@ -416,7 +433,7 @@ void publication_cancel(struct publication *p)
     if (p == NULL) {
         return;
     }
-    all = p->core->publications;
+    all = queue_of(p);
     for (size_t i = 0; all != NULL && i < all->count; i++) {
         all->sent[i] = all->sent[i] == p ? NULL : all->sent[i];
     }

@@ -10,6 +10,7 @@
 
 #include "engine/core/announce.h"
 #include "engine/core/core.h"
+#include "engine/core/route.h"
 #include "engine/tracker/endpoint.h"
 #include "engine/tracker/session.h"
 #include "net/loop.h"
@@ -21,6 +22,7 @@
 
 struct reversal_wish {
     STAILQ_ENTRY(reversal_wish) link;
+    struct route route;
     char key[2 * 32 + 1 + ENDPOINT_KEY]; /* "HASH USER_ID/ID" */
 };
 
@@ -44,14 +46,14 @@ static void on_asked(void *arg, int code, const char *text, json_t *result)
     }
 }
 
-/* To all trackers: it may be known to one of them only. */
+/* To all addresses of the tracker: it may be known to one of them only. */
 static void send_ask(struct reversal *r, const struct reversal_wish *a)
 {
     const char *user = strchr(a->key, ' ') + 1;
     const char *id = strrchr(a->key, '/') + 1;
 
     log_trace("reversal", "%s is asked to call", a->key);
-    session_call_all(r->core->session, "swarm.meet",
+    session_call_all(r->core->session, a->route.pin, "swarm.meet",
                      json_pack("{s:s%,s:s%,s:s}", "hash", a->key,
                                (size_t)(user - 1 - a->key), "user_id", user,
                                (size_t)(id - 1 - user), "id", id),
@@ -128,7 +130,8 @@ bool reversal_is_silent(const struct reversal *r, const char *key)
            loop_now_ms(r->core->loop);
 }
 
-void reversal_ask(struct reversal *r, const uint8_t hash[32], const char *whom)
+void reversal_ask(struct reversal *r, const char *group, const uint8_t hash[32],
+                  const char *whom)
 {
     char hex[2 * 32 + 1], key[sizeof((struct reversal_wish *)NULL)->key];
     struct reversal_wish *a;
@@ -142,6 +145,7 @@ void reversal_ask(struct reversal *r, const uint8_t hash[32], const char *whom)
     }
     a = mem_calloc(1, sizeof *a);
     memcpy(a->key, key, sizeof key);
+    a->route = route_of(r->core, group);
     STAILQ_INSERT_TAIL(&r->asks, a, link);
     (void)map_put_text(r->by_key, a->key, a);
     if (!timer_is_running(r->timer)) {

@@ -31,7 +31,8 @@ struct reversal *reversal_new(struct core *c);
 void reversal_free(struct reversal *r); /* NULL is allowed */
 
 /* The computer of this key (endpoint.h) has the item: it is to call. */
-void reversal_ask(struct reversal *r, const uint8_t hash[32], const char *whom);
+void reversal_ask(struct reversal *r, const char *group, const uint8_t hash[32],
+                  const char *whom);
 
 /* It was asked a short while ago, for whatever item: calling it takes time and
  * is in vain. */

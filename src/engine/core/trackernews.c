@@ -147,7 +147,9 @@ void trackernews_update(struct trackernews *n)
 
     forget_removed(n);
     for (i = 0; i < session_count(s); i++) {
-        look(n, session_uplink(s, i));
+        if (!session_is_guess(s, i)) {
+            look(n, session_uplink(s, i));
+        }
     }
 }
 

@@ -298,7 +298,7 @@ static void on_unreachable(void *arg, const char *key)
 {
     struct transfer *t = arg;
 
-    reversal_ask(t->core->reversal, t->hash, key);
+    reversal_ask(t->core->reversal, t->record->group, t->hash, key);
 }
 
 /* The swarm of a download that ended serves on for those it had. */

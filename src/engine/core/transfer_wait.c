@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/core/route.h"
 #include "engine/core/transfer_stage.h"
 #include "engine/core/transfer_view.h"
 #include "engine/disk/disk.h"
@@ -339,16 +340,16 @@ static void explain(struct transfer *t, const char *why)
     struct asking *a;
 
     t->is_explained = true;
-    if (t->record->publisher[0] == '\0' || c->session == NULL ||
-        !session_is_logged_in(c->session)) {
+    if (t->record->publisher[0] == '\0' ||
+        !route_is_open(c, t->record->group)) {
         tell(t, why, 0);
         return;
     }
     a = mem_calloc(1, sizeof *a);
     a->core = c;
     memcpy(a->hash, t->hash, sizeof a->hash);
-    session_call(c->session, "group.members",
-                 json_pack("{s:s}", "group", t->record->group), on_members, a);
+    route_call(c, t->record->group, "group.members",
+               json_pack("{s:s}", "group", t->record->group), on_members, a);
 }
 
 /* Nobody should wait without a word. */

@@ -8,6 +8,7 @@
 #include <sys/queue.h>
 
 #include "engine/command/invitecmd.h"
+#include "engine/command/movecmd.h"
 #include "engine/command/trackercmd.h"
 #include "engine/core/core.h"
 #include "engine/host/hostfiles.h"
@@ -257,6 +258,19 @@ static void invite(struct hostjob *j)
 void hostcmd_invite(struct core *c, const struct command *command)
 {
     after_news(job_new(c, command), invite);
+}
+
+static void move(struct hostjob *j)
+{
+    const struct hostnews *n = hosting_news(j->core->host->hosting);
+
+    movecmd_run(j->core, j->command, n != NULL ? &n->line : NULL);
+    job_free(j);
+}
+
+void hostcmd_move(struct core *c, const struct command *command)
+{
+    after_news(job_new(c, command), move);
 }
 
 /* ---- Life ---------------------------------------------------------------- */

@@ -29,5 +29,6 @@ void hostcmd_backup(struct core *c, const struct command *command);
 
 /* An invitation waits until it is known where friends find that tracker. */
 void hostcmd_invite(struct core *c, const struct command *command);
+void hostcmd_move(struct core *c, const struct command *command);
 
 #endif /* P2P_ENGINE_HOSTCMD_H */

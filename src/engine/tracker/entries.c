@@ -21,6 +21,7 @@ enum {
 
 struct entries {
     struct entries_setup setup;
+    char pin[SESSION_PIN_SIZE];
     char group[ENTRY_HASH_SIZE];
     json_t *result; /* not NULL: a worker has it, and what follows */
     struct entry *page[ENTRIES_PAGE];
@@ -120,7 +121,8 @@ static void ask(struct entries *r)
     json_decref(r->result);
     r->result = NULL;
     json_object_set_new(params, "from", json_integer(r->setup.from));
-    session_call(r->setup.session, "group.entries", params, on_page, r);
+    session_call_to(r->setup.session, r->pin, "group.entries", params, on_page,
+                    r);
 }
 
 struct entries *entries_read(const struct entries_setup *setup)
@@ -128,6 +130,7 @@ struct entries *entries_read(const struct entries_setup *setup)
     struct entries *r = mem_calloc(1, sizeof *r);
 
     r->setup = *setup;
+    snprintf(r->pin, sizeof r->pin, "%s", setup->pin);
     snprintf(r->group, sizeof r->group, "%s",
              setup->group != NULL ? setup->group : "");
     ask(r);

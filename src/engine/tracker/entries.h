@@ -18,6 +18,7 @@ struct session;
 
 struct entries_setup {
     struct session *session;
+    const char *pin; /* of the tracker; copied */
     struct disk_port *port;
     json_t *which;     /* taken: the parameter that names the group */
     const char *group; /* hash of its first entry; NULL when not known */

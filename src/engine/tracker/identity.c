@@ -43,6 +43,7 @@ int deposit_seal(struct deposit *d, const uint8_t seed[ACCOUNT_SEED],
     account_seal(seed, &secret, box.sealed);
     account_login_hash(secret.login, box.login);
     if (!is_spare) {
+        d->is_bare = false;
         d->password = box;
         account_proof(box.login, box.sealed, d->card.password);
     }
@@ -70,7 +71,8 @@ static bool is_made_up(const struct deposit *d)
 
 bool deposit_has_spare(const struct deposit *d)
 {
-    return !is_made_up(d) && strcmp(d->card.spare, no_proof) != 0;
+    return !d->is_bare && !is_made_up(d) &&
+           strcmp(d->card.spare, no_proof) != 0;
 }
 
 void deposit_drop_spare(struct deposit *d)
@@ -84,6 +86,7 @@ void deposit_settle(struct deposit *d, const struct deposit *theirs)
     if (strcmp(d->card.spare, theirs->card.spare) != 0) {
         deposit_drop_spare(d);
     }
+    d->is_bare &= strcmp(d->card.password, theirs->card.password) == 0;
     memmove(&d->card, &theirs->card, sizeof d->card);
     memmove(d->signature, theirs->signature, sizeof d->signature);
     mem_wipe(&d->password, sizeof d->password);
@@ -239,6 +242,7 @@ char *identity_write(const struct identity *i)
             put_box(one, "box_spare", "login_spare", &d->spare);
         }
         json_object_set_new(one, "due", json_boolean(d->is_due));
+        json_object_set_new(one, "bare", json_boolean(d->is_bare));
         json_object_set_new(trackers, d->pin, one);
     }
     all = json_pack("{s:o,s:o,s:s,s:b}", "keys", keys, "trackers", trackers,
@@ -283,6 +287,7 @@ static bool read_deposits(struct identity *i, json_t *trackers)
         }
         memcpy(d->pin, pin, sizeof d->pin);
         d->is_due = json_is_true(json_object_get(one, "due"));
+        d->is_bare = json_is_true(json_object_get(one, "bare"));
     }
     return i->count > 0;
 }

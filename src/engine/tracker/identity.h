@@ -38,7 +38,8 @@ struct deposit {
     struct card card;
     char signature[PUBKEY_SIGNATURE_MAX];
     struct deposit_box password, spare;
-    bool is_due; /* the tracker has not taken it yet */
+    bool is_due;  /* the tracker has not taken it yet */
+    bool is_bare; /* the card is another tracker's: no password works there */
 };
 
 struct identity {

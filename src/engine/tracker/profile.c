@@ -323,6 +323,27 @@ int profile_set_identity(struct profile *p, struct identity *i, struct err *e)
     return rv;
 }
 
+int profile_add_tracker(struct profile *p, const char *pin, struct err *e)
+{
+    struct identity *i = p->identity;
+    struct deposit *d;
+    int rv;
+
+    /* Others ask for this, so room is left for what the user asks for. */
+    if (i->count >= IDENTITY_TRACKERS_MAX / 2) {
+        return err_set(e, P2P_EFULL, _("this account is at too many trackers"));
+    }
+    d = identity_place(i, pin);
+    deposit_settle(d, i->deposits);
+    d->is_due = true;
+    d->is_bare = true;
+    rv = save_identity(p, i, e);
+    if (rv < 0) {
+        i->count--;
+    }
+    return rv;
+}
+
 void profile_settle(struct profile *p, const char *pin,
                     const struct deposit *theirs)
 {

@@ -54,6 +54,10 @@ int profile_set_identity(struct profile *p, struct identity *i, struct err *e);
 void profile_settle(struct profile *p, const char *pin,
                     const struct deposit *theirs);
 
+/* Have the account at one more tracker without the password: the key logs in
+ * there, and the next new password goes there, too. */
+int profile_add_tracker(struct profile *p, const char *pin, struct err *e);
+
 /* The kept copy of five words, or NULL. */
 const char *profile_note(const struct profile *p);
 int profile_drop_note(struct profile *p, struct err *e);

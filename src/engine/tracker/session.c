@@ -8,7 +8,9 @@
 #include <string.h>
 
 #include "crypto/random.h"
+#include "engine/tracker/identity.h"
 #include "engine/tracker/profile.h"
+#include "engine/tracker/uplinks.h"
 #include "net/loop.h"
 #include "util/contact.h"
 #include "util/err.h"
@@ -20,11 +22,6 @@
 
 enum { SESSION_OP_BYTES = 16 /* random bytes of an operation id */ };
 
-struct session_place {
-    struct uplink *uplink;
-    bool was_in; /* connected and logged in when last looked at */
-};
-
 struct session {
     struct loop *loop;
     struct profile *profile;
@@ -32,213 +29,144 @@ struct session {
     void *arg;
     int64_t call_ms;
     const char *from;
-    struct session_place places[CONTACT_LIST_MAX];
-    size_t count;
-    size_t primary;
+    struct uplinks list;
     bool is_chosen; /* the primary was, by the user */
     bool is_started;
     bool is_stopped;
-    const struct uplink *served_by; /* the primary of this epoch, or NULL */
-    uint64_t epoch;
+    struct uplink *gate; /* never dialled: has who waits in session_gather() */
+    struct timer *patience;     /* runs while they wait for all */
     struct uplink *nowhere;     /* never dialled: has calls to unknown pins */
     struct uplink *guest;       /* of session_call_as(), or NULL */
     session_answer_cb guest_cb; /* NULL when that is answered */
     void *guest_arg;
-    struct timer *tidy; /* ends these two in the next turn */
+    struct timer *tidy; /* removes in the next turn what has served */
     struct timer *ping; /* runs while there is a connection */
     struct timer *home; /* runs while the tracker of the last login has time */
 };
 
 static struct uplink *primary(const struct session *s)
 {
-    return s->places[s->primary].uplink;
-}
-
-static bool is_in(const struct uplink *u)
-{
-    return uplink_is_ready(u) && uplink_is_logged_in(u);
-}
-
-static bool has_pin(const struct uplink *u, const char *pin)
-{
-    return pin != NULL && text_equal(uplink_known_pin(u), pin);
-}
-
-/* Of the addresses of a tracker the one that serves; NULL when it has none. */
-static struct uplink *serving(const struct session *s, const char *pin)
-{
-    struct uplink *best = has_pin(primary(s), pin) ? primary(s) : NULL;
-
-    for (size_t i = 0; i < s->count && best != primary(s); i++) {
-        struct uplink *u = s->places[i].uplink;
-
-        if (has_pin(u, pin) &&
-            (best == NULL || is_in(u) + uplink_is_ready(u) >
-                                 is_in(best) + uplink_is_ready(best))) {
-            best = u;
-        }
-    }
-    return best;
+    return s->list.places[s->list.primary].uplink;
 }
 
 /* ---- Who is the primary -------------------------------------------------- */
 
-/* Is there one that we should wait for, rather than turn to a tracker that
- * does not know us? */
-static bool may_be_known_elsewhere(const struct session *s)
-{
-    size_t i;
-
-    for (i = 0; i < s->count; i++) {
-        if (uplink_may_know_us(s->places[i].uplink)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static size_t choose(const struct session *s)
 {
     const struct uplink *now = primary(s);
-    size_t i;
 
-    if (is_in(now) || uplink_is_renewing(now) ||
-        (uplink_is_ready(now) && s->is_chosen) ||
+    if (uplink_is_renewing(now) || (uplink_is_ready(now) && s->is_chosen) ||
         (timer_is_running(s->home) && !uplink_is_vain(now))) {
-        return s->primary;
+        return s->list.primary;
     }
-    for (i = 0; i < s->count; i++) {
-        if (is_in(s->places[i].uplink) &&
-            has_pin(s->places[i].uplink, uplink_known_pin(now))) {
-            return i;
-        }
-    }
-    for (i = 0; i < s->count; i++) {
-        if (is_in(s->places[i].uplink)) {
-            return i;
-        }
-    }
-    if (uplink_is_ready(now) || may_be_known_elsewhere(s)) {
-        return s->primary;
-    }
-    for (i = 0; i < s->count; i++) {
-        if (uplink_is_ready(s->places[i].uplink)) {
-            return i;
-        }
-    }
-    return s->primary;
+    return uplinks_choose(&s->list);
 }
 
 static void make_primary(struct session *s, size_t n)
 {
     struct uplink *old = primary(s);
 
-    if (n == s->primary) {
+    if (n == s->list.primary) {
         return;
     }
     log_info("session", "tracker %s is in charge now",
-             uplink_address(s->places[n].uplink));
-    s->primary = n;
+             uplink_address(s->list.places[n].uplink));
+    s->list.primary = n;
     s->is_chosen = false;
     uplink_hand_over(old, primary(s), !uplink_is_ready(old));
 }
 
-/* Nobody who could answer is left to wait for. */
-static bool is_hopeless(const struct session *s)
+static void fail_calls(const struct session *s, struct uplink *u,
+                       const struct uplink *cause)
 {
-    size_t i;
+    const char *why =
+        uplink_problem(cause) != NULL ? uplink_problem(cause) : _("no answer");
+    struct err e;
 
-    for (i = 0; i < s->count; i++) {
-        const struct uplink *u = s->places[i].uplink;
-
-        if (!uplink_is_vain(u) && (i == s->primary || !uplink_is_ready(u))) {
-            return false;
-        }
+    if (uplink_problem_code(cause) == P2P_EPIN) {
+        err_set(&e, P2P_EPIN, "%s", why);
+    } else if (session_logins(s) > 0) {
+        err_set(&e, P2P_ENOTRACKER, _("%s cannot be reached: %s"),
+                uplink_address(cause), why);
+    } else {
+        err_set(&e, P2P_ENOTRACKER, _("no tracker can be reached: %s"), why);
     }
-    return true;
-}
-
-/* A changed certificate says more than a tracker that is only away. */
-static void fail_calls(struct session *s)
-{
-    const struct uplink *worst = primary(s);
-    char text[ERR_TEXT_MAX];
-    bool is_pin;
-    size_t i;
-
-    for (i = 0; i < s->count; i++) {
-        if (uplink_problem_code(s->places[i].uplink) == P2P_EPIN) {
-            worst = s->places[i].uplink;
-        }
-    }
-    is_pin = uplink_problem_code(worst) == P2P_EPIN;
-    snprintf(
-        text, sizeof text, is_pin ? "%s" : _("no tracker can be reached: %s"),
-        uplink_problem(worst) != NULL ? uplink_problem(worst) : _("no answer"));
-    uplink_fail_calls(primary(s), is_pin ? P2P_EPIN : P2P_ENOTRACKER, text);
-}
-
-static bool is_away(const struct session *s, const char *pin)
-{
-    for (size_t i = 0; i < s->count; i++) {
-        if (has_pin(s->places[i].uplink, pin) &&
-            !uplink_is_vain(s->places[i].uplink)) {
-            return false;
-        }
-    }
-    return true;
-}
-
-static void fail_calls_of(struct uplink *u)
-{
-    bool is_pin = uplink_problem_code(u) == P2P_EPIN;
-    char text[ERR_TEXT_MAX];
-
-    snprintf(text, sizeof text, _("%s cannot be reached: %s"),
-             uplink_address(u),
-             uplink_problem(u) != NULL ? uplink_problem(u) : _("no answer"));
-    uplink_fail_calls(u, is_pin ? P2P_EPIN : P2P_ENOTRACKER, text);
+    uplink_fail_calls(u, e.code, e.text);
 }
 
 /* Calls for a tracker go to that address of it which answers, or fail. */
 static void pass_calls(struct session *s)
 {
-    for (size_t i = 0; i < s->count; i++) {
-        struct uplink *u = s->places[i].uplink;
-        struct uplink *best = serving(s, uplink_known_pin(u));
+    for (size_t i = 0; i < s->list.count; i++) {
+        struct uplink *u = s->list.places[i].uplink;
+        struct uplink *best = uplinks_serving(&s->list, uplink_known_pin(u));
+        const struct uplink *cause = uplinks_failure(&s->list, i);
 
-        if (best == NULL || uplink_is_ready(u) || i == s->primary) {
-            continue;
-        }
-        if (uplink_is_ready(best)) {
+        uplink_hand_over(s->nowhere, u, true);
+        if (best != NULL && uplink_is_ready(best) && !uplink_is_ready(u)) {
             uplink_hand_over(u, best, true);
-        } else if (is_away(s, uplink_known_pin(u))) {
-            fail_calls_of(u);
+        } else if (cause != NULL) {
+            fail_calls(s, u, cause);
         }
+    }
+    if (!uplinks_are_clear(&s->list, uplink_known_pin(primary(s)))) {
+        return;
+    }
+    if (session_connected(s) == 0) {
+        fail_calls(s, s->nowhere, primary(s));
+    } else {
+        uplink_fail_calls(s->nowhere, P2P_ENOTRACKER,
+                          _("the tracker for this is not in the list; 'tracker "
+                            "add HOST' adds it"));
     }
 }
 
-static void update_epoch(struct session *s)
+static bool are_gathered(const struct session *s)
 {
-    const struct uplink *now = is_in(primary(s)) ? primary(s) : NULL;
+    const struct identity *own = profile_identity(s->profile);
 
-    if (now != NULL && now != s->served_by) {
-        s->epoch++;
+    for (size_t i = 0; own != NULL && own->count > 1 && i < own->count; i++) {
+        if (!session_is_in_at(s, own->deposits[i].pin) &&
+            !uplinks_are_clear(&s->list, own->deposits[i].pin)) {
+            return !timer_is_running(s->patience) && session_logins(s) > 0;
+        }
     }
-    s->served_by = now;
+    return true;
+}
+
+/* An address of this computer stays: it is right again with its tracker. */
+static void end_guesses(struct session *s, struct uplinks_place *winner)
+{
+    for (size_t i = 0; i < s->list.count; i++) {
+        struct uplinks_place *p = &s->list.places[i];
+        bool is_old = winner->is_guess && !uplink_is_ready(p->uplink) &&
+                      strcmp(uplink_contact(p->uplink)->host, "127.0.0.1") != 0;
+
+        if (p != winner && (p->is_guess || is_old) &&
+            uplinks_has_pin(p->uplink, uplink_known_pin(winner->uplink))) {
+            p->is_spent = true;
+            timer_start(s->tidy, 0);
+        }
+    }
+    winner->is_guess = false;
 }
 
 /* Tell of those where we are logged in since the last look. */
 static void greet(struct session *s)
 {
-    size_t i;
+    for (size_t i = 0; i < s->list.count; i++) {
+        struct uplinks_place *p = &s->list.places[i], before = *p;
 
-    for (i = 0; i < s->count; i++) {
-        bool was_in = s->places[i].was_in;
-
-        s->places[i].was_in = is_in(s->places[i].uplink);
-        if (s->places[i].was_in && !was_in && s->ops->on_login != NULL) {
-            s->ops->on_login(s->arg, i);
+        p->was_in = uplinks_is_in(p->uplink) && !p->is_spent;
+        p->was_serving =
+            p->was_in &&
+            uplinks_serving(&s->list, uplink_known_pin(p->uplink)) == p->uplink;
+        if (p->was_in &&
+            (!before.was_in || (p->was_serving && !before.was_serving))) {
+            end_guesses(s, p);
+            if (s->ops->on_login != NULL) {
+                s->ops->on_login(s->arg, i, p->was_serving);
+            }
         }
     }
 }
@@ -252,12 +180,11 @@ static void look_again(struct session *s)
         timer_stop(s->home);
     }
     make_primary(s, choose(s));
-    update_epoch(s);
     s->ops->on_state(s->arg);
     greet(s);
     pass_calls(s);
-    if (is_hopeless(s)) {
-        fail_calls(s);
+    if (are_gathered(s)) {
+        uplink_fail_calls(s->gate, 0, NULL);
     }
 }
 
@@ -280,17 +207,14 @@ static void on_state(void *arg, struct uplink *u)
 
     if (u == s->guest) {
         if (uplink_is_vain(u)) {
-            fail_calls_of(u);
+            fail_calls(s, u, u);
         }
         return;
     }
-    for (i = 0; i < s->count; i++) {
-        if (s->places[i].uplink == u && !uplink_is_ready(u)) {
-            s->places[i].was_in = false;
+    for (i = 0; i < s->list.count; i++) {
+        if (s->list.places[i].uplink == u && !uplink_is_ready(u)) {
+            s->list.places[i].was_in = false;
         }
-    }
-    if (u == s->served_by && !uplink_is_ready(u)) {
-        s->served_by = NULL;
     }
     look_again(s);
 }
@@ -306,15 +230,19 @@ static void on_push(void *arg, struct uplink *u, const char *method,
                     json_t *params)
 {
     struct session *s = arg;
+    const char *pin = uplink_known_pin(u);
     json_t *copy;
 
-    if (u == primary(s) || counts_from_all(method)) {
-        s->ops->on_push(s->arg, method, params);
+    if (profile_deposit(s->profile, pin) == NULL) {
+        return; /* a stranger has nothing to tell */
+    }
+    if (u == uplinks_serving(&s->list, pin) || counts_from_all(method)) {
+        s->ops->on_push(s->arg, pin, method, params);
     } else if (strcmp(method, "swarm.changed") == 0 && params != NULL) {
         /* Who left there may still be known to the primary. */
         copy = json_copy(params);
         json_object_del(copy, "left");
-        s->ops->on_push(s->arg, method, copy);
+        s->ops->on_push(s->arg, pin, method, copy);
         json_decref(copy);
     }
 }
@@ -377,9 +305,12 @@ static void on_tidy(void *arg)
         uplink_free(s->guest);
         s->guest = NULL;
     }
-    uplink_fail_calls(s->nowhere, P2P_ENOTRACKER,
-                      _("the tracker for this is not in the list; 'tracker add "
-                        "HOST' adds it"));
+    for (size_t i = s->list.count; i-- > 0;) {
+        if (s->list.places[i].is_spent && session_remove(s, i, NULL) == 0) {
+            session_save_trackers(s, NULL);
+        }
+    }
+    pass_calls(s);
 }
 
 static void on_ping(void *arg)
@@ -388,9 +319,9 @@ static void on_ping(void *arg)
     bool is_open = false;
     size_t i;
 
-    for (i = 0; i < s->count; i++) {
-        uplink_ping(s->places[i].uplink);
-        is_open = is_open || uplink_is_open(s->places[i].uplink);
+    for (i = 0; i < s->list.count; i++) {
+        uplink_ping(s->list.places[i].uplink);
+        is_open = is_open || uplink_is_open(s->list.places[i].uplink);
     }
     if (is_open) {
         timer_start(s->ping, SESSION_PING_MS);
@@ -416,12 +347,17 @@ void session_call(struct session *s, const char *method, json_t *params,
 void session_call_to(struct session *s, const char *pin, const char *method,
                      json_t *params, session_answer_cb cb, void *arg)
 {
-    struct uplink *u = serving(s, pin);
+    struct uplink *u = uplinks_serving(&s->list, pin);
 
-    uplink_call_tied(u != NULL ? u : s->nowhere, method, params, cb, arg);
+    if (pin[0] == '\0') {
+        session_call(s, method, params, cb, arg);
+        return;
+    }
+    uplink_call_tied(u != NULL ? u : s->nowhere, pin, method, params, cb, arg);
     if (u == NULL) {
         timer_start(s->tidy, 0);
-    } else if (!uplink_is_ready(u)) {
+    }
+    if (u == NULL || !uplink_is_ready(u)) {
         session_retry(s);
     }
 }
@@ -442,7 +378,7 @@ void session_call_as(struct session *s, const char *pin, const struct key *key,
                      const char *method, json_t *params, session_answer_cb cb,
                      void *arg)
 {
-    const struct uplink *u = serving(s, pin);
+    const struct uplink *u = uplinks_serving(&s->list, pin);
     struct contact tracker;
 
     if (u == NULL) {
@@ -459,8 +395,8 @@ void session_call_as(struct session *s, const char *pin, const struct key *key,
     uplink_start(s->guest);
 }
 
-void session_write(struct session *s, const char *method, json_t *params,
-                   session_answer_cb cb, void *arg)
+void session_write(struct session *s, const char *pin, const char *method,
+                   json_t *params, session_answer_cb cb, void *arg)
 {
     char op[2 * SESSION_OP_BYTES + 1];
 
@@ -469,16 +405,17 @@ void session_write(struct session *s, const char *method, json_t *params,
     }
     random_hex(SESSION_OP_BYTES, op);
     json_object_set_new(params, "op", json_string(op));
-    session_call(s, method, params, cb, arg);
+    session_call_to(s, pin, method, params, cb, arg);
 }
 
-void session_call_all(struct session *s, const char *method, json_t *params,
-                      session_answer_cb cb, void *arg)
+void session_call_all(struct session *s, const char *pin, const char *method,
+                      json_t *params, session_answer_cb cb, void *arg)
 {
     size_t i;
 
-    for (i = 0; i < s->count; i++) {
-        if (is_in(s->places[i].uplink)) {
+    for (i = 0; i < s->list.count; i++) {
+        if (uplinks_is_in(s->list.places[i].uplink) &&
+            uplinks_has_pin(s->list.places[i].uplink, pin)) {
             session_call_at(s, i, method, json_deep_copy(params), cb, arg);
         }
     }
@@ -488,60 +425,124 @@ void session_call_all(struct session *s, const char *method, json_t *params,
 void session_call_at(struct session *s, size_t n, const char *method,
                      json_t *params, session_answer_cb cb, void *arg)
 {
-    uplink_call_now(s->places[n].uplink, method, params, cb, arg);
+    uplink_call_now(s->list.places[n].uplink, method, params, cb, arg);
+}
+
+void session_gather(struct session *s, session_answer_cb cb, void *arg)
+{
+    if (are_gathered(s)) {
+        cb(arg, 0, NULL, NULL);
+    } else {
+        uplink_call(s->gate, "", NULL, cb, arg);
+    }
 }
 
 void session_forget(struct session *s, const void *arg)
 {
     size_t i;
 
-    for (i = 0; i < s->count; i++) {
-        uplink_forget(s->places[i].uplink, arg);
+    for (i = 0; i < s->list.count; i++) {
+        uplink_forget(s->list.places[i].uplink, arg);
     }
     uplink_forget(s->nowhere, arg);
+    uplink_forget(s->gate, arg);
+}
+
+/* ---- The list ------------------------------------------------------------ */
+
+static struct uplinks_place *add_place(struct session *s,
+                                       const struct contact *c)
+{
+    struct uplinks_place *p = &s->list.places[s->list.count++];
+
+    *p = (struct uplinks_place){.uplink = new_uplink(s, c, NULL)};
+    if (s->is_started && !s->is_stopped) {
+        uplink_start(p->uplink);
+    }
+    return p;
+}
+
+/* Add those of the account's trackers that were not named. */
+static void recall(struct session *s)
+{
+    const struct identity *own = profile_identity(s->profile);
+    struct contact saved[CONTACT_LIST_MAX];
+    int count =
+        own != NULL && own->count > 1 ? profile_trackers(s->profile, saved) : 0;
+
+    for (int i = 0; i < count && s->list.count < CONTACT_LIST_MAX; i++) {
+        if (session_find(s, &saved[i]) == s->list.count) {
+            add_place(s, &saved[i])->is_extra = true;
+        }
+    }
+}
+
+void session_suggest(struct session *s, const struct contact *c)
+{
+    size_t n = session_find(s, c), guesses = 0;
+    char pin[SESSION_PIN_SIZE];
+    struct uplinks_place *p;
+
+    hex_encode(c->pin, sizeof c->pin, pin);
+    for (size_t i = 0; i < s->list.count; i++) {
+        p = &s->list.places[i];
+        if (uplinks_has_pin(p->uplink, pin)) {
+            if (i == n || (!p->is_guess && uplink_problem(p->uplink) == NULL)) {
+                return;
+            }
+            guesses += p->is_guess;
+        }
+    }
+    if (n < s->list.count &&
+        !s->list.places[n].is_doubted) { /* it may be set up anew */
+        s->list.places[n].is_doubted = true;
+        uplink_expect(s->list.places[n].uplink, c->pin);
+    } else if (n == s->list.count && n < CONTACT_LIST_MAX &&
+               guesses < SESSION_GUESSES) {
+        p = add_place(s, c);
+        p->is_extra = true;
+        p->is_guess = true;
+    }
+}
+
+bool session_is_guess(const struct session *s, size_t n)
+{
+    return s->list.places[n].is_guess;
 }
 
 void session_renew(struct session *s)
 {
-    for (size_t i = 0; i < s->count; i++) {
-        uplink_renew(s->places[i].uplink);
-        s->places[i].was_in &= is_in(s->places[i].uplink);
+    timer_start(s->patience, SESSION_GATHER_MS);
+    for (size_t i = 0; i < s->list.count; i++) {
+        uplink_renew(s->list.places[i].uplink);
+        s->list.places[i].was_in &= uplinks_is_in(s->list.places[i].uplink);
     }
-    if (!is_in(primary(s))) {
-        s->served_by = NULL;
-    }
+    recall(s);
 }
 
-int session_save_trackers(const struct session *s, bool all, struct err *e)
+int session_save_trackers(const struct session *s, struct err *e)
 {
     struct contact list[CONTACT_LIST_MAX];
     size_t i, n = 0;
 
-    for (i = 0; i < s->count; i++) {
-        size_t at = (s->primary + i) % s->count;
-        const struct uplink *u = s->places[at].uplink;
+    for (i = 0; i < s->list.count; i++) {
+        size_t at = (s->list.primary + i) % s->list.count;
+        const struct uplink *u = s->list.places[at].uplink;
 
-        if (all || uplink_may_know_us(u) || uplink_is_logged_in(u)) {
+        if (profile_deposit(s->profile, uplink_known_pin(u)) != NULL &&
+            !s->list.places[at].is_guess) {
             list[n++] = *uplink_contact(u);
         }
     }
     return n > 0 ? profile_save_trackers(s->profile, list, n, e) : 0;
 }
 
-/* ---- The list ------------------------------------------------------------ */
-
-static void add_place(struct session *s, const struct contact *c)
-{
-    s->places[s->count++] =
-        (struct session_place){.uplink = new_uplink(s, c, NULL)};
-}
-
 size_t session_find(const struct session *s, const struct contact *c)
 {
     size_t i = 0;
 
-    while (i < s->count &&
-           !contact_same_place(uplink_contact(s->places[i].uplink), c)) {
+    while (i < s->list.count &&
+           !contact_same_place(uplink_contact(s->list.places[i].uplink), c)) {
         i++;
     }
     return i;
@@ -552,46 +553,46 @@ int session_add(struct session *s, const struct contact *c, struct err *e)
     char address[CONTACT_HOST_MAX + 16];
 
     contact_format(c, address, sizeof address);
-    if (session_find(s, c) < s->count) {
+    if (session_find(s, c) < s->list.count) {
         return err_set(e, P2P_EEXIST, _("%s is in the list already"), address);
     }
-    if (s->count == CONTACT_LIST_MAX) {
+    if (s->list.count == CONTACT_LIST_MAX) {
         return err_set(e, P2P_ETOOBIG, _("the list holds at most %d trackers"),
                        CONTACT_LIST_MAX);
     }
     add_place(s, c);
-    if (s->is_started && !s->is_stopped) {
-        uplink_start(s->places[s->count - 1].uplink);
-    }
     s->ops->on_state(s->arg);
     return 0;
 }
 
 int session_remove(struct session *s, size_t n, struct err *e)
 {
-    struct uplink *u = s->places[n].uplink;
+    struct uplink *u = s->list.places[n].uplink;
     struct uplink *kept = primary(s);
     size_t i;
 
-    if (s->count == 1) {
+    if (s->list.count == 1) {
         return err_set(e, P2P_EINVAL,
                        _("the last tracker cannot be forgotten; "
                          "add another one first"));
     }
     if (u == kept) {
-        kept = s->places[n == 0 ? 1 : 0].uplink;
+        kept = s->list.places[n == 0 ? 1 : 0].uplink;
         s->is_chosen = false;
     }
-    memmove(&s->places[n], &s->places[n + 1],
-            (s->count - n - 1) * sizeof s->places[0]);
-    s->count--;
-    for (i = 0; i < s->count; i++) {
-        if (s->places[i].uplink == kept) {
-            s->primary = i;
+    memmove(&s->list.places[n], &s->list.places[n + 1],
+            (s->list.count - n - 1) * sizeof s->list.places[0]);
+    s->list.count--;
+    for (i = 0; i < s->list.count; i++) {
+        if (s->list.places[i].uplink == kept) {
+            s->list.primary = i;
         }
     }
-    s->served_by = s->served_by == u ? NULL : s->served_by;
     uplink_hand_over(u, kept, true);
+    kept = uplinks_serving(&s->list, uplink_known_pin(u));
+    if (kept != NULL) {
+        uplink_hand_over(u, kept, true);
+    }
     uplink_free(u);
     look_again(s);
     return 0;
@@ -599,7 +600,7 @@ int session_remove(struct session *s, size_t n, struct err *e)
 
 void session_expect(struct session *s, size_t n, const uint8_t half[16])
 {
-    uplink_expect(s->places[n].uplink, half);
+    uplink_expect(s->list.places[n].uplink, half);
 }
 
 void session_use(struct session *s, size_t n)
@@ -614,8 +615,8 @@ void session_retry(struct session *s)
 {
     size_t i;
 
-    for (i = 0; i < s->count; i++) {
-        uplink_hurry(s->places[i].uplink);
+    for (i = 0; i < s->list.count; i++) {
+        uplink_hurry(s->list.places[i].uplink);
     }
 }
 
@@ -623,8 +624,8 @@ void session_moved(struct session *s)
 {
     size_t i;
 
-    for (i = 0; i < s->count; i++) {
-        uplink_moved(s->places[i].uplink);
+    for (i = 0; i < s->list.count; i++) {
+        uplink_moved(s->list.places[i].uplink);
     }
 }
 
@@ -640,7 +641,7 @@ static size_t find_home(const struct session *s)
 
     for (i = 0; i < count; i++) {
         at = session_find(s, &saved[i]);
-        if (at < s->count) {
+        if (at < s->list.count) {
             return at;
         }
     }
@@ -660,14 +661,17 @@ struct session *session_new(const struct session_setup *setup)
     s->call_ms = setup->call_ms > 0 ? setup->call_ms : UPLINK_CALL_MS;
     s->ping = timer_new(s->loop, on_ping, s);
     s->home = timer_new(s->loop, on_home, s);
+    s->patience = timer_new(s->loop, on_home, s);
+    s->gate = new_uplink(s, &(struct contact){.port = 0}, NULL);
     s->tidy = timer_new(s->loop, on_tidy, s);
     s->nowhere = new_uplink(s, &(struct contact){.port = 0}, NULL);
     for (i = 0; i < setup->tracker_count && i < CONTACT_LIST_MAX; i++) {
-        if (session_find(s, &setup->trackers[i]) == s->count) {
+        if (session_find(s, &setup->trackers[i]) == s->list.count) {
             add_place(s, &setup->trackers[i]);
         }
     }
-    s->primary = find_home(s);
+    s->list.primary = find_home(s);
+    recall(s);
     return s;
 }
 
@@ -679,9 +683,10 @@ void session_start(struct session *s)
         return;
     }
     s->is_started = true;
+    timer_start(s->patience, SESSION_GATHER_MS);
     timer_start(s->home, SESSION_HOME_MS);
-    for (i = 0; i < s->count; i++) {
-        uplink_start(s->places[i].uplink);
+    for (i = 0; i < s->list.count; i++) {
+        uplink_start(s->list.places[i].uplink);
     }
 }
 
@@ -692,10 +697,11 @@ void session_stop(struct session *s)
     s->is_stopped = true;
     timer_stop(s->ping);
     timer_stop(s->home);
-    for (i = 0; i < s->count; i++) {
-        uplink_stop(s->places[i].uplink);
+    for (i = 0; i < s->list.count; i++) {
+        uplink_stop(s->list.places[i].uplink);
     }
     uplink_stop(s->nowhere);
+    uplink_stop(s->gate);
     if (s->guest != NULL) {
         uplink_stop(s->guest);
     }
@@ -709,12 +715,14 @@ void session_free(struct session *s)
         return;
     }
     session_stop(s);
-    for (i = 0; i < s->count; i++) {
-        uplink_free(s->places[i].uplink);
+    for (i = 0; i < s->list.count; i++) {
+        uplink_free(s->list.places[i].uplink);
     }
     uplink_free(s->nowhere);
+    uplink_free(s->gate);
     uplink_free(s->guest);
     timer_free(s->tidy);
+    timer_free(s->patience);
     timer_free(s->ping);
     timer_free(s->home);
     free(s);
@@ -722,15 +730,15 @@ void session_free(struct session *s)
 
 size_t session_count(const struct session *s)
 {
-    return s->count;
+    return s->list.count;
 }
 
 size_t session_connected(const struct session *s)
 {
     size_t i, n = 0;
 
-    for (i = 0; i < s->count; i++) {
-        n += uplink_is_ready(s->places[i].uplink) ? 1 : 0;
+    for (i = 0; i < s->list.count; i++) {
+        n += uplink_is_ready(s->list.places[i].uplink) ? 1 : 0;
     }
     return n;
 }
@@ -739,25 +747,20 @@ size_t session_logins(const struct session *s)
 {
     size_t i, n = 0;
 
-    for (i = 0; i < s->count; i++) {
-        n += is_in(s->places[i].uplink) ? 1 : 0;
+    for (i = 0; i < s->list.count; i++) {
+        n += uplinks_is_in(s->list.places[i].uplink) ? 1 : 0;
     }
     return n;
 }
 
 const struct uplink *session_uplink(const struct session *s, size_t n)
 {
-    return s->places[n].uplink;
+    return s->list.places[n].uplink;
 }
 
 size_t session_primary(const struct session *s)
 {
-    return s->primary;
-}
-
-uint64_t session_epoch(const struct session *s)
-{
-    return s->epoch;
+    return s->list.primary;
 }
 
 bool session_is_connected(const struct session *s)
@@ -775,11 +778,6 @@ const char *session_tracker(const struct session *s)
     return uplink_address(primary(s));
 }
 
-const char *session_version(const struct session *s)
-{
-    return uplink_version(primary(s));
-}
-
 const char *session_problem(const struct session *s)
 {
     return uplink_problem(primary(s));
@@ -790,33 +788,44 @@ const char *session_pin(const struct session *s)
     return uplink_pin(primary(s));
 }
 
-int32_t session_delay_ms(const struct session *s)
+int64_t session_time(const struct session *s, const char *pin)
 {
-    return uplink_delay_ms(primary(s));
+    const struct uplink *u = uplinks_serving(&s->list, pin);
+
+    return uplink_time(u != NULL ? u : s->nowhere);
 }
 
-int64_t session_time(const struct session *s)
+const char *session_pin_of(const struct session *s, const char *host)
 {
-    return uplink_time(primary(s));
+    return uplinks_pin_of(&s->list, host);
+}
+
+const char *session_host_at(const struct session *s, const char *pin)
+{
+    const struct uplink *u = uplinks_serving(&s->list, pin);
+
+    return u != NULL && session_pin_of(s, uplink_contact(u)->host) != NULL
+               ? uplink_contact(u)->host
+               : session_address_at(s, pin);
 }
 
 bool session_is_in_at(const struct session *s, const char *pin)
 {
-    const struct uplink *u = serving(s, pin);
+    const struct uplink *u = uplinks_serving(&s->list, pin);
 
-    return u != NULL && is_in(u);
+    return u != NULL && uplinks_is_in(u);
 }
 
 const char *session_address_at(const struct session *s, const char *pin)
 {
-    const struct uplink *u = serving(s, pin);
+    const struct uplink *u = uplinks_serving(&s->list, pin);
 
     return u != NULL ? uplink_address(u) : pin;
 }
 
 const char *session_refusal_at(const struct session *s, const char *pin)
 {
-    const struct uplink *u = serving(s, pin);
+    const struct uplink *u = uplinks_serving(&s->list, pin);
 
     return u != NULL ? uplink_refusal(u) : NULL;
 }

@@ -1,16 +1,15 @@
 /* SPDX-License-Identifier: MIT */
 /* session: the client's conversation with its trackers: one uplink to each
- * tracker of the list, and one of them is the primary, which answers the calls.
+ * address of the list.
  *
- * The primary is the one of the last login or `session_use`; when it is lost,
- * another one that knows the login takes over at once, and calls that wait are
- * made there again. Writes carry an operation id, so they take effect once.
- * What this computer holds is told to all (session_call_all). Pushes that
- * several trackers send count once: those of the primary; that others joined a
- * swarm, and whom a group denies, is taken from all.
+ * Trackers are told apart by their pins (in hex). Addresses with one pin are
+ * one tracker: one of them serves, and when it is lost another takes over at
+ * once, with the calls that wait. Writes carry an operation id, so they take
+ * effect once. Trackers with different pins have nothing to do with each other.
  *
- * Trackers are told apart by their pins (in hex); addresses with one pin are
- * one tracker, and stand in for each other.
+ * The primary, also meant by the pin "", gets what belongs to no group yet. It
+ * is that of the last login or session_use(); until there is an account, the
+ * first that answers.
  */
 #ifndef P2P_ENGINE_SESSION_H
 #define P2P_ENGINE_SESSION_H
@@ -29,26 +28,30 @@ struct contact;
 struct err;
 
 enum {
-    SESSION_PING_MS = 10000, /* between pings, to all at once so that an idle
-                                client wakes up rarely; the tracker forgets us
-                                after 30 s */
-    SESSION_HOME_MS = 500,   /* at the start others wait so long for the tracker
-                                of the last login */
+    SESSION_PIN_SIZE = 65,    /* bytes of a pin in hex, with its NUL */
+    SESSION_GATHER_MS = 2000, /* that a silent tracker holds up the others */
+    SESSION_GUESSES = 16,     /* addresses of one tracker that are tried */
+    SESSION_PING_MS = 10000,  /* between pings, to all at once so that an idle
+                                 client wakes up rarely; the tracker forgets us
+                                 after 30 s */
+    SESSION_HOME_MS = 500, /* at the start others wait so long for the tracker
+                              of the last login */
 };
 
 struct session_ops {
     /* Connected, logged in or the problem changed. */
     void (*on_state)(void *arg);
     /* A push of the trackers; `params` is borrowed and may be NULL. */
-    void (*on_push)(void *arg, const char *method, json_t *params);
+    void (*on_push)(void *arg, const char *pin, const char *method,
+                    json_t *params);
     /* A tracker was met for the first time and its pin is now remembered. */
     void (*on_new_pin)(void *arg, const char *address, const char *pin_hex);
     /* What a tracker says of the account; as in uplink.h. */
     void (*on_account)(void *arg, const struct uplink *u,
                        const struct greeting *g);
-    /* We are logged in at tracker `n` and it knows nothing of us yet. May be
-     * NULL. */
-    void (*on_login)(void *arg, size_t n);
+    /* We are logged in at address `n`, which knows nothing of us yet, or which
+     * `serves` from now on. May be NULL. */
+    void (*on_login)(void *arg, size_t n, bool serves);
 };
 
 struct session_setup {
@@ -61,6 +64,7 @@ struct session_setup {
     int64_t call_ms;  /* 0: UPLINK_CALL_MS */
     const char *from; /* borrowed: local address of calls; NULL: any */
 };
+/* An account that is at several trackers has all of them in the list. */
 struct session *session_new(const struct session_setup *setup);
 void session_start(struct session *s);
 
@@ -82,9 +86,9 @@ typedef uplink_answer_cb session_answer_cb;
 void session_call(struct session *s, const char *method, json_t *params,
                   session_answer_cb cb, void *arg);
 
-/* The same for a write: adds a fresh operation id as "op". */
-void session_write(struct session *s, const char *method, json_t *params,
-                   session_answer_cb cb, void *arg);
+/* A write at the tracker with `pin`: adds a fresh operation id as "op". */
+void session_write(struct session *s, const char *pin, const char *method,
+                   json_t *params, session_answer_cb cb, void *arg);
 
 /* As session_call(), at the tracker with this pin and no other. */
 void session_call_to(struct session *s, const char *pin, const char *method,
@@ -96,14 +100,18 @@ void session_call_as(struct session *s, const char *pin, const struct key *key,
                      const char *method, json_t *params, session_answer_cb cb,
                      void *arg);
 
-/* Call it at every tracker where we are logged in: as many answers come. A
- * connection that is lost ends its call with P2P_ECLOSED. */
-void session_call_all(struct session *s, const char *method, json_t *params,
-                      session_answer_cb cb, void *arg);
+/* Call it at every address of it where we are logged in: as many answers come.
+ * A connection that is lost ends its call with P2P_ECLOSED. */
+void session_call_all(struct session *s, const char *pin, const char *method,
+                      json_t *params, session_answer_cb cb, void *arg);
 
 /* The same at tracker `n`, logged in or not. */
 void session_call_at(struct session *s, size_t n, const char *method,
                      json_t *params, session_answer_cb cb, void *arg);
+
+/* Wait until it is clear which of the account's trackers answer; `cb` may come
+ * inside this call. */
+void session_gather(struct session *s, session_answer_cb cb, void *arg);
 
 /* Forget all answers wanted by `arg` (its owner goes away). */
 void session_forget(struct session *s, const void *arg);
@@ -111,9 +119,8 @@ void session_forget(struct session *s, const void *arg);
 /* The profile has another account, password or none. */
 void session_renew(struct session *s);
 
-/* Keep the list for the next start, the primary first: `all` of it, or the
- * trackers where the account is. */
-int session_save_trackers(const struct session *s, bool all, struct err *e);
+/* Keep the addresses of the account's trackers, the primary first. */
+int session_save_trackers(const struct session *s, struct err *e);
 
 /* ---- The primary --------------------------------------------------------- */
 
@@ -122,20 +129,17 @@ bool session_is_logged_in(const struct session *s);
 const char *session_tracker(const struct session *s); /* "host:port" */
 const char *session_problem(const struct session *s); /* or NULL */
 const char *session_pin(const struct session *s);     /* hex or NULL */
-const char *session_version(const struct session *s); /* or NULL */
-int32_t session_delay_ms(const struct session *s);    /* -1 unknown */
-int64_t session_time(const struct session *s);        /* its clock */
 size_t session_primary(const struct session *s);
-
-/* Counts the times that a primary was there anew: connected and logged in, or
- * another one took over. */
-uint64_t session_epoch(const struct session *s);
 
 /* ---- The tracker with a pin ---------------------------------------------- */
 
 bool session_is_in_at(const struct session *s, const char *pin);
 /* "host:port"; the pin itself when no address is known. */
 const char *session_address_at(const struct session *s, const char *pin);
+/* The host alone, when no other tracker is there; and back, or NULL. */
+const char *session_host_at(const struct session *s, const char *pin);
+const char *session_pin_of(const struct session *s, const char *host);
+int64_t session_time(const struct session *s, const char *pin); /* its clock */
 /* Why it does not let the account in, or NULL. */
 const char *session_refusal_at(const struct session *s, const char *pin);
 
@@ -154,6 +158,11 @@ int session_add(struct session *s, const struct contact *c, struct err *e);
 
 /* Take tracker `n` out of the list; not the last one (P2P_EINVAL). */
 int session_remove(struct session *s, size_t n, struct err *e);
+
+/* An address, with the pin, that is tried while that tracker is away. The one
+ * that answers takes the place of the others. */
+void session_suggest(struct session *s, const struct contact *c);
+bool session_is_guess(const struct session *s, size_t n);
 
 /* As uplink_expect(). */
 void session_expect(struct session *s, size_t n, const uint8_t half[16]);

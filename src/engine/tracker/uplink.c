@@ -61,7 +61,7 @@ struct uplink_call {
     bool was_sent; /* on any connection: waits for the next one */
     bool internal; /* of the greeting: belongs to one connection */
     bool bound;    /* so does this one; its end is told */
-    bool tied;     /* for this pin only */
+    char *tied;    /* the only pin that may get it, or NULL */
 };
 TAILQ_HEAD(call_list, uplink_call);
 
@@ -134,6 +134,7 @@ static void call_free(struct uplink_call *c)
     wipe_params(c->params);
     json_decref(c->params);
     free(c->method);
+    free(c->tied);
     free(c);
 }
 
@@ -265,11 +266,11 @@ void uplink_call(struct uplink *u, const char *method, json_t *params,
     }
 }
 
-void uplink_call_tied(struct uplink *u, const char *method, json_t *params,
-                      uplink_answer_cb cb, void *arg)
+void uplink_call_tied(struct uplink *u, const char *pin, const char *method,
+                      json_t *params, uplink_answer_cb cb, void *arg)
 {
     uplink_call(u, method, params, cb, arg);
-    TAILQ_LAST(&u->calls, call_list)->tied = true;
+    TAILQ_LAST(&u->calls, call_list)->tied = mem_strdup(pin);
 }
 
 void uplink_call_now(struct uplink *u, const char *method, json_t *params,
@@ -296,7 +297,8 @@ void uplink_hand_over(struct uplink *from, struct uplink *to, bool with_sent)
         if (c->internal || c->bound || (c->sent && !with_sent)) {
             continue;
         }
-        if (!is_same && (c->tied || (c->was_sent && from->logged_in))) {
+        if (c->tied != NULL ? strcmp(c->tied, to->known) != 0
+                            : !is_same && c->was_sent && from->logged_in) {
             continue; /* another tracker would not know if it is done already */
         }
         TAILQ_REMOVE(&from->calls, c, link);
@@ -877,11 +879,10 @@ void uplink_start(struct uplink *u)
 
 static void cancel_calls(struct uplink *u)
 {
-    struct uplink_call *c = TAILQ_FIRST(&u->calls);
+    struct uplink_call *c;
 
-    while (c != NULL) {
+    while ((c = TAILQ_FIRST(&u->calls)) != NULL) {
         call_finish(u, c, P2P_ECANCELED, err_text(P2P_ECANCELED), NULL);
-        c = TAILQ_FIRST(&u->calls);
     }
 }
 

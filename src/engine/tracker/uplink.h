@@ -83,9 +83,9 @@ typedef void (*uplink_answer_cb)(void *arg, int code, const char *text,
 void uplink_call(struct uplink *u, const char *method, json_t *params,
                  uplink_answer_cb cb, void *arg);
 
-/* The same for what no tracker with another pin may be handed. */
-void uplink_call_tied(struct uplink *u, const char *method, json_t *params,
-                      uplink_answer_cb cb, void *arg);
+/* The same for what only the tracker with `pin` may be handed. */
+void uplink_call_tied(struct uplink *u, const char *pin, const char *method,
+                      json_t *params, uplink_answer_cb cb, void *arg);
 
 /* The same for what means this connection only: it is sent at once, and ends
  * with P2P_ECLOSED when the connection is lost or is not ready. */

@@ -163,6 +163,13 @@ static bool reminds(const struct ui *ui, char *out, size_t size)
                  g->name);
         return true;
     }
+    g = model_group(&ui->model, ui->group);
+    if (g != NULL && g->is_away && g->tracker != NULL &&
+        ui->model.session != NULL && ui->model.session->session.connected) {
+        snprintf(out, size, _("%s cannot be changed now: %s is away"), g->name,
+                 g->tracker);
+        return true;
+    }
     snprintf(out, size, "%s", _("Write down your password: w"));
     return model_has_note(&ui->model) && w->kind == COMMAND_NOTE;
 }

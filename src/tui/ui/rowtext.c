@@ -44,6 +44,10 @@ enum theme_role rowtext_relation(const struct row_group *g, bool chosen,
         snprintf(out, size, "! %s", rowtext_role(g->role));
         return ROLE_ERROR;
     }
+    if (g->is_away) {
+        snprintf(out, size, "%s", _("away"));
+        return ROLE_WARNING;
+    }
     if (g->requests > 0 && !chosen) {
         snprintf(out, size, _("%u ask"), g->requests);
         return ROLE_WARNING;

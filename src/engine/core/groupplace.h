@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: MIT */
+/* groupplace: the tracker where a group meets: the one where it was found,
+ * until an admin names another, or other addresses, in its history.
+ */
+#ifndef P2P_ENGINE_GROUPPLACE_H
+#define P2P_ENGINE_GROUPPLACE_H
+
+struct core;
+struct roster;
+
+/* Have the account and an address of the tracker that the history names; when
+ * that is away, try all of its addresses. */
+void groupplace_follow(struct core *c, const struct roster *r,
+                       const char *label);
+
+/* A label that none of my groups has, in new memory. */
+char *groupplace_label(const struct core *c, const struct roster *r,
+                       const char *pin);
+
+#endif /* P2P_ENGINE_GROUPPLACE_H */

@@ -1,0 +1,137 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/tracker/uplinks.h"
+
+#include <strings.h>
+
+#include "engine/tracker/uplink.h"
+#include "util/text.h"
+
+bool uplinks_is_in(const struct uplink *u)
+{
+    return uplink_is_ready(u) && uplink_is_logged_in(u);
+}
+
+bool uplinks_is_clear(const struct uplink *u)
+{
+    return uplink_is_ready(u) || uplink_problem(u) != NULL;
+}
+
+bool uplinks_has_pin(const struct uplink *u, const char *pin)
+{
+    return pin != NULL && text_equal(uplink_known_pin(u), pin);
+}
+
+static bool may_have_pin(const struct uplink *u, const char *pin)
+{
+    return uplink_known_pin(u) == NULL || uplinks_has_pin(u, pin);
+}
+
+static int fitness(const struct uplink *u)
+{
+    return u != NULL ? 1 + uplink_is_ready(u) + uplinks_is_in(u) : 0;
+}
+
+struct uplink *uplinks_serving(const struct uplinks *l, const char *pin)
+{
+    struct uplink *primary = l->places[l->primary].uplink, *best = NULL;
+
+    if (text_equal(pin, "") || uplinks_has_pin(primary, pin)) {
+        return primary;
+    }
+    for (size_t i = 0; i < l->count; i++) {
+        struct uplink *u = l->places[i].uplink;
+
+        if (uplinks_has_pin(u, pin) && fitness(u) > fitness(best)) {
+            best = u;
+        }
+    }
+    return best;
+}
+
+/* Another tracker only takes the place of a primary that has no account: a new
+ * group must not land at a friend's because one's own is off. */
+static bool may_stand_in(const struct uplinks *l, size_t i, size_t n)
+{
+    const struct uplink *u = l->places[n].uplink;
+
+    return may_have_pin(l->places[i].uplink, uplink_known_pin(u)) ||
+           (n == l->primary && !uplink_may_know_us(u) &&
+            !l->places[i].is_extra);
+}
+
+size_t uplinks_choose(const struct uplinks *l)
+{
+    size_t best = l->primary;
+    bool is_known = false;
+
+    for (size_t i = 0; i < l->count; i++) {
+        const struct uplink *u = l->places[i].uplink;
+
+        if (may_stand_in(l, i, l->primary)) {
+            is_known |= uplink_may_know_us(u);
+            best = fitness(u) > fitness(l->places[best].uplink) ? i : best;
+        }
+    }
+    /* Rather wait than turn to a tracker that does not know us. */
+    return is_known && !uplinks_is_in(l->places[best].uplink) ? l->primary
+                                                              : best;
+}
+
+const struct uplink *uplinks_failure(const struct uplinks *l, size_t n)
+{
+    const struct uplink *worst = l->places[n].uplink;
+
+    if (!uplink_is_vain(worst)) {
+        return NULL;
+    }
+    for (size_t i = 0; i < l->count; i++) {
+        const struct uplink *u = l->places[i].uplink;
+
+        if (!may_stand_in(l, i, n) || uplink_is_ready(u)) {
+            continue;
+        }
+        if (!uplink_is_vain(u)) {
+            return NULL;
+        }
+        /* A changed certificate says more than a tracker that is only away. */
+        if (uplink_problem_code(u) == P2P_EPIN && !l->places[i].is_guess) {
+            worst = u;
+        }
+    }
+    return worst;
+}
+
+bool uplinks_are_clear(const struct uplinks *l, const char *pin)
+{
+    for (size_t i = 0; i < l->count; i++) {
+        const struct uplink *u = l->places[i].uplink;
+
+        if (may_have_pin(u, pin) && !uplinks_is_clear(u)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+const char *uplinks_pin_of(const struct uplinks *l, const char *host)
+{
+    const char *pin = NULL;
+
+    for (size_t i = 0; i < l->count; i++) {
+        const struct uplink *u = l->places[i].uplink;
+
+        if (strcasecmp(uplink_address(u), host) == 0) {
+            return uplink_known_pin(u);
+        }
+        if (uplink_known_pin(u) != NULL &&
+            strcasecmp(uplink_contact(u)->host, host) == 0) {
+            if (pin != NULL && !uplinks_has_pin(u, pin)) {
+                return NULL;
+            }
+            pin = uplink_known_pin(u);
+        }
+    }
+    return pin;
+}

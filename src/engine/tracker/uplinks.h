@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: MIT */
+/* uplinks: the list of a session, and what follows from the state of each: who
+ * serves a tracker, who is the primary, and when waiting is in vain. It changes
+ * nothing.
+ */
+#ifndef P2P_ENGINE_UPLINKS_H
+#define P2P_ENGINE_UPLINKS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "util/contact.h"
+
+struct uplink;
+
+struct uplinks_place {
+    struct uplink *uplink;
+    bool was_in, was_serving; /* when last looked at */
+    bool
+        is_extra; /* nobody named it for this run: it is there for its groups */
+    bool is_guess;   /* a history named it, and it has not answered yet */
+    bool is_doubted; /* a history names it with another pin */
+    bool is_spent;   /* to be removed */
+};
+
+struct uplinks {
+    struct uplinks_place places[CONTACT_LIST_MAX];
+    size_t count;
+    size_t primary;
+};
+
+bool uplinks_is_in(const struct uplink *u);    /* connected and logged in */
+bool uplinks_is_clear(const struct uplink *u); /* connected, or it has failed */
+bool uplinks_has_pin(const struct uplink *u, const char *pin);
+
+/* Of the addresses of a tracker the one that serves; NULL when it has none. */
+struct uplink *uplinks_serving(const struct uplinks *l, const char *pin);
+
+/* Who should be the primary when the present one is not logged in. */
+size_t uplinks_choose(const struct uplinks *l);
+
+/* When nobody who could answer for place `n` is left to wait for: whose problem
+ * says why. Else NULL. */
+const struct uplink *uplinks_failure(const struct uplinks *l, size_t n);
+
+/* Has each address that is, or may be, of this tracker answered or failed? */
+bool uplinks_are_clear(const struct uplinks *l, const char *pin);
+
+/* The pin that HOST or HOST:PORT means; NULL when none, or several. */
+const char *uplinks_pin_of(const struct uplinks *l, const char *host);
+
+#endif /* P2P_ENGINE_UPLINKS_H */
