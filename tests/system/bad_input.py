@@ -85,7 +85,7 @@ class Shell:
         """The mistake `words`, first for people and then for programs."""
         plain = self.run(*words, **more)
         lines = [line for line in plain.stderr.decode().splitlines()
-                 if not line.startswith('* ')]
+                 if not line.startswith(('* ', 'warning: '))]
         if plain.returncode != status:
             raise Failure('%s: status %d, expected %d: %r'
                           % (what, plain.returncode, status, plain.stderr))
@@ -169,7 +169,8 @@ def trackers(shell):
 
 def accounts(shell):
     shell.wrong('wrong password', 4, 'bad_password', '-c', 'login wanda',
-                says='create_user', password='wrong password', profile='fresh')
+                says='spare password', password='wrong password',
+                profile='fresh')
     shell.wrong('no such user', 4, 'bad_password', '-c', 'login nobody',
                 profile='fresh')
     shell.wrong('no password', 2, 'usage', '-c', 'login wanda', password=None,
@@ -199,7 +200,7 @@ def groups(shell):
         shell.wrong('no such group: ' + command, 5, 'not_found', '-c', command,
                     says='list_groups')
     shell.wrong('a group of others', 4, 'not_authorised', '-c', 'list_files secret',
-                says='role')
+                says='join_group')
     shell.wrong('no right to decide', 4, 'not_authorised', '-c',
                 'accept_request lab nobody')
     shell.wrong('no such command to skip', 2, 'usage', '-c', 'frobnicate', '-c',
@@ -315,7 +316,7 @@ def full_output(shell):
             done = shell.start(*words, stdout=full)
             errors = done.communicate(timeout=DEADLINE)[1].decode()
         said = [line for line in errors.splitlines()
-                if not line.startswith('* ')]
+                if not line.startswith(('* ', 'warning: '))]
         check(done.returncode == 1 and len(said) == 1 and
               said[0].startswith('p2ptui: cannot write the output'),
               'a full disk behind %s: %s' % (words[-1], said))

@@ -115,7 +115,9 @@ void errand_resume(void *errand, int code, const char *text)
     } else if (!is_last && e->core->is_stopping) {
         errand_fail(e, P2P_ECANCELED, _("p2ptui is stopping"));
     } else if (!is_last && e->group_id[0] != '\0' && e->group == NULL) {
-        errand_end(e, P2P_EACCES, _("you are not a member of %s"),
+        errand_end(e, P2P_EACCES,
+                   _("you are not a member of %s; ask with 'join_group', or "
+                     "for an invitation"),
                    e->command->group);
     } else {
         e->next(e);

@@ -212,7 +212,9 @@ static int conclude(struct group_lookup *l, json_t *result, struct group **out,
                          : group_find_id(c, l->key);
     return *out != NULL ? 0
                         : err_set(e, P2P_EACCES,
-                                  _("you are not a member of %s"), l->key);
+                                  _("you are not a member of %s; ask with "
+                                    "'join_group', or for an invitation"),
+                                  l->key);
 }
 
 static void on_looked_up(void *arg, int code, const char *text, json_t *result)
