@@ -45,7 +45,8 @@ static void plainout_json_success(void **state)
         "\"a\\\"b\",\"owner\":\"alice\",\"role\":\"owner\",\"members\":3,"
         "\"online\":0,\"files\":0,\"requests\":0,\"note\":null,"
         "\"created\":0,\"bytes\":0,\"key\":null,\"owners\":0,"
-        "\"invites\":0,\"hidden\":false,\"two_histories\":false}]}\n");
+        "\"invites\":0,\"hidden\":false,\"two_histories\":false,"
+        "\"tracker\":null,\"away\":false}]}\n");
     buf_close(&b);
     event_free(e);
 }

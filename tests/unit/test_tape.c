@@ -284,7 +284,7 @@ static void tape_read_refuses(void **state)
          "line 2: a number is out of range"},
         {"p2ptui-tape 1 now=1\n0 progress phase=-1\n",
          "line 2: a number is out of range"},
-        {"p2ptui-tape 1 now=1\n0 rows rows=transfers\n state=11\n",
+        {"p2ptui-tape 1 now=1\n0 rows rows=transfers\n state=12\n",
          "line 3: a number is out of range"},
         {"p2ptui-tape 1 now=1\n0 rows rows=groups\n role=7\n",
          "line 3: a number is out of range"},
