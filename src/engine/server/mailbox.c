@@ -25,6 +25,7 @@ struct mailbox {
     void *arg;
     struct mailbox_waiting *first, **last; /* sender's: did not fit */
     atomic_bool starved;                   /* the sender waits for room */
+    _Atomic(void *) farewell;              /* of mailbox_send_last() */
 };
 
 static void wake_receiver(void *arg)
@@ -40,13 +41,16 @@ static void wake_receiver(void *arg)
 static void on_mail(void *arg)
 {
     struct mailbox *m = arg;
+    void *farewell = atomic_exchange(&m->farewell, NULL);
     void *message = queue_pop(m->queue);
 
     while (message != NULL) {
         m->receive(m->arg, message);
         message = queue_pop(m->queue);
     }
-    if (atomic_exchange(&m->starved, false)) {
+    if (farewell != NULL) {
+        m->receive(m->arg, farewell);
+    } else if (atomic_exchange(&m->starved, false)) {
         wake_send(m->to_sender);
     }
 }
@@ -126,4 +130,10 @@ void mailbox_send(struct mailbox *m, void *message)
     *m->last = w;
     m->last = &w->next;
     flush(m);
+}
+
+void mailbox_send_last(struct mailbox *m, void *message)
+{
+    atomic_store(&m->farewell, message);
+    wake_receiver(m);
 }

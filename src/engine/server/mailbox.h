@@ -28,4 +28,8 @@ void mailbox_close_receiver(struct mailbox *m);
 
 void mailbox_send(struct mailbox *m, void *message);
 
+/* Once, from a sender whose loop runs no more: it arrives also when others
+ * still wait for room, which then never do. */
+void mailbox_send_last(struct mailbox *m, void *message);
+
 #endif /* P2P_ENGINE_MAILBOX_H */

@@ -695,7 +695,7 @@ void server_free(struct server *s)
         return;
     }
     loop_assert_owner(s->loop);
-    mailbox_send(s->to_serve, letter_new(LETTER_STOP, NULL));
+    mailbox_send_last(s->to_serve, letter_new(LETTER_STOP, NULL));
     (void)pthread_join(s->thread, NULL);
     /* Not on p2p-serve: it may read the last letter, and end, while we are
      * still about to wake it for that letter. */

@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include <stdarg.h>
+#include <stddef.h>
+#include <setjmp.h>
+#include <stdint.h>
+#include <cmocka.h>
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/server/mailbox.h"
+#include "net/loop.h"
+
+static char letter, last;
+
+static void receive(void *arg, void *message)
+{
+    if (message == &last) {
+        loop_stop(arg);
+    }
+}
+
+static void drop(void *message)
+{
+    assert_ptr_equal(message, &letter);
+}
+
+static void give_up(void *arg)
+{
+    loop_stop(arg);
+}
+
+/* The sender's loop does not run, so what did not fit stays with it. */
+static void mailbox_send_last_when_full(void **state)
+{
+    struct loop *from = loop_new(), *to = loop_new();
+    struct mailbox *m = mailbox_new(from, to, receive, to);
+    struct timer *limit = timer_new(to, give_up, to);
+
+    (void)state;
+    for (int i = 0; i < 1000; i++) {
+        mailbox_send(m, &letter);
+    }
+    mailbox_send_last(m, &last);
+    timer_start(limit, 30000);
+    loop_run(to, "test");
+    assert_true(timer_is_running(limit));
+    timer_free(limit);
+    mailbox_close_sender(m);
+    mailbox_close_receiver(m);
+    mailbox_free(m, drop);
+    loop_free(from);
+    loop_free(to);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(mailbox_send_last_when_full),
+    };
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
