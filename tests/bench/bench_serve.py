@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Many small files: serving them, listing them, and starting again.
+"""Many small files: serving them, listing them, starting again, signing anew.
 
     bench_serve.py [FILES]
 """
@@ -32,6 +32,7 @@ def measure(what, client, line):
 
 
 def main():
+    os.environ['P2PTUI_NEW_PASSWORD'] = 'another password of anna'
     with Lab() as lab:
         anna = lab.member('anna', 'club')
         bob = lab.member('bob', 'club', anna)
@@ -50,6 +51,8 @@ def main():
         anna.stop()
         anna.start()
         measure('start again', anna, serve)
+        measure('new password', anna, 'passwd')
+        check(len(bob.do('list_files club')) == COUNT, 'signed anew')
 
 
 run(main)

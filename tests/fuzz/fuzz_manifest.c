@@ -207,6 +207,17 @@ static void check_bytes(const struct manifest *m)
     free(data);
 }
 
+static void read_listing(const uint8_t *data, size_t size)
+{
+    char *part[MANIFEST_LISTING];
+
+    if (manifest_read_listing(data, size, part)) {
+        for (size_t i = 0; i < MANIFEST_LISTING; i++) {
+            free(part[i]);
+        }
+    }
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct manifest *m = NULL;
@@ -214,6 +225,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct err e = {0};
     int rv;
 
+    read_listing(data, size);
     rv = manifest_parse_torrent(data, size, &hasher, &m, &e);
     if (rv < 0) {
         REQUIRE(m == NULL && e.code == rv && e.text[0] != '\0');

@@ -9,23 +9,23 @@
 #include "trust/listing.h"
 #include "util/mem.h"
 
-struct command *deed_account(const struct person *p, int64_t time)
+struct mutation *deed_account(const struct person *p, int64_t time)
 {
-    struct command *c = command_new(COMMAND_CARD, time);
+    struct mutation *c = mutation_new(MUTATION_CARD, time);
 
     c->text = card_text(&p->card);
     c->signature = mem_strdup(p->signature);
     return c;
 }
 
-struct command *deed(enum command_type type, const struct person *p,
-                     const struct history *h, int64_t time)
+struct mutation *deed(enum mutation_type type, const struct person *p,
+                      const struct history *h, int64_t time)
 {
-    struct command *c = command_new(type, time);
+    struct mutation *c = mutation_new(type, time);
 
     memcpy(c->actor_id, p->card.id, RECORD_ID);
     memcpy(c->group_id, h->roster->group, RECORD_ID - 1);
-    if (type == COMMAND_JOIN) {
+    if (type == MUTATION_JOIN) {
         c->signature = mem_strdup(person_consent(p, h->roster->group));
     }
     return c;
@@ -40,10 +40,10 @@ static void append(struct record_blob *b, const char *text)
     b->size += size;
 }
 
-struct command *deed_entries(const struct person *p, const struct history *h,
-                             uint32_t from, int64_t time)
+struct mutation *deed_entries(const struct person *p, const struct history *h,
+                              uint32_t from, int64_t time)
 {
-    struct command *c = deed(COMMAND_WRITE, p, h, time);
+    struct mutation *c = deed(MUTATION_WRITE, p, h, time);
 
     for (c->from = from; from < h->roster->count; from++) {
         append(&c->blob, h->entries[from]->text);
@@ -52,10 +52,10 @@ struct command *deed_entries(const struct person *p, const struct history *h,
     return c;
 }
 
-struct command *deed_entry(const struct person *p, const struct history *h,
-                           const struct entry *entry, int64_t time)
+struct mutation *deed_entry(const struct person *p, const struct history *h,
+                            const struct entry *entry, int64_t time)
 {
-    struct command *c = deed_entries(p, h, h->roster->count, time);
+    struct mutation *c = deed_entries(p, h, h->roster->count, time);
 
     while (c->from > 0 &&
            strcmp(h->entries[c->from - 1]->hash, entry->previous) != 0) {
@@ -69,8 +69,8 @@ struct command *deed_entry(const struct person *p, const struct history *h,
     return c;
 }
 
-struct command *deed_sign(struct command *c, const struct person *p,
-                          const struct history *h)
+struct mutation *deed_sign(struct mutation *c, const struct person *p,
+                           const struct history *h)
 {
     struct listing l = {.size = (uint64_t)c->size, .serial = 1, .entries = 1};
 

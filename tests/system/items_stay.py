@@ -56,7 +56,8 @@ def new_password(lab, anna, carl):
 
 def backup_restored(lab, anna, carl):
     lab.tracker.stop()
-    shutil.copytree(lab.tracker.data, lab.path('backup'))
+    shutil.copytree(lab.tracker.data, lab.path('backup'),
+                    ignore=shutil.ignore_patterns('bulletin'))  # a socket
     lab.tracker.start()
     wait_for(lambda: signers(anna), 'the tracker')
     anna.do('unpublish club one')
@@ -100,10 +101,25 @@ def tracker_emptied(lab, anna, carl):
     check(set(signers(carl)) == {'two', 'four'}, 'an empty tracker is whole')
 
 
+def same_name_again(lab, carl):
+    os.mkdir(lab.path('top'))
+    make_file(lab.path('top', 'served'), 100)
+    carl.do('create_group lab')
+    carl.do('upload_file %s lab' % make_file(lab.path('old'), 100))
+    carl.do('serve %s lab' % lab.path('top'))
+    carl.do('delete_group lab')
+    carl.do('create_group lab')
+    carl.refused('download_file lab old', 'not_found')
+    carl.do('serve %s lab' % lab.path('top'))
+    check([row['name'] for row in carl.do('list_files lab')] == ['served'],
+          'a new group of an old name gets only what it is given')
+
+
 def main():
     with Lab() as lab:
         anna = lab.member('anna', 'club')
         carl = lab.member('carl', 'club', anna)
+        same_name_again(lab, carl)
         for step in signer_goes, new_password, backup_restored, tracker_emptied:
             step(lab, anna, carl)
 

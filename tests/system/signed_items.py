@@ -6,6 +6,7 @@ import shutil
 import sqlite3
 
 from clientlib import Lab, check, make_file, run, sha256, wait_for
+from trackerlib import manifest, register
 
 
 def files(client):
@@ -45,10 +46,36 @@ def one_name_twice(lab, anna, bob, carl):
           "the tracker's word deletes no data")
 
 
+def batch_has_rules(lab, anna):
+    eve, rob = (register(lab.tracker.port, name) for name in ('eve', 'rob'))
+    root = eve.create('den').root
+    eve.add('den', rob.person, 'reader')
+
+    def write(method, **params):
+        return dict(params, method=method, op=os.urandom(16).hex())
+
+    def errors(who, *writes):
+        answer = who.call('item.batch', group='den', writes=writes)
+        return [one.get('error') for one in answer['results']]
+    item = eve.item('den', 'x', manifest('x', b'x', root))
+    plan = dict(item, name='plan', hash=files(anna)['plan']['hash'])
+    first = write('item.publish', **item)
+    check(errors(rob, dict(first, restore=True)) == ['not_authorised'],
+          'a reader publishes nothing in a batch')
+    check(errors(eve, first, first, write('item.publish', **item),
+                 write('item.unpublish', **plan), write('item.sign', **plan),
+                 write('group.write'), 7) ==
+          [None, None, 'exists', 'not_found', 'not_found', 'unsupported',
+           'unsupported'], 'each write stands alone, once, and in its group')
+    check(eve.refused('item.batch', group='den', writes=[{}] * 33) == 'invalid',
+          'a batch has a limit')
+
+
 def older_one(lab, anna, carl):
     share(lab, anna, 'prices', 3)
     lab.tracker.stop()
-    shutil.copytree(lab.tracker.data, lab.path('backup'))
+    shutil.copytree(lab.tracker.data, lab.path('backup'),
+                    ignore=shutil.ignore_patterns('bulletin'))  # a socket
     start_tracker(lab, anna)
     anna.do('unpublish club prices')
     share(lab, anna, 'prices', 4)
@@ -93,6 +120,7 @@ def main():
         carl = lab.member('carl', 'club', anna)
         share(lab, anna, 'plan', 5)
         one_name_twice(lab, anna, bob, carl)
+        batch_has_rules(lab, anna)
         older_one(lab, anna, carl)
         exchanged(lab, carl)
         for one in bob, carl:

@@ -13,11 +13,11 @@
 
 #include "engine/command/downloadcmd.h"
 #include "engine/command/inquiry.h"
-#include "engine/core/group.h"
+#include "engine/core/filelist.h"
 #include "engine/core/transfer.h"
 #include "engine/core/transfer_view.h"
-#include "engine/core/transfer_wait.h"
 #include "engine/store/item.h"
+#include "lib/club.h"
 #include "lib/corelab.h"
 #include "lib/sample.h"
 #include "msgq/command.h"
@@ -43,6 +43,8 @@ static struct {
 /* The item that is asked for. */
 static struct {
     char group[64];
+    const char
+        *files[2]; /* of the club, and of another group; NULL: no answer */
     inquiry_cb cb;
     void *arg;
 } asked;
@@ -81,6 +83,12 @@ int transfer_find_named(struct core *c, const char *group, const char *name,
     return here.is_here ? 0 : P2P_ENOENT;
 }
 
+bool transfer_is_of_other_group(const struct transfer *t)
+{
+    (void)t;
+    return false;
+}
+
 bool transfer_is_lost(const struct transfer *t)
 {
     (void)t;
@@ -99,10 +107,11 @@ const char *transfer_group(const struct transfer *t)
     return club;
 }
 
-void transfer_set_publisher(struct transfer *t, const char *publisher)
+struct transfer *transfer_find_listed(struct core *c, const struct listing *l)
 {
-    (void)t;
-    (void)publisher;
+    (void)c;
+    (void)l;
+    return transfer();
 }
 
 void transfer_remove(struct transfer *t, bool delete_data, uint64_t request)
@@ -138,6 +147,7 @@ void transfer_adopt(struct core *c, struct item_record *r,
     (void)c;
     assert_int_equal(origin, FILEJOB_DOWNLOAD);
     assert_null(leaves_path);
+    assert_string_equal(r->publisher, "bob");
     assert_string_equal(r->group, club);
     here.is_here = true;
     want(r->directory, r->file_name, request);
@@ -145,25 +155,27 @@ void transfer_adopt(struct core *c, struct item_record *r,
     last = r;
 }
 
-void group_need(struct core *c, const char *name, group_ready_cb cb, void *arg)
+void filelist_ask(struct filelist *f, const char *group, const char *name,
+                  filelist_cb cb, void *arg)
 {
-    (void)c;
-    assert_string_equal(name, club);
-    cb(arg, 0, NULL, NULL);
-}
+    const char *file = asked.files[strcmp(group, club) != 0];
 
-const char *group_root_pem(const struct group *g)
-{
-    (void)g;
-    return "root";
-}
-
-void inquiry_start(struct core *c, const char *group, const char *name,
-                   inquiry_cb cb, void *arg)
-{
-    (void)c;
+    (void)f;
     assert_string_equal(name, song);
+    assert_string_not_equal(group, "asked"); /* I am no member there */
     (void)snprintf(asked.group, sizeof asked.group, "%s", group);
+    if (file == NULL) {
+        cb(arg, P2P_ETIMEDOUT, "no answer", NULL);
+    } else {
+        cb(arg, 0, NULL, club_catalog(club_listing(the_club.bob, file, 100)));
+    }
+}
+
+void inquiry_start(struct core *c, const struct listing *l, inquiry_cb cb,
+                   void *arg)
+{
+    (void)c;
+    assert_string_equal(l->name, song);
     asked.cb = cb;
     asked.arg = arg;
 }
@@ -178,7 +190,7 @@ static void answer_item(const char *root, bool has_hidden)
     free(m->root_pem);
     m->root_pem = mem_strdup(root);
     m->has_hidden = has_hidden;
-    cb(asked.arg, 0, NULL, m, "bob");
+    cb(asked.arg, 0, NULL, m);
 }
 
 static int set_up(void **state)
@@ -187,6 +199,8 @@ static int set_up(void **state)
     memset(&here, 0, sizeof here);
     memset(&asked, 0, sizeof asked);
     corelab_init(&lab);
+    club_open();
+    asked.files[0] = song;
     lab.core.download_dir = usual;
     return 0;
 }
@@ -194,6 +208,7 @@ static int set_up(void **state)
 static int tear_down(void **state)
 {
     (void)state;
+    club_close();
     corelab_close(&lab);
     return 0;
 }
@@ -225,30 +240,23 @@ static void download_from_group(void **state)
     assert_wanted(usual, song);
 }
 
-static void answer_list(const char *name)
-{
-    corelab_answer(&lab, "item.list", 0,
-                   json_pack("{s:[{s:s}]}", "items", "name", name));
-}
-
 /* Without a group all that are mine are searched. */
-static void search_groups(void)
+static void search_groups(const char *in_other, const char *in_club)
 {
+    asked.files[0] = in_club;
+    asked.files[1] = in_other;
     download(NULL, NULL);
     corelab_answer(&lab, "group.list", 0,
                    json_pack("{s:[{s:s,s:s},{s:s,s:s},{s:s,s:s}]}", "groups",
                              "group", "other", "role", "owner", "group", "club",
                              "role", "reader", "group", "asked", "role",
                              "none"));
-    assert_int_equal(lab.call_count, 2); /* not where I am no member */
 }
 
 static void download_searches_groups(void **state)
 {
     (void)state;
-    search_groups();
-    answer_list("noise");
-    answer_list("song");
+    search_groups("noise", "song");
     assert_string_equal(asked.group, club);
     answer_item("root", false);
     assert_wanted(usual, song);
@@ -257,18 +265,14 @@ static void download_searches_groups(void **state)
 static void download_found_twice(void **state)
 {
     (void)state;
-    search_groups();
-    answer_list("song");
-    answer_list("song");
+    search_groups("song", "song");
     corelab_assert_reply(&lab, 1, P2P_EINVAL);
 }
 
 static void download_found_nowhere(void **state)
 {
     (void)state;
-    search_groups();
-    answer_list("noise");
-    corelab_answer(&lab, "item.list", P2P_ETIMEDOUT, NULL);
+    search_groups("noise", NULL);
     corelab_assert_reply(&lab, 1, P2P_ENOENT);
 }
 
@@ -308,14 +312,23 @@ static void download_refuses_other_root(void **state)
     assert_false(here.is_here);
 }
 
+static void download_refuses_former_member(void **state)
+{
+    (void)state;
+    club_remove_bob();
+    download(club, NULL);
+    corelab_assert_reply(&lab, 1, P2P_EVERIFY);
+    assert_null(asked.cb);
+}
+
 /* ---- What is here ------------------------------------------------------ */
 
 static void download_of_what_is_here(void **state)
 {
     (void)state;
     here.is_here = true;
+    asked.files[0] = NULL;
     download(club, place);
-    corelab_answer(&lab, "item.get", P2P_ETIMEDOUT, NULL);
     assert_wanted("/there", "new");
 }
 
@@ -340,6 +353,7 @@ int main(void)
         TEST(download_to_place),
         TEST(download_hidden_names_need_place),
         TEST(download_refuses_other_root),
+        TEST(download_refuses_former_member),
         TEST(download_of_what_is_here),
         TEST(download_of_what_was_lost),
     };

@@ -1,166 +1,157 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
+#include <setjmp.h>
 #include <stdint.h>
-
 #include <cmocka.h>
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/core.h"
 #include "engine/core/filelist.h"
-#include "util/map.h"
+#include "engine/tracker/catalog.h"
+#include "lib/itemlab.h"
+#include "util/err.h"
+#include "util/mem.h"
 
-/* A screen looks at group "g"; there is no tracker to ask. */
-struct fixture {
-    struct core core;
-    struct filelist *files;
-};
-
-static int set_up(void **state)
+static void watch(const struct listing *files, size_t count)
 {
-    static struct fixture f;
-    static char group[] = "g";
-
-    memset(&f, 0, sizeof f);
-    f.core.is_watched = true;
-    f.core.is_stopping = true; /* nothing is posted */
-    f.core.watched_group = group;
-    f.core.transfers = map_new();
-    f.files = filelist_new(&f.core);
-    f.core.files = f.files;
-    filelist_refresh(f.files);
-    *state = &f;
-    return 0;
+    lab.core.is_watched = true;
+    lab.core.watched_group = mem_strdup("club");
+    filelist_refresh(lab.core.files);
+    itemlab_list(files, count);
 }
 
-static int tear_down(void **state)
+static void push(const char *method, int since, json_t *params)
 {
-    struct fixture *f = *state;
-
-    filelist_free(f->files);
-    map_free(f->core.transfers, NULL);
-    return 0;
+    json_object_set_new(params, "since", json_integer(since));
+    json_object_set_new(params, "revision", json_integer(since + 1));
+    filelist_push(lab.core.files, method, params);
+    json_decref(params);
 }
 
-static json_t *parse(const char *text)
-{
-    json_t *o = json_loads(text, 0, NULL);
-
-    assert_non_null(o);
-    return o;
-}
-
-static void take(struct fixture *f, const char *result)
-{
-    json_t *o = parse(result);
-
-    filelist_take(f->files, o);
-    json_decref(o);
-}
-
-static void push(struct fixture *f, const char *method, const char *params)
-{
-    json_t *o = parse(params);
-
-    filelist_push(f->files, method, o);
-    json_decref(o);
-}
-
-/* "name:seeders/leechers " of each file, by name. */
-static void assert_files(struct fixture *f, const char *expected)
+static size_t shown(void)
 {
     struct rows rows;
-    char text[256] = "";
-    size_t at = 0;
+    size_t count;
 
-    filelist_fill(f->files, &rows);
-    rows_sort(&rows, "name");
-    for (size_t i = 0; i < rows.count; i++) {
-        const struct row_file *file = &rows.files[i];
-
-        assert_string_equal(file->group, "g");
-        at += (size_t)snprintf(text + at, sizeof text - at, "%s:%u/%u ",
-                               file->name, file->seeders, file->leechers);
-    }
+    itemlab_settle();
+    filelist_fill(lab.core.files, "club", false, &rows);
+    count = rows.count;
     rows_close(&rows);
-    assert_string_equal(text, expected);
+    return count;
 }
 
-static const char whole[] =
-    "{\"revision\":10,\"items\":[{\"name\":\"a\",\"seeders\":1,\"leechers\":0},"
-    "{\"name\":\"b\",\"seeders\":2,\"leechers\":3}]}";
-
-/* Notices keep the list equal to that of the tracker. */
-static void filelist_push_applies_changes(void **state)
+static void assert_told(const char *start)
 {
-    struct fixture *f = *state;
+    struct event *e = itemlab_event(EVENT_NOTICE, true);
 
-    take(f, whole);
-    assert_files(f, "a:1/0 b:2/3 ");
-    push(f, "item.published",
-         "{\"group\":\"g\",\"since\":10,\"revision\":11,\"name\":\"c\","
-         "\"seeders\":0,\"leechers\":0}");
-    push(f, "item.counts",
-         "{\"group\":\"g\",\"since\":11,\"revision\":13,"
-         "\"counts\":{\"a\":[5,6],\"c\":[1,0],\"gone\":[1,1]}}");
-    push(f, "item.unpublished",
-         "{\"group\":\"g\",\"since\":13,\"revision\":14,\"name\":\"b\"}");
-    push(f, "item.unpublished",
-         "{\"group\":\"other\",\"since\":14,\"revision\":15,\"name\":\"a\"}");
-    assert_files(f, "a:5/6 c:1/0 ");
+    assert_ptr_equal(strstr(e->text, start), e->text);
+    event_free(e);
+    assert_null(itemlab_event(EVENT_NOTICE, false));
 }
 
-/* What is in the list already changes nothing, and behind a gap the tracker is
- * asked instead; its answer has only what is new. */
-static void filelist_push_needs_all_before(void **state)
+static void filelist_push_keeps_it_equal(void **state)
 {
-    struct fixture *f = *state;
+    struct listing a = club_listing(the_club.bob, "a", 1);
+    struct listing b = club_listing(the_club.bob, "b", 1);
 
-    push(f, "item.published",
-         "{\"group\":\"g\",\"since\":0,\"revision\":1,\"name\":\"early\"}");
-    take(f, whole);
-    push(f, "item.unpublished",
-         "{\"group\":\"g\",\"since\":8,\"revision\":9,\"name\":\"a\"}");
-    push(f, "item.unpublished",
-         "{\"group\":\"g\",\"since\":11,\"revision\":12,\"name\":\"b\"}");
-    assert_files(f, "a:1/0 b:2/3 ");
-    take(f, "{\"revision\":12,\"items\":[{\"name\":\"d\",\"seeders\":1,"
-            "\"leechers\":1}],\"removed\":[\"b\",\"never here\"]}");
-    assert_files(f, "a:1/0 d:1/1 ");
-    take(f, whole);
-    assert_files(f, "a:1/0 b:2/3 ");
+    (void)state;
+    watch(&a, 1);
+    push("item.published", 1, club_row(b));
+    assert_int_equal(shown(), 2);
+    push("item.counts", 2,
+         json_pack("{s:s,s:{s:[i,i]}}", "group", "club", "counts", b.hash, 3,
+                   4));
+    assert_int_equal(
+        catalog_get(filelist_catalog(lab.core.files, "club"), b.hash)->leechers,
+        4);
+    push("item.unpublished", 3,
+         json_pack("{s:s,s:s}", "group", "other", "hash", b.hash));
+    push("item.unpublished", 3, club_row(a));
+    assert_int_equal(shown(), 1);
+    assert_int_equal(lab.call_count, 0);
+    push("item.published", 9, club_row(a)); /* some are missing */
+    assert_int_equal(
+        core_json_integer(corelab_call(&lab, "item.list")->params, "since"), 4);
+    corelab_answer(&lab, "item.list", 0,
+                   json_pack("{s:[s]}", "removed", b.hash));
+    assert_int_equal(shown(), 1);
+    filelist_refresh(lab.core.files);
+    itemlab_list(NULL, 0);
+    assert_int_equal(shown(), 0);
 }
 
-/* Away to another group and back while the tracker answers. */
-static void filelist_take_difference_to_nothing(void **state)
+static void filelist_push_burst_is_one_notice(void **state)
 {
-    struct fixture *f = *state;
-    static char other[] = "other", group[] = "g";
+    struct listing forged = club_listing(the_club.bob, "forged", 1);
+    char name[16];
 
-    take(f, whole);
-    f->core.watched_group = other;
-    filelist_refresh(f->files);
-    f->core.watched_group = group;
-    filelist_refresh(f->files);
-    take(f, "{\"revision\":12,\"items\":[{\"name\":\"d\"}],\"removed\":[]}");
-    assert_files(f, "");
-    take(f, whole);
-    assert_files(f, "a:1/0 b:2/3 ");
+    (void)state;
+    forged.serial++;
+    push("item.published", 0, club_row(forged));
+    push("item.published", 0, club_row(club_listing(the_club.anna, "own", 1)));
+    for (int i = 0; i < 300; i++) {
+        snprintf(name, sizeof name, "%d", i);
+        push("item.published", 0,
+             club_row(club_listing(the_club.bob, name, 1)));
+    }
+    assert_told("bob shared 300 files with club");
 }
 
-#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+static void filelist_fill_counts_the_others(void **state)
+{
+    const struct listing files[] = {club_listing(the_club.bob, "a", 1),
+                                    club_listing(the_club.anna, "b", 1)};
+
+    (void)state;
+    watch(files, 2);
+    club_remove_bob();
+    assert_int_equal(shown(), 1);
+    assert_int_equal(shown(), 1);
+    assert_told("1 file of club is not shown");
+}
+
+static void on_list(void *arg, int code, const char *text,
+                    const struct catalog *k)
+{
+    (void)text;
+    assert_int_equal(code, 0);
+    *(int *)arg = catalog_find(k, "a", NULL) != NULL;
+}
+
+static void filelist_ask_signer_knew_more(void **state)
+{
+    struct listing l = club_listing(the_club.anna, "a", 1);
+    int is_found = -1;
+
+    (void)state;
+    l.entries++;
+    listing_sign(&l, the_club.anna->key);
+    filelist_ask(lab.core.files, "club", "a", on_list, &is_found);
+    assert_int_equal(the_club.syncs, 1);
+    itemlab_list(&l, 1);
+    assert_int_equal(the_club.syncs, 2);
+    assert_int_equal(is_found, 0);
+    watch(&l, 1); /* no sync: that would ask for the list again */
+    assert_int_equal(the_club.syncs, 2);
+    assert_int_equal(the_club.doubts, 1);
+    club_remove_bob();
+    assert_int_equal(shown(), 1);
+}
 
 int main(void)
 {
+#define TEST(name) \
+    cmocka_unit_test_setup_teardown(name, itemlab_set_up, itemlab_tear_down)
     const struct CMUnitTest tests[] = {
-        TEST(filelist_push_applies_changes),
-        TEST(filelist_push_needs_all_before),
-        TEST(filelist_take_difference_to_nothing),
+        TEST(filelist_push_keeps_it_equal),
+        TEST(filelist_push_burst_is_one_notice),
+        TEST(filelist_fill_counts_the_others),
+        TEST(filelist_ask_signer_knew_more),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -20,6 +20,7 @@
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/fd.h"
+#include "util/hex.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
@@ -43,8 +44,18 @@ static struct item_record *make_record(void)
     r->name = mem_strdup("stuff");
     r->directory = mem_strdup("/home/anna/my \xff files");
     r->file_name = mem_strdup("stuff  \xc3\xa9 ");
+    r->listing = (struct listing){.group = "1",
+                                  .by = "2",
+                                  .serial = INT64_MAX,
+                                  .entries = 3,
+                                  .signer = "4",
+                                  .signature = "a+/="};
+    memcpy(r->publisher, "b\"ob", 5);
     r->wish = ITEM_PAUSED;
     r->manifest = sample_manifest("stuff", true, PIECE, files, 3);
+    memcpy(r->listing.name, "stuff", 6);
+    hex_encode(r->manifest->hash, MANIFEST_HASH, r->listing.hash);
+    r->listing.size = r->manifest->size;
     return r;
 }
 
@@ -99,6 +110,8 @@ static void check_equal(const struct item_record *a,
     assert_string_equal(a->name, b->name);
     assert_string_equal(a->directory, b->directory);
     assert_string_equal(a->file_name, b->file_name);
+    assert_true(listing_equal(&a->listing, &b->listing));
+    assert_string_equal(a->publisher, b->publisher);
     assert_int_equal(a->wish, b->wish);
     assert_int_equal(a->complete, b->complete);
     assert_memory_equal(a->manifest->hash, b->manifest->hash, MANIFEST_HASH);
@@ -325,6 +338,21 @@ static void item_load_all_clears_rests(void **state)
 }
 
 /* A forgotten item is gone with its journal and leaves. */
+/* One that is served is not synced, so its files may be empty afterwards. */
+static void item_save_after_power_cut(void **state)
+{
+    struct fixture *f = *state;
+    char *info = item_file(f->state_dir, f->r->manifest->hash, "info");
+
+    f->r->is_served = true;
+    assert_int_equal(item_save(f->state_dir, f->r, &f->e), 0);
+    assert_int_equal(truncate(info, 0), 0);
+    load_all(f, 0);
+    assert_int_equal(item_save(f->state_dir, f->r, &f->e), 0);
+    load_all(f, 1);
+    free(info);
+}
+
 static void item_forget_removes_all(void **state)
 {
     struct fixture *f = *state;
@@ -346,12 +374,19 @@ static void item_forget_removes_all(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        TEST(item_load_all_empty),      TEST(item_save_round_trip),
-        TEST(item_save_twice),          TEST(item_save_odd_path),
-        TEST(item_update_changes),      TEST(item_load_all_broken_stamps),
-        TEST(item_load_all_broken),     TEST(item_load_all_without_layers),
-        TEST(item_load_all_wrong_info), TEST(item_load_all_clears_rests),
-        TEST(item_forget_removes_all),  TEST(item_update_good_pieces),
+        TEST(item_load_all_empty),
+        TEST(item_save_round_trip),
+        TEST(item_save_twice),
+        TEST(item_save_after_power_cut),
+        TEST(item_save_odd_path),
+        TEST(item_update_changes),
+        TEST(item_load_all_broken_stamps),
+        TEST(item_load_all_broken),
+        TEST(item_load_all_without_layers),
+        TEST(item_load_all_wrong_info),
+        TEST(item_load_all_clears_rests),
+        TEST(item_forget_removes_all),
+        TEST(item_update_good_pieces),
     };
 
     return cmocka_run_group_tests_name("engine/item", tests, NULL, NULL);

@@ -15,6 +15,7 @@
 
 #include "engine/command/sharecmd.h"
 #include "engine/core/group.h"
+#include "engine/core/publication.h"
 #include "engine/core/transfer.h"
 #include "engine/core/transfer_view.h"
 #include "engine/disk/disk.h"
@@ -68,6 +69,44 @@ void group_forget_waiter(struct core *c, const void *arg)
 {
     (void)c;
     (void)arg;
+}
+
+static struct publication {
+    const struct publication_ops *ops;
+    void *arg;
+} withdrawal;
+
+int publication_check(struct core *c, const char *group, struct err *e)
+{
+    (void)c;
+    (void)group;
+    (void)e;
+    return 0;
+}
+
+struct publication *
+publication_start(struct core *c, enum publication_kind kind, const char *group,
+                  const struct listing *l, const struct publication_ops *ops,
+                  void *arg, struct err *e)
+{
+    (void)l;
+    (void)e;
+    assert_int_equal(kind, PUBLICATION_WITHDRAW);
+    assert_string_equal(group, club);
+    withdrawal = (struct publication){ops, arg};
+    loop_stop(c->loop);
+    return &withdrawal;
+}
+
+void publication_cancel(struct publication *p)
+{
+    p->ops = NULL;
+}
+
+const struct listing *transfer_listing(const struct transfer *t)
+{
+    (void)t;
+    return NULL;
 }
 
 uint64_t sharecmd_order(struct core *c, const struct sharecmd_order *order)
@@ -164,6 +203,12 @@ bool transfer_is_going(const struct transfer *t)
     return false;
 }
 
+bool transfer_is_of_other_group(const struct transfer *t)
+{
+    (void)t;
+    return false;
+}
+
 bool transfer_is_lost(const struct transfer *t)
 {
     (void)t;
@@ -197,17 +242,10 @@ static void shared(unsigned n)
     orders[n].on_end(orders[n].arg, 0, NULL);
 }
 
-static void end_loop(struct corelab *l)
-{
-    loop_stop(l->core.loop);
-}
-
-/* Until something is ordered, or the tracker is called. */
+/* Until something is ordered, or withdrawn. */
 static void run(void)
 {
-    lab.on_call = end_loop;
     loop_run(lab.core.loop, "test");
-    lab.on_call = NULL;
 }
 
 static int set_up(void **state)
@@ -302,7 +340,7 @@ static void mirror_withdraws_deleted(void **state)
     serve_one();
     assert_int_equal(unlink(path), 0);
     run();
-    corelab_answer(&lab, "item.unpublish", 0, NULL);
+    withdrawal.ops->on_done(withdrawal.arg, 0, NULL);
     assert_int_equal(map_count(lab.core.transfers), 0);
     free(path);
 }

@@ -11,12 +11,13 @@
 #include <string.h>
 
 #include "engine/command/sharecmd.h"
-#include "engine/core/group.h"
+#include "engine/core/filelist.h"
 #include "engine/core/transfer.h"
 #include "engine/core/transfer_view.h"
 #include "engine/store/item.h"
 #include "engine/store/share.h"
 #include "engine/store/storage_stamp.h"
+#include "lib/club.h"
 #include "lib/corelab.h"
 #include "lib/sample.h"
 #include "msgq/command.h"
@@ -82,30 +83,57 @@ static void hashed(uint64_t size, int code)
                  size > 0 ? mem_calloc(1, sizeof(struct storage_stamp)) : NULL);
 }
 
-void group_need(struct core *c, const char *name, group_ready_cb cb, void *arg)
+/* What the group has. */
+static struct listing listed;
+
+void filelist_ask(struct filelist *f, const char *group, const char *name,
+                  filelist_cb cb, void *arg)
 {
-    (void)c;
-    assert_string_equal(name, club);
-    cb(arg, 0, NULL, NULL);
+    assert_string_equal(name, "song");
+    cb(arg, 0, NULL, filelist_catalog(f, group));
 }
 
-void group_forget_waiter(struct core *c, const void *arg)
+const struct catalog *filelist_catalog(struct filelist *f, const char *group)
 {
-    (void)c;
+    (void)f;
+    assert_string_equal(group, club);
+    return club_catalog(listed);
+}
+
+void filelist_note(struct filelist *f, const char *group,
+                   const struct listing *l, bool is_withdrawn)
+{
+    (void)f;
+    (void)group;
+    assert_int_equal(l->size, is_withdrawn ? OLD : NEW);
+}
+
+void filelist_forget(struct filelist *f, const void *arg)
+{
+    (void)f;
     (void)arg;
 }
 
-struct group *group_find(struct core *c, const char *name)
+struct transfer *transfer_find_listed(struct core *c, const struct listing *l)
 {
-    (void)c;
-    (void)name;
-    return (struct group *)(void *)&hashing;
+    uint8_t hash[MANIFEST_HASH];
+
+    assert_int_equal(hex_decode(l->hash, hash, sizeof hash), 0);
+    return transfer_find_hash(c, hash);
 }
 
-const char *group_root_pem(const struct group *g)
+const struct listing *transfer_listing(const struct transfer *t)
 {
-    (void)g;
-    return "root";
+    (void)t;
+    return &listed;
+}
+
+void transfer_set_listing(struct transfer *t, const struct listing *l,
+                          const char *publisher)
+{
+    (void)t;
+    assert_true(listing_is_signed(l));
+    assert_string_equal(publisher, "anna");
 }
 
 struct transfer *transfer_find_hash(struct core *c, const uint8_t hash[32])
@@ -182,6 +210,7 @@ void transfer_adopt(struct core *c, struct item_record *r,
     assert_int_equal(origin, FILEJOB_SHARE);
     assert_non_null(leaves_path);
     assert_true(r->complete);
+    assert_true(listing_is_signed(&r->listing));
     assert_string_equal(r->directory, "/there");
     assert_string_equal(r->file_name, "song");
     here.is_here = true;
@@ -199,6 +228,8 @@ static int set_up(void **state)
     memset(&here, 0, sizeof here);
     memset(&ended, 0, sizeof ended);
     corelab_init(&lab);
+    club_open();
+    listed = club_listing(the_club.anna, "song", OLD);
     lab.core.shares = map_new();
     return 0;
 }
@@ -208,6 +239,7 @@ static int tear_down(void **state)
     (void)state;
     assert_int_equal(map_count(lab.core.shares), 0);
     map_free(lab.core.shares, NULL);
+    club_close();
     corelab_close(&lab);
     return 0;
 }
@@ -225,17 +257,6 @@ static void be_here(uint64_t size, bool is_complete)
     here.is_here = true;
     here.is_complete = is_complete;
     hash_of(size, here.hash);
-}
-
-/* An item of the group as the tracker tells it. */
-static json_t *item(uint64_t size, const char *publisher)
-{
-    uint8_t hash[MANIFEST_HASH];
-    char hex[2 * MANIFEST_HASH + 1];
-
-    hash_of(size, hash);
-    hex_encode(hash, sizeof hash, hex);
-    return json_pack("{s:s,s:s}", "hash", hex, "publisher", publisher);
 }
 
 static void share(void)
@@ -274,14 +295,14 @@ static void share_what_is_published(void **state)
     (void)state;
     share();
     hashed(NEW, 0);
+    listed = club_listing(the_club.bob, "song", NEW);
     corelab_answer(&lab, "item.publish", P2P_EEXIST, NULL);
-    corelab_answer(&lab, "item.get", 0, item(NEW, "bob"));
     assert_int_equal(here.answers, 1);
     here.is_here = false;
     share();
     hashed(NEW, 0);
+    listed = club_listing(the_club.anna, "song", OLD);
     corelab_answer(&lab, "item.publish", P2P_EEXIST, NULL);
-    corelab_answer(&lab, "item.get", 0, item(OLD, "anna"));
     corelab_assert_reply(&lab, 1, P2P_EEXIST);
     assert_false(here.is_here);
 }
@@ -389,8 +410,8 @@ static void order_clears_left_over(void **state)
     (void)state;
     order(0);
     hashed(NEW, 0);
+    listed = club_listing(the_club.anna, "song", OLD);
     corelab_answer(&lab, "item.publish", P2P_EEXIST, NULL);
-    corelab_answer(&lab, "item.get", 0, item(OLD, "anna"));
     corelab_answer(&lab, "swarm.peers", 0,
                    json_pack("{s:[{s:s}]}", "peers", "user", "bob"));
     corelab_answer(&lab, "item.unpublish", 0, NULL);
@@ -404,8 +425,8 @@ static void order_leaves_other_computer(void **state)
     (void)state;
     order(0);
     hashed(NEW, 0);
+    listed = club_listing(the_club.anna, "song", OLD);
     corelab_answer(&lab, "item.publish", P2P_EEXIST, NULL);
-    corelab_answer(&lab, "item.get", 0, item(OLD, "anna"));
     corelab_answer(&lab, "swarm.peers", 0,
                    json_pack("{s:[{s:s}]}", "peers", "user", "anna"));
     assert_int_equal(lab.call_count, 0);

@@ -12,6 +12,7 @@
 
 #include "engine/core/announce.h"
 #include "engine/core/core.h"
+#include "engine/core/gossip.h"
 #include "engine/core/group.h"
 #include "engine/core/reversal.h"
 #include "engine/core/transfer.h"
@@ -238,17 +239,58 @@ void group_forget_waiter(struct core *c, const void *arg)
     f.on_group = NULL;
 }
 
+/* Of a new group of the same name, when it has an id. */
+static struct roster roster;
+
 struct group *group_find(struct core *c, const char *name)
 {
     (void)c;
     (void)name;
-    return NULL;
+    return roster.group[0] != '\0' ? (struct group *)(void *)&roster : NULL;
 }
 
 struct membership *group_membership(const struct group *g)
 {
     (void)g;
     return NULL;
+}
+
+const struct roster *group_roster(const struct group *g)
+{
+    (void)g;
+    return &roster;
+}
+
+void gossip_hear(struct gossip *s, const char *group, const char *user,
+                 const struct gossip_way *way, const struct peermsg_history *h)
+{
+    (void)s;
+    (void)way;
+    (void)h;
+    fail_msg("%s is not connected for %s", user, group);
+}
+
+void swarm_answer_history(struct swarm *s, uint64_t ticket,
+                          const struct peermsg_history *h)
+{
+    (void)s;
+    (void)ticket;
+    (void)h;
+    fail_msg("nobody has asked for the history");
+}
+
+void server_answer_history(struct server *s, const uint8_t hash[32],
+                           uint64_t ticket, const struct peermsg_history *h)
+{
+    (void)s;
+    (void)hash;
+    swarm_answer_history(NULL, ticket, h);
+}
+
+void gossip_doubt(struct gossip *s, const char *group)
+{
+    (void)s;
+    fail_msg("nobody is connected for %s", group);
 }
 
 static void admitted(int code)
@@ -753,6 +795,18 @@ static void transfer_group_left(void **state)
     assert_state(TRANSFER_STOPPED);
 }
 
+static void transfer_group_only_of_same_name(void **state)
+{
+    (void)state;
+    adopt(FILEJOB_DOWNLOAD, false, 1);
+    opened(0, false);
+    roster.group[0] = '1';
+    admitted(0);
+    roster.group[0] = '\0';
+    assert_answer(1, P2P_EACCES);
+    assert_state(TRANSFER_WAITING);
+}
+
 /* ---- Sharing and checking ---------------------------------------------- */
 
 static void transfer_stop_and_resume(void **state)
@@ -1183,6 +1237,7 @@ int main(void)
         TEST(transfer_wait_canceled),
         TEST(transfer_group_left_and_joined),
         TEST(transfer_group_left),
+        TEST(transfer_group_only_of_same_name),
         TEST(transfer_stop_and_resume),
         TEST(transfer_verify_all_good),
         TEST(transfer_verify_some_bad),

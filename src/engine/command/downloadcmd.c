@@ -191,6 +191,9 @@ static void on_listed(void *arg, int code, const char *text,
         there = transfer_find_listed(f->core, &file->listing);
     } else if (code != P2P_ECANCELED && e.code != P2P_EINVAL) {
         there = transfer_find(f->core, f->group, f->name);
+        if (there != NULL && transfer_is_of_other_group(there)) {
+            there = NULL;
+        }
     }
     if (there != NULL) {
         wait_for(f, there);

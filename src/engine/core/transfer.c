@@ -409,14 +409,14 @@ static void on_group_ready(void *arg, int code, const char *text,
 {
     struct transfer *t = arg;
 
+    (void)g;
     t->jobs--;
     t->waits_for_group = false;
     if (t->core->is_stopping || transfer_is_checking(t) ||
         transfer_is_in(t, STAGE_FAILED)) {
         return; /* after a check it runs again */
     }
-    if (code == 0 &&
-        strcmp(t->record->listing.group, group_roster(g)->group) != 0) {
+    if (code == 0 && transfer_is_of_other_group(t)) {
         code = P2P_EACCES;
         text = _("it belongs to an earlier group of this name; 'forget' it");
     }
@@ -763,14 +763,22 @@ void transfer_set_listing(struct transfer *t, const struct listing *l,
                           const char *publisher)
 {
     struct item_record *r = t->record;
+    bool is_renewal = !r->is_withdrawn && r->listing.serial == l->serial &&
+                      strcmp(r->listing.by, l->by) == 0;
 
     /* Another group may copy the root, and so have an item of the same hash. */
-    if (t->content != NULL && !transfer_is_going(t) &&
-        strcmp(r->listing.group, l->group) == 0 &&
-        (r->is_withdrawn || !listing_equal(&r->listing, l))) {
-        r->listing = *l;
-        r->is_withdrawn = false;
-        snprintf(r->publisher, sizeof r->publisher, "%s", publisher);
+    if (t->content == NULL || transfer_is_going(t) ||
+        strcmp(r->listing.group, l->group) != 0 ||
+        strcmp(r->name, l->name) != 0 || r->listing.size != l->size ||
+        (is_renewal && listing_equal(&r->listing, l))) {
+        return;
+    }
+    r->listing = *l;
+    r->is_withdrawn = false;
+    snprintf(r->publisher, sizeof r->publisher, "%s", publisher);
+    /* Thousands of served files would each wait for the disk; the old signature
+     * is as good a reason to sign anew. */
+    if (!is_renewal || !t->is_origin) {
         remember(t);
     }
 }

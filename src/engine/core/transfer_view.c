@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/core/group.h"
 #include "engine/core/transfer_stage.h"
 #include "engine/server/server.h"
 #include "engine/store/content.h"
@@ -244,6 +245,14 @@ const struct listing *transfer_listing(const struct transfer *t)
 const char *transfer_publisher(const struct transfer *t)
 {
     return t->record->publisher;
+}
+
+bool transfer_is_of_other_group(const struct transfer *t)
+{
+    const struct group *g = group_find(t->core, t->record->group);
+
+    return g != NULL &&
+           strcmp(t->record->listing.group, group_roster(g)->group) != 0;
 }
 
 bool transfer_is_withdrawn(const struct transfer *t)

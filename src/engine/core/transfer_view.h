@@ -46,6 +46,9 @@ int transfer_find_named(struct core *c, const char *group, const char *name,
 /* Were its files not to be opened? Then only removing it helps. */
 bool transfer_is_lost(const struct transfer *t);
 
+/* Is it of an earlier group that had the name of a present one? */
+bool transfer_is_of_other_group(const struct transfer *t);
+
 /* Reading. */
 struct core *transfer_core(const struct transfer *t);
 const uint8_t *transfer_hash(const struct transfer *t);

@@ -619,7 +619,9 @@ static void add_have(void *arg, struct transfer *t, char *path)
     transfer_set_origin(t, true);
     h->list[h->count++] = (struct mirrorplan_have){
         .path = path,
-        .stamp = transfer_is_lost(t) ? NULL : transfer_stamps(t),
+        .stamp = transfer_is_lost(t) || transfer_is_of_other_group(t)
+                     ? NULL
+                     : transfer_stamps(t),
         .arg = t,
     };
 }

@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include <stdarg.h>
+#include <stddef.h>
+#include <setjmp.h>
+#include <stdint.h>
+#include <cmocka.h>
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/command/itemcmd.h"
+#include "lib/itemlab.h"
+#include "util/err.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+static void run(void (*handler)(struct core *, const struct command *),
+                uint64_t request, const char *name)
+{
+    char club[] = "club";
+    const struct command command = {
+        .request = request, .group = club, .name = mem_strdup(name)};
+
+    handler(&lab.core, &command);
+    free(command.name);
+    itemlab_settle();
+}
+
+static void itemcmd_list_files_by_signers(void **state)
+{
+    struct listing files[] = {club_listing(the_club.bob, "a", 1),
+                              club_listing(the_club.bob, "forged", 1)};
+    const struct rows *rows = &lab.replies[1].rows;
+
+    (void)state;
+    files[1].size++;
+    itemlab_hold(files[0]);
+    run(itemcmd_list_files, 1, NULL);
+    itemlab_list(files, 2);
+    corelab_assert_reply(&lab, 1, 0);
+    assert_int_equal(rows->count, 1);
+    assert_string_equal(rows->files[0].publisher, "bob");
+    assert_int_equal(rows->files[0].state, TRANSFER_STOPPED);
+    assert_int_equal(lab.notices, 1);
+    run(itemcmd_list_files, 2, NULL);
+    corelab_answer(&lab, "item.list", P2P_ETIMEDOUT, NULL);
+    corelab_assert_reply(&lab, 2, P2P_ETIMEDOUT);
+}
+
+static void itemcmd_unpublish_one_of_two(void **state)
+{
+    const struct listing files[] = {club_listing(the_club.bob, "a", 1),
+                                    club_listing(the_club.anna, "a", 2)};
+
+    (void)state;
+    run(itemcmd_unpublish, 1, "a");
+    itemlab_list(files, 2);
+    corelab_assert_reply(&lab, 1, P2P_EINVAL);
+    run(itemcmd_locate, 2, "anna/a");
+    itemlab_list(files, 2);
+    assert_string_equal(itemlab_asked("swarm.locate", "hash"), files[1].hash);
+    corelab_answer(&lab, "swarm.locate", 0, NULL);
+    run(itemcmd_unpublish, 3, "bob/a");
+    itemlab_list(files, 2);
+    assert_string_equal(itemlab_asked("item.unpublish", "hash"), files[0].hash);
+    corelab_answer(&lab, "item.unpublish", 0, NULL);
+    corelab_assert_reply(&lab, 3, 0);
+}
+
+static void itemcmd_forget_one_of_two(void **state)
+{
+    (void)state;
+    itemlab_hold(club_listing(the_club.bob, "a", 1));
+    itemlab_hold(club_listing(the_club.anna, "a", 2));
+    run(itemcmd_forget, 1, "a");
+    corelab_assert_reply(&lab, 1, P2P_EINVAL);
+    run(itemcmd_forget, 2, "anna/a");
+    run(itemcmd_info, 3, "a");
+    corelab_assert_reply(&lab, 3, 0);
+    assert_string_equal(rows_value(&lab.replies[3].rows, "size"), "1");
+}
+
+static void itemcmd_list_and_clear_stopped(void **state)
+{
+    (void)state;
+    itemlab_hold(club_listing(the_club.bob, "a", 1));
+    run(itemcmd_show_downloads, 1, NULL);
+    run(itemcmd_list, 2, NULL);
+    corelab_assert_reply(&lab, 2, 0);
+    assert_int_equal(lab.replies[1].rows.count, 1);
+    assert_int_equal(lab.replies[2].rows.count, 0);
+    run(itemcmd_clear, 3, NULL);
+    assert_int_equal(map_count(lab.core.transfers), 0);
+}
+
+int main(void)
+{
+#define TEST(name) \
+    cmocka_unit_test_setup_teardown(name, itemlab_set_up, itemlab_tear_down)
+    const struct CMUnitTest tests[] = {
+        TEST(itemcmd_list_files_by_signers),
+        TEST(itemcmd_unpublish_one_of_two),
+        TEST(itemcmd_forget_one_of_two),
+        TEST(itemcmd_list_and_clear_stopped),
+    };
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
