@@ -18,10 +18,11 @@
 struct err;
 
 enum {
-    CARD_NAME_SIZE = 65, /* bytes of a name with its NUL */
-    CARD_ID_SIZE = 33,   /* of an id */
-    CARD_HASH_SIZE = 65, /* of a SHA-256 in hex */
-    CARD_TEXT_MAX = 512, /* bytes of a card's text; the longest has 395 */
+    CARD_NAME_SIZE = 65,    /* bytes of a name with its NUL */
+    CARD_ID_SIZE = 33,      /* of an id */
+    CARD_HASH_SIZE = 65,    /* of a SHA-256 in hex */
+    CARD_NUMBER_MAX = 1000, /* passwords in the life of an account */
+    CARD_TEXT_MAX = 512,    /* bytes of a card's text; the longest has 395 */
 };
 
 struct card {

@@ -490,6 +490,7 @@ static int renew_card(struct roster_act *a)
 {
     struct roster_member *whom;
     struct card c;
+    int invite;
     int rv = take_card(a, a->entry->argument[0], a->entry->argument[1], &c);
 
     if (rv < 0) {
@@ -502,14 +503,22 @@ static int renew_card(struct roster_act *a)
     if (c.number <= whom->card.number || strcmp(c.name, whom->card.name) != 0) {
         return err_set(a->e, P2P_EEXIST, "%s has a newer card", c.name);
     }
-    if (strcmp(a->entry->signer, c.key) != 0 || is_key_taken(a->r, c.key)) {
+    if (c.number > CARD_NUMBER_MAX) { /* or a reader could fill the history */
+        return err_set(a->e, P2P_EFULL, "%s has had too many passwords",
+                       c.name);
+    }
+    /* A thief who has seen the new key must not occupy it with an invitation.
+     */
+    invite = invite_at(a->r, c.key);
+    if (strcmp(a->entry->signer, c.key) != 0 ||
+        (invite < 0 && is_key_taken(a->r, c.key))) {
         return err_set(a->e, P2P_EACCES, "a card is renewed by its new key");
     }
     rv = check_room(a, whom->role, true); /* the master key signed the card */
     if (rv < 0) {
         return rv;
     }
-    if (whom->role >= ROSTER_ADMIN) {
+    if (whom->role >= ROSTER_ADMIN || invite >= 0) {
         end_invites(a->r);
     }
     whom->card = c;
@@ -657,7 +666,11 @@ int roster_apply(struct roster *r, const struct entry *entry, struct err *e)
                            ? "only an owner with the password may do that"
                            : "only admins may do that");
     }
-    rv = entry->act == ENTRY_CARD ? 0 : check_room(&a, a.rank, a.is_strong);
+    /* Removals ask for no password, and there are no more than members. */
+    rv =
+        entry->act == ENTRY_CARD
+            ? 0
+            : check_room(&a, a.rank, a.is_strong || entry->act == ENTRY_REMOVE);
     if (rv == 0) {
         rv = acts[entry->act].run(&a);
     }

@@ -184,6 +184,22 @@ def swap_a_key(w):
     w.alice.do('accept_request lab erin ' + numbers)
 
 
+def swap_a_friend(w):
+    """alice sees that she knows who asks, and so compares no numbers."""
+    w.alice.do('create_group den')
+    w.bob.do('join_group den')
+    den = trackerlib.Member(w.lab.tracker.port, w.ghost).history('den')
+    evil = w.break_in()
+    w.resume()
+    false = Person('bob')
+    evil.changes['group.requests'] = lambda r: r['requests'][0].update(
+        card=false.card, signature=false.signature, consent=false.consent(den))
+    check('not the bob' in refused(w.alice, 'accept_request den bob'),
+          'another one in place of the bob whom she knows')
+    evil.changes.clear()
+    w.alice.do('accept_request den bob')
+
+
 def exchange_a_file(w):
     evil = w.break_in()
     w.resume()
@@ -354,7 +370,7 @@ def use_a_login_elsewhere(w):
 def main():
     for attack in (add_a_ghost, swap_a_key, exchange_a_file, replay_old_members,
                    show_two_histories, invent_a_removal, slip_in_a_group,
-                   use_a_login_elsewhere):
+                   swap_a_friend, use_a_login_elsewhere):
         if sys.argv[1:] and attack.__name__ not in sys.argv:
             continue
         print('--', attack.__name__)

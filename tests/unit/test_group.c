@@ -283,6 +283,7 @@ static void group_sync_follows_a_settle_not_a_length(void **state)
     assert_int_equal(outcome, 0);
     restart();
     assert_true(is_served(eve));
+    assert_false(is_served(bob)); /* a removal outlasts its history */
     assert_null(group_quarrel(group));
     history_free(other);
 }

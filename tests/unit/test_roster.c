@@ -385,8 +385,8 @@ static void roster_keeps_room_for_who_decides(void **state)
                          mary->signature, NULL),
             people_entry(s->h, s->who[BOB]->key, ENTRY_REMOVE, mary->card.id,
                          NULL),
-            people_entry(s->h, alice->master, ENTRY_REMOVE,
-                         s->who[BOB]->card.id, NULL)};
+            people_entry(s->h, alice->key, ENTRY_REMOVE, s->who[BOB]->card.id,
+                         NULL)};
         bool may[] = {rows[i].mary, rows[i].bob, rows[i].alice};
         int n;
 
@@ -399,6 +399,20 @@ static void roster_keeps_room_for_who_decides(void **state)
             entry_free(entries[n]);
             roster_free(r);
         }
+    }
+}
+
+/* Cards that go from member to member pass no tracker that counts them. */
+static void roster_takes_no_cards_without_end(void **state)
+{
+    struct stage *s = *state;
+    struct person *ron = s->who[RON];
+
+    while (ron->card.number <= CARD_NUMBER_MAX) {
+        person_new_password(ron);
+        assert_int_equal(people_act(s->h, ron->key, ENTRY_CARD,
+                                    ron->card_base64, ron->signature, NULL),
+                         ron->card.number <= CARD_NUMBER_MAX ? 0 : P2P_EFULL);
     }
 }
 
@@ -522,6 +536,7 @@ int main(void)
         ON_STAGE(roster_shuts_a_thief_out),
         ON_STAGE(roster_remembers_old_cards),
         ON_STAGE(roster_keeps_room_for_who_decides),
+        ON_STAGE(roster_takes_no_cards_without_end),
         ON_STAGE(roster_ends_with_the_group),
         ON_STAGE(roster_knows_where_it_meets),
         ON_STAGE(roster_is_the_same_for_all_who_replay),

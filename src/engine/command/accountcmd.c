@@ -18,6 +18,7 @@
 #include "engine/tracker/profile.h"
 #include "engine/server/server.h"
 #include "engine/tracker/session.h"
+#include "trust/roster.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -67,11 +68,31 @@ static void send_answer(void *arg)
     free(a);
 }
 
+/* A thief may have led a group to a tracker that takes no new card. */
+static void warn_of_old_keys(struct core *c)
+{
+    const struct card *own = profile_card(c->profile);
+    const struct group *g;
+    size_t cursor = 0;
+
+    while (own != NULL &&
+           (g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
+        if (group_me(g) != NULL && group_me(g)->card.number < own->number) {
+            core_notice(c, NOTICE_WARNING, group_name(g), NULL,
+                        _("Computers with your old password still count in %s, "
+                          "until its tracker takes the new one. If it never "
+                          "does, use 'move_group'."),
+                        group_name(g));
+        }
+    }
+}
+
 /* What was shared with an old key counts again before the program may end. */
 static void on_synced(void *arg)
 {
     struct account_answer *a = arg;
 
+    warn_of_old_keys(a->core);
     upkeep_wait(a->core->upkeep, send_answer, a);
 }
 

@@ -120,9 +120,13 @@ static void take_out(struct errand *e)
 
 static void remove_member(struct errand *e)
 {
-    const struct roster_member *whom =
-        errand_may(e, ROSTER_ADMIN) ? errand_member(e) : NULL;
+    const struct roster_member *whom;
 
+    if (e->trouble.code != 0 && !group_is_parted(e->group)) {
+        errand_fail(e, e->trouble.code, e->trouble.text);
+        return;
+    }
+    whom = errand_may(e, ROSTER_ADMIN) ? errand_member(e) : NULL;
     if (whom != NULL) {
         decide(e, whom, ROSTER_NOBODY, take_out);
     }
@@ -130,7 +134,7 @@ static void remove_member(struct errand *e)
 
 void groupcmd_remove_member(struct core *c, const struct command *command)
 {
-    errand_open(errand_about_group(c, command), remove_member);
+    errand_view(errand_about_group(c, command), remove_member);
 }
 
 static void leave(struct errand *e)

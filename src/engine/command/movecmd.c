@@ -59,7 +59,7 @@ static void sign(struct errand *e)
     char addresses[INVITATION_HOSTS][CONTACT_HOST_MAX + 16];
     struct act_order order = {.act = ENTRY_MEET,
                               .argument = {e->pin},
-                              .is_flight = e->trouble.code != 0};
+                              .refuge = e->trouble.code != 0 ? e->pin : NULL};
     char own[2 * INVITATION_HALF + 1];
 
     hex_encode(e->line.pin, sizeof e->line.pin, own);

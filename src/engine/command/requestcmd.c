@@ -13,6 +13,7 @@
 #include "engine/tracker/profile.h"
 #include "trust/chronicle.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "util/twin.h"
 
@@ -250,6 +251,28 @@ static void add_if_right(struct errand *e)
     }
 }
 
+/* The tracker may have shown the request of a friend, and now give another. */
+static void add_unless_namesake(struct errand *e)
+{
+    const struct group *g;
+    size_t cursor = 0;
+
+    while ((g = map_next(e->core->groups, &cursor, NULL, NULL)) != NULL) {
+        const struct roster_member *m =
+            roster_find_name(group_roster(g), e->person.name);
+
+        if (g != e->group && m != NULL &&
+            strcmp(m->card.id, e->person.id) != 0) {
+            errand_end(e, P2P_EVERIFY,
+                       _("This is not the %s you know from %s. Nobody was let "
+                         "in; ask for the five numbers."),
+                       m->card.name, group_name(g));
+            return;
+        }
+    }
+    add(e);
+}
+
 static void accept_found(struct errand *e)
 {
     if (!find_request(e)) {
@@ -258,7 +281,7 @@ static void accept_found(struct errand *e)
     if (e->command->text != NULL) {
         errand_numbers(e, group_roster(e->group)->group, add_if_right);
     } else {
-        add(e);
+        add_unless_namesake(e);
     }
 }
 

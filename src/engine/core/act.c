@@ -32,7 +32,7 @@ struct act {
     struct roster_member was; /* he, when it was decided; zeros: not in */
     struct entry *entry;      /* as it was signed last, */
     uint32_t number;          /* for this place */
-    bool is_flight;
+    char *refuge; /* pin of the tracker that the group flees to, or NULL */
     unsigned tries;
     struct err refusal; /* of the last try */
     group_ready_cb cb;
@@ -49,6 +49,7 @@ static void release(struct act *a)
     key_free(a->key);
     entry_free(a->entry);
     free(a->about);
+    free(a->refuge);
     free(a);
 }
 
@@ -153,11 +154,26 @@ static int sign(struct act *a, struct err *e)
     return rv;
 }
 
+/* Any member can make a second history. That must keep nobody in. */
+static bool cannot_wait(const struct act *a)
+{
+    return a->act == ENTRY_SETTLE || a->act == ENTRY_REMOVE ||
+           a->act == ENTRY_CARD;
+}
+
 static void on_synced(void *arg, int code, const char *text, struct group *g)
 {
     struct act *a = arg;
+    bool is_parted = code == P2P_EVERIFY && g->is_parted && a->refuge == NULL;
 
-    if (code != 0 || a->entry == NULL) {
+    if (is_parted && a->entry != NULL && cannot_wait(a)) {
+        attempt(a);
+    } else if (is_parted && a->act == ENTRY_REMOVE) {
+        end(a, code,
+            _("Taken out on this computer, and for the members that it meets. "
+              "The tracker shows another history; an owner can end this with "
+              "'settle'."));
+    } else if (code != 0 || a->entry == NULL) {
         end(a, code, text);
     } else if (strcmp(a->entry->previous, g->history->roster->head) == 0 ||
                ++a->tries == ACT_TRIES) {
@@ -186,9 +202,9 @@ static void on_written(void *arg, int code, const char *text, json_t *result)
     }
 }
 
-/* A tracker with another history has no place for a single entry: the one that
- * settles counts here first, and all that we have is handed over with it. */
-static void settle_here(struct act *a)
+/* A tracker with another history has no place for a single entry: it counts
+ * here first, and all that we have is handed over with the settle. */
+static void take_here(struct act *a)
 {
     struct entry *entry = a->entry;
 
@@ -207,7 +223,7 @@ static int check_tracker(const struct act *a, struct err *e)
     if (rv < 0) {
         return err_set(e, rv, "%s", err_text(rv));
     }
-    if (g->is_parted && a->act != ENTRY_SETTLE && !a->is_flight) {
+    if (g->is_parted && !cannot_wait(a) && a->refuge == NULL) {
         return err_set(e, P2P_EVERIFY,
                        _("%s shows another history of %s than you know; an "
                          "owner can end this with 'settle'"),
@@ -227,10 +243,10 @@ static void attempt(struct act *a)
     } else if (check_tracker(a, &e) < 0 || check_subject(a, &e) < 0 ||
                sign(a, &e) < 0) {
         end(a, e.code, e.text);
-    } else if (g->is_parted && !a->is_flight) {
-        settle_here(a);
+    } else if (g->is_parted && a->refuge == NULL) {
+        take_here(a);
     } else {
-        session_write(g->core->session, a->is_flight ? a->argument[0] : g->pin,
+        session_write(g->core->session, a->refuge != NULL ? a->refuge : g->pin,
                       "group.write",
                       entries_pack(g->id, a->number, &a->entry, &one),
                       on_written, a);
@@ -251,7 +267,7 @@ static void line_up(struct group *g, const struct act_order *order,
     }
     a->key = order->key != NULL ? key_copy(order->key) : NULL;
     a->about = mem_strdup(order->about);
-    a->is_flight = order->is_flight;
+    a->refuge = mem_strdup(order->refuge);
     a->was = subject(a);
     a->cb = cb;
     a->arg = arg;
@@ -266,7 +282,8 @@ static void line_up(struct group *g, const struct act_order *order,
     }
 }
 
-void act_renew_card(struct group *g, group_ready_cb cb, void *arg)
+static void renew_card(struct group *g, const char *refuge, group_ready_cb cb,
+                       void *arg)
 {
     const struct profile *p = g->core->profile;
     char *card;
@@ -276,7 +293,8 @@ void act_renew_card(struct group *g, group_ready_cb cb, void *arg)
         line_up(
             g,
             &(struct act_order){.act = ENTRY_CARD,
-                                .argument = {card, profile_card_signature(p)}},
+                                .argument = {card, profile_card_signature(p)},
+                                .refuge = refuge},
             cb, arg);
         free(card);
     } else if (cb != NULL) {
@@ -284,12 +302,18 @@ void act_renew_card(struct group *g, group_ready_cb cb, void *arg)
     }
 }
 
+void act_renew_card(struct group *g, group_ready_cb cb, void *arg)
+{
+    renew_card(g, NULL, cb, arg);
+}
+
 void act_start(struct group *g, const struct act_order *order,
                group_ready_cb cb, void *arg)
 {
     snprintf(g->invitation, sizeof g->invitation, "%s",
              order->invitation != NULL ? order->invitation : "");
-    act_renew_card(g, NULL, NULL); /* else my key is nobody's there */
+    renew_card(g, order->refuge, NULL,
+               NULL); /* else my key is nobody's there */
     line_up(g, order, cb, arg);
 }
 

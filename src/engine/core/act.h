@@ -3,7 +3,8 @@
  *
  * When somebody else was faster it is signed anew, as long as the person whom
  * it is about is what he was when it was decided. It counts here only when the
- * tracker has it, so that two who act at once make one history.
+ * tracker has it, so that two who act at once make one history. Where there
+ * are two already, removals, cards and settles count at once.
  */
 #ifndef P2P_ENGINE_ACT_H
 #define P2P_ENGINE_ACT_H
@@ -17,7 +18,7 @@ struct act_order {
     const char *about;                     /* id of the person; or NULL */
     const struct key *key;                 /* NULL: my member key */
     const char *invitation; /* whose key that is, as a line names it; or NULL */
-    bool is_flight; /* a meet that is written to the tracker which it names */
+    const char *refuge; /* pin of a tracker to write to, instead of its own */
 };
 
 /* Acts of a group are done in their order; all of `order` is copied. `cb` may

@@ -10,6 +10,7 @@
 #include "engine/core/core.h"
 #include "engine/core/groupnews.h"
 #include "engine/core/groupstate.h"
+#include "engine/core/suspension.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
 #include "net/loop.h"
@@ -115,6 +116,27 @@ static void redo_lost(struct group *g)
     g->lost = NULL;
 }
 
+/* These are in the profile, so neither a restart nor a refusal loses them. The
+ * change brings us back for the next. */
+static void redo_removal(struct group *g, const struct roster_member *me)
+{
+    struct suspension s = groupstate_suspension(g);
+    const struct roster *r = g->history->roster;
+
+    for (uint32_t i = 0; i < r->member_count; i++) {
+        const struct roster_member *m = &r->members[i];
+
+        if (m->role < ROSTER_OWNER && suspension_is_by(&s, me, &m->card)) {
+            act_start(g,
+                      &(struct act_order){.act = ENTRY_REMOVE,
+                                          .argument = {m->card.id},
+                                          .about = m->card.id},
+                      NULL, NULL);
+            return;
+        }
+    }
+}
+
 void chores_run(struct group *g)
 {
     const struct roster_member *me = groupstate_me(g);
@@ -127,6 +149,7 @@ void chores_run(struct group *g)
         redo_lost(g);
     }
     if (me->role >= ROSTER_ADMIN) {
+        redo_removal(g, groupstate_me(g));
         end_old_invitations(g);
     }
 }

@@ -372,7 +372,7 @@ static void on_visited(void *arg, int code, const char *text, struct group *g)
 
 static void on_equal(void *arg, int code, const char *text, struct group *g)
 {
-    if (code == 0) {
+    if (code == 0 || (code == P2P_EVERIFY && g != NULL && g->is_parted)) {
         act_renew_card(g, on_visited, arg);
     } else {
         on_visited(arg, code, text, g);
@@ -630,8 +630,12 @@ bool group_is_parted(const struct group *g)
     return g->is_parted;
 }
 
+/* The tracker's comes first: until that is settled it takes nothing. */
 const char *group_quarrel(const struct group *g)
 {
+    if (groupstate_note(g, "quarrels", g->of_tracker.told) != NULL) {
+        return g->of_tracker.told;
+    }
     return json_object_iter_key(
         json_object_iter(json_object_get(g->notes, "quarrels")));
 }

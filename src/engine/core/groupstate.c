@@ -26,7 +26,7 @@
 #include "util/mem.h"
 #include "util/text.h"
 
-enum { GROUP_QUARRELS_MAX = 16 /* other histories that are remembered */ };
+enum { GROUP_QUARRELS_MAX = 32 /* other histories that are remembered */ };
 
 /* ---- Notes ------------------------------------------------------------- */
 
@@ -127,6 +127,15 @@ const struct roster_member *groupstate_me(const struct group *g)
     return roster_find(r, id);
 }
 
+struct suspension groupstate_suspension(const struct group *g)
+{
+    return (struct suspension){.core = g->core,
+                               .group = g->name,
+                               .history = g->history,
+                               .chronicle = g->chronicle,
+                               .notes = g->notes};
+}
+
 static void save_history(struct group *g)
 {
     struct err e = {0};
@@ -160,13 +169,14 @@ static struct tlsctx *make_tls(const struct group *g)
 static void renew_membership(struct group *g)
 {
     struct core *c = g->core;
+    struct suspension s = groupstate_suspension(g);
     struct history shown = {g->history->entries,
                             roster_copy(g->history->roster)};
 
     for (uint32_t i = 0; i < shown.roster->member_count; i++) {
         struct card *card = &shown.roster->members[i].card;
 
-        if (groupstate_note(g, "suspended", card->id) != NULL) {
+        if (suspension_holds(&s, card)) {
             card->key[0] = '\0';
         }
     }
@@ -258,52 +268,42 @@ void groupstate_publish(struct group *g)
 
 /* ---- Two histories ----------------------------------------------------- */
 
-/* Who is about to be taken out could part a member from the others with one
- * entry of his own, and go on loading from him. So whom the other history takes
- * out gets nothing while the quarrel lasts, if its signer may do that here. */
-static void suspend_removed(struct group *g, const struct history *other,
-                            uint32_t parted)
+static bool learn_from(struct group *g, const struct history *other,
+                       uint32_t parted)
 {
-    const struct roster *r = g->history->roster;
+    struct suspension s = groupstate_suspension(g);
 
-    for (uint32_t i = parted; i < other->roster->count; i++) {
-        const struct entry *entry = other->entries[i];
-        const struct roster_member *by, *whom;
-
-        if (entry->act != ENTRY_REMOVE) {
-            continue;
-        }
-        by = roster_find_key(r, entry->signer);
-        whom = roster_find(r, entry->argument[0]);
-        if (by != NULL && whom != NULL && by->role >= ROSTER_ADMIN &&
-            by->role > whom->role) {
-            groupstate_set_note(g, "suspended", whom->card.id, whom->card.name);
-        }
+    suspension_learn(&s, other, parted);
+    if (s.has_changed) {
+        save_notes(g);
     }
+    return s.has_changed;
 }
 
-/* True when there is news. */
+/* True when there is news. Members cannot use up the room for the tracker's
+ * history: a settle has to name it. */
 static bool note_quarrel(struct group *g, struct group_rival *rival,
                          const char *who, uint32_t parted)
 {
     const char *first = rival->history->entries[parted]->hash;
-    size_t suspended = count_notes(g, "suspended");
+    size_t room =
+        rival == &g->of_tracker ? GROUP_QUARRELS_MAX : GROUP_QUARRELS_MAX / 2;
+    bool has_news = learn_from(g, rival->history, parted);
 
-    suspend_removed(g, rival->history, parted);
-    if (strcmp(rival->told, first) == 0) {
-        return suspended != count_notes(g, "suspended");
+    if (strcmp(rival->told, first) == 0 || count_notes(g, "quarrels") >= room) {
+        return has_news;
     }
     memcpy(rival->told, first, sizeof rival->told);
-    if (count_notes(g, "quarrels") < GROUP_QUARRELS_MAX) {
-        groupstate_set_note(g, "quarrels", first, who);
-        groupnews_parted(g->core, g->name, who, g->history, rival->history);
-    }
+    groupstate_set_note(g, "quarrels", first, who);
+    groupnews_parted(g->core, g->name, who, g->history, rival->history);
     return true;
 }
 
 /* Those that the entries from `from` on have decided. */
 static void end_quarrels(struct group *g, uint32_t from)
 {
+    struct suspension s = groupstate_suspension(g);
+
     for (uint32_t i = from; i < g->history->roster->count; i++) {
         const struct entry *entry = g->history->entries[i];
 
@@ -312,8 +312,8 @@ static void end_quarrels(struct group *g, uint32_t from)
             groupstate_set_note(g, "quarrels", entry->argument[0], NULL);
         }
     }
-    if (count_notes(g, "quarrels") == 0 &&
-        json_object_del(g->notes, "suspended") == 0) {
+    suspension_review(&s, from, count_notes(g, "quarrels") > 0);
+    if (s.has_changed) {
         save_notes(g);
     }
 }
@@ -330,6 +330,7 @@ static void change_over(struct group *g, struct group_rival *rival,
     if (g->saved > parted) {
         g->saved = parted;
     }
+    (void)learn_from(g, g->lost, parted);
 }
 
 /* ---- Taking entries ---------------------------------------------------- */

@@ -6,6 +6,7 @@
 #include <jansson.h>
 #include <sys/queue.h>
 
+#include "engine/core/suspension.h"
 #include "trust/history.h"
 
 /* Another history than ours, as far as it was shown. */
@@ -49,6 +50,7 @@ void groupstate_free(struct group *g);
 void groupstate_publish(struct group *g);
 
 const struct roster_member *groupstate_me(const struct group *g);
+struct suspension groupstate_suspension(const struct group *g);
 
 /* As group_offer(); `who` is NULL for the tracker. HISTORY_PARTED when they are
  * of another history and ours stays. */

@@ -21,7 +21,7 @@
 #include "trust/words.h"
 
 enum {
-    IDENTITY_KEYS_MAX = 1000, /* passwords in the life of an account */
+    IDENTITY_KEYS_MAX = CARD_NUMBER_MAX,
     IDENTITY_TRACKERS_MAX = 64,
     IDENTITY_TEXT_MAX = 512 * 1024, /* bytes; above what these two come to */
     IDENTITY_PIN_SIZE = 65,         /* of a pin in hex, with its NUL */

@@ -306,7 +306,7 @@ static int apply(struct plan_act *a, const struct entry *entry)
     bool is_checked = !is_believed(a);
     int rv;
 
-    if (i != NULL && is_checked) {
+    if (i != NULL && is_checked && entry->act == ENTRY_ADD) {
         check_invitation(a, entry, i);
     }
     rv = roster_apply(a->after, entry, a->e);
