@@ -26,6 +26,7 @@
 #include "engine/core/announce.h"
 #include "engine/core/certify.h"
 #include "engine/core/core.h"
+#include "engine/core/crier.h"
 #include "engine/core/filelist.h"
 #include "engine/core/gossip.h"
 #include "engine/core/group.h"
@@ -44,6 +45,7 @@
 #include "engine/server/server.h"
 #include "engine/store/item.h"
 #include "engine/store/sweep.h"
+#include "engine/swarm/swarm.h"
 #include "engine/tracker/identity.h"
 #include "engine/tracker/membership.h"
 #include "engine/tracker/profile.h"
@@ -73,6 +75,7 @@ struct engine {
     struct contact trackers[CONTACT_LIST_MAX];
     size_t tracker_count;
     struct trackernews *news;
+    struct crier *crier;
     struct netwatch *netwatch;
     char *served_by;  /* address of the last primary, or NULL */
     bool is_finished; /* ends when the last fact is delivered */
@@ -351,6 +354,8 @@ static void on_membership(struct core *c, struct membership *m)
 static void on_group(struct core *c, struct group *g)
 {
     grouplist_changed(c->lists, g);
+    hostcmd_tell_group(c->host, g);
+    crier_look(((struct engine *)c)->crier, g);
     certify_members(c, g, NULL, NULL);
     filelist_refresh(c->files);
     upkeep_look(c->upkeep, group_name(g));
@@ -418,6 +423,7 @@ static void add_peer(void *arg, const uint8_t hash[32],
 
     if (t != NULL) {
         transfer_add_peer(t, p);
+        crier_note(e->crier, hash);
         core_stir(&e->core);
     }
 }
@@ -466,6 +472,9 @@ static void on_stats(void *arg, const struct server_item_stats *items,
 
     if (c->is_stopping) {
         return;
+    }
+    for (size_t i = 0; i < count; i++) {
+        crier_served(e->crier, items[i].hash, items[i].stats->total_up);
     }
     pace = transfer_tick_all(c, items, count);
     watch_tick(c, peers);
@@ -749,6 +758,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->gossip = gossip_new(c);
     c->reversal = reversal_new(c);
     c->mirrors = mirrors_new(c);
+    e->crier = crier_new(c);
     e->news = trackernews_new(c);
     c->trackers = trackercmd_new(c, setup->trackers, setup->tracker_count);
     c->host = hostcmd_new(c);
@@ -790,6 +800,7 @@ static void close_core(struct engine *e)
     inquiry_cancel_all(c);
     trackercmd_free(c->trackers);
     hostcmd_free(c->host);
+    crier_free(e->crier);
     trackernews_free(e->news);
     server_free(c->server);
     /* Then the workers: after a stop that took too long they may still use

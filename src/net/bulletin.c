@@ -25,6 +25,7 @@ enum { BULLETIN_PAUSE_MS = 1000 };
 
 struct bulletin {
     int fd;
+    char *path;
     struct readable *callers;
     struct timer *pause; /* without descriptors the loop would spin */
     int readers[BULLETIN_READERS];
@@ -107,6 +108,7 @@ int bulletin_new(struct loop *l, const char *dir, struct bulletin **out)
     int rv;
 
     b->pause = timer_new(l, on_rested, b);
+    b->path = mem_printf("%s/" BULLETIN_NAME, dir);
     b->fd = open_socket(dir, true);
     rv = b->fd < 0 ? b->fd : readable_new(l, b->fd, on_caller, b, &b->callers);
     if (rv < 0) {
@@ -124,6 +126,8 @@ void bulletin_free(struct bulletin *b)
     }
     readable_free(b->callers);
     timer_free(b->pause);
+    unlink(b->path); /* a socket is in the way of who copies the directory */
+    free(b->path);
     fd_close(b->fd);
     while (b->count > 0) {
         close(b->readers[--b->count]);

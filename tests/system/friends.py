@@ -3,6 +3,7 @@
 off, groups move, and an address changes."""
 import glob
 import os
+import signal
 
 import trackerlib
 from clientlib import Lab, Tracker, check, make_file, run, sha256, wait_for
@@ -151,6 +152,42 @@ def flight(lab, ann, ben, cleo):
              'the old tracker to know where the group went')
 
 
+def new_address(lab, ann, cleo):
+    """Nothing is loading, and ann has started anew since they last met."""
+    cleo.tracker.stop()
+    cleo.tracker.port = 0
+    cleo.tracker.start()
+    cleo.do('move_group garden %s' % cleo.tracker)
+    arrives(ann, 'garden', cleo.tracker)
+    ann.stop()
+    start(lab, ann)
+    share(lab, ann, 'garden', 'tulips.bin')
+    load(lab, cleo, 'garden', 'tulips.bin')
+
+
+def other_computer(lab, ann, ben):
+    """The choir leads it to ben's tracker, which then hangs."""
+    lab.tracker = ann.tracker
+    laptop = lab.client('laptop')
+    laptop.tracker = ann.tracker
+    laptop.do('login ann a-brand-new-password')
+    arrives(laptop, 'films@%s' % ben.tracker, ben.tracker)
+    laptop.stop()
+    ben.tracker.process.send_signal(signal.SIGSTOP)
+    try:
+        laptop.start()
+        check(away(laptop) == ['choir', 'films@%s' % ben.tracker],
+              'a tracker that hangs does not keep the list from coming')
+    finally:
+        ben.tracker.process.send_signal(signal.SIGCONT)
+    arrives(laptop, 'choir', ben.tracker)
+    laptop.do('passwd a-brand-new-password yet-another-password')
+    wait_for(lambda: 'password was changed' in ann.log(), 'the first to be out')
+    ann.do('login ann yet-another-password')
+    wait_for(lambda: len(groups(ann)) == 4 and not away(ann),
+             'one login to bring the password to the third tracker')
+
+
 def main():
     with Lab() as lab:
         lab.tracker.stop()
@@ -163,6 +200,8 @@ def main():
             one_is_off(lab, ann, ben, cleo, one_list(lab, ann, ben, cleo))
             moving(lab, ann, ben, cleo)
             flight(lab, ann, ben, cleo)
+            new_address(lab, ann, cleo)
+            other_computer(lab, ann, ben)
         finally:
             for client in lab.clients:
                 client.tracker.stop()

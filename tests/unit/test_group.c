@@ -17,6 +17,7 @@
 #include "engine/command/requestcmd.h"
 #include "engine/core/act.h"
 #include "engine/core/group.h"
+#include "engine/core/route.h"
 #include "engine/disk/disk.h"
 #include "engine/tracker/entries.h"
 #include "engine/tracker/membership.h"
@@ -404,9 +405,42 @@ static void grouplist_members_believes_only_who_is_online(void **state)
 
 #define IN_LAB(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
 
+static void assert_label(const char *pin, const char *said, const char *label)
+{
+    json_t *push = json_pack("{s:s}", "group", said);
+
+    route_relabel(&lab.core, pin, push);
+    assert_string_equal(json_string_value(json_object_get(push, "group")),
+                        label);
+    json_decref(push);
+}
+
+/* What one tracker says is never taken for news of a group at another. */
+static void route_keeps_namesakes_apart(void **state)
+{
+    struct history *h = history_new();
+
+    (void)state;
+    assert_label(CORELAB_PIN, "lab", "lab");
+    assert_label("other", "lab", "lab@elsewhere");
+    people_create(h, anna);
+    group_adopt(&lab.core, "other", h);
+    assert_label(CORELAB_PIN, "lab@elsewhere", "lab@elsewhere@localhost");
+    group_forget_all(&lab.core);
+    group_load_all(&lab.core);
+    assert_string_equal(group_pin(group_find(&lab.core, "lab")), CORELAB_PIN);
+    route_call(&lab.core, "lab@elsewhere", "item.list",
+               json_pack("{s:s}", "group", "lab@elsewhere"), NULL, NULL);
+    assert_string_equal(lab.pin, "other");
+    assert_string_equal(json_string_value(json_object_get(
+                            corelab_call(&lab, "item.list")->params, "group")),
+                        "lab");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        IN_LAB(route_keeps_namesakes_apart),
         IN_LAB(group_need_works_without_a_tracker),
         IN_LAB(group_load_mends_a_damaged_end),
         IN_LAB(group_need_remembers_my_removal),

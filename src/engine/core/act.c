@@ -19,6 +19,7 @@
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 enum { ACT_TRIES = 1000 /* others who may be faster, one after the other */ };
 
@@ -32,6 +33,7 @@ struct act {
     struct roster_member was; /* he, when it was decided; zeros: not in */
     struct entry *entry;      /* as it was signed last, */
     uint32_t number;          /* for this place */
+    char pin[CARD_HASH_SIZE]; /* of the group when it was decided */
     char *refuge; /* pin of the tracker that the group flees to, or NULL */
     unsigned tries;
     struct err refusal; /* of the last try */
@@ -86,6 +88,17 @@ static bool lacks_my_card(const struct group *g)
            me->card.number < profile_card(g->core->profile)->number;
 }
 
+static bool meets_there(const struct act *a)
+{
+    const struct roster_place *p = &a->group->history->roster->place;
+    bool is_same = strcmp(p->pin, a->argument[0]) == 0;
+
+    for (int i = 0; i < ROSTER_ADDRESSES_MAX; i++) {
+        is_same &= text_compare(p->addresses[i], a->argument[i + 1]) == 0;
+    }
+    return is_same;
+}
+
 /* By an earlier try whose answer was lost, or by somebody else. */
 static bool is_done(const struct act *a)
 {
@@ -104,6 +117,8 @@ static bool is_done(const struct act *a)
         return role != a->was.role && role == ROSTER_NOBODY;
     case ENTRY_UNINVITE:
         return roster_find_invite(h->roster, a->argument[0]) == NULL;
+    case ENTRY_MEET:
+        return meets_there(a);
     case ENTRY_CARD:
         return !lacks_my_card(a->group);
     default:
@@ -223,6 +238,9 @@ static int check_tracker(const struct act *a, struct err *e)
     if (rv < 0) {
         return err_set(e, rv, "%s", err_text(rv));
     }
+    if (a->act == ENTRY_MEET && strcmp(a->pin, g->pin) != 0) {
+        return err_set(e, P2P_EAGAIN, _("the group has changed"));
+    }
     if (g->is_parted && !cannot_wait(a) && a->refuge == NULL) {
         return err_set(e, P2P_EVERIFY,
                        _("%s shows another history of %s than you know; an "
@@ -267,6 +285,7 @@ static void line_up(struct group *g, const struct act_order *order,
     }
     a->key = order->key != NULL ? key_copy(order->key) : NULL;
     a->about = mem_strdup(order->about);
+    memcpy(a->pin, g->pin, sizeof a->pin);
     a->refuge = mem_strdup(order->refuge);
     a->was = subject(a);
     a->cb = cb;

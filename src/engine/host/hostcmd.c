@@ -10,17 +10,23 @@
 #include "engine/command/invitecmd.h"
 #include "engine/command/movecmd.h"
 #include "engine/command/trackercmd.h"
+#include "engine/core/act.h"
 #include "engine/core/core.h"
+#include "engine/core/group.h"
 #include "engine/host/hostfiles.h"
 #include "engine/host/hosting.h"
 #include "engine/host/hostnews.h"
 #include "engine/tracker/session.h"
 #include "net/loop.h"
 #include "net/readable.h"
+#include "trust/roster.h"
 #include "util/child.h"
 #include "util/err.h"
+#include "util/hex.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 enum { HOSTCMD_NEWS_MS = 25000 /* more than a router is given */ };
 
@@ -119,13 +125,39 @@ static void after_news(struct hostjob *j, void (*next)(struct hostjob *j))
     }
 }
 
+void hostcmd_tell_group(struct hostcmd *h, struct group *g)
+{
+    const struct hostnews *n = hosting_news(h->hosting);
+    char pin[2 * CONTACT_PIN_SIZE + 1];
+    char addresses[INVITATION_HOSTS][CONTACT_HOST_MAX + 16];
+    struct act_order order = {.act = ENTRY_MEET, .argument = {pin}};
+
+    if (n == NULL || hosting_is_asking(h->hosting) ||
+        n->reach == HOSTNEWS_COMPUTER || group_me(g)->role < ROSTER_ADMIN) {
+        return;
+    }
+    hex_encode(n->local.pin, CONTACT_PIN_SIZE, pin);
+    for (int i = 0; i < n->line.tracker_count; i++) {
+        contact_format(&n->line.trackers[i], addresses[i], sizeof addresses[i]);
+        order.argument[i + 1] = addresses[i];
+    }
+    if (text_equal(group_pin(g), pin)) {
+        act_start(g, &order, NULL, NULL); /* unless it says so already */
+    }
+}
+
 static void on_news(void *arg)
 {
     struct hostcmd *h = arg;
     struct hostjob *j;
+    struct group *g;
+    size_t cursor = 0;
 
     if (hosting_is_asking(h->hosting)) {
         return;
+    }
+    while ((g = map_next(h->core->groups, &cursor, NULL, NULL)) != NULL) {
+        hostcmd_tell_group(h, g);
     }
     LIST_FOREACH(j, &h->jobs, link)
     {

@@ -7,6 +7,7 @@
 
 struct command;
 struct core;
+struct group;
 struct hostcmd;
 
 struct hostcmd *hostcmd_new(struct core *c);
@@ -18,6 +19,9 @@ void hostcmd_resume(struct hostcmd *h);
 
 /* A tracker is connected anew: it may be ours, started by somebody else. */
 void hostcmd_session_ready(struct hostcmd *h);
+
+/* A group that meets here gets the addresses of now into its history. */
+void hostcmd_tell_group(struct hostcmd *h, struct group *g);
 
 /* Answer who still waits; after trackercmd_stop(). */
 void hostcmd_cancel_all(struct hostcmd *h);

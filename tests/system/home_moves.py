@@ -1,0 +1,51 @@
+#!/usr/bin/env python3
+"""A tracker at home comes back under another address. Nobody types anything, and
+a friend who loads nothing finds it again."""
+import glob
+
+import clientlib
+import netlab
+from clientlib import HomeLab, check, make_file, wait_for
+
+ON = ['--set', 'net.router=on']
+
+
+def has_noted(client, address):
+    for path in glob.glob(client.state + '/groups/*/*/notes'):
+        with open(path) as f:
+            if address in f.read():
+                return True
+    return False
+
+
+def meets_at(client):
+    reply = client.ask('list_my_groups')
+    return reply['ok'] and reply['result'][0]['tracker']
+
+
+def main():
+    if netlab.MINIUPNPD is None:
+        netlab.skip('miniupnpd is not installed')
+    with netlab.Net() as net, HomeLab() as lab:
+        before, after = net.router('before'), net.router('after')
+        desk, office = net.host('desk', behind=before), net.host('office')
+        for router in (before, after):
+            router.open_ports(lab.dir)
+        alice = lab.client('alice', ON, desk)
+        for line in ('host start', 'create_user alice', 'create_group films',
+                     'upload_file %s films' % make_file(lab.path('a.bin'), 9999)):
+            alice.do(line)
+        maria = lab.client('maria', host=office)
+        maria.do('join %s maria' % alice.do('invite films')['line'])
+        maria.do('download_file films a.bin')
+        wait_for(lambda: has_noted(alice, office.address), 'alice to know her')
+        alice.do('host stop')
+        desk.carry(after)
+        alice.do('host start')
+        wait_for(lambda: [t['address'] for t in maria.do('trackers')] ==
+                 [after.address + ':16666'], 'maria to have the new address only')
+        check(meets_at(maria) == after.address + ':16666', 'the group is there')
+        check('not the tracker you know' not in maria.log(), 'without an alarm')
+
+
+clientlib.run(main)
