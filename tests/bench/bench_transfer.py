@@ -14,6 +14,7 @@ Wall times depend on what else the machine does; CPU seconds and ratios are what
 to quote. Python's start (about 0.1 s of CPU) is inside libtorrent's rows.
 """
 import filecmp
+import mmap
 import os
 import shutil
 import signal
@@ -78,7 +79,7 @@ class Ours:
         return wall, used[0], used[1], self.loader.home + '/' + name
 
     def clear(self, path):
-        self.loader.do('remove bench %s' % os.path.basename(path), 600)
+        self.loader.do('forget bench %s' % os.path.basename(path), 600)
 
 
 class Libtorrent:
@@ -98,7 +99,7 @@ class Libtorrent:
             one.do('export_member bench %s' % self.lab.path('pem-' + one.name))
 
     def load(self, path):
-        os.mkdir(self.save)
+        os.makedirs(self.save, exist_ok=True)
         port = free_port()
         node = ['/usr/bin/python3', HERE + '/ltnode.py']
         seeder = subprocess.Popen(
@@ -176,24 +177,37 @@ def is_same(a, b):
             filecmp.cmpfiles(a, b, names, shallow=False)[0] == names)
 
 
+def settle(gib):
+    """Nobody pays for the writes of the one before, or for memory that a
+    virtual machine has to fetch from its host at the first touch."""
+    os.sync()
+    mmap.mmap(-1, int((gib + 0.25) * 2**30),
+              mmap.MAP_PRIVATE | mmap.MAP_POPULATE).close()
+
+
+def put_away(copy, turn):
+    """Many files stay until the end: for minutes after they were deleted ext4
+    steps over their inodes, and making a file takes several times as long."""
+    if os.path.isdir(copy):
+        os.rename(copy, '%s.%d' % (copy, turn))
+    else:
+        os.unlink(copy)
+
+
 def measure(title, path, gib, contenders):
     """Interleaved rounds; the medians of each contender."""
     rows = {one.name: [] for one in contenders}
     for one in contenders:
         one.share(path)
-    for _ in range(ROUNDS):
+    for turn in range(ROUNDS):
         for one in contenders:
-            os.sync()  # not the writes of the one before
+            settle(gib)
             row = one.load(path)
             if not is_same(path, row[3]):
                 raise Failure('%s: the copy differs' % one.name)
             rows[one.name].append(row)
             one.clear(path)
-            for left in row[3], getattr(one, 'save', row[3]):
-                if os.path.isdir(left):
-                    shutil.rmtree(left)
-                elif os.path.exists(left):
-                    os.unlink(left)
+            put_away(row[3], turn)
     print(title)
     first = None
     for name, taken in rows.items():
@@ -221,7 +235,10 @@ def has_libtorrent():
 
 
 def has_rsync():
-    return 'rsync' in RIVALS and shutil.which('rsync') is not None
+    if 'rsync' in RIVALS and shutil.which('rsync') is None:
+        print('rsync is not installed: nothing to compare small files with')
+        return False
+    return 'rsync' in RIVALS
 
 
 def compare(ours, others):

@@ -308,7 +308,33 @@ static void disk_new_names_threads(void **state)
         found += strncmp(name, "p2p-disk-", 9) == 0;
     }
     closedir(dir);
-    assert_int_equal(found, 3);
+    assert_int_equal(found, 3 + 2); /* two are spare */
+    finish(&f);
+}
+
+static void aside_work(void *arg)
+{
+    disk_step_aside();
+    wait_work(arg);
+    disk_step_back();
+}
+
+static void opening_work(void *arg)
+{
+    sem_post(&((struct task *)arg)->f->gate);
+}
+
+/* The only worker waits for the job behind its own. */
+static void disk_step_aside_lets_others_work(void **state)
+{
+    static struct fixture f;
+
+    (void)state;
+    start(&f, 1);
+    submit(&f, aside_work, 0, NULL, DISK_NORMAL);
+    submit(&f, opening_work, 1, NULL, DISK_NORMAL);
+    loop_run(f.loop, "test");
+    assert_int_equal(f.done_count, 2);
     finish(&f);
 }
 
@@ -530,6 +556,7 @@ int main(void)
         cmocka_unit_test(disk_port_free_drops),
         cmocka_unit_test(disk_port_free_inside_done),
         cmocka_unit_test(disk_new_names_threads),
+        cmocka_unit_test(disk_step_aside_lets_others_work),
         cmocka_unit_test(disk_scratch_is_per_thread),
         cmocka_unit_test(disk_port_new_two_loops),
         cmocka_unit_test(disk_port_on_idle_comes_last),

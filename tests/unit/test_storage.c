@@ -789,7 +789,7 @@ static void storage_keeps_few_files_open(void **state)
 
     for (i = 0; i < MANY; i++) {
         (void)snprintf(names[i], sizeof names[i], "%03u", i);
-        files[i] = (struct sample_file){names[i], 100};
+        files[i] = (struct sample_file){names[i], PIECE + 1}; /* two writes */
     }
     f->m = sample_manifest("stuff", true, PIECE, files, MANY);
     create(f);

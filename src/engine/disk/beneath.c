@@ -246,8 +246,7 @@ void beneath_remove_parents(int dir, char *path)
     }
 }
 
-/* fsync the directories that hold a file, up to the target directory. */
-static int sync_parents(int dir, const char *path)
+int beneath_sync_parents(int dir, const char *path, const char *before)
 {
     char *copy = mem_strdup(path);
     char *slash;
@@ -256,13 +255,28 @@ static int sync_parents(int dir, const char *path)
     while (rv == 0 && (slash = strrchr(copy, '/')) != NULL) {
         int fd;
 
+        if (strncmp(path, before, (size_t)(slash - copy) + 1) == 0) {
+            break;
+        }
         *slash = '\0';
         fd = beneath_open(dir, copy, O_RDONLY | O_DIRECTORY, 0);
-        rv = fd < 0 || fsync(fd) < 0 ? -1 : 0;
+        if (fd >= 0 ? fsync(fd) < 0 : errno != ENOENT) {
+            rv = -1;
+        }
         fd_close(fd);
     }
     free(copy);
     return rv;
+}
+
+void beneath_start_sync(int dir, const char *path)
+{
+    int fd = beneath_open(dir, path, O_RDONLY | O_NONBLOCK, 0);
+
+    if (fd >= 0) {
+        (void)sync_file_range(fd, 0, 0, SYNC_FILE_RANGE_WRITE);
+        close(fd);
+    }
 }
 
 int beneath_sync(int dir, const char *path)
@@ -275,5 +289,5 @@ int beneath_sync(int dir, const char *path)
     }
     rv = fdatasync(fd);
     fd_close(fd);
-    return rv < 0 ? -1 : sync_parents(dir, path);
+    return rv;
 }

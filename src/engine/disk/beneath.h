@@ -38,9 +38,15 @@ int beneath_rename(int from_dir, const char *from, int to_dir, const char *to);
  * cut meanwhile. */
 void beneath_remove_parents(int dir, char *path);
 
-/* fdatasync() a file and fsync() the directories between it and `dir`. A file
- * that does not exist has nothing to sync. */
+/* Send a file on its way to the disk without waiting for it. */
+void beneath_start_sync(int dir, const char *path);
+
+/* fdatasync() a file. What does not exist has nothing to sync. */
 int beneath_sync(int dir, const char *path);
+
+/* fsync() the directories between a file and `dir`, but not those that hold the
+ * file `before` too. */
+int beneath_sync_parents(int dir, const char *path, const char *before);
 
 /* Tests only: behave as if the kernel had neither openat2 nor renameat2. */
 void beneath_act_old(bool old);

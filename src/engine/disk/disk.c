@@ -30,6 +30,7 @@ enum {
     THREADS_MAX = 64,
     THREADS_AUTO = 16, /* more than that the hashing of one computer rarely
                           needs, however many processors it has */
+    THREADS_SPARE = 2, /* stand in for those that wait for a sync */
     /* Every so many jobs the lowest class goes first, so that hashing a share
      * goes on while peers load at full speed. */
     FAIR_TURN = 16,
@@ -63,6 +64,7 @@ struct disk {
     atomic_size_t bytes, most_bytes; /* of jobs; the limit */
     atomic_bool is_ending;
     unsigned ports;
+    unsigned working, most_working; /* the others are idle, or stand aside */
     unsigned thread_count;
     pthread_t threads[];
 };
@@ -153,7 +155,9 @@ static struct disk_entry *next_entry(struct disk *d)
 static void enqueue(struct disk *d, struct disk_entry *e)
 {
     list_add(&d->queue[e->job.class], e);
-    pthread_cond_signal(&d->work_to_do);
+    if (d->working < d->most_working) {
+        pthread_cond_signal(&d->work_to_do);
+    }
 }
 
 /* Data left the memory: those who waited for room may go. Under the lock. */
@@ -228,11 +232,30 @@ static void run(struct disk *d, struct disk_entry *e)
     release_entry(e);
 }
 
-static _Thread_local const struct disk *own; /* the worker's */
+static _Thread_local struct disk *own; /* the worker's */
 
 bool disk_is_ending(void)
 {
     return own != NULL && atomic_load(&own->is_ending);
+}
+
+void disk_step_aside(void)
+{
+    if (own != NULL) {
+        pthread_mutex_lock(&own->lock);
+        own->working--;
+        pthread_cond_signal(&own->work_to_do);
+        pthread_mutex_unlock(&own->lock);
+    }
+}
+
+void disk_step_back(void)
+{
+    if (own != NULL) {
+        pthread_mutex_lock(&own->lock);
+        own->working++;
+        pthread_mutex_unlock(&own->lock);
+    }
 }
 
 static void *worker(void *arg)
@@ -243,9 +266,11 @@ static void *worker(void *arg)
     own = d;
     pthread_mutex_lock(&d->lock);
     for (;;) {
-        e = next_entry(d);
+        e = d->working < d->most_working ? next_entry(d) : NULL;
         if (e != NULL) {
+            d->working++;
             run(d, e);
+            d->working--;
         } else if (atomic_load(&d->is_ending)) {
             break;
         } else {
@@ -299,13 +324,15 @@ struct disk *disk_new(unsigned threads)
         threads = choose_threads();
     }
     threads = threads > THREADS_MAX ? THREADS_MAX : threads;
-    d = mem_calloc(1, sizeof *d + threads * sizeof d->threads[0]);
+    d = mem_calloc(1, sizeof *d +
+                          (threads + THREADS_SPARE) * sizeof d->threads[0]);
     pthread_mutex_init(&d->lock, NULL);
     pthread_cond_init(&d->work_to_do, NULL);
     d->lanes = map_new();
     atomic_init(&d->bytes, 0);
     atomic_init(&d->most_bytes, DISK_MEMORY);
-    d->thread_count = threads;
+    d->most_working = threads;
+    d->thread_count = threads + THREADS_SPARE;
     start_workers(d);
     return d;
 }
@@ -333,7 +360,7 @@ void disk_free(struct disk *d)
 
 unsigned disk_threads(const struct disk *d)
 {
-    return d->thread_count;
+    return d->most_working;
 }
 
 void disk_limit_memory(struct disk *d, size_t bytes)

@@ -51,6 +51,11 @@ size_t disk_pending(const struct disk_port *p);
  * any more. False on threads that are no workers. */
 bool disk_is_ending(void);
 
+/* Around a part of work() that only waits, and may for seconds: a spare thread
+ * takes other jobs meanwhile. Nothing on threads that are no workers. */
+void disk_step_aside(void);
+void disk_step_back(void);
+
 /* A page-aligned buffer of DISK_BUFFER bytes that belongs to the calling
  * thread: for reading inside one work(), not to be kept or freed. */
 enum { DISK_BUFFER = 256 * 1024 };
@@ -64,6 +69,6 @@ bool disk_is_full(const struct disk *d);
 bool disk_has_room(const struct disk *d); /* half of it at least */
 
 struct disk *disk_of(const struct disk_port *p);
-unsigned disk_threads(const struct disk *d);
+unsigned disk_threads(const struct disk *d); /* that work at once */
 
 #endif /* P2P_ENGINE_DISK_H */

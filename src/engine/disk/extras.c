@@ -113,6 +113,7 @@ static int sync_directories(const struct manifest *m, int dir, const char *top)
         *strrchr(parent, '/') = '\0';
         if (before == NULL || strcmp(before, parent) != 0) {
             rv = beneath_sync(dir, parent);
+            rv = rv == 0 ? beneath_sync_parents(dir, parent, "") : rv;
         }
         free(before);
         before = parent;

@@ -474,9 +474,11 @@ static bool is_crowded(const struct picker *p)
 }
 
 /* The load this peer should work on next, or NULL: its own, one without
- * workers, a new one, one of others. */
+ * workers, a new one, one of others. Asking opens no load to it, so once none
+ * was open (`*any_open`) they are not searched again: of small files there are
+ * thousands. */
 static struct load *choose(struct picker *p, uint32_t peer,
-                           const struct bitfield *have)
+                           const struct bitfield *have, bool *any_open)
 {
     struct load *l = NULL;
     uint32_t piece;
@@ -487,7 +489,8 @@ static struct load *choose(struct picker *p, uint32_t peer,
             return l;
         }
     }
-    l = best_open(p, peer, have);
+    l = *any_open ? best_open(p, peer, have) : NULL;
+    *any_open = l != NULL;
     if (l != NULL && picker_is_first_holder(p, peer) &&
         (l->workers > 0 || rarity_count(p->rarity, l->piece) > 0)) {
         l = NULL;
@@ -573,12 +576,13 @@ static size_t take(struct picker *p, struct load *l, uint32_t peer,
 size_t picker_pick(struct picker *p, uint32_t peer, const struct bitfield *have,
                    uint64_t rate, struct picker_block *out, size_t max)
 {
+    bool any_open = true;
     size_t n = 0;
 
     assert(peer < PICKER_PEERS && p->peers[peer].is_used);
     p->peers[peer].rate = rate;
     while (n < max) {
-        struct load *l = choose(p, peer, have);
+        struct load *l = choose(p, peer, have, &any_open);
 
         if (l == NULL) {
             break;

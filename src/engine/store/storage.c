@@ -32,7 +32,6 @@
 enum {
     PARTS_ON_STACK = 64,
     CHECK_NAME_MS = 1000, /* how often a served file is looked up by name */
-    SYNC_FILES = 64, /* more written files than that: sync the file system */
 };
 #define NO_CHECK UINT32_MAX /* no piece */
 
@@ -414,11 +413,9 @@ static void begin_write(struct storage *s, size_t file,
     pthread_mutex_unlock(&s->lock);
 }
 
-/* Behind the write, so that a sync that runs now is not the last one. */
 static void end_write(struct storage *s, size_t file, struct filecache_file *f)
 {
     pthread_mutex_lock(&s->lock);
-    bitfield_set(s->dirty, (uint32_t)file);
     s->writers[file]--;
     if (s->writers[file] == 0 && s->is_guarded) {
         guard_put(f->fd, bitfield_test(s->touched, (uint32_t)file)
@@ -426,6 +423,24 @@ static void end_write(struct storage *s, size_t file, struct filecache_file *f)
                              : GUARD_OURS);
     }
     pthread_mutex_unlock(&s->lock);
+}
+
+/* A small file comes in one write. It needs no size beforehand and no place
+ * among the open files, which saves two of three system calls. */
+static bool write_whole(struct storage *s, size_t file, const void *data,
+                        size_t size)
+{
+    int fd = size == s->m->files[file].size ? storage_open_new(s, file) : -1;
+    bool is_written;
+
+    if (fd < 0) {
+        return false;
+    }
+    is_written = fd_pwrite_all(fd, data, size, 0) == 0;
+    if (is_written && s->is_guarded) {
+        guard_put(fd, GUARD_OURS);
+    }
+    return close(fd) == 0 && is_written;
 }
 
 int storage_write(struct storage *s, uint32_t piece, uint32_t offset,
@@ -442,6 +457,10 @@ int storage_write(struct storage *s, uint32_t piece, uint32_t offset,
     if (rv < 0 || size > at.rest) {
         return err_set(e, P2P_ERANGE, "no such part of a piece");
     }
+    if (write_whole(s, at.file, data, size)) {
+        storage_note_written(s, at.file, size);
+        return 0;
+    }
     rv = get_file(s, at.file, true, &f, e);
     if (rv < 0) {
         return rv;
@@ -453,6 +472,8 @@ int storage_write(struct storage *s, uint32_t piece, uint32_t offset,
                       _(err_text(rv)));
     }
     end_write(s, at.file, f);
+    /* Behind the write, so that a sync that runs now is not the last one. */
+    storage_note_written(s, at.file, size);
     filecache_release(f);
     return rv;
 }
@@ -504,93 +525,6 @@ int storage_hash_piece(struct storage *s, uint32_t piece, uint8_t (*leaves)[32],
                       s->m->piece_length, root);
     *matches = memcmp(root, expected, sizeof root) == 0;
     return 0;
-}
-
-/* ---- Sync --------------------------------------------------------------- */
-
-/* Many files: one call for the whole file system is far cheaper. */
-static int sync_file_system(const struct storage *s)
-{
-    int fd = open(s->directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    int rv = fd < 0 ? -1 : syncfs(fd);
-
-    fd_close(fd);
-    return rv;
-}
-
-static int sync_files(struct storage *s, const struct bitfield *dirty,
-                      struct err *e)
-{
-    uint32_t i =
-        bitfield_size(dirty) > 0 ? bitfield_next_set(dirty, 0) : BITFIELD_NONE;
-    int dir;
-    int rv = 0;
-
-    if (bitfield_count(dirty) > SYNC_FILES) {
-        return sync_file_system(s) == 0
-                   ? 0
-                   : STORAGE_FAIL(s, _("cannot sync %s/%s"), "", e);
-    }
-    dir = storage_open_directory(s, e);
-    if (dir < 0) {
-        return dir;
-    }
-    while (i != BITFIELD_NONE && rv == 0) {
-        char *path = storage_relative_path(s, i);
-
-        if (beneath_sync(dir, path) < 0) {
-            rv = STORAGE_FAIL(s, _("cannot sync %s/%s"), path, e);
-        }
-        free(path);
-        i = i + 1 < bitfield_size(dirty) ? bitfield_next_set(dirty, i + 1)
-                                         : BITFIELD_NONE;
-    }
-    close(dir);
-    return rv;
-}
-
-/* What fdatasync() could not write is lost, and asking again would hide that;
- * only a full disk is worth another try. Under the sync lock: a second sync
- * finds nothing dirty, but what the first one took is not yet on disk. */
-static int sync_dirty(struct storage *s, struct err *e)
-{
-    struct bitfield *dirty = bitfield_new((uint32_t)s->m->file_count);
-    uint32_t i;
-    int rv;
-
-    pthread_mutex_lock(&s->lock);
-    rv = s->sync_code;
-    bitfield_copy(dirty, s->dirty);
-    bitfield_clear_all(s->dirty);
-    pthread_mutex_unlock(&s->lock);
-    if (rv < 0) {
-        bitfield_free(dirty);
-        return err_set(e, rv, _("%s: an earlier write to the disk failed"),
-                       s->path);
-    }
-    rv = sync_files(s, dirty, e);
-    if (rv < 0) {
-        pthread_mutex_lock(&s->lock);
-        s->sync_code = rv == P2P_EIO ? rv : 0;
-        for (i = 0; i < bitfield_size(dirty); i++) {
-            if (bitfield_test(dirty, i)) {
-                bitfield_set(s->dirty, i);
-            }
-        }
-        pthread_mutex_unlock(&s->lock);
-    }
-    bitfield_free(dirty);
-    return rv;
-}
-
-int storage_sync(struct storage *s, struct err *e)
-{
-    int rv;
-
-    pthread_mutex_lock(&s->sync_lock);
-    rv = sync_dirty(s, e);
-    pthread_mutex_unlock(&s->sync_lock);
-    return rv;
 }
 
 /* ---- The whole ---------------------------------------------------------- */

@@ -73,6 +73,9 @@ int storage_write(struct storage *s, uint32_t piece, uint32_t offset,
 /* fdatasync what was written. Worker. */
 int storage_sync(struct storage *s, struct err *e);
 
+/* Tests only: read this (borrowed) in place of /proc/meminfo. */
+void storage_fake_meminfo(const char *path);
+
 /* All pieces are verified: make empty files, sync, give the final name, sync
  * the directory. Worker. What others wrote to meanwhile is hashed again first:
  * P2P_EVERIFY, and the bad pieces from storage_take_bad() (bitfield_free()). */

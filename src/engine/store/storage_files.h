@@ -19,6 +19,7 @@
 #include <stdatomic.h>
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 struct bitfield;
 struct err;
@@ -39,6 +40,7 @@ struct storage {
     pthread_mutex_t lock;
     struct storage_stamp *stamps; /* what files must look like, or NULL */
     struct bitfield *dirty;       /* files written since the last sync */
+    uint64_t dirty_bytes;         /* written to them */
     struct bitfield *seen;        /* files that existed once */
     struct bitfield *touched;     /* files others wrote to (guard.h) */
     struct bitfield *assumed;     /* files taken for ours at the start */
@@ -66,6 +68,13 @@ int storage_open_directory(const struct storage *s, struct err *e);
 /* Open a file below it, and make one that is to be written; -1 with errno. */
 int storage_open_beneath(struct storage *s, int dir, size_t file, bool writable,
                          const char *path);
+
+/* Make a file of a directory item, empty and open for writing. -1 whenever it
+ * takes more than that, which storage_open_beneath() does or tells. */
+int storage_open_new(struct storage *s, size_t file);
+
+/* The next sync is for this file too. */
+void storage_note_written(struct storage *s, size_t file, uint64_t bytes);
 
 /* With the text of errno; `format` takes the directory and the name. */
 #define STORAGE_FAIL(s, format, name, e) \

@@ -191,6 +191,7 @@ static int make_empty(struct storage *s, int dir, size_t file, const char *path,
         return STORAGE_FAIL(s, _("cannot make %s/%s"), path, e);
     }
     close(fd);
+    storage_note_written(s, file, 0);
     return 0;
 }
 
@@ -226,11 +227,13 @@ static int complete_file(struct storage *s, int dir, size_t file,
         storage_make_stamp(&status, stamp);
         if (f->size > 0 && must_hash(s, file, stamp)) {
             filecache_forget(s); /* another file may have the name now */
+            storage_note_written(s, file, 0); /* by somebody else */
             rv = hash_again(s, file, e);
         }
     }
     if (rv == 0 && f->is_executable) {
         extras_allow_run(dir, path);
+        storage_note_written(s, file, 0);
     }
     free(path);
     return rv;
@@ -322,9 +325,6 @@ int storage_finish(struct storage *s, struct err *e)
     if (rv < 0) {
         return rv;
     }
-    pthread_mutex_lock(&s->lock);
-    bitfield_set_all(s->dirty); /* also what a former run wrote */
-    pthread_mutex_unlock(&s->lock);
     rv = storage_sync(s, e);
     if (rv < 0) {
         return rv;

@@ -1,0 +1,57 @@
+#!/usr/bin/env python3
+"""Waiting for the disk is for the workers: a sync on a loop would hold every
+other transfer. Needs strace, and to be allowed to use it."""
+import re
+import shutil
+import subprocess
+import sys
+
+from clientlib import Lab, check, make_file, run
+
+
+def syncs_of(lab, member, *commands):
+    """(name of the thread, call) of every sync during these commands."""
+    pid = member.process.pid
+    with subprocess.Popen(
+            ['strace', '-f', '-y', '-e', 'trace=fsync,fdatasync,syncfs', '-o',
+             lab.path('trace'), '-p', str(pid)], stderr=subprocess.PIPE) as trace:
+        try:
+            if b'attached' not in trace.stderr.readline():
+                print('strace is not allowed here')
+                sys.exit(77)
+            for command in commands:
+                member.do(command)
+        finally:
+            trace.terminate()
+            trace.communicate()
+    with open(lab.path('trace')) as f:
+        calls = re.findall(r'^(\d+) +(\w+\(.*)', f.read(), re.M)
+    for thread, call in calls:
+        with open('/proc/%d/task/%s/comm' % (pid, thread)) as f:
+            yield f.read().strip(), call
+
+
+def only_workers_sync(lab, member, *commands):
+    syncs = list(syncs_of(lab, member, *commands))
+    wrong = [one for one in syncs if not one[0].startswith('p2p-disk-')]
+    check(syncs and not wrong, '%s: %d syncs; on a loop: %s'
+          % (member.name, len(syncs), wrong))
+
+
+def main():
+    if shutil.which('strace') is None:
+        print('strace is not installed')
+        sys.exit(77)
+    with Lab() as lab:
+        giver = lab.member('giver', 'club')
+        taker = lab.member('taker', 'club', giver)
+        # The keys of a group are written once, with its first file.
+        giver.do('upload_file %s club' % make_file(lab.path('first'), 1))
+        taker.do('download_file club first')
+        path = make_file(lab.path('data'), 1 << 20)
+        only_workers_sync(lab, giver, 'upload_file %s club' % path)
+        only_workers_sync(lab, taker, 'download_file club data',
+                          'stop_share club data', 'remove club data')
+
+
+run(main)
