@@ -166,6 +166,10 @@ static int start_engine(const struct options *o, struct link *link,
             (unsigned)settings_number(&o->settings, SETTING_DISK_THREADS),
         .disk_memory =
             (size_t)settings_number(&o->settings, SETTING_DISK_MEMORY) << 20,
+        .connect_s = settings_number(&o->settings, SETTING_TIMEOUT_CONNECT),
+        .request_s = settings_number(&o->settings, SETTING_TIMEOUT_REQUEST),
+        .idle_s = settings_number(&o->settings, SETTING_TIMEOUT_IDLE),
+        .tracker_s = settings_number(&o->settings, SETTING_TIMEOUT_TRACKER),
     };
 
     return engine_new(&setup, out, e);

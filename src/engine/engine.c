@@ -53,6 +53,7 @@
 #include "msgq/link.h"
 #include "net/loop.h"
 #include "net/netwatch.h"
+#include "net/timeout.h"
 #include "util/contact.h"
 #include "util/err.h"
 #include "util/hex.h"
@@ -741,6 +742,10 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     make_peer_id(c->peer_id);
     c->reserve = setup->reserve > 0 ? setup->reserve : 1;
     c->asks_router = setup->asks_router;
+    timeout_set(TIMEOUT_CONNECT, setup->connect_s);
+    timeout_set(TIMEOUT_REQUEST, setup->request_s);
+    timeout_set(TIMEOUT_IDLE, setup->idle_s);
+    timeout_set(TIMEOUT_TRACKER, setup->tracker_s);
     c->disk = disk_new(setup->disk_threads);
     if (setup->disk_memory > 0) {
         disk_limit_memory(c->disk, setup->disk_memory);

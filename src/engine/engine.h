@@ -30,6 +30,8 @@ struct engine_setup {
     uint64_t reserve;      /* bytes that downloads leave free on a disk */
     unsigned disk_threads; /* 0 = by the processors */
     size_t disk_memory;    /* bytes that may wait for the disk; 0 = default */
+    /* Seconds, for the whole process (net/timeout.h); 0 = default. */
+    int64_t connect_s, request_s, idle_s, tracker_s;
 };
 
 /* Lock the profile, listen, start the threads. P2P_EBUSY with a sentence when

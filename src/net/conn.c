@@ -20,6 +20,7 @@
 #include "net/address.h"
 #include "net/interfaces.h"
 #include "net/loop_internal.h"
+#include "net/timeout.h"
 #include "net/watch.h"
 #include "net/conn_internal.h"
 #include "net/loop.h"
@@ -61,7 +62,7 @@
  *                v                                 v
  *              FAILED -------report--------->   CLOSED
  *
- * HANDSHAKE waits CONN_HANDSHAKE_MS; FLUSHING, and OPEN after the end of the
+ * HANDSHAKE waits TIMEOUT_CONNECT; FLUSHING, and OPEN after the end of the
  * other side's stream, wait CONN_STALL_MS for progress; LINGERING waits
  * CONN_LINGER_MS for the other side to close. How long an OPEN conn may be
  * silent is decided by the protocol above.
@@ -739,7 +740,7 @@ struct conn *conn_new(const struct conn_setup *setup)
     outq_init(&c->out);
     if (setup->tls != NULL) {
         c->tls = tlsctx_ref(setup->tls);
-        limit_wait(c, CONN_HANDSHAKE_MS);
+        limit_wait(c, timeout_ms(TIMEOUT_CONNECT));
     }
     stream_open(&c->stream, setup->fd, c->tls, setup->is_server, setup->sni);
     note_address(c);

@@ -33,7 +33,6 @@ struct tlsctx;
 struct cert;
 
 enum {
-    CONN_HANDSHAKE_MS = 10000,   /* then P2P_ETIMEDOUT */
     CONN_LOW_WATER = 256 * 1024, /* bytes; below this on_drained runs */
     CONN_RECORD = 16384,         /* bytes of a full TLS record */
     CONN_ADDRESS_MAX = 64,       /* "[v6]:port" with NUL */

@@ -19,6 +19,7 @@
 
 #include "net/address.h"
 #include "net/loop_internal.h"
+#include "net/timeout.h"
 #include "net/watch.h"
 #include "net/dial_internal.h"
 #include "net/loop.h"
@@ -32,7 +33,7 @@
  * is 0 -> callback with the descriptor.
  * Failures: after a refused address the next one is tried at once, beside a
  * silent one after DIAL_HEAD_START_MS (RFC 8305); the first that answers ends
- * the others. When none is left, or DIAL_TIMEOUT_MS have passed, the callback
+ * the others. When none is left, or TIMEOUT_CONNECT has passed, the callback
  * gets the last reason.
  * A wished local address is tried first, with all addresses. Perhaps no way
  * leads back to it; then they are tried from any.
@@ -63,7 +64,7 @@ struct dial {
     bool has_from;
     struct loop_task task; /* connects or reports outside dial_start() */
     struct timer *timer;   /* end of this look-up or attempt */
-    int64_t limit_ms;      /* DIAL_TIMEOUT_MS */
+    int64_t limit_ms;      /* TIMEOUT_CONNECT */
     int64_t deadline_ms;   /* end of it all, loop_now_ms() */
     uv_getaddrinfo_t look_up;
     bool is_looking_up; /* libuv holds `look_up` */
@@ -451,7 +452,7 @@ static struct dial *new_dial(struct loop *l, const char *from, dial_done_cb cb,
     d->loop = l;
     d->cb = cb;
     d->arg = arg;
-    d->limit_ms = DIAL_TIMEOUT_MS;
+    d->limit_ms = timeout_ms(TIMEOUT_CONNECT);
     loop_task_init(&d->task, on_task, d);
     set_from(d, from);
     d->timer = timer_new(l, on_timeout, d);

@@ -12,7 +12,6 @@ struct dial;
 struct loop;
 
 enum {
-    DIAL_TIMEOUT_MS = 10000,
     DIAL_HEAD_START_MS = 250, /* of an address before the next one */
     DIAL_ADDRESSES_MAX = 16,  /* more are ignored */
 };

@@ -7,7 +7,7 @@
 
 struct dial;
 
-/* Right after dial_start(): another limit than DIAL_TIMEOUT_MS. */
+/* Right after dial_start(): another limit than TIMEOUT_CONNECT. */
 void dial_set_limit(struct dial *d, int64_t ms);
 
 #endif /* P2P_NET_DIAL_INTERNAL_H */

@@ -18,6 +18,7 @@
 #include "lib/swarmlab.h"
 #include "net/conn.h"
 #include "net/loop.h"
+#include "net/timeout.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
 #include "util/clock.h"
@@ -617,11 +618,33 @@ static void peer_is_a_black_hole(void **state)
     (void)state;
     stage_open(&t, say_i_have_all);
     assert_true(lab_run(t.lab, was_asked, &t.actor, 3000));
-    clock_freeze(clock_now_us() + INT64_C(1000) * SWARM_REQUEST_MS,
+    clock_freeze(clock_now_us() + INT64_C(1000) * timeout_ms(TIMEOUT_REQUEST),
                  clock_wall());
     assert_true(lab_run(t.lab, is_cut, &t.actor, 15000));
     clock_thaw();
     stage_close(&t);
+}
+
+static void is_cut_after_a_second(enum timeout which)
+{
+    int64_t usual = timeout_ms(which) / 1000;
+    struct stage t;
+    bool is_gone;
+
+    stage_open(&t, say_i_have_all);
+    assert_true(lab_run(t.lab, was_asked, &t.actor, 15000));
+    timeout_set(which, 1);
+    is_gone = lab_run(t.lab, was_cut, &t.actor, 15000);
+    timeout_set(which, usual);
+    assert_true(is_gone);
+    stage_close(&t);
+}
+
+static void peer_is_let_go_as_set(void **state)
+{
+    (void)state;
+    is_cut_after_a_second(TIMEOUT_REQUEST);
+    is_cut_after_a_second(TIMEOUT_IDLE);
 }
 
 /* Who gives no hashes and garbage for blocks is found by whole pieces,
@@ -670,6 +693,7 @@ int main(void)
         cmocka_unit_test(peer_hears_what_is_due),
         cmocka_unit_test(peer_stalls),
         cmocka_unit_test(peer_is_a_black_hole),
+        cmocka_unit_test(peer_is_let_go_as_set),
         cmocka_unit_test(peer_lies_and_hides_hashes),
         cmocka_unit_test(peer_chokes_for_ever),
     };

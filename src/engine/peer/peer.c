@@ -14,6 +14,7 @@
 #include "engine/store/content.h"
 #include "net/conn.h"
 #include "net/loop.h"
+#include "net/timeout.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
 #include "util/err.h"
@@ -971,10 +972,10 @@ bool peer_tick(struct peer *p, int64_t now_ms)
     enter(p);
     if (p->state.now != PEER_ACTIVE) {
         if (p->state.now == PEER_GREETING &&
-            now_ms - p->since_ms > PEER_HANDSHAKE_MS) {
+            now_ms - p->since_ms > timeout_ms(TIMEOUT_CONNECT)) {
             fail(p, P2P_ETIMEDOUT, "no handshake came");
         }
-    } else if (now_ms - p->heard_ms > PEER_IDLE_MS) {
+    } else if (now_ms - p->heard_ms > timeout_ms(TIMEOUT_IDLE)) {
         fail(p, P2P_ETIMEDOUT, "silent for too long");
     } else {
         if (now_ms - p->said_ms >= PEER_KEEPALIVE_MS) {

@@ -33,10 +33,8 @@ struct tlsctx;
 
 enum {
     PEER_ID = 20,
-    PEER_REQUESTS = 1024,      /* our requests under way at one peer, at most */
-    PEER_HASHES_ASKED = 64,    /* our hash requests under way at one peer */
-    PEER_HANDSHAKE_MS = 10000, /* for the 68 bytes after TLS */
-    PEER_IDLE_MS = 120000,     /* silence that ends a connection */
+    PEER_REQUESTS = 1024,   /* our requests under way at one peer, at most */
+    PEER_HASHES_ASKED = 64, /* our hash requests under way at one peer */
     PEER_KEEPALIVE_MS = 60000,
     PEER_QUEUED = 8 * 1024 * 1024, /* bytes due to a peer that does not read;
                                       more end it. Answers wait for room, so

@@ -14,6 +14,7 @@
 #include "net/crowd.h"
 #include "net/listener.h"
 #include "net/loop.h"
+#include "net/timeout.h"
 #include "util/err.h"
 #include "util/hex.h"
 #include "util/log.h"
@@ -72,7 +73,7 @@ static void on_open(void *arg)
 
     if (leaf != NULL && conn_sni(g->conn, named) &&
         d->admits(d->arg, named, leaf)) {
-        timer_start(g->timer, CONN_HANDSHAKE_MS);
+        timer_start(g->timer, timeout_ms(TIMEOUT_CONNECT));
     } else {
         log_trace("doorway", "%s: no member has this key", g->address);
         turn_away(g);

@@ -16,6 +16,7 @@
 #include "engine/swarm/room.h"
 #include "engine/swarm/swarm_parts.h"
 #include "net/loop.h"
+#include "net/timeout.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/log.h"
@@ -872,9 +873,10 @@ static bool is_gone(const struct member *m, int64_t now_ms)
 {
     int64_t silent = now_ms - m->pace.moved_ms;
     int64_t mute = now_ms - peer_heard_ms(m->peer);
+    int64_t limit = timeout_ms(TIMEOUT_REQUEST);
 
-    return silent >= STALLED_MS ||
-           (silent >= SWARM_REQUEST_MS && mute >= SWARM_REQUEST_MS);
+    return silent >= STALLED_TIMEOUTS * limit ||
+           (silent >= limit && mute >= limit);
 }
 
 static bool is_any(const void *arg, const struct picker_block *b)
@@ -905,7 +907,7 @@ static void judge(struct swarm *s, struct member *m, int64_t now_ms)
         s->above->follow(s, m);
     } else if (is_gone(m, now_ms)) {
         s->above->end_member(s, m, true);
-    } else if (now_ms - m->pace.moved_ms >= SWARM_REQUEST_MS &&
+    } else if (now_ms - m->pace.moved_ms >= timeout_ms(TIMEOUT_REQUEST) &&
                !m->is_snubbed) {
         m->is_snubbed = true;
         s->others_changed++;

@@ -35,8 +35,6 @@
 
 _Static_assert((int)SWARM_REQUESTS_SERVED == (int)UPLOAD_QUEUE, "one limit");
 _Static_assert((int)SWARM_PEERS_MAX == (int)MEMBERS_MAX, "one limit");
-_Static_assert((int)SWARM_IDLE_MS == (int)PEER_IDLE_MS, "one limit");
-_Static_assert((int)SWARM_KEEPALIVE_MS == (int)PEER_KEEPALIVE_MS, "one limit");
 
 #define TO(s) STATE_BIT(SWARM_##s)
 static const struct state_rule swarm_rules[] = {

@@ -14,10 +14,7 @@ enum {
     SWARM_PEERS_ENOUGH = 20,
     SWARM_PEERS_WANTED = 50,
     SWARM_REQUESTS_SERVED =
-        512,                  /* outstanding requests served per peer (reqq) */
-    SWARM_REQUEST_MS = 20000, /* a block not sent by then is asked elsewhere */
-    SWARM_IDLE_MS = 120000,   /* silence that ends a connection */
-    SWARM_KEEPALIVE_MS = 60000,
+        512,                   /* outstanding requests served per peer (reqq) */
     SWARM_REFUSED_MS = 600000, /* a user the owner dropped stays away */
 };
 

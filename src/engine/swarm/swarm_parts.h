@@ -61,7 +61,7 @@ enum {
     LEAF_FRESH_MS = 1000,       /* then they are asked of others too */
     SWARM_LOST_MS = 5000,       /* silence of one who asks for a call */
     SWARM_MOVED_MS = 2000,      /* of one who is said to be elsewhere */
-    STALLED_MS = 60000,         /* not one block in this time: close */
+    STALLED_TIMEOUTS = 3,       /* so many without one block: close */
     REJECTED_MS = 1000,         /* rest after a rejected request */
     REJECTS_IN_A_ROW = 64,      /* then the rest is longer */
     REJECTED_LONG_MS = 15000,

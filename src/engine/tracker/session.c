@@ -12,6 +12,7 @@
 #include "engine/tracker/profile.h"
 #include "engine/tracker/uplinks.h"
 #include "net/loop.h"
+#include "net/timeout.h"
 #include "util/contact.h"
 #include "util/err.h"
 #include "util/hex.h"
@@ -658,7 +659,8 @@ struct session *session_new(const struct session_setup *setup)
     s->ops = setup->ops;
     s->arg = setup->arg;
     s->from = setup->from;
-    s->call_ms = setup->call_ms > 0 ? setup->call_ms : UPLINK_CALL_MS;
+    s->call_ms =
+        setup->call_ms > 0 ? setup->call_ms : timeout_ms(TIMEOUT_TRACKER);
     s->ping = timer_new(s->loop, on_ping, s);
     s->home = timer_new(s->loop, on_home, s);
     s->patience = timer_new(s->loop, on_home, s);

@@ -61,7 +61,7 @@ struct session_setup {
     size_t tracker_count;
     const struct session_ops *ops;
     void *arg;
-    int64_t call_ms;  /* 0: UPLINK_CALL_MS */
+    int64_t call_ms;  /* 0: TIMEOUT_TRACKER */
     const char *from; /* borrowed: local address of calls; NULL: any */
 };
 /* An account that is at several trackers has all of them in the list. */

@@ -16,6 +16,7 @@
 #include "net/conn.h"
 #include "net/dial.h"
 #include "net/loop.h"
+#include "net/timeout.h"
 #include "util/buf.h"
 #include "util/clock.h"
 #include "util/contact.h"
@@ -824,7 +825,7 @@ void uplink_ping(struct uplink *u)
     if (is_sending(u)) {
         u->heard_ms = loop_now_ms(u->loop);
         extend_deadlines(u);
-    } else if (loop_now_ms(u->loop) - u->heard_ms >= UPLINK_DEAD_MS) {
+    } else if (loop_now_ms(u->loop) - u->heard_ms >= timeout_dead_ms()) {
         lose(u, P2P_ETIMEDOUT, "the tracker went silent");
         return;
     }

@@ -31,8 +31,6 @@ struct contact;
 struct key;
 
 enum {
-    UPLINK_CALL_MS = 30000, /* a call without an answer by then timed out */
-    UPLINK_DEAD_MS = 25000, /* silence of the tracker that ends a connection */
     UPLINK_RETRY_MIN_MS = 250,
     UPLINK_STABLE_MS = 5000, /* after so long the first retry is quick again */
     UPLINK_RETRY_MAX_MS = 2000, /* so that a tracker that comes back is seen

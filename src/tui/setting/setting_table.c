@@ -260,6 +260,22 @@ static const struct setting table[SETTING_COUNT] = {
         "disk.memory", NULL, "64", N_("Disk memory"), "MiB",
         N_("How much received data may wait for a slow disk before no more is asked for."),
         NULL, SECTION_ADVANCED, SETTING_NUMBER, 1, 65536, false},
+    [SETTING_TIMEOUT_CONNECT] = {
+        "timeout.connect", NULL, "10", N_("Wait to connect"), N_("seconds"),
+        N_("How long each step of making a connection may take."),
+        NULL, SECTION_ADVANCED, SETTING_NUMBER, 1, 300, false},
+    [SETTING_TIMEOUT_REQUEST] = {
+        "timeout.request", NULL, "20", N_("Wait for data"), N_("seconds"),
+        N_("How long a member may send nothing of what was asked before it is given up."),
+        NULL, SECTION_ADVANCED, SETTING_NUMBER, 2, 600, false},
+    [SETTING_TIMEOUT_IDLE] = {
+        "timeout.idle", NULL, "120", N_("Wait in silence"), N_("seconds"),
+        N_("How long a connection to a member is kept without a sign of life."),
+        NULL, SECTION_ADVANCED, SETTING_NUMBER, 90, 3600, false},
+    [SETTING_TIMEOUT_TRACKER] = {
+        "timeout.tracker", NULL, "30", N_("Wait for trackers"), N_("seconds"),
+        N_("How long a tracker may take to answer."),
+        NULL, SECTION_ADVANCED, SETTING_NUMBER, 20, 600, false},
 };
 /* clang-format on */
 
