@@ -33,10 +33,15 @@ SHAPES = {
     '20x5': dict(mb=20, takers=19, up=5000),
     '15x20': dict(mb=50, takers=14, up=20000),
     '10to10': dict(mb=20, givers=10, takers=10, up=5000),
+    # Beside the takers there are `slow` ones whose downlink is `down`; nobody
+    # waits for those.
+    'laggards': dict(mb=10, takers=5, up=5000, slow=4, down=64, cable=dict(delay=5)),
+    'narrow': dict(mb=1, givers=10, takers=1, up=5000, down=128, cable=dict(delay=5)),
     'rough': dict(mb=20, takers=4, up=20000,
                   cable=dict(delay=50, jitter=25, loss=2.5, disorder=5)),
     # So many programs, or for so long: only when they are named. Two cores carry
     # about 25 MB/s between 200 members.
+    '20x05': dict(mb=2, takers=19, up=500, is_big=True),
     '60x05': dict(mb=2, takers=59, up=500, is_big=True),
     '200x05': dict(mb=2, takers=199, up=500, is_big=True),
     '200x20': dict(mb=10, takers=199, up=20000, is_big=True),
@@ -56,6 +61,8 @@ def ideal(shape):
     givers = shape.get('givers', 1)
     giver_up = shape.get('giver_up', shape['up'])
     bits = shape['mb'] * 8000
+    if 'down' in shape and 'slow' not in shape:
+        return bits / shape['down']
     return max(bits / (givers * giver_up),
                shape['takers'] * bits / (givers * giver_up + shape['takers'] * shape['up']))
 
@@ -149,6 +156,15 @@ def measure(name, shape):
             for end in (first_host, other_host):
                 end.cable(up=shape['up'])
             others.append(other)
+        slow = [member(lab, net, 's%d' % i, first, shape, shape['up'])
+                for i in range(shape.get('slow', 0))]
+        if 'down' in shape:
+            for host in [host for _, host in slow] or hosts:
+                host.cable(down=shape['down'])
+        for one, _ in slow:  # they come first, and get the first turns
+            one.send('download_file lab data')
+        if slow:
+            clientlib.wait_for(lambda: sent(first) > 0, 'the slow ones to begin')
         given = sent(first)
         said = sum(left_home(host) for host in hosts)
         start = time.monotonic()
@@ -160,6 +176,8 @@ def measure(name, shape):
             if not answer['ok']:
                 raise clientlib.Failure(str(answer))
             ends.append(time.monotonic() - start)
+        for one, _ in slow:
+            one.kill()
         came = [taker.transfer('data')['total_down'] for taker in takers]
         copies = (sent(first) - given) / size
         said = sum(left_home(host) for host in hosts) - said

@@ -25,6 +25,7 @@
 #include "engine/store/content.h"
 #include "engine/tracker/membership.h"
 #include "lib/swarmlab.h"
+#include "msgq/rows.h"
 #include "net/loop.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -394,11 +395,43 @@ static void member_suggests_again_what_is_late(void **state)
     crowd_close(&c);
 }
 
+static bool knows_of_a_piece(void *seeder)
+{
+    struct rows rows;
+    bool knows = false;
+
+    rows_init(&rows, ROWS_PEERS);
+    swarm_get_peers(((struct lab_node *)seeder)->swarm, &rows);
+    for (size_t i = 0; i < rows.count; i++) {
+        knows = knows || rows.peers[i].pieces > 0;
+    }
+    rows_close(&rows);
+    return knows;
+}
+
+/* The first holder suggests more when it hears of a piece, so that must not
+ * wait for a tick. These takers have none. */
+static void member_hears_of_a_piece_at_once(void **state)
+{
+    struct crowd c;
+
+    (void)state;
+    crowd_open(&c);
+    for (unsigned i = 0; i < TAKERS; i++) {
+        peer_send_pieces(c.takers[i].peer,
+                         content_verified(c.nothing->content));
+        peer_send_have(c.takers[i].peer, 0);
+    }
+    assert_true(lab_run(c.lab, knows_of_a_piece, c.seeder, 10000));
+    crowd_close(&c);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(member_gets_free_place),
         cmocka_unit_test(member_gets_a_turn),
+        cmocka_unit_test(member_hears_of_a_piece_at_once),
         cmocka_unit_test(member_suggests_each_piece_once),
         cmocka_unit_test(member_suggests_again_what_left),
         cmocka_unit_test(member_suggests_again_what_is_late),

@@ -16,6 +16,7 @@
 #include "engine/server/doorway.h"
 #include "engine/tracker/membership.h"
 #include "lib/swarmlab.h"
+#include "msgq/rows.h"
 #include "net/conn.h"
 #include "net/loop.h"
 #include "net/timeout.h"
@@ -604,6 +605,62 @@ static void peer_stalls(void **state)
     stage_close(&t);
 }
 
+static bool talks_until_complete(void *stage)
+{
+    struct stage *t = stage;
+
+    if (t->actor.conn != NULL) {
+        conn_write(t->actor.conn, "\0\0\0\0", 4);
+    }
+    return lab_is_complete(t->loader);
+}
+
+/* Nor does one that is never silent: it is not waited for until the time-out.
+ */
+static void peer_talks_and_brings_nothing(void **state)
+{
+    struct stage t;
+
+    (void)state;
+    stage_open(&t, say_i_have_all);
+    assert_true(lab_run(t.lab, was_asked, &t.actor, 15000));
+    lab_connect(t.loader, lab_seeder(t.lab, "sara", NULL));
+    assert_true(lab_run(t.lab, talks_until_complete, &t, 15000));
+    assert_false(t.actor.was_cut);
+    stage_close(&t);
+}
+
+static void say_i_am_busy(struct buf *b)
+{
+    static const struct peermsg_load load = {.queue = 90000, .rate = 1000};
+
+    say_i_have_all_but_choke(b);
+    assert_int_equal(peermsg_put_load(b, PEERMSG_EXT_LOAD, &load), 0);
+}
+
+static bool shows_full_load(void *loader)
+{
+    struct rows rows;
+    bool shows;
+
+    rows_init(&rows, ROWS_PEERS);
+    swarm_get_peers(((struct lab_node *)loader)->swarm, &rows);
+    shows = rows.count == 1 && rows.peers[0].load == 100;
+    rows_close(&rows);
+    return shows;
+}
+
+/* The load in the list of peers is what they tell: we asked for nothing. */
+static void peer_tells_its_load(void **state)
+{
+    struct stage t;
+
+    (void)state;
+    stage_open(&t, say_i_am_busy);
+    assert_true(lab_run(t.lab, shows_full_load, t.loader, 15000));
+    stage_close(&t);
+}
+
 static bool is_cut(void *actor)
 {
     clock_freeze(clock_now_us() + 10000, clock_wall());
@@ -692,6 +749,8 @@ int main(void)
         cmocka_unit_test(peer_introduces_a_stranger),
         cmocka_unit_test(peer_hears_what_is_due),
         cmocka_unit_test(peer_stalls),
+        cmocka_unit_test(peer_talks_and_brings_nothing),
+        cmocka_unit_test(peer_tells_its_load),
         cmocka_unit_test(peer_is_a_black_hole),
         cmocka_unit_test(peer_is_let_go_as_set),
         cmocka_unit_test(peer_lies_and_hides_hashes),

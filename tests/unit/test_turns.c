@@ -292,6 +292,25 @@ static void turns_wait_for_what_leaves(void **state)
     assert_int_equal(turns_next(t, COUNT, 1, 10), HUNGRY);
 }
 
+/* Takers who hardly take leave their places to others, up to a limit. */
+static void turns_pass_by_laggards(void **state)
+{
+    enum { ALL = TURNS_LEAST + TURNS_LAGGARDS };
+    struct turns_taker t[ALL + 1];
+
+    (void)state;
+    for (size_t i = 0; i <= ALL; i++) {
+        t[i] = (struct turns_taker){.wants = true};
+    }
+    for (size_t i = 0; i < ALL; i++) {
+        assert_int_equal(turns_next(t, ALL + 1, TURNS_LEAST, 10), i);
+        t[i].is_served = i > 0;
+        t[i].is_leaving = i == 0;
+        t[i].lags = true;
+    }
+    assert_int_equal(turns_next(t, ALL + 1, TURNS_LEAST, 10), TURNS_NOBODY);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -300,6 +319,7 @@ int main(void)
         cmocka_unit_test(turns_fit_the_line),
         cmocka_unit_test(turns_have_an_order),
         cmocka_unit_test(turns_end),
+        cmocka_unit_test(turns_pass_by_laggards),
         cmocka_unit_test(turns_wait_for_what_leaves),
     };
 

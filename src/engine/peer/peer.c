@@ -11,6 +11,7 @@
 #include "crypto/cert.h"
 #include "engine/peer/asked.h"
 #include "engine/peer/hashes.h"
+#include "engine/peer/runpool.h"
 #include "engine/store/content.h"
 #include "net/conn.h"
 #include "net/loop.h"
@@ -290,8 +291,11 @@ void peer_send_have(struct peer *p, uint32_t piece)
 {
     if (p->state.now == PEER_ACTIVE && p->has_told_pieces) {
         peermsg_put_have(&p->out, piece);
-        /* Who has it too hears of it with the next message, or tick. */
-        if (!bitfield_test(p->have, piece)) {
+        /* Who has it too hears of it with the next message, or tick; but a
+         * seed that we ask for little waits for this to suggest more. */
+        if (!bitfield_test(p->have, piece) ||
+            (bitfield_is_full(p->have) && !peer_chokes_us(p) &&
+             peer_requests(p) < RUN_BLOCKS)) {
             flush(p);
         }
     }
@@ -747,7 +751,6 @@ static void end_if_deaf(struct peer *p)
 
 static void read_messages(struct peer *p)
 {
-    size_t total = 0;
     int rv = take_messages(p); /* what came with the last one */
 
     while (rv == 0 && p->state.now == PEER_ACTIVE) {
@@ -760,13 +763,11 @@ static void read_messages(struct peer *p)
         if (n <= 0) {
             break;
         }
-        total += (size_t)n;
         peermsg_reader_got(p->reader, (size_t)n);
         rv = take_messages(p);
     }
-    if (total > 0) {
-        p->heard_ms = loop_now_ms(p->loop);
-    }
+    /* Half a TLS record counts too: a whole one may take many seconds. */
+    p->heard_ms = loop_now_ms(p->loop);
     if (rv < 0) {
         fail(p, rv, "broke the protocol");
     } else {

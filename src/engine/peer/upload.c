@@ -74,6 +74,7 @@ struct upload {
     int64_t since_ms;    /* and what was sent since then, to judge by */
     size_t sent;
     int64_t rest_ms;                            /* when the last run ended */
+    int64_t moved_ms;                           /* or began */
     struct hash_ask waiting[UPLOAD_HASH_QUEUE]; /* in order */
     unsigned waiting_count;
     struct hash_job *hash_job; /* one at a time keeps answers in order */
@@ -171,6 +172,7 @@ static void send_free(struct send *s)
 static void forget_run(struct upload *u, const struct send *s)
 {
     u->rest_ms = loop_now_ms(u->loop);
+    u->moved_ms = u->rest_ms;
     for (unsigned i = 0; i < UPLOAD_RUNS; i++) {
         if (u->runs[i] == s) {
             u->runs[i] = NULL;
@@ -361,6 +363,7 @@ static void start_run(struct upload *u, unsigned slot)
     if (u->runs[0] == NULL && u->runs[1] == NULL) {
         /* It was idle; that says nothing of the line. */
         u->since_ms += loop_now_ms(u->loop) - u->rest_ms;
+        u->moved_ms = loop_now_ms(u->loop);
     }
     s->upload = u;
     s->content = content_ref(u->content);
@@ -589,6 +592,12 @@ bool upload_is_sending(const struct upload *u)
 {
     return has_runs(u) ||
            (u->conn != NULL && conn_unacked(u->conn) > RUN_BLOCK);
+}
+
+bool upload_is_lagging(const struct upload *u)
+{
+    return loop_now_ms(u->loop) - u->moved_ms >= UPLOAD_LAG_MS &&
+           upload_is_sending(u);
 }
 
 bool upload_is_idle(const struct upload *u)

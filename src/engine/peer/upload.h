@@ -29,6 +29,7 @@ enum {
     UPLOAD_RUNS = 2,              /* runs being read or sent at once */
     UPLOAD_RUN_MS = 200,          /* a run is so short that it leaves by then:
                                      what is in one cannot be canceled */
+    UPLOAD_LAG_MS = 2000,         /* for one block: the taker lags */
     UPLOAD_UNSENT = 16384,        /* bytes in the kernel for a slow line */
     UPLOAD_HASH_QUEUE = 128,      /* hash requests that wait; more end it */
     UPLOAD_HASH_BURST = 32768,    /* hashes given ahead of blocks: 512 MiB */
@@ -94,5 +95,8 @@ upload_piece(const struct upload *u); /* begun last; UINT32_MAX: none */
 size_t upload_waiting(const struct upload *u);
 uint64_t upload_asked(const struct upload *u); /* requests taken since ever */
 uint64_t upload_total(const struct upload *u); /* bytes of payload */
+
+/* It is sending, but no block has left for UPLOAD_LAG_MS. */
+bool upload_is_lagging(const struct upload *u);
 
 #endif /* P2P_ENGINE_UPLOAD_H */

@@ -39,13 +39,17 @@ size_t turns_next(const struct turns_taker *takers, size_t count,
                   uint32_t places, int64_t now_ms)
 {
     size_t ends = TURNS_NOBODY, begins = TURNS_NOBODY;
-    uint32_t served = 0, leaving = 0;
+    uint32_t served = 0, leaving = 0, laggards = 0;
 
     for (size_t i = 0; i < count; i++) {
         const struct turns_taker *t = &takers[i];
 
-        served += t->is_served;
-        leaving += t->is_leaving;
+        if (t->lags && laggards < TURNS_LAGGARDS) {
+            laggards++;
+        } else {
+            served += t->is_served;
+            leaving += t->is_leaving;
+        }
         if (t->is_served) {
             if (is_over(t, now_ms) &&
                 (ends == TURNS_NOBODY || ends_before(t, &takers[ends]))) {

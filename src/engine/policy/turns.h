@@ -3,7 +3,8 @@
  *
  * So many that each gets two blocks a second: whole pieces arrive soon and are
  * passed on, while everybody else waits for a turn. A turn ends between two
- * pieces. Who has nothing yet comes first, since its line is idle.
+ * pieces. Who has nothing yet comes first, since its line is idle. Who takes
+ * next to nothing does not keep our line from the others.
  *
  * Pure: no clock, no I/O. Times are milliseconds of any steady clock.
  */
@@ -18,6 +19,7 @@ enum {
     TURNS_LEAST = 3,     /* served at once, however slow the line: one may be
                             slower than we are */
     TURNS_MOST = 64,     /* and however fast */
+    TURNS_LAGGARDS = 3,  /* hold no place; not more, for it may be our line */
     TURNS_SHARE = 32768, /* bytes per second for each */
     TURNS_MS = 2000,     /* a turn, at least */
     TURNS_IDLE_MS = 500, /* of one who asks for nothing */
@@ -26,6 +28,7 @@ enum {
 struct turns_taker {
     bool wants, is_served;
     bool is_leaving;  /* not served any more, but not all has left yet */
+    bool lags;        /* what is sent to it hardly moves */
     bool is_between;  /* no piece is half sent to it */
     bool is_idle;     /* it asks for nothing just now */
     bool has_nothing; /* that it could pass on */

@@ -109,6 +109,9 @@ static size_t list_takers(const struct swarm *s, struct turns_taker *takers,
                 .is_idle = upload_is_idle(u) && !upload_is_sending(u),
                 .has_nothing = bitfield_count(peer_have(m->peer)) == 0,
                 .since_ms = m->turn_ms};
+            takers[count].lags =
+                (takers[count].is_served || takers[count].is_leaving) &&
+                upload_is_lagging(u);
             members[count] = m;
             count++;
         }

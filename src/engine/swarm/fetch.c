@@ -13,10 +13,10 @@
 #include "engine/policy/picker.h"
 #include "engine/store/content.h"
 #include "engine/store/storage.h"
+#include "engine/swarm/late.h"
 #include "engine/swarm/room.h"
 #include "engine/swarm/swarm_parts.h"
 #include "net/loop.h"
-#include "net/timeout.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/log.h"
@@ -867,18 +867,6 @@ void fetch_retry(struct swarm *s)
 
 /* ---- Time -------------------------------------------------------------- */
 
-/* Asked for blocks and sends none: is it of no use any more? Sooner when not
- * even another message came, as from a computer that is switched off. */
-static bool is_gone(const struct member *m, int64_t now_ms)
-{
-    int64_t silent = now_ms - m->pace.moved_ms;
-    int64_t mute = now_ms - peer_heard_ms(m->peer);
-    int64_t limit = timeout_ms(TIMEOUT_REQUEST);
-
-    return silent >= STALLED_TIMEOUTS * limit ||
-           (silent >= limit && mute >= limit);
-}
-
 static bool is_any(const void *arg, const struct picker_block *b)
 {
     (void)arg;
@@ -905,15 +893,14 @@ static void judge(struct swarm *s, struct member *m, int64_t now_ms)
     }
     if (m->has_moved && now_ms - peer_heard_ms(m->peer) >= SWARM_MOVED_MS) {
         s->above->follow(s, m);
-    } else if (is_gone(m, now_ms)) {
+    } else if (late_is_gone(m, now_ms)) {
         s->above->end_member(s, m, true);
-    } else if (now_ms - m->pace.moved_ms >= timeout_ms(TIMEOUT_REQUEST) &&
-               !m->is_snubbed) {
+    } else if (!m->is_snubbed && late_is_stalled(s, m, now_ms)) {
         m->is_snubbed = true;
         s->others_changed++;
         picker_give_back_all(s->picker, m->slot);
         fetch_fill_all(s);
-    } else if (pace_is_late(&m->pace, peer_heard_ms(m->peer), now_ms)) {
+    } else if (late_is_slow(s, m, now_ms)) {
         m->is_slow = true;
         s->others_changed++;
         (void)peer_withdraw(m->peer, PEER_REQUESTS, is_any, NULL);

@@ -136,7 +136,7 @@ static struct member *find_free(const struct swarm *s)
     for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
         struct member *m = s->members[i];
 
-        if (m != NULL && is_served(m) && m->suggested > 0 &&
+        if (m != NULL && is_served(m) &&
             (best == NULL || m->up.total > best->up.total) &&
             count_due(s, m) == 0) {
             best = m;
@@ -150,8 +150,8 @@ void spread_tick(struct swarm *s, int64_t now_ms)
 {
     double patience = s->spread_ms * SPREAD_PATIENCE + SPREAD_LEAST_MS;
 
-    if (s->spread_ms <= 0 || !bitfield_is_full(s->spread) ||
-        bitfield_is_full(s->seen)) {
+    if (s->spread == NULL || bitfield_count(s->seen) == 0 ||
+        !bitfield_is_full(s->spread) || bitfield_is_full(s->seen)) {
         return;
     }
     for (uint32_t i = 0; i < MEMBERS_MAX; i++) {

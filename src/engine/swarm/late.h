@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: MIT */
+/* late: has a giver kept us waiting too long? Three degrees, mildest first, for
+ * one that has requests of ours.
+ */
+#ifndef P2P_ENGINE_LATE_H
+#define P2P_ENGINE_LATE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct member;
+struct swarm;
+
+/* Others should be asked for the same blocks. */
+bool late_is_slow(const struct swarm *s, const struct member *m,
+                  int64_t now_ms);
+
+/* Its blocks are not counted on any more. */
+bool late_is_stalled(const struct swarm *s, const struct member *m,
+                     int64_t now_ms);
+
+/* The connection is of no use. */
+bool late_is_gone(const struct member *m, int64_t now_ms);
+
+#endif /* P2P_ENGINE_LATE_H */
