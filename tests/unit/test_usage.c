@@ -165,16 +165,16 @@ static void sessions_surplus_of_address(void **state)
     for (n = 0; n < 5; n++) {
         s[n] = sessions_add(t, "10.0.0.1", "10.0.0.1:1", n);
     }
-    sessions_log_in(t, s[0], "a", "a", "");
-    sessions_log_in(t, s[1], "b", "b", "");
-    sessions_log_in(t, s[2], "b", "b", "");
+    sessions_log_in(t, s[0], "a", "a");
+    sessions_log_in(t, s[1], "b", "b");
+    sessions_log_in(t, s[2], "b", "b");
     assert_null(sessions_surplus(t, "10.0.0.1", 6));
     assert_null(sessions_surplus(t, "10.0.0.2", 1));
     assert_ptr_equal(sessions_surplus(t, "10.0.0.1", 5), s[3]);
     sessions_begin(s[3]); /* its login is being checked */
     assert_ptr_equal(sessions_surplus(t, "10.0.0.1", 5), s[4]);
-    sessions_log_in(t, s[3], "c", "c", "");
-    sessions_log_in(t, s[4], "d", "d", "");
+    sessions_log_in(t, s[3], "c", "c");
+    sessions_log_in(t, s[4], "d", "d");
     assert_ptr_equal(sessions_surplus(t, "10.0.0.1", 5), s[1]);
     sessions_remove(t, s[1]);
     assert_null(sessions_surplus(t, "10.0.0.1", 4));
@@ -194,7 +194,7 @@ static void sessions_trim_idlest(void **state)
     (void)state;
     for (n = 0; n < 3; n++) {
         s[n] = sessions_add(t, "10.0.0.1", "10.0.0.1:1", n);
-        sessions_log_in(t, s[n], "a", "a", "");
+        sessions_log_in(t, s[n], "a", "a");
     }
     sessions_touch(t, s[0], 9);
     ended = NULL;
