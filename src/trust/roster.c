@@ -133,15 +133,6 @@ static uint32_t sound_of(const char *folded)
     return sound;
 }
 
-static bool is_called(const struct roster_member *m, const char *folded)
-{
-    char *name = twin_of(m->card.name);
-    bool is_same = strcmp(name, folded) == 0;
-
-    free(name);
-    return is_same;
-}
-
 const struct roster_member *roster_find_name(const struct roster *r,
                                              const char *name)
 {
@@ -151,7 +142,8 @@ const struct roster_member *roster_find_name(const struct roster *r,
     uint32_t i;
 
     for (i = 0; i < r->member_count && found == NULL; i++) {
-        if (r->members[i].sound == sound && is_called(&r->members[i], folded)) {
+        if (r->members[i].sound == sound &&
+            twin_equal(r->members[i].card.name, name)) {
             found = &r->members[i];
         }
     }

@@ -163,3 +163,13 @@ char *twin_of(const char *name)
     out[used] = '\0';
     return out;
 }
+
+bool twin_equal(const char *a, const char *b)
+{
+    char *one = twin_of(a), *other = twin_of(b);
+    bool is_same = strcmp(one, other) == 0;
+
+    free(one);
+    free(other);
+    return is_same;
+}

@@ -9,7 +9,11 @@
 #ifndef P2P_UTIL_TWIN_H
 #define P2P_UTIL_TWIN_H
 
+#include <stdbool.h>
+
 /* The same text for all such names, in new memory; not for showing. */
 char *twin_of(const char *name);
+
+bool twin_equal(const char *a, const char *b);
 
 #endif /* P2P_UTIL_TWIN_H */

@@ -228,8 +228,7 @@ static void reply_whoami(struct core *c, uint64_t request)
     struct rows rows;
 
     if (profile_user(c->profile) == NULL) {
-        core_reply(c, request, P2P_ENOTLOGIN,
-                   _("not logged in; use 'login USER', or 'create_user USER'"));
+        core_reply(c, request, P2P_ENOTLOGIN, NULL);
         return;
     }
     snprintf(port, sizeof port, "%u", (unsigned)server_port(c->server));

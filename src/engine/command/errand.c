@@ -268,6 +268,15 @@ void errand_certify(struct errand *e, errand_step next)
 
 /* ---- The tracker ------------------------------------------------------- */
 
+void errand_answered(void *errand, int code, const char *text, json_t *result)
+{
+    struct errand *e = errand;
+
+    json_decref(e->result);
+    e->result = json_incref(result);
+    errand_resume(e, code, text);
+}
+
 static void on_answer(void *arg, int code, const char *text, json_t *result)
 {
     struct errand *e = arg;
@@ -275,9 +284,7 @@ static void on_answer(void *arg, int code, const char *text, json_t *result)
     if (code == 0 && e->pin[0] == '\0') { /* it stays with who has answered */
         snprintf(e->pin, sizeof e->pin, "%s", session_pin(e->core->session));
     }
-    json_decref(e->result);
-    e->result = json_incref(result);
-    errand_resume(e, code, text);
+    errand_answered(e, code, text, result);
 }
 
 void errand_call(struct errand *e, const char *method, json_t *params,

@@ -93,5 +93,6 @@ void errand_numbers(struct errand *e, const char *group, errand_step next);
 /* Callbacks for whatever else it waits for, after `next` was set. */
 void errand_go_on(void *errand);
 void errand_resume(void *errand, int code, const char *text);
+void errand_answered(void *errand, int code, const char *text, json_t *result);
 
 #endif /* P2P_ENGINE_ERRAND_H */

@@ -216,15 +216,6 @@ static void fill_members(const struct group *g, json_t *result,
 
 /* ---- Commands ---------------------------------------------------------- */
 
-static void on_surveyed(void *arg, int code, const char *text, json_t *result)
-{
-    struct errand *e = arg;
-
-    json_decref(e->result);
-    e->result = json_incref(result);
-    errand_resume(e, code, text);
-}
-
 static void keep_groups(struct grouplist *l, json_t *result)
 {
     json_decref(l->groups);
@@ -258,7 +249,7 @@ static void ask_groups(struct errand *e)
                  e->command->kind == COMMAND_LIST_MY_GROUPS
                      ? json_pack("{s:b}", "mine", 1)
                      : json_pack("{s:i}", "from", 0),
-                 "groups", on_surveyed, e);
+                 "groups", errand_answered, e);
 }
 
 static void sync_groups(struct errand *e)
@@ -274,7 +265,7 @@ void grouplist_groups(struct core *c, const struct command *command)
         struct errand *e = errand_new(c, command);
 
         e->next = sync_groups;
-        survey_start(c, "server.ping", json_object(), "", on_surveyed, e);
+        survey_start(c, "server.ping", json_object(), "", errand_answered, e);
     }
 }
 
@@ -310,7 +301,7 @@ void grouplist_requests(struct core *c, const struct command *command)
     } else {
         e->next = tell_requests;
         survey_start(c, "group.requests", json_object(), "requests",
-                     on_surveyed, e);
+                     errand_answered, e);
     }
 }
 

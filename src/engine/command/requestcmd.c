@@ -19,16 +19,6 @@
 
 enum { ALL_RIGHT = (1 << NUMBERS_COUNT) - 1 };
 
-static bool is_twin(const char *a, const char *b)
-{
-    char *left = twin_of(a), *right = twin_of(b);
-    bool is_same = strcmp(left, right) == 0;
-
-    free(left);
-    free(right);
-    return is_same;
-}
-
 static json_t *name_group(const struct errand *e)
 {
     return json_pack("{s:s}", "group", e->name);
@@ -86,7 +76,7 @@ static void ask(struct errand *e)
 
     if (profile_card(p) == NULL) {
         errand_fail(e, P2P_ENOTLOGIN, NULL);
-    } else if (!is_twin(r->name, e->name)) {
+    } else if (!twin_equal(r->name, e->name)) {
         errand_fail(e, P2P_EVERIFY,
                     _("the tracker shows another group than you asked for"));
     } else if (mine != NULL) {
@@ -144,7 +134,7 @@ static bool find_victim(struct errand *e)
 
     for (uint32_t i = r->count; i-- > 0 && d == NULL;) {
         d = chronicle_deed(chronicle, i);
-        if (d->about == NULL || strcmp(d->about->name, e->command->user) != 0) {
+        if (d->about == NULL || !twin_equal(d->about->name, e->command->user)) {
             d = NULL;
         }
     }
@@ -173,11 +163,11 @@ static bool find_request(struct errand *e)
     {
         if (json_unpack(one, "{s:s,s:s,s:s,s:s}", "user", &user, "card", &card,
                         "signature", &signature, "consent", &consent) < 0 ||
-            !is_twin(user, e->command->user)) {
+            !twin_equal(user, e->command->user)) {
             continue;
         }
         if (card_read(card, signature, &e->person, NULL) < 0 ||
-            !is_twin(e->person.name, user)) {
+            !twin_equal(e->person.name, user)) {
             errand_end(e, P2P_EVERIFY,
                        _("this request is not from %s. Nobody was let in."),
                        e->command->user);

@@ -297,11 +297,9 @@ static void on_groups(void *arg)
     struct core_request *r = t->r;
 
     if (r->group == NULL && t->is_signed) {
-        char *id = mem_strndup(t->listing.group, CARD_ID_SIZE - 1);
-        const struct group *g = group_find_id(r->core, id);
+        const struct group *g = group_find_id(r->core, t->listing.group);
 
         r->group = g != NULL ? mem_strdup(group_name(g)) : NULL;
-        free(id);
     }
     if (r->group == NULL) {
         answer(t, P2P_ENOENT,

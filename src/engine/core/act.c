@@ -82,7 +82,7 @@ static struct roster_member subject(const struct act *a)
 
 static bool lacks_my_card(const struct group *g)
 {
-    const struct roster_member *me = groupstate_me(g);
+    const struct roster_member *me = group_me(g);
 
     return me != NULL &&
            me->card.number < profile_card(g->core->profile)->number;

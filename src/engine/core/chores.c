@@ -139,7 +139,7 @@ static void redo_removal(struct group *g, const struct roster_member *me)
 
 void chores_run(struct group *g)
 {
-    const struct roster_member *me = groupstate_me(g);
+    const struct roster_member *me = group_me(g);
 
     if (me == NULL || g->is_parted || g->core->session == NULL) {
         return;
@@ -149,7 +149,7 @@ void chores_run(struct group *g)
         redo_lost(g);
     }
     if (me->role >= ROSTER_ADMIN) {
-        redo_removal(g, groupstate_me(g));
+        redo_removal(g, group_me(g));
         end_old_invitations(g);
     }
 }

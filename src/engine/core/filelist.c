@@ -26,7 +26,7 @@
  *
  *   IDLE -> SYNCING -> LISTING -> (a signer knew more: CATCHING_UP) -> CHECKING
  */
-enum round {
+enum filelist_round {
     ROUND_IDLE,
     ROUND_SYNCING,
     ROUND_LISTING,

@@ -205,7 +205,7 @@ static int conclude(struct group_lookup *l, json_t *result, struct group **out,
 
         l->history = NULL;
         if (json_is_true(json_object_get(result, "hidden"))) {
-            groupstate_set_note(g, "group", "hidden", "yes");
+            group_set_note(g, "group", "hidden", "yes");
         }
     }
     *out = l->is_by_name ? route_group(c, l->pin, l->key)
@@ -454,7 +454,7 @@ static void on_former_told(void *arg, int code, const char *text,
     (void)text;
     (void)result;
     if (code != P2P_ECANCELED && code != P2P_ENOTRACKER) {
-        groupstate_set_note(arg, "group", "former", NULL);
+        group_set_note(arg, "group", "former", NULL);
     }
 }
 
@@ -491,7 +491,7 @@ void group_session_ready(struct core *c, const char *pin)
             g->is_new = true;
             t->open++;
             groupsync_start(g->sync, on_equal, t);
-        } else if (text_equal(groupstate_note(g, "group", "former"), pin)) {
+        } else if (text_equal(group_note(g, "group", "former"), pin)) {
             tell_former(g, pin);
         }
     }
@@ -556,9 +556,8 @@ int group_offer(struct group *g, const char *who, uint32_t from,
 
     memcpy(head, g->history->roster->head, sizeof head);
     rv = groupstate_take(g, who, from, entries, count, NULL);
-    if (strcmp(head, g->history->roster->head) !=
-        0) { /* the tracker may not have them */
-        groupsync_start(g->sync, NULL, NULL);
+    if (strcmp(head, g->history->roster->head) != 0) {
+        groupsync_start(g->sync, NULL, NULL); /* the tracker may lack them */
     }
     return rv < 0 ? rv : 0;
 }
@@ -615,11 +614,6 @@ struct chronicle *group_chronicle(const struct group *g)
     return g->chronicle;
 }
 
-const struct roster_member *group_me(const struct group *g)
-{
-    return groupstate_me(g);
-}
-
 struct membership *group_membership(const struct group *g)
 {
     return g->membership;
@@ -633,7 +627,7 @@ bool group_is_parted(const struct group *g)
 /* The tracker's comes first: until that is settled it takes nothing. */
 const char *group_quarrel(const struct group *g)
 {
-    if (groupstate_note(g, "quarrels", g->of_tracker.told) != NULL) {
+    if (group_note(g, "quarrels", g->of_tracker.told) != NULL) {
         return g->of_tracker.told;
     }
     return json_object_iter_key(
@@ -642,19 +636,7 @@ const char *group_quarrel(const struct group *g)
 
 bool group_is_hidden(const struct group *g)
 {
-    return groupstate_note(g, "group", "hidden") != NULL;
-}
-
-const char *group_note(const struct group *g, const char *subject,
-                       const char *key)
-{
-    return groupstate_note(g, subject, key);
-}
-
-void group_set_note(struct group *g, const char *subject, const char *key,
-                    const char *text)
-{
-    groupstate_set_note(g, subject, key, text);
+    return group_note(g, "group", "hidden") != NULL;
 }
 
 void group_set_certificate(struct group *g, const struct cert *own)
@@ -662,7 +644,7 @@ void group_set_certificate(struct group *g, const struct cert *own)
     bool is_new = g->is_new;
     char *pem = cert_to_pem(own);
 
-    groupstate_set_note(g, "group", "certificate", pem);
+    group_set_note(g, "group", "certificate", pem);
     free(pem);
     tlsctx_unref(g->tls);
     g->tls = NULL;
@@ -672,6 +654,6 @@ void group_set_certificate(struct group *g, const struct cert *own)
 
 void group_set_abandoned(struct group *g, bool is_abandoned)
 {
-    groupstate_set_note(g, "group", "abandoned", is_abandoned ? "yes" : NULL);
+    group_set_note(g, "group", "abandoned", is_abandoned ? "yes" : NULL);
     groupstate_publish(g);
 }

@@ -10,6 +10,7 @@
  *   act.c         signing a change, anew when somebody else was faster
  *   groupsync.c   making the tracker's history and ours equal
  *   groupstate.c  the object; taking entries, and noticing two histories
+ *   groupnote.c   what only this computer knows of it
  *   groupplace.c  its tracker
  *   groupnews.c   what people are told of it
  *
@@ -23,6 +24,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "engine/core/groupnote.h"
 #include "engine/core/groupwait.h"
 
 struct cert;
@@ -65,8 +67,8 @@ void group_session_ready(struct core *c, const char *pin);
 /* Trackers have come or gone: look for those that have other addresses. */
 void group_follow_all(struct core *c);
 
-void group_push(struct core *c, const char *pin,
-                json_t *params); /* a notice group.entry */
+/* The notice group.entry. */
+void group_push(struct core *c, const char *pin, json_t *params);
 
 /* ---- One of them --------------------------------------------------------- */
 
@@ -80,8 +82,6 @@ const char *group_root_pem(const struct group *g);
 const struct roster *group_roster(const struct group *g);
 const struct history *group_history(const struct group *g);
 struct chronicle *group_chronicle(const struct group *g);
-const struct roster_member *
-group_me(const struct group *g); /* NULL: I am out */
 struct membership *group_membership(const struct group *g);
 
 /* The tracker has another history: nothing may be written to it. */
@@ -106,12 +106,6 @@ int group_offer(struct group *g, const char *who, uint32_t from,
 /* Keep this, and show it to peers instead of a certificate of our own making.
  */
 void group_set_certificate(struct group *g, const struct cert *own);
-
-/* What only this computer knows: a text (NULL: none) for a subject and key. */
-const char *group_note(const struct group *g, const char *subject,
-                       const char *key);
-void group_set_note(struct group *g, const char *subject, const char *key,
-                    const char *text);
 
 bool group_is_hidden(const struct group *g);
 

@@ -28,49 +28,6 @@
 
 enum { GROUP_QUARRELS_MAX = 32 /* other histories that are remembered */ };
 
-/* ---- Notes ------------------------------------------------------------- */
-
-static void save_notes(struct group *g)
-{
-    struct err e = {0};
-
-    if (groupfile_save_notes(g->core->port, g->dir, g->notes, &e) < 0) {
-        core_notice(g->core, NOTICE_ERROR, g->name, NULL, "%s", e.text);
-    }
-}
-
-const char *groupstate_note(const struct group *g, const char *subject,
-                            const char *key)
-{
-    return json_string_value(
-        json_object_get(json_object_get(g->notes, subject), key));
-}
-
-void groupstate_set_note(struct group *g, const char *subject, const char *key,
-                         const char *text)
-{
-    json_t *notes = json_object_get(g->notes, subject);
-
-    if (text_compare(text, groupstate_note(g, subject, key)) == 0) {
-        return;
-    }
-    if (!json_is_object(notes)) {
-        notes = json_object();
-        json_object_set_new(g->notes, subject, notes);
-    }
-    if (text == NULL) {
-        json_object_del(notes, key);
-    } else {
-        json_object_set_new(notes, key, json_string(text));
-    }
-    save_notes(g);
-}
-
-static size_t count_notes(const struct group *g, const char *subject)
-{
-    return json_object_size(json_object_get(g->notes, subject));
-}
-
 /* ---- Life -------------------------------------------------------------- */
 
 struct group *groupstate_new(struct core *c, struct history *h, const char *pin)
@@ -87,10 +44,10 @@ struct group *groupstate_new(struct core *c, struct history *h, const char *pin)
     g->chronicle = chronicle_new(h);
     g->saved = pin == NULL ? h->roster->count : 0;
     g->notes = groupfile_load_notes(g->dir);
-    if (groupstate_note(g, "group", "label") != NULL) {
-        mem_set_string(&g->name, groupstate_note(g, "group", "label"));
+    if (group_note(g, "group", "label") != NULL) {
+        mem_set_string(&g->name, group_note(g, "group", "label"));
     }
-    pin = pin != NULL ? pin : groupstate_note(g, "group", "tracker");
+    pin = pin != NULL ? pin : group_note(g, "group", "tracker");
     snprintf(g->pin, sizeof g->pin, "%s",
              pin != NULL ? pin : profile_identity(c->profile)->deposits->pin);
     STAILQ_INIT(&g->acts);
@@ -114,18 +71,6 @@ void groupstate_free(struct group *g)
 }
 
 /* ---- What follows from the history ------------------------------------- */
-
-const struct roster_member *groupstate_me(const struct group *g)
-{
-    const struct roster *r = g->history->roster;
-    const char *id = profile_user_id(g->core->profile);
-
-    if (id == NULL || r->is_deleted ||
-        groupstate_note(g, "group", "abandoned") != NULL) {
-        return NULL;
-    }
-    return roster_find(r, id);
-}
 
 struct suspension groupstate_suspension(const struct group *g)
 {
@@ -154,8 +99,7 @@ static void save_history(struct group *g)
 static struct tlsctx *make_tls(const struct group *g)
 {
     const struct key *k = profile_key(g->core->profile);
-    struct cert *own =
-        cert_for_key(k, groupstate_note(g, "group", "certificate"));
+    struct cert *own = cert_for_key(k, group_note(g, "group", "certificate"));
     struct tlsctx *tls;
 
     if (own == NULL) {
@@ -202,7 +146,7 @@ static void yield_to_namesake(struct group *g)
         if (other != g && strcmp(other->pin, g->pin) == 0 &&
             strcmp(other->history->roster->name, g->history->roster->name) ==
                 0) {
-            groupstate_set_note(g, "group", "abandoned", "yes");
+            group_set_note(g, "group", "abandoned", "yes");
             core_notice(g->core, NOTICE_WARNING, g->name, NULL,
                         _("You are in two groups called %s; to use the second, "
                           "leave the first and join again"),
@@ -216,15 +160,15 @@ static void take_place(struct group *g)
     const struct roster *r = g->history->roster;
 
     if (r->place.pin[0] != '\0' && strcmp(r->place.pin, g->pin) != 0) {
-        groupstate_set_note(g, "group", "former", g->pin);
+        group_set_note(g, "group", "former", g->pin);
         memcpy(g->pin, r->place.pin, sizeof g->pin);
         g->has_moved = true;
     }
-    if (groupstate_me(g) != NULL && (g->has_moved || !g->is_listed)) {
+    if (group_me(g) != NULL && (g->has_moved || !g->is_listed)) {
         yield_to_namesake(g);
     }
-    if (groupstate_me(g) != NULL) {
-        groupstate_set_note(g, "group", "tracker", g->pin);
+    if (group_me(g) != NULL) {
+        group_set_note(g, "group", "tracker", g->pin);
         groupplace_follow(g->core, r, g->name);
     }
 }
@@ -232,11 +176,11 @@ static void take_place(struct group *g)
 /* The label stays, because files and served directories are kept under it. */
 static void enlist(struct group *g)
 {
-    if (groupstate_note(g, "group", "label") == NULL ||
+    if (group_note(g, "group", "label") == NULL ||
         map_get_text(g->core->groups, g->name) != NULL) {
         free(g->name);
         g->name = groupplace_label(g->core, g->history->roster, g->pin);
-        groupstate_set_note(g, "group", "label", g->name);
+        group_set_note(g, "group", "label", g->name);
     }
     map_put_text(g->core->groups, g->name, g);
     g->is_listed = true;
@@ -250,7 +194,7 @@ void groupstate_publish(struct group *g)
     bool is_in;
 
     take_place(g);
-    is_in = groupstate_me(g) != NULL;
+    is_in = group_me(g) != NULL;
     g->is_new = true;
     if (is_in || g->saved > 0) {
         save_history(g);
@@ -275,7 +219,7 @@ static bool learn_from(struct group *g, const struct history *other,
 
     suspension_learn(&s, other, parted);
     if (s.has_changed) {
-        save_notes(g);
+        group_save_notes(g);
     }
     return s.has_changed;
 }
@@ -290,11 +234,12 @@ static bool note_quarrel(struct group *g, struct group_rival *rival,
         rival == &g->of_tracker ? GROUP_QUARRELS_MAX : GROUP_QUARRELS_MAX / 2;
     bool has_news = learn_from(g, rival->history, parted);
 
-    if (strcmp(rival->told, first) == 0 || count_notes(g, "quarrels") >= room) {
+    if (strcmp(rival->told, first) == 0 ||
+        group_count_notes(g, "quarrels") >= room) {
         return has_news;
     }
     memcpy(rival->told, first, sizeof rival->told);
-    groupstate_set_note(g, "quarrels", first, who);
+    group_set_note(g, "quarrels", first, who);
     groupnews_parted(g->core, g->name, who, g->history, rival->history);
     return true;
 }
@@ -307,14 +252,14 @@ static void end_quarrels(struct group *g, uint32_t from)
     for (uint32_t i = from; i < g->history->roster->count; i++) {
         const struct entry *entry = g->history->entries[i];
 
-        groupstate_set_note(g, "quarrels", entry->hash, NULL);
+        group_set_note(g, "quarrels", entry->hash, NULL);
         if (entry->act == ENTRY_SETTLE) {
-            groupstate_set_note(g, "quarrels", entry->argument[0], NULL);
+            group_set_note(g, "quarrels", entry->argument[0], NULL);
         }
     }
-    suspension_review(&s, from, count_notes(g, "quarrels") > 0);
+    suspension_review(&s, from, group_count_notes(g, "quarrels") > 0);
     if (s.has_changed) {
-        save_notes(g);
+        group_save_notes(g);
     }
 }
 
@@ -346,7 +291,7 @@ static void take_effect(struct group *g, uint32_t from, bool was_in)
 static int weigh_rival(struct group *g, struct group_rival *rival,
                        const char *who)
 {
-    bool was_in = groupstate_me(g) != NULL;
+    bool was_in = group_me(g) != NULL;
     uint32_t parted;
 
     switch (history_compare(g->history, rival->history, &parted)) {
@@ -373,7 +318,7 @@ int groupstate_take(struct group *g, const char *who, uint32_t from,
 {
     struct group_rival *rival = who != NULL ? &g->of_peers : &g->of_tracker;
     uint32_t before = g->history->roster->count;
-    bool was_in = groupstate_me(g) != NULL, is_other = false;
+    bool was_in = group_me(g) != NULL, is_other = false;
     int rv = 0, verdict = 0;
 
     for (uint32_t i = 0; i < count; i++) {

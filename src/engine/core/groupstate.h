@@ -7,6 +7,7 @@
 #include <sys/queue.h>
 
 #include "engine/core/suspension.h"
+#include "engine/core/groupnote.h"
 #include "trust/history.h"
 
 /* Another history than ours, as far as it was shown. */
@@ -49,17 +50,12 @@ void groupstate_free(struct group *g);
 /* Keep it, and let connections and lists follow. */
 void groupstate_publish(struct group *g);
 
-const struct roster_member *groupstate_me(const struct group *g);
+const struct roster_member *group_me(const struct group *g);
 struct suspension groupstate_suspension(const struct group *g);
 
 /* As group_offer(); `who` is NULL for the tracker. HISTORY_PARTED when they are
  * of another history and ours stays. */
 int groupstate_take(struct group *g, const char *who, uint32_t from,
                     struct entry **entries, size_t count, struct err *e);
-
-const char *groupstate_note(const struct group *g, const char *subject,
-                            const char *key);
-void groupstate_set_note(struct group *g, const char *subject, const char *key,
-                         const char *text);
 
 #endif /* P2P_ENGINE_GROUPSTATE_H */

@@ -211,7 +211,7 @@ static void hand_over(struct groupsync *s, uint32_t from)
     s->round.is_last = s->round.next == all;
     if (s->round.is_settling) {
         json_object_set_new(params, "more", json_boolean(!s->round.is_last));
-    } else if (groupstate_note(g, "group", "hidden") != NULL) {
+    } else if (group_note(g, "group", "hidden") != NULL) {
         json_object_set_new(params, "hidden", json_true());
     }
     session_write(g->core->session, g->pin,
@@ -239,7 +239,7 @@ static void on_read(void *arg, int code, const char *text, json_t *result)
 
     s->reading = NULL;
     if (json_is_true(json_object_get(result, "hidden"))) {
-        groupstate_set_note(g, "group", "hidden", "yes");
+        group_set_note(g, "group", "hidden", "yes");
     }
     if (code == P2P_EAGAIN && !s->round.has_read_all) {
         read_from(s, 0);

@@ -20,6 +20,7 @@
 #include "util/log.h"
 #include "util/mem.h"
 #include "util/text.h"
+#include "util/twin.h"
 
 /* Each kind is a list of steps. A step ends with proceed(), now or later. */
 struct login;
@@ -149,16 +150,6 @@ static void in_worker(struct login *l, void (*work)(void *arg))
 
     l->is_working = true;
     disk_submit(l->core->port, &job);
-}
-
-static bool is_same_name(const char *a, const char *b)
-{
-    char *one = text_fold(a), *other = text_fold(b);
-    bool is_same = strcmp(one, other) == 0;
-
-    free(one);
-    free(other);
-    return is_same;
 }
 
 /* ---- Which tracker ------------------------------------------------------- */
@@ -711,7 +702,7 @@ static void decide_create(struct login *l)
 {
     const struct profile *p = l->core->profile;
     bool is_own = profile_user(p) != NULL &&
-                  is_same_name(profile_user(p), l->user) &&
+                  twin_equal(profile_user(p), l->user) &&
                   profile_deposit(p, l->target) == NULL;
 
     turn_to(l, is_own ? spread_steps : new_steps);

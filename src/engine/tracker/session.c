@@ -329,7 +329,7 @@ static void on_ping(void *arg)
     }
 }
 
-static void on_home(void *arg)
+static void on_waited(void *arg)
 {
     look_again(arg);
 }
@@ -662,8 +662,8 @@ struct session *session_new(const struct session_setup *setup)
     s->call_ms =
         setup->call_ms > 0 ? setup->call_ms : timeout_ms(TIMEOUT_TRACKER);
     s->ping = timer_new(s->loop, on_ping, s);
-    s->home = timer_new(s->loop, on_home, s);
-    s->patience = timer_new(s->loop, on_home, s);
+    s->home = timer_new(s->loop, on_waited, s);
+    s->patience = timer_new(s->loop, on_waited, s);
     s->gate = new_uplink(s, &(struct contact){.port = 0}, NULL);
     s->tidy = timer_new(s->loop, on_tidy, s);
     s->nowhere = new_uplink(s, &(struct contact){.port = 0}, NULL);

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: MIT */
+/* groupnote: what only this computer knows of a group: whose numbers were
+ * compared, which other histories were shown, whether it was left here alone.
+ * A note is a text for a subject and a key, and is kept in the profile.
+ */
+#ifndef P2P_ENGINE_GROUPNOTE_H
+#define P2P_ENGINE_GROUPNOTE_H
+
+#include <stddef.h>
+
+struct group;
+struct roster_member;
+
+/* NULL stands for none. */
+const char *group_note(const struct group *g, const char *subject,
+                       const char *key);
+void group_set_note(struct group *g, const char *subject, const char *key,
+                    const char *text);
+
+size_t group_count_notes(const struct group *g, const char *subject);
+
+/* For who has changed g->notes by hand. */
+void group_save_notes(struct group *g);
+
+/* Borrowed, until the group changes. NULL: the history or a note says that I am
+ * out. */
+const struct roster_member *group_me(const struct group *g);
+
+#endif /* P2P_ENGINE_GROUPNOTE_H */
