@@ -62,5 +62,5 @@ void random_hex(size_t bytes, char *out)
         out += 2 * part;
         bytes -= part;
     }
-    mem_wipe(batch, sizeof batch); /* often a token */
+    mem_wipe(batch, sizeof batch); /* it may be a secret */
 }

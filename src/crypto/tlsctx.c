@@ -214,15 +214,6 @@ struct tlsctx *tlsctx_new_tracker_asking(tlsctx_key_cb ask, void *arg)
     return t;
 }
 
-struct tlsctx *tlsctx_new_tracker_user(const struct key *k,
-                                       const struct cert *c)
-{
-    struct tlsctx *t = tlsctx_new_tracker_client();
-
-    must(use_identity(t->ssl_ctx, k, c));
-    return t;
-}
-
 /* ---- Peers ------------------------------------------------------------- */
 
 static const int verify_mode =

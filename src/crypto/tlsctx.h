@@ -32,9 +32,6 @@ struct tlsctx *tlsctx_new_tracker_client(void);
  * has proved its pin: who answers in its place does not learn who called. */
 typedef const struct key *(*tlsctx_key_cb)(void *arg, const uint8_t pin[32]);
 struct tlsctx *tlsctx_new_tracker_asking(tlsctx_key_cb ask, void *arg);
-/* The same for somebody whose account has this key: that is the login. */
-struct tlsctx *tlsctx_new_tracker_user(const struct key *k,
-                                       const struct cert *c);
 
 /* For one group, in both roles; `own` carries the key `k`. The other side has
  * to show a certificate and prove that it has its key, no more: the caller

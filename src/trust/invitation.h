@@ -21,10 +21,9 @@ struct err;
 struct key;
 
 enum {
-    INVITATION_HALF = 16,   /* bytes of a hash that is told by its first half */
-    INVITATION_HOSTS = 4,   /* addresses of the tracker */
-    INVITATION_MAX = 1200,  /* bytes of the longest line with its NUL */
-    INVITATION_TEXT = 8192, /* bytes of a message that is searched */
+    INVITATION_HALF = 16,  /* bytes of a hash that is told by its first half */
+    INVITATION_HOSTS = 4,  /* addresses of the tracker */
+    INVITATION_MAX = 1200, /* bytes of the longest line with its NUL */
 };
 
 struct invitation {

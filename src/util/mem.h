@@ -41,7 +41,7 @@ char *mem_printf(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* Overwrite `size` bytes at `data` in a way the compiler keeps. */
 void mem_wipe(void *data, size_t size);
 
-/* Wipe and free the string `text` (NULL allowed): passwords and tokens. */
+/* Wipe and free the string `text` (NULL allowed): passwords and keys. */
 void mem_free_secret(char *text);
 
 /* Run `handler` before the process ends for want of memory. */

@@ -280,8 +280,8 @@ int jsonrpc_parse(const char *line, size_t length, struct jsonrpc_message *out,
     return read_answer(out, id_is_ok, e);
 }
 
-/* Overwrite the strings of an object that nobody else holds: passwords and
- * tokens are direct members of params and result. */
+/* Overwrite the strings of an object that nobody else holds: login secrets
+ * and sealed seeds are direct members of params and result. */
 static void wipe_strings(json_t *object)
 {
     const char *name;

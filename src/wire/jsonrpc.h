@@ -69,8 +69,8 @@ int jsonrpc_take_long_line(struct buf *in, size_t max, size_t *searched,
 int jsonrpc_parse(const char *line, size_t length, struct jsonrpc_message *out,
                   struct err *e);
 
-/* Release it. Strings directly in params and result, among them passwords and
- * tokens, are wiped unless somebody holds another reference. */
+/* Release it. Strings directly in params and result, among them login
+ * secrets, are wiped unless somebody holds another reference. */
 void jsonrpc_close(struct jsonrpc_message *m);
 
 /* JSON-RPC number for one of our codes, e.g. P2P_EACCES -> -32003, documented

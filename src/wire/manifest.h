@@ -38,7 +38,6 @@ enum {
                                            layers: announce URLs, comments */
     MANIFEST_PIECES_MAX = 2097152,      /* libtorrent's limit too */
     MANIFEST_PIECE_MIN = 16 * 1024,
-    MANIFEST_PIECE_DEFAULT_MIN = 64 * 1024,
     MANIFEST_PIECE_MAX = 16 * 1024 * 1024,
     MANIFEST_BLOCK = 16384,
 };

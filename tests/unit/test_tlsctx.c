@@ -638,7 +638,7 @@ static void control_learns_the_clients_key(void **state)
     struct key *member = key_new();
     struct cert *c = NULL;
     struct cert *own = cert_make_member(member, 0);
-    struct tlsctx *client = tlsctx_new_tracker_user(member, own);
+    struct tlsctx *client = tlsctx_new_group(member, own);
     struct tlsctx *server;
     struct cert *seen;
     struct link l;

@@ -38,7 +38,6 @@ enum {
     KEY_F1,
     KEY_F10 = KEY_F1 + 9,
     KEY_F12 = KEY_F1 + 11,
-    KEY_LAST_NAMED = KEY_F12,
     KEY_ALT = 0x1000000, /* added to a character */
 };
 
