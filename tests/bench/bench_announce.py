@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """What announces cost a tracker: one that lists 50 peers, and the storm after
 its restart, when all members tell at once what they hold. Of the storm: CPU
 seconds, bytes that everybody was sent, and how long somebody else waited for

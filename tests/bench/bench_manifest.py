@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """What an item of a million pieces costs: hashing, publishing and reading its
 manifest. The file is sparse and takes no room."""
 import os

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Many small files: serving them, listing them, starting again, signing anew.
 
     bench_serve.py [FILES]

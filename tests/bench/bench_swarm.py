@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Many members on the lines that homes have, with the real programs.
 
     bench_swarm.py [SHAPE...]

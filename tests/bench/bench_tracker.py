@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """How long a member waits for the tracker while others publish and load
 manifests of 7 MB, and while the disk is slow: milliseconds of a ping and of a
 list, from a session that has nothing to do with it, and the longest time of

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """One seeder to one downloader on the loopback: wall time and CPU seconds per
 GiB of both ends, for a large file, a middle one, and a directory of many small
 files. In the same interleaved rounds, where they are installed: libtorrent over

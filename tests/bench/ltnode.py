@@ -1,4 +1,5 @@
 #!/usr/bin/python3
+# SPDX-License-Identifier: MIT
 """A libtorrent peer over TLS, for comparison: python3-libtorrent only.
 
 usage: ltnode.py ROLE TORRENT PEMDIR SAVE PORT [PEER_PORT]

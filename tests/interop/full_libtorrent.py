@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """The whole programs and libtorrent, in one group.
 
 A member exports its key and an item, as the man page says, and runs libtorrent

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: MIT
 """Load from and serve to libtorrent with peer_tool, the real swarm and server.
 
 usage: peer_libtorrent.py PEER_TOOL [CASE...]

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Who may see and do what: views of groups, decisions, the end of a login and
 of a membership, strangers, and what was acknowledged before a kill -9."""
 import os

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """An account on several computers: password and spare password, new ones, and a
 tracker that loses it, locks it or is somebody else."""
 import concurrent.futures

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Where commands get passwords without a screen, and what they print: a file
 that is not there yet, the environment, a terminal, and nothing at all."""
 import json

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Everything that users get wrong: each mistake ends with one sentence on
 standard error and the documented exit status, and under --json with one JSON
 object instead."""

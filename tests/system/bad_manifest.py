@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """An item without its piece layers cannot be checked: the tracker refuses it,
 and where it was stored before, a client says so and lives on, also at its next
 start."""

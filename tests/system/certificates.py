@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """The certificates for programs like libtorrent: who signs them and when, what
 they tell a stranger, and that they last."""
 import os

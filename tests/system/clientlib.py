@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: MIT
 """Real p2p-tracker and p2ptui processes for the system tests.
 
 Everything listens on 127.0.0.1 with free ports and lives in one scratch

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Who gets bytes out of a member's port, and who does not.
 
 A peer written by hand over the standard ssl module knocks at a seeder: without

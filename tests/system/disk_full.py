@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """A download onto a disk that is too small parks and says why; once
 there is room it goes on by itself and ends right. Needs a file system of its own,
 so it runs as root or in a user namespace; else it is skipped."""

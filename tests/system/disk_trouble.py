@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """A disk that cannot be read or written to is told as what it is, and never as
 data that is bad: people delete what they are told is bad. Needs mounts of its
 own; else it is skipped."""

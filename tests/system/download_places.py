@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Where downloads land, and what one-shot commands say: a file that is complete
 here is copied to where it is wanted; OUT is a new name or a directory, as with
 cp; and nobody waits for members who are away without a word. What a one-shot

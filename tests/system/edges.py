@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Sizes, names and places at the edges: what is shared arrives as it was, and
 what cannot be shared is refused with the path that is to blame."""
 import os

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Who runs a tracker has its database, its key and a changed program
 (evillib.py), and attacks unchanged p2ptui's: alone, and with a former admin.
 Each attack is refused, people are told, and he gets no byte of a file.

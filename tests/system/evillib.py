@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: MIT
 """A tracker in bad hands.
 
 It stops the tracker of a Lab, takes its directory, and answers on its port with

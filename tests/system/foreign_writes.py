@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Another program writes to a file while it is being loaded: that is noticed
 before it is called complete, and only what is bad is loaded again."""
 import os

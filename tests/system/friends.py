@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Three friends have a tracker each, and four groups in one list. Trackers go
 off, groups move, and an address changes."""
 import glob

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Hundreds of strangers knock at a member's port and never say what they want.
 
 Members get in all the same: who knocked before the flood, who comes in the

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """A tracker that keeps changes of a group to itself, or wants a stranger's key
 signed, against members who meet."""
 import contextlib

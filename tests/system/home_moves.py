@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """A tracker at home comes back under another address. Nobody types anything, and
 a friend who loads nothing finds it again."""
 import glob

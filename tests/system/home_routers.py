@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Asking routers for a port: a real one in each of its protocols, one that says
 no, and those that talk nonsense. Each story has a home of its own."""
 import os

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """The tracker that p2ptui starts: its life, its line, and its backup."""
 import glob
 import os

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Nobody has a server: tracker and first holder are on one computer behind a real
 router, and the friend in another home has nothing but the invitation."""
 import os

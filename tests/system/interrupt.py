@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Signals: what Ctrl-C, SIGTERM and a second command do to what is under way,
 and that stopping at any moment is clean (exit statuses, answers, no hang)."""
 import json

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Ways into a group: an invitation, and a request with five numbers."""
 import os
 import re

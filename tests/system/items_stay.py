@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Files stay in a group when their signer goes or has a new password, and when
 the tracker loses them; what was withdrawn does not come back."""
 import os

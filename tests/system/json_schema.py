@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """What --json prints is what p2ptui(1) says: every field of every list, no
 other one, each of the right kind, and the error form."""
 import os

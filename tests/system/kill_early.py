@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """A download that is killed in its first milliseconds is resumed at the next
 start: no .part stays that nobody knows of."""
 import os

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """A download that is killed -9 again and again goes on by itself, loses no
 verified piece, and ends right."""
 import os

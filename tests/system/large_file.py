@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """A sparse file of more than 4 GiB, and hashing that is interrupted.
 Offsets behind 4 GiB must be right, so a marker lies there."""
 import os

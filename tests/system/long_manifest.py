@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Manifests longer than a line travel in parts: an item of more than a million
 pieces is published and read, and a directory of many names is shared."""
 import hashlib

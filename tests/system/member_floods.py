@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """A member of the group who asks for much and reads nothing.
 
 What is due to one connection has a limit: past it the connection is ended, and

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """One file of a shared directory goes away: the others are served on, at once
 and after a new start; when it is back, all is complete again."""
 import os

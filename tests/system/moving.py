@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Laptops change their network in the middle of a file: first the one that loads,
 then the one that gives. Nobody tells the other side, and what was connected stays
 silent for ever."""

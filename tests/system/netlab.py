@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: MIT
 """An internet of network namespaces, for tests of what loopback cannot show.
 
     with Net() as net:

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Where secrets, paths and payload must not be: on the tracker's disk, on the
 wire to it, in logs, in argument lists; and what the threads are called."""
 import base64

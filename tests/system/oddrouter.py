@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: MIT
 """oddrouter.py MODE ADDRESS STRANGER: a router that misbehaves, for a namespace.
 
 It prints "ready", and then a word for each mapping that it is asked for."""

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """A removal reaches every member: through the tracker, through other members
 while there is none, and it lasts.  What members tell each other of the history
 is checked, and none of them can keep news away from another."""

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: MIT
 """A BitTorrent peer written by hand over the standard ssl module.
 
 It knows nothing of the product's own code, so what it sees is what any other

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Many p2ptui of one user on one computer: each profile is somebody else, with
 a port of its own and no other; one profile is used by one."""
 import json

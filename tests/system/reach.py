@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Members find each other from homes, offices and computers with two addresses.
 
 Each story is a network of its own; see netlab.py."""

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """What 'remove' takes away, and what it leaves: originals stay unless --delete
 says otherwise; the rest comes back with 'undo', also in a later run, and goes on
 where it was."""

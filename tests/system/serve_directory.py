@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """A served directory.
 
 What lies in it is in the group; what is added, changed and removed there is

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """The example session of three terminals, with two more members and a
 real file of 300 MB: share, list, download, compare, quit."""
 import os

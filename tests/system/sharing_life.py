@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """What can happen to a shared file: changed, cut, replaced or deleted under
 the one who serves it, stopped, withdrawn, removed, paused, and a restart."""
 import os

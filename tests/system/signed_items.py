@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Only what a member signed is listed and loaded, whatever stands in the
 tracker's database; and two people may share files of one name."""
 import os

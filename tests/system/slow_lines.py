@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """A file crosses a home router and a slow, lossy line."""
 import clientlib
 import netlab

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Members on the lines of homes get a file from one of them: hardly a byte comes
 twice, and the first holder's line carries little more than one copy."""
 import clientlib

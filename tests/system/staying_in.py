@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Members and thieves who know that they will be put out try to stay, at an
 honest tracker: above all by giving a member another history than it has.
 

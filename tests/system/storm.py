@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Hundreds of commands at once, as a screen with an impatient user sends them:
 each is answered exactly once, and the end is clean. A second member holds the
 files, so that there is something to load."""

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """The story of a server that shares the load.
 
 A member serves a directory: it is the server that holds everything, and the

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Waiting for the disk is for the workers: a sync on a loop would hold every
 other transfer. Needs strace, and to be allowed to use it."""
 import re

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """A thief has the whole profile of a group's owner. He cannot take the account
 or the group, and a new password, set on a fresh computer, puts him out."""
 import json

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Three seeders: one is killed in the middle, one sends flipped bits, one is
 fine. The download ends right and the culprit is named."""
 import os

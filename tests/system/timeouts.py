@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """The settings for time-outs and disk threads reach the engine. Each wait here
 ends before the built-in one could."""
 import glob

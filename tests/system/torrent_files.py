@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """An item goes into a .torrent file and comes back from it."""
 import os
 import shutil

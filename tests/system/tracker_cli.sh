@@ -1,4 +1,5 @@
 #!/bin/sh
+# SPDX-License-Identifier: MIT
 # The command line of p2p-tracker: forms, files and modes, a second start,
 # signals, and a session typed by hand.
 : "${builddir:=.}"

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """A tracker that is not there: running swarms do without, clients come back to
 it by themselves, and may be started before it."""
 import os

@@ -1,4 +1,5 @@
 #!/bin/sh
+# SPDX-License-Identifier: MIT
 """:"
 [ -x /usr/bin/python3 ] || exit 77
 exec /usr/bin/python3 -B "$0" "$@"

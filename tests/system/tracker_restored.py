@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """A tracker that was restored from a backup, or has nothing but its key, is
 whole again when members come back; after one settle, if somebody wrote to the
 old state meanwhile."""

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: MIT
 """A running p2p-tracker and clients of it, for the scripts beside this file."""
 import base64
 import hashlib

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """All trackers are gone for good: members that are killed and started again
 find their swarm by those they met, are introduced to those they never met, and
 complete; who was removed before stays outside."""

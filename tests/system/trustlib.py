@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: MIT
 """Keys, cards, entries and listings, made from what p2p-protocol(7) says and
 with none of the programs' code.  Nothing here talks to anybody."""
 import base64

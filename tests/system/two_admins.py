@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Two admins whose clocks are wrong by years act at once, 1,000 times: there is
 one history, with each act that was accepted in it once."""
 import collections

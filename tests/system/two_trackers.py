@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Several trackers in a client's list: addresses with one pin are all told
 what the client holds, and one takes over when another dies; a tracker
 that stands alone neither ends the login nor learns of it."""

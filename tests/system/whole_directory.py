@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """A shared directory arrives as it was: with links, empty directories and
 programs. What leads out of it is left out and named; the rest is shared."""
 import os

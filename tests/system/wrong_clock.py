@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """A member whose clock is hours or years off is told so, and can do everything."""
 import os
 import subprocess

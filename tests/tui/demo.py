@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """The recording that is shipped plays on the real screen: a download goes by
 to its end while somebody looks around, nothing is written, and commands are
 told that nobody is there.

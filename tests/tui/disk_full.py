@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """A download onto a disk that is too small, seen on the screen: it says that
 the disk is full and what happens next; when something is removed there, the
 download goes on by itself and completes. Needs a file system of its own, so it

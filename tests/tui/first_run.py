@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Two people who see p2ptui for the first time, with keys alone and what the
 screen says: a tracker, an account, a group, a file, its copy, and the end of
 it. Once at 80x24, once at 40x12 (a braille display).

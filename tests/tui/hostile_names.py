@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Files with names that are meant to do harm, on the real screen: the file
 browser shows them without being driven by them, sharing one is refused with
 what is wrong with it, and what is fine (Chinese) is shared, seen by others and

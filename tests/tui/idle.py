@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """A screen with the real engine, logged in, on which nothing changes: its
 thread does not wake up and no byte goes to the terminal.
 

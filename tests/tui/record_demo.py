@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Make data/demo.tape anew: four members share files in a group, and bob's
 screen is recorded while he loads one from three of them.
 

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: MIT
 """p2ptui's full screen in a tmux of its own, worked with keys and looked at as
 a person would.
 

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """The settings, changed on the screen with keys: they have their effect, stand
 in the file beside what was there, and are read at the next start. The file in
 an editor on the same terminal, where Ctrl-C belongs to the editor.

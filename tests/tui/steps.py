@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: MIT
 """What people do on p2ptui's screen, with keys alone; each step ends when the
 screen says that it is done. What is waited for is short enough to stand on a
 screen of 40 columns, too.

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """The owner of a group, with keys alone: who asks is seen, let in or refused,
 members change, and in the end the group is in other hands.
 

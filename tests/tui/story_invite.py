@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """An invitation from one screen to another, a second owner, and a computer that
 is gone. In the end no file of either holds a line or a password: no typed
 lines, no log, no recording.

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """The terminal has its modes back after every way out of the full screen, an
 idle screen does not wake up, and a hangup ends it.
 

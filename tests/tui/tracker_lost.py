@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """The tracker is killed in the middle of a download: both screens say so in
 words, the download goes on, what needs the tracker says why it cannot be, and
 when the tracker is back the screens tell that within seconds. Once at 80x24,

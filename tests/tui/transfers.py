@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """The views of transfers on real programs: one loads a file from the other on
 a slow line, both look at it, and the giver drops the taker.
 
