@@ -4,7 +4,7 @@
 #include "engine/core/groupnote.h"
 
 #include "engine/core/core.h"
-#include "engine/core/groupstate.h"
+#include "engine/core/group_parts.h"
 #include "engine/tracker/groupfile.h"
 #include "engine/tracker/profile.h"
 #include "util/err.h"

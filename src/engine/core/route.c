@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "engine/core/core.h"
-#include "engine/core/groupstate.h"
+#include "engine/core/group_parts.h"
 #include "util/map.h"
 #include "util/mem.h"
 
