@@ -3,9 +3,9 @@ ACLOCAL_AMFLAGS = -I m4
 SUBDIRS = . po
 
 AM_CPPFLAGS = -I$(top_srcdir)/src -DLOCALEDIR='"$(localedir)"' \
-	-DSYSCONFDIR='"$(sysconfdir)"'
+	-DSYSCONFDIR='"$(sysconfdir)"' -DEXAMPLESDIR='"$(examplesdir)"'
 AM_CFLAGS = $(P2P_CFLAGS) $(OPENSSL_CFLAGS) $(UV_CFLAGS) $(UPNP_CFLAGS) $(JANSSON_CFLAGS) \
-	$(SQLITE_CFLAGS) $(ARGON2_CFLAGS) $(NCURSES_CFLAGS) $(CMOCKA_CFLAGS) \
+	$(SQLITE_CFLAGS) $(ARGON2_CFLAGS) $(NCURSES_CFLAGS) $(QRENCODE_CFLAGS) $(CMOCKA_CFLAGS) \
 	$(VTERM_CFLAGS)
 AM_LDFLAGS = $(P2P_LDFLAGS)
 
@@ -77,9 +77,9 @@ format:
 # What the compilers do not see: clang-tidy and cppcheck.
 lint: config.h
 	srcdir='$(abs_top_srcdir)' CC='$(CC)' LINT_FLAGS="-std=gnu11 $(DEFS) -I. \
-		-I$(abs_top_srcdir)/src -DLOCALEDIR=\"x\" -DSYSCONFDIR=\"x\" \
+		-I$(abs_top_srcdir)/src -DLOCALEDIR=\"x\" -DSYSCONFDIR=\"x\" -DEXAMPLESDIR=\"x\" \
 		$(OPENSSL_CFLAGS) $(UV_CFLAGS) $(JANSSON_CFLAGS) $(SQLITE_CFLAGS) \
-		$(ARGON2_CFLAGS) $(NCURSES_CFLAGS)" $(SHELL) $(srcdir)/tests/lint
+		$(ARGON2_CFLAGS) $(NCURSES_CFLAGS) $(QRENCODE_CFLAGS)" $(SHELL) $(srcdir)/tests/lint
 
 # Each fuzz target for FUZZ_SECONDS, after configure --enable-fuzzing CC=clang.
 # New inputs and what failed are kept in fuzz/.

@@ -30,7 +30,6 @@
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
-#include "util/hex.h"
 #include "util/intl.h"
 #include "util/log.h"
 #include "util/mem.h"
@@ -175,6 +174,17 @@ static int start_engine(const struct options *o, struct link *link,
     return engine_new(&setup, out, e);
 }
 
+/* Who never had an account here is led to one. Who logged out still has the
+ * card of it. */
+static bool is_first_run(const struct options *o)
+{
+    char *path = mem_printf("%s/account", o->state_dir);
+    bool is_first = access(path, F_OK) != 0;
+
+    free(path);
+    return is_first;
+}
+
 static int run_plain(struct options *o, struct link *link)
 {
     struct plain_setup setup = {
@@ -183,6 +193,9 @@ static int run_plain(struct options *o, struct link *link)
         .command_count = o->command_count,
         .reads_input = o->mode == OPTIONS_PLAIN,
         .serves = o->mode == OPTIONS_HEADLESS,
+        .is_new = is_first_run(o) && o->tracker_count == 0,
+        .invitation = o->invitation,
+        .first_dir = o->first_dir,
         .json = o->json,
         .quiet = o->quiet,
         .timeout_s = o->timeout_s,
@@ -199,81 +212,12 @@ static int run_plain(struct options *o, struct link *link)
 struct parts {
     struct options *options;
     struct link *link;
-    struct engine *engine; /* NULL before the first tracker is chosen */
+    struct engine *engine; /* NULL while a recording plays */
 };
 
 static char *state_file(const struct parts *p, const char *name)
 {
     return mem_printf("%s/%s", p->options->state_dir, name);
-}
-
-/* Another tracker was chosen: the engine that tried the last one ends, and
- * what it still had to say is about the wrong tracker. */
-static void stop_engine(struct parts *p)
-{
-    struct event *e;
-    struct command *c = command_new(COMMAND_QUIT, link_next_request(p->link));
-
-    if (!link_send(p->link, c)) {
-        command_free(c);
-    }
-    engine_free(p->engine);
-    p->engine = NULL;
-    for (e = link_receive(p->link); e != NULL; e = link_receive(p->link)) {
-        event_free(e);
-    }
-}
-
-static int read_trackers(struct options *o, const char *text, struct err *e)
-{
-    int count;
-
-    if (text[0] == '/') {
-        count = contact_load_list(text, o->trackers, e);
-        if (count < 0) {
-            return count;
-        }
-        o->tracker_count = (size_t)count;
-        return 0;
-    }
-    count = contact_parse_tracker(text, &o->trackers[0], e);
-    o->tracker_count = count < 0 ? 0 : 1;
-    return count;
-}
-
-static int on_tracker(void *arg, const char *text, struct err *e)
-{
-    struct parts *p = arg;
-    sigset_t all, before;
-    int rv = read_trackers(p->options, text, e);
-
-    if (rv < 0) {
-        return rv;
-    }
-    if (p->engine != NULL) {
-        stop_engine(p);
-    }
-    sigfillset(&all);
-    pthread_sigmask(SIG_BLOCK, &all, &before); /* the threads inherit it */
-    rv = start_engine(p->options, p->link, &p->engine, e);
-    pthread_sigmask(SIG_SETMASK, &before, NULL);
-    return rv;
-}
-
-static bool has_file(const struct parts *p, const char *name)
-{
-    char *path = state_file(p, name);
-    bool there = access(path, F_OK) == 0;
-
-    free(path);
-    return there;
-}
-
-/* Who never had an account here is led to one. Who logged out still has the
- * card of it. */
-static bool is_first_run(const struct parts *p)
-{
-    return !has_file(p, "account");
 }
 
 /* Who logged in last, or NULL. */
@@ -295,71 +239,40 @@ static char *last_user(const struct parts *p)
     return name;
 }
 
-/* The tracker that the engine will call, as people write it, or NULL: on the
- * command line, from the last time or added by a command. */
-static char *known_tracker(const struct parts *p)
+/* Where it is installed, or in the sources that this was built in or below. */
+static char *find_demo(void)
 {
-    static const char *const names[] = {"trackers", "added-trackers"};
-    struct contact list[CONTACT_LIST_MAX];
-    struct contact first = p->options->trackers[0];
-    char address[CONTACT_HOST_MAX + 10];
-    char pin[2 * CONTACT_PIN_SIZE + 1];
-    bool is_known = p->options->tracker_count > 0;
-    size_t i;
+    static const char *const places[] = {"data", "../data"};
+    char *self = realpath("/proc/self/exe", NULL);
+    char *path = mem_strdup(EXAMPLESDIR "/demo.tape");
 
-    for (i = 0; !is_known && i < sizeof(names) / sizeof(names[0]); i++) {
-        char *path = state_file(p, names[i]);
-
-        is_known = contact_load_list(path, list, NULL) > 0;
-        first = list[0];
+    for (size_t i = 0; self != NULL && i < 2 && access(path, R_OK) != 0; i++) {
         free(path);
+        path = mem_printf("%.*s/%s/demo.tape", (int)(strrchr(self, '/') - self),
+                          self, places[i]);
     }
-    if (!is_known) {
-        return NULL;
+    free(self);
+    if (access(path, R_OK) != 0) {
+        mem_set_string(&path, NULL);
     }
-    contact_format(&first, address, sizeof(address));
-    if (!first.has_pin) {
-        return mem_strdup(address);
-    }
-    hex_encode(first.pin, sizeof(first.pin), pin);
-    return mem_printf("%s,sha256:%s", address, pin);
+    return path;
 }
 
-static void forget_tracker(const struct parts *p)
+static void stop_engine(struct parts *p)
 {
-    static const char *const names[] = {"trackers", "known-trackers"};
-    size_t i;
+    struct command *c = command_new(COMMAND_QUIT, link_next_request(p->link));
 
-    for (i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
-        char *path = state_file(p, names[i]);
-
-        unlink(path);
-        free(path);
+    if (!link_send(p->link, c)) {
+        command_free(c);
     }
 }
 
-/* The tracker's certificate is not trusted. */
-static void on_refuse(void *arg)
-{
-    struct parts *p = arg;
-
-    if (p->engine != NULL) {
-        stop_engine(p);
-    }
-    p->options->tracker_count = 0;
-    forget_tracker(p);
-}
-
-/* What tells the screen things: an engine, or a recording. Nothing does before
- * a tracker is named. */
+/* What tells the screen things: an engine, or a recording. */
 static int start_source(struct parts *p, struct tui_setup *setup,
                         struct demo **demo, struct err *e)
 {
-    if (p->options->demo != NULL) {
-        return demo_start(p->options->demo, p->link, demo, &setup->now, e);
-    }
-    return setup->first_run && !setup->is_connecting
-               ? 0
+    return p->options->demo != NULL
+               ? demo_start(p->options->demo, p->link, demo, &setup->now, e)
                : start_engine(p->options, p->link, &p->engine, e);
 }
 
@@ -396,19 +309,16 @@ static int show(struct parts *p, struct tui_setup *setup, struct err *e)
 static int run_screen(struct options *o)
 {
     struct parts p = {.options = o, .link = link_new()};
-    char *tracker = known_tracker(&p);
+    char *demo = find_demo();
+    char *kept = state_file(&p, "invitation");
     char *user = last_user(&p);
     struct tui_setup setup = {
-        .first_run = o->demo == NULL && is_first_run(&p),
+        .first_run = o->demo == NULL && is_first_run(o),
         .is_demo = o->demo != NULL,
-        .is_connecting = tracker != NULL,
-        .trackers = tracker,
+        .has_demo = demo != NULL,
         .user = user,
         .download_dir = o->download_dir,
         .settings = &o->settings,
-        .on_tracker = on_tracker,
-        .on_refuse = on_refuse,
-        .arg = &p,
     };
     char *history = state_file(&p, "history");
     char *errors = state_file(&p, "log");
@@ -418,17 +328,35 @@ static int run_screen(struct options *o)
     if (o->demo == NULL) { /* a recording leaves nothing behind */
         setup.history_path = history;
         setup.log_path = errors;
+        setup.invitation = o->invitation;
+        setup.invitation_path = kept;
     }
     e.code = show(&p, &setup, &e);
     if (e.code < 0) {
         status = e.code == P2P_ENOTSUP ? 2 : plainout_status(e.code);
         fprintf(stderr, "p2ptui: %s\n", e.text);
     }
+    mem_set_string(&o->demo, e.code == TUI_WANTS_DEMO ? demo : NULL);
     link_free(p.link);
     free(history);
     free(errors);
-    free(tracker);
+    free(demo);
+    free(kept);
     free(user);
+    return status;
+}
+
+/* The first page may ask for the demo. */
+static int run_screens(struct options *o)
+{
+    int status = run_screen(o);
+
+    if (o->demo != NULL) {
+        hold_signals();
+        mem_set_string(&o->record, NULL);
+        status = run_screen(o);
+        puts(_("That was the demo. Start p2ptui again to begin."));
+    }
     return status;
 }
 
@@ -480,6 +408,12 @@ int main(int argc, char **argv)
                          _("--demo plays on the full screen; it needs a "
                            "terminal and no -c"));
         status = complain(&options, &e);
+    } else if (options.invitation != NULL &&
+               (options.json || options.mode > OPTIONS_PLAIN)) {
+        e.code =
+            err_set(&e, P2P_EUSAGE, "%s",
+                    _("a script uses an invitation with -c 'join LINE USER'"));
+        status = complain(&options, &e);
     } else if (options.record != NULL && options.mode != OPTIONS_SCREEN) {
         e.code = err_set(&e, P2P_EUSAGE, "%s",
                          _("--record keeps what the full screen is told; it "
@@ -488,7 +422,7 @@ int main(int argc, char **argv)
     } else {
         hold_signals();
         adopt_everywhere(&options.settings);
-        status = options.mode == OPTIONS_SCREEN ? run_screen(&options)
+        status = options.mode == OPTIONS_SCREEN ? run_screens(&options)
                                                 : run(&options);
     }
     options_close(&options);

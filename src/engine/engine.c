@@ -266,10 +266,9 @@ static void on_new_pin(void *arg, const char *address, const char *pin_hex)
     if (identity_find(profile_identity(e->core.profile), pin_hex) != NULL) {
         return; /* only its address is new */
     }
-    core_notice(&e->core, NOTICE_WARNING, NULL, address,
-                _("First contact with %s: compare its pin with 'p2p-tracker "
-                  "--fingerprint': sha256:%s"),
-                address, pin_hex);
+    core_notice(&e->core, NOTICE_INFO, NULL, address,
+                _("First contact with %s; p2ptui will know it again."),
+                address);
 }
 
 static void on_account(void *arg, const struct uplink *u,

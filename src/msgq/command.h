@@ -3,6 +3,7 @@
 #ifndef P2P_MSGQ_COMMAND_H
 #define P2P_MSGQ_COMMAND_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 /* Each line: X(NAME) and the fields it reads. Every command is answered by
@@ -133,6 +134,7 @@ struct command {
     char *secret, *secret2;                  /* owned; wiped when freed */
     int64_t number;
     int64_t seconds; /* how long something lasts */
+    bool with_code;  /* for who prints the answer: as a QR code, too */
 };
 
 /* A zeroed command; the receiver frees it with command_free() (NULL allowed).

@@ -33,6 +33,7 @@ static const struct rowfield fields[] = {
     PART(TEXT, "text", text),
     ENUM("level", level, NOTICE_ERROR),
     PART(TEXT, "warning", warning),
+    PART(TEXT, "came", user),
     PART(I64, "time", time),
     PART(TEXT, "group", group),
     PART(TEXT, "name", name),
@@ -81,6 +82,7 @@ void event_free(struct event *e)
     }
     free(e->text);
     free(e->warning);
+    free(e->user);
     free(e->group);
     free(e->name);
     rows_close(&e->rows);

@@ -95,8 +95,9 @@ struct event {
     char *text;       /* REPLY: sentence for people (may be NULL on success);
                          NOTICE: the sentence */
     enum notice_level level;
-    char *warning;      /* NOTICE: a fixed word for scripts, or NULL */
-    int64_t time;       /* NOTICE: seconds since 1970 */
+    char *warning; /* NOTICE: a fixed word for scripts, or NULL */
+    char *user;    /* NOTICE: who came with an invitation of mine, or NULL */
+    int64_t time;  /* NOTICE: seconds since 1970 */
     char *group, *name; /* ROWS, PIECES, NOTICE: what it is about, or NULL; a
                            NOTICE with a name alone is about the tracker of
                            that address */

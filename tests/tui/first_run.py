@@ -18,7 +18,6 @@ FILE = 'holiday film.mkv'
 
 
 def owner_begins(alice, lab):
-    steps.refuse_tracker(alice, lab.tracker)
     steps.first_steps(alice, lab.tracker)
     steps.create_account(alice)
     steps.create_group(alice, GROUP)
@@ -103,7 +102,6 @@ def choose_log_out(bob):
 def log_out_and_in(stage, bob):
     choose_log_out(bob)
     steps.write_note(bob)  # it comes first
-    choose_log_out(bob)
     bob.wait('[lL]og in', 'Name +.bob ')
     bob.leave_dialog('Name +.bob ')
     steps.quit_all(bob)

@@ -525,15 +525,20 @@ static struct event *rows_for(const struct command *c)
     case COMMAND_PASSWD:
         return FIELDS("tracker", "t2.lab", "user", "alice", "password",
                       FIXTURE_WORDS);
+    case COMMAND_LOGIN:
+        return strcmp(c->secret, "spare") == 0 ? FIELDS("opened_by", "spare")
+                                               : NULL;
     case COMMAND_NUMBERS:
         return FIELDS("numbers", FIXTURE_NUMBERS);
     case COMMAND_JOIN_GROUP:
         return FIELDS("owner", "erin", "numbers", FIXTURE_NUMBERS);
     case COMMAND_INVITE:
-        return FIELDS("line", FIXTURE_LINE, "uses", "1", "until", "1795874531");
+        return FIELDS("line", FIXTURE_LINE, "id", "7f3a9011", "uses", "1",
+                      "until", "1795874531");
     case COMMAND_INVITATION:
         return FIELDS("tracker", "t2.lab", "group", "zine-lab", "by", "grace",
-                      "people", "grace\nheidi", "files", "34");
+                      "people", "grace\nheidi", "files", "34", "newest",
+                      "design-notes.pdf", "newest_size", "5046586573");
     case COMMAND_INVITES:
         return two_rows(ROWS_INVITES);
     case COMMAND_SESSIONS:

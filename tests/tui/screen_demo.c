@@ -36,7 +36,6 @@ struct demo {
     bool many; /* 500 groups, 10,000 files, 8 of them loading */
     unsigned step;
     atomic_bool logged_out, stopped;
-    atomic_bool begins; /* the screen named a tracker */
 };
 
 enum { MANY_GROUPS = 500, MANY_FILES = 10000, MANY_TRANSFERS = 9 };
@@ -171,28 +170,12 @@ static void *run_engine(void *arg)
         if (fd.revents != 0) {
             eventfd_read(d->wake, &count);
         }
-        if (atomic_exchange(&d->begins, false)) {
-            post(d, fixture_session(false));
-        }
         for (c = link_take(d->link); c != NULL; c = link_take(d->link)) {
             answer(d, c);
             command_free(c);
         }
     }
     return NULL;
-}
-
-static int on_tracker(void *arg, const char *text, struct err *e)
-{
-    struct demo *d = arg;
-
-    if (strchr(text, ':') == NULL) {
-        return err_set(e, P2P_EINVAL, "%s is not HOST:PORT", text);
-    }
-    d->logged_out = true;
-    atomic_store(&d->begins, true);
-    wake(d);
-    return 0;
 }
 
 /* "look.theme=dark" */
@@ -227,11 +210,8 @@ int main(int argc, char **argv)
 {
     struct settings settings;
     struct demo d = {.wake = eventfd(0, EFD_CLOEXEC)};
-    struct tui_setup setup = {.user = "alice",
-                              .download_dir = "/tmp",
-                              .settings = &settings,
-                              .on_tracker = on_tracker,
-                              .arg = &d};
+    struct tui_setup setup = {
+        .user = "alice", .download_dir = "/tmp", .settings = &settings};
     struct err e = {.code = 0};
     pthread_t thread;
     sigset_t all;

@@ -113,7 +113,7 @@ class Screen:
             shlex.quote(pipe), ' '.join(host.prefix if host else []),
             ' '.join(shlex.quote(one) for one in (
                 'TERM=' + terminal_type(), 'LC_ALL=' + locale,
-                'HOME=' + self.home, 'P2PTUI_FRAME_FD=9')),
+                'HOME=' + self.home, 'LOGNAME=' + name, 'P2PTUI_FRAME_FD=9')),
             ' '.join(shlex.quote(one) for one in (
                 os.path.abspath(os.path.join(BUILD, 'p2ptui')), *options)),
             shlex.quote(self.status))

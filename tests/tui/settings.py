@@ -29,10 +29,8 @@ done
 
 
 def open_settings(screen):
-    screen.wait('Is this your tracker')
-    screen.keys('Enter')
-    screen.wait('Create account')
-    screen.leave_dialog('Create account')
+    screen.wait('No invitation')
+    screen.leave_dialog('No invitation')
     screen.keys('6')
     screen.wait(r'\[Look\]', '> Theme')
 

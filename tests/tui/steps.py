@@ -3,51 +3,30 @@
 screen says that it is done. What is waited for is short enough to stand on a
 screen of 40 columns, too.
 """
-import os
 import re
 
 from screenlib import Failure, clientlib
 from clientlib import check
 
-NUMBERS = r'\d{5}(?: \d{5}){4}'
+NUMBERS = r'\d{5}(?: +\d{5}){4}'
 WORDS = r'(?:(?:[b-z][aiou]){2}[b-z] ){4}(?:[b-z][aiou]){2}[b-z]'
 
 
-def pin_of(tracker):
-    return re.search(r'pin sha256:([0-9a-f]{64})', tracker.log()).group(1)
+def paste(screen, text, as_typed=False):
+    screen.stage.tmux('set-buffer', text)
+    screen.stage.tmux('paste-buffer', *([] if as_typed else ['-p']),
+                      '-t', screen.pane)
 
 
 def first_steps(screen, tracker, is_named=False):
-    """Tracker and certificate; ends at the account. `is_named`: the tracker
-    stood on the command line."""
+    """To the name of a new account. `is_named`: the tracker stood on the
+    command line."""
+    screen.wait('No invitation', *['Ask to join'] * is_named)
+    screen.keys('l', 'F2')
+    screen.wait('Make an account', WORDS)
     if not is_named:
-        screen.wait('Welcome', 'Where is your tracker')
-        screen.keys('Enter')
-        screen.wait('Type where the tracker is')
         screen.type('127.0.0.1:%d' % tracker.port)
-        screen.keys('Enter')
-    text = screen.wait('Is this your tracker')
-    shown = ''.join(re.findall(r'(?:sha256:| )([0-9a-f]{16})\b', text))
-    check(shown == pin_of(tracker),
-          '%s sees the fingerprint that the tracker tells' % screen.name)
-    screen.keys('Enter')
-    screen.wait('made up for you', '> ?Create ?<')
-
-
-def refuse_tracker(screen, tracker):
-    """The certificate is not trusted: back to the first step, which goes on
-    with the same address."""
-    screen.wait('Welcome', 'Where is your tracker')
-    screen.type('127.0.0.1:%d' % tracker.port)
-    screen.keys('Enter')
-    screen.wait('Is this your tracker')
-    screen.keys('Escape')
-    screen.wait('Where is your tracker', r'\[127.0.0.1:%d' % tracker.port,
-                'nothing of yours was sent')
-    kept = os.path.join(screen.home, '.local/state/p2ptui/default')
-    for name in ('trackers', 'known-trackers'):
-        check(not os.path.exists(os.path.join(kept, name)),
-              'nothing is kept in %s' % name)
+        screen.keys('Tab')
     screen.keys('C-u')
 
 
@@ -56,10 +35,10 @@ def create_account(screen):
     screen.type(screen.name)
     screen.keys('Tab')
     screen.type(password)
-    text = screen.wait('Or your own +.•')
+    text = screen.wait('•••')
     check(password not in text, 'the password is not shown')
     screen.keys('Enter')
-    screen.wait('Ask to join', 'Create one')
+    screen.wait('Make an account', gone=True)
 
 
 def write_note(screen):
@@ -120,14 +99,10 @@ def accept(screen, user, message, numbers):
     """Somebody asks; the screen says who, and which key leads there."""
     screen.wait('%s asks to join ' % user, r'1 waits to join')
     screen.keys('r')
-    screen.wait(r'\[Requests\]', '> ?%s ' % user, message)
-    screen.keys('a')
-    screen.wait(r'Let %s in\?' % user)
+    screen.wait('Anybody can use the name ' + user,
+                *[message] * (screen.size[0] >= 80))
     screen.type(numbers)
     screen.keys('Enter')
-    screen.wait(r'Let %s in\?' % user, gone=True)
-    screen.wait('Nobody waits to join')
-    screen.keys('q')
     screen.wait(r'\[Files\]')
     screen.wait('waits to join', gone=True)
 

@@ -8,6 +8,8 @@ Real programs, a real tracker, a terminal (tmux); see screenlib.
 """
 import os
 import re
+import shutil
+import subprocess
 
 import steps
 from screenlib import Stage, clientlib, require_tmux
@@ -21,19 +23,40 @@ def command(screen, line):
     screen.keys('Enter')
 
 
-def paste(screen, text):
-    screen.stage.tmux('set-buffer', text)
-    screen.stage.tmux('paste-buffer', '-p', '-t', screen.pane)
+def read_code(screen):
+    """What a camera reads in a picture of the cells, with their colours."""
+    rows, ink, paper = [], 200, 0
+    shown = screen.stage.tmux('capture-pane', '-epN', '-t', screen.pane)
+    for line in shown.splitlines():
+        halves = bytearray(), bytearray()
+        for style, sign in re.findall(r'\x1b\[([\d;]*)m|(.)', line):
+            for code in re.findall(r'[34]8;5;\d+|\d+', style):
+                if code[0] in '03':
+                    ink = 0 if code in ('30', '38;5;16') else 200
+                if code[0] in '04':
+                    paper = 255 if code in ('47', '48;5;231') else 0
+            for half, inked in zip(halves, ('▀█', '▄█') if sign else ()):
+                half += bytes([ink if sign in inked else paper]) * 8
+        rows += [half.ljust(screen.size[0] * 8, b'\0') * 8 for half in halves]
+    picture = screen.stage.lab.path('screen.pgm')
+    with open(picture, 'wb') as f:
+        f.write(b'P5 %d %d 255\n' % (screen.size[0] * 8, len(rows) * 8))
+        f.write(b''.join(rows))
+    return subprocess.run(['zbarimg', '-q', '--raw', picture], text=True,
+                          capture_output=True).stdout.strip()
 
 
 def invite(alice):
-    """The line as a mouse selects it, with the frames at its break."""
+    """The line as a phone reads it, or else as a mouse selects it."""
     alice.keys('i')
-    alice.wait('Invite a friend to ' + GROUP)
-    alice.keys('Enter')
-    text = alice.wait('Good for 1 person', 'Copy line')
-    alice.leave_dialog('Good for 1 person')
-    return re.search(r'p2p:.*\n.*', text)[0]
+    text = alice.wait('Invite a friend to ' + GROUP, 'Good for  1 person',
+                      r'p2p:.*\n\w')
+    line = re.search(r'p2p:.*\n.*', text)[0]
+    if shutil.which('zbarimg'):
+        selected, line = line, read_code(alice)
+        check(line.lower() == bare(selected), 'the QR code is the line')
+    alice.leave_dialog('Good for')
+    return line
 
 
 def bare(selected):
@@ -46,18 +69,21 @@ def take_back(alice):
     steps.press_until_gone(alice, 'x', 'Open invitations')
 
 
-def maria_joins(maria, lab, over, line):
-    steps.first_steps(maria, lab.tracker)
-    maria.leave_dialog('made up for you')
-    command(maria, 'join %s maria' % bare(over))
+def maria_joins(maria, over, line):
+    maria.wait('This is the first start')
+    steps.paste(maria, bare(line)[:-9])
+    maria.wait('This invitation is not complete')
+    steps.paste(maria, over)
     maria.wait('This invitation is over')
-    paste(maria, line + '\nalice invites you')
-    maria.keys('Enter')
+    steps.paste(maria, 'so, look:\n%s\nsee you\n' % line, as_typed=True)
     text = maria.wait('alice invites you to ' + GROUP, '1 person: alice',
-                      r'Your name +\[maria', steps.WORDS)
+                      r'Your name +\[maria ', steps.WORDS)
     steps.press_until_gone(maria, 'Enter', 'alice invites you to')
     maria.wait('>%s +2' % GROUP)
     maria.keys('w')
+    maria.wait(steps.WORDS)
+    maria.keys('C-y')
+    maria.wait('Paste it into')
     words = steps.write_note(maria)
     check(words in text, 'the note has the password that was offered')
     return words
@@ -80,7 +106,7 @@ def computer_is_gone(maria, words):
     maria.wait(r'127\.0\.0\.1.* yes')
     maria.leave_dialog('This one')
     command(maria, 'passwd --stolen')
-    maria.wait('A computer is gone', steps.WORDS)
+    maria.wait('Change your password', steps.WORDS)
     maria.type(words)
     maria.keys('Enter')
     new = steps.write_note(maria)
@@ -117,9 +143,10 @@ def main():
         over = invite(alice)
         take_back(alice)
         line = invite(alice)
-        words = maria_joins(maria, lab, over, line)
+        words = maria_joins(maria, over, line)
         second_owner(alice)
         secrets += [bare(over)[-20:], bare(line)[-20:], words,
+                    bare(line)[-20:].lower(),
                     computer_is_gone(maria, words)]
         for screen in (alice, maria):
             check_nothing_is_kept(screen, lab.path(screen.name + '.tape'),

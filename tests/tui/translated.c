@@ -28,6 +28,8 @@
 #include "tui/screen/screen.h"
 #include "tui/ui/ui.h"
 #include "tui/view/views.h"
+#include "tests/tui/pages.h"
+#include "tui/page/page.h"
 #include "util/intl.h"
 #include "util/mem.h"
 
@@ -179,7 +181,9 @@ static size_t screens, at_screen;
 static void check_hint(const char *screen)
 {
     const struct dialog *d = ui_dialog(screen_ui(s.screen));
-    const char *hint = d == NULL ? NULL : dialog_hint(d);
+    const char *hint = d == NULL            ? NULL
+                       : page_of(d) != NULL ? page_text(page_of(d), PAGE_KEYS)
+                                            : dialog_hint(d);
 
     if (hint != NULL && cell_text_width(hint, strlen(hint)) >= WIDTH) {
         complain("%s: the keys are longer than a line: %s", screen, hint);
@@ -403,7 +407,7 @@ static void check_lines(void)
 /* What opens only while something is amiss, or on a member. */
 static void check_worries(void)
 {
-    static const char *const keys[] = {"w", "Ky", "i\n", "ra", "r\tj\n"};
+    static const char *const keys[] = {"w", "Kk", "i\n", "ra", "r\tj\n"};
 
     for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
         fixture_post_worries(s.link);
@@ -417,14 +421,6 @@ static void check_worries(void)
     }
 }
 
-static int take_tracker(void *arg, const char *text, struct err *e)
-{
-    (void)arg;
-    (void)text;
-    (void)e;
-    return 0;
-}
-
 /* The same files in every run. */
 static void use_files(void)
 {
@@ -433,32 +429,21 @@ static void use_files(void)
     s.setup.share_dir = "/home/alice/Public";
 }
 
-/* The first start, page by page, and the login of a later one. */
-static void check_first_steps(void)
+/* A page wraps its texts: it must not grow beyond the screen. */
+static void check_pages(void)
 {
-    struct tui_setup setup = {.first_run = true,
-                              .user = "alice",
-                              .download_dir = "/home/alice",
-                              .on_tracker = take_tracker};
-
-    stage_open_with(&s, &setup);
-    use_files();
-    check("first step");
-    stage_type(&s, "t2.lab:7070");
-    stage_key(&s, KEY_RETURN);
-    check("connecting");
-    stage_post(&s, fixture_session(false));
-    stage_answer_all(&s);
-    check("certificate");
-    stage_key(&s, KEY_RETURN);
-    check("new account");
-    stage_close(&s);
-    setup.first_run = false;
-    stage_open_with(&s, &setup);
-    stage_post(&s, fixture_session(false));
-    check("login");
-    stage_type(&s, "wrong");
-    stage_key(&s, KEY_RETURN);
+    for (size_t n = 0; pages_name(n) != NULL; n++) {
+        pages_open(&s, pages_name(n));
+        check(pages_name(n));
+        if (stage_shows(&s, _("PgDn More"))) {
+            complain("the page %s is too long", pages_name(n));
+        }
+        stage_key(&s, KEY_F1);
+        check("the help of a page");
+        stage_close(&s);
+    }
+    pages_open(&s, "login");
+    pages_press(&s, "wrong\n");
     stage_answer_all(&s);
     check("wrong password");
     stage_key(&s, KEY_ESCAPE);
@@ -486,7 +471,7 @@ static void check_all(void)
     stage_open(&s, GLYPH_FULL);
     check_worries();
     stage_close(&s);
-    check_first_steps();
+    check_pages();
 }
 
 int main(int argc, char **argv)

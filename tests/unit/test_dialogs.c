@@ -724,19 +724,11 @@ static void open_forget(void)
     stage_key(&s, KEY_RETURN);
 }
 
-static void open_password(void)
-{
-    stage_type(&s, ":passwd");
-    stage_key(&s, KEY_RETURN);
-    stage_answer_all(&s);
-}
-
 static void dialogs_download_looks(void **state)
 {
     (void)state;
     assert_looks("download", open_download);
     assert_looks("forget", open_forget);
-    assert_looks("password", open_password);
     assert_looks("pick", open_pick);
 }
 
@@ -759,231 +751,6 @@ static void dialogs_download_to(void **state)
     assert_non_null(c);
     assert_string_equal(c->path, "/home/alice/films/");
     command_free(c);
-}
-
-/* ---- Login and first steps -------------------------------------------- */
-
-static int take_tracker(void *arg, const char *text, struct err *e)
-{
-    (void)arg;
-    (void)text;
-    (void)e;
-    return 0;
-}
-
-static void begin(bool first_run)
-{
-    struct tui_setup setup = {
-        .first_run = first_run,
-        .user = "alice",
-        .download_dir = "/home/alice",
-        .on_tracker = take_tracker,
-    };
-    enum glyph_tier tier = screen_ui(s.screen)->tier;
-
-    stage_close(&s);
-    stage_open_with(&s, &setup);
-    screen_ui(s.screen)->tier = tier;
-    use_files();
-}
-
-static void open_login(void)
-{
-    struct command *c;
-
-    begin(false);
-    stage_post(&s, fixture_session(false));
-    stage_type(&s, "secret");
-    stage_key(&s, KEY_RETURN);
-    c = stage_take(&s, COMMAND_LOGIN);
-    post_reply(c, P2P_EAUTH, "Wrong name or password.");
-    command_free(c);
-}
-
-static void open_step_1(void)
-{
-    begin(true);
-}
-
-static void open_step_2(void)
-{
-    begin(true);
-    stage_type(&s, "t2.lab:7070");
-    stage_key(&s, KEY_RETURN);
-    stage_post(&s, fixture_session(false));
-    stage_answer_all(&s);
-}
-
-static void open_step_3(void)
-{
-    open_step_2();
-    stage_key(&s, KEY_RETURN);
-    stage_answer_all(&s);
-}
-
-/* A new account, in no group. */
-static void open_step_4(void)
-{
-    struct command *c;
-
-    open_step_3();
-    stage_key(&s, KEY_RETURN);
-    c = stage_take(&s, COMMAND_CREATE_USER);
-    stage_post(&s, fixture_session(true));
-    post_reply(c, 0, NULL);
-    command_free(c);
-    for (c = link_take(s.link); c != NULL; c = link_take(s.link)) {
-        post_reply(c, 0, NULL);
-        command_free(c);
-    }
-}
-
-static void dialogs_login_looks(void **state)
-{
-    (void)state;
-    assert_looks("login", open_login);
-    assert_looks("step1", open_step_1);
-    assert_looks("step2", open_step_2);
-    assert_looks("step3", open_step_3);
-    assert_looks("step4", open_step_4);
-}
-
-/* Only on a wide screen there is room for the third button; Esc does the
- * same. */
-static void dialogs_login_offline(void **state)
-{
-    char *text;
-
-    (void)state;
-    begin(false);
-    stage_post(&s, fixture_session(false));
-    text = stage_draw(&s, 80, 24);
-    assert_null(strstr(text, "offline"));
-    free(text);
-    free(stage_draw(&s, 120, 36));
-    stage_key(&s, KEY_TAB);
-    stage_key(&s, KEY_TAB);
-    stage_key(&s, KEY_TAB);
-    stage_key(&s, KEY_RETURN);
-    assert_int_equal(screen_ui(s.screen)->dialog_count, 0);
-    assert_null(stage_take(&s, COMMAND_LOGIN));
-    assert_true(stage_shows(&s, "Working offline"));
-}
-
-/* The trackers file is looked for in the browser, the fingerprint copied. */
-static void dialogs_first_steps(void **state)
-{
-    (void)state;
-    open_step_1();
-    stage_key(&s, KEY_ESCAPE); /* never quits */
-    assert_false(screen_ui(s.screen)->wants_quit);
-    assert_true(stage_shows(&s, "Tab leads to Quit."));
-    assert_true(stage_shows(&s, "Step 1 of 4"));
-    stage_key(&s, KEY_TAB);
-    stage_key(&s, KEY_TAB);
-    stage_key(&s, KEY_TAB);
-    stage_key(&s, KEY_TAB);
-    stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "Choose a file"));
-    stage_key(&s, KEY_GO_END);
-    stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "(o) I have a trackers file"));
-    assert_true(stage_shows(&s, "[/home/alice/todo.txt"));
-    open_step_2();
-    stage_type(&s, "y");
-    assert_string_equal(screen_ui(s.screen)->wants_copy,
-                        "7f3a901e55c2084bd16c2faa7309e41b"
-                        "64f7309dce8152bd0a46e817932cc190");
-    stage_post(&s, fixture_session(false)); /* nothing begins anew */
-    assert_true(stage_shows(&s, "Is this your tracker?"));
-    open_step_4();
-    assert_true(stage_shows(&s, "Step 4 of 4"));
-    stage_type(&s, "J");
-    assert_int_equal(screen_ui(s.screen)->wizard_step, 0);
-}
-
-static int refused;
-
-static void on_refuse(void *arg)
-{
-    (void)arg;
-    refused++;
-}
-
-/* Whoever does not trust the certificate is back at the first step, with the
- * address that was typed, and the engine has been told. */
-static void first_steps_stop(void (*stop)(void))
-{
-    open_step_2();
-    s.setup.on_refuse = on_refuse;
-    refused = 0;
-    stop();
-    assert_false(screen_ui(s.screen)->wants_quit);
-    assert_false(screen_ui(s.screen)->stopped);
-    assert_int_equal(refused, 1);
-    assert_int_equal(screen_ui(s.screen)->dialog_count, 1);
-    assert_true(stage_shows(&s, "Step 1 of 4"));
-    assert_true(stage_shows(&s, "[t2.lab:7070"));
-    assert_true(stage_shows(&s, "Stopped: nothing of yours was sent."));
-}
-
-static void stop_with_escape(void)
-{
-    stage_key(&s, KEY_ESCAPE);
-}
-
-static void stop_with_button(void)
-{
-    stage_key(&s, KEY_TAB);
-    stage_key(&s, KEY_RETURN);
-}
-
-static void dialogs_first_steps_stop(void **state)
-{
-    (void)state;
-    first_steps_stop(stop_with_escape);
-    first_steps_stop(stop_with_button);
-    stage_key(&s, KEY_RETURN); /* and once more */
-    stage_post(&s, fixture_session(false));
-    stage_answer_all(&s);
-    assert_true(stage_shows(&s, "Is this your tracker?"));
-}
-
-static char *named;
-
-/* Keeps what was typed, and refuses it. */
-static int on_tracker(void *arg, const char *text, struct err *e)
-{
-    (void)arg;
-    free(named);
-    named = mem_strdup(text);
-    return err_set(e, P2P_ENOENT, "cannot read %s: no such file", text);
-}
-
-/* An address is understood in the field for a file too; why a file cannot be
- * read is said before its folder. */
-static void dialogs_first_steps_by_file(void **state)
-{
-    char *text;
-    int i;
-
-    (void)state;
-    begin(true);
-    s.setup.on_tracker = on_tracker;
-    for (i = 0; i < 2; i++) {
-        stage_key(&s, KEY_TAB);
-    }
-    stage_type(&s, "t2.lab:7070");
-    stage_key(&s, KEY_RETURN);
-    assert_string_equal(named, "t2.lab:7070");
-    stage_key(&s, KEY_CTRL_U);
-    stage_type(&s, "/a/folder/whose/name/is/longer/than/the/screen/trackers");
-    stage_key(&s, KEY_RETURN);
-    text = stage_draw(&s, 60, 20);
-    assert_non_null(strstr(text, "annot read trackers: no such file"));
-    free(text);
-    free(named);
-    named = NULL;
 }
 
 /* What is copied is told once, by who knows how that went. */
@@ -1105,8 +872,6 @@ int main(void)
         TEST(dialogs_hashing_failed),
         TEST(dialogs_questions_look),
         TEST(dialogs_remove_or_forget),
-        TEST(dialogs_first_steps_stop),
-        TEST(dialogs_first_steps_by_file),
         TEST(dialogs_report_copies),
         TEST(dialogs_quit_counts_takers),
         TEST(dialogs_stop_marked),
@@ -1118,9 +883,6 @@ int main(void)
         TEST(dialogs_error_in_background),
         TEST(dialogs_download_looks),
         TEST(dialogs_download_to),
-        TEST(dialogs_login_looks),
-        TEST(dialogs_login_offline),
-        TEST(dialogs_first_steps),
         TEST(dialogs_empty_states),
     };
 

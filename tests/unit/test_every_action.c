@@ -144,8 +144,11 @@ static void at_setting(void)
 
 static void at_worries(void)
 {
+    struct event *e = fixture_group_notice(NOTICE_DONE, 0, "bob is in.");
+
+    e->user = mem_strdup("bob");
     fixture_post_worries(s.link);
-    stage_receive(&s);
+    stage_post(&s, e);
 }
 
 static void (*const places[])(void) = {
@@ -331,6 +334,7 @@ static const struct {
 } not_in_menu[] = {
     {"group.open", "opening a row is Enter everywhere"},
     {"group.use", "on the screen the chosen group is the one in use"},
+    {"account.concern", "the line below names its key while it has a use"},
     {"group.uninvite", "\"Open invitations\" has the button"},
     {"group.numbers", "\"Compare numbers...\" shows one's own"},
     {"transfer.resume", "\"Pause or go on\" does it for what rests"},
@@ -467,6 +471,7 @@ static const struct {
     {"--delete", "--delete"},
     {"--hidden", "--hidden"},
     {"--stolen", "--stolen"},
+    {"--qr", "--qr"},
     {"--role=ROLE", "--role reader"},
     {"--uses=N", "--uses 5"},
     {"--for=TIME", "--for=30d"},

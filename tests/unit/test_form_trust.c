@@ -82,24 +82,6 @@ static void go_to_members(void)
     press("\t\t");
 }
 
-static void form_invite_copies_the_message(void **state)
-{
-    (void)state;
-    press("ix\n");
-    assert_null(stage_take(&s, COMMAND_INVITE));
-    stage_key(&s, KEY_ERASE);
-    assert_look("dialog-invite");
-    press("2\t\t\t\n");
-    assert_int_equal(sent(COMMAND_INVITE)->number, 12);
-    assert_int_equal(taken->seconds, 7 * 86400);
-    assert_string_equal(taken->text, "reader");
-    assert_look("dialog-invited");
-    assert_non_null(strstr(screen_ui(s.screen)->wants_copy,
-                           FIXTURE_LINE "\nalice invites you to \"dev_team\""));
-    press("y");
-    assert_string_equal(screen_ui(s.screen)->wants_copy, FIXTURE_LINE);
-}
-
 static void form_invites_takes_the_chosen_one_back(void **state)
 {
     (void)state;
@@ -130,7 +112,6 @@ static void form_invitation_makes_an_account(void **state)
     stage_key(&s, KEY_ESCAPE);
     press(":join " FIXTURE_LINE " maria\n");
     stage_answer_all(&s);
-    assert_look("dialog-invitation");
     press("\n");
     assert_string_equal(sent(COMMAND_JOIN)->user, "maria");
     assert_string_equal(taken->secret, FIXTURE_WORDS);
@@ -142,7 +123,6 @@ static void form_password_offers_five_words(void **state)
     (void)state;
     press(":passwd --stolen\n");
     sent(COMMAND_MAKE_PASSWORD);
-    assert_look("dialog-stolen");
     press("old one\n");
     assert_string_equal(sent(COMMAND_PASSWD)->secret, "old one");
     assert_string_equal(taken->secret2, FIXTURE_WORDS);
@@ -174,7 +154,6 @@ static void form_note_is_covered_while_typing(void **state)
     assert_true(stage_shows(&s, "Write down your password: w"));
     press("w");
     assert_null(sent(COMMAND_NOTE)->text);
-    assert_look("dialog-note");
     press("t");
     assert_false(stage_shows(&s, "lusab"));
     press("ugad\n");
@@ -205,9 +184,7 @@ static void form_unlock_sends_again(void **state)
     stage_receive(&s);
     let_notice_go();
     assert_true(stage_shows(&s, "dev_team has two histories"));
-    press("K");
-    assert_look("dialog-settle");
-    press("y");
+    press("Kk");
     assert_null(sent(COMMAND_SETTLE)->secret);
     assert_look("dialog-unlock");
     press("wrong\n");
@@ -216,25 +193,6 @@ static void form_unlock_sends_again(void **state)
     assert_string_equal(sent(COMMAND_SETTLE)->secret, "right");
     assert_string_equal(taken->group, "dev_team");
     assert_null(ui_dialog(screen_ui(s.screen)));
-}
-
-static void form_accept_wants_numbers(void **state)
-{
-    (void)state;
-    press("r");
-    stage_answer_all(&s);
-    press("a");
-    assert_look("dialog-accept");
-    press("\n");
-    assert_null(stage_take(&s, COMMAND_ACCEPT_REQUEST));
-    press(FIXTURE_NUMBERS "\t\t\n");
-    assert_string_equal(sent(COMMAND_ACCEPT_REQUEST)->text, FIXTURE_NUMBERS);
-    assert_int_equal(taken->number, COMMAND_AS_READER);
-    press("a48");
-    stage_key(&s, KEY_BACK_TAB);
-    press("\n");
-    assert_null(sent(COMMAND_ACCEPT_REQUEST)->text);
-    assert_int_equal(taken->number, 0);
 }
 
 static void form_compare_the_unchecked(void **state)
@@ -248,7 +206,7 @@ static void form_compare_the_unchecked(void **state)
     stage_post(&s, e);
     press("\n");
     assert_null(sent(COMMAND_NUMBERS)->user);
-    assert_true(stage_shows(&s, FIXTURE_NUMBERS));
+    assert_true(stage_shows(&s, "48213   90517   33846   07125   66190"));
     press("\nj");
     let_notice_go();
     assert_look("groups-unchecked");
@@ -325,16 +283,14 @@ static void history_has_whole_sentences(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        STAGED(form_invite_copies_the_message),
         STAGED(form_invites_takes_the_chosen_one_back),
         STAGED(form_invitation_is_looked_at_first),
         STAGED(form_invitation_makes_an_account),
         STAGED(form_password_offers_five_words),
         STAGED(form_password_warns_of_a_weak_one),
         STAGED(form_note_is_covered_while_typing),
-        STAGED(form_unlock_sends_again),
         STAGED(group_whose_tracker_is_away),
-        STAGED(form_accept_wants_numbers),
+        STAGED(form_unlock_sends_again),
         STAGED(form_compare_the_unchecked),
         STAGED(group_with_one_owner_or_two),
         STAGED(group_removal_ends_invitations),

@@ -24,6 +24,7 @@
 #include "tui/ui/main_state.h"
 #include "tui/screen/screen.h"
 #include "tui/ui/ui.h"
+#include "tui/page/page.h"
 #include "util/err.h"
 #include "util/mem.h"
 
@@ -524,6 +525,7 @@ static void screen_login(void **state)
     c = stage_take(&s, COMMAND_LOGIN);
     assert_non_null(c);
     assert_string_equal(c->secret, "right");
+    stage_post(&s, fixture_answer(c));
     command_free(c);
     stage_post(&s, fixture_session(true));
     stage_answer_all(&s);
@@ -537,7 +539,7 @@ static void screen_refuses_bad_passwords(void **state)
     struct command *c;
 
     (void)state;
-    form_create_user(screen_ui(s.screen), "zoe");
+    page_register(screen_ui(s.screen), "zoe", false);
     stage_key(&s, KEY_TAB);
     stage_type(&s, "short");
     stage_key(&s, KEY_RETURN);
@@ -567,126 +569,6 @@ static void screen_waits_for_groups(void **state)
     assert_true(stage_shows(&s, "Your groups"));
     stage_type(&s, "3");
     assert_false(stage_shows(&s, "no group"));
-}
-
-static int take_tracker(void *arg, const char *text, struct err *e)
-{
-    if (strchr(text, ':') == NULL) {
-        return err_set(e, P2P_EINVAL, "%s is not HOST:PORT", text);
-    }
-    *(int *)arg += 1;
-    return 0;
-}
-
-static void refuse_tracker(void *arg)
-{
-    *(int *)arg += 100;
-}
-
-/* The first start: tracker, its certificate, an account, a group. */
-static void screen_first_run(void **state)
-{
-    int calls = 0;
-    struct tui_setup setup = {.first_run = true,
-                              .on_tracker = take_tracker,
-                              .on_refuse = refuse_tracker,
-                              .arg = &calls};
-    struct command *c;
-
-    (void)state;
-    stage_close(&s);
-    stage_open_with(&s, &setup);
-    assert_true(stage_shows(&s, "Step 1 of 4"));
-    stage_type(&s, "nonsense");
-    stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "Nonsense is not HOST:PORT"));
-    stage_key(&s, KEY_CTRL_U);
-    stage_type(&s, "t2.lab:7070");
-    stage_key(&s, KEY_RETURN);
-    assert_int_equal(calls, 1);
-    assert_null(link_take(s.link));
-    stage_post(&s, fixture_session(false));
-    stage_answer_all(&s);
-    assert_true(stage_shows(&s, "Step 2 of 4"));
-    assert_true(stage_shows(&s, "sha256:7f3a901e55c2084b"));
-    assert_true(stage_shows(&s, "0a46e817932cc190"));
-    stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "Step 3 of 4"));
-    stage_type(&s, "alice");
-    stage_answer_all(&s);
-    stage_key(&s, KEY_RETURN);
-    c = stage_take(&s, COMMAND_CREATE_USER);
-    assert_non_null(c);
-    assert_string_equal(c->secret, FIXTURE_WORDS);
-    stage_post(&s, fixture_session(true));
-    stage_post(&s, fixture_answer(c));
-    command_free(c);
-    assert_true(stage_shows(&s, "Step 4 of 4"));
-    stage_answer_all(&s); /* alice is in groups already */
-    assert_true(stage_shows(&s, "Account  Group"));
-}
-
-/* Who does not trust the certificate gives no password to it. */
-static void screen_first_run_refuses(void **state)
-{
-    int calls = 0;
-    struct tui_setup setup = {.first_run = true,
-                              .trackers = "t2.lab:7070",
-                              .on_tracker = take_tracker,
-                              .on_refuse = refuse_tracker,
-                              .arg = &calls};
-
-    (void)state;
-    stage_close(&s);
-    stage_open_with(&s, &setup);
-    stage_key(&s, KEY_RETURN);
-    stage_post(&s, fixture_session(false));
-    stage_answer_all(&s);
-    stage_key(&s, KEY_TAB);
-    stage_key(&s, KEY_RETURN);
-    assert_int_equal(calls, 101);
-    assert_true(stage_shows(&s, "Step 1 of 4"));
-    assert_null(stage_take(&s, COMMAND_LOGIN));
-}
-
-/* Who names a tracker on the command line and has no account is led to one. */
-static void screen_first_run_with_a_tracker(void **state)
-{
-    int calls = 0;
-    struct tui_setup setup = {.first_run = true,
-                              .is_connecting = true,
-                              .trackers = "t2.lab:7070",
-                              .on_tracker = take_tracker,
-                              .on_refuse = refuse_tracker,
-                              .arg = &calls};
-
-    (void)state;
-    stage_close(&s);
-    stage_open_with(&s, &setup);
-    assert_true(stage_shows(&s, "Connecting to t2.lab:7070"));
-    stage_post(&s, fixture_session(false));
-    stage_answer_all(&s);
-    assert_true(stage_shows(&s, "Is this your tracker"));
-    stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "made up for you"));
-    assert_int_equal(calls, 0);
-}
-
-/* A pin in the address is the answer already. */
-static void screen_first_run_with_a_pin(void **state)
-{
-    struct tui_setup setup = {
-        .first_run = true,
-        .is_connecting = true,
-        .trackers = "t2.lab:7070,sha256:7f3a901e55c2084bd16c2faa7309e41b"
-                    "64f7309dce8152bd0a46e817932cc190"};
-
-    (void)state;
-    stage_close(&s);
-    stage_open_with(&s, &setup);
-    stage_post(&s, fixture_session(false));
-    stage_answer_all(&s);
-    assert_true(stage_shows(&s, "made up for you"));
 }
 
 static void make_group(const char *name)
@@ -751,10 +633,6 @@ int main(void)
         TEST(screen_login),
         TEST(screen_refuses_bad_passwords),
         TEST(screen_waits_for_groups),
-        TEST(screen_first_run),
-        TEST(screen_first_run_refuses),
-        TEST(screen_first_run_with_a_tracker),
-        TEST(screen_first_run_with_a_pin),
         TEST(screen_goes_on_with_a_new_group),
         TEST(screen_is_never_due_when_idle),
     };

@@ -106,7 +106,7 @@ static void on_done(void *arg, int code, const char *text, struct rows *fields)
         free(a);
         return;
     }
-    if (a->kind != COMMAND_LOGIN) {
+    if (a->kind != COMMAND_LOGIN || rows_value(fields, "opened_by") != NULL) {
         a->reply->rows = *fields;
         rows_init(fields, ROWS_NONE);
     }

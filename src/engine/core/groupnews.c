@@ -10,6 +10,7 @@
 #include "engine/core/core.h"
 #include "engine/tracker/profile.h"
 #include "trust/chronicle.h"
+#include "util/clock.h"
 #include "util/buf.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -98,9 +99,15 @@ static void tell_deed(struct core *c, const char *group, const struct deed *d)
     char time[GROUPNEWS_TIME], *sentence;
 
     if (is_me(c, d->by) && act == ENTRY_ADD && d->invitation != NULL) {
-        core_notice(c, NOTICE_DONE, group, NULL,
-                    _("%s is in, with your invitation of %s."), d->about->name,
-                    moment(d->invitation->time, time));
+        struct event *e = event_new(EVENT_NOTICE);
+
+        e->level = NOTICE_DONE;
+        e->time = clock_wall();
+        e->group = mem_strdup(group);
+        e->user = mem_strdup(d->about->name);
+        e->text = mem_printf(_("%s is in, with your invitation of %s."),
+                             d->about->name, moment(d->invitation->time, time));
+        core_post(c, e);
     } else if (!is_me(c, d->by) &&
                (act == ENTRY_SETTLE ||
                 (act == ENTRY_ROLE && is_me(c, d->about)))) {

@@ -50,6 +50,7 @@ struct login {
     char words[WORDS_SIZE]; /* new ones to write down, or "" */
     bool words_are_spare;
     bool keeps_spare;
+    bool came_with_spare;
     char proof[CARD_HASH_SIZE]; /* of the password at `target` */
 
     bool is_working; /* a worker has it */
@@ -95,6 +96,9 @@ static void tell(struct login *l, int code, const char *text)
     rows_init(&fields, ROWS_FIELDS);
     if (code == 0) {
         login_add_note(l->core, l->words, l->words_are_spare, &fields);
+    }
+    if (l->came_with_spare) {
+        core_add_field(&fields, "opened_by", _("Opened by"), "spare");
     }
     l->cb(l->arg, code, text, &fields);
     rows_close(&fields);
@@ -478,6 +482,7 @@ static void take_found(struct login *l, struct deposit *d)
         deposit_settle(d, d);
     }
     if (!l->found.password.is_there) {
+        l->came_with_spare = true;
         core_notice(l->core, NOTICE_INFO, NULL, NULL,
                     _("You used your spare password. Choose a new password "
                       "with 'passwd', or keep the old one."));

@@ -11,6 +11,7 @@
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
 #include "tui/widget/dialog.h"
+#include "tui/page/page.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/units.h"
@@ -19,28 +20,28 @@ enum { ACCOUNT_ETAS = 3 /* running downloads whose time left is said */ };
 
 static void log_in(struct ui *ui, struct command *c)
 {
-    form_login(ui, c->user);
+    page_login(ui, c->user);
 }
 
 static void create_account(struct ui *ui, struct command *c)
 {
-    form_create_user(ui, c->user == NULL ? "" : c->user);
+    page_register(ui, c->user, false);
 }
 
 static void change_password(struct ui *ui, struct command *c)
 {
-    form_password(ui, c->number);
+    page_password(ui, c->number);
 }
 
 static void lock_out(struct ui *ui, struct command *c)
 {
     (void)c;
-    form_password(ui, COMMAND_STOLEN);
+    page_gone(ui);
 }
 
 static void paste_invitation(struct ui *ui, struct command *c)
 {
-    form_invitation(ui, c->text, c->user);
+    page_join(ui, c->text, c->user);
 }
 
 /* Also a typed one is looked at first. */
@@ -50,30 +51,33 @@ static void ask_to_join(struct ui *ui, struct command *c)
     command_free(c);
 }
 
-static void show_joined(struct ui *ui, struct ui_request *r, struct event *e)
-{
-    (void)r;
-    mem_set_string(&ui->new_group, rows_value(&e->rows, "group"));
-    ui_notice_about(ui, NOTICE_DONE, ui->new_group, "%s", ui_reply_text(e));
-    ui_refresh(ui, COMMAND_LIST_GROUPS, NULL);
-}
-
 /* The old note is worth nothing now. */
 static void show_changed(struct ui *ui, struct ui_request *r, struct event *e)
 {
     (void)r;
     ui_notice(ui, NOTICE_DONE, "%s",
               e->text != NULL ? e->text : _("The password is changed"));
-    form_note(ui, &e->rows);
+    if (model_has_note(&ui->model)) {
+        page_note(ui, false);
+    }
 }
 
-static void show_note(struct ui *ui, struct ui_request *r, struct event *e)
+static bool show_note(struct ui *ui, struct command *c)
 {
-    if (r->again->text != NULL) { /* the word was right */
-        ui_notice(ui, NOTICE_DONE, "%s", ui_reply_text(e));
-    } else {
-        form_note(ui, &e->rows);
+    if (c->text != NULL || !model_has_note(&ui->model)) {
+        return false;
     }
+    page_note(ui, c->kind == COMMAND_LOGOUT);
+    return true;
+}
+
+static const char *why_not_concern(const struct ui *ui,
+                                   const struct selection *at)
+{
+    (void)at;
+    return model_concern(&ui->model) != CONCERN_NONE
+               ? NULL
+               : _("nothing waits for you");
 }
 
 static const char *why_not_note(const struct ui *ui, const struct selection *at)
@@ -81,20 +85,6 @@ static const char *why_not_note(const struct ui *ui, const struct selection *at)
     (void)at;
     return model_has_note(&ui->model) ? NULL
                                       : _("no copy of it is on this computer");
-}
-
-/* The note comes first: logging out would take the only copy away. */
-static const struct action *log_out_means(const struct ui *ui,
-                                          const struct selection *at)
-{
-    const struct action *a = action_account.rows;
-
-    (void)at;
-    while (a->kind !=
-           (model_has_note(&ui->model) ? COMMAND_NOTE : COMMAND_LOGOUT)) {
-        a++;
-    }
-    return a;
 }
 
 static const char *why_not_log_out(const struct ui *ui,
@@ -286,12 +276,17 @@ static const struct action rows[] = {
      N_("join the group that a friend has invited you to"),
      ACTION_ANYWHERE, COMMAND_JOIN, .offline = true,
      .roles = 1 << GROUP_NONE | 1 << GROUP_REJECTED, .form = paste_invitation,
-     .ask = ask_to_join, .answer = show_joined},
+     .ask = ask_to_join},
     {"account.note", ACTION_MENU_ACCOUNT, N_("Write password down"), "w", NULL,
      "note", NULL, "[WORD]",
      N_("show what to write down; its fourth WORD deletes the copy here"),
      ACTION_ANYWHERE, COMMAND_NOTE, .separator = true, .offline = true,
-     .why_not = why_not_note, .answer = show_note},
+     .why_not = why_not_note, .show = show_note},
+    {"account.concern", ACTION_MENU_NONE, N_("What to do"), "!", NULL,
+     "advice", NULL, "",
+     N_("explain the warning in the line below, and what to do"),
+     ACTION_ANYWHERE, ACTION_LOCAL, .why_not = why_not_concern,
+     .act = page_concern},
     {"account.password", ACTION_MENU_ACCOUNT, N_("Change password..."), NULL, NULL,
      "passwd", NULL, "[PASSWORD] [NEW_PASSWORD] [--stolen]",
      N_("change your password; other logins of yours end"),
@@ -313,7 +308,7 @@ static const struct action rows[] = {
      "logout", NULL, "",
      N_("end the login; transfers stop until you log in again"),
      ACTION_ANYWHERE, COMMAND_LOGOUT, .separator = true, .offline = true,
-     .why_not = why_not_log_out, .means = log_out_means,
+     .why_not = why_not_log_out, .show = show_note,
      .asks = SETTING_ASK_LOGOUT, .ask = ask_to_log_out,
      .done = N_("You are logged out")},
     {"screen.suspend", ACTION_MENU_ACCOUNT, N_("To the shell"), "^Z", NULL,

@@ -17,6 +17,7 @@
 #include "tui/view/views.h"
 #include "tui/widget/dialog.h"
 #include "tui/widget/edit.h"
+#include "tui/page/page.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -370,6 +371,14 @@ static bool show_people(struct ui *ui, struct command *c)
 /* From elsewhere it is about all groups that I decide for. */
 static void list_requests(struct ui *ui, struct command *c)
 {
+    const struct rows *r = model_rows(&ui->model, ROWS_REQUESTS);
+
+    if (ui->view_id != VIEW_GROUPS && r->count == 1) { /* nothing to choose */
+        page_compare(ui, &(struct command){.kind = COMMAND_ACCEPT_REQUEST,
+                                           .group = r->requests->group,
+                                           .user = r->requests->user});
+        return;
+    }
     if (ui->view_id != VIEW_GROUPS) {
         free(c->group);
         c->group = NULL;
@@ -441,43 +450,28 @@ static void ask_to_remove(struct ui *ui, struct command *c)
     confirm_open(ui, d, _("Remove"), _("Keep it"));
 }
 
-/* Takes `c`. Who is no owner is told as much, and whom to ask. */
-static void ask_to_settle(struct ui *ui, struct command *c)
+/* With one history the engine says what is wrong. */
+static bool show_histories(struct ui *ui, struct command *c)
 {
     const struct row_group *g = model_group(&ui->model, c->group);
-    struct dialog *d;
 
     if (g == NULL || !g->has_two_histories) {
-        ui_send(ui, c, NULL); /* the engine says what is wrong */
-        return;
+        return false;
     }
-    d = confirm_new(mem_printf(_("Two histories of %s"), c->group), &c, 1);
-    dialog_add_text(d, _("Somebody shows other members of this group than you "
-                         "know; the log (5) says who, and what differs."));
-    dialog_add_blank(d);
-    dialog_add_text(
-        d, _("A tracker restored from an old backup looks like this, and so "
-             "does a break-in. You stay with the people you know; nothing new "
-             "goes to such a tracker for this group."));
-    dialog_add_blank(d);
-    if (g->role == GROUP_OWNER) {
-        dialog_add_text(d, _("If you keep yours, who came only in the other "
-                             "history is out, with the files shared there."));
-        confirm_open(ui, d, _("Keep mine"), _("Later"));
-        return;
-    }
-    dialog_add_format(d, _("Call %s: only an owner can end this."),
-                      g->owner != NULL ? g->owner : "?");
-    dialog_add_button(d, CONFIRM_NO, _("OK"), 0);
-    d->hint = _("Enter OK  PgDn Scroll  Esc Close");
-    ui_open(ui, d);
+    page_two_histories(ui, g);
+    return true;
 }
 
 /* Of the chosen group, or else the one that the line below warns of. */
 static void settle(struct ui *ui, struct command *c)
 {
-    argument_set(c, "GROUP", model_parted_group(&ui->model, c->group)->name);
-    ask_to_settle(ui, command_copy(c));
+    page_two_histories(ui, model_parted_group(&ui->model, c->group));
+}
+
+static bool show_invite(struct ui *ui, struct command *c)
+{
+    page_invite(ui, c);
+    return true;
 }
 
 static void ask_to_hand_over(struct ui *ui, struct command *c)
@@ -659,14 +653,14 @@ static const struct action rows[] = {
      "join_group", NULL, "GROUP [MESSAGE...]",
      N_("ask the owner of a group to let you in"),
      ACTION_ANYWHERE, COMMAND_JOIN_GROUP, .any_group = true, .roles = STRANGER,
-     .form = join_group, .answer = form_numbers,
+     .form = join_group, .answer = page_numbers,
      .failed = N_("Cannot join %s"), .after = refresh_groups},
     {"group.invite", ACTION_MENU_GROUP, N_("Invite somebody..."), "i", N_("Invite"),
-     "invite", NULL, "GROUP [--role=ROLE] [--uses=N] [--for=TIME]",
+     "invite", NULL, "GROUP [--role=ROLE] [--uses=N] [--for=TIME] [--qr]",
      N_("make a line that lets a friend into GROUP"),
      ACTION_ANYWHERE, COMMAND_INVITE, .separator = true, .group_in_use = true,
-     .roles = DECIDES, .why_not = why_not_invite, .form = form_invite,
-     .answer = form_invited, .failed = N_("Cannot invite to %s"),
+     .roles = DECIDES, .why_not = why_not_invite, .form = page_invite,
+     .show = show_invite, .failed = N_("Cannot invite to %s"),
      .after = refresh_groups},
     {"group.invites", ACTION_MENU_GROUP, N_("Open invitations"), "O", NULL,
      "invites", NULL, "GROUP",
@@ -691,7 +685,7 @@ static const struct action rows[] = {
      ACTION_IN_GROUPS | ACTION_IN_REQUESTS, COMMAND_ACCEPT_REQUEST,
      .group_in_use = true, .roles = DECIDES, .why_not = why_not_decide,
      .done = N_("%s is a member now"), .failed = N_("Cannot accept %s"),
-     .form = form_accept, .after = refresh_all},
+     .form = page_compare, .after = refresh_all},
     {"group.accept_all", ACTION_MENU_GROUP, N_("Accept marked"), "A", NULL,
      "accept_all", NULL, "GROUP",
      N_("let everyone who asked into GROUP unchecked, or who is marked"),
@@ -713,14 +707,14 @@ static const struct action rows[] = {
      "compare", NULL, "GROUP USER NUMBERS...",
      N_("make sure that USER is who you think, by five numbers"),
      ACTION_IN_MEMBERS, COMMAND_COMPARE, .why_not = why_not_inside,
-     .form = form_compare, .failed = N_("%s is not compared"),
+     .form = page_compare, .failed = N_("%s is not compared"),
      .advice = N_("Choose a member; Enter compares the numbers."),
      .done = N_("The numbers of %s are right"), .after = refresh_members},
     {"group.numbers", ACTION_MENU_NONE, N_("Your numbers"), NULL, NULL,
      "numbers", NULL, "GROUP [USER]",
      N_("show your five numbers in GROUP, or those of USER"),
      ACTION_ANYWHERE, COMMAND_NUMBERS, .group_in_use = true,
-     .answer = form_numbers},
+     .answer = page_numbers},
     {"group.set_role", ACTION_MENU_GROUP, N_("Change role..."), "R", N_("Role"),
      "set_role", NULL, "GROUP USER ROLE",
      N_("make USER a reader, member, admin or owner of GROUP"),
@@ -758,7 +752,7 @@ static const struct action rows[] = {
      "settle", NULL, "GROUP",
      N_("of two histories of GROUP keep yours; only an owner can"),
      ACTION_ANYWHERE, COMMAND_SETTLE, .roles = OWNS, .any_group = true,
-     .why_not = why_not_settle, .form = settle, .ask = ask_to_settle,
+     .why_not = why_not_settle, .form = settle, .show = show_histories,
      .done = N_("Your history of %s counts"), .after = refresh_all},
     {"group.leave", ACTION_MENU_GROUP, N_("Leave..."), "L", N_("Leave"),
      "leave_group", "leave", "GROUP",

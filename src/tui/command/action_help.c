@@ -7,6 +7,7 @@
 #include "tui/command/action.h"
 #include "tui/form/form.h"
 #include "tui/ui/ui.h"
+#include "tui/page/page.h"
 #include "util/intl.h"
 #include "util/mem.h"
 
@@ -43,8 +44,8 @@ static const struct action rows[] = {
      ACTION_ANYWHERE, ACTION_LOCAL, .run = show_help, .value = HELP_SIGNS},
     {"help.wizard", ACTION_MENU_HELP, N_("First steps again"), NULL, NULL,
      "wizard", NULL, "",
-     N_("go through tracker, account and group once more"),
-     ACTION_ANYWHERE, ACTION_LOCAL, .separator = true, .act = form_wizard},
+     N_("show the first page: use an invitation, or start a group"),
+     ACTION_ANYWHERE, ACTION_LOCAL, .separator = true, .act = page_first},
     {"help.report", ACTION_MENU_HELP, N_("Report a problem..."), NULL, NULL,
      "report", NULL, "",
      N_("show what a report should say, and where to send it"),

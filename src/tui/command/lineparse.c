@@ -372,6 +372,7 @@ static int fill_with_options(struct lineparse *p, char **words, size_t count,
             others[left++] = words[i];
         } else if (option.value[0] == '\0') {
             p->command->number |= option_bit(option.name);
+            p->command->with_code |= strcmp(option.name, "--qr") == 0;
         } else if (equals != NULL) {
             rv = set_field(p, option.value, equals + 1, e);
         } else if (i + 1 < count) {

@@ -231,6 +231,9 @@ static void run_typed(struct ui *ui, struct lineparse *p)
         ui_notice(ui, NOTICE_INFO, "%s", why);
         return;
     }
+    if (a->kind == COMMAND_CREATE_USER || a->kind == COMMAND_PASSWD) {
+        p->command->number |= COMMAND_KEEP_COPY; /* it is written down later */
+    }
     run(ui, a, p->command);
     p->command = NULL;
 }

@@ -62,7 +62,7 @@ static void fill(const struct dialog *d, struct command *c)
     }
 }
 
-void form_send(struct ui *ui, struct dialog *d, struct command *c)
+static void form_send(struct ui *ui, struct dialog *d, struct command *c)
 {
     struct ui_request *r;
 
@@ -74,7 +74,7 @@ void form_send(struct ui *ui, struct dialog *d, struct command *c)
     }
 }
 
-bool form_is_complete(struct dialog *d)
+static bool form_is_complete(struct dialog *d)
 {
     int i;
 

@@ -14,48 +14,11 @@ struct rows;
 struct ui;
 struct ui_request;
 
-/* First steps: tracker, its certificate, account, group. */
-void form_wizard(struct ui *ui);
-/* The session or the trackers changed: the wizard goes on by itself. */
-void form_wizard_update(struct ui *ui);
-
-void form_login(struct ui *ui, const char *user);
-void form_create_user(struct ui *ui, const char *user);
-
-/* ---- Passwords ---------------------------------------------------------- */
-
-/* Another one; `bits` as those of COMMAND_PASSWD. */
-void form_password(struct ui *ui, int64_t bits);
 /* Send `c` again, with the password. */
 void form_unlock(struct ui *ui, const struct command *c, const char *title);
-/* What is to be written down, if that is anything. */
-void form_note(struct ui *ui, const struct rows *note);
 
-/* Parts of dialogs: the field PASSWORD for the present one; and a new one, made
- * up or one's own. form_make_password() opens such a dialog, and has the
- * words made up. */
-struct part *form_add_password(struct dialog *d, const char *label);
-void form_add_new_password(struct dialog *d, const char *label);
-void form_make_password(struct ui *ui, struct dialog *d);
-/* That new one, borrowed. NULL: it will not do, which is said. */
-const char *form_new_password(struct dialog *d);
-
-/* ---- Letting people in -------------------------------------------------- */
-
-void form_invite(struct ui *ui, struct command *c);
-/* Use an invitation: the one in `text`, or one that is asked for (NULL). `user`
- * (NULL allowed) is proposed for a new account. */
-void form_invitation(struct ui *ui, const char *text, const char *user);
-
-/* The ui_reply_cb of COMMAND_INVITE, COMMAND_INVITES, and of what answers with
- * five numbers. */
-void form_invited(struct ui *ui, struct ui_request *r, struct event *e);
+/* The ui_reply_cb of COMMAND_INVITES. */
 void form_invites(struct ui *ui, struct ui_request *r, struct event *e);
-void form_numbers(struct ui *ui, struct ui_request *r, struct event *e);
-
-/* Type the numbers of somebody who asks, or of a member. */
-void form_accept(struct ui *ui, struct command *c);
-void form_compare(struct ui *ui, struct command *c);
 
 /* ---- Files and answers -------------------------------------------------- */
 
@@ -137,11 +100,6 @@ struct dialog *form_new(struct ui *ui, const struct form *f,
 /* The dialog_button_cb of a dialog whose data is the command to be filled: it
  * waits for the answer of FORM_SEND, and closes on success. */
 bool form_answer(struct ui *ui, struct dialog *d, int button);
-
-/* Its steps, for those that do more: is nothing left out, which is said; and
- * the command (taken) with what the fields hold, sent. */
-bool form_is_complete(struct dialog *d);
-void form_send(struct ui *ui, struct dialog *d, struct command *c);
 
 /* For dialogs: complete a path in a field. */
 bool form_complete_path(struct ui *ui, struct dialog *d, struct edit *e);

@@ -144,7 +144,8 @@ static void draw_empty(struct ui *ui, struct canvas *c)
     const char *text =
         tables_filtered(ui) != NULL
             ? _("No tracker has that in its address.\n\nEsc shows all")
-        : ui->engine_runs
+        : ui->model.session == NULL ||
+                ui->model.session->session.tracker != NULL
             ? _("Asking which trackers there are...")
             : _("No tracker is known yet.\n\n:tracker add HOST:PORT\n"
                 "connects to one");

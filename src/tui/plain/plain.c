@@ -22,6 +22,8 @@
 #include "tui/setting/setting_store.h"
 #include "tui/ui/argument.h"
 #include "tui/ui/wording.h"
+#include "tui/plain/guide.h"
+#include "tui/plain/plainhelp.h"
 #include "util/buf.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -51,8 +53,12 @@ struct plain {
     enum command_kind sent; /* for it, last */
     bool was_refused;       /* for want of the password */
     struct askpass askpass;
-    char *warnings;     /* since the last answer, a word a line; or NULL */
-    int shown_percent;  /* of the progress line */
+    bool is_guided;       /* the guide takes lines and answers */
+    bool is_new;          /* nothing is set up yet */
+    struct event *answer; /* for the guide */
+    uint64_t begun;    /* by the guide, which did not wait for it; 0: nothing */
+    char *warnings;    /* since the last answer, a word a line; or NULL */
+    int shown_percent; /* of the progress line */
     bool has_live_line; /* a progress line stands on the terminal */
     bool input_is_tty, error_is_tty;
     int status;
@@ -116,6 +122,12 @@ static void prompt(struct plain *p)
 
     if (!p->input_is_tty || p->waiting != 0 || p->leaving ||
         !p->setup->reads_input) {
+        return;
+    }
+    if (p->is_new) {
+        say(p, 1,
+            mem_strdup(_(
+                "Paste an invitation, or type start, login, demo or help: ")));
         return;
     }
     safe = text_safe_string(p->group);
@@ -191,42 +203,6 @@ static void succeed(struct plain *p, const char *name)
 
 /* ---- Local commands ---------------------------------------------------- */
 
-static void help_one(struct buf *b, const struct action *a)
-{
-    buf_printf(b, "%s %s\n    %s\n", a->command, a->arguments, _(a->help));
-    if (a->aliases != NULL) {
-        buf_printf(b, _("    also: %s\n"), a->aliases);
-    }
-}
-
-static void help_menu(struct buf *b, enum action_menu menu)
-{
-    const struct action *a;
-    char *left;
-    size_t i;
-
-    buf_printf(b, "%s\n",
-               menu == ACTION_MENU_NONE ? _("Also") : action_menu_title(menu));
-    for (i = 0; i < action_count(); i++) {
-        a = action_at(i);
-        if (a->menu == menu && a->command != NULL) {
-            left = mem_printf("%s %s", a->command, a->arguments);
-            buf_printf(b, "  %-40s %s\n", left, _(a->help));
-            free(left);
-        }
-    }
-}
-
-static void help_all(struct buf *b)
-{
-    enum action_menu menu;
-
-    for (menu = ACTION_MENU_ACCOUNT; menu < ACTION_MENU_COUNT; menu++) {
-        help_menu(b, menu);
-    }
-    help_menu(b, ACTION_MENU_NONE);
-}
-
 /* {"login": "login USER [PASSWORD]: log in", ...} */
 static void help_json(struct plain *p, const struct action *only)
 {
@@ -265,11 +241,7 @@ static void do_help(struct plain *p, const struct lineparse *line)
         return;
     }
     buf_init(&b, PLAIN_OUTPUT_MAX);
-    if (a != NULL) {
-        help_one(&b, a);
-    } else {
-        help_all(&b);
-    }
+    plainhelp_text(&b, a);
     end_live_line(p);
     write_out(p, 1, &b);
     buf_close(&b);
@@ -605,6 +577,9 @@ static void finish(struct plain *p, struct event *e)
         }
     }
     print_event(p, p->command, e);
+    if (e->code == 0 && c != NULL && c->with_code && !p->setup->json) {
+        say(p, 1, plainout_code(rows_value(&e->rows, "line"), isatty(1)));
+    }
 }
 
 static void on_reply(struct plain *p, struct event *e)
@@ -682,8 +657,9 @@ static void on_notice(struct plain *p, const struct event *e)
     if (e->warning != NULL) {
         keep_warning(p, e->warning);
     }
-    if (p->setup->quiet || (!p->setup->reads_input && !p->setup->serves &&
-                            e->level < NOTICE_WARNING)) {
+    if (p->setup->quiet || (p->is_guided && e->level < NOTICE_WARNING) ||
+        (!p->setup->reads_input && !p->setup->serves &&
+         e->level < NOTICE_WARNING)) {
         return; /* -c prints answers; only trouble is said besides */
     }
     wording_clock(e->time, false, when);
@@ -696,6 +672,16 @@ static void on_notice(struct plain *p, const struct event *e)
 
 static void on_event(struct plain *p, struct event *e)
 {
+    p->is_new = p->is_new && !e->session.logged_in;
+    if (e->kind == EVENT_REPLY && e->request == p->begun) {
+        p->begun = 0;
+        print_event(p, "download_file", e);
+    } else if (e->kind == EVENT_REPLY && p->is_guided &&
+               e->request == p->waiting) {
+        p->waiting = 0;
+        p->answer = e;
+        return;
+    }
     switch (e->kind) {
     case EVENT_REPLY:
         on_reply(p, e);
@@ -803,6 +789,104 @@ static char *take_line(struct plain *p)
     return line;
 }
 
+/* For poll(): until the command is given up. */
+static int time_left(const struct plain *p)
+{
+    int64_t left = p->until_ms - clock_now_ms();
+
+    if (p->until_ms == 0 || p->waiting == 0 || p->timed_out) {
+        return -1;
+    }
+    return left < 0 ? 0 : left > INT_MAX ? INT_MAX : (int)left;
+}
+
+static void wait_once(struct plain *p)
+{
+    struct pollfd fds[3] = {
+        {.fd = p->signals, .events = POLLIN},
+        {.fd = link_fd(p->link), .events = POLLIN},
+        {.fd = 0, .events = POLLIN},
+    };
+
+    /* Input waits while a command runs: lines are done in order. */
+    fds[2].fd = p->setup->reads_input && p->waiting == 0 && !p->input_ended &&
+                        !p->leaving
+                    ? 0
+                    : -1;
+    if (poll(fds, 3, time_left(p)) < 0 && errno != EINTR) {
+        p->stopped = true;
+        return;
+    }
+    if (time_left(p) == 0) {
+        p->timed_out = true;
+        give_up_command(p);
+    }
+    if (fds[0].revents != 0) {
+        on_signal(p);
+    }
+    if (fds[1].revents != 0) {
+        take_events(p);
+    }
+    if (fds[2].fd >= 0 && fds[2].revents != 0) {
+        read_input(p);
+    }
+}
+
+static struct event *call_for_guide(void *arg, struct command *c)
+{
+    struct plain *p = arg;
+
+    p->answer = NULL;
+    send(p, c, NULL);
+    while (p->waiting != 0 && !p->stopped) {
+        wait_once(p);
+    }
+    end_live_line(p);
+    if (p->answer == NULL) {
+        p->answer = event_new(EVENT_REPLY);
+        p->answer->code = P2P_ECANCELED;
+    }
+    return p->answer;
+}
+
+static void begin_for_guide(void *arg, struct command *c)
+{
+    struct plain *p = arg;
+
+    use_group(p, c->group);
+    send(p, c, NULL);
+    p->begun = p->waiting;
+    p->waiting = 0;
+}
+
+static char *read_for_guide(void *arg)
+{
+    struct plain *p = arg;
+    char *line = take_line(p);
+
+    while (line == NULL && !p->input_ended && !p->leaving && !p->stopped) {
+        wait_once(p);
+        line = take_line(p);
+    }
+    return line;
+}
+
+static void run_guide(struct plain *p, const char *line)
+{
+    struct guide g = {call_for_guide,      begin_for_guide, read_for_guide, p,
+                      p->setup->first_dir, p->input_is_tty};
+    struct event *failure;
+
+    p->status = 0;
+    p->is_guided = true;
+    failure = guide_run(&g, line);
+    p->is_guided = false;
+    if (failure != NULL) {
+        print_event(p, NULL, failure);
+    }
+    event_free(failure);
+}
+
 static void run_input(struct plain *p, char *line)
 {
     if (p->skips_line) {
@@ -810,6 +894,8 @@ static void run_input(struct plain *p, char *line)
         fail(p, NULL, P2P_EUSAGE, _("the line is too long"));
     } else if (p->holds_zero) { /* half of it may mean something else */
         fail(p, NULL, P2P_EUSAGE, _("the line is no text: it has a zero byte"));
+    } else if (p->input_is_tty && !p->setup->json && guide_knows(line)) {
+        run_guide(p, line);
     } else {
         run_line(p, line);
     }
@@ -844,24 +930,13 @@ static void advance(struct plain *p)
         }
         line = take_line(p);
         if (line == NULL) {
-            if (p->input_ended) {
+            if (p->input_ended && p->begun == 0) {
                 leave(p);
             }
             return;
         }
         run_input(p, line);
     }
-}
-
-/* For poll(): until the command is given up. */
-static int time_left(const struct plain *p)
-{
-    int64_t left = p->until_ms - clock_now_ms();
-
-    if (p->until_ms == 0 || p->waiting == 0 || p->timed_out) {
-        return -1;
-    }
-    return left < 0 ? 0 : left > INT_MAX ? INT_MAX : (int)left;
 }
 
 static void open_signals(struct plain *p)
@@ -876,40 +951,6 @@ static void open_signals(struct plain *p)
     p->signals = signalfd(-1, &set, SFD_CLOEXEC | SFD_NONBLOCK);
 }
 
-static void loop(struct plain *p)
-{
-    struct pollfd fds[3] = {
-        {.fd = p->signals, .events = POLLIN},
-        {.fd = link_fd(p->link), .events = POLLIN},
-        {.fd = 0, .events = POLLIN},
-    };
-
-    while (!p->stopped) {
-        advance(p);
-        /* Input waits while a command runs: lines are done in order. */
-        fds[2].fd = p->setup->reads_input && p->waiting == 0 &&
-                            !p->input_ended && !p->leaving
-                        ? 0
-                        : -1;
-        if (poll(fds, 3, time_left(p)) < 0 && errno != EINTR) {
-            break;
-        }
-        if (time_left(p) == 0) {
-            p->timed_out = true;
-            give_up_command(p);
-        }
-        if (fds[0].revents != 0) {
-            on_signal(p);
-        }
-        if (fds[1].revents != 0) {
-            take_events(p);
-        }
-        if (fds[2].fd >= 0 && fds[2].revents != 0) {
-            read_input(p);
-        }
-    }
-}
-
 int plain_run(const struct plain_setup *setup)
 {
     struct plain p = {.setup = setup, .link = setup->link};
@@ -920,8 +961,15 @@ int plain_run(const struct plain_setup *setup)
     p.error_is_tty = isatty(2) && !setup->quiet;
     buf_init(&p.in, 2 * LINEPARSE_LINE_MAX);
     open_signals(&p);
+    p.is_new = setup->is_new;
+    if (setup->invitation != NULL) {
+        run_guide(&p, setup->invitation);
+    }
     prompt(&p);
-    loop(&p);
+    while (!p.stopped) {
+        advance(&p);
+        wait_once(&p);
+    }
     if (p.waiting != 0) { /* the engine ended without an answer */
         fail(&p, p.command, P2P_ECANCELED, _("p2ptui was stopped"));
     }

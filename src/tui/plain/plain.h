@@ -17,6 +17,9 @@ struct plain_setup {
     size_t command_count;
     bool reads_input; /* then lines from standard input */
     bool serves;      /* then serve until SIGTERM or SIGINT */
+    bool is_new;      /* no account, no tracker: the prompt says how to begin */
+    const char *invitation; /* to begin with, or NULL */
+    const char *first_dir;  /* for the file that it offers */
     bool json;
     bool quiet;                /* no progress and no notices */
     long timeout_s;            /* a command may take so long; 0: for ever */

@@ -10,6 +10,7 @@
 #include "msgq/rowfield.h"
 #include "tui/ui/rowtext.h"
 #include "tui/ui/wording.h"
+#include "tui/widget/qr.h"
 #include "util/buf.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -319,4 +320,22 @@ void plainout_progress(struct buf *out, const struct event *e)
         buf_printf(out, ngettext(", %u peer", ", %u peers", p->peers),
                    (unsigned)p->peers);
     }
+}
+
+char *plainout_code(const char *line, bool is_terminal)
+{
+    struct qr *q = qr_new(line);
+    struct buf b;
+    char *text;
+
+    buf_init(&b, (size_t)1 << 20);
+    if (q != NULL) {
+        qr_print(q, &b, is_terminal ? "\033[30;107m" : "",
+                 is_terminal ? "\033[m" : "");
+    }
+    buf_append(&b, "", 1);
+    text = mem_strdup((const char *)buf_head(&b));
+    buf_close(&b);
+    qr_free(q);
+    return text;
 }

@@ -7,6 +7,8 @@
 #ifndef P2P_TUI_PLAINOUT_H
 #define P2P_TUI_PLAINOUT_H
 
+#include <stdbool.h>
+
 struct buf;
 struct event;
 struct rows;
@@ -29,5 +31,8 @@ const char *plainout_hint(int code);
 /* "62 %, 416 of 670 MiB, 8.4 MiB/s, 30 s left, 6 peers" for an
  * EVENT_PROGRESS. */
 void plainout_progress(struct buf *out, const struct event *e);
+
+/* An invitation as a QR code, on a terminal black on white; free(). */
+char *plainout_code(const char *line, bool is_terminal);
 
 #endif /* P2P_TUI_PLAINOUT_H */

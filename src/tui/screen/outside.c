@@ -169,8 +169,9 @@ static void copy(struct outside *o, struct ui *ui, const char *text)
     const char *program = copy_program();
     char *sequence = osc_copy(text);
     /* What is said here stays in the log. */
-    char *shown =
-        osc_text(argument_is_invitation(text) ? _("the invitation") : text);
+    char *shown = osc_text(ui->copy_name != NULL          ? ui->copy_name
+                           : argument_is_invitation(text) ? _("the invitation")
+                                                          : text);
 
     if (sequence == NULL) {
         ui_notice(ui, NOTICE_WARNING, "%s", _("This is too long to copy."));
@@ -180,6 +181,7 @@ static void copy(struct outside *o, struct ui *ui, const char *text)
         ui_notice(ui, NOTICE_DONE,
                   _("Copied by the terminal, if it allows that: %s"), shown);
     } else {
+        ui->cannot_copy = true;
         ui_notice(ui, NOTICE_WARNING,
                   _("This terminal cannot copy; select it: %s"), shown);
     }

@@ -28,6 +28,8 @@
 #include "tui/ui/ui.h"
 #include "tui/view/views.h"
 #include "tui/ui/wording.h"
+#include "tui/page/page.h"
+#include "util/fd.h"
 #include "util/intl.h"
 #include "util/mem.h"
 
@@ -64,6 +66,24 @@ static void start_watching(struct ui *ui)
     ui_send(ui, c, ui_ignore_reply);
 }
 
+static void open_first_page(struct ui *ui)
+{
+    const struct tui_setup *setup = ui->setup;
+    uint8_t *kept = NULL;
+
+    if (setup->invitation != NULL) {
+        page_join(ui, setup->invitation, NULL);
+    } else if (setup->invitation_path != NULL &&
+               fd_read_file(setup->invitation_path, EDIT_MAX, &kept, NULL) ==
+                   0) {
+        page_join(ui, (char *)kept, NULL);
+    } else if (setup->first_run) {
+        page_first(ui);
+    }
+    ui->login_offered = ui->dialog_count > 0;
+    mem_free_secret((char *)kept);
+}
+
 struct screen *screen_new(struct link *link, const struct tui_setup *setup,
                           enum glyph_tier tier)
 {
@@ -78,11 +98,8 @@ struct screen *screen_new(struct link *link, const struct tui_setup *setup,
         settings_on(setup->settings, SETTING_HISTORY)) {
         typed_load(&s->prompt.history, setup->history_path);
     }
-    if (setup->first_run) {
-        form_wizard(s->ui);
-    } else {
-        start_watching(s->ui);
-    }
+    start_watching(s->ui);
+    open_first_page(s->ui);
     return s;
 }
 
@@ -124,11 +141,6 @@ static void handle_session(struct screen *s)
     bool logged_in = model_is_logged_in(&ui->model);
 
     if (logged_in && !s->was_logged_in) {
-        if (ui->wizard_step == 0 && ui->login_offered) {
-            while (ui_dialog(ui) != NULL) {
-                ui_close(ui, ui_dialog(ui));
-            }
-        }
         ui->login_offered = false; /* and again when this login ends */
         mem_set_string(&s->last_user, model_user(&ui->model));
         start_watching(ui);
@@ -140,9 +152,18 @@ static void handle_session(struct screen *s)
         run_setup_commands(s);
     }
     if (!logged_in && model_is_connected(&ui->model) && !ui->login_offered &&
-        ui->wizard_step == 0 && ui_dialog(ui) == NULL) {
+        ui_dialog(ui) == NULL) {
         ui->login_offered = true;
-        form_login(ui, s->last_user);
+        page_login(ui, s->last_user);
+    }
+}
+
+static void follow_action(struct ui *ui)
+{
+    if (ui->wants_action != NULL) {
+        views_update(ui);
+        perform_action(ui, action_find(ui->wants_action));
+        ui->wants_action = NULL;
     }
 }
 
@@ -150,9 +171,12 @@ void screen_event(struct screen *s, struct event *e, int64_t now_ms)
 {
     bool session = e->kind == EVENT_SESSION;
     bool asked = e->kind == EVENT_NOTICE && e->level == NOTICE_ASK;
-    int step = s->ui->wizard_step;
+    struct page *page = page_of(ui_dialog(s->ui));
 
     s->ui->now_ms = now_ms;
+    if (page != NULL) {
+        page_hear(page, e);
+    }
     ui_event(s->ui, e);
     if (session) {
         views_update(s->ui);
@@ -161,9 +185,7 @@ void screen_event(struct screen *s, struct event *e, int64_t now_ms)
     if (asked && model_is_logged_in(&s->ui->model)) {
         ui_refresh(s->ui, COMMAND_LIST_REQUESTS, NULL);
     }
-    if (step > 0 && session) {
-        form_wizard_update(s->ui);
-    }
+    follow_action(s->ui);
 }
 
 void screen_tick(struct screen *s, int64_t now_ms)
@@ -171,6 +193,9 @@ void screen_tick(struct screen *s, int64_t now_ms)
     s->ui->now_ms = now_ms;
     struct dialog *d = ui_dialog(s->ui);
 
+    if (page_of(d) != NULL) {
+        page_tick(page_of(d));
+    }
     if (d != NULL && dialog_tick(d)) {
         s->ui->dirty = true;
     }
@@ -186,6 +211,9 @@ int64_t screen_due_ms(const struct screen *s)
     if (d != NULL && dialog_wants_tick(d)) {
         return s->ui->now_ms;
     }
+    if (page_of(d) != NULL && page_of(d)->due_ms != 0) {
+        return page_of(d)->due_ms;
+    }
     return toast_due_ms(&s->ui->toast);
 }
 
@@ -195,9 +223,6 @@ static void press(struct ui *ui, struct dialog *d, int button)
 {
     if (button != DIALOG_NONE && dialog_press(d, ui, button)) {
         ui_close(ui, d);
-        if (ui_dialog(ui) == NULL) {
-            ui->wizard_step = 0;
-        }
     }
 }
 
@@ -212,6 +237,9 @@ static void handle_ctrl_c(struct screen *s)
     s->ctrl_c_ms = ui->now_ms;
     if (ui_dialog(ui) == NULL) {
         perform_action(ui, action_find("screen.quit"));
+    } else if (page_of(ui_dialog(ui)) != NULL) {
+        page_say(page_of(ui_dialog(ui)), NOTICE_INFO, "%s",
+                 _("Ctrl-C once more quits."));
     } else {
         dialog_set_problem(ui_dialog(ui), NULL);
         ui_notice(ui, NOTICE_INFO, "%s", _("Ctrl-C once more quits."));
@@ -301,10 +329,7 @@ static void follow_wishes(struct screen *s)
         free(line);
         ui->wants_prompt = NULL;
     }
-    if (ui->wants_action != NULL) {
-        perform_action(ui, action_find(ui->wants_action));
-        ui->wants_action = NULL;
-    }
+    follow_action(ui);
 }
 
 /* Esc or Alt with a digit is a function key, for terminals that keep those to
@@ -397,6 +422,8 @@ static void dispatch(struct screen *s, int key)
         if (a != NULL) {
             perform_action(s->ui, a);
         }
+    } else if (page_of(d) != NULL) {
+        page_key(page_of(d), key);
     } else if (d != NULL) {
         press(s->ui, d, dialog_key(d, s->ui, key, s->ui->now_ms));
     } else if (s->prompt.open) {
@@ -451,13 +478,15 @@ void screen_paste(struct screen *s, const char *text, int64_t now_ms)
     s->ui->urgent = true;
     if (s->help.open) {
         taken = help_paste(&s->help, text);
+    } else if (page_of(d) != NULL) {
+        taken = page_paste(page_of(d), text);
     } else if (d != NULL) {
         taken = dialog_paste(d, text);
     } else if (s->prompt.open) {
         taken = edit_insert(&s->prompt.edit, text);
     } else if (argument_is_invitation(text)) {
         s->menu.open = false;
-        form_invitation(s->ui, text, NULL);
+        page_join(s->ui, text, NULL);
         taken = true;
     }
     if (!taken) {
@@ -491,6 +520,10 @@ static void click_dialog(struct screen *s, const struct hit *hit, bool again)
     struct dialog *d = ui_dialog(ui);
 
     if (d == NULL) {
+        return;
+    }
+    if (page_of(d) != NULL) {
+        page_click(page_of(d), hit->target);
         return;
     }
     press(ui, d, dialog_click(d, hit, ui->now_ms));
@@ -588,15 +621,6 @@ bool screen_wants_mouse(const struct screen *s)
 
 /* ---- Drawing ---------------------------------------------------------- */
 
-static void draw_wizard_page(const struct ui *ui, struct canvas *c)
-{
-    char text[64];
-
-    canvas_text(c, 1, 0, c->width - 1, ROLE_TITLE, "p2ptui");
-    snprintf(text, sizeof(text), _("Step %d of %d"), ui->wizard_step, 4);
-    draw_right(c, c->width, 0, c->width - 8, ROLE_TEXT, text);
-}
-
 static int keybar(const struct screen *s)
 {
     return settings_choice(s->ui->setup->settings, SETTING_KEYBAR);
@@ -678,13 +702,24 @@ static bool is_view_hidden(const struct screen *s)
            (ui_dialog(s->ui) != NULL || s->menu.open || s->help.open);
 }
 
+/* Its place among the dialogs, or -1. */
+static int top_page(const struct ui *ui)
+{
+    int i = ui->dialog_count - 1;
+
+    while (i >= 0 && page_of(ui->dialogs[i]) == NULL) {
+        i--;
+    }
+    return i;
+}
+
 void screen_draw(struct screen *s, struct cells *cells)
 {
     struct ui *ui = s->ui;
     struct canvas all = canvas_all(cells, ui->tier);
     enum layout layout = layout_for(cells->width, cells->height);
     struct canvas top;
-    int i;
+    int i, page = top_page(ui);
 
     all.frameless = settings_on(ui->setup->settings, SETTING_PLAIN);
     top = canvas_inside(&all, 0, 0, all.width,
@@ -697,8 +732,9 @@ void screen_draw(struct screen *s, struct cells *cells)
         views_draw(ui, &all);
         return;
     }
-    if (ui->wizard_step > 0) {
-        draw_wizard_page(ui, &top);
+    if (page >= 0) {
+        page_draw(page_of(ui->dialogs[page]), &all,
+                  page == ui->dialog_count - 1);
     } else {
         if (!is_view_hidden(s)) {
             views_draw(ui, &top);
@@ -711,7 +747,7 @@ void screen_draw(struct screen *s, struct cells *cells)
             menu_draw_bar(&s->menu, &top, session);
         }
     }
-    for (i = 0; i < ui->dialog_count; i++) {
+    for (i = page + 1; i < ui->dialog_count; i++) {
         dialog_draw(ui->dialogs[i], &all);
     }
     if (s->menu.open) {
@@ -720,5 +756,7 @@ void screen_draw(struct screen *s, struct cells *cells)
     if (s->help.open) {
         help_draw(&s->help, &all);
     }
-    draw_below(s, &all);
+    if (page_of(ui_dialog(ui)) == NULL) {
+        draw_below(s, &all);
+    }
 }

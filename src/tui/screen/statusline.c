@@ -152,10 +152,28 @@ static int room_for(const char *text, struct canvas *c, const struct rates *r)
                                                                   : room;
 }
 
+/* A newcomer would think that something is broken. */
+static bool first_file_waits(const struct ui *ui, char *out, size_t size)
+{
+    const struct row_file *f =
+        model_file(&ui->model, ui->group, ui->first_file);
+    const struct row_transfer *t =
+        model_transfer(&ui->model, ui->group, ui->first_file);
+
+    if (f == NULL || t == NULL || t->state != TRANSFER_WAITING ||
+        f->seeders > 0 || f->publisher == NULL) {
+        return false;
+    }
+    snprintf(out, size, _("The file loads by itself as soon as %s is online."),
+             f->publisher);
+    return true;
+}
+
 /* What stands there until it is dealt with; false when nothing does. */
 static bool reminds(const struct ui *ui, char *out, size_t size)
 {
     const struct row_group *g = model_parted_group(&ui->model, ui->group);
+    enum concern which = model_concern(&ui->model);
     const struct action *w = action_for_key("w", tables_contexts(ui));
 
     if (g != NULL) {
@@ -164,14 +182,32 @@ static bool reminds(const struct ui *ui, char *out, size_t size)
         return true;
     }
     g = model_group(&ui->model, ui->group);
-    if (g != NULL && g->is_away && g->tracker != NULL &&
-        ui->model.session != NULL && ui->model.session->session.connected) {
+    if (which != CONCERN_TRACKER && g != NULL && g->is_away &&
+        g->tracker != NULL && ui->model.session != NULL &&
+        ui->model.session->session.connected) {
         snprintf(out, size, _("%s cannot be changed now: %s is away"), g->name,
                  g->tracker);
         return true;
     }
-    snprintf(out, size, "%s", _("Write down your password: w"));
-    return model_has_note(&ui->model) && w->kind == COMMAND_NOTE;
+    if (ui->first_file != NULL && first_file_waits(ui, out, size)) {
+        return true;
+    }
+    if (model_has_note(&ui->model) && w->kind == COMMAND_NOTE &&
+        which != CONCERN_TRACKER) {
+        snprintf(out, size, "%s", _("Write down your password: w"));
+    } else if (which == CONCERN_TRACKER) {
+        snprintf(out, size, "%s",
+                 _("Not the tracker you know; ! says what to do"));
+    } else if (which == CONCERN_FRIEND) {
+        snprintf(out, size, _("%s is in, with your invitation.  ! Look"),
+                 ui->model.concerns[which]->user);
+    } else if (which == CONCERN_OWNER) {
+        snprintf(out, size, _("You are the only owner of %s.  ! Look"),
+                 ui->model.concerns[which]->group);
+    } else {
+        return false;
+    }
+    return true;
 }
 
 static int draw_sentence(const struct ui *ui, struct canvas *c, int y,
@@ -191,7 +227,8 @@ static int draw_sentence(const struct ui *ui, struct canvas *c, int y,
     } else if (ui->toast.text != NULL) {
         room = room_for(ui->toast.text, c, r);
         draw_toast(ui, c, y, room);
-    } else if (s != NULL && s->session.problem != NULL) {
+    } else if (s != NULL && s->session.problem != NULL &&
+               model_concern(&ui->model) != CONCERN_TRACKER) {
         char *text = trouble_text(s);
 
         room = room_for(text, c, r);

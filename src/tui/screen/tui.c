@@ -25,6 +25,8 @@
 #include "tui/ui/setup.h"
 #include "tui/terminal/term.h"
 #include "tui/ui/ui.h"
+#include "tui/page/page.h"
+#include "tui/widget/dialog.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -39,6 +41,7 @@ enum {
     TUI_FASTEST_MS = 50,  /* between two frames in that time */
     TUI_FIRST_FRAMES = 3, /* the very first ones are faster still */
     TUI_FIRST_MS = 15,
+    TUI_BURST = 80, /* bytes at once that no person has typed */
 };
 
 struct tui {
@@ -372,6 +375,30 @@ static void read_keys(struct tui *t)
     }
 }
 
+/* Some terminals paste as if it were typed. On the first page its letters would
+ * be keys, and the end of its line would join. */
+static void read_burst(struct tui *t)
+{
+    struct term_input in = term_read(t->term);
+    struct edit text;
+
+    edit_init(&text, 0, false);
+    for (; in.kind != TERM_NOTHING && in.kind != TERM_GONE;
+         in = term_read(t->term)) {
+        if (in.kind == TERM_PASTE) {
+            screen_paste(t->screen, in.text, clock_now_ms());
+        } else if (in.kind == TERM_KEY) {
+            edit_key(&text, in.key);
+        }
+    }
+    t->eager_ms = clock_now_ms();
+    if (text.length > 0) {
+        screen_paste(t->screen, text.text, t->eager_ms);
+        dialog_set_guard(ui_dialog(screen_ui(t->screen)), t->eager_ms);
+    }
+    edit_close(&text);
+}
+
 /* A terminal that hung up stays readable and gives nothing: reading on would
  * never end. */
 static void check_terminal(struct tui *t, short events)
@@ -383,7 +410,12 @@ static void check_terminal(struct tui *t, short events)
         leave(t);
         return;
     }
-    read_keys(t);
+    if (waiting >= TUI_BURST &&
+        page_is_first(page_of(ui_dialog(screen_ui(t->screen))))) {
+        read_burst(t);
+    } else {
+        read_keys(t);
+    }
 }
 
 static void read_events(struct tui *t)
@@ -472,6 +504,7 @@ int tui_run(struct link *link, const struct tui_setup *setup, struct err *e)
         ui_quit(screen_ui(t.screen));
     }
     cells_close(&t.cells);
+    rv = screen_ui(t.screen)->wants_demo && !t.gone ? TUI_WANTS_DEMO : 0;
     screen_free(t.screen);
-    return 0;
+    return rv;
 }

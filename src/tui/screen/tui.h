@@ -8,11 +8,13 @@
 struct err;
 struct link;
 
+enum { TUI_WANTS_DEMO = 1 /* as 0, and the user asks for the demo */ };
+
 /* Take the terminal over and run. Signals must be unblocked in this thread
  * and blocked in all others. The locale is set.
  *
  * Returns 0 when the user left or a signal asked for it; COMMAND_QUIT has been
- * sent by then (unless no engine was ever started), so the caller only waits
+ * sent by then, so the caller only waits
  * for the engine. A negative code with a sentence in `e` when the terminal
  * cannot be used; then nothing was sent. */
 int tui_run(struct link *link, const struct tui_setup *setup, struct err *e);

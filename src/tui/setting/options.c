@@ -129,7 +129,7 @@ void options_print_help(void)
 {
     size_t i;
 
-    printf("%s", _("Usage: p2ptui [OPTION]...\n"
+    printf("%s", _("Usage: p2ptui [OPTION]... [INVITATION]\n"
                    "   or: p2ptui [OPTION]... IP:PORT TRACKERS_FILE\n"
                    "   or: p2ptui [OPTION]... TRACKER_HOST TRACKER_PORT "
                    "[LISTEN_PORT]\n"
@@ -137,7 +137,7 @@ void options_print_help(void)
     for (i = 0; i < ENTRIES; i++) {
         print_entry(&entries[i]);
     }
-    printf("%s", _("\nThe first run opens a short wizard. All commands: "
+    printf("%s", _("\nThe first page says how to begin. All commands: "
                    "p2ptui -c help; more: man p2ptui.\n"
                    "Exit status: 0 done, 1 the command failed, 2 usage, 3 no "
                    "tracker reachable,\n"
@@ -674,6 +674,11 @@ static int take_positional(struct reading *r, int count, char **words,
     if (count == 0) {
         return 0;
     }
+    if (strstr(words[0], "p2p:") != NULL) {
+        r->o->invitation = mem_strdup(strstr(words[0], "p2p:"));
+        mem_wipe(words[0], strlen(words[0])); /* others can list processes */
+        return 0;
+    }
     if ((count == 2 || count == 3) && is_number(words[1])) {
         return take_host_and_port(r, count, words, e);
     }
@@ -726,6 +731,8 @@ static void settle(struct reading *r)
         o->mode = OPTIONS_SCREEN;
     }
     o->download_dir = settings_path(&o->settings, SETTING_DOWNLOAD_DIR);
+    o->first_dir = o->download_dir != NULL ? mem_strdup(o->download_dir)
+                                           : usual_downloads(OPTIONS_SCREEN);
     if (o->download_dir == NULL) {
         o->download_dir = usual_downloads(o->mode);
     }
@@ -764,6 +771,8 @@ void options_close(struct options *o)
     free(o->profile);
     free(o->state_dir);
     free(o->download_dir);
+    free(o->first_dir);
+    mem_free_secret(o->invitation);
     free(o->demo);
     free(o->record);
     free(o->password_file);

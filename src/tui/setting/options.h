@@ -38,8 +38,10 @@ struct options {
     char *profile;         /* "default" */
     char *state_dir;       /* absolute */
     char *download_dir;    /* absolute */
-    char *demo;            /* recording to play, absolute; or NULL */
-    char *record;          /* file to make, absolute; or NULL */
+    char *first_dir;       /* the same for the file that an invitation offers */
+    char *invitation; /* of the command line, where it is blanked; or NULL */
+    char *demo;       /* recording to play, absolute; or NULL */
+    char *record;     /* file to make, absolute; or NULL */
     bool json, quiet;
     long timeout_s;           /* a command may take so long; 0: for ever */
     struct settings settings; /* with all of the above that may be kept */

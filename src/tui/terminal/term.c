@@ -275,6 +275,8 @@ void term_set_style(struct terminal *t, const struct theme_style *style)
             init_pair((short)(role + 1), usable(t, look.color, COLOR_WHITE),
                       back);
         }
+        init_pair(ROLE_CODE + 1, theme_look(style, ROLE_CODE).color,
+                  style->colors == THEME_256 ? 231 : COLOR_WHITE);
     }
     bkgdset(' ' |
             (t->style.colors == THEME_MONO ? 0 : COLOR_PAIR(ROLE_TEXT + 1)));

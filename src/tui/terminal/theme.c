@@ -117,8 +117,14 @@ struct theme_look theme_look(const struct theme_style *style,
                              enum theme_role role)
 {
     int depth = style->colors == THEME_256 ? THEME_MANY : THEME_FEW;
-    struct theme_look look = terminal[role][style->colors];
+    struct theme_look look = {style->colors == THEME_256 ? 16 : 0, 0};
 
+    if (role == ROLE_CODE) {
+        return style->colors == THEME_MONO
+                   ? (struct theme_look){-1, THEME_REVERSE}
+                   : look;
+    }
+    look = terminal[role][style->colors];
     if (style->colors == THEME_MONO) {
         return look;
     }

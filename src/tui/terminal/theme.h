@@ -21,7 +21,8 @@ enum theme_role {
     ROLE_ERROR, /* failed, bad, held by nobody */
     ROLE_OWN,   /* what is mine */
     ROLE_KEY,   /* a key in the line of keys */
-    ROLE_COUNT
+    ROLE_COUNT,
+    ROLE_CODE = ROLE_COUNT, /* for cameras: black on white in every theme */
 };
 
 enum theme_colors { THEME_MONO, THEME_8, THEME_256, THEME_COLORS };

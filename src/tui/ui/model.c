@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "util/text.h"
 #include "util/mem.h"
 
 void model_init(struct model *m)
@@ -28,6 +29,9 @@ void model_close(struct model *m)
     event_free(m->session);
     event_free(m->pieces);
     event_free(m->rates);
+    for (i = 0; i < CONCERN_NONE; i++) {
+        event_free(m->concerns[i]);
+    }
     for (i = 0; i <= ROWS_FIELDS; i++) {
         event_free(m->tables[i]);
     }
@@ -80,6 +84,49 @@ static bool apply_pieces(struct model *m, struct event *e)
     return true;
 }
 
+/* Takes `e`. */
+static void keep_concern(struct model *m, struct event *e)
+{
+    if (text_equal(e->warning, "other_tracker")) {
+        replace(&m->concerns[CONCERN_TRACKER], e);
+    } else if (text_equal(e->warning, "one_owner")) {
+        replace(&m->concerns[CONCERN_OWNER], e);
+    } else if (text_equal(e->warning, "two_histories")) {
+        replace(&m->concerns[CONCERN_HISTORIES], e);
+    } else if (e->user != NULL) {
+        replace(&m->concerns[CONCERN_FRIEND], e);
+    } else {
+        event_free(e);
+    }
+}
+
+static bool is_over(const struct model *m, enum concern which)
+{
+    const struct row_group *g = model_group(m, m->concerns[which]->group);
+
+    if (which == CONCERN_TRACKER) {
+        return m->session != NULL && m->session->session.trackers_up ==
+                                         m->session->session.trackers_total;
+    }
+    return g == NULL || g->role < GROUP_ADMIN ||
+           (which == CONCERN_OWNER && g->owners > 1);
+}
+
+enum concern model_concern(const struct model *m)
+{
+    for (enum concern which = 0; which < CONCERN_HISTORIES; which++) {
+        if (m->concerns[which] != NULL && !is_over(m, which)) {
+            return which;
+        }
+    }
+    return CONCERN_NONE;
+}
+
+void model_end_concern(struct model *m, enum concern which)
+{
+    replace(&m->concerns[which], NULL);
+}
+
 bool model_apply(struct model *m, struct event *e)
 {
     switch (e->kind) {
@@ -92,7 +139,7 @@ bool model_apply(struct model *m, struct event *e)
         return true;
     case EVENT_NOTICE:
         model_add_notice(m, e->level, e->time, e->group, e->name, e->text);
-        event_free(e);
+        keep_concern(m, e);
         return true;
     case EVENT_REPLY:
     case EVENT_ROWS:

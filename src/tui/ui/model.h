@@ -23,10 +23,20 @@ struct model_notice {
                            alone is the address of a tracker */
 };
 
+/* Notices that stay until they are dealt with, the most urgent first. */
+enum concern {
+    CONCERN_TRACKER,   /* another one answers in its place */
+    CONCERN_FRIEND,    /* came with an invitation of mine */
+    CONCERN_OWNER,     /* I am the only one */
+    CONCERN_HISTORIES, /* only its words: the groups tell whether it is over */
+    CONCERN_NONE,
+};
+
 struct model {
     struct event *session; /* owned, as all events here; NULL before any */
     struct event *pieces;
     struct event *rates;
+    struct event *concerns[CONCERN_NONE];
     struct event *tables[ROWS_FIELDS + 1]; /* by kind of rows */
     struct model_notice *notices;          /* a ring */
     size_t notice_count, notice_next;
@@ -50,6 +60,8 @@ void model_add_notice(struct model *m, enum notice_level level, int64_t time,
 const struct row_group *model_parted_group(const struct model *m,
                                            const char *first);
 
+enum concern model_concern(const struct model *m);
+void model_end_concern(struct model *m, enum concern which);
 bool model_has_note(const struct model *m); /* a password to be written down */
 bool model_is_logged_in(const struct model *m);
 bool model_is_connected(const struct model *m);

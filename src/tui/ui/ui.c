@@ -30,7 +30,6 @@ struct ui *ui_new(struct link *link, const struct tui_setup *setup,
     ui->link = link;
     ui->setup = setup;
     ui->tier = tier;
-    ui->engine_runs = !setup->first_run || setup->is_connecting;
     ui->dirty = true;
     return ui;
 }
@@ -70,6 +69,7 @@ void ui_free(struct ui *ui)
     free(ui->share_path);
     free(ui->group);
     free(ui->new_group);
+    free(ui->first_file);
     free(ui->find_text);
     free(ui->wants_word);
     mem_free_secret(ui->wants_copy);
@@ -104,16 +104,6 @@ struct ui_request *ui_send(struct ui *ui, struct command *c,
 {
     struct ui_request *r;
 
-    if (!ui->engine_runs) {
-        command_free(c);
-        ui_notice(ui, NOTICE_WARNING,
-                  _("Not possible before a tracker is chosen."));
-        return NULL;
-    }
-    if (c->kind == COMMAND_CREATE_USER || c->kind == COMMAND_PASSWD ||
-        c->kind == COMMAND_JOIN) {
-        c->number |= COMMAND_KEEP_COPY; /* it is written down later */
-    }
     c->request = link_next_request(ui->link);
     r = mem_calloc(1, sizeof(*r));
     r->id = c->request;
@@ -266,9 +256,7 @@ void ui_event(struct ui *ui, struct event *e)
         if (e->level == NOTICE_ASK || e->level == NOTICE_ERROR) {
             mem_set_string(&ui->wants_call, e->text);
         }
-        if (ui->wizard_step == 0 || ui->wizard_step > UI_WIZARD_QUIET) {
-            toast_add(&ui->toast, e->level, e->time, e->text, ui->now_ms);
-        }
+        toast_add(&ui->toast, e->level, e->time, e->text, ui->now_ms);
         model_apply(&ui->model, e);
         break;
     case EVENT_ROWS:
@@ -325,7 +313,7 @@ void ui_watch(struct ui *ui, const char *group, const char *name)
     free(old_group);
     free(old_name);
     send_watch(ui);
-    if (new_group && ui->group != NULL && ui->engine_runs) {
+    if (new_group && ui->group != NULL) {
         ui_refresh(ui, COMMAND_LIST_FILES, ui->group);
         ui_refresh(ui, COMMAND_MEMBERS, ui->group);
     }
@@ -343,11 +331,9 @@ void ui_watch_trackers(struct ui *ui, bool on)
 {
     struct command *c;
 
-    if (ui->engine_runs) { /* else there are none yet */
-        c = command_new(COMMAND_WATCH_TRACKERS, 0);
-        c->number = on ? 1 : 0;
-        ui_send(ui, c, ui_ignore_reply);
-    }
+    c = command_new(COMMAND_WATCH_TRACKERS, 0);
+    c->number = on ? 1 : 0;
+    ui_send(ui, c, ui_ignore_reply);
 }
 
 void ui_open(struct ui *ui, struct dialog *d)
@@ -427,12 +413,13 @@ int64_t ui_wall(const struct ui *ui)
 void ui_copy(struct ui *ui, const char *text)
 {
     mem_set_string(&ui->wants_copy, text);
+    ui->copy_name = NULL;
     ui->dirty = true;
 }
 
 void ui_quit(struct ui *ui)
 {
-    if (ui->wants_quit || !ui->engine_runs) {
+    if (ui->wants_quit) {
         ui->stopped = true;
         return;
     }

@@ -22,8 +22,7 @@ struct tui_setup;
 struct ui;
 
 enum {
-    UI_WIZARD_QUIET = 2, /* its first steps say themselves what is new */
-    UI_DIALOGS = 8,      /* open at the same time, one over the other */
+    UI_DIALOGS = 8, /* open at the same time, one over the other */
 };
 
 /* Pages of the help; none is no wish. */
@@ -80,6 +79,7 @@ struct ui {
     void (*show)(struct ui *ui, enum view_id id); /* views_show() */
     char *find_text;         /* owned; looked for last, or NULL */
     char *group, *name;      /* what the engine watches for us; NULL allowed */
+    char *first_file;        /* loaded with an invitation; or NULL */
     char *new_group;         /* made here: chosen once it is listed; or NULL */
     struct sharing *sharing; /* owned by the screen; files on their
                                 way, or NULL */
@@ -89,9 +89,6 @@ struct ui {
     bool watches_takers;     /* and who takes from us */
     int64_t now_ms;          /* of this turn, monotonic */
     int64_t frozen_wall;     /* 0, or the time that is shown instead of now */
-    bool engine_runs;
-    bool wizard_waits; /* for the connection to the tracker */
-    int wizard_step;   /* 0: not in the wizard */
     bool login_offered;
     bool stale;      /* the model has changed: call update() before a look */
     bool dirty;      /* draw when the frame limit allows */
@@ -104,6 +101,9 @@ struct ui {
     const char *wants_action; /* its id: as if its key were pressed */
     const char *wants_prompt; /* open the command line with this command */
     char *wants_copy;         /* owned; for the terminal's clipboard */
+    const char *copy_name;    /* is said in its place, if it is a secret */
+    bool cannot_copy;         /* as the last try has shown */
+    bool wants_demo;          /* after the end */
     char *wants_call; /* owned; somebody waits, or something failed: call the
                          user, who may look elsewhere */
 };
@@ -113,7 +113,7 @@ struct ui *ui_new(struct link *link, const struct tui_setup *setup,
 void ui_free(struct ui *ui);
 
 /* Takes `c` and numbers it. `on_reply` NULL: it is said how that went. Returns
- * the request; NULL when no engine runs, which has been said to the user. */
+ * the request. */
 struct ui_request *ui_send(struct ui *ui, struct command *c,
                            ui_reply_cb *on_reply);
 

@@ -177,8 +177,10 @@ void views_draw(struct ui *ui, struct canvas *c)
  * one that was chosen before. */
 static void choose_new_group(struct ui *ui)
 {
-    if (ui->new_group == NULL ||
-        model_group(&ui->model, ui->new_group) == NULL) {
+    const struct row_group *g = model_group(&ui->model, ui->new_group);
+
+    /* One that was joined may be listed from before. */
+    if (g == NULL || g->role < GROUP_READER) {
         return;
     }
     main_state_choose_group(ui, ui->new_group);

@@ -532,7 +532,6 @@ static bool part_key(struct dialog *d, struct ui *ui, struct part *p, int key)
     case PART_TEXT:
     case PART_HEADER:
     case PART_BLANK:
-    case PART_ART:
     case PART_WIDGET:
         break;
     }
@@ -588,7 +587,7 @@ static int move_or_press(struct dialog *d, const struct part *p, int key)
     }
 }
 
-static bool is_guarded(const struct dialog *d, int64_t now_ms)
+bool dialog_is_guarded(const struct dialog *d, int64_t now_ms)
 {
     return d->busy || (d->guarded && now_ms - d->opened_ms < DIALOG_GUARD_MS);
 }
@@ -613,7 +612,7 @@ int dialog_key(struct dialog *d, struct ui *ui, int key, int64_t now_ms)
 {
     int button;
 
-    if (is_guarded(d, now_ms)) {
+    if (dialog_is_guarded(d, now_ms)) {
         return key == KEY_ESCAPE ? DIALOG_CANCEL : DIALOG_NONE;
     }
     dialog_set_problem(d, NULL);

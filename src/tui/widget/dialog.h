@@ -64,7 +64,6 @@ enum part_kind {
     PART_TEXT,
     PART_HEADER, /* one line that is cut, never wrapped */
     PART_BLANK,
-    PART_ART, /* three rows of pieces arriving */
     PART_FIELD,
     PART_RADIO, /* of those with one name exactly one is on */
     PART_LIST,
@@ -105,8 +104,6 @@ struct dialog {
     /* Set by the owner, if at all, before it is opened. Texts are borrowed. */
     int width;         /* at most, with the frame */
     const char *hint;  /* the line of keys */
-    const char *page;  /* at the foot of the page of a wizard, where there is
-                          room */
     const char *after; /* advice below the buttons, where there is room */
     bool copying;      /* people copy from it: the mouse is left to the terminal
                           while it is open */
@@ -147,6 +144,7 @@ void dialog_free(struct dialog *d); /* NULL allowed; secrets are wiped */
 
 /* What is typed now was meant for something else. */
 void dialog_set_guard(struct dialog *d, int64_t now_ms);
+bool dialog_is_guarded(const struct dialog *d, int64_t now_ms); /* or busy */
 void dialog_set_data(struct dialog *d, void *data, void (*free_data)(void *));
 /* A title of NULL stays as it is. */
 void dialog_set_title(struct dialog *d, const char *title, const char *about);

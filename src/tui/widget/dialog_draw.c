@@ -25,29 +25,6 @@ static int label_width(const struct dialog *d)
     return most;
 }
 
-/* Pieces as they lie while a file arrives, in shades from none to full. */
-enum { ART_ROWS = 3 };
-static const char *const art[ART_ROWS] = {
-    "444444444444444444444444443344444434434444444444444444444444323222",
-    "031422323430332022232432221223032021332220221030322242021302221321",
-    "420001323032222303201222021320300220222001202002200020232030021042",
-};
-
-static void draw_art(struct canvas *c, int y)
-{
-    int row, x;
-
-    for (row = 0; row < ART_ROWS; row++) {
-        for (x = 0; art[row][x] != '\0' && x < c->width; x++) {
-            enum glyph sign =
-                (enum glyph)((int)GLYPH_NONE + (art[row][x] - '0'));
-
-            canvas_sign(c, x + 1, y + row, sign,
-                        sign == GLYPH_BLOCK ? ROLE_HAVE : ROLE_PART);
-        }
-    }
-}
-
 /* A long label goes on below its beginning. */
 static int choice_lines(const struct part *p, int width)
 {
@@ -76,8 +53,6 @@ static int part_height(const struct part *p, int width)
     case PART_LIST:
         return p->row_count < DIALOG_LIST_ROWS ? p->row_count
                                                : DIALOG_LIST_ROWS;
-    case PART_ART:
-        return ART_ROWS;
     case PART_NONE:
     case PART_HEADER:
     case PART_BLANK:
@@ -219,9 +194,6 @@ static void draw_part(struct dialog *d, int index, struct canvas *c, int y)
     case PART_LIST:
         draw_list(p, c, y, height, focused);
         canvas_hit(c, 0, y, c->width, height, HIT_PART, index, p->row_top);
-        break;
-    case PART_ART:
-        draw_art(c, y);
         break;
     case PART_NONE:
     case PART_BLANK:
@@ -416,9 +388,6 @@ static void draw_boxed(struct dialog *d, struct canvas *c)
     draw_body(d, &inner);
     row = canvas_inside(&box, 1, height - 2 - after, width - 2, 1);
     draw_buttons(d, &row);
-    if (d->page != NULL && box.y + height < c->y + c->height - 3) {
-        draw_cut(c, 1, c->height - 3, c->width - 1, ROLE_TEXT, d->page);
-    }
     if (after > 0) {
         draw_wrapped(&box, 2, height - after, width - 4, 0, after - 1,
                      ROLE_TEXT, d->after);

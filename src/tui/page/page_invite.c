@@ -1,0 +1,393 @@
+/* SPDX-License-Identifier: MIT */
+/* Inviting a friend: the message is copied, and stands there as a QR code. */
+#include "config.h"
+
+#include "tui/page/page.h"
+
+#include <string.h>
+
+#include "msgq/command.h"
+#include "msgq/event.h"
+#include "tui/form/form.h"
+#include "tui/setting/pathname.h"
+#include "tui/terminal/cell.h"
+#include "tui/terminal/key.h"
+#include "tui/ui/newcomer.h"
+#include "tui/ui/ui.h"
+#include "tui/widget/qr.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+enum {
+    INVITE_DAY = 24 * 60 * 60, /* seconds */
+    INVITE_DAYS = 7,
+    INVITE_MOST = 365,     /* people or days that keys lead to */
+    INVITE_PAUSE_MS = 600, /* after such a key, since more may follow */
+    INVITE_TEXT = 38,      /* columns beside the code */
+    INVITE_TEXT_MIN = 36,
+};
+
+/* ---- Making it ---------------------------------------------------------- */
+
+static void tell_news(struct page *p)
+{
+    if (page_has(p, "advice")) {
+        page_say(p, NOTICE_WARNING, _("%s  o What to do"), page_get(p, "news"));
+    } else {
+        page_say(p, NOTICE_DONE, "%s%s", page_get(p, "shared"),
+                 page_get(p, "news"));
+    }
+}
+
+static void on_invited(struct page *p, const struct event *e)
+{
+    char *message;
+
+    page_take(p, &e->rows);
+    message = mem_printf(_("%s\n%s invites you to \"%s\". Install p2ptui, "
+                           "start it and paste this message."),
+                         page_get(p, "line"), page_get(p, "me"),
+                         page_get(p, "group"));
+    ui_copy(p->ui, message);
+    mem_free_secret(message);
+    if (!page_has(p, "said")) {
+        tell_news(p);
+    }
+    ui_refresh(p->ui, COMMAND_LIST_GROUPS, NULL);
+}
+
+static void invite(struct page *p)
+{
+    struct command *c = page_command(p, COMMAND_INVITE, NULL);
+
+    c->text = mem_strdup(page_get(p, "role"));
+    c->number = page_number(p, "uses");
+    c->seconds = page_number(p, "seconds");
+    page_set(p, "line", "");
+    page_set(p, "id", "");
+    p->due_ms = 0;
+    page_send(p, c, on_invited, NULL);
+}
+
+static struct command *taking_back(struct page *p)
+{
+    struct command *c = page_command(p, COMMAND_UNINVITE, NULL);
+
+    c->text = mem_strdup(page_get(p, "id"));
+    return c;
+}
+
+/* One that was used meanwhile need not be taken back. */
+static void on_taken_back(struct page *p, const struct event *e)
+{
+    if (e->code != 0 && e->code != P2P_ENOENT) {
+        page_complain(p, e);
+        return;
+    }
+    page_say(p, NOTICE_INFO, "%s",
+             _("This is a new line. The one before it is taken back."));
+    invite(p);
+}
+
+/* What an invitation allows is signed: another wish is another line. */
+static void replace(struct page *p)
+{
+    p->due_ms = 0;
+    if (page_has(p, "id")) {
+        page_send(p, taking_back(p), on_taken_back, on_taken_back);
+    } else {
+        invite(p);
+    }
+}
+
+static void replace_soon(struct page *p)
+{
+    page_set(p, "line", "");
+    p->due_ms = p->ui->now_ms + INVITE_PAUSE_MS;
+}
+
+static void adjust(struct page *p, const char *name, int64_t unit, bool more)
+{
+    int64_t next = page_number(p, name) + (more ? unit : -unit);
+
+    if (more ? next <= INVITE_MOST * unit : next > 0) {
+        page_set_number(p, name, next);
+        replace_soon(p);
+    }
+}
+
+/* ---- The line or the code alone ----------------------------------------- */
+
+static int line_rows(struct page *p, int width)
+{
+    return ((int)page_edit(p, "line")->length + width - 1) / width;
+}
+
+/* From edge to edge, so that a selection holds nothing else. */
+static void draw_line(struct page *p, struct canvas *all, int y)
+{
+    const struct edit *line = page_edit(p, "line");
+    int x = line_rows(p, all->width) == 1 ? (all->width - (int)line->length) / 2
+                                          : 0;
+
+    for (size_t at = 0; at < line->length; at += (size_t)all->width) {
+        canvas_text(all, x, y++, all->width, ROLE_HAVE, line->text + at);
+    }
+}
+
+static void draw_line_alone(struct page *p, struct canvas *body)
+{
+    struct canvas all = canvas_all(body->cells, body->tier);
+
+    draw_line(p, &all, all.height / 3);
+}
+
+static void draw_code_alone(struct page *p, struct canvas *body)
+{
+    struct canvas all = canvas_all(body->cells, body->tier);
+    struct qr *q = qr_new(page_get(p, "line"));
+
+    page_set(p, "why", "");
+    if (q == NULL || all.tier == GLYPH_ASCII) {
+        page_set(p, "why",
+                 _("This terminal lacks the signs that the code is made of."));
+    } else if (qr_columns(q) > all.width || qr_rows(q) + 2 > all.height) {
+        page_give(
+            p, "why",
+            mem_printf(_("The code needs a window of %d columns and %d rows."),
+                       qr_columns(q), qr_rows(q) + 2));
+    } else {
+        qr_draw(q, &all, (all.width - qr_columns(q)) / 2,
+                (all.height - qr_rows(q)) / 2);
+    }
+    qr_free(q);
+}
+
+static const struct page_line alone_lines[] = {
+    {.kind = PAGE_TEXT, "{why}"},
+    {.kind = PAGE_KEYS, N_("Enter Back")},
+    {.kind = PAGE_END},
+};
+
+static void show_alone(struct page *p, bool as_code)
+{
+    static const struct page_table line = {alone_lines, .is_copied_from = true,
+                                           .enter = page_close,
+                                           .draw = draw_line_alone};
+    static const struct page_table code = {alone_lines, .enter = page_close,
+                                           .draw = draw_code_alone};
+
+    page_set(page_open(p->ui, as_code ? &code : &line), "line",
+             page_get(p, "line"));
+}
+
+/* ---- The page ----------------------------------------------------------- */
+
+static const struct page_line invite_lines[] = {
+    {.kind = PAGE_TEXT, N_("*Invite a friend to {group}*")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_DONE,
+     N_("Copied. Paste it into a message to one friend, where you usually "
+        "write to each other."),
+     .when = "line !uncopied"},
+    {.kind = PAGE_TEXT,
+     N_("This terminal cannot copy. Press l, select the line, and send it "
+        "where you usually write to each other."),
+     .when = "line uncopied"},
+    {.kind = PAGE_TEXT,
+     N_("~The message is not ready yet. As soon as it is, p2ptui copies it, "
+        "and you can send it to a friend.~"),
+     .when = "!line"},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("Your friend installs p2ptui, starts it and pastes the message."),
+     .width = 37,
+     .flags = PAGE_EXTRA},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT, "{people}", N_("~Good for~"), .keys = "*+ -*"},
+    {.kind = PAGE_TEXT, "{day}", N_("~Until~"), .keys = "*{left} {right}*"},
+    {.kind = PAGE_TEXT, "{may}", N_("~May~"), .keys = "*r*"},
+    {.kind = PAGE_TEXT,
+     N_("for a phone"),
+     N_("~Code~"),
+     .keys = "*c*",
+     .when = "line !code"},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("~Whoever uses it first is in. You will see who it was.~"),
+     .flags = PAGE_EXTRA},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("~Copying fails? Scan it with a phone and send the text on.~"),
+     .when = "code"},
+    {.kind = PAGE_SAYS,
+     N_("The line is kept nowhere: send it before you leave this page.")},
+    {.kind = PAGE_KEYS,
+     N_("Enter Done  y Copy line  l Line alone  n Next friend  x Take back")},
+    {.kind = PAGE_HELP,
+     N_("Whoever has the line can join, so send it only to your friend.\n\nFew "
+        "terminals tell whether copying worked. If nothing is pasted: l shows "
+        "the line alone, for the mouse, and c the code, for a phone.\n\nn "
+        "makes another invitation; this one stays good. x takes it back.")},
+    {.kind = PAGE_END},
+};
+
+static bool is_for_readers(struct page *p)
+{
+    return strcmp(page_get(p, "role"), "reader") == 0;
+}
+
+static void describe(struct page *p)
+{
+    unsigned long uses = (unsigned long)page_number(p, "uses");
+
+    page_give(p, "people",
+              mem_printf(ngettext("%lu person", "%lu people", uses), uses));
+    page_give(p, "day",
+              newcomer_day(page_has(p, "line")
+                               ? page_number(p, "until")
+                               : ui_wall(p->ui) + page_number(p, "seconds")));
+    page_set(p, "may",
+             is_for_readers(p) ? _("only load") : _("load and share"));
+    page_set_flag(p, "uncopied", p->ui->cannot_copy);
+}
+
+/* The code comes first, and the line where rows are left. */
+static void draw_beside(struct page *p, struct canvas *body)
+{
+    struct canvas all = canvas_all(body->cells, body->tier);
+    struct qr *q = all.tier == GLYPH_ASCII ? NULL : qr_new(page_get(p, "line"));
+    int x = body->x - 1, width = INVITE_TEXT, height = body->height;
+    int rows = PAGE_ROWS - 5,
+        left = q == NULL ? 0 : all.width - x - qr_columns(q) - 1;
+
+    page_set_flag(p, "code", left >= INVITE_TEXT_MIN && qr_rows(q) <= height);
+    if (page_has(p, "code")) {
+        width = left < width ? left : width;
+        rows = qr_rows(q);
+        qr_draw(q, &all, x + width + (left > width ? 2 : 1), body->y);
+    }
+    if (rows + line_rows(p, all.width) <= height) {
+        draw_line(p, &all,
+                  body->y + rows + (rows + line_rows(p, all.width) < height));
+        height = rows;
+    }
+    if (x > 0) {
+        *body = canvas_inside(&all, x, body->y, width, height);
+    } else {
+        body->height = height;
+    }
+    qr_free(q);
+}
+
+static bool line_key(struct page *p, int key)
+{
+    switch (key) {
+    case 'y':
+        ui_copy(p->ui, page_get(p, "line"));
+        page_say(p, NOTICE_INFO, "%s",
+                 _("The line alone is copied, if the terminal allows that."));
+        return true;
+    case 'l':
+    case 'c':
+        show_alone(p, key == 'c');
+        return true;
+    case 'n':
+        page_say(p, NOTICE_INFO, "%s",
+                 _("This is a new line. The one before it stays good."));
+        invite(p);
+        return true;
+    case 'x':
+        page_finish(p, taking_back(p));
+        return true;
+    default:
+        return false;
+    }
+}
+
+static bool invite_key(struct page *p, int key)
+{
+    if (key == '+' || key == '-') {
+        adjust(p, "uses", 1, key == '+');
+    } else if (key == KEY_ARROW_LEFT || key == KEY_ARROW_RIGHT) {
+        adjust(p, "seconds", INVITE_DAY, key == KEY_ARROW_RIGHT);
+    } else if (key == 'r') {
+        page_set(p, "role", is_for_readers(p) ? "member" : "reader");
+        replace_soon(p);
+    } else if (key == 'o' && page_has(p, "advice")) {
+        form_message(p->ui, _("What to do"), page_get(p, "advice"));
+    } else {
+        return page_has(p, "line") && line_key(p, key);
+    }
+    return true;
+}
+
+static void finish(struct page *p)
+{
+    if (p->due_ms != 0) {
+        replace(p);
+    } else {
+        page_close(p);
+    }
+}
+
+static void hear(struct page *p, const struct event *e)
+{
+    if (e->user != NULL && text_equal(e->group, page_get(p, "group"))) {
+        page_say(p, e->level, "%s", e->text);
+    }
+}
+
+static const struct page_table invite_page = {
+    invite_lines,       .labels = 10,      .is_copied_from = true,
+    .enter = finish,    .key = invite_key, .hear = hear,
+    .update = describe, .wake = replace,   .draw = draw_beside};
+
+static void begin(struct page *p, const char *role, int64_t uses,
+                  int64_t seconds)
+{
+    page_set(p, "role", role != NULL ? role : "member");
+    page_set_number(p, "uses", uses > 0 ? uses : 1);
+    page_set_number(p, "seconds",
+                    seconds > 0 ? seconds : (int64_t)INVITE_DAYS * INVITE_DAY);
+    invite(p);
+}
+
+void page_invite(struct ui *ui, struct command *c)
+{
+    struct page *p = page_open(ui, &invite_page);
+
+    page_set(p, "group", c->group);
+    begin(p, c->text, c->number, c->seconds);
+}
+
+static void on_shared(struct ui *ui, struct ui_request *r, struct event *e)
+{
+    struct page *p = page_of(r->dialog);
+
+    if (p == NULL) {
+        ui->answered(ui, r, e);
+    } else if (e->code != 0) {
+        page_complain(p, e);
+    } else {
+        page_give(p, "shared", mem_printf(_("%s is shared. "), r->name));
+        tell_news(p);
+    }
+}
+
+/* A first file is hashed while the friend is invited. */
+void page_turn_to_invite(struct page *p)
+{
+    page_turn(p, &invite_page);
+    begin(p, page_has(p, "reader") ? "reader" : NULL, 0, 0);
+    if (page_has(p, "file")) {
+        struct command *c = page_command(p, COMMAND_UPLOAD_FILE, NULL);
+
+        c->path = pathname_absolute(page_get(p, "file"));
+        page_give(p, "shared",
+                  mem_printf(_("%s is being read. "), pathname_base(c->path)));
+        ui_send(p->ui, c, on_shared)->dialog = p->dialog;
+    }
+}

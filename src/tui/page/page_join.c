@@ -1,0 +1,406 @@
+/* SPDX-License-Identifier: MIT */
+/* The first page, and the invitation that is pasted into it. */
+#include "config.h"
+
+#include "tui/page/page.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "msgq/command.h"
+#include "msgq/event.h"
+#include "tui/setting/pathname.h"
+#include "tui/terminal/key.h"
+#include "tui/ui/newcomer.h"
+#include "tui/ui/setup.h"
+#include "tui/ui/ui.h"
+#include "tui/view/adopt.h"
+#include "tui/widget/dialog.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/units.h"
+
+enum { JOIN_AGAIN_MS = 5000 /* after a tracker did not answer */ };
+
+static const struct page_table first_page;
+
+/* ---- Keeping it for the next start -------------------------------------- */
+
+static bool keep(struct page *p)
+{
+    const char *path = p->ui->setup->invitation_path,
+               *line = page_get(p, "message");
+
+    return path != NULL && fd_replace_file(path, line, strlen(line), 0600) == 0;
+}
+
+/* Another one that is kept stays. */
+static void forget(struct page *p)
+{
+    const char *path = p->ui->setup->invitation_path;
+    uint8_t *kept = NULL;
+
+    if (path != NULL && fd_read_file(path, EDIT_MAX, &kept, NULL) == 0 &&
+        strcmp((char *)kept, page_get(p, "message")) == 0) {
+        unlink(path);
+    }
+    mem_free_secret((char *)kept);
+}
+
+static void turn_to_first(struct page *p)
+{
+    page_set(p, "message", "");
+    page_turn(p, &first_page);
+}
+
+static bool put_off(struct page *p, int key)
+{
+    const char *said;
+
+    if (key != KEY_ESCAPE) {
+        return false;
+    }
+    if (p->dialog->busy && page_has(p, "group")) {
+        return true; /* Enter was pressed, and cannot be taken back */
+    }
+    said = keep(p) ? _("Your invitation is kept for the next start.")
+                   : _("Paste the invitation again when you want to join.");
+    if (page_has(p, "me")) {
+        ui_notice(p->ui, NOTICE_INFO, "%s", said);
+    } else {
+        page_say(page_open(p->ui, &first_page), NOTICE_INFO, "%s", said);
+    }
+    page_close(p);
+    return true;
+}
+
+/* ---- The invitation ----------------------------------------------------- */
+
+static const struct page_line join_lines[] = {
+    {.kind = PAGE_TEXT, N_("*{by}* invites you to *{group}*")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT, "~{people}~"},
+    {.kind = PAGE_TEXT,
+     N_("~Files go from computer to computer. Nobody outside the group can "
+        "read them.~"),
+     .flags = PAGE_EXTRA},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_BLANK},
+    PAGE_NAME_LINE(28, "new"),
+    {.kind = PAGE_BLANK},
+    PAGE_PASSWORD_LINES(N_("Your password"), "new"),
+    {.kind = PAGE_FIELD,
+     NULL,
+     N_("Your password"),
+     .name = "present",
+     .when = "locked",
+     .width = 32,
+     .flags = PAGE_SECRET},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_CHECK,
+     N_("{newest}  ~{size}, the newest file~"),
+     N_("Load at once"),
+     .name = "load",
+     .when = "newest"},
+    {.kind = PAGE_FIELD,
+     "~{room}~",
+     N_("It goes to"),
+     .name = "folder",
+     .when = "newest",
+     .width = 36,
+     .flags = PAGE_PATH | PAGE_QUIET},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("~People choose their names themselves. Go on if you know who sent you "
+        "this invitation.~"),
+     .width = 70},
+    {.kind = PAGE_SAYS,
+     N_("Nobody in the group sees you before you press Enter.")},
+    {.kind = PAGE_KEYS,
+     N_("Enter Join and load  Tab Next  Esc Not now"),
+     .when = "load"},
+    {.kind = PAGE_KEYS, N_("Enter Join  Tab Next  Esc Not now")},
+    {.kind = PAGE_HELP,
+     N_("Enter joins, from every field. Tab goes on, and Space switches [x]. "
+        "Esc keeps the invitation for the next start.\n\nThe group sees your "
+        "name and which of its files you have, and nothing else on this "
+        "computer.")},
+    {.kind = PAGE_END},
+};
+
+static void on_joined(struct page *p, const struct event *e)
+{
+    struct ui *ui = p->ui;
+
+    forget(p);
+    page_take(p, &e->rows);
+    mem_set_string(&ui->new_group, page_get(p, "group"));
+    ui_refresh(ui, COMMAND_LIST_GROUPS, NULL);
+    if (page_has(p, "newest") &&
+        strcmp(page_get(p, "folder"), page_get(p, "usual")) != 0) {
+        adopt_change(ui, SETTING_DOWNLOAD_DIR, page_get(p, "folder"));
+    }
+    if (page_has(p, "load")) {
+        struct command *c = page_command(p, COMMAND_DOWNLOAD_FILE, NULL);
+        char *folder = pathname_absolute(page_get(p, "folder"));
+
+        c->name = mem_strdup(page_get(p, "newest"));
+        c->path = mem_printf("%s/", folder);
+        ui_send(ui, c, NULL);
+        mem_set_string(&ui->first_file, page_get(p, "newest"));
+        free(folder);
+    }
+    page_forget_notices(p);
+    if (model_has_note(&ui->model)) {
+        ui_notice(ui, NOTICE_WARNING, "%s",
+                  _("You are in. w Write down your password"));
+    } else {
+        ui_notice(ui, NOTICE_DONE, "%s", ui_reply_text(e));
+    }
+    page_close_below(p);
+    page_close(p);
+}
+
+static void join(struct page *p)
+{
+    if (page_check_account(p) &&
+        page_needs(p, "folder", _("Type the folder that files go to."))) {
+        struct command *c = page_account_command(p, COMMAND_JOIN);
+
+        c->text = mem_strdup(page_get(p, "message"));
+        page_send(p, c, on_joined, page_account_failed);
+    }
+}
+
+/* The tracker is that of the invitation, and the room that of the usual folder.
+ */
+static void describe(struct page *p)
+{
+    page_give(p, "host", newcomer_tracker(page_get(p, "tracker")));
+    if (strcmp(page_get(p, "folder"), page_get(p, "usual")) != 0) {
+        page_set(p, "room", "");
+    }
+}
+
+static void propose_download(struct page *p)
+{
+    const struct event *rates = p->ui->model.rates;
+    const char *folder =
+        p->ui->setup->download_dir != NULL ? p->ui->setup->download_dir : ".";
+    uint64_t size = (uint64_t)page_number(p, "newest_size");
+    uint64_t room = rates != NULL ? rates->disk_free : 0;
+    char text[UNITS_TEXT];
+
+    if (room > 0 || fd_free_space(folder, &room) == 0) {
+        page_give(p, "room", mem_printf(_("%s free"), units_size(room, text)));
+    }
+    page_give(p, "folder", newcomer_path(folder));
+    page_set(p, "usual", page_get(p, "folder"));
+    page_set(p, "size", units_size(size, text));
+    page_set_flag(p, "load", page_has(p, "newest") && size <= room / 2);
+}
+
+static void on_looked_at(struct page *p, const struct event *e)
+{
+    static const struct page_table table = {join_lines, .enter = join,
+                                            .key = put_off, .update = describe};
+
+    page_take(p, &e->rows);
+    page_give(p, "people", newcomer_people(&e->rows));
+    propose_download(p);
+    page_set_flag(p, "new", !page_has(p, "me"));
+    page_turn(p, &table);
+}
+
+/* ---- Looking at it ------------------------------------------------------ */
+
+static const struct page_line wait_lines[] = {
+    {.kind = PAGE_TEXT, N_("*Opening your invitation*")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("{silence} Your invitation is kept, and p2ptui goes on trying."),
+     .when = "silence"},
+    {.kind = PAGE_KEYS, N_("Esc Not now")},
+    {.kind = PAGE_END},
+};
+
+static void on_refused(struct page *p, const struct event *e)
+{
+    if (e->code == P2P_ENOTRACKER || e->code == P2P_ETIMEDOUT) {
+        keep(p);
+        page_set(p, "silence", ui_reply_text(e));
+        p->due_ms = p->ui->now_ms + JOIN_AGAIN_MS;
+    } else if (e->code != P2P_ECANCELED) {
+        forget(p);
+        turn_to_first(p);
+        page_complain(p, e);
+    }
+}
+
+static void look(struct page *p)
+{
+    struct command *c = command_new(COMMAND_INVITATION, 0);
+
+    c->text = mem_strdup(page_get(p, "message"));
+    page_send(p, c, on_looked_at, on_refused);
+}
+
+/* What stands before the line may be longer than a field. */
+static bool open_message(struct page *p, const char *text)
+{
+    static const struct page_table table = {wait_lines, .key = put_off,
+                                            .wake = look};
+    const char *line = strstr(text, "p2p:");
+
+    page_give(p, "message",
+              mem_strndup(line != NULL ? line : text, EDIT_MAX / 2));
+    page_turn(p, &table);
+    page_set(p, "may_quit", "");
+    page_set(p, "silence", "");
+    if (!page_has(p, "me")) {
+        page_propose_account(p,
+                             page_has(p, "user") ? page_get(p, "user") : NULL);
+    }
+    look(p);
+    return true;
+}
+
+/* ---- The first page ----------------------------------------------------- */
+
+static const struct page_line first_lines[] = {
+    {.kind = PAGE_TEXT,
+     N_("*Share files with people you know, and with nobody else.*")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT, N_("Did somebody invite you? Paste the message here:")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_FIELD,
+     .empty = N_("  ~Ctrl+Shift+V pastes in most terminals~"),
+     .name = "message",
+     .width = 68,
+     .flags = PAGE_SHY},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT, N_("No invitation?")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_CHOICE,
+     N_("~and invite your friends~"),
+     N_("Start a group"),
+     .name = "start",
+     .keys = "^s^",
+     .key = 's'},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_CHOICE,
+     N_("~you have an account, and this computer is new~"),
+     N_("Log in"),
+     .name = "login",
+     .when = "!me",
+     .keys = "^l^",
+     .key = 'l'},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_CHOICE,
+     N_("~a demo with made-up people; nothing is sent~"),
+     N_("Look around"),
+     .name = "demo",
+     .when = "!me",
+     .keys = "^d^",
+     .key = 'd'},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_CHOICE,
+     N_("~make an account, and ask a group at {host}~"),
+     N_("Ask to join"),
+     .name = "ask",
+     .when = "host !me",
+     .keys = "^a^",
+     .key = 'a'},
+    {.kind = PAGE_SAYS,
+     N_("This is the first start. Nothing is set up, and nothing was sent."),
+     .when = "!host"},
+    {.kind = PAGE_SAYS, N_("You see the group before you join.")},
+    {.kind = PAGE_KEYS,
+     N_("Enter Open the invitation  Ctrl-U Clear"),
+     .when = "message"},
+    {.kind = PAGE_KEYS, N_("s Start  Esc Back"), .when = "me"},
+    {.kind = PAGE_KEYS,
+     N_("s Start  l Log in  d Look around  {up}{down} Choose")},
+    {.kind = PAGE_HELP,
+     N_("An invitation is a message with a long line that begins with p2p: in "
+        "it. Copy all of the message, and paste it here: with Ctrl+Shift+V, "
+        "Shift+Insert, or the menu of your terminal.\n\nEsc leads to the "
+        "menus.")},
+    {.kind = PAGE_END},
+};
+
+static void look_around(struct page *p)
+{
+    if (p->ui->setup->has_demo) {
+        p->ui->wants_demo = true;
+        ui_quit(p->ui);
+    } else {
+        page_say(p, NOTICE_WARNING, "%s", _("The demo is not installed."));
+    }
+}
+
+static bool first_key(struct page *p, int key)
+{
+    if (key == 's') {
+        page_start(p->ui);
+        return true;
+    }
+    if (page_has(p, "me")) {
+        return false;
+    }
+    if (key == 'l') {
+        page_login(p->ui, NULL);
+    } else if (key == 'a' && page_has(p, "host")) {
+        page_register(p->ui, NULL, true);
+    } else if (key == 'd') {
+        look_around(p);
+    } else if (key == 'q') {
+        ui_quit(p->ui);
+    } else {
+        return false;
+    }
+    return true;
+}
+
+static void open_typed(struct page *p)
+{
+    if (page_needs(p, "message",
+                   _("Paste the invitation, or press s to start a group."))) {
+        open_message(p, page_get(p, "message"));
+    }
+}
+
+static void offer_quit(struct page *p)
+{
+    page_set_flag(p, "may_quit", !page_has(p, "me") && !page_has(p, "message"));
+}
+
+static const struct page_table first_page = {
+    first_lines,      .is_copied_from = true, .enter = open_typed,
+    .key = first_key, .paste = open_message,  .update = offer_quit};
+
+void page_first(struct ui *ui)
+{
+    page_open(ui, &first_page);
+}
+
+bool page_is_first(struct page *p)
+{
+    return p != NULL && p->table == &first_page && !page_has(p, "message");
+}
+
+void page_join(struct ui *ui, const char *message, const char *user)
+{
+    struct page *p = page_open(ui, &first_page);
+
+    page_set(p, "user", user);
+    if (message != NULL) {
+        open_message(p, message);
+    }
+}

@@ -1,0 +1,431 @@
+/* SPDX-License-Identifier: MIT */
+/* Without an invitation: starting a group, logging in, making an account. */
+#include "config.h"
+
+#include "tui/page/page.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "msgq/command.h"
+#include "msgq/event.h"
+#include "tui/setting/pathname.h"
+#include "tui/terminal/key.h"
+#include "tui/ui/argument.h"
+#include "tui/ui/setup.h"
+#include "tui/ui/ui.h"
+#include "tui/widget/dialog.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+
+/* ---- The tracker in the field "address" --------------------------------- */
+
+static void send_address(struct page *p, enum command_kind kind,
+                         page_reply_cb *done, page_reply_cb *failed)
+{
+    struct command *c = command_new(kind, 0);
+
+    c->text = mem_strdup(page_get(p, "address"));
+    page_send(p, c, done, failed);
+}
+
+static void on_reached(struct page *p, const struct event *e)
+{
+    (void)e;
+    page_set(p, "reached", page_get(p, "address"));
+    page_set(p, "added", "");
+    p->table->enter(p);
+}
+
+static void on_unreached(struct page *p, const struct event *e)
+{
+    page_complain(p, e);
+    page_focus(p, "address");
+}
+
+/* A typing mistake must not stay in the list. It goes when the next is there,
+ * since the list is never empty. */
+static void forget_mistake(struct page *p)
+{
+    if (page_has(p, "added")) {
+        struct command *c = command_new(COMMAND_TRACKER_FORGET, 0);
+
+        c->text = mem_strdup(page_get(p, "added"));
+        page_fetch(p, c);
+        page_set(p, "added", "");
+    }
+}
+
+static void on_added(struct page *p, const struct event *e)
+{
+    if (e->code != 0 && e->code != P2P_EEXIST) {
+        on_unreached(p, e);
+        return;
+    }
+    if (e->code == 0) {
+        forget_mistake(p);
+        page_set(p, "added", page_get(p, "address"));
+    }
+    if (argument_is_invitation(page_get(p, "address"))) {
+        on_reached(p, e);
+    } else {
+        send_address(p, COMMAND_TRACKER_USE, on_reached, on_unreached);
+    }
+}
+
+/* If it is not in use yet it is called, and Enter is pressed again then. */
+static bool is_at_tracker(struct page *p)
+{
+    const char *address = page_get(p, "address");
+
+    if (!page_needs(p, "address",
+                    _("Type the name of the tracker, or paste its line."))) {
+        return false;
+    }
+    if (strcmp(address, page_get(p, "host")) == 0 ||
+        strcmp(address, page_get(p, "reached")) == 0) {
+        return true;
+    }
+    send_address(p, COMMAND_TRACKER_ADD, on_added, on_added);
+    return false;
+}
+
+/* ---- Starting a group --------------------------------------------------- */
+
+static const struct page_line start_lines[] = {
+    {.kind = PAGE_TEXT, N_("*Start a group*")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_FIELD, NULL, N_("Its name"), .name = "group", .width = 32},
+    {.kind = PAGE_FIELD,
+     N_("~or a folder, or later~"),
+     N_("First file"),
+     .name = "file",
+     .width = 32,
+     .flags = PAGE_PATH},
+    {.kind = PAGE_BLANK},
+    PAGE_NAME_LINE(32, "new"),
+    PAGE_PASSWORD_LINES(N_("Your password"), "new"),
+    {.kind = PAGE_FIELD,
+     NULL,
+     N_("Your password"),
+     .name = "present",
+     .when = "locked",
+     .width = 32,
+     .flags = PAGE_SECRET},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_RADIO,
+     N_("this computer       ~friends can join while it is on~"),
+     N_("Meet at"),
+     .name = "here"},
+    {.kind = PAGE_RADIO,
+     N_("a tracker I know"),
+     "",
+     .name = "address",
+     .width = 24},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("~A tracker is the place where your group finds each other. It sees "
+        "names and sizes of files, never what is in them, and it cannot let "
+        "anybody in.~")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("~Enter asks your router to let friends in. If it refuses, the next "
+        "page says what to do.~"),
+     .when = "here"},
+    {.kind = PAGE_SAYS, N_("Nothing is sent before you press Enter.")},
+    {.kind = PAGE_KEYS,
+     N_("Enter Start and invite  Tab Next, complete  Esc Back")},
+    {.kind = PAGE_HELP,
+     N_("Only the names are needed. Your file stays where it is, and friends "
+        "load it from there while p2ptui runs.\n\nAt this computer the tracker "
+        "goes on when you leave p2ptui; the menu Cluster stops it.")},
+    {.kind = PAGE_END},
+};
+
+static void on_group(struct page *p, const struct event *e)
+{
+    (void)e;
+    mem_set_string(&p->ui->new_group, page_get(p, "group"));
+    page_turn_to_invite(p);
+}
+
+/* The account may be at other trackers only. */
+static void on_no_group(struct page *p, const struct event *e)
+{
+    struct event locked = {.code = P2P_EPASSWORD};
+
+    page_focus(p, "group");
+    page_account_failed(p, e->code == P2P_ENOTLOGIN ? &locked : e);
+}
+
+static void on_founder(struct page *p, const struct event *e)
+{
+    (void)e;
+    page_set(p, "new", "");
+    page_set(p, "locked", "");
+    page_close_below(p);
+    page_send(p, page_command(p, COMMAND_CREATE_GROUP, NULL), on_group,
+              on_no_group);
+}
+
+static void found(struct page *p)
+{
+    if (page_has(p, "new") || page_has(p, "locked")) {
+        page_send(p, page_account_command(p, COMMAND_CREATE_USER), on_founder,
+                  page_account_failed);
+    } else {
+        on_founder(p, NULL);
+    }
+}
+
+static void on_hosting(struct page *p, const struct event *e)
+{
+    page_take(p, &e->rows);
+    forget_mistake(p);
+    found(p);
+}
+
+static bool check_file(struct page *p)
+{
+    char *path = pathname_absolute(page_get(p, "file"));
+    bool will_do = !page_has(p, "file") || access(path, R_OK) == 0;
+
+    if (!will_do) {
+        page_say(p, NOTICE_ERROR, _("%s cannot be read. Tab completes names."),
+                 page_get(p, "file"));
+        page_focus(p, "file");
+    }
+    free(path);
+    return will_do;
+}
+
+static void note_place(struct page *p)
+{
+    page_set_flag(p, "here", strcmp(page_get(p, "chosen"), "here") == 0);
+}
+
+static void start(struct page *p)
+{
+    if (!page_needs(p, "group", _("Type a name for the group.")) ||
+        !check_file(p) || !page_check_account(p)) {
+        return;
+    }
+    note_place(p);
+    if (page_has(p, "here")) {
+        page_send(p, command_new(COMMAND_HOST_START, 0), on_hosting, NULL);
+    } else if (is_at_tracker(p)) {
+        found(p);
+    }
+}
+
+void page_start(struct ui *ui)
+{
+    static const struct page_table table = {start_lines, .enter = start,
+                                            .update = note_place};
+    struct page *p = page_open(ui, &table);
+
+    page_set(p, "address", page_get(p, "host"));
+    page_set(p, "chosen", page_has(p, "host") ? "address" : "here");
+    if (!page_has(p, "me")) {
+        page_propose_account(p, NULL);
+    }
+}
+
+/* ---- An account alone --------------------------------------------------- */
+
+static const struct page_line register_lines[] = {
+    {.kind = PAGE_TEXT, N_("*Make an account*")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("Without the password nobody can open this account, not even who runs "
+        "the tracker. Make a new one, and ask a friend in each group for an "
+        "invitation. Your files stay where they are."),
+     .when = "lost"},
+    {.kind = PAGE_BLANK, .when = "lost"},
+    {.kind = PAGE_FIELD,
+     N_("~where your groups meet~"),
+     N_("Tracker"),
+     .name = "address",
+     .width = 32},
+    PAGE_NAME_LINE(32, NULL),
+    PAGE_PASSWORD_LINES(N_("Your password"), ""),
+    {.kind = PAGE_SAYS, N_("The tracker never learns your password.")},
+    {.kind = PAGE_KEYS, N_("Enter Make it  Tab Next  Esc Back")},
+    {.kind = PAGE_END},
+};
+
+static void on_registered(struct page *p, const struct event *e)
+{
+    (void)e;
+    ui_notice(p->ui, NOTICE_DONE,
+              _("Account %s is made, and you are logged in"),
+              page_get(p, "user"));
+    p->ui->wants_action = page_has(p, "asks") ? "group.join" : NULL;
+    page_close_below(p);
+    page_close(p);
+}
+
+static void send_account(struct page *p)
+{
+    if (page_check_account(p) && is_at_tracker(p)) {
+        page_send(p, page_account_command(p, COMMAND_CREATE_USER),
+                  on_registered, page_account_failed);
+    }
+}
+
+static struct page *open_register(struct ui *ui, const char *user)
+{
+    static const struct page_table table = {register_lines,
+                                            .enter = send_account};
+    struct page *p = page_open(ui, &table);
+
+    page_set(p, "address", page_get(p, "host"));
+    page_propose_account(p, user);
+    page_focus(p, page_has(p, "host") ? "user" : "address");
+    return p;
+}
+
+void page_register(struct ui *ui, const char *user, bool then_ask)
+{
+    page_set_flag(open_register(ui, user), "asks", then_ask);
+}
+
+/* ---- Logging in --------------------------------------------------------- */
+
+static const struct page_line login_lines[] = {
+    {.kind = PAGE_TEXT, N_("*Log in*")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("~All three stand on your note. Pasting it fills them in.~"),
+     .flags = PAGE_EXTRA},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_FIELD,
+     N_("~where your groups meet~"),
+     N_("Tracker"),
+     .name = "address",
+     .width = 32},
+    {.kind = PAGE_FIELD,
+     NULL,
+     NC_("account", "Name"),
+     .name = "user",
+     .width = 32},
+    {.kind = PAGE_FIELD,
+     N_("~Ctrl-T shows it~"),
+     N_("Password"),
+     .name = "present",
+     .width = 32,
+     .flags = PAGE_SECRET},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_CHOICE,
+     N_("~you have none yet~"),
+     N_("New account"),
+     .name = "register",
+     .keys = "^F2^",
+     .key = KEY_F1 + 1},
+    {.kind = PAGE_CHOICE,
+     N_("~or somebody else has changed it~"),
+     N_("Password lost"),
+     .name = "lost",
+     .keys = "^F3^",
+     .key = KEY_F1 + 2},
+    {.kind = PAGE_SAYS, N_("The tracker never learns your password.")},
+    {.kind = PAGE_KEYS, N_("Enter Log in  Tab Next  Esc Back")},
+    {.kind = PAGE_END},
+};
+
+static void on_logged_in(struct page *p, const struct event *e)
+{
+    ui_notice(p->ui, NOTICE_DONE,
+              _("%s Files that you want on this computer: d."),
+              ui_reply_text(e));
+    page_close_below(p);
+    if (rows_value(&e->rows, "opened_by") != NULL) {
+        page_after_spare(p);
+    } else {
+        page_close(p);
+    }
+}
+
+static void log_in(struct page *p)
+{
+    if (page_needs(p, "user", _("Type your name.")) &&
+        page_needs(p, "present", _("Type the password.")) && is_at_tracker(p)) {
+        struct command *c = page_command(p, COMMAND_LOGIN, "user");
+
+        c->secret = mem_strdup(page_get(p, "present"));
+        page_send(p, c, on_logged_in, NULL);
+    }
+}
+
+static bool login_key(struct page *p, int key)
+{
+    if (key != KEY_F1 + 1 && key != KEY_F1 + 2) {
+        return false;
+    }
+    page_set_flag(open_register(p->ui, NULL), "lost", key == KEY_F1 + 2);
+    return true;
+}
+
+/* A note has a word and a value in each line. A fourth is the spare password.
+ */
+static bool paste_note(struct page *p, const char *text)
+{
+    static const char *const names[] = {"address", "user", "present",
+                                        "present"};
+    char *all = mem_strdup(text), *rest = all, *values[4];
+    int count = 0;
+
+    while (rest != NULL && count < 4) {
+        char *value = strsep(&rest, "\r\n");
+
+        for (size_t end = strlen(value); end > 0 && value[end - 1] == ' ';
+             end--) {
+            value[end - 1] = '\0';
+        }
+        value = strpbrk(value + strspn(value, " \t"), " \t");
+        if (value != NULL) {
+            values[count++] = value + strspn(value, " \t");
+        }
+    }
+    for (int i = 0; count >= 3 && i < count; i++) {
+        page_set(p, names[i], values[i]);
+        page_focus(p, names[i]);
+    }
+    mem_wipe(all, strlen(text));
+    free(all);
+    return count >= 3;
+}
+
+/* The engine may say why the login has ended, or find that it has not. */
+static void hear_login(struct page *p, const struct event *e)
+{
+    if (p->dialog->busy) {
+        return;
+    }
+    if (e->kind == EVENT_NOTICE && e->level >= NOTICE_WARNING) {
+        page_say(p, e->level, "%s", e->text);
+    } else if (e->session.logged_in && !model_is_logged_in(&p->ui->model)) {
+        page_close(p);
+    }
+}
+
+void page_login(struct ui *ui, const char *user)
+{
+    static const struct page_table table = {
+        login_lines, .enter = log_in, .key = login_key, .paste = paste_note,
+        .hear = hear_login};
+    struct page *p = page_open(ui, &table);
+    const struct model_notice *last = model_notice(&ui->model, 0);
+
+    page_set(p, "address", page_get(p, "host"));
+    page_set(p, "user", user != NULL ? user : ui->setup->user);
+    page_focus(p, !page_has(p, "host")  ? "address"
+                  : page_has(p, "user") ? "present"
+                                        : "user");
+    if (last != NULL && last->level >= NOTICE_WARNING && !page_has(p, "me")) {
+        page_say(p, last->level, "%s", last->text);
+    }
+}

@@ -1,0 +1,171 @@
+/* SPDX-License-Identifier: MIT */
+/* Warnings: what happened, what it means, what to do. Enter changes nothing. */
+#include "config.h"
+
+#include "tui/page/page.h"
+
+#include "msgq/command.h"
+#include "msgq/event.h"
+#include "tui/ui/argument.h"
+#include "tui/ui/ui.h"
+#include "tui/pane/groups_state.h"
+#include "tui/view/views.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+/* ---- Two histories ------------------------------------------------------ */
+
+static const struct page_line histories_lines[] = {
+    {.kind = PAGE_TEXT, N_("^Two histories of {group}^")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT, "{notice}", .when = "notice"},
+    {.kind = PAGE_TEXT,
+     N_("Somebody shows other members of {group} than you know. A tracker "
+        "restored from an old backup looks like this, and so does a break-in. "
+        "You stay with the people you know."),
+     .when = "!notice"},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("Nothing new goes to such a tracker for this group.")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("*Call {owner}*: only an owner can end this."),
+     .when = "!owns"},
+    {.kind = PAGE_TEXT,
+     N_("~who came only in the other history is out, with the files shared "
+        "there~"),
+     N_("Keep mine"),
+     .keys = "^k^",
+     .when = "owns"},
+    {.kind = PAGE_KEYS, N_("Enter Go on  k Keep mine"), .when = "owns"},
+    {.kind = PAGE_KEYS, N_("Enter Go on")},
+    {.kind = PAGE_END},
+};
+
+static bool histories_key(struct page *p, int key)
+{
+    if (key == 'k' && page_has(p, "owns")) {
+        page_finish(p, page_command(p, COMMAND_SETTLE, NULL));
+    }
+    return key == 'k';
+}
+
+void page_two_histories(struct ui *ui, const struct row_group *g)
+{
+    static const struct page_table table = {
+        histories_lines, .enter = page_close, .key = histories_key};
+    const struct event *told = ui->model.concerns[CONCERN_HISTORIES];
+    struct page *p = page_open(ui, &table);
+
+    page_set(p, "group", g->name);
+    page_set(p, "owner", g->owner);
+    page_set_flag(p, "owns", g->role == GROUP_OWNER);
+    if (told != NULL && text_equal(told->group, g->name)) {
+        page_set(p, "notice", told->text);
+    }
+}
+
+/* ---- Another tracker ---------------------------------------------------- */
+
+static const struct page_line tracker_lines[] = {
+    {.kind = PAGE_TEXT, N_("^Not the tracker you know^")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT, "{notice}"},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_FIELD,
+     .empty = N_("  ~Paste it here~"),
+     .name = "line",
+     .width = 68},
+    {.kind = PAGE_KEYS, N_("Enter Wait"), .when = "!line"},
+    {.kind = PAGE_KEYS, N_("Enter Take the new line  Esc Wait")},
+    {.kind = PAGE_END},
+};
+
+static void on_new_line(struct page *p, const struct event *e)
+{
+    ui_notice(p->ui, NOTICE_DONE, "%s", ui_reply_text(e));
+    model_end_concern(&p->ui->model, CONCERN_TRACKER);
+    page_close(p);
+}
+
+static void take_line(struct page *p)
+{
+    if (!page_has(p, "line")) {
+        page_close(p);
+    } else if (!argument_is_invitation(page_get(p, "line"))) {
+        page_say(p, NOTICE_ERROR, "%s",
+                 _("This line is not complete. Copy it again."));
+    } else {
+        struct command *c = command_new(COMMAND_TRACKER_ADD, 0);
+
+        c->text = mem_strdup(page_get(p, "line"));
+        page_send(p, c, on_new_line, NULL);
+    }
+}
+
+/* ---- A friend came, and could be a second owner ------------------------- */
+
+static const struct page_line friend_lines[] = {
+    {.kind = PAGE_TEXT, "*{notice}*"},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("Is {user} not the one you sent it to? ^x^ takes {user} out.")},
+    {.kind = PAGE_KEYS, N_("Enter All is well  x Take out")},
+    {.kind = PAGE_END},
+};
+
+static bool friend_key(struct page *p, int key)
+{
+    if (key == 'x') {
+        model_end_concern(&p->ui->model, CONCERN_OWNER);
+        page_finish(p, page_command(p, COMMAND_REMOVE_MEMBER, "user"));
+    }
+    return key == 'x';
+}
+
+static const struct page_line owner_lines[] = {
+    {.kind = PAGE_TEXT, N_("^You are the only owner of {group}.^")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("If you lose your password, nobody can choose admins or delete the "
+        "group any more.")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT, N_("Make a friend an owner, too."), .keys = "^o^"},
+    {.kind = PAGE_KEYS, N_("Enter Go on  o Choose the friend")},
+    {.kind = PAGE_END},
+};
+
+static bool owner_key(struct page *p, int key)
+{
+    if (key == 'o') {
+        views_show(p->ui, VIEW_GROUPS);
+        groups_state_choose(p->ui, page_get(p, "group"));
+        groups_state(p->ui)->t.focus = GROUPS_MEMBERS;
+        ui_notice(p->ui, NOTICE_INFO, "%s",
+                  _("Choose a member; R changes its role."));
+        page_close(p);
+    }
+    return key == 'o';
+}
+
+void page_concern(struct ui *ui)
+{
+    static const struct page_table tables[] = {
+        [CONCERN_TRACKER] = {tracker_lines, .is_copied_from = true,
+                             .enter = take_line},
+        [CONCERN_FRIEND] = {friend_lines, .enter = page_close,
+                            .key = friend_key},
+        [CONCERN_OWNER] = {owner_lines, .enter = page_close, .key = owner_key},
+    };
+    enum concern which = model_concern(&ui->model);
+    const struct event *told = ui->model.concerns[which];
+    struct page *p = page_open(ui, &tables[which]);
+
+    page_set(p, "notice", told->text);
+    page_set(p, "group", told->group);
+    page_set(p, "user", told->user);
+    if (which != CONCERN_TRACKER) {
+        model_end_concern(&ui->model, which);
+    }
+}

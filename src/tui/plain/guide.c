@@ -1,0 +1,404 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "tui/plain/guide.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <termios.h>
+
+#include "msgq/command.h"
+#include "msgq/event.h"
+#include "tui/setting/pathname.h"
+#include "tui/setting/secret.h"
+#include "tui/ui/argument.h"
+#include "tui/ui/newcomer.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "util/units.h"
+
+enum { GUIDE_TEXT = 4096 /* bytes of a sentence */ };
+
+struct talk {
+    const struct guide *guide;
+    struct event *last; /* the answer to the last command */
+    struct rows note;   /* of an account that was made */
+    char *me;           /* who was logged in before, or NULL */
+    char *tracker;      /* in use before, or NULL */
+    char *user, *password;
+};
+
+/* ---- Talking ------------------------------------------------------------ */
+
+static void put(const char *text, const char *end)
+{
+    char *safe = text_safe_string(text);
+
+    fd_write_all(1, safe, strlen(safe));
+    fd_write_all(1, end, strlen(end));
+    mem_free_secret(safe);
+}
+
+__attribute__((format(printf, 1, 2))) static void say(const char *format, ...)
+{
+    char text[GUIDE_TEXT];
+    va_list arguments;
+
+    va_start(arguments, format);
+    vsnprintf(text, sizeof text, format, arguments);
+    va_end(arguments);
+    put(text, "\n");
+    mem_wipe(text, sizeof text);
+}
+
+/* Without an answer the talk is over. */
+static bool take(struct talk *t, char *line, char **answer)
+{
+    if (line == NULL) {
+        t->last->code = P2P_ECANCELED;
+        mem_set_string(&t->last->text, NULL);
+        return false;
+    }
+    if (line[0] != '\0') {
+        mem_free_secret(*answer);
+        *answer = line;
+    } else {
+        free(line);
+    }
+    return true;
+}
+
+static char *read_line(struct talk *t, const char *prompt, bool is_secret)
+{
+    char *line = NULL;
+
+    if (is_secret && t->guide->is_terminal) {
+        return secret_ask(prompt, &line, NULL) == 0 ? line : NULL;
+    }
+    put(prompt, t->guide->is_terminal ? "" : "\n");
+    return t->guide->read(t->guide->arg);
+}
+
+/* Enter leaves `answer` as it is. `nothing` says what it means if that is
+ * NULL; without it the question is repeated. */
+static bool ask(struct talk *t, const char *question, const char *nothing,
+                char **answer)
+{
+    const char *offer = *answer != NULL ? *answer : nothing;
+    char *prompt = offer != NULL ? mem_printf("%s [%s]: ", question, offer)
+                                 : mem_printf("%s: ", question);
+    bool goes_on;
+
+    do {
+        goes_on = take(t, read_line(t, prompt, false), answer);
+    } while (goes_on && *answer == NULL && nothing == NULL);
+    free(prompt);
+    return goes_on;
+}
+
+static bool ask_password(struct talk *t)
+{
+    return take(t, read_line(t, _("Password: "), true), &t->password);
+}
+
+static bool call(struct talk *t, const struct command *c)
+{
+    event_free(t->last);
+    t->last = t->guide->call(t->guide->arg, command_copy(c));
+    return t->last->code == 0;
+}
+
+#define CALL(t, ...) call(t, &(struct command){.kind = __VA_ARGS__})
+
+static const char *field(const struct rows *r, const char *key)
+{
+    return rows_value(r, key) != NULL ? rows_value(r, key) : "";
+}
+
+/* ---- Accounts ----------------------------------------------------------- */
+
+static bool ask_account(struct talk *t)
+{
+    char *prompt;
+    bool goes_on;
+
+    if (t->me != NULL) {
+        return true;
+    }
+    if (!ask(t, _("Your name"), NULL, &t->user) ||
+        !CALL(t, COMMAND_MAKE_PASSWORD)) {
+        return false;
+    }
+    t->password = mem_strdup(field(&t->last->rows, "password"));
+    prompt = mem_printf(_("Your password [made up: %s]: "), t->password);
+    goes_on = take(t, read_line(t, prompt, true), &t->password);
+    mem_free_secret(prompt);
+    prompt = goes_on ? newcomer_weakness(t->password, "") : NULL;
+    if (prompt != NULL) {
+        say("%s", prompt);
+        goes_on = ask_password(t);
+    }
+    free(prompt);
+    return goes_on;
+}
+
+static bool mend_account(struct talk *t)
+{
+    char *taken = t->user;
+
+    if (t->last->code == P2P_EPASSWORD) {
+        return ask_password(t);
+    }
+    if (t->last->code != P2P_EEXIST || t->me != NULL) {
+        return false;
+    }
+    t->user = newcomer_next_name(taken);
+    say(_("There is a %s already. How about %s?"), taken, t->user);
+    free(taken);
+    return ask(t, _("Your name"), NULL, &t->user);
+}
+
+static bool enter(struct talk *t, enum command_kind kind, char *line)
+{
+    while (!CALL(t, kind, .text = line, .user = t->me != NULL ? t->me : t->user,
+                 .secret = t->password, .number = COMMAND_KEEP_COPY)) {
+        if (!mend_account(t)) {
+            return false;
+        }
+    }
+    rows_copy(&t->note, &t->last->rows);
+    return true;
+}
+
+static void write_down(struct talk *t)
+{
+    char *tracker = newcomer_tracker(field(&t->note, "tracker")), *word = NULL;
+    const char *spare = rows_value(&t->note, "spare");
+    bool is_due = spare != NULL || rows_value(&t->note, "password") != NULL;
+
+    if (spare != NULL) {
+        say(_("Write down: tracker %s, name %s, spare password %s."), tracker,
+            t->user, spare);
+    } else if (is_due) {
+        say(_("Write down: tracker %s, name %s, password as above."), tracker,
+            t->user);
+    }
+    while (is_due &&
+           ask(t, _("Its fourth word, to delete the copy here"), _("later"),
+               &word) &&
+           word != NULL) {
+        is_due = !CALL(t, COMMAND_NOTE, .text = word);
+        say("%s", is_due && t->last->text != NULL ? t->last->text
+                  : is_due                        ? ""
+                           : _("The copy is deleted. Keep your note well."));
+        mem_free_secret(word);
+        word = NULL;
+    }
+    if (is_due) {
+        say("%s", _("'note' shows it again."));
+    }
+    free(tracker);
+}
+
+static bool reach(struct talk *t)
+{
+    return (CALL(t, COMMAND_TRACKER_ADD, .text = t->tracker) ||
+            t->last->code == P2P_EEXIST) &&
+           (argument_is_invitation(t->tracker) ||
+            CALL(t, COMMAND_TRACKER_USE, .text = t->tracker));
+}
+
+static bool log_in(struct talk *t)
+{
+    if (!ask(t, _("Tracker"), NULL, &t->tracker) || !reach(t) ||
+        !ask(t, _("Your name"), NULL, &t->user) || !ask_password(t) ||
+        !CALL(t, COMMAND_LOGIN, .user = t->user, .secret = t->password)) {
+        return false;
+    }
+    put(t->last->text, "\n");
+    return true;
+}
+
+/* ---- With an invitation ------------------------------------------------- */
+
+static bool ask_to_load(struct talk *t, const struct rows *about, bool *loads)
+{
+    uint64_t size = strtoull(field(about, "newest_size"), NULL, 10);
+    char *folder = newcomer_path(t->guide->download_dir), *prompt,
+         *answer = NULL;
+    char text[UNITS_TEXT];
+    bool goes_on;
+
+    *loads = newcomer_has_room(t->guide->download_dir, size);
+    prompt =
+        mem_printf(_("Load %s, %s, into %s? %s "), field(about, "newest"),
+                   units_size(size, text), folder, *loads ? "[Y/n]" : "[y/N]");
+    goes_on = take(t, read_line(t, prompt, false), &answer);
+    *loads = answer == NULL ? *loads : rpmatch(answer) == 1;
+    free(answer);
+    free(prompt);
+    free(folder);
+    return goes_on;
+}
+
+static bool come_in(struct talk *t, const struct rows *about, char *line)
+{
+    char *people = newcomer_people(about);
+    bool loads = false;
+
+    say(_("%s invites you to \"%s\"."), field(about, "by"),
+        field(about, "group"));
+    say("%s", people);
+    free(people);
+    if (!ask_account(t) ||
+        (rows_value(about, "newest") != NULL &&
+         !ask_to_load(t, about, &loads)) ||
+        !enter(t, COMMAND_JOIN, line)) {
+        return false;
+    }
+    if (loads) {
+        struct command *c = command_new(COMMAND_DOWNLOAD_FILE, 0);
+
+        c->group = mem_strdup(field(&t->note, "group"));
+        c->name = mem_strdup(field(about, "newest"));
+        c->path = mem_printf("%s/", t->guide->download_dir);
+        t->guide->begin(t->guide->arg, c);
+    }
+    say("%s", loads ? _("You are in. It is loading.") : _("You are in."));
+    return true;
+}
+
+static bool join(struct talk *t, const char *message)
+{
+    char *line = mem_strdup(message);
+    bool is_in = CALL(t, COMMAND_INVITATION, .text = line);
+    struct rows about;
+
+    if (t->guide->is_terminal) {
+        tcflush(0, TCIFLUSH); /* the rest of the message is no answer */
+    }
+    if (is_in) {
+        rows_copy(&about, &t->last->rows);
+        is_in = come_in(t, &about, line);
+        rows_close(&about);
+    }
+    mem_free_secret(line);
+    return is_in;
+}
+
+/* ---- Without one -------------------------------------------------------- */
+
+static bool meet(struct talk *t)
+{
+    if (!ask(t, _("Meet at"), _("this computer"), &t->tracker)) {
+        return false;
+    }
+    if (t->tracker != NULL && strcmp(t->tracker, _("this computer")) != 0) {
+        return reach(t);
+    }
+    if (!CALL(t, COMMAND_HOST_START)) {
+        return false;
+    }
+    say("%s %s", field(&t->last->rows, "news"),
+        field(&t->last->rows, "advice"));
+    return true;
+}
+
+/* An account that is there may be at other trackers only. */
+static bool create(struct talk *t, char *group)
+{
+    if (t->me != NULL && CALL(t, COMMAND_CREATE_GROUP, .group = group)) {
+        return true;
+    }
+    return (t->me == NULL ||
+            (t->last->code == P2P_ENOTLOGIN && ask_password(t))) &&
+           enter(t, COMMAND_CREATE_USER, NULL) &&
+           CALL(t, COMMAND_CREATE_GROUP, .group = group);
+}
+
+static bool invite(struct talk *t, char *group, const char *file)
+{
+    char *text = file == NULL ? NULL : pathname_absolute(file);
+
+    if (text != NULL &&
+        !CALL(t, COMMAND_UPLOAD_FILE, .group = group, .path = text)) {
+        put(t->last->text, "\n");
+    }
+    free(text);
+    if (!CALL(t, COMMAND_INVITE, .group = group)) {
+        return false;
+    }
+    text = newcomer_day(strtoll(field(&t->last->rows, "until"), NULL, 10));
+    say(_("Send this line to one friend; it is good until %s:"), text);
+    say("%s", field(&t->last->rows, "line"));
+    free(text);
+    return true;
+}
+
+static bool start(struct talk *t)
+{
+    char *group = NULL, *file = NULL;
+    bool is_done = ask(t, _("Name of the group"), NULL, &group) &&
+                   ask(t, _("First file or folder"), _("later"), &file) &&
+                   ask_account(t) && meet(t) && create(t, group) &&
+                   invite(t, group, file);
+
+    free(group);
+    free(file);
+    return is_done;
+}
+
+/* ---- Which of them ------------------------------------------------------ */
+
+static void propose(struct talk *t)
+{
+    t->user = newcomer_name();
+    if (t->user[0] == '\0') {
+        mem_set_string(&t->user, NULL);
+    }
+    CALL(t, COMMAND_WHOAMI);
+    t->me = mem_strdup(rows_value(&t->last->rows, "user"));
+    CALL(t, COMMAND_TRACKERS);
+    for (size_t i = 0; i < t->last->rows.count && t->tracker == NULL; i++) {
+        if (t->last->rows.trackers[i].is_primary) {
+            t->tracker = newcomer_tracker(t->last->rows.trackers[i].address);
+        }
+    }
+}
+
+bool guide_knows(const char *line)
+{
+    return strncmp(line + strspn(line, " >\"'"), "p2p:", 4) == 0 ||
+           strcmp(line, "start") == 0 || strcmp(line, "login") == 0 ||
+           strcmp(line, "demo") == 0;
+}
+
+struct event *guide_run(const struct guide *g, const char *line)
+{
+    struct talk t = {.guide = g};
+
+    if (strcmp(line, "demo") == 0) {
+        say("%s", _("The demo is a moving picture: start p2ptui without "
+                    "--plain, and press d."));
+        return NULL;
+    }
+    propose(&t);
+    if (strcmp(line, "start") == 0   ? start(&t)
+        : strcmp(line, "login") == 0 ? log_in(&t)
+                                     : join(&t, line)) {
+        write_down(&t);
+        event_free(t.last);
+        t.last = NULL;
+    }
+    rows_close(&t.note);
+    free(t.me);
+    free(t.tracker);
+    free(t.user);
+    mem_free_secret(t.password);
+    return t.last;
+}

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: MIT */
+/* guide: the first minute without a screen: one question after the other, each
+ * with an answer that Enter takes. */
+#ifndef P2P_TUI_GUIDE_H
+#define P2P_TUI_GUIDE_H
+
+#include <stdbool.h>
+
+struct command;
+struct event;
+
+struct guide {
+    /* Takes `c`, and returns its answer; P2P_ECANCELED when p2ptui ends. */
+    struct event *(*call)(void *arg, struct command *c);
+    void (*begin)(void *arg, struct command *c); /* and does not wait */
+    char *(*read)(void *arg); /* a line; NULL: no more come */
+    void *arg;
+    const char *download_dir;
+    bool is_terminal;
+};
+
+/* Is it a pasted invitation, or one of the words start, login and demo? */
+bool guide_knows(const char *line);
+
+/* Go through what that line begins. Returns the answer that it failed with, or
+ * NULL. */
+struct event *guide_run(const struct guide *g, const char *line);
+
+#endif /* P2P_TUI_GUIDE_H */

@@ -1,0 +1,145 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "tui/ui/newcomer.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include "msgq/rows.h"
+#include "util/contact.h"
+#include "util/fd.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+enum {
+    NEWCOMER_NAMES = 6,   /* of the people in a group that are listed */
+    NEWCOMER_STRONG = 15, /* characters of a password */
+    NEWCOMER_DAY = 128,   /* bytes */
+};
+
+char *newcomer_name(void)
+{
+    static const char *const common[] = {"root", "user",   "admin",
+                                         "pi",   "ubuntu", "debian"};
+    const char *name = getenv("LOGNAME");
+
+    name = name != NULL ? name : getenv("USER");
+    for (size_t i = 0; i < sizeof common / sizeof common[0]; i++) {
+        name = text_equal(name, common[i]) ? NULL : name;
+    }
+    return mem_strdup(name != NULL && text_is_name(name) ? name : "");
+}
+
+char *newcomer_next_name(const char *taken)
+{
+    int stem = (int)strlen(taken);
+
+    while (stem > 0 && isdigit((unsigned char)taken[stem - 1])) {
+        stem--;
+    }
+    return mem_printf(
+        "%.*s%lu", stem, taken,
+        taken[stem] == '\0' ? 2 : strtoul(taken + stem, NULL, 10) + 1);
+}
+
+/* "4 people: alice, bob, carol, dora." of a name a line. */
+static char *list_people(const char *people)
+{
+    char *names = mem_strdup(""), *text;
+    unsigned count = 0;
+
+    for (; people != NULL && *people != '\0'; count++) {
+        int length = (int)strcspn(people, "\n");
+
+        if (count < NEWCOMER_NAMES) {
+            text = mem_printf("%s%s%.*s", names, count > 0 ? ", " : "", length,
+                              people);
+            free(names);
+            names = text;
+        }
+        people += length + (people[length] == '\n' ? 1 : 0);
+    }
+    text = mem_printf(ngettext("%u person: %s%s.", "%u people: %s%s.", count),
+                      count, names, count > NEWCOMER_NAMES ? ", .." : "");
+    free(names);
+    return text;
+}
+
+char *newcomer_people(const struct rows *invitation)
+{
+    const char *files = rows_value(invitation, "files");
+    unsigned long count = files == NULL ? 0 : strtoul(files, NULL, 10);
+    char *people = list_people(rows_value(invitation, "people"));
+    char *text = count == 0
+                     ? mem_printf(_("%s No file is shared yet."), people)
+                     : mem_printf(ngettext("%s They share %lu file.",
+                                           "%s They share %lu files.", count),
+                                  people, count);
+
+    free(people);
+    return text;
+}
+
+bool newcomer_has_room(const char *folder, uint64_t size)
+{
+    uint64_t room;
+
+    return fd_free_space(folder, &room) == 0 && size <= room / 2;
+}
+
+char *newcomer_path(const char *path)
+{
+    const char *home = getenv("HOME");
+    size_t length = home == NULL ? 0 : strlen(home);
+
+    return length > 1 && strncmp(path, home, length) == 0 && path[length] == '/'
+               ? mem_printf("~%s", path + length)
+               : mem_strdup(path);
+}
+
+char *newcomer_tracker(const char *address)
+{
+    struct contact c;
+
+    if (address == NULL) {
+        return mem_strdup("");
+    }
+    return contact_parse(address, &c, NULL) == 0 &&
+                   c.port == CONTACT_TRACKER_PORT
+               ? mem_strndup(address, (size_t)(strrchr(address, ':') - address))
+               : mem_strdup(address);
+}
+
+char *newcomer_day(int64_t seconds)
+{
+    time_t when = (time_t)seconds;
+    char text[NEWCOMER_DAY];
+    struct tm local;
+
+    if (localtime_r(&when, &local) == NULL ||
+        /* TRANSLATORS: a day and its month, for strftime(3). */
+        strftime(text, sizeof text, _("%e %B"), &local) == 0) {
+        return mem_strdup("?");
+    }
+    return mem_strdup(text + strspn(text, " "));
+}
+
+char *newcomer_weakness(const char *password, const char *tracker)
+{
+    unsigned count = 0;
+
+    for (; *password != '\0'; password++) {
+        count += ((unsigned char)*password & 0xc0) != 0x80;
+    }
+    return count >= NEWCOMER_STRONG
+               ? NULL
+               : mem_printf(
+                     _("%u characters. Whoever runs %s could guess it, and "
+                       "then read your files. Take the five words, or 15 "
+                       "characters. Enter again takes it as it is."),
+                     count, tracker[0] != '\0' ? tracker : _("the tracker"));
+}

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: MIT */
+/* newcomer: what is proposed and said in the first minute, with a screen or
+ * without. Each text is new memory; free() it. */
+#ifndef P2P_TUI_NEWCOMER_H
+#define P2P_TUI_NEWCOMER_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct rows;
+
+/* The login name, unless many computers have that one; else "". */
+char *newcomer_name(void);
+char *newcomer_next_name(const char *taken); /* "maria2", then "maria3" */
+
+/* "4 people: alice, ... They share 34 files." of COMMAND_INVITATION. */
+char *newcomer_people(const struct rows *invitation);
+
+/* May a file be loaded unasked? Not if it takes over half of the room. */
+bool newcomer_has_room(const char *folder, uint64_t size);
+
+char *newcomer_path(const char *path);       /* "~/Downloads" */
+char *newcomer_tracker(const char *address); /* without the usual port */
+char *newcomer_day(int64_t seconds);         /* "24 December" */
+
+/* What speaks against this password at `tracker`; NULL: nothing. */
+char *newcomer_weakness(const char *password, const char *tracker);
+
+#endif /* P2P_TUI_NEWCOMER_H */

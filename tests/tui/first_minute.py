@@ -1,0 +1,76 @@
+#!/usr/bin/env python3
+"""Two homes with real routers, no server, and two people who start p2ptui for
+the first time: one starts a group, the other pastes her message and presses
+Enter."""
+import os
+import subprocess
+import time
+
+import steps
+from screenlib import BUILD, Stage, clientlib, require_tmux
+from clientlib import check, sha256, wait_for
+import netlab
+
+ON = ('--set', 'net.router=on')
+FIRST_PIECE_S = 10
+
+
+def start_group(alice):
+    """Returns what the terminal was given to copy."""
+    alice.stage.tmux('set-option', '-g', 'set-clipboard', 'on')
+    alice.wait('This is the first start')
+    alice.keys('s')
+    alice.wait('Its name', steps.WORDS)
+    alice.keys('holiday films', 'Tab', '~/Nor', 'Tab', 'Enter')
+    alice.wait('Copied', 'Scan it with a phone', 'Norway.mkv is shared. Your '
+               'router has opened port 16666 for friends.')
+    return wait_for(lambda: alice.stage.tmux('show-buffer', check=False),
+                    'the copied message')
+
+
+def story(alice, maria):
+    path = clientlib.make_file(os.path.join(alice.home, 'Norway.mkv'), 256 << 10)
+    copy = os.path.join(maria.home, 'Downloads', 'Norway.mkv')
+    message = start_group(alice)
+    maria.wait('This is the first start')
+    steps.paste(maria, message)
+    maria.wait('alice invites you to holiday films', r'\[x\] Norway.mkv')
+    began = time.monotonic()
+    maria.keys('Enter')
+    wait_for(lambda: os.path.exists(copy), 'the file')
+    took = time.monotonic() - began
+    check(sha256(copy) == sha256(path), 'a paste and Enter bring the file')
+    check(took < FIRST_PIECE_S or os.environ.get('INSTRUMENTED') == '',
+          '%.1f s after Enter' % took)
+    maria.wait('Write down your password', steps.row('Norway.mkv', '100%'))
+    alice.wait('maria is in, with your invitation')
+    alice.keys('Enter', '!')
+    alice.wait('Is maria not the one you sent it to')
+    alice.keys('Enter', '!')
+    alice.wait('nobody can choose admins', 'Make a friend an owner')
+    alice.keys('o')
+    alice.wait(r'\[Members\]')
+    steps.quit_all(alice, maria)
+
+
+def main():
+    if netlab.MINIUPNPD is None:
+        netlab.skip('miniupnpd is not installed')
+    with netlab.Net() as net, clientlib.HomeLab() as lab, Stage(lab) as stage:
+        home = net.router('home', up=5000, delay=20)
+        desk = net.host('desk', behind=home)
+        laptop = net.host('laptop', behind=net.router('away', delay=20))
+        home.open_ports(lab.dir)
+        state = lab.path('alice')
+        try:
+            story(stage.screen('alice', options=ON + ('--state-dir', state),
+                               host=desk),
+                  stage.screen('maria', options=ON, host=laptop))
+        finally:
+            subprocess.run([os.path.join(BUILD, 'p2p-tracker'), 'stop',
+                            '--data-dir', os.path.join(state, 'tracker')])
+
+
+if __name__ == '__main__':
+    require_tmux()
+    clientlib.run(main)

@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "tests/tui/pages.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "msgq/event.h"
+#include "tui/terminal/key.h"
+#include "tests/tui/fixture.h"
+#include "tests/tui/stage.h"
+#include "tui/page/page.h"
+#include "tui/screen/screen.h"
+#include "util/mem.h"
+
+enum begin { NEW, LOGGED_OUT, MEMBER, WORRIED };
+
+static const struct scene {
+    const char *name;
+    enum begin begin;
+    const char *keys;
+    const char *warning; /* is told before; "": a friend came */
+} scenes[] = {
+    {"first", NEW, "", NULL},
+    {"join", NEW, FIXTURE_LINE "\n", NULL},
+    {"join-weak", NEW, FIXTURE_LINE "\n\thunter222\n", NULL},
+    {"join-member", MEMBER, ":join " FIXTURE_LINE "\n", NULL},
+    {"start", NEW, "sfilm-club", NULL},
+    {"login", LOGGED_OUT, "", NULL},
+    {"register", LOGGED_OUT, "\t\n", NULL},
+    {"lost", LOGGED_OUT, "\t\t\n", NULL},
+    {"spare", LOGGED_OUT, "spare\n", NULL},
+    {"note", WORRIED, "w", NULL},
+    {"password", MEMBER, ":passwd\n", NULL},
+    {"gone", MEMBER, "\a", NULL},
+    {"gone-question", MEMBER, "\aold one\n", NULL},
+    {"gone-anew", MEMBER, "\aold one\ny", NULL},
+    {"invite", MEMBER, "i", NULL},
+    {"invite-line", MEMBER, "il", NULL},
+    {"invite-code", MEMBER, "ic", NULL},
+    {"asked", MEMBER, ":join_group book-swap\n", NULL},
+    {"request", MEMBER, "3ra48213 90517 338", NULL},
+    {"compare", MEMBER, "3\t\tj\n", NULL},
+    {"histories", WORRIED, "K", NULL},
+    {"tracker", MEMBER, "!", "other_tracker"},
+    {"friend", MEMBER, "!", ""},
+    {"owner", MEMBER, "!", "one_owner"},
+    {NULL, NEW, NULL, NULL},
+};
+
+const char *pages_name(size_t n)
+{
+    return scenes[n].name;
+}
+
+void pages_press(struct stage *s, const char *keys)
+{
+    for (; *keys != '\0'; keys++) {
+        if (*keys == '\a') {
+            page_gone(screen_ui(s->screen)); /* it is in a menu only */
+        } else {
+            stage_key(s, *keys == '\n' ? KEY_RETURN : *keys);
+        }
+    }
+}
+
+static void warn(struct stage *s, const char *word)
+{
+    struct event *e = fixture_session(true);
+
+    e->session.trackers_up--;
+    stage_post(s, e);
+    e = fixture_group_notice(NOTICE_WARNING, 0,
+                             word[0] == '\0' ? "bob is in." : "t2.lab is new.");
+    e->warning = mem_strdup(word);
+    e->user = mem_strdup(word[0] == '\0' ? "bob" : NULL);
+    stage_post(s, e);
+}
+
+void pages_open(struct stage *s, const char *name)
+{
+    const struct scene *n = scenes;
+
+    while (strcmp(n->name, name) != 0) {
+        n++;
+    }
+    setenv("LOGNAME", "carol", 1);
+    setenv("HOME", "/home/carol", 1);
+    if (n->begin >= MEMBER) {
+        stage_open(s, GLYPH_FULL);
+    } else {
+        stage_open_with(s, &(struct tui_setup){.first_run = n->begin == NEW,
+                                               .user = "carol"});
+        stage_post(s,
+                   n->begin == NEW ? fixture_rates(0) : fixture_session(false));
+    }
+    s->setup.download_dir = "/home/carol/Downloads";
+    stage_answer_all(s);
+    if (n->begin == WORRIED) {
+        fixture_post_worries(s->link);
+        stage_receive(s);
+    }
+    if (n->warning != NULL) {
+        warn(s, n->warning);
+    }
+    for (const char *key = n->keys; *key != '\0'; key++) {
+        pages_press(s, (char[]){*key, '\0'});
+        stage_answer_all(s);
+    }
+}

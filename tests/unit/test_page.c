@@ -1,0 +1,309 @@
+/* SPDX-License-Identifier: MIT */
+/* The pages: how each looks, and what its keys send. */
+#include "config.h"
+
+#include <stdarg.h>
+#include <stddef.h>
+#include <setjmp.h>
+#include <stdint.h>
+#include <cmocka.h>
+
+#include <locale.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include "msgq/event.h"
+#include "tests/tui/fixture.h"
+#include "tests/tui/stage.h"
+#include "tui/screen/screen.h"
+#include "tui/terminal/key.h"
+#include "tui/ui/ui.h"
+#include "tests/tui/pages.h"
+#include "tui/page/page.h"
+#include "util/err.h"
+#include "util/mem.h"
+
+static struct stage s;
+static struct command *taken;
+
+static int close_stage(void **state)
+{
+    (void)state;
+    command_free(taken);
+    taken = NULL;
+    stage_close(&s);
+    return 0;
+}
+
+/* The command must have been sent; it is answered. Valid until the next. */
+static const struct command *sent(enum command_kind kind)
+{
+    command_free(taken);
+    taken = stage_take(&s, kind);
+    assert_non_null(taken);
+    stage_post(&s, fixture_answer(taken));
+    return taken;
+}
+
+static void refuse(enum command_kind kind, int code)
+{
+    struct command *c = stage_take(&s, kind);
+    struct event *e = event_new(EVENT_REPLY);
+
+    assert_non_null(c);
+    e->request = c->request;
+    e->code = code;
+    stage_post(&s, e);
+    command_free(c);
+}
+
+static void page_looks(void **state)
+{
+    (void)state;
+    for (size_t n = 0; pages_name(n) != NULL; n++) {
+        char *name = mem_printf("page-%s", pages_name(n));
+
+        pages_open(&s, pages_name(n));
+        assert_non_null(page_of(ui_dialog(screen_ui(s.screen))));
+        stage_assert_size(&s, name, 80, 24);
+        stage_assert_size(&s, name, 120, 36);
+        stage_assert_size(&s, name, 40, 12);
+        for (int side = 1; side < 100; side += 3) {
+            free(stage_draw(&s, side, 1 + side % 29));
+        }
+        stage_close(&s);
+        free(name);
+    }
+    pages_open(&s, "first");
+}
+
+static void page_join_takes_a_paste_and_enter(void **state)
+{
+    (void)state;
+    pages_open(&s, "first");
+    screen_paste(s.screen, "so:\n> " FIXTURE_LINE "\nbye\n", s.now_ms);
+    sent(COMMAND_MAKE_PASSWORD);
+    sent(COMMAND_INVITATION);
+    assert_null(stage_take(&s, COMMAND_JOIN));
+    pages_press(&s, "\n");
+    assert_string_equal(sent(COMMAND_JOIN)->user, "carol");
+    assert_string_equal(taken->secret, FIXTURE_WORDS);
+    assert_int_equal(taken->number, COMMAND_KEEP_COPY);
+    assert_string_equal(sent(COMMAND_DOWNLOAD_FILE)->name, "design-notes.pdf");
+    assert_string_equal(taken->path, "/home/carol/Downloads/");
+    assert_null(ui_dialog(screen_ui(s.screen)));
+}
+
+static void page_join_without_loading(void **state)
+{
+    (void)state;
+    pages_open(&s, "join-member");
+    pages_press(&s, " \n");
+    assert_null(sent(COMMAND_JOIN)->secret);
+    assert_null(stage_take(&s, COMMAND_DOWNLOAD_FILE));
+}
+
+static void page_join_chooses_a_group_that_was_listed(void **state)
+{
+    (void)state;
+    pages_open(&s, "join-member");
+    pages_press(&s, "\n");
+    sent(COMMAND_JOIN);
+    for (int is_in = 0; is_in <= 1; is_in++) {
+        struct event *e = fixture_groups();
+
+        mem_set_string(&e->rows.groups[1].name, "zine-lab");
+        e->rows.groups[1].role = is_in ? GROUP_MEMBER : GROUP_NONE;
+        stage_post(&s, e);
+        free(stage_draw(&s, 80, 24));
+    }
+    assert_string_equal(screen_ui(s.screen)->group, "zine-lab");
+}
+
+static void page_join_offers_another_name(void **state)
+{
+    (void)state;
+    pages_open(&s, "join");
+    pages_press(&s, "\n");
+    refuse(COMMAND_JOIN, P2P_EEXIST);
+    assert_true(stage_shows(&s, "There is a carol already. How about carol2?"));
+    pages_press(&s, "\n");
+    assert_string_equal(sent(COMMAND_JOIN)->user, "carol2");
+}
+
+static void page_join_asks_at_another_tracker(void **state)
+{
+    (void)state;
+    pages_open(&s, "join-member");
+    pages_press(&s, "\n");
+    refuse(COMMAND_JOIN, P2P_EPASSWORD);
+    pages_press(&s, "mine?\n");
+    assert_string_equal(sent(COMMAND_JOIN)->secret, "mine?");
+}
+
+static void page_join_goes_on_trying(void **state)
+{
+    (void)state;
+    pages_open(&s, "first");
+    pages_press(&s, FIXTURE_LINE "\n");
+    refuse(COMMAND_INVITATION, P2P_ENOTRACKER);
+    assert_true(stage_shows(&s, "Your invitation is kept"));
+    screen_tick(s.screen, screen_due_ms(s.screen));
+    sent(COMMAND_INVITATION);
+    assert_true(stage_shows(&s, "grace invites you"));
+}
+
+static void page_values_are_no_markup(void **state)
+{
+    (void)state;
+    pages_open(&s, "join");
+    page_set(page_of(ui_dialog(screen_ui(s.screen))), "by", "*{password}\033~");
+    assert_true(stage_shows(&s, "*{password}\xef\xbf\xbd~ invites"));
+}
+
+static void page_start_checks_before_it_sends(void **state)
+{
+    (void)state;
+    pages_open(&s, "start");
+    pages_press(&s, "\t/no/such/file\n");
+    assert_null(stage_take(&s, COMMAND_HOST_START));
+    pages_press(&s, "\025/\n");
+    sent(COMMAND_HOST_START);
+    sent(COMMAND_CREATE_USER);
+    assert_string_equal(sent(COMMAND_CREATE_GROUP)->group, "film-club");
+    sent(COMMAND_INVITE);
+    assert_string_equal(sent(COMMAND_UPLOAD_FILE)->path, "/");
+    pages_press(&s, "\n");
+    assert_null(ui_dialog(screen_ui(s.screen)));
+}
+
+static void page_invite_replaces_its_line(void **state)
+{
+    (void)state;
+    pages_open(&s, "invite");
+    assert_non_null(strstr(screen_ui(s.screen)->wants_copy,
+                           FIXTURE_LINE "\nalice invites you to \"dev_team\""));
+    pages_press(&s, "y");
+    assert_string_equal(screen_ui(s.screen)->wants_copy, FIXTURE_LINE);
+    pages_press(&s, "-++r");
+    stage_key(&s, KEY_ARROW_LEFT);
+    assert_false(stage_shows(&s, "p2p:"));
+    screen_tick(s.screen, screen_due_ms(s.screen));
+    assert_string_equal(sent(COMMAND_UNINVITE)->text, "7f3a9011");
+    assert_int_equal(sent(COMMAND_INVITE)->number, 3);
+    assert_int_equal(taken->seconds, 6 * 86400);
+    assert_string_equal(taken->text, "reader");
+    pages_press(&s, "n");
+    assert_null(stage_take(&s, COMMAND_UNINVITE));
+}
+
+static void page_note_comes_before_logout(void **state)
+{
+    (void)state;
+    pages_open(&s, "note");
+    pages_press(&s, "\033:logout\n");
+    sent(COMMAND_NOTE);
+    assert_true(stage_shows(&s, "lusab"));
+    pages_press(&s, "t");
+    assert_false(stage_shows(&s, "lusab"));
+    assert_null(stage_take(&s, COMMAND_LOGOUT));
+    pages_press(&s, "ugad\n");
+    assert_string_equal(sent(COMMAND_NOTE)->text, "tugad");
+    sent(COMMAND_LOGOUT);
+}
+
+static void page_login_reads_the_copied_note(void **state)
+{
+    char *note;
+
+    (void)state;
+    pages_open(&s, "note");
+    stage_key(&s, KEY_CTRL_Y);
+    note = mem_strdup(screen_ui(s.screen)->wants_copy);
+    stage_close(&s);
+    pages_open(&s, "first");
+    pages_press(&s, "l");
+    screen_paste(s.screen, note, s.now_ms);
+    free(note);
+    pages_press(&s, "\n");
+    assert_string_equal(sent(COMMAND_TRACKER_ADD)->text, "t2.lab");
+    sent(COMMAND_TRACKER_USE);
+    assert_string_equal(sent(COMMAND_LOGIN)->user, "alice");
+    assert_string_equal(taken->secret, FIXTURE_WORDS);
+    assert_null(ui_dialog(screen_ui(s.screen)));
+}
+
+static void page_gone_needs_an_answer(void **state)
+{
+    (void)state;
+    pages_open(&s, "gone-question");
+    pages_press(&s, "\n");
+    assert_null(stage_take(&s, COMMAND_PASSWD));
+    pages_press(&s, "n");
+    assert_string_equal(sent(COMMAND_PASSWD)->secret2, FIXTURE_WORDS);
+    assert_int_equal(taken->number, COMMAND_STOLEN | COMMAND_KEEP_COPY);
+}
+
+static void page_request_compares(void **state)
+{
+    (void)state;
+    pages_open(&s, "request");
+    pages_press(&s, "\n47 07125 66190\n");
+    assert_true(stage_shows(&s, "The third number differs."));
+    pages_press(&s, "\02511111 22222 33333 44444 55555\n");
+    assert_true(stage_shows(&s, "numbers of somebody else"));
+    pages_press(&s, "lusab\n");
+    assert_true(stage_shows(&s, "These are words."));
+    assert_null(stage_take(&s, COMMAND_ACCEPT_REQUEST));
+    pages_press(&s, "\025r" FIXTURE_NUMBERS "\n");
+    assert_string_equal(sent(COMMAND_ACCEPT_REQUEST)->text, FIXTURE_NUMBERS);
+    assert_int_equal(taken->number, COMMAND_AS_READER);
+    pages_press(&s, "au");
+    assert_null(sent(COMMAND_ACCEPT_REQUEST)->text);
+    assert_int_equal(taken->number, 0);
+}
+
+static void page_warnings_change_nothing_by_enter(void **state)
+{
+    (void)state;
+    pages_open(&s, "histories");
+    pages_press(&s, "\n");
+    assert_null(stage_take(&s, COMMAND_SETTLE));
+    stage_close(&s);
+    pages_open(&s, "tracker");
+    pages_press(&s, "\n!t2.lab\n");
+    assert_null(stage_take(&s, COMMAND_TRACKER_ADD));
+    stage_close(&s);
+    pages_open(&s, "friend");
+    pages_press(&s, "x");
+    assert_string_equal(sent(COMMAND_REMOVE_MEMBER)->user, "bob");
+}
+
+#define TEST(test) cmocka_unit_test_teardown(test, close_stage)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(page_looks),
+        TEST(page_join_takes_a_paste_and_enter),
+        TEST(page_join_without_loading),
+        TEST(page_join_chooses_a_group_that_was_listed),
+        TEST(page_join_offers_another_name),
+        TEST(page_join_asks_at_another_tracker),
+        TEST(page_join_goes_on_trying),
+        TEST(page_values_are_no_markup),
+        TEST(page_start_checks_before_it_sends),
+        TEST(page_invite_replaces_its_line),
+        TEST(page_note_comes_before_logout),
+        TEST(page_login_reads_the_copied_note),
+        TEST(page_gone_needs_an_answer),
+        TEST(page_request_compares),
+        TEST(page_warnings_change_nothing_by_enter),
+    };
+
+    setlocale(LC_ALL, "C.UTF-8");
+    setenv("TZ", "UTC", 1);
+    tzset();
+    return cmocka_run_group_tests_name("tui/page", tests, NULL, NULL);
+}
