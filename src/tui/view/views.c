@@ -180,7 +180,7 @@ static void choose_new_group(struct ui *ui)
     const struct row_group *g = model_group(&ui->model, ui->new_group);
 
     /* One that was joined may be listed from before. */
-    if (g == NULL || g->role < GROUP_READER) {
+    if (g == NULL || g->role == GROUP_NONE || g->role == GROUP_REJECTED) {
         return;
     }
     main_state_choose_group(ui, ui->new_group);
