@@ -433,11 +433,15 @@ static void use_files(void)
 static void check_pages(void)
 {
     for (size_t n = 0; pages_name(n) != NULL; n++) {
+        char *text;
+
         pages_open(&s, pages_name(n));
         check(pages_name(n));
-        if (stage_shows(&s, _("PgDn More"))) {
+        text = stage_draw(&s, WIDTH, HEIGHT);
+        if (strstr(text, _("PgDn More")) != NULL) {
             complain("the page %s is too long", pages_name(n));
         }
+        free(text);
         stage_key(&s, KEY_F1);
         check("the help of a page");
         stage_close(&s);
