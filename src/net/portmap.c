@@ -17,8 +17,14 @@
 #include "util/ipscope.h"
 #include "util/log.h"
 #include "util/mem.h"
+#include "util/ratelimit.h"
 
 enum {
+    /* A new address becomes an entry in the histories of groups, which a router
+     * must not be able to fill: so many at once, then one in so many seconds.
+     */
+    PORTMAP_CHANGES = 6,
+    PORTMAP_CHANGE_S = 1800,
     PORTMAP_END_MS = 2000,
     PORTMAP_AGAIN_MS = 600000, /* after a router brought the process down */
 };
@@ -32,6 +38,7 @@ struct portmap {
     struct timer *again;
     struct netwatch *netwatch;
     struct portmap_state state;
+    struct ratelimit changes;
     void (*cb)(void *arg);
     void *arg;
 };
@@ -48,6 +55,9 @@ const char *portmap_word(enum portmap_result result)
 static void tell(struct portmap *m, const struct portmap_state *s)
 {
     if (memcmp(s, &m->state, sizeof *s) != 0) {
+        if (!ratelimit_take(&m->changes, 1, loop_now_ms(m->loop))) {
+            return; /* the next try says it again */
+        }
         log_info("router", "port %s: %s", m->port, portmap_word(s->result));
     }
     m->state = *s;
@@ -108,6 +118,19 @@ static void ask(void *arg)
     }
 }
 
+static void forgive(struct portmap *m)
+{
+    ratelimit_init(&m->changes, 1.0 / PORTMAP_CHANGE_S, PORTMAP_CHANGES,
+                   loop_now_ms(m->loop));
+}
+
+/* It may be another router now. */
+static void on_moved(void *arg)
+{
+    forgive(arg);
+    ask(arg);
+}
+
 struct portmap *portmap_new(struct loop *l, const char *host, uint16_t port,
                             void (*cb)(void *arg), void *arg)
 {
@@ -122,7 +145,8 @@ struct portmap *portmap_new(struct loop *l, const char *host, uint16_t port,
     snprintf(m->port, sizeof m->port, "%u", (unsigned)port);
     m->cb = cb;
     m->arg = arg;
-    m->netwatch = netwatch_new(l, ask, m);
+    forgive(m);
+    m->netwatch = netwatch_new(l, on_moved, m);
     m->again = timer_new(l, ask, m);
     timer_start(m->again, 0);
     return m;

@@ -35,7 +35,7 @@ struct portmap_state {
     uint8_t outside[4]; /* the router's public address, or zeros */
 };
 
-/* For a listener at the address `host`. `cb` runs after each try, never inside
+/* For a listener at the address `host`. `cb` runs after a try, never inside
  * this call. NULL on the loopback, where nobody could be let in. */
 struct portmap *portmap_new(struct loop *l, const char *host, uint16_t port,
                             void (*cb)(void *arg), void *arg);

@@ -38,9 +38,13 @@ static int copy_database(const char *from, const char *to, struct err *e)
     sqlite3 *db = NULL;
     int rv = 0;
 
-    if (sqlite3_open_v2(from, &db, SQLITE_OPEN_READWRITE, NULL) != SQLITE_OK ||
-        sqlite3_busy_timeout(db, BACKUP_BUSY_MS) != SQLITE_OK ||
-        sqlite3_exec(db, sql, NULL, NULL, NULL) != SQLITE_OK) {
+    if (access(from, F_OK) != 0 && errno == ENOENT) {
+        rv = err_set(e, P2P_ENOENT,
+                     _("no tracker has run here yet: there is no %s"), from);
+    } else if (sqlite3_open_v2(from, &db, SQLITE_OPEN_READWRITE, NULL) !=
+                   SQLITE_OK ||
+               sqlite3_busy_timeout(db, BACKUP_BUSY_MS) != SQLITE_OK ||
+               sqlite3_exec(db, sql, NULL, NULL, NULL) != SQLITE_OK) {
         rv = err_set(e, P2P_EIO, _("cannot copy %s: %s"), from,
                      sqlite3_errmsg(db));
     }

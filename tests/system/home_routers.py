@@ -97,6 +97,21 @@ def changes(home):
              'a port for the new address of the computer')
 
 
+def gives_up(home):
+    daemon = home.router.open_ports(home.lab.dir)
+    one = home.computer()
+    for line in 'host start', 'create_user alice', 'create_group lab':
+        one.do(line)
+    wait_for(lambda: len(one.do('history lab')) == 2, 'the address in the history')
+    daemon.kill()
+    one.host.move(77)
+    wait_for(lambda: one.do('host')['router'] == 'silent', 'its silence to be noticed')
+    one.do('invite lab')  # changes are made in their order
+    check({row['text'].split()[-1] for row in one.do('history lab') if row['act'] == 'meet'}
+          == {home.router.address + ':16666'},
+          'a group keeps the address of a router that is away')
+
+
 def refuses(home):
     home.router.open_ports(home.lab.dir, pmp='no', rule='deny')
     one = home.computer()
@@ -132,8 +147,11 @@ def silent(home):
 
 def brief(home):
     said = home.odd('brief')
-    home.computer().do('host start')
-    wait_for(lambda: said().count('map') >= 2, 'a short lease to be renewed')
+    one = home.computer()
+    one.do('host start')
+    wait_for(lambda: said().count('map') >= 8, 'a short lease to be renewed')
+    check(one.do('host')['addresses'].startswith('11.78.1.6:'),
+          'a router that has a new address each time is followed only so far')
 
 
 ODD = {'drip': 'nonsense', 'flood': 'nonsense', 'noise': 'nonsense',
@@ -157,10 +175,10 @@ def odd(home):
 def main():
     if netlab.MINIUPNPD is None:
         netlab.skip('miniupnpd is not installed')
-    stories = dict.fromkeys(ODD, odd)
+    stories = dict(brief=brief, **dict.fromkeys(ODD, odd))  # the long ones first
     stories.update(pmp=real, pcp=real, upnp=real, changes=changes, refuses=refuses,
-                   off=off, silent=silent, brief=brief)
-    with netlab.Net() as net, HomeLab() as lab, ThreadPoolExecutor(3) as pool:
+                   gives_up=gives_up, off=off, silent=silent)
+    with netlab.Net() as net, HomeLab() as lab, ThreadPoolExecutor(4) as pool:
         def play(name):
             home = Home(net, lab, name)
             stories[name](home)

@@ -49,8 +49,12 @@ def life(lab, alice):
     check(groups(alice) == ['lab'] and alice.do('host') == said,
           'after a power cut it is back before the first command')
 
-    alice.do('host stop')
     alice.stop()
+    text = subprocess.check_output(
+        [os.path.join(clientlib.BUILD, 'p2ptui'), '--no-config', '--state-dir', alice.state,
+         '-l', '127.0.0.1:0', '-c', 'host', '-c', 'host stop'], text=True,
+        env=dict(os.environ, LC_ALL='C.UTF-8'))
+    check(said['advice'] in text and said['line'] in text, 'without JSON all is said, too')
     alice.start()
     check(alice.do('host')['state'] == 'stopped', 'when stopped it stays off')
     with socket.create_server(('127.0.0.1', int(said['tracker'].split(':')[1]))):

@@ -3,6 +3,7 @@
 """Nobody has a server: tracker and first holder are on one computer behind a real
 router, and the friend in another home has nothing but the invitation."""
 import os
+import re
 import time
 
 import clientlib
@@ -26,6 +27,46 @@ def take_port(lab, host):
     other.do('create_user other')
     other.do('create_group other')
     other.do('upload_file %s other' % make_file(lab.path('other.bin'), 1))
+
+
+def is_connected(friend, router):
+    return any(row['connected'] and row['address'] == router.address + ':16666'
+               for row in friend.do('trackers'))
+
+
+def new_address(lab, home, away, alice, maria):
+    """The provider changes it: who can be called follows, others need the line."""
+    def is_told():
+        return any(home.address in row['text'] for row in alice.do('history films'))
+
+    alice.start()
+    maria.stop()
+    home.redial(200)
+    maria.start()
+    wait_for(is_told, 'the new address in the history')
+    check(not any(row['connected'] for row in maria.do('trackers')),
+          'maria cannot be called, and has lost the tracker')
+    maria.do(wait_for(lambda: re.search("'(tracker add .*)'", alice.log()),
+                      'alice to be told what friends need')[1])
+    check(is_connected(maria, home), 'its new line mends that')
+
+    maria.stop()
+    alice.stop()
+    home.redial(201)
+    away.open_ports(lab.dir)
+    maria.start()
+    wait_for(away.passed_on, "maria's port")
+    alice.start()
+    wait_for(lambda: is_connected(maria, home), 'maria to follow')
+    check(maria.do('list_files films')[0]['name'] == 'film.bin',
+          'with a router that lets calls in, she follows by herself')
+
+    maria.do('host start')
+    alice.do('set_role films maria admin')
+    maria.do('move_group films 127.0.0.1:16666')
+    wait_for(lambda: is_connected(alice, away), 'alice to follow')
+    check('127.0.0.1' not in str(maria.do('history films')),
+          "a group that moves to somebody's computer is told her public address")
 
 
 def main():
@@ -65,6 +106,7 @@ def main():
               == [desk.address + ':16666'], 'her peer port is closed when she leaves')
         check(maria.do('list_files films')[0]['name'] == 'film.bin',
               'and her tracker goes on')
+        new_address(lab, home, away, alice, maria)
 
 
 clientlib.run(main)

@@ -192,6 +192,10 @@ class Router(Host):
 
     def redial(self, number):
         """Another public address, as many providers give each night."""
+        # Neighbours remember the old one, and ports are passed on whatever it is.
+        self.run('nft', '-f', '-', input='table ip gone { chain pre {\n'
+                 'type filter hook prerouting priority -300\n'
+                 'ip daddr %s drop\n}\n}\n' % self.address)
         self.ip('addr', 'del', self.address + '/24', 'dev', 'wan0')
         self.address = '11.78.0.%d' % number
         self.ip('addr', 'add', self.address + '/24', 'dev', 'wan0')

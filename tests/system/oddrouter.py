@@ -2,6 +2,7 @@
 """oddrouter.py MODE ADDRESS STRANGER: a router that misbehaves, for a namespace.
 
 It prints "ready", and then a word for each mapping that it is asked for."""
+import itertools
 import os
 import socket
 import struct
@@ -12,6 +13,7 @@ import time
 MODE, ME, STRANGER = sys.argv[1:]
 OUTSIDE = {'loopback': '127.0.0.1', 'hidden': '100.64.0.9',
            'escape': '\x1b]0;owned\x07'}.get(MODE, '11.78.0.99')
+COUNT = itertools.count(1)
 DEVICE = '''<root>%s<device><serviceList><service>
 <serviceType>urn:schemas-upnp-org:service:WANIPConnection:1</serviceType>
 <controlURL>/c</controlURL><SCPDURL>/s</SCPDURL>
@@ -32,7 +34,8 @@ def pmp_answer(request):
         return bytes([2, 0x80, 0, 1]) + bytes(20)
     head = struct.pack('!BBHI', 0, 0x80 | request[1], 2 if MODE == 'no' else 0, 1)
     if request[1] == 0:
-        return head + socket.inet_aton(OUTSIDE)
+        return head + socket.inet_aton(
+            '11.78.1.%d' % next(COUNT) if MODE == 'brief' else OUTSIDE)
     print('map', flush=True)
     return head + request[4:8] + struct.pack('!I', 1)  # for one second
 

@@ -24,6 +24,7 @@
 #include "util/err.h"
 #include "util/hex.h"
 #include "util/intl.h"
+#include "util/ipscope.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -44,6 +45,7 @@ struct hostjob {
 struct hostcmd {
     struct core *core;
     struct hosting *hosting;
+    char warned[INVITATION_MAX]; /* the line of the last warning */
     LIST_HEAD(, hostjob) jobs;
 };
 
@@ -125,9 +127,35 @@ static void after_news(struct hostjob *j, void (*next)(struct hostjob *j))
     }
 }
 
+/* A name counts as public. */
+static bool is_public(const char *address)
+{
+    struct contact at;
+
+    return address != NULL && contact_parse_tracker(address, &at, NULL) == 0 &&
+           (ipscope_text(at.host) == IPSCOPE_FAR ||
+            ipscope_text(at.host) == IPSCOPE_NONE);
+}
+
+/* Once, however many groups there are. */
+static void warn_of_change(struct hostcmd *h, const struct hostnews *n)
+{
+    char line[INVITATION_MAX];
+
+    invitation_write(&n->line, line);
+    if (strcmp(line, h->warned) != 0) {
+        memcpy(h->warned, line, sizeof line);
+        core_notice(h->core, NOTICE_WARNING, NULL, NULL,
+                    _("Your address at home has changed. Friends who do not "
+                      "come back by themselves need 'tracker add %s'"),
+                    line);
+    }
+}
+
 void hostcmd_tell_group(struct hostcmd *h, struct group *g)
 {
     const struct hostnews *n = hosting_news(h->hosting);
+    const char *before = group_roster(g)->place.addresses[0];
     char pin[2 * CONTACT_PIN_SIZE + 1];
     char addresses[INVITATION_HOSTS][CONTACT_HOST_MAX + 16];
     struct act_order order = {.act = ENTRY_MEET, .argument = {pin}};
@@ -141,9 +169,15 @@ void hostcmd_tell_group(struct hostcmd *h, struct group *g)
         contact_format(&n->line.trackers[i], addresses[i], sizeof addresses[i]);
         order.argument[i + 1] = addresses[i];
     }
-    if (text_equal(group_pin(g), pin)) {
-        act_start(g, &order, NULL, NULL); /* unless it says so already */
+    /* A router that is away for a while makes nobody forget the way in. */
+    if (!text_equal(group_pin(g), pin) ||
+        (is_public(before) && !is_public(order.argument[1]))) {
+        return;
     }
+    if (before != NULL && !text_equal(before, order.argument[1])) {
+        warn_of_change(h, n);
+    }
+    act_start(g, &order, NULL, NULL); /* unless it says so already */
 }
 
 static void on_news(void *arg)

@@ -111,6 +111,9 @@ static const char *lone_value(const struct rows *r)
 {
     const char *line = rows_value(r, "line");
 
+    if (rows_value(r, "news") != NULL) { /* more than the line is to be read */
+        return NULL;
+    }
     return line == NULL && r->count == 1 ? rows_value(r, "numbers") : line;
 }
 
