@@ -18,9 +18,27 @@
 #include "engine/core/transfer_view.h"
 #include "engine/mirror/mirrors.h"
 #include "engine/tracker/endpoint.h"
+#include "util/clock.h"
 #include "util/hex.h"
 #include "util/intl.h"
 #include "wire/manifest.h"
+
+enum {
+    PUSH_BURST = 2000,   /* pushes that each cost a notice or a call; */
+    PUSH_EVERY_MS = 100, /* after them one so often */
+};
+
+/* What is dropped stands in the lists all the same. */
+static bool may_cost(struct core *c)
+{
+    int64_t now = clock_now_ms();
+
+    if (c->pushed_ms - now >= (int64_t)PUSH_BURST * PUSH_EVERY_MS) {
+        return false;
+    }
+    c->pushed_ms = (c->pushed_ms > now ? c->pushed_ms : now) + PUSH_EVERY_MS;
+    return true;
+}
 
 /* A member that a push must have; "?" keeps sentences whole without it. */
 static const char *text_of(json_t *params, const char *key)
@@ -153,6 +171,12 @@ static const struct {
     {"swarm.meet", on_meet},
 };
 
+static bool is_costly(size_t i)
+{
+    return pushes[i].handle == on_requested ||
+           pushes[i].handle == on_rejected || pushes[i].handle == on_certified;
+}
+
 /* A tracker has no say about the files of another one's groups. */
 static bool is_meddling(struct core *c, const char *pin, json_t *params)
 {
@@ -180,7 +204,8 @@ void push_handle(struct core *c, const char *pin, const char *method,
     }
     route_relabel(c, pin, params);
     for (i = 0; i < sizeof pushes / sizeof pushes[0]; i++) {
-        if (strcmp(pushes[i].method, method) == 0) {
+        if (strcmp(pushes[i].method, method) == 0 &&
+            (!is_costly(i) || may_cost(c))) {
             pushes[i].handle(c, params);
             return;
         }

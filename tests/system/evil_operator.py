@@ -316,6 +316,19 @@ def slip_in_a_group(w):
     w.holds('and after her next start')
 
 
+def fill_the_memory(w):
+    evil = w.break_in()
+    w.resume()
+    evil.answers['group.list'] = lambda p: None if p.get('mine') else {
+        'groups': [{'group': 'fat', 'more': [0] * 400000}],
+        'next': (p.get('from', 0) + 1) % 20}
+    check(len(w.alice.do('list_groups')) < 10, 'a list of fat rows is cut off')
+    for _ in range(6000):
+        evil.push('alice', 'group.rejected', group='lab', reason='fly')
+    w.alice.do('list_requests')
+    check(0 < w.alice.log().count('fly') < 4000, 'and so is a flood of news')
+
+
 def use_a_login_elsewhere(w):
     password = 'password of bob'
     other = trackerlib.Tracker().start()
@@ -371,7 +384,7 @@ def use_a_login_elsewhere(w):
 def main():
     for attack in (add_a_ghost, swap_a_key, exchange_a_file, replay_old_members,
                    show_two_histories, invent_a_removal, slip_in_a_group,
-                   swap_a_friend, use_a_login_elsewhere):
+                   swap_a_friend, fill_the_memory, use_a_login_elsewhere):
         if sys.argv[1:] and attack.__name__ not in sys.argv:
             continue
         print('--', attack.__name__)

@@ -119,6 +119,7 @@ struct core {
     int64_t disk_ms;             /* when that was looked up */
     uint64_t rate_down, rate_up; /* of all transfers, for EVENT_RATES */
     bool tick_is_soon;           /* the timer runs with CORE_TICK_MS */
+    int64_t pushed_ms; /* until when costly pushes have used up their share */
 };
 
 /* Post an event. Facts are kept until there is room; pictures are dropped.

@@ -11,6 +11,14 @@ void groupwait_add(struct groupwait *list, group_ready_cb cb, void *arg)
 {
     struct group_waiter *w;
 
+    /* Without an argument it is for news, which a tracker can repeat at will.
+     */
+    for (w = STAILQ_FIRST(list); w != NULL && arg == NULL;
+         w = STAILQ_NEXT(w, link)) {
+        if (w->cb == cb && w->arg == NULL) {
+            return;
+        }
+    }
     if (cb != NULL) {
         w = mem_calloc(1, sizeof *w);
         w->cb = cb;

@@ -5,12 +5,15 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "engine/core/core.h"
 #include "engine/core/route.h"
 #include "engine/tracker/identity.h"
 #include "engine/tracker/profile.h"
 #include "util/mem.h"
+
+enum { SURVEY_VALUE = 80 /* bytes that a JSON value takes, about */ };
 
 struct survey {
     struct core *core;
@@ -27,7 +30,7 @@ struct survey_part {
     struct survey *survey;
     char pin[SESSION_PIN_SIZE];
     int64_t from;
-    size_t count;
+    size_t bytes;
 };
 
 static void end(struct survey *s, int code, const char *text)
@@ -42,6 +45,24 @@ static void end(struct survey *s, int code, const char *text)
     json_decref(result);
     json_decref(s->params);
     free(s);
+}
+
+/* The parser has limited the depth. */
+static size_t weigh(json_t *value) /* NOLINT(misc-no-recursion) */
+{
+    size_t bytes = SURVEY_VALUE + json_string_length(value), i;
+    const char *key;
+    json_t *one;
+
+    json_array_foreach(value, i, one)
+    {
+        bytes += weigh(one);
+    }
+    json_object_foreach(value, key, one)
+    {
+        bytes += strlen(key) + weigh(one);
+    }
+    return bytes;
 }
 
 static void take_rows(struct survey_part *p, json_t *rows)
@@ -59,7 +80,7 @@ static void take_rows(struct survey_part *p, json_t *rows)
             json_array_append(s->rows, one);
         }
     }
-    p->count += json_array_size(rows);
+    p->bytes += weigh(rows);
 }
 
 static void on_page(void *arg, int code, const char *text, json_t *result)
@@ -71,7 +92,7 @@ static void on_page(void *arg, int code, const char *text, json_t *result)
 
     take_rows(p, rows);
     if (next > p->from && json_array_size(rows) > 0 &&
-        p->count < SURVEY_ROWS_MAX) {
+        p->bytes < SURVEY_BYTES_MAX) {
         p->from = next;
         params = json_deep_copy(s->params);
         json_object_set_new(params, "from", json_integer(next));

@@ -7,7 +7,9 @@
 
 struct core;
 
-enum { SURVEY_ROWS_MAX = 200000 /* that are taken from one tracker */ };
+enum {
+    SURVEY_BYTES_MAX = 128 << 20 /* of memory, for the rows of a tracker */
+};
 
 /* Call `method` at each, page by page; `params` is taken, the texts are static.
  * The result has the rows of their arrays `key` in one, each with the "pin"
