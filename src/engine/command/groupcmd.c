@@ -144,7 +144,7 @@ static void leave(struct errand *e)
     if (code == 0) {
         decide(e, group_me(e->group), ROSTER_NOBODY, take_out);
     } else if (code == P2P_EACCES || code == P2P_EEXIST || code == P2P_ENOENT ||
-               code == P2P_EVERIFY) {
+               code == P2P_EVERIFY || code == P2P_ENOTLOGIN) {
         group_set_abandoned(e->group, true);
         errand_end(e, 0,
                    _("You left %s on this computer. The others were not told: "

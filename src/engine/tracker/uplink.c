@@ -543,6 +543,15 @@ static struct uplink_call *find_call(struct uplink *u, json_t *id)
     return NULL;
 }
 
+/* Who was turned away at the door is not to be told to log in. */
+static const char *reason_for(const struct uplink *u, int code,
+                              const char *said)
+{
+    return code == P2P_ENOTLOGIN && uplink_refusal(u) != NULL
+               ? uplink_refusal(u)
+               : said;
+}
+
 static void handle_message(struct uplink *u, struct jsonrpc_message *m)
 {
     struct uplink_call *c;
@@ -564,7 +573,8 @@ static void handle_message(struct uplink *u, struct jsonrpc_message *m)
         if (c != NULL) {
             code = m->error_word != NULL ? err_from_word(m->error_word)
                                          : P2P_EPROTO;
-            call_finish(u, c, code, m->error_message, NULL);
+            call_finish(u, c, code, reason_for(u, code, m->error_message),
+                        NULL);
         }
         break;
     case JSONRPC_REQUEST:
