@@ -84,6 +84,8 @@ static const char *const sentences[] = {
     N_("the group is deleted"),
     N_("only an owner with the password may do that"),
     N_("only admins may do that"),
+    N_("the key of %s is taken"),
+    N_("%s is not in the group"),
 };
 
 /* How long is what `said` has in place of the "%d" or "%s" at `at` in the

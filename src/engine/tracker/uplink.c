@@ -415,7 +415,7 @@ static void on_greeting(void *arg, int code, const char *text, json_t *result)
     if (u->greeting.step == GREETING_HELLO && code == 0 &&
         !read_hello(u, result)) {
         code = P2P_EPROTO;
-        text = "it does not speak the protocol of p2p-tracker";
+        text = _("it does not speak the protocol of p2p-tracker");
     }
     greeting_hear(&u->greeting, u->profile, u->key == NULL ? u->known : NULL,
                   code, text, result);
@@ -604,7 +604,7 @@ static void take_lines(struct uplink *u)
             rv = jsonrpc_parse(line, length, &m, &e);
         }
         if (rv < 0) {
-            lose(u, P2P_EPROTO, "the tracker sent something broken");
+            lose(u, P2P_EPROTO, _("the tracker sent something broken"));
             return;
         }
         mem_wipe(line, length); /* it may have held a sealed seed */
@@ -627,7 +627,7 @@ static void on_conn_readable(void *arg)
     do {
         room = buf_reserve(&u->in, CONN_RECORD);
         if (room == NULL) {
-            lose(u, P2P_ETOOBIG, "the tracker sent too long a line");
+            lose(u, P2P_ETOOBIG, _("the tracker sent too long a line"));
             return;
         }
         got = conn_read(conn, room, CONN_RECORD);
@@ -751,7 +751,7 @@ static void lose(struct uplink *u, int code, const char *why)
 {
     bool was_ready = is_in(u, UPLINK_READY);
 
-    why = why != NULL ? why : err_text(code);
+    why = why != NULL ? why : _(err_text(code));
     log_info("uplink", "tracker %s: %s", u->address, why);
     set_problem(u, code, why);
     drop_conn(u);
@@ -810,7 +810,7 @@ void uplink_moved(struct uplink *u)
 {
     if (is_in(u, UPLINK_DIALING) ||
         (u->conn != NULL && conn_is_stranded(u->conn))) {
-        lose(u, P2P_ECLOSED, "this computer changed its network");
+        lose(u, P2P_ECLOSED, _("this computer changed its network"));
     }
     uplink_hurry(u);
 }
@@ -836,7 +836,7 @@ void uplink_ping(struct uplink *u)
         u->heard_ms = loop_now_ms(u->loop);
         extend_deadlines(u);
     } else if (loop_now_ms(u->loop) - u->heard_ms >= timeout_dead_ms()) {
-        lose(u, P2P_ETIMEDOUT, "the tracker went silent");
+        lose(u, P2P_ETIMEDOUT, _("the tracker went silent"));
         return;
     }
     if (is_in(u, UPLINK_READY)) {
