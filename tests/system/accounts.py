@@ -159,6 +159,7 @@ def crowd(lab):
 
 
 def replaced(lab, first):
+    pin = first.do('whoami')['tracker_pin']
     first.stop()
     lab.tracker.stop()
     shutil.rmtree(lab.tracker.data)
@@ -167,7 +168,8 @@ def replaced(lab, first):
     reply = first.ask('sessions')
     check(reply['error']['code'] == 'wrong_pin' and
           reply['warnings'] == ['other_tracker'], 'another tracker: a warning')
-    first.do('whoami')  # its last command gives the exit status
+    check(first.do('whoami')['tracker_pin'] == pin,
+          'and its pin does not pass for that of the own one')
 
 
 def main():

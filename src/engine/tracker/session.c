@@ -787,7 +787,7 @@ const char *session_problem(const struct session *s)
 
 const char *session_pin(const struct session *s)
 {
-    return uplink_pin(primary(s));
+    return uplink_known_pin(primary(s));
 }
 
 int64_t session_time(const struct session *s, const char *pin)
