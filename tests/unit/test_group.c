@@ -237,6 +237,25 @@ static void group_sync_takes_no_answer_for_a_removal(void **state)
     assert_non_null(group_find(&lab.core, "lab"));
 }
 
+static void group_sync_tells_of_an_older_state_once(void **state)
+{
+    struct history *old = first_of(tracker, AT_FIRST - 1);
+
+    (void)state;
+    for (int i = 0; i < 3; i++) {
+        sync_with(old);
+        corelab_answer(&lab, "group.write", 0, NULL);
+    }
+    corelab_assert_waits(&lab, 1); /* which reads what was told */
+    assert_int_equal(lab.notices, 1);
+    sync_with(tracker);
+    sync_with(old);
+    corelab_answer(&lab, "group.write", 0, NULL);
+    corelab_assert_waits(&lab, 1);
+    assert_int_equal(lab.notices, 2);
+    history_free(old);
+}
+
 static void group_forget_all_tells_who_waits(void **state)
 {
     (void)state;
@@ -445,6 +464,7 @@ int main(void)
         IN_LAB(group_load_mends_a_damaged_end),
         IN_LAB(group_need_remembers_my_removal),
         IN_LAB(group_sync_takes_no_answer_for_a_removal),
+        IN_LAB(group_sync_tells_of_an_older_state_once),
         IN_LAB(group_forget_all_tells_who_waits),
         IN_LAB(group_offer_is_no_way_round_a_removal),
         IN_LAB(group_sync_follows_a_settle_not_a_length),

@@ -42,9 +42,10 @@ struct groupsync {
     struct groupwait later;   /* came too late for it */
     bool is_wanted;           /* another round */
     struct timer *timer;
-    int64_t doubt_ms; /* from then on a doubt is asked about at once */
-    bool is_arriving; /* at another tracker, which may lack anything */
-    int told;         /* the code of the refusal that people know of */
+    int64_t doubt_ms;    /* from then on a doubt is asked about at once */
+    bool is_arriving;    /* at another tracker, which may lack anything */
+    int told;            /* the code of the refusal that people know of */
+    bool has_told_older; /* and the tracker has not shown all since */
 };
 
 static void begin(struct groupsync *s);
@@ -166,7 +167,8 @@ static void end_handed(struct groupsync *s)
 
     g->is_new = true; /* it may lack files, too */
     if (!s->round.is_settling && !s->is_arriving &&
-        s->round.had < s->round.known) {
+        s->round.had < s->round.known && !s->has_told_older) {
+        s->has_told_older = true;
         core_notice(g->core, NOTICE_WARNING, g->name, NULL,
                     _("%s showed an older state of %s than you know; it was "
                       "given what it lacked"),
@@ -251,6 +253,7 @@ static void on_read(void *arg, int code, const char *text, json_t *result)
         s->round.had = count > 0 ? (uint32_t)count : 0;
         hand_over(s, s->round.had);
     } else {
+        s->has_told_older = false;
         end(s, 0, NULL);
     }
 }
