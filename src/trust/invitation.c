@@ -152,17 +152,13 @@ static bool take_code(const char *text, size_t letters, uint8_t *out,
     return letters == 0 && done == size && is_complete(out, size);
 }
 
-int invitation_find(const char *text, struct invitation *out, struct err *e)
+static int read_line(const char *at, struct invitation *out, struct err *e)
 {
     char hosts[INVITATION_HOSTS * (CONTACT_HOST_MAX + 10)];
     uint8_t bytes[WHOLE];
-    const char *at = strstr(text, "p2p:");
     const char *code;
 
     memset(out, 0, sizeof *out);
-    if (at == NULL) {
-        return err_set(e, P2P_ENOENT, "there is no invitation in this text");
-    }
     code = take_hosts(at + strlen("p2p:"), hosts, sizeof hosts);
     if (code != NULL && take_code(code, WHOLE_LETTERS, bytes, WHOLE)) {
         memcpy(out->entry, bytes + INVITATION_HALF, INVITATION_HALF);
@@ -177,6 +173,22 @@ int invitation_find(const char *text, struct invitation *out, struct err *e)
     }
     memcpy(out->pin, bytes, INVITATION_HALF);
     return take_trackers(hosts, out, e);
+}
+
+/* The words around a line may say "p2p:", too. */
+int invitation_find(const char *text, struct invitation *out, struct err *e)
+{
+    const char *first = strstr(text, "p2p:");
+
+    for (const char *at = first; at != NULL; at = strstr(at + 1, "p2p:")) {
+        if (read_line(at, out, NULL) == 0) {
+            return 0;
+        }
+    }
+    memset(out, 0, sizeof *out);
+    return first != NULL
+               ? read_line(first, out, e)
+               : err_set(e, P2P_ENOENT, "there is no invitation in this text");
 }
 
 struct key *invitation_key(const uint8_t secret[INVITATION_HALF])

@@ -58,6 +58,9 @@ static void invitation_is_found_in_a_message(void **state)
     snprintf(text, sizeof text, "Hi! \"%s\" alice invites you to lab.", line);
     assert_int_equal(invitation_find(text, &out, &e), 0);
     same(&i, &out);
+    snprintf(text, sizeof text, "Come to my group p2p: %s", line);
+    assert_int_equal(invitation_find(text, &out, &e), 0);
+    same(&i, &out);
     for (cut = 5; cut < strlen(line); cut += 7) { /* mail breaks lines */
         snprintf(text, sizeof text, "> %.*s │\r\n│ > %s\n> alice invites you",
                  (int)cut, line, line + cut);
