@@ -41,6 +41,30 @@ def by_hand(lab, thief, bob_id):
     return own
 
 
+def victims(lab, thief):
+    """dora has had a new password since she came."""
+    carl, dora = (lab.member(name, 'club', thief) for name in ('carl', 'dora'))
+    dora.do('passwd "password of dora" her-second-password')
+    for client in carl, dora:
+        thief.do('remove_member club ' + client.name)
+        wait_for(lambda: 'no longer a member' in client.log(), 'the removal')
+    return carl, dora
+
+
+def put_back(alice, carl, dora):
+    alice.do('accept_request club Carl')
+    carl.do('download_file club a.bin')
+    print('ok: whom he took out is put back without asking again')
+    check('has to ask again' in
+          alice.refused('accept_request club dora', 'not_found'),
+          'but a consent is of no use for a later key')
+    dora.do('join_group club')
+    alice.do('accept_request club dora')
+    alice.do('remove_member club carl')
+    alice.refused('accept_request club carl', 'not_found')
+    print('ok: and whom she takes out herself has to ask')
+
+
 def main():
     with Lab() as lab:
         alice = lab.member('alice', 'club')
@@ -53,6 +77,7 @@ def main():
         for line in ('passwd "%s" now-it-is-all-mine' % GUESS,
                      'delete_group club', 'transfer_group club bob'):
             thief.refused(line, 'bad_password')
+        carl, dora = victims(lab, thief)
         own = by_hand(lab, thief, bob.do('whoami')['user_id'])
 
         fresh = lab.client('fresh')
@@ -74,6 +99,7 @@ def main():
         thief.kill()
         fresh.do('download_file club a.bin')
         check(sha256(fresh.home + '/a.bin') == sha256(source), 'but she does')
+        put_back(fresh, carl, dora)
         fresh.do('delete_group club')
 
 

@@ -124,31 +124,47 @@ static void keep_proof(struct errand *e, const char *signature,
     e->result = proof;
 }
 
-/* Whom a thief took out need not ask again: his consent is in the history. */
-static bool find_victim(struct errand *e)
+/* The last that happened to somebody of this name, if he was taken out with a
+ * key that its owner has given up since; or NULL. */
+static const struct deed *find_theft(const struct group *g, const char *name)
 {
-    const struct roster *r = group_roster(e->group);
-    struct chronicle *chronicle = group_chronicle(e->group);
-    const struct roster_member *by;
-    const struct deed *d = NULL;
+    const struct roster *r = group_roster(g);
 
-    for (uint32_t i = r->count; i-- > 0 && d == NULL;) {
-        d = chronicle_deed(chronicle, i);
-        if (d->about == NULL || !twin_equal(d->about->name, e->command->user)) {
-            d = NULL;
+    for (uint32_t i = r->count; i-- > 0;) {
+        const struct deed *d = chronicle_deed(group_chronicle(g), i);
+
+        if (d->about != NULL && twin_equal(d->about->name, name)) {
+            const struct roster_member *by = roster_find(r, d->by->id);
+
+            return d->entry->act == ENTRY_REMOVE && by != NULL &&
+                           by->card.number > d->by->number
+                       ? d
+                       : NULL;
         }
     }
-    by = d != NULL && d->entry->act == ENTRY_REMOVE ? roster_find(r, d->by->id)
-                                                    : NULL;
-    if (by == NULL || by->card.number == d->by->number) {
+    return NULL;
+}
+
+/* Whom a thief took out need not ask again, if the history has the consent of
+ * his last key. False: it has ended. */
+static bool find_victim(struct errand *e)
+{
+    const struct deed *theft = find_theft(e->group, e->command->user), *came;
+
+    if (theft == NULL) {
+        errand_fail(e, P2P_ENOENT, "there is no such request");
         return false;
     }
-    d = chronicle_arrival(chronicle, d->about->id);
-    if (d->entry->act != ENTRY_ADD) {
+    came = chronicle_arrival(group_chronicle(e->group), theft->about->id);
+    if (came->entry->act != ENTRY_ADD ||
+        came->about->number != theft->about->number) {
+        errand_end(e, P2P_ENOENT,
+                   _("%s has to ask again, or needs an invitation"),
+                   theft->about->name);
         return false;
     }
-    e->person = *d->about;
-    keep_proof(e, d->entry->argument[1], d->entry->argument[2]);
+    e->person = *came->about;
+    keep_proof(e, came->entry->argument[1], came->entry->argument[2]);
     return true;
 }
 
@@ -176,11 +192,7 @@ static bool find_request(struct errand *e)
         keep_proof(e, signature, consent);
         return true;
     }
-    if (!find_victim(e)) {
-        errand_fail(e, P2P_ENOENT, "there is no such request");
-        return false;
-    }
-    return true;
+    return find_victim(e);
 }
 
 /* Are the command's numbers those of `person`? Else it has ended with `wrong`.
