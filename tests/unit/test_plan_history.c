@@ -287,6 +287,9 @@ static struct entry *any_act(const struct fixture *f, struct key *line)
     }
 }
 
+static unsigned seed = 7;
+static long entries_taken;
+
 static void history_members_and_tracker_agree(void **state)
 {
     struct fixture *f = *state;
@@ -294,7 +297,7 @@ static void history_members_and_tracker_agree(void **state)
     int accepted = 0;
     int i;
 
-    srand(7);
+    srand(seed++);
     make_group(f);
     for (i = 0; i < ACTS; i++) {
         f->now += 3600; /* no limit is reached */
@@ -304,6 +307,7 @@ static void history_members_and_tracker_agree(void **state)
         }
     }
     assert_in_range(accepted, ACTS / 10, ACTS * 9 / 10);
+    entries_taken += accepted;
     assert_agree_after_restart(f);
     key_free(line);
 }
@@ -706,7 +710,24 @@ static void listing_brought_back_unless_withdrawn(void **state)
 
 #define ON_STAGE(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
 
-int main(void)
+/* The long run of "make bench": group after group. */
+static int agree_about(long entries)
+{
+    void *state;
+    long tried;
+
+    for (tried = 0; tried < entries; tried += ACTS) {
+        set_up(&state);
+        history_members_and_tracker_agree(&state);
+        tear_down(&state);
+    }
+    printf("member, tracker and replay agree about %ld entries, %ld of them "
+           "taken\n",
+           tried, entries_taken);
+    return 0;
+}
+
+int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         ON_STAGE(history_members_and_tracker_agree),
@@ -722,5 +743,6 @@ int main(void)
         ON_STAGE(listing_brought_back_unless_withdrawn),
     };
 
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return argc > 1 ? agree_about(atol(argv[1]))
+                    : cmocka_run_group_tests(tests, NULL, NULL);
 }
