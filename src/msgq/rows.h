@@ -43,7 +43,7 @@ struct row_group {
     char *name;
     char *owner;
     char *note; /* reason of a rejection, or NULL */
-    char *key;  /* SHA-256 of the root certificate, hex; NULL to outsiders */
+    char *key;  /* SHA-256 of its first entry, hex; NULL to outsiders */
     enum group_role role;
     uint32_t members, online, items;
     uint32_t requests; /* waiting; 0 unless I may decide them */
