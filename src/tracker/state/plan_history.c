@@ -191,16 +191,6 @@ static void drop_all(const struct plan_act *a, enum record_kind kind)
     }
 }
 
-static const char *first_owner(const struct roster *r)
-{
-    uint32_t i = 0;
-
-    while (r->members[i].role != ROSTER_OWNER) {
-        i++;
-    }
-    return r->members[i].card.id;
-}
-
 /* A deleted group keeps its history, so that members who come later see who
  * deleted it. Its name is free: no group can be called what stands there. */
 static void put_group(const struct plan_act *a)
@@ -224,7 +214,7 @@ static void put_group(const struct plan_act *a)
         g->name = mem_printf(" %s", g->id);
         g->brought_by[0] = '\0'; /* it counts no more */
     }
-    memcpy(g->owner_id, first_owner(a->after), RECORD_ID);
+    memcpy(g->owner_id, roster_first_owner(a->after)->card.id, RECORD_ID);
     roster_free(g->roster);
     g->roster = roster_share(a->after);
     effects_put(a->out, RECORD_GROUP, g);
