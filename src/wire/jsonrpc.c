@@ -280,9 +280,7 @@ int jsonrpc_parse(const char *line, size_t length, struct jsonrpc_message *out,
     return read_answer(out, id_is_ok, e);
 }
 
-/* Overwrite the strings of an object that nobody else holds: login secrets
- * and sealed seeds are direct members of params and result. */
-static void wipe_strings(json_t *object)
+void jsonrpc_wipe(json_t *object)
 {
     const char *name;
     json_t *value;
@@ -303,8 +301,8 @@ static void wipe_strings(json_t *object)
 void jsonrpc_close(struct jsonrpc_message *m)
 {
     if (m->root != NULL && m->root->refcount == 1) {
-        wipe_strings(m->params);
-        wipe_strings(m->result);
+        jsonrpc_wipe(m->params);
+        jsonrpc_wipe(m->result);
     }
     json_decref(m->root);
     memset(m, 0, sizeof(*m));

@@ -73,6 +73,10 @@ int jsonrpc_parse(const char *line, size_t length, struct jsonrpc_message *out,
  * secrets, are wiped unless somebody holds another reference. */
 void jsonrpc_close(struct jsonrpc_message *m);
 
+/* Overwrite the strings of an object that nobody else holds: login secrets
+ * and sealed seeds are direct members of params and result. */
+void jsonrpc_wipe(json_t *object);
+
 /* JSON-RPC number for one of our codes, e.g. P2P_EACCES -> -32003, documented
  * in p2p-protocol(7). */
 int jsonrpc_error_number(int code);

@@ -115,24 +115,9 @@ static bool is_in(const struct uplink *u, enum uplink_state state)
 
 /* ---- Calls ------------------------------------------------------------- */
 
-/* Login secrets are strings at the top of the parameters. */
-static void wipe_params(json_t *object)
-{
-    const char *key;
-    json_t *value;
-
-    json_object_foreach(object, key, value)
-    {
-        if (json_is_string(value)) { /* jansson has no way to write into it */
-            mem_wipe((void *)(uintptr_t)json_string_value(value),
-                     json_string_length(value));
-        }
-    }
-}
-
 static void call_free(struct uplink_call *c)
 {
-    wipe_params(c->params);
+    jsonrpc_wipe(c->params);
     json_decref(c->params);
     free(c->method);
     free(c->tied);
