@@ -507,16 +507,17 @@ static char *leaving_text(const struct ui *ui, const char *group)
         mem_printf(ngettext("You can no longer load its %u file.",
                             "You can no longer load its %u files.", all),
                    all);
-    char *withdrawn =
-        mem_printf(ngettext("%u file you share there is withdrawn.",
-                            "%u files you share there are withdrawn.", mine),
-                   mine);
+    char *stops = mem_printf(
+        ngettext("You stop serving %u file; others who have it go on.",
+                 "You stop serving %u files; others who have them go on.",
+                 mine),
+        mine);
     char *text =
-        mem_printf("%s %s%s%s", loses, mine > 0 ? withdrawn : "",
+        mem_printf("%s %s%s%s", loses, mine > 0 ? stops : "",
                    mine > 0 ? " " : "", _("What you have stays on your disk."));
 
     free(loses);
-    free(withdrawn);
+    free(stops);
     return text;
 }
 
@@ -756,7 +757,7 @@ static const struct action rows[] = {
      .done = N_("Your history of %s counts"), .after = refresh_all},
     {"group.leave", ACTION_MENU_GROUP, N_("Leave..."), "L", N_("Leave"),
      "leave_group", "leave", "GROUP",
-     N_("leave a group; what you share there is withdrawn"),
+     N_("leave a group, and stop serving its files"),
      ACTION_IN_GROUPS | ACTION_IN_REQUESTS | ACTION_IN_MEMBERS, COMMAND_LEAVE_GROUP,
      .separator = true, .takes_away = true, .roles = MAY_LEAVE,
      .why_not = why_not_leave, .asks = SETTING_ASK_LEAVE, .ask = ask_to_leave,
