@@ -256,6 +256,20 @@ static void group_sync_tells_of_an_older_state_once(void **state)
     history_free(old);
 }
 
+static void group_push_of_a_silent_tracker_holds_no_other(void **state)
+{
+    json_t *notice = json_pack("{s:s,s:i,s:s,s:s}", "group_id", eve->card.id,
+                               "number", 1, "text", "", "signature", "");
+
+    (void)state;
+    group_push(&lab.core, tracker->roster->head, notice);
+    group_push(&lab.core, tracker->roster->head, notice);
+    assert_int_equal(lab.call_count, 1);
+    group_push(&lab.core, CORELAB_PIN, notice);
+    assert_int_equal(lab.call_count, 2);
+    json_decref(notice);
+}
+
 static void group_forget_all_tells_who_waits(void **state)
 {
     (void)state;
@@ -465,6 +479,7 @@ int main(void)
         IN_LAB(group_need_remembers_my_removal),
         IN_LAB(group_sync_takes_no_answer_for_a_removal),
         IN_LAB(group_sync_tells_of_an_older_state_once),
+        IN_LAB(group_push_of_a_silent_tracker_holds_no_other),
         IN_LAB(group_forget_all_tells_who_waits),
         IN_LAB(group_offer_is_no_way_round_a_removal),
         IN_LAB(group_sync_follows_a_settle_not_a_length),

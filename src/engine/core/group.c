@@ -46,9 +46,9 @@ struct group_lookup {
 
 /* Those of who is logged in. */
 struct groups {
-    struct map *by_id;                   /* also those that I am out of */
-    STAILQ_HEAD(, group_lookup) lookups; /* one at a time: each may be long */
-    size_t lookup_count;
+    struct map *by_id; /* also those that I am out of */
+    STAILQ_HEAD(, group_lookup)
+    lookups; /* one at a time at each tracker: they may be long */
 };
 
 /* ---- Life -------------------------------------------------------------- */
@@ -146,15 +146,12 @@ void group_load_all(struct core *c)
     free(path);
 }
 
-static void end_first_lookup(struct groups *all, int code, const char *text,
-                             struct group *g)
+static void end_lookup(struct groups *all, struct group_lookup *l, int code,
+                       const char *text, struct group *g)
 {
-    struct group_lookup *l = STAILQ_FIRST(&all->lookups);
-
     entries_cancel(l->reading);
     groupwait_tell(&l->waiters, code, text, g);
-    STAILQ_REMOVE_HEAD(&all->lookups, link);
-    all->lookup_count--;
+    STAILQ_REMOVE(&all->lookups, l, group_lookup, link);
     history_free(l->history);
     free(l->key);
     free(l);
@@ -171,7 +168,8 @@ void group_forget_all(struct core *c)
     map_free(c->groups, NULL);
     c->groups = map_new();
     while (!STAILQ_EMPTY(&all->lookups)) {
-        end_first_lookup(all, P2P_ECANCELED, err_text(P2P_ECANCELED), NULL);
+        end_lookup(all, STAILQ_FIRST(&all->lookups), P2P_ECANCELED,
+                   err_text(P2P_ECANCELED), NULL);
     }
     map_free(all->by_id, drop);
     free(all);
@@ -180,6 +178,29 @@ void group_forget_all(struct core *c)
 /* ---- Groups that are not here yet -------------------------------------- */
 
 static void begin_lookup(struct group_lookup *l);
+
+/* The one that has its turn at this tracker, or NULL. */
+static struct group_lookup *first_at(struct groups *all, const char *pin)
+{
+    struct group_lookup *l = STAILQ_FIRST(&all->lookups);
+
+    while (l != NULL && strcmp(l->pin, pin) != 0) {
+        l = STAILQ_NEXT(l, link);
+    }
+    return l;
+}
+
+static size_t count_at(struct groups *all, const char *pin)
+{
+    const struct group_lookup *l;
+    size_t count = 0;
+
+    STAILQ_FOREACH(l, &all->lookups, link)
+    {
+        count += strcmp(l->pin, pin) == 0;
+    }
+    return count;
+}
 
 static int take_page(void *arg, uint32_t from, struct entry **entries,
                      size_t count, struct err *e)
@@ -222,16 +243,19 @@ static void on_looked_up(void *arg, int code, const char *text, json_t *result)
     struct group_lookup *l = arg;
     struct groups *all = l->core->known;
     struct group *g = NULL;
+    char pin[SESSION_PIN_SIZE];
     struct err e = {0};
 
+    memcpy(pin, l->pin, sizeof pin);
     l->reading = NULL;
     if (code == 0 && conclude(l, result, &g, &e) < 0) {
         code = e.code;
         text = e.text;
     }
-    end_first_lookup(all, code, text, g);
-    if (!STAILQ_EMPTY(&all->lookups)) {
-        begin_lookup(STAILQ_FIRST(&all->lookups));
+    end_lookup(all, l, code, text, g);
+    l = first_at(all, pin);
+    if (l != NULL) {
+        begin_lookup(l);
     }
 }
 
@@ -254,12 +278,12 @@ static void look_up(struct core *c, const char *pin, bool is_by_name,
                     const char *key, group_ready_cb cb, void *arg)
 {
     struct groups *all = c->known;
-    struct group_lookup *l;
+    struct group_lookup *l, *first = first_at(all, pin);
 
     STAILQ_FOREACH(l, &all->lookups, link)
     {
         /* One that has begun may bring what is old by now. */
-        if (l != STAILQ_FIRST(&all->lookups) && l->is_by_name == is_by_name &&
+        if (l != first && l->is_by_name == is_by_name &&
             strcmp(l->key, key) == 0 && strcmp(l->pin, pin) == 0) {
             groupwait_add(&l->waiters, cb, arg);
             return;
@@ -273,7 +297,7 @@ static void look_up(struct core *c, const char *pin, bool is_by_name,
     STAILQ_INIT(&l->waiters);
     groupwait_add(&l->waiters, cb, arg);
     STAILQ_INSERT_TAIL(&all->lookups, l, link);
-    if (all->lookup_count++ == 0) {
+    if (first == NULL) {
         begin_lookup(l);
     }
 }
@@ -287,7 +311,7 @@ static void look_into(struct core *c, const char *pin, const char *id,
     if (g != NULL && strcmp(g->pin, pin) == 0) {
         groupsync_start(g->sync, cb, arg);
     } else if (c->known != NULL && lines_is_hex(id, CARD_ID_SIZE - 1) &&
-               c->known->lookup_count < GROUP_LOOKUPS_MAX) {
+               count_at(c->known, pin) < GROUP_LOOKUPS_MAX) {
         look_up(c, pin, false, id, cb, arg);
     } else if (cb != NULL) {
         cb(arg, P2P_EPROTO, NULL, NULL);
