@@ -323,9 +323,8 @@ def removal_holds_alone(lab, owner, member_door, item):
     lab.tracker.start()
 
 
-def busy_download(lab, owner, name, big, expected, label, disturb):
+def busy_download(client, expected, label, disturb):
     """Another member loads a file while somebody misbehaves."""
-    client = lab.member(name, 'club', owner)
     client.send('download_file club big.bin')
     disturb()
     reply = client.answer()
@@ -379,18 +378,18 @@ def main():
             for _ in range(3):
                 print('2000 requests at once: %d blocks, %d rejections'
                       % flood(door, 2000))
-        busy_download(lab, seeder, 'one', big, expected, 'floods', floods)
+        busy_download(lab.member('one', 'club', seeder), expected, 'floods', floods)
 
         loris = Loris(port)
         loris.start()
         loris.full.wait(20)
         # The other holder of the file must not help.
         lab.clients[-1].do('stop_share club big.bin')
+        two = lab.member('two', 'club', seeder)  # a password takes its time
         started = time.monotonic()
-        busy_download(lab, seeder, 'two', big, expected, 'T-slowloris',
-                      lambda: None)
+        busy_download(two, expected, 'slowloris', lambda: None)
         took = time.monotonic() - started
-        check(took < 8, 'T-slowloris: in %.1f s beside %d half-open handshakes'
+        check(took < 8, 'slowloris: in %.1f s beside %d half-open handshakes'
               % (took, loris.opened))
         loris.ending.set()
         loris.join()

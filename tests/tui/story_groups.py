@@ -154,6 +154,7 @@ def group_is_deleted(alice):
     alice.wait('Create a group')
     alice.type('attic')
     alice.keys('Enter')
+    alice.wait('Create a group', gone=True)
     alice.wait('attic +owner')
     alice.type(':find attic')
     alice.keys('Enter')
