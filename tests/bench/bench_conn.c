@@ -1,10 +1,14 @@
 /* SPDX-License-Identifier: MIT */
 /* bench_conn: CPU seconds per GiB of one TLS connection, sender and receiver
- * each on a thread of its own. Usage: bench_conn [MiB]
+ * each on a thread of its own. Usage: bench_conn [MiB [FROM TO]]
+ *
+ * With two files it also reads, hashes and writes: all that a download cannot
+ * do without, and so the floor that bench_transfer.py compares with.
  */
 #include "config.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <pthread.h>
 #include <signal.h>
 #include <stdbool.h>
@@ -14,12 +18,14 @@
 #include <string.h>
 #include <time.h>
 
+#include "crypto/sha256.h"
 #include "crypto/tlsctx.h"
 #include "lib/grouptls.h"
 #include "lib/tcppair.h"
 #include "net/conn.h"
 #include "net/loop.h"
 #include "util/err.h"
+#include "util/fd.h"
 #include "util/mem.h"
 
 enum {
@@ -31,10 +37,13 @@ struct end {
     struct conn_setup setup;
     struct conn *conn;
     const char *name;
-    uint8_t *buffer;  /* BUFFER bytes */
+    uint8_t *buffer;  /* BUFFER bytes; the sender has AHEAD + 1 of them */
     uint64_t to_send; /* bytes not queued yet */
     uint64_t to_read; /* bytes not received yet */
-    double cpu;       /* seconds of this thread, after the handshake */
+    int file;         /* or -1 */
+    uint64_t offset;
+    size_t filled; /* of the buffer, by the receiver */
+    double cpu;    /* seconds of this thread, after the handshake */
     double wall;
 };
 
@@ -49,7 +58,16 @@ static double seconds(clockid_t id)
 static void send_more(struct end *e)
 {
     while (e->to_send > 0 && conn_queued(e->conn) < AHEAD * BUFFER) {
-        conn_write_take(e->conn, e->buffer, BUFFER, NULL, NULL);
+        uint8_t *at = e->buffer;
+
+        if (e->file >= 0) {
+            at += e->offset % ((AHEAD + 1) * BUFFER);
+            if (fd_pread_all(e->file, at, BUFFER, e->offset) < 0) {
+                abort();
+            }
+            e->offset += BUFFER;
+        }
+        conn_write_take(e->conn, at, BUFFER, NULL, NULL);
         e->to_send -= BUFFER;
     }
     if (e->to_send == 0) {
@@ -68,17 +86,36 @@ static void on_open(void *arg)
     }
 }
 
+static void keep(struct end *e, size_t got)
+{
+    uint8_t leaves[BUFFER / 16384][SHA256_SIZE];
+
+    e->filled += got;
+    if (e->filled == BUFFER) {
+        sha256_leaves(e->buffer, BUFFER, leaves);
+        if (fd_pwrite_all(e->file, e->buffer, BUFFER, e->offset) < 0) {
+            abort();
+        }
+        e->offset += BUFFER;
+        e->filled = 0;
+    }
+}
+
 static void on_readable(void *arg)
 {
     struct end *e = arg;
 
     for (;;) {
-        ssize_t got = conn_read(e->conn, e->buffer, BUFFER);
+        ssize_t got =
+            conn_read(e->conn, e->buffer + e->filled, BUFFER - e->filled);
 
         if (got == P2P_EAGAIN) {
             return;
         }
         e->to_read -= (uint64_t)got;
+        if (e->file >= 0) {
+            keep(e, (size_t)got);
+        }
     }
 }
 
@@ -118,12 +155,12 @@ static void *run(void *arg)
     return NULL;
 }
 
-static int measure(uint64_t bytes)
+static int measure(uint64_t bytes, int from, int to)
 {
     struct grouptls *g = grouptls_new();
     double gib = (double)bytes / 1073741824.0;
-    struct end sender = {.name = "send"};
-    struct end receiver = {.name = "receive"};
+    struct end sender = {.name = "send", .file = from};
+    struct end receiver = {.name = "receive", .file = to};
     pthread_t threads[2];
     int fds[2];
 
@@ -132,7 +169,7 @@ static int measure(uint64_t bytes)
     bytes -= bytes % BUFFER;
     sender.to_send = bytes;
     receiver.to_read = bytes;
-    sender.buffer = mem_calloc(1, BUFFER);
+    sender.buffer = mem_calloc(AHEAD + 1, BUFFER);
     receiver.buffer = mem_calloc(1, BUFFER);
     sender.setup = (struct conn_setup){.fd = fds[0],
                                        .tls = g->listen,
@@ -159,10 +196,12 @@ static int measure(uint64_t bytes)
 int main(int argc, char **argv)
 {
     uint64_t bytes = (argc > 1 ? strtoul(argv[1], NULL, 10) : 1024) << 20;
+    int from = argc > 3 ? open(argv[2], O_RDONLY) : -1;
+    int to = argc > 3 ? open(argv[3], O_WRONLY | O_CREAT | O_EXCL, 0600) : -1;
 
-    if (bytes == 0) {
-        fprintf(stderr, "usage: bench_conn [MiB]\n");
+    if (bytes == 0 || (argc > 2 && (from < 0 || to < 0))) {
+        fprintf(stderr, "usage: bench_conn [MiB [FROM TO]]\n");
         return 2;
     }
-    return measure(bytes);
+    return measure(bytes, from, to);
 }

@@ -3,13 +3,13 @@
 """One seeder to one downloader on the loopback: wall time and CPU seconds per
 GiB of both ends, for a large file, a middle one, and a directory of many small
 files. In the same interleaved rounds, where they are installed: libtorrent over
-TLS (large file) and rsync (small files).
+TLS (large file) and rsync (small files); and the floor, see bench_conn.c.
 
 Environment:
   BENCH_SIZES   sizes of single files in MiB (default "2048 256")
   BENCH_FILES   how many files of 16 KiB (10000; 0: none)
   BENCH_ROUNDS  rounds of each (5)
-  BENCH_RIVALS  who is measured besides ("libtorrent rsync")
+  BENCH_RIVALS  who is measured besides ("floor libtorrent rsync")
   BENCH_OTHER   build directory of another version, measured as well
 Wall times depend on what else the machine does; CPU seconds and ratios are what
 to quote. Python's start (about 0.1 s of CPU) is inside libtorrent's rows.
@@ -33,7 +33,7 @@ from clientlib import Failure, Lab, make_file, run, wait_for  # noqa: E402
 SIZES = [int(word) for word in os.environ.get('BENCH_SIZES', '2048 256').split()]
 FILES = int(os.environ.get('BENCH_FILES', 10000))
 ROUNDS = int(os.environ.get('BENCH_ROUNDS', 5))
-RIVALS = os.environ.get('BENCH_RIVALS', 'libtorrent rsync').split()
+RIVALS = os.environ.get('BENCH_RIVALS', 'floor libtorrent rsync').split()
 OTHER = os.environ.get('BENCH_OTHER')
 LIBTORRENT_MIB = 512  # smaller files would measure Python's start
 
@@ -81,6 +81,28 @@ class Ours:
 
     def clear(self, path):
         self.loader.do('forget bench %s' % os.path.basename(path), 600)
+
+
+class Floor:
+    """Read, TLS, hash, write, and nothing else; nothing synced."""
+    name = 'floor'
+
+    def __init__(self, ours):
+        self.program = os.path.join(ours.build, 'tests/bench/bench_conn')
+        self.copy = ours.lab.path('floor')
+
+    def share(self, path):
+        pass
+
+    def load(self, path):
+        size = os.path.getsize(path)
+        words = subprocess.check_output(
+            [self.program, str(size >> 20), path, self.copy]).split()
+        send, receive, rate = (float(words[i]) for i in (1, 3, 6))
+        return size / rate / 1e6, send * size / 2**30, receive * size / 2**30, self.copy
+
+    def clear(self, path):
+        pass
 
 
 class Libtorrent:
@@ -245,7 +267,7 @@ def has_rsync():
 def compare(ours, others):
     for mib in SIZES:
         path = make_file(ours.lab.path('%d.bin' % mib), mib << 20)
-        rivals = []
+        rivals = [Floor(ours)] if 'floor' in RIVALS else []
         if mib >= LIBTORRENT_MIB and has_libtorrent():
             rivals.append(Libtorrent(ours))
         measure('one file of %d MiB' % mib, path, mib / 1024,

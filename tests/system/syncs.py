@@ -46,9 +46,6 @@ def main():
     with Lab() as lab:
         giver = lab.member('giver', 'club')
         taker = lab.member('taker', 'club', giver)
-        # The keys of a group are written once, with its first file.
-        giver.do('upload_file %s club' % make_file(lab.path('first'), 1))
-        taker.do('download_file club first')
         path = make_file(lab.path('data'), 1 << 20)
         only_workers_sync(lab, giver, 'upload_file %s club' % path)
         only_workers_sync(lab, taker, 'download_file club data',

@@ -6,6 +6,7 @@
 #include <setjmp.h>
 #include <stdint.h>
 #include <cmocka.h>
+#include <malloc.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -377,6 +378,36 @@ static void swarmdb_peers_of_thousands(void **state)
     assert_int_equal(swarmdb_peer_count(db), 0);
 }
 
+#if defined __GLIBC__ && __GLIBC_MINOR__ >= 33
+#define HAS_MALLINFO2 1
+
+static size_t allocated(void)
+{
+    struct mallinfo2 now = mallinfo2();
+
+    return now.uordblks + now.hblkhd;
+}
+
+/* 100 members with 1,000 items each: their addresses stand only once. */
+static void swarmdb_peer_takes_little(void **state)
+{
+    size_t before = allocated(), each;
+    struct told t = {0, 0, 0, 0};
+
+    for (unsigned i = 0; i < 1000; i++) {
+        uint8_t hash[SWARMDB_HASH] = {(uint8_t)i, (uint8_t)(i >> 8)};
+
+        for (uint64_t n = 1; n <= 100; n++) {
+            assert_int_equal(announce(*state, n, hash, 10, NULL), 0);
+        }
+        (void)swarmdb_flush(*state, 1000 * (int64_t)i, tell, &t);
+    }
+    each = (allocated() - before) / 100000;
+    print_message("%zu bytes for a peer\n", each);
+    assert_in_range(each, 0, 100);
+}
+#endif
+
 /* The first change is told at once, those of the next second together. */
 static void swarmdb_flush_coalesces(void **state)
 {
@@ -549,6 +580,9 @@ int main(void)
         TEST(swarmdb_announce_refuses_wrong_bitmaps),
         TEST(swarmdb_peers_random),
         TEST(swarmdb_peers_of_thousands),
+#ifdef HAS_MALLINFO2
+        TEST(swarmdb_peer_takes_little),
+#endif
         TEST(swarmdb_peers_of_one_user_are_few),
         TEST(swarmdb_memory_is_shared),
         TEST(swarmdb_bitmaps_have_a_limit),
