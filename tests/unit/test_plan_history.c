@@ -288,26 +288,25 @@ static struct entry *any_act(const struct fixture *f, struct key *line)
 }
 
 static unsigned seed = 7;
-static long entries_taken;
+static long tried, taken; /* entries, of all groups */
 
 static void history_members_and_tracker_agree(void **state)
 {
     struct fixture *f = *state;
     struct key *line = key_new();
-    int accepted = 0;
     int i;
 
     srand(seed++);
     make_group(f);
     for (i = 0; i < ACTS; i++) {
         f->now += 3600; /* no limit is reached */
-        accepted += act(f, any_act(f, line)) == 0;
+        tried++;
+        taken += act(f, any_act(f, line)) == 0;
         if (i % 50 == 0) {
             assert_agree_after_restart(f);
         }
     }
-    assert_in_range(accepted, ACTS / 10, ACTS * 9 / 10);
-    entries_taken += accepted;
+    assert_in_range(taken, tried / 10, tried * 9 / 10);
     assert_agree_after_restart(f);
     key_free(line);
 }
@@ -714,16 +713,16 @@ static void listing_brought_back_unless_withdrawn(void **state)
 static int agree_about(long entries)
 {
     void *state;
-    long tried;
 
-    for (tried = 0; tried < entries; tried += ACTS) {
+    setenv("CMOCKA_TEST_ABORT", "1", 1); /* else a failure says nothing */
+    while (tried < entries) {
         set_up(&state);
         history_members_and_tracker_agree(&state);
         tear_down(&state);
     }
     printf("member, tracker and replay agree about %ld entries, %ld of them "
            "taken\n",
-           tried, entries_taken);
+           tried, taken);
     return 0;
 }
 
