@@ -66,8 +66,7 @@ int history_read(struct history *h, const char *text, const char *signature,
     return rv < 0 ? rv : history_add(h, entry, e);
 }
 
-/* Was `master` an owner's while both histories were one, or is it now in ours?
- * Who is an owner only in the other one has no say here. */
+/* Who is an owner only in the other history has no say here. */
 static bool is_our_owner(const struct history *known, const char *master)
 {
     uint32_t i;

@@ -164,6 +164,22 @@ const struct roster_member *roster_find_key(const struct roster *r,
     return NULL;
 }
 
+const struct roster_member *roster_find_signer(const struct roster *r,
+                                               const char *signer)
+{
+    uint32_t i;
+
+    for (i = 0; i < r->member_count; i++) {
+        const struct roster_member *m = &r->members[i];
+
+        if (strcmp(m->card.key, signer) == 0 ||
+            strcmp(m->card.master, signer) == 0) {
+            return m;
+        }
+    }
+    return NULL;
+}
+
 static int invite_at(const struct roster *r, const char *key)
 {
     int i;
@@ -208,15 +224,7 @@ const struct roster_member *roster_first_owner(const struct roster *r)
 /* Whoever signs is found by a key, so no key may stand for two. */
 static bool is_key_taken(const struct roster *r, const char *key)
 {
-    uint32_t i;
-
-    for (i = 0; i < r->member_count; i++) {
-        if (strcmp(r->members[i].card.key, key) == 0 ||
-            strcmp(r->members[i].card.master, key) == 0) {
-            return true;
-        }
-    }
-    return invite_at(r, key) >= 0;
+    return roster_find_signer(r, key) != NULL || invite_at(r, key) >= 0;
 }
 
 static void find_signer(struct roster_act *a)

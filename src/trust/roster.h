@@ -101,6 +101,9 @@ const struct roster_member *roster_find_name(const struct roster *r,
 /* By the member key that somebody has now. */
 const struct roster_member *roster_find_key(const struct roster *r,
                                             const char *key);
+/* By his member key or his master key. */
+const struct roster_member *roster_find_signer(const struct roster *r,
+                                               const char *signer);
 const struct roster_invite *roster_find_invite(const struct roster *r,
                                                const char *key);
 unsigned roster_owners(const struct roster *r);

@@ -89,20 +89,18 @@ static const char *removed_by(const struct suspension *s, uint32_t number)
 static void try_entry(struct roster *trial, struct entry entry,
                       struct map *removers)
 {
+    const struct roster_member *by;
+
     entry.previous = trial->head;
     entry.is_known = true;
     if (roster_apply(trial, &entry, NULL) < 0 || entry.act != ENTRY_REMOVE) {
         return;
     }
-    for (uint32_t i = 0; i < trial->member_count; i++) {
-        const struct card *by = &trial->members[i].card;
-
-        if (strcmp(by->key, entry.signer) == 0 ||
-            strcmp(by->master, entry.signer) == 0) {
-            free(map_remove_text(removers, entry.argument[0]));
-            map_put_text(removers, entry.argument[0],
-                         mem_printf("%" PRIu32 " %s", by->number, by->id));
-        }
+    by = roster_find_signer(trial, entry.signer);
+    if (by != NULL) {
+        free(map_put_text(
+            removers, entry.argument[0],
+            mem_printf("%" PRIu32 " %s", by->card.number, by->card.id)));
     }
 }
 

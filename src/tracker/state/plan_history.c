@@ -261,28 +261,12 @@ static void put_outcome(const struct plan_act *a)
 
 /* ---- An entry ------------------------------------------------------------ */
 
-static const struct roster_member *signed_by(const struct roster *r,
-                                             const char *signer)
-{
-    uint32_t i;
-
-    for (i = 0; i < r->member_count; i++) {
-        const struct roster_member *m = &r->members[i];
-
-        if (strcmp(m->card.key, signer) == 0 ||
-            strcmp(m->card.master, signer) == 0) {
-            return m;
-        }
-    }
-    return NULL;
-}
-
 /* Who signed with a key that no member had before: it is his new one, or that
  * of the invitation with which he has just come. */
 static const struct roster_member *new_signer(const struct roster *r,
                                               const char *signer)
 {
-    const struct roster_member *m = signed_by(r, signer);
+    const struct roster_member *m = roster_find_signer(r, signer);
 
     return m != NULL ? m : &r->members[r->member_count - 1];
 }
@@ -290,7 +274,7 @@ static const struct roster_member *new_signer(const struct roster *r,
 static int apply(struct plan_act *a, const struct entry *entry)
 {
     const struct roster_invite *i = roster_find_invite(a->after, entry->signer);
-    const struct roster_member *m = signed_by(a->after, entry->signer);
+    const struct roster_member *m = roster_find_signer(a->after, entry->signer);
     struct roster_member by = m != NULL ? *m : (struct roster_member){0};
     bool is_last_use = i != NULL && i->uses == 1;
     bool is_checked = !is_believed(a);
