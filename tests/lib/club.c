@@ -11,8 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/gossip.h"
-#include "engine/core/group.h"
+#include "engine/group/gossip.h"
+#include "engine/group/group.h"
 #include "engine/store/serials.h"
 #include "engine/tracker/catalog.h"
 #include "lib/club.h"

@@ -11,15 +11,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/announce.h"
-#include "engine/core/filelist.h"
-#include "engine/core/transfer.h"
-#include "engine/core/transfer_view.h"
-#include "engine/core/upkeep.h"
-#include "engine/server/server.h"
 #include "engine/disk/disk.h"
+#include "engine/server/server.h"
 #include "engine/store/item.h"
 #include "engine/store/storage_stamp.h"
+#include "engine/transfer/announce.h"
+#include "engine/transfer/filelist.h"
+#include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_view.h"
+#include "engine/transfer/upkeep.h"
 #include "lib/itemlab.h"
 #include "lib/sample.h"
 #include "msgq/link.h"

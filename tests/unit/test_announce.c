@@ -10,9 +10,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "engine/core/announce.h"
 #include "engine/server/server.h"
 #include "engine/tracker/endpoint.h"
+#include "engine/transfer/announce.h"
 #include "lib/corelab.h"
 #include "net/loop.h"
 #include "util/err.h"

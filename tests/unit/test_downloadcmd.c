@@ -13,10 +13,10 @@
 
 #include "engine/command/downloadcmd.h"
 #include "engine/command/inquiry.h"
-#include "engine/core/filelist.h"
-#include "engine/core/transfer.h"
-#include "engine/core/transfer_view.h"
 #include "engine/store/item.h"
+#include "engine/transfer/filelist.h"
+#include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_view.h"
 #include "lib/club.h"
 #include "lib/corelab.h"
 #include "lib/sample.h"

@@ -11,8 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/filelist.h"
 #include "engine/tracker/catalog.h"
+#include "engine/transfer/filelist.h"
 #include "lib/itemlab.h"
 #include "util/err.h"
 #include "util/mem.h"

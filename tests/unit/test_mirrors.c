@@ -14,13 +14,13 @@
 #include <unistd.h>
 
 #include "engine/command/sharecmd.h"
-#include "engine/core/group.h"
-#include "engine/core/publication.h"
-#include "engine/core/transfer.h"
-#include "engine/core/transfer_view.h"
 #include "engine/disk/disk.h"
+#include "engine/group/group.h"
 #include "engine/mirror/mirrors.h"
 #include "engine/store/storage_stamp.h"
+#include "engine/transfer/publication.h"
+#include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_view.h"
 #include "lib/corelab.h"
 #include "lib/sample.h"
 #include "msgq/command.h"

@@ -8,10 +8,10 @@
 
 #include <cmocka.h>
 
-#include "engine/core/announce.h"
 #include "engine/core/core.h"
 #include "engine/tracker/endpoint.h"
-#include "engine/core/reversal.h"
+#include "engine/transfer/announce.h"
+#include "engine/transfer/reversal.h"
 #include "net/loop.h"
 #include "util/map.h"
 

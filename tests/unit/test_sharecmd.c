@@ -11,12 +11,12 @@
 #include <string.h>
 
 #include "engine/command/sharecmd.h"
-#include "engine/core/filelist.h"
-#include "engine/core/transfer.h"
-#include "engine/core/transfer_view.h"
 #include "engine/store/item.h"
 #include "engine/store/share.h"
 #include "engine/store/storage_stamp.h"
+#include "engine/transfer/filelist.h"
+#include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_view.h"
 #include "lib/club.h"
 #include "lib/corelab.h"
 #include "lib/sample.h"

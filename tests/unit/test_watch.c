@@ -13,7 +13,7 @@
 
 #include "engine/command/grouplist.h"
 #include "engine/command/watch.h"
-#include "engine/core/transfer_view.h"
+#include "engine/transfer/transfer_view.h"
 #include "lib/itemlab.h"
 
 static char club[] = "club", name[] = "bob/a";

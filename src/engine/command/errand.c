@@ -9,9 +9,9 @@
 #include <string.h>
 
 #include "crypto/cert.h"
-#include "engine/core/certify.h"
 #include "engine/core/login.h"
 #include "engine/disk/disk.h"
+#include "engine/group/certify.h"
 #include "engine/tracker/entries.h"
 #include "engine/tracker/identity.h"
 #include "engine/tracker/profile.h"

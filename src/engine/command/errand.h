@@ -9,10 +9,10 @@
 #include <jansson.h>
 #include <stdbool.h>
 
-#include "engine/core/act.h"
 #include "engine/core/core.h"
-#include "engine/core/group.h"
-#include "engine/core/route.h"
+#include "engine/group/act.h"
+#include "engine/group/group.h"
+#include "engine/group/route.h"
 #include "trust/invitation.h"
 #include "trust/roster.h"
 #include "trust/words.h"

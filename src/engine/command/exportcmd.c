@@ -6,9 +6,9 @@
 #include <stdlib.h>
 
 #include "crypto/cert.h"
-#include "engine/core/certify.h"
 #include "engine/core/core.h"
-#include "engine/core/group.h"
+#include "engine/group/certify.h"
+#include "engine/group/group.h"
 #include "engine/tracker/profile.h"
 #include "util/clock.h"
 #include "util/err.h"

@@ -8,7 +8,7 @@
 
 #include "crypto/random.h"
 #include "engine/command/errand.h"
-#include "engine/core/groupnews.h"
+#include "engine/group/groupnews.h"
 #include "engine/tracker/entries.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"

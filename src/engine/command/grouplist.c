@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "engine/command/errand.h"
-#include "engine/core/presence.h"
-#include "engine/core/survey.h"
+#include "engine/group/presence.h"
+#include "engine/group/survey.h"
 #include "engine/tracker/session.h"
 #include "net/loop.h"
 #include "trust/chronicle.h"

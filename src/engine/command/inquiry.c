@@ -14,8 +14,8 @@
 #include <string.h>
 
 #include "engine/core/core.h"
-#include "engine/core/group.h"
 #include "engine/disk/disk.h"
+#include "engine/group/group.h"
 #include "engine/store/hasher.h"
 #include "engine/tracker/session.h"
 #include "trust/listing.h"

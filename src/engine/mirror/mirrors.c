@@ -9,12 +9,12 @@
 #include <string.h>
 
 #include "engine/core/core.h"
-#include "engine/core/transfer.h"
-#include "engine/core/transfer_view.h"
 #include "engine/mirror/mirror.h"
 #include "engine/mirror/mirrorlist.h"
 #include "engine/mirror/mirrorplan.h"
 #include "engine/tracker/profile.h"
+#include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_view.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/log.h"

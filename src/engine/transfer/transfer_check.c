@@ -1,0 +1,262 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/transfer/transfer_check.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "engine/core/core.h"
+#include "engine/store/content.h"
+#include "engine/store/filejob.h"
+#include "engine/store/item.h"
+#include "engine/store/storage.h"
+#include "engine/transfer/transfer_stage.h"
+#include "engine/transfer/transfer_wait.h"
+#include "util/bitfield.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+
+/* ---- Words ------------------------------------------------------------- */
+
+void transfer_describe_damage(const struct transfer *t, char *out, size_t size)
+{
+    const struct bitfield *have = content_verified(t->content);
+
+    if (t->unreadable != NULL) {
+        snprintf(out, size, "%s", t->unreadable);
+        return;
+    }
+    snprintf(out, size,
+             _("the file changed on disk: %u of %u pieces still fit and are "
+               "offered"),
+             (unsigned)bitfield_count(have), (unsigned)bitfield_size(have));
+}
+
+void transfer_refuse_damaged(struct transfer *t, uint64_t request)
+{
+    int code = t->unreadable != NULL ? t->unreadable_code : P2P_EVERIFY;
+    const char *why =
+        t->unreadable != NULL
+            ? t->unreadable
+            : _("its files on this computer have changed; move them away or "
+                "'remove' it to download it anew");
+
+    if (request != 0) {
+        core_reply(t->core, request, code, why);
+    } else {
+        transfer_answer_waiters(t, code, why);
+    }
+}
+
+/* Say to the user how it ended: `bad` pieces do not fit. */
+static void tell_checked(struct transfer *t, uint32_t bad)
+{
+    const struct item_record *r = t->record;
+
+    if (bad == 0) {
+        core_notice(t->core, NOTICE_DONE, r->group, r->name,
+                    _("%s is verified: every piece fits"), r->name);
+        return;
+    }
+    if (t->unreadable != NULL) {
+        core_notice(t->core, NOTICE_ERROR, r->group, r->name, "%s: %s", r->name,
+                    t->unreadable);
+        return;
+    }
+    core_notice(t->core, NOTICE_WARNING, r->group, r->name,
+                ngettext("%s: %u piece on disk no longer fits and is not "
+                         "offered",
+                         "%s: %u pieces on disk no longer fit and are not "
+                         "offered",
+                         bad),
+                r->name, (unsigned)bad);
+}
+
+/* ---- Hashing ----------------------------------------------------------- */
+
+static void on_progress(void *arg, uint64_t done)
+{
+    struct transfer *t = arg;
+
+    t->verify_done = done;
+    core_stir(t->core);
+}
+
+/* What could not be read may be as good as ever: nobody should throw it away.
+ */
+static void note_damage(struct transfer *t, uint32_t bad, int code,
+                        const char *why)
+{
+    t->is_damaged = bad > 0;
+    free(t->unreadable);
+    t->unreadable = NULL;
+    t->unreadable_code = code;
+    if (code < 0) {
+        t->unreadable = mem_printf(_("%s; nothing is deleted: look at the "
+                                     "disk, then 'verify' it again"),
+                                   why);
+    }
+}
+
+/* Kept with the new stamps, so that the next start need not hash it again. */
+static void keep_verdict(struct item_record *r, const struct bitfield *good)
+{
+    bitfield_free(r->good);
+    r->good = NULL;
+    if (!bitfield_is_full(good)) {
+        r->good = bitfield_new(bitfield_size(good));
+        bitfield_copy(r->good, good);
+    }
+}
+
+static void answer(struct transfer *t, uint32_t bad)
+{
+    if (bad == 0) { /* when it is offered again */
+        transfer_answer_later(t, t->verify_request, NULL, NULL);
+    } else if (t->unreadable != NULL) {
+        transfer_refuse_damaged(t, t->verify_request);
+    } else {
+        core_reply(t->core, t->verify_request, P2P_EVERIFY,
+                   _("some pieces on disk no longer fit; put the file back, "
+                     "share it anew, or 'remove' it and download it"));
+    }
+    t->verify_request = 0;
+}
+
+static void on_hashed(void *arg, int code, const char *why,
+                      struct bitfield *good)
+{
+    struct transfer *t = arg;
+    uint32_t bad = bitfield_size(good) - bitfield_count(good);
+
+    t->verify = NULL;
+    bitfield_free(t->known);
+    t->known = NULL;
+    bitfield_copy(content_verified(t->content), good);
+    if (code == 0) {
+        keep_verdict(t->record, good);
+    }
+    bitfield_free(good);
+    note_damage(t, bad, code, why);
+    tell_checked(t, bad);
+    answer(t, bad);
+    transfer_move(t, STAGE_QUEUED, NULL);
+    t->on_checked(t);
+}
+
+static void hash(struct transfer *t)
+{
+    static const struct filejob_verify_ops ops = {.on_progress = on_progress,
+                                                  .on_done = on_hashed};
+
+    t->verify_done = 0;
+    t->verify =
+        filejob_verify_start(t->core->port, t->content, t->known, &ops, t);
+}
+
+/* ---- Looking ----------------------------------------------------------- */
+
+/* Files that are as they were are not hashed again, so that what is intact is
+ * soon offered again; unless nothing else explains what was found. */
+static void take_stamps(struct transfer *t, const struct storage_stamp *stamps)
+{
+    struct storage *s = content_storage(t->content);
+    struct storage_stamp *before = storage_expected(s);
+
+    if (!storage_keep_unchanged(t->record->manifest, before, stamps,
+                                t->known)) {
+        bitfield_clear_all(t->known);
+    }
+    storage_expect(s, stamps);
+    free(before);
+}
+
+/* The new stamps allow reading again; hashing sorts out what is not what it
+ * was. The record keeps the old ones until that is done. */
+static void on_looked(void *arg, int code, const char *why,
+                      struct storage_stamp *stamps)
+{
+    struct transfer *t = arg;
+
+    t->jobs--;
+    if (!transfer_is_in(t, STAGE_LOOKING) || t->core->is_stopping) {
+        t->on_checked(t);
+    } else if (code != 0) {
+        transfer_move(t, STAGE_FAILED, why);
+        core_reply(t->core, t->verify_request, code, why);
+        t->verify_request = 0;
+        transfer_answer_waiters(t, code, why);
+        t->on_checked(t);
+    } else {
+        take_stamps(t, stamps);
+        transfer_move(t, STAGE_HASHING, NULL);
+        hash(t);
+    }
+    free(stamps);
+}
+
+/* Nothing is offered until what may have changed is hashed. */
+static void suspend(struct transfer *t, enum transfer_stage stage,
+                    void (*on_checked)(struct transfer *t))
+{
+    struct bitfield *have = content_verified(t->content);
+
+    t->on_checked = on_checked;
+    bitfield_free(t->known);
+    t->known = bitfield_new(bitfield_size(have));
+    if (t->verify_request == 0) { /* who asks for it wants all to be hashed */
+        bitfield_copy(t->known, have);
+    }
+    bitfield_clear_all(have);
+    if (transfer_is_in(t, STAGE_SHARING)) {
+        transfer_withdraw(t);
+    }
+    transfer_end_swarm(t);
+    transfer_move(t, stage, NULL);
+}
+
+/* Only what looks as expected can be read, so first they are looked at anew; a
+ * block must not slip out meanwhile, so the bits go before that. */
+void transfer_check(struct transfer *t, uint64_t request,
+                    void (*on_checked)(struct transfer *t))
+{
+    t->verify_request = request;
+    suspend(t, STAGE_LOOKING, on_checked);
+    t->jobs++;
+    filejob_stamp(t->core->port, t->content, t->record, FILEJOB_STAMPS_LOOK,
+                  on_looked, t);
+}
+
+void transfer_check_opened(struct transfer *t,
+                           void (*on_checked)(struct transfer *t))
+{
+    suspend(t, STAGE_HASHING, on_checked);
+    hash(t);
+}
+
+bool transfer_check_is_due(const struct transfer *t)
+{
+    return t->known != NULL;
+}
+
+bool transfer_check_joined(struct transfer *t, uint64_t request)
+{
+    if (!transfer_is_checking(t) || t->verify_request != 0 ||
+        bitfield_count(t->known) > 0) {
+        return false;
+    }
+    t->verify_request = request;
+    return true;
+}
+
+void transfer_check_end(struct transfer *t, const char *why)
+{
+    if (t->verify != NULL) {
+        filejob_verify_cancel(t->verify);
+        t->verify = NULL;
+    }
+    core_reply(t->core, t->verify_request, P2P_ECANCELED, why);
+    t->verify_request = 0;
+}

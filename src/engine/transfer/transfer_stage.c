@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/transfer/transfer_stage.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/core.h"
+#include "engine/server/server.h"
+#include "engine/store/item.h"
+#include "engine/transfer/announce.h"
+#include "util/log.h"
+#include "util/mem.h"
+
+#define TO(s) STATE_BIT(STAGE_##s)
+
+/* Where a transfer goes whose files are open and are not being checked. */
+#define ANYWHERE                                                         \
+    (TO(QUEUED) | TO(WAITING) | TO(LOADING) | TO(PAUSED) | TO(SHARING) | \
+     TO(STOPPED) | TO(FAILED) | TO(LOOKING) | TO(REMOVING))
+
+static const struct state_rule rules[] = {
+    [STAGE_OPENING] = {"opening",
+                       TO(LOST) | TO(QUEUED) | TO(HASHING) | TO(REMOVING)},
+    [STAGE_LOST] = {"lost", TO(REMOVING)},
+    [STAGE_QUEUED] = {"queued", ANYWHERE},
+    [STAGE_WAITING] = {"waiting", ANYWHERE},
+    [STAGE_LOADING] = {"loading", ANYWHERE},
+    [STAGE_PAUSED] = {"paused", ANYWHERE},
+    [STAGE_SHARING] = {"sharing", TO(STOPPED) | TO(LOOKING) | TO(REMOVING)},
+    [STAGE_STOPPED] = {"stopped", ANYWHERE & ~TO(FAILED)},
+    [STAGE_FAILED] = {"failed", ANYWHERE & ~(TO(WAITING) | TO(SHARING))},
+    [STAGE_LOOKING] = {"looking", TO(HASHING) | TO(FAILED) | TO(REMOVING)},
+    [STAGE_HASHING] = {"hashing", TO(QUEUED) | TO(REMOVING)},
+    [STAGE_REMOVING] = {"removing", TO(FORGETTING)},
+    [STAGE_FORGETTING] = {"forgetting", TO(FAILED)},
+};
+
+static const enum transfer_state shown[] = {
+    [STAGE_OPENING] = TRANSFER_QUEUED,     [STAGE_LOST] = TRANSFER_FAILED,
+    [STAGE_QUEUED] = TRANSFER_QUEUED,      [STAGE_WAITING] = TRANSFER_WAITING,
+    [STAGE_LOADING] = TRANSFER_LOADING,    [STAGE_PAUSED] = TRANSFER_PAUSED,
+    [STAGE_SHARING] = TRANSFER_SHARING,    [STAGE_STOPPED] = TRANSFER_STOPPED,
+    [STAGE_FAILED] = TRANSFER_FAILED,      [STAGE_LOOKING] = TRANSFER_CHECKING,
+    [STAGE_HASHING] = TRANSFER_CHECKING,   [STAGE_REMOVING] = TRANSFER_STOPPED,
+    [STAGE_FORGETTING] = TRANSFER_STOPPED,
+};
+
+void transfer_stage_init(struct transfer *t)
+{
+    state_init(&t->stage, rules, "transfer", STAGE_OPENING);
+}
+
+void transfer_move(struct transfer *t, enum transfer_stage stage,
+                   const char *reason)
+{
+    char *text = mem_strdup(reason); /* it may be the old one */
+
+    log_trace("transfer", "%s: %s", t->record->name, rules[stage].name);
+    if (!transfer_is_in(t, stage)) {
+        state_move(&t->stage, (int)stage);
+    }
+    free(t->reason);
+    t->reason = text;
+    core_stir(t->core);
+}
+
+enum transfer_state transfer_stage_shown(const struct transfer *t)
+{
+    return shown[t->stage.now];
+}
+
+bool transfer_is_in(const struct transfer *t, enum transfer_stage stage)
+{
+    return t->stage.now == (int)stage;
+}
+
+bool transfer_is_checking(const struct transfer *t)
+{
+    return transfer_is_in(t, STAGE_LOOKING) || transfer_is_in(t, STAGE_HASHING);
+}
+
+void transfer_withdraw(struct transfer *t)
+{
+    server_withdraw(t->core->server, t->hash);
+    announce_leave(t->core->announce, t->hash);
+    t->given_before += t->served.total_up;
+    memset(&t->served, 0, sizeof t->served);
+}
+
+/* What was moved in all, and nothing moves any more. */
+static void take_last_numbers(struct transfer *t)
+{
+    swarm_get_stats(t->ending, &t->loaded);
+    t->loaded.rate_down = 0;
+    t->loaded.rate_up = 0;
+    t->loaded.peers = 0;
+}
+
+void transfer_end_swarm(struct transfer *t)
+{
+    if (t->swarm != NULL) {
+        assert(t->ending == NULL);
+        t->ending = t->swarm;
+        t->swarm = NULL;
+        swarm_stop(t->ending);
+        take_last_numbers(t);
+    }
+}
+
+void transfer_swarm_ended(struct transfer *t)
+{
+    take_last_numbers(t);
+    swarm_free(t->ending);
+    t->ending = NULL;
+}

@@ -1,0 +1,377 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/transfer/transfer_wait.h"
+
+#include <stdatomic.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/core.h"
+#include "engine/disk/disk.h"
+#include "engine/group/route.h"
+#include "engine/store/content.h"
+#include "engine/store/item.h"
+#include "engine/store/storage_copy.h"
+#include "engine/tracker/session.h"
+#include "engine/transfer/transfer_stage.h"
+#include "engine/transfer/transfer_view.h"
+#include "net/loop.h"
+#include "util/clock.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/units.h"
+
+enum { PATIENCE_MS = 5000 /* members are called meanwhile */ };
+
+/* ---- Copies ------------------------------------------------------------- */
+
+/* The item was here already, and is wanted in another place. */
+struct copying {
+    struct core *core;
+    uint64_t request;
+    struct content *content;
+    char *directory, *file_name;
+    uint8_t hash[MANIFEST_HASH];
+    atomic_bool is_cancelled;
+    struct err err;
+};
+
+static void copy_drop(void *arg)
+{
+    struct copying *k = arg;
+
+    content_unref(k->content);
+    free(k->directory);
+    free(k->file_name);
+    free(k);
+}
+
+static void copy_work(void *arg)
+{
+    struct copying *k = arg;
+
+    k->err.code = storage_copy(content_storage(k->content), k->directory,
+                               k->file_name, &k->is_cancelled, &k->err);
+}
+
+/* The answer is about the copy, and says where the item is shared from. */
+static void tell_copied(const struct copying *k, const struct transfer *t)
+{
+    struct event *e = event_new(EVENT_REPLY);
+    struct row_transfer *row;
+
+    e->request = k->request;
+    if (t != NULL) {
+        rows_init(&e->rows, ROWS_TRANSFERS);
+        row = rows_add(&e->rows);
+        transfer_fill_row(t, row);
+        e->text =
+            mem_printf(_("%s was on this computer already: copied to "
+                         "%s/%s, and still shared from %s"),
+                       t->record->name, k->directory, k->file_name, row->path);
+        free(row->path);
+        row->path = mem_printf("%s/%s", k->directory, k->file_name);
+    }
+    core_post(k->core, e);
+}
+
+static void copy_done(void *arg)
+{
+    struct copying *k = arg;
+
+    (void)map_remove(k->core->copies, &k->request, sizeof k->request);
+    if (k->err.code < 0) {
+        core_reply(k->core, k->request, k->err.code, k->err.text);
+    } else {
+        tell_copied(k, transfer_find_hash(k->core, k->hash));
+    }
+    copy_drop(k);
+}
+
+static void start_copy(struct transfer *t, struct waiting *w)
+{
+    struct copying *k = mem_calloc(1, sizeof *k);
+    struct disk_job job = {.work = copy_work,
+                           .done = copy_done,
+                           .drop = copy_drop,
+                           .arg = k,
+                           .class = DISK_BULK};
+
+    k->core = t->core;
+    k->request = w->request;
+    k->content = content_ref(t->content);
+    k->directory = mem_strdup(w->directory);
+    k->file_name = mem_strdup(w->file_name);
+    memcpy(k->hash, t->hash, sizeof k->hash);
+    (void)map_put(t->core->copies, &k->request, sizeof k->request, k);
+    disk_submit(t->core->port, &job);
+}
+
+/* ---- Answers ------------------------------------------------------------ */
+
+void transfer_reply_row(struct transfer *t, uint64_t request)
+{
+    struct rows rows;
+
+    if (request == 0) {
+        return;
+    }
+    rows_init(&rows, ROWS_TRANSFERS);
+    transfer_fill_row(t, rows_add(&rows));
+    core_reply_rows(t->core, request, &rows);
+}
+
+static void waiting_free(struct waiting *w)
+{
+    free(w->directory);
+    free(w->file_name);
+    free(w);
+}
+
+void transfer_answer_waiters(struct transfer *t, int code, const char *why)
+{
+    struct waiting *w;
+
+    while (!STAILQ_EMPTY(&t->waiters)) {
+        w = STAILQ_FIRST(&t->waiters);
+        STAILQ_REMOVE_HEAD(&t->waiters, link);
+        if (code != 0) {
+            core_reply(t->core, w->request, code, why);
+        } else if (w->directory != NULL) {
+            start_copy(t, w);
+        } else {
+            transfer_reply_row(t, w->request);
+        }
+        waiting_free(w);
+    }
+}
+
+static bool is_elsewhere(const struct transfer *t, const char *directory,
+                         const char *file_name)
+{
+    return directory != NULL && (strcmp(directory, t->record->directory) != 0 ||
+                                 strcmp(file_name, t->record->file_name) != 0);
+}
+
+void transfer_answer_later(struct transfer *t, uint64_t request,
+                           const char *directory, const char *file_name)
+{
+    struct waiting *w;
+
+    if (request == 0) {
+        return;
+    }
+    w = mem_calloc(1, sizeof *w);
+    w->request = request;
+    if (is_elsewhere(t, directory, file_name)) {
+        w->directory = mem_strdup(directory);
+        w->file_name = mem_strdup(file_name);
+    }
+    STAILQ_INSERT_TAIL(&t->waiters, w, link);
+    if (!timer_is_running(t->core->patience)) {
+        timer_start(t->core->patience, PATIENCE_MS);
+    }
+}
+
+static bool cancel_copy(struct core *c, uint64_t request)
+{
+    struct copying *k = map_get(c->copies, &request, sizeof request);
+
+    if (k != NULL) {
+        atomic_store(&k->is_cancelled, true);
+    }
+    return k != NULL;
+}
+
+bool transfer_cancel_wait(struct core *c, uint64_t request)
+{
+    struct transfer *t;
+    struct waiting *w;
+    size_t cursor = 0;
+    char *text;
+
+    for (t = map_next(c->transfers, &cursor, NULL, NULL); t != NULL;
+         t = map_next(c->transfers, &cursor, NULL, NULL)) {
+        STAILQ_FOREACH(w, &t->waiters, link)
+        {
+            if (w->request == request) {
+                STAILQ_REMOVE(&t->waiters, w, waiting, link);
+                waiting_free(w);
+                text = transfer_stopped_text(t);
+                core_reply(c, request, P2P_ECANCELED, text);
+                free(text);
+                return true;
+            }
+        }
+    }
+    return cancel_copy(c, request);
+}
+
+void transfer_cancel_copies(struct core *c)
+{
+    struct copying *k;
+    size_t cursor = 0;
+
+    for (k = map_next(c->copies, &cursor, NULL, NULL); k != NULL;
+         k = map_next(c->copies, &cursor, NULL, NULL)) {
+        atomic_store(&k->is_cancelled, true);
+    }
+}
+
+/* ---- Asked too early ---------------------------------------------------- */
+
+void transfer_postpone(struct transfer *t, uint64_t request,
+                       void (*act)(struct transfer *t, uint64_t request))
+{
+    struct postponed *p = mem_calloc(1, sizeof *p);
+
+    p->act = act;
+    p->request = request;
+    STAILQ_INSERT_TAIL(&t->postponed, p, link);
+}
+
+/* What has to wait once more is put behind the last, and stays there. */
+void transfer_do_postponed(struct transfer *t)
+{
+    struct postponed *p;
+    size_t left = 0;
+
+    STAILQ_FOREACH(p, &t->postponed, link)
+    {
+        left++;
+    }
+    for (; left > 0 && !STAILQ_EMPTY(&t->postponed); left--) {
+        p = STAILQ_FIRST(&t->postponed);
+        STAILQ_REMOVE_HEAD(&t->postponed, link);
+        p->act(t, p->request);
+        free(p);
+    }
+}
+
+void transfer_refuse_postponed(struct transfer *t, int code, const char *why)
+{
+    struct postponed *p;
+
+    while (!STAILQ_EMPTY(&t->postponed)) {
+        p = STAILQ_FIRST(&t->postponed);
+        STAILQ_REMOVE_HEAD(&t->postponed, link);
+        core_reply(t->core, p->request, code, why);
+        free(p);
+    }
+}
+
+/* ---- Patience ----------------------------------------------------------- */
+
+struct asking {
+    struct core *core;
+    uint8_t hash[MANIFEST_HASH];
+};
+
+/* When the member was here last; 0: is here, or nobody knows. */
+static int64_t last_seen(json_t *result, const char *user)
+{
+    json_t *one;
+    size_t i;
+
+    json_array_foreach(json_object_get(result, "members"), i, one)
+    {
+        const char *name = json_string_value(json_object_get(one, "user"));
+
+        if (name != NULL && strcmp(name, user) == 0 &&
+            !json_is_true(json_object_get(one, "online"))) {
+            return core_json_integer(one, "seen");
+        }
+    }
+    return 0;
+}
+
+static void tell(struct transfer *t, const char *why, int64_t seen)
+{
+    const struct item_record *r = t->record;
+    char ago[UNITS_TEXT];
+
+    if (seen > 0) {
+        core_notice(t->core, NOTICE_WARNING, r->group, r->name,
+                    _("%s waits: %s; %s shared it, and was here %s ago"),
+                    r->name, why, t->record->publisher,
+                    units_duration(clock_wall() - seen, ago));
+    } else {
+        core_notice(t->core, NOTICE_WARNING, r->group, r->name,
+                    _("%s waits: %s"), r->name, why);
+    }
+}
+
+/* Why it stands still; free(), or NULL when it does not. */
+static char *why_still(const struct transfer *t)
+{
+    struct rows rows;
+    char *why;
+
+    rows_init(&rows, ROWS_TRANSFERS);
+    transfer_fill_row(t, rows_add(&rows));
+    why = rows.transfers[0].state == TRANSFER_WAITING
+              ? mem_strdup(rows.transfers[0].reason)
+              : NULL;
+    rows_close(&rows);
+    return why;
+}
+
+static void on_members(void *arg, int code, const char *text, json_t *result)
+{
+    struct asking *a = arg;
+    struct transfer *t = transfer_find_hash(a->core, a->hash);
+    char *why = t != NULL && !STAILQ_EMPTY(&t->waiters) ? why_still(t) : NULL;
+
+    (void)text;
+    if (why != NULL) {
+        tell(t, why, code == 0 ? last_seen(result, t->record->publisher) : 0);
+    }
+    free(why);
+    free(a);
+}
+
+static void explain(struct transfer *t, const char *why)
+{
+    struct core *c = t->core;
+    struct asking *a;
+
+    t->is_explained = true;
+    if (t->record->publisher[0] == '\0' ||
+        !route_is_open(c, t->record->group)) {
+        tell(t, why, 0);
+        return;
+    }
+    a = mem_calloc(1, sizeof *a);
+    a->core = c;
+    memcpy(a->hash, t->hash, sizeof a->hash);
+    route_call(c, t->record->group, "group.members",
+               json_pack("{s:s}", "group", t->record->group), on_members, a);
+}
+
+/* Nobody should wait without a word. */
+void transfer_lose_patience(struct core *c)
+{
+    struct transfer *t;
+    size_t cursor = 0;
+    bool is_waiting = false;
+
+    for (t = map_next(c->transfers, &cursor, NULL, NULL); t != NULL;
+         t = map_next(c->transfers, &cursor, NULL, NULL)) {
+        char *why = STAILQ_EMPTY(&t->waiters) ? NULL : why_still(t);
+
+        is_waiting = is_waiting || !STAILQ_EMPTY(&t->waiters);
+        if (why == NULL) {
+            t->is_explained = false; /* it moves; next time it is news */
+        } else if (!t->is_explained) {
+            explain(t, why);
+        }
+        free(why);
+    }
+    if (is_waiting && !c->is_stopping) {
+        timer_start(c->patience, PATIENCE_MS);
+    }
+}

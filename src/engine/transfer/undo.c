@@ -1,0 +1,175 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/transfer/undo.h"
+
+#include <stdlib.h>
+
+#include "engine/core/core.h"
+#include "engine/disk/disk.h"
+#include "engine/store/item.h"
+#include "engine/store/removal.h"
+#include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_view.h"
+#include "net/loop.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+struct clearing;
+
+struct undo {
+    struct core *core;
+    struct timer *timer;
+    struct clearing *clearing; /* under way */
+};
+
+/* ---- For good ----------------------------------------------------------- */
+
+struct clearing {
+    struct undo *undo; /* NULL once nobody waits */
+    char *state_dir;
+    int64_t next; /* seconds, or -1 */
+};
+
+static void clear_work(void *arg)
+{
+    struct clearing *k = arg;
+
+    k->next = removal_clear(k->state_dir);
+}
+
+static void clear_drop(void *arg)
+{
+    struct clearing *k = arg;
+
+    free(k->state_dir);
+    free(k);
+}
+
+static void clear_done(void *arg)
+{
+    struct clearing *k = arg;
+
+    if (k->undo != NULL) {
+        k->undo->clearing = NULL;
+        if (k->next >= 0) {
+            timer_start(k->undo->timer, k->next * 1000);
+        }
+    }
+    clear_drop(k);
+}
+
+static void on_timer(void *arg)
+{
+    struct undo *u = arg;
+    struct clearing *k;
+    struct disk_job job = {.work = clear_work,
+                           .done = clear_done,
+                           .drop = clear_drop,
+                           .lane = removal_lane(),
+                           .class = DISK_BULK};
+
+    if (u->clearing != NULL) {
+        return;
+    }
+    k = mem_calloc(1, sizeof *k);
+    k->undo = u;
+    k->state_dir = mem_strdup(u->core->state_dir);
+    u->clearing = k;
+    job.arg = k;
+    disk_submit(u->core->port, &job);
+}
+
+struct undo *undo_new(struct core *c)
+{
+    struct undo *u = mem_calloc(1, sizeof *u);
+
+    u->core = c;
+    u->timer = timer_new(c->loop, on_timer, u);
+    timer_start(u->timer, 0); /* what the last run left */
+    return u;
+}
+
+void undo_free(struct undo *u)
+{
+    if (u == NULL) {
+        return;
+    }
+    if (u->clearing != NULL) {
+        u->clearing->undo = NULL;
+    }
+    timer_free(u->timer);
+    free(u);
+}
+
+void undo_soon(struct undo *u)
+{
+    if (!timer_is_running(u->timer)) {
+        timer_start(u->timer, (int64_t)REMOVAL_KEEP_S * 1000);
+    }
+}
+
+/* ---- Back --------------------------------------------------------------- */
+
+struct returning {
+    struct core *core;
+    uint64_t request;
+    char *state_dir;
+    struct item_record *record;
+    struct err err;
+};
+
+static void return_work(void *arg)
+{
+    struct returning *r = arg;
+
+    r->err.code = removal_undo(r->state_dir, &r->record, &r->err);
+}
+
+static void return_drop(void *arg)
+{
+    struct returning *r = arg;
+
+    item_record_free(r->record);
+    free(r->state_dir);
+    free(r);
+}
+
+static void return_done(void *arg)
+{
+    struct returning *r = arg;
+    struct core *c = r->core;
+    char *text;
+
+    if (r->err.code < 0) {
+        core_reply(c, r->request, r->err.code, r->err.text);
+    } else if (transfer_find_hash(c, r->record->manifest->hash) != NULL) {
+        core_reply(c, r->request, P2P_EEXIST, NULL);
+    } else {
+        text = mem_printf(_("%s is back"), r->record->name);
+        transfer_adopt(c, r->record, FILEJOB_DISK, NULL, 0);
+        r->record = NULL;
+        core_refresh_files_soon(c);
+        core_reply(c, r->request, 0, text);
+        free(text);
+    }
+    return_drop(r);
+}
+
+void undo_command(struct core *c, const struct command *command)
+{
+    struct returning *r = mem_calloc(1, sizeof *r);
+    struct disk_job job = {.work = return_work,
+                           .done = return_done,
+                           .drop = return_drop,
+                           .arg = r,
+                           .lane = removal_lane(),
+                           .class = DISK_NORMAL};
+
+    r->core = c;
+    r->request = command->request;
+    r->state_dir = mem_strdup(c->state_dir);
+    disk_submit(c->port, &job);
+}

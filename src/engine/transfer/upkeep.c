@@ -1,0 +1,366 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/transfer/upkeep.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "crypto/random.h"
+#include "engine/core/core.h"
+#include "engine/group/group.h"
+#include "engine/store/serials.h"
+#include "engine/tracker/catalog.h"
+#include "engine/tracker/profile.h"
+#include "engine/transfer/filelist.h"
+#include "engine/transfer/publication.h"
+#include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_view.h"
+#include "net/loop.h"
+#include "util/err.h"
+#include "util/log.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+/* One write under way. */
+struct upkeep_step {
+    struct upkeep_group *group;
+    struct publication *publication; /* NULL: the step is free */
+    enum publication_kind kind;
+    struct listing listing;
+};
+
+/* A pass asks for the list, then goes through all that it may be about. */
+struct upkeep_group {
+    struct core *core;
+    char *name;
+    bool is_busy;     /* with a pass */
+    bool is_wanted;   /* another one */
+    bool has_waited;  /* the next one is for others' files, too */
+    bool does_others; /* this one is */
+    struct listing *todo;
+    size_t count;
+    struct upkeep_step steps[UPKEEP_PARALLEL];
+    struct timer *wait;
+};
+
+struct upkeep_waiter {
+    SLIST_ENTRY(upkeep_waiter) link;
+    void (*cb)(void *arg);
+    void *arg;
+};
+
+struct upkeep {
+    struct core *core;
+    struct map *groups; /* name -> struct upkeep_group */
+    unsigned busy;      /* how many of them are */
+    SLIST_HEAD(, upkeep_waiter) waiters;
+};
+
+static void pump(struct upkeep_group *k);
+
+/* ---- What is to be done ------------------------------------------------- */
+
+static bool is_own(const struct core *c, const struct transfer *t)
+{
+    return strcmp(transfer_listing(t)->by, profile_user_id(c->profile)) == 0 ||
+           strcmp(transfer_publisher(t), profile_user(c->profile)) == 0;
+}
+
+static void wait_for_others(struct upkeep_group *k, const struct roster *r)
+{
+    uint32_t most = r->member_count * UPKEEP_MEMBER_MS;
+
+    most = most < UPKEEP_WAIT_MS ? most : UPKEEP_WAIT_MS;
+    if (!timer_is_running(k->wait)) {
+        timer_start(k->wait, most / 4 + random_below(most - most / 4));
+    }
+}
+
+/* For a file that is here and does not count at the tracker, which has it as
+ * `f` or not at all. False when this computer can do nothing for it now. */
+static bool plan_holding(struct upkeep_step *s, const struct transfer *t,
+                         const struct catalog_file *f)
+{
+    struct upkeep_group *k = s->group;
+    const struct profile *p = k->core->profile;
+    const struct roster *r = group_roster(group_find(k->core, k->name));
+    const struct roster_member *me = roster_find_key(r, profile_card(p)->key);
+    bool counts = listing_state(&s->listing, r) == LISTING_COUNTS;
+
+    if (me == NULL || me->role < ROSTER_MEMBER ||
+        strcmp(s->listing.group, r->group) != 0 ||
+        (!counts && !transfer_was_complete(t))) {
+        return false;
+    }
+    if (!k->does_others && !is_own(k->core, t)) {
+        wait_for_others(k, r);
+        return false;
+    }
+    if (!counts) {
+        s->listing.entries = r->count;
+        listing_sign(&s->listing, profile_key(p));
+    }
+    s->kind = f != NULL && f->listing.serial == s->listing.serial &&
+                      strcmp(f->listing.by, s->listing.by) == 0
+                  ? PUBLICATION_SIGN
+                  : PUBLICATION_RESTORE;
+    return true;
+}
+
+/* Decided at the last moment: another holder may have been quicker. */
+static bool plan(struct upkeep_step *s, const struct catalog *list)
+{
+    const struct catalog_file *f = catalog_get(list, s->listing.hash);
+    struct transfer *t = transfer_find_listed(s->group->core, &s->listing);
+
+    if (f != NULL && serials_is_withdrawn(catalog_seen(list), &f->listing)) {
+        s->kind = PUBLICATION_WITHDRAW; /* it came back with a backup */
+        s->listing = f->listing;
+        return true;
+    }
+    if (t == NULL || transfer_is_going(t) || transfer_is_lost(t)) {
+        return false;
+    }
+    if (f != NULL && f->publisher != NULL) {
+        if (!catalog_is_older(list, &f->listing)) {
+            transfer_set_listing(t, &f->listing, f->publisher);
+        }
+        return false;
+    }
+    return !transfer_is_withdrawn(t) && !catalog_is_older(list, &s->listing) &&
+           !serials_is_withdrawn(catalog_seen(list), &s->listing) &&
+           plan_holding(s, t, f);
+}
+
+/* ---- Doing it ----------------------------------------------------------- */
+
+static const struct manifest *manifest_of(void *arg)
+{
+    struct upkeep_step *s = arg;
+    struct transfer *t = transfer_find_listed(s->group->core, &s->listing);
+
+    return t != NULL ? transfer_manifest(t) : NULL;
+}
+
+static void keep_listing(struct upkeep_step *s, struct transfer *t)
+{
+    const struct group *g = group_find(s->group->core, s->group->name);
+    const struct roster_member *m =
+        g != NULL ? roster_find_key(group_roster(g), s->listing.signer) : NULL;
+
+    if (m != NULL) {
+        transfer_set_listing(t, &s->listing, m->card.name);
+    }
+}
+
+/* A new connection brings a new pass by itself. */
+static void give_up(struct upkeep_group *k, int code, const char *text)
+{
+    log_info("upkeep", "%s: %s", k->name, text != NULL ? text : err_text(code));
+    k->count = 0;
+    if (code == P2P_EBUSY || code == P2P_ETIMEDOUT || code == P2P_ENOSPC) {
+        timer_start(k->wait, UPKEEP_WAIT_MS);
+    }
+}
+
+static void on_done(void *arg, int code, const char *text)
+{
+    struct upkeep_step *s = arg;
+    struct upkeep_group *k = s->group;
+    struct transfer *t = transfer_find_listed(k->core, &s->listing);
+
+    s->publication = NULL;
+    if (code == 0) {
+        if (t != NULL && s->kind != PUBLICATION_WITHDRAW) {
+            keep_listing(s, t);
+        }
+    } else if (code == P2P_EVERIFY) {
+        if (t != NULL && publication_check(k->core, k->name, NULL) == 0) {
+            transfer_set_withdrawn(t);
+        }
+    } else if (code != P2P_EEXIST && code != P2P_ENOENT && code != P2P_EINVAL &&
+               code != P2P_EACCES) {
+        give_up(k, code, text);
+    }
+    pump(k);
+}
+
+static const struct publication_ops step_ops = {.manifest = manifest_of,
+                                                .on_done = on_done};
+
+static void start_step(struct upkeep_group *k, struct upkeep_step *s)
+{
+    s->group = k;
+    while (s->publication == NULL && k->count > 0 &&
+           publication_check(k->core, k->name, NULL) == 0) {
+        s->listing = k->todo[--k->count];
+        if (plan(s, filelist_catalog(k->core->files, k->name))) {
+            s->publication = publication_start(k->core, s->kind, k->name,
+                                               &s->listing, &step_ops, s, NULL);
+        }
+    }
+}
+
+static void tell_waiters(struct upkeep *u)
+{
+    while (u->busy == 0 && !SLIST_EMPTY(&u->waiters)) {
+        struct upkeep_waiter *w = SLIST_FIRST(&u->waiters);
+
+        SLIST_REMOVE_HEAD(&u->waiters, link);
+        w->cb(w->arg);
+        free(w);
+    }
+}
+
+static void add_todo(struct upkeep_group *k, const struct listing *l)
+{
+    if ((k->count & (k->count + 1)) == 0) { /* the room doubles */
+        k->todo = mem_resize(k->todo, 2 * k->count + 1, sizeof *l);
+    }
+    k->todo[k->count++] = *l;
+}
+
+static void on_list(void *arg, int code, const char *text,
+                    const struct catalog *list)
+{
+    struct upkeep_group *k = arg;
+    const struct catalog_file *f;
+    const struct transfer *t;
+    size_t cursor = 0;
+
+    if (code != 0) {
+        give_up(k, code, text);
+        pump(k);
+        return;
+    }
+    while ((t = map_next(k->core->transfers, &cursor, NULL, NULL)) != NULL) {
+        if (strcmp(transfer_group(t), k->name) == 0) {
+            add_todo(k, transfer_listing(t));
+        }
+    }
+    cursor = 0;
+    while ((f = catalog_next(list, &cursor)) != NULL) {
+        if (serials_is_withdrawn(catalog_seen(list), &f->listing)) {
+            add_todo(k, &f->listing);
+        }
+    }
+    pump(k);
+}
+
+static void pump(struct upkeep_group *k)
+{
+    bool is_writing = false;
+
+    for (size_t i = 0; i < UPKEEP_PARALLEL; i++) {
+        start_step(k, &k->steps[i]);
+        is_writing = is_writing || k->steps[i].publication != NULL;
+    }
+    if (is_writing) {
+        return;
+    }
+    free(k->todo);
+    k->todo = NULL;
+    k->count = 0;
+    if (k->is_wanted) {
+        k->is_wanted = false;
+        k->does_others = k->has_waited;
+        k->has_waited = false;
+        filelist_ask(k->core->files, k->name, FILELIST_HELD, on_list, k);
+        return;
+    }
+    k->is_busy = false;
+    k->core->upkeep->busy--;
+    tell_waiters(k->core->upkeep);
+}
+
+/* ---- Life --------------------------------------------------------------- */
+
+static void on_waited(void *arg)
+{
+    struct upkeep_group *k = arg;
+
+    k->has_waited = true;
+    upkeep_look(k->core->upkeep, k->name);
+}
+
+/* Who has nothing to do with its files need not load a group's list. */
+static bool has_a_part(struct core *c, const char *group)
+{
+    const struct transfer *t;
+    size_t cursor = 0;
+
+    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
+        if (strcmp(transfer_group(t), group) == 0) {
+            return true;
+        }
+    }
+    return serials_has_withdrawn(
+        catalog_seen(filelist_catalog(c->files, group)));
+}
+
+void upkeep_look(struct upkeep *u, const char *group)
+{
+    struct upkeep_group *k = map_get_text(u->groups, group);
+
+    if (publication_check(u->core, group, NULL) < 0 ||
+        !has_a_part(u->core, group)) {
+        return;
+    }
+    if (k == NULL) {
+        k = mem_calloc(1, sizeof *k);
+        k->core = u->core;
+        k->name = mem_strdup(group);
+        k->wait = timer_new(u->core->loop, on_waited, k);
+        map_put_text(u->groups, group, k);
+    }
+    k->is_wanted = true;
+    if (!k->is_busy) {
+        k->is_busy = true;
+        u->busy++;
+        pump(k);
+    }
+}
+
+void upkeep_wait(struct upkeep *u, void (*cb)(void *arg), void *arg)
+{
+    struct upkeep_waiter *w = mem_calloc(1, sizeof *w);
+
+    w->cb = cb;
+    w->arg = arg;
+    SLIST_INSERT_HEAD(&u->waiters, w, link);
+    tell_waiters(u);
+}
+
+struct upkeep *upkeep_new(struct core *c)
+{
+    struct upkeep *u = mem_calloc(1, sizeof *u);
+
+    u->core = c;
+    u->groups = map_new();
+    return u;
+}
+
+static void drop_group(void *value)
+{
+    struct upkeep_group *k = value;
+
+    filelist_forget(k->core->files, k);
+    for (size_t i = 0; i < UPKEEP_PARALLEL; i++) {
+        publication_cancel(k->steps[i].publication);
+    }
+    timer_free(k->wait);
+    free(k->todo);
+    free(k->name);
+    free(k);
+}
+
+void upkeep_free(struct upkeep *u)
+{
+    if (u != NULL) {
+        map_free(u->groups, drop_group);
+        u->busy = 0;
+        tell_waiters(u);
+        free(u);
+    }
+}
