@@ -410,8 +410,6 @@ static void requestcmd_join_consents_to_no_other_group(void **state)
     requestcmd_join(&lab.core,
                     &(struct command){.request = 1, .group = other_name});
     show(tracker);
-    corelab_answer(&lab, "group.list", 0, NULL);
-    show(tracker);
     corelab_assert_reply(&lab, 1, P2P_EVERIFY);
 }
 

@@ -106,9 +106,14 @@ void requestcmd_join(struct core *c, const struct command *command)
 {
     struct errand *e = errand_about_group(c, command);
 
-    if (e != NULL) { /* I may have been taken out meanwhile */
+    if (e == NULL) {
+        return;
+    }
+    if (group_find(c, command->group) != NULL) { /* I may be out by now */
         e->next = read_group;
         group_sync_all(c, errand_go_on, e);
+    } else {
+        read_group(e);
     }
 }
 
