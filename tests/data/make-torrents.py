@@ -1,4 +1,5 @@
 #!/usr/bin/python3
+# SPDX-License-Identifier: MIT
 """Make the .torrent files of the manifest tests with libtorrent.
 
 Run once with Debian's python3-libtorrent; the results are kept, because they

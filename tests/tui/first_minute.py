@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Two homes with real routers, no server, and two people who start p2ptui for
 the first time: one starts a group, the other pastes her message and presses
 Enter."""

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """The first minute with --plain, on a terminal: starting a group, joining it
 with the line as an argument and pasted, and logging in elsewhere."""
 import os

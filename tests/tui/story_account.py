@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """An account from its invitation to its theft: the line as an argument, put off
 until the next start; the spare password on another computer; and a new account
 in the place of one that a thief has. And the demo of the first page."""
