@@ -241,7 +241,7 @@ struct cert *cert_for_key(const struct key *k, const char *pem)
 {
     struct cert *c = NULL;
 
-    if (pem == NULL || cert_from_pem(pem, &c, NULL) < 0) {
+    if (pem == NULL || cert_from_pem(pem, &c, NULL) < 0 || c == NULL) {
         return NULL;
     }
     /* TLS would refuse to show one with a weaker signature. */

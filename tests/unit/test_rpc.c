@@ -699,7 +699,7 @@ static void rpc_counts_of_many_items(void **state)
 
     for (n = 0; n < MANY; n++) {
         memset(name, '"', sizeof(name));
-        snprintf(name + sizeof(name) - 5, 5, "%04d", n);
+        snprintf(name + sizeof(name) - 5, 5, "%04u", (unsigned)n % 10000);
         put_item(f, name, (unsigned)n);
     }
     ledger_settle(f->rpc.ledger);

@@ -347,7 +347,7 @@ static void numbers_in_group(struct errand *e)
     if (m != NULL) {
         e->person = m->card;
         errand_numbers(e, r->group, tell_numbers);
-    } else if (me->role >= ROSTER_ADMIN) {
+    } else if (me != NULL && me->role >= ROSTER_ADMIN) {
         errand_call(e, "group.requests", name_group(e), numbers_of_request);
     } else {
         errand_fail(e, P2P_ENOENT, "no such member");

@@ -98,11 +98,11 @@ static int load_identity(struct profile *p, struct err *e)
 
 static void add_pin(struct profile *p, const struct contact *c)
 {
+    p->pins = mem_resize(p->pins, p->pin_count + 1, sizeof *p->pins);
     if (p->pin_count == PROFILE_PINS_MAX) {
         memmove(p->pins, p->pins + 1, (PROFILE_PINS_MAX - 1) * sizeof *p->pins);
         p->pin_count--;
     }
-    p->pins = mem_resize(p->pins, p->pin_count + 1, sizeof *p->pins);
     p->pins[p->pin_count++] = *c;
 }
 
