@@ -67,8 +67,7 @@ class Member:
         lists = [hashes[k:k + BATCH] for k in range(0, len(hashes), BATCH)]
         self.lines = [line_of(k, 'swarm.announce', id='%016x' % (n + 1),
                               port=7000 + n,
-                              items=[{'hash': h, 'have': 1, 'left': 0}
-                                     for h in part])
+                              items=part)
                       for k, part in enumerate(lists)]
         self.answers = self.received = 0
         self.done = threading.Event()

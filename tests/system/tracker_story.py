@@ -156,6 +156,9 @@ try:
           "a revision of another tracker")
 
     # The swarm.
+    bob.call("swarm.announce", id="b" * 16, port=7001, items=[digest, "0" * 64])
+    check(alice.call("swarm.peers", hash=digest)["seeders"] == 1,
+          "a hash alone means all of it")
     first = bob.call("swarm.announce", id="b" * 16, port=7001, items=[
         {"hash": digest, "have": 1, "left": 0, "event": "started"}])
     check(first["swarms"][digest] == {"seeders": 1, "leechers": 0,
@@ -176,6 +179,8 @@ try:
     check(eve.refused("swarm.announce", id="e" * 16, port=7003, items=[
         {"hash": digest, "have": 0, "left": 10}]) == "not_authorised",
         "outsiders do not join")
+    check(eve.refused("swarm.announce", id="e" * 16, port=7003,
+                      items=[digest]) == "not_authorised", "nor as seeds")
     check(eve.refused("swarm.peers", hash=digest) == "not_authorised", "peers")
     alice.call("swarm.meet", hash=digest, id="b" * 16,
                user_id=bob.call("account.whoami")["user_id"])

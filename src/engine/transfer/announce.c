@@ -182,6 +182,10 @@ static json_t *pack_item(const struct announce_item *item, const char *event,
     json_t *one;
 
     hex_encode(item->hash, ANNOUNCE_HASH, hex);
+    *size += ANNOUNCE_ITEM;
+    if (item->left == 0 && event == NULL) {
+        return json_string(hex);
+    }
     one = json_pack("{s:s,s:I,s:I}", "hash", hex, "have",
                     (json_int_t)item->have, "left", (json_int_t)item->left);
     if (event != NULL) {
@@ -195,7 +199,6 @@ static json_t *pack_item(const struct announce_item *item, const char *event,
         *size += strlen(bitmap);
         free(bitmap);
     }
-    *size += ANNOUNCE_ITEM;
     return one;
 }
 

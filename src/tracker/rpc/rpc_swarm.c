@@ -176,7 +176,7 @@ struct round {
     struct call *call;
     uint32_t want;             /* peers for an item */
     uint32_t budget;           /* and for all that are left */
-    unsigned answered;         /* items */
+    unsigned answered, taken;  /* items, with an answer and without */
     char group_id[RECORD_ID];  /* whose role was looked up last: most items */
     enum role role;            /* of a member are in few groups */
     uint64_t seen[SEEN_SLOTS]; /* the first bytes of hashes, 0: free */
@@ -219,6 +219,22 @@ static const struct record_item *visible_item(struct round *r, const char *hash)
         return NULL;
     }
     return i;
+}
+
+/* A hash alone: the caller has all of it. After a restart that is what nearly
+ * everybody says of nearly everything, so it is made cheap. */
+static void announce_seed(struct round *r, const char *hex)
+{
+    struct call *c = r->call;
+    const struct record_item *item = visible_item(r, hex);
+    struct swarmdb_progress all = {0};
+    uint8_t hash[SWARMDB_HASH];
+
+    if (item != NULL && hex_decode(hex, hash, sizeof(hash)) == 0) {
+        all.have = all.pieces = (uint32_t)item->pieces;
+        r->taken += swarmdb_announce(c->rpc->swarmdb, c->session->id, hash,
+                                     &all, &c->error) >= 0;
+    }
 }
 
 static void announce_item(struct round *r, json_t *o)
@@ -282,10 +298,16 @@ int rpc_swarm_announce(struct call *c, json_t **result)
     buf_printf(c->text, "{\"interval\":%d,\"swarms\":{", CALL_INTERVAL);
     json_array_foreach(items, i, o)
     {
-        announce_item(&r, o);
+        if (json_is_string(o)) {
+            announce_seed(&r, json_string_value(o));
+        } else {
+            announce_item(&r, o);
+        }
     }
     buf_append_text(c->text, "}}");
-    return json_array_size(items) > 0 && r.answered == 0 ? c->error.code : 0;
+    return json_array_size(items) > 0 && r.answered + r.taken == 0
+               ? c->error.code
+               : 0;
 }
 
 /* ---- The rest ----------------------------------------------------------- */
