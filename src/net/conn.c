@@ -956,17 +956,26 @@ bool conn_is_stranded(const struct conn *c)
     return c->stream.fd >= 0 && !interfaces_have(c->stream.fd);
 }
 
-uint32_t conn_rtt_us(const struct conn *c)
+/* Zeros when there is none. */
+static struct tcp_info tcp_info_of(const struct conn *c)
 {
-    struct tcp_info info;
+    struct tcp_info info = {0};
     socklen_t size = sizeof(info);
 
-    memset(&info, 0, sizeof(info));
-    if (c->stream.fd < 0 ||
-        getsockopt(c->stream.fd, IPPROTO_TCP, TCP_INFO, &info, &size) != 0) {
-        return 0;
-    }
-    return info.tcpi_rtt;
+    (void)getsockopt(c->stream.fd, IPPROTO_TCP, TCP_INFO, &info, &size);
+    return info;
+}
+
+bool conn_is_unheard(const struct conn *c, uint32_t ms)
+{
+    struct tcp_info info = tcp_info_of(c);
+
+    return info.tcpi_retransmits > 0 && info.tcpi_last_ack_recv >= ms;
+}
+
+uint32_t conn_rtt_us(const struct conn *c)
+{
+    return tcp_info_of(c).tcpi_rtt;
 }
 
 void conn_set_rekey(struct conn *c, uint64_t bytes)

@@ -123,6 +123,9 @@ uint64_t conn_bytes_out(const struct conn *c);
 struct cert *conn_peer_cert(const struct conn *c);
 bool conn_sni(const struct conn *c, char out[41]);
 const char *conn_address(const struct conn *c);
+/* TCP repeats itself, and has heard nothing for `ms`: the computer there is
+ * gone, not a program slow. */
+bool conn_is_unheard(const struct conn *c, uint32_t ms);
 bool conn_is_stranded(const struct conn *c); /* see interfaces_have() */
 uint32_t conn_rtt_us(const struct conn *c);
 

@@ -216,6 +216,7 @@ static void on_sessions(void *arg, int code, const char *text, json_t *result)
 void accountcmd_sessions(struct core *c, const struct command *command)
 {
     if (!core_refuse_without_tracker(c, command->request)) {
+        session_probe(c->session);
         survey_start(c, "account.sessions", json_object(), "sessions",
                      on_sessions, core_request_new(c, command));
     }

@@ -351,6 +351,7 @@ static void look_for(struct download *f, struct transfer *there)
     } else if (f->group != NULL) {
         get_item(f);
     } else {
+        session_probe(f->core->session);
         survey_start(f->core, "group.list", json_pack("{s:b}", "mine", 1),
                      "groups", on_groups, f);
     }

@@ -16,6 +16,7 @@
 #include "engine/tracker/identity.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
+#include "net/loop.h"
 #include "trust/history.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -57,6 +58,7 @@ struct errand *errand_about_group(struct core *c, const struct command *command)
 
 static void release(struct errand *e)
 {
+    timer_free(e->timer);
     command_free(e->command);
     json_decref(e->result);
     history_free(e->history);
@@ -155,6 +157,9 @@ void errand_dispatch(struct core *c, const struct command *command,
     if (route_group(c, e->pin, e->name) == NULL &&
         (profile_identity(c->profile)->count > 1 ||
          strchr(command->group, '@') != NULL)) {
+        if (c->session != NULL) {
+            session_probe(c->session);
+        }
         group_sync_all(c, errand_go_on, e);
     } else {
         dispatch(e);

@@ -42,6 +42,8 @@ struct errand {
     struct card person;
     struct invitation line;
     unsigned round;
+    struct timer *timer; /* ends with the errand */
+    bool has_suspended;
     struct rows rows; /* of the answer */
 };
 

@@ -12,10 +12,15 @@
 #include "engine/tracker/entries.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
+#include "net/loop.h"
 #include "trust/chronicle.h"
 #include "trust/root.h"
 #include "util/intl.h"
 #include "util/mem.h"
+
+enum {
+    REMOVAL_WAIT_MS = 1000 /* that he is served while no tracker answers */
+};
 
 /* ---- A new group ------------------------------------------------------- */
 
@@ -118,12 +123,44 @@ static void take_out(struct errand *e)
                errand_done);
 }
 
+static void suspend(void *errand)
+{
+    struct errand *e = errand;
+    struct group *g = group_find(e->core, e->command->group);
+
+    if (!e->has_suspended && g != NULL && e->command->user != NULL) {
+        e->has_suspended = group_suspend(g, e->command->user);
+    }
+}
+
+static void remove_later(struct errand *e)
+{
+    if (e->trouble.code == P2P_ENOTRACKER) {
+        suspend(e);
+    }
+    if (e->has_suspended) {
+        errand_end(e, e->trouble.code,
+                   _("%s gets nothing more from this computer. Other members "
+                     "go on giving until it has told the tracker, which it "
+                     "keeps trying: %s"),
+                   e->command->user, e->trouble.text);
+    } else {
+        errand_fail(e, e->trouble.code, e->trouble.text);
+    }
+}
+
 static void remove_member(struct errand *e)
 {
     const struct roster_member *whom;
 
+    timer_stop(e->timer);
     if (e->trouble.code != 0 && !group_is_parted(e->group)) {
-        errand_fail(e, e->trouble.code, e->trouble.text);
+        remove_later(e);
+        return;
+    }
+    if (e->has_suspended &&
+        roster_find_name(group_roster(e->group), e->command->user) == NULL) {
+        errand_done(e); /* the chores were faster */
         return;
     }
     whom = errand_may(e, ROSTER_ADMIN) ? errand_member(e) : NULL;
@@ -134,7 +171,13 @@ static void remove_member(struct errand *e)
 
 void groupcmd_remove_member(struct core *c, const struct command *command)
 {
-    errand_view(errand_about_group(c, command), remove_member);
+    struct errand *e = errand_about_group(c, command);
+
+    if (e != NULL) {
+        e->timer = timer_new(c->loop, suspend, e);
+        timer_start(e->timer, REMOVAL_WAIT_MS);
+        errand_view(e, remove_member);
+    }
 }
 
 static void leave(struct errand *e)

@@ -265,6 +265,7 @@ void grouplist_groups(struct core *c, const struct command *command)
         struct errand *e = errand_new(c, command);
 
         e->next = sync_groups;
+        session_probe(c->session);
         survey_start(c, "server.ping", json_object(), "", errand_answered, e);
     }
 }
@@ -300,6 +301,7 @@ void grouplist_requests(struct core *c, const struct command *command)
                     tell_requests_of_group);
     } else {
         e->next = tell_requests;
+        session_probe(c->session);
         survey_start(c, "group.requests", json_object(), "requests",
                      errand_answered, e);
     }

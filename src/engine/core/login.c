@@ -198,6 +198,7 @@ static void reach_any(struct login *l)
     if (l->core->session == NULL) {
         reach(l);
     } else {
+        session_probe(l->core->session);
         session_gather(l->core->session, on_gathered, l);
     }
 }

@@ -643,6 +643,19 @@ struct membership *group_membership(const struct group *g)
     return g->membership;
 }
 
+bool group_suspend(struct group *g, const char *name)
+{
+    const struct roster_member *me = group_me(g);
+    const struct roster_member *m = roster_find_name(g->history->roster, name);
+
+    if (me == NULL || m == NULL || me->role < ROSTER_ADMIN ||
+        m->role >= me->role) {
+        return false;
+    }
+    groupstate_suspend(g, &m->card);
+    return true;
+}
+
 bool group_is_parted(const struct group *g)
 {
     return g->is_parted;

@@ -87,6 +87,10 @@ struct membership *group_membership(const struct group *g);
 /* The tracker has another history: nothing may be written to it. */
 bool group_is_parted(const struct group *g);
 
+/* Give this member nothing more, and take him out when the tracker answers.
+ * False when there is no such member below me. */
+bool group_suspend(struct group *g, const char *name);
+
 /* The first entry of another history that somebody shows, and that no owner has
  * settled; or NULL. */
 const char *group_quarrel(const struct group *g);

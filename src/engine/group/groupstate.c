@@ -210,6 +210,16 @@ void groupstate_publish(struct group *g)
     }
 }
 
+void groupstate_suspend(struct group *g, const struct card *whom)
+{
+    struct suspension s = groupstate_suspension(g);
+
+    suspension_add(&s, &group_me(g)->card, whom);
+    renew_membership(g);
+    group_save_notes(g);
+    g->is_new = true; /* for the chores */
+}
+
 /* ---- Two histories ----------------------------------------------------- */
 
 static bool learn_from(struct group *g, const struct history *other,

@@ -17,6 +17,9 @@ void groupstate_publish(struct group *g);
 
 struct suspension groupstate_suspension(const struct group *g);
 
+/* He gets nothing from here, and is taken out when the tracker answers. */
+void groupstate_suspend(struct group *g, const struct card *whom);
+
 /* As group_offer(); `who` is NULL for the tracker. HISTORY_PARTED when they are
  * of another history and ours stays. */
 int groupstate_take(struct group *g, const char *who, uint32_t from,

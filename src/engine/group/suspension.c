@@ -75,6 +75,20 @@ bool suspension_is_by(const struct suspension *s,
     return by != NULL && by == who;
 }
 
+static char *name_remover(const struct card *by)
+{
+    return mem_printf("%" PRIu32 " %s", by->number, by->id);
+}
+
+void suspension_add(struct suspension *s, const struct card *by,
+                    const struct card *whom)
+{
+    char *remover = name_remover(by);
+
+    set_note(s, "suspended", whom->id, remover);
+    free(remover);
+}
+
 /* Whom our entry took out, or NULL. Who leaves may come back by himself. */
 static const char *removed_by(const struct suspension *s, uint32_t number)
 {
@@ -98,9 +112,8 @@ static void try_entry(struct roster *trial, struct entry entry,
     }
     by = roster_find_signer(trial, entry.signer);
     if (by != NULL) {
-        free(map_put_text(
-            removers, entry.argument[0],
-            mem_printf("%" PRIu32 " %s", by->card.number, by->card.id)));
+        free(
+            map_put_text(removers, entry.argument[0], name_remover(&by->card)));
     }
 }
 

@@ -5,6 +5,8 @@
  * of his own. So removals and new passwords of the other history count at once,
  * as far as our rules allow them to their signers. They outlast a settle: a
  * removal until it is made again, or its signer has no say any more.
+ *
+ * A removal that no tracker has taken yet waits here, too.
  */
 #ifndef P2P_ENGINE_SUSPENSION_H
 #define P2P_ENGINE_SUSPENSION_H
@@ -29,6 +31,9 @@ struct suspension {
 /* `other` has `parted` entries in common with ours. */
 void suspension_learn(struct suspension *s, const struct history *other,
                       uint32_t parted);
+
+void suspension_add(struct suspension *s, const struct card *by,
+                    const struct card *whom);
 
 /* Our entries from `from` on are new. */
 void suspension_review(struct suspension *s, uint32_t from, bool has_quarrel);

@@ -40,9 +40,12 @@ struct session {
     struct uplink *guest;       /* of session_call_as(), or NULL */
     session_answer_cb guest_cb; /* NULL when that is answered */
     void *guest_arg;
-    struct timer *tidy; /* removes in the next turn what has served */
-    struct timer *ping; /* runs while there is a connection */
-    struct timer *home; /* runs while the tracker of the last login has time */
+    struct timer *probe; /* runs until session_probe() has its outcome */
+    unsigned probes;     /* its pings that are under way */
+    bool is_line_up;     /* one of them was answered */
+    struct timer *tidy;  /* removes in the next turn what has served */
+    struct timer *ping;  /* runs while there is a connection */
+    struct timer *home;  /* runs while the tracker of the last login has time */
 };
 
 static struct uplink *primary(const struct session *s)
@@ -126,6 +129,9 @@ static bool are_gathered(const struct session *s)
 {
     const struct identity *own = profile_identity(s->profile);
 
+    if (timer_is_running(s->probe)) {
+        return false;
+    }
     for (size_t i = 0; own != NULL && own->count > 1 && i < own->count; i++) {
         if (!session_is_in_at(s, own->deposits[i].pin) &&
             !uplinks_are_clear(&s->list, own->deposits[i].pin)) {
@@ -429,6 +435,45 @@ void session_call_at(struct session *s, size_t n, const char *method,
     uplink_call_now(s->list.places[n].uplink, method, params, cb, arg);
 }
 
+/* When none has answered it is our own line, and nobody is held up. */
+static void on_probed(void *arg)
+{
+    struct session *s = arg;
+
+    for (size_t i = 0; s->is_line_up && i < s->list.count; i++) {
+        uplink_drop_unheard(s->list.places[i].uplink, SESSION_UNHEARD_MS);
+    }
+    look_again(s);
+}
+
+static void on_probe_answer(void *arg, int code, const char *text,
+                            json_t *result)
+{
+    struct session *s = arg;
+
+    (void)text;
+    (void)result;
+    s->is_line_up |= code == 0;
+    if (--s->probes == 0 && timer_is_running(s->probe)) {
+        timer_start(s->probe, 0);
+    }
+}
+
+void session_probe(struct session *s)
+{
+    if (session_logins(s) < 2 || timer_is_running(s->probe)) {
+        return;
+    }
+    s->is_line_up = false;
+    timer_start(s->probe, SESSION_GATHER_MS);
+    for (size_t i = 0; i < s->list.count; i++) {
+        if (uplinks_is_in(s->list.places[i].uplink)) {
+            s->probes++;
+            session_call_at(s, i, "server.ping", NULL, on_probe_answer, s);
+        }
+    }
+}
+
 void session_gather(struct session *s, session_answer_cb cb, void *arg)
 {
     if (are_gathered(s)) {
@@ -664,6 +709,7 @@ struct session *session_new(const struct session_setup *setup)
     s->ping = timer_new(s->loop, on_ping, s);
     s->home = timer_new(s->loop, on_waited, s);
     s->patience = timer_new(s->loop, on_waited, s);
+    s->probe = timer_new(s->loop, on_probed, s);
     s->gate = new_uplink(s, &(struct contact){.port = 0}, NULL);
     s->tidy = timer_new(s->loop, on_tidy, s);
     s->nowhere = new_uplink(s, &(struct contact){.port = 0}, NULL);
@@ -698,6 +744,7 @@ void session_stop(struct session *s)
 
     s->is_stopped = true;
     timer_stop(s->ping);
+    timer_stop(s->probe);
     timer_stop(s->home);
     for (i = 0; i < s->list.count; i++) {
         uplink_stop(s->list.places[i].uplink);
@@ -726,6 +773,7 @@ void session_free(struct session *s)
     timer_free(s->tidy);
     timer_free(s->patience);
     timer_free(s->ping);
+    timer_free(s->probe);
     timer_free(s->home);
     free(s);
 }

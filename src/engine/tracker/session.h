@@ -28,12 +28,13 @@ struct contact;
 struct err;
 
 enum {
-    SESSION_PIN_SIZE = 65,    /* bytes of a pin in hex, with its NUL */
-    SESSION_GATHER_MS = 2000, /* that a silent tracker holds up the others */
-    SESSION_GUESSES = 16,     /* addresses of one tracker that are tried */
-    SESSION_PING_MS = 10000,  /* between pings, to all at once so that an idle
-                                 client wakes up rarely; the tracker forgets us
-                                 after 30 s */
+    SESSION_PIN_SIZE = 65,     /* bytes of a pin in hex, with its NUL */
+    SESSION_GATHER_MS = 2000,  /* that a silent tracker holds up the others */
+    SESSION_UNHEARD_MS = 1500, /* of those, without a packet from it */
+    SESSION_GUESSES = 16,      /* addresses of one tracker that are tried */
+    SESSION_PING_MS = 10000,   /* between pings, to all at once so that an idle
+                                  client wakes up rarely; the tracker forgets us
+                                  after 30 s */
     SESSION_HOME_MS = 500, /* at the start others wait so long for the tracker
                               of the last login */
 };
@@ -108,6 +109,10 @@ void session_call_all(struct session *s, const char *pin, const char *method,
 /* The same at tracker `n`, logged in or not. */
 void session_call_at(struct session *s, size_t n, const char *method,
                      json_t *params, session_answer_cb cb, void *arg);
+
+/* Before a command that needs all trackers: find out whose computer has gone
+ * without a word. session_gather() waits for the outcome. */
+void session_probe(struct session *s);
 
 /* Wait until it is clear which of the account's trackers answer; `cb` may come
  * inside this call. */

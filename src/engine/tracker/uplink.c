@@ -315,8 +315,7 @@ void uplink_forget(struct uplink *u, const void *arg)
 
 static void set_problem(struct uplink *u, int code, const char *text)
 {
-    free(u->problem);
-    u->problem = mem_strdup(text);
+    mem_set_string(&u->problem, text);
     u->problem_code = code;
 }
 
@@ -539,7 +538,7 @@ static const char *reason_for(const struct uplink *u, int code,
 
 static void handle_message(struct uplink *u, struct jsonrpc_message *m)
 {
-    struct uplink_call *c;
+    struct uplink_call *c = find_call(u, m->id);
     int code;
 
     switch (m->kind) {
@@ -548,13 +547,11 @@ static void handle_message(struct uplink *u, struct jsonrpc_message *m)
         u->ops->on_push(u->arg, u, m->method, m->params);
         break;
     case JSONRPC_RESULT:
-        c = find_call(u, m->id);
         if (c != NULL) {
             call_finish(u, c, 0, NULL, m->result);
         }
         break;
     case JSONRPC_ERROR:
-        c = find_call(u, m->id);
         if (c != NULL) {
             code = m->error_word != NULL ? err_from_word(m->error_word)
                                          : P2P_EPROTO;
@@ -826,6 +823,13 @@ void uplink_ping(struct uplink *u)
     }
     if (is_in(u, UPLINK_READY)) {
         uplink_call_now(u, "server.ping", NULL, on_ping_answer, u);
+    }
+}
+
+void uplink_drop_unheard(struct uplink *u, uint32_t ms)
+{
+    if (u->conn != NULL && conn_is_unheard(u->conn, ms)) {
+        lose(u, P2P_ETIMEDOUT, _("the tracker went silent"));
     }
 }
 

@@ -110,6 +110,9 @@ void uplink_moved(struct uplink *u);
 /* Ask for a sign of life, and hang up when there was none for too long. */
 void uplink_ping(struct uplink *u);
 
+/* Hang up if not even its computer has answered for `ms`. */
+void uplink_drop_unheard(struct uplink *u, uint32_t ms);
+
 /* The profile has another account, password or none: connect anew if this
  * tracker is concerned. That is no loss, and on_state comes when it is over. */
 void uplink_renew(struct uplink *u);
