@@ -165,7 +165,7 @@ def trackers(shell):
                 says='--tracker', tracker=False, profile='fresh')
     shell.wrong('wrong pin', 3, 'wrong_pin', '-t',
                 '127.0.0.1:%d,sha256:%s' % (shell.port, '00' * 32), '-c',
-                'login wanda', says='--fingerprint', tracker=False, profile='fresh')
+                'login wanda', says='its new line', tracker=False, profile='fresh')
 
 
 def accounts(shell):

@@ -45,6 +45,9 @@ static const struct scene {
     {"histories", WORRIED, "K", NULL},
     {"tracker", MEMBER, "!", "other_tracker"},
     {"friend", MEMBER, "!", ""},
+    {"ended", MEMBER, "!", "invitations_ended"},
+    {"changed", LOGGED_OUT, "", "password_changed"},
+    {"changed-gone", LOGGED_OUT, "g", "password_changed"},
     {"owner", MEMBER, "!", "one_owner"},
     {NULL, NEW, NULL, NULL},
 };
@@ -67,7 +70,7 @@ void pages_press(struct stage *s, const char *keys)
 
 static void warn(struct stage *s, const char *word)
 {
-    struct event *e = fixture_session(true);
+    struct event *e = fixture_session(strcmp(word, "password_changed") != 0);
 
     e->session.trackers_up--;
     stage_post(s, e);

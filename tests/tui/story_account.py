@@ -73,7 +73,7 @@ def wait_for_holder(stage, alice):
     carol = stage.screen('carol', options=(line,))
     carol.wait('Join and load', steps.WORDS)
     carol.keys('Enter')
-    carol.wait('The file loads by itself as soon as alice is online')
+    carol.wait('The file loads as soon as alice or anybody with a copy is online')
     alice.start()
     carol.wait(steps.row('song.ogg', '100%'))
 
@@ -110,7 +110,7 @@ def main():
         finally:
             subprocess.run([os.path.join(BUILD, 'p2p-tracker'), 'stop',
                             '--data-dir', lab.path('laptop', 'tracker')])
-        bob.wait('Your password was changed', 'Password lost')
+        bob.wait('Your password was changed', 'press g')
         for group, role in ('attic', 'owner'), ('band', 'member'):
             check({m['user']: m['role'] for m in alice.do('members ' + group)}
                   == {'alice': 'owner', 'bob2': role}, 'bob2 for bob in ' + group)

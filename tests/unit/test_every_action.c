@@ -335,6 +335,7 @@ static const struct {
     {"group.open", "opening a row is Enter everywhere"},
     {"group.use", "on the screen the chosen group is the one in use"},
     {"account.concern", "the line below names its key while it has a use"},
+    {"account.replace", "\"A computer is gone...\" leads there"},
     {"group.uninvite", "\"Open invitations\" has the button"},
     {"group.numbers", "\"Compare numbers...\" shows one's own"},
     {"transfer.resume", "\"Pause or go on\" does it for what rests"},

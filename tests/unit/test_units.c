@@ -15,6 +15,7 @@
 #include <cmocka.h>
 
 #include "util/err.h"
+#include "util/moment.h"
 
 #define KIB UINT64_C(1024)
 #define MIB (KIB * 1024)
@@ -183,12 +184,27 @@ static void units_parse_size_refuses(void **state)
     assert_int_equal(bytes, 77);
 }
 
+static void moment_names_only_recent_days(void **state)
+{
+    const int64_t then = 1700000000, day = 86400;
+
+    (void)state;
+    setenv("TZ", "UTC", 1);
+    assert_string_equal(moment_of(then, then + 60).brief, "22:13");
+    assert_string_equal(moment_of(then, then - 60).day, "Tuesday");
+    assert_string_equal(moment_of(then, then + day).brief, "Tuesday 22:13");
+    assert_string_equal(moment_of(then, then + 7 * day).day, "2023-11-14");
+    assert_string_equal(moment_of(then, then - day).day, "2023-11-14");
+    assert_string_equal(moment_of(INT64_MAX, then).brief, "?");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(units_size_rounds),
         cmocka_unit_test(units_short_never_long),
         cmocka_unit_test(units_duration_cases),
+        cmocka_unit_test(moment_names_only_recent_days),
         cmocka_unit_test(units_count_commas),
         cmocka_unit_test(units_parse_size_accepts),
         cmocka_unit_test(units_parse_size_refuses),

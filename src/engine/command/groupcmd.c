@@ -113,14 +113,29 @@ static void decide(struct errand *e, const struct roster_member *whom,
     }
 }
 
+/* `round` invitations were open before. */
+static void tell_taken_out(struct errand *e)
+{
+    if (e->round > 0) {
+        core_warn(e->core, "invitations_ended", group_name(e->group),
+                  ngettext("Taking %s out ends %u open invitation.",
+                           "Taking %s out ends %u open invitations.", e->round),
+                  e->person.name, e->round);
+    }
+    errand_done(e);
+}
+
 static void take_out(struct errand *e)
 {
+    bool is_me = strcmp(e->person.id, profile_user_id(e->core->profile)) == 0;
+
+    e->round = (unsigned)group_roster(e->group)->invite_count;
     errand_act(e,
                &(struct act_order){.act = ENTRY_REMOVE,
                                    .argument = {e->person.id},
                                    .about = e->person.id,
                                    .key = e->master},
-               errand_done);
+               is_me ? errand_done : tell_taken_out);
 }
 
 static void suspend(void *errand)

@@ -233,7 +233,14 @@ static void tell_groups(struct errand *e)
     for (size_t i = 0; i < e->rows.count && !e->core->is_watched; i++) {
         const struct row_group *row = &e->rows.groups[i];
 
-        if (row->is_away) {
+        if (row->is_away &&
+            text_equal(row->tracker, route_of(e->core, row->name).pin)) {
+            core_notice(
+                e->core, NOTICE_WARNING, row->name, NULL,
+                _("%s has lost its tracker. An admin gives it a new one with "
+                  "'move_group', and invites who does not follow."),
+                row->name);
+        } else if (row->is_away) {
             core_notice(e->core, NOTICE_WARNING, row->name, NULL,
                         _("%s cannot be changed now: %s is away"), row->name,
                         row->tracker);

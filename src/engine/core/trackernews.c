@@ -5,7 +5,6 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include "engine/core/core.h"
 #include "engine/tracker/identity.h"
@@ -18,6 +17,7 @@
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/moment.h"
 #include "util/units.h"
 
 enum { CLOCK_WRONG = 1800 /* seconds; times that are shown would mislead */ };
@@ -109,6 +109,23 @@ static void tell_clock(const struct trackernews *n, const struct uplink *u)
     }
 }
 
+static void tell_other(struct core *c, const char *address)
+{
+    struct event *e = event_new(EVENT_NOTICE);
+
+    e->level = NOTICE_WARNING;
+    e->time = clock_wall();
+    e->warning = mem_strdup("other_tracker");
+    e->name = mem_strdup(address);
+    e->text =
+        mem_printf(_("What answers at %s is not the tracker you know. It was "
+                     "set up anew, or somebody has taken its place. It learned "
+                     "nothing about you. Loading from friends goes on. Ask "
+                     "whoever runs it for its new line."),
+                   address);
+    core_post(c, e);
+}
+
 static void look(struct trackernews *n, const struct uplink *u)
 {
     struct seen *s = find_or_add(n, uplink_address(u));
@@ -120,12 +137,7 @@ static void look(struct trackernews *n, const struct uplink *u)
         return;
     }
     if (is_doubtful && !s->is_doubtful) {
-        core_warn(n->core, "other_tracker", NULL,
-                  _("What answers at %s is not the tracker you know. It was "
-                    "set up anew, or somebody has taken its place. It learned "
-                    "nothing about you. Loading from friends goes on. Ask "
-                    "whoever runs it for its new line."),
-                  uplink_address(u));
+        tell_other(n->core, uplink_address(u));
     } else if (s->is_ready && !is_ready) {
         tell_loss(n, u);
     } else if (s->is_lost && is_ready) {
@@ -153,20 +165,14 @@ void trackernews_update(struct trackernews *n)
     }
 }
 
-static void tell_outdated(struct core *c, time_t since)
+static void tell_outdated(struct core *c, int64_t since)
 {
-    char date[32] = "?", hour[16] = "?";
-    struct tm tm;
+    struct moment when = moment_of(since, clock_wall());
 
-    if (since > 0 && localtime_r(&since, &tm) != NULL) {
-        strftime(date, sizeof date, "%Y-%m-%d", &tm);
-        strftime(hour, sizeof hour, "%H:%M", &tm);
-    }
-    core_notice(
-        c, NOTICE_WARNING, NULL, NULL,
-        _("Your password was changed on %s at %s. Log in with the new one. Was "
-          "it not you? Somebody knows it: tell the owners of your groups."),
-        date, hour);
+    core_warn(
+        c, "password_changed", NULL,
+        _("Your password was changed on %s at %s. Log in with the new one."),
+        when.day, when.hour);
 }
 
 void trackernews_account(struct trackernews *n, const struct uplink *u,
@@ -177,7 +183,7 @@ void trackernews_account(struct trackernews *n, const struct uplink *u,
     char text[ERR_TEXT_MAX];
 
     if (g->news == GREETING_OUTDATED) {
-        tell_outdated(c, (time_t)g->since);
+        tell_outdated(c, g->since);
     } else if (g->news == GREETING_REFUSED) {
         core_notice(c, NOTICE_WARNING, NULL, address,
                     _("%s does not let you in. It says: %s"), address,

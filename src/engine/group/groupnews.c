@@ -5,7 +5,6 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include "engine/core/core.h"
 #include "engine/tracker/profile.h"
@@ -14,26 +13,14 @@
 #include "util/clock.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/moment.h"
 
 enum {
     GROUPNEWS_RECENT = 16,       /* changes that are told after a time away */
     GROUPNEWS_DIFFERENCES = 120, /* bytes of them in a warning */
-    GROUPNEWS_TIME = 64,         /* bytes */
 };
 
 /* ---- Sentences --------------------------------------------------------- */
-
-static const char *moment(int64_t seconds, char out[GROUPNEWS_TIME])
-{
-    time_t when = (time_t)seconds;
-    struct tm local;
-
-    if (localtime_r(&when, &local) == NULL ||
-        strftime(out, GROUPNEWS_TIME, "%Y-%m-%d %H:%M", &local) == 0) {
-        return "?";
-    }
-    return out;
-}
 
 static char *role_sentence(const struct deed *d)
 {
@@ -96,7 +83,7 @@ static bool is_me(const struct core *c, const struct card *who)
 static void tell_deed(struct core *c, const char *group, const struct deed *d)
 {
     enum entry_act act = d->entry->act;
-    char time[GROUPNEWS_TIME], *sentence;
+    char *sentence;
 
     if (is_me(c, d->by) && act == ENTRY_ADD && d->invitation != NULL) {
         struct event *e = event_new(EVENT_NOTICE);
@@ -106,7 +93,8 @@ static void tell_deed(struct core *c, const char *group, const struct deed *d)
         e->group = mem_strdup(group);
         e->user = mem_strdup(d->about->name);
         e->text = mem_printf(_("%s is in, with your invitation of %s."),
-                             d->about->name, moment(d->invitation->time, time));
+                             d->about->name,
+                             moment_of(d->invitation->time, e->time).brief);
         core_post(c, e);
     } else if (!is_me(c, d->by) &&
                (act == ENTRY_SETTLE ||
@@ -205,7 +193,7 @@ static char *what_happened(const char *group, const char *who,
                            const struct history *ours,
                            const struct history *other)
 {
-    char time[GROUPNEWS_TIME], *text;
+    char *text;
     struct buf list;
     uint32_t parted;
 
@@ -218,11 +206,12 @@ static char *what_happened(const char *group, const char *who,
                           who, group);
     } else {
         history_compare(ours, other, &parted);
-        text =
-            mem_printf(_("%s shows other members of %s than you know. Since %s "
-                         "it says: %.*s."),
-                       who, group, moment(other->entries[parted]->time, time),
-                       (int)buf_length(&list), (const char *)buf_head(&list));
+        text = mem_printf(
+            _("%s shows other members of %s than you know. Since %s "
+              "it says: %.*s."),
+            who, group,
+            moment_of(other->entries[parted]->time, clock_wall()).brief,
+            (int)buf_length(&list), (const char *)buf_head(&list));
     }
     buf_close(&list);
     return text;
@@ -235,7 +224,6 @@ void groupnews_parted(struct core *c, const char *group, const char *who,
 
     core_warn(c, "two_histories", group, "%s %s", text,
               _("A tracker restored from an old backup looks like this, and so "
-                "does a break-in. You stay with the people you know. Only an "
-                "owner can end this, with 'settle'."));
+                "does a break-in. You stay with the people you know."));
     free(text);
 }

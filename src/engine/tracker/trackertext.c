@@ -6,12 +6,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include "util/clock.h"
 #include "util/intl.h"
-
-enum { WEEKDAYS_TELL = 6 * 86400 /* seconds back which day is meant */ };
+#include "util/moment.h"
 
 /* All that the plan*.c and rpc_*.c of the tracker refuse with, which
  * tests/check-po makes sure of; and the rules of trust/roster.c. A sentence has
@@ -109,9 +107,7 @@ static const char *about_invitation(const char *said, char *out, size_t size)
 {
     static const char used[] = "this invitation was used at %lld";
     size_t at = strcspn(used, "%");
-    char day[64], hour[16];
-    struct tm local;
-    time_t when;
+    struct moment when;
 
     if (strcmp(said, "this invitation is over") == 0) {
         return _("This invitation is over. Ask the friend who sent it for a "
@@ -120,20 +116,12 @@ static const char *about_invitation(const char *said, char *out, size_t size)
     if (strncmp(said, used, at) != 0) {
         return NULL;
     }
-    when = (time_t)strtoll(said + at, NULL, 10);
-    if (localtime_r(&when, &local) == NULL ||
-        strftime(day, sizeof(day), "%A", &local) == 0) {
-        return NULL;
-    }
-    if (when < clock_wall() - WEEKDAYS_TELL) {
-        strftime(day, sizeof(day), "%Y-%m-%d", &local);
-    }
-    strftime(hour, sizeof(hour), "%H:%M", &local);
+    when = moment_of(strtoll(said + at, NULL, 10), clock_wall());
     snprintf(out, size,
              _("This invitation was used on %s at %s. Was it not you? Tell the "
                "friend who sent it: that person can be taken out, and you get "
                "a new one."),
-             day, hour);
+             when.day, when.hour);
     return out;
 }
 

@@ -469,13 +469,11 @@ static int check_pin(struct uplink *u, struct err *e)
     if (!is_acceptable(u, u->pin)) {
         return err_set(
             e, P2P_EPIN,
-            _("the certificate of %s is not the one that was pinned "
-              "(expected sha256:%s, got sha256:%s). Somebody may be in "
-              "between, or the tracker was set up anew. Ask its operator "
-              "for the output of 'p2p-tracker --fingerprint'; then remove "
-              "its line from %s/known-trackers or correct the pin"),
-            u->address, is_first ? u->half : u->known, u->pin,
-            profile_dir(u->profile));
+            _("What answers at %s is not the tracker you know. It was set up "
+              "anew, or somebody has taken its place. It learned nothing about "
+              "you. Ask whoever runs it for its new line: 'tracker add LINE' "
+              "takes the new certificate."),
+            u->address);
     }
     if (!is_first && strcmp(u->known, u->pin) != 0) {
         uplink_fail_calls(u, P2P_EPIN,

@@ -39,6 +39,11 @@ static void lock_out(struct ui *ui, struct command *c)
     page_gone(ui);
 }
 
+static void replace_account(struct ui *ui, const struct command *c)
+{
+    page_set(page_gone(ui), "user", c->user);
+}
+
 static void paste_invitation(struct ui *ui, struct command *c)
 {
     page_join(ui, c->text, c->user);
@@ -296,6 +301,11 @@ static const struct action rows[] = {
      NULL, NULL, "",
      N_("lock out a computer of yours that is lost or stolen"),
      ACTION_ANYWHERE, COMMAND_PASSWD, .form = lock_out},
+    {"account.replace", ACTION_MENU_NONE, N_("New account"), NULL, NULL,
+     "replace_account", NULL, "USER",
+     N_("a thief has your password: go on as the new account USER"),
+     ACTION_ANYWHERE, ACTION_LOCAL, .why_not = why_not_log_out,
+     .run = replace_account},
     {"account.sessions", ACTION_MENU_ACCOUNT, N_("Your computers"), NULL, NULL,
      "sessions", NULL, "",
      N_("list where your account is connected now"),

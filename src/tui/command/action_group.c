@@ -601,6 +601,24 @@ static void ask_to_reject(struct ui *ui, struct command *c)
     command_free(c);
 }
 
+static const struct form move_form = {
+    .title = N_("Move %s"),
+    .lines = {{.kind = PART_BLANK},
+              {.kind = PART_TEXT,
+               .text = N_("Type the name of the tracker, or paste its line.")},
+              {.kind = PART_BLANK},
+              {PART_FIELD, N_("Tracker"), "HOST",
+               .must = N_("Type the name of the tracker, or paste its line.")}},
+    .send = N_("OK"),
+    .close = N_("Cancel"),
+    .closes = true,
+};
+
+static void move_group(struct ui *ui, struct command *c)
+{
+    form_open(ui, &move_form, c);
+}
+
 /* ---- What has changed --------------------------------------------------- */
 
 static void refresh_groups(struct ui *ui, const struct ui_request *r)
@@ -619,6 +637,14 @@ static void refresh_all(struct ui *ui, const struct ui_request *r)
 {
     refresh_groups(ui, r);
     refresh_members(ui, r);
+}
+
+static void offer_invitations(struct ui *ui, const struct ui_request *r)
+{
+    refresh_all(ui, r);
+    if (model_concern(&ui->model) == CONCERN_INVITES && ui->keys == r->keys) {
+        page_concern(ui);
+    }
 }
 
 /* It is chosen as soon as it is listed. */
@@ -730,7 +756,7 @@ static const struct action rows[] = {
      .roles = DECIDES, .why_not = why_not_member,
      .advice = N_("Choose a member; x removes it."), .asks = SETTING_ASK_MEMBER,
      .ask = ask_to_remove, .done = N_("%s is no member any more"),
-     .failed = N_("Cannot remove %s"), .after = refresh_all},
+     .failed = N_("Cannot remove %s"), .after = offer_invitations},
     {"group.transfer", ACTION_MENU_GROUP, N_("Hand over..."), "o", NULL,
      "transfer_group", NULL, "GROUP USER",
      N_("make USER an owner of GROUP, and step down"),
@@ -743,7 +769,8 @@ static const struct action rows[] = {
      "move_group", NULL, "GROUP HOST",
      N_("let GROUP meet at another tracker; its members follow"),
      ACTION_ANYWHERE, COMMAND_MOVE_GROUP, .group_in_use = true, .offline = true,
-     .roles = DECIDES, .why_not = why_not_inside, .after = refresh_all},
+     .roles = DECIDES, .why_not = why_not_inside, .form = move_group,
+     .after = refresh_all},
     {"group.history", ACTION_MENU_GROUP, N_("History"), "H", NULL,
      "history", NULL, "GROUP",
      N_("show who came and went, and who decided it"),

@@ -13,6 +13,7 @@
 #include "tui/form/form.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/newcomer.h"
+#include "tui/ui/succession.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
 #include "tui/widget/dialog.h"
@@ -174,8 +175,9 @@ void page_complain(struct page *p, const struct event *e)
 
     page_say(p, NOTICE_ERROR, "%s",
              wording_sentence(ui_reply_text(e), text, sizeof text));
-    if (e->code == P2P_EPIN && strstr(ui_reply_text(e), "sha256:") != NULL) {
-        /* That sentence is for operators: nobody here is to judge a pin. */
+    if (e->code == P2P_EPIN &&
+        strstr(ui_reply_text(e), "tracker add") != NULL) {
+        /* That sentence is for the command line. */
         page_say(p, NOTICE_ERROR, "%s",
                  _("What answers is not the tracker you know. Ask whoever runs "
                    "it for its new line."));
@@ -187,10 +189,7 @@ void page_complain(struct page *p, const struct event *e)
 
 void page_forget_notices(struct page *p)
 {
-    int64_t info_ms = p->ui->toast.info_ms;
-
-    toast_close(&p->ui->toast);
-    p->ui->toast = (struct toast){.info_ms = info_ms};
+    toast_clear(&p->ui->toast);
 }
 
 bool page_needs(struct page *p, const char *name, const char *must)
@@ -223,6 +222,7 @@ static void page_free(void *data)
         free(v->name);
         free(v);
     }
+    succession_free(p->succession);
     free(p);
 }
 

@@ -23,6 +23,7 @@
 struct canvas;
 struct dialog;
 struct page;
+struct succession;
 struct ui;
 struct ui_request;
 
@@ -95,6 +96,7 @@ struct page {
     enum notice_level level;       /* of the value "said" */
     int64_t due_ms;                /* 0: never */
     page_reply_cb *done, *failed;  /* of the command under way */
+    struct succession *succession; /* owned; under way, or NULL */
     bool is_closed;
 };
 
@@ -201,7 +203,7 @@ void page_register(struct ui *ui, const char *user, bool then_ask);
 void page_note(struct ui *ui, bool then_log_out);
 void page_password(struct ui *ui, int64_t bits); /* of COMMAND_PASSWD */
 void page_after_spare(struct page *p);           /* it is the value "present" */
-void page_gone(struct ui *ui);
+struct page *page_gone(struct ui *ui);
 
 /* `c` is a COMMAND_INVITE. The second turns a page that knows its "group". */
 void page_invite(struct ui *ui, struct command *c);

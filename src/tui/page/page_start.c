@@ -19,6 +19,7 @@
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 /* ---- The tracker in the field "address" --------------------------------- */
 
@@ -298,7 +299,12 @@ static const struct page_line login_lines[] = {
     {.kind = PAGE_TEXT, N_("*Log in*")},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
+     N_("Type the five words on your note: they may still open the account. If "
+        "not: F3, and ask a friend in each group to take your old name out."),
+     .when = "gone"},
+    {.kind = PAGE_TEXT,
      N_("~All three stand on your note. Pasting it fills them in.~"),
+     .when = "!gone",
      .flags = PAGE_EXTRA},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_FIELD,
@@ -338,11 +344,14 @@ static const struct page_line login_lines[] = {
 
 static void on_logged_in(struct page *p, const struct event *e)
 {
-    ui_notice(p->ui, NOTICE_DONE,
-              _("%s Files that you want on this computer: d."),
-              ui_reply_text(e));
+    ui_notice(p->ui, NOTICE_DONE, _("%s d loads a file."), ui_reply_text(e));
     page_close_below(p);
-    if (rows_value(&e->rows, "opened_by") != NULL) {
+    if (page_has(p, "gone")) {
+        struct page *next = page_gone(p->ui);
+
+        page_set(next, "present", page_get(p, "present"));
+        page_close(p);
+    } else if (rows_value(&e->rows, "opened_by") != NULL) {
         page_after_spare(p);
     } else {
         page_close(p);
@@ -399,13 +408,60 @@ static bool paste_note(struct page *p, const char *text)
     return count >= 3;
 }
 
+static void hear_login(struct page *p, const struct event *e);
+
+static const struct page_table login_page = {
+    login_lines, .enter = log_in, .key = login_key, .paste = paste_note,
+    .hear = hear_login};
+
+static void turn_to_login(struct page *p)
+{
+    page_turn(p, &login_page);
+    page_focus(p, !page_has(p, "host")  ? "address"
+                  : page_has(p, "user") ? "present"
+                                        : "user");
+}
+
+/* It is a page of its own, because a password may begin with g. */
+static const struct page_line changed_lines[] = {
+    {.kind = PAGE_TEXT, "*{notice}*"},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("Was it not you? Somebody knows it: press ^g^ (a computer is gone).")},
+    {.kind = PAGE_KEYS, N_("Enter Log in  g A computer is gone")},
+    {.kind = PAGE_END},
+};
+
+static bool changed_key(struct page *p, int key)
+{
+    if (key == 'g') {
+        page_set_flag(p, "gone", true);
+        turn_to_login(p);
+    }
+    return key == 'g';
+}
+
+static void turn_to_changed(struct page *p, const struct event *told)
+{
+    static const struct page_table table = {
+        changed_lines, .enter = turn_to_login, .key = changed_key,
+        .hear = hear_login};
+
+    if (!page_has(p, "notice")) {
+        page_set(p, "notice", told->text);
+        page_turn(p, &table);
+    }
+}
+
 /* The engine may say why the login has ended, or find that it has not. */
 static void hear_login(struct page *p, const struct event *e)
 {
     if (p->dialog->busy) {
         return;
     }
-    if (e->kind == EVENT_NOTICE && e->level >= NOTICE_WARNING) {
+    if (text_equal(e->warning, "password_changed") && !page_has(p, "present")) {
+        turn_to_changed(p, e);
+    } else if (e->kind == EVENT_NOTICE && e->level >= NOTICE_WARNING) {
         page_say(p, e->level, "%s", e->text);
     } else if (e->session.logged_in && !model_is_logged_in(&p->ui->model)) {
         page_close(p);
@@ -414,18 +470,17 @@ static void hear_login(struct page *p, const struct event *e)
 
 void page_login(struct ui *ui, const char *user)
 {
-    static const struct page_table table = {
-        login_lines, .enter = log_in, .key = login_key, .paste = paste_note,
-        .hear = hear_login};
-    struct page *p = page_open(ui, &table);
+    struct page *p = page_open(ui, &login_page);
     const struct model_notice *last = model_notice(&ui->model, 0);
+    const struct event *changed = ui->model.concerns[CONCERN_PASSWORD];
 
     page_set(p, "address", page_get(p, "host"));
     page_set(p, "user", user != NULL ? user : ui->setup->user);
-    page_focus(p, !page_has(p, "host")  ? "address"
-                  : page_has(p, "user") ? "present"
-                                        : "user");
-    if (last != NULL && last->level >= NOTICE_WARNING && !page_has(p, "me")) {
+    turn_to_login(p);
+    if (changed != NULL && !page_has(p, "me")) {
+        turn_to_changed(p, changed);
+    } else if (last != NULL && last->level >= NOTICE_WARNING &&
+               !page_has(p, "me")) {
         page_say(p, last->level, "%s", last->text);
     }
 }

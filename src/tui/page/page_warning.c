@@ -34,7 +34,7 @@ static const struct page_line histories_lines[] = {
      .when = "!owns"},
     {.kind = PAGE_TEXT,
      N_("~who came only in the other history is out, with the files shared "
-        "there~"),
+        "there; what your admins did there, they do again~"),
      N_("Keep mine"),
      .keys = "^k^",
      .when = "owns"},
@@ -77,16 +77,61 @@ static const struct page_line tracker_lines[] = {
      .empty = N_("  ~Paste it here~"),
      .name = "line",
      .width = 68},
+    {.kind = PAGE_BLANK, .when = "locked"},
+    {.kind = PAGE_FIELD,
+     NULL,
+     N_("Your password"),
+     .name = "present",
+     .when = "locked",
+     .width = 32,
+     .flags = PAGE_SECRET},
     {.kind = PAGE_KEYS, N_("Enter Wait"), .when = "!line"},
     {.kind = PAGE_KEYS, N_("Enter Take the new line  Esc Wait")},
     {.kind = PAGE_END},
 };
 
-static void on_new_line(struct page *p, const struct event *e)
+static void move_next(struct page *p, const struct event *e);
+
+static void on_moved(struct page *p, const struct event *e)
 {
+    page_set_number(p, "stranded", page_number(p, "stranded") - 1);
     ui_notice(p->ui, NOTICE_DONE, "%s", ui_reply_text(e));
+    move_next(p, e);
+}
+
+/* A group names its tracker by the key, so it must be moved to the new one. */
+static void move_next(struct page *p, const struct event *e)
+{
+    struct command *c;
+
+    (void)e;
     model_end_concern(&p->ui->model, CONCERN_TRACKER);
-    page_close(p);
+    if (page_number(p, "stranded") == 0) {
+        ui_refresh(p->ui, COMMAND_LIST_GROUPS, NULL);
+        page_close(p);
+        return;
+    }
+    c = command_new(COMMAND_MOVE_GROUP, 0);
+    c->group = mem_strdup(page_get(p, page_get(p, "stranded")));
+    c->text = mem_strdup(page_get(p, "line"));
+    c->secret =
+        page_has(p, "present") ? mem_strdup(page_get(p, "present")) : NULL;
+    page_send(p, c, on_moved, page_account_failed);
+}
+
+/* The groups there that I may move become the values "1" to "stranded". */
+static void list_stranded(struct page *p, const char *address)
+{
+    const struct rows *r = model_rows(&p->ui->model, ROWS_GROUPS);
+
+    for (size_t i = 0; i < r->count; i++) {
+        const struct row_group *g = &r->groups[i];
+
+        if (g->role >= GROUP_ADMIN && text_equal(g->tracker, address)) {
+            page_set_number(p, "stranded", page_number(p, "stranded") + 1);
+            page_set(p, page_get(p, "stranded"), g->name);
+        }
+    }
 }
 
 static void take_line(struct page *p)
@@ -100,8 +145,30 @@ static void take_line(struct page *p)
         struct command *c = command_new(COMMAND_TRACKER_ADD, 0);
 
         c->text = mem_strdup(page_get(p, "line"));
-        page_send(p, c, on_new_line, NULL);
+        page_send(p, c, move_next, NULL);
     }
+}
+
+/* ---- Invitations have ended --------------------------------------------- */
+
+static const struct page_line invites_lines[] = {
+    {.kind = PAGE_TEXT, "^{notice}^"},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT, N_("Who is gone may know their lines.")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("Make new ones for the friends who have not come yet"),
+     .keys = "^n^"},
+    {.kind = PAGE_KEYS, N_("Enter Go on  n New invitation")},
+    {.kind = PAGE_END},
+};
+
+static bool invites_key(struct page *p, int key)
+{
+    if (key == 'n') {
+        page_turn_to_invite(p);
+    }
+    return key == 'n';
 }
 
 /* ---- A friend came, and could be a second owner ------------------------- */
@@ -154,6 +221,8 @@ void page_concern(struct ui *ui)
     static const struct page_table tables[] = {
         [CONCERN_TRACKER] = {tracker_lines, .is_copied_from = true,
                              .enter = take_line},
+        [CONCERN_INVITES] = {invites_lines, .enter = page_close,
+                             .key = invites_key},
         [CONCERN_FRIEND] = {friend_lines, .enter = page_close,
                             .key = friend_key},
         [CONCERN_OWNER] = {owner_lines, .enter = page_close, .key = owner_key},
@@ -165,7 +234,9 @@ void page_concern(struct ui *ui)
     page_set(p, "notice", told->text);
     page_set(p, "group", told->group);
     page_set(p, "user", told->user);
-    if (which != CONCERN_TRACKER) {
+    if (which == CONCERN_TRACKER) {
+        list_stranded(p, told->name);
+    } else {
         model_end_concern(&ui->model, which);
     }
 }

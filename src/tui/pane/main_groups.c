@@ -32,7 +32,11 @@ void main_groups_describe(const struct ui *ui, int pane, struct pane_title *t)
 static enum theme_role relation(const struct row_group *g, bool chosen,
                                 char *out, size_t size)
 {
-    if (g->role != GROUP_READER && g->role != GROUP_MEMBER) {
+    if (g->has_two_histories) {
+        snprintf(out, size, "!");
+        return ROLE_ERROR;
+    }
+    if (g->is_away || (g->role != GROUP_READER && g->role != GROUP_MEMBER)) {
         return rowtext_relation(g, chosen, out, size);
     }
     snprintf(out, size, "%u", g->members);

@@ -11,10 +11,12 @@
 
 #include "msgq/command.h"
 #include "msgq/event.h"
+#include "tui/plain/askpass.h"
 #include "tui/setting/pathname.h"
 #include "tui/setting/secret.h"
 #include "tui/ui/argument.h"
 #include "tui/ui/newcomer.h"
+#include "tui/ui/succession.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
@@ -371,6 +373,16 @@ static void propose(struct talk *t)
     }
 }
 
+static struct event *end_talk(struct talk *t)
+{
+    rows_close(&t->note);
+    free(t->me);
+    free(t->tracker);
+    free(t->user);
+    mem_free_secret(t->password);
+    return t->last;
+}
+
 bool guide_knows(const char *line)
 {
     return strncmp(line + strspn(line, " >\"'"), "p2p:", 4) == 0 ||
@@ -395,10 +407,87 @@ struct event *guide_run(const struct guide *g, const char *line)
         event_free(t.last);
         t.last = NULL;
     }
-    rows_close(&t.note);
-    free(t.me);
-    free(t.tracker);
-    free(t.user);
-    mem_free_secret(t.password);
-    return t.last;
+    return end_talk(&t);
+}
+
+/* ---- After a theft ------------------------------------------------------ */
+
+static bool ask_passwords(struct talk *t, struct askpass *a,
+                          struct command *both)
+{
+    bool makes_up = askpass_wants_made_up(a, both);
+    struct err e = {0};
+
+    if (makes_up && !CALL(t, COMMAND_MAKE_PASSWORD)) {
+        return false;
+    }
+    t->last->code = askpass_fill(
+        a, both, makes_up ? field(&t->last->rows, "password") : NULL, &e);
+    mem_set_string(&t->last->text, e.text);
+    return t->last->code == 0;
+}
+
+static bool hand_over(struct talk *t, struct succession *s,
+                      const struct command *both)
+{
+    struct succession_account old = {t->me, both->secret};
+    struct succession_account heir = {t->user, both->secret2};
+    struct command *c;
+
+    while (t->last->code == 0 &&
+           (c = succession_command(s, old, heir)) != NULL) {
+        c->number &= both->number | ~COMMAND_KEEP_COPY; /* not for scripts */
+        if (call(t, c)) {
+            succession_advance(s, &t->last->rows);
+        }
+        if (c->kind == COMMAND_CREATE_USER ||
+            (c->kind == COMMAND_PASSWD &&
+             rows_value(&t->last->rows, "spare") != NULL)) {
+            rows_close(&t->note);
+            rows_copy(&t->note, &t->last->rows);
+        }
+        command_free(c);
+    }
+    return t->last->code == 0;
+}
+
+static void tell_replaced(struct talk *t, const struct succession *s)
+{
+    char *others = succession_others(s);
+    char *done = mem_printf(_("You are %s now. Share your files again. Only an "
+                              "owner can make you an admin again."),
+                            t->user);
+
+    free(t->last->text);
+    t->last->text =
+        others[0] == '\0'
+            ? mem_strdup(done)
+            : mem_printf(
+                  _("%s In %s ask a friend to let you in and take %s out."),
+                  done, others, t->me);
+    rows_close(&t->last->rows);
+    rows_copy(&t->last->rows, &t->note);
+    free(done);
+    free(others);
+}
+
+struct event *guide_replace_account(const struct guide *g, struct askpass *a,
+                                    const char *user)
+{
+    struct command *both = command_new(COMMAND_PASSWD, 0);
+    struct talk t = {.guide = g};
+
+    propose(&t);
+    mem_set_string(&t.user, user);
+    if (CALL(&t, COMMAND_LIST_MY_GROUPS)) {
+        struct succession *s = succession_new(&t.last->rows, t.tracker);
+
+        if (ask_passwords(&t, a, both) && hand_over(&t, s, both)) {
+            tell_replaced(&t, s);
+            askpass_done(a, both, &t.last->rows);
+        }
+        succession_free(s);
+    }
+    command_free(both);
+    return end_talk(&t);
 }

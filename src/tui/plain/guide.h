@@ -6,6 +6,7 @@
 
 #include <stdbool.h>
 
+struct askpass;
 struct command;
 struct event;
 
@@ -25,5 +26,10 @@ bool guide_knows(const char *line);
 /* Go through what that line begins. Returns the answer that it failed with, or
  * NULL. */
 struct event *guide_run(const struct guide *g, const char *line);
+
+/* Put the new account `user` in the place of the present one. It asks for
+ * passwords as passwd does, and for nothing else. Returns the answer. */
+struct event *guide_replace_account(const struct guide *g, struct askpass *a,
+                                    const char *user);
 
 #endif /* P2P_TUI_GUIDE_H */

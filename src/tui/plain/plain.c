@@ -137,29 +137,13 @@ static void prompt(struct plain *p)
     free(safe);
 }
 
-/* Errors say what to do; most do already, behind a semicolon or in whole
- * sentences. */
-static void add_hint(struct event *e)
-{
-    const char *hint = plainout_hint(e->code), *gap = _("; ");
-    char *text;
-
-    if (hint == NULL || e->text == NULL || strstr(e->text, gap) != NULL ||
-        strstr(e->text, ". ") != NULL) {
-        return;
-    }
-    text = mem_printf("%s%s%s", e->text, gap, hint);
-    free(e->text);
-    e->text = text;
-}
-
 static void print_event(struct plain *p, const char *name, struct event *e)
 {
     char *safe;
     struct buf b;
 
     p->status = plainout_status(e->code);
-    add_hint(e);
+    plainout_add_hint(e);
     safe = text_safe_string(e->text != NULL ? e->text : _(err_text(e->code)));
     buf_init(&b, PLAIN_OUTPUT_MAX);
     end_live_line(p);
@@ -395,6 +379,20 @@ static void do_use(struct plain *p, const struct lineparse *line)
     succeed(p, line->action->command);
 }
 
+static struct event *call_for_guide(void *arg, struct command *c);
+
+static void replace_account(struct plain *p, const struct lineparse *line)
+{
+    struct guide g = {.call = call_for_guide, .arg = p};
+    struct event *e;
+
+    p->is_guided = true;
+    e = guide_replace_account(&g, &p->askpass, line->command->user);
+    p->is_guided = false;
+    print_event(p, line->action->command, e);
+    event_free(e);
+}
+
 /* What the screen does itself can be done here too, where it makes sense. */
 static void run_local(struct plain *p, const struct lineparse *line)
 {
@@ -402,10 +400,15 @@ static void run_local(struct plain *p, const struct lineparse *line)
         const char *id;
         void (*run)(struct plain *p, const struct lineparse *line);
     } locals[] = {
-        {"screen.quit", do_quit},  {"help.commands", do_help},
-        {"group.use", do_use},     {"help.version", do_version},
-        {"setting.set", do_set},   {"setting.unset", do_set},
-        {"setting.theme", do_set}, {"group.accept_all", accept_all},
+        {"screen.quit", do_quit},
+        {"help.commands", do_help},
+        {"group.use", do_use},
+        {"help.version", do_version},
+        {"setting.set", do_set},
+        {"setting.unset", do_set},
+        {"setting.theme", do_set},
+        {"group.accept_all", accept_all},
+        {"account.replace", replace_account},
     };
     size_t i;
 
@@ -665,7 +668,8 @@ static void on_notice(struct plain *p, const struct event *e)
     wording_clock(e->time, false, when);
     safe = text_safe_string(e->text);
     say(p, 2,
-        e->warning != NULL ? mem_printf(_("warning: %s\n"), safe)
+        e->warning != NULL ? mem_printf(_("warning: %s%s\n"), safe,
+                                        plainout_advice(e->warning))
                            : mem_printf("* %s %s\n", when, safe));
     free(safe);
 }
@@ -968,7 +972,9 @@ int plain_run(const struct plain_setup *setup)
     prompt(&p);
     while (!p.stopped) {
         advance(&p);
-        wait_once(&p);
+        if (!p.stopped) {
+            wait_once(&p);
+        }
     }
     if (p.waiting != 0) { /* the engine ended without an answer */
         fail(&p, p.command, P2P_ECANCELED, _("p2ptui was stopped"));

@@ -342,3 +342,38 @@ char *plainout_code(const char *line, bool is_terminal)
     qr_free(q);
     return text;
 }
+
+const char *plainout_advice(const char *warning)
+{
+    static const char *const advice[][2] = {
+        {"two_histories", N_(" Only an owner can end this, with 'settle'.")},
+        {"invitations_ended",
+         N_(" Who is gone may know their lines. 'invite' makes new ones for "
+            "the friends who have not come yet.")},
+        {"password_changed",
+         N_(" Was it not you? Somebody knows it: 'login' with the five words "
+            "on your note, then 'replace_account'. If they fail, tell the "
+            "owners of your groups.")},
+    };
+
+    for (size_t i = 0; i < sizeof advice / sizeof advice[0]; i++) {
+        if (strcmp(advice[i][0], warning) == 0) {
+            return _(advice[i][1]);
+        }
+    }
+    return "";
+}
+
+void plainout_add_hint(struct event *e)
+{
+    const char *hint = plainout_hint(e->code), *gap = _("; ");
+    char *text;
+
+    if (hint == NULL || e->text == NULL || strstr(e->text, gap) != NULL ||
+        strstr(e->text, ". ") != NULL) {
+        return;
+    }
+    text = mem_printf("%s%s%s", e->text, gap, hint);
+    free(e->text);
+    e->text = text;
+}

@@ -35,4 +35,11 @@ void plainout_progress(struct buf *out, const struct event *e);
 /* An invitation as a QR code, on a terminal black on white; free(). */
 char *plainout_code(const char *line, bool is_terminal);
 
+/* Errors say what to do; most do already, behind a semicolon or in whole
+ * sentences. */
+void plainout_add_hint(struct event *e);
+
+/* What to type after the warning with this word; "" if its text says all. */
+const char *plainout_advice(const char *warning);
+
 #endif /* P2P_TUI_PLAINOUT_H */

@@ -142,6 +142,7 @@ static void handle_session(struct screen *s)
 
     if (logged_in && !s->was_logged_in) {
         ui->login_offered = false; /* and again when this login ends */
+        model_end_concern(&ui->model, CONCERN_PASSWORD);
         mem_set_string(&s->last_user, model_user(&ui->model));
         start_watching(ui);
         ui_refresh(ui, COMMAND_LIST_GROUPS, NULL);
@@ -396,6 +397,10 @@ static void view_key(struct screen *s, int key)
     }
     if (key == ':') {
         prompt_open(&s->prompt, "");
+        return;
+    }
+    if (key == KEY_RETURN && statusline_takes_enter(s->ui)) {
+        page_concern(s->ui);
         return;
     }
     if (views_key(s->ui, key)) {

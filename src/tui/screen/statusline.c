@@ -159,18 +159,67 @@ static bool first_file_waits(const struct ui *ui, char *out, size_t size)
         model_file(&ui->model, ui->group, ui->first_file);
     const struct row_transfer *t =
         model_transfer(&ui->model, ui->group, ui->first_file);
+    const struct row_group *g = model_group(&ui->model, ui->group);
 
-    if (f == NULL || t == NULL || t->state != TRANSFER_WAITING ||
+    if (g == NULL || f == NULL || t == NULL || t->state != TRANSFER_WAITING ||
         f->seeders > 0 || f->publisher == NULL) {
         return false;
     }
-    snprintf(out, size, _("The file loads by itself as soon as %s is online."),
+    /* Nobody knows which of the absent have loaded it. */
+    snprintf(out, size,
+             g->members > 2
+                 ? _("The file loads as soon as %s or anybody with a copy is "
+                     "online.")
+                 : _("The file loads by itself as soon as %s is online."),
              f->publisher);
     return true;
 }
 
+bool statusline_takes_enter(const struct ui *ui)
+{
+    const struct event *s = ui->model.session;
+
+    return model_concern(&ui->model) == CONCERN_FRIEND &&
+           ui->toast.text == NULL && s != NULL && s->session.problem == NULL &&
+           model_parted_group(&ui->model, ui->group) == NULL &&
+           (tables_contexts(ui) & ACTION_IN_FILES) != 0;
+}
+
+static void friend_came(const struct ui *ui, int room, char *out, size_t size)
+{
+    const struct event *told = ui->model.concerns[CONCERN_FRIEND];
+    const char *key =
+        statusline_takes_enter(ui) ? _("Enter Look") : _("! Look");
+
+    snprintf(out, size, "%s  %s", told->text, key);
+    if (cell_width(out) > room) {
+        snprintf(out, size, _("%s is in.  %s"), told->user, key);
+    }
+}
+
+static bool group_is_away(const struct ui *ui, char *out, size_t size)
+{
+    const struct row_group *g = model_group(&ui->model, ui->group);
+
+    if (g == NULL || !g->is_away || g->tracker == NULL ||
+        ui->model.session == NULL || !ui->model.session->session.connected) {
+        return false;
+    }
+    if (strchr(g->tracker, ':') != NULL) {
+        snprintf(out, size, _("%s cannot be changed now: %s is away"), g->name,
+                 g->tracker);
+    } else { /* No address leads to it any more. */
+        snprintf(out, size,
+                 g->role >= GROUP_ADMIN
+                     ? _("%s has lost its tracker; move it in the menu Group")
+                     : _("%s has lost its tracker; ask for a new invitation"),
+                 g->name);
+    }
+    return true;
+}
+
 /* What stands there until it is dealt with; false when nothing does. */
-static bool reminds(const struct ui *ui, char *out, size_t size)
+static bool reminds(const struct ui *ui, int room, char *out, size_t size)
 {
     const struct row_group *g = model_parted_group(&ui->model, ui->group);
     enum concern which = model_concern(&ui->model);
@@ -179,28 +228,19 @@ static bool reminds(const struct ui *ui, char *out, size_t size)
     if (g != NULL) {
         snprintf(out, size, _("%s has two histories; K says what to do"),
                  g->name);
-        return true;
-    }
-    g = model_group(&ui->model, ui->group);
-    if (which != CONCERN_TRACKER && g != NULL && g->is_away &&
-        g->tracker != NULL && ui->model.session != NULL &&
-        ui->model.session->session.connected) {
-        snprintf(out, size, _("%s cannot be changed now: %s is away"), g->name,
-                 g->tracker);
-        return true;
-    }
-    if (ui->first_file != NULL && first_file_waits(ui, out, size)) {
-        return true;
-    }
-    if (model_has_note(&ui->model) && w->kind == COMMAND_NOTE &&
-        which != CONCERN_TRACKER) {
-        snprintf(out, size, "%s", _("Write down your password: w"));
     } else if (which == CONCERN_TRACKER) {
         snprintf(out, size, "%s",
                  _("Not the tracker you know; ! says what to do"));
+    } else if (which == CONCERN_INVITES) {
+        snprintf(out, size, "%s  %s", ui->model.concerns[which]->text,
+                 _("! Look"));
     } else if (which == CONCERN_FRIEND) {
-        snprintf(out, size, _("%s is in, with your invitation.  ! Look"),
-                 ui->model.concerns[which]->user);
+        friend_came(ui, room, out, size);
+    } else if (group_is_away(ui, out, size) ||
+               (ui->first_file != NULL && first_file_waits(ui, out, size))) {
+        return true;
+    } else if (model_has_note(&ui->model) && w->kind == COMMAND_NOTE) {
+        snprintf(out, size, "%s", _("Write down your password: w"));
     } else if (which == CONCERN_OWNER) {
         snprintf(out, size, _("You are the only owner of %s.  ! Look"),
                  ui->model.concerns[which]->group);
@@ -235,7 +275,8 @@ static int draw_sentence(const struct ui *ui, struct canvas *c, int y,
         x += draw_level(c, x, y, NOTICE_WARNING);
         draw_cut(c, x, y, room - x, ROLE_TEXT, text);
         free(text);
-    } else if (ui_dialog(ui) == NULL && reminds(ui, said, sizeof(said))) {
+    } else if (ui_dialog(ui) == NULL &&
+               reminds(ui, c->width - r->width - 4, said, sizeof(said))) {
         room = room_for(said, c, r);
         x += draw_level(c, x, y, NOTICE_WARNING);
         draw_cut(c, x, y, room - x, ROLE_WARNING, said);

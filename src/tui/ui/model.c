@@ -93,6 +93,10 @@ static void keep_concern(struct model *m, struct event *e)
         replace(&m->concerns[CONCERN_OWNER], e);
     } else if (text_equal(e->warning, "two_histories")) {
         replace(&m->concerns[CONCERN_HISTORIES], e);
+    } else if (text_equal(e->warning, "invitations_ended")) {
+        replace(&m->concerns[CONCERN_INVITES], e);
+    } else if (text_equal(e->warning, "password_changed")) {
+        replace(&m->concerns[CONCERN_PASSWORD], e);
     } else if (e->user != NULL) {
         replace(&m->concerns[CONCERN_FRIEND], e);
     } else {

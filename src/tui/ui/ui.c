@@ -236,6 +236,19 @@ static void record(struct ui *ui, const struct event *e)
     }
 }
 
+/* The line below says some with their key, which a toast would cover. */
+static void show_notice(struct ui *ui, const struct event *e)
+{
+    if (e->user != NULL || text_equal(e->warning, "other_tracker")) {
+        if (ui->toast.level != NOTICE_ERROR) {
+            toast_clear(&ui->toast);
+        }
+    } else if (!text_equal(e->warning, "one_owner") &&
+               !text_equal(e->warning, "invitations_ended")) {
+        toast_add(&ui->toast, e->level, e->time, e->text, ui->now_ms);
+    }
+}
+
 void ui_event(struct ui *ui, struct event *e)
 {
     record(ui, e);
@@ -256,7 +269,7 @@ void ui_event(struct ui *ui, struct event *e)
         if (e->level == NOTICE_ASK || e->level == NOTICE_ERROR) {
             mem_set_string(&ui->wants_call, e->text);
         }
-        toast_add(&ui->toast, e->level, e->time, e->text, ui->now_ms);
+        show_notice(ui, e);
         model_apply(&ui->model, e);
         break;
     case EVENT_ROWS:

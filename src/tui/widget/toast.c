@@ -15,6 +15,14 @@ void toast_close(struct toast *t)
     memset(t, 0, sizeof(*t));
 }
 
+void toast_clear(struct toast *t)
+{
+    int64_t info_ms = t->info_ms;
+
+    toast_close(t);
+    t->info_ms = info_ms;
+}
+
 /* How long a notice stays when nothing newer comes; -1 until a key. */
 static int64_t life_ms(const struct toast *t)
 {

@@ -28,6 +28,7 @@ struct toast {
 };
 
 void toast_close(struct toast *t);
+void toast_clear(struct toast *t); /* nothing is shown, and nothing waits */
 void toast_add(struct toast *t, enum notice_level level, int64_t time,
                const char *text, int64_t now_ms);
 
