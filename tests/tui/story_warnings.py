@@ -66,7 +66,7 @@ def two_histories(screen):
     screen.wait('lab +owner')
 
 
-def set_up_anew(lab, screen):
+def set_up_anew(lab, screen, spare):
     restore(lab, None)
     line = subprocess.check_output([os.path.join(BUILD, 'p2p-tracker'), 'line',
                                     '--data-dir', lab.tracker.data], text=True)
@@ -77,13 +77,17 @@ def set_up_anew(lab, screen):
     screen.keys('Enter')
     screen.wait(r'Your password +\[')
     screen.keys('password of alice', 'Enter')
+    screen.wait('that knew your password is gone')
+    screen.keys(spare, 'Enter')
     screen.wait('Not the tracker', gone=True)
     screen.wait('lab +owner')
     screen.keys(':move_group', 'Enter')
     screen.wait('Move lab', r'Tracker +\[')
     screen.keys('127.0.0.1:1', 'Enter')
     screen.wait('does not answer')
-    screen.keys('Enter')
+    laptop = lab.client('laptop')
+    laptop.do('login alice "%s"' % spare)
+    check(roles(laptop, 'lab')['bob'] == 'admin', 'the group is at the new tracker')
 
 
 def changed_by_thief(lab, stage):
@@ -106,7 +110,9 @@ def changed_by_thief(lab, stage):
 
 def main():
     with clientlib.Lab() as lab, Stage(lab) as stage:
-        alice = lab.member('alice', 'lab')
+        alice = lab.client('alice')
+        spare = alice.do('create_user alice')['spare']
+        alice.do('create_group lab')
         bob = lab.member('bob', 'lab', alice)
         replace_in_script(lab, alice)
         changed_by_thief(lab, stage)
@@ -127,7 +133,7 @@ def main():
         bob.stop()
         screen = open_screen(stage, alice)
         two_histories(screen)
-        set_up_anew(lab, screen)
+        set_up_anew(lab, screen, spare)
 
 
 if __name__ == '__main__':

@@ -287,6 +287,13 @@ static bool open_box(struct login *l, struct deposit_box box)
     return strcmp(master, d->card.master) == 0;
 }
 
+/* No address leads to it any more, as when it was set up anew. */
+static bool is_source_gone(const struct login *l)
+{
+    return strcmp(session_address_at(l->core->session, l->source), l->source) ==
+           0;
+}
+
 static void on_fetched(void *arg, int code, const char *text, json_t *result)
 {
     struct login *l = arg;
@@ -303,6 +310,11 @@ static void on_fetched(void *arg, int code, const char *text, json_t *result)
                 _("Name or password is wrong. The spare password works here, "
                   "too. In the five words capitals, blanks and hyphens do not "
                   "matter."));
+    } else if (code == P2P_ENOTRACKER && l->found.spare.is_there &&
+               is_source_gone(l)) {
+        proceed(l, P2P_EAUTH,
+                _("The tracker that knew your password is gone. Type the five "
+                  "words on your note."));
     } else if (code == 0 && (!deposit_read(result, &l->found) ||
                              !open_box(l, l->found.password) ||
                              l->found.card.number > IDENTITY_KEYS_MAX)) {
@@ -422,7 +434,11 @@ static void plan_new(struct login *l)
 
 static void plan_spread(struct login *l)
 {
-    if (!l->found.password.is_there) {
+    if (!l->found.password.is_there && is_source_gone(l)) {
+        core_notice(l->core, NOTICE_WARNING, NULL, NULL, "%s",
+                    _("The five words are your password there; 'passwd' sets "
+                      "another."));
+    } else if (!l->found.password.is_there) {
         proceed(l, P2P_EAUTH,
                 _("That is your spare password. Another tracker needs the "
                   "password itself; 'passwd' sets a new one."));
