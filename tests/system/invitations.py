@@ -55,6 +55,19 @@ def ends(alice, maria, late, used):
     print('ok: who was taken out gets in by no old line')
 
 
+def race(lab, alice):
+    line = alice.do('invite den')['line']
+    both = lab.client('hare'), lab.client('hedgehog')
+    for client in both:
+        client.send('join %s %s' % (line, client.name))
+    loser, = [client for client in both if not client.answer()['ok']]
+    has_account = loser.ask('list_groups')['ok']
+    check(has_account == ('made all the same' in loser.log()),
+          'the loser of a race knows whether he has an account: %s' % has_account)
+    if not has_account:
+        loser.do('create_user ' + loser.name)
+
+
 def hidden(alice, maria):
     alice.do('create_group den --hidden')
     check('den' not in [g['group'] for g in maria.do('list_groups')], 'it is in no list')
@@ -99,6 +112,7 @@ def main():
         maria, used = alone_with_the_line(lab, alice, bob)
         ends(alice, maria, lab.client('late'), used)
         hidden(alice, maria)
+        race(lab, alice)
         numbers(alice, bob, maria)
         owners(alice, bob)
         maria.do('delete_group lab')

@@ -72,10 +72,16 @@ def wait_for_holder(stage, alice):
     alice.stop()
     carol = stage.screen('carol', options=(line,))
     carol.wait('Join and load', steps.WORDS)
-    carol.keys('Enter')
+    carol.keys('BTab', 'C-u', 'songs', 'Enter')
     carol.wait('The file loads as soon as alice or anybody with a copy is online')
     alice.start()
     carol.wait(steps.row('song.ogg', '100%'))
+    folder = os.path.join(os.path.realpath(carol.home), 'songs')
+    later = subprocess.check_output(
+        [os.path.abspath(os.path.join(BUILD, 'p2ptui')), '--print-config'],
+        env={'HOME': carol.home}, cwd='/', text=True)
+    check(os.path.exists(os.path.join(folder, 'song.ogg')) and folder in later,
+          'the folder of the first page is kept, wherever p2ptui starts')
 
 
 def look_around(screen):

@@ -87,6 +87,13 @@ void errand_done(struct errand *e)
 
 void errand_fail(struct errand *e, int code, const char *text)
 {
+    /* A failure carries no note, and secrets do not belong in notices. */
+    if (rows_value(&e->rows, "spare") != NULL &&
+        (e->command->number & COMMAND_KEEP_COPY) == 0) {
+        core_notice(e->core, NOTICE_WARNING, NULL, NULL, "%s",
+                    _("Your account was made all the same. 'passwd --stolen' "
+                      "gives you a spare password for it."));
+    }
     core_reply(e->core, e->command->request, code, text);
     release(e);
 }

@@ -142,6 +142,7 @@ static void on_joined(struct page *p, const struct event *e)
     ui_refresh(ui, COMMAND_LIST_GROUPS, NULL);
     if (page_has(p, "newest") &&
         strcmp(page_get(p, "folder"), page_get(p, "usual")) != 0) {
+        page_give(p, "folder", pathname_absolute(page_get(p, "folder")));
         adopt_change(ui, SETTING_DOWNLOAD_DIR, page_get(p, "folder"));
     }
     if (page_has(p, "load")) {
