@@ -130,8 +130,7 @@ def both_closed():
             path = make_file(os.path.join(alice.home, 'a.bin'), SIZE)
             alice.do('upload_file %s lab' % path)
             bob.send('download_file lab a.bin')
-            wait_for(lambda: os.path.exists(os.path.join(bob.home, 'a.bin.part')),
-                     'the download to begin')
+            wait_for(lambda: 'must open a port' in bob.log(), 'the reason, unasked')
             bob.kill()
             bob.start()
             wait_for(lambda: 'must open a port' in str(bob.transfer('a.bin')),

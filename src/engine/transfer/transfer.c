@@ -242,6 +242,14 @@ static void on_complete(void *arg)
     }
 }
 
+/* Nothing ticks while nothing moves, but the reason for that may be new. */
+static void on_empty(void *arg)
+{
+    struct transfer *t = arg;
+
+    core_stir(t->core);
+}
+
 static void on_parked(void *arg, int code, const char *why)
 {
     struct transfer *t = arg;
@@ -344,6 +352,7 @@ static const struct swarm_ops transfer_swarm_ops = {
     .on_piece = on_piece,
     .on_complete = on_complete,
     .on_parked = on_parked,
+    .on_empty = on_empty,
     .on_touched = on_touched,
     .on_banned = on_banned,
     .on_hungry = on_swarm_hungry,
