@@ -62,6 +62,7 @@ def create_group(screen, group):
     screen.wait('Create a group', r'Name +\[ ')
     screen.type(group)
     screen.keys('Enter')
+    screen.wait(r'Name +\[', gone=True)  # the group may be listed before
     screen.wait('No files here yet', group, 's +share a file')
 
 

@@ -40,6 +40,7 @@ def owner_looks(alice, lab):
     alice.wait('Create a group')
     alice.type(GROUP)
     alice.keys('Enter')
+    alice.wait('Create a group', gone=True)
     alice.wait('%s +owner' % GROUP)
     alice.keys('3')
     alice.wait(r'\[All groups\]', '>%s +owner' % GROUP, 'Key +[0-9A-F:]+')
