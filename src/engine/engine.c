@@ -31,6 +31,7 @@
 #include "engine/group/gossip.h"
 #include "engine/group/group.h"
 #include "engine/host/hostcmd.h"
+#include "engine/host/hostfiles.h"
 #include "engine/mirror/mirrors.h"
 #include "engine/push.h"
 #include "engine/server/server.h"
@@ -438,10 +439,18 @@ static void drop_peer(void *arg, const uint8_t hash[32], const char *key)
     }
 }
 
+static bool is_hosting(void *arg)
+{
+    const struct engine *e = arg;
+
+    return hostfiles_is_wanted(&e->core);
+}
+
 static const struct announce_ops engine_announce_ops = {
     .describe = describe_item,
     .add_peer = add_peer,
     .drop_peer = drop_peer,
+    .is_hosting = is_hosting,
 };
 
 /* Another network: what hangs on the old address would wait for its limits. */

@@ -136,6 +136,21 @@ def off(home):
               'no router is asked with ' + options[-1])
 
 
+def trial(home):
+    home.router.open_ports(home.lab.dir)
+    one = home.computer(['-l', '127.0.0.1:0'])
+    two = home.lab.client('guest', ON + ['-t', one.do('host start')['line']], one.host)
+    home.clients.append(two)
+    two.do('create_user alice')
+    two.do('create_group lab')
+    two.do('upload_file %s lab' % clientlib.make_file(two.home + '/a', 1))
+    wait_for(lambda: two.do('list_files lab')[0]['seeders'], 'the announce')
+    check(not home.router.passed_on() and process_named(one.host, 'p2p-router') is None,
+          'no router is asked while all trackers are on the loopback')
+    two.do('move_group lab ' + two.do('host start')['line'])
+    wait_for(lambda: len(home.router.passed_on()) == 2, 'both ports of who hosts')
+
+
 def silent(home):
     one = home.computer()
     said = one.do('host start')
@@ -177,7 +192,7 @@ def main():
         netlab.skip('miniupnpd is not installed')
     stories = dict(brief=brief, **dict.fromkeys(ODD, odd))  # the long ones first
     stories.update(pmp=real, pcp=real, upnp=real, changes=changes, refuses=refuses,
-                   gives_up=gives_up, off=off, silent=silent)
+                   gives_up=gives_up, off=off, trial=trial, silent=silent)
     with netlab.Net() as net, HomeLab() as lab, ThreadPoolExecutor(4) as pool:
         def play(name):
             home = Home(net, lab, name)

@@ -12,11 +12,14 @@
 #include "engine/tracker/endpoint.h"
 #include "engine/tracker/introduce.h"
 #include "engine/tracker/session.h"
+#include "engine/tracker/uplink.h"
 #include "net/interfaces.h"
 #include "net/loop.h"
 #include "net/portmap.h"
+#include "util/contact.h"
 #include "util/err.h"
 #include "util/hex.h"
+#include "util/ipscope.h"
 #include "util/log.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -224,6 +227,31 @@ static void on_router(void *arg)
     }
 }
 
+static bool has_tracker_elsewhere(const struct session *s)
+{
+    for (size_t i = 0; s != NULL && i < session_count(s); i++) {
+        const char *host = uplink_contact(session_uplink(s, i))->host;
+
+        if (ipscope_text(host) != IPSCOPE_SELF &&
+            strcmp(host, "localhost") != 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Who tries p2ptui out on one computer wants no port opened to the world. */
+static void ask_router(struct announce *a)
+{
+    const struct core *c = a->core;
+
+    if (a->portmap == NULL && c->asks_router && map_count(a->items) > 0 &&
+        (has_tracker_elsewhere(c->session) || a->ops->is_hosting(a->arg))) {
+        a->portmap = portmap_new(c->loop, server_host(c->server),
+                                 server_port(c->server), on_router, a);
+    }
+}
+
 /* Where this computer can be called: addresses come and go while it runs. */
 static json_t *pack_place(struct announce *a)
 {
@@ -326,6 +354,7 @@ static void on_soon(void *arg)
     struct told *t;
     size_t cursor = 0;
 
+    ask_router(a);
     if (!is_in(a)) {
         return; /* announce_item is called for all when a session is there */
     }
@@ -352,6 +381,7 @@ void announce_all_to(struct announce *a, const char *pin, size_t n)
     struct told *t;
     size_t cursor = 0;
 
+    ask_router(a);
     snprintf(b.pin, sizeof b.pin, "%s", pin);
     while ((t = map_next(a->items, &cursor, NULL, NULL)) != NULL) {
         add_item(&b, t, NULL);
@@ -465,13 +495,8 @@ void announce_free(struct announce *a)
 void announce_item(struct announce *a, const uint8_t hash[32],
                    const char *event)
 {
-    const struct core *c = a->core;
     struct told *t = get_told(a, hash);
 
-    if (a->portmap == NULL && c->asks_router) {
-        a->portmap = portmap_new(c->loop, server_host(c->server),
-                                 server_port(c->server), on_router, a);
-    }
     t->is_dirty = true;
     if (event != NULL) {
         t->event = event;

@@ -41,6 +41,7 @@ struct announce_ops {
     void (*add_peer)(void *arg, const uint8_t hash[32],
                      const struct endpoint *p);
     void (*drop_peer)(void *arg, const uint8_t hash[32], const char *key);
+    bool (*is_hosting)(void *arg); /* the profile runs a tracker of its own */
 };
 
 struct announce *announce_new(struct core *c, const struct announce_ops *ops,
