@@ -92,6 +92,8 @@ class Shell:
                           % (what, plain.returncode, status, plain.stderr))
         if len(lines) != 1 or not lines[0].startswith('p2ptui: '):
             raise Failure('%s: not one sentence: %r' % (what, lines))
+        if plain.stderr.count(b'not the tracker you know') > 1:
+            raise Failure('%s: said twice: %r' % (what, plain.stderr))
         if says not in lines[0]:
             raise Failure('%s: %r does not say %r' % (what, lines[0], says))
         if plain.stdout != b'':
@@ -148,6 +150,9 @@ def lines(shell):
     shell.wrong('open quote', 2, 'usage', '-c', 'create_group "lab', says='quote')
     shell.wrong('bad UTF-8', 2, 'usage', b'-c', b'create_group a\xffb', says='UTF-8')
     shell.wrong('bad number', 2, 'usage', '-c', 'locate lab data.bin x')
+    offered, _, others = shell.do('help').partition('Only on the full screen:')
+    if '  redraw ' in offered or 'redraw' not in others or '  use ' not in offered:
+        raise Failure('help does not offer just what works without the screen')
     shell.wrong('help for nothing', 2, 'usage', '-c', 'help frobnicate')
     shell.wrong('only on the screen', 2, 'usage', '-c', 'find x', says='screen')
 

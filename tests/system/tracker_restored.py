@@ -5,6 +5,7 @@ whole again when members come back; after one settle, if somebody wrote to the
 old state meanwhile."""
 import os
 import shutil
+import subprocess
 
 import trackerlib
 from clientlib import Lab, check, make_file, run, wait_for
@@ -81,9 +82,24 @@ def let_in(lab, name, admin):
     return session.person
 
 
+def in_words(client, command):
+    """What a command tells people; JSON leaves that out."""
+    line = [word for word in client.process.args if word not in ('--plain', '--json')]
+    client.do('whoami')  # it ends with the status of its last command
+    client.stop()
+    said = subprocess.check_output(
+        line + ['-c', command], stderr=subprocess.STDOUT, text=True,
+        env=dict(os.environ, P2PTUI_PASSWORD='password of ' + client.name,
+                 HOME=client.home, LC_ALL='C.UTF-8'))
+    print(said)
+    client.start()
+    return said
+
+
 def two_histories(lab, alice, bob):
     alice.do('set_role lab bob admin')
-    let_in(lab, 'mallory', bob)
+    mallory = lab.member('mallory', 'lab', bob)
+    mallory.stop()
     bob.stop()
     back_up(lab)
     connected(alice)
@@ -93,6 +109,10 @@ def two_histories(lab, alice, bob):
     restore(lab)
     bob.start()
     let_in(lab, 'erin', bob)
+    mallory.start()
+    for size in 1, 2:
+        mallory.do('upload_file %s lab' % make_file(lab.path('bait%d' % size), size))
+    mallory.stop()
     alice.start()
     reply = alice.ask('history lab')
     check('two_histories' in reply.get('warnings', []), 'alice is warned')
@@ -100,7 +120,9 @@ def two_histories(lab, alice, bob):
     check(story(alice) == known, 'and stays with what she knows')
     alice.refused('invite lab', 'verify')
     bob.refused('settle lab', 'not_authorised')
-    alice.do('settle lab')
+    check('nothing new goes to 127.0.0.1:' in alice.log(), 'the tracker is named')
+    check('mallory is out, and 2 files that mallory shared. erin is out. Your'
+          in in_words(alice, 'settle lab'), 'a settle says who and what is out')
     known += ['alice decided that this history counts', 'bob let erin in']
     wait_for(lambda: story(alice) == story(bob) == known,
              'one history, with what bob did made again')

@@ -72,7 +72,7 @@ def set_up_anew(lab, screen, spare):
                                     '--data-dir', lab.tracker.data], text=True)
     screen.wait('! says what to do')
     screen.keys('!')
-    screen.wait('Paste it here')
+    screen.wait('and paste it here')
     steps.paste(screen, line.strip())
     screen.keys('Enter')
     screen.wait(r'Your password +\[')

@@ -44,7 +44,8 @@ struct errand {
     unsigned round;
     struct timer *timer; /* ends with the errand */
     bool has_suspended;
-    struct rows rows; /* of the answer */
+    char outcome[ERR_TEXT_MAX / 2]; /* words for the answer */
+    struct rows rows;               /* of the answer */
 };
 
 /* Give any command to its handler, with the label of the group that it means.

@@ -334,7 +334,7 @@ static void settle_next(struct errand *e)
     const char *other = group_quarrel(e->group);
 
     if (other == NULL) {
-        errand_end(e, 0, _("Your history of %s counts now."),
+        errand_end(e, 0, _("%sYour history of %s counts now."), e->outcome,
                    e->command->group);
         return;
     }
@@ -344,13 +344,40 @@ static void settle_next(struct errand *e)
                settle_next);
 }
 
+static void settle_all(struct errand *e)
+{
+    groupnews_losers(e->group, json_object_get(e->result, "items"), e->outcome,
+                     sizeof e->outcome);
+    settle_next(e);
+}
+
+/* A tracker that refuses its list must not prevent the settle. */
+static void on_other_files(void *errand, int code, const char *text,
+                           json_t *result)
+{
+    errand_answered(errand, 0, text, code == 0 ? result : NULL);
+}
+
+/* Afterwards the tracker does not list the files of who is out. */
+static void list_other_files(struct errand *e)
+{
+    if (e->trouble.code != P2P_EVERIFY) {
+        settle_all(e); /* it is silent, or has our history */
+        return;
+    }
+    e->next = settle_all;
+    route_call(e->core, e->command->group, "item.list",
+               json_pack("{s:s}", "group", e->command->group), on_other_files,
+               e);
+}
+
 static void settle(struct errand *e)
 {
     if (!errand_may(e, ROSTER_OWNER)) {
         return;
     }
     if (group_quarrel(e->group) != NULL) {
-        errand_unlock(e, settle_next);
+        errand_unlock(e, list_other_files);
     } else if (group_is_parted(e->group)) {
         errand_end(e, P2P_EACCES,
                    _("only somebody who is an owner in both histories of %s "

@@ -120,8 +120,7 @@ static void tell_other(struct core *c, const char *address)
     e->text =
         mem_printf(_("What answers at %s is not the tracker you know. It was "
                      "set up anew, or somebody has taken its place. It learned "
-                     "nothing about you. Loading from friends goes on. Ask "
-                     "whoever runs it for its new line."),
+                     "nothing about you. Loading from friends goes on."),
                    address);
     core_post(c, e);
 }

@@ -3,10 +3,13 @@
 
 #include "engine/group/groupnews.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/group/group_parts.h"
+#include "engine/group/groupnote.h"
 #include "engine/tracker/profile.h"
 #include "trust/chronicle.h"
 #include "util/buf.h"
@@ -14,6 +17,7 @@
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/moment.h"
+#include "util/text.h"
 
 enum {
     GROUPNEWS_RECENT = 16,       /* changes that are told after a time away */
@@ -218,12 +222,76 @@ static char *what_happened(const char *group, const char *who,
 }
 
 void groupnews_parted(struct core *c, const char *group, const char *who,
-                      const struct history *ours, const struct history *other)
+                      bool is_tracker, const struct history *ours,
+                      const struct history *other)
 {
     char *text = what_happened(group, who, ours, other);
+    char *effect = is_tracker
+                       ? mem_printf(_("You stay with the people you know; "
+                                      "nothing new goes to %s for this group."),
+                                    who)
+                       : mem_strdup(_("You stay with the people you know."));
 
-    core_warn(c, "two_histories", group, "%s %s", text,
+    core_warn(c, "two_histories", group, "%s %s %s", text,
               _("A tracker restored from an old backup looks like this, and so "
-                "does a break-in. You stay with the people you know."));
+                "does a break-in."),
+              effect);
+    free(effect);
     free(text);
+}
+
+static char *loser_sentence(const struct card *who, json_t *files)
+{
+    unsigned count = 0;
+
+    for (size_t i = 0; i < json_array_size(files); i++) {
+        json_t *signer = json_object_get(json_array_get(files, i), "signer");
+
+        count += text_equal(json_string_value(signer), who->key);
+    }
+    if (count == 0) {
+        return mem_printf(_("%s is out."), who->name);
+    }
+    return mem_printf(ngettext("%s is out, and %u file that %s shared.",
+                               "%s is out, and %u files that %s shared.",
+                               count),
+                      who->name, count, who->name);
+}
+
+/* Ours, unless the rival is at hand and still undecided. */
+static const struct roster *rival_roster(const struct group *g,
+                                         const struct group_rival *rival)
+{
+    return rival->history != NULL &&
+                   group_note(g, "quarrels", rival->told) != NULL
+               ? rival->history->roster
+               : g->history->roster;
+}
+
+void groupnews_losers(const struct group *g, json_t *files, char *out,
+                      size_t size)
+{
+    static const char more[] = "... ";
+    const struct roster *sides[] = {g->history->roster,
+                                    rival_roster(g, &g->of_tracker),
+                                    rival_roster(g, &g->of_peers)};
+    bool fits = true;
+
+    out[0] = '\0';
+    for (size_t side = 1; side < sizeof sides / sizeof sides[0]; side++) {
+        for (uint32_t i = 0; fits && i < sides[side]->member_count; i++) {
+            const struct card *who = &sides[side]->members[i].card;
+
+            if (roster_find(sides[0], who->id) == NULL &&
+                roster_find(sides[side - 1], who->id) == NULL) {
+                char *sentence = loser_sentence(who, files);
+                size_t used = strlen(out);
+
+                fits = used + strlen(sentence) + sizeof more < size;
+                snprintf(out + used, size - used, fits ? "%s " : "%s",
+                         fits ? sentence : more);
+                free(sentence);
+            }
+        }
+    }
 }

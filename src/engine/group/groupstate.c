@@ -250,7 +250,8 @@ static bool note_quarrel(struct group *g, struct group_rival *rival,
     }
     memcpy(rival->told, first, sizeof rival->told);
     group_set_note(g, "quarrels", first, who);
-    groupnews_parted(g->core, g->name, who, g->history, rival->history);
+    groupnews_parted(g->core, g->name, who, rival == &g->of_tracker, g->history,
+                     rival->history);
     return true;
 }
 

@@ -124,7 +124,7 @@ static void end_parted(struct groupsync *s)
                             tracker, g->name);
 
     if (!g->is_parted && !s->round.is_other) {
-        groupnews_parted(g->core, g->name, tracker, g->history, NULL);
+        groupnews_parted(g->core, g->name, tracker, true, g->history, NULL);
     }
     g->is_parted = true;
     end(s, P2P_EVERIFY, text);

@@ -428,8 +428,11 @@ static int draw_foot(struct page *p, struct canvas *c)
     int rows =
         text == NULL ? 0 : put_text(p, &nowhere, 0, 0, c->width - 3, text);
     int x = c->width - 1 - cell_width(help), y = c->height - 1 - rows;
+    /* The way out comes before keys that the page itself shows. */
+    int end = page_has(p, "may_quit") ? x - 2 : c->width;
 
-    if (draw_pairs(p, c, 1, c->width, page_text(p, PAGE_KEYS)) <= x &&
+    page_set_flag(p, "narrow", c->width < PAGE_NARROW);
+    if (draw_pairs(p, c, 1, end, page_text(p, PAGE_KEYS)) <= x &&
         page_text(p, PAGE_HELP) != NULL) {
         draw_pairs(p, c, x, c->width, help);
     }

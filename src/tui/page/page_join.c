@@ -327,6 +327,9 @@ static const struct page_line first_lines[] = {
      .when = "message"},
     {.kind = PAGE_KEYS, N_("s Start  Esc Back"), .when = "me"},
     {.kind = PAGE_KEYS,
+     N_("s Start  l Log in  d Look around  a Ask to join"),
+     .when = "host"},
+    {.kind = PAGE_KEYS,
      N_("s Start  l Log in  d Look around  {up}{down} Choose")},
     {.kind = PAGE_HELP,
      N_("An invitation is a message with a long line that begins with p2p: in "

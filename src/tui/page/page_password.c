@@ -145,6 +145,9 @@ static const struct page_line note_lines[] = {
      .when = "leaving"},
     {.kind = PAGE_SAYS, N_("While you type, the password above is covered.")},
     {.kind = PAGE_KEYS,
+     N_("Enter I have it  Esc Later  Ctrl-Y Copy"),
+     .when = "narrow"},
+    {.kind = PAGE_KEYS,
      N_("Enter I have it, delete the copy  Ctrl-Y Copy  Esc Later")},
     {.kind = PAGE_HELP,
      N_("Your password is stored nowhere else, so nobody can send you a new "

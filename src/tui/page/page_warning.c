@@ -25,9 +25,10 @@ static const struct page_line histories_lines[] = {
         "restored from an old backup looks like this, and so does a break-in. "
         "You stay with the people you know."),
      .when = "!notice"},
-    {.kind = PAGE_BLANK},
+    {.kind = PAGE_BLANK, .when = "!notice"},
     {.kind = PAGE_TEXT,
-     N_("Nothing new goes to such a tracker for this group.")},
+     N_("Nothing new goes to such a tracker for this group."),
+     .when = "!notice"},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
      N_("*Call {owner}*: only an owner can end this."),
@@ -73,8 +74,11 @@ static const struct page_line tracker_lines[] = {
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT, "{notice}"},
     {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("Ask whoever runs it for its new line, and paste it here.")},
+    {.kind = PAGE_BLANK},
     {.kind = PAGE_FIELD,
-     .empty = N_("  ~Paste it here~"),
+     .empty = N_("  ~Ctrl+Shift+V pastes in most terminals~"),
      .name = "line",
      .width = 68},
     {.kind = PAGE_BLANK, .when = "locked"},
@@ -198,10 +202,38 @@ static const struct page_line owner_lines[] = {
      N_("If you lose your password, nobody can choose admins or delete the "
         "group any more.")},
     {.kind = PAGE_BLANK},
-    {.kind = PAGE_TEXT, N_("Make a friend an owner, too."), .keys = "^o^"},
+    {.kind = PAGE_TEXT,
+     N_("Make a friend an owner, too."),
+     .keys = "^o^",
+     .when = "!first"},
+    {.kind = PAGE_TEXT,
+     N_("Make {first} an owner, too."),
+     .keys = "^o^",
+     .when = "first !second"},
+    {.kind = PAGE_TEXT,
+     N_("Make {first} or {second} an owner, too."),
+     .keys = "^o^",
+     .when = "second"},
     {.kind = PAGE_KEYS, N_("Enter Go on  o Choose the friend")},
     {.kind = PAGE_END},
 };
+
+static void name_friends(struct ui *ui, struct ui_request *r, struct event *e)
+{
+    struct page *p = page_of(r->dialog);
+
+    (void)ui;
+    if (p == NULL || e->rows.kind != ROWS_MEMBERS) {
+        return;
+    }
+    for (size_t i = 0; i < e->rows.count && !page_has(p, "second"); i++) {
+        const struct row_member *m = &e->rows.members[i];
+
+        if (m->role != GROUP_OWNER && !m->is_unchecked) {
+            page_set(p, page_has(p, "first") ? "second" : "first", m->user);
+        }
+    }
+}
 
 static bool owner_key(struct page *p, int key)
 {
@@ -234,6 +266,10 @@ void page_concern(struct ui *ui)
     page_set(p, "notice", told->text);
     page_set(p, "group", told->group);
     page_set(p, "user", told->user);
+    if (which == CONCERN_OWNER) {
+        ui_send(ui, page_command(p, COMMAND_MEMBERS, NULL), name_friends)
+            ->dialog = p->dialog;
+    }
     if (which == CONCERN_TRACKER) {
         list_stranded(p, told->name);
     } else {

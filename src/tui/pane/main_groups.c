@@ -52,6 +52,13 @@ static void draw_row(struct ui *ui, struct canvas *c, int y, int pane,
                                     right, sizeof(right));
     int width = cell_text_width(right, strlen(right));
 
+    /* The whole name matters more than a role or a count. */
+    if (!g->has_two_histories && !g->is_away && g->requests == 0 &&
+        g->role >= GROUP_READER && g->name != NULL &&
+        cell_width(g->name) > c->width - width - 2) {
+        draw_name(c, 1, y, c->width - 1, ROLE_TEXT, g->name);
+        return;
+    }
     draw_name(c, 1, y, c->width - width - 2, ROLE_TEXT, g->name);
     draw_right(c, c->width, y, width, role, right);
 }

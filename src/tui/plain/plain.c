@@ -56,10 +56,12 @@ struct plain {
     bool is_guided;       /* the guide takes lines and answers */
     bool is_new;          /* nothing is set up yet */
     struct event *answer; /* for the guide */
-    uint64_t begun;    /* by the guide, which did not wait for it; 0: nothing */
-    char *warnings;    /* since the last answer, a word a line; or NULL */
-    int shown_percent; /* of the progress line */
-    bool has_live_line; /* a progress line stands on the terminal */
+    uint64_t begun; /* by the guide, which did not wait for it; 0: nothing */
+    char *warnings; /* since the last answer, a word a line; or NULL */
+    char *held, *held_at; /* a warning of another tracker, and its address */
+    char *pin_error;      /* the last such error that was said; or NULL */
+    int shown_percent;    /* of the progress line */
+    bool has_live_line;   /* a progress line stands on the terminal */
     bool input_is_tty, error_is_tty;
     int status;
     bool leaving; /* QUIT was sent */
@@ -137,6 +139,18 @@ static void prompt(struct plain *p)
     free(safe);
 }
 
+/* With -c the warning of another tracker waits for the answer, which may be an
+ * error that says the same. */
+static void say_held(struct plain *p)
+{
+    if (p->held != NULL &&
+        (p->pin_error == NULL || strstr(p->pin_error, p->held_at) == NULL)) {
+        say(p, 2, mem_strdup(p->held));
+    }
+    mem_set_string(&p->held, NULL);
+    mem_set_string(&p->held_at, NULL);
+}
+
 static void print_event(struct plain *p, const char *name, struct event *e)
 {
     char *safe;
@@ -147,6 +161,10 @@ static void print_event(struct plain *p, const char *name, struct event *e)
     safe = text_safe_string(e->text != NULL ? e->text : _(err_text(e->code)));
     buf_init(&b, PLAIN_OUTPUT_MAX);
     end_live_line(p);
+    if (e->code == P2P_EPIN && !p->setup->json) {
+        mem_set_string(&p->pin_error, safe);
+    }
+    say_held(p);
     if (p->setup->json) {
         plainout_json(&b, name, e, p->warnings);
         mem_set_string(&p->warnings, NULL);
@@ -187,27 +205,7 @@ static void succeed(struct plain *p, const char *name)
 
 /* ---- Local commands ---------------------------------------------------- */
 
-/* {"login": "login USER [PASSWORD]: log in", ...} */
-static void help_json(struct plain *p, const struct action *only)
-{
-    struct event *e = event_new(EVENT_REPLY);
-    const struct action *a;
-    struct row_field *f;
-    size_t i;
-
-    rows_init(&e->rows, ROWS_FIELDS);
-    for (i = 0; i < action_count(); i++) {
-        a = action_at(i);
-        if (a->command != NULL && (only == NULL || a == only)) {
-            f = rows_add(&e->rows);
-            f->key = mem_strdup(a->command);
-            f->value =
-                mem_printf("%s %s: %s", a->command, a->arguments, _(a->help));
-        }
-    }
-    print_event(p, "help", e);
-    event_free(e);
-}
+static bool needs_screen(const struct action *a);
 
 static void do_help(struct plain *p, const struct lineparse *line)
 {
@@ -221,11 +219,15 @@ static void do_help(struct plain *p, const struct lineparse *line)
         return;
     }
     if (p->setup->json) {
-        help_json(p, a);
+        struct event *e = event_new(EVENT_REPLY);
+
+        plainhelp_rows(&e->rows, a, needs_screen);
+        print_event(p, "help", e);
+        event_free(e);
         return;
     }
     buf_init(&b, PLAIN_OUTPUT_MAX);
-    plainhelp_text(&b, a);
+    plainhelp_text(&b, a, needs_screen);
     end_live_line(p);
     write_out(p, 1, &b);
     buf_close(&b);
@@ -298,31 +300,16 @@ static void do_version(struct plain *p, const struct lineparse *line)
 
 /* ---- Settings ---------------------------------------------------------- */
 
-static void add_setting(struct event *e, const struct settings *s,
-                        enum setting_id id)
-{
-    struct row_field *f = rows_add(&e->rows);
-
-    f->key = mem_strdup(setting_at(id)->key);
-    f->value = mem_strdup(settings_value(s, id));
-}
-
 /* One of them, or all with SETTING_COUNT. */
 static void show_settings(struct plain *p, const char *name,
                           enum setting_id only)
 {
     const struct settings *s = p->setup->settings;
     struct event *e = event_new(EVENT_REPLY);
-    enum setting_id id;
     struct buf b;
 
     if (p->setup->json) {
-        rows_init(&e->rows, ROWS_FIELDS);
-        for (id = 0; id < SETTING_COUNT; id++) {
-            if (only == SETTING_COUNT || id == only) {
-                add_setting(e, s, id);
-            }
-        }
+        plainout_add_settings(e, s, only);
         print_event(p, name, e);
     } else {
         buf_init(&b, PLAIN_OUTPUT_MAX);
@@ -393,12 +380,14 @@ static void replace_account(struct plain *p, const struct lineparse *line)
     event_free(e);
 }
 
+typedef void local_fn(struct plain *p, const struct lineparse *line);
+
 /* What the screen does itself can be done here too, where it makes sense. */
-static void run_local(struct plain *p, const struct lineparse *line)
+static local_fn *find_local(const struct action *a)
 {
     static const struct {
         const char *id;
-        void (*run)(struct plain *p, const struct lineparse *line);
+        local_fn *run;
     } locals[] = {
         {"screen.quit", do_quit},
         {"help.commands", do_help},
@@ -412,12 +401,27 @@ static void run_local(struct plain *p, const struct lineparse *line)
     };
     size_t i;
 
-    p->status = 0;
     for (i = 0; i < sizeof locals / sizeof locals[0]; i++) {
-        if (strcmp(locals[i].id, line->action->id) == 0) {
-            locals[i].run(p, line);
-            return;
+        if (strcmp(locals[i].id, a->id) == 0) {
+            return locals[i].run;
         }
+    }
+    return NULL;
+}
+
+static bool needs_screen(const struct action *a)
+{
+    return a->kind == ACTION_LOCAL && find_local(a) == NULL;
+}
+
+static void run_local(struct plain *p, const struct lineparse *line)
+{
+    local_fn *run = find_local(line->action);
+
+    p->status = 0;
+    if (run != NULL) {
+        run(p, line);
+        return;
     }
     fail(p, line->action->command, P2P_EUSAGE,
          _("this command needs the full screen"));
@@ -641,24 +645,13 @@ static void on_progress(struct plain *p, const struct event *e)
     buf_close(&b);
 }
 
-/* Each word once, so they stay few however long no command comes. */
-static void keep_warning(struct plain *p, const char *word)
-{
-    char *before = p->warnings;
-
-    if (before == NULL || strstr(before, word) == NULL) {
-        p->warnings = mem_printf("%s%s\n", before == NULL ? "" : before, word);
-        free(before);
-    }
-}
-
 static void on_notice(struct plain *p, const struct event *e)
 {
     char when[WORDING_MAX];
-    char *safe;
+    char *safe, *line;
 
     if (e->warning != NULL) {
-        keep_warning(p, e->warning);
+        plainout_add_warning(&p->warnings, e->warning);
     }
     if (p->setup->quiet || (p->is_guided && e->level < NOTICE_WARNING) ||
         (!p->setup->reads_input && !p->setup->serves &&
@@ -667,10 +660,17 @@ static void on_notice(struct plain *p, const struct event *e)
     }
     wording_clock(e->time, false, when);
     safe = text_safe_string(e->text);
-    say(p, 2,
-        e->warning != NULL ? mem_printf(_("warning: %s%s\n"), safe,
-                                        plainout_advice(e->warning))
-                           : mem_printf("* %s %s\n", when, safe));
+    line = e->warning != NULL ? mem_printf(_("warning: %s%s\n"), safe,
+                                           plainout_advice(e->warning))
+                              : mem_printf("* %s %s\n", when, safe);
+    if (text_equal(e->warning, "other_tracker") && !p->setup->reads_input &&
+        !p->setup->serves) {
+        say_held(p);
+        p->held = line;
+        p->held_at = mem_strdup(e->name);
+    } else {
+        say(p, 2, line);
+    }
     free(safe);
 }
 
@@ -979,6 +979,8 @@ int plain_run(const struct plain_setup *setup)
     if (p.waiting != 0) { /* the engine ended without an answer */
         fail(&p, p.command, P2P_ECANCELED, _("p2ptui was stopped"));
     }
+    say_held(&p);
+    free(p.pin_error);
     end_live_line(&p);
     close(p.signals);
     buf_close(&p.in);

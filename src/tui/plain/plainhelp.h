@@ -3,10 +3,20 @@
 #ifndef P2P_TUI_PLAINHELP_H
 #define P2P_TUI_PLAINHELP_H
 
+#include <stdbool.h>
+
 struct action;
 struct buf;
+struct rows;
 
-/* One of them, or all for NULL. */
-void plainhelp_text(struct buf *b, const struct action *only);
+typedef bool plainhelp_test(const struct action *a);
+
+/* One of them, or for NULL all that work without the screen. */
+void plainhelp_text(struct buf *b, const struct action *only,
+                    plainhelp_test *needs_screen);
+
+/* {"login": "login USER [PASSWORD]: log in", ...} */
+void plainhelp_rows(struct rows *rows, const struct action *only,
+                    plainhelp_test *needs_screen);
 
 #endif /* P2P_TUI_PLAINHELP_H */

@@ -222,6 +222,37 @@ static void result_json(struct jsonout *j, const struct rows *r)
     jsonout_end_array(j);
 }
 
+static void add_setting(struct event *e, const struct settings *s,
+                        enum setting_id id)
+{
+    struct row_field *f = rows_add(&e->rows);
+
+    f->key = mem_strdup(setting_at(id)->key);
+    f->value = mem_strdup(settings_value(s, id));
+}
+
+void plainout_add_settings(struct event *e, const struct settings *s,
+                           enum setting_id only)
+{
+    rows_init(&e->rows, ROWS_FIELDS);
+    for (enum setting_id id = 0; id < SETTING_COUNT; id++) {
+        if (only == SETTING_COUNT || id == only) {
+            add_setting(e, s, id);
+        }
+    }
+}
+
+/* Each word once, so they stay few however long no command comes. */
+void plainout_add_warning(char **warnings, const char *word)
+{
+    char *before = *warnings;
+
+    if (before == NULL || strstr(before, word) == NULL) {
+        *warnings = mem_printf("%s%s\n", before == NULL ? "" : before, word);
+        free(before);
+    }
+}
+
 void plainout_json(struct buf *out, const char *command,
                    const struct event *reply, const char *warnings)
 {
@@ -347,6 +378,8 @@ const char *plainout_advice(const char *warning)
 {
     static const char *const advice[][2] = {
         {"two_histories", N_(" Only an owner can end this, with 'settle'.")},
+        {"other_tracker", N_(" Ask whoever runs it for its new line: 'tracker "
+                             "add LINE' takes it.")},
         {"invitations_ended",
          N_(" Who is gone may know their lines. 'invite' makes new ones for "
             "the friends who have not come yet.")},

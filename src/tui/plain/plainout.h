@@ -9,6 +9,8 @@
 
 #include <stdbool.h>
 
+#include "tui/setting/setting.h"
+
 struct buf;
 struct event;
 struct rows;
@@ -41,5 +43,12 @@ void plainout_add_hint(struct event *e);
 
 /* What to type after the warning with this word; "" if its text says all. */
 const char *plainout_advice(const char *warning);
+
+/* As fields of the answer; all of them for SETTING_COUNT. */
+void plainout_add_settings(struct event *e, const struct settings *s,
+                           enum setting_id only);
+
+/* To the `warnings` of plainout_json(), which are NULL at first. */
+void plainout_add_warning(char **warnings, const char *word);
 
 #endif /* P2P_TUI_PLAINOUT_H */
