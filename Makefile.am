@@ -6,7 +6,7 @@ AM_CPPFLAGS = -I$(top_srcdir)/src -DLOCALEDIR='"$(localedir)"' \
 	-DSYSCONFDIR='"$(sysconfdir)"' -DEXAMPLESDIR='"$(examplesdir)"'
 AM_CFLAGS = $(P2P_CFLAGS) $(OPENSSL_CFLAGS) $(UV_CFLAGS) $(UPNP_CFLAGS) $(JANSSON_CFLAGS) \
 	$(SQLITE_CFLAGS) $(ARGON2_CFLAGS) $(NCURSES_CFLAGS) $(QRENCODE_CFLAGS) $(CMOCKA_CFLAGS) \
-	$(VTERM_CFLAGS)
+	$(VTERM_CFLAGS) $(RAFT_CFLAGS)
 AM_LDFLAGS = $(P2P_LDFLAGS)
 
 EXTRA_DIST = .clang-format .clang-tidy autogen.sh quickstart HACKING SECURITY \

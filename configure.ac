@@ -116,6 +116,16 @@ P2P_NEED([SQLITE], [sqlite3 >= 3.34], [libsqlite3-dev])
 P2P_NEED([QRENCODE], [libqrencode], [libqrencode-dev])
 P2P_NEED([ARGON2], [libargon2], [libargon2-dev])
 P2P_NEED([UPNP], [miniupnpc >= 2.1], [libminiupnpc-dev])
+AC_ARG_WITH([raft],
+  [AS_HELP_STRING([--without-raft], [no clusters: p2p-tracker can only stand alone])],
+  [], [with_raft=check])
+have_raft=no
+AS_IF([test "x$with_raft" != xno],
+  [PKG_CHECK_MODULES([RAFT], [raft >= 0.22.1], [have_raft=yes],
+    [AS_IF([test "x$with_raft" = xyes],
+      [AC_MSG_ERROR([libraft 0.22.1 is missing; on Debian run build-aux/get-libraft])],
+      [AC_MSG_WARN([without libraft 0.22.1 p2p-tracker can only stand alone])])])])
+AM_CONDITIONAL([HAVE_RAFT], [test $have_raft = yes])
 dnl Without them files are opened component by component, and served directories
 dnl are looked at once a minute.
 AC_CHECK_HEADERS([linux/openat2.h sys/inotify.h])
@@ -151,6 +161,7 @@ AS_ECHO(["
     compiler flags   $P2P_CFLAGS $CFLAGS
     hardening        $hardened
     sanitizers       $enable_sanitizers
+    clusters         $have_raft
     unit tests       $have_cmocka
     translations     $USE_NLS
 "])

@@ -49,6 +49,7 @@ struct tracker_options {
     char *command_dir;
     bool wants_fingerprint;
     bool wants_status;
+    bool is_sure;       /* --yes */
     char *const *order; /* for the tracker that runs; of argv */
     int order_words;
     enum log_level level;
@@ -118,6 +119,15 @@ static int show_help(void)
             "  line         print the line to give to its users\n"
             "  backup DIR   copy its data and keys, also while it runs\n"),
           stdout);
+    fputs(
+        _("  restore DIR  fill an empty directory of data from such a copy\n"
+          "\n"
+          "Three trackers, of which any one may fail:\n"
+          "  new-cluster HOST:PORT...   print the TRACKERS_FILE for all of "
+          "them\n"
+          "A further one starts with the line of add-member as its argument.\n"
+          "      --yes                  promote without asking\n"),
+        stdout);
     puts(_("\nCOMMAND is for the tracker that runs on the same data:"));
     operate_help(stdout);
     printf(_("\nReport bugs to: %s\n%s home page: <%s>\n"), PACKAGE_BUGREPORT,
@@ -200,6 +210,7 @@ static const struct {
     size_t offset;
 } limits[] = {
     {"min-free", true, offsetof(struct tracker_setup, min_free)},
+    {"cluster-log-entries", false, offsetof(struct tracker_setup, log_entries)},
     {"max-anonymous", false, offsetof(struct tracker_setup, clients.anonymous)},
     {"max-per-address", false,
      offsetof(struct tracker_setup, clients.per_address)},
@@ -265,6 +276,7 @@ static int apply_key(struct tracker_options *o, const char *key,
         return 0;
     }
     if (strcmp(key, "listen") == 0) {
+        s->has_listen = true;
         return contact_parse_listen(value, &s->listen, e);
     }
     if (strcmp(key, "http") == 0) {
@@ -323,6 +335,7 @@ static int resolve(struct tracker_options *o, struct err *e)
     o->level = LOG_LEVEL_INFO;
     rv = apply_config(o, e);
     if (rv == 0 && o->listen != NULL) {
+        o->setup.has_listen = true;
         rv = contact_parse_listen(o->listen, &o->setup.listen, e);
     }
     if (rv == 0 && o->http != NULL) {
@@ -359,34 +372,53 @@ static char *default_data_dir(void)
 static int use_trackers_file(struct tracker_options *o, const char *file,
                              const char *id)
 {
-    struct contact list[CONTACT_LIST_MAX];
+    struct charter *c = &o->setup.charter;
     struct err e = {0, ""};
     unsigned number = 0;
-    int count = contact_load_list(file, list, &e);
 
-    if (count < 0) {
+    if (charter_read_file(file, c, &e) < 0) {
         fprintf(stderr, "%s: %s\n", PROGRAM, e.text);
         return EXIT_USAGE;
     }
-    if (read_count(id, &number, &e) < 0 || number > (unsigned)count) {
+    if (read_count(id, &number, &e) < 0 || number > c->count) {
         fprintf(stderr, _("%s: ID must be a line of %s, from 1 to %d\n"),
-                PROGRAM, file, count);
+                PROGRAM, file, (int)c->count);
         return EXIT_USAGE;
     }
-    if (count > 1) {
+    if (c->count > 1 && c->secret == NULL) {
         fprintf(stderr,
-                _("%s: %s names %d trackers, but replication is not part of "
-                  "this version; a file with one line works\n"),
-                PROGRAM, file, count);
+                _("%s: %s names several trackers, but has no secret by which "
+                  "they know each other; make the file with 'p2p-tracker "
+                  "new-cluster HOST:PORT... >FILE'\n"),
+                PROGRAM, file);
         return EXIT_USAGE;
     }
-    if (o->listen == NULL) {
-        char text[CONTACT_HOST_MAX + 10];
-
-        contact_format(&list[0], text, sizeof(text));
-        o->listen = mem_strdup(text);
+    c->own = number - 1;
+    if (o->listen == NULL && c->count == 1) {
+        o->listen = mem_strdup(c->addresses[0]);
     }
     return EXIT_SUCCESS;
+}
+
+static int use_member_line(struct tracker_options *o, char *line)
+{
+    struct err e = {0, ""};
+    int rv = charter_read_line(line, &o->setup.charter, &e);
+
+    mem_wipe(line, strlen(line)); /* ps shows arguments to everybody */
+    return rv < 0 ? usage_error(e.text) : EXIT_SUCCESS;
+}
+
+/* The same from the standard input, where nobody else ever sees it. */
+static int read_member_line(struct tracker_options *o)
+{
+    char line[8192];
+
+    if (fgets(line, sizeof(line), stdin) == NULL) {
+        line[0] = '\0';
+    }
+    line[strcspn(line, "\r\n")] = '\0';
+    return use_member_line(o, line);
 }
 
 /* A command that this process does itself; NULL: there is none of the name. */
@@ -408,6 +440,12 @@ static int use_arguments(struct tracker_options *o, int count, char **arguments)
         o->order = arguments;
         o->order_words = count;
         return EXIT_SUCCESS;
+    }
+    if (charter_is_line(arguments[0])) {
+        return use_member_line(o, arguments[0]);
+    }
+    if (count == 1 && strcmp(arguments[0], "-") == 0) {
+        return read_member_line(o);
     }
     if (count == 2) {
         return use_trackers_file(o, arguments[0], arguments[1]);
@@ -433,6 +471,7 @@ enum {
     OPTION_HTTP,
     OPTION_CONFIG,
     OPTION_FINGERPRINT,
+    OPTION_YES,
     OPTION_HELP,
     OPTION_VERSION
 };
@@ -443,6 +482,7 @@ static const struct option long_options[] = {
     {"http", required_argument, NULL, OPTION_HTTP},
     {"config", required_argument, NULL, OPTION_CONFIG},
     {"fingerprint", no_argument, NULL, OPTION_FINGERPRINT},
+    {"yes", no_argument, NULL, OPTION_YES},
     {"help", no_argument, NULL, OPTION_HELP},
     {"version", no_argument, NULL, OPTION_VERSION},
     {NULL, 0, NULL, 0},
@@ -471,6 +511,9 @@ static int parse(struct tracker_options *o, int argc, char **argv)
             break;
         case OPTION_FINGERPRINT:
             o->wants_fingerprint = true;
+            break;
+        case OPTION_YES:
+            o->is_sure = true;
             break;
         case OPTION_HELP:
             return show_help();
@@ -597,14 +640,22 @@ static int show_fingerprint(const struct tracker_options *o)
     return close_output();
 }
 
+/* Through the directory of data when one is named; else through HTTP, which is
+ * open to other users too. */
 static int show_status(const struct tracker_options *o)
 {
+    bool is_local =
+        o->data_dir != NULL && (o->http == NULL || !o->setup.has_http);
     struct err e = {0, ""};
 
-    if (!o->setup.has_http) {
+    if (is_local && status_print_local(o->data_dir, stdout, &e) == 0) {
+        return close_output();
+    }
+    if (!is_local && !o->setup.has_http) {
         return usage_error(_("without HTTP there is nobody to ask"));
     }
-    if (status_print(&o->setup.http, stdout, &e) < 0) {
+    if ((is_local && (o->command_dir != NULL || !o->setup.has_http)) ||
+        status_print(&o->setup.http, stdout, &e) < 0) {
         fprintf(stderr, "%s: %s\n", PROGRAM, e.text);
         return EXIT_FAILURE;
     }
@@ -681,14 +732,70 @@ static int back_up(struct tracker_options *o, struct err *e)
     return backup_make(o->data_dir, o->order[1], e);
 }
 
+static int restore(struct tracker_options *o, struct err *e)
+{
+    return backup_restore(o->order[1], o->data_dir, e);
+}
+
+static int new_cluster(struct tracker_options *o, struct err *e)
+{
+    struct charter *c = &o->setup.charter;
+    struct stat st;
+
+    for (int i = 1; i < o->order_words; i++) {
+        if (charter_add(c, o->order[i], e) < 0) {
+            return e->code;
+        }
+    }
+    if (c->count % 2 == 0) {
+        fprintf(stderr,
+                _("%s: warning: an even number of trackers bears no more "
+                  "failures than one tracker fewer; take 3 or 5\n"),
+                PROGRAM);
+    }
+    if (fstat(STDOUT_FILENO, &st) == 0 && S_ISREG(st.st_mode)) {
+        (void)fchmod(STDOUT_FILENO, 0600); /* it gets the key */
+    }
+    return charter_print_file(c, o->data_dir, stdout, e);
+}
+
+static int promote(struct tracker_options *o, struct err *e)
+{
+    char answer[16];
+
+    fputs(_("This tracker will go on alone, and give the other members up for "
+            "good.\n"
+            "Changes that only they had are lost. If they still run where this "
+            "one\n"
+            "cannot reach them, there are two clusters that can never be "
+            "merged.\n"
+            "They can join again, but only with empty directories of data.\n"),
+          stderr);
+    if (!o->is_sure && isatty(STDIN_FILENO)) {
+        fputs(_("Type 'promote' to go on: "), stderr);
+        o->is_sure = fgets(answer, sizeof(answer), stdin) != NULL &&
+                     strcmp(answer, "promote\n") == 0;
+    }
+    if (!o->is_sure) {
+        return err_set(e, P2P_ECANCELED,
+                       _("nothing was done; 'promote --yes' does it"));
+    }
+    return operate(o->data_dir, o->order, 1, stdout, e);
+}
+
 static const struct tracker_chore {
     const char *name;
     const char *argument; /* with a blank before it, or "" */
     int (*run)(struct tracker_options *o, struct err *e);
 } chores[] = {
-    {"start", "", start_service}, {"restart", "", restart_service},
-    {"stop", "", stop_service},   {"line", "", print_line},
+    {"start", "", start_service},
+    {"restart", "", restart_service},
+    {"stop", "", stop_service},
+    {"line", "", print_line},
     {"backup", " DIR", back_up},
+    {"restore", " DIR", restore},
+    {"new-cluster", " HOST:PORT...", new_cluster},
+    {"promote", "", promote},
 };
 
 static const struct tracker_chore *chore_named(const char *name)
@@ -709,7 +816,9 @@ static int give_order(struct tracker_options *o)
 
     if (chore == NULL) {
         rv = operate(o->data_dir, o->order, o->order_words, stdout, &e);
-    } else if (o->order_words != 1 + (chore->argument[0] != '\0')) {
+    } else if (strstr(chore->argument, "...") != NULL
+                   ? o->order_words < 2
+                   : o->order_words != 1 + (chore->argument[0] != '\0')) {
         rv = err_set(&e, P2P_EINVAL, "usage: %s %s%s", PROGRAM, chore->name,
                      chore->argument);
     } else {
@@ -746,6 +855,11 @@ static int start(struct tracker_options *o)
     if (o->order != NULL) {
         return give_order(o);
     }
+    if (o->setup.charter.secret != NULL &&
+        keys_import(o->data_dir, o->setup.charter.secret, &e) < 0) {
+        fprintf(stderr, "%s: %s\n", PROGRAM, e.text);
+        return EXIT_FAILURE;
+    }
     return o->wants_fingerprint ? show_fingerprint(o) : run(o);
 }
 
@@ -765,6 +879,7 @@ int main(int argc, char **argv)
     if (status < 0) {
         status = start(&o);
     }
+    charter_close(&o.setup.charter);
     free(o.data_dir);
     free(o.config);
     free(o.listen);

@@ -14,6 +14,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "tracker/cluster/logstore.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
@@ -31,10 +32,12 @@ static int sync_file(const char *path, struct err *e)
     return rv;
 }
 
-/* One transaction reads it, so the tracker writes on meanwhile. */
+/* One transaction reads it, so the tracker writes on meanwhile. The copy is no
+ * member of a cluster: it would come back with an old vote. */
 static int copy_database(const char *from, const char *to, struct err *e)
 {
     char *sql = sqlite3_mprintf("VACUUM INTO %Q", to);
+    sqlite3 *copy = NULL;
     sqlite3 *db = NULL;
     int rv = 0;
 
@@ -47,7 +50,13 @@ static int copy_database(const char *from, const char *to, struct err *e)
                sqlite3_exec(db, sql, NULL, NULL, NULL) != SQLITE_OK) {
         rv = err_set(e, P2P_EIO, _("cannot copy %s: %s"), from,
                      sqlite3_errmsg(db));
+    } else if (sqlite3_open(to, &copy) != SQLITE_OK ||
+               sqlite3_exec(copy, LOGSTORE_DROP, NULL, NULL, NULL) !=
+                   SQLITE_OK) {
+        rv = err_set(e, P2P_EIO, _("cannot copy %s: %s"), from,
+                     sqlite3_errmsg(copy));
     }
+    sqlite3_close(copy);
     sqlite3_close(db);
     sqlite3_free(sql);
     return rv < 0 ? rv : sync_file(to, e);
@@ -143,5 +152,79 @@ int backup_make(const char *data_dir, const char *to, struct err *e)
     rv = mkdtemp(part) != NULL ? fill(data_dir, part, to, e)
                                : err_set_errno(e, errno, "%s", to);
     free(part);
+    return rv;
+}
+
+/* If it is there. */
+static int move_file(const char *from_dir, const char *to_dir, const char *name,
+                     struct err *e)
+{
+    char *from = mem_printf("%s/%s", from_dir, name);
+    char *to = mem_printf("%s/%s", to_dir, name);
+    int rv = rename(from, to) == 0 || errno == ENOENT
+                 ? 0
+                 : err_set_errno(e, errno, "%s", to);
+
+    free(from);
+    free(to);
+    return rv;
+}
+
+/* The database comes last: with it, all is there. */
+static int move_in(const char *part, const char *data_dir, struct err *e)
+{
+    int rv = 0;
+
+    for (size_t i = sizeof files / sizeof files[0]; rv == 0 && i-- > 0;) {
+        rv = move_file(part, data_dir, files[i].name, e);
+    }
+    fd_sync_dir(data_dir);
+    return rv;
+}
+
+static bool has_file(const char *dir, const char *name)
+{
+    char *path = mem_printf("%s/%s", dir, name);
+    bool is_there = access(path, F_OK) == 0;
+
+    free(path);
+    return is_there;
+}
+
+int backup_restore(const char *from, const char *data_dir, struct err *e)
+{
+    char *part;
+    int rv;
+
+    if (has_file(data_dir, "tracker.db") ||
+        has_file(data_dir, "tracker.db-wal") ||
+        has_file(data_dir, "tracker.key")) {
+        return err_set(e, P2P_EEXIST,
+                       _("%s has a tracker's data; stop that tracker and move "
+                         "the directory away first"),
+                       data_dir);
+    }
+    part = mem_printf("%s/restore-XXXXXX", data_dir);
+    if (fd_make_dirs(data_dir) < 0 || mkdtemp(part) == NULL) {
+        rv = err_set_errno(e, errno, "%s", data_dir);
+    } else {
+        rv = copy_all(from, part, e);
+        rv = rv < 0 ? rv : move_in(part, data_dir, e);
+        remove_part(part);
+    }
+    free(part);
+    return rv;
+}
+
+int backup_put_aside(const char *data_dir, struct err *e)
+{
+    static const char *const names[] = {"tracker.db", "tracker.db-wal"};
+    char *aside = mem_printf("%s/damaged-XXXXXX", data_dir);
+    int rv = mkdtemp(aside) != NULL ? 0 : err_set_errno(e, errno, "%s", aside);
+
+    for (size_t i = 0; rv == 0 && i < sizeof names / sizeof names[0]; i++) {
+        rv = move_file(data_dir, aside, names[i], e);
+    }
+    free(aside);
     return rv;
 }

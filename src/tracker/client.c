@@ -14,6 +14,7 @@
 #include "net/conn.h"
 #include "net/crowd.h"
 #include "net/loop.h"
+#include "tracker/cluster/cluster.h"
 #include "tracker/online/notify.h"
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc.h"
@@ -458,6 +459,7 @@ static void link_pump(struct client_link *k)
 static void on_open(void *arg)
 {
     struct client_link *k = arg;
+    struct cluster *cluster = k->clients->rpc->cluster;
     struct cert *shown = conn_peer_cert(k->conn);
 
     snprintf(k->session->address, sizeof(k->session->address), "%s",
@@ -465,6 +467,11 @@ static void on_open(void *arg)
     if (shown != NULL) {
         pubkey_of_cert(shown, k->session->key);
         cert_free(shown);
+    }
+    if (cluster != NULL && cluster_adopt(cluster, k->conn, k->session->key)) {
+        k->conn = NULL;
+        crowd_leave(k->clients->crowd, &k->place, true);
+        link_free(k);
     }
 }
 
@@ -743,6 +750,18 @@ void clients_set_limits(struct clients *t, const struct client_limits *limits)
                             .total_items = limits->total_items};
     crowd_set_places(t->crowd, limits->anonymous);
     usage_set_limits(t->usage, &limits->usage);
+}
+
+void clients_dismiss(struct clients *t)
+{
+    struct client_session *s = sessions_first(t->rpc->sessions), *next;
+
+    for (; s != NULL; s = next) {
+        next = sessions_next(s);
+        if (s->is_logged_in) {
+            link_free(s->link);
+        }
+    }
 }
 
 void clients_free(struct clients *t)

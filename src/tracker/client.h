@@ -62,6 +62,9 @@ struct clients *clients_new(struct loop *l, struct wake *wake, struct rpc *rpc,
                             const struct client_limits *limits);
 void clients_set_limits(struct clients *t, const struct client_limits *limits);
 
+/* End those that are logged in: they come back, and ask for everything anew. */
+void clients_dismiss(struct clients *t);
+
 /* Ends all sessions; rpc->sessions is left to the caller. NULL is allowed. */
 void clients_free(struct clients *t);
 

@@ -15,12 +15,15 @@
 #include "tracker/admin/http.h"
 #include "tracker/admin/metrics.h"
 #include "tracker/admin/operate.h"
+#include "tracker/backup.h"
 #include "tracker/client.h"
+#include "tracker/cluster/cluster.h"
 #include "tracker/online/notify.h"
 #include "tracker/online/swarmdb.h"
 #include "tracker/online/throttle.h"
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc.h"
+#include "tracker/rpc/rpc_status.h"
 #include "tracker/signpost.h"
 #include "tracker/state/plan.h"
 #include "tracker/state/quota.h"
@@ -63,6 +66,7 @@ struct tracker {
     struct timer *swarm_timer;
     struct clients *clients;
     unsigned ticks;
+    bool was_damaged;   /* its database, at the start */
     struct err problem; /* the text that /healthz shows */
     void (*on_reload)(void *arg);
     void *reload_arg;
@@ -76,6 +80,7 @@ void tracker_setup_init(struct tracker_setup *s)
     snprintf(s->http.host, sizeof(s->http.host), "127.0.0.1");
     s->http.port = TRACKER_HTTP_PORT;
     s->min_free = 16 * 1024 * 1024;
+    s->log_entries = 50000;
     s->clients.anonymous = 1024;
     s->clients.per_address = 4096;
     s->clients.per_account = 64;
@@ -158,8 +163,15 @@ static void on_turn(void *arg)
 
 static void expire(struct tracker *t)
 {
-    ledger_submit(t->rpc.ledger, mutation_new(MUTATION_EXPIRE, clock_wall()),
-                  NULL, NULL);
+    struct cluster_status s = {.replica.is_leader = true};
+
+    if (t->rpc.cluster != NULL) {
+        cluster_status(t->rpc.cluster, &s);
+    }
+    if (s.replica.is_leader) {
+        call_write(&t->rpc, mutation_new(MUTATION_EXPIRE, clock_wall()), NULL,
+                   NULL);
+    }
 }
 
 static void on_tick(void *arg)
@@ -180,7 +192,11 @@ static void on_stop(void *arg, int number)
     struct tracker *t = arg;
 
     log_info("tracker", "stopping on signal %d", number);
-    loop_stop(t->loop);
+    if (t->rpc.cluster != NULL) {
+        cluster_leave(t->rpc.cluster);
+    } else {
+        loop_stop(t->loop);
+    }
 }
 
 static void on_hangup(void *arg, int number)
@@ -226,10 +242,31 @@ static const char *problem(void *arg)
                 units_size((uint64_t)total, text));
         return t->problem.text;
     }
-    return ledger_problem(t->rpc.ledger);
+    return rpc_status_problem(&t->rpc);
 }
 
-static const struct http_ops http_callbacks = {write_metrics, problem};
+static const char *why_not_ready(void *arg)
+{
+    const struct tracker *t = arg;
+
+    return rpc_status_problem(&t->rpc);
+}
+
+static void write_status(void *arg, struct buf *out)
+{
+    const struct tracker *t = arg;
+    json_t *status = rpc_status(&t->rpc);
+    char *text;
+
+    json_object_set_new(status, "problem", json_string(why_not_ready(arg)));
+    text = json_dumps(status, JSON_COMPACT);
+    buf_printf(out, "%s\n", text);
+    free(text);
+    json_decref(status);
+}
+
+static const struct http_ops http_callbacks = {write_metrics, problem,
+                                               write_status, why_not_ready};
 
 static int start_http(struct tracker *t, struct err *e)
 {
@@ -240,16 +277,91 @@ static int start_http(struct tracker *t, struct err *e)
                     &http_callbacks, t, &t->http, e);
 }
 
+static void on_replaced(void *arg)
+{
+    struct tracker *t = arg;
+    struct rpc *r = &t->rpc;
+
+    clients_dismiss(t->clients);
+    flush_swarms(t);
+    notify_free(r->notify); /* it knows revisions of the old lists */
+    r->notify = notify_new(r->registry, r->sessions, r->swarmdb);
+}
+
+static uint64_t count_sessions(void *arg)
+{
+    const struct tracker *t = arg;
+
+    return sessions_count(t->rpc.sessions);
+}
+
+static const struct cluster_ops cluster_callbacks = {on_replaced,
+                                                     count_sessions};
+
+static int open_cluster(struct tracker *t, struct err *e)
+{
+    struct rpc *r = &t->rpc;
+    struct cluster_status status;
+    struct cluster_setup setup = {
+        .loop = t->loop,
+        .dir = t->setup.data_dir,
+        .keys = &t->keys,
+        .charter = &t->setup.charter,
+        .store = r->store,
+        .registry = r->registry,
+        .writer = r->writer,
+        .ledger = r->ledger,
+        .keep_rows = t->setup.log_entries,
+        .was_damaged = t->was_damaged,
+        .ops = &cluster_callbacks,
+        .arg = t,
+    };
+    int rv = cluster_open(&setup, &r->cluster, e);
+
+    if (r->cluster == NULL || t->setup.has_listen) {
+        return rv;
+    }
+    cluster_status(r->cluster, &status);
+    return contact_parse_listen(status.address, &t->setup.listen, e);
+}
+
+static int load_state(struct rpc *r, struct err *e)
+{
+    int rv = store_open(r->data_dir, &r->store, e);
+
+    r->registry = registry_new();
+    return rv < 0 ? rv : store_load(r->store, r->registry, e);
+}
+
+/* A member of a cluster gets a damaged database back from the others. */
+static int load_or_replace(struct tracker *t, struct err *e)
+{
+    struct rpc *r = &t->rpc;
+    int rv = load_state(r, e);
+
+    if (rv == 0 && t->setup.charter.count > 1) {
+        rv = store_verify(r->store, e);
+    }
+    if (rv != P2P_EVERIFY || t->setup.charter.count <= 1) {
+        return rv;
+    }
+    log_error("cluster",
+              "%s; the damaged file is put aside, and this tracker joins anew",
+              e->text);
+    store_close(r->store);
+    registry_free(r->registry);
+    r->store = NULL;
+    r->registry = NULL;
+    t->was_damaged = true;
+    rv = backup_put_aside(r->data_dir, e);
+    return rv < 0 ? rv : load_state(r, e);
+}
+
 static int open_state(struct tracker *t, struct err *e)
 {
     struct rpc *r = &t->rpc;
-    int rv = store_open(t->setup.data_dir, &r->store, e);
+    int rv = load_or_replace(t, e);
 
-    if (rv < 0) {
-        return rv;
-    }
-    r->registry = registry_new();
-    rv = store_load(r->store, r->registry, e);
     if (rv == 0) {
         rv = reader_open(t->setup.data_dir, &r->reader, e);
     }
@@ -272,7 +384,7 @@ static int open_state(struct tracker *t, struct err *e)
     memcpy(r->pin, t->keys.pin, sizeof(r->pin));
     r->cert_until = cert_not_after(t->keys.cert);
     r->started_ms = clock_now_ms();
-    return 0;
+    return open_cluster(t, e);
 }
 
 static void put_up_signpost(struct tracker *t)
@@ -305,6 +417,11 @@ static int start(struct tracker *t, struct err *e)
                       clients_accept, t->clients, &t->listener, e);
     if (rv == 0) {
         rv = start_http(t, e);
+        if (rv == P2P_EBUSY && t->rpc.cluster != NULL &&
+            t->setup.http.port == TRACKER_HTTP_PORT) {
+            log_warn("tracker", "no HTTP: %s", e->text);
+            rv = 0; /* several members are tried out on one computer */
+        }
     }
     if (rv == 0) {
         put_up_signpost(t);
@@ -325,6 +442,7 @@ int tracker_new(const struct tracker_setup *setup, struct tracker **out,
     int rv;
 
     t->setup = *setup;
+    t->rpc.data_dir = setup->data_dir;
     t->loop = loop_new();
     t->wake = wake_new(t->loop, on_turn, t);
     t->tick = timer_new(t->loop, on_tick, t);
@@ -420,11 +538,13 @@ void tracker_free(struct tracker *t)
     worker_free(r->loader);
     worker_free(r->checker);
     r->parser = r->loader = r->checker = NULL;
+    cluster_stop(r->cluster);
     if (r->ledger != NULL) {
         ledger_settle(r->ledger);
     }
     clients_free(t->clients);
     ledger_free(r->ledger);
+    cluster_free(r->cluster);
     writer_free(r->writer);
     notify_free(r->notify);
     sessions_free(r->sessions);

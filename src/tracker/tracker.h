@@ -11,6 +11,7 @@
 #include <stdint.h>
 
 #include "tracker/client.h"
+#include "tracker/cluster/charter.h"
 #include "util/contact.h"
 
 struct err;
@@ -30,6 +31,9 @@ struct tracker_setup {
     struct contact http;
     uint64_t min_free; /* bytes that writes leave on the disk */
     struct client_limits clients;
+    struct charter charter; /* its secret is borrowed */
+    bool has_listen;      /* else a member of a cluster takes its own address */
+    unsigned log_entries; /* that a member keeps for those who were away */
 };
 
 /* Defaults for everything but data_dir. */

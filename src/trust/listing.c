@@ -53,8 +53,9 @@ static bool take(char *const *line, struct listing *out)
     return true;
 }
 
-int listing_read(const char *text, const char *signer, const char *signature,
-                 struct listing *out, struct err *e)
+int listing_read_known(const char *text, const char *signer,
+                       const char *signature, struct listing *out,
+                       struct err *e)
 {
     size_t length = strnlen(text, LISTING_TEXT_MAX);
     char copy[LISTING_TEXT_MAX];
@@ -68,12 +69,20 @@ int listing_read(const char *text, const char *signer, const char *signature,
         !pubkey_is_valid(signer) || strlen(signature) >= PUBKEY_SIGNATURE_MAX) {
         return err_set(e, P2P_EINVAL, "this is no line of a group's file");
     }
-    if (!pubkey_check(signer, text, length, signature)) {
-        return err_set(e, P2P_EVERIFY, "the signature of the file is wrong");
-    }
     memcpy(out->signer, signer, PUBKEY_SIZE);
     memcpy(out->signature, signature, strlen(signature));
     return 0;
+}
+
+int listing_read(const char *text, const char *signer, const char *signature,
+                 struct listing *out, struct err *e)
+{
+    int rv = listing_read_known(text, signer, signature, out, e);
+
+    if (rv == 0 && !pubkey_check(signer, text, strlen(text), signature)) {
+        return err_set(e, P2P_EVERIFY, "the signature of the file is wrong");
+    }
+    return rv;
 }
 
 bool listing_is_signed(const struct listing *l)

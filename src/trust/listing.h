@@ -43,6 +43,11 @@ void listing_sign(struct listing *l, const struct key *k);
 /* Read a text, and check the signature. P2P_EINVAL or P2P_EVERIFY. */
 int listing_read(const char *text, const char *signer, const char *signature,
                  struct listing *out, struct err *e);
+
+/* The same for one whose signature was checked before. */
+int listing_read_known(const char *text, const char *signer,
+                       const char *signature, struct listing *out,
+                       struct err *e);
 char *listing_text(const struct listing *l); /* what is signed; new memory */
 
 /* Has one that was put together from its fields the right form, and a good

@@ -257,6 +257,14 @@ void contact_format(const struct contact *c, char *out, size_t size)
     }
 }
 
+const char *contact_secret(const char *line)
+{
+    size_t length = strlen(CONTACT_SECRET);
+
+    line += strspn(line, " \t");
+    return strncmp(line, CONTACT_SECRET, length) == 0 ? line + length : NULL;
+}
+
 int contact_parse_list(const char *text, const char *name, struct contact *out,
                        struct err *e)
 {
@@ -269,7 +277,8 @@ int contact_parse_list(const char *text, const char *name, struct contact *out,
         bool blank;
 
         line++;
-        blank = text + strspn(text, " \t\r") >= end;
+        blank =
+            text + strspn(text, " \t\r") >= end || contact_secret(text) != NULL;
         if (!blank && count == CONTACT_LIST_MAX) {
             return err_set(e, P2P_ETOOBIG, _("%s:%d: more than %d trackers"),
                            name, line, CONTACT_LIST_MAX);

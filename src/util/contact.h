@@ -43,6 +43,11 @@ bool contact_same_place(const struct contact *a, const struct contact *b);
 /* "host:port" or "[v6]:port" into `out` (CONTACT_HOST_MAX + 10 bytes do). */
 void contact_format(const struct contact *c, char *out, size_t size);
 
+/* What follows this word in a line of a trackers file, or NULL. Only the
+ * trackers need that; lists leave the line out. */
+#define CONTACT_SECRET "secret "
+const char *contact_secret(const char *line);
+
 /* Read a trackers file (text of it, or the file): a contact a line, blank
  * lines and "#" comments allowed. Writes at most CONTACT_LIST_MAX contacts to
  * `out` and returns how many, or P2P_EINVAL/P2P_ETOOBIG/... with "FILE:LINE:"

@@ -38,7 +38,8 @@
     X(EROFS, -26, "read_only", N_("the file system is read-only"))         \
     X(ENAMETOOLONG, -27, "name_too_long", N_("the name is too long"))      \
     X(EMFILE, -28, "open_files", N_("too many files are open"))            \
-    X(EPASSWORD, -29, "needs_password", N_("the password is needed"))
+    X(EPASSWORD, -29, "needs_password", N_("the password is needed"))      \
+    X(ENOMAJORITY, -30, "no_majority", N_("read-only: no majority"))
 
 enum {
 #define ERR_ENUM(name, number, word, text) P2P_##name = number,

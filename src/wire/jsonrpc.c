@@ -35,7 +35,7 @@ static const struct {
     {P2P_ETLS, -32019},         {P2P_EUSAGE, -32020},
     {P2P_ECONNECT, -32021},     {P2P_EROFS, -32022},
     {P2P_ENAMETOOLONG, -32023}, {P2P_EMFILE, -32024},
-    {P2P_EPASSWORD, -32025},
+    {P2P_EPASSWORD, -32025},    {P2P_ENOMAJORITY, -32026},
 };
 
 int jsonrpc_take_long_line(struct buf *in, size_t max, size_t *searched,

@@ -69,10 +69,9 @@ static void refuse(struct http_client *c, int status, const char *allow)
     conn_finish(c->conn);
 }
 
-static void answer_health(const struct http_client *c, const struct httpreq *r,
+static void answer_health(const char *problem, const struct httpreq *r,
                           struct buf *out)
 {
-    const char *problem = c->http->ops->problem(c->http->arg);
     char *text = mem_printf("%s\n", problem != NULL ? problem : "ok");
 
     httpreq_answer(out, r, problem != NULL ? 503 : 200,
@@ -96,7 +95,13 @@ static void answer(struct http_client *c, const struct httpreq *r)
         httpreq_answer(&out, r, 200, "text/plain; version=0.0.4; charset=utf-8",
                        buf_head(&body), buf_length(&body));
     } else if (strcmp(r->path, "/healthz") == 0) {
-        answer_health(c, r, &out);
+        answer_health(c->http->ops->problem(c->http->arg), r, &out);
+    } else if (strcmp(r->path, "/readyz") == 0) {
+        answer_health(c->http->ops->why_not_ready(c->http->arg), r, &out);
+    } else if (strcmp(r->path, "/status") == 0) {
+        c->http->ops->write_status(c->http->arg, &body);
+        httpreq_answer(&out, r, 200, "application/json", buf_head(&body),
+                       buf_length(&body));
     } else {
         httpreq_answer(&out, r, 404, "text/plain; charset=utf-8", "not found\n",
                        10);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* http: the tracker's own small HTTP port: /metrics and /healthz. */
+/* http: the tracker's own small HTTP port: figures and health. */
 #ifndef P2P_TRACKER_HTTP_H
 #define P2P_TRACKER_HTTP_H
 
@@ -23,6 +23,9 @@ struct http_ops {
     /* What an operator has to mend before all works again, a sentence for
      * /healthz (503); NULL when all is well. */
     const char *(*problem)(void *arg);
+    /* The same two for /status, and for /readyz: does it take changes? */
+    void (*write_status)(void *arg, struct buf *out);
+    const char *(*why_not_ready)(void *arg);
 };
 
 /* Listen on host and port (0: a free one). Codes as of listener_new(). */

@@ -10,8 +10,10 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
+#include "tracker/cluster/cluster.h"
 #include "tracker/online/swarmdb.h"
 #include "tracker/rpc/call.h"
+#include "tracker/rpc/rpc_status.h"
 #include "tracker/store/ledger.h"
 #include "tracker/store/store.h"
 #include "util/buf.h"
@@ -119,9 +121,44 @@ static void write_ledger(const struct rpc *r, struct buf *b)
             "Transactions that could not be written.", s->failures);
     counter_seconds(b, "p2p_tracker_commit_seconds_total",
                     "Time spent in transactions.", s->commit_us);
-    gauge(b, "p2p_tracker_writable",
-          "1 when the last transaction could be written.",
-          ledger_problem(r->ledger) == NULL);
+    gauge(b, "p2p_tracker_writable", "1 when it takes changes.",
+          rpc_status_problem(r) == NULL);
+}
+
+static void write_cluster(struct cluster *cluster, struct buf *b)
+{
+    struct cluster_status all;
+    const struct replica_status *s = &all.replica;
+    unsigned up = 0;
+
+    cluster_status(cluster, &all);
+    for (size_t i = 0; i < s->count; i++) {
+        up += s->members[i].is_up;
+    }
+    buf_printf(b,
+               "# HELP p2p_tracker_cluster_role What this member is.\n"
+               "# TYPE p2p_tracker_cluster_role gauge\n"
+               "p2p_tracker_cluster_role{role=\"%s\"} 1\n",
+               s->role);
+    gauge(b, "p2p_tracker_cluster_term", "The term of the last election.",
+          s->term);
+    gauge(b, "p2p_tracker_cluster_lag",
+          "Committed entries that are not applied here.", s->lag);
+    gauge(b, "p2p_tracker_cluster_members", "Members.", s->count);
+    gauge(b, "p2p_tracker_cluster_members_up", "Members that answer.", up);
+    counter(b, "p2p_tracker_cluster_elections_total", "Leaders seen.",
+            s->elections);
+    counter(b, "p2p_tracker_cluster_images_total",
+            "Copies of the state taken over.", all.counts.images);
+    counter(b, "p2p_tracker_cluster_commits_total",
+            "Commands of this member that went through the log.",
+            all.counts.commits);
+    counter_seconds(b, "p2p_tracker_cluster_commit_seconds_total",
+                    "Time until they were applied.", all.counts.commit_us);
+    counter(b, "p2p_tracker_cluster_fsyncs_total", "Writes of the log.",
+            all.counts.syncs);
+    counter_seconds(b, "p2p_tracker_cluster_fsync_seconds_total",
+                    "Time spent in them.", all.counts.sync_us);
 }
 
 void metrics_write(const struct rpc *r, struct buf *out)
@@ -154,5 +191,8 @@ void metrics_write(const struct rpc *r, struct buf *out)
             "Attempts refused for coming too fast.", r->throttled);
     write_state(r, out);
     write_ledger(r, out);
+    if (r->cluster != NULL) {
+        write_cluster(r->cluster, out);
+    }
     write_process(out);
 }

@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "util/err.h"
+#include "util/fd.h"
 #include "util/mem.h"
 #include "util/text.h"
 #include "util/units.h"
@@ -28,7 +29,7 @@ static const struct operate_order {
     const char *usage;
     const char *subject; /* parameter for the first argument; NULL: none */
     bool has_quota;
-    const char *rows; /* member of the result, or NULL */
+    const char *rows; /* list or text in the result, or NULL */
 } orders[] = {
     {"list-accounts", "operator.accounts", "", NULL, false, "accounts"},
     {"list-groups", "operator.groups", "", NULL, false, "groups"},
@@ -40,6 +41,12 @@ static const struct operate_order {
      true, NULL},
     {"set-group-quota", "operator.set_quota", " GROUP SIZE ITEMS", "group",
      true, NULL},
+    {"state-hash", "operator.state_hash", "", NULL, false, "hash"},
+    {"add-member", "operator.add_member", " HOST:PORT", "address", false,
+     "line"},
+    {"remove-member", "operator.remove_member", " HOST:PORT", "address", false,
+     NULL},
+    {"promote", "operator.promote", " [--yes]", NULL, false, NULL},
 };
 
 static const struct operate_order *order_named(const char *name)
@@ -170,6 +177,16 @@ static int ask(int fd, const char *method, json_t *params, json_t **out,
     return 0;
 }
 
+int operate_ask(const char *data_dir, const char *method, json_t **out,
+                struct err *e)
+{
+    int fd = dial(data_dir, e);
+    int rv = fd < 0 ? fd : ask(fd, method, NULL, out, e);
+
+    fd_close(fd);
+    return rv;
+}
+
 /* Long lists come in pages; they are put together in the first answer. */
 static int ask_for_all(int fd, const struct operate_order *o, json_t *params,
                        json_t **out, struct err *e)
@@ -281,6 +298,8 @@ static int take_answer(const struct operate_order *o, const json_t *answer,
                        FILE *out, struct err *e)
 {
     const json_t *error = json_object_get(answer, "error");
+    const json_t *shown =
+        json_object_get(json_object_get(answer, "result"), o->rows);
 
     if (error != NULL) {
         char *text = word(error, "message");
@@ -289,9 +308,10 @@ static int take_answer(const struct operate_order *o, const json_t *answer,
         free(text);
         return P2P_EACCES;
     }
-    if (o->rows != NULL) {
-        print_rows(json_object_get(json_object_get(answer, "result"), o->rows),
-                   strcmp(o->rows, "groups") == 0, out);
+    if (json_is_string(shown)) {
+        fprintf(out, "%s\n", json_string_value(shown));
+    } else if (o->rows != NULL) {
+        print_rows(shown, strcmp(o->rows, "groups") == 0, out);
     }
     return 0;
 }

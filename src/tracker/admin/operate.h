@@ -7,6 +7,7 @@
 #ifndef P2P_TRACKER_OPERATE_H
 #define P2P_TRACKER_OPERATE_H
 
+#include <jansson.h>
 #include <stdbool.h>
 #include <stdio.h>
 
@@ -25,5 +26,9 @@ void operate_help(FILE *out);
  * usage, P2P_ECONNECT when no tracker runs there, or what it refused with. */
 int operate(const char *data_dir, char *const *words, int count, FILE *out,
             struct err *e);
+
+/* The whole answer to a method without parameters. */
+int operate_ask(const char *data_dir, const char *method, json_t **out,
+                struct err *e);
 
 #endif /* P2P_TRACKER_OPERATE_H */

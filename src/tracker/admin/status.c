@@ -5,33 +5,42 @@
 
 #include <errno.h>
 #include <netdb.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/time.h>
 #include <unistd.h>
 
 #include "tracker/admin/metrics.h"
+#include "tracker/admin/operate.h"
 #include "util/buf.h"
 #include "util/contact.h"
 #include "util/err.h"
 #include "util/fd.h"
+#include "util/text.h"
 
 enum { STATUS_WAIT = 5 /* seconds for each step */, STATUS_CHUNK = 4096 };
 
 static const struct {
-    const char *metric;
+    const char *key;
     const char *name;
 } lines[] = {
-    {"p2p_tracker_users", "accounts"},
-    {"p2p_tracker_groups", "groups"},
-    {"p2p_tracker_items", "items"},
-    {"p2p_tracker_sessions", "sessions"},
-    {"p2p_tracker_users_online", "users online"},
-    {"p2p_tracker_swarms", "swarms"},
-    {"p2p_tracker_peers", "peers"},
-    {"p2p_tracker_applied_index", "applied index"},
-    {"p2p_tracker_database_bytes", "database bytes"},
-    {"p2p_tracker_writable", "writable"},
+    {"version", "version"},
+    {"users", "accounts"},
+    {"groups", "groups"},
+    {"items", "items"},
+    {"sessions", "sessions"},
+    {"users_online", "users online"},
+    {"swarms", "swarms"},
+    {"peers", "peers"},
+    {"applied", "applied index"},
+    {"database_bytes", "database bytes"},
+    {"writable", "writable"},
+    {"problem", "problem"},
+    {"role", "role"},
+    {"leader", "leader"},
+    {"term", "term"},
+    {"behind", "lag"},
 };
 
 static int dial(const struct contact *c, struct err *e)
@@ -68,7 +77,7 @@ static int dial(const struct contact *c, struct err *e)
 /* The whole answer to a GET, with a NUL behind it. */
 static int ask(int fd, struct buf *answer, struct err *e)
 {
-    static const char request[] = "GET /metrics HTTP/1.1\r\nHost: localhost\r\n"
+    static const char request[] = "GET /status HTTP/1.1\r\nHost: localhost\r\n"
                                   "Connection: close\r\n\r\n";
     ssize_t n = 0;
 
@@ -92,42 +101,76 @@ static int ask(int fd, struct buf *answer, struct err *e)
     return buf_append(answer, "", 1);
 }
 
-/* Where the value of a metric stands, or NULL. */
-static const char *find(const char *text, const char *metric)
+static void print_value(const json_t *value, FILE *out)
 {
-    size_t length = strlen(metric);
-    const char *at = text;
+    if (json_is_string(value)) {
+        char *text = text_safe_string(json_string_value(value));
 
-    while ((at = strstr(at, metric)) != NULL) {
-        if (at > text && at[-1] == '\n' &&
-            (at[length] == ' ' || at[length] == '{')) {
-            return at + length + 1;
-        }
-        at += length;
+        fputs(text, out);
+        free(text);
+    } else {
+        fprintf(out, "%" JSON_INTEGER_FORMAT,
+                json_is_true(value) ? 1 : json_integer_value(value));
     }
-    return NULL;
+}
+
+static void print_field(const json_t *o, const char *key, const char *before,
+                        const char *after, FILE *out)
+{
+    if (json_object_get(o, key) != NULL) {
+        fputs(before, out);
+        print_value(json_object_get(o, key), out);
+        fputs(after, out);
+    }
+}
+
+static void print_status(const json_t *status, FILE *out)
+{
+    const json_t *members = json_object_get(status, "members");
+
+    for (size_t i = 0; i < sizeof(lines) / sizeof(lines[0]); i++) {
+        char name[32];
+
+        snprintf(name, sizeof(name), "%s: ", lines[i].name);
+        print_field(status, lines[i].key, name, "\n", out);
+    }
+    for (size_t i = 0; i < json_array_size(members); i++) {
+        const json_t *m = json_array_get(members, i);
+
+        print_field(m, "address", "member: ", "", out);
+        print_field(m, "role", " ", "", out);
+        print_field(m, "behind", ", lag ", "", out);
+        print_field(m, "sessions", ", sessions ", "", out);
+        print_field(m, "delay_ms", ", delay ", " ms", out);
+        fputc('\n', out);
+    }
 }
 
 static int print_answer(const char *text, FILE *out, struct err *e)
 {
-    const char *version = find(text, "p2p_tracker_build_info");
-    size_t i;
+    const char *body = strstr(text, "\r\n\r\n");
+    json_t *status = body == NULL ? NULL : json_loads(body, 0, NULL);
+    int rv = 0;
 
-    if (strncmp(text, "HTTP/1.1 200 ", 13) != 0 || version == NULL) {
-        return err_set(e, P2P_EPROTO, "what answers is not a tracker");
+    if (json_object_get(status, "swarms") == NULL) {
+        rv = err_set(e, P2P_EPROTO, "what answers is not a tracker");
+    } else {
+        print_status(status, out);
     }
-    version += strcspn(version, "\"\n");
-    version += *version == '"';
-    fprintf(out, "version: %.*s\n", (int)strcspn(version, "\"\n"), version);
-    for (i = 0; i < sizeof(lines) / sizeof(lines[0]); i++) {
-        const char *value = find(text, lines[i].metric);
+    json_decref(status);
+    return rv;
+}
 
-        if (value != NULL) {
-            fprintf(out, "%s: %.*s\n", lines[i].name,
-                    (int)strcspn(value, "\r\n"), value);
-        }
+int status_print_local(const char *data_dir, FILE *out, struct err *e)
+{
+    json_t *answer = NULL;
+    int rv = operate_ask(data_dir, "operator.status", &answer, e);
+
+    if (rv == 0) {
+        print_status(json_object_get(answer, "result"), out);
     }
-    return 0;
+    json_decref(answer);
+    return rv;
 }
 
 int status_print(const struct contact *http, FILE *out, struct err *e)

@@ -12,4 +12,7 @@ struct err;
  * nobody, or nobody like a tracker, answers within some seconds. */
 int status_print(const struct contact *http, FILE *out, struct err *e);
 
+/* The same of the tracker that runs on this directory. */
+int status_print_local(const char *data_dir, FILE *out, struct err *e);
+
 #endif /* P2P_TRACKER_STATUS_H */

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tracker/store/ledger.h"
+#include "tracker/cluster/cluster.h"
 #include "util/clock.h"
 #include "util/hex.h"
 #include "util/mem.h"
@@ -141,9 +141,19 @@ static void on_done(void *arg, int code, const char *outcome, const char *text)
     }
 }
 
+void call_write(struct rpc *r, struct mutation *mutation, ledger_done_cb done,
+                void *arg)
+{
+    if (r->cluster != NULL) {
+        cluster_submit(r->cluster, mutation, done, arg);
+    } else {
+        ledger_submit(r->ledger, mutation, done, arg);
+    }
+}
+
 void call_submit_later(struct call_later *later, struct mutation *mutation)
 {
-    ledger_submit(later->rpc->ledger, mutation, on_done, later);
+    call_write(later->rpc, mutation, on_done, later);
 }
 
 int call_submit(struct call *c, struct mutation *mutation)

@@ -17,11 +17,12 @@
 #include "tracker/online/sessions.h"
 #include "tracker/state/mutation.h"
 #include "tracker/state/registry.h"
+#include "tracker/store/ledger.h"
 #include "util/err.h"
 
 struct buf;
+struct cluster;
 struct delivery;
-struct ledger;
 struct notify;
 struct reader;
 struct store;
@@ -56,6 +57,8 @@ struct rpc {
     struct store *store;
     struct writer *writer;
     struct ledger *ledger;
+    struct cluster *cluster; /* NULL: it stands alone */
+    const char *data_dir;
     struct swarmdb *swarmdb;
     struct sessions *sessions;
     struct throttle *throttle;
@@ -131,6 +134,10 @@ void call_sign(const struct call *c, struct mutation *mutation);
 
 /* Prepare to answer later; the session waits for it. */
 struct call_later *call_defer(struct call *c);
+
+/* As ledger_submit(), through the cluster when there is one. */
+void call_write(struct rpc *r, struct mutation *mutation, ledger_done_cb done,
+                void *arg);
 
 /* Submit a mutation (taken) that was deferred (taken), answer when it is on
  * disk. */

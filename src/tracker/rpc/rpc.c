@@ -8,10 +8,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tracker/cluster/cluster.h"
 #include "tracker/online/swarmdb.h"
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc_card.h"
 #include "tracker/rpc/rpc_certificate.h"
+#include "tracker/rpc/rpc_cluster.h"
 #include "tracker/rpc/rpc_group.h"
 #include "tracker/rpc/rpc_history.h"
 #include "tracker/rpc/rpc_item.h"
@@ -95,6 +97,11 @@ static const struct method methods[] = {
     OPERATE("operator.delete_account", USER_DELETE, rpc_operator_account),
     OPERATE("operator.delete_group", GROUP_DROP, rpc_operator_group),
     OPERATE("operator.set_quota", QUOTA, rpc_operator_quota),
+    OPERATE("operator.state_hash", NONE, rpc_cluster_state_hash),
+    OPERATE("operator.status", NONE, rpc_server_status),
+    OPERATE("operator.add_member", NONE, rpc_cluster_add),
+    OPERATE("operator.remove_member", NONE, rpc_cluster_remove),
+    OPERATE("operator.promote", NONE, rpc_cluster_promote),
     /* Checks the group of each of its items. */
     READ("swarm.announce", USER, NONE, rpc_swarm_announce),
     READ("swarm.peers", ITEM, READER, rpc_swarm_peers),
@@ -374,6 +381,7 @@ static int refuse_request(struct rpc *r, struct client_session *s,
     } else {
         rpc_complain(r, s, q->error.code, q->error.text);
     }
+    mutation_free(q->draft.mutation);
     jsonrpc_close(&q->message);
     return rv;
 }
@@ -417,15 +425,74 @@ static int handle(struct rpc *r, struct client_session *s, struct request *q)
     return 0;
 }
 
+/* Handle and free a request for which its session has waited. */
+static void resume(struct request *q)
+{
+    struct client_session *s = sessions_get(q->rpc->sessions, q->session_id);
+    int64_t began = clock_cpu_us();
+
+    if (s != NULL) {
+        handle(q->rpc, s, q);
+        s->spent_us += (uint64_t)(clock_cpu_us() - began);
+        sessions_end(q->rpc->sessions, s);
+    } else {
+        mutation_free(q->draft.mutation);
+        jsonrpc_close(&q->message);
+    }
+    buf_close(&q->line);
+    free(q);
+}
+
+/* In a cluster a request waits until this member has all that any member has
+ * told anybody. So does a write: its rule is checked here first. Only what is
+ * about this process itself does not. */
+static bool needs_majority(const struct request *q)
+{
+    const struct method *m;
+
+    if (q->rpc->cluster == NULL || q->error.code < 0) {
+        return false;
+    }
+    m = find_method(q->message.method);
+    return m != NULL && m->handle != rpc_server_ping &&
+           m->handle != rpc_server_status && m->handle != rpc_cluster_promote;
+}
+
+static void on_majority(void *arg, enum replica_reading how)
+{
+    struct request *q = arg;
+    struct client_session *s = sessions_get(q->rpc->sessions, q->session_id);
+
+    if (how == REPLICA_EMPTY) {
+        err_set(&q->error, P2P_ENOMAJORITY,
+                "this tracker is no member of a working cluster now");
+    } else if (how == REPLICA_STALE && s != NULL) {
+        const struct method *m = find_method(q->message.method);
+
+        rpc_cluster_say_stale(q->rpc, s);
+        if (m->rule.writes != MUTATION_NONE || m->handle == rpc_item_batch) {
+            err_set(&q->error, P2P_ENOMAJORITY, "%s",
+                    err_text(P2P_ENOMAJORITY));
+        }
+    }
+    resume(q);
+}
+
 int rpc_handle(struct rpc *r, struct client_session *s, const char *line,
                size_t length)
 {
-    struct request q = {.began_us = clock_now_us()};
+    struct request q = {
+        .rpc = r, .session_id = s->id, .began_us = clock_now_us()};
     int64_t began = clock_cpu_us();
-    int rv;
+    int rv = 0;
 
     parse(&q, line, length);
-    rv = handle(r, s, &q);
+    if (needs_majority(&q)) {
+        sessions_begin(s);
+        cluster_read(r->cluster, on_majority, mem_dup(&q, sizeof(q)));
+    } else {
+        rv = handle(r, s, &q);
+    }
     s->spent_us += (uint64_t)(clock_cpu_us() - began);
     return rv;
 }
@@ -450,22 +517,15 @@ static void work_on_long(struct worker_job *job)
 static void on_long(struct worker_job *job)
 {
     struct request *q = (struct request *)job;
-    struct client_session *s = sessions_get(q->rpc->sessions, q->session_id);
-    int64_t began = clock_cpu_us();
 
     if (job->is_canceled) {
         err_set(&q->error, P2P_ECANCELED, "%s", err_text(P2P_ECANCELED));
     }
-    if (s != NULL) {
-        handle(q->rpc, s, q);
-        s->spent_us += (uint64_t)(clock_cpu_us() - began);
-        sessions_end(q->rpc->sessions, s);
+    if (needs_majority(q)) {
+        cluster_read(q->rpc->cluster, on_majority, q);
     } else {
-        mutation_free(q->draft.mutation);
-        jsonrpc_close(&q->message);
+        resume(q);
     }
-    buf_close(&q->line);
-    free(q);
 }
 
 void rpc_handle_long(struct rpc *r, struct client_session *s, struct buf *line,

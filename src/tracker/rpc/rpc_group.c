@@ -11,6 +11,7 @@
 #include "tracker/online/throttle.h"
 #include "tracker/rpc/call.h"
 #include "tracker/state/plan.h"
+#include "tracker/state/plan_history.h"
 #include "util/clock.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -55,6 +56,10 @@ int rpc_group_join(struct call *c, json_t **result)
         return call_refuse_for_now(c, wait);
     }
     mutation = call_mutation(c);
+    if (!plan_history_consents(c->rpc->registry, mutation, consent)) {
+        mutation_free(mutation);
+        return call_refuse(c, P2P_EVERIFY, "%s", err_text(P2P_EVERIFY));
+    }
     mem_set_string(&mutation->signature, consent);
     return submit_with_text(c, mutation, "message");
 }

@@ -14,7 +14,6 @@
 #include "tracker/online/notify.h"
 #include "tracker/online/swarmdb.h"
 #include "tracker/rpc/call.h"
-#include "tracker/store/ledger.h"
 #include "tracker/store/reader.h"
 #include "tracker/store/worker.h"
 #include "trust/listing.h"
@@ -157,13 +156,15 @@ static int check_root(const struct mutation *mutation, const char *root_pem,
 static int take_listing(struct call *c, struct mutation *mutation)
 {
     const char *text = NULL, *signer = NULL, *signature = NULL;
+    struct listing listing;
 
     if (jsonrpc_get_text(c->params, "listing", true, LISTING_TEXT_MAX, &text,
                          &c->error) < 0 ||
         jsonrpc_get_text(c->params, "signer", true, PUBKEY_SIZE, &signer,
                          &c->error) < 0 ||
         jsonrpc_get_text(c->params, "signature", true, PUBKEY_SIGNATURE_MAX,
-                         &signature, &c->error) < 0) {
+                         &signature, &c->error) < 0 ||
+        listing_read(text, signer, signature, &listing, &c->error) < 0) {
         return c->error.code;
     }
     mutation->is_restored = json_is_true(json_object_get(c->params, "restore"));
@@ -438,7 +439,8 @@ int rpc_item_unpublish(struct call *c, json_t **result)
 struct item_batch {
     struct call_later *later;
     json_t *results;
-    size_t open; /* writes that have not ended */
+    size_t open;     /* writes that have not ended */
+    struct err lost; /* by the cluster: all may be tried at another member */
     struct item_write {
         struct item_batch *batch;
         json_t *result; /* in `results` */
@@ -452,14 +454,24 @@ static void on_written(void *arg, int code, const char *outcome,
     struct item_batch *b = w->batch;
 
     (void)outcome;
+    if (code == P2P_ETIMEDOUT ||
+        (code == P2P_ENOMAJORITY && b->lost.code == 0)) {
+        err_set(&b->lost, code, "%s", text);
+    }
     if (code < 0) {
         json_object_set_new(w->result, "error", json_string(err_word(code)));
         json_object_set_new(w->result, "message", json_string(text));
     }
-    if (--b->open == 0) {
-        call_later_result(b->later, json_pack("{s:o}", "results", b->results));
-        free(b);
+    if (--b->open > 0) {
+        return;
     }
+    if (b->lost.code < 0) {
+        call_later_error(b->later, b->lost.code, b->lost.text, 0);
+        json_decref(b->results);
+    } else {
+        call_later_result(b->later, json_pack("{s:o}", "results", b->results));
+    }
+    free(b);
 }
 
 /* Of item.sign or item.unpublish; NULL after refusing. */
@@ -518,7 +530,7 @@ static void submit_write(const struct call *whole, json_t *params,
     mutation = take_write(&c);
     mutation_free(draft.mutation);
     if (mutation != NULL) {
-        ledger_submit(c.rpc->ledger, mutation, on_written, w);
+        call_write(c.rpc, mutation, on_written, w);
     } else {
         on_written(w, c.error.code, NULL, c.error.text);
     }

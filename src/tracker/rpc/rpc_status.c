@@ -3,9 +3,11 @@
 
 #include "tracker/rpc/rpc_status.h"
 
+#include "tracker/cluster/cluster.h"
 #include "tracker/online/swarmdb.h"
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc_card.h"
+#include "tracker/rpc/rpc_cluster.h"
 #include "tracker/store/store.h"
 #include "util/clock.h"
 #include "wire/jsonrpc.h"
@@ -51,17 +53,41 @@ static void put_load(json_t *o, const struct rpc *r)
     }
 }
 
-int rpc_server_status(struct call *c, json_t **result)
+const char *rpc_status_problem(const struct rpc *r)
 {
-    const struct rpc *r = c->rpc;
+    struct cluster_status s;
 
-    *result =
+    if (r->cluster == NULL || ledger_problem(r->ledger) != NULL) {
+        return ledger_problem(r->ledger);
+    }
+    cluster_status(r->cluster, &s);
+    return s.replica.problem;
+}
+
+json_t *rpc_status(const struct rpc *r)
+{
+    json_t *o =
         json_pack("{s:s, s:s, s:I, s:I, s:I}", "role", "alone", "version",
                   PACKAGE_VERSION, "time", (json_int_t)clock_wall(), "uptime",
                   (json_int_t)((clock_now_ms() - r->started_ms) / 1000),
                   "cert_until", (json_int_t)r->cert_until);
-    put_state(*result, r);
-    put_load(*result, r);
+
+    put(o, "applied", ledger_stats(r->ledger)->applied);
+    json_object_set_new(o, "writable",
+                        json_boolean(ledger_problem(r->ledger) == NULL));
+    put_state(o, r);
+    put_load(o, r);
+    rpc_cluster_describe(r, o);
+    return o;
+}
+
+int rpc_server_status(struct call *c, json_t **result)
+{
+    *result = rpc_status(c->rpc);
+    if (c->session->is_operator) {
+        json_object_set_new(*result, "problem",
+                            json_string(rpc_status_problem(c->rpc)));
+    }
     return 0;
 }
 
@@ -80,6 +106,7 @@ int rpc_server_hello(struct call *c, json_t **result)
                         "version", PACKAGE_VERSION, "protocol", PROTOCOL,
                         "time", (json_int_t)clock_wall(), "tracker",
                         c->rpc->pin, "address", c->session->address);
+    rpc_cluster_introduce(c->rpc, *result);
     if (rpc_card_greet(c->rpc, c->session)) {
         if (registry_user(c->rpc->registry, c->session->user_id)
                 ->box_spare.size == 0) {
@@ -94,7 +121,7 @@ int rpc_server_hello(struct call *c, json_t **result)
 
 int rpc_server_ping(struct call *c, json_t **result)
 {
-    (void)c;
     *result = json_pack("{s:I}", "time", (json_int_t)clock_wall());
+    rpc_cluster_introduce(c->rpc, *result);
     return 0;
 }

@@ -6,6 +6,13 @@
 #include <jansson.h>
 
 struct call;
+struct rpc;
+
+/* The result of server.status. */
+json_t *rpc_status(const struct rpc *r);
+
+/* Why no change is taken now, for the operator; NULL when they are. */
+const char *rpc_status_problem(const struct rpc *r);
 
 int rpc_server_hello(struct call *c, json_t **result);
 int rpc_server_ping(struct call *c, json_t **result);

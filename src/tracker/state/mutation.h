@@ -2,8 +2,9 @@
 /* mutation: one entry of the tracker's log: a change that somebody asked for.
  *
  * Everything that is not a function of the state travels inside: times and
- * the limits of that moment. Encoded
- * as a version byte, a type byte and fields in ascending order of their tags.
+ * the limits of that moment. Its signatures were checked before it was made.
+ * Encoded as a version byte, a type byte and fields in ascending order of their
+ * tags.
  */
 #ifndef P2P_TRACKER_MUTATION_H
 #define P2P_TRACKER_MUTATION_H

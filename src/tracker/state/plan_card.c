@@ -105,7 +105,7 @@ int plan_card_put(const struct registry *r, const struct mutation *c,
     if (c->text == NULL || c->signature == NULL) {
         return err_set(e, P2P_EINVAL, "this is no card");
     }
-    rv = card_read(c->text, c->signature, &card, e);
+    rv = card_parse(c->text, &card, e);
     if (rv < 0) {
         return rv;
     }

@@ -50,7 +50,7 @@ static int read_listing(const struct registry *r, const struct record_item *i,
         c->signature == NULL) {
         return err_set(e, P2P_EINVAL, "%s", err_text(P2P_EINVAL));
     }
-    rv = listing_read(c->text, c->signer, c->signature, l, e);
+    rv = listing_read_known(c->text, c->signer, c->signature, l, e);
     if (rv < 0) {
         return rv;
     }

@@ -154,6 +154,14 @@ void registry_free(struct registry *r)
     free(r);
 }
 
+void registry_swap(struct registry *a, struct registry *b)
+{
+    struct registry kept = *a;
+
+    *a = *b;
+    *b = kept;
+}
+
 /* ---- Indexes ------------------------------------------------------------ */
 
 static struct shelf *shelf_of(struct map *m, const char *id)

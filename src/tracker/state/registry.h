@@ -53,6 +53,9 @@ void effects_drop(struct effects *e, enum record_kind kind, const void *record);
 struct registry *registry_new(void); /* Never NULL. */
 void registry_free(struct registry *r);
 
+/* Each gets all records of the other. */
+void registry_swap(struct registry *a, struct registry *b);
+
 /* Make the changes in order, or take them back in reverse order. */
 void registry_perform(struct registry *r, struct effects *e);
 void registry_undo(struct registry *r, struct effects *e);

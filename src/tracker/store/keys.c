@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "util/clock.h"
 #include "util/err.h"
@@ -93,9 +94,16 @@ static int open_cert(const char *dir, struct keys *k, struct err *e)
     return rv;
 }
 
-int keys_open(const char *dir, struct keys *out, struct err *e)
+static void set_pin(struct keys *k)
 {
     uint8_t pin[CERT_PIN_SIZE];
+
+    cert_pin(k->cert, pin);
+    hex_encode(pin, sizeof(pin), k->pin);
+}
+
+int keys_open(const char *dir, struct keys *out, struct err *e)
+{
     int rv = fd_make_dirs(dir);
 
     memset(out, 0, sizeof(*out));
@@ -110,8 +118,7 @@ int keys_open(const char *dir, struct keys *out, struct err *e)
         keys_close(out);
         return rv;
     }
-    cert_pin(out->cert, pin);
-    hex_encode(pin, sizeof(pin), out->pin);
+    set_pin(out);
     return 0;
 }
 
@@ -120,4 +127,106 @@ void keys_close(struct keys *k)
     key_free(k->key);
     cert_free(k->cert);
     mem_wipe(k, sizeof(*k));
+}
+
+/* ---- The secret of a cluster -------------------------------------------- */
+
+static bool has_file(const char *dir, const char *name)
+{
+    char *path = mem_printf("%s/%s", dir, name);
+    bool is_there = access(path, F_OK) == 0 || errno != ENOENT;
+
+    free(path);
+    return is_there;
+}
+
+static bool is_in_use(const char *dir)
+{
+    return has_file(dir, "tracker.db") && has_file(dir, "tracker.key");
+}
+
+int keys_export(const char *dir, char **secret, char pin[2 * CERT_PIN_SIZE + 1],
+                struct err *e)
+{
+    struct keys k = {.key = NULL};
+    int rv = 0;
+
+    if (is_in_use(dir)) {
+        rv = keys_open(dir, &k, e);
+    } else {
+        k.key = key_new();
+        if (cert_make_tracker(k.key, "p2p-tracker", clock_wall(), &k.cert) <
+            0) {
+            rv = err_set(e, P2P_EINTERNAL,
+                         "cannot make the tracker's certificate");
+        }
+    }
+    if (rv == 0) {
+        char *key = key_to_pem(k.key), *cert = cert_to_pem(k.cert);
+        char *both = mem_printf("%s,%s", key, cert);
+
+        *secret = base64_encode(both, strlen(both));
+        set_pin(&k);
+        memcpy(pin, k.pin, sizeof(k.pin));
+        mem_free_secret(both);
+        mem_free_secret(key);
+        free(cert);
+    }
+    keys_close(&k);
+    return rv;
+}
+
+static int put_keys(const char *dir, const char *key, const char *cert,
+                    struct err *e)
+{
+    int rv = fd_make_dirs(dir);
+
+    if (rv < 0) {
+        return err_set(e, rv, "cannot make %s: %s", dir, err_text(rv));
+    }
+    rv = write_private(dir, "tracker.crt", cert, e);
+    return rv < 0 ? rv : write_private(dir, "tracker.key", key, e);
+}
+
+static int compare_keys(const char *dir, struct keys *wanted, struct err *e)
+{
+    struct keys own;
+    int rv = keys_open(dir, &own, e);
+
+    set_pin(wanted);
+    if (rv == 0 && strcmp(own.pin, wanted->pin) != 0) {
+        rv = err_set(e, P2P_EEXIST,
+                     "%s belongs to another tracker: name an empty --data-dir, "
+                     "or run new-cluster with this one to keep its accounts",
+                     dir);
+    }
+    keys_close(&own);
+    return rv;
+}
+
+int keys_import(const char *dir, const char *secret, struct err *e)
+{
+    struct keys k = {.key = NULL};
+    char *key = NULL, *cert = NULL;
+    uint8_t *data = NULL;
+    size_t size = 0;
+    int rv;
+
+    if (base64_decode(secret, KEY_FILE_MAX, &data, &size) == 0) {
+        cert = key = mem_strndup((const char *)data, size);
+        strsep(&cert, ",");
+        mem_wipe(data, size);
+        free(data);
+    }
+    if (cert == NULL || key_from_pem(key, &k.key, NULL) < 0 ||
+        (k.cert = cert_for_key(k.key, cert)) == NULL) {
+        rv = err_set(e, P2P_EINVAL,
+                     "the secret is damaged; copy all of its line again");
+    } else {
+        rv = is_in_use(dir) ? compare_keys(dir, &k, e)
+                            : put_keys(dir, key, cert, e);
+    }
+    keys_close(&k);
+    mem_free_secret(key);
+    return rv;
 }

@@ -24,4 +24,13 @@ struct keys {
 int keys_open(const char *dir, struct keys *out, struct err *e);
 void keys_close(struct keys *k);
 
+/* Key and certificate in one word, which all members of a cluster have: those
+ * of the database in `dir`, or new ones when there is none. Release it with
+ * mem_free_secret(). */
+int keys_export(const char *dir, char **secret, char pin[2 * CERT_PIN_SIZE + 1],
+                struct err *e);
+
+/* Put them into a directory. P2P_EEXIST when its database has others. */
+int keys_import(const char *dir, const char *secret, struct err *e);
+
 #endif /* P2P_TRACKER_KEYS_H */

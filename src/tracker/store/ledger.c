@@ -29,6 +29,7 @@ enum {
 struct ledger_entry {
     STAILQ_ENTRY(ledger_entry) link;
     struct mutation *mutation;
+    uint64_t index; /* in the log of a cluster; else 0 */
     ledger_done_cb done;
     void *arg;
     struct effects effects;
@@ -46,7 +47,8 @@ struct ledger {
     struct ledger_entry
         *batch[LEDGER_BATCH]; /* what is decided or being written */
     const struct effects *effects[LEDGER_BATCH]; /* of those that change */
-    size_t count;
+    size_t count;     /* stays while a batch of a cluster cannot be written */
+    uint64_t reached; /* the applied index after the batch */
     bool is_writing;
     int64_t since_ms; /* when that began */
     struct err last;  /* of the last transaction; code 0 when it worked */
@@ -88,6 +90,10 @@ void ledger_free(struct ledger *l)
         return;
     }
     assert(!l->is_writing);
+    while (l->count > 0) {
+        n = l->batch[--l->count];
+        STAILQ_INSERT_HEAD(&l->waiting, n, link);
+    }
     while ((n = STAILQ_FIRST(&l->waiting)) != NULL) {
         STAILQ_REMOVE_HEAD(&l->waiting, link);
         err_set(&n->error, P2P_ECANCELED, "the tracker is stopping");
@@ -99,10 +105,22 @@ void ledger_free(struct ledger *l)
 void ledger_submit(struct ledger *l, struct mutation *c, ledger_done_cb done,
                    void *arg)
 {
+    ledger_apply(l, 0, c, done, arg);
+}
+
+void ledger_skip_to(struct ledger *l, uint64_t index)
+{
+    l->stats.applied = index;
+}
+
+void ledger_apply(struct ledger *l, uint64_t index, struct mutation *c,
+                  ledger_done_cb done, void *arg)
+{
     struct ledger_entry *n = mem_calloc(1, sizeof(*n));
     bool first = STAILQ_EMPTY(&l->waiting);
 
     n->mutation = c;
+    n->index = index;
     n->done = done;
     n->arg = arg;
     effects_init(&n->effects);
@@ -116,7 +134,7 @@ void ledger_submit(struct ledger *l, struct mutation *c, ledger_done_cb done,
 
 static size_t size_of(const struct mutation *c)
 {
-    return c->blob.size + c->layers.size;
+    return c == NULL ? 0 : c->blob.size + c->layers.size;
 }
 
 static void take(struct ledger *l, struct entries *from)
@@ -147,8 +165,10 @@ static int decide(struct ledger *l, struct ledger_entry *n, uint64_t index)
 {
     n->error = (struct err){0, ""};
     effects_close(&n->effects);
-    n->error.code =
-        plan_mutation(l->registry, n->mutation, index, &n->effects, &n->error);
+    n->error.code = n->mutation == NULL
+                        ? PLAN_REPEATED
+                        : plan_mutation(l->registry, n->mutation, index,
+                                        &n->effects, &n->error);
     return n->error.code;
 }
 
@@ -163,7 +183,9 @@ static size_t decide_all(struct ledger *l)
     for (i = 0; i < l->count; i++) {
         struct ledger_entry *n = l->batch[i];
 
-        if (decide(l, n, l->stats.applied + changes + 1) == 0) {
+        if (decide(l, n,
+                   n->index != 0 ? n->index : l->stats.applied + changes + 1) ==
+            0) {
             l->effects[changes++] = &n->effects;
             if (i + 1 < l->count) {
                 registry_perform(l->registry, &n->effects);
@@ -176,6 +198,11 @@ static size_t decide_all(struct ledger *l)
         }
     }
     return changes;
+}
+
+static bool is_replicated(const struct ledger *l)
+{
+    return l->count > 0 && l->batch[0]->index != 0;
 }
 
 /* ---- After the disk ----------------------------------------------------- */
@@ -211,12 +238,12 @@ static void on_committed(struct ledger *l, int64_t us)
         log_info("ledger", "writing works again");
     }
     l->last = (struct err){0, ""};
+    l->stats.applied = l->reached;
     l->stats.commits++;
     l->stats.commit_us += us;
     for (i = 0; i < l->count; i++) {
         if (l->batch[i]->error.code == 0) {
             registry_perform(l->registry, &l->batch[i]->effects);
-            l->stats.applied++;
             l->stats.mutations++;
         }
     }
@@ -233,6 +260,9 @@ static void on_failed(struct ledger *l, const struct err *e)
         log_error("ledger", "cannot write: %s", e->text);
     }
     l->last = *e;
+    if (is_replicated(l)) {
+        return;
+    }
     if (l->count == 1) {
         effects_close(&l->batch[0]->effects);
         err_set(&l->batch[0]->error, e->code, "%s; nothing was changed",
@@ -264,6 +294,10 @@ static void write_batch(struct ledger *l, size_t changes)
 {
     struct batch b = {l->effects, changes, l->stats.applied + changes};
 
+    if (is_replicated(l)) {
+        b.applied = l->batch[l->count - 1]->index;
+    }
+    l->reached = b.applied;
     l->is_writing = true;
     l->since_ms = clock_now_ms();
     writer_commit(l->writer, &b, on_written, l);
@@ -271,10 +305,10 @@ static void write_batch(struct ledger *l, size_t changes)
 
 void ledger_flush(struct ledger *l)
 {
-    while (!l->is_writing && take_batch(l)) {
+    while (!l->is_writing && l->count == 0 && take_batch(l)) {
         size_t changes = decide_all(l);
 
-        if (changes > 0) {
+        if (changes > 0 || is_replicated(l)) {
             write_batch(l, changes);
         } else {
             finish(l);
@@ -301,7 +335,7 @@ const char *ledger_problem(const struct ledger *l)
 void ledger_retry(struct ledger *l)
 {
     if (l->last.code != 0 && !l->is_writing) {
-        write_batch(l, 0); /* only the index, as it is */
+        write_batch(l, decide_all(l)); /* without a batch only the index */
     }
 }
 

@@ -54,6 +54,15 @@ void ledger_free(struct ledger *l); /* NULL is allowed. */
 void ledger_submit(struct ledger *l, struct mutation *c, ledger_done_cb done,
                    void *arg);
 
+/* The same in a cluster, for the entry with this index in its log; `c` is NULL
+ * for one that changes nothing. All members must decide alike, so it is never
+ * refused for the disk's sake: it waits for ledger_retry(). */
+void ledger_apply(struct ledger *l, uint64_t index, struct mutation *c,
+                  ledger_done_cb done, void *arg);
+
+/* Store and registry were replaced while nothing waited here. */
+void ledger_skip_to(struct ledger *l, uint64_t index);
+
 /* Begin to write what waits, unless something is being written. */
 void ledger_flush(struct ledger *l);
 

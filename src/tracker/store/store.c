@@ -89,7 +89,7 @@ static int store_code(struct store *s)
     }
 }
 
-static int store_error(struct store *s, struct err *e)
+int store_error(struct store *s, struct err *e)
 {
     int code = store_code(s);
 
@@ -101,7 +101,7 @@ static int store_error(struct store *s, struct err *e)
                                       : sqlite3_errmsg(s->db));
 }
 
-static int run(struct store *s, const char *sql, struct err *e)
+int store_run(struct store *s, const char *sql, struct err *e)
 {
     if (sqlite3_exec(s->db, sql, NULL, NULL, NULL) != SQLITE_OK) {
         return store_error(s, e);
@@ -109,8 +109,8 @@ static int run(struct store *s, const char *sql, struct err *e)
     return 0;
 }
 
-static int prepare(struct store *s, const char *sql, sqlite3_stmt **out,
-                   struct err *e)
+int store_prepare(struct store *s, const char *sql, sqlite3_stmt **out,
+                  struct err *e)
 {
     if (sqlite3_prepare_v3(s->db, sql, -1, SQLITE_PREPARE_PERSISTENT, out,
                            NULL) != SQLITE_OK) {
@@ -120,7 +120,7 @@ static int prepare(struct store *s, const char *sql, sqlite3_stmt **out,
 }
 
 /* Run a prepared statement that returns no rows. */
-static int step(struct store *s, sqlite3_stmt *statement, struct err *e)
+int store_step(struct store *s, sqlite3_stmt *statement, struct err *e)
 {
     int rv = 0;
 
@@ -210,13 +210,13 @@ static int prepare_kind(struct store *s, enum record_kind kind, struct err *e)
     buf_init(&sql, STORE_SQL_MAX);
     write_put(&sql, t);
     buf_append(&sql, "", 1);
-    rv = prepare(s, (char *)buf_head(&sql), &s->put[kind], e);
+    rv = store_prepare(s, (char *)buf_head(&sql), &s->put[kind], e);
     buf_clear(&sql);
     if (rv == 0) {
         buf_printf(&sql, "DELETE FROM %s", t->name);
         write_where_key(&sql, t);
         buf_append(&sql, "", 1);
-        rv = prepare(s, (char *)buf_head(&sql), &s->drop[kind], e);
+        rv = store_prepare(s, (char *)buf_head(&sql), &s->drop[kind], e);
     }
     buf_close(&sql);
     return rv;
@@ -240,18 +240,17 @@ static int create_schema(struct store *s, struct err *e)
                "PRAGMA application_id = %d; PRAGMA user_version = %d; COMMIT;",
                STORE_APPLICATION, STORE_VERSION);
     buf_append(&sql, "", 1);
-    rv = run(s, (char *)buf_head(&sql), e);
+    rv = store_run(s, (char *)buf_head(&sql), e);
     buf_close(&sql);
     return rv;
 }
 
 /* ---- Open --------------------------------------------------------------- */
 
-static int read_integer(struct store *s, const char *sql, int64_t *out,
-                        struct err *e)
+int store_integer(struct store *s, const char *sql, int64_t *out, struct err *e)
 {
     sqlite3_stmt *q;
-    int rv = prepare(s, sql, &q, e);
+    int rv = store_prepare(s, sql, &q, e);
 
     if (rv < 0) {
         return rv;
@@ -269,10 +268,10 @@ static int check_schema(struct store *s, struct err *e)
 {
     int64_t version = 0;
     int64_t application = 0;
-    int rv = read_integer(s, "PRAGMA user_version", &version, e);
+    int rv = store_integer(s, "PRAGMA user_version", &version, e);
 
     if (rv == 0) {
-        rv = read_integer(s, "PRAGMA application_id", &application, e);
+        rv = store_integer(s, "PRAGMA application_id", &application, e);
     }
     if (rv < 0) {
         return rv;
@@ -313,11 +312,11 @@ static int open_database(struct store *s, struct err *e)
         return store_error(s, e);
     }
     sqlite3_extended_result_codes(s->db, 1);
-    rv = run(s,
-             "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL;"
-             "PRAGMA journal_size_limit = 67108864;"
-             "PRAGMA trusted_schema = OFF;",
-             e);
+    rv = store_run(s,
+                   "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL;"
+                   "PRAGMA journal_size_limit = 67108864;"
+                   "PRAGMA trusted_schema = OFF;",
+                   e);
     if (rv == 0) {
         rv = check_schema(s, e);
     }
@@ -325,18 +324,19 @@ static int open_database(struct store *s, struct err *e)
         rv = prepare_kind(s, kind, e);
     }
     if (rv == 0) {
-        rv = prepare(s, "BEGIN IMMEDIATE", &s->begin, e);
+        rv = store_prepare(s, "BEGIN IMMEDIATE", &s->begin, e);
     }
     if (rv == 0) {
-        rv = prepare(s, "COMMIT", &s->commit, e);
+        rv = store_prepare(s, "COMMIT", &s->commit, e);
     }
     if (rv == 0) {
-        rv = prepare(s, "UPDATE meta SET value = ? WHERE name = 'applied'",
-                     &s->set_applied, e);
+        rv =
+            store_prepare(s, "UPDATE meta SET value = ? WHERE name = 'applied'",
+                          &s->set_applied, e);
     }
     if (rv == 0) {
-        rv = read_integer(s, "SELECT value FROM meta WHERE name = 'applied'",
-                          &applied, e);
+        rv = store_integer(s, "SELECT value FROM meta WHERE name = 'applied'",
+                           &applied, e);
         s->applied = (uint64_t)applied;
     }
     return rv;
@@ -457,7 +457,7 @@ static int load_kind(struct store *s, enum record_kind kind, struct registry *r,
     buf_init(&sql, STORE_SQL_MAX);
     write_load(&sql, record_table(kind));
     buf_append(&sql, "", 1);
-    rv = prepare(s, (char *)buf_head(&sql), &q, e);
+    rv = store_prepare(s, (char *)buf_head(&sql), &q, e);
     buf_close(&sql);
     while (rv == 0 && (more = sqlite3_step(q)) == SQLITE_ROW) {
         rv = load_row(s, q, kind, r, e);
@@ -490,10 +490,11 @@ static int load_histories(struct store *s, struct registry *r, struct err *e)
 {
     sqlite3_stmt *q = NULL;
     int more = SQLITE_DONE;
-    int rv = prepare(s,
-                     "SELECT group_id, CAST(text AS TEXT), signature FROM "
-                     "entries ORDER BY group_id, number",
-                     &q, e);
+    int rv =
+        store_prepare(s,
+                      "SELECT group_id, CAST(text AS TEXT), signature FROM "
+                      "entries ORDER BY group_id, number",
+                      &q, e);
 
     while (rv == 0 && (more = sqlite3_step(q)) == SQLITE_ROW) {
         rv = registry_replay(r, (const char *)sqlite3_column_text(q, 0),
@@ -519,6 +520,21 @@ int store_load(struct store *s, struct registry *r, struct err *e)
         }
     }
     return load_histories(s, r, e);
+}
+
+int store_verify(struct store *s, struct err *e)
+{
+    sqlite3_stmt *q = NULL;
+    int rv = store_prepare(s, "PRAGMA quick_check(1)", &q, e);
+
+    if (rv == 0 && sqlite3_step(q) != SQLITE_ROW) {
+        rv = store_error(s, e);
+    } else if (rv == 0 &&
+               strcmp((const char *)sqlite3_column_text(q, 0), "ok") != 0) {
+        rv = err_set(e, P2P_EVERIFY, "%s is damaged", s->path);
+    }
+    sqlite3_finalize(q);
+    return rv;
 }
 
 uint64_t store_applied(const struct store *s)
@@ -554,11 +570,19 @@ int store_check_room(const struct store *s, struct err *e)
                    s->dir, units_size(needed, text));
 }
 
+int store_set_synced(struct store *s, bool is_synced, struct err *e)
+{
+    return store_run(s,
+                     is_synced ? "PRAGMA synchronous = FULL"
+                               : "PRAGMA synchronous = NORMAL",
+                     e);
+}
+
 int store_begin(struct store *s, struct err *e)
 {
     int rv = s->failed ? unconfirmed(s, e) : store_check_room(s, e);
 
-    return rv < 0 ? rv : step(s, s->begin, e);
+    return rv < 0 ? rv : store_step(s, s->begin, e);
 }
 
 static int bind(sqlite3_stmt *q, int n, const struct record_column *c,
@@ -606,7 +630,7 @@ static int write_effect(struct store *s, const struct effect *f, struct err *e)
             return store_error(s, e);
         }
     }
-    return step(s, q, e);
+    return store_step(s, q, e);
 }
 
 int store_write(struct store *s, const struct effects *effects, struct err *e)
@@ -627,8 +651,8 @@ int store_touch(struct store *s, struct err *e)
 {
     /* store_commit() puts the right number there again; the page is written
      * because it was changed. */
-    return run(s, "UPDATE meta SET value = value + 1 WHERE name = 'applied'",
-               e);
+    return store_run(
+        s, "UPDATE meta SET value = value + 1 WHERE name = 'applied'", e);
 }
 
 int store_commit(struct store *s, uint64_t applied, struct err *e)
@@ -636,9 +660,9 @@ int store_commit(struct store *s, uint64_t applied, struct err *e)
     int rv;
 
     sqlite3_bind_int64(s->set_applied, 1, (int64_t)applied);
-    rv = step(s, s->set_applied, e);
+    rv = store_step(s, s->set_applied, e);
     if (rv == 0) {
-        rv = step(s, s->commit, e);
+        rv = store_step(s, s->commit, e);
     }
     if (rv == 0) {
         s->applied = applied;

@@ -10,12 +10,14 @@
 #ifndef P2P_TRACKER_STORE_H
 #define P2P_TRACKER_STORE_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
 struct effects;
 struct err;
 struct registry;
+struct sqlite3_stmt;
 struct store;
 
 /* Open (and make) DIR/tracker.db. P2P_EBUSY when another process has it,
@@ -25,6 +27,9 @@ void store_close(struct store *s); /* NULL is allowed. */
 
 /* Put all records into `r`, which is empty. 0 or a code with a reason. */
 int store_load(struct store *s, struct registry *r, struct err *e);
+
+/* Read all pages of the file; P2P_EVERIFY when they do not fit together. */
+int store_verify(struct store *s, struct err *e);
 
 /* Index of the last mutation whose effects are committed. */
 uint64_t store_applied(const struct store *s);
@@ -49,6 +54,20 @@ int store_write(struct store *s, const struct effects *effects, struct err *e);
 int store_touch(struct store *s, struct err *e); /* write, change nothing */
 int store_commit(struct store *s, uint64_t applied, struct err *e);
 void store_rollback(struct store *s);
+
+/* Whether the next commits wait for the disk, as they do at first. A power cut
+ * takes back those that did not, but none before one that did. */
+int store_set_synced(struct store *s, bool is_synced, struct err *e);
+
+/* SQL for who keeps tables of his own in the file. store_step() is for
+ * statements without rows; store_error() explains what has just failed. */
+int store_run(struct store *s, const char *sql, struct err *e);
+int store_prepare(struct store *s, const char *sql, struct sqlite3_stmt **out,
+                  struct err *e);
+int store_step(struct store *s, struct sqlite3_stmt *statement, struct err *e);
+int store_integer(struct store *s, const char *sql, int64_t *out,
+                  struct err *e);
+int store_error(struct store *s, struct err *e);
 
 /* Bytes of the database file. From any thread. */
 uint64_t store_size(const struct store *s);

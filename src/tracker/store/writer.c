@@ -13,6 +13,8 @@
 #include "util/err.h"
 #include "util/mem.h"
 
+enum { WRITER_JOBS = 3 /* a batch, and two of writer_run() */ };
+
 struct writer {
     struct worker_job job; /* first; the batch under way */
     struct worker *worker;
@@ -71,7 +73,7 @@ struct writer *writer_new(struct loop *l, struct store *s)
 
     w->job.work = work;
     w->job.done = on_written;
-    w->worker = worker_new(l, "p2p-write", 1, 1);
+    w->worker = worker_new(l, "p2p-write", 1, WRITER_JOBS);
     w->store = s;
     w->applied = store_applied(s);
     return w;
@@ -94,15 +96,19 @@ uint64_t writer_applied(const struct writer *w)
 void writer_commit(struct writer *w, const struct batch *b, writer_done_cb done,
                    void *arg)
 {
-    int rv;
-
     assert(!w->is_writing);
     w->is_writing = true;
     w->batch = *b;
     w->done = done;
     w->arg = arg;
-    rv = worker_submit(w->worker, &w->job);
-    assert(rv == 0); /* there is room for one, and it is one */
+    writer_run(w, &w->job);
+}
+
+void writer_run(struct writer *w, struct worker_job *job)
+{
+    int rv = worker_submit(w->worker, job);
+
+    assert(rv == 0);
     (void)rv;
 }
 

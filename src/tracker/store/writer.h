@@ -15,6 +15,7 @@ struct effects;
 struct err;
 struct loop;
 struct store;
+struct worker_job;
 struct writer;
 
 /* One transaction. All of it is borrowed until its end and must not change.
@@ -39,6 +40,10 @@ uint64_t writer_applied(const struct writer *w);
 /* Write a batch; one at a time. */
 void writer_commit(struct writer *w, const struct batch *b, writer_done_cb done,
                    void *arg);
+
+/* Let the thread do something else with the store, between two batches. At
+ * most two such jobs at a time. */
+void writer_run(struct writer *w, struct worker_job *job);
 
 /* Wait on the loop's thread for the end of the batch, if there is one. */
 void writer_wait(struct writer *w);

@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "tracker/cluster/cluster.h"
+
+#include <stdlib.h>
+
+#include "tracker/cluster/charter.h"
+#include "tracker/cluster/logstore.h"
+#include "util/err.h"
+
+/* In place of cluster.c where there is no libraft. No cluster is ever made, so
+ * nothing that needs one is called. */
+#pragma GCC diagnostic ignored "-Wunused-parameter"
+
+int cluster_open(const struct cluster_setup *setup, struct cluster **out,
+                 struct err *e)
+{
+    struct raftlog log;
+    int rv = logstore_load(setup->store, &log, e);
+
+    raftlog_close(&log);
+    if (rv == P2P_ENOENT && setup->charter->count <= 1) {
+        return 0;
+    }
+    return err_set(
+        e, P2P_ENOTSUP,
+        "this p2p-tracker was built without libraft and can only stand alone; "
+        "for a cluster install libraft-dev and build it again");
+}
+
+void cluster_stop(struct cluster *c)
+{
+}
+
+void cluster_free(struct cluster *c)
+{
+}
+
+void cluster_leave(struct cluster *c)
+{
+    abort();
+}
+
+bool cluster_adopt(struct cluster *c, struct conn *conn, const char *key)
+{
+    abort();
+}
+
+void cluster_submit(struct cluster *c, struct mutation *m, ledger_done_cb done,
+                    void *arg)
+{
+    abort();
+}
+
+void cluster_read(struct cluster *c, cluster_read_cb cb, void *arg)
+{
+    abort();
+}
+
+void cluster_remove(struct cluster *c, const char *address, ledger_done_cb done,
+                    void *arg)
+{
+    abort();
+}
+
+void cluster_status(struct cluster *c, struct cluster_status *out)
+{
+    abort();
+}

@@ -1,0 +1,131 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "tracker/cluster/replica_parts.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+static const char *say(struct replica *r, const char *address, const char *text)
+{
+    err_set(&r->problem, P2P_EBUSY, "%s %s", address, text);
+    return r->problem.text;
+}
+
+static const char *why_not_founded(struct replica *r)
+{
+    const char *missing = NULL;
+
+    REPLICA_EACH (p, r) {
+        if (p == r->peers || !p->is_seed) {
+            continue;
+        }
+        if (!replica_is_up(r, p)) {
+            missing = p->address;
+        } else if (r->setup.has_data &&
+                   (p->cluster != 0 || (p->pong.flags & PACKET_HAS_DATA))) {
+            return say(
+                r, p->address,
+                "has accounts and so has this tracker; they cannot be merged: "
+                "move tracker.db away where they shall not count");
+        } else if (p->cluster != 0) {
+            return NULL;
+        } else if (p->pong.voters != r->peers->pong.voters) {
+            return say(
+                r, p->address,
+                "was started with other addresses; give all the same file");
+        }
+    }
+    return missing == NULL ? NULL
+                           : say(r, missing,
+                                 "has not answered yet; a new cluster begins "
+                                 "when all its members run");
+}
+
+static const char *find_problem(struct replica *r)
+{
+    const char *why = r->log.head.cluster == 0 ? why_not_founded(r) : NULL;
+
+    if (r->log.head.standing == RAFTLOG_OUT) {
+        return "the cluster goes on without this tracker; to join again, stop "
+               "it, move tracker.db away and start it";
+    }
+    if (replica_is_ailing(r)) {
+        return "this tracker cannot write, and takes no part until it can";
+    }
+    if (replica_is_empty(r) || r->core.needs_image) {
+        return why != NULL ? why
+                           : "waiting for a copy of the state from the leader";
+    }
+    if (replica_is_cut_off(r) || r->confirmed_round == 0 || !r->is_open) {
+        return "read-only: no majority";
+    }
+    if (replica_age_ms(r) < 0 ||
+        (r->goal != 0 && replica_age_ms(r) > REPLICA_PATIENCE_MS)) {
+        return "catching up with the others";
+    }
+    return NULL;
+}
+
+static const char *role_of(struct replica *r, const struct replica_peer *p)
+{
+    if (p == r->peers && r->log.head.standing == RAFTLOG_OUT) {
+        return "removed";
+    }
+    if (!replica_is_up(r, p)) {
+        return "down";
+    }
+    if (p->pong.flags & PACKET_IS_AILING) {
+        return "ailing";
+    }
+    if (!p->is_voter || p->id != p->member || (p->pong.flags & PACKET_IS_NEW)) {
+        return "joining";
+    }
+    if (p == r->peers && r->core.raft.state == RAFT_CANDIDATE) {
+        return "candidate";
+    }
+    return p == replica_leader(r) ? "leader" : "follower";
+}
+
+static int compare_members(const void *a, const void *b)
+{
+    return strverscmp(((const struct replica_member *)a)->address,
+                      ((const struct replica_member *)b)->address);
+}
+
+void replica_status(struct replica *r, struct replica_status *out)
+{
+    const struct replica_peer *leader = replica_leader(r);
+    uint64_t commit = MAX(r->applied, leader == NULL ? r->core.raft.commit_index
+                                                     : leader->pong.commit);
+
+    *out = (struct replica_status){
+        .role = role_of(r, r->peers),
+        .leader = leader == NULL ? NULL : leader->address,
+        .problem = find_problem(r),
+        .is_leader = leader == r->peers,
+        .is_idle = TAILQ_EMPTY(&r->commands) && r->taken == r->applied,
+        .term = r->log.head.term,
+        .commit = commit,
+        .applied = r->applied,
+        .lag = commit - r->applied,
+        .elections = r->elections,
+    };
+    REPLICA_EACH (p, r) {
+        if (out->count < REPLICA_MEMBERS &&
+            (r->listed.size > 0 ? p->member != 0 : p->is_seed)) {
+            out->members[out->count++] = (struct replica_member){
+                .address = p->address,
+                .role = role_of(r, p),
+                .is_self = p == r->peers,
+                .is_up = replica_is_up(r, p),
+                .applied = p->pong.applied,
+                .lag = commit - MIN(commit, p->pong.applied),
+                .sessions = p->pong.sessions,
+                .delay_ms = p->delay_ms,
+            };
+        }
+    }
+    qsort(out->members, out->count, sizeof(out->members[0]), compare_members);
+}

@@ -1,0 +1,107 @@
+#!/usr/bin/env python3
+"""The recipes of the chapter CLUSTERS in p2p-tracker(8), one after the other."""
+import os
+
+from clusterlib import Cluster, names, until
+from trackerlib import check, log_in, publish
+
+with Cluster() as cluster:
+    files = set()
+
+    def works(node):
+        session = alice.again(node.port)
+        check(names(session, "lab") == files, "all files at " + node.address)
+        name = "file%d" % len(files)
+        publish(session, "lab", name, root)
+        files.add(name)
+
+    def start_alone(node):
+        node.options = ["--listen", node.address]
+        check(node.start().status()["role"] == "alone", "without a log")
+
+    print("Found a cluster, from a tracker that stood alone")
+    c, b, a = sorted(cluster.nodes, key=lambda n: n.address)
+    start_alone(a)
+    alice = a.member("alice", "a long password of hers")
+    root = alice.create("lab").root
+    works(a)
+    state = a.order("state-hash")
+    a.stop()
+    cluster.write_file(beside=b)
+    check("another tracker" in a.order(*a.options, status=1), "its key is kept")
+    cluster.write_file(beside=a)
+    b.start()
+    c.start().said(a.address + " has not answered yet")
+    check(not b.is_ready() and not c.is_ready(), "two do not found it")
+    a.start()
+    check(cluster.whole() == state, "nothing is lost")
+    check(log_in(c.port, "alice", "a long password of hers").user == "alice", "login")
+    works(b)
+    shown = b.order("status")
+    check(shown.count("\nmember: ") == 3 and "\nleader: 127." in shown, shown)
+
+    print("Upgrade")
+    for n, other in (a, b), (b, c), (c, a):
+        check(n.stop() == 0, "a clean end")
+        check("is the ID right?" in n.order(*other.options, status=1), "a wrong ID")
+        works(other)
+        until("ready", n.start().is_ready)
+
+    print("Replace a machine")
+    c.kill()
+    until("it is missed", lambda: c.address + " down" in a.order("status"))
+    check("no majority" in a.order("remove-member", b.address, status=1), "a typo")
+    a.order("remove-member", c.address)
+    d = cluster.new_node()
+    d.options = [b.order("add-member", d.address).strip()]
+    d.start()
+    with open("/proc/%d/cmdline" % d.process.pid) as f:
+        check("p2p-member" not in f.read(), "ps does not show the secret")
+    cluster.whole()
+    d.stop()
+    d.options = []
+    works(d.start())
+    c.start().said("goes on without this tracker")
+    check(c.client().refused("server.hello") == "no_majority", "it serves nobody")
+    c.stop()
+
+    print("Lose two of three")
+    check("has a leader" in a.order("promote", "--yes", status=1), "no need")
+    b.kill()
+    d.kill()
+    until("read-only", lambda: not a.is_ready())
+    check("are lost" in a.order("promote", status=1), "what it means comes first")
+    check(not a.is_ready(), "nothing was done")
+    a.order("promote", "--yes")
+    works(a)
+    b.start().said("goes on without this tracker")
+    b.stop()
+    for n in b, c:
+        n.wipe()
+        n.start()
+    state = cluster.whole()
+
+    print("Back up and restore")
+    copy = os.path.join(cluster.directory, "copy")
+    b.order("backup", copy)
+    b.stop()
+    check("move the directory" in b.order("restore", copy, status=1), "not over data")
+    b.wipe()
+    b.order("restore", copy)
+    b.start().said("cannot be merged")
+    for n in a, c:
+        n.kill()
+        n.wipe()
+    a.start()
+    c.start()
+    check(cluster.whole() == state, "as it was")
+    works(c)
+
+    print("Back to one tracker")
+    leader, x, last = cluster.by_role()
+    last.order("remove-member", leader.address)
+    x.order("remove-member", x.address)
+    works(last)
+    check([n.stop() for n in (leader, x, last)] == [0, 0, 0], "clean ends")
+    start_alone(last)
+    works(last)

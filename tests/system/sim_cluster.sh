@@ -1,0 +1,3 @@
+#!/bin/sh
+# Clusters in virtual time. sim_cluster.c says how to run more seeds, or one.
+exec "${builddir:-.}/tests/system/sim_cluster" 200
