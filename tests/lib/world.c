@@ -231,12 +231,17 @@ static struct world_node *node_at(const char *address)
     return &world.nodes[address[0] - 'a'];
 }
 
-static void post(struct world_node *to, const uint8_t *bytes, size_t size)
+static void post(struct world_node *to, const uint8_t *bytes, size_t size,
+                 bool is_bulk)
 {
     struct world_packet *p = mem_alloc(sizeof(*p) + size), **at = &to->inbox;
 
-    p->at = world.now + 1 +
-            world_roll(world_roll(100) < world.late ? 2000 : world.delay_ms);
+    p->at = world.now + 1 + world_roll(world.delay_ms);
+    if (world_roll(100) < world.late) {
+        p->at += world_roll(2000);
+    } else if (is_bulk) { /* in its order, and overtaken by the rest */
+        p->at = world.now + world.delay_ms;
+    }
     p->size = size;
     memcpy(p->bytes, bytes, size);
     while (*at != NULL && (*at)->at <= p->at) {
@@ -275,7 +280,6 @@ static void send_bytes(void *arg, const char *address, const uint8_t *bytes,
     struct world_node *to = node_at(address);
     struct packet p;
 
-    (void)is_bulk;
     world_check(packet_decode(bytes, size, &p), "a packet");
     overhear(from, &p);
     if (to->is_cut_from[from - world.nodes] || world_roll(100) < world.loss) {
@@ -283,7 +287,7 @@ static void send_bytes(void *arg, const char *address, const uint8_t *bytes,
         return;
     }
     do {
-        post(to, bytes, size);
+        post(to, bytes, size, is_bulk);
     } while (world_roll(100) < world.twice);
 }
 

@@ -305,9 +305,6 @@ static bool mend_packet(struct consensus *c, struct packet *p)
         p->raft.index_term = s->term;
         p->size = 0;
     }
-    if (p->kind == PACKET_TAKE_OVER) { /* a candidate cannot finish a write */
-        return !c->needs_image && c->raft.last_stored == c->log->head.last;
-    }
     return p->kind != PACKET_SNAPSHOT || !c->needs_image; /* it would leak */
 }
 

@@ -17,8 +17,9 @@
  * here: what has not come by then never will. So none is in the log twice.
  */
 enum {
-    LABEL = 16,      /* bytes of the two numbers */
-    RESEND_MS = 250, /* doubles while nothing comes of it */
+    LABEL = 16,       /* bytes of the two numbers */
+    RESEND_MS = 250,  /* doubles while nothing comes of it */
+    BYTES_A_MS = 512, /* a long one gets more time */
     GIVE_UP_MS = 30000,
 };
 
@@ -126,7 +127,8 @@ void replica_propose(struct replica *r)
             term) {
         return;
     }
-    if (r->sent_term != term || r->now - r->sent_ms >= r->resend_ms) {
+    if (r->sent_term != term ||
+        r->now - r->sent_ms >= r->resend_ms + (int64_t)(c->size / BYTES_A_MS)) {
         r->resend_ms = r->sent_term != term ? RESEND_MS : 2 * r->resend_ms;
         r->sent_term = term;
         r->sent_serial = 0;
@@ -148,7 +150,7 @@ static void *claim(struct replica *r, const struct raftlog_row *row)
     }
     tag = c->tag;
     r->sent_ms = r->now;
-    r->resend_ms = MAX(RESEND_MS, 2 * (r->now - c->since_ms));
+    r->resend_ms = RESEND_MS;
     TAILQ_REMOVE(&r->commands, c, link);
     free(c);
     return tag;
