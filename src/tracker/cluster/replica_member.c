@@ -118,6 +118,7 @@ bool replica_is_alone(const struct raftlog *log)
 
 /* ---- Leaving ------------------------------------------------------------ */
 
+/* A leader that is too old to know of us has committed less than we have. */
 void replica_check_standing(struct replica *r, const struct packet *pong)
 {
     struct raftlog_head *h = &r->log.head;
@@ -132,7 +133,7 @@ void replica_check_standing(struct replica *r, const struct packet *pong)
     if (pong->pong.parent == h->cluster ||
         (is_ours && h->standing == RAFTLOG_JOINED &&
          (pong->pong.flags & PACKET_YOU_ARE_OUT) &&
-         pong->pong.term >= h->term && pong->pong.commit >= r->taken)) {
+         pong->pong.commit >= r->taken)) {
         replica_close_core(r);
         h->standing = RAFTLOG_OUT;
         r->log.is_dirty = true;
@@ -296,7 +297,7 @@ void replica_govern(struct replica *r)
         found(r, r->is_promoting);
     }
     if (!r->core.needs_image &&
-        r->log.servers.index <= MIN(r->core.raft.commit_index, r->taken)) {
+        r->log.servers.index <= MIN(r->core.raft.commit_index, r->applied)) {
         take_list(r);
     }
     if (r->unwanted != 0 || r->now - r->doomed_ms > REPLICA_SILENT_MS) {

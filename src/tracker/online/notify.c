@@ -41,7 +41,6 @@ struct notify {
 
 /* More than this many changes a second would make revisions meet. */
 enum {
-    ITEMS_A_SECOND = 1000000,
     NOTICE_MAX = 4 * 1024 * 1024, /* more goes into the next one */
     COUNTS_MAX = RECORD_HASH + 32 /* bytes of one */
 };
@@ -55,9 +54,9 @@ struct notify *notify_new(struct registry *r, struct sessions *sessions,
     n->sessions = sessions;
     n->swarmdb = swarmdb;
     n->changed = map_new();
-    /* Later starts begin higher, and no two trackers at the same number. */
-    n->items = itemlog_new((uint64_t)clock_wall() * ITEMS_A_SECOND +
-                           random_below(ITEMS_A_SECOND));
+    /* A client brings revisions from earlier starts, and from other members of
+     * a cluster: they must lie far apart, and below 2^53 for JSON. */
+    n->items = itemlog_new((uint64_t)(1 + random_below(INT32_MAX)) << 21);
     return n;
 }
 
