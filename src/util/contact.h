@@ -19,6 +19,7 @@ enum {
 struct contact {
     char host[CONTACT_HOST_MAX]; /* name or address, IPv6 without brackets */
     uint16_t port;               /* 0 only where the caller allows it */
+    bool is_of_file; /* of the user's trackers file, which names one cluster */
     bool has_pin;
     bool has_half_pin; /* of a line: only the first half of `pin` is known */
     uint8_t pin[CONTACT_PIN_SIZE];

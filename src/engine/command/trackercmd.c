@@ -131,6 +131,14 @@ static void fill_row(const struct trackers *t, size_t n, struct row_tracker *r)
     r->problem = mem_strdup(uplink_problem(u));
     r->problem_code = uplink_problem_code(u);
     r->connected = uplink_is_ready(u);
+    if (r->connected && uplink_vigil(u)->is_silent) {
+        r->connected = false;
+        r->problem_code = P2P_ETIMEDOUT;
+        mem_set_string(&r->problem, _("no answer"));
+    } else if (r->connected && uplink_vigil(u)->is_read_only) {
+        r->problem_code = P2P_ENOMAJORITY;
+        mem_set_string(&r->problem, _(err_text(P2P_ENOMAJORITY)));
+    }
     r->is_primary = n == session_primary(t->core->session);
     r->logged_in = r->connected && uplink_is_logged_in(u);
     r->delay_ms = uplink_delay_ms(u);
@@ -179,7 +187,8 @@ static unsigned ask_figures(struct trackers *t, uint64_t request)
     for (i = 0; s != NULL && i < session_count(s); i++) {
         const struct uplink *u = session_uplink(s, i);
 
-        if (uplink_is_ready(u) && uplink_is_logged_in(u)) {
+        if (uplink_is_ready(u) && uplink_is_logged_in(u) &&
+            !uplink_vigil(u)->is_silent) {
             a = mem_calloc(1, sizeof *a);
             a->trackers = t;
             a->address = mem_strdup(uplink_address(u));
@@ -270,8 +279,14 @@ static bool is_settled(const struct question *q)
 
 static void finish_list(struct question *q)
 {
+    struct core *c = q->trackers->core;
     struct rows rows;
+    struct err e;
 
+    if (c->session != NULL && session_trouble(c->session, &e) == P2P_EUSAGE) {
+        core_reply(c, q->request, e.code, e.text);
+        return;
+    }
     fill_rows(q->trackers, &rows);
     core_reply_rows(q->trackers->core, q->request, &rows);
 }
@@ -714,9 +729,22 @@ void trackercmd_reach(struct core *c, const struct invitation *line,
 
 /* ---- Watching ------------------------------------------------------------ */
 
+static bool is_one_silent(const struct session *s)
+{
+    for (size_t i = 0; s != NULL && i < session_count(s); i++) {
+        if (uplink_vigil(session_uplink(s, i))->is_silent) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void look(struct trackers *t)
 {
-    if (t->pending == 0) {
+    if (is_one_silent(t->core->session)) { /* the others do not wait for it */
+        post(t);
+        t->pending += ask_figures(t, 0);
+    } else if (t->pending == 0) {
         t->pending = ask_figures(t, 0);
     }
     if (t->pending == 0) {

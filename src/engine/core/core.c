@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/tracker/profile.h"
 #include "engine/server/server.h"
+#include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
 #include "engine/tracker/trackertext.h"
 #include "msgq/link.h"
@@ -175,6 +175,7 @@ void core_post_session(struct core *c)
 {
     struct event *e = event_new(EVENT_SESSION);
     struct event_session *s = &e->session;
+    struct err trouble;
 
     s->listen_port = c->server != NULL ? server_port(c->server) : 0;
     if (c->session != NULL) {
@@ -183,6 +184,9 @@ void core_post_session(struct core *c)
         s->tracker = mem_strdup(session_tracker(c->session));
         s->problem =
             s->connected ? NULL : mem_strdup(session_problem(c->session));
+        if (session_trouble(c->session, &trouble) < 0) {
+            mem_set_string(&s->problem, trouble.text);
+        }
         s->trackers_up = (uint32_t)session_connected(c->session);
         s->trackers_total = (uint32_t)session_count(c->session);
     }

@@ -477,7 +477,8 @@ static void on_former_told(void *arg, int code, const char *text,
 {
     (void)text;
     (void)result;
-    if (code != P2P_ECANCELED && code != P2P_ENOTRACKER) {
+    if (code != P2P_ECANCELED && code != P2P_ENOTRACKER &&
+        code != P2P_ENOMAJORITY) {
         group_set_note(arg, "group", "former", NULL);
     }
 }

@@ -332,9 +332,10 @@ static void refuse(struct mirror *s, const char *path,
 /* Will it work later without any change of the file? */
 static bool is_passing(int code)
 {
-    return code == P2P_ENOTRACKER || code == P2P_EBUSY ||
-           code == P2P_ETIMEDOUT || code == P2P_ECANCELED || code == P2P_EPIN ||
-           code == P2P_ECLOSED || code == P2P_ENOTLOGIN ||
+    return code == P2P_ENOTRACKER || code == P2P_ENOMAJORITY ||
+           code == P2P_EBUSY || code == P2P_ETIMEDOUT ||
+           code == P2P_ECANCELED || code == P2P_EPIN || code == P2P_ECLOSED ||
+           code == P2P_ENOTLOGIN ||
            code == P2P_ENOSPC; /* here, or at the tracker */
 }
 

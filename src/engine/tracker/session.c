@@ -35,9 +35,11 @@ struct session {
     bool is_started;
     bool is_stopped;
     struct uplink *gate; /* never dialled: has who waits in session_gather() */
-    struct timer *patience;     /* runs while they wait for all */
-    struct uplink *nowhere;     /* never dialled: has calls to unknown pins */
-    struct uplink *guest;       /* of session_call_as(), or NULL */
+    struct timer *patience; /* runs while they wait for all */
+    struct uplink *nowhere; /* never dialled: has calls to unknown pins */
+    struct uplink *lobby; /* never dialled: has calls until the trackers file is
+                             known to be good */
+    struct uplink *guest; /* of session_call_as(), or NULL */
     session_answer_cb guest_cb; /* NULL when that is answered */
     void *guest_arg;
     struct timer *probe; /* runs until session_probe() has its outcome */
@@ -59,7 +61,7 @@ static size_t choose(const struct session *s)
 {
     const struct uplink *now = primary(s);
 
-    if (uplink_is_renewing(now) || (uplink_is_ready(now) && s->is_chosen) ||
+    if (uplink_is_renewing(now) || (uplinks_is_well(now) && s->is_chosen) ||
         (timer_is_running(s->home) && !uplink_is_vain(now))) {
         return s->list.primary;
     }
@@ -98,16 +100,41 @@ static void fail_calls(const struct session *s, struct uplink *u,
     uplink_fail_calls(u, e.code, e.text);
 }
 
+/* Nobody shall get an account at whichever stranger answers first. A silent
+ * address holds that up only for a moment. */
+static int check_file(const struct session *s, struct err *e)
+{
+    int rv = uplinks_check_file(&s->list, e);
+
+    return rv == P2P_EAGAIN && s->is_started && !timer_is_running(s->patience)
+               ? 0
+               : rv;
+}
+
+static void open_lobby(struct session *s)
+{
+    struct err e;
+    int rv = check_file(s, &e);
+
+    if (rv == 0) {
+        uplink_hand_over(s->lobby, primary(s), true);
+    } else if (rv != P2P_EAGAIN) {
+        uplink_fail_calls(s->lobby, rv, e.text);
+    }
+}
+
 /* Calls for a tracker go to that address of it which answers, or fail. */
 static void pass_calls(struct session *s)
 {
+    open_lobby(s);
     for (size_t i = 0; i < s->list.count; i++) {
         struct uplink *u = s->list.places[i].uplink;
         struct uplink *best = uplinks_serving(&s->list, uplink_known_pin(u));
         const struct uplink *cause = uplinks_failure(&s->list, i);
 
         uplink_hand_over(s->nowhere, u, true);
-        if (best != NULL && uplink_is_ready(best) && !uplink_is_ready(u)) {
+        if (best != NULL && best != u && uplink_is_ready(best) &&
+            !uplinks_is_well(u)) {
             uplink_hand_over(u, best, true);
         } else if (cause != NULL) {
             fail_calls(s, u, cause);
@@ -168,12 +195,65 @@ static void greet(struct session *s)
         p->was_serving =
             p->was_in &&
             uplinks_serving(&s->list, uplink_known_pin(p->uplink)) == p->uplink;
+        p->was_read_only = uplink_vigil(p->uplink)->is_read_only;
+        if (before.was_read_only && !p->was_read_only) {
+            before.was_in = false; /* it may have refused what it was told */
+        }
         if (p->was_in &&
             (!before.was_in || (p->was_serving && !before.was_serving))) {
             end_guesses(s, p);
             if (s->ops->on_login != NULL) {
                 s->ops->on_login(s->arg, i, p->was_serving);
             }
+        }
+    }
+}
+
+static struct uplinks_place *add_place(struct session *s,
+                                       const struct contact *c);
+
+/* Every member hears what we hold, and any can take over. True when all of them
+ * are connected. */
+static bool add_members(struct session *s, const struct vigil *v,
+                        const char *pin)
+{
+    bool are_ready = true;
+    size_t count = 0;
+
+    for (size_t i = 0; i < s->list.count; i++) {
+        count += uplinks_has_pin(s->list.places[i].uplink, pin);
+    }
+    for (size_t i = 0; i < v->count; i++) {
+        struct contact c = v->others[i];
+        const struct uplink *u = uplinks_member(&s->list, pin, &c);
+
+        are_ready = are_ready && u != NULL && uplink_is_ready(u);
+        if (u == NULL && count++ < SESSION_GUESSES &&
+            s->list.count < CONTACT_LIST_MAX) {
+            c.has_pin = hex_decode(pin, c.pin, sizeof c.pin) == 0;
+            add_place(s, &c)->is_extra = true;
+        }
+    }
+    return are_ready;
+}
+
+/* The list follows the cluster that `u` serves. */
+static void follow_cluster(struct session *s, const struct uplink *u)
+{
+    const char *pin = uplink_known_pin(u);
+
+    if (!uplink_vigil(u)->is_member || !uplinks_is_in(u) ||
+        uplinks_serving(&s->list, pin) != u ||
+        !uplinks_are_clear(&s->list, pin) ||
+        !add_members(s, uplink_vigil(u), pin) || !uplinks_is_well(u)) {
+        return;
+    }
+    for (size_t i = 0; i < s->list.count; i++) {
+        struct uplinks_place *p = &s->list.places[i];
+
+        if (uplinks_has_pin(p->uplink, pin) && uplink_is_vain(p->uplink)) {
+            p->is_spent = true; /* no member is there */
+            timer_start(s->tidy, 0);
         }
     }
 }
@@ -187,6 +267,9 @@ static void look_again(struct session *s)
         timer_stop(s->home);
     }
     make_primary(s, choose(s));
+    for (size_t i = 0; i < s->list.count; i++) {
+        follow_cluster(s, s->list.places[i].uplink);
+    }
     s->ops->on_state(s->arg);
     greet(s);
     pass_calls(s);
@@ -345,6 +428,11 @@ static void on_waited(void *arg)
 void session_call(struct session *s, const char *method, json_t *params,
                   session_answer_cb cb, void *arg)
 {
+    if (check_file(s, NULL) < 0) {
+        uplink_call(s->lobby, method, params, cb, arg);
+        timer_start(s->tidy, 0);
+        return;
+    }
     uplink_call(primary(s), method, params, cb, arg);
     if (!uplink_is_ready(primary(s))) {
         session_retry(s); /* somebody wants it now */
@@ -356,7 +444,7 @@ void session_call_to(struct session *s, const char *pin, const char *method,
 {
     struct uplink *u = uplinks_serving(&s->list, pin);
 
-    if (pin[0] == '\0') {
+    if (pin[0] == '\0' || check_file(s, NULL) == P2P_EUSAGE) {
         session_call(s, method, params, cb, arg);
         return;
     }
@@ -492,6 +580,7 @@ void session_forget(struct session *s, const void *arg)
     }
     uplink_forget(s->nowhere, arg);
     uplink_forget(s->gate, arg);
+    uplink_forget(s->lobby, arg);
 }
 
 /* ---- The list ------------------------------------------------------------ */
@@ -508,16 +597,39 @@ static struct uplinks_place *add_place(struct session *s,
     return p;
 }
 
-/* Add those of the account's trackers that were not named. */
+/* Was it known together with an address in the list that has the same pin? */
+static bool is_fellow(const struct session *s, const struct contact *c,
+                      const struct contact *saved, int count)
+{
+    uint8_t pin[CONTACT_PIN_SIZE];
+    char hex[SESSION_PIN_SIZE];
+
+    if (!c->has_pin && !profile_find_pin(s->profile, c, pin)) {
+        return false;
+    }
+    hex_encode(c->has_pin ? c->pin : pin, sizeof pin, hex);
+    for (int i = 0; i < count; i++) {
+        size_t n = session_find(s, &saved[i]);
+
+        if (n < s->list.count &&
+            uplinks_has_pin(s->list.places[n].uplink, hex)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Add those of the account's trackers, and of a cluster, that were not named.
+ */
 static void recall(struct session *s)
 {
     const struct identity *own = profile_identity(s->profile);
     struct contact saved[CONTACT_LIST_MAX];
-    int count =
-        own != NULL && own->count > 1 ? profile_trackers(s->profile, saved) : 0;
+    int count = own != NULL ? profile_trackers(s->profile, saved) : 0;
 
     for (int i = 0; i < count && s->list.count < CONTACT_LIST_MAX; i++) {
-        if (session_find(s, &saved[i]) == s->list.count) {
+        if (session_find(s, &saved[i]) == s->list.count &&
+            (own->count > 1 || is_fellow(s, &saved[i], saved, count))) {
             add_place(s, &saved[i])->is_extra = true;
         }
     }
@@ -711,6 +823,7 @@ struct session *session_new(const struct session_setup *setup)
     s->patience = timer_new(s->loop, on_waited, s);
     s->probe = timer_new(s->loop, on_probed, s);
     s->gate = new_uplink(s, &(struct contact){.port = 0}, NULL);
+    s->lobby = new_uplink(s, &(struct contact){.port = 0}, NULL);
     s->tidy = timer_new(s->loop, on_tidy, s);
     s->nowhere = new_uplink(s, &(struct contact){.port = 0}, NULL);
     for (i = 0; i < setup->tracker_count && i < CONTACT_LIST_MAX; i++) {
@@ -751,6 +864,7 @@ void session_stop(struct session *s)
     }
     uplink_stop(s->nowhere);
     uplink_stop(s->gate);
+    uplink_stop(s->lobby);
     if (s->guest != NULL) {
         uplink_stop(s->guest);
     }
@@ -769,6 +883,7 @@ void session_free(struct session *s)
     }
     uplink_free(s->nowhere);
     uplink_free(s->gate);
+    uplink_free(s->lobby);
     uplink_free(s->guest);
     timer_free(s->tidy);
     timer_free(s->patience);
@@ -831,6 +946,19 @@ const char *session_tracker(const struct session *s)
 const char *session_problem(const struct session *s)
 {
     return uplink_problem(primary(s));
+}
+
+int session_trouble(const struct session *s, struct err *e)
+{
+    if (check_file(s, e) == P2P_EUSAGE) {
+        return P2P_EUSAGE;
+    }
+    if (uplink_is_ready(primary(s)) && uplink_vigil(primary(s))->is_read_only) {
+        return err_set(e, P2P_ENOMAJORITY,
+                       _("trackers are read-only: no majority; files and "
+                         "downloads go on"));
+    }
+    return 0;
 }
 
 const char *session_pin(const struct session *s)

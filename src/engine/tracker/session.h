@@ -6,6 +6,8 @@
  * one tracker: one of them serves, and when it is lost another takes over at
  * once, with the calls that wait. Writes carry an operation id, so they take
  * effect once. Trackers with different pins have nothing to do with each other.
+ * Members of a cluster name each other, so one address leads to all; another
+ * also takes over from one that is silent or has no majority (vigil.h).
  *
  * The primary, also meant by the pin "", gets what belongs to no group yet. It
  * is that of the last login or session_use(); until there is an account, the
@@ -68,6 +70,10 @@ struct session_setup {
 /* An account that is at several trackers has all of them in the list. */
 struct session *session_new(const struct session_setup *setup);
 void session_start(struct session *s);
+
+/* What is wrong although a tracker answers: 0, P2P_EUSAGE for a trackers file
+ * of several clusters, or P2P_ENOMAJORITY. */
+int session_trouble(const struct session *s, struct err *e);
 
 /* Hang up for good: calls under way end with P2P_ECANCELED inside this call,
  * later ones when it is freed. */

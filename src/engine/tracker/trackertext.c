@@ -18,6 +18,8 @@
 static const char *const sentences[] = {
     N_("the name is not valid"),
     N_("the name is taken"),
+    N_("this tracker is no member of a working cluster now"),
+    N_("no majority has confirmed the change; it may still be made"),
     N_("there are too many accounts"),
     N_("there is a group of this name"),
     N_("you are a member already"),

@@ -13,6 +13,7 @@
 #include "crypto/tlsctx.h"
 #include "engine/tracker/identity.h"
 #include "engine/tracker/profile.h"
+#include "engine/tracker/uplink_parts.h"
 #include "net/conn.h"
 #include "net/dial.h"
 #include "net/loop.h"
@@ -26,17 +27,8 @@
 #include "util/log.h"
 #include "util/mem.h"
 #include "util/state.h"
+#include "util/text.h"
 #include "wire/jsonrpc.h"
-
-enum uplink_state {
-    UPLINK_IDLE,
-    UPLINK_DIALING,
-    UPLINK_HANDSHAKE,
-    UPLINK_GREETING,
-    UPLINK_READY,
-    UPLINK_WAITING,
-    UPLINK_ENDED,
-};
 
 #define TO(s) STATE_BIT(UPLINK_##s)
 static const struct state_rule uplink_rules[] = {
@@ -49,62 +41,6 @@ static const struct state_rule uplink_rules[] = {
     [UPLINK_ENDED] = {"ended", 0},
 };
 #undef TO
-
-struct uplink_call {
-    TAILQ_ENTRY(uplink_call) link;
-    int64_t id;
-    char *method;
-    json_t *params; /* kept until answered, to be sent again */
-    uplink_answer_cb cb;
-    void *arg;
-    int64_t deadline_ms;
-    bool sent;     /* on the connection there is now */
-    bool was_sent; /* on any connection: waits for the next one */
-    bool internal; /* of the greeting: belongs to one connection */
-    bool bound;    /* so does this one; its end is told */
-    char *tied;    /* the only pin that may get it, or NULL */
-};
-TAILQ_HEAD(call_list, uplink_call);
-
-struct uplink {
-    struct state state;
-    struct loop *loop;
-    struct profile *profile;
-    const struct uplink_ops *ops;
-    void *arg;
-    struct contact tracker;
-    bool is_vain; /* every try since the last success failed */
-    int64_t retry_ms;
-    int64_t ready_ms; /* since when it is READY */
-    struct tlsctx *tls;
-    struct dial *dial;
-    struct conn *conn;
-    struct buf in;
-    size_t searched; /* bytes of `in` that hold no newline */
-    struct call_list calls;
-    int64_t next_id;
-    struct timer *retry;    /* runs in WAITING */
-    struct timer *deadline; /* runs while calls wait */
-    int64_t heard_ms, asked_ms;
-    const char *from;
-    int64_t call_ms;   /* a call without an answer by then timed out */
-    uint64_t sent_out; /* conn_bytes_out() when last looked at */
-    bool logged_in;
-    bool is_renewing;
-    struct greeting greeting; /* of the last connection */
-    const struct key *key;
-    char shown[PUBKEY_SIZE]; /* the profile's key on this connection, or "" */
-    char half[CONTACT_PIN_SIZE + 1];      /* of a line, or "" */
-    char known[2 * CONTACT_PIN_SIZE + 1]; /* or "" */
-    char address[CONTACT_HOST_MAX + 16];
-    char pin[2 * CONTACT_PIN_SIZE + 1];
-    int64_t cert_until;
-    char *version;
-    int64_t clock_ahead; /* seconds, of the tracker's clock */
-    char *problem;
-    int problem_code;
-    int32_t delay_ms;
-};
 
 static void lose(struct uplink *u, int code, const char *why);
 
@@ -213,6 +149,13 @@ static void send_line(struct uplink *u, char *line, size_t length)
     u->asked_ms = loop_now_ms(u->loop);
 }
 
+static void keep_watch(struct uplink *u)
+{
+    if (u->vigil.is_member && !timer_is_running(u->watch)) {
+        timer_start(u->watch, VIGIL_TICK_MS);
+    }
+}
+
 static void send_call(struct uplink *u, struct uplink_call *c)
 {
     size_t length;
@@ -223,6 +166,7 @@ static void send_call(struct uplink *u, struct uplink_call *c)
     c->sent = true;
     c->was_sent = true;
     send_line(u, line, length);
+    keep_watch(u);
 }
 
 static struct uplink_call *add_call(struct uplink *u, const char *method,
@@ -333,6 +277,7 @@ static void become_ready(struct uplink *u)
     u->is_vain = false;
     u->ready_ms = loop_now_ms(u->loop);
     set_problem(u, 0, NULL);
+    keep_watch(u);
     tell_state(u);
     TAILQ_FOREACH(c, &u->calls, link)
     {
@@ -387,6 +332,7 @@ static bool read_hello(struct uplink *u, json_t *result)
     jsonrpc_get_integer(result, "time", false, 1, INT32_MAX * INT64_C(4), &time,
                         NULL);
     u->clock_ahead = time > 0 ? time - clock_wall() : 0;
+    vigil_hear(&u->vigil, result);
     mem_set_string(&u->version, version);
     u->delay_ms = (int32_t)(loop_now_ms(u->loop) - u->asked_ms);
     return json_integer_value(json_object_get(result, "protocol")) > 0;
@@ -534,6 +480,19 @@ static const char *reason_for(const struct uplink *u, int code,
                : said;
 }
 
+/* Before the answer is taken, so that its call can go to another member. */
+static void notice_minority(struct uplink *u, const struct jsonrpc_message *m)
+{
+    if (u->vigil.is_member && !u->vigil.is_read_only && uplink_is_ready(u) &&
+        (text_equal(m->method, "server.stale") ||
+         text_equal(m->error_word, err_word(P2P_ENOMAJORITY)) ||
+         text_equal(m->error_word, err_word(P2P_ETIMEDOUT)))) {
+        u->vigil.is_read_only = true;
+        keep_watch(u);
+        tell_state(u);
+    }
+}
+
 static void handle_message(struct uplink *u, struct jsonrpc_message *m)
 {
     struct uplink_call *c = find_call(u, m->id);
@@ -589,6 +548,7 @@ static void take_lines(struct uplink *u)
         }
         mem_wipe(line, length); /* it may have held a sealed seed */
         buf_consume(&u->in, used);
+        notice_minority(u, &m);
         handle_message(u, &m);
         jsonrpc_close(&m);
     }
@@ -615,6 +575,10 @@ static void on_conn_readable(void *arg)
             buf_commit(&u->in, (size_t)got);
             u->heard_ms = loop_now_ms(u->loop);
             take_lines(u);
+            if (vigil_wake(&u->vigil) && uplink_is_ready(u)) {
+                keep_watch(u);
+                tell_state(u);
+            }
         }
     } while (got > 0 && u->conn == conn);
 }
@@ -671,6 +635,7 @@ static void drop_conn(struct uplink *u)
     u->conn = NULL;
     buf_clear(&u->in);
     u->searched = 0;
+    vigil_wake(&u->vigil);
     u->shown[0] = '\0';
     u->delay_ms = -1;
     for (c = TAILQ_FIRST(&u->calls); c != NULL; c = next) {
@@ -801,9 +766,38 @@ static void on_ping_answer(void *arg, int code, const char *text,
     struct uplink *u = arg;
 
     (void)text;
-    (void)result;
     if (code == 0 && u->conn != NULL) {
         u->delay_ms = (int32_t)(loop_now_ms(u->loop) - u->asked_ms);
+        if (vigil_hear(&u->vigil, result)) {
+            tell_state(u);
+        }
+    }
+}
+
+static void on_watch(void *arg)
+{
+    struct uplink *u = arg;
+    int64_t now = loop_now_ms(u->loop);
+    size_t before = u->under_way;
+
+    if (!uplink_is_ready(u) || u->vigil.is_silent) {
+        return;
+    }
+    u->under_way = conn_queued(u->conn) + conn_unacked(u->conn);
+    if (!TAILQ_EMPTY(&u->calls)) {
+        keep_watch(u);
+        if (u->under_way < before) { /* a long line is on its way */
+            vigil_wake(&u->vigil);
+        } else if (vigil_wait(&u->vigil, now)) {
+            tell_state(u);
+        }
+    } else if (u->vigil.is_read_only) {
+        keep_watch(u);
+    }
+    if (uplink_is_ready(u) && u->vigil.is_read_only &&
+        now - u->pinged_ms >= VIGIL_ASK_MS) {
+        u->pinged_ms = now;
+        uplink_call_now(u, "server.ping", NULL, on_ping_answer, u);
     }
 }
 
@@ -863,6 +857,7 @@ struct uplink *uplink_new(const struct uplink_setup *setup)
     buf_init(&u->in, JSONRPC_ANSWER_MAX + CONN_RECORD);
     TAILQ_INIT(&u->calls);
     u->retry = timer_new(u->loop, on_retry, u);
+    u->watch = timer_new(u->loop, on_watch, u);
     u->deadline = timer_new(u->loop, on_deadline, u);
     contact_format(&u->tracker, u->address, sizeof u->address);
     return u;
@@ -904,6 +899,7 @@ void uplink_free(struct uplink *u)
     uplink_stop(u);
     cancel_calls(u);
     timer_free(u->retry);
+    timer_free(u->watch);
     timer_free(u->deadline);
     tlsctx_unref(u->tls);
     buf_close(&u->in);
@@ -912,87 +908,7 @@ void uplink_free(struct uplink *u)
     free(u);
 }
 
-bool uplink_is_renewing(const struct uplink *u)
-{
-    return u->is_renewing;
-}
-
-bool uplink_is_ready(const struct uplink *u)
-{
-    return is_in(u, UPLINK_READY);
-}
-
-bool uplink_is_logged_in(const struct uplink *u)
-{
-    return u->logged_in;
-}
-
-bool uplink_is_open(const struct uplink *u)
-{
-    return u->conn != NULL;
-}
-
-bool uplink_is_vain(const struct uplink *u)
-{
-    return u->is_vain;
-}
-
 bool uplink_may_know_us(const struct uplink *u)
 {
     return uplink_refusal(u) == NULL && deposit_of(u) != NULL;
-}
-
-const struct contact *uplink_contact(const struct uplink *u)
-{
-    return &u->tracker;
-}
-
-const char *uplink_address(const struct uplink *u)
-{
-    return u->address;
-}
-
-const char *uplink_version(const struct uplink *u)
-{
-    return u->version;
-}
-
-const char *uplink_problem(const struct uplink *u)
-{
-    return u->problem;
-}
-
-int uplink_problem_code(const struct uplink *u)
-{
-    return u->problem_code;
-}
-
-const char *uplink_pin(const struct uplink *u)
-{
-    return u->pin[0] != '\0' ? u->pin : NULL;
-}
-
-const char *uplink_known_pin(const struct uplink *u)
-{
-    return u->known[0] != '\0' ? u->known : NULL;
-}
-
-const char *uplink_refusal(const struct uplink *u)
-{
-    return u->greeting.news == GREETING_REFUSED ? u->greeting.refusal : NULL;
-}
-
-int64_t uplink_time(const struct uplink *u)
-{
-    return clock_wall() + u->clock_ahead;
-}
-
-int64_t uplink_cert_until(const struct uplink *u)
-{
-    return u->cert_until;
-}
-
-int32_t uplink_delay_ms(const struct uplink *u)
-{
-    return u->delay_ms;
 }

@@ -23,6 +23,7 @@
 #include <stdint.h>
 
 #include "engine/tracker/greeting.h"
+#include "engine/tracker/vigil.h"
 
 struct uplink;
 struct loop;
@@ -131,6 +132,9 @@ bool uplink_is_vain(const struct uplink *u);
 
 /* The account is there, and it did not refuse the key. */
 bool uplink_may_know_us(const struct uplink *u);
+
+/* Of its cluster, as of the last connection; on_state tells changes. */
+const struct vigil *uplink_vigil(const struct uplink *u);
 
 const struct contact *uplink_contact(const struct uplink *u);
 const char *uplink_address(const struct uplink *u); /* "host:port" */

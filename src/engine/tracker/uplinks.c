@@ -6,6 +6,7 @@
 #include <strings.h>
 
 #include "engine/tracker/uplink.h"
+#include "util/intl.h"
 #include "util/text.h"
 
 bool uplinks_is_in(const struct uplink *u)
@@ -28,9 +29,18 @@ static bool may_have_pin(const struct uplink *u, const char *pin)
     return uplink_known_pin(u) == NULL || uplinks_has_pin(u, pin);
 }
 
+bool uplinks_is_well(const struct uplink *u)
+{
+    return uplink_is_ready(u) && vigil_health(uplink_vigil(u)) == VIGIL_WELL;
+}
+
 static int fitness(const struct uplink *u)
 {
-    return u != NULL ? 1 + uplink_is_ready(u) + uplinks_is_in(u) : 0;
+    if (u == NULL || !uplink_is_ready(u)) {
+        return u != NULL;
+    }
+    return 2 + (VIGIL_WELL + 1) * uplinks_is_in(u) +
+           (int)vigil_health(uplink_vigil(u));
 }
 
 struct uplink *uplinks_serving(const struct uplinks *l, const char *pin)
@@ -134,4 +144,51 @@ const char *uplinks_pin_of(const struct uplinks *l, const char *host)
         }
     }
     return pin;
+}
+
+/* ---- Clusters ------------------------------------------------------------ */
+
+const struct uplink *uplinks_member(const struct uplinks *l, const char *pin,
+                                    const struct contact *name)
+{
+    const struct uplink *found = NULL;
+
+    for (size_t i = 0; i < l->count; i++) {
+        const struct uplink *u = l->places[i].uplink;
+
+        if ((contact_same_place(uplink_contact(u), name) ||
+             (uplinks_has_pin(u, pin) &&
+              contact_same_place(&uplink_vigil(u)->self, name))) &&
+            fitness(u) > fitness(found)) {
+            found = u;
+        }
+    }
+    return found;
+}
+
+int uplinks_check_file(const struct uplinks *l, struct err *e)
+{
+    const struct uplink *first = NULL;
+    unsigned count = 0, unknown = 0;
+
+    for (size_t i = 0; i < l->count; i++) {
+        const struct uplink *u = l->places[i].uplink;
+
+        if (!uplink_contact(u)->is_of_file) {
+            continue;
+        }
+        count++;
+        if (uplink_known_pin(u) == NULL) {
+            unknown += !uplinks_is_clear(u);
+        } else if (first == NULL) {
+            first = u;
+        } else if (!uplinks_has_pin(u, uplink_known_pin(first))) {
+            return err_set(e, P2P_EUSAGE,
+                           _("%s and %s in the trackers file belong to "
+                             "different clusters, each with accounts of its "
+                             "own; leave one of them out"),
+                           uplink_address(first), uplink_address(u));
+        }
+    }
+    return count > 1 && unknown > 0 ? P2P_EAGAIN : 0;
 }

@@ -15,7 +15,7 @@ struct uplink;
 
 struct uplinks_place {
     struct uplink *uplink;
-    bool was_in, was_serving; /* when last looked at */
+    bool was_in, was_serving, was_read_only; /* when last looked at */
     bool
         is_extra; /* nobody named it for this run: it is there for its groups */
     bool is_guess;   /* a history named it, and it has not answered yet */
@@ -31,6 +31,7 @@ struct uplinks {
 
 bool uplinks_is_in(const struct uplink *u);    /* connected and logged in */
 bool uplinks_is_clear(const struct uplink *u); /* connected, or it has failed */
+bool uplinks_is_well(const struct uplink *u);  /* answers and takes changes */
 bool uplinks_has_pin(const struct uplink *u, const char *pin);
 
 /* Of the addresses of a tracker the one that serves; NULL when it has none. */
@@ -48,5 +49,14 @@ bool uplinks_are_clear(const struct uplinks *l, const char *pin);
 
 /* The pin that HOST or HOST:PORT means; NULL when none, or several. */
 const char *uplinks_pin_of(const struct uplinks *l, const char *host);
+
+/* Who leads to the member that a cluster calls `name`, perhaps by another
+ * address; NULL: nobody. */
+const struct uplink *uplinks_member(const struct uplinks *l, const char *pin,
+                                    const struct contact *name);
+
+/* Have all addresses of the trackers file one pin? 0, P2P_EAGAIN while that is
+ * not known, or P2P_EUSAGE with a sentence. */
+int uplinks_check_file(const struct uplinks *l, struct err *e);
 
 #endif /* P2P_ENGINE_UPLINKS_H */

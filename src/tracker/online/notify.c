@@ -39,7 +39,6 @@ struct notify {
     struct map *changed; /* group id -> struct presence */
 };
 
-/* More than this many changes a second would make revisions meet. */
 enum {
     NOTICE_MAX = 4 * 1024 * 1024, /* more goes into the next one */
     COUNTS_MAX = RECORD_HASH + 32 /* bytes of one */

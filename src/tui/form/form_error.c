@@ -5,10 +5,10 @@
 #include <string.h>
 
 #include "msgq/event.h"
-#include "tui/widget/dialog.h"
 #include "tui/form/form.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
+#include "tui/widget/dialog.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -43,6 +43,9 @@ static const char *advice(enum command_kind kind, int code)
     case P2P_ETIMEDOUT:
         return _("Look at your network. Trackers are tried again by "
                  "themselves, and running transfers go on.");
+    case P2P_ENOMAJORITY:
+        return _("Try again when more trackers are back. Files and downloads "
+                 "go on.");
     case P2P_ENOSPC:
         return _("Make room on the disk, then try again.");
     case P2P_ENOENT:

@@ -127,8 +127,9 @@ struct cluster_state_word cluster_word(const struct row_tracker *t)
 
 const char *cluster_role(const struct row_tracker *t)
 {
-    static const char *const roles[] = {N_("leader"), N_("follower"),
-                                        N_("candidate"), N_("alone")};
+    static const char *const roles[] = {
+        N_("leader"),  N_("follower"), N_("candidate"), N_("alone"),
+        N_("joining"), N_("ailing"),   N_("removed")};
     size_t i;
 
     if (t->role == NULL || !t->connected) {

@@ -318,6 +318,8 @@ const char *plainout_hint(int code)
     switch (code) {
     case P2P_ENOTRACKER:
         return _("look at your network and at the address");
+    case P2P_ENOMAJORITY:
+        return _("try again when more trackers are back");
     case P2P_EAUTH:
         return _("try again, or make an account with 'create_user'");
     case P2P_ETIMEDOUT:

@@ -245,8 +245,10 @@ static int load_trackers(struct reading *r, const char *path, struct err *e)
         return err_set(e, P2P_EUSAGE, _("more than %d trackers"),
                        CONTACT_LIST_MAX);
     }
-    memcpy(o->trackers + o->tracker_count, list, (size_t)count * sizeof *list);
-    o->tracker_count += (size_t)count;
+    for (int i = 0; i < count; i++) {
+        list[i].is_of_file = true;
+        o->trackers[o->tracker_count++] = list[i];
+    }
     return put(r, SETTING_TRACKERS, path, e);
 }
 

@@ -1,0 +1,91 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/tracker/uplink_parts.h"
+
+#include "util/clock.h"
+
+bool uplink_is_renewing(const struct uplink *u)
+{
+    return u->is_renewing;
+}
+
+bool uplink_is_ready(const struct uplink *u)
+{
+    return u->state.now == UPLINK_READY;
+}
+
+bool uplink_is_logged_in(const struct uplink *u)
+{
+    return u->logged_in;
+}
+
+bool uplink_is_open(const struct uplink *u)
+{
+    return u->conn != NULL;
+}
+
+bool uplink_is_vain(const struct uplink *u)
+{
+    return u->is_vain;
+}
+
+const struct vigil *uplink_vigil(const struct uplink *u)
+{
+    return &u->vigil;
+}
+
+const struct contact *uplink_contact(const struct uplink *u)
+{
+    return &u->tracker;
+}
+
+const char *uplink_address(const struct uplink *u)
+{
+    return u->address;
+}
+
+const char *uplink_version(const struct uplink *u)
+{
+    return u->version;
+}
+
+const char *uplink_problem(const struct uplink *u)
+{
+    return u->problem;
+}
+
+int uplink_problem_code(const struct uplink *u)
+{
+    return u->problem_code;
+}
+
+const char *uplink_pin(const struct uplink *u)
+{
+    return u->pin[0] != '\0' ? u->pin : NULL;
+}
+
+const char *uplink_known_pin(const struct uplink *u)
+{
+    return u->known[0] != '\0' ? u->known : NULL;
+}
+
+const char *uplink_refusal(const struct uplink *u)
+{
+    return u->greeting.news == GREETING_REFUSED ? u->greeting.refusal : NULL;
+}
+
+int64_t uplink_time(const struct uplink *u)
+{
+    return clock_wall() + u->clock_ahead;
+}
+
+int64_t uplink_cert_until(const struct uplink *u)
+{
+    return u->cert_until;
+}
+
+int32_t uplink_delay_ms(const struct uplink *u)
+{
+    return u->delay_ms;
+}
