@@ -10,7 +10,7 @@ AM_CFLAGS = $(P2P_CFLAGS) $(OPENSSL_CFLAGS) $(UV_CFLAGS) $(UPNP_CFLAGS) $(JANSSO
 AM_LDFLAGS = $(P2P_LDFLAGS)
 
 EXTRA_DIST = .clang-format .clang-tidy autogen.sh quickstart HACKING SECURITY \
-	build-aux/tap-driver.sh \
+	build-aux/get-libraft build-aux/tap-driver.sh \
 	src/layers tests/check-layers tests/check-circles tests/check-source \
 	tests/check-format tests/check-hardening tests/check-po \
 	tests/run-python tests/run-test tests/lint
