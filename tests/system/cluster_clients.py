@@ -1,6 +1,8 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """p2ptui at a cluster: one address is enough, and nobody has to do anything when
 a member is stopped, cannot write or dies."""
+import re
 import signal
 import time
 
@@ -64,6 +66,7 @@ def story(lab, cluster):
 
     wait_for_all(alice, nodes)
     alice.do('tracker use ' + nodes[1].address)
+    line = re.search(r'p2p:[^ "\']+', str(alice.do('invite lab')))[0]
     nodes[1].write_config('min-free = 1000T\n')
     nodes[1].process.send_signal(signal.SIGHUP)
     nodes[1].said('reloaded')
@@ -72,6 +75,7 @@ def story(lab, cluster):
     bob.stop()
     bob.start()  # with the address of the dead one alone
     load(lab, bob, 'half-dead')
+    lab.client('carol').do('join %s carol' % line)  # it names the others too
 
     nodes[0].kill()
     wait_for(lambda: not nodes[2].is_ready(), 'a minority')

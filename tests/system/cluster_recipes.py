@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """The recipes of the chapter CLUSTERS in p2p-tracker(8), one after the other."""
 import os
 
@@ -64,6 +65,9 @@ with Cluster() as cluster:
     c.start().said("goes on without this tracker")
     check(c.client().refused("server.hello") == "no_majority", "it serves nobody")
     c.stop()
+    os.remove(c.database)
+    check("was a member" in c.order("--listen", c.address, status=1),
+          "not alone with the cluster's pin")
 
     print("Lose two of three")
     check("has a leader" in a.order("promote", "--yes", status=1), "no need")

@@ -1,10 +1,12 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """A member that was long away, lost its disk, has a damaged one or a full one
 becomes equal again by itself."""
 import contextlib
 import glob
 import signal
 import sqlite3
+import struct
 
 from clusterlib import Cluster, names, until
 from trackerlib import check, publish
@@ -94,4 +96,13 @@ with Cluster(config="cluster-log-entries = 16\n") as cluster:
         check(n.client().refused("server.hello") == "no_majority", "it waits")
     leader.order("promote", "--yes")
     is_equal(x)
+
+    print("a change of a newer version is not skipped")
+    leader = cluster.leader()
+    lineage, term = sql(leader, "SELECT cluster, term FROM raft")
+    proposal = struct.pack(">BB15Q", 1, 9, lineage, 5, 0, term, *[0] * 11)
+    proposal += b"127.0.0.1:9\0" + struct.pack(">QQBB", 5, 1, 1, 200)
+    newer = leader.client(identity=(x.data + "/tracker.crt", x.data + "/tracker.key"))
+    newer.send_line(struct.pack(">Q", len(proposal)) + proposal)
+    until("it says so", lambda: "upgrade this" in leader.get("/readyz")[1])
     check([n.stop() for n in cluster.nodes] == [0, 0, 0], "clean ends")

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Three trackers are one: writes, reads and pushes at any of them, while any
 one of them dies. One that is left alone says so."""
 import base64

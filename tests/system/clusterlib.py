@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: MIT
 """A cluster of running p2p-trackers, for the scripts beside this file."""
 import json
 import os

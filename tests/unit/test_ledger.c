@@ -616,6 +616,31 @@ static void plan_repeated_operation(void **state)
 
 /* A disk that is full in the middle of a batch: nothing of it stays, what fits
  * alone is done, and everything works again when there is room. */
+static void ledger_apply_waits_for_the_disk(void **state)
+{
+    struct fixture *f = *state;
+    int before;
+
+    make_story(f);
+    before = f->applied;
+    f->code = 1;
+    store_set_min_free(f->store, UINT64_MAX);
+    ledger_apply(f->ledger, 1000, publish_mutation(2, 100, 50), on_done, f);
+    ledger_settle(f->ledger);
+    ledger_apply(f->ledger, 1001, NULL, on_done, f);
+    ledger_retry(f->ledger);
+    ledger_settle(f->ledger);
+    assert_int_equal(f->code, 1);
+    assert_non_null(ledger_problem(f->ledger));
+
+    store_set_min_free(f->store, 0);
+    ledger_retry(f->ledger);
+    ledger_settle(f->ledger);
+    assert_int_equal(f->code, 0);
+    assert_int_equal(f->applied, before + 1);
+    assert_int_equal(store_applied(f->store), 1001);
+}
+
 static void ledger_disk_full_changes_nothing(void **state)
 {
     struct fixture *f = *state;
@@ -1018,6 +1043,7 @@ int main(void)
         TEST(plan_replay_gives_the_same_state),
         TEST(registry_undo_restores_the_state),
         TEST(plan_repeated_operation),
+        TEST(ledger_apply_waits_for_the_disk),
         TEST(ledger_disk_full_changes_nothing),
         TEST(ledger_failed_sync_is_not_acknowledged),
         TEST(store_min_free_refuses),

@@ -53,7 +53,8 @@ static void name_tracker(struct errand *e)
     memcpy(e->line.pin, pin, sizeof e->line.pin);
     (void)contact_parse(session_address_at(s, e->pin), &e->line.trackers[0],
                         NULL);
-    e->line.tracker_count = 1;
+    e->line.tracker_count = 1 + session_others(s, e->pin, e->line.trackers + 1,
+                                               INVITATION_HOSTS - 1);
 }
 
 static void tell_line(struct errand *e)

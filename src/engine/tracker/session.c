@@ -948,6 +948,18 @@ const char *session_problem(const struct session *s)
     return uplink_problem(primary(s));
 }
 
+int session_others(const struct session *s, const char *pin,
+                   struct contact *out, int room)
+{
+    const struct uplink *u = uplinks_serving(&s->list, pin);
+    int n = 0;
+
+    for (; u != NULL && n < room && (size_t)n < uplink_vigil(u)->count; n++) {
+        out[n] = uplink_vigil(u)->others[n];
+    }
+    return n;
+}
+
 int session_trouble(const struct session *s, struct err *e)
 {
     if (check_file(s, e) == P2P_EUSAGE) {

@@ -71,6 +71,10 @@ struct session_setup {
 struct session *session_new(const struct session_setup *setup);
 void session_start(struct session *s);
 
+/* The members of a cluster besides the one that serves; returns how many. */
+int session_others(const struct session *s, const char *pin,
+                   struct contact *out, int room);
+
 /* What is wrong although a tracker answers: 0, P2P_EUSAGE for a trackers file
  * of several clusters, or P2P_ENOMAJORITY. */
 int session_trouble(const struct session *s, struct err *e);

@@ -13,7 +13,7 @@
 #include "crypto/tlsctx.h"
 #include "engine/tracker/identity.h"
 #include "engine/tracker/profile.h"
-#include "engine/tracker/uplink_parts.h"
+#include "engine/tracker/uplink_internal.h"
 #include "net/conn.h"
 #include "net/dial.h"
 #include "net/loop.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/tracker/uplink_parts.h"
+#include "engine/tracker/uplink_internal.h"
 
 #include "util/clock.h"
 

@@ -9,7 +9,7 @@
 #include "crypto/random.h"
 #include "net/loop.h"
 #include "tracker/cluster/charter.h"
-#include "tracker/cluster/cluster_parts.h"
+#include "tracker/cluster/cluster_internal.h"
 #include "tracker/cluster/courier.h"
 #include "tracker/cluster/mesh.h"
 #include "tracker/state/mutation.h"

@@ -19,6 +19,8 @@ struct keys;
 struct loop;
 struct store;
 
+#define CLUSTER_MARK "member" /* an empty file in the directory of one */
+
 struct cluster_ops {
     /* The registry has other records, and nobody was told what changed. */
     void (*on_replaced)(void *arg);

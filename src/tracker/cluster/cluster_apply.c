@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "tracker/cluster/cluster_parts.h"
+#include "tracker/cluster/cluster_internal.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

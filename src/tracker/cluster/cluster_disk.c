@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "tracker/cluster/cluster_parts.h"
+#include "tracker/cluster/cluster_internal.h"
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
+#include <unistd.h>
 
 #include "crypto/random.h"
 #include "net/loop.h"
@@ -17,7 +19,9 @@
 #include "tracker/store/store.h"
 #include "tracker/store/writer.h"
 #include "util/clock.h"
+#include "util/fd.h"
 #include "util/log.h"
+#include "util/mem.h"
 
 /* ---- At the start ------------------------------------------------------- */
 
@@ -42,8 +46,8 @@ static bool can_stand_alone(const struct cluster_setup *s,
     return replica_is_alone(l) && store_applied(s->store) >= l->head.last;
 }
 
-int cluster_load(const struct cluster_setup *s, struct raftlog *out,
-                 struct err *e)
+static int load(const struct cluster_setup *s, const char *mark,
+                struct raftlog *out, struct err *e)
 {
     const struct charter *c = s->charter;
     const char *address = c->count > 1 ? c->addresses[c->own] : NULL;
@@ -61,6 +65,13 @@ int cluster_load(const struct cluster_setup *s, struct raftlog *out,
     if (rv == P2P_ENOENT && address != NULL) {
         return begin_empty(s, address, s->was_damaged, out, e);
     }
+    if (rv == P2P_ENOENT && access(mark, F_OK) == 0) {
+        return err_set(
+            e, P2P_EINVAL,
+            "this was a member of a cluster: start it with the trackers file "
+            "or a line of add-member; if the cluster is gone, remove %s",
+            mark);
+    }
     if (rv == 0 && address != NULL && strcmp(address, out->head.address) != 0) {
         raftlog_close(out);
         return out->head.cluster == 0
@@ -74,9 +85,25 @@ int cluster_load(const struct cluster_setup *s, struct raftlog *out,
         raftlog_close(out);
         log_info("cluster",
                  "there is no other member: standing alone, without a log");
+        unlink(mark);
         rv = store_run(s->store, "BEGIN;" LOGSTORE_DROP "COMMIT", e);
         return rv < 0 ? rv : P2P_ENOENT;
     }
+    return rv;
+}
+
+/* A member that has lost its database still has the cluster's key. A file
+ * beside that keeps it from standing alone under the same pin. */
+int cluster_load(const struct cluster_setup *s, struct raftlog *out,
+                 struct err *e)
+{
+    char *mark = mem_printf("%s/" CLUSTER_MARK, s->dir);
+    int rv = load(s, mark, out, e);
+
+    if (rv == 0) {
+        (void)fd_create_file(mark, "", 0, 0600);
+    }
+    free(mark);
     return rv;
 }
 

@@ -4,10 +4,11 @@
 #include "tracker/cluster/cluster.h"
 
 #include <stdlib.h>
+#include <unistd.h>
 
 #include "tracker/cluster/charter.h"
-#include "tracker/cluster/logstore.h"
 #include "util/err.h"
+#include "util/mem.h"
 
 /* In place of cluster.c where there is no libraft. No cluster is ever made, so
  * nothing that needs one is called. */
@@ -16,11 +17,11 @@
 int cluster_open(const struct cluster_setup *setup, struct cluster **out,
                  struct err *e)
 {
-    struct raftlog log;
-    int rv = logstore_load(setup->store, &log, e);
+    char *mark = mem_printf("%s/" CLUSTER_MARK, setup->dir);
+    bool is_member = access(mark, F_OK) == 0;
 
-    raftlog_close(&log);
-    if (rv == P2P_ENOENT && setup->charter->count <= 1) {
+    free(mark);
+    if (!is_member && setup->charter->count <= 1) {
         return 0;
     }
     return err_set(

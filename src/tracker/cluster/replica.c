@@ -8,7 +8,7 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "tracker/cluster/replica_parts.h"
+#include "tracker/cluster/replica_internal.h"
 #include "util/log.h"
 #include "util/map.h"
 #include "util/mem.h"

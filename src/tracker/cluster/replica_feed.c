@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "tracker/cluster/replica_parts.h"
+#include "tracker/cluster/replica_internal.h"
 
 #include <sys/param.h>
 

@@ -56,11 +56,10 @@ int rpc_group_join(struct call *c, json_t **result)
         return call_refuse_for_now(c, wait);
     }
     mutation = call_mutation(c);
-    if (!plan_history_consents(c->rpc->registry, mutation, consent)) {
-        mutation_free(mutation);
-        return call_refuse(c, P2P_EVERIFY, "%s", err_text(P2P_EVERIFY));
+    if (plan_history_consents(c->rpc->registry, mutation, consent)) {
+        mutation->signature =
+            mem_strdup(consent); /* else the plan says why not */
     }
-    mem_set_string(&mutation->signature, consent);
     return submit_with_text(c, mutation, "message");
 }
 

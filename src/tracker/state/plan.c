@@ -85,6 +85,9 @@ static int plan_join(struct plan *p)
             PLAN_REQUESTS_PER_GROUP) {
         return err_set(p->e, P2P_EFULL, "too many requests are waiting");
     }
+    if (c->signature == NULL) {
+        return err_set(p->e, P2P_EVERIFY, "%s", err_text(P2P_EVERIFY));
+    }
     if (no != NULL) {
         effects_drop(p->out, RECORD_REJECTION, no);
     }

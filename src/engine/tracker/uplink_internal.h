@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* uplink_parts: an uplink laid open to its own files: uplink.c acts, and
+/* uplink_internal: an uplink laid open to its own files: uplink.c acts, and
  * uplink_facts.c answers questions. */
-#ifndef P2P_ENGINE_UPLINK_PARTS_H
-#define P2P_ENGINE_UPLINK_PARTS_H
+#ifndef P2P_ENGINE_UPLINK_INTERNAL_H
+#define P2P_ENGINE_UPLINK_INTERNAL_H
 
 #include <sys/queue.h>
 
@@ -81,4 +81,4 @@ struct uplink {
     size_t under_way; /* bytes to it, when last looked at */
 };
 
-#endif /* P2P_ENGINE_UPLINK_PARTS_H */
+#endif /* P2P_ENGINE_UPLINK_INTERNAL_H */

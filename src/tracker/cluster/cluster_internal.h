@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* cluster_parts: a cluster laid open to its own files. */
-#ifndef P2P_TRACKER_CLUSTER_PARTS_H
-#define P2P_TRACKER_CLUSTER_PARTS_H
+/* cluster_internal: a cluster laid open to its own files. */
+#ifndef P2P_TRACKER_CLUSTER_INTERNAL_H
+#define P2P_TRACKER_CLUSTER_INTERNAL_H
 
 #include "tracker/cluster/cluster.h"
 #include "tracker/store/worker.h"
@@ -67,4 +67,4 @@ void cluster_apply(struct cluster *c);
 void cluster_end_wait(struct cluster_wait *w, int code, const char *outcome,
                       const char *text);
 
-#endif /* P2P_TRACKER_CLUSTER_PARTS_H */
+#endif /* P2P_TRACKER_CLUSTER_INTERNAL_H */

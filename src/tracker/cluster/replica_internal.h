@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: MIT */
-/* replica_parts: a replica laid open to its own files. Each calls only those
+/* replica_internal: a replica laid open to its own files. Each calls only those
  * that stand before it here; replica.c calls all.
  */
-#ifndef P2P_TRACKER_REPLICA_PARTS_H
-#define P2P_TRACKER_REPLICA_PARTS_H
+#ifndef P2P_TRACKER_REPLICA_INTERNAL_H
+#define P2P_TRACKER_REPLICA_INTERNAL_H
 
 #include <sys/queue.h>
 
@@ -133,4 +133,4 @@ void replica_end_reads(struct replica *r);
 void replica_check_standing(struct replica *r, const struct packet *pong);
 void replica_govern(struct replica *r);
 
-#endif /* P2P_TRACKER_REPLICA_PARTS_H */
+#endif /* P2P_TRACKER_REPLICA_INTERNAL_H */
