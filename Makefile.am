@@ -98,4 +98,10 @@ bench: all $(bench_programs)
 	srcdir='$(abs_top_srcdir)' builddir='$(abs_top_builddir)' \
 		$(SHELL) $(srcdir)/tests/bench/run-bench
 
-.PHONY: format bench lint fuzz
+CHAOS_SECONDS = 3600
+check-long: all tests/lib/netswitch
+	srcdir='$(abs_top_srcdir)' builddir='$(abs_top_builddir)' \
+		$(SHELL) $(srcdir)/tests/run-python \
+		$(srcdir)/tests/chaos/chaos.py $(CHAOS_SECONDS)
+
+.PHONY: check-long format bench lint fuzz

@@ -26,6 +26,8 @@ def until(what, condition):
 class Node(Tracker):
     """A member. Its port stays reserved, also while it does not run."""
 
+    prefix = []  # the words before its command
+
     def __init__(self, directory, config):
         os.mkdir(directory)
         super().__init__(directory, config)
@@ -44,9 +46,9 @@ class Node(Tracker):
         with open(self.log, "ab") as log:
             self.began = log.tell()
             self.process = subprocess.Popen(
-                self.command("--http", "127.0.0.1:0", *self.options),
+                self.prefix + self.command("--http", self.host + ":0", *self.options),
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log)
-        m = re.search(r"http 127\.0\.0\.1:(\d+), pin sha256:(\w+)",
+        m = re.search(r"http [\d.]+:(\d+), pin sha256:(\w+)",
                       self.said("listening on " + self.address))
         self.http, self.pin = int(m[1]), m[2]
         return self
@@ -129,15 +131,18 @@ class Cluster:
         leader = self.leader()
         return [leader] + [n for n in self.running() if n is not leader]
 
+    def is_whole(self):
+        nodes = self.running()
+        roles = ["follower"] * (len(nodes) - 1) + ["leader"]
+        return all(
+            n.is_ready() and sorted(m["role"] for m in n.status()["members"]) == roles
+            for n in nodes)
+
     def whole(self):
         """Wait until those that run are the members, all with a vote, and see
         that they have one state. Nobody may write meanwhile."""
-        nodes = self.running()
-        roles = ["follower"] * (len(nodes) - 1) + ["leader"]
-        until("all are members", lambda: all(
-            n.is_ready() and sorted(m["role"] for m in n.status()["members"]) == roles
-            for n in nodes))
-        hashes = {n.order("state-hash") for n in nodes}
+        until("all are members", self.is_whole)
+        hashes = {n.order("state-hash") for n in self.running()}
         check(len(hashes) == 1, "states differ: %r" % hashes)
         return hashes.pop()
 

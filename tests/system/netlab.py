@@ -14,6 +14,7 @@ and /dev/net/tun; without them the test is skipped. tests/lib/netswitch.c says
 what a cable can be told (`up`, `down`, `delay`, `jitter`, `loss`, `disorder`,
 `queue`, `cable`).
 """
+import ctypes
 import os
 import re
 import shutil
@@ -117,6 +118,12 @@ class Host:
 
     def run(self, *words, **options):
         return run(*self.prefix, *words, **options)
+
+    def enter(self):
+        """From now on this thread, and what it starts, runs on that computer."""
+        with open('/run/netns/' + self.space) as f:
+            if ctypes.CDLL(None).setns(f.fileno(), 0) != 0:
+                raise Failure('cannot enter ' + self.space)
 
     def plug(self, device, name):
         """Take a device into the namespace under another name."""
@@ -233,7 +240,7 @@ class Net:
 
     def __exit__(self, *_):
         for host in self.hosts:
-            for pid in host.pids():
+            for pid in set(host.pids()) - {os.getpid()}:
                 try:
                     os.kill(pid, 9)
                 except ProcessLookupError:

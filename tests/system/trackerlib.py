@@ -36,6 +36,8 @@ class Refused(Exception):
 class Tracker:
     """One process on a free port of 127.0.0.1, in its own directory."""
 
+    host = "127.0.0.1"
+
     def __init__(self, directory=None, config="", options=()):
         self.directory = directory or tempfile.mkdtemp(prefix="p2p-tracker-")
         self.data = os.path.join(self.directory, "data")
@@ -91,7 +93,7 @@ class Tracker:
 
     def get(self, path, method="GET"):
         """Status line and body of an HTTP request."""
-        with socket.create_connection(("127.0.0.1", self.http), LIMIT) as s:
+        with socket.create_connection((self.host, self.http), LIMIT) as s:
             s.sendall(("%s %s HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n"
                        % (method, path)).encode())
             data = b""
@@ -111,7 +113,7 @@ class Tracker:
         return Client(self.port, source, identity)
 
     def member(self, user, password=None):
-        return register(self.port, user, password)
+        return register(self.port, user, password, self.host)
 
     def remove(self):
         shutil.rmtree(self.directory, ignore_errors=True)
@@ -121,7 +123,8 @@ class Client:
     """One session: calls, and the notices that came meanwhile. `identity` is a
     Key, or the files of a certificate and its key."""
 
-    def __init__(self, port, source="127.0.0.1", identity=None):
+    def __init__(self, port, source="", identity=None, host="127.0.0.1",
+                 limit=None):
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         context.check_hostname = False
         context.verify_mode = ssl.CERT_NONE
@@ -129,10 +132,9 @@ class Client:
             context.load_cert_chain(*identity)
         elif identity is not None:
             identity.show(context)
-        raw = socket.create_connection(("127.0.0.1", port), LIMIT,
+        raw = socket.create_connection((host, port), limit or LIMIT,
                                        (source, 0))
         self.socket = context.wrap_socket(raw)
-        self.socket.settimeout(LIMIT)
         self.pin = hashlib.sha256(self.socket.getpeercert(True)).hexdigest()
         self.buffer = b""
         self.notices = []
@@ -217,8 +219,8 @@ class Member(Client):
     """A session that shows the key of a Person.  `groups` has the histories by
     name, as they were when it last asked."""
 
-    def __init__(self, port, person, source="127.0.0.1"):
-        super().__init__(port, source, person.key)
+    def __init__(self, port, person, source="", host="127.0.0.1"):
+        super().__init__(port, source, person.key, host)
         self.port, self.person, self.groups = port, person, {}
         self.user = self.call("server.hello").get("user")
 
@@ -285,14 +287,14 @@ class Member(Client):
         return dict(self.signed(group, name, info, **more), info=b64(info))
 
 
-def register(port, user, password=None):
+def register(port, user, password=None, host="127.0.0.1"):
     """The Member of a new account.  With a password p2ptui can log in to it."""
     secret = None
     if password is not None:
-        c = Client(port)
+        c = Client(port, host=host)
         c.close()
         secret = Secret(password, c.pin, user)
-    return Member(port, Person(user, secret)).put_account()
+    return Member(port, Person(user, secret), host=host).put_account()
 
 
 def log_in(port, user, password):
