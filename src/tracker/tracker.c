@@ -12,6 +12,7 @@
 #include "crypto/tlsctx.h"
 #include "net/listener.h"
 #include "net/loop.h"
+#include "tracker/admin/guests.h"
 #include "tracker/admin/http.h"
 #include "tracker/admin/metrics.h"
 #include "tracker/admin/operate.h"
@@ -60,6 +61,7 @@ struct tracker {
     char *control_path;
     struct signpost *signpost;
     struct http *http;
+    struct guests *guests;
     struct rpc rpc;
     struct wake *wake;
     struct timer *tick;
@@ -179,6 +181,8 @@ static void on_tick(void *arg)
     struct tracker *t = arg;
 
     clients_sweep(t->clients, loop_now_ms(t->loop));
+    guests_sweep(t->guests, loop_now_ms(t->loop));
+    flush_swarms(t);
     notify_flush(t->rpc.notify);
     ledger_retry(t->rpc.ledger);
     if (t->ticks++ % EXPIRE_EVERY == 0) {
@@ -265,8 +269,24 @@ static void write_status(void *arg, struct buf *out)
     json_decref(status);
 }
 
-static const struct http_ops http_callbacks = {write_metrics, problem,
-                                               write_status, why_not_ready};
+static void announce(void *arg, const char *query, const char *host,
+                     struct buf *out)
+{
+    struct tracker *t = arg;
+
+    guests_announce(t->guests, query, host, loop_now_ms(t->loop), out);
+    flush_swarms(t);
+}
+
+static void scrape(void *arg, const char *query, struct buf *out)
+{
+    const struct tracker *t = arg;
+
+    guests_scrape(t->guests, query, out);
+}
+
+static const struct http_ops http_callbacks = {
+    write_metrics, problem, write_status, why_not_ready, announce, scrape};
 
 static int start_http(struct tracker *t, struct err *e)
 {
@@ -372,6 +392,7 @@ static int open_state(struct tracker *t, struct err *e)
         return rv;
     }
     r->swarmdb = swarmdb_new();
+    t->guests = guests_new(r->registry, r->swarmdb);
     t->clients = clients_new(t->loop, t->wake, r, t->tls, &t->setup.clients);
     r->throttle = throttle_new();
     set_limits(t);
@@ -548,6 +569,7 @@ void tracker_free(struct tracker *t)
     writer_free(r->writer);
     notify_free(r->notify);
     sessions_free(r->sessions);
+    guests_free(t->guests);
     swarmdb_free(r->swarmdb);
     throttle_free(r->throttle);
     registry_free(r->registry);

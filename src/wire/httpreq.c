@@ -462,3 +462,38 @@ int httpreq_answer_error(struct buf *out, int status, const char *allow)
                      strlen(reason) + 1, reason);
     return 0;
 }
+
+static int decode_value(const char *at, const char *end, char *out, size_t size)
+{
+    size_t length = 0;
+
+    for (; at < end; at += *at == '%' ? 3 : 1) {
+        int c = (unsigned char)*at;
+
+        if (c == '%') {
+            c = end - at > 2 ? hex_byte(at + 1) : -1;
+        }
+        if (c < 0 || length + 1 >= size) {
+            return -1;
+        }
+        out[length++] = (char)c;
+    }
+    out[length] = '\0';
+    return (int)length;
+}
+
+int httpreq_parameter(const char **query, const char *name, char *out,
+                      size_t size)
+{
+    size_t length = strlen(name);
+
+    while (**query != '\0') {
+        const char *at = *query, *end = at + strcspn(at, "&");
+
+        *query = end + (*end == '&');
+        if (strncmp(at, name, length) == 0 && at[length] == '=') {
+            return decode_value(at + length + 1, end, out, size);
+        }
+    }
+    return -1;
+}

@@ -31,6 +31,12 @@ struct httpreq {
  * (long method, transfer coding), -505. `out` is filled only with > 0. */
 int httpreq_parse(const char *data, size_t size, struct httpreq *out);
 
+/* Decode the next value of `name` in a query, and move *query behind it.
+ * Returns its length, without the NUL that is added; -1 when there is none, or
+ * it is malformed or too long. */
+int httpreq_parameter(const char **query, const char *name, char *out,
+                      size_t size);
+
 /* Append an answer. `type` is the media type; for HEAD requests the body is
  * left out but its length told. 0, or P2P_ETOOBIG with `out` unchanged. */
 int httpreq_answer(struct buf *out, const struct httpreq *r, int status,

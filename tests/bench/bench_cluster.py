@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """bench_cluster.py [alone] [commits] [failover] [rejoin]: three trackers on this
 computer, with fsync. The commands are signed publications and their withdrawals.
 

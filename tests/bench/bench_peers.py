@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """bench_peers.py [peers] [sessions]: 100,000 peers in 1,000 items, beside
 opentracker where that is installed; and 10,000 sessions at once. Figures are for
 a CPU second of the tracker. Memory is the process's, without the kernel's.

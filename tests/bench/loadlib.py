@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: MIT
 """tracker_load.c for the scripts beside it, and what a process has used."""
 import ctypes
 import json

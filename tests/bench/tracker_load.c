@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: MIT */
 /* tracker_load: many clients of trackers on 127.0.0.1, for little of the CPU.
  *
  * It obeys lines on its standard input and answers each with "ok". Whatever

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """chaos.py [SECONDS]: three trackers in network namespaces suffer one fault
 after another, singly and in pairs, while 200 clients write. What these were told
 must be linearizable, so that nothing acknowledged is lost or done twice.

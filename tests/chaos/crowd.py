@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: MIT
 """Clients that publish, withdraw and read at any member of a cluster, and note
 what they were told. Four at a time fight for one name."""
 import collections

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: MIT
 """Members of a cluster on computers of their own, and what can happen to them.
 Each fault is a context: it lasts as long as the with statement."""
 import contextlib

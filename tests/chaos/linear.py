@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: MIT
 """Is what clients saw of one name in a group linearizable: could each call have
 had its effect at one moment between question and answer?
 

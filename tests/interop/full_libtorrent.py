@@ -7,13 +7,14 @@ with them: it loads from p2ptui, and then p2ptui loads from it. Exits 77 without
 python3-libtorrent.
 """
 import os
+import re
 import socket
 import sys
 import time
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)),
                                 '..', 'system'))
-from clientlib import Failure, Lab, check, make_file, run, sha256, wait_for
+from clientlib import Failure, Lab, Tracker, check, make_file, run, sha256, wait_for
 
 try:
     import libtorrent as lt
@@ -153,7 +154,24 @@ def imports(lab, bob, carl, pems):
               'it keeps its hash if it was made for the group')
 
 
+def by_tracker(lab, anna, carl, pems):
+    """With the pass key nobody has to be told an address."""
+    path = make_file(lab.path('found'), 300000, 7)
+    carl.do('upload_file %s club' % path)
+    carl.do('export club found %s.torrent' % path)
+    other = Libtorrent(pems)
+    h = other.add(path + '.torrent', lab.path('libtorrent'))
+    with open(os.path.join(pems, 'passkey')) as f:
+        h.add_tracker({'url': 'http://%s/announce?passkey=%s' % (
+            re.search(r'http (\S+),', lab.tracker.log())[1], f.read())})
+    wait_for(lambda: h.status().is_seeding, 'libtorrent to find carl')
+    carl.stop()
+    row = lab.member('dora', 'club', anna).do('download_file club found')[0]
+    check(sha256(row['path']) == sha256(path), 'both find each other at the tracker')
+
+
 def main():
+    Tracker.http = '127.0.0.1:0'
     with Lab() as lab:
         port = free_port()
         anna = lab.member('anna', 'club', options=['-l', '127.0.0.1:%d' % port])
@@ -189,6 +207,8 @@ def main():
             check(digests(os.path.join(carl.home, name)) == digests(path),
                   'p2ptui loads %s from libtorrent' % name)
         imports(lab, bob, carl, pems)
+        anna.start()
+        by_tracker(lab, anna, carl, pems)
 
 
 if __name__ == '__main__':

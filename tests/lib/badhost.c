@@ -1,3 +1,4 @@
+/* SPDX-License-Identifier: MIT */
 /* badhost: preloaded into a program, it gives it a computer whose disk and
  * clock go wrong while it runs. The file $BADHOST holds a struct trouble, which
  * a test changes in place.

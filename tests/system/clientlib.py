@@ -68,6 +68,7 @@ class Tracker:
     host = None
     prefix = []
     ip = '127.0.0.1'
+    http = 'off'
 
     def __init__(self, lab, port=0, host=None):
         self.lab = lab
@@ -87,7 +88,7 @@ class Tracker:
         self.process = subprocess.Popen(
             self.prefix + [os.path.join(BUILD, 'p2p-tracker'),
              '--config', self.lab.config, '--data-dir', self.data,
-             '--listen', listen % self.port, '--http', 'off'],
+             '--listen', listen % self.port, '--http', self.http],
             stdin=subprocess.DEVNULL, stdout=log, stderr=log)
         log.close()
 

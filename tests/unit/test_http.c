@@ -48,7 +48,8 @@ static const char *problem(void *arg)
     return f->problem;
 }
 
-static const struct http_ops ops = {write_metrics, problem};
+static const struct http_ops ops = {.write_metrics = write_metrics,
+                                    .problem = problem};
 
 static void on_guard(void *arg)
 {

@@ -10,6 +10,7 @@
 #include "engine/group/certify.h"
 #include "engine/group/group.h"
 #include "engine/tracker/profile.h"
+#include "trust/passkey.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -21,10 +22,12 @@ enum { DAY = 86400 /* seconds */ };
 static int write_files(const struct core_request *r, const struct group *g,
                        const struct cert *own, struct err *e)
 {
-    static const char *const names[] = {"key.pem", "cert.pem", "root.pem"};
+    static const char *const names[] = {"key.pem", "cert.pem", "root.pem",
+                                        "passkey"};
     char *key = key_to_pem(profile_key(r->core->profile));
     char *cert = cert_to_pem(own);
-    const char *texts[] = {key, cert, group_root_pem(g)};
+    char *pass = passkey_make(profile_key(r->core->profile), group_id(g));
+    const char *texts[] = {key, cert, group_root_pem(g), pass};
     int rv = fd_make_dirs(r->path);
 
     if (rv < 0) {
@@ -37,6 +40,7 @@ static int write_files(const struct core_request *r, const struct group *g,
         free(path);
     }
     mem_free_secret(key);
+    mem_free_secret(pass);
     free(cert);
     return rv;
 }

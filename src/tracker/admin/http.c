@@ -15,7 +15,7 @@
 #include "util/mem.h"
 #include "wire/httpreq.h"
 
-enum { HTTP_ANSWER_MAX = METRICS_MAX + 4096 };
+enum { HTTP_ANSWER_MAX = METRICS_MAX + 4096, HTTP_UNREAD_MAX = 1024 * 1024 };
 
 /* One connection. Happy path: on_readable collects a head, answers it, and
  * waits for the next; errors answer and finish; the timer bounds both. */
@@ -24,6 +24,7 @@ struct http_client {
     struct http *http;
     struct conn *conn;
     struct timer *timer;
+    char *host;
     struct buf in;
     bool is_finished;
 };
@@ -44,6 +45,7 @@ static void client_free(struct http_client *c)
     timer_free(c->timer);
     buf_close(&c->in);
     conn_free(c->conn);
+    free(c->host);
     free(c);
 }
 
@@ -79,7 +81,14 @@ static void answer_health(const char *problem, const struct httpreq *r,
     free(text);
 }
 
-static void answer(struct http_client *c, const struct httpreq *r)
+/* A pass key takes a while to check, so each costs the caller a connection. */
+static void answer_guest(struct httpreq *r, struct buf *body, struct buf *out)
+{
+    r->keep_alive = false;
+    httpreq_answer(out, r, 200, "text/plain", buf_head(body), buf_length(body));
+}
+
+static void answer(struct http_client *c, struct httpreq *r)
 {
     struct buf body;
     struct buf out;
@@ -102,6 +111,12 @@ static void answer(struct http_client *c, const struct httpreq *r)
         c->http->ops->write_status(c->http->arg, &body);
         httpreq_answer(&out, r, 200, "application/json", buf_head(&body),
                        buf_length(&body));
+    } else if (strcmp(r->path, "/announce") == 0) {
+        c->http->ops->announce(c->http->arg, r->query, c->host, &body);
+        answer_guest(r, &body, &out);
+    } else if (strcmp(r->path, "/scrape") == 0) {
+        c->http->ops->scrape(c->http->arg, r->query, &body);
+        answer_guest(r, &body, &out);
     } else {
         httpreq_answer(&out, r, 404, "text/plain; charset=utf-8", "not found\n",
                        10);
@@ -135,6 +150,10 @@ static void take_requests(struct http_client *c)
         buf_consume(&c->in, (size_t)used);
         answer(c, &r);
         timer_start(c->timer, HTTP_KEEP_ALIVE_MS);
+        if (conn_queued(c->conn) > HTTP_UNREAD_MAX) {
+            c->is_finished = true;
+            timer_start(c->timer, 0);
+        }
     }
 }
 
@@ -196,12 +215,12 @@ static void on_accept(void *arg, int fd, const char *address)
     struct conn_setup setup = {
         .loop = h->loop, .fd = fd, .is_server = true, .ops = &client_ops};
 
-    (void)address;
     if (h->count >= HTTP_CONNECTIONS) {
         client_free(oldest(h));
     }
     c = mem_calloc(1, sizeof(*c));
     c->http = h;
+    c->host = mem_strdup(address);
     buf_init(&c->in, HTTPREQ_HEAD_MAX);
     c->timer = timer_new(h->loop, on_timeout, c);
     setup.arg = c;

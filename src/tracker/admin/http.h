@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* http: the tracker's own small HTTP port: figures and health. */
+/* http: the tracker's own small HTTP port: figures, health, announces. */
 #ifndef P2P_TRACKER_HTTP_H
 #define P2P_TRACKER_HTTP_H
 
@@ -26,6 +26,10 @@ struct http_ops {
     /* The same two for /status, and for /readyz: does it take changes? */
     void (*write_status)(void *arg, struct buf *out);
     const char *(*why_not_ready)(void *arg);
+    /* Fill the answers to /announce and /scrape. */
+    void (*announce)(void *arg, const char *query, const char *host,
+                     struct buf *out);
+    void (*scrape)(void *arg, const char *query, struct buf *out);
 };
 
 /* Listen on host and port (0: a free one). Codes as of listener_new(). */
