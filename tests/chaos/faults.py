@@ -74,17 +74,18 @@ def clock_jump(node, _):
 
 @contextlib.contextmanager
 def flipped_bit(node, others):
-    """Anywhere in the log, which is read at the start."""
+    """In the log or in a manifest; both are checked at the start."""
     with kill(node, others):
         yield
         node.process.wait()
         with contextlib.closing(sqlite3.connect(node.database)) as db, db:
-            index, data = db.execute("SELECT i, data FROM log WHERE length(data) > 0 "
-                                     "ORDER BY random() LIMIT 1").fetchone()
+            place = random.choice([("log", "data"), ("items", "info")])
+            index, data = db.execute("SELECT rowid, {1} FROM {0} WHERE length({1}) > 0 "
+                                     "ORDER BY random() LIMIT 1".format(*place)).fetchone()
             data = bytearray(data)
             data[random.randrange(len(data))] ^= 1 << random.randrange(8)
-            db.execute("UPDATE log SET data = ? WHERE i = ?", (data, index))
-    node.said("of the log is damaged")
+            db.execute("UPDATE %s SET %s = ? WHERE rowid = ?" % place, (data, index))
+    node.said(place[0] + " is damaged")
 
 
 FAULTS = kill, stop, cut, full_disk, slow_disk, clock_jump, flipped_bit
