@@ -28,7 +28,7 @@ class Name:
         self.root = self.owner.create(self.group).root
         self.owner.close()
         self.calls, self.writers = [], []
-        self.guess = None
+        self.guess, self.busy_until = None, 0
         self.published = collections.deque(maxlen=8)
 
 
@@ -137,6 +137,7 @@ class Writer(threading.Thread):
             rival.jobs.put(rival.read)
         elif luck > 0.97 and self.file.published:
             self.repeat()
+        self.file.busy_until = 0
         if self.crowd.is_rushing:
             self.jobs.put(self.write)
 
@@ -163,8 +164,12 @@ class Crowd(threading.Thread):
         return time.monotonic() - self.began
 
     def volley(self, count):
-        """Writes for that many names; for one of them, two at once."""
+        """Writes for that many names; for one of them, two at once. The others
+        are free or stuck, or a slow computer would do little but refuse."""
         for n, name in enumerate(random.sample(self.names, count)):
+            if n > 0 and time.monotonic() < name.busy_until:
+                continue
+            name.busy_until = time.monotonic() + 1
             idle = [w for w in name.writers if not w.jobs.unfinished_tasks]
             for w in random.sample(idle, min(len(idle), 1 if n else 2)):
                 w.jobs.put(w.write)
