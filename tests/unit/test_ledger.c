@@ -900,9 +900,10 @@ static void plan_expire(void **state)
     assert_int_equal(submit(f, c), 0);
     assert_int_equal(registry_count(f->registry, RECORD_REJECTION), 0);
     assert_int_equal(registry_count(f->registry, RECORD_OP), 1);
-    c = mutation_new(MUTATION_EXPIRE, T0 + PLAN_OP_KEEP);
+    /* A clock that jumps must not let an operation happen twice. */
+    c = mutation_new(MUTATION_EXPIRE, T0 + 400 * 86400);
     assert_int_equal(submit(f, c), 0);
-    assert_int_equal(registry_count(f->registry, RECORD_OP), 0);
+    assert_int_equal(registry_count(f->registry, RECORD_OP), 1);
     assert_disk_agrees(f);
 }
 

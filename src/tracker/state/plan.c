@@ -349,28 +349,6 @@ static int plan_quota(struct plan *p)
 
 /* ---- Housekeeping ------------------------------------------------------- */
 
-static bool is_past(enum record_kind kind, const void *record, int64_t now)
-{
-    switch (kind) {
-    case RECORD_REJECTION:
-        return ((const struct record_rejection *)record)->until <= now;
-    case RECORD_OP:
-        return ((const struct record_op *)record)->time + PLAN_OP_KEEP <= now;
-    case RECORD_USER:
-    case RECORD_GROUP:
-    case RECORD_MEMBER:
-    case RECORD_REQUEST:
-    case RECORD_ITEM:
-    case RECORD_PART: /* expire_parts() */
-    case RECORD_ENTRY:
-    case RECORD_LISTING:
-    case RECORD_BAN:
-    case RECORD_KINDS:
-    default:
-        return false;
-    }
-}
-
 /* The hashes of all parts that belong to an item. */
 static struct map *used_parts(const struct plan *p)
 {
@@ -409,18 +387,15 @@ static void expire_parts(struct plan *p)
     map_free(used, NULL);
 }
 
+/* Operation ids go by their number only: a member's clock may be wrong. */
 static int plan_expire(struct plan *p)
 {
-    int kind;
+    const struct record_rejection *no;
+    size_t cursor = 0;
 
-    for (kind = 0; kind < RECORD_KINDS; kind++) {
-        size_t cursor = 0;
-        const void *record;
-
-        while ((record = registry_next(p->r, kind, &cursor))) {
-            if (is_past(kind, record, p->c->time)) {
-                effects_drop(p->out, kind, record);
-            }
+    while ((no = registry_next(p->r, RECORD_REJECTION, &cursor))) {
+        if (no->until <= p->c->time) {
+            effects_drop(p->out, RECORD_REJECTION, no);
         }
     }
     expire_parts(p);

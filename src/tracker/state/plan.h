@@ -23,8 +23,7 @@ enum {
     PLAN_ITEMS_PER_GROUP = 10000,
     PLAN_PART_KEEP = 3600,  /* seconds that a part waits for its item */
     PLAN_MESSAGE_MAX = 512, /* bytes of a message or reason */
-    PLAN_OPS = 65536,       /* operation ids remembered at most, */
-    PLAN_OP_KEEP = 86400,   /* and for how many seconds */
+    PLAN_OPS = 65536,       /* operation ids remembered */
     PLAN_COOL_DOWN = 3600,  /* seconds between a rejection and the next
                                request */
 };
