@@ -131,7 +131,8 @@ struct conn {
     bool is_half_closed; /* the descriptor reported the end while paused */
     bool at_end;         /* the other side's stream has ended */
     bool is_writable;    /* false after a failed write */
-    bool write_blocked;  /* waiting for "writable" */
+    bool is_mostly_idle;
+    bool write_blocked;    /* waiting for "writable" */
     bool write_wants_read; /* waiting for "readable" before writing */
     bool read_wants_write; /* waiting for "writable" before reading */
     char address[CONN_ADDRESS_MAX];
@@ -475,7 +476,7 @@ static bool write_queued(struct conn *c)
 
 static void note_bulk(struct conn *c)
 {
-    if (c->bytes_in + c->bytes_out > CONN_BULK_BYTES) {
+    if (!c->is_mostly_idle && c->bytes_in + c->bytes_out > CONN_BULK_BYTES) {
         stream_keep_buffers(&c->stream);
     }
     if (c->bytes_out >= c->rekey_at && !c->write_blocked) {
@@ -729,6 +730,7 @@ struct conn *conn_new(const struct conn_setup *setup)
 
     loop_assert_owner(setup->loop);
     c->loop = setup->loop;
+    c->is_mostly_idle = setup->is_mostly_idle;
     c->ops = setup->ops;
     c->arg = setup->arg;
     c->rekey_bytes = CONN_REKEY_BYTES;

@@ -53,7 +53,8 @@ struct conn_setup {
     int fd;             /* connected, non-blocking; taken on success */
     struct tlsctx *tls; /* NULL: clear text; referenced while in use */
     bool is_server;
-    const char *sni; /* client only; may be NULL */
+    bool is_mostly_idle; /* one of thousands: it never keeps buffers */
+    const char *sni;     /* client only; may be NULL */
     const struct conn_ops *ops;
     void *arg;
 };

@@ -591,6 +591,7 @@ static struct client_link *add_link(struct clients *t, int fd,
                                .fd = fd,
                                .tls = tls,
                                .is_server = true,
+                               .is_mostly_idle = true,
                                .ops = &link_ops};
     struct client_link *k;
     int64_t now = loop_now_ms(t->loop);
