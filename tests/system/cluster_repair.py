@@ -62,8 +62,6 @@ with Cluster(config="cluster-log-entries = 16\n") as cluster:
             (lambda n: n.wipe(), "fetching a copy"),
             (flip_bit, "of the log is damaged"),
             (lambda n: sql(n, "UPDATE raft SET vote = vote + 1"), "head of the log"),
-            (lambda n: sql(n, "UPDATE items SET size = size + 1"), "a row of items"),
-            (lambda n: sql(n, "UPDATE items SET info = zeroblob(length(info))"), "a row of items"),
             (spoil_file, "put aside")]:
         print(words)
         leader, x, _ = cluster.by_role()

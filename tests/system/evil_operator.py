@@ -134,7 +134,7 @@ class World:
 def add_a_ghost(w):
     evil = w.break_in()
     evil.sql('INSERT INTO members SELECT group_id, ?, role, since, certificate, '
-             'certified_key, certified, checksum FROM members LIMIT 1', w.ghost.id)
+             'certified_key, certified FROM members LIMIT 1', w.ghost.id)
     w.resume()
     inside = evil.real.client(identity=evil.puppets['ghost'])
     inside.call('server.hello')

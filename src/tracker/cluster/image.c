@@ -106,11 +106,6 @@ int image_install(struct store *s, uint64_t cluster, uint64_t *applied,
         rv = store_run(s, sql, e);
         free(sql);
     }
-    if (rv == 0 && store_verify_rows(s, e) < 0) {
-        rv = err_set(e, P2P_EVERIFY,
-                     "the copy of the state is damaged: restart the member "
-                     "that sent it");
-    }
     *applied = (uint64_t)index;
     return rv < 0 ? rv : store_load(s, r, e);
 }

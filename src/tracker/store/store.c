@@ -24,7 +24,7 @@
 #include "util/units.h"
 
 enum {
-    STORE_VERSION = 10,            /* PRAGMA user_version */
+    STORE_VERSION = 9,             /* PRAGMA user_version */
     STORE_APPLICATION = 0x50325054 /* "P2PT" */
 };
 
@@ -155,7 +155,7 @@ static void write_create(struct buf *b, const struct record_table *t)
         buf_printf(b, "%s %s NOT NULL, ", t->column[i].name,
                    sql_type(t->column[i].type));
     }
-    buf_append_text(b, "checksum INTEGER NOT NULL, PRIMARY KEY (");
+    buf_append_text(b, "PRIMARY KEY (");
     for (i = 0; i < t->key_columns; i++) {
         buf_printf(b, "%s%s", i == 0 ? "" : ", ", t->column[i].name);
     }
@@ -168,46 +168,9 @@ static void write_put(struct buf *b, const struct record_table *t)
 
     buf_printf(b, "INSERT OR REPLACE INTO %s VALUES (", t->name);
     for (i = 0; i < t->columns; i++) {
-        buf_printf(b, "?%u, ", i + 1);
-    }
-    for (i = 0; i < t->columns; i++) {
-        buf_printf(b, "%s?%u", i == 0 ? "row_sum(" : ", ", i + 1);
-    }
-    buf_append_text(b, "))");
-}
-
-static void write_count_damaged(struct buf *b, const struct record_table *t)
-{
-    buf_printf(b, "SELECT count(*) FROM main.%s WHERE checksum != ", t->name);
-    for (unsigned i = 0; i < t->columns; i++) {
-        buf_printf(b, "%s%s", i == 0 ? "row_sum(" : ", ", t->column[i].name);
+        buf_append_text(b, i == 0 ? "?" : ", ?");
     }
     buf_append_text(b, ")");
-}
-
-/* FNV-1a of the values, each with its length. SQLite itself does not notice
- * when a bit of a value flips. */
-static void row_sum(sqlite3_context *context, int count, sqlite3_value **values)
-{
-    const uint64_t prime = UINT64_C(0x100000001b3);
-    uint64_t sum = UINT64_C(0xcbf29ce484222325);
-
-    for (int i = 0; i < count; i++) {
-        const uint8_t *bytes;
-        int size;
-
-        if (sqlite3_value_type(values[i]) == SQLITE_INTEGER) {
-            sum = (sum ^ (uint64_t)sqlite3_value_int64(values[i])) * prime;
-            continue;
-        }
-        bytes = sqlite3_value_blob(values[i]);
-        size = bytes == NULL ? 0 : sqlite3_value_bytes(values[i]);
-        sum = (sum ^ (uint64_t)size) * prime;
-        for (int at = 0; at < size; at++) {
-            sum = (sum ^ bytes[at]) * prime;
-        }
-    }
-    sqlite3_result_int64(context, (int64_t)sum);
 }
 
 static void write_where_key(struct buf *b, const struct record_table *t)
@@ -321,10 +284,11 @@ static int check_schema(struct store *s, struct err *e)
                        s->path);
     }
     if (version < STORE_VERSION) {
-        return err_set(e, P2P_ENOTSUP,
-                       "%s is from a version before the first release: "
-                       "move it away, then make accounts and groups anew",
-                       s->path);
+        return err_set(
+            e, P2P_ENOTSUP,
+            "%s is from a version in which trackers held the keys of groups: "
+            "move it away, then make accounts and groups anew",
+            s->path);
     }
     if (version > STORE_VERSION) {
         return err_set(e, P2P_ENOTSUP,
@@ -348,8 +312,6 @@ static int open_database(struct store *s, struct err *e)
         return store_error(s, e);
     }
     sqlite3_extended_result_codes(s->db, 1);
-    sqlite3_create_function(s->db, "row_sum", -1, SQLITE_UTF8, NULL, row_sum,
-                            NULL, NULL);
     rv = store_run(s,
                    "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL;"
                    "PRAGMA journal_size_limit = 67108864;"
@@ -560,27 +522,6 @@ int store_load(struct store *s, struct registry *r, struct err *e)
     return load_histories(s, r, e);
 }
 
-int store_verify_rows(struct store *s, struct err *e)
-{
-    int rv = 0;
-
-    for (int kind = 0; rv == 0 && kind < RECORD_KINDS; kind++) {
-        int64_t damaged = 0;
-        struct buf sql;
-
-        buf_init(&sql, STORE_SQL_MAX);
-        write_count_damaged(&sql, record_table(kind));
-        buf_append(&sql, "", 1);
-        rv = store_integer(s, (char *)buf_head(&sql), &damaged, e);
-        buf_close(&sql);
-        if (damaged > 0) {
-            rv = err_set(e, P2P_EVERIFY, "%s: a row of %s is damaged", s->path,
-                         record_table(kind)->name);
-        }
-    }
-    return rv;
-}
-
 int store_verify(struct store *s, struct err *e)
 {
     sqlite3_stmt *q = NULL;
@@ -593,7 +534,7 @@ int store_verify(struct store *s, struct err *e)
         rv = err_set(e, P2P_EVERIFY, "%s is damaged", s->path);
     }
     sqlite3_finalize(q);
-    return rv < 0 ? rv : store_verify_rows(s, e);
+    return rv;
 }
 
 uint64_t store_applied(const struct store *s)

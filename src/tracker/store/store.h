@@ -28,10 +28,7 @@ void store_close(struct store *s); /* NULL is allowed. */
 /* Put all records into `r`, which is empty. 0 or a code with a reason. */
 int store_load(struct store *s, struct registry *r, struct err *e);
 
-/* P2P_EVERIFY when a record is not what was written. */
-int store_verify_rows(struct store *s, struct err *e);
-
-/* The same, and when the pages of the file do not fit together. */
+/* Read all pages of the file; P2P_EVERIFY when they do not fit together. */
 int store_verify(struct store *s, struct err *e);
 
 /* Index of the last mutation whose effects are committed. */
