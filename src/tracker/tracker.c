@@ -3,6 +3,7 @@
 
 #include "tracker/tracker.h"
 
+#include <arpa/inet.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -318,6 +319,22 @@ static uint64_t count_sessions(void *arg)
 static const struct cluster_ops cluster_callbacks = {on_replaced,
                                                      count_sessions};
 
+/* A name says how the others find us. Here it often means 127.0.1.1, or the
+ * router: so only its port counts. */
+static int listen_as_member(const char *address, struct contact *out,
+                            struct err *e)
+{
+    struct in_addr number;
+    int rv = contact_parse_listen(address, out, e);
+
+    if (rv == 0 && strchr(out->host, ':') == NULL &&
+        inet_pton(AF_INET, out->host, &number) != 1 &&
+        strcmp(out->host, "localhost") != 0) {
+        out->host[0] = '\0';
+    }
+    return rv;
+}
+
 static int open_cluster(struct tracker *t, struct err *e)
 {
     struct rpc *r = &t->rpc;
@@ -342,13 +359,25 @@ static int open_cluster(struct tracker *t, struct err *e)
         return rv;
     }
     cluster_status(r->cluster, &status);
-    return contact_parse_listen(status.address, &t->setup.listen, e);
+    return listen_as_member(status.address, &t->setup.listen, e);
 }
 
-static int load_state(struct rpc *r, struct err *e)
+static bool has_mark(const char *dir)
+{
+    char *mark = mem_printf("%s/" CLUSTER_MARK, dir);
+    bool is_there = access(mark, F_OK) == 0;
+
+    free(mark);
+    return is_there;
+}
+
+static int load_state(struct rpc *r, bool is_member, struct err *e)
 {
     int rv = store_open(r->data_dir, &r->store, e);
 
+    if (rv == 0 && is_member) {
+        rv = store_verify(r->store, e);
+    }
     r->registry = registry_new();
     return rv < 0 ? rv : store_load(r->store, r->registry, e);
 }
@@ -357,12 +386,10 @@ static int load_state(struct rpc *r, struct err *e)
 static int load_or_replace(struct tracker *t, struct err *e)
 {
     struct rpc *r = &t->rpc;
-    int rv = load_state(r, e);
+    bool is_member = t->setup.charter.count > 1 || has_mark(r->data_dir);
+    int rv = load_state(r, is_member, e);
 
-    if (rv == 0 && t->setup.charter.count > 1) {
-        rv = store_verify(r->store, e);
-    }
-    if (rv != P2P_EVERIFY || t->setup.charter.count <= 1) {
+    if (rv != P2P_EVERIFY || !is_member) {
         return rv;
     }
     log_error("cluster",
@@ -374,7 +401,7 @@ static int load_or_replace(struct tracker *t, struct err *e)
     r->registry = NULL;
     t->was_damaged = true;
     rv = backup_put_aside(r->data_dir, e);
-    return rv < 0 ? rv : load_state(r, e);
+    return rv < 0 ? rv : load_state(r, is_member, e);
 }
 
 static int open_state(struct tracker *t, struct err *e)

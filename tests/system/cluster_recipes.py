@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 """The recipes of the chapter CLUSTERS in p2p-tracker(8), one after the other."""
 import os
+import socket
 
 from clusterlib import Cluster, names, until
 from trackerlib import check, log_in, publish
@@ -109,3 +110,29 @@ with Cluster() as cluster:
     check([n.stop() for n in (leader, x, last)] == [0, 0, 0], "clean ends")
     start_alone(last)
     works(last)
+
+with Cluster(5) as cluster:
+    print("Five bear the loss of two, and a new one need not queue for its copy")
+    cluster.found()[0].member("alice")
+    leader, x, y, *_ = cluster.by_role()
+    x.kill()
+    y.kill()
+    leader.member("bob")
+    for n in x, y:
+        leader.order("remove-member", n.address)
+    new = cluster.new_node()
+    new.options = [" " + leader.order("add-member", new.address)]  # as pasted
+    new.start()
+    cluster.whole()
+    with open(leader.log) as f:
+        check("waits for its copy" not in f.read(), "those four have theirs")
+
+with Cluster() as cluster:
+    print("A member's name may mean another address at home, or none")
+    a = cluster.nodes[0]
+    a.address = "%s:%d" % (socket.gethostname(), a.port)
+    cluster.write_file()
+    a.address = ""
+    a.start()
+    if socket.gethostname() != "localhost":
+        socket.create_connection(("127.0.0.9", a.port)).close()

@@ -25,6 +25,16 @@ def flip_bit(node):
         data[:-1] + bytes([data[-1] ^ 1]), index)
 
 
+def flip_state(node):
+    sql(node, "UPDATE users SET locked = 1")
+
+
+def flip_manifest(node):
+    row, info = sql(node, "SELECT rowid, info FROM items")
+    sql(node, "UPDATE items SET info = ? WHERE rowid = ?",
+        bytes([info[0] ^ 1]) + info[1:], row)
+
+
 def spoil_file(node):
     sql(node, "PRAGMA wal_checkpoint(TRUNCATE)")
     with open(node.database, "r+b") as f:
@@ -62,6 +72,7 @@ with Cluster(config="cluster-log-entries = 16\n") as cluster:
             (lambda n: n.wipe(), "fetching a copy"),
             (flip_bit, "of the log is damaged"),
             (lambda n: sql(n, "UPDATE raft SET vote = vote + 1"), "head of the log"),
+            (flip_state, "table users is damaged"),
             (spoil_file, "put aside")]:
         print(words)
         leader, x, _ = cluster.by_role()
@@ -74,6 +85,28 @@ with Cluster(config="cluster-log-entries = 16\n") as cluster:
         is_equal(leader)
         check(sql(leader, "SELECT id FROM raft") != name, "under a new id")
     check(glob.glob(leader.data + "/damaged-*/tracker.db"), "the file is kept")
+
+    print("started without the file, as a service is")
+    leader, x, _ = cluster.by_role()
+    x.kill()
+    flip_manifest(x)
+    options, x.options = x.options, []
+    x.start().said("table items is damaged")
+    is_equal(x)
+    x.options = options
+
+    for harm in flip_manifest, flip_bit:
+        print("damage is not handed on:", harm.__name__)
+        leader, x, y = cluster.by_role()
+        x.kill()
+        share(leader, 40)
+        leader = cluster.leader()
+        harm(leader)
+        x.start()
+        until("it says so", lambda: "is damaged" in leader.get("/readyz")[1])
+        until("the third one helps", x.is_ready)
+        leader.stop()
+        is_equal(leader.start())
 
     print("the leader's disk is full")
     leader, x, y = cluster.by_role()

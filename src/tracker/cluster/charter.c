@@ -80,14 +80,20 @@ int charter_read_file(const char *path, struct charter *out, struct err *e)
     return count < 0 ? count : rv;
 }
 
+/* A line that was pasted may have some around it. */
+static const char blanks[] = " \t\r\n";
+
 bool charter_is_line(const char *text)
 {
-    return strncmp(text, CHARTER_LINE, strlen(CHARTER_LINE)) == 0;
+    return strncmp(text + strspn(text, blanks), CHARTER_LINE,
+                   strlen(CHARTER_LINE)) == 0;
 }
 
 int charter_read_line(const char *line, struct charter *out, struct err *e)
 {
-    const char *at = charter_is_line(line) ? line + strlen(CHARTER_LINE) : "";
+    const char *at = charter_is_line(line)
+                         ? line + strspn(line, blanks) + strlen(CHARTER_LINE)
+                         : "";
     const char *end = strchr(at, '/');
     int rv = 0;
 
@@ -103,7 +109,7 @@ int charter_read_line(const char *line, struct charter *out, struct err *e)
             e, P2P_EINVAL,
             _("this is not all of the line that add-member printed"));
     }
-    out->secret = mem_strdup(end + 1);
+    out->secret = mem_strndup(end + 1, strcspn(end + 1, blanks));
     return 0;
 }
 

@@ -87,8 +87,18 @@ static void on_fetched(void *arg, bool is_here)
     replica_fetched(touch(arg), is_here);
 }
 
+static void on_damaged(void *arg, const char *text)
+{
+    struct cluster *c = arg;
+
+    err_set(&c->stuck, P2P_EVERIFY,
+            "%s; restart this tracker, and it gets a copy from the others",
+            text);
+    wake_send(c->wake);
+}
+
 static const struct courier_ops courier_callbacks = {send_image_packet,
-                                                     on_fetched};
+                                                     on_fetched, on_damaged};
 
 static void on_packet(void *arg, const struct packet *p)
 {

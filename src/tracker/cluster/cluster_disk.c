@@ -46,13 +46,29 @@ static bool can_stand_alone(const struct cluster_setup *s,
     return replica_is_alone(l) && store_applied(s->store) >= l->head.last;
 }
 
+/* Our address as it stands in the mark; NULL when there is none. */
+static const char *recall_address(const char *mark, struct charter *out)
+{
+    uint8_t *text = NULL;
+    size_t size = 0;
+    bool is_known = fd_read_file(mark, RAFTLOG_ADDRESS, &text, &size) == 0 &&
+                    charter_add(out, (const char *)text, NULL) == 0;
+
+    free(text);
+    return is_known ? out->addresses[0] : NULL;
+}
+
 static int load(const struct cluster_setup *s, const char *mark,
                 struct raftlog *out, struct err *e)
 {
     const struct charter *c = s->charter;
     const char *address = c->count > 1 ? c->addresses[c->own] : NULL;
+    struct charter recalled = {0};
     int rv = logstore_load(s->store, out, e);
 
+    if (address == NULL && (rv == P2P_EVERIFY || s->was_damaged)) {
+        address = recall_address(mark, &recalled); /* the others call there */
+    }
     if (rv == P2P_EVERIFY &&
         (address != NULL || out->head.address[0] != '\0')) {
         log_error("cluster",
@@ -101,7 +117,12 @@ int cluster_load(const struct cluster_setup *s, struct raftlog *out,
     int rv = load(s, mark, out, e);
 
     if (rv == 0) {
-        (void)fd_create_file(mark, "", 0, 0600);
+        (void)fd_replace_file(mark, out->head.address,
+                              strlen(out->head.address), 0600);
+        rv = store_keep_sums(s->store, e);
+        if (rv < 0) {
+            raftlog_close(out);
+        }
     }
     free(mark);
     return rv;

@@ -15,6 +15,7 @@
 #include "net/loop.h"
 #include "tracker/cluster/image.h"
 #include "tracker/cluster/packet.h"
+#include "tracker/store/rowsum.h"
 #include "tracker/store/worker.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -26,6 +27,7 @@ enum {
     OFFERS = 4,          /* images that are given out at the same time */
     ASK_AGAIN_MS = 1000, /* doubles, up to */
     ABANDONED_MS = 30000,
+    SCRUB_MS = 3600 * 1000,
 };
 
 /* An image in either direction. While it is busy the thread has it. */
@@ -51,7 +53,8 @@ struct courier {
     bool is_ending;
     struct courier_trip offers[OFFERS];
     struct courier_trip in;
-    uint64_t token, offset; /* what we ask for; token 0: nothing */
+    struct courier_trip scrub; /* only reads what an image would be made of */
+    uint64_t token, offset;    /* what we ask for; token 0: nothing */
     int64_t wait_ms;
 };
 
@@ -63,12 +66,40 @@ static void begin_job(struct courier_trip *t)
 
 static void end_job(struct courier_trip *t)
 {
-    if (t->error.code < 0) {
-        log_error("cluster", "no copy of the state: %s", t->error.text);
+    const struct courier *c = t->courier;
+
+    if (t->error.code == P2P_EVERIFY) {
+        c->ops->on_damaged(c->arg, t->error.text);
+    } else if (t->error.code < 0) {
+        log_error("cluster", "no %s of the state: %s",
+                  t == &c->scrub ? "check" : "copy", t->error.text);
     }
     free(t->data);
     t->data = NULL;
     t->is_busy = false;
+}
+
+/* ---- Checking ----------------------------------------------------------- */
+
+/* Damage shall be found while the others still have good copies. */
+static void scrub(struct worker_job *job)
+{
+    struct courier_trip *t = (struct courier_trip *)job;
+
+    rowsum_check_dir(t->courier->dir, &t->error);
+}
+
+static void begin_scrub(void *arg)
+{
+    begin_job(arg);
+}
+
+static void on_scrubbed(struct worker_job *job)
+{
+    struct courier_trip *t = (struct courier_trip *)job;
+
+    end_job(t);
+    timer_start(t->timer, SCRUB_MS);
 }
 
 /* ---- Giving ------------------------------------------------------------- */
@@ -79,7 +110,8 @@ static void read_chunk(struct worker_job *job)
     int rv;
 
     if (t->fd < 0) {
-        t->fd = image_make(t->courier->dir, &t->error);
+        scrub(job);
+        t->fd = t->error.code < 0 ? -1 : image_make(t->courier->dir, &t->error);
         if (t->fd < 0) {
             return;
         }
@@ -117,7 +149,7 @@ static void on_chunk_read(struct worker_job *job)
     timer_start(t->timer, ABANDONED_MS);
 }
 
-/* The place of that member, or a free one. */
+/* The place of that member, a free one, or one whose last chunk is sent. */
 static struct courier_trip *find_offer(struct courier *c, const char *address)
 {
     struct courier_trip *found = NULL;
@@ -126,7 +158,10 @@ static struct courier_trip *find_offer(struct courier *c, const char *address)
         if (strcmp(t->address, address) == 0) {
             return t;
         }
-        found = t->token == 0 ? t : found;
+        if (t->token == 0 ||
+            (found == NULL && !t->is_busy && t->offset + t->size >= t->total)) {
+            found = t;
+        }
     }
     return found;
 }
@@ -138,6 +173,11 @@ static void on_fetch(struct courier *c, const struct packet *p)
     if (t == NULL || t->is_busy) {
         struct packet wait = {.kind = PACKET_CHUNK};
 
+        if (t == NULL) {
+            log_info("cluster",
+                     "%s waits for its copy until others have theirs",
+                     p->address);
+        }
         wait.image.token = p->image.token;
         wait.image.offset = p->image.offset;
         c->ops->send(c->arg, p->address, &wait);
@@ -270,7 +310,7 @@ struct courier *courier_new(struct loop *l, const char *dir,
     c->dir = dir;
     c->ops = ops;
     c->arg = arg;
-    c->worker = worker_new(l, "p2p-image", 1, OFFERS + 1);
+    c->worker = worker_new(l, "p2p-image", 1, OFFERS + 2);
     for (struct courier_trip *t = c->offers; t < c->offers + OFFERS; t++) {
         t->job = (struct worker_job){.work = read_chunk, .done = on_chunk_read};
         t->courier = c;
@@ -281,6 +321,10 @@ struct courier *courier_new(struct loop *l, const char *dir,
         (struct worker_job){.work = write_chunk, .done = on_chunk_written};
     c->in.courier = c;
     c->in.timer = timer_new(l, ask, c);
+    c->scrub.job = (struct worker_job){.work = scrub, .done = on_scrubbed};
+    c->scrub.courier = c;
+    c->scrub.timer = timer_new(l, begin_scrub, &c->scrub);
+    timer_start(c->scrub.timer, SCRUB_MS);
     return c;
 }
 
@@ -293,5 +337,6 @@ void courier_free(struct courier *c)
         timer_free(t->timer);
     }
     timer_free(c->in.timer);
+    timer_free(c->scrub.timer);
     free(c);
 }

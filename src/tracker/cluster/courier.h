@@ -17,6 +17,8 @@ struct courier_ops {
     void (*send)(void *arg, const char *address, struct packet *p);
     /* It lies at image_path(), or will not come. */
     void (*on_fetched)(void *arg, bool is_here);
+    /* Our own database is; it is read before each image, and every hour. */
+    void (*on_damaged)(void *arg, const char *text);
 };
 
 struct courier *courier_new(struct loop *l, const char *dir,

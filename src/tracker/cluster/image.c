@@ -107,5 +107,6 @@ int image_install(struct store *s, uint64_t cluster, uint64_t *applied,
         free(sql);
     }
     *applied = (uint64_t)index;
+    rv = rv < 0 ? rv : store_check_rows(s, e);
     return rv < 0 ? rv : store_load(s, r, e);
 }

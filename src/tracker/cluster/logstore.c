@@ -51,12 +51,6 @@ static uint64_t mix(uint64_t sum, uint64_t number)
     return (sum ^ number) * UINT64_C(0x9e3779b97f4a7c15);
 }
 
-static int64_t row_sum(uint64_t index, uint64_t term, uint64_t type,
-                       const void *data, size_t size)
-{
-    return (int64_t)mix(mix(mix(digest(data, size), index), term), type);
-}
-
 static uint64_t number_of(const struct raftlog_head *h, int n)
 {
     uint64_t number;
@@ -114,7 +108,7 @@ static bool take_row(sqlite3_stmt *q, struct raftlog *l)
     size_t size = (size_t)sqlite3_column_bytes(q, 4);
 
     if (data == NULL || index != l->head.last + 1 ||
-        row_sum(index, term, type, data, size) != sqlite3_column_int64(q, 3)) {
+        sqlite3_column_int64(q, 5) != sqlite3_column_int64(q, 3)) {
         return false;
     }
     raftlog_append(l, term, (enum raftlog_type)type, data, size);
@@ -125,7 +119,8 @@ static int load_rows(struct store *s, const struct raftlog_head *h,
                      struct raftlog *out, struct err *e)
 {
     sqlite3_stmt *q = NULL;
-    int rv = store_prepare(s, "SELECT * FROM log ORDER BY i", &q, e);
+    int rv = store_prepare(
+        s, "SELECT *, rowsum(i, term, type, data) FROM log ORDER BY i", &q, e);
 
     raftlog_init(out, h);
     while (rv == 0 && out->head.last < h->last) {
@@ -189,7 +184,8 @@ static int put_rows(struct store *s, const struct raftlog_write *w,
                     struct err *e)
 {
     sqlite3_stmt *q = NULL;
-    int rv = store_prepare(s, "REPLACE INTO log VALUES (?,?,?,?,?)", &q, e);
+    int rv = store_prepare(
+        s, "REPLACE INTO log VALUES (?1,?2,?3,rowsum(?1,?2,?3,?4),?4)", &q, e);
 
     for (size_t i = 0; rv == 0 && i < w->count; i++) {
         const struct raftlog_row *r = w->rows[i];
@@ -197,9 +193,7 @@ static int put_rows(struct store *s, const struct raftlog_write *w,
         sqlite3_bind_int64(q, 1, (int64_t)r->index);
         sqlite3_bind_int64(q, 2, (int64_t)r->term);
         sqlite3_bind_int64(q, 3, r->type);
-        sqlite3_bind_int64(
-            q, 4, row_sum(r->index, r->term, r->type, r->data, r->size));
-        sqlite3_bind_blob64(q, 5, r->data, r->size, SQLITE_STATIC);
+        sqlite3_bind_blob64(q, 4, r->data, r->size, SQLITE_STATIC);
         rv = store_step(s, q, e);
     }
     sqlite3_finalize(q);
@@ -229,6 +223,9 @@ int logstore_create(struct store *s, const struct raftlog_head *head,
 
     if (rv == 0) {
         rv = store_run(s, schema, e);
+    }
+    if (rv == 0) {
+        rv = store_stamp_rows(s, e);
     }
     if (rv == 0) {
         rv = put_head(s, head, e);

@@ -20,7 +20,7 @@ struct store;
  */
 int logstore_load(struct store *s, struct raftlog *out, struct err *e);
 
-/* Empty tables, in place of those that were there. */
+/* Empty tables, in place of those that were there. The state gets checksums. */
 int logstore_create(struct store *s, const struct raftlog_head *head,
                     struct err *e);
 

@@ -250,7 +250,9 @@ static void compact(struct replica *r)
 static void run_core(struct replica *r)
 {
     /* Who waits for an image has no vote, so it must not wait in vain. */
-    if (r->source != NULL && !r->has_image && !replica_is_up(r, r->source) &&
+    if (r->source != NULL && !r->has_image &&
+        (!replica_is_up(r, r->source) ||
+         (r->source->pong.flags & PACKET_IS_AILING)) &&
         r->now - r->fetch_ms > REPLICA_SILENT_MS) {
         replica_close_core(r);
     }

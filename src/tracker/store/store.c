@@ -16,6 +16,7 @@
 
 #include "tracker/state/record.h"
 #include "tracker/state/registry.h"
+#include "tracker/store/rowsum.h"
 #include "util/buf.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -162,13 +163,25 @@ static void write_create(struct buf *b, const struct record_table *t)
     buf_append_text(b, ")) STRICT;");
 }
 
-static void write_put(struct buf *b, const struct record_table *t)
+static void write_values(struct buf *b, const struct record_table *t)
 {
-    unsigned i;
+    for (unsigned i = 0; i < t->columns; i++) {
+        buf_printf(b, "%s?%u", i == 0 ? "" : ", ", i + 1);
+    }
+}
 
-    buf_printf(b, "INSERT OR REPLACE INTO %s VALUES (", t->name);
-    for (i = 0; i < t->columns; i++) {
-        buf_append_text(b, i == 0 ? "?" : ", ?");
+static void write_put(struct buf *b, const struct record_table *t, bool has_sum)
+{
+    buf_printf(b, "INSERT OR REPLACE INTO %s (", t->name);
+    for (unsigned i = 0; i < t->columns; i++) {
+        buf_printf(b, "%s%s", i == 0 ? "" : ", ", t->column[i].name);
+    }
+    buf_append_text(b, has_sum ? ", checksum) VALUES (" : ") VALUES (");
+    write_values(b, t);
+    if (has_sum) {
+        buf_append_text(b, ", rowsum(");
+        write_values(b, t);
+        buf_append_text(b, ")");
     }
     buf_append_text(b, ")");
 }
@@ -201,14 +214,18 @@ static void write_load(struct buf *b, const struct record_table *t)
 
 enum { STORE_SQL_MAX = 16 * 1024 };
 
-static int prepare_kind(struct store *s, enum record_kind kind, struct err *e)
+static int prepare_kind(struct store *s, enum record_kind kind, bool has_sum,
+                        struct err *e)
 {
     const struct record_table *t = record_table(kind);
     struct buf sql;
     int rv;
 
+    sqlite3_finalize(s->put[kind]);
+    sqlite3_finalize(s->drop[kind]);
+    s->put[kind] = s->drop[kind] = NULL;
     buf_init(&sql, STORE_SQL_MAX);
-    write_put(&sql, t);
+    write_put(&sql, t, has_sum);
     buf_append(&sql, "", 1);
     rv = store_prepare(s, (char *)buf_head(&sql), &s->put[kind], e);
     buf_clear(&sql);
@@ -312,6 +329,7 @@ static int open_database(struct store *s, struct err *e)
         return store_error(s, e);
     }
     sqlite3_extended_result_codes(s->db, 1);
+    rowsum_define(s->db);
     rv = store_run(s,
                    "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL;"
                    "PRAGMA journal_size_limit = 67108864;"
@@ -321,7 +339,7 @@ static int open_database(struct store *s, struct err *e)
         rv = check_schema(s, e);
     }
     for (kind = 0; rv == 0 && kind < RECORD_KINDS; kind++) {
-        rv = prepare_kind(s, kind, e);
+        rv = prepare_kind(s, kind, false, e);
     }
     if (rv == 0) {
         rv = store_prepare(s, "BEGIN IMMEDIATE", &s->begin, e);
@@ -522,10 +540,10 @@ int store_load(struct store *s, struct registry *r, struct err *e)
     return load_histories(s, r, e);
 }
 
-int store_verify(struct store *s, struct err *e)
+static int check_pages(struct store *s, struct err *e)
 {
     sqlite3_stmt *q = NULL;
-    int rv = store_prepare(s, "PRAGMA quick_check(1)", &q, e);
+    int rv = store_prepare(s, "PRAGMA integrity_check(1)", &q, e);
 
     if (rv == 0 && sqlite3_step(q) != SQLITE_ROW) {
         rv = store_error(s, e);
@@ -535,6 +553,39 @@ int store_verify(struct store *s, struct err *e)
     }
     sqlite3_finalize(q);
     return rv;
+}
+
+int store_verify(struct store *s, struct err *e)
+{
+    int64_t is_member = 0;
+    int rv = check_pages(s, e);
+
+    if (rv == 0) {
+        rv = store_integer(
+            s, "SELECT count(*) FROM sqlite_master WHERE name = 'raft'",
+            &is_member, e);
+    }
+    return rv == 0 && is_member ? store_check_rows(s, e) : rv;
+}
+
+int store_stamp_rows(struct store *s, struct err *e)
+{
+    return rowsum_stamp(s->db) == SQLITE_OK ? 0 : store_error(s, e);
+}
+
+int store_keep_sums(struct store *s, struct err *e)
+{
+    int rv = 0;
+
+    for (int kind = 0; rv == 0 && kind < RECORD_KINDS; kind++) {
+        rv = prepare_kind(s, kind, true, e);
+    }
+    return rv;
+}
+
+int store_check_rows(struct store *s, struct err *e)
+{
+    return rowsum_check_state(s->db, e);
 }
 
 uint64_t store_applied(const struct store *s)

@@ -28,8 +28,15 @@ void store_close(struct store *s); /* NULL is allowed. */
 /* Put all records into `r`, which is empty. 0 or a code with a reason. */
 int store_load(struct store *s, struct registry *r, struct err *e);
 
-/* Read all pages of the file; P2P_EVERIFY when they do not fit together. */
+/* Read all of the file; P2P_EVERIFY when its pages do not fit together, or a
+ * row of a member's state does not fit its checksum. */
 int store_verify(struct store *s, struct err *e);
+
+/* For a member of a cluster (rowsum.h): give checksums to the rows that are
+ * there, inside a transaction; to those written from now on; compare them. */
+int store_stamp_rows(struct store *s, struct err *e);
+int store_keep_sums(struct store *s, struct err *e);
+int store_check_rows(struct store *s, struct err *e);
 
 /* Index of the last mutation whose effects are committed. */
 uint64_t store_applied(const struct store *s);
