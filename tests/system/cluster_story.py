@@ -7,10 +7,34 @@ import os
 import secrets
 import signal
 import struct
+import threading
+import time
 
 from clusterlib import Cluster, names, until
 from trackerlib import PART, check, manifest, publish, put_parts
 from trustlib import History, Person
+
+
+class Witness(threading.Thread):
+    """Sees whether the machine stands still: that causes an election, too."""
+
+    def __init__(self):
+        super().__init__(daemon=True)
+        self.end, self.longest = threading.Event(), 0
+        self.start()
+
+    def run(self):
+        while not self.end.is_set():
+            before = time.monotonic()
+            self.end.wait(0.01)
+            self.longest = max(self.longest, time.monotonic() - before)
+
+    def saw_stall(self):
+        self.end.set()
+        self.join()
+        print("the machine's longest stall: %d ms" % (1000 * self.longest))
+        return self.longest > 0.15
+
 
 with Cluster(config="traffic-per-account = 1G\ntraffic-per-address = 1G\n") as cluster:
     a, b, c = cluster.found()
@@ -79,8 +103,9 @@ with Cluster(config="traffic-per-account = 1G\ntraffic-per-address = 1G\n") as c
         cluster.whole()
         return leader.status()["term"] == term
 
-    # A machine that stands still for a moment causes an election, too.
-    check(keeps_leader() or keeps_leader(), "the same term")
+    witness = Witness()
+    is_kept, is_excused = keeps_leader(), witness.saw_stall()
+    check(is_kept or (is_excused and keeps_leader()), "the same term")
 
     print("the leader is killed")
     leader, x, y = cluster.by_role()
