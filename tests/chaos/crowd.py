@@ -14,7 +14,7 @@ from trackerlib import LIMIT, Client, Refused, manifest
 from trustlib import sha256
 
 RIVALS = 4
-PATIENCE = 4  # seconds, then the next member is asked
+PATIENCE = 4  # seconds, then the next member is asked; more when all are slow
 BEAT = 0.25  # seconds between two volleys of writes
 AGAIN = {"no_majority", "timed_out", "busy", "disk_full"}
 
@@ -47,13 +47,14 @@ class Writer(threading.Thread):
         except Exception as e:
             self.crowd.failure = e
 
-    def attempt(self, method, params):
+    def attempt(self, method, params, patience):
         try:
             if self.session is None:
                 node = random.choice(self.crowd.nodes)
                 self.session = Client(node.port, "", self.file.owner.person.key,
-                                      node.host, PATIENCE)
+                                      node.host, patience)
                 self.session.call("server.hello")
+            self.session.socket.settimeout(patience)
             self.session.notices.clear()
             number = self.session.send(method, params)
             if "op" in params:
@@ -67,10 +68,10 @@ class Writer(threading.Thread):
     def ask(self, method, params, refusal=None):
         """Until a member with a majority answers: the result, or None for
         `refusal`, and whether an attempt is still unaccounted for."""
-        end, is_open = time.monotonic() + LIMIT, False
-        while time.monotonic() < end:
+        start, is_open = time.monotonic(), False
+        while (waited := time.monotonic() - start) < LIMIT:
             try:
-                answer = self.attempt(method, params)
+                answer = self.attempt(method, params, max(PATIENCE, waited / 2))
             except OSError:
                 answer = "timed_out"
             is_word = isinstance(answer, str)

@@ -73,6 +73,8 @@ with Cluster(config="cluster-log-entries = 16\n") as cluster:
             (flip_bit, "of the log is damaged"),
             (lambda n: sql(n, "UPDATE raft SET vote = vote + 1"), "head of the log"),
             (flip_state, "table users is damaged"),
+            (lambda n: sql(n, "UPDATE items SET info = zeroblob(length(info))"),
+             "items is damaged"),
             (spoil_file, "put aside")]:
         print(words)
         leader, x, _ = cluster.by_role()
