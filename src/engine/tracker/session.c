@@ -608,19 +608,10 @@ static bool is_fellow(const struct session *s, const struct contact *c,
         return false;
     }
     hex_encode(c->has_pin ? c->pin : pin, sizeof pin, hex);
-    for (int i = 0; i < count; i++) {
-        size_t n = session_find(s, &saved[i]);
-
-        if (n < s->list.count &&
-            uplinks_has_pin(s->list.places[n].uplink, hex)) {
-            return true;
-        }
-    }
-    return false;
+    return uplinks_any_has_pin(&s->list, saved, count, hex);
 }
 
-/* Add those of the account's trackers, and of a cluster, that were not named.
- */
+/* Add the trackers of the account, and of a cluster, that were not named. */
 static void recall(struct session *s)
 {
     const struct identity *own = profile_identity(s->profile);
@@ -697,13 +688,7 @@ int session_save_trackers(const struct session *s, struct err *e)
 
 size_t session_find(const struct session *s, const struct contact *c)
 {
-    size_t i = 0;
-
-    while (i < s->list.count &&
-           !contact_same_place(uplink_contact(s->list.places[i].uplink), c)) {
-        i++;
-    }
-    return i;
+    return uplinks_find(&s->list, c);
 }
 
 int session_add(struct session *s, const struct contact *c, struct err *e)
@@ -951,13 +936,7 @@ const char *session_problem(const struct session *s)
 int session_others(const struct session *s, const char *pin,
                    struct contact *out, int room)
 {
-    const struct uplink *u = uplinks_serving(&s->list, pin);
-    int n = 0;
-
-    for (; u != NULL && n < room && (size_t)n < uplink_vigil(u)->count; n++) {
-        out[n] = uplink_vigil(u)->others[n];
-    }
-    return n;
+    return uplinks_others(&s->list, pin, out, room);
 }
 
 int session_trouble(const struct session *s, struct err *e)

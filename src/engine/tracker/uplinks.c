@@ -192,3 +192,39 @@ int uplinks_check_file(const struct uplinks *l, struct err *e)
     }
     return count > 1 && unknown > 0 ? P2P_EAGAIN : 0;
 }
+
+size_t uplinks_find(const struct uplinks *l, const struct contact *c)
+{
+    size_t i = 0;
+
+    while (i < l->count &&
+           !contact_same_place(uplink_contact(l->places[i].uplink), c)) {
+        i++;
+    }
+    return i;
+}
+
+bool uplinks_any_has_pin(const struct uplinks *l, const struct contact *some,
+                         int count, const char *pin)
+{
+    for (int i = 0; i < count; i++) {
+        size_t n = uplinks_find(l, &some[i]);
+
+        if (n < l->count && uplinks_has_pin(l->places[n].uplink, pin)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+int uplinks_others(const struct uplinks *l, const char *pin,
+                   struct contact *out, int room)
+{
+    const struct uplink *u = uplinks_serving(l, pin);
+    int n = 0;
+
+    for (; u != NULL && n < room && (size_t)n < uplink_vigil(u)->count; n++) {
+        out[n] = uplink_vigil(u)->others[n];
+    }
+    return n;
+}

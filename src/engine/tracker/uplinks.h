@@ -59,4 +59,15 @@ const struct uplink *uplinks_member(const struct uplinks *l, const char *pin,
  * not known, or P2P_EUSAGE with a sentence. */
 int uplinks_check_file(const struct uplinks *l, struct err *e);
 
+/* The place of an address; l->count when it has none. */
+size_t uplinks_find(const struct uplinks *l, const struct contact *c);
+
+/* Is one of these addresses in the list, with this pin? */
+bool uplinks_any_has_pin(const struct uplinks *l, const struct contact *some,
+                         int count, const char *pin);
+
+/* The other members of a cluster, as the serving one names them; how many. */
+int uplinks_others(const struct uplinks *l, const char *pin,
+                   struct contact *out, int room);
+
 #endif /* P2P_ENGINE_UPLINKS_H */
