@@ -3,13 +3,14 @@ ACLOCAL_AMFLAGS = -I m4
 SUBDIRS = . po
 
 AM_CPPFLAGS = -I$(top_srcdir)/src -DLOCALEDIR='"$(localedir)"' \
-	-DSYSCONFDIR='"$(sysconfdir)"'
-AM_CFLAGS = $(P2P_CFLAGS) $(OPENSSL_CFLAGS) $(UV_CFLAGS) $(JANSSON_CFLAGS) \
-	$(SQLITE_CFLAGS) $(ARGON2_CFLAGS) $(NCURSES_CFLAGS) $(CMOCKA_CFLAGS) \
-	$(VTERM_CFLAGS)
+	-DSYSCONFDIR='"$(sysconfdir)"' -DEXAMPLESDIR='"$(examplesdir)"'
+AM_CFLAGS = $(P2P_CFLAGS) $(OPENSSL_CFLAGS) $(UV_CFLAGS) $(UPNP_CFLAGS) $(JANSSON_CFLAGS) \
+	$(SQLITE_CFLAGS) $(ARGON2_CFLAGS) $(NCURSES_CFLAGS) $(QRENCODE_CFLAGS) $(CMOCKA_CFLAGS) \
+	$(VTERM_CFLAGS) $(RAFT_CFLAGS)
 AM_LDFLAGS = $(P2P_LDFLAGS)
 
-EXTRA_DIST = .clang-format .clang-tidy autogen.sh quickstart HACKING build-aux/tap-driver.sh \
+EXTRA_DIST = .clang-format .clang-tidy autogen.sh quickstart HACKING SECURITY \
+	build-aux/get-libraft build-aux/tap-driver.sh \
 	src/layers tests/check-layers tests/check-circles tests/check-source \
 	tests/check-format tests/check-hardening tests/check-po \
 	tests/run-python tests/run-test tests/lint
@@ -61,6 +62,7 @@ include src/trust/module.am
 include src/wire/module.am
 include src/msgq/module.am
 include src/net/module.am
+include src/router/module.am
 include src/engine/module.am
 include src/tracker/module.am
 include src/tui/module.am
@@ -75,9 +77,9 @@ format:
 # What the compilers do not see: clang-tidy and cppcheck.
 lint: config.h
 	srcdir='$(abs_top_srcdir)' CC='$(CC)' LINT_FLAGS="-std=gnu11 $(DEFS) -I. \
-		-I$(abs_top_srcdir)/src -DLOCALEDIR=\"x\" -DSYSCONFDIR=\"x\" \
+		-I$(abs_top_srcdir)/src -DLOCALEDIR=\"x\" -DSYSCONFDIR=\"x\" -DEXAMPLESDIR=\"x\" \
 		$(OPENSSL_CFLAGS) $(UV_CFLAGS) $(JANSSON_CFLAGS) $(SQLITE_CFLAGS) \
-		$(ARGON2_CFLAGS) $(NCURSES_CFLAGS)" $(SHELL) $(srcdir)/tests/lint
+		$(ARGON2_CFLAGS) $(NCURSES_CFLAGS) $(QRENCODE_CFLAGS)" $(SHELL) $(srcdir)/tests/lint
 
 # Each fuzz target for FUZZ_SECONDS, after configure --enable-fuzzing CC=clang.
 # New inputs and what failed are kept in fuzz/.
@@ -96,4 +98,10 @@ bench: all $(bench_programs)
 	srcdir='$(abs_top_srcdir)' builddir='$(abs_top_builddir)' \
 		$(SHELL) $(srcdir)/tests/bench/run-bench
 
-.PHONY: format bench lint fuzz
+CHAOS_SECONDS = 3600
+check-long: all tests/lib/netswitch
+	srcdir='$(abs_top_srcdir)' builddir='$(abs_top_builddir)' \
+		$(SHELL) $(srcdir)/tests/run-python \
+		$(srcdir)/tests/chaos/chaos.py $(CHAOS_SECONDS)
+
+.PHONY: check-long format bench lint fuzz

@@ -10,35 +10,51 @@
 
 #include "crypto/random.h"
 #include "engine/command/accountcmd.h"
-#include "engine/core/announce.h"
-#include "engine/core/core.h"
-#include "engine/store/disk.h"
 #include "engine/command/downloadcmd.h"
-#include "engine/core/filelist.h"
-#include "engine/core/group.h"
+#include "engine/command/errand.h"
+#include "engine/command/exportcmd.h"
 #include "engine/command/groupcmd.h"
+#include "engine/command/grouplist.h"
 #include "engine/command/inquiry.h"
-#include "engine/store/item.h"
+#include "engine/command/invitecmd.h"
 #include "engine/command/itemcmd.h"
+#include "engine/command/requestcmd.h"
+#include "engine/command/sharecmd.h"
+#include "engine/command/torrentcmd.h"
+#include "engine/command/trackercmd.h"
+#include "engine/command/watch.h"
+#include "engine/core/core.h"
+#include "engine/core/login.h"
+#include "engine/core/trackernews.h"
+#include "engine/disk/disk.h"
+#include "engine/group/certify.h"
+#include "engine/group/gossip.h"
+#include "engine/group/group.h"
+#include "engine/host/hostcmd.h"
+#include "engine/host/hostfiles.h"
+#include "engine/mirror/mirrors.h"
+#include "engine/push.h"
+#include "engine/server/server.h"
+#include "engine/store/item.h"
+#include "engine/store/sweep.h"
+#include "engine/swarm/swarm.h"
+#include "engine/tracker/identity.h"
 #include "engine/tracker/membership.h"
 #include "engine/tracker/profile.h"
-#include "engine/push.h"
-#include "engine/core/reversal.h"
-#include "engine/mirror/mirrors.h"
-#include "engine/server/server.h"
 #include "engine/tracker/session.h"
-#include "engine/store/sweep.h"
-#include "engine/core/undo.h"
-#include "engine/command/trackercmd.h"
-#include "engine/core/trackernews.h"
-#include "engine/core/transfer.h"
-#include "engine/core/transferview.h"
-#include "engine/core/transferwait.h"
-#include "engine/command/sharecmd.h"
-#include "engine/command/watch.h"
+#include "engine/transfer/announce.h"
+#include "engine/transfer/crier.h"
+#include "engine/transfer/filelist.h"
+#include "engine/transfer/reversal.h"
+#include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_view.h"
+#include "engine/transfer/transfer_wait.h"
+#include "engine/transfer/undo.h"
+#include "engine/transfer/upkeep.h"
 #include "msgq/link.h"
 #include "net/loop.h"
 #include "net/netwatch.h"
+#include "net/timeout.h"
 #include "util/contact.h"
 #include "util/err.h"
 #include "util/hex.h"
@@ -46,6 +62,7 @@
 #include "util/log.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "wire/manifest.h"
 
 struct engine {
@@ -55,13 +72,14 @@ struct engine {
     struct timer *stopping; /* ends a stop that takes too long */
     struct sweep *sweep;    /* closes files that nobody reads */
     struct timer *drain;    /* looks whether all is shut, in the next turn */
+    struct timer *certify;
     uint64_t quit_request;
     struct contact trackers[CONTACT_LIST_MAX];
     size_t tracker_count;
     struct trackernews *news;
+    struct crier *crier;
     struct netwatch *netwatch;
-    char *served_by;  /* address of the tracker of that time, or NULL */
-    uint64_t epoch;   /* of the session when all was started anew */
+    char *served_by;  /* address of the last primary, or NULL */
     bool is_finished; /* ends when the last fact is delivered */
 };
 
@@ -84,23 +102,36 @@ static void do_cancel(struct core *c, const struct command *command)
 static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
                                                   const struct command *) = {
     [COMMAND_CREATE_USER] = accountcmd_create,
+    [COMMAND_MAKE_PASSWORD] = accountcmd_make_password,
+    [COMMAND_NOTE] = accountcmd_note,
+    [COMMAND_SESSIONS] = accountcmd_sessions,
     [COMMAND_LOGIN] = accountcmd_login,
     [COMMAND_LOGOUT] = accountcmd_logout,
     [COMMAND_WHOAMI] = accountcmd_whoami,
     [COMMAND_PASSWD] = accountcmd_passwd,
     [COMMAND_CREATE_GROUP] = groupcmd_create,
-    [COMMAND_JOIN_GROUP] = groupcmd_join,
+    [COMMAND_JOIN_GROUP] = requestcmd_join,
     [COMMAND_LEAVE_GROUP] = groupcmd_leave,
     [COMMAND_DELETE_GROUP] = groupcmd_delete,
     [COMMAND_TRANSFER_GROUP] = groupcmd_transfer,
     [COMMAND_SET_ROLE] = groupcmd_set_role,
     [COMMAND_REMOVE_MEMBER] = groupcmd_remove_member,
-    [COMMAND_LIST_GROUPS] = groupcmd_list,
-    [COMMAND_LIST_MY_GROUPS] = groupcmd_list_mine,
-    [COMMAND_LIST_REQUESTS] = groupcmd_requests,
-    [COMMAND_ACCEPT_REQUEST] = groupcmd_accept,
-    [COMMAND_REJECT_REQUEST] = groupcmd_reject,
-    [COMMAND_MEMBERS] = groupcmd_members,
+    [COMMAND_LIST_GROUPS] = grouplist_groups,
+    [COMMAND_LIST_MY_GROUPS] = grouplist_groups,
+    [COMMAND_LIST_REQUESTS] = grouplist_requests,
+    [COMMAND_ACCEPT_REQUEST] = requestcmd_accept,
+    [COMMAND_REJECT_REQUEST] = requestcmd_reject,
+    [COMMAND_MEMBERS] = grouplist_members,
+    [COMMAND_NUMBERS] = requestcmd_numbers,
+    [COMMAND_COMPARE] = requestcmd_compare,
+    [COMMAND_HISTORY] = groupcmd_history,
+    [COMMAND_MOVE_GROUP] = hostcmd_move,
+    [COMMAND_SETTLE] = groupcmd_settle,
+    [COMMAND_INVITE] = hostcmd_invite,
+    [COMMAND_INVITES] = invitecmd_list,
+    [COMMAND_UNINVITE] = invitecmd_end,
+    [COMMAND_INVITATION] = invitecmd_follow,
+    [COMMAND_JOIN] = invitecmd_follow,
     [COMMAND_LIST_FILES] = itemcmd_list_files,
     [COMMAND_UPLOAD_FILE] = sharecmd_run,
     [COMMAND_DOWNLOAD_FILE] = downloadcmd_run,
@@ -122,8 +153,9 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_CLEAR] = itemcmd_clear,
     [COMMAND_ANNOUNCE] = itemcmd_announce,
     [COMMAND_DROP_PEER] = itemcmd_drop_peer,
-    [COMMAND_EXPORT] = itemcmd_export,
-    [COMMAND_EXPORT_MEMBER] = itemcmd_export_member,
+    [COMMAND_EXPORT_MEMBER] = exportcmd_member,
+    [COMMAND_EXPORT] = torrentcmd_export,
+    [COMMAND_IMPORT] = torrentcmd_import,
     [COMMAND_TRACKERS] = trackercmd_list,
     [COMMAND_TRACKER_ADD] = trackercmd_add,
     [COMMAND_TRACKER_FORGET] = trackercmd_forget,
@@ -131,6 +163,10 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_TRACKER_RETRY] = trackercmd_retry,
     [COMMAND_TRACKER_CERT] = trackercmd_cert,
     [COMMAND_WATCH_TRACKERS] = trackercmd_watch,
+    [COMMAND_HOST] = hostcmd_show,
+    [COMMAND_HOST_START] = hostcmd_start,
+    [COMMAND_HOST_STOP] = hostcmd_stop,
+    [COMMAND_HOST_BACKUP] = hostcmd_backup,
     [COMMAND_CANCEL] = do_cancel,
     [COMMAND_WATCH] = watch_command,
 };
@@ -151,7 +187,7 @@ static void on_commands(void *arg)
             core_reply(&e->core, command->request, P2P_ECANCELED,
                        _("p2ptui is stopping"));
         } else if (handlers[command->kind] != NULL) {
-            handlers[command->kind](&e->core, command);
+            errand_dispatch(&e->core, command, handlers[command->kind]);
         } else {
             core_reply(&e->core, command->request, P2P_ENOTSUP, NULL);
         }
@@ -176,8 +212,9 @@ static void on_session_state(void *arg)
 {
     struct engine *e = arg;
     struct core *c = &e->core;
-    struct err err = {0};
 
+    group_follow_all(c);
+    grouplist_show(c->lists);
     core_post_session(c);
     trackernews_update(e->news);
     trackercmd_update(c->trackers);
@@ -185,10 +222,6 @@ static void on_session_state(void *arg)
         !session_is_logged_in(c->session)) {
         return;
     }
-    if (e->epoch == session_epoch(c->session)) {
-        return;
-    }
-    e->epoch = session_epoch(c->session);
     if (e->served_by != NULL &&
         strcmp(e->served_by, session_tracker(c->session)) != 0) {
         core_notice(c, NOTICE_INFO, NULL, session_tracker(c->session),
@@ -196,48 +229,57 @@ static void on_session_state(void *arg)
     }
     free(e->served_by);
     e->served_by = mem_strdup(session_tracker(c->session));
-    if (session_save_trackers(c->session, false, &err) < 0) {
+}
+
+static void on_login(void *arg, size_t n, bool serves)
+{
+    struct core *c = &((struct engine *)arg)->core;
+    const char *pin = uplink_known_pin(session_uplink(c->session, n));
+    struct err err = {0};
+
+    if (session_save_trackers(c->session, &err) < 0) {
         log_warn("engine", "%s", err.text);
     }
-    group_session_ready(c);
+    if (!serves) {
+        announce_all_to(c->announce, pin, n);
+        return;
+    }
+    group_session_ready(c, pin);
     transfer_resume_all(c);
+    hostcmd_session_ready(c->host);
     mirrors_session_ready(c->mirrors);
-    groupcmd_refresh(c);
+    grouplist_refresh(c->lists);
     itemcmd_refresh_files(c);
 }
 
-static void on_push(void *arg, const char *method, json_t *params)
+static void on_push(void *arg, const char *pin, const char *method,
+                    json_t *params)
 {
     struct engine *e = arg;
 
-    push_handle(&e->core, method, params);
+    push_handle(&e->core, pin, method, params);
 }
 
 static void on_new_pin(void *arg, const char *address, const char *pin_hex)
 {
     struct engine *e = arg;
 
-    core_notice(&e->core, NOTICE_WARNING, NULL, address,
-                _("First contact with %s: compare its pin with 'p2p-tracker "
-                  "--fingerprint': sha256:%s"),
-                address, pin_hex);
+    if (identity_find(profile_identity(e->core.profile), pin_hex) != NULL) {
+        return; /* only its address is new */
+    }
+    core_notice(&e->core, NOTICE_INFO, NULL, address,
+                _("First contact with %s; p2ptui will know it again."),
+                address);
 }
 
-static void on_login_end(void *arg, const char *why)
+static void on_account(void *arg, const struct uplink *u,
+                       const struct greeting *g)
 {
     struct engine *e = arg;
 
-    core_notice(&e->core, NOTICE_WARNING, NULL, NULL,
-                _("The login has ended (%s); log in again with 'login USER'"),
-                why);
-}
-
-static void on_login(void *arg, size_t n)
-{
-    struct engine *e = arg;
-
-    if (n != session_primary(e->core.session)) { /* there all is resumed */
-        announce_all_to(e->core.announce, n);
+    trackernews_account(e->news, u, g);
+    if (g->news == GREETING_OUTDATED) {
+        e->core.on_user_change(&e->core);
     }
 }
 
@@ -245,7 +287,7 @@ static const struct session_ops engine_session_ops = {
     .on_state = on_session_state,
     .on_push = on_push,
     .on_new_pin = on_new_pin,
-    .on_login_end = on_login_end,
+    .on_account = on_account,
     .on_login = on_login,
 };
 
@@ -271,7 +313,33 @@ static void on_busy(void *arg)
     core_stir(&e->core);
 }
 
+static void on_stranger(void *arg, const char *group)
+{
+    struct engine *e = arg;
+
+    gossip_doubt(e->core.gossip, group);
+}
+
+static void answer_history(struct core *c, const struct gossip_way *way,
+                           const struct peermsg_history *h)
+{
+    server_answer_history(c->server, way->item, way->ticket, h);
+}
+
+static void on_history(void *arg, const char *group, const uint8_t hash[32],
+                       uint64_t ticket, const char *user,
+                       const struct peermsg_history *h)
+{
+    struct engine *e = arg;
+    struct gossip_way way = {.ticket = ticket, .send = answer_history};
+
+    memcpy(way.item, hash, sizeof way.item);
+    gossip_hear(e->core.gossip, group, user, &way, h);
+}
+
 static const struct server_ops engine_server_ops = {
+    .on_stranger = on_stranger,
+    .on_history = on_history,
     .on_incoming = on_incoming,
     .on_changed = on_changed,
     .on_busy = on_busy,
@@ -281,28 +349,53 @@ static void on_membership(struct core *c, struct membership *m)
 {
     server_set_membership(c->server, m);
     transfer_set_membership(c, m);
+    grouplist_show(c->lists);
+}
+
+static void on_group(struct core *c, struct group *g)
+{
+    grouplist_changed(c->lists, g);
+    hostcmd_tell_group(c->host, g);
+    crier_look(((struct engine *)c)->crier, g);
+    certify_members(c, g, NULL, NULL);
+    filelist_refresh(c->files);
+    upkeep_look(c->upkeep, group_name(g));
+    mirrors_session_ready(c->mirrors);
+}
+
+static void on_unsigned(struct core *c, const char *group)
+{
+    upkeep_look(c->upkeep, group);
+}
+
+static void on_group_joined(struct core *c, const char *group)
+{
+    transfer_enter_group(c, group);
+    if (text_equal(group, c->watched_group)) {
+        itemcmd_refresh_files(c);
+    }
+}
+
+static void on_group_moved(struct core *c)
+{
+    transfer_resume_all(c);
+    grouplist_refresh(c->lists);
 }
 
 static void on_group_lost(struct core *c, const char *group)
 {
-    char *name = mem_strdup(group); /* it may be a part of what is forgotten */
-
-    mirrors_group_lost(c->mirrors, name);
-    transfer_leave_group(c, name, _("you are not in its group"));
-    group_removed(c, name);
-    groupcmd_refresh(c);
+    mirrors_group_lost(c->mirrors, group);
+    transfer_leave_group(c, group, _("you are not in its group"));
+    grouplist_refresh(c->lists);
     itemcmd_refresh_files(c);
-    free(name);
 }
 
 static void on_user_change(struct core *c)
 {
-    struct engine *e = (struct engine *)c; /* its first member */
-
     mirrors_user_changed(c->mirrors);
     transfer_leave_group(c, NULL, _("nobody is logged in who may load it"));
     group_forget_all(c);
-    e->epoch = 0; /* the next login starts everything anew */
+    group_load_all(c);
 }
 
 static bool describe_item(void *arg, const uint8_t hash[32],
@@ -310,10 +403,13 @@ static bool describe_item(void *arg, const uint8_t hash[32],
 {
     struct engine *e = arg;
     struct transfer *t = transfer_find_hash(&e->core, hash);
+    const struct group *g =
+        t != NULL ? group_find(&e->core, transfer_group(t)) : NULL;
 
-    if (t == NULL || !transfer_is_announced(t)) {
+    if (g == NULL || !transfer_is_announced(t)) {
         return false;
     }
+    out->pin = group_pin(g);
     out->have = transfer_pieces_have(t);
     out->left = transfer_bytes_left(t);
     out->bitmap = transfer_bitmap(t, &out->bitmap_size);
@@ -328,6 +424,7 @@ static void add_peer(void *arg, const uint8_t hash[32],
 
     if (t != NULL) {
         transfer_add_peer(t, p);
+        crier_note(e->crier, hash);
         core_stir(&e->core);
     }
 }
@@ -342,10 +439,18 @@ static void drop_peer(void *arg, const uint8_t hash[32], const char *key)
     }
 }
 
+static bool is_hosting(void *arg)
+{
+    const struct engine *e = arg;
+
+    return hostfiles_is_wanted(&e->core);
+}
+
 static const struct announce_ops engine_announce_ops = {
     .describe = describe_item,
     .add_peer = add_peer,
     .drop_peer = drop_peer,
+    .is_hosting = is_hosting,
 };
 
 /* Another network: what hangs on the old address would wait for its limits. */
@@ -376,6 +481,9 @@ static void on_stats(void *arg, const struct server_item_stats *items,
 
     if (c->is_stopping) {
         return;
+    }
+    for (size_t i = 0; i < count; i++) {
+        crier_served(e->crier, items[i].hash, items[i].stats->total_up);
     }
     pace = transfer_tick_all(c, items, count);
     watch_tick(c, peers);
@@ -415,6 +523,14 @@ static void on_files_timer(void *arg)
     struct engine *e = arg;
 
     filelist_show(e->core.files);
+}
+
+static void on_certify(void *arg)
+{
+    struct engine *e = arg;
+
+    certify_all(&e->core);
+    timer_start(e->certify, CERTIFY_LOOK_MS);
 }
 
 static void on_patience(void *arg)
@@ -524,7 +640,9 @@ static void start_stop(struct engine *e, uint64_t request)
     if (e->core.session != NULL) {
         session_stop(e->core.session); /* who waits for an answer is told */
     }
+    login_cancel_all(&e->core);
     trackercmd_stop(e->core.trackers);
+    hostcmd_cancel_all(e->core.host);
     sharecmd_cancel_all(&e->core);
     transfer_shut_down_all(&e->core);
     timer_start(e->stopping, ENGINE_STOP_MS);
@@ -592,14 +710,17 @@ static void *engine_thread(void *arg)
     struct engine *e = arg;
     struct err err = {0};
 
+    hostcmd_resume(e->core.host);
     if (e->core.session != NULL) {
         session_start(e->core.session);
     }
+    group_load_all(&e->core);
     if (item_load_all(e->core.state_dir, on_found, e, &err) < 0) {
         log_warn("engine", "%s", err.text);
     }
     mirrors_load(e->core.mirrors);
     core_post_session(&e->core);
+    timer_start(e->certify, CERTIFY_LOOK_MS);
     on_commands(e);
     loop_run(e->core.loop, "p2p-dl");
     return NULL;
@@ -617,13 +738,22 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->transfers = map_new();
     c->shares = map_new();
     c->on_membership = on_membership;
+    c->on_group = on_group;
+    c->on_group_joined = on_group_joined;
+    c->on_group_moved = on_group_moved;
     c->on_group_lost = on_group_lost;
     c->on_user_change = on_user_change;
     c->on_first_tracker = on_first_tracker;
+    c->on_unsigned = on_unsigned;
     c->on_ended = on_ended;
     STAILQ_INIT(&c->outbox);
     make_peer_id(c->peer_id);
     c->reserve = setup->reserve > 0 ? setup->reserve : 1;
+    c->asks_router = setup->asks_router;
+    timeout_set(TIMEOUT_CONNECT, setup->connect_s);
+    timeout_set(TIMEOUT_REQUEST, setup->request_s);
+    timeout_set(TIMEOUT_IDLE, setup->idle_s);
+    timeout_set(TIMEOUT_TRACKER, setup->tracker_s);
     c->disk = disk_new(setup->disk_threads);
     if (setup->disk_memory > 0) {
         disk_limit_memory(c->disk, setup->disk_memory);
@@ -634,15 +764,21 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->files_timer = timer_new(c->loop, on_files_timer, e);
     c->patience = timer_new(c->loop, on_patience, e);
     c->copies = map_new();
+    c->lists = grouplist_new(c);
     c->files = filelist_new(c);
+    c->upkeep = upkeep_new(c);
     c->announce = announce_new(c, &engine_announce_ops, e);
+    c->gossip = gossip_new(c);
     c->reversal = reversal_new(c);
     c->mirrors = mirrors_new(c);
+    e->crier = crier_new(c);
     e->news = trackernews_new(c);
     c->trackers = trackercmd_new(c, setup->trackers, setup->tracker_count);
+    c->host = hostcmd_new(c);
     e->sweep = sweep_new(c->loop, c->port, SWEEP_MS);
     c->undo = undo_new(c);
     e->stopping = timer_new(c->loop, on_stop_takes_too_long, e);
+    e->certify = timer_new(c->loop, on_certify, e);
     e->drain = timer_new(c->loop, on_drain, e);
     e->commands = wake_new(c->loop, on_commands, e);
     e->netwatch = netwatch_new(c->loop, on_moved, e);
@@ -672,8 +808,12 @@ static void close_core(struct engine *e)
     group_forget_all(c);
     session_free(c->session);
     c->session = NULL;
+    upkeep_free(c->upkeep);
+    filelist_free(c->files);
     inquiry_cancel_all(c);
     trackercmd_free(c->trackers);
+    hostcmd_free(c->host);
+    crier_free(e->crier);
     trackernews_free(e->news);
     server_free(c->server);
     /* Then the workers: after a stop that took too long they may still use
@@ -685,14 +825,16 @@ static void close_core(struct engine *e)
     sharecmd_drop_all(c);
     map_free(c->shares, NULL);
     map_free(c->transfers, transfer_drop);
-    map_free(c->groups, group_drop);
+    map_free(c->groups, NULL);
     timer_free(c->tick);
     timer_free(c->files_timer);
     timer_free(c->patience);
     map_free(c->copies, NULL);
-    filelist_free(c->files);
+    grouplist_free(c->lists);
     timer_free(e->stopping);
     timer_free(e->drain);
+    timer_free(e->certify);
+    gossip_free(c->gossip);
     wake_free(e->commands);
     netwatch_free(e->netwatch);
     free(e->served_by);
@@ -701,8 +843,6 @@ static void close_core(struct engine *e)
     profile_close(c->profile);
     free(c->watched_group);
     free(c->watched_name);
-    json_decref(c->group_list);
-    json_decref(c->member_list);
     free(c->state_dir);
     free(c->download_dir);
 }

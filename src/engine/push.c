@@ -5,21 +5,40 @@
 
 #include <string.h>
 
-#include "engine/core/announce.h"
-#include "engine/core/core.h"
-#include "engine/tracker/endpoint.h"
-#include "engine/core/filelist.h"
-#include "engine/core/group.h"
-#include "engine/command/groupcmd.h"
+#include "engine/command/grouplist.h"
 #include "engine/command/itemcmd.h"
-#include "engine/tracker/profile.h"
-#include "engine/core/reversal.h"
+#include "engine/core/core.h"
+#include "engine/group/certify.h"
+#include "engine/group/group.h"
+#include "engine/group/route.h"
 #include "engine/mirror/mirrors.h"
-#include "engine/core/transfer.h"
-#include "engine/core/transferview.h"
+#include "engine/tracker/endpoint.h"
+#include "engine/transfer/announce.h"
+#include "engine/transfer/filelist.h"
+#include "engine/transfer/reversal.h"
+#include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_view.h"
+#include "util/clock.h"
 #include "util/hex.h"
 #include "util/intl.h"
 #include "wire/manifest.h"
+
+enum {
+    PUSH_BURST = 2000,   /* pushes that each cost a notice or a call; */
+    PUSH_EVERY_MS = 100, /* after them one so often */
+};
+
+/* What is dropped stands in the lists all the same. */
+static bool may_cost(struct core *c)
+{
+    int64_t now = clock_now_ms();
+
+    if (c->pushed_ms - now >= (int64_t)PUSH_BURST * PUSH_EVERY_MS) {
+        return false;
+    }
+    c->pushed_ms = (c->pushed_ms > now ? c->pushed_ms : now) + PUSH_EVERY_MS;
+    return true;
+}
 
 /* A member that a push must have; "?" keeps sentences whole without it. */
 static const char *text_of(json_t *params, const char *key)
@@ -34,19 +53,7 @@ static void on_requested(struct core *c, json_t *params)
     core_notice(c, NOTICE_ASK, text_of(params, "group"), NULL,
                 _("%s asks to join %s"), text_of(params, "user"),
                 text_of(params, "group"));
-    groupcmd_refresh(c);
-}
-
-static void on_accepted(struct core *c, json_t *params)
-{
-    const char *group = text_of(params, "group");
-
-    core_notice(c, NOTICE_DONE, group, NULL, _("You are now a member of %s"),
-                group);
-    group_refresh(c, group);
-    transfer_resume_all(c);
-    groupcmd_refresh(c);
-    itemcmd_refresh_files(c);
+    grouplist_refresh(c->lists);
 }
 
 static void on_rejected(struct core *c, json_t *params)
@@ -61,54 +68,41 @@ static void on_rejected(struct core *c, json_t *params)
         core_notice(c, NOTICE_WARNING, group, NULL, _("%s did not accept you"),
                     group);
     }
-    groupcmd_refresh(c);
+    grouplist_refresh(c->lists);
 }
 
-/* Who is in it, or what they may. */
+/* A request does not wait any more. */
 static void on_group_changed(struct core *c, json_t *params)
 {
-    groupcmd_changed(c, params);
+    (void)params;
+    grouplist_refresh(c->lists);
 }
 
 /* Who came and left. */
 static void on_presence(struct core *c, json_t *params)
 {
-    groupcmd_presence(c, params);
+    grouplist_presence(c->lists, params);
 }
 
-static void on_removed(struct core *c, json_t *params)
-{
-    const char *group = text_of(params, "group");
-
-    core_notice(c, NOTICE_WARNING, group, NULL,
-                _("You are no longer a member of %s"), group);
-    c->on_group_lost(c, group);
-}
-
+/* By the operator, who can end what his tracker does for a group, but not the
+ * group. Asking brings his refusal. */
 static void on_deleted(struct core *c, json_t *params)
 {
-    const char *group = text_of(params, "group");
+    struct group *g = group_find(c, text_of(params, "group"));
 
-    core_notice(c, NOTICE_WARNING, group, NULL, _("The group %s was deleted"),
-                group);
-    c->on_group_lost(c, group);
-}
-
-static void on_deny(struct core *c, json_t *params)
-{
-    group_deny(c, text_of(params, "group"), params);
+    if (g != NULL) {
+        group_doubt(g);
+    }
 }
 
 static void on_published(struct core *c, json_t *params)
 {
-    const char *group = text_of(params, "group");
-    const char *publisher = text_of(params, "publisher");
-    const char *own = profile_user(c->profile);
+    uint8_t hash[MANIFEST_HASH];
 
-    if (own == NULL || strcmp(own, publisher) != 0) { /* who did it knows */
-        core_notice(c, NOTICE_INFO, group, text_of(params, "name"),
-                    _("%s shared %s with %s"), publisher,
-                    text_of(params, "name"), group);
+    /* A tracker that had lost the item did not note who holds it. */
+    if (hex_decode(text_of(params, "hash"), hash, sizeof hash) == 0 &&
+        transfer_find_hash(c, hash) != NULL) {
+        announce_item(c->announce, hash, NULL);
     }
     filelist_push(c->files, "item.published", params);
 }
@@ -123,6 +117,16 @@ static void on_unpublished(struct core *c, json_t *params)
         }
     }
     filelist_push(c->files, "item.unpublished", params);
+}
+
+static void on_certified(struct core *c, json_t *params)
+{
+    const char *name = json_string_value(json_object_get(params, "group"));
+    struct group *g = name != NULL ? group_find(c, name) : NULL;
+
+    if (g != NULL) {
+        certify_members(c, g, NULL, NULL);
+    }
 }
 
 static void on_counts(struct core *c, json_t *params)
@@ -155,13 +159,11 @@ static const struct {
     void (*handle)(struct core *c, json_t *params);
 } pushes[] = {
     {"group.requested", on_requested},
-    {"group.accepted", on_accepted},
     {"group.rejected", on_rejected},
     {"group.changed", on_group_changed},
     {"group.presence", on_presence}, /* of its members */
-    {"group.removed", on_removed},
     {"group.deleted", on_deleted},
-    {"group.deny", on_deny},
+    {"group.certified", on_certified},
     {"item.published", on_published},
     {"item.unpublished", on_unpublished},
     {"item.counts", on_counts},
@@ -169,12 +171,41 @@ static const struct {
     {"swarm.meet", on_meet},
 };
 
-void push_handle(struct core *c, const char *method, json_t *params)
+static bool is_costly(size_t i)
+{
+    return pushes[i].handle == on_requested ||
+           pushes[i].handle == on_rejected || pushes[i].handle == on_certified;
+}
+
+/* A tracker has no say about the files of another one's groups. */
+static bool is_meddling(struct core *c, const char *pin, json_t *params)
+{
+    uint8_t hash[MANIFEST_HASH];
+    const struct transfer *t =
+        hex_decode(text_of(params, "hash"), hash, sizeof hash) == 0
+            ? transfer_find_hash(c, hash)
+            : NULL;
+    const struct group *g = t != NULL ? group_find(c, transfer_group(t)) : NULL;
+
+    return t != NULL && (g == NULL || strcmp(group_pin(g), pin) != 0);
+}
+
+void push_handle(struct core *c, const char *pin, const char *method,
+                 json_t *params)
 {
     size_t i;
 
+    if (strcmp(method, "group.entry") == 0) {
+        group_push(c, pin, params);
+        return;
+    }
+    if (is_meddling(c, pin, params)) {
+        return;
+    }
+    route_relabel(c, pin, params);
     for (i = 0; i < sizeof pushes / sizeof pushes[0]; i++) {
-        if (strcmp(pushes[i].method, method) == 0) {
+        if (strcmp(pushes[i].method, method) == 0 &&
+            (!is_costly(i) || may_cost(c))) {
             pushes[i].handle(c, params);
             return;
         }

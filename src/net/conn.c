@@ -20,6 +20,7 @@
 #include "net/address.h"
 #include "net/interfaces.h"
 #include "net/loop_internal.h"
+#include "net/timeout.h"
 #include "net/watch.h"
 #include "net/conn_internal.h"
 #include "net/loop.h"
@@ -61,7 +62,7 @@
  *                v                                 v
  *              FAILED -------report--------->   CLOSED
  *
- * HANDSHAKE waits CONN_HANDSHAKE_MS; FLUSHING, and OPEN after the end of the
+ * HANDSHAKE waits TIMEOUT_CONNECT; FLUSHING, and OPEN after the end of the
  * other side's stream, wait CONN_STALL_MS for progress; LINGERING waits
  * CONN_LINGER_MS for the other side to close. How long an OPEN conn may be
  * silent is decided by the protocol above.
@@ -130,7 +131,8 @@ struct conn {
     bool is_half_closed; /* the descriptor reported the end while paused */
     bool at_end;         /* the other side's stream has ended */
     bool is_writable;    /* false after a failed write */
-    bool write_blocked;  /* waiting for "writable" */
+    bool is_mostly_idle;
+    bool write_blocked;    /* waiting for "writable" */
     bool write_wants_read; /* waiting for "readable" before writing */
     bool read_wants_write; /* waiting for "writable" before reading */
     char address[CONN_ADDRESS_MAX];
@@ -474,7 +476,7 @@ static bool write_queued(struct conn *c)
 
 static void note_bulk(struct conn *c)
 {
-    if (c->bytes_in + c->bytes_out > CONN_BULK_BYTES) {
+    if (!c->is_mostly_idle && c->bytes_in + c->bytes_out > CONN_BULK_BYTES) {
         stream_keep_buffers(&c->stream);
     }
     if (c->bytes_out >= c->rekey_at && !c->write_blocked) {
@@ -728,6 +730,7 @@ struct conn *conn_new(const struct conn_setup *setup)
 
     loop_assert_owner(setup->loop);
     c->loop = setup->loop;
+    c->is_mostly_idle = setup->is_mostly_idle;
     c->ops = setup->ops;
     c->arg = setup->arg;
     c->rekey_bytes = CONN_REKEY_BYTES;
@@ -739,12 +742,20 @@ struct conn *conn_new(const struct conn_setup *setup)
     outq_init(&c->out);
     if (setup->tls != NULL) {
         c->tls = tlsctx_ref(setup->tls);
-        limit_wait(c, CONN_HANDSHAKE_MS);
+        limit_wait(c, timeout_ms(TIMEOUT_CONNECT));
     }
     stream_open(&c->stream, setup->fd, c->tls, setup->is_server, setup->sni);
     note_address(c);
     start_watching(c);
     return c;
+}
+
+void conn_cut(struct conn *c)
+{
+    struct linger none = {.l_onoff = 1, .l_linger = 0};
+
+    (void)setsockopt(c->stream.fd, SOL_SOCKET, SO_LINGER, &none, sizeof none);
+    conn_close(c);
 }
 
 void conn_close(struct conn *c)
@@ -926,11 +937,6 @@ struct cert *conn_peer_cert(const struct conn *c)
     return c->stream.ssl == NULL ? NULL : tlsctx_peer_cert(c->stream.ssl);
 }
 
-struct tlsctx *conn_tlsctx(const struct conn *c)
-{
-    return c->stream.ssl == NULL ? NULL : tlsctx_of_ssl(c->stream.ssl);
-}
-
 bool conn_sni(const struct conn *c, char out[41])
 {
     return c->stream.ssl != NULL && tlsctx_sni(c->stream.ssl, out);
@@ -952,17 +958,26 @@ bool conn_is_stranded(const struct conn *c)
     return c->stream.fd >= 0 && !interfaces_have(c->stream.fd);
 }
 
-uint32_t conn_rtt_us(const struct conn *c)
+/* Zeros when there is none. */
+static struct tcp_info tcp_info_of(const struct conn *c)
 {
-    struct tcp_info info;
+    struct tcp_info info = {0};
     socklen_t size = sizeof(info);
 
-    memset(&info, 0, sizeof(info));
-    if (c->stream.fd < 0 ||
-        getsockopt(c->stream.fd, IPPROTO_TCP, TCP_INFO, &info, &size) != 0) {
-        return 0;
-    }
-    return info.tcpi_rtt;
+    (void)getsockopt(c->stream.fd, IPPROTO_TCP, TCP_INFO, &info, &size);
+    return info;
+}
+
+bool conn_is_unheard(const struct conn *c, uint32_t ms)
+{
+    struct tcp_info info = tcp_info_of(c);
+
+    return info.tcpi_retransmits > 0 && info.tcpi_last_ack_recv >= ms;
+}
+
+uint32_t conn_rtt_us(const struct conn *c)
+{
+    return tcp_info_of(c).tcpi_rtt;
 }
 
 void conn_set_rekey(struct conn *c, uint64_t bytes)

@@ -33,7 +33,6 @@ struct tlsctx;
 struct cert;
 
 enum {
-    CONN_HANDSHAKE_MS = 10000,   /* then P2P_ETIMEDOUT */
     CONN_LOW_WATER = 256 * 1024, /* bytes; below this on_drained runs */
     CONN_RECORD = 16384,         /* bytes of a full TLS record */
     CONN_ADDRESS_MAX = 64,       /* "[v6]:port" with NUL */
@@ -54,7 +53,8 @@ struct conn_setup {
     int fd;             /* connected, non-blocking; taken on success */
     struct tlsctx *tls; /* NULL: clear text; referenced while in use */
     bool is_server;
-    const char *sni; /* client only; may be NULL */
+    bool is_mostly_idle; /* one of thousands: it never keeps buffers */
+    const char *sni;     /* client only; may be NULL */
     const struct conn_ops *ops;
     void *arg;
 };
@@ -65,6 +65,9 @@ struct conn *conn_new(const struct conn_setup *setup);
 
 /* Stop all activity; queued bytes are dropped. No callback runs afterwards. */
 void conn_close(struct conn *c);
+
+/* The same, and what the kernel has not sent yet is dropped too. */
+void conn_cut(struct conn *c);
 
 /* Send what is queued, say so (close_notify, FIN) and wait a moment for the
  * other side to close; on_close(0) follows, or an error. Nothing is read any
@@ -115,13 +118,15 @@ uint64_t conn_bytes_in(const struct conn *c);
 uint64_t conn_bytes_out(const struct conn *c);
 
 /* After on_open. The other side's certificate (cert_free() it; NULL without),
- * the group context in use (compare only), the item that an incoming one named
+ * the item that an incoming one named
  * (see tlsctx_sni()), "addr:port" of the other side, smoothed round-trip time
  * of the kernel in microseconds (0 unknown). */
 struct cert *conn_peer_cert(const struct conn *c);
-struct tlsctx *conn_tlsctx(const struct conn *c);
 bool conn_sni(const struct conn *c, char out[41]);
 const char *conn_address(const struct conn *c);
+/* TCP repeats itself, and has heard nothing for `ms`: the computer there is
+ * gone, not a program slow. */
+bool conn_is_unheard(const struct conn *c, uint32_t ms);
 bool conn_is_stranded(const struct conn *c); /* see interfaces_have() */
 uint32_t conn_rtt_us(const struct conn *c);
 

@@ -14,9 +14,10 @@
 #include "net/conn.h"
 #include "net/crowd.h"
 #include "net/loop.h"
-#include "tracker/call.h"
-#include "tracker/notify.h"
-#include "tracker/rpc.h"
+#include "tracker/cluster/cluster.h"
+#include "tracker/online/notify.h"
+#include "tracker/rpc/call.h"
+#include "tracker/rpc/rpc.h"
 #include "util/buf.h"
 #include "util/err.h"
 #include "util/log.h"
@@ -26,16 +27,16 @@
 
 /* Happy path
  *   clients_accept -> TLS handshake -> on_open -> lines: link_pump() takes one
- * line after the other; a request that is answered later (a write, a password)
+ * line after the other; a request that is answered later (a write, a manifest)
  *   stops the pump until its answer, so answers keep their order.
  *   clients_turn() goes on with the sessions that were answered.
  * Failures
  *   A link that must end (slow reader, line too long, silence) is marked
  *   doomed and freed by clients_turn(), never inside a function that still uses
- * it. A request whose answer would be too much (tracker/usage.c) stays in the
- *   buffer until older answers were read. Who neither reads nor sends on ends.
- * Closing
- *   on_close() of the connection frees the link, the session, its swarms.
+ * it. A request whose answer would be too much (tracker/online/usage.c) stays
+ * in the buffer until older answers were read. Who neither reads nor sends on
+ * ends. Closing on_close() of the connection frees the link, the session, its
+ * swarms.
  */
 enum { READ_SIZE = 16 * 1024, IN_MAX = JSONRPC_PUBLISH_MAX + READ_SIZE };
 
@@ -50,7 +51,7 @@ struct client_link {
     struct usage_part usage;
     struct clients *clients;
     struct conn *conn;
-    struct session *session;
+    struct client_session *session;
     struct timer *timer; /* until the next request is allowed; may be NULL */
     struct ratelimit bucket;
     struct buf in;
@@ -211,7 +212,7 @@ static void link_free(struct client_link *k)
     crowd_leave(t->crowd, &k->place, false);
     usage_leave(t->usage, &k->usage, loop_now_ms(t->loop));
     timer_free(k->timer);
-    mem_wipe(buf_head(&k->in), buf_length(&k->in)); /* may hold a password */
+    mem_wipe(buf_head(&k->in), buf_length(&k->in)); /* may hold a secret */
     buf_close(&k->in);
     conn_free(k->conn);
     free(k);
@@ -360,7 +361,7 @@ static void take_line(struct client_link *k, const char *line, size_t length,
         rpc_handle(t->rpc, k->session, line, length);
         link_count_unread(k);
         charge(k, now); /* before others of the account go on */
-        /* It may have held a password. */
+        /* It may have held a login secret. */
         mem_wipe(buf_head(&k->in), length);
     }
     buf_consume(&k->in, used);
@@ -458,6 +459,7 @@ static void link_pump(struct client_link *k)
 static void on_open(void *arg)
 {
     struct client_link *k = arg;
+    struct cluster *cluster = k->clients->rpc->cluster;
     struct cert *shown = conn_peer_cert(k->conn);
 
     snprintf(k->session->address, sizeof(k->session->address), "%s",
@@ -465,6 +467,11 @@ static void on_open(void *arg)
     if (shown != NULL) {
         pubkey_of_cert(shown, k->session->key);
         cert_free(shown);
+    }
+    if (cluster != NULL && cluster_adopt(cluster, k->conn, k->session->key)) {
+        k->conn = NULL;
+        crowd_leave(k->clients->crowd, &k->place, true);
+        link_free(k);
     }
 }
 
@@ -502,7 +509,8 @@ static const struct conn_ops link_ops = {on_open, on_readable, on_drained,
 
 /* ---- Sessions ----------------------------------------------------------- */
 
-static void send_line(void *arg, struct session *s, char *line, size_t length)
+static void send_line(void *arg, struct client_session *s, char *line,
+                      size_t length)
 {
     struct client_link *k = s->link;
 
@@ -520,7 +528,7 @@ static void send_line(void *arg, struct session *s, char *line, size_t length)
     link_count_unread(k);
 }
 
-static void on_idle(void *arg, struct session *s)
+static void on_idle(void *arg, struct client_session *s)
 {
     (void)arg;
     end_long_line(s->link);
@@ -528,7 +536,7 @@ static void on_idle(void *arg, struct session *s)
     link_make_ready(s->link);
 }
 
-static void on_login(void *arg, struct session *s)
+static void on_login(void *arg, struct client_session *s)
 {
     struct clients *t = arg;
     struct client_link *k = s->link;
@@ -542,7 +550,7 @@ static void on_login(void *arg, struct session *s)
     }
 }
 
-static void end_session(void *arg, struct session *s, const char *why)
+static void end_session(void *arg, struct client_session *s, const char *why)
 {
     (void)arg;
     link_doom(s->link, why);
@@ -560,7 +568,7 @@ static bool may_leave(const struct crowd_place *p)
 static bool make_room(struct clients *t, const char *address, int64_t now)
 {
     struct crowd_place *leaves;
-    struct session *surplus;
+    struct client_session *surplus;
 
     if (!crowd_knock(t->crowd, address, now, &leaves)) {
         return false;
@@ -583,6 +591,7 @@ static struct client_link *add_link(struct clients *t, int fd,
                                .fd = fd,
                                .tls = tls,
                                .is_server = true,
+                               .is_mostly_idle = true,
                                .ops = &link_ops};
     struct client_link *k;
     int64_t now = loop_now_ms(t->loop);
@@ -621,7 +630,7 @@ void clients_accept_operator(void *arg, int fd, const char *address)
     add_link(t, fd, address, NULL)->session->is_operator = true;
 }
 
-static int64_t silence_limit(const struct session *s)
+static int64_t silence_limit(const struct client_session *s)
 {
     if (s->has_announced) {
         return CLIENT_SILENT_MS;
@@ -668,7 +677,7 @@ static void sweep_stuck(struct clients *t, int64_t now)
 
 void clients_sweep(struct clients *t, int64_t now)
 {
-    struct session *s = sessions_first(t->rpc->sessions);
+    struct client_session *s = sessions_first(t->rpc->sessions);
 
     sweep_stuck(t, now);
     for (; s != NULL && now - s->last_ms > CLIENT_SILENT_MS;
@@ -744,9 +753,21 @@ void clients_set_limits(struct clients *t, const struct client_limits *limits)
     usage_set_limits(t->usage, &limits->usage);
 }
 
+void clients_dismiss(struct clients *t)
+{
+    struct client_session *s = sessions_first(t->rpc->sessions), *next;
+
+    for (; s != NULL; s = next) {
+        next = sessions_next(s);
+        if (s->is_logged_in) {
+            link_free(s->link);
+        }
+    }
+}
+
 void clients_free(struct clients *t)
 {
-    struct session *s;
+    struct client_session *s;
 
     if (t == NULL) {
         return;

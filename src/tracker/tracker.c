@@ -3,6 +3,7 @@
 
 #include "tracker/tracker.h"
 
+#include <arpa/inet.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,25 +13,28 @@
 #include "crypto/tlsctx.h"
 #include "net/listener.h"
 #include "net/loop.h"
-#include "tracker/call.h"
+#include "tracker/admin/guests.h"
+#include "tracker/admin/http.h"
+#include "tracker/admin/metrics.h"
+#include "tracker/admin/operate.h"
+#include "tracker/backup.h"
 #include "tracker/client.h"
-#include "tracker/http.h"
-#include "tracker/keys.h"
-#include "tracker/groupkey.h"
-#include "tracker/hashing.h"
-#include "tracker/ledger.h"
-#include "tracker/metrics.h"
-#include "tracker/notify.h"
-#include "tracker/operate.h"
-#include "tracker/plan.h"
-#include "tracker/reader.h"
-#include "tracker/room.h"
-#include "tracker/rpc.h"
-#include "tracker/store.h"
-#include "tracker/swarmdb.h"
-#include "tracker/throttle.h"
-#include "tracker/worker.h"
-#include "tracker/writer.h"
+#include "tracker/cluster/cluster.h"
+#include "tracker/online/notify.h"
+#include "tracker/online/swarmdb.h"
+#include "tracker/online/throttle.h"
+#include "tracker/rpc/call.h"
+#include "tracker/rpc/rpc.h"
+#include "tracker/rpc/rpc_status.h"
+#include "tracker/signpost.h"
+#include "tracker/state/plan.h"
+#include "tracker/state/quota.h"
+#include "tracker/store/keys.h"
+#include "tracker/store/ledger.h"
+#include "tracker/store/reader.h"
+#include "tracker/store/store.h"
+#include "tracker/store/worker.h"
+#include "tracker/store/writer.h"
 #include "util/buf.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -56,13 +60,16 @@ struct tracker {
     struct listener *listener;
     struct listener *control; /* for operators */
     char *control_path;
+    struct signpost *signpost;
     struct http *http;
+    struct guests *guests;
     struct rpc rpc;
     struct wake *wake;
     struct timer *tick;
     struct timer *swarm_timer;
     struct clients *clients;
     unsigned ticks;
+    bool was_damaged;   /* its database, at the start */
     struct err problem; /* the text that /healthz shows */
     void (*on_reload)(void *arg);
     void *reload_arg;
@@ -76,6 +83,7 @@ void tracker_setup_init(struct tracker_setup *s)
     snprintf(s->http.host, sizeof(s->http.host), "127.0.0.1");
     s->http.port = TRACKER_HTTP_PORT;
     s->min_free = 16 * 1024 * 1024;
+    s->log_entries = 50000;
     s->clients.anonymous = 1024;
     s->clients.per_address = 4096;
     s->clients.per_account = 64;
@@ -122,7 +130,7 @@ static void wake_ledger(void *arg)
     wake_send(t->wake);
 }
 
-static void on_applied(void *arg, const struct command *c,
+static void on_applied(void *arg, const struct mutation *c,
                        const struct effects *effects)
 {
     struct tracker *t = arg;
@@ -158,8 +166,15 @@ static void on_turn(void *arg)
 
 static void expire(struct tracker *t)
 {
-    ledger_submit(t->rpc.ledger, command_new(COMMAND_EXPIRE, clock_wall()),
-                  NULL, NULL);
+    struct cluster_status s = {.replica.is_leader = true};
+
+    if (t->rpc.cluster != NULL) {
+        cluster_status(t->rpc.cluster, &s);
+    }
+    if (s.replica.is_leader) {
+        call_write(&t->rpc, mutation_new(MUTATION_EXPIRE, clock_wall()), NULL,
+                   NULL);
+    }
 }
 
 static void on_tick(void *arg)
@@ -167,6 +182,8 @@ static void on_tick(void *arg)
     struct tracker *t = arg;
 
     clients_sweep(t->clients, loop_now_ms(t->loop));
+    guests_sweep(t->guests, loop_now_ms(t->loop));
+    flush_swarms(t);
     notify_flush(t->rpc.notify);
     ledger_retry(t->rpc.ledger);
     if (t->ticks++ % EXPIRE_EVERY == 0) {
@@ -180,7 +197,11 @@ static void on_stop(void *arg, int number)
     struct tracker *t = arg;
 
     log_info("tracker", "stopping on signal %d", number);
-    loop_stop(t->loop);
+    if (t->rpc.cluster != NULL) {
+        cluster_leave(t->rpc.cluster);
+    } else {
+        loop_stop(t->loop);
+    }
 }
 
 static void on_hangup(void *arg, int number)
@@ -214,11 +235,11 @@ static const char *problem(void *arg)
         return t->problem.text;
     }
     if ((int64_t)registry_count(t->rpc.registry, RECORD_ITEM) >=
-        room_for_many(t->rpc.limits.total_items)) {
+        quota_for_many(t->rpc.limits.total_items)) {
         return "there are too many items (items-total): only small accounts "
                "can publish";
     }
-    if (stored + ROOM_LITTLE > room_for_many(total)) {
+    if (stored + QUOTA_LITTLE > quota_for_many(total)) {
         err_set(&t->problem, P2P_EFULL,
                 "manifests take %s of %s (quota-total): only small accounts "
                 "can publish",
@@ -226,10 +247,47 @@ static const char *problem(void *arg)
                 units_size((uint64_t)total, text));
         return t->problem.text;
     }
-    return ledger_problem(t->rpc.ledger);
+    return rpc_status_problem(&t->rpc);
 }
 
-static const struct http_ops http_callbacks = {write_metrics, problem};
+static const char *why_not_ready(void *arg)
+{
+    const struct tracker *t = arg;
+
+    return rpc_status_problem(&t->rpc);
+}
+
+static void write_status(void *arg, struct buf *out)
+{
+    const struct tracker *t = arg;
+    json_t *status = rpc_status(&t->rpc);
+    char *text;
+
+    json_object_set_new(status, "problem", json_string(why_not_ready(arg)));
+    text = json_dumps(status, JSON_COMPACT);
+    buf_printf(out, "%s\n", text);
+    free(text);
+    json_decref(status);
+}
+
+static void announce(void *arg, const char *query, const char *host,
+                     struct buf *out)
+{
+    struct tracker *t = arg;
+
+    guests_announce(t->guests, query, host, loop_now_ms(t->loop), out);
+    flush_swarms(t);
+}
+
+static void scrape(void *arg, const char *query, struct buf *out)
+{
+    const struct tracker *t = arg;
+
+    guests_scrape(t->guests, query, out);
+}
+
+static const struct http_ops http_callbacks = {
+    write_metrics, problem, write_status, why_not_ready, announce, scrape};
 
 static int start_http(struct tracker *t, struct err *e)
 {
@@ -240,16 +298,117 @@ static int start_http(struct tracker *t, struct err *e)
                     &http_callbacks, t, &t->http, e);
 }
 
+static void on_replaced(void *arg)
+{
+    struct tracker *t = arg;
+    struct rpc *r = &t->rpc;
+
+    clients_dismiss(t->clients);
+    flush_swarms(t);
+    notify_free(r->notify); /* it knows revisions of the old lists */
+    r->notify = notify_new(r->registry, r->sessions, r->swarmdb);
+}
+
+static uint64_t count_sessions(void *arg)
+{
+    const struct tracker *t = arg;
+
+    return sessions_count(t->rpc.sessions);
+}
+
+static const struct cluster_ops cluster_callbacks = {on_replaced,
+                                                     count_sessions};
+
+/* A name says how the others find us. Here it often means 127.0.1.1, or the
+ * router: so only its port counts. */
+static int listen_as_member(const char *address, struct contact *out,
+                            struct err *e)
+{
+    struct in_addr number;
+    int rv = contact_parse_listen(address, out, e);
+
+    if (rv == 0 && strchr(out->host, ':') == NULL &&
+        inet_pton(AF_INET, out->host, &number) != 1 &&
+        strcmp(out->host, "localhost") != 0) {
+        out->host[0] = '\0';
+    }
+    return rv;
+}
+
+static int open_cluster(struct tracker *t, struct err *e)
+{
+    struct rpc *r = &t->rpc;
+    struct cluster_status status;
+    struct cluster_setup setup = {
+        .loop = t->loop,
+        .dir = t->setup.data_dir,
+        .keys = &t->keys,
+        .charter = &t->setup.charter,
+        .store = r->store,
+        .registry = r->registry,
+        .writer = r->writer,
+        .ledger = r->ledger,
+        .keep_rows = t->setup.log_entries,
+        .was_damaged = t->was_damaged,
+        .ops = &cluster_callbacks,
+        .arg = t,
+    };
+    int rv = cluster_open(&setup, &r->cluster, e);
+
+    if (r->cluster == NULL || t->setup.has_listen) {
+        return rv;
+    }
+    cluster_status(r->cluster, &status);
+    return listen_as_member(status.address, &t->setup.listen, e);
+}
+
+static bool has_mark(const char *dir)
+{
+    char *mark = mem_printf("%s/" CLUSTER_MARK, dir);
+    bool is_there = access(mark, F_OK) == 0;
+
+    free(mark);
+    return is_there;
+}
+
+static int load_state(struct rpc *r, bool is_member, struct err *e)
+{
+    int rv = store_open(r->data_dir, &r->store, e);
+
+    if (rv == 0 && is_member) {
+        rv = store_verify(r->store, e);
+    }
+    r->registry = registry_new();
+    return rv < 0 ? rv : store_load(r->store, r->registry, e);
+}
+
+/* A member of a cluster gets a damaged database back from the others. */
+static int load_or_replace(struct tracker *t, struct err *e)
+{
+    struct rpc *r = &t->rpc;
+    bool is_member = t->setup.charter.count > 1 || has_mark(r->data_dir);
+    int rv = load_state(r, is_member, e);
+
+    if (rv != P2P_EVERIFY || !is_member) {
+        return rv;
+    }
+    log_error("cluster",
+              "%s; the damaged file is put aside, and this tracker joins anew",
+              e->text);
+    store_close(r->store);
+    registry_free(r->registry);
+    r->store = NULL;
+    r->registry = NULL;
+    t->was_damaged = true;
+    rv = backup_put_aside(r->data_dir, e);
+    return rv < 0 ? rv : load_state(r, is_member, e);
+}
+
 static int open_state(struct tracker *t, struct err *e)
 {
     struct rpc *r = &t->rpc;
-    int rv = store_open(t->setup.data_dir, &r->store, e);
+    int rv = load_or_replace(t, e);
 
-    if (rv < 0) {
-        return rv;
-    }
-    r->registry = registry_new();
-    rv = store_load(r->store, r->registry, e);
     if (rv == 0) {
         rv = reader_open(t->setup.data_dir, &r->reader, e);
     }
@@ -260,23 +419,35 @@ static int open_state(struct tracker *t, struct err *e)
         return rv;
     }
     r->swarmdb = swarmdb_new();
+    t->guests = guests_new(r->registry, r->swarmdb);
     t->clients = clients_new(t->loop, t->wake, r, t->tls, &t->setup.clients);
     r->throttle = throttle_new();
     set_limits(t);
-    r->signer = groupkey_signer_new();
-    r->notify = notify_new(r->registry, r->sessions, r->swarmdb,
-                           (struct notify_seal){r->signer, r->cluster_key});
+    r->notify = notify_new(r->registry, r->sessions, r->swarmdb);
     r->writer = writer_new(t->loop, r->store);
     r->ledger = ledger_new(r->registry, r->writer, &ledger_callbacks, t);
-    r->hasher = worker_new(t->loop, "p2p-hash", HASHING_THREADS, HASHING_QUEUE);
     r->parser = worker_new(t->loop, "p2p-parse", 1, SLOW_REQUESTS);
     r->loader = worker_new(t->loop, "p2p-load", 1, SLOW_REQUESTS);
     r->checker = worker_new(t->loop, "p2p-check", 1, SLOW_REQUESTS);
-    memcpy(r->cluster_key, t->keys.cluster_key, sizeof(r->cluster_key));
     memcpy(r->pin, t->keys.pin, sizeof(r->pin));
     r->cert_until = cert_not_after(t->keys.cert);
     r->started_ms = clock_now_ms();
-    return 0;
+    return open_cluster(t, e);
+}
+
+static void put_up_signpost(struct tracker *t)
+{
+    struct signpost_setup setup = {
+        .data_dir = t->setup.data_dir,
+        .pin = t->keys.pin,
+        .listen.port = listener_port(t->listener),
+        .address = t->setup.address,
+        .asks_router = t->setup.asks_router,
+    };
+
+    snprintf(setup.listen.host, sizeof(setup.listen.host), "%s",
+             listener_host(t->listener));
+    t->signpost = signpost_new(t->loop, &setup);
 }
 
 static int start(struct tracker *t, struct err *e)
@@ -294,8 +465,14 @@ static int start(struct tracker *t, struct err *e)
                       clients_accept, t->clients, &t->listener, e);
     if (rv == 0) {
         rv = start_http(t, e);
+        if (rv == P2P_EBUSY && t->rpc.cluster != NULL &&
+            t->setup.http.port == TRACKER_HTTP_PORT) {
+            log_warn("tracker", "no HTTP: %s", e->text);
+            rv = 0; /* several members are tried out on one computer */
+        }
     }
     if (rv == 0) {
+        put_up_signpost(t);
         t->control_path = operate_path(t->setup.data_dir);
         if (listener_new_local(t->loop, t->control_path,
                                clients_accept_operator, t->clients, &t->control,
@@ -313,6 +490,7 @@ int tracker_new(const struct tracker_setup *setup, struct tracker **out,
     int rv;
 
     t->setup = *setup;
+    t->rpc.data_dir = setup->data_dir;
     t->loop = loop_new();
     t->wake = wake_new(t->loop, on_turn, t);
     t->tick = timer_new(t->loop, on_tick, t);
@@ -407,26 +585,27 @@ void tracker_free(struct tracker *t)
     worker_free(r->parser); /* first: its requests may need the others */
     worker_free(r->loader);
     worker_free(r->checker);
-    worker_free(r->hasher);
-    r->parser = r->loader = r->checker = r->hasher = NULL;
+    r->parser = r->loader = r->checker = NULL;
+    cluster_stop(r->cluster);
     if (r->ledger != NULL) {
         ledger_settle(r->ledger);
     }
     clients_free(t->clients);
     ledger_free(r->ledger);
+    cluster_free(r->cluster);
     writer_free(r->writer);
     notify_free(r->notify);
-    groupkey_signer_free(r->signer);
     sessions_free(r->sessions);
+    guests_free(t->guests);
     swarmdb_free(r->swarmdb);
     throttle_free(r->throttle);
     registry_free(r->registry);
     reader_close(r->reader);
     reader_close(r->part_reader);
     store_close(r->store);
-    mem_wipe(r->cluster_key, sizeof(r->cluster_key));
     tlsctx_unref(t->tls);
     keys_close(&t->keys);
+    signpost_free(t->signpost);
     timer_free(t->tick);
     timer_free(t->swarm_timer);
     wake_free(t->wake);

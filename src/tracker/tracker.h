@@ -2,7 +2,7 @@
 /* tracker: the whole of it on one loop: listening, sessions, state, HTTP.
  *
  * Create, run, free; everything between happens on the thread that runs it,
- * except password hashing. Ends on SIGTERM and SIGINT.
+ * except what takes long. Ends on SIGTERM and SIGINT.
  */
 #ifndef P2P_TRACKER_TRACKER_H
 #define P2P_TRACKER_TRACKER_H
@@ -11,6 +11,7 @@
 #include <stdint.h>
 
 #include "tracker/client.h"
+#include "tracker/cluster/charter.h"
 #include "util/contact.h"
 
 struct err;
@@ -24,10 +25,15 @@ struct tracker_setup {
     const char *data_dir;
     struct contact
         listen; /* host "" for all addresses, port 0 for a free one */
+    struct contact address; /* by which others know it; host "": not named */
+    bool asks_router; /* for its port; main() must call router_take_over() */
     bool has_http;
     struct contact http;
     uint64_t min_free; /* bytes that writes leave on the disk */
     struct client_limits clients;
+    struct charter charter; /* its secret is borrowed */
+    bool has_listen;      /* else a member of a cluster takes its own address */
+    unsigned log_entries; /* that a member keeps for those who were away */
 };
 
 /* Defaults for everything but data_dir. */

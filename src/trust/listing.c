@@ -53,8 +53,9 @@ static bool take(char *const *line, struct listing *out)
     return true;
 }
 
-int listing_read(const char *text, const char *signer, const char *signature,
-                 struct listing *out, struct err *e)
+int listing_read_known(const char *text, const char *signer,
+                       const char *signature, struct listing *out,
+                       struct err *e)
 {
     size_t length = strnlen(text, LISTING_TEXT_MAX);
     char copy[LISTING_TEXT_MAX];
@@ -68,12 +69,60 @@ int listing_read(const char *text, const char *signer, const char *signature,
         !pubkey_is_valid(signer) || strlen(signature) >= PUBKEY_SIGNATURE_MAX) {
         return err_set(e, P2P_EINVAL, "this is no line of a group's file");
     }
-    if (!pubkey_check(signer, text, length, signature)) {
-        return err_set(e, P2P_EVERIFY, "the signature of the file is wrong");
-    }
     memcpy(out->signer, signer, PUBKEY_SIZE);
     memcpy(out->signature, signature, strlen(signature));
     return 0;
+}
+
+int listing_read(const char *text, const char *signer, const char *signature,
+                 struct listing *out, struct err *e)
+{
+    int rv = listing_read_known(text, signer, signature, out, e);
+
+    if (rv == 0 && !pubkey_check(signer, text, strlen(text), signature)) {
+        return err_set(e, P2P_EVERIFY, "the signature of the file is wrong");
+    }
+    return rv;
+}
+
+bool listing_is_signed(const struct listing *l)
+{
+    char *text = listing_text(l);
+    struct listing read;
+    int rv = listing_read(text, l->signer, l->signature, &read, NULL);
+
+    free(text);
+    return rv == 0;
+}
+
+bool listing_equal(const struct listing *a, const struct listing *b)
+{
+    return a->size == b->size && a->serial == b->serial &&
+           a->entries == b->entries && strcmp(a->group, b->group) == 0 &&
+           strcmp(a->by, b->by) == 0 && strcmp(a->name, b->name) == 0 &&
+           strcmp(a->hash, b->hash) == 0 && strcmp(a->signer, b->signer) == 0 &&
+           strcmp(a->signature, b->signature) == 0;
+}
+
+const char *listing_name_in(const char *words)
+{
+    const char *slash = strrchr(words, '/');
+
+    return slash != NULL ? slash + 1 : words;
+}
+
+bool listing_is_called(const struct listing *l, const char *publisher,
+                       const char *words)
+{
+    const char *name = listing_name_in(words);
+    size_t length = name == words ? 0 : (size_t)(name - words) - 1;
+
+    return strcmp(name, l->name) == 0 &&
+           (name == words ||
+            (strlen(publisher) == length &&
+             memcmp(words, publisher, length) == 0) ||
+            (length >= LISTING_HASH_SHORT &&
+             strncmp(words, l->hash, length) == 0));
 }
 
 enum listing_state listing_state(const struct listing *l,

@@ -81,33 +81,23 @@ struct roster *roster_share(struct roster *r)
 struct roster *roster_copy(const struct roster *r)
 {
     struct roster *copy = mem_dup(r, sizeof *r);
-    int i, j;
 
     atomic_init(&copy->holders, 0);
     copy->members = mem_dup(r->members, r->member_count * sizeof *r->members);
     copy->past = mem_dup(r->past, r->past_count * sizeof *r->past);
-    for (i = 0; i < r->place_count; i++) {
-        for (j = 0; j < ROSTER_ADDRESSES_MAX; j++) {
-            const char *address = r->places[i].addresses[j];
-
-            copy->places[i].addresses[j] =
-                address == NULL ? NULL : mem_strdup(address);
-        }
+    for (int i = 0; i < ROSTER_ADDRESSES_MAX; i++) {
+        copy->place.addresses[i] = mem_strdup(r->place.addresses[i]);
     }
     return copy;
 }
 
 void roster_free(struct roster *r)
 {
-    int i;
-
     if (r == NULL ||
         atomic_fetch_sub_explicit(&r->holders, 1, memory_order_acq_rel) > 0) {
         return;
     }
-    for (i = 0; i < r->place_count; i++) {
-        clear_place(&r->places[i]);
-    }
+    clear_place(&r->place);
     free(r->members);
     free(r->past);
     free(r);
@@ -143,15 +133,6 @@ static uint32_t sound_of(const char *folded)
     return sound;
 }
 
-static bool is_called(const struct roster_member *m, const char *folded)
-{
-    char *name = twin_of(m->card.name);
-    bool is_same = strcmp(name, folded) == 0;
-
-    free(name);
-    return is_same;
-}
-
 const struct roster_member *roster_find_name(const struct roster *r,
                                              const char *name)
 {
@@ -161,7 +142,8 @@ const struct roster_member *roster_find_name(const struct roster *r,
     uint32_t i;
 
     for (i = 0; i < r->member_count && found == NULL; i++) {
-        if (r->members[i].sound == sound && is_called(&r->members[i], folded)) {
+        if (r->members[i].sound == sound &&
+            twin_equal(r->members[i].card.name, name)) {
             found = &r->members[i];
         }
     }
@@ -177,6 +159,22 @@ const struct roster_member *roster_find_key(const struct roster *r,
     for (i = 0; i < r->member_count; i++) {
         if (strcmp(r->members[i].card.key, key) == 0) {
             return &r->members[i];
+        }
+    }
+    return NULL;
+}
+
+const struct roster_member *roster_find_signer(const struct roster *r,
+                                               const char *signer)
+{
+    uint32_t i;
+
+    for (i = 0; i < r->member_count; i++) {
+        const struct roster_member *m = &r->members[i];
+
+        if (strcmp(m->card.key, signer) == 0 ||
+            strcmp(m->card.master, signer) == 0) {
+            return m;
         }
     }
     return NULL;
@@ -213,18 +211,20 @@ unsigned roster_owners(const struct roster *r)
     return owners;
 }
 
+const struct roster_member *roster_first_owner(const struct roster *r)
+{
+    const struct roster_member *m = r->members;
+
+    while (m->role != ROSTER_OWNER) { /* the last one cannot go */
+        m++;
+    }
+    return m;
+}
+
 /* Whoever signs is found by a key, so no key may stand for two. */
 static bool is_key_taken(const struct roster *r, const char *key)
 {
-    uint32_t i;
-
-    for (i = 0; i < r->member_count; i++) {
-        if (strcmp(r->members[i].card.key, key) == 0 ||
-            strcmp(r->members[i].card.master, key) == 0) {
-            return true;
-        }
-    }
-    return invite_at(r, key) >= 0;
+    return roster_find_signer(r, key) != NULL || invite_at(r, key) >= 0;
 }
 
 static void find_signer(struct roster_act *a)
@@ -319,7 +319,7 @@ static int check_newcomer(struct roster_act *a, const struct card *c)
     const struct roster_past *past = past_of(a->r, c->id);
 
     if (find(a->r, c->id) != NULL) {
-        return err_set(a->e, P2P_EEXIST, "%s is in the group", c->name);
+        return err_set(a->e, P2P_EEXIST, "%s is in the group already", c->name);
     }
     if (roster_find_name(a->r, c->name) != NULL) {
         return err_set(a->e, P2P_EEXIST, "somebody else is called %s here",
@@ -490,6 +490,7 @@ static int renew_card(struct roster_act *a)
 {
     struct roster_member *whom;
     struct card c;
+    int invite;
     int rv = take_card(a, a->entry->argument[0], a->entry->argument[1], &c);
 
     if (rv < 0) {
@@ -502,14 +503,22 @@ static int renew_card(struct roster_act *a)
     if (c.number <= whom->card.number || strcmp(c.name, whom->card.name) != 0) {
         return err_set(a->e, P2P_EEXIST, "%s has a newer card", c.name);
     }
-    if (strcmp(a->entry->signer, c.key) != 0 || is_key_taken(a->r, c.key)) {
+    if (c.number > CARD_NUMBER_MAX) { /* or a reader could fill the history */
+        return err_set(a->e, P2P_EFULL, "%s has had too many passwords",
+                       c.name);
+    }
+    /* A thief who has seen the new key must not occupy it with an invitation.
+     */
+    invite = invite_at(a->r, c.key);
+    if (strcmp(a->entry->signer, c.key) != 0 ||
+        (invite < 0 && is_key_taken(a->r, c.key))) {
         return err_set(a->e, P2P_EACCES, "a card is renewed by its new key");
     }
     rv = check_room(a, whom->role, true); /* the master key signed the card */
     if (rv < 0) {
         return rv;
     }
-    if (whom->role >= ROSTER_ADMIN) {
+    if (whom->role >= ROSTER_ADMIN || invite >= 0) {
         end_invites(a->r);
     }
     whom->card = c;
@@ -579,24 +588,10 @@ static int uninvite(struct roster_act *a)
     return 0;
 }
 
-static struct roster_place *find_place(struct roster *r, const char *pin)
-{
-    int i;
-
-    for (i = 0; i < r->place_count; i++) {
-        if (strcmp(r->places[i].pin, pin) == 0) {
-            return &r->places[i];
-        }
-    }
-    return NULL;
-}
-
-/* A place without addresses is one where the group does not meet any more. */
 static int meet(struct roster_act *a)
 {
     const char *const *arg = a->entry->argument;
-    struct roster *r = a->r;
-    struct roster_place *p = find_place(r, arg[0]);
+    struct roster_place *p = &a->r->place;
     int i;
 
     for (i = 1; i < ENTRY_ARGUMENTS && arg[i] != NULL; i++) {
@@ -607,20 +602,7 @@ static int meet(struct roster_act *a)
     if (!lines_is_hex(arg[0], CARD_HASH_SIZE - 1)) {
         return err_set(a->e, P2P_EINVAL, "this is no tracker");
     }
-    if (p == NULL && arg[1] == NULL) {
-        return err_set(a->e, P2P_ENOENT, "the group does not meet there");
-    }
-    if (p == NULL && r->place_count == ROSTER_PLACES_MAX) {
-        return err_set(a->e, P2P_EFULL, "a group meets at most at %d trackers",
-                       ROSTER_PLACES_MAX);
-    }
-    p = p != NULL ? p : &r->places[r->place_count++];
     clear_place(p);
-    if (arg[1] == NULL) {
-        *p = r->places[--r->place_count];
-        memset(&r->places[r->place_count], 0, sizeof *p);
-        return 0;
-    }
     memcpy(p->pin, arg[0], sizeof p->pin);
     for (i = 1; i < ENTRY_ARGUMENTS && arg[i] != NULL; i++) {
         p->addresses[i - 1] = mem_strdup(arg[i]);
@@ -684,7 +666,11 @@ int roster_apply(struct roster *r, const struct entry *entry, struct err *e)
                            ? "only an owner with the password may do that"
                            : "only admins may do that");
     }
-    rv = entry->act == ENTRY_CARD ? 0 : check_room(&a, a.rank, a.is_strong);
+    /* Removals ask for no password, and there are no more than members. */
+    rv =
+        entry->act == ENTRY_CARD
+            ? 0
+            : check_room(&a, a.rank, a.is_strong || entry->act == ENTRY_REMOVE);
     if (rv == 0) {
         rv = acts[entry->act].run(&a);
     }

@@ -19,7 +19,9 @@ enum {
 struct contact {
     char host[CONTACT_HOST_MAX]; /* name or address, IPv6 without brackets */
     uint16_t port;               /* 0 only where the caller allows it */
+    bool is_of_file; /* of the user's trackers file, which names one cluster */
     bool has_pin;
+    bool has_half_pin; /* of a line: only the first half of `pin` is known */
     uint8_t pin[CONTACT_PIN_SIZE];
 };
 
@@ -30,6 +32,9 @@ int contact_parse(const char *text, struct contact *out, struct err *e);
 /* The same as people type it: without a port it is CONTACT_TRACKER_PORT. */
 int contact_parse_tracker(const char *text, struct contact *out, struct err *e);
 
+/* Is it meant as "p2p:HOST/CODE", which trust/invitation.h reads? */
+bool contact_is_line(const char *text);
+
 /* Read "[ADDR:]PORT"; the host is "" when no address is given. */
 int contact_parse_listen(const char *text, struct contact *out, struct err *e);
 
@@ -38,6 +43,11 @@ bool contact_same_place(const struct contact *a, const struct contact *b);
 
 /* "host:port" or "[v6]:port" into `out` (CONTACT_HOST_MAX + 10 bytes do). */
 void contact_format(const struct contact *c, char *out, size_t size);
+
+/* What follows this word in a line of a trackers file, or NULL. Only the
+ * trackers need that; lists leave the line out. */
+#define CONTACT_SECRET "secret "
+const char *contact_secret(const char *line);
 
 /* Read a trackers file (text of it, or the file): a contact a line, blank
  * lines and "#" comments allowed. Writes at most CONTACT_LIST_MAX contacts to

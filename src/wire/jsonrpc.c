@@ -35,6 +35,7 @@ static const struct {
     {P2P_ETLS, -32019},         {P2P_EUSAGE, -32020},
     {P2P_ECONNECT, -32021},     {P2P_EROFS, -32022},
     {P2P_ENAMETOOLONG, -32023}, {P2P_EMFILE, -32024},
+    {P2P_EPASSWORD, -32025},    {P2P_ENOMAJORITY, -32026},
 };
 
 int jsonrpc_take_long_line(struct buf *in, size_t max, size_t *searched,
@@ -279,9 +280,7 @@ int jsonrpc_parse(const char *line, size_t length, struct jsonrpc_message *out,
     return read_answer(out, id_is_ok, e);
 }
 
-/* Overwrite the strings of an object that nobody else holds: passwords and
- * tokens are direct members of params and result. */
-static void wipe_strings(json_t *object)
+void jsonrpc_wipe(json_t *object)
 {
     const char *name;
     json_t *value;
@@ -302,8 +301,8 @@ static void wipe_strings(json_t *object)
 void jsonrpc_close(struct jsonrpc_message *m)
 {
     if (m->root != NULL && m->root->refcount == 1) {
-        wipe_strings(m->params);
-        wipe_strings(m->result);
+        jsonrpc_wipe(m->params);
+        jsonrpc_wipe(m->result);
     }
     json_decref(m->root);
     memset(m, 0, sizeof(*m));

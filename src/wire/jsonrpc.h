@@ -17,6 +17,7 @@ struct buf;
 struct err;
 
 enum {
+    JSONRPC_BATCH_MAX = 32,            /* writes in one item.batch */
     JSONRPC_LINE_MAX = 64 * 1024,      /* bytes of an ordinary line */
     JSONRPC_PUBLISH_MAX = 1536 * 1024, /* bytes of a line with a manifest, or a
                                           part of one */
@@ -68,9 +69,13 @@ int jsonrpc_take_long_line(struct buf *in, size_t max, size_t *searched,
 int jsonrpc_parse(const char *line, size_t length, struct jsonrpc_message *out,
                   struct err *e);
 
-/* Release it. Strings directly in params and result, among them passwords and
- * tokens, are wiped unless somebody holds another reference. */
+/* Release it. Strings directly in params and result, among them login
+ * secrets, are wiped unless somebody holds another reference. */
 void jsonrpc_close(struct jsonrpc_message *m);
+
+/* Overwrite the strings of an object that nobody else holds: login secrets
+ * and sealed seeds are direct members of params and result. */
+void jsonrpc_wipe(json_t *object);
 
 /* JSON-RPC number for one of our codes, e.g. P2P_EACCES -> -32003, documented
  * in p2p-protocol(7). */

@@ -1,19 +1,21 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """One seeder to one downloader on the loopback: wall time and CPU seconds per
 GiB of both ends, for a large file, a middle one, and a directory of many small
 files. In the same interleaved rounds, where they are installed: libtorrent over
-TLS (large file) and rsync (small files).
+TLS (large file) and rsync (small files); and the floor, see bench_conn.c.
 
 Environment:
   BENCH_SIZES   sizes of single files in MiB (default "2048 256")
   BENCH_FILES   how many files of 16 KiB (10000; 0: none)
   BENCH_ROUNDS  rounds of each (5)
-  BENCH_RIVALS  who is measured besides ("libtorrent rsync")
+  BENCH_RIVALS  who is measured besides ("floor libtorrent rsync")
   BENCH_OTHER   build directory of another version, measured as well
 Wall times depend on what else the machine does; CPU seconds and ratios are what
 to quote. Python's start (about 0.1 s of CPU) is inside libtorrent's rows.
 """
 import filecmp
+import mmap
 import os
 import shutil
 import signal
@@ -31,7 +33,7 @@ from clientlib import Failure, Lab, make_file, run, wait_for  # noqa: E402
 SIZES = [int(word) for word in os.environ.get('BENCH_SIZES', '2048 256').split()]
 FILES = int(os.environ.get('BENCH_FILES', 10000))
 ROUNDS = int(os.environ.get('BENCH_ROUNDS', 5))
-RIVALS = os.environ.get('BENCH_RIVALS', 'libtorrent rsync').split()
+RIVALS = os.environ.get('BENCH_RIVALS', 'floor libtorrent rsync').split()
 OTHER = os.environ.get('BENCH_OTHER')
 LIBTORRENT_MIB = 512  # smaller files would measure Python's start
 
@@ -78,7 +80,29 @@ class Ours:
         return wall, used[0], used[1], self.loader.home + '/' + name
 
     def clear(self, path):
-        self.loader.do('remove bench %s' % os.path.basename(path), 600)
+        self.loader.do('forget bench %s' % os.path.basename(path), 600)
+
+
+class Floor:
+    """Read, TLS, hash, write, and nothing else; nothing synced."""
+    name = 'floor'
+
+    def __init__(self, ours):
+        self.program = os.path.join(ours.build, 'tests/bench/bench_conn')
+        self.copy = ours.lab.path('floor')
+
+    def share(self, path):
+        pass
+
+    def load(self, path):
+        size = os.path.getsize(path)
+        words = subprocess.check_output(
+            [self.program, str(size >> 20), path, self.copy]).split()
+        send, receive, rate = (float(words[i]) for i in (1, 3, 6))
+        return size / rate / 1e6, send * size / 2**30, receive * size / 2**30, self.copy
+
+    def clear(self, path):
+        pass
 
 
 class Libtorrent:
@@ -98,7 +122,7 @@ class Libtorrent:
             one.do('export_member bench %s' % self.lab.path('pem-' + one.name))
 
     def load(self, path):
-        os.mkdir(self.save)
+        os.makedirs(self.save, exist_ok=True)
         port = free_port()
         node = ['/usr/bin/python3', HERE + '/ltnode.py']
         seeder = subprocess.Popen(
@@ -176,24 +200,37 @@ def is_same(a, b):
             filecmp.cmpfiles(a, b, names, shallow=False)[0] == names)
 
 
+def settle(gib):
+    """Nobody pays for the writes of the one before, or for memory that a
+    virtual machine has to fetch from its host at the first touch."""
+    os.sync()
+    mmap.mmap(-1, int((gib + 0.25) * 2**30),
+              mmap.MAP_PRIVATE | mmap.MAP_POPULATE).close()
+
+
+def put_away(copy, turn):
+    """Many files stay until the end: for minutes after they were deleted ext4
+    steps over their inodes, and making a file takes several times as long."""
+    if os.path.isdir(copy):
+        os.rename(copy, '%s.%d' % (copy, turn))
+    else:
+        os.unlink(copy)
+
+
 def measure(title, path, gib, contenders):
     """Interleaved rounds; the medians of each contender."""
     rows = {one.name: [] for one in contenders}
     for one in contenders:
         one.share(path)
-    for _ in range(ROUNDS):
+    for turn in range(ROUNDS):
         for one in contenders:
-            os.sync()  # not the writes of the one before
+            settle(gib)
             row = one.load(path)
             if not is_same(path, row[3]):
                 raise Failure('%s: the copy differs' % one.name)
             rows[one.name].append(row)
             one.clear(path)
-            for left in row[3], getattr(one, 'save', row[3]):
-                if os.path.isdir(left):
-                    shutil.rmtree(left)
-                elif os.path.exists(left):
-                    os.unlink(left)
+            put_away(row[3], turn)
     print(title)
     first = None
     for name, taken in rows.items():
@@ -221,13 +258,16 @@ def has_libtorrent():
 
 
 def has_rsync():
-    return 'rsync' in RIVALS and shutil.which('rsync') is not None
+    if 'rsync' in RIVALS and shutil.which('rsync') is None:
+        print('rsync is not installed: nothing to compare small files with')
+        return False
+    return 'rsync' in RIVALS
 
 
 def compare(ours, others):
     for mib in SIZES:
         path = make_file(ours.lab.path('%d.bin' % mib), mib << 20)
-        rivals = []
+        rivals = [Floor(ours)] if 'floor' in RIVALS else []
         if mib >= LIBTORRENT_MIB and has_libtorrent():
             rivals.append(Libtorrent(ours))
         measure('one file of %d MiB' % mib, path, mib / 1024,

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """The whole programs and libtorrent, in one group.
 
 A member exports its key and an item, as the man page says, and runs libtorrent
@@ -6,13 +7,14 @@ with them: it loads from p2ptui, and then p2ptui loads from it. Exits 77 without
 python3-libtorrent.
 """
 import os
+import re
 import socket
 import sys
 import time
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)),
                                 '..', 'system'))
-from clientlib import Failure, Lab, check, make_file, run, sha256, wait_for
+from clientlib import Failure, Lab, Tracker, check, make_file, run, sha256, wait_for
 
 try:
     import libtorrent as lt
@@ -115,7 +117,61 @@ def names_tracker(lab, torrent):
           'an exported file names the tracker and its pin')
 
 
+def make_torrent(path, flags, root=None):
+    storage = lt.file_storage()
+    lt.add_files(storage, path)
+    maker = lt.create_torrent(storage, 32768, flags)
+    if root:
+        maker.set_root_cert(root)
+        maker.set_priv(True)
+    lt.set_piece_hashes(maker, os.path.dirname(path))
+    with open(path + '.torrent', 'wb') as f:
+        f.write(lt.bencode(maker.generate()))
+    return path + '.torrent'
+
+
+def imports(lab, bob, carl, pems):
+    """Files that libtorrent has made."""
+    top = lab.path('album')
+    os.makedirs(os.path.join(top, 'b'))
+    for i, name in enumerate(('a', 'b/c', 'b.d')):
+        make_file(os.path.join(top, name), 1 + 100000 * i, i)
+    for flags in lt.create_torrent.v1_only, 0:
+        text = bob.refused('import %s club %s' % (make_torrent(top, flags), top),
+                           'invalid')
+        check('upload_file' in text, 'refused: ' + text)
+    with open(os.path.join(pems, 'root.pem')) as f:
+        root = f.read()
+    for path, cert in (top, root), (make_file(lab.path('open'), 99999), None):
+        name = os.path.basename(path)
+        torrent = make_torrent(path, lt.create_torrent.v2_only, cert)
+        bob.refused('import %s club' % torrent, 'verify')
+        bob.do('import %s club %s' % (torrent, path))
+        row = carl.do('download_file club ' + name)[0]
+        check(digests(row['path']) == digests(path), name + ' is imported')
+        theirs = str(lt.torrent_info(torrent).info_hashes().v2)
+        check((row['hash'] == theirs) == bool(cert),
+              'it keeps its hash if it was made for the group')
+
+
+def by_tracker(lab, anna, carl, pems):
+    """With the pass key nobody has to be told an address."""
+    path = make_file(lab.path('found'), 300000, 7)
+    carl.do('upload_file %s club' % path)
+    carl.do('export club found %s.torrent' % path)
+    other = Libtorrent(pems)
+    h = other.add(path + '.torrent', lab.path('libtorrent'))
+    with open(os.path.join(pems, 'passkey')) as f:
+        h.add_tracker({'url': 'http://%s/announce?passkey=%s' % (
+            re.search(r'http (\S+),', lab.tracker.log())[1], f.read())})
+    wait_for(lambda: h.status().is_seeding, 'libtorrent to find carl')
+    carl.stop()
+    row = lab.member('dora', 'club', anna).do('download_file club found')[0]
+    check(sha256(row['path']) == sha256(path), 'both find each other at the tracker')
+
+
 def main():
+    Tracker.http = '127.0.0.1:0'
     with Lab() as lab:
         port = free_port()
         anna = lab.member('anna', 'club', options=['-l', '127.0.0.1:%d' % port])
@@ -150,6 +206,9 @@ def main():
                 raise Failure('download_file %s: %s' % (name, reply['error']))
             check(digests(os.path.join(carl.home, name)) == digests(path),
                   'p2ptui loads %s from libtorrent' % name)
+        imports(lab, bob, carl, pems)
+        anna.start()
+        by_tracker(lab, anna, carl, pems)
 
 
 if __name__ == '__main__':

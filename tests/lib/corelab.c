@@ -9,14 +9,17 @@
 
 #include "lib/corelab.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "engine/tracker/profile.h"
 #include "lib/sample.h"
+#include "lib/signin.h"
 #include "msgq/event.h"
 #include "msgq/link.h"
 #include "net/loop.h"
+#include "util/clock.h"
 #include "util/map.h"
 #include "util/mem.h"
 
@@ -40,16 +43,16 @@ void session_call(struct session *s, const char *method, json_t *params,
     }
 }
 
-void session_write(struct session *s, const char *method, json_t *params,
-                   session_answer_cb cb, void *arg)
+void session_write(struct session *s, const char *pin, const char *method,
+                   json_t *params, session_answer_cb cb, void *arg)
 {
-    session_call(s, method, params, cb, arg);
+    session_call_to(s, pin, method, params, cb, arg);
 }
 
-void session_call_all(struct session *s, const char *method, json_t *params,
-                      session_answer_cb cb, void *arg)
+void session_call_all(struct session *s, const char *pin, const char *method,
+                      json_t *params, session_answer_cb cb, void *arg)
 {
-    session_call(s, method, params, cb, arg);
+    session_call_to(s, pin, method, params, cb, arg);
 }
 
 void session_call_at(struct session *s, size_t n, const char *method,
@@ -79,15 +82,79 @@ bool session_is_logged_in(const struct session *s)
     return s->lab->is_logged_in;
 }
 
-void session_set_logged_in(struct session *s, bool logged_in)
+void session_renew(struct session *s)
 {
-    s->lab->is_logged_in = logged_in;
+    s->lab->is_logged_in = profile_user(s->lab->core.profile) != NULL;
 }
 
-int session_save_trackers(const struct session *s, bool all, struct err *e)
+void session_call_to(struct session *s, const char *pin, const char *method,
+                     json_t *params, session_answer_cb cb, void *arg)
+{
+    snprintf(s->lab->pin, sizeof s->lab->pin, "%s", pin);
+    session_call(s, method, params, cb, arg);
+}
+
+void session_call_as(struct session *s, const char *pin, const struct key *key,
+                     const char *method, json_t *params, session_answer_cb cb,
+                     void *arg)
+{
+    assert_non_null(key);
+    session_call_to(s, pin, method, params, cb, arg);
+}
+
+bool session_is_in_at(const struct session *s, const char *pin)
+{
+    return s->lab->is_logged_in &&
+           (pin[0] == '\0' || strcmp(pin, CORELAB_PIN) == 0);
+}
+
+const char *session_address_at(const struct session *s, const char *pin)
+{
+    (void)pin;
+    return session_tracker(s);
+}
+
+const char *session_host_at(const struct session *s, const char *pin)
 {
     (void)s;
-    (void)all;
+    return strcmp(pin, CORELAB_PIN) == 0 ? "localhost" : "elsewhere";
+}
+
+const char *session_pin_of(const struct session *s, const char *host)
+{
+    (void)s;
+    return strcmp(host, "localhost") == 0 ? CORELAB_PIN : NULL;
+}
+
+void session_gather(struct session *s, session_answer_cb cb, void *arg)
+{
+    (void)s;
+    cb(arg, 0, NULL, NULL);
+}
+
+void session_suggest(struct session *s, const struct contact *c)
+{
+    (void)s;
+    (void)c;
+}
+
+const char *session_refusal_at(const struct session *s, const char *pin)
+{
+    (void)s;
+    (void)pin;
+    return NULL;
+}
+
+int64_t session_time(const struct session *s, const char *pin)
+{
+    (void)pin;
+    (void)s;
+    return clock_wall();
+}
+
+int session_save_trackers(const struct session *s, struct err *e)
+{
+    (void)s;
     (void)e;
     return 0;
 }
@@ -107,14 +174,7 @@ const char *session_problem(const struct session *s)
 const char *session_pin(const struct session *s)
 {
     (void)s;
-    return NULL;
-}
-
-char *session_wrong_clock(const struct session *s, int64_t most)
-{
-    (void)s;
-    (void)most;
-    return NULL;
+    return CORELAB_PIN;
 }
 
 size_t session_count(const struct session *s)
@@ -166,6 +226,7 @@ static void on_timer(void *arg)
 void corelab_init(struct corelab *l)
 {
     struct core *c = &l->core;
+    uint8_t pin[32];
 
     memset(l, 0, sizeof *l);
     l->directory = sample_directory();
@@ -175,8 +236,8 @@ void corelab_init(struct corelab *l)
     c->session = mem_calloc(1, sizeof *c->session);
     c->session->lab = l;
     assert_int_equal(profile_open(l->directory, &c->profile, NULL), 0);
-    assert_int_equal(
-        profile_set_login(c->profile, "anna", "user-1", "token", NULL), 0);
+    hex_decode(CORELAB_PIN, pin, sizeof pin);
+    assert_int_equal(signin(c->profile, "anna", pin), 0);
     c->state_dir = l->directory;
     c->groups = map_new();
     c->transfers = map_new();
@@ -205,8 +266,6 @@ void corelab_close(struct corelab *l)
     for (unsigned i = 0; i < CORELAB_REQUESTS; i++) {
         rows_close(&l->replies[i].rows);
     }
-    json_decref(c->group_list);
-    json_decref(c->member_list);
     map_free(c->groups, NULL);
     map_free(c->transfers, NULL);
     timer_free(c->files_timer);

@@ -12,6 +12,9 @@
 #include "engine/core/core.h"
 #include "engine/tracker/session.h"
 
+#define CORELAB_PIN \
+    "1111111111111111111111111111111111111111111111111111111111111111"
+
 enum { CORELAB_CALLS = 16, CORELAB_REQUESTS = 64 };
 
 struct corelab_call {
@@ -27,6 +30,7 @@ struct corelab {
     bool is_logged_in;
     struct corelab_call calls[CORELAB_CALLS]; /* that wait for an answer */
     unsigned call_count;
+    char pin[SESSION_PIN_SIZE];         /* that was named last */
     void (*on_call)(struct corelab *l); /* after each; may be NULL */
     /* What the screen was told. */
     struct {

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Everything that users get wrong: each mistake ends with one sentence on
 standard error and the documented exit status, and under --json with one JSON
 object instead."""
@@ -46,6 +47,7 @@ class Shell:
     def start(self, *words, profile='wanda', password='password of wanda',
               tracker=True, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE):
         environment = {'PATH': os.environ['PATH'], 'HOME': self.dir,
+                       'P2PTUI_NET_ROUTER': 'off',
                        'LC_ALL': 'C.UTF-8'}
         for name in ('ASAN_OPTIONS', 'LSAN_OPTIONS', 'TSAN_OPTIONS',
                      'UBSAN_OPTIONS'):
@@ -84,12 +86,14 @@ class Shell:
         """The mistake `words`, first for people and then for programs."""
         plain = self.run(*words, **more)
         lines = [line for line in plain.stderr.decode().splitlines()
-                 if not line.startswith('* ')]
+                 if not line.startswith(('* ', 'warning: '))]
         if plain.returncode != status:
             raise Failure('%s: status %d, expected %d: %r'
                           % (what, plain.returncode, status, plain.stderr))
         if len(lines) != 1 or not lines[0].startswith('p2ptui: '):
             raise Failure('%s: not one sentence: %r' % (what, lines))
+        if plain.stderr.count(b'not the tracker you know') > 1:
+            raise Failure('%s: said twice: %r' % (what, plain.stderr))
         if says not in lines[0]:
             raise Failure('%s: %r does not say %r' % (what, lines[0], says))
         if plain.stdout != b'':
@@ -146,6 +150,9 @@ def lines(shell):
     shell.wrong('open quote', 2, 'usage', '-c', 'create_group "lab', says='quote')
     shell.wrong('bad UTF-8', 2, 'usage', b'-c', b'create_group a\xffb', says='UTF-8')
     shell.wrong('bad number', 2, 'usage', '-c', 'locate lab data.bin x')
+    offered, _, others = shell.do('help').partition('Only on the full screen:')
+    if '  redraw ' in offered or 'redraw' not in others or '  use ' not in offered:
+        raise Failure('help does not offer just what works without the screen')
     shell.wrong('help for nothing', 2, 'usage', '-c', 'help frobnicate')
     shell.wrong('only on the screen', 2, 'usage', '-c', 'find x', says='screen')
 
@@ -163,12 +170,13 @@ def trackers(shell):
                 says='--tracker', tracker=False, profile='fresh')
     shell.wrong('wrong pin', 3, 'wrong_pin', '-t',
                 '127.0.0.1:%d,sha256:%s' % (shell.port, '00' * 32), '-c',
-                'login wanda', says='--fingerprint', tracker=False, profile='fresh')
+                'login wanda', says='its new line', tracker=False, profile='fresh')
 
 
 def accounts(shell):
     shell.wrong('wrong password', 4, 'bad_password', '-c', 'login wanda',
-                says='create_user', password='wrong password', profile='fresh')
+                says='spare password', password='wrong password',
+                profile='fresh')
     shell.wrong('no such user', 4, 'bad_password', '-c', 'login nobody',
                 profile='fresh')
     shell.wrong('no password', 2, 'usage', '-c', 'login wanda', password=None,
@@ -198,7 +206,7 @@ def groups(shell):
         shell.wrong('no such group: ' + command, 5, 'not_found', '-c', command,
                     says='list_groups')
     shell.wrong('a group of others', 4, 'not_authorised', '-c', 'list_files secret',
-                says='role')
+                says='join_group')
     shell.wrong('no right to decide', 4, 'not_authorised', '-c',
                 'accept_request lab nobody')
     shell.wrong('no such command to skip', 2, 'usage', '-c', 'frobnicate', '-c',
@@ -314,7 +322,7 @@ def full_output(shell):
             done = shell.start(*words, stdout=full)
             errors = done.communicate(timeout=DEADLINE)[1].decode()
         said = [line for line in errors.splitlines()
-                if not line.startswith('* ')]
+                if not line.startswith(('* ', 'warning: '))]
         check(done.returncode == 1 and len(said) == 1 and
               said[0].startswith('p2ptui: cannot write the output'),
               'a full disk behind %s: %s' % (words[-1], said))

@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: MIT
 """An internet of network namespaces, for tests of what loopback cannot show.
 
     with Net() as net:
@@ -13,12 +14,14 @@ and /dev/net/tun; without them the test is skipped. tests/lib/netswitch.c says
 what a cable can be told (`up`, `down`, `delay`, `jitter`, `loss`, `disorder`,
 `queue`, `cable`).
 """
+import ctypes
 import os
+import re
 import shutil
 import subprocess
 import sys
 
-from clientlib import BUILD, Failure
+from clientlib import BUILD, Failure, wait_for
 
 SWITCH = os.path.join(BUILD, 'tests/lib/netswitch')
 
@@ -53,6 +56,31 @@ table inet filter {
     ct status dnat accept
   }
 }
+'''
+
+MINIUPNPD = shutil.which('miniupnpd', path=os.environ['PATH'] + ':/usr/sbin')
+
+MAPPER_RULES = '''
+table inet miniupnpd {
+  chain miniupnpd { }
+  chain prerouting_miniupnpd { }
+  chain postrouting_miniupnpd { }
+  chain pre { type nat hook prerouting priority -100; jump prerouting_miniupnpd; }
+}
+flush chain inet miniupnpd miniupnpd
+flush chain inet miniupnpd prerouting_miniupnpd
+'''
+
+MAPPER_CONFIG = '''
+ext_ifname=wan0
+listening_ip=lan0
+enable_natpmp=%s
+enable_upnp=%s
+secure_mode=yes
+uuid=00000000-0000-0000-0000-000000000001
+upnp_table_name=miniupnpd
+upnp_nat_table_name=miniupnpd
+%s 0-65535 0.0.0.0/0 0-65535
 '''
 
 
@@ -90,6 +118,12 @@ class Host:
 
     def run(self, *words, **options):
         return run(*self.prefix, *words, **options)
+
+    def enter(self):
+        """From now on this thread, and what it starts, runs on that computer."""
+        with open('/run/netns/' + self.space) as f:
+            if ctypes.CDLL(None).setns(f.fileno(), 0) != 0:
+                raise Failure('cannot enter ' + self.space)
 
     def plug(self, device, name):
         """Take a device into the namespace under another name."""
@@ -142,6 +176,37 @@ class Router(Host):
         self.run('nft', '-f', '-',
                  input=RULES % (pre % ('192.168.%d.2' % number) if pre else '', mode))
 
+    def open_ports(self, directory, pmp='yes', upnp='yes', rule='allow'):
+        """Run miniupnpd, as many real routers do. Returns its process."""
+        path = os.path.join(directory, self.name + '-miniupnpd')
+        with open(path + '.conf', 'w') as f:
+            f.write(MAPPER_CONFIG % (pmp, upnp, rule))
+        self.run('nft', '-f', '-', input=MAPPER_RULES)
+        with open(path + '.log', 'w') as log:
+            process = subprocess.Popen(
+                self.prefix + [MINIUPNPD, '-d', '-f', path + '.conf', '-P', path + '.pid'],
+                stdout=log, stderr=log)
+        port = ':5351 ' if pmp == 'yes' else ':1900 '
+        wait_for(lambda: port in self.run('ss', '-uan'), 'miniupnpd')
+        return process
+
+    def passed_on(self):
+        """{outside port: 'address:port' inside} of what miniupnpd has opened."""
+        rules = self.run('nft', '-n', 'list', 'chain', 'inet', 'miniupnpd',
+                         'prerouting_miniupnpd')
+        return {int(port): to for port, to in
+                re.findall(r'dport (\d+) .*dnat ip to (\S+)', rules)}
+
+    def redial(self, number):
+        """Another public address, as many providers give each night."""
+        # Neighbours remember the old one, and ports are passed on whatever it is.
+        self.run('nft', '-f', '-', input='table ip gone { chain pre {\n'
+                 'type filter hook prerouting priority -300\n'
+                 'ip daddr %s drop\n}\n}\n' % self.address)
+        self.ip('addr', 'del', self.address + '/24', 'dev', 'wan0')
+        self.address = '11.78.0.%d' % number
+        self.ip('addr', 'add', self.address + '/24', 'dev', 'wan0')
+
     def connect(self, host):
         """A cable of the house, as fast as it gets."""
         self.inside += 1
@@ -175,7 +240,7 @@ class Net:
 
     def __exit__(self, *_):
         for host in self.hosts:
-            for pid in host.pids():
+            for pid in set(host.pids()) - {os.getpid()}:
                 try:
                     os.kill(pid, 9)
                 except ProcessLookupError:

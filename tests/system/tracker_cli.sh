@@ -1,4 +1,5 @@
 #!/bin/sh
+# SPDX-License-Identifier: MIT
 # The command line of p2p-tracker: forms, files and modes, a second start,
 # signals, and a session typed by hand.
 : "${builddir:=.}"
@@ -46,7 +47,7 @@ expect 2 'no such file' --config "$dir/none"
 printf 'listen = 127.0.0.1:1\nlog-level = loud\n' >"$dir/bad.conf"
 expect 2 "bad.conf:2: log-level: 'loud'" --config "$dir/bad.conf"
 printf '# one\n127.0.0.1:8101\n127.0.0.1:8102\n' >"$dir/two"
-expect 2 'replication is not part of this version' "$dir/two" 1
+expect 2 'make the file with .p2p-tracker new-cluster' "$dir/two" 1
 expect 2 'from 1 to 2' "$dir/two" 3
 expect 2 '' "$dir/two" 0
 expect 2 '' "$dir/missing" 1
@@ -87,24 +88,22 @@ openssl s_client -quiet -connect "127.0.0.1:$port" <"$dir/in" >"$dir/answers" 2>
 client=$!
 exec 3>"$dir/in"
 say() { printf '%s\n' "$2" >&3; wait_for "$dir/answers" "\"id\":$1,"; }
-say 1 '{"jsonrpc":"2.0","id":1,"method":"account.create","params":{"op":"000102030405060708090a0b0c0d0e0f","user":"carol","password":"correct horse"}}'
-say 2 '{"jsonrpc":"2.0","id":2,"method":"account.login","params":{"user":"carol","password":"correct horse"}}'
-say 3 '{"jsonrpc":"2.0","id":3,"method":"group.create","params":{"op":"000102030405060708090a0b0c0d0e10","group":"by hand"}}'
-say 4 '{"jsonrpc":"2.0","id":4,"method":"group.list"}'
+say 1 '{"jsonrpc":"2.0","id":1,"method":"server.hello"}'
+say 2 '{"jsonrpc":"2.0","id":2,"method":"group.list"}'
+say 3 '{"jsonrpc":"2.0","id":3,"method":"account.get","params":{"user":"carol","login":"correct horse"}}'
 exec 3>&-
 kill $client 2>/dev/null
 wait $client 2>/dev/null
-grep '"id":4' "$dir/answers" | grep -q '"group":"by hand"' || fail "typed by hand: $(cat "$dir/answers")"
+grep '"id":2' "$dir/answers" | grep -q not_logged_in || fail "typed by hand: $(cat "$dir/answers")"
 
-# No secret in sight of other processes, and no core file of it.
-if [ -r "/proc/$pid/cmdline" ]; then
-    tr '\0' ' ' <"/proc/$pid/cmdline" | grep -q 'correct horse' && fail "password on the command line"
+# No core file with its key.
+if [ -r "/proc/$pid/limits" ]; then
     grep -q '^Max core file size *0 ' "/proc/$pid/limits" || fail "core files"
 fi
 
 # It tells how it is.
 http=$(sed -n 's/.*, http \([0-9.:]*\), pin.*/\1/p' "$dir/log")
-expect 0 '^accounts: 1$' status --http "$http"
+expect 0 '^accounts: 0$' status --http "$http"
 expect 0 '^writable: 1$' status --http "$http"
 expect 1 'no tracker answers' status --http 127.0.0.1:1
 expect 2 'nobody to ask' status --http off

@@ -1,4 +1,5 @@
 #!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
 """Two people who see p2ptui for the first time, with keys alone and what the
 screen says: a tracker, an account, a group, a file, its copy, and the end of
 it. Once at 80x24, once at 40x12 (a braille display).
@@ -17,7 +18,6 @@ FILE = 'holiday film.mkv'
 
 
 def owner_begins(alice, lab):
-    steps.refuse_tracker(alice, lab.tracker)
     steps.first_steps(alice, lab.tracker)
     steps.create_account(alice)
     steps.create_group(alice, GROUP)
@@ -35,9 +35,14 @@ def owner_begins(alice, lab):
 def guest_joins(alice, bob, lab):
     steps.first_steps(bob, lab.tracker, is_named=True)
     steps.create_account(bob)
-    steps.ask_to_join(bob, GROUP, 'it is me')
-    steps.accept(alice, 'bob', 'it is me')
-    bob.wait('You are now a member of', steps.row(FILE, r'(·|not here)'))
+    numbers = steps.ask_to_join(bob, GROUP, 'it is me')
+    steps.accept(alice, 'bob', 'it is me', numbers)
+    for screen, told in ((alice, 'bob is in .*compa'),
+                         (bob, 'You are in ' + GROUP)):
+        screen.keys('5')  # below, a notice stands only for a while
+        screen.wait(told)
+        screen.keys('1')
+    bob.wait(steps.row(FILE, r'(·|not here)'))
     print('ok: the owner saw the request and accepted')
 
 
@@ -86,12 +91,17 @@ def pause_stop_leave(alice, bob):
     print('ok: bob paused, went on, stopped sharing and left')
 
 
-def log_out_and_in(stage, bob):
+def choose_log_out(bob):
     bob.keys('M-a')
     bob.wait('>Log in')
     bob.keys('l')
     bob.wait('>Log out')
     bob.keys('Enter')
+
+
+def log_out_and_in(stage, bob):
+    choose_log_out(bob)
+    steps.write_note(bob)  # it comes first
     bob.wait('[lL]og in', 'Name +.bob ')
     bob.leave_dialog('Name +.bob ')
     steps.quit_all(bob)
@@ -100,11 +110,11 @@ def log_out_and_in(stage, bob):
     print('ok: the next start remembers the name, too')
     bob.type('not the password')
     bob.keys('Enter')
-    bob.wait('User or password is wrong')
+    bob.wait('Name or password is wrong')
     bob.keys('C-u')
     bob.type('password of bob')
     bob.keys('Enter')
-    bob.wait('Logged in as bob', 'You are in no|Files of the group you')
+    bob.wait('Welcome back, bob', 'You are in no|Files of the group you')
     print('ok: bob logged out, and in again')
     return bob
 

@@ -28,6 +28,8 @@
 #include "tui/screen/screen.h"
 #include "tui/ui/ui.h"
 #include "tui/view/views.h"
+#include "tests/tui/pages.h"
+#include "tui/page/page.h"
 #include "util/intl.h"
 #include "util/mem.h"
 
@@ -179,7 +181,9 @@ static size_t screens, at_screen;
 static void check_hint(const char *screen)
 {
     const struct dialog *d = ui_dialog(screen_ui(s.screen));
-    const char *hint = d == NULL ? NULL : dialog_hint(d);
+    const char *hint = d == NULL            ? NULL
+                       : page_of(d) != NULL ? page_text(page_of(d), PAGE_KEYS)
+                                            : dialog_hint(d);
 
     if (hint != NULL && cell_text_width(hint, strlen(hint)) >= WIDTH) {
         complain("%s: the keys are longer than a line: %s", screen, hint);
@@ -383,6 +387,9 @@ static void check_lines(void)
         "logout",
         "info debian-12.11-netinst.iso",
         "help login",
+        "passwd --stolen",
+        "join_group book-swap",
+        ("join " FIXTURE_LINE),
     };
     size_t i;
 
@@ -397,12 +404,21 @@ static void check_lines(void)
     }
 }
 
-static int take_tracker(void *arg, const char *text, struct err *e)
+/* What opens only while something is amiss, or on a member. */
+static void check_worries(void)
 {
-    (void)arg;
-    (void)text;
-    (void)e;
-    return 0;
+    static const char *const keys[] = {"w", "Kk", "i\n", "ra", "r\tj\n"};
+
+    for (size_t i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
+        fixture_post_worries(s.link);
+        stage_receive(&s);
+        for (const char *k = keys[i]; *k != '\0'; k++) {
+            stage_key(&s, *k == '\n' ? KEY_RETURN : *k == '\t' ? KEY_TAB : *k);
+            stage_answer_all(&s);
+            check("a moment of trust");
+        }
+        close_all("main");
+    }
 }
 
 /* The same files in every run. */
@@ -413,32 +429,25 @@ static void use_files(void)
     s.setup.share_dir = "/home/alice/Public";
 }
 
-/* The first start, page by page, and the login of a later one. */
-static void check_first_steps(void)
+/* A page wraps its texts: it must not grow beyond the screen. */
+static void check_pages(void)
 {
-    struct tui_setup setup = {.first_run = true,
-                              .user = "alice",
-                              .download_dir = "/home/alice",
-                              .on_tracker = take_tracker};
+    for (size_t n = 0; pages_name(n) != NULL; n++) {
+        char *text;
 
-    stage_open_with(&s, &setup);
-    use_files();
-    check("first step");
-    stage_type(&s, "t2.lab:7070");
-    stage_key(&s, KEY_RETURN);
-    check("connecting");
-    stage_post(&s, fixture_session(false));
-    stage_answer_all(&s);
-    check("certificate");
-    stage_key(&s, KEY_RETURN);
-    check("new account");
-    stage_close(&s);
-    setup.first_run = false;
-    stage_open_with(&s, &setup);
-    stage_post(&s, fixture_session(false));
-    check("login");
-    stage_type(&s, "wrong");
-    stage_key(&s, KEY_RETURN);
+        pages_open(&s, pages_name(n));
+        check(pages_name(n));
+        text = stage_draw(&s, WIDTH, HEIGHT);
+        if (strstr(text, _("PgDn More")) != NULL) {
+            complain("the page %s is too long", pages_name(n));
+        }
+        free(text);
+        stage_key(&s, KEY_F1);
+        check("the help of a page");
+        stage_close(&s);
+    }
+    pages_open(&s, "login");
+    pages_press(&s, "wrong\n");
     stage_answer_all(&s);
     check("wrong password");
     stage_key(&s, KEY_ESCAPE);
@@ -463,7 +472,10 @@ static void check_all(void)
         }
     }
     stage_close(&s);
-    check_first_steps();
+    stage_open(&s, GLYPH_FULL);
+    check_worries();
+    stage_close(&s);
+    check_pages();
 }
 
 int main(int argc, char **argv)

@@ -17,7 +17,7 @@
 
 #include "net/loop.h"
 #include "net/readable.h"
-#include "tracker/http.h"
+#include "tracker/admin/http.h"
 #include "util/buf.h"
 #include "util/err.h"
 
@@ -48,7 +48,8 @@ static const char *problem(void *arg)
     return f->problem;
 }
 
-static const struct http_ops ops = {write_metrics, problem};
+static const struct http_ops ops = {.write_metrics = write_metrics,
+                                    .problem = problem};
 
 static void on_guard(void *arg)
 {

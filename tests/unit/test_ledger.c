@@ -17,22 +17,30 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "lib/deeds.h"
 #include "net/loop.h"
 #include "tests/lib/faultydisk.h"
-#include "tracker/command.h"
-#include "tracker/ledger.h"
-#include "tracker/plan.h"
-#include "tracker/room.h"
-#include "tracker/reader.h"
-#include "tracker/registry.h"
-#include "tracker/store.h"
-#include "tracker/writer.h"
+#include "tracker/state/mutation.h"
+#include "tracker/state/plan.h"
+#include "tracker/state/plan_history.h"
+#include "tracker/state/quota.h"
+#include "tracker/state/registry.h"
+#include "tracker/store/ledger.h"
+#include "tracker/store/reader.h"
+#include "tracker/store/store.h"
+#include "tracker/store/writer.h"
 #include "util/buf.h"
 #include "util/err.h"
 #include "util/log.h"
 #include "util/mem.h"
 
 #define T0 INT64_C(1700000000)
+
+/* People and groups go by numbers, groups from FIRST_GROUP on. */
+enum { FIRST_GROUP = 100, NUMBERS = 200 };
+
+static struct person *people[NUMBERS];
+static struct history *groups[NUMBERS];
 
 struct fixture {
     char dir[32];
@@ -43,9 +51,9 @@ struct fixture {
     struct ledger *ledger;
     int wakes;
     int applied;
-    int code; /* of the last command */
+    int code; /* of the last mutation */
     char outcome[RECORD_HASH];
-    struct buf log; /* encoded commands, each behind its length */
+    struct buf log; /* encoded mutations, each behind its length */
     bool keeps_log;
 };
 
@@ -56,7 +64,7 @@ static void on_wake(void *arg)
     f->wakes++;
 }
 
-static void on_applied(void *arg, const struct command *c,
+static void on_applied(void *arg, const struct mutation *c,
                        const struct effects *effects)
 {
     struct fixture *f = arg;
@@ -127,6 +135,14 @@ static int tear_down(void **state)
         unlink(path);
         free(path);
     }
+    for (i = 0; i < NUMBERS; i++) {
+        if (people[i] != NULL) {
+            person_free(people[i]);
+        }
+        history_free(groups[i]);
+        people[i] = NULL;
+        groups[i] = NULL;
+    }
     rmdir(f->dir);
     buf_close(&f->log);
     return 0;
@@ -134,7 +150,7 @@ static int tear_down(void **state)
 
 /* ---- Builders ----------------------------------------------------------- */
 
-/* 32 digits that end with `n`. */
+/* Of the person or group; else 32 digits that end with `n`. */
 static const char *id(unsigned n)
 {
     static char text[4][RECORD_ID];
@@ -142,6 +158,11 @@ static const char *id(unsigned n)
     char *out = text[turn++ % 4];
 
     snprintf(out, RECORD_ID, "%032x", n);
+    if (n < NUMBERS && groups[n] != NULL) {
+        memcpy(out, groups[n]->roster->group, RECORD_ID - 1);
+    } else if (n < NUMBERS && people[n] != NULL) {
+        memcpy(out, people[n]->card.id, RECORD_ID);
+    }
     return out;
 }
 
@@ -150,8 +171,8 @@ static void set_id(char out[RECORD_ID], unsigned n)
     memcpy(out, id(n), RECORD_ID);
 }
 
-/* Submit and flush; the code of the command. */
-static int submit(struct fixture *f, struct command *c)
+/* Submit and flush; the code of the mutation. */
+static int submit(struct fixture *f, struct mutation *c)
 {
     if (f->keeps_log) {
         uint8_t length[4];
@@ -159,7 +180,7 @@ static int submit(struct fixture *f, struct command *c)
         uint32_t size;
 
         buf_init(&one, 16 << 20);
-        assert_int_equal(command_encode(c, &one), 0);
+        assert_int_equal(mutation_encode(c, &one), 0);
         size = (uint32_t)buf_length(&one);
         memcpy(length, &size, 4);
         buf_append(&f->log, length, 4);
@@ -171,9 +192,9 @@ static int submit(struct fixture *f, struct command *c)
     return f->code;
 }
 
-static struct command *by(enum command_type type, unsigned actor)
+static struct mutation *by(enum mutation_type type, unsigned actor)
 {
-    struct command *c = command_new(type, T0);
+    struct mutation *c = mutation_new(type, T0);
 
     if (actor > 0) {
         set_id(c->actor_id, actor);
@@ -181,44 +202,62 @@ static struct command *by(enum command_type type, unsigned actor)
     return c;
 }
 
+static struct mutation *user_mutation(unsigned n, const char *name)
+{
+    if (people[n] == NULL) {
+        people[n] = person_new(name);
+    }
+    return deed_account(people[n], T0);
+}
+
 static int make_user(struct fixture *f, unsigned n, const char *name)
 {
-    struct command *c = by(COMMAND_USER_CREATE, 0);
+    return submit(f, user_mutation(n, name));
+}
 
-    set_id(c->user_id, n);
-    c->name = mem_strdup(name);
-    c->password = mem_strdup("$argon2id$hash");
-    return submit(f, c);
+static struct mutation *group_mutation(unsigned owner, unsigned n,
+                                       const char *name)
+{
+    const struct person *p = people[owner];
+
+    history_free(groups[n]);
+    groups[n] = history_new();
+    assert_int_equal(people_act(groups[n], p->key, ENTRY_CREATE, name,
+                                p->card_base64, p->signature, "cm9vdA==", id(0),
+                                NULL),
+                     0);
+    return deed_entries(p, groups[n], 0, T0);
 }
 
 static int make_group(struct fixture *f, unsigned owner, unsigned n,
                       const char *name)
 {
-    struct command *c = by(COMMAND_GROUP_CREATE, owner);
-
-    set_id(c->group_id, n);
-    c->name = mem_strdup(name);
-    c->root_pem = mem_strdup("PEM");
-    record_set_blob(&c->blob, "sealed", 6);
-    return submit(f, c);
+    return submit(f, group_mutation(owner, n, name));
 }
 
-static int in_group(struct fixture *f, enum command_type type, unsigned actor,
+static int in_group(struct fixture *f, enum mutation_type type, unsigned actor,
                     unsigned group, unsigned user)
 {
-    struct command *c = by(type, actor);
+    struct mutation *c = deed(type, people[actor], groups[group], T0);
 
-    set_id(c->group_id, group);
-    if (user > 0) {
-        set_id(c->user_id, user);
-    }
+    set_id(c->user_id, user);
     return submit(f, c);
 }
 
-static struct command *publish_command(unsigned actor, unsigned group,
-                                       unsigned n)
+static int let_in(struct fixture *f, unsigned actor, unsigned group,
+                  unsigned user)
 {
-    struct command *c = by(COMMAND_PUBLISH, actor);
+    struct history *h = groups[group];
+
+    assert_int_equal(people_add(h, people[actor]->key, people[user], "member"),
+                     0);
+    return submit(f, deed_entries(people[actor], h, h->roster->count - 1, T0));
+}
+
+static struct mutation *publish_mutation(unsigned actor, unsigned group,
+                                         unsigned n)
+{
+    struct mutation *c = by(MUTATION_PUBLISH, actor);
 
     set_id(c->group_id, group);
     c->name = mem_printf("item %u", n);
@@ -228,18 +267,7 @@ static struct command *publish_command(unsigned actor, unsigned group,
     c->size = n;
     c->pieces = 1;
     c->piece_length = 16384;
-    return c;
-}
-
-static int set_role(struct fixture *f, unsigned actor, unsigned group,
-                    unsigned user, enum role role)
-{
-    struct command *c = by(COMMAND_SET_ROLE, actor);
-
-    set_id(c->group_id, group);
-    set_id(c->user_id, user);
-    c->role = role;
-    return submit(f, c);
+    return deed_sign(c, people[actor], groups[group]);
 }
 
 /* Users 1 (owner), 2 (member), 3 (outsider) and group 100. */
@@ -249,8 +277,8 @@ static void make_story(struct fixture *f)
     assert_int_equal(make_user(f, 2, "bob"), 0);
     assert_int_equal(make_user(f, 3, "eve"), 0);
     assert_int_equal(make_group(f, 1, 100, "films"), 0);
-    assert_int_equal(in_group(f, COMMAND_JOIN, 2, 100, 0), 0);
-    assert_int_equal(in_group(f, COMMAND_ACCEPT, 1, 100, 2), 0);
+    assert_int_equal(in_group(f, MUTATION_JOIN, 2, 100, 0), 0);
+    assert_int_equal(let_in(f, 1, 100, 2), 0);
 }
 
 static void hash_of(const struct fixture *f, uint8_t out[32])
@@ -281,7 +309,7 @@ static void ledger_reopen_finds_everything(void **state)
     struct fixture *f = *state;
 
     make_story(f);
-    assert_int_equal(submit(f, publish_command(2, 100, 7)), 0);
+    assert_int_equal(submit(f, publish_mutation(2, 100, 7)), 0);
     assert_string_equal(f->outcome, "0000000000000000000000000000000000000000"
                                     "000000000000000000000007");
     assert_int_equal(store_applied(f->store), 7);
@@ -304,7 +332,7 @@ static void ledger_manifest_is_on_disk_only(void **state)
     struct err e;
 
     make_story(f);
-    assert_int_equal(submit(f, publish_command(2, 100, 7)), 0);
+    assert_int_equal(submit(f, publish_mutation(2, 100, 7)), 0);
     i = record_copy(RECORD_ITEM, registry_item(f->registry, id(100), "item 7"));
     assert_null(i->info.data);
     assert_int_equal(i->info.size, 4);
@@ -321,9 +349,9 @@ static void ledger_manifest_is_on_disk_only(void **state)
     free(layers.data);
 }
 
-static struct command *part_command(unsigned actor, unsigned n)
+static struct mutation *part_mutation(unsigned actor, unsigned n)
 {
-    struct command *c = by(COMMAND_PUT_PART, actor);
+    struct mutation *c = by(MUTATION_PUT_PART, actor);
 
     set_id(c->group_id, 100);
     snprintf(c->hash, sizeof(c->hash), "%064x", n);
@@ -332,9 +360,9 @@ static struct command *part_command(unsigned actor, unsigned n)
 }
 
 /* An item of the parts 1 and `second`. */
-static struct command *publish_parts(unsigned n, uint8_t second)
+static struct mutation *publish_parts(unsigned n, uint8_t second)
 {
-    struct command *c = publish_command(2, 100, n);
+    struct mutation *c = publish_mutation(2, 100, n);
     uint8_t parts[64] = {[31] = 1, [63] = second};
 
     record_set_blob(&c->blob, NULL, 0);
@@ -345,7 +373,7 @@ static struct command *publish_parts(unsigned n, uint8_t second)
 
 static void expire_at(struct fixture *f, int64_t time)
 {
-    assert_int_equal(submit(f, command_new(COMMAND_EXPIRE, time)), 0);
+    assert_int_equal(submit(f, mutation_new(MUTATION_EXPIRE, time)), 0);
 }
 
 /* Parts wait an hour for their item, live as long as one has them, and go with
@@ -353,12 +381,12 @@ static void expire_at(struct fixture *f, int64_t time)
 static void ledger_parts_belong_to_items(void **state)
 {
     struct fixture *f = *state;
-    struct command *c;
+    struct mutation *c;
 
     make_story(f);
-    assert_int_equal(submit(f, part_command(3, 1)), P2P_EACCES);
+    assert_int_equal(submit(f, part_mutation(3, 1)), P2P_EACCES);
     for (unsigned n = 1; n <= 3; n++) {
-        assert_int_equal(submit(f, part_command(2, n)), 0);
+        assert_int_equal(submit(f, part_mutation(2, n)), 0);
     }
     assert_int_equal(submit(f, publish_parts(7, 4)), P2P_ENOENT);
     assert_int_equal(submit(f, publish_parts(7, 2)), 0);
@@ -370,7 +398,7 @@ static void ledger_parts_belong_to_items(void **state)
     expire_at(f, T0 + PLAN_PART_KEEP);
     assert_int_equal(registry_count(f->registry, RECORD_PART), 2);
     for (unsigned n = 7; n <= 8; n++) {
-        c = by(COMMAND_UNPUBLISH, 2);
+        c = by(MUTATION_UNPUBLISH, 2);
         set_id(c->group_id, 100);
         c->name = mem_printf("item %u", n);
         assert_int_equal(submit(f, c), 0);
@@ -386,16 +414,16 @@ static void ledger_parts_have_a_limit(void **state)
     struct fixture *f = *state;
 
     make_story(f);
-    for (unsigned n = 1; n <= ROOM_PARTS_PER_USER; n++) {
-        assert_int_equal(submit(f, part_command(2, n)), 0);
+    for (unsigned n = 1; n <= QUOTA_PARTS_PER_USER; n++) {
+        assert_int_equal(submit(f, part_mutation(2, n)), 0);
     }
-    assert_int_equal(submit(f, part_command(2, 0)), P2P_EFULL);
-    assert_int_equal(submit(f, part_command(2, 1)), 0); /* it is there */
-    assert_int_equal(submit(f, part_command(1, 0)), 0);
+    assert_int_equal(submit(f, part_mutation(2, 0)), P2P_EFULL);
+    assert_int_equal(submit(f, part_mutation(2, 1)), 0); /* it is there */
+    assert_int_equal(submit(f, part_mutation(1, 0)), 0);
 }
 
-/* A refused command changes neither memory, disk nor index. */
-static void ledger_refused_command_changes_nothing(void **state)
+/* A refused mutation changes neither memory, disk nor index. */
+static void ledger_refused_mutation_changes_nothing(void **state)
 {
     struct fixture *f = *state;
     uint8_t before[32];
@@ -405,56 +433,84 @@ static void ledger_refused_command_changes_nothing(void **state)
     hash_of(f, before);
     assert_int_equal(make_user(f, 9, "Alice"), P2P_EEXIST);
     assert_int_equal(make_group(f, 2, 101, "FILMS"), P2P_EEXIST);
-    assert_int_equal(in_group(f, COMMAND_ACCEPT, 2, 100, 3), P2P_EACCES);
-    assert_int_equal(in_group(f, COMMAND_LEAVE, 1, 100, 0), P2P_EACCES);
-    assert_int_equal(in_group(f, COMMAND_JOIN, 3, 999, 0), P2P_ENOENT);
-    assert_int_equal(submit(f, publish_command(3, 100, 1)), P2P_EACCES);
+    assert_int_equal(in_group(f, MUTATION_REJECT, 2, 100, 3), P2P_EACCES);
+    assert_int_equal(in_group(f, MUTATION_LEAVE, 1, 100, 0), P2P_ENOENT);
+    assert_int_equal(in_group(f, MUTATION_JOIN, 3, 101, 0), P2P_ENOENT);
+    assert_int_equal(submit(f, publish_mutation(3, 100, 1)), P2P_EACCES);
     hash_of(f, after);
     assert_memory_equal(before, after, 32);
     assert_int_equal(store_applied(f->store), 6);
     assert_disk_agrees(f);
 }
 
-/* Random histories of valid and invalid commands, the same for each run. */
+/* Random histories of valid and invalid mutations, the same for each run. */
 static unsigned next_random(unsigned *seed)
 {
     *seed = *seed * 1103515245u + 12345u;
     return *seed >> 16 & 0x7fff;
 }
 
-static struct command *random_command(unsigned *seed, unsigned n)
+/* Somebody is let in or out, if the rules allow it; the last entries come. */
+static struct mutation *random_entries(unsigned *seed, unsigned user,
+                                       struct history *h)
 {
-    unsigned user = 1 + next_random(seed) % 6;
-    unsigned group = 100 + next_random(seed) % 4;
-    unsigned kind = 1 + next_random(seed) % (COMMAND_TYPES - 1);
-    struct command *c;
+    const struct person *whom = people[1 + next_random(seed) % 6];
 
-    if (kind == COMMAND_PUBLISH) {
-        c = publish_command(user, group, next_random(seed) % 30);
+    if (next_random(seed) % 3 == 0) {
+        people_act(h, people[1]->key, ENTRY_REMOVE, whom->card.id, NULL);
     } else {
-        c = by((enum command_type)kind, user);
+        people_add(h, people[1]->key, whom, "member");
+    }
+    return deed_entries(people[user], h, next_random(seed) % h->roster->count,
+                        T0);
+}
+
+/* What an operator deletes is gone for good, so others come in its place. */
+static void renew(const struct registry *r, unsigned n)
+{
+    char name[32];
+
+    for (unsigned i = 1; i <= 6; i++) {
+        snprintf(name, sizeof(name), "name %u %u", i, n);
+        if (registry_ban(r, id(i)) != NULL) {
+            person_free(people[i]);
+            people[i] = NULL;
+        }
+        mutation_free(user_mutation(i, name));
+        if (groups[FIRST_GROUP + i] == NULL ||
+            registry_ban(r, id(FIRST_GROUP + i)) != NULL) {
+            mutation_free(group_mutation(1, FIRST_GROUP + i, name));
+        }
+    }
+}
+
+static struct mutation *random_mutation(const struct registry *r,
+                                        unsigned *seed, unsigned n)
+{
+    static const enum mutation_type usual[] = {MUTATION_CARD, MUTATION_WRITE,
+                                               MUTATION_PUBLISH, MUTATION_JOIN};
+    unsigned user = 1 + next_random(seed) % 6;
+    unsigned group = FIRST_GROUP + 1 + next_random(seed) % 4;
+    unsigned kind = n % 2 == 0 ? usual[next_random(seed) % 4]
+                               : 1 + next_random(seed) % (MUTATION_TYPES - 1);
+    struct mutation *c;
+
+    renew(r, n);
+    if (kind == MUTATION_PUBLISH) {
+        c = publish_mutation(user, group, next_random(seed) % 10);
+    } else if (kind == MUTATION_CARD) {
+        c = deed_account(people[user], T0);
+    } else if (kind == MUTATION_WRITE) {
+        c = random_entries(seed, user, groups[group]);
+    } else {
+        c = deed((enum mutation_type)kind, people[user], groups[group], T0);
+        c->name = mem_printf("item %u", next_random(seed) % 10);
     }
     c->time = T0 + (int64_t)n * 60;
-    set_id(c->group_id, group);
     if (next_random(seed) % 2 == 0) {
         set_id(c->op, next_random(seed) % 400);
     }
-    set_id(c->user_id, 1 + next_random(seed) % 6);
-    set_id(c->serial, n);
-    snprintf(c->token, sizeof(c->token), "%064x", next_random(seed) % 20);
-    c->until = c->time + 5000;
-    c->role = next_random(seed) % 7;
-    if (kind == COMMAND_USER_CREATE || kind == COMMAND_GROUP_CREATE) {
-        c->name =
-            mem_printf("name %u", kind == COMMAND_USER_CREATE ? user : group);
-        c->root_pem = mem_strdup("PEM");
-        record_set_blob(&c->blob, "sealed", 6);
-    }
-    c->password = mem_strdup("$argon2id$hash");
-    c->text = mem_strdup("$argon2id$hash");
-    if (kind == COMMAND_UNPUBLISH) {
-        c->name = mem_printf("item %u", next_random(seed) % 30);
-    }
+    set_id(c->user_id, 2 + next_random(seed) % 5);
     return c;
 }
 
@@ -472,25 +528,26 @@ static void plan_replay_gives_the_same_state(void **state)
 
     f->keeps_log = true;
     for (n = 0; n < 3000; n++) {
-        submit(f, random_command(&seed, n));
+        submit(f, random_mutation(f->registry, &seed, n));
     }
     assert_true(store_applied(f->store) > 300); /* not only refusals */
+    assert_true(registry_count(f->registry, RECORD_LISTING) > 0);
     while (buf_length(&f->log) > 0) {
-        struct command *c = NULL;
+        struct mutation *c = NULL;
         struct effects effects;
         uint32_t size;
 
         memcpy(&size, buf_head(&f->log), 4);
-        assert_int_equal(command_decode(buf_head(&f->log) + 4, size, &c, NULL),
+        assert_int_equal(mutation_decode(buf_head(&f->log) + 4, size, &c, NULL),
                          0);
         buf_consume(&f->log, 4 + size);
-        if (plan_command(again, c, index + 1, &effects, NULL) == 0) {
+        if (plan_mutation(again, c, index + 1, &effects, NULL) == 0) {
             index++;
             registry_perform(again, &effects);
             registry_shrink(again, &effects);
         }
         effects_close(&effects);
-        command_free(c);
+        mutation_free(c);
     }
     registry_hash(again, a);
     hash_of(f, b);
@@ -511,13 +568,13 @@ static void registry_undo_restores_the_state(void **state)
     unsigned n;
 
     for (n = 0; n < 2000; n++) {
-        struct command *c = random_command(&seed, n);
+        struct mutation *c = random_mutation(f->registry, &seed, n);
         struct effects effects;
         uint8_t before[32];
         uint8_t after[32];
 
         hash_of(f, before);
-        if (plan_command(f->registry, c, n + 1, &effects, NULL) == 0) {
+        if (plan_mutation(f->registry, c, n + 1, &effects, NULL) == 0) {
             registry_perform(f->registry, &effects);
             registry_undo(f->registry, &effects);
             hash_of(f, after);
@@ -534,28 +591,24 @@ static void registry_undo_restores_the_state(void **state)
 static void plan_repeated_operation(void **state)
 {
     struct fixture *f = *state;
-    struct command *c;
+    struct mutation *c;
     int turn;
 
     make_story(f);
     for (turn = 0; turn < 3; turn++) {
-        c = by(COMMAND_GROUP_CREATE, 2);
+        c = group_mutation(2, 110 + (unsigned)turn, id(500 + (unsigned)turn));
         set_id(c->op, 5);
-        set_id(c->group_id, 200 + (unsigned)turn); /* a retry makes new ids */
-        c->name = mem_strdup("music");
-        c->root_pem = mem_strdup("PEM");
-        record_set_blob(&c->blob, "sealed", 6);
         assert_int_equal(submit(f, c), 0);
-        assert_string_equal(f->outcome, id(200));
+        assert_string_equal(f->outcome, groups[110]->roster->head);
         assert_int_equal(registry_count(f->registry, RECORD_GROUP), 2);
         assert_disk_agrees(f);
     }
-    c = by(COMMAND_JOIN, 2);
+    c = by(MUTATION_JOIN, 2);
     set_id(c->op, 5);
     set_id(c->group_id, 100);
     assert_int_equal(submit(f, c), P2P_EINVAL);
     /* Another user's ids are apart. */
-    c = by(COMMAND_JOIN, 3);
+    c = deed(MUTATION_JOIN, people[3], groups[100], T0);
     set_id(c->op, 5);
     set_id(c->group_id, 100);
     assert_int_equal(submit(f, c), 0);
@@ -563,12 +616,37 @@ static void plan_repeated_operation(void **state)
 
 /* A disk that is full in the middle of a batch: nothing of it stays, what fits
  * alone is done, and everything works again when there is room. */
+static void ledger_apply_waits_for_the_disk(void **state)
+{
+    struct fixture *f = *state;
+    int before;
+
+    make_story(f);
+    before = f->applied;
+    f->code = 1;
+    store_set_min_free(f->store, UINT64_MAX);
+    ledger_apply(f->ledger, 1000, publish_mutation(2, 100, 50), on_done, f);
+    ledger_settle(f->ledger);
+    ledger_apply(f->ledger, 1001, NULL, on_done, f);
+    ledger_retry(f->ledger);
+    ledger_settle(f->ledger);
+    assert_int_equal(f->code, 1);
+    assert_non_null(ledger_problem(f->ledger));
+
+    store_set_min_free(f->store, 0);
+    ledger_retry(f->ledger);
+    ledger_settle(f->ledger);
+    assert_int_equal(f->code, 0);
+    assert_int_equal(f->applied, before + 1);
+    assert_int_equal(store_applied(f->store), 1001);
+}
+
 static void ledger_disk_full_changes_nothing(void **state)
 {
     struct fixture *f = *state;
     struct rlimit before;
     struct rlimit small;
-    struct command *big;
+    struct mutation *big;
     uint8_t a[32];
     uint8_t b[32];
     unsigned n;
@@ -581,7 +659,7 @@ static void ledger_disk_full_changes_nothing(void **state)
     small.rlim_cur = 4096;
     assert_int_equal(setrlimit(RLIMIT_FSIZE, &small), 0);
     for (n = 0; n < 10; n++) {
-        ledger_submit(f->ledger, publish_command(2, 100, n), on_done, f);
+        ledger_submit(f->ledger, publish_mutation(2, 100, n), on_done, f);
     }
     ledger_settle(f->ledger);
     assert_int_equal(f->code, P2P_ENOSPC);
@@ -595,12 +673,12 @@ static void ledger_disk_full_changes_nothing(void **state)
     /* One that is too big among small ones: only that one is refused. */
     small.rlim_cur = 2 << 20;
     assert_int_equal(setrlimit(RLIMIT_FSIZE, &small), 0);
-    big = publish_command(2, 100, 50);
+    big = publish_mutation(2, 100, 50);
     free(big->blob.data);
     big->blob.size = 8 << 20;
     big->blob.data = mem_calloc(1, big->blob.size);
     for (n = 0; n < 3; n++) {
-        ledger_submit(f->ledger, publish_command(2, 100, n), NULL, NULL);
+        ledger_submit(f->ledger, publish_mutation(2, 100, n), NULL, NULL);
     }
     ledger_submit(f->ledger, big, on_done, f);
     f->code = 1;
@@ -610,7 +688,7 @@ static void ledger_disk_full_changes_nothing(void **state)
                      3);
 
     assert_int_equal(setrlimit(RLIMIT_FSIZE, &before), 0);
-    assert_int_equal(submit(f, publish_command(2, 100, 4)), 0);
+    assert_int_equal(submit(f, publish_mutation(2, 100, 4)), 0);
     assert_null(ledger_problem(f->ledger));
     assert_disk_agrees(f);
     assert_int_equal(registry_group_count(f->registry, id(100), RECORD_ITEM),
@@ -643,11 +721,11 @@ static void ledger_failed_sync_is_not_acknowledged(void **state)
     assert_null(ledger_problem(f->ledger));
     log_set_hook(on_log);
     faultydisk_fail(true);
-    ledger_submit(f->ledger, publish_command(2, 100, 1), NULL, NULL);
-    assert_int_equal(submit(f, publish_command(2, 100, 2)), P2P_EIO);
+    ledger_submit(f->ledger, publish_mutation(2, 100, 1), NULL, NULL);
+    assert_int_equal(submit(f, publish_mutation(2, 100, 2)), P2P_EIO);
     faultydisk_fail(false);
     assert_int_equal(faultydisk_failures(), 1); /* not even tried once more */
-    assert_int_equal(submit(f, publish_command(2, 100, 3)), P2P_EIO);
+    assert_int_equal(submit(f, publish_mutation(2, 100, 3)), P2P_EIO);
     log_set_hook(NULL);
     assert_int_equal(advices, 1);
     assert_non_null(strstr(ledger_problem(f->ledger), "restart"));
@@ -656,7 +734,7 @@ static void ledger_failed_sync_is_not_acknowledged(void **state)
     assert_memory_equal(a, b, 32);
     assert_disk_agrees(f); /* a restart */
     assert_null(ledger_problem(f->ledger));
-    assert_int_equal(submit(f, publish_command(2, 100, 4)), 0);
+    assert_int_equal(submit(f, publish_mutation(2, 100, 4)), 0);
     assert_int_equal(f->applied, told + 1);
     assert_disk_agrees(f);
     assert_int_equal(registry_group_count(f->registry, id(100), RECORD_ITEM),
@@ -675,24 +753,16 @@ static void store_min_free_refuses(void **state)
     assert_int_equal(make_user(f, 1, "alice"), 0);
 }
 
-/* Commands of one turn share a transaction and see each other. */
+/* Mutations of one turn share a transaction and see each other. */
 static void ledger_group_commit(void **state)
 {
     struct fixture *f = *state;
-    struct command *c = by(COMMAND_USER_CREATE, 0);
+    struct mutation *c;
 
-    set_id(c->user_id, 1);
-    c->name = mem_strdup("alice");
-    c->password = mem_strdup("x");
-    ledger_submit(f->ledger, c, NULL, NULL);
-    c = by(COMMAND_GROUP_CREATE, 1);
-    set_id(c->group_id, 100);
-    c->name = mem_strdup("films");
-    c->root_pem = mem_strdup("PEM");
-    record_set_blob(&c->blob, "sealed", 6);
-    ledger_submit(f->ledger, c, NULL, NULL);
-    ledger_submit(f->ledger, publish_command(1, 100, 1), NULL, NULL);
-    c = by(COMMAND_UNPUBLISH, 1);
+    ledger_submit(f->ledger, user_mutation(1, "alice"), NULL, NULL);
+    ledger_submit(f->ledger, group_mutation(1, 100, "films"), NULL, NULL);
+    ledger_submit(f->ledger, publish_mutation(1, 100, 1), NULL, NULL);
+    c = by(MUTATION_UNPUBLISH, 1);
     set_id(c->group_id, 100);
     c->name = mem_strdup("item 1");
     ledger_submit(f->ledger, c, on_done, f);
@@ -707,36 +777,6 @@ static void ledger_group_commit(void **state)
     assert_disk_agrees(f);
 }
 
-/* What admins may not do to admins and the owner. */
-static void plan_roles(void **state)
-{
-    struct fixture *f = *state;
-
-    make_story(f);
-    assert_int_equal(in_group(f, COMMAND_JOIN, 3, 100, 0), 0);
-    assert_int_equal(in_group(f, COMMAND_ACCEPT, 1, 100, 3), 0);
-    assert_int_equal(set_role(f, 1, 100, 2, ROLE_ADMIN), 0);
-    assert_int_equal(set_role(f, 2, 100, 3, ROLE_READER), 0);
-    assert_int_equal(set_role(f, 2, 100, 3, ROLE_ADMIN), P2P_EACCES);
-    assert_int_equal(set_role(f, 2, 100, 1, ROLE_MEMBER), P2P_EACCES);
-    assert_int_equal(set_role(f, 3, 100, 3, ROLE_MEMBER), P2P_EACCES);
-    assert_int_equal(set_role(f, 1, 100, 3, ROLE_OWNER), P2P_EINVAL);
-    assert_int_equal(set_role(f, 1, 100, 3, ROLE_PENDING), P2P_EINVAL);
-    assert_int_equal(submit(f, publish_command(3, 100, 1)), P2P_EACCES);
-    assert_int_equal(in_group(f, COMMAND_REMOVE, 2, 100, 1), P2P_EACCES);
-    assert_int_equal(in_group(f, COMMAND_REMOVE, 2, 100, 2), P2P_EACCES);
-    assert_int_equal(in_group(f, COMMAND_TRANSFER, 2, 100, 3), P2P_EACCES);
-    assert_int_equal(in_group(f, COMMAND_TRANSFER, 1, 100, 1), P2P_EINVAL);
-    assert_int_equal(in_group(f, COMMAND_REMOVE, 2, 100, 3), 0);
-    assert_non_null(registry_deny(f->registry, id(100), id(3)));
-    assert_int_equal(registry_group(f->registry, id(100))->epoch, 1);
-    assert_int_equal(in_group(f, COMMAND_TRANSFER, 1, 100, 2), 0);
-    assert_int_equal(registry_role(f->registry, id(100), id(1)), ROLE_ADMIN);
-    assert_int_equal(registry_role(f->registry, id(100), id(2)), ROLE_OWNER);
-    assert_string_equal(registry_group(f->registry, id(100))->owner_id, id(2));
-    assert_disk_agrees(f);
-}
-
 /* Quotas: 64 groups of one owner, 32 requests of one user. */
 static void plan_quotas(void **state)
 {
@@ -744,29 +784,25 @@ static void plan_quotas(void **state)
     unsigned n;
 
     make_story(f);
-    for (n = 1; n < PLAN_GROUPS_PER_USER; n++) {
+    for (n = 1; n < PLAN_HISTORY_GROUPS; n++) {
         char *name = mem_printf("group %u", n);
 
-        assert_int_equal(make_group(f, 1, 1000 + n, name), 0);
+        assert_int_equal(make_group(f, 1, FIRST_GROUP + n, name), 0);
         free(name);
     }
-    assert_int_equal(make_group(f, 1, 2000, "one more"), P2P_EFULL);
+    assert_int_equal(make_group(f, 1, FIRST_GROUP + n, "one more"), P2P_EFULL);
     for (n = 1; n <= PLAN_PENDING_PER_USER; n++) {
-        assert_int_equal(in_group(f, COMMAND_JOIN, 3, 1000 + n, 0), 0);
+        assert_int_equal(in_group(f, MUTATION_JOIN, 3, FIRST_GROUP + n, 0), 0);
     }
-    assert_int_equal(in_group(f, COMMAND_JOIN, 3, 1000 + n, 0), P2P_EFULL);
-    /* An owner who has 64 groups cannot be handed another. */
-    assert_int_equal(make_group(f, 2, 2000, "bobs"), 0);
-    assert_int_equal(in_group(f, COMMAND_JOIN, 1, 2000, 0), 0);
-    assert_int_equal(in_group(f, COMMAND_ACCEPT, 2, 2000, 1), 0);
-    assert_int_equal(in_group(f, COMMAND_TRANSFER, 2, 2000, 1), P2P_EFULL);
+    assert_int_equal(in_group(f, MUTATION_JOIN, 3, FIRST_GROUP + n, 0),
+                     P2P_EFULL);
 }
 
 /* A manifest of so many bytes, where all may take 4 MiB. */
 static int publish_much(struct fixture *f, unsigned actor, unsigned n,
                         size_t size)
 {
-    struct command *c = publish_command(actor, 100, n);
+    struct mutation *c = publish_mutation(actor, 100, n);
     uint8_t *bytes = mem_calloc(size, 1);
 
     record_set_blob(&c->blob, bytes, size);
@@ -782,7 +818,7 @@ static int publish_much(struct fixture *f, unsigned actor, unsigned n,
 static void plan_room_for_all(void **state)
 {
     struct fixture *f = *state;
-    struct command *c;
+    struct mutation *c;
 
     make_story(f);
     assert_int_equal(publish_much(f, 1, 501, 600000), 0);
@@ -791,7 +827,7 @@ static void plan_room_for_all(void **state)
     assert_int_equal(publish_much(f, 2, 504, 100000), 0);
     assert_int_equal(publish_much(f, 2, 505, 100000), P2P_EFULL);
     assert_int_equal(registry_stored(f->registry), 1300000);
-    c = by(COMMAND_UNPUBLISH, 1);
+    c = by(MUTATION_UNPUBLISH, 1);
     set_id(c->group_id, 100);
     c->name = mem_strdup("item 501");
     assert_int_equal(submit(f, c), 0);
@@ -806,10 +842,10 @@ static unsigned publish_up_to(struct fixture *f, unsigned actor, unsigned most)
 {
     static unsigned n = 1000;
     unsigned done = 0;
-    struct command *c;
+    struct mutation *c;
 
     while (done < most) {
-        c = publish_command(actor, 100, n++);
+        c = publish_mutation(actor, 100, n++);
         c->total_items = 1000;
         if (submit(f, c) < 0) {
             break;
@@ -832,8 +868,8 @@ static void plan_items_of_all(void **state)
     for (i = FIRST; i < FIRST + ACCOUNTS; i++) {
         snprintf(name, sizeof name, "eve%u", i);
         assert_int_equal(make_user(f, i, name), 0);
-        assert_int_equal(in_group(f, COMMAND_JOIN, i, 100, 0), 0);
-        assert_int_equal(in_group(f, COMMAND_ACCEPT, 1, 100, i), 0);
+        assert_int_equal(in_group(f, MUTATION_JOIN, i, 100, 0), 0);
+        assert_int_equal(let_in(f, 1, 100, i), 0);
     }
     do {
         for (more = 0, i = FIRST; i < FIRST + ACCOUNTS; i++) {
@@ -845,96 +881,29 @@ static void plan_items_of_all(void **state)
     assert_true(publish_up_to(f, 2, each) > each / 2);
 }
 
-/* Expiry forgets tokens, operation ids, rejections, denies and serials at
- * their time and not before. */
+/* Expiry forgets operation ids and rejections at their time and not before. */
 static void plan_expire(void **state)
 {
     struct fixture *f = *state;
-    struct command *c;
+    struct mutation *c;
 
     make_story(f);
-    c = by(COMMAND_TOKEN_PUT, 0);
-    set_id(c->user_id, 1);
-    c->text = mem_strdup("$argon2id$hash");
-    snprintf(c->token, sizeof(c->token), "%064x", 1);
-    c->until = T0 + 100;
+    assert_int_equal(in_group(f, MUTATION_JOIN, 3, 100, 0), 0);
+    c = deed(MUTATION_REJECT, people[1], groups[100], T0);
+    set_id(c->user_id, 3);
     set_id(c->op, 1);
     assert_int_equal(submit(f, c), 0);
-    c = command_new(COMMAND_EXPIRE, T0 + 99);
+    c = mutation_new(MUTATION_EXPIRE, T0 + PLAN_COOL_DOWN - 1);
     assert_int_equal(submit(f, c), 0);
-    assert_int_equal(registry_count(f->registry, RECORD_TOKEN), 1);
-    c = command_new(COMMAND_EXPIRE, T0 + 100);
+    assert_int_equal(registry_count(f->registry, RECORD_REJECTION), 1);
+    c = mutation_new(MUTATION_EXPIRE, T0 + PLAN_COOL_DOWN);
     assert_int_equal(submit(f, c), 0);
-    assert_int_equal(registry_count(f->registry, RECORD_TOKEN), 0);
+    assert_int_equal(registry_count(f->registry, RECORD_REJECTION), 0);
     assert_int_equal(registry_count(f->registry, RECORD_OP), 1);
-    c = command_new(COMMAND_EXPIRE, T0 + PLAN_OP_KEEP);
+    /* A clock that jumps must not let an operation happen twice. */
+    c = mutation_new(MUTATION_EXPIRE, T0 + 400 * 86400);
     assert_int_equal(submit(f, c), 0);
-    assert_int_equal(registry_count(f->registry, RECORD_OP), 0);
-    assert_disk_agrees(f);
-}
-
-/* Certificates and logins of one user are bounded: the oldest is forgotten. */
-static void plan_oldest_is_forgotten(void **state)
-{
-    struct fixture *f = *state;
-    unsigned n;
-
-    make_story(f);
-    for (n = 0; n < PLAN_SERIALS_PER_USER + 10; n++) {
-        struct command *c = by(COMMAND_SERIAL, 2);
-
-        set_id(c->group_id, 100);
-        set_id(c->serial, n);
-        c->until = T0 + n;
-        ledger_submit(f->ledger, c, on_done, f);
-        if (n < PLAN_TOKENS_PER_USER + 10) {
-            c = by(COMMAND_TOKEN_PUT, 0);
-            c->time = T0 + n;
-            set_id(c->user_id, 2);
-            c->text = mem_strdup("$argon2id$hash");
-            snprintf(c->token, sizeof(c->token), "%064x", n);
-            ledger_submit(f->ledger, c, on_done, f);
-        }
-    }
-    ledger_settle(f->ledger);
-    assert_int_equal(f->code, 0);
-    assert_int_equal(registry_count(f->registry, RECORD_SERIAL),
-                     PLAN_SERIALS_PER_USER);
-    assert_null(registry_serial(f->registry, id(9)));
-    assert_non_null(registry_serial(f->registry, id(10)));
-    assert_int_equal(registry_user_count(f->registry, id(2), RECORD_TOKEN),
-                     PLAN_TOKENS_PER_USER);
-    assert_disk_agrees(f);
-}
-
-/* A password that was changed meanwhile makes a login fail, and changing it
- * ends all logins but the own. */
-static void plan_login_races_with_passwd(void **state)
-{
-    struct fixture *f = *state;
-    struct command *c;
-    unsigned n;
-
-    make_story(f);
-    for (n = 1; n <= 3; n++) {
-        c = by(COMMAND_TOKEN_PUT, 0);
-        set_id(c->user_id, 1);
-        c->text = mem_strdup("$argon2id$hash");
-        snprintf(c->token, sizeof(c->token), "%064x", n);
-        c->until = T0 + 100;
-        assert_int_equal(submit(f, c), 0);
-    }
-    c = by(COMMAND_PASSWD, 1);
-    c->text = mem_strdup("$argon2id$hash");
-    c->password = mem_strdup("$argon2id$new");
-    snprintf(c->token, sizeof(c->token), "%064x", 2);
-    assert_int_equal(submit(f, c), 0);
-    assert_int_equal(registry_count(f->registry, RECORD_TOKEN), 1);
-    c = by(COMMAND_TOKEN_PUT, 0);
-    set_id(c->user_id, 1);
-    c->text = mem_strdup("$argon2id$hash");
-    snprintf(c->token, sizeof(c->token), "%064x", 9);
-    assert_int_equal(submit(f, c), P2P_EAUTH);
+    assert_int_equal(registry_count(f->registry, RECORD_OP), 1);
     assert_disk_agrees(f);
 }
 
@@ -960,7 +929,7 @@ static void store_kill_keeps_what_was_acknowledged(void **state)
             for (told = 1;; told++) {
                 unsigned n = (unsigned)round * 100000 + told;
 
-                if (submit(f, publish_command(2, 100, n)) != 0 ||
+                if (submit(f, publish_mutation(2, 100, n)) != 0 ||
                     write(pipe_fds[1], &n, sizeof(n)) != sizeof(n)) {
                     _exit(1);
                 }
@@ -1013,14 +982,14 @@ static void run_sql(const char *path, const char *sql)
     sqlite3_close(db);
 }
 
-/* A database of a newer version, of another program, or with a version that
+/* A database of another version, of another program, or with a version that
  * there never was is left alone. */
 static void store_open_leaves_others_alone(void **state)
 {
     static const char *const strange[] = {
         "PRAGMA user_version = 1000", "PRAGMA user_version = 0",
-        "PRAGMA user_version = -7",
-        "PRAGMA user_version = 8; PRAGMA application_id = 7"};
+        "PRAGMA user_version = -7", "PRAGMA user_version = 8",
+        "PRAGMA user_version = 9; PRAGMA application_id = 7"};
     struct fixture *f = *state;
     char *path = mem_printf("%s/tracker.db", f->dir);
     struct store *s = NULL;
@@ -1034,64 +1003,9 @@ static void store_open_leaves_others_alone(void **state)
         assert_int_equal(store_open(f->dir, &s, &e), P2P_ENOTSUP);
     }
     run_sql(path,
-            "PRAGMA user_version = 8; PRAGMA application_id = 1345474644");
+            "PRAGMA user_version = 9; PRAGMA application_id = 1345474644");
     open_all(f);
     assert_int_equal(registry_count(f->registry, RECORD_USER), 3);
-    free(path);
-}
-
-/* A database of the first schema is brought up to this one, with all that is
- * in it; what it did not know is empty. */
-static void store_open_upgrades(void **state)
-{
-    struct fixture *f = *state;
-    struct command *c;
-    char *path = mem_printf("%s/tracker.db", f->dir);
-
-    make_story(f);
-    c = by(COMMAND_SERIAL, 2);
-    set_id(c->group_id, 100);
-    set_id(c->serial, 7);
-    snprintf(c->hash, sizeof(c->hash), "%064x", 5);
-    c->until = T0 + 1;
-    assert_int_equal(submit(f, c), 0);
-    assert_disk_agrees(f);
-    assert_string_equal(registry_member_key(f->registry, id(100), id(2)) + 60,
-                        "0005");
-    close_all(f);
-    run_sql(path, "ALTER TABLE serials DROP COLUMN key;"
-                  "ALTER TABLE users DROP COLUMN locked;"
-                  "ALTER TABLE users DROP COLUMN quota_bytes;"
-                  "ALTER TABLE users DROP COLUMN quota_items;"
-                  "ALTER TABLE groups DROP COLUMN quota_bytes;"
-                  "ALTER TABLE groups DROP COLUMN quota_items;"
-                  "ALTER TABLE items DROP COLUMN parts; DROP TABLE parts; "
-                  "ALTER TABLE groups DROP COLUMN brought_by;"
-                  "ALTER TABLE groups DROP COLUMN is_hidden;"
-                  "DROP TABLE entries; DROP TABLE listings;"
-                  "DROP TABLE bans;"
-                  "ALTER TABLE requests DROP COLUMN consent;"
-                  "ALTER TABLE users DROP COLUMN renewed;"
-                  "ALTER TABLE users DROP COLUMN card;"
-                  "ALTER TABLE users DROP COLUMN signature;"
-                  "ALTER TABLE users DROP COLUMN key;"
-                  "ALTER TABLE users DROP COLUMN number;"
-                  "ALTER TABLE users DROP COLUMN box;"
-                  "ALTER TABLE users DROP COLUMN box_spare;"
-                  "PRAGMA user_version = 1");
-    open_all(f);
-    assert_non_null(registry_serial(f->registry, id(7)));
-    assert_string_equal(registry_member_key(f->registry, id(100), id(2)), "");
-    assert_int_equal(registry_count(f->registry, RECORD_USER), 3);
-    c = by(COMMAND_SERIAL, 2);
-    set_id(c->group_id, 100);
-    set_id(c->serial, 8);
-    snprintf(c->hash, sizeof(c->hash), "%064x", 6);
-    c->until = T0 + 2;
-    assert_int_equal(submit(f, c), 0);
-    assert_string_equal(registry_member_key(f->registry, id(100), id(2)) + 60,
-                        "0006");
-    assert_disk_agrees(f);
     free(path);
 }
 
@@ -1099,20 +1013,18 @@ static void store_open_upgrades(void **state)
 static void registry_group_bytes_follow_items(void **state)
 {
     struct fixture *f = *state;
-    struct command *c;
+    struct mutation *c;
 
     make_story(f);
     assert_int_equal(registry_group_bytes(f->registry, id(100)), 0);
-    c = publish_command(2, 100, 1);
-    c->size = 1000;
+    c = publish_mutation(2, 100, 1000);
     assert_int_equal(submit(f, c), 0);
-    c = publish_command(2, 100, 2);
-    c->size = 234;
+    c = publish_mutation(2, 100, 234);
     assert_int_equal(submit(f, c), 0);
     assert_int_equal(registry_group_bytes(f->registry, id(100)), 1234);
-    c = by(COMMAND_UNPUBLISH, 2);
+    c = by(MUTATION_UNPUBLISH, 2);
     set_id(c->group_id, 100);
-    c->name = mem_strdup("item 1");
+    c->name = mem_strdup("item 1000");
     assert_int_equal(submit(f, c), 0);
     assert_int_equal(registry_group_bytes(f->registry, id(100)), 234);
     assert_disk_agrees(f);
@@ -1128,25 +1040,22 @@ int main(void)
         TEST(ledger_manifest_is_on_disk_only),
         TEST(ledger_parts_belong_to_items),
         TEST(ledger_parts_have_a_limit),
-        TEST(ledger_refused_command_changes_nothing),
+        TEST(ledger_refused_mutation_changes_nothing),
         TEST(plan_replay_gives_the_same_state),
         TEST(registry_undo_restores_the_state),
         TEST(plan_repeated_operation),
+        TEST(ledger_apply_waits_for_the_disk),
         TEST(ledger_disk_full_changes_nothing),
         TEST(ledger_failed_sync_is_not_acknowledged),
         TEST(store_min_free_refuses),
         TEST(ledger_group_commit),
-        TEST(plan_roles),
         TEST(plan_quotas),
         TEST(plan_room_for_all),
         TEST(plan_items_of_all),
         TEST(plan_expire),
-        TEST(plan_oldest_is_forgotten),
-        TEST(plan_login_races_with_passwd),
         TEST(store_kill_keeps_what_was_acknowledged),
         TEST(store_open_refuses),
         TEST(store_open_leaves_others_alone),
-        TEST(store_open_upgrades),
         TEST(registry_group_bytes_follow_items),
     };
     return cmocka_run_group_tests_name("tracker/ledger", tests, NULL, NULL);

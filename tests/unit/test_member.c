@@ -18,13 +18,14 @@
 #include <unistd.h>
 
 #include "crypto/random.h"
+#include "engine/peer/hashes.h"
+#include "engine/peer/peer.h"
+#include "engine/peer/runpool.h"
+#include "engine/policy/turns.h"
 #include "engine/store/content.h"
-#include "engine/swarm/hashes.h"
 #include "engine/tracker/membership.h"
-#include "engine/swarm/peer.h"
-#include "engine/swarm/runpool.h"
-#include "engine/swarm/turns.h"
 #include "lib/swarmlab.h"
+#include "msgq/rows.h"
 #include "net/loop.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -59,12 +60,11 @@ struct crowd {
 };
 
 static int on_open(void *arg, struct peer *p, const struct cert *leaf,
-                   struct tlsctx *context, struct err *e)
+                   struct err *e)
 {
     (void)arg;
     (void)p;
     (void)leaf;
-    (void)context;
     (void)e;
     return 0;
 }
@@ -124,7 +124,17 @@ static void on_closed(void *arg, struct peer *p, int code, const char *why)
     fail_msg("closed: %s: %s", err_word(code), why);
 }
 
+static int on_history(void *arg, struct peer *p,
+                      const struct peermsg_history *h)
+{
+    (void)arg;
+    (void)p;
+    (void)h;
+    return 0;
+}
+
 static const struct peer_ops taker_calls = {
+    .on_history = on_history,
     .on_open = on_open,
     .on_handshake = on_handshake,
     .on_active = on_active,
@@ -172,7 +182,7 @@ static void add_taker(struct crowd *c)
 
         (void)snprintf(name, sizeof name, "user%u", c->count);
         membership_unref(c->user);
-        c->user = lab_membership(c->lab, name, 3600);
+        c->user = lab_membership(c->lab, name);
     }
     t->crowd = c;
     random_fill(id, sizeof id);
@@ -385,11 +395,43 @@ static void member_suggests_again_what_is_late(void **state)
     crowd_close(&c);
 }
 
+static bool knows_of_a_piece(void *seeder)
+{
+    struct rows rows;
+    bool knows = false;
+
+    rows_init(&rows, ROWS_PEERS);
+    swarm_get_peers(((struct lab_node *)seeder)->swarm, &rows);
+    for (size_t i = 0; i < rows.count; i++) {
+        knows = knows || rows.peers[i].pieces > 0;
+    }
+    rows_close(&rows);
+    return knows;
+}
+
+/* The first holder suggests more when it hears of a piece, so that must not
+ * wait for a tick. These takers have none. */
+static void member_hears_of_a_piece_at_once(void **state)
+{
+    struct crowd c;
+
+    (void)state;
+    crowd_open(&c);
+    for (unsigned i = 0; i < TAKERS; i++) {
+        peer_send_pieces(c.takers[i].peer,
+                         content_verified(c.nothing->content));
+        peer_send_have(c.takers[i].peer, 0);
+    }
+    assert_true(lab_run(c.lab, knows_of_a_piece, c.seeder, 10000));
+    crowd_close(&c);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(member_gets_free_place),
         cmocka_unit_test(member_gets_a_turn),
+        cmocka_unit_test(member_hears_of_a_piece_at_once),
         cmocka_unit_test(member_suggests_each_piece_once),
         cmocka_unit_test(member_suggests_again_what_left),
         cmocka_unit_test(member_suggests_again_what_is_late),

@@ -16,8 +16,10 @@
 #include "engine/server/doorway.h"
 #include "engine/tracker/membership.h"
 #include "lib/swarmlab.h"
+#include "msgq/rows.h"
 #include "net/conn.h"
 #include "net/loop.h"
+#include "net/timeout.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
 #include "util/clock.h"
@@ -109,12 +111,13 @@ static void actor_start(struct actor *a, struct lab *l, const char *user)
     struct doorway_setup setup = {.loop = l->loop,
                                   .host = "127.0.0.1",
                                   .find = on_sni,
+                                  .admits = lab_admits,
                                   .on_guest = on_guest,
                                   .arg = a};
 
     memset(a, 0, sizeof *a);
     a->lab = l;
-    a->membership = lab_membership(l, user, 3600);
+    a->membership = lab_membership(l, user);
     buf_init(&a->say, 1 << 20);
     buf_init(&a->heard, 64 << 20);
     assert_int_equal(doorway_new(&setup, &a->doorway, NULL), 0);
@@ -307,6 +310,32 @@ static void say_harmless_things(struct buf *b)
     peermsg_put_extended(b, PEERMSG_EXT_PEERS, "de", 2); /* of nobody */
 }
 
+static void say_history(struct buf *b, enum peermsg_history_kind kind)
+{
+    const struct peermsg_history h = {.kind = kind, .length = 9};
+
+    assert_int_equal(peermsg_put_history(b, PEERMSG_EXT_HISTORY, &h), 0);
+}
+
+static void say_unasked_page(struct buf *b)
+{
+    say_history(b, PEERMSG_PAGE);
+}
+
+static void say_two_wants(struct buf *b)
+{
+    say_history(b, PEERMSG_WANT);
+    say_history(b, PEERMSG_WANT);
+}
+
+static void say_heads_and_go(struct buf *b)
+{
+    for (int i = 0; i < 1000; i++) {
+        say_history(b, PEERMSG_HEAD);
+    }
+    say_unknown_id(b);
+}
+
 struct stage {
     struct lab *lab;
     struct lab_node *loader;
@@ -333,6 +362,17 @@ static void stage_close(struct stage *t)
     lab_free(t->lab);
 }
 
+static void peer_floods_with_heads(void **state)
+{
+    struct stage t;
+
+    (void)state;
+    stage_open(&t, say_heads_and_go);
+    assert_true(lab_run(t.lab, was_cut, &t.actor, 20000));
+    assert_in_range(t.loader->histories, 1, 20);
+    stage_close(&t);
+}
+
 /* Each breach of the protocol ends the connection, and only that. */
 static void peer_breaks_protocol(void **state)
 {
@@ -345,7 +385,8 @@ static void peer_breaks_protocol(void **state)
         say_donthave_outside,  say_bad_extension_handshake,
         say_too_many_requests, say_too_many_hash_requests,
         say_have_and_have_not, say_peers_of_garbage,
-        say_peers_too_often,
+        say_peers_too_often,   say_unasked_page,
+        say_two_wants,
     };
 
     (void)state;
@@ -564,6 +605,62 @@ static void peer_stalls(void **state)
     stage_close(&t);
 }
 
+static bool talks_until_complete(void *stage)
+{
+    struct stage *t = stage;
+
+    if (t->actor.conn != NULL) {
+        conn_write(t->actor.conn, "\0\0\0\0", 4);
+    }
+    return lab_is_complete(t->loader);
+}
+
+/* Nor does one that is never silent: it is not waited for until the time-out.
+ */
+static void peer_talks_and_brings_nothing(void **state)
+{
+    struct stage t;
+
+    (void)state;
+    stage_open(&t, say_i_have_all);
+    assert_true(lab_run(t.lab, was_asked, &t.actor, 15000));
+    lab_connect(t.loader, lab_seeder(t.lab, "sara", NULL));
+    assert_true(lab_run(t.lab, talks_until_complete, &t, 15000));
+    assert_false(t.actor.was_cut);
+    stage_close(&t);
+}
+
+static void say_i_am_busy(struct buf *b)
+{
+    static const struct peermsg_load load = {.queue = 90000, .rate = 1000};
+
+    say_i_have_all_but_choke(b);
+    assert_int_equal(peermsg_put_load(b, PEERMSG_EXT_LOAD, &load), 0);
+}
+
+static bool shows_full_load(void *loader)
+{
+    struct rows rows;
+    bool shows;
+
+    rows_init(&rows, ROWS_PEERS);
+    swarm_get_peers(((struct lab_node *)loader)->swarm, &rows);
+    shows = rows.count == 1 && rows.peers[0].load == 100;
+    rows_close(&rows);
+    return shows;
+}
+
+/* The load in the list of peers is what they tell: we asked for nothing. */
+static void peer_tells_its_load(void **state)
+{
+    struct stage t;
+
+    (void)state;
+    stage_open(&t, say_i_am_busy);
+    assert_true(lab_run(t.lab, shows_full_load, t.loader, 15000));
+    stage_close(&t);
+}
+
 static bool is_cut(void *actor)
 {
     clock_freeze(clock_now_us() + 10000, clock_wall());
@@ -578,11 +675,33 @@ static void peer_is_a_black_hole(void **state)
     (void)state;
     stage_open(&t, say_i_have_all);
     assert_true(lab_run(t.lab, was_asked, &t.actor, 3000));
-    clock_freeze(clock_now_us() + INT64_C(1000) * SWARM_REQUEST_MS,
+    clock_freeze(clock_now_us() + INT64_C(1000) * timeout_ms(TIMEOUT_REQUEST),
                  clock_wall());
     assert_true(lab_run(t.lab, is_cut, &t.actor, 15000));
     clock_thaw();
     stage_close(&t);
+}
+
+static void is_cut_after_a_second(enum timeout which)
+{
+    int64_t usual = timeout_ms(which) / 1000;
+    struct stage t;
+    bool is_gone;
+
+    stage_open(&t, say_i_have_all);
+    assert_true(lab_run(t.lab, was_asked, &t.actor, 15000));
+    timeout_set(which, 1);
+    is_gone = lab_run(t.lab, was_cut, &t.actor, 15000);
+    timeout_set(which, usual);
+    assert_true(is_gone);
+    stage_close(&t);
+}
+
+static void peer_is_let_go_as_set(void **state)
+{
+    (void)state;
+    is_cut_after_a_second(TIMEOUT_REQUEST);
+    is_cut_after_a_second(TIMEOUT_IDLE);
 }
 
 /* Who gives no hashes and garbage for blocks is found by whole pieces,
@@ -623,13 +742,17 @@ static void peer_chokes_for_ever(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(peer_floods_with_heads),
         cmocka_unit_test(peer_breaks_protocol),
         cmocka_unit_test(peer_says_harmless_things),
         cmocka_unit_test(peer_floods_with_addresses),
         cmocka_unit_test(peer_introduces_a_stranger),
         cmocka_unit_test(peer_hears_what_is_due),
         cmocka_unit_test(peer_stalls),
+        cmocka_unit_test(peer_talks_and_brings_nothing),
+        cmocka_unit_test(peer_tells_its_load),
         cmocka_unit_test(peer_is_a_black_hole),
+        cmocka_unit_test(peer_is_let_go_as_set),
         cmocka_unit_test(peer_lies_and_hides_hashes),
         cmocka_unit_test(peer_chokes_for_ever),
     };

@@ -38,13 +38,15 @@ static void plainout_json_success(void **state)
     g->role = GROUP_OWNER;
     g->members = 3;
     buf_init(&b, 65536);
-    plainout_json(&b, "list_groups", e);
+    plainout_json(&b, "list_groups", e, NULL);
     assert_string_equal(
         text_of(&b),
         "{\"command\":\"list_groups\",\"ok\":true,\"result\":[{\"group\":"
         "\"a\\\"b\",\"owner\":\"alice\",\"role\":\"owner\",\"members\":3,"
         "\"online\":0,\"files\":0,\"requests\":0,\"note\":null,"
-        "\"created\":0,\"bytes\":0,\"key\":null}]}\n");
+        "\"created\":0,\"bytes\":0,\"key\":null,\"owners\":0,"
+        "\"invites\":0,\"hidden\":false,\"two_histories\":false,"
+        "\"tracker\":null,\"away\":false}]}\n");
     buf_close(&b);
     event_free(e);
 }
@@ -63,7 +65,7 @@ static void plainout_json_request(void **state)
     r->common = mem_strdup("film club\nzine-lab");
     r->created = 7;
     buf_init(&b, 65536);
-    plainout_json(&b, "list_requests", e);
+    plainout_json(&b, "list_requests", e, NULL);
     assert_non_null(strstr(text_of(&b),
                            "\"created\":7,"
                            "\"common\":[\"film club\",\"zine-lab\"]"));
@@ -81,7 +83,7 @@ static void plainout_json_failure(void **state)
     e->code = P2P_EACCES;
     e->text = mem_strdup("only the owner can do that");
     buf_init(&b, 65536);
-    plainout_json(&b, "delete_group", e);
+    plainout_json(&b, "delete_group", e, NULL);
     assert_string_equal(text_of(&b),
                         "{\"command\":\"delete_group\",\"ok\":false,\"error\":"
                         "{\"code\":\"not_authorised\",\"message\":\"only the "

@@ -13,14 +13,14 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "lib/people.h"
+#include "lib/deeds.h"
 #include "net/loop.h"
-#include "tracker/command.h"
-#include "tracker/ledger.h"
-#include "tracker/plan_history.h"
-#include "tracker/registry.h"
-#include "tracker/store.h"
-#include "tracker/writer.h"
+#include "tracker/state/mutation.h"
+#include "tracker/state/plan_history.h"
+#include "tracker/state/registry.h"
+#include "tracker/store/ledger.h"
+#include "tracker/store/store.h"
+#include "tracker/store/writer.h"
 #include "trust/listing.h"
 #include "util/err.h"
 #include "util/mem.h"
@@ -43,7 +43,7 @@ struct fixture {
     struct history *h;            /* as members know it */
     const struct person *bringer; /* whose account gives entries */
     int64_t now;
-    int code; /* of the last command */
+    int code; /* of the last mutation */
     struct err error;
 };
 
@@ -52,7 +52,7 @@ static void on_wake(void *arg)
     (void)arg;
 }
 
-static void on_applied(void *arg, const struct command *c,
+static void on_applied(void *arg, const struct mutation *c,
                        const struct effects *effects)
 {
     (void)arg;
@@ -94,11 +94,7 @@ static void close_all(struct fixture *f)
 
 static void make_account(struct fixture *f, const struct person *p)
 {
-    struct command *c = command_new(COMMAND_CARD, f->now);
-
-    c->text = card_text(&p->card);
-    c->signature = mem_strdup(p->signature);
-    ledger_submit(f->ledger, c, on_done, f);
+    ledger_submit(f->ledger, deed_account(p, f->now), on_done, f);
 }
 
 static int set_up(void **state)
@@ -149,15 +145,8 @@ static int tear_down(void **state)
 /* Give an entry to the tracker. */
 static void put(struct fixture *f, const struct entry *entry)
 {
-    struct command *c = command_new(COMMAND_WRITE, f->now);
-
-    memcpy(c->actor_id, f->bringer->card.id, RECORD_ID);
-    if (strcmp(entry->previous, ENTRY_NONE) != 0) {
-        memcpy(c->group_id, f->h->roster->group, RECORD_ID - 1);
-    }
-    record_set_blob(&c->blob, entry->text, strlen(entry->text));
-    c->signature = mem_strdup(entry->signature);
-    ledger_submit(f->ledger, c, on_done, f);
+    ledger_submit(f->ledger, deed_entry(f->bringer, f->h, entry, f->now),
+                  on_done, f);
 }
 
 static int write_entry(struct fixture *f, const struct entry *entry)
@@ -298,23 +287,26 @@ static struct entry *any_act(const struct fixture *f, struct key *line)
     }
 }
 
+static unsigned seed = 7;
+static long tried, taken; /* entries, of all groups */
+
 static void history_members_and_tracker_agree(void **state)
 {
     struct fixture *f = *state;
     struct key *line = key_new();
-    int accepted = 0;
     int i;
 
-    srand(7);
+    srand(seed++);
     make_group(f);
     for (i = 0; i < ACTS; i++) {
         f->now += 3600; /* no limit is reached */
-        accepted += act(f, any_act(f, line)) == 0;
+        tried++;
+        taken += act(f, any_act(f, line)) == 0;
         if (i % 50 == 0) {
             assert_agree_after_restart(f);
         }
     }
-    assert_in_range(accepted, ACTS / 10, ACTS * 9 / 10);
+    assert_in_range(taken, tried / 10, tried * 9 / 10);
     assert_agree_after_restart(f);
     key_free(line);
 }
@@ -369,18 +361,14 @@ static struct entry *try(struct fixture *f, struct admin *a)
 {
     const char *arguments[] = {a->whom->card.id,
                                a->is_reader ? "member" : "reader", NULL};
-    struct command *c = command_new(COMMAND_WRITE, f->now);
     struct entry *entry = NULL;
 
     assert_int_equal(entry_make(a->person->key, a->h->roster->head,
                                 rand() % 4000000000, ENTRY_ROLE, arguments,
                                 &entry, NULL),
                      0);
-    memcpy(c->actor_id, a->person->card.id, RECORD_ID);
-    memcpy(c->group_id, a->h->roster->group, RECORD_ID - 1);
-    record_set_blob(&c->blob, entry->text, strlen(entry->text));
-    c->signature = mem_strdup(entry->signature);
-    ledger_submit(f->ledger, c, on_admin_done, a);
+    ledger_submit(f->ledger, deed_entry(a->person, a->h, entry, f->now),
+                  on_admin_done, a);
     return entry;
 }
 
@@ -459,7 +447,8 @@ static void history_deleted_group_is_remembered(void **state)
     assert_int_equal(
         registry_user_count(f->registry, f->people[0]->card.id, RECORD_GROUP),
         0);
-    assert_int_equal(write_entry(f, f->h->entries[0]), P2P_EEXIST);
+    assert_int_equal(write_entry(f, f->h->entries[0]), 0);
+    assert_true(group_of(f)->roster->is_deleted);
     /* The name is free. */
     assert_int_equal(people_create(other, f->people[1]), 0);
     assert_int_equal(write_entry(f, other->entries[0]), 0);
@@ -534,15 +523,14 @@ static void history_member_has_a_limit(void **state)
     assert_agree(f);
 }
 
-static int in_group(struct fixture *f, enum command_type type, int actor,
+static int in_group(struct fixture *f, enum mutation_type type, int actor,
                     int user)
 {
-    struct command *c = command_new(type, f->now);
+    struct mutation *c = mutation_new(type, f->now);
 
     memcpy(c->actor_id, f->people[actor]->card.id, RECORD_ID);
     memcpy(c->user_id, f->people[user]->card.id, RECORD_ID);
     memcpy(c->group_id, f->h->roster->group, RECORD_ID - 1);
-    c->role = ROLE_READER;
     c->signature =
         mem_strdup(person_consent(f->people[actor], f->h->roster->group));
     ledger_submit(f->ledger, c, on_done, f);
@@ -554,31 +542,25 @@ static int in_group(struct fixture *f, enum command_type type, int actor,
  * newcomer in. */
 static void history_only_entries_count(void **state)
 {
-    static const enum command_type unsigned_acts[] = {
-        COMMAND_ACCEPT, COMMAND_SET_ROLE, COMMAND_TRANSFER,    COMMAND_REMOVE,
-        COMMAND_SERIAL, COMMAND_LEAVE,    COMMAND_GROUP_DELETE};
     struct fixture *f = *state;
-    size_t i;
 
     make_group(f);
     add(f, 1, "member");
-    assert_int_equal(in_group(f, COMMAND_JOIN, 2, 2), 0);
-    assert_int_equal(in_group(f, COMMAND_JOIN, 2, 2), P2P_EEXIST);
+    assert_int_equal(in_group(f, MUTATION_JOIN, 2, 2), 0);
+    assert_int_equal(in_group(f, MUTATION_JOIN, 2, 2), P2P_EEXIST);
     person_new_password(f->people[2]); /* so another consent is needed */
-    assert_int_equal(in_group(f, COMMAND_JOIN, 2, 2), P2P_EEXIST);
+    assert_int_equal(in_group(f, MUTATION_JOIN, 2, 2), P2P_EEXIST);
     make_account(f, f->people[2]);
-    assert_int_equal(in_group(f, COMMAND_JOIN, 2, 2), 0);
-    for (i = 0; i < sizeof(unsigned_acts) / sizeof(unsigned_acts[0]); i++) {
-        assert_int_equal(in_group(f, unsigned_acts[i], 0, 1), P2P_ENOTSUP);
-    }
-    assert_int_equal(in_group(f, COMMAND_USER_DELETE, 0, 1), 0);
+    assert_int_equal(in_group(f, MUTATION_JOIN, 2, 2), 0);
+    assert_int_equal(in_group(f, MUTATION_LEAVE, 1, 1), P2P_ENOENT);
+    assert_int_equal(in_group(f, MUTATION_USER_DELETE, 0, 1), 0);
     assert_agree_after_restart(f);
     assert_string_equal(registry_member_name(f->registry, group_of(f)->id,
                                              f->people[1]->card.id),
                         "bob");
     add(f, 2, "member");
     assert_int_equal(registry_count(f->registry, RECORD_REQUEST), 0);
-    assert_int_equal(in_group(f, COMMAND_GROUP_DROP, 0, 0), 0);
+    assert_int_equal(in_group(f, MUTATION_GROUP_DROP, 0, 0), 0);
     assert_int_equal(registry_count(f->registry, RECORD_ENTRY), 0);
     /* What an operator has deleted is not brought back. */
     assert_int_equal(write_entry(f, f->h->entries[0]), P2P_EACCES);
@@ -593,11 +575,11 @@ static void history_only_entries_count(void **state)
 #define HASH "00000000000000000000000000000000000000000000000000000000000000bb"
 
 /* Give an item of 7 bytes to the group, or its new signature. */
-static int sign(struct fixture *f, enum command_type type, const char *hash,
+static int sign(struct fixture *f, enum mutation_type type, const char *hash,
                 const struct person *by, const struct person *signer,
                 uint32_t entries)
 {
-    struct command *c = command_new(type, f->now);
+    struct mutation *c = mutation_new(type, f->now);
     struct listing l = {
         .name = "film", .size = 7, .serial = 3, .entries = entries};
 
@@ -605,7 +587,7 @@ static int sign(struct fixture *f, enum command_type type, const char *hash,
     memcpy(l.by, by->card.id, sizeof(l.by));
     memcpy(l.hash, hash, sizeof(l.hash));
     listing_sign(&l, signer->key);
-    memcpy(c->actor_id, f->people[0]->card.id, RECORD_ID);
+    memcpy(c->actor_id, signer->card.id, RECORD_ID);
     memcpy(c->group_id, l.group, RECORD_ID - 1);
     memcpy(c->hash, HASH, sizeof(HASH));
     c->name = mem_strdup("film");
@@ -633,21 +615,23 @@ static void listing_signer_decides(void **state)
     make_group(f);
     add(f, 1, "member");
     add(f, 2, "reader");
-    assert_int_equal(sign(f, COMMAND_PUBLISH, HASH, bob, carol, 3), P2P_EACCES);
-    assert_int_equal(sign(f, COMMAND_PUBLISH, HASH, bob, bob, 4), P2P_EAGAIN);
-    assert_int_equal(sign(f, COMMAND_PUBLISH, other, bob, bob, 3), P2P_EINVAL);
+    assert_int_equal(sign(f, MUTATION_PUBLISH, HASH, bob, carol, 3),
+                     P2P_EACCES);
+    assert_int_equal(sign(f, MUTATION_PUBLISH, HASH, bob, bob, 4), P2P_EAGAIN);
+    assert_int_equal(sign(f, MUTATION_PUBLISH, other, bob, bob, 3), P2P_EINVAL);
     /* Nobody shares under another name. */
-    assert_int_equal(sign(f, COMMAND_PUBLISH, HASH, bob, alice, 3), P2P_EINVAL);
+    assert_int_equal(sign(f, MUTATION_PUBLISH, HASH, bob, alice, 3),
+                     P2P_EINVAL);
     assert_int_equal(registry_count(f->registry, RECORD_ITEM), 0);
-    assert_int_equal(sign(f, COMMAND_PUBLISH, HASH, bob, bob, 3), 0);
+    assert_int_equal(sign(f, MUTATION_PUBLISH, HASH, bob, bob, 3), 0);
     assert_int_equal(act(f, people_entry(f->h, alice->key, ENTRY_REMOVE,
                                          bob->card.id, NULL)),
                      0);
-    assert_int_equal(sign(f, COMMAND_SIGN, HASH, bob, bob, 4), P2P_EACCES);
-    assert_int_equal(sign(f, COMMAND_SIGN, HASH, alice, alice, 4), P2P_EINVAL);
-    assert_int_equal(sign(f, COMMAND_SIGN, HASH, bob, alice, 4), 0);
+    assert_int_equal(sign(f, MUTATION_SIGN, HASH, bob, bob, 4), P2P_EACCES);
+    assert_int_equal(sign(f, MUTATION_SIGN, HASH, alice, alice, 4), P2P_EINVAL);
+    assert_int_equal(sign(f, MUTATION_SIGN, HASH, bob, alice, 4), 0);
     assert_agree_after_restart(f);
-    l = registry_listing(f->registry, group_of(f)->id, "film");
+    l = registry_listing(f->registry, group_of(f)->id, bob->card.id, "film");
     assert_string_equal(l->signer, alice->card.key);
     assert_string_equal(l->by_id, bob->card.id);
     assert_int_equal(
@@ -656,9 +640,93 @@ static void listing_signer_decides(void **state)
     assert_int_equal(registry_count(f->registry, RECORD_LISTING), 0);
 }
 
+/* A "film" whose hash begins with the digit `version`, which is its serial. */
+static int film(struct fixture *f, enum mutation_type type, bool is_restored,
+                int by, int signer, int version)
+{
+    struct mutation *c = mutation_new(type, f->now);
+    struct listing l = {.name = "film", .hash = HASH, .serial = version};
+
+    l.hash[0] = (char)('0' + version);
+    memcpy(l.group, f->h->roster->group, sizeof(l.group));
+    memcpy(l.by, f->people[by]->card.id, sizeof(l.by));
+    listing_sign(&l, f->people[signer]->key);
+    memcpy(c->actor_id, f->people[signer]->card.id, RECORD_ID);
+    memcpy(c->group_id, l.group, RECORD_ID - 1);
+    memcpy(c->hash, l.hash, sizeof(l.hash));
+    c->name = mem_strdup(l.name);
+    c->is_restored = is_restored;
+    record_set_blob(&c->blob, "info", 4);
+    c->text = listing_text(&l);
+    c->signer = mem_strdup(l.signer);
+    c->signature = mem_strdup(l.signature);
+    ledger_submit(f->ledger, c, on_done, f);
+    ledger_settle(f->ledger);
+    return f->code;
+}
+
+static void listing_one_for_each_person_and_name(void **state)
+{
+    struct fixture *f = *state;
+
+    make_group(f);
+    add(f, 1, "member");
+    assert_int_equal(film(f, MUTATION_PUBLISH, false, 0, 0, 1), 0);
+    assert_int_equal(film(f, MUTATION_PUBLISH, false, 0, 0, 2), P2P_EEXIST);
+    assert_int_equal(film(f, MUTATION_PUBLISH, false, 1, 1, 1), P2P_EEXIST);
+    assert_int_equal(film(f, MUTATION_PUBLISH, false, 1, 1, 2), 0);
+    /* Nobody takes over what another one stands for. */
+    assert_int_equal(film(f, MUTATION_PUBLISH, true, 0, 1, 3), P2P_EEXIST);
+    assert_int_equal(film(f, MUTATION_SIGN, false, 0, 1, 1), P2P_EEXIST);
+    assert_int_equal(film(f, MUTATION_UNPUBLISH, false, 0, 1, 1), P2P_EACCES);
+    /* What no longer counts is in nobody's way. */
+    person_new_password(f->people[1]);
+    assert_int_equal(act(f, people_entry(f->h, f->people[1]->key, ENTRY_CARD,
+                                         f->people[1]->card_base64,
+                                         f->people[1]->signature, NULL)),
+                     0);
+    assert_int_equal(film(f, MUTATION_UNPUBLISH, false, 0, 0, 1), 0);
+    assert_int_equal(film(f, MUTATION_PUBLISH, false, 0, 0, 2), 0);
+    assert_agree_after_restart(f);
+    assert_int_equal(registry_count(f->registry, RECORD_ITEM), 1);
+    assert_int_equal(registry_count(f->registry, RECORD_LISTING), 1);
+}
+
+static void listing_brought_back_unless_withdrawn(void **state)
+{
+    struct fixture *f = *state;
+
+    make_group(f);
+    assert_int_equal(film(f, MUTATION_PUBLISH, true, 0, 0, 1), 0);
+    assert_int_equal(film(f, MUTATION_PUBLISH, true, 0, 0, 2), 0);
+    assert_int_equal(registry_count(f->registry, RECORD_ITEM), 1);
+    assert_int_equal(film(f, MUTATION_PUBLISH, true, 0, 0, 1), P2P_EVERIFY);
+    assert_int_equal(film(f, MUTATION_UNPUBLISH, false, 0, 0, 2), 0);
+    assert_agree_after_restart(f);
+    assert_int_equal(film(f, MUTATION_PUBLISH, true, 0, 0, 2), P2P_EVERIFY);
+    assert_int_equal(film(f, MUTATION_PUBLISH, false, 0, 0, 2), 0);
+}
+
 #define ON_STAGE(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
 
-int main(void)
+/* The long run of "make bench": group after group. */
+static int agree_about(long entries)
+{
+    void *state;
+
+    setenv("CMOCKA_TEST_ABORT", "1", 1); /* else a failure says nothing */
+    while (tried < entries) {
+        set_up(&state);
+        history_members_and_tracker_agree(&state);
+        tear_down(&state);
+    }
+    printf("member, tracker and replay agree about %ld entries, %ld of them "
+           "taken\n",
+           tried, taken);
+    return 0;
+}
+
+int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         ON_STAGE(history_members_and_tracker_agree),
@@ -670,7 +738,10 @@ int main(void)
         ON_STAGE(history_member_has_a_limit),
         ON_STAGE(history_only_entries_count),
         ON_STAGE(listing_signer_decides),
+        ON_STAGE(listing_one_for_each_person_and_name),
+        ON_STAGE(listing_brought_back_unless_withdrawn),
     };
 
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return argc > 1 ? agree_about(atol(argv[1]))
+                    : cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -88,8 +88,8 @@ static char *describe(const struct roster *r)
         buf_printf(&b, "%s %s %u\n", r->invites[n].key,
                    roster_role_word(r->invites[n].role), r->invites[n].uses);
     }
-    for (n = 0; n < r->place_count; n++) {
-        buf_printf(&b, "%s %s\n", r->places[n].pin, r->places[n].addresses[0]);
+    if (r->place.pin[0] != '\0') {
+        buf_printf(&b, "%s %s\n", r->place.pin, r->place.addresses[0]);
     }
     buf_append(&b, "", 1);
     return (char *)b.data;
@@ -385,8 +385,8 @@ static void roster_keeps_room_for_who_decides(void **state)
                          mary->signature, NULL),
             people_entry(s->h, s->who[BOB]->key, ENTRY_REMOVE, mary->card.id,
                          NULL),
-            people_entry(s->h, alice->master, ENTRY_REMOVE,
-                         s->who[BOB]->card.id, NULL)};
+            people_entry(s->h, alice->key, ENTRY_REMOVE, s->who[BOB]->card.id,
+                         NULL)};
         bool may[] = {rows[i].mary, rows[i].bob, rows[i].alice};
         int n;
 
@@ -399,6 +399,20 @@ static void roster_keeps_room_for_who_decides(void **state)
             entry_free(entries[n]);
             roster_free(r);
         }
+    }
+}
+
+/* Cards that go from member to member pass no tracker that counts them. */
+static void roster_takes_no_cards_without_end(void **state)
+{
+    struct stage *s = *state;
+    struct person *ron = s->who[RON];
+
+    while (ron->card.number <= CARD_NUMBER_MAX) {
+        person_new_password(ron);
+        assert_int_equal(people_act(s->h, ron->key, ENTRY_CARD,
+                                    ron->card_base64, ron->signature, NULL),
+                         ron->card.number <= CARD_NUMBER_MAX ? 0 : P2P_EFULL);
     }
 }
 
@@ -426,17 +440,17 @@ static void roster_knows_where_it_meets(void **state)
     const struct key *bob = s->who[BOB]->key;
     const char *pin = ENTRY_NONE;
 
-    REFUSED(P2P_ENOENT, people_act(s->h, bob, ENTRY_MEET, pin, NULL));
+    REFUSED(P2P_EINVAL, people_act(s->h, bob, ENTRY_MEET, "x", "t", NULL));
     assert_int_equal(
         people_act(s->h, bob, ENTRY_MEET, pin, "t1.lab:1", "t2.lab:1", NULL),
         0);
     assert_int_equal(people_act(s->h, bob, ENTRY_MEET, pin, "t3.lab:1", NULL),
                      0);
-    assert_int_equal(s->h->roster->place_count, 1);
-    assert_string_equal(s->h->roster->places[0].addresses[0], "t3.lab:1");
-    assert_null(s->h->roster->places[0].addresses[1]);
-    assert_int_equal(people_act(s->h, bob, ENTRY_MEET, pin, NULL), 0);
-    assert_int_equal(s->h->roster->place_count, 0);
+    assert_string_equal(s->h->roster->place.addresses[0], "t3.lab:1");
+    assert_null(s->h->roster->place.addresses[1]);
+    assert_int_equal(
+        people_act(s->h, bob, ENTRY_MEET, s->h->roster->group, "t4", NULL), 0);
+    assert_string_equal(s->h->roster->place.pin, s->h->roster->group);
 }
 
 /* ---- Many acts of all kinds -------------------------------------------- */
@@ -522,6 +536,7 @@ int main(void)
         ON_STAGE(roster_shuts_a_thief_out),
         ON_STAGE(roster_remembers_old_cards),
         ON_STAGE(roster_keeps_room_for_who_decides),
+        ON_STAGE(roster_takes_no_cards_without_end),
         ON_STAGE(roster_ends_with_the_group),
         ON_STAGE(roster_knows_where_it_meets),
         ON_STAGE(roster_is_the_same_for_all_who_replay),

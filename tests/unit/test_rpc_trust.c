@@ -15,17 +15,16 @@
 
 #include "lib/people.h"
 #include "net/loop.h"
-#include "tracker/call.h"
-#include "tracker/groupkey.h"
-#include "tracker/ledger.h"
-#include "tracker/notify.h"
-#include "tracker/reader.h"
-#include "tracker/rpc.h"
-#include "tracker/store.h"
-#include "tracker/swarmdb.h"
-#include "tracker/throttle.h"
-#include "tracker/worker.h"
-#include "tracker/writer.h"
+#include "tracker/online/notify.h"
+#include "tracker/online/swarmdb.h"
+#include "tracker/online/throttle.h"
+#include "tracker/rpc/call.h"
+#include "tracker/rpc/rpc.h"
+#include "tracker/store/ledger.h"
+#include "tracker/store/reader.h"
+#include "tracker/store/store.h"
+#include "tracker/store/worker.h"
+#include "tracker/store/writer.h"
 #include "util/clock.h"
 #include "util/hex.h"
 #include "util/mem.h"
@@ -35,7 +34,7 @@ enum who { ALICE, BOB, CAROL, NOBODY, WHOS };
 
 /* A connection, and what came to it. */
 struct line {
-    struct session *session;
+    struct client_session *session;
     bool has_ended;
     unsigned entries; /* notices group.entry */
 };
@@ -55,7 +54,7 @@ struct fixture {
 /* ---- The tracker ----------------------------------------------------------
  */
 
-static struct line *line_of(struct fixture *f, const struct session *s)
+static struct line *line_of(struct fixture *f, const struct client_session *s)
 {
     int i;
 
@@ -65,7 +64,8 @@ static struct line *line_of(struct fixture *f, const struct session *s)
     return &f->lines[i];
 }
 
-static void on_send(void *arg, struct session *s, char *text, size_t length)
+static void on_send(void *arg, struct client_session *s, char *text,
+                    size_t length)
 {
     struct fixture *f = arg;
     json_t *m = json_loadb(text, length - 1, 0, NULL);
@@ -81,13 +81,13 @@ static void on_send(void *arg, struct session *s, char *text, size_t length)
     free(text);
 }
 
-static void on_idle(void *arg, struct session *s)
+static void on_idle(void *arg, struct client_session *s)
 {
     (void)arg;
     (void)s;
 }
 
-static void on_end(void *arg, struct session *s, const char *why)
+static void on_end(void *arg, struct client_session *s, const char *why)
 {
     (void)why;
     line_of(arg, s)->has_ended = true;
@@ -98,7 +98,7 @@ static void on_wake(void *arg)
     (void)arg;
 }
 
-static void on_applied(void *arg, const struct command *c,
+static void on_applied(void *arg, const struct mutation *c,
                        const struct effects *effects)
 {
     struct fixture *f = arg;
@@ -215,9 +215,7 @@ static int set_up(void **state)
     r->swarmdb = swarmdb_new();
     r->sessions = sessions_new(&session_ops, f);
     r->throttle = throttle_new();
-    r->signer = groupkey_signer_new();
-    r->notify = notify_new(r->registry, r->sessions, r->swarmdb,
-                           (struct notify_seal){r->signer, r->cluster_key});
+    r->notify = notify_new(r->registry, r->sessions, r->swarmdb);
     r->writer = writer_new(f->loop, r->store);
     r->ledger = ledger_new(r->registry, r->writer, &ledger_ops, f);
     r->loader = worker_new(f->loop, "load", 1, WHOS);
@@ -252,7 +250,6 @@ static int tear_down(void **state)
     ledger_free(r->ledger);
     writer_free(r->writer);
     notify_free(r->notify);
-    groupkey_signer_free(r->signer);
     sessions_free(r->sessions);
     swarmdb_free(r->swarmdb);
     throttle_free(r->throttle);
@@ -398,8 +395,10 @@ static const char *write_last(struct fixture *f, struct line *line,
                               bool is_hidden)
 {
     const struct entry *n = f->h->entries[f->h->roster->count - 1];
-    json_t *params = json_pack("{s:s, s:s, s:b}", "text", n->text, "signature",
-                               n->signature, "hidden", is_hidden);
+    json_t *params =
+        json_pack("{s:i, s:[{s:s, s:s}], s:b}", "from",
+                  (int)f->h->roster->count - 1, "entries", "text", n->text,
+                  "signature", n->signature, "hidden", is_hidden);
 
     if (f->h->roster->count > 1) {
         json_object_set_new(params, "group_id",

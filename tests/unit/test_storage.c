@@ -20,14 +20,14 @@
 #include <unistd.h>
 
 #include "../lib/sample.h"
-#include "engine/store/beneath.h"
-#include "engine/store/disk.h"
-#include "engine/store/filecache.h"
+#include "engine/disk/beneath.h"
+#include "engine/disk/disk.h"
+#include "engine/disk/filecache.h"
 #include "engine/store/storage.h"
 #include "net/loop.h"
+#include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/err.h"
-#include "util/bitfield.h"
 #include "util/fd.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
@@ -789,7 +789,7 @@ static void storage_keeps_few_files_open(void **state)
 
     for (i = 0; i < MANY; i++) {
         (void)snprintf(names[i], sizeof names[i], "%03u", i);
-        files[i] = (struct sample_file){names[i], 100};
+        files[i] = (struct sample_file){names[i], PIECE + 1}; /* two writes */
     }
     f->m = sample_manifest("stuff", true, PIECE, files, MANY);
     create(f);

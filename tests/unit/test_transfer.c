@@ -10,19 +10,20 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/announce.h"
 #include "engine/core/core.h"
-#include "engine/core/group.h"
-#include "engine/core/reversal.h"
-#include "engine/core/transfer.h"
-#include "engine/core/transferview.h"
-#include "engine/core/transferwait.h"
+#include "engine/group/gossip.h"
+#include "engine/group/group.h"
 #include "engine/server/server.h"
 #include "engine/store/content.h"
 #include "engine/store/filejob.h"
 #include "engine/store/item.h"
 #include "engine/store/storage.h"
 #include "engine/swarm/swarm.h"
+#include "engine/transfer/announce.h"
+#include "engine/transfer/reversal.h"
+#include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_view.h"
+#include "engine/transfer/transfer_wait.h"
 #include "lib/sample.h"
 #include "msgq/event.h"
 #include "msgq/link.h"
@@ -238,17 +239,58 @@ void group_forget_waiter(struct core *c, const void *arg)
     f.on_group = NULL;
 }
 
+/* Of a new group of the same name, when it has an id. */
+static struct roster roster;
+
 struct group *group_find(struct core *c, const char *name)
 {
     (void)c;
     (void)name;
-    return NULL;
+    return roster.group[0] != '\0' ? (struct group *)(void *)&roster : NULL;
 }
 
 struct membership *group_membership(const struct group *g)
 {
     (void)g;
     return NULL;
+}
+
+const struct roster *group_roster(const struct group *g)
+{
+    (void)g;
+    return &roster;
+}
+
+void gossip_hear(struct gossip *s, const char *group, const char *user,
+                 const struct gossip_way *way, const struct peermsg_history *h)
+{
+    (void)s;
+    (void)way;
+    (void)h;
+    fail_msg("%s is not connected for %s", user, group);
+}
+
+void swarm_answer_history(struct swarm *s, uint64_t ticket,
+                          const struct peermsg_history *h)
+{
+    (void)s;
+    (void)ticket;
+    (void)h;
+    fail_msg("nobody has asked for the history");
+}
+
+void server_answer_history(struct server *s, const uint8_t hash[32],
+                           uint64_t ticket, const struct peermsg_history *h)
+{
+    (void)s;
+    (void)hash;
+    swarm_answer_history(NULL, ticket, h);
+}
+
+void gossip_doubt(struct gossip *s, const char *group)
+{
+    (void)s;
+    fail_msg("nobody is connected for %s", group);
 }
 
 static void admitted(int code)
@@ -335,8 +377,10 @@ void announce_hungry(struct announce *a, const uint8_t hash[32])
     (void)hash;
 }
 
-void reversal_ask(struct reversal *r, const uint8_t hash[32], const char *whom)
+void reversal_ask(struct reversal *r, const char *group, const uint8_t hash[32],
+                  const char *whom)
 {
+    (void)group;
     (void)r;
     (void)hash;
     (void)whom;
@@ -749,6 +793,18 @@ static void transfer_group_left(void **state)
     swarm_ended();
     assert_null(f.on_group);
     assert_state(TRANSFER_STOPPED);
+}
+
+static void transfer_group_only_of_same_name(void **state)
+{
+    (void)state;
+    adopt(FILEJOB_DOWNLOAD, false, 1);
+    opened(0, false);
+    roster.group[0] = '1';
+    admitted(0);
+    roster.group[0] = '\0';
+    assert_answer(1, P2P_EACCES);
+    assert_state(TRANSFER_WAITING);
 }
 
 /* ---- Sharing and checking ---------------------------------------------- */
@@ -1181,6 +1237,7 @@ int main(void)
         TEST(transfer_wait_canceled),
         TEST(transfer_group_left_and_joined),
         TEST(transfer_group_left),
+        TEST(transfer_group_only_of_same_name),
         TEST(transfer_stop_and_resume),
         TEST(transfer_verify_all_good),
         TEST(transfer_verify_some_bad),

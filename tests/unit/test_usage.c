@@ -7,8 +7,8 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include "tracker/sessions.h"
-#include "tracker/usage.h"
+#include "tracker/online/sessions.h"
+#include "tracker/online/usage.h"
 
 static const struct usage_limits limits = {.unread = 1000,
                                            .unread_per_address = 500,
@@ -143,9 +143,9 @@ static void usage_begin_line_of_account(void **state)
 
 /* ---- Sessions ----------------------------------------------------------- */
 
-static struct session *ended;
+static struct client_session *ended;
 
-static void on_end(void *arg, struct session *s, const char *why)
+static void on_end(void *arg, struct client_session *s, const char *why)
 {
     (void)arg;
     (void)why;
@@ -158,23 +158,23 @@ static const struct sessions_ops ops = {NULL, NULL, NULL, on_end};
 static void sessions_surplus_of_address(void **state)
 {
     struct sessions *t = sessions_new(&ops, NULL);
-    struct session *s[5];
+    struct client_session *s[5];
     int n;
 
     (void)state;
     for (n = 0; n < 5; n++) {
         s[n] = sessions_add(t, "10.0.0.1", "10.0.0.1:1", n);
     }
-    sessions_log_in(t, s[0], "a", "a", "");
-    sessions_log_in(t, s[1], "b", "b", "");
-    sessions_log_in(t, s[2], "b", "b", "");
+    sessions_log_in(t, s[0], "a", "a");
+    sessions_log_in(t, s[1], "b", "b");
+    sessions_log_in(t, s[2], "b", "b");
     assert_null(sessions_surplus(t, "10.0.0.1", 6));
     assert_null(sessions_surplus(t, "10.0.0.2", 1));
     assert_ptr_equal(sessions_surplus(t, "10.0.0.1", 5), s[3]);
     sessions_begin(s[3]); /* its login is being checked */
     assert_ptr_equal(sessions_surplus(t, "10.0.0.1", 5), s[4]);
-    sessions_log_in(t, s[3], "c", "c", "");
-    sessions_log_in(t, s[4], "d", "d", "");
+    sessions_log_in(t, s[3], "c", "c");
+    sessions_log_in(t, s[4], "d", "d");
     assert_ptr_equal(sessions_surplus(t, "10.0.0.1", 5), s[1]);
     sessions_remove(t, s[1]);
     assert_null(sessions_surplus(t, "10.0.0.1", 4));
@@ -188,13 +188,13 @@ static void sessions_surplus_of_address(void **state)
 static void sessions_trim_idlest(void **state)
 {
     struct sessions *t = sessions_new(&ops, NULL);
-    struct session *s[3];
+    struct client_session *s[3];
     int n;
 
     (void)state;
     for (n = 0; n < 3; n++) {
         s[n] = sessions_add(t, "10.0.0.1", "10.0.0.1:1", n);
-        sessions_log_in(t, s[n], "a", "a", "");
+        sessions_log_in(t, s[n], "a", "a");
     }
     sessions_touch(t, s[0], 9);
     ended = NULL;

@@ -12,8 +12,10 @@
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
 #include "net/loop.h"
+#include "trust/invitation.h"
 #include "util/contact.h"
 #include "util/err.h"
+#include "util/hex.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -38,12 +40,27 @@ struct question {
     void (*finish)(struct question *q);
 };
 
+/* Somebody waits for the tracker of a line. */
+struct reach {
+    LIST_ENTRY(reach) link;
+    struct core *core;
+    struct contact places[INVITATION_HOSTS];
+    bool is_new[INVITATION_HOSTS]; /* in the list */
+    int count;
+    char half[2 * INVITATION_HALF + 1]; /* "": the address alone says it */
+    char *pin; /* where that of a visit goes, or NULL */
+    struct timer *end;
+    trackercmd_reach_cb cb;
+    void *arg;
+};
+
 struct trackers {
     struct core *core;
     struct contact named[CONTACT_LIST_MAX];
     size_t named_count;
     struct map *known; /* "host:port" -> struct known */
     TAILQ_HEAD(, question) questions;
+    LIST_HEAD(, reach) reaches;
     bool is_watched;
     unsigned pending;    /* figures that are asked for, by the watching */
     struct timer *again; /* the next look; runs while watched */
@@ -114,6 +131,14 @@ static void fill_row(const struct trackers *t, size_t n, struct row_tracker *r)
     r->problem = mem_strdup(uplink_problem(u));
     r->problem_code = uplink_problem_code(u);
     r->connected = uplink_is_ready(u);
+    if (r->connected && uplink_vigil(u)->is_silent) {
+        r->connected = false;
+        r->problem_code = P2P_ETIMEDOUT;
+        mem_set_string(&r->problem, _("no answer"));
+    } else if (r->connected && uplink_vigil(u)->is_read_only) {
+        r->problem_code = P2P_ENOMAJORITY;
+        mem_set_string(&r->problem, _(err_text(P2P_ENOMAJORITY)));
+    }
     r->is_primary = n == session_primary(t->core->session);
     r->logged_in = r->connected && uplink_is_logged_in(u);
     r->delay_ms = uplink_delay_ms(u);
@@ -162,7 +187,8 @@ static unsigned ask_figures(struct trackers *t, uint64_t request)
     for (i = 0; s != NULL && i < session_count(s); i++) {
         const struct uplink *u = session_uplink(s, i);
 
-        if (uplink_is_ready(u) && uplink_is_logged_in(u)) {
+        if (uplink_is_ready(u) && uplink_is_logged_in(u) &&
+            !uplink_vigil(u)->is_silent) {
             a = mem_calloc(1, sizeof *a);
             a->trackers = t;
             a->address = mem_strdup(uplink_address(u));
@@ -253,8 +279,14 @@ static bool is_settled(const struct question *q)
 
 static void finish_list(struct question *q)
 {
+    struct core *c = q->trackers->core;
     struct rows rows;
+    struct err e;
 
+    if (c->session != NULL && session_trouble(c->session, &e) == P2P_EUSAGE) {
+        core_reply(c, q->request, e.code, e.text);
+        return;
+    }
     fill_rows(q->trackers, &rows);
     core_reply_rows(q->trackers->core, q->request, &rows);
 }
@@ -342,6 +374,12 @@ static int remember_added(struct core *c, const struct contact *contact,
     struct contact list[CONTACT_LIST_MAX];
     size_t count = (size_t)profile_added_trackers(c->profile, list);
 
+    for (size_t i = 0; i < count; i++) {
+        if (contact_same_place(&list[i], contact)) {
+            list[i] = *contact;
+            return profile_save_added_trackers(c->profile, list, count, e);
+        }
+    }
     if (count == CONTACT_LIST_MAX) {
         return err_set(e, P2P_ETOOBIG,
                        _("more than %d trackers; forget one first"),
@@ -351,12 +389,51 @@ static int remember_added(struct core *c, const struct contact *contact,
     return profile_save_added_trackers(c->profile, list, count, e);
 }
 
+int trackercmd_keep_primary(struct core *c, struct err *e)
+{
+    const struct session *s = c->session;
+    struct contact at = *uplink_contact(session_uplink(s, session_primary(s)));
+
+    at.has_pin = hex_decode(session_pin(s), at.pin, sizeof at.pin) == 0;
+    return remember_added(c, &at, e);
+}
+
+static void on_line_reached(void *arg, int code, const char *text)
+{
+    struct core_request *r = arg;
+    struct err e = {0};
+
+    if (code == 0) {
+        code = trackercmd_keep_primary(r->core, &e);
+        text = code < 0 ? e.text : NULL;
+    }
+    core_reply(r->core, r->request, code, text);
+    core_request_free(r);
+}
+
+static void add_line(struct core *c, const struct command *command)
+{
+    struct invitation line;
+
+    if (invitation_find(command->text, &line, NULL) < 0) {
+        core_reply(c, command->request, P2P_EINVAL,
+                   _("This line is not complete. Copy it again."));
+    } else {
+        trackercmd_reach(c, &line, on_line_reached,
+                         core_request_new(c, command));
+    }
+}
+
 void trackercmd_add(struct core *c, const struct command *command)
 {
     struct contact contact;
     struct err e = {0};
     int rv = 0;
 
+    if (command->text != NULL && contact_is_line(command->text)) {
+        add_line(c, command);
+        return;
+    }
     if (!read_contact(c, command, &contact)) {
         return;
     }
@@ -426,8 +503,8 @@ static void finish_use(struct question *q)
                                                : _("no answer"));
     } else {
         session_use(c->session, n);
-        rv = session_save_trackers(c->session, false, &e);
-        if (profile_token(c->profile) != NULL && !uplink_is_logged_in(u)) {
+        rv = session_save_trackers(c->session, &e);
+        if (profile_user(c->profile) != NULL && !uplink_is_logged_in(u)) {
             core_notice(c, NOTICE_WARNING, NULL, uplink_address(u),
                         _("You are not logged in at %s: use 'login USER'"),
                         uplink_address(u));
@@ -448,6 +525,7 @@ void trackercmd_use(struct core *c, const struct command *command)
 void trackercmd_retry(struct core *c, const struct command *command)
 {
     if (!core_refuse_without_tracker(c, command->request)) {
+        session_renew(c->session); /* who has refused is asked again */
         session_retry(c->session);
         core_reply(c, command->request, 0, NULL);
     }
@@ -506,11 +584,167 @@ void trackercmd_cert(struct core *c, const struct command *command)
     }
 }
 
+/* ---- The tracker of a line ----------------------------------------------- */
+
+/* Its place in the list, under whatever address; else session_count(). */
+static size_t find_reached(const struct reach *r)
+{
+    const struct session *s = r->core->session;
+
+    for (size_t i = 0; i < session_count(s); i++) {
+        size_t n = (session_primary(s) + i) % session_count(s);
+        const struct uplink *u = session_uplink(s, n);
+
+        if (uplink_is_ready(u) &&
+            strncmp(uplink_pin(u), r->half, strlen(r->half)) == 0 &&
+            (r->half[0] != '\0' || n == session_find(s, r->places))) {
+            return n;
+        }
+    }
+    return session_count(s);
+}
+
+/* P2P_EAGAIN while an address may still answer. */
+static int reach_outcome(const struct reach *r)
+{
+    const struct session *s = r->core->session;
+    int code = P2P_ENOTRACKER;
+
+    if (find_reached(r) < session_count(s)) {
+        return 0;
+    }
+    for (int i = 0; i < r->count; i++) {
+        size_t n = session_find(s, &r->places[i]);
+        const struct uplink *u =
+            n < session_count(s) ? session_uplink(s, n) : NULL;
+
+        if (u != NULL && !is_clear(u)) {
+            return P2P_EAGAIN;
+        }
+        if (u != NULL &&
+            (uplink_is_ready(u) || uplink_problem_code(u) == P2P_EPIN)) {
+            code = P2P_EPIN;
+        }
+    }
+    return code;
+}
+
+static void reach_end(struct reach *r, int code, const char *text)
+{
+    LIST_REMOVE(r, link);
+    timer_free(r->end);
+    r->cb(r->arg, code, text);
+    free(r);
+}
+
+static void on_reach_end(void *arg)
+{
+    struct reach *r = arg;
+    struct session *s = r->core->session;
+    int code = reach_outcome(r);
+    struct err e = {0};
+
+    if (code == 0) {
+        if (r->pin != NULL) {
+            memcpy(r->pin, uplink_pin(session_uplink(s, find_reached(r))),
+                   SESSION_PIN_SIZE);
+        }
+        if (r->pin == NULL || profile_user(r->core->profile) == NULL) {
+            session_use(s, find_reached(r));
+        }
+    }
+    for (int i = 0; i < r->count; i++) {
+        size_t n = session_find(s, &r->places[i]);
+
+        if (r->is_new[i] && n < session_count(s) && n != find_reached(r)) {
+            session_remove(s, n, NULL); /* the last one stays */
+        }
+    }
+    if (code == P2P_EPIN) {
+        err_set(&e, code,
+                _("What answers at %s is not what your invitation means. "
+                  "Nothing was sent. Tell the friend who sent it."),
+                r->places[0].host);
+    } else if (code != 0) {
+        err_set(&e, P2P_ENOTRACKER, _("%s does not answer."),
+                r->places[0].host);
+    }
+    reach_end(r, e.code, code != 0 ? e.text : NULL);
+}
+
+static void reach_start(const struct reach *plan, const uint8_t *half)
+{
+    struct reach *r = mem_dup(plan, sizeof *r);
+    struct core *c = r->core;
+
+    if (half != NULL) {
+        hex_encode(half, INVITATION_HALF, r->half);
+    }
+    if (c->session == NULL) {
+        c->on_first_tracker(c, r->places);
+        r->is_new[0] = true;
+    }
+    for (int i = 0; i < r->count; i++) {
+        size_t n;
+
+        r->is_new[i] |= find_reached(r) == session_count(c->session) &&
+                        session_add(c->session, &r->places[i], NULL) == 0;
+        n = session_find(c->session, &r->places[i]);
+        if (n < session_count(c->session) && half != NULL) {
+            session_expect(c->session, n, half);
+        }
+    }
+    r->end = timer_new(c->loop, on_reach_end, r);
+    timer_start(r->end,
+                reach_outcome(r) == P2P_EAGAIN ? TRACKERCMD_REACH_MS : 0);
+    LIST_INSERT_HEAD(&c->trackers->reaches, r, link);
+}
+
+void trackercmd_visit(struct core *c, const struct invitation *line, char *pin,
+                      trackercmd_reach_cb cb, void *arg)
+{
+    struct reach r = {
+        .core = c, .count = line->tracker_count, .cb = cb, .arg = arg};
+
+    r.pin = pin;
+    memcpy(r.places, line->trackers, sizeof r.places);
+    reach_start(&r, line->pin);
+}
+
+void trackercmd_visit_address(struct core *c, const struct contact *at,
+                              char *pin, trackercmd_reach_cb cb, void *arg)
+{
+    struct reach r = {
+        .core = c, .places = {*at}, .count = 1, .cb = cb, .arg = arg};
+
+    r.pin = pin;
+    reach_start(&r, at->has_pin ? at->pin : NULL);
+}
+
+void trackercmd_reach(struct core *c, const struct invitation *line,
+                      trackercmd_reach_cb cb, void *arg)
+{
+    trackercmd_visit(c, line, NULL, cb, arg);
+}
+
 /* ---- Watching ------------------------------------------------------------ */
+
+static bool is_one_silent(const struct session *s)
+{
+    for (size_t i = 0; s != NULL && i < session_count(s); i++) {
+        if (uplink_vigil(session_uplink(s, i))->is_silent) {
+            return true;
+        }
+    }
+    return false;
+}
 
 static void look(struct trackers *t)
 {
-    if (t->pending == 0) {
+    if (is_one_silent(t->core->session)) { /* the others do not wait for it */
+        post(t);
+        t->pending += ask_figures(t, 0);
+    } else if (t->pending == 0) {
         t->pending = ask_figures(t, 0);
     }
     if (t->pending == 0) {
@@ -559,7 +793,14 @@ struct trackers *trackercmd_new(struct core *c, const struct contact *named,
 void trackercmd_update(struct trackers *t)
 {
     struct question *q, *next;
+    struct reach *r;
 
+    LIST_FOREACH(r, &t->reaches, link)
+    {
+        if (reach_outcome(r) != P2P_EAGAIN) {
+            timer_start(r->end, 0); /* the list is not changed from here */
+        }
+    }
     for (q = TAILQ_FIRST(&t->questions); q != NULL; q = next) {
         next = TAILQ_NEXT(q, link);
         if (advance(q)) {
@@ -575,6 +816,10 @@ void trackercmd_stop(struct trackers *t)
 
     timer_stop(t->again);
     t->is_watched = false;
+    while (!LIST_EMPTY(&t->reaches)) {
+        reach_end(LIST_FIRST(&t->reaches), P2P_ECANCELED,
+                  _(err_text(P2P_ECANCELED)));
+    }
     while (q != NULL) {
         core_reply(t->core, q->request, P2P_ECANCELED, NULL);
         question_free(q);

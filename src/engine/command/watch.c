@@ -6,13 +6,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/core.h"
-#include "engine/store/disk.h"
-#include "engine/command/groupcmd.h"
+#include "engine/command/grouplist.h"
 #include "engine/command/itemcmd.h"
-#include "engine/core/transfer.h"
-#include "engine/core/transferview.h"
 #include "engine/command/sharecmd.h"
+#include "engine/core/core.h"
+#include "engine/disk/disk.h"
+#include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "util/fd.h"
 #include "util/map.h"
@@ -51,11 +51,7 @@ void watch_command(struct core *c, const struct command *command)
     c->watched_group = mem_strdup(command->group);
     c->watched_name = mem_strdup(command->name);
     if (first) {
-        groupcmd_refresh(c);
-    }
-    if (new_group) {
-        json_decref(c->member_list); /* of the other one */
-        c->member_list = NULL;
+        grouplist_refresh(c->lists);
     }
     if (first || new_group) {
         itemcmd_refresh_files(c);
@@ -200,6 +196,7 @@ static void post_transfers(struct core *c)
          t = map_next(c->transfers, &cursor, NULL, NULL)) {
         transfer_fill_row(t, rows_add(&rows));
     }
+    transfer_tell_apart(c, &rows);
     sharecmd_fill_rows(c, &rows);
     if (has_changed(&c->seen.transfers, sum_transfers(&rows))) {
         core_post_rows(c, NULL, NULL, &rows);
@@ -213,7 +210,7 @@ static void post_pieces(struct core *c, struct transfer *t)
     struct event *e = event_new(EVENT_PIECES);
 
     e->group = mem_strdup(transfer_group(t));
-    e->name = mem_strdup(transfer_name(t));
+    e->name = mem_strdup(c->watched_name);
     transfer_get_pieces(t, &e->pieces);
     if (has_changed(&c->seen.pieces, sum_pieces(&e->pieces))) {
         core_post(c, e);

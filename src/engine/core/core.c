@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/tracker/profile.h"
 #include "engine/server/server.h"
+#include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
 #include "engine/tracker/trackertext.h"
 #include "msgq/link.h"
@@ -62,9 +62,7 @@ static const struct saying {
      N_("there is a group of this name; choose another one")},
 };
 
-/* A refusal that only repeats its code should say what to do. `out`, of
- * ERR_TEXT_MAX bytes, holds what has a number in it. */
-static const char *explain(int code, const char *text, char *out)
+const char *core_explain(int code, const char *text, char *out)
 {
     for (size_t i = 0; text != NULL && i < sizeof sayings / sizeof sayings[0];
          i++) {
@@ -100,7 +98,7 @@ void core_reply(struct core *c, uint64_t request, int code, const char *text)
     e = event_new(EVENT_REPLY);
     e->request = request;
     e->code = code;
-    e->text = mem_strdup(explain(code, text, out));
+    e->text = mem_strdup(core_explain(code, text, out));
     core_post(c, e);
 }
 
@@ -114,22 +112,45 @@ void core_reply_rows(struct core *c, uint64_t request, struct rows *rows)
     core_post(c, e);
 }
 
-void core_notice(struct core *c, enum notice_level level, const char *group,
-                 const char *name, const char *format, ...)
+static struct event *__attribute__((format(printf, 3, 0)))
+notice_new(enum notice_level level, const char *group, const char *format,
+           va_list args)
 {
     struct event *e = event_new(EVENT_NOTICE);
     char text[ERR_TEXT_MAX];
-    va_list args;
 
-    va_start(args, format);
     vsnprintf(text, sizeof text, format, args);
-    va_end(args);
     e->level = level;
     e->time = clock_wall();
     e->text = mem_strdup(text);
     e->group = mem_strdup(group);
-    e->name = mem_strdup(name);
     log_trace("engine", "%s", text);
+    return e;
+}
+
+void core_notice(struct core *c, enum notice_level level, const char *group,
+                 const char *name, const char *format, ...)
+{
+    struct event *e;
+    va_list args;
+
+    va_start(args, format);
+    e = notice_new(level, group, format, args);
+    va_end(args);
+    e->name = mem_strdup(name);
+    core_post(c, e);
+}
+
+void core_warn(struct core *c, const char *word, const char *group,
+               const char *format, ...)
+{
+    struct event *e;
+    va_list args;
+
+    va_start(args, format);
+    e = notice_new(NOTICE_WARNING, group, format, args);
+    va_end(args);
+    e->warning = mem_strdup(word);
     core_post(c, e);
 }
 
@@ -154,17 +175,28 @@ void core_post_session(struct core *c)
 {
     struct event *e = event_new(EVENT_SESSION);
     struct event_session *s = &e->session;
+    struct err trouble;
 
     s->listen_port = c->server != NULL ? server_port(c->server) : 0;
     if (c->session != NULL) {
-        s->connected = session_is_connected(c->session);
+        s->connected =
+            session_is_connected(c->session) || session_logins(c->session) > 0;
         s->tracker = mem_strdup(session_tracker(c->session));
-        s->problem = mem_strdup(session_problem(c->session));
-        s->trackers_up = (uint32_t)session_connected(c->session);
+        s->problem =
+            s->connected ? NULL : mem_strdup(session_problem(c->session));
+        if (session_trouble(c->session, &trouble) < 0) {
+            mem_set_string(&s->problem, trouble.text);
+        }
+        for (size_t i = 0; i < session_count(c->session); i++) {
+            const struct uplink *u = session_uplink(c->session, i);
+
+            s->trackers_up += uplink_is_ready(u) && !uplink_vigil(u)->is_silent;
+        }
         s->trackers_total = (uint32_t)session_count(c->session);
     }
     s->user = mem_strdup(profile_user(c->profile));
     s->logged_in = s->user != NULL;
+    s->has_note = profile_note(c->profile) != NULL;
     core_post(c, e);
 }
 
@@ -206,26 +238,6 @@ void core_refresh_files_soon(struct core *c)
     if (c->is_watched && !c->is_stopping && !timer_is_running(c->files_timer)) {
         timer_start(c->files_timer, CORE_FILES_MS);
     }
-}
-
-static void on_plain_answer(void *arg, int code, const char *text,
-                            json_t *result)
-{
-    struct core_request *r = arg;
-
-    (void)result;
-    core_reply(r->core, r->request, code, text);
-    core_request_free(r);
-}
-
-void core_call_plain(struct core *c, uint64_t request, const char *method,
-                     json_t *params)
-{
-    struct core_request *r = mem_calloc(1, sizeof *r);
-
-    r->core = c;
-    r->request = request;
-    session_write(c->session, method, params, on_plain_answer, r);
 }
 
 struct core_request *core_request_new(struct core *c,

@@ -15,6 +15,7 @@
 #include "msgq/event.h"
 
 struct link;
+struct login;
 struct loop;
 struct wake;
 struct timer;
@@ -25,11 +26,15 @@ struct disk_port;
 struct server;
 struct announce;
 struct reversal;
+struct gossip;
 struct mirrors;
 struct contact;
 struct filelist;
+struct group;
 struct trackers;
+struct hostcmd;
 struct undo;
+struct upkeep;
 struct map;
 struct membership;
 struct err;
@@ -57,13 +62,19 @@ struct core {
     struct server *server;
     struct announce *announce;
     struct reversal *reversal;
+    struct gossip *gossip;
     struct mirrors *mirrors;
+    struct hostcmd *host;
     struct undo *undo;
+    struct upkeep *upkeep;
+    LIST_HEAD(, publications) publications; /* under way, for each group */
+    struct login *logins;      /* the one under way, then those that wait */
     struct trackers *trackers; /* what is known of each, and who waits */
     char *state_dir;
     char *download_dir; /* where downloads go that name no place */
     uint8_t peer_id[CORE_PEER_ID];
-    struct map *groups;    /* name -> struct group */
+    struct map *groups;    /* name -> struct group: those that I am in */
+    struct groups *known;  /* all of them; NULL while nobody is logged in */
     struct map *transfers; /* 32 bytes of hash -> struct transfer */
     struct map *shares;    /* request number -> struct sharecmd */
     struct map *copies;    /* request number -> struct copying */
@@ -75,37 +86,49 @@ struct core {
     bool watches_takers;
     char *watched_group;
     char *watched_name;
-    json_t *group_list;  /* the last answers of the tracker, */
-    json_t *member_list; /* this one of the watched group; NULL: none */
-    struct {             /* fingerprints of what was posted last */
+    struct grouplist *lists; /* of groups, requests and members */
+    struct {                 /* fingerprints of what was posted last */
         uint64_t transfers, rates, pieces, peers, takers;
     } seen;
+    bool asks_router; /* to pass on our ports */
     bool is_stopping;
     unsigned asks; /* commands that wait for numbers of the server */
     /* Something that was under way has ended: perhaps the engine can stop. */
     void (*on_ended)(struct core *c);
-    /* A group has a new certificate or deny list; set by engine.c so that group
-     * need not know who uses it. */
+    /* A group has other members; set by engine.c so that group need not know
+     * who uses it. */
     void (*on_membership)(struct core *c, struct membership *m);
-    /* The tracker says we are no member of `group` any more: stop what runs in
-     * it and forget it. */
+    /* The tracker has the same history as we, after a change or a new
+     * connection. */
+    void (*on_group)(struct core *c, struct group *g);
+    /* I am a member from now on, or none any more. */
+    void (*on_group_joined)(struct core *c, const char *group);
     void (*on_group_lost)(struct core *c, const char *group);
+    /* A group has arrived at another tracker. */
+    void (*on_group_moved)(struct core *c);
     /* Logged out, or in as somebody else: forget groups, stop transfers. */
     void (*on_user_change)(struct core *c);
+    /* A download is complete whose signer went meanwhile. */
+    void (*on_unsigned)(struct core *c, const char *group);
     /* There was no session yet: open one to this tracker. */
     void (*on_first_tracker)(struct core *c, const struct contact *tracker);
     uint64_t reserve;            /* bytes of a disk that downloads leave free */
-    struct filelist *files;      /* of the watched group */
+    struct filelist *files;      /* of my groups */
     struct timer *files_timer;   /* shows them soon */
     uint64_t disk_free;          /* bytes where downloads go; 0 unknown */
     int64_t disk_ms;             /* when that was looked up */
     uint64_t rate_down, rate_up; /* of all transfers, for EVENT_RATES */
     bool tick_is_soon;           /* the timer runs with CORE_TICK_MS */
+    int64_t pushed_ms; /* until when costly pushes have used up their share */
 };
 
 /* Post an event. Facts are kept until there is room; pictures are dropped.
  * Taken in any case. */
 void core_post(struct core *c, struct event *e);
+
+/* A refusal that only repeats its code should say what to do. `out`, of
+ * ERR_TEXT_MAX bytes, holds what has a number in it. */
+const char *core_explain(int code, const char *text, char *out);
 
 /* Answer a command. */
 void core_reply(struct core *c, uint64_t request, int code, const char *text);
@@ -116,6 +139,12 @@ void core_reply_rows(struct core *c, uint64_t request, struct rows *rows);
 void core_notice(struct core *c, enum notice_level level, const char *group,
                  const char *name, const char *format, ...)
     __attribute__((format(printf, 5, 6)));
+
+/* A warning that scripts know by `word`: two_histories, other_tracker,
+ * weak_password, one_owner. They get it with the next answer, so it is posted
+ * before the one it belongs to. `group` may be NULL. */
+void core_warn(struct core *c, const char *word, const char *group,
+               const char *format, ...) __attribute__((format(printf, 4, 5)));
 
 /* Post a table that changed; takes the content of `rows`. Nothing happens, but
  * the release, when no screen watches. */
@@ -139,10 +168,6 @@ void core_stir(struct core *c);
 
 /* Ask for the watched group's files soon, with what else changes meanwhile. */
 void core_refresh_files_soon(struct core *c);
-
-/* A call whose answer is only "done" or an error for command `request`. */
-void core_call_plain(struct core *c, uint64_t request, const char *method,
-                     json_t *params);
 
 /* Remember which core and request an answer belongs to. free() it in the
  * callback. */

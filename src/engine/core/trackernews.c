@@ -7,14 +7,20 @@
 #include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/tracker/identity.h"
+#include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
+#include "engine/tracker/trackertext.h"
 #include "engine/tracker/uplink.h"
+#include "util/clock.h"
 #include "util/contact.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/moment.h"
+#include "util/units.h"
 
-enum { CLOCK_WRONG = 1800 /* seconds; an hour is the most that still works */ };
+enum { CLOCK_WRONG = 1800 /* seconds; times that are shown would mislead */ };
 
 /* What is known of a tracker since it came into the list. */
 struct seen {
@@ -89,29 +95,48 @@ static void tell_loss(const struct trackernews *n, const struct uplink *u)
 
 static void tell_clock(const struct trackernews *n, const struct uplink *u)
 {
-    char *wrong = uplink_wrong_clock(u, CLOCK_WRONG);
+    int64_t ahead = uplink_time(u) - clock_wall();
+    char time[UNITS_TEXT];
 
-    if (wrong != NULL) {
-        core_notice(n->core, NOTICE_WARNING, NULL, uplink_address(u), "%s",
-                    wrong);
+    if (llabs(ahead) > CLOCK_WRONG) {
+        core_notice(
+            n->core, NOTICE_WARNING, NULL, uplink_address(u),
+            ahead > 0
+                ? _("Set this computer's clock: it is %s behind the tracker's")
+                : _("Set this computer's clock: it is %s ahead of the "
+                    "tracker's"),
+            units_duration(llabs(ahead), time));
     }
-    free(wrong);
+}
+
+static void tell_other(struct core *c, const char *address)
+{
+    struct event *e = event_new(EVENT_NOTICE);
+
+    e->level = NOTICE_WARNING;
+    e->time = clock_wall();
+    e->warning = mem_strdup("other_tracker");
+    e->name = mem_strdup(address);
+    e->text =
+        mem_printf(_("What answers at %s is not the tracker you know. It was "
+                     "set up anew, or somebody has taken its place. It learned "
+                     "nothing about you. Loading from friends goes on."),
+                   address);
+    core_post(c, e);
 }
 
 static void look(struct trackernews *n, const struct uplink *u)
 {
     struct seen *s = find_or_add(n, uplink_address(u));
     bool is_ready = uplink_is_ready(u);
-    bool is_doubtful = uplink_problem_code(u) == P2P_EPIN;
+    bool is_doubtful =
+        uplink_problem_code(u) == P2P_EPIN && uplink_known_pin(u) != NULL;
 
-    if (s == NULL) {
+    if (s == NULL || uplink_is_renewing(u)) {
         return;
     }
     if (is_doubtful && !s->is_doubtful) {
-        core_notice(n->core, NOTICE_ERROR, NULL, uplink_address(u),
-                    _("Tracker %s shows another certificate than before and "
-                      "is not used"),
-                    uplink_address(u));
+        tell_other(n->core, uplink_address(u));
     } else if (s->is_ready && !is_ready) {
         tell_loss(n, u);
     } else if (s->is_lost && is_ready) {
@@ -133,7 +158,44 @@ void trackernews_update(struct trackernews *n)
 
     forget_removed(n);
     for (i = 0; i < session_count(s); i++) {
-        look(n, session_uplink(s, i));
+        if (!session_is_guess(s, i)) {
+            look(n, session_uplink(s, i));
+        }
+    }
+}
+
+static void tell_outdated(struct core *c, int64_t since)
+{
+    struct moment when = moment_of(since, clock_wall());
+
+    core_warn(
+        c, "password_changed", NULL,
+        _("Your password was changed on %s at %s. Log in with the new one."),
+        when.day, when.hour);
+}
+
+void trackernews_account(struct trackernews *n, const struct uplink *u,
+                         const struct greeting *g)
+{
+    struct core *c = n->core;
+    const char *address = uplink_address(u);
+    char text[ERR_TEXT_MAX];
+
+    if (g->news == GREETING_OUTDATED) {
+        tell_outdated(c, g->since);
+    } else if (g->news == GREETING_REFUSED) {
+        core_notice(c, NOTICE_WARNING, NULL, address,
+                    _("%s does not let you in. It says: %s"), address,
+                    trackertext(uplink_refusal(u), text, sizeof text));
+    } else if (profile_deposit(c->profile, uplink_pin(u))->password.is_there) {
+        core_notice(c, NOTICE_INFO, NULL, address,
+                    _("%s had lost your account, and has it again."), address);
+    } else {
+        core_notice(c, NOTICE_WARNING, NULL, address,
+                    _("%s had lost your account, and has it again, but not "
+                      "your password. Set it with 'passwd': type the spare "
+                      "password as the old one."),
+                    address);
     }
 }
 

@@ -12,23 +12,23 @@
 #include <sys/queue.h>
 #include <unistd.h>
 
-#include "engine/core/core.h"
-#include "engine/mirror/dirscan.h"
-#include "engine/store/disk.h"
-#include "engine/store/storage_stamp.h"
-#include "engine/core/group.h"
-#include "engine/tracker/profile.h"
-#include "engine/mirror/dirwatch.h"
-#include "engine/mirror/mirrorplan.h"
-#include "engine/tracker/session.h"
-#include "engine/core/transfer.h"
-#include "engine/core/transferview.h"
 #include "engine/command/sharecmd.h"
+#include "engine/core/core.h"
+#include "engine/disk/disk.h"
+#include "engine/group/group.h"
+#include "engine/mirror/dirscan.h"
+#include "engine/mirror/dirwatch.h"
+#include "engine/mirror/mirrornews.h"
+#include "engine/mirror/mirrorplan.h"
+#include "engine/store/storage_stamp.h"
+#include "engine/tracker/profile.h"
+#include "engine/transfer/publication.h"
+#include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_view.h"
 #include "msgq/rows.h"
 #include "net/loop.h"
 #include "net/readable.h"
 #include "util/err.h"
-#include "util/hex.h"
 #include "util/intl.h"
 #include "util/log.h"
 #include "util/map.h"
@@ -63,6 +63,7 @@ struct work {
     uint8_t hash[MANIFEST_HASH]; /* of the item before */
     bool has_old;
     uint64_t order; /* of sharecmd */
+    struct publication *withdrawal;
 };
 
 /* A file that is not shared as long as it is as it was. */
@@ -109,6 +110,7 @@ struct mirror {
     bool is_settled; /* once everything found was shared */
     bool told_limits;
     unsigned notices;
+    struct mirrornews shared, withdrawn;
     unsigned files, refusals; /* of the last scan */
     uint64_t bytes;
     struct err problem; /* what keeps it from being settled */
@@ -330,9 +332,10 @@ static void refuse(struct mirror *s, const char *path,
 /* Will it work later without any change of the file? */
 static bool is_passing(int code)
 {
-    return code == P2P_ENOTRACKER || code == P2P_EBUSY ||
-           code == P2P_ETIMEDOUT || code == P2P_ECANCELED || code == P2P_EPIN ||
-           code == P2P_ECLOSED || code == P2P_ENOTLOGIN ||
+    return code == P2P_ENOTRACKER || code == P2P_ENOMAJORITY ||
+           code == P2P_EBUSY || code == P2P_ETIMEDOUT ||
+           code == P2P_ECANCELED || code == P2P_EPIN || code == P2P_ECLOSED ||
+           code == P2P_ENOTLOGIN ||
            code == P2P_ENOSPC; /* here, or at the tracker */
 }
 
@@ -358,14 +361,6 @@ static struct mirror *work_ended(struct work *w)
     return s;
 }
 
-static void tell_shared(struct mirror *s, const struct work *w)
-{
-    if (s->is_settled) {
-        core_notice(s->core, NOTICE_DONE, s->group, NULL,
-                    _("%s is shared with %s"), w->path, s->group);
-    }
-}
-
 static void on_shared(void *arg, int code, const char *text)
 {
     struct work *w = arg;
@@ -375,7 +370,9 @@ static void on_shared(void *arg, int code, const char *text)
         return;
     }
     if (code == 0) {
-        tell_shared(s, w);
+        if (s->is_settled) {
+            mirrornews_add(&s->shared, w->path);
+        }
     } else if (code == P2P_EVERIFY || code == P2P_ENOENT) {
         scan_soon(s, MIRROR_RETRY_MS); /* it changed while it was hashed */
     } else if (is_passing(code)) {
@@ -388,13 +385,12 @@ static void on_shared(void *arg, int code, const char *text)
     pump(s);
 }
 
-static void on_dropped(void *arg, int code, const char *text, json_t *result)
+static void on_dropped(void *arg, int code, const char *text)
 {
     struct work *w = arg;
     struct mirror *s = work_ended(w);
     struct transfer *t;
 
-    (void)result;
     if (s == NULL) {
         return;
     }
@@ -404,8 +400,7 @@ static void on_dropped(void *arg, int code, const char *text, json_t *result)
         note_problem(s, code, text);
     } else if (t != NULL) {
         transfer_remove(t, false, 0);
-        core_notice(s->core, NOTICE_INFO, s->group, NULL,
-                    _("%s is gone and withdrawn from %s"), w->path, s->group);
+        mirrornews_add(&s->withdrawn, w->path);
     }
     work_free(w);
     pump(s);
@@ -444,21 +439,27 @@ static bool start_sharing(struct mirror *s, struct work *w)
 
 static bool start_dropping(struct mirror *s, struct work *w)
 {
-    char *name = mirrorplan_item_name(w->path);
-    char hash[2 * MANIFEST_HASH + 1];
+    static const struct publication_ops ops = {.on_done = on_dropped};
+    const struct transfer *t = transfer_find_hash(s->core, w->hash);
 
-    hex_encode(w->hash, MANIFEST_HASH, hash);
-    session_write(s->core->session, "item.unpublish",
-                  json_pack("{s:s,s:s,s:s}", "group", s->group, "name", name,
-                            "hash", hash),
-                  on_dropped, w);
-    free(name);
-    return true;
+    if (t != NULL) {
+        w->withdrawal =
+            publication_start(s->core, PUBLICATION_WITHDRAW, s->group,
+                              transfer_listing(t), &ops, w, NULL);
+    }
+    return w->withdrawal != NULL;
 }
 
 static size_t count_work(const struct mirror *s)
 {
     return map_count(s->working);
+}
+
+static bool has_room(const struct mirror *s, const struct work *w)
+{
+    return count_work(s) < (w->stamp.size <= MIRROR_SMALL
+                                ? MIRROR_PARALLEL_SMALL
+                                : MIRROR_PARALLEL);
 }
 
 /* Nothing is left to do: that is what a "serve" waits for. */
@@ -468,6 +469,7 @@ static void settle(struct mirror *s)
         s->state.now != MIRROR_ON) {
         return;
     }
+    mirrornews_tell(s->core, s->group, &s->shared, &s->withdrawn);
     if (s->problem.code != 0) {
         answer(s, s->problem.code, s->problem.text);
         return;
@@ -485,21 +487,20 @@ static void settle(struct mirror *s)
 
 static void pump(struct mirror *s)
 {
-    while (!STAILQ_EMPTY(&s->queue) && count_work(s) < MIRROR_PARALLEL &&
+    while (!STAILQ_EMPTY(&s->queue) && has_room(s, STAILQ_FIRST(&s->queue)) &&
            s->state.now == MIRROR_ON && !s->core->is_stopping) {
         struct work *w = STAILQ_FIRST(&s->queue);
         bool has_begun = false;
 
         STAILQ_REMOVE_HEAD(&s->queue, link);
         (void)map_put_text(s->working, w->path, w);
-        if (s->core->session != NULL) {
+        if (publication_check(s->core, s->group, &s->problem) == 0) {
             has_begun = w->act == MIRRORPLAN_DROP ? start_dropping(s, w)
                                                   : start_sharing(s, w);
         }
         if (!has_begun) {
             (void)map_remove_text(s->working, w->path);
             work_free(w);
-            note_problem(s, P2P_ENOTRACKER, NULL);
         }
     }
     if (STAILQ_EMPTY(&s->queue) && count_work(s) == 0 && s->again) {
@@ -619,7 +620,9 @@ static void add_have(void *arg, struct transfer *t, char *path)
     transfer_set_origin(t, true);
     h->list[h->count++] = (struct mirrorplan_have){
         .path = path,
-        .stamp = transfer_is_lost(t) ? NULL : transfer_stamps(t),
+        .stamp = transfer_is_lost(t) || transfer_is_of_other_group(t)
+                     ? NULL
+                     : transfer_stamps(t),
         .arg = t,
     };
 }
@@ -778,7 +781,7 @@ static void give_up_work(struct mirror *s)
         if (w->order != 0) {
             (void)sharecmd_cancel(s->core, w->order); /* frees it, or later */
         } else {
-            session_forget(s->core->session, w);
+            publication_cancel(w->withdrawal);
             work_free(w);
         }
     }

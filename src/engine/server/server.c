@@ -11,13 +11,13 @@
 #include <unistd.h>
 
 #include "crypto/tlsctx.h"
-#include "engine/store/content.h"
-#include "engine/store/disk.h"
+#include "engine/disk/disk.h"
 #include "engine/server/doorway.h"
-#include "engine/tracker/endpoint.h"
 #include "engine/server/mailbox.h"
-#include "engine/tracker/membership.h"
+#include "engine/store/content.h"
 #include "engine/swarm/swarm.h"
+#include "engine/tracker/endpoint.h"
+#include "engine/tracker/membership.h"
 #include "msgq/rows.h"
 #include "net/conn.h"
 #include "net/loop.h"
@@ -42,8 +42,10 @@ enum letter_kind {
     LETTER_ASK_TAKERS, /* takers_cb, arg */
     LETTER_DROP,       /* hash, user */
     LETTER_CALL,       /* hash, endpoint */
-    LETTER_INCOMING,   /* to p2p-dl: hash, parcel, handshake */
-    LETTER_CHANGED,    /* hash, why */
+    LETTER_HISTORY, /* both ways: hash, ticket, history; up: user, membership */
+    LETTER_INCOMING, /* to p2p-dl: hash, parcel, handshake */
+    LETTER_CHANGED,  /* hash, why */
+    LETTER_STRANGER, /* membership */
     LETTER_BUSY,
     LETTER_STATS,  /* items, count, peers, cb, arg */
     LETTER_TAKERS, /* peers, takers_cb, arg */
@@ -59,6 +61,8 @@ struct letter {
     char *why;
     char *user;
     struct endpoint *endpoint;
+    uint64_t ticket;
+    struct peermsg_history *history;
     bool has_detail;
     server_stats_cb cb;
     server_takers_cb takers_cb;
@@ -120,6 +124,7 @@ static void letter_free(void *message)
     free(t->why);
     free(t->user);
     free(t->endpoint);
+    free(t->history);
     free(t->items);
     free(t->stats);
     rows_close(&t->peers);
@@ -135,6 +140,16 @@ static struct letter *letter_new(enum letter_kind kind, const uint8_t *hash)
         memcpy(t->hash, hash, sizeof t->hash);
     }
     rows_init(&t->peers, ROWS_PEERS);
+    return t;
+}
+
+static struct letter *letter_of_history(const uint8_t *hash, uint64_t ticket,
+                                        const struct peermsg_history *h)
+{
+    struct letter *t = letter_new(LETTER_HISTORY, hash);
+
+    t->ticket = ticket;
+    t->history = mem_dup(h, sizeof *h);
     return t;
 }
 
@@ -215,7 +230,41 @@ static void on_linger(void *arg)
     }
 }
 
+/* NULL is allowed: the item was withdrawn meanwhile. */
+static void tell_stranger(const struct served *v)
+{
+    if (v != NULL) {
+        struct letter *t = letter_new(LETTER_STRANGER, NULL);
+
+        t->membership = membership_ref(v->membership);
+        mailbox_send(v->server->to_dl, t);
+    }
+}
+
+static void on_shop_stranger(void *arg)
+{
+    const struct shop *h = arg;
+
+    tell_stranger(h->served);
+}
+
+static void on_shop_history(void *arg, uint64_t ticket, const char *user,
+                            const struct peermsg_history *history)
+{
+    const struct shop *h = arg;
+
+    if (h->served != NULL) {
+        struct letter *t = letter_of_history(h->served->hash, ticket, history);
+
+        t->membership = membership_ref(h->served->membership);
+        t->user = mem_strdup(user);
+        mailbox_send(h->server->to_dl, t);
+    }
+}
+
 static const struct swarm_ops shop_calls = {
+    .on_history = on_shop_history,
+    .on_stranger = on_shop_stranger,
     .on_stopped = on_shop_stopped,
     .on_unreadable = on_shop_unreadable,
     .on_empty = on_shop_empty,
@@ -262,16 +311,31 @@ static void open_shop(struct served *v)
 
 /* ---- On p2p-serve: who comes in ---------------------------------------- */
 
+static struct served *find_named(const struct server *s, const char sni_hex[41])
+{
+    uint8_t id[MANIFEST_ID];
+
+    return hex_decode(sni_hex, id, sizeof id) == 0
+               ? map_get(s->served, id, sizeof id)
+               : NULL;
+}
+
 static struct tlsctx *on_sni(void *arg, const char sni_hex[41])
 {
-    struct server *s = arg;
-    uint8_t id[MANIFEST_ID];
-    struct served *v = NULL;
+    const struct served *v = find_named(arg, sni_hex);
 
-    if (hex_decode(sni_hex, id, sizeof id) == 0) {
-        v = map_get(s->served, id, sizeof id);
-    }
     return v != NULL ? membership_tls(v->membership) : NULL;
+}
+
+static bool admits(void *arg, const char sni_hex[41], const struct cert *leaf)
+{
+    const struct served *v = find_named(arg, sni_hex);
+
+    if (v == NULL || membership_check(v->membership, leaf) == NULL) {
+        tell_stranger(v);
+        return false;
+    }
+    return true;
 }
 
 static void on_guest(void *arg, struct conn *parcel,
@@ -470,6 +534,12 @@ static void on_serve_mail(void *arg, void *message)
     case LETTER_MEMBERSHIP:
         take_membership(s, t);
         break;
+    case LETTER_HISTORY:
+        v = map_get(s->served, t->hash, MANIFEST_ID);
+        if (v != NULL && v->shop != NULL) {
+            swarm_answer_history(v->shop->swarm, t->ticket, t->history);
+        }
+        break;
     case LETTER_ASK:
         answer_stats(s, t);
         break;
@@ -515,6 +585,17 @@ static void on_dl_mail(void *arg, void *message)
     case LETTER_CHANGED:
         s->ops->on_changed(s->arg, t->hash, t->why);
         break;
+    case LETTER_STRANGER:
+        if (s->ops->on_stranger != NULL) {
+            s->ops->on_stranger(s->arg, membership_group(t->membership));
+        }
+        break;
+    case LETTER_HISTORY:
+        if (s->ops->on_history != NULL) {
+            s->ops->on_history(s->arg, membership_group(t->membership), t->hash,
+                               t->ticket, t->user, t->history);
+        }
+        break;
     case LETTER_BUSY:
         if (s->ops->on_busy != NULL) {
             s->ops->on_busy(s->arg);
@@ -552,6 +633,7 @@ int server_new(const struct server_setup *setup, struct server **out,
     struct doorway_setup door = {.host = setup->host,
                                  .port = setup->port,
                                  .find = on_sni,
+                                 .admits = admits,
                                  .on_guest = on_guest,
                                  .arg = s};
     int rv;
@@ -613,7 +695,7 @@ void server_free(struct server *s)
         return;
     }
     loop_assert_owner(s->loop);
-    mailbox_send(s->to_serve, letter_new(LETTER_STOP, NULL));
+    mailbox_send_last(s->to_serve, letter_new(LETTER_STOP, NULL));
     (void)pthread_join(s->thread, NULL);
     /* Not on p2p-serve: it may read the last letter, and end, while we are
      * still about to wake it for that letter. */
@@ -662,6 +744,13 @@ void server_set_membership(struct server *s, struct membership *m)
     loop_assert_owner(s->loop);
     t->membership = membership_ref(m);
     mailbox_send(s->to_serve, t);
+}
+
+void server_answer_history(struct server *s, const uint8_t hash[32],
+                           uint64_t ticket, const struct peermsg_history *h)
+{
+    loop_assert_owner(s->loop);
+    mailbox_send(s->to_serve, letter_of_history(hash, ticket, h));
 }
 
 void server_ask_stats(struct server *s, const uint8_t *detail,

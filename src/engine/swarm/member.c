@@ -7,20 +7,19 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "crypto/cert.h"
-#include "engine/swarm/book.h"
+#include "engine/policy/book.h"
 #include "engine/store/content.h"
-#include "engine/tracker/membership.h"
+#include "engine/swarm/choke.h"
 #include "engine/swarm/fetch.h"
+#include "engine/swarm/heads.h"
 #include "engine/swarm/meet.h"
-#include "engine/swarm/serve.h"
 #include "engine/swarm/spread.h"
 #include "engine/swarm/swarm_dial.h"
 #include "engine/swarm/swarm_parts.h"
+#include "engine/tracker/membership.h"
 #include "net/conn.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
-#include "util/clock.h"
 #include "util/err.h"
 #include "util/log.h"
 #include "util/map.h"
@@ -62,6 +61,7 @@ static struct member *new_member(struct swarm *s)
     m->slot = slot;
     m->party = INTAKE_NOBODY;
     m->letter = ' ';
+    heads_start(s, m);
     s->members[slot] = m;
     s->member_count++;
     return m;
@@ -98,7 +98,7 @@ void member_end(struct swarm *s, struct member *m, bool failed)
     }
     free(m);
     if (s->state.now < SWARM_STOPPING) {
-        serve_look(s);
+        choke_look(s);
         fetch_fill_all(s); /* what it was asked for goes elsewhere at once */
         swarm_dial_more(s);
         if (s->member_count == 0 && s->ops->on_empty != NULL) {
@@ -229,47 +229,39 @@ void member_blame(struct swarm *s, uint32_t party, uint32_t piece)
 
 /* ---- Peer's calls: who is it ------------------------------------------- */
 
-static int check_user(struct swarm *s, const struct cert *leaf,
-                      struct tlsctx *context, char *user, char *user_id,
+static int check_user(const struct swarm *s, const struct membership_user *u,
                       struct err *e)
 {
-    uintptr_t known;
+    uintptr_t known = (uintptr_t)map_get_text(s->party_by_id, u->id);
 
-    /* The connection was made for this group, not for another one that this
-     * computer is in too. */
-    if (context != membership_tls(s->membership) &&
-        (s->before == NULL || context != membership_tls(s->before))) {
-        return err_set(e, P2P_EACCES, "the connection is for another group");
-    }
-    if (membership_check(s->membership, leaf, clock_wall(), user, user_id, e) <
-        0) {
-        return P2P_EACCES;
-    }
-    known = (uintptr_t)map_get_text(s->party_by_id, user_id);
     if (known != 0 && s->parties[known - 1].banned) {
-        return err_set(e, P2P_EACCES, "%s is banned for bad data", user);
+        return err_set(e, P2P_EACCES, "%s is banned for bad data", u->name);
     }
-    known = (uintptr_t)map_get_text(s->refused, user);
+    known = (uintptr_t)map_get_text(s->refused, u->name);
     if (known > (uintptr_t)(loop_now_ms(s->loop) / 1000)) {
-        return err_set(e, P2P_EACCES, "%s was dropped a while ago", user);
+        return err_set(e, P2P_EACCES, "%s was dropped a while ago", u->name);
     }
     return 0;
 }
 
 static int on_open(void *arg, struct peer *p, const struct cert *leaf,
-                   struct tlsctx *context, struct err *e)
+                   struct err *e)
 {
     struct member *m = arg;
     struct swarm *s = m->swarm;
-    char user[SWARM_NAME] = "", user_id[SWARM_NAME] = "";
-    int rv = check_user(s, leaf, context, user, user_id, e);
+    const struct membership_user *u = membership_check(s->membership, leaf);
 
-    if (rv < 0) {
-        return rv;
+    if (u == NULL) {
+        if (s->ops->on_stranger != NULL) {
+            s->ops->on_stranger(s->arg);
+        }
+        return err_set(e, P2P_EACCES, "no member has this key");
     }
-    m->party = party_of(s, user, user_id);
-    m->not_before = cert_not_before(leaf);
-    m->not_after = cert_not_after(leaf);
+    if (check_user(s, u, e) < 0) {
+        return P2P_EACCES;
+    }
+    m->party = party_of(s, u->name, u->id);
+    memcpy(m->key, u->key, sizeof m->key);
     (void)snprintf(s->parties[m->party].address,
                    sizeof s->parties[m->party].address, "%s", peer_address(p));
     return 0;
@@ -357,7 +349,7 @@ static void on_active(void *arg, struct peer *p)
     m->letter = free_letter(s);
     s->parties[m->party].letter = m->letter;
     peer_send_pieces(p, content_verified(s->content));
-    serve_joined(s, m);
+    choke_joined(s, m);
     swarm_wake_tick(s);
     meet_known(s, m);
 }
@@ -366,11 +358,21 @@ static void on_extended(void *arg, struct peer *p)
 {
     struct member *m = arg;
 
+    heads_tell(m->swarm, m);
     if (peer_extensions(p)->p2p_origin) {
         fetch_origin(m->swarm, m);
     }
     meet_listening(m->swarm, m);
     meet_tell(m->swarm, m, loop_now_ms(m->swarm->loop));
+}
+
+static int on_history(void *arg, struct peer *p,
+                      const struct peermsg_history *h)
+{
+    struct member *m = arg;
+
+    (void)p;
+    return heads_take(m->swarm, m, h);
 }
 
 static void on_told(void *arg, struct peer *p, const struct peermsg_peers *list)
@@ -390,7 +392,7 @@ bool member_end_seed(struct swarm *s, struct member *m)
 
     if (s->state.now != SWARM_SERVING || u == NULL ||
         !bitfield_is_full(peer_have(m->peer)) || !upload_is_idle(u) ||
-        peer_queued(m->peer) > 0 ||
+        peer_queued(m->peer) > 0 || heads_are_busy(s, m) ||
         !bitfield_is_full(content_verified(s->content))) {
         return false;
     }
@@ -454,7 +456,7 @@ static void on_interest(void *arg, struct peer *p)
     struct member *m = arg;
 
     (void)p;
-    serve_look(m->swarm);
+    choke_look(m->swarm);
 }
 
 static void on_unreadable(void *arg, struct peer *p, uint32_t piece, int code,
@@ -528,7 +530,7 @@ static void on_turn(void *arg, struct peer *p)
     }
     if (!member_end_seed(s, m)) {
         if (s->is_crowded) {
-            serve_look(s); /* it may be done with a piece */
+            choke_look(s); /* it may be done with a piece */
         }
         if (!upload_is_choked(peer_upload(p))) {
             spread_suggest(s, m);
@@ -552,6 +554,7 @@ static const struct peer_ops peer_calls = {
     .on_handshake = on_handshake,
     .on_active = on_active,
     .on_extended = on_extended,
+    .on_history = on_history,
     .on_told = on_told,
     .on_load = on_load,
     .on_pieces = on_pieces,

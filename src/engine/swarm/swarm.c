@@ -8,25 +8,25 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/swarm/book.h"
-#include "engine/swarm/busy.h"
+#include "engine/peer/hashes.h"
+#include "engine/peer/runpool.h"
+#include "engine/policy/book.h"
+#include "engine/policy/picker.h"
 #include "engine/store/content.h"
+#include "engine/swarm/busy.h"
+#include "engine/swarm/choke.h"
 #include "engine/swarm/fetch.h"
-#include "engine/swarm/hashes.h"
+#include "engine/swarm/heads.h"
 #include "engine/swarm/meet.h"
 #include "engine/swarm/member.h"
-#include "engine/tracker/membership.h"
-#include "engine/swarm/picker.h"
 #include "engine/swarm/room.h"
-#include "engine/swarm/runpool.h"
-#include "engine/swarm/serve.h"
 #include "engine/swarm/spread.h"
 #include "engine/swarm/swarm_dial.h"
 #include "engine/swarm/swarm_parts.h"
+#include "engine/tracker/membership.h"
 #include "net/conn.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
-#include "util/clock.h"
 #include "util/err.h"
 #include "util/log.h"
 #include "util/map.h"
@@ -35,8 +35,6 @@
 
 _Static_assert((int)SWARM_REQUESTS_SERVED == (int)UPLOAD_QUEUE, "one limit");
 _Static_assert((int)SWARM_PEERS_MAX == (int)MEMBERS_MAX, "one limit");
-_Static_assert((int)SWARM_IDLE_MS == (int)PEER_IDLE_MS, "one limit");
-_Static_assert((int)SWARM_KEEPALIVE_MS == (int)PEER_KEEPALIVE_MS, "one limit");
 
 #define TO(s) STATE_BIT(SWARM_##s)
 static const struct state_rule swarm_rules[] = {
@@ -133,7 +131,6 @@ void swarm_free(struct swarm *s)
     map_free(s->party_by_id, NULL);
     map_free(s->refused, NULL);
     membership_unref(s->membership);
-    membership_unref(s->before);
     content_unref(s->content);
     free(s->parties);
     free(s->sources);
@@ -181,16 +178,32 @@ void swarm_retry(struct swarm *s)
 void swarm_set_membership(struct swarm *s, struct membership *m)
 {
     loop_assert_owner(s->loop);
-    membership_unref(s->before);
-    s->before = s->membership;
-    s->membership = membership_ref(m);
+    membership_ref(m);
+    membership_unref(s->membership);
+    s->membership = m;
     for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
         struct member *o = s->members[i];
 
-        if (o != NULL && o->party != INTAKE_NOBODY &&
-            membership_is_denied(m, s->parties[o->party].user_id,
-                                 o->not_before)) {
+        if (o == NULL || o->party == INTAKE_NOBODY) {
+            continue;
+        }
+        if (membership_find(m, o->key) == NULL) {
+            peer_cut(o->peer);
             member_end(s, o, true);
+        } else {
+            o->heads.is_told = false;
+            heads_tell(s, o);
+        }
+    }
+}
+
+void swarm_answer_history(struct swarm *s, uint64_t ticket,
+                          const struct peermsg_history *h)
+{
+    loop_assert_owner(s->loop);
+    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+        if (s->members[i] != NULL && s->members[i]->heads.ticket == ticket) {
+            heads_answer(s->members[i], h);
         }
     }
 }
@@ -285,7 +298,7 @@ static bool sample_all(struct swarm *s, int64_t now_ms)
         sample(&m->up, seconds);
         moves = moves || m->down.per_second > 0 || m->up.per_second > 0 ||
                 peer_requests(m->peer) > 0 || !upload_is_idle(u) ||
-                peer_we_want(m->peer) ||
+                peer_we_want(m->peer) || heads_are_busy(s, m) ||
                 (peer_wants_us(m->peer) && upload_is_choked(u));
     }
     sample(&s->down, seconds);
@@ -295,43 +308,31 @@ static bool sample_all(struct swarm *s, int64_t now_ms)
 
 static int64_t next_tick(struct swarm *s, bool moves)
 {
-    int64_t wait = moves ? SWARM_TICK_MS : SWARM_IDLE_TICK_MS;
-    int64_t wall = clock_wall();
-
     for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
         const struct member *m = s->members[i];
 
         if (m != NULL && !m->was_active) {
             return SWARM_TICK_MS;
         }
-        if (m != NULL && (m->not_after - wall + 1) * 1000 < wait) {
-            wait = (m->not_after - wall + 1) * 1000;
-        }
     }
-    return wait < SWARM_TICK_MS ? SWARM_TICK_MS : wait;
+    return moves ? SWARM_TICK_MS : SWARM_IDLE_TICK_MS;
 }
 
 static void on_tick(void *arg)
 {
     struct swarm *s = arg;
     int64_t now = loop_now_ms(s->loop);
-    int64_t wall = clock_wall();
     bool moves = sample_all(s, now);
 
     for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
         struct member *m = s->members[i];
 
-        if (m == NULL) {
-            continue;
-        }
-        if (m->party != INTAKE_NOBODY && m->not_after < wall) {
-            log_trace("swarm", "%s: certificate ended", peer_address(m->peer));
-            member_end(s, m, true);
-        } else if (peer_tick(m->peer, now)) {
+        if (m != NULL && peer_tick(m->peer, now)) {
+            heads_tick(s, m);
             (void)member_end_seed(s, m);
         }
     }
-    serve_look(s);
+    choke_look(s);
     busy_tick(s);
     spread_tick(s, now);
     meet_tick(s, now);

@@ -5,6 +5,8 @@
 
 #include <stdint.h>
 
+struct peermsg_history;
+
 enum {
     SWARM_PEERS_MAX = 200, /* connections for one item */
     /* Dial until this many are connected; a slow line has better things to
@@ -12,15 +14,19 @@ enum {
     SWARM_PEERS_ENOUGH = 20,
     SWARM_PEERS_WANTED = 50,
     SWARM_REQUESTS_SERVED =
-        512,                  /* outstanding requests served per peer (reqq) */
-    SWARM_REQUEST_MS = 20000, /* a block not sent by then is asked elsewhere */
-    SWARM_IDLE_MS = 120000,   /* silence that ends a connection */
-    SWARM_KEEPALIVE_MS = 60000,
+        512,                   /* outstanding requests served per peer (reqq) */
     SWARM_REFUSED_MS = 600000, /* a user the owner dropped stays away */
 };
 
 /* Calls up; all on the loop. Any may be NULL but on_stopped. */
 struct swarm_ops {
+    /* Somebody showed a key that no member has, and was refused. It may be that
+     * of a new one. */
+    void (*on_stranger)(void *arg);
+    /* The history of `user` ends elsewhere than ours, or it wants a page, or
+     * gives one. The swarm must not be changed inside this call. */
+    void (*on_history)(void *arg, uint64_t ticket, const char *user,
+                       const struct peermsg_history *h);
     void (*on_piece)(void *arg, uint32_t piece); /* verified and on disk */
     void (*on_complete)(void *arg);              /* renamed; now serving */
     /* Loading stopped: P2P_ENOSPC (goes on by itself) or another code. code 0:
@@ -29,7 +35,7 @@ struct swarm_ops {
     /* Another program wrote to the files; what was bad is loaded again. May be
      * NULL. */
     void (*on_touched)(void *arg, const char *why);
-    /* A peer sent bad data and is banned by its certificate. */
+    /* A peer sent bad data and is banned as a user. */
     void (*on_banned)(void *arg, const char *user, const char *address,
                       uint32_t piece);
     /* Needs more addresses (nobody has what is missing, or too few peers). */

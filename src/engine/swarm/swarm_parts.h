@@ -3,7 +3,7 @@
  *
  * Calls go down: swarm (life), swarm_peers (whom the tracker names) and
  * swarm_view (numbers) > member (connections) > meet (who introduces whom) >
- * swarm_dial (whom to call) > fetch (what to ask whom) > room, busy >
+ * swarm_dial (whom to call) > fetch (what to ask whom) > room, busy, heads >
  * serve (whom we give something) > spread > this. The other way go the calls of
  * struct swarm_above.
  */
@@ -14,14 +14,15 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "engine/tracker/endpoint.h"
+#include "crypto/pubkey.h"
+#include "engine/peer/peer.h"
+#include "engine/policy/origin.h"
+#include "engine/policy/pace.h"
 #include "engine/swarm/intake.h"
-#include "engine/tracker/introduce.h"
-#include "engine/swarm/origin.h"
-#include "engine/swarm/pace.h"
-#include "engine/swarm/peer.h"
 #include "engine/swarm/peercache.h"
 #include "engine/swarm/swarm_ops.h"
+#include "engine/tracker/endpoint.h"
+#include "engine/tracker/introduce.h"
 #include "util/ratelimit.h"
 #include "util/state.h"
 
@@ -60,7 +61,7 @@ enum {
     LEAF_FRESH_MS = 1000,       /* then they are asked of others too */
     SWARM_LOST_MS = 5000,       /* silence of one who asks for a call */
     SWARM_MOVED_MS = 2000,      /* of one who is said to be elsewhere */
-    STALLED_MS = 60000,         /* not one block in this time: close */
+    STALLED_TIMEOUTS = 3,       /* so many without one block: close */
     REJECTED_MS = 1000,         /* rest after a rejected request */
     REJECTS_IN_A_ROW = 64,      /* then the rest is longer */
     REJECTED_LONG_MS = 15000,
@@ -79,7 +80,7 @@ struct rate {
     double age, still; /* seconds since it began, and since the last byte */
 };
 
-/* Who gave something: a user, as the certificate names it. Never forgotten
+/* Who gave something: a user, as the group names it. Never forgotten
  * while the swarm lives, so that blame finds the user after it left. */
 struct party {
     char user[SWARM_NAME], user_id[SWARM_NAME];
@@ -90,6 +91,19 @@ struct party {
     struct ratelimit names; /* addresses it may still name */
 };
 
+/* What a connection knows of the other side's history of the group. */
+struct heads {
+    uint64_t ticket; /* names the connection to the swarm's owner */
+    uint32_t length; /* theirs; 0: not told */
+    char head[65];
+    bool is_told;   /* of ours as it is now */
+    bool is_asked;  /* for the page at `from` */
+    bool is_asking; /* we owe it a page */
+    uint32_t from;
+    int64_t heard_ms;              /* it last said something of it */
+    struct ratelimit said, passed; /* heads to it, and from it to the owner */
+};
+
 struct member {
     struct swarm *swarm;
     struct peer *peer;
@@ -98,10 +112,11 @@ struct member {
     uint32_t slot;              /* in swarm->members and the picker */
     uint32_t party;             /* index; INTAKE_NOBODY before TLS is up */
     char letter;
-    int64_t not_before, not_after; /* of the certificate, seconds since 1970 */
+    char key[PUBKEY_SIZE]; /* that it has shown */
     bool was_active, in_picker;
     bool has_moved; /* the tracker says so: silence is no hiccup then */
     struct rate down, up;
+    struct heads heads;
     /* fetch */
     struct intake_landing landing;
     bool refuses_hashes, is_slow, is_snubbed;
@@ -166,7 +181,7 @@ struct swarm {
     struct disk_port *port;
     struct content *content;
     const struct manifest *m;
-    struct membership *membership, *before; /* before: the last but one */
+    struct membership *membership;
     const struct swarm_ops *ops;
     void *arg;
     bool load, sequential;

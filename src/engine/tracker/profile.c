@@ -10,11 +10,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "crypto/cert.h"
-#include "crypto/sha256.h"
-#include "engine/tracker/denials.h"
+#include "engine/tracker/identity.h"
 #include "util/buf.h"
-#include "util/conf.h"
 #include "util/contact.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -32,8 +29,7 @@ enum {
 struct profile {
     char *dir;
     int lock;
-    char *user, *user_id, *token;
-    struct key *key; /* of user_id; loaded when first asked for */
+    struct identity *identity; /* or NULL */
     struct contact *pins;
     size_t pin_count;
 };
@@ -43,7 +39,7 @@ static char *path_of(const struct profile *p, const char *name)
     return mem_printf("%s/%s", p->dir, name);
 }
 
-/* A loose state directory would show tokens and keys to other users. */
+/* A loose state directory would show the keys to other users. */
 static int check_private(const char *dir, struct err *e)
 {
     struct stat st;
@@ -60,55 +56,53 @@ static int check_private(const char *dir, struct err *e)
     return 0;
 }
 
-/* key = "name" with quotes and backslashes escaped; free(). */
-static char *name_line(const char *key, const char *name)
+static bool has_file(const struct profile *p, const char *name)
 {
-    char *quoted = mem_alloc(2 * strlen(name) + 1);
-    char *to = quoted;
-    char *line;
+    char *path = path_of(p, name);
+    bool is_there = access(path, F_OK) == 0;
 
-    for (; *name != '\0'; name++) {
-        if (*name == '"' || *name == '\\') {
-            *to++ = '\\';
-        }
-        *to++ = *name;
-    }
-    *to = '\0';
-    line = mem_printf("%s = \"%s\"\n", key, quoted);
-    free(quoted);
-    return line;
+    free(path);
+    return is_there;
 }
 
-static void load_session(struct profile *p)
+/* A damaged file is not written over: it may hold the only copy of a password.
+ */
+static int load_identity(struct profile *p, struct err *e)
 {
-    struct conf *c = NULL;
-    char *path = path_of(p, "session");
-    struct err e = {0};
-    int rv;
+    char *path = path_of(p, "account");
+    uint8_t *text = NULL;
+    int rv = fd_read_file(path, IDENTITY_TEXT_MAX, &text, NULL);
 
-    rv = conf_load(path, &c, &e);
     if (rv == 0) {
-        p->user = mem_strdup(conf_get(c, "user"));
-        p->user_id = mem_strdup(conf_get(c, "user_id"));
-        p->token = mem_strdup(conf_get(c, "token"));
-        if (p->user == NULL || p->user_id == NULL || p->token == NULL) {
-            log_warn("profile", "%s is not complete; log in again", path);
-            profile_clear_login(p);
+        p->identity = identity_read((char *)text);
+        if (p->identity == NULL) {
+            rv = err_set(e, P2P_EIO,
+                         _("%s is damaged; move it away and log in again"),
+                         path);
         }
     } else if (rv != P2P_ENOENT) {
-        log_warn("profile", "%s", e.text);
+        err_set(e, rv, _("cannot read %s: %s"), path, _(err_text(rv)));
+    } else if (has_file(p, "session") || has_file(p, "keys")) {
+        rv = err_set(e, P2P_ENOTSUP,
+                     _("the profile in %s is from an earlier p2ptui, whose "
+                       "accounts work no more; move it away and make a new "
+                       "account (your files stay where they are)"),
+                     p->dir);
+    } else {
+        rv = 0;
     }
-    conf_free(c);
+    mem_free_secret((char *)text);
     free(path);
+    return rv;
 }
 
 static void add_pin(struct profile *p, const struct contact *c)
 {
+    p->pins = mem_resize(p->pins, p->pin_count + 1, sizeof *p->pins);
     if (p->pin_count == PROFILE_PINS_MAX) {
         memmove(p->pins, p->pins + 1, (PROFILE_PINS_MAX - 1) * sizeof *p->pins);
         p->pin_count--;
     }
-    p->pins = mem_resize(p->pins, p->pin_count + 1, sizeof *p->pins);
     p->pins[p->pin_count++] = *c;
 }
 
@@ -163,7 +157,10 @@ int profile_open(const char *state_dir, struct profile **out, struct err *e)
                           _(err_text(p->lock)));
         goto out;
     }
-    load_session(p);
+    rv = load_identity(p, e);
+    if (rv < 0) {
+        goto out;
+    }
     load_pins(p);
     *out = p;
     p = NULL;
@@ -183,10 +180,7 @@ void profile_close(struct profile *p)
     if (p->lock >= 0) {
         close(p->lock);
     }
-    key_free(p->key);
-    free(p->user);
-    free(p->user_id);
-    mem_free_secret(p->token);
+    identity_free(p->identity);
     free(p->pins);
     free(p->dir);
     free(p);
@@ -197,19 +191,58 @@ const char *profile_dir(const struct profile *p)
     return p->dir;
 }
 
+static bool is_logged_in(const struct profile *p)
+{
+    return p->identity != NULL && p->identity->key_count > 0;
+}
+
+const struct identity *profile_identity(const struct profile *p)
+{
+    return p->identity;
+}
+
+const struct card *profile_card(const struct profile *p)
+{
+    return is_logged_in(p) ? &p->identity->deposits->card : NULL;
+}
+
+const char *profile_card_signature(const struct profile *p)
+{
+    return is_logged_in(p) ? p->identity->deposits->signature : NULL;
+}
+
 const char *profile_user(const struct profile *p)
 {
-    return p->user;
+    return is_logged_in(p) ? p->identity->deposits->card.name : NULL;
 }
 
 const char *profile_user_id(const struct profile *p)
 {
-    return p->user_id;
+    return is_logged_in(p) ? p->identity->deposits->card.id : NULL;
 }
 
-const char *profile_token(const struct profile *p)
+const struct key *profile_earlier_key(const struct profile *p, uint32_t number)
 {
-    return p->token;
+    return is_logged_in(p) && number > 0 && number <= p->identity->key_count
+               ? p->identity->keys[number - 1]
+               : NULL;
+}
+
+const struct key *profile_key(const struct profile *p)
+{
+    return is_logged_in(p) ? profile_earlier_key(p, p->identity->key_count)
+                           : NULL;
+}
+
+const struct deposit *profile_deposit(const struct profile *p, const char *pin)
+{
+    return is_logged_in(p) ? identity_find(p->identity, pin) : NULL;
+}
+
+const char *profile_note(const struct profile *p)
+{
+    return is_logged_in(p) && p->identity->note[0] != '\0' ? p->identity->note
+                                                           : NULL;
 }
 
 int profile_write_private(const char *path, const char *text, struct err *e)
@@ -252,18 +285,6 @@ int profile_save_port(struct profile *p, uint16_t port, struct err *e)
     return rv;
 }
 
-static void drop_login(struct profile *p)
-{
-    key_free(p->key);
-    p->key = NULL;
-    free(p->user);
-    free(p->user_id);
-    mem_free_secret(p->token);
-    p->user = NULL;
-    p->user_id = NULL;
-    p->token = NULL;
-}
-
 /* Offered by the next login form. */
 static void keep_name(const struct profile *p, const char *user)
 {
@@ -278,86 +299,117 @@ static void keep_name(const struct profile *p, const char *user)
     free(path);
 }
 
-int profile_set_login(struct profile *p, const char *user, const char *user_id,
-                      const char *token, struct err *e)
+static int save_identity(const struct profile *p, const struct identity *i,
+                         struct err *e)
 {
-    char *path = path_of(p, "session");
-    char *line = name_line("user", user);
-    char *text =
-        mem_printf("%suser_id = %s\ntoken = %s\n", line, user_id, token);
+    char *path = path_of(p, "account");
+    char *text = identity_write(i);
     int rv = profile_write_private(path, text, e);
 
-    if (rv == 0) {
-        keep_name(p, user);
-        drop_login(p);
-        p->user = mem_strdup(user);
-        p->user_id = mem_strdup(user_id);
-        p->token = mem_strdup(token);
-    }
     mem_free_secret(text);
-    free(line);
     free(path);
     return rv;
 }
 
-void profile_clear_login(struct profile *p)
+int profile_set_identity(struct profile *p, struct identity *i, struct err *e)
 {
-    char *path = path_of(p, "session");
+    int rv = save_identity(p, i, e);
 
-    drop_login(p);
-    if (unlink(path) != 0 && errno != ENOENT) {
-        log_warn("profile", "cannot remove %s: %s", path, strerror(errno));
+    if (rv == 0) {
+        keep_name(p, i->deposits->card.name);
+        identity_free(p->identity);
+        p->identity = i;
     }
-    free(path);
+    return rv;
 }
 
-/* User and group ids come from the tracker; only plain ones become a name. */
-static bool is_plain_id(const char *id)
+int profile_add_tracker(struct profile *p, const char *pin, struct err *e)
 {
-    size_t length = strspn(id, "0123456789abcdefghijklmnopqrstuvwxyz-");
-
-    return length > 0 && length <= 64 && id[length] == '\0';
-}
-
-int profile_key(struct profile *p, struct key **out, struct err *e)
-{
-    char *dir = NULL, *path = NULL, *pem = NULL;
-    uint8_t *text = NULL;
+    struct identity *i = p->identity;
+    struct deposit *d;
     int rv;
 
-    if (p->user_id == NULL || !is_plain_id(p->user_id)) {
-        return err_set(e, P2P_ENOTLOGIN, "not logged in");
+    /* Others ask for this, so room is left for what the user asks for. */
+    if (i->count >= IDENTITY_TRACKERS_MAX / 2) {
+        return err_set(e, P2P_EFULL, _("this account is at too many trackers"));
     }
-    if (p->key != NULL) {
-        *out = p->key;
-        return 0;
+    d = identity_place(i, pin);
+    deposit_settle(d, i->deposits);
+    d->is_due = true;
+    d->is_bare = true;
+    rv = save_identity(p, i, e);
+    if (rv < 0) {
+        i->count--;
     }
-    dir = path_of(p, "keys");
-    path = mem_printf("%s/%s.pem", dir, p->user_id);
-    rv = fd_read_file(path, PROFILE_FILE_MAX, &text, NULL);
-    if (rv == 0) {
-        rv = key_from_pem((char *)text, &p->key, e);
-    } else if (rv == P2P_ENOENT) {
-        p->key = key_new();
-        pem = key_to_pem(p->key);
-        rv = fd_make_dirs(dir);
-        if (rv == 0) {
-            rv = profile_write_private(path, pem, e);
-        }
-    } else {
-        rv = err_set(e, rv, _("cannot read %s: %s"), path, _(err_text(rv)));
-    }
-    if (rv == 0) {
-        *out = p->key;
-    } else {
-        key_free(p->key);
-        p->key = NULL;
-    }
-    mem_free_secret(pem);
-    mem_free_secret((char *)text);
-    free(path);
-    free(dir);
     return rv;
+}
+
+void profile_settle(struct profile *p, const char *pin,
+                    const struct deposit *theirs)
+{
+    struct identity *i = p->identity;
+    struct deposit *d = identity_find(i, pin);
+    struct err e = {0};
+
+    if (d->spare.is_there && strcmp(d->card.spare, theirs->card.spare) != 0) {
+        mem_wipe(i->note, sizeof i->note); /* these words open nothing now */
+    }
+    if (theirs->card.number > i->key_count) {
+        identity_drop_keys(i);
+        for (size_t n = 0; n < i->count; n++) {
+            if (&i->deposits[n] != d) { /* the old words would open them */
+                mem_wipe(&i->deposits[n].password, sizeof d->password);
+                mem_wipe(&i->deposits[n].spare, sizeof d->spare);
+            }
+        }
+    }
+    deposit_settle(d, theirs);
+    if (save_identity(p, i, &e) < 0) { /* the tracker says it again */
+        log_warn("profile", "%s", e.text);
+    }
+}
+
+/* What cannot be taken off the disk stays in memory, too. */
+static int drop_secrets(struct profile *p, bool with_keys, struct err *e)
+{
+    struct identity less = {
+        .deposits = p->identity->deposits,
+        .count = p->identity->count,
+        .keys = p->identity->keys,
+        .key_count = with_keys ? 0 : p->identity->key_count,
+    };
+    int rv = save_identity(p, &less, e);
+
+    if (rv == 0) {
+        mem_wipe(p->identity->note, sizeof p->identity->note);
+        if (with_keys) {
+            identity_drop_keys(p->identity);
+        }
+    }
+    return rv;
+}
+
+int profile_drop_note(struct profile *p, struct err *e)
+{
+    return drop_secrets(p, false, e);
+}
+
+int profile_may_log_out(const struct profile *p, struct err *e)
+{
+    if (profile_note(p) != NULL && !p->identity->note_is_spare) {
+        return err_set(e, P2P_EACCES,
+                       _("The password of %s is not written down yet, and "
+                         "without it the account is lost. 'note' shows it."),
+                       profile_user(p));
+    }
+    return 0;
+}
+
+int profile_log_out(struct profile *p, struct err *e)
+{
+    int rv = profile_may_log_out(p, e);
+
+    return rv < 0 || !is_logged_in(p) ? rv : drop_secrets(p, true, e);
 }
 
 static int load_contacts(const struct profile *p, const char *name,
@@ -506,6 +558,9 @@ int profile_add_pin(struct profile *p, const struct contact *c,
     struct contact *known = find_pin(p, c);
     struct contact fresh = *c;
 
+    if (known != NULL && memcmp(known->pin, pin, CONTACT_PIN_SIZE) == 0) {
+        return 0;
+    }
     fresh.has_pin = true;
     memcpy(fresh.pin, pin, CONTACT_PIN_SIZE);
     if (known != NULL) {
@@ -514,166 +569,4 @@ int profile_add_pin(struct profile *p, const struct contact *c,
         add_pin(p, &fresh);
     }
     return save_contacts(p, "known-trackers", p->pins, p->pin_count, e);
-}
-
-bool profile_token_is_for(const struct profile *p, const struct contact *c,
-                          const uint8_t pin[32])
-{
-    struct contact list[CONTACT_LIST_MAX];
-    uint8_t known[CONTACT_PIN_SIZE];
-    int count = profile_trackers(p, list);
-    int i;
-
-    for (i = 0; i < count; i++) {
-        if (contact_same_place(&list[i], c)) {
-            return true;
-        }
-        if (!list[i].has_pin && !profile_find_pin(p, &list[i], known)) {
-            continue;
-        }
-        if (list[i].has_pin) {
-            memcpy(known, list[i].pin, sizeof known);
-        }
-        if (memcmp(known, pin, sizeof known) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Group names may hold any letter, so their directory is named by a hash. The
- * user is part of it: another account has other certificates. */
-static char *group_dir(const struct profile *p, const char *group)
-{
-    char *label = mem_printf("%s/%s", p->user_id, group);
-    uint8_t digest[SHA256_SIZE];
-    char hex[2 * SHA256_SIZE + 1];
-
-    sha256_digest(label, strlen(label), digest);
-    hex_encode(digest, 16, hex);
-    free(label);
-    return mem_printf("%s/groups/%s", p->dir, hex);
-}
-
-static int save_in(const char *dir, const char *name, const char *text,
-                   struct err *e)
-{
-    char *path = mem_printf("%s/%s", dir, name);
-    int rv = profile_write_private(path, text, e);
-
-    free(path);
-    return rv;
-}
-
-int profile_save_group(struct profile *p, const char *group,
-                       const char *group_id, const char *cert_pem,
-                       const char *root_pem, struct err *e)
-{
-    char *dir;
-    char *line, *about;
-    int rv;
-
-    if (p->user_id == NULL) {
-        return err_set(e, P2P_ENOTLOGIN, "not logged in");
-    }
-    dir = group_dir(p, group);
-    line = name_line("group", group);
-    about = mem_printf("%sgroup_id = %s\n", line, group_id);
-    free(line);
-    rv = fd_make_dirs(dir);
-    if (rv < 0) {
-        err_set(e, rv, _("cannot make %s: %s"), dir, _(err_text(rv)));
-    }
-    if (rv == 0) {
-        rv = save_in(dir, "root.pem", root_pem, e);
-    }
-    if (rv == 0) {
-        rv = save_in(dir, "group", about, e);
-    }
-    if (rv == 0) { /* last: its presence says that the others are there */
-        rv = save_in(dir, "cert.pem", cert_pem, e);
-    }
-    free(about);
-    free(dir);
-    return rv;
-}
-
-static char *load_from(const char *dir, const char *name, size_t max)
-{
-    char *path = mem_printf("%s/%s", dir, name);
-    uint8_t *text = NULL;
-    int rv = fd_read_file(path, max, &text, NULL);
-
-    free(path);
-    return rv == 0 ? (char *)text : NULL;
-}
-
-int profile_load_group(const struct profile *p, const char *group,
-                       char **cert_pem, char **root_pem)
-{
-    char *dir, *cert, *root;
-
-    if (p->user_id == NULL) {
-        return P2P_ENOTLOGIN;
-    }
-    dir = group_dir(p, group);
-    cert = load_from(dir, "cert.pem", PROFILE_FILE_MAX);
-    root = load_from(dir, "root.pem", PROFILE_FILE_MAX);
-    free(dir);
-    if (cert == NULL || root == NULL) {
-        free(cert);
-        free(root);
-        return P2P_ENOENT;
-    }
-    *cert_pem = cert;
-    *root_pem = root;
-    return 0;
-}
-
-int profile_save_denied(struct profile *p, const char *group, const char *text,
-                        struct err *e)
-{
-    char *dir;
-    int rv;
-
-    if (p->user_id == NULL) {
-        return err_set(e, P2P_ENOTLOGIN, "not logged in");
-    }
-    dir = group_dir(p, group);
-    rv = save_in(dir, "denied", text, e);
-    free(dir);
-    return rv;
-}
-
-char *profile_load_denied(const struct profile *p, const char *group)
-{
-    char *dir, *text;
-
-    if (p->user_id == NULL) {
-        return NULL;
-    }
-    dir = group_dir(p, group);
-    text = load_from(dir, "denied", DENIALS_TEXT);
-    free(dir);
-    return text;
-}
-
-void profile_forget_group(struct profile *p, const char *group)
-{
-    static const char *const names[] = {"cert.pem", "denied", "group",
-                                        "root.pem"};
-    char *dir, *path;
-    size_t i;
-
-    if (p->user_id == NULL) {
-        return;
-    }
-    dir = group_dir(p, group);
-    for (i = 0; i < sizeof names / sizeof names[0]; i++) {
-        path = mem_printf("%s/%s", dir, names[i]);
-        unlink(path);
-        free(path);
-    }
-    rmdir(dir);
-    free(dir);
 }

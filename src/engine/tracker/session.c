@@ -8,20 +8,20 @@
 #include <string.h>
 
 #include "crypto/random.h"
+#include "engine/tracker/identity.h"
 #include "engine/tracker/profile.h"
+#include "engine/tracker/uplinks.h"
 #include "net/loop.h"
+#include "net/timeout.h"
 #include "util/contact.h"
 #include "util/err.h"
+#include "util/hex.h"
 #include "util/intl.h"
 #include "util/log.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 enum { SESSION_OP_BYTES = 16 /* random bytes of an operation id */ };
-
-struct session_place {
-    struct uplink *uplink;
-    bool was_in; /* connected and logged in when last looked at */
-};
 
 struct session {
     struct loop *loop;
@@ -30,139 +30,230 @@ struct session {
     void *arg;
     int64_t call_ms;
     const char *from;
-    struct session_place places[CONTACT_LIST_MAX];
-    size_t count;
-    size_t primary;
+    struct uplinks list;
     bool is_chosen; /* the primary was, by the user */
     bool is_started;
     bool is_stopped;
-    const struct uplink *served_by; /* the primary of this epoch, or NULL */
-    uint64_t epoch;
-    struct timer *ping; /* runs while there is a connection */
-    struct timer *home; /* runs while the tracker of the last login has time */
+    struct uplink *gate; /* never dialled: has who waits in session_gather() */
+    struct timer *patience; /* runs while they wait for all */
+    struct uplink *nowhere; /* never dialled: has calls to unknown pins */
+    struct uplink *lobby; /* never dialled: has calls until the trackers file is
+                             known to be good */
+    struct uplink *guest; /* of session_call_as(), or NULL */
+    session_answer_cb guest_cb; /* NULL when that is answered */
+    void *guest_arg;
+    struct timer *probe; /* runs until session_probe() has its outcome */
+    unsigned probes;     /* its pings that are under way */
+    bool is_line_up;     /* one of them was answered */
+    struct timer *tidy;  /* removes in the next turn what has served */
+    struct timer *ping;  /* runs while there is a connection */
+    struct timer *home;  /* runs while the tracker of the last login has time */
 };
 
 static struct uplink *primary(const struct session *s)
 {
-    return s->places[s->primary].uplink;
-}
-
-static bool is_in(const struct uplink *u)
-{
-    return uplink_is_ready(u) && uplink_is_logged_in(u);
+    return s->list.places[s->list.primary].uplink;
 }
 
 /* ---- Who is the primary -------------------------------------------------- */
 
-/* Is there one that we should wait for, rather than turn to a tracker that
- * does not know us? */
-static bool may_be_known_elsewhere(const struct session *s)
-{
-    size_t i;
-
-    for (i = 0; i < s->count; i++) {
-        if (uplink_may_know_us(s->places[i].uplink)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static size_t choose(const struct session *s)
 {
     const struct uplink *now = primary(s);
-    size_t i;
 
-    if (is_in(now) || (uplink_is_ready(now) && s->is_chosen) ||
+    if (uplink_is_renewing(now) || (uplinks_is_well(now) && s->is_chosen) ||
         (timer_is_running(s->home) && !uplink_is_vain(now))) {
-        return s->primary;
+        return s->list.primary;
     }
-    for (i = 0; i < s->count; i++) {
-        if (is_in(s->places[i].uplink)) {
-            return i;
-        }
-    }
-    if (uplink_is_ready(now) || may_be_known_elsewhere(s)) {
-        return s->primary;
-    }
-    for (i = 0; i < s->count; i++) {
-        if (uplink_is_ready(s->places[i].uplink)) {
-            return i;
-        }
-    }
-    return s->primary;
+    return uplinks_choose(&s->list);
 }
 
 static void make_primary(struct session *s, size_t n)
 {
     struct uplink *old = primary(s);
 
-    if (n == s->primary) {
+    if (n == s->list.primary) {
         return;
     }
     log_info("session", "tracker %s is in charge now",
-             uplink_address(s->places[n].uplink));
-    s->primary = n;
+             uplink_address(s->list.places[n].uplink));
+    s->list.primary = n;
     s->is_chosen = false;
     uplink_hand_over(old, primary(s), !uplink_is_ready(old));
 }
 
-/* Nobody who could answer is left to wait for. */
-static bool is_hopeless(const struct session *s)
+static void fail_calls(const struct session *s, struct uplink *u,
+                       const struct uplink *cause)
 {
-    size_t i;
+    const char *why =
+        uplink_problem(cause) != NULL ? uplink_problem(cause) : _("no answer");
+    struct err e;
 
-    for (i = 0; i < s->count; i++) {
-        const struct uplink *u = s->places[i].uplink;
+    if (uplink_problem_code(cause) == P2P_EPIN) {
+        err_set(&e, P2P_EPIN, "%s", why);
+    } else if (session_logins(s) > 0) {
+        err_set(&e, P2P_ENOTRACKER, _("%s cannot be reached: %s"),
+                uplink_address(cause), why);
+    } else {
+        err_set(&e, P2P_ENOTRACKER, _("no tracker can be reached: %s"), why);
+    }
+    uplink_fail_calls(u, e.code, e.text);
+}
 
-        if (!uplink_is_vain(u) && (i == s->primary || !uplink_is_ready(u))) {
-            return false;
+/* Nobody shall get an account at whichever stranger answers first. A silent
+ * address holds that up only for a moment. */
+static int check_file(const struct session *s, struct err *e)
+{
+    int rv = uplinks_check_file(&s->list, e);
+
+    return rv == P2P_EAGAIN && s->is_started && !timer_is_running(s->patience)
+               ? 0
+               : rv;
+}
+
+static void open_lobby(struct session *s)
+{
+    struct err e;
+    int rv = check_file(s, &e);
+
+    if (rv == 0) {
+        uplink_hand_over(s->lobby, primary(s), true);
+    } else if (rv != P2P_EAGAIN) {
+        uplink_fail_calls(s->lobby, rv, e.text);
+    }
+}
+
+/* Calls for a tracker go to that address of it which answers, or fail. */
+static void pass_calls(struct session *s)
+{
+    open_lobby(s);
+    for (size_t i = 0; i < s->list.count; i++) {
+        struct uplink *u = s->list.places[i].uplink;
+        struct uplink *best = uplinks_serving(&s->list, uplink_known_pin(u));
+        const struct uplink *cause = uplinks_failure(&s->list, i);
+
+        uplink_hand_over(s->nowhere, u, true);
+        if (best != NULL && best != u && uplink_is_ready(best) &&
+            !uplinks_is_well(u)) {
+            uplink_hand_over(u, best, true);
+        } else if (cause != NULL) {
+            fail_calls(s, u, cause);
+        }
+    }
+    if (!uplinks_are_clear(&s->list, uplink_known_pin(primary(s)))) {
+        return;
+    }
+    if (session_connected(s) == 0) {
+        fail_calls(s, s->nowhere, primary(s));
+    } else {
+        uplink_fail_calls(s->nowhere, P2P_ENOTRACKER,
+                          _("the tracker for this is not in the list; 'tracker "
+                            "add HOST' adds it"));
+    }
+}
+
+static bool are_gathered(const struct session *s)
+{
+    const struct identity *own = profile_identity(s->profile);
+
+    if (timer_is_running(s->probe)) {
+        return false;
+    }
+    for (size_t i = 0; own != NULL && own->count > 1 && i < own->count; i++) {
+        if (!session_is_in_at(s, own->deposits[i].pin) &&
+            !uplinks_are_clear(&s->list, own->deposits[i].pin)) {
+            return !timer_is_running(s->patience) && session_logins(s) > 0;
         }
     }
     return true;
 }
 
-/* A changed certificate says more than a tracker that is only away. */
-static void fail_calls(struct session *s)
+/* An address of this computer stays: it is right again with its tracker. */
+static void end_guesses(struct session *s, struct uplinks_place *winner)
 {
-    const struct uplink *worst = primary(s);
-    char text[ERR_TEXT_MAX];
-    bool is_pin;
-    size_t i;
+    for (size_t i = 0; i < s->list.count; i++) {
+        struct uplinks_place *p = &s->list.places[i];
+        bool is_old = winner->is_guess && !uplink_is_ready(p->uplink) &&
+                      strcmp(uplink_contact(p->uplink)->host, "127.0.0.1") != 0;
 
-    for (i = 0; i < s->count; i++) {
-        if (uplink_problem_code(s->places[i].uplink) == P2P_EPIN) {
-            worst = s->places[i].uplink;
+        if (p != winner && (p->is_guess || is_old) &&
+            uplinks_has_pin(p->uplink, uplink_known_pin(winner->uplink))) {
+            p->is_spent = true;
+            timer_start(s->tidy, 0);
         }
     }
-    is_pin = uplink_problem_code(worst) == P2P_EPIN;
-    snprintf(
-        text, sizeof text, is_pin ? "%s" : _("no tracker can be reached: %s"),
-        uplink_problem(worst) != NULL ? uplink_problem(worst) : _("no answer"));
-    uplink_fail_calls(primary(s), is_pin ? P2P_EPIN : P2P_ENOTRACKER, text);
-}
-
-static void update_epoch(struct session *s)
-{
-    const struct uplink *now = is_in(primary(s)) ? primary(s) : NULL;
-
-    if (now != NULL && now != s->served_by) {
-        s->epoch++;
-    }
-    s->served_by = now;
+    winner->is_guess = false;
 }
 
 /* Tell of those where we are logged in since the last look. */
 static void greet(struct session *s)
 {
-    size_t i;
+    for (size_t i = 0; i < s->list.count; i++) {
+        struct uplinks_place *p = &s->list.places[i], before = *p;
 
-    for (i = 0; i < s->count; i++) {
-        bool was_in = s->places[i].was_in;
+        p->was_in = uplinks_is_in(p->uplink) && !p->is_spent;
+        p->was_serving =
+            p->was_in &&
+            uplinks_serving(&s->list, uplink_known_pin(p->uplink)) == p->uplink;
+        p->was_read_only = uplink_vigil(p->uplink)->is_read_only;
+        if (before.was_read_only && !p->was_read_only) {
+            before.was_in = false; /* it may have refused what it was told */
+        }
+        if (p->was_in &&
+            (!before.was_in || (p->was_serving && !before.was_serving))) {
+            end_guesses(s, p);
+            if (s->ops->on_login != NULL) {
+                s->ops->on_login(s->arg, i, p->was_serving);
+            }
+        }
+    }
+}
 
-        s->places[i].was_in = is_in(s->places[i].uplink);
-        if (s->places[i].was_in && !was_in && s->ops->on_login != NULL) {
-            s->ops->on_login(s->arg, i);
+static struct uplinks_place *add_place(struct session *s,
+                                       const struct contact *c);
+
+/* Every member hears what we hold, and any can take over. True when all of them
+ * are connected. */
+static bool add_members(struct session *s, const struct vigil *v,
+                        const char *pin)
+{
+    bool are_ready = true;
+    size_t count = 0;
+
+    for (size_t i = 0; i < s->list.count; i++) {
+        count += uplinks_has_pin(s->list.places[i].uplink, pin);
+    }
+    for (size_t i = 0; i < v->count; i++) {
+        struct contact c = v->others[i];
+        const struct uplink *u = uplinks_member(&s->list, pin, &c);
+
+        are_ready = are_ready && u != NULL && uplink_is_ready(u);
+        if (u == NULL && count++ < SESSION_GUESSES &&
+            s->list.count < CONTACT_LIST_MAX) {
+            c.has_pin = hex_decode(pin, c.pin, sizeof c.pin) == 0;
+            add_place(s, &c)->is_extra = true;
+        }
+    }
+    return are_ready;
+}
+
+/* The list follows the cluster that `u` serves. */
+static void follow_cluster(struct session *s, const struct uplink *u)
+{
+    const char *pin = uplink_known_pin(u);
+
+    if (!uplink_vigil(u)->is_member || !uplinks_is_in(u) ||
+        uplinks_serving(&s->list, pin) != u ||
+        !uplinks_are_clear(&s->list, pin) ||
+        !add_members(s, uplink_vigil(u), pin) || !uplinks_is_well(u)) {
+        return;
+    }
+    for (size_t i = 0; i < s->list.count; i++) {
+        struct uplinks_place *p = &s->list.places[i];
+
+        if (uplinks_has_pin(p->uplink, pin) && uplink_is_vain(p->uplink)) {
+            p->is_spent = true; /* no member is there */
+            timer_start(s->tidy, 0);
         }
     }
 }
@@ -176,11 +267,14 @@ static void look_again(struct session *s)
         timer_stop(s->home);
     }
     make_primary(s, choose(s));
-    update_epoch(s);
+    for (size_t i = 0; i < s->list.count; i++) {
+        follow_cluster(s, s->list.places[i].uplink);
+    }
     s->ops->on_state(s->arg);
     greet(s);
-    if (is_hopeless(s)) {
-        fail_calls(s);
+    pass_calls(s);
+    if (are_gathered(s)) {
+        uplink_fail_calls(s->gate, 0, NULL);
     }
 }
 
@@ -201,13 +295,16 @@ static void on_state(void *arg, struct uplink *u)
     struct session *s = arg;
     size_t i;
 
-    for (i = 0; i < s->count; i++) {
-        if (s->places[i].uplink == u && !uplink_is_ready(u)) {
-            s->places[i].was_in = false;
+    if (u == s->guest) {
+        if (uplink_is_vain(u)) {
+            fail_calls(s, u, u);
         }
+        return;
     }
-    if (u == s->served_by && !uplink_is_ready(u)) {
-        s->served_by = NULL;
+    for (i = 0; i < s->list.count; i++) {
+        if (s->list.places[i].uplink == u && !uplink_is_ready(u)) {
+            s->list.places[i].was_in = false;
+        }
     }
     look_again(s);
 }
@@ -215,7 +312,7 @@ static void on_state(void *arg, struct uplink *u)
 /* What others tell us that only their tracker may know of. */
 static bool counts_from_all(const char *method)
 {
-    return strcmp(method, "group.deny") == 0 ||
+    return strcmp(method, "group.entry") == 0 ||
            strcmp(method, "swarm.meet") == 0;
 }
 
@@ -223,15 +320,19 @@ static void on_push(void *arg, struct uplink *u, const char *method,
                     json_t *params)
 {
     struct session *s = arg;
+    const char *pin = uplink_known_pin(u);
     json_t *copy;
 
-    if (u == primary(s) || counts_from_all(method)) {
-        s->ops->on_push(s->arg, method, params);
+    if (profile_deposit(s->profile, pin) == NULL) {
+        return; /* a stranger has nothing to tell */
+    }
+    if (u == uplinks_serving(&s->list, pin) || counts_from_all(method)) {
+        s->ops->on_push(s->arg, pin, method, params);
     } else if (strcmp(method, "swarm.changed") == 0 && params != NULL) {
         /* Who left there may still be known to the primary. */
         copy = json_copy(params);
         json_object_del(copy, "left");
-        s->ops->on_push(s->arg, method, copy);
+        s->ops->on_push(s->arg, pin, method, copy);
         json_decref(copy);
     }
 }
@@ -243,59 +344,14 @@ static void on_new_pin(void *arg, struct uplink *u)
     s->ops->on_new_pin(s->arg, uplink_address(u), uplink_pin(u));
 }
 
-/* Is the login alive somewhere, or may it be? A primary that was chosen, or
- * that stands in for one that is away, does not know. */
-static bool is_login_elsewhere(const struct session *s, const struct uplink *u)
-{
-    size_t i;
-
-    for (i = 0; i < s->count; i++) {
-        const struct uplink *other = s->places[i].uplink;
-
-        if (other != u &&
-            (is_in(other) || (s->is_chosen && uplink_may_know_us(other)))) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* What is refused here may have ended there meanwhile. */
-static void ask_the_others(struct session *s, const struct uplink *u)
-{
-    size_t i;
-
-    for (i = 0; i < s->count; i++) {
-        if (s->places[i].uplink != u && is_in(s->places[i].uplink)) {
-            uplink_resume(s->places[i].uplink);
-        }
-    }
-}
-
-/* Was this the last tracker that could know the login? The primary's word
- * counts; once it has refused, or when it never saw the token because the user
- * chose a stranger, that of the last of the others does. */
-static bool is_end_of_login(const struct session *s, const struct uplink *u)
-{
-    return profile_token(s->profile) != NULL &&
-           (u == primary(s) || !uplink_may_know_us(primary(s))) &&
-           !is_login_elsewhere(s, u);
-}
-
-static void on_refused(void *arg, struct uplink *u, const char *why)
+static void on_account(void *arg, struct uplink *u, const struct greeting *g)
 {
     struct session *s = arg;
 
-    if (!is_end_of_login(s, u)) {
-        log_info("session", "not logged in at %s: %s", uplink_address(u), why);
-        if (u == primary(s)) {
-            ask_the_others(s, u);
-        }
-        return;
+    if (g->news == GREETING_OUTDATED) {
+        session_renew(s);
     }
-    log_info("session", "the login has ended: %s", why);
-    profile_clear_login(s->profile);
-    s->ops->on_login_end(s->arg, why);
+    s->ops->on_account(s->arg, u, g);
 }
 
 static bool is_spare(void *arg, struct uplink *u)
@@ -310,126 +366,12 @@ static const struct uplink_ops session_uplink_ops = {
     .on_state = on_state,
     .on_push = on_push,
     .on_new_pin = on_new_pin,
-    .on_refused = on_refused,
+    .on_account = on_account,
     .is_spare = is_spare,
 };
 
-static void on_ping(void *arg)
-{
-    struct session *s = arg;
-    bool is_open = false;
-    size_t i;
-
-    for (i = 0; i < s->count; i++) {
-        uplink_ping(s->places[i].uplink);
-        is_open = is_open || uplink_is_open(s->places[i].uplink);
-    }
-    if (is_open) {
-        timer_start(s->ping, SESSION_PING_MS);
-    }
-}
-
-static void on_home(void *arg)
-{
-    look_again(arg);
-}
-
-/* ---- Calls --------------------------------------------------------------- */
-
-void session_call(struct session *s, const char *method, json_t *params,
-                  session_answer_cb cb, void *arg)
-{
-    uplink_call(primary(s), method, params, cb, arg);
-    if (!uplink_is_ready(primary(s))) {
-        session_retry(s); /* somebody wants it now */
-    }
-}
-
-void session_write(struct session *s, const char *method, json_t *params,
-                   session_answer_cb cb, void *arg)
-{
-    char op[2 * SESSION_OP_BYTES + 1];
-
-    if (params == NULL) {
-        params = json_object();
-    }
-    random_hex(SESSION_OP_BYTES, op);
-    json_object_set_new(params, "op", json_string(op));
-    session_call(s, method, params, cb, arg);
-}
-
-void session_call_all(struct session *s, const char *method, json_t *params,
-                      session_answer_cb cb, void *arg)
-{
-    size_t i;
-
-    for (i = 0; i < s->count; i++) {
-        if (is_in(s->places[i].uplink)) {
-            session_call_at(s, i, method, json_deep_copy(params), cb, arg);
-        }
-    }
-    json_decref(params);
-}
-
-void session_call_at(struct session *s, size_t n, const char *method,
-                     json_t *params, session_answer_cb cb, void *arg)
-{
-    uplink_call_now(s->places[n].uplink, method, params, cb, arg);
-}
-
-void session_forget(struct session *s, const void *arg)
-{
-    size_t i;
-
-    for (i = 0; i < s->count; i++) {
-        uplink_forget(s->places[i].uplink, arg);
-    }
-}
-
-void session_set_logged_in(struct session *s, bool logged_in)
-{
-    size_t i;
-
-    for (i = 0; i < s->count; i++) {
-        struct uplink *u = s->places[i].uplink;
-
-        s->places[i].was_in = false; /* as somebody else, perhaps */
-        if (i == s->primary) {
-            continue;
-        }
-        if (!logged_in && is_in(u)) {
-            uplink_call_now(u, "account.logout", NULL, NULL, NULL);
-        }
-        uplink_set_logged_in(u, false);
-        if (logged_in) {
-            uplink_resume(u);
-        }
-    }
-    s->served_by = NULL;
-    s->is_chosen = false;
-    uplink_set_logged_in(primary(s), logged_in);
-    look_again(s);
-}
-
-int session_save_trackers(const struct session *s, bool all, struct err *e)
-{
-    struct contact list[CONTACT_LIST_MAX];
-    size_t i, n = 0;
-
-    for (i = 0; i < s->count; i++) {
-        size_t at = (s->primary + i) % s->count;
-        const struct uplink *u = s->places[at].uplink;
-
-        if (all || uplink_may_know_us(u) || uplink_is_logged_in(u)) {
-            list[n++] = *uplink_contact(u);
-        }
-    }
-    return n > 0 ? profile_save_trackers(s->profile, list, n, e) : 0;
-}
-
-/* ---- The list ------------------------------------------------------------ */
-
-static void add_place(struct session *s, const struct contact *c)
+static struct uplink *new_uplink(struct session *s, const struct contact *c,
+                                 const struct key *key)
 {
     struct uplink_setup setup = {
         .loop = s->loop,
@@ -439,22 +381,314 @@ static void add_place(struct session *s, const struct contact *c)
         .arg = s,
         .call_ms = s->call_ms,
         .from = s->from,
+        .key = key,
     };
-    struct session_place *p = &s->places[s->count++];
 
-    memset(p, 0, sizeof *p);
-    p->uplink = uplink_new(&setup);
+    return uplink_new(&setup);
+}
+
+static void on_tidy(void *arg)
+{
+    struct session *s = arg;
+
+    if (s->guest_cb == NULL) {
+        uplink_free(s->guest);
+        s->guest = NULL;
+    }
+    for (size_t i = s->list.count; i-- > 0;) {
+        if (s->list.places[i].is_spent && session_remove(s, i, NULL) == 0) {
+            session_save_trackers(s, NULL);
+        }
+    }
+    pass_calls(s);
+}
+
+static void on_ping(void *arg)
+{
+    struct session *s = arg;
+    bool is_open = false;
+    size_t i;
+
+    for (i = 0; i < s->list.count; i++) {
+        uplink_ping(s->list.places[i].uplink);
+        is_open = is_open || uplink_is_open(s->list.places[i].uplink);
+    }
+    if (is_open) {
+        timer_start(s->ping, SESSION_PING_MS);
+    }
+}
+
+static void on_waited(void *arg)
+{
+    look_again(arg);
+}
+
+/* ---- Calls --------------------------------------------------------------- */
+
+void session_call(struct session *s, const char *method, json_t *params,
+                  session_answer_cb cb, void *arg)
+{
+    if (check_file(s, NULL) < 0) {
+        uplink_call(s->lobby, method, params, cb, arg);
+        timer_start(s->tidy, 0);
+        return;
+    }
+    uplink_call(primary(s), method, params, cb, arg);
+    if (!uplink_is_ready(primary(s))) {
+        session_retry(s); /* somebody wants it now */
+    }
+}
+
+void session_call_to(struct session *s, const char *pin, const char *method,
+                     json_t *params, session_answer_cb cb, void *arg)
+{
+    struct uplink *u = uplinks_serving(&s->list, pin);
+
+    if (pin[0] == '\0' || check_file(s, NULL) == P2P_EUSAGE) {
+        session_call(s, method, params, cb, arg);
+        return;
+    }
+    uplink_call_tied(u != NULL ? u : s->nowhere, pin, method, params, cb, arg);
+    if (u == NULL) {
+        timer_start(s->tidy, 0);
+    }
+    if (u == NULL || !uplink_is_ready(u)) {
+        session_retry(s);
+    }
+}
+
+static void on_guest_answer(void *arg, int code, const char *text,
+                            json_t *result)
+{
+    struct session *s = arg;
+    session_answer_cb cb = s->guest_cb;
+
+    s->guest_cb = NULL;
+    uplink_stop(s->guest);
+    timer_start(s->tidy, 0);
+    cb(s->guest_arg, code, text, result);
+}
+
+void session_call_as(struct session *s, const char *pin, const struct key *key,
+                     const char *method, json_t *params, session_answer_cb cb,
+                     void *arg)
+{
+    const struct uplink *u = uplinks_serving(&s->list, pin);
+    struct contact tracker;
+
+    if (u == NULL) {
+        session_call_to(s, pin, method, params, cb, arg); /* which fails */
+        return;
+    }
+    tracker = *uplink_contact(u);
+    tracker.has_pin = hex_decode(pin, tracker.pin, sizeof tracker.pin) == 0;
+    uplink_free(s->guest);
+    s->guest = new_uplink(s, &tracker, key);
+    s->guest_cb = cb;
+    s->guest_arg = arg;
+    uplink_call(s->guest, method, params, on_guest_answer, s);
+    uplink_start(s->guest);
+}
+
+void session_write(struct session *s, const char *pin, const char *method,
+                   json_t *params, session_answer_cb cb, void *arg)
+{
+    char op[2 * SESSION_OP_BYTES + 1];
+
+    if (params == NULL) {
+        params = json_object();
+    }
+    random_hex(SESSION_OP_BYTES, op);
+    json_object_set_new(params, "op", json_string(op));
+    session_call_to(s, pin, method, params, cb, arg);
+}
+
+void session_call_all(struct session *s, const char *pin, const char *method,
+                      json_t *params, session_answer_cb cb, void *arg)
+{
+    size_t i;
+
+    for (i = 0; i < s->list.count; i++) {
+        if (uplinks_is_in(s->list.places[i].uplink) &&
+            uplinks_has_pin(s->list.places[i].uplink, pin)) {
+            session_call_at(s, i, method, json_deep_copy(params), cb, arg);
+        }
+    }
+    json_decref(params);
+}
+
+void session_call_at(struct session *s, size_t n, const char *method,
+                     json_t *params, session_answer_cb cb, void *arg)
+{
+    uplink_call_now(s->list.places[n].uplink, method, params, cb, arg);
+}
+
+/* When none has answered it is our own line, and nobody is held up. */
+static void on_probed(void *arg)
+{
+    struct session *s = arg;
+
+    for (size_t i = 0; s->is_line_up && i < s->list.count; i++) {
+        uplink_drop_unheard(s->list.places[i].uplink, SESSION_UNHEARD_MS);
+    }
+    look_again(s);
+}
+
+static void on_probe_answer(void *arg, int code, const char *text,
+                            json_t *result)
+{
+    struct session *s = arg;
+
+    (void)text;
+    (void)result;
+    s->is_line_up |= code == 0;
+    if (--s->probes == 0 && timer_is_running(s->probe)) {
+        timer_start(s->probe, 0);
+    }
+}
+
+void session_probe(struct session *s)
+{
+    if (session_logins(s) < 2 || timer_is_running(s->probe)) {
+        return;
+    }
+    s->is_line_up = false;
+    timer_start(s->probe, SESSION_GATHER_MS);
+    for (size_t i = 0; i < s->list.count; i++) {
+        if (uplinks_is_in(s->list.places[i].uplink)) {
+            s->probes++;
+            session_call_at(s, i, "server.ping", NULL, on_probe_answer, s);
+        }
+    }
+}
+
+void session_gather(struct session *s, session_answer_cb cb, void *arg)
+{
+    if (are_gathered(s)) {
+        cb(arg, 0, NULL, NULL);
+    } else {
+        uplink_call(s->gate, "", NULL, cb, arg);
+    }
+}
+
+void session_forget(struct session *s, const void *arg)
+{
+    size_t i;
+
+    for (i = 0; i < s->list.count; i++) {
+        uplink_forget(s->list.places[i].uplink, arg);
+    }
+    uplink_forget(s->nowhere, arg);
+    uplink_forget(s->gate, arg);
+    uplink_forget(s->lobby, arg);
+}
+
+/* ---- The list ------------------------------------------------------------ */
+
+static struct uplinks_place *add_place(struct session *s,
+                                       const struct contact *c)
+{
+    struct uplinks_place *p = &s->list.places[s->list.count++];
+
+    *p = (struct uplinks_place){.uplink = new_uplink(s, c, NULL)};
+    if (s->is_started && !s->is_stopped) {
+        uplink_start(p->uplink);
+    }
+    return p;
+}
+
+/* Was it known together with an address in the list that has the same pin? */
+static bool is_fellow(const struct session *s, const struct contact *c,
+                      const struct contact *saved, int count)
+{
+    uint8_t pin[CONTACT_PIN_SIZE];
+    char hex[SESSION_PIN_SIZE];
+
+    if (!c->has_pin && !profile_find_pin(s->profile, c, pin)) {
+        return false;
+    }
+    hex_encode(c->has_pin ? c->pin : pin, sizeof pin, hex);
+    return uplinks_any_has_pin(&s->list, saved, count, hex);
+}
+
+/* Add the trackers of the account, and of a cluster, that were not named. */
+static void recall(struct session *s)
+{
+    const struct identity *own = profile_identity(s->profile);
+    struct contact saved[CONTACT_LIST_MAX];
+    int count = own != NULL ? profile_trackers(s->profile, saved) : 0;
+
+    for (int i = 0; i < count && s->list.count < CONTACT_LIST_MAX; i++) {
+        if (session_find(s, &saved[i]) == s->list.count &&
+            (own->count > 1 || is_fellow(s, &saved[i], saved, count))) {
+            add_place(s, &saved[i])->is_extra = true;
+        }
+    }
+}
+
+void session_suggest(struct session *s, const struct contact *c)
+{
+    size_t n = session_find(s, c), guesses = 0;
+    char pin[SESSION_PIN_SIZE];
+    struct uplinks_place *p;
+
+    hex_encode(c->pin, sizeof c->pin, pin);
+    for (size_t i = 0; i < s->list.count; i++) {
+        p = &s->list.places[i];
+        if (uplinks_has_pin(p->uplink, pin)) {
+            if (i == n || (!p->is_guess && uplink_problem(p->uplink) == NULL)) {
+                return;
+            }
+            guesses += p->is_guess;
+        }
+    }
+    if (n < s->list.count &&
+        !s->list.places[n].is_doubted) { /* it may be set up anew */
+        s->list.places[n].is_doubted = true;
+        uplink_expect(s->list.places[n].uplink, c->pin);
+    } else if (n == s->list.count && n < CONTACT_LIST_MAX &&
+               guesses < SESSION_GUESSES) {
+        p = add_place(s, c);
+        p->is_extra = true;
+        p->is_guess = true;
+    }
+}
+
+bool session_is_guess(const struct session *s, size_t n)
+{
+    return s->list.places[n].is_guess;
+}
+
+void session_renew(struct session *s)
+{
+    timer_start(s->patience, SESSION_GATHER_MS);
+    for (size_t i = 0; i < s->list.count; i++) {
+        uplink_renew(s->list.places[i].uplink);
+        s->list.places[i].was_in &= uplinks_is_in(s->list.places[i].uplink);
+    }
+    recall(s);
+}
+
+int session_save_trackers(const struct session *s, struct err *e)
+{
+    struct contact list[CONTACT_LIST_MAX];
+    size_t i, n = 0;
+
+    for (i = 0; i < s->list.count; i++) {
+        size_t at = (s->list.primary + i) % s->list.count;
+        const struct uplink *u = s->list.places[at].uplink;
+
+        if (profile_deposit(s->profile, uplink_known_pin(u)) != NULL &&
+            !s->list.places[at].is_guess) {
+            list[n++] = *uplink_contact(u);
+        }
+    }
+    return n > 0 ? profile_save_trackers(s->profile, list, n, e) : 0;
 }
 
 size_t session_find(const struct session *s, const struct contact *c)
 {
-    size_t i = 0;
-
-    while (i < s->count &&
-           !contact_same_place(uplink_contact(s->places[i].uplink), c)) {
-        i++;
-    }
-    return i;
+    return uplinks_find(&s->list, c);
 }
 
 int session_add(struct session *s, const struct contact *c, struct err *e)
@@ -462,49 +696,54 @@ int session_add(struct session *s, const struct contact *c, struct err *e)
     char address[CONTACT_HOST_MAX + 16];
 
     contact_format(c, address, sizeof address);
-    if (session_find(s, c) < s->count) {
+    if (session_find(s, c) < s->list.count) {
         return err_set(e, P2P_EEXIST, _("%s is in the list already"), address);
     }
-    if (s->count == CONTACT_LIST_MAX) {
+    if (s->list.count == CONTACT_LIST_MAX) {
         return err_set(e, P2P_ETOOBIG, _("the list holds at most %d trackers"),
                        CONTACT_LIST_MAX);
     }
     add_place(s, c);
-    if (s->is_started && !s->is_stopped) {
-        uplink_start(s->places[s->count - 1].uplink);
-    }
     s->ops->on_state(s->arg);
     return 0;
 }
 
 int session_remove(struct session *s, size_t n, struct err *e)
 {
-    struct uplink *u = s->places[n].uplink;
+    struct uplink *u = s->list.places[n].uplink;
     struct uplink *kept = primary(s);
     size_t i;
 
-    if (s->count == 1) {
+    if (s->list.count == 1) {
         return err_set(e, P2P_EINVAL,
                        _("the last tracker cannot be forgotten; "
                          "add another one first"));
     }
     if (u == kept) {
-        kept = s->places[n == 0 ? 1 : 0].uplink;
+        kept = s->list.places[n == 0 ? 1 : 0].uplink;
         s->is_chosen = false;
     }
-    memmove(&s->places[n], &s->places[n + 1],
-            (s->count - n - 1) * sizeof s->places[0]);
-    s->count--;
-    for (i = 0; i < s->count; i++) {
-        if (s->places[i].uplink == kept) {
-            s->primary = i;
+    memmove(&s->list.places[n], &s->list.places[n + 1],
+            (s->list.count - n - 1) * sizeof s->list.places[0]);
+    s->list.count--;
+    for (i = 0; i < s->list.count; i++) {
+        if (s->list.places[i].uplink == kept) {
+            s->list.primary = i;
         }
     }
-    s->served_by = s->served_by == u ? NULL : s->served_by;
     uplink_hand_over(u, kept, true);
+    kept = uplinks_serving(&s->list, uplink_known_pin(u));
+    if (kept != NULL) {
+        uplink_hand_over(u, kept, true);
+    }
     uplink_free(u);
     look_again(s);
     return 0;
+}
+
+void session_expect(struct session *s, size_t n, const uint8_t half[16])
+{
+    uplink_expect(s->list.places[n].uplink, half);
 }
 
 void session_use(struct session *s, size_t n)
@@ -519,8 +758,8 @@ void session_retry(struct session *s)
 {
     size_t i;
 
-    for (i = 0; i < s->count; i++) {
-        uplink_hurry(s->places[i].uplink);
+    for (i = 0; i < s->list.count; i++) {
+        uplink_hurry(s->list.places[i].uplink);
     }
 }
 
@@ -528,8 +767,8 @@ void session_moved(struct session *s)
 {
     size_t i;
 
-    for (i = 0; i < s->count; i++) {
-        uplink_moved(s->places[i].uplink);
+    for (i = 0; i < s->list.count; i++) {
+        uplink_moved(s->list.places[i].uplink);
     }
 }
 
@@ -545,7 +784,7 @@ static size_t find_home(const struct session *s)
 
     for (i = 0; i < count; i++) {
         at = session_find(s, &saved[i]);
-        if (at < s->count) {
+        if (at < s->list.count) {
             return at;
         }
     }
@@ -562,15 +801,23 @@ struct session *session_new(const struct session_setup *setup)
     s->ops = setup->ops;
     s->arg = setup->arg;
     s->from = setup->from;
-    s->call_ms = setup->call_ms > 0 ? setup->call_ms : UPLINK_CALL_MS;
+    s->call_ms =
+        setup->call_ms > 0 ? setup->call_ms : timeout_ms(TIMEOUT_TRACKER);
     s->ping = timer_new(s->loop, on_ping, s);
-    s->home = timer_new(s->loop, on_home, s);
+    s->home = timer_new(s->loop, on_waited, s);
+    s->patience = timer_new(s->loop, on_waited, s);
+    s->probe = timer_new(s->loop, on_probed, s);
+    s->gate = new_uplink(s, &(struct contact){.port = 0}, NULL);
+    s->lobby = new_uplink(s, &(struct contact){.port = 0}, NULL);
+    s->tidy = timer_new(s->loop, on_tidy, s);
+    s->nowhere = new_uplink(s, &(struct contact){.port = 0}, NULL);
     for (i = 0; i < setup->tracker_count && i < CONTACT_LIST_MAX; i++) {
-        if (session_find(s, &setup->trackers[i]) == s->count) {
+        if (session_find(s, &setup->trackers[i]) == s->list.count) {
             add_place(s, &setup->trackers[i]);
         }
     }
-    s->primary = find_home(s);
+    s->list.primary = find_home(s);
+    recall(s);
     return s;
 }
 
@@ -582,9 +829,10 @@ void session_start(struct session *s)
         return;
     }
     s->is_started = true;
+    timer_start(s->patience, SESSION_GATHER_MS);
     timer_start(s->home, SESSION_HOME_MS);
-    for (i = 0; i < s->count; i++) {
-        uplink_start(s->places[i].uplink);
+    for (i = 0; i < s->list.count; i++) {
+        uplink_start(s->list.places[i].uplink);
     }
 }
 
@@ -594,9 +842,16 @@ void session_stop(struct session *s)
 
     s->is_stopped = true;
     timer_stop(s->ping);
+    timer_stop(s->probe);
     timer_stop(s->home);
-    for (i = 0; i < s->count; i++) {
-        uplink_stop(s->places[i].uplink);
+    for (i = 0; i < s->list.count; i++) {
+        uplink_stop(s->list.places[i].uplink);
+    }
+    uplink_stop(s->nowhere);
+    uplink_stop(s->gate);
+    uplink_stop(s->lobby);
+    if (s->guest != NULL) {
+        uplink_stop(s->guest);
     }
 }
 
@@ -608,25 +863,32 @@ void session_free(struct session *s)
         return;
     }
     session_stop(s);
-    for (i = 0; i < s->count; i++) {
-        uplink_free(s->places[i].uplink);
+    for (i = 0; i < s->list.count; i++) {
+        uplink_free(s->list.places[i].uplink);
     }
+    uplink_free(s->nowhere);
+    uplink_free(s->gate);
+    uplink_free(s->lobby);
+    uplink_free(s->guest);
+    timer_free(s->tidy);
+    timer_free(s->patience);
     timer_free(s->ping);
+    timer_free(s->probe);
     timer_free(s->home);
     free(s);
 }
 
 size_t session_count(const struct session *s)
 {
-    return s->count;
+    return s->list.count;
 }
 
 size_t session_connected(const struct session *s)
 {
     size_t i, n = 0;
 
-    for (i = 0; i < s->count; i++) {
-        n += uplink_is_ready(s->places[i].uplink) ? 1 : 0;
+    for (i = 0; i < s->list.count; i++) {
+        n += uplink_is_ready(s->list.places[i].uplink) ? 1 : 0;
     }
     return n;
 }
@@ -635,25 +897,20 @@ size_t session_logins(const struct session *s)
 {
     size_t i, n = 0;
 
-    for (i = 0; i < s->count; i++) {
-        n += is_in(s->places[i].uplink) ? 1 : 0;
+    for (i = 0; i < s->list.count; i++) {
+        n += uplinks_is_in(s->list.places[i].uplink) ? 1 : 0;
     }
     return n;
 }
 
 const struct uplink *session_uplink(const struct session *s, size_t n)
 {
-    return s->places[n].uplink;
+    return s->list.places[n].uplink;
 }
 
 size_t session_primary(const struct session *s)
 {
-    return s->primary;
-}
-
-uint64_t session_epoch(const struct session *s)
-{
-    return s->epoch;
+    return s->list.primary;
 }
 
 bool session_is_connected(const struct session *s)
@@ -671,27 +928,73 @@ const char *session_tracker(const struct session *s)
     return uplink_address(primary(s));
 }
 
-const char *session_version(const struct session *s)
-{
-    return uplink_version(primary(s));
-}
-
 const char *session_problem(const struct session *s)
 {
     return uplink_problem(primary(s));
 }
 
+int session_others(const struct session *s, const char *pin,
+                   struct contact *out, int room)
+{
+    return uplinks_others(&s->list, pin, out, room);
+}
+
+int session_trouble(const struct session *s, struct err *e)
+{
+    if (check_file(s, e) == P2P_EUSAGE) {
+        return P2P_EUSAGE;
+    }
+    if (uplink_is_ready(primary(s)) && uplink_vigil(primary(s))->is_read_only) {
+        return err_set(e, P2P_ENOMAJORITY,
+                       _("trackers are read-only: no majority; files and "
+                         "downloads go on"));
+    }
+    return 0;
+}
+
 const char *session_pin(const struct session *s)
 {
-    return uplink_pin(primary(s));
+    return uplink_known_pin(primary(s));
 }
 
-char *session_wrong_clock(const struct session *s, int64_t most)
+int64_t session_time(const struct session *s, const char *pin)
 {
-    return uplink_wrong_clock(primary(s), most);
+    const struct uplink *u = uplinks_serving(&s->list, pin);
+
+    return uplink_time(u != NULL ? u : s->nowhere);
 }
 
-int32_t session_delay_ms(const struct session *s)
+const char *session_pin_of(const struct session *s, const char *host)
 {
-    return uplink_delay_ms(primary(s));
+    return uplinks_pin_of(&s->list, host);
+}
+
+const char *session_host_at(const struct session *s, const char *pin)
+{
+    const struct uplink *u = uplinks_serving(&s->list, pin);
+
+    return u != NULL && session_pin_of(s, uplink_contact(u)->host) != NULL
+               ? uplink_contact(u)->host
+               : session_address_at(s, pin);
+}
+
+bool session_is_in_at(const struct session *s, const char *pin)
+{
+    const struct uplink *u = uplinks_serving(&s->list, pin);
+
+    return u != NULL && uplinks_is_in(u);
+}
+
+const char *session_address_at(const struct session *s, const char *pin)
+{
+    const struct uplink *u = uplinks_serving(&s->list, pin);
+
+    return u != NULL ? uplink_address(u) : pin;
+}
+
+const char *session_refusal_at(const struct session *s, const char *pin)
+{
+    const struct uplink *u = uplinks_serving(&s->list, pin);
+
+    return u != NULL ? uplink_refusal(u) : NULL;
 }

@@ -4,44 +4,37 @@
 #include "engine/tracker/trackertext.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "util/clock.h"
 #include "util/intl.h"
+#include "util/moment.h"
 
 /* All that the plan*.c and rpc_*.c of the tracker refuse with, which
- * tests/check-po makes sure of; "%d" stands for the one number of a sentence.
+ * tests/check-po makes sure of; and the rules of trust/roster.c. A sentence has
+ * one number or name at most.
  */
 static const char *const sentences[] = {
     N_("the name is not valid"),
     N_("the name is taken"),
+    N_("this tracker is no member of a working cluster now"),
+    N_("no majority has confirmed the change; it may still be made"),
     N_("there are too many accounts"),
-    N_("the account is not valid"),
-    N_("the token is not valid"),
     N_("there is a group of this name"),
-    N_("you own %d groups already"),
-    N_("the group is not valid"),
     N_("you are a member already"),
     N_("your request is waiting already"),
     N_("the message is too long"),
     N_("your request was rejected; ask again in %d minutes"),
     N_("too many attempts; try again in %d s"),
     N_("too many requests are waiting"),
-    N_("the role must be reader or member"),
     N_("there is no such request"),
-    N_("the group is full"),
     N_("the reason is too long"),
-    N_("hand the group over or delete it first"),
-    N_("you are not a member of this group"),
-    N_("the role must be reader, member or admin"),
     N_("no such member"),
-    N_("hand the group over instead"),
-    N_("only the owner decides about admins"),
-    N_("you own the group already"),
-    N_("the new owner has %d groups already"),
-    N_("the serial number is not new"),
     N_("the item is not valid"),
     N_("the group has an item of this name already"),
     N_("this item is published already"),
+    N_("the file was withdrawn or replaced"),
     N_("the group has %d items already"),
     N_("the account is locked"),
     N_("your quota on this tracker is used up"),
@@ -52,69 +45,111 @@ static const char *const sentences[] = {
     N_("only the publisher, an admin or the owner may do this"),
     N_("the operation id was used for something else"),
     N_("no such group"),
-    N_("the session has ended; log in"),
     N_("unknown command"),
     N_("no such method"),
     N_("not a call"),
     N_("the line is too long"),
     N_("no such user"),
-    N_("a password has at least %d characters"),
-    N_("cannot make the group's certificate"),
-    N_("no such role"),
     N_("the manifest is for an item of another name"),
     N_("the manifest is not private"),
     N_("the manifest does not carry the group's certificate"),
     N_("parameter items must be a list of at most %d"),
     N_("announce the item first"),
     N_("the addresses are not valid"),
-    N_("you cannot remove the owner"),
-    N_("you cannot remove an admin"),
     N_("the account has a newer password"),
     N_("the card is for another password"),
     N_("the group has changed"),
     N_("the group has the most entries that it can have"),
-    N_("the group is here already"),
     N_("the operator of this tracker has deleted the account"),
     N_("the operator of this tracker has deleted the group"),
     N_("the signature is for another file"),
-    N_("this invitation is over"),
+    N_("no owner has said that this history counts"),
+    N_("the two histories parted too long ago"),
     N_("this is no card"),
     N_("this is no entry of a group's history"),
     N_("you have brought %d groups already"),
     N_("you have changed this group %d times within an hour; try again later"),
+    N_("%s is in the group already"),
+    N_("somebody else is called %s here"),
+    N_("%s has a newer password by now"),
+    N_("a group has at most %d members"),
+    N_("%s did not ask for this group"),
+    N_("only admins and open invitations let people in"),
+    N_("%s is the last owner; make somebody else an owner first"),
+    N_("there is no such member"),
+    N_("only an owner with the password decides about owners"),
+    N_("you may not take %s out"),
+    N_("you may not decide that"),
+    N_("a group has at most %d open invitations"),
+    N_("the group is deleted"),
+    N_("only an owner with the password may do that"),
+    N_("only admins may do that"),
+    N_("the key of %s is taken"),
+    N_("%s is not in the group"),
 };
 
-/* Is `said` the sentence with a number? Its digits begin at `at`, where the
- * sentence has its "%d". */
-static size_t digits_of(const char *said, const char *sentence, size_t at)
+/* How long is what `said` has in place of the "%d" or "%s" at `at` in the
+ * sentence? 0 when it is another sentence. */
+static size_t length_of_blank(const char *said, const char *sentence, size_t at)
 {
     const char *rest = sentence + at + 2;
-    size_t length;
+    size_t all = strlen(said), length = all - at - strlen(rest);
 
-    if (strncmp(said, sentence, at) != 0) {
+    if (all <= at + strlen(rest) || strncmp(said, sentence, at) != 0 ||
+        strcmp(said + at + length, rest) != 0) {
         return 0;
     }
-    length = strspn(said + at, "0123456789");
-    return strcmp(said + at + length, rest) == 0 ? length : 0;
+    return sentence[at + 1] == 's' || strspn(said + at, "0123456789") == length
+               ? length
+               : 0;
+}
+
+/* Who reads these is new, and is told what to do. NULL for all others. */
+static const char *about_invitation(const char *said, char *out, size_t size)
+{
+    static const char used[] = "this invitation was used at %lld";
+    size_t at = strcspn(used, "%");
+    struct moment when;
+
+    if (strcmp(said, "this invitation is over") == 0) {
+        return _("This invitation is over. Ask the friend who sent it for a "
+                 "new one.");
+    }
+    if (strncmp(said, used, at) != 0) {
+        return NULL;
+    }
+    when = moment_of(strtoll(said + at, NULL, 10), clock_wall());
+    snprintf(out, size,
+             _("This invitation was used on %s at %s. Was it not you? Tell the "
+               "friend who sent it: that person can be taken out, and you get "
+               "a new one."),
+             when.day, when.hour);
+    return out;
 }
 
 const char *trackertext(const char *said, char *out, size_t size)
 {
+    const char *advice =
+        said == NULL ? NULL : about_invitation(said, out, size);
     size_t i;
 
+    if (advice != NULL) {
+        return advice;
+    }
     for (i = 0; said != NULL && i < sizeof(sentences) / sizeof(sentences[0]);
          i++) {
-        const char *number = strstr(sentences[i], "%d");
-        size_t at = number == NULL ? 0 : (size_t)(number - sentences[i]);
-        size_t digits = number == NULL ? 0 : digits_of(said, sentences[i], at);
-        const char *text = _(sentences[i]), *place = strstr(text, "%d");
+        const char *blank = strchr(sentences[i], '%');
+        size_t at = blank == NULL ? 0 : (size_t)(blank - sentences[i]);
+        size_t length =
+            blank == NULL ? 0 : length_of_blank(said, sentences[i], at);
+        const char *text = _(sentences[i]), *place = strchr(text, '%');
 
-        if (number == NULL && strcmp(said, sentences[i]) == 0) {
+        if (blank == NULL && strcmp(said, sentences[i]) == 0) {
             return text;
         }
-        if (digits > 0 && place != NULL) {
+        if (length > 0 && place != NULL) {
             snprintf(out, size, "%.*s%.*s%s", (int)(place - text), text,
-                     (int)digits, said + at, place + 2);
+                     (int)length, said + at, place + 2);
             return out;
         }
     }

@@ -11,10 +11,13 @@
 #include "crypto/cert.h"
 #include "crypto/random.h"
 #include "crypto/tlsctx.h"
+#include "engine/tracker/identity.h"
 #include "engine/tracker/profile.h"
+#include "engine/tracker/uplink_internal.h"
 #include "net/conn.h"
 #include "net/dial.h"
 #include "net/loop.h"
+#include "net/timeout.h"
 #include "util/buf.h"
 #include "util/clock.h"
 #include "util/contact.h"
@@ -24,83 +27,20 @@
 #include "util/log.h"
 #include "util/mem.h"
 #include "util/state.h"
-#include "util/units.h"
+#include "util/text.h"
 #include "wire/jsonrpc.h"
-
-enum uplink_state {
-    UPLINK_IDLE,
-    UPLINK_DIALING,
-    UPLINK_HANDSHAKE,
-    UPLINK_GREETING,
-    UPLINK_RESUMING,
-    UPLINK_READY,
-    UPLINK_WAITING,
-    UPLINK_ENDED,
-};
 
 #define TO(s) STATE_BIT(UPLINK_##s)
 static const struct state_rule uplink_rules[] = {
     [UPLINK_IDLE] = {"idle", TO(DIALING) | TO(ENDED)},
     [UPLINK_DIALING] = {"dialing", TO(HANDSHAKE) | TO(WAITING) | TO(ENDED)},
     [UPLINK_HANDSHAKE] = {"handshake", TO(GREETING) | TO(WAITING) | TO(ENDED)},
-    [UPLINK_GREETING] = {"greeting",
-                         TO(RESUMING) | TO(READY) | TO(WAITING) | TO(ENDED)},
-    [UPLINK_RESUMING] = {"resuming", TO(READY) | TO(WAITING) | TO(ENDED)},
+    [UPLINK_GREETING] = {"greeting", TO(READY) | TO(WAITING) | TO(ENDED)},
     [UPLINK_READY] = {"ready", TO(WAITING) | TO(ENDED)},
     [UPLINK_WAITING] = {"waiting", TO(DIALING) | TO(ENDED)},
     [UPLINK_ENDED] = {"ended", 0},
 };
 #undef TO
-
-struct uplink_call {
-    TAILQ_ENTRY(uplink_call) link;
-    int64_t id;
-    char *method;
-    json_t *params; /* kept until answered, to be sent again */
-    uplink_answer_cb cb;
-    void *arg;
-    int64_t deadline_ms;
-    bool sent;     /* on the connection there is now */
-    bool was_sent; /* on any connection: waits for the next one */
-    bool internal; /* hello and resume: belong to one connection */
-    bool bound;    /* so does this one; its end is told */
-};
-TAILQ_HEAD(call_list, uplink_call);
-
-struct uplink {
-    struct state state;
-    struct loop *loop;
-    struct profile *profile;
-    const struct uplink_ops *ops;
-    void *arg;
-    struct contact tracker;
-    bool is_vain; /* every try since the last success failed */
-    int64_t retry_ms;
-    int64_t ready_ms; /* since when it is READY */
-    struct tlsctx *tls;
-    struct dial *dial;
-    struct conn *conn;
-    struct buf in;
-    size_t searched; /* bytes of `in` that hold no newline */
-    struct call_list calls;
-    int64_t next_id;
-    struct timer *retry;    /* runs in WAITING */
-    struct timer *deadline; /* runs while calls wait */
-    int64_t heard_ms, asked_ms;
-    const char *from;
-    int64_t call_ms;   /* a call without an answer by then timed out */
-    uint64_t sent_out; /* conn_bytes_out() when last looked at */
-    bool logged_in;
-    bool was_refused; /* the token, since the last login */
-    char address[CONTACT_HOST_MAX + 16];
-    char pin[2 * CONTACT_PIN_SIZE + 1];
-    int64_t cert_until;
-    char *version;
-    int64_t clock_ahead; /* seconds, of the tracker's clock */
-    char *problem;
-    int problem_code;
-    int32_t delay_ms;
-};
 
 static void lose(struct uplink *u, int code, const char *why);
 
@@ -111,26 +51,12 @@ static bool is_in(const struct uplink *u, enum uplink_state state)
 
 /* ---- Calls ------------------------------------------------------------- */
 
-/* Passwords and tokens are strings at the top of the parameters. */
-static void wipe_params(json_t *object)
-{
-    const char *key;
-    json_t *value;
-
-    json_object_foreach(object, key, value)
-    {
-        if (json_is_string(value)) { /* jansson has no way to write into it */
-            mem_wipe((void *)(uintptr_t)json_string_value(value),
-                     json_string_length(value));
-        }
-    }
-}
-
 static void call_free(struct uplink_call *c)
 {
-    wipe_params(c->params);
+    jsonrpc_wipe(c->params);
     json_decref(c->params);
     free(c->method);
+    free(c->tied);
     free(c);
 }
 
@@ -218,9 +144,16 @@ static void on_deadline(void *arg)
 static void send_line(struct uplink *u, char *line, size_t length)
 {
     conn_write(u->conn, line, length);
-    mem_wipe(line, length); /* passwords and tokens pass through here */
+    mem_wipe(line, length); /* login secrets pass through here */
     free(line);
     u->asked_ms = loop_now_ms(u->loop);
+}
+
+static void keep_watch(struct uplink *u)
+{
+    if (u->vigil.is_member && !timer_is_running(u->watch)) {
+        timer_start(u->watch, VIGIL_TICK_MS);
+    }
 }
 
 static void send_call(struct uplink *u, struct uplink_call *c)
@@ -233,6 +166,7 @@ static void send_call(struct uplink *u, struct uplink_call *c)
     c->sent = true;
     c->was_sent = true;
     send_line(u, line, length);
+    keep_watch(u);
 }
 
 static struct uplink_call *add_call(struct uplink *u, const char *method,
@@ -262,6 +196,13 @@ void uplink_call(struct uplink *u, const char *method, json_t *params,
     }
 }
 
+void uplink_call_tied(struct uplink *u, const char *pin, const char *method,
+                      json_t *params, uplink_answer_cb cb, void *arg)
+{
+    uplink_call(u, method, params, cb, arg);
+    TAILQ_LAST(&u->calls, call_list)->tied = mem_strdup(pin);
+}
+
 void uplink_call_now(struct uplink *u, const char *method, json_t *params,
                      uplink_answer_cb cb, void *arg)
 {
@@ -278,12 +219,17 @@ void uplink_call_now(struct uplink *u, const char *method, json_t *params,
 
 void uplink_hand_over(struct uplink *from, struct uplink *to, bool with_sent)
 {
+    bool is_same = strcmp(from->known, to->known) == 0;
     struct uplink_call *c, *next;
 
     for (c = TAILQ_FIRST(&from->calls); c != NULL; c = next) {
         next = TAILQ_NEXT(c, link);
         if (c->internal || c->bound || (c->sent && !with_sent)) {
             continue;
+        }
+        if (c->tied != NULL ? strcmp(c->tied, to->known) != 0
+                            : !is_same && c->was_sent && from->logged_in) {
+            continue; /* another tracker would not know if it is done already */
         }
         TAILQ_REMOVE(&from->calls, c, link);
         c->id = ++to->next_id;
@@ -313,13 +259,13 @@ void uplink_forget(struct uplink *u, const void *arg)
 
 static void set_problem(struct uplink *u, int code, const char *text)
 {
-    free(u->problem);
-    u->problem = mem_strdup(text);
+    mem_set_string(&u->problem, text);
     u->problem_code = code;
 }
 
 static void tell_state(struct uplink *u)
 {
+    u->is_renewing = false;
     u->ops->on_state(u->arg, u);
 }
 
@@ -331,134 +277,133 @@ static void become_ready(struct uplink *u)
     u->is_vain = false;
     u->ready_ms = loop_now_ms(u->loop);
     set_problem(u, 0, NULL);
+    keep_watch(u);
     tell_state(u);
     TAILQ_FOREACH(c, &u->calls, link)
     {
-        if (!c->sent && !c->internal) {
+        if (!c->sent && !c->internal && is_in(u, UPLINK_READY)) {
             send_call(u, c);
         }
     }
 }
 
-/* The tracker does not take the token, and will not take it later either. */
-static bool is_refusal(int code)
+static void remember_pin(struct uplink *u)
 {
-    return code == P2P_ENOTLOGIN || code == P2P_EINVAL || code == P2P_EACCES ||
-           code == P2P_ENOENT;
+    uint8_t pin[CONTACT_PIN_SIZE];
+    struct err e = {0};
+
+    if (hex_decode(u->known, pin, sizeof pin) == 0 &&
+        profile_add_pin(u->profile, &u->tracker, pin, &e) < 0) {
+        log_warn("uplink", "%s", e.text);
+    }
 }
 
-static void on_resumed(void *arg, int code, const char *text, json_t *result)
-{
-    struct uplink *u = arg;
-    bool is_late = is_in(u, UPLINK_READY); /* somebody logged in meanwhile */
+/* ---- Greeting ---------------------------------------------------------- */
 
-    (void)result;
-    if (!is_late && !is_in(u, UPLINK_RESUMING)) {
-        return;
+static void greet(struct uplink *u);
+
+static const struct deposit *deposit_of(const struct uplink *u)
+{
+    return u->key == NULL ? profile_deposit(u->profile, u->known) : NULL;
+}
+
+static void end_greeting(struct uplink *u)
+{
+    struct greeting outcome = u->greeting; /* who hears it may renew */
+
+    u->logged_in = outcome.is_logged_in;
+    if (u->logged_in) {
+        remember_pin(u);
     }
-    if (code != 0 && !is_refusal(code)) {
-        if (!is_late) {
-            lose(u, code, text);
-        }
-        return;
+    if (outcome.news != GREETING_AS_USUAL) {
+        u->ops->on_account(u->arg, u, &outcome);
     }
-    u->logged_in = code == 0;
-    u->was_refused = code != 0;
-    if (code != 0) {
-        u->ops->on_refused(u->arg, u, text);
-    }
-    if (is_late) {
-        tell_state(u);
-    } else {
+    if (is_in(u, UPLINK_GREETING)) {
         become_ready(u);
     }
 }
 
-/* A token is only for the trackers it came from: another one that is named by
- * mistake must neither learn nor end the login. */
-static bool may_resume(const struct uplink *u)
+static bool read_hello(struct uplink *u, json_t *result)
 {
-    uint8_t pin[CONTACT_PIN_SIZE];
-    bool is_met = hex_decode(u->pin, pin, sizeof pin) == 0;
+    const char *version = NULL;
+    int64_t time = 0;
 
-    if (!is_met && !profile_find_pin(u->profile, &u->tracker, pin)) {
-        memset(pin, 0, sizeof pin); /* only the address can say it */
-    }
-    return profile_token(u->profile) != NULL &&
-           profile_token_is_for(u->profile, &u->tracker, pin);
+    jsonrpc_get_text(result, "version", false, 64, &version, NULL);
+    jsonrpc_get_integer(result, "time", false, 1, INT32_MAX * INT64_C(4), &time,
+                        NULL);
+    u->clock_ahead = time > 0 ? time - clock_wall() : 0;
+    vigil_hear(&u->vigil, result);
+    mem_set_string(&u->version, version);
+    u->delay_ms = (int32_t)(loop_now_ms(u->loop) - u->asked_ms);
+    return json_integer_value(json_object_get(result, "protocol")) > 0;
 }
 
-static void send_resume(struct uplink *u)
+static void on_greeting(void *arg, int code, const char *text, json_t *result)
 {
-    struct uplink_call *c = add_call(
-        u, "account.resume",
-        json_pack("{s:s}", "token", profile_token(u->profile)), on_resumed, u);
+    struct uplink *u = arg;
+
+    if (u->greeting.step == GREETING_HELLO && code == 0 &&
+        !read_hello(u, result)) {
+        code = P2P_EPROTO;
+        text = _("it does not speak the protocol of p2p-tracker");
+    }
+    greeting_hear(&u->greeting, u->profile, u->key == NULL ? u->known : NULL,
+                  code, text, result);
+    if (u->greeting.step == GREETING_DONE) {
+        end_greeting(u);
+    } else if (u->greeting.step == GREETING_FAILED) {
+        lose(u, code, text);
+    } else {
+        greet(u);
+    }
+}
+
+static void greet(struct uplink *u)
+{
+    json_t *params;
+    const char *method = greeting_say(&u->greeting, u->profile, u->known,
+                                      conn_address(u->conn), &params);
+    struct uplink_call *c = add_call(u, method, params, on_greeting, u);
 
     c->internal = true;
     send_call(u, c);
 }
 
-void uplink_resume(struct uplink *u)
-{
-    u->was_refused = false;
-    if (is_in(u, UPLINK_READY) && may_resume(u)) {
-        send_resume(u);
-    }
-}
-
-static void on_hello(void *arg, int code, const char *text, json_t *result)
-{
-    struct uplink *u = arg;
-    const char *version = NULL;
-    int64_t protocol = 0, time = 0;
-
-    if (!is_in(u, UPLINK_GREETING)) {
-        return;
-    }
-    if (code == 0) {
-        code = jsonrpc_get_integer(result, "protocol", true, 1, INT32_MAX,
-                                   &protocol, NULL);
-        text = "it does not speak the protocol of p2p-tracker";
-    }
-    if (code != 0) {
-        lose(u, code, text);
-        return;
-    }
-    jsonrpc_get_text(result, "version", false, 64, &version, NULL);
-    jsonrpc_get_integer(result, "time", false, 1, INT32_MAX * INT64_C(4), &time,
-                        NULL);
-    u->clock_ahead = time > 0 ? time - clock_wall() : 0;
-    free(u->version);
-    u->version = mem_strdup(version);
-    u->delay_ms = (int32_t)(loop_now_ms(u->loop) - u->asked_ms);
-    if (!may_resume(u)) {
-        u->logged_in = false;
-        become_ready(u);
-        return;
-    }
-    state_move(&u->state, UPLINK_RESUMING);
-    send_resume(u);
-}
-
 /* ---- One connection ---------------------------------------------------- */
 
-static void remember_pin(struct uplink *u, const uint8_t *pin)
+static bool fits_line(const struct uplink *u, const char *pin)
 {
-    struct err e = {0};
-
-    if (profile_add_pin(u->profile, &u->tracker, pin, &e) < 0) {
-        log_warn("uplink", "%s", e.text);
-    }
+    return u->half[0] != '\0' && strncmp(pin, u->half, strlen(u->half)) == 0;
 }
 
-/* Trust on first use: a tracker without a known pin is accepted once. */
+/* Trust on first use: a tracker of which nothing is known is accepted once. */
+static bool is_acceptable(const struct uplink *u, const char *pin)
+{
+    return strcmp(pin, u->known) == 0 || fits_line(u, pin) ||
+           (u->known[0] == '\0' && u->half[0] == '\0');
+}
+
+static const struct key *key_for(void *arg, const uint8_t pin[32])
+{
+    struct uplink *u = arg;
+    char hex[sizeof u->pin];
+
+    hex_encode(pin, CONTACT_PIN_SIZE, hex);
+    if (!is_acceptable(u, hex)) {
+        return NULL;
+    }
+    if (u->key != NULL || profile_deposit(u->profile, hex) == NULL) {
+        return u->key;
+    }
+    pubkey_of(profile_key(u->profile), u->shown);
+    return profile_key(u->profile);
+}
+
 static int check_pin(struct uplink *u, struct err *e)
 {
-    const struct contact *t = &u->tracker;
     struct cert *cert = conn_peer_cert(u->conn);
-    uint8_t pin[CONTACT_PIN_SIZE], known[CONTACT_PIN_SIZE];
-    char known_hex[2 * CONTACT_PIN_SIZE + 1];
-    bool is_known;
+    bool is_first = u->known[0] == '\0';
+    uint8_t pin[CONTACT_PIN_SIZE];
 
     if (cert == NULL) {
         return err_set(e, P2P_ETLS, _("%s showed no certificate"), u->address);
@@ -467,38 +412,36 @@ static int check_pin(struct uplink *u, struct err *e)
     u->cert_until = cert_not_after(cert);
     cert_free(cert);
     hex_encode(pin, sizeof pin, u->pin);
-    is_known = profile_find_pin(u->profile, t, known);
-    if (!is_known && !t->has_pin) {
-        remember_pin(u, pin);
+    if (!is_acceptable(u, u->pin)) {
+        return err_set(
+            e, P2P_EPIN,
+            _("What answers at %s is not the tracker you know. It was set up "
+              "anew, or somebody has taken its place. It learned nothing about "
+              "you. Ask whoever runs it for its new line: 'tracker add LINE' "
+              "takes the new certificate."),
+            u->address);
+    }
+    if (!is_first && strcmp(u->known, u->pin) != 0) {
+        uplink_fail_calls(u, P2P_EPIN,
+                          err_text(P2P_EPIN)); /* they meant the one before */
+    }
+    memcpy(u->known, u->pin, sizeof u->known);
+    if (fits_line(u, u->pin)) { /* looking at a line stores nothing */
+        u->tracker.has_pin = true;
+        memcpy(u->tracker.pin, pin, sizeof pin);
+        return 0;
+    }
+    remember_pin(u);
+    if (is_first) {
         u->ops->on_new_pin(u->arg, u);
-        return 0;
     }
-    if (t->has_pin) { /* what the user says now counts for more */
-        is_known = is_known && memcmp(known, t->pin, sizeof known) == 0;
-        memcpy(known, t->pin, sizeof known);
-    }
-    if (memcmp(pin, known, sizeof pin) == 0) {
-        if (!is_known) {
-            remember_pin(u, pin);
-        }
-        return 0;
-    }
-    hex_encode(known, sizeof known, known_hex);
-    return err_set(
-        e, P2P_EPIN,
-        _("the certificate of %s is not the one that was pinned "
-          "(expected sha256:%s, got sha256:%s). Somebody may be in "
-          "between, or the tracker was set up anew. Ask its operator "
-          "for the output of 'p2p-tracker --fingerprint'; then remove "
-          "its line from %s/known-trackers or correct the pin"),
-        u->address, known_hex, u->pin, profile_dir(u->profile));
+    return 0;
 }
 
 static void on_conn_open(void *arg)
 {
     struct uplink *u = arg;
     struct err e = {0};
-    struct uplink_call *c;
 
     if (check_pin(u, &e) < 0) {
         lose(u, e.code, e.text);
@@ -507,13 +450,9 @@ static void on_conn_open(void *arg)
     state_move(&u->state, UPLINK_GREETING);
     u->heard_ms = loop_now_ms(u->loop);
     u->sent_out = 0;
+    memset(&u->greeting, 0, sizeof u->greeting);
     u->ops->on_open(u->arg, u);
-    /* Members in the tracker's own network are found there as well. */
-    c = add_call(u, "server.hello",
-                 json_pack("{s:s}", "host", conn_address(u->conn)), on_hello,
-                 u);
-    c->internal = true;
-    send_call(u, c);
+    greet(u);
 }
 
 static struct uplink_call *find_call(struct uplink *u, json_t *id)
@@ -532,9 +471,31 @@ static struct uplink_call *find_call(struct uplink *u, json_t *id)
     return NULL;
 }
 
+/* Who was turned away at the door is not to be told to log in. */
+static const char *reason_for(const struct uplink *u, int code,
+                              const char *said)
+{
+    return code == P2P_ENOTLOGIN && uplink_refusal(u) != NULL
+               ? uplink_refusal(u)
+               : said;
+}
+
+/* Before the answer is taken, so that its call can go to another member. */
+static void notice_minority(struct uplink *u, const struct jsonrpc_message *m)
+{
+    if (u->vigil.is_member && !u->vigil.is_read_only && uplink_is_ready(u) &&
+        (text_equal(m->method, "server.stale") ||
+         text_equal(m->error_word, err_word(P2P_ENOMAJORITY)) ||
+         text_equal(m->error_word, err_word(P2P_ETIMEDOUT)))) {
+        u->vigil.is_read_only = true;
+        keep_watch(u);
+        tell_state(u);
+    }
+}
+
 static void handle_message(struct uplink *u, struct jsonrpc_message *m)
 {
-    struct uplink_call *c;
+    struct uplink_call *c = find_call(u, m->id);
     int code;
 
     switch (m->kind) {
@@ -543,17 +504,16 @@ static void handle_message(struct uplink *u, struct jsonrpc_message *m)
         u->ops->on_push(u->arg, u, m->method, m->params);
         break;
     case JSONRPC_RESULT:
-        c = find_call(u, m->id);
         if (c != NULL) {
             call_finish(u, c, 0, NULL, m->result);
         }
         break;
     case JSONRPC_ERROR:
-        c = find_call(u, m->id);
         if (c != NULL) {
             code = m->error_word != NULL ? err_from_word(m->error_word)
                                          : P2P_EPROTO;
-            call_finish(u, c, code, m->error_message, NULL);
+            call_finish(u, c, code, reason_for(u, code, m->error_message),
+                        NULL);
         }
         break;
     case JSONRPC_REQUEST:
@@ -583,11 +543,12 @@ static void take_lines(struct uplink *u)
             rv = jsonrpc_parse(line, length, &m, &e);
         }
         if (rv < 0) {
-            lose(u, P2P_EPROTO, "the tracker sent something broken");
+            lose(u, P2P_EPROTO, _("the tracker sent something broken"));
             return;
         }
-        mem_wipe(line, length); /* it may have held a token */
+        mem_wipe(line, length); /* it may have held a sealed seed */
         buf_consume(&u->in, used);
+        notice_minority(u, &m);
         handle_message(u, &m);
         jsonrpc_close(&m);
     }
@@ -606,7 +567,7 @@ static void on_conn_readable(void *arg)
     do {
         room = buf_reserve(&u->in, CONN_RECORD);
         if (room == NULL) {
-            lose(u, P2P_ETOOBIG, "the tracker sent too long a line");
+            lose(u, P2P_ETOOBIG, _("the tracker sent too long a line"));
             return;
         }
         got = conn_read(conn, room, CONN_RECORD);
@@ -614,6 +575,10 @@ static void on_conn_readable(void *arg)
             buf_commit(&u->in, (size_t)got);
             u->heard_ms = loop_now_ms(u->loop);
             take_lines(u);
+            if (vigil_wake(&u->vigil) && uplink_is_ready(u)) {
+                keep_watch(u);
+                tell_state(u);
+            }
         }
     } while (got > 0 && u->conn == conn);
 }
@@ -670,6 +635,8 @@ static void drop_conn(struct uplink *u)
     u->conn = NULL;
     buf_clear(&u->in);
     u->searched = 0;
+    vigil_wake(&u->vigil);
+    u->shown[0] = '\0';
     u->delay_ms = -1;
     for (c = TAILQ_FIRST(&u->calls); c != NULL; c = next) {
         next = TAILQ_NEXT(c, link);
@@ -729,7 +696,7 @@ static void lose(struct uplink *u, int code, const char *why)
 {
     bool was_ready = is_in(u, UPLINK_READY);
 
-    why = why != NULL ? why : err_text(code);
+    why = why != NULL ? why : _(err_text(code));
     log_info("uplink", "tracker %s: %s", u->address, why);
     set_problem(u, code, why);
     drop_conn(u);
@@ -756,11 +723,39 @@ void uplink_hurry(struct uplink *u)
     }
 }
 
+void uplink_renew(struct uplink *u)
+{
+    const struct deposit *own = deposit_of(u);
+
+    if (u->conn != NULL && uplink_refusal(u) == NULL &&
+        strcmp(u->shown, own != NULL ? own->card.key : "") == 0) {
+        return;
+    }
+    u->logged_in = false;
+    u->greeting.news = GREETING_AS_USUAL;
+    if (u->conn != NULL) {
+        u->is_renewing = true;
+        drop_conn(u);
+        state_move(&u->state, UPLINK_WAITING);
+        end_bound(u, err_text(P2P_ECLOSED));
+    }
+    uplink_hurry(u);
+}
+
+void uplink_expect(struct uplink *u, const uint8_t half[16])
+{
+    hex_encode(half, CONTACT_PIN_SIZE / 2, u->half);
+    if (!is_in(u, UPLINK_READY)) {
+        set_problem(u, 0, NULL); /* the next try tells */
+    }
+    uplink_hurry(u);
+}
+
 void uplink_moved(struct uplink *u)
 {
     if (is_in(u, UPLINK_DIALING) ||
         (u->conn != NULL && conn_is_stranded(u->conn))) {
-        lose(u, P2P_ECLOSED, "this computer changed its network");
+        lose(u, P2P_ECLOSED, _("this computer changed its network"));
     }
     uplink_hurry(u);
 }
@@ -771,9 +766,38 @@ static void on_ping_answer(void *arg, int code, const char *text,
     struct uplink *u = arg;
 
     (void)text;
-    (void)result;
     if (code == 0 && u->conn != NULL) {
         u->delay_ms = (int32_t)(loop_now_ms(u->loop) - u->asked_ms);
+        if (vigil_hear(&u->vigil, result)) {
+            tell_state(u);
+        }
+    }
+}
+
+static void on_watch(void *arg)
+{
+    struct uplink *u = arg;
+    int64_t now = loop_now_ms(u->loop);
+    size_t before = u->under_way;
+
+    if (!uplink_is_ready(u) || u->vigil.is_silent) {
+        return;
+    }
+    u->under_way = conn_queued(u->conn) + conn_unacked(u->conn);
+    if (!TAILQ_EMPTY(&u->calls)) {
+        keep_watch(u);
+        if (u->under_way < before) { /* a long line is on its way */
+            vigil_wake(&u->vigil);
+        } else if (vigil_wait(&u->vigil, now)) {
+            tell_state(u);
+        }
+    } else if (u->vigil.is_read_only) {
+        keep_watch(u);
+    }
+    if (uplink_is_ready(u) && u->vigil.is_read_only &&
+        now - u->pinged_ms >= VIGIL_ASK_MS) {
+        u->pinged_ms = now;
+        uplink_call_now(u, "server.ping", NULL, on_ping_answer, u);
     }
 }
 
@@ -785,12 +809,19 @@ void uplink_ping(struct uplink *u)
     if (is_sending(u)) {
         u->heard_ms = loop_now_ms(u->loop);
         extend_deadlines(u);
-    } else if (loop_now_ms(u->loop) - u->heard_ms >= UPLINK_DEAD_MS) {
-        lose(u, P2P_ETIMEDOUT, "the tracker went silent");
+    } else if (loop_now_ms(u->loop) - u->heard_ms >= timeout_dead_ms()) {
+        lose(u, P2P_ETIMEDOUT, _("the tracker went silent"));
         return;
     }
     if (is_in(u, UPLINK_READY)) {
         uplink_call_now(u, "server.ping", NULL, on_ping_answer, u);
+    }
+}
+
+void uplink_drop_unheard(struct uplink *u, uint32_t ms)
+{
+    if (u->conn != NULL && conn_is_unheard(u->conn, ms)) {
+        lose(u, P2P_ETIMEDOUT, _("the tracker went silent"));
     }
 }
 
@@ -810,10 +841,23 @@ struct uplink *uplink_new(const struct uplink_setup *setup)
     u->tracker = *setup->tracker;
     u->retry_ms = UPLINK_RETRY_MIN_MS;
     u->delay_ms = -1;
-    u->tls = tlsctx_new_tracker_client();
+    u->key = setup->key;
+    u->tls = tlsctx_new_tracker_asking(key_for, u);
+    /* What the user says now counts for more than what was seen. */
+    if (u->tracker.has_pin ||
+        profile_find_pin(u->profile, &u->tracker, u->tracker.pin)) {
+        hex_encode(u->tracker.pin, CONTACT_PIN_SIZE, u->known);
+    }
+    if (u->tracker.has_half_pin) {
+        hex_encode(setup->tracker->pin, CONTACT_PIN_SIZE / 2, u->half);
+        if (!fits_line(u, u->known)) {
+            u->known[0] = '\0';
+        }
+    }
     buf_init(&u->in, JSONRPC_ANSWER_MAX + CONN_RECORD);
     TAILQ_INIT(&u->calls);
     u->retry = timer_new(u->loop, on_retry, u);
+    u->watch = timer_new(u->loop, on_watch, u);
     u->deadline = timer_new(u->loop, on_deadline, u);
     contact_format(&u->tracker, u->address, sizeof u->address);
     return u;
@@ -828,11 +872,10 @@ void uplink_start(struct uplink *u)
 
 static void cancel_calls(struct uplink *u)
 {
-    struct uplink_call *c = TAILQ_FIRST(&u->calls);
+    struct uplink_call *c;
 
-    while (c != NULL) {
+    while ((c = TAILQ_FIRST(&u->calls)) != NULL) {
         call_finish(u, c, P2P_ECANCELED, err_text(P2P_ECANCELED), NULL);
-        c = TAILQ_FIRST(&u->calls);
     }
 }
 
@@ -856,6 +899,7 @@ void uplink_free(struct uplink *u)
     uplink_stop(u);
     cancel_calls(u);
     timer_free(u->retry);
+    timer_free(u->watch);
     timer_free(u->deadline);
     tlsctx_unref(u->tls);
     buf_close(&u->in);
@@ -864,89 +908,7 @@ void uplink_free(struct uplink *u)
     free(u);
 }
 
-void uplink_set_logged_in(struct uplink *u, bool logged_in)
-{
-    u->logged_in = logged_in;
-    u->was_refused = false;
-}
-
-bool uplink_is_ready(const struct uplink *u)
-{
-    return is_in(u, UPLINK_READY);
-}
-
-bool uplink_is_logged_in(const struct uplink *u)
-{
-    return u->logged_in;
-}
-
-bool uplink_is_open(const struct uplink *u)
-{
-    return u->conn != NULL;
-}
-
-bool uplink_is_vain(const struct uplink *u)
-{
-    return u->is_vain;
-}
-
 bool uplink_may_know_us(const struct uplink *u)
 {
-    return !u->was_refused && may_resume(u);
-}
-
-const struct contact *uplink_contact(const struct uplink *u)
-{
-    return &u->tracker;
-}
-
-const char *uplink_address(const struct uplink *u)
-{
-    return u->address;
-}
-
-const char *uplink_version(const struct uplink *u)
-{
-    return u->version;
-}
-
-const char *uplink_problem(const struct uplink *u)
-{
-    return u->problem;
-}
-
-int uplink_problem_code(const struct uplink *u)
-{
-    return u->problem_code;
-}
-
-const char *uplink_pin(const struct uplink *u)
-{
-    return u->pin[0] != '\0' ? u->pin : NULL;
-}
-
-int64_t uplink_cert_until(const struct uplink *u)
-{
-    return u->cert_until;
-}
-
-char *uplink_wrong_clock(const struct uplink *u, int64_t most)
-{
-    int64_t ahead = u->clock_ahead;
-    char time[UNITS_TEXT];
-
-    if (ahead >= -most && ahead <= most) {
-        return NULL;
-    }
-    return mem_printf(ahead > 0
-                          ? _("Set this computer's clock: it is %s behind the "
-                              "tracker's")
-                          : _("Set this computer's clock: it is %s ahead of "
-                              "the tracker's"),
-                      units_duration(ahead > 0 ? ahead : -ahead, time));
-}
-
-int32_t uplink_delay_ms(const struct uplink *u)
-{
-    return u->delay_ms;
+    return uplink_refusal(u) == NULL && deposit_of(u) != NULL;
 }

@@ -11,6 +11,7 @@
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
 #include "tui/widget/dialog.h"
+#include "tui/page/page.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/units.h"
@@ -19,18 +20,76 @@ enum { ACCOUNT_ETAS = 3 /* running downloads whose time left is said */ };
 
 static void log_in(struct ui *ui, struct command *c)
 {
-    form_login(ui, c->user);
+    page_login(ui, c->user);
 }
 
 static void create_account(struct ui *ui, struct command *c)
 {
-    form_create_user(ui, c->user == NULL ? "" : c->user);
+    page_register(ui, c->user, false);
 }
 
 static void change_password(struct ui *ui, struct command *c)
 {
+    page_password(ui, c->number);
+}
+
+static void lock_out(struct ui *ui, struct command *c)
+{
     (void)c;
-    form_password(ui);
+    page_gone(ui);
+}
+
+static void replace_account(struct ui *ui, const struct command *c)
+{
+    page_set(page_gone(ui), "user", c->user);
+}
+
+static void paste_invitation(struct ui *ui, struct command *c)
+{
+    page_join(ui, c->text, c->user);
+}
+
+/* Also a typed one is looked at first. */
+static void ask_to_join(struct ui *ui, struct command *c)
+{
+    paste_invitation(ui, c);
+    command_free(c);
+}
+
+/* The old note is worth nothing now. */
+static void show_changed(struct ui *ui, struct ui_request *r, struct event *e)
+{
+    (void)r;
+    ui_notice(ui, NOTICE_DONE, "%s",
+              e->text != NULL ? e->text : _("The password is changed"));
+    if (model_has_note(&ui->model)) {
+        page_note(ui, false);
+    }
+}
+
+static bool show_note(struct ui *ui, struct command *c)
+{
+    if (c->text != NULL || !model_has_note(&ui->model)) {
+        return false;
+    }
+    page_note(ui, c->kind == COMMAND_LOGOUT);
+    return true;
+}
+
+static const char *why_not_concern(const struct ui *ui,
+                                   const struct selection *at)
+{
+    (void)at;
+    return model_concern(&ui->model) != CONCERN_NONE
+               ? NULL
+               : _("nothing waits for you");
+}
+
+static const char *why_not_note(const struct ui *ui, const struct selection *at)
+{
+    (void)at;
+    return model_has_note(&ui->model) ? NULL
+                                      : _("no copy of it is on this computer");
 }
 
 static const char *why_not_log_out(const struct ui *ui,
@@ -217,11 +276,40 @@ static const struct action rows[] = {
      .form = create_account,
      .done = N_("Account %s is made, and you are logged in"),
      .failed = N_("Cannot create the account %s")},
+    {"account.join", ACTION_MENU_ACCOUNT, N_("Use an invitation..."), NULL, NULL,
+     "join", NULL, "LINE [USER]",
+     N_("join the group that a friend has invited you to"),
+     ACTION_ANYWHERE, COMMAND_JOIN, .offline = true,
+     .roles = 1 << GROUP_NONE | 1 << GROUP_REJECTED, .form = paste_invitation,
+     .ask = ask_to_join},
+    {"account.note", ACTION_MENU_ACCOUNT, N_("Write password down"), "w", NULL,
+     "note", NULL, "[WORD]",
+     N_("show what to write down; its fourth WORD deletes the copy here"),
+     ACTION_ANYWHERE, COMMAND_NOTE, .separator = true, .offline = true,
+     .why_not = why_not_note, .show = show_note},
+    {"account.concern", ACTION_MENU_NONE, N_("What to do"), "!", NULL,
+     "advice", NULL, "",
+     N_("explain the warning in the line below, and what to do"),
+     ACTION_ANYWHERE, ACTION_LOCAL, .why_not = why_not_concern,
+     .act = page_concern},
     {"account.password", ACTION_MENU_ACCOUNT, N_("Change password..."), NULL, NULL,
-     "passwd", NULL, "[PASSWORD] [NEW_PASSWORD]",
+     "passwd", NULL, "[PASSWORD] [NEW_PASSWORD] [--stolen]",
      N_("change your password; other logins of yours end"),
      ACTION_ANYWHERE, COMMAND_PASSWD, .form = change_password,
-     .done = N_("The password is changed")},
+     .answer = show_changed},
+    {"account.stolen", ACTION_MENU_ACCOUNT, N_("A computer is gone..."), NULL, NULL,
+     NULL, NULL, "",
+     N_("lock out a computer of yours that is lost or stolen"),
+     ACTION_ANYWHERE, COMMAND_PASSWD, .form = lock_out},
+    {"account.replace", ACTION_MENU_NONE, N_("New account"), NULL, NULL,
+     "replace_account", NULL, "USER",
+     N_("a thief has your password: go on as the new account USER"),
+     ACTION_ANYWHERE, ACTION_LOCAL, .why_not = why_not_log_out,
+     .run = replace_account},
+    {"account.sessions", ACTION_MENU_ACCOUNT, N_("Your computers"), NULL, NULL,
+     "sessions", NULL, "",
+     N_("list where your account is connected now"),
+     ACTION_ANYWHERE, COMMAND_SESSIONS, .shows_rows = true},
     {"account.show", ACTION_MENU_ACCOUNT, N_("Account and keys"), NULL, NULL,
      "whoami", NULL, "",
      N_("show who you are, your tracker and its pin"),
@@ -230,8 +318,9 @@ static const struct action rows[] = {
      "logout", NULL, "",
      N_("end the login; transfers stop until you log in again"),
      ACTION_ANYWHERE, COMMAND_LOGOUT, .separator = true, .offline = true,
-     .why_not = why_not_log_out, .asks = SETTING_ASK_LOGOUT,
-     .ask = ask_to_log_out, .done = N_("You are logged out")},
+     .why_not = why_not_log_out, .show = show_note,
+     .asks = SETTING_ASK_LOGOUT, .ask = ask_to_log_out,
+     .done = N_("You are logged out")},
     {"screen.suspend", ACTION_MENU_ACCOUNT, N_("To the shell"), "^Z", NULL,
      "suspend", NULL, "",
      N_("stop the screen and go to the shell; 'fg' comes back"),

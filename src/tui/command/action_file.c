@@ -8,17 +8,18 @@
 #include "tui/command/action.h"
 #include "tui/form/confirm.h"
 #include "tui/form/form.h"
+#include "tui/pane/transfers_panes.h"
 #include "tui/terminal/draw.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
-#include "tui/view/transfers_panes.h"
 #include "tui/view/view_detail.h"
 #include "tui/view/views.h"
 #include "tui/widget/dialog.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "util/units.h"
 
 enum {
@@ -109,15 +110,8 @@ static const char *why_not_pieces(const struct ui *ui,
 
 /* ---- What a key means now ----------------------------------------------- */
 
-static bool rests(const struct ui *ui, const struct selection *at)
+static bool rests(enum transfer_state state)
 {
-    struct main_item item;
-    enum transfer_state state;
-
-    if (!main_item_find(ui, at->group, at->name, &item)) {
-        return false;
-    }
-    state = main_item_state(&item);
     return state == TRANSFER_PAUSED || state == TRANSFER_STOPPED ||
            state == TRANSFER_FAILED;
 }
@@ -139,11 +133,13 @@ static const struct action *pause_or_resume(const struct ui *ui,
 {
     struct selection mark;
     size_t cursor = 0;
-    bool rest =
-        views_marked(ui, &cursor, &mark) ? rests(ui, &mark) : rests(ui, at);
+    struct main_item item;
+    bool rest = views_marked(ui, &cursor, &mark)
+                    ? rests(mark.state)
+                    : is_item(ui, at, &item) && rests(main_item_state(&item));
 
     while (rest && views_marked(ui, &cursor, &mark)) {
-        rest = rests(ui, &mark);
+        rest = rests(mark.state);
     }
     return row_for(rest ? COMMAND_RESUME : COMMAND_PAUSE);
 }
@@ -294,6 +290,39 @@ static void write_to(struct ui *ui, struct command *c)
     ui_open(ui, d);
 }
 
+static const struct form import_form = {
+    .title = N_("Import"),
+    .lines =
+        {{.kind = PART_BLANK},
+         {PART_FIELD, N_(".torrent file"), "PATH",
+          .must = N_("Type where the file is.")},
+         {PART_FIELD, N_("Group"), "GROUP", .max = TEXT_NAME_MAX},
+         {PART_FIELD, N_("Its data"), .name = "DATA"},
+         {.kind = PART_BLANK},
+         {.kind = PART_TEXT,
+          .text = N_(
+              "What a member has exported needs only the file, and is loaded. "
+              "For any other, say the group and where its data lies.")}},
+    .send = N_("Import"),
+    .close = N_("Cancel"),
+    .hint = N_("Tab Complete, next field  Enter Import  Esc Cancel"),
+    .closes = true,
+};
+
+static bool complete_import(struct ui *ui, struct dialog *d, struct edit *e)
+{
+    return e != dialog_part(d, "GROUP")->edit && form_complete_path(ui, d, e);
+}
+
+static void import_from(struct ui *ui, struct command *c)
+{
+    struct dialog *d = form_new(ui, &import_form, c);
+
+    dialog_set_text(dialog_part(d, "GROUP"), ""); /* the file knows better */
+    d->on_complete = complete_import;
+    ui_open(ui, d);
+}
+
 /* ---- Questions ---------------------------------------------------------- */
 
 /* "concert-cut.mkv, 88% of 3.1 GiB, from film-club" */
@@ -346,6 +375,22 @@ static const char *deletion(size_t count, bool is_original, bool complete)
                       : _("From the list, and delete the unfinished file");
 }
 
+/* What keeps its data is only forgotten. Originals go too: the question said
+ * so. */
+static bool on_remove(struct ui *ui, struct dialog *d, int button)
+{
+    struct command *c;
+
+    for (size_t i = 0; (c = confirm_command(d, i)) != NULL; i++) {
+        if (dialog_chosen(d, "data") == 0) {
+            c->kind = COMMAND_FORGET;
+        } else {
+            c->number = COMMAND_DELETE_ORIGINAL;
+        }
+    }
+    return confirm_answer(ui, d, button);
+}
+
 static void ask_to_remove(struct ui *ui, struct command *const *c, size_t count)
 {
     bool complete = true, is_original = false;
@@ -372,8 +417,14 @@ static void ask_to_remove(struct ui *ui, struct command *const *c, size_t count)
                   c, count);
     keep = mem_printf(_("Only from the list; keep the %s on disk"),
                       units_size(bytes, size));
-    confirm_add_choice(d, keep, deletion(count, is_original, complete),
-                       !complete || c[0]->number == COMMAND_DELETE_ORIGINAL);
+    dialog_add_radio(d, "data", "keep", keep);
+    dialog_add_radio(d, "data", "delete",
+                     deletion(count, is_original, complete));
+    dialog_choose(d, "data",
+                  !complete || c[0]->number == COMMAND_DELETE_ORIGINAL
+                      ? "delete"
+                      : "keep");
+    d->on_button = on_remove;
     free(keep);
     dialog_add_blank(d);
     dialog_add_text(d, count > 1
@@ -563,6 +614,11 @@ static const struct action rows[] = {
      N_("write the item as a .torrent file for other programs"),
      ACTION_IN_FILES, COMMAND_EXPORT, .group_in_use = true, .form = write_to,
      .failed = N_("Cannot export %s")},
+    {"file.import", ACTION_MENU_FILE, N_("Import .torrent..."), NULL, NULL,
+     "import", NULL, "PATH [GROUP] [DATA]",
+     N_("take an item from a .torrent file; DATA is where it lies"),
+     ACTION_ANYWHERE, COMMAND_IMPORT, .form = import_from,
+     .done = N_("Imported")},
     {"transfer.list", ACTION_MENU_TRANSFER, N_("All transfers"), NULL, NULL,
      "show_downloads", "downloads", "",
      N_("list everything that is loaded or shared here"),

@@ -9,14 +9,15 @@
 #include "tui/command/action.h"
 #include "tui/form/confirm.h"
 #include "tui/form/form.h"
+#include "tui/pane/groups_state.h"
 #include "tui/ui/argument.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/rowtext.h"
 #include "tui/ui/ui.h"
-#include "tui/view/groups_state.h"
 #include "tui/view/views.h"
 #include "tui/widget/dialog.h"
 #include "tui/widget/edit.h"
+#include "tui/page/page.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -43,14 +44,22 @@ static const char *why_not_own(const struct ui *ui, const struct selection *at)
 {
     return is_one_of(model_group(&ui->model, at->group), OWNS)
                ? NULL
-               : _("only the owner of the group can do that");
+               : _("only an owner of the group can do that");
 }
 
 static const char *why_not_admin(const struct row_group *g)
 {
     return is_one_of(g, DECIDES)
                ? NULL
-               : _("only the owner or an admin of the group can do that");
+               : _("only an owner or an admin of the group can do that");
+}
+
+static const char *why_not_invite(const struct ui *ui,
+                                  const struct selection *at)
+{
+    return at->group == NULL
+               ? NULL
+               : why_not_admin(model_group(&ui->model, at->group));
 }
 
 static const char *why_not_decide(const struct ui *ui,
@@ -78,12 +87,27 @@ static const char *why_not_member(const struct ui *ui,
     if (me != NULL && strcmp(m->user, me) == 0) {
         return _("that is you");
     }
-    if (m->role == GROUP_OWNER) {
-        return _("that is the owner");
-    }
-    return m->role == GROUP_ADMIN && g->role != GROUP_OWNER
-               ? _("only the owner decides about admins")
+    return m->role >= GROUP_ADMIN && g->role != GROUP_OWNER
+               ? _("only an owner decides about admins and owners")
                : NULL;
+}
+
+static const char *why_not_inside(const struct ui *ui,
+                                  const struct selection *at)
+{
+    const struct row_group *g = model_group(&ui->model, at->group);
+
+    return g == NULL || g->role >= GROUP_READER
+               ? NULL
+               : _("you are not in this group");
+}
+
+static const char *why_not_settle(const struct ui *ui,
+                                  const struct selection *at)
+{
+    return model_parted_group(&ui->model, at->group) != NULL
+               ? NULL
+               : _("each of your groups has one history");
 }
 
 static const char *why_not_hand_over(const struct ui *ui,
@@ -99,7 +123,8 @@ static const char *why_not_leave(const struct ui *ui,
 {
     const struct row_group *g = model_group(&ui->model, at->group);
 
-    if (g == NULL || is_one_of(g, MAY_LEAVE)) {
+    if (g == NULL || is_one_of(g, MAY_LEAVE) ||
+        (g->role == GROUP_OWNER && g->owners > 1)) {
         return NULL;
     }
     return g->role == GROUP_OWNER ? _("hand the group over or delete it first")
@@ -131,7 +156,12 @@ static const struct form create_form = {
               {.kind = PART_BLANK},
               {.kind = PART_TEXT,
                .text = N_("You are its owner and decide who may join. Only "
-                          "members see and get its files.")}},
+                          "members see and get its files.")},
+              {.kind = PART_BLANK},
+              {PART_RADIO, N_("listed: others may ask to join"), "listed",
+               .value = "yes"},
+              {PART_RADIO, N_("hidden: only by invitation"), "listed",
+               .value = "no", .bit = COMMAND_HIDDEN}},
     .send = N_("Create"),
     .close = N_("Cancel"),
 };
@@ -230,6 +260,8 @@ static const struct form role_form = {
                .value = "member"},
               {PART_RADIO, N_("admin: may let others in as well"), "ROLE",
                .value = "admin"},
+              {PART_RADIO, N_("owner: may do all that you may"), "ROLE",
+               .value = "owner"},
               {.kind = PART_BLANK}},
     .send = N_("Change"),
     .close = N_("Cancel"),
@@ -240,10 +272,10 @@ static void change_role(struct ui *ui, struct command *c)
 {
     const char *now = group_role_word(groups_state_member(ui)->role);
     struct dialog *d = form_new(ui, &role_form, c);
+    bool owns = is_one_of(model_group(&ui->model, c->group), OWNS);
 
-    /* Only the owner makes admins. */
-    dialog_choose(d, "ROLE", "admin")->hidden =
-        !is_one_of(model_group(&ui->model, c->group), OWNS);
+    dialog_choose(d, "ROLE", "admin")->hidden = !owns;
+    dialog_choose(d, "ROLE", "owner")->hidden = !owns;
     dialog_focus(d, dialog_choose(d, "ROLE", now));
     ui_open(ui, d);
 }
@@ -339,6 +371,14 @@ static bool show_people(struct ui *ui, struct command *c)
 /* From elsewhere it is about all groups that I decide for. */
 static void list_requests(struct ui *ui, struct command *c)
 {
+    const struct rows *r = model_rows(&ui->model, ROWS_REQUESTS);
+
+    if (ui->view_id != VIEW_GROUPS && r->count == 1) { /* nothing to choose */
+        page_compare(ui, &(struct command){.kind = COMMAND_ACCEPT_REQUEST,
+                                           .group = r->requests->group,
+                                           .user = r->requests->user});
+        return;
+    }
     if (ui->view_id != VIEW_GROUPS) {
         free(c->group);
         c->group = NULL;
@@ -346,7 +386,8 @@ static void list_requests(struct ui *ui, struct command *c)
     show_people(ui, c);
 }
 
-/* Its files, or the question whether one may see them. */
+/* Its files, the question whether one may see them, or the numbers that go
+ * with that. */
 static void open_group(struct ui *ui)
 {
     struct selection at;
@@ -358,6 +399,10 @@ static void open_group(struct ui *ui)
         struct command c = {.kind = COMMAND_JOIN_GROUP, .group = g->name};
 
         form_open(ui, &join_form, &c);
+    } else if (is_one_of(g, 1 << GROUP_PENDING)) {
+        struct command c = {.kind = COMMAND_NUMBERS, .group = g->name};
+
+        ui_send(ui, command_copy(&c), NULL);
     } else if (g != NULL) {
         main_state_choose_group(ui, g->name);
         views_show(ui, VIEW_MAIN);
@@ -380,17 +425,53 @@ static void ask_to_remove(struct ui *ui, struct command *c)
 {
     const struct row_group *g = model_group(&ui->model, c->group);
     unsigned files = g == NULL ? 0 : g->items;
+    struct dialog *d =
+        confirm_new(mem_printf(_("Remove %s from the group?"), c->user), &c, 1);
 
-    confirm(ui, c, mem_printf(_("Remove %s from the group?"), c->user),
-            mem_printf(ngettext("Running transfers to %s end at once, and the "
-                                "group's %u file can no longer be loaded. What "
-                                "was downloaded stays where it is.",
-                                "Running transfers to %s end at once, and the "
-                                "group's %u files can no longer be loaded. "
-                                "What was downloaded stays where it is.",
-                                files),
-                       c->user, files),
-            _("Remove"), _("Keep it"));
+    dialog_add_format(d,
+                      ngettext("Running transfers to %s end at once, and the "
+                               "group's %u file can no longer be loaded. What "
+                               "was downloaded stays where it is.",
+                               "Running transfers to %s end at once, and the "
+                               "group's %u files can no longer be loaded. "
+                               "What was downloaded stays where it is.",
+                               files),
+                      c->user, files);
+    if (g != NULL && g->invites > 0) {
+        dialog_add_blank(d);
+        dialog_add_format(d,
+                          ngettext("Taking %s out ends %u open invitation.",
+                                   "Taking %s out ends %u open invitations.",
+                                   g->invites),
+                          c->user, g->invites);
+        dialog_add_text(d, _("Who is gone may know their lines. Make new ones "
+                             "for the friends who have not come yet."));
+    }
+    confirm_open(ui, d, _("Remove"), _("Keep it"));
+}
+
+/* With one history the engine says what is wrong. */
+static bool show_histories(struct ui *ui, struct command *c)
+{
+    const struct row_group *g = model_group(&ui->model, c->group);
+
+    if (g == NULL || !g->has_two_histories) {
+        return false;
+    }
+    page_two_histories(ui, g);
+    return true;
+}
+
+/* Of the chosen group, or else the one that the line below warns of. */
+static void settle(struct ui *ui, struct command *c)
+{
+    page_two_histories(ui, model_parted_group(&ui->model, c->group));
+}
+
+static bool show_invite(struct ui *ui, struct command *c)
+{
+    page_invite(ui, c);
+    return true;
 }
 
 static void ask_to_hand_over(struct ui *ui, struct command *c)
@@ -426,16 +507,17 @@ static char *leaving_text(const struct ui *ui, const char *group)
         mem_printf(ngettext("You can no longer load its %u file.",
                             "You can no longer load its %u files.", all),
                    all);
-    char *withdrawn =
-        mem_printf(ngettext("%u file you share there is withdrawn.",
-                            "%u files you share there are withdrawn.", mine),
-                   mine);
+    char *stops = mem_printf(
+        ngettext("You stop serving %u file; others who have it go on.",
+                 "You stop serving %u files; others who have them go on.",
+                 mine),
+        mine);
     char *text =
-        mem_printf("%s %s%s%s", loses, mine > 0 ? withdrawn : "",
+        mem_printf("%s %s%s%s", loses, mine > 0 ? stops : "",
                    mine > 0 ? " " : "", _("What you have stays on your disk."));
 
     free(loses);
-    free(withdrawn);
+    free(stops);
     return text;
 }
 
@@ -519,6 +601,24 @@ static void ask_to_reject(struct ui *ui, struct command *c)
     command_free(c);
 }
 
+static const struct form move_form = {
+    .title = N_("Move %s"),
+    .lines = {{.kind = PART_BLANK},
+              {.kind = PART_TEXT,
+               .text = N_("Type the name of the tracker, or paste its line.")},
+              {.kind = PART_BLANK},
+              {PART_FIELD, N_("Tracker"), "HOST",
+               .must = N_("Type the name of the tracker, or paste its line.")}},
+    .send = N_("OK"),
+    .close = N_("Cancel"),
+    .closes = true,
+};
+
+static void move_group(struct ui *ui, struct command *c)
+{
+    form_open(ui, &move_form, c);
+}
+
 /* ---- What has changed --------------------------------------------------- */
 
 static void refresh_groups(struct ui *ui, const struct ui_request *r)
@@ -537,6 +637,14 @@ static void refresh_all(struct ui *ui, const struct ui_request *r)
 {
     refresh_groups(ui, r);
     refresh_members(ui, r);
+}
+
+static void offer_invitations(struct ui *ui, const struct ui_request *r)
+{
+    refresh_all(ui, r);
+    if (model_concern(&ui->model) == CONCERN_INVITES && ui->keys == r->keys) {
+        page_concern(ui);
+    }
 }
 
 /* It is chosen as soon as it is listed. */
@@ -563,33 +671,51 @@ static const struct action rows[] = {
      N_("show the files of the group, or ask to join it"),
      ACTION_IN_GROUPS, ACTION_LOCAL, .act = open_group},
     {"group.create", ACTION_MENU_GROUP, N_("Create..."), "c", N_("Create"),
-     "create_group", NULL, "GROUP",
+     "create_group", NULL, "GROUP [--hidden]",
      N_("create a group; you are its owner"),
      ACTION_ANYWHERE, COMMAND_CREATE_GROUP, .any_group = true,
      .form = create_group, .done = N_("Group %s is made; you are its owner"),
      .failed = N_("Cannot create %s"), .after = choose_new},
     {"group.join", ACTION_MENU_GROUP, N_("Ask to join..."), "J", N_("Join"),
-     "join_group", "join", "GROUP [MESSAGE...]",
+     "join_group", NULL, "GROUP [MESSAGE...]",
      N_("ask the owner of a group to let you in"),
      ACTION_ANYWHERE, COMMAND_JOIN_GROUP, .any_group = true, .roles = STRANGER,
-     .form = join_group, .done = N_("Asked to join %s"),
+     .form = join_group, .answer = page_numbers,
      .failed = N_("Cannot join %s"), .after = refresh_groups},
+    {"group.invite", ACTION_MENU_GROUP, N_("Invite somebody..."), "i", N_("Invite"),
+     "invite", NULL, "GROUP [--role=ROLE] [--uses=N] [--for=TIME] [--qr]",
+     N_("make a line that lets a friend into GROUP"),
+     ACTION_ANYWHERE, COMMAND_INVITE, .separator = true, .group_in_use = true,
+     .roles = DECIDES, .why_not = why_not_invite, .form = page_invite,
+     .show = show_invite, .failed = N_("Cannot invite to %s"),
+     .after = refresh_groups},
+    {"group.invites", ACTION_MENU_GROUP, N_("Open invitations"), "O", NULL,
+     "invites", NULL, "GROUP",
+     N_("list the invitations that can still be used"),
+     ACTION_IN_GROUPS | ACTION_IN_REQUESTS | ACTION_IN_MEMBERS, COMMAND_INVITES,
+     .group_in_use = true, .roles = DECIDES,
+     .why_not = why_not_invite, .answer = form_invites},
+    {"group.uninvite", ACTION_MENU_NONE, N_("Take back"), NULL, NULL,
+     "uninvite", NULL, "GROUP [ID]",
+     N_("take an invitation back, or all of them"),
+     ACTION_ANYWHERE, COMMAND_UNINVITE, .roles = DECIDES,
+     .done = N_("Taken back"), .after = refresh_groups},
     {"group.requests", ACTION_MENU_GROUP, N_("Requests"), "r", N_("Requests"),
      "list_requests", "requests", "[GROUP]",
      N_("list who waits to join the groups you decide for"),
-     ACTION_ANYWHERE, COMMAND_LIST_REQUESTS, .separator = true,
+     ACTION_ANYWHERE, COMMAND_LIST_REQUESTS,
      .roles = DECIDES, .why_not = why_not_requests, .form = list_requests,
      .show = show_people},
-    {"group.accept", ACTION_MENU_GROUP, N_("Accept"), "a", N_("Accept"),
-     "accept_request", "accept approve", "GROUP USER [ROLE]",
-     N_("let USER into GROUP; ROLE is member or reader"),
+    {"group.accept", ACTION_MENU_GROUP, N_("Accept..."), "a", N_("Accept"),
+     "accept_request", "accept approve", "GROUP USER [ROLE] [NUMBERS...]",
+     N_("let USER into GROUP, if the five NUMBERS are right"),
      ACTION_IN_GROUPS | ACTION_IN_REQUESTS, COMMAND_ACCEPT_REQUEST,
      .group_in_use = true, .roles = DECIDES, .why_not = why_not_decide,
      .done = N_("%s is a member now"), .failed = N_("Cannot accept %s"),
-     .after = refresh_all},
+     .form = page_compare, .after = refresh_all},
     {"group.accept_all", ACTION_MENU_GROUP, N_("Accept marked"), "A", NULL,
      "accept_all", NULL, "GROUP",
-     N_("let everyone who asked into GROUP, or who is marked"),
+     N_("let everyone who asked into GROUP unchecked, or who is marked"),
      ACTION_IN_GROUPS | ACTION_IN_REQUESTS, ACTION_LOCAL, .group_in_use = true,
      .roles = DECIDES, .why_not = why_not_decide, .run = accept_all},
     {"group.reject", ACTION_MENU_GROUP, N_("Reject..."), "x", N_("Reject"),
@@ -604,13 +730,25 @@ static const struct action rows[] = {
      N_("list the members of a group and who is online"),
      ACTION_IN_GROUPS | ACTION_IN_REQUESTS | ACTION_IN_MEMBERS, COMMAND_MEMBERS,
      .group_in_use = true, .show = show_people},
+    {"group.compare", ACTION_MENU_GROUP, N_("Compare numbers..."), "Enter", NULL,
+     "compare", NULL, "GROUP USER NUMBERS...",
+     N_("make sure that USER is who you think, by five numbers"),
+     ACTION_IN_MEMBERS, COMMAND_COMPARE, .why_not = why_not_inside,
+     .form = page_compare, .failed = N_("%s is not compared"),
+     .advice = N_("Choose a member; Enter compares the numbers."),
+     .done = N_("The numbers of %s are right"), .after = refresh_members},
+    {"group.numbers", ACTION_MENU_NONE, N_("Your numbers"), NULL, NULL,
+     "numbers", NULL, "GROUP [USER]",
+     N_("show your five numbers in GROUP, or those of USER"),
+     ACTION_ANYWHERE, COMMAND_NUMBERS, .group_in_use = true,
+     .answer = page_numbers},
     {"group.set_role", ACTION_MENU_GROUP, N_("Change role..."), "R", N_("Role"),
      "set_role", NULL, "GROUP USER ROLE",
-     N_("make USER a reader, member or admin of GROUP"),
+     N_("make USER a reader, member, admin or owner of GROUP"),
      ACTION_IN_MEMBERS, COMMAND_SET_ROLE, .roles = DECIDES,
      .why_not = why_not_member,
      .advice = N_("Choose a member; R changes its role."), .form = change_role,
-     .done = N_("%s has another role now"), .after = refresh_members},
+     .done = N_("%s has another role now"), .after = refresh_all},
     {"group.remove_member", ACTION_MENU_GROUP, N_("Remove member..."), "x", N_("Remove"),
      "remove_member", NULL, "GROUP USER",
      N_("take USER out of GROUP; running transfers to USER end at once"),
@@ -618,18 +756,35 @@ static const struct action rows[] = {
      .roles = DECIDES, .why_not = why_not_member,
      .advice = N_("Choose a member; x removes it."), .asks = SETTING_ASK_MEMBER,
      .ask = ask_to_remove, .done = N_("%s is no member any more"),
-     .failed = N_("Cannot remove %s"), .after = refresh_members},
+     .failed = N_("Cannot remove %s"), .after = offer_invitations},
     {"group.transfer", ACTION_MENU_GROUP, N_("Hand over..."), "o", NULL,
      "transfer_group", NULL, "GROUP USER",
-     N_("make USER the owner of GROUP"),
+     N_("make USER an owner of GROUP, and step down"),
      ACTION_IN_GROUPS | ACTION_IN_MEMBERS, COMMAND_TRANSFER_GROUP,
      .roles = OWNS, .why_not = why_not_hand_over,
      .advice = N_("Choose a member; o hands the group over."),
      .ask = ask_to_hand_over, .done = N_("%s is the owner now"),
      .after = refresh_all},
+    {"group.move", ACTION_MENU_GROUP, N_("Move to a tracker..."), NULL, NULL,
+     "move_group", NULL, "GROUP HOST",
+     N_("let GROUP meet at another tracker; its members follow"),
+     ACTION_ANYWHERE, COMMAND_MOVE_GROUP, .group_in_use = true, .offline = true,
+     .roles = DECIDES, .why_not = why_not_inside, .form = move_group,
+     .after = refresh_all},
+    {"group.history", ACTION_MENU_GROUP, N_("History"), "H", NULL,
+     "history", NULL, "GROUP",
+     N_("show who came and went, and who decided it"),
+     ACTION_IN_GROUPS | ACTION_IN_REQUESTS | ACTION_IN_MEMBERS, COMMAND_HISTORY,
+     .group_in_use = true, .why_not = why_not_inside, .shows_rows = true},
+    {"group.settle", ACTION_MENU_GROUP, N_("Two histories..."), "K", NULL,
+     "settle", NULL, "GROUP",
+     N_("of two histories of GROUP keep yours; only an owner can"),
+     ACTION_ANYWHERE, COMMAND_SETTLE, .roles = OWNS, .any_group = true,
+     .why_not = why_not_settle, .form = settle, .show = show_histories,
+     .done = N_("Your history of %s counts"), .after = refresh_all},
     {"group.leave", ACTION_MENU_GROUP, N_("Leave..."), "L", N_("Leave"),
      "leave_group", "leave", "GROUP",
-     N_("leave a group; what you share there is withdrawn"),
+     N_("leave a group, and stop serving its files"),
      ACTION_IN_GROUPS | ACTION_IN_REQUESTS | ACTION_IN_MEMBERS, COMMAND_LEAVE_GROUP,
      .separator = true, .takes_away = true, .roles = MAY_LEAVE,
      .why_not = why_not_leave, .asks = SETTING_ASK_LEAVE, .ask = ask_to_leave,
@@ -637,7 +792,7 @@ static const struct action rows[] = {
      .after = refresh_groups},
     {"group.delete", ACTION_MENU_GROUP, N_("Delete..."), "D", N_("Delete"),
      "delete_group", NULL, "GROUP",
-     N_("delete a group for everyone; only its owner can"),
+     N_("delete a group for everyone; only an owner can"),
      ACTION_IN_GROUPS | ACTION_IN_REQUESTS | ACTION_IN_MEMBERS, COMMAND_DELETE_GROUP,
      .takes_away = true, .roles = OWNS, .why_not = why_not_own,
      .ask = ask_to_delete, .done = N_("Group %s is deleted"),

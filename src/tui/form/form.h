@@ -10,17 +10,17 @@
 struct browser;
 struct command;
 struct event;
+struct rows;
 struct ui;
 struct ui_request;
 
-/* First steps: tracker, its certificate, account, group. */
-void form_wizard(struct ui *ui);
-/* The session or the trackers changed: the wizard goes on by itself. */
-void form_wizard_update(struct ui *ui);
+/* Send `c` again, with the password. */
+void form_unlock(struct ui *ui, const struct command *c, const char *title);
 
-void form_login(struct ui *ui, const char *user);
-void form_create_user(struct ui *ui, const char *user);
-void form_password(struct ui *ui);
+/* The ui_reply_cb of COMMAND_INVITES. */
+void form_invites(struct ui *ui, struct ui_request *r, struct event *e);
+
+/* ---- Files and answers -------------------------------------------------- */
 
 /* A browser at `start` (NULL: the present directory), and how a dialog shows
  * it. The caller frees it. */
@@ -76,6 +76,7 @@ struct form_line {
     const char *value; /* of a radio button */
     size_t max;        /* bytes of a field; 0: as many as there are */
     const char *must;
+    int bit; /* that a radio button sets in the command's number */
 };
 
 struct form {
@@ -99,11 +100,6 @@ struct dialog *form_new(struct ui *ui, const struct form *f,
 /* The dialog_button_cb of a dialog whose data is the command to be filled: it
  * waits for the answer of FORM_SEND, and closes on success. */
 bool form_answer(struct ui *ui, struct dialog *d, int button);
-
-/* Its steps, for those that do more: is nothing left out, which is said; and
- * the command (taken) with what the fields hold, sent. */
-bool form_is_complete(struct dialog *d);
-void form_send(struct ui *ui, struct dialog *d, struct command *c);
 
 /* For dialogs: complete a path in a field. */
 bool form_complete_path(struct ui *ui, struct dialog *d, struct edit *e);

@@ -17,11 +17,13 @@
 #include "msgq/link.h"
 #include "tui/command/action.h"
 #include "tui/command/lineparse.h"
+#include "tui/plain/askpass.h"
 #include "tui/plain/plainout.h"
-#include "tui/setting/secret.h"
 #include "tui/setting/setting_store.h"
 #include "tui/ui/argument.h"
 #include "tui/ui/wording.h"
+#include "tui/plain/guide.h"
+#include "tui/plain/plainhelp.h"
 #include "util/buf.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -46,10 +48,20 @@ struct plain {
     uint64_t waiting;    /* request of the command that runs; 0: none */
     int64_t until_ms;    /* when it is given up; 0: never */
     bool timed_out;
-    char *command;      /* its name */
-    char *after_group;  /* group to use when it succeeds */
-    int shown_percent;  /* of the progress line */
-    bool has_live_line; /* a progress line stands on the terminal */
+    const char *command;    /* its name */
+    struct command *typed;  /* itself, to be sent again; NULL for a local one */
+    enum command_kind sent; /* for it, last */
+    bool was_refused;       /* for want of the password */
+    struct askpass askpass;
+    bool is_guided;       /* the guide takes lines and answers */
+    bool is_new;          /* nothing is set up yet */
+    struct event *answer; /* for the guide */
+    uint64_t begun; /* by the guide, which did not wait for it; 0: nothing */
+    char *warnings; /* since the last answer, a word a line; or NULL */
+    char *held, *held_at; /* a warning of another tracker, and its address */
+    char *pin_error;      /* the last such error that was said; or NULL */
+    int shown_percent;    /* of the progress line */
+    bool has_live_line;   /* a progress line stands on the terminal */
     bool input_is_tty, error_is_tty;
     int status;
     bool leaving; /* QUIT was sent */
@@ -114,6 +126,12 @@ static void prompt(struct plain *p)
         !p->setup->reads_input) {
         return;
     }
+    if (p->is_new) {
+        say(p, 1,
+            mem_strdup(_(
+                "Paste an invitation, or type start, login, demo or help: ")));
+        return;
+    }
     safe = text_safe_string(p->group);
     text = p->group != NULL ? mem_printf("p2ptui %s> ", safe)
                             : mem_strdup("p2ptui> ");
@@ -121,18 +139,16 @@ static void prompt(struct plain *p)
     free(safe);
 }
 
-/* Errors say what to do; most do already, behind a semicolon. */
-static void add_hint(struct event *e)
+/* With -c the warning of another tracker waits for the answer, which may be an
+ * error that says the same. */
+static void say_held(struct plain *p)
 {
-    const char *hint = plainout_hint(e->code), *gap = _("; ");
-    char *text;
-
-    if (hint == NULL || e->text == NULL || strstr(e->text, gap) != NULL) {
-        return;
+    if (p->held != NULL &&
+        (p->pin_error == NULL || strstr(p->pin_error, p->held_at) == NULL)) {
+        say(p, 2, mem_strdup(p->held));
     }
-    text = mem_printf("%s%s%s", e->text, gap, hint);
-    free(e->text);
-    e->text = text;
+    mem_set_string(&p->held, NULL);
+    mem_set_string(&p->held_at, NULL);
 }
 
 static void print_event(struct plain *p, const char *name, struct event *e)
@@ -141,12 +157,17 @@ static void print_event(struct plain *p, const char *name, struct event *e)
     struct buf b;
 
     p->status = plainout_status(e->code);
-    add_hint(e);
+    plainout_add_hint(e);
     safe = text_safe_string(e->text != NULL ? e->text : _(err_text(e->code)));
     buf_init(&b, PLAIN_OUTPUT_MAX);
     end_live_line(p);
+    if (e->code == P2P_EPIN && !p->setup->json) {
+        mem_set_string(&p->pin_error, safe);
+    }
+    say_held(p);
     if (p->setup->json) {
-        plainout_json(&b, name, e);
+        plainout_json(&b, name, e, p->warnings);
+        mem_set_string(&p->warnings, NULL);
     } else if (e->code != 0) {
         say(p, 2, mem_printf("p2ptui: %s\n", safe));
     } else {
@@ -184,63 +205,7 @@ static void succeed(struct plain *p, const char *name)
 
 /* ---- Local commands ---------------------------------------------------- */
 
-static void help_one(struct buf *b, const struct action *a)
-{
-    buf_printf(b, "%s %s\n    %s\n", a->command, a->arguments, _(a->help));
-    if (a->aliases != NULL) {
-        buf_printf(b, _("    also: %s\n"), a->aliases);
-    }
-}
-
-static void help_menu(struct buf *b, enum action_menu menu)
-{
-    const struct action *a;
-    char *left;
-    size_t i;
-
-    buf_printf(b, "%s\n",
-               menu == ACTION_MENU_NONE ? _("Also") : action_menu_title(menu));
-    for (i = 0; i < action_count(); i++) {
-        a = action_at(i);
-        if (a->menu == menu && a->command != NULL) {
-            left = mem_printf("%s %s", a->command, a->arguments);
-            buf_printf(b, "  %-40s %s\n", left, _(a->help));
-            free(left);
-        }
-    }
-}
-
-static void help_all(struct buf *b)
-{
-    enum action_menu menu;
-
-    for (menu = ACTION_MENU_ACCOUNT; menu < ACTION_MENU_COUNT; menu++) {
-        help_menu(b, menu);
-    }
-    help_menu(b, ACTION_MENU_NONE);
-}
-
-/* {"login": "login USER [PASSWORD]: log in", ...} */
-static void help_json(struct plain *p, const struct action *only)
-{
-    struct event *e = event_new(EVENT_REPLY);
-    const struct action *a;
-    struct row_field *f;
-    size_t i;
-
-    rows_init(&e->rows, ROWS_FIELDS);
-    for (i = 0; i < action_count(); i++) {
-        a = action_at(i);
-        if (a->command != NULL && (only == NULL || a == only)) {
-            f = rows_add(&e->rows);
-            f->key = mem_strdup(a->command);
-            f->value =
-                mem_printf("%s %s: %s", a->command, a->arguments, _(a->help));
-        }
-    }
-    print_event(p, "help", e);
-    event_free(e);
-}
+static bool needs_screen(const struct action *a);
 
 static void do_help(struct plain *p, const struct lineparse *line)
 {
@@ -254,15 +219,15 @@ static void do_help(struct plain *p, const struct lineparse *line)
         return;
     }
     if (p->setup->json) {
-        help_json(p, a);
+        struct event *e = event_new(EVENT_REPLY);
+
+        plainhelp_rows(&e->rows, a, needs_screen);
+        print_event(p, "help", e);
+        event_free(e);
         return;
     }
     buf_init(&b, PLAIN_OUTPUT_MAX);
-    if (a != NULL) {
-        help_one(&b, a);
-    } else {
-        help_all(&b);
-    }
+    plainhelp_text(&b, a, needs_screen);
     end_live_line(p);
     write_out(p, 1, &b);
     buf_close(&b);
@@ -293,13 +258,14 @@ static void send(struct plain *p, struct command *c, const char *name)
     uint64_t request = link_next_request(p->link);
 
     c->request = request;
+    p->sent = c->kind;
     if (!link_send(p->link, c)) {
         command_free(c);
         fail(p, name, P2P_EBUSY, _("too many commands at once"));
         return;
     }
     p->waiting = request; /* the command itself is the engine's now */
-    mem_set_string(&p->command, name);
+    p->command = name;
     p->shown_percent = -1;
     p->timed_out = false;
     p->until_ms = p->setup->timeout_s > 0
@@ -334,31 +300,16 @@ static void do_version(struct plain *p, const struct lineparse *line)
 
 /* ---- Settings ---------------------------------------------------------- */
 
-static void add_setting(struct event *e, const struct settings *s,
-                        enum setting_id id)
-{
-    struct row_field *f = rows_add(&e->rows);
-
-    f->key = mem_strdup(setting_at(id)->key);
-    f->value = mem_strdup(settings_value(s, id));
-}
-
 /* One of them, or all with SETTING_COUNT. */
 static void show_settings(struct plain *p, const char *name,
                           enum setting_id only)
 {
     const struct settings *s = p->setup->settings;
     struct event *e = event_new(EVENT_REPLY);
-    enum setting_id id;
     struct buf b;
 
     if (p->setup->json) {
-        rows_init(&e->rows, ROWS_FIELDS);
-        for (id = 0; id < SETTING_COUNT; id++) {
-            if (only == SETTING_COUNT || id == only) {
-                add_setting(e, s, id);
-            }
-        }
+        plainout_add_settings(e, s, only);
         print_event(p, name, e);
     } else {
         buf_init(&b, PLAIN_OUTPUT_MAX);
@@ -415,26 +366,62 @@ static void do_use(struct plain *p, const struct lineparse *line)
     succeed(p, line->action->command);
 }
 
+static struct event *call_for_guide(void *arg, struct command *c);
+
+static void replace_account(struct plain *p, const struct lineparse *line)
+{
+    struct guide g = {.call = call_for_guide, .arg = p};
+    struct event *e;
+
+    p->is_guided = true;
+    e = guide_replace_account(&g, &p->askpass, line->command->user);
+    p->is_guided = false;
+    print_event(p, line->action->command, e);
+    event_free(e);
+}
+
+typedef void local_fn(struct plain *p, const struct lineparse *line);
+
 /* What the screen does itself can be done here too, where it makes sense. */
-static void run_local(struct plain *p, const struct lineparse *line)
+static local_fn *find_local(const struct action *a)
 {
     static const struct {
         const char *id;
-        void (*run)(struct plain *p, const struct lineparse *line);
+        local_fn *run;
     } locals[] = {
-        {"screen.quit", do_quit},  {"help.commands", do_help},
-        {"group.use", do_use},     {"help.version", do_version},
-        {"setting.set", do_set},   {"setting.unset", do_set},
-        {"setting.theme", do_set}, {"group.accept_all", accept_all},
+        {"screen.quit", do_quit},
+        {"help.commands", do_help},
+        {"group.use", do_use},
+        {"help.version", do_version},
+        {"setting.set", do_set},
+        {"setting.unset", do_set},
+        {"setting.theme", do_set},
+        {"group.accept_all", accept_all},
+        {"account.replace", replace_account},
     };
     size_t i;
 
-    p->status = 0;
     for (i = 0; i < sizeof locals / sizeof locals[0]; i++) {
-        if (strcmp(locals[i].id, line->action->id) == 0) {
-            locals[i].run(p, line);
-            return;
+        if (strcmp(locals[i].id, a->id) == 0) {
+            return locals[i].run;
         }
+    }
+    return NULL;
+}
+
+static bool needs_screen(const struct action *a)
+{
+    return a->kind == ACTION_LOCAL && find_local(a) == NULL;
+}
+
+static void run_local(struct plain *p, const struct lineparse *line)
+{
+    local_fn *run = find_local(line->action);
+
+    p->status = 0;
+    if (run != NULL) {
+        run(p, line);
+        return;
     }
     fail(p, line->action->command, P2P_EUSAGE,
          _("this command needs the full screen"));
@@ -442,54 +429,44 @@ static void run_local(struct plain *p, const struct lineparse *line)
 
 /* ---- Commands of the engine -------------------------------------------- */
 
-static int ask_secret(struct plain *p, const struct lineparse *line, char **out,
-                      struct err *e)
+/* Send the typed command with the passwords that it lacks. */
+static void send_with_password(struct plain *p, const char *made_up)
 {
-    char *again = NULL;
+    struct err e = {0};
     int rv;
 
-    if (p->setup->password != NULL) {
-        *out = mem_strdup(p->setup->password);
-        return 0;
+    if (made_up == NULL && askpass_wants_made_up(&p->askpass, p->typed)) {
+        send(p, command_new(COMMAND_MAKE_PASSWORD, 0), p->command);
+        return;
     }
-    rv = secret_ask(_("Password: "), out, e);
-    if (rv == 0 && line->action->kind == COMMAND_CREATE_USER) {
-        rv = secret_ask(_("The same again: "), &again, e);
-        if (rv == 0 && strcmp(*out, again) != 0) {
-            rv = err_set(e, P2P_EUSAGE, _("the two passwords differ"));
-        }
-        mem_free_secret(again);
+    end_live_line(p);
+    rv = askpass_fill(&p->askpass, p->typed, made_up, &e);
+    if (rv < 0) {
+        fail(p, p->command,
+             rv == P2P_EUSAGE && p->was_refused ? P2P_EPASSWORD : rv, e.text);
+    } else {
+        send(p, command_copy(p->typed), p->command);
     }
-    return rv;
 }
 
-static int complete_secrets(struct plain *p, struct lineparse *line,
-                            struct err *e)
+static void run_remote(struct plain *p, const struct lineparse *line)
 {
-    const char *fresh = getenv("P2PTUI_NEW_PASSWORD");
-    int rv = 0;
-
-    if (lineparse_missing_secret(line) == 1) {
-        rv = ask_secret(p, line, &line->command->secret, e);
+    p->typed = command_copy(line->command);
+    p->command = line->action->command;
+    p->was_refused = false;
+    if (lineparse_missing_secret(line) != 0) {
+        send_with_password(p, NULL);
+    } else {
+        send(p, command_copy(p->typed), p->command);
     }
-    if (rv == 0 && lineparse_missing_secret(line) == 2) {
-        if (fresh != NULL) {
-            line->command->secret2 = mem_strdup(fresh);
-        } else {
-            rv = secret_ask(_("New password: "), &line->command->secret2, e);
-        }
-    }
-    return rv;
 }
 
-/* What follows when it succeeds: the group it named is the one in use. */
-static void remember_group(struct plain *p, const struct lineparse *line)
+/* It is not kept longer than it runs: it may hold a password. */
+static void forget_typed(struct plain *p)
 {
-    free(p->after_group);
-    p->after_group = NULL;
-    if (line->action->kind == COMMAND_CREATE_GROUP ||
-        line->action->kind == COMMAND_LIST_FILES) {
-        p->after_group = mem_strdup(line->command->group);
+    if (p->waiting == 0) {
+        command_free(p->typed);
+        p->typed = NULL;
     }
 }
 
@@ -504,7 +481,7 @@ static void fail_line(struct plain *p, const char *text, int code,
     length = strcspn(text, " \t");
     word = mem_strndup(text, length);
     safe = text_safe_string(word);
-    fail(p, safe, code, why);
+    fail(p, argument_is_invitation(word) ? NULL : safe, code, why);
     free(safe);
     free(word);
 }
@@ -513,7 +490,6 @@ static void run_line(struct plain *p, const char *text)
 {
     struct lineparse line;
     struct err e = {0};
-    const char *name;
     int rv = lineparse_line(text, p->group, &line, &e);
 
     if (rv < 0) {
@@ -523,18 +499,11 @@ static void run_line(struct plain *p, const char *text)
     if (line.action == NULL) {
         return;
     }
-    name = line.action->command;
     if (line.action->kind == ACTION_LOCAL) {
         run_local(p, &line);
     } else {
-        rv = complete_secrets(p, &line, &e);
-        if (rv < 0) {
-            fail(p, name, rv, e.text);
-        } else {
-            remember_group(p, &line);
-            send(p, line.command, name);
-            line.command = NULL;
-        }
+        run_remote(p, &line);
+        forget_typed(p);
     }
     lineparse_close(&line);
 }
@@ -579,6 +548,47 @@ static void say_timed_out(const struct plain *p, struct event *e)
         p->setup->timeout_s);
 }
 
+/* False when the answer is the last word on the typed command. */
+static bool go_on_with_password(struct plain *p, const struct event *e)
+{
+    const char *made_up = rows_value(&e->rows, "password");
+
+    if (p->sent == COMMAND_MAKE_PASSWORD && made_up != NULL) {
+        if (p->leaving) {
+            fail(p, p->command, P2P_ECANCELED, _("p2ptui was stopped"));
+        } else {
+            send_with_password(p, made_up);
+        }
+        return true;
+    }
+    if (e->code != P2P_EPASSWORD || p->typed == NULL ||
+        p->typed->secret != NULL || p->leaving) {
+        return false;
+    }
+    p->was_refused = true;
+    send_with_password(p, NULL);
+    return true;
+}
+
+static void finish(struct plain *p, struct event *e)
+{
+    const struct command *c = p->typed;
+
+    if (e->code == 0 && c != NULL) {
+        askpass_done(&p->askpass, c, &e->rows);
+        if (c->kind == COMMAND_JOIN) {
+            use_group(p, rows_value(&e->rows, "group"));
+        } else if (c->kind == COMMAND_CREATE_GROUP ||
+                   c->kind == COMMAND_LIST_FILES) {
+            use_group(p, c->group);
+        }
+    }
+    print_event(p, p->command, e);
+    if (e->code == 0 && c != NULL && c->with_code && !p->setup->json) {
+        say(p, 1, plainout_code(rows_value(&e->rows, "line"), isatty(1)));
+    }
+}
+
 static void on_reply(struct plain *p, struct event *e)
 {
     if (e->request != p->waiting || p->waiting == 0) {
@@ -597,10 +607,10 @@ static void on_reply(struct plain *p, struct event *e)
         rows_close(&e->rows);
         rows_init(&e->rows, ROWS_NONE);
     }
-    print_event(p, p->command, e);
-    if (e->code == 0 && p->after_group != NULL) {
-        use_group(p, p->after_group);
+    if (!go_on_with_password(p, e)) {
+        finish(p, e);
     }
+    forget_typed(p);
     prompt(p);
 }
 
@@ -638,20 +648,44 @@ static void on_progress(struct plain *p, const struct event *e)
 static void on_notice(struct plain *p, const struct event *e)
 {
     char when[WORDING_MAX];
-    char *safe;
+    char *safe, *line;
 
-    if (p->setup->quiet || (!p->setup->reads_input && !p->setup->serves &&
-                            e->level < NOTICE_WARNING)) {
+    if (e->warning != NULL) {
+        plainout_add_warning(&p->warnings, e->warning);
+    }
+    if (p->setup->quiet || (p->is_guided && e->level < NOTICE_WARNING) ||
+        (!p->setup->reads_input && !p->setup->serves &&
+         e->level < NOTICE_WARNING)) {
         return; /* -c prints answers; only trouble is said besides */
     }
     wording_clock(e->time, false, when);
     safe = text_safe_string(e->text);
-    say(p, 2, mem_printf("* %s %s\n", when, safe));
+    line = e->warning != NULL ? mem_printf(_("warning: %s%s\n"), safe,
+                                           plainout_advice(e->warning))
+                              : mem_printf("* %s %s\n", when, safe);
+    if (text_equal(e->warning, "other_tracker") && !p->setup->reads_input &&
+        !p->setup->serves) {
+        say_held(p);
+        p->held = line;
+        p->held_at = mem_strdup(e->name);
+    } else {
+        say(p, 2, line);
+    }
     free(safe);
 }
 
 static void on_event(struct plain *p, struct event *e)
 {
+    p->is_new = p->is_new && !e->session.logged_in;
+    if (e->kind == EVENT_REPLY && e->request == p->begun) {
+        p->begun = 0;
+        print_event(p, "download_file", e);
+    } else if (e->kind == EVENT_REPLY && p->is_guided &&
+               e->request == p->waiting) {
+        p->waiting = 0;
+        p->answer = e;
+        return;
+    }
     switch (e->kind) {
     case EVENT_REPLY:
         on_reply(p, e);
@@ -759,6 +793,104 @@ static char *take_line(struct plain *p)
     return line;
 }
 
+/* For poll(): until the command is given up. */
+static int time_left(const struct plain *p)
+{
+    int64_t left = p->until_ms - clock_now_ms();
+
+    if (p->until_ms == 0 || p->waiting == 0 || p->timed_out) {
+        return -1;
+    }
+    return left < 0 ? 0 : left > INT_MAX ? INT_MAX : (int)left;
+}
+
+static void wait_once(struct plain *p)
+{
+    struct pollfd fds[3] = {
+        {.fd = p->signals, .events = POLLIN},
+        {.fd = link_fd(p->link), .events = POLLIN},
+        {.fd = 0, .events = POLLIN},
+    };
+
+    /* Input waits while a command runs: lines are done in order. */
+    fds[2].fd = p->setup->reads_input && p->waiting == 0 && !p->input_ended &&
+                        !p->leaving
+                    ? 0
+                    : -1;
+    if (poll(fds, 3, time_left(p)) < 0 && errno != EINTR) {
+        p->stopped = true;
+        return;
+    }
+    if (time_left(p) == 0) {
+        p->timed_out = true;
+        give_up_command(p);
+    }
+    if (fds[0].revents != 0) {
+        on_signal(p);
+    }
+    if (fds[1].revents != 0) {
+        take_events(p);
+    }
+    if (fds[2].fd >= 0 && fds[2].revents != 0) {
+        read_input(p);
+    }
+}
+
+static struct event *call_for_guide(void *arg, struct command *c)
+{
+    struct plain *p = arg;
+
+    p->answer = NULL;
+    send(p, c, NULL);
+    while (p->waiting != 0 && !p->stopped) {
+        wait_once(p);
+    }
+    end_live_line(p);
+    if (p->answer == NULL) {
+        p->answer = event_new(EVENT_REPLY);
+        p->answer->code = P2P_ECANCELED;
+    }
+    return p->answer;
+}
+
+static void begin_for_guide(void *arg, struct command *c)
+{
+    struct plain *p = arg;
+
+    use_group(p, c->group);
+    send(p, c, NULL);
+    p->begun = p->waiting;
+    p->waiting = 0;
+}
+
+static char *read_for_guide(void *arg)
+{
+    struct plain *p = arg;
+    char *line = take_line(p);
+
+    while (line == NULL && !p->input_ended && !p->leaving && !p->stopped) {
+        wait_once(p);
+        line = take_line(p);
+    }
+    return line;
+}
+
+static void run_guide(struct plain *p, const char *line)
+{
+    struct guide g = {call_for_guide,      begin_for_guide, read_for_guide, p,
+                      p->setup->first_dir, p->input_is_tty};
+    struct event *failure;
+
+    p->status = 0;
+    p->is_guided = true;
+    failure = guide_run(&g, line);
+    p->is_guided = false;
+    if (failure != NULL) {
+        print_event(p, NULL, failure);
+    }
+    event_free(failure);
+}
+
 static void run_input(struct plain *p, char *line)
 {
     if (p->skips_line) {
@@ -766,6 +898,8 @@ static void run_input(struct plain *p, char *line)
         fail(p, NULL, P2P_EUSAGE, _("the line is too long"));
     } else if (p->holds_zero) { /* half of it may mean something else */
         fail(p, NULL, P2P_EUSAGE, _("the line is no text: it has a zero byte"));
+    } else if (p->input_is_tty && !p->setup->json && guide_knows(line)) {
+        run_guide(p, line);
     } else {
         run_line(p, line);
     }
@@ -800,24 +934,13 @@ static void advance(struct plain *p)
         }
         line = take_line(p);
         if (line == NULL) {
-            if (p->input_ended) {
+            if (p->input_ended && p->begun == 0) {
                 leave(p);
             }
             return;
         }
         run_input(p, line);
     }
-}
-
-/* For poll(): until the command is given up. */
-static int time_left(const struct plain *p)
-{
-    int64_t left = p->until_ms - clock_now_ms();
-
-    if (p->until_ms == 0 || p->waiting == 0 || p->timed_out) {
-        return -1;
-    }
-    return left < 0 ? 0 : left > INT_MAX ? INT_MAX : (int)left;
 }
 
 static void open_signals(struct plain *p)
@@ -832,59 +955,39 @@ static void open_signals(struct plain *p)
     p->signals = signalfd(-1, &set, SFD_CLOEXEC | SFD_NONBLOCK);
 }
 
-static void loop(struct plain *p)
-{
-    struct pollfd fds[3] = {
-        {.fd = p->signals, .events = POLLIN},
-        {.fd = link_fd(p->link), .events = POLLIN},
-        {.fd = 0, .events = POLLIN},
-    };
-
-    while (!p->stopped) {
-        advance(p);
-        /* Input waits while a command runs: lines are done in order. */
-        fds[2].fd = p->setup->reads_input && p->waiting == 0 &&
-                            !p->input_ended && !p->leaving
-                        ? 0
-                        : -1;
-        if (poll(fds, 3, time_left(p)) < 0 && errno != EINTR) {
-            break;
-        }
-        if (time_left(p) == 0) {
-            p->timed_out = true;
-            give_up_command(p);
-        }
-        if (fds[0].revents != 0) {
-            on_signal(p);
-        }
-        if (fds[1].revents != 0) {
-            take_events(p);
-        }
-        if (fds[2].fd >= 0 && fds[2].revents != 0) {
-            read_input(p);
-        }
-    }
-}
-
 int plain_run(const struct plain_setup *setup)
 {
     struct plain p = {.setup = setup, .link = setup->link};
 
+    p.askpass.given = mem_strdup(setup->password);
+    p.askpass.new_file = setup->password_file;
     p.input_is_tty = setup->reads_input && isatty(0);
     p.error_is_tty = isatty(2) && !setup->quiet;
     buf_init(&p.in, 2 * LINEPARSE_LINE_MAX);
     open_signals(&p);
+    p.is_new = setup->is_new;
+    if (setup->invitation != NULL) {
+        run_guide(&p, setup->invitation);
+    }
     prompt(&p);
-    loop(&p);
+    while (!p.stopped) {
+        advance(&p);
+        if (!p.stopped) {
+            wait_once(&p);
+        }
+    }
     if (p.waiting != 0) { /* the engine ended without an answer */
         fail(&p, p.command, P2P_ECANCELED, _("p2ptui was stopped"));
     }
+    say_held(&p);
+    free(p.pin_error);
     end_live_line(&p);
     close(p.signals);
     buf_close(&p.in);
     free(p.group);
-    free(p.command);
-    free(p.after_group);
+    command_free(p.typed);
+    mem_free_secret(p.askpass.given);
+    free(p.warnings);
     free(p.to_accept);
     return p.interrupted ? PLAIN_INTERRUPTED : p.status;
 }

@@ -5,11 +5,12 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include "msgq/event.h"
 #include "msgq/rowfield.h"
+#include "tui/ui/rowtext.h"
 #include "tui/ui/wording.h"
+#include "tui/widget/qr.h"
 #include "util/buf.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -22,189 +23,23 @@ enum { PLAINOUT_COLUMNS = 8 /* most columns of a table */ };
 
 /* ---- Tables ------------------------------------------------------------ */
 
-/* How a field is written; numbers stand at the right. */
-enum look {
-    LOOK_TEXT,
-    LOOK_TIME,
-    LOOK_YES,
-    LOOK_ROLE,
-    LOOK_STATE,
-    LOOK_REASON,  /* the state of a transfer, with why it is so */
-    LOOK_TRACKER, /* the state of one */
-    LOOK_NUMBER,  /* the first at the right */
-    LOOK_SIZE,
-    LOOK_RATE,
-    LOOK_DELAY,
-    LOOK_SHARE,      /* of a transfer that is here */
-    LOOK_FILE_SHARE, /* the same of a file, which may not be */
+/* The columns of each kind that is an answer, by their names in rows.c. */
+static const char *const tables[ROWS_FIELDS][PLAINOUT_COLUMNS + 1] = {
+    [ROWS_GROUPS] = {"name", "owner", "role", "members", "items", "requests"},
+    [ROWS_REQUESTS] = {"group", "user", "time", "message"},
+    [ROWS_MEMBERS] = {"user", "role", "online", "since", "numbers",
+                      "is_compared"},
+    [ROWS_FILES] = {"name", "size", "have", "seeders", "publisher", "time",
+                    "state"},
+    [ROWS_TRANSFERS] = {"group", "name", "size", "have", "rate_down", "rate_up",
+                        "peers", "state"},
+    [ROWS_PEERS] = {"user", "address", "rate_down", "rate_up", "total_down",
+                    "total_up", "client"},
+    [ROWS_TRACKERS] = {"address", "connected", "delay_ms", "version", "pin"},
+    [ROWS_SESSIONS] = {"address", "since", "is_own"},
+    [ROWS_INVITES] = {"id", "by", "role", "uses", "made", "until"},
+    [ROWS_HISTORY] = {"time", "text"},
 };
-
-struct plain_column {
-    const char *title;
-    enum look look;
-    size_t offset; /* of the field */
-};
-
-#define COLUMN(title, look, kind, field)                       \
-    {                                                          \
-        title, LOOK_##look, offsetof(struct row_##kind, field) \
-    }
-
-static const struct plain_column group_columns[] = {
-    COLUMN(N_("GROUP"), TEXT, group, name),
-    COLUMN(N_("OWNER"), TEXT, group, owner),
-    COLUMN(N_("YOU ARE"), ROLE, group, role),
-    COLUMN(N_("MEMBERS"), NUMBER, group, members),
-    COLUMN(N_("FILES"), NUMBER, group, items),
-    COLUMN(N_("WAITING"), NUMBER, group, requests),
-};
-
-static const struct plain_column request_columns[] = {
-    COLUMN(N_("GROUP"), TEXT, request, group),
-    COLUMN(N_("USER"), TEXT, request, user),
-    COLUMN(N_("SINCE"), TIME, request, time),
-    COLUMN(N_("MESSAGE"), TEXT, request, message),
-};
-
-static const struct plain_column member_columns[] = {
-    COLUMN(N_("USER"), TEXT, member, user),
-    COLUMN(N_("ROLE"), ROLE, member, role),
-    COLUMN(N_("ONLINE"), YES, member, online),
-    COLUMN(N_("SINCE"), TIME, member, since),
-};
-
-static const struct plain_column file_columns[] = {
-    COLUMN(N_("NAME"), TEXT, file, name),
-    COLUMN(N_("SIZE"), SIZE, file, size),
-    COLUMN(N_("HAVE"), FILE_SHARE, file, have),
-    COLUMN(N_("SEEDERS"), NUMBER, file, seeders),
-    COLUMN(N_("FROM"), TEXT, file, publisher),
-    COLUMN(N_("SHARED"), TIME, file, time),
-    COLUMN(N_("STATE"), STATE, file, state),
-};
-
-static const struct plain_column transfer_columns[] = {
-    COLUMN(N_("GROUP"), TEXT, transfer, group),
-    COLUMN(N_("NAME"), TEXT, transfer, name),
-    COLUMN(N_("SIZE"), SIZE, transfer, size),
-    COLUMN(N_("HAVE"), SHARE, transfer, have),
-    COLUMN(N_("DOWN"), RATE, transfer, rate_down),
-    COLUMN(N_("UP"), RATE, transfer, rate_up),
-    COLUMN(N_("PEERS"), NUMBER, transfer, peers),
-    COLUMN(N_("STATE"), REASON, transfer, state),
-};
-
-static const struct plain_column peer_columns[] = {
-    COLUMN(N_("USER"), TEXT, peer, user),
-    COLUMN(N_("ADDRESS"), TEXT, peer, address),
-    COLUMN(N_("DOWN"), RATE, peer, rate_down),
-    COLUMN(N_("UP"), RATE, peer, rate_up),
-    COLUMN(N_("GAVE"), SIZE, peer, total_down),
-    COLUMN(N_("TOOK"), SIZE, peer, total_up),
-    COLUMN(N_("CLIENT"), TEXT, peer, client),
-};
-
-static const struct plain_column tracker_columns[] = {
-    COLUMN(N_("TRACKER"), TEXT, tracker, address),
-    COLUMN(N_("STATE"), TRACKER, tracker, connected),
-    COLUMN(N_("DELAY"), DELAY, tracker, delay_ms),
-    COLUMN(N_("VERSION"), TEXT, tracker, version),
-    COLUMN(N_("PIN"), TEXT, tracker, pin),
-};
-
-#define TABLE(kind)                                                        \
-    {                                                                      \
-        kind##_columns, sizeof(kind##_columns) / sizeof(kind##_columns[0]) \
-    }
-
-/* Of each kind that is an answer; fields are written without a header. */
-static const struct {
-    const struct plain_column *columns;
-    size_t count;
-} tables[] = {
-    [ROWS_GROUPS] = TABLE(group),       [ROWS_REQUESTS] = TABLE(request),
-    [ROWS_MEMBERS] = TABLE(member),     [ROWS_FILES] = TABLE(file),
-    [ROWS_TRANSFERS] = TABLE(transfer), [ROWS_PEERS] = TABLE(peer),
-    [ROWS_TRACKERS] = TABLE(tracker),   [ROWS_FIELDS] = {NULL, 0},
-};
-
-static char *share_text(uint64_t part, uint64_t whole)
-{
-    unsigned percent = 100;
-
-    if (whole > 0) {
-        percent = (unsigned)((double)part * 100.0 / (double)whole);
-        percent = percent > 99 && part < whole ? 99 : percent;
-    }
-    return mem_printf("%u%%", percent);
-}
-
-static char *time_text(int64_t seconds)
-{
-    time_t when = (time_t)seconds;
-    struct tm tm;
-    char text[32];
-
-    if (localtime_r(&when, &tm) == NULL ||
-        strftime(text, sizeof text, "%Y-%m-%d %H:%M", &tm) == 0) {
-        text[0] = '\0';
-    }
-    return mem_strdup(text);
-}
-
-static char *state_text(enum transfer_state state, const char *reason)
-{
-    const char *word = wording_word(transfer_state_word(state));
-
-    return reason == NULL ? mem_strdup(word)
-                          : mem_printf("%s (%s)", word, reason);
-}
-
-/* Safe text, to be freed. */
-static char *cell_text(const struct plain_column *c, const void *row)
-{
-    const void *at = (const char *)row + c->offset;
-    const struct row_transfer *t = row;
-    const struct row_file *f = row;
-    char text[UNITS_TEXT];
-
-    switch (c->look) {
-    case LOOK_TEXT:
-        return text_safe_string(*(char *const *)at != NULL ? *(char *const *)at
-                                                           : "-");
-    case LOOK_TIME:
-        return time_text(*(const int64_t *)at);
-    case LOOK_YES:
-        return mem_strdup(*(const bool *)at ? _("yes") : _("no"));
-    case LOOK_ROLE:
-        return mem_strdup(
-            wording_word(group_role_word(*(const enum group_role *)at)));
-    case LOOK_STATE:
-        return state_text(f->state, NULL);
-    case LOOK_REASON:
-        return state_text(t->state, t->reason);
-    case LOOK_TRACKER:
-        return text_safe_string(wording_tracker(row));
-    case LOOK_NUMBER:
-        return mem_printf("%u", *(const uint32_t *)at);
-    case LOOK_SIZE:
-        return mem_strdup(units_size(*(const uint64_t *)at, text));
-    case LOOK_RATE:
-        return mem_strdup(*(const uint64_t *)at == 0
-                              ? "-"
-                              : units_rate(*(const uint64_t *)at, text));
-    case LOOK_DELAY:
-        return *(const int32_t *)at < 0
-                   ? mem_strdup("-")
-                   : mem_printf("%d ms", (int)*(const int32_t *)at);
-    case LOOK_SHARE:
-        return share_text(t->have, t->size);
-    case LOOK_FILE_SHARE:
-        break;
-    }
-    return f->state == TRANSFER_NONE ? mem_strdup("-")
-                                     : share_text(f->have, f->size);
-}
 
 static void pad(struct buf *out, int columns)
 {
@@ -217,22 +52,26 @@ static void pad(struct buf *out, int columns)
  * first row is the header. */
 static void rows_table(struct buf *out, const struct rows *r)
 {
-    const struct plain_column *columns = tables[r->kind].columns;
-    size_t i, k, count = tables[r->kind].count;
-    char **cells = mem_calloc((r->count + 1) * count, sizeof(*cells));
+    const struct rowfield *columns[PLAINOUT_COLUMNS];
     int widths[PLAINOUT_COLUMNS] = {0}, width;
+    size_t i, k, count;
+    char **cells;
 
+    for (count = 0; tables[r->kind][count] != NULL; count++) {
+        columns[count] = rows_field(r->kind, tables[r->kind][count]);
+    }
+    cells = mem_calloc((r->count + 1) * count, sizeof(*cells));
     for (i = 0; i <= r->count; i++) {
         for (k = 0; k < count; k++) {
             cells[i * count + k] =
-                i == 0 ? mem_strdup(_(columns[k].title))
-                       : cell_text(&columns[k], rows_at(r, i - 1));
+                i == 0 ? mem_strdup(_(columns[k]->heading))
+                       : rowtext_full(columns[k], rows_at(r, i - 1));
             width = text_width(cells[i * count + k]);
             widths[k] = width > widths[k] ? width : widths[k];
         }
     }
     for (i = 0; i < (r->count + 1) * count; i++) {
-        bool right = columns[i % count].look >= LOOK_NUMBER;
+        bool right = columns[i % count]->unit >= UNIT_COUNT;
         bool last = i % count + 1 == count;
 
         width = widths[i % count] - text_width(cells[i]);
@@ -267,11 +106,27 @@ static void fields_table(struct buf *out, const struct rows *r)
     }
 }
 
+/* What is handed on through a pipe stands alone; NULL: nothing is. */
+static const char *lone_value(const struct rows *r)
+{
+    const char *line = rows_value(r, "line");
+
+    if (rows_value(r, "news") != NULL) { /* more than the line is to be read */
+        return NULL;
+    }
+    return line == NULL && r->count == 1 ? rows_value(r, "numbers") : line;
+}
+
 void plainout_table(struct buf *out, const struct rows *rows)
 {
-    if (rows->kind == ROWS_FIELDS) {
+    if (lone_value(rows) != NULL) {
+        char *safe = text_safe_string(lone_value(rows));
+
+        buf_printf(out, "%s\n", safe);
+        mem_free_secret(safe);
+    } else if (rows->kind == ROWS_FIELDS) {
         fields_table(out, rows);
-    } else if (tables[rows->kind].count > 0) {
+    } else if (tables[rows->kind][0] != NULL) {
         rows_table(out, rows);
     }
 }
@@ -367,8 +222,39 @@ static void result_json(struct jsonout *j, const struct rows *r)
     jsonout_end_array(j);
 }
 
+static void add_setting(struct event *e, const struct settings *s,
+                        enum setting_id id)
+{
+    struct row_field *f = rows_add(&e->rows);
+
+    f->key = mem_strdup(setting_at(id)->key);
+    f->value = mem_strdup(settings_value(s, id));
+}
+
+void plainout_add_settings(struct event *e, const struct settings *s,
+                           enum setting_id only)
+{
+    rows_init(&e->rows, ROWS_FIELDS);
+    for (enum setting_id id = 0; id < SETTING_COUNT; id++) {
+        if (only == SETTING_COUNT || id == only) {
+            add_setting(e, s, id);
+        }
+    }
+}
+
+/* Each word once, so they stay few however long no command comes. */
+void plainout_add_warning(char **warnings, const char *word)
+{
+    char *before = *warnings;
+
+    if (before == NULL || strstr(before, word) == NULL) {
+        *warnings = mem_printf("%s%s\n", before == NULL ? "" : before, word);
+        free(before);
+    }
+}
+
 void plainout_json(struct buf *out, const char *command,
-                   const struct event *reply)
+                   const struct event *reply, const char *warnings)
 {
     struct jsonout j;
 
@@ -386,6 +272,10 @@ void plainout_json(struct buf *out, const char *command,
         member_text(&j, "message",
                     reply->text != NULL ? reply->text : err_text(reply->code));
         jsonout_end_object(&j);
+    }
+    if (warnings != NULL) {
+        jsonout_key(&j, "warnings");
+        lines_json(&j, warnings);
     }
     jsonout_end_object(&j);
     buf_append(out, "\n", 1);
@@ -405,6 +295,7 @@ int plainout_status(int code)
         return 3;
     case P2P_EACCES:
     case P2P_EAUTH:
+    case P2P_EPASSWORD:
     case P2P_ENOTLOGIN:
         return 4;
     case P2P_ENOENT:
@@ -427,6 +318,8 @@ const char *plainout_hint(int code)
     switch (code) {
     case P2P_ENOTRACKER:
         return _("look at your network and at the address");
+    case P2P_ENOMAJORITY:
+        return _("try again when more trackers are back");
     case P2P_EAUTH:
         return _("try again, or make an account with 'create_user'");
     case P2P_ETIMEDOUT:
@@ -463,4 +356,59 @@ void plainout_progress(struct buf *out, const struct event *e)
         buf_printf(out, ngettext(", %u peer", ", %u peers", p->peers),
                    (unsigned)p->peers);
     }
+}
+
+char *plainout_code(const char *line, bool is_terminal)
+{
+    struct qr *q = qr_new(line);
+    struct buf b;
+    char *text;
+
+    buf_init(&b, (size_t)1 << 20);
+    if (q != NULL) {
+        qr_print(q, &b, is_terminal ? "\033[30;107m" : "",
+                 is_terminal ? "\033[m" : "");
+    }
+    buf_append(&b, "", 1);
+    text = mem_strdup((const char *)buf_head(&b));
+    buf_close(&b);
+    qr_free(q);
+    return text;
+}
+
+const char *plainout_advice(const char *warning)
+{
+    static const char *const advice[][2] = {
+        {"two_histories", N_(" Only an owner can end this, with 'settle'.")},
+        {"other_tracker", N_(" Ask whoever runs it for its new line: 'tracker "
+                             "add LINE' takes it.")},
+        {"invitations_ended",
+         N_(" Who is gone may know their lines. 'invite' makes new ones for "
+            "the friends who have not come yet.")},
+        {"password_changed",
+         N_(" Was it not you? Somebody knows it: 'login' with the five words "
+            "on your note, then 'replace_account'. If they fail, tell the "
+            "owners of your groups.")},
+    };
+
+    for (size_t i = 0; i < sizeof advice / sizeof advice[0]; i++) {
+        if (strcmp(advice[i][0], warning) == 0) {
+            return _(advice[i][1]);
+        }
+    }
+    return "";
+}
+
+void plainout_add_hint(struct event *e)
+{
+    const char *hint = plainout_hint(e->code), *gap = _("; ");
+    char *text;
+
+    if (hint == NULL || e->text == NULL || strstr(e->text, gap) != NULL ||
+        strstr(e->text, ". ") != NULL) {
+        return;
+    }
+    text = mem_printf("%s%s%s", e->text, gap, hint);
+    free(e->text);
+    e->text = text;
 }

@@ -7,6 +7,10 @@
 #ifndef P2P_TUI_PLAINOUT_H
 #define P2P_TUI_PLAINOUT_H
 
+#include <stdbool.h>
+
+#include "tui/setting/setting.h"
+
 struct buf;
 struct event;
 struct rows;
@@ -15,9 +19,10 @@ struct rows;
 void plainout_table(struct buf *out, const struct rows *rows);
 
 /* Append one line: {"command":...,"ok":true,"result":...} or "error".
- * `command` is NULL when it failed before there was one. */
+ * `command` is NULL when it failed before there was one. `warnings` are
+ * fixed words, one a line, or NULL. */
 void plainout_json(struct buf *out, const char *command,
-                   const struct event *reply);
+                   const struct event *reply, const char *warnings);
 
 /* The exit status for a result code, as p2ptui(1) lists them. */
 int plainout_status(int code);
@@ -28,5 +33,22 @@ const char *plainout_hint(int code);
 /* "62 %, 416 of 670 MiB, 8.4 MiB/s, 30 s left, 6 peers" for an
  * EVENT_PROGRESS. */
 void plainout_progress(struct buf *out, const struct event *e);
+
+/* An invitation as a QR code, on a terminal black on white; free(). */
+char *plainout_code(const char *line, bool is_terminal);
+
+/* Errors say what to do; most do already, behind a semicolon or in whole
+ * sentences. */
+void plainout_add_hint(struct event *e);
+
+/* What to type after the warning with this word; "" if its text says all. */
+const char *plainout_advice(const char *warning);
+
+/* As fields of the answer; all of them for SETTING_COUNT. */
+void plainout_add_settings(struct event *e, const struct settings *s,
+                           enum setting_id only);
+
+/* To the `warnings` of plainout_json(), which are NULL at first. */
+void plainout_add_warning(char **warnings, const char *word);
 
 #endif /* P2P_TUI_PLAINOUT_H */

@@ -58,13 +58,14 @@ static const struct {
 } signs[] = {
     {N_("Grid"),
      N_("%s verified, %s%s%s partly, %s missing, - nobody holds it, a-z "
-        "arriving from that peer, ? being checked, ! was bad and is asked "
-        "again"),
+        "from that peer, ? being checked, ! was bad"),
      {GLYPH_BLOCK, GLYPH_DARK, GLYPH_MEDIUM, GLYPH_LIGHT, GLYPH_NONE}},
     {N_("File"),
      N_("%s loading, %s sharing, ? being checked, ! needs you"),
      {GLYPH_DOWN, GLYPH_UP}},
-    {N_("Lists"), N_("> here, * marked"), {0}},
+    {N_("Lists"),
+     N_("> here, * marked; of members: %s numbers compared, ? unchecked"),
+     {GLYPH_DONE}},
     {N_("Load"),
      N_("what a peer says of itself: uploads in use, queue, limit. "
         "Full bar: somebody else is asked."),
@@ -370,7 +371,7 @@ enum { HELP_INDENT = 3 };
  * there is no room beside them. */
 static int text_x(const struct help *h, int width, const char *left)
 {
-    int used = cell_text_width(left, strlen(left));
+    int used = cell_width(left);
 
     if (width - left_width(h) < 20) {
         return -1;
@@ -483,8 +484,8 @@ static void draw_page(struct help *h, struct canvas *c, const char *title)
     if (small && h->search.length == 0) {
         canvas_text(&search, 0, 0, search.width, ROLE_TITLE, title);
         draw_right(&search, search.width, 0,
-                   search.width - cell_text_width(title, strlen(title)) - 2,
-                   ROLE_FRAME, _("type to search"));
+                   search.width - cell_width(title) - 2, ROLE_FRAME,
+                   _("type to search"));
     } else {
         draw_search(h, &search);
     }

@@ -24,9 +24,12 @@
 #include "tui/form/sharing.h"
 #include "tui/screen/statusline.h"
 #include "tui/ui/tables.h"
+#include "tui/ui/argument.h"
 #include "tui/ui/ui.h"
 #include "tui/view/views.h"
 #include "tui/ui/wording.h"
+#include "tui/page/page.h"
+#include "util/fd.h"
 #include "util/intl.h"
 #include "util/mem.h"
 
@@ -63,6 +66,24 @@ static void start_watching(struct ui *ui)
     ui_send(ui, c, ui_ignore_reply);
 }
 
+static void open_first_page(struct ui *ui)
+{
+    const struct tui_setup *setup = ui->setup;
+    uint8_t *kept = NULL;
+
+    if (setup->invitation != NULL) {
+        page_join(ui, setup->invitation, NULL);
+    } else if (setup->invitation_path != NULL &&
+               fd_read_file(setup->invitation_path, EDIT_MAX, &kept, NULL) ==
+                   0) {
+        page_join(ui, (char *)kept, NULL);
+    } else if (setup->first_run) {
+        page_first(ui);
+    }
+    ui->login_offered = ui->dialog_count > 0;
+    mem_free_secret((char *)kept);
+}
+
 struct screen *screen_new(struct link *link, const struct tui_setup *setup,
                           enum glyph_tier tier)
 {
@@ -75,13 +96,10 @@ struct screen *screen_new(struct link *link, const struct tui_setup *setup,
     edit_init(&s->prompt.edit, 0, false);
     if (setup->history_path != NULL &&
         settings_on(setup->settings, SETTING_HISTORY)) {
-        history_load(&s->prompt.history, setup->history_path);
+        typed_load(&s->prompt.history, setup->history_path);
     }
-    if (setup->first_run) {
-        form_wizard(s->ui);
-    } else {
-        start_watching(s->ui);
-    }
+    start_watching(s->ui);
+    open_first_page(s->ui);
     return s;
 }
 
@@ -92,7 +110,7 @@ void screen_free(struct screen *s)
     }
     if (s->ui->setup->history_path != NULL &&
         settings_on(s->ui->setup->settings, SETTING_HISTORY)) {
-        history_save(&s->prompt.history, s->ui->setup->history_path);
+        typed_save(&s->prompt.history, s->ui->setup->history_path);
     }
     prompt_close(&s->prompt);
     help_close(&s->help);
@@ -123,12 +141,8 @@ static void handle_session(struct screen *s)
     bool logged_in = model_is_logged_in(&ui->model);
 
     if (logged_in && !s->was_logged_in) {
-        if (ui->wizard_step == 0 && ui->login_offered) {
-            while (ui_dialog(ui) != NULL) {
-                ui_close(ui, ui_dialog(ui));
-            }
-        }
         ui->login_offered = false; /* and again when this login ends */
+        model_end_concern(&ui->model, CONCERN_PASSWORD);
         mem_set_string(&s->last_user, model_user(&ui->model));
         start_watching(ui);
         ui_refresh(ui, COMMAND_LIST_GROUPS, NULL);
@@ -139,9 +153,18 @@ static void handle_session(struct screen *s)
         run_setup_commands(s);
     }
     if (!logged_in && model_is_connected(&ui->model) && !ui->login_offered &&
-        ui->wizard_step == 0 && ui_dialog(ui) == NULL) {
+        ui_dialog(ui) == NULL) {
         ui->login_offered = true;
-        form_login(ui, s->last_user);
+        page_login(ui, s->last_user);
+    }
+}
+
+static void follow_action(struct ui *ui)
+{
+    if (ui->wants_action != NULL) {
+        views_update(ui);
+        perform_action(ui, action_find(ui->wants_action));
+        ui->wants_action = NULL;
     }
 }
 
@@ -149,9 +172,12 @@ void screen_event(struct screen *s, struct event *e, int64_t now_ms)
 {
     bool session = e->kind == EVENT_SESSION;
     bool asked = e->kind == EVENT_NOTICE && e->level == NOTICE_ASK;
-    int step = s->ui->wizard_step;
+    struct page *page = page_of(ui_dialog(s->ui));
 
     s->ui->now_ms = now_ms;
+    if (page != NULL) {
+        page_hear(page, e);
+    }
     ui_event(s->ui, e);
     if (session) {
         views_update(s->ui);
@@ -160,9 +186,7 @@ void screen_event(struct screen *s, struct event *e, int64_t now_ms)
     if (asked && model_is_logged_in(&s->ui->model)) {
         ui_refresh(s->ui, COMMAND_LIST_REQUESTS, NULL);
     }
-    if (step > 0 && session) {
-        form_wizard_update(s->ui);
-    }
+    follow_action(s->ui);
 }
 
 void screen_tick(struct screen *s, int64_t now_ms)
@@ -170,6 +194,9 @@ void screen_tick(struct screen *s, int64_t now_ms)
     s->ui->now_ms = now_ms;
     struct dialog *d = ui_dialog(s->ui);
 
+    if (page_of(d) != NULL) {
+        page_tick(page_of(d));
+    }
     if (d != NULL && dialog_tick(d)) {
         s->ui->dirty = true;
     }
@@ -185,6 +212,9 @@ int64_t screen_due_ms(const struct screen *s)
     if (d != NULL && dialog_wants_tick(d)) {
         return s->ui->now_ms;
     }
+    if (page_of(d) != NULL && page_of(d)->due_ms != 0) {
+        return page_of(d)->due_ms;
+    }
     return toast_due_ms(&s->ui->toast);
 }
 
@@ -194,9 +224,6 @@ static void press(struct ui *ui, struct dialog *d, int button)
 {
     if (button != DIALOG_NONE && dialog_press(d, ui, button)) {
         ui_close(ui, d);
-        if (ui_dialog(ui) == NULL) {
-            ui->wizard_step = 0;
-        }
     }
 }
 
@@ -211,6 +238,9 @@ static void handle_ctrl_c(struct screen *s)
     s->ctrl_c_ms = ui->now_ms;
     if (ui_dialog(ui) == NULL) {
         perform_action(ui, action_find("screen.quit"));
+    } else if (page_of(ui_dialog(ui)) != NULL) {
+        page_say(page_of(ui_dialog(ui)), NOTICE_INFO, "%s",
+                 _("Ctrl-C once more quits."));
     } else {
         dialog_set_problem(ui_dialog(ui), NULL);
         ui_notice(ui, NOTICE_INFO, "%s", _("Ctrl-C once more quits."));
@@ -300,10 +330,7 @@ static void follow_wishes(struct screen *s)
         free(line);
         ui->wants_prompt = NULL;
     }
-    if (ui->wants_action != NULL) {
-        perform_action(ui, action_find(ui->wants_action));
-        ui->wants_action = NULL;
-    }
+    follow_action(ui);
 }
 
 /* Esc or Alt with a digit is a function key, for terminals that keep those to
@@ -355,9 +382,7 @@ static bool opens_menu(struct screen *s, int key)
 /* Esc first takes a filter away; then it leaves the view, as q does. */
 static bool leads_back(struct ui *ui, int key)
 {
-    if (key == KEY_ESCAPE && ui->view->filtered != NULL &&
-        ui->view->filtered(ui) != NULL) {
-        ui->view->filter(ui, NULL);
+    if (key == KEY_ESCAPE && views_filter(ui, NULL)) {
         return true;
     }
     return views_back(ui);
@@ -374,7 +399,11 @@ static void view_key(struct screen *s, int key)
         prompt_open(&s->prompt, "");
         return;
     }
-    if (s->ui->view->key(s->ui, key)) {
+    if (key == KEY_RETURN && statusline_takes_enter(s->ui)) {
+        page_concern(s->ui);
+        return;
+    }
+    if (views_key(s->ui, key)) {
         return;
     }
     if ((key == 'q' || key == KEY_ESCAPE) && leads_back(s->ui, key)) {
@@ -398,6 +427,8 @@ static void dispatch(struct screen *s, int key)
         if (a != NULL) {
             perform_action(s->ui, a);
         }
+    } else if (page_of(d) != NULL) {
+        page_key(page_of(d), key);
     } else if (d != NULL) {
         press(s->ui, d, dialog_key(d, s->ui, key, s->ui->now_ms));
     } else if (s->prompt.open) {
@@ -452,10 +483,16 @@ void screen_paste(struct screen *s, const char *text, int64_t now_ms)
     s->ui->urgent = true;
     if (s->help.open) {
         taken = help_paste(&s->help, text);
+    } else if (page_of(d) != NULL) {
+        taken = page_paste(page_of(d), text);
     } else if (d != NULL) {
         taken = dialog_paste(d, text);
     } else if (s->prompt.open) {
         taken = edit_insert(&s->prompt.edit, text);
+    } else if (argument_is_invitation(text)) {
+        s->menu.open = false;
+        page_join(s->ui, text, NULL);
+        taken = true;
     }
     if (!taken) {
         ui_notice(s->ui, NOTICE_INFO, "%s",
@@ -488,6 +525,10 @@ static void click_dialog(struct screen *s, const struct hit *hit, bool again)
     struct dialog *d = ui_dialog(ui);
 
     if (d == NULL) {
+        return;
+    }
+    if (page_of(d) != NULL) {
+        page_click(page_of(d), hit->target);
         return;
     }
     press(ui, d, dialog_click(d, hit, ui->now_ms));
@@ -585,15 +626,6 @@ bool screen_wants_mouse(const struct screen *s)
 
 /* ---- Drawing ---------------------------------------------------------- */
 
-static void draw_wizard_page(const struct ui *ui, struct canvas *c)
-{
-    char text[64];
-
-    canvas_text(c, 1, 0, c->width - 1, ROLE_TITLE, "p2ptui");
-    snprintf(text, sizeof(text), _("Step %d of %d"), ui->wizard_step, 4);
-    draw_right(c, c->width, 0, c->width - 8, ROLE_TEXT, text);
-}
-
 static int keybar(const struct screen *s)
 {
     return settings_choice(s->ui->setup->settings, SETTING_KEYBAR);
@@ -607,7 +639,7 @@ static bool is_keyless(const struct screen *s)
            ui_dialog(s->ui) == NULL;
 }
 
-static void draw_keys(struct screen *s, struct canvas *c, int y)
+static void draw_key_line(struct screen *s, struct canvas *c, int y)
 {
     if (model_is_logged_in(&s->ui->model) || s->ui->view_id == VIEW_LOG ||
         s->ui->view_id == VIEW_CLUSTER || s->ui->view_id == VIEW_SETTINGS) {
@@ -636,8 +668,10 @@ static void draw_below(struct screen *s, struct canvas *c)
         if (dialog_takes_status(d, c->width, c->height)) {
             /* it is drawn over */
         } else if (d->problem != NULL) {
-            statusline_say(c, y, NOTICE_ERROR,
-                           wording_sentence(d->problem, text, sizeof(text)));
+            if (statusline_problem(
+                    c, y, wording_sentence(d->problem, text, sizeof(text)))) {
+                return;
+            }
         } else if (dialog_note(d) != NULL && dialog_note_is_same(d)) {
             draw_cut(c, 1, y, c->width - 1, ROLE_TEXT, dialog_note(d));
         } else if (dialog_note(d) != NULL) {
@@ -662,7 +696,7 @@ static void draw_below(struct screen *s, struct canvas *c)
         statusline_draw(ui, c, y + 1);
     } else {
         statusline_draw(ui, c, y);
-        draw_keys(s, c, y + 1);
+        draw_key_line(s, c, y + 1);
     }
 }
 
@@ -673,13 +707,24 @@ static bool is_view_hidden(const struct screen *s)
            (ui_dialog(s->ui) != NULL || s->menu.open || s->help.open);
 }
 
+/* Its place among the dialogs, or -1. */
+static int top_page(const struct ui *ui)
+{
+    int i = ui->dialog_count - 1;
+
+    while (i >= 0 && page_of(ui->dialogs[i]) == NULL) {
+        i--;
+    }
+    return i;
+}
+
 void screen_draw(struct screen *s, struct cells *cells)
 {
     struct ui *ui = s->ui;
     struct canvas all = canvas_all(cells, ui->tier);
     enum layout layout = layout_for(cells->width, cells->height);
     struct canvas top;
-    int i;
+    int i, page = top_page(ui);
 
     all.frameless = settings_on(ui->setup->settings, SETTING_PLAIN);
     top = canvas_inside(&all, 0, 0, all.width,
@@ -692,8 +737,9 @@ void screen_draw(struct screen *s, struct cells *cells)
         views_draw(ui, &all);
         return;
     }
-    if (ui->wizard_step > 0) {
-        draw_wizard_page(ui, &top);
+    if (page >= 0) {
+        page_draw(page_of(ui->dialogs[page]), &all,
+                  page == ui->dialog_count - 1);
     } else {
         if (!is_view_hidden(s)) {
             views_draw(ui, &top);
@@ -706,7 +752,7 @@ void screen_draw(struct screen *s, struct cells *cells)
             menu_draw_bar(&s->menu, &top, session);
         }
     }
-    for (i = 0; i < ui->dialog_count; i++) {
+    for (i = page + 1; i < ui->dialog_count; i++) {
         dialog_draw(ui->dialogs[i], &all);
     }
     if (s->menu.open) {
@@ -715,5 +761,7 @@ void screen_draw(struct screen *s, struct cells *cells)
     if (s->help.open) {
         help_draw(&s->help, &all);
     }
-    draw_below(s, &all);
+    if (page_of(ui_dialog(ui)) == NULL) {
+        draw_below(s, &all);
+    }
 }

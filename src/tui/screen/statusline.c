@@ -9,7 +9,7 @@
 
 #include "tui/command/action.h"
 #include "tui/command/perform.h"
-#include "tui/view/cluster_words.h"
+#include "tui/pane/cluster_words.h"
 #include "tui/terminal/draw.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/notice.h"
@@ -63,7 +63,7 @@ static void make_rates(const struct event *e, int columns, struct rates *r)
     }
     r->width = (int)(strlen(r->down) + strlen(r->up)) +
                (columns < STATUS_TIGHT ? 3 : 6) + (wide ? 1 : 0) +
-               cell_text_width(r->disk, strlen(r->disk));
+               cell_width(r->disk);
 }
 
 static void draw_rates(const struct rates *r, struct canvas *c, int y)
@@ -100,7 +100,7 @@ static void draw_toast(const struct ui *ui, struct canvas *c, int y, int room)
     if (t->missed > 0) {
         snprintf(more, sizeof(more), _("  (+%u more)"), t->missed);
     }
-    left = room - x - cell_text_width(more, strlen(more));
+    left = room - x - cell_width(more);
     x += draw_cut(c, x, y, left, ROLE_TEXT, t->text);
     canvas_text(c, x, y, room - x, ROLE_FRAME, more);
 }
@@ -148,10 +148,106 @@ static int room_for(const char *text, struct canvas *c, const struct rates *r)
 {
     int room = c->width - r->width - (r->width > 0 ? 1 : 0);
 
-    return c->width < STATUS_TIGHT &&
-                   2 + cell_text_width(text, strlen(text)) > room
-               ? c->width
-               : room;
+    return c->width < STATUS_TIGHT && 2 + cell_width(text) > room ? c->width
+                                                                  : room;
+}
+
+/* A newcomer would think that something is broken. */
+static bool first_file_waits(const struct ui *ui, char *out, size_t size)
+{
+    const struct row_file *f =
+        model_file(&ui->model, ui->group, ui->first_file);
+    const struct row_transfer *t =
+        model_transfer(&ui->model, ui->group, ui->first_file);
+    const struct row_group *g = model_group(&ui->model, ui->group);
+
+    if (g == NULL || f == NULL || t == NULL || t->state != TRANSFER_WAITING ||
+        f->seeders > 0 || f->publisher == NULL) {
+        return false;
+    }
+    /* Nobody knows which of the absent have loaded it. */
+    snprintf(out, size,
+             g->members > 2
+                 ? _("The file loads as soon as %s or anybody with a copy is "
+                     "online.")
+                 : _("The file loads by itself as soon as %s is online."),
+             f->publisher);
+    return true;
+}
+
+bool statusline_takes_enter(const struct ui *ui)
+{
+    const struct event *s = ui->model.session;
+
+    return model_concern(&ui->model) == CONCERN_FRIEND &&
+           ui->toast.text == NULL && s != NULL && s->session.problem == NULL &&
+           model_parted_group(&ui->model, ui->group) == NULL &&
+           (tables_contexts(ui) & ACTION_IN_FILES) != 0;
+}
+
+static void friend_came(const struct ui *ui, int room, char *out, size_t size)
+{
+    const struct event *told = ui->model.concerns[CONCERN_FRIEND];
+    const char *key =
+        statusline_takes_enter(ui) ? _("Enter Look") : _("! Look");
+
+    snprintf(out, size, "%s  %s", told->text, key);
+    if (cell_width(out) > room) {
+        snprintf(out, size, _("%s is in.  %s"), told->user, key);
+    }
+}
+
+static bool group_is_away(const struct ui *ui, char *out, size_t size)
+{
+    const struct row_group *g = model_group(&ui->model, ui->group);
+
+    if (g == NULL || !g->is_away || g->tracker == NULL ||
+        ui->model.session == NULL || !ui->model.session->session.connected) {
+        return false;
+    }
+    if (strchr(g->tracker, ':') != NULL) {
+        snprintf(out, size, _("%s cannot be changed now: %s is away"), g->name,
+                 g->tracker);
+    } else { /* No address leads to it any more. */
+        snprintf(out, size,
+                 g->role >= GROUP_ADMIN
+                     ? _("%s has lost its tracker; move it in the menu Group")
+                     : _("%s has lost its tracker; ask for a new invitation"),
+                 g->name);
+    }
+    return true;
+}
+
+/* What stands there until it is dealt with; false when nothing does. */
+static bool reminds(const struct ui *ui, int room, char *out, size_t size)
+{
+    const struct row_group *g = model_parted_group(&ui->model, ui->group);
+    enum concern which = model_concern(&ui->model);
+    const struct action *w = action_for_key("w", tables_contexts(ui));
+
+    if (g != NULL) {
+        snprintf(out, size, _("%s has two histories; K says what to do"),
+                 g->name);
+    } else if (which == CONCERN_TRACKER) {
+        snprintf(out, size, "%s",
+                 _("Not the tracker you know; ! says what to do"));
+    } else if (which == CONCERN_INVITES) {
+        snprintf(out, size, "%s  %s", ui->model.concerns[which]->text,
+                 _("! Look"));
+    } else if (which == CONCERN_FRIEND) {
+        friend_came(ui, room, out, size);
+    } else if (group_is_away(ui, out, size) ||
+               (ui->first_file != NULL && first_file_waits(ui, out, size))) {
+        return true;
+    } else if (model_has_note(&ui->model) && w->kind == COMMAND_NOTE) {
+        snprintf(out, size, "%s", _("Write down your password: w"));
+    } else if (which == CONCERN_OWNER) {
+        snprintf(out, size, _("You are the only owner of %s.  ! Look"),
+                 ui->model.concerns[which]->group);
+    } else {
+        return false;
+    }
+    return true;
 }
 
 static int draw_sentence(const struct ui *ui, struct canvas *c, int y,
@@ -171,13 +267,19 @@ static int draw_sentence(const struct ui *ui, struct canvas *c, int y,
     } else if (ui->toast.text != NULL) {
         room = room_for(ui->toast.text, c, r);
         draw_toast(ui, c, y, room);
-    } else if (s != NULL && s->session.problem != NULL) {
+    } else if (s != NULL && s->session.problem != NULL &&
+               model_concern(&ui->model) != CONCERN_TRACKER) {
         char *text = trouble_text(s);
 
         room = room_for(text, c, r);
         x += draw_level(c, x, y, NOTICE_WARNING);
         draw_cut(c, x, y, room - x, ROLE_TEXT, text);
         free(text);
+    } else if (ui_dialog(ui) == NULL &&
+               reminds(ui, c->width - r->width - 4, said, sizeof(said))) {
+        room = room_for(said, c, r);
+        x += draw_level(c, x, y, NOTICE_WARNING);
+        draw_cut(c, x, y, room - x, ROLE_WARNING, said);
     } else if (ui->view->says != NULL &&
                ui->view->says(ui, &level, said, sizeof(said))) {
         room = room_for(said, c, r);
@@ -210,12 +312,20 @@ void statusline_say(struct canvas *c, int y, enum notice_level level,
     draw_cut(c, x, y, c->width - x, ROLE_TEXT, text);
 }
 
+bool statusline_problem(struct canvas *c, int y, const char *text)
+{
+    int x = c->width < STATUS_TIGHT ? 0 : 1;
+
+    x += draw_level(c, x, y, NOTICE_ERROR);
+    return draw_wrapped(c, x, y, c->width - x, 0, 2, ROLE_TEXT, text) > 1;
+}
+
 /* A sentence from column 1 to `end`, in two lines if it must be; true: it is.
  */
 static bool draw_in_two(struct canvas *c, int y, int end, enum theme_role role,
                         const char *text)
 {
-    if (cell_text_width(text, strlen(text)) <= end - 2) {
+    if (cell_width(text) <= end - 2) {
         canvas_text(c, 1, y, end - 2, role, text);
         return false;
     }
@@ -242,7 +352,7 @@ bool statusline_entry(struct canvas *c, int y, const struct action *a,
     }
     if (a->command != NULL) {
         text = mem_printf(":%s", a->command);
-        end -= cell_text_width(text, strlen(text)) + 1;
+        end -= cell_width(text) + 1;
         if (end > STATUS_MICRO) {
             draw_right(c, c->width, y, c->width - end, ROLE_KEY, text);
         } else {
@@ -260,11 +370,11 @@ static int draw_key(struct canvas *c, int x, int y, int end, const char *key,
                     const char *what)
 {
     char shown[KEY_SHOWN_MAX];
-    int width = cell_text_width(what, strlen(what)) + 1;
+    int width = cell_width(what) + 1;
     int used;
 
     key_shown(key, shown, sizeof(shown));
-    width += cell_text_width(shown, strlen(shown));
+    width += cell_width(shown);
 
     if (x + width > end) {
         return x;
@@ -363,8 +473,7 @@ void statusline_keys(const struct ui *ui, struct canvas *c, int y, bool fkeys)
     const char *menu_key = fkeys ? "F9" : "m", *help_key = fkeys ? "F1" : "?";
     const char *menu = _("Menu"), *help = _("Help"), *quit = _("Quit");
     const char *command = _("Cmd");
-    int fixed = cell_text_width(menu, strlen(menu)) +
-                cell_text_width(help, strlen(help)) + (fkeys ? 8 : 6);
+    int fixed = cell_width(menu) + cell_width(help) + (fkeys ? 8 : 6);
     int x = tight ? 0 : 1;
 
     if (c->width < STATUS_MICRO) {
@@ -374,7 +483,7 @@ void statusline_keys(const struct ui *ui, struct canvas *c, int y, bool fkeys)
         return;
     }
     if (!tight) {
-        fixed += cell_text_width(command, strlen(command)) + 4;
+        fixed += cell_width(command) + 4;
     }
     x = draw_actions(c, x, y, c->width - fixed - 2, ui, fkeys);
     if (!tight) {
@@ -386,27 +495,7 @@ void statusline_keys(const struct ui *ui, struct canvas *c, int y, bool fkeys)
 
 void statusline_hint(struct canvas *c, int y, const char *hint)
 {
-    int x = c->width < STATUS_TIGHT ? 0 : 1;
-
-    while (*hint != '\0') {
-        const char *gap = strstr(hint, "  ");
-        size_t length = gap == NULL ? strlen(hint) : (size_t)(gap - hint);
-        char *pair = mem_strndup(hint, length);
-        int width = cell_text_width(pair, length);
-        bool fits = x + width <= c->width;
-
-        if (fits) {
-            canvas_text(c, x, y, width, ROLE_TEXT, pair);
-            canvas_highlight(c, x, y, cell_text_width(pair, strcspn(pair, " ")),
-                             THEME_BOLD);
-            canvas_hit_key(c, x, y, width,
-                           key_from_name(pair, strcspn(pair, " ")));
-            x += width + 2;
-        }
-        free(pair);
-        hint += length;
-        hint += strspn(hint, " ");
-    }
+    draw_keys(c, c->width < STATUS_TIGHT ? 0 : 1, y, hint);
 }
 
 /* "leader t2   " where trackers are looked at. */
@@ -455,7 +544,7 @@ void statusline_session(const struct ui *ui, int width, char *out, size_t size)
         snprintf(out, size, _("%s@%.*s  %u/%u up%s"), user, host, s->tracker,
                  s->trackers_up, s->trackers_total, width < 80 ? "" : "  TLS");
         if (model_user(&ui->model) == NULL ||
-            cell_text_width(out, strlen(out)) > width - menu_bar_width()) {
+            cell_width(out) > width - menu_bar_width()) {
             snprintf(out, size, _("%s  %u/%u up"), user, s->trackers_up,
                      s->trackers_total);
         }

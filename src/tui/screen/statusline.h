@@ -14,9 +14,15 @@ struct ui;
 /* The notice at the left, the rates at the right. */
 void statusline_draw(const struct ui *ui, struct canvas *c, int y);
 
+/* Does it say "Enter Look" now? */
+bool statusline_takes_enter(const struct ui *ui);
+
 /* The same place for what a dialog says. */
 void statusline_say(struct canvas *c, int y, enum notice_level level,
                     const char *text);
+
+/* What went wrong in a dialog. True: it takes the line of keys as well. */
+bool statusline_problem(struct canvas *c, int y, const char *text);
 
 /* What a menu entry does and its command, or why it cannot be used; true when
  * that took the row below too. */

@@ -129,7 +129,7 @@ void options_print_help(void)
 {
     size_t i;
 
-    printf("%s", _("Usage: p2ptui [OPTION]...\n"
+    printf("%s", _("Usage: p2ptui [OPTION]... [INVITATION]\n"
                    "   or: p2ptui [OPTION]... IP:PORT TRACKERS_FILE\n"
                    "   or: p2ptui [OPTION]... TRACKER_HOST TRACKER_PORT "
                    "[LISTEN_PORT]\n"
@@ -137,7 +137,7 @@ void options_print_help(void)
     for (i = 0; i < ENTRIES; i++) {
         print_entry(&entries[i]);
     }
-    printf("%s", _("\nThe first run opens a short wizard. All commands: "
+    printf("%s", _("\nThe first page says how to begin. All commands: "
                    "p2ptui -c help; more: man p2ptui.\n"
                    "Exit status: 0 done, 1 the command failed, 2 usage, 3 no "
                    "tracker reachable,\n"
@@ -210,6 +210,9 @@ static int add_tracker(struct reading *r, const char *text, struct err *e)
         return err_set(e, P2P_EUSAGE, _("more than %d trackers"),
                        CONTACT_LIST_MAX);
     }
+    if (contact_is_line(text)) { /* main() reads it from the setting */
+        return put(r, SETTING_TRACKER, text, e);
+    }
     rv = contact_parse_tracker(text, &c, e);
     if (rv == 0) {
         o->trackers[o->tracker_count++] = c;
@@ -242,8 +245,10 @@ static int load_trackers(struct reading *r, const char *path, struct err *e)
         return err_set(e, P2P_EUSAGE, _("more than %d trackers"),
                        CONTACT_LIST_MAX);
     }
-    memcpy(o->trackers + o->tracker_count, list, (size_t)count * sizeof *list);
-    o->tracker_count += (size_t)count;
+    for (int i = 0; i < count; i++) {
+        list[i].is_of_file = true;
+        o->trackers[o->tracker_count++] = list[i];
+    }
     return put(r, SETTING_TRACKERS, path, e);
 }
 
@@ -265,18 +270,29 @@ static int set_profile(struct options *o, const char *name, struct err *e)
     return 0;
 }
 
+static bool can_be_made(const char *path)
+{
+    char *directory = mem_strndup(path, (size_t)(pathname_base(path) - path));
+    bool can = access(directory, W_OK | X_OK) == 0;
+
+    free(directory);
+    return can;
+}
+
+/* One that is not there may get the password of a new account. */
 static int set_password_file(struct reading *r, const char *text, struct err *e)
 {
     char *path = pathname_absolute(text);
-    char *password;
+    char *password = NULL;
     int rv = secret_from_file(path, &password, e);
 
-    free(path);
-    if (rv == 0) {
+    if (rv == 0 || (rv == P2P_ENOENT && can_be_made(path))) {
         mem_free_secret(r->o->password);
         r->o->password = password;
+        mem_set_string(&r->o->password_file, rv == 0 ? NULL : path);
         rv = put(r, SETTING_PASSWORD_FILE, text, e);
     }
+    free(path);
     return rv < 0 ? P2P_EUSAGE : 0;
 }
 
@@ -660,6 +676,11 @@ static int take_positional(struct reading *r, int count, char **words,
     if (count == 0) {
         return 0;
     }
+    if (strstr(words[0], "p2p:") != NULL) {
+        r->o->invitation = mem_strdup(strstr(words[0], "p2p:"));
+        mem_wipe(words[0], strlen(words[0])); /* others can list processes */
+        return 0;
+    }
     if ((count == 2 || count == 3) && is_number(words[1])) {
         return take_host_and_port(r, count, words, e);
     }
@@ -712,6 +733,8 @@ static void settle(struct reading *r)
         o->mode = OPTIONS_SCREEN;
     }
     o->download_dir = settings_path(&o->settings, SETTING_DOWNLOAD_DIR);
+    o->first_dir = o->download_dir != NULL ? mem_strdup(o->download_dir)
+                                           : usual_downloads(OPTIONS_SCREEN);
     if (o->download_dir == NULL) {
         o->download_dir = usual_downloads(o->mode);
     }
@@ -750,8 +773,11 @@ void options_close(struct options *o)
     free(o->profile);
     free(o->state_dir);
     free(o->download_dir);
+    free(o->first_dir);
+    mem_free_secret(o->invitation);
     free(o->demo);
     free(o->record);
+    free(o->password_file);
     settings_close(&o->settings);
     mem_free_secret(o->password);
 }

@@ -38,11 +38,14 @@ struct options {
     char *profile;         /* "default" */
     char *state_dir;       /* absolute */
     char *download_dir;    /* absolute */
-    char *demo;            /* recording to play, absolute; or NULL */
-    char *record;          /* file to make, absolute; or NULL */
+    char *first_dir;       /* the same for the file that an invitation offers */
+    char *invitation; /* of the command line, where it is blanked; or NULL */
+    char *demo;       /* recording to play, absolute; or NULL */
+    char *record;     /* file to make, absolute; or NULL */
     bool json, quiet;
     long timeout_s;           /* a command may take so long; 0: for ever */
     struct settings settings; /* with all of the above that may be kept */
+    char *password_file;      /* that was named, and is not there yet */
     char *password;           /* from a file or the environment; wiped */
     const char *commands[OPTIONS_COMMANDS_MAX]; /* borrowed from argv */
     size_t command_count;

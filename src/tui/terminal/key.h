@@ -8,7 +8,7 @@
 
 #include <stddef.h>
 
-enum key {
+enum {
     KEY_NONE = 0,
     KEY_CTRL_A = 1,
     KEY_CTRL_C = 3,
@@ -17,7 +17,9 @@ enum key {
     KEY_CTRL_L = 12,
     KEY_CTRL_T = 20,
     KEY_CTRL_U = 21,
+    KEY_CTRL_V = 22,
     KEY_CTRL_W = 23,
+    KEY_CTRL_Y = 25,
     KEY_CTRL_Z = 26,
     KEY_TAB = 9,
     KEY_RETURN = 13,
@@ -38,7 +40,6 @@ enum key {
     KEY_F1,
     KEY_F10 = KEY_F1 + 9,
     KEY_F12 = KEY_F1 + 11,
-    KEY_LAST_NAMED = KEY_F12,
     KEY_ALT = 0x1000000, /* added to a character */
 };
 

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "util/text.h"
 #include "util/mem.h"
 
 void model_init(struct model *m)
@@ -28,6 +29,9 @@ void model_close(struct model *m)
     event_free(m->session);
     event_free(m->pieces);
     event_free(m->rates);
+    for (i = 0; i < CONCERN_NONE; i++) {
+        event_free(m->concerns[i]);
+    }
     for (i = 0; i <= ROWS_FIELDS; i++) {
         event_free(m->tables[i]);
     }
@@ -80,6 +84,53 @@ static bool apply_pieces(struct model *m, struct event *e)
     return true;
 }
 
+/* Takes `e`. */
+static void keep_concern(struct model *m, struct event *e)
+{
+    if (text_equal(e->warning, "other_tracker")) {
+        replace(&m->concerns[CONCERN_TRACKER], e);
+    } else if (text_equal(e->warning, "one_owner")) {
+        replace(&m->concerns[CONCERN_OWNER], e);
+    } else if (text_equal(e->warning, "two_histories")) {
+        replace(&m->concerns[CONCERN_HISTORIES], e);
+    } else if (text_equal(e->warning, "invitations_ended")) {
+        replace(&m->concerns[CONCERN_INVITES], e);
+    } else if (text_equal(e->warning, "password_changed")) {
+        replace(&m->concerns[CONCERN_PASSWORD], e);
+    } else if (e->user != NULL) {
+        replace(&m->concerns[CONCERN_FRIEND], e);
+    } else {
+        event_free(e);
+    }
+}
+
+static bool is_over(const struct model *m, enum concern which)
+{
+    const struct row_group *g = model_group(m, m->concerns[which]->group);
+
+    if (which == CONCERN_TRACKER) {
+        return m->session != NULL && m->session->session.trackers_up ==
+                                         m->session->session.trackers_total;
+    }
+    return g == NULL || g->role < GROUP_ADMIN ||
+           (which == CONCERN_OWNER && g->owners > 1);
+}
+
+enum concern model_concern(const struct model *m)
+{
+    for (enum concern which = 0; which < CONCERN_HISTORIES; which++) {
+        if (m->concerns[which] != NULL && !is_over(m, which)) {
+            return which;
+        }
+    }
+    return CONCERN_NONE;
+}
+
+void model_end_concern(struct model *m, enum concern which)
+{
+    replace(&m->concerns[which], NULL);
+}
+
 bool model_apply(struct model *m, struct event *e)
 {
     switch (e->kind) {
@@ -92,7 +143,7 @@ bool model_apply(struct model *m, struct event *e)
         return true;
     case EVENT_NOTICE:
         model_add_notice(m, e->level, e->time, e->group, e->name, e->text);
-        event_free(e);
+        keep_concern(m, e);
         return true;
     case EVENT_REPLY:
     case EVENT_ROWS:
@@ -133,6 +184,28 @@ const struct model_notice *model_notice(const struct model *m, size_t n)
     }
     return &m->notices[(m->notice_next + MODEL_NOTICES - 1 - n) %
                        MODEL_NOTICES];
+}
+
+const struct row_group *model_parted_group(const struct model *m,
+                                           const char *first)
+{
+    const struct rows *r = model_rows(m, ROWS_GROUPS);
+    const struct row_group *g = model_group(m, first);
+
+    if (g != NULL && g->has_two_histories) {
+        return g;
+    }
+    for (size_t i = 0; i < r->count; i++) {
+        if (r->groups[i].has_two_histories && r->groups[i].name != NULL) {
+            return &r->groups[i];
+        }
+    }
+    return NULL;
+}
+
+bool model_has_note(const struct model *m)
+{
+    return m->session != NULL && m->session->session.has_note;
 }
 
 bool model_is_logged_in(const struct model *m)
@@ -189,10 +262,15 @@ const struct row_transfer *model_transfer(const struct model *m,
                                           const char *group, const char *name)
 {
     const struct rows *r = model_rows(m, ROWS_TRANSFERS);
+    /* "bob/notes" of the group is just "notes" while no other one is here. */
+    const struct row_file *f = name != NULL && strchr(name, '/') != NULL
+                                   ? model_file(m, group, name)
+                                   : NULL;
     size_t i;
 
     for (i = 0; name != NULL && i < r->count; i++) {
-        if (is_same(name, r->transfers[i].name) &&
+        if ((f != NULL ? is_same(f->hash, r->transfers[i].hash)
+                       : is_same(name, r->transfers[i].name)) &&
             is_same(group, r->transfers[i].group)) {
             return &r->transfers[i];
         }

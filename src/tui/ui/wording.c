@@ -9,6 +9,7 @@
 #include <wctype.h>
 
 #include "msgq/rows.h"
+#include "tui/terminal/draw.h"
 #include "util/intl.h"
 #include "util/text.h"
 #include "util/units.h"
@@ -60,6 +61,7 @@ const struct wording_look *wording_look(enum transfer_state state)
         [TRANSFER_SHARING] = {N_("sharing"), GLYPH_UP, '\0', ROLE_HAVE},
         [TRANSFER_STOPPED] = {N_("stopped"), 0, '\0', ROLE_TEXT},
         [TRANSFER_FAILED] = {N_("failed"), 0, '!', ROLE_ERROR},
+        [TRANSFER_OLDER] = {N_("older"), 0, '\0', ROLE_WARNING},
         [TRANSFER_PUBLISHING] = {N_("publishing"), 0, '?', ROLE_PART},
     };
 
@@ -164,6 +166,13 @@ const char *wording_amount(uint64_t part, uint64_t whole, char out[WORDING_MAX])
         *unit_a = '\0';
     }
     snprintf(out, WORDING_MAX, _("%s of %s"), a, b);
+    return out;
+}
+
+const char *wording_percent(uint64_t part, uint64_t whole,
+                            char out[WORDING_MAX])
+{
+    snprintf(out, WORDING_MAX, "%d%%", draw_percent(part, whole));
     return out;
 }
 

@@ -7,14 +7,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tui/pane/cluster_panes.h"
+#include "tui/pane/cluster_state.h"
+#include "tui/pane/cluster_table.h"
+#include "tui/pane/cluster_words.h"
 #include "tui/terminal/draw.h"
 #include "tui/ui/notice.h"
 #include "tui/ui/panes.h"
 #include "tui/ui/ui.h"
-#include "tui/view/cluster_panes.h"
-#include "tui/view/cluster_state.h"
-#include "tui/view/cluster_table.h"
-#include "tui/view/cluster_words.h"
 #include "util/intl.h"
 #include "util/mem.h"
 
@@ -173,8 +173,8 @@ static void draw_small_title(struct ui *ui, struct canvas *c)
     int length;
 
     cluster_health(ui, false, right);
-    length = cell_text_width(right, strlen(right));
-    if (length + 2 + cell_text_width(title, strlen(title)) > c->width) {
+    length = cell_width(right);
+    if (length + 2 + cell_width(title) > c->width) {
         title = "";
     }
     canvas_text(c, 0, 0, c->width, ROLE_TITLE, title);
@@ -293,14 +293,8 @@ const struct view_ops view_cluster = {
              [LAYOUT_MICRO] = draw_micro,
              [LAYOUT_STACK] = draw_stack,
              [LAYOUT_NARROW] = draw_full},
-    .key = tables_key,
     .update = cluster_state_update,
     .chosen = chosen,
     .copied = copied,
     .says = cluster_says,
-    .next_pane = tables_next_pane,
-    .zoom = tables_zoom,
-    .find = tables_find,
-    .filter = tables_filter,
-    .filtered = tables_filtered,
 };

@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "tui/pane/groups_panes.h"
+#include "tui/pane/groups_state.h"
 #include "tui/terminal/draw.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/main_state.h"
@@ -13,8 +15,6 @@
 #include "tui/ui/panes.h"
 #include "tui/ui/rowtext.h"
 #include "tui/ui/ui.h"
-#include "tui/view/groups_panes.h"
-#include "tui/view/groups_state.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -174,7 +174,7 @@ static const struct pane panes[GROUPS_PANES] = {
                         .name = offsetof(struct row_member, user),
                         .compare = compare_members,
                         .bold = true},
-    [GROUPS_HISTORY] = {.title = N_("History"),
+    [GROUPS_HISTORY] = {.title = N_("What is new"),
                         .least = LAYOUT_LARGE,
                         .contexts = ACTION_IN_LOG,
                         .draw = groups_history_draw,
@@ -314,9 +314,9 @@ static void draw_stack(struct ui *ui, struct canvas *c)
         canvas_text(c, 0, c->height - 1, c->width, ROLE_FRAME,
                     _("Space marks, A accepts all marked."));
     } else if (v->focus == GROUPS_ALL) {
-        groups_keys_draw(c, 0, c->height - 1,
-                         groups_state(ui)->mine ? _("v Show: only mine")
-                                                : _("v Show: all groups"));
+        draw_keys(c, 0, c->height - 1,
+                  groups_state(ui)->mine ? _("v Show: only mine")
+                                         : _("v Show: all groups"));
     }
 }
 
@@ -371,10 +371,6 @@ static bool press(struct ui *ui, int key)
 {
     struct groups_view *v = groups_state(ui);
 
-    if (key == KEY_RETURN && !model_is_logged_in(&ui->model)) {
-        ui->wants_action = "account.login";
-        return true;
-    }
     if (v->t.focus == GROUPS_ALL && key == 'v') {
         v->mine = !v->mine;
         ui->stale = true;
@@ -421,6 +417,26 @@ static const char *copied(const struct ui *ui)
     return groups_state_name(ui);
 }
 
+/* A second owner is asked for when there is somebody to choose. */
+static bool says(const struct ui *ui, enum notice_level *level, char *out,
+                 size_t size)
+{
+    const struct row_group *g = groups_state_group(ui);
+    const struct row_member *m = groups_state_member(ui);
+
+    if (m != NULL && m->is_unchecked && tables_has_focus(ui, GROUPS_MEMBERS)) {
+        *level = NOTICE_ASK;
+        snprintf(out, size, _("%s is unchecked; Enter compares the numbers"),
+                 m->user);
+        return true;
+    }
+    *level = NOTICE_INFO;
+    snprintf(out, size, "%s",
+             _("You are the only owner; R on a member makes a second one"));
+    return g != NULL && g->role == GROUP_OWNER && g->owners == 1 &&
+           g->members > 1;
+}
+
 const struct view_ops view_groups = {
     .name = "groups",
     .size = sizeof(struct groups_view),
@@ -430,19 +446,16 @@ const struct view_ops view_groups = {
     .moved = forget_old,
     .settled = watch,
     .enter = enter,
+    .says = says,
     .draw = {[LAYOUT_TINY] = draw_tiny,
              [LAYOUT_MICRO] = draw_micro,
              [LAYOUT_STACK] = draw_stack,
              [LAYOUT_NARROW] = draw_narrow,
              [LAYOUT_FULL] = draw_full},
     .key = press,
+    .offers_login = true,
     .update = groups_state_update,
     .chosen = chosen,
     .marked = marked,
     .copied = copied,
-    .next_pane = tables_next_pane,
-    .zoom = tables_zoom,
-    .find = tables_find,
-    .filter = tables_filter,
-    .filtered = tables_filtered,
 };

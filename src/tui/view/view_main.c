@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "tui/pane/item_draw.h"
+#include "tui/pane/main.h"
 #include "tui/setting/setting.h"
 #include "tui/terminal/draw.h"
 #include "tui/terminal/key.h"
@@ -14,8 +16,6 @@
 #include "tui/ui/panes.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
-#include "tui/view/item_draw.h"
-#include "tui/view/main.h"
 #include "util/intl.h"
 
 enum {
@@ -257,7 +257,7 @@ static void draw_summary(struct ui *ui, struct canvas *c, int y)
             ngettext("%u waits to join  r", "%u wait to join  r", g->requests),
             g->requests);
     }
-    width = cell_text_width(waiting, strlen(waiting));
+    width = cell_width(waiting);
     draw_right(c, c->width, y, c->width, ROLE_WARNING, waiting);
     main_pieces_summary(ui, text, sizeof(text));
     draw_cut(c, 0, y, c->width - width - (width > 0 ? 1 : 0), ROLE_TEXT, text);
@@ -299,16 +299,7 @@ static void draw_tiny(struct ui *ui, struct canvas *c)
     item_draw_tiny(main_state_item(ui), c);
 }
 
-/* ---- Keys, and what is chosen ----------------------------------------- */
-
-static bool press(struct ui *ui, int key)
-{
-    if (key == KEY_RETURN && !model_is_logged_in(&ui->model)) {
-        ui->wants_action = "account.login";
-        return true;
-    }
-    return tables_key(ui, key);
-}
+/* ---- What is chosen --------------------------------------------------- */
 
 static void chosen(const struct ui *ui, struct selection *out)
 {
@@ -330,6 +321,7 @@ static bool marked(const struct ui *ui, size_t *cursor, struct selection *out)
     if (item != NULL) {
         out->group = main_state_group_name(ui);
         out->name = item->name;
+        out->state = main_item_state(item);
     }
     return item != NULL;
 }
@@ -361,14 +353,9 @@ const struct view_ops view_main = {
              [LAYOUT_STACK] = draw_stack,
              [LAYOUT_NARROW] = draw_narrow,
              [LAYOUT_FULL] = draw_full},
-    .key = press,
+    .offers_login = true,
     .update = main_state_update,
     .chosen = chosen,
     .marked = marked,
     .copied = copied,
-    .next_pane = tables_next_pane,
-    .zoom = tables_zoom,
-    .find = tables_find,
-    .filter = tables_filter,
-    .filtered = tables_filtered,
 };

@@ -6,14 +6,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tui/pane/item_draw.h"
+#include "tui/pane/transfers_panes.h"
 #include "tui/terminal/draw.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/panes.h"
 #include "tui/ui/tables.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
-#include "tui/view/item_draw.h"
-#include "tui/view/transfers_panes.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -255,6 +255,7 @@ static bool marked(const struct ui *ui, size_t *cursor, struct selection *out)
             tables_is_marked(tables_of(ui), TRANSFERS_DOWNLOADS, t)) {
             out->group = t->group;
             out->name = t->name;
+            out->state = t->state;
             return true;
         }
     }
@@ -273,12 +274,6 @@ const struct view_ops view_transfers = {
              [LAYOUT_MICRO] = draw_micro,
              [LAYOUT_STACK] = draw_stack,
              [LAYOUT_NARROW] = draw_three},
-    .key = tables_key,
     .chosen = chosen,
     .marked = marked,
-    .next_pane = tables_next_pane,
-    .zoom = tables_zoom,
-    .find = tables_find,
-    .filter = tables_filter,
-    .filtered = tables_filtered,
 };

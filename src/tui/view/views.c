@@ -7,7 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tui/view/groups_state.h"
+#include "tui/pane/groups_state.h"
+#include "tui/terminal/key.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/panes.h"
 #include "tui/ui/tables.h"
@@ -17,8 +18,8 @@
 #include "tui/view/view_groups.h"
 #include "tui/view/view_log.h"
 #include "tui/view/view_main.h"
-#include "tui/view/view_transfers.h"
 #include "tui/view/view_settings.h"
+#include "tui/view/view_transfers.h"
 
 static const struct view_ops *const views[VIEW_COUNT] = {
     [VIEW_MAIN] = &view_main,     [VIEW_TRANSFERS] = &view_transfers,
@@ -133,6 +134,28 @@ bool views_marked(const struct ui *ui, size_t *cursor, struct selection *out)
     return ui->view->marked != NULL && ui->view->marked(ui, cursor, out);
 }
 
+bool views_key(struct ui *ui, int key)
+{
+    if (key == KEY_RETURN && ui->view->offers_login &&
+        !model_is_logged_in(&ui->model)) {
+        ui->wants_action = "account.login";
+        return true;
+    }
+    return (ui->view->key != NULL ? ui->view->key : tables_key)(ui, key);
+}
+
+bool views_filter(struct ui *ui, const char *text)
+{
+    const struct view_ops *v = ui->view;
+
+    if (text == NULL &&
+        (v->filtered != NULL ? v->filtered : tables_filtered)(ui) == NULL) {
+        return false;
+    }
+    (v->filter != NULL ? v->filter : tables_filter)(ui, text);
+    return true;
+}
+
 void views_draw(struct ui *ui, struct canvas *c)
 {
     struct tables *v = tables_of(ui);
@@ -154,8 +177,10 @@ void views_draw(struct ui *ui, struct canvas *c)
  * one that was chosen before. */
 static void choose_new_group(struct ui *ui)
 {
-    if (ui->new_group == NULL ||
-        model_group(&ui->model, ui->new_group) == NULL) {
+    const struct row_group *g = model_group(&ui->model, ui->new_group);
+
+    /* One that was joined may be listed from before. */
+    if (g == NULL || g->role == GROUP_NONE || g->role == GROUP_REJECTED) {
         return;
     }
     main_state_choose_group(ui, ui->new_group);

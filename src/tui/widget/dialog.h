@@ -64,7 +64,6 @@ enum part_kind {
     PART_TEXT,
     PART_HEADER, /* one line that is cut, never wrapped */
     PART_BLANK,
-    PART_ART, /* three rows of pieces arriving */
     PART_FIELD,
     PART_RADIO, /* of those with one name exactly one is on */
     PART_LIST,
@@ -80,6 +79,7 @@ struct part {
     char *text;        /* or label */
     char *lead;        /* in front of a text that is indented, or NULL */
     struct edit *edit;
+    int bit; /* that a radio button sets in the number of a command */
     bool on;
     bool hidden;
     bool beside; /* a radio button in the row of the one before */
@@ -104,8 +104,6 @@ struct dialog {
     /* Set by the owner, if at all, before it is opened. Texts are borrowed. */
     int width;         /* at most, with the frame */
     const char *hint;  /* the line of keys */
-    const char *page;  /* at the foot of the page of a wizard, where there is
-                          room */
     const char *after; /* advice below the buttons, where there is room */
     bool copying;      /* people copy from it: the mouse is left to the terminal
                           while it is open */
@@ -146,6 +144,7 @@ void dialog_free(struct dialog *d); /* NULL allowed; secrets are wiped */
 
 /* What is typed now was meant for something else. */
 void dialog_set_guard(struct dialog *d, int64_t now_ms);
+bool dialog_is_guarded(const struct dialog *d, int64_t now_ms); /* or busy */
 void dialog_set_data(struct dialog *d, void *data, void (*free_data)(void *));
 /* A title of NULL stays as it is. */
 void dialog_set_title(struct dialog *d, const char *title, const char *about);
@@ -161,10 +160,12 @@ void dialog_set_bare(struct dialog *d, const char *title, const char *about,
 struct part *dialog_add(struct dialog *d, enum part_kind kind,
                         const char *text);
 struct part *dialog_add_text(struct dialog *d, const char *text);
+struct part *dialog_add_format(struct dialog *d, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
 void dialog_add_blank(struct dialog *d);
 /* A line of "label  text", the text broken at `indent` columns. */
-void dialog_add_entry(struct dialog *d, const char *label, const char *text,
-                      int indent);
+struct part *dialog_add_entry(struct dialog *d, const char *label,
+                              const char *text, int indent);
 struct part *dialog_add_field(struct dialog *d, const char *name,
                               const char *label, const char *text, size_t max);
 struct part *dialog_add_secret(struct dialog *d, const char *name,

@@ -17,7 +17,7 @@ static int label_width(const struct dialog *d)
         const struct part *p = &d->parts[i];
 
         if (p->kind == PART_FIELD && p->text[0] != '\0') {
-            int width = cell_text_width(p->text, strlen(p->text));
+            int width = cell_width(p->text);
 
             most = width > most ? width : most;
         }
@@ -25,35 +25,12 @@ static int label_width(const struct dialog *d)
     return most;
 }
 
-/* Pieces as they lie while a file arrives, in shades from none to full. */
-enum { ART_ROWS = 3 };
-static const char *const art[ART_ROWS] = {
-    "444444444444444444444444443344444434434444444444444444444444323222",
-    "031422323430332022232432221223032021332220221030322242021302221321",
-    "420001323032222303201222021320300220222001202002200020232030021042",
-};
-
-static void draw_art(struct canvas *c, int y)
-{
-    int row, x;
-
-    for (row = 0; row < ART_ROWS; row++) {
-        for (x = 0; art[row][x] != '\0' && x < c->width; x++) {
-            enum glyph sign =
-                (enum glyph)((int)GLYPH_NONE + (art[row][x] - '0'));
-
-            canvas_sign(c, x + 1, y + row, sign,
-                        sign == GLYPH_BLOCK ? ROLE_HAVE : ROLE_PART);
-        }
-    }
-}
-
 /* A long label goes on below its beginning. */
 static int choice_lines(const struct part *p, int width)
 {
     int room = width - p->indent - 4;
 
-    if (cell_text_width(p->text, strlen(p->text)) <= room || room < 8) {
+    if (cell_width(p->text) <= room || room < 8) {
         return 1;
     }
     return draw_wrapped_lines(room, p->text);
@@ -76,8 +53,6 @@ static int part_height(const struct part *p, int width)
     case PART_LIST:
         return p->row_count < DIALOG_LIST_ROWS ? p->row_count
                                                : DIALOG_LIST_ROWS;
-    case PART_ART:
-        return ART_ROWS;
     case PART_NONE:
     case PART_HEADER:
     case PART_BLANK:
@@ -126,7 +101,7 @@ static int choice_column(const struct dialog *d, int index)
     while (p->beside && index > 0) {
         const struct part *before = &d->parts[--index];
 
-        x += 6 + cell_text_width(before->text, strlen(before->text));
+        x += 6 + cell_width(before->text);
         p = before;
     }
     return x;
@@ -138,8 +113,7 @@ static void draw_choice(const struct dialog *d, int index, struct canvas *c,
     const struct part *p = &d->parts[index];
     bool in_row = p->beside || (index + 1 < d->part_count && p[1].beside);
     int x = choice_column(d, index);
-    int width =
-        in_row ? 4 + cell_text_width(p->text, strlen(p->text)) : c->width - x;
+    int width = in_row ? 4 + cell_width(p->text) : c->width - x;
     int lines = in_row ? 1 : choice_lines(p, c->width);
     int i;
 
@@ -221,9 +195,6 @@ static void draw_part(struct dialog *d, int index, struct canvas *c, int y)
         draw_list(p, c, y, height, focused);
         canvas_hit(c, 0, y, c->width, height, HIT_PART, index, p->row_top);
         break;
-    case PART_ART:
-        draw_art(c, y);
-        break;
     case PART_NONE:
     case PART_BLANK:
     case PART_WIDGET:
@@ -283,8 +254,7 @@ enum button_style { BUTTON_FULL, BUTTON_NO_KEY, BUTTON_TIGHT };
 
 static int button_width(const struct button *b, enum button_style style)
 {
-    return cell_text_width(b->label, strlen(b->label)) +
-           (style == BUTTON_TIGHT ? 2 : 4) +
+    return cell_width(b->label) + (style == BUTTON_TIGHT ? 2 : 4) +
            (b->key != 0 && style == BUTTON_FULL ? 3 : 0);
 }
 
@@ -418,9 +388,6 @@ static void draw_boxed(struct dialog *d, struct canvas *c)
     draw_body(d, &inner);
     row = canvas_inside(&box, 1, height - 2 - after, width - 2, 1);
     draw_buttons(d, &row);
-    if (d->page != NULL && box.y + height < c->y + c->height - 3) {
-        draw_cut(c, 1, c->height - 3, c->width - 1, ROLE_TEXT, d->page);
-    }
     if (after > 0) {
         draw_wrapped(&box, 2, height - after, width - 4, 0, after - 1,
                      ROLE_TEXT, d->after);

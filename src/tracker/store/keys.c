@@ -1,0 +1,232 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "tracker/store/keys.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "util/clock.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/hex.h"
+#include "util/mem.h"
+
+enum { KEY_FILE_MAX = 16 * 1024, KEY_MODE = 0600 };
+
+/* Read a file that only its owner may read. P2P_ENOENT when it is not there. */
+static int read_private(const char *dir, const char *name, char **out,
+                        struct err *e)
+{
+    char *path = mem_printf("%s/%s", dir, name);
+    struct stat st;
+    uint8_t *data = NULL;
+    int rv;
+
+    if (stat(path, &st) != 0) {
+        rv = errno == ENOENT ? P2P_ENOENT
+                             : err_set_errno(e, errno, "cannot read %s", path);
+    } else if ((st.st_mode & 077) != 0) {
+        rv = err_set(e, P2P_EACCES,
+                     "%s may be read by others (mode %o); chmod 600 it", path,
+                     (unsigned)st.st_mode & 0777);
+    } else {
+        rv = fd_read_file(path, KEY_FILE_MAX, &data, NULL);
+        if (rv < 0) {
+            err_set(e, rv, "cannot read %s: %s", path, err_text(rv));
+        }
+    }
+    if (rv == 0) {
+        *out = (char *)data;
+    }
+    free(path);
+    return rv;
+}
+
+static int write_private(const char *dir, const char *name, const char *text,
+                         struct err *e)
+{
+    char *path = mem_printf("%s/%s", dir, name);
+    int rv = fd_replace_file(path, text, strlen(text), KEY_MODE);
+
+    if (rv < 0) {
+        err_set(e, rv, "cannot write %s: %s", path, err_text(rv));
+    }
+    free(path);
+    return rv;
+}
+
+static int open_key(const char *dir, struct keys *k, struct err *e)
+{
+    char *pem = NULL;
+    int rv = read_private(dir, "tracker.key", &pem, e);
+
+    if (rv == P2P_ENOENT) {
+        k->key = key_new();
+        pem = key_to_pem(k->key);
+        rv = write_private(dir, "tracker.key", pem, e);
+    } else if (rv == 0) {
+        rv = key_from_pem(pem, &k->key, e);
+    }
+    mem_free_secret(pem);
+    return rv;
+}
+
+static int open_cert(const char *dir, struct keys *k, struct err *e)
+{
+    char *pem = NULL;
+    int rv = read_private(dir, "tracker.crt", &pem, e);
+
+    if (rv == P2P_ENOENT) {
+        rv = cert_make_tracker(k->key, "p2p-tracker", clock_wall(), &k->cert);
+        if (rv < 0) {
+            return err_set(e, rv, "cannot make the tracker's certificate");
+        }
+        pem = cert_to_pem(k->cert);
+        rv = write_private(dir, "tracker.crt", pem, e);
+    } else if (rv == 0) {
+        rv = cert_from_pem(pem, &k->cert, e);
+    }
+    free(pem);
+    return rv;
+}
+
+static void set_pin(struct keys *k)
+{
+    uint8_t pin[CERT_PIN_SIZE];
+
+    cert_pin(k->cert, pin);
+    hex_encode(pin, sizeof(pin), k->pin);
+}
+
+int keys_open(const char *dir, struct keys *out, struct err *e)
+{
+    int rv = fd_make_dirs(dir);
+
+    memset(out, 0, sizeof(*out));
+    if (rv < 0) {
+        return err_set(e, rv, "cannot make %s: %s", dir, err_text(rv));
+    }
+    rv = open_key(dir, out, e);
+    if (rv == 0) {
+        rv = open_cert(dir, out, e);
+    }
+    if (rv < 0) {
+        keys_close(out);
+        return rv;
+    }
+    set_pin(out);
+    return 0;
+}
+
+void keys_close(struct keys *k)
+{
+    key_free(k->key);
+    cert_free(k->cert);
+    mem_wipe(k, sizeof(*k));
+}
+
+/* ---- The secret of a cluster -------------------------------------------- */
+
+static bool has_file(const char *dir, const char *name)
+{
+    char *path = mem_printf("%s/%s", dir, name);
+    bool is_there = access(path, F_OK) == 0 || errno != ENOENT;
+
+    free(path);
+    return is_there;
+}
+
+static bool is_in_use(const char *dir)
+{
+    return has_file(dir, "tracker.db") && has_file(dir, "tracker.key");
+}
+
+int keys_export(const char *dir, char **secret, char pin[2 * CERT_PIN_SIZE + 1],
+                struct err *e)
+{
+    struct keys k = {.key = NULL};
+    int rv = 0;
+
+    if (is_in_use(dir)) {
+        rv = keys_open(dir, &k, e);
+    } else {
+        k.key = key_new();
+        if (cert_make_tracker(k.key, "p2p-tracker", clock_wall(), &k.cert) <
+            0) {
+            rv = err_set(e, P2P_EINTERNAL,
+                         "cannot make the tracker's certificate");
+        }
+    }
+    if (rv == 0) {
+        char *key = key_to_pem(k.key), *cert = cert_to_pem(k.cert);
+        char *both = mem_printf("%s,%s", key, cert);
+
+        *secret = base64_encode(both, strlen(both));
+        set_pin(&k);
+        memcpy(pin, k.pin, sizeof(k.pin));
+        mem_free_secret(both);
+        mem_free_secret(key);
+        free(cert);
+    }
+    keys_close(&k);
+    return rv;
+}
+
+static int put_keys(const char *dir, const char *key, const char *cert,
+                    struct err *e)
+{
+    int rv = fd_make_dirs(dir);
+
+    if (rv < 0) {
+        return err_set(e, rv, "cannot make %s: %s", dir, err_text(rv));
+    }
+    rv = write_private(dir, "tracker.crt", cert, e);
+    return rv < 0 ? rv : write_private(dir, "tracker.key", key, e);
+}
+
+static int compare_keys(const char *dir, struct keys *wanted, struct err *e)
+{
+    struct keys own;
+    int rv = keys_open(dir, &own, e);
+
+    set_pin(wanted);
+    if (rv == 0 && strcmp(own.pin, wanted->pin) != 0) {
+        rv = err_set(e, P2P_EEXIST,
+                     "%s belongs to another tracker: name an empty --data-dir, "
+                     "or run new-cluster with this one to keep its accounts",
+                     dir);
+    }
+    keys_close(&own);
+    return rv;
+}
+
+int keys_import(const char *dir, const char *secret, struct err *e)
+{
+    struct keys k = {.key = NULL};
+    char *key = NULL, *cert = NULL;
+    uint8_t *data = NULL;
+    size_t size = 0;
+    int rv;
+
+    if (base64_decode(secret, KEY_FILE_MAX, &data, &size) == 0) {
+        cert = key = mem_strndup((const char *)data, size);
+        strsep(&cert, ",");
+        mem_wipe(data, size);
+        free(data);
+    }
+    if (cert == NULL || key_from_pem(key, &k.key, NULL) < 0 ||
+        (k.cert = cert_for_key(k.key, cert)) == NULL) {
+        rv = err_set(e, P2P_EINVAL,
+                     "the secret is damaged; copy all of its line again");
+    } else {
+        rv = is_in_use(dir) ? compare_keys(dir, &k, e)
+                            : put_keys(dir, key, cert, e);
+    }
+    keys_close(&k);
+    mem_free_secret(key);
+    return rv;
+}

@@ -1,0 +1,188 @@
+/* SPDX-License-Identifier: MIT */
+/* A computer is gone: a new password, or, when the thief may have the old one,
+ * a new account in the place of this one. */
+#include "config.h"
+
+#include "tui/page/page.h"
+
+#include <stdlib.h>
+
+#include "msgq/command.h"
+#include "msgq/event.h"
+#include "tui/terminal/key.h"
+#include "tui/ui/newcomer.h"
+#include "tui/ui/succession.h"
+#include "tui/ui/ui.h"
+#include "tui/widget/dialog.h"
+#include "util/intl.h"
+#include "util/mem.h"
+
+/* ---- A new account ------------------------------------------------------ */
+
+static const struct page_line anew_lines[] = {
+    {.kind = PAGE_HEAD, N_("*A computer is gone*")},
+    {.kind = PAGE_TEXT,
+     N_("Then the thief could be you again after any new password. Take a new "
+        "account:")},
+    {.kind = PAGE_BLANK},
+    PAGE_NAME_LINE(32, "!named"),
+    {.kind = PAGE_TEXT, " *{user}*", N_("Your name"), .when = "named"},
+    {.kind = PAGE_TEXT, " ^{password}^", N_("Your password")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("Where {old} is owner or admin, p2ptui lets {user} in and takes {old} "
+        "out."),
+     .when = "!others"},
+    {.kind = PAGE_TEXT,
+     N_("Where {old} is owner or admin, p2ptui lets {user} in and takes {old} "
+        "out; in {others} ask a friend to do it."),
+     .when = "others"},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("~Your files stay where they are; share them again as {user}. Only an "
+        "owner can make you an admin again.~")},
+    {.kind = PAGE_KEYS, N_("Enter Take the new account  Esc Not now")},
+    {.kind = PAGE_END},
+};
+
+static void on_done(struct page *p, const struct event *e)
+{
+    (void)e;
+    page_forget_notices(p);
+    model_end_concern(&p->ui->model, CONCERN_FRIEND);
+    model_end_concern(&p->ui->model, CONCERN_OWNER);
+    ui_notice(p->ui, NOTICE_DONE, "%s",
+              _("Done. Write down the new password: w."));
+    ui_refresh(p->ui, COMMAND_LIST_GROUPS, NULL);
+    page_close(p);
+}
+
+static void on_step(struct page *p, const struct event *e);
+static const struct page_table gone_page;
+
+/* Enter goes on with the step that failed. */
+static void on_step_failed(struct page *p, const struct event *e)
+{
+    if (!page_has(p, "begun")) {
+        page_turn(p, &gone_page);
+    }
+    page_account_failed(p, e);
+}
+
+static void take_step(struct page *p)
+{
+    struct succession_account old = {page_get(p, "old"),
+                                     page_get(p, "present")};
+    struct succession_account heir = {page_get(p, "user"),
+                                      page_get(p, "password")};
+    struct command *c = succession_command(p->succession, old, heir);
+
+    if (c == NULL) {
+        on_done(p, NULL);
+    } else {
+        page_set_flag(p, "new", c->kind == COMMAND_CREATE_USER);
+        page_send(p, c, on_step, on_step_failed);
+    }
+}
+
+static void on_step(struct page *p, const struct event *e)
+{
+    if (page_has(p, "new")) {
+        page_set_flag(p, "named", true);
+        p->focus = NULL;
+    }
+    page_set_flag(p, "begun", true);
+    succession_advance(p->succession, &e->rows);
+    take_step(p);
+}
+
+/* It is not left half done by a key. */
+static bool anew_key(struct page *p, int key)
+{
+    return key == KEY_ESCAPE && p->dialog->busy;
+}
+
+static void plan(struct page *p)
+{
+    const struct model *m = &p->ui->model;
+
+    succession_free(p->succession);
+    p->succession =
+        succession_new(model_rows(m, ROWS_GROUPS), m->session->session.tracker);
+    page_give(p, "others", succession_others(p->succession));
+    page_set(p, "old", page_get(p, "me"));
+    if (!page_has(p, "user")) {
+        page_give(p, "user", newcomer_next_name(page_get(p, "me")));
+    }
+}
+
+/* ---- The question ------------------------------------------------------- */
+
+static const struct page_line question_lines[] = {
+    {.kind = PAGE_HEAD, N_("*A computer is gone*")},
+    {.kind = PAGE_TEXT,
+     N_("Was your written password lying with it, or did it still show the "
+        "yellow line?"),
+     .width = 60},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT, N_("No"), .keys = "^n^"},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT, N_("Yes, or I am not sure"), .keys = "^y^"},
+    {.kind = PAGE_SAYS, N_("Enter does nothing here.")},
+    {.kind = PAGE_KEYS, N_("n No  y Yes  Esc Not now")},
+    {.kind = PAGE_END},
+};
+
+static bool answer(struct page *p, int key)
+{
+    static const struct page_table anew = {anew_lines, .enter = take_step,
+                                           .key = anew_key};
+
+    if (key == 'y') {
+        plan(p);
+        page_turn(p, &anew);
+    } else if (key == 'n') {
+        struct command *c = command_new(COMMAND_PASSWD, 0);
+
+        c->secret = mem_strdup(page_get(p, "present"));
+        c->secret2 = mem_strdup(page_get(p, "password"));
+        c->number = COMMAND_STOLEN | COMMAND_KEEP_COPY;
+        page_send(p, c, on_done, on_step_failed);
+    }
+    return key == 'y' || key == 'n';
+}
+
+static const struct page_line gone_lines[] = {
+    {.kind = PAGE_HEAD, N_("*A computer is gone*")},
+    {.kind = PAGE_TEXT,
+     N_("Type your password. You get a new one, and the lost computer is "
+        "locked out within seconds.")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_FIELD,
+     N_("~Ctrl-T shows it~"),
+     N_("Your password"),
+     .name = "present",
+     .width = 32,
+     .flags = PAGE_SECRET},
+    {.kind = PAGE_KEYS, N_("Enter Go on  Esc Not now")},
+    {.kind = PAGE_END},
+};
+
+static void ask(struct page *p)
+{
+    static const struct page_table question = {question_lines, .key = answer};
+
+    if (page_needs(p, "present", _("Type the password."))) {
+        page_turn(p, &question);
+    }
+}
+
+static const struct page_table gone_page = {gone_lines, .enter = ask};
+
+struct page *page_gone(struct ui *ui)
+{
+    struct page *p = page_open(ui, &gone_page);
+
+    page_fetch(p, command_new(COMMAND_MAKE_PASSWORD, 0));
+    return p;
+}

@@ -1,0 +1,278 @@
+/* SPDX-License-Identifier: MIT */
+/* Warnings: what happened, what it means, what to do. Enter changes nothing. */
+#include "config.h"
+
+#include "tui/page/page.h"
+
+#include "msgq/command.h"
+#include "msgq/event.h"
+#include "tui/ui/argument.h"
+#include "tui/ui/ui.h"
+#include "tui/pane/groups_state.h"
+#include "tui/view/views.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+/* ---- Two histories ------------------------------------------------------ */
+
+static const struct page_line histories_lines[] = {
+    {.kind = PAGE_TEXT, N_("^Two histories of {group}^")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT, "{notice}", .when = "notice"},
+    {.kind = PAGE_TEXT,
+     N_("Somebody shows other members of {group} than you know. A tracker "
+        "restored from an old backup looks like this, and so does a break-in. "
+        "You stay with the people you know."),
+     .when = "!notice"},
+    {.kind = PAGE_BLANK, .when = "!notice"},
+    {.kind = PAGE_TEXT,
+     N_("Nothing new goes to such a tracker for this group."),
+     .when = "!notice"},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("*Call {owner}*: only an owner can end this."),
+     .when = "!owns"},
+    {.kind = PAGE_TEXT,
+     N_("~who came only in the other history is out, with the files shared "
+        "there; what your admins did there, they do again~"),
+     N_("Keep mine"),
+     .keys = "^k^",
+     .when = "owns"},
+    {.kind = PAGE_KEYS, N_("Enter Go on  k Keep mine"), .when = "owns"},
+    {.kind = PAGE_KEYS, N_("Enter Go on")},
+    {.kind = PAGE_END},
+};
+
+static bool histories_key(struct page *p, int key)
+{
+    if (key == 'k' && page_has(p, "owns")) {
+        page_finish(p, page_command(p, COMMAND_SETTLE, NULL));
+    }
+    return key == 'k';
+}
+
+void page_two_histories(struct ui *ui, const struct row_group *g)
+{
+    static const struct page_table table = {
+        histories_lines, .enter = page_close, .key = histories_key};
+    const struct event *told = ui->model.concerns[CONCERN_HISTORIES];
+    struct page *p = page_open(ui, &table);
+
+    page_set(p, "group", g->name);
+    page_set(p, "owner", g->owner);
+    page_set_flag(p, "owns", g->role == GROUP_OWNER);
+    if (told != NULL && text_equal(told->group, g->name)) {
+        page_set(p, "notice", told->text);
+    }
+}
+
+/* ---- Another tracker ---------------------------------------------------- */
+
+static const struct page_line tracker_lines[] = {
+    {.kind = PAGE_TEXT, N_("^Not the tracker you know^")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT, "{notice}"},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("Ask whoever runs it for its new line, and paste it here.")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_FIELD,
+     .empty = N_("  ~Ctrl+Shift+V pastes in most terminals~"),
+     .name = "line",
+     .width = 68},
+    {.kind = PAGE_BLANK, .when = "locked"},
+    {.kind = PAGE_FIELD,
+     NULL,
+     N_("Your password"),
+     .name = "present",
+     .when = "locked",
+     .width = 32,
+     .flags = PAGE_SECRET},
+    {.kind = PAGE_KEYS, N_("Enter Wait"), .when = "!line"},
+    {.kind = PAGE_KEYS, N_("Enter Take the new line  Esc Wait")},
+    {.kind = PAGE_END},
+};
+
+static void move_next(struct page *p, const struct event *e);
+
+static void on_moved(struct page *p, const struct event *e)
+{
+    page_set_number(p, "stranded", page_number(p, "stranded") - 1);
+    ui_notice(p->ui, NOTICE_DONE, "%s", ui_reply_text(e));
+    move_next(p, e);
+}
+
+/* A group names its tracker by the key, so it must be moved to the new one. */
+static void move_next(struct page *p, const struct event *e)
+{
+    struct command *c;
+
+    (void)e;
+    model_end_concern(&p->ui->model, CONCERN_TRACKER);
+    if (page_number(p, "stranded") == 0) {
+        ui_refresh(p->ui, COMMAND_LIST_GROUPS, NULL);
+        page_close(p);
+        return;
+    }
+    c = command_new(COMMAND_MOVE_GROUP, 0);
+    c->group = mem_strdup(page_get(p, page_get(p, "stranded")));
+    c->text = mem_strdup(page_get(p, "line"));
+    c->secret =
+        page_has(p, "present") ? mem_strdup(page_get(p, "present")) : NULL;
+    page_send(p, c, on_moved, page_account_failed);
+}
+
+/* The groups there that I may move become the values "1" to "stranded". */
+static void list_stranded(struct page *p, const char *address)
+{
+    const struct rows *r = model_rows(&p->ui->model, ROWS_GROUPS);
+
+    for (size_t i = 0; i < r->count; i++) {
+        const struct row_group *g = &r->groups[i];
+
+        if (g->role >= GROUP_ADMIN && text_equal(g->tracker, address)) {
+            page_set_number(p, "stranded", page_number(p, "stranded") + 1);
+            page_set(p, page_get(p, "stranded"), g->name);
+        }
+    }
+}
+
+static void take_line(struct page *p)
+{
+    if (!page_has(p, "line")) {
+        page_close(p);
+    } else if (!argument_is_invitation(page_get(p, "line"))) {
+        page_say(p, NOTICE_ERROR, "%s",
+                 _("This line is not complete. Copy it again."));
+    } else {
+        struct command *c = command_new(COMMAND_TRACKER_ADD, 0);
+
+        c->text = mem_strdup(page_get(p, "line"));
+        page_send(p, c, move_next, NULL);
+    }
+}
+
+/* ---- Invitations have ended --------------------------------------------- */
+
+static const struct page_line invites_lines[] = {
+    {.kind = PAGE_TEXT, "^{notice}^"},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT, N_("Who is gone may know their lines.")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("Make new ones for the friends who have not come yet"),
+     .keys = "^n^"},
+    {.kind = PAGE_KEYS, N_("Enter Go on  n New invitation")},
+    {.kind = PAGE_END},
+};
+
+static bool invites_key(struct page *p, int key)
+{
+    if (key == 'n') {
+        page_turn_to_invite(p);
+    }
+    return key == 'n';
+}
+
+/* ---- A friend came, and could be a second owner ------------------------- */
+
+static const struct page_line friend_lines[] = {
+    {.kind = PAGE_TEXT, "*{notice}*"},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("Is {user} not the one you sent it to? ^x^ takes {user} out.")},
+    {.kind = PAGE_KEYS, N_("Enter All is well  x Take out")},
+    {.kind = PAGE_END},
+};
+
+static bool friend_key(struct page *p, int key)
+{
+    if (key == 'x') {
+        model_end_concern(&p->ui->model, CONCERN_OWNER);
+        page_finish(p, page_command(p, COMMAND_REMOVE_MEMBER, "user"));
+    }
+    return key == 'x';
+}
+
+static const struct page_line owner_lines[] = {
+    {.kind = PAGE_TEXT, N_("^You are the only owner of {group}.^")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("If you lose your password, nobody can choose admins or delete the "
+        "group any more.")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("Make a friend an owner, too."),
+     .keys = "^o^",
+     .when = "!first"},
+    {.kind = PAGE_TEXT,
+     N_("Make {first} an owner, too."),
+     .keys = "^o^",
+     .when = "first !second"},
+    {.kind = PAGE_TEXT,
+     N_("Make {first} or {second} an owner, too."),
+     .keys = "^o^",
+     .when = "second"},
+    {.kind = PAGE_KEYS, N_("Enter Go on  o Choose the friend")},
+    {.kind = PAGE_END},
+};
+
+static void name_friends(struct ui *ui, struct ui_request *r, struct event *e)
+{
+    struct page *p = page_of(r->dialog);
+
+    (void)ui;
+    if (p == NULL || e->rows.kind != ROWS_MEMBERS) {
+        return;
+    }
+    for (size_t i = 0; i < e->rows.count && !page_has(p, "second"); i++) {
+        const struct row_member *m = &e->rows.members[i];
+
+        if (m->role != GROUP_OWNER && !m->is_unchecked) {
+            page_set(p, page_has(p, "first") ? "second" : "first", m->user);
+        }
+    }
+}
+
+static bool owner_key(struct page *p, int key)
+{
+    if (key == 'o') {
+        views_show(p->ui, VIEW_GROUPS);
+        groups_state_choose(p->ui, page_get(p, "group"));
+        groups_state(p->ui)->t.focus = GROUPS_MEMBERS;
+        ui_notice(p->ui, NOTICE_INFO, "%s",
+                  _("Choose a member; R changes its role."));
+        page_close(p);
+    }
+    return key == 'o';
+}
+
+void page_concern(struct ui *ui)
+{
+    static const struct page_table tables[] = {
+        [CONCERN_TRACKER] = {tracker_lines, .is_copied_from = true,
+                             .enter = take_line},
+        [CONCERN_INVITES] = {invites_lines, .enter = page_close,
+                             .key = invites_key},
+        [CONCERN_FRIEND] = {friend_lines, .enter = page_close,
+                            .key = friend_key},
+        [CONCERN_OWNER] = {owner_lines, .enter = page_close, .key = owner_key},
+    };
+    enum concern which = model_concern(&ui->model);
+    const struct event *told = ui->model.concerns[which];
+    struct page *p = page_open(ui, &tables[which]);
+
+    page_set(p, "notice", told->text);
+    page_set(p, "group", told->group);
+    page_set(p, "user", told->user);
+    if (which == CONCERN_OWNER) {
+        ui_send(ui, page_command(p, COMMAND_MEMBERS, NULL), name_friends)
+            ->dialog = p->dialog;
+    }
+    if (which == CONCERN_TRACKER) {
+        list_stranded(p, told->name);
+    } else {
+        model_end_concern(&ui->model, which);
+    }
+}
