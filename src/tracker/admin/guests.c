@@ -26,7 +26,7 @@ enum {
 static const char no_pass[] = "the pass key is not that of a member; "
                               "export_member of p2ptui writes a new one";
 
-struct guest {
+struct guests_peer {
     uint64_t session;
     struct passkey pass;
     struct place_address seen;
@@ -38,7 +38,7 @@ struct guests {
     struct swarmdb *db;
     uint64_t last_session; /* counts down, as those of sessions count up */
     size_t count;
-    struct guest all[GUESTS_MAX];
+    struct guests_peer all[GUESTS_MAX];
 };
 
 /* Who asks, and about which items of his group: in the order of the hashes. */
@@ -216,11 +216,11 @@ void guests_scrape(const struct guests *t, const char *query, struct buf *out)
 /* ---- Coming and going --------------------------------------------------- */
 
 /* The one that is known, or a new one; NULL when there are too many. */
-static struct guest *seat(struct guests *t, const struct visit *v,
-                          const char *host, uint16_t port)
+static struct guests_peer *seat(struct guests *t, const struct visit *v,
+                                const char *host, uint16_t port)
 {
     struct swarmdb_who who = {.user = v->user->name, .user_id = v->user->id};
-    struct guest *g;
+    struct guests_peer *g;
     size_t alike = 0;
 
     place_init(&who.place, host, port);
@@ -240,13 +240,13 @@ static struct guest *seat(struct guests *t, const struct visit *v,
     }
     t->count++;
     who.id = --t->last_session;
-    *g = (struct guest){who.id, v->pass, who.place.seen, 0};
+    *g = (struct guests_peer){who.id, v->pass, who.place.seen, 0};
     swarmdb_put_session(t->db, g->session, &who);
     return g;
 }
 
 /* Which pieces a guest has is not told, only whether that is all. */
-static void report(struct guests *t, const struct guest *g,
+static void report(struct guests *t, const struct guests_peer *g,
                    const struct visit_item *i, const char *query)
 {
     struct swarmdb_progress p = {.pieces = (uint32_t)i->record->pieces};
@@ -274,7 +274,7 @@ void guests_announce(struct guests *t, const char *query, const char *host,
     } else if (v.items[0].record == NULL) {
         refuse(out, "the group of this pass key has no such file");
     } else {
-        struct guest *g = seat(t, &v, host, (uint16_t)port);
+        struct guests_peer *g = seat(t, &v, host, (uint16_t)port);
 
         if (g != NULL) {
             g->heard_ms = now_ms;
@@ -288,7 +288,7 @@ void guests_announce(struct guests *t, const char *query, const char *host,
 void guests_sweep(struct guests *t, int64_t now_ms)
 {
     for (size_t i = t->count; i > 0; i--) {
-        struct guest *g = &t->all[i - 1];
+        struct guests_peer *g = &t->all[i - 1];
 
         if (now_ms - g->heard_ms > GUESTS_SILENT_MS ||
             holder(t, &g->pass) == NULL) {
