@@ -175,8 +175,8 @@ static int move_in(const char *part, const char *data_dir, struct err *e)
 {
     int rv = 0;
 
-    for (size_t i = sizeof files / sizeof files[0]; rv == 0 && i-- > 0;) {
-        rv = move_file(part, data_dir, files[i].name, e);
+    for (size_t i = sizeof files / sizeof files[0]; rv == 0 && i > 0; i--) {
+        rv = move_file(part, data_dir, files[i - 1].name, e);
     }
     fd_sync_dir(data_dir);
     return rv;

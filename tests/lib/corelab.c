@@ -189,6 +189,30 @@ size_t session_connected(const struct session *s)
     return 1;
 }
 
+size_t session_answering(const struct session *s)
+{
+    return session_connected(s);
+}
+
+void session_probe(struct session *s)
+{
+    (void)s;
+}
+
+int session_trouble(const struct session *s, struct err *e)
+{
+    (void)s;
+    (void)e;
+    return 0;
+}
+
+const struct uplink *session_uplink(const struct session *s, size_t n)
+{
+    (void)s;
+    fail_msg("there is no connection %zu", n);
+    return NULL;
+}
+
 size_t session_logins(const struct session *s)
 {
     return s->lab->is_logged_in;

@@ -187,11 +187,7 @@ void core_post_session(struct core *c)
         if (session_trouble(c->session, &trouble) < 0) {
             mem_set_string(&s->problem, trouble.text);
         }
-        for (size_t i = 0; i < session_count(c->session); i++) {
-            const struct uplink *u = session_uplink(c->session, i);
-
-            s->trackers_up += uplink_is_ready(u) && !uplink_vigil(u)->is_silent;
-        }
+        s->trackers_up = (uint32_t)session_answering(c->session);
         s->trackers_total = (uint32_t)session_count(c->session);
     }
     s->user = mem_strdup(profile_user(c->profile));

@@ -885,22 +885,17 @@ size_t session_count(const struct session *s)
 
 size_t session_connected(const struct session *s)
 {
-    size_t i, n = 0;
+    return uplinks_count(&s->list, uplink_is_ready);
+}
 
-    for (i = 0; i < s->list.count; i++) {
-        n += uplink_is_ready(s->list.places[i].uplink) ? 1 : 0;
-    }
-    return n;
+size_t session_answering(const struct session *s)
+{
+    return uplinks_count(&s->list, uplinks_answers);
 }
 
 size_t session_logins(const struct session *s)
 {
-    size_t i, n = 0;
-
-    for (i = 0; i < s->list.count; i++) {
-        n += uplinks_is_in(s->list.places[i].uplink) ? 1 : 0;
-    }
-    return n;
+    return uplinks_count(&s->list, uplinks_is_in);
 }
 
 const struct uplink *session_uplink(const struct session *s, size_t n)

@@ -162,6 +162,7 @@ const char *session_refusal_at(const struct session *s, const char *pin);
 
 size_t session_count(const struct session *s);
 size_t session_connected(const struct session *s); /* how many are */
+size_t session_answering(const struct session *s); /* and are not silent */
 size_t session_logins(const struct session *s);    /* and are logged in */
 const struct uplink *session_uplink(const struct session *s, size_t n);
 

@@ -19,6 +19,22 @@ bool uplinks_is_clear(const struct uplink *u)
     return uplink_is_ready(u) || uplink_problem(u) != NULL;
 }
 
+bool uplinks_answers(const struct uplink *u)
+{
+    return uplink_is_ready(u) && !uplink_vigil(u)->is_silent;
+}
+
+size_t uplinks_count(const struct uplinks *l,
+                     bool (*counts)(const struct uplink *u))
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < l->count; i++) {
+        count += counts(l->places[i].uplink);
+    }
+    return count;
+}
+
 bool uplinks_has_pin(const struct uplink *u, const char *pin)
 {
     return pin != NULL && text_equal(uplink_known_pin(u), pin);

@@ -32,7 +32,11 @@ struct uplinks {
 bool uplinks_is_in(const struct uplink *u);    /* connected and logged in */
 bool uplinks_is_clear(const struct uplink *u); /* connected, or it has failed */
 bool uplinks_is_well(const struct uplink *u);  /* answers and takes changes */
+bool uplinks_answers(const struct uplink *u);  /* ready, and not silent */
 bool uplinks_has_pin(const struct uplink *u, const char *pin);
+
+size_t uplinks_count(const struct uplinks *l,
+                     bool (*counts)(const struct uplink *u));
 
 /* Of the addresses of a tracker the one that serves; NULL when it has none. */
 struct uplink *uplinks_serving(const struct uplinks *l, const char *pin);
