@@ -21,7 +21,7 @@ def paste(screen, text, as_typed=False):
 def first_steps(screen, tracker, is_named=False):
     """To the name of a new account. `is_named`: the tracker stood on the
     command line."""
-    screen.wait('No invitation', *['a Ask to join'] * is_named)
+    screen.wait('No invitation', *['a +Ask to join'] * is_named)
     screen.keys('l', 'F2')
     screen.wait('Make an account', WORDS)
     if not is_named:
