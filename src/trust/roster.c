@@ -80,8 +80,11 @@ struct roster *roster_share(struct roster *r)
 
 struct roster *roster_copy(const struct roster *r)
 {
-    struct roster *copy = mem_dup(r, sizeof *r);
+    struct roster *copy = mem_alloc(sizeof *r);
+    size_t skip = offsetof(struct roster, group);
 
+    /* Not the number of holders, which another thread may change meanwhile. */
+    memcpy((char *)copy + skip, (const char *)r + skip, sizeof *r - skip);
     atomic_init(&copy->holders, 0);
     copy->members = mem_dup(r->members, r->member_count * sizeof *r->members);
     copy->past = mem_dup(r->past, r->past_count * sizeof *r->past);
