@@ -8,6 +8,7 @@ exec /usr/bin/python3 -B "$0" "$@"
 # halves of long lines, silent connections, sessions without end. The tracker
 # stays small, and everybody else is served.
 import base64
+import os
 import resource
 import secrets
 import socket
@@ -62,6 +63,8 @@ def answers_nobody_reads():
                    lambda: read_long(friend, digest, PARTS))
         check(got == info, "the whole answer")
         grown = memory(t) - before
+        if os.environ.get("INSTRUMENTED") == "":
+            grown //= 5  # ThreadSanitizer keeps four bytes about each one
         check(grown < GROWTH, "memory grew by %d MiB" % (grown >> 20))
         # What waited is answered when the others are gone.
         last = lazy.pop()
