@@ -249,13 +249,13 @@ static void grid_build_is_fast(void **state)
     e->pieces.piece_count = COUNT;
     e->pieces.have = mem_calloc(COUNT / 8, 1);
     e->pieces.copies = mem_calloc(COUNT, 1);
-    start = clock_now_us();
+    start = clock_cpu_us();
     for (i = 0; i < ROUNDS; i++) {
         grid_build(&e->pieces, 0, COUNT, GRID_STATE, out, CELLS);
     }
-    spent = clock_now_us() - start;
+    spent = clock_cpu_us() - start;
     print_message("200,000 pieces: %lld us\n", (long long)(spent / ROUNDS));
-    assert_true(spent / ROUNDS < 20000); /* ten times more: a busy machine */
+    assert_true(spent / ROUNDS < 20000); /* ten times more: sanitizers */
     event_free(e);
 }
 
