@@ -859,11 +859,11 @@ static void conn_write_take_waits_for_reader(void **state)
     conn_pause(f->server.conn);
     f->client.to_send = size;
     send_more(&f->client);
-    run_for(f, 200);
-    drained = f->client.drained;
-    assert_true(f->client.to_send > 0);
-    run_for(f, 50);
-    assert_int_equal(f->client.drained, drained);
+    do { /* until the buffers of the kernel are full */
+        drained = f->client.drained;
+        run_for(f, 200);
+        assert_true(f->client.to_send > 0);
+    } while (f->client.drained != drained);
     conn_resume(f->server.conn);
     f->server.wanted = size;
     run(f);
