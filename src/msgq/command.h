@@ -56,6 +56,12 @@
     X(ACCEPT_REQUEST) /* group, user, text = numbers or NULL,                  \
                          COMMAND_AS_READER; P2P_EVERIFY if they are wrong */   \
     X(REJECT_REQUEST) /* group, user, text = reason or NULL */                 \
+    X(NEWS)           /* ROWS_NEWS */                                          \
+    X(SEEN)           /* group or NULL for all: its files are new no more */   \
+    X(SEARCH)         /* text = part of a name; ROWS_FOUND */                  \
+    X(LATELY)         /* ROWS_LATELY */                                        \
+    X(TRAFFIC)        /* ROWS_TRAFFIC */                                       \
+    X(PIECES)         /* group, name; ROWS_PIECES */                           \
     X(MEMBERS)        /* group; ROWS_MEMBERS */                                \
     X(LIST_FILES)     /* group; ROWS_FILES */                                  \
     X(UPLOAD_FILE)    /* path (absolute), group, number = piece length or 0;   \

@@ -77,6 +77,8 @@ static const struct rowfield group_fields[] = {
     FIELD(I64, group, created, "created"),
     FIELD(U64, group, bytes, "bytes"),
     FIELD(TEXT, group, key, "key"),
+    FIELD(U32, group, news, NULL),
+    FIELD(I64, group, visited, NULL),
     FIELD(U32, group, owners, "owners"),
     FIELD(U32, group, invites, "invites"),
     FIELD(BOOL, group, is_hidden, "hidden"),
@@ -109,6 +111,8 @@ static const struct rowfield member_fields[] = {
     FIELD(BOOL, member, is_compared, "compared",
           SHOWN(YES, NULL, N_("COMPARED"))),
     FIELD(BOOL, member, is_unchecked, "unchecked"),
+    FIELD(U64, member, rate_down, "rate_down"),
+    FIELD(U64, member, rate_up, "rate_up"),
     END,
 };
 
@@ -141,15 +145,17 @@ static const struct rowfield history_fields[] = {
 };
 
 static const struct rowfield file_fields[] = {
-    FIELD(TEXT, file, group, "group"),
+    FIELD(TEXT, file, group, "group", SHOWN(NAME, NULL, N_("GROUP"))),
     FIELD(TEXT, file, name, "name", SHOWN(NAME, NULL, N_("NAME"))),
     FIELD(TEXT, file, hash, "hash"),
     FIELD(U64, file, size, "size", SHOWN(BYTES, NULL, N_("SIZE"))),
     FIELD(BOOL, file, is_directory, "directory"),
-    FIELD(TEXT, file, publisher, "publisher", SHOWN(NAME, NULL, N_("FROM"))),
+    FIELD(TEXT, file, publisher, "publisher", SHOWN(NAME, NULL, N_("BY"))),
     FIELD(I64, file, time, "time", SHOWN(TIME, NULL, N_("SHARED"))),
     FIELD(U32, file, seeders, "seeders", SHOWN(COUNT, NULL, N_("SEEDERS"))),
     FIELD(U32, file, leechers, "leechers"),
+    FIELD(BOOL, file, is_new, "new"),
+    FIELD(TEXT, file, holders, NULL),
     FIELD(U32, file, piece_count, "pieces"),
     FIELD(U32, file, piece_length, "piece_length"),
     ENUM(file, state, state_words, SHOWN(STATE, NULL, N_("STATE"))),
@@ -180,6 +186,12 @@ static const struct rowfield transfer_fields[] = {
     FIELD(U32, transfer, peers, "peers",
           SHOWN(COUNT, N_("Peers"), N_("PEERS"))),
     FIELD(U32, transfer, seeders, "seeders", SHOWN(COUNT, N_("From"), NULL)),
+    FIELD(U32, transfer, takers, "takers"),
+    FIELD(I64, transfer, finished, "finished"),
+    FIELD(I64, transfer, took_ms, "took_ms"),
+    FIELD(TEXT, transfer, givers, "givers"),
+    FIELD(TEXT, transfer, last_holder, NULL),
+    FIELD(I64, transfer, last_held, NULL),
     FIELD(U32, transfer, bad_blocks, "bad_blocks"),
     FIELD(BOOL, transfer, is_origin, "origin"),
     FIELD(BOOL, transfer, is_original, "original"),
@@ -201,6 +213,10 @@ static const struct rowfield peer_fields[] = {
           SHOWN(BYTES, N_("Gave"), N_("GAVE"))),
     FIELD(U64, peer, total_up, "total_up", SHOWN(BYTES, NULL, N_("TOOK"))),
     FIELD(I32, peer, load, "load", SHOWN(PERCENT, N_("Load"), NULL)),
+    ARRAY(U32S, peer, rates_down, ROWS_RATES, NULL),
+    ARRAY(U32S, peer, rates_up, ROWS_RATES, NULL),
+    ARRAY(U32S, peer, given, ROWS_GIVEN, NULL),
+    ARRAY(U32S, peer, given_ago, ROWS_GIVEN, NULL),
     FIELD(U32, peer, queue, "queue"),
     FIELD(I32, peer, rtt_ms, "rtt_ms", SHOWN(MS, N_("Ping"), NULL)),
     FIELD(U32, peer, pieces, "pieces", SHOWN(COUNT, N_("Here"), NULL)),
@@ -248,6 +264,52 @@ static const struct rowfield tracker_fields[] = {
     END,
 };
 
+static const char *const lately_words[] = {
+    [LATELY_SHARED] = "shared", [LATELY_DONE] = "done",
+    [LATELY_ASKS] = "asks",     [LATELY_TOOK] = "took",
+    [LATELY_ONLINE] = "online", [LATELY_JOINED] = "joined",
+};
+
+static const struct rowfield lately_fields[] = {
+    FIELD(I64, lately, time, "time", SHOWN(TIME, N_("When"), N_("WHEN"))),
+    ENUM(lately, kind, lately_words),
+    FIELD(TEXT, lately, user, "user"),
+    FIELD(TEXT, lately, group, "group"),
+    FIELD(TEXT, lately, name, "name"),
+    FIELD(U32, lately, files, "files"),
+    FIELD(U64, lately, bytes, "bytes"),
+    FIELD(TEXT, lately, text, "text", SHOWN(TEXT, N_("What"), N_("WHAT"))),
+    END,
+};
+
+static const char *const span_words[] = {
+    [SPAN_MINUTE] = N_("minute"),
+    [SPAN_HOUR] = N_("hour"),
+    [SPAN_DAY] = N_("day"),
+    [SPAN_MONTH] = N_("month"),
+};
+
+static const struct rowfield traffic_fields[] = {
+    ENUM(traffic, span, span_words, SHOWN(STATE, NULL, N_("LAST"))),
+    FIELD(TEXT, traffic, user, "user", SHOWN(NAME, N_("Who"), N_("USER"))),
+    FIELD(U64, traffic, total_down, "total_down",
+          SHOWN(BYTES, N_("Down"), N_("DOWN"))),
+    FIELD(U64, traffic, total_up, "total_up", SHOWN(BYTES, N_("Up"), N_("UP"))),
+    FIELD(I64, traffic, until, "until"),
+    FIELD(U32, traffic, slots, "slots"),
+    FIELD(U32, traffic, slot_s, "slot_seconds"),
+    ARRAY(U64S, traffic, down, ROWS_RATES, "down"),
+    ARRAY(U64S, traffic, up, ROWS_RATES, "up"),
+    END,
+};
+
+static const struct rowfield piece_fields[] = {
+    FIELD(U32, piece, piece, "piece", SHOWN(COUNT, N_("Piece"), N_("PIECE"))),
+    FIELD(BOOL, piece, is_here, "here", SHOWN(YES, N_("Here"), N_("HERE"))),
+    FIELD(TEXT, piece, giver, "from", SHOWN(NAME, N_("From"), N_("FROM"))),
+    END,
+};
+
 static const struct rowfield taker_fields[] = {
     FIELD(TEXT, taker, group, NULL),
     FIELD(TEXT, taker, name, NULL, SHOWN(NAME, NULL, NULL)),
@@ -281,6 +343,11 @@ static const struct {
     [ROWS_PEERS] = {"peers", sizeof(struct row_peer), peer_fields},
     [ROWS_TRACKERS] = {"trackers", sizeof(struct row_tracker), tracker_fields},
     [ROWS_TAKERS] = {"takers", sizeof(struct row_taker), taker_fields},
+    [ROWS_NEWS] = {"news", sizeof(struct row_file), file_fields},
+    [ROWS_FOUND] = {"found", sizeof(struct row_file), file_fields},
+    [ROWS_LATELY] = {"lately", sizeof(struct row_lately), lately_fields},
+    [ROWS_TRAFFIC] = {"traffic", sizeof(struct row_traffic), traffic_fields},
+    [ROWS_PIECES] = {"pieces", sizeof(struct row_piece), piece_fields},
     [ROWS_SESSIONS] = {"sessions", sizeof(struct row_session), session_fields},
     [ROWS_INVITES] = {"invites", sizeof(struct row_invite), invite_fields},
     [ROWS_HISTORY] = {"history", sizeof(struct row_history), history_fields},

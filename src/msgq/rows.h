@@ -22,6 +22,11 @@ enum rows_kind {
     ROWS_PEERS,
     ROWS_TRACKERS,
     ROWS_TAKERS,
+    ROWS_NEWS,  /* of struct row_file, from all my groups: what is new, */
+    ROWS_FOUND, /* and what was searched for */
+    ROWS_LATELY,
+    ROWS_TRAFFIC,
+    ROWS_PIECES,
     ROWS_SESSIONS,
     ROWS_INVITES,
     ROWS_HISTORY,
@@ -49,6 +54,8 @@ struct row_group {
     uint32_t requests; /* waiting; 0 unless I may decide them */
     int64_t created;   /* seconds since 1970; 0 unknown, as all times here */
     uint64_t bytes;    /* of all items; 0 to outsiders */
+    uint32_t news;     /* files of others that were not seen yet */
+    int64_t visited;   /* when they were seen last; 0: never */
     uint32_t owners;
     uint32_t invites;       /* that are open */
     bool is_hidden;         /* stands in no list of the tracker */
@@ -74,8 +81,9 @@ struct row_member {
                       NULL without any */
     char *id;      /* 32 hex digits; never changes */
     char *numbers; /* five, to compare; NULL in watched tables */
-    bool is_compared;  /* I have compared them */
-    bool is_unchecked; /* I let this person in without */
+    bool is_compared;            /* I have compared them */
+    bool is_unchecked;           /* I let this person in without */
+    uint64_t rate_down, rate_up; /* from and to this person, all files */
 };
 
 /* A computer that is connected to the tracker as me. */
@@ -124,6 +132,9 @@ struct row_file {
     char *hash;    /* 64 hex digits */
     uint64_t size; /* bytes */
     int64_t time;  /* published, seconds since 1970 */
+    bool is_new;   /* somebody else's, and not there at the last visit */
+    char *holders; /* of a watched one: others online who have all of it, one a
+                      line */
     uint32_t seeders, leechers;
     uint32_t piece_count, piece_length;
     bool is_directory;
@@ -132,7 +143,10 @@ struct row_file {
 };
 
 enum {
-    ROWS_SPARK = 32 /* samples of a rate history, one a second, newest last */
+    ROWS_SPARK = 32,  /* samples of a rate history, one a second, newest last */
+    ROWS_RATES = 120, /* the same for a graph */
+    ROWS_GIVEN = 64,  /* pieces that a peer got lately, */
+    ROWS_GIVEN_MS = 5000, /* which is within so long */
 };
 
 struct row_transfer {
@@ -147,6 +161,13 @@ struct row_transfer {
     uint64_t spark_down[ROWS_SPARK], spark_up[ROWS_SPARK];
     int64_t eta;             /* seconds, -1 unknown */
     uint32_t peers, seeders; /* connected, and how many of them have all */
+    uint32_t takers;         /* peers that get some of it now */
+    int64_t
+        finished;    /* when the download was complete; 0: it is not, or none */
+    int64_t took_ms; /* for how long it was loading */
+    char *givers;    /* "alice 64%, bob 36%", or one name; NULL: nobody */
+    char *last_holder; /* who was last connected with all of it, or NULL; */
+    int64_t last_held; /* and when */
     uint32_t bad_blocks;
     bool is_origin;   /* of a directory that is served */
     bool is_original; /* shared from where it lies, not loaded */
@@ -160,10 +181,14 @@ struct row_peer {
     char *reason;  /* why it is slow or unused: "choked us", ... or NULL */
     uint64_t rate_down, rate_up;   /* bytes per second */
     uint64_t total_down, total_up; /* bytes of payload */
-    int32_t load;                  /* 0..100; -1 when it is not known */
-    uint32_t queue;                /* our outstanding requests to it */
-    int32_t rtt_ms;                /* -1 unknown */
-    uint32_t pieces;               /* it has */
+    uint32_t rates_down[ROWS_RATES], rates_up[ROWS_RATES];
+    /* What it got from here lately, newest first: number of the piece + 1 (0
+     * ends the list), and how many milliseconds ago. */
+    uint32_t given[ROWS_GIVEN], given_ago[ROWS_GIVEN];
+    int32_t load;    /* 0..100; -1 when it is not known */
+    uint32_t queue;  /* our outstanding requests to it */
+    int32_t rtt_ms;  /* -1 unknown */
+    uint32_t pieces; /* it has */
     bool is_seed, is_incoming, chokes_us, we_choke, interested;
     bool is_origin; /* serves a whole directory: asked last */
     bool is_slow;   /* slower than what was asked of it, or stopped */
@@ -220,6 +245,44 @@ struct row_tracker {
     int32_t requests[ROWS_SLOTS]; /* answered in that slot; -1 unknown */
 };
 
+enum lately_kind {
+    LATELY_SHARED, /* by `user` */
+    LATELY_DONE,   /* a download */
+    LATELY_ASKS,   /* `user`, to join */
+    LATELY_TOOK,   /* `user`, from here */
+    LATELY_ONLINE, /* `user` came */
+    LATELY_JOINED, /* I did; `user` let me in */
+};
+
+/* Something that happened; the newest comes first. */
+struct row_lately {
+    int64_t time;
+    enum lately_kind kind;
+    char *user, *group, *name; /* of several files the last */
+    uint32_t files;
+    uint64_t bytes;
+    char *text; /* all of it as a translated sentence */
+};
+
+enum traffic_span { SPAN_MINUTE, SPAN_HOUR, SPAN_DAY, SPAN_MONTH, SPAN_COUNT };
+
+/* Bytes of files that came and went. Each span has a row for all, and after it
+ * one for each of the few people with whom most was exchanged. */
+struct row_traffic {
+    enum traffic_span span;
+    char *user; /* NULL: all */
+    uint64_t total_down, total_up;
+    int64_t until; /* the end of the last slot; nothing has moved since */
+    uint32_t slots, slot_s; /* how many are used, and the seconds of each */
+    uint64_t down[ROWS_RATES], up[ROWS_RATES]; /* bytes, the oldest first */
+};
+
+struct row_piece {
+    uint32_t piece;
+    bool is_here;
+    char *giver; /* of most of it; NULL: it was on the disk, or is not known */
+};
+
 /* Somebody who loads an item from this computer now. */
 struct row_taker {
     char *group, *name; /* of the item */
@@ -246,6 +309,9 @@ struct rows {
         struct row_peer *peers;
         struct row_tracker *trackers;
         struct row_taker *takers;
+        struct row_lately *lately;
+        struct row_traffic *traffic;
+        struct row_piece *pieces;
         struct row_session *sessions;
         struct row_invite *invites;
         struct row_history *history;
