@@ -10,110 +10,118 @@
  * exactly one EVENT_REPLY with its request number; ROWS_... names the rows of
  * the answer, COMMAND_... a bit of `number`. One that needs the password and
  * has no `secret` fails with P2P_EPASSWORD, and is sent again with it. */
-#define COMMAND_KINDS(X)                                                       \
-    X(MAKE_PASSWORD)  /* ROWS_FIELDS password; nothing is stored */            \
-    X(CREATE_USER)    /* user, secret, COMMAND_KEEP_COPY; logs in as well;     \
-                         ROWS_FIELDS, the note: tracker, user, and password    \
-                         (a made-up one) or spare */                           \
-    X(NOTE)           /* the note, from the kept copy; text = its fourth word  \
-                         deletes the copy */                                   \
-    X(LOGIN)          /* user, secret */                                       \
-    X(LOGOUT)         /* refused while the password is not written down */     \
-    X(WHOAMI)         /* ROWS_FIELDS */                                        \
-    X(PASSWD)         /* secret = old, secret2 = new, COMMAND_STOLEN,          \
-                         COMMAND_KEEP_COPY; the note */                        \
-    X(SESSIONS)       /* ROWS_SESSIONS */                                      \
-    X(CREATE_GROUP)   /* group, COMMAND_HIDDEN */                              \
-    X(JOIN_GROUP)     /* group, text = message or NULL; ROWS_FIELDS group,     \
-                         owner, numbers */                                     \
-    X(LEAVE_GROUP)    /* group */                                              \
-    X(DELETE_GROUP)   /* group, secret */                                      \
-    X(TRANSFER_GROUP) /* group, user, secret */                                \
-    X(MOVE_GROUP)     /* group, text: address or line of a tracker; secret */  \
-    X(SETTLE)         /* group, secret: our history counts */                  \
-    X(SET_ROLE)       /* group, user, text = role word; secret for an owner    \
-                       */                                                      \
-    X(REMOVE_MEMBER)  /* group, user; secret for an owner */                   \
-    X(NUMBERS)        /* group, user or NULL for mine; ROWS_FIELDS numbers */  \
-    X(COMPARE)        /* group, user, text = numbers; P2P_EVERIFY if wrong */  \
-    X(INVITE)         /* group, text = role word or NULL, number = uses or 0,  \
-                         seconds or 0; ROWS_FIELDS line, id, group, role,      \
-                         uses, until */                                        \
-    X(INVITES)        /* group; ROWS_INVITES */                                \
-    X(UNINVITE)       /* group, text = id or NULL for all */                   \
-    X(INVITATION)     /* text = pasted message, only looked at; ROWS_FIELDS    \
-                         tracker, group, by, role, people (one a line),        \
-                         files, newest, newest_size */                         \
-    X(JOIN)           /* text = pasted message; without an account also what   \
-                         CREATE_USER takes; ROWS_FIELDS group, and the note    \
-                         */                                                    \
-    X(HISTORY)        /* group; ROWS_HISTORY */                                \
-    X(IMPORT)         /* path = .torrent, group or NULL, text = place of the   \
-                         data or NULL (both absolute) */                       \
-    X(LIST_GROUPS)    /* ROWS_GROUPS, all */                                   \
-    X(LIST_MY_GROUPS) /* ROWS_GROUPS, member or pending */                     \
-    X(LIST_REQUESTS)  /* group or NULL for all I may decide; ROWS_REQUESTS */  \
-    X(ACCEPT_REQUEST) /* group, user, text = numbers or NULL,                  \
-                         COMMAND_AS_READER; P2P_EVERIFY if they are wrong */   \
-    X(REJECT_REQUEST) /* group, user, text = reason or NULL */                 \
-    X(NEWS)           /* ROWS_NEWS */                                          \
-    X(SEEN)           /* group or NULL for all: its files are new no more */   \
-    X(SEARCH)         /* text = part of a name; ROWS_FOUND */                  \
-    X(LATELY)         /* ROWS_LATELY */                                        \
-    X(TRAFFIC)        /* ROWS_TRAFFIC */                                       \
-    X(PIECES)         /* group, name; ROWS_PIECES */                           \
-    X(MEMBERS)        /* group; ROWS_MEMBERS */                                \
-    X(LIST_FILES)     /* group; ROWS_FILES */                                  \
-    X(UPLOAD_FILE)    /* path (absolute), group, number = piece length or 0;   \
-                         EVENT_PROGRESS; ROWS_TRANSFERS with the one */        \
-    X(DOWNLOAD_FILE)  /* group or NULL, name, path = directory or file name    \
-                         (absolute) or NULL; answered when complete and        \
-                         verified, or failed; EVENT_PROGRESS. number =         \
-                         COMMAND_USUAL_PLACE: nobody asked for that path.      \
-                         text: when there is no such group, `group` is the     \
-                         file and this the path */                             \
-    X(SHOW_DOWNLOADS) /* ROWS_TRANSFERS: everything not only shared */         \
-    X(LIST)           /* ROWS_TRANSFERS: what I share */                       \
-    X(INFO)           /* group, name; ROWS_FIELDS */                           \
-    X(PEERS)          /* group, name; ROWS_PEERS */                            \
-    X(LOCATE)         /* group, name, number = piece; ROWS_PEERS by tracker */ \
-    X(PAUSE)          /* group, name; both NULL for all */                     \
-    X(RESUME)         /* group, name; both NULL for all */                     \
-    X(VERIFY)         /* group, name; EVENT_PROGRESS */                        \
-    X(SERVE)          /* group, path: a directory, all of whose files are      \
-                         shared and followed; answered when what is there is   \
-                         shared; ROWS_FIELDS */                                \
-    X(UNSERVE)        /* group or NULL for any, path: no longer */             \
-    X(STOP_SHARE)     /* group, name: I stop serving it */                     \
-    X(UNPUBLISH)      /* group, name: removed for everyone */                  \
-    X(REMOVE)         /* group, name: forget it and delete what was loaded;    \
-                         number = COMMAND_DELETE_ORIGINAL: also an original    \
-                         that is shared from where it lies */                  \
-    X(UNDO)           /* bring back what was removed last */                   \
-    X(FORGET)         /* group, name: forget it, the local data stays */       \
-    X(CLEAR)          /* forget what is complete and not shared any more, and  \
-                         what lost its files; no data is deleted */            \
-    X(ANNOUNCE)       /* group, name: ask for peers and call them now */       \
-    X(DROP_PEER)      /* group, name, user: end its connections, refuse it for \
-                         a while */                                            \
-    X(EXPORT)         /* group, name, path: write the .torrent */              \
-    X(EXPORT_MEMBER)  /* group, path: directory for key, cert and root PEM */  \
-    X(TRACKERS)       /* ROWS_TRACKERS */                                      \
-    X(TRACKER_ADD)    /* text = HOST:PORT[,sha256:HEX] */                      \
-    X(TRACKER_FORGET) /* text = HOST:PORT */                                   \
-    X(TRACKER_USE)    /* text = HOST:PORT: our calls go there */               \
-    X(TRACKER_RETRY)  /* dial all that are not connected, now */               \
-    X(TRACKER_CERT)   /* text = HOST:PORT or NULL; ROWS_FIELDS */              \
-    X(HOST)           /* the tracker at this computer; ROWS_FIELDS */          \
-    X(HOST_START)     /* text = its public name or NULL; answered as HOST */   \
-    X(HOST_STOP)      /* it stays off until HOST_START */                      \
-    X(HOST_BACKUP)    /* path: a new directory for its data and its key */     \
-    X(WATCH_TRACKERS) /* number = 1: send ROWS_TRACKERS with figures every 2 s \
-                         from now on; 0: no more */                            \
-    X(CANCEL)         /* number = request to give up; it fails ECANCELED */    \
-    X(WATCH) /* group and name of what the screen shows; NULLs allowed;        \
-                sends EVENT_ROWS/EVENT_PIECES of these from now on; number =   \
-                COMMAND_WATCH_... bits */                                      \
+#define COMMAND_KINDS(X)                                                        \
+    X(MAKE_PASSWORD)  /* ROWS_FIELDS password; nothing is stored */             \
+    X(CREATE_USER)    /* user, secret, COMMAND_KEEP_COPY; logs in as well;      \
+                         ROWS_FIELDS, the note: tracker, user, and password     \
+                         (a made-up one) or spare */                            \
+    X(NOTE)           /* the note, from the kept copy; text = its fourth word   \
+                         deletes the copy */                                    \
+    X(LOGIN)          /* user, secret */                                        \
+    X(LOGOUT)         /* refused while the password is not written down */      \
+    X(WHOAMI)         /* ROWS_FIELDS */                                         \
+    X(PASSWD)         /* secret = old, secret2 = new, COMMAND_STOLEN,           \
+                         COMMAND_KEEP_COPY; the note */                         \
+    X(SESSIONS)       /* ROWS_SESSIONS */                                       \
+    X(CREATE_GROUP)   /* group, COMMAND_HIDDEN */                               \
+    X(JOIN_GROUP)     /* group, text = message or NULL; ROWS_FIELDS group,      \
+                         owner, numbers */                                      \
+    X(LEAVE_GROUP)    /* group */                                               \
+    X(DELETE_GROUP)   /* group, secret */                                       \
+    X(TRANSFER_GROUP) /* group, user, secret */                                 \
+    X(MOVE_GROUP)     /* group, text: address or line of a tracker; secret */   \
+    X(SETTLE)         /* group, secret: our history counts */                   \
+    X(SET_ROLE)       /* group, user, text = role word; secret for an owner     \
+                       */                                                       \
+    X(REMOVE_MEMBER)  /* group, user; secret for an owner */                    \
+    X(NUMBERS)        /* group, user or NULL for mine; ROWS_FIELDS numbers */   \
+    X(COMPARE)        /* group, user, text = numbers; P2P_EVERIFY if wrong */   \
+    X(INVITE)         /* group, text = role word or NULL, number = uses or 0,   \
+                         seconds or 0; ROWS_FIELDS line, id, group, role,       \
+                         uses, until */                                         \
+    X(INVITES)        /* group; ROWS_INVITES */                                 \
+    X(UNINVITE)       /* group, text = id or NULL for all */                    \
+    X(INVITATION)     /* text = pasted message, only looked at; ROWS_FIELDS     \
+                         tracker, group, by, role, people (one a line),         \
+                         files, newest, newest_size */                          \
+    X(JOIN)           /* text = pasted message; without an account also what    \
+                         CREATE_USER takes; ROWS_FIELDS group, and the note     \
+                         */                                                     \
+    X(HISTORY)        /* group; ROWS_HISTORY */                                 \
+    X(IMPORT)         /* path = .torrent, group or NULL, text = place of the    \
+                         data or NULL (both absolute) */                        \
+    X(LIST_GROUPS)    /* ROWS_GROUPS, all */                                    \
+    X(LIST_MY_GROUPS) /* ROWS_GROUPS, member or pending */                      \
+    X(LIST_REQUESTS)  /* group or NULL for all I may decide; ROWS_REQUESTS */   \
+    X(ACCEPT_REQUEST) /* group, user, text = numbers or NULL,                   \
+                         COMMAND_AS_READER; P2P_EVERIFY if they are wrong */    \
+    X(REJECT_REQUEST) /* group, user, text = reason or NULL */                  \
+    X(NEWS)           /* ROWS_NEWS */                                           \
+    X(SEEN)           /* group or NULL for all: its files are new no more */    \
+    X(SEARCH)         /* text = part of a name; ROWS_FOUND */                   \
+    X(LATELY)         /* ROWS_LATELY */                                         \
+    X(TRAFFIC)        /* ROWS_TRAFFIC */                                        \
+    X(PIECES)         /* group, name; ROWS_PIECES */                            \
+    X(MEMBERS)        /* group; ROWS_MEMBERS */                                 \
+    X(LIST_FILES)     /* group; ROWS_FILES */                                   \
+    X(UPLOAD_FILE)    /* path (absolute), group, number = piece length or 0;    \
+                         EVENT_PROGRESS; ROWS_TRANSFERS with the one */         \
+    X(DOWNLOAD_FILE)  /* group or NULL, name, path = directory or file name     \
+                         (absolute) or NULL; answered when complete and         \
+                         verified, or failed; EVENT_PROGRESS. number =          \
+                         COMMAND_USUAL_PLACE: nobody asked for that path.       \
+                         text: when there is no such group, `group` is the      \
+                         file and this the path; with COMMAND_ONLY: what is     \
+                         wanted of a folder, a path a line. COMMAND_IN_ORDER */ \
+    X(CONTENTS)       /* group, name, text = folder in it or NULL;              \
+                         ROWS_CONTENTS */                                       \
+    X(LOOK)           /* group, name, text = file in it or NULL; ROWS_LOOKS;    \
+                         COMMAND_IF_HERE */                                     \
+    X(OPEN)           /* as LOOK; ROWS_FIELDS path, when it is safe to give     \
+                         that to the system's program */                        \
+    X(SEQUENTIAL)     /* group, name, COMMAND_OFF; ROWS_TRANSFERS */            \
+    X(SHOW_DOWNLOADS) /* ROWS_TRANSFERS: everything not only shared */          \
+    X(LIST)           /* ROWS_TRANSFERS: what I share */                        \
+    X(INFO)           /* group, name; ROWS_FIELDS */                            \
+    X(PEERS)          /* group, name; ROWS_PEERS */                             \
+    X(LOCATE)         /* group, name, number = piece; ROWS_PEERS by tracker */  \
+    X(PAUSE)          /* group, name; both NULL for all */                      \
+    X(RESUME)         /* group, name; both NULL for all */                      \
+    X(VERIFY)         /* group, name; EVENT_PROGRESS */                         \
+    X(SERVE)          /* group, path: a directory, all of whose files are       \
+                         shared and followed; answered when what is there is    \
+                         shared; ROWS_FIELDS */                                 \
+    X(UNSERVE)        /* group or NULL for any, path: no longer */              \
+    X(STOP_SHARE)     /* group, name: I stop serving it */                      \
+    X(UNPUBLISH)      /* group, name: removed for everyone */                   \
+    X(REMOVE)         /* group, name: forget it and delete what was loaded;     \
+                         number = COMMAND_DELETE_ORIGINAL: also an original     \
+                         that is shared from where it lies */                   \
+    X(UNDO)           /* bring back what was removed last */                    \
+    X(FORGET)         /* group, name: forget it, the local data stays */        \
+    X(CLEAR)          /* forget what is complete and not shared any more, and   \
+                         what lost its files; no data is deleted */             \
+    X(ANNOUNCE)       /* group, name: ask for peers and call them now */        \
+    X(DROP_PEER)      /* group, name, user: end its connections, refuse it for  \
+                         a while */                                             \
+    X(EXPORT)         /* group, name, path: write the .torrent */               \
+    X(EXPORT_MEMBER)  /* group, path: directory for key, cert and root PEM */   \
+    X(TRACKERS)       /* ROWS_TRACKERS */                                       \
+    X(TRACKER_ADD)    /* text = HOST:PORT[,sha256:HEX] */                       \
+    X(TRACKER_FORGET) /* text = HOST:PORT */                                    \
+    X(TRACKER_USE)    /* text = HOST:PORT: our calls go there */                \
+    X(TRACKER_RETRY)  /* dial all that are not connected, now */                \
+    X(TRACKER_CERT)   /* text = HOST:PORT or NULL; ROWS_FIELDS */               \
+    X(HOST)           /* the tracker at this computer; ROWS_FIELDS */           \
+    X(HOST_START)     /* text = its public name or NULL; answered as HOST */    \
+    X(HOST_STOP)      /* it stays off until HOST_START */                       \
+    X(HOST_BACKUP)    /* path: a new directory for its data and its key */      \
+    X(WATCH_TRACKERS) /* number = 1: send ROWS_TRACKERS with figures every 2 s  \
+                         from now on; 0: no more */                             \
+    X(CANCEL)         /* number = request to give up; it fails ECANCELED */     \
+    X(WATCH) /* group and name of what the screen shows; NULLs allowed;         \
+                sends EVENT_ROWS/EVENT_PIECES of these from now on; number =    \
+                COMMAND_WATCH_... bits */                                       \
     X(QUIT)  /* stop cleanly: leave swarms, flush; EVENT_STOPPED */
 
 enum command_kind {
@@ -127,6 +135,10 @@ enum {
     COMMAND_WATCH_TAKERS = 1,    /* ROWS_TAKERS too, of all items */
     COMMAND_DELETE_ORIGINAL = 1, /* see REMOVE */
     COMMAND_USUAL_PLACE = 1,     /* see DOWNLOAD_FILE */
+    COMMAND_ONLY = 2,            /* the same */
+    COMMAND_IN_ORDER = 4,        /* from its beginning to its end */
+    COMMAND_OFF = 1,             /* see SEQUENTIAL */
+    COMMAND_IF_HERE = 1,         /* no other computer is asked */
     COMMAND_KEEP_COPY = 1,       /* of the note, until it is written down */
     COMMAND_STOLEN = 2,          /* the spare password is made anew, too */
     COMMAND_HIDDEN = 1,          /* the group stands in no list */

@@ -150,6 +150,8 @@ static const struct rowfield file_fields[] = {
     FIELD(TEXT, file, hash, "hash"),
     FIELD(U64, file, size, "size", SHOWN(BYTES, NULL, N_("SIZE"))),
     FIELD(BOOL, file, is_directory, "directory"),
+    FIELD(U32, file, files, "files", SHOWN(COUNT, NULL, N_("FILES"))),
+    FIELD(U32, file, files_here, "files_here"),
     FIELD(TEXT, file, publisher, "publisher", SHOWN(NAME, NULL, N_("BY"))),
     FIELD(I64, file, time, "time", SHOWN(TIME, NULL, N_("SHARED"))),
     FIELD(U32, file, seeders, "seeders", SHOWN(COUNT, NULL, N_("SEEDERS"))),
@@ -160,6 +162,18 @@ static const struct rowfield file_fields[] = {
     FIELD(U32, file, piece_length, "piece_length"),
     ENUM(file, state, state_words, SHOWN(STATE, NULL, N_("STATE"))),
     FIELD(U64, file, have, "have", SHOWN(FILE_PART, NULL, N_("HAVE"))),
+    END,
+};
+
+static const char *const look_words[] = {
+    [LOOK_TEXT] = "text", [LOOK_ARCHIVE] = "archive", [LOOK_HEX] = "hex"};
+
+static const struct rowfield look_fields[] = {
+    FIELD(TEXT, look, name, "name"),
+    FIELD(U64, look, size, "size"),
+    FIELD(U32, look, bytes, "bytes"),
+    ENUM(look, kind, look_words, .unit = UNIT_TEXT),
+    FIELD(TEXT, look, text, "lines", .lines = true),
     END,
 };
 
@@ -178,6 +192,10 @@ static const struct rowfield transfer_fields[] = {
     FIELD(U32, transfer, pieces_have, "pieces_have",
           SHOWN(COUNT, N_("Pieces"), NULL)),
     FIELD(U32, transfer, piece_length, "piece_length"),
+    FIELD(U32, transfer, files, "files"),
+    FIELD(U32, transfer, files_here, "files_here"),
+    FIELD(BOOL, transfer, is_partial, "partial"),
+    FIELD(BOOL, transfer, is_sequential, "sequential"),
     FIELD(U64, transfer, rate_down, "rate_down", SHOWN(RATE, NULL, N_("DOWN"))),
     FIELD(U64, transfer, rate_up, "rate_up", SHOWN(RATE, NULL, N_("UP"))),
     FIELD(U64, transfer, total_down, "total_down"),
@@ -338,6 +356,8 @@ static const struct {
     [ROWS_REQUESTS] = {"requests", sizeof(struct row_request), request_fields},
     [ROWS_MEMBERS] = {"members", sizeof(struct row_member), member_fields},
     [ROWS_FILES] = {"files", sizeof(struct row_file), file_fields},
+    [ROWS_CONTENTS] = {"contents", sizeof(struct row_file), file_fields},
+    [ROWS_LOOKS] = {"looks", sizeof(struct row_look), look_fields},
     [ROWS_TRANSFERS] = {"transfers", sizeof(struct row_transfer),
                         transfer_fields},
     [ROWS_PEERS] = {"peers", sizeof(struct row_peer), peer_fields},

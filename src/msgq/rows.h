@@ -18,6 +18,8 @@ enum rows_kind {
     ROWS_REQUESTS,
     ROWS_MEMBERS,
     ROWS_FILES,
+    ROWS_CONTENTS, /* struct row_file: what is directly in a folder */
+    ROWS_LOOKS,
     ROWS_TRANSFERS,
     ROWS_PEERS,
     ROWS_TRACKERS,
@@ -138,6 +140,7 @@ struct row_file {
     uint32_t seeders, leechers;
     uint32_t piece_count, piece_length;
     bool is_directory;
+    uint32_t files, files_here; /* of a folder, at any depth */
     enum transfer_state state;
     uint64_t have; /* verified bytes here */
 };
@@ -156,6 +159,9 @@ struct row_transfer {
     enum transfer_state state;
     uint64_t size, have; /* bytes */
     uint32_t piece_count, piece_length, pieces_have;
+    uint32_t files, files_here; /* of a folder; 0 for a file */
+    bool is_partial; /* only some files are wanted: `size` is theirs */
+    bool is_sequential;
     uint64_t rate_down, rate_up;   /* bytes per second, smoothed */
     uint64_t total_down, total_up; /* bytes of payload since start */
     uint64_t spark_down[ROWS_SPARK], spark_up[ROWS_SPARK];
@@ -171,6 +177,17 @@ struct row_transfer {
     uint32_t bad_blocks;
     bool is_origin;   /* of a directory that is served */
     bool is_original; /* shared from where it lies, not loaded */
+};
+
+enum look_kind { LOOK_TEXT, LOOK_ARCHIVE, LOOK_HEX };
+
+/* The beginning of a file, verified. */
+struct row_look {
+    char *name;
+    uint64_t size;  /* of the file */
+    uint32_t bytes; /* that were looked at */
+    enum look_kind kind;
+    char *text; /* lines */
 };
 
 struct row_peer {
@@ -305,6 +322,7 @@ struct rows {
         struct row_request *requests;
         struct row_member *members;
         struct row_file *files;
+        struct row_look *looks;
         struct row_transfer *transfers;
         struct row_peer *peers;
         struct row_tracker *trackers;

@@ -989,7 +989,7 @@ static void store_open_leaves_others_alone(void **state)
     static const char *const strange[] = {
         "PRAGMA user_version = 1000", "PRAGMA user_version = 0",
         "PRAGMA user_version = -7", "PRAGMA user_version = 8",
-        "PRAGMA user_version = 9; PRAGMA application_id = 7"};
+        "PRAGMA user_version = 10; PRAGMA application_id = 7"};
     struct fixture *f = *state;
     char *path = mem_printf("%s/tracker.db", f->dir);
     struct store *s = NULL;
@@ -1003,7 +1003,7 @@ static void store_open_leaves_others_alone(void **state)
         assert_int_equal(store_open(f->dir, &s, &e), P2P_ENOTSUP);
     }
     run_sql(path,
-            "PRAGMA user_version = 9; PRAGMA application_id = 1345474644");
+            "PRAGMA user_version = 10; PRAGMA application_id = 1345474644");
     open_all(f);
     assert_int_equal(registry_count(f->registry, RECORD_USER), 3);
     free(path);

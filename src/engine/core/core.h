@@ -33,6 +33,7 @@ struct filelist;
 struct group;
 struct trackers;
 struct hostcmd;
+struct looks;
 struct undo;
 struct upkeep;
 struct map;
@@ -65,6 +66,7 @@ struct core {
     struct gossip *gossip;
     struct mirrors *mirrors;
     struct hostcmd *host;
+    struct looks *looks;
     struct undo *undo;
     struct upkeep *upkeep;
     LIST_HEAD(, publications) publications; /* under way, for each group */

@@ -246,6 +246,7 @@ const struct catalog_file *catalog_put(struct catalog *k, json_t *row)
     f->leechers = (uint32_t)number_of(row, "leechers");
     f->piece_count = (uint32_t)number_of(row, "pieces");
     f->piece_length = (uint32_t)number_of(row, "piece_length");
+    f->files = (uint32_t)number_of(row, "files");
     f->is_directory = json_is_true(json_object_get(row, "directory"));
     return f;
 }

@@ -38,7 +38,7 @@ struct catalog_file {
     bool is_listed;        /* while a whole list is taken */
     /* Only the tracker says so. */
     int64_t time;
-    uint32_t seeders, leechers, piece_count, piece_length;
+    uint32_t seeders, leechers, piece_count, piece_length, files;
     bool is_directory;
 };
 

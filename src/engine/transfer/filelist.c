@@ -594,6 +594,7 @@ static void fill_row(const struct group_files *s, const struct catalog_file *f,
     row->piece_count = f->piece_count;
     row->piece_length = f->piece_length;
     row->is_directory = f->is_directory;
+    row->files = f->files;
     if (t != NULL) {
         transfer_fill_file(t, row);
     }

@@ -58,5 +58,8 @@ void itemrow_write(const struct registry *r, const struct swarmdb *db,
                i->hash, (int64_t)i->size, (int64_t)i->time,
                i->is_directory ? "true" : "false", (int64_t)i->piece_length,
                (int64_t)i->pieces, seeders, leechers);
+    if (i->is_directory) {
+        buf_printf(out, ",\"files\":%" PRId64, i->files);
+    }
     write_listing(r, i, out);
 }

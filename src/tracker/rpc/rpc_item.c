@@ -67,6 +67,7 @@ static void describe_item(struct mutation *mutation, const struct manifest *m)
     mutation->piece_length = m->piece_length;
     mutation->pieces = m->piece_count;
     mutation->is_directory = m->is_directory;
+    mutation->files = m->is_directory ? (int64_t)m->file_count : 0;
 }
 
 static struct mutation *publish_mutation(struct manifest *m)

@@ -42,6 +42,7 @@ static const struct field fields[] = {
     FIELD(17, INT, piece_length, 8),
     FIELD(18, INT, pieces, 8),
     FIELD(19, INT, is_directory, 8),
+    FIELD(20, INT, files, 8),
     FIELD(21, INT, quota_bytes, 8),
     FIELD(22, INT, quota_items, 8),
     FIELD(23, INT, group_bytes, 8),

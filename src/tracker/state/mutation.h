@@ -68,7 +68,7 @@ struct mutation {
     int64_t size;                  /* bytes of an item */
     int64_t piece_length;          /* bytes */
     int64_t pieces;
-    int64_t is_directory;
+    int64_t is_directory, files;
     int64_t is_restored; /* the item is brought back by a holder */
     int64_t quota_bytes; /* new quota; with a new item: that of its publisher */
     int64_t quota_items;

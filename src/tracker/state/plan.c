@@ -240,6 +240,7 @@ static int plan_publish(struct plan *p)
     copy_id(i->publisher_id, c->actor_id);
     i->time = c->time;
     i->is_directory = c->is_directory;
+    i->files = c->files;
     i->piece_length = c->piece_length;
     i->pieces = c->pieces;
     record_lend_blob(&i->info, &c->blob);

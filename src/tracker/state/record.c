@@ -60,7 +60,7 @@ static const struct record_column item_columns[] = {
     COLUMN(item, INT, is_directory), COLUMN(item, INT, piece_length),
     COLUMN(item, INT, pieces),       STORED(item, BLOB, info),
     STORED(item, BLOB, layers),      COLUMN(item, BLOB, parts),
-    COLUMN(item, ID, by_id)};
+    COLUMN(item, ID, by_id),         COLUMN(item, INT, files)};
 
 static const struct record_column part_columns[] = {
     COLUMN(part, HASH, hash), COLUMN(part, ID, user_id),

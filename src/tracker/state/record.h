@@ -131,7 +131,7 @@ struct record_item {
     char publisher_id[RECORD_ID]; /* who brought it: it counts for his quota */
     char by_id[RECORD_ID];        /* as in its listing */
     int64_t time;
-    int64_t is_directory;
+    int64_t is_directory, files;
     int64_t piece_length;
     int64_t pieces;
     struct record_blob info;   /* in memory only until it is stored */

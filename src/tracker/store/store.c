@@ -25,7 +25,7 @@
 #include "util/units.h"
 
 enum {
-    STORE_VERSION = 9,             /* PRAGMA user_version */
+    STORE_VERSION = 10,            /* PRAGMA user_version */
     STORE_APPLICATION = 0x50325054 /* "P2PT" */
 };
 
