@@ -104,6 +104,14 @@
     X(ANNOUNCE)       /* group, name: ask for peers and call them now */        \
     X(DROP_PEER)      /* group, name, user: end its connections, refuse it for  \
                          a while */                                             \
+    X(LIMITS)         /* ROWS_LIMITS */                                         \
+    X(LIMIT_DOWN)     /* number = bytes per second or 0; for a user, a group,   \
+                         a group's name, or all; text = hours or NULL */        \
+    X(LIMIT_UP)       /* the same */                                            \
+    X(PRIORITY)       /* group, name, number = 1 to ROWS_PRIORITY_MAX */        \
+    X(QUEUE)          /* group, name, number = its place among those that       \
+                         wait, from 1; 0: it loads now */                       \
+    X(WHY)            /* group, name; ROWS_FIELDS cause, reason */              \
     X(EXPORT)         /* group, name, path: write the .torrent */               \
     X(EXPORT_MEMBER)  /* group, path: directory for key, cert and root PEM */   \
     X(TRACKERS)       /* ROWS_TRACKERS */                                       \

@@ -51,6 +51,14 @@ struct event_progress {
     uint32_t peers;
 };
 
+/* The speed limit for all, in one direction; in bytes per second, 0: none. */
+struct event_limit {
+    uint64_t now;      /* that holds at this time of day */
+    uint64_t rate;     /* that is set */
+    uint16_t from, to; /* for these minutes of the day; equal: all day */
+    uint64_t measured; /* the highest rate since the start */
+};
+
 /* A piece on its way; with all blocks here it is being checked, or waits for
  * room on the disk. */
 struct event_piece_arriving {
@@ -105,8 +113,9 @@ struct event {
     struct event_progress progress;
     struct event_session session;
     struct event_pieces pieces;
-    uint64_t rate_down, rate_up; /* RATES: bytes per second */
-    uint64_t disk_free;          /* RATES: bytes, 0 unknown */
+    struct event_limit limit_down, limit_up; /* RATES */
+    uint64_t rate_down, rate_up;             /* RATES: bytes per second */
+    uint64_t disk_free;                      /* RATES: bytes, 0 unknown */
 };
 
 /* Fields of struct event, without rows and pieces (rowfield.h). */

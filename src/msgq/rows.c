@@ -186,6 +186,11 @@ static const struct rowfield transfer_fields[] = {
     ENUM(transfer, state, state_words,
          SHOWN(REASON, N_("Status"), N_("STATE"))),
     FIELD(TEXT, transfer, reason, "reason"),
+    FIELD(TEXT, transfer, cause, "cause"),
+    FIELD(U64, transfer, limit_down, "limit_down"),
+    FIELD(U64, transfer, limit_up, "limit_up"),
+    FIELD(U32, transfer, priority, "priority"),
+    FIELD(U32, transfer, place, "place"),
     FIELD(U64, transfer, size, "size", SHOWN(BYTES, N_("Size"), N_("SIZE"))),
     FIELD(U64, transfer, have, "have", SHOWN(PART, N_("Have"), N_("HAVE"))),
     FIELD(U32, transfer, piece_count, "pieces"),
@@ -328,6 +333,17 @@ static const struct rowfield piece_fields[] = {
     END,
 };
 
+static const struct rowfield limit_fields[] = {
+    FIELD(TEXT, limit, direction, "direction", SHOWN(TEXT, NULL, N_("WAY"))),
+    FIELD(U64, limit, rate, "rate", SHOWN(RATE, N_("Limit"), N_("LIMIT"))),
+    FIELD(TEXT, limit, group, "group", SHOWN(NAME, N_("Group"), N_("GROUP"))),
+    FIELD(TEXT, limit, name, "name", SHOWN(NAME, N_("Name"), N_("NAME"))),
+    FIELD(TEXT, limit, user, "user", SHOWN(NAME, N_("Who"), N_("USER"))),
+    FIELD(TEXT, limit, hours, "hours", SHOWN(TEXT, N_("When"), N_("WHEN"))),
+    FIELD(BOOL, limit, holds, "holds", SHOWN(YES, NULL, N_("NOW"))),
+    END,
+};
+
 static const struct rowfield taker_fields[] = {
     FIELD(TEXT, taker, group, NULL),
     FIELD(TEXT, taker, name, NULL, SHOWN(NAME, NULL, NULL)),
@@ -368,6 +384,7 @@ static const struct {
     [ROWS_LATELY] = {"lately", sizeof(struct row_lately), lately_fields},
     [ROWS_TRAFFIC] = {"traffic", sizeof(struct row_traffic), traffic_fields},
     [ROWS_PIECES] = {"pieces", sizeof(struct row_piece), piece_fields},
+    [ROWS_LIMITS] = {"limits", sizeof(struct row_limit), limit_fields},
     [ROWS_SESSIONS] = {"sessions", sizeof(struct row_session), session_fields},
     [ROWS_INVITES] = {"invites", sizeof(struct row_invite), invite_fields},
     [ROWS_HISTORY] = {"history", sizeof(struct row_history), history_fields},

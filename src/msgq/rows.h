@@ -29,6 +29,7 @@ enum rows_kind {
     ROWS_LATELY,
     ROWS_TRAFFIC,
     ROWS_PIECES,
+    ROWS_LIMITS,
     ROWS_SESSIONS,
     ROWS_INVITES,
     ROWS_HISTORY,
@@ -156,6 +157,10 @@ struct row_transfer {
     char *group, *name, *hash;
     char *path;   /* where it lies on this computer */
     char *reason; /* why it is slow, waits or failed: a sentence, or NULL */
+    char *cause;  /* the same as a stable word, "own_limit"; or NULL */
+    uint64_t limit_down, limit_up; /* the lowest that hold for it now, or 0 */
+    uint32_t priority;             /* 1 to ROWS_PRIORITY_MAX */
+    uint32_t place; /* among the downloads that wait, from 1; else 0 */
     enum transfer_state state;
     uint64_t size, have; /* bytes */
     uint32_t piece_count, piece_length, pieces_have;
@@ -300,6 +305,17 @@ struct row_piece {
     char *giver; /* of most of it; NULL: it was on the disk, or is not known */
 };
 
+enum { ROWS_PRIORITY_MAX = 9 };
+
+/* A speed limit. Without group and user it is for all. */
+struct row_limit {
+    char *direction; /* "down" or "up" */
+    char *group, *name, *user;
+    char *hours;   /* "08:00-18:00"; NULL: all day */
+    uint64_t rate; /* bytes per second */
+    bool holds;    /* at this time of day */
+};
+
 /* Somebody who loads an item from this computer now. */
 struct row_taker {
     char *group, *name; /* of the item */
@@ -330,6 +346,7 @@ struct rows {
         struct row_lately *lately;
         struct row_traffic *traffic;
         struct row_piece *pieces;
+        struct row_limit *limits;
         struct row_session *sessions;
         struct row_invite *invites;
         struct row_history *history;
