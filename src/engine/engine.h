@@ -22,6 +22,7 @@ struct engine_setup {
     struct link *link;        /* borrowed; must outlive the engine */
     const char *state_dir;    /* of the profile, absolute */
     const char *download_dir; /* absolute */
+    bool is_dir_named;        /* that one, by an option */
     const struct contact *trackers;
     size_t tracker_count;    /* 0: those of the last login */
     const char *listen_host; /* "" = all addresses */

@@ -6,7 +6,27 @@
 #include <assert.h>
 #include <stdlib.h>
 
+#include "msgq/rowfield.h"
 #include "util/mem.h"
+
+#define PART(kind_of, word, field)                            \
+    {                                                         \
+        .type = ROWFIELD_##kind_of, .key = (word),            \
+        .offset = offsetof(struct command, field), .count = 1 \
+    }
+
+static const struct rowfield fields[] = {
+    PART(TEXT, "user", user),          PART(TEXT, "group", group),
+    PART(TEXT, "name", name),          PART(TEXT, "path", path),
+    PART(TEXT, "text", text),          PART(TEXT, "secret", secret),
+    PART(TEXT, "new_secret", secret2), PART(I64, "number", number),
+    PART(I64, "seconds", seconds),     {.type = ROWFIELD_END},
+};
+
+const struct rowfield *command_fields(void)
+{
+    return fields;
+}
 
 struct command *command_new(enum command_kind kind, uint64_t request)
 {

@@ -127,10 +127,15 @@
     X(WATCH_TRACKERS) /* number = 1: send ROWS_TRACKERS with figures every 2 s  \
                          from now on; 0: no more */                             \
     X(CANCEL)         /* number = request to give up; it fails ECANCELED */     \
-    X(WATCH) /* group and name of what the screen shows; NULLs allowed;         \
-                sends EVENT_ROWS/EVENT_PIECES of these from now on; number =    \
-                COMMAND_WATCH_... bits */                                       \
-    X(QUIT)  /* stop cleanly: leave swarms, flush; EVENT_STOPPED */
+    X(WATCH)   /* group and name of what the screen shows; NULLs allowed;       \
+                  sends EVENT_ROWS/EVENT_PIECES of these from now on; number =  \
+                  COMMAND_WATCH_... bits */                                     \
+    X(ATTACH)  /* a front end comes to a running engine. path = where its       \
+                  downloads go, COMMAND_USUAL_PLACE; text = the trackers        \
+                  that it names, as lines of a file, or NULL */                 \
+    X(DETACH)  /* it goes; what it has begun goes on */                         \
+    X(SETTING) /* name = key, text = value: the user has changed it */          \
+    X(QUIT)    /* stop cleanly: leave swarms, flush; EVENT_STOPPED */
 
 enum command_kind {
 #define COMMAND_ENUM(name) COMMAND_##name,
@@ -168,6 +173,14 @@ struct command {
 struct command *command_new(enum command_kind kind, uint64_t request);
 void command_free(struct command *c);
 struct command *command_copy(const struct command *c);
+
+/* Several front ends share an engine. There the upper half of a request's
+ * number says whose it is. */
+enum { COMMAND_FRONT_SHIFT = 32, COMMAND_FRONTS_MAX = 64 };
+
+/* Fields of struct command, without kind and request (rowfield.h). */
+struct rowfield;
+const struct rowfield *command_fields(void);
 
 /* For queue_free(). */
 void command_drop(void *message);

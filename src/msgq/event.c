@@ -46,6 +46,7 @@ static const struct rowfield fields[] = {
     PART(BOOL, "connected", session.connected),
     PART(BOOL, "logged_in", session.logged_in),
     PART(BOOL, "has_note", session.has_note),
+    PART(BOOL, "runs_on", session.runs_on),
     PART(TEXT, "tracker", session.tracker),
     PART(TEXT, "user", session.user),
     PART(TEXT, "problem", session.problem),

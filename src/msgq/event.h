@@ -21,7 +21,7 @@ enum event_kind {
     EVENT_PIECES,   /* pieces of the watched item */
     EVENT_RATES,    /* rates: totals of all transfers */
     EVENT_NOTICE,   /* something happened: level, text */
-    EVENT_STOPPED,  /* the engine has ended; nothing follows */
+    EVENT_STOPPED,  /* the engine has ended or was left; nothing follows */
 };
 
 enum notice_level {
@@ -36,6 +36,7 @@ struct event_session {
     bool connected; /* to a tracker */
     bool logged_in;
     bool has_note; /* a copy of the password waits to be written down */
+    bool runs_on;  /* the engine stays when this front end leaves */
     char *tracker; /* "host:port" in use or last tried; NULL without any */
     char *user;    /* NULL when not logged in */
     char *problem; /* sentence, NULL when all is well */
@@ -98,7 +99,8 @@ struct event_pieces {
 
 struct event {
     enum event_kind kind;
-    uint64_t request; /* REPLY, PROGRESS */
+    uint64_t request; /* REPLY, PROGRESS; of others: the WATCH of the one
+ screen that it is for, or 0 */
     int code;         /* REPLY: 0 or P2P_E... */
     char *text;       /* REPLY: sentence for people (may be NULL on success);
                          NOTICE: the sentence */

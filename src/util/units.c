@@ -14,7 +14,7 @@
  * locales, and these texts are also read by scripts. */
 static const char prefixes[] = "KMGTPE";
 
-static bool is_decimal; /* as people wish to read; nothing is parsed by it */
+static _Atomic bool is_decimal; /* for reading; nothing is parsed by it */
 
 void units_use_decimal(bool decimal)
 {

@@ -76,8 +76,7 @@ int itemlab_tear_down(void **state)
     map_free(c->shares, NULL);
     map_free(c->transfers, transfer_drop);
     c->transfers = map_new();
-    free(c->watched_group);
-    free(c->watched_name);
+    core_forget_front(&c->fronts[0]);
     club_close();
     corelab_close(&lab);
     return 0;

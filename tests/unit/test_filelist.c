@@ -20,7 +20,7 @@
 static void watch(const struct listing *files, size_t count)
 {
     lab.core.is_watched = true;
-    lab.core.watched_group = mem_strdup("club");
+    core_meet_front(&lab.core, 1)->group = mem_strdup("club");
     filelist_refresh(lab.core.files);
     itemlab_list(files, count);
 }

@@ -419,6 +419,7 @@ static void grouplist_members_believes_only_who_is_online(void **state)
 
     (void)state;
     lab.core.is_watched = true;
+    core_meet_front(&lab.core, 1)->watch = 1;
     lab.core.lists = grouplist_new(&lab.core);
     grouplist_members(&lab.core,
                       &(struct command){.request = 1, .group = name});

@@ -17,7 +17,8 @@
 #include "lib/itemlab.h"
 
 static char club[] = "club", name[] = "bob/a";
-static const struct command command = {.group = club, .name = name};
+static const struct command command = {
+    .request = 1, .group = club, .name = name};
 
 /* The lists of groups are not looked at here. */
 void grouplist_refresh(struct grouplist *l)

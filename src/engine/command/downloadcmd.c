@@ -72,10 +72,12 @@ static bool is_directory(const char *path)
 }
 
 /* "dir", "dir/" or "dir/new-name", as cp understands its target. */
-static void choose_place(const struct core *c, const char *wanted,
-                         const char *name, char **directory, char **file_name)
+static void choose_place(const struct download *f, const char *name,
+                         char **directory, char **file_name)
 {
-    const char *path = wanted != NULL ? wanted : c->download_dir;
+    const char *wanted = f->path;
+    const char *path =
+        wanted != NULL ? wanted : core_download_dir(f->core, f->request);
     const char *slash = strrchr(path, '/');
     size_t length;
 
@@ -99,8 +101,7 @@ static void wait_for(struct download *f, struct transfer *there)
     char *directory = NULL, *file_name = NULL;
 
     if (f->path != NULL && !f->is_usual) {
-        choose_place(f->core, f->path, transfer_name(there), &directory,
-                     &file_name);
+        choose_place(f, transfer_name(there), &directory, &file_name);
     }
     transfer_wait_at(there, directory, file_name, f->request);
     free(directory);
@@ -114,8 +115,7 @@ static void start(struct download *f)
 {
     struct item_record *r = mem_calloc(1, sizeof *r);
 
-    choose_place(f->core, f->path, f->manifest->name, &r->directory,
-                 &r->file_name);
+    choose_place(f, f->manifest->name, &r->directory, &r->file_name);
     r->group = mem_strdup(f->group);
     r->name = mem_strdup(f->manifest->name);
     r->listing = f->listing;

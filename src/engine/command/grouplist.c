@@ -26,8 +26,7 @@ enum {
 struct grouplist {
     struct core *core;
     json_t *groups;  /* the last answers of the tracker, */
-    json_t *members; /* this one of the group `members_of`; NULL: none */
-    char *members_of;
+    json_t *members; /* and these by the names of the watched groups */
     struct timer *soon;
     bool is_stale; /* the tracker is asked then */
 };
@@ -230,7 +229,9 @@ static void tell_groups(struct errand *e)
         keep_groups(e->core->lists, e->result);
     }
     fill_groups(e->core, e->result, only_mine, &e->rows);
-    for (size_t i = 0; i < e->rows.count && !e->core->is_watched; i++) {
+    for (size_t i = 0;
+         i < e->rows.count && !core_is_of_screen(e->core, e->command->request);
+         i++) {
         const struct row_group *row = &e->rows.groups[i];
 
         if (row->is_away &&
@@ -316,10 +317,16 @@ void grouplist_requests(struct core *c, const struct command *command)
 
 static void keep_members(struct grouplist *l, const char *group, json_t *result)
 {
-    if (text_equal(group, l->core->watched_group)) {
-        json_decref(l->members);
-        l->members = json_incref(result);
-        mem_set_string(&l->members_of, group);
+    const char *name;
+    json_t *old;
+    void *next;
+
+    json_object_set(l->members, group, result != NULL ? result : json_null());
+    json_object_foreach_safe(l->members, next, name, old)
+    {
+        if (!core_watches(l->core, name)) {
+            json_object_del(l->members, name);
+        }
     }
 }
 
@@ -329,7 +336,9 @@ static void tell_members(struct errand *e)
 {
     const struct roster *r = group_roster(e->group);
 
-    for (uint32_t i = 0; i < r->member_count && !e->core->is_watched; i++) {
+    for (uint32_t i = 0; i < r->member_count &&
+                         !core_is_of_screen(e->core, e->command->request);
+         i++) {
         if (group_note(e->group, "numbers", r->members[i].card.id) == NULL &&
             e->round++ < GROUPLIST_NUMBERS) {
             e->person = r->members[i].card;
@@ -408,16 +417,32 @@ static void on_members(void *arg, int code, const char *text, json_t *result)
 static void ask_tracker(struct grouplist *l)
 {
     struct core *c = l->core;
+    const char *group;
+    size_t cursor = 0;
 
     survey_start(c, "group.list", json_pack("{s:i}", "from", 0), "groups",
                  on_groups, l);
     survey_start(c, "group.requests", json_object(), "requests", on_requests,
                  l);
-    if (c->watched_group != NULL) {
-        route_call(
-            c, c->watched_group, "group.members",
-            json_pack("{s:s}", "group", c->watched_group), on_members,
-            core_request_new(c, &(struct command){.group = c->watched_group}));
+    while ((group = core_next_watched(c, &cursor)) != NULL) {
+        struct core_request *r = core_request_new(c, &(struct command){0});
+
+        r->group = mem_strdup(group);
+        route_call(c, group, "group.members",
+                   json_pack("{s:s}", "group", group), on_members, r);
+    }
+}
+
+static void post_members(struct grouplist *l, const char *group)
+{
+    const struct group *g = group_find(l->core, group);
+    json_t *known = json_object_get(l->members, group);
+    struct rows rows;
+    bool is_open = g != NULL && route_is_open(l->core, group);
+
+    if (g != NULL && (known != NULL || !is_open)) {
+        fill_members(g, is_open && !json_is_null(known) ? known : NULL, &rows);
+        core_post_rows(l->core, group, NULL, &rows);
     }
 }
 
@@ -425,8 +450,8 @@ static void on_soon(void *arg)
 {
     struct grouplist *l = arg;
     struct core *c = l->core;
-    const struct group *g =
-        c->watched_group != NULL ? group_find(c, c->watched_group) : NULL;
+    const char *group;
+    size_t cursor = 0;
     struct rows rows;
 
     if (c->known == NULL) {
@@ -438,11 +463,8 @@ static void on_soon(void *arg)
     }
     fill_groups(c, l->groups, false, &rows);
     core_post_rows(c, NULL, NULL, &rows);
-    if (g != NULL && (text_equal(l->members_of, c->watched_group) ||
-                      !route_is_open(c, c->watched_group))) {
-        fill_members(g, route_is_open(c, c->watched_group) ? l->members : NULL,
-                     &rows);
-        core_post_rows(c, c->watched_group, NULL, &rows);
+    while ((group = core_next_watched(c, &cursor)) != NULL) {
+        post_members(l, group);
     }
 }
 
@@ -470,16 +492,15 @@ void grouplist_changed(struct grouplist *l, const struct group *g)
     l->is_stale |= last->about != NULL &&
                    (strcmp(last->about->id, group_me(g)->card.id) == 0 ||
                     (last->entry->act == ENTRY_ADD &&
-                     text_equal(l->members_of, group_name(g))));
+                     json_object_get(l->members, group_name(g)) != NULL));
     grouplist_show(l);
 }
 
 void grouplist_presence(struct grouplist *l, json_t *notice)
 {
     presence_in_groups(l->groups, notice);
-    if (text_equal(l->members_of, text_of(notice, "group"))) {
-        presence_in_members(l->members, notice);
-    }
+    presence_in_members(json_object_get(l->members, text_of(notice, "group")),
+                        notice);
     grouplist_show(l);
 }
 
@@ -488,6 +509,7 @@ struct grouplist *grouplist_new(struct core *c)
     struct grouplist *l = mem_calloc(1, sizeof *l);
 
     l->core = c;
+    l->members = json_object();
     l->soon = timer_new(c->loop, on_soon, l);
     return l;
 }
@@ -497,6 +519,5 @@ void grouplist_free(struct grouplist *l)
     timer_free(l->soon);
     json_decref(l->groups);
     json_decref(l->members);
-    free(l->members_of);
     free(l);
 }

@@ -762,7 +762,12 @@ void trackercmd_watch(struct core *c, const struct command *command)
 {
     struct trackers *t = c->trackers;
 
-    t->is_watched = command->number != 0;
+    core_meet_front(c, command->request)->watches_trackers =
+        command->number != 0;
+    t->is_watched = false;
+    for (size_t i = 0; i < COMMAND_FRONTS_MAX; i++) {
+        t->is_watched |= c->fronts[i].watches_trackers;
+    }
     if (t->is_watched) {
         post(t);
         look(t);

@@ -11,45 +11,63 @@
 #include "engine/command/sharecmd.h"
 #include "engine/core/core.h"
 #include "engine/disk/disk.h"
+#include "engine/server/server.h"
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 
-static struct transfer *watched(struct core *c)
+static struct transfer *watched(const struct core_front *f)
 {
-    if (c->watched_group == NULL || c->watched_name == NULL) {
+    if (f == NULL || f->group == NULL || f->name == NULL) {
         return NULL;
     }
-    return transfer_find(c, c->watched_group, c->watched_name);
+    return transfer_find(f->core, f->group, f->name);
+}
+
+/* The peers of its item come with the tick; other screens ask for theirs. */
+static struct core_front *first_screen(struct core *c)
+{
+    for (size_t i = 0; i < COMMAND_FRONTS_MAX; i++) {
+        if (c->fronts[i].watch != 0) {
+            return &c->fronts[i];
+        }
+    }
+    return NULL;
 }
 
 const uint8_t *watch_hash(struct core *c)
 {
-    struct transfer *t = watched(c);
+    struct transfer *t = watched(first_screen(c));
 
     return t != NULL ? transfer_hash(t) : NULL;
 }
 
-static bool is_same(const char *a, const char *b)
+void watch_count(struct core *c)
 {
-    return (a == NULL) == (b == NULL) && (a == NULL || strcmp(a, b) == 0);
+    c->is_watched = first_screen(c) != NULL;
+    c->watches_takers = false;
+    for (size_t i = 0; i < COMMAND_FRONTS_MAX; i++) {
+        c->watches_takers |= c->fronts[i].watches_takers;
+    }
 }
 
 void watch_command(struct core *c, const struct command *command)
 {
-    bool first = !c->is_watched;
-    bool new_group = !is_same(c->watched_group, command->group);
+    struct core_front *f = core_meet_front(c, command->request);
+    bool first = f->watch == 0;
+    bool new_group = !text_equal(f->group, command->group);
 
-    c->is_watched = true;
-    c->watches_takers = (command->number & COMMAND_WATCH_TAKERS) != 0;
+    f->watch = command->request;
+    f->watches_takers = (command->number & COMMAND_WATCH_TAKERS) != 0;
+    f->seen_pieces = f->seen_peers = 0;
     memset(&c->seen, 0, sizeof c->seen); /* post everything once more */
-    free(c->watched_group);
-    free(c->watched_name);
-    c->watched_group = mem_strdup(command->group);
-    c->watched_name = mem_strdup(command->name);
+    mem_set_string(&f->group, command->group);
+    mem_set_string(&f->name, command->name);
+    watch_count(c);
     if (first) {
         grouplist_refresh(c->lists);
     }
@@ -59,6 +77,9 @@ void watch_command(struct core *c, const struct command *command)
     core_refresh_files_soon(c); /* who holds it may have changed */
     core_reply(c, command->request, 0, NULL);
     core_stir(c);
+    if (first) {
+        timer_start(c->tick, 0); /* who comes back sees the transfers at once */
+    }
 }
 
 /* ---- What changed -------------------------------------------------------
@@ -205,30 +226,57 @@ static void post_transfers(struct core *c)
     }
 }
 
-static void post_pieces(struct core *c, struct transfer *t)
+static void post_pieces(struct core_front *f, struct transfer *t)
 {
+    struct core *c = f->core;
     struct event *e = event_new(EVENT_PIECES);
 
     e->group = mem_strdup(transfer_group(t));
-    e->name = mem_strdup(c->watched_name);
+    e->name = mem_strdup(f->name);
+    e->request = f->watch;
     transfer_get_pieces(t, &e->pieces);
-    if (has_changed(&c->seen.pieces, sum_pieces(&e->pieces))) {
+    if (has_changed(&f->seen_pieces, sum_pieces(&e->pieces))) {
         core_post(c, e);
     } else {
         event_free(e);
     }
 }
 
-static void post_peers(struct core *c, struct transfer *t,
+static void post_peers(struct core_front *f, struct transfer *t,
                        struct rows *served_peers)
 {
     if (served_peers->kind == ROWS_NONE) {
         rows_init(served_peers, ROWS_PEERS);
     }
     transfer_get_peers(t, served_peers);
-    if (has_changed(&c->seen.peers, sum_peers(served_peers))) {
-        core_post_rows(c, c->watched_group, c->watched_name, served_peers);
+    if (has_changed(&f->seen_peers, sum_peers(served_peers))) {
+        struct event *e = event_new(EVENT_ROWS);
+
+        e->request = f->watch;
+        e->group = mem_strdup(f->group);
+        e->name = mem_strdup(f->name);
+        e->rows = *served_peers;
+        rows_init(served_peers, ROWS_NONE);
+        core_post(f->core, e);
     }
+}
+
+static void post_item(struct core_front *f, struct rows *served_peers)
+{
+    struct transfer *t = watched(f);
+
+    if (t != NULL && !f->core->is_stopping) {
+        post_pieces(f, t);
+        post_peers(f, t, served_peers);
+    }
+}
+
+static void on_served_peers(void *arg, const struct server_item_stats *items,
+                            size_t count, struct rows *peers)
+{
+    (void)items;
+    (void)count;
+    post_item(arg, peers);
 }
 
 void watch_takers(struct core *c, struct rows *takers)
@@ -320,7 +368,7 @@ static void look_at_disk(struct core *c)
 
 void watch_tick(struct core *c, struct rows *served_peers)
 {
-    struct transfer *t;
+    struct core_front *first = first_screen(c);
 
     if (!c->is_watched) {
         return;
@@ -328,9 +376,13 @@ void watch_tick(struct core *c, struct rows *served_peers)
     look_at_disk(c);
     post_transfers(c);
     post_rates(c);
-    t = watched(c);
-    if (t != NULL) {
-        post_pieces(c, t);
-        post_peers(c, t, served_peers);
+    post_item(first, served_peers);
+    for (size_t i = 0; i < COMMAND_FRONTS_MAX; i++) {
+        struct core_front *f = &c->fronts[i];
+        struct transfer *t = f != first ? watched(f) : NULL;
+
+        if (t != NULL) {
+            server_ask_stats(c->server, transfer_hash(t), on_served_peers, f);
+        }
     }
 }

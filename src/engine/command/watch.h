@@ -14,7 +14,10 @@ struct rows;
 
 void watch_command(struct core *c, const struct command *command);
 
-/* The hash of the watched item, or NULL. */
+/* A screen came or went: what is wanted by any of them? */
+void watch_count(struct core *c);
+
+/* The hash of the item that the first screen watches, or NULL. */
 const uint8_t *watch_hash(struct core *c);
 
 /* Post what may have changed; takes the content of `served_peers`. */

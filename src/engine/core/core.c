@@ -3,6 +3,7 @@
 
 #include "engine/core/core.h"
 
+#include <assert.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,6 +20,7 @@
 #include "util/intl.h"
 #include "util/log.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 static bool is_fact(const struct event *e)
 {
@@ -45,6 +47,82 @@ void core_post(struct core *c, struct event *e)
     } else {
         event_free(e);
     }
+}
+
+struct core_front *core_front(struct core *c, uint64_t request)
+{
+    for (size_t i = 0; i < COMMAND_FRONTS_MAX; i++) {
+        if (c->fronts[i].core != NULL &&
+            c->fronts[i].id == request >> COMMAND_FRONT_SHIFT) {
+            return &c->fronts[i];
+        }
+    }
+    return NULL;
+}
+
+struct core_front *core_meet_front(struct core *c, uint64_t request)
+{
+    struct core_front *f = core_front(c, request);
+
+    for (size_t i = 0; f == NULL; i++) {
+        assert(i < COMMAND_FRONTS_MAX); /* no more are let in */
+        f = c->fronts[i].core == NULL ? &c->fronts[i] : NULL;
+    }
+    f->core = c;
+    f->id = request >> COMMAND_FRONT_SHIFT;
+    return f;
+}
+
+void core_forget_front(struct core_front *f)
+{
+    free(f->download_dir);
+    free(f->group);
+    free(f->name);
+    memset(f, 0, sizeof *f);
+}
+
+bool core_is_of_screen(struct core *c, uint64_t request)
+{
+    const struct core_front *f = core_front(c, request);
+
+    return f != NULL && f->watch != 0;
+}
+
+const char *core_download_dir(struct core *c, uint64_t request)
+{
+    const struct core_front *f = core_front(c, request);
+
+    return f != NULL && f->download_dir != NULL ? f->download_dir
+                                                : c->download_dir;
+}
+
+static size_t first_watcher(const struct core *c, const char *group)
+{
+    size_t i = 0;
+
+    while (i < COMMAND_FRONTS_MAX && !text_equal(c->fronts[i].group, group)) {
+        i++;
+    }
+    return i;
+}
+
+bool core_watches(const struct core *c, const char *group)
+{
+    return c->is_watched && group != NULL &&
+           first_watcher(c, group) < COMMAND_FRONTS_MAX;
+}
+
+const char *core_next_watched(const struct core *c, size_t *cursor)
+{
+    while (*cursor < COMMAND_FRONTS_MAX) {
+        size_t i = (*cursor)++;
+        const char *group = c->fronts[i].group;
+
+        if (group != NULL && first_watcher(c, group) == i) {
+            return group;
+        }
+    }
+    return NULL;
 }
 
 /* What the tracker says in short words, said to people. */

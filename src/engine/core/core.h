@@ -53,6 +53,17 @@ struct core_outgoing {
     struct event *event;
 };
 
+/* A screen or a script. */
+struct core_front {
+    struct core *core; /* NULL: this place is free */
+    uint64_t id;
+    char *download_dir; /* NULL: the engine's */
+    uint64_t watch;     /* its last COMMAND_WATCH; 0: it is no screen */
+    char *group, *name; /* what that named */
+    bool watches_takers, watches_trackers;
+    uint64_t seen_pieces, seen_peers; /* fingerprints of what it got last */
+};
+
 struct core {
     struct loop *loop;
     struct link *link;
@@ -74,6 +85,7 @@ struct core {
     struct trackers *trackers; /* what is known of each, and who waits */
     char *state_dir;
     char *download_dir; /* where downloads go that name no place */
+    bool is_dir_named;  /* by an option, which a script's directory yields to */
     uint8_t peer_id[CORE_PEER_ID];
     struct map *groups;    /* name -> struct group: those that I am in */
     struct groups *known;  /* all of them; NULL while nobody is logged in */
@@ -86,11 +98,10 @@ struct core {
     STAILQ_HEAD(, core_outgoing) outbox; /* facts for a full queue */
     bool is_watched; /* a screen wants tables without asking */
     bool watches_takers;
-    char *watched_group;
-    char *watched_name;
+    struct core_front fronts[COMMAND_FRONTS_MAX];
     struct grouplist *lists; /* of groups, requests and members */
     struct {                 /* fingerprints of what was posted last */
-        uint64_t transfers, rates, pieces, peers, takers;
+        uint64_t transfers, rates, takers;
     } seen;
     bool asks_router; /* to pass on our ports */
     bool is_stopping;
@@ -127,6 +138,22 @@ struct core {
 /* Post an event. Facts are kept until there is room; pictures are dropped.
  * Taken in any case. */
 void core_post(struct core *c, struct event *e);
+
+/* The front end that made a request; NULL when nothing is known of it. */
+struct core_front *core_front(struct core *c, uint64_t request);
+
+/* The same, known from now on, until core_forget_front(). */
+struct core_front *core_meet_front(struct core *c, uint64_t request);
+void core_forget_front(struct core_front *f);
+
+bool core_is_of_screen(struct core *c, uint64_t request);
+const char *core_download_dir(struct core *c, uint64_t request);
+
+/* Does some screen show this group? */
+bool core_watches(const struct core *c, const char *group);
+
+/* Those groups, each once; NULL after the last. `cursor` begins at 0. */
+const char *core_next_watched(const struct core *c, size_t *cursor);
 
 /* A refusal that only repeats its code should say what to do. `out`, of
  * ERR_TEXT_MAX bytes, holds what has a number in it. */

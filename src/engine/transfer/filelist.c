@@ -85,10 +85,7 @@ struct filelist_job {
 
 static bool is_watched(const struct group_files *s)
 {
-    const char *watched = s->core->watched_group;
-
-    return s->core->is_watched && watched != NULL &&
-           strcmp(watched, s->group) == 0;
+    return core_watches(s->core, s->group);
 }
 
 static bool is_for_held(const struct filelist_ask *a)
@@ -674,18 +671,16 @@ static void on_refreshed(void *arg, int code, const char *text,
     }
 }
 
-void filelist_refresh(struct filelist *f)
+static void refresh(struct filelist *f, const char *group)
 {
     struct core *c = f->core;
     const struct filelist_ask *a;
     struct group_files *s;
 
-    if (!c->is_watched || c->watched_group == NULL ||
-        !route_is_open(c, c->watched_group) ||
-        group_find(c, c->watched_group) == NULL) {
+    if (!route_is_open(c, group) || group_find(c, group) == NULL) {
         return;
     }
-    s = files_of(f, c->watched_group);
+    s = files_of(f, group);
     for (a = STAILQ_FIRST(&s->asks); a != NULL; a = STAILQ_NEXT(a, link)) {
         if (a->arg == s && !a->is_in_round) {
             return;
@@ -694,17 +689,28 @@ void filelist_refresh(struct filelist *f)
     filelist_ask(f, s->group, NULL, on_refreshed, s);
 }
 
+void filelist_refresh(struct filelist *f)
+{
+    const char *group;
+    size_t cursor = 0;
+
+    while ((group = core_next_watched(f->core, &cursor)) != NULL) {
+        refresh(f, group);
+    }
+}
+
 void filelist_show(struct filelist *f)
 {
-    struct group_files *s;
+    const char *group;
+    size_t cursor = 0;
 
-    if (!f->core->is_watched || f->core->watched_group == NULL) {
-        return;
-    }
-    s = files_of(f, f->core->watched_group);
-    if (s->revision >= 0) {
-        post(f, s);
-    } else if (s->round.now == ROUND_IDLE) {
-        filelist_refresh(f);
+    while ((group = core_next_watched(f->core, &cursor)) != NULL) {
+        struct group_files *s = files_of(f, group);
+
+        if (s->revision >= 0) {
+            post(f, s);
+        } else if (s->round.now == ROUND_IDLE) {
+            refresh(f, group);
+        }
     }
 }

@@ -1,0 +1,115 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/command/frontcmd.h"
+
+#include <string.h>
+
+#include "engine/command/trackercmd.h"
+#include "engine/command/watch.h"
+#include "engine/core/core.h"
+#include "engine/tracker/session.h"
+#include "util/contact.h"
+#include "util/err.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/log.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "util/units.h"
+
+static bool has_other_pin(const struct contact *named, const struct uplink *u)
+{
+    char hex[SESSION_PIN_SIZE];
+
+    hex_encode(named->pin, sizeof named->pin, hex);
+    return named->has_pin && !text_equal(hex, uplink_known_pin(u));
+}
+
+static int check_trackers(struct core *c, const char *lines, struct err *e)
+{
+    struct contact named[CONTACT_LIST_MAX];
+    int count = contact_parse_list(lines, "--tracker", named, e);
+    bool is_known = false;
+
+    if (count <= 0) {
+        return count;
+    }
+    if (c->session == NULL) {
+        c->on_first_tracker(c, &named[0]);
+    }
+    for (int i = 0; i < count; i++) {
+        size_t n = session_find(c->session, &named[i]);
+
+        if (n >= session_count(c->session)) {
+            continue;
+        }
+        if (has_other_pin(&named[i], session_uplink(c->session, n))) {
+            return err_set(e, P2P_EPIN,
+                           _("p2ptui runs already, and knows %s by another "
+                             "pin; 'p2ptui -c quit' ends it"),
+                           named[i].host);
+        }
+        is_known = true;
+    }
+    return is_known ? 0
+                    : err_set(e, P2P_EBUSY,
+                              _("p2ptui runs already, with the tracker %s; "
+                                "leave yours out and use 'tracker add', or end "
+                                "it with 'p2ptui -c quit'"),
+                              session_tracker(c->session));
+}
+
+void frontcmd_attach(struct core *c, const struct command *command)
+{
+    struct core_front *f = core_meet_front(c, command->request);
+    struct err e = {0};
+    int rv = command->text != NULL ? check_trackers(c, command->text, &e) : 0;
+
+    if (command->path != NULL && command->path[0] == '/' &&
+        (!c->is_dir_named || command->number != COMMAND_USUAL_PLACE)) {
+        mem_set_string(&f->download_dir, command->path);
+    }
+    core_post_session(c);
+    core_reply(c, command->request, rv, rv < 0 ? e.text : NULL);
+}
+
+void frontcmd_detach(struct core *c, const struct command *command)
+{
+    /* This answers, too. */
+    trackercmd_watch(c, &(struct command){.request = command->request});
+    core_forget_front(core_front(c, command->request));
+    watch_count(c);
+}
+
+static void set_log(struct core *c, const char *value)
+{
+    (void)c;
+    log_set_level(strcmp(value, "more") == 0 ? LOG_LEVEL_INFO : LOG_LEVEL_WARN);
+}
+
+static void set_units(struct core *c, const char *value)
+{
+    (void)c;
+    units_use_decimal(strcmp(value, "decimal") == 0);
+}
+
+/* Those that have their effect in an engine that runs. */
+static const struct {
+    const char *key;
+    void (*set)(struct core *c, const char *value);
+} settings[] = {
+    {"log.level", set_log},
+    {"look.units", set_units},
+};
+
+void frontcmd_setting(struct core *c, const struct command *command)
+{
+    for (size_t i = 0; i < sizeof settings / sizeof settings[0]; i++) {
+        if (command->text != NULL &&
+            text_equal(command->name, settings[i].key)) {
+            settings[i].set(c, command->text);
+        }
+    }
+    core_reply(c, command->request, 0, NULL);
+}

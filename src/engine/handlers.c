@@ -1,0 +1,121 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/handlers.h"
+
+#include <stddef.h>
+
+#include "engine/command/accountcmd.h"
+#include "engine/command/downloadcmd.h"
+#include "engine/command/errand.h"
+#include "engine/command/exportcmd.h"
+#include "engine/command/frontcmd.h"
+#include "engine/command/groupcmd.h"
+#include "engine/command/grouplist.h"
+#include "engine/command/invitecmd.h"
+#include "engine/command/itemcmd.h"
+#include "engine/command/requestcmd.h"
+#include "engine/command/sharecmd.h"
+#include "engine/command/torrentcmd.h"
+#include "engine/command/trackercmd.h"
+#include "engine/command/watch.h"
+#include "engine/core/core.h"
+#include "engine/host/hostcmd.h"
+#include "engine/mirror/mirrors.h"
+#include "engine/transfer/transfer_wait.h"
+#include "engine/transfer/undo.h"
+#include "util/err.h"
+
+static void do_cancel(struct core *c, const struct command *command)
+{
+    uint64_t request = (uint64_t)command->number;
+    bool known = sharecmd_cancel(c, request) ||
+                 transfer_cancel_wait(c, request) ||
+                 mirrors_cancel_wait(c->mirrors, request);
+
+    core_reply(c, command->request, known ? 0 : P2P_ENOENT, NULL);
+}
+
+static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
+                                                  const struct command *) = {
+    [COMMAND_CREATE_USER] = accountcmd_create,
+    [COMMAND_MAKE_PASSWORD] = accountcmd_make_password,
+    [COMMAND_NOTE] = accountcmd_note,
+    [COMMAND_SESSIONS] = accountcmd_sessions,
+    [COMMAND_LOGIN] = accountcmd_login,
+    [COMMAND_LOGOUT] = accountcmd_logout,
+    [COMMAND_WHOAMI] = accountcmd_whoami,
+    [COMMAND_PASSWD] = accountcmd_passwd,
+    [COMMAND_CREATE_GROUP] = groupcmd_create,
+    [COMMAND_JOIN_GROUP] = requestcmd_join,
+    [COMMAND_LEAVE_GROUP] = groupcmd_leave,
+    [COMMAND_DELETE_GROUP] = groupcmd_delete,
+    [COMMAND_TRANSFER_GROUP] = groupcmd_transfer,
+    [COMMAND_SET_ROLE] = groupcmd_set_role,
+    [COMMAND_REMOVE_MEMBER] = groupcmd_remove_member,
+    [COMMAND_LIST_GROUPS] = grouplist_groups,
+    [COMMAND_LIST_MY_GROUPS] = grouplist_groups,
+    [COMMAND_LIST_REQUESTS] = grouplist_requests,
+    [COMMAND_ACCEPT_REQUEST] = requestcmd_accept,
+    [COMMAND_REJECT_REQUEST] = requestcmd_reject,
+    [COMMAND_MEMBERS] = grouplist_members,
+    [COMMAND_NUMBERS] = requestcmd_numbers,
+    [COMMAND_COMPARE] = requestcmd_compare,
+    [COMMAND_HISTORY] = groupcmd_history,
+    [COMMAND_MOVE_GROUP] = hostcmd_move,
+    [COMMAND_SETTLE] = groupcmd_settle,
+    [COMMAND_INVITE] = hostcmd_invite,
+    [COMMAND_INVITES] = invitecmd_list,
+    [COMMAND_UNINVITE] = invitecmd_end,
+    [COMMAND_INVITATION] = invitecmd_follow,
+    [COMMAND_JOIN] = invitecmd_follow,
+    [COMMAND_LIST_FILES] = itemcmd_list_files,
+    [COMMAND_UPLOAD_FILE] = sharecmd_run,
+    [COMMAND_DOWNLOAD_FILE] = downloadcmd_run,
+    [COMMAND_SHOW_DOWNLOADS] = itemcmd_show_downloads,
+    [COMMAND_LIST] = itemcmd_list,
+    [COMMAND_INFO] = itemcmd_info,
+    [COMMAND_PEERS] = itemcmd_peers,
+    [COMMAND_LOCATE] = itemcmd_locate,
+    [COMMAND_PAUSE] = itemcmd_pause,
+    [COMMAND_RESUME] = itemcmd_resume,
+    [COMMAND_VERIFY] = itemcmd_verify,
+    [COMMAND_SERVE] = mirrors_command,
+    [COMMAND_UNSERVE] = mirrors_end_command,
+    [COMMAND_STOP_SHARE] = itemcmd_stop_share,
+    [COMMAND_UNPUBLISH] = itemcmd_unpublish,
+    [COMMAND_REMOVE] = itemcmd_remove,
+    [COMMAND_UNDO] = undo_command,
+    [COMMAND_FORGET] = itemcmd_forget,
+    [COMMAND_CLEAR] = itemcmd_clear,
+    [COMMAND_ANNOUNCE] = itemcmd_announce,
+    [COMMAND_DROP_PEER] = itemcmd_drop_peer,
+    [COMMAND_EXPORT_MEMBER] = exportcmd_member,
+    [COMMAND_EXPORT] = torrentcmd_export,
+    [COMMAND_IMPORT] = torrentcmd_import,
+    [COMMAND_TRACKERS] = trackercmd_list,
+    [COMMAND_TRACKER_ADD] = trackercmd_add,
+    [COMMAND_TRACKER_FORGET] = trackercmd_forget,
+    [COMMAND_TRACKER_USE] = trackercmd_use,
+    [COMMAND_TRACKER_RETRY] = trackercmd_retry,
+    [COMMAND_TRACKER_CERT] = trackercmd_cert,
+    [COMMAND_WATCH_TRACKERS] = trackercmd_watch,
+    [COMMAND_HOST] = hostcmd_show,
+    [COMMAND_HOST_START] = hostcmd_start,
+    [COMMAND_HOST_STOP] = hostcmd_stop,
+    [COMMAND_HOST_BACKUP] = hostcmd_backup,
+    [COMMAND_CANCEL] = do_cancel,
+    [COMMAND_WATCH] = watch_command,
+    [COMMAND_ATTACH] = frontcmd_attach,
+    [COMMAND_DETACH] = frontcmd_detach,
+    [COMMAND_SETTING] = frontcmd_setting,
+};
+
+void handlers_run(struct core *c, const struct command *command)
+{
+    if (handlers[command->kind] != NULL) {
+        errand_dispatch(c, command, handlers[command->kind]);
+    } else {
+        core_reply(c, command->request, P2P_ENOTSUP, NULL);
+    }
+}
