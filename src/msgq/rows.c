@@ -223,6 +223,13 @@ static const struct rowfield transfer_fields[] = {
     END,
 };
 
+static const char *const way_words[] = {
+    [WAY_DIRECT] = "direct",
+    [WAY_LAN] = "lan",
+    [WAY_MET] = "met",
+    [WAY_RELAY] = "relay",
+};
+
 static const struct rowfield peer_fields[] = {
     FIELD(CHAR, peer, letter, NULL, SHOWN(LETTER, NULL, NULL)),
     FIELD(TEXT, peer, user, "user", SHOWN(NAME, N_("Who"), N_("USER"))),
@@ -250,6 +257,8 @@ static const struct rowfield peer_fields[] = {
     FIELD(U32, peer, bad_blocks, "bad_blocks", SHOWN(COUNT, N_("Bad"), NULL)),
     FIELD(BOOL, peer, banned, "banned"),
     FIELD(TEXT, peer, reason, "reason", SHOWN(TEXT, N_("State"), NULL)),
+    ENUM(peer, way, way_words),
+    FIELD(TEXT, peer, via, "via"),
     FIELD(BOOL, peer, we_choke, NULL),
     FIELD(BOOL, peer, interested, NULL),
     FIELD(BOOL, peer, is_slow, NULL),

@@ -12,6 +12,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "util/way.h"
+
 enum rows_kind {
     ROWS_NONE,
     ROWS_GROUPS,
@@ -216,6 +218,8 @@ struct row_peer {
     bool is_slow;   /* slower than what was asked of it, or stopped */
     uint32_t bad_blocks;
     bool banned;
+    enum way_kind way;
+    char *via; /* the member who relays; NULL: the tracker, or nobody */
 };
 
 /* What a tracker tells of itself, while a screen watches; -1 is unknown, and
