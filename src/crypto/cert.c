@@ -186,6 +186,12 @@ struct cert *cert_wrap(X509 *x)
     return c;
 }
 
+struct cert *cert_copy(const struct cert *c)
+{
+    (void)X509_up_ref(c->x509);
+    return cert_wrap(c->x509);
+}
+
 void cert_free(struct cert *c)
 {
     if (c == NULL) {

@@ -50,7 +50,8 @@ struct cert *cert_issue(const struct key *root_key, const struct cert *root,
 /* Did the key of `root` sign it? Dates are not looked at. */
 bool cert_is_issued(const struct cert *c, const struct cert *root);
 
-void cert_free(struct cert *c); /* NULL is allowed. */
+struct cert *cert_copy(const struct cert *c); /* cheap; for any thread */
+void cert_free(struct cert *c);               /* NULL is allowed. */
 char *cert_to_pem(const struct cert *c);
 char *cert_to_base64(const struct cert *c); /* of its DER form */
 int cert_from_pem(const char *pem, struct cert **out, struct err *e);

@@ -38,6 +38,7 @@ struct tlsctx {
     SSL_CTX *ssl_ctx;
     tlsctx_find_cb find; /* PEER_SERVER only */
     void *find_arg;
+    bool allows_trunks;
     tlsctx_key_cb ask; /* CONTROL_CLIENT only */
     void *ask_arg;
 };
@@ -219,10 +220,50 @@ struct tlsctx *tlsctx_new_tracker_asking(tlsctx_key_cb ask, void *arg)
 static const int verify_mode =
     SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT;
 
+static const unsigned char trunk_name[] = {7,   't', 'r', 'u',
+                                           'n', 'k', '/', '1'};
+
+/* OpenSSL asks the context that the SNI chose. */
+static int on_alpn(SSL *ssl, const unsigned char **out, unsigned char *length,
+                   const unsigned char *offer, unsigned size, void *arg)
+{
+    const struct tlsctx *listening = SSL_get_ex_data(ssl, origin_index);
+    unsigned char *chosen;
+
+    (void)arg;
+    if (!listening->allows_trunks ||
+        SSL_select_next_proto(&chosen, length, trunk_name, sizeof trunk_name,
+                              offer, size) != OPENSSL_NPN_NEGOTIATED) {
+        return SSL_TLSEXT_ERR_NOACK;
+    }
+    *out = chosen;
+    return SSL_TLSEXT_ERR_OK;
+}
+
+void tlsctx_allow_trunks(struct tlsctx *listening)
+{
+    listening->allows_trunks = true;
+}
+
+void tlsctx_offer_trunk(SSL *ssl)
+{
+    must(SSL_set_alpn_protos(ssl, trunk_name, sizeof trunk_name) == 0);
+}
+
+bool tlsctx_is_trunk(const SSL *ssl)
+{
+    const unsigned char *name;
+    unsigned length;
+
+    SSL_get0_alpn_selected(ssl, &name, &length);
+    return length == trunk_name[0] && memcmp(name, trunk_name + 1, length) == 0;
+}
+
 struct tlsctx *tlsctx_new_group(const struct key *k, const struct cert *own)
 {
     struct tlsctx *t = new_tlsctx(GROUP);
 
+    SSL_CTX_set_alpn_select_cb(t->ssl_ctx, on_alpn, NULL);
     SSL_CTX_set_verify(t->ssl_ctx, verify_mode, NULL);
     SSL_CTX_set_cert_verify_callback(t->ssl_ctx, accept_any, NULL);
     must(use_identity(t->ssl_ctx, k, own));

@@ -56,6 +56,13 @@ struct ssl_st *tlsctx_new_ssl(struct tlsctx *t, bool is_server,
  * case. False when there is none. */
 bool tlsctx_sni(const struct ssl_st *ssl, char out[41]);
 
+/* ALPN (RFC 7301) settles that a connection carries all items of the group, not
+ * only the one that it named: the listening context allows it, the client
+ * offers it before the handshake, and afterwards both can ask. */
+void tlsctx_allow_trunks(struct tlsctx *listening);
+void tlsctx_offer_trunk(struct ssl_st *ssl);
+bool tlsctx_is_trunk(const struct ssl_st *ssl);
+
 /* The certificate of the other side (cert_free() it) or NULL. */
 struct cert *tlsctx_peer_cert(const struct ssl_st *ssl);
 

@@ -8,21 +8,19 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <linux/sockios.h>
 #include <netinet/in.h>
-#include <netinet/tcp.h>
-#include <sys/ioctl.h>
 #include <sys/socket.h>
 
 #include <uv.h>
 
+#include "crypto/cert.h"
 #include "crypto/tlsctx.h"
 #include "net/address.h"
-#include "net/interfaces.h"
 #include "net/loop_internal.h"
 #include "net/timeout.h"
 #include "net/watch.h"
 #include "net/conn_internal.h"
+#include "net/conn_parts.h"
 #include "net/loop.h"
 #include "net/outq.h"
 #include "net/stream.h"
@@ -102,42 +100,6 @@ static const struct state_rule conn_rules[] = {
 };
 #undef TO
 
-struct conn {
-    struct loop *loop; /* NULL: a parcel between two loops */
-    struct stream stream;
-    struct tlsctx *tls;  /* reference; NULL: clear text */
-    struct watch *watch; /* NULL: a parcel, or closed */
-    struct timer *timer; /* running while an outside wait is limited */
-    struct loop_task task;
-    struct state state;
-    struct outq out;
-    const struct conn_ops *ops;
-    void *arg;
-    uint64_t bytes_in;
-    uint64_t bytes_out;
-    uint64_t rekey_bytes; /* sent under one key */
-    uint64_t rekey_at;    /* value of bytes_out */
-    uint64_t read_turn;   /* the turn that read_budget belongs to */
-    size_t read_budget;   /* bytes that may still be read in it */
-    int depth;            /* frames of this file that run callbacks */
-    int code;             /* for on_close, when FAILED or not is_writable */
-    char *why;            /* the same; owned */
-    bool is_silent;       /* closed by its user: no callbacks any more */
-    bool is_doomed;       /* freed inside a callback */
-    bool is_paused;
-    bool is_readable;    /* on_readable is due, whatever the descriptor says */
-    bool is_drained;     /* the last read found no complete record */
-    bool is_finishing;   /* conn_finish() during the handshake */
-    bool is_half_closed; /* the descriptor reported the end while paused */
-    bool at_end;         /* the other side's stream has ended */
-    bool is_writable;    /* false after a failed write */
-    bool is_mostly_idle;
-    bool write_blocked;    /* waiting for "writable" */
-    bool write_wants_read; /* waiting for "readable" before writing */
-    bool read_wants_write; /* waiting for "writable" before reading */
-    char address[CONN_ADDRESS_MAX];
-};
-
 static void on_event(void *arg, int events);
 static void on_turn(void *arg);
 
@@ -152,6 +114,7 @@ static void destroy(struct conn *c)
 {
     stream_close(&c->stream);
     tlsctx_unref(c->tls);
+    cert_free(c->via_cert);
     free(c->why);
     free(c);
 }
@@ -353,6 +316,9 @@ ssize_t conn_read(struct conn *c, void *data, size_t size)
 
     assert(c->loop != NULL && size > 0);
     loop_assert_owner(c->loop);
+    if (c->via != NULL) {
+        return c->via->read(c->via_arg, data, size);
+    }
     refill_read_budget(c);
     while (is_in(c, CONN_OPEN) && !c->at_end && total < size) {
         enum stream_result r;
@@ -745,15 +711,29 @@ struct conn *conn_new(const struct conn_setup *setup)
         limit_wait(c, timeout_ms(TIMEOUT_CONNECT));
     }
     stream_open(&c->stream, setup->fd, c->tls, setup->is_server, setup->sni);
+    if (setup->offers_trunk) {
+        tlsctx_offer_trunk(c->stream.ssl);
+    }
     note_address(c);
     start_watching(c);
     return c;
+}
+
+static void leave_via(struct conn *c, bool is_cut)
+{
+    const struct conn_via *via = c->via;
+
+    if (via != NULL) {
+        c->via = NULL;
+        via->close(c->via_arg, is_cut);
+    }
 }
 
 void conn_cut(struct conn *c)
 {
     struct linger none = {.l_onoff = 1, .l_linger = 0};
 
+    leave_via(c, true);
     (void)setsockopt(c->stream.fd, SOL_SOCKET, SO_LINGER, &none, sizeof none);
     conn_close(c);
 }
@@ -764,6 +744,7 @@ void conn_close(struct conn *c)
         is_in(c, CONN_OPEN) && c->is_writable && conn_queued(c) == 0;
 
     c->is_silent = true;
+    leave_via(c, false);
     if (is_in(c, CONN_CLOSED)) {
         return;
     }
@@ -812,12 +793,19 @@ void conn_set_ops(struct conn *c, const struct conn_ops *ops, void *arg)
 void conn_pause(struct conn *c)
 {
     loop_assert_owner(c->loop);
+    if (c->via != NULL) {
+        c->via->pause(c->via_arg, true);
+        return;
+    }
     c->is_paused = true;
 }
 
 void conn_resume(struct conn *c)
 {
     loop_assert_owner(c->loop);
+    if (c->via != NULL) {
+        c->via->pause(c->via_arg, false);
+    }
     if (!c->is_paused) {
         return;
     }
@@ -838,6 +826,10 @@ bool conn_has_ended(const struct conn *c)
 void conn_write(struct conn *c, const void *data, size_t size)
 {
     loop_assert_owner(c->loop);
+    if (c->via != NULL && size > 0) {
+        c->via->write(c->via_arg, data, size);
+        return;
+    }
     if (size == 0 || !may_write(c)) {
         return;
     }
@@ -849,6 +841,10 @@ void conn_write_take(struct conn *c, const void *data, size_t size,
                      void (*release)(void *arg), void *arg)
 {
     loop_assert_owner(c->loop);
+    if (c->via != NULL && size > 0) {
+        c->via->lend(c->via_arg, data, size, release, arg);
+        return;
+    }
     if (size == 0 || !may_write(c)) {
         if (release != NULL) {
             release(arg);
@@ -892,11 +888,13 @@ struct conn *conn_detach(struct conn *c)
 void conn_attach(struct conn *parcel, struct loop *l,
                  const struct conn_ops *ops, void *arg)
 {
-    assert(parcel->loop == NULL);
+    assert(parcel->loop == (parcel->via != NULL ? l : NULL));
     loop_assert_owner(l);
+    conn_set_ops(parcel, ops, arg);
+    if (parcel->via != NULL) {
+        return;
+    }
     parcel->loop = l;
-    parcel->ops = ops;
-    parcel->arg = arg;
     parcel->is_paused = false;
     parcel->is_half_closed = false;
     parcel->is_readable = true;
@@ -908,77 +906,47 @@ void conn_attach(struct conn *parcel, struct loop *l,
     start_watching(parcel);
 }
 
-/* ---- questions -------------------------------------------------------- */
+/* ---- carried by something else ---------------------------------------- */
 
-size_t conn_unacked(const struct conn *c)
+struct conn *conn_new_via(struct loop *l, const struct conn_via *via, void *arg,
+                          const struct conn_far *far)
 {
-    int bytes = 0;
+    struct conn *c = mem_calloc(1, sizeof(*c));
 
-    return ioctl(c->stream.fd, SIOCOUTQ, &bytes) == 0 ? (size_t)bytes : 0;
+    c->loop = l;
+    c->via = via;
+    c->via_arg = arg;
+    c->via_cert = far->cert != NULL ? cert_copy(far->cert) : NULL;
+    c->way = far->way;
+    memcpy(c->address, far->address, sizeof c->address);
+    c->stream.fd = -1;
+    state_init(&c->state, conn_rules, "conn", CONN_OPEN);
+    loop_task_init(&c->task, on_turn, c);
+    return c;
 }
 
-size_t conn_queued(const struct conn *c)
+void conn_tell_readable(struct conn *c)
 {
-    return c->out.size + stream_unsent(&c->stream);
+    if (is_in(c, CONN_OPEN)) {
+        c->ops->on_readable(c->arg);
+    }
 }
 
-uint64_t conn_bytes_in(const struct conn *c)
+void conn_tell_drained(struct conn *c)
 {
-    return c->bytes_in;
+    if (is_in(c, CONN_OPEN) && c->ops->on_drained != NULL) {
+        c->ops->on_drained(c->arg);
+    }
 }
 
-uint64_t conn_bytes_out(const struct conn *c)
+void conn_tell_ended(struct conn *c, int code, const char *why)
 {
-    return c->bytes_out;
+    if (is_in(c, CONN_OPEN)) {
+        conn_fail(c, code, why);
+    }
 }
 
-struct cert *conn_peer_cert(const struct conn *c)
-{
-    return c->stream.ssl == NULL ? NULL : tlsctx_peer_cert(c->stream.ssl);
-}
-
-bool conn_sni(const struct conn *c, char out[41])
-{
-    return c->stream.ssl != NULL && tlsctx_sni(c->stream.ssl, out);
-}
-
-const char *conn_address(const struct conn *c)
-{
-    return c->address;
-}
-
-void conn_set_unsent(struct conn *c, unsigned bytes)
-{
-    (void)setsockopt(c->stream.fd, IPPROTO_TCP, TCP_NOTSENT_LOWAT, &bytes,
-                     sizeof(bytes));
-}
-
-bool conn_is_stranded(const struct conn *c)
-{
-    return c->stream.fd >= 0 && !interfaces_have(c->stream.fd);
-}
-
-/* Zeros when there is none. */
-static struct tcp_info tcp_info_of(const struct conn *c)
-{
-    struct tcp_info info = {0};
-    socklen_t size = sizeof(info);
-
-    (void)getsockopt(c->stream.fd, IPPROTO_TCP, TCP_INFO, &info, &size);
-    return info;
-}
-
-bool conn_is_unheard(const struct conn *c, uint32_t ms)
-{
-    struct tcp_info info = tcp_info_of(c);
-
-    return info.tcpi_retransmits > 0 && info.tcpi_last_ack_recv >= ms;
-}
-
-uint32_t conn_rtt_us(const struct conn *c)
-{
-    return tcp_info_of(c).tcpi_rtt;
-}
+/* ---- for tests -------------------------------------------------------- */
 
 void conn_set_rekey(struct conn *c, uint64_t bytes)
 {

@@ -27,6 +27,8 @@
 #include <stdint.h>
 #include <sys/types.h>
 
+#include "util/way.h"
+
 struct conn;
 struct loop;
 struct tlsctx;
@@ -54,6 +56,7 @@ struct conn_setup {
     struct tlsctx *tls; /* NULL: clear text; referenced while in use */
     bool is_server;
     bool is_mostly_idle; /* one of thousands: it never keeps buffers */
+    bool offers_trunk;   /* client only; see conn_is_trunk() */
     const char *sni;     /* client only; may be NULL */
     const struct conn_ops *ops;
     void *arg;
@@ -129,6 +132,11 @@ const char *conn_address(const struct conn *c);
 bool conn_is_unheard(const struct conn *c, uint32_t ms);
 bool conn_is_stranded(const struct conn *c); /* see interfaces_have() */
 uint32_t conn_rtt_us(const struct conn *c);
+bool conn_is_trunk(const struct conn *c); /* see tlsctx_is_trunk() */
+
+/* WAY_DIRECT, until who knows better says so. */
+const struct way *conn_way(const struct conn *c);
+void conn_set_way(struct conn *c, const struct way *way);
 
 /* Move an open connection to another thread's loop: conn_detach takes it off
  * its loop and returns it as a parcel (bytes still queued travel along);
@@ -137,5 +145,52 @@ uint32_t conn_rtt_us(const struct conn *c);
 struct conn *conn_detach(struct conn *c);
 void conn_attach(struct conn *parcel, struct loop *l,
                  const struct conn_ops *ops, void *arg);
+
+/* ---- A conn without a socket of its own --------------------------------
+ *
+ * Something else carries its bytes: a trunk, or another thread. It is open from
+ * the start and stays on its loop. Its user calls conn_set_ops() or
+ * conn_attach() at once, and never conn_finish() or conn_detach(). */
+
+enum conn_measure {
+    CONN_QUEUED,
+    CONN_UNACKED,
+    CONN_RTT_US,
+    CONN_STRANDED,
+    CONN_HEARD_MS,
+};
+
+/* What the functions above come to. close() is the last call, and comes also
+ * after conn_tell_ended(). */
+struct conn_via {
+    ssize_t (*read)(void *arg, void *data, size_t size);
+    void (*write)(void *arg, const void *data, size_t size);
+    void (*lend)(void *arg, const void *data, size_t size,
+                 void (*release)(void *owner), void *owner);
+    void (*pause)(void *arg, bool is_paused);
+    void (*set_unsent)(void *arg, unsigned bytes);
+    int64_t (*measure)(void *arg, enum conn_measure what);
+    void (*close)(void *arg, bool is_cut);
+};
+
+/* Who is at the other end. */
+struct conn_far {
+    struct cert *cert; /* owned; may be NULL */
+    char address[CONN_ADDRESS_MAX];
+    struct way way;
+};
+void conn_get_far(const struct conn *c, struct conn_far *out);
+
+struct conn *conn_new_via(struct loop *l, const struct conn_via *via, void *arg,
+                          const struct conn_far *far);
+
+/* For the carrier. The first two call the user now, who may free the conn;
+ * on_close comes from the loop. */
+void conn_tell_readable(struct conn *c);
+void conn_tell_drained(struct conn *c);
+void conn_tell_ended(struct conn *c, int code, const char *why);
+
+/* When the carrier last brought anything, for whomever; 0 without one. */
+int64_t conn_shared_heard_ms(const struct conn *c);
 
 #endif /* P2P_NET_CONN_H */
