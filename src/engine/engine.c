@@ -12,12 +12,14 @@
 #include "engine/command/grouplist.h"
 #include "engine/command/inquiry.h"
 #include "engine/command/itemcmd.h"
+#include "engine/command/newscmd.h"
 #include "engine/command/sharecmd.h"
 #include "engine/command/trackercmd.h"
 #include "engine/command/watch.h"
 #include "engine/core/core.h"
 #include "engine/core/login.h"
 #include "engine/core/trackernews.h"
+#include "engine/diary/diary.h"
 #include "engine/disk/disk.h"
 #include "engine/group/certify.h"
 #include "engine/group/gossip.h"
@@ -40,6 +42,7 @@
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/reversal.h"
 #include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_receipt.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/transfer_wait.h"
 #include "engine/transfer/undo.h"
@@ -156,6 +159,7 @@ static void on_login(void *arg, size_t n, bool serves)
     group_session_ready(c, pin);
     transfer_resume_all(c);
     hostcmd_session_ready(c->host);
+    newscmd_greet(c->news);
     mirrors_session_ready(c->mirrors);
     grouplist_refresh(c->lists);
     itemcmd_refresh_files(c);
@@ -246,7 +250,22 @@ static void on_history(void *arg, const char *group, const uint8_t hash[32],
     gossip_hear(e->core.gossip, group, user, &way, h);
 }
 
+static void on_tally(void *arg, const uint8_t hash[32],
+                     const struct swarm_tally *y)
+{
+    struct core *c = arg;
+    struct transfer *t = transfer_find_hash(c, hash);
+
+    if (t != NULL) {
+        transfer_receipt_tally(t, y);
+    } else {
+        diary_count(c->diary, y);
+    }
+    core_stir(c);
+}
+
 static const struct server_ops engine_server_ops = {
+    .on_tally = on_tally,
     .on_stranger = on_stranger,
     .on_history = on_history,
     .on_incoming = on_incoming,
@@ -267,9 +286,19 @@ static void on_group(struct core *c, struct group *g)
     hostcmd_tell_group(c->host, g);
     crier_look(((struct engine *)c)->crier, g);
     certify_members(c, g, NULL, NULL);
-    filelist_refresh(c->files);
+    filelist_follow(c->files, group_name(g));
     upkeep_look(c->upkeep, group_name(g));
     mirrors_session_ready(c->mirrors);
+}
+
+static void on_files(struct core *c)
+{
+    newscmd_changed(c->news);
+}
+
+static void show_lists(struct core *c)
+{
+    grouplist_show(c->lists);
 }
 
 static void on_unsigned(struct core *c, const char *group)
@@ -294,6 +323,7 @@ static void on_group_moved(struct core *c)
 static void on_group_lost(struct core *c, const char *group)
 {
     mirrors_group_lost(c->mirrors, group);
+    newscmd_changed(c->news);
     transfer_leave_group(c, group, _("you are not in its group"));
     grouplist_refresh(c->lists);
     itemcmd_refresh_files(c);
@@ -654,6 +684,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->on_group_lost = on_group_lost;
     c->on_user_change = on_user_change;
     c->on_first_tracker = on_first_tracker;
+    c->on_files = on_files;
     c->on_unsigned = on_unsigned;
     c->on_ended = on_ended;
     STAILQ_INIT(&c->outbox);
@@ -687,6 +718,8 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->host = hostcmd_new(c);
     e->sweep = sweep_new(c->loop, c->port, SWEEP_MS);
     c->undo = undo_new(c);
+    c->diary = diary_new(c, show_lists);
+    c->news = newscmd_new(c, show_lists);
     e->stopping = timer_new(c->loop, on_stop_takes_too_long, e);
     e->certify = timer_new(c->loop, on_certify, e);
     e->drain = timer_new(c->loop, on_drain, e);
@@ -730,6 +763,8 @@ static void close_core(struct engine *e)
      * what belongs to a transfer. */
     sweep_free(e->sweep);
     undo_free(c->undo);
+    newscmd_free(c->news);
+    diary_free(c->diary);
     disk_port_free(c->port);
     disk_free(c->disk);
     sharecmd_drop_all(c);

@@ -14,6 +14,7 @@
 #include "engine/command/grouplist.h"
 #include "engine/command/invitecmd.h"
 #include "engine/command/itemcmd.h"
+#include "engine/command/newscmd.h"
 #include "engine/command/requestcmd.h"
 #include "engine/command/sharecmd.h"
 #include "engine/command/torrentcmd.h"
@@ -58,6 +59,12 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_LIST_REQUESTS] = grouplist_requests,
     [COMMAND_ACCEPT_REQUEST] = requestcmd_accept,
     [COMMAND_REJECT_REQUEST] = requestcmd_reject,
+    [COMMAND_NEWS] = newscmd_run,
+    [COMMAND_SEEN] = newscmd_run,
+    [COMMAND_SEARCH] = newscmd_run,
+    [COMMAND_LATELY] = newscmd_run,
+    [COMMAND_TRAFFIC] = newscmd_traffic,
+    [COMMAND_PIECES] = itemcmd_pieces,
     [COMMAND_MEMBERS] = grouplist_members,
     [COMMAND_NUMBERS] = requestcmd_numbers,
     [COMMAND_COMPARE] = requestcmd_compare,

@@ -7,7 +7,9 @@
 
 #include "engine/command/grouplist.h"
 #include "engine/command/itemcmd.h"
+#include "engine/command/newscmd.h"
 #include "engine/core/core.h"
+#include "engine/diary/diary.h"
 #include "engine/group/certify.h"
 #include "engine/group/group.h"
 #include "engine/group/route.h"
@@ -50,6 +52,13 @@ static const char *text_of(json_t *params, const char *key)
 
 static void on_requested(struct core *c, json_t *params)
 {
+    diary_add(c->diary, (struct lately_news){
+                            .kind = LATELY_ASKS,
+                            .user = text_of(params, "user"),
+                            .group = text_of(params, "group"),
+                            .detail = json_string_value(
+                                json_object_get(params, "message")),
+                        });
     core_notice(c, NOTICE_ASK, text_of(params, "group"), NULL,
                 _("%s asks to join %s"), text_of(params, "user"),
                 text_of(params, "group"));
@@ -82,6 +91,7 @@ static void on_group_changed(struct core *c, json_t *params)
 static void on_presence(struct core *c, json_t *params)
 {
     grouplist_presence(c->lists, params);
+    newscmd_presence(c->news, params);
 }
 
 /* By the operator, who can end what his tracker does for a group, but not the

@@ -315,10 +315,10 @@ static const struct rowfield lately_fields[] = {
 };
 
 static const char *const span_words[] = {
-    [SPAN_MINUTE] = N_("minute"),
-    [SPAN_HOUR] = N_("hour"),
-    [SPAN_DAY] = N_("day"),
-    [SPAN_MONTH] = N_("month"),
+    [SPAN_MINUTE] = "minute",
+    [SPAN_HOUR] = "hour",
+    [SPAN_DAY] = "day",
+    [SPAN_MONTH] = "month",
 };
 
 static const struct rowfield traffic_fields[] = {

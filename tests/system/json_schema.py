@@ -12,15 +12,18 @@ PAGE = os.path.join(os.environ.get('srcdir', '.'), 'man/p2ptui.1')
 SIZE = 3 * 1024 * 1024
 
 NUMBERS = set('''members online files requests created bytes time since seen
+    takers finished took_ms slots slot_seconds piece
     size seeders leechers pieces piece_length have pieces_have rate_down rate_up
     total_down total_up eta peers bad_blocks load queue rtt_ms delay_ms
     cert_until users users_online groups items item_bytes join_requests swarms
     sessions database_bytes uptime refused latency_median_us latency_slow_us
     term log_index behind owners invites uses made until number'''.split())
-FLAGS = set('''directory origin original seed incoming chokes_us banned connected primary
+FLAGS = set('''new here
+    directory origin original seed incoming chokes_us banned connected primary
     logged_in hidden away two_histories compared unchecked own'''.split())
 # The same word is a count in one list and something else in another.
 OTHER = {('members', 'online'): bool, ('trackers', 'requests'): list,
+         ('traffic', 'down'): list, ('traffic', 'up'): list,
          ('list_requests', 'common'): list}
 
 
@@ -118,6 +121,11 @@ def main():
             'list_requests': (alice, 'list_requests lab'),
             'members': (alice, 'members lab'),
             'invites': (alice, 'invites lab'),
+            'news': (bob, 'news'),
+            'search': (bob, 'search data'),
+            'lately': (bob, 'lately'),
+            'traffic': (bob, 'traffic'),
+            'pieces': (bob, 'pieces lab data.bin'),
             'history': (bob, 'history lab'),
             'sessions': (bob, 'sessions'),
             'list_files': (bob, 'list_files lab'),

@@ -418,7 +418,7 @@ static const struct {
     {"transfer.pause_all", "pause", NULL},
     {"tracker.details", NULL, "is about the cursor; \"trackers\" lists all"},
     {"tracker.copy", "copy", NULL},
-    {"transfer.pieces_of", "pieces", NULL},
+    {"transfer.pieces_of", "picture", NULL},
     {"view.notice", NULL, "is about the cursor in the log"},
     {"transfer.zoom_in", NULL, "is about the cursor in the pieces"},
     {"transfer.zoom_out", NULL, "is about the cursor in the pieces"},

@@ -85,6 +85,34 @@ static void filelist_push_keeps_it_equal(void **state)
     assert_int_equal(shown(), 0);
 }
 
+static uint32_t seeders_shown(void)
+{
+    struct rows rows;
+    uint32_t seeders;
+
+    assert_int_equal(shown(), 1);
+    filelist_fill(lab.core.files, "club", false, &rows);
+    seeders = rows.files[0].seeders;
+    rows_close(&rows);
+    return seeders;
+}
+
+static void filelist_push_sharer_has_it_until_counted(void **state)
+{
+    struct listing a = club_listing(the_club.bob, "a", 1);
+    json_t *row = club_row(a);
+
+    (void)state;
+    watch(NULL, 0);
+    json_object_set_new(row, "seeders", json_integer(0));
+    push("item.published", 1, row);
+    assert_int_equal(seeders_shown(), 1);
+    push("item.counts", 2,
+         json_pack("{s:s,s:{s:[i,i]}}", "group", "club", "counts", a.hash, 0,
+                   0));
+    assert_int_equal(seeders_shown(), 0);
+}
+
 static void filelist_push_burst_is_one_notice(void **state)
 {
     struct listing forged = club_listing(the_club.bob, "forged", 1);
@@ -149,6 +177,7 @@ int main(void)
     cmocka_unit_test_setup_teardown(name, itemlab_set_up, itemlab_tear_down)
     const struct CMUnitTest tests[] = {
         TEST(filelist_push_keeps_it_equal),
+        TEST(filelist_push_sharer_has_it_until_counted),
         TEST(filelist_push_burst_is_one_notice),
         TEST(filelist_fill_counts_the_others),
         TEST(filelist_ask_signer_knew_more),

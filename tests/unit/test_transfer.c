@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/disk/memo.h"
 #include "engine/group/gossip.h"
 #include "engine/group/group.h"
 #include "engine/server/server.h"
@@ -101,6 +102,24 @@ void filejob_remember(struct disk_port *port, struct content *content,
     (void)port;
     (void)content;
     (void)r;
+}
+
+json_t *memo_read(const char *path)
+{
+    (void)path;
+    return NULL;
+}
+
+uint64_t memo_number(const json_t *value)
+{
+    return (uint64_t)json_integer_value(value);
+}
+
+void memo_write(struct disk_port *port, const char *path, json_t *content)
+{
+    (void)port;
+    (void)path;
+    json_decref(content);
 }
 
 void filejob_stamp(struct disk_port *port, struct content *content,

@@ -146,7 +146,7 @@ static void detail_view_describes_the_cell(void **state)
     stage_close(&s);
 }
 
-/* "o" and :pieces choose what is shown and name it, "+" and "-" how much. */
+/* "o" and :picture choose what is shown and name it, "+" and "-" how much. */
 static void detail_view_turns_and_zooms(void **state)
 {
     struct stage s;
@@ -156,10 +156,10 @@ static void detail_view_turns_and_zooms(void **state)
     assert_true(stage_shows(&s, "[Pieces]─ State ─"));
     stage_key(&s, 'o');
     assert_true(stage_shows(&s, "Copies in the swarm"));
-    stage_type(&s, ":pieces percent");
+    stage_type(&s, ":picture percent");
     stage_key(&s, KEY_RETURN);
     assert_true(stage_shows(&s, "[Pieces]─ Percent"));
-    stage_type(&s, ":pieces colours");
+    stage_type(&s, ":picture colours");
     stage_key(&s, KEY_RETURN);
     assert_true(stage_shows(&s, "Pieces are shown by state, copies"));
     stage_key(&s, '+');

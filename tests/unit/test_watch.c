@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "engine/command/grouplist.h"
+#include "engine/command/newscmd.h"
 #include "engine/command/watch.h"
 #include "engine/transfer/transfer_view.h"
 #include "lib/itemlab.h"
@@ -24,6 +25,22 @@ static const struct command command = {
 void grouplist_refresh(struct grouplist *l)
 {
     (void)l;
+}
+
+void grouplist_watch(struct grouplist *l, const char *group)
+{
+    (void)l;
+    (void)group;
+}
+
+void newscmd_greet(struct newscmd *n)
+{
+    (void)n;
+}
+
+void newscmd_changed(struct newscmd *n)
+{
+    (void)n;
 }
 
 /* What a tick posts first of this kind. */

@@ -7,6 +7,8 @@
 #include <string.h>
 
 #include "engine/command/errand.h"
+#include "engine/command/newscmd.h"
+#include "engine/diary/diary.h"
 #include "engine/group/presence.h"
 #include "engine/group/survey.h"
 #include "engine/tracker/session.h"
@@ -83,6 +85,7 @@ static void add_own_group(const struct core *c, struct rows *rows,
     row->role = role_of(group_me(g));
     row->members = r->member_count;
     row->created = group_history(g)->entries[0]->time;
+    newscmd_fill_group(c->news, row);
     row->owners = roster_owners(r);
     row->invites = (uint32_t)r->invite_count;
     row->is_away = !route_is_open(c, row->name);
@@ -183,8 +186,8 @@ static void fill_requests(struct core *c, json_t *result, struct rows *rows)
     }
 }
 
-static void fill_members(const struct group *g, json_t *result,
-                         struct rows *rows)
+static void fill_members(const struct core *c, const struct group *g,
+                         json_t *result, struct rows *rows)
 {
     const struct roster *r = group_roster(g);
     struct map *told = index_by(json_object_get(result, "members"), "user_id");
@@ -198,6 +201,7 @@ static void fill_members(const struct group *g, json_t *result,
 
         lines_hash(card->key, key);
         row->user = mem_strdup(card->name);
+        diary_fill_member(c->diary, row);
         row->id = mem_strdup(card->id);
         row->key = mem_strdup(key);
         row->role = role_of(&r->members[i]);
@@ -347,7 +351,7 @@ static void tell_members(struct errand *e)
         }
     }
     keep_members(e->core->lists, e->command->group, e->result);
-    fill_members(e->group, e->result, &e->rows);
+    fill_members(e->core, e->group, e->result, &e->rows);
     errand_done(e);
 }
 
@@ -414,6 +418,25 @@ static void on_members(void *arg, int code, const char *text, json_t *result)
     core_request_free(r);
 }
 
+static void ask_presence(struct core *c, const char *group)
+{
+    struct core_request *r = core_request_new(c, &(struct command){0});
+
+    r->group = mem_strdup(group);
+    route_call(c, group, "group.members", json_pack("{s:s}", "group", group),
+               on_members, r);
+}
+
+void grouplist_watch(struct grouplist *l, const char *group)
+{
+    if (group != NULL && group_find(l->core, group) != NULL &&
+        route_is_open(l->core, group)) {
+        ask_presence(l->core, group);
+    } else {
+        grouplist_show(l);
+    }
+}
+
 static void ask_tracker(struct grouplist *l)
 {
     struct core *c = l->core;
@@ -425,11 +448,7 @@ static void ask_tracker(struct grouplist *l)
     survey_start(c, "group.requests", json_object(), "requests", on_requests,
                  l);
     while ((group = core_next_watched(c, &cursor)) != NULL) {
-        struct core_request *r = core_request_new(c, &(struct command){0});
-
-        r->group = mem_strdup(group);
-        route_call(c, group, "group.members",
-                   json_pack("{s:s}", "group", group), on_members, r);
+        ask_presence(c, group);
     }
 }
 
@@ -441,7 +460,8 @@ static void post_members(struct grouplist *l, const char *group)
     bool is_open = g != NULL && route_is_open(l->core, group);
 
     if (g != NULL && (known != NULL || !is_open)) {
-        fill_members(g, is_open && !json_is_null(known) ? known : NULL, &rows);
+        fill_members(l->core, g, is_open && !json_is_null(known) ? known : NULL,
+                     &rows);
         core_post_rows(l->core, group, NULL, &rows);
     }
 }

@@ -34,4 +34,7 @@ void grouplist_changed(struct grouplist *l, const struct group *g);
 void grouplist_presence(struct grouplist *l,
                         json_t *notice); /* group.presence */
 
+/* A screen shows this group now (NULL: none), and wants its members. */
+void grouplist_watch(struct grouplist *l, const char *group);
+
 #endif /* P2P_ENGINE_GROUPLIST_H */

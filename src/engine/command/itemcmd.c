@@ -16,6 +16,7 @@
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/publication.h"
 #include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_receipt.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/undo.h"
 #include "util/err.h"
@@ -192,6 +193,15 @@ void itemcmd_info(struct core *c, const struct command *command)
                     row.bad_blocks);
     core_reply_rows(c, command->request, &rows);
     rows_close(&holder);
+}
+
+void itemcmd_pieces(struct core *c, const struct command *command)
+{
+    struct transfer *t = find(c, command);
+
+    if (t != NULL) {
+        transfer_receipt_reply(t, command->request);
+    }
 }
 
 /* ---- Peers ------------------------------------------------------------- */

@@ -12,6 +12,7 @@ void itemcmd_list_files(struct core *c, const struct command *command);
 void itemcmd_show_downloads(struct core *c, const struct command *command);
 void itemcmd_list(struct core *c, const struct command *command);
 void itemcmd_info(struct core *c, const struct command *command);
+void itemcmd_pieces(struct core *c, const struct command *command);
 void itemcmd_peers(struct core *c, const struct command *command);
 void itemcmd_locate(struct core *c, const struct command *command);
 void itemcmd_pause(struct core *c, const struct command *command);

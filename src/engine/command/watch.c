@@ -8,6 +8,7 @@
 
 #include "engine/command/grouplist.h"
 #include "engine/command/itemcmd.h"
+#include "engine/command/newscmd.h"
 #include "engine/command/sharecmd.h"
 #include "engine/core/core.h"
 #include "engine/disk/disk.h"
@@ -70,7 +71,11 @@ void watch_command(struct core *c, const struct command *command)
     watch_count(c);
     if (first) {
         grouplist_refresh(c->lists);
+        newscmd_greet(c->news);
+    } else if (new_group) {
+        grouplist_watch(c->lists, command->group);
     }
+    newscmd_changed(c->news);
     if (first || new_group) {
         itemcmd_refresh_files(c);
     }
@@ -126,6 +131,7 @@ static uint64_t sum_transfers(const struct rows *rows)
         mix_number(&sum, t->rate_up);
         mix_number(&sum, t->total_up);
         mix_number(&sum, t->peers);
+        mix_number(&sum, t->takers);
         mix(&sum, t->spark_down, sizeof t->spark_down);
         mix(&sum, t->spark_up, sizeof t->spark_up);
     }
@@ -148,6 +154,9 @@ static uint64_t sum_peers(const struct rows *rows)
         mix_number(&sum, p->total_up);
         mix_number(&sum, p->pieces);
         mix_number(&sum, p->queue);
+        mix(&sum, p->given, sizeof p->given);
+        mix(&sum, p->rates_down, sizeof p->rates_down);
+        mix(&sum, p->rates_up, sizeof p->rates_up);
         mix_number(&sum, (uint64_t)(int64_t)p->load);
     }
     return sum;

@@ -79,6 +79,8 @@ struct core {
     struct hostcmd *host;
     struct looks *looks;
     struct undo *undo;
+    struct diary *diary;
+    struct newscmd *news;
     struct upkeep *upkeep;
     LIST_HEAD(, publications) publications; /* under way, for each group */
     struct login *logins;      /* the one under way, then those that wait */
@@ -117,6 +119,8 @@ struct core {
     /* I am a member from now on, or none any more. */
     void (*on_group_joined)(struct core *c, const char *group);
     void (*on_group_lost)(struct core *c, const char *group);
+    /* The files of some group are others; may be NULL. */
+    void (*on_files)(struct core *c);
     /* A group has arrived at another tracker. */
     void (*on_group_moved)(struct core *c);
     /* Logged out, or in as somebody else: forget groups, stop transfers. */

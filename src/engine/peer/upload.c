@@ -13,6 +13,7 @@
 #include "engine/peer/runpool.h"
 #include "engine/store/content.h"
 #include "engine/store/storage.h"
+#include "msgq/rows.h"
 #include "net/conn.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
@@ -82,6 +83,11 @@ struct upload {
     unsigned hash_rejects;
     int64_t now_ms;
     uint64_t total, asked;
+    struct upload_given {
+        uint32_t piece;
+        int64_t ms;
+    } given[ROWS_GIVEN]; /* a ring */
+    uint64_t given_count;
     struct buf out;
 };
 
@@ -270,6 +276,33 @@ static void fit_runs(struct upload *u, size_t sent)
     u->sent = 0;
 }
 
+static void note_given(struct upload *u, const struct send *s)
+{
+    for (unsigned i = 0; i < s->count; i++) {
+        if (u->given_count == 0 ||
+            u->given[(u->given_count - 1) % ROWS_GIVEN].piece !=
+                s->asks[i].piece) {
+            u->given_count++;
+        }
+        u->given[(u->given_count - 1) % ROWS_GIVEN] =
+            (struct upload_given){s->asks[i].piece, loop_now_ms(u->loop)};
+    }
+}
+
+void upload_fill_given(const struct upload *u, struct row_peer *row)
+{
+    for (uint64_t i = 0; i < ROWS_GIVEN && i < u->given_count; i++) {
+        const struct upload_given *g =
+            &u->given[(u->given_count - 1 - i) % ROWS_GIVEN];
+        int64_t ago = loop_now_ms(u->loop) - g->ms;
+
+        if (ago < ROWS_GIVEN_MS) {
+            row->given[i] = g->piece + 1;
+            row->given_ago[i] = (uint32_t)ago;
+        }
+    }
+}
+
 /* The connection is done with the bytes, sent or not. */
 static void run_released(void *arg)
 {
@@ -285,6 +318,7 @@ static void run_released(void *arg)
     runpool_give(u->pool, s->buffer);
     forget_run(u, s);
     fit_runs(u, bytes);
+    note_given(u, s);
     send_free(s);
     /* What is served earns the leaves of what will be asked next; what is
      * only asked for and canceled does not. */

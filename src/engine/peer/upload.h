@@ -21,6 +21,7 @@ struct disk_port;
 struct hashes;
 struct loop;
 struct peermsg_hash_request;
+struct row_peer;
 struct runpool;
 struct upload;
 
@@ -95,6 +96,9 @@ upload_piece(const struct upload *u); /* begun last; UINT32_MAX: none */
 size_t upload_waiting(const struct upload *u);
 uint64_t upload_asked(const struct upload *u); /* requests taken since ever */
 uint64_t upload_total(const struct upload *u); /* bytes of payload */
+
+/* The pieces of which something left lately. */
+void upload_fill_given(const struct upload *u, struct row_peer *row);
 
 /* It is sending, but no block has left for UPLOAD_LAG_MS. */
 bool upload_is_lagging(const struct upload *u);

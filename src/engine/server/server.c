@@ -47,6 +47,7 @@ enum letter_kind {
     LETTER_CHANGED,  /* hash, why */
     LETTER_STRANGER, /* membership */
     LETTER_BUSY,
+    LETTER_TALLY,  /* hash, tally */
     LETTER_STATS,  /* items, count, peers, cb, arg */
     LETTER_TAKERS, /* peers, takers_cb, arg */
 };
@@ -63,6 +64,7 @@ struct letter {
     struct endpoint *endpoint;
     uint64_t ticket;
     struct peermsg_history *history;
+    struct swarm_tally tally;
     bool has_detail;
     server_stats_cb cb;
     server_takers_cb takers_cb;
@@ -262,7 +264,18 @@ static void on_shop_history(void *arg, uint64_t ticket, const char *user,
     }
 }
 
+static void on_shop_tally(void *arg, const struct swarm_tally *y)
+{
+    const struct shop *h = arg;
+    struct letter *t =
+        letter_new(LETTER_TALLY, h->served != NULL ? h->served->hash : NULL);
+
+    t->tally = *y;
+    mailbox_send(h->server->to_dl, t);
+}
+
 static const struct swarm_ops shop_calls = {
+    .on_tally = on_shop_tally,
     .on_history = on_shop_history,
     .on_stranger = on_shop_stranger,
     .on_stopped = on_shop_stopped,
@@ -594,6 +607,11 @@ static void on_dl_mail(void *arg, void *message)
         if (s->ops->on_history != NULL) {
             s->ops->on_history(s->arg, membership_group(t->membership), t->hash,
                                t->ticket, t->user, t->history);
+        }
+        break;
+    case LETTER_TALLY:
+        if (s->ops->on_tally != NULL) {
+            s->ops->on_tally(s->arg, t->hash, &t->tally);
         }
         break;
     case LETTER_BUSY:

@@ -23,6 +23,7 @@ struct conn;
 struct err;
 struct rows;
 struct swarm_stats;
+struct swarm_tally;
 struct endpoint;
 struct peermsg_history;
 
@@ -37,6 +38,8 @@ struct server_ops {
      * be NULL. */
     void (*on_busy)(void *arg);
     /* As in struct swarm_ops. May be NULL. */
+    void (*on_tally)(void *arg, const uint8_t hash[32],
+                     const struct swarm_tally *y);
     void (*on_stranger)(void *arg, const char *group);
     void (*on_history)(void *arg, const char *group, const uint8_t hash[32],
                        uint64_t ticket, const char *user,

@@ -7,6 +7,7 @@
  *   info, layers     the manifest, exact bytes
  *   leaves    32 bytes for each 16 KiB block, at their places; served to peers
  *   journal   verified pieces (downloads)
+ *   receipt   who gave each piece (receipt.h)
  *   peers     where members were met (peercache.h)
  *   stamps    size, mtime, inode of each file that was hashed (complete items),
  *             and which pieces fitted, when not all did

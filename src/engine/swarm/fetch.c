@@ -16,6 +16,7 @@
 #include "engine/swarm/late.h"
 #include "engine/swarm/room.h"
 #include "engine/swarm/swarm_parts.h"
+#include "engine/swarm/tally.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/err.h"
@@ -671,6 +672,7 @@ static void on_piece(void *arg, uint32_t piece)
     (void)bitfield_set(content_verified(s->content), piece);
     picker_verified(s->picker, piece);
     s->sources[piece] = giver < s->party_count ? s->parties[giver].letter : '.';
+    tally_piece(s, piece, giver);
     for (uint32_t i = 0; i < s->bad_count; i++) {
         if (s->bad_pieces[i].piece == piece) {
             s->bad_count--;

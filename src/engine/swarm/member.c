@@ -16,6 +16,7 @@
 #include "engine/swarm/spread.h"
 #include "engine/swarm/swarm_dial.h"
 #include "engine/swarm/swarm_parts.h"
+#include "engine/swarm/tally.h"
 #include "engine/tracker/membership.h"
 #include "net/conn.h"
 #include "net/loop.h"
@@ -75,6 +76,7 @@ void member_end(struct swarm *s, struct member *m, bool failed)
     char address[BOOK_ADDRESS] = "";
 
     if (u != NULL) {
+        tally_member(s, m, true);
         s->up_before += upload_total(u);
         s->served -= !upload_is_choked(u);
     }
@@ -346,6 +348,7 @@ static void on_active(void *arg, struct peer *p)
     struct swarm *s = m->swarm;
 
     m->was_active = true;
+    m->tally_ms = loop_now_ms(s->loop);
     m->letter = free_letter(s);
     s->parties[m->party].letter = m->letter;
     peer_send_pieces(p, content_verified(s->content));

@@ -23,6 +23,7 @@
 #include "engine/swarm/spread.h"
 #include "engine/swarm/swarm_dial.h"
 #include "engine/swarm/swarm_parts.h"
+#include "engine/swarm/tally.h"
 #include "engine/tracker/membership.h"
 #include "net/conn.h"
 #include "net/loop.h"
@@ -235,6 +236,7 @@ static void become_serving(struct swarm *s)
             if (m == NULL) {
                 continue;
             }
+            tally_member(s, m, false);
             peer_set_interested(m->peer, false);
             if (m->in_picker) {
                 picker_remove_peer(s->picker, m->slot, peer_have(m->peer));
@@ -296,6 +298,7 @@ static bool sample_all(struct swarm *s, int64_t now_ms)
         s->up.total += m->up.total;
         sample(&m->down, seconds);
         sample(&m->up, seconds);
+        tally_member(s, m, false);
         moves = moves || m->down.per_second > 0 || m->up.per_second > 0 ||
                 peer_requests(m->peer) > 0 || !upload_is_idle(u) ||
                 peer_we_want(m->peer) || heads_are_busy(s, m) ||

@@ -110,6 +110,7 @@ struct swarm_stats {
     uint64_t total_down, total_up; /* bytes of payload since the start */
     uint64_t wasted;               /* bytes that came twice or were bad */
     uint32_t peers, seeders;       /* connected; with all pieces */
+    uint32_t takers;               /* that get something now */
     uint32_t dialing, known;       /* addresses */
     uint32_t bad_blocks;
     uint32_t unrecorded; /* pieces that a kill -9 now would lose */

@@ -3,6 +3,7 @@
 #ifndef P2P_ENGINE_SWARM_OPS_H
 #define P2P_ENGINE_SWARM_OPS_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct peermsg_history;
@@ -18,6 +19,17 @@ enum {
     SWARM_REFUSED_MS = 600000, /* a user the owner dropped stays away */
 };
 
+/* What one connection carried since it was told of last. */
+struct swarm_tally {
+    char user[65];
+    uint64_t down, up;              /* bytes of payload, */
+    int64_t ms;                     /* in so long */
+    int64_t faster_down, faster_up; /* its rates now, less those before */
+    bool has_all;                   /* the other side */
+    bool is_last;                   /* it has ended, */
+    uint64_t total_up;              /* and got this much in all */
+};
+
 /* Calls up; all on the loop. Any may be NULL but on_stopped. */
 struct swarm_ops {
     /* Somebody showed a key that no member has, and was refused. It may be that
@@ -27,6 +39,10 @@ struct swarm_ops {
      * gives one. The swarm must not be changed inside this call. */
     void (*on_history)(void *arg, uint64_t ticket, const char *user,
                        const struct peermsg_history *h);
+    /* Each second while a connection carries something, and at its end. */
+    void (*on_tally)(void *arg, const struct swarm_tally *y);
+    /* Before on_piece(): who gave most of it, or NULL. */
+    void (*on_given)(void *arg, uint32_t piece, const char *user);
     void (*on_piece)(void *arg, uint32_t piece); /* verified and on disk */
     void (*on_complete)(void *arg);              /* renamed; now serving */
     /* Loading stopped: P2P_ENOSPC (goes on by itself) or another code. code 0:

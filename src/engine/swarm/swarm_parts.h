@@ -23,6 +23,7 @@
 #include "engine/swarm/swarm_ops.h"
 #include "engine/tracker/endpoint.h"
 #include "engine/tracker/introduce.h"
+#include "msgq/rows.h"
 #include "util/ratelimit.h"
 #include "util/state.h"
 
@@ -78,6 +79,8 @@ struct rate {
     uint64_t total, sampled; /* bytes; up to the last sample */
     double per_second;
     double age, still; /* seconds since it began, and since the last byte */
+    uint64_t told, told_rate;     /* by the last tally */
+    uint32_t history[ROWS_RATES]; /* up to then, newest last */
 };
 
 /* Who gave something: a user, as the group names it. Never forgotten
@@ -116,6 +119,7 @@ struct member {
     bool was_active, in_picker;
     bool has_moved; /* the tracker says so: silence is no hiccup then */
     struct rate down, up;
+    int64_t tally_ms;
     struct heads heads;
     /* fetch */
     struct intake_landing landing;

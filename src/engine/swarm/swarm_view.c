@@ -104,6 +104,14 @@ static uint64_t rate_now(const struct swarm *s, const struct rate *r,
     return (total - r->sampled) * 1000 / (uint64_t)ms;
 }
 
+/* Also between two requests, and before a first rate is known: who takes does
+ * not come and go on the screen. */
+static bool is_given(const struct member *m, const struct upload *u)
+{
+    return m->up.per_second >= 1 || upload_total(u) > m->up.sampled ||
+           !upload_is_idle(u);
+}
+
 void swarm_get_stats(const struct swarm *s, struct swarm_stats *out)
 {
     memset(out, 0, sizeof *out);
@@ -118,6 +126,7 @@ void swarm_get_stats(const struct swarm *s, struct swarm_stats *out)
 
         if (m != NULL && m->was_active) {
             out->peers++;
+            out->takers += is_given(m, peer_upload(m->peer));
             out->seeders += bitfield_is_full(peer_have(m->peer));
             out->total_up += upload_total(peer_upload(m->peer));
         }
@@ -155,19 +164,15 @@ static const char *peer_reason(const struct swarm *s, const struct member *m)
 }
 
 /* How busy it is: the time it needs for what all have asked of it, as it tells
- * itself; else for what we have. Full scale at two seconds. */
+ * itself. Full scale at two seconds. */
 static int32_t load_of(const struct member *m)
 {
     double seconds;
 
-    if (m->load.rate > 0) {
-        seconds = (double)m->load.queue / (double)m->load.rate;
-    } else if (m->down.per_second >= 1) {
-        seconds =
-            (double)peer_requests(m->peer) * PICKER_BLOCK / m->down.per_second;
-    } else {
+    if (m->load.rate == 0) {
         return -1;
     }
+    seconds = (double)m->load.queue / (double)m->load.rate;
     return seconds >= 2 ? 100 : (int32_t)(seconds * 50);
 }
 
@@ -187,6 +192,9 @@ static void fill_row(const struct swarm *s, const struct member *m,
     row->total_up = upload_total(peer_upload(m->peer));
     row->rate_down = rate_now(s, &m->down, row->total_down);
     row->rate_up = rate_now(s, &m->up, row->total_up);
+    memcpy(row->rates_down, m->down.history, sizeof row->rates_down);
+    memcpy(row->rates_up, m->up.history, sizeof row->rates_up);
+    upload_fill_given(peer_upload(m->peer), row);
     row->load = load_of(m);
     row->queue = (uint32_t)peer_requests(m->peer);
     row->rtt_ms = rtt == 0 ? -1 : (int32_t)((rtt + 500) / 1000);
@@ -286,14 +294,6 @@ static void fill_copies(const struct swarm *s, uint8_t *copies)
             piece = bitfield_next_set(have, piece + 1);
         }
     }
-}
-
-/* Also between two requests, and before a first rate is known: who takes does
- * not come and go on the screen. */
-static bool is_given(const struct member *m, const struct upload *u)
-{
-    return m->up.per_second >= 1 || upload_total(u) > m->up.sampled ||
-           !upload_is_idle(u);
 }
 
 void swarm_get_takers(const struct swarm *s, struct rows *out)

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/diary/visit.h"
 #include "engine/disk/disk.h"
 #include "engine/group/group.h"
 #include "engine/group/route.h"
@@ -21,6 +22,7 @@
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/state.h"
+#include "util/text.h"
 
 /* One round answers all who asked before it began:
  *
@@ -56,8 +58,9 @@ struct filelist_ask {
 struct group_files {
     struct core *core;
     char *group;
-    char *directory; /* of the group that the next two are of, or NULL */
+    char *directory; /* of the group that the next three are of, or NULL */
     struct serials *seen;
+    struct visit *visit;
     struct catalog *catalog;
     struct route route; /* that the revision is from */
     int64_t revision;   /* of the tracker's list; -1: not known yet */
@@ -68,6 +71,9 @@ struct group_files {
     struct map *news;    /* hash -> itself: shared, and not told yet */
     int64_t news_ms;     /* since when */
     struct timer *quiet;
+    json_t *fresh;         /* by hash: just shared, and not counted since */
+    struct timer *counted; /* by then they should be */
+    json_t *holders;
     unsigned told_hidden, told_older;
 };
 
@@ -88,6 +94,13 @@ static bool is_watched(const struct group_files *s)
     return core_watches(s->core, s->group);
 }
 
+static void tell_change(const struct group_files *s)
+{
+    if (s->core->on_files != NULL) {
+        s->core->on_files(s->core);
+    }
+}
+
 static bool is_for_held(const struct filelist_ask *a)
 {
     return a->name != NULL && strcmp(a->name, FILELIST_HELD) == 0;
@@ -97,9 +110,11 @@ static void close_catalog(struct group_files *s)
 {
     catalog_free(s->catalog);
     serials_free(s->seen);
+    visit_free(s->visit);
     free(s->directory);
     s->catalog = NULL;
     s->seen = NULL;
+    s->visit = NULL;
     s->directory = NULL;
     s->revision = -1;
 }
@@ -122,6 +137,7 @@ static struct group *follow_group(struct group_files *s)
         close_catalog(s);
         s->directory = mem_strdup(group_dir(g));
         s->seen = serials_open(s->directory);
+        s->visit = visit_open(s->directory);
         s->catalog = catalog_new(group_roster(g), s->seen);
     }
     catalog_set_roster(s->catalog, group_roster(g));
@@ -225,6 +241,7 @@ static void check(struct group_files *s)
         return;
     }
     free(j);
+    tell_change(s);
     if (s->round.now == ROUND_CHECKING && go_on(s, 0, NULL) != NULL) {
         serials_save(s->seen, s->core->port);
         end_round(s, 0, NULL);
@@ -287,6 +304,7 @@ static void on_listed(void *arg, int code, const char *text, json_t *result)
         return;
     }
     catalog_take(s->catalog, result);
+    json_object_clear(s->holders);
     if (s->revision >= 0 || json_object_get(result, "removed") == NULL) {
         s->revision = core_json_integer(result, "revision");
     }
@@ -411,8 +429,35 @@ static void add_news(struct group_files *s, const char *hash)
     if (map_count(s->news) < CATALOG_FILES_MAX) {
         free(map_put_text(s->news, hash, mem_strdup(hash)));
     }
+    if (s->core->is_watched && json_object_size(s->fresh) < CATALOG_FILES_MAX) {
+        json_object_set_new(s->fresh, hash, json_true());
+        timer_start(s->counted, FILELIST_FRESH_MS);
+    }
     if (now - s->news_ms < FILELIST_BURST_MS) {
         timer_start(s->quiet, FILELIST_QUIET_MS);
+    }
+}
+
+static void on_counted(void *arg)
+{
+    struct group_files *s = arg;
+
+    if (json_object_size(s->fresh) > 0) {
+        json_object_clear(s->fresh);
+        filelist_follow(s->core->files, s->group);
+    }
+}
+
+static void take_counts(struct group_files *s, json_t *counts)
+{
+    const char *hash;
+    json_t *pair;
+
+    catalog_put_counts(s->catalog, counts);
+    json_object_foreach(counts, hash, pair)
+    {
+        json_object_del(s->fresh, hash);
+        json_object_del(s->holders, hash);
     }
 }
 
@@ -449,6 +494,9 @@ static struct group_files *files_of(struct filelist *f, const char *group)
         STAILQ_INIT(&s->asks);
         s->news = map_new();
         s->quiet = timer_new(f->core->loop, on_quiet, s);
+        s->fresh = json_object();
+        s->counted = timer_new(f->core->loop, on_counted, s);
+        s->holders = json_object();
         map_put_text(f->groups, group, s);
     }
     return s;
@@ -461,6 +509,9 @@ static void files_free(void *value)
     close_catalog(s);
     map_free(s->news, free);
     timer_free(s->quiet);
+    json_decref(s->fresh);
+    timer_free(s->counted);
+    json_decref(s->holders);
     free(s->group);
     free(s);
 }
@@ -561,8 +612,9 @@ void filelist_push(struct filelist *f, const char *method, json_t *params)
         catalog_drop(s->catalog,
                      json_string_value(json_object_get(params, "hash")));
     } else {
-        catalog_put_counts(s->catalog, json_object_get(params, "counts"));
+        take_counts(s, json_object_get(params, "counts"));
     }
+    tell_change(s);
     if (s->revision >= 0 && s->revision == since) {
         s->revision = core_json_integer(params, "revision");
     } else if (is_watched(s) && s->round.now == ROUND_IDLE) {
@@ -586,7 +638,13 @@ static void fill_row(const struct group_files *s, const struct catalog_file *f,
     row->hash = mem_strdup(f->listing.hash);
     row->size = f->listing.size;
     row->time = f->time;
-    row->seeders = f->seeders;
+    row->is_new = visit_mark(s->visit, row->hash) != VISIT_SEEN &&
+                  !text_equal(f->publisher, profile_user(s->core->profile));
+    row->holders = core_json_text(s->holders, row->hash);
+    /* Who has just shared it has it, and tells the tracker so only next. */
+    row->seeders = f->seeders > 0
+                       ? f->seeders
+                       : json_object_get(s->fresh, row->hash) != NULL;
     row->leechers = f->leechers;
     row->piece_count = f->piece_count;
     row->piece_length = f->piece_length;
@@ -598,6 +656,22 @@ static void fill_row(const struct group_files *s, const struct catalog_file *f,
     if (catalog_is_older(s->catalog, &f->listing)) {
         row->state = TRANSFER_OLDER;
     }
+}
+
+void filelist_fill_row(struct filelist *f, const char *group,
+                       const struct catalog_file *file, struct row_file *row)
+{
+    fill_row(files_of(f, group), file, row);
+}
+
+struct visit *filelist_visit(struct filelist *f, const char *group)
+{
+    return files_of(f, group)->visit;
+}
+
+json_t *filelist_holders(struct filelist *f, const char *group)
+{
+    return files_of(f, group)->holders;
 }
 
 static void tell_doubts(struct group_files *s, unsigned hidden, unsigned older,
@@ -687,6 +761,13 @@ static void refresh(struct filelist *f, const char *group)
         }
     }
     filelist_ask(f, s->group, NULL, on_refreshed, s);
+}
+
+void filelist_follow(struct filelist *f, const char *group)
+{
+    if (f->core->is_watched) {
+        refresh(f, group);
+    }
 }
 
 void filelist_refresh(struct filelist *f)

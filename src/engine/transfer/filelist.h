@@ -12,15 +12,19 @@
 #include <stdbool.h>
 
 struct catalog;
+struct catalog_file;
 struct core;
 struct filelist;
 struct listing;
+struct row_file;
 struct rows;
+struct visit;
 
 enum {
     FILELIST_BATCH = 128,       /* signatures in one job */
     FILELIST_QUIET_MS = 1000,   /* without a new file: they are told as one */
     FILELIST_BURST_MS = 120000, /* or after so long */
+    FILELIST_FRESH_MS = 5000, /* until the tracker has counted who shared it */
 };
 
 struct filelist *filelist_new(struct core *c);
@@ -43,6 +47,14 @@ void filelist_forget(struct filelist *f, const void *arg);
 /* As it is now, borrowed; NULL when we are not in this group. */
 const struct catalog *filelist_catalog(struct filelist *f, const char *group);
 
+/* Of a group that has a catalog, and borrowed like it: what was seen, the row
+ * of a file that counts, and what such rows say of holders (hash -> text; it is
+ * forgotten when they change). */
+struct visit *filelist_visit(struct filelist *f, const char *group);
+void filelist_fill_row(struct filelist *f, const char *group,
+                       const struct catalog_file *file, struct row_file *row);
+json_t *filelist_holders(struct filelist *f, const char *group);
+
 /* This computer has published or withdrawn it. */
 void filelist_note(struct filelist *f, const char *group,
                    const struct listing *l, bool is_withdrawn);
@@ -59,5 +71,8 @@ void filelist_fill(struct filelist *f, const char *group, bool always,
  * changed here. */
 void filelist_refresh(struct filelist *f);
 void filelist_show(struct filelist *f);
+
+/* Ask what is new in any group, while some screen is there. */
+void filelist_follow(struct filelist *f, const char *group);
 
 #endif /* P2P_ENGINE_FILELIST_H */

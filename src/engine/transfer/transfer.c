@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/diary/receipt.h"
 #include "engine/group/gossip.h"
 #include "engine/group/group.h"
 #include "engine/server/server.h"
@@ -20,6 +21,7 @@
 #include "engine/transfer/announce.h"
 #include "engine/transfer/reversal.h"
 #include "engine/transfer/transfer_check.h"
+#include "engine/transfer/transfer_receipt.h"
 #include "engine/transfer/transfer_stage.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/transfer_wait.h"
@@ -101,6 +103,7 @@ void transfer_drop(void *transfer)
     content_unref(t->content);
     item_record_free(t->record);
     bitfield_free(t->known);
+    receipt_free(t->receipt);
     free(t->reason);
     free(t->unreadable);
     free(t);
@@ -177,6 +180,7 @@ static void on_swarm_stopped(void *arg)
     struct transfer *t = arg;
 
     transfer_swarm_ended(t);
+    transfer_receipt_save(t);
     if (transfer_is_in(t, STAGE_QUEUED) && !t->record->complete) {
         run(t); /* that waited for it */
     }
@@ -232,6 +236,7 @@ static void on_complete(void *arg)
     const struct group *g = group_find(t->core, t->record->group);
 
     t->record->complete = true;
+    transfer_receipt_finish(t);
     core_notice(t->core, NOTICE_DONE, t->record->group, t->record->name,
                 _("%s is verified: %s/%s"), t->record->name,
                 t->record->directory, t->record->file_name);
@@ -349,6 +354,8 @@ static const struct swarm_ops transfer_swarm_ops = {
     .on_stranger = on_stranger,
     .on_history = on_history,
     .on_unreadable = on_unreadable,
+    .on_tally = transfer_receipt_tally,
+    .on_given = transfer_receipt_given,
     .on_piece = on_piece,
     .on_complete = on_complete,
     .on_parked = on_parked,
@@ -589,6 +596,7 @@ void transfer_adopt(struct core *c, struct item_record *r,
     STAILQ_INIT(&t->waiters);
     STAILQ_INIT(&t->postponed);
     transfer_stage_init(t);
+    transfer_receipt_open(t);
     map_put(c->transfers, t->hash, MANIFEST_HASH, t);
     if (request != 0) {
         transfer_wait(t, request);

@@ -83,6 +83,10 @@ struct transfer {
     uint32_t rates_down[EVENT_HISTORY], rates_up[EVENT_HISTORY]; /* as there */
     int64_t rates_ms, told_ms;
 
+    /* transfer_receipt.c */
+    struct receipt *receipt;
+    int64_t receipt_due_ms; /* when it is to be written; 0: it is */
+
     /* transfer_check.c */
     struct bitfield *known; /* pieces that need not be hashed; NULL when no
                                check is due */

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/diary/receipt.h"
 #include "engine/group/group.h"
 #include "engine/server/server.h"
 #include "engine/store/content.h"
@@ -499,6 +500,8 @@ void transfer_fill_row(const struct transfer *t, struct row_transfer *row)
     row->eta = eta_of(t);
     row->peers = loaded.peers + t->served.peers;
     row->seeders = loaded.seeders;
+    row->takers = loaded.takers + t->served.takers;
+    receipt_fill_row(t->receipt, row);
     row->bad_blocks = loaded.bad_blocks;
     row->is_origin = t->is_origin;
     row->is_original = t->record->is_original;

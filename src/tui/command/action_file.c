@@ -641,7 +641,7 @@ static const struct action rows[] = {
      N_("stop all loading; when all is paused, go on with all"),
      ACTION_IN_FILES | ACTION_IN_TAKERS, ACTION_LOCAL, .act = pause_all},
     {"transfer.pieces", ACTION_MENU_TRANSFER, N_("Other view of pieces"), "o", N_("View"),
-     "pieces", NULL, "[PICTURE]",
+     "picture", NULL, "[PICTURE]",
      N_("show pieces by state, copies, sources or percent"),
      ACTION_IN_PIECES, ACTION_LOCAL, .why_not = why_not_pieces,
      .run = turn_pieces},

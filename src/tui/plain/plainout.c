@@ -36,6 +36,11 @@ static const char *const tables[ROWS_FIELDS][PLAINOUT_COLUMNS + 1] = {
     [ROWS_PEERS] = {"user", "address", "rate_down", "rate_up", "total_down",
                     "total_up", "client"},
     [ROWS_TRACKERS] = {"address", "connected", "delay_ms", "version", "pin"},
+    [ROWS_NEWS] = {"group", "name", "size", "have", "publisher", "time"},
+    [ROWS_FOUND] = {"group", "name", "size", "have", "publisher", "time"},
+    [ROWS_LATELY] = {"time", "text"},
+    [ROWS_TRAFFIC] = {"span", "user", "total_down", "total_up"},
+    [ROWS_PIECES] = {"piece", "is_here", "giver"},
     [ROWS_SESSIONS] = {"address", "since", "is_own"},
     [ROWS_INVITES] = {"id", "by", "role", "uses", "made", "until"},
     [ROWS_HISTORY] = {"time", "text"},
@@ -174,10 +179,11 @@ static void field_json(struct jsonout *j, const struct rowfield *f,
         jsonout_bool(j, *(const bool *)at);
     } else if (f->type == ROWFIELD_ENUM) {
         jsonout_string(j, f->words[*(const int *)at]);
-    } else if (f->type == ROWFIELD_U32S) {
+    } else if (f->type == ROWFIELD_U32S || f->type == ROWFIELD_U64S) {
         jsonout_begin_array(j);
         for (i = 0; i < f->count; i++) {
-            jsonout_int(j, ((const int32_t *)at)[i]);
+            jsonout_int(j, f->type == ROWFIELD_U32S ? ((const int32_t *)at)[i]
+                                                    : ((const int64_t *)at)[i]);
         }
         jsonout_end_array(j);
     } else {

@@ -195,6 +195,12 @@ static const struct line_column {
                     {"load", 5},
                     {"rate_down", 9},
                     {"rate_up", 9}},
+    [ROWS_LATELY] = {{"time", ROWTEXT_VALUE - 2}, {"text", 0}},
+    [ROWS_TRAFFIC] = {{"span", 10},
+                      {"user", 14},
+                      {"total_down", 10},
+                      {"total_up", 10}},
+    [ROWS_PIECES] = {{"piece", 8}, {"is_here", 6}, {"giver", 20}},
     [ROWS_SESSIONS] = {{"address", 39}, {"since", 16}, {"is_own", 12}},
     [ROWS_INVITES] =
         {{"by", 13}, {"role", 10}, {"uses", 8}, {"made", 16}, {"until", 16}},

@@ -16,13 +16,30 @@
 
 /* The words of rows that are the same in every language for programs. */
 static const char *const words[] = {
+    N_("minute"),
+    N_("hour"),
+    N_("day"),
+    N_("month"),
     /* The context in front of a word is no missing comma.
      * NOLINTNEXTLINE(bugprone-suspicious-missing-comma) */
-    NC_("word", "none"), N_("pending"),  N_("rejected"), N_("reader"),
-    N_("member"),        N_("admin"),    N_("owner"),    N_("hashing"),
-    N_("queued"),        N_("checking"), N_("loading"),  N_("waiting"),
-    N_("paused"),        N_("sharing"),  N_("stopped"),  N_("failed"),
-    N_("yes"),           N_("no"),
+    NC_("word", "none"),
+    N_("pending"),
+    N_("rejected"),
+    N_("reader"),
+    N_("member"),
+    N_("admin"),
+    N_("owner"),
+    N_("hashing"),
+    N_("queued"),
+    N_("checking"),
+    N_("loading"),
+    N_("waiting"),
+    N_("paused"),
+    N_("sharing"),
+    N_("stopped"),
+    N_("failed"),
+    N_("yes"),
+    N_("no"),
 };
 
 const char *wording_word(const char *word)

@@ -1,0 +1,178 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/diary/receipt.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/disk/memo.h"
+#include "msgq/rows.h"
+#include "util/hex.h"
+#include "util/mem.h"
+
+struct receipt_giver {
+    char *user;
+    uint64_t bytes;
+};
+
+struct receipt {
+    uint32_t piece_count, giver_count;
+    uint8_t *from; /* for each piece: the place of its giver + 1, or 0 */
+    struct receipt_giver *givers;
+    int64_t finished, took_ms, counted_ms;
+    char *holder;
+    int64_t held;
+};
+
+/* Returns what `from` says of this user. */
+static uint8_t credit(struct receipt *r, const char *user, uint64_t bytes)
+{
+    uint32_t i = 0;
+
+    if (user == NULL) {
+        return 0;
+    }
+    while (i < r->giver_count && strcmp(r->givers[i].user, user) != 0) {
+        i++;
+    }
+    if (i == RECEIPT_GIVERS) {
+        return 0;
+    }
+    if (i == r->giver_count) {
+        r->givers = mem_resize(r->givers, ++r->giver_count, sizeof *r->givers);
+        r->givers[i] = (struct receipt_giver){.user = mem_strdup(user)};
+    }
+    r->givers[i].bytes += bytes;
+    return (uint8_t)(i + 1);
+}
+
+struct receipt *receipt_new(uint32_t piece_count, const json_t *kept)
+{
+    struct receipt *r = mem_calloc(1, sizeof *r);
+    const char *from = json_string_value(json_object_get(kept, "from"));
+    json_t *one;
+    size_t i;
+
+    r->piece_count = piece_count;
+    r->from = mem_calloc(piece_count + 1, 1);
+    if (from != NULL && hex_decode(from, r->from, piece_count) < 0) {
+        memset(r->from, 0, piece_count);
+    }
+    json_array_foreach(json_object_get(kept, "givers"), i, one)
+    {
+        (void)credit(r, json_string_value(json_array_get(one, 0)),
+                     memo_number(json_array_get(one, 1)));
+    }
+    r->finished = (int64_t)memo_number(json_object_get(kept, "finished"));
+    r->took_ms = (int64_t)memo_number(json_object_get(kept, "took_ms"));
+    r->held = (int64_t)memo_number(json_object_get(kept, "held"));
+    r->holder = mem_strdup(json_string_value(json_object_get(kept, "holder")));
+    return r;
+}
+
+void receipt_free(struct receipt *r)
+{
+    if (r == NULL) {
+        return;
+    }
+    for (uint32_t i = 0; i < r->giver_count; i++) {
+        free(r->givers[i].user);
+    }
+    free(r->givers);
+    free(r->from);
+    free(r->holder);
+    free(r);
+}
+
+json_t *receipt_to_json(const struct receipt *r)
+{
+    char *from = mem_alloc(2 * (size_t)r->piece_count + 1);
+    json_t *givers = json_array(), *all;
+
+    hex_encode(r->from, r->piece_count, from);
+    for (uint32_t i = 0; i < r->giver_count; i++) {
+        json_array_append_new(givers,
+                              json_pack("[s,I]", r->givers[i].user,
+                                        (json_int_t)r->givers[i].bytes));
+    }
+    all = json_pack("{s:I,s:I,s:s?,s:I,s:o,s:s}", "finished",
+                    (json_int_t)r->finished, "took_ms", (json_int_t)r->took_ms,
+                    "holder", r->holder, "held", (json_int_t)r->held, "givers",
+                    givers, "from", from);
+    free(from);
+    return all;
+}
+
+void receipt_piece(struct receipt *r, uint32_t piece, uint32_t bytes,
+                   const char *user)
+{
+    r->from[piece] = credit(r, user, bytes);
+    r->finished = 0;
+}
+
+void receipt_loading(struct receipt *r, int64_t now_ms, int64_t ms)
+{
+    r->took_ms += now_ms - r->counted_ms < ms ? now_ms - r->counted_ms : ms;
+    r->counted_ms = now_ms;
+}
+
+void receipt_holder(struct receipt *r, const char *user, int64_t time)
+{
+    mem_set_string(&r->holder, user);
+    r->held = time;
+}
+
+void receipt_finish(struct receipt *r, int64_t time)
+{
+    r->finished = time;
+}
+
+const char *receipt_giver(const struct receipt *r, uint32_t piece)
+{
+    uint32_t n = r->from[piece];
+
+    return n > 0 && n <= r->giver_count ? r->givers[n - 1].user : NULL;
+}
+
+static int most_first(const void *left, const void *right)
+{
+    const struct receipt_giver *a = left, *b = right;
+
+    return a->bytes == b->bytes  ? strcmp(a->user, b->user)
+           : a->bytes > b->bytes ? -1
+                                 : 1;
+}
+
+static char *shares_text(const struct receipt *r)
+{
+    struct receipt_giver *g = mem_dup(r->givers, r->giver_count * sizeof *g);
+    char *text = mem_strdup("");
+    double sum = 1e-9;
+
+    qsort(g, r->giver_count, sizeof *g, most_first);
+    for (uint32_t i = 0; i < r->giver_count; i++) {
+        sum += (double)g[i].bytes;
+    }
+    for (uint32_t i = 0; i < r->giver_count && i < RECEIPT_NAMED; i++) {
+        char *before = text;
+
+        text = mem_printf("%s%s%s %.0f%%", before, i > 0 ? ", " : "", g[i].user,
+                          (double)g[i].bytes * 100 / sum);
+        free(before);
+    }
+    free(g);
+    return text;
+}
+
+void receipt_fill_row(const struct receipt *r, struct row_transfer *row)
+{
+    row->finished = r->finished;
+    row->took_ms = r->took_ms;
+    row->last_holder = mem_strdup(r->holder);
+    row->last_held = r->held;
+    if (r->giver_count > 0) {
+        row->givers = r->giver_count == 1 ? mem_strdup(r->givers[0].user)
+                                          : shares_text(r);
+    }
+}

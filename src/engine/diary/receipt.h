@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: MIT */
+/* receipt: who gave each piece of a download, and how long it took. No I/O. */
+#ifndef P2P_ENGINE_RECEIPT_H
+#define P2P_ENGINE_RECEIPT_H
+
+#include <jansson.h>
+#include <stdint.h>
+
+struct receipt;
+struct row_transfer;
+
+enum {
+    RECEIPT_GIVERS = 255, /* who come after so many are not named */
+    RECEIPT_NAMED = 4,    /* in a sentence */
+};
+
+/* `kept` is what receipt_to_json() gave, or NULL. */
+struct receipt *receipt_new(uint32_t piece_count, const json_t *kept);
+void receipt_free(struct receipt *r); /* NULL is allowed. */
+json_t *receipt_to_json(const struct receipt *r);
+
+/* A piece is verified; `user` may be NULL. */
+void receipt_piece(struct receipt *r, uint32_t piece, uint32_t bytes,
+                   const char *user);
+
+/* Something came in the `ms` before `now_ms`; no moment counts twice. */
+void receipt_loading(struct receipt *r, int64_t now_ms, int64_t ms);
+void receipt_holder(struct receipt *r, const char *user, int64_t time);
+void receipt_finish(struct receipt *r, int64_t time);
+
+const char *receipt_giver(const struct receipt *r,
+                          uint32_t piece); /* or NULL */
+void receipt_fill_row(const struct receipt *r, struct row_transfer *row);
+
+#endif /* P2P_ENGINE_RECEIPT_H */

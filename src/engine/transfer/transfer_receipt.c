@@ -1,0 +1,146 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/transfer/transfer_receipt.h"
+
+#include <stdlib.h>
+
+#include "engine/core/core.h"
+#include "engine/diary/diary.h"
+#include "engine/diary/receipt.h"
+#include "engine/disk/memo.h"
+#include "engine/store/content.h"
+#include "engine/store/item.h"
+#include "engine/transfer/transfer_stage.h"
+#include "engine/transfer/transfer_wait.h"
+#include "net/loop.h"
+#include "util/bitfield.h"
+#include "util/clock.h"
+#include "util/mem.h"
+
+void transfer_receipt_open(struct transfer *t)
+{
+    char *path = item_file(t->core->state_dir, t->hash, "receipt");
+    json_t *kept = t->record->is_original ? NULL : memo_read(path);
+
+    t->receipt = receipt_new(t->record->manifest->piece_count, kept);
+    json_decref(kept);
+    free(path);
+}
+
+void transfer_receipt_save(struct transfer *t)
+{
+    char *path;
+
+    if (t->receipt_due_ms != 0) {
+        t->receipt_due_ms = 0;
+        path = item_file(t->core->state_dir, t->hash, "receipt");
+        memo_write(t->core->port, path, receipt_to_json(t->receipt));
+        free(path);
+    }
+}
+
+static void changed(struct transfer *t)
+{
+    int64_t now = loop_now_ms(t->core->loop);
+
+    if (t->receipt_due_ms == 0) {
+        t->receipt_due_ms = now + TRANSFER_RECEIPT_MS;
+    } else if (now >= t->receipt_due_ms) {
+        transfer_receipt_save(t);
+    }
+}
+
+void transfer_receipt_finish(struct transfer *t)
+{
+    struct row_transfer row = {0};
+
+    receipt_finish(t->receipt, clock_wall());
+    changed(t);
+    transfer_receipt_save(t);
+    receipt_fill_row(t->receipt, &row);
+    diary_add(t->core->diary,
+              (struct lately_news){.kind = LATELY_DONE,
+                                   .group = t->record->group,
+                                   .name = t->record->name,
+                                   .detail = row.givers,
+                                   .bytes = t->record->manifest->size,
+                                   .took_ms = row.took_ms});
+    free(row.givers);
+    free(row.last_holder);
+}
+
+static void note_taker(struct transfer *t, const struct swarm_tally *y)
+{
+    diary_add(
+        t->core->diary,
+        (struct lately_news){
+            .kind = LATELY_TOOK,
+            .user = y->user,
+            .group = t->record->group,
+            .name = t->record->name,
+            .bytes = y->total_up,
+            .is_part = !y->has_all && y->total_up < t->record->manifest->size,
+        });
+}
+
+void transfer_receipt_tally(void *transfer, const struct swarm_tally *y)
+{
+    struct transfer *t = transfer;
+
+    diary_count(t->core->diary, y);
+    if (y->is_last && y->total_up > 0) {
+        note_taker(t, y);
+    }
+    if (t->record->complete) {
+        return;
+    }
+    if (y->down > 0) {
+        receipt_loading(t->receipt, loop_now_ms(t->core->loop), y->ms);
+    }
+    if (y->has_all) {
+        receipt_holder(t->receipt, y->user, clock_wall());
+    }
+    changed(t);
+    if (y->is_last && t->content != NULL &&
+        !bitfield_is_full(content_verified(t->content))) {
+        transfer_receipt_save(t); /* perhaps nothing follows */
+    }
+}
+
+void transfer_receipt_given(void *transfer, uint32_t piece, const char *user)
+{
+    struct transfer *t = transfer;
+    uint64_t offset;
+    uint32_t length;
+
+    manifest_piece(t->record->manifest, piece, &offset, &length);
+    receipt_piece(t->receipt, piece, length, user);
+    changed(t);
+}
+
+static void fill(const struct transfer *t, struct rows *rows)
+{
+    rows_init(rows, ROWS_PIECES);
+    for (uint32_t i = 0; i < t->record->manifest->piece_count; i++) {
+        struct row_piece *row = rows_add(rows);
+
+        row->piece = i;
+        row->is_here = t->content != NULL &&
+                       bitfield_test(content_verified(t->content), i);
+        row->giver =
+            row->is_here ? mem_strdup(receipt_giver(t->receipt, i)) : NULL;
+    }
+}
+
+void transfer_receipt_reply(struct transfer *t, uint64_t request)
+{
+    struct rows rows;
+
+    if (transfer_is_in(t, STAGE_OPENING)) {
+        transfer_postpone(t, request, transfer_receipt_reply);
+        return;
+    }
+    fill(t, &rows);
+    core_reply_rows(t->core, request, &rows);
+}

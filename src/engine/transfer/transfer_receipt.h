@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: MIT */
+/* transfer_receipt: what a transfer has got and given goes into its receipt and
+ * into the diary.
+ */
+#ifndef P2P_ENGINE_TRANSFER_RECEIPT_H
+#define P2P_ENGINE_TRANSFER_RECEIPT_H
+
+#include <stdint.h>
+
+struct swarm_tally;
+struct transfer;
+
+enum { TRANSFER_RECEIPT_MS = 2000 /* between two writes while it loads */ };
+
+void transfer_receipt_open(struct transfer *t);
+void transfer_receipt_save(struct transfer *t); /* if it has changed */
+void transfer_receipt_finish(struct transfer *t);
+
+/* For struct swarm_ops. */
+void transfer_receipt_tally(void *transfer, const struct swarm_tally *y);
+void transfer_receipt_given(void *transfer, uint32_t piece, const char *user);
+
+/* Answers with ROWS_PIECES. */
+void transfer_receipt_reply(struct transfer *t, uint64_t request);
+
+#endif /* P2P_ENGINE_TRANSFER_RECEIPT_H */

@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: MIT */
+/* What is new, what happened, and what moved. */
+#include "config.h"
+
+#include "tui/command/action.h"
+#include "util/intl.h"
+
+/* clang-format off */
+static const struct action rows[] = {
+    {"news.list", ACTION_MENU_FILE, N_("What is new"), NULL, NULL,
+     "news", NULL, "",
+     N_("list what others shared since your last visit, in all groups"),
+     ACTION_ANYWHERE, COMMAND_NEWS, .separator = true},
+    {"news.search", ACTION_MENU_FILE, N_("Find in all groups"), NULL, NULL,
+     "search", NULL, "TEXT...",
+     N_("list the files of all your groups that have TEXT in their names"),
+     ACTION_ANYWHERE, COMMAND_SEARCH, .failed = N_("Cannot search")},
+    {"news.seen", ACTION_MENU_FILE, N_("Mark as seen"), NULL, NULL,
+     "seen", NULL, "[GROUP]",
+     N_("the files of a group are new no more; without one, of all"),
+     ACTION_ANYWHERE, COMMAND_SEEN, .done = N_("Marked as seen.")},
+    {"news.lately", ACTION_MENU_FILE, N_("Lately"), NULL, NULL,
+     "lately", NULL, "",
+     N_("tell who shared, took and came online, and what has arrived"),
+     ACTION_ANYWHERE, COMMAND_LATELY, .shows_rows = true},
+    {"news.traffic", ACTION_MENU_TRANSFER, N_("Totals"), NULL, NULL,
+     "traffic", NULL, "",
+     N_("tell how much came and went in the last minute, hour, day and month"),
+     ACTION_ANYWHERE, COMMAND_TRAFFIC, .separator = true, .shows_rows = true},
+    {"news.pieces", ACTION_MENU_TRANSFER, N_("Who gave what"), NULL, NULL,
+     "pieces", NULL, "[GROUP] FILE",
+     N_("list the pieces of a file, and who gave each"),
+     ACTION_IN_FILES, COMMAND_PIECES, .shows_rows = true},
+};
+/* clang-format on */
+
+const struct action_rows action_news = {rows, sizeof rows / sizeof rows[0]};
