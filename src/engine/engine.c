@@ -12,6 +12,7 @@
 #include "engine/command/grouplist.h"
 #include "engine/command/inquiry.h"
 #include "engine/command/itemcmd.h"
+#include "engine/command/lookcmd.h"
 #include "engine/command/newscmd.h"
 #include "engine/command/sharecmd.h"
 #include "engine/command/trackercmd.h"
@@ -277,6 +278,7 @@ static void on_membership(struct core *c, struct membership *m)
 {
     server_set_membership(c->server, m);
     transfer_set_membership(c, m);
+    lookcmd_set_membership(c, m);
     grouplist_show(c->lists);
 }
 
@@ -324,6 +326,7 @@ static void on_group_lost(struct core *c, const char *group)
 {
     mirrors_group_lost(c->mirrors, group);
     newscmd_changed(c->news);
+    lookcmd_cancel_group(c, group);
     transfer_leave_group(c, group, _("you are not in its group"));
     grouplist_refresh(c->lists);
     itemcmd_refresh_files(c);
@@ -332,6 +335,7 @@ static void on_group_lost(struct core *c, const char *group)
 static void on_user_change(struct core *c)
 {
     mirrors_user_changed(c->mirrors);
+    lookcmd_cancel_group(c, NULL);
     transfer_leave_group(c, NULL, _("nobody is logged in who may load it"));
     group_forget_all(c);
     group_load_all(c);
@@ -583,6 +587,7 @@ static void start_stop(struct engine *e, uint64_t request)
     trackercmd_stop(e->core.trackers);
     hostcmd_cancel_all(e->core.host);
     sharecmd_cancel_all(&e->core);
+    lookcmd_cancel_group(&e->core, NULL);
     transfer_shut_down_all(&e->core);
     timer_start(e->stopping, ENGINE_STOP_MS);
     timer_start(e->drain, 0);
@@ -705,6 +710,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->files_timer = timer_new(c->loop, on_files_timer, e);
     c->patience = timer_new(c->loop, on_patience, e);
     c->copies = map_new();
+    c->looks = lookcmd_new(c);
     c->lists = grouplist_new(c);
     c->files = filelist_new(c);
     c->upkeep = upkeep_new(c);
@@ -768,6 +774,7 @@ static void close_core(struct engine *e)
     disk_port_free(c->port);
     disk_free(c->disk);
     sharecmd_drop_all(c);
+    lookcmd_free(c->looks);
     map_free(c->shares, NULL);
     map_free(c->transfers, transfer_drop);
     map_free(c->groups, NULL);

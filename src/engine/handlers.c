@@ -14,6 +14,7 @@
 #include "engine/command/grouplist.h"
 #include "engine/command/invitecmd.h"
 #include "engine/command/itemcmd.h"
+#include "engine/command/lookcmd.h"
 #include "engine/command/newscmd.h"
 #include "engine/command/requestcmd.h"
 #include "engine/command/sharecmd.h"
@@ -30,7 +31,7 @@
 static void do_cancel(struct core *c, const struct command *command)
 {
     uint64_t request = (uint64_t)command->number;
-    bool known = sharecmd_cancel(c, request) ||
+    bool known = sharecmd_cancel(c, request) || lookcmd_cancel(c, request) ||
                  transfer_cancel_wait(c, request) ||
                  mirrors_cancel_wait(c->mirrors, request);
 
@@ -79,6 +80,10 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_LIST_FILES] = itemcmd_list_files,
     [COMMAND_UPLOAD_FILE] = sharecmd_run,
     [COMMAND_DOWNLOAD_FILE] = downloadcmd_run,
+    [COMMAND_CONTENTS] = lookcmd_run,
+    [COMMAND_LOOK] = lookcmd_run,
+    [COMMAND_OPEN] = lookcmd_run,
+    [COMMAND_SEQUENTIAL] = itemcmd_sequential,
     [COMMAND_SHOW_DOWNLOADS] = itemcmd_show_downloads,
     [COMMAND_LIST] = itemcmd_list,
     [COMMAND_INFO] = itemcmd_info,

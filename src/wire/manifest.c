@@ -673,9 +673,17 @@ bool manifest_is_for(const struct manifest *m, const char *root_pem)
            strcmp(m->root_pem, root_pem) == 0;
 }
 
+struct manifest *manifest_ref(const struct manifest *m)
+{
+    struct manifest *same = (struct manifest *)(uintptr_t)m;
+
+    atomic_fetch_add(&same->others, 1);
+    return same;
+}
+
 void manifest_free(struct manifest *m)
 {
-    if (m == NULL) {
+    if (m == NULL || atomic_fetch_sub(&m->others, 1) > 0) {
         return;
     }
     for (size_t i = 0; i < m->file_count; i++) {

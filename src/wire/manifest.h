@@ -13,6 +13,7 @@
 #ifndef P2P_WIRE_MANIFEST_H
 #define P2P_WIRE_MANIFEST_H
 
+#include <stdatomic.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -81,6 +82,7 @@ struct manifest {
     char *root_pem;  /* "ssl-cert" or NULL */
     uint8_t *layers; /* the bencoded "piece layers" dictionary or NULL */
     size_t layers_size;
+    atomic_uint others; /* owners beside the first */
 };
 
 /* The hash functions, given by the caller because wire knows no crypto:
@@ -129,6 +131,9 @@ bool manifest_read_listing(const uint8_t *data, size_t size,
 /* Is it private to the group with this root? */
 bool manifest_is_for(const struct manifest *m, const char *root_pem);
 void manifest_free(struct manifest *m); /* NULL is allowed. */
+
+/* One more owner, on any thread; each calls manifest_free(). */
+struct manifest *manifest_ref(const struct manifest *m);
 
 /* What is needed to make one. `files` are in any order; roots and layers are
  * those of hashed files. */

@@ -211,6 +211,8 @@ static void browser_marks_in_order(void **state)
     assert_int_equal(b->mark_bytes, 0);
     press("**");
     assert_int_equal(map_count(b->marks), 0);
+    press("*");
+    assert_true(browser_is_marked(b, "/home/alice/Public"));
 }
 
 static void browser_finds(void **state)

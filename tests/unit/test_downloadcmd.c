@@ -16,11 +16,13 @@
 #include "engine/store/item.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_choice.h"
 #include "engine/transfer/transfer_view.h"
 #include "lib/club.h"
 #include "lib/corelab.h"
 #include "lib/sample.h"
 #include "msgq/command.h"
+#include "util/bitfield.h"
 #include "util/err.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
@@ -131,9 +133,46 @@ static void want(const char *directory, const char *file_name, uint64_t request)
     here.waits = request;
 }
 
-void transfer_wait_at(struct transfer *t, const char *directory,
-                      const char *file_name, uint64_t request)
+const struct manifest *transfer_manifest(const struct transfer *t)
 {
+    static const struct manifest one = {.file_count = 1};
+
+    (void)t;
+    return &one;
+}
+
+const char *transfer_directory(const struct transfer *t)
+{
+    (void)t;
+    return usual;
+}
+
+const char *transfer_file_name(const struct transfer *t)
+{
+    return transfer_name(t);
+}
+
+const struct listing *transfer_listing_at(struct core *c, const char *directory,
+                                          const char *file_name)
+{
+    (void)c;
+    (void)directory;
+    (void)file_name;
+    return NULL;
+}
+
+void transfer_choice_in_order(struct transfer *t, uint64_t request)
+{
+    (void)t;
+    (void)request;
+    fail();
+}
+
+void transfer_wait_for(struct transfer *t, const struct bitfield *files,
+                       const char *directory, const char *file_name,
+                       uint64_t request)
+{
+    assert_true(bitfield_is_full(files));
     (void)t;
     want(directory, file_name, request);
 }

@@ -156,6 +156,12 @@ bool transfer_is_going(const struct transfer *t)
     return false;
 }
 
+bool transfer_is_partial(const struct transfer *t)
+{
+    (void)t;
+    return false;
+}
+
 bool transfer_is_complete(const struct transfer *t)
 {
     (void)t;

@@ -23,6 +23,7 @@
 #include "engine/transfer/announce.h"
 #include "engine/transfer/reversal.h"
 #include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_choice.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/transfer_wait.h"
 #include "lib/sample.h"
@@ -94,6 +95,16 @@ void filejob_open(struct disk_port *port, const char *state_dir,
     (void)leaves_path;
     f.on_opened = cb;
     f.opened_arg = arg;
+}
+
+void filejob_reopen(struct disk_port *port, const char *state_dir,
+                    struct item_record *r, const struct bitfield *wanted,
+                    filejob_opened_cb cb, void *arg)
+{
+    (void)wanted;
+    assert_null(f.swarm);
+    assert_int_equal(f.stamping_count, 0);
+    filejob_open(port, state_dir, r, FILEJOB_DISK, NULL, cb, arg);
 }
 
 void filejob_remember(struct disk_port *port, struct content *content,
@@ -451,6 +462,11 @@ void swarm_set_paused(struct swarm *s, bool paused)
     s->is_paused = paused;
 }
 
+void swarm_set_sequential(struct swarm *s, bool is_sequential)
+{
+    s->setup.sequential = is_sequential;
+}
+
 void swarm_retry(struct swarm *s)
 {
     assert_false(s->is_stopping);
@@ -691,6 +707,19 @@ static void transfer_loads_and_shares(void **state)
     swarm_ended();
     assert_state(TRANSFER_SHARING);
     assert_true(transfer_is_complete(f.t));
+}
+
+static void transfer_order_reaches_the_swarm(void **state)
+{
+    (void)state;
+    adopt(FILEJOB_DISK, false, 0);
+    transfer_choice_in_order(f.t, 1);
+    opened(0, false);
+    assert_answer(1, 0);
+    admitted(0);
+    assert_true(f.swarm->setup.sequential);
+    transfer_choice_any_order(f.t, 2);
+    assert_false(f.swarm->setup.sequential);
 }
 
 static void transfer_pause_and_resume(void **state)
@@ -1247,6 +1276,7 @@ int main(void)
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
     const struct CMUnitTest tests[] = {
         TEST(transfer_loads_and_shares),
+        TEST(transfer_order_reaches_the_swarm),
         TEST(transfer_pause_and_resume),
         TEST(transfer_pause_while_opening),
         TEST(transfer_disk_full_and_room_again),

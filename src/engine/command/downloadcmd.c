@@ -12,12 +12,15 @@
 #include "engine/core/core.h"
 #include "engine/group/group.h"
 #include "engine/group/survey.h"
+#include "engine/store/choice.h"
 #include "engine/store/item.h"
 #include "engine/tracker/catalog.h"
 #include "engine/tracker/session.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_choice.h"
 #include "engine/transfer/transfer_view.h"
+#include "util/bitfield.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -37,6 +40,8 @@ struct download {
     struct listing listing;
     char publisher[CARD_NAME_SIZE];
     bool is_usual; /* nobody asked for `path` */
+    bool is_sequential;
+    char *only; /* paths in a folder, one a line; NULL: all */
 };
 
 /* One group of the search. */
@@ -53,6 +58,7 @@ static void download_free(struct download *f)
     free(f->name);
     free(f->path);
     free(f->list_problem);
+    free(f->only);
     free(f);
 }
 
@@ -95,15 +101,59 @@ static void choose_place(const struct download *f, const char *name,
     *file_name = mem_strdup(slash + 1);
 }
 
+/* Does a file of this name from somebody else lie there? */
+static bool is_namesake_there(const struct download *f,
+                              const struct item_record *r)
+{
+    const struct listing *l =
+        transfer_listing_at(f->core, r->directory, r->file_name);
+
+    return l != NULL && strcmp(r->file_name, f->manifest->name) == 0 &&
+           strcmp(l->by, f->listing.by) != 0;
+}
+
+/* "IMG_0001 (bob).JPG". A name that is too long for that stays, and is refused
+ * as any that is taken. */
+static void add_publisher(const struct download *f, struct item_record *r)
+{
+    const char *name = f->manifest->name;
+    const char *dot = f->manifest->is_directory ? NULL : strrchr(name + 1, '.');
+    size_t stem = dot != NULL ? (size_t)(dot - name) : strlen(name);
+    char *other =
+        mem_printf("%.*s (%s)%s", (int)stem, name, f->publisher, name + stem);
+
+    if (manifest_name_is_safe(other, strlen(other))) {
+        mem_set_string(&r->file_name, other);
+    }
+    free(other);
+}
+
 /* It is here, or will be; who names a place wants it there. */
 static void wait_for(struct download *f, struct transfer *there)
 {
     char *directory = NULL, *file_name = NULL;
+    struct bitfield *files;
+    struct err e = {0};
+
+    if (choice_parse(transfer_manifest(there), f->only, &files, &e) < 0) {
+        give_up(f, e.code, e.text);
+        return;
+    }
+    if (f->is_sequential) {
+        transfer_choice_in_order(there, 0);
+    }
 
     if (f->path != NULL && !f->is_usual) {
         choose_place(f, transfer_name(there), &directory, &file_name);
+        /* Beside a namesake it has another name, and needs no copy. */
+        if (strcmp(directory, transfer_directory(there)) == 0 &&
+            strcmp(file_name, transfer_name(there)) == 0 &&
+            transfer_listing_at(f->core, directory, file_name) != NULL) {
+            mem_set_string(&file_name, transfer_file_name(there));
+        }
     }
-    transfer_wait_at(there, directory, file_name, f->request);
+    transfer_wait_for(there, files, directory, file_name, f->request);
+    bitfield_free(files);
     free(directory);
     free(file_name);
     download_free(f);
@@ -114,8 +164,23 @@ static void wait_for(struct download *f, struct transfer *there)
 static void start(struct download *f)
 {
     struct item_record *r = mem_calloc(1, sizeof *r);
+    struct err e = {0};
+
+    if (choice_parse(f->manifest, f->only, &r->chosen, &e) < 0) {
+        free(r);
+        give_up(f, e.code, e.text);
+        return;
+    }
+    if (bitfield_is_full(r->chosen)) {
+        bitfield_free(r->chosen);
+        r->chosen = NULL;
+    }
 
     choose_place(f, f->manifest->name, &r->directory, &r->file_name);
+    if (is_namesake_there(f, r)) {
+        add_publisher(f, r);
+    }
+    r->is_sequential = f->is_sequential;
     r->group = mem_strdup(f->group);
     r->name = mem_strdup(f->manifest->name);
     r->listing = f->listing;
@@ -325,7 +390,11 @@ static struct download *download_new(struct core *c,
     f->group = mem_strdup(command->group);
     f->name = mem_strdup(command->name);
     f->path = mem_strdup(command->path);
-    f->is_usual = command->number == COMMAND_USUAL_PLACE;
+    f->is_usual = (command->number & COMMAND_USUAL_PLACE) != 0;
+    f->is_sequential = (command->number & COMMAND_IN_ORDER) != 0;
+    if ((command->number & COMMAND_ONLY) != 0) {
+        f->only = mem_strdup(command->text);
+    }
     return f;
 }
 
@@ -408,8 +477,8 @@ void downloadcmd_run(struct core *c, const struct command *command)
 {
     struct pending_download *k;
 
-    if (command->text == NULL || command->group == NULL ||
-        command->name == NULL || c->session == NULL ||
+    if (command->text == NULL || (command->number & COMMAND_ONLY) != 0 ||
+        command->group == NULL || command->name == NULL || c->session == NULL ||
         transfer_find(c, command->group, command->name) != NULL) {
         run(c, command);
         return;
@@ -417,6 +486,7 @@ void downloadcmd_run(struct core *c, const struct command *command)
     k = mem_calloc(1, sizeof *k);
     k->core = c;
     k->command.request = command->request;
+    k->command.number = command->number & COMMAND_IN_ORDER;
     k->command.group = mem_strdup(command->group);
     k->command.name = mem_strdup(command->name);
     k->command.text = mem_strdup(command->text);

@@ -16,6 +16,7 @@
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/publication.h"
 #include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_choice.h"
 #include "engine/transfer/transfer_receipt.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/undo.h"
@@ -344,6 +345,13 @@ void itemcmd_pause(struct core *c, const struct command *command)
 void itemcmd_resume(struct core *c, const struct command *command)
 {
     one_or_all(c, command, transfer_resume);
+}
+
+void itemcmd_sequential(struct core *c, const struct command *command)
+{
+    one_or_all(c, command,
+               command->number == COMMAND_OFF ? transfer_choice_any_order
+                                              : transfer_choice_in_order);
 }
 
 void itemcmd_verify(struct core *c, const struct command *command)

@@ -17,6 +17,7 @@ void itemcmd_peers(struct core *c, const struct command *command);
 void itemcmd_locate(struct core *c, const struct command *command);
 void itemcmd_pause(struct core *c, const struct command *command);
 void itemcmd_resume(struct core *c, const struct command *command);
+void itemcmd_sequential(struct core *c, const struct command *command);
 void itemcmd_verify(struct core *c, const struct command *command);
 void itemcmd_stop_share(struct core *c, const struct command *command);
 void itemcmd_unpublish(struct core *c, const struct command *command);

@@ -121,7 +121,7 @@ static void adopt(struct sharecmd *s)
         } else if (s->on_end != NULL) {
             give_up(s, is_same_place(s, there) ? 0 : P2P_EEXIST,
                     _("the same file is here already, in another place"));
-        } else if (transfer_is_complete(there)) {
+        } else if (transfer_is_complete(there) && !transfer_is_partial(there)) {
             transfer_resume(there, s->request);
             sharing_free(s);
         } else {

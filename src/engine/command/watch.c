@@ -127,6 +127,9 @@ static uint64_t sum_transfers(const struct rows *rows)
         mix_text(&sum, t->reason);
         mix_number(&sum, t->state);
         mix_number(&sum, t->have);
+        mix_number(&sum, t->size);
+        mix_number(&sum, t->files_here);
+        mix_number(&sum, t->is_sequential);
         mix_number(&sum, t->rate_down);
         mix_number(&sum, t->rate_up);
         mix_number(&sum, t->total_up);

@@ -84,7 +84,12 @@ struct picker *picker_new(const struct picker_setup *setup)
     p->leaves_known = bitfield_new(p->pieces);
     p->alone = bitfield_new(p->pieces);
     bitfield_copy(p->verified, setup->have);
-    bitfield_copy(p->complete, setup->have);
+    for (i = 0; setup->skipped != NULL && i < p->pieces; i++) {
+        if (bitfield_test(setup->skipped, i)) {
+            bitfield_set(p->verified, i);
+        }
+    }
+    bitfield_copy(p->complete, p->verified);
     p->rarity = rarity_new(p->pieces, PICKER_PEERS, setup->seed);
     rarity_fill(p->rarity, p->verified);
     p->load_of = mem_calloc(p->pieces, sizeof *p->load_of);
@@ -95,6 +100,11 @@ struct picker *picker_new(const struct picker_setup *setup)
         p->peers[i].current = NO_PIECE;
     }
     return p;
+}
+
+void picker_set_sequential(struct picker *p, bool is_sequential)
+{
+    p->is_sequential = is_sequential;
 }
 
 void picker_free(struct picker *p)

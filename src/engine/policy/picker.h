@@ -39,11 +39,13 @@ struct picker_setup {
     uint32_t (*piece_size)(const void *arg, uint32_t piece);
     const void *arg;
     const struct bitfield *have;
+    const struct bitfield *skipped; /* count as verified; or NULL */
     uint64_t seed;
     bool sequential;
 };
 struct picker *picker_new(const struct picker_setup *setup);
 void picker_free(struct picker *p); /* NULL is allowed. */
+void picker_set_sequential(struct picker *p, bool is_sequential);
 
 /* Peers are small numbers chosen by the caller. picker_add_peer counts the
  * pieces in `have` (borrowed for the call); picker_peer_has one more piece;

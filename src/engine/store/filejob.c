@@ -11,12 +11,14 @@
 #include <unistd.h>
 
 #include "engine/disk/disk.h"
+#include "engine/store/choice.h"
 #include "engine/store/content.h"
 #include "engine/store/item.h"
 #include "engine/store/journal.h"
 #include "engine/store/leaves.h"
 #include "engine/store/removal.h"
 #include "engine/store/storage.h"
+#include "engine/store/storage_choice.h"
 #include "util/bitfield.h"
 #include "util/fd.h"
 #include "util/log.h"
@@ -32,6 +34,7 @@ enum {
 struct opening {
     struct item_record *record; /* borrowed while the job runs */
     char *state_dir;
+    const struct bitfield *wanted; /* borrowed */
     char *leaves_path;
     enum filejob_origin origin;
     struct filejob_opened result;
@@ -121,6 +124,28 @@ static int check_all(struct opening *o)
     return rv;
 }
 
+static int read_journal(struct opening *o);
+
+static int open_chosen(struct opening *o)
+{
+    struct filejob_opened *out = &o->result;
+    int rv = storage_choice_open(o->record, &out->storage, &out->err);
+
+    if (rv == 0 && o->origin == FILEJOB_DISK) {
+        rv = read_journal(o);
+    }
+    if (rv == 0) {
+        rv = storage_choice_settle(out->storage, o->record, o->wanted,
+                                   out->verified, &out->err);
+    }
+    if (rv < 0) {
+        return rv;
+    }
+    return o->origin == FILEJOB_DISK
+               ? item_update(o->state_dir, o->record, &out->err)
+               : item_save(o->state_dir, o->record, &out->err);
+}
+
 /* First the item, then its files: a kill between the two leaves no file that
  * nobody knows of, and open_remembered() makes what is missing. */
 static int begin_download(struct opening *o)
@@ -152,6 +177,10 @@ static int open_download(struct opening *o)
     int rv = storage_find(r.manifest, r.directory, r.file_name,
                           &o->result.storage, &was_loaded, &o->result.err);
 
+    if (rv == P2P_ENOENT && r.chosen != NULL) {
+        rv = storage_choice_claim(&r, &o->result.err);
+        return rv < 0 ? rv : open_chosen(o);
+    }
     if (rv < 0) {
         return rv == P2P_ENOENT ? begin_download(o) : rv;
     }
@@ -159,6 +188,7 @@ static int open_download(struct opening *o)
     o->result.was_there = true;
     o->result.is_original = !was_loaded;
     r.complete = true;
+    r.chosen = NULL;
     r.is_original = !was_loaded;
     r.stamps = storage_expected(o->result.storage);
     rv = item_save(o->state_dir, &r, &o->result.err);
@@ -313,11 +343,18 @@ static int open_remembered(struct opening *o)
 static void opening_work(void *arg)
 {
     struct opening *o = arg;
+    const struct item_record *r = o->record;
     int rv;
 
     o->result.verified = bitfield_new(o->record->manifest->piece_count);
     if (o->record->complete) {
         bitfield_set_all(o->result.verified);
+    }
+    for (size_t i = 0; r->chosen != NULL && i < r->manifest->file_count; i++) {
+        if (!choice_has(r->chosen, i)) {
+            choice_put_pieces(&r->manifest->files[i], o->result.verified,
+                              false);
+        }
     }
     switch (o->origin) {
     case FILEJOB_SHARE:
@@ -327,7 +364,8 @@ static void opening_work(void *arg)
         rv = open_download(o);
         break;
     default:
-        rv = open_remembered(o);
+        rv = r->chosen != NULL && !r->complete ? open_chosen(o)
+                                               : open_remembered(o);
         break;
     }
     o->result.err.code = rv;
@@ -369,6 +407,26 @@ void filejob_open(struct disk_port *port, const char *state_dir,
     disk_submit(port, &job);
 }
 
+void filejob_reopen(struct disk_port *port, const char *state_dir,
+                    struct item_record *r, const struct bitfield *wanted,
+                    filejob_opened_cb cb, void *arg)
+{
+    struct opening *o = mem_alloc(sizeof *o);
+
+    *o = (struct opening){.record = r,
+                          .state_dir = mem_strdup(state_dir),
+                          .wanted = wanted,
+                          .origin = FILEJOB_DISK,
+                          .cb = cb,
+                          .arg = arg};
+    disk_submit(port, &(struct disk_job){.work = opening_work,
+                                         .done = opening_done,
+                                         .drop = opening_drop,
+                                         .arg = o,
+                                         .lane = r,
+                                         .class = DISK_NORMAL});
+}
+
 /* ---- Remembering ------------------------------------------------------- */
 
 struct remembering {
@@ -390,6 +448,7 @@ static void remembering_free(void *arg)
     free(m->record.file_name);
     free(m->record.stamps);
     bitfield_free(m->record.good);
+    bitfield_free(m->record.chosen);
     content_unref(m->content);
     free(m);
 }
@@ -402,6 +461,7 @@ static struct remembering *remembering_new(struct content *content,
 
     m->content = content_ref(content);
     m->record = *r;
+    m->record.chosen = choice_copy(r->chosen);
     m->record.group = mem_strdup(r->group);
     m->record.name = mem_strdup(r->name);
     m->record.directory = mem_strdup(r->directory);

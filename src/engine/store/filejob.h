@@ -42,6 +42,12 @@ void filejob_open(struct disk_port *port, const char *state_dir,
                   struct item_record *r, enum filejob_origin origin,
                   const char *leaves_path, filejob_opened_cb cb, void *arg);
 
+/* The same once more, after r->chosen has grown; nothing loads meanwhile.
+ * `wanted` is borrowed: see storage_choice_settle(). */
+void filejob_reopen(struct disk_port *port, const char *state_dir,
+                    struct item_record *r, const struct bitfield *wanted,
+                    filejob_opened_cb cb, void *arg);
+
 /* Write the record as it is now; a later call overtakes no earlier one. */
 void filejob_remember(struct disk_port *port, struct content *content,
                       const struct item_record *r);

@@ -53,8 +53,9 @@ static const char *const wish_words[] = {
 };
 enum { WISHES = sizeof wish_words / sizeof wish_words[0] };
 
-static const char *const parts[] = {"item",    "info",    "layers", "leaves",
-                                    "journal", "receipt", "peers",  "stamps"};
+static const char *const parts[] = {"item",   "info",    "layers",
+                                    "leaves", "journal", "receipt",
+                                    "peers",  "stamps",  "chosen"};
 enum { PARTS = sizeof parts / sizeof parts[0] };
 
 static char *items_directory(const char *state_dir)
@@ -91,6 +92,7 @@ void item_record_free(struct item_record *r)
     free(r->file_name);
     manifest_free(r->manifest);
     free(r->stamps);
+    bitfield_free(r->chosen);
     bitfield_free(r->good);
     free(r);
 }
@@ -167,6 +169,9 @@ static int format_record(const struct item_record *r, struct buf *out)
     rv = rv == 0
              ? buf_printf(out, "original = %s\n", r->is_original ? "yes" : "no")
              : rv;
+    if (rv == 0 && r->is_sequential) {
+        rv = buf_append_text(out, "sequential = yes\n");
+    }
     return rv == 0 ? format_listing(r, out) : rv;
 }
 
@@ -248,7 +253,21 @@ static int write_part(file_writer put, const char *directory, const char *name,
     return rv;
 }
 
-/* Stamps first: a record that says "complete" has them. */
+static int write_chosen(file_writer put, const char *directory,
+                        const struct bitfield *chosen, struct err *e)
+{
+    size_t size = bitfield_wire_size(chosen);
+    uint8_t *bits = mem_alloc(size + 1);
+    int rv;
+
+    bitfield_to_wire(chosen, bits);
+    rv = write_part(put, directory, "chosen", bits, size, e);
+    free(bits);
+    return rv;
+}
+
+/* Stamps first and the choice last: a record that says "complete" has them, and
+ * is not about files that were only just chosen. */
 static int write_record(file_writer put, const char *directory,
                         const struct item_record *r, struct err *e)
 {
@@ -272,6 +291,9 @@ static int write_record(file_writer put, const char *directory,
     if (rv == 0) {
         rv = write_part(put, directory, "item", buf_head(&text),
                         buf_length(&text), e);
+    }
+    if (rv == 0 && r->chosen != NULL) {
+        rv = write_chosen(put, directory, r->chosen, e);
     }
     buf_close(&text);
     return rv;
@@ -516,6 +538,7 @@ static int read_record(const char *directory, struct item_record *r,
     rv = rv == 0 ? check_record(r, path, e) : rv;
     r->complete = is_yes(c, "complete");
     r->is_original = is_yes(c, "original");
+    r->is_sequential = is_yes(c, "sequential");
     read_listing(c, r);
 
 out:
@@ -537,6 +560,25 @@ static bool read_good(const uint8_t *at, size_t size, struct item_record *r)
     bitfield_free(r->good);
     r->good = NULL;
     return false;
+}
+
+static int read_chosen(const char *directory, struct item_record *r,
+                       struct err *e)
+{
+    uint8_t *bits = NULL;
+    size_t size = 0;
+    int rv = read_part(directory, "chosen", MANIFEST_FILES_MAX / 8 + 1, &bits,
+                       &size, e);
+
+    if (rv < 0) {
+        return rv == P2P_ENOENT ? 0 : rv;
+    }
+    r->chosen = bitfield_new((uint32_t)r->manifest->file_count);
+    if (bitfield_from_wire(r->chosen, bits, size) < 0) {
+        rv = err_set(e, P2P_EINVAL, "%s/chosen is damaged", directory);
+    }
+    free(bits);
+    return rv;
 }
 
 /* Stamps of a complete item. Without good ones the files count as changed. */
@@ -584,6 +626,9 @@ static int load_item(const char *items, const char *prefix, const char *hex,
     if (rv == 0) {
         rv = read_manifest(directory, r, e);
     }
+    if (rv == 0 && r->manifest->is_directory) {
+        rv = read_chosen(directory, r, e);
+    }
     if (rv == 0) {
         hex_encode(r->manifest->hash, MANIFEST_HASH, found);
         if (strcmp(found, hex) != 0) {
@@ -596,7 +641,7 @@ static int load_item(const char *items, const char *prefix, const char *hex,
                  r->manifest->name);
         memcpy(r->listing.hash, found, sizeof found);
         r->listing.size = r->manifest->size;
-        if (r->complete) {
+        if (r->complete || r->chosen != NULL) {
             read_stamps(directory, r);
         }
         *out = r; /* handed over */

@@ -8,6 +8,7 @@
  *   leaves    32 bytes for each 16 KiB block, at their places; served to peers
  *   journal   verified pieces (downloads)
  *   receipt   who gave each piece (receipt.h)
+ *   chosen    a bit for each file, when not all were asked for at once
  *   peers     where members were met (peercache.h)
  *   stamps    size, mtime, inode of each file that was hashed (complete items),
  *             and which pieces fitted, when not all did
@@ -39,8 +40,11 @@ struct item_record {
     bool is_withdrawn;              /* from its group, while we were away */
     bool is_served; /* of a directory, which gives it again; not kept */
     enum item_wish wish;
-    bool complete;                /* all verified, under its final name */
-    bool is_original;             /* shared from where it lies, not loaded */
+    bool complete;    /* all verified, under its final name */
+    bool is_original; /* shared from where it lies, not loaded */
+    bool is_sequential;
+    struct bitfield
+        *chosen; /* files that `complete` is about; NULL: all; owned */
     struct manifest *manifest;    /* owned */
     struct storage_stamp *stamps; /* file_count, when complete; owned */
     struct bitfield *good; /* pieces that fitted then; NULL: all; owned */

@@ -14,6 +14,7 @@
 #include "engine/disk/beneath.h"
 #include "engine/disk/extras.h"
 #include "engine/store/item.h"
+#include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -48,12 +49,20 @@ static bool is_gone(int number)
     return number == ENOENT || number == ENOTDIR;
 }
 
-int removal_delete(const struct manifest *m, int dir, const char *top)
+/* What has the name of a file that was not chosen is somebody else's. */
+static size_t next_file(const struct bitfield *chosen, size_t from)
+{
+    return chosen == NULL ? from : bitfield_next_set(chosen, (uint32_t)from);
+}
+
+static int delete_files(const struct manifest *m, const struct bitfield *chosen,
+                        int dir, const char *top)
 {
     int number = 0;
     size_t i;
 
-    for (i = 0; i < m->file_count; i++) {
+    for (i = next_file(chosen, 0); i < m->file_count;
+         i = next_file(chosen, i + 1)) {
         char *path = path_of(m, top, i);
         const char *last;
         int parent = beneath_open_parent(dir, path, false, &last);
@@ -69,6 +78,11 @@ int removal_delete(const struct manifest *m, int dir, const char *top)
     extras_delete(m, dir, top);
     errno = number;
     return number == 0 ? 0 : -1;
+}
+
+int removal_delete(const struct manifest *m, int dir, const char *top)
+{
+    return delete_files(m, NULL, dir, top);
 }
 
 /* What is not there was never loaded, or is moved already. */
@@ -89,11 +103,14 @@ static int move_file(int from, int to, const char *path)
     return rv < 0 && !is_gone(errno) ? -1 : 0;
 }
 
-static int move_all(const struct manifest *m, int from, int to, const char *top)
+static int move_top(const struct item_record *r, int from, int to,
+                    const char *top)
 {
+    const struct manifest *m = r->manifest;
     size_t i;
 
-    for (i = 0; i < m->file_count; i++) {
+    for (i = next_file(r->chosen, 0); i < m->file_count;
+         i = next_file(r->chosen, i + 1)) {
         char *path = path_of(m, top, i);
         int rv = move_file(from, to, path);
         int number = errno;
@@ -108,6 +125,21 @@ static int move_all(const struct manifest *m, int from, int to, const char *top)
         }
     }
     return 0;
+}
+
+/* Beside the .part there may be the files of an earlier choice. */
+static bool has_two_tops(const struct item_record *r, const char *top)
+{
+    return r->chosen != NULL && strcmp(top, r->file_name) != 0;
+}
+
+static int move_all(const struct item_record *r, int from, int to,
+                    const char *top)
+{
+    int rv = move_top(r, from, to, top);
+
+    return rv == 0 && has_two_tops(r, top) ? move_top(r, from, to, r->file_name)
+                                           : rv;
 }
 
 /* Directories that were made for what did not come. */
@@ -215,6 +247,11 @@ static bool delete_tree(int parent, const char *name, int depth)
     return true;
 }
 
+void removal_delete_scratch(const char *path)
+{
+    (void)delete_tree(AT_FDCWD, path, 0);
+}
+
 /* Its record is damaged, so nobody knows its files any more. Only
  * removal_take() puts something into the state directory: that may go as a
  * whole. What lies beside its old place cannot be told from other people's
@@ -283,13 +320,13 @@ static int take_to(const char *state_dir, const struct item_record *r, int from,
 {
     char *path = place_path(state_dir, r, place);
     int dir = make_place(path);
-    int rv = dir < 0 ? -1 : move_all(r->manifest, from, dir, top);
+    int rv = dir < 0 ? -1 : move_all(r, from, dir, top);
     int number = errno;
 
     if (rv == 0) {
         extras_delete(r->manifest, from, top); /* they are easily made again */
     } else if (dir >= 0) {                     /* it goes as a whole or stays */
-        (void)move_all(r->manifest, dir, from, top);
+        (void)move_all(r, dir, from, top);
         remove_empty(r->manifest, dir, top);
         (void)rmdir(path);
     }
@@ -327,7 +364,10 @@ int removal_take(const char *state_dir, const struct item_record *r,
         rv = take_to(state_dir, r, from, top, PLACE_BESIDE);
     }
     if (rv < 0 && cannot_be_kept(errno)) {
-        rv = removal_delete(r->manifest, from, top);
+        rv = delete_files(r->manifest, r->chosen, from, top);
+        if (rv == 0 && has_two_tops(r, top)) {
+            rv = delete_files(r->manifest, r->chosen, from, r->file_name);
+        }
     }
     if (rv < 0) {
         rv = err_set_errno(e, errno, _("cannot delete %s/%s"), r->directory,
@@ -347,8 +387,8 @@ static int bring_back_from(const struct item_record *r, const char *path,
     int dir = open_place(path);
     int rv = 0;
 
-    if (dir >= 0 && (move_all(r->manifest, dir, to, r->file_name) < 0 ||
-                     move_all(r->manifest, dir, to, part) < 0)) {
+    if (dir >= 0 && (move_all(r, dir, to, r->file_name) < 0 ||
+                     move_all(r, dir, to, part) < 0)) {
         rv = err_set_errno(e, errno, _("cannot put %s/%s back"), r->directory,
                            r->file_name);
     }
@@ -378,6 +418,7 @@ static int bring_back(const char *state_dir, const struct item_record *r,
         free(path);
     }
     if (rv == 0 && r->complete && r->manifest->extra_count > 0 &&
+        (r->chosen == NULL || bitfield_is_full(r->chosen)) &&
         extras_make(r->manifest, to, r->file_name) < 0) {
         log_warn("removal", "%s: %s", r->name, err_text(err_from_errno(errno)));
     }

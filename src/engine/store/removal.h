@@ -30,6 +30,9 @@ const void *removal_lane(void);
  * are empty then. -1 with errno of the first that could not be deleted. */
 int removal_delete(const struct manifest *m, int dir, const char *top);
 
+/* Delete a directory that nobody else writes to, with all that is in it. */
+void removal_delete_scratch(const char *path);
+
 /* Forget the item and put its data, which has the name `top` now, aside. Where
  * there is no place for that it is deleted at once. On failure all is as it
  * was. */

@@ -212,12 +212,12 @@ static int cut_parts(struct iovec *parts, int count, uint64_t size)
 }
 
 /* Has the final name been given while we looked for the other one? */
-static bool was_renamed(struct storage *s, bool was_complete)
+static bool was_renamed(struct storage *s, size_t file, bool was_placed)
 {
     bool result;
 
     pthread_mutex_lock(&s->lock);
-    result = !was_complete && atomic_load(&s->is_complete);
+    result = !was_placed && storage_is_placed(s, file);
     pthread_mutex_unlock(&s->lock);
     return result;
 }
@@ -226,10 +226,10 @@ static bool was_renamed(struct storage *s, bool was_complete)
 static int get_readable(struct storage *s, size_t file,
                         struct filecache_file **out, struct err *e)
 {
-    bool was_complete = atomic_load(&s->is_complete);
+    bool was_placed = storage_is_placed(s, file);
     int rv = get_file(s, file, false, out, e);
 
-    if (rv == P2P_ENOENT && was_renamed(s, was_complete)) {
+    if (rv == P2P_ENOENT && was_renamed(s, file, was_placed)) {
         rv = get_file(s, file, false, out, e);
     }
     return rv == P2P_ENOENT && atomic_load(&s->is_complete)
@@ -286,7 +286,7 @@ static int read_file(struct storage *s, const struct piece_place *at,
     if (rv < 0) {
         return rv;
     }
-    if (atomic_load(&s->is_complete)) {
+    if (storage_is_placed(s, at->file)) {
         rv = check_unchanged(s, at->file, f, e);
     } else if (piece != NO_CHECK) {
         rv = check_piece(s, piece, at->file, f, e);
@@ -394,8 +394,8 @@ int storage_read_cached(struct storage *s, uint32_t piece, uint32_t offset,
     }
     rv = fd_preadv_cached(f->fd, parts, count, at.offset);
     if (rv == 0 &&
-        !(atomic_load(&s->is_complete) ? is_surely_unchanged(s, at.file, f)
-                                       : is_surely_ours(s, at.file, f))) {
+        !(storage_is_placed(s, at.file) ? is_surely_unchanged(s, at.file, f)
+                                        : is_surely_ours(s, at.file, f))) {
         rv = P2P_EAGAIN;
     }
     filecache_release(f);
@@ -454,7 +454,7 @@ int storage_write(struct storage *s, uint32_t piece, uint32_t offset,
         return err_set(e, P2P_EINVAL, _("%s is complete"), s->path);
     }
     rv = find_place(s, piece, offset, size, &at);
-    if (rv < 0 || size > at.rest) {
+    if (rv < 0 || size > at.rest || storage_is_placed(s, at.file)) {
         return err_set(e, P2P_ERANGE, "no such part of a piece");
     }
     if (write_whole(s, at.file, data, size)) {
@@ -564,6 +564,21 @@ char *storage_top(const struct storage *s)
 {
     return atomic_load(&s->is_complete) ? mem_strdup(s->name)
                                         : storage_part_name(s);
+}
+
+const struct bitfield *storage_skipped(const struct storage *s)
+{
+    return s->skipped;
+}
+
+uint64_t storage_wanted_bytes(const struct storage *s)
+{
+    return s->wanted_bytes;
+}
+
+bool storage_is_scratch(const struct storage *s)
+{
+    return s->is_scratch;
 }
 
 bool storage_close_idle(void)

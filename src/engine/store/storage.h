@@ -57,6 +57,12 @@ const char *storage_path(const struct storage *s); /* final absolute path */
 char *storage_top(const struct storage *s); /* "NAME.part" or "NAME"; free() */
 bool storage_is_complete(const struct storage *s);
 
+/* Pieces that are not to be loaded (NULL: none), and the bytes of the others.
+ */
+const struct bitfield *storage_skipped(const struct storage *s);
+uint64_t storage_wanted_bytes(const struct storage *s);
+bool storage_is_scratch(const struct storage *s); /* storage_choice.h */
+
 /* Read or write within one piece. Worker. Reads past the end of the file but
  * within the piece length give zeros (libtorrent asks for padded tail blocks).
  * P2P_EVERIFY when it is no longer what was hashed, or loaded. */

@@ -28,6 +28,7 @@ struct storage *storage_new(const struct manifest *m, const char *directory,
 
     atomic_init(&s->refs, 1);
     s->m = m;
+    s->wanted_bytes = m->size;
     s->directory = mem_strdup(directory);
     s->name = mem_strdup(name != NULL ? name : m->name);
     s->path = mem_printf("%s%s%s", directory,
@@ -47,6 +48,9 @@ void storage_free(struct storage *s)
 {
     pthread_mutex_destroy(&s->lock);
     pthread_mutex_destroy(&s->sync_lock);
+    bitfield_free(s->chosen);
+    bitfield_free(s->placed);
+    bitfield_free(s->skipped);
     bitfield_free(s->bad);
     bitfield_free(s->touched);
     bitfield_free(s->assumed);
@@ -62,10 +66,16 @@ void storage_free(struct storage *s)
 
 /* ---- Names -------------------------------------------------------------- */
 
+bool storage_is_placed(const struct storage *s, size_t file)
+{
+    return atomic_load(&s->is_complete) ||
+           (s->placed != NULL && bitfield_test(s->placed, (uint32_t)file));
+}
+
 /* "NAME.part" or "NAME", and below it the file; free(). */
 char *storage_relative_path(const struct storage *s, size_t file)
 {
-    const char *suffix = atomic_load(&s->is_complete) ? "" : PART_SUFFIX;
+    const char *suffix = storage_is_placed(s, file) ? "" : PART_SUFFIX;
 
     return s->m->is_directory
                ? mem_printf("%s%s/%s", s->name, suffix, s->m->files[file].path)

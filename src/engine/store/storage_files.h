@@ -7,6 +7,9 @@
  *   one file      NAME.part          --storage_finish--> NAME
  *   a directory   NAME.part/a/b.txt  --storage_finish--> NAME/a/b.txt
  *
+ * When only some files are chosen, each is moved by itself: NAME may hold those
+ * of an earlier choice, which are "placed" and never written to.
+ *
  * Files of a directory are made when their first byte is written.
  *
  * Descriptors are not kept here but in engine/filecache. The storage's own lock
@@ -37,6 +40,12 @@ struct storage {
     atomic_bool is_complete;
     bool was_begun; /* its .part was there before */
 
+    /* NULL unless only a part of it is loaded. */
+    struct bitfield *chosen, *placed; /* files */
+    struct bitfield *skipped;         /* pieces */
+    uint64_t wanted_bytes;
+    bool is_scratch; /* it never gets a final name */
+
     pthread_mutex_t lock;
     struct storage_stamp *stamps; /* what files must look like, or NULL */
     struct bitfield *dirty;       /* files written since the last sync */
@@ -61,6 +70,9 @@ void storage_free(struct storage *s); /* without asking for references */
 /* "NAME.part" or "NAME", and below it the file; free(). */
 char *storage_relative_path(const struct storage *s, size_t file);
 char *storage_part_name(const struct storage *s);
+
+/* Does the file lie under its final name? */
+bool storage_is_placed(const struct storage *s, size_t file);
 
 /* The target directory, O_PATH; or a code. */
 int storage_open_directory(const struct storage *s, struct err *e);

@@ -7,6 +7,7 @@
 #include "engine/store/storage.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -16,6 +17,7 @@
 #include "engine/disk/extras.h"
 #include "engine/disk/filecache.h"
 #include "engine/disk/guard.h"
+#include "engine/store/choice.h"
 #include "engine/store/storage_files.h"
 #include "util/bitfield.h"
 #include "util/err.h"
@@ -102,6 +104,9 @@ int storage_find_damaged(struct storage *s, int64_t written_ns,
     for (size_t i = 0; i < s->m->file_count && rv == 0; i++) {
         const struct manifest_file *f = &s->m->files[i];
 
+        if (s->placed != NULL && storage_is_placed(s, i)) {
+            continue;
+        }
         if (now[i].inode != 0 && guard_get(now[i].mtime_ns) != GUARD_OURS) {
             bitfield_set(s->touched, (uint32_t)i);
         }
@@ -239,6 +244,11 @@ static int complete_file(struct storage *s, int dir, size_t file,
     return rv;
 }
 
+static bool is_loaded(const struct storage *s, size_t file)
+{
+    return choice_has(s->chosen, file) && !storage_is_placed(s, file);
+}
+
 /* Every file is there with its full size; empty ones are made, and at last what
  * there is beside files. */
 static int complete_files(struct storage *s, struct err *e)
@@ -252,9 +262,13 @@ static int complete_files(struct storage *s, struct err *e)
     bitfield_free(s->bad);
     s->bad = bitfield_new(s->m->piece_count);
     for (i = 0; i < s->m->file_count && rv == 0; i++) {
-        rv = complete_file(s, dir, i, &stamps[i], e);
+        if (is_loaded(s, i)) {
+            rv = complete_file(s, dir, i, &stamps[i], e);
+        } else if (choice_has(s->chosen, i)) {
+            stamps[i] = s->stamps[i];
+        }
     }
-    if (rv == 0 && s->m->extra_count > 0) {
+    if (rv == 0 && s->m->extra_count > 0 && s->chosen == NULL) {
         char *part = storage_part_name(s);
 
         if (extras_make(s->m, dir, part) < 0) {
@@ -309,13 +323,59 @@ struct bitfield *storage_take_bad(struct storage *s)
     return bad;
 }
 
+static int place_file(struct storage *s, int dir, size_t file, struct err *e)
+{
+    char *from = storage_relative_path(s, file);
+    char *to = mem_printf("%s/%s", s->name, s->m->files[file].path);
+    const char *last;
+    int old = beneath_open_parent(dir, from, false, &last);
+    int new = old < 0 ? -1 : beneath_open_parent(dir, to, true, &last);
+    int rv = 0;
+
+    pthread_mutex_lock(&s->lock); /* readers see both or neither */
+    if (new < 0 || beneath_rename(old, last, new, last) < 0) {
+        rv = STORAGE_FAIL(s, _("cannot give %s/%s its final name"), from, e);
+    } else {
+        (void)bitfield_set(s->placed, (uint32_t)file);
+        (void)bitfield_set(s->dirty, (uint32_t)file); /* its new directory */
+    }
+    pthread_mutex_unlock(&s->lock);
+    beneath_remove_parents(dir, from);
+    fd_close(new);
+    fd_close(old);
+    free(to);
+    free(from);
+    return rv;
+}
+
+/* Links and empty directories come with the last file. */
+static int place_chosen(struct storage *s, int dir, struct err *e)
+{
+    char *part = storage_part_name(s);
+    int rv = 0;
+
+    for (size_t i = 0; i < s->m->file_count && rv == 0; i++) {
+        rv = is_loaded(s, i) ? place_file(s, dir, i, e) : 0;
+    }
+    (void)unlinkat(dir, part, AT_REMOVEDIR);
+    free(part);
+    if (rv == 0 && bitfield_is_full(s->chosen) &&
+        extras_make(s->m, dir, s->name) < 0) {
+        rv = STORAGE_FAIL(s, _("cannot make %s/%s"), s->name, e);
+    }
+    filecache_forget(s); /* open for writing */
+    rv = rv == 0 ? storage_sync(s, e) : rv;
+    atomic_store(&s->is_complete, rv == 0);
+    return rv;
+}
+
 int storage_finish(struct storage *s, struct err *e)
 {
     char *part = NULL;
     int dir = -1;
     int rv;
 
-    if (atomic_load(&s->is_complete)) {
+    if (atomic_load(&s->is_complete) || s->is_scratch) {
         return 0;
     }
     rv = complete_files(s, e);
@@ -332,6 +392,11 @@ int storage_finish(struct storage *s, struct err *e)
     dir = storage_open_directory(s, e);
     if (dir < 0) {
         return dir;
+    }
+    if (s->chosen != NULL) {
+        rv = place_chosen(s, dir, e);
+        close(dir);
+        return rv;
     }
     part = storage_part_name(s);
     pthread_mutex_lock(&s->lock); /* readers see both or neither */

@@ -45,6 +45,7 @@ void fetch_start(struct swarm *s)
         .piece_size = piece_size,
         .arg = s->m,
         .have = content_verified(s->content),
+        .skipped = storage_skipped(content_storage(s->content)),
         .sequential = s->sequential,
     };
     struct intake_setup intake = {.loop = s->loop,
@@ -766,6 +767,8 @@ static void on_room(void *arg)
 
 void fetch_lost(struct swarm *s, uint32_t piece)
 {
+    const struct bitfield *skipped =
+        storage_skipped(content_storage(s->content));
     struct bitfield *verified = content_verified(s->content);
 
     loop_assert_owner(s->loop);
@@ -779,7 +782,8 @@ void fetch_lost(struct swarm *s, uint32_t piece)
             peer_send_donthave(s->members[i]->peer, piece);
         }
     }
-    if (s->picker != NULL) {
+    if (s->picker != NULL &&
+        (skipped == NULL || !bitfield_test(skipped, piece))) {
         picker_failed_piece(s->picker, piece);
         intake_unrecord(s->intake, piece);
         fetch_fill_all(s);

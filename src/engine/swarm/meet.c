@@ -12,6 +12,7 @@
 #include "engine/policy/book.h"
 #include "engine/store/content.h"
 #include "engine/store/item.h"
+#include "engine/store/storage.h"
 #include "engine/swarm/swarm_dial.h"
 #include "engine/swarm/swarm_parts.h"
 #include "net/loop.h"
@@ -106,7 +107,7 @@ static void on_save_timer(void *arg)
 /* The first news goes to the disk at once, what follows is gathered. */
 static void cache_changed(struct swarm *s)
 {
-    s->cache_is_dirty = true;
+    s->cache_is_dirty = !storage_is_scratch(content_storage(s->content));
     if (s->cache_job == NULL && !timer_is_running(s->cache_timer)) {
         on_save_timer(s);
     }

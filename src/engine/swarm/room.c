@@ -8,12 +8,12 @@
 #include <sys/statvfs.h>
 
 #include "engine/disk/disk.h"
+#include "engine/policy/picker.h"
 #include "engine/store/content.h"
 #include "engine/store/removal.h"
 #include "engine/store/storage.h"
 #include "engine/swarm/swarm_parts.h"
 #include "net/loop.h"
-#include "util/bitfield.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -112,11 +112,12 @@ static void look_done(void *arg)
 /* What is still to come. While it comes, only the reserve counts. */
 static uint64_t missing(const struct swarm *s)
 {
-    uint64_t left = (uint64_t)(s->m->piece_count -
-                               bitfield_count(content_verified(s->content))) *
-                    s->m->piece_length;
+    uint64_t most = storage_wanted_bytes(content_storage(s->content));
+    uint64_t left =
+        (uint64_t)(s->m->piece_count - picker_verified_count(s->picker)) *
+        s->m->piece_length;
 
-    return left < s->m->size ? left : s->m->size;
+    return left < most ? left : most;
 }
 
 void room_look(struct swarm *s)

@@ -169,6 +169,13 @@ static void on_park_timer(void *arg)
     room_look(arg);
 }
 
+void swarm_set_sequential(struct swarm *s, bool is_sequential)
+{
+    if (s->picker != NULL) {
+        picker_set_sequential(s->picker, is_sequential);
+    }
+}
+
 void swarm_retry(struct swarm *s)
 {
     fetch_retry(s);

@@ -88,6 +88,9 @@ void swarm_answer_history(struct swarm *s, uint64_t ticket,
 /* Pause: no requests, no serving, connections closed; addresses are kept. */
 void swarm_set_paused(struct swarm *s, bool paused);
 
+/* Ask for the first missing pieces from now on, or for the rarest. */
+void swarm_set_sequential(struct swarm *s, bool is_sequential);
+
 /* Loading was parked or failed: try again now. */
 void swarm_retry(struct swarm *s);
 

@@ -21,6 +21,7 @@
 #include "engine/transfer/announce.h"
 #include "engine/transfer/reversal.h"
 #include "engine/transfer/transfer_check.h"
+#include "engine/transfer/transfer_choice.h"
 #include "engine/transfer/transfer_receipt.h"
 #include "engine/transfer/transfer_stage.h"
 #include "engine/transfer/transfer_view.h"
@@ -38,6 +39,7 @@
 
 static void run(struct transfer *t);
 static void on_checked(struct transfer *t);
+static void on_opened(void *arg, const struct filejob_opened *result);
 
 /* ---- Small things ------------------------------------------------------ */
 
@@ -104,6 +106,9 @@ void transfer_drop(void *transfer)
     item_record_free(t->record);
     bitfield_free(t->known);
     receipt_free(t->receipt);
+    bitfield_free(t->more);
+    bitfield_free(t->asked);
+    free(t->sum);
     free(t->reason);
     free(t->unreadable);
     free(t);
@@ -181,7 +186,8 @@ static void on_swarm_stopped(void *arg)
 
     transfer_swarm_ended(t);
     transfer_receipt_save(t);
-    if (transfer_is_in(t, STAGE_QUEUED) && !t->record->complete) {
+    if (transfer_is_in(t, STAGE_QUEUED) &&
+        (!t->record->complete || t->more != NULL)) {
         run(t); /* that waited for it */
     }
     t->core->on_ended(t->core);
@@ -237,9 +243,7 @@ static void on_complete(void *arg)
 
     t->record->complete = true;
     transfer_receipt_finish(t);
-    core_notice(t->core, NOTICE_DONE, t->record->group, t->record->name,
-                _("%s is verified: %s/%s"), t->record->name,
-                t->record->directory, t->record->file_name);
+    transfer_choice_tell_done(t);
     take_stamps(t, FILEJOB_STAMPS_HASHED);
     if (g != NULL &&
         listing_state(&t->record->listing, group_roster(g)) != LISTING_COUNTS) {
@@ -375,6 +379,7 @@ static void load(struct transfer *t)
         .content = t->content,
         .membership = membership_of(t),
         .load = true,
+        .sequential = t->record->is_sequential,
         .reserve = t->core->reserve,
         .listen_port = server_port(t->core->server),
         .from = server_host(t->core->server),
@@ -415,7 +420,8 @@ static void serve(struct transfer *t)
         transfer_describe_damage(t, text, sizeof text);
     }
     transfer_move(t, STAGE_SHARING, t->is_damaged ? text : NULL);
-    announce(t, t->is_damaged ? "started" : "completed");
+    announce(t,
+             t->is_damaged || transfer_is_partial(t) ? "started" : "completed");
 }
 
 /* ---- Starting ---------------------------------------------------------- */
@@ -466,6 +472,11 @@ static void run(struct transfer *t)
     }
     if (transfer_check_is_due(t)) { /* it failed last time */
         transfer_check(t, 0, on_checked);
+        return;
+    }
+    if (t->more != NULL) {
+        forget_group_wait(t);
+        transfer_choice_reopen(t, on_opened);
         return;
     }
     if (t->ending != NULL && !t->record->complete) {
@@ -548,6 +559,7 @@ static void on_opened(void *arg, const struct filejob_opened *result)
     setup.verified = result->verified;
     t->content = content_new(&setup);
     content_set_origin(t->content, t->is_origin);
+    transfer_choice_opened(t, result->was_there);
     if (result->is_original) {
         t->record->is_original = true;
         if (t->data == TRANSFER_DATA_GOES) { /* asked for before we knew */
@@ -568,7 +580,8 @@ static void on_opened(void *arg, const struct filejob_opened *result)
         remember(t);
     }
     if (t->record->complete && !result->has_changed &&
-        !bitfield_is_full(result->verified)) { /* known from last time */
+        transfer_sum(t).pieces_here <
+            transfer_sum(t).pieces) { /* known from last time */
         t->is_damaged = true;
         transfer_refuse_damaged(t, 0);
     }
@@ -590,6 +603,7 @@ void transfer_adopt(struct core *c, struct item_record *r,
     t->core = c;
     t->record = r;
     t->origin = origin;
+    t->asked = origin == FILEJOB_DOWNLOAD ? choice_copy(r->chosen) : NULL;
     r->is_original = r->is_original || origin == FILEJOB_SHARE;
     memcpy(t->hash, r->manifest->hash, MANIFEST_HASH);
     hex_encode(t->hash, MANIFEST_HASH, t->hex);
@@ -758,6 +772,21 @@ void transfer_wait_at(struct transfer *t, const char *directory,
         transfer_resume(t, 0);
     } else if (transfer_is_in(t, STAGE_STOPPED) && t->jobs == 0) {
         run(t); /* its group was left; perhaps it is ours again */
+    }
+}
+
+void transfer_wait_for(struct transfer *t, const struct bitfield *files,
+                       const char *directory, const char *file_name,
+                       uint64_t request)
+{
+    if (transfer_is_going(t) || !transfer_choice_add(t, files)) {
+        transfer_wait_at(t, directory, file_name, request);
+        return;
+    }
+    transfer_answer_later(t, request, directory, file_name);
+    if (t->content != NULL && !transfer_is_checking(t)) {
+        transfer_move(t, STAGE_QUEUED, NULL);
+        run(t);
     }
 }
 

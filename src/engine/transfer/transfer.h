@@ -19,6 +19,7 @@
 #include "engine/store/filejob.h"
 #include "msgq/rows.h"
 
+struct bitfield;
 struct core;
 struct endpoint;
 struct transfer;
@@ -56,6 +57,10 @@ void transfer_wait(struct transfer *t, uint64_t request); /* when complete */
  * `file_name`. */
 void transfer_wait_at(struct transfer *t, const char *directory,
                       const char *file_name, uint64_t request);
+/* The same for some files of a folder, which are wanted from now on. */
+void transfer_wait_for(struct transfer *t, const struct bitfield *files,
+                       const char *directory, const char *file_name,
+                       uint64_t request);
 void transfer_pause(struct transfer *t, uint64_t request);
 void transfer_resume(struct transfer *t, uint64_t request);
 void transfer_stop(struct transfer *t, uint64_t request);

@@ -22,7 +22,7 @@
 
 void transfer_describe_damage(const struct transfer *t, char *out, size_t size)
 {
-    const struct bitfield *have = content_verified(t->content);
+    struct choice_sum sum = transfer_sum(t);
 
     if (t->unreadable != NULL) {
         snprintf(out, size, "%s", t->unreadable);
@@ -31,7 +31,7 @@ void transfer_describe_damage(const struct transfer *t, char *out, size_t size)
     snprintf(out, size,
              _("the file changed on disk: %u of %u pieces still fit and are "
                "offered"),
-             (unsigned)bitfield_count(have), (unsigned)bitfield_size(have));
+             (unsigned)sum.pieces_here, (unsigned)sum.pieces);
 }
 
 void transfer_refuse_damaged(struct transfer *t, uint64_t request)
@@ -45,7 +45,7 @@ void transfer_refuse_damaged(struct transfer *t, uint64_t request)
 
     if (request != 0) {
         core_reply(t->core, request, code, why);
-    } else {
+    } else if (t->more == NULL) { /* or what is missing comes again */
         transfer_answer_waiters(t, code, why);
     }
 }
@@ -129,12 +129,13 @@ static void on_hashed(void *arg, int code, const char *why,
                       struct bitfield *good)
 {
     struct transfer *t = arg;
-    uint32_t bad = bitfield_size(good) - bitfield_count(good);
+    uint32_t bad;
 
     t->verify = NULL;
     bitfield_free(t->known);
     t->known = NULL;
     bitfield_copy(content_verified(t->content), good);
+    bad = transfer_sum(t).pieces - transfer_sum(t).pieces_here;
     if (code == 0) {
         keep_verdict(t->record, good);
     }

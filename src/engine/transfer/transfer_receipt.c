@@ -64,7 +64,7 @@ void transfer_receipt_finish(struct transfer *t)
                                    .group = t->record->group,
                                    .name = t->record->name,
                                    .detail = row.givers,
-                                   .bytes = t->record->manifest->size,
+                                   .bytes = transfer_sum(t).bytes,
                                    .took_ms = row.took_ms});
     free(row.givers);
     free(row.last_holder);

@@ -9,8 +9,10 @@
 
 #include "engine/core/core.h"
 #include "engine/server/server.h"
+#include "engine/store/content.h"
 #include "engine/store/item.h"
 #include "engine/transfer/announce.h"
+#include "util/bitfield.h"
 #include "util/log.h"
 #include "util/mem.h"
 
@@ -25,11 +27,12 @@ static const struct state_rule rules[] = {
     [STAGE_OPENING] = {"opening",
                        TO(LOST) | TO(QUEUED) | TO(HASHING) | TO(REMOVING)},
     [STAGE_LOST] = {"lost", TO(REMOVING)},
-    [STAGE_QUEUED] = {"queued", ANYWHERE},
+    [STAGE_QUEUED] = {"queued", ANYWHERE | TO(OPENING)},
     [STAGE_WAITING] = {"waiting", ANYWHERE},
     [STAGE_LOADING] = {"loading", ANYWHERE},
     [STAGE_PAUSED] = {"paused", ANYWHERE},
-    [STAGE_SHARING] = {"sharing", TO(STOPPED) | TO(LOOKING) | TO(REMOVING)},
+    [STAGE_SHARING] = {"sharing",
+                       TO(QUEUED) | TO(STOPPED) | TO(LOOKING) | TO(REMOVING)},
     [STAGE_STOPPED] = {"stopped", ANYWHERE & ~TO(FAILED)},
     [STAGE_FAILED] = {"failed", ANYWHERE & ~(TO(WAITING) | TO(SHARING))},
     [STAGE_LOOKING] = {"looking", TO(HASHING) | TO(FAILED) | TO(REMOVING)},
@@ -80,6 +83,35 @@ bool transfer_is_in(const struct transfer *t, enum transfer_stage stage)
 bool transfer_is_checking(const struct transfer *t)
 {
     return transfer_is_in(t, STAGE_LOOKING) || transfer_is_in(t, STAGE_HASHING);
+}
+
+struct choice_sum transfer_sum(const struct transfer *t)
+{
+    const struct item_record *r = t->record;
+    const struct bitfield *have =
+        t->content != NULL ? content_verified(t->content) : NULL;
+    struct transfer_sum now = {.verified =
+                                   have != NULL ? bitfield_count(have) : 0,
+                               .is_complete = r->complete};
+
+    if (t->sum != NULL && t->sum->chosen.files > 0 &&
+        t->sum->verified == now.verified &&
+        t->sum->is_complete == now.is_complete) {
+        return t->sum->chosen;
+    }
+    for (size_t i = 0; i < r->manifest->file_count; i++) {
+        if (choice_has(r->chosen, i)) {
+            choice_sum_file(&now.chosen, r->manifest, i, have, r->complete);
+        }
+    }
+    if (have == NULL && r->complete) {
+        now.chosen.bytes_here = now.chosen.bytes;
+        now.chosen.files_here = now.chosen.files;
+    }
+    if (t->sum != NULL) {
+        *t->sum = now;
+    }
+    return now.chosen;
 }
 
 void transfer_withdraw(struct transfer *t)

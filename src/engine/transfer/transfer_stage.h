@@ -13,6 +13,7 @@
 #include <stdint.h>
 #include <sys/queue.h>
 
+#include "engine/store/choice.h"
 #include "engine/store/filejob.h"
 #include "engine/swarm/swarm.h"
 #include "msgq/event.h"
@@ -63,6 +64,13 @@ enum transfer_data {
     TRANSFER_DATA_KEPT, /* it was asked to go, but is an original */
 };
 
+/* A folder may have very many files: they are counted only after a change. */
+struct transfer_sum {
+    struct choice_sum chosen;
+    uint32_t verified;
+    bool is_complete;
+};
+
 struct transfer {
     struct core *core;
     char hex[2 * MANIFEST_HASH + 1];
@@ -86,6 +94,11 @@ struct transfer {
     /* transfer_receipt.c */
     struct receipt *receipt;
     int64_t receipt_due_ms; /* when it is to be written; 0: it is */
+
+    /* transfer_choice.c */
+    struct bitfield *more;    /* files to be added once nothing runs; or NULL */
+    struct bitfield *asked;   /* those that it is being opened for */
+    struct transfer_sum *sum; /* of a folder whose files are open */
 
     /* transfer_check.c */
     struct bitfield *known; /* pieces that need not be hashed; NULL when no
@@ -118,6 +131,9 @@ enum transfer_state transfer_stage_shown(const struct transfer *t);
 
 bool transfer_is_in(const struct transfer *t, enum transfer_stage stage);
 bool transfer_is_checking(const struct transfer *t);
+
+/* The files that are wanted, and what is here of them. */
+struct choice_sum transfer_sum(const struct transfer *t);
 
 /* Offer it no longer. */
 void transfer_withdraw(struct transfer *t);

@@ -61,9 +61,21 @@ static void shift_rates(struct transfer *t, int64_t now)
     }
 }
 
+/* A check goes through files that were not chosen, too. */
+static uint64_t bytes_done(const struct transfer *t)
+{
+    struct choice_sum sum = transfer_sum(t);
+
+    if (t->verify == NULL) {
+        return sum.bytes_here;
+    }
+    return t->verify_done < sum.bytes ? t->verify_done : sum.bytes;
+}
+
 static int64_t eta_of(const struct transfer *t)
 {
-    uint64_t left = transfer_bytes_left(t);
+    struct choice_sum sum = transfer_sum(t);
+    uint64_t left = sum.bytes - sum.bytes_here;
 
     if (left == 0) {
         return 0;
@@ -79,19 +91,21 @@ static void post_progress(struct transfer *t, uint64_t request)
 
     e->request = request;
     p->phase = transfer_state(t);
-    p->total = t->record->manifest->size;
-    p->done =
-        t->verify != NULL ? t->verify_done : p->total - transfer_bytes_left(t);
+    p->total = transfer_sum(t).bytes;
+    p->done = bytes_done(t);
     p->rate = t->loaded.rate_down;
     p->eta = eta_of(t);
     p->peers = t->loaded.peers;
     core_post(t->core, e);
 }
 
-/* A swarm of a complete item lives on for the connections it had. */
+/* A swarm of a complete item lives on for the connections it had. With only
+ * some of the files those never end by themselves. */
 static void retire_swarm(struct transfer *t)
 {
-    if (t->record->complete && t->loaded.peers == 0 &&
+    if (t->record->complete &&
+        (t->loaded.peers == 0 ||
+         (transfer_is_partial(t) && t->loaded.rate_up == 0)) &&
         transfer_is_in(t, STAGE_SHARING)) {
         transfer_end_swarm(t);
     }
@@ -312,6 +326,11 @@ bool transfer_is_complete(const struct transfer *t)
     return t->record->complete && !t->is_damaged;
 }
 
+bool transfer_is_partial(const struct transfer *t)
+{
+    return t->record->chosen != NULL && !bitfield_is_full(t->record->chosen);
+}
+
 bool transfer_was_complete(const struct transfer *t)
 {
     return t->record->complete;
@@ -332,28 +351,32 @@ uint32_t transfer_pieces_have(const struct transfer *t)
 
 uint64_t transfer_bytes_left(const struct transfer *t)
 {
-    const struct manifest *m = t->record->manifest;
-    const struct bitfield *have;
-    uint64_t left = 0, offset;
-    uint32_t piece, length;
+    return t->record->manifest->size - transfer_sum(t).bytes_here;
+}
 
-    if (t->content == NULL) {
-        return t->record->complete ? 0 : m->size;
-    }
-    have = content_verified(t->content);
-    if (bitfield_is_full(have)) {
-        return 0;
-    }
-    left = (uint64_t)(m->piece_count - bitfield_count(have)) * m->piece_length;
-    /* Last pieces of files are short; for one file that is the last piece. */
-    if (m->file_count == 1) {
-        manifest_piece(m, m->piece_count - 1, &offset, &length);
-        piece = m->piece_count - 1;
-        if (!bitfield_test(have, piece)) {
-            left -= m->piece_length - length;
+struct content *transfer_content(const struct transfer *t)
+{
+    return t->content;
+}
+
+const struct bitfield *transfer_chosen(const struct transfer *t)
+{
+    return t->record->chosen;
+}
+
+const struct listing *transfer_listing_at(struct core *c, const char *directory,
+                                          const char *file_name)
+{
+    const struct transfer *t;
+    size_t cursor = 0;
+
+    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
+        if (strcmp(t->record->file_name, file_name) == 0 &&
+            strcmp(t->record->directory, directory) == 0) {
+            return &t->record->listing;
         }
     }
-    return left < m->size ? left : m->size;
+    return NULL;
 }
 
 uint8_t *transfer_bitmap(const struct transfer *t, size_t *size)
@@ -395,16 +418,14 @@ char *transfer_parked_text(int code, const char *why)
 char *transfer_stopped_text(const struct transfer *t)
 {
     const struct item_record *r = t->record;
-    uint64_t left;
+    struct choice_sum sum = transfer_sum(t);
 
-    if (r->complete || t->content == NULL) {
+    if (r->complete || t->content == NULL || sum.bytes == 0) {
         return mem_strdup(_("canceled"));
     }
-    left = transfer_bytes_left(t);
     return mem_printf(_("stopped at %d%%; the same command goes on with "
                         "%s/%s.part"),
-                      (int)((double)(r->manifest->size - left) * 100 /
-                            (double)r->manifest->size),
+                      (int)((double)sum.bytes_here * 100 / (double)sum.bytes),
                       r->directory, r->file_name);
 }
 
@@ -476,9 +497,12 @@ void transfer_fill_row(const struct transfer *t, struct row_transfer *row)
     row->path = mem_printf("%s/%s", t->record->directory, t->record->file_name);
     row->reason = mem_strdup(explain(t));
     row->state = shown_state(t);
-    row->size = m->size;
-    row->have =
-        t->verify != NULL ? t->verify_done : m->size - transfer_bytes_left(t);
+    row->size = transfer_sum(t).bytes;
+    row->files = m->is_directory ? (uint32_t)m->file_count : 0;
+    row->files_here = m->is_directory ? transfer_sum(t).files_here : 0;
+    row->is_partial = transfer_is_partial(t);
+    row->is_sequential = t->record->is_sequential;
+    row->have = bytes_done(t);
     row->piece_count = m->piece_count;
     row->piece_length = m->piece_length;
     row->pieces_have = transfer_pieces_have(t);
@@ -549,7 +573,8 @@ void transfer_tell_apart(struct core *c, struct rows *rows)
 void transfer_fill_file(const struct transfer *t, struct row_file *row)
 {
     row->state = shown_state(t);
-    row->have = t->record->manifest->size - transfer_bytes_left(t);
+    row->have = transfer_sum(t).bytes_here;
+    row->files_here = row->is_directory ? transfer_sum(t).files_here : 0;
 }
 
 void transfer_get_peers(const struct transfer *t, struct rows *out)

@@ -9,6 +9,8 @@
 
 #include "msgq/rows.h"
 
+struct bitfield;
+struct content;
 struct core;
 struct err;
 struct transfer;
@@ -64,11 +66,18 @@ bool transfer_is_going(const struct transfer *t);         /* is being removed */
 /* As hashed, one for each file; NULL when they are not known. */
 const struct storage_stamp *transfer_stamps(const struct transfer *t);
 bool transfer_is_complete(const struct transfer *t);
+bool transfer_is_partial(const struct transfer *t); /* not all is chosen */
 /* Was it complete, even if its files have changed since? */
 bool transfer_was_complete(const struct transfer *t);
 bool transfer_is_announced(const struct transfer *t); /* others may come */
 uint32_t transfer_pieces_have(const struct transfer *t);
-uint64_t transfer_bytes_left(const struct transfer *t);
+uint64_t transfer_bytes_left(const struct transfer *t);     /* of all files */
+struct content *transfer_content(const struct transfer *t); /* or NULL */
+const struct bitfield *transfer_chosen(const struct transfer *t); /* choice.h */
+
+/* Of the item that lies there, or will; NULL: none. */
+const struct listing *transfer_listing_at(struct core *c, const char *directory,
+                                          const char *file_name);
 
 /* The bits in wire order, or NULL when all or none are there; free(). */
 uint8_t *transfer_bitmap(const struct transfer *t, size_t *size);

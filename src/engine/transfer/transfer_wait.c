@@ -132,15 +132,30 @@ static void waiting_free(struct waiting *w)
     free(w);
 }
 
+static void refuse_copy(struct transfer *t, uint64_t request)
+{
+    char *text = mem_printf(_("the files are in %s/%s, with those chosen "
+                              "before; copy them from there"),
+                            t->record->directory, t->record->file_name);
+
+    core_reply(t->core, request, P2P_EEXIST, text);
+    free(text);
+}
+
 void transfer_answer_waiters(struct transfer *t, int code, const char *why)
 {
     struct waiting *w;
 
+    if (code == 0 && (t->more != NULL || t->asked != NULL)) {
+        return; /* more was chosen meanwhile */
+    }
     while (!STAILQ_EMPTY(&t->waiters)) {
         w = STAILQ_FIRST(&t->waiters);
         STAILQ_REMOVE_HEAD(&t->waiters, link);
         if (code != 0) {
             core_reply(t->core, w->request, code, why);
+        } else if (w->directory != NULL && transfer_is_partial(t)) {
+            refuse_copy(t, w->request);
         } else if (w->directory != NULL) {
             start_copy(t, w);
         } else {

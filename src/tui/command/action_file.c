@@ -11,6 +11,7 @@
 #include "tui/pane/transfers_panes.h"
 #include "tui/terminal/draw.h"
 #include "tui/ui/main_state.h"
+#include "tui/ui/opener.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
@@ -179,12 +180,53 @@ static void download(struct ui *ui, struct command *c)
     form_download_now(ui);
 }
 
+/* What is not here yet begins in order. */
+static void turn_order(struct ui *ui, struct command *chosen)
+{
+    const struct row_transfer *t =
+        model_transfer(&ui->model, chosen->group, chosen->name);
+    struct command *c = command_copy(chosen);
+
+    if (t == NULL) {
+        c->kind = COMMAND_DOWNLOAD_FILE;
+        c->number = COMMAND_IN_ORDER;
+        ui_notice(ui, NOTICE_INFO, _("%s loads from its beginning on"),
+                  c->name);
+    } else if (t->is_sequential) {
+        c->number = COMMAND_OFF;
+    }
+    ui_send(ui, c, NULL);
+}
+
+static void tell_order(struct ui *ui, struct ui_request *r, struct event *e)
+{
+    bool is_on = e->rows.kind == ROWS_TRANSFERS && e->rows.count == 1 &&
+                 e->rows.transfers[0].is_sequential;
+
+    ui_notice(ui, NOTICE_INFO,
+              is_on ? _("%s loads from its beginning on")
+                    : _("%s loads its rarest pieces first"),
+              r->name);
+}
+
+static void open_outside(struct ui *ui, struct ui_request *r, struct event *e)
+{
+    char text[WORDING_SENTENCE];
+
+    (void)r;
+    opener_run(e);
+    ui_notice(ui, e->code == 0 ? NOTICE_INFO : NOTICE_WARNING, "%s",
+              e->code == 0
+                  ? _("It is handed to the system's program.")
+                  : wording_sentence(ui_reply_text(e), text, sizeof text));
+}
+
 /* A typed line may leave the place out. */
 static bool choose_place(struct ui *ui, struct command *c)
 {
     if (c->path == NULL) {
         c->path = settings_path(ui->setup->settings, SETTING_DOWNLOAD_DIR);
-        c->number = COMMAND_USUAL_PLACE;
+        c->number |= COMMAND_USUAL_PLACE;
     }
     return false;
 }
@@ -550,7 +592,8 @@ static const struct action rows[] = {
      N_("show the files that are being hashed to be shared"),
      ACTION_ANYWHERE, ACTION_LOCAL, .act = show_hashing},
     {"file.download", ACTION_MENU_FILE, N_("Download"), "d F5", N_("Download"),
-     "download_file", "download get", "[GROUP] FILE [TO]",
+     "download_file", "download get",
+     "[GROUP] FILE [TO] [--only=INSIDE] [--sequential]",
      N_("load a file from the members who have it, into TO"),
      ACTION_IN_FILES, COMMAND_DOWNLOAD_FILE, .why_not = why_not_load,
      .form = download, .show = choose_place,
@@ -564,6 +607,18 @@ static const struct action rows[] = {
      "info", NULL, "[GROUP] FILE",
      N_("show everything that is known of a file"),
      ACTION_IN_FILES, COMMAND_INFO, .show = show_details, .shows_rows = true},
+    {"file.contents", ACTION_MENU_NONE, N_("Look inside"), NULL, NULL,
+     "contents", NULL, "GROUP FILE [INSIDE]",
+     N_("list what is in a folder, without loading it"),
+     ACTION_IN_FILES, COMMAND_CONTENTS, .group_in_use = true},
+    {"file.look", ACTION_MENU_FILE, N_("Look inside"), NULL, NULL,
+     "look", NULL, "GROUP FILE [INSIDE]",
+     N_("show the beginning of a file, without loading it"),
+     ACTION_IN_FILES, COMMAND_LOOK, .group_in_use = true},
+    {"file.open", ACTION_MENU_FILE, N_("Open outside"), "e", N_("Open outside"),
+     "open", NULL, "GROUP FILE [INSIDE]",
+     N_("open a finished file with the system's program for it"),
+     ACTION_IN_FILES, COMMAND_OPEN, .group_in_use = true, .answer = open_outside},
     {"file.list", ACTION_MENU_FILE, N_("Files of the group"), NULL, NULL,
      "list_files", "files ls", "GROUP",
      N_("list what members share in a group"),
@@ -636,6 +691,11 @@ static const struct action rows[] = {
      ACTION_IN_FILES, COMMAND_RESUME, .why_not = why_not_resume,
      .marks = ACTION_MARKS_ALL, .done = N_("%s goes on"),
      .failed = N_("Cannot go on with %s"), .is_said = is_said},
+    {"transfer.sequential", ACTION_MENU_TRANSFER, N_("Load in order"), "O", NULL,
+     "sequential", NULL, "[GROUP] FILE [--off]",
+     N_("load a file from its beginning to its end, to play it meanwhile"),
+     ACTION_IN_FILES, COMMAND_SEQUENTIAL, .form = turn_order,
+     .answer = tell_order},
     {"transfer.pause_all", ACTION_MENU_TRANSFER, N_("Pause all"), "P", NULL,
      NULL, NULL, "",
      N_("stop all loading; when all is paused, go on with all"),

@@ -184,6 +184,17 @@ static int misplaced(struct err *e)
                    _("this is an invitation; type 'join' in front of it"));
 }
 
+/* "--only" may be given many times. */
+static void add_only(struct command *c, const char *word)
+{
+    char *before = c->text;
+
+    c->text =
+        before != NULL ? mem_printf("%s\n%s", before, word) : mem_strdup(word);
+    c->number |= COMMAND_ONLY;
+    free(before);
+}
+
 static int set_field(struct lineparse *p, const char *name, const char *word,
                      struct err *e)
 {
@@ -206,6 +217,10 @@ static int set_field(struct lineparse *p, const char *name, const char *word,
         return strcmp(name, "N") == 0      ? set_count(c, word, e)
                : strcmp(name, "TIME") == 0 ? set_time(c, word, e)
                                            : set_number(c, name, word, e);
+    }
+    if (c->kind == COMMAND_DOWNLOAD_FILE && strcmp(name, "INSIDE") == 0) {
+        add_only(c, word);
+        return 0;
     }
     if (is_role_bit(p->action, name)) {
         return set_role_bit(c, word, e);
@@ -239,14 +254,23 @@ static bool is_place(const char *word)
            strcmp(word, "..") == 0 || strcmp(word, "~") == 0;
 }
 
+/* "alice/IMG_0001.JPG" may be a file, too. */
+static bool is_surely_place(const char *word)
+{
+    const char *slash = strchr(word, '/');
+
+    return is_place(word) &&
+           (slash == NULL || strchr("/.~", word[0]) != NULL ||
+            slash[1] == '\0' || strchr(slash + 1, '/') != NULL);
+}
+
 /* "download FILE ./there/" and "import PATH ./there/" leave the group out. */
 static bool skips_group(const struct argument *fields, size_t field_count,
                         char **words, size_t count)
 {
     return field_count == 3 && count == 2 &&
-           (strcmp(fields[2].name, "TO") == 0 ||
-            strcmp(fields[2].name, "DATA") == 0) &&
-           is_place(words[1]);
+           ((strcmp(fields[2].name, "TO") == 0 && is_surely_place(words[1])) ||
+            (strcmp(fields[2].name, "DATA") == 0 && is_place(words[1])));
 }
 
 /* "download FILE OUT" may mean a group and its file as well: which, only the
@@ -254,7 +278,7 @@ static bool skips_group(const struct argument *fields, size_t field_count,
 static void note_other_meaning(struct lineparse *p, char **words, size_t count)
 {
     if (argument_has(p->action->arguments, "TO") && count == 2 &&
-        !is_place(words[1])) {
+        p->command->text == NULL && !is_surely_place(words[1])) {
         p->command->text = pathname_absolute(words[1]);
     }
 }
@@ -346,6 +370,8 @@ static int option_bit(const char *name)
         {"--delete", COMMAND_DELETE_ORIGINAL},
         {"--hidden", COMMAND_HIDDEN},
         {"--stolen", COMMAND_STOLEN},
+        {"--sequential", COMMAND_IN_ORDER},
+        {"--off", COMMAND_OFF},
     };
 
     for (size_t i = 0; i < sizeof bits / sizeof bits[0]; i++) {
@@ -381,6 +407,7 @@ static int fill_with_options(struct lineparse *p, char **words, size_t count,
             rv = usage(p->action, e);
         }
     }
+    note_other_meaning(p, others, left);
     return rv < 0 ? rv : fill(p, others, left, e);
 }
 
@@ -489,7 +516,6 @@ int lineparse_line(const char *line, const char *group, struct lineparse *out,
     if (p.action != NULL) {
         p.command = command_new(p.action->kind, 0);
         rv = fill_with_group(&p, words + used, count - used, group, e);
-        note_other_meaning(&p, words + used, count - used);
     }
     lineparse_free_words(words, count);
     if (rv < 0) {

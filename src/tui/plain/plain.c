@@ -24,6 +24,7 @@
 #include "tui/ui/wording.h"
 #include "tui/plain/guide.h"
 #include "tui/plain/plainhelp.h"
+#include "tui/ui/opener.h"
 #include "util/buf.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -156,6 +157,9 @@ static void print_event(struct plain *p, const char *name, struct event *e)
     char *safe;
     struct buf b;
 
+    if (text_equal(name, "open")) {
+        opener_run(e);
+    }
     p->status = plainout_status(e->code);
     plainout_add_hint(e);
     safe = text_safe_string(e->text != NULL ? e->text : _(err_text(e->code)));

@@ -31,6 +31,7 @@ static const char *const tables[ROWS_FIELDS][PLAINOUT_COLUMNS + 1] = {
                       "is_compared"},
     [ROWS_FILES] = {"name", "size", "have", "seeders", "publisher", "time",
                     "state"},
+    [ROWS_CONTENTS] = {"name", "files", "size", "have", "state"},
     [ROWS_TRANSFERS] = {"group", "name", "size", "have", "rate_down", "rate_up",
                         "peers", "state"},
     [ROWS_PEERS] = {"user", "address", "rate_down", "rate_up", "total_down",
@@ -122,6 +123,18 @@ static const char *lone_value(const struct rows *r)
     return line == NULL && r->count == 1 ? rows_value(r, "numbers") : line;
 }
 
+static void put_lines(struct buf *out, const char *lines)
+{
+    while (lines != NULL && *lines != '\0') {
+        size_t length = strcspn(lines, "\n");
+        char *safe = text_safe(lines, length);
+
+        buf_printf(out, "%s\n", safe);
+        free(safe);
+        lines += length + (lines[length] == '\n');
+    }
+}
+
 void plainout_table(struct buf *out, const struct rows *rows)
 {
     if (lone_value(rows) != NULL) {
@@ -129,6 +142,8 @@ void plainout_table(struct buf *out, const struct rows *rows)
 
         buf_printf(out, "%s\n", safe);
         mem_free_secret(safe);
+    } else if (rows->kind == ROWS_LOOKS && rows->count == 1) {
+        put_lines(out, rows->looks[0].text);
     } else if (rows->kind == ROWS_FIELDS) {
         fields_table(out, rows);
     } else if (tables[rows->kind][0] != NULL) {

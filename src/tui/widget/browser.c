@@ -361,7 +361,7 @@ static void unmark_all(struct browser *b)
     b->mark_bytes = 0;
 }
 
-/* All files that are shown here; directories would say more than is meant. */
+/* All that is shown here. */
 static void mark_all(struct browser *b)
 {
     size_t before = map_count(b->marks);
@@ -371,7 +371,7 @@ static void mark_all(struct browser *b)
         const struct browser_entry *e = &b->entries[b->rows[i]];
         char *path;
 
-        if (!may_be_marked(b, e) || e->is_directory) {
+        if (!may_be_marked(b, e)) {
             continue;
         }
         path = join(b->path, e->name);

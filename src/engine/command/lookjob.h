@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: MIT */
+/* lookjob: what a worker does for lookcmd: list a folder of an item, read the
+ * beginning of a file, judge whether it may be opened.
+ */
+#ifndef P2P_ENGINE_LOOKJOB_H
+#define P2P_ENGINE_LOOKJOB_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "msgq/rows.h"
+#include "util/err.h"
+
+struct lookjob {
+    struct manifest *m;
+    char *path; /* in the item, without a slash at its end; "": itself */
+    size_t first, count; /* the files at or below that */
+    bool is_folder;
+    struct content *content; /* NULL: nothing of it is here */
+    struct bitfield *chosen; /* choice.h */
+    struct row_file item;    /* its group, publisher, time, holders and state */
+
+    struct rows rows; /* the answer, unless there is an error */
+    struct err err;
+};
+
+void lookjob_list(struct lookjob *j);
+void lookjob_read(struct lookjob *j);
+void lookjob_open(struct lookjob *j);
+void lookjob_close(struct lookjob *j); /* all of it is owned */
+
+#endif /* P2P_ENGINE_LOOKJOB_H */

@@ -1,0 +1,149 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/store/choice.h"
+
+#include <string.h>
+
+#include "util/bitfield.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "wire/manifest.h"
+
+/* Bencode sorts component by component: the end of one is before all bytes. */
+static int rank(char c)
+{
+    return c == '/' ? 1 : (unsigned char)c;
+}
+
+/* 0 for a file at or below the path. */
+static int compare(const char *file, const char *path, size_t length)
+{
+    for (size_t i = 0; i < length; i++) {
+        if (file[i] != path[i]) {
+            return rank(file[i]) < rank(path[i]) ? -1 : 1;
+        }
+    }
+    return length > 0 && file[length] != '\0' && file[length] != '/';
+}
+
+static size_t count_before(const struct manifest *m, const char *path,
+                           size_t length, int order)
+{
+    size_t low = 0, high = m->file_count;
+
+    while (low < high) {
+        size_t middle = low + (high - low) / 2;
+
+        if (compare(m->files[middle].path, path, length) < order) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return low;
+}
+
+size_t choice_find(const struct manifest *m, const char *path, size_t length,
+                   size_t *first)
+{
+    length -= length > 1 && path[length - 1] == '/';
+    *first = count_before(m, path, length, 0);
+    return count_before(m, path, length, 1) - *first;
+}
+
+int choice_parse(const struct manifest *m, const char *paths,
+                 struct bitfield **out, struct err *e)
+{
+    struct bitfield *chosen = bitfield_new((uint32_t)m->file_count);
+
+    if (paths == NULL) {
+        bitfield_set_all(chosen);
+    }
+    while (paths != NULL) {
+        size_t first, length = strcspn(paths, "\n");
+        size_t count = choice_find(m, paths, length, &first);
+
+        if (count == 0 || length == 0) {
+            bitfield_free(chosen);
+            return err_set(
+                e, P2P_ENOENT,
+                _("%s has no file '%.*s'; 'contents' shows what is in it"),
+                m->name, (int)length, paths);
+        }
+        for (size_t i = first; i < first + count; i++) {
+            (void)bitfield_set(chosen, (uint32_t)i);
+        }
+        paths = paths[length] != '\0' ? paths + length + 1 : NULL;
+    }
+    *out = chosen;
+    return 0;
+}
+
+bool choice_has(const struct bitfield *chosen, size_t file)
+{
+    return chosen == NULL || bitfield_test(chosen, (uint32_t)file);
+}
+
+struct bitfield *choice_copy(const struct bitfield *chosen)
+{
+    struct bitfield *copy = NULL;
+
+    if (chosen != NULL) {
+        copy = bitfield_new(bitfield_size(chosen));
+        bitfield_copy(copy, chosen);
+    }
+    return copy;
+}
+
+void choice_add(struct bitfield *to, const struct bitfield *more)
+{
+    for (uint32_t i = bitfield_next_set(more, 0); i != BITFIELD_NONE;
+         i = bitfield_next_set(more, i + 1)) {
+        (void)bitfield_set(to, i);
+    }
+}
+
+void choice_put_pieces(const struct manifest_file *f, struct bitfield *pieces,
+                       bool is_set)
+{
+    for (uint32_t i = 0; i < f->piece_count; i++) {
+        if (is_set) {
+            (void)bitfield_set(pieces, f->first_piece + i);
+        } else {
+            bitfield_clear(pieces, f->first_piece + i);
+        }
+    }
+}
+
+static uint32_t count_pieces(const struct manifest_file *f,
+                             const struct bitfield *pieces)
+{
+    return pieces == NULL || f->piece_count == 0
+               ? 0
+               : bitfield_count_range(pieces, f->first_piece,
+                                      f->first_piece + f->piece_count);
+}
+
+bool choice_is_whole(const struct manifest_file *f,
+                     const struct bitfield *pieces)
+{
+    return count_pieces(f, pieces) == f->piece_count;
+}
+
+void choice_sum_file(struct choice_sum *sum, const struct manifest *m,
+                     size_t file, const struct bitfield *have, bool is_complete)
+{
+    const struct manifest_file *f = &m->files[file];
+    uint32_t here = count_pieces(f, have);
+
+    sum->files++;
+    sum->files_here += f->size > 0 ? here == f->piece_count : is_complete;
+    sum->pieces += f->piece_count;
+    sum->pieces_here += here;
+    sum->bytes += f->size;
+    sum->bytes_here += (uint64_t)here * m->piece_length;
+    if (here > 0 && bitfield_test(have, f->first_piece + f->piece_count - 1)) {
+        sum->bytes_here -= (uint64_t)f->piece_count * m->piece_length - f->size;
+    }
+}

@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: MIT */
+/* choice: some of the files of a folder, a bit for each in the order of the
+ * manifest; NULL stands for all. No piece belongs to two files. No I/O.
+ */
+#ifndef P2P_ENGINE_CHOICE_H
+#define P2P_ENGINE_CHOICE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct bitfield;
+struct err;
+struct manifest;
+struct manifest_file;
+
+/* The files that `paths` name, one a line; a folder names all below it, and
+ * NULL everything. P2P_ENOENT when a line names none. */
+int choice_parse(const struct manifest *m, const char *paths,
+                 struct bitfield **out, struct err *e);
+
+/* The files at or below `length` bytes of `path`, which follow each other: how
+ * many there are, and the first. */
+size_t choice_find(const struct manifest *m, const char *path, size_t length,
+                   size_t *first);
+
+bool choice_has(const struct bitfield *chosen, size_t file);
+struct bitfield *choice_copy(const struct bitfield *chosen);
+void choice_add(struct bitfield *to, const struct bitfield *more);
+
+/* Set or clear the pieces of one file; are all of them set? */
+void choice_put_pieces(const struct manifest_file *f, struct bitfield *pieces,
+                       bool is_set);
+bool choice_is_whole(const struct manifest_file *f,
+                     const struct bitfield *pieces);
+
+struct choice_sum {
+    uint32_t files, files_here;
+    uint32_t pieces, pieces_here;
+    uint64_t bytes, bytes_here;
+};
+
+/* Add a file, of which `have` (NULL: nothing) is here. An empty one is here
+ * when the download `is_complete`. */
+void choice_sum_file(struct choice_sum *sum, const struct manifest *m,
+                     size_t file, const struct bitfield *have,
+                     bool is_complete);
+
+#endif /* P2P_ENGINE_CHOICE_H */

@@ -1,0 +1,192 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/store/storage_choice.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "engine/disk/beneath.h"
+#include "engine/disk/part.h"
+#include "engine/store/choice.h"
+#include "engine/store/item.h"
+#include "engine/store/storage.h"
+#include "engine/store/storage_files.h"
+#include "util/bitfield.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "wire/manifest.h"
+
+/* Without attributes only the record knows whose it is, so after the first time
+ * a directory without one is taken. */
+static int make_top(const struct storage *s, int dir, const char *name,
+                    bool is_first, struct err *e)
+{
+    bool is_ours;
+    int fd;
+
+    if (part_adopt(s->m, dir, name) || part_make(s->m, dir, name) == 0) {
+        return 0;
+    }
+    if (errno != EEXIST) {
+        return STORAGE_FAIL(s, _("cannot make %s/%s"), name, e);
+    }
+    fd = part_open(s->m, dir, name);
+    is_ours = !is_first && fd >= 0 && part_owner(s->m, fd) == PART_UNKNOWN;
+    fd_close(fd);
+    return is_ours ? 0
+                   : err_set(e, P2P_EEXIST, _("%s/%s exists already"),
+                             s->directory, name);
+}
+
+/* NAME and NAME.part. Returns the directory that holds them, or a code. */
+static int make_tops(const struct storage *s, bool is_first, struct err *e)
+{
+    char *part = storage_part_name(s);
+    int dir = storage_open_directory(s, e);
+    int rv = dir < 0 ? dir : make_top(s, dir, s->name, is_first, e);
+
+    rv = rv == 0 ? make_top(s, dir, part, is_first, e) : rv;
+    free(part);
+    if (rv < 0) {
+        fd_close(dir);
+        return rv;
+    }
+    return dir;
+}
+
+int storage_choice_claim(const struct item_record *r, struct err *e)
+{
+    struct storage *s;
+    int rv;
+
+    if (!text_is_component(r->file_name, strlen(r->file_name))) {
+        return err_set(e, P2P_EINVAL, _("this cannot be the name of a file"));
+    }
+    rv = fd_make_dirs(r->directory);
+    if (rv < 0) {
+        return err_set(e, rv, _("cannot make the directory %s: %s"),
+                       r->directory, _(err_file_text(rv)));
+    }
+    s = storage_new(r->manifest, r->directory, r->file_name);
+    rv = make_tops(s, true, e);
+    fd_close(rv);
+    storage_unref(s);
+    return rv < 0 ? rv : 0;
+}
+
+static void find_placed(struct storage *s, int dir, uint32_t file)
+{
+    char *path = mem_printf("%s/%s", s->name, s->m->files[file].path);
+    struct stat status;
+
+    if (beneath_stat(dir, path, &status) == 0) {
+        (void)bitfield_set(s->placed, file);
+        if (S_ISREG(status.st_mode)) {
+            storage_make_stamp(&status, &s->stamps[file]);
+        }
+    } else {
+        (void)bitfield_set(s->dirty, file); /* it may never have been synced */
+    }
+    free(path);
+}
+
+int storage_choice_open(const struct item_record *r, struct storage **out,
+                        struct err *e)
+{
+    struct storage *s = storage_new(r->manifest, r->directory, r->file_name);
+    int dir = make_tops(s, false, e);
+
+    if (dir < 0) {
+        storage_unref(s);
+        return dir;
+    }
+    s->placed = bitfield_new(bitfield_size(r->chosen));
+    s->stamps = mem_calloc(s->m->file_count + 1, sizeof *s->stamps);
+    for (uint32_t i = 0; i < s->m->file_count; i++) {
+        if (choice_has(r->chosen, i)) {
+            find_placed(s, dir, i);
+        }
+    }
+    close(dir);
+    *out = s;
+    return 0;
+}
+
+/* Only a file that has changed since the last choice is hashed. */
+static int check_placed(struct storage *s, const struct item_record *r,
+                        size_t file, bool *fits, struct err *e)
+{
+    const struct manifest_file *f = &s->m->files[file];
+    uint8_t(*leaves)[32];
+    int rv = 0;
+
+    *fits = s->stamps[file].inode != 0 && s->stamps[file].size == f->size;
+    if (r->stamps != NULL &&
+        storage_stamp_equal(&r->stamps[file], &s->stamps[file]) &&
+        (r->good == NULL || choice_is_whole(f, r->good))) {
+        return 0;
+    }
+    leaves = mem_calloc(s->m->piece_length / MANIFEST_BLOCK, sizeof *leaves);
+    for (uint32_t i = 0; i < f->piece_count && *fits && rv == 0; i++) {
+        rv = storage_hash_piece(s, f->first_piece + i, leaves, fits, e);
+    }
+    free(leaves);
+    return rv;
+}
+
+int storage_choice_settle(struct storage *s, struct item_record *r,
+                          const struct bitfield *wanted,
+                          struct bitfield *verified, struct err *e)
+{
+    s->skipped = bitfield_new(s->m->piece_count);
+    bitfield_set_all(s->skipped);
+    s->wanted_bytes = 0;
+    for (uint32_t i = 0; i < s->m->file_count; i++) {
+        const struct manifest_file *f = &s->m->files[i];
+        bool is_placed = storage_is_placed(s, i);
+        bool stays = choice_has(r->chosen, i) && choice_has(wanted, i);
+        int rv = is_placed ? check_placed(s, r, i, &stays, e) : 0;
+
+        if (rv < 0) {
+            return rv;
+        }
+        if (stays && !is_placed) {
+            choice_put_pieces(f, s->skipped, false);
+            s->wanted_bytes += f->size;
+        } else {
+            choice_put_pieces(f, verified, stays);
+        }
+        if (!stays) {
+            bitfield_clear(r->chosen, i);
+        }
+    }
+    s->chosen = choice_copy(r->chosen);
+    return 0;
+}
+
+int storage_choice_scratch(const struct manifest *m, const char *directory,
+                           uint32_t first, uint32_t count, struct storage **out,
+                           struct err *e)
+{
+    int rv = storage_create(m, directory, "data", out, e);
+
+    if (rv == 0) {
+        struct storage *s = *out;
+
+        s->is_scratch = true;
+        s->wanted_bytes = (uint64_t)count * m->piece_length;
+        s->skipped = bitfield_new(m->piece_count);
+        bitfield_set_all(s->skipped);
+        for (uint32_t i = first; i < first + count; i++) {
+            bitfield_clear(s->skipped, i);
+        }
+    }
+    return rv;
+}

@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: MIT */
+/* storage_choice: a storage for only some files of a folder, or a few pieces.
+ *
+ * Which files have their final name already is read from the disk, so a kill
+ * between two renames needs no mending. All functions are for workers.
+ */
+#ifndef P2P_ENGINE_STORAGE_CHOICE_H
+#define P2P_ENGINE_STORAGE_CHOICE_H
+
+#include <stdint.h>
+
+struct bitfield;
+struct err;
+struct item_record;
+struct manifest;
+struct storage;
+
+/* Before the first choice: P2P_EEXIST when something else has its names. */
+int storage_choice_claim(const struct item_record *r, struct err *e);
+
+/* Open it for r->chosen; storage_choice_settle() follows. */
+int storage_choice_open(const struct item_record *r, struct storage **out,
+                        struct err *e);
+
+/* Put into `verified` what lies under its final name and fits. Files that do
+ * not fit are the user's, and leave r->chosen. So do those that are missing and
+ * not `wanted` (NULL: all are): the user has deleted them. */
+int storage_choice_settle(struct storage *s, struct item_record *r,
+                          const struct bitfield *wanted,
+                          struct bitfield *verified, struct err *e);
+
+/* For `count` pieces from `first` on, in a directory that is thrown away. */
+int storage_choice_scratch(const struct manifest *m, const char *directory,
+                           uint32_t first, uint32_t count, struct storage **out,
+                           struct err *e);
+
+#endif /* P2P_ENGINE_STORAGE_CHOICE_H */

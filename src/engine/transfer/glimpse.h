@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: MIT */
+/* glimpse: a few pieces of an item, loaded and verified without a download.
+ *
+ * It is a swarm of its own, beside the one that the item may have: it calls
+ * those whom the tracker names for the first piece, and is announced to nobody.
+ * The pieces lie in a scratch directory of the profile until it ends.
+ *
+ *   the scratch is made -> holders are named -> loading -> the callback
+ *   glimpse_end -> the swarm stops -> the scratch is deleted
+ */
+#ifndef P2P_ENGINE_GLIMPSE_H
+#define P2P_ENGINE_GLIMPSE_H
+
+#include <stdint.h>
+
+struct content;
+struct core;
+struct glimpse;
+struct manifest;
+struct membership;
+
+enum { GLIMPSE_SILENT_MS = 20000 /* without a byte: it gives up */ };
+
+/* Once, and never inside another call. With code 0 the pieces can be read from
+ * `content` until glimpse_end(). */
+typedef void (*glimpse_cb)(void *arg, int code, const char *why,
+                           struct content *content);
+
+struct glimpse *glimpse_start(struct core *c, const char *group,
+                              const struct manifest *m, uint32_t first,
+                              uint32_t count, glimpse_cb cb, void *arg);
+void glimpse_set_membership(struct glimpse *g, struct membership *m);
+
+/* At any time; it frees itself, and the engine waits for that. NULL is allowed.
+ */
+void glimpse_end(struct glimpse *g);
+
+/* At the start: delete what a kill left. */
+void glimpse_clean_up(const char *state_dir);
+
+#endif /* P2P_ENGINE_GLIMPSE_H */

@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/transfer/transfer_choice.h"
+
+#include <stdlib.h>
+
+#include "engine/core/core.h"
+#include "engine/store/choice.h"
+#include "engine/store/content.h"
+#include "engine/store/item.h"
+#include "engine/transfer/transfer_stage.h"
+#include "engine/transfer/transfer_view.h"
+#include "engine/transfer/transfer_wait.h"
+#include "util/bitfield.h"
+#include "util/intl.h"
+#include "util/mem.h"
+
+static void set_order(struct transfer *t, bool is_sequential, uint64_t request)
+{
+    if (transfer_is_in(t, STAGE_OPENING)) { /* a worker has the record */
+        transfer_postpone(t, request,
+                          is_sequential ? transfer_choice_in_order
+                                        : transfer_choice_any_order);
+        return;
+    }
+    if (t->content != NULL && !transfer_is_going(t)) {
+        t->record->is_sequential = is_sequential;
+        filejob_remember(t->core->port, t->content, t->record);
+    }
+    if (t->swarm != NULL) {
+        swarm_set_sequential(t->swarm, is_sequential);
+    }
+    core_stir(t->core);
+    transfer_reply_row(t, request);
+}
+
+void transfer_choice_in_order(struct transfer *t, uint64_t request)
+{
+    set_order(t, true, request);
+}
+
+void transfer_choice_any_order(struct transfer *t, uint64_t request)
+{
+    set_order(t, false, request);
+}
+
+/* What was complete is looked at again: a file may have been deleted since. */
+bool transfer_choice_add(struct transfer *t, const struct bitfield *files)
+{
+    const struct item_record *r = t->record;
+
+    if (r->chosen == NULL || transfer_is_lost(t) ||
+        (!r->complete &&
+         bitfield_next_missing(r->chosen, files, 0) == BITFIELD_NONE)) {
+        return false;
+    }
+    if (t->more == NULL) {
+        t->more = bitfield_new(bitfield_size(files));
+    }
+    choice_add(t->more, files);
+    return true;
+}
+
+void transfer_choice_reopen(struct transfer *t, filejob_opened_cb on_opened)
+{
+    struct item_record *r = t->record;
+    bool was_complete = r->complete;
+
+    transfer_withdraw(t);
+    transfer_end_swarm(t);
+    transfer_move(t, STAGE_QUEUED, NULL);
+    if (t->ending != NULL || t->jobs > 0) {
+        return;
+    }
+    transfer_move(t, STAGE_OPENING, NULL);
+    r->manifest = manifest_ref(r->manifest); /* it outlives this content */
+    content_unref(t->content);
+    t->content = NULL;
+    free(t->sum);
+    t->sum = NULL;
+    t->is_damaged = false;
+    t->origin = FILEJOB_DISK;
+    t->asked = t->more;
+    t->more = NULL;
+    choice_add(r->chosen, t->asked);
+    r->complete = false;
+    r->wish = ITEM_RUN;
+    t->jobs++;
+    filejob_reopen(t->core->port, t->core->state_dir, r,
+                   was_complete ? t->asked : NULL, on_opened, t);
+}
+
+/* The other files are loaded all the same. */
+static void tell_in_the_way(struct transfer *t)
+{
+    const struct item_record *r = t->record;
+    uint32_t file = bitfield_next_missing(r->chosen, t->asked, 0);
+    struct err e = {0};
+
+    if (file != BITFIELD_NONE) {
+        err_set(&e, P2P_EEXIST,
+                _("%s/%s/%s is another file, and stays; move it away to load "
+                  "this one"),
+                r->directory, r->file_name, r->manifest->files[file].path);
+        transfer_answer_waiters(t, e.code, e.text);
+    }
+}
+
+void transfer_choice_opened(struct transfer *t, bool was_all_there)
+{
+    struct item_record *r = t->record;
+
+    if (r->manifest->is_directory) {
+        t->sum = mem_calloc(1, sizeof *t->sum);
+    }
+    if (was_all_there) {
+        bitfield_free(r->chosen);
+        bitfield_free(t->more);
+        r->chosen = NULL;
+        t->more = NULL;
+    } else if (t->asked != NULL) {
+        tell_in_the_way(t);
+    }
+    bitfield_free(t->asked);
+    t->asked = NULL;
+    if (!r->complete) { /* it was about an earlier choice */
+        bitfield_free(r->good);
+        r->good = NULL;
+    }
+}
+
+void transfer_choice_tell_done(struct transfer *t)
+{
+    const struct item_record *r = t->record;
+
+    if (transfer_is_partial(t)) {
+        core_notice(t->core, NOTICE_DONE, r->group, r->name,
+                    _("%s: %u of %zu files are here: %s/%s"), r->name,
+                    (unsigned)bitfield_count(r->chosen),
+                    r->manifest->file_count, r->directory, r->file_name);
+    } else {
+        core_notice(t->core, NOTICE_DONE, r->group, r->name,
+                    _("%s is verified: %s/%s"), r->name, r->directory,
+                    r->file_name);
+    }
+}

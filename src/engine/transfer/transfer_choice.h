@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: MIT */
+/* transfer_choice: which files of an item are loaded, and in which order.
+ *
+ * A transfer is complete when the chosen files are here, and is served like any
+ * other. When more are chosen it is closed and opened anew:
+ *
+ *   any --transfer_choice_add--> QUEUED --nothing uses it--> OPENING
+ */
+#ifndef P2P_ENGINE_TRANSFER_CHOICE_H
+#define P2P_ENGINE_TRANSFER_CHOICE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "engine/store/filejob.h"
+
+struct transfer;
+
+/* Load from the beginning to the end, or the rarest first. Both answer. */
+void transfer_choice_in_order(struct transfer *t, uint64_t request);
+void transfer_choice_any_order(struct transfer *t, uint64_t request);
+
+/* For transfer.c. False when these files are on their way already. Otherwise
+ * transfer_choice_reopen() is due each time that something has ended. */
+bool transfer_choice_add(struct transfer *t, const struct bitfield *files);
+void transfer_choice_reopen(struct transfer *t, filejob_opened_cb on_opened);
+void transfer_choice_opened(struct transfer *t, bool was_all_there);
+void transfer_choice_tell_done(struct transfer *t);
+
+#endif /* P2P_ENGINE_TRANSFER_CHOICE_H */

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: MIT */
+/* opener: give a file to the system's program for it. The engine judges the
+ * file; the front end starts the program, since only it knows the user's
+ * desktop.
+ */
+#ifndef P2P_TUI_OPENER_H
+#define P2P_TUI_OPENER_H
+
+struct event;
+
+/* `e` answers COMMAND_OPEN. It becomes an error when nothing can be started. */
+void opener_run(struct event *e);
+
+#endif /* P2P_TUI_OPENER_H */
