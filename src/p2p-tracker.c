@@ -46,6 +46,7 @@ struct tracker_options {
     bool config_is_given;
     char *listen; /* of the command line; NULL: not given */
     char *http;
+    char *relay;
     char *command_dir;
     bool wants_fingerprint;
     bool wants_status;
@@ -106,6 +107,10 @@ static int show_help(void)
           "free one\n"
           "      --http [ADDR:]PORT|off metrics and health (default: "
           "127.0.0.1:16667)\n"
+          "      --relay RATE           carry up to RATE bytes a second (2M) "
+          "for members\n"
+          "                               whose routers keep them apart "
+          "(default: 0)\n"
           "      --config FILE          configuration file\n"
           "      --fingerprint          print the pin of this tracker and "
           "exit\n"
@@ -210,6 +215,7 @@ static const struct {
     size_t offset;
 } limits[] = {
     {"min-free", true, offsetof(struct tracker_setup, min_free)},
+    {"relay", true, offsetof(struct tracker_setup, relay)},
     {"cluster-log-entries", false, offsetof(struct tracker_setup, log_entries)},
     {"max-anonymous", false, offsetof(struct tracker_setup, clients.anonymous)},
     {"max-per-address", false,
@@ -341,6 +347,9 @@ static int resolve(struct tracker_options *o, struct err *e)
     if (rv == 0 && o->http != NULL) {
         rv = read_http(o->http, &o->setup, e);
     }
+    if (rv == 0 && o->relay != NULL) {
+        rv = apply_limit(&o->setup, "relay", o->relay, e);
+    }
     if (o->command_dir != NULL) {
         set_text(&o->data_dir, o->command_dir);
     }
@@ -469,6 +478,7 @@ enum {
     OPTION_DATA_DIR = 256,
     OPTION_LISTEN,
     OPTION_HTTP,
+    OPTION_RELAY,
     OPTION_CONFIG,
     OPTION_FINGERPRINT,
     OPTION_YES,
@@ -480,6 +490,7 @@ static const struct option long_options[] = {
     {"data-dir", required_argument, NULL, OPTION_DATA_DIR},
     {"listen", required_argument, NULL, OPTION_LISTEN},
     {"http", required_argument, NULL, OPTION_HTTP},
+    {"relay", required_argument, NULL, OPTION_RELAY},
     {"config", required_argument, NULL, OPTION_CONFIG},
     {"fingerprint", no_argument, NULL, OPTION_FINGERPRINT},
     {"yes", no_argument, NULL, OPTION_YES},
@@ -504,6 +515,9 @@ static int parse(struct tracker_options *o, int argc, char **argv)
             break;
         case OPTION_HTTP:
             set_text(&o->http, optarg);
+            break;
+        case OPTION_RELAY:
+            set_text(&o->relay, optarg);
             break;
         case OPTION_CONFIG:
             set_text(&o->config, optarg);
@@ -703,6 +717,7 @@ static int start_service(struct tracker_options *o, struct err *e)
     at = add_option(at, "--data-dir", o->data_dir);
     at = add_option(at, "--config", o->config_is_given ? o->config : NULL);
     at = add_option(at, "--listen", o->listen);
+    at = add_option(at, "--relay", o->relay);
     add_option(at, "--http", o->http);
     rv = service_start(o->data_dir, argv, e);
     free(program);
@@ -884,6 +899,7 @@ int main(int argc, char **argv)
     free(o.config);
     free(o.listen);
     free(o.http);
+    free(o.relay);
     free(o.command_dir);
     return status;
 }

@@ -30,6 +30,8 @@
 #include "engine/host/hostfiles.h"
 #include "engine/mirror/mirrors.h"
 #include "engine/push.h"
+#include "engine/reach/reach.h"
+#include "engine/reach/reach_self.h"
 #include "engine/server/server.h"
 #include "engine/store/item.h"
 #include "engine/store/sweep.h"
@@ -153,10 +155,14 @@ static void on_login(void *arg, size_t n, bool serves)
     if (session_save_trackers(c->session, &err) < 0) {
         log_warn("engine", "%s", err.text);
     }
+    if (reach_is_relay(c->reach)) {
+        announce_moved(c->announce);
+    }
     if (!serves) {
         announce_all_to(c->announce, pin, n);
         return;
     }
+    reach_renew(c->reach);
     group_session_ready(c, pin);
     transfer_resume_all(c);
     hostcmd_session_ready(c->host);
@@ -265,7 +271,13 @@ static void on_tally(void *arg, const uint8_t hash[32],
     core_stir(c);
 }
 
+static void on_opening(void *arg, int fd, const struct opening *o)
+{
+    reach_opened(((struct engine *)arg)->core.reach, fd, o);
+}
+
 static const struct server_ops engine_server_ops = {
+    .on_opening = on_opening,
     .on_tally = on_tally,
     .on_stranger = on_stranger,
     .on_history = on_history,
@@ -337,6 +349,7 @@ static void on_user_change(struct core *c)
     mirrors_user_changed(c->mirrors);
     lookcmd_cancel_group(c, NULL);
     transfer_leave_group(c, NULL, _("nobody is logged in who may load it"));
+    reach_renew(c->reach);
     group_forget_all(c);
     group_load_all(c);
 }
@@ -389,7 +402,24 @@ static bool is_hosting(void *arg)
     return hostfiles_is_wanted(&e->core);
 }
 
+static void describe_place(void *arg, const char *pin, json_t *params)
+{
+    reach_describe(((struct engine *)arg)->core.reach, pin, params);
+}
+
+static bool is_relay(void *arg)
+{
+    return reach_is_relay(((struct engine *)arg)->core.reach);
+}
+
+static void on_reach(struct core *c)
+{
+    announce_moved(c->announce);
+}
+
 static const struct announce_ops engine_announce_ops = {
+    .describe_place = describe_place,
+    .is_relay = is_relay,
     .describe = describe_item,
     .add_peer = add_peer,
     .drop_peer = drop_peer,
@@ -409,6 +439,7 @@ static void on_moved(void *arg)
     if (c->session != NULL) {
         session_moved(c->session);
     }
+    reach_doubt(c->reach);
     announce_moved(c->announce);
     transfer_moved_all(c);
 }
@@ -714,6 +745,8 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->lists = grouplist_new(c);
     c->files = filelist_new(c);
     c->upkeep = upkeep_new(c);
+    c->reach = reach_new(c, on_reach);
+    reach_set_relay(c->reach, setup->relay);
     c->announce = announce_new(c, &engine_announce_ops, e);
     c->gossip = gossip_new(c);
     c->reversal = reversal_new(c);
@@ -786,6 +819,7 @@ static void close_core(struct engine *e)
     timer_free(e->stopping);
     timer_free(e->drain);
     timer_free(e->certify);
+    reach_free(c->reach);
     gossip_free(c->gossip);
     wake_free(e->commands);
     netwatch_free(e->netwatch);

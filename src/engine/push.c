@@ -14,6 +14,7 @@
 #include "engine/group/group.h"
 #include "engine/group/route.h"
 #include "engine/mirror/mirrors.h"
+#include "engine/reach/reach.h"
 #include "engine/tracker/endpoint.h"
 #include "engine/transfer/announce.h"
 #include "engine/transfer/filelist.h"
@@ -207,6 +208,10 @@ void push_handle(struct core *c, const char *pin, const char *method,
 
     if (strcmp(method, "group.entry") == 0) {
         group_push(c, pin, params);
+        return;
+    }
+    if (strncmp(method, "reach.", 6) == 0) {
+        reach_push(c->reach, pin, method, params);
         return;
     }
     if (is_meddling(c, pin, params)) {

@@ -53,6 +53,7 @@ static const struct rowfield fields[] = {
     PART(U32, "trackers_up", session.trackers_up),
     PART(U32, "trackers_total", session.trackers_total),
     PART(U16, "listen_port", session.listen_port),
+    ENUM("callable", session.callable, CALLABLE_STRICT),
     PART(U64, "limit_down_now", limit_down.now),
     PART(U64, "limit_down_rate", limit_down.rate),
     PART(U16, "limit_down_from", limit_down.from),

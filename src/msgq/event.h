@@ -12,6 +12,7 @@
 #include <stdint.h>
 
 #include "msgq/rows.h"
+#include "util/callable.h"
 
 enum event_kind {
     EVENT_REPLY,    /* answer to a command: request, code, text, rows */
@@ -41,7 +42,8 @@ struct event_session {
     char *user;    /* NULL when not logged in */
     char *problem; /* sentence, NULL when all is well */
     uint32_t trackers_up, trackers_total;
-    uint16_t listen_port; /* of the peer server; 0 before it listens */
+    uint16_t listen_port;   /* of the peer server; 0 before it listens */
+    enum callable callable; /* at that port */
 };
 
 struct event_progress {

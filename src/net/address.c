@@ -7,6 +7,7 @@
 #include <netinet/in.h>
 #include <stdint.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
 
@@ -62,6 +63,59 @@ void address_format(const struct sockaddr *a, char out[ADDRESS_TEXT_MAX])
     }
     snprintf(out, ADDRESS_TEXT_MAX, is_v6 ? "[%s]:%u" : "%s:%u", host,
              (unsigned)port);
+}
+
+bool address_from_host(const char *host, uint16_t port,
+                       struct sockaddr_storage *out)
+{
+    struct sockaddr_in four = {.sin_family = AF_INET, .sin_port = htons(port)};
+    struct sockaddr_in6 six = {.sin6_family = AF_INET6,
+                               .sin6_port = htons(port)};
+
+    memset(out, 0, sizeof(*out));
+    if (inet_pton(AF_INET, host, &four.sin_addr) == 1) {
+        memcpy(out, &four, sizeof(four));
+    } else if (inet_pton(AF_INET6, host, &six.sin6_addr) == 1) {
+        memcpy(out, &six, sizeof(six));
+    }
+    return out->ss_family != AF_UNSPEC;
+}
+
+bool address_from_text(const char *text, struct sockaddr_storage *out)
+{
+    const char *colon = strrchr(text, ':');
+    const char *start = text + (text[0] == '[');
+    char host[ADDRESS_TEXT_MAX], again[ADDRESS_TEXT_MAX];
+
+    if (colon == NULL || colon == start || strlen(text) >= sizeof(host)) {
+        return false;
+    }
+    snprintf(host, sizeof(host), "%.*s", (int)(colon - start - (start > text)),
+             start);
+    if (!address_from_host(host, (uint16_t)strtoul(colon + 1, NULL, 10), out)) {
+        return false;
+    }
+    address_format((const struct sockaddr *)out, again);
+    return strcmp(again, text) == 0;
+}
+
+uint16_t address_port(const struct sockaddr *a)
+{
+    char host[INET6_ADDRSTRLEN];
+    uint16_t port;
+    bool is_v6;
+
+    return address_parts(a, host, &port, &is_v6) ? port : 0;
+}
+
+uint16_t address_own_port(int fd)
+{
+    struct sockaddr_storage own = {0};
+    socklen_t size = sizeof(own);
+
+    return getsockname(fd, (struct sockaddr *)&own, &size) == 0
+               ? address_port((const struct sockaddr *)&own)
+               : 0;
 }
 
 static void keep_bits(uint8_t *bytes, size_t size, unsigned bits)

@@ -22,6 +22,7 @@
 #include "net/conn_internal.h"
 #include "net/conn_parts.h"
 #include "net/loop.h"
+#include "net/opening.h"
 #include "net/outq.h"
 #include "net/stream.h"
 #include "util/err.h"
@@ -532,8 +533,28 @@ static void opened(struct conn *c)
     c->ops->on_open(c->arg);
 }
 
+/* False while nothing has come, and when the descriptor was given away. */
+static bool begins_with_tls(struct conn *c)
+{
+    struct opening o;
+    int fd = c->stream.fd;
+    int rv = opening_receive(fd, &o);
+
+    if (rv == 0) {
+        c->stream.fd = -1;
+        conn_close(c);
+        c->on_opening(c->arg, fd, &o);
+    } else if (rv != P2P_EAGAIN) {
+        c->on_opening = NULL;
+    }
+    return c->on_opening == NULL;
+}
+
 static void shake_hands(struct conn *c)
 {
+    if (c->on_opening != NULL && !begins_with_tls(c)) {
+        return;
+    }
     switch (stream_handshake(&c->stream)) {
     case STREAM_OK:
         opened(c);
@@ -698,6 +719,7 @@ struct conn *conn_new(const struct conn_setup *setup)
     c->loop = setup->loop;
     c->is_mostly_idle = setup->is_mostly_idle;
     c->ops = setup->ops;
+    c->on_opening = setup->on_opening;
     c->arg = setup->arg;
     c->rekey_bytes = CONN_REKEY_BYTES;
     c->rekey_at = CONN_REKEY_BYTES;

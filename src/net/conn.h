@@ -31,6 +31,7 @@
 
 struct conn;
 struct loop;
+struct opening;
 struct tlsctx;
 struct cert;
 
@@ -50,6 +51,10 @@ struct conn_ops {
     void (*on_ended)(void *arg);
 };
 
+/* This line came instead of TLS. `fd` is taken; the conn is closed, and is to
+ * be freed. */
+typedef void (*conn_opening_cb)(void *arg, int fd, const struct opening *o);
+
 struct conn_setup {
     struct loop *loop;
     int fd;             /* connected, non-blocking; taken on success */
@@ -60,6 +65,7 @@ struct conn_setup {
     const char *sni;     /* client only; may be NULL */
     const struct conn_ops *ops;
     void *arg;
+    conn_opening_cb on_opening; /* server with TLS only; may be NULL */
 };
 
 /* Start the handshake (or, without TLS, open at the next loop turn). Never
@@ -127,6 +133,7 @@ uint64_t conn_bytes_out(const struct conn *c);
 struct cert *conn_peer_cert(const struct conn *c);
 bool conn_sni(const struct conn *c, char out[41]);
 const char *conn_address(const struct conn *c);
+uint16_t conn_own_port(const struct conn *c);
 /* TCP repeats itself, and has heard nothing for `ms`: the computer there is
  * gone, not a program slow. */
 bool conn_is_unheard(const struct conn *c, uint32_t ms);

@@ -14,6 +14,7 @@
 #include "crypto/cert.h"
 #include "crypto/tlsctx.h"
 #include "net/conn_parts.h"
+#include "net/address.h"
 #include "net/interfaces.h"
 
 size_t conn_unacked(const struct conn *c)
@@ -70,6 +71,11 @@ void conn_set_unsent(struct conn *c, unsigned bytes)
     }
     (void)setsockopt(c->stream.fd, IPPROTO_TCP, TCP_NOTSENT_LOWAT, &bytes,
                      sizeof(bytes));
+}
+
+uint16_t conn_own_port(const struct conn *c)
+{
+    return address_own_port(c->stream.fd);
 }
 
 bool conn_is_stranded(const struct conn *c)

@@ -19,6 +19,7 @@ struct conn {
     struct state state;
     struct outq out;
     const struct conn_ops *ops;
+    conn_opening_cb on_opening; /* until the first bytes have come */
     void *arg;
     uint64_t bytes_in;
     uint64_t bytes_out;

@@ -16,6 +16,7 @@
 #include "net/loop.h"
 #include "tracker/cluster/cluster.h"
 #include "tracker/online/notify.h"
+#include "tracker/online/rendezvous.h"
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc.h"
 #include "util/buf.h"
@@ -475,6 +476,14 @@ static void on_open(void *arg)
     }
 }
 
+static void on_opening(void *arg, int fd, const struct opening *o)
+{
+    struct client_link *k = arg;
+
+    rendezvous_take(k->clients->rpc->rendezvous, fd, o);
+    link_free(k);
+}
+
 static void on_readable(void *arg)
 {
     link_pump(arg);
@@ -592,6 +601,7 @@ static struct client_link *add_link(struct clients *t, int fd,
                                .tls = tls,
                                .is_server = true,
                                .is_mostly_idle = true,
+                               .on_opening = tls != NULL ? on_opening : NULL,
                                .ops = &link_ops};
     struct client_link *k;
     int64_t now = loop_now_ms(t->loop);

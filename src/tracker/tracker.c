@@ -13,6 +13,7 @@
 #include "crypto/tlsctx.h"
 #include "net/listener.h"
 #include "net/loop.h"
+#include "net/relay.h"
 #include "tracker/admin/guests.h"
 #include "tracker/admin/http.h"
 #include "tracker/admin/metrics.h"
@@ -21,6 +22,7 @@
 #include "tracker/client.h"
 #include "tracker/cluster/cluster.h"
 #include "tracker/online/notify.h"
+#include "tracker/online/rendezvous.h"
 #include "tracker/online/swarmdb.h"
 #include "tracker/online/throttle.h"
 #include "tracker/rpc/call.h"
@@ -118,6 +120,7 @@ static void set_limits(struct tracker *t)
     clients_set_limits(t->clients, &limits);
     throttle_set_accounts(t->rpc.throttle, limits.accounts);
     swarmdb_set_memory(t->rpc.swarmdb, limits.swarm_memory);
+    relay_set_rate(rendezvous_relay(t->rpc.rendezvous), t->setup.relay);
     store_set_min_free(t->rpc.store, t->setup.min_free);
 }
 
@@ -421,6 +424,7 @@ static int open_state(struct tracker *t, struct err *e)
     r->swarmdb = swarmdb_new();
     t->guests = guests_new(r->registry, r->swarmdb);
     t->clients = clients_new(t->loop, t->wake, r, t->tls, &t->setup.clients);
+    r->rendezvous = rendezvous_new(t->loop);
     r->throttle = throttle_new();
     set_limits(t);
     r->notify = notify_new(r->registry, r->sessions, r->swarmdb);
@@ -524,6 +528,7 @@ void tracker_reload(struct tracker *t, const struct tracker_setup *setup)
     t->setup.has_http = setup->has_http;
     t->setup.http = setup->http;
     t->setup.min_free = setup->min_free;
+    t->setup.relay = setup->relay;
     t->setup.clients = setup->clients;
     set_limits(t);
     if (http_changed) {
@@ -598,6 +603,7 @@ void tracker_free(struct tracker *t)
     sessions_free(r->sessions);
     guests_free(t->guests);
     swarmdb_free(r->swarmdb);
+    rendezvous_free(r->rendezvous);
     throttle_free(r->throttle);
     registry_free(r->registry);
     reader_close(r->reader);

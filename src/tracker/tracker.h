@@ -30,6 +30,7 @@ struct tracker_setup {
     bool has_http;
     struct contact http;
     uint64_t min_free; /* bytes that writes leave on the disk */
+    uint64_t relay;    /* bytes a second that it carries for members */
     struct client_limits clients;
     struct charter charter; /* its secret is borrowed */
     bool has_listen;      /* else a member of a cluster takes its own address */

@@ -10,7 +10,10 @@
 #include "lib/deeds.h"
 #include "tests/fuzz/fuzz.h"
 #include "tests/fuzz/rpc_fakes.h"
+#include "net/loop.h"
+#include "net/relay.h"
 #include "tracker/online/notify.h"
+#include "tracker/online/rendezvous.h"
 #include "tracker/online/swarmdb.h"
 #include "tracker/online/throttle.h"
 #include "tracker/rpc/call.h"
@@ -116,6 +119,8 @@ static void begin(void)
     rpc.loader = worker_new(NULL, "", 1, SESSIONS);
     rpc.checker = worker_new(NULL, "", 1, SESSIONS);
     rpc.registry = registry_new();
+    rpc.rendezvous = rendezvous_new(loop_new());
+    relay_set_rate(rendezvous_relay(rpc.rendezvous), 1);
     rpc.swarmdb = swarmdb_new();
     rpc.sessions = sessions_new(&session_ops, NULL);
     rpc.throttle = throttle_new();

@@ -88,7 +88,8 @@ class Tracker:
         self.process = subprocess.Popen(
             self.prefix + [os.path.join(BUILD, 'p2p-tracker'),
              '--config', self.lab.config, '--data-dir', self.data,
-             '--listen', listen % self.port, '--http', self.http],
+             '--listen', listen % self.port, '--http', self.http,
+             *self.lab.options],
             stdin=subprocess.DEVNULL, stdout=log, stderr=log)
         log.close()
 
@@ -232,9 +233,12 @@ class Client:
 class Lab:
     """Scratch directory, one tracker, any number of clients.
 
-    `host` is where the tracker runs (see netlab.py), else on the loopback."""
+    `host` is where the tracker runs (see netlab.py), else on the loopback;
+    `options` are its own."""
+    options = ()
 
-    def __init__(self, host=None):
+    def __init__(self, host=None, options=()):
+        self.options = options
         self.host = host
         self.dir = tempfile.mkdtemp(prefix='p2p-test.')
         # Not what the administrator of this machine wrote.

@@ -16,6 +16,7 @@
 #include "net/loop.h"
 #include "tests/lib/faultydisk.h"
 #include "tracker/online/notify.h"
+#include "tracker/online/rendezvous.h"
 #include "tracker/online/swarmdb.h"
 #include "tracker/online/throttle.h"
 #include "tracker/rpc/call.h"
@@ -41,6 +42,8 @@
     "\"params\":{\"op\":\"000000000000000000000000000000" op "\"," \
     "\"group\":\"lab\",\"name\":\"item\",\"hash\":\"" hash "\"}}"
 #define HASH "00000000000000000000000000000000000000000000000000000000000000bb"
+#define TOKEN "\"0123456789abcdef0123456789abcdef\","
+#define TICKET "\"ticket\":" TOKEN "\"proof\":" TOKEN
 #define RUN "\"id\":\"00000000000000aa\","
 
 /* Who calls, in the order of the columns below. */
@@ -115,6 +118,9 @@ static const struct {
     {"swarm.have", "nnnnyyyyn", "\"have\":0"},
     {"swarm.leave", "nnnnyyyyn", ""},
     {"swarm.meet", "nnnnyyyyn", RUN "\"user_id\":\"7\""},
+    {"reach.test", "nyyyyyyyy", TICKET "\"port\":1"},
+    {"reach.meet", "nnnnyyyyn", RUN TICKET "\"user_id\":\"7\""},
+    {"reach.relay", "nnnnyyyyn", RUN TICKET "\"user_id\":\"7\""},
 };
 
 enum { ITEM_SIZE = 123456789 };
@@ -277,6 +283,7 @@ static int set_up(void **state)
     assert_int_equal(reader_open(f.dir, &r->part_reader, &e), 0);
     f.loop = loop_new();
     r->registry = registry_new();
+    r->rendezvous = rendezvous_new(f.loop);
     r->swarmdb = swarmdb_new();
     r->sessions = sessions_new(&session_ops, &f);
     r->throttle = throttle_new();
@@ -320,6 +327,7 @@ static int tear_down(void **state)
     writer_free(r->writer);
     notify_free(r->notify);
     sessions_free(r->sessions);
+    rendezvous_free(r->rendezvous);
     swarmdb_free(r->swarmdb);
     throttle_free(r->throttle);
     registry_free(r->registry);

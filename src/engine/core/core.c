@@ -255,6 +255,7 @@ void core_post_session(struct core *c)
     struct event_session *s = &e->session;
     struct err trouble;
 
+    s->callable = c->callable;
     s->listen_port = c->server != NULL ? server_port(c->server) : 0;
     if (c->session != NULL) {
         s->connected =

@@ -24,6 +24,7 @@ struct session;
 struct disk;
 struct disk_port;
 struct server;
+struct reach;
 struct announce;
 struct reversal;
 struct gossip;
@@ -72,6 +73,8 @@ struct core {
     struct disk *disk;
     struct disk_port *port;
     struct server *server;
+    struct reach *reach;
+    enum callable callable; /* this computer */
     struct announce *announce;
     struct reversal *reversal;
     struct gossip *gossip;

@@ -7,9 +7,11 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/queue.h>
+#include <sys/socket.h>
 #include <unistd.h>
 
 #include "crypto/cert.h"
+#include "net/address.h"
 #include "net/conn.h"
 #include "net/crowd.h"
 #include "net/listener.h"
@@ -39,6 +41,7 @@ struct doorway {
     doorway_admits_cb admits;
     void (*on_guest)(void *arg, struct conn *parcel,
                      const uint8_t handshake[PEERMSG_HANDSHAKE]);
+    conn_opening_cb on_opening;
     void *arg;
     LIST_HEAD(, guest) guests;
     struct crowd *crowd; /* the same ones */
@@ -131,6 +134,14 @@ static void on_close(void *arg, int code, const char *why)
     turn_away(g);
 }
 
+static void on_opening(void *arg, int fd, const struct opening *o)
+{
+    struct guest *g = arg;
+
+    g->doorway->on_opening(g->doorway->arg, fd, o);
+    turn_away(g);
+}
+
 static const struct conn_ops conn_calls = {
     .on_open = on_open,
     .on_readable = on_readable,
@@ -164,7 +175,19 @@ static void on_accept(void *arg, int fd, const char *address)
     crowd_enter(d->crowd, &g->place, address, now);
     g->timer = timer_new(d->loop, on_late, g);
     setup.arg = g;
+    setup.on_opening = d->on_opening != NULL ? on_opening : NULL;
     g->conn = conn_new(&setup);
+}
+
+void doorway_take(struct doorway *d, int fd)
+{
+    struct sockaddr_storage other = {0};
+    socklen_t size = sizeof other;
+    char host[ADDRESS_TEXT_MAX];
+
+    (void)getpeername(fd, (struct sockaddr *)&other, &size);
+    address_host((struct sockaddr *)&other, host);
+    on_accept(d, fd, host);
 }
 
 int doorway_new(const struct doorway_setup *setup, struct doorway **out,
@@ -176,6 +199,7 @@ int doorway_new(const struct doorway_setup *setup, struct doorway **out,
     d->loop = setup->loop;
     d->admits = setup->admits;
     d->on_guest = setup->on_guest;
+    d->on_opening = setup->on_opening;
     d->arg = setup->arg;
     rv = listener_new(setup->loop, setup->host, setup->port, on_accept, d,
                       &d->listener, e);

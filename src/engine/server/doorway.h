@@ -14,6 +14,7 @@ struct conn;
 struct doorway;
 struct err;
 struct loop;
+struct opening;
 
 enum {
     DOORWAY_GUESTS = 64, /* TLS accepts under way; net/crowd says who of more
@@ -34,10 +35,14 @@ struct doorway_setup {
      * one its SNI named. */
     void (*on_guest)(void *arg, struct conn *parcel,
                      const uint8_t handshake[PEERMSG_HANDSHAKE]);
+    /* A connection began with this line instead of TLS; `fd` is taken. May be
+     * NULL. */
+    void (*on_opening)(void *arg, int fd, const struct opening *o);
     void *arg;
 };
 int doorway_new(const struct doorway_setup *setup, struct doorway **out,
                 struct err *e);
+void doorway_take(struct doorway *d, int fd); /* as if it was accepted */
 uint16_t doorway_port(const struct doorway *d);
 void doorway_free(struct doorway *d); /* NULL is allowed */
 

@@ -6,6 +6,7 @@
 #include <assert.h>
 #include <pthread.h>
 #include <signal.h>
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -21,6 +22,7 @@
 #include "msgq/rows.h"
 #include "net/conn.h"
 #include "net/loop.h"
+#include "net/opening.h"
 #include "util/err.h"
 #include "util/hex.h"
 #include "util/log.h"
@@ -38,6 +40,7 @@ enum letter_kind {
     LETTER_WITHDRAW,   /* hash */
     LETTER_MEMBERSHIP, /* membership */
     LETTER_ASK,        /* detail, cb, arg */
+    LETTER_TAKE,       /* fd */
     LETTER_STOP,
     LETTER_ASK_TAKERS, /* takers_cb, arg */
     LETTER_DROP,       /* hash, user */
@@ -46,6 +49,7 @@ enum letter_kind {
     LETTER_INCOMING, /* to p2p-dl: hash, parcel, handshake */
     LETTER_CHANGED,  /* hash, why */
     LETTER_STRANGER, /* membership */
+    LETTER_OPENING,  /* fd, opening */
     LETTER_BUSY,
     LETTER_TALLY,  /* hash, tally */
     LETTER_STATS,  /* items, count, peers, cb, arg */
@@ -59,6 +63,8 @@ struct letter {
     struct membership *membership;
     struct conn *parcel;
     uint8_t handshake[PEERMSG_HANDSHAKE];
+    int fd; /* or -1 */
+    struct opening opening;
     char *why;
     char *user;
     struct endpoint *endpoint;
@@ -106,6 +112,7 @@ struct server {
     uint16_t port;
     /* Each has one sender and one receiver. */
     struct mailbox *to_serve, *to_dl;
+    atomic_uint openings; /* in to_dl; strangers can send them */
     /* p2p-serve's */
     struct loop *mirrors;
     struct disk_port *disk;
@@ -123,6 +130,9 @@ static void letter_free(void *message)
     content_unref(t->content);
     membership_unref(t->membership);
     conn_free(t->parcel);
+    if (t->fd >= 0) {
+        close(t->fd);
+    }
     free(t->why);
     free(t->user);
     free(t->endpoint);
@@ -138,6 +148,7 @@ static struct letter *letter_new(enum letter_kind kind, const uint8_t *hash)
     struct letter *t = mem_calloc(1, sizeof *t);
 
     t->kind = kind;
+    t->fd = -1;
     if (hash != NULL) {
         memcpy(t->hash, hash, sizeof t->hash);
     }
@@ -381,6 +392,22 @@ static void on_guest(void *arg, struct conn *parcel,
     mailbox_send(s->to_dl, letter_new(LETTER_BUSY, v->hash));
 }
 
+static void on_opening(void *arg, int fd, const struct opening *o)
+{
+    struct server *s = arg;
+    struct letter *t;
+
+    if (s->ops->on_opening == NULL || s->openings >= DOORWAY_GUESTS) {
+        close(fd);
+        return;
+    }
+    s->openings++;
+    t = letter_new(LETTER_OPENING, NULL);
+    t->fd = fd;
+    t->opening = *o;
+    mailbox_send(s->to_dl, t);
+}
+
 /* ---- On p2p-serve: letters --------------------------------------------- */
 
 static void take_item(struct server *s, struct letter *t)
@@ -553,6 +580,12 @@ static void on_serve_mail(void *arg, void *message)
             swarm_answer_history(v->shop->swarm, t->ticket, t->history);
         }
         break;
+    case LETTER_TAKE:
+        if (s->doorway != NULL) {
+            doorway_take(s->doorway, t->fd);
+            t->fd = -1;
+        }
+        break;
     case LETTER_ASK:
         answer_stats(s, t);
         break;
@@ -614,6 +647,11 @@ static void on_dl_mail(void *arg, void *message)
             s->ops->on_tally(s->arg, t->hash, &t->tally);
         }
         break;
+    case LETTER_OPENING:
+        s->openings--;
+        s->ops->on_opening(s->arg, t->fd, &t->opening);
+        t->fd = -1;
+        break;
     case LETTER_BUSY:
         if (s->ops->on_busy != NULL) {
             s->ops->on_busy(s->arg);
@@ -652,6 +690,7 @@ int server_new(const struct server_setup *setup, struct server **out,
                                  .port = setup->port,
                                  .find = on_sni,
                                  .admits = admits,
+                                 .on_opening = on_opening,
                                  .on_guest = on_guest,
                                  .arg = s};
     int rv;
@@ -727,6 +766,15 @@ void server_free(struct server *s)
     map_free(s->served, NULL);
     free(s->host);
     free(s);
+}
+
+void server_take(struct server *s, int fd)
+{
+    struct letter *t = letter_new(LETTER_TAKE, NULL);
+
+    loop_assert_owner(s->loop);
+    t->fd = fd;
+    mailbox_send(s->to_serve, t);
 }
 
 void server_serve(struct server *s, struct content *c, struct membership *m)

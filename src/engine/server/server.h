@@ -16,6 +16,7 @@
 
 struct server;
 struct loop;
+struct opening;
 struct disk;
 struct content;
 struct membership;
@@ -37,6 +38,9 @@ struct server_ops {
     /* Somebody connected for a served item: its numbers begin to change. May
      * be NULL. */
     void (*on_busy)(void *arg);
+    /* A connection began with this line instead of TLS; `fd` is taken. May be
+     * NULL. */
+    void (*on_opening)(void *arg, int fd, const struct opening *o);
     /* As in struct swarm_ops. May be NULL. */
     void (*on_tally)(void *arg, const uint8_t hash[32],
                      const struct swarm_tally *y);
@@ -66,6 +70,9 @@ const char *server_host(const struct server *s); /* "" = all addresses */
 /* Stop the thread, close all connections, release everything. Blocks until the
  * thread has ended. */
 void server_free(struct server *s);
+
+/* Treat a connection as if it had come to our port; `fd` is taken. */
+void server_take(struct server *s, int fd);
 
 /* Serve a complete item from now on. Both are referenced. */
 void server_serve(struct server *s, struct content *c, struct membership *m);

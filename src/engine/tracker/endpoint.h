@@ -10,6 +10,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "util/callable.h"
+
 enum {
     ENDPOINT_ADDRESSES = 10, /* more are ignored */
     ENDPOINT_ADDRESS = 64,   /* bytes of "[v6]:port" with its NUL */
@@ -24,6 +26,7 @@ struct endpoint {
     bool is_silent; /* it did not answer lately: ask at once */
     char addresses[ENDPOINT_ADDRESSES][ENDPOINT_ADDRESS]; /* best first */
     size_t count;
+    enum callable callable;
 };
 
 /* The id is in the peer id that every connection begins with (BEP 3), so both

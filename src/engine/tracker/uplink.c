@@ -501,6 +501,8 @@ static void handle_message(struct uplink *u, struct jsonrpc_message *m)
     switch (m->kind) {
     case JSONRPC_NOTIFICATION:
         log_trace("uplink", "<- %s", m->method);
+        json_object_set_new(m->params, "said_by",
+                            json_string(uplink_far_end(u)));
         u->ops->on_push(u->arg, u, m->method, m->params);
         break;
     case JSONRPC_RESULT:

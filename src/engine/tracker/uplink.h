@@ -44,7 +44,8 @@ struct uplink_ops {
     void (*on_open)(void *arg, struct uplink *u);
     /* Ready, lost, logged in, or the problem changed. */
     void (*on_state)(void *arg, struct uplink *u);
-    /* A push of the tracker; `params` is borrowed and may be NULL. */
+    /* A push of the tracker; `params` is borrowed and may be NULL. Its
+     * "said_by" is set to uplink_far_end(). */
     void (*on_push)(void *arg, struct uplink *u, const char *method,
                     json_t *params);
     /* The tracker was met for the first time and its pin is now remembered. */
@@ -148,6 +149,10 @@ const char *uplink_known_pin(const struct uplink *u);
 int64_t uplink_time(const struct uplink *u); /* its clock */
 /* End of its certificate, seconds since 1970; 0 before it was ever met. */
 int64_t uplink_cert_until(const struct uplink *u);
+
+/* While it is ready: "ip:port" of the tracker, and the port at this end. */
+const char *uplink_far_end(const struct uplink *u);
+uint16_t uplink_own_port(const struct uplink *u);
 
 int32_t uplink_delay_ms(const struct uplink *u); /* -1 unknown */
 

@@ -3,6 +3,7 @@
 
 #include "engine/tracker/uplink_internal.h"
 
+#include "net/conn.h"
 #include "util/clock.h"
 
 bool uplink_is_renewing(const struct uplink *u)
@@ -88,4 +89,14 @@ int64_t uplink_cert_until(const struct uplink *u)
 int32_t uplink_delay_ms(const struct uplink *u)
 {
     return u->delay_ms;
+}
+
+const char *uplink_far_end(const struct uplink *u)
+{
+    return conn_address(u->conn);
+}
+
+uint16_t uplink_own_port(const struct uplink *u)
+{
+    return conn_own_port(u->conn);
 }

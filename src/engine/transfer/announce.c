@@ -116,6 +116,7 @@ bool announce_read_peer(const struct announce *a, json_t *o, struct endpoint *p)
     }
     (void)snprintf(p->id, sizeof p->id, "%s", id);
     p->has_all = json_is_true(json_object_get(o, "seed"));
+    p->callable = callable_read(json_string_value(json_object_get(o, "reach")));
     for (i = 0; i < json_array_size(addresses) && p->count < ENDPOINT_ADDRESSES;
          i++) {
         read_address(a, json_string_value(json_array_get(addresses, i)), p);
@@ -240,12 +241,18 @@ static bool has_tracker_elsewhere(const struct session *s)
     return false;
 }
 
+static bool is_relay(const struct announce *a)
+{
+    return a->ops->is_relay != NULL && a->ops->is_relay(a->arg);
+}
+
 /* Who tries p2ptui out on one computer wants no port opened to the world. */
 static void ask_router(struct announce *a)
 {
     const struct core *c = a->core;
 
-    if (a->portmap == NULL && c->asks_router && map_count(a->items) > 0 &&
+    if (a->portmap == NULL && c->asks_router &&
+        (map_count(a->items) > 0 || is_relay(a)) &&
         (has_tracker_elsewhere(c->session) || a->ops->is_hosting(a->arg))) {
         a->portmap = portmap_new(c->loop, server_host(c->server),
                                  server_port(c->server), on_router, a);
@@ -253,19 +260,23 @@ static void ask_router(struct announce *a)
 }
 
 /* Where this computer can be called: addresses come and go while it runs. */
-static json_t *pack_place(struct announce *a)
+static json_t *pack_place(struct announce *a, const char *pin)
 {
     const struct server *s = a->core->server;
-    json_t *local = json_array();
+    json_t *local = json_array(), *params;
 
     a->local_count = interfaces_list(server_host(s), server_port(s), a->local,
                                      ANNOUNCE_LOCAL);
     for (size_t i = 0; i < a->local_count; i++) {
         json_array_append_new(local, json_string(a->local[i]));
     }
-    return json_pack("{s:s,s:i,s:o,s:o*}", "id", a->id, "port",
-                     (int)server_port(s), "local", local, "outside",
-                     a->outside != 0 ? json_integer(a->outside) : NULL);
+    params = json_pack("{s:s,s:i,s:o,s:o*}", "id", a->id, "port",
+                       (int)server_port(s), "local", local, "outside",
+                       a->outside != 0 ? json_integer(a->outside) : NULL);
+    if (a->ops->describe_place != NULL) {
+        a->ops->describe_place(a->arg, pin, params);
+    }
+    return params;
 }
 
 static void send_batch(struct announce_batch *b)
@@ -274,7 +285,7 @@ static void send_batch(struct announce_batch *b)
     json_t *params;
 
     if (json_array_size(b->list) > 0) {
-        params = pack_place(a);
+        params = pack_place(a, b->pin);
         json_object_set(params, "items", b->list);
         if (b->to == to_all) {
             session_call_all(a->core->session, b->pin, "swarm.announce", params,
@@ -426,21 +437,33 @@ static void on_hungry(void *arg)
     }
 }
 
+/* Unless it is among `pins` already. */
+static void tell_place_to(struct announce *a, const char *pin, struct map *pins)
+{
+    json_t *params;
+
+    if (pin != NULL && pin[0] != '\0' && map_get_text(pins, pin) == NULL) {
+        map_put_text(pins, pin, a);
+        params = pack_place(a, pin);
+        json_object_set_new(params, "items", json_array());
+        session_call_all(a->core->session, pin, "swarm.announce", params,
+                         on_announced, a);
+    }
+}
+
 static void tell_place(struct announce *a)
 {
+    const struct session *s = a->core->session;
     struct map *pins = map_new();
     struct told *t;
     size_t cursor = 0;
-    json_t *params;
 
     while (is_in(a) && (t = map_next(a->items, &cursor, NULL, NULL)) != NULL) {
-        if (t->pin[0] != '\0' && map_get_text(pins, t->pin) == NULL) {
-            map_put_text(pins, t->pin, t);
-            params = pack_place(a);
-            json_object_set_new(params, "items", json_array());
-            session_call_all(a->core->session, t->pin, "swarm.announce", params,
-                             on_announced, a);
-        }
+        tell_place_to(a, t->pin, pins);
+    }
+    for (size_t i = 0; is_relay(a) && is_in(a) && i < session_count(s); i++) {
+        ask_router(a);
+        tell_place_to(a, uplink_known_pin(session_uplink(s, i)), pins);
     }
     map_free(pins, NULL);
 }

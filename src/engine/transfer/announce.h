@@ -42,6 +42,9 @@ struct announce_ops {
                      const struct endpoint *p);
     void (*drop_peer)(void *arg, const uint8_t hash[32], const char *key);
     bool (*is_hosting)(void *arg); /* the profile runs a tracker of its own */
+    /* Add to what that tracker is told of this computer. May be NULL. */
+    void (*describe_place)(void *arg, const char *pin, json_t *params);
+    bool (*is_relay)(void *arg); /* so it is told without items; may be NULL */
 };
 
 struct announce *announce_new(struct core *c, const struct announce_ops *ops,

@@ -10,7 +10,9 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
+#include "net/relay.h"
 #include "tracker/cluster/cluster.h"
+#include "tracker/online/rendezvous.h"
 #include "tracker/online/swarmdb.h"
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc_status.h"
@@ -125,6 +127,17 @@ static void write_ledger(const struct rpc *r, struct buf *b)
           rpc_status_problem(r) == NULL);
 }
 
+static void write_reach(const struct rendezvous *r, struct buf *b)
+{
+    struct relay_stats relay = relay_stats(rendezvous_relay(r));
+
+    counter(b, "p2p_tracker_meetings_total", "Pairs that were introduced.",
+            rendezvous_meetings(r));
+    gauge(b, "p2p_tracker_relay_links", "Connections that it relays.",
+          relay.links);
+    counter(b, "p2p_tracker_relay_bytes_total", "Bytes relayed.", relay.bytes);
+}
+
 static void write_cluster(struct cluster *cluster, struct buf *b)
 {
     struct cluster_status all;
@@ -191,6 +204,7 @@ void metrics_write(const struct rpc *r, struct buf *out)
             "Attempts refused for coming too fast.", r->throttled);
     write_state(r, out);
     write_ledger(r, out);
+    write_reach(r->rendezvous, out);
     if (r->cluster != NULL) {
         write_cluster(r->cluster, out);
     }

@@ -41,6 +41,10 @@ static char *make_text(const struct peercard *c, const char *user,
     jsonout_string(&j, c->user_id);
     jsonout_key(&j, "id");
     jsonout_string(&j, id);
+    if (c->place.callable != CALLABLE_UNKNOWN && view == PLACE_FAR) {
+        jsonout_key(&j, "reach");
+        jsonout_string(&j, callable_word(c->place.callable));
+    }
     jsonout_key(&j, "addresses");
     jsonout_begin_array(&j);
     for (size_t i = 0; i < count; i++) {

@@ -115,7 +115,7 @@ static bool is_same(const struct place_address *a,
 bool place_is_equal(const struct place *a, const struct place *b)
 {
     if (!is_same(&a->seen, &b->seen) || a->outside != b->outside ||
-        a->local_count != b->local_count) {
+        a->callable != b->callable || a->local_count != b->local_count) {
         return false;
     }
     for (size_t i = 0; i < a->local_count; i++) {

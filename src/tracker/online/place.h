@@ -15,6 +15,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "util/callable.h"
 #include "util/ipscope.h"
 
 enum {
@@ -38,6 +39,7 @@ struct place {
     struct place_address local[PLACE_LOCAL_MAX];
     size_t local_count;
     uint16_t outside; /* the port that its router passes on in IPv4, or 0 */
+    enum callable callable;
 };
 
 /* Who is told of others. */

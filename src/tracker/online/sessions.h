@@ -35,7 +35,8 @@ struct client_session {
     char looks_at[RECORD_ID]; /* the group whose list it shows, or "" */
     bool has_announced;
     bool is_ending;         /* sessions_trim() has chosen it */
-    struct ratelimit meets; /* requests for a call, swarm.meet */
+    struct ratelimit meets; /* calls of reach.* */
+    int64_t relay;          /* bytes a second that it offers to a new link */
     unsigned pending;       /* requests that are not answered yet */
     int64_t opened_ms;
     int64_t last_ms;   /* last line */

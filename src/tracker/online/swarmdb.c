@@ -897,6 +897,13 @@ void swarmdb_show(const struct swarmdb *db, const uint8_t hash[SWARMDB_HASH],
     }
 }
 
+const struct peercard *swarmdb_card(const struct swarmdb *db, uint64_t session)
+{
+    const struct owner *o = owner_of(db, session);
+
+    return o == NULL ? NULL : &o->card;
+}
+
 size_t swarmdb_swarm_count(const struct swarmdb *db)
 {
     return map_count(db->swarms);

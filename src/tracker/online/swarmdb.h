@@ -79,6 +79,9 @@ struct swarmdb_who {
 void swarmdb_put_session(struct swarmdb *db, uint64_t session,
                          const struct swarmdb_who *who);
 
+/* NULL before that. */
+const struct peercard *swarmdb_card(const struct swarmdb *db, uint64_t session);
+
 /* Join the swarm or report progress. `pieces` is the item's number of pieces.
  * `bitmap` is NULL for "not told": nothing for have 0, all for have == pieces.
  * P2P_EINVAL for a bitmap of the wrong shape, P2P_ERANGE for have > pieces,

@@ -25,6 +25,7 @@ struct cluster;
 struct delivery;
 struct notify;
 struct reader;
+struct rendezvous;
 struct store;
 struct swarmdb;
 struct throttle;
@@ -61,6 +62,7 @@ struct rpc {
     const char *data_dir;
     struct swarmdb *swarmdb;
     struct sessions *sessions;
+    struct rendezvous *rendezvous;
     struct throttle *throttle;
     struct worker *parser; /* of long lines */
     struct worker *loader; /* of manifests; the reader belongs to it */

@@ -18,6 +18,7 @@
 #include "tracker/rpc/rpc_history.h"
 #include "tracker/rpc/rpc_item.h"
 #include "tracker/rpc/rpc_operator.h"
+#include "tracker/rpc/rpc_reach.h"
 #include "tracker/rpc/rpc_status.h"
 #include "tracker/rpc/rpc_swarm.h"
 #include "tracker/rpc/rpc_write.h"
@@ -109,6 +110,9 @@ static const struct method methods[] = {
     READ("swarm.have", ITEM, READER, rpc_swarm_have),
     READ("swarm.leave", ITEM, READER, rpc_swarm_leave),
     READ("swarm.meet", ITEM, READER, rpc_swarm_meet),
+    READ("reach.test", USER, NONE, rpc_reach_test),
+    READ("reach.meet", GROUP, READER, rpc_reach_meet),
+    READ("reach.relay", GROUP, READER, rpc_reach_relay),
 };
 
 enum { METHODS = sizeof(methods) / sizeof(methods[0]) };

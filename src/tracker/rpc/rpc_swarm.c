@@ -25,13 +25,18 @@ struct swarm_listing {
     struct buf *out;
     const struct place_reader *reader;
     uint32_t count;
+    /* Neighbours are written at once. The others wait here: from the front, or
+     * from the back when they cannot be called. */
+    struct swarmdb_peer later[SWARMDB_WANT_MAX];
+    uint32_t front, back;
 };
 
 static void listing_init(struct swarm_listing *l, const struct call *c,
                          const struct client_session *reader)
 {
     l->out = c->text;
-    l->count = 0;
+    l->count = l->front = 0;
+    l->back = SWARMDB_WANT_MAX;
     l->reader = &reader->reader;
 }
 
@@ -43,6 +48,30 @@ static void add_peer(void *arg, const struct swarmdb_peer *p)
         buf_append_text(l->out, ",");
     }
     peercard_write(p->card, l->reader, p->have, p->is_seed, l->out);
+}
+
+static void sort_peer(void *arg, const struct swarmdb_peer *p)
+{
+    struct swarm_listing *l = arg;
+
+    if (place_view(&p->card->place, l->reader) != PLACE_FAR) {
+        add_peer(l, p);
+    } else if (p->card->place.callable < CALLABLE_CLOSED) {
+        l->later[l->front++] = *p;
+    } else {
+        l->later[--l->back] = *p;
+    }
+}
+
+static void listing_end(struct swarm_listing *l)
+{
+    for (uint32_t i = 0; i < l->front; i++) {
+        add_peer(l, &l->later[i]);
+    }
+    for (uint32_t i = l->back; i < SWARMDB_WANT_MAX; i++) {
+        add_peer(l, &l->later[i]);
+    }
+    buf_append_text(l->out, "]}");
 }
 
 /* {"seeders","leechers","peers"} of a swarm as this session sees it. Returns
@@ -59,10 +88,10 @@ static uint32_t write_swarm(const struct call *c, const uint8_t *hash,
                leechers);
     listing_init(&l, c, c->session);
     if (want > 0) {
-        swarmdb_peers(c->rpc->swarmdb, hash, c->session->id, want, add_peer,
+        swarmdb_peers(c->rpc->swarmdb, hash, c->session->id, want, sort_peer,
                       &l);
     }
-    buf_append_text(c->text, "]}");
+    listing_end(&l);
     return l.count;
 }
 
@@ -109,6 +138,8 @@ static int read_place(struct call *c, struct place *p)
     }
     place_init(p, c->session->host, (uint16_t)port);
     p->outside = (uint16_t)outside;
+    p->callable =
+        callable_read(json_string_value(json_object_get(c->params, "reach")));
     if (read_local(json_object_get(c->params, "local"), p) < 0) {
         return call_refuse(c, P2P_EINVAL, "the addresses are not valid");
     }
@@ -137,6 +168,7 @@ static int put_session(struct call *c)
         return c->error.code;
     }
     swarmdb_put_session(c->rpc->swarmdb, s->id, &who);
+    c->session->relay = json_integer_value(json_object_get(c->params, "relay"));
     c->session->has_announced = true;
     return 0;
 }
@@ -348,8 +380,8 @@ int rpc_swarm_locate(struct call *c, json_t **result)
     listing_init(&l, c, c->session);
     buf_append_text(c->text, "{\"peers\":[");
     swarmdb_locate(c->rpc->swarmdb, hash, (uint32_t)piece, c->session->id,
-                   add_peer, &l);
-    buf_append_text(c->text, "]}");
+                   sort_peer, &l);
+    listing_end(&l);
     return 0;
 }
 

@@ -186,6 +186,10 @@ static const struct setting table[SETTING_COUNT] = {
         "net.router", NULL, "on", N_("Ask the router"), N_("to let friends in"),
         N_("Asks your router to open that port, and the one of a tracker at this computer."),
         NULL, SECTION_NETWORK, SETTING_BOOL, 0, 0, false},
+    [SETTING_RELAY] = {
+        "net.relay", NULL, "0", N_("Relay for others"), N_("KiB/s; 0 is off"),
+        N_("Passes data on between members whose routers keep them apart. You cannot read it."),
+        NULL, SECTION_NETWORK, SETTING_NUMBER, 0, 10485760, false},
 
     /* ---- Trackers ---- */
     [SETTING_TRACKER] = {

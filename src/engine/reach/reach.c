@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/reach/reach.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "engine/core/core.h"
+#include "engine/group/group.h"
+#include "engine/reach/reach_give.h"
+#include "engine/reach/reach_parts.h"
+#include "engine/reach/reach_self.h"
+#include "net/relay.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+static void on_links(void *arg)
+{
+    struct reach *r = arg;
+
+    r->on_change(r->core);
+}
+
+struct reach *reach_new(struct core *c, void (*on_change)(struct core *c))
+{
+    struct reach *r = mem_calloc(1, sizeof *r);
+
+    r->core = c;
+    r->on_change = on_change;
+    r->relay = relay_new(c->loop, REACH_LINKS, on_links, r);
+    r->asks = map_new();
+    r->tickets = map_new();
+    r->pairs = map_new();
+    r->outcomes = map_new();
+    r->tests = map_new();
+    return r;
+}
+
+void reach_free(struct reach *r)
+{
+    if (r == NULL) {
+        return;
+    }
+    reach_end_visits(r);
+    relay_free(r->relay);
+    map_free(r->asks, NULL);
+    map_free(r->tickets, NULL);
+    map_free(r->pairs, reach_pair_free);
+    map_free(r->outcomes, reach_outcome_free);
+    map_free(r->tests, reach_test_free);
+    free(r);
+}
+
+void reach_set_relay(struct reach *r, uint64_t rate)
+{
+    relay_set_rate(r->relay, rate);
+}
+
+bool reach_is_relay(const struct reach *r)
+{
+    return relay_stats(r->relay).rate > 0;
+}
+
+void reach_renew(struct reach *r)
+{
+    map_free(r->pairs, reach_pair_free);
+    r->pairs = map_new();
+    reach_doubt(r);
+}
+
+void reach_push(struct reach *r, const char *pin, const char *method,
+                json_t *params)
+{
+    struct group *g =
+        group_find_id(r->core, reach_json_text(params, "group_id"));
+
+    if (g == NULL || strcmp(group_pin(g), pin) != 0) {
+        return;
+    }
+    if (strcmp(method, "reach.meet") == 0) {
+        reach_give(r, REACH_MEET, g, params);
+    } else if (strcmp(method, "reach.relay") == 0) {
+        reach_give(r, REACH_RELAY, g, params);
+    } else if (strcmp(method, "reach.expect") == 0) {
+        reach_expect(r, g, params);
+    }
+}
+
+void reach_opened(struct reach *r, int fd, const struct opening *o)
+{
+    switch (o->kind) {
+    case OPENING_RELAY:
+        relay_take(r->relay, fd, o);
+        return;
+    case OPENING_BACK:
+        reach_called_back(r, fd, o->ticket);
+        return;
+    case OPENING_TEST:
+        reach_tested(r, o->ticket);
+        break;
+    default:
+        break;
+    }
+    close(fd);
+}

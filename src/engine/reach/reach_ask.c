@@ -1,0 +1,247 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/reach/reach_ask.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "crypto/random.h"
+#include "engine/core/core.h"
+#include "engine/group/group.h"
+#include "engine/group/route.h"
+#include "engine/reach/reach_parts.h"
+#include "engine/reach/reach_self.h"
+#include "engine/server/server.h"
+#include "engine/tracker/endpoint.h"
+#include "net/address.h"
+#include "net/loop.h"
+#include "net/punch.h"
+#include "trust/card.h"
+#include "util/err.h"
+#include "util/log.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+/* The trackers of a cluster are asked one after the other, until one has a
+ * session of the other computer and, for a relay, somebody who relays.
+ */
+enum {
+    ANSWER_MS = 3000, /* then the next tracker is asked, if there is one */
+    RELAY_TRIES = 3,  /* relays that cannot be called, in one ask */
+    AVOIDED = 8,
+    AVOID_MS = 120000,
+};
+
+struct reach_ask {
+    struct reach *reach;
+    enum reach_way way;
+    char *group;
+    char key[ENDPOINT_KEY];
+    struct opening opening;
+    char tracker[ADDRESS_TEXT_MAX]; /* that was asked last */
+    size_t asked;                   /* trackers */
+    unsigned relays;
+    int code; /* for when no tracker is left */
+    char via[CARD_NAME_SIZE];
+    struct timer *next;
+    struct punch *punch;
+    struct dial *dial;
+    reach_done_cb cb;
+    void *arg;
+};
+
+static void drop_ticket(struct reach_ask *a)
+{
+    if (a->reach->core->session != NULL) {
+        session_forget(a->reach->core->session, a);
+    }
+    (void)map_remove_text(a->reach->asks, a->opening.ticket);
+}
+
+void reach_cancel(struct reach_ask *a)
+{
+    if (a == NULL) {
+        return;
+    }
+    drop_ticket(a);
+    punch_cancel(a->punch);
+    if (a->dial != NULL) {
+        dial_cancel(a->dial);
+    }
+    timer_free(a->next);
+    free(a->group);
+    free(a);
+}
+
+static void finish(struct reach_ask *a, int fd)
+{
+    struct reach_outcome *o = reach_outcome(a->reach, a->key);
+    int *code = a->way == REACH_MEET ? &o->met : &o->relayed;
+    struct reach_ask was = *a;
+
+    log_trace("reach", "%s for %s: %s",
+              a->way == REACH_MEET ? "meeting" : "relay", a->key,
+              fd < 0 ? err_word(fd) : "connected");
+    *code = fd < 0 ? fd : 0;
+    core_stir(a->reach->core);
+    reach_cancel(a);
+    was.cb(was.arg, fd, was.way == REACH_RELAY ? was.via : NULL);
+}
+
+static void on_punched(void *arg, int fd)
+{
+    struct reach_ask *a = arg;
+
+    a->punch = NULL;
+    finish(a, fd);
+}
+
+void reach_called_back(struct reach *r, int fd, const char *ticket)
+{
+    struct reach_ask *a = map_get_text(r->asks, ticket);
+
+    if (a != NULL && a->way == REACH_MEET) {
+        finish(a, fd);
+    } else {
+        close(fd);
+    }
+}
+
+static void on_relay(void *arg, int fd, const char *why)
+{
+    struct reach_ask *a = arg;
+
+    (void)why;
+    a->dial = NULL;
+    if (fd >= 0) {
+        (void)opening_send(fd, &a->opening); /* else TLS fails */
+        finish(a, fd);
+    } else if (++a->relays == RELAY_TRIES) {
+        finish(a, P2P_ECONNECT);
+    } else {
+        a->asked = 0;
+        timer_start(a->next, 0);
+    }
+}
+
+static void call_relay(struct reach_ask *a, json_t *told)
+{
+    struct reach *r = a->reach;
+    const struct group *g = group_find(r->core, a->group);
+    const struct card *member = reach_member(
+        g, reach_json_text(json_object_get(told, "peer"), "user_id"));
+    struct reach_outcome *o = reach_outcome(r, a->key);
+
+    json_array_insert_new(o->relays, 0,
+                          json_string(member != NULL ? member->id : ""));
+    json_array_remove(o->relays, AVOIDED);
+    o->relayed_ms = loop_now_ms(r->core->loop);
+    (void)snprintf(a->via, sizeof a->via, "%s",
+                   member != NULL ? member->name : "");
+    a->dial =
+        reach_dial_relay(r, g, a->tracker, told, &a->opening, on_relay, a);
+    if (a->dial == NULL) {
+        on_relay(a, P2P_ECONNECT, NULL);
+    }
+}
+
+static void on_answer(void *arg, int code, const char *text, json_t *result)
+{
+    struct reach_ask *a = arg;
+    const struct core *c = a->reach->core;
+
+    (void)text;
+    timer_stop(a->next);
+    if (code != 0) {
+        a->code = code == P2P_ENOTSUP && a->way == REACH_RELAY ? code : a->code;
+        timer_start(a->next, 0);
+    } else if (a->way == REACH_MEET) {
+        a->punch = punch_start(c->loop, a->tracker, server_host(c->server),
+                               &a->opening, on_punched, a);
+    } else {
+        call_relay(a, result);
+    }
+}
+
+/* With a new ticket. NULL when it is no member's computer. */
+static json_t *pack_wish(struct reach_ask *a, const char *group_name)
+{
+    struct reach *r = a->reach;
+    const struct card *other =
+        reach_member(group_find(r->core, a->group), a->key);
+    const char *slash = strchr(a->key, '/');
+    struct reach_outcome *o = reach_outcome(r, a->key);
+    char proof[OPENING_TOKEN];
+
+    drop_ticket(a);
+    a->opening.kind = OPENING_ASK;
+    random_hex(OPENING_RANDOM, a->opening.ticket);
+    (void)map_put_text(r->asks, a->opening.ticket, a);
+    if (other == NULL || slash == NULL ||
+        !reach_prove(r, other, a->opening.ticket, slash + 1, proof)) {
+        return NULL;
+    }
+    if (loop_now_ms(r->core->loop) - o->relayed_ms > AVOID_MS) {
+        json_array_clear(o->relays);
+    }
+    return json_pack("{s:s,s:s,s:s,s:s,s:s,s:o*}", "group", group_name,
+                     "user_id", other->id, "id", slash + 1, "ticket",
+                     a->opening.ticket, "proof", proof, "avoid",
+                     a->way == REACH_RELAY ? json_copy(o->relays) : NULL);
+}
+
+static void ask_next(void *arg)
+{
+    struct reach_ask *a = arg;
+    struct core *c = a->reach->core;
+    struct route route = route_of(c, a->group);
+    size_t places[CONTACT_LIST_MAX], n;
+    size_t count = reach_trackers(a->reach, route.pin, places);
+    json_t *params = a->asked < count ? pack_wish(a, route.name) : NULL;
+
+    if (params == NULL) {
+        finish(a, a->code);
+        return;
+    }
+    n = places[a->asked++];
+    (void)snprintf(a->tracker, sizeof a->tracker, "%s",
+                   uplink_far_end(session_uplink(c->session, n)));
+    if (a->asked < count) {
+        timer_start(a->next, ANSWER_MS);
+    }
+    session_call_at(c->session, n,
+                    a->way == REACH_MEET ? "reach.meet" : "reach.relay", params,
+                    on_answer, a);
+}
+
+struct reach_ask *reach_ask(struct reach *r, enum reach_way way,
+                            const char *group, const char *key,
+                            reach_done_cb cb, void *arg)
+{
+    struct reach_ask *a = mem_calloc(1, sizeof *a);
+
+    a->reach = r;
+    a->way = way;
+    a->group = mem_strdup(group);
+    (void)snprintf(a->key, sizeof a->key, "%s", key);
+    a->code = P2P_EAGAIN;
+    a->cb = cb;
+    a->arg = arg;
+    a->next = timer_new(r->core->loop, ask_next, a);
+    timer_start(a->next, 0);
+    return a;
+}
+
+bool reach_is_hard(const struct reach *r, const char *group,
+                   const struct endpoint *p)
+{
+    struct route route = route_of(r->core, group);
+
+    return p->callable != CALLABLE_OPEN &&
+           reach_callable(r, route.pin) != CALLABLE_OPEN &&
+           (p->callable == CALLABLE_STRICT ||
+            reach_changes_ports(r, route.pin));
+}

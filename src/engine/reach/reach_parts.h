@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: MIT */
+/* reach_parts: a reach laid open to its own files, and what they share. */
+#ifndef P2P_ENGINE_REACH_PARTS_H
+#define P2P_ENGINE_REACH_PARTS_H
+
+#include <jansson.h>
+#include <stdbool.h>
+#include <stdint.h>
+#include <sys/queue.h>
+
+#include "net/dial.h"
+#include "net/opening.h"
+
+struct card;
+struct core;
+struct group;
+struct map;
+
+enum {
+    REACH_REMEMBERED = 4096, /* entries of a map; then it begins anew */
+    REACH_LINKS = 8,         /* that a member relays */
+};
+
+struct reach {
+    struct core *core;
+    void (*on_change)(struct core *c);
+    struct relay *relay;
+    struct map *asks; /* ticket -> struct reach_ask */
+    LIST_HEAD(, reach_visit) visits;
+    struct map *tickets;  /* that were followed */
+    struct map *pairs;    /* key of a member -> struct pair */
+    struct map *outcomes; /* key of a computer -> struct reach_outcome */
+    struct map *tests;    /* pin -> struct reach_test */
+};
+
+/* How the last asks for a computer ended. */
+struct reach_outcome {
+    int met;        /* 0 or a code of punch.h */
+    int relayed;    /* P2P_ENOTSUP: nobody relays */
+    json_t *relays; /* user ids of those it had, the latest first */
+    int64_t relayed_ms;
+};
+
+/* Made when it is new; valid until the next call. */
+struct reach_outcome *reach_outcome(struct reach *r, const char *key);
+void reach_outcome_free(void *outcome);
+void reach_pair_free(void *pair);
+
+const char *reach_json_text(json_t *object, const char *key); /* or "" */
+
+/* The member with this id, or this key of a computer. NULL, also when `g` is.
+ */
+const struct card *reach_member(const struct group *g, const char *id);
+
+/* What only we and `other` can say of a ticket. `what` is the id of the run
+ * that is to come; towards a relay "ask" or "give". */
+bool reach_prove(struct reach *r, const struct card *other, const char *ticket,
+                 const char *what, char out[OPENING_TOKEN]);
+
+/* Call a peer that the tracker at "ip:port" names; NULL without a fit address.
+ */
+struct dial *reach_dial(struct reach *r, const char *tracker, json_t *peer,
+                        dial_done_cb cb, void *arg);
+
+/* Call the relay that it has `told`, and complete `o`, which has the ticket and
+ * OPENING_ASK or _GIVE. NULL when that is neither it nor a member. */
+struct dial *reach_dial_relay(struct reach *r, const struct group *g,
+                              const char *tracker, json_t *told,
+                              struct opening *o, dial_done_cb cb, void *arg);
+
+/* The addresses of a tracker that answer, the serving one first, as places in
+ * the session's list; returns how many. */
+size_t reach_trackers(const struct reach *r, const char *pin, size_t *out);
+
+#endif /* P2P_ENGINE_REACH_PARTS_H */

@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/reach/reach_text.h"
+
+#include <stdio.h>
+
+#include "engine/core/core.h"
+#include "engine/group/group.h"
+#include "engine/reach/reach_parts.h"
+#include "engine/reach/reach_self.h"
+#include "engine/server/server.h"
+#include "trust/card.h"
+#include "util/intl.h"
+#include "util/map.h"
+
+bool reach_explain(const struct reach *r, const char *group, const char *key,
+                   char out[ERR_TEXT_MAX])
+{
+    const struct reach_outcome *o = map_get_text(r->outcomes, key);
+    const struct group *g = group_find(r->core, group);
+    const struct card *who = reach_member(g, key);
+    unsigned port = server_port(r->core->server);
+
+    if (o == NULL || who == NULL || o->met == 0) {
+        return false;
+    }
+    if (o->met == P2P_EAGAIN) {
+        snprintf(out, ERR_TEXT_MAX,
+                 _("%s is not reachable: that computer answers neither you nor "
+                   "the tracker"),
+                 who->name);
+    } else if (o->met == P2P_ENOTSUP) {
+        snprintf(out, ERR_TEXT_MAX,
+                 _("%s is not reachable: one of you has only IPv4, one only "
+                   "IPv6; a tracker started with --relay can pass it on"),
+                 who->name);
+    } else if (o->relayed != P2P_ENOTSUP) {
+        snprintf(out, ERR_TEXT_MAX,
+                 _("%s is not reachable: your routers keep you apart, and the "
+                   "relay fails; open TCP port %u at your router"),
+                 who->name, port);
+    } else if (reach_changes_ports(r, group_pin(g))) {
+        snprintf(
+            out, ERR_TEXT_MAX,
+            _("%s is not reachable: your router gives every connection "
+              "another port, and nobody relays; open TCP port %u there, or "
+              "let a member who can be called set net.relay"),
+            who->name, port);
+    } else {
+        snprintf(
+            out, ERR_TEXT_MAX,
+            _("%s is not reachable: your routers keep you apart, and nobody "
+              "relays; open TCP port %u at your router, or let a member who "
+              "can be called set net.relay"),
+            who->name, port);
+    }
+    return true;
+}

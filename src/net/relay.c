@@ -1,0 +1,405 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "net/relay.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/queue.h>
+#include <sys/socket.h>
+#include <unistd.h>
+#include <uv.h>
+
+#include "net/loop.h"
+#include "net/timeout.h"
+#include "net/watch.h"
+#include "util/log.h"
+#include "util/mem.h"
+#include "util/ratelimit.h"
+
+/* Bytes are only looked at in the kernel, and taken from there as far as the
+ * other side took them: a link has no buffer. An end with something to read
+ * gets one portion; while the rate is used up, ends stand in line for theirs.
+ */
+enum {
+    PORTION_MIN = 1024,
+    PORTION_MAX = 256 * 1024,
+    PORTIONS_A_SECOND = 100,
+    BURSTS_A_SECOND = 10, /* makes up for a loop that was late */
+};
+
+struct relay_end {
+    TAILQ_ENTRY(relay_end) in_line;
+    struct relay_link *link;
+    int fd; /* -1 until it has come */
+    struct watch *watch;
+    bool is_in_line;
+    bool is_full;   /* it takes no more now */
+    bool has_ended; /* it sends no more */
+};
+
+struct relay_link {
+    TAILQ_ENTRY(relay_link) next;
+    struct relay *relay;
+    struct relay_list *list;
+    struct relay_ticket ticket;
+    struct relay_end ends[2];
+    struct timer *timer;
+    int64_t moved_ms;
+};
+
+struct relay_list {
+    TAILQ_HEAD(, relay_link) links; /* the oldest first */
+    unsigned count;
+};
+
+struct relay {
+    struct loop *loop;
+    struct relay_list early; /* one end each, with what it showed */
+    struct relay_list expected, joined;
+    unsigned links_max;
+    TAILQ_HEAD(, relay_end) line;
+    struct timer *turn;
+    uint64_t rate, bytes;
+    struct ratelimit budget;
+    size_t portion;
+    uint8_t *buffer; /* of one portion */
+    void (*on_links)(void *arg);
+    void *arg;
+};
+
+/* ---- Links -------------------------------------------------------------- */
+
+static void move_to(struct relay_link *k, struct relay_list *list)
+{
+    struct relay *r = k->relay;
+    bool is_news = k->list == &r->joined || list == &r->joined;
+
+    if (k->list != NULL) {
+        TAILQ_REMOVE(&k->list->links, k, next);
+        k->list->count--;
+    }
+    k->list = list;
+    if (list != NULL) {
+        TAILQ_INSERT_TAIL(&list->links, k, next);
+        list->count++;
+    }
+    if (is_news && r->on_links != NULL) {
+        r->on_links(r->arg);
+    }
+}
+
+static void link_free(struct relay_link *k)
+{
+    for (struct relay_end *e = k->ends; e < k->ends + 2; e++) {
+        if (e->is_in_line) {
+            TAILQ_REMOVE(&k->relay->line, e, in_line);
+        }
+        watch_free(e->watch);
+        if (e->fd >= 0) {
+            close(e->fd);
+        }
+    }
+    move_to(k, NULL);
+    timer_free(k->timer);
+    free(k);
+}
+
+static int64_t silence_ms(const struct relay_link *k)
+{
+    return loop_now_ms(k->relay->loop) - k->moved_ms;
+}
+
+static void on_late(void *arg)
+{
+    struct relay_link *k = arg;
+
+    if (k->list == &k->relay->joined && silence_ms(k) < RELAY_SILENT_MS) {
+        timer_start(k->timer, RELAY_SILENT_MS - silence_ms(k));
+    } else {
+        link_free(k);
+    }
+}
+
+static struct relay_link *link_new(struct relay *r, struct relay_list *list)
+{
+    struct relay_link *k = mem_calloc(1, sizeof *k);
+
+    if (list->count == RELAY_WAITING) {
+        link_free(TAILQ_FIRST(&list->links));
+    }
+    k->relay = r;
+    k->ends[0] = k->ends[1] = (struct relay_end){.link = k, .fd = -1};
+    k->timer = timer_new(r->loop, on_late, k);
+    timer_start(k->timer, timeout_ms(TIMEOUT_CONNECT));
+    move_to(k, list);
+    return k;
+}
+
+/* ---- Carrying ----------------------------------------------------------- */
+
+static struct relay_end *opposite(const struct relay_end *e)
+{
+    return &e->link->ends[e == e->link->ends];
+}
+
+static void watch_ends(struct relay_link *k)
+{
+    for (struct relay_end *e = k->ends; e < k->ends + 2; e++) {
+        bool reads = !e->has_ended && !e->is_in_line && !opposite(e)->is_full;
+
+        watch_set(e->watch,
+                  (reads ? UV_READABLE : 0) | (e->is_full ? UV_WRITABLE : 0));
+    }
+}
+
+/* One portion. False when the link is over. */
+static bool carry(struct relay_end *from)
+{
+    struct relay *r = from->link->relay;
+    struct relay_end *to = opposite(from);
+    ssize_t seen = recv(from->fd, r->buffer, r->portion, MSG_PEEK), sent;
+
+    if (seen < 0) {
+        return errno == EAGAIN;
+    }
+    if (seen == 0) {
+        from->has_ended = true;
+        return !to->has_ended && shutdown(to->fd, SHUT_WR) == 0;
+    }
+    sent = send(to->fd, r->buffer, (size_t)seen, MSG_NOSIGNAL);
+    to->is_full = sent < seen;
+    if (sent < 0) {
+        return errno == EAGAIN;
+    }
+    from->link->moved_ms = loop_now_ms(r->loop);
+    r->bytes += (uint64_t)sent;
+    ratelimit_spend(&r->budget, (double)sent, from->link->moved_ms);
+    return recv(from->fd, r->buffer, (size_t)sent, MSG_TRUNC) == sent;
+}
+
+static int64_t wait_ms(struct relay *r)
+{
+    return ratelimit_wait_ms(&r->budget, 1, loop_now_ms(r->loop));
+}
+
+static void serve(struct relay_end *e)
+{
+    if (carry(e)) {
+        watch_ends(e->link);
+    } else {
+        link_free(e->link);
+    }
+}
+
+static void on_turn(void *arg)
+{
+    struct relay *r = arg;
+    struct relay_end *e;
+
+    while ((e = TAILQ_FIRST(&r->line)) != NULL && wait_ms(r) == 0) {
+        TAILQ_REMOVE(&r->line, e, in_line);
+        e->is_in_line = false;
+        serve(e);
+    }
+    if (e != NULL) {
+        timer_start(r->turn, wait_ms(r));
+    }
+}
+
+static void on_end(void *arg, int events)
+{
+    struct relay_end *e = arg;
+    struct relay *r = e->link->relay;
+
+    if (events == WATCH_BROKEN) {
+        link_free(e->link);
+        return;
+    }
+    if ((events & UV_WRITABLE) != 0) {
+        e->is_full = false;
+    }
+    if ((events & UV_READABLE) != 0 && !e->is_in_line) {
+        if (TAILQ_EMPTY(&r->line) && wait_ms(r) == 0) {
+            serve(e);
+            return;
+        }
+        e->is_in_line = true;
+        TAILQ_INSERT_TAIL(&r->line, e, in_line);
+        timer_start(r->turn, wait_ms(r));
+    }
+    watch_ends(e->link);
+}
+
+/* ---- Joining ------------------------------------------------------------ */
+
+/* Have fewer than `most` links, of one pair or (NULL) of all. Only one that
+ * rests gives way. */
+static bool make_room(struct relay *r, const char *pair, unsigned most)
+{
+    struct relay_link *k, *resting = NULL;
+    unsigned count = 0;
+
+    TAILQ_FOREACH(k, &r->joined.links, next)
+    {
+        if (pair == NULL || strcmp(k->ticket.pair, pair) == 0) {
+            count++;
+            resting = silence_ms(k) >= RELAY_RESTING_MS ? k : resting;
+        }
+    }
+    if (count >= most && resting != NULL) {
+        link_free(resting);
+        count--;
+    }
+    return count < most;
+}
+
+static void join(struct relay_link *k)
+{
+    struct relay *r = k->relay;
+    bool ok = make_room(r, k->ticket.pair, RELAY_OF_PAIR) &&
+              make_room(r, NULL, r->links_max);
+
+    for (struct relay_end *e = k->ends; ok && e < k->ends + 2; e++) {
+        ok = watch_new(r->loop, e->fd, on_end, e, &e->watch) == 0;
+    }
+    log_trace("reach", "relay %s %s", ok ? "joins" : "has no room for",
+              k->ticket.pair);
+    if (!ok) {
+        link_free(k);
+        return;
+    }
+    k->moved_ms = loop_now_ms(r->loop);
+    move_to(k, &r->joined);
+    watch_ends(k);
+}
+
+static struct relay_link *find(const struct relay_list *l, const char *ticket)
+{
+    struct relay_link *k = TAILQ_FIRST(&l->links);
+
+    while (k != NULL && !opening_is_same(k->ticket.ticket, ticket)) {
+        k = TAILQ_NEXT(k, next);
+    }
+    return k;
+}
+
+/* A wrong proof, or a right one for the second time, spoils nothing. */
+static void admit(struct relay_link *k, int fd, const char *proof)
+{
+    for (int i = 0; i < 2; i++) {
+        if (k->ends[i].fd < 0 && opening_is_same(k->ticket.proofs[i], proof)) {
+            k->ends[i].fd = fd;
+            return;
+        }
+    }
+    close(fd);
+}
+
+static void join_when_whole(struct relay_link *k)
+{
+    if (k->ends[0].fd >= 0 && k->ends[1].fd >= 0) {
+        join(k);
+    }
+}
+
+void relay_expect(struct relay *r, const struct relay_ticket *t)
+{
+    struct relay_link *k, *early;
+
+    if (r->rate == 0 || find(&r->expected, t->ticket) != NULL) {
+        return;
+    }
+    k = link_new(r, &r->expected);
+    k->ticket = *t;
+    while ((early = find(&r->early, t->ticket)) != NULL) {
+        admit(k, early->ends[0].fd, early->ticket.proofs[0]);
+        early->ends[0].fd = -1;
+        link_free(early);
+    }
+    join_when_whole(k);
+}
+
+void relay_take(struct relay *r, int fd, const struct opening *o)
+{
+    struct relay_link *k = find(&r->expected, o->ticket);
+
+    if (k != NULL) {
+        admit(k, fd, o->proof);
+        join_when_whole(k);
+    } else if (r->rate > 0 && find(&r->joined, o->ticket) == NULL) {
+        k = link_new(r, &r->early);
+        memcpy(k->ticket.ticket, o->ticket, OPENING_TOKEN);
+        memcpy(k->ticket.proofs[0], o->proof, OPENING_TOKEN);
+        k->ends[0].fd = fd;
+    } else {
+        close(fd);
+    }
+}
+
+/* ---- Life --------------------------------------------------------------- */
+
+struct relay *relay_new(struct loop *l, unsigned links_max,
+                        void (*on_links)(void *arg), void *arg)
+{
+    struct relay *r = mem_calloc(1, sizeof *r);
+
+    r->loop = l;
+    r->links_max = links_max;
+    r->on_links = on_links;
+    r->arg = arg;
+    TAILQ_INIT(&r->early.links);
+    TAILQ_INIT(&r->expected.links);
+    TAILQ_INIT(&r->joined.links);
+    TAILQ_INIT(&r->line);
+    r->turn = timer_new(l, on_turn, r);
+    return r;
+}
+
+static void clear(struct relay_list *l)
+{
+    struct relay_link *k = TAILQ_FIRST(&l->links), *next;
+
+    for (; k != NULL; k = next) {
+        next = TAILQ_NEXT(k, next);
+        link_free(k);
+    }
+}
+
+void relay_set_rate(struct relay *r, uint64_t rate)
+{
+    uint64_t portion = rate / PORTIONS_A_SECOND;
+
+    r->rate = rate;
+    portion = portion < PORTION_MIN ? PORTION_MIN : portion;
+    r->portion = portion > PORTION_MAX ? PORTION_MAX : (size_t)portion;
+    r->buffer = mem_resize(r->buffer, r->portion, 1);
+    ratelimit_init(&r->budget, (double)rate, (double)rate / BURSTS_A_SECOND + 1,
+                   loop_now_ms(r->loop));
+    if (rate == 0) {
+        clear(&r->early);
+        clear(&r->expected);
+        clear(&r->joined);
+    }
+}
+
+struct relay_stats relay_stats(const struct relay *r)
+{
+    unsigned links = r->joined.count;
+
+    return (struct relay_stats){r->rate, (r->rate + links) / (links + 1),
+                                r->bytes, links};
+}
+
+void relay_free(struct relay *r)
+{
+    if (r == NULL) {
+        return;
+    }
+    r->on_links = NULL;
+    relay_set_rate(r, 0);
+    timer_free(r->turn);
+    free(r->buffer);
+    free(r);
+}

@@ -1,0 +1,139 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Forged tickets, greedy pairs at a relay, and a tracker that introduces
+strangers.  reach_relays.py has relays that misbehave, home_routers.py routers."""
+import os
+import select
+import socket
+
+import clientlib
+from clientlib import DEADLINE, Lab, check, make_file, wait_for
+from evillib import Evil
+from reachlib import Player, call, heard, key_of, pour, prove, token
+
+RATE = 2 << 20
+
+
+def is_called(listener):
+    return bool(select.select([listener], [], [], 0)[0])
+
+
+def tickets(lab, bob, carol, eve):
+    port, ticket = lab.tracker.port, token()
+    forged = [call(port, side, ticket) for side in ('ask', 'give', 'back', 'test')]
+    check(not any(map(heard, forged)), 'a forged ticket tells nobody of anybody')
+    check(eve.session.refused('reach.meet', **bob.wish(ticket)) == 'not_authorised' and
+          bob.session.refused('reach.meet', **eve.wish(ticket)) == 'not_found',
+          'only members meet')
+    bob.session.call('reach.meet', **carol.wish(ticket))
+    twins = [call(port, 'ask', ticket) for _ in range(2)]
+    second, = select.select(twins, [], [], DEADLINE)[0]
+    twins.remove(second)
+    check(heard(second) == b'', 'each side knocks once')
+    ends = twins[0], call(port, 'give', ticket)
+    ports = [b'%d' % s.getsockname()[1] for s in ends]
+    check([heard(s).split()[:3] for s in ends] ==
+          [[b'go', b'127.0.0.1', p] for p in reversed(ports)],
+          'and is told where the other knock came from')
+    again = [call(port, side, ticket) for side in ('ask', 'give')]
+    check(not any(map(heard, again)), 'a ticket is good once')
+    check(bob.session.refused('reach.relay', **carol.wish(token())),
+          'nobody relays unasked')
+    with socket.create_server(('127.0.0.1', 0)) as service:
+        answer = bob.session.call('reach.test', ticket=ticket, port=service.getsockname()[1])
+        bob.session.call('server.ping')
+        check(answer == {} and not is_called(service),
+              'a tracker calls nothing in its own network')
+
+
+def strangers(lab, alice, bob, eve):
+    alice.do('upload_file %s lab' % make_file(lab.path('plans'), 1000))
+    key, group_id = key_of(lab, 'alice'), bob.session.history('lab').id
+    evil = Evil(lab)
+    third, honest = (socket.create_server(('127.0.0.1', 0)) for _ in range(2))
+    honest.settimeout(DEADLINE)
+
+    def push(to, who=bob, signer=bob, ticket=None, run=None, method='reach.meet'):
+        ticket = ticket or token()
+        address = '%s:%d' % to.getsockname()
+        evil.push('alice', method, group_id=group_id, user_id=who.user_id, ticket=ticket,
+                  proof=prove(signer.key, key, ticket, run or own_run),
+                  said_by='%s:%d' % third.getsockname(),
+                  peer={'user_id': eve.user_id, 'addresses': [address]})
+        return ticket
+
+    def answered(ticket):
+        s = honest.accept()[0]
+        s.shutdown(socket.SHUT_WR)
+        line, rest = heard(s).split(b'\n', 1)
+        return line.decode() == 'p2p back ' + ticket and len(rest) <= 7  # an alert
+
+    try:
+        evil.open()
+        own_run = evil.hear('alice', 'swarm.announce')['id']
+        used = push(honest)
+        check(answered(used), 'a member is called back, and told only the ticket')
+        push(third, who=eve, signer=eve)
+        push(third, signer=eve)
+        push(third, run='0' * 16)
+        push(third, ticket=used)
+        push(third, method='reach.relay')  # through somebody who is no member
+        check(answered(push(honest)) and not is_called(third),
+              'strangers, wrong proofs and repeated ones make her call nobody')
+        for _ in range(200):
+            push(honest)
+        wait_for(lambda: alice.log().count('a wish is') == 207, 'all wishes')
+        check(alice.log().count('a wish is followed') <= 35,
+              'a member and the tracker together get a few calls only')
+    finally:
+        evil.close()
+
+
+def relay(lab, alice, process):
+    bob, *others = (Player(lab, 'user%d' % n, alice) for n in range(5))
+    ask, give = bob.relay_to(others[0])
+    check(heard(call(*ask[:3], token())) == b'', 'a relay takes no wrong proof')
+    a, b = call(*ask), call(*give)
+    data = os.urandom(50000)
+    a.sendall(data)
+    a.shutdown(socket.SHUT_WR)
+    check(b.makefile('rb').read() == data, 'it carries bytes and their end')
+    check(heard(call(*give)) == b'', 'a line that was overheard is worth nothing')
+    b.sendall(b'back')
+    b.close()
+    check(heard(a) == b'back', 'the other direction outlives that')
+
+    def files():
+        return len(os.listdir('/proc/%d/fd' % process.pid))
+    before = files()
+    flood = [call(ask[0], 'relay', token(), token()) for _ in range(300)]
+    wait_for(lambda: len(select.select(flood, [], [], 0)[0]) >= 300 - 64, 'refusals', 8)
+    check(files() <= before + 70, 'forged tickets take few descriptors')
+    links = [bob.link(other) for other in others]
+    second = bob.link(others[-1])
+    third = [call(*way) for way in bob.relay_to(others[-1])]
+    check(not any(map(heard, third)), 'a pair has two links at most')
+    got, seconds = pour(links, RATE)
+    check(sum(got) <= RATE * (seconds + 0.15), 'the rate holds')
+    got, _ = pour(links, RATE)  # now that all are under way
+    check(max(got) - min(got) <= RATE // 20, 'four greedy pairs get the same: %s' % got)
+    for s in flood + list(second):
+        s.close()
+
+
+def main():
+    os.environ['P2P_TRACE'] = 'reach'
+    with Lab() as lab:
+        alice = lab.member('alice', 'lab')
+        bob, carol = Player(lab, 'bob', alice), Player(lab, 'carol', alice)
+        eve = Player(lab, 'eve', None)
+        tickets(lab, bob, carol, eve)
+        strangers(lab, alice, bob, eve)
+    with Lab(options=['--relay', str(RATE)]) as lab:
+        relay(lab, lab.member('alice', 'lab'), lab.tracker.process)
+    with Lab() as lab:
+        alice = lab.member('alice', 'lab', options=['--set', 'net.relay=%d' % (RATE >> 10)])
+        relay(lab, alice, alice.process)
+
+
+clientlib.run(main)
