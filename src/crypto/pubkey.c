@@ -3,6 +3,7 @@
 
 #include "crypto/pubkey.h"
 
+#include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -19,15 +20,18 @@
 
 #include "crypto/cert.h"
 #include "crypto/cert_internal.h"
+#include "crypto/sha256.h"
 #include "util/err.h"
 #include "util/hex.h"
+#include "util/map.h"
 #include "util/mem.h"
 
 enum {
     POINT = 33,      /* bytes of a compressed point */
     LONG_POINT = 65, /* of one that is not */
     SCALAR = 32,
-    SIGN_MAX = 80, /* bytes of a signature; P-256 needs 72 */
+    VERIFIERS = 128, /* that a thread keeps, of 3 KiB each */
+    SIGN_MAX = 80,   /* bytes of a signature; P-256 needs 72 */
     SPREAD = 48, /* bytes that are reduced to a private key: no visible bias */
 };
 
@@ -135,35 +139,74 @@ struct key *pubkey_read(const char *pubkey)
     return key_wrap(key);
 }
 
-static bool verify(EVP_PKEY *key, const void *data, size_t size,
-                   const uint8_t *signature, size_t signature_size)
-{
-    EVP_MD_CTX *ctx = EVP_MD_CTX_new();
-    bool ok;
+/* To prepare a key costs as much as to check with it, and few people sign most
+ * things. So each thread keeps a map of them: key -> EVP_PKEY_CTX. */
+static struct {
+    pthread_once_t once;
+    pthread_key_t map;
+} verifiers = {.once = PTHREAD_ONCE_INIT};
 
-    must(ctx != NULL);
-    ok = EVP_DigestVerifyInit(ctx, NULL, EVP_sha256(), NULL, key) == 1 &&
-         EVP_DigestVerify(ctx, signature, signature_size, data, size) == 1;
-    EVP_MD_CTX_free(ctx);
-    return ok;
+static void free_verifier(void *ctx)
+{
+    EVP_PKEY_CTX_free(ctx);
+}
+
+static void free_verifiers(void *map)
+{
+    map_free(map, free_verifier);
+}
+
+static void set_up_verifiers(void)
+{
+    must(pthread_key_create(&verifiers.map, free_verifiers) == 0);
+}
+
+static struct map *thread_verifiers(void)
+{
+    struct map *known;
+
+    must(pthread_once(&verifiers.once, set_up_verifiers) == 0);
+    known = pthread_getspecific(verifiers.map);
+    if (known == NULL || map_count(known) == VERIFIERS) {
+        free_verifiers(known);
+        known = map_new();
+        must(pthread_setspecific(verifiers.map, known) == 0);
+    }
+    return known;
+}
+
+/* Borrowed until the next call; NULL for what is no key. */
+static EVP_PKEY_CTX *verifier_of(const char *pubkey)
+{
+    struct map *known = thread_verifiers();
+    EVP_PKEY_CTX *ctx = map_get_text(known, pubkey);
+    EVP_PKEY *key = ctx == NULL ? load(pubkey) : NULL;
+
+    if (key != NULL) {
+        ctx = EVP_PKEY_CTX_new(key, NULL);
+        must(ctx != NULL && EVP_PKEY_verify_init(ctx) == 1);
+        map_put_text(known, pubkey, ctx);
+        EVP_PKEY_free(key);
+    }
+    return ctx;
 }
 
 bool pubkey_check(const char *pubkey, const void *data, size_t size,
                   const char *signature)
 {
+    uint8_t digest[SHA256_SIZE];
     uint8_t *bytes = NULL;
     size_t length;
-    EVP_PKEY *key;
-    bool ok = false;
+    EVP_PKEY_CTX *ctx;
+    bool ok;
 
     if (base64_decode(signature, SIGN_MAX, &bytes, &length) < 0) {
         return false;
     }
-    key = load(pubkey);
-    if (key != NULL) {
-        ok = verify(key, data, size, bytes, length);
-        EVP_PKEY_free(key);
-    }
+    sha256_digest(data, size, digest);
+    ctx = verifier_of(pubkey);
+    ok = ctx != NULL &&
+         EVP_PKEY_verify(ctx, bytes, length, digest, sizeof digest) == 1;
     ERR_clear_error();
     free(bytes);
     return ok;

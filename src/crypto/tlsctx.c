@@ -164,6 +164,7 @@ struct tlsctx *tlsctx_new_tracker_server(const struct key *k,
 {
     struct tlsctx *t = new_tlsctx(CONTROL_SERVER);
 
+    SSL_CTX_set_read_ahead(t->ssl_ctx, 1); /* a short record is one read */
     SSL_CTX_set_verify(t->ssl_ctx, SSL_VERIFY_PEER, NULL);
     SSL_CTX_set_cert_verify_callback(t->ssl_ctx, accept_any, NULL);
     must(use_identity(t->ssl_ctx, k, c));

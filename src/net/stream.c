@@ -103,7 +103,9 @@ static enum stream_result translate(struct stream *s, int rv)
 /* Results are only right when the error queue and errno start empty. */
 static void clear_errors(void)
 {
-    ERR_clear_error();
+    if (ERR_peek_error() != 0) { /* looking is much cheaper than clearing */
+        ERR_clear_error();
+    }
     errno = 0;
 }
 

@@ -63,6 +63,7 @@ struct client_link {
     size_t long_here;  /* bytes of it, counted in clients->long_bytes */
     struct progress sends;
     struct progress reads;
+    bool has_more;   /* the connection may have bytes that are not in `in` */
     bool is_waiting; /* in clients->waiting, for room for a long line */
     bool is_starved; /* in clients->starved, until older answers were read */
     bool is_queued;  /* in clients->queued, with a line that is no short one */
@@ -97,6 +98,7 @@ struct clients {
     size_t long_bytes;    /* of them, that are here */
     struct crowd *crowd;  /* who is not logged in */
     struct usage *usage;
+    uint8_t scratch[READ_SIZE]; /* so that a short line needs no large buffer */
 };
 
 /* ---- Links -------------------------------------------------------------- */
@@ -408,6 +410,21 @@ static void give_back(struct client_link *k)
     }
 }
 
+static void link_read(struct client_link *k)
+{
+    uint8_t *scratch = k->clients->scratch;
+    ssize_t n = conn_read(k->conn, scratch, READ_SIZE);
+
+    k->has_more = n == READ_SIZE;
+    if (n <= 0) {
+        return;
+    }
+    if (buf_append(&k->in, scratch, (size_t)n) < 0) {
+        link_doom(k, "input buffer is full");
+    }
+    mem_wipe(scratch, (size_t)n);
+}
+
 /* Read and handle lines until nothing is there or the link must wait. */
 static void link_pump(struct client_link *k)
 {
@@ -416,12 +433,12 @@ static void link_pump(struct client_link *k)
         size_t length;
         size_t used;
         size_t limit;
-        uint8_t *at;
-        ssize_t n;
         int rv;
 
         if (link_is_blocked(k)) {
-            conn_pause(k->conn);
+            if (k->has_more) { /* a pause costs system calls; most need none */
+                conn_pause(k->conn);
+            }
             return;
         }
         limit = line_limit(k);
@@ -443,17 +460,11 @@ static void link_pump(struct client_link *k)
         if (!may_read_on(k)) {
             continue;
         }
-        at = buf_reserve(&k->in, READ_SIZE);
-        if (at == NULL) {
-            link_doom(k, "input buffer is full");
-            continue;
-        }
-        n = conn_read(k->conn, at, READ_SIZE);
-        if (n <= 0) {
+        if (!k->has_more) {
             give_back(k);
             return;
         }
-        buf_commit(&k->in, (size_t)n);
+        link_read(k);
     }
 }
 
@@ -486,15 +497,25 @@ static void on_opening(void *arg, int fd, const struct opening *o)
 
 static void on_readable(void *arg)
 {
-    link_pump(arg);
+    struct client_link *k = arg;
+
+    k->has_more = true;
+    link_pump(k);
+    wake_send(k->clients->wake); /* others hear what it has announced */
+}
+
+/* What has blocked it may be over. */
+static void link_go_on(struct client_link *k)
+{
+    link_count_unread(k);
+    if (k->has_more || buf_length(&k->in) > 0) {
+        link_make_ready(k);
+    }
 }
 
 static void on_drained(void *arg)
 {
-    struct client_link *k = arg;
-
-    link_count_unread(k);
-    link_make_ready(k);
+    link_go_on(arg);
 }
 
 static void on_close(void *arg, int code, const char *why)

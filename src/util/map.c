@@ -4,6 +4,7 @@
 #include "util/map.h"
 
 #include <assert.h>
+#include <endian.h>
 #include <errno.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -59,6 +60,10 @@ static uint64_t load_little_endian(const uint8_t *data, size_t length)
 {
     uint64_t word = 0;
 
+    if (length == sizeof(word)) {
+        memcpy(&word, data, sizeof(word));
+        return le64toh(word);
+    }
     for (size_t i = 0; i < length; i++) {
         word |= (uint64_t)data[i] << (8 * i);
     }
@@ -112,11 +117,18 @@ static void fill_secret(uint64_t secret[2])
     }
 }
 
+/* Maps come and go too often for a system call each. Their secrets differ all
+ * the same, or copying one into another would fill it cluster by cluster. */
 struct map *map_new(void)
 {
+    static _Thread_local uint64_t secret[2];
     struct map *m = mem_calloc(1, sizeof(*m));
 
-    fill_secret(m->secret);
+    if (secret[0] == 0) {
+        fill_secret(secret);
+    }
+    m->secret[0] = secret[0];
+    m->secret[1] = secret[1]++;
     return m;
 }
 
@@ -172,16 +184,17 @@ static struct map_entry **find_slot(const struct map *m, uint64_t hash,
     return NULL;
 }
 
-/* Put an entry whose key is not in the table into the first free slot. */
+/* Put an entry whose key is not in the table into the first slot without one.
+ */
 static void place(struct map *m, struct map_entry *entry)
 {
     size_t at = (size_t)entry->hash & (m->slot_count - 1);
 
-    while (m->slots[at] != NULL) {
+    while (m->slots[at] != NULL && m->slots[at] != &tombstone) {
         at = (at + 1) & (m->slot_count - 1);
     }
+    m->used += m->slots[at] == NULL;
     m->slots[at] = entry;
-    m->used++;
 }
 
 /* Make a new table without tombstones, at most half full after one more. */

@@ -251,13 +251,21 @@ bool text_equal(const char *a, const char *b)
     return a == b || (a != NULL && b != NULL && strcmp(a, b) == 0);
 }
 
+/* Nearly all text is, and needs no table. */
+static bool is_plain(uint32_t character)
+{
+    return character >= ' ' && character <= '~';
+}
+
 bool text_is_utf8(const char *text, size_t length)
 {
     size_t at = 0;
 
     while (at < length) {
         uint32_t character;
-        size_t size = text_decode(text + at, length - at, &character);
+        size_t size = is_plain((unsigned char)text[at])
+                          ? 1
+                          : text_decode(text + at, length - at, &character);
 
         if (size == 0) {
             return false;
@@ -269,6 +277,9 @@ bool text_is_utf8(const char *text, size_t length)
 
 bool text_is_hostile(uint32_t character)
 {
+    if (is_plain(character)) {
+        return false;
+    }
     return (character & 0xfffe) == 0xfffe ||
            is_in(hostile_ranges, RANGE_COUNT(hostile_ranges), character) ||
            character > 0x10ffff;

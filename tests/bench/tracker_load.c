@@ -28,7 +28,7 @@ enum { SESSIONS = 65536, LINES = 1 << 20, AT_ONCE = 64, PATIENCE_MS = 120000 };
 
 struct player {
     SSL *ssl;
-    size_t line, rounds;
+    size_t line;
     char head[160]; /* of the line that is coming in */
     size_t head_length;
 };
@@ -36,6 +36,7 @@ struct player {
 static struct player players[SESSIONS];
 static char *lines[LINES];
 static size_t player_count, line_count;
+static size_t rounds_left; /* of all together, so that all play until the end */
 static int poller;
 
 static int dial(size_t port)
@@ -145,9 +146,10 @@ static bool send_next(struct player *p)
 
     if (p->line >= line_count) {
         p->line = (size_t)(p - players);
-        if (--p->rounds == 0 || p->line >= line_count) {
+        if (rounds_left == 0 || p->line >= line_count) {
             return false;
         }
+        rounds_left--;
     }
     mark = strchr(lines[p->line], '@');
     if (mark != NULL) { /* scattered, as real operation ids are */
@@ -167,9 +169,9 @@ static void play(size_t rounds)
 {
     size_t busy = 0;
 
+    rounds_left = (rounds - 1) * player_count;
     for (size_t i = 0; i < player_count; i++) {
         players[i].line = i;
-        players[i].rounds = rounds;
         busy += send_next(&players[i]);
     }
     while (busy > 0) {

@@ -5,7 +5,6 @@
 
 #include <inttypes.h>
 #include <sqlite3.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "crypto/sha256.h"
@@ -163,7 +162,7 @@ static int put_head(struct store *s, const struct raftlog_head *h,
                     struct err *e)
 {
     sqlite3_stmt *q = NULL;
-    int rv = store_prepare(
+    int rv = store_statement(
         s, "INSERT INTO raft VALUES (?,?,?,?,?,?,?,?,?,?,?,?,?,?)", &q, e);
 
     if (rv == 0) {
@@ -176,7 +175,6 @@ static int put_head(struct store *s, const struct raftlog_head *h,
         sqlite3_bind_int64(q, NUMBERS + 3, head_sum(h));
         rv = store_step(s, q, e);
     }
-    sqlite3_finalize(q);
     return rv;
 }
 
@@ -184,7 +182,7 @@ static int put_rows(struct store *s, const struct raftlog_write *w,
                     struct err *e)
 {
     sqlite3_stmt *q = NULL;
-    int rv = store_prepare(
+    int rv = store_statement(
         s, "REPLACE INTO log VALUES (?1,?2,?3,rowsum(?1,?2,?3,?4),?4)", &q, e);
 
     for (size_t i = 0; rv == 0 && i < w->count; i++) {
@@ -196,20 +194,19 @@ static int put_rows(struct store *s, const struct raftlog_write *w,
         sqlite3_bind_blob64(q, 4, r->data, r->size, SQLITE_STATIC);
         rv = store_step(s, q, e);
     }
-    sqlite3_finalize(q);
     return rv;
 }
 
 int logstore_put(struct store *s, const struct raftlog_write *w, struct err *e)
 {
-    char sql[160];
-    int rv;
+    int rv = store_run_with(s, "DELETE FROM raft", 0, e);
 
-    snprintf(sql, sizeof(sql),
-             "DELETE FROM raft; DELETE FROM log WHERE i < %" PRIu64
-             "; DELETE FROM log WHERE i > %" PRIu64,
-             w->head.first, w->head.last);
-    rv = store_run(s, sql, e);
+    if (rv == 0) {
+        rv = store_run_with(s, "DELETE FROM log WHERE i < ?", w->head.first, e);
+    }
+    if (rv == 0) {
+        rv = store_run_with(s, "DELETE FROM log WHERE i > ?", w->head.last, e);
+    }
     if (rv == 0) {
         rv = put_rows(s, w, e);
     }

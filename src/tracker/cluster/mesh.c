@@ -237,6 +237,9 @@ static void on_inlet_readable(void *arg)
         }
         buf_commit(&i->in, (size_t)n);
         take_packets(i);
+        if (n < READ_SIZE) {
+            return;
+        }
     }
     free_inlet(i->mesh, i); /* no packet is that long */
 }

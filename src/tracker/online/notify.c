@@ -326,6 +326,18 @@ static void on_write(struct notify *n, const struct mutation *c,
     }
 }
 
+/* Most members of a cluster have nobody to write a notice for. */
+static bool has_audience(const struct notify *n, const char *group_id)
+{
+    const struct record_member *m;
+    size_t cursor = 0;
+
+    do {
+        m = registry_group_next(n->registry, group_id, RECORD_MEMBER, &cursor);
+    } while (m != NULL && sessions_of_user(n->sessions, m->user_id) == NULL);
+    return m != NULL;
+}
+
 /* Begin a notice of a change in a list, from revision to revision. */
 static void begin_change(const struct record_group *g, uint64_t since,
                          uint64_t revision, struct buf *out)
@@ -346,7 +358,8 @@ static void on_publish(struct notify *n, const struct mutation *c,
     char *line;
 
     itemlog_note(n->items, g->id, c->hash);
-    if (i == NULL) { /* a later mutation, whose notice comes, took it away */
+    /* A later mutation, whose notice comes, may have taken it away. */
+    if (i == NULL || !has_audience(n, g->id)) {
         return;
     }
     buf_init(&text, NOTICE_MAX);
@@ -369,6 +382,9 @@ static void on_unpublish(struct notify *n, const struct mutation *c,
     uint64_t revision = itemlog_note(n->items, g->id, i->hash);
 
     drop_swarm(n, i);
+    if (!has_audience(n, g->id)) {
+        return;
+    }
     tell_group(n, g->id, ROLE_READER, "item.unpublished",
                json_pack("{s:s, s:I, s:I, s:s, s:s, s:s}", "group", g->name,
                          "since", (json_int_t)since, "revision",

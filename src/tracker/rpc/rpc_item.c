@@ -142,7 +142,8 @@ static void bring_quotas(const struct call *c, struct mutation *mutation)
     mutation->total_items = limits->total_items;
 }
 
-static int check_root(const struct mutation *mutation, const char *root_pem,
+/* After that the mutation need not carry it a second time. */
+static int check_root(struct mutation *mutation, const char *root_pem,
                       struct err *e)
 {
     if (mutation->root_pem == NULL ||
@@ -150,6 +151,8 @@ static int check_root(const struct mutation *mutation, const char *root_pem,
         return err_set(e, P2P_EINVAL,
                        "the manifest does not carry the group's certificate");
     }
+    free(mutation->root_pem);
+    mutation->root_pem = NULL;
     return 0;
 }
 

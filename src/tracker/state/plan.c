@@ -58,6 +58,20 @@ static int plan_card(struct plan *p)
 
 /* ---- Groups ------------------------------------------------------------- */
 
+static const char *actor_key(const struct plan *p)
+{
+    return registry_user(p->r, p->c->actor_id)->key;
+}
+
+/* A consent is no good any more when its maker has another key by now. */
+static bool is_asked(const struct plan *p)
+{
+    const struct record_request *q =
+        registry_request(p->r, p->c->group_id, p->c->actor_id);
+
+    return strcmp(q->key, actor_key(p)) == 0;
+}
+
 static int plan_join(struct plan *p)
 {
     const struct mutation *c = p->c;
@@ -68,7 +82,7 @@ static int plan_join(struct plan *p)
     if (p->role >= ROLE_READER) {
         return err_set(p->e, P2P_EEXIST, "you are a member already");
     }
-    if (p->role == ROLE_PENDING && plan_history_is_asked(p->r, c)) {
+    if (p->role == ROLE_PENDING && is_asked(p)) {
         return err_set(p->e, P2P_EEXIST, "your request is waiting already");
     }
     if (no != NULL && no->until > c->time) {
@@ -96,6 +110,7 @@ static int plan_join(struct plan *p)
     copy_id(q->user_id, c->actor_id);
     record_set_text(&q->message, c->text);
     record_set_text(&q->consent, c->signature);
+    record_set_text(&q->key, actor_key(p));
     q->time = c->time;
     effects_put(p->out, RECORD_REQUEST, q);
     return 0;

@@ -381,12 +381,6 @@ bool plan_history_consents(const struct registry *r, const struct mutation *c,
     return ok;
 }
 
-bool plan_history_is_asked(const struct registry *r, const struct mutation *c)
-{
-    return plan_history_consents(
-        r, c, registry_request(r, c->group_id, c->actor_id)->consent);
-}
-
 void plan_history_drop(const struct registry *r, const struct record_group *g,
                        int64_t now, struct effects *out)
 {

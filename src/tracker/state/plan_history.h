@@ -34,10 +34,6 @@ int plan_history_write(const struct registry *r, const struct mutation *c,
 bool plan_history_consents(const struct registry *r, const struct mutation *c,
                            const char *consent);
 
-/* Does his request wait already, and is its consent good still? It is not when
- * he has another key by now. */
-bool plan_history_is_asked(const struct registry *r, const struct mutation *c);
-
 /* An operator deletes a group: forget its entries, and take none of them
  * again. */
 void plan_history_drop(const struct registry *r, const struct record_group *g,

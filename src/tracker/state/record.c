@@ -45,9 +45,9 @@ static const struct record_column member_columns[] = {
     COLUMN(member, INT, certified)};
 
 static const struct record_column request_columns[] = {
-    COLUMN(request, ID, group_id), COLUMN(request, ID, user_id),
+    COLUMN(request, ID, group_id),  COLUMN(request, ID, user_id),
     COLUMN(request, TEXT, message), COLUMN(request, INT, time),
-    COLUMN(request, TEXT, consent)};
+    COLUMN(request, TEXT, consent), COLUMN(request, TEXT, key)};
 
 static const struct record_column rejection_columns[] = {
     COLUMN(rejection, ID, group_id), COLUMN(rejection, ID, user_id),
@@ -87,26 +87,23 @@ static const struct record_column op_columns[] = {
     COLUMN(op, TEXT, subject), COLUMN(op, ID, op),    COLUMN(op, INT, type),
     COLUMN(op, TEXT, outcome), COLUMN(op, INT, time), COLUMN(op, INT, seq)};
 
-#define TABLE(kind, keys)                                                      \
-    {                                                                          \
-#kind "s", sizeof(struct record_##kind), keys,                         \
-            sizeof(kind##_columns) / sizeof(kind##_columns[0]), kind##_columns \
-    }
+#define TABLE(kind, keys)                                          \
+    .size = sizeof(struct record_##kind), .key_columns = (keys),   \
+    .columns = sizeof(kind##_columns) / sizeof(kind##_columns[0]), \
+    .column = kind##_columns
 
 static const struct record_table tables[RECORD_KINDS] = {
-    [RECORD_USER] = TABLE(user, 1),
-    [RECORD_GROUP] = TABLE(group, 1),
-    [RECORD_MEMBER] = TABLE(member, 2),
-    [RECORD_REQUEST] = TABLE(request, 2),
-    [RECORD_REJECTION] = TABLE(rejection, 2),
-    [RECORD_ITEM] = TABLE(item, 3),
-    [RECORD_OP] = TABLE(op, 2),
-    [RECORD_PART] = TABLE(part, 1),
-    [RECORD_ENTRY] = {"entries", sizeof(struct record_entry), 2,
-                      sizeof(entry_columns) / sizeof(entry_columns[0]),
-                      entry_columns},
-    [RECORD_LISTING] = TABLE(listing, 3),
-    [RECORD_BAN] = TABLE(ban, 1),
+    [RECORD_USER] = {.name = "users", TABLE(user, 1)},
+    [RECORD_GROUP] = {.name = "groups", TABLE(group, 1)},
+    [RECORD_MEMBER] = {.name = "members", TABLE(member, 2)},
+    [RECORD_REQUEST] = {.name = "requests", TABLE(request, 2)},
+    [RECORD_REJECTION] = {.name = "rejections", TABLE(rejection, 2)},
+    [RECORD_ITEM] = {.name = "items", TABLE(item, 3)},
+    [RECORD_OP] = {.name = "ops", TABLE(op, 2), .is_queue = true},
+    [RECORD_PART] = {.name = "parts", TABLE(part, 1)},
+    [RECORD_ENTRY] = {.name = "entries", TABLE(entry, 2)},
+    [RECORD_LISTING] = {.name = "listings", TABLE(listing, 3)},
+    [RECORD_BAN] = {.name = "bans", TABLE(ban, 1)},
 };
 
 static const char *const role_words[] = {
@@ -193,26 +190,34 @@ static const char *column_text(const struct record_column *c,
     return record_at(c, record);
 }
 
+void record_key_add(char key[RECORD_KEY_MAX], const char *part)
+{
+    size_t at = strlen(key), length;
+
+    if (at > 0 && at < RECORD_KEY_MAX - 1) {
+        key[at++] = '/';
+    }
+    length = strnlen(part, RECORD_KEY_MAX - 1 - at);
+    memcpy(key + at, part, length);
+    key[at + length] = '\0';
+}
+
 void record_key(enum record_kind kind, const void *record,
                 char out[RECORD_KEY_MAX])
 {
     const struct record_table *t = record_table(kind);
+    char number[24];
 
-    if (t->key_columns == 1) {
-        snprintf(out, RECORD_KEY_MAX, "%s", column_text(&t->column[0], record));
-    } else if (t->key_columns == 3) {
-        snprintf(out, RECORD_KEY_MAX, "%s/%s/%s",
-                 column_text(&t->column[0], record),
-                 column_text(&t->column[1], record),
-                 column_text(&t->column[2], record));
-    } else if (t->column[1].type == RECORD_T_INT) {
-        snprintf(out, RECORD_KEY_MAX, "%s/%" PRId64,
-                 column_text(&t->column[0], record),
-                 *(int64_t *)record_at(&t->column[1], record));
-    } else {
-        snprintf(out, RECORD_KEY_MAX, "%s/%s",
-                 column_text(&t->column[0], record),
-                 column_text(&t->column[1], record));
+    out[0] = '\0';
+    for (unsigned i = 0; i < t->key_columns; i++) {
+        const struct record_column *c = &t->column[i];
+
+        if (c->type == RECORD_T_INT) {
+            snprintf(number, sizeof(number), "%" PRId64,
+                     *(int64_t *)record_at(c, record));
+        }
+        record_key_add(out, c->type == RECORD_T_INT ? number
+                                                    : column_text(c, record));
     }
 }
 

@@ -107,6 +107,7 @@ struct record_request {
     char *message;
     int64_t time;
     char *consent; /* to be in the group: a signature */
+    char *key;     /* that made it */
 };
 
 /* What an operator has deleted: an account or a group.
@@ -206,6 +207,9 @@ struct record_table {
     unsigned key_columns; /* the first so many columns are the key */
     unsigned columns;
     const struct record_column *column;
+    /* Rows come and go in the order of the last column. On disk that is the
+     * key, so that those of one transaction share a page. */
+    bool is_queue;
 };
 
 const struct record_table *record_table(enum record_kind kind);
@@ -218,6 +222,7 @@ void *record_copy(enum record_kind kind, const void *record);
 /* The key columns joined by '/'. */
 void record_key(enum record_kind kind, const void *record,
                 char out[RECORD_KEY_MAX]);
+void record_key_add(char key[RECORD_KEY_MAX], const char *part);
 
 /* Where a column lies in a record. */
 void *record_at(const struct record_column *column, const void *record);

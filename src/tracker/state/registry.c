@@ -430,14 +430,13 @@ static void index_remove(struct registry *r, enum record_kind kind,
 static void *exchange(struct registry *r, enum record_kind kind,
                       const char *key, void *record)
 {
-    void *old = map_get_text(r->all[kind], key);
+    void *old = record != NULL ? map_put_text(r->all[kind], key, record)
+                               : map_remove_text(r->all[kind], key);
 
     if (old != NULL) {
         index_remove(r, kind, old);
-        map_remove_text(r->all[kind], key);
     }
     if (record != NULL) {
-        map_put_text(r->all[kind], key, record);
         index_add(r, kind, record);
     }
     return old;
@@ -556,13 +555,14 @@ static const void *get(const struct registry *r, enum record_kind kind,
                        const char *first, const char *second)
 {
     char key[RECORD_KEY_MAX];
-    int length;
 
     if (second == NULL) {
         return map_get_text(r->all[kind], first);
     }
-    length = snprintf(key, sizeof(key), "%s/%s", first, second);
-    return length >= RECORD_KEY_MAX ? NULL : map_get_text(r->all[kind], key);
+    key[0] = '\0';
+    record_key_add(key, first);
+    record_key_add(key, second);
+    return map_get_text(r->all[kind], key);
 }
 
 const struct record_user *registry_user(const struct registry *r,

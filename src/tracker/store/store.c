@@ -21,6 +21,7 @@
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/log.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "util/units.h"
 
@@ -36,9 +37,7 @@ struct store {
     char *path;
     sqlite3_stmt *put[RECORD_KINDS];
     sqlite3_stmt *drop[RECORD_KINDS];
-    sqlite3_stmt *begin;
-    sqlite3_stmt *commit;
-    sqlite3_stmt *set_applied;
+    struct map *kept; /* SQL -> its statement */
     uint64_t applied;
     _Atomic uint64_t min_free;
     int step_errno; /* errno of the step that failed */
@@ -138,6 +137,35 @@ int store_step(struct store *s, sqlite3_stmt *statement, struct err *e)
     return rv;
 }
 
+int store_statement(struct store *s, const char *sql, sqlite3_stmt **out,
+                    struct err *e)
+{
+    int rv = 0;
+
+    *out = map_get_text(s->kept, sql);
+    if (*out == NULL && (rv = store_prepare(s, sql, out, e)) == 0) {
+        map_put_text(s->kept, sql, *out);
+    }
+    return rv;
+}
+
+int store_run_with(struct store *s, const char *sql, uint64_t number,
+                   struct err *e)
+{
+    sqlite3_stmt *q;
+    int rv = store_statement(s, sql, &q, e);
+
+    if (rv == 0 && sqlite3_bind_parameter_count(q) > 0) {
+        sqlite3_bind_int64(q, 1, (int64_t)number);
+    }
+    return rv < 0 ? rv : store_step(s, q, e);
+}
+
+static void free_statement(void *statement)
+{
+    sqlite3_finalize(statement);
+}
+
 /* ---- SQL from the tables of columns ------------------------------------- */
 
 static const char *sql_type(enum record_type type)
@@ -147,20 +175,35 @@ static const char *sql_type(enum record_type type)
                                    : "TEXT";
 }
 
+/* Where the columns begin that are the key on disk, and how many they are. */
+static unsigned first_key(const struct record_table *t)
+{
+    return t->is_queue ? t->columns - 1 : 0;
+}
+
+static unsigned count_keys(const struct record_table *t)
+{
+    return t->is_queue ? 1 : t->key_columns;
+}
+
 static void write_create(struct buf *b, const struct record_table *t)
 {
+    bool needs_rowid = t->is_queue; /* else one tree is enough for short rows */
     unsigned i;
 
     buf_printf(b, "CREATE TABLE %s (", t->name);
     for (i = 0; i < t->columns; i++) {
         buf_printf(b, "%s %s NOT NULL, ", t->column[i].name,
                    sql_type(t->column[i].type));
+        needs_rowid |= t->column[i].type == RECORD_T_BLOB;
     }
     buf_append_text(b, "PRIMARY KEY (");
-    for (i = 0; i < t->key_columns; i++) {
-        buf_printf(b, "%s%s", i == 0 ? "" : ", ", t->column[i].name);
+    for (i = 0; i < count_keys(t); i++) {
+        buf_printf(b, "%s%s", i == 0 ? "" : ", ",
+                   t->column[first_key(t) + i].name);
     }
-    buf_append_text(b, ")) STRICT;");
+    buf_append_text(b,
+                    needs_rowid ? ")) STRICT;" : ")) STRICT, WITHOUT ROWID;");
 }
 
 static void write_values(struct buf *b, const struct record_table *t)
@@ -190,9 +233,9 @@ static void write_where_key(struct buf *b, const struct record_table *t)
 {
     unsigned i;
 
-    for (i = 0; i < t->key_columns; i++) {
+    for (i = 0; i < count_keys(t); i++) {
         buf_printf(b, "%s%s = ?", i == 0 ? " WHERE " : " AND ",
-                   t->column[i].name);
+                   t->column[first_key(t) + i].name);
     }
 }
 
@@ -301,11 +344,10 @@ static int check_schema(struct store *s, struct err *e)
                        s->path);
     }
     if (version < STORE_VERSION) {
-        return err_set(
-            e, P2P_ENOTSUP,
-            "%s is from a version in which trackers held the keys of groups: "
-            "move it away, then make accounts and groups anew",
-            s->path);
+        return err_set(e, P2P_ENOTSUP,
+                       "%s is from a version before the first release: "
+                       "move it away, then make accounts and groups anew",
+                       s->path);
     }
     if (version > STORE_VERSION) {
         return err_set(e, P2P_ENOTSUP,
@@ -322,6 +364,8 @@ static int open_database(struct store *s, struct err *e)
     int kind;
     int rv;
 
+    /* Counting takes a lock for each allocation. Only the first call counts. */
+    (void)sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
     if (sqlite3_open_v2(s->path, &s->db,
                         SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE |
                             SQLITE_OPEN_NOMUTEX,
@@ -333,6 +377,7 @@ static int open_database(struct store *s, struct err *e)
     rv = store_run(s,
                    "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL;"
                    "PRAGMA journal_size_limit = 67108864;"
+                   "PRAGMA wal_autocheckpoint = 4000;"
                    "PRAGMA trusted_schema = OFF;",
                    e);
     if (rv == 0) {
@@ -340,17 +385,6 @@ static int open_database(struct store *s, struct err *e)
     }
     for (kind = 0; rv == 0 && kind < RECORD_KINDS; kind++) {
         rv = prepare_kind(s, kind, false, e);
-    }
-    if (rv == 0) {
-        rv = store_prepare(s, "BEGIN IMMEDIATE", &s->begin, e);
-    }
-    if (rv == 0) {
-        rv = store_prepare(s, "COMMIT", &s->commit, e);
-    }
-    if (rv == 0) {
-        rv =
-            store_prepare(s, "UPDATE meta SET value = ? WHERE name = 'applied'",
-                          &s->set_applied, e);
     }
     if (rv == 0) {
         rv = store_integer(s, "SELECT value FROM meta WHERE name = 'applied'",
@@ -367,6 +401,7 @@ int store_open(const char *dir, struct store **out, struct err *e)
     int rv;
 
     s->dir = mem_strdup(dir);
+    s->kept = map_new();
     s->path = mem_printf("%s/tracker.db", dir);
     s->lock = fd_lock_file(lock);
     if (s->lock == P2P_EBUSY) {
@@ -396,9 +431,7 @@ void store_close(struct store *s)
         sqlite3_finalize(s->put[kind]);
         sqlite3_finalize(s->drop[kind]);
     }
-    sqlite3_finalize(s->begin);
-    sqlite3_finalize(s->commit);
-    sqlite3_finalize(s->set_applied);
+    map_free(s->kept, free_statement);
     sqlite3_close(s->db);
     if (s->lock >= 0) {
         close(s->lock);
@@ -633,7 +666,7 @@ int store_begin(struct store *s, struct err *e)
 {
     int rv = s->failed ? unconfirmed(s, e) : store_check_room(s, e);
 
-    return rv < 0 ? rv : store_step(s, s->begin, e);
+    return rv < 0 ? rv : store_run_with(s, "BEGIN IMMEDIATE", 0, e);
 }
 
 static int bind(sqlite3_stmt *q, int n, const struct record_column *c,
@@ -669,14 +702,15 @@ static int write_effect(struct store *s, const struct effect *f, struct err *e)
     bool drops = f->next == NULL;
     sqlite3_stmt *q = drops ? s->drop[f->kind] : s->put[f->kind];
     const void *record = drops ? f->previous : f->next;
-    unsigned columns = drops ? t->key_columns : t->columns;
+    unsigned first = drops ? first_key(t) : 0;
+    unsigned columns = drops ? count_keys(t) : t->columns;
     unsigned i;
 
     if (record == NULL) {
         return 0; /* dropping what is not there */
     }
     for (i = 0; i < columns; i++) {
-        if (bind(q, (int)i + 1, &t->column[i], record) != SQLITE_OK) {
+        if (bind(q, (int)i + 1, &t->column[first + i], record) != SQLITE_OK) {
             sqlite3_clear_bindings(q);
             return store_error(s, e);
         }
@@ -708,12 +742,11 @@ int store_touch(struct store *s, struct err *e)
 
 int store_commit(struct store *s, uint64_t applied, struct err *e)
 {
-    int rv;
+    int rv = store_run_with(
+        s, "UPDATE meta SET value = ? WHERE name = 'applied'", applied, e);
 
-    sqlite3_bind_int64(s->set_applied, 1, (int64_t)applied);
-    rv = store_step(s, s->set_applied, e);
     if (rv == 0) {
-        rv = store_step(s, s->commit, e);
+        rv = store_run_with(s, "COMMIT", 0, e);
     }
     if (rv == 0) {
         s->applied = applied;
@@ -731,9 +764,18 @@ void store_rollback(struct store *s)
     }
 }
 
-uint64_t store_size(const struct store *s)
+static uint64_t size_of(const char *path)
 {
     struct stat st;
 
-    return stat(s->path, &st) == 0 ? (uint64_t)st.st_size : 0;
+    return stat(path, &st) == 0 ? (uint64_t)st.st_size : 0;
+}
+
+uint64_t store_size(const struct store *s)
+{
+    char *wal = mem_printf("%s-wal", s->path);
+    uint64_t size = size_of(s->path) + size_of(wal);
+
+    free(wal);
+    return size;
 }

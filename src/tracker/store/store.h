@@ -76,7 +76,14 @@ int store_integer(struct store *s, const char *sql, int64_t *out,
                   struct err *e);
 int store_error(struct store *s, struct err *e);
 
-/* Bytes of the database file. From any thread. */
+/* For SQL that comes often: it is prepared once, and the store keeps the
+ * statement. store_run_with() runs one that has at most one parameter. */
+int store_statement(struct store *s, const char *sql, struct sqlite3_stmt **out,
+                    struct err *e);
+int store_run_with(struct store *s, const char *sql, uint64_t number,
+                   struct err *e);
+
+/* Bytes of the database with its WAL. From any thread. */
 uint64_t store_size(const struct store *s);
 
 #endif /* P2P_TRACKER_STORE_H */
