@@ -155,7 +155,7 @@ static void perform_inverse(struct registry *r, const struct effects *from)
         }
     }
     registry_perform(r, &back);
-    registry_shrink(r, &back);
+    effects_shrink(&back);
     effects_close(&back);
 }
 

@@ -99,7 +99,7 @@ int world_apply(struct registry *r, const struct mutation *m, uint64_t index)
 
     if (rv == 0) {
         registry_perform(r, &effects);
-        registry_shrink(r, &effects);
+        effects_shrink(&effects);
     }
     effects_close(&effects);
     return rv;

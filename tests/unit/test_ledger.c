@@ -544,7 +544,7 @@ static void plan_replay_gives_the_same_state(void **state)
         if (plan_mutation(again, c, index + 1, &effects, NULL) == 0) {
             index++;
             registry_perform(again, &effects);
-            registry_shrink(again, &effects);
+            effects_shrink(&effects);
         }
         effects_close(&effects);
         mutation_free(c);
@@ -614,9 +614,7 @@ static void plan_repeated_operation(void **state)
     assert_int_equal(submit(f, c), 0);
 }
 
-/* A disk that is full in the middle of a batch: nothing of it stays, what fits
- * alone is done, and everything works again when there is room. */
-static void ledger_apply_waits_for_the_disk(void **state)
+static void ledger_apply_runs_ahead_of_the_disk(void **state)
 {
     struct fixture *f = *state;
     int before;
@@ -626,8 +624,12 @@ static void ledger_apply_waits_for_the_disk(void **state)
     f->code = 1;
     store_set_min_free(f->store, UINT64_MAX);
     ledger_apply(f->ledger, 1000, publish_mutation(2, 100, 50), on_done, f);
+    assert_int_equal(f->code, 0);
+    assert_int_equal(f->applied, before + 1);
     ledger_settle(f->ledger);
     ledger_apply(f->ledger, 1001, NULL, on_done, f);
+    f->code = 1;
+    ledger_catch_up(f->ledger, on_done, f);
     ledger_retry(f->ledger);
     ledger_settle(f->ledger);
     assert_int_equal(f->code, 1);
@@ -639,8 +641,11 @@ static void ledger_apply_waits_for_the_disk(void **state)
     assert_int_equal(f->code, 0);
     assert_int_equal(f->applied, before + 1);
     assert_int_equal(store_applied(f->store), 1001);
+    assert_disk_agrees(f);
 }
 
+/* A disk that is full in the middle of a batch: nothing of it stays, what fits
+ * alone is done, and everything works again when there is room. */
 static void ledger_disk_full_changes_nothing(void **state)
 {
     struct fixture *f = *state;
@@ -1044,7 +1049,7 @@ int main(void)
         TEST(plan_replay_gives_the_same_state),
         TEST(registry_undo_restores_the_state),
         TEST(plan_repeated_operation),
-        TEST(ledger_apply_waits_for_the_disk),
+        TEST(ledger_apply_runs_ahead_of_the_disk),
         TEST(ledger_disk_full_changes_nothing),
         TEST(ledger_failed_sync_is_not_acknowledged),
         TEST(store_min_free_refuses),

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "crypto/random.h"
 #include "net/loop.h"
@@ -169,15 +170,16 @@ static void look_around(struct cluster *c, int64_t now)
 static void on_turn(void *arg)
 {
     struct cluster *c = arg;
-    int64_t now = loop_now_ms(c->setup.loop);
+    int64_t now = loop_now_ms(c->setup.loop), store_ms, turn_ms;
 
     replica_set_time(c->replica, now);
     replica_set_host(c->replica,
                      c->stuck.code == 0 &&
                          ledger_problem(c->setup.ledger) == NULL,
                      c->setup.ops->count_sessions(c->setup.arg));
-    cluster_apply(c);
-    timer_start(c->timer, replica_turn(c->replica));
+    store_ms = cluster_apply(c);
+    turn_ms = replica_turn(c->replica);
+    timer_start(c->timer, MIN(store_ms, turn_ms));
     if (now >= c->look_ms || c->order.done != NULL || c->leave_ms != 0) {
         look_around(c, now);
     }

@@ -5,6 +5,7 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
+#include <sys/param.h>
 
 #include "net/loop.h"
 #include "tracker/state/mutation.h"
@@ -15,9 +16,10 @@
 #include "util/clock.h"
 #include "util/mem.h"
 
-enum { /* what the ledger has at once: enough for its next batch */
-       APPLYING_MAX = 512,
-       APPLYING_BYTES = 8 * 1024 * 1024,
+enum {
+    UNSTORED_MAX = 512, /* then applying waits for the store */
+    UNSTORED_BYTES = 4 * 1024 * 1024,
+    UNSTORED_MS = 40,
 };
 
 void cluster_end_wait(struct cluster_wait *w, int code, const char *outcome,
@@ -35,24 +37,62 @@ static void on_applied(void *arg, int code, const char *outcome,
     struct cluster_wait *w = arg;
     struct cluster *c = w->cluster;
 
-    c->applying--;
-    c->applying_bytes -= w->size;
     if (w->done != NULL) {
         c->counts.commits++;
         c->counts.commit_us += clock_now_us() - w->since_us;
-    }
-    if (c->replica != NULL) {
-        replica_applied(c->replica, w->index);
-        wake_send(c->wake);
     }
     cluster_end_wait(w, code, outcome, text);
 }
 
 static void apply(struct cluster *c, struct cluster_wait *w, struct mutation *m)
 {
-    c->applying++;
-    c->applying_bytes += w->size;
+    c->unstored.index = w->index;
+    c->unstored.count++;
+    c->unstored.bytes += w->size;
+    replica_shown(c->replica, w->index);
     ledger_apply(c->setup.ledger, w->index, m, on_applied, w);
+}
+
+/* ---- The store follows -------------------------------------------------- */
+
+static void on_stored(void *arg, int code, const char *outcome,
+                      const char *text)
+{
+    struct cluster *c = arg;
+
+    (void)outcome;
+    (void)text;
+    if (code == 0 && c->replica != NULL) {
+        c->storing.count = 0;
+        replica_applied(c->replica, c->storing.index);
+        wake_send(c->wake);
+    }
+}
+
+static bool is_far_ahead(const struct cluster *c)
+{
+    return c->unstored.count >= UNSTORED_MAX ||
+           c->unstored.bytes >= UNSTORED_BYTES;
+}
+
+/* Many rows in one transaction share their pages. So the next one waits a
+ * millisecond for each further entry of this one: not at all while changes come
+ * one by one. */
+static int64_t store_when_due(struct cluster *c)
+{
+    int64_t now = loop_now_ms(c->setup.loop);
+
+    if (c->unstored.count == 0 || c->storing.count > 0) {
+        return INT64_MAX;
+    }
+    if (now < c->store_ms && !is_far_ahead(c)) {
+        return c->store_ms - now;
+    }
+    c->store_ms = now + (int64_t)MIN(c->unstored.count - 1, UNSTORED_MS);
+    c->storing = c->unstored;
+    c->unstored = (struct cluster_lag){0};
+    ledger_catch_up(c->setup.ledger, on_stored, c);
+    return INT64_MAX;
 }
 
 /* ---- A history that replaces another ------------------------------------ */
@@ -98,6 +138,7 @@ static void on_roster(struct worker_job *job)
     }
     apply(c, s->wait, s->mutation);
     *s = (struct cluster_settle){.wait = NULL};
+    wake_send(c->wake);
 }
 
 /* ---- Entries ------------------------------------------------------------ */
@@ -130,17 +171,18 @@ static void take(struct cluster *c, const struct replica_entry *n)
     }
 }
 
-void cluster_apply(struct cluster *c)
+int64_t cluster_apply(struct cluster *c)
 {
     struct replica_entry n;
 
-    while (c->stuck.code == 0 && c->settle.wait == NULL &&
-           c->applying < APPLYING_MAX && c->applying_bytes < APPLYING_BYTES &&
+    while (c->stuck.code == 0 && c->settle.wait == NULL && !is_far_ahead(c) &&
            replica_next(c->replica, &n)) {
         take(c, &n);
     }
-    if (c->settle.wait != NULL && !c->settle.is_begun && c->applying == 0) {
+    if (c->settle.wait != NULL && !c->settle.is_begun &&
+        c->unstored.count + c->storing.count == 0) {
         c->settle.is_begun = true;
         writer_run(c->setup.writer, &c->settle.job);
     }
+    return store_when_due(c);
 }

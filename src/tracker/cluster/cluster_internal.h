@@ -44,8 +44,12 @@ struct cluster {
     } write;
     struct err disk; /* how the last one ended */
 
-    /* Committed entries on their way through the ledger. */
-    size_t applying, applying_bytes;
+    /* Entries that are in the registry, and not in the store yet. */
+    struct cluster_lag {
+        uint64_t index; /* of the last one */
+        size_t count, bytes;
+    } unstored, storing;
+    int64_t store_ms; /* when the former are due */
     struct err stuck; /* why no more of them can be applied */
     struct cluster_settle {
         struct worker_job job;     /* first */
@@ -62,8 +66,9 @@ int cluster_load(const struct cluster_setup *s, struct raftlog *out,
                  struct err *e);
 void cluster_write(void *arg, const struct raftlog_write *w);
 
-/* cluster_apply.c: give the ledger what is committed. */
-void cluster_apply(struct cluster *c);
+/* cluster_apply.c: give the ledger what is committed. Returns the milliseconds
+ * until it is due again by itself. */
+int64_t cluster_apply(struct cluster *c);
 void cluster_end_wait(struct cluster_wait *w, int code, const char *outcome,
                       const char *text);
 

@@ -104,8 +104,10 @@ void replica_submit(struct replica *r, const void *data, size_t size,
                     void *tag);
 void replica_read(struct replica *r, void *tag);
 
-/* Take the next committed entry, and tell when it is in the state. */
+/* Take the next committed entry, tell when reads see it, and when it is in the
+ * stored state; the last says both. */
 bool replica_next(struct replica *r, struct replica_entry *out);
+void replica_shown(struct replica *r, uint64_t index);
 void replica_applied(struct replica *r, uint64_t index);
 
 /* After a write with an image, tell its index by replica_applied() first. */

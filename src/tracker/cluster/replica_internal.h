@@ -59,7 +59,7 @@ struct replica {
     int64_t write_ms; /* when the last write began */
     uint64_t safe_id, safe_term, safe_vote;
     STAILQ_HEAD(, replica_held) held; /* packets that wait for those */
-    uint64_t taken, applied;
+    uint64_t taken, shown, applied;
     struct replica_peer *source; /* of the image on its way */
     int64_t fetch_ms;
     bool has_image;

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "util/mem.h"
 
@@ -203,6 +204,7 @@ static void end_first(struct replica *r, enum replica_reading how)
 
 void replica_confirm(struct replica *r)
 {
+    uint64_t shown = MAX(r->shown, r->applied);
     const struct replica_wait *w;
 
     count_answers(r);
@@ -210,12 +212,12 @@ void replica_confirm(struct replica *r)
         begin_round(r);
         count_answers(r); /* ours may be enough */
     }
-    if (r->goal != 0 && r->applied >= r->goal) {
+    if (r->goal != 0 && shown >= r->goal) {
         r->current_ms = r->goal_ms;
         r->goal = 0;
     }
     while ((w = STAILQ_FIRST(&r->reads)) != NULL) {
-        if (w->index != 0 && r->applied >= w->index) {
+        if (w->index != 0 && shown >= w->index) {
             end_first(r, REPLICA_CURRENT);
         } else if (replica_is_cut_off(r) || r->now - w->since_ms > READ_MS) {
             end_first(r, REPLICA_STALE);

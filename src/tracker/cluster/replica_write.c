@@ -175,6 +175,11 @@ bool replica_next(struct replica *r, struct replica_entry *out)
     return true;
 }
 
+void replica_shown(struct replica *r, uint64_t index)
+{
+    r->shown = index;
+}
+
 void replica_applied(struct replica *r, uint64_t index)
 {
     r->applied = index;

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "tracker/cluster/cluster.h"
+#include "tracker/store/worker.h"
 #include "util/clock.h"
 #include "util/hex.h"
 #include "util/mem.h"
@@ -148,6 +149,39 @@ void call_write(struct rpc *r, struct mutation *mutation, ledger_done_cb done,
         cluster_submit(r->cluster, mutation, done, arg);
     } else {
         ledger_submit(r->ledger, mutation, done, arg);
+    }
+}
+
+struct call_errand {
+    struct worker *const *worker; /* NULL there when the tracker stops */
+    struct worker_job *job;
+};
+
+static void on_caught_up(void *arg, int code, const char *outcome,
+                         const char *text)
+{
+    struct call_errand *e = arg;
+
+    (void)outcome;
+    (void)text;
+    if (code < 0 || *e->worker == NULL ||
+        worker_submit(*e->worker, e->job) < 0) {
+        e->job->is_canceled = true;
+        e->job->done(e->job);
+    }
+    free(e);
+}
+
+void call_read_store(struct call *c, struct worker *const *worker,
+                     struct worker_job *job)
+{
+    struct call_errand *e = mem_alloc(sizeof(*e));
+
+    *e = (struct call_errand){worker, job};
+    if (ledger_problem(c->rpc->ledger) == NULL) {
+        ledger_catch_up(c->rpc->ledger, on_caught_up, e);
+    } else { /* what a full disk has can still be read */
+        on_caught_up(e, 0, "", "");
     }
 }
 

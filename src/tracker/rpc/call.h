@@ -145,6 +145,12 @@ void call_write(struct rpc *r, struct mutation *mutation, ledger_done_cb done,
  * disk. */
 void call_submit_later(struct call_later *later, struct mutation *mutation);
 
+/* Give a job to one of the workers of struct rpc, as soon as the database has
+ * all that the registry has now. */
+struct worker_job;
+void call_read_store(struct call *c, struct worker *const *worker,
+                     struct worker_job *job);
+
 /* The usual way of a write: defer, submit. Returns CALL_LATER. */
 int call_submit(struct call *c, struct mutation *mutation);
 

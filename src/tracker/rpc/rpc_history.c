@@ -91,10 +91,7 @@ static int load(struct call *c, const struct record_group *g, int64_t count,
     l->later = call_defer(c);
     c->session->promised =
         from < l->until ? (size_t)(l->until - from) * ENTRY_USUAL : 0;
-    if (worker_submit(c->rpc->loader, &l->job) < 0) {
-        err_set(&l->error, P2P_EBUSY, "%s", err_text(P2P_EBUSY));
-        on_entries(&l->job);
-    }
+    call_read_store(c, &c->rpc->loader, &l->job);
     return CALL_LATER;
 }
 

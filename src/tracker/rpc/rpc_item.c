@@ -406,10 +406,7 @@ static int publish_parts(struct call *c)
     /* A short line, but as much work as if all had come with it: one part may
      * be named many times. */
     c->session->answered += mutation->parts.size / SHA256_SIZE * MANIFEST_PART;
-    if (worker_submit(c->rpc->checker, &a->job) < 0) {
-        err_set(&a->error, P2P_EBUSY, "%s", err_text(P2P_EBUSY));
-        on_parts_checked(&a->job);
-    }
+    call_read_store(c, &c->rpc->checker, &a->job);
     return CALL_LATER;
 }
 
@@ -731,10 +728,7 @@ static int load(struct call *c, const struct record_item *item,
     c->session->promised =
         (*part != '\0' ? MANIFEST_PART : item->info.size + item->layers.size) /
         3 * 4;
-    if (worker_submit(c->rpc->loader, &l->job) < 0) {
-        err_set(&l->error, P2P_EBUSY, "%s", err_text(P2P_EBUSY));
-        on_manifest(&l->job);
-    }
+    call_read_store(c, &c->rpc->loader, &l->job);
     return CALL_LATER;
 }
 

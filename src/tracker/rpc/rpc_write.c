@@ -266,9 +266,8 @@ static void start_check(struct call *c, struct delivery *d, bool is_hidden)
     if (d->job.work == check_sequel && d->count <= FEW) {
         check_sequel(&d->job);
         on_checked(&d->job);
-    } else if (worker_submit(c->rpc->checker, &d->job) < 0) {
-        err_set(&d->error, P2P_EBUSY, "%s", err_text(P2P_EBUSY));
-        on_checked(&d->job);
+    } else {
+        call_read_store(c, &c->rpc->checker, &d->job);
     }
 }
 

@@ -35,7 +35,7 @@ enum { PLAN_REPEATED = 1 };
  *   PLAN_REPEATED  the operation was done before; out->outcome is its outcome
  *   P2P_E...       refused, with a sentence in `e`; `out` has no effects
  * `out` is initialised here; release it with effects_close() in any case. The
- * manifest of a new item is lent by the mutation until registry_shrink(). */
+ * manifest of a new item is lent by the mutation until effects_shrink(). */
 int plan_mutation(const struct registry *r, const struct mutation *c,
                   uint64_t index, struct effects *out, struct err *e);
 

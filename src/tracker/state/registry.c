@@ -470,21 +470,11 @@ void registry_undo(struct registry *r, struct effects *e)
     e->performed = 0;
 }
 
-void registry_shrink(struct registry *r, const struct effects *e)
+void effects_shrink(const struct effects *e)
 {
-    size_t i;
-
-    for (i = 0; i < e->count; i++) {
-        const struct effect *f = &e->list[i];
-        void *record;
-
-        if (f->kind != RECORD_ITEM && f->kind != RECORD_PART &&
-            f->kind != RECORD_ENTRY) {
-            continue;
-        }
-        record = map_get_text(r->all[f->kind], f->key);
-        if (record != NULL) {
-            record_drop_stored(f->kind, record);
+    for (size_t i = 0; i < e->count; i++) {
+        if (e->list[i].next != NULL) {
+            record_drop_stored(e->list[i].kind, e->list[i].next);
         }
     }
 }

@@ -61,7 +61,7 @@ void registry_perform(struct registry *r, struct effects *e);
 void registry_undo(struct registry *r, struct effects *e);
 
 /* Let go of what only the store keeps (the manifests) after a commit. */
-void registry_shrink(struct registry *r, const struct effects *e);
+void effects_shrink(const struct effects *e);
 
 /* Put a record that was read from the store; it is taken. */
 void registry_load(struct registry *r, enum record_kind kind, void *record);

@@ -7,6 +7,7 @@
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/queue.h>
 
 #include "tracker/state/mutation.h"
@@ -49,6 +50,8 @@ struct ledger {
     const struct effects *effects[LEDGER_BATCH]; /* of those that change */
     size_t count;     /* stays while a batch of a cluster cannot be written */
     uint64_t reached; /* the applied index after the batch */
+    size_t behind;    /* entries of a cluster that are not in the store yet, */
+    size_t due;       /* and how many of them somebody waits for */
     bool is_writing;
     int64_t since_ms; /* when that began */
     struct err last;  /* of the last transaction; code 0 when it worked */
@@ -70,13 +73,19 @@ struct ledger *ledger_new(struct registry *r, struct writer *w,
     return l;
 }
 
-static void entry_end(struct ledger_entry *n)
+static void entry_answer(struct ledger_entry *n)
 {
     int code = n->error.code == PLAN_REPEATED ? 0 : n->error.code;
 
     if (n->done != NULL) {
         n->done(n->arg, code, n->effects.outcome, n->error.text);
+        n->done = NULL;
     }
+}
+
+static void entry_end(struct ledger_entry *n)
+{
+    entry_answer(n);
     effects_close(&n->effects);
     mutation_free(n->mutation);
     free(n);
@@ -102,22 +111,11 @@ void ledger_free(struct ledger *l)
     free(l);
 }
 
-void ledger_submit(struct ledger *l, struct mutation *c, ledger_done_cb done,
-                   void *arg)
-{
-    ledger_apply(l, 0, c, done, arg);
-}
-
-void ledger_skip_to(struct ledger *l, uint64_t index)
-{
-    l->stats.applied = index;
-}
-
-void ledger_apply(struct ledger *l, uint64_t index, struct mutation *c,
-                  ledger_done_cb done, void *arg)
+static struct ledger_entry *enqueue(struct ledger *l, uint64_t index,
+                                    struct mutation *c, ledger_done_cb done,
+                                    void *arg)
 {
     struct ledger_entry *n = mem_calloc(1, sizeof(*n));
-    bool first = STAILQ_EMPTY(&l->waiting);
 
     n->mutation = c;
     n->index = index;
@@ -125,7 +123,16 @@ void ledger_apply(struct ledger *l, uint64_t index, struct mutation *c,
     n->arg = arg;
     effects_init(&n->effects);
     STAILQ_INSERT_TAIL(&l->waiting, n, link);
-    if (first) {
+    l->behind += index != 0;
+    return n;
+}
+
+void ledger_submit(struct ledger *l, struct mutation *c, ledger_done_cb done,
+                   void *arg)
+{
+    const struct ledger_entry *n = enqueue(l, 0, c, done, arg);
+
+    if (n == STAILQ_FIRST(&l->waiting)) {
         l->ops->wake(l->arg);
     }
 }
@@ -152,6 +159,9 @@ static bool take_batch(struct ledger *l)
     if (!STAILQ_EMPTY(&l->failed)) {
         take(l, &l->failed);
         return true;
+    }
+    if (l->behind > 0 && l->due == 0) {
+        return false;
     }
     while (!STAILQ_EMPTY(&l->waiting) && l->count < LEDGER_BATCH &&
            bytes < LEDGER_BATCH_BYTES) {
@@ -183,9 +193,7 @@ static size_t decide_all(struct ledger *l)
     for (i = 0; i < l->count; i++) {
         struct ledger_entry *n = l->batch[i];
 
-        if (decide(l, n,
-                   n->index != 0 ? n->index : l->stats.applied + changes + 1) ==
-            0) {
+        if (decide(l, n, l->stats.applied + changes + 1) == 0) {
             l->effects[changes++] = &n->effects;
             if (i + 1 < l->count) {
                 registry_perform(l->registry, &n->effects);
@@ -205,18 +213,32 @@ static bool is_replicated(const struct ledger *l)
     return l->count > 0 && l->batch[0]->index != 0;
 }
 
-/* ---- After the disk ----------------------------------------------------- */
-
-/* Tell the others and answer, in order, now that it is on disk. */
-static void finish(struct ledger *l)
+/* The same for any batch; those of a cluster are decided. */
+static size_t gather_effects(struct ledger *l)
 {
-    size_t i;
-
-    for (i = 0; i < l->count; i++) {
-        registry_shrink(l->registry, &l->batch[i]->effects);
+    if (!is_replicated(l)) {
+        return decide_all(l);
     }
-    for (i = 0; i < l->count; i++) {
-        const struct ledger_entry *n = l->batch[i];
+    for (size_t i = 0; i < l->count; i++) {
+        l->effects[i] = &l->batch[i]->effects;
+    }
+    return l->count;
+}
+
+/* ---- Taking effect ------------------------------------------------------ */
+
+/* Change the registry, then tell the others. */
+static void perform(struct ledger *l, struct ledger_entry **entries,
+                    size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (entries[i]->error.code == 0) {
+            registry_perform(l->registry, &entries[i]->effects);
+            l->stats.mutations++;
+        }
+    }
+    for (size_t i = 0; i < count; i++) {
+        const struct ledger_entry *n = entries[i];
 
         if (n->error.code == 0) {
             l->ops->on_applied(l->arg, n->mutation, &n->effects);
@@ -224,7 +246,49 @@ static void finish(struct ledger *l)
             l->stats.refused++;
         }
     }
-    for (i = 0; i < l->count; i++) {
+}
+
+void ledger_apply(struct ledger *l, uint64_t index, struct mutation *c,
+                  ledger_done_cb done, void *arg)
+{
+    struct ledger_entry *n = enqueue(l, index, c, done, arg);
+
+    l->stats.applied = index;
+    decide(l, n, index);
+    perform(l, &n, 1);
+    entry_answer(n);
+}
+
+void ledger_catch_up(struct ledger *l, ledger_done_cb done, void *arg)
+{
+    if (l->behind == 0) {
+        done(arg, 0, "", "");
+        return;
+    }
+    enqueue(l, l->stats.applied, NULL, done, arg);
+    l->due = l->behind;
+    l->ops->wake(l->arg);
+}
+
+void ledger_skip_to(struct ledger *l, uint64_t index)
+{
+    l->stats.applied = index;
+}
+
+/* ---- After the disk ----------------------------------------------------- */
+
+static void finish(struct ledger *l)
+{
+    if (is_replicated(l)) {
+        l->behind -= l->count;
+        l->due -= MIN(l->due, l->count);
+    } else {
+        perform(l, l->batch, l->count);
+    }
+    for (size_t i = 0; i < l->count; i++) {
+        effects_shrink(&l->batch[i]->effects);
+    }
+    for (size_t i = 0; i < l->count; i++) {
         entry_end(l->batch[i]);
     }
     l->count = 0;
@@ -232,25 +296,17 @@ static void finish(struct ledger *l)
 
 static void on_committed(struct ledger *l, int64_t us)
 {
-    size_t i;
-
     if (l->last.code != 0) {
         log_info("ledger", "writing works again");
     }
     l->last = (struct err){0, ""};
-    l->stats.applied = l->reached;
+    l->stats.applied = MAX(l->stats.applied, l->reached);
     l->stats.commits++;
     l->stats.commit_us += us;
-    for (i = 0; i < l->count; i++) {
-        if (l->batch[i]->error.code == 0) {
-            registry_perform(l->registry, &l->batch[i]->effects);
-            l->stats.mutations++;
-        }
-    }
     finish(l);
 }
 
-/* Nothing has happened, in memory or on disk. */
+/* Nothing has happened on disk. A cluster keeps its batch for later. */
 static void on_failed(struct ledger *l, const struct err *e)
 {
     size_t i;
@@ -306,9 +362,9 @@ static void write_batch(struct ledger *l, size_t changes)
 void ledger_flush(struct ledger *l)
 {
     while (!l->is_writing && l->count == 0 && take_batch(l)) {
-        size_t changes = decide_all(l);
+        size_t changes = gather_effects(l);
 
-        if (changes > 0 || is_replicated(l)) {
+        if (changes > 0) {
             write_batch(l, changes);
         } else {
             finish(l);
@@ -318,6 +374,7 @@ void ledger_flush(struct ledger *l)
 
 void ledger_settle(struct ledger *l)
 {
+    l->due = l->behind;
     ledger_flush(l);
     while (l->is_writing) {
         writer_wait(l->writer);
@@ -335,7 +392,7 @@ const char *ledger_problem(const struct ledger *l)
 void ledger_retry(struct ledger *l)
 {
     if (l->last.code != 0 && !l->is_writing) {
-        write_batch(l, decide_all(l)); /* without a batch only the index */
+        write_batch(l, gather_effects(l)); /* without a batch only the index */
     }
 }
 

@@ -8,6 +8,9 @@
  * follow. While the disk works the loop serves reads and the queue grows. When
  * writing fails, nothing has happened: each mutation of the batch is tried
  * alone, and the one that does not fit is refused.
+ *
+ * In a cluster a mutation is on the disks of a majority before it comes here.
+ * So the registry changes at once, and the store follows when it is asked to.
  */
 #ifndef P2P_TRACKER_LEDGER_H
 #define P2P_TRACKER_LEDGER_H
@@ -55,10 +58,13 @@ void ledger_submit(struct ledger *l, struct mutation *c, ledger_done_cb done,
                    void *arg);
 
 /* The same in a cluster, for the entry with this index in its log; `c` is NULL
- * for one that changes nothing. All members must decide alike, so it is never
- * refused for the disk's sake: it waits for ledger_retry(). */
+ * for one that changes nothing, and `done` runs at once. */
 void ledger_apply(struct ledger *l, uint64_t index, struct mutation *c,
                   ledger_done_cb done, void *arg);
+
+/* Let the store catch up with what was applied, and call `done` then, or at
+ * once when it is not behind. After a failure that waits for ledger_retry(). */
+void ledger_catch_up(struct ledger *l, ledger_done_cb done, void *arg);
 
 /* Store and registry were replaced while nothing waited here. */
 void ledger_skip_to(struct ledger *l, uint64_t index);
