@@ -613,7 +613,7 @@ static void reload(void *arg)
     tell_manager("READY=1");
 }
 
-static int run(struct tracker_options *o)
+static int run_once(struct tracker_options *o, bool *is_again)
 {
     struct tracker_running r = {o, NULL};
     struct err e = {0, ""};
@@ -634,10 +634,24 @@ static int run(struct tracker_options *o)
              address, http, tracker_pin(r.tracker), o->data_dir);
     tell_manager("READY=1");
     service_report(NULL);
-    tracker_run(r.tracker);
-    tell_manager("STOPPING=1");
+    if (*is_again) {
+        reload(&r); /* the options are those of the first start */
+    }
+    *is_again = tracker_run(r.tracker);
+    tell_manager(*is_again ? "RELOADING=1" : "STOPPING=1");
     tracker_free(r.tracker);
     return EXIT_SUCCESS;
+}
+
+static int run(struct tracker_options *o)
+{
+    bool is_again = false;
+    int status;
+
+    do {
+        status = run_once(o, &is_again);
+    } while (status == EXIT_SUCCESS && is_again);
+    return status;
 }
 
 static int show_fingerprint(const struct tracker_options *o)

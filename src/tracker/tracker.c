@@ -71,7 +71,9 @@ struct tracker {
     struct timer *swarm_timer;
     struct clients *clients;
     unsigned ticks;
-    bool was_damaged;   /* its database, at the start */
+    bool was_damaged;  /* its database, at the start */
+    bool needs_repair; /* it is now */
+    bool is_stopping;
     struct err problem; /* the text that /healthz shows */
     void (*on_reload)(void *arg);
     void *reload_arg;
@@ -200,6 +202,7 @@ static void on_stop(void *arg, int number)
     struct tracker *t = arg;
 
     log_info("tracker", "stopping on signal %d", number);
+    t->is_stopping = true;
     if (t->rpc.cluster != NULL) {
         cluster_leave(t->rpc.cluster);
     } else {
@@ -312,6 +315,14 @@ static void on_replaced(void *arg)
     r->notify = notify_new(r->registry, r->sessions, r->swarmdb);
 }
 
+static void on_damaged(void *arg)
+{
+    struct tracker *t = arg;
+
+    t->needs_repair = true;
+    cluster_leave(t->rpc.cluster);
+}
+
 static uint64_t count_sessions(void *arg)
 {
     const struct tracker *t = arg;
@@ -319,7 +330,7 @@ static uint64_t count_sessions(void *arg)
     return sessions_count(t->rpc.sessions);
 }
 
-static const struct cluster_ops cluster_callbacks = {on_replaced,
+static const struct cluster_ops cluster_callbacks = {on_replaced, on_damaged,
                                                      count_sessions};
 
 /* A name says how the others find us. Here it often means 127.0.1.1, or the
@@ -567,9 +578,10 @@ const char *tracker_pin(const struct tracker *t)
     return t->keys.pin;
 }
 
-void tracker_run(struct tracker *t)
+bool tracker_run(struct tracker *t)
 {
     loop_run(t->loop, "p2p-tracker");
+    return t->needs_repair && !t->is_stopping;
 }
 
 void tracker_free(struct tracker *t)

@@ -55,7 +55,8 @@ void tracker_address(const struct tracker *t, char *out, size_t size);
 void tracker_http_address(const struct tracker *t, char *out, size_t size);
 const char *tracker_pin(const struct tracker *t);
 
-void tracker_run(struct tracker *t);
+/* True when it has ended only to be made anew, which repairs its database. */
+bool tracker_run(struct tracker *t);
 void tracker_free(struct tracker *t); /* NULL is allowed. */
 
 #endif /* P2P_TRACKER_TRACKER_H */

@@ -16,7 +16,10 @@
 #include "util/err.h"
 #include "util/mem.h"
 
-enum { FIRST_INDEX = 7 /* of the state before the cluster */ };
+enum {
+    CARGO_BYTES = 400, /* so that items and entries travel beside the log */
+    FIRST_INDEX = 7    /* of the state before the cluster */
+};
 
 struct world_packet {
     struct world_packet *next;
@@ -110,7 +113,7 @@ static void load_state(struct world_node *n, uint64_t index)
 {
     registry_free(n->registry);
     n->registry = registry_new();
-    n->applied = index;
+    n->applied = n->stored = index;
     if (index > 0) {
         truth.first(n->registry);
     }
@@ -166,7 +169,7 @@ static void apply(struct world_node *n, const struct replica_entry *e)
     }
     compare(e->index, m, verdict);
     n->applied = e->index;
-    replica_applied(n->replica, e->index);
+    replica_shown(n->replica, e->index);
 }
 
 /* ---- Clients ------------------------------------------------------------ */
@@ -232,14 +235,15 @@ static struct world_node *node_at(const char *address)
 }
 
 static void post(struct world_node *to, const uint8_t *bytes, size_t size,
-                 bool is_bulk)
+                 enum packet_lane lane)
 {
     struct world_packet *p = mem_alloc(sizeof(*p) + size), **at = &to->inbox;
 
     p->at = world.now + 1 + world_roll(world.delay_ms);
     if (world_roll(100) < world.late) {
         p->at += world_roll(2000);
-    } else if (is_bulk) { /* in its order, and overtaken by the rest */
+    } else if (lane !=
+               PACKET_URGENT) { /* in its order, and overtaken by the rest */
         p->at = world.now + world.delay_ms;
     }
     p->size = size;
@@ -274,7 +278,7 @@ static void overhear(const struct world_node *n, const struct packet *p)
 }
 
 static void send_bytes(void *arg, const char *address, const uint8_t *bytes,
-                       size_t size, bool is_bulk)
+                       size_t size, enum packet_lane lane)
 {
     const struct world_node *from = arg;
     struct world_node *to = node_at(address);
@@ -282,12 +286,13 @@ static void send_bytes(void *arg, const char *address, const uint8_t *bytes,
 
     world_check(packet_decode(bytes, size, &p), "a packet");
     overhear(from, &p);
+    world_totals.by_hash += p.kind == PACKET_APPEND && p.raft.is_short;
     if (to->is_cut_from[from - world.nodes] || world_roll(100) < world.loss) {
         world_totals.lost++;
         return;
     }
     do {
-        post(to, bytes, size, is_bulk);
+        post(to, bytes, size, lane);
     } while (world_roll(100) < world.twice);
 }
 
@@ -342,7 +347,10 @@ static void commit(struct world_node *n)
         replica_applied(n->replica, n->image);
         world_totals.images++;
     }
-    n->disk_applied = n->applied = MAX(n->applied, w->head.snapshot.index);
+    world_check(n->stored >= MIN(n->applied, w->head.snapshot.index),
+                "the log keeps what the store lacks");
+    n->applied = MAX(n->applied, w->head.snapshot.index);
+    n->disk_applied = n->stored = MAX(n->stored, w->head.snapshot.index);
 }
 
 static bool try_commit(struct world_node *n)
@@ -379,7 +387,7 @@ static void end_fetch(struct world_node *n)
     const struct world_node *from = n->source;
 
     n->source = NULL;
-    n->image = from->applied;
+    n->image = from->stored;
     replica_fetched(world_touch(n), from->replica != NULL &&
                                         !n->is_cut_from[from - world.nodes]);
 }
@@ -396,6 +404,7 @@ void world_start(struct world_node *n)
                                   .applied = n->disk_applied,
                                   .has_data = n->disk_applied > 0,
                                   .may_found = true,
+                                  .cargo_bytes = CARGO_BYTES,
                                   .keep_rows = world.keep,
                                   .keep_bytes = 200 * (uint64_t)world.keep};
     struct raftlog log;
@@ -430,7 +439,7 @@ void world_crash(struct world_node *n)
         try_commit(n);
     }
     if (n->replica != NULL && world_roll(2) == 0) {
-        n->disk_applied = n->applied;
+        n->disk_applied = n->stored;
     }
     stop(n);
 }
@@ -464,6 +473,10 @@ static void run_node(struct world_node *n)
         n->apply_at =
             world.now + (world_roll(8) == 0 ? world_roll(world.sync_ms) : 0);
         n->due = world.now;
+    }
+    if (n->stored < n->applied && world_roll(20) == 0) {
+        n->stored = n->applied;
+        replica_applied(world_touch(n), n->stored);
     }
     if (n->due <= world.now) {
         int64_t wait = replica_turn(world_touch(n));

@@ -22,6 +22,7 @@ struct world_node {
     bool is_cut_from[WORLD_NODES];
     struct world_packet *inbox; /* by their time */
     uint64_t applied;
+    uint64_t stored; /* follows it, and reaches the disk with the next write */
     int64_t apply_at;
     /* The disk, and what is on its way there. */
     struct raftlog disk;
@@ -46,7 +47,7 @@ extern struct world {
 /* Over all seeds. */
 extern struct world_totals {
     unsigned long acknowledged, effects, reads, lost, crashes, torn, images,
-        terms;
+        by_hash, terms;
 } world_totals;
 
 /* `first` makes the state that a tracker had before the cluster. */

@@ -4,6 +4,7 @@
 becomes equal again by itself."""
 import contextlib
 import glob
+import os
 import signal
 import sqlite3
 import struct
@@ -104,11 +105,11 @@ with Cluster(config="cluster-log-entries = 16\n") as cluster:
         share(leader, 40)
         leader = cluster.leader()
         harm(leader)
+        leader.began = os.path.getsize(leader.log)
         x.start()
-        until("it says so", lambda: "is damaged" in leader.get("/readyz")[1])
+        leader.said("is damaged; it is replaced")
         until("the third one helps", x.is_ready)
-        leader.stop()
-        is_equal(leader.start())
+        is_equal(leader.listening())  # and nobody has restarted it
 
     print("the leader's disk is full")
     leader, x, y = cluster.by_role()

@@ -48,6 +48,9 @@ class Node(Tracker):
             self.process = subprocess.Popen(
                 self.prefix + self.command("--http", self.host + ":0", *self.options),
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+        return self.listening()
+
+    def listening(self):
         m = re.search(r"http [\d.]+:(\d+), pin sha256:(\w+)",
                       self.said("listening on " + self.address))
         self.http, self.pin = int(m[1]), m[2]

@@ -308,12 +308,14 @@ int main(int argc, char **argv)
     }
     printf("%u seeds: %lu commands acknowledged, %lu had an effect, %lu reads; "
            "%lu packets lost, %lu crashes (%lu in a write), %lu leaders, %lu "
-           "images; members: %lu wiped, %lu added, %lu removed\n",
+           "images, %lu entries fed by hash; members: %lu wiped, %lu added, "
+           "%lu removed\n",
            seeds, t->acknowledged, t->effects, t->reads, t->lost, t->crashes,
-           t->torn, t->terms, t->images, wiped, added, removed);
+           t->torn, t->terms, t->images, t->by_hash, wiped, added, removed);
     world_check(seeds < 100 ||
                     (t->effects > 50ul * seeds && t->reads > 50ul * seeds &&
-                     t->torn > 0 && wiped > 0 && added > 0 && removed > 0),
+                     t->torn > 0 && t->by_hash > 0 && wiped > 0 && added > 0 &&
+                     removed > 0),
                 "enough has happened");
     return EXIT_SUCCESS;
 }

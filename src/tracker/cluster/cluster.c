@@ -24,6 +24,7 @@
 
 enum {
     KEEP_BYTES = 32 * 1024 * 1024, /* of the log, in memory and on disk */
+    CARGO_BYTES = 64 * 1024, /* more than the ordered writes of a batch have */
     LEAVE_MS = 2000,
     ORDER_MS = 20000,
     LOOK_MS = 1000,
@@ -43,11 +44,11 @@ static struct replica *touch(struct cluster *c)
 /* ---- Between the parts -------------------------------------------------- */
 
 static void send_bytes(void *arg, const char *address, const uint8_t *bytes,
-                       size_t size, bool is_bulk)
+                       size_t size, enum packet_lane lane)
 {
     const struct cluster *c = arg;
 
-    mesh_send(c->mesh, address, bytes, size, is_bulk);
+    mesh_send(c->mesh, address, bytes, size, lane);
 }
 
 static void fetch(void *arg, const char *address)
@@ -80,7 +81,8 @@ static void send_image_packet(void *arg, const char *address, struct packet *p)
 {
     const struct cluster *c = arg;
 
-    replica_send(c->replica, address, p, p->size > 0);
+    replica_send(c->replica, address, p,
+                 p->size > 0 ? PACKET_BULK : PACKET_URGENT);
 }
 
 static void on_fetched(void *arg, bool is_here)
@@ -93,8 +95,8 @@ static void on_damaged(void *arg, const char *text)
     struct cluster *c = arg;
 
     err_set(&c->stuck, P2P_EVERIFY,
-            "%s; restart this tracker, and it gets a copy from the others",
-            text);
+            "%s; it is replaced as soon as the others are a majority", text);
+    c->is_damaged = true;
     wake_send(c->wake);
 }
 
@@ -146,6 +148,19 @@ static void say_problem(struct cluster *c, const char *problem)
     }
 }
 
+/* Until then a damaged database may be the best that there is. */
+static bool is_dispensable(const struct replica_status *s)
+{
+    size_t others = 0;
+
+    for (const struct replica_member *m = s->members; m < s->members + s->count;
+         m++) {
+        others += !m->is_self && (strcmp(m->role, "leader") == 0 ||
+                                  strcmp(m->role, "follower") == 0);
+    }
+    return others > s->count / 2;
+}
+
 static void look_around(struct cluster *c, int64_t now)
 {
     struct cluster_status status;
@@ -154,6 +169,9 @@ static void look_around(struct cluster *c, int64_t now)
     cluster_status(c, &status);
     say_problem(c, s->problem);
     c->look_ms = now + LOOK_MS;
+    if (c->is_damaged && is_dispensable(s)) {
+        c->setup.ops->on_damaged(c->setup.arg);
+    }
     if (!replica_is_removing(c->replica) &&
         (s->problem == NULL || strcmp(s->role, "removed") == 0)) {
         end_order(c, 0);
@@ -254,6 +272,7 @@ static struct replica *new_replica(struct cluster *c, struct raftlog *log)
         .may_found = s->charter->may_found && s->charter->count > 1,
         .keep_rows = s->keep_rows,
         .keep_bytes = KEEP_BYTES,
+        .cargo_bytes = CARGO_BYTES,
     };
 
     random_fill(&setup.random, sizeof(setup.random));

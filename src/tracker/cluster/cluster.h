@@ -24,6 +24,8 @@ struct store;
 struct cluster_ops {
     /* The registry has other records, and nobody was told what changed. */
     void (*on_replaced)(void *arg);
+    /* The database is. It is repaired when the tracker is opened again. */
+    void (*on_damaged)(void *arg);
     uint64_t (*count_sessions)(void *arg);
 };
 

@@ -43,6 +43,7 @@ struct cluster {
         struct err error;
     } write;
     struct err disk; /* how the last one ended */
+    bool is_damaged; /* the database */
 
     /* Entries that are in the registry, and not in the store yet. */
     struct cluster_lag {

@@ -68,7 +68,7 @@ static void end_job(struct courier_trip *t)
 {
     const struct courier *c = t->courier;
 
-    if (t->error.code == P2P_EVERIFY) {
+    if (t->error.code == P2P_EVERIFY && !c->is_ending) {
         c->ops->on_damaged(c->arg, t->error.text);
     } else if (t->error.code < 0) {
         log_error("cluster", "no %s of the state: %s",

@@ -15,7 +15,6 @@
 #include "net/conn.h"
 #include "net/dial.h"
 #include "net/loop.h"
-#include "tracker/cluster/packet.h"
 #include "tracker/store/keys.h"
 #include "util/buf.h"
 #include "util/contact.h"
@@ -45,7 +44,7 @@ struct mesh_route {
     struct mesh *mesh;
     struct contact contact;
     bool is_stranger;
-    struct mesh_lane lanes[2]; /* by is_bulk */
+    struct mesh_lane lanes[PACKET_LANES];
 };
 
 struct mesh_inlet {
@@ -166,14 +165,16 @@ static struct mesh_route *route_to(struct mesh *m, const char *address)
         r = mem_calloc(1, sizeof(*r));
         r->mesh = m;
         r->contact = contact;
-        r->lanes[0].route = r->lanes[1].route = r;
+        for (int i = 0; i < PACKET_LANES; i++) {
+            r->lanes[i].route = r;
+        }
         map_put_text(m->routes, address, r);
     }
     return r;
 }
 
 void mesh_send(struct mesh *m, const char *address, const uint8_t *bytes,
-               size_t size, bool is_bulk)
+               size_t size, enum packet_lane lane)
 {
     struct mesh_route *r = route_to(m, address);
     const struct mesh_lane *n;
@@ -182,9 +183,10 @@ void mesh_send(struct mesh *m, const char *address, const uint8_t *bytes,
     if (r == NULL) {
         return;
     }
-    keep_lane(&r->lanes[0]);
-    keep_lane(&r->lanes[1]);
-    n = &r->lanes[is_bulk];
+    for (int i = 0; i < PACKET_LANES; i++) {
+        keep_lane(&r->lanes[i]);
+    }
+    n = &r->lanes[lane];
     if (n->is_open && conn_queued(n->conn) < QUEUE_MAX) {
         packet_put_number(length, size);
         conn_write(n->conn, length, sizeof(length));
@@ -297,8 +299,9 @@ static void free_route(void *value)
 {
     struct mesh_route *r = value;
 
-    close_lane(&r->lanes[0]);
-    close_lane(&r->lanes[1]);
+    for (int i = 0; i < PACKET_LANES; i++) {
+        close_lane(&r->lanes[i]);
+    }
     free(r);
 }
 

@@ -92,14 +92,14 @@ bool packet_decode(const uint8_t *bytes, size_t size, struct packet *out)
     return out->from != 0 && has_good_data(out);
 }
 
-void packet_add_entry(struct buf *data, const struct raftlog_row *row)
+void packet_add_entry(struct buf *data, const struct packet_entry *n)
 {
-    uint8_t head[ENTRY_HEAD] = {(uint8_t)row->type};
+    uint8_t head[ENTRY_HEAD] = {(uint8_t)n->type};
 
-    packet_put_number(head + 1, row->term);
-    packet_put_number(head + 9, row->size);
+    packet_put_number(head + 1, n->term);
+    packet_put_number(head + 9, n->size);
     buf_append(data, head, sizeof(head));
-    buf_append(data, row->data, row->size);
+    buf_append(data, n->data, n->size);
 }
 
 bool packet_next_entry(const struct packet *p, struct packet_entry *n)

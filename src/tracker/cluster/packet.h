@@ -14,6 +14,7 @@ struct buf;
 enum {
     PACKET_MAX = 4 * 1024 * 1024, /* bytes: the longest mutation, and more */
     PACKET_NUMBERS = 12,
+    PACKET_HASH = 4, /* numbers of a SHA-256 */
 };
 
 /* The first six are Raft's, with libraft's numbers. */
@@ -29,7 +30,17 @@ enum packet_kind {
     PACKET_PROPOSE, /* data: a command */
     PACKET_FETCH,
     PACKET_CHUNK, /* data: bytes of an image */
+    PACKET_CARGO, /* data: a long command; without: do you hold it? */
+    PACKET_HOLD,  /* the answer to both */
     PACKET_KINDS
+};
+
+/* Each keeps its order, and none holds up another. */
+enum packet_lane {
+    PACKET_URGENT, /* heartbeats, votes, pings */
+    PACKET_LOG,    /* commands and entries */
+    PACKET_BULK,   /* long commands and images */
+    PACKET_LANES
 };
 
 enum {
@@ -62,6 +73,7 @@ struct packet {
             uint64_t index, index_term; /* the entry that it is about */
             uint64_t commit, rejected, servers_index;
             uint64_t is_trial, is_granted, is_urgent;
+            uint64_t is_short; /* its only entry is, as that of a proposal */
         } raft;
         struct {
             uint64_t round, sent;
@@ -69,13 +81,19 @@ struct packet {
         } ping;
         struct packet_pong pong;
         struct {
-            uint64_t term;  /* it counts in no other one */
-            uint64_t after; /* the sender's command that must come first */
+            uint64_t term;     /* it counts in no other one */
+            uint64_t after;    /* the sender's command that must come first */
+            uint64_t is_short; /* the data has a hash in place of the command */
         } propose;
         struct {
             uint64_t token, offset;
             uint64_t total; /* 0: it is still being made */
         } image;
+        struct {
+            uint64_t hash[PACKET_HASH];
+            uint64_t copies; /* that were sent before the question */
+            uint64_t is_held;
+        } cargo;
     };
     const uint8_t *data;
     size_t size;
@@ -95,7 +113,7 @@ void packet_encode(const struct packet *p, struct buf *out);
 bool packet_decode(const uint8_t *bytes, size_t size, struct packet *out);
 
 /* The data of PACKET_APPEND. The walk begins with all zero. */
-void packet_add_entry(struct buf *data, const struct raftlog_row *row);
+void packet_add_entry(struct buf *data, const struct packet_entry *n);
 bool packet_next_entry(const struct packet *p, struct packet_entry *n);
 
 /* Eight bytes, the highest first. */

@@ -42,6 +42,8 @@ struct replica *replica_new(const struct replica_setup *setup,
     STAILQ_INIT(&r->held);
     STAILQ_INIT(&r->reads);
     TAILQ_INIT(&r->commands);
+    TAILQ_INIT(&r->shipping);
+    TAILQ_INIT(&r->cargo);
     memcpy(r->peers->address, r->log.head.address, RAFTLOG_ADDRESS);
     for (size_t i = 0; setup->seeds[i] != NULL; i++) {
         replica_meet(r, setup->seeds[i])->is_seed = true;
@@ -54,6 +56,7 @@ void replica_free(struct replica *r)
 {
     replica_end_reads(r);
     replica_lose_commands(r);
+    replica_drop_cargo(r, true);
     replica_release_held(r, false);
     replica_close_core(r);
     raftlog_end_write(&r->log, &r->write, false);
@@ -111,6 +114,18 @@ static void notice_leader(struct replica *r)
     }
 }
 
+static void pass_to_core(struct replica *r, const struct packet *p)
+{
+    struct packet whole = *p;
+    struct buf room;
+
+    buf_init(&room, PACKET_MAX);
+    if (replica_lengthen(r, &whole, &room)) {
+        consensus_receive(&r->core, &whole);
+    }
+    buf_close(&room);
+}
+
 static void on_raft(struct replica *r, const struct packet *p)
 {
     struct raftlog_head *h = &r->log.head;
@@ -126,7 +141,7 @@ static void on_raft(struct replica *r, const struct packet *p)
              REPLICA_BACKLOG)) {
         return;
     }
-    consensus_receive(&r->core, p);
+    pass_to_core(r, p);
     if (p->kind == PACKET_APPENDED) {
         replica_on_refusal(r, p);
     }
@@ -150,6 +165,10 @@ void replica_receive(struct replica *r, const struct packet *p)
         replica_check_standing(r, p);
     } else if (p->kind == PACKET_PROPOSE && p->cluster == r->log.head.cluster) {
         replica_on_propose(r, p);
+    } else if (p->kind == PACKET_CARGO && p->cluster == r->log.head.cluster) {
+        replica_on_cargo(r, p);
+    } else if (p->kind == PACKET_HOLD) {
+        replica_on_hold(r, p);
     } else if (p->kind <= PACKET_TAKE_OVER && p->to == r->log.head.id &&
                replica_is_active(r)) {
         on_raft(r, p);
@@ -277,6 +296,7 @@ int64_t replica_turn(struct replica *r)
     replica_govern(r);
     replica_propose(r);
     replica_feed(r);
+    replica_drop_cargo(r, false);
     begin_write(r);
     if (replica_is_active(r)) {
         wait = MIN(wait, (int64_t)raft_timeout(&r->core.raft) - r->now);

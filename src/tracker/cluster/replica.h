@@ -25,9 +25,8 @@ enum replica_reading {
 };
 
 struct replica_ops {
-    /* What is bulk keeps its order, and must not hold up the rest. */
     void (*send)(void *arg, const char *address, const uint8_t *bytes,
-                 size_t size, bool is_bulk);
+                 size_t size, enum packet_lane lane);
     /* One at a time, and borrowed until replica_written(). */
     void (*write)(void *arg, const struct raftlog_write *w);
     /* Get a copy of that member's state, then call replica_fetched(). NULL:
@@ -48,6 +47,7 @@ struct replica_setup {
     const char *seeds[REPLICA_MEMBERS + 1]; /* whom a new one asks; NULL ends */
     bool may_found;                 /* when none of them is in a cluster */
     uint64_t keep_rows, keep_bytes; /* of the log, for those who were away */
+    size_t cargo_bytes; /* a longer command travels beside the log */
 };
 
 struct replica_entry {
@@ -97,9 +97,9 @@ void replica_receive(struct replica *r, const struct packet *p);
 
 /* For the host's own packets; says who sends it. */
 void replica_send(struct replica *r, const char *address, struct packet *p,
-                  bool is_bulk);
+                  enum packet_lane lane);
 
-/* Both end in a later turn. Commands keep their order. */
+/* Both end in a later turn. Commands keep their order, but for long ones. */
 void replica_submit(struct replica *r, const void *data, size_t size,
                     void *tag);
 void replica_read(struct replica *r, void *tag);

@@ -8,8 +8,8 @@
 /* The library counts entries, not bytes, and its heartbeats would queue behind
  * them: a long manifest on a slow line would cost the leadership. So it only
  * finds the point up to which a follower's log is equal. From there entries
- * flow as bulk, within a window of bytes. Heartbeats name that point, so they
- * fit whatever they overtake.
+ * flow on a lane of their own, within a window of bytes. Heartbeats name that
+ * point, so they fit whatever they overtake.
  */
 enum {
     PART_BYTES = 256 * 1024, /* a packet ends with the entry that passes it */
@@ -29,7 +29,7 @@ void replica_relay(void *arg, const char *address, struct packet *p)
             return;
         }
     }
-    replica_send(r, address, p, false);
+    replica_send(r, address, p, PACKET_URGENT);
 }
 
 void replica_on_refusal(struct replica *r, const struct packet *p)
@@ -63,6 +63,30 @@ static bool has_more(const struct replica *r, const struct replica_feed *f)
            raftlog_bytes(&r->log, f->match, f->sent) < REPLICA_WINDOW;
 }
 
+/* Add the next entry; false when the packet has to end. */
+static bool add_next(const struct replica *r, struct replica_feed *f,
+                     struct packet *p, struct buf *data)
+{
+    const struct raftlog_row *row = raftlog_row(&r->log, f->sent + 1);
+    struct packet_entry n = {.term = row->term,
+                             .type = row->type,
+                             .data = row->data,
+                             .size = row->size};
+    uint8_t shortened[REPLICA_SHORT];
+
+    if (replica_shorten_row(r, row, shortened)) {
+        if (buf_length(data) > 0) {
+            return false;
+        }
+        p->raft.is_short = true;
+        n.data = shortened;
+        n.size = sizeof(shortened);
+    }
+    packet_add_entry(data, &n);
+    f->sent++;
+    return !p->raft.is_short && buf_length(data) < PART_BYTES;
+}
+
 /* Without entries it is the question whether all have arrived. */
 static void send_part(struct replica *r, struct replica_peer *peer)
 {
@@ -71,12 +95,11 @@ static void send_part(struct replica *r, struct replica_peer *peer)
     struct buf data;
 
     buf_init(&data, PACKET_MAX);
-    while (has_more(r, f) && buf_length(&data) < PART_BYTES) {
-        packet_add_entry(&data, raftlog_row(&r->log, ++f->sent));
+    while (has_more(r, f) && add_next(r, f, &p, &data)) {
     }
     p.data = buf_head(&data);
     p.size = buf_length(&data);
-    replica_send(r, peer->address, &p, true);
+    replica_send(r, peer->address, &p, PACKET_LOG);
     buf_close(&data);
     f->commit = MIN(p.raft.commit, f->sent);
     f->moved_ms = r->now;
@@ -100,7 +123,7 @@ static void feed_one(struct replica *r, struct replica_peer *peer)
     if (f->needs_beat || commit > f->commit) { /* its clients wait for that */
         struct packet p = append_after(r, peer, f->match);
 
-        replica_send(r, peer->address, &p, false);
+        replica_send(r, peer->address, &p, PACKET_URGENT);
         f->commit = commit;
         f->beat_ms = r->now;
         f->needs_beat = false;

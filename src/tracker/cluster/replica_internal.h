@@ -17,6 +17,10 @@ enum {
     REPLICA_SILENT_MS = 1500,           /* then a member counts as down */
     REPLICA_WINDOW = 4 * 1024 * 1024,   /* bytes on their way to one member */
     REPLICA_BACKLOG = 64 * 1024 * 1024, /* bytes that wait to be applied */
+    REPLICA_LABEL = 16, /* bytes before a command: a run and a serial number */
+    REPLICA_SHORT = REPLICA_LABEL + 8 * PACKET_HASH, /* the same and a hash */
+    REPLICA_RESEND_MS = 250,
+    REPLICA_BYTES_A_MS = 512, /* what is long gets more time */
 };
 
 /* An address, and who is there. The first is our own. */
@@ -75,6 +79,10 @@ struct replica {
 
     /* Own commands */
     TAILQ_HEAD(replica_commands, replica_command) commands;
+    struct replica_commands
+        shipping; /* long ones, until a majority holds them */
+    TAILQ_HEAD(, replica_cargo) cargo; /* of all members, the oldest first */
+    size_t cargo_bytes;
     uint64_t serial;
     uint64_t sent_term, sent_serial;
     int64_t sent_ms, resend_ms;
@@ -113,6 +121,27 @@ bool replica_has_own_data(const struct replica *r);
 void replica_release_held(struct replica *r, bool may_send);
 void replica_close_core(struct replica *r);
 
+/* replica_cargo.c: long commands, beside the log. */
+struct replica_shipment {
+    uint64_t hash[PACKET_HASH];
+    unsigned copies[REPLICA_PEERS]; /* sent to each */
+    bool is_missed[REPLICA_PEERS], is_held[REPLICA_PEERS];
+    int64_t asked_ms; /* 0: not begun */
+};
+/* Go on with it; true when the leader and a majority hold it. */
+bool replica_ship(struct replica *r, struct replica_shipment *s,
+                  const uint8_t *data, size_t size);
+void replica_note_hold(struct replica *r, struct replica_shipment *s,
+                       const struct packet *p);
+void replica_on_cargo(struct replica *r, const struct packet *p);
+void replica_shorten(const uint8_t *label, const uint64_t *hash,
+                     uint8_t out[REPLICA_SHORT]);
+bool replica_shorten_row(const struct replica *r, const struct raftlog_row *row,
+                         uint8_t out[REPLICA_SHORT]);
+/* Give a short packet its long data, in `room`. False when we lack that. */
+bool replica_lengthen(struct replica *r, struct packet *p, struct buf *room);
+void replica_drop_cargo(struct replica *r, bool is_all);
+
 /* replica_feed.c: the leader's entries and heartbeats. */
 void replica_relay(void *arg, const char *address, struct packet *p);
 void replica_on_refusal(struct replica *r, const struct packet *p);
@@ -120,6 +149,7 @@ void replica_feed(struct replica *r);
 
 /* replica_write.c: commands on their way into the log, exactly once. */
 void replica_on_propose(struct replica *r, const struct packet *p);
+void replica_on_hold(struct replica *r, const struct packet *p);
 void replica_propose(struct replica *r);
 void replica_lose_commands(struct replica *r);
 

@@ -18,7 +18,7 @@ enum {
 struct replica_held {
     STAILQ_ENTRY(replica_held) link;
     char address[RAFTLOG_ADDRESS];
-    bool is_bulk;
+    enum packet_lane lane;
     size_t size;
     uint8_t bytes[];
 };
@@ -194,7 +194,7 @@ static bool is_vote_safe(const struct replica *r)
 }
 
 void replica_send(struct replica *r, const char *address, struct packet *p,
-                  bool is_bulk)
+                  enum packet_lane lane)
 {
     struct replica_held *h;
 
@@ -208,12 +208,12 @@ void replica_send(struct replica *r, const char *address, struct packet *p,
     packet_encode(p, &r->out);
     if (p->kind > PACKET_TAKE_OVER || is_vote_safe(r)) {
         r->setup.ops->send(r->setup.arg, address, buf_head(&r->out),
-                           buf_length(&r->out), is_bulk);
+                           buf_length(&r->out), lane);
         return;
     }
     h = mem_alloc(sizeof(*h) + buf_length(&r->out));
     snprintf(h->address, sizeof(h->address), "%s", address);
-    h->is_bulk = is_bulk;
+    h->lane = lane;
     h->size = buf_length(&r->out);
     memcpy(h->bytes, buf_head(&r->out), h->size);
     STAILQ_INSERT_TAIL(&r->held, h, link);
@@ -228,7 +228,7 @@ void replica_release_held(struct replica *r, bool may_send)
         STAILQ_REMOVE_HEAD(&r->held, link);
         if (may_send) {
             r->setup.ops->send(r->setup.arg, h->address, h->bytes, h->size,
-                               h->is_bulk);
+                               h->lane);
         }
         free(h);
     }

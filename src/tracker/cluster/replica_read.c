@@ -87,7 +87,7 @@ void replica_on_ping(struct replica *r, const struct packet *p)
         r->doomed = p->ping.unwanted;
         r->doomed_ms = r->now;
     }
-    replica_send(r, p->address, &answer, false);
+    replica_send(r, p->address, &answer, PACKET_URGENT);
 }
 
 /* False when it is no news. */
@@ -121,7 +121,7 @@ static void begin_round(struct replica *r)
     REPLICA_EACH (p, r) {
         if (p != r->peers && p->address[0] != '\0' &&
             r->log.head.standing != RAFTLOG_OUT) {
-            replica_send(r, p->address, &ping, false);
+            replica_send(r, p->address, &ping, PACKET_URGENT);
         }
     }
 }

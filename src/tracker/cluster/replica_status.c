@@ -105,7 +105,8 @@ void replica_status(struct replica *r, struct replica_status *out)
         .leader = leader == NULL ? NULL : leader->address,
         .problem = find_problem(r),
         .is_leader = leader == r->peers,
-        .is_idle = TAILQ_EMPTY(&r->commands) && r->taken == r->applied,
+        .is_idle = TAILQ_EMPTY(&r->commands) && TAILQ_EMPTY(&r->shipping) &&
+                   r->taken == r->applied,
         .term = r->log.head.term,
         .commit = commit,
         .applied = r->applied,

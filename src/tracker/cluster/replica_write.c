@@ -16,12 +16,7 @@
  * is proposed for a later term only when an entry of that one is committed
  * here: what has not come by then never will. So none is in the log twice.
  */
-enum {
-    LABEL = 16,       /* bytes of the two numbers */
-    RESEND_MS = 250,  /* doubles while nothing comes of it */
-    BYTES_A_MS = 512, /* a long one gets more time */
-    GIVE_UP_MS = 30000,
-};
+enum { GIVE_UP_MS = 30000 };
 
 struct replica_command {
     TAILQ_ENTRY(replica_command) link;
@@ -29,34 +24,70 @@ struct replica_command {
     void *tag;
     int64_t since_ms;
     bool was_sent;
+    struct replica_shipment *shipment; /* of a long one */
     size_t size;
     uint8_t data[];
 };
 
-void replica_submit(struct replica *r, const void *data, size_t size, void *tag)
+static void line_up(struct replica *r, struct replica_command *c)
 {
-    struct replica_command *c = mem_alloc(sizeof(*c) + LABEL + size);
-
-    *c = (struct replica_command){.serial = ++r->serial,
-                                  .tag = tag,
-                                  .since_ms = r->now,
-                                  .size = LABEL + size};
+    c->serial = ++r->serial;
     packet_put_number(c->data, r->run);
     packet_put_number(c->data + 8, c->serial);
-    memcpy(c->data + LABEL, data, size);
     if (TAILQ_EMPTY(&r->commands)) {
         r->sent_ms = r->now;
-        r->resend_ms = RESEND_MS;
+        r->resend_ms = REPLICA_RESEND_MS;
     }
     TAILQ_INSERT_TAIL(&r->commands, c, link);
 }
 
-void replica_on_propose(struct replica *r, const struct packet *p)
+void replica_submit(struct replica *r, const void *data, size_t size, void *tag)
+{
+    struct replica_command *c = mem_alloc(sizeof(*c) + REPLICA_LABEL + size);
+
+    *c = (struct replica_command){
+        .tag = tag, .since_ms = r->now, .size = REPLICA_LABEL + size};
+    memcpy(c->data + REPLICA_LABEL, data, size);
+    if (size > r->setup.cargo_bytes) {
+        c->shipment = mem_calloc(1, sizeof(*c->shipment));
+        TAILQ_INSERT_TAIL(&r->shipping, c, link);
+    } else {
+        line_up(r, c);
+    }
+}
+
+void replica_on_hold(struct replica *r, const struct packet *p)
+{
+    struct replica_command *c;
+
+    TAILQ_FOREACH(c, &r->shipping, link)
+    {
+        replica_note_hold(r, c->shipment, p);
+    }
+}
+
+static void ship(struct replica *r)
+{
+    struct replica_command *c = TAILQ_FIRST(&r->shipping), *next;
+
+    for (size_t bytes = 0; c != NULL && bytes < REPLICA_WINDOW; c = next) {
+        next = TAILQ_NEXT(c, link);
+        if (replica_ship(r, c->shipment, c->data + REPLICA_LABEL,
+                         c->size - REPLICA_LABEL)) {
+            TAILQ_REMOVE(&r->shipping, c, link);
+            line_up(r, c);
+        } else {
+            bytes += c->size;
+        }
+    }
+}
+
+static void take_proposal(struct replica *r, const struct packet *p)
 {
     uint64_t *last;
 
     if (!replica_is_established(r) || replica_is_yielding(r) ||
-        p->propose.term != r->log.head.term || p->size <= LABEL ||
+        p->propose.term != r->log.head.term || p->size <= REPLICA_LABEL ||
         raftlog_bytes(&r->log, r->applied, r->log.head.last) >
             REPLICA_BACKLOG) {
         return;
@@ -72,26 +103,49 @@ void replica_on_propose(struct replica *r, const struct packet *p)
     }
 }
 
-static void lose_first(struct replica *r)
+void replica_on_propose(struct replica *r, const struct packet *p)
 {
-    struct replica_command *c = TAILQ_FIRST(&r->commands);
+    struct packet whole = *p;
+    struct buf room;
 
-    TAILQ_REMOVE(&r->commands, c, link);
-    r->setup.ops->on_lost(r->setup.arg, c->tag, c->was_sent);
+    buf_init(&room, PACKET_MAX);
+    if (replica_lengthen(r, &whole, &room)) {
+        take_proposal(r, &whole);
+    }
+    buf_close(&room);
+}
+
+static void drop(struct replica_commands *list, struct replica_command *c)
+{
+    TAILQ_REMOVE(list, c, link);
+    free(c->shipment);
     free(c);
+}
+
+static void give_up(struct replica *r, struct replica_commands *list,
+                    bool is_all)
+{
+    struct replica_command *c = TAILQ_FIRST(list), *next;
+
+    for (; c != NULL && (is_all || r->now - c->since_ms > GIVE_UP_MS);
+         c = next) {
+        r->setup.ops->on_lost(r->setup.arg, c->tag, c->was_sent);
+        next = TAILQ_NEXT(c, link);
+        drop(list, c);
+    }
 }
 
 void replica_lose_commands(struct replica *r)
 {
-    while (!TAILQ_EMPTY(&r->commands)) {
-        lose_first(r);
-    }
+    give_up(r, &r->shipping, true);
+    give_up(r, &r->commands, true);
 }
 
 static void send_unsent(struct replica *r, const struct replica_peer *leader)
 {
     struct packet p = {.kind = PACKET_PROPOSE};
     struct replica_command *c = TAILQ_FIRST(&r->commands);
+    uint8_t shortened[REPLICA_SHORT];
 
     p.propose.term = r->sent_term;
     for (size_t bytes = 0; c != NULL && bytes < REPLICA_WINDOW;
@@ -99,12 +153,18 @@ static void send_unsent(struct replica *r, const struct replica_peer *leader)
         if (c->serial > r->sent_serial) {
             p.data = c->data;
             p.size = c->size;
+            p.propose.is_short = c->shipment != NULL && !c->was_sent;
+            if (p.propose.is_short) {
+                replica_shorten(c->data, c->shipment->hash, shortened);
+                p.data = shortened;
+                p.size = sizeof(shortened);
+            }
             c->was_sent = true;
             r->sent_serial = c->serial;
             if (leader == r->peers) {
                 replica_on_propose(r, &p);
             } else {
-                replica_send(r, leader->address, &p, true);
+                replica_send(r, leader->address, &p, PACKET_LOG);
             }
         }
         p.propose.after = c->serial;
@@ -118,18 +178,20 @@ void replica_propose(struct replica *r)
     uint64_t term = r->log.head.term;
     const struct replica_command *c;
 
-    while ((c = TAILQ_FIRST(&r->commands)) != NULL &&
-           (replica_is_cut_off(r) || r->now - c->since_ms > GIVE_UP_MS)) {
-        lose_first(r);
-    }
+    give_up(r, &r->shipping, replica_is_cut_off(r));
+    give_up(r, &r->commands, replica_is_cut_off(r));
+    ship(r);
+    c = TAILQ_FIRST(&r->commands);
     if (c == NULL || leader == NULL || r->core.needs_image ||
         raftlog_term(&r->log, MIN(r->taken, r->core.raft.commit_index)) !=
             term) {
         return;
     }
     if (r->sent_term != term ||
-        r->now - r->sent_ms >= r->resend_ms + (int64_t)(c->size / BYTES_A_MS)) {
-        r->resend_ms = r->sent_term != term ? RESEND_MS : 2 * r->resend_ms;
+        r->now - r->sent_ms >=
+            r->resend_ms + (int64_t)(c->size / REPLICA_BYTES_A_MS)) {
+        r->resend_ms =
+            r->sent_term != term ? REPLICA_RESEND_MS : 2 * r->resend_ms;
         r->sent_term = term;
         r->sent_serial = 0;
         r->sent_ms = r->now;
@@ -145,14 +207,13 @@ static void *claim(struct replica *r, const struct raftlog_row *row)
     struct replica_command *c = TAILQ_FIRST(&r->commands);
     void *tag;
 
-    if (c == NULL || memcmp(c->data, row->data, LABEL) != 0) {
+    if (c == NULL || memcmp(c->data, row->data, REPLICA_LABEL) != 0) {
         return NULL;
     }
     tag = c->tag;
     r->sent_ms = r->now;
-    r->resend_ms = RESEND_MS;
-    TAILQ_REMOVE(&r->commands, c, link);
-    free(c);
+    r->resend_ms = REPLICA_RESEND_MS;
+    drop(&r->commands, c);
     return tag;
 }
 
@@ -167,9 +228,9 @@ bool replica_next(struct replica *r, struct replica_entry *out)
     }
     row = raftlog_row(&r->log, ++r->taken);
     *out = (struct replica_entry){.index = row->index};
-    if (row->type == RAFTLOG_COMMAND && row->size > LABEL) {
-        out->data = row->data + LABEL;
-        out->size = row->size - LABEL;
+    if (row->type == RAFTLOG_COMMAND && row->size > REPLICA_LABEL) {
+        out->data = row->data + REPLICA_LABEL;
+        out->size = row->size - REPLICA_LABEL;
         out->tag = claim(r, row);
     }
     return true;
