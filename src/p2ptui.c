@@ -161,6 +161,7 @@ static int start_engine(const struct options *o, struct link *link,
         .listen_host = o->listen.host,
         .listen_port = o->listen.port,
         .relay = (uint64_t)settings_number(&o->settings, SETTING_RELAY) << 10,
+        .seeks_lan = settings_on(&o->settings, SETTING_LAN),
         .asks_router = settings_on(&o->settings, SETTING_ROUTER),
         .disk_threads =
             (unsigned)settings_number(&o->settings, SETTING_DISK_THREADS),

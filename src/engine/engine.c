@@ -28,6 +28,7 @@
 #include "engine/handlers.h"
 #include "engine/host/hostcmd.h"
 #include "engine/host/hostfiles.h"
+#include "engine/lan/lan.h"
 #include "engine/mirror/mirrors.h"
 #include "engine/push.h"
 #include "engine/reach/reach.h"
@@ -129,6 +130,7 @@ static void on_session_state(void *arg)
     struct core *c = &e->core;
 
     group_follow_all(c);
+    lan_look(c->lan);
     grouplist_show(c->lists);
     core_post_session(c);
     trackernews_update(e->news);
@@ -291,6 +293,7 @@ static void on_membership(struct core *c, struct membership *m)
     server_set_membership(c->server, m);
     transfer_set_membership(c, m);
     lookcmd_set_membership(c, m);
+    lan_look(c->lan);
     grouplist_show(c->lists);
 }
 
@@ -313,6 +316,11 @@ static void on_files(struct core *c)
 static void show_lists(struct core *c)
 {
     grouplist_show(c->lists);
+}
+
+static void on_item(struct core *c, const uint8_t hash[32])
+{
+    lan_item_changed(c->lan, hash);
 }
 
 static void on_unsigned(struct core *c, const char *group)
@@ -339,6 +347,7 @@ static void on_group_lost(struct core *c, const char *group)
     mirrors_group_lost(c->mirrors, group);
     newscmd_changed(c->news);
     lookcmd_cancel_group(c, group);
+    lan_look(c->lan);
     transfer_leave_group(c, group, _("you are not in its group"));
     grouplist_refresh(c->lists);
     itemcmd_refresh_files(c);
@@ -352,6 +361,7 @@ static void on_user_change(struct core *c)
     reach_renew(c->reach);
     group_forget_all(c);
     group_load_all(c);
+    lan_look(c->lan);
 }
 
 static bool describe_item(void *arg, const uint8_t hash[32],
@@ -442,6 +452,7 @@ static void on_moved(void *arg)
     reach_doubt(c->reach);
     announce_moved(c->announce);
     transfer_moved_all(c);
+    lan_moved(c->lan);
 }
 
 /* ---- The tick ---------------------------------------------------------- */
@@ -600,6 +611,15 @@ static void on_stop_takes_too_long(void *arg)
     finish(e);
 }
 
+/* Who is told of its end must not find it any more. */
+static void end_lan(struct core *c)
+{
+    struct lan *l = c->lan;
+
+    c->lan = NULL;
+    lan_free(l);
+}
+
 static void start_stop(struct engine *e, uint64_t request)
 {
     if (e->core.is_stopping) {
@@ -610,6 +630,7 @@ static void start_stop(struct engine *e, uint64_t request)
     e->quit_request = request;
     timer_stop(e->core.tick);
     timer_stop(e->core.files_timer);
+    end_lan(&e->core);
     mirrors_stop(e->core.mirrors);
     if (e->core.session != NULL) {
         session_stop(e->core.session); /* who waits for an answer is told */
@@ -721,6 +742,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->on_user_change = on_user_change;
     c->on_first_tracker = on_first_tracker;
     c->on_files = on_files;
+    c->on_item = on_item;
     c->on_unsigned = on_unsigned;
     c->on_ended = on_ended;
     STAILQ_INIT(&c->outbox);
@@ -784,6 +806,7 @@ static void close_core(struct engine *e)
     struct core *c = &e->core;
 
     /* First what tells others of its end, while they are all there. */
+    end_lan(c);
     mirrors_free(c->mirrors);
     reversal_free(c->reversal);
     announce_free(c->announce);
@@ -891,6 +914,10 @@ int engine_new(const struct engine_setup *setup, struct engine **out,
         return rv;
     }
     open_session(e);
+    if (setup->seeks_lan) {
+        e->core.lan = lan_new(&e->core, server_host(e->core.server),
+                              server_port(e->core.server));
+    }
     link_set_engine_wake(setup->link, wake_for_commands, e);
     if (pthread_create(&e->thread, NULL, engine_thread, e) != 0) {
         link_set_engine_wake(setup->link, NULL, NULL);

@@ -30,6 +30,7 @@ struct engine_setup {
     bool asks_router; /* for ports; main() must call router_take_over() */
     uint64_t relay;   /* bytes a second that are carried for other members */
     uint64_t reserve; /* bytes that downloads leave free on a disk */
+    bool seeks_lan;   /* for members, while a tracker is away */
     unsigned disk_threads; /* 0 = by the processors */
     size_t disk_memory;    /* bytes that may wait for the disk; 0 = default */
     /* Seconds, for the whole process (net/timeout.h); 0 = default. */

@@ -13,6 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/lan/lan.h"
 #include "engine/tracker/profile.h"
 #include "lib/sample.h"
 #include "lib/signin.h"
@@ -100,6 +101,30 @@ void session_call_as(struct session *s, const char *pin, const struct key *key,
 {
     assert_non_null(key);
     session_call_to(s, pin, method, params, cb, arg);
+}
+
+/* There is no LAN. */
+bool lan_is_on(const struct lan *l)
+{
+    return l != NULL;
+}
+
+uint64_t lan_next_holder(const struct lan *l, const char *hash, uint64_t after)
+{
+    (void)l, (void)hash, (void)after;
+    return 0;
+}
+
+void lan_call(struct lan *l, uint64_t holder, const char *method,
+              json_t *params, talk_answer_cb cb, void *arg)
+{
+    (void)l, (void)method, (void)params, (void)cb, (void)arg;
+    assert_int_equal(holder, 0);
+}
+
+void session_retry(struct session *s)
+{
+    (void)s;
 }
 
 bool session_is_in_at(const struct session *s, const char *pin)

@@ -21,6 +21,7 @@ DEADLINE = 120  # seconds; instrumented builds on a busy machine are slow
 
 # As in run-test, for tests that are started by hand.
 os.environ['P2PTUI_NET_ROUTER'] = 'off'
+os.environ['P2PTUI_LAN_DISCOVERY'] = 'off'
 os.environ.pop('XDG_RUNTIME_DIR', None)
 
 

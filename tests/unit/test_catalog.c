@@ -97,6 +97,39 @@ static void catalog_put_from_hostile_tracker(void **state)
     serials_free(seen);
 }
 
+static bool takes_offer(struct catalog *k, struct listing l)
+{
+    catalog_clear_offers(k);
+    catalog_put_offer(k, &(struct catalog_offer){.listing = l});
+    return catalog_get(k, l.hash) != NULL;
+}
+
+static void catalog_put_offer_not_what_is_gone(void **state)
+{
+    struct serials *seen = serials_open(lab.directory);
+    struct catalog *k = catalog_new(the_club.history->roster, seen);
+    struct listing l = club_listing(the_club.bob, "song", 10);
+    json_t *empty = json_object();
+
+    (void)state;
+    assert_true(takes_offer(k, l));
+    catalog_take(k, empty); /* the tracker does not have it yet */
+    assert_null(catalog_get(k, l.hash));
+    assert_true(takes_offer(k, l));
+    put(k, l);
+    catalog_checked(k, &l, true);
+    catalog_drop(k, l.hash);
+    assert_false(takes_offer(k, l));
+    assert_false(takes_offer(k, club_listing(the_club.bob, "song", 9)));
+    assert_true(takes_offer(k, club_listing(the_club.bob, "song", 11)));
+    assert_true(takes_offer(k, club_listing(the_club.anna, "song", 8)));
+    put(k, l); /* it was only lost */
+    assert_false(catalog_is_gone(k, &l));
+    json_decref(empty);
+    catalog_free(k);
+    serials_free(seen);
+}
+
 int main(void)
 {
 #define TEST(name) \
@@ -105,6 +138,7 @@ int main(void)
         TEST(catalog_choose_only_what_counts),
         TEST(catalog_choose_older_by_hash),
         TEST(catalog_note_not_for_others),
+        TEST(catalog_put_offer_not_what_is_gone),
         TEST(catalog_put_from_hostile_tracker),
     };
 

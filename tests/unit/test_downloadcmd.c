@@ -13,6 +13,7 @@
 
 #include "engine/command/downloadcmd.h"
 #include "engine/command/inquiry.h"
+#include "engine/group/group.h"
 #include "engine/store/item.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer.h"
@@ -192,6 +193,12 @@ void transfer_adopt(struct core *c, struct item_record *r,
     want(r->directory, r->file_name, request);
     item_record_free(last);
     last = r;
+}
+
+const char *group_name(const struct group *g)
+{
+    (void)g;
+    return club;
 }
 
 void filelist_ask(struct filelist *f, const char *group, const char *name,

@@ -108,6 +108,33 @@ void filelist_note(struct filelist *f, const char *group,
     assert_int_equal(l->size, is_withdrawn ? OLD : NEW);
 }
 
+bool filelist_has_neighbours(struct filelist *f, const char *group)
+{
+    (void)f;
+    (void)group;
+    return false;
+}
+
+bool filelist_seek(struct filelist *f, const char *group, int code)
+{
+    (void)code;
+    return filelist_has_neighbours(f, group);
+}
+
+struct transfer *transfer_find(struct core *c, const char *group,
+                               const char *name)
+{
+    (void)c;
+    fail_msg("%s of %s is not shared with neighbours", name, group);
+    return NULL;
+}
+
+bool transfer_is_withdrawn(const struct transfer *t)
+{
+    (void)t;
+    return false;
+}
+
 void filelist_forget(struct filelist *f, const void *arg)
 {
     (void)f;

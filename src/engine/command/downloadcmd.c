@@ -12,6 +12,7 @@
 #include "engine/core/core.h"
 #include "engine/group/group.h"
 #include "engine/group/survey.h"
+#include "engine/lan/lan.h"
 #include "engine/store/choice.h"
 #include "engine/store/item.h"
 #include "engine/tracker/catalog.h"
@@ -23,6 +24,7 @@
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
@@ -36,6 +38,7 @@ struct download {
     char *other_group;  /* a second one with an item of that name */
     unsigned lists;     /* answers still to come while searching */
     char *list_problem; /* why a list could not be read */
+    bool lacks_tracker; /* that is why */
     struct manifest *manifest;
     struct listing listing;
     char publisher[CARD_NAME_SIZE];
@@ -289,7 +292,8 @@ static void end_search(struct download *f)
                  f->name, f->group, f->other_group);
         give_up(f, P2P_EINVAL, text);
     } else if (f->group == NULL && f->list_problem != NULL) {
-        give_up(f, P2P_ENOENT, f->list_problem);
+        give_up(f, f->lacks_tracker ? P2P_ENOTRACKER : P2P_ENOENT,
+                f->list_problem);
     } else if (f->group == NULL) {
         snprintf(text, sizeof text,
                  _("none of your groups has a file %s; 'list_files GROUP' "
@@ -319,6 +323,7 @@ static void on_list(void *arg, int code, const char *text,
 
     if (code != 0 && f->list_problem == NULL) {
         f->list_problem = mem_strdup(text);
+        f->lacks_tracker = code == P2P_ENOTRACKER;
     }
     if (k != NULL &&
         (catalog_find(k, f->name, &e) != NULL || e.code == P2P_EINVAL)) {
@@ -332,15 +337,25 @@ static void on_list(void *arg, int code, const char *text,
     }
 }
 
+static void search_in(struct download *f, const char *group)
+{
+    struct search *s = mem_calloc(1, sizeof *s);
+
+    s->fetch = f;
+    s->group = mem_strdup(group);
+    f->lists++;
+    filelist_ask(f->core->files, group, f->name, on_list, s);
+}
+
 static void on_groups(void *arg, int code, const char *text, json_t *result)
 {
     struct download *f = arg;
-    struct search *s;
+    const struct group *g;
     const char *group, *role;
     json_t *one;
-    size_t i;
+    size_t i, cursor = 0;
 
-    if (code != 0) {
+    if (code != 0 && (code != P2P_ENOTRACKER || !lan_is_on(f->core->lan))) {
         give_up(f, code, text);
         return;
     }
@@ -353,11 +368,11 @@ static void on_groups(void *arg, int code, const char *text, json_t *result)
             group_role_from_word(role) < GROUP_READER) {
             continue;
         }
-        s = mem_calloc(1, sizeof *s);
-        s->fetch = f;
-        s->group = mem_strdup(group);
-        f->lists++;
-        filelist_ask(f->core->files, group, f->name, on_list, s);
+        search_in(f, group);
+    }
+    while (code != 0 &&
+           (g = map_next(f->core->groups, &cursor, NULL, NULL)) != NULL) {
+        search_in(f, group_name(g));
     }
     f->lists--;
     if (f->lists == 0) {

@@ -16,6 +16,7 @@
 #include "engine/core/core.h"
 #include "engine/disk/disk.h"
 #include "engine/group/group.h"
+#include "engine/lan/lan.h"
 #include "engine/store/hasher.h"
 #include "engine/tracker/session.h"
 #include "trust/listing.h"
@@ -27,7 +28,10 @@
 #include "wire/jsonrpc.h"
 #include "wire/manifest.h"
 
-enum { INQUIRY_MAX = MANIFEST_INFO_MAX + MANIFEST_LAYERS_MAX /* bytes */ };
+enum {
+    INQUIRY_MAX = MANIFEST_INFO_MAX + MANIFEST_LAYERS_MAX, /* bytes */
+    INQUIRY_NEIGHBOURS = 32, /* that are asked, one after the other */
+};
 
 struct inquiry {
     LIST_ENTRY(inquiry) link;
@@ -36,6 +40,8 @@ struct inquiry {
     struct listing listing;
     struct buf data; /* what is here of the manifest */
     int64_t parts, next;
+    uint64_t holder; /* the neighbour who is asked; 0: the tracker */
+    unsigned tries;
     inquiry_cb cb;
     void *arg;
 };
@@ -48,12 +54,48 @@ struct parsing {
     struct err err;
 };
 
+static void on_item(void *arg, int code, const char *text, json_t *result);
+
+static void call(struct inquiry *q, const char *method, json_t *params,
+                 session_answer_cb cb)
+{
+    if (q->holder != 0) {
+        lan_call(q->core->lan, q->holder, method, params, cb, q);
+    } else {
+        session_call_to(q->core->session, q->pin, method, params, cb, q);
+    }
+}
+
+static void begin(struct inquiry *q)
+{
+    buf_close(&q->data);
+    buf_init(&q->data, INQUIRY_MAX);
+    q->parts = q->next = 0;
+    call(q, "item.get", json_pack("{s:s}", "hash", q->listing.hash), on_item);
+}
+
+static bool ask_next_neighbour(struct inquiry *q)
+{
+    uint64_t next = lan_next_holder(q->core->lan, q->listing.hash, q->holder);
+
+    if (next == 0 || session_is_in_at(q->core->session, q->pin) ||
+        q->tries++ == INQUIRY_NEIGHBOURS) {
+        return false;
+    }
+    q->holder = next;
+    begin(q);
+    return true;
+}
+
 static void end(struct inquiry *q, int code, const char *text,
                 struct manifest *m)
 {
     inquiry_cb cb = q->cb;
     void *arg = q->arg;
 
+    if (code != 0 && ask_next_neighbour(q)) {
+        return;
+    }
     LIST_REMOVE(q, link);
     buf_close(&q->data);
     free(q);
@@ -150,10 +192,10 @@ static void go_on(struct inquiry *q)
         parse(q);
         return;
     }
-    session_call_to(q->core->session, q->pin, "item.get_part",
-                    json_pack("{s:s,s:I}", "hash", q->listing.hash, "part",
-                              (json_int_t)q->next),
-                    on_part, q);
+    call(q, "item.get_part",
+         json_pack("{s:s,s:I}", "hash", q->listing.hash, "part",
+                   (json_int_t)q->next),
+         on_part);
     q->next++;
 }
 
@@ -214,12 +256,12 @@ void inquiry_start(struct core *c, const struct listing *l, inquiry_cb cb,
     q->core = c;
     snprintf(q->pin, sizeof q->pin, "%s", g != NULL ? group_pin(g) : "none");
     q->listing = *l;
-    buf_init(&q->data, INQUIRY_MAX);
     q->cb = cb;
     q->arg = arg;
     LIST_INSERT_HEAD(&c->inquiries, q, link);
-    session_call_to(c->session, q->pin, "item.get",
-                    json_pack("{s:s}", "hash", l->hash), on_item, q);
+    if (!ask_next_neighbour(q)) {
+        begin(q);
+    }
 }
 
 void inquiry_cancel_all(struct core *c)

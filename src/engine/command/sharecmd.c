@@ -239,6 +239,47 @@ static void on_compared(void *arg, int code, const char *text,
     }
 }
 
+/* Have I shared something else under this name? */
+static bool has_twin(const struct sharecmd *s)
+{
+    const struct listing *l = &s->listing;
+    const struct catalog_file *f =
+        catalog_named(filelist_catalog(s->core->files, s->group), l->name);
+    char *words = mem_printf("%s/%s", s->publisher, l->name);
+    const struct transfer *t = transfer_find(s->core, s->group, words);
+
+    free(words);
+    for (; f != NULL; f = LIST_NEXT(f, namesakes)) {
+        if (!f->is_nearby && strcmp(f->listing.by, l->by) == 0 &&
+            strcmp(f->listing.hash, l->hash) != 0) {
+            return true;
+        }
+    }
+    return t != NULL && !transfer_is_going(t) && !transfer_is_withdrawn(t) &&
+           strcmp(transfer_listing(t)->hash, l->hash) != 0;
+}
+
+/* Neighbours hear of all that is served, and upkeep.c brings to the tracker
+ * what it lacks. So only the tracker's refusals are left to do. */
+static void share_nearby(struct sharecmd *s)
+{
+    const struct roster *r = group_roster(group_find(s->core, s->group));
+
+    if (listing_state(&s->listing, r) != LISTING_COUNTS) {
+        give_up(s, P2P_EACCES, _(err_text(P2P_EACCES)));
+    } else if (has_twin(s)) {
+        refuse_twin(s);
+    } else {
+        if (s->on_end == NULL) {
+            core_notice(s->core, NOTICE_WARNING, s->group, s->manifest->name,
+                        _("%s is shared in this network; the rest of %s sees "
+                          "it when the tracker is back"),
+                        s->manifest->name, s->group);
+        }
+        adopt(s);
+    }
+}
+
 static void on_published(void *arg, int code, const char *text)
 {
     struct sharecmd *s = arg;
@@ -252,6 +293,8 @@ static void on_published(void *arg, int code, const char *text)
         adopt(s);
     } else if (code == P2P_EEXIST) {
         filelist_ask(s->core->files, s->group, s->listing.name, on_compared, s);
+    } else if (filelist_seek(s->core->files, s->group, code)) {
+        share_nearby(s);
     } else {
         give_up(s, code, text);
     }
@@ -309,6 +352,11 @@ static void publish(struct sharecmd *s)
         0) {
         snprintf(s->publisher, sizeof s->publisher, "%s",
                  profile_user(s->core->profile));
+        if (filelist_has_neighbours(s->core->files, s->group)) {
+            session_retry(s->core->session);
+            share_nearby(s);
+            return;
+        }
         s->publication = publication_start(s->core, PUBLICATION_NEW, s->group,
                                            &s->listing, &ops, s, &e);
     }

@@ -34,6 +34,7 @@ struct filelist;
 struct group;
 struct trackers;
 struct hostcmd;
+struct lan;
 struct looks;
 struct undo;
 struct upkeep;
@@ -80,6 +81,7 @@ struct core {
     struct gossip *gossip;
     struct mirrors *mirrors;
     struct hostcmd *host;
+    struct lan *lan; /* NULL: switched off */
     struct looks *looks;
     struct undo *undo;
     struct diary *diary;
@@ -130,6 +132,8 @@ struct core {
     void (*on_user_change)(struct core *c);
     /* A download is complete whose signer went meanwhile. */
     void (*on_unsigned)(struct core *c, const char *group);
+    /* An item is in another stage, or has another signature. May be NULL. */
+    void (*on_item)(struct core *c, const uint8_t hash[32]);
     /* There was no session yet: open one to this tracker. */
     void (*on_first_tracker)(struct core *c, const struct contact *tracker);
     uint64_t reserve;            /* bytes of a disk that downloads leave free */

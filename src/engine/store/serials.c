@@ -29,6 +29,7 @@ enum {
 struct serial {
     uint64_t number;
     bool is_withdrawn;
+    bool is_gone;
 };
 
 struct serials {
@@ -67,17 +68,32 @@ static bool put(struct serials *s, const char *key, struct serial next)
     return true;
 }
 
-/* "+SERIAL BY NAME", with "-" when it was withdrawn. */
+/* NULL when that is nothing new. */
+static const struct serial *mark(struct serials *s, const char *key,
+                                 uint64_t number, bool is_gone)
+{
+    struct serial *known = map_get_text(s->newest, key);
+
+    if (known == NULL || known->number != number || known->is_withdrawn ||
+        known->is_gone == is_gone) {
+        return NULL;
+    }
+    known->is_gone = is_gone;
+    return known;
+}
+
+/* "+SERIAL BY NAME", with "-" when it was withdrawn, "!" when it is gone. */
 static void read_line(struct serials *s, char *line)
 {
     struct serial next = {.is_withdrawn = line[0] == '-'};
     char *blank = strchr(line, ' ');
 
     s->lines++;
-    if (blank != NULL && (line[0] == '+' || line[0] == '-')) {
+    if (blank != NULL && strchr("+-!", line[0]) != NULL) {
         *blank = '\0';
         if (lines_number(line + 1, INT64_MAX, &next.number)) {
             (void)put(s, blank + 1, next);
+            (void)mark(s, blank + 1, next.number, line[0] == '!');
         }
     }
 }
@@ -87,7 +103,10 @@ static void add_line(struct serials *s, const char *key, size_t length,
 {
     s->lines++;
     (void)buf_printf(&s->unsaved, "%c%" PRIu64 " %.*s\n",
-                     n->is_withdrawn ? '-' : '+', n->number, (int)length, key);
+                     n->is_withdrawn ? '-'
+                     : n->is_gone    ? '!'
+                                     : '+',
+                     n->number, (int)length, key);
 }
 
 struct serials *serials_open(const char *directory)
@@ -147,11 +166,51 @@ bool serials_has_withdrawn(const struct serials *s)
 
 void serials_note(struct serials *s, const struct listing *l, bool is_withdrawn)
 {
-    const struct serial next = {l->serial, is_withdrawn};
+    const struct serial next = {l->serial, is_withdrawn, false};
     char key[KEY_SIZE];
 
     if (put(s, key_of(l, key), next)) {
         add_line(s, key, strlen(key), &next);
+    }
+}
+
+bool serials_is_gone(const struct serials *s, const struct listing *l)
+{
+    char key[KEY_SIZE];
+    const struct serial *known = map_get_text(s->newest, key_of(l, key));
+
+    return known != NULL && known->is_gone && known->number == l->serial;
+}
+
+void serials_set_gone(struct serials *s, const struct listing *l, bool is_gone)
+{
+    char key[KEY_SIZE];
+    const struct serial *changed = mark(s, key_of(l, key), l->serial, is_gone);
+
+    if (changed != NULL) {
+        add_line(s, key, strlen(key), changed);
+    }
+}
+
+void serials_sweep(struct serials *s,
+                   bool (*is_listed)(void *arg, const struct listing *l),
+                   void *arg)
+{
+    const struct serial *n;
+    const void *key;
+    size_t cursor = 0, length;
+
+    while ((n = map_next(s->newest, &cursor, &key, &length)) != NULL) {
+        if (!n->is_gone && length > CARD_ID_SIZE && length < KEY_SIZE) {
+            struct listing l = {.serial = n->number};
+
+            memcpy(l.by, key, CARD_ID_SIZE - 1);
+            memcpy(l.name, (const char *)key + CARD_ID_SIZE,
+                   length - CARD_ID_SIZE);
+            if (!is_listed(arg, &l)) {
+                serials_set_gone(s, &l, true);
+            }
+        }
     }
 }
 

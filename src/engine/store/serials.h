@@ -32,6 +32,16 @@ bool serials_has_withdrawn(const struct serials *s); /* any */
 void serials_note(struct serials *s, const struct listing *l,
                   bool is_withdrawn);
 
+/* A version that was seen is gone while the tracker does not list it. Unlike a
+ * withdrawal that can be taken back: the tracker may only have lost it. */
+bool serials_is_gone(const struct serials *s, const struct listing *l);
+void serials_set_gone(struct serials *s, const struct listing *l, bool is_gone);
+
+/* The same for all that a whole list lacks; `l` has `by` and `name`. */
+void serials_sweep(struct serials *s,
+                   bool (*is_listed)(void *arg, const struct listing *l),
+                   void *arg);
+
 /* Let a worker write what was noted. */
 void serials_save(struct serials *s, struct disk_port *port);
 

@@ -22,6 +22,7 @@ struct catalog {
     struct map *files; /* hash -> struct catalog_file */
     struct map *names; /* name -> struct namesakes */
     TAILQ_HEAD(, catalog_file) wanted;
+    bool has_offers;
 };
 
 struct catalog *catalog_new(const struct roster *r, struct serials *seen)
@@ -74,7 +75,9 @@ static void judge(struct catalog *k, struct catalog_file *f)
     if (f->check == CATALOG_SIGNED &&
         listing_state(&f->listing, k->roster) == LISTING_COUNTS) {
         f->publisher = roster_find_key(k->roster, f->listing.signer)->card.name;
-        catalog_note(k, &f->listing, false);
+        if (!f->is_nearby) { /* or a list without it would mean it is gone */
+            catalog_note(k, &f->listing, false);
+        }
     }
 }
 
@@ -217,6 +220,9 @@ void catalog_drop(struct catalog *k, const char *hash)
     if (f == NULL) {
         return;
     }
+    if (!f->is_nearby) {
+        serials_set_gone(k->seen, &f->listing, true);
+    }
     set_check(k, f, CATALOG_UNCHECKED);
     LIST_REMOVE(f, namesakes);
     if (catalog_named(k, f->listing.name) == NULL) {
@@ -232,13 +238,14 @@ const struct catalog_file *catalog_put(struct catalog *k, json_t *row)
 
     read_listing(k, row, &l);
     f = map_get_text(k->files, l.hash);
-    if (f == NULL || !listing_equal(&f->listing, &l)) {
+    if (f == NULL || f->is_nearby || !listing_equal(&f->listing, &l)) {
         catalog_drop(k, l.hash);
         if (!lines_is_hex(l.hash, sizeof l.hash - 1) ||
             map_count(k->files) >= CATALOG_FILES_MAX) {
             return NULL;
         }
         f = add_file(k, &l);
+        serials_set_gone(k->seen, &l, false);
     }
     f->is_listed = true;
     f->time = number_of(row, "time");
@@ -267,6 +274,16 @@ void catalog_put_counts(struct catalog *k, json_t *counts)
     }
 }
 
+static bool has_name_by(void *arg, const struct listing *l)
+{
+    const struct catalog_file *f = catalog_named(arg, l->name);
+
+    while (f != NULL && strcmp(f->listing.by, l->by) != 0) {
+        f = LIST_NEXT(f, namesakes);
+    }
+    return f != NULL;
+}
+
 /* Without "removed" it is the whole list. What stays is not checked again. */
 void catalog_take(struct catalog *k, json_t *result)
 {
@@ -275,6 +292,9 @@ void catalog_take(struct catalog *k, json_t *result)
     struct catalog_file *f;
     size_t cursor = 0;
 
+    if (k->has_offers) {
+        catalog_clear_offers(k);
+    }
     while (removed == NULL && (f = map_next(k->files, &cursor, NULL, NULL))) {
         f->is_listed = false;
     }
@@ -290,6 +310,56 @@ void catalog_take(struct catalog *k, json_t *result)
             catalog_drop(k, f->listing.hash);
         }
     }
+    if (removed == NULL) {
+        serials_sweep(k->seen, has_name_by, k);
+    }
+}
+
+/* ---- What the LAN holds ------------------------------------------------- */
+
+bool catalog_is_gone(const struct catalog *k, const struct listing *l)
+{
+    return catalog_is_older(k, l) || serials_is_withdrawn(k->seen, l) ||
+           serials_is_gone(k->seen, l);
+}
+
+void catalog_clear_offers(struct catalog *k)
+{
+    struct catalog_file *f;
+    size_t cursor = 0;
+
+    while ((f = map_next(k->files, &cursor, NULL, NULL)) != NULL) {
+        f->seeders = f->leechers = 0;
+        if (f->is_nearby) {
+            catalog_drop(k, f->listing.hash);
+        }
+    }
+    k->has_offers = false;
+}
+
+void catalog_put_offer(struct catalog *k, const struct catalog_offer *o)
+{
+    const struct listing *l = &o->listing;
+    struct catalog_file *f = map_get_text(k->files, l->hash);
+
+    if (f == NULL) {
+        if (map_count(k->files) >= CATALOG_FILES_MAX ||
+            listing_state(l, k->roster) != LISTING_COUNTS ||
+            catalog_is_gone(k, l)) {
+            return;
+        }
+        f = add_file(k, l);
+        f->is_nearby = k->has_offers = true;
+        f->check = CATALOG_SIGNED;
+        f->time = l->serial <= UINT32_MAX ? (int64_t)l->serial : 0;
+        f->piece_count = o->piece_count;
+        f->piece_length = o->piece_length;
+        f->files = o->files;
+        f->is_directory = o->is_directory;
+        judge(k, f);
+    }
+    f->seeders += o->has_all;
+    f->leechers += !o->has_all;
 }
 
 /* ---- Looking ------------------------------------------------------------ */

@@ -36,10 +36,18 @@ struct catalog_file {
     enum catalog_check check;
     const char *publisher; /* its signer in the roster; NULL: does not count */
     bool is_listed;        /* while a whole list is taken */
+    bool is_nearby;        /* somebody in the LAN has it; no tracker said so */
     /* Only the tracker says so. */
     int64_t time;
     uint32_t seeders, leechers, piece_count, piece_length, files;
     bool is_directory;
+};
+
+/* A file that a computer in the LAN holds. */
+struct catalog_offer {
+    struct listing listing;
+    uint32_t piece_count, piece_length, files;
+    bool is_directory, has_all;
 };
 
 /* The roster is copied; `seen` is borrowed. */
@@ -55,6 +63,14 @@ void catalog_take(struct catalog *k, json_t *result);
 const struct catalog_file *catalog_put(struct catalog *k, json_t *row);
 void catalog_drop(struct catalog *k, const char *hash);
 void catalog_put_counts(struct catalog *k, json_t *counts);
+
+/* While the tracker is away: forget what the LAN held, and add what it holds
+ * now, with signatures that are checked. The tracker's next list ends it. */
+void catalog_clear_offers(struct catalog *k);
+void catalog_put_offer(struct catalog *k, const struct catalog_offer *o);
+
+/* Is it known here to be withdrawn or replaced? No offer brings it back. */
+bool catalog_is_gone(const struct catalog *k, const struct listing *l);
 
 /* Did a signer know more of the group than we do? */
 bool catalog_is_behind(const struct catalog *k);

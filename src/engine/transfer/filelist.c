@@ -27,21 +27,27 @@
 /* One round answers all who asked before it began:
  *
  *   IDLE -> SYNCING -> LISTING -> (a signer knew more: CATCHING_UP) -> CHECKING
+ *           the tracker is away: (no neighbour yet: SEEKING) -> CHECKING
  */
 enum filelist_round {
     ROUND_IDLE,
     ROUND_SYNCING,
     ROUND_LISTING,
     ROUND_CATCHING_UP,
+    ROUND_SEEKING,
     ROUND_CHECKING
 };
 
 #define TO(s) STATE_BIT(ROUND_##s)
 static const struct state_rule round_rules[] = {
     [ROUND_IDLE] = {"idle", TO(SYNCING)},
-    [ROUND_SYNCING] = {"syncing", TO(LISTING) | TO(IDLE)},
-    [ROUND_LISTING] = {"listing", TO(CATCHING_UP) | TO(CHECKING) | TO(IDLE)},
-    [ROUND_CATCHING_UP] = {"catching up", TO(CHECKING) | TO(IDLE)},
+    [ROUND_SYNCING] = {"syncing",
+                       TO(LISTING) | TO(SEEKING) | TO(CHECKING) | TO(IDLE)},
+    [ROUND_LISTING] = {"listing",
+                       TO(CATCHING_UP) | TO(SEEKING) | TO(CHECKING) | TO(IDLE)},
+    [ROUND_CATCHING_UP] = {"catching up",
+                           TO(SEEKING) | TO(CHECKING) | TO(IDLE)},
+    [ROUND_SEEKING] = {"seeking", TO(CHECKING) | TO(IDLE)},
     [ROUND_CHECKING] = {"checking", TO(IDLE)},
 };
 #undef TO
@@ -74,12 +80,17 @@ struct group_files {
     json_t *fresh;         /* by hash: just shared, and not counted since */
     struct timer *counted; /* by then they should be */
     json_t *holders;
+    bool is_nearby;  /* the catalog is the LAN's */
+    struct err away; /* how the tracker failed */
+    struct timer *seeking, *gathering;
     unsigned told_hidden, told_older;
 };
 
 struct filelist {
     struct core *core;
     struct map *groups; /* name -> struct group_files */
+    const struct filelist_neighbours *neighbours;
+    void *arg;
 };
 
 struct filelist_job {
@@ -157,6 +168,12 @@ static void answer_first(struct group_files *s, int code, const char *text)
         code = P2P_EACCES;
         text = err_text(code);
     }
+    if (code == 0 && s->is_nearby && a->name != NULL &&
+        (is_for_held(a) || catalog_named(s->catalog, a->name) == NULL)) {
+        code = P2P_ENOTRACKER;
+        text = _("the tracker is away, and no member in this network has such "
+                 "a file");
+    }
     if (a->cb != NULL) {
         a->cb(a->arg, code, text, code == 0 ? s->catalog : NULL);
     }
@@ -174,12 +191,17 @@ static void end_round(struct group_files *s, int code, const char *text)
     begin_round(s);
 }
 
-/* The group; or NULL, and the round has ended. */
+/* The group; or NULL, and the round has ended or waits for neighbours. */
 static struct group *go_on(struct group_files *s, int code, const char *text)
 {
     struct group *g = NULL;
 
-    if (code != 0) {
+    if (s->is_for_command && filelist_seek(s->core->files, s->group, code)) {
+        err_set(&s->away, code, "%s", text != NULL ? text : _(err_text(code)));
+        state_move(&s->round, ROUND_SEEKING);
+        timer_start(s->seeking, FILELIST_SEEK_MS);
+        filelist_hear(s->core->files, s->group, NULL);
+    } else if (code != 0) {
         end_round(s, code, text);
     } else if (s->core->is_stopping) {
         end_round(s, P2P_ECANCELED, _("p2ptui is stopping"));
@@ -277,6 +299,53 @@ static void begin_checking(struct group_files *s)
     check(s);
 }
 
+static void take_offers(struct group_files *s)
+{
+    const struct filelist *f = s->core->files;
+    const struct group *g = follow_group(s);
+
+    if (g != NULL && f->neighbours != NULL &&
+        !route_is_open(s->core, s->group)) {
+        s->is_nearby = true;
+        s->revision = -1;
+        json_object_clear(s->holders);
+        catalog_clear_offers(s->catalog);
+        f->neighbours->list(f->arg, g, s->catalog);
+    }
+}
+
+static void end_seeking(void *arg)
+{
+    struct group_files *s = arg;
+
+    timer_stop(s->seeking);
+    if (filelist_has_neighbours(s->core->files, s->group)) {
+        take_offers(s);
+        begin_checking(s);
+    } else {
+        end_round(s, s->away.code, s->away.text);
+    }
+}
+
+static void on_gathered(void *arg)
+{
+    struct group_files *s = arg;
+
+    if (s->round.now != ROUND_IDLE && s->round.now != ROUND_CHECKING &&
+        filelist_has_neighbours(s->core->files, s->group)) {
+        /* What was under way when the tracker went would wait for its limit. */
+        group_forget_waiter(s->core, s);
+        session_forget(s->core->session, s);
+        end_seeking(s);
+    } else if (s->core->is_watched || map_count(s->news) > 0) {
+        take_offers(s);
+        tell_change(s);
+    }
+    if (is_watched(s)) {
+        core_refresh_files_soon(s->core);
+    }
+}
+
 /* When the tracker's history is another or a false one, its files are judged by
  * the one that is known here. */
 static struct group *after_sync(struct group_files *s, int code,
@@ -305,6 +374,7 @@ static void on_listed(void *arg, int code, const char *text, json_t *result)
     }
     catalog_take(s->catalog, result);
     json_object_clear(s->holders);
+    s->is_nearby = false;
     if (s->revision >= 0 || json_object_get(result, "removed") == NULL) {
         s->revision = core_json_integer(result, "revision");
     }
@@ -342,7 +412,10 @@ static void on_group(void *arg, int code, const char *text, struct group *g)
 {
     struct group_files *s = arg;
 
-    if (code == 0 && s->is_for_command) {
+    if (code == 0 && filelist_has_neighbours(s->core->files, s->group)) {
+        session_retry(s->core->session);
+        end_seeking(s);
+    } else if (code == 0 && s->is_for_command) {
         group_sync(g, on_synced, s);
     } else {
         on_synced(s, code, text, g);
@@ -497,6 +570,8 @@ static struct group_files *files_of(struct filelist *f, const char *group)
         s->fresh = json_object();
         s->counted = timer_new(f->core->loop, on_counted, s);
         s->holders = json_object();
+        s->seeking = timer_new(f->core->loop, end_seeking, s);
+        s->gathering = timer_new(f->core->loop, on_gathered, s);
         map_put_text(f->groups, group, s);
     }
     return s;
@@ -512,6 +587,8 @@ static void files_free(void *value)
     json_decref(s->fresh);
     timer_free(s->counted);
     json_decref(s->holders);
+    timer_free(s->seeking);
+    timer_free(s->gathering);
     free(s->group);
     free(s);
 }
@@ -611,6 +688,7 @@ void filelist_push(struct filelist *f, const char *method, json_t *params)
     } else if (strcmp(method, "item.unpublished") == 0) {
         catalog_drop(s->catalog,
                      json_string_value(json_object_get(params, "hash")));
+        serials_save(s->seen, f->core->port);
     } else {
         take_counts(s, json_object_get(params, "counts"));
     }
@@ -622,6 +700,80 @@ void filelist_push(struct filelist *f, const char *method, json_t *params)
     }
     if (is_watched(s)) {
         core_refresh_files_soon(f->core);
+    }
+}
+
+/* ---- Neighbours --------------------------------------------------------- */
+
+void filelist_set_neighbours(struct filelist *f,
+                             const struct filelist_neighbours *ops, void *arg)
+{
+    struct group_files *s;
+    size_t cursor = 0;
+
+    f->neighbours = ops;
+    f->arg = arg;
+    while ((s = map_next(f->groups, &cursor, NULL, NULL)) != NULL) {
+        if (s->round.now == ROUND_SEEKING) {
+            timer_start(s->seeking, 0);
+        }
+    }
+}
+
+/* NULL unless neighbours may stand in for its tracker now. */
+static const struct group *find_away(struct filelist *f, const char *group)
+{
+    return f->neighbours != NULL && !route_is_open(f->core, group)
+               ? group_find(f->core, group)
+               : NULL;
+}
+
+bool filelist_has_neighbours(struct filelist *f, const char *group)
+{
+    const struct group *g = find_away(f, group);
+
+    return g != NULL && f->neighbours->has_any(f->arg, g);
+}
+
+bool filelist_seek(struct filelist *f, const char *group, int code)
+{
+    const struct group *g = code == P2P_ENOTRACKER || code == P2P_ETIMEDOUT
+                                ? find_away(f, group)
+                                : NULL;
+
+    return g != NULL && f->neighbours->seek(f->arg, g);
+}
+
+void filelist_hear(struct filelist *f, const char *group,
+                   const struct listing *fresh)
+{
+    struct group_files *s;
+
+    if (find_away(f, group) == NULL) {
+        return;
+    }
+    s = files_of(f, group);
+    if (fresh != NULL && follow_group(s) != NULL &&
+        catalog_get(s->catalog, fresh->hash) == NULL &&
+        fresh->serial > serials_newest(s->seen, fresh)) {
+        add_news(s, fresh->hash);
+    }
+    if (!timer_is_running(s->gathering)) {
+        timer_start(s->gathering, FILELIST_GATHER_MS);
+    }
+}
+
+void filelist_note_gone(struct filelist *f, const char *group,
+                        const struct listing *l)
+{
+    struct group_files *s = files_of(f, group);
+
+    if (find_away(f, group) != NULL && follow_group(s) != NULL) {
+        s->revision = -1;
+        catalog_drop(s->catalog, l->hash);
+        catalog_note(s->catalog, l, false);
+        serials_set_gone(s->seen, l, true);
+        serials_save(s->seen, f->core->port);
     }
 }
 
@@ -720,6 +872,12 @@ void filelist_fill(struct filelist *f, const char *group, bool always,
             hidden += file->check >= CATALOG_SIGNED;
         }
     }
+    if (always && s->is_nearby) {
+        core_notice(s->core, NOTICE_WARNING, s->group, NULL,
+                    _("The tracker of %s is away; files that nobody in this "
+                      "network has may be missing"),
+                    s->group);
+    }
     if (always || !s->is_checking) {
         tell_doubts(s, hidden, older, always);
     }
@@ -751,6 +909,9 @@ static void refresh(struct filelist *f, const char *group)
     const struct filelist_ask *a;
     struct group_files *s;
 
+    if (filelist_has_neighbours(f, group)) {
+        filelist_hear(f, group, NULL);
+    }
     if (!route_is_open(c, group) || group_find(c, group) == NULL) {
         return;
     }
@@ -788,7 +949,7 @@ void filelist_show(struct filelist *f)
     while ((group = core_next_watched(f->core, &cursor)) != NULL) {
         struct group_files *s = files_of(f, group);
 
-        if (s->revision >= 0) {
+        if (s->revision >= 0 || s->is_nearby) {
             post(f, s);
         } else if (s->round.now == ROUND_IDLE) {
             refresh(f, group);

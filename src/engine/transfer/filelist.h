@@ -15,6 +15,7 @@ struct catalog;
 struct catalog_file;
 struct core;
 struct filelist;
+struct group;
 struct listing;
 struct row_file;
 struct rows;
@@ -25,6 +26,8 @@ enum {
     FILELIST_QUIET_MS = 1000,   /* without a new file: they are told as one */
     FILELIST_BURST_MS = 120000, /* or after so long */
     FILELIST_FRESH_MS = 5000, /* until the tracker has counted who shared it */
+    FILELIST_SEEK_MS = 3000,  /* that a question waits for neighbours */
+    FILELIST_GATHER_MS = 300, /* gathers what they say */
 };
 
 struct filelist *filelist_new(struct core *c);
@@ -74,5 +77,33 @@ void filelist_show(struct filelist *f);
 
 /* Ask what is new in any group, while some screen is there. */
 void filelist_follow(struct filelist *f, const char *group);
+
+/* ---- While the tracker is away ------------------------------------------- */
+
+/* Members in the LAN stand in for it, for all questions but FILELIST_HELD. */
+struct filelist_neighbours {
+    /* Look for some; false when there cannot be any. */
+    bool (*seek)(void *arg, const struct group *g);
+    bool (*has_any)(void *arg, const struct group *g);
+    /* catalog_put_offer() of all that they and this computer hold. */
+    void (*list)(void *arg, const struct group *g, struct catalog *k);
+};
+void filelist_set_neighbours(struct filelist *f,
+                             const struct filelist_neighbours *ops,
+                             void *arg); /* NULL: none */
+
+/* Is the tracker away, with neighbours there? Then nobody waits for it. */
+bool filelist_has_neighbours(struct filelist *f, const char *group);
+
+/* The tracker failed with `code`; true when neighbours are looked for. */
+bool filelist_seek(struct filelist *f, const char *group, int code);
+
+/* What they hold has changed; `fresh` (NULL allowed) may be news. */
+void filelist_hear(struct filelist *f, const char *group,
+                   const struct listing *fresh);
+
+/* One of them knows that it was withdrawn. */
+void filelist_note_gone(struct filelist *f, const char *group,
+                        const struct listing *l);
 
 #endif /* P2P_ENGINE_FILELIST_H */

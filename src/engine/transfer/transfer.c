@@ -822,6 +822,9 @@ void transfer_set_listing(struct transfer *t, const struct listing *l,
     r->listing = *l;
     r->is_withdrawn = false;
     snprintf(r->publisher, sizeof r->publisher, "%s", publisher);
+    if (t->core->on_item != NULL) {
+        t->core->on_item(t->core, t->hash);
+    }
     /* Thousands of served files would each wait for the disk; the old signature
      * is as good a reason to sign anew. */
     if (!is_renewal || !t->is_origin) {

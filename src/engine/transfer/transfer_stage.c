@@ -67,6 +67,9 @@ void transfer_move(struct transfer *t, enum transfer_stage stage,
     }
     free(t->reason);
     t->reason = text;
+    if (t->core->on_item != NULL) {
+        t->core->on_item(t->core, t->hash);
+    }
     core_stir(t->core);
 }
 

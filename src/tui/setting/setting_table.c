@@ -190,6 +190,10 @@ static const struct setting table[SETTING_COUNT] = {
         "net.relay", NULL, "0", N_("Relay for others"), N_("KiB/s; 0 is off"),
         N_("Passes data on between members whose routers keep them apart. You cannot read it."),
         NULL, SECTION_NETWORK, SETTING_NUMBER, 0, 10485760, false},
+    [SETTING_LAN] = {
+        "lan.discovery", NULL, "on", N_("Find neighbours"), N_("without a tracker"),
+        N_("While a tracker is away, members in your network still see and load your files."),
+        NULL, SECTION_NETWORK, SETTING_BOOL, 0, 0, false},
 
     /* ---- Trackers ---- */
     [SETTING_TRACKER] = {
