@@ -147,6 +147,22 @@ static int add_lines(struct options *o, struct err *e)
     return rv;
 }
 
+/* The values were checked; an empty one is no limit. */
+static struct limits_settings limits_of(const struct settings *s)
+{
+    struct limits_settings l = {
+        .exempts_lan = !settings_on(s, SETTING_LIMIT_LAN),
+        .at_once = (unsigned)settings_number(s, SETTING_AT_ONCE),
+        .dscp = (unsigned)settings_number(s, SETTING_DSCP),
+    };
+
+    (void)speed_parse(settings_value(s, SETTING_LIMIT_DOWN), &l.all[SPEED_DOWN],
+                      NULL);
+    (void)speed_parse(settings_value(s, SETTING_LIMIT_UP), &l.all[SPEED_UP],
+                      NULL);
+    return l;
+}
+
 static int start_engine(const struct options *o, struct link *link,
                         struct engine **out, struct err *e)
 {
@@ -167,6 +183,7 @@ static int start_engine(const struct options *o, struct link *link,
             (unsigned)settings_number(&o->settings, SETTING_DISK_THREADS),
         .disk_memory =
             (size_t)settings_number(&o->settings, SETTING_DISK_MEMORY) << 20,
+        .limits = limits_of(&o->settings),
         .connect_s = settings_number(&o->settings, SETTING_TIMEOUT_CONNECT),
         .request_s = settings_number(&o->settings, SETTING_TIMEOUT_REQUEST),
         .idle_s = settings_number(&o->settings, SETTING_TIMEOUT_IDLE),

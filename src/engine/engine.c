@@ -47,6 +47,7 @@
 #include "engine/transfer/reversal.h"
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_receipt.h"
+#include "engine/transfer/transfer_queue.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/transfer_wait.h"
 #include "engine/transfer/undo.h"
@@ -135,6 +136,7 @@ static void on_session_state(void *arg)
     core_post_session(c);
     trackernews_update(e->news);
     trackercmd_update(c->trackers);
+    core_stir(c); /* downloads may wait for another reason now */
     if (!session_is_connected(c->session) ||
         !session_is_logged_in(c->session)) {
         return;
@@ -471,6 +473,8 @@ static void on_stats(void *arg, const struct server_item_stats *items,
         crier_served(e->crier, items[i].hash, items[i].stats->total_up);
     }
     pace = transfer_tick_all(c, items, count);
+    transfer_queue_look(c);
+    limits_tick(c->limits);
     watch_tick(c, peers);
     if (pace == TRANSFER_MOVING) {
         core_stir(c);
@@ -833,6 +837,7 @@ static void close_core(struct engine *e)
     lookcmd_free(c->looks);
     map_free(c->shares, NULL);
     map_free(c->transfers, transfer_drop);
+    limits_free(c->limits);
     map_free(c->groups, NULL);
     timer_free(c->tick);
     timer_free(c->files_timer);
@@ -913,6 +918,7 @@ int engine_new(const struct engine_setup *setup, struct engine **out,
         free(e);
         return rv;
     }
+    e->core.limits = limits_new(&e->core, &setup->limits);
     open_session(e);
     if (setup->seeks_lan) {
         e->core.lan = lan_new(&e->core, server_host(e->core.server),

@@ -9,6 +9,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "engine/core/limits.h"
+
 struct engine;
 struct link;
 struct contact;
@@ -33,6 +35,7 @@ struct engine_setup {
     bool seeks_lan;   /* for members, while a tracker is away */
     unsigned disk_threads; /* 0 = by the processors */
     size_t disk_memory;    /* bytes that may wait for the disk; 0 = default */
+    struct limits_settings limits;
     /* Seconds, for the whole process (net/timeout.h); 0 = default. */
     int64_t connect_s, request_s, idle_s, tracker_s;
 };

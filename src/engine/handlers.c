@@ -16,6 +16,7 @@
 #include "engine/command/itemcmd.h"
 #include "engine/command/lookcmd.h"
 #include "engine/command/newscmd.h"
+#include "engine/command/limitcmd.h"
 #include "engine/command/requestcmd.h"
 #include "engine/command/sharecmd.h"
 #include "engine/command/torrentcmd.h"
@@ -102,6 +103,12 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_CLEAR] = itemcmd_clear,
     [COMMAND_ANNOUNCE] = itemcmd_announce,
     [COMMAND_DROP_PEER] = itemcmd_drop_peer,
+    [COMMAND_LIMITS] = limitcmd_list,
+    [COMMAND_LIMIT_DOWN] = limitcmd_set,
+    [COMMAND_LIMIT_UP] = limitcmd_set,
+    [COMMAND_PRIORITY] = limitcmd_set,
+    [COMMAND_QUEUE] = limitcmd_queue,
+    [COMMAND_WHY] = limitcmd_why,
     [COMMAND_EXPORT_MEMBER] = exportcmd_member,
     [COMMAND_EXPORT] = torrentcmd_export,
     [COMMAND_IMPORT] = torrentcmd_import,

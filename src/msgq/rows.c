@@ -343,7 +343,8 @@ static const struct rowfield piece_fields[] = {
 };
 
 static const struct rowfield limit_fields[] = {
-    FIELD(TEXT, limit, direction, "direction", SHOWN(TEXT, NULL, N_("WAY"))),
+    FIELD(TEXT, limit, direction, "direction",
+          SHOWN(TEXT, N_("Way"), N_("WAY"))),
     FIELD(U64, limit, rate, "rate", SHOWN(RATE, N_("Limit"), N_("LIMIT"))),
     FIELD(TEXT, limit, group, "group", SHOWN(NAME, N_("Group"), N_("GROUP"))),
     FIELD(TEXT, limit, name, "name", SHOWN(NAME, N_("Name"), N_("NAME"))),

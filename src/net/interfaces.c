@@ -97,6 +97,54 @@ size_t interfaces_list(const char *host, uint16_t port,
     return l.count;
 }
 
+static bool is_in_subnet(const uint8_t *ip, const void *own, const void *mask,
+                         size_t size)
+{
+    for (size_t i = 0; i < size; i++) {
+        if (((ip[i] ^ ((const uint8_t *)own)[i]) &
+             ((const uint8_t *)mask)[i]) != 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* A public subnet of IPv4 is the provider's, with strangers in it. */
+static bool is_neighbour(const uv_interface_address_t *a, const char *host)
+{
+    int family = a->address.address4.sin_family;
+    uint8_t ip[16];
+
+    if (inet_pton(family, host, ip) != 1) {
+        return false;
+    }
+    if (family == AF_INET6) {
+        return is_in_subnet(ip, &a->address.address6.sin6_addr,
+                            &a->netmask.netmask6.sin6_addr, 16);
+    }
+    return ipscope_v4(ip) != IPSCOPE_FAR &&
+           is_in_subnet(ip, &a->address.address4.sin_addr,
+                        &a->netmask.netmask4.sin_addr, 4);
+}
+
+bool interfaces_are_near(const char *address)
+{
+    uv_interface_address_t *all = NULL;
+    struct contact at;
+    bool is_near = false;
+    int count = 0;
+
+    if (contact_parse(address, &at, NULL) < 0 ||
+        uv_interface_addresses(&all, &count) != 0) {
+        return false;
+    }
+    for (int i = 0; i < count && !is_near; i++) {
+        is_near = is_neighbour(&all[i], at.host);
+    }
+    uv_free_interface_addresses(all, count);
+    return is_near;
+}
+
 bool interfaces_have(int fd)
 {
     struct sockaddr_storage own = {.ss_family = AF_UNSPEC};

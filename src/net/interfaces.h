@@ -18,6 +18,9 @@ size_t interfaces_list(const char *host, uint16_t port,
 /* Has this computer a network that leads to "ip:port"? Nothing is sent. */
 bool interfaces_lead_to(const char *address);
 
+/* Is "ip:port" this computer, or in one of its own subnets? */
+bool interfaces_are_near(const char *address);
+
 /* Does a socket still have an address of this computer? When it moved to
  * another network, nothing comes any more on those of before, and nobody says
  * so. */

@@ -17,6 +17,7 @@
 #include <openssl/ssl.h>
 
 #include "crypto/tlsctx.h"
+#include "net/dscp.h"
 #include "net/gather.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -36,6 +37,7 @@ void stream_open(struct stream *s, int fd, struct tlsctx *tls, bool is_server,
     s->number = 0;
     s->is_lean = false;
     setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof(on));
+    dscp_mark(fd);
     if (tls == NULL) {
         return;
     }

@@ -92,7 +92,7 @@ static const struct {
     {ENOTEMPTY, P2P_EEXIST},      {EADDRINUSE, P2P_EEXIST},
     {EACCES, P2P_EACCES},         {EPERM, P2P_EACCES},
     {EROFS, P2P_EROFS},           {ENOSPC, P2P_ENOSPC},
-    {EDQUOT, P2P_ENOSPC},         {ERANGE, P2P_ERANGE},
+    {EDQUOT, P2P_EDQUOT},         {ERANGE, P2P_ERANGE},
     {EOVERFLOW, P2P_ERANGE},      {EFBIG, P2P_ETOOBIG},
     {EMSGSIZE, P2P_ETOOBIG},      {E2BIG, P2P_ETOOBIG},
     {EPROTO, P2P_EPROTO},         {EBADMSG, P2P_EPROTO},
@@ -129,6 +129,11 @@ set_text(struct err *e, int code, const char *format, va_list args)
     vsnprintf(text, sizeof(text), format, args);
     memcpy(e->text, text, strlen(text) + 1);
     e->code = code;
+}
+
+bool err_is_no_room(int code)
+{
+    return code == P2P_ENOSPC || code == P2P_EDQUOT;
 }
 
 int err_set(struct err *e, int code, const char *format, ...)

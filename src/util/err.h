@@ -7,6 +7,8 @@
 #ifndef P2P_UTIL_ERR_H
 #define P2P_UTIL_ERR_H
 
+#include <stdbool.h>
+
 /* X(name, number, machine-readable name, sentence for people); N_() of
  * util/intl.h marks what translators see. */
 #define ERR_CODES(X)                                                       \
@@ -39,7 +41,8 @@
     X(ENAMETOOLONG, -27, "name_too_long", N_("the name is too long"))      \
     X(EMFILE, -28, "open_files", N_("too many files are open"))            \
     X(EPASSWORD, -29, "needs_password", N_("the password is needed"))      \
-    X(ENOMAJORITY, -30, "no_majority", N_("read-only: no majority"))
+    X(ENOMAJORITY, -30, "no_majority", N_("read-only: no majority"))       \
+    X(EDQUOT, -31, "disk_quota", N_("your quota on the disk is used up"))
 
 enum {
 #define ERR_ENUM(name, number, word, text) P2P_##name = number,
@@ -67,6 +70,9 @@ const char *err_word(int code);
 
 /* The code for a word of err_word(), or P2P_EINTERNAL when it is not known. */
 int err_from_word(const char *word);
+
+/* The disk is full, or our part of it. */
+bool err_is_no_room(int code);
 
 /* The code that fits an errno value. */
 int err_from_errno(int number);

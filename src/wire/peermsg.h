@@ -192,6 +192,8 @@ struct peermsg_load {
     uint64_t queue; /* bytes asked of it by all and not sent yet */
     uint64_t rate;  /* bytes per second to all, at its best lately */
     uint64_t slots; /* how many more it would serve at once */
+    uint64_t limit; /* bytes per second, if that kept our requests waiting */
+    uint64_t held;  /* for so many percent of the last second */
 };
 int peermsg_put_load(struct buf *b, uint8_t id, const struct peermsg_load *l);
 int peermsg_read_load(const uint8_t *data, size_t size,

@@ -24,6 +24,10 @@ int peermsg_put_load(struct buf *b, uint8_t id, const struct peermsg_load *l)
 
     buf_init(&text, LOAD_BYTES);
     bencode_put_begin_dict(&text);
+    if (l->limit > 0) {
+        put(&text, "held", l->held);
+        put(&text, "limit", l->limit);
+    }
     put(&text, "queue", l->queue);
     put(&text, "rate", l->rate);
     put(&text, "slots", l->slots);
@@ -54,6 +58,10 @@ int peermsg_read_load(const uint8_t *data, size_t size,
     if (size > PEERMSG_EXTENDED_MAX || bencode_parse(data, size, &dict) < 0 ||
         dict.type != BENCODE_DICT || get(&dict, "queue", &l.queue) < 0 ||
         get(&dict, "rate", &l.rate) < 0 || get(&dict, "slots", &l.slots) < 0) {
+        return P2P_EPROTO;
+    }
+    if (get(&dict, "limit", &l.limit) == 0 && l.limit > 0 &&
+        (get(&dict, "held", &l.held) < 0 || l.held > 100)) {
         return P2P_EPROTO;
     }
     *out = l;

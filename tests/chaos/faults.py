@@ -21,7 +21,7 @@ class Machine(Node):
         self.address = "%s:%d" % (self.host, self.port)
         self.trouble = os.path.join(directory, "trouble")
         with open(self.trouble, "wb") as f:
-            f.write(bytes(24))
+            f.write(bytes(48))
         self.prefix = computer.prefix + [
             "env", "LD_PRELOAD=" + library, "BADHOST=" + self.trouble,
             "ASAN_OPTIONS=verify_asan_link_order=0:" + os.environ.get("ASAN_OPTIONS", "")]

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* badhost: preloaded into a program, it gives it a computer whose disk and
- * clock go wrong while it runs. The file $BADHOST holds a struct trouble, which
- * a test changes in place.
+/* badhost: preloaded into a program, it gives it a computer whose disk,
+ * network and clock go wrong while it runs. The file $BADHOST holds a struct
+ * trouble, which a test changes in place.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -10,6 +10,7 @@
 #include <stdint.h>
 #include <stdlib.h>
 #include <sys/mman.h>
+#include <sys/socket.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -17,6 +18,9 @@ struct trouble {
     int64_t is_full;
     int64_t sync_ms;
     int64_t clock_seconds;
+    int64_t is_over_quota;
+    int64_t write_ms;
+    int64_t is_walled; /* no new connection can be made */
 };
 
 static const struct trouble none;
@@ -41,36 +45,53 @@ __attribute__((constructor)) static void map_trouble(void)
     close(fd);
 }
 
-ssize_t pwrite64(int fd, const void *data, size_t size, off64_t at)
+static void wait_for_disk(int64_t ms)
 {
-    HIDDEN(pwrite64)
-    if (trouble->is_full) {
-        errno = ENOSPC;
-        return -1;
-    }
-    return real(fd, data, size, at);
-}
-
-static void wait_for_disk(void)
-{
-    int64_t ms = trouble->sync_ms;
-
     if (ms > 0) {
         nanosleep(&(struct timespec){ms / 1000, ms % 1000 * 1000000}, NULL);
     }
 }
 
+int connect(int fd, __CONST_SOCKADDR_ARG to, socklen_t size)
+{
+    int type = 0;
+
+    HIDDEN(connect)
+    getsockopt(fd, SOL_SOCKET, SO_TYPE, &type, &(socklen_t){sizeof type});
+    if (trouble->is_walled && type == SOCK_STREAM) {
+        errno = ECONNREFUSED;
+        return -1;
+    }
+    return real(fd, to, size);
+}
+
+ssize_t pwrite64(int fd, const void *data, size_t size, off64_t at)
+{
+    HIDDEN(pwrite64)
+    wait_for_disk(trouble->write_ms);
+    if (trouble->is_full || trouble->is_over_quota) {
+        errno = trouble->is_full ? ENOSPC : EDQUOT;
+        return -1;
+    }
+    return real(fd, data, size, at);
+}
+
+ssize_t pwrite(int fd, const void *data, size_t size, off_t at)
+{
+    return pwrite64(fd, data, size, at);
+}
+
 int fsync(int fd)
 {
     HIDDEN(fsync)
-    wait_for_disk();
+    wait_for_disk(trouble->sync_ms);
     return real(fd);
 }
 
 int fdatasync(int fd)
 {
     HIDDEN(fdatasync)
-    wait_for_disk();
+    wait_for_disk(trouble->sync_ms);
     return real(fd);
 }
 

@@ -15,6 +15,7 @@ NUMBERS = set('''members online files requests created bytes time since seen
     takers finished took_ms slots slot_seconds piece
     size seeders leechers pieces piece_length have pieces_have rate_down rate_up
     total_down total_up eta peers bad_blocks load queue rtt_ms delay_ms
+    limit_down limit_up priority place rate
     cert_until users users_online groups items item_bytes join_requests swarms
     sessions database_bytes uptime refused latency_median_us latency_slow_us
     term log_index behind owners invites uses made until number'''.split())
@@ -22,7 +23,8 @@ FLAGS = set('''new here
     directory origin original seed incoming chokes_us banned connected primary
     logged_in hidden away two_histories compared unchecked own'''.split())
 # The same word is a count in one list and something else in another.
-OTHER = {('members', 'online'): bool, ('trackers', 'requests'): list,
+OTHER = {('limit', 'holds'): bool,
+         ('members', 'online'): bool, ('trackers', 'requests'): list,
          ('traffic', 'down'): list, ('traffic', 'up'): list,
          ('list_requests', 'common'): list}
 
@@ -115,7 +117,9 @@ def main():
         make_file(lab.path('archive/old.bin'), 1000)
         bob.do('download_file lab data.bin')
         wait_for(lambda: bob.do('locate lab data.bin 0'), 'a holder')
+        bob.do('limit up 100M')
         asked = {
+            'limit': (bob, 'limit'),
             'list_groups': (carol, 'list_groups'),
             'list_my_groups': (alice, 'list_my_groups'),
             'list_requests': (alice, 'list_requests lab'),

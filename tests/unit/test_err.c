@@ -42,7 +42,7 @@ static void err_from_errno_table(void **state)
     (void)state;
     assert_int_equal(err_from_errno(ENOENT), P2P_ENOENT);
     assert_int_equal(err_from_errno(ENOSPC), P2P_ENOSPC);
-    assert_int_equal(err_from_errno(EDQUOT), P2P_ENOSPC);
+    assert_int_equal(err_from_errno(EDQUOT), P2P_EDQUOT);
     assert_int_equal(err_from_errno(EACCES), P2P_EACCES);
     assert_int_equal(err_from_errno(EROFS), P2P_EROFS);
     assert_int_equal(err_from_errno(ENAMETOOLONG), P2P_ENAMETOOLONG);

@@ -467,6 +467,12 @@ void swarm_set_sequential(struct swarm *s, bool is_sequential)
     s->setup.sequential = is_sequential;
 }
 
+void swarm_set_queued(struct swarm *s, bool is_queued)
+{
+    (void)s;
+    (void)is_queued;
+}
+
 void swarm_retry(struct swarm *s)
 {
     assert_false(s->is_stopping);

@@ -8,6 +8,7 @@
 #include "engine/command/trackercmd.h"
 #include "engine/command/watch.h"
 #include "engine/core/core.h"
+#include "engine/core/limits.h"
 #include "engine/tracker/session.h"
 #include "util/contact.h"
 #include "util/err.h"
@@ -105,6 +106,9 @@ static const struct {
 
 void frontcmd_setting(struct core *c, const struct command *command)
 {
+    if (command->name != NULL && command->text != NULL) {
+        limits_setting(c->limits, command->name, command->text);
+    }
     for (size_t i = 0; i < sizeof settings / sizeof settings[0]; i++) {
         if (command->text != NULL &&
             text_equal(command->name, settings[i].key)) {

@@ -11,6 +11,7 @@
 #include "engine/command/newscmd.h"
 #include "engine/command/sharecmd.h"
 #include "engine/core/core.h"
+#include "engine/core/limits.h"
 #include "engine/disk/disk.h"
 #include "engine/server/server.h"
 #include "engine/transfer/transfer.h"
@@ -126,6 +127,10 @@ static uint64_t sum_transfers(const struct rows *rows)
         mix_text(&sum, t->name);
         mix_text(&sum, t->reason);
         mix_number(&sum, t->state);
+        mix_number(&sum, t->limit_down);
+        mix_number(&sum, t->limit_up);
+        mix_number(&sum, t->priority);
+        mix_number(&sum, t->place);
         mix_number(&sum, t->have);
         mix_number(&sum, t->size);
         mix_number(&sum, t->files_here);
@@ -320,6 +325,7 @@ static void post_rates(struct core *c)
     e->rate_down = c->rate_down;
     e->rate_up = c->rate_up;
     e->disk_free = c->disk_free;
+    limits_fill_rates(c->limits, e);
     core_post(c, e);
 }
 

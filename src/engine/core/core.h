@@ -15,6 +15,9 @@
 #include "msgq/event.h"
 
 struct link;
+struct limits;
+struct budget;
+struct throttle;
 struct login;
 struct loop;
 struct wake;
@@ -73,6 +76,10 @@ struct core {
     struct session *session; /* NULL when no tracker is known */
     struct disk *disk;
     struct disk_port *port;
+    struct limits *limits; /* which looks after the next three */
+    struct budget *budget;
+    struct throttle *throttle;
+    unsigned at_once; /* downloads; 0: any number */
     struct server *server;
     struct reach *reach;
     enum callable callable; /* this computer */

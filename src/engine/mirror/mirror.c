@@ -336,7 +336,7 @@ static bool is_passing(int code)
            code == P2P_EBUSY || code == P2P_ETIMEDOUT ||
            code == P2P_ECANCELED || code == P2P_EPIN || code == P2P_ECLOSED ||
            code == P2P_ENOTLOGIN ||
-           code == P2P_ENOSPC; /* here, or at the tracker */
+           err_is_no_room(code); /* here, or at the tracker */
 }
 
 static void note_problem(struct mirror *s, int code, const char *text)

@@ -66,6 +66,8 @@ struct upload {
     struct runpool *pool;
     const struct upload_ops *ops;
     void *arg;
+    const struct upload_gate *gate; /* or NULL */
+    void *gate_arg;
     bool fast, choked;
     struct upload_ask queue[UPLOAD_QUEUE]; /* a ring */
     unsigned head, count;
@@ -359,16 +361,16 @@ static void run_done(void *arg)
 /* Take the next requests out of the queue. Many pieces are shorter than a run,
  * so they need not belong to one; but blocks that follow each other are only
  * cut where they fill a run, or the next one would begin in their middle. */
-static void gather(struct upload *u, struct send *s)
+static void gather(struct upload *u, struct send *s, unsigned most)
 {
     while (u->count > 0) {
         unsigned more = 1;
 
-        while (more < u->run_blocks && more < u->count &&
+        while (more < most && more < u->count &&
                is_next(queued(u, more - 1), queued(u, more))) {
             more++;
         }
-        if (s->count + more > u->run_blocks) {
+        if (s->count + more > most) {
             return;
         }
         for (unsigned i = 0; i < more; i++) {
@@ -385,7 +387,7 @@ static void gather(struct upload *u, struct send *s)
     }
 }
 
-static void start_run(struct upload *u, unsigned slot)
+static void start_run(struct upload *u, unsigned slot, unsigned most)
 {
     struct send *s = mem_calloc(1, sizeof *s);
     struct disk_job job = {.work = run_work,
@@ -402,7 +404,10 @@ static void start_run(struct upload *u, unsigned slot)
     s->upload = u;
     s->content = content_ref(u->content);
     s->buffer = runpool_take(u->pool);
-    gather(u, s);
+    gather(u, s, most);
+    if (u->gate != NULL) {
+        u->gate->spend(u->gate_arg, s->bytes);
+    }
     u->runs[slot] = s;
     read_run(s, false);
     if (s->code == 0) {
@@ -416,10 +421,23 @@ void upload_pump(struct upload *u)
 {
     for (unsigned i = 0; i < UPLOAD_RUNS; i++) {
         if (u->count > 0 && u->runs[i] == NULL) {
-            start_run(u, i);
+            unsigned most = u->gate != NULL
+                                ? u->gate->allow(u->gate_arg, u->run_blocks)
+                                : u->run_blocks;
+
+            if (most > 0) {
+                start_run(u, i, most);
+            }
         }
     }
     start_hashes(u);
+}
+
+void upload_set_gate(struct upload *u, const struct upload_gate *gate,
+                     void *arg)
+{
+    u->gate = gate;
+    u->gate_arg = arg;
 }
 
 /* ---- Requests ---------------------------------------------------------- */

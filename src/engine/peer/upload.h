@@ -66,6 +66,14 @@ struct upload *upload_new(const struct upload_setup *setup);
 void upload_stop(struct upload *u);
 void upload_free(struct upload *u); /* stops; NULL is allowed */
 
+/* Who holds it to a speed limit, and calls upload_pump() when more may go. */
+struct upload_gate {
+    unsigned (*allow)(void *arg, unsigned blocks); /* how many of them */
+    void (*spend)(void *arg, size_t bytes);
+};
+void upload_set_gate(struct upload *u, const struct upload_gate *gate,
+                     void *arg);
+
 /* Choking rejects what waits. A new upload is choked. */
 void upload_set_choked(struct upload *u, bool choked);
 bool upload_is_choked(const struct upload *u);

@@ -17,6 +17,7 @@
 #include "engine/server/mailbox.h"
 #include "engine/store/content.h"
 #include "engine/swarm/swarm.h"
+#include "engine/swarm/throttle.h"
 #include "engine/tracker/endpoint.h"
 #include "engine/tracker/membership.h"
 #include "msgq/rows.h"
@@ -116,6 +117,7 @@ struct server {
     /* p2p-serve's */
     struct loop *mirrors;
     struct disk_port *disk;
+    struct throttle *throttle;
     struct doorway *doorway;
     struct map *served; /* by the first 20 bytes of the hash */
     size_t shops;
@@ -317,6 +319,7 @@ static void open_shop(struct served *v)
     struct shop *h = mem_calloc(1, sizeof *h);
     struct swarm_setup setup = {.loop = s->mirrors,
                                 .port = s->disk,
+                                .throttle = s->throttle,
                                 .content = v->content,
                                 .membership = v->membership,
                                 .listen_port = s->port,
@@ -711,6 +714,7 @@ int server_new(const struct server_setup *setup, struct server **out,
     s->disk = disk_port_new(setup->disk, s->mirrors);
     s->to_serve = mailbox_new(s->loop, s->mirrors, on_serve_mail, s);
     s->to_dl = mailbox_new(s->mirrors, s->loop, on_dl_mail, s);
+    s->throttle = throttle_new(s->mirrors);
     rv = start_thread(s);
     if (rv != 0) {
         rv = err_set_errno(e, rv, "cannot start a thread");
@@ -720,6 +724,7 @@ int server_new(const struct server_setup *setup, struct server **out,
     return 0;
 
 err_after_boxes:
+    throttle_free(s->throttle);
     mailbox_close_receiver(s->to_serve);
     mailbox_close_sender(s->to_serve);
     mailbox_free(s->to_serve, letter_free);
@@ -746,6 +751,11 @@ const char *server_host(const struct server *s)
     return s->host;
 }
 
+void server_set_budget(struct server *s, struct budget *b)
+{
+    throttle_set_budget(s->throttle, b);
+}
+
 void server_free(struct server *s)
 {
     if (s == NULL) {
@@ -758,6 +768,7 @@ void server_free(struct server *s)
      * still about to wake it for that letter. */
     mailbox_close_receiver(s->to_serve);
     mailbox_close_sender(s->to_dl);
+    throttle_free(s->throttle);
     loop_free(s->mirrors);
     mailbox_close_sender(s->to_serve);
     mailbox_close_receiver(s->to_dl);

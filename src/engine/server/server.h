@@ -15,6 +15,7 @@
 #include <stdint.h>
 
 struct server;
+struct budget;
 struct loop;
 struct opening;
 struct disk;
@@ -83,6 +84,9 @@ void server_expect(struct server *s, const uint8_t hash[32],
 
 /* Neither any more: its connections end, new ones are refused. */
 void server_withdraw(struct server *s, const uint8_t hash[32]);
+
+/* New speed limits. It is referenced. */
+void server_set_budget(struct server *s, struct budget *b);
 
 /* A new membership for all items of its group. */
 void server_set_membership(struct server *s, struct membership *m);

@@ -148,9 +148,9 @@ static int format_listing(const struct item_record *r, struct buf *out)
     rv = rv == 0 ? put_text(out, "publisher", r->publisher) : rv;
     return rv == 0 ? buf_printf(out,
                                 "serial = %" PRIu64 "\nentries = %" PRIu32
-                                "\nwithdrawn = %s\n",
+                                "\nwithdrawn = %s\nrank = %" PRIu32 "\n",
                                 l->serial, l->entries,
-                                r->is_withdrawn ? "yes" : "no")
+                                r->is_withdrawn ? "yes" : "no", r->rank)
                    : rv;
 }
 
@@ -505,6 +505,7 @@ static void read_listing(const struct conf *c, struct item_record *r)
     l->serial = get_number(c, "serial", INT64_MAX);
     l->entries = (uint32_t)get_number(c, "entries", UINT32_MAX);
     r->is_withdrawn = is_yes(c, "withdrawn");
+    r->rank = (uint32_t)get_number(c, "rank", INT32_MAX);
 }
 
 static int check_record(const struct item_record *r, const char *path,

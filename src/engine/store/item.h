@@ -44,7 +44,8 @@ struct item_record {
     bool is_original; /* shared from where it lies, not loaded */
     bool is_sequential;
     struct bitfield
-        *chosen; /* files that `complete` is about; NULL: all; owned */
+        *chosen;   /* files that `complete` is about; NULL: all; owned */
+    uint32_t rank; /* in the queue, lowest first; 0: none yet */
     struct manifest *manifest;    /* owned */
     struct storage_stamp *stamps; /* file_count, when complete; owned */
     struct bitfield *good; /* pieces that fitted then; NULL: all; owned */

@@ -5,6 +5,7 @@
 
 #include "engine/swarm/choke.h"
 #include "engine/swarm/swarm_parts.h"
+#include "engine/swarm/throttle.h"
 #include "wire/peermsg.h"
 
 enum {
@@ -22,7 +23,9 @@ static bool is_other(uint64_t a, uint64_t b)
 static bool is_news(const struct peermsg_load *now,
                     const struct peermsg_load *told)
 {
-    return is_other(now->queue, told->queue) ||
+    /* Who waits for our limit hears each second that we are still there. */
+    return now->limit > 0 || told->limit > 0 ||
+           is_other(now->queue, told->queue) ||
            is_other(now->rate, told->rate) ||
            (now->slots == 0) != (told->slots == 0);
 }
@@ -47,6 +50,21 @@ static struct peermsg_load measure(struct swarm *s)
     return l;
 }
 
+static void tell(struct member *m, struct peermsg_load now)
+{
+    const struct budget_rule *r = throttle_holds_taker(m);
+
+    if (r != NULL) {
+        now.limit = r->speed.rate;
+        now.held = m->throttle.held.percent;
+        now.rate = now.rate < now.limit ? now.rate : now.limit;
+    }
+    if (is_news(&now, &m->told_load)) {
+        m->told_load = now;
+        peer_send_load(m->peer, &now);
+    }
+}
+
 void busy_tick(struct swarm *s)
 {
     struct peermsg_load now = measure(s);
@@ -56,10 +74,8 @@ void busy_tick(struct swarm *s)
 
         /* Who is not served has nothing to decide by it. */
         if (m != NULL && m->was_active && peer_wants_us(m->peer) &&
-            !upload_is_choked(peer_upload(m->peer)) &&
-            is_news(&now, &m->told_load)) {
-            m->told_load = now;
-            peer_send_load(m->peer, &now);
+            !upload_is_choked(peer_upload(m->peer))) {
+            tell(m, now);
         }
     }
 }

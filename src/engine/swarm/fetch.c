@@ -17,6 +17,7 @@
 #include "engine/swarm/room.h"
 #include "engine/swarm/swarm_parts.h"
 #include "engine/swarm/tally.h"
+#include "engine/swarm/throttle.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/err.h"
@@ -194,7 +195,7 @@ static uint32_t wanted_requests(const struct member *m)
     uint32_t want =
         (m->is_snubbed ? PACE_LEAST : pace_want(&m->pace)) / PICKER_BLOCK;
 
-    return want < most ? want : most;
+    return throttle_window(m, want < most ? want : most);
 }
 
 /* Asking the kernel for each block would cost more than telling it to read. */
@@ -213,6 +214,7 @@ static void note_block(struct swarm *s, struct member *m, uint32_t bytes)
 
     m->down.total += bytes;
     s->down.total += bytes;
+    throttle_came(m, bytes);
     pace_came(&m->pace, bytes, round_trip_ms(m, now), now);
     s->others_changed += m->is_slow || m->is_snubbed;
     m->is_slow = false;
@@ -401,12 +403,13 @@ void fetch_fill(struct swarm *s, struct member *m)
     size_t under_way, want, step, count;
     uint64_t bytes = 0;
 
-    if (!is_loading(s) || !m->in_picker || !peer_is_active(m->peer) ||
-        peer_chokes_us(m->peer) || !peer_we_want(m->peer) ||
-        loop_now_ms(s->loop) < m->rest_until_ms) {
+    if (!is_loading(s) || s->is_queued || !m->in_picker ||
+        !peer_is_active(m->peer) || peer_chokes_us(m->peer) ||
+        !peer_we_want(m->peer) || loop_now_ms(s->loop) < m->rest_until_ms) {
         return;
     }
     if (intake_is_full(s->intake)) {
+        stopwatch_set(&s->disk_wait, true, loop_now_ms(s->loop));
         intake_await_room(s->intake);
         return;
     }
@@ -418,12 +421,12 @@ void fetch_fill(struct swarm *s, struct member *m)
         return;
     }
     offer = offer_of(s, m);
-    if (offer == NULL) {
+    count = offer != NULL ? throttle_may_ask(m, want - under_way) : 0;
+    if (count == 0) {
         return;
     }
-    count =
-        picker_pick(s->picker, m->slot, offer, (uint64_t)pace_rate(&m->pace),
-                    blocks, want - under_way);
+    count = picker_pick(s->picker, m->slot, offer,
+                        (uint64_t)pace_rate(&m->pace), blocks, count);
     if (count == 0) {
         if (!picker_is_first_holder(s->picker, m->slot)) {
             take_over(s, m, offer);
@@ -433,6 +436,7 @@ void fetch_fill(struct swarm *s, struct member *m)
     for (size_t i = 0; i < count; i++) {
         bytes += blocks[i].length;
     }
+    throttle_asked(m, bytes);
     pace_ask(&m->pace, bytes, loop_now_ms(s->loop));
     begin_pieces(s, m, blocks, count);
     peer_request(m->peer, blocks, count);
@@ -642,6 +646,7 @@ void fetch_reject(struct swarm *s, struct member *m,
 {
     struct member *other;
 
+    throttle_refused(m, b->length);
     pace_refused(&m->pace, b->length, loop_now_ms(s->loop));
     if (s->picker == NULL) {
         return;
@@ -747,7 +752,7 @@ void fetch_park(struct swarm *s, int code, const char *why)
     state_move(&s->state, SWARM_PARKED);
     s->park_code = code;
     log_warn("swarm", "%s: %s", s->m->name, why);
-    if (code == P2P_ENOSPC) {
+    if (err_is_no_room(code)) {
         timer_start(s->park_timer, SWARM_PARKED_MS);
     }
     if (s->ops->on_parked != NULL) {
@@ -762,7 +767,10 @@ static void on_write_failed(void *arg, int code, const char *why)
 
 static void on_room(void *arg)
 {
-    fetch_fill_all(arg);
+    struct swarm *s = arg;
+
+    stopwatch_set(&s->disk_wait, false, loop_now_ms(s->loop));
+    fetch_fill_all(s);
 }
 
 void fetch_lost(struct swarm *s, uint32_t piece)

@@ -79,11 +79,19 @@ bool late_is_slow(const struct swarm *s, const struct member *m, int64_t now_ms)
             !is_jammed(s, now_ms));
 }
 
+/* It says that our requests wait for its speed limit. A liar gains nothing by
+ * that: it is outrun like any other. */
+static bool is_limited(const struct member *m, int64_t now_ms)
+{
+    return m->load.limit > 0 &&
+           now_ms - peer_heard_ms(m->peer) < timeout_ms(TIMEOUT_REQUEST);
+}
+
 bool late_is_stalled(const struct swarm *s, const struct member *m,
                      int64_t now_ms)
 {
     return now_ms - m->pace.moved_ms >= timeout_ms(TIMEOUT_REQUEST) &&
-           !is_jammed(s, now_ms);
+           !is_limited(m, now_ms) && !is_jammed(s, now_ms);
 }
 
 /* Sooner when nothing else came either, as from a computer that is off. */
@@ -93,6 +101,6 @@ bool late_is_gone(const struct member *m, int64_t now_ms)
     int64_t mute = now_ms - peer_heard_ms(m->peer);
     int64_t limit = timeout_ms(TIMEOUT_REQUEST);
 
-    return silent >= STALLED_TIMEOUTS * limit ||
+    return (silent >= STALLED_TIMEOUTS * limit && !is_limited(m, now_ms)) ||
            (silent >= limit && mute >= limit);
 }

@@ -17,6 +17,7 @@
 #include "engine/swarm/swarm_dial.h"
 #include "engine/swarm/swarm_parts.h"
 #include "engine/swarm/tally.h"
+#include "engine/swarm/throttle.h"
 #include "engine/tracker/membership.h"
 #include "net/conn.h"
 #include "net/loop.h"
@@ -352,6 +353,7 @@ static void on_active(void *arg, struct peer *p)
     m->letter = free_letter(s);
     s->parties[m->party].letter = m->letter;
     peer_send_pieces(p, content_verified(s->content));
+    throttle_joined(s, m);
     choke_joined(s, m);
     swarm_wake_tick(s);
     meet_known(s, m);

@@ -24,6 +24,7 @@
 #include "engine/swarm/swarm_dial.h"
 #include "engine/swarm/swarm_parts.h"
 #include "engine/swarm/tally.h"
+#include "engine/swarm/throttle.h"
 #include "engine/tracker/membership.h"
 #include "net/conn.h"
 #include "net/loop.h"
@@ -64,6 +65,7 @@ static const struct swarm_above above = {
     .loaded = become_serving,
     .park = fetch_park,
     .go_on = fetch_retry,
+    .fill = fetch_fill,
 };
 
 struct swarm *swarm_new(const struct swarm_setup *setup)
@@ -102,6 +104,7 @@ struct swarm *swarm_new(const struct swarm_setup *setup)
     }
     state_init(&s->state, swarm_rules, "swarm",
                s->load ? SWARM_LOADING : SWARM_SERVING);
+    throttle_enter(s, setup->throttle);
     meet_start(s);
     if (s->load) {
         fetch_start(s);
@@ -117,6 +120,7 @@ void swarm_free(struct swarm *s)
         return;
     }
     assert(s->member_count == 0);
+    throttle_leave(s);
     room_forget(s);
     fetch_free(s);
     meet_free(s);
@@ -231,6 +235,14 @@ void swarm_set_paused(struct swarm *s, bool paused)
     swarm_dial_more(s);
 }
 
+void swarm_set_queued(struct swarm *s, bool is_queued)
+{
+    if (s->is_queued != is_queued) {
+        s->is_queued = is_queued;
+        fetch_fill_all(s);
+    }
+}
+
 /* The last piece is there and the files have their names. */
 static void become_serving(struct swarm *s)
 {
@@ -292,6 +304,8 @@ static bool sample_all(struct swarm *s, int64_t now_ms)
     if (seconds < 0.2) {
         return true; /* too short to mean anything */
     }
+    throttle_lap(s, s->sampled_ms, now_ms);
+    stopwatch_lap(&s->disk_wait, s->sampled_ms, now_ms);
     s->sampled_ms = now_ms;
     s->up.total = s->up_before;
     for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
@@ -348,6 +362,7 @@ static void on_tick(void *arg)
     meet_tick(s, now);
     fetch_tick(s, now);
     if (!moves) {
+        throttle_rest(s);
         runpool_trim(s->pool);
         hashes_rest(s->hashes);
     }

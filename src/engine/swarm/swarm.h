@@ -18,6 +18,7 @@
 #include <stdint.h>
 
 #include "engine/swarm/swarm_ops.h"
+#include "util/speed.h"
 
 struct swarm;
 struct loop;
@@ -28,10 +29,12 @@ struct conn;
 struct rows;
 struct event_pieces;
 struct endpoint;
+struct throttle;
 
 struct swarm_setup {
     struct loop *loop;
     struct disk_port *port;
+    struct throttle *throttle;     /* outlives it; NULL: no limits */
     struct content *content;       /* referenced */
     struct membership *membership; /* referenced */
     bool load;                     /* false: serve only */
@@ -91,6 +94,9 @@ void swarm_set_paused(struct swarm *s, bool paused);
 /* Ask for the first missing pieces from now on, or for the rarest. */
 void swarm_set_sequential(struct swarm *s, bool is_sequential);
 
+/* It waits for its turn: connections stay, but nothing is asked for. */
+void swarm_set_queued(struct swarm *s, bool is_queued);
+
 /* Loading was parked or failed: try again now. */
 void swarm_retry(struct swarm *s);
 
@@ -106,6 +112,18 @@ enum swarm_reason {
     SWARM_REASON_CHOKED, /* all holders choke us */
     SWARM_REASON_PAUSED,
     SWARM_REASON_DISK_SLOW, /* writes wait for the disk */
+    SWARM_REASON_QUOTA,     /* the disk has room, but not for this user */
+    SWARM_REASON_BANNED,    /* no holder is left but one who sent bad data */
+    SWARM_REASON_OWN_LIMIT,
+    SWARM_REASON_THEIR_LIMIT,
+    SWARM_REASON_PRIORITY, /* another download has a higher one */
+};
+
+struct swarm_cause {
+    unsigned percent; /* of the last second that it held things back */
+    struct speed limit;
+    bool is_of_group, is_of_item; /* our own limit */
+    char user[65];                /* whom it is about, or "" */
 };
 
 struct swarm_stats {
@@ -118,6 +136,7 @@ struct swarm_stats {
     uint32_t bad_blocks;
     uint32_t unrecorded; /* pieces that a kill -9 now would lose */
     enum swarm_reason reason;
+    struct swarm_cause cause;
 };
 void swarm_get_stats(const struct swarm *s, struct swarm_stats *out);
 

@@ -4,8 +4,8 @@
  * Calls go down: swarm (life), swarm_peers (whom the tracker names) and
  * swarm_view (numbers) > member (connections) > meet (who introduces whom) >
  * swarm_dial (whom to call) > fetch (what to ask whom) > room, busy, heads >
- * serve (whom we give something) > spread > this. The other way go the calls of
- * struct swarm_above.
+ * serve (whom we give something) > spread, throttle > this. The other way go
+ * the calls of struct swarm_above.
  */
 #ifndef P2P_ENGINE_SWARM_PARTS_H
 #define P2P_ENGINE_SWARM_PARTS_H
@@ -13,11 +13,13 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <sys/queue.h>
 
 #include "crypto/pubkey.h"
 #include "engine/peer/peer.h"
 #include "engine/policy/origin.h"
 #include "engine/policy/pace.h"
+#include "engine/policy/valve.h"
 #include "engine/swarm/intake.h"
 #include "engine/swarm/peercache.h"
 #include "engine/swarm/swarm_ops.h"
@@ -107,6 +109,23 @@ struct heads {
     struct ratelimit said, passed; /* heads to it, and from it to the owner */
 };
 
+struct throttle_swarm {
+    LIST_ENTRY(throttle_swarm) link;
+    struct throttle *owner; /* NULL: nothing is limited */
+    struct swarm *swarm;
+    struct valve valves[SPEED_DIRECTIONS];
+    struct timer *timer;
+    unsigned priority;
+    struct stopwatch yielding; /* to a download of higher priority */
+};
+
+struct throttle_member {
+    uint64_t spent[SPEED_DIRECTIONS]; /* lately; who had least comes first */
+    struct stopwatch held;            /* its requests wait for our limit */
+    bool is_exempt, is_following;
+    uint64_t followed; /* the lead's progress that is used up */
+};
+
 struct member {
     struct swarm *swarm;
     struct peer *peer;
@@ -121,6 +140,7 @@ struct member {
     struct rate down, up;
     int64_t tally_ms;
     struct heads heads;
+    struct throttle_member throttle;
     /* fetch */
     struct intake_landing landing;
     bool refuses_hashes, is_slow, is_snubbed;
@@ -175,7 +195,8 @@ struct swarm_above {
     void (*blame)(struct swarm *s, uint32_t party, uint32_t piece);
     void (*loaded)(struct swarm *s); /* all of it, under its final name */
     void (*park)(struct swarm *s, int code, const char *why);
-    void (*go_on)(struct swarm *s); /* after that */
+    void (*go_on)(struct swarm *s);                  /* after that */
+    void (*fill)(struct swarm *s, struct member *m); /* it may be asked again */
 };
 
 /* Each field stands under the file that looks after it. */
@@ -248,12 +269,17 @@ struct swarm {
     uint32_t others_changed; /* counts up */
     int64_t able_since_ms;   /* others can be asked since then; 0: nobody can */
     int park_code;
+    bool is_queued;
+    struct stopwatch disk_wait;   /* nothing is asked for until it has room */
     struct bad_piece *bad_pieces; /* that failed and are not there yet */
     uint32_t bad_count, bad_room;
     struct rate down;
     uint64_t wasted;
     uint32_t bad_blocks;
     char *sources; /* a letter for each piece; '.' from disk, 0 missing */
+
+    /* throttle.c */
+    struct throttle_swarm throttle;
 
     /* room.c */
     bool has_room;     /* that was looked at once */

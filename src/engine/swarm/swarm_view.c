@@ -11,6 +11,7 @@
 #include "engine/policy/book.h"
 #include "engine/policy/picker.h"
 #include "engine/store/content.h"
+#include "engine/swarm/bottleneck.h"
 #include "engine/swarm/swarm.h"
 #include "engine/tracker/membership.h"
 #include "msgq/event.h"
@@ -71,11 +72,7 @@ static enum swarm_reason loading_reason(const struct swarm *s)
     if (holders == 0) {
         return absence_reason(s);
     }
-    if (choking == holders) {
-        return SWARM_REASON_CHOKED;
-    }
-    return intake_is_full(s->intake) ? SWARM_REASON_DISK_SLOW
-                                     : SWARM_REASON_NONE;
+    return choking == holders ? SWARM_REASON_CHOKED : SWARM_REASON_NONE;
 }
 
 static enum swarm_reason reason_of(const struct swarm *s)
@@ -84,11 +81,27 @@ static enum swarm_reason reason_of(const struct swarm *s)
         return SWARM_REASON_PAUSED;
     }
     if (s->state.now == SWARM_PARKED) {
-        return s->park_code == P2P_ENOSPC ? SWARM_REASON_DISK_FULL
-                                          : SWARM_REASON_DISK_ERROR;
+        return s->park_code == P2P_ENOSPC   ? SWARM_REASON_DISK_FULL
+               : s->park_code == P2P_EDQUOT ? SWARM_REASON_QUOTA
+                                            : SWARM_REASON_DISK_ERROR;
     }
     return s->state.now == SWARM_LOADING ? loading_reason(s)
                                          : SWARM_REASON_NONE;
+}
+
+/* What stops it counts for more than what slows it down. */
+static void find_cause(const struct swarm *s, struct swarm_stats *out)
+{
+    out->reason = reason_of(s);
+    if (out->reason == SWARM_REASON_NONE) {
+        bottleneck_find(s, out);
+    }
+    for (uint32_t i = 0; i < s->party_count; i++) {
+        if (out->reason == SWARM_REASON_NO_HOLDER && s->parties[i].banned) {
+            out->reason = SWARM_REASON_BANNED;
+            memcpy(out->cause.user, s->parties[i].user, SWARM_NAME);
+        }
+    }
 }
 
 /* Bytes per second. Before the first sample it is what came since the last
@@ -134,7 +147,7 @@ void swarm_get_stats(const struct swarm *s, struct swarm_stats *out)
     out->rate_up = rate_now(s, &s->up, out->total_up);
     out->dialing = (uint32_t)book_count_state(s->book, BOOK_DIALING);
     out->known = (uint32_t)book_count(s->book);
-    out->reason = reason_of(s);
+    find_cause(s, out);
 }
 
 /* Why a peer is slow or unused, or NULL. */
@@ -151,6 +164,9 @@ static const char *peer_reason(const struct swarm *s, const struct member *m)
     }
     if (m->rejects > 0) {
         return _("rejects requests");
+    }
+    if (m->load.limit > 0) {
+        return _("at its speed limit");
     }
     if (m->is_snubbed) {
         return _("stopped sending");

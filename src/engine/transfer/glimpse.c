@@ -158,6 +158,7 @@ static void load(struct glimpse *g, struct membership *m, json_t *peers)
     g->swarm = swarm_new(&(struct swarm_setup){
         .loop = c->loop,
         .port = c->port,
+        .throttle = c->throttle,
         .content = g->content,
         .membership = m,
         .load = true,

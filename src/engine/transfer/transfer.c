@@ -23,6 +23,7 @@
 #include "engine/transfer/transfer_check.h"
 #include "engine/transfer/transfer_choice.h"
 #include "engine/transfer/transfer_receipt.h"
+#include "engine/transfer/transfer_queue.h"
 #include "engine/transfer/transfer_stage.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/transfer_wait.h"
@@ -202,6 +203,7 @@ static void on_piece(void *arg, uint32_t piece)
 
     (void)piece;
     core_stir(t->core);
+    transfer_queue_note(t);
     if (loop_now_ms(t->core->loop) - t->told_ms >= ANNOUNCE_HAVE_MS) {
         announce(t, NULL);
     }
@@ -276,11 +278,11 @@ static void on_parked(void *arg, int code, const char *why)
     }
     t->is_explained = true;
     text = transfer_parked_text(code, why);
-    transfer_move(t, code == P2P_ENOSPC ? STAGE_WAITING : STAGE_FAILED, text);
+    transfer_move(t, err_is_no_room(code) ? STAGE_WAITING : STAGE_FAILED, text);
     core_notice(t->core, NOTICE_ERROR, t->record->group, t->record->name,
                 "%s: %s", t->record->name, text);
     free(text);
-    if (code != P2P_ENOSPC) {
+    if (!err_is_no_room(code)) {
         transfer_answer_waiters(t, code, why);
     }
 }
@@ -376,6 +378,7 @@ static void load(struct transfer *t)
     struct swarm_setup setup = {
         .loop = t->core->loop,
         .port = t->core->port,
+        .throttle = t->core->throttle,
         .content = t->content,
         .membership = membership_of(t),
         .load = true,
@@ -402,6 +405,7 @@ static void load(struct transfer *t)
     }
     server_expect(t->core->server, t->hash, setup.membership);
     transfer_move(t, STAGE_LOADING, NULL);
+    transfer_queue_enter(t);
     announce(t, "started");
 }
 
@@ -935,27 +939,6 @@ void transfer_unpublished(struct core *c, const uint8_t hash[32],
     transfer_remove(t, false, 0);
 }
 
-void transfer_leave_group(struct core *c, const char *group, const char *why)
-{
-    struct transfer *t;
-    size_t cursor = 0;
-
-    for (t = map_next(c->transfers, &cursor, NULL, NULL); t != NULL;
-         t = map_next(c->transfers, &cursor, NULL, NULL)) {
-        if ((group != NULL && strcmp(t->record->group, group) != 0) ||
-            transfer_is_going(t) || transfer_is_in(t, STAGE_LOST) ||
-            transfer_is_in(t, STAGE_FAILED)) {
-            continue;
-        }
-        transfer_withdraw(t);
-        transfer_end_swarm(t);
-        if (!transfer_is_in(t, STAGE_OPENING) && !transfer_is_checking(t)) {
-            transfer_move(t, STAGE_STOPPED, why); /* they learn it later */
-        }
-        transfer_answer_waiters(t, P2P_EACCES, why);
-    }
-}
-
 void transfer_enter_group(struct core *c, const char *group)
 {
     struct transfer *t;
@@ -982,36 +965,4 @@ void transfer_resume_all(struct core *c)
             run(t);
         }
     }
-}
-
-void transfer_shut_down_all(struct core *c)
-{
-    struct transfer *t;
-    size_t cursor = 0;
-    char *text;
-
-    transfer_cancel_copies(c);
-    for (t = map_next(c->transfers, &cursor, NULL, NULL); t != NULL;
-         t = map_next(c->transfers, &cursor, NULL, NULL)) {
-        transfer_check_end(t, _("p2ptui is stopping"));
-        text = transfer_stopped_text(t);
-        transfer_answer_waiters(t, P2P_ECANCELED, text);
-        free(text);
-        transfer_refuse_postponed(t, P2P_ECANCELED, _("p2ptui is stopping"));
-        transfer_end_swarm(t);
-    }
-}
-
-bool transfer_all_are_shut(struct core *c)
-{
-    struct transfer *t;
-    size_t cursor = 0;
-
-    for (t = map_next(c->transfers, &cursor, NULL, NULL); t != NULL;
-         t = map_next(c->transfers, &cursor, NULL, NULL)) {
-        if (t->swarm != NULL || t->ending != NULL) {
-            return false;
-        }
-    }
-    return true;
 }

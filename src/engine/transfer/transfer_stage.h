@@ -71,6 +71,14 @@ struct transfer_sum {
     bool is_complete;
 };
 
+/* Where it stands in the queue. */
+struct transfer_turn {
+    bool is_large, is_queued;
+    uint64_t large_until; /* pieces that are here, at least */
+    uint32_t place;       /* among those that wait, from 1; else 0 */
+    int64_t starts_in;    /* seconds; 0: not known */
+};
+
 struct transfer {
     struct core *core;
     char hex[2 * MANIFEST_HASH + 1];
@@ -110,6 +118,9 @@ struct transfer {
     bool is_damaged;  /* complete once, but not every piece fits */
     char *unreadable; /* why: pieces could not be read; NULL: changed */
     int unreadable_code;
+
+    /* transfer_queue.c */
+    struct transfer_turn turn;
 
     /* transfer_wait.c */
     STAILQ_HEAD(, waiting) waiters; /* commands answered when complete */

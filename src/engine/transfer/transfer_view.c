@@ -9,12 +9,13 @@
 #include "engine/core/core.h"
 #include "engine/diary/receipt.h"
 #include "engine/group/group.h"
+#include "engine/policy/budget.h"
 #include "engine/server/server.h"
 #include "engine/store/content.h"
 #include "engine/store/item.h"
 #include "engine/swarm/swarm.h"
-#include "engine/tracker/session.h"
 #include "engine/transfer/transfer_stage.h"
+#include "engine/transfer/transfer_why.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/hex.h"
@@ -429,58 +430,27 @@ char *transfer_stopped_text(const struct transfer *t)
                       r->directory, r->file_name);
 }
 
-/* Perhaps it is our own line: nothing is known of the others then. */
-static bool is_cut_off(const struct transfer *t)
-{
-    return (t->loaded.reason == SWARM_REASON_NO_HOLDER ||
-            t->loaded.reason == SWARM_REASON_UNREACHED ||
-            t->loaded.reason == SWARM_REASON_APART) &&
-           (t->core->session == NULL ||
-            session_connected(t->core->session) == 0);
-}
-
-static const char *explain(const struct transfer *t)
-{
-    if (t->reason != NULL) {
-        return t->reason;
-    }
-    if (!transfer_is_in(t, STAGE_LOADING)) {
-        return NULL;
-    }
-    if (is_cut_off(t)) {
-        return _("neither a tracker nor anybody who has it can be reached");
-    }
-    switch (t->loaded.reason) {
-    case SWARM_REASON_NO_HOLDER:
-        return _("nobody online has what is missing");
-    case SWARM_REASON_UNREACHED:
-        return _("who has it cannot be reached; one of you must open a port");
-    case SWARM_REASON_APART:
-        return _("one of you has only IPv4, one only IPv6; a member with both "
-                 "can pass it on");
-    case SWARM_REASON_DISK_FULL:
-        return _("disk full; make room, it goes on by itself");
-    case SWARM_REASON_DISK_ERROR:
-        return _("the disk refuses to be written to");
-    case SWARM_REASON_CHOKED:
-        return _("everybody who has it serves others first");
-    case SWARM_REASON_DISK_SLOW:
-        return _("the disk is slower than the network");
-    default:
-        return NULL;
-    }
-}
-
 /* Loading with nobody to load from is waiting. */
 static enum transfer_state shown_state(const struct transfer *t)
 {
     if (transfer_is_in(t, STAGE_LOADING) && t->loaded.rate_down == 0 &&
-        (t->loaded.reason == SWARM_REASON_NO_HOLDER ||
-         t->loaded.reason == SWARM_REASON_UNREACHED ||
-         t->loaded.reason == SWARM_REASON_APART)) {
+        transfer_why_is_alone(&t->loaded)) {
         return TRANSFER_WAITING;
     }
+    if (transfer_is_in(t, STAGE_LOADING) && t->turn.is_queued) {
+        return TRANSFER_QUEUED;
+    }
     return transfer_stage_shown(t);
+}
+
+static void fill_limits(const struct transfer *t, struct row_transfer *row)
+{
+    const struct budget *b = t->core->budget;
+
+    row->limit_down = budget_lowest(b, SPEED_DOWN, row->group, row->name);
+    row->limit_up = budget_lowest(b, SPEED_UP, row->group, row->name);
+    row->priority = budget_priority(b, row->group, row->name);
+    row->place = transfer_is_in(t, STAGE_LOADING) ? t->turn.place : 0;
 }
 
 void transfer_fill_row(const struct transfer *t, struct row_transfer *row)
@@ -495,7 +465,6 @@ void transfer_fill_row(const struct transfer *t, struct row_transfer *row)
     row->name = mem_strdup(t->record->name);
     row->hash = mem_strdup(t->hex);
     row->path = mem_printf("%s/%s", t->record->directory, t->record->file_name);
-    row->reason = mem_strdup(explain(t));
     row->state = shown_state(t);
     row->size = transfer_sum(t).bytes;
     row->files = m->is_directory ? (uint32_t)m->file_count : 0;
@@ -529,6 +498,8 @@ void transfer_fill_row(const struct transfer *t, struct row_transfer *row)
     row->bad_blocks = loaded.bad_blocks;
     row->is_origin = t->is_origin;
     row->is_original = t->record->is_original;
+    fill_limits(t, row);
+    transfer_why(t, &loaded, row);
 }
 
 static const struct item_record *record_of(struct core *c,

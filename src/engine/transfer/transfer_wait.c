@@ -279,6 +279,47 @@ void transfer_refuse_postponed(struct transfer *t, int code, const char *why)
     }
 }
 
+/* ---- Why ---------------------------------------------------------------- */
+
+static char *say_all_is_well(const struct row_transfer *row)
+{
+    char rate[UNITS_TEXT];
+
+    if (row->state == TRANSFER_SHARING || row->state == TRANSFER_STOPPED) {
+        return mem_strdup(_("nothing holds it back: it is all here"));
+    }
+    if (row->rate_down == 0) {
+        return mem_strdup(
+            _("nothing is known to hold it back; ask again in a few seconds"));
+    }
+    return mem_printf(
+        _("nothing holds it back: it comes as fast as the lines carry it, %s"),
+        units_rate(row->rate_down, rate));
+}
+
+void transfer_answer_why(struct transfer *t, uint64_t request)
+{
+    struct row_transfer *row;
+    struct rows rows, fields;
+
+    if (transfer_is_in(t, STAGE_OPENING)) {
+        transfer_postpone(t, request, transfer_answer_why);
+        return;
+    }
+    rows_init(&rows, ROWS_TRANSFERS);
+    row = rows_add(&rows);
+    transfer_fill_row(t, row);
+    if (row->cause == NULL) {
+        row->cause = mem_strdup("none");
+        row->reason = say_all_is_well(row);
+    }
+    rows_init(&fields, ROWS_FIELDS);
+    core_add_field(&fields, "cause", _("Cause"), row->cause);
+    core_add_field(&fields, "reason", _("Why"), row->reason);
+    core_reply_rows(t->core, request, &fields);
+    rows_close(&rows);
+}
+
 /* ---- Patience ----------------------------------------------------------- */
 
 struct asking {

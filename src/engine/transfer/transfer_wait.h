@@ -33,4 +33,7 @@ void transfer_refuse_postponed(struct transfer *t, int code, const char *why);
 /* For core->patience: say why those stand still that somebody waits for. */
 void transfer_lose_patience(struct core *c);
 
+/* Answer with the cause that its row has; or that there is none. */
+void transfer_answer_why(struct transfer *t, uint64_t request);
+
 #endif /* P2P_ENGINE_TRANSFER_WAIT_H */

@@ -14,6 +14,7 @@
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/speed.h"
 #include "util/text.h"
 #include "util/units.h"
 
@@ -151,6 +152,15 @@ static int set_time(struct command *c, const char *word, struct err *e)
     return 0;
 }
 
+static int set_rate(struct command *c, const char *word, struct err *e)
+{
+    struct speed speed = {0};
+    int rv = speed_parse_rate(word, &speed, e);
+
+    c->number = (int64_t)speed.rate;
+    return rv;
+}
+
 /* Where numbers take the text, the role is a bit. */
 static bool is_role_bit(const struct action *a, const char *name)
 {
@@ -215,6 +225,7 @@ static int set_field(struct lineparse *p, const char *name, const char *word,
     }
     if (field == NULL) {
         return strcmp(name, "N") == 0      ? set_count(c, word, e)
+               : strcmp(name, "RATE") == 0 ? set_rate(c, word, e)
                : strcmp(name, "TIME") == 0 ? set_time(c, word, e)
                                            : set_number(c, name, word, e);
     }
@@ -438,6 +449,9 @@ static int unknown(const char *word, struct err *e)
 static void settle_group(struct command *c, const char *arguments,
                          const char *group)
 {
+    if (argument_has(arguments, "RATE")) {
+        return; /* a group has a limit of its own */
+    }
     if (strstr(arguments, "[GROUP] [FILE]") != NULL && c->group != NULL &&
         c->name == NULL) {
         c->name = c->group;

@@ -47,6 +47,7 @@ static const char *advice(enum command_kind kind, int code)
         return _("Try again when more trackers are back. Files and downloads "
                  "go on.");
     case P2P_ENOSPC:
+    case P2P_EDQUOT:
         return _("Make room on the disk, then try again.");
     case P2P_ENOENT:
         return _("Look at the list again: it may have another name by now, or "

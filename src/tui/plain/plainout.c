@@ -42,6 +42,8 @@ static const char *const tables[ROWS_FIELDS][PLAINOUT_COLUMNS + 1] = {
     [ROWS_LATELY] = {"time", "text"},
     [ROWS_TRAFFIC] = {"span", "user", "total_down", "total_up"},
     [ROWS_PIECES] = {"piece", "is_here", "giver"},
+    [ROWS_LIMITS] = {"direction", "rate", "group", "name", "user", "hours",
+                     "holds"},
     [ROWS_SESSIONS] = {"address", "since", "is_own"},
     [ROWS_INVITES] = {"id", "by", "role", "uses", "made", "until"},
     [ROWS_HISTORY] = {"time", "text"},
@@ -117,6 +119,9 @@ static const char *lone_value(const struct rows *r)
 {
     const char *line = rows_value(r, "line");
 
+    if (rows_value(r, "cause") != NULL) {
+        return rows_value(r, "reason");
+    }
     if (rows_value(r, "news") != NULL) { /* more than the line is to be read */
         return NULL;
     }
@@ -324,6 +329,7 @@ int plainout_status(int code)
     case P2P_EVERIFY:
     case P2P_EIO:
     case P2P_ENOSPC:
+    case P2P_EDQUOT:
     case P2P_EROFS:
     case P2P_EMFILE:
         return 6;

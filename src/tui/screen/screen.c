@@ -18,6 +18,7 @@
 #include "tui/widget/layout.h"
 #include "tui/screen/menu.h"
 #include "tui/command/perform.h"
+#include "tui/form/limitline.h"
 #include "tui/screen/prompt.h"
 #include "tui/setting/setting.h"
 #include "tui/ui/setup.h"
@@ -433,6 +434,8 @@ static void dispatch(struct screen *s, int key)
         press(s->ui, d, dialog_key(d, s->ui, key, s->ui->now_ms));
     } else if (s->prompt.open) {
         prompt_key(&s->prompt, s->ui, key);
+    } else if (s->ui->limits.is_open && !s->menu.open) {
+        limitline_key(s->ui, key);
     } else if (s->menu.open) {
         a = menu_key(&s->menu, key);
         if (a != NULL) {
@@ -692,6 +695,8 @@ static void draw_below(struct screen *s, struct canvas *c)
                             _("Left Right Menu  Up Down Choose  Enter Do"
                               " it  Letter Jump  Esc Close"));
         }
+    } else if (ui->limits.is_open) {
+        limitline_draw(ui, c, y);
     } else if (is_keyless(s)) {
         statusline_draw(ui, c, y + 1);
     } else {

@@ -15,6 +15,7 @@
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/speed.h"
 #include "util/text.h"
 
 /* ---- The table -------------------------------------------------------- */
@@ -183,6 +184,9 @@ static int check_typed(enum setting_id id, const char *text, struct err *e)
     }
     if (text[0] == '\0') {
         return 0;
+    }
+    if (id == SETTING_LIMIT_DOWN || id == SETTING_LIMIT_UP) {
+        return speed_parse(text, &(struct speed){0}, e);
     }
     if (id == SETTING_LISTEN) {
         return check_listen(text, e);

@@ -177,6 +177,28 @@ static const struct setting table[SETTING_COUNT] = {
         N_("Asks before a file is deleted from this computer."),
         NULL, SECTION_DOWNLOADS, SETTING_BOOL, 0, 0, true},
 
+    /* ---- Speed limits ---- */
+    [SETTING_LIMIT_DOWN] = {
+        "limit.down", NULL, "none", N_("Download"), N_("a second"),
+        N_("For all together: 500K, 2M or none. With hours, as in 2M 8-18, only then."),
+        NULL, SECTION_LIMITS, SETTING_TEXT, 0, 0, true},
+    [SETTING_LIMIT_UP] = {
+        "limit.up", NULL, "none", N_("Upload"), N_("a second"),
+        N_("For all together: 500K, 2M or none. With hours, as in 2M 8-18, only then."),
+        NULL, SECTION_LIMITS, SETTING_TEXT, 0, 0, true},
+    [SETTING_LIMIT_LAN] = {
+        "limit.lan", NULL, "on", N_("Limits at home too"), "",
+        N_("Off: no limit holds for members in your own network, or at this computer."),
+        NULL, SECTION_LIMITS, SETTING_BOOL, 0, 0, true},
+    [SETTING_AT_ONCE] = {
+        "limit.downloads", NULL, "4", N_("Downloads at once"), "",
+        N_("The others wait in a queue, but for small ones. 0: none waits."),
+        NULL, SECTION_LIMITS, SETTING_NUMBER, 0, 1000, true},
+    [SETTING_DSCP] = {
+        "limit.dscp", NULL, "0", N_("Mark of packets"), "DSCP",
+        N_("1 or 8 asks routers to let all other traffic go first. 0: no mark."),
+        NULL, SECTION_LIMITS, SETTING_NUMBER, 0, 63, false},
+
     /* ---- Network ---- */
     [SETTING_LISTEN] = {
         "net.listen", "listen", "", N_("Listen on"), N_("[address:]port"),
@@ -298,6 +320,7 @@ const char *setting_section_name(enum setting_section section)
         [SECTION_LOOK] = N_("Look"),
         [SECTION_KEYS] = N_("Keys and mouse"),
         [SECTION_DOWNLOADS] = N_("Downloads"),
+        [SECTION_LIMITS] = N_("Speed limits"),
         [SECTION_NETWORK] = N_("Network"),
         [SECTION_TRACKERS] = N_("Trackers"),
         [SECTION_SHARING] = N_("Sharing"),

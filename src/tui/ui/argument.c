@@ -65,6 +65,8 @@ char **argument_field(struct command *c, const char *name)
         {"PIECE_SIZE", NULL},
         {"N", NULL},
         {"TIME", NULL},
+        {"RATE", NULL},
+        {"PLACE", NULL},
     };
     size_t i;
 

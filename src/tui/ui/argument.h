@@ -10,6 +10,7 @@
  *   LINE WORD NUMBERS ID   text
  *   DATA                text (made absolute)
  *   PIECE PIECE_SIZE N  number
+ *   PLACE RATE          number ("2M", "none")
  *   TIME                seconds ("7d")
  *
  * Options stand last: "[--hidden]" sets a bit of number, "[--for=TIME]" has a

@@ -208,6 +208,17 @@ bool model_has_note(const struct model *m)
     return m->session != NULL && m->session->session.has_note;
 }
 
+struct speed model_limit(const struct model *m, enum speed_direction d)
+{
+    const struct event_limit *l;
+
+    if (m->rates == NULL) {
+        return (struct speed){0};
+    }
+    l = d == SPEED_UP ? &m->rates->limit_up : &m->rates->limit_down;
+    return (struct speed){l->rate, l->from, l->to};
+}
+
 bool model_is_logged_in(const struct model *m)
 {
     return m->session != NULL && m->session->session.logged_in;

@@ -12,6 +12,7 @@
 #include <stdint.h>
 
 #include "msgq/event.h"
+#include "util/speed.h"
 
 enum { MODEL_NOTICES = 10000 /* kept; older ones are forgotten */ };
 
@@ -84,5 +85,8 @@ const struct row_file *model_file(const struct model *m, const char *group,
                                   const char *name);
 const struct event_pieces *model_pieces(const struct model *m,
                                         const char *group, const char *name);
+
+/* The limit for all, as the engine has it. */
+struct speed model_limit(const struct model *m, enum speed_direction d);
 
 #endif /* P2P_TUI_MODEL_H */

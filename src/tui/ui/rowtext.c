@@ -201,6 +201,12 @@ static const struct line_column {
                       {"total_down", 10},
                       {"total_up", 10}},
     [ROWS_PIECES] = {{"piece", 8}, {"is_here", 6}, {"giver", 20}},
+    [ROWS_LIMITS] = {{"direction", 5},
+                     {"rate", 9},
+                     {"group", 12},
+                     {"name", 16},
+                     {"user", 10},
+                     {"hours", 11}},
     [ROWS_SESSIONS] = {{"address", 39}, {"since", 16}, {"is_own", 12}},
     [ROWS_INVITES] =
         {{"by", 13}, {"role", 10}, {"uses", 8}, {"made", 16}, {"until", 16}},

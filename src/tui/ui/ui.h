@@ -13,6 +13,7 @@
 #include "tui/ui/model.h"
 #include "tui/widget/toast.h"
 #include "tui/ui/view.h"
+#include "util/speed.h"
 
 struct dialog;
 struct link;
@@ -56,6 +57,13 @@ struct ui_request {
     struct event_progress progress;
 };
 
+/* See limitline.h. */
+struct ui_limits {
+    bool is_open;
+    enum speed_direction chosen;
+    struct speed now[SPEED_DIRECTIONS], before[SPEED_DIRECTIONS];
+};
+
 struct ui {
     struct model model;
     struct link *link;
@@ -64,6 +72,7 @@ struct ui {
     int adopted_chars, adopted_grid; /* choices of these settings, to see when
                                         they change */
     struct toast toast;
+    struct ui_limits limits;
     struct dialog *dialogs[UI_DIALOGS]; /* owned; the last is on top */
     int dialog_count;
     struct ui_request *requests;

@@ -181,12 +181,25 @@ static void draw_typed(struct canvas *c, int x, int y, const struct setting *a,
     draw_if_fits(c, x + room + 3, y, c->width, translated(a->hint));
 }
 
+/* A command may have changed a limit since it was set; free(). */
+static char *shown_value(const struct ui *ui, enum setting_id id)
+{
+    struct speed limit =
+        model_limit(&ui->model, id == SETTING_LIMIT_UP ? SPEED_UP : SPEED_DOWN);
+    char text[SPEED_TEXT];
+
+    if (id == SETTING_LIMIT_UP || id == SETTING_LIMIT_DOWN) {
+        return mem_strdup(speed_text(&limit, text));
+    }
+    return settings_shown(settings_of(ui), id);
+}
+
 static void draw_value(const struct ui *ui, struct canvas *c, int x, int y,
                        enum setting_id id)
 {
     const struct settings *s = settings_of(ui);
     const struct setting *a = setting_at(id);
-    char *shown = settings_shown(s, id);
+    char *shown = shown_value(ui, id);
 
     switch (a->type) {
     case SETTING_CHOICE:
@@ -212,7 +225,7 @@ static void draw_value(const struct ui *ui, struct canvas *c, int x, int y,
 static void draw_short_value(const struct ui *ui, struct canvas *c, int y,
                              enum setting_id id, int label)
 {
-    char *shown = settings_shown(settings_of(ui), id);
+    char *shown = shown_value(ui, id);
     int room = c->width - label - 3;
     int width = cell_width(shown);
 

@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: MIT */
+/* budget: the speed limits and priorities that hold now, for both threads.
+ *
+ * It is counted and, once handed out, immutable but for one atomic word of each
+ * limit: until when it is booked. Who wants bytes books the time that they
+ * take, behind all others. So the threads need no lock and no message to share
+ * a limit, and who comes first is served first.
+ *
+ * Pure: times are milliseconds of a steady clock that the threads share.
+ */
+#ifndef P2P_ENGINE_BUDGET_H
+#define P2P_ENGINE_BUDGET_H
+
+#include <stdatomic.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "util/speed.h"
+
+enum {
+    BUDGET_BLOCK = 16384,
+    /* So much unused time, or that of a block, can be booked afterwards: it
+     * makes up for late timers, and is the largest burst. */
+    BUDGET_SLACK_MS = 200,
+};
+
+/* A limit, or else a priority. NULL stands for any. */
+struct budget_rule {
+    char *group, *name, *user;
+    enum speed_direction direction;
+    struct speed speed;
+    unsigned priority; /* 0: it is a limit */
+};
+
+struct budget_bucket {
+    struct budget_rule rule;
+    _Atomic int64_t booked_us;
+};
+
+struct budget {
+    atomic_uint refs;
+    bool exempts_lan;
+    size_t count;
+    struct budget_bucket buckets[];
+};
+
+struct budget_rule budget_rule_copy(const struct budget_rule *r);
+void budget_rule_close(struct budget_rule *r);
+
+/* Is it a limit for this item, at least with some people? */
+bool budget_rule_limits(const struct budget_rule *r, enum speed_direction d,
+                        const char *group, const char *name);
+
+/* The rules are copied. */
+struct budget *budget_new(const struct budget_rule *rules, size_t count,
+                          int64_t now_ms);
+struct budget *budget_ref(struct budget *b);
+void budget_unref(struct budget *b); /* NULL is allowed, as in the next two. */
+
+/* Of an item: its priority, and the lowest limit with everybody (0: none). */
+unsigned budget_priority(const struct budget *b, const char *group,
+                         const char *name);
+uint64_t budget_lowest(const struct budget *b, enum speed_direction d,
+                       const char *group, const char *name);
+
+/* When these bytes may be used; that may be in the past. */
+int64_t budget_book(struct budget_bucket *k, int64_t bytes, int64_t now_ms);
+void budget_refund(struct budget_bucket *k, int64_t bytes);
+
+#endif /* P2P_ENGINE_BUDGET_H */

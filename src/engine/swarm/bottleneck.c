@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/swarm/bottleneck.h"
+
+#include <stdio.h>
+
+#include "engine/swarm/swarm.h"
+#include "engine/swarm/swarm_parts.h"
+#include "engine/swarm/throttle.h"
+
+/* The disk is waited for in spells, and has no rest between them. */
+enum { BOTTLENECK_DISK = 25 /* percent */ };
+
+/* True when it is the cause from now on. */
+static bool rank(struct swarm_stats *out, enum swarm_reason reason,
+                 unsigned percent)
+{
+    unsigned least =
+        reason == SWARM_REASON_DISK_SLOW ? BOTTLENECK_DISK : STOPWATCH_MOSTLY;
+
+    if (percent < least || percent <= out->cause.percent) {
+        return false;
+    }
+    out->reason = reason;
+    out->cause = (struct swarm_cause){.percent = percent};
+    return true;
+}
+
+static void rank_rule(struct swarm_stats *out, const struct budget_rule *r,
+                      unsigned percent)
+{
+    if (rank(out, SWARM_REASON_OWN_LIMIT, percent)) {
+        out->cause.limit = r->speed;
+        out->cause.is_of_group = r->group != NULL;
+        out->cause.is_of_item = r->name != NULL;
+        (void)snprintf(out->cause.user, sizeof out->cause.user, "%s",
+                       r->user != NULL ? r->user : "");
+    }
+}
+
+/* Each giver counts by its part of what comes. */
+static void rank_givers(const struct swarm *s, struct swarm_stats *out)
+{
+    const struct member *most = NULL;
+    double all = 0, held = 0;
+
+    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+        const struct member *m = s->members[i];
+
+        if (m == NULL || !m->in_picker || !peer_we_want(m->peer) ||
+            peer_chokes_us(m->peer)) {
+            continue;
+        }
+        all += m->down.per_second + 1;
+        if (m->load.limit > 0) {
+            held += (m->down.per_second + 1) * (double)m->load.held;
+            most = most == NULL || m->load.limit > most->load.limit ? m : most;
+        }
+    }
+    if (most != NULL &&
+        rank(out, SWARM_REASON_THEIR_LIMIT, (unsigned)(held / all))) {
+        out->cause.limit.rate = most->load.limit;
+        (void)snprintf(out->cause.user, sizeof out->cause.user, "%s",
+                       s->parties[most->party].user);
+    }
+}
+
+static void rank_takers(const struct swarm *s, struct swarm_stats *out)
+{
+    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+        const struct member *m = s->members[i];
+        const struct budget_rule *r =
+            m != NULL && m->was_active ? throttle_holds_taker(m) : NULL;
+
+        if (r != NULL) {
+            rank_rule(out, r, m->throttle.held.percent);
+        }
+    }
+}
+
+void bottleneck_find(const struct swarm *s, struct swarm_stats *out)
+{
+    const struct valve_account *a =
+        valve_tightest(&s->throttle.valves[SPEED_DOWN], NULL);
+
+    if (s->state.now == SWARM_SERVING &&
+        s->throttle.valves[SPEED_UP].count > 0) {
+        rank_takers(s, out);
+    }
+    if (s->state.now != SWARM_LOADING) {
+        return;
+    }
+    if (a != NULL) {
+        rank_rule(out, &a->bucket->rule, a->wait.percent);
+    }
+    (void)rank(out, SWARM_REASON_DISK_SLOW, s->disk_wait.percent);
+    (void)rank(out, SWARM_REASON_PRIORITY, s->throttle.yielding.percent);
+    rank_givers(s, out);
+}

@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: MIT */
+/* bottleneck: what held a swarm back in the last second, while data flows.
+ *
+ * Each limiter has a stopwatch where it acts, and a giver tells what its own
+ * has shown. The one that ran longest is the cause, if it ran most of the time.
+ */
+#ifndef P2P_ENGINE_BOTTLENECK_H
+#define P2P_ENGINE_BOTTLENECK_H
+
+struct swarm;
+struct swarm_stats;
+
+/* Sets `reason` and `cause`, when there is one. */
+void bottleneck_find(const struct swarm *s, struct swarm_stats *out);
+
+#endif /* P2P_ENGINE_BOTTLENECK_H */

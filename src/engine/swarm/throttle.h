@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: MIT */
+/* throttle: holds the swarms of one thread to the budget.
+ *
+ * What comes is limited where it is asked for, what goes where it is taken out
+ * of the queue of requests: no message ever waits behind a limit. A timer runs
+ * only for a swarm that waits for a portion.
+ *
+ * Priorities need no limit among downloads from one person, since those share a
+ * line: the highest leads, and the others ask in step with what it gets.
+ */
+#ifndef P2P_ENGINE_THROTTLE_H
+#define P2P_ENGINE_THROTTLE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct budget;
+struct budget_rule;
+struct loop;
+struct member;
+struct swarm;
+struct throttle;
+
+/* Both while the loop does not run, or on its thread. */
+struct throttle *throttle_new(struct loop *l);
+void throttle_free(struct throttle *t); /* after its swarms; NULL is allowed */
+
+/* From any thread. It is referenced. */
+void throttle_set_budget(struct throttle *t, struct budget *b);
+
+/* ---- For the files of a swarm ---- */
+
+void throttle_enter(struct swarm *s, struct throttle *t); /* NULL is allowed */
+void throttle_leave(struct swarm *s);
+void throttle_joined(struct swarm *s, struct member *m);
+
+/* How many of `blocks` may be under way at `m`, and be asked for now. When it
+ * is fewer now, fill() of struct swarm_above is called later. */
+uint32_t throttle_window(const struct member *m, uint32_t blocks);
+size_t throttle_may_ask(struct member *m, size_t blocks);
+void throttle_asked(struct member *m, uint64_t bytes);
+void throttle_refused(struct member *m, uint64_t bytes);
+void throttle_came(struct member *m, uint64_t bytes);
+
+/* Each second while something moves, and when nothing does any more. */
+void throttle_lap(struct swarm *s, int64_t begin_ms, int64_t now_ms);
+void throttle_rest(struct swarm *s);
+
+/* The limit that kept `m` waiting in the last lap, or NULL. */
+const struct budget_rule *throttle_holds_taker(const struct member *m);
+
+#endif /* P2P_ENGINE_THROTTLE_H */

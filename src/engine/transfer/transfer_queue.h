@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: MIT */
+/* transfer_queue: which downloads load, and in which order the others wait.
+ *
+ * The first few that can move do. Who stands still takes nobody's turn, and
+ * what is small never waits. Those that wait have their connections, so it is
+ * known who has them, and the next begins without a gap.
+ */
+#ifndef P2P_ENGINE_TRANSFER_QUEUE_H
+#define P2P_ENGINE_TRANSFER_QUEUE_H
+
+#include <stdint.h>
+
+struct core;
+struct transfer;
+
+enum { TRANSFER_QUEUE_SMALL = 1024 * 1024 /* bytes that are missing */ };
+
+void transfer_queue_look(struct core *c);
+
+/* It has begun to load; a piece of it has come. */
+void transfer_queue_enter(struct transfer *t);
+void transfer_queue_note(struct transfer *t);
+
+/* To this place among those that wait; 0: in front of all. Answers. */
+void transfer_queue_move(struct transfer *t, uint64_t place, uint64_t request);
+
+#endif /* P2P_ENGINE_TRANSFER_QUEUE_H */

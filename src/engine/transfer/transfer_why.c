@@ -1,0 +1,179 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/transfer/transfer_why.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+
+#include "engine/core/core.h"
+#include "engine/group/route.h"
+#include "engine/store/item.h"
+#include "engine/transfer/transfer_stage.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/units.h"
+
+__attribute__((format(printf, 3, 4))) static void
+say(struct row_transfer *row, const char *cause, const char *format, ...)
+{
+    char text[2 * ERR_TEXT_MAX];
+    va_list args;
+
+    va_start(args, format);
+    (void)vsnprintf(text, sizeof text, format, args);
+    va_end(args);
+    row->cause = mem_strdup(cause);
+    row->reason = mem_strdup(text);
+}
+
+static const char *missing(const struct row_transfer *row, char out[UNITS_TEXT])
+{
+    return units_size(row->size - row->have, out);
+}
+
+bool transfer_why_is_alone(const struct swarm_stats *s)
+{
+    return s->reason == SWARM_REASON_NO_HOLDER ||
+           s->reason == SWARM_REASON_UNREACHED ||
+           s->reason == SWARM_REASON_APART || s->reason == SWARM_REASON_BANNED;
+}
+
+static void say_alone(const struct transfer *t, const struct swarm_stats *s,
+                      struct row_transfer *row)
+{
+    char size[UNITS_TEXT];
+
+    if (s->reason == SWARM_REASON_BANNED) {
+        say(row, "banned_source",
+            _("%s sent bad data and is banned; the missing %s come when "
+              "somebody else has them"),
+            s->cause.user, missing(row, size));
+    } else if (!route_is_open(t->core, t->record->group)) {
+        /* Perhaps it is our own line: nothing is known of the others then. */
+        say(row, "no_tracker",
+            _("neither a tracker nor anybody who has it can be reached; the "
+              "missing %s come when one answers"),
+            missing(row, size));
+    } else if (s->reason == SWARM_REASON_NO_HOLDER) {
+        say(row, "no_holder",
+            _("nobody online has what is missing (%s); it goes on when "
+              "somebody comes"),
+            missing(row, size));
+    } else if (s->reason == SWARM_REASON_APART) {
+        say(row, "unreachable",
+            _("one of you has only IPv4, one only IPv6; a member with both "
+              "can pass it on"));
+    } else {
+        say(row, "unreachable",
+            _("who has it cannot be reached; one of you must open a port"));
+    }
+}
+
+static void say_own_limit(const struct swarm_cause *c, struct row_transfer *row)
+{
+    const char *what = c->user[0] != '\0' ? c->user
+                       : c->is_of_item    ? _("this file")
+                       : c->is_of_group   ? row->group
+                                          : _("all");
+    char rate[UNITS_TEXT];
+
+    (void)units_rate(c->limit.rate, rate);
+    if (c->limit.from == c->limit.to) {
+        say(row, "own_limit",
+            _("at your limit of %s for %s; it stays so until you change that"),
+            rate, what);
+    } else {
+        say(row, "clock",
+            _("at your limit of %s for %s; it ends at %02d:%02d by this "
+              "computer's clock"),
+            rate, what, c->limit.to / 60, c->limit.to % 60);
+    }
+}
+
+static void say_queued(const struct transfer *t, struct row_transfer *row)
+{
+    char span[UNITS_TEXT];
+
+    if (t->turn.starts_in > 0) {
+        say(row, "queue", _("starts in about %s; it is number %u in the queue"),
+            units_duration(t->turn.starts_in, span), t->turn.place);
+    } else {
+        say(row, "queue",
+            _("starts after those before it; it is number %u in the queue"),
+            t->turn.place);
+    }
+}
+
+static void say_slow(const struct swarm_stats *s, struct row_transfer *row)
+{
+    char rate[UNITS_TEXT];
+
+    if (s->reason == SWARM_REASON_OWN_LIMIT) {
+        say_own_limit(&s->cause, row);
+    } else if (s->reason == SWARM_REASON_THEIR_LIMIT) {
+        say(row, "their_limit",
+            _("%s has set a limit of %s; who else gets it is asked too"),
+            s->cause.user, units_rate(s->cause.limit.rate, rate));
+    } else if (s->reason == SWARM_REASON_CHOKED) {
+        say(row, "choked",
+            _("everybody who has it serves others first (%u connected); it "
+              "goes on when your turn comes"),
+            s->peers);
+    } else if (s->reason == SWARM_REASON_DISK_SLOW) {
+        say(row, "disk_slow",
+            _("the disk is slower than the network: it was waited for %u%% "
+              "of the time; more is asked for as it catches up"),
+            s->cause.percent);
+    } else if (s->reason == SWARM_REASON_PRIORITY) {
+        say(row, "priority",
+            _("a download with a priority above %u comes from the same "
+              "member; this one gets faster after it"),
+            row->priority);
+    }
+}
+
+/* The word for the sentence that a stage came with. */
+static const char *stage_cause(const struct transfer *t,
+                               const struct swarm_stats *s)
+{
+    if (!transfer_is_in(t, STAGE_WAITING)) {
+        return t->is_damaged ? "damaged"
+                             : transfer_state_word(transfer_stage_shown(t));
+    }
+    if (s->reason == SWARM_REASON_DISK_FULL) {
+        return "disk_full";
+    }
+    return route_is_open(t->core, t->record->group) ? "waiting" : "no_tracker";
+}
+
+void transfer_why(const struct transfer *t, const struct swarm_stats *loaded,
+                  struct row_transfer *row)
+{
+    char size[UNITS_TEXT];
+
+    if (loaded->reason == SWARM_REASON_QUOTA) {
+        say(row, "quota",
+            _("your quota on the disk is used up; make room for %s, it goes "
+              "on by itself"),
+            missing(row, size));
+    } else if (t->reason != NULL) {
+        say(row, stage_cause(t, loaded), "%s", t->reason);
+    } else if (transfer_is_in(t, STAGE_PAUSED)) {
+        say(row, "paused",
+            _("you paused it; the missing %s wait until you go on"),
+            missing(row, size));
+    } else if (transfer_is_in(t, STAGE_SHARING)) {
+        say_slow(t->served.reason != SWARM_REASON_NONE ? &t->served : loaded,
+                 row);
+    } else if (!transfer_is_in(t, STAGE_LOADING)) {
+        return;
+    } else if (transfer_why_is_alone(loaded)) {
+        say_alone(t, loaded, row);
+    } else if (t->turn.is_queued) {
+        say_queued(t, row);
+    } else {
+        say_slow(loaded, row);
+    }
+}

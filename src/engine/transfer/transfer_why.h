@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: MIT */
+/* transfer_why: the one cause that holds a transfer back, as a word and as the
+ * sentence that is shown everywhere: numbers, and what happens next.
+ */
+#ifndef P2P_ENGINE_TRANSFER_WHY_H
+#define P2P_ENGINE_TRANSFER_WHY_H
+
+#include <stdbool.h>
+
+struct row_transfer;
+struct swarm_stats;
+struct transfer;
+
+/* There is nobody to load from. */
+bool transfer_why_is_alone(const struct swarm_stats *s);
+
+/* Set `cause` and `reason` of a row that has all else, if there is a cause. */
+void transfer_why(const struct transfer *t, const struct swarm_stats *loaded,
+                  struct row_transfer *row);
+
+#endif /* P2P_ENGINE_TRANSFER_WHY_H */

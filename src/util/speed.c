@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "util/speed.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/units.h"
+
+int speed_parse_rate(const char *text, struct speed *out, struct err *e)
+{
+    size_t length = strlen(text);
+    char size[SPEED_TEXT] = "";
+    uint64_t rate = 0;
+
+    if (length > 2 && strcmp(text + length - 2, "/s") == 0) {
+        length -= 2;
+    }
+    if (length < sizeof size) {
+        memcpy(size, text, length);
+    }
+    if (strcmp(text, "none") != 0 && strcmp(text, "off") != 0 &&
+        (units_parse_size(size, &rate) < 0 || rate > SPEED_MOST ||
+         (rate > 0 && rate < SPEED_LEAST))) {
+        return err_set(e, P2P_EUSAGE,
+                       _("a limit is like 500K or 2M, at least 1K; or none"));
+    }
+    out->rate = rate;
+    return 0;
+}
+
+/* Of `least` to two digits; -1: there is none. */
+static int take_number(const char **at, size_t least)
+{
+    size_t digits = strspn(*at, "0123456789");
+    const char *p = *at;
+
+    if (digits < least || digits > 2) {
+        return -1;
+    }
+    *at += digits;
+    return digits == 1 ? p[0] - '0' : 10 * (p[0] - '0') + p[1] - '0';
+}
+
+static bool take_time(const char **at, char end, uint16_t *out)
+{
+    int hour = take_number(at, 1), minute = 0;
+
+    if (**at == ':') {
+        (*at)++;
+        minute = take_number(at, 2);
+    }
+    if (hour < 0 || minute < 0 || minute >= 60 ||
+        60 * hour + minute > SPEED_DAY || **at != end) {
+        return false;
+    }
+    (*at)++;
+    *out = (uint16_t)((60 * hour + minute) % SPEED_DAY);
+    return true;
+}
+
+int speed_parse_hours(const char *text, struct speed *out, struct err *e)
+{
+    uint16_t from, to;
+
+    if (!take_time(&text, '-', &from) || !take_time(&text, '\0', &to)) {
+        return err_set(e, P2P_EUSAGE, _("hours are like 8-18 or 22:30-6"));
+    }
+    out->from = from;
+    out->to = to;
+    return 0;
+}
+
+int speed_parse(const char *text, struct speed *out, struct err *e)
+{
+    const char *blank = strrchr(text, ' ');
+    char rate[SPEED_TEXT] = "";
+    int rv;
+
+    *out = (struct speed){0};
+    if (blank == NULL || strchr(blank, '-') == NULL ||
+        blank - text >= SPEED_TEXT) {
+        return speed_parse_rate(text, out, e);
+    }
+    memcpy(rate, text, (size_t)(blank - text));
+    rv = speed_parse_rate(rate, out, e);
+    return rv < 0 ? rv : speed_parse_hours(blank + 1, out, e);
+}
+
+const char *speed_hours(const struct speed *s, char out[SPEED_TEXT])
+{
+    (void)snprintf(out, SPEED_TEXT, "%02d:%02d-%02d:%02d", s->from / 60,
+                   s->from % 60, s->to / 60, s->to % 60);
+    return s->from == s->to ? NULL : out;
+}
+
+const char *speed_text(const struct speed *s, char out[SPEED_TEXT])
+{
+    static const char *const units[] = {"", "K", "M", "G"};
+    char hours[SPEED_TEXT];
+    bool has_hours = speed_hours(s, hours) != NULL;
+    uint64_t rate = s->rate;
+    size_t unit = 0;
+
+    if (rate == 0) {
+        return "none";
+    }
+    for (; unit < 3 && rate % 1024 == 0; unit++) {
+        rate /= 1024;
+    }
+    (void)snprintf(out, SPEED_TEXT, "%" PRIu64 "%s%s%.11s", rate, units[unit],
+                   has_hours ? " " : "", has_hours ? hours : "");
+    return out;
+}
+
+bool speed_is_equal(const struct speed *a, const struct speed *b)
+{
+    return a->rate == b->rate && a->from == b->from && a->to == b->to;
+}
+
+bool speed_holds(const struct speed *s, int minute)
+{
+    return s->rate > 0 &&
+           (s->from < s->to ? minute >= s->from && minute < s->to
+                            : minute >= s->from || minute < s->to);
+}

@@ -1,0 +1,111 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Speed limits, priorities and the queue with real programs. bench_limits.py
+measures the same cases more exactly."""
+import shutil
+import subprocess
+
+from clientlib import Lab, check, run, wait_for
+from limitlib import K, M, begin, cases, rates, share
+
+
+def shares(lab):
+    for what, takers, wanted in cases(lab, 128 * K):
+        def fits():
+            got, _ = rates(takers, 1.5)
+            print(got)
+            return all(abs(got[key] / wanted[key] - 1) < 0.15 for key in wanted)
+        check(wait_for(fits, what, 30), what)
+
+
+def restart(client, *settings):
+    client.stop()
+    client.options = [word for one in settings for word in ('--set', one)]
+    client.start()
+
+
+def commands(bob):
+    def listed():
+        return [(r['direction'], r['rate'], r['name'], r['hours'])
+                for r in bob.do('limit')]
+    for line in ('limit up 500', 'limit up fast', 'limit up 1M --hours 8',
+                 'limit sideways 1M', 'priority lab a 10'):
+        bob.refused(line, 'usage')
+    for line in ('limit up 1M nowhere', 'limit up 1M lab nothing',
+                 'limit up 1M --user nobody', 'why lab a'):
+        bob.refused(line, 'not_found')
+    bob.do('limit down 1.5M/s lab a --hours 22:30-6')
+    restart(bob)
+    check(listed() == [('down', 1536 * K, 'a', '22:30-06:00')],
+          'a limit is kept, also of a file that is not here')
+    bob.do('limit down none lab a')
+    restart(bob, 'limit.up=2M')
+    bob.do('limit up 3M')
+    restart(bob, 'limit.up=2M')
+    check(listed() == [('up', 3 * M, None, None)], 'a later command counts')
+    restart(bob, 'limit.up=4M 8-18')
+    check(listed() == [('up', 4 * M, None, '08:00-18:00')], 'a later setting too')
+
+
+def queue(alice, bob):
+    def expect(order, what):
+        def fits():
+            rows = {row['name']: row for row in bob.do('show_downloads')}
+            return ([rows[name]['place'] for name in order] ==
+                    list(range(len(order))) and rows[order[0]]['total_down'] > 0)
+        check(wait_for(fits, what), what)
+    restart(bob, 'limit.downloads=1', 'limit.down=64K')
+    begin(bob, 'a', 'b', 'c')
+    expect('abc', 'one loads, the others wait in their order')
+    bob.do('queue lab c 1')
+    restart(bob, 'limit.downloads=1', 'limit.down=64K')
+    expect('acb', 'a new order is kept')
+    row = bob.transfer('c')
+    check((row['state'], row['cause'], row['total_down']) == ('queued', 'queue', 0),
+          row['reason'])
+    bob.do('download lab small')
+    bob.do('queue lab b 0')
+    expect('bac', 'place 0 loads now')
+    alice.do('stop_share lab b')
+    expect('abc', 'what nobody has keeps nothing waiting')
+    restart(bob, 'limit.downloads=1', 'limit.down=1K', 'limit.lan=off')
+    bob.do('download lab c')
+    print('ok: the queue runs empty, and at home no limit holds if so wished')
+
+
+def trickle(alice, bob):
+    """A block takes four times as long as bob waits for one."""
+    alice.do('limit up 2K')
+    alice.do('resume lab b')
+    restart(bob, 'timeout.request=2', 'limit.dscp=8')
+
+    def has_second_block():
+        peer, = bob.do('peers lab b')
+        assert peer['reason'] != 'stopped sending', peer
+        return peer['total_down'] > first
+    first = wait_for(lambda: bob.transfer('b')['total_down'], 'a block')
+    wait_for(has_second_block, 'another one on the same connection', 30)
+    print('ok: who is limited is not taken for stalled')
+    if shutil.which('ss'):
+        lines = subprocess.check_output(['ss', '-tnpO', '--tos'], text=True)
+        own = [line for line in lines.split('\n')
+               if 'pid=%d,' % bob.process.pid in line and 'ESTAB' in line]
+        check(len(own) > 1 and all('tos:0x20' in line for line in own),
+              'packets are marked')
+
+
+def main():
+    with Lab() as lab:
+        shares(lab)
+    with Lab() as lab:
+        alice = lab.member('alice', 'lab')
+        bob = lab.member('bob', 'lab', alice)
+        for name in 'abc':
+            share(alice, name, 8 * M)
+        share(alice, 'small', 1000)
+        commands(bob)
+        queue(alice, bob)
+        trickle(alice, bob)
+
+
+run(main)
