@@ -96,6 +96,17 @@ const char *units_short(uint64_t value, char out[UNITS_TEXT])
     return out;
 }
 
+const char *units_round(char text[UNITS_TEXT])
+{
+    char *point = strpbrk(text, ".,");
+
+    if (point != NULL && point[1] == '0' &&
+        (point[2] < '0' || point[2] > '9')) {
+        memmove(point, point + 2, strlen(point + 2) + 1);
+    }
+    return text;
+}
+
 /* "3 h 20 min", or "3 h" when there is nothing of the smaller unit. */
 static void format_two(int64_t large, const char *large_unit, int64_t small,
                        const char *small_unit, char out[UNITS_TEXT])

@@ -22,6 +22,9 @@ const char *units_rate(uint64_t bytes_per_second, char out[UNITS_TEXT]);
 /* Short form for narrow columns: "8.4M", "880K", "0". */
 const char *units_short(uint64_t value, char out[UNITS_TEXT]);
 
+/* One of these without a decimal that is 0, in place: "4 MiB/s". */
+const char *units_round(char text[UNITS_TEXT]);
+
 /* "30 s", "50 min", "3 h 20 min", "2 d", "2 d 5 h"; "-" for a negative value.
  */
 const char *units_duration(int64_t seconds, char out[UNITS_TEXT]);

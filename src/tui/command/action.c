@@ -256,7 +256,7 @@ const char *action_menu_title(enum action_menu menu)
         [ACTION_MENU_FILE] = NC_("menu", "File"),
         [ACTION_MENU_TRANSFER] = NC_("menu", "Transfer"),
         [ACTION_MENU_VIEW] = NC_("menu", "View"),
-        [ACTION_MENU_CLUSTER] = NC_("menu", "Cluster"),
+        [ACTION_MENU_CLUSTER] = NC_("menu", "Network"),
         [ACTION_MENU_HELP] = NC_("menu", "Help"),
     };
 

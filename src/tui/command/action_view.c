@@ -248,7 +248,7 @@ static void set(struct ui *ui, const struct command *c)
 
 /* clang-format off */
 static const struct action rows[] = {
-    {"view.main", ACTION_MENU_VIEW, N_("Main"), "1", NULL,
+    {"view.main", ACTION_MENU_VIEW, N_("Home"), "1", NULL,
      NULL, NULL, "",
      N_("show groups, files, pieces and peers"),
      ACTION_ANYWHERE, ACTION_LOCAL, .run = show_view, .value = VIEW_MAIN},
@@ -260,7 +260,7 @@ static const struct action rows[] = {
      NULL, NULL, "",
      N_("show all groups, who asks to join, and who is in them"),
      ACTION_ANYWHERE, ACTION_LOCAL, .run = show_view, .value = VIEW_GROUPS},
-    {"view.cluster", ACTION_MENU_VIEW, N_("Cluster"), "4", NULL,
+    {"view.cluster", ACTION_MENU_VIEW, N_("Trackers"), "4", NULL,
      NULL, NULL, "",
      N_("show the trackers, how they are, and what happened to them"),
      ACTION_ANYWHERE, ACTION_LOCAL, .run = show_view, .value = VIEW_CLUSTER},
@@ -314,7 +314,7 @@ static const struct action rows[] = {
      N_("go to the previous pane"),
      ACTION_ANYWHERE, ACTION_LOCAL, .why_not = why_not_pane, .run = next_pane,
      .value = -1},
-    {"view.zoom", ACTION_MENU_VIEW, N_("This pane alone"), "z", NULL,
+    {"view.zoom", ACTION_MENU_VIEW, N_("This pane alone"), "z", N_("Big"),
      NULL, NULL, "",
      N_("show this pane alone, or all again"),
      ACTION_ANYWHERE, ACTION_LOCAL, .why_not = why_not_zoom, .act = tables_zoom},

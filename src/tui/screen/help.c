@@ -57,20 +57,20 @@ static const struct {
     enum glyph signs[HELP_SIGNS_MOST];
 } signs[] = {
     {N_("Grid"),
-     N_("%s verified, %s%s%s partly, %s missing, - nobody holds it, a-z "
+     N_("%s here, %s%s partly, %s missing, - nobody holds it, a-z "
         "from that peer, ? being checked, ! was bad"),
-     {GLYPH_BLOCK, GLYPH_DARK, GLYPH_MEDIUM, GLYPH_LIGHT, GLYPH_NONE}},
+     {GLYPH_BLOCK, GLYPH_MEDIUM, GLYPH_LIGHT, GLYPH_NONE}},
     {N_("File"),
-     N_("%s loading, %s sharing, ? being checked, ! needs you"),
-     {GLYPH_DOWN, GLYPH_UP}},
+     N_("%s new, %s here, %s not here, %s comes in, %s goes out, ! needs you"),
+     {GLYPH_LIT, GLYPH_DONE, GLYPH_NONE, GLYPH_DOWN, GLYPH_UP}},
     {N_("Lists"),
-     N_("> here, * marked; of members: %s numbers compared, ? unchecked"),
-     {GLYPH_DONE}},
+     N_("%s chosen, + marked; of members: %s numbers compared, ? unchecked"),
+     {GLYPH_CHOSEN, GLYPH_DONE}},
     {N_("Load"),
      N_("what a peer says of itself: uploads in use, queue, limit. "
         "Full bar: somebody else is asked."),
      {0}},
-    {N_("Cluster"),
+    {N_("Trackers"),
      N_("%s up, %s not quite, %s away"),
      {GLYPH_LIT, GLYPH_HALF_LIT, GLYPH_UNLIT}},
     {N_("Notices"),
@@ -610,8 +610,8 @@ static void draw_divider(struct canvas *c, int y, const char *title)
     struct draw_title t = {.title = title};
 
     draw_horizontal(c, 1, y, c->width - 2);
-    canvas_sign(c, 0, y, GLYPH_TEE_RIGHT, ROLE_FRAME);
-    canvas_sign(c, c->width - 1, y, GLYPH_TEE_LEFT, ROLE_FRAME);
+    canvas_sign(c, 0, y, GLYPH_TEE_RIGHT, ROLE_RULE);
+    canvas_sign(c, c->width - 1, y, GLYPH_TEE_LEFT, ROLE_RULE);
     draw_title(c, 2, y, c->width - 4, &t);
 }
 

@@ -189,10 +189,13 @@ static void hit_titles(struct canvas *c)
     }
 }
 
-void menu_draw_bar(const struct menu *m, struct canvas *c, const char *right)
+/* Over the tabs. */
+static void draw_titles(const struct menu *m, struct canvas *c)
 {
-    int menu, x, room;
+    struct canvas row = canvas_inside(c, 0, 0, c->width, 1);
+    int menu, x;
 
+    canvas_clear(&row);
     for (menu = MENU_FIRST; menu < ACTION_MENU_COUNT; menu++) {
         bool here = m->open && (int)m->which == menu;
         const char *title = action_menu_title((enum action_menu)menu);
@@ -209,17 +212,6 @@ void menu_draw_bar(const struct menu *m, struct canvas *c, const char *right)
         }
     }
     hit_titles(c);
-    room = c->width - menu_bar_width();
-    /* The parts are separated by two blanks or more; the last ones go first. */
-    while (right[0] != '\0' && cell_width(right) > room) {
-        const char *gap = strstr(right, "  ");
-
-        if (gap == NULL) {
-            return;
-        }
-        right = gap + strspn(gap, " ");
-    }
-    draw_right(c, c->width, 0, room, ROLE_TEXT, right);
 }
 
 static void draw_entry(struct canvas *c, int y, const struct action *a,
@@ -278,8 +270,8 @@ static void draw_entries(struct menu *m, struct canvas *c, bool framed,
         if (a->separator && i > 0 && y > 0) {
             draw_horizontal(&inner, 0, y - 1, inner.width);
             if (framed) {
-                canvas_sign(c, 0, y, GLYPH_TEE_RIGHT, ROLE_FRAME);
-                canvas_sign(c, c->width - 1, y, GLYPH_TEE_LEFT, ROLE_FRAME);
+                canvas_sign(c, 0, y, GLYPH_TEE_RIGHT, ROLE_RULE);
+                canvas_sign(c, c->width - 1, y, GLYPH_TEE_LEFT, ROLE_RULE);
             }
         }
         draw_entry(&inner, y, a, i == m->entry,
@@ -317,7 +309,7 @@ void menu_draw(struct menu *m, struct canvas *c, const struct ui *ui)
     }
     box = canvas_inside(c, x, 1, MENU_WIDTH, height);
     canvas_clear(&box);
-    hit_titles(c);
+    draw_titles(m, c);
     canvas_hit_nothing(&box);
     draw_frame(&box, 0, 0, MENU_WIDTH, height);
     draw_entries(m, &box, true, ui);

@@ -38,11 +38,8 @@ const struct action *menu_key(struct menu *m, int key);
 /* The entry that the menu points at. */
 const struct action *menu_entry(const struct menu *m);
 
-/* The bar in row 0; `right` at its end, as much of it as fits. */
-void menu_draw_bar(const struct menu *m, struct canvas *c, const char *right);
-
-/* The open menu, below the bar, or as a page of its own on small screens.
- * `ui` says what is possible now; NULL: everything. */
+/* The open menu, below the titles of all, or as a page of its own on small
+ * screens. `ui` says what is possible now; NULL: everything. */
 void menu_draw(struct menu *m, struct canvas *c, const struct ui *ui);
 
 #endif /* P2P_TUI_MENU_H */

@@ -24,6 +24,7 @@
 #include "tui/ui/setup.h"
 #include "tui/form/sharing.h"
 #include "tui/screen/statusline.h"
+#include "tui/screen/tabs.h"
 #include "tui/ui/tables.h"
 #include "tui/ui/argument.h"
 #include "tui/ui/ui.h"
@@ -750,11 +751,8 @@ void screen_draw(struct screen *s, struct cells *cells)
             views_draw(ui, &top);
             hits_identify(&cells->hits, row_id, ui);
         }
-        if (layout >= LAYOUT_NARROW) {
-            char session[256];
-
-            statusline_session(ui, all.width, session, sizeof(session));
-            menu_draw_bar(&s->menu, &top, session);
+        if (layout >= LAYOUT_NARROW && !s->menu.open) {
+            tabs_draw(ui, &top);
         }
     }
     for (i = page + 1; i < ui->dialog_count; i++) {

@@ -9,10 +9,10 @@
 
 #include "tui/command/action.h"
 #include "tui/command/perform.h"
-#include "tui/pane/cluster_words.h"
 #include "tui/terminal/draw.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/notice.h"
+#include "tui/ui/panes.h"
 #include "tui/ui/tables.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
@@ -21,9 +21,10 @@
 #include "util/units.h"
 
 enum {
-    STATUS_WIDE = 110, /* columns from which rates are written out */
+    STATUS_WIDE = 100, /* columns from which rates are written out */
     STATUS_TIGHT = 60, /* columns below which blanks are saved */
     STATUS_MICRO = 40,
+    STATUS_KEYS = 32, /* that the last line names at most */
 };
 
 /* The order of the line of keys. */
@@ -35,68 +36,60 @@ static int draw_level(struct canvas *c, int x, int y, enum notice_level level)
     return 2;
 }
 
-/* The total rates as they stand at the right. */
-struct rates {
-    char down[UNITS_TEXT], up[UNITS_TEXT], disk[96];
-    int width; /* 0: not known yet */
-};
-
-static void make_rates(const struct event *e, int columns, struct rates *r)
+static void add_rate(struct phrase *p, int columns, bool up, uint64_t rate,
+                     uint64_t limit)
 {
-    bool wide = columns >= STATUS_WIDE;
+    const char *(*say)(uint64_t, char *) =
+        columns >= STATUS_WIDE ? units_rate : units_short;
+    char text[UNITS_TEXT];
+
+    phrase_sign(p, up ? ROLE_OUT : ROLE_HAVE, up ? GLYPH_UP : GLYPH_DOWN);
+    phrase_add(p, rate > 0 ? ROLE_TEXT : ROLE_FRAME, "%s%s",
+               columns < STATUS_TIGHT ? "" : " ",
+               rate > 0 ? say(rate, text) : "0");
+    if (limit > 0 && columns >= STATUS_MICRO) {
+        say(limit, text);
+        phrase_add(p, ROLE_FRAME, _(" of %s"), units_round(text));
+    }
+}
+
+static void add_free_space(struct phrase *p, const struct event *e)
+{
     char size[UNITS_TEXT];
 
-    memset(r, 0, sizeof(*r));
+    if (e != NULL && e->disk_free > 0) {
+        phrase_add(p, ROLE_FRAME, _("   %s free"),
+                   units_size(e->disk_free, size));
+    }
+}
+
+/* The total rates with their limits, as they stand at the right. */
+static void make_rates(const struct event *e, int columns, struct phrase *p)
+{
     if (e == NULL) {
         return;
     }
-    if (wide) {
-        units_rate(e->rate_down, r->down);
-        units_rate(e->rate_up, r->up);
-        if (e->disk_free > 0) {
-            snprintf(r->disk, sizeof(r->disk), _("   disk %s free"),
-                     units_size(e->disk_free, size));
-        }
-    } else {
-        units_short(e->rate_down, r->down);
-        units_short(e->rate_up, r->up);
+    add_rate(p, columns, false, e->rate_down, 0);
+    phrase_add(p, ROLE_TEXT, "%*s",
+               columns >= STATUS_WIDE    ? 3
+               : columns >= STATUS_TIGHT ? 2
+                                         : 1,
+               "");
+    add_rate(p, columns, true, e->rate_up, 0);
+    if (columns >= STATUS_WIDE) {
+        add_free_space(p, e);
     }
-    r->width = (int)(strlen(r->down) + strlen(r->up)) +
-               (columns < STATUS_TIGHT ? 3 : 6) + (wide ? 1 : 0) +
-               cell_width(r->disk);
-}
-
-static void draw_rates(const struct rates *r, struct canvas *c, int y)
-{
-    bool tight = c->width < STATUS_TIGHT;
-    int x = c->width - r->width;
-
-    if (r->width == 0) {
-        return;
-    }
-    canvas_sign(c, x, y, GLYPH_DOWN, ROLE_TEXT);
-    x += tight ? 1 : 2;
-    x += canvas_text(c, x, y, 16, ROLE_TEXT, r->down);
-    x += tight ? 1 : c->width >= STATUS_WIDE ? 3 : 2;
-    canvas_sign(c, x, y, GLYPH_UP, ROLE_TEXT);
-    x += tight ? 1 : 2;
-    x += canvas_text(c, x, y, 16, ROLE_TEXT, r->up);
-    canvas_text(c, x, y, 40, ROLE_TEXT, r->disk);
+    phrase_add(p, ROLE_TEXT, "%s", columns < STATUS_TIGHT ? "" : " ");
 }
 
 static void draw_toast(const struct ui *ui, struct canvas *c, int y, int room)
 {
     const struct toast *t = &ui->toast;
     bool tight = c->width < STATUS_TIGHT;
-    char clock[WORDING_MAX], more[32] = "";
+    char more[32] = "";
     int x = tight ? 0 : 1, left;
 
     x += draw_level(c, x, y, t->level);
-    if (!tight && c->width < STATUS_WIDE) {
-        x += canvas_text(c, x, y, wording_clock_width(false), ROLE_FRAME,
-                         wording_clock(t->time, false, clock));
-        x++;
-    }
     if (t->missed > 0) {
         snprintf(more, sizeof(more), _("  (+%u more)"), t->missed);
     }
@@ -108,26 +101,16 @@ static void draw_toast(const struct ui *ui, struct canvas *c, int y, int room)
 /* A small screen has room for the trackers or for a notice. */
 static void draw_micro(const struct ui *ui, struct canvas *c, int y)
 {
-    const struct event *rates = ui->model.rates, *s = ui->model.session;
-    char down[UNITS_TEXT], up[UNITS_TEXT];
-    int x = 0;
+    struct phrase p = {0};
 
     if (ui->toast.text != NULL) {
         draw_toast(ui, c, y, c->width);
         return;
     }
-    if (rates != NULL) {
-        canvas_sign(c, 0, y, GLYPH_DOWN, ROLE_TEXT);
-        x = 1 + canvas_text(c, 1, y, 8, ROLE_TEXT,
-                            units_short(rates->rate_down, down));
-        canvas_sign(c, x + 1, y, GLYPH_UP, ROLE_TEXT);
-        x += 2 + canvas_text(c, x + 2, y, 8, ROLE_TEXT,
-                             units_short(rates->rate_up, up));
-    }
-    if (s != NULL) {
-        draw_format(c, x + 2, y, c->width - x - 2, ROLE_TEXT, _("%u/%u up"),
-                    s->session.trackers_up, s->session.trackers_total);
-    }
+    make_rates(ui->model.rates, c->width, &p);
+    phrase_add(&p, ROLE_TEXT, "  ");
+    panes_lamp(ui, false, &p);
+    phrase_draw(&p, c, 0, y, c->width);
 }
 
 /* What is wrong with the session, and what is done about it. For free(). */
@@ -144,7 +127,7 @@ static char *trouble_text(const struct event *s)
 
 /* On a narrow screen a sentence is worth more than the rates, which the rows of
  * the list show too. */
-static int room_for(const char *text, struct canvas *c, const struct rates *r)
+static int room_for(const char *text, struct canvas *c, const struct phrase *r)
 {
     int room = c->width - r->width - (r->width > 0 ? 1 : 0);
 
@@ -251,7 +234,7 @@ static bool reminds(const struct ui *ui, int room, char *out, size_t size)
 }
 
 static int draw_sentence(const struct ui *ui, struct canvas *c, int y,
-                         const struct rates *r)
+                         const struct phrase *r)
 {
     const struct event *s = ui->model.session;
     enum notice_level level = NOTICE_INFO;
@@ -291,15 +274,23 @@ static int draw_sentence(const struct ui *ui, struct canvas *c, int y,
 
 void statusline_draw(const struct ui *ui, struct canvas *c, int y)
 {
-    struct rates rates;
+    struct phrase rates = {0}, space = {0};
+    int used;
 
     if (c->width < STATUS_MICRO) {
         draw_micro(ui, c, y);
         return;
     }
     make_rates(ui->model.rates, c->width, &rates);
-    if (draw_sentence(ui, c, y, &rates) < c->width) {
-        draw_rates(&rates, c, y);
+    used = draw_sentence(ui, c, y, &rates);
+    if (used == 0 && c->width < STATUS_TIGHT) {
+        phrase_draw(&rates, c, 0, y, c->width);
+        add_free_space(&space, ui->model.rates);
+        if (rates.width + space.width <= c->width) {
+            phrase_draw(&space, c, c->width - space.width, y, space.width);
+        }
+    } else if (used < c->width) {
+        phrase_draw(&rates, c, c->width - rates.width, y, rates.width);
     }
 }
 
@@ -380,7 +371,7 @@ static int draw_key(struct canvas *c, int x, int y, int end, const char *key,
         return x;
     }
     used = canvas_text(c, x, y, end - x, ROLE_KEY, shown);
-    canvas_text(c, x + used + 1, y, end - x, ROLE_TEXT, what);
+    canvas_text(c, x + used + 1, y, end - x, ROLE_FRAME, what);
     canvas_hit_key(c, x, y, width, key_from_name(key, strlen(key)));
     return x + width + 2;
 }
@@ -446,107 +437,106 @@ static void pick_key(const char *keys, bool fkeys, char *out, size_t size)
     snprintf(out, size, "%.*s", (int)strcspn(word, " "), word);
 }
 
-static int draw_actions(struct canvas *c, int x, int y, int end,
-                        const struct ui *ui, bool fkeys)
+/* The line of keys while it is filled. */
+struct key_line {
+    const struct ui *ui;
+    struct canvas *c;
+    int x, y, end;
+    bool fkeys;
+    const struct action *named[STATUS_KEYS];
+    int count;
+};
+
+static void name_action(struct key_line *l, const struct action *a)
 {
-    int order;
-    size_t i;
+    const char *word = perform_meaning(l->ui, a)->bar;
+    char key[KEY_NAME_MAX];
 
-    for (order = 0; order < BAR_ORDERS; order++) {
-        for (i = 0; i < action_count(); i++) {
-            const struct action *a = action_at(i);
-            char key[16];
+    for (int i = 0; i < l->count; i++) {
+        word = l->named[i] == a ? NULL : word;
+    }
+    if (word != NULL && l->count < STATUS_KEYS) {
+        l->named[l->count++] = a;
+        pick_key(a->key, l->fkeys, key, sizeof(key));
+        l->x = draw_key(l->c, l->x, l->y, l->end, key, _(word));
+    }
+}
 
-            if (!is_wanted(ui, a, order)) {
-                continue;
-            }
-            pick_key(a->key, fkeys, key, sizeof(key));
-            x = draw_key(c, x, y, end, key, _(perform_meaning(ui, a)->bar));
+/* Those that the pane wants in front; a narrow screen has only letters. */
+static void name_first(struct key_line *l)
+{
+    const struct tables *v = tables_of(l->ui);
+    const char *keys = v->view->panes[v->focus].keys;
+    char key[KEY_NAME_MAX];
+
+    for (; keys != NULL && *keys != '\0'; keys += strspn(keys, " ")) {
+        const struct action *a;
+
+        pick_key(keys, false, key, sizeof(key));
+        keys += strlen(key);
+        a = action_for_key(key, tables_contexts(l->ui));
+        if (l->c->width < STATUS_TIGHT && key[1] != '\0') {
+            continue;
+        }
+        if (strcmp(key, "Space") == 0 && v->table[v->focus].count > 0) {
+            l->x = draw_key(l->c, l->x, l->y, l->end, key, _("Mark"));
+        } else if (a != NULL && perform_why_not(l->ui, a) == NULL) {
+            name_action(l, a);
         }
     }
-    return x;
+}
+
+static void name_actions(struct key_line *l)
+{
+    name_first(l);
+    for (int order = 0; order < BAR_ORDERS; order++) {
+        for (size_t i = 0; i < action_count(); i++) {
+            if (is_wanted(l->ui, action_at(i), order)) {
+                name_action(l, action_at(i));
+            }
+        }
+    }
+    draw_key(l->c, l->x, l->y, l->end, ":", _("Cmd"));
+}
+
+/* What q does, and with room what becomes of the transfers. */
+static void say_quit(const struct ui *ui, bool in_full, char *out, size_t size)
+{
+    unsigned in, taken;
+
+    model_moving(&ui->model, &in, &taken);
+    if (ui->view_id != VIEW_MAIN) {
+        snprintf(out, size, "%s", _("Back"));
+    } else if (in_full && in + taken > 0) {
+        snprintf(out, size,
+                 ngettext("Quit, %u transfer stops", "Quit, %u transfers stop",
+                          in + taken),
+                 in + taken);
+    } else {
+        snprintf(out, size, "%s", _("Quit"));
+    }
 }
 
 void statusline_keys(const struct ui *ui, struct canvas *c, int y, bool fkeys)
 {
-    bool tight = c->width < STATUS_TIGHT;
-    const char *menu_key = fkeys ? "F9" : "m", *help_key = fkeys ? "F1" : "?";
-    const char *menu = _("Menu"), *help = _("Help"), *quit = _("Quit");
-    const char *command = _("Cmd");
-    int fixed = cell_width(menu) + cell_width(help) + (fkeys ? 8 : 6);
-    int x = tight ? 0 : 1;
+    bool tight = c->width < STATUS_TIGHT, micro = c->width < STATUS_MICRO;
+    const char *menu = _("Menu"), *help = _("Help");
+    struct key_line l = {ui, c, tight ? 0 : 1, y, .fkeys = fkeys && !micro};
+    int x = c->width - cell_width(menu) - cell_width(help) - (fkeys ? 8 : 6);
+    char quit[WORDING_SENTENCE];
 
-    if (c->width < STATUS_MICRO) {
-        x = draw_key(c, 0, y, c->width, "m", menu) - 1;
-        x = draw_key(c, x, y, c->width, "?", help) - 1;
-        draw_key(c, x, y, c->width, "q", quit);
-        return;
-    }
-    if (!tight) {
-        fixed += cell_width(command) + 4;
-    }
-    x = draw_actions(c, x, y, c->width - fixed - 2, ui, fkeys);
-    if (!tight) {
-        x = draw_key(c, x, y, c->width, ":", command);
-    }
-    x = draw_key(c, x, y, c->width, menu_key, menu);
-    draw_key(c, x, y, c->width, help_key, help);
+    say_quit(ui, c->width >= STATUS_WIDE, quit, sizeof(quit));
+    x = micro ? 0 : tight ? x : x - cell_width(quit) - 5;
+    l.end = x - 2;
+    name_actions(&l);
+    x = draw_key(c, x, y, c->width, l.fkeys ? "F9" : "m", menu) -
+        (micro ? 1 : 0);
+    x = draw_key(c, x, y, c->width, l.fkeys ? "F1" : "?", help) -
+        (micro ? 1 : 0);
+    draw_key(c, x, y, c->width, "q", quit);
 }
 
 void statusline_hint(struct canvas *c, int y, const char *hint)
 {
     draw_keys(c, c->width < STATUS_TIGHT ? 0 : 1, y, hint);
-}
-
-/* "leader t2   " where trackers are looked at. */
-static const char *leader_text(const struct ui *ui, char *out, size_t size)
-{
-    const struct row_tracker *t =
-        ui->view_id == VIEW_CLUSTER ? cluster_facts(ui).leader : NULL;
-    char name[CLUSTER_TEXT];
-
-    out[0] = '\0';
-    if (t != NULL) {
-        snprintf(out, size, _("leader %.20s   "),
-                 cluster_name(ui, t, true, name));
-    }
-    return out;
-}
-
-void statusline_session(const struct ui *ui, int width, char *out, size_t size)
-{
-    const struct event_session *s =
-        ui->model.session == NULL ? NULL : &ui->model.session->session;
-    const char *user = model_user(&ui->model);
-    const char *port;
-    char leader[48];
-    int host;
-
-    out[0] = '\0';
-    if (s == NULL) {
-        return;
-    }
-    if (s->tracker == NULL) {
-        snprintf(out, size, "%s", _("no tracker"));
-        return;
-    }
-    port = strrchr(s->tracker, ':');
-    host = port == NULL ? (int)strlen(s->tracker) : (int)(port - s->tracker);
-    if (user == NULL) {
-        user = intl_in_context(NC_("session", "not logged in"));
-    }
-    if (width >= STATUS_WIDE) {
-        snprintf(out, size, _("%s @ %.*s   trackers %u/%u up   %s%s"), user,
-                 host, s->tracker, s->trackers_up, s->trackers_total,
-                 leader_text(ui, leader, sizeof(leader)),
-                 s->connected ? "TLS 1.3" : "");
-    } else {
-        snprintf(out, size, _("%s@%.*s  %u/%u up%s"), user, host, s->tracker,
-                 s->trackers_up, s->trackers_total, width < 80 ? "" : "  TLS");
-        if (model_user(&ui->model) == NULL ||
-            cell_width(out) > width - menu_bar_width()) {
-            snprintf(out, size, _("%s  %u/%u up"), user, s->trackers_up,
-                     s->trackers_total);
-        }
-    }
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* statusline: the two rows at the bottom, and who is logged in. */
+/* statusline: the two rows at the bottom. */
 #ifndef P2P_TUI_STATUSLINE_H
 #define P2P_TUI_STATUSLINE_H
 
@@ -36,8 +36,5 @@ void statusline_keys(const struct ui *ui, struct canvas *c, int y, bool fkeys);
 
 /* "Key What  Key What": whole pairs, as many as fit. */
 void statusline_hint(struct canvas *c, int y, const char *hint);
-
-/* "alice@t2.lab  3/3 up  TLS". */
-void statusline_session(const struct ui *ui, int width, char *out, size_t size);
 
 #endif /* P2P_TUI_STATUSLINE_H */

@@ -162,6 +162,7 @@ static void take_settings(struct tui *t)
     bool mouse = settings_on(s, SETTING_MOUSE);
 
     term_set_style(t->term, &style);
+    t->cells.has_tones = style.colors == THEME_256;
     t->frame_ms = 1000 / settings_number(s, SETTING_REFRESH);
     if (mouse != t->mouse_setting) {
         t->mouse_setting = mouse;
@@ -353,6 +354,9 @@ static void read_keys(struct tui *t)
         case TERM_GONE:
             leave(t);
             return;
+        case TERM_BACKGROUND:
+            screen_ui(t->screen)->dirty = true;
+            continue;
         case TERM_FOCUS:
             outside_focus(&t->outside, in.key != 0);
             continue;

@@ -307,6 +307,37 @@ void canvas_highlight(struct canvas *c, int x, int y, int width,
     }
 }
 
+void canvas_ground(struct canvas *c, int x, int y, int width,
+                   enum theme_role ground)
+{
+    for (int at = c->x + x; at < c->x + x + width; at++) {
+        if (is_visible(c, at, c->y + y)) {
+            cell_at(c, at, c->y + y)->ground = (uint8_t)ground;
+        }
+    }
+}
+
+static bool is_word(struct canvas *c, int x, int y)
+{
+    const struct cell *cell = is_visible(c, x, y) ? cell_at(c, x, y) : &blank;
+
+    return (cell->character != ' ' || cell->width == 0) &&
+           (cell->role == ROLE_TEXT || cell->role == ROLE_TITLE);
+}
+
+void canvas_choose(struct canvas *c, int y, enum theme_role ground)
+{
+    int x = c->clip_left, row = c->y + y;
+
+    canvas_ground(c, 0, y, c->width, ground);
+    while (x < c->clip_right && !is_word(c, x, row)) {
+        x++;
+    }
+    for (; is_word(c, x, row) || is_word(c, x + 1, row); x++) {
+        cell_at(c, x, row)->role = ROLE_TITLE;
+    }
+}
+
 void canvas_cursor(struct canvas *c, int x, int y, bool shown)
 {
     x = larger(smaller(c->x + x, c->clip_right - 1), c->clip_left);

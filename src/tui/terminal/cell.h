@@ -27,6 +27,7 @@ struct cell {
     uint8_t width;              /* 1, 2, or 0 for the right half of a 2 */
     uint8_t role;               /* enum theme_role */
     uint8_t attributes;         /* THEME_... on top of the role's own */
+    uint8_t ground;             /* enum theme_role; ROLE_TEXT: none */
 };
 
 /* A screen. The cells of row y start at cells[y * width]. */
@@ -35,6 +36,7 @@ struct cells {
     struct cell *cells;     /* owned */
     int cursor_x, cursor_y; /* where the focus is */
     bool cursor_shown;      /* a text is being typed there */
+    bool has_tones;         /* the terminal tells them apart */
     struct hits hits;       /* what answers to the mouse */
 };
 
@@ -78,6 +80,14 @@ int canvas_text(struct canvas *c, int x, int y, int room, enum theme_role role,
 /* Add attributes to cells of a row. */
 void canvas_highlight(struct canvas *c, int x, int y, int width,
                       unsigned attributes);
+
+/* Lay a ground under what has been drawn there. */
+void canvas_ground(struct canvas *c, int x, int y, int width,
+                   enum theme_role ground);
+
+/* The same for a whole row, whose first words become a title: that is what a
+ * terminal without grounds shows of it. */
+void canvas_choose(struct canvas *c, int y, enum theme_role ground);
 
 /* Put the terminal's cursor here; the last call of a frame counts. */
 void canvas_cursor(struct canvas *c, int x, int y, bool shown);

@@ -122,7 +122,7 @@ void draw_horizontal(struct canvas *c, int x, int y, int width)
     int i;
 
     for (i = 0; i < width; i++) {
-        canvas_sign(c, x + i, y, GLYPH_HORIZONTAL, ROLE_FRAME);
+        canvas_sign(c, x + i, y, GLYPH_HORIZONTAL, ROLE_RULE);
     }
 }
 
@@ -131,7 +131,7 @@ void draw_vertical(struct canvas *c, int x, int y, int height)
     int i;
 
     for (i = 0; i < height; i++) {
-        canvas_sign(c, x, y + i, GLYPH_VERTICAL, ROLE_FRAME);
+        canvas_sign(c, x, y + i, GLYPH_VERTICAL, ROLE_RULE);
     }
 }
 
@@ -144,24 +144,10 @@ void draw_frame(struct canvas *c, int x, int y, int width, int height)
     draw_horizontal(c, x + 1, bottom, width - 2);
     draw_vertical(c, x, y + 1, height - 2);
     draw_vertical(c, right, y + 1, height - 2);
-    canvas_sign(c, x, y, GLYPH_TOP_LEFT, ROLE_FRAME);
-    canvas_sign(c, right, y, GLYPH_TOP_RIGHT, ROLE_FRAME);
-    canvas_sign(c, x, bottom, GLYPH_BOTTOM_LEFT, ROLE_FRAME);
-    canvas_sign(c, right, bottom, GLYPH_BOTTOM_RIGHT, ROLE_FRAME);
-}
-
-void draw_across(struct canvas *c, int y, int width)
-{
-    draw_horizontal(c, 1, y, width - 2);
-    canvas_sign(c, 0, y, GLYPH_TEE_RIGHT, ROLE_FRAME);
-    canvas_sign(c, width - 1, y, GLYPH_TEE_LEFT, ROLE_FRAME);
-}
-
-void draw_splitter(struct canvas *c, int x, int top, int bottom)
-{
-    draw_vertical(c, x, top + 1, bottom - top - 1);
-    canvas_sign(c, x, top, GLYPH_TEE_DOWN, ROLE_FRAME);
-    canvas_sign(c, x, bottom, GLYPH_TEE_UP, ROLE_FRAME);
+    canvas_sign(c, x, y, GLYPH_TOP_LEFT, ROLE_RULE);
+    canvas_sign(c, right, y, GLYPH_TOP_RIGHT, ROLE_RULE);
+    canvas_sign(c, x, bottom, GLYPH_BOTTOM_LEFT, ROLE_RULE);
+    canvas_sign(c, right, bottom, GLYPH_BOTTOM_RIGHT, ROLE_RULE);
 }
 
 /* Returns the columns used by the part that says which pane it is. */
@@ -190,7 +176,7 @@ int draw_title(struct canvas *c, int x, int y, int width,
     if (t->more != NULL && t->more[0] != '\0' && left >= 6) {
         int more;
 
-        canvas_sign(c, x + used, y, GLYPH_HORIZONTAL, ROLE_FRAME);
+        canvas_sign(c, x + used, y, GLYPH_HORIZONTAL, ROLE_RULE);
         canvas_put(c, x + used + 1, y, ' ', ROLE_TEXT);
         used += 2;
         more = draw_name(c, x + used, y, width - used - 1, ROLE_TEXT, t->more);
@@ -225,30 +211,23 @@ int draw_percent(uint64_t part, uint64_t whole)
     return percent == 0 && part > 0 ? 1 : percent;
 }
 
+void draw_bar_in(struct canvas *c, int x, int y, int width, int percent,
+                 enum theme_role role)
+{
+    int filled = width * percent / 100;
+
+    for (int i = 0; i < width; i++) {
+        bool is_full = i < filled || (i == 0 && percent > 0);
+
+        canvas_sign(c, x + i, y, is_full ? GLYPH_BLOCK : GLYPH_NONE,
+                    is_full ? role : ROLE_RULE);
+    }
+}
+
 void draw_bar(struct canvas *c, int x, int y, int width, uint64_t part,
               uint64_t whole)
 {
-    /* In thirds of a column. */
-    int filled = 0;
-    int i;
-
-    if (width > 0 && whole > 0) {
-        filled =
-            part >= whole
-                ? width * 3
-                : (int)((double)part / (double)whole * (double)width * 3.0);
-    }
-    for (i = 0; i < width; i++) {
-        int here = filled - i * 3;
-        enum glyph sign = GLYPH_LIGHT;
-
-        if (here >= 3) {
-            sign = GLYPH_BLOCK;
-        } else if (here >= 1) {
-            sign = here == 1 ? GLYPH_MEDIUM : GLYPH_DARK;
-        }
-        canvas_sign(c, x + i, y, sign, here >= 3 ? ROLE_HAVE : ROLE_PART);
-    }
+    draw_bar_in(c, x, y, width, draw_percent(part, whole), ROLE_HAVE);
 }
 
 void draw_spark(struct canvas *c, int x, int y, int width,
@@ -429,8 +408,8 @@ void draw_keys(struct canvas *c, int x, int y, const char *hint)
         int width = cell_text_width(pair, length);
 
         if (x + width <= c->width) {
-            canvas_text(c, x, y, width, ROLE_TEXT, pair);
-            canvas_highlight(c, x, y, cell_text_width(pair, key), THEME_BOLD);
+            canvas_text(c, x, y, width, ROLE_FRAME, pair);
+            canvas_text(c, x, y, cell_text_width(pair, key), ROLE_KEY, pair);
             canvas_hit_key(c, x, y, width, key_from_name(pair, key));
             x += width + 2;
         }

@@ -36,12 +36,6 @@ void draw_vertical(struct canvas *c, int x, int y, int height);
 /* The outline of the rectangle. */
 void draw_frame(struct canvas *c, int x, int y, int width, int height);
 
-/* A line of the frame across the whole canvas with what meets it. */
-void draw_across(struct canvas *c, int y, int width);
-
-/* A vertical line between two horizontal ones, both included. */
-void draw_splitter(struct canvas *c, int x, int top, int bottom);
-
 /* A title in a frame's line, from column `x` on: " Files " or "[Files]",
  * then `more`, and `right` at the end, which gives way first. */
 struct draw_title {
@@ -58,7 +52,9 @@ int draw_title(struct canvas *c, int x, int y, int width,
 /* Part of a whole in percent: 100 only when complete, 0 only when nothing. */
 int draw_percent(uint64_t part, uint64_t whole);
 
-/* A bar of `width` columns, a third of a column fine. */
+/* A bar of `width` columns: empty only for nothing, full only for all. */
+void draw_bar_in(struct canvas *c, int x, int y, int width, int percent,
+                 enum theme_role role);
 void draw_bar(struct canvas *c, int x, int y, int width, uint64_t part,
               uint64_t whole);
 

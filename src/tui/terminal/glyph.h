@@ -28,11 +28,12 @@ enum glyph {
     GLYPH_TEE_UP,
     GLYPH_TEE_RIGHT,
     GLYPH_TEE_LEFT,
+    GLYPH_HEAVY, /* the line of the pane in use */
+    GLYPH_THUMB, /* of a scroll bar */
     GLYPH_CROSS,
     GLYPH_NONE, /* shades of a grid cell, from empty to full */
     GLYPH_LIGHT,
     GLYPH_MEDIUM,
-    GLYPH_DARK,
     GLYPH_BLOCK,
     GLYPH_SPARK_1, /* eight heights of a sparkline */
     GLYPH_SPARK_2,
@@ -55,6 +56,10 @@ enum glyph {
     GLYPH_LIT, /* a lamp: works, partly, not */
     GLYPH_HALF_LIT,
     GLYPH_UNLIT,
+    GLYPH_CHOSEN, /* before the row in use */
+    GLYPH_DASH,   /* of a limit */
+    GLYPH_INTO,   /* between the parts of a path; after a value to turn */
+    GLYPH_OUT_OF,
     GLYPH_CUT,     /* stands where a name was cut */
     GLYPH_UNKNOWN, /* a character that must not be shown */
     GLYPH_COUNT

@@ -83,6 +83,7 @@ static int feed_escape(struct input *in, int unit)
         in->state = INPUT_IN_STRING;
         in->introducer = unit;
         in->escaped = false;
+        memset(in->answer, 0, sizeof(in->answer));
         return KEY_NONE;
     case INPUT_PASTE_START:
         start_paste(in);
@@ -93,18 +94,28 @@ static int feed_escape(struct input *in, int unit)
 }
 
 /* A string ends with BEL or ST. When nothing follows its introducer it was a
- * person who held Alt. */
+ * person who held Alt. The answer that we asked for may come in parts, and its
+ * letters must not become keys. */
 static int feed_string(struct input *in, int unit)
 {
     int introducer = in->introducer;
+    size_t length = strlen(in->answer);
+    bool has_room = length < INPUT_ANSWER_MAX - 1;
+    bool is_answer =
+        has_room && length > 0 &&
+        strncmp(in->answer, "11;rgb", length < 6 ? length : 6) == 0;
 
     in->introducer = KEY_NONE;
     if (unit == INPUT_PAUSE) {
-        in->state = INPUT_PLAIN;
+        in->state = is_answer ? INPUT_IN_STRING : INPUT_PLAIN;
         return introducer == KEY_NONE ? KEY_NONE : KEY_ALT + introducer;
     }
     if (unit == '\a' || unit == 0x9c || (in->escaped && unit == '\\')) {
         in->state = INPUT_PLAIN;
+        return is_answer ? INPUT_ANSWER : KEY_NONE;
+    }
+    if (has_room && unit != KEY_ESCAPE) {
+        in->answer[length] = unit < 0x80 ? (char)unit : '?';
     }
     in->escaped = unit == KEY_ESCAPE;
     return KEY_NONE;

@@ -33,11 +33,13 @@ enum {
     TERM_FOCUS_IN,
     TERM_FOCUS_OUT,
     TERM_RESTORE_MAX = 512, /* bytes that undo all modes */
-    TERM_STACK = 65536,     /* bytes for handlers of a broken stack */
-    TERM_CRASH_MAX = 512,   /* bytes of what a crash says */
+    TERM_PAIRS = 255,
+    TERM_STACK = 65536,   /* bytes for handlers of a broken stack */
+    TERM_CRASH_MAX = 512, /* bytes of what a crash says */
 };
 
 #define PASTE_AND_FOCUS_ON "\033[?2004h\033[?1004h"
+#define ASK_BACKGROUND "\033]11;?\033\\"
 #define TITLE_KEEP "\033[22;2t" /* on the terminal's stack of titles */
 #define TITLE_BACK "\033[23;2t"
 #define MOUSE_AND_PASTE_OFF \
@@ -51,8 +53,11 @@ struct terminal {
     struct cells shown; /* what is on the terminal */
     bool all_is_old;    /* draw everything next time */
     bool mouse;
-    int color_count;     /* 0: it has none */
-    bool has_own_colors; /* to which -1 stands */
+    int color_count;                     /* 0: it has none */
+    bool has_own_colors;                 /* to which -1 stands */
+    bool was_asked;                      /* for its background */
+    struct theme_look pairs[TERM_PAIRS]; /* of colours, made on first use */
+    short pair_count;
 };
 
 /* Signal handlers can reach nothing else. */
@@ -259,27 +264,47 @@ int term_colors(const struct terminal *t)
     return t->color_count;
 }
 
+/* Bytes for the terminal that curses does not know of. */
+static void send(const char *text)
+{
+    fd_write_all(STDOUT_FILENO, text, strlen(text));
+}
+
+static short pair_of(struct terminal *t, struct theme_look look)
+{
+    for (short i = 0; i < t->pair_count; i++) {
+        if (t->pairs[i].color == look.color && t->pairs[i].back == look.back) {
+            return (short)(i + 1);
+        }
+    }
+    if (t->style.colors == THEME_MONO || (look.color < 0 && look.back < 0) ||
+        t->pair_count == TERM_PAIRS || t->pair_count + 1 >= COLOR_PAIRS) {
+        return 0;
+    }
+    t->pairs[t->pair_count++] = look;
+    init_pair(t->pair_count, usable(t, look.color, COLOR_WHITE),
+              usable(t, look.back, COLOR_BLACK));
+    return t->pair_count;
+}
+
+/* Nobody waits for the answer: until it comes, the colours suit either. */
 void term_set_style(struct terminal *t, const struct theme_style *style)
 {
-    short back = usable(t, theme_background(style), COLOR_BLACK);
-    int role;
+    enum theme_name found = t->style.found;
 
     t->style = *style;
+    t->style.found = found;
     if (t->color_count < 8) {
         t->style.colors = THEME_MONO;
     }
-    if (t->style.colors != THEME_MONO) {
-        for (role = 0; role < ROLE_COUNT; role++) {
-            struct theme_look look = theme_look(style, (enum theme_role)role);
-
-            init_pair((short)(role + 1), usable(t, look.color, COLOR_WHITE),
-                      back);
-        }
-        init_pair(ROLE_CODE + 1, theme_look(style, ROLE_CODE).color,
-                  style->colors == THEME_256 ? 231 : COLOR_WHITE);
+    if (t->style.colors == THEME_256 && style->name == THEME_TERMINAL &&
+        !t->was_asked) {
+        t->was_asked = true;
+        send(ASK_BACKGROUND);
     }
-    bkgdset(' ' |
-            (t->style.colors == THEME_MONO ? 0 : COLOR_PAIR(ROLE_TEXT + 1)));
+    t->pair_count = 0;
+    bkgdset(' ' | (chtype)COLOR_PAIR(
+                      pair_of(t, theme_look(&t->style, ROLE_TEXT, ROLE_TEXT))));
     term_repaint(t);
 }
 
@@ -327,12 +352,6 @@ static void define_keys(void)
     for (i = 0; i < sizeof(keys) / sizeof(keys[0]); i++) {
         define_key(keys[i].text, keys[i].code);
     }
-}
-
-/* Bytes for the terminal that curses does not know of. */
-static void send(const char *text)
-{
-    fd_write_all(STDOUT_FILENO, text, strlen(text));
 }
 
 static void switch_extras(struct terminal *t, bool on)
@@ -546,11 +565,9 @@ void term_set_mouse(struct terminal *t, bool on)
 
 /* ---- Output ----------------------------------------------------------- */
 
-static attr_t attributes_of(const struct terminal *t, const struct cell *cell)
+static attr_t attributes_of(struct theme_look look, const struct cell *cell)
 {
-    unsigned bits =
-        theme_look(&t->style, (enum theme_role)cell->role).attributes ^
-        (cell->attributes & THEME_REVERSE);
+    unsigned bits = look.attributes ^ (cell->attributes & THEME_REVERSE);
     attr_t attributes = 0;
 
     bits |= cell->attributes & ~(unsigned)THEME_REVERSE;
@@ -569,18 +586,17 @@ static attr_t attributes_of(const struct terminal *t, const struct cell *cell)
     return attributes;
 }
 
-static void put_cell(const struct terminal *t, int x, int y,
-                     const struct cell *cell)
+static void put_cell(struct terminal *t, int x, int y, const struct cell *cell)
 {
     wchar_t text[CELL_MARKS + 2] = {(wchar_t)cell->character};
-    short pair = t->style.colors == THEME_MONO ? 0 : (short)(cell->role + 1);
+    struct theme_look look = theme_look(&t->style, cell->role, cell->ground);
     cchar_t out;
     int i;
 
     for (i = 0; i < CELL_MARKS; i++) {
         text[1 + i] = (wchar_t)cell->marks[i];
     }
-    setcchar(&out, text, attributes_of(t, cell), pair, NULL);
+    setcchar(&out, text, attributes_of(look, cell), pair_of(t, look), NULL);
     mvadd_wch(y, x, &out);
 }
 
@@ -709,6 +725,10 @@ static struct term_input made_of(struct terminal *t, int key)
     if (key == INPUT_PASTE_END) {
         in.kind = TERM_PASTE;
         in.text = t->input.paste;
+    } else if (key == INPUT_ANSWER) {
+        in.kind = TERM_BACKGROUND;
+        t->style.found = theme_of_answer(t->input.answer);
+        t->all_is_old = true;
     }
     return in;
 }

@@ -29,9 +29,10 @@ enum term_kind {
     TERM_NOTHING,
     TERM_KEY,
     TERM_PASTE,
-    TERM_CLICK, /* at x, y */
-    TERM_WHEEL, /* a turn there: key is KEY_ARROW_UP or KEY_ARROW_DOWN */
-    TERM_FOCUS, /* key: 1 it has the focus, 0 no longer */
+    TERM_CLICK,      /* at x, y */
+    TERM_WHEEL,      /* a turn there: key is KEY_ARROW_UP or KEY_ARROW_DOWN */
+    TERM_FOCUS,      /* key: 1 it has the focus, 0 no longer */
+    TERM_BACKGROUND, /* it has told whether it is dark: draw again */
     TERM_GONE
 };
 

@@ -3,150 +3,155 @@
 
 #include "tui/terminal/theme.h"
 
-#include <stddef.h>
+#include <stdlib.h>
 #include <string.h>
 
-/* Nobody tells us the terminal's background: these 256-colour numbers keep a
- * contrast of at least 3.6:1 against black and against white. Those of the
- * other themes have 4.5:1 against their background, high contrast 9:1. Eight
- * colours do without blue and yellow, which are hard to read in many
- * terminals. test_theme.c computes all of it. */
-static const struct theme_look terminal[ROLE_COUNT][THEME_COLORS] = {
-    [ROLE_TEXT] = {{-1, 0}, {-1, 0}, {-1, 0}},
-    [ROLE_FRAME] = {{-1, THEME_DIM}, {-1, 0}, {243, 0}},
-    [ROLE_TITLE] = {{-1, THEME_BOLD}, {-1, THEME_BOLD}, {-1, THEME_BOLD}},
-    [ROLE_HAVE] = {{-1, 0}, {6, 0}, {32, 0}},
-    [ROLE_PART] = {{-1, 0}, {6, 0}, {67, 0}},
-    [ROLE_ACCENT] = {{-1, THEME_BOLD}, {5, 0}, {166, 0}},
-    [ROLE_WARNING] = {{-1, THEME_BOLD}, {5, THEME_BOLD}, {166, THEME_BOLD}},
-    [ROLE_ERROR] = {{-1, THEME_REVERSE}, {1, THEME_BOLD}, {161, 0}},
-    [ROLE_OWN] = {{-1, THEME_UNDERLINE}, {-1, THEME_BOLD}, {98, 0}},
-    [ROLE_KEY] = {{-1, THEME_BOLD}, {-1, THEME_BOLD}, {-1, THEME_BOLD}},
+enum theme_palette {
+    MONO,
+    FEW, /* without blue and yellow, which are hard to read on dark */
+    FEW_LIGHT,
+    EITHER, /* for a terminal that does not tell its background */
+    DARK,
+    LIGHT,
+    CONTRAST,
+    PALETTES
 };
 
-/* The other themes, in 8 and in 256 colours. Without colours all are one. */
-enum { THEME_FEW, THEME_MANY, THEME_DEPTHS };
-
-static const struct theme_look dark[ROLE_COUNT][THEME_DEPTHS] = {
-    [ROLE_TEXT] = {{7, 0}, {252, 0}},
-    [ROLE_FRAME] = {{7, 0}, {245, 0}},
-    [ROLE_TITLE] = {{7, THEME_BOLD}, {252, THEME_BOLD}},
-    [ROLE_HAVE] = {{6, 0}, {74, 0}},
-    [ROLE_PART] = {{6, 0}, {110, 0}},
-    [ROLE_ACCENT] = {{5, 0}, {215, 0}},
-    [ROLE_WARNING] = {{5, THEME_BOLD}, {215, THEME_BOLD}},
-    [ROLE_ERROR] = {{1, THEME_BOLD}, {204, 0}},
-    [ROLE_OWN] = {{7, THEME_BOLD}, {141, 0}},
-    [ROLE_KEY] = {{7, THEME_BOLD}, {252, THEME_BOLD}},
+/* An entry is a colour, or the terminal's own, with attributes above it. */
+enum {
+    OWN = 256,
+    SHIFT = 9,
+    B = THEME_BOLD << SHIFT,
+    D = THEME_DIM << SHIFT,
+    R = THEME_REVERSE << SHIFT,
 };
 
-static const struct theme_look light[ROLE_COUNT][THEME_DEPTHS] = {
-    [ROLE_TEXT] = {{0, 0}, {235, 0}},
-    [ROLE_FRAME] = {{0, 0}, {241, 0}},
-    [ROLE_TITLE] = {{0, THEME_BOLD}, {235, THEME_BOLD}},
-    [ROLE_HAVE] = {{4, 0}, {25, 0}},
-    [ROLE_PART] = {{4, 0}, {60, 0}},
-    [ROLE_ACCENT] = {{5, 0}, {94, 0}},
-    [ROLE_WARNING] = {{5, THEME_BOLD}, {94, THEME_BOLD}},
-    [ROLE_ERROR] = {{1, THEME_BOLD}, {125, 0}},
-    [ROLE_OWN] = {{0, THEME_BOLD}, {55, 0}},
-    [ROLE_KEY] = {{0, THEME_BOLD}, {235, THEME_BOLD}},
+/* test_theme.c computes their contrasts, and how far they are from each other
+ * for eyes that do not tell red from green. */
+/* clang-format off */
+static const unsigned short entries[ROLE_COUNT][PALETTES] = {
+    [ROLE_TEXT] =         {OWN,   OWN,   0,     OWN,   252,   235,   231},
+    [ROLE_FRAME] =        {OWN|D, OWN|D, 0,     243,   245,   242,   252},
+    [ROLE_TITLE] =        {OWN|B, OWN|B, 0|B,   OWN|B, 252|B, 235|B, 231|B},
+    [ROLE_HAVE] =         {OWN,   6,     4,     32,    74,    26,    51},
+    [ROLE_PART] =         {OWN,   6,     4,     32,    74,    26,    153},
+    [ROLE_ACCENT] =       {OWN|B, 6,     4,     32,    74,    26,    51|B},
+    [ROLE_OUT] =          {OWN,   5,     5,     166,   208,   130,   214},
+    [ROLE_WARNING] =      {OWN|B, OWN|B, 0|B,   OWN|B, 228|B, 90|B,  226|B},
+    [ROLE_ERROR] =        {OWN|R, 1|B,   1|B,   161|B, 203|B, 88|B,  217|R},
+    [ROLE_OWN] =          {OWN,   OWN,   0,     OWN,   252,   235,   231},
+    [ROLE_KEY] =          {OWN|B, OWN|B, 0|B,   OWN|B, 252|B, 235|B, 231|B},
+    [ROLE_RULE] =         {OWN|D, OWN|D, 0|D,   241,   239,   250,   246},
+    [ROLE_ASH] =          {OWN|D, OWN|D, 0|D,   241,   238,   252,   244},
+    [ROLE_IN_TONE] =      {OWN,   6,     4,     25,    24,    110,   33},
+    [ROLE_IN_TONE + 1] =  {OWN,   6,     4,     32,    31,    67,    39},
+    [ROLE_IN_TONE + 2] =  {OWN,   6,     4,     38,    38,    31,    51},
+    [ROLE_IN_TONE + 3] =  {OWN|B, OWN|B, 0|B,   44,    80,    25,    159},
+    [ROLE_IN_TONE + 4] =  {OWN|B, OWN|B, 0|B,   OWN,   159,   17,    231},
+    [ROLE_OUT_TONE] =     {OWN,   5,     5,     130,   130,   215,   166},
+    [ROLE_OUT_TONE + 1] = {OWN,   5,     5,     166,   172,   172,   208},
+    [ROLE_OUT_TONE + 2] = {OWN,   5,     5,     208,   208,   130,   214},
+    [ROLE_OUT_TONE + 3] = {OWN|B, OWN|B, 0|B,   214,   215,   94,    222},
+    [ROLE_OUT_TONE + 4] = {OWN|B, OWN|B, 0|B,   OWN,   230,   52,    231},
+    [ROLE_ROW] =          {OWN,   OWN,   OWN,   OWN,   237,   253,   237},
+    [ROLE_ROW_IDLE] =     {OWN,   OWN,   OWN,   OWN,   235,   255,   234},
+    [ROLE_TAB] =          {OWN,   OWN,   OWN,   OWN,   24,    153,   19},
+    [ROLE_CODE] =         {OWN|R, 0,     0,     16,    16,    16,    16},
 };
+/* clang-format on */
 
-static const struct theme_look contrast[ROLE_COUNT][THEME_DEPTHS] = {
-    [ROLE_TEXT] = {{7, THEME_BOLD}, {231, 0}},
-    [ROLE_FRAME] = {{7, 0}, {252, 0}},
-    [ROLE_TITLE] = {{7, THEME_BOLD}, {231, THEME_BOLD}},
-    [ROLE_HAVE] = {{6, THEME_BOLD}, {51, 0}},
-    [ROLE_PART] = {{6, THEME_BOLD}, {153, 0}},
-    [ROLE_ACCENT] = {{7, THEME_BOLD | THEME_UNDERLINE}, {214, THEME_BOLD}},
-    [ROLE_WARNING] = {{7, THEME_BOLD | THEME_UNDERLINE},
-                      {226, THEME_BOLD | THEME_UNDERLINE}},
-    [ROLE_ERROR] = {{7, THEME_BOLD | THEME_REVERSE},
-                    {217, THEME_BOLD | THEME_REVERSE}},
-    [ROLE_OWN] = {{7, THEME_BOLD}, {183, 0}},
-    [ROLE_KEY] = {{7, THEME_BOLD | THEME_UNDERLINE},
-                  {231, THEME_BOLD | THEME_UNDERLINE}},
-};
+static const short backgrounds[PALETTES] = {-1, 0, 7, -1, 233, 231, 16};
+static const short vivid_green[PALETTES] = {-1, 2, 2, 28, 113, 22, 120};
 
-static const short backgrounds[THEME_NAMES][THEME_COLORS] = {
-    [THEME_TERMINAL] = {-1, -1, -1},
-    [THEME_DARK] = {-1, 0, 234},
-    [THEME_LIGHT] = {-1, 7, 255},
-    [THEME_CONTRAST] = {-1, 0, 16},
-};
-
-/* What the vivid palette says with red and green. */
-enum vivid { VIVID_HAVE, VIVID_PART, VIVID_ERROR, VIVID_COUNT };
-
-static const short vivid[THEME_NAMES][VIVID_COUNT] = {
-    [THEME_TERMINAL] = {28, 64, 160},
-    [THEME_DARK] = {113, 150, 203},
-    [THEME_LIGHT] = {22, 22, 124},
-    [THEME_CONTRAST] = {120, 157, 210},
-};
-static const short vivid_few[VIVID_COUNT] = {2, 2, 1};
-
-short theme_background(const struct theme_style *style)
+static enum theme_palette palette_of(const struct theme_style *style)
 {
-    return backgrounds[style->name][style->colors];
+    static const enum theme_palette many[THEME_NAMES] = {EITHER, DARK, LIGHT,
+                                                         CONTRAST};
+
+    if (style->colors == THEME_256) {
+        return many[style->name == THEME_TERMINAL ? style->found : style->name];
+    }
+    if (style->colors == THEME_MONO) {
+        return MONO;
+    }
+    return style->name == THEME_LIGHT ? FEW_LIGHT : FEW;
 }
 
-static void make_vivid(const struct theme_style *style, enum theme_role role,
-                       struct theme_look *look)
+static short color_of(enum theme_role role, enum theme_palette palette)
 {
-    const short *colors =
-        style->colors == THEME_256 ? vivid[style->name] : vivid_few;
+    return (entries[role][palette] & OWN) != 0
+               ? -1
+               : (short)(entries[role][palette] % OWN);
+}
 
-    switch (role) {
-    case ROLE_HAVE:
-        look->color = colors[VIVID_HAVE];
-        break;
-    case ROLE_PART:
-        look->color = colors[VIVID_PART];
-        break;
-    case ROLE_ERROR:
-        look->color = colors[VIVID_ERROR];
-        break;
-    default:
-        break;
+static void put_on(struct theme_look *look, enum theme_palette palette,
+                   enum theme_role role, enum theme_role ground)
+{
+    if (color_of(ground, palette) < 0) {
+        if (role == ROLE_TITLE && (ground == ROLE_ROW || ground == ROLE_TAB)) {
+            look->attributes |= THEME_REVERSE;
+        }
+        return;
+    }
+    look->back = color_of(ground, palette);
+    if (ground == ROLE_ROW && role == ROLE_FRAME) {
+        look->color = palette == LIGHT ? 238 : 250;
+    } else if (ground == ROLE_ROW && role == ROLE_RULE) {
+        look->color = 244;
     }
 }
 
 struct theme_look theme_look(const struct theme_style *style,
-                             enum theme_role role)
+                             enum theme_role role, enum theme_role ground)
 {
-    int depth = style->colors == THEME_256 ? THEME_MANY : THEME_FEW;
-    struct theme_look look = {style->colors == THEME_256 ? 16 : 0, 0};
+    enum theme_palette palette = palette_of(style);
+    struct theme_look look = {color_of(role, palette), backgrounds[palette],
+                              entries[role][palette] >> SHIFT};
 
-    if (role == ROLE_CODE) {
-        return style->colors == THEME_MONO
-                   ? (struct theme_look){-1, THEME_REVERSE}
-                   : look;
-    }
-    look = terminal[role][style->colors];
-    if (style->colors == THEME_MONO) {
+    if (role == ROLE_CODE && palette != MONO) {
+        look.back = backgrounds[style->colors == THEME_256 ? LIGHT : FEW_LIGHT];
         return look;
     }
-    switch (style->name) {
-    case THEME_DARK:
-        look = dark[role][depth];
-        break;
-    case THEME_LIGHT:
-        look = light[role][depth];
-        break;
-    case THEME_CONTRAST:
-        look = contrast[role][depth];
-        break;
-    case THEME_TERMINAL:
-        break;
-    case THEME_NAMES: /* none */
-        return look;
+    if (style->name == THEME_TERMINAL) {
+        look.back = -1;
+        look.color =
+            look.color == color_of(ROLE_TEXT, palette) ? -1 : look.color;
+    } else if (palette == FEW) {
+        look.color = look.color < 0 ? 7 : look.color;
+        look.attributes =
+            style->name == THEME_CONTRAST ? THEME_BOLD : look.attributes;
     }
-    if (style->vivid) {
-        make_vivid(style, role, &look);
+    if (style->vivid &&
+        (role == ROLE_HAVE || role == ROLE_PART || role == ROLE_IN_TONE + 1)) {
+        look.color = vivid_green[palette];
+    }
+    if (ground != ROLE_TEXT) {
+        put_on(&look, palette, role, ground);
     }
     return look;
+}
+
+enum theme_name theme_of_answer(const char *answer)
+{
+    static const double weights[] = {0.3, 0.59, 0.11};
+    double light = 0;
+
+    if (strncmp(answer, "11;rgb:", 7) != 0) {
+        return THEME_TERMINAL;
+    }
+    answer += 7;
+    for (int i = 0; i < 3; i++) {
+        size_t digits = strspn(answer, "0123456789abcdefABCDEF");
+
+        if (digits < 1 || digits > 4 ||
+            answer[digits] != (i < 2 ? '/' : '\0')) {
+            return THEME_TERMINAL;
+        }
+        light +=
+            weights[i] * (double)strtol(answer, NULL, 16) / (1 << 4 * digits);
+        answer += digits + 1;
+    }
+    return light < 0.5 ? THEME_DARK : THEME_LIGHT;
 }
 
 enum theme_colors theme_colors_for(const char *setting, const char *no_color,

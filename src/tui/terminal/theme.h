@@ -10,19 +10,31 @@
 
 #include <stdbool.h>
 
+enum { THEME_TONES = 5 /* from deep to glowing */ };
+
 enum theme_role {
     ROLE_TEXT,
-    ROLE_FRAME, /* frames and secondary text */
+    ROLE_FRAME, /* secondary text */
     ROLE_TITLE,
-    ROLE_HAVE,   /* verified, shared */
-    ROLE_PART,   /* partly there */
-    ROLE_ACCENT, /* arriving, the pane in use */
-    ROLE_WARNING,
-    ROLE_ERROR, /* failed, bad, held by nobody */
-    ROLE_OWN,   /* what is mine */
-    ROLE_KEY,   /* a key in the line of keys */
-    ROLE_COUNT,
-    ROLE_CODE = ROLE_COUNT, /* for cameras: black on white in every theme */
+    ROLE_HAVE,    /* is here, comes in, is online */
+    ROLE_PART,    /* partly there */
+    ROLE_ACCENT,  /* in use */
+    ROLE_OUT,     /* goes out to others */
+    ROLE_WARNING, /* wants you: new, marked, asks */
+    ROLE_ERROR,   /* failed, bad, held by nobody */
+    ROLE_OWN,     /* what is mine */
+    ROLE_KEY,     /* a key in the line of keys */
+    /* Not for words: */
+    ROLE_RULE, /* lines, and what is not there */
+    ROLE_ASH,  /* is here, and nothing happens to it */
+    ROLE_IN_TONE,
+    ROLE_OUT_TONE = ROLE_IN_TONE + THEME_TONES,
+    /* Grounds, as tones can be too: */
+    ROLE_ROW = ROLE_OUT_TONE + THEME_TONES, /* the row in use */
+    ROLE_ROW_IDLE,                          /* of a pane without the focus */
+    ROLE_TAB,
+    ROLE_CODE, /* for cameras: black on white in every theme */
+    ROLE_COUNT
 };
 
 enum theme_colors { THEME_MONO, THEME_8, THEME_256, THEME_COLORS };
@@ -47,18 +59,22 @@ struct theme_style {
     enum theme_name name;
     enum theme_colors colors;
     bool vivid; /* red against green, which not all eyes can tell apart */
+    enum theme_name found; /* dark or light, if the terminal has told */
 };
 
 struct theme_look {
-    short color; /* -1 is the terminal's own */
+    short color, back; /* -1 is the terminal's own */
     unsigned attributes;
 };
 
+/* `ground` is ROLE_TEXT where there is none. With too few colours for grounds,
+ * a title on one is reversed. */
 struct theme_look theme_look(const struct theme_style *style,
-                             enum theme_role role);
+                             enum theme_role role, enum theme_role ground);
 
-/* The colour behind all of it; -1 is the terminal's own. */
-short theme_background(const struct theme_style *style);
+/* Dark or light, by a terminal's answer "11;rgb:1c1c/1c1c/1c1c"; of any other
+ * text THEME_TERMINAL. */
+enum theme_name theme_of_answer(const char *answer);
 
 /* What a terminal of `available` colours should use, given the word of the
  * colour setting (NULL or "auto": decide; "always", "never", "8", "16",

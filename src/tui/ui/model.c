@@ -256,6 +256,31 @@ const struct rows *model_rows(const struct model *m, enum rows_kind kind)
     return model_rows_of(m, kind, NULL, NULL);
 }
 
+unsigned model_asking(const struct model *m)
+{
+    const struct rows *r = model_rows(m, ROWS_GROUPS);
+    unsigned count = 0;
+
+    for (size_t i = 0; i < r->count; i++) {
+        count += r->groups[i].requests;
+    }
+    return count;
+}
+
+void model_moving(const struct model *m, unsigned *in, unsigned *out)
+{
+    const struct rows *r = model_rows(m, ROWS_TRANSFERS);
+
+    *in = *out = 0;
+    for (size_t i = 0; i < r->count; i++) {
+        if (r->transfers[i].state == TRANSFER_LOADING) {
+            ++*in;
+        } else if (r->transfers[i].rate_up > 0) {
+            ++*out;
+        }
+    }
+}
+
 const struct row_group *model_group(const struct model *m, const char *name)
 {
     const struct rows *r = model_rows(m, ROWS_GROUPS);

@@ -70,6 +70,12 @@ bool model_is_logged_in(const struct model *m);
 bool model_is_connected(const struct model *m);
 const char *model_user(const struct model *m); /* NULL when nobody */
 
+/* How many people ask to join groups of mine. */
+unsigned model_asking(const struct model *m);
+
+/* How many transfers are loading, and how many are being taken. */
+void model_moving(const struct model *m, unsigned *in, unsigned *out);
+
 /* The rows of a kind; empty rows when there are none yet. */
 const struct rows *model_rows(const struct model *m, enum rows_kind kind);
 

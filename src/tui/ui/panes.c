@@ -11,49 +11,106 @@
 #include "tui/ui/ui.h"
 #include "util/intl.h"
 
-enum { PANES_TAB = 12 /* columns of a name that stands for a pane */ };
+enum {
+    PANES_TAB = 12,  /* columns of a name that stands for a pane */
+    PANES_NAME = 20, /* of one in a title, before figures give way */
+};
+
+/* The name of a pane; brackets stand for the line that is not there. */
+static int draw_name_of(struct canvas *c, const char *title, bool focused)
+{
+    bool brackets = focused && c->frameless;
+    int x = 2 + draw_name(c, 2, 0, c->width - 3, ROLE_TITLE, title);
+
+    canvas_put(c, 1, 0, brackets ? '[' : ' ', ROLE_TEXT);
+    canvas_put(c, x, 0, brackets ? ']' : ' ', ROLE_TEXT);
+    return x + 1;
+}
+
+int panes_title(struct canvas *c, const struct pane_title *t, bool focused)
+{
+    int right = t->figures.width + cell_width(t->right);
+    int more = cell_width(t->more), end = c->width - 1, x, start;
+
+    for (x = 0; x < c->width; x++) {
+        canvas_sign(c, x, 0, focused ? GLYPH_HEAVY : GLYPH_HORIZONTAL,
+                    focused ? ROLE_ACCENT : ROLE_RULE);
+    }
+    start = x = draw_name_of(c, t->title, focused);
+    if (right > 0 && x + (more < PANES_NAME ? more : PANES_NAME) +
+                             t->after.width + right + 3 <=
+                         end) {
+        end -= right + 2;
+        draw_format(c, end, 0, right + 2, ROLE_FRAME, " %*s%s ",
+                    t->figures.width, "", t->right);
+        phrase_draw(&t->figures, c, end + 1, 0, right);
+    }
+    x += draw_name(c, x, 0, end - x - t->after.width - 1, ROLE_TEXT, t->more);
+    x += phrase_draw(&t->after, c, x, 0, end - x - 1);
+    if (x > start) {
+        canvas_put(c, x, 0, ' ', ROLE_TEXT);
+    }
+    return end + 1;
+}
 
 void panes_heading(struct ui *ui, int pane, struct canvas *c, int x, int y,
                    int width)
 {
     const struct pane *p = &tables_of(ui)->view->panes[pane];
-    struct pane_title text = {.title = ""};
-    struct draw_title t = {.title = text.title,
-                           .more = text.more,
-                           .right = text.right,
-                           .focused = tables_has_focus(ui, pane)};
+    struct canvas line = canvas_inside(c, x, y, width, 1);
+    struct pane_title t = {.title = ""};
     int right;
 
-    snprintf(text.title, sizeof(text.title), "%s", intl_in_context(p->title));
+    snprintf(t.title, sizeof(t.title), "%s", intl_in_context(p->title));
     if (p->right != NULL) {
-        snprintf(text.right, sizeof(text.right), "%s", _(p->right));
+        snprintf(t.right, sizeof(t.right), "%s", _(p->right));
     }
     if (p->describe != NULL) {
-        p->describe(ui, pane, &text);
+        p->describe(ui, pane, &t);
     }
-    right = draw_title(c, x, y, width, &t);
-    if (right > 0) {
-        canvas_hit_key(c, x + right, y, width - right - 1, p->opens);
+    right = panes_title(&line, &t, tables_has_focus(ui, pane));
+    canvas_hit_key(&line, right, 0, width - right - 2, p->opens);
+}
+
+/* The thumb touches an end only when the list is at that end. */
+static void draw_scroll_bar(const struct table *t, struct canvas *c, int x)
+{
+    int rows = t->list.page, hidden = t->count - rows, size, first;
+
+    if (t->y == 0 || hidden <= 0 || rows < 2) {
+        return;
+    }
+    size = rows * rows / t->count > 0 ? rows * rows / t->count : 1;
+    first = t->list.top == 0
+                ? 0
+                : 1 + (int)((int64_t)(rows - size - 1) * t->list.top / hidden);
+    draw_vertical(c, x, t->y - c->y, rows);
+    for (int i = first; i < first + size; i++) {
+        canvas_sign(c, x, t->y - c->y + i, GLYPH_THUMB, ROLE_FRAME);
     }
 }
 
 void panes_place(struct ui *ui, int pane, struct canvas *c, int x, int y,
                  int width, int height)
 {
-    const struct pane *p = &tables_of(ui)->view->panes[pane];
+    struct tables *v = tables_of(ui);
     struct canvas inner = canvas_inside(c, x, y, width, height);
 
-    if (p->contexts != 0) {
+    if (v->view->panes[pane].contexts != 0) {
         canvas_hit(c, x, y - 1, width, height + 1, HIT_LIST, pane, HIT_NO_ROW);
     }
-    p->draw(ui, pane, &inner);
-    panes_heading(ui, pane, c, x + 1, y - 1, width - 2);
+    v->table[pane].y = 0;
+    v->view->panes[pane].draw(ui, pane, &inner);
+    panes_heading(ui, pane, c, x, y - 1, width + 1);
+    if (x + width + 1 < c->width) {
+        draw_vertical(c, x + width, y, height);
+    }
+    draw_scroll_bar(&v->table[pane], c, x + width);
 }
 
 void panes_alone(struct ui *ui, struct canvas *c)
 {
-    draw_frame(c, 0, 1, c->width, c->height - 1);
-    panes_place(ui, tables_of(ui)->focus, c, 1, 2, c->width - 2, c->height - 3);
+    panes_place(ui, tables_of(ui)->focus, c, 0, 2, c->width - 1, c->height - 2);
 }
 
 void panes_bare(struct ui *ui, struct canvas *c)
@@ -63,19 +120,38 @@ void panes_bare(struct ui *ui, struct canvas *c)
     v->view->panes[v->focus].draw(ui, v->focus, c);
 }
 
-/* "3/3 up" at the right end; returns the columns left of it. */
-static int draw_trackers(const struct ui *ui, struct canvas *c)
+void panes_lamp(const struct ui *ui, bool words, struct phrase *out)
 {
     const struct event *e = ui->model.session;
-    char text[32];
+    uint32_t away;
 
     if (e == NULL) {
-        return c->width;
+        return;
     }
-    snprintf(text, sizeof(text), _("%u/%u up"), e->session.trackers_up,
-             e->session.trackers_total);
-    draw_right(c, c->width, 0, 12, ROLE_TEXT, text);
-    return c->width - cell_width(text) - 1;
+    away = e->session.trackers_total - e->session.trackers_up;
+    if (e->session.trackers_up == 0) {
+        phrase_sign(out, ROLE_ERROR, GLYPH_UNLIT);
+        phrase_add(out, ROLE_ERROR, " %s", _("offline"));
+    } else if (away == 0) {
+        phrase_sign(out, ROLE_HAVE, GLYPH_LIT);
+    } else {
+        phrase_sign(out, ROLE_WARNING, GLYPH_HALF_LIT);
+        if (words) {
+            phrase_add(out, ROLE_FRAME,
+                       ngettext(" %u tracker away", " %u trackers away", away),
+                       away);
+        }
+    }
+}
+
+/* At the right end; returns the columns left of it. */
+static int draw_trackers(const struct ui *ui, struct canvas *c)
+{
+    struct phrase lamp = {0};
+
+    panes_lamp(ui, false, &lamp);
+    phrase_draw(&lamp, c, c->width - lamp.width - 1, 0, lamp.width);
+    return c->width - lamp.width - 2;
 }
 
 void panes_tabs(struct ui *ui, struct canvas *c, const char *first)

@@ -336,9 +336,11 @@ void tables_draw_chosen(const struct ui *ui, int pane, struct canvas *c, int y)
         return;
     }
     if (c->width >= p->sign_from) {
-        canvas_put(c, 0, y, '>', ROLE_TEXT);
+        canvas_put(c, 0, y,
+                   c->frameless ? '>' : glyph_character(c->tier, GLYPH_CHOSEN),
+                   ROLE_ACCENT);
     }
-    canvas_highlight(c, 0, y, c->width, focused ? THEME_REVERSE : THEME_BOLD);
+    canvas_choose(c, y, focused ? ROLE_ROW : ROLE_ROW_IDLE);
     if (focused) {
         canvas_cursor(c, 0, y, false);
     }
@@ -348,12 +350,9 @@ void tables_draw_mark(const struct ui *ui, int pane, struct canvas *c, int y,
                       const void *row)
 {
     const struct tables *v = tables_of(ui);
-    bool chosen = tables_chosen(v, pane) == row &&
-                  (v->focus == pane || v->view->panes[pane].bold);
 
     if (tables_is_marked(v, pane, row)) {
-        canvas_put(c, chosen && v->layout >= LAYOUT_NARROW ? 1 : 0, y, '*',
-                   ROLE_TEXT);
+        canvas_put(c, v->layout >= LAYOUT_NARROW ? 1 : 0, y, '+', ROLE_WARNING);
     }
 }
 
@@ -362,6 +361,7 @@ int tables_scroll(struct ui *ui, int pane, struct canvas *c)
     struct table *t = &tables_of(ui)->table[pane];
 
     list_scroll(&t->list, t->count, c->height);
+    t->y = c->y;
     canvas_hit_rows(c, 0, 0, c->width, c->height, pane, t->list.top);
     return t->count - t->list.top < c->height ? t->count - t->list.top
                                               : c->height;

@@ -11,6 +11,7 @@
 #include <stdint.h>
 
 #include "msgq/rows.h"
+#include "tui/terminal/phrase.h"
 #include "tui/widget/layout.h"
 #include "tui/widget/list.h"
 
@@ -20,14 +21,16 @@ struct ui;
 struct view_ops;
 
 enum {
-    TABLES_MAX = 6,      /* panes of a view */
+    TABLES_MAX = 12,     /* panes of a view */
     PANE_TEXT_MAX = 320, /* bytes of a title */
 };
 
-/* What stands in the frame above a pane. */
+/* What stands in the line above a pane, from left to right. */
 struct pane_title {
     char title[PANE_TEXT_MAX];
     char more[PANE_TEXT_MAX];
+    struct phrase after;
+    struct phrase figures; /* at the right end, as the next */
     char right[PANE_TEXT_MAX];
 };
 
@@ -40,6 +43,7 @@ struct pane {
     int opens;         /* the key that a click there presses */
     enum layout least; /* smaller screens have no room for it */
     unsigned contexts; /* ACTION_IN_...; 0: it never gets the focus */
+    const char *keys;  /* those that the last line names first: "Enter d" */
     void (*draw)(struct ui *ui, int pane, struct canvas *c);
     /* `title` and `right` are filled in. */
     void (*describe)(const struct ui *ui, int pane, struct pane_title *t);
@@ -71,6 +75,7 @@ struct table {
     const void **rows; /* the model's, valid until the next update */
     int count, room;
     struct list list;
+    int y;     /* of its first row on the screen; 0: it was not drawn */
     char *key; /* of the chosen row; NULL: nothing yet */
 };
 

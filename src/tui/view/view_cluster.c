@@ -136,7 +136,7 @@ static void share_rows(const struct ui *ui, const struct canvas *c, int room,
  * narrow screen has one of the two in the middle. */
 static void draw_full(struct ui *ui, struct canvas *c)
 {
-    int bottom = c->height - 1, trackers, middle, first, second;
+    int bottom = c->height, trackers, middle, first, second;
     int left = c->width >= LAYOUT_WIDE_FROM ? (c->width - 3) * 69 / 117
                                             : (c->width - 3) * 39 / 77;
     int x = left + 1;
@@ -144,21 +144,17 @@ static void draw_full(struct ui *ui, struct canvas *c)
     share_rows(ui, c, bottom - 4, &trackers, &middle);
     first = 2 + trackers;
     second = first + 1 + middle;
-    draw_frame(c, 0, 1, c->width, bottom);
-    draw_across(c, first, c->width);
-    draw_across(c, second, c->width);
-    panes_place(ui, CLUSTER_TRACKERS, c, 1, 2, c->width - 2, trackers);
-    panes_place(ui, CLUSTER_EVENTS, c, 1, second + 1, c->width - 2,
+    panes_place(ui, CLUSTER_TRACKERS, c, 0, 2, c->width - 1, trackers);
+    panes_place(ui, CLUSTER_EVENTS, c, 0, second + 1, c->width - 1,
                 bottom - second - 1);
     if (tables_of(ui)->layout == LAYOUT_NARROW) {
         panes_place(ui,
                     tables_has_focus(ui, CLUSTER_HOLD) ? CLUSTER_HOLD
                                                        : CLUSTER_REQUESTS,
-                    c, 1, first + 1, c->width - 2, middle);
+                    c, 0, first + 1, c->width - 1, middle);
         return;
     }
-    draw_splitter(c, x, first, second);
-    panes_place(ui, CLUSTER_REQUESTS, c, 1, first + 1, left, middle);
+    panes_place(ui, CLUSTER_REQUESTS, c, 0, first + 1, x, middle);
     panes_place(ui, CLUSTER_HOLD, c, x + 1, first + 1, c->width - x - 2,
                 middle);
 }
@@ -169,7 +165,7 @@ static void draw_small_title(struct ui *ui, struct canvas *c)
 {
     char right[CLUSTER_TEXT];
     const char *title =
-        tables_has_focus(ui, CLUSTER_EVENTS) ? _("Events") : _("Cluster");
+        tables_has_focus(ui, CLUSTER_EVENTS) ? _("Events") : _("Trackers");
     int length;
 
     cluster_health(ui, false, right);

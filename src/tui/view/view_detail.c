@@ -195,20 +195,20 @@ static void drop(void *state)
 
 /* ---- Layouts ------------------------------------------------------------ */
 
-/* Frame and header; returns the row of the line below them. */
+/* Title and header; returns the row of the line below them. */
 static int draw_top(struct ui *ui, struct canvas *c, bool wide)
 {
     const struct main_item *item = main_state_item(ui);
     int rows = detail_header_rows(item, wide);
-    struct canvas header = canvas_inside(c, 1, 2, c->width - 2, rows);
-    char right[PANE_TEXT_MAX];
-    struct draw_title t = {.title = item->name, .right = right};
+    struct canvas header = canvas_inside(c, 0, 2, c->width - 1, rows);
+    struct canvas line = canvas_inside(c, 0, 1, c->width, 1);
+    struct pane_title t = {.title = ""};
 
-    detail_origin(ui, item, c->width >= LAYOUT_WIDE_FROM, right, sizeof(right));
-    draw_frame(c, 0, 1, c->width, c->height - 1);
-    draw_title(c, 2, 1, c->width - 4, &t);
+    snprintf(t.title, sizeof(t.title), "%s", item->name);
+    detail_origin(ui, item, c->width >= LAYOUT_WIDE_FROM, t.right,
+                  sizeof(t.right));
+    panes_title(&line, &t, false);
     detail_header(ui, item, &header, wide);
-    draw_across(c, 2 + rows, c->width);
     return 2 + rows;
 }
 
@@ -217,33 +217,27 @@ static void draw_standard(struct ui *ui, struct canvas *c)
     int top = draw_top(ui, c, false);
     int room = c->height - 2 - top; /* between the lines */
     int peers = (room - 2) * 3 / 7 + 1;
-    int middle = c->height - 2 - peers;
+    int middle = c->height - 1 - peers;
 
-    draw_across(c, middle, c->width);
-    panes_place(ui, DETAIL_PIECES, c, 1, top + 1, c->width - 2,
+    panes_place(ui, DETAIL_PIECES, c, 0, top + 1, c->width - 1,
                 middle - top - 1);
-    panes_place(ui, DETAIL_PEERS, c, 1, middle + 1, c->width - 2, peers);
+    panes_place(ui, DETAIL_PEERS, c, 0, middle + 1, c->width - 1, peers);
 }
 
 static void draw_large(struct ui *ui, struct canvas *c)
 {
     int top = draw_top(ui, c, true);
-    int bottom = c->height - 1;
+    int bottom = c->height;
     int more = c->height - 34 > 0 ? c->height - 34 : 0;
     int arriving = ARRIVING_ROWS + more / 4;
     int peers = PEERS_ROWS + more / 4;
     int middle = bottom - arriving - peers - 2;
     int left = c->width - 1 - (c->width - 2) * RATES_COLUMNS / 118;
 
-    draw_across(c, middle, c->width);
-    draw_splitter(c, left - 1, middle, bottom);
-    draw_horizontal(c, 1, bottom - arriving - 1, left - 2);
-    canvas_sign(c, 0, bottom - arriving - 1, GLYPH_TEE_RIGHT, ROLE_FRAME);
-    canvas_sign(c, left - 1, bottom - arriving - 1, GLYPH_TEE_LEFT, ROLE_FRAME);
-    panes_place(ui, DETAIL_PIECES, c, 1, top + 1, c->width - 2,
+    panes_place(ui, DETAIL_PIECES, c, 0, top + 1, c->width - 1,
                 middle - top - 1);
-    panes_place(ui, DETAIL_PEERS, c, 1, middle + 1, left - 2, peers);
-    panes_place(ui, DETAIL_ARRIVING, c, 1, bottom - arriving, left - 2,
+    panes_place(ui, DETAIL_PEERS, c, 0, middle + 1, left - 1, peers);
+    panes_place(ui, DETAIL_ARRIVING, c, 0, bottom - arriving, left - 1,
                 arriving);
     panes_place(ui, DETAIL_RATES, c, left, middle + 1, c->width - left - 1,
                 bottom - middle - 1);

@@ -223,7 +223,7 @@ static const char *const columns[] = {[BY_NAME] = N_("Name"),
  * the group is and what happened there below. */
 static void draw_full(struct ui *ui, struct canvas *c)
 {
-    int right = c->width - 1, bottom = c->height - 1;
+    int right = c->width - 1, bottom = c->height;
     bool large = tables_of(ui)->layout == LAYOUT_LARGE;
     int left = c->width >= LAYOUT_WIDE_FROM ? (c->width - 3) * 45 / 117
                                             : (c->width - 3) * 25 / 77;
@@ -231,22 +231,12 @@ static void draw_full(struct ui *ui, struct canvas *c)
     int middle = 1 + (split - 1) * 48 / 100;
     int x = left + 1;
 
-    draw_frame(c, 0, 1, c->width, bottom);
-    draw_vertical(c, x, 2, bottom - 2);
-    canvas_sign(c, x, 1, GLYPH_TEE_DOWN, ROLE_FRAME);
-    canvas_sign(c, x, bottom, GLYPH_TEE_UP, ROLE_FRAME);
-    draw_horizontal(c, x + 1, middle, right - x - 1);
-    canvas_sign(c, x, middle, GLYPH_TEE_RIGHT, ROLE_FRAME);
-    canvas_sign(c, right, middle, GLYPH_TEE_LEFT, ROLE_FRAME);
     if (large) {
-        draw_across(c, split, c->width);
-        canvas_sign(c, x, split, GLYPH_CROSS, ROLE_FRAME);
-        panes_place(ui, GROUPS_ABOUT, c, 1, split + 1, left,
-                    bottom - split - 1);
+        panes_place(ui, GROUPS_ABOUT, c, 0, split + 1, x, bottom - split - 1);
         panes_place(ui, GROUPS_HISTORY, c, x + 1, split + 1, right - x - 1,
                     bottom - split - 1);
     }
-    panes_place(ui, GROUPS_ALL, c, 1, 2, left, split - 2);
+    panes_place(ui, GROUPS_ALL, c, 0, 2, x, split - 2);
     panes_place(ui, GROUPS_REQUESTS, c, x + 1, 2, right - x - 1, middle - 2);
     panes_place(ui, GROUPS_MEMBERS, c, x + 1, middle + 1, right - x - 1,
                 split - middle - 1);
@@ -255,16 +245,14 @@ static void draw_full(struct ui *ui, struct canvas *c)
 /* The groups alone, or requests above members. */
 static void draw_narrow(struct ui *ui, struct canvas *c)
 {
-    int bottom = c->height - 1, middle = 1 + (bottom - 1) * 48 / 100;
+    int bottom = c->height, middle = 1 + (bottom - 1) * 48 / 100;
 
     if (tables_has_focus(ui, GROUPS_ALL)) {
         panes_alone(ui, c);
         return;
     }
-    draw_frame(c, 0, 1, c->width, bottom);
-    draw_across(c, middle, c->width);
-    panes_place(ui, GROUPS_REQUESTS, c, 1, 2, c->width - 2, middle - 2);
-    panes_place(ui, GROUPS_MEMBERS, c, 1, middle + 1, c->width - 2,
+    panes_place(ui, GROUPS_REQUESTS, c, 0, 2, c->width - 1, middle - 2);
+    panes_place(ui, GROUPS_MEMBERS, c, 0, middle + 1, c->width - 1,
                 bottom - middle - 1);
 }
 

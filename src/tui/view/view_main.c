@@ -156,19 +156,16 @@ static void draw_four(struct ui *ui, struct canvas *c, int top, int bottom,
     int left = groups > 0 ? groups + 1 : 0;
     int pieces = pieces_width(width);
 
-    draw_frame(c, 0, top, width, bottom - top + 1);
-    draw_across(c, middle, width);
     if (groups > 0) {
-        draw_splitter(c, left, top, middle);
     }
-    draw_splitter(c, pieces + 1, middle, bottom);
     if (groups > 0) {
-        panes_place(ui, MAIN_GROUPS, c, 1, top + 1, groups, middle - top - 1);
-        canvas_sign(c, left, middle, GLYPH_TEE_UP, ROLE_FRAME);
+        panes_place(ui, MAIN_GROUPS, c, 0, top + 1, groups + 1,
+                    middle - top - 1);
     }
     panes_place(ui, MAIN_FILES, c, left + 1, top + 1, width - left - 2,
                 middle - top - 1);
-    panes_place(ui, MAIN_PIECES, c, 1, middle + 1, pieces, bottom - middle - 1);
+    panes_place(ui, MAIN_PIECES, c, 0, middle + 1, pieces + 1,
+                bottom - middle - 1);
     panes_place(ui, MAIN_PEERS, c, pieces + 2, middle + 1, width - pieces - 3,
                 bottom - middle - 1);
 }
@@ -176,7 +173,7 @@ static void draw_four(struct ui *ui, struct canvas *c, int top, int bottom,
 /* One pane for who hears the screen, else all; activity on a large screen. */
 static void draw_full(struct ui *ui, struct canvas *c)
 {
-    int bottom = c->height - 1, split = bottom - MAIN_ACTIVITY_ROWS - 1;
+    int bottom = c->height, split = bottom - MAIN_ACTIVITY_ROWS - 1;
 
     if (settings_on(ui->setup->settings, SETTING_PLAIN)) {
         panes_alone(ui, c);
@@ -186,11 +183,7 @@ static void draw_full(struct ui *ui, struct canvas *c)
                                                : MAIN_GROUPS_WIDTH);
     } else {
         draw_four(ui, c, 1, split, MAIN_GROUPS_WIDE);
-        draw_frame(c, 0, split, c->width, bottom - split + 1);
-        draw_across(c, split, c->width);
-        canvas_sign(c, pieces_width(c->width) + 1, split, GLYPH_TEE_UP,
-                    ROLE_FRAME);
-        panes_place(ui, MAIN_ACTIVITY, c, 1, split + 1, c->width - 2,
+        panes_place(ui, MAIN_ACTIVITY, c, 0, split + 1, c->width - 1,
                     bottom - split - 1);
     }
 }

@@ -388,13 +388,11 @@ static void draw_two_lists(struct ui *ui, struct canvas *c)
         c->width >= LAYOUT_WIDE_FROM ? VIEW_SECTIONS_WIDE : VIEW_SECTIONS;
     int split = (title > least ? title : least) + 1;
     int lines = c->height >= VIEW_TALL || c->width < 80 ? 5 : 4;
-    int below = c->height - lines - 2; /* row of the line above the text */
-    struct canvas text = canvas_inside(c, 1, below + 1, c->width - 2, lines);
+    int below = c->height - lines - 1; /* row of the line above the text */
+    struct canvas text = canvas_inside(c, 0, below + 1, c->width - 1, lines);
 
-    draw_frame(c, 0, 1, c->width, c->height - 1);
-    draw_across(c, below, c->width);
-    draw_splitter(c, split, 1, below);
-    panes_place(ui, SETTINGS_SECTIONS, c, 1, 2, split - 1, below - 2);
+    draw_horizontal(c, 0, below, c->width);
+    panes_place(ui, SETTINGS_SECTIONS, c, 0, 2, split, below - 2);
     panes_place(ui, SETTINGS_LIST, c, split + 1, 2, c->width - split - 2,
                 below - 2);
     draw_explanation(ui, &text);

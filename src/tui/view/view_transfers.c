@@ -155,16 +155,13 @@ static const char *const columns[] = {
 /* Three panes, one below the other; the downloads get half of the rows. */
 static void draw_three(struct ui *ui, struct canvas *c)
 {
-    int bottom = c->height - 1;
+    int bottom = c->height;
     int less = (c->height - 5) / 4;
     int takers = bottom - less, sharing = takers - 1 - less;
 
-    draw_frame(c, 0, 1, c->width, bottom);
-    draw_across(c, sharing - 1, c->width);
-    draw_across(c, takers - 1, c->width);
-    panes_place(ui, TRANSFERS_DOWNLOADS, c, 1, 2, c->width - 2, sharing - 3);
-    panes_place(ui, TRANSFERS_SHARING, c, 1, sharing, c->width - 2, less);
-    panes_place(ui, TRANSFERS_TAKERS, c, 1, takers, c->width - 2, less);
+    panes_place(ui, TRANSFERS_DOWNLOADS, c, 0, 2, c->width - 1, sharing - 3);
+    panes_place(ui, TRANSFERS_SHARING, c, 0, sharing, c->width - 1, less);
+    panes_place(ui, TRANSFERS_TAKERS, c, 0, takers, c->width - 1, less);
 }
 
 /* The chosen item of downloads or sharing; NULL: nothing is, or another pane

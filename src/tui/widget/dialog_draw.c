@@ -459,10 +459,10 @@ static void draw_split_frame(const struct dialog *d, struct canvas *box,
     draw_frame(box, 0, 0, box->width, box->height);
     draw_vertical(box, split, 1, line - 1);
     draw_horizontal(box, 1, line, box->width - 2);
-    canvas_sign(box, split, 0, GLYPH_TEE_DOWN, ROLE_FRAME);
-    canvas_sign(box, split, line, GLYPH_TEE_UP, ROLE_FRAME);
-    canvas_sign(box, 0, line, GLYPH_TEE_RIGHT, ROLE_FRAME);
-    canvas_sign(box, box->width - 1, line, GLYPH_TEE_LEFT, ROLE_FRAME);
+    canvas_sign(box, split, 0, GLYPH_TEE_DOWN, ROLE_RULE);
+    canvas_sign(box, split, line, GLYPH_TEE_UP, ROLE_RULE);
+    canvas_sign(box, 0, line, GLYPH_TEE_RIGHT, ROLE_RULE);
+    canvas_sign(box, box->width - 1, line, GLYPH_TEE_LEFT, ROLE_RULE);
     draw_title(box, 2, 0, box->width - 4, &title);
 }
 

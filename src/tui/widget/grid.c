@@ -114,20 +114,15 @@ static enum glyph shade(uint32_t have, uint32_t of)
     if (have == of) {
         return GLYPH_BLOCK;
     }
-    if ((uint64_t)have * 3 < of) {
-        return GLYPH_LIGHT;
-    }
-    return (uint64_t)have * 3 < (uint64_t)of * 2 ? GLYPH_MEDIUM : GLYPH_DARK;
+    return (uint64_t)have * 3 < of ? GLYPH_LIGHT : GLYPH_MEDIUM;
 }
 
 static void show_shade(struct grid_cell *cell, uint32_t have, uint32_t of)
 {
     cell->sign = shade(have, of);
-    if (have == of) {
-        cell->role = ROLE_HAVE;
-    } else {
-        cell->role = have == 0 ? ROLE_FRAME : ROLE_PART;
-    }
+    cell->role = have == 0                   ? ROLE_RULE
+                 : cell->sign == GLYPH_LIGHT ? ROLE_IN_TONE
+                                             : ROLE_IN_TONE + 1;
 }
 
 static void show_copies(struct grid_cell *cell, int copies)
@@ -237,19 +232,19 @@ static void show_arriving(const struct event_piece_arriving *a,
 {
     if (grid_is_checked(a)) {
         /* A letter of another piece in the cell says more. */
-        if (cell->role != ROLE_ACCENT) {
+        if (cell->role != ROLE_TITLE) {
             cell->character = '?';
         }
-        cell->role = ROLE_ACCENT;
+        cell->role = ROLE_TITLE;
         return;
     }
     if (a->letter >= 'a' && a->letter <= 'z') {
         cell->character = (uint32_t)a->letter;
-        cell->role = ROLE_ACCENT;
+        cell->role = ROLE_TITLE;
     } else if (cell->character == 0 && cell->sign == GLYPH_NONE) {
         /* Begun, and nobody with a letter sends it now: partly here. */
         cell->sign = GLYPH_LIGHT;
-        cell->role = ROLE_PART;
+        cell->role = ROLE_IN_TONE;
     }
 }
 

@@ -488,7 +488,6 @@ static void draw_state_legend(const struct piecemap *m, struct canvas *c, int x,
     canvas_sign(c, x, y, GLYPH_BLOCK, ROLE_HAVE);
     x +=
         2 + canvas_text(c, x + 2, y, c->width - x, ROLE_TEXT, _("have ")) + gap;
-    canvas_sign(c, x, y, GLYPH_DARK, ROLE_PART);
     canvas_sign(c, x + 1, y, GLYPH_MEDIUM, ROLE_PART);
     canvas_sign(c, x + 2, y, GLYPH_LIGHT, ROLE_PART);
     x +=
