@@ -95,7 +95,7 @@ static void colors_256(void **state)
     assert_int_equal(color_of("owner"), 98);
     assert_int_equal(color_of("\xe2\x96\x88"), 32); /* a full block */
     assert_int_equal(color_of("\xe2\x96\x92\xe2\x96\x91"), 67);
-    assert_int_equal(color_of("[Files]"), 166);
+    assert_int_equal(color_of("━ Files"), 166);
     assert_int_equal(color_of("film-club"), -1); /* text */
     assert_int_equal(background_of("film-club"), -1);
     assert_true(cell_of("m Menu").attrs.bold);
@@ -106,7 +106,7 @@ static void colors_8(void **state)
     (void)state;
     start("xterm-256color", NULL, NULL, "look.color=8");
     assert_int_equal(color_of("\xe2\x96\x88"), 6);
-    assert_int_equal(color_of("[Files]"), 5);
+    assert_int_equal(color_of("━ Files"), 5);
     assert_int_equal(color_of("owner"), -1);
     assert_true(cell_of("owner").attrs.bold);
 }
@@ -118,7 +118,7 @@ static void colors_none(void **state)
     start("xterm-256color", NULL, "NO_COLOR=1", "look.color=auto");
     assert_no_color();
     assert_true(cell_of("owner").attrs.underline);
-    assert_true(cell_of("[Files]").attrs.bold);
+    assert_true(cell_of("━ Files").attrs.bold);
     tear_down(NULL);
     start("xterm-256color", NULL, NULL, "look.color=never");
     assert_no_color();

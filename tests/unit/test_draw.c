@@ -154,7 +154,7 @@ static void draw_title_without_room(void **state)
     (void)state;
     draw_title(&canvas, 0, 0, 20, &t);
     draw_title(&canvas, 0, 1, 4, &t);
-    assert_screen("[Files]─ dev_team   \n[F…]                \n");
+    assert_screen("━ Files dev_team   \n[F…]                \n");
 }
 
 int main(void)

@@ -118,31 +118,10 @@ static void menu_draw_every_size(void **state)
 
                 cells_resize(&c, width, height);
                 all = canvas_all(&c, GLYPH_FULL);
-                menu_draw_bar(&m, &all, "alice@t2.lab  3/3 up  TLS");
                 menu_draw(&m, &all, NULL);
             }
         }
     }
-    cells_close(&c);
-}
-
-/* The session gives way from the left when the bar has no room for it. */
-static void menu_draw_bar_right_side(void **state)
-{
-    struct menu m = {.open = false};
-    struct cells c;
-    struct canvas all;
-    char *text;
-
-    (void)state;
-    cells_init(&c);
-    cells_resize(&c, 62, 1);
-    all = canvas_all(&c, GLYPH_FULL);
-    menu_draw_bar(&m, &all, "alice@t2.lab  3/3 up");
-    text = cells_text(&c);
-    assert_string_equal(text, " Account  Group  File  Transfer  View  Cluster"
-                              "  Help    3/3 up\n");
-    free(text);
     cells_close(&c);
 }
 
@@ -155,7 +134,6 @@ int main(void)
         cmocka_unit_test(menu_key_walks_the_entries),
         cmocka_unit_test(menu_key_jumps),
         cmocka_unit_test(menu_draw_every_size),
-        cmocka_unit_test(menu_draw_bar_right_side),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

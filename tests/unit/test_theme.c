@@ -33,17 +33,23 @@ static double linear(int value)
     return root;
 }
 
-/* Brightness of a number of the 256-colour palette from 16 on. */
-static double luminance(int number)
+/* Red, green and blue of a number of the 256-colour palette from 16 on, each
+ * with its weight. */
+static double weigh(int number, double red, double green, double blue)
 {
     static const int steps[] = {0, 95, 135, 175, 215, 255};
     int n = number - 16;
 
     if (number >= 232) {
-        return linear(8 + 10 * (number - 232));
+        return (red + green + blue) * linear(8 + 10 * (number - 232));
     }
-    return 0.2126 * linear(steps[n / 36]) + 0.7152 * linear(steps[n / 6 % 6]) +
-           0.0722 * linear(steps[n % 6]);
+    return red * linear(steps[n / 36]) + green * linear(steps[n / 6 % 6]) +
+           blue * linear(steps[n % 6]);
+}
+
+static double luminance(int number)
+{
+    return weigh(number, 0.2126, 0.7152, 0.0722);
 }
 
 static double contrast(int a, int b)
@@ -55,11 +61,11 @@ static double contrast(int a, int b)
 
 static void assert_readable(const struct theme_style *style, double least)
 {
-    short background = theme_background(style);
+    short background = theme_look(style, ROLE_TEXT, ROLE_TEXT).back;
     enum theme_role role;
 
-    for (role = ROLE_TEXT; role < ROLE_COUNT; role++) {
-        struct theme_look look = theme_look(style, role);
+    for (role = ROLE_TEXT; role < ROLE_RULE; role++) {
+        struct theme_look look = theme_look(style, role, ROLE_TEXT);
         double found = contrast(look.color, background);
 
         if (found < least) {
@@ -79,7 +85,7 @@ static void theme_look_contrast_of_themes(void **state)
 
     (void)state;
     for (i = 0; i < sizeof(themes) / sizeof(themes[0]); i++) {
-        struct theme_style style = {themes[i].name, THEME_256, false};
+        struct theme_style style = {themes[i].name, THEME_256, .vivid = false};
 
         assert_readable(&style, themes[i].least);
         style.vivid = true;
@@ -87,18 +93,19 @@ static void theme_look_contrast_of_themes(void **state)
     }
 }
 
-/* Black and white backgrounds alike, because nobody tells which it is. */
+/* Black and white backgrounds alike, when the terminal does not tell which it
+ * is. */
 static void theme_look_contrast_on_any_background(void **state)
 {
-    struct theme_style style = {THEME_TERMINAL, THEME_256, false};
+    struct theme_style style = {THEME_TERMINAL, THEME_256, .vivid = false};
     enum theme_role role;
     int round;
 
     (void)state;
     for (round = 0; round < 2; round++, style.vivid = true) {
-        assert_int_equal(theme_background(&style), -1);
-        for (role = ROLE_TEXT; role < ROLE_COUNT; role++) {
-            short color = theme_look(&style, role).color;
+        assert_int_equal(theme_look(&style, ROLE_TEXT, ROLE_TEXT).back, -1);
+        for (role = ROLE_TEXT; role < ROLE_RULE; role++) {
+            short color = theme_look(&style, role, ROLE_TEXT).color;
 
             if (color >= 0) {
                 assert_true(contrast(color, 16) >= 3.6);
@@ -111,35 +118,33 @@ static void theme_look_contrast_on_any_background(void **state)
 /* Roles of the table of the specification (terminal theme). */
 static void theme_look_roles(void **state)
 {
-    struct theme_style style = {THEME_TERMINAL, THEME_256, false};
+    struct theme_style style = {THEME_TERMINAL, THEME_256, .vivid = false};
 
     (void)state;
-    assert_int_equal(theme_look(&style, ROLE_HAVE).color, 32);
-    assert_int_equal(theme_look(&style, ROLE_PART).color, 67);
-    assert_int_equal(theme_look(&style, ROLE_ACCENT).color, 166);
-    assert_int_equal(theme_look(&style, ROLE_ERROR).color, 161);
-    assert_int_equal(theme_look(&style, ROLE_OWN).color, 98);
-    assert_int_equal(theme_look(&style, ROLE_FRAME).color, 243);
+    assert_int_equal(theme_look(&style, ROLE_HAVE, ROLE_TEXT).color, 32);
+    assert_int_equal(theme_look(&style, ROLE_OUT, ROLE_TEXT).color, 166);
+    assert_int_equal(theme_look(&style, ROLE_ERROR, ROLE_TEXT).color, 161);
+    assert_int_equal(theme_look(&style, ROLE_FRAME, ROLE_TEXT).color, 243);
     style.colors = THEME_8;
-    assert_int_equal(theme_look(&style, ROLE_HAVE).color, 6);
-    assert_int_equal(theme_look(&style, ROLE_ERROR).color, 1);
+    assert_int_equal(theme_look(&style, ROLE_HAVE, ROLE_TEXT).color, 6);
+    assert_int_equal(theme_look(&style, ROLE_ERROR, ROLE_TEXT).color, 1);
     style.colors = THEME_MONO;
-    assert_int_equal(theme_look(&style, ROLE_ERROR).color, -1);
-    assert_int_equal(theme_look(&style, ROLE_ERROR).attributes, THEME_REVERSE);
-    assert_int_equal(theme_look(&style, ROLE_OWN).attributes, THEME_UNDERLINE);
+    assert_int_equal(theme_look(&style, ROLE_ERROR, ROLE_TEXT).color, -1);
+    assert_int_equal(theme_look(&style, ROLE_ERROR, ROLE_TEXT).attributes,
+                     THEME_REVERSE);
 }
 
 /* Without colours no theme and no palette brings one. */
 static void theme_look_mono_is_one(void **state)
 {
-    struct theme_style style = {THEME_TERMINAL, THEME_MONO, true};
+    struct theme_style style = {THEME_TERMINAL, THEME_MONO, .vivid = true};
     enum theme_role role;
 
     (void)state;
     for (style.name = THEME_TERMINAL; style.name < THEME_NAMES; style.name++) {
-        assert_int_equal(theme_background(&style), -1);
+        assert_int_equal(theme_look(&style, ROLE_TEXT, ROLE_TEXT).back, -1);
         for (role = ROLE_TEXT; role < ROLE_COUNT; role++) {
-            assert_int_equal(theme_look(&style, role).color, -1);
+            assert_int_equal(theme_look(&style, role, ROLE_TEXT).color, -1);
         }
     }
 }
@@ -147,19 +152,110 @@ static void theme_look_mono_is_one(void **state)
 /* Eight colours never ask for a ninth, and none is that of its background. */
 static void theme_look_few_colors(void **state)
 {
-    struct theme_style style = {THEME_TERMINAL, THEME_8, true};
+    struct theme_style style = {THEME_TERMINAL, THEME_8, .vivid = true};
     enum theme_role role;
 
     (void)state;
     for (style.name = THEME_TERMINAL; style.name < THEME_NAMES; style.name++) {
-        for (role = ROLE_TEXT; role < ROLE_COUNT; role++) {
-            struct theme_look look = theme_look(&style, role);
+        for (role = ROLE_TEXT; role < ROLE_ROW; role++) {
+            struct theme_look look = theme_look(&style, role, ROLE_TEXT);
 
             assert_true(look.color < 8);
             assert_true(look.color < 0 ||
-                        look.color != theme_background(&style));
+                        look.color !=
+                            theme_look(&style, ROLE_TEXT, ROLE_TEXT).back);
         }
     }
+}
+
+static const enum theme_role signals[] = {ROLE_HAVE, ROLE_OUT, ROLE_WARNING,
+                                          ROLE_ERROR, ROLE_FRAME};
+enum { SIGNALS = sizeof(signals) / sizeof(signals[0]) };
+
+static double cube_root(double x)
+{
+    double root = 1;
+
+    for (int i = 0; i < 60; i++) {
+        root = (2 * root + x / (root * root)) / 3;
+    }
+    return root;
+}
+
+/* CIELAB of a colour for usual, protan and deutan eyes (Vienot et al., 1999).
+ */
+static void see(int number, int eye, double lab[3])
+{
+    static const double red[][3] = {
+        {1, 0, 0}, {0.11238, 0.11238, 0.00401}, {0.29275, 0.29275, -0.02234}};
+    double r = weigh(number, red[eye][0], 1 - red[eye][0], 0);
+    double g = weigh(number, red[eye][1], 1 - red[eye][1], 0);
+    double b = weigh(number, red[eye][2], -red[eye][2], 1);
+    double y = cube_root(0.2126 * r + 0.7152 * g + 0.0722 * b);
+
+    lab[0] = 116 * y;
+    lab[1] = 500 * (cube_root(0.4339 * r + 0.3762 * g + 0.1899 * b) - y);
+    lab[2] = 200 * (y - cube_root(0.0177 * r + 0.1095 * g + 0.8728 * b));
+}
+
+static void assert_apart(int one, int other)
+{
+    for (int eye = 0; eye < 3; eye++) {
+        double a[3], b[3], square = 0;
+
+        see(one, eye, a);
+        see(other, eye, b);
+        for (int i = 0; i < 3; i++) {
+            square += (a[i] - b[i]) * (a[i] - b[i]);
+        }
+        if (square < 20 * 20) {
+            fail_msg("%d and %d are too near for eye %d", one, other, eye);
+        }
+    }
+}
+
+/* They differ for all eyes, and can be read on the row in use. */
+static void theme_look_signals(void **state)
+{
+    struct theme_style style = {THEME_TERMINAL, .colors = THEME_256};
+
+    (void)state;
+    for (style.found = THEME_DARK; style.found <= THEME_LIGHT; style.found++) {
+        assert_int_equal(theme_look(&style, ROLE_TEXT, ROLE_TEXT).color, -1);
+        for (int i = 0; i < SIGNALS; i++) {
+            struct theme_look look = theme_look(&style, signals[i], ROLE_ROW);
+
+            assert_true(contrast(look.color, look.back) >= 3.35);
+            for (int k = 0; k < i; k++) {
+                assert_apart(theme_look(&style, signals[i], ROLE_TEXT).color,
+                             theme_look(&style, signals[k], ROLE_TEXT).color);
+            }
+        }
+    }
+}
+
+/* A full bar on the chosen row must not look empty: only the name turns. */
+static void theme_look_without_grounds(void **state)
+{
+    struct theme_style style = {.name = THEME_TERMINAL};
+
+    (void)state;
+    for (; style.colors < THEME_COLORS; style.colors++) {
+        assert_true(theme_look(&style, ROLE_TITLE, ROLE_ROW).attributes &
+                    THEME_REVERSE);
+        assert_int_equal(theme_look(&style, ROLE_HAVE, ROLE_ROW).attributes, 0);
+    }
+}
+
+static void theme_of_answer_any_text(void **state)
+{
+    (void)state;
+    assert_int_equal(theme_of_answer("11;rgb:1c1c/1c1c/1c1c"), THEME_DARK);
+    assert_int_equal(theme_of_answer("11;rgb:fd/f6/E3"), THEME_LIGHT);
+    assert_int_equal(theme_of_answer("11;rgb:0/0/f"), THEME_DARK);
+    assert_int_equal(theme_of_answer("11;rgb:ffff/ffff"), THEME_TERMINAL);
+    assert_int_equal(theme_of_answer("11;rgb:fffffffff/0/0"), THEME_TERMINAL);
+    assert_int_equal(theme_of_answer(""), THEME_TERMINAL);
 }
 
 static void theme_colors_for_settings(void **state)
@@ -189,6 +285,9 @@ int main(void)
         cmocka_unit_test(theme_look_roles),
         cmocka_unit_test(theme_look_mono_is_one),
         cmocka_unit_test(theme_look_few_colors),
+        cmocka_unit_test(theme_look_signals),
+        cmocka_unit_test(theme_look_without_grounds),
+        cmocka_unit_test(theme_of_answer_any_text),
         cmocka_unit_test(theme_colors_for_settings),
     };
 

@@ -114,13 +114,13 @@ static void cluster_view_watches(void **state)
     stage_open(&s, GLYPH_FULL);
     stage_type(&s, ":trackers");
     stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "[Trackers]"));
+    assert_true(stage_shows(&s, "━ Trackers"));
     c = stage_take(&s, COMMAND_WATCH_TRACKERS);
     assert_non_null(c);
     assert_int_equal(c->number, 1);
     command_free(c);
     stage_key(&s, 'q');
-    assert_true(stage_shows(&s, "[Files]"));
+    assert_true(stage_shows(&s, "━ Files"));
     c = stage_take(&s, COMMAND_WATCH_TRACKERS);
     assert_non_null(c);
     assert_int_equal(c->number, 0);
@@ -137,7 +137,7 @@ static void cluster_events_stay_under_the_eye(void **state)
     open_view(&s, GLYPH_FULL, fixture_cluster());
     free(stage_draw(&s, 80, 24));
     stage_key(&s, KEY_BACK_TAB);
-    assert_true(stage_shows(&s, "[Events]"));
+    assert_true(stage_shows(&s, "━ Events"));
     stage_key(&s, KEY_ARROW_DOWN);
     assert_true(stage_shows(&s, ">13:58:48"));
     stage_post(&s, fixture_tracker_notice(NOTICE_INFO, 1, "t3.lab is back"));
@@ -179,7 +179,7 @@ static void cluster_keys_stay_here(void **state)
     stage_open(&s, GLYPH_FULL);
     stage_key(&s, 'w');
     stage_key(&s, 'r');
-    assert_true(stage_shows(&s, "[Requests]"));
+    assert_true(stage_shows(&s, "━ Requests"));
     assert_null(stage_take(&s, COMMAND_TRACKER_RETRY));
     stage_close(&s);
 }
@@ -242,11 +242,11 @@ static void cluster_view_has_panes(void **state)
     (void)state;
     open_view(&s, GLYPH_FULL, fixture_cluster());
     stage_key(&s, KEY_TAB);
-    assert_true(stage_shows(&s, "[Requests]"));
+    assert_true(stage_shows(&s, "━ Requests"));
     stage_key(&s, KEY_TAB);
     assert_true(stage_shows(&s, "[What they hold]"));
     stage_key(&s, KEY_TAB);
-    assert_true(stage_shows(&s, "[Events]"));
+    assert_true(stage_shows(&s, "━ Events"));
     stage_key(&s, KEY_ARROW_DOWN);
     assert_true(stage_shows(&s, ">13:58:48"));
     stage_key(&s, 'z');
@@ -306,9 +306,9 @@ static void cluster_view_takes_clicks(void **state)
     click_text(&s, "t3.lab    follower");
     assert_true(stage_shows(&s, "> t3.lab"));
     click_text(&s, "t2.lab elected");
-    assert_true(stage_shows(&s, "[Events]"));
+    assert_true(stage_shows(&s, "━ Events"));
     click_text(&s, "5 Full log");
-    assert_true(stage_shows(&s, "[Log]"));
+    assert_true(stage_shows(&s, "━ Log"));
     stage_close(&s);
 }
 

@@ -106,7 +106,7 @@ static void detail_view_leads_back(void **state)
     open_view(&s, GLYPH_FULL);
     assert_true(stage_shows(&s, "dev_team, shared by bob"));
     stage_key(&s, 'q');
-    assert_true(stage_shows(&s, "[Files]"));
+    assert_true(stage_shows(&s, "━ Files"));
     stage_key(&s, '2');
     stage_answer_all(&s);
     stage_post(&s, fixture_all_transfers(0));
@@ -114,7 +114,7 @@ static void detail_view_leads_back(void **state)
     stage_key(&s, KEY_RETURN);
     stage_key(&s, KEY_RETURN);
     assert_true(stage_shows(&s, "concert-cut.mkv"));
-    assert_true(stage_shows(&s, "[Pieces]"));
+    assert_true(stage_shows(&s, "━ Pieces"));
     c = stage_take(&s, COMMAND_WATCH);
     while (c != NULL && c->name != NULL &&
            strcmp(c->name, "concert-cut.mkv") != 0) {
@@ -125,7 +125,7 @@ static void detail_view_leads_back(void **state)
     assert_string_equal(c->group, "film-club");
     command_free(c);
     stage_key(&s, 'q');
-    assert_true(stage_shows(&s, "[Downloads]"));
+    assert_true(stage_shows(&s, "━ Downloads"));
     stage_close(&s);
 }
 
@@ -153,12 +153,12 @@ static void detail_view_turns_and_zooms(void **state)
 
     (void)state;
     open_view(&s, GLYPH_FULL);
-    assert_true(stage_shows(&s, "[Pieces]─ State ─"));
+    assert_true(stage_shows(&s, "━ Pieces State ─"));
     stage_key(&s, 'o');
     assert_true(stage_shows(&s, "Copies in the swarm"));
     stage_type(&s, ":picture percent");
     stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "[Pieces]─ Percent"));
+    assert_true(stage_shows(&s, "━ Pieces Percent"));
     stage_type(&s, ":picture colours");
     stage_key(&s, KEY_RETURN);
     assert_true(stage_shows(&s, "Pieces are shown by state, copies"));
@@ -223,7 +223,7 @@ static void detail_view_ends_with_its_file(void **state)
     e = event_new(EVENT_ROWS);
     rows_init(&e->rows, ROWS_TRANSFERS);
     stage_post(&s, e);
-    assert_true(stage_shows(&s, "[Files]"));
+    assert_true(stage_shows(&s, "━ Files"));
     stage_close(&s);
 }
 

@@ -329,7 +329,7 @@ static void groups_view_is_where_lists_are(void **state)
     stage_open(&s, GLYPH_FULL);
     stage_type(&s, ":list_my_groups");
     stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "[All groups]"));
+    assert_true(stage_shows(&s, "━ All groups"));
     assert_false(stage_shows(&s, "zine-lab"));
     stage_key(&s, 'v');
     assert_true(stage_shows(&s, "zine-lab"));
@@ -338,14 +338,14 @@ static void groups_view_is_where_lists_are(void **state)
     stage_key(&s, KEY_RETURN);
     assert_true(stage_shows(&s, "zine-lab"));
     stage_key(&s, 'q');
-    assert_true(stage_shows(&s, "[Files]"));
+    assert_true(stage_shows(&s, "━ Files"));
     stage_key(&s, 'r');
     stage_answer_all(&s);
-    assert_true(stage_shows(&s, "[Requests]"));
+    assert_true(stage_shows(&s, "━ Requests"));
     assert_true(stage_shows(&s, "> heidi"));
     stage_type(&s, ":members dev_team");
     stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "[Members]"));
+    assert_true(stage_shows(&s, "━ Members"));
     stage_close(&s);
 }
 

@@ -374,12 +374,12 @@ static void main_pieces_turn_in_any_pane(void **state)
 
     (void)state;
     stage_open(&s, GLYPH_FULL);
-    assert_true(stage_shows(&s, "[Files]"));
+    assert_true(stage_shows(&s, "━ Files"));
     stage_key(&s, 'o');
     assert_true(stage_shows(&s, "Copies in the swarm"));
     stage_key(&s, KEY_TAB);
     stage_key(&s, KEY_TAB);
-    assert_true(stage_shows(&s, "[Peers]"));
+    assert_true(stage_shows(&s, "━ Peers"));
     stage_key(&s, 'o');
     assert_true(stage_shows(&s, "Who gave it"));
     stage_type(&s, "2o"); /* there are none to be seen */
@@ -413,7 +413,7 @@ static void main_waits_to_be_let_in(void **state)
     assert_true(stage_shows(&s, "nobody waits to join a group of yours"));
     main_state_choose_group(screen_ui(s.screen), "dev_team");
     stage_key(&s, 'r');
-    assert_true(stage_shows(&s, "[Requests]"));
+    assert_true(stage_shows(&s, "━ Requests"));
     stage_close(&s);
 }
 

@@ -181,7 +181,7 @@ static void settings_view_changes(void **state)
     struct fixture *f = *state;
 
     stage_type(&f->s, "6");
-    shows(f, "[Look]");
+    shows(f, "━ Look");
     stage_key(&f->s, KEY_SPACE);
     value_is(f, SETTING_THEME, "dark");
     file_is(f, "look.theme = dark\n");
@@ -206,10 +206,10 @@ static void settings_view_sections(void **state)
     struct fixture *f = *state;
 
     stage_type(&f->s, "6\tjj");
-    shows(f, "[Settings]");
+    shows(f, "━ Settings");
     shows(f, "Ask before removing");
     stage_key(&f->s, KEY_RETURN);
-    shows(f, "[Downloads]");
+    shows(f, "━ Downloads");
     free(stage_draw(&f->s, 40, 12));
     stage_key(&f->s, KEY_TAB);
     shows(f, "[Network]");
@@ -246,12 +246,12 @@ static void settings_view_answers_to_the_mouse(void **state)
     stage_type(s, "6");
     free(stage_draw(s, 80, 24));
     screen_click(s->screen, &s->cells, 4, 5, s->now_ms); /* Network */
-    shows(f, "[Settings]");
+    shows(f, "━ Settings");
     shows(f, "Listen on");
     screen_click(s->screen, &s->cells, 4, 2, s->now_ms); /* Look */
     free(stage_draw(s, 80, 24));
     screen_click(s->screen, &s->cells, 30, 8, s->now_ms);
-    shows(f, "[Look]");
+    shows(f, "━ Look");
     value_is(f, SETTING_BORDERS, "on");
     free(stage_draw(s, 80, 24));
     screen_click(s->screen, &s->cells, 30, 8, s->now_ms);
@@ -276,7 +276,7 @@ static void settings_are_set_by_commands(void **state)
     stage_type(&f->s, ":set look.frames on\r");
     shows(f, "no setting look.frames");
     stage_type(&f->s, ":set\r");
-    shows(f, "[Look]");
+    shows(f, "━ Look");
     stage_type(&f->s, ":edit_settings\r");
     assert_int_equal(screen_ui(f->s.screen)->wishes, UI_EDIT);
 }
@@ -346,14 +346,14 @@ static void plain_look_has_its_effect(void **state)
     adopt_change(screen_ui(f->s.screen), SETTING_PLAIN, "on");
     text = stage_draw(&f->s, 80, 24);
     assert_null(strstr(text, "│"));
-    assert_non_null(strstr(text, "[Files]"));
+    assert_non_null(strstr(text, "━ Files"));
     assert_null(strstr(text, "Peers"));
     stage_assert_golden(text, "plain-look-80x24.txt");
     free(text);
     stage_type(&f->s, "c"); /* a dialog has the screen for itself */
     text = stage_draw(&f->s, 80, 24);
     assert_non_null(strstr(text, "Create a group"));
-    assert_null(strstr(text, "[Files]"));
+    assert_null(strstr(text, "━ Files"));
     free(text);
     stage_key(&f->s, KEY_ESCAPE);
     stage_type(&f->s, "6");

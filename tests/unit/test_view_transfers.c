@@ -253,10 +253,10 @@ static void transfers_view_answers_lists(void **state)
     stage_open(&s, GLYPH_FULL);
     stage_type(&s, ":show_downloads");
     stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "[Downloads]"));
+    assert_true(stage_shows(&s, "━ Downloads"));
     stage_type(&s, ":list");
     stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "[Sharing]"));
+    assert_true(stage_shows(&s, "━ Sharing"));
     stage_key(&s, 'z');
     assert_false(stage_shows(&s, "Who takes from you"));
     stage_close(&s);

@@ -603,7 +603,7 @@ static const struct action rows[] = {
      NULL, NULL, "",
      N_("download, and ask where to"),
      ACTION_IN_FILES, ACTION_LOCAL, .act = form_download},
-    {"file.info", ACTION_MENU_FILE, N_("Details"), "Enter", NULL,
+    {"file.info", ACTION_MENU_FILE, N_("Details"), "Enter", N_("Open"),
      "info", NULL, "[GROUP] FILE",
      N_("show everything that is known of a file"),
      ACTION_IN_FILES, COMMAND_INFO, .show = show_details, .shows_rows = true},

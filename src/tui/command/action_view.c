@@ -8,6 +8,7 @@
 #include "tui/command/action.h"
 #include "tui/form/form.h"
 #include "tui/setting/setting.h"
+#include "tui/ui/main_state.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/tables.h"
 #include "tui/ui/ui.h"
@@ -110,6 +111,23 @@ static void turn_filter(struct ui *ui, struct command *c)
     if (!views_filter(ui, NULL)) {
         ui->wants_prompt = "filter";
     }
+}
+
+static void narrow(struct ui *ui)
+{
+    views_show(ui, VIEW_MAIN);
+    ui->main->t.focus = MAIN_FILES;
+    ui->main->t.is_typing = true;
+}
+
+static const struct action *find_means(const struct ui *ui,
+                                       const struct selection *at)
+{
+    (void)at;
+    return action_find(ui->view_id == VIEW_MAIN &&
+                               main_state_group_name(ui) != NULL
+                           ? "view.narrow"
+                           : "view.find");
 }
 
 /* By the column that many places on; 0: by the same, the other way round. */
@@ -321,8 +339,12 @@ static const struct action rows[] = {
     {"view.find", ACTION_MENU_VIEW, N_("Find..."), "/ F3", N_("Find"),
      "find", NULL, "TEXT...",
      N_("go to the next name with TEXT in it"),
-     ACTION_ANYWHERE, ACTION_LOCAL, .run = find,
+     ACTION_ANYWHERE, ACTION_LOCAL, .run = find, .means = find_means,
      .value = 1},
+    {"view.narrow", ACTION_MENU_NONE, N_("Filter while typing"), NULL, N_("Filter"),
+     NULL, NULL, "",
+     N_("show only the files whose names have what you type"),
+     ACTION_ANYWHERE, ACTION_LOCAL, .act = narrow},
     {"view.find_next", ACTION_MENU_NONE, N_("Find next"), "n", NULL,
      NULL, NULL, "",
      N_("go to the next name with the text that was looked for"),

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* main: the panes of the main view; each draws itself into what it is given
- * and says what stands in its frame (tables.h).
+ * and says what stands in its title (tables.h).
  */
 #ifndef P2P_TUI_MAIN_H
 #define P2P_TUI_MAIN_H
@@ -10,11 +10,16 @@
 
 struct canvas;
 struct pane_title;
+struct phrase;
 struct spot;
 struct ui;
 
 void main_groups_draw(struct ui *ui, int pane, struct canvas *c);
-void main_groups_describe(const struct ui *ui, int pane, struct pane_title *t);
+void main_groups_welcome(struct ui *ui, struct canvas *c); /* without any */
+void main_people_draw(struct ui *ui, int pane, struct canvas *c);
+void main_people_describe(const struct ui *ui, int pane, struct pane_title *t);
+const void *main_people_row(const struct ui *ui, size_t n);
+int main_people_compare(const void *left, const void *right, int column);
 void main_files_draw(struct ui *ui, int pane, struct canvas *c);
 void main_files_describe(const struct ui *ui, int pane, struct pane_title *t);
 void main_pieces_draw(struct ui *ui, int pane, struct canvas *c);
@@ -32,7 +37,12 @@ void main_peers_draw_gave(const struct spot *s);
 
 /* The map alone, from edge to edge. */
 void main_pieces_strip(struct ui *ui, struct canvas *c);
-/* "416 of 670 MiB  30 s left  from 6 peers". */
-void main_pieces_summary(const struct ui *ui, char *out, size_t size);
+
+/* Each of the two in a line, at rest; `in_full`: there is room for names. */
+void main_pieces_summary(const struct ui *ui, bool in_full, struct phrase *out);
+void main_peers_summary(const struct ui *ui, bool in_full, struct phrase *out);
+
+/* "a alice 28%  b bob 96%", as many as have room. */
+void main_peers_brief(const struct ui *ui, int room, struct phrase *out);
 
 #endif /* P2P_TUI_MAIN_H */

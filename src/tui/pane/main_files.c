@@ -6,252 +6,373 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "tui/pane/item_draw.h"
+#include "tui/setting/setting.h"
 #include "tui/terminal/draw.h"
 #include "tui/ui/columns.h"
 #include "tui/ui/main_state.h"
+#include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
 #include "util/intl.h"
+#include "util/text.h"
 #include "util/units.h"
 
-enum { FILES_WIDE = 90 /* columns from which all columns are shown */ };
+enum {
+    FILES_BAR = 10,     /* columns of a bar, */
+    FILES_PERSON = 12,  /* of the sharer at most, */
+    FILES_COUNTED = 30, /* of names from which a folder's files are counted, */
+    FILES_RATE = 6,     /* and of a rate with its arrow */
+};
+
+/* A row as the columns take it. */
+struct file_line {
+    struct row_file file;
+    const struct main_item *item;
+};
+
+static const struct main_item *item_at(const struct spot *s)
+{
+    return ((const struct file_line *)s->row)->item;
+}
+
+/* ---- The title ---------------------------------------------------------- */
+
+static void count_files(const struct main_view *v, struct pane_title *t)
+{
+    const struct table *files = &v->t.table[MAIN_FILES];
+    char size[UNITS_TEXT], count[UNITS_TEXT], all[UNITS_TEXT];
+    uint64_t total = 0, bytes = 0, marked = 0;
+
+    for (int i = 0; i < files->count; i++) {
+        total += main_item_size(files->rows[i]);
+        if (tables_is_marked(&v->t, MAIN_FILES, files->rows[i])) {
+            bytes += main_item_size(files->rows[i]);
+            marked++;
+        }
+    }
+    if (marked > 0) {
+        phrase_add(&t->figures, ROLE_WARNING, _("%s marked, %s"),
+                   units_count(marked, count), units_size(bytes, size));
+        if (!v->t.wide) {
+            return;
+        }
+        phrase_add(&t->figures, ROLE_FRAME, _(" of %s"), "");
+    }
+    units_count((uint64_t)files->count, count);
+    if (v->t.filter != NULL) {
+        snprintf(t->right, sizeof(t->right),
+                 v->t.wide ? _("%s of %s files  Esc shows all") : _("%s of %s"),
+                 count, units_count(v->item_count, all));
+    } else if (files->count > 0) {
+        snprintf(t->right, sizeof(t->right),
+                 ngettext("%s file, %s", "%s files, %s",
+                          (unsigned long)files->count),
+                 count, units_size(total, size));
+    }
+}
 
 void main_files_describe(const struct ui *ui, int pane, struct pane_title *t)
 {
     const struct tables *v = &ui->main->t;
-    const struct table *files = &v->table[pane];
-    uint64_t total = 0;
-    char size[UNITS_TEXT], count[UNITS_TEXT];
-    int i, used;
+    const struct row_group *g = main_state_group(ui);
 
-    if (main_state_group_name(ui) == NULL) {
+    (void)pane;
+    if (g == NULL) {
         return;
     }
-    for (i = 0; i < files->count; i++) {
-        total += main_item_size(files->rows[i]);
+    snprintf(t->more, sizeof(t->more), "%s", g->name);
+    if (v->filter != NULL || v->is_typing) {
+        phrase_add(&t->after, ROLE_KEY, " / ");
+        phrase_add(&t->after, ROLE_WARNING, "%s",
+                   v->filter != NULL ? v->filter : "");
+    } else if (v->layout <= LAYOUT_NARROW) {
+        phrase_add(&t->after, ROLE_FRAME, " ");
+        phrase_sign(&t->after, ROLE_FRAME, GLYPH_SORTED_DOWN);
+        if (g->news > 0) {
+            phrase_add(&t->after, ROLE_FRAME, " ");
+            phrase_add(&t->after, ROLE_WARNING,
+                       ngettext("%u new", "%u new", g->news), g->news);
+        }
     }
-    snprintf(t->more, sizeof(t->more), "%s", main_state_group_name(ui));
-    if (v->filter != NULL) {
-        snprintf(t->right, sizeof(t->right), _("with \"%s\""), v->filter);
-        return;
+    if (v->is_typing) {
+        phrase_sign(&t->after, ROLE_TEXT, GLYPH_CARET);
     }
-    used = snprintf(
-        t->right, sizeof(t->right),
-        ngettext("%s file, %s", "%s files, %s", (unsigned long)files->count),
-        units_count((uint64_t)files->count, count), units_size(total, size));
-    if (tables_of(ui)->wide && used > 0 && (size_t)used < sizeof(t->right)) {
-        snprintf(t->right + used, sizeof(t->right) - (size_t)used,
-                 _("   sorted by %s"), tables_column(ui, v->sort));
-    }
+    count_files(ui->main, t);
 }
 
-/* "v 8.4M/s", "^ sharing", "not here"; the word where the rate has a column. */
-static void draw_status(const struct spot *s)
+/* ---- The columns -------------------------------------------------------- */
+
+static void draw_file_name(const struct spot *s)
 {
-    const struct row_transfer *t = s->row;
-    const struct wording_look *look = wording_look(t->state);
-    bool rate = s->look == 0;
-    char number[UNITS_TEXT];
-    int x = s->x;
+    const struct row_file *f = s->row;
+    const char *name = item_at(s)->name, *filter = tables_filtered(s->ui);
+    enum theme_role role = f->is_new || item_at(s) == main_state_item(s->ui)
+                               ? ROLE_TITLE
+                               : ROLE_TEXT;
+    int hit = filter != NULL ? list_match_column(name, filter) : -1, used;
+    struct phrase after = {0};
 
-    if (look->sign != 0 && (rate || t->state == TRANSFER_PAUSED)) {
-        canvas_sign(s->c, x, s->y, look->sign, look->role);
-        x += 2;
-    } else if (look->character != '\0') {
-        canvas_put(s->c, x, s->y, (uint32_t)look->character, look->role);
-        x += 2;
+    if (f->is_directory) {
+        phrase_add(&after, role, "/");
     }
-    if (rate && t->state == TRANSFER_LOADING && t->rate_down > 0) {
-        draw_format(s->c, x, s->y, s->width, look->role, "%s/s",
-                    units_short(t->rate_down, number));
-    } else {
-        canvas_text(s->c, x, s->y, s->width, look->role,
-                    wording_state(t->state, t->seeders));
+    if (f->is_directory && f->files > 0 && s->look > 0 &&
+        s->width >= FILES_COUNTED) {
+        phrase_add(&after, ROLE_FRAME,
+                   ngettext(" %u file", " %u files", f->files), f->files);
+    }
+    used = draw_name(s->c, s->x, s->y, s->width - after.width, role, name);
+    phrase_draw(&after, s->c, s->x + used, s->y, after.width);
+    if (hit >= 0 &&
+        (used == cell_width(name) || hit + cell_width(filter) <= used / 2)) {
+        canvas_paint(s->c, s->x + hit, s->y, cell_width(filter), ROLE_WARNING);
+    }
+    if (f->is_new) {
+        canvas_sign(s->c, s->x - 2, s->y, GLYPH_LIT, ROLE_WARNING);
     }
 }
 
-/* Of a file alone it is not known. */
-static void draw_rate(const struct spot *s)
+static void draw_age(const struct spot *s)
 {
-    const struct row_transfer *t = s->row;
+    const struct row_file *f = s->row;
+    char text[WORDING_MAX];
 
-    if (model_transfer(&s->ui->model, t->group, t->name) != NULL) {
-        item_draw_loading(s);
+    columns_put(s, ROLE_FRAME, wording_age(f->time, ui_wall(s->ui), text));
+}
+
+static void draw_person(const struct spot *s)
+{
+    const char *who = ((const struct row_file *)s->row)->publisher;
+
+    columns_put(s, ROLE_FRAME,
+                text_equal(who, model_user(&s->ui->model)) ? _("you") : who);
+}
+
+static bool is_heard(const struct ui *ui)
+{
+    return settings_on(ui->setup->settings, SETTING_PLAIN);
+}
+
+static bool is_nobodys(const struct main_item *item)
+{
+    return main_item_state(item) == TRANSFER_NONE &&
+           main_item_have(item) == 0 && main_item_sources(item) == 0;
+}
+
+static void draw_here(const struct spot *s)
+{
+    const struct main_item *item = item_at(s);
+    enum transfer_state state = main_item_state(item);
+    int percent = main_item_percent(item), rest = s->c->width - s->x;
+    int bar = s->width > FILES_BAR && !is_heard(s->ui) ? FILES_BAR : 0;
+    bool loads = state == TRANSFER_LOADING;
+
+    if (is_nobodys(item)) {
+        canvas_text(s->c, s->x, s->y, rest, ROLE_FRAME,
+                    cell_width(_("nobody online")) <= rest ? _("nobody online")
+                                                           : _("nobody"));
+    } else if (percent == 100 && main_item_is_complete(item) &&
+               !is_heard(s->ui)) {
+        canvas_sign(s->c, s->right ? s->x + s->width - 1 : s->x, s->y,
+                    GLYPH_DONE, ROLE_HAVE);
+    } else if (percent > 0 || state != TRANSFER_NONE || is_heard(s->ui)) {
+        draw_bar_in(s->c, s->x, s->y, bar, percent,
+                    loads ? ROLE_HAVE : ROLE_FRAME);
+        draw_format(s->c, s->x + s->width - 4, s->y, 4,
+                    loads ? ROLE_TEXT : ROLE_FRAME, "%3d%%", percent);
+    } else if (s->look > 0 &&
+               tables_is_marked(tables_of(s->ui), MAIN_FILES, item)) {
+        columns_put(s, ROLE_WARNING, _("marked"));
+    } else if (!s->right) {
+        canvas_sign(s->c, s->x, s->y, GLYPH_NONE, ROLE_RULE);
     }
 }
 
-static const struct column columns[] = {
-    {"name", .look = {{2, COLUMNS_REST}, {2, COLUMNS_REST}}},
-    {"size", .look = {{0, 9, true}, {0, 9, true}}},
-    {"have", .look = {{0, 6, true}, {0, 6, true}}},
-    {"pieces_have", .look = {{0, 0}, {1, 18}}, item_draw_strip},
-    {"seeders", .look = {{0, 6, true}, {0, 6, true}}},
-    {"rate_down", .look = {{0, 0}, {0, 8, true}}, draw_rate,
-     .arrow = GLYPH_DOWN},
-    {"eta", .look = {{0, 0}, {0, 7, true}}, item_draw_loading},
-    {"state", .look = {{2, 10}, {1, 10}}, draw_status},
-    {NULL},
+static void say_rate(const struct row_transfer *t, bool wide, struct phrase *p)
+{
+    bool up = t->state != TRANSFER_LOADING;
+    char text[WORDING_MAX] = "";
+
+    phrase_sign(p, up ? ROLE_OUT : ROLE_HAVE, up ? GLYPH_UP : GLYPH_DOWN);
+    phrase_add(p, up ? ROLE_OUT : ROLE_HAVE, "%5s",
+               units_short(up ? t->rate_up : t->rate_down, text));
+    if (wide && !up) {
+        phrase_add(p, ROLE_FRAME, "%8s", wording_time_left(t->eta, text));
+    } else if (wide && t->takers > 0) {
+        phrase_add(p, ROLE_FRAME, ngettext(" %u takes", "  %u take", t->takers),
+                   t->takers);
+    }
+}
+
+/* Words are for what is not as it should be, and for who hears the screen. */
+static void say_now(const struct ui *ui, const struct main_item *item,
+                    bool wide, struct phrase *p)
+{
+    enum transfer_state state = main_item_state(item);
+    const struct wording_look *look = wording_look(state);
+    const struct row_transfer *t = item->transfer;
+
+    if (is_heard(ui)) {
+        phrase_add(p, ROLE_TEXT, "%s", is_nobodys(item) ? "" : _(look->word));
+    } else if (t != NULL && (state == TRANSFER_LOADING ||
+                             (state == TRANSFER_SHARING && t->rate_up > 0))) {
+        say_rate(t, wide, p);
+    } else if (state != TRANSFER_NONE && state != TRANSFER_SHARING) {
+        if (wide && state == TRANSFER_PAUSED) {
+            phrase_sign(p, ROLE_FRAME, GLYPH_PAUSED);
+        }
+        phrase_add(p,
+                   state == TRANSFER_FAILED || state == TRANSFER_OLDER
+                       ? look->role
+                       : ROLE_FRAME,
+                   "%s%s",
+                   state == TRANSFER_FAILED ? "! "
+                   : p->width > 0           ? " "
+                                            : "",
+                   _(look->word));
+    } else if (wide && t != NULL && t->is_partial) {
+        phrase_add(p, ROLE_FRAME, _("%u of %u"), t->files_here, t->files);
+    }
+}
+
+/* A screen without a column of sizes has them where nothing else stands. */
+static void draw_now(const struct spot *s)
+{
+    const struct main_item *item = item_at(s);
+    struct phrase p = {0};
+    char size[UNITS_TEXT];
+
+    say_now(s->ui, item, s->look > 0, &p);
+    phrase_draw(&p, s->c, s->x, s->y, s->width);
+    if (s->right && p.width == 0 && main_item_state(item) == TRANSFER_NONE &&
+        !is_nobodys(item)) {
+        columns_put(s, ROLE_FRAME, units_short(main_item_size(item), size));
+    }
+}
+
+static const struct column columns[COLUMNS_MAX] = {
+    {"name", .look = {{3, COLUMNS_REST}, {3, COLUMNS_REST}}, draw_file_name,
+     N_("Name")},
+    {"size", .look = {{0, 9, true}, {0, 9, true}}, .title = N_("Size"),
+     .goes = 2},
+    {"time", .look = {{0, 7, true}, {0, 8, true}}, draw_age, N_("Age"),
+     .goes = 1},
+    {"publisher", .look = {{0, 0}, {2, 5}}, draw_person, N_("By")},
+    {"have", .look = {{2, 4}, {2, FILES_BAR + 5}}, draw_here, N_("Here")},
+    {"state", .look = {{2, FILES_RATE}, {2, 14}}, draw_now, N_("Now")},
 };
 
-static struct columns columns_for(const struct ui *ui, int width)
-{
-    struct columns k = {ROWS_TRANSFERS, columns, .look = width >= FILES_WIDE,
-                        .sorted = ui->view->columns[tables_of(ui)->sort],
-                        .reverse = tables_of(ui)->reverse};
+static const struct column few_columns[COLUMNS_MAX] = {
+    {"name", .look = {{2, COLUMNS_REST}}, draw_file_name},
+    {"have", .look = {{1, 4, true}}, draw_here},
+    {"state", .look = {{1, FILES_RATE, true}}, draw_now},
+};
 
-    columns_place(&k, width);
-    return k;
+/* ---- The list ----------------------------------------------------------- */
+
+/* The sharer and what happens get what the rows in sight need. */
+static void fit_column(const struct ui *ui, struct column *a, int look,
+                       int lines)
+{
+    const struct table *t = &ui->main->t.table[MAIN_FILES];
+
+    for (int y = 0; y < lines && a->look[look].width > 0; y++) {
+        const struct main_item *item = t->rows[t->list.top + y];
+        struct phrase p = {0};
+
+        if (a->draw == draw_now) {
+            say_now(ui, item, look > 0, &p);
+        } else if (item->file != NULL && item->file->publisher != NULL) {
+            phrase_add(&p, ROLE_TEXT, "%.*s", FILES_PERSON,
+                       item->file->publisher);
+        }
+        if (p.width > a->look[look].width) {
+            a->look[look].width = (short)p.width;
+        }
+    }
 }
 
-/* A file is shown as the transfer that it has, or would have. */
-static struct row_transfer as_transfer(const struct main_item *item)
+static void draw_rows(struct ui *ui, const struct columns *k, struct canvas *c,
+                      int lines)
 {
-    struct row_transfer t =
-        item->transfer != NULL
-            ? *item->transfer
-            : (struct row_transfer){.group = item->file->group,
-                                    .name = item->file->name,
-                                    .state = item->file->state,
-                                    .have = item->file->have,
-                                    .eta = -1};
+    const struct table *t = &ui->main->t.table[MAIN_FILES];
 
-    t.size = main_item_size(item);
-    t.seeders = main_item_sources(item);
-    return t;
-}
+    for (int y = 0; y < lines; y++) {
+        struct file_line line = {.item = t->rows[t->list.top + y]};
 
-/* The word of a state that has no sign, for 40 columns; NULL otherwise. */
-static const char *tight_word(const struct main_item *item)
-{
-    enum transfer_state state = main_item_state(item);
-    const struct wording_look *look = wording_look(state);
-
-    if (state == TRANSFER_NONE) {
-        return main_item_sources(item) == 0 ? _("none") : NULL;
+        if (line.item->file != NULL) {
+            line.file = *line.item->file;
+        }
+        line.file.size = main_item_size(line.item);
+        columns_draw_row(k, ui, c, y, &line);
+        tables_draw_mark(ui, MAIN_FILES, c, y, line.item);
+        if (t->list.top + y == t->list.row) {
+            tables_draw_chosen(ui, MAIN_FILES, c, y);
+        }
     }
-    return look->sign == 0 && look->character == '\0' ? _(look->word) : NULL;
-}
-
-/* Percent and a short sign, for 40 columns; returns where they begin. */
-static int draw_tight(const struct main_item *item, struct canvas *c, int y)
-{
-    enum transfer_state state = main_item_state(item);
-    const struct wording_look *look = wording_look(state);
-    char text[UNITS_TEXT];
-    const char *word = tight_word(item);
-    int width = word == NULL ? 0 : cell_width(word);
-    int x = c->width - (width < 6 ? 6 : width);
-
-    snprintf(text, sizeof(text), "%d%%",
-             draw_percent(main_item_have(item), main_item_size(item)));
-    draw_right(c, x - 1, y, 4, ROLE_TEXT, text);
-    if (word != NULL) {
-        canvas_text(c, x, y, width, look->role, word);
-    } else if (look->character != '\0') {
-        canvas_put(c, x, y, (uint32_t)look->character, look->role);
-    } else {
-        canvas_sign(c, x, y, look->sign != 0 ? look->sign : GLYPH_NONE,
-                    look->role);
-    }
-    if (state == TRANSFER_LOADING && item->transfer != NULL) {
-        canvas_text(c, x + 1, y, 5, look->role,
-                    units_short(item->transfer->rate_down, text));
-    }
-    return x - 6;
-}
-
-static void draw_row(struct ui *ui, struct canvas *c, int y, int pane,
-                     const void *row)
-{
-    const struct main_item *item = row;
-
-    if (tables_of(ui)->layout < LAYOUT_NARROW) {
-        draw_name(c, 1, y, draw_tight(item, c, y), ROLE_TEXT, item->name);
-    } else {
-        struct columns k = columns_for(ui, c->width);
-        struct row_transfer t = as_transfer(item);
-
-        columns_draw_row(&k, ui, c, y, &t);
-    }
-    tables_draw_mark(ui, pane, c, y, row);
 }
 
 static void draw_empty(struct ui *ui, struct canvas *c)
 {
     const struct row_group *g = main_state_group(ui);
     const char *text = "";
+    int y = c->height > 8 ? 1 : 0;
 
-    if (g == NULL) {
-        text = model_is_logged_in(&ui->model)
-                   ? _("Files of the group you choose appear here.")
-                   : _("Log in to see the files of your groups.\n\n"
-                       "Enter   log in, or create an account");
+    if (tables_filtered(ui) != NULL) {
+        text = _("Nothing here has such a name. Esc shows all.");
+    } else if (g == NULL) {
+        return;
     } else if (g->role == GROUP_PENDING) {
         text = _("You asked to join. The files appear here when the owner "
                  "lets you in.");
     } else if (g->role == GROUP_REJECTED) {
-        text = _("Your request was refused.");
-    } else if (tables_filtered(ui) != NULL) {
-        text = _("Nothing here has such a name. Esc shows all.");
+        y += 1 + draw_wrapped(c, 3, y, c->width - 4, 0, 2, ROLE_TEXT,
+                              _("Your request was refused."));
+        text = g->note;
+    } else if (g->role >= GROUP_ADMIN) {
+        text =
+            _("No files here yet.\n\ns   share a file or a folder\ni   invite "
+              "somebody\n\nWhat members share appears here by itself.");
+    } else if (g->role == GROUP_MEMBER) {
+        text = _("No files here yet.\n\ns   share a file or a folder\n\nWhat "
+                 "members share appears here by itself.");
     } else {
-        text = _("No files here yet.\n\ns   share a file from this "
-                 "computer\n\nWhat members share appears here by itself.");
+        text = _("No files here yet.");
     }
-    draw_wrapped(c, 2, c->height > 4 ? 1 : 0, c->width - 4, 0, c->height,
-                 ROLE_TEXT, text);
-}
-
-/* Where there is room below the list: what is marked, and what marks are for.
- */
-static void draw_marks(const struct ui *ui, int pane, struct canvas *c)
-{
-    const struct tables *v = tables_of(ui);
-    char size[UNITS_TEXT];
-    uint64_t bytes = 0;
-    unsigned count = 0;
-    int i;
-
-    for (i = 0; i < v->table[pane].count; i++) {
-        if (tables_is_marked(v, pane, v->table[pane].rows[i])) {
-            bytes += main_item_size(v->table[pane].rows[i]);
-            count++;
-        }
-    }
-    if (count == 0) {
-        draw_cut(c, 2, c->height - 2, c->width - 3, ROLE_FRAME,
-                 _("Marked: none. Space marks a file, then d downloads every "
-                   "marked file."));
-        return;
-    }
-    draw_format(c, 2, c->height - 2, c->width - 3, ROLE_TEXT,
-                ngettext("Marked: %u file, %s. d downloads it, u unmarks it.",
-                         "Marked: %u files, %s. d downloads them, u unmarks "
-                         "them.",
-                         count),
-                count, units_size(bytes, size));
+    draw_wrapped(c, 3, y, c->width - 4, 0, c->height, ROLE_TEXT, text);
 }
 
 void main_files_draw(struct ui *ui, int pane, struct canvas *c)
 {
     const struct tables *v = tables_of(ui);
-    int count = v->table[pane].count, top = v->layout < LAYOUT_NARROW ? 0 : 1;
+    int top = v->layout < LAYOUT_NARROW ? 0 : 1, lines;
     struct canvas rows = canvas_inside(c, 0, top, c->width, c->height - top);
+    struct column fitted[COLUMNS_MAX];
+    struct columns k = {ROWS_FILES,
+                        fitted,
+                        .look = top > 0 && v->wide,
+                        .least = 16,
+                        .sorted = v->view->columns[v->sort],
+                        .reverse = v->reverse,
+                        .sorts = v->view->columns};
 
     if (tables_has_focus(ui, pane)) {
         canvas_cursor(c, 0, top, false);
     }
-    if (count == 0) {
+    if (v->table[pane].count == 0) {
         draw_empty(ui, c);
         return;
     }
+    ui_visit(ui, main_state_group_name(ui));
+    lines = tables_scroll(ui, pane, &rows);
+    memcpy(fitted, top > 0 ? columns : few_columns, sizeof(fitted));
+    for (struct column *a = fitted; a->key != NULL; a++) {
+        if (a->draw == draw_now || a->draw == draw_person) {
+            fit_column(ui, a, k.look, lines);
+        }
+    }
+    columns_place(&k, c->width - 1);
     if (top > 0) {
-        struct columns k = columns_for(ui, c->width);
-
         columns_draw_titles(&k, c, ROLE_FRAME);
     }
-    if (c->width >= FILES_WIDE && count + 3 <= rows.height) {
-        draw_marks(ui, pane, c);
-    }
-    tables_draw(ui, pane, &rows, draw_row);
+    draw_rows(ui, &k, &rows, lines);
 }

@@ -4,181 +4,209 @@
 #include "tui/pane/main.h"
 
 #include <stdio.h>
-#include <string.h>
+#include <stdlib.h>
 
 #include "tui/terminal/draw.h"
 #include "tui/ui/main_state.h"
+#include "tui/ui/newcomer.h"
 #include "tui/ui/rowtext.h"
+#include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
+#include "tui/ui/wording.h"
 #include "util/intl.h"
+#include "util/text.h"
+#include "util/units.h"
 
 enum {
-    GROUPS_DETAIL_WIDTH = 22, /* columns from which details have room */
-    GROUPS_ROOMY = 44,        /* and whole sentences */
+    GROUPS_WORDS = 21,   /* columns from which marks are words */
+    GROUPS_WELCOME = 70, /* of the page for who is in no group, */
+    GROUPS_WELCOME_ROWS = 10,
+    GROUPS_EXPLAINED = 32, /* and where its explanations begin */
 };
 
-void main_groups_describe(const struct ui *ui, int pane, struct pane_title *t)
+/* A name from `x` on, and `right` at the end of the row. */
+static void draw_line(struct canvas *c, int x, int y, enum theme_role role,
+                      const char *name, const struct phrase *right)
 {
-    int count = ui->main->t.table[pane].count;
+    int end = c->width - 1 - right->width;
 
-    if (tables_of(ui)->wide) {
-        snprintf(t->right, sizeof(t->right), _("%d joined"), count);
-    } else {
-        snprintf(t->right, sizeof(t->right), "%d", count);
-    }
+    draw_cut(c, x, y, end - x + (right->width > 0 ? -1 : 1), role, name);
+    phrase_draw(right, c, end, y, right->width);
 }
 
-/* What stands right of a group's name: for plain members how many there are. */
-static enum theme_role relation(const struct row_group *g, bool chosen,
-                                char *out, size_t size)
+/* ---- Groups ------------------------------------------------------------- */
+
+/* The most urgent thing about a group; nothing when all is well. */
+static void say_mark(const struct row_group *g, bool words, struct phrase *p)
 {
+    char text[WORDING_MAX];
+
     if (g->has_two_histories) {
-        snprintf(out, size, "!");
-        return ROLE_ERROR;
+        phrase_add(p, ROLE_ERROR, "!");
+    } else if (g->role == GROUP_PENDING && !words && cell_width(g->name) > 8) {
+        phrase_sign(p, ROLE_FRAME, GLYPH_CUT);
+    } else if (g->is_away || g->role < GROUP_READER) {
+        enum theme_role role = rowtext_relation(g, false, text, sizeof(text));
+
+        phrase_add(p, g->role == GROUP_PENDING ? ROLE_FRAME : role, "%s", text);
+    } else if (g->requests > 0) {
+        phrase_add(p, ROLE_WARNING,
+                   words ? ngettext("%u asks", "%u ask", g->requests) : "?%u",
+                   g->requests);
+    } else if (g->news > 0) {
+        phrase_add(p, ROLE_WARNING,
+                   words ? ngettext("%u new", "%u new", g->news) : "%u",
+                   g->news);
     }
-    if (g->is_away || (g->role != GROUP_READER && g->role != GROUP_MEMBER)) {
-        return rowtext_relation(g, chosen, out, size);
-    }
-    snprintf(out, size, "%u", g->members);
-    return ROLE_FRAME;
 }
 
-static void draw_row(struct ui *ui, struct canvas *c, int y, int pane,
-                     const void *row)
+static void draw_group(struct ui *ui, struct canvas *c, int y, int pane,
+                       const void *row)
 {
     const struct row_group *g = row;
-    char right[PANE_TEXT_MAX];
-    enum theme_role role = relation(g, tables_chosen(tables_of(ui), pane) == g,
-                                    right, sizeof(right));
-    int width = cell_text_width(right, strlen(right));
+    bool is_out =
+        g->role < GROUP_READER && tables_chosen(tables_of(ui), pane) != g;
+    struct phrase mark = {0};
 
-    /* The whole name matters more than a role or a count. */
-    if (!g->has_two_histories && !g->is_away && g->requests == 0 &&
-        g->role >= GROUP_READER && g->name != NULL &&
-        cell_width(g->name) > c->width - width - 2) {
-        draw_name(c, 1, y, c->width - 1, ROLE_TEXT, g->name);
-        return;
-    }
-    draw_name(c, 1, y, c->width - width - 2, ROLE_TEXT, g->name);
-    draw_right(c, c->width, y, width, role, right);
-}
-
-static void draw_empty(struct ui *ui, struct canvas *c)
-{
-    const char *text;
-
-    if (!model_is_logged_in(&ui->model)) {
-        text = _("Not logged in.\n\nEnter log in");
-    } else if (!model_is_connected(&ui->model)) {
-        text = _("Your groups appear when a tracker answers.");
-    } else {
-        text = c->width >= GROUPS_ROOMY
-                   ? _("You are in no group yet.\n\n"
-                       "J   look at all groups and ask to join one\n"
-                       "c   create your own")
-                   : _("You are in no group yet.\n\nJ ask to join\n"
-                       "c create one");
-    }
-    draw_wrapped(c, 1, 0, c->width - 2, 0, c->height, ROLE_TEXT, text);
-    canvas_cursor(c, 1, 0, false);
-}
-
-/* Two lines under the list when somebody waits; returns their number. */
-static int draw_waiting(struct ui *ui, struct canvas *c)
-{
-    const struct row_group *g = main_state_group(ui);
-    int y = c->height - 2;
-    int x;
-
-    if (g == NULL || g->requests == 0 || c->height < 5) {
-        return 0;
-    }
-    draw_format(c, 0, y, c->width, ROLE_WARNING,
-                ngettext("%u waits to join", "%u wait to join", g->requests),
-                g->requests);
-    x = draw_name(c, 0, y + 1, c->width - 8, ROLE_TEXT, g->name);
-    canvas_put(c, x, y + 1, ':', ROLE_TEXT);
-    draw_right(c, c->width, y + 1, 7, ROLE_KEY, _("r Show"));
-    canvas_hit_key(c, c->width - 7, y + 1, 7, 'r');
-    return 3;
-}
-
-/* What I am in the group, or why not. */
-static void draw_role(struct canvas *c, int y, const struct row_group *g)
-{
-    int used;
-
-    switch (g->role) {
-    case GROUP_OWNER:
-        canvas_text(c, 2, y, c->width - 2, ROLE_OWN, _("you are the owner"));
-        return;
-    case GROUP_ADMIN:
-        canvas_text(c, 2, y, c->width - 2, ROLE_OWN, _("you are an admin"));
-        return;
-    case GROUP_READER:
-        canvas_text(c, 2, y, c->width - 2, ROLE_TEXT, _("you may only load"));
-        return;
-    case GROUP_PENDING:
-        canvas_text(c, 2, y, c->width - 2, ROLE_TEXT, _("you asked to join"));
-        return;
-    case GROUP_REJECTED:
-        if (g->note != NULL && g->note[0] != '\0') {
-            draw_cut(c, 2, y, c->width - 2, ROLE_ERROR, g->note);
-            return;
-        }
-        break;
-    case GROUP_MEMBER:
-    case GROUP_NONE:
-        break;
-    }
-    if (g->owner != NULL) {
-        used = canvas_text(c, 2, y, c->width, ROLE_TEXT, _("owner "));
-        draw_name(c, 2 + used, y, c->width - used - 2, ROLE_TEXT, g->owner);
-    }
-}
-
-/* Returns the lines it took. */
-static int draw_details(struct ui *ui, struct canvas *c)
-{
-    const struct row_group *g = main_state_group(ui);
-    int lines, y, used;
-
-    if (g == NULL || c->height < 9) {
-        return 0;
-    }
-    lines = 3 + (g->requests > 0) + (g->key != NULL);
-    y = c->height - lines;
-    draw_name(c, 1, y++, c->width - 2, ROLE_TITLE, g->name);
-    draw_format(
-        c, 2, y++, c->width - 2, ROLE_TEXT,
-        ngettext("%u member, %u online", "%u members, %u online", g->members),
-        g->members, g->online);
-    if (g->requests > 0) {
-        used = draw_format(
-            c, 2, y, c->width - 2, ROLE_WARNING,
-            ngettext("%u waits to join  r", "%u wait to join  r", g->requests),
-            g->requests);
-        canvas_hit_key(c, 2, y++, used, 'r');
-    }
-    draw_role(c, y++, g);
-    if (g->key != NULL) {
-        used = canvas_text(c, 2, y, c->width - 2, ROLE_FRAME, _("key"));
-        draw_fingerprint(c, 3 + used, y, 2, 2, g->key);
-    }
-    return lines + 1;
+    say_mark(g, c->width >= GROUPS_WORDS, &mark);
+    draw_line(c, 1, y, is_out ? ROLE_FRAME : ROLE_TEXT, g->name, &mark);
 }
 
 void main_groups_draw(struct ui *ui, int pane, struct canvas *c)
 {
-    struct canvas rows;
-    int below;
+    tables_draw(ui, pane, c, draw_group);
+}
 
-    if (tables_of(ui)->table[pane].count == 0) {
-        draw_empty(ui, c);
-        return;
+/* ---- Without a group ---------------------------------------------------- */
+
+static void draw_ways(struct ui *ui, struct canvas *c, int y, int step)
+{
+    static const struct {
+        char key;
+        const char *what, *more;
+    } ways[] = {
+        {'i', N_("I have an invitation"), N_("paste it, and you are in")},
+        {'J', N_("Ask to join a group"), N_("look at those that there are")},
+        {'c', N_("Start a group of my own"), N_("then invite others")},
+    };
+    bool explains = c->width >= GROUPS_WELCOME;
+
+    for (size_t i = 0; i < sizeof(ways) / sizeof(ways[0]); i++, y += step) {
+        canvas_put(c, 0, y, (uint32_t)ways[i].key, ROLE_WARNING);
+        draw_cut(c, 3, y, c->width - 3, ROLE_TEXT, _(ways[i].what));
+        draw_cut(c, GROUPS_EXPLAINED, y,
+                 explains ? c->width - GROUPS_EXPLAINED : 0, ROLE_FRAME,
+                 _(ways[i].more));
+        canvas_hit_key(c, 0, y, c->width, ways[i].key);
     }
-    below = c->width >= GROUPS_DETAIL_WIDTH ? draw_details(ui, c)
-                                            : draw_waiting(ui, c);
-    rows = canvas_inside(c, 0, 0, c->width, c->height - below);
-    tables_draw(ui, pane, &rows, draw_row);
+    if (explains && ui->setup->download_dir != NULL) {
+        char *path = newcomer_path(ui->setup->download_dir);
+
+        canvas_text(c, 0, y + 1, GROUPS_EXPLAINED, ROLE_FRAME,
+                    _("Where do downloads go?"));
+        draw_name(c, GROUPS_EXPLAINED, y + 1, c->width - GROUPS_EXPLAINED,
+                  ROLE_TEXT, path);
+        free(path);
+    }
+}
+
+void main_groups_welcome(struct ui *ui, struct canvas *c)
+{
+    int x = c->width > GROUPS_WELCOME ? (c->width - GROUPS_WELCOME) / 2 + 3 : 1;
+    int spare = c->height - GROUPS_WELCOME_ROWS,
+        y = spare > 0 ? 2 + spare / 3 : 2;
+    struct canvas page = canvas_inside(c, x, y, c->width - x, c->height - y);
+    const char *text = NULL;
+
+    canvas_cursor(&page, 0, 0, false);
+    if (!model_is_logged_in(&ui->model)) {
+        text = _("Not logged in.\n\nEnter   log in, or create an account");
+    } else if (!model_is_connected(&ui->model)) {
+        text = _("Your groups appear when a tracker answers.");
+    } else if (ui->model.tables[ROWS_GROUPS] != NULL) {
+        draw_cut(&page, 0, 0, page.width, ROLE_TITLE,
+                 _("You are in no group yet."));
+        draw_ways(ui, &page, 2, spare >= 0 ? 2 : 1);
+    }
+    if (ui->model.session != NULL) {
+        draw_wrapped(&page, 0, 0, page.width, 0, page.height, ROLE_TEXT, text);
+    }
+}
+
+/* ---- People ------------------------------------------------------------- */
+
+const void *main_people_row(const struct ui *ui, size_t n)
+{
+    const char *group = main_state_group_name(ui);
+    const struct rows *r = model_rows_of(&ui->model, ROWS_MEMBERS, group, NULL);
+
+    return group != NULL && n < r->count ? &r->members[n] : NULL;
+}
+
+/* Who is online, then who was last. */
+int main_people_compare(const void *left, const void *right, int column)
+{
+    const struct row_member *a = left, *b = right;
+
+    (void)column;
+    if (a->online != b->online) {
+        return a->online ? -1 : 1;
+    }
+    if (!a->online && a->seen != b->seen) {
+        return a->seen > b->seen ? -1 : 1;
+    }
+    return list_compare_names(a->user, b->user);
+}
+
+void main_people_describe(const struct ui *ui, int pane, struct pane_title *t)
+{
+    const struct table *people = &ui->main->t.table[pane];
+    unsigned online = 0;
+
+    for (int i = 0; i < people->count; i++) {
+        online += ((const struct row_member *)people->rows[i])->online;
+    }
+    snprintf(t->right, sizeof(t->right),
+             ui->main->t.wide ? _("%u online") : "%u", online);
+}
+
+static void draw_person(struct ui *ui, struct canvas *c, int y,
+                        const struct row_member *m)
+{
+    const char *name =
+        text_equal(m->user, model_user(&ui->model)) ? _("you") : m->user;
+    bool up = m->rate_up > m->rate_down;
+    struct phrase p = {0};
+    char text[WORDING_MAX];
+
+    if (up || m->rate_down > 0) {
+        phrase_sign(&p, up ? ROLE_OUT : ROLE_HAVE, up ? GLYPH_UP : GLYPH_DOWN);
+        phrase_add(&p, up ? ROLE_OUT : ROLE_HAVE, "%5s",
+                   units_short(up ? m->rate_up : m->rate_down, text));
+    } else if (!m->online && m->seen > 0) {
+        phrase_add(&p, ROLE_FRAME, "%s",
+                   wording_age(m->seen, ui_wall(ui), text));
+    } else if (m->role >= GROUP_ADMIN) {
+        phrase_add(&p, ROLE_FRAME, "%s", rowtext_role(m->role));
+    }
+    if (cell_width(name) + p.width + 5 > c->width) {
+        p = (struct phrase){0};
+    }
+    canvas_sign(c, 1, y, m->online ? GLYPH_LIT : GLYPH_UNLIT,
+                m->online ? ROLE_HAVE : ROLE_RULE);
+    draw_line(c, 3, y, m->online ? ROLE_TEXT : ROLE_FRAME, name, &p);
+}
+
+void main_people_draw(struct ui *ui, int pane, struct canvas *c)
+{
+    const struct table *t = &ui->main->t.table[pane];
+    int shown = t->count > c->height ? c->height - 1 : t->count;
+
+    for (int y = 0; y < shown; y++) {
+        draw_person(ui, c, y, t->rows[y]);
+    }
+    if (shown < t->count) {
+        draw_format(c, 3, shown, c->width - 3, ROLE_FRAME, _("and %d more"),
+                    t->count - shown);
+    }
 }

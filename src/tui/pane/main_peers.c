@@ -4,61 +4,132 @@
 #include "tui/pane/main.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "tui/terminal/draw.h"
+#include "tui/ui/band.h"
 #include "tui/ui/columns.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
+#include "tui/widget/graph.h"
 #include "util/intl.h"
-#include "util/mem.h"
 #include "util/units.h"
 
 enum {
-    PEERS_WIDE = 44, /* columns from which ping and direction have room */
-    PEERS_GAVE = 30, /* and from which the share given has */
-    PEERS_NAME = 16, /* no name column is broader */
+    PEERS_WIDE = 56,    /* columns from which the last seconds are drawn, */
+    PEERS_BESIDE = 100, /* and from which the graph may stand at the right */
+    PEERS_LIST = 60,    /* of the list then */
+    PEERS_SPARK = 10,   /* seconds in a row of it */
+    PEERS_SINKS = 10,   /* seconds after which the scale does */
+    PEERS_GRAPH = 4,    /* rows that the list leaves to the graph */
+    PEERS_NAMED = 4,    /* more holders are only counted */
 };
 
-static uint32_t holders(const struct rows *peers)
+static const uint32_t *rates_of(const struct ui *ui, const struct row_peer *p)
 {
-    uint32_t count = 0;
-    size_t i;
+    return band_is_giving(ui) ? p->rates_up : p->rates_down;
+}
 
-    for (i = 0; i < peers->count; i++) {
-        count += peers->peers[i].pieces > 0 ? 1 : 0;
+/* ---- In words ----------------------------------------------------------- */
+
+void main_peers_describe(const struct ui *ui, int pane, struct pane_title *t)
+{
+    const struct rows *r = main_state_peers(ui);
+    bool giving = band_is_giving(ui);
+    unsigned busy = 0;
+
+    (void)pane;
+    for (size_t i = 0; i < r->count; i++) {
+        busy += (giving ? r->peers[i].rate_up : r->peers[i].rate_down) > 0;
+    }
+    if (giving && busy > 0) {
+        snprintf(t->right, sizeof(t->right),
+                 ngettext("%u takes", "%u take", busy), busy);
+    } else if (!giving && r->count > 0) {
+        snprintf(t->right, sizeof(t->right),
+                 ngettext("%u of %zu gives", "%u of %zu give", busy), busy,
+                 r->count);
+    }
+}
+
+/* Others who are online with all of it, by name if they are few. */
+static unsigned say_holders(const struct main_item *item, bool by_name,
+                            struct phrase *p)
+{
+    const char *names = item->file->holders;
+    bool am_one = main_item_state(item) == TRANSFER_SHARING &&
+                  main_item_percent(item) == 100;
+    unsigned count = item->file->seeders - (am_one && item->file->seeders > 0);
+
+    if (names != NULL && names[0] != '\0') {
+        count = (unsigned)draw_wrapped_lines(CELL_SIDE_MAX, names);
+    } else {
+        by_name = false;
+    }
+    if (by_name && count <= PEERS_NAMED) {
+        phrase_add(p, ROLE_TEXT, "%s", names);
+    } else if (count > 0) {
+        phrase_add(p, ROLE_FRAME, "%u", count);
     }
     return count;
 }
 
-void main_peers_describe(const struct ui *ui, int pane, struct pane_title *t)
+void main_peers_summary(const struct ui *ui, bool in_full, struct phrase *out)
 {
-    const struct main_item *item = main_state_item(ui);
-    const struct rows *peers = main_state_peers(ui);
-    uint32_t known = 0, here = holders(peers);
+    const struct main_item *item = ui->main->band.item;
+    unsigned count;
 
-    (void)pane;
-    if (item == NULL) {
+    if (item == NULL || item->file == NULL) {
         return;
     }
-    if (item->file != NULL) {
-        known = item->file->seeders + item->file->leechers;
+    count = say_holders(item, in_full, out);
+    if (!main_item_is_complete(item)) {
+        phrase_add(out, ROLE_FRAME, "%s",
+                   count == 0
+                       ? _("nobody online has all of it")
+                       : ngettext(" has all of it", " have all of it", count));
+        return;
     }
-    if (known < here) {
-        known = here;
-    }
-    if (here > 0) {
-        snprintf(t->right, sizeof(t->right), _("%u of %u hold it"), here,
-                 known);
-    } else if (known > 0) {
-        snprintf(t->right, sizeof(t->right),
-                 ngettext("%u holds it", "%u hold it", known), known);
-    } else {
-        snprintf(t->right, sizeof(t->right), "%s", _("nobody holds it"));
+    phrase_add(out, ROLE_FRAME, "%s",
+               count == 0 ? _("nobody else online has it")
+                          : ngettext(" has it too", " have it too", count));
+    if (in_full && main_item_rate(item) == 0) {
+        phrase_add(out, ROLE_FRAME, "%s", _(", nobody takes it"));
     }
 }
+
+static int percent_of(const struct ui *ui, const struct row_peer *p)
+{
+    return draw_percent(p->pieces, main_item_pieces(ui->main->band.item));
+}
+
+void main_peers_brief(const struct ui *ui, int room, struct phrase *out)
+{
+    const struct table *t = &ui->main->t.table[MAIN_PEERS];
+    bool giving = band_is_giving(ui);
+
+    for (int i = 0; i < t->count && out->count + 3 <= PHRASE_PARTS; i++) {
+        const struct row_peer *p = t->rows[i];
+        int percent = giving ? percent_of(ui, p) : p->load;
+        struct phrase more = *out;
+
+        phrase_add(&more, ROLE_TITLE, "%s%c ", i > 0 ? " " : "", p->letter);
+        phrase_add(&more, ROLE_FRAME, "%s", p->user != NULL ? p->user : "");
+        if (percent >= 0) {
+            phrase_add(&more,
+                       !giving && percent >= WORDING_BUSY ? ROLE_WARNING
+                                                          : ROLE_FRAME,
+                       " %d%%", percent);
+        }
+        if (more.width > room) {
+            return;
+        }
+        *out = more;
+    }
+}
+
+/* ---- The list ----------------------------------------------------------- */
 
 /* The letter stands in the gap. */
 void main_peers_draw_who(const struct spot *s)
@@ -67,7 +138,7 @@ void main_peers_draw_who(const struct spot *s)
 
     canvas_put(s->c, s->x - 2, s->y,
                p->letter >= 'a' && p->letter <= 'z' ? (uint32_t)p->letter : ' ',
-               ROLE_ACCENT);
+               ROLE_TITLE);
     draw_name(s->c, s->x, s->y, s->width - 1, ROLE_TEXT,
               p->user != NULL ? p->user : p->address);
 }
@@ -77,7 +148,9 @@ void main_peers_draw_load(const struct spot *s)
     const struct row_peer *p = s->row;
 
     if (p->load >= 0) {
-        draw_bar(s->c, s->x, s->y, s->width - 5, (uint64_t)p->load, 100);
+        draw_bar_in(s->c, s->x, s->y, s->width - 5,
+                    p->load > 100 ? 100 : p->load,
+                    p->load >= WORDING_BUSY ? ROLE_WARNING : ROLE_IN_TONE + 1);
     }
     draw_right(s->c, s->x + s->width, s->y, 4,
                p->load < 0               ? ROLE_FRAME
@@ -106,181 +179,195 @@ static void draw_load(const struct spot *s)
     }
 }
 
-static void draw_direction(const struct spot *s)
+static void draw_has(const struct spot *s)
 {
-    const struct row_peer *p = s->row;
+    int percent = percent_of(s->ui, s->row);
 
-    columns_put(s, ROLE_FRAME, p->is_incoming ? _("in") : _("out"));
+    draw_bar_in(s->c, s->x, s->y, s->width - 5, percent, ROLE_OUT_TONE + 1);
+    draw_format(s->c, s->x + s->width - 4, s->y, 4, ROLE_TEXT, "%3d%%",
+                percent);
 }
 
-enum { PEER_WHO, PEER_LOAD, PEER_RATE };
+/* In the colour of its layer, and all rows to one scale. */
+static void draw_lately(const struct spot *s)
+{
+    const struct table *t = &s->ui->main->t.table[MAIN_PEERS];
+    uint64_t most = 0;
 
-static const struct column columns[] = {
-    {"user", .look = {{2, COLUMNS_REST}, {3, COLUMNS_REST}},
-     main_peers_draw_who, N_("Peer")},
-    {"load", .look = {{0, 13}, {0, 13}}, draw_load},
-    {"rate_down", .look = {{0, 6, true}, {0, 6, true}}, .arrow = GLYPH_DOWN},
-    {"total_down", .look = {{0, 4, true}, {0, 5, true}}, main_peers_draw_gave,
-     .extra = true},
-    {"rtt_ms", .look = {{0, 0}, {0, 6, true}}},
-    {"is_incoming", .look = {{0, 0}, {1, 3}}, draw_direction},
+    for (int i = 0; i < t->count; i++) {
+        const uint32_t *rates = rates_of(s->ui, t->rows[i]);
+
+        for (int n = ROWS_RATES - PEERS_SPARK; n < ROWS_RATES; n++) {
+            most = rates[n] > most ? rates[n] : most;
+        }
+    }
+    graph_spark(s->c, s->x, s->y,
+                rates_of(s->ui, s->row) + ROWS_RATES - PEERS_SPARK, PEERS_SPARK,
+                most + most / 4,
+                graph_tone(band_is_giving(s->ui) ? ROLE_OUT_TONE : ROLE_IN_TONE,
+                           t->count > 1 ? t->list.top + s->y : 1));
+}
+
+static void put_amount(const struct spot *s, enum theme_role role, uint64_t n)
+{
+    char text[UNITS_TEXT];
+
+    columns_put(s, n > 0 ? role : ROLE_FRAME, units_short(n, text));
+}
+
+static void draw_rate(const struct spot *s)
+{
+    const struct row_peer *p = s->row;
+    bool up = band_is_giving(s->ui);
+
+    put_amount(s, up ? ROLE_OUT : ROLE_HAVE, up ? p->rate_up : p->rate_down);
+}
+
+static void draw_gave(const struct spot *s)
+{
+    put_amount(s, ROLE_TEXT, ((const struct row_peer *)s->row)->total_down);
+}
+
+static void draw_took(const struct spot *s)
+{
+    put_amount(s, ROLE_TEXT, ((const struct row_peer *)s->row)->total_up);
+}
+
+static void draw_soft(const struct spot *s)
+{
+    columns_put(s, ROLE_FRAME, s->text);
+}
+
+static const struct column givers[] = {
+    {"user", .look = {{3, COLUMNS_REST}}, main_peers_draw_who, N_("Peer")},
+    {"load", .look = {{0, 11}}, draw_load},
+    {"rate_down", .look = {{1, PEERS_SPARK}}, draw_lately, N_("last 10 s"),
+     .goes = 2, .extra = true},
+    {"rate_down", .look = {{0, 6, true}}, draw_rate, .arrow = GLYPH_DOWN},
+    {"total_down", .look = {{0, 6, true}}, draw_gave, N_("Gave"), .goes = 4},
+    {"total_up", .look = {{0, 6, true}}, draw_took, N_("Took"), .goes = 3},
+    {"rtt_ms", .look = {{0, 7, true}}, draw_soft, .goes = 1},
     {NULL},
 };
 
-/* The bar gives way on a narrow screen, and gets what no name needs. */
-static void draw_peers(struct ui *ui, int pane, struct canvas *c, int height)
+static const struct column takers[] = {
+    {"user", .look = {{3, COLUMNS_REST}}, main_peers_draw_who, N_("Peer")},
+    {"pieces", .look = {{0, 13}}, draw_has, N_("Has")},
+    {"rate_up", .look = {{2, PEERS_SPARK}}, draw_lately, N_("last 10 s"),
+     .goes = 2, .extra = true},
+    {"rate_up", .look = {{0, 6, true}}, draw_rate, .arrow = GLYPH_UP},
+    {"total_up", .look = {{0, 6, true}}, draw_took, N_("Took"), .goes = 3},
+    {"rtt_ms", .look = {{0, 7, true}}, draw_soft, .goes = 1},
+    {NULL},
+};
+
+/* Both return the rows that they took. */
+static int draw_list(struct ui *ui, struct canvas *c)
 {
-    struct canvas rows = canvas_inside(c, 0, 1, c->width, height - 1);
-    struct columns k = {ROWS_PEERS, columns, .look = c->width >= PEERS_WIDE,
-                        .extras = c->width >= PEERS_GAVE};
+    struct canvas rows = canvas_inside(c, 0, 1, c->width, c->height - 1);
+    struct columns k = {ROWS_PEERS, band_is_giving(ui) ? takers : givers,
+                        .extras = c->width >= PEERS_WIDE, .least = 8,
+                        .most = 16};
+    int count = ui->main->t.table[MAIN_PEERS].count;
 
     columns_place(&k, c->width);
-    if (!k.extras) {
-        columns_widen(&k, PEER_LOAD, -2);
-    } else if (k.width[PEER_WHO] > PEERS_NAME) {
-        columns_widen(&k, PEER_LOAD, k.width[PEER_WHO] - PEERS_NAME);
-    }
-    columns_draw(&k, ui, pane, &rows);
-    if (k.extras && k.look == 0) {
-        k.x[PEER_RATE]--; /* or its title would touch the next */
-    }
     columns_draw_titles(&k, c, ROLE_FRAME);
+    columns_draw(&k, ui, MAIN_PEERS, &rows);
+    return count < rows.height ? count + 1 : c->height;
 }
 
-/* Who is asked rather than others: the two that have most to spare. */
-static void describe_spare(const struct rows *peers, int room, char *out,
-                           size_t size)
+static int draw_nobody(struct ui *ui, struct canvas *c)
 {
-    const struct row_peer *first = NULL, *second = NULL;
-    int used = 0;
-    size_t i;
+    const struct main_item *item = ui->main->band.item;
+    const struct row_transfer *t = item->transfer;
+    char text[WORDING_SENTENCE] = "", when[WORDING_MAX];
+    struct phrase who = {0};
 
-    for (i = 0; i < peers->count; i++) {
-        const struct row_peer *p = &peers->peers[i];
+    main_peers_summary(ui, c->width >= PEERS_WIDE, &who);
+    phrase_draw(&who, c, 1, 0, c->width - 1);
+    if (t == NULL) {
+        return 1;
+    }
+    if (t->state == TRANSFER_PAUSED) {
+        snprintf(text, sizeof(text), "%s",
+                 _("Nobody is asked while it is paused."));
+    } else if (main_item_is_complete(item) && t->givers != NULL) {
+        snprintf(text, sizeof(text), _("It came from %s."), t->givers);
+    } else if (t->state == TRANSFER_WAITING && t->last_holder != NULL) {
+        snprintf(text, sizeof(text), _("%s had it last, %s. a asks again now."),
+                 t->last_holder, wording_day(t->last_held, ui_wall(ui), when));
+    }
+    return 1 + draw_wrapped(c, 1, 1, c->width - 1, 0, c->height - 1, ROLE_TEXT,
+                            text);
+}
 
-        if (p->load < 0 || p->chokes_us || p->banned || p->pieces == 0 ||
-            p->user == NULL) {
-            continue;
+/* ---- The graph ---------------------------------------------------------- */
+
+/* A layer for each peer; the last one is all the rest. */
+static void add_layers(const struct ui *ui, struct graph *g, uint32_t *rest)
+{
+    const struct table *t = &ui->main->t.table[MAIN_PEERS];
+    int first = ROWS_RATES - g->count;
+
+    for (int i = 0; i < t->count; i++) {
+        const struct row_peer *p = t->rows[i];
+        const uint32_t *rates = rates_of(ui, p) + first;
+        int layer = i < GRAPH_LAYERS ? i : GRAPH_LAYERS - 1;
+
+        g->layers[layer] = layer < GRAPH_LAYERS - 1 ? rates : rest;
+        g->letters[layer] = layer == i ? p->letter : '+';
+        g->layer_count = layer + 1;
+        for (int n = 0; g->layers[layer] == rest && n < g->count; n++) {
+            rest[n] += rates[n];
         }
-        if (first == NULL || p->load < first->load) {
-            second = first;
-            first = p;
-        } else if (second == NULL || p->load < second->load) {
-            second = p;
-        }
-    }
-    out[0] = '\0';
-    if (second != NULL) {
-        used = snprintf(out, size, _("Next pieces go to %s, %s"), first->user,
-                        second->user);
-        if (cell_width(out) > room) {
-            used = snprintf(out, size, _("Next: %s, %s"), first->user,
-                            second->user);
-        }
-    } else if (first != NULL) {
-        used = snprintf(out, size, _("Next pieces go to %s"), first->user);
-    }
-    if (used > 0 && (size_t)used < size && room >= PEERS_WIDE - 2) {
-        snprintf(out + used, size - (size_t)used, "%s", _(" (least loaded)"));
     }
 }
 
-static void draw_rate(const struct row_transfer *t, struct canvas *c, int y,
-                      bool up)
+/* A column is a second, so that the picture moves on without changing. */
+static void draw_rates(const struct ui *ui, const struct row_transfer *t,
+                       struct canvas *c)
 {
-    char rate[UNITS_TEXT];
-    int width = c->width - 15 < ROWS_SPARK ? c->width - 15 : ROWS_SPARK;
+    const struct event_pieces *all = main_state_pieces(ui);
+    int seconds = c->width - GRAPH_MARGIN;
+    bool up = band_is_giving(ui);
+    uint32_t rest[ROWS_RATES] = {0};
+    char since[WORDING_MAX];
+    struct graph g = {.past = PEERS_SINKS,
+                      .chosen = band_peer(ui),
+                      .tones = up ? ROLE_OUT_TONE : ROLE_IN_TONE,
+                      .limit = up ? t->limit_up : t->limit_down,
+                      .since = since};
 
-    canvas_sign(c, 1, y, up ? GLYPH_UP : GLYPH_DOWN, ROLE_TEXT);
-    draw_spark(c, 3, y, width, up ? t->spark_up : t->spark_down, ROWS_SPARK);
-    canvas_text(c, 5 + (width > 0 ? width : 0), y, 11, ROLE_TEXT,
-                units_rate(up ? t->rate_up : t->rate_down, rate));
-}
-
-/* Rates and the line of words at the bottom; returns the rows they take. */
-static int draw_below(struct ui *ui, struct canvas *c, bool focused)
-{
-    const struct main_item *item = main_state_item(ui);
-    const struct rows *peers = main_state_peers(ui);
-    const struct row_peer *p = tables_chosen(tables_of(ui), MAIN_PEERS);
-    char text[PANE_TEXT_MAX];
-    int y = c->height - 3;
-
-    if (c->height < 8 || item == NULL || item->transfer == NULL) {
-        return 0;
+    g.count = seconds + g.past < ROWS_RATES ? seconds + g.past : ROWS_RATES;
+    snprintf(since, sizeof(since), _("%d s ago"), g.count - g.past);
+    add_layers(ui, &g, rest);
+    if (g.layer_count == 0 && all != NULL) {
+        g.layers[g.layer_count++] =
+            (up ? all->rates_up : all->rates_down) + EVENT_HISTORY - g.count;
     }
-    draw_rate(item->transfer, c, y, false);
-    draw_rate(item->transfer, c, y + 1, true);
-    if (focused && p != NULL) {
-        snprintf(text, sizeof(text), "%s %s",
-                 p->address != NULL ? p->address : "",
-                 p->reason != NULL   ? p->reason
-                 : p->client != NULL ? p->client
-                                     : "");
-    } else {
-        describe_spare(peers, c->width - 2, text, sizeof(text));
-    }
-    draw_cut(c, 1, y + 2, c->width - 2, ROLE_TEXT, text);
-    return c->height >= 10 ? 4 : 3;
-}
-
-/* Something is missing, and nobody has it. */
-static void draw_waiting(struct canvas *c, const struct main_item *item)
-{
-    int percent = draw_percent(main_item_have(item), main_item_size(item));
-    bool held = item->file != NULL && item->file->seeders > 0;
-    char *text = mem_printf(
-        _("%s\n\nYou hold %d%%. It continues by itself when somebody with "
-          "more pieces comes online."),
-        held ? _("None of those who hold it is connected now.")
-             : _("Nobody online has what is missing."),
-        percent);
-    int lines = draw_wrapped_lines(c->width - 2, text);
-    const char *again = _("Ask again now");
-    int width = 3 + cell_width(again);
-
-    draw_wrapped(c, 1, 1, c->width - 2, 0, c->height - 1, ROLE_TEXT, text);
-    free(text);
-    if (lines + 3 < c->height && width < c->width) {
-        canvas_text(c, 1, lines + 2, 1, ROLE_KEY, "a");
-        canvas_text(c, 4, lines + 2, width, ROLE_TEXT, again);
-        canvas_hit_key(c, 1, lines + 2, width, 'a');
-    }
-}
-
-static void draw_empty(struct ui *ui, struct canvas *c)
-{
-    const struct main_item *item = main_state_item(ui);
-    const char *text = "";
-
-    if (item == NULL) {
-        return;
-    }
-    if (main_item_state(item) == TRANSFER_NONE) {
-        text = item->file != NULL && item->file->seeders > 0
-                   ? _("Download it to see who gives it.")
-                   : _("Nobody online has this file.");
-    } else if (main_item_state(item) == TRANSFER_PAUSED) {
-        text = _("Nobody is connected while it is paused.");
-    } else if (main_item_have(item) < main_item_size(item)) {
-        draw_waiting(c, item);
-        return;
-    } else {
-        text = _("Nobody takes it from you now.");
-    }
-    draw_wrapped(c, 1, 1, c->width - 2, 0, c->height - 1, ROLE_TEXT, text);
+    graph_draw(&g, c);
 }
 
 void main_peers_draw(struct ui *ui, int pane, struct canvas *c)
 {
-    bool focused = tables_has_focus(ui, pane);
+    const struct main_item *item = ui->main->band.item;
+    bool beside = c->width >= PEERS_BESIDE && c->height < 2 * PEERS_GRAPH;
+    bool below = !beside && c->height >= 2 * PEERS_GRAPH;
+    struct canvas part = canvas_inside(c, 0, 0, beside ? PEERS_LIST : c->width,
+                                       c->height - (below ? PEERS_GRAPH : 0));
+    int x = beside ? PEERS_LIST + 2 : 1, y;
 
-    if (focused) {
-        canvas_cursor(c, 0, c->height > 1 ? 1 : 0, false);
+    if (tables_has_focus(ui, pane)) {
+        canvas_cursor(c, 0, 0, false);
     }
-    if (tables_of(ui)->table[pane].count == 0) {
-        draw_empty(ui, c);
+    if (item == NULL) {
         return;
     }
-    draw_peers(ui, pane, c, c->height - draw_below(ui, c, focused));
+    y = ui->main->t.table[pane].count > 0 ? draw_list(ui, &part)
+                                          : draw_nobody(ui, &part);
+    y = beside ? 0 : c->height - y > PEERS_GRAPH + 1 ? y + 1 : y;
+    part = canvas_inside(c, x, y, c->width - x, c->height - y);
+    if (item->transfer != NULL) {
+        draw_rates(ui, item->transfer, &part);
+    }
 }

@@ -8,6 +8,7 @@
 
 #include "tui/pane/item_draw.h"
 #include "tui/terminal/draw.h"
+#include "tui/ui/band.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
@@ -15,196 +16,201 @@
 #include "util/units.h"
 
 enum {
-    PIECES_ROOMY = 43, /* columns from which the legend has room */
-    PIECES_WIDE = 60,  /* columns from which the name stands in the frame */
-    PIECES_GUTTER = 5, /* columns of the piece number at the left */
-    PIECES_LEGEND = 2, /* rows under the map */
+    PIECES_NOTE = 4,            /* rows of a sentence under the map at most */
+    PIECES_TODAY_S = 18 * 3600, /* for so long a time of day says when */
 };
+
+/* ---- In words ----------------------------------------------------------- */
+
+static void say_done(const struct main_item *item, struct phrase *p)
+{
+    const struct row_transfer *t = item->transfer;
+
+    phrase_sign(p, ROLE_HAVE, GLYPH_DONE);
+    if (t != NULL && t->is_partial) {
+        phrase_add(p, ROLE_FRAME, _(" %u of %u files here"), t->files_here,
+                   t->files);
+    } else {
+        phrase_add(p, ROLE_FRAME, "%s", _(" all here"));
+    }
+}
+
+static void say_progress(const struct main_item *item, bool with_amount,
+                         struct phrase *p)
+{
+    const struct row_transfer *t = item->transfer;
+    uint64_t size = t != NULL ? t->size : main_item_size(item);
+    enum transfer_state state = main_item_state(item);
+    char text[WORDING_MAX];
+
+    phrase_add(p, ROLE_TITLE, "%s",
+               wording_percent(main_item_have(item), size, text));
+    if (with_amount) {
+        phrase_add(p, ROLE_FRAME, "  %s",
+                   wording_amount(main_item_have(item), size, text));
+    }
+    phrase_add(p, ROLE_FRAME, "  %s",
+               t != NULL && state == TRANSFER_LOADING && t->eta >= 0
+                   ? wording_time_left(t->eta, text)
+                   : _(wording_look(state)->word));
+    if (state == TRANSFER_PAUSED) {
+        phrase_add(p, ROLE_KEY, "  p");
+        phrase_add(p, ROLE_FRAME, " %s", _("Go on"));
+    }
+}
+
+/* Why it is slow or stands still; who paused it knows that. */
+static const char *reason_of(const struct main_item *item)
+{
+    return item->transfer == NULL || item->transfer->state == TRANSFER_PAUSED
+               ? NULL
+               : item->transfer->reason;
+}
 
 void main_pieces_describe(const struct ui *ui, int pane, struct pane_title *t)
 {
-    const struct main_item *item = main_state_item(ui);
-    char count[UNITS_TEXT], size[UNITS_TEXT];
+    const struct main_view *v = ui->main;
+    const struct main_item *item = v->band.item;
+    char took[WORDING_MAX], rate[UNITS_TEXT];
 
     (void)pane;
     if (item == NULL) {
         return;
     }
-    if (ui->main->map.kind != GRID_STATE) {
-        snprintf(t->more, sizeof(t->more), "%s",
-                 piecemap_title(&ui->main->map));
-    } else if (tables_of(ui)->wide) {
+    if (v->map.kind != GRID_STATE) {
+        snprintf(t->more, sizeof(t->more), "%s", piecemap_title(&v->map));
+    } else if (v->t.wide || v->t.alone || item != main_state_item(ui)) {
         snprintf(t->more, sizeof(t->more), "%s", item->name);
     }
-    snprintf(t->right, sizeof(t->right), _("%s x %s"),
-             units_count(main_item_pieces(item), count),
-             units_size(main_item_piece_length(item), size));
+    if (!main_item_is_complete(item)) {
+        say_progress(item, v->t.alone, &t->figures);
+        return;
+    }
+    say_done(item, &t->figures);
+    if (item->transfer != NULL && item->transfer->took_ms >= 1000 &&
+        !band_is_giving(ui)) {
+        int64_t ms = item->transfer->took_ms;
+
+        phrase_add(&t->figures, ROLE_FRAME, ": %s",
+                   wording_time_left(ms / 1000, took));
+        if (v->t.wide) {
+            phrase_add(
+                &t->figures, ROLE_FRAME, ", %s",
+                units_rate(item->transfer->size * 1000 / (uint64_t)ms, rate));
+        }
+    }
 }
 
-void main_pieces_summary(const struct ui *ui, char *out, size_t size)
+static void say_since(const struct ui *ui, const struct row_transfer *t,
+                      bool in_full, struct phrase *p)
 {
-    const struct main_item *item = main_state_item(ui);
-    char amount[WORDING_MAX], left[WORDING_MAX];
-    const struct row_transfer *t;
+    char text[WORDING_MAX];
 
-    out[0] = '\0';
+    if (t->finished > 0) {
+        phrase_add(p, ROLE_FRAME, _(" since %s"),
+                   ui_wall(ui) - t->finished < PIECES_TODAY_S
+                       ? wording_clock(t->finished, false, text)
+                       : wording_day(t->finished, ui_wall(ui), text));
+    }
+    if (in_full && t->givers != NULL) {
+        phrase_add(p, ROLE_FRAME,
+                   strchr(t->givers, '%') != NULL ? ": %s" : _(", from %s"),
+                   t->givers);
+    } else if (t->is_original) {
+        phrase_add(p, ROLE_FRAME, "%s", _(", your original"));
+    }
+}
+
+void main_pieces_summary(const struct ui *ui, bool in_full, struct phrase *out)
+{
+    const struct main_item *item = ui->main->band.item;
+    char text[WORDING_SENTENCE];
+
     if (item == NULL) {
         return;
     }
-    t = item->transfer;
-    if (t != NULL && t->reason != NULL) {
-        wording_sentence(t->reason, out, size);
-        return;
-    }
-    wording_amount(main_item_have(item), main_item_size(item), amount);
-    if (t != NULL && t->state == TRANSFER_LOADING && t->eta >= 0) {
-        snprintf(out, size,
-                 ngettext("%s  %s left  from %u peer",
-                          "%s  %s left  from %u peers", t->peers),
-                 amount, wording_time_left(t->eta, left), t->peers);
+    if (reason_of(item) != NULL) {
+        phrase_add(out, ROLE_WARNING, "%s",
+                   wording_sentence(reason_of(item), text, sizeof(text)));
+    } else if (main_item_is_complete(item)) {
+        say_done(item, out);
+        if (item->transfer != NULL) {
+            say_since(ui, item->transfer, in_full, out);
+        }
+    } else if (main_item_state(item) == TRANSFER_NONE) {
+        phrase_sign(out, ROLE_FRAME, GLYPH_NONE);
+        phrase_add(out, ROLE_FRAME, _(" none of %s here"),
+                   units_count(main_item_pieces(item), text));
     } else {
-        snprintf(out, size, "%s  %s", amount,
-                 wording_state(main_item_state(item), main_item_sources(item)));
+        say_progress(item, in_full, out);
     }
 }
 
-/* ---- The map ---------------------------------------------------------- */
+/* ---- The map ------------------------------------------------------------ */
+
+/* While it is paused nobody is asked, so nothing is known of who has what. */
+static void draw_map(struct ui *ui, struct canvas *c)
+{
+    struct event_pieces p = *main_state_pieces(ui);
+
+    if (main_item_state(ui->main->band.item) == TRANSFER_PAUSED ||
+        main_item_is_complete(ui->main->band.item) ||
+        main_state_peers(ui)->count == 0) {
+        p.copies = NULL;
+    }
+    piecemap_draw(band_map(ui), &p, c, 0, tables_has_focus(ui, MAIN_PIECES),
+                  MAIN_PIECES);
+}
 
 void main_pieces_strip(struct ui *ui, struct canvas *c)
 {
-    const struct event_pieces *p = main_state_pieces(ui);
-    const struct main_item *item = main_state_item(ui);
-
-    if (p != NULL && c->height > 0) {
-        piecemap_draw(&ui->main->map, p, c, 0, false, MAIN_PIECES);
-    } else if (item != NULL && c->height > 0) {
-        draw_bar(c, 0, 0, c->width, main_item_have(item), main_item_size(item));
-    }
-}
-
-/* ---- The lines around it ---------------------------------------------- */
-
-static void describe_map(const struct ui *ui, const struct event_pieces *p,
-                         uint32_t verified, int width, char *out, size_t size)
-{
-    char count[UNITS_TEXT], all[UNITS_TEXT], scale[WORDING_MAX];
-    int used;
-
-    units_count(verified, count);
-    if (width < PIECES_ROOMY) {
-        snprintf(out, size, _("%s of %s verified"), count,
-                 units_count(p->piece_count, all));
-        return;
-    }
-    piecemap_scale(&ui->main->map, scale, sizeof(scale));
-    used = snprintf(out, size, _("%s   %s verified"), scale, count);
-    if (width >= PIECES_WIDE && used > 0 && (size_t)used < size) {
-        snprintf(out + used, size - (size_t)used, _("   %u arriving   %u bad"),
-                 grid_arriving(p), p->bad_count);
-    }
-}
-
-static void draw_progress(const struct main_item *item, struct canvas *c)
-{
-    char amount[WORDING_MAX], text[WORDING_MAX], left[UNITS_TEXT];
-    char beside[WORDING_MAX];
-    const struct row_transfer *t = item->transfer;
-    uint64_t have = main_item_have(item), size = main_item_size(item);
-    bool wide = c->width >= PIECES_WIDE;
-    int bar = wide ? c->width - 31 : c->width - 18;
-    int y = wide ? 0 : 1;
-
-    wording_amount(have, size, amount);
-    left[0] = '\0';
-    if (t != NULL && t->state == TRANSFER_LOADING && t->eta >= 0) {
-        units_duration(t->eta, left);
-    }
-    if (!wide) {
-        int room = cell_width(amount);
-
-        draw_name(c, 1, 0, c->width - room - 4, ROLE_TITLE, item->name);
-        draw_right(c, c->width - 1, 0, room, ROLE_TEXT, amount);
-    }
-    if (wide) { /* a long amount takes from the bar, not from itself */
-        int used;
-
-        snprintf(beside, sizeof(beside), "%.30s  %.16s", amount, left);
-        used = cell_width(beside);
-        bar = bar < c->width - used - 9 ? bar : c->width - used - 9;
-    }
-    draw_bar(c, 1, y, bar, have, size);
-    snprintf(text, sizeof(text), "%d%%", draw_percent(have, size));
-    canvas_text(c, bar + 2 + (wide ? 1 : 0), y, 4, ROLE_TITLE, text);
-    if (wide) {
-        canvas_text(c, bar + 8, 0, c->width - bar - 9, ROLE_TEXT, beside);
-    } else if (left[0] != '\0') {
-        snprintf(text, sizeof(text), _("%.20s left"), left);
-        draw_right(c, c->width - 1, 1, 12, ROLE_TEXT, text);
+    if (main_state_pieces(ui) != NULL) {
+        draw_map(ui, c);
     } else {
-        draw_right(
-            c, c->width - 1, 1, 12, ROLE_TEXT,
-            wording_state(main_item_state(item), main_item_sources(item)));
+        draw_bar_in(c, 0, 0, c->width, main_item_percent(ui->main->band.item),
+                    ROLE_HAVE);
     }
 }
 
-/* Which line stands under the map. */
-static void draw_note(struct ui *ui, const struct main_item *item,
-                      const struct event_pieces *p, struct canvas *c, int y,
-                      bool focused)
+/* Under the map: the cell at the cursor, why it is slow, or the legend. */
+static void draw_with_note(struct ui *ui, const char *reason, bool focused,
+                           struct canvas *c)
 {
-    int x = c->width >= PIECES_WIDE ? PIECES_GUTTER + 1 : 1;
-    char text[PANE_TEXT_MAX];
-    const char *reason = item->transfer != NULL ? item->transfer->reason : NULL;
-    uint32_t verified = item->transfer != NULL ? item->transfer->pieces_have
-                        : main_item_have(item) >= main_item_size(item)
-                            ? p->piece_count
-                            : 0;
+    int room = c->width - 2,
+        rows = focused ? 2 : draw_wrapped_lines(room, reason);
+    char text[WORDING_SENTENCE];
+    struct canvas map;
 
+    rows = rows < 1 ? 1 : rows > PIECES_NOTE ? PIECES_NOTE : rows;
+    map = canvas_inside(c, 1, 0, room, c->height - rows);
+    draw_map(ui, &map);
     if (focused) {
-        piecemap_describe(&ui->main->map, p, main_state_peers(ui), text,
-                          sizeof(text));
-    } else if (reason != NULL) {
-        wording_sentence(reason, text, sizeof(text));
-    } else {
-        describe_map(ui, p, verified, c->width, text, sizeof(text));
+        piecemap_describe(&ui->main->map, main_state_pieces(ui),
+                          main_state_peers(ui), text, sizeof(text));
+        draw_cut(c, 1, map.height, room, ROLE_TEXT, text);
     }
-    draw_cut(c, x, y, c->width - x - 1,
-             reason != NULL && !focused ? ROLE_WARNING : ROLE_TEXT, text);
+    if (reason != NULL && !focused) {
+        draw_wrapped(c, 1, map.height, room, 0, rows, ROLE_TEXT,
+                     wording_sentence(reason, text, sizeof(text)));
+    } else {
+        piecemap_legend(&ui->main->map, c, 1, c->height - 1);
+    }
 }
 
 void main_pieces_draw(struct ui *ui, int pane, struct canvas *c)
 {
-    bool focused = tables_has_focus(ui, pane);
-    const struct main_item *item = main_state_item(ui);
-    const struct event_pieces *p;
-    struct canvas map;
-    bool wide = c->width >= PIECES_WIDE;
-    int top = 2;
-    int below = wide ? 2 : PIECES_LEGEND;
+    const struct main_item *item = ui->main->band.item;
 
-    if (focused) {
+    if (tables_has_focus(ui, pane)) {
         canvas_cursor(c, 1, 0, false);
     }
     if (item == NULL) {
         draw_wrapped(c, 1, 1, c->width - 2, 0, 3, ROLE_TEXT,
                      _("The pieces of the chosen file appear here."));
-        return;
-    }
-    draw_progress(item, c);
-    p = main_state_pieces(ui);
-    if (p == NULL) {
-        item_draw_about(item, c, 3);
-        return;
-    }
-    if (c->height < 6) {
-        below = 0; /* the map matters more than its legend */
-    }
-    map = canvas_inside(c, wide ? 1 : 0, top, c->width - (wide ? 2 : 1),
-                        c->height - top - below);
-    piecemap_draw(&ui->main->map, p, &map, PIECES_GUTTER, focused, pane);
-    if (below > 0) {
-        draw_note(ui, item, p, c, wide ? 1 : c->height - 2, focused);
-        piecemap_legend(&ui->main->map, c, 1, c->height - 1);
+    } else if (main_state_pieces(ui) == NULL) {
+        item_draw_about(item, c, 1);
+    } else {
+        draw_with_note(ui, reason_of(item), tables_has_focus(ui, pane), c);
     }
 }
 

@@ -27,6 +27,7 @@
 #include "tui/screen/tabs.h"
 #include "tui/ui/tables.h"
 #include "tui/ui/argument.h"
+#include "tui/ui/band.h"
 #include "tui/ui/ui.h"
 #include "tui/view/views.h"
 #include "tui/ui/wording.h"
@@ -202,6 +203,7 @@ void screen_tick(struct screen *s, int64_t now_ms)
     if (d != NULL && dialog_tick(d)) {
         s->ui->dirty = true;
     }
+    band_tick(s->ui);
     if (toast_tick(&s->ui->toast, now_ms)) {
         s->ui->dirty = true;
     }
@@ -210,6 +212,7 @@ void screen_tick(struct screen *s, int64_t now_ms)
 int64_t screen_due_ms(const struct screen *s)
 {
     const struct dialog *d = ui_dialog(s->ui);
+    int64_t band = band_due_ms(s->ui), toast = toast_due_ms(&s->ui->toast);
 
     if (d != NULL && dialog_wants_tick(d)) {
         return s->ui->now_ms;
@@ -217,7 +220,7 @@ int64_t screen_due_ms(const struct screen *s)
     if (page_of(d) != NULL && page_of(d)->due_ms != 0) {
         return page_of(d)->due_ms;
     }
-    return toast_due_ms(&s->ui->toast);
+    return band < 0 || (toast >= 0 && toast < band) ? toast : band;
 }
 
 /* ---- Keys ------------------------------------------------------------- */
@@ -442,6 +445,8 @@ static void dispatch(struct screen *s, int key)
         if (a != NULL) {
             perform_action(s->ui, a);
         }
+    } else if (tables_of(s->ui)->is_typing) {
+        tables_type(s->ui, key, NULL);
     } else {
         view_key(s, key);
     }
@@ -493,6 +498,9 @@ void screen_paste(struct screen *s, const char *text, int64_t now_ms)
         taken = dialog_paste(d, text);
     } else if (s->prompt.open) {
         taken = edit_insert(&s->prompt.edit, text);
+    } else if (tables_of(s->ui)->is_typing) {
+        tables_type(s->ui, KEY_NONE, text);
+        taken = true;
     } else if (argument_is_invitation(text)) {
         s->menu.open = false;
         page_join(s->ui, text, NULL);
@@ -543,7 +551,14 @@ static void click_dialog(struct screen *s, const struct hit *hit, bool again)
 
 static void follow_click(struct screen *s, const struct hit *hit, bool again)
 {
+    struct tables *v = tables_of(s->ui);
+
+    v->is_typing =
+        v->is_typing && hit->kind == HIT_KEY && hit->target == KEY_RETURN;
     switch (hit->kind) {
+    case HIT_SORT:
+        tables_sort(s->ui, hit->target, hit->target == v->sort && !v->reverse);
+        break;
     case HIT_KEY:
         screen_key(s, hit->target, s->ui->now_ms);
         break;
@@ -640,7 +655,7 @@ static bool is_keyless(const struct screen *s)
 {
     return keybar(s) == KEYBAR_OFF && model_is_logged_in(&s->ui->model) &&
            !s->help.open && !s->prompt.open && !s->menu.open &&
-           ui_dialog(s->ui) == NULL;
+           !tables_of(s->ui)->is_typing && ui_dialog(s->ui) == NULL;
 }
 
 static void draw_key_line(struct screen *s, struct canvas *c, int y)
@@ -698,6 +713,10 @@ static void draw_below(struct screen *s, struct canvas *c)
         }
     } else if (ui->limits.is_open) {
         limitline_draw(ui, c, y);
+    } else if (tables_of(ui)->is_typing) {
+        statusline_draw(ui, c, y);
+        statusline_hint(
+            c, y + 1, _("Enter Keep the filter  Esc Show all  Up Down Choose"));
     } else if (is_keyless(s)) {
         statusline_draw(ui, c, y + 1);
     } else {
@@ -751,7 +770,7 @@ void screen_draw(struct screen *s, struct cells *cells)
             views_draw(ui, &top);
             hits_identify(&cells->hits, row_id, ui);
         }
-        if (layout >= LAYOUT_NARROW && !s->menu.open) {
+        if (tables_of(ui)->layout >= LAYOUT_NARROW && !s->menu.open) {
             tabs_draw(ui, &top);
         }
     }

@@ -69,13 +69,13 @@ static void make_rates(const struct event *e, int columns, struct phrase *p)
     if (e == NULL) {
         return;
     }
-    add_rate(p, columns, false, e->rate_down, 0);
+    add_rate(p, columns, false, e->rate_down, e->limit_down.now);
     phrase_add(p, ROLE_TEXT, "%*s",
                columns >= STATUS_WIDE    ? 3
                : columns >= STATUS_TIGHT ? 2
                                          : 1,
                "");
-    add_rate(p, columns, true, e->rate_up, 0);
+    add_rate(p, columns, true, e->rate_up, e->limit_up.now);
     if (columns >= STATUS_WIDE) {
         add_free_space(p, e);
     }
@@ -507,6 +507,11 @@ static void say_quit(const struct ui *ui, bool in_full, char *out, size_t size)
     model_moving(&ui->model, &in, &taken);
     if (ui->view_id != VIEW_MAIN) {
         snprintf(out, size, "%s", _("Back"));
+    } else if (ui->model.session != NULL &&
+               ui->model.session->session.runs_on) {
+        snprintf(out, size, "%s",
+                 in_full ? _("Leave, it runs on")
+                         : intl_in_context(NC_("screen", "Leave")));
     } else if (in_full && in + taken > 0) {
         snprintf(out, size,
                  ngettext("Quit, %u transfer stops", "Quit, %u transfers stop",

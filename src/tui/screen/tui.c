@@ -35,13 +35,14 @@
 /* The loop sleeps until a key, an event or a signal comes. A key is answered
  * at once; events alone draw at most look.refresh times a second, so that a
  * thousand of them a second cost four frames. With nothing to draw and no
- * notice to take away it sleeps without end. */
+ * notice to take away it sleeps for ten minutes. */
 enum {
     TUI_EAGER_MS = 1000,  /* after a key */
     TUI_FASTEST_MS = 50,  /* between two frames in that time */
     TUI_FIRST_FRAMES = 3, /* the very first ones are faster still */
     TUI_FIRST_MS = 15,
-    TUI_BURST = 80, /* bytes at once that no person has typed */
+    TUI_AGES_MS = 600000, /* after which the ages that are shown have grown */
+    TUI_BURST = 80,       /* bytes at once that no person has typed */
 };
 
 struct tui {
@@ -220,23 +221,16 @@ static int64_t frame_interval(const struct tui *t, int64_t now)
                : t->frame_ms;
 }
 
-/* Milliseconds until the loop has something to do by itself; -1: never. */
+/* Milliseconds until the loop has something to do by itself. */
 static int time_to_wait(const struct tui *t, int64_t now)
 {
     const struct ui *ui = screen_ui(t->screen);
     int64_t due =
         earlier(screen_due_ms(t->screen), outside_due_ms(&t->outside));
-    int64_t wait = due < 0 ? -1 : due - now;
 
-    if (ui->dirty) {
-        int64_t frame = t->last_frame_ms + frame_interval(t, now) - now;
-
-        wait = wait < 0 || frame < wait ? frame : wait;
-    }
-    if (wait < 0) {
-        return due < 0 && !ui->dirty ? -1 : 0;
-    }
-    return wait > 60000 ? 60000 : (int)wait;
+    due = earlier(due, t->last_frame_ms +
+                           (ui->dirty ? frame_interval(t, now) : TUI_AGES_MS));
+    return due > now ? (int)(due - now) : 0;
 }
 
 /* ---- Input ------------------------------------------------------------ */
@@ -447,6 +441,7 @@ static void turn(struct tui *t)
     int64_t now = clock_now_ms();
     struct ui *ui = screen_ui(t->screen);
 
+    ui->dirty = ui->dirty || now - t->last_frame_ms >= TUI_AGES_MS;
     if (ui->dirty &&
         (ui->urgent || now - t->last_frame_ms >= frame_interval(t, now))) {
         draw(t);

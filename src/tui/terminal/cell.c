@@ -307,6 +307,16 @@ void canvas_highlight(struct canvas *c, int x, int y, int width,
     }
 }
 
+void canvas_paint(struct canvas *c, int x, int y, int width,
+                  enum theme_role role)
+{
+    for (int at = c->x + x; at < c->x + x + width; at++) {
+        if (is_visible(c, at, c->y + y)) {
+            cell_at(c, at, c->y + y)->role = (uint8_t)role;
+        }
+    }
+}
+
 void canvas_ground(struct canvas *c, int x, int y, int width,
                    enum theme_role ground)
 {

@@ -81,6 +81,10 @@ int canvas_text(struct canvas *c, int x, int y, int room, enum theme_role role,
 void canvas_highlight(struct canvas *c, int x, int y, int width,
                       unsigned attributes);
 
+/* Give cells of a row another role. */
+void canvas_paint(struct canvas *c, int x, int y, int width,
+                  enum theme_role role);
+
 /* Lay a ground under what has been drawn there. */
 void canvas_ground(struct canvas *c, int x, int y, int width,
                    enum theme_role ground);

@@ -16,6 +16,7 @@ enum hit_kind {
     HIT_KEY,     /* the same as pressing the key `target` */
     HIT_LIST,    /* row `row` of the view's list `target`; HIT_NO_ROW: only
                     the list, which takes the focus */
+    HIT_SORT,    /* the heading of the view's column `target` */
     HIT_MENU,    /* the title of the menu `target` */
     HIT_ENTRY,   /* entry `row` of the open menu */
     HIT_PART,    /* row `row` of the dialog's part `target` */

@@ -81,8 +81,10 @@ static void draw_heading(const struct columns *k, int n, struct canvas *c,
     const char *title =
         a->title != NULL ? a->title : rows_field(k->kind, a->key)->title;
     bool sorted = k->sorted != NULL && text_equal(title, k->sorted);
-    int end = k->x[n] + k->width[n];
+    const char *word = intl_in_context(title);
+    int end = k->x[n] + k->width[n], arrow = end - 5;
 
+    role = sorted ? ROLE_TITLE : role;
     if (a->arrow != 0) {
         canvas_sign(c, end - 3, 0, a->arrow, role);
         draw_right(c, end, 0, 2, role, "/s");
@@ -90,17 +92,20 @@ static void draw_heading(const struct columns *k, int n, struct canvas *c,
         int room = n > 0 && a[-1].look[k->look].right ? COLUMNS_TITLE
                                                       : COLUMNS_TITLE_LONG;
 
-        end -= sorted ? 2 : 0;
         draw_right(c, end, 0, room > k->width[n] ? room : k->width[n], role,
-                   intl_in_context(title));
+                   word);
+        arrow = end - cell_width(word) - 2;
     } else {
-        end = k->x[n] + draw_cut(c, k->x[n], 0, k->width[n], role,
-                                 intl_in_context(title));
+        arrow = k->x[n] + draw_cut(c, k->x[n], 0, k->width[n], role, word) + 1;
     }
     if (sorted) {
-        canvas_sign(c, end + 1, 0,
-                    k->reverse ? GLYPH_SORTED_UP : GLYPH_SORTED_DOWN,
-                    ROLE_ACCENT);
+        canvas_sign(c, arrow, 0,
+                    k->reverse ? GLYPH_SORTED_UP : GLYPH_SORTED_DOWN, role);
+    }
+    for (int i = 0; k->sorts != NULL && k->sorts[i] != NULL; i++) {
+        if (text_equal(k->sorts[i], title)) {
+            canvas_hit(c, k->x[n], 0, k->width[n], 1, HIT_SORT, i, HIT_NO_ROW);
+        }
     }
 }
 

@@ -56,6 +56,7 @@ struct columns {
     int most;           /* it never gets more; 0: no limit */
     const char *sorted; /* the title, untranslated, that gets an arrow */
     bool reverse;
+    const char *const *sorts; /* the view's columns: a click sorts; or NULL */
     int x[COLUMNS_MAX], width[COLUMNS_MAX]; /* 0 wide: it is not there */
 };
 

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tui/terminal/draw.h"
 #include "tui/ui/ui.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -19,6 +20,7 @@ bool main_item_find(const struct ui *ui, const char *group, const char *name,
         return false;
     }
     out->name = name;
+    out->group = group;
     out->file = model_file(&ui->model, group, name);
     out->transfer = model_transfer(&ui->model, group, name);
     return out->file != NULL || out->transfer != NULL;
@@ -37,6 +39,28 @@ uint64_t main_item_size(const struct main_item *item)
 uint64_t main_item_have(const struct main_item *item)
 {
     return item->transfer != NULL ? item->transfer->have : item->file->have;
+}
+
+bool main_item_is_complete(const struct main_item *item)
+{
+    return main_item_state(item) == TRANSFER_SHARING ||
+           main_item_state(item) == TRANSFER_STOPPED;
+}
+
+int main_item_percent(const struct main_item *item)
+{
+    return main_item_size(item) == 0 && main_item_is_complete(item)
+               ? 100
+               : draw_percent(main_item_have(item), main_item_size(item));
+}
+
+uint64_t main_item_rate(const struct main_item *item)
+{
+    const struct row_transfer *t = item->transfer;
+
+    return t == NULL || t->state == TRANSFER_PAUSED
+               ? 0
+               : t->rate_up + (t->state == TRANSFER_LOADING ? t->rate_down : 0);
 }
 
 uint32_t main_item_pieces(const struct main_item *item)
@@ -66,11 +90,12 @@ static void add_item(struct main_view *v, size_t place,
                      const struct row_file *file,
                      const struct row_transfer *transfer)
 {
-    v->items[v->item_count++] =
-        (struct main_item){.name = file != NULL ? file->name : transfer->name,
-                           .file = file,
-                           .transfer = transfer,
-                           .place = place};
+    v->items[v->item_count++] = (struct main_item){
+        .name = file != NULL ? file->name : transfer->name,
+        .group = file != NULL && file->group != NULL ? file->group : v->group,
+        .file = file,
+        .transfer = transfer,
+        .place = place};
 }
 
 static bool is_of_group(const char *group, const struct row_transfer *t)
@@ -106,16 +131,23 @@ static const struct row_transfer *take_transfer(struct map *known,
     return map_remove_text(known, is_it ? t->name : f->name);
 }
 
+/* The rows that the list is made of. */
+static const struct rows *listed_files(const struct ui *ui)
+{
+    static const struct rows none;
+    const char *group = main_state_group_name(ui);
+
+    return group == NULL ? &none
+                         : model_rows_of(&ui->model, ROWS_FILES, group, NULL);
+}
+
 /* The files of the group, then transfers the tracker does not list now (it may
  * be away). Files come as they were sorted last: sorting thousands anew for
  * each figure that moved would take long. */
 static void build_items(const struct ui *ui, struct main_view *v)
 {
-    static const struct rows none;
     const char *group = main_state_group_name(ui);
-    const struct rows *files =
-        group == NULL ? &none
-                      : model_rows_of(&ui->model, ROWS_FILES, group, NULL);
+    const struct rows *files = listed_files(ui);
     const struct rows *transfers = model_rows(&ui->model, ROWS_TRANSFERS);
     struct map *known = find_transfers(transfers, group);
     const struct table *last = &v->t.table[MAIN_FILES];
@@ -126,6 +158,7 @@ static void build_items(const struct ui *ui, struct main_view *v)
 
     v->items = mem_calloc(files->count + transfers->count + 1, sizeof(*old));
     v->item_count = 0;
+    v->band.item = NULL;
     for (i = 0; i < files->count; i++) {
         size_t n =
             in_order ? ((const struct main_item *)last->rows[i])->place : i;
@@ -161,31 +194,32 @@ const void *main_state_file(const struct ui *ui, size_t n)
 
 /* ---- The lists -------------------------------------------------------- */
 
-void main_state_watch(struct ui *ui)
+/* Each group has its own filter. */
+static void change_group(struct main_view *v, const char *group)
 {
-    if (ui->view_id == VIEW_MAIN || ui->view_id == VIEW_DETAIL) {
-        ui_watch(ui, main_state_group_name(ui), main_state_file_name(ui));
+    v->filters = v->filters != NULL ? v->filters : map_new();
+    if (v->group != NULL && v->t.filter != NULL) {
+        map_put_text(v->filters, v->group, v->t.filter);
+    } else {
+        free(v->t.filter);
     }
+    v->t.filter = group == NULL ? NULL : map_remove_text(v->filters, group);
+    v->t.is_typing = false;
+    v->band.is_open = false;
+    mem_set_string(&v->group, group);
+    tables_forget(&v->t, MAIN_FILES);
 }
 
-/* Another group has other files, and another file other pieces and peers. Who
- * is in no group any more still sees what was in the last one. */
 void main_state_moved(struct ui *ui, int pane)
 {
     struct main_view *v = ui->main;
-    const char *group = v->t.table[MAIN_GROUPS].key;
 
     if (pane == MAIN_GROUPS) {
-        if (group == NULL && model_is_logged_in(&ui->model)) {
-            return;
-        }
-        free(v->group);
-        v->group = mem_strdup(group);
-        tables_forget(&v->t, MAIN_FILES);
+        ui_visit(ui, NULL);
+        change_group(v, v->t.table[MAIN_GROUPS].key);
     }
-    if (pane != MAIN_PEERS) {
-        tables_forget(&v->t, MAIN_PEERS);
-        piecemap_reset(&v->map);
+    if (pane == MAIN_GROUPS || pane == MAIN_FILES) {
+        v->band.stays = false;
     }
 }
 
@@ -193,6 +227,9 @@ void main_state_free(void *state)
 {
     struct main_view *v = state;
 
+    map_free(v->filters, free);
+    free(v->band.group);
+    free(v->band.name);
     free(v->items);
     free(v->group);
 }
@@ -263,19 +300,21 @@ const struct main_item *main_state_item(const struct ui *ui)
  * out of date. */
 static bool is_followed(const struct ui *ui)
 {
-    const struct main_item *item = main_state_item(ui);
+    const struct main_band *b = &ui->main->band;
 
-    return item != NULL && item->transfer != NULL;
+    return b->item != NULL
+               ? b->item->transfer != NULL
+               : model_transfer(&ui->model, b->group, b->name) != NULL;
 }
 
 const struct rows *main_state_peers(const struct ui *ui)
 {
     static const struct rows none;
 
-    return is_followed(ui) ? model_rows_of(&ui->model, ROWS_PEERS,
-                                           main_state_group_name(ui),
-                                           main_state_file_name(ui))
-                           : &none;
+    return is_followed(ui)
+               ? model_rows_of(&ui->model, ROWS_PEERS, ui->main->band.group,
+                               ui->main->band.name)
+               : &none;
 }
 
 uint64_t main_state_given(const struct ui *ui)
@@ -307,7 +346,7 @@ char *main_state_peer_key(const void *row)
 
 const struct event_pieces *main_state_pieces(const struct ui *ui)
 {
-    return is_followed(ui) ? model_pieces(&ui->model, main_state_group_name(ui),
-                                          main_state_file_name(ui))
+    return is_followed(ui) ? model_pieces(&ui->model, ui->main->band.group,
+                                          ui->main->band.name)
                            : NULL;
 }

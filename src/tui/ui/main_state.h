@@ -18,14 +18,14 @@ enum main_pane {
     MAIN_FILES,
     MAIN_PIECES,
     MAIN_PEERS,
-    MAIN_ACTIVITY,
+    MAIN_PEOPLE,
     MAIN_PANES
 };
 
 /* A file of the group and what this computer does with it; at least one of
  * the two is known. Valid until the model changes. */
 struct main_item {
-    const char *name;
+    const char *name, *group;
     const struct row_file *file;
     const struct row_transfer *transfer;
     size_t place; /* of `file` among those of the model */
@@ -35,15 +35,29 @@ struct main_item {
 enum main_sort {
     MAIN_BY_NAME,
     MAIN_BY_SIZE,
-    MAIN_BY_HAVE,
-    MAIN_BY_FROM,
-    MAIN_BY_STATUS
+    MAIN_BY_AGE,
+    MAIN_BY_PERSON,
+    MAIN_BY_HERE,
+    MAIN_BY_NOW
+};
+
+/* Pieces and peers, below the list (band.h). */
+struct main_band {
+    char *group, *name; /* of the file that they tell about; or NULL */
+    const struct main_item *item; /* that one */
+    bool is_open, moves;
+    bool stays;       /* with that file: no other was chosen since */
+    int64_t moved_ms; /* when something did last */
+    int64_t due_ms;   /* of the next look; 0: none is needed */
+    uint64_t request; /* the newest that was looked at */
 };
 
 struct main_view {
     struct tables t;
-    char *group;             /* whose files are listed; NULL: none */
-    struct piecemap map;     /* of the chosen file's pieces */
+    char *group;         /* whose files are listed; NULL: none */
+    struct piecemap map; /* of the band's file */
+    struct main_band band;
+    struct map *filters;     /* of the other groups, by name; or NULL */
     struct main_item *items; /* of the chosen group */
     size_t item_count;
     size_t place_count; /* of files whose places all items have; or 0 */
@@ -60,9 +74,6 @@ void main_state_update(struct ui *ui);
 void main_state_choose_group(struct ui *ui, const char *name);
 void main_state_choose_file(struct ui *ui, const char *name);
 
-/* Tell the engine that the chosen file is what is looked at. */
-void main_state_watch(struct ui *ui);
-
 /* What is chosen, NULL without any. */
 const char *main_state_group_name(const struct ui *ui);
 const char *main_state_file_name(const struct ui *ui);
@@ -70,7 +81,7 @@ const struct row_group *main_state_group(const struct ui *ui);
 const struct main_item *main_state_item(const struct ui *ui);
 
 /* For panes that list groups I have to do with, the files of the chosen one
- * (struct main_item), and the peers of the chosen file (tables.h). */
+ * (struct main_item), and the peers of the band's file (tables.h). */
 bool main_state_is_mine(const struct ui *ui, const void *row);
 const void *main_state_file(const struct ui *ui, size_t n);
 const void *main_state_peer(const struct ui *ui, size_t n);
@@ -78,7 +89,7 @@ char *main_state_peer_key(const void *row);
 const struct rows *main_state_peers(const struct ui *ui);
 uint64_t main_state_given(const struct ui *ui); /* bytes, by all of them */
 
-/* What is known of the pieces of the chosen file; NULL: nothing. */
+/* What is known of the pieces of the band's file; NULL: nothing. */
 const struct event_pieces *main_state_pieces(const struct ui *ui);
 
 /* What is known of an item of a group; false when nothing is. */
@@ -89,6 +100,9 @@ bool main_item_find(const struct ui *ui, const char *group, const char *name,
 enum transfer_state main_item_state(const struct main_item *item);
 uint64_t main_item_size(const struct main_item *item);
 uint64_t main_item_have(const struct main_item *item);
+bool main_item_is_complete(const struct main_item *item); /* what was wanted */
+int main_item_percent(const struct main_item *item);      /* of all of it */
+uint64_t main_item_rate(const struct main_item *item);    /* in and out */
 uint32_t main_item_sources(const struct main_item *item);
 uint32_t main_item_pieces(const struct main_item *item);
 uint32_t main_item_piece_length(const struct main_item *item);

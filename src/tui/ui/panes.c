@@ -13,7 +13,7 @@
 
 enum {
     PANES_TAB = 12,  /* columns of a name that stands for a pane */
-    PANES_NAME = 20, /* of one in a title, before figures give way */
+    PANES_NAME = 12, /* of one in a title, before figures give way */
 };
 
 /* The name of a pane; brackets stand for the line that is not there. */

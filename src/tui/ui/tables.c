@@ -9,10 +9,13 @@
 #include "tui/terminal/cell.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/ui.h"
+#include "tui/widget/edit.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
+
+enum { TABLES_FILTER_MAX = 255 /* bytes; no name is longer */ };
 
 struct tables *tables_new(const struct view_ops *view)
 {
@@ -156,8 +159,7 @@ static bool keep_chosen(struct tables *v, int pane)
     return note_chosen(v, pane);
 }
 
-/* True when another row is chosen than before. */
-static bool fill(const struct ui *ui, struct tables *v, int pane)
+bool tables_refill(const struct ui *ui, struct tables *v, int pane)
 {
     const struct pane *p = &v->view->panes[pane];
     struct table *t = &v->table[pane];
@@ -193,7 +195,7 @@ void tables_update(struct ui *ui, struct tables *v, int first)
     int pane;
 
     for (pane = first; pane < v->view->pane_count; pane++) {
-        if (has_list(&v->view->panes[pane]) && fill(ui, v, pane) &&
+        if (has_list(&v->view->panes[pane]) && tables_refill(ui, v, pane) &&
             v->view->moved != NULL) {
             v->view->moved(ui, pane);
         }
@@ -452,7 +454,10 @@ static bool can_focus(const struct tables *v, int pane)
 
 void tables_fit(struct tables *v, int width, int height)
 {
-    v->layout = layout_for(width, height);
+    bool is_low = v->view->fits_low && height >= LAYOUT_LOW_FROM &&
+                  height < LAYOUT_ROWS_FROM;
+
+    v->layout = layout_for(width, is_low ? LAYOUT_ROWS_FROM : height);
     v->wide = width >= LAYOUT_WIDE_FROM;
     if (!can_focus(v, v->focus)) {
         for (v->focus = 0; !can_focus(v, v->focus); v->focus++) {
@@ -521,6 +526,28 @@ void tables_filter(struct ui *ui, const char *text)
         }
     }
     ui->stale = true;
+}
+
+void tables_type(struct ui *ui, int key, const char *text)
+{
+    struct tables *v = tables_of(ui);
+    struct edit e;
+
+    if (key >= KEY_ARROW_UP && key <= KEY_GO_END) {
+        tables_key(ui, key);
+        return;
+    }
+    v->is_typing = key != KEY_RETURN && key != KEY_ESCAPE && key != KEY_TAB;
+    edit_init(&e, TABLES_FILTER_MAX, false);
+    edit_set(&e, v->filter != NULL && key != KEY_ESCAPE ? v->filter : "");
+    if (text != NULL) {
+        edit_insert(&e, text);
+    } else {
+        edit_key(&e, key);
+    }
+    (v->view->filter != NULL ? v->view->filter
+                             : tables_filter)(ui, e.length > 0 ? e.text : NULL);
+    edit_close(&e);
 }
 
 const char *tables_filtered(const struct ui *ui)

@@ -88,7 +88,8 @@ struct tables {
     bool alone;         /* only the pane with the focus is shown */
     struct table table[TABLES_MAX];
     struct map *marks;
-    char *filter; /* NULL: all */
+    char *filter;   /* NULL: all */
+    bool is_typing; /* keys go into the filter */
     int sort;
     bool reverse;
 };
@@ -105,6 +106,9 @@ void tables_fit(struct tables *v, int width, int height);
 /* Make the lists from this pane on anew; what is chosen stays so, or a
  * neighbour takes its place. */
 void tables_update(struct ui *ui, struct tables *v, int first);
+
+/* One list alone, and nobody is told. True: another row is chosen now. */
+bool tables_refill(const struct ui *ui, struct tables *v, int pane);
 
 /* By its key, with all that follows. */
 void tables_choose(struct ui *ui, struct tables *v, int pane, const char *key);
@@ -164,6 +168,9 @@ bool tables_find(struct ui *ui, const char *text, int step);
 /* Show only rows with `text` in them; NULL: all. */
 void tables_filter(struct ui *ui, const char *text);
 const char *tables_filtered(const struct ui *ui);
+
+/* While the filter is typed: a key, or with KEY_NONE a pasted text. */
+void tables_type(struct ui *ui, int key, const char *text);
 
 /* Sorting: the n-th column's translated name, NULL after the last. */
 const char *tables_column(const struct ui *ui, int n);

@@ -69,6 +69,7 @@ void ui_free(struct ui *ui)
     free(ui->share_path);
     free(ui->group);
     free(ui->new_group);
+    free(ui->visited);
     free(ui->first_file);
     free(ui->find_text);
     free(ui->wants_word);
@@ -249,6 +250,22 @@ static void show_notice(struct ui *ui, const struct event *e)
     }
 }
 
+/* What an old picture lacks may have come at any time since. */
+static void note_pieces(struct ui *ui, const struct event *e)
+{
+    const struct event_pieces *before =
+        model_pieces(&ui->model, e->group, e->name);
+
+    if (before != NULL && e->pieces.have != NULL &&
+        before->piece_count == e->pieces.piece_count &&
+        ui->now_ms - ui->pieces_ms < GRID_GLOW_MS) {
+        grid_note(&ui->glows, before, &e->pieces, ui->now_ms);
+    } else {
+        ui->glows.count = 0;
+    }
+    ui->pieces_ms = ui->now_ms;
+}
+
 void ui_event(struct ui *ui, struct event *e)
 {
     record(ui, e);
@@ -277,10 +294,14 @@ void ui_event(struct ui *ui, struct event *e)
             event_free(e);
             break;
         }
+        ui->peers_ms = e->rows.kind == ROWS_PEERS ? ui->now_ms : ui->peers_ms;
+        model_apply(&ui->model, e);
+        break;
+    case EVENT_PIECES:
+        note_pieces(ui, e);
         model_apply(&ui->model, e);
         break;
     case EVENT_SESSION:
-    case EVENT_PIECES:
     case EVENT_RATES:
         model_apply(&ui->model, e);
         break;
@@ -330,6 +351,19 @@ void ui_watch(struct ui *ui, const char *group, const char *name)
         ui_refresh(ui, COMMAND_LIST_FILES, ui->group);
         ui_refresh(ui, COMMAND_MEMBERS, ui->group);
     }
+}
+
+void ui_visit(struct ui *ui, const char *group)
+{
+    const struct row_group *g = model_group(&ui->model, ui->visited);
+
+    if (text_equal(group, ui->visited)) {
+        return;
+    }
+    if (g != NULL && g->news > 0) {
+        ui_refresh(ui, COMMAND_SEEN, g->name);
+    }
+    mem_set_string(&ui->visited, group);
 }
 
 void ui_watch_takers(struct ui *ui, bool on)
@@ -439,5 +473,6 @@ void ui_quit(struct ui *ui)
     ui->wants_quit = true;
     ui->dirty = true;
     drop_waiting(ui); /* what has not begun need not begin */
+    ui_visit(ui, NULL);
     send_in_turn(ui, command_new(COMMAND_QUIT, link_next_request(ui->link)));
 }

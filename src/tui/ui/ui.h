@@ -11,6 +11,7 @@
 #include "msgq/command.h"
 #include "tui/terminal/cell.h"
 #include "tui/ui/model.h"
+#include "tui/widget/grid.h"
 #include "tui/widget/toast.h"
 #include "tui/ui/view.h"
 #include "util/speed.h"
@@ -73,6 +74,9 @@ struct ui {
                                         they change */
     struct toast toast;
     struct ui_limits limits;
+    struct grid_glows glows;     /* of the model's pieces */
+    int64_t pieces_ms, peers_ms; /* when those were told */
+    char *visited;               /* the group whose files were shown; or NULL */
     struct dialog *dialogs[UI_DIALOGS]; /* owned; the last is on top */
     int dialog_count;
     struct ui_request *requests;
@@ -143,6 +147,10 @@ void ui_refresh(struct ui *ui, enum command_kind kind, const char *group);
 
 /* Ask the engine to report on this from now on, and for what is known. */
 void ui_watch(struct ui *ui, const char *group, const char *name);
+
+/* The files of this group are shown (NULL: of none); those of the group before
+ * are new no more. */
+void ui_visit(struct ui *ui, const char *group);
 
 /* And on who takes what from this computer, or no longer. */
 void ui_watch_takers(struct ui *ui, bool on);

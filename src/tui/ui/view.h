@@ -62,6 +62,7 @@ struct view_ops {
     const char *name;  /* as in ":view NAME" */
     bool for_copying;  /* its text is selected: leave the mouse alone */
     bool offers_login; /* Enter logs in, while nobody is */
+    bool fits_low;     /* see LAYOUT_LOW_FROM */
     bool no_zoom;      /* its panes make no sense alone */
 
     size_t size; /* of its ui->view_state, which begins with struct tables */
@@ -84,6 +85,8 @@ struct view_ops {
     /* Draw all but the two lowest rows, at each size; NULL: as the next smaller
      * one. */
     void (*draw[LAYOUTS])(struct ui *ui, struct canvas *c);
+    void (*draw_alone)(struct ui *ui,
+                       struct canvas *c); /* NULL: panes_alone() */
 
     /* The model has changed: keep the choice on what is still there. Called
      * before any other function when that is so, and once after enter(). NULL:

@@ -88,7 +88,7 @@ const struct wording_look *wording_look(enum transfer_state state)
 const char *wording_state(enum transfer_state state, uint32_t sources)
 {
     return state == TRANSFER_NONE && sources == 0
-               ? _("no peers")
+               ? _("nobody online")
                : _(wording_look(state)->word);
 }
 
@@ -158,7 +158,7 @@ const char *wording_time_left(int64_t seconds, char out[WORDING_MAX])
     } else if (seconds < 60) {
         snprintf(out, WORDING_MAX, _("%lld s"), s);
     } else if (seconds < 3600) {
-        snprintf(out, WORDING_MAX, _("%lld m"), s / 60);
+        snprintf(out, WORDING_MAX, _("%lld min"), s / 60);
     } else if (seconds < 86400) {
         snprintf(out, WORDING_MAX, _("%lld h"), s / 3600);
     } else if (seconds < 86400 * 1000LL) {
@@ -263,6 +263,29 @@ const char *wording_day(int64_t seconds, int64_t now, char out[WORDING_MAX])
         out[0] = '\0';
     }
     return out;
+}
+
+const char *wording_age(int64_t seconds, int64_t now, char out[WORDING_MAX])
+{
+    struct tm then;
+    size_t length;
+
+    if (seconds <= 0 || now - seconds < 60) {
+        return seconds <= 0 ? "" : _("now");
+    }
+    if (now - seconds < 86400) {
+        return wording_time_left(now - seconds, out);
+    }
+    local_time(seconds, &then);
+    if (now - seconds < 6 * 86400) {
+        length = strftime(out, WORDING_MAX, "%a", &then);
+    } else if (now - seconds < 360 * 86400) {
+        /* TRANSLATORS: a day and its month in 6 columns, for strftime(3). */
+        length = strftime(out, WORDING_MAX, _("%e %b"), &then);
+    } else {
+        length = strftime(out, WORDING_MAX, "%Y", &then);
+    }
+    return length == 0 ? "" : out + strspn(out, " ");
 }
 
 const char *wording_date(int64_t seconds, char out[WORDING_MAX])

@@ -34,7 +34,7 @@ struct wording_look {
 };
 const struct wording_look *wording_look(enum transfer_state state);
 
-/* The word of a state; `sources` tells "not here" from "no peers". */
+/* The word of a state; `sources` tells "not here" from "nobody online". */
 const char *wording_state(enum transfer_state state, uint32_t sources);
 
 /* A sentence that stands alone begins with a capital; a name, a path or an
@@ -47,7 +47,7 @@ const char *wording_peer(const struct row_peer *p);
 /* An action's label as a title: without its dots. */
 const char *wording_title(const char *label, char *out, size_t size);
 
-/* "30 s", "50 m", "3 h", "2 d"; "" when it is not known. */
+/* "30 s", "50 min", "3 h", "2 d"; "" when it is not known. */
 const char *wording_time_left(int64_t seconds, char out[WORDING_MAX]);
 
 /* "416 of 670 MiB", "1.5 of 4.7 GiB", "880 KiB of 2.1 MiB". */
@@ -68,6 +68,9 @@ const char *wording_clock(int64_t seconds, bool full, char out[WORDING_MAX]);
 
 /* "today 13:20", "yesterday", "2026-11-18". */
 const char *wording_day(int64_t seconds, int64_t now, char out[WORDING_MAX]);
+
+/* "now", "5 min", "2 h", "Tue", "6 Dec", "2025"; "" of 0. */
+const char *wording_age(int64_t seconds, int64_t now, char out[WORDING_MAX]);
 
 /* "2028-01-02" in UTC; "" of 0. */
 const char *wording_date(int64_t seconds, char out[WORDING_MAX]);

@@ -11,6 +11,7 @@
 #include "tui/pane/item_draw.h"
 #include "tui/pane/main.h"
 #include "tui/terminal/draw.h"
+#include "tui/ui/band.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/panes.h"
 #include "tui/ui/ui.h"
@@ -118,7 +119,7 @@ static void draw_pieces(struct ui *ui, int pane, struct canvas *c)
 {
     const struct event_pieces *p = main_state_pieces(ui);
     bool focused = tables_has_focus(ui, pane), wide = is_wide(ui, c);
-    struct piecemap *m = &ui->main->map;
+    struct piecemap *m = band_map(ui);
     struct canvas map =
         canvas_inside(c, 0, 0, c->width - (wide ? 0 : 1), c->height - 1);
     char text[WORDING_SENTENCE];
@@ -264,7 +265,7 @@ static void draw_stack(struct ui *ui, struct canvas *c)
     draw_name(c, 0, 0, c->width - used - 1, ROLE_TITLE, item->name);
     draw_right(c, c->width, 0, used, ROLE_TEXT, text);
     if (main_state_pieces(ui) != NULL) {
-        piecemap_draw(&ui->main->map, main_state_pieces(ui), &map, 0, !on_peers,
+        piecemap_draw(band_map(ui), main_state_pieces(ui), &map, 0, !on_peers,
                       DETAIL_PIECES);
     } else {
         item_draw_about(item, &map, 0);
@@ -305,7 +306,6 @@ const struct view_ops view_detail = {
     .pane_count = DETAIL_PANES,
     .columns = columns,
     .free = drop,
-    .enter = main_state_watch,
     .draw = {[LAYOUT_TINY] = draw_tiny,
              [LAYOUT_MICRO] = draw_micro,
              [LAYOUT_STACK] = draw_stack,

@@ -11,17 +11,21 @@
 #include "tui/setting/setting.h"
 #include "tui/terminal/draw.h"
 #include "tui/terminal/key.h"
+#include "tui/ui/band.h"
 #include "tui/ui/main_state.h"
-#include "tui/ui/notice.h"
 #include "tui/ui/panes.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
+#include "tui/ui/wording.h"
 #include "util/intl.h"
+#include "util/text.h"
 
 enum {
-    MAIN_GROUPS_WIDTH = 18, /* inside the frame */
-    MAIN_GROUPS_WIDE = 22,  /* and on a wide screen */
-    MAIN_ACTIVITY_ROWS = 5,
+    MAIN_SIDE = 16,         /* columns of groups and people, */
+    MAIN_SIDE_WIDE = 23,    /* and on a wide screen */
+    MAIN_PEOPLE_FROM = 15,  /* rows at the side that have room for people */
+    MAIN_BAND_PERCENT = 45, /* of the rows are for pieces and peers, */
+    MAIN_BAND_LEAST = 7,
 };
 
 /* ---- Order of files --------------------------------------------------- */
@@ -31,21 +35,35 @@ static int compare_numbers(uint64_t a, uint64_t b)
     return a < b ? 1 : a > b ? -1 : 0; /* large first */
 }
 
+/* What moves, then what has begun, then the rest. */
+static int rank_now(const struct main_item *item)
+{
+    enum transfer_state state = main_item_state(item);
+
+    return main_item_rate(item) > 0    ? 0
+           : state == TRANSFER_NONE    ? 3
+           : state == TRANSFER_SHARING ? 2
+                                       : 1;
+}
+
 static int compare_by(int column, const struct main_item *a,
                       const struct main_item *b)
 {
+    static const struct row_file unlisted = {.time = INT64_MAX};
+    const struct row_file *f = a->file != NULL ? a->file : &unlisted;
+    const struct row_file *g = b->file != NULL ? b->file : &unlisted;
+
     switch (column) {
     case MAIN_BY_SIZE:
         return compare_numbers(main_item_size(a), main_item_size(b));
-    case MAIN_BY_HAVE:
-        return compare_numbers((uint64_t)((double)main_item_have(a) * 1e6 /
-                                          (double)(main_item_size(a) + 1)),
-                               (uint64_t)((double)main_item_have(b) * 1e6 /
-                                          (double)(main_item_size(b) + 1)));
-    case MAIN_BY_FROM:
-        return compare_numbers(main_item_sources(a), main_item_sources(b));
-    case MAIN_BY_STATUS:
-        return compare_numbers(main_item_state(b), main_item_state(a));
+    case MAIN_BY_AGE:
+        return compare_numbers((uint64_t)f->time, (uint64_t)g->time);
+    case MAIN_BY_PERSON:
+        return text_compare(f->publisher, g->publisher);
+    case MAIN_BY_HERE:
+        return main_item_percent(b) - main_item_percent(a);
+    case MAIN_BY_NOW:
+        return rank_now(a) - rank_now(b);
     default:
         return 0;
     }
@@ -57,23 +75,19 @@ static int compare_items(const void *left, const void *right, int column)
     const struct main_item *a = left, *b = right;
     int order = compare_by(column, a, b);
 
-    return order != 0 ? order : strcmp(a->name, b->name);
+    return order != 0 ? order : list_compare_names(a->name, b->name);
 }
 
 /* ---- Panes ------------------------------------------------------------ */
 
-static void draw_activity(struct ui *ui, int pane, struct canvas *c)
+static int compare_peers(const void *left, const void *right, int column)
 {
-    const struct model_notice *n;
-    int y;
+    const struct row_peer *a = left, *b = right;
+    int order = (a->letter == ' ') - (b->letter == ' ');
 
-    (void)pane;
-    for (y = 0; y < c->height; y++) {
-        n = model_notice(&ui->model, (size_t)y);
-        if (n != NULL) {
-            notice_draw_line(c, y, n);
-        }
-    }
+    (void)column;
+    order = order != 0 ? order : a->letter - b->letter;
+    return order != 0 ? order : text_compare(a->address, b->address);
 }
 
 static bool press_group(struct ui *ui, int key)
@@ -89,7 +103,6 @@ static const struct pane panes[MAIN_PANES] = {
                      .least = LAYOUT_STACK,
                      .contexts = ACTION_IN_GROUPS,
                      .draw = main_groups_draw,
-                     .describe = main_groups_describe,
                      .kind = ROWS_GROUPS,
                      .shows = main_state_is_mine,
                      .name = offsetof(struct row_group, name),
@@ -97,6 +110,7 @@ static const struct pane panes[MAIN_PANES] = {
                      .press = press_group},
     [MAIN_FILES] = {.title = N_("Files"),
                     .contexts = ACTION_IN_FILES,
+                    .keys = "Enter d s Space / p t z",
                     .draw = main_files_draw,
                     .describe = main_files_describe,
                     .row = main_state_file,
@@ -110,6 +124,7 @@ static const struct pane panes[MAIN_PANES] = {
     [MAIN_PIECES] = {.title = N_("Pieces"),
                      .least = LAYOUT_STACK,
                      .contexts = ACTION_IN_PIECES,
+                     .keys = "z o + Tab",
                      .draw = main_pieces_draw,
                      .describe = main_pieces_describe,
                      .press = main_pieces_press,
@@ -122,156 +137,216 @@ static const struct pane panes[MAIN_PANES] = {
                     .row = main_state_peer,
                     .name = offsetof(struct row_peer, user),
                     .key = main_state_peer_key,
-                    .sign_from = CELL_SIDE_MAX},
-    [MAIN_ACTIVITY] = {.title = N_("Activity"),
-                       .right = N_("5 Full log"),
-                       .opens = '5',
-                       .draw = draw_activity},
+                    .compare = compare_peers},
+    [MAIN_PEOPLE] = {.title = N_("People"),
+                     .opens = '3',
+                     .draw = main_people_draw,
+                     .describe = main_people_describe,
+                     .row = main_people_row,
+                     .name = offsetof(struct row_member, user),
+                     .compare = main_people_compare},
 };
 
-static const char *const columns[] = {
-    [MAIN_BY_NAME] = N_("Name"),     [MAIN_BY_SIZE] = N_("Size"),
-    [MAIN_BY_HAVE] = N_("Have"),     [MAIN_BY_FROM] = N_("From"),
-    [MAIN_BY_STATUS] = N_("Status"), NULL};
+static const char *const columns[] = {[MAIN_BY_NAME] = N_("Name"),
+                                      [MAIN_BY_SIZE] = N_("Size"),
+                                      [MAIN_BY_AGE] = N_("Age"),
+                                      [MAIN_BY_PERSON] = N_("By"),
+                                      [MAIN_BY_HERE] = N_("Here"),
+                                      [MAIN_BY_NOW] = N_("Now"),
+                                      NULL};
 
 /* ---- Layouts ---------------------------------------------------------- */
 
-/* Columns inside the lower left pane, so that the peers keep 32 (46). */
-static int pieces_width(int width)
+static bool has_no_group(const struct ui *ui)
 {
-    if (width >= LAYOUT_WIDE_FROM) {
-        return (width - 3) * 71 / 117;
-    }
-    return width >= 80 ? (width - 3) * 45 / 77 : (width - 3) * 32 / 57;
+    return ui->main->t.table[MAIN_GROUPS].count == 0;
 }
 
-/* Files (and groups) above, pieces and peers below, in a frame whose lines
- * are at `top`, `middle` and `bottom`. `groups`: columns of the groups' pane,
- * 0 for none. */
-static void draw_four(struct ui *ui, struct canvas *c, int top, int bottom,
-                      int groups)
+/* Groups, and people below them, down to row `end`. */
+static void draw_side(struct ui *ui, struct canvas *c, int width, int end)
 {
-    int width = c->width;
-    int middle = top + 1 + ((bottom - top - 2) * 2 + 2) / 5;
-    int left = groups > 0 ? groups + 1 : 0;
-    int pieces = pieces_width(width);
+    const struct table *t = ui->main->t.table;
+    int rows = end - 2, groups = t[MAIN_GROUPS].count + 1;
 
-    if (groups > 0) {
+    if (rows < MAIN_PEOPLE_FROM && groups + t[MAIN_PEOPLE].count >= rows) {
+        groups = rows;
+    } else if (groups + t[MAIN_PEOPLE].count >= rows && groups > rows / 2) {
+        groups = rows / 2;
     }
-    if (groups > 0) {
-        panes_place(ui, MAIN_GROUPS, c, 0, top + 1, groups + 1,
-                    middle - top - 1);
+    groups = t[MAIN_PEOPLE].count > 0 ? groups : rows;
+    panes_place(ui, MAIN_GROUPS, c, 0, 2, width, groups);
+    if (groups < rows) {
+        panes_place(ui, MAIN_PEOPLE, c, 0, groups + 3, width,
+                    rows - groups - 1);
+        draw_vertical(c, width, groups + 2, 1);
     }
-    panes_place(ui, MAIN_FILES, c, left + 1, top + 1, width - left - 2,
-                middle - top - 1);
-    panes_place(ui, MAIN_PIECES, c, 0, middle + 1, pieces + 1,
-                bottom - middle - 1);
-    panes_place(ui, MAIN_PEERS, c, pieces + 2, middle + 1, width - pieces - 3,
-                bottom - middle - 1);
 }
 
-/* One pane for who hears the screen, else all; activity on a large screen. */
+/* Pieces and peers at rest. A long sentence of the first has all of the row. */
+static void draw_band_line(struct ui *ui, struct canvas *c, int y)
+{
+    bool wide = ui->main->t.wide;
+    struct phrase pieces = {0}, peers = {0};
+    int x = c->width / 2 + (wide ? 4 : 0);
+
+    phrase_add(&pieces, ROLE_TITLE, "%s ", _("Pieces"));
+    main_pieces_summary(ui, wide, &pieces);
+    phrase_add(&peers, ROLE_TITLE, "%s ", _("Peers"));
+    main_peers_summary(ui, wide, &peers);
+    phrase_draw(&pieces, c, 1, y, c->width - 1);
+    canvas_hit(c, 0, y, c->width, 1, HIT_LIST, MAIN_PIECES, HIT_NO_ROW);
+    x = x + peers.width < c->width ? x : c->width - peers.width - 1;
+    x = x > pieces.width + 3 ? x : pieces.width + 3;
+    if (x + peers.width <= c->width) {
+        phrase_draw(&peers, c, x, y, peers.width);
+        canvas_hit(c, x, y, peers.width, 1, HIT_LIST, MAIN_PEERS, HIT_NO_ROW);
+    }
+}
+
+/* What stands below the list; returns its first row. */
+static int draw_band(struct ui *ui, struct canvas *c)
+{
+    int rows = (c->height - 2) * MAIN_BAND_PERCENT / 100, y;
+    int left = c->width / 2 - (ui->main->t.wide ? 0 : 2);
+
+    if (!band_is_open(ui)) {
+        draw_band_line(ui, c, c->height - 1);
+        return c->height - 1;
+    }
+    rows = rows > MAIN_BAND_LEAST ? rows : MAIN_BAND_LEAST;
+    y = c->height - rows;
+    panes_place(ui, MAIN_PIECES, c, 0, y + 1, left, rows - 1);
+    panes_place(ui, MAIN_PEERS, c, left + 1, y + 1, c->width - left - 2,
+                rows - 1);
+    return y;
+}
+
+/* A narrow screen shows the groups only while one is being chosen. */
+static void draw_panes(struct ui *ui, struct canvas *c)
+{
+    const struct tables *v = &ui->main->t;
+    bool has_side = v->layout > LAYOUT_NARROW || v->focus == MAIN_GROUPS;
+    int x = !has_side ? 0 : (v->wide ? MAIN_SIDE_WIDE : MAIN_SIDE) + 1;
+    int end = draw_band(ui, c);
+
+    panes_place(ui, MAIN_FILES, c, x, 2, c->width - x - 1, end - 2);
+    if (has_side) {
+        draw_side(ui, c, x - 1, end);
+    } else {
+        canvas_hit(c, 0, 1, c->width / 2, 1, HIT_LIST, MAIN_GROUPS, HIT_NO_ROW);
+    }
+}
+
+/* Who hears the screen gets one pane at a time. */
 static void draw_full(struct ui *ui, struct canvas *c)
 {
-    int bottom = c->height, split = bottom - MAIN_ACTIVITY_ROWS - 1;
-
-    if (settings_on(ui->setup->settings, SETTING_PLAIN)) {
+    if (has_no_group(ui)) {
+        main_groups_welcome(ui, c);
+    } else if (settings_on(ui->setup->settings, SETTING_PLAIN)) {
         panes_alone(ui, c);
-    } else if (tables_of(ui)->layout < LAYOUT_LARGE) {
-        draw_four(ui, c, 1, bottom,
-                  c->width >= LAYOUT_WIDE_FROM ? MAIN_GROUPS_WIDE
-                                               : MAIN_GROUPS_WIDTH);
     } else {
-        draw_four(ui, c, 1, split, MAIN_GROUPS_WIDE);
-        panes_place(ui, MAIN_ACTIVITY, c, 0, split + 1, c->width - 1,
-                    bottom - split - 1);
+        draw_panes(ui, c);
     }
 }
 
-/* The groups' pane as one line. */
-static void draw_group_line(struct ui *ui, struct canvas *c, int y)
+/* The letters of a large map need their peers. */
+static void draw_alone(struct ui *ui, struct canvas *c)
 {
-    const struct row_group *g = main_state_group(ui);
-    bool focused = tables_has_focus(ui, MAIN_GROUPS);
-    int x = 1;
+    int y = c->height - MAIN_BAND_LEAST;
 
-    if (g == NULL) {
-        canvas_text(c, x, y, c->width - x, ROLE_TEXT,
-                    !model_is_logged_in(&ui->model)
-                        ? _("Not logged in: Enter log in")
-                    : !model_is_connected(&ui->model)
-                        ? _("Your groups appear when a tracker answers.")
-                        : _("You are in no group yet: J Join  c Create"));
+    if (has_no_group(ui)) {
+        main_groups_welcome(ui, c);
+    } else if (ui->main->t.layout == LAYOUT_LARGE &&
+               tables_has_focus(ui, MAIN_PIECES)) {
+        panes_place(ui, MAIN_PIECES, c, 0, 2, c->width - 1, y - 2);
+        panes_place(ui, MAIN_PEERS, c, 0, y + 1, c->width - 1,
+                    MAIN_BAND_LEAST - 1);
     } else {
-        canvas_put(c, x, y, focused ? '[' : ' ', ROLE_ACCENT);
-        x += 1 + draw_name(c, x + 1, y, 24, ROLE_TITLE, g->name);
-        canvas_put(c, x, y, focused ? ']' : ' ', ROLE_ACCENT);
-        canvas_sign(c, x + 1, y, GLYPH_SORTED_DOWN, ROLE_FRAME);
-        x += 4;
-        x += draw_format(c, x, y, c->width - x, ROLE_TEXT,
-                         ngettext("%u member, %u online",
-                                  "%u members, %u online", g->members),
-                         g->members, g->online);
-    }
-    if (g != NULL && g->requests > 0) {
-        draw_format(
-            c, x + 2, y, c->width - x - 2, ROLE_WARNING,
-            ngettext("%u waits to join  r", "%u wait to join  r", g->requests),
-            g->requests);
-    }
-    canvas_hit(c, 0, y, c->width, 1, HIT_LIST, MAIN_GROUPS, HIT_NO_ROW);
-    if (focused) {
-        canvas_cursor(c, 1, y, false);
-    }
-}
-
-static void draw_narrow(struct ui *ui, struct canvas *c)
-{
-    if (settings_on(ui->setup->settings, SETTING_PLAIN)) {
         panes_alone(ui, c);
-        return;
     }
-    draw_group_line(ui, c, 1);
-    draw_four(ui, c, 2, c->height - 1, 0);
 }
 
 /* ---- Small terminals -------------------------------------------------- */
 
-/* What is chosen, in words; and beside it whether somebody waits. */
-static void draw_summary(struct ui *ui, struct canvas *c, int y)
+/* "holiday films v 3 new      ?1  bob *" */
+static void draw_small_title(struct ui *ui, struct canvas *c)
 {
-    const struct row_group *g = main_state_group(ui);
-    char text[PANE_TEXT_MAX], waiting[64] = "";
-    int width;
+    const char *user = model_user(&ui->model);
+    struct pane_title t = {.title = ""};
+    struct phrase right = {0};
+    int x, end;
 
-    if (g != NULL && g->requests > 0) {
-        snprintf(
-            waiting, sizeof(waiting),
-            ngettext("%u waits to join  r", "%u wait to join  r", g->requests),
-            g->requests);
+    main_files_describe(ui, MAIN_FILES, &t);
+    if (model_asking(&ui->model) > 0) {
+        phrase_add(&right, ROLE_WARNING, "?%u  ", model_asking(&ui->model));
     }
-    width = cell_width(waiting);
-    draw_right(c, c->width, y, c->width, ROLE_WARNING, waiting);
-    main_pieces_summary(ui, text, sizeof(text));
-    draw_cut(c, 0, y, c->width - width - (width > 0 ? 1 : 0), ROLE_TEXT, text);
+    if (user != NULL && cell_width(user) < c->width / 4) {
+        phrase_add(&right, ROLE_FRAME, "%s ", user);
+    }
+    panes_lamp(ui, false, &right);
+    end = c->width - right.width - 1;
+    phrase_draw(&right, c, end, 0, right.width);
+    canvas_hit_key(c, end, 0, right.width, '3');
+    x = draw_name(c, 0, 0, end - t.after.width - 1, ROLE_TITLE, t.more);
+    x += phrase_draw(&t.after, c, x, 0, end - x - 1);
+    canvas_hit(c, 0, 0, x, 1, HIT_LIST, MAIN_GROUPS, HIT_NO_ROW);
+}
+
+/* Who gives or takes and for how long; else what is the matter with it. */
+static void draw_small_line(struct ui *ui, struct canvas *c, int y)
+{
+    const struct main_item *item = ui->main->band.item;
+    struct phrase p = {0};
+    char left[WORDING_MAX] = "";
+
+    if (main_item_rate(item) > 0) {
+        wording_time_left(
+            main_item_is_complete(item) ? -1 : item->transfer->eta, left);
+        main_peers_brief(ui, c->width - cell_width(left) - 1, &p);
+    }
+    if (p.width == 0) {
+        main_pieces_summary(ui, false, &p);
+    } else {
+        draw_right(c, c->width, y, c->width, ROLE_TEXT, left);
+    }
+    phrase_draw(&p, c, 0, y, c->width);
+}
+
+/* Below the files; returns the rows that it took. */
+static int draw_small_band(struct ui *ui, struct canvas *c)
+{
+    const struct main_item *item = ui->main->band.item;
+    int rows = !band_is_open(ui) ? 0 : c->height >= 16 ? 4 : 2;
+    struct canvas map =
+        canvas_inside(c, 0, c->height - 1 - rows, c->width, rows);
+
+    if (item == NULL || (rows == 0 && (item->transfer == NULL ||
+                                       item->transfer->reason == NULL))) {
+        return 0;
+    }
+    main_pieces_strip(ui, &map);
+    draw_small_line(ui, c, c->height - 1);
+    return rows + 1;
 }
 
 static void draw_stack(struct ui *ui, struct canvas *c)
 {
-    bool list =
-        tables_has_focus(ui, MAIN_FILES) || tables_has_focus(ui, MAIN_GROUPS);
-    bool has_map = list && c->height >= 6 && main_state_item(ui) != NULL;
-    int map = !has_map ? 0 : c->height >= 16 ? 4 : 2;
-    struct canvas body = canvas_inside(c, 0, 1, c->width, c->height - 2 - map);
-    struct canvas strip =
-        canvas_inside(c, 0, c->height - 1 - map, c->width, map);
+    struct canvas body;
+    int below = 0;
 
-    panes_tabs(ui, c, main_state_group_name(ui));
-    panes_bare(ui, &body);
-    if (has_map) {
-        main_pieces_strip(ui, &strip);
+    if (has_no_group(ui)) {
+        draw_small_title(ui, c);
+        main_groups_welcome(ui, c);
+        return;
     }
-    draw_summary(ui, c, c->height - 1);
+    if (tables_has_focus(ui, MAIN_FILES)) {
+        draw_small_title(ui, c);
+        below = draw_small_band(ui, c);
+    } else {
+        panes_tabs(ui, c, NULL);
+    }
+    body = canvas_inside(c, 0, 1, c->width, c->height - 1 - below);
+    panes_bare(ui, &body);
 }
 
 static void draw_micro(struct ui *ui, struct canvas *c)
@@ -297,9 +372,11 @@ static void draw_tiny(struct ui *ui, struct canvas *c)
 static void chosen(const struct ui *ui, struct selection *out)
 {
     const struct row_peer *p = tables_chosen(&ui->main->t, MAIN_PEERS);
+    const struct main_band *b = &ui->main->band;
+    bool of_band = band_is_in_use(ui) && b->name != NULL;
 
-    out->group = main_state_group_name(ui);
-    out->name = main_state_file_name(ui);
+    out->group = of_band ? b->group : main_state_group_name(ui);
+    out->name = of_band ? b->name : main_state_file_name(ui);
     if (tables_has_focus(ui, MAIN_PEERS) && p != NULL) {
         out->user = p->user;
         out->peer = p->letter;
@@ -312,7 +389,7 @@ static bool marked(const struct ui *ui, size_t *cursor, struct selection *out)
         tables_marked(&ui->main->t, MAIN_FILES, cursor);
 
     if (item != NULL) {
-        out->group = main_state_group_name(ui);
+        out->group = item->group;
         out->name = item->name;
         out->state = main_item_state(item);
     }
@@ -329,6 +406,33 @@ static const char *copied(const struct ui *ui)
                                              : at.name;
 }
 
+/* What the list has no column for, of the peer under the cursor. */
+static bool says(const struct ui *ui, enum notice_level *level, char *out,
+                 size_t size)
+{
+    const struct row_peer *p = tables_chosen(&ui->main->t, MAIN_PEERS);
+
+    if (p == NULL || !tables_has_focus(ui, MAIN_PEERS)) {
+        return false;
+    }
+    *level = NOTICE_INFO;
+    snprintf(out, size, "%s %s", p->address != NULL ? p->address : "",
+             p->reason != NULL   ? p->reason
+             : p->client != NULL ? p->client
+                                 : "");
+    return true;
+}
+
+/* Who is in no group has nobody to invite, but may be invited. */
+static bool press(struct ui *ui, int key)
+{
+    if (key == 'i' && has_no_group(ui)) {
+        ui->wants_action = "account.join";
+        return true;
+    }
+    return tables_key(ui, key);
+}
+
 const struct view_ops view_main = {
     .name = "main",
     .size = sizeof(struct main_view),
@@ -336,16 +440,18 @@ const struct view_ops view_main = {
     .pane_count = MAIN_PANES,
     .focus = MAIN_FILES,
     .columns = columns,
-    .sort = MAIN_BY_SIZE,
+    .sort = MAIN_BY_AGE,
     .moved = main_state_moved,
-    .settled = main_state_watch,
+    .settled = band_follow,
     .free = main_state_free,
-    .enter = main_state_watch,
     .draw = {[LAYOUT_TINY] = draw_tiny,
              [LAYOUT_MICRO] = draw_micro,
              [LAYOUT_STACK] = draw_stack,
-             [LAYOUT_NARROW] = draw_narrow,
-             [LAYOUT_FULL] = draw_full},
+             [LAYOUT_NARROW] = draw_full},
+    .draw_alone = draw_alone,
+    .fits_low = true,
+    .says = says,
+    .key = press,
     .offers_login = true,
     .update = main_state_update,
     .chosen = chosen,

@@ -164,7 +164,8 @@ void views_draw(struct ui *ui, struct canvas *c)
     tables_fit(v, c->cells->width, c->cells->height);
     layout = v->layout;
     if (v->alone && layout >= LAYOUT_NARROW) {
-        panes_alone(ui, c);
+        (ui->view->draw_alone != NULL ? ui->view->draw_alone : panes_alone)(ui,
+                                                                            c);
         return;
     }
     while (ui->view->draw[layout] == NULL) {

@@ -9,7 +9,10 @@
 
 #include "msgq/event.h"
 
-enum { GRID_LETTERS = 26 };
+enum {
+    GRID_LETTERS = 26,
+    GRID_GOING = 3, /* pieces that bear the letter of one who takes them */
+};
 
 uint32_t grid_cell_count(uint32_t count, uint32_t room)
 {
@@ -270,6 +273,102 @@ void grid_build(const struct event_pieces *p, uint32_t first, uint32_t count,
         if (cell < cells) {
             out[cell].character = '!';
             out[cell].role = ROLE_ERROR;
+        }
+    }
+}
+
+/* ---- What glows --------------------------------------------------------- */
+
+void grid_note(struct grid_glows *g, const struct event_pieces *before,
+               const struct event_pieces *now, int64_t now_ms)
+{
+    for (uint64_t i = 0; i < now->piece_count; i++) {
+        if (now->have[i / 8] == before->have[i / 8]) {
+            i |= 7;
+        } else if (has_piece(now, (uint32_t)i) &&
+                   !has_piece(before, (uint32_t)i)) {
+            g->pieces[g->count % GRID_GLOWS] = (uint32_t)i;
+            g->came_ms[g->count++ % GRID_GLOWS] = now_ms;
+        }
+    }
+}
+
+static bool is_shade(const struct grid_cell *cell)
+{
+    return cell->character == 0 && cell->sign != GLYPH_NONE;
+}
+
+/* Of two tones in a cell the brighter one counts. */
+static void brighten(struct grid_cell *cell, enum theme_role tone)
+{
+    if (is_shade(cell) && cell->role < tone) {
+        cell->role = tone;
+    }
+}
+
+static void light_given(const struct row_peer *peer, int64_t late_ms,
+                        uint32_t first, uint32_t count, struct grid_cell *out,
+                        uint32_t cells)
+{
+    for (int i = 0; i < ROWS_GIVEN && peer->given[i] != 0; i++) {
+        uint32_t at = grid_cell_of(peer->given[i] - 1, first, count, cells);
+        int64_t age = peer->given_ago[i] + late_ms;
+
+        if (at == cells || age >= GRID_GLOW_MS) {
+            continue;
+        }
+        brighten(&out[at], ROLE_OUT_TONE + (age < GRID_BRIGHT_MS       ? 3
+                                            : age < 2 * GRID_BRIGHT_MS ? 2
+                                                                       : 1));
+        if (i < GRID_GOING && age < GRID_BRIGHT_MS && peer->letter >= 'a' &&
+            peer->letter <= 'z') {
+            out[at].character = (uint32_t)peer->letter;
+            out[at].role = ROLE_TITLE;
+        }
+    }
+}
+
+static void light_came(const struct event_pieces *p, uint32_t first,
+                       uint32_t count, const struct grid_light *light,
+                       struct grid_cell *out, uint32_t cells)
+{
+    const struct grid_glows *g = light->glows;
+
+    for (size_t i = 0; g != NULL && i < g->count && i < GRID_GLOWS; i++) {
+        uint32_t at = grid_cell_of(g->pieces[i], first, count, cells);
+        int64_t age = light->now_ms - g->came_ms[i];
+
+        if (at < cells && age < GRID_GLOW_MS &&
+            (light->only == 0 ||
+             (p->source != NULL && p->source[g->pieces[i]] == light->only))) {
+            brighten(&out[at], ROLE_IN_TONE + (age < GRID_BRIGHT_MS ? 4 : 3));
+        }
+    }
+}
+
+void grid_light_up(const struct event_pieces *p, uint32_t first, uint32_t count,
+                   const struct grid_light *light, struct grid_cell *out,
+                   uint32_t cells)
+{
+    for (uint64_t i = 0; i < cells; i++) {
+        uint64_t low = i * count / cells, high = (i + 1) * count / cells;
+        bool is_grey =
+            light->only == 0
+                ? light->is_still
+                : p->source == NULL || memchr(p->source + first + low,
+                                              light->only, high - low) == NULL;
+
+        if (is_grey && is_shade(&out[i])) {
+            out[i].role = ROLE_ASH;
+        }
+    }
+    light_came(p, first, count, light, out, cells);
+    for (size_t i = 0; light->peers != NULL && i < light->peers->count; i++) {
+        const struct row_peer *peer = &light->peers->peers[i];
+
+        if (light->only == 0 || light->only == peer->letter) {
+            light_given(peer, light->now_ms - light->peers_ms, first, count,
+                        out, cells);
         }
     }
 }

@@ -15,6 +15,7 @@
 
 struct event_pieces; /* msgq/event.h */
 struct event_piece_arriving;
+struct rows;
 
 enum grid_kind {
     GRID_STATE,   /* how much is here, what arrives and from whom */
@@ -64,6 +65,38 @@ uint32_t grid_arriving(const struct event_pieces *p);
  * be 0 nor more than count. */
 void grid_build(const struct event_pieces *p, uint32_t first, uint32_t count,
                 enum grid_kind kind, struct grid_cell *out, uint32_t cells);
+
+enum {
+    GRID_GLOWS = 2048,     /* pieces that glow at once */
+    GRID_BRIGHT_MS = 1500, /* for so long the most, */
+    GRID_GLOW_MS = 5000,   /* and at all */
+};
+
+/* The pieces that came last, in a ring. */
+struct grid_glows {
+    uint32_t pieces[GRID_GLOWS];
+    int64_t came_ms[GRID_GLOWS];
+    uint64_t count; /* of all that ever came */
+};
+
+/* Note what `now` has and `before`, of the same item, had not. */
+void grid_note(struct grid_glows *g, const struct event_pieces *before,
+               const struct event_pieces *now, int64_t now_ms);
+
+/* What has just happened to the pieces; zeroed: nothing is known of that. */
+struct grid_light {
+    const struct grid_glows *glows;
+    const struct rows *peers; /* with what each was given, */
+    int64_t peers_ms;         /* as of this time */
+    int64_t now_ms;
+    bool is_still; /* nothing comes */
+    char only;     /* the peer whose pieces keep their colour; 0: all do */
+};
+
+/* Colour the cells that grid_build() has filled. */
+void grid_light_up(const struct event_pieces *p, uint32_t first, uint32_t count,
+                   const struct grid_light *light, struct grid_cell *out,
+                   uint32_t cells);
 
 /* Cell `index` of the same picture in numbers. */
 void grid_describe(const struct event_pieces *p, uint32_t first, uint32_t count,

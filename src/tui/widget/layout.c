@@ -11,7 +11,7 @@ enum layout layout_for(int width, int height)
     if (width < 40 || height < 8) {
         return LAYOUT_MICRO;
     }
-    if (width < 60 || height < 20) {
+    if (width < 60 || height < LAYOUT_ROWS_FROM) {
         return LAYOUT_STACK;
     }
     if (width < 80) {

@@ -15,6 +15,8 @@ enum layout {
 
 enum {
     LAYOUT_WIDE_FROM = 110, /* columns from which lists and titles say more */
+    LAYOUT_ROWS_FROM = 20,  /* rows for several panes, */
+    LAYOUT_LOW_FROM = 16,   /* and for those of a view that needs less */
     LAYOUT_TALL_FROM = 30,  /* rows of a large screen */
 };
 

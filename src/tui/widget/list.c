@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tui/terminal/cell.h"
 #include "tui/terminal/key.h"
 #include "util/text.h"
 
@@ -71,18 +72,57 @@ bool list_key(struct list *l, int key, int count)
     return true;
 }
 
-bool list_matches(const char *text, const char *wanted)
+int list_match_column(const char *text, const char *wanted)
 {
-    char *folded, *needle;
-    bool found;
+    char *folded = text_fold(text), *needle = text_fold(wanted);
+    const char *found = strstr(folded, needle);
+    int column =
+        found == NULL ? -1 : cell_text_width(folded, (size_t)(found - folded));
 
-    if (text == NULL) {
-        return false;
-    }
-    folded = text_fold(text);
-    needle = text_fold(wanted);
-    found = strstr(folded, needle) != NULL;
     free(needle);
     free(folded);
-    return found;
+    return column;
+}
+
+bool list_matches(const char *text, const char *wanted)
+{
+    return text != NULL && list_match_column(text, wanted) >= 0;
+}
+
+static int take_letter(const char **text)
+{
+    uint32_t letter = (unsigned char)**text;
+    size_t used =
+        letter < 0x80 ? 1 : text_decode(*text, strnlen(*text, 4), &letter);
+
+    *text += used > 0 ? used : 1;
+    return (int)text_fold_character(letter);
+}
+
+/* Go behind a number; returns how many digits it has, without zeros in front.
+ */
+static int take_number(const char **text)
+{
+    const char *first = *text + strspn(*text, "0");
+
+    *text = first + strspn(first, "0123456789");
+    return (int)(*text - first);
+}
+
+int list_compare_names(const char *a, const char *b)
+{
+    const char *x = a, *y = b;
+    int order = 0;
+
+    while (order == 0 && *x != '\0' && *y != '\0') {
+        if (*x >= '0' && *x <= '9' && *y >= '0' && *y <= '9') {
+            int m = take_number(&x), n = take_number(&y);
+
+            order = m != n ? m - n : memcmp(x - m, y - n, (size_t)n);
+        } else {
+            order = take_letter(&x) - take_letter(&y);
+        }
+    }
+    order = order != 0 ? order : (*x != '\0') - (*y != '\0');
+    return order != 0 ? order : strcmp(a, b);
 }

@@ -23,4 +23,10 @@ bool list_key(struct list *l, int key, int count);
 /* Does `text` (NULL allowed) contain `wanted`, whatever the case of both? */
 bool list_matches(const char *text, const char *wanted);
 
+/* The column of `text` at which that is; -1: nowhere. */
+int list_match_column(const char *text, const char *wanted);
+
+/* As people order names: whatever the case, and 2 before 10. Total. */
+int list_compare_names(const char *a, const char *b);
+
 #endif /* P2P_TUI_LIST_H */

@@ -11,6 +11,7 @@
 #include "msgq/event.h"
 #include "tui/terminal/draw.h"
 #include "tui/terminal/key.h"
+#include "tui/terminal/phrase.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/units.h"
@@ -21,7 +22,7 @@ enum {
     MAP_BAR_GAP = 2,   /* columns between two bars */
     MAP_BAR_ROWS = 2,  /* the bar and its number */
     MAP_ROOMY = 43,    /* columns from which the legend has room */
-    MAP_WIDE = 60,     /* and from which it is written out */
+    MAP_BROADEST = 3,  /* columns of a cell, when there are few */
     MAP_PER_PIECE = 4, /* cells there must be for each piece to draw bars */
     MAP_STRIP_MOST = 40,
     MAP_NAMED = 3, /* pieces of a cell that are told one by one */
@@ -88,17 +89,18 @@ static bool shape_bars(struct piecemap *m, int width, int height)
 
 static void shape(struct piecemap *m, int width, int height, int gutter)
 {
-    int margin = gutter > 0 ? MAP_BAR_GAP : 0; /* bars have numbers below */
-
-    m->gutter = margin;
-    if (shape_bars(m, width - margin, height)) {
+    m->gutter = MAP_BAR_GAP; /* bars have their numbers below */
+    if (gutter > 0 && shape_bars(m, width - MAP_BAR_GAP, height)) {
         return;
     }
     m->gutter = gutter;
     width -= gutter;
     m->cells = grid_cell_count(m->count, (uint32_t)width * (uint32_t)height);
-    m->columns = (uint32_t)width;
-    m->cell_columns = 1;
+    m->cell_columns = MAP_BROADEST;
+    while ((uint32_t)(width / m->cell_columns * height) < m->cells) {
+        m->cell_columns--;
+    }
+    m->columns = (uint32_t)(width / m->cell_columns);
     m->cell_rows = 1;
 }
 
@@ -181,6 +183,9 @@ static void draw_cells(const struct piecemap *m, const struct event_pieces *p,
     uint32_t i;
 
     grid_build(p, m->first, m->count, m->kind, cells, m->cells);
+    if (m->kind == GRID_STATE) {
+        grid_light_up(p, m->first, m->count, &m->light, cells, m->cells);
+    }
     for (i = 0; i < m->cells; i++) {
         int x = m->gutter + (int)(i % m->columns) * m->cell_columns;
         int y = (int)(i / m->columns) * m->cell_rows;
@@ -194,7 +199,11 @@ static void draw_cells(const struct piecemap *m, const struct event_pieces *p,
                         m->first +
                             (uint32_t)((uint64_t)i * m->count / m->cells));
         }
-        put_cell(c, x, y, &cells[i]);
+        draw_fill(c, x, y,
+                  cells[i].character == 0 && cells[i].sign != GLYPH_NONE
+                      ? m->cell_columns
+                      : 1,
+                  &cells[i]);
     }
     free(cells);
 }
@@ -361,12 +370,11 @@ void piecemap_scale(const struct piecemap *m, char *out, size_t size)
         return;
     }
     if (m->count == m->cells) {
-        snprintf(out + used, size - (size_t)used, "%s", _("1 cell = 1 piece"));
+        snprintf(out + used, size - (size_t)used, "%s", _("cell: 1 piece"));
     } else if (m->cells != 0 && m->count % m->cells == 0) {
-        snprintf(out + used, size - (size_t)used, _("1 cell = %u pieces"),
-                 least);
+        snprintf(out + used, size - (size_t)used, _("cell: %u pieces"), least);
     } else {
-        snprintf(out + used, size - (size_t)used, _("1 cell = %u or %u pieces"),
+        snprintf(out + used, size - (size_t)used, _("cell: %u-%u pieces"),
                  least, least + 1);
     }
 }
@@ -480,28 +488,58 @@ void piecemap_describe(const struct piecemap *m, const struct event_pieces *p,
     }
 }
 
+struct legend {
+    struct phrase words;
+    int room;
+};
+
+/* A sign, or `letters`, and what that means; whole or not at all. */
+static void explain(struct legend *l, enum theme_role role, enum glyph sign,
+                    const char *letters, const char *meaning)
+{
+    struct phrase p = l->words;
+
+    phrase_add(&p, role, "%s%s", p.width > 0 ? "  " : "", letters);
+    if (sign == GLYPH_MEDIUM) {
+        phrase_sign(&p, role, GLYPH_LIGHT);
+    }
+    if (sign != GLYPH_COUNT) {
+        phrase_sign(&p, role, sign);
+    }
+    phrase_add(&p, ROLE_FRAME, " %s", meaning);
+    if (p.width <= l->room) {
+        l->words = p;
+    }
+}
+
 static void draw_state_legend(const struct piecemap *m, struct canvas *c, int x,
                               int y)
 {
-    int gap = c->width >= MAP_WIDE ? 1 : 0;
+    enum theme_role here = m->light.is_still ? ROLE_ASH : ROLE_IN_TONE + 1;
+    struct legend l = {.room = c->width - x};
+    char scale[MAP_ROOMY * 4];
 
-    canvas_sign(c, x, y, GLYPH_BLOCK, ROLE_HAVE);
-    x +=
-        2 + canvas_text(c, x + 2, y, c->width - x, ROLE_TEXT, _("have ")) + gap;
-    canvas_sign(c, x + 1, y, GLYPH_MEDIUM, ROLE_PART);
-    canvas_sign(c, x + 2, y, GLYPH_LIGHT, ROLE_PART);
-    x +=
-        4 + canvas_text(c, x + 4, y, c->width - x, ROLE_TEXT, _("part ")) + gap;
-    canvas_sign(c, x, y, GLYPH_NONE, ROLE_FRAME);
-    canvas_text(c, x + 2, y, c->width - x - 2, ROLE_TEXT,
-                m->cell_rows > 1 ? _("none - nobody a-z coming")
-                : c->width >= 2 * MAP_ROOMY
-                    ? _("none  - nobody holds it  a-z arriving from  "
-                        "? checked now  ! bad, asked again")
-                : c->width >= MAP_WIDE
-                    ? _("none  a-z arriving from  ! bad, asked again")
-                : c->width >= MAP_ROOMY ? _("none a-z arriving ! bad")
-                                        : _("none ! bad"));
+    explain(&l, here, GLYPH_BLOCK, "", _("here"));
+    if (m->light.peers != NULL) {
+        explain(&l, ROLE_OUT_TONE + 3, GLYPH_BLOCK, "", _("just given"));
+        explain(&l, ROLE_TITLE, GLYPH_COUNT, "ab", _("going to"));
+    } else {
+        explain(&l, here, GLYPH_MEDIUM, "", _("part"));
+    }
+    if (!m->light.is_still && c->cells->has_tones) {
+        explain(&l, ROLE_IN_TONE + 4, GLYPH_BLOCK, "", _("just in"));
+    }
+    if (!m->light.is_still) {
+        explain(&l, ROLE_TITLE, GLYPH_COUNT, "abc", _("from"));
+    }
+    if (m->gutter == 0) {
+        piecemap_scale(m, scale, sizeof(scale));
+        explain(&l, ROLE_FRAME, GLYPH_COUNT, "", scale);
+    } else {
+        explain(&l, ROLE_ERROR, GLYPH_COUNT, "-", _("nobody online has it"));
+        explain(&l, ROLE_ERROR, GLYPH_COUNT, "!", _("bad, asked again"));
+    }
+    phrase_draw(&l.words, c, x, y, l.room);
 }
 
 void piecemap_legend(const struct piecemap *m, struct canvas *c, int x, int y)
@@ -530,7 +568,7 @@ void piecemap_legend(const struct piecemap *m, struct canvas *c, int x, int y)
         draw_state_legend(m, c, x, y);
         return;
     }
-    canvas_text(c, x, y, c->width - x, ROLE_TEXT, text);
+    canvas_text(c, x, y, c->width - x, ROLE_FRAME, text);
 }
 
 void piecemap_strip(struct canvas *c, int x, int y, int width,

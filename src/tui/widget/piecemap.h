@@ -24,7 +24,8 @@ struct piecemap {
     struct {
         uint32_t first, count; /* pieces */
     } zooms[PIECEMAP_ZOOMS];
-    int depth; /* of zooms in use; 0: the whole item is shown */
+    int depth;               /* of zooms in use; 0: the whole item is shown */
+    struct grid_light light; /* for the next drawing */
     /* As drawn last. */
     uint32_t pieces, first, count;       /* of the item; shown */
     uint32_t cells, columns;             /* cells in a row */
