@@ -105,7 +105,7 @@ struct event *fixture_files(void)
         f->publisher = mem_strdup("bob");
         f->size = files[i].size;
         f->have = files[i].have;
-        f->time = FIXTURE_NOW - 86400;
+        f->time = FIXTURE_NOW - 86400 + (int64_t)(f->size / MIB);
         f->seeders = files[i].seeders;
         f->leechers = files[i].leechers;
         f->piece_length = PIECE_LENGTH;
@@ -273,6 +273,10 @@ struct event *fixture_peers(unsigned step)
         p->rate_up = peers[i].up * MIB / 10;
         p->bad_blocks = i == 5 ? 1 : 0;
         p->is_slow = i == 5;
+        for (unsigned n = 0; n < ROWS_RATES; n++) {
+            p->rates_down[n] =
+                (uint32_t)(p->rate_down * (8 + (n + step + i) % 5) / 10);
+        }
         p->is_incoming = i % 3 == 2;
     }
     return e;

@@ -111,7 +111,12 @@ char *stage_draw(struct stage *s, int width, int height)
 
 bool stage_shows(struct stage *s, const char *text)
 {
-    char *screen = stage_draw(s, 80, 24);
+    return stage_shows_at(s, 80, 24, text);
+}
+
+bool stage_shows_at(struct stage *s, int width, int height, const char *text)
+{
+    char *screen = stage_draw(s, width, height);
     bool found = strstr(screen, text) != NULL;
 
     if (!found) {

@@ -44,6 +44,7 @@ void stage_type(struct stage *s, const char *text);
 /* Draw; the text of the screen, to be freed. */
 char *stage_draw(struct stage *s, int width, int height);
 bool stage_shows(struct stage *s, const char *text); /* at 80x24 */
+bool stage_shows_at(struct stage *s, int width, int height, const char *text);
 
 /* The next command of this kind, others are dropped; NULL when none was
  * sent. command_free() it. */

@@ -670,7 +670,7 @@ static void dialogs_of_a_command_alone(void **state)
     stage_key(&s, KEY_ESCAPE);
     stage_type(&s, ":theme");
     stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "> Theme"));
+    assert_true(stage_shows(&s, "▌ Theme"));
     stage_key(&s, '1');
     stage_type(&s, ":info");
     stage_key(&s, KEY_RETURN);
@@ -839,7 +839,7 @@ static void dialogs_empty_states(void **state)
     assert_looks("no-groups", open_no_groups);
     assert_looks("no-files", open_no_files);
     assert_looks("no-peers", open_no_peers);
-    assert_true(stage_shows(&s, "You hold 62%"));
+    assert_true(stage_shows(&s, "Nobody is connected. It goes on"));
     stage_type(&s, "a");
     c = stage_take(&s, COMMAND_ANNOUNCE);
     assert_non_null(c);

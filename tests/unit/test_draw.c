@@ -69,15 +69,15 @@ static void draw_percent_edges(void **state)
     assert_int_equal(draw_percent(UINT64_MAX - 1, UINT64_MAX), 99);
 }
 
-/* A bar shows thirds of a column. */
-static void draw_bar_thirds(void **state)
+/* A little is seen, and only all fills it. */
+static void draw_bar_ends(void **state)
 {
     (void)state;
     draw_bar(&canvas, 0, 0, 8, 54, 100);
-    draw_bar(&canvas, 10, 0, 8, 18, 100);
+    draw_bar(&canvas, 10, 0, 8, 1, 100);
     draw_bar(&canvas, 0, 1, 8, 0, 0);
     draw_bar(&canvas, 10, 1, 8, 7, 7);
-    assert_screen("████░░░░  █▒░░░░░░  \n░░░░░░░░  ████████  \n");
+    assert_screen("■■■■····  ■·······  \n········  ■■■■■■■■  \n");
 }
 
 /* The newest samples are at the right, scaled to the most of those shown. */
@@ -154,7 +154,7 @@ static void draw_title_without_room(void **state)
     (void)state;
     draw_title(&canvas, 0, 0, 20, &t);
     draw_title(&canvas, 0, 1, 4, &t);
-    assert_screen("━ Files dev_team   \n[F…]                \n");
+    assert_screen("[Files]─ dev_team   \n[F…]                \n");
 }
 
 int main(void)
@@ -164,7 +164,7 @@ int main(void)
         TEST(draw_name_is_cut_in_the_middle),
         TEST(draw_name_wide),
         TEST(draw_percent_edges),
-        TEST(draw_bar_thirds),
+        TEST(draw_bar_ends),
         TEST(draw_spark_scales),
         TEST(draw_spark_nothing),
         TEST(draw_graph_has_eight_steps_a_row),

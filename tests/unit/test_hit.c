@@ -177,7 +177,7 @@ static void click_chooses_row_and_pane(void **state)
 {
     (void)state;
     ui()->main->t.focus = MAIN_GROUPS;
-    click("carol"); /* in the pane of peers */
+    click("b carol"); /* in the pane of peers */
     assert_int_equal(ui()->main->t.focus, MAIN_PEERS);
     assert_int_equal(chosen_peer(), 'b');
     click("design-notes.pdf");
@@ -197,10 +197,10 @@ static void click_on_title_and_map(void **state)
     click("Pieces");
     assert_int_equal(ui()->main->t.focus, MAIN_PIECES);
     draw(80, 24);
-    assert_true(find("191 ", &x, &y)); /* the number of the second line */
-    screen_click(stage.screen, &stage.cells, x + 4 + 3, y - 1, stage.now_ms);
+    assert_true(find("Pieces", &x, &y));
+    screen_click(stage.screen, &stage.cells, x + 2, y + 1, stage.now_ms);
     /* The fourth cell begins with this piece. */
-    assert_int_equal(ui()->main->map.cursor, 14);
+    assert_int_equal(ui()->main->map.cursor, 3 * 1340 / (36 * 6));
 }
 
 /* The second click on a row is Enter; a key between them makes two first. */
@@ -223,7 +223,7 @@ static void click_on_key_presses_it(void **state)
     assert_true(stage_shows(&stage, "[File]"));
     click("Esc Close");
     assert_false(stage_shows(&stage, "[File]"));
-    click(": Cmd");
+    stage_key(&stage, ':');
     assert_true(stage_shows(&stage, "Tab Complete"));
     stage_type(&stage, "acc");
     click("Ctrl-U Clear");
@@ -233,7 +233,8 @@ static void click_on_key_presses_it(void **state)
 static void click_in_menu(void **state)
 {
     (void)state;
-    click("Group  File");
+    click("m Menu");
+    click("Group [File");
     assert_true(stage_shows(&stage, "[Group]"));
     click("Account");
     assert_true(stage_shows(&stage, "[Account]"));
@@ -250,6 +251,7 @@ static void click_beside_menu(void **state)
     int before = ui()->main->t.focus;
 
     (void)state;
+    click("m Menu");
     click("Account");
     assert_true(stage_shows(&stage, "[Account]"));
     click("Peers");
@@ -265,8 +267,8 @@ static void click_in_dialog(void **state)
     (void)state;
     stage_key(&stage, 'c');
     stage_key(&stage, KEY_TAB);
-    click("Account"); /* below the dialog */
-    assert_false(stage_shows(&stage, "[Account]"));
+    click("5 Log"); /* below the dialog */
+    assert_int_equal(ui()->view_id, VIEW_MAIN);
     click("Name   [");
     stage_type(&stage, "orchestra");
     assert_true(stage_shows(&stage, "[orchestra"));
@@ -321,10 +323,10 @@ static void wheel_moves_list_under_pointer(void **state)
 {
     (void)state;
     ui()->main->t.focus = MAIN_FILES;
-    wheel("carol", KEY_ARROW_DOWN);
+    wheel("b carol", KEY_ARROW_DOWN);
     assert_int_equal(ui()->main->t.focus, MAIN_PEERS);
     assert_int_equal(chosen_peer(), 'd');
-    wheel("carol", KEY_ARROW_UP);
+    wheel("b carol", KEY_ARROW_UP);
     assert_int_equal(chosen_peer(), 'a');
 }
 
@@ -334,7 +336,7 @@ static void wheel_beside_lists(void **state)
     const char *name = main_state_file_name(ui());
 
     (void)state;
-    wheel("Account", KEY_ARROW_DOWN);
+    wheel("1 Home", KEY_ARROW_DOWN);
     assert_ptr_equal(main_state_file_name(ui()), name);
     stage_type(&stage, ":list_groups");
     stage_key(&stage, KEY_RETURN);
@@ -402,6 +404,17 @@ static void click_everywhere(void **state)
 
 #define ON_STAGE(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
 
+static void click_on_heading_and_tab(void **state)
+{
+    (void)state;
+    click("Name");
+    assert_true(stage_shows(&stage, "Name ▼"));
+    click("Name");
+    assert_true(stage_shows(&stage, "Name ▲"));
+    click("4 Trackers");
+    assert_int_equal(ui()->view_id, VIEW_CLUSTER);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -423,6 +436,7 @@ int main(void)
         ON_STAGE(click_on_proposal),
         ON_STAGE(mouse_is_let_go_on_pages_to_copy),
         ON_STAGE(click_everywhere),
+        ON_STAGE(click_on_heading_and_tab),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

@@ -62,12 +62,12 @@ static void input_feed_swallows_sequences(void **state)
     assert_int_equal(feed_text("q"), 'q');
 }
 
-/* An answer of the terminal that comes late, in its three forms. */
+/* An answer of the terminal that nobody asked for, in its three forms. */
 static void input_feed_swallows_strings(void **state)
 {
     static const char *const strings[] = {
-        "\033]11;rgb:0000/qqqq/0000\a",
-        "\033]11;rgb:0000/qqqq/0000\033\\",
+        "\033]10;rgb:0000/qqqq/0000\a",
+        "\033]10;rgb:0000/qqqq/0000\033\\",
         "\033P1$rq\033\\",
     };
     size_t i;
@@ -112,13 +112,25 @@ static void input_feed_paste_too_long(void **state)
     assert_string_equal(in.paste, "");
 }
 
+/* On a slow line its "d" must not download anything. */
+static void input_feed_answer_in_parts(void **state)
+{
+    (void)state;
+    assert_int_equal(feed_text("\033]11;rgb:f"), KEY_NONE);
+    assert_int_equal(input_feed(&in, INPUT_PAUSE), KEY_NONE);
+    assert_int_equal(feed_text("d"), KEY_NONE);
+    assert_int_equal(feed_text("/f6/e3\033\\"), INPUT_ANSWER);
+    assert_string_equal(in.answer, "11;rgb:fd/f6/e3");
+    assert_int_equal(feed_text("j"), 'j');
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
     const struct CMUnitTest tests[] = {
         TEST(input_feed_escape_and_alt),     TEST(input_feed_swallows_strings),
         TEST(input_feed_swallows_sequences), TEST(input_feed_paste),
-        TEST(input_feed_paste_too_long),
+        TEST(input_feed_paste_too_long),     TEST(input_feed_answer_in_parts),
     };
     return cmocka_run_group_tests_name("tui/input", tests, NULL, NULL);
 }

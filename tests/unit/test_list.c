@@ -81,6 +81,21 @@ static void list_matches_any_case(void **state)
     assert_false(list_matches(NULL, "a"));
 }
 
+static void list_compare_names_as_people_do(void **state)
+{
+    static const char *const names[] = {
+        "",  "a", "a02", "a2", "a2b", "A10", "a99999999999999999999999",
+        "B", "b", "ä",   "Ö",  "\xff"};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
+        for (size_t k = 0; k < i; k++) {
+            assert_true(list_compare_names(names[k], names[i]) < 0);
+            assert_true(list_compare_names(names[i], names[k]) > 0);
+        }
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -88,6 +103,7 @@ int main(void)
         cmocka_unit_test(list_scroll_shows_the_row),
         cmocka_unit_test(list_key_moves),
         cmocka_unit_test(list_matches_any_case),
+        cmocka_unit_test(list_compare_names_as_people_do),
     };
     return cmocka_run_group_tests_name("tui/list", tests, NULL, NULL);
 }

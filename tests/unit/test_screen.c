@@ -275,9 +275,9 @@ static void screen_asks_about_every_marked_file(void **state)
     int i, sent = 0;
 
     (void)state;
-    assert_true(stage_shows(&s, "x Remove"));
+    assert_true(stage_shows_at(&s, 150, 36, "x Remove"));
     main_state_choose_file(screen_ui(s.screen), "design-notes.pdf");
-    assert_true(stage_shows(&s, "x Stop"));
+    assert_true(stage_shows_at(&s, 150, 36, "x Stop"));
     files->group = mem_strdup("dev_team");
     rows_init(&files->rows, ROWS_FILES);
     rows_init(&transfers->rows, ROWS_TRANSFERS);

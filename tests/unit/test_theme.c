@@ -182,15 +182,18 @@ static double cube_root(double x)
     return root;
 }
 
-/* CIELAB of a colour for usual, protan and deutan eyes (Vienot et al., 1999).
+/* CIELAB of a colour for usual, protan and deutan eyes (Machado, 2009).
  */
 static void see(int number, int eye, double lab[3])
 {
-    static const double red[][3] = {
-        {1, 0, 0}, {0.11238, 0.11238, 0.00401}, {0.29275, 0.29275, -0.02234}};
-    double r = weigh(number, red[eye][0], 1 - red[eye][0], 0);
-    double g = weigh(number, red[eye][1], 1 - red[eye][1], 0);
-    double b = weigh(number, red[eye][2], -red[eye][2], 1);
+    static const double eyes[][9] = {
+        {1, 0, 0, 0, 1, 0, 0, 0, 1},
+        {0.152, 1.053, -0.205, 0.115, 0.786, 0.099, -0.004, -0.048, 1.052},
+        {0.367, 0.861, -0.228, 0.280, 0.673, 0.047, -0.012, 0.043, 0.969}};
+    const double *m = eyes[eye];
+    double r = weigh(number, m[0], m[1], m[2]);
+    double g = weigh(number, m[3], m[4], m[5]);
+    double b = weigh(number, m[6], m[7], m[8]);
     double y = cube_root(0.2126 * r + 0.7152 * g + 0.0722 * b);
 
     lab[0] = 116 * y;

@@ -139,9 +139,9 @@ static void cluster_events_stay_under_the_eye(void **state)
     stage_key(&s, KEY_BACK_TAB);
     assert_true(stage_shows(&s, "━ Events"));
     stage_key(&s, KEY_ARROW_DOWN);
-    assert_true(stage_shows(&s, ">13:58:48"));
+    assert_true(stage_shows(&s, "▌13:58:48"));
     stage_post(&s, fixture_tracker_notice(NOTICE_INFO, 1, "t3.lab is back"));
-    assert_true(stage_shows(&s, ">13:58:48"));
+    assert_true(stage_shows(&s, "▌13:58:48"));
     stage_close(&s);
 }
 
@@ -224,10 +224,10 @@ static void cluster_view_filters_and_finds(void **state)
     open_view(&s, GLYPH_FULL, fixture_cluster());
     stage_type(&s, ":find T3");
     stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "> t3.lab"));
+    assert_true(stage_shows(&s, "▌ t3.lab"));
     stage_type(&s, ":filter t1");
     stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "> t1.lab"));
+    assert_true(stage_shows(&s, "▌ t1.lab"));
     assert_false(stage_shows(&s, "  t3.lab   "));
     stage_key(&s, KEY_ESCAPE);
     assert_true(stage_shows(&s, "  t3.lab   "));
@@ -244,11 +244,11 @@ static void cluster_view_has_panes(void **state)
     stage_key(&s, KEY_TAB);
     assert_true(stage_shows(&s, "━ Requests"));
     stage_key(&s, KEY_TAB);
-    assert_true(stage_shows(&s, "[What they hold]"));
+    assert_true(stage_shows(&s, "━ What they hold"));
     stage_key(&s, KEY_TAB);
     assert_true(stage_shows(&s, "━ Events"));
     stage_key(&s, KEY_ARROW_DOWN);
-    assert_true(stage_shows(&s, ">13:58:48"));
+    assert_true(stage_shows(&s, "▌13:58:48"));
     stage_key(&s, 'z');
     assert_false(stage_shows(&s, "Trackers"));
     assert_true(stage_shows(&s, "t1.lab upgraded"));
@@ -304,7 +304,7 @@ static void cluster_view_takes_clicks(void **state)
     (void)state;
     open_view(&s, GLYPH_FULL, fixture_cluster());
     click_text(&s, "t3.lab    follower");
-    assert_true(stage_shows(&s, "> t3.lab"));
+    assert_true(stage_shows(&s, "▌ t3.lab"));
     click_text(&s, "t2.lab elected");
     assert_true(stage_shows(&s, "━ Events"));
     click_text(&s, "5 Full log");

@@ -249,7 +249,7 @@ static void groups_view_creates_and_joins(void **state)
     command_free(c);
     stage_key(&s, KEY_ESCAPE);
     stage_key(&s, 'G');
-    assert_true(stage_shows(&s, ">zine-lab"));
+    assert_true(stage_shows(&s, "▌zine-lab"));
     assert_true(stage_shows(&s, "Only members see who is in a group."));
     stage_key(&s, 'J');
     assert_true(stage_shows(&s, "Ask to join zine-lab?"));
@@ -306,7 +306,7 @@ static void groups_view_leaves_and_deletes(void **state)
     assert_string_equal(c->group, "dev_team");
     command_free(c);
     stage_key(&s, KEY_ARROW_DOWN);
-    assert_true(stage_shows(&s, ">film-club"));
+    assert_true(stage_shows(&s, "▌film-club"));
     stage_key(&s, 'L');
     assert_true(stage_shows(&s, "Leave film-club?"));
     say_yes(&s);
@@ -342,7 +342,7 @@ static void groups_view_is_where_lists_are(void **state)
     stage_key(&s, 'r');
     stage_answer_all(&s);
     assert_true(stage_shows(&s, "━ Requests"));
-    assert_true(stage_shows(&s, "> heidi"));
+    assert_true(stage_shows(&s, "▌ heidi"));
     stage_type(&s, ":members dev_team");
     stage_key(&s, KEY_RETURN);
     assert_true(stage_shows(&s, "━ Members"));
@@ -358,13 +358,13 @@ static void groups_view_filters_and_sorts(void **state)
     open_view(&s, GLYPH_FULL);
     stage_type(&s, ":filter CAROL");
     stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, ">photos-2026"));
+    assert_true(stage_shows(&s, "▌photos-2026"));
     assert_false(stage_shows(&s, "zine-lab"));
     stage_key(&s, KEY_ESCAPE);
     assert_true(stage_shows(&s, "zine-lab"));
     stage_key(&s, 'I');
     stage_key(&s, 'g');
-    assert_true(stage_shows(&s, ">zine-lab"));
+    assert_true(stage_shows(&s, "▌zine-lab"));
     stage_close(&s);
 }
 
@@ -427,10 +427,10 @@ static void groups_view_fits_three_requests(void **state)
     stage_post(&s, e);
     assert_true(stage_shows(&s, "  judy"));
     assert_true(stage_shows(&s, "  ivan"));
-    assert_true(stage_shows(&s, "> heidi"));
+    assert_true(stage_shows(&s, "▌ heidi"));
     assert_true(stage_shows(&s, "Also in film-club."));
     stage_key(&s, 'g');
-    assert_true(stage_shows(&s, "> judy"));
+    assert_true(stage_shows(&s, "▌ judy"));
     stage_close(&s);
 }
 

@@ -139,10 +139,10 @@ static void log_view_stays_at_a_line(void **state)
     stage_key(&s, KEY_RETURN);
     stage_type(&s, ":find erin");
     stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, ">14:01:58"));
+    assert_true(stage_shows(&s, "▌14:01:58"));
     stage_post(&s, fixture_notice(NOTICE_INFO, 0, "something new"));
     assert_true(stage_shows(&s, "something new"));
-    assert_true(stage_shows(&s, ">14:01:58"));
+    assert_true(stage_shows(&s, "▌14:01:58"));
     stage_close(&s);
 }
 

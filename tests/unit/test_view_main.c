@@ -123,9 +123,10 @@ static void main_view_cursor_is_on_the_focus(void **state)
     text = stage_draw(&s, 80, 24);
     free(text);
     assert_int_equal(
-        cells_at(&s.cells, s.cells.cursor_x, s.cells.cursor_y)->character, '>');
+        cells_at(&s.cells, s.cells.cursor_x, s.cells.cursor_y)->character,
+        0x258c);
     assert_int_equal(
-        cells_at(&s.cells, s.cells.cursor_x + 2, s.cells.cursor_y)->character,
+        cells_at(&s.cells, s.cells.cursor_x + 3, s.cells.cursor_y)->character,
         'd');
     stage_close(&s);
 }
@@ -173,7 +174,7 @@ static void main_view_hostile_names(void **state)
     stage_close(&s);
 }
 
-/* Files of these sizes, the smallest first. */
+/* Files of these names, the oldest first. */
 static void post_files(struct stage *s, const char *const *names, size_t count)
 {
     struct event *e = event_new(EVENT_ROWS);
@@ -187,6 +188,7 @@ static void post_files(struct stage *s, const char *const *names, size_t count)
         f->group = mem_strdup("dev_team");
         f->name = mem_strdup(names[i]);
         f->size = 1000 * (i + 1);
+        f->time = FIXTURE_NOW + (int64_t)i;
     }
     stage_post(s, e);
 }
@@ -195,7 +197,7 @@ static void post_files(struct stage *s, const char *const *names, size_t count)
  * that a filter left, and gives way when they change. */
 static void main_view_order_is_kept(void **state)
 {
-    static const char *const names[] = {"small", "large"};
+    static const char *const names[] = {"early", "later"};
     struct stage s;
     char *text;
 
@@ -209,12 +211,12 @@ static void main_view_order_is_kept(void **state)
     post_files(&s, names, 2);
     stage_key(&s, KEY_ESCAPE); /* no filter */
     text = stage_draw(&s, 80, 24);
-    assert_non_null(strstr(text, "large"));
-    assert_true(strstr(text, "large") < strstr(text, "small"));
+    assert_non_null(strstr(text, "later"));
+    assert_true(strstr(text, "later") < strstr(text, "early"));
     free(text);
     stage_key(&s, 'I');
     text = stage_draw(&s, 80, 24);
-    assert_true(strstr(text, "small") < strstr(text, "large"));
+    assert_true(strstr(text, "early") < strstr(text, "later"));
     free(text);
     stage_close(&s);
 }
@@ -241,7 +243,7 @@ static void main_view_lists_what_was_shared_once(void **state)
     stage_close(&s);
 }
 
-/* Where there is room, marks are counted and explained. */
+/* Marks are counted in the title. */
 static void main_view_counts_marks(void **state)
 {
     struct stage s;
@@ -252,11 +254,11 @@ static void main_view_counts_marks(void **state)
     stage_key(&s, KEY_GO_HOME);
     stage_key(&s, KEY_SPACE);
     text = stage_draw(&s, 120, 36);
-    assert_non_null(strstr(text, "Marked: 1 file, 4.7 GiB. "));
+    assert_non_null(strstr(text, "1 marked, 4.7 GiB of 6 files"));
     free(text);
     stage_key(&s, KEY_SPACE);
     text = stage_draw(&s, 120, 36);
-    assert_non_null(strstr(text, "Marked: 2 files, 6.5 GiB. "));
+    assert_non_null(strstr(text, "2 marked, 6.5 GiB of 6 files"));
     free(text);
     stage_close(&s);
 }
@@ -426,7 +428,7 @@ static void main_says_what_is_filtered(void **state)
     stage_open(&s, GLYPH_FULL);
     stage_type(&s, ":filter ware");
     stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "with \"ware\""));
+    assert_true(stage_shows(&s, "dev_team / ware"));
     stage_type(&s, ":filter zzz");
     stage_key(&s, KEY_RETURN);
     assert_true(stage_shows(&s, "Nothing here has such a name."));
@@ -444,12 +446,12 @@ static void main_forgets_pieces_of_removed(void **state)
 
     (void)state;
     stage_open(&s, GLYPH_FULL);
-    assert_true(stage_shows(&s, "1 cell = "));
-    assert_true(stage_shows(&s, "Next pieces go to"));
+    assert_true(stage_shows(&s, "abc from"));
+    assert_true(stage_shows(&s, "6 of 6 give"));
     rows_init(&e->rows, ROWS_TRANSFERS);
     stage_post(&s, e);
-    assert_false(stage_shows(&s, "1 cell = "));
-    assert_false(stage_shows(&s, "Next pieces go to"));
+    assert_false(stage_shows(&s, "abc from"));
+    assert_false(stage_shows(&s, "6 of 6 give"));
     stage_close(&s);
 }
 
@@ -466,7 +468,7 @@ static void main_says_that_it_is_paused(void **state)
     rows_close(&peers->rows);
     rows_init(&peers->rows, ROWS_PEERS);
     stage_post(&s, peers);
-    assert_true(stage_shows(&s, "Nobody is connected while it"));
+    assert_true(stage_shows(&s, "62%  paused  p Go on"));
     assert_false(stage_shows(&s, "by itself"));
     stage_key(&s, KEY_RETURN);
     assert_true(stage_shows(&s, "Nobody is connected while it"));
@@ -551,7 +553,7 @@ static void main_marks_many_files(void **state)
     post_many_files(&s);
     before = clock_cpu_us();
     stage_key(&s, '*');
-    assert_true(stage_shows(&s, " 10,004 files, "));
+    assert_true(stage_shows(&s, " 10,004 marked, "));
     stage_key(&s, 'v'); /* verifies those that are here */
     assert_true(clock_cpu_us() - before < 2000000);
     stage_close(&s);

@@ -212,11 +212,11 @@ static void settings_view_sections(void **state)
     shows(f, "━ Downloads");
     free(stage_draw(&f->s, 40, 12));
     stage_key(&f->s, KEY_TAB);
-    shows(f, "[Network]");
+    shows(f, "━ Network");
     free(stage_draw(&f->s, 40, 12));
     stage_key(&f->s, KEY_BACK_TAB);
     stage_key(&f->s, KEY_BACK_TAB);
-    shows(f, "[Keys and mouse]");
+    shows(f, "━ Keys and mouse");
 }
 
 /* What has to be typed is typed in a dialog, which keeps what is wrong. */
@@ -330,8 +330,8 @@ static void bottom_line_has_its_effect(void **state)
     shows(f, "F9 Menu  F1 Help");
     adopt_change(ui, SETTING_KEYBAR, "off");
     text = stage_draw(&f->s, 80, 24);
-    assert_null(strstr(text, "Menu "));
-    assert_non_null(strstr(text, "┘\n")); /* the frame, then the status */
+    assert_null(strstr(text, "? Help"));
+    assert_string_equal(strstr(text, "↑ 1.2M"), "↑ 1.2M \n"); /* is last */
     free(text);
     stage_type(&f->s, "m");
     shows(f, "Esc Close");
@@ -346,14 +346,14 @@ static void plain_look_has_its_effect(void **state)
     adopt_change(screen_ui(f->s.screen), SETTING_PLAIN, "on");
     text = stage_draw(&f->s, 80, 24);
     assert_null(strstr(text, "│"));
-    assert_non_null(strstr(text, "━ Files"));
+    assert_non_null(strstr(text, "[Files]"));
     assert_null(strstr(text, "Peers"));
     stage_assert_golden(text, "plain-look-80x24.txt");
     free(text);
     stage_type(&f->s, "c"); /* a dialog has the screen for itself */
     text = stage_draw(&f->s, 80, 24);
     assert_non_null(strstr(text, "Create a group"));
-    assert_null(strstr(text, "━ Files"));
+    assert_null(strstr(text, "[Files]"));
     free(text);
     stage_key(&f->s, KEY_ESCAPE);
     stage_type(&f->s, "6");

@@ -114,7 +114,7 @@ static void transfers_view_acts_on_any_group(void **state)
     assert_sends(&s, COMMAND_PAUSE, "dev_team", "debian-12.11-netinst.iso");
     stage_type(&s, ":find concert");
     stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "> concert-cut.mkv"));
+    assert_true(stage_shows(&s, "▌ concert-cut.mkv"));
     stage_key(&s, 'p');
     assert_sends(&s, COMMAND_RESUME, "film-club", "concert-cut.mkv");
     stage_key(&s, 'v');
@@ -133,9 +133,9 @@ static void transfers_view_marks_across_groups(void **state)
     stage_key(&s, KEY_SPACE);
     stage_key(&s, KEY_SPACE);
     stage_answer_all(&s);
-    assert_true(stage_shows(&s, "* concert-cut.mkv") ||
-                stage_shows(&s, "*  concert-cut.mkv") ||
-                stage_shows(&s, "* concert"));
+    assert_true(stage_shows(&s, "+concert-cut.mkv") ||
+                stage_shows(&s, "+concert-cut.mkv") ||
+                stage_shows(&s, "+concert"));
     stage_key(&s, 'p'); /* two of the three are loading: all are paused */
     assert_sends(&s, COMMAND_PAUSE, "dev_team", "debian-12.11-netinst.iso");
     assert_sends(&s, COMMAND_PAUSE, "dev_team", "dataset-v3.tar.zst");
@@ -232,15 +232,15 @@ static void transfers_view_keeps_the_choice(void **state)
     (void)state;
     open_view(&s, GLYPH_FULL);
     stage_key(&s, KEY_ARROW_DOWN);
-    assert_true(stage_shows(&s, "> dataset-v3.tar.zst"));
+    assert_true(stage_shows(&s, "▌ dataset-v3.tar.zst"));
     e = fixture_all_transfers(0);
     e->rows.transfers[4].state = TRANSFER_FAILED; /* comes first now */
     stage_post(&s, e);
-    assert_true(stage_shows(&s, "> dataset-v3.tar.zst"));
+    assert_true(stage_shows(&s, "▌ dataset-v3.tar.zst"));
     stage_key(&s, '>'); /* by name */
-    assert_true(stage_shows(&s, "> dataset-v3.tar.zst"));
+    assert_true(stage_shows(&s, "▌ dataset-v3.tar.zst"));
     stage_post(&s, fixture_transfers(0));
-    assert_true(stage_shows(&s, "> dataset-v3.tar.zst"));
+    assert_true(stage_shows(&s, "▌ dataset-v3.tar.zst"));
     stage_close(&s);
 }
 

@@ -10,6 +10,7 @@
 #include "tui/form/form.h"
 #include "tui/pane/transfers_panes.h"
 #include "tui/terminal/draw.h"
+#include "tui/ui/band.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/opener.h"
 #include "tui/ui/setup.h"
@@ -282,6 +283,7 @@ static void turn_pieces(struct ui *ui, const struct command *c)
 {
     if (c->text == NULL) {
         piecemap_turn(&ui->main->map);
+        band_open(ui);
     } else if (!piecemap_choose(&ui->main->map, c->text)) {
         ui_notice(ui, NOTICE_WARNING, "%s",
                   _("Pieces are shown by state, copies, sources or percent."));

@@ -104,30 +104,24 @@ static void filter(struct ui *ui, const struct command *c)
     views_filter(ui, c->text);
 }
 
-/* Its key takes a filter away, or asks for one. */
+/* In the main view it narrows while it is typed; elsewhere its key takes a
+ * filter away, or asks for one. */
 static void turn_filter(struct ui *ui, struct command *c)
 {
     (void)c;
-    if (!views_filter(ui, NULL)) {
+    if (ui->view_id == VIEW_MAIN) {
+        ui->main->t.focus = MAIN_FILES;
+        ui->main->t.is_typing = ui->main->t.table[MAIN_GROUPS].count > 0;
+    } else if (!views_filter(ui, NULL)) {
         ui->wants_prompt = "filter";
     }
-}
-
-static void narrow(struct ui *ui)
-{
-    views_show(ui, VIEW_MAIN);
-    ui->main->t.focus = MAIN_FILES;
-    ui->main->t.is_typing = true;
 }
 
 static const struct action *find_means(const struct ui *ui,
                                        const struct selection *at)
 {
     (void)at;
-    return action_find(ui->view_id == VIEW_MAIN &&
-                               main_state_group_name(ui) != NULL
-                           ? "view.narrow"
-                           : "view.find");
+    return action_find(ui->view_id == VIEW_MAIN ? "view.filter" : "view.find");
 }
 
 /* By the column that many places on; 0: by the same, the other way round. */
@@ -341,10 +335,6 @@ static const struct action rows[] = {
      N_("go to the next name with TEXT in it"),
      ACTION_ANYWHERE, ACTION_LOCAL, .run = find, .means = find_means,
      .value = 1},
-    {"view.narrow", ACTION_MENU_NONE, N_("Filter while typing"), NULL, N_("Filter"),
-     NULL, NULL, "",
-     N_("show only the files whose names have what you type"),
-     ACTION_ANYWHERE, ACTION_LOCAL, .act = narrow},
     {"view.find_next", ACTION_MENU_NONE, N_("Find next"), "n", NULL,
      NULL, NULL, "",
      N_("go to the next name with the text that was looked for"),
@@ -355,7 +345,7 @@ static const struct action rows[] = {
      N_("go to the previous name with the text that was looked for"),
      ACTION_ANYWHERE, ACTION_LOCAL, .run = find_again,
      .value = -1},
-    {"view.filter", ACTION_MENU_VIEW, N_("Filter..."), "f F4", NULL,
+    {"view.filter", ACTION_MENU_VIEW, N_("Filter..."), "f F4", N_("Filter"),
      "filter", NULL, "[TEXT...]",
      N_("show only names with TEXT in them; without TEXT, all"),
      ACTION_ANYWHERE, ACTION_LOCAL, .why_not = why_not_filter,

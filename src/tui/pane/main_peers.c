@@ -296,6 +296,10 @@ static int draw_nobody(struct ui *ui, struct canvas *c)
     } else if (t->state == TRANSFER_WAITING && t->last_holder != NULL) {
         snprintf(text, sizeof(text), _("%s had it last, %s. a asks again now."),
                  t->last_holder, wording_day(t->last_held, ui_wall(ui), when));
+    } else if (t->state == TRANSFER_WAITING || t->state == TRANSFER_LOADING) {
+        snprintf(
+            text, sizeof(text), "%s",
+            _("Nobody is connected. It goes on by itself; a asks again now."));
     }
     return 1 + draw_wrapped(c, 1, 1, c->width - 1, 0, c->height - 1, ROLE_TEXT,
                             text);
@@ -352,7 +356,7 @@ void main_peers_draw(struct ui *ui, int pane, struct canvas *c)
 {
     const struct main_item *item = ui->main->band.item;
     bool beside = c->width >= PEERS_BESIDE && c->height < 2 * PEERS_GRAPH;
-    bool below = !beside && c->height >= 2 * PEERS_GRAPH;
+    bool below = !beside && c->height >= 3 * PEERS_GRAPH;
     struct canvas part = canvas_inside(c, 0, 0, beside ? PEERS_LIST : c->width,
                                        c->height - (below ? PEERS_GRAPH : 0));
     int x = beside ? PEERS_LIST + 2 : 1, y;

@@ -79,7 +79,9 @@ void main_pieces_describe(const struct ui *ui, int pane, struct pane_title *t)
     }
     if (v->map.kind != GRID_STATE) {
         snprintf(t->more, sizeof(t->more), "%s", piecemap_title(&v->map));
-    } else if (v->t.wide || v->t.alone || item != main_state_item(ui)) {
+        return;
+    }
+    if (v->t.wide || v->t.alone || item != main_state_item(ui)) {
         snprintf(t->more, sizeof(t->more), "%s", item->name);
     }
     if (!main_item_is_complete(item)) {

@@ -449,14 +449,15 @@ struct key_line {
 
 static void name_action(struct key_line *l, const struct action *a)
 {
-    const char *word = perform_meaning(l->ui, a)->bar;
+    const struct action *meant = perform_meaning(l->ui, a);
+    const char *word = meant->bar;
     char key[KEY_NAME_MAX];
 
     for (int i = 0; i < l->count; i++) {
-        word = l->named[i] == a ? NULL : word;
+        word = l->named[i] == meant ? NULL : word;
     }
     if (word != NULL && l->count < STATUS_KEYS) {
-        l->named[l->count++] = a;
+        l->named[l->count++] = meant;
         pick_key(a->key, l->fkeys, key, sizeof(key));
         l->x = draw_key(l->c, l->x, l->y, l->end, key, _(word));
     }

@@ -160,6 +160,12 @@ void band_follow(struct ui *ui)
     }
 }
 
+void band_open(struct ui *ui)
+{
+    ui->main->band.is_open = true;
+    ui->main->band.due_ms = ui->main->band.moved_ms = ui->now_ms;
+}
+
 void band_tick(struct ui *ui)
 {
     struct main_band *b = &ui->main->band;
@@ -169,8 +175,7 @@ void band_tick(struct ui *ui)
          r = r->next) {
         b->request = ui->requests->id;
         if (r->kind == COMMAND_DOWNLOAD_FILE) {
-            b->is_open = true;
-            b->due_ms = b->moved_ms = ui->now_ms;
+            band_open(ui);
         }
     }
     if (b->due_ms != 0 && ui->now_ms >= b->due_ms) {

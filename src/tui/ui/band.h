@@ -18,6 +18,7 @@ enum { BAND_CLOSES_MS = 6000 };
 /* The lists are made: choose the file, and have the engine watch it. */
 void band_follow(struct ui *ui);
 
+void band_open(struct ui *ui); /* at once, and for a while */
 void band_tick(struct ui *ui);
 int64_t band_due_ms(const struct ui *ui); /* of the next tick, or -1 */
 

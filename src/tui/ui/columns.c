@@ -81,7 +81,7 @@ static void draw_heading(const struct columns *k, int n, struct canvas *c,
     const char *title =
         a->title != NULL ? a->title : rows_field(k->kind, a->key)->title;
     bool sorted = k->sorted != NULL && text_equal(title, k->sorted);
-    const char *word = intl_in_context(title);
+    const char *word = title != NULL ? intl_in_context(title) : "";
     int end = k->x[n] + k->width[n], arrow = end - 5;
 
     role = sorted ? ROLE_TITLE : role;
