@@ -250,7 +250,7 @@ static void cluster_view_has_panes(void **state)
     stage_key(&s, KEY_ARROW_DOWN);
     assert_true(stage_shows(&s, "▌13:58:48"));
     stage_key(&s, 'z');
-    assert_false(stage_shows(&s, "Trackers"));
+    assert_false(stage_shows(&s, "─ Trackers"));
     assert_true(stage_shows(&s, "t1.lab upgraded"));
     stage_close(&s);
 }

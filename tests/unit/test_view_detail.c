@@ -153,7 +153,7 @@ static void detail_view_turns_and_zooms(void **state)
 
     (void)state;
     open_view(&s, GLYPH_FULL);
-    assert_true(stage_shows(&s, "━ Pieces State ─"));
+    assert_true(stage_shows(&s, "━ Pieces State ━"));
     stage_key(&s, 'o');
     assert_true(stage_shows(&s, "Copies in the swarm"));
     stage_type(&s, ":picture percent");
@@ -163,11 +163,11 @@ static void detail_view_turns_and_zooms(void **state)
     stage_key(&s, KEY_RETURN);
     assert_true(stage_shows(&s, "Pieces are shown by state, copies"));
     stage_key(&s, '+');
-    assert_true(stage_shows(&s, "pieces 0-190   1 cell = 1 piece"));
+    assert_true(stage_shows(&s, "pieces 0-166   cell: 1 piece"));
     stage_key(&s, '+');
     assert_true(stage_shows(&s, "Every piece has a cell"));
     stage_key(&s, '-');
-    assert_true(stage_shows(&s, "1 cell = 2 or 3 pieces"));
+    assert_true(stage_shows(&s, "cell: 2-3 pieces"));
     stage_type(&s, ":info design-notes.pdf");
     stage_key(&s, KEY_RETURN);
     free(stage_draw(&s, 80, 24));

@@ -133,9 +133,7 @@ static void transfers_view_marks_across_groups(void **state)
     stage_key(&s, KEY_SPACE);
     stage_key(&s, KEY_SPACE);
     stage_answer_all(&s);
-    assert_true(stage_shows(&s, "+concert-cut.mkv") ||
-                stage_shows(&s, "+concert-cut.mkv") ||
-                stage_shows(&s, "+concert"));
+    assert_true(stage_shows(&s, "+concert-cut.mkv"));
     stage_key(&s, 'p'); /* two of the three are loading: all are paused */
     assert_sends(&s, COMMAND_PAUSE, "dev_team", "debian-12.11-netinst.iso");
     assert_sends(&s, COMMAND_PAUSE, "dev_team", "dataset-v3.tar.zst");
