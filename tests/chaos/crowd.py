@@ -16,6 +16,7 @@ from trustlib import sha256
 RIVALS = 4
 PATIENCE = 4  # seconds, then the next member is asked; more when all are slow
 BEAT = 0.25  # seconds between two volleys of writes
+LONG, LONG_SHARE = 70000, 0.01  # manifests that travel beside the log
 AGAIN = {"no_majority", "timed_out", "busy", "disk_full"}
 
 
@@ -101,6 +102,8 @@ class Writer(threading.Thread):
     def publish(self):
         f, op = self.file, secrets.token_hex(16)
         info = manifest("file", op.encode(), f.root)
+        if random.random() < LONG_SHARE:
+            info = info[:-1] + b"1:z%d:%se" % (LONG, bytes(LONG))
         params = dict(f.owner.item(f.group, "file", info), op=op)
         start, value = time.monotonic(), sha256(info)
         result, is_open = self.ask("item.publish", params, "exists")

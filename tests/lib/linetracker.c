@@ -15,6 +15,7 @@
 #include "util/buf.h"
 #include "util/clock.h"
 #include "util/err.h"
+#include "util/err.h"
 #include "util/mem.h"
 #include "wire/jsonrpc.h"
 
@@ -114,6 +115,12 @@ static void handle(struct line_conn *k, const char *text, size_t size)
     if (is(t->drops_at, m.method) && t->drops > 0) {
         t->drops--;
         drop(k);
+    } else if (is(t->minority_at, m.method)) {
+        size_t length;
+        char *no = jsonrpc_write_error(json_incref(m.id), P2P_ENOMAJORITY, "no",
+                                       &length);
+
+        conn_write_take(k->conn, no, length, free, no);
     } else if (is(t->garbage_at, m.method)) {
         conn_write(k->conn, "not json\n", 9);
     } else if (m.id != NULL && !is(t->silent_at, m.method)) {

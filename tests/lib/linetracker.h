@@ -31,7 +31,8 @@ struct linetracker {
     json_t *card;       /* result of account.card, a reference; NULL: an echo */
     int protocol;       /* what hello says */
     const char *status; /* result of server.status as JSON; NULL: an echo */
-    const char *garbage_at; /* answer this with a line that is not JSON */
+    const char *garbage_at;  /* answer this with a line that is not JSON */
+    const char *minority_at; /* refuse this for want of a majority */
     /* Called after each line; may be NULL. */
     void (*on_line)(void *arg);
     void *arg;

@@ -392,6 +392,24 @@ static void session_write_connection_lost(void **state)
     assert_true(json_equal(first, second));
 }
 
+/* Only the refusal of a first try says that nothing was changed. */
+static void session_write_lost_then_refused(void **state)
+{
+    static const int codes[] = {P2P_ETIMEDOUT, P2P_ENOMAJORITY};
+    struct fixture *f = *state;
+
+    f->one.drops_at = f->one.minority_at = "group.create";
+    f->one.drops = 1;
+    start(f);
+    for (int i = 0; i < 2; i++) {
+        f->answers[0].times = 0;
+        session_write(f->session, "", "group.create", NULL, on_answer,
+                      &f->answers[0]);
+        run(f, is_answered);
+        assert_int_equal(f->answers[0].code, codes[i]);
+    }
+}
+
 /* Two writes never share an operation id. */
 static void session_write_twice(void **state)
 {
@@ -720,6 +738,7 @@ int main(void)
         T(session_call_changed_and_down),
         T(session_write_connection_lost),
         T(session_write_twice),
+        T(session_write_lost_then_refused),
         T(session_call_no_answer),
         T(session_forget_before_answer),
         T(session_stop_calls_under_way),

@@ -164,6 +164,7 @@ static void send_call(struct uplink *u, struct uplink_call *c)
 
     log_trace("uplink", "-> %s", c->method);
     c->sent = true;
+    c->is_repeated = c->was_sent;
     c->was_sent = true;
     send_line(u, line, length);
     keep_watch(u);
@@ -493,10 +494,25 @@ static void notice_minority(struct uplink *u, const struct jsonrpc_message *m)
     }
 }
 
+static void take_refusal(struct uplink *u, struct uplink_call *c,
+                         const struct jsonrpc_message *m)
+{
+    int code =
+        m->error_word != NULL ? err_from_word(m->error_word) : P2P_EPROTO;
+
+    if (code == P2P_ENOMAJORITY && c->is_repeated) { /* it speaks for one try */
+        call_finish(
+            u, c, P2P_ETIMEDOUT,
+            _("no majority has confirmed the change; it may still be made"),
+            NULL);
+    } else {
+        call_finish(u, c, code, reason_for(u, code, m->error_message), NULL);
+    }
+}
+
 static void handle_message(struct uplink *u, struct jsonrpc_message *m)
 {
     struct uplink_call *c = find_call(u, m->id);
-    int code;
 
     switch (m->kind) {
     case JSONRPC_NOTIFICATION:
@@ -512,10 +528,7 @@ static void handle_message(struct uplink *u, struct jsonrpc_message *m)
         break;
     case JSONRPC_ERROR:
         if (c != NULL) {
-            code = m->error_word != NULL ? err_from_word(m->error_word)
-                                         : P2P_EPROTO;
-            call_finish(u, c, code, reason_for(u, code, m->error_message),
-                        NULL);
+            take_refusal(u, c, m);
         }
         break;
     case JSONRPC_REQUEST:

@@ -29,11 +29,12 @@ struct uplink_call {
     uplink_answer_cb cb;
     void *arg;
     int64_t deadline_ms;
-    bool sent;     /* on the connection there is now */
-    bool was_sent; /* on any connection: waits for the next one */
-    bool internal; /* of the greeting: belongs to one connection */
-    bool bound;    /* so does this one; its end is told */
-    char *tied;    /* the only pin that may get it, or NULL */
+    bool sent;        /* on the connection there is now */
+    bool was_sent;    /* on any connection: waits for the next one */
+    bool is_repeated; /* and an earlier try may have had its effect */
+    bool internal;    /* of the greeting: belongs to one connection */
+    bool bound;       /* so does this one; its end is told */
+    char *tied;       /* the only pin that may get it, or NULL */
 };
 TAILQ_HEAD(call_list, uplink_call);
 
