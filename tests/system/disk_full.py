@@ -4,6 +4,7 @@
 there is room it goes on by itself and ends right. Needs a file system of its own,
 so it runs as root or in a user namespace; else it is skipped."""
 import os
+import shutil
 import signal
 import subprocess
 import sys
@@ -67,11 +68,24 @@ def main():
             subprocess.run(['umount', '-l', small])
 
 
+def part_of_a_folder(lab, giver, taker, small):
+    os.mkdir(lab.path('album'))
+    for name, size in ('a', 100000), ('b', 100000), ('film', 9 << 20):
+        make_file(lab.path('album', name), size)
+    giver.do('upload_file %s club 8M' % lab.path('album'))
+    for name in 'ab':
+        taker.do('download_file club album %s --only %s' % (small, name))
+    check('disk full' not in taker.log(), 'chosen files need only their room')
+    taker.do('forget club album')
+    shutil.rmtree(small + '/album')
+
+
 def with_small_disk(lab, small):
     source = make_file(lab.path('data.bin'), SIZE)
     giver = lab.member('giver', 'club')
     taker = lab.member('taker', 'club', giver)
     giver.do('upload_file %s club 64K' % source)
+    part_of_a_folder(lab, giver, taker, small)
 
     # Larger than the disk: nothing is loaded, and the sizes are named.
     taker.send('download_file club data.bin %s/' % small)

@@ -147,6 +147,32 @@ def open_outside(lab, bob, carol):
              == bob.home + '/trip/-$(x).txt\n', 'the program to get the path')
 
 
+def add_while_it_loads(lab, alice, bob):
+    def here():
+        return [row['here'] for row in bob.do('pieces g films')]
+
+    os.mkdir(lab.path('films'))
+    for name, size in ('a', 16 << 20), ('b', 1000), ('c', 1000), ('d', 1000):
+        make_file(lab.path('films', name), size, name)
+    alice.do('share %s g 16384' % lab.path('films'))
+    bob.do('limit down 256K')
+    bob.send('get g films --only a --sequential')
+    wait_for(lambda: os.path.exists(bob.home + '/films.part/a'), 'a byte')
+    bob.kill()
+    bob.start()
+    wait_for(lambda: sum(here()) >= 8, 'some pieces')
+    now = here()
+    check(not all(now[:1024]) and not any(now[sum(now) + 64:]),
+          'pieces come in order, also after kill -9')
+    check(bob.do('look g films d')[0]['bytes'] == 1000, 'a look meanwhile')
+    bob.do('pause g films')
+    bob.do('limit down 0')
+    bob.do('get g films --only b')
+    check(tree(bob.home + '/films') == ['a', 'b'] and
+          sha256(bob.home + '/films/a') == sha256(lab.path('films', 'a')),
+          'more is chosen before the first is here')
+
+
 def share_one_name(alice, bob, carol):
     for who in alice, bob:
         write(who.home + '/IMG_0001.JPG', who.name)
@@ -181,6 +207,7 @@ def main():
         keep_what_is_the_users(bob, top)
         open_outside(lab, bob, carol)
         share_one_name(alice, bob, carol)
+        add_while_it_loads(lab, alice, bob)
 
 
 run(main)

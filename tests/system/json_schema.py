@@ -12,20 +12,21 @@ PAGE = os.path.join(os.environ.get('srcdir', '.'), 'man/p2ptui.1')
 SIZE = 3 * 1024 * 1024
 
 NUMBERS = set('''members online files requests created bytes time since seen
-    takers finished took_ms slots slot_seconds piece
+    takers finished took_ms slots slot_seconds piece files_here
     size seeders leechers pieces piece_length have pieces_have rate_down rate_up
     total_down total_up eta peers bad_blocks load queue rtt_ms delay_ms
     limit_down limit_up priority place rate
     cert_until users users_online groups items item_bytes join_requests swarms
     sessions database_bytes uptime refused latency_median_us latency_slow_us
     term log_index behind owners invites uses made until number'''.split())
-FLAGS = set('''new here
+FLAGS = set('''new here partial sequential
     directory origin original seed incoming chokes_us banned connected primary
     logged_in hidden away two_histories compared unchecked own'''.split())
 # The same word is a count in one list and something else in another.
 OTHER = {('limit', 'holds'): bool,
          ('members', 'online'): bool, ('trackers', 'requests'): list,
          ('traffic', 'down'): list, ('traffic', 'up'): list,
+         ('look', 'lines'): list,
          ('list_requests', 'common'): list}
 
 
@@ -130,6 +131,8 @@ def main():
             'lately': (bob, 'lately'),
             'traffic': (bob, 'traffic'),
             'pieces': (bob, 'pieces lab data.bin'),
+            'contents': (bob, 'contents lab data.bin'),
+            'look': (bob, 'look lab data.bin'),
             'history': (bob, 'history lab'),
             'sessions': (bob, 'sessions'),
             'list_files': (bob, 'list_files lab'),
