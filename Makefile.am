@@ -61,6 +61,7 @@ include src/crypto/module.am
 include src/trust/module.am
 include src/wire/module.am
 include src/msgq/module.am
+include src/attach/module.am
 include src/net/module.am
 include src/router/module.am
 include src/engine/module.am

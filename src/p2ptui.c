@@ -12,6 +12,9 @@
 #include <sys/prctl.h>
 #include <unistd.h>
 
+#include "attach/attach.h"
+#include "attach/background.h"
+#include "attach/channel.h"
 #include "engine/engine.h"
 #include "msgq/command.h"
 #include "msgq/event.h"
@@ -20,6 +23,7 @@
 #include "trust/invitation.h"
 #include "tui/view/adopt.h"
 #include "tui/screen/demo.h"
+#include "tui/setting/launch.h"
 #include "tui/setting/options.h"
 #include "tui/plain/plain.h"
 #include "tui/plain/plainout.h"
@@ -27,6 +31,7 @@
 #include "tui/ui/setup.h"
 #include "tui/screen/tui.h"
 #include "util/buf.h"
+#include "util/child.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -163,11 +168,28 @@ static struct limits_settings limits_of(const struct settings *s)
     return l;
 }
 
-static int start_engine(const struct options *o, struct link *link,
-                        struct engine **out, struct err *e)
+/* ---- The engine, here or elsewhere ------------------------------------ */
+
+enum { SPAWN_MS = 40000 /* for one in the background to be ready */ };
+
+/* An engine may be started late, on another thread, while the front end changes
+ * the settings: so all that it needs of them is copied first. */
+struct parts {
+    struct options *options;
+    struct link *link;
+    struct attach_setup attach_setup;
+    struct engine_setup engine_setup;
+    char *trackers, *settings, *wishes;
+    char **words;
+    struct attach *attach; /* NULL while a recording plays */
+    struct engine *engine; /* when it runs in this process */
+};
+
+static struct engine_setup engine_setup_of(const struct options *o)
 {
     struct engine_setup setup = {
-        .link = link,
+        .is_dir_named = settings_origin(&o->settings, SETTING_DOWNLOAD_DIR) >=
+                        ORIGIN_ENVIRONMENT,
         .state_dir = o->state_dir,
         .download_dir = o->download_dir,
         .trackers = o->trackers,
@@ -190,7 +212,79 @@ static int start_engine(const struct options *o, struct link *link,
         .tracker_s = settings_number(&o->settings, SETTING_TIMEOUT_TRACKER),
     };
 
-    return engine_new(&setup, out, e);
+    return setup;
+}
+
+static int start_engine(void *arg, struct link *link, struct err *e)
+{
+    struct parts *p = arg;
+
+    p->engine_setup.link = link;
+    return engine_new(&p->engine_setup, &p->engine, e);
+}
+
+static void join_engine(void *arg)
+{
+    const struct parts *p = arg;
+
+    engine_free(p->engine);
+}
+
+/* When this fails the engine is started here, and says why. */
+static bool spawn_engine(void *arg)
+{
+    const struct parts *p = arg;
+    struct child c;
+
+    return child_start(&c, CHILD_SELF, (const char *const *)p->words) == 0 &&
+           child_end(&c, SPAWN_MS) == 0;
+}
+
+static enum attach_role role_of(const struct options *o)
+{
+    if (o->mode == OPTIONS_HEADLESS) {
+        return o->in_background ? ATTACH_BACKGROUND : ATTACH_HEADLESS;
+    }
+    return o->mode == OPTIONS_SCREEN ? ATTACH_SCREEN : ATTACH_SCRIPT;
+}
+
+static void parts_init(struct parts *p, struct options *o)
+{
+    bool runs_on =
+        o->mode == OPTIONS_SCREEN && settings_on(&o->settings, SETTING_RUN_ON);
+
+    *p = (struct parts){
+        .options = o,
+        .link = link_new(),
+        .engine_setup = engine_setup_of(o),
+        .trackers = launch_trackers(o),
+        .settings = launch_settings(o, false),
+        .wishes = launch_settings(o, true),
+        .words = launch_words(o, "p2ptui", "--background"),
+    };
+    p->attach_setup = (struct attach_setup){
+        .role = role_of(o),
+        .link = p->link,
+        .state_dir = o->state_dir,
+        .download_dir = o->download_dir,
+        .is_usual_dir = !p->engine_setup.is_dir_named,
+        .trackers = p->trackers,
+        .settings = p->settings,
+        .wishes = p->wishes,
+        .start = start_engine,
+        .join = join_engine,
+        .spawn = runs_on ? spawn_engine : NULL,
+        .arg = p,
+    };
+}
+
+static void parts_close(struct parts *p)
+{
+    link_free(p->link);
+    launch_free_words(p->words);
+    free(p->trackers);
+    free(p->settings);
+    free(p->wishes);
 }
 
 /* Who never had an account here is led to one. Who logged out still has the
@@ -220,19 +314,13 @@ static int run_plain(struct options *o, struct link *link)
         .timeout_s = o->timeout_s,
         .password = o->password,
         .password_file = o->password_file,
-        .settings = &o->settings,
+        .options = o,
     };
 
     return plain_run(&setup);
 }
 
 /* ---- The full screen -------------------------------------------------- */
-
-struct parts {
-    struct options *options;
-    struct link *link;
-    struct engine *engine; /* NULL while a recording plays */
-};
 
 static char *state_file(const struct parts *p, const char *name)
 {
@@ -277,13 +365,24 @@ static char *find_demo(void)
     return path;
 }
 
-static void stop_engine(struct parts *p)
+/* `shown` is what the screen returned. Its terminal is given back by now. */
+static int leave_engine(const struct parts *p, int shown, struct err *e)
 {
-    struct command *c = command_new(COMMAND_QUIT, link_next_request(p->link));
+    struct err trouble;
+    int rv = attach_end(p->attach, &trouble);
 
-    if (!link_send(p->link, c)) {
-        command_free(c);
+    if (rv < 0) {
+        *e = trouble;
+        return rv;
     }
+    if (rv == ATTACH_WAS_ENDED) {
+        fprintf(stderr, "%s\n", _("p2ptui was ended from elsewhere."));
+    } else if (shown == TUI_RUNS_ON && !p->options->quiet) {
+        fprintf(stderr, "%s\n",
+                _("p2ptui runs on. The same command comes back; with -c quit "
+                  "it ends."));
+    }
+    return shown;
 }
 
 /* What tells the screen things: an engine, or a recording. */
@@ -292,7 +391,7 @@ static int start_source(struct parts *p, struct tui_setup *setup,
 {
     return p->options->demo != NULL
                ? demo_start(p->options->demo, p->link, demo, &setup->now, e)
-               : start_engine(p->options, p->link, &p->engine, e);
+               : attach_new(&p->attach_setup, &p->attach, e);
 }
 
 static int start_recorder(const struct options *o, struct recorder **out,
@@ -308,6 +407,8 @@ static int show(struct parts *p, struct tui_setup *setup, struct err *e)
 {
     struct recorder *recorder = NULL;
     struct demo *demo = NULL;
+    char *socket = state_file(p, CHANNEL_SOCKET);
+    bool is_first = access(socket, F_OK) != 0;
     int rv = start_recorder(p->options, &recorder, e);
 
     rv = rv == 0 ? start_source(p, setup, &demo, e) : rv;
@@ -315,19 +416,21 @@ static int show(struct parts *p, struct tui_setup *setup, struct err *e)
         setup->recorder = recorder;
         rv = tui_run(p->link, setup, e); /* takes the signals itself */
         unblock_signals();
-        if (rv < 0 && p->engine != NULL) {
-            stop_engine(p);
+        if (rv < 0 && is_first) { /* nobody knows of its engine */
+            link_send(p->link,
+                      command_new(COMMAND_QUIT, link_next_request(p->link)));
         }
-        engine_free(p->engine);
+        rv = p->attach != NULL ? leave_engine(p, rv, e) : rv;
         demo_free(demo);
     }
     recorder_free(recorder);
+    free(socket);
     return rv;
 }
 
 static int run_screen(struct options *o)
 {
-    struct parts p = {.options = o, .link = link_new()};
+    struct parts p = {.options = o};
     char *demo = find_demo();
     char *kept = state_file(&p, "invitation");
     char *user = last_user(&p);
@@ -349,14 +452,18 @@ static int run_screen(struct options *o)
         setup.log_path = errors;
         setup.invitation = o->invitation;
         setup.invitation_path = kept;
+        setup.options = o;
+    } else {
+        mem_set_string(&o->settings.path, NULL);
     }
+    parts_init(&p, o);
     e.code = show(&p, &setup, &e);
     if (e.code < 0) {
         status = e.code == P2P_ENOTSUP ? 2 : plainout_status(e.code);
         fprintf(stderr, "p2ptui: %s\n", e.text);
     }
     mem_set_string(&o->demo, e.code == TUI_WANTS_DEMO ? demo : NULL);
-    link_free(p.link);
+    parts_close(&p);
     free(history);
     free(errors);
     free(demo);
@@ -381,22 +488,42 @@ static int run_screens(struct options *o)
 
 /* ---- Without a screen ------------------------------------------------- */
 
+/* `ready` is the descriptor of background_enter(), or -1. */
+static int run_attached(struct parts *p, int ready)
+{
+    struct err e = {0};
+    int status = 0;
+
+    e.code = attach_new(&p->attach_setup, &p->attach, &e);
+    if (e.code == 0) {
+        if (ready >= 0) {
+            background_ready(ready, p->options->state_dir);
+        }
+        unblock_signals_but_ends();
+        status = run_plain(p->options, p->link);
+        attach_end(p->attach, &e);
+    }
+    if (e.code == ATTACH_IS_THERE) {
+        e.code = p->options->in_background ? 0 : P2P_EBUSY;
+    }
+    return e.code < 0 ? complain(p->options, &e) : status;
+}
+
 static int run(struct options *o)
 {
-    struct link *link = link_new();
-    struct engine *engine = NULL;
+    int ready = o->in_background ? background_enter() : -1;
     struct err e = {0};
+    struct parts p;
     int status;
 
-    e.code = start_engine(o, link, &engine, &e);
-    if (e.code < 0) {
-        status = complain(o, &e);
-    } else {
-        unblock_signals_but_ends();
-        status = run_plain(o, link);
-        engine_free(engine);
+    if (o->in_background && ready < 0) {
+        err_set(&e, ready, _("cannot go to the background: %s"),
+                _(err_text(ready)));
+        return complain(o, &e);
     }
-    link_free(link);
+    parts_init(&p, o);
+    status = run_attached(&p, ready);
+    parts_close(&p);
     return status;
 }
 
@@ -432,6 +559,11 @@ int main(int argc, char **argv)
         e.code =
             err_set(&e, P2P_EUSAGE, "%s",
                     _("a script uses an invitation with -c 'join LINE USER'"));
+        status = complain(&options, &e);
+    } else if (options.in_background && options.command_count > 0) {
+        e.code = err_set(
+            &e, P2P_EUSAGE, "%s",
+            _("--background takes no -c; give the commands afterwards"));
         status = complain(&options, &e);
     } else if (options.record != NULL && options.mode != OPTIONS_SCREEN) {
         e.code = err_set(&e, P2P_EUSAGE, "%s",

@@ -904,7 +904,7 @@ int engine_new(const struct engine_setup *setup, struct engine **out,
     rv = profile_open(setup->state_dir, &e->core.profile, err);
     if (rv < 0) {
         free(e);
-        return rv;
+        return rv == P2P_EBUSY ? P2P_EAGAIN : rv;
     }
     sharecmd_clean_up(setup->state_dir); /* the profile is locked: all old */
     choose_trackers(e, setup);

@@ -40,9 +40,9 @@ struct engine_setup {
     int64_t connect_s, request_s, idle_s, tracker_s;
 };
 
-/* Lock the profile, listen, start the threads. P2P_EBUSY with a sentence when
- * another p2ptui uses the profile or the port is taken. Block all signals
- * before calling: the threads inherit the mask. */
+/* Lock the profile, listen, start the threads. P2P_EAGAIN with a sentence when
+ * another p2ptui uses the profile, P2P_EBUSY when the port is taken. Block all
+ * signals before calling: the threads inherit the mask. */
 int engine_new(const struct engine_setup *setup, struct engine **out,
                struct err *e);
 

@@ -67,6 +67,12 @@ struct command *command_copy(const struct command *c)
     return copy;
 }
 
+bool command_can_repeat(enum command_kind kind)
+{
+    return kind == COMMAND_DOWNLOAD_FILE || kind == COMMAND_VERIFY ||
+           kind == COMMAND_SERVE;
+}
+
 void command_drop(void *message)
 {
     command_free(message);

@@ -152,10 +152,13 @@ enum {
     COMMAND_IN_ORDER = 4,        /* from its beginning to its end */
     COMMAND_OFF = 1,             /* see SEQUENTIAL */
     COMMAND_IF_HERE = 1,         /* no other computer is asked */
-    COMMAND_KEEP_COPY = 1,       /* of the note, until it is written down */
-    COMMAND_STOLEN = 2,          /* the spare password is made anew, too */
-    COMMAND_HIDDEN = 1,          /* the group stands in no list */
-    COMMAND_AS_READER = 1        /* may load, but not share */
+    COMMAND_AS_SCREEN = 2,       /* ATTACH: it gets what no screen has seen */
+    COMMAND_ONLY_ME =
+        1, /* QUIT: others go on, and so does an engine that stays */
+    COMMAND_KEEP_COPY = 1, /* of the note, until it is written down */
+    COMMAND_STOLEN = 2,    /* the spare password is made anew, too */
+    COMMAND_HIDDEN = 1,    /* the group stands in no list */
+    COMMAND_AS_READER = 1  /* may load, but not share */
 };
 
 struct command {
@@ -181,6 +184,9 @@ enum { COMMAND_FRONT_SHIFT = 32, COMMAND_FRONTS_MAX = 64 };
 /* Fields of struct command, without kind and request (rowfield.h). */
 struct rowfield;
 const struct rowfield *command_fields(void);
+
+/* Does it only wait for something that a new engine goes on with? */
+bool command_can_repeat(enum command_kind kind);
 
 /* For queue_free(). */
 void command_drop(void *message);

@@ -102,7 +102,7 @@ struct event_pieces {
 struct event {
     enum event_kind kind;
     uint64_t request; /* REPLY, PROGRESS; of others: the WATCH of the one
- screen that it is for, or 0 */
+                         screen that it is for, or 0 */
     int code;         /* REPLY: 0 or P2P_E... */
     char *text;       /* REPLY: sentence for people (may be NULL on success);
                          NOTICE: the sentence */

@@ -26,6 +26,7 @@ struct link {
     /* The engine met a full queue. Both sides only exchange it, so the later
      * one sees what the earlier one did to the queue. */
     atomic_bool wants_room;
+    atomic_bool screen_wants_room; /* the same for commands */
 };
 
 static void wake_engine(void *arg)
@@ -104,6 +105,10 @@ uint64_t link_next_request(struct link *l)
 
 bool link_send(struct link *l, struct command *c)
 {
+    if (queue_push(l->commands, c)) {
+        return true;
+    }
+    (void)atomic_exchange(&l->screen_wants_room, true);
     return queue_push(l->commands, c);
 }
 
@@ -132,7 +137,12 @@ struct event *link_receive(struct link *l)
 
 struct command *link_take(struct link *l)
 {
-    return queue_pop(l->commands);
+    struct command *c = queue_pop(l->commands);
+
+    if (c == NULL && atomic_exchange(&l->screen_wants_room, false)) {
+        wake_screen(l);
+    }
+    return c;
 }
 
 bool link_post(struct link *l, struct event *e)

@@ -27,6 +27,7 @@ void link_free(struct link *l);
 
 /* Screen side. link_send takes `c` on true. link_fd becomes readable when
  * events wait; link_receive clears it and returns them one by one until NULL.
+ * It does so too when there is room again after a link_send that failed.
  */
 uint64_t link_next_request(struct link *l); /* 1, 2, 3, ... */
 bool link_send(struct link *l, struct command *c);

@@ -49,7 +49,14 @@ static void put_text(struct tape_writer *w, const char *key, const char *text)
         } else if (c < 0x20 || c == 0x7f) {
             PUT(w, "\\x%02x", c);
         } else {
-            w->rv = buf_append(w->b, &c, 1);
+            size_t plain = 1;
+
+            while (text[plain] > '"' && text[plain] != '\\' &&
+                   text[plain] != 0x7f) {
+                plain++;
+            }
+            w->rv = buf_append(w->b, text, plain);
+            text += plain - 1;
         }
     }
     PUT(w, "\"");
@@ -278,7 +285,10 @@ static int read_text(struct tape_reader *r, char **out)
             r->at++;
             rv = read_escape(r, &b);
         } else {
-            rv = buf_append(&b, r->at++, 1);
+            size_t plain = strcspn(r->at, "\"\\\n");
+
+            rv = buf_append(&b, r->at, plain);
+            r->at += plain;
         }
     }
     if (rv == 0) {
@@ -286,6 +296,7 @@ static int read_text(struct tape_reader *r, char **out)
         free(*out);
         *out = mem_strndup((const char *)buf_head(&b), buf_length(&b));
     }
+    mem_wipe(buf_head(&b), buf_length(&b)); /* it may be a password */
     buf_close(&b);
     return rv;
 }
@@ -669,26 +680,31 @@ static int read_event_keys(struct tape_reader *r, struct tape_event *out)
     return rv;
 }
 
-static int read_row(struct tape_reader *r, struct rows *rows)
+/* They are written in the order of the table, so the search goes on from the
+ * last one. */
+static int read_fields(struct tape_reader *r, const struct rowfield *all,
+                       void *row)
 {
-    void *row;
+    const struct rowfield *f = all;
     const char *key;
     size_t length;
-    int rv;
+    int rv = read_key(r, &key, &length);
 
-    if (rows->kind == ROWS_NONE) {
-        return complain(r, "a row without a table");
-    }
-    row = rows_add(rows);
-    rv = read_key(r, &key, &length);
     while (rv == 0 && key != NULL) {
-        const struct rowfield *f =
-            find_field(rows_fields(rows->kind), key, length);
-
+        f = find_field(f, key, length);
+        f = f != NULL ? f : find_field(all, key, length);
         rv = f == NULL ? complain(r, "an unknown key") : read_field(r, f, row);
         rv = rv == 0 ? read_key(r, &key, &length) : rv;
     }
     return rv;
+}
+
+static int read_row(struct tape_reader *r, struct rows *rows)
+{
+    if (rows->kind == ROWS_NONE) {
+        return complain(r, "a row without a table");
+    }
+    return read_fields(r, rows_fields(rows->kind), rows_add(rows));
 }
 
 static int read_event(struct tape_reader *r, struct tape_event *out)
@@ -789,4 +805,83 @@ void tape_close(struct tape *t)
     }
     free(t->events);
     memset(t, 0, sizeof(*t));
+}
+
+/* ---- Single messages ---------------------------------------------------- */
+
+/* Takes the memory of the buffer. */
+static char *finish(struct tape_writer *w)
+{
+    if (w->rv != 0 || buf_append(w->b, "", 1) != 0) {
+        buf_close(w->b);
+    }
+    return (char *)w->b->data;
+}
+
+char *tape_of_event(const struct event *event)
+{
+    struct buf b;
+    struct tape_writer w = {.b = &b};
+
+    buf_init(&b, TAPE_MESSAGE_MAX);
+    w.rv = tape_write(&b, (int64_t)event->request, event, COMMAND_KIND_COUNT);
+    return finish(&w);
+}
+
+char *tape_of_command(const struct command *command)
+{
+    struct buf b;
+    struct tape_writer w = {.b = &b};
+
+    buf_init(&b, TAPE_MESSAGE_MAX);
+    PUT(&w, "%" PRIu64 " %s", command->request,
+        command_kind_name(command->kind));
+    put_fields(&w, command_fields(), command);
+    return finish(&w);
+}
+
+int tape_to_event(const char *text, struct event **out, struct err *e)
+{
+    struct tape_reader r = {.at = text, .e = e};
+    struct tape t = {.count = 0};
+    int rv = read_lines(&r, &t);
+
+    if (rv == 0 && t.count != 1) {
+        rv = complain(&r, "this is not one event");
+    } else if (rv == 0) {
+        *out = t.events[0].event;
+        (*out)->request = (uint64_t)t.events[0].at_ms;
+        t.count = 0;
+    }
+    free(r.numbers);
+    tape_close(&t);
+    return rv;
+}
+
+int tape_to_command(const char *text, struct command **out, struct err *e)
+{
+    struct tape_reader r = {.at = text, .line = 1, .e = e};
+    struct tape_event head = {.at_ms = 0};
+    struct command *c;
+    int rv = read_number(&r, &head.at_ms);
+
+    if (rv == 0 &&
+        (head.at_ms < 1 || head.at_ms > UINT32_MAX || *r.at++ != ' ')) {
+        rv = complain(&r, "this is no number of a request");
+    }
+    rv = rv == 0 ? read_asked(&r, &head) : rv;
+    if (rv != 0) {
+        return rv;
+    }
+    c = command_new(head.asked, (uint64_t)head.at_ms);
+    rv = read_fields(&r, command_fields(), c);
+    if (rv == 0 && *r.at != '\0') {
+        rv = complain(&r, "a command has one line");
+    }
+    if (rv != 0) {
+        command_free(c);
+        return rv;
+    }
+    *out = c;
+    return 0;
 }

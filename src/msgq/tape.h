@@ -21,6 +21,7 @@ struct event;
 
 enum {
     TAPE_FILE_MAX = 64 * 1024 * 1024, /* bytes; hours of a busy screen */
+    TAPE_MESSAGE_MAX = 256 * 1024 * 1024,
     TAPE_EVENTS_MAX = 1000000,
     TAPE_PIECES_MAX = 1 << 24, /* of an item */
 };
@@ -48,5 +49,13 @@ void tape_close(struct tape *t);
 int tape_write_start(struct buf *b, int64_t now);
 int tape_write(struct buf *b, int64_t at_ms, const struct event *e,
                enum command_kind asked);
+
+/* The same between two processes, one message in each text, with its request in
+ * the place of AT. A command is "REQUEST KIND key=value ...". Writing gives new
+ * memory, or NULL beyond TAPE_MESSAGE_MAX; reading 0 or P2P_EINVAL. */
+char *tape_of_event(const struct event *event);
+char *tape_of_command(const struct command *command);
+int tape_to_event(const char *text, struct event **out, struct err *e);
+int tape_to_command(const char *text, struct command **out, struct err *e);
 
 #endif /* P2P_MSGQ_TAPE_H */

@@ -13,12 +13,19 @@
 
 #include "net/bulletin.h"
 #include "net/portmap.h"
-#include "tracker/userunit.h"
 #include "util/conf.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
 #include "util/text.h"
+#include "util/userunit.h"
+
+static const struct userunit unit = {
+    .name = "p2p-tracker",
+    .description = "Tracker of your p2ptui groups",
+    .service = "Type=notify\nRestart=on-failure\nKillMode=mixed\n",
+    .now = true,
+};
 
 enum { SERVICE_WAIT_MS = 30000 };
 
@@ -97,7 +104,7 @@ int service_start(const char *data_dir, const char *const *argv, struct err *e)
 #endif
     turn = wait_for_turn(data_dir);
     running = bulletin_open(data_dir);
-    if (running < 0 && !userunit_start(data_dir, argv)) {
+    if (running < 0 && !userunit_add(&unit, data_dir, argv)) {
         rv = detach(data_dir, e);
     }
     fd_close(running);
@@ -137,7 +144,7 @@ int service_stop(const char *data_dir, struct err *e)
     int turn = wait_for_turn(data_dir);
     int fd, rv;
 
-    userunit_remove(data_dir);
+    userunit_remove(&unit, data_dir);
     fd = bulletin_open(data_dir);
     rv = fd < 0 ? 0 : end_author(fd, e);
     fd_close(fd);

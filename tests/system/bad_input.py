@@ -306,7 +306,9 @@ def line_mode(shell):
 
 
 def processes(shell):
-    shell.wrong('a second process', 1, 'busy', '-c', 'list_groups', says='--profile')
+    shell.wrong('a second process with another tracker', 1, 'busy',
+                '-t', '127.0.0.1:9', '-c', 'list_groups', says='runs already',
+                tracker=False)
     shell.wrong('a port that is taken', 1, 'busy', '-l', '127.0.0.1:%d' % shell.port,
                 '-c', 'help', says=str(shell.port), profile='fresh')
     shell.wrong('a profile in a file', 1, 'exists', '--state-dir',

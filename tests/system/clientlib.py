@@ -5,12 +5,15 @@ Everything listens on 127.0.0.1 with free ports and lives in one scratch
 directory. Waiting is always for a condition with a deadline, never for time
 alone. Every process a test started is ended by its pid.
 """
+import contextlib
 import hashlib
 import json
 import os
 import select
 import shutil
 import signal
+import socket
+import struct
 import subprocess
 import sys
 import tempfile
@@ -62,6 +65,50 @@ def make_file(path, size, seed=1):
             f.write(chunk)
             left -= len(chunk)
     return path
+
+
+def connect(state):
+    """To the engine of this profile, however long its path is; or None."""
+    line = socket.socket(socket.AF_UNIX)
+    directory = os.open(state, os.O_PATH)
+    try:
+        line.connect('/proc/self/fd/%d/socket' % directory)
+    except OSError:
+        return line.close()
+    finally:
+        os.close(directory)
+    line.settimeout(DEADLINE)
+    return line
+
+
+def engine_of(state):
+    """The process that runs the engine of this profile, or None."""
+    line = connect(state)
+    if line is None:
+        return None
+    with line:
+        return struct.unpack('3i', line.getsockopt(
+            socket.SOL_SOCKET, socket.SO_PEERCRED, 12))[0]
+
+
+def is_running(pid):
+    try:
+        with open('/proc/%d/stat' % pid) as f:
+            fields = f.read().rsplit(')', 1)[1].split()
+        return fields[0] != 'Z' or int(fields[17]) > 1  # threads
+    except OSError:
+        return False
+
+
+def end_engines(top):
+    """Those that screens have left running, with profiles below `top`."""
+    for folder, _, names in os.walk(top):
+        pid = engine_of(folder) if 'socket' in names else None
+        if pid:
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(pid, signal.SIGCONT)
+                os.kill(pid, signal.SIGTERM)
+            wait_for(lambda: not is_running(pid), 'an engine to end')
 
 
 class Tracker:
@@ -266,6 +313,7 @@ class Lab:
                 print('--- tracker log ---\n' + self.tracker.log()[-4000:])
                 for client in self.clients:
                     print('--- log of %s ---\n%s' % (client.name, client.log()[-4000:]))
+            end_engines(self.dir)
             shutil.rmtree(self.dir, ignore_errors=True)
 
     def tracker_options(self):
@@ -308,6 +356,7 @@ class HomeLab(Lab):
             for client in self.clients:
                 client.kill()
                 self.operate(client, 'stop')
+            end_engines(self.dir)
             shutil.rmtree(self.dir, ignore_errors=True)
 
     def tracker_options(self):

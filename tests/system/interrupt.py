@@ -13,7 +13,8 @@ import subprocess
 import threading
 import time
 
-from clientlib import BUILD, DEADLINE, Failure, Lab, check, make_file, run, wait_for
+from clientlib import (BUILD, DEADLINE, Failure, Lab, check, end_engines,
+                       make_file, run, wait_for)
 
 STOPS = int(os.environ.get('P2P_TEST_STOPS', 40))
 
@@ -190,6 +191,7 @@ def screen_that_starts(lab):
         status = p.wait(DEADLINE)
         reader.join()
         os.close(ours)
+        end_engines(lab.path('bob'))
         if status != 0:
             raise Failure('the status is %d' % status)
     print('ok: a screen that just starts ends in order')

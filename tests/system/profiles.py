@@ -60,11 +60,10 @@ def listening(pid):
 
 def second(lab, profile):
     """Another one with a profile that is in use."""
-    status, out, errors = One(lab, profile, '-l', '127.0.0.1:0').end()
-    error = json.loads(out)['error']
-    check(status == 1 and error['code'] == 'busy' and
-          '--profile' in error['message'] and errors == '',
-          'a profile in use: %s' % error['message'])
+    one = One(lab, profile, '-l', '127.0.0.1:0')
+    check(one.do('whoami')['user'] == profile and not listening(one.process.pid),
+          'a profile in use is served by the engine that it has')
+    one.process.communicate(b'exit\n', timeout=DEADLINE)
 
 
 def main():

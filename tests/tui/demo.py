@@ -45,9 +45,15 @@ def main():
         print('ok: who tries something is told what it is')
         screen.keys('Escape')
         screen.wait('Cancel', gone=True)
+        screen.keys(':', 'theme light', 'Enter')
+        screen.wait('Changed for this run')
+        screen.keys('?', '/rem')
+        screen.wait('remove_member')
+        screen.leave_dialog('remove_member')
         screen.keys('q')
         check(screen.wait_end() == 0, 'it ends when asked to')
-        check(os.listdir(screen.home) == [], 'it has written nothing')
+        check(os.listdir(screen.home) == [] and os.path.getsize(lab.config) == 0,
+              'it has written nothing')
 
 
 if __name__ == '__main__':

@@ -92,7 +92,7 @@ def tell_story(lab, bob, film):
     bob.wait(BIG + r' .* 100% .*sharing')
     film.do('upload_file %s film-club' % clientlib.make_file(
         os.path.join(film.home, 'poster.pdf'), 900000, 6))
-    bob.type('q')
+    bob.keys(':', 'quit', 'Enter')
     if bob.wait_end() != 0:
         raise clientlib.Failure('p2ptui ended badly')
 

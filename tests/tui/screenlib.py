@@ -67,6 +67,7 @@ class Stage:
         self.tmux('kill-server', check=False)
         for screen in self.screens:
             screen.close()
+            clientlib.end_engines(screen.state)
 
     def tmux(self, *arguments, check=True):
         done = subprocess.run(['tmux', '-S', self.socket, '-f', os.devnull,
@@ -104,6 +105,9 @@ class Screen:
         self.size = size
         self.home = stage.lab.path(name + '-home')
         os.makedirs(self.home, exist_ok=True)
+        self.state = (options[options.index('--state-dir') + 1]
+                      if '--state-dir' in options
+                      else self.home + '/.local/state/p2ptui/default')
         pipe = stage.lab.path(name + '-frames')
         if not os.path.exists(pipe):
             os.mkfifo(pipe)
@@ -176,6 +180,10 @@ class Screen:
             with open('/proc/%s/task/%s/children' % (shell, shell)) as f:
                 return f.read().split()
         return int(clientlib.wait_for(child, self.name + ' to run')[0])
+
+    def engine(self):
+        """The process that does its work, or None."""
+        return clientlib.engine_of(self.state)
 
     def exit_status(self):
         """As text with an end of line; empty before the end."""

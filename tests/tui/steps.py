@@ -173,10 +173,10 @@ def press_until_shown(screen, key, pattern):
 
 
 def quit_all(*screens):
-    """Asked first by a screen from which somebody took a file until now."""
+    """With their engines. A screen from which somebody takes a file asks."""
     question = r'Quit p2ptui\?'
     for screen in screens:
-        screen.keys('F10')
+        screen.keys(':', 'quit', 'Enter')
         clientlib.wait_for(lambda: screen.has_ended() or
                            re.search(question, screen.text()),
                            screen.name + ' to end or to ask')

@@ -181,6 +181,8 @@ def main():
         owner_leaves(alice, clients)
         group_is_deleted(alice)
         alice.keys('F10')
+        alice.wait('p2ptui runs on')
+        alice.keys('e')
         check(alice.wait_end() == 0, 'alice quit')
 
 

@@ -53,7 +53,7 @@ class SlowGiver:
     """A giver who is stopped, but for moments."""
 
     def __init__(self, screen, taker):
-        self.process = screen.pid()
+        self.process = screen.engine()
         self.taker = taker
 
     def stop(self):

@@ -34,6 +34,7 @@
 #include "tui/screen/menu.h"
 #include "tui/command/perform.h"
 #include "tui/screen/screen.h"
+#include "tui/setting/options.h"
 #include "tui/setting/setting.h"
 #include "tui/ui/ui.h"
 #include "util/err.h"
@@ -160,12 +161,16 @@ static void (*const places[])(void) = {
 
 static void open_at(void (*place)(void))
 {
+    static struct options options;
+
     settings_init(&settings);
     settings.path = mem_printf("%s/p2ptui.conf", scratch);
     files_slice(0);
     stage_open_settings(&s, GLYPH_FULL, &settings);
     s.setup.files = &files_source;
     s.setup.home = "/home/alice";
+    options.state_dir = scratch;
+    s.setup.options = &options;
     place();
     stage_answer_all(&s);
 }
@@ -494,6 +499,7 @@ static const struct {
     {"--uses=N", "--uses 5"},
     {"--for=TIME", "--for=30d"},
     {"LINE", FIXTURE_LINE},
+    {"ON_OR_OFF", "off"},
     {"WORD", "tugad"},
     {"NUMBERS", FIXTURE_NUMBERS},
     {"ID", "7f3a9010"},
@@ -611,7 +617,7 @@ static const struct {
     {"Log out", "account.logout", NULL},
     {"Settings", "view.settings", NULL}, /* one entry, in View */
     {"To the shell", "screen.suspend", NULL},
-    {"Quit", "screen.quit", NULL},
+    {"Quit", "screen.quit_all", NULL},
     {"All groups", "group.list", NULL},
     {"My groups", "group.mine", NULL},
     {"Create...", "group.create", NULL},

@@ -92,7 +92,7 @@ static void menu_key_jumps(void **state)
     menu_open(&m, ACTION_MENU_ACCOUNT);
     a = menu_key(&m, 'q');
     assert_non_null(a);
-    assert_string_equal(a->id, "screen.quit");
+    assert_string_equal(a->id, "screen.quit_all");
     menu_open(&m, ACTION_MENU_ACCOUNT);
     assert_null(menu_key(&m, 'l')); /* Log in, Log out */
     assert_true(m.open);

@@ -124,9 +124,30 @@ static void outside_title_of_downloads(void **state)
     stage_close(&stage);
 }
 
+static bool shows_progress(const char *term, const char *program,
+                           const char *version)
+{
+    setenv("TERM", term, 1);
+    setenv("TERM_PROGRAM", program, 1);
+    setenv("TERM_PROGRAM_VERSION", version, 1);
+    return osc_shows_progress(getenv);
+}
+
+static void osc_shows_progress_only_where_known(void **state)
+{
+    (void)state;
+    setenv("VTE_VERSION", "8000", 1); /* inherited by all of these */
+    assert_true(shows_progress("xterm-256color", "iTerm.app", "3.6.10"));
+    assert_false(shows_progress("xterm-256color", "iTerm.app", "3.5.14"));
+    assert_false(shows_progress("xterm-256color", "vscode", "9"));
+    assert_false(shows_progress("screen", "ghostty", "1.2.0"));
+    assert_true(shows_progress("xterm-ghostty", "ghostty", "1.2.0"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(osc_shows_progress_only_where_known),
         cmocka_unit_test(osc_copy_is_base64),
         cmocka_unit_test(osc_text_of_others_is_safe),
         cmocka_unit_test(osc_call_forms),

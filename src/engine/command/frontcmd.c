@@ -19,12 +19,19 @@
 #include "util/text.h"
 #include "util/units.h"
 
-static bool has_other_pin(const struct contact *named, const struct uplink *u)
+/* Lines carry the first half of a pin, so that is what counts. A tracker that
+ * was never met will have to show it. */
+static bool has_other_pin(struct core *c, size_t n, const struct contact *named)
 {
+    const char *known = uplink_known_pin(session_uplink(c->session, n));
     char hex[SESSION_PIN_SIZE];
 
+    if (known == NULL) {
+        session_expect(c->session, n, named->pin);
+        return false;
+    }
     hex_encode(named->pin, sizeof named->pin, hex);
-    return named->has_pin && !text_equal(hex, uplink_known_pin(u));
+    return strncmp(hex, known, sizeof hex / 2) != 0;
 }
 
 static int check_trackers(struct core *c, const char *lines, struct err *e)
@@ -37,7 +44,11 @@ static int check_trackers(struct core *c, const char *lines, struct err *e)
         return count;
     }
     if (c->session == NULL) {
-        c->on_first_tracker(c, &named[0]);
+        struct contact first = named[0];
+
+        first.has_half_pin = first.has_pin;
+        first.has_pin = false;
+        c->on_first_tracker(c, &first);
     }
     for (int i = 0; i < count; i++) {
         size_t n = session_find(c->session, &named[i]);
@@ -45,7 +56,7 @@ static int check_trackers(struct core *c, const char *lines, struct err *e)
         if (n >= session_count(c->session)) {
             continue;
         }
-        if (has_other_pin(&named[i], session_uplink(c->session, n))) {
+        if (named[i].has_pin && has_other_pin(c, n, &named[i])) {
             return err_set(e, P2P_EPIN,
                            _("p2ptui runs already, and knows %s by another "
                              "pin; 'p2ptui -c quit' ends it"),
@@ -68,7 +79,7 @@ void frontcmd_attach(struct core *c, const struct command *command)
     int rv = command->text != NULL ? check_trackers(c, command->text, &e) : 0;
 
     if (command->path != NULL && command->path[0] == '/' &&
-        (!c->is_dir_named || command->number != COMMAND_USUAL_PLACE)) {
+        (!c->is_dir_named || (command->number & COMMAND_USUAL_PLACE) == 0)) {
         mem_set_string(&f->download_dir, command->path);
     }
     core_post_session(c);

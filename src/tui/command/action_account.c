@@ -8,6 +8,7 @@
 #include "tui/command/action.h"
 #include "tui/form/confirm.h"
 #include "tui/form/form.h"
+#include "tui/form/leaving.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
 #include "tui/widget/dialog.h"
@@ -241,23 +242,49 @@ static bool on_quit(struct ui *ui, struct dialog *d, int button)
     return true;
 }
 
-static void quit(struct ui *ui)
+static bool on_quit_all(struct ui *ui, struct dialog *d, int button)
+{
+    ui->ends_engine = button == CONFIRM_YES;
+    return on_quit(ui, d, button);
+}
+
+static void ask_to_quit(struct ui *ui, dialog_button_cb *on_button)
 {
     struct running n = running_now(ui);
     struct dialog *d;
 
     if (n.loading + n.hashing + n.giving == 0 ||
         !settings_on(ui->setup->settings, SETTING_ASK_QUIT)) {
-        ui_quit(ui);
+        on_button(ui, NULL, CONFIRM_YES);
         return;
     }
     d = confirm_new(mem_strdup(_("Quit p2ptui?")), NULL, 0);
     list_running(d, &n);
-    d->after = _("To keep sharing after you close the terminal, start "
-                 "p2ptui inside tmux, or run p2ptui --headless as a "
-                 "service.");
-    d->on_button = on_quit;
+    d->after = ui_runs_on(ui)
+                   ? _("The key q leaves the screen, and all of it runs on.")
+                   : _("To keep sharing after you close the terminal, run "
+                       "p2ptui --background.");
+    d->on_button = on_button;
     confirm_open(ui, d, _("Quit"), _("Stay"));
+}
+
+static void leave(struct ui *ui)
+{
+    if (ui_runs_on(ui)) {
+        leaving_begin(ui);
+    } else {
+        ask_to_quit(ui, on_quit);
+    }
+}
+
+static void quit(struct ui *ui)
+{
+    ask_to_quit(ui, on_quit_all);
+}
+
+static void autostart(struct ui *ui, const struct command *c)
+{
+    leaving_autostart(ui, c->text);
 }
 
 /* ---- The rows ----------------------------------------------------------- */
@@ -325,8 +352,16 @@ static const struct action rows[] = {
      "suspend", NULL, "",
      N_("stop the screen and go to the shell; 'fg' comes back"),
      ACTION_ANYWHERE, ACTION_LOCAL, .separator = true, .wish = UI_SUSPEND},
-    {"screen.quit", ACTION_MENU_ACCOUNT, N_("Quit"), "q F10", NULL,
-     "quit", "exit", "",
+    {"account.autostart", ACTION_MENU_ACCOUNT, N_("Autostart..."), NULL, NULL,
+     "autostart", NULL, "[ON_OR_OFF]",
+     N_("whether p2ptui starts with this computer: on or off"),
+     ACTION_ANYWHERE, ACTION_LOCAL, .run = autostart},
+    {"screen.quit", ACTION_MENU_ACCOUNT, N_("Leave the screen"), "q F10", NULL,
+     "exit", NULL, "",
+     N_("end this screen or script; what runs in the background goes on"),
+     ACTION_ANYWHERE, ACTION_LOCAL, .act = leave},
+    {"screen.quit_all", ACTION_MENU_ACCOUNT, N_("Quit"), NULL, NULL,
+     "quit", NULL, "",
      N_("stop everything cleanly and leave; it goes on at the next start"),
      ACTION_ANYWHERE, ACTION_LOCAL, .act = quit},
 };

@@ -293,6 +293,15 @@ void sharing_start(struct ui *ui)
     }
 }
 
+void sharing_hand_over(struct ui *ui)
+{
+    for (size_t i = 0; ui->sharing != NULL && i < ui->sharing->count; i++) {
+        if (ui->sharing->items[i].state == SHARING_WAITS) {
+            send_item(ui, &ui->sharing->items[i]);
+        }
+    }
+}
+
 void sharing_skip(struct ui *ui, size_t index)
 {
     struct sharing_item *item = &ui->sharing->items[index];

@@ -63,6 +63,9 @@ void sharing_add(struct ui *ui, const char *path, const char *group,
                  int64_t piece_length, uint64_t size, bool is_directory);
 void sharing_start(struct ui *ui);
 
+/* The screen goes: the engine gets all that still wait. */
+void sharing_hand_over(struct ui *ui);
+
 /* Leave out one item (not: what is done), or all that is not finished. */
 void sharing_skip(struct ui *ui, size_t index);
 void sharing_skip_all(struct ui *ui);

@@ -19,7 +19,7 @@
 #include "tui/command/lineparse.h"
 #include "tui/plain/askpass.h"
 #include "tui/plain/plainout.h"
-#include "tui/setting/setting_store.h"
+#include "tui/plain/plainset.h"
 #include "tui/ui/argument.h"
 #include "tui/ui/wording.h"
 #include "tui/plain/guide.h"
@@ -65,7 +65,9 @@ struct plain {
     bool has_live_line;   /* a progress line stands on the terminal */
     bool input_is_tty, error_is_tty;
     int status;
-    bool leaving; /* QUIT was sent */
+    bool leaving;     /* QUIT was sent */
+    bool ends_engine; /* also one that others use */
+    bool runs_on;     /* the engine, after this */
     bool stopped;
     bool interrupted; /* by SIGINT: the exit status says so */
     bool skips_line;  /* the rest of a line that was too long */
@@ -246,6 +248,7 @@ static void leave(struct plain *p)
     }
     p->leaving = true;
     c = command_new(COMMAND_QUIT, link_next_request(p->link));
+    c->number = p->ends_engine ? 0 : COMMAND_ONLY_ME;
     if (!link_send(p->link, c)) {
         command_free(c);
         p->stopped = true; /* the queue is full: the engine does not listen */
@@ -302,65 +305,32 @@ static void do_version(struct plain *p, const struct lineparse *line)
     event_free(e);
 }
 
-/* ---- Settings ---------------------------------------------------------- */
-
-/* One of them, or all with SETTING_COUNT. */
-static void show_settings(struct plain *p, const char *name,
-                          enum setting_id only)
+static void do_set(struct plain *p, const struct lineparse *line)
 {
-    const struct settings *s = p->setup->settings;
-    struct event *e = event_new(EVENT_REPLY);
+    struct event *e;
     struct buf b;
 
-    if (p->setup->json) {
-        plainout_add_settings(e, s, only);
-        print_event(p, name, e);
-    } else {
-        buf_init(&b, PLAIN_OUTPUT_MAX);
-        if (only == SETTING_COUNT) {
-            settings_print(s, &b);
-        } else {
-            settings_print_one(s, only, &b);
-        }
-        end_live_line(p);
-        write_out(p, 1, &b);
-        buf_close(&b);
-    }
+    buf_init(&b, PLAIN_OUTPUT_MAX);
+    e = plainset_run(p->setup->options, p->link, line, &b);
+    print_event(p, line->action->command, e);
+    write_out(p, 1, &b);
+    buf_close(&b);
     event_free(e);
 }
 
-/* "set [KEY] [VALUE]", "unset KEY", "theme THEME" */
-static void do_set(struct plain *p, const struct lineparse *line)
+static void do_autostart(struct plain *p, const struct lineparse *line)
 {
-    bool theme = argument_has(line->action->arguments, "THEME");
-    const char *name = line->action->command;
-    const char *key =
-        theme ? setting_at(SETTING_THEME)->key : line->command->name;
-    const char *value = line->command->text;
-    enum setting_id id = key == NULL ? SETTING_COUNT : setting_find(key);
-    struct err e = {0};
-    int rv;
+    struct event *e =
+        plainset_autostart(p->setup->options, line->command->text);
 
-    if (key != NULL && id == SETTING_COUNT) {
-        fail(p, name, P2P_EUSAGE,
-             _("there is no such setting; 'set' shows "
-               "all"));
-    } else if (value == NULL &&
-               argument_has(line->action->arguments, "VALUE")) {
-        show_settings(p, name, id);
-    } else {
-        rv = setting_store(p->setup->settings, id, value, &e);
-        if (rv < 0) {
-            fail(p, name, rv, e.text);
-        } else {
-            succeed(p, name);
-        }
-    }
+    print_event(p, line->action->command, e);
+    event_free(e);
 }
 
 static void do_quit(struct plain *p, const struct lineparse *line)
 {
     succeed(p, line->action->command);
+    p->ends_engine = line->action == action_find("screen.quit_all");
     leave(p);
 }
 
@@ -394,6 +364,8 @@ static local_fn *find_local(const struct action *a)
         local_fn *run;
     } locals[] = {
         {"screen.quit", do_quit},
+        {"screen.quit_all", do_quit},
+        {"account.autostart", do_autostart},
         {"help.commands", do_help},
         {"group.use", do_use},
         {"help.version", do_version},
@@ -542,6 +514,11 @@ static void say_timed_out(const struct plain *p, struct event *e)
 {
     e->code = P2P_ETIMEDOUT;
     free(e->text);
+    if (p->runs_on) {
+        e->text = mem_strdup(_(
+            "waited long enough; a download goes on in the p2ptui that runs"));
+        return;
+    }
     e->text = mem_printf(
         ngettext(
             "given up after %ld second; what was begun goes on at the next "
@@ -699,6 +676,9 @@ static void on_event(struct plain *p, struct event *e)
         break;
     case EVENT_NOTICE:
         on_notice(p, e);
+        break;
+    case EVENT_SESSION:
+        p->runs_on = e->session.runs_on;
         break;
     case EVENT_STOPPED:
         p->stopped = true;
@@ -982,6 +962,9 @@ int plain_run(const struct plain_setup *setup)
     }
     if (p.waiting != 0) { /* the engine ended without an answer */
         fail(&p, p.command, P2P_ECANCELED, _("p2ptui was stopped"));
+    } else if (!p.leaving && p.status == 0 &&
+               p.next_command < setup->command_count) {
+        fail(&p, NULL, P2P_ECANCELED, _("p2ptui was stopped"));
     }
     say_held(&p);
     free(p.pin_error);

@@ -9,7 +9,7 @@
 #include <stddef.h>
 
 struct link;
-struct settings;
+struct options;
 
 struct plain_setup {
     struct link *link;           /* to a running engine; borrowed */
@@ -25,10 +25,10 @@ struct plain_setup {
     long timeout_s;            /* a command may take so long; 0: for ever */
     const char *password;      /* instead of asking; NULL: ask */
     const char *password_file; /* is to get a made-up one; or NULL */
-    struct settings *settings; /* shown and changed by "set" */
+    struct options *options;   /* for "set" and "autostart" */
 };
 
-/* Run, and stop the engine before returning. Returns the exit status: that of
+/* Run, and leave the engine before returning. Returns the exit status: that of
  * the command that failed (-c stops there) or of the last line. SIGINT gives a
  * running command up and leaves with 130; SIGTERM stops cleanly. Block these
  * and SIGHUP before the call, or one that comes early ends the process. */

@@ -342,6 +342,8 @@ const struct action *help_key(struct help *h, int key)
     } else if (key == KEY_ESCAPE ||
                ((key == 'q' || key == '?') && h->search.length == 0)) {
         h->open = false; /* q closes as long as no word is being typed */
+    } else if (key == '/' && h->search.length == 0) {
+        h->is_typing = true; /* as everywhere, it begins the search */
     } else if (!moves_by(h, key) && edit_key(&h->search, key)) {
         h->is_typing = true;
         search_changed(h);

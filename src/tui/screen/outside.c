@@ -13,6 +13,7 @@
 #include "tui/terminal/term.h"
 #include "tui/ui/argument.h"
 #include "tui/ui/ui.h"
+#include "util/clock.h"
 #include "util/intl.h"
 #include "util/mem.h"
 
@@ -22,6 +23,8 @@ void outside_init(struct outside *o, struct terminal *term,
     memset(o, 0, sizeof(*o));
     o->term = term;
     o->settings = settings;
+    o->percent = -1;
+    o->finished = clock_wall();
 }
 
 void outside_close(struct outside *o)
@@ -57,10 +60,10 @@ static void send(const struct outside *o, char *sequence)
 
 /* ---- Title ------------------------------------------------------------ */
 
-char *outside_make_title(const struct ui *ui)
+/* How many are loaded, which one first, and how far all of them are. */
+static unsigned sum_up(const struct ui *ui, const char **name, int *percent)
 {
     const struct rows *r = model_rows(&ui->model, ROWS_TRANSFERS);
-    const struct row_transfer *first = NULL;
     uint64_t have = 0, size = 0;
     unsigned count = 0;
     size_t i;
@@ -69,21 +72,29 @@ char *outside_make_title(const struct ui *ui)
         const struct row_transfer *t = &r->transfers[i];
 
         if (t->state == TRANSFER_LOADING) {
-            first = count == 0 ? t : first;
+            *name = count == 0 ? t->name : *name;
             count++;
             have += t->have;
             size += t->size;
         }
     }
+    *percent = count > 0 ? draw_percent(have, size) : -1;
+    return count;
+}
+
+char *outside_make_title(const struct ui *ui)
+{
+    const char *name = NULL;
+    int percent;
+    unsigned count = sum_up(ui, &name, &percent);
+
     if (count == 0) {
         return mem_strdup("p2ptui");
     }
     if (count == 1) {
-        return mem_printf("p2ptui %d%% %s", draw_percent(have, size),
-                          first->name);
+        return mem_printf("p2ptui %d%% %s", percent, name);
     }
-    return mem_printf(_("p2ptui %d%% of %u downloads"),
-                      draw_percent(have, size), count);
+    return mem_printf(_("p2ptui %d%% of %u downloads"), percent, count);
 }
 
 static bool has_title(const struct outside *o)
@@ -113,6 +124,27 @@ static void wish_title(struct outside *o, const struct ui *ui)
     } else {
         free(title);
     }
+}
+
+/* Some terminals take it away when it is not repeated. */
+static void show_progress(struct outside *o, const struct ui *ui)
+{
+    const char *name = NULL;
+    char *sequence;
+    int percent = -1;
+
+    if (has_title(o) && osc_shows_progress(getenv)) {
+        sum_up(ui, &name, &percent);
+    }
+    if (percent == o->percent &&
+        (percent < 0 || ui->now_ms < o->percent_ms + OUTSIDE_LONG_MS)) {
+        return;
+    }
+    sequence = osc_progress(percent);
+    term_send_progress(o->term, sequence);
+    free(sequence);
+    o->percent = percent;
+    o->percent_ms = ui->now_ms;
 }
 
 int64_t outside_due_ms(const struct outside *o)
@@ -251,6 +283,25 @@ static void call(const struct outside *o, const char *text)
     }
 }
 
+/* Who has waited only a moment still looks, unless he is always to be called.
+ */
+static void wish_call_when_done(struct outside *o, struct ui *ui)
+{
+    const struct rows *r = model_rows(&ui->model, ROWS_TRANSFERS);
+    bool always =
+        settings_choice(o->settings, SETTING_NOTICE_WHEN) == WHEN_ALWAYS;
+
+    for (size_t i = 0; i < r->count && ui->wants_call == NULL; i++) {
+        const struct row_transfer *t = &r->transfers[i];
+
+        if (t->finished > o->finished &&
+            (always || t->took_ms > OUTSIDE_LONG_MS)) {
+            o->finished = t->finished;
+            ui->wants_call = mem_printf(_("%s is downloaded"), t->name);
+        }
+    }
+}
+
 /* ---- What the screen wants -------------------------------------------- */
 
 void outside_follow(struct outside *o, struct ui *ui)
@@ -262,6 +313,7 @@ void outside_follow(struct outside *o, struct ui *ui)
         copy(o, ui, text);
         mem_free_secret(text); /* an invitation may be among it */
     }
+    wish_call_when_done(o, ui);
     if (ui->wants_call != NULL) {
         if (is_wanted(o, ui->now_ms)) {
             call(o, ui->wants_call);
@@ -269,6 +321,7 @@ void outside_follow(struct outside *o, struct ui *ui)
         free(ui->wants_call);
         ui->wants_call = NULL;
     }
+    show_progress(o, ui);
     wish_title(o, ui);
     outside_tick(o, ui->now_ms);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* outside: what the screen tells the terminal beside its cells: the title of
- * the window, text to copy, and calls when somebody waits or something failed.
+ * the window, progress in its tab, text to copy, and calls when somebody waits,
+ * a download is done or something failed.
  * As the settings say; on the screen's thread.
  */
 #ifndef P2P_TUI_OUTSIDE_H
@@ -15,6 +16,7 @@ struct ui;
 
 enum {
     OUTSIDE_TITLE_MS = 1000, /* between two titles, at least */
+    OUTSIDE_LONG_MS = 10000, /* a download that took longer calls */
     OUTSIDE_AWAY_MS = 60000, /* no key for so long: nobody looks, when the
                                 terminal does not say */
 };
@@ -28,6 +30,9 @@ struct outside {
     char *next_title;                /* owned; waits for its time */
     int64_t title_ms;                /* when the last one was sent */
     int64_t key_ms;                  /* of the last key; 0: none yet */
+    int percent;                     /* shown in the tab; -1: nothing */
+    int64_t percent_ms;              /* when that was sent */
+    int64_t finished; /* downloads until then have called, or are old */
     enum outside_focus focus;
 };
 

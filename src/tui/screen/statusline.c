@@ -241,7 +241,7 @@ static int draw_sentence(const struct ui *ui, struct canvas *c, int y,
     char said[WORDING_SENTENCE];
     int x = c->width < STATUS_TIGHT ? 0 : 1, room = 0;
 
-    if (ui->wants_quit) {
+    if (ui->wants_quit && !ui_runs_on(ui)) {
         const char *text =
             _("Stopping: leaving the swarms, writing what is loaded");
 

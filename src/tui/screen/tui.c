@@ -458,6 +458,7 @@ static void turn(struct tui *t)
     }
     if (fds[1].revents != 0) {
         read_events(t);
+        ui_send_waiting(ui);
     }
     screen_tick(t->screen, clock_now_ms());
     outside_tick(&t->outside, clock_now_ms());
@@ -504,6 +505,7 @@ int tui_run(struct link *link, const struct tui_setup *setup, struct err *e)
     }
     cells_close(&t.cells);
     rv = screen_ui(t.screen)->wants_demo && !t.gone ? TUI_WANTS_DEMO : 0;
+    rv = ui_runs_on(screen_ui(t.screen)) ? TUI_RUNS_ON : rv;
     screen_free(t.screen);
     return rv;
 }

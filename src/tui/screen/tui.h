@@ -8,7 +8,10 @@
 struct err;
 struct link;
 
-enum { TUI_WANTS_DEMO = 1 /* as 0, and the user asks for the demo */ };
+enum {
+    TUI_WANTS_DEMO = 1, /* as 0, and the user asks for the demo */
+    TUI_RUNS_ON,        /* as 0, and the engine stays */
+};
 
 /* Take the terminal over and run. Signals must be unblocked in this thread
  * and blocked in all others. The locale is set.

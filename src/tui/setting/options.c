@@ -29,6 +29,7 @@ enum {
     OPT_PRINT_CONFIG,
     OPT_PLAIN,
     OPT_HEADLESS,
+    OPT_BACKGROUND,
     OPT_JSON,
     OPT_TIMEOUT,
     OPT_PASSWORD_FILE,
@@ -70,6 +71,8 @@ static const struct option_entry {
     {OPT_PLAIN, "plain", NULL, N_("commands line by line from standard input")},
     {OPT_HEADLESS, "headless", NULL,
      N_("no screen: run the -c commands, then serve until SIGTERM")},
+    {OPT_BACKGROUND, "background", NULL,
+     N_("serve in the background, unless it runs already")},
     {OPT_JSON, "json", NULL, N_("print one JSON object for each command")},
     {OPT_TIMEOUT, "timeout", "SECONDS",
      N_("give a command up that takes longer; exit status 7")},
@@ -410,6 +413,9 @@ static int apply(struct reading *r, int value, const char *text, struct err *e)
     case OPT_HEADLESS:
         r->headless = true;
         return 0;
+    case OPT_BACKGROUND:
+        r->headless = o->in_background = o->quiet = true;
+        return 0;
     case OPT_JSON:
         o->json = true;
         return 0;
@@ -528,6 +534,7 @@ static int read_files(struct reading *r, struct err *e)
     char *home;
     int rv;
 
+    r->o->has_config = r->no_config || r->config != NULL;
     if (r->no_config) {
         return 0; /* and nothing is kept */
     }

@@ -43,6 +43,8 @@ struct options {
     char *demo;       /* recording to play, absolute; or NULL */
     char *record;     /* file to make, absolute; or NULL */
     bool json, quiet;
+    bool in_background;       /* OPTIONS_HEADLESS, in a process of its own */
+    bool has_config;          /* settings.path was named, or --no-config */
     long timeout_s;           /* a command may take so long; 0: for ever */
     struct settings settings; /* with all of the above that may be kept */
     char *password_file;      /* that was named, and is not there yet */

@@ -160,7 +160,7 @@ static const struct setting table[SETTING_COUNT] = {
         NULL, SECTION_KEYS, SETTING_BOOL, 0, 0, true},
     [SETTING_ASK_QUIT] = {
         "keys.ask-quit", NULL, "on", N_("Ask before quitting"), N_("while transfers run"),
-        N_("Asks before q ends what is loaded or shared. It goes on at the next start in any case."),
+        N_("Asks before quit ends what is loaded or shared. It goes on at the next start in any case."),
         NULL, SECTION_KEYS, SETTING_BOOL, 0, 0, true},
 
     /* ---- Downloads ---- */
@@ -228,6 +228,10 @@ static const struct setting table[SETTING_COUNT] = {
         NULL, SECTION_TRACKERS, SETTING_PATH, 0, 0, false},
 
     /* ---- Sharing ---- */
+    [SETTING_RUN_ON] = {
+        "share.run-on", NULL, "on", N_("Run on after q"), "",
+        N_("Files are loaded and shared when the screen is closed, until the command quit."),
+        NULL, SECTION_SHARING, SETTING_BOOL, 0, 0, false},
     [SETTING_ASK_STOP] = {
         "share.ask-stop", NULL, "on", N_("Ask before stopping"), "",
         N_("Asks before you stop sharing a file."),
@@ -240,7 +244,7 @@ static const struct setting table[SETTING_COUNT] = {
     /* ---- Notices ---- */
     [SETTING_NOTICE_WHEN] = {
         "notice.when", NULL, "unfocused", N_("Call me"), "",
-        N_("When the terminal calls you: somebody waits for you, or something failed."),
+        N_("When the terminal calls you: somebody waits, a download is done, or something failed."),
         notice_times, SECTION_NOTICES, SETTING_CHOICE, 0, 0, true},
     [SETTING_NOTICE_HOW] = {
         "notice.how", NULL, "bell", N_("By"), "",

@@ -30,6 +30,43 @@ bool osc_is_understood(const char *term)
     return term != NULL && strcmp(term, "st") == 0;
 }
 
+bool osc_shows_progress(char *(*variable)(const char *name))
+{
+    static const struct {
+        const char *program;          /* its TERM_PROGRAM; NULL: it sets none */
+        const char *variable, *least; /* version */
+    } able[] = {
+        {NULL, "WT_SESSION", ""},
+        {NULL, "ConEmuPID", ""},
+        {NULL, "VTE_VERSION", "8000"},
+        {"ghostty", "TERM_PROGRAM_VERSION", "1.2"},
+        {"iTerm.app", "TERM_PROGRAM_VERSION", "3.6.6"},
+    };
+    const char *term = variable("TERM");
+
+    /* Variables are inherited by tmux, and by terminals that were started from
+     * another one. */
+    if (!text_equal(term, "xterm-256color") &&
+        !text_equal(term, "xterm-ghostty")) {
+        return false;
+    }
+    for (size_t i = 0; i < sizeof able / sizeof able[0]; i++) {
+        const char *version = variable(able[i].variable);
+
+        if (text_equal(variable("TERM_PROGRAM"), able[i].program) &&
+            version != NULL && strverscmp(version, able[i].least) >= 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+char *osc_progress(int percent)
+{
+    return percent < 0 ? mem_strdup(OSC_NO_PROGRESS)
+                       : mem_printf("\033]9;4;1;%d\a", percent);
+}
+
 char *osc_text(const char *text)
 {
     char *safe = text_safe_string(text);

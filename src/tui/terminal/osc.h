@@ -20,6 +20,12 @@ enum osc_call { OSC_BELL, OSC_9, OSC_777, OSC_99 };
  * Others could print them. */
 bool osc_is_understood(const char *term);
 
+/* Does it show progress in its tab (OSC 9;4)? Only those are believed that name
+ * themselves in the environment: others make a notification of each step. */
+bool osc_shows_progress(char *(*variable)(const char *name));
+
+#define OSC_NO_PROGRESS "\033]9;4;0\a"
+
 /* Each returns new memory; free() it. */
 
 /* `title` in the window's title. */
@@ -28,6 +34,8 @@ char *osc_title(const char *title);
 /* `text` into the clipboard (OSC 52); NULL when it is longer than
  * OSC_COPY_MAX. It is never read. */
 char *osc_copy(const char *text);
+
+char *osc_progress(int percent); /* below 0: none */
 
 char *osc_call(enum osc_call how, const char *text);
 

@@ -21,6 +21,7 @@
 #include "tui/terminal/cell.h"
 #include "tui/terminal/input.h"
 #include "tui/terminal/key.h"
+#include "tui/terminal/osc.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
@@ -68,7 +69,8 @@ static struct {
     char restore[TERM_RESTORE_MAX]; /* bytes that undo all modes */
     size_t restore_size;
     size_t show_at, show_size; /* those of `restore` that show the cursor */
-    bool has_title; /* ours is shown; TITLE_BACK is among `restore` */
+    bool has_title;    /* ours is shown; TITLE_BACK is among `restore` */
+    bool has_progress; /* likewise OSC_NO_PROGRESS */
     char crash[TERM_CRASH_MAX];
     size_t crash_size;
     int crash_fd;
@@ -204,6 +206,7 @@ static void prepare_restore(void)
 {
     own.restore_size = 0;
     own.has_title = false;
+    own.has_progress = false;
     add_restore(MOUSE_AND_PASTE_OFF);
     add_restore(capability("sgr0"));
     add_restore(capability("rmacs"));
@@ -361,6 +364,9 @@ static void switch_extras(struct terminal *t, bool on)
                   : 0,
               NULL);
     send(on ? PASTE_AND_FOCUS_ON : MOUSE_AND_PASTE_OFF);
+    if (own.has_progress && !on) {
+        send(OSC_NO_PROGRESS);
+    }
     if (own.has_title) {
         send(on ? TITLE_KEEP : TITLE_BACK);
     }
@@ -370,6 +376,15 @@ void term_send(struct terminal *t, const char *sequence)
 {
     (void)t;
     send(sequence);
+}
+
+void term_send_progress(struct terminal *t, const char *sequence)
+{
+    if (!own.has_progress) {
+        add_restore(OSC_NO_PROGRESS);
+        own.has_progress = true;
+    }
+    term_send(t, sequence);
 }
 
 void term_send_title(struct terminal *t, const char *sequence)

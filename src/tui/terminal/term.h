@@ -87,6 +87,9 @@ void term_send(struct terminal *t, const char *sequence);
 /* The same for a title: the one before comes back at the end. */
 void term_send_title(struct terminal *t, const char *sequence);
 
+/* The same for progress in its tab, which is taken away again. */
+void term_send_progress(struct terminal *t, const char *sequence);
+
 bool term_has_mouse(const struct terminal *t);
 void term_set_mouse(struct terminal *t, bool on);
 

@@ -8,6 +8,7 @@
 #include <stdint.h>
 
 struct browser_source;
+struct options;
 struct recorder;
 struct settings;
 
@@ -23,10 +24,11 @@ struct tui_setup {
     const char *home;            /* "~" of the file browser; NULL: $HOME */
     const char *share_dir;       /* where it begins; NULL: the present one */
     const struct browser_source *files; /* NULL: those of this computer */
-    const char *history_path;    /* lines typed before; no file when NULL */
-    const char *log_path;        /* where standard error goes meanwhile */
-    struct settings *settings;   /* changed by the user; NULL: all built in */
-    const char *const *commands; /* run first, in order */
+    const char *history_path;      /* lines typed before; no file when NULL */
+    const char *log_path;          /* where standard error goes meanwhile */
+    struct settings *settings;     /* changed by the user; NULL: all built in */
+    const struct options *options; /* of this run; NULL: there is no profile */
+    const char *const *commands;   /* run first, in order */
     size_t command_count;
     struct recorder *recorder; /* is told every event; NULL: nobody is */
     int64_t now; /* the time that is shown, seconds since 1970; 0: the real */

@@ -81,7 +81,7 @@ void ui_free(struct ui *ui)
 
 /* The engine takes only so many commands at a time, and somebody marks
  * thousands of files: the others wait here, in their order. */
-static void send_waiting(struct ui *ui)
+void ui_send_waiting(struct ui *ui)
 {
     while (ui->unsent_first < ui->unsent_count &&
            link_send(ui->link, ui->unsent[ui->unsent_first])) {
@@ -97,7 +97,7 @@ static void send_in_turn(struct ui *ui, struct command *c)
     ui->unsent =
         mem_resize(ui->unsent, ui->unsent_count + 1, sizeof(*ui->unsent));
     ui->unsent[ui->unsent_count++] = c;
-    send_waiting(ui);
+    ui_send_waiting(ui);
 }
 
 struct ui_request *ui_send(struct ui *ui, struct command *c,
@@ -270,7 +270,7 @@ void ui_event(struct ui *ui, struct event *e)
 {
     record(ui, e);
     ui->dirty = true;
-    send_waiting(ui);
+    ui_send_waiting(ui);
     switch (e->kind) {
     case EVENT_REPLY:
         handle_reply(ui, e);
@@ -464,15 +464,27 @@ void ui_copy(struct ui *ui, const char *text)
     ui->dirty = true;
 }
 
+bool ui_runs_on(const struct ui *ui)
+{
+    return ui->model.session != NULL && ui->model.session->session.runs_on &&
+           !ui->ends_engine && !ui->setup->is_demo;
+}
+
 void ui_quit(struct ui *ui)
 {
+    struct command *c;
+
     if (ui->wants_quit) {
         ui->stopped = true;
         return;
     }
     ui->wants_quit = true;
     ui->dirty = true;
-    drop_waiting(ui); /* what has not begun need not begin */
+    if (!ui_runs_on(ui)) {
+        drop_waiting(ui); /* what has not begun need not begin */
+    }
     ui_visit(ui, NULL);
-    send_in_turn(ui, command_new(COMMAND_QUIT, link_next_request(ui->link)));
+    c = command_new(COMMAND_QUIT, link_next_request(ui->link));
+    c->number = ui->ends_engine ? 0 : COMMAND_ONLY_ME;
+    send_in_turn(ui, c);
 }

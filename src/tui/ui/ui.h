@@ -103,12 +103,13 @@ struct ui {
     int64_t now_ms;          /* of this turn, monotonic */
     int64_t frozen_wall;     /* 0, or the time that is shown instead of now */
     bool login_offered;
-    bool stale;      /* the model has changed: call update() before a look */
-    bool dirty;      /* draw when the frame limit allows */
-    bool urgent;     /* draw at once: a key was pressed */
-    bool wants_quit; /* COMMAND_QUIT was sent */
-    bool stopped;    /* the engine has ended */
-    unsigned wishes; /* UI_... bits, for who has the terminal */
+    bool stale;       /* the model has changed: call update() before a look */
+    bool dirty;       /* draw when the frame limit allows */
+    bool urgent;      /* draw at once: a key was pressed */
+    bool wants_quit;  /* COMMAND_QUIT was sent */
+    bool ends_engine; /* with it, also one that would run on */
+    bool stopped;     /* the engine has ended */
+    unsigned wishes;  /* UI_... bits, for who has the terminal */
     enum help_page wants_help;
     char *wants_word;         /* owned; what ":help WORD" asks about */
     const char *wants_action; /* its id: as if its key were pressed */
@@ -129,6 +130,9 @@ void ui_free(struct ui *ui);
  * the request. */
 struct ui_request *ui_send(struct ui *ui, struct command *c,
                            ui_reply_cb *on_reply);
+
+/* The link may have room again. */
+void ui_send_waiting(struct ui *ui);
 
 /* Takes `e`. */
 void ui_event(struct ui *ui, struct event *e);
@@ -177,7 +181,10 @@ int64_t ui_wall(const struct ui *ui); /* seconds since 1970, to be shown */
  * went. */
 void ui_copy(struct ui *ui, const char *text);
 
-/* Stop the engine and leave when it has ended; the second call leaves now. */
+/* Does the engine stay when this screen is left? */
+bool ui_runs_on(const struct ui *ui);
+
+/* Leave, when the engine knows it or has ended; the second call leaves now. */
 void ui_quit(struct ui *ui);
 
 #endif /* P2P_TUI_UI_H */

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "tui/ui/main_state.h"
+#include "tui/setting/launch.h"
 #include "tui/setting/setting_store.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
@@ -14,6 +15,8 @@
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/log.h"
+#include "util/mem.h"
+#include "util/text.h"
 #include "util/units.h"
 
 void adopt_everywhere(const struct settings *s)
@@ -70,6 +73,35 @@ static void say_saved(struct ui *ui, enum setting_id id)
     free(path);
 }
 
+static void tell_engine(struct ui *ui, enum setting_id id)
+{
+    struct command *c = launch_change(ui->setup->settings, id);
+
+    if (c != NULL) {
+        ui_send(ui, c, ui_ignore_reply);
+    }
+}
+
+/* The engine may have options of its own, so it hears only of changes. */
+static int reload(struct ui *ui, struct err *e)
+{
+    struct settings *s = ui->setup->settings;
+    char *before[SETTING_COUNT];
+    int rv;
+
+    for (enum setting_id id = 0; id < SETTING_COUNT; id++) {
+        before[id] = mem_strdup(settings_value(s, id));
+    }
+    rv = setting_store_reload(s, e);
+    for (enum setting_id id = 0; id < SETTING_COUNT; id++) {
+        if (!text_equal(before[id], settings_value(s, id))) {
+            tell_engine(ui, id);
+        }
+        free(before[id]);
+    }
+    return rv;
+}
+
 bool adopt_change(struct ui *ui, enum setting_id id, const char *text)
 {
     struct settings *s = ui->setup->settings;
@@ -87,6 +119,7 @@ bool adopt_change(struct ui *ui, enum setting_id id, const char *text)
         return false;
     }
     adopt_on_screen(ui, false);
+    tell_engine(ui, id);
     if (rv < 0) {
         ui_notice(ui, NOTICE_WARNING, "%s", e.text);
     } else {
@@ -103,7 +136,7 @@ void adopt_file(struct ui *ui)
     if (ui->setup->settings == NULL) {
         return;
     }
-    if (setting_store_reload(ui->setup->settings, &e) < 0) {
+    if (reload(ui, &e) < 0) {
         ui_notice(ui, NOTICE_ERROR, "%s", e.text);
         return;
     }

@@ -1,22 +1,18 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "tracker/userunit.h"
+#include "util/userunit.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
-#include "crypto/sha256.h"
 #include "util/child.h"
-#include "util/hex.h"
 #include "util/mem.h"
 
-enum {
-    USERUNIT_WAIT_MS = 30000,
-    USERUNIT_ID = 4, /* bytes of the directory's hash in the name */
-};
+enum { USERUNIT_WAIT_MS = 30000 };
 
 static bool run(const char *const *argv)
 {
@@ -26,10 +22,11 @@ static bool run(const char *const *argv)
            child_end(&c, USERUNIT_WAIT_MS) == 0;
 }
 
-static bool systemctl(const char *verb, const char *unit)
+static bool systemctl(const struct userunit *u, const char *verb,
+                      const char *unit)
 {
-    return run(
-        (const char *[]){"systemctl", "--user", verb, "--now", unit, NULL});
+    return run((const char *[]){"systemctl", "--user", verb,
+                                u->now ? "--now" : "--quiet", unit, NULL});
 }
 
 static bool has_manager(void)
@@ -43,14 +40,14 @@ static bool has_manager(void)
 }
 
 /* It lies with the data; enabling makes the links to it. */
-static char *path_of(const char *data_dir)
+static char *path_of(const struct userunit *u, const char *data_dir)
 {
-    uint8_t hash[SHA256_SIZE];
-    char id[2 * USERUNIT_ID + 1];
+    uint32_t id = UINT32_C(2166136261); /* FNV-1a */
 
-    sha256_digest(data_dir, strlen(data_dir), hash);
-    hex_encode(hash, USERUNIT_ID, id);
-    return mem_printf("%s/p2p-tracker-%s.service", data_dir, id);
+    for (const char *at = data_dir; *at != '\0'; at++) {
+        id = (id ^ (uint8_t)*at) * UINT32_C(16777619);
+    }
+    return mem_printf("%s/%s-%08" PRIx32 ".service", data_dir, u->name, id);
 }
 
 /* As systemd.syntax(7) wants it. */
@@ -69,32 +66,29 @@ static void put_word(FILE *out, const char *word)
     fputc('"', out);
 }
 
-static bool write_unit(const char *path, const char *const *argv)
+static bool write_unit(const struct userunit *u, const char *path,
+                       const char *const *argv)
 {
     FILE *out = fopen(path, "we");
 
     if (out == NULL) {
         return false;
     }
-    fputs("[Unit]\n"
-          "Description=Tracker of your p2ptui groups\n"
-          "\n[Service]\n"
-          "Type=notify\n"
-          "ExecStart=",
-          out);
+    fprintf(out,
+            "[Unit]\nDescription=%s\n\n[Service]\n%sExecStart=", u->description,
+            u->service);
     for (; *argv != NULL; argv++) {
         put_word(out, *argv);
     }
-    fputs("\nRestart=on-failure\n"
-          "KillMode=mixed\n"
-          "NoNewPrivileges=yes\n"
+    fputs("\nNoNewPrivileges=yes\n"
           "\n[Install]\n"
           "WantedBy=default.target\n",
           out);
     return fclose(out) == 0;
 }
 
-bool userunit_start(const char *data_dir, const char *const *argv)
+bool userunit_add(const struct userunit *u, const char *data_dir,
+                  const char *const *argv)
 {
     static const char *const linger[] = {"loginctl", "--no-ask-password",
                                          "enable-linger", NULL};
@@ -104,21 +98,30 @@ bool userunit_start(const char *data_dir, const char *const *argv)
     if (!has_manager() || !run(linger)) {
         return false;
     }
-    path = path_of(data_dir);
-    runs = write_unit(path, argv) && systemctl("enable", path);
+    path = path_of(u, data_dir);
+    runs = write_unit(u, path, argv) && systemctl(u, "enable", path);
     if (!runs) {
-        userunit_remove(data_dir);
+        userunit_remove(u, data_dir);
     }
     free(path);
     return runs;
 }
 
-void userunit_remove(const char *data_dir)
+bool userunit_exists(const struct userunit *u, const char *data_dir)
 {
-    char *path = path_of(data_dir);
+    char *path = path_of(u, data_dir);
+    bool is_there = access(path, F_OK) == 0;
+
+    free(path);
+    return is_there;
+}
+
+void userunit_remove(const struct userunit *u, const char *data_dir)
+{
+    char *path = path_of(u, data_dir);
 
     if (access(path, F_OK) == 0) {
-        systemctl("disable", strrchr(path, '/') + 1);
+        systemctl(u, "disable", strrchr(path, '/') + 1);
         unlink(path);
     }
     free(path);

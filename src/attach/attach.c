@@ -1,0 +1,172 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "attach/attach.h"
+
+#include <poll.h>
+#include <pthread.h>
+#include <stdlib.h>
+#include <sys/prctl.h>
+#include <unistd.h>
+
+#include "attach/front.h"
+#include "attach/hub.h"
+#include "attach/remote.h"
+#include "msgq/event.h"
+#include "util/clock.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+
+enum {
+    ATTACH_LOCKED_MS = 15000, /* for an engine to begin or to end */
+    ATTACH_PAUSE_MS = 256,    /* between two tries then, at most */
+    ATTACH_DEATHS = 3,        /* of engines, each so soon after the last, */
+    ATTACH_DEATH_MS = 60000,  /* and no more is started */
+};
+
+struct attach {
+    const struct attach_setup *setup;
+    struct front *front;
+    struct hub *hub; /* one of these two */
+    struct remote *remote;
+    pthread_t thread;
+    unsigned deaths;
+    int64_t death_ms;
+    struct err result;
+};
+
+/* The lock of the profile alone decides who runs the engine. Its holder has no
+ * socket while it begins and ends, and a lock cannot be waited for with a
+ * limit: hence the tries. */
+static int find_engine(struct attach *a, struct err *e)
+{
+    const struct attach_setup *s = a->setup;
+    int64_t end = clock_now_ms() + ATTACH_LOCKED_MS;
+    int pause = 1;
+
+    do {
+        int rv = remote_new(s, a->front, &a->remote, e);
+
+        if (rv == P2P_ENOENT && s->spawn != NULL && s->spawn(s->arg)) {
+            rv = remote_new(s, a->front, &a->remote, e);
+        }
+        if (rv == P2P_EEXIST) {
+            return ATTACH_IS_THERE;
+        }
+        rv = rv == P2P_ENOENT ? hub_new(s, a->front, &a->hub, e) : rv;
+        if (rv != P2P_EAGAIN) {
+            return rv;
+        }
+        pause = pause < ATTACH_PAUSE_MS ? 2 * pause : pause;
+        poll(NULL, 0, pause);
+    } while (clock_now_ms() < end);
+    return P2P_EBUSY;
+}
+
+/* A profile that was deleted is not made again. */
+static bool has_profile(const struct attach *a)
+{
+    char *lock = mem_printf("%s/lock", a->setup->state_dir);
+    bool is_there = access(lock, F_OK) == 0;
+
+    free(lock);
+    return is_there;
+}
+
+static int replace_dead(struct attach *a, struct err *e)
+{
+    int64_t now = clock_now_ms();
+    int rv = err_set(e, P2P_ECLOSED, "%s",
+                     _("the p2ptui that did the work has died; transfers go on "
+                       "at the next start"));
+
+    a->deaths = now - a->death_ms < ATTACH_DEATH_MS ? a->deaths + 1 : 1;
+    a->death_ms = now;
+    if (a->setup->role == ATTACH_SCRIPT || a->deaths >= ATTACH_DEATHS ||
+        !has_profile(a)) {
+        return rv;
+    }
+    front_repeat(a->front, _("p2ptui had to start anew; try it again"));
+    front_warn(a->front, NULL,
+               mem_strdup(_("p2ptui died and starts anew; transfers go on.")));
+    return find_engine(a, e);
+}
+
+/* With one engine in another process; afterwards there may be the next. */
+static int run_remote(struct attach *a, struct err *e)
+{
+    enum remote_end end = remote_run(a->remote, e);
+
+    a->remote = NULL;
+    switch (end) {
+    case REMOTE_MOVED:
+        front_repeat(a->front, NULL);
+        return has_profile(a) ? find_engine(a, e) : ATTACH_WAS_ENDED;
+    case REMOTE_LOST:
+        return replace_dead(a, e);
+    case REMOTE_REFUSED:
+        return e->code;
+    case REMOTE_ENDED:
+        return ATTACH_WAS_ENDED;
+    default:
+        return 0;
+    }
+}
+
+static void *run(void *arg)
+{
+    struct attach *a = arg;
+    struct pollfd p = {.fd = front_fd(a->front), .events = POLLIN};
+    struct err *e = &a->result;
+
+    prctl(PR_SET_NAME, "p2p-attach");
+    while (a->remote != NULL) {
+        e->code = run_remote(a, e);
+    }
+    if (a->hub != NULL) {
+        hub_run(a->hub);
+    }
+    if (e->code < 0 && a->setup->role == ATTACH_SCRIPT &&
+        front_fail_all(a->front, e->code, e->text)) {
+        e->code = 0;
+    }
+    front_post(a->front, event_new(EVENT_STOPPED));
+    while (!front_flush(a->front) && !front_is_gone(a->front)) {
+        poll(&p, 1, -1);
+    }
+    return NULL;
+}
+
+int attach_new(const struct attach_setup *setup, struct attach **out,
+               struct err *e)
+{
+    struct attach *a = mem_calloc(1, sizeof *a);
+    int rv;
+
+    a->setup = setup;
+    a->front = front_new(setup->link);
+    rv = find_engine(a, e);
+    if (rv == 0 && pthread_create(&a->thread, NULL, run, a) != 0) {
+        front_go(a->front);
+        run(a);
+        rv = err_set(e, P2P_EINTERNAL, "cannot start a thread");
+    }
+    if (rv != 0) {
+        front_free(a->front);
+        free(a);
+        return rv;
+    }
+    *out = a;
+    return 0;
+}
+
+int attach_end(struct attach *a, struct err *e)
+{
+    front_go(a->front);
+    pthread_join(a->thread, NULL);
+    *e = a->result;
+    front_free(a->front);
+    free(a);
+    return e->code;
+}

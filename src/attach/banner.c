@@ -1,0 +1,91 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "attach/banner.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "msgq/command.h"
+#include "msgq/event.h"
+#include "msgq/rowfield.h"
+#include "util/mem.h"
+
+/* FNV-1a */
+static void mix(uint32_t *sum, const char *word)
+{
+    for (; *word != '\0'; word++) {
+        *sum = (*sum ^ (uint8_t)*word) * UINT32_C(16777619);
+    }
+}
+
+static void mix_fields(uint32_t *sum, const struct rowfield *f)
+{
+    for (; f->type != ROWFIELD_END; f++) {
+        *sum += (uint32_t)f->count;
+        mix(sum, f->key);
+    }
+}
+
+/* Builds between two releases have the same version. */
+static char *first_line(void)
+{
+    uint32_t sum = UINT32_C(2166136261);
+
+    for (enum command_kind kind = 0; kind < COMMAND_KIND_COUNT; kind++) {
+        mix(&sum, command_kind_name(kind));
+    }
+    for (enum rows_kind kind = ROWS_NONE + 1; kind <= ROWS_FIELDS; kind++) {
+        mix_fields(&sum, rows_fields(kind));
+    }
+    mix_fields(&sum, command_fields());
+    mix_fields(&sum, event_fields());
+    return mem_printf("p2ptui " PACKAGE_VERSION " %08" PRIx32 "\n", sum);
+}
+
+char *banner_make(bool stays, const char *settings)
+{
+    char *line = first_line();
+    char *banner =
+        mem_printf("%s%s\n%s", line, stays ? "stays" : "ends", settings);
+
+    free(line);
+    return banner;
+}
+
+bool banner_is_ours(const char *banner)
+{
+    char *line = first_line();
+    bool is_ours = strncmp(banner, line, strlen(line)) == 0;
+
+    free(line);
+    return is_ours;
+}
+
+bool banner_stays(const char *banner)
+{
+    return strstr(banner, "\nstays\n") != NULL;
+}
+
+char *banner_lacks(const char *banner, const char *settings)
+{
+    const char *end;
+    char *all = NULL;
+
+    for (; (end = strchr(settings, '\n')) != NULL; settings = end + 1) {
+        int length = (int)(end - settings);
+        char *line = mem_printf("\n%.*s\n", length, settings);
+
+        if (strstr(banner, line) == NULL) {
+            char *before = all;
+
+            all = before == NULL
+                      ? mem_strndup(settings, (size_t)length)
+                      : mem_printf("%s, %.*s", before, length, settings);
+            free(before);
+        }
+        free(line);
+    }
+    return all;
+}

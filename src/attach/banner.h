@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: MIT */
+/* banner: the first text that an engine sends. Pure.
+ *
+ *     p2ptui VERSION SUM       SUM is over the names of commands and fields
+ *     stays                    or "ends": with the script that started it
+ *     KEY=VALUE                each setting that it took at its start
+ */
+#ifndef P2P_ATTACH_BANNER_H
+#define P2P_ATTACH_BANNER_H
+
+#include <stdbool.h>
+
+/* `settings` are whole lines. free() it. */
+char *banner_make(bool stays, const char *settings);
+
+bool banner_is_ours(const char *banner); /* of this very version */
+bool banner_stays(const char *banner);
+
+/* Those lines of `settings` that it lacks, with commas between; free() it.
+ * NULL: none. */
+char *banner_lacks(const char *banner, const char *settings);
+
+#endif /* P2P_ATTACH_BANNER_H */

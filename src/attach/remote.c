@@ -1,0 +1,242 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "attach/remote.h"
+
+#include <poll.h>
+#include <signal.h>
+#include <stdlib.h>
+
+#include "attach/attach_setup.h"
+#include "attach/banner.h"
+#include "attach/channel.h"
+#include "attach/front.h"
+#include "msgq/command.h"
+#include "msgq/event.h"
+#include "msgq/tape.h"
+#include "util/clock.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+
+enum {
+    REMOTE_BANNER_MS = 15000,
+    REMOTE_LEAVE_MS = 3000, /* for the answers to what was sent before */
+};
+
+#define REMOTE_ATTACH UINT32_MAX /* the request that comes first */
+
+struct remote {
+    const struct attach_setup *setup;
+    struct front *front;
+    struct channel channel;
+    bool is_ours; /* of this version */
+    bool stays;
+    bool is_attached;   /* or refused: commands are taken */
+    struct err refusal; /* is the answer to all of them but "quit" */
+    uint64_t leave;     /* the request that says so; or 0 */
+    bool quits;
+    int64_t until_ms; /* when it is left anyway; 0: never */
+    enum remote_end end;
+};
+
+static int ms_until(int64_t end)
+{
+    int64_t left = end - clock_now_ms();
+
+    return left > 0 ? (int)left : 0;
+}
+
+static int read_banner(struct channel *c, char **banner, struct err *e)
+{
+    struct pollfd p = {.fd = c->fd, .events = POLLIN};
+    int64_t end = clock_now_ms() + REMOTE_BANNER_MS;
+    int rv;
+
+    while ((rv = channel_receive(c, banner)) == P2P_EAGAIN) {
+        if (poll(&p, 1, ms_until(end)) == 0) {
+            return err_set(e, P2P_ETIMEDOUT,
+                           _("the p2ptui that uses this profile, process %ld, "
+                             "does not answer; is it stopped?"),
+                           (long)c->pid);
+        }
+    }
+    return rv < 0 ? P2P_ENOENT : 0; /* it was just ending */
+}
+
+static void greet(struct remote *r, const char *banner)
+{
+    const struct attach_setup *s = r->setup;
+    struct command *c = command_new(COMMAND_ATTACH, REMOTE_ATTACH);
+    char *lacks = banner_lacks(banner, s->wishes);
+
+    c->path = mem_strdup(s->download_dir);
+    c->text = mem_strdup(s->trackers);
+    c->number = (s->is_usual_dir ? COMMAND_USUAL_PLACE : 0) |
+                (s->role == ATTACH_SCREEN ? COMMAND_AS_SCREEN : 0);
+    channel_send(&r->channel, tape_of_command(c));
+    channel_flush(&r->channel);
+    command_free(c);
+    if (lacks != NULL) {
+        front_warn(r->front, "other_options",
+                   mem_printf(_("p2ptui runs already, without %s; that needs "
+                                "'quit' and a new start"),
+                              lacks));
+    }
+    free(lacks);
+    /* One that stays waits behind a script's, and takes over. */
+    r->stays = banner_stays(banner) || (s->spawn != NULL && s->spawn(s->arg));
+}
+
+static int judge(struct remote *r, const char *banner, struct err *e)
+{
+    r->is_ours = banner_is_ours(banner);
+    if (!r->is_ours) {
+        r->is_attached = true;
+        err_set(&r->refusal, P2P_EBUSY,
+                _("another version of p2ptui runs with this profile, as "
+                  "process %ld; 'p2ptui -c quit' ends it"),
+                (long)r->channel.pid);
+        *e = r->refusal;
+        return r->setup->role == ATTACH_SCRIPT ? 0 : e->code;
+    }
+    if (r->setup->role >= ATTACH_HEADLESS && banner_stays(banner)) {
+        return err_set(
+            e, P2P_EEXIST,
+            _("p2ptui runs already with the profile in %s, as process %ld; "
+              "'p2ptui -c quit' ends it, --profile chooses another"),
+            r->setup->state_dir, (long)r->channel.pid);
+    }
+    greet(r, banner);
+    return 0;
+}
+
+int remote_new(const struct attach_setup *setup, struct front *front,
+               struct remote **out, struct err *e)
+{
+    struct remote r = {.setup = setup, .front = front};
+    char *banner = NULL;
+    int rv;
+
+    if (channel_connect(&r.channel, setup->state_dir) < 0) {
+        return P2P_ENOENT; /* an engine will say what is wrong with the place */
+    }
+    rv = read_banner(&r.channel, &banner, e);
+    rv = rv == 0 ? judge(&r, banner, e) : rv;
+    free(banner);
+    if (rv < 0) {
+        channel_close(&r.channel);
+        return rv;
+    }
+    *out = mem_dup(&r, sizeof r);
+    return 0;
+}
+
+/* Takes `c`. */
+static void send_command(struct remote *r, struct command *c)
+{
+    if (c->kind == COMMAND_QUIT) {
+        r->quits = c->number != COMMAND_ONLY_ME;
+        r->leave = r->quits ? 0 : c->request;
+    }
+    if (c->kind != COMMAND_QUIT && r->refusal.code != 0) {
+        front_fail(r->front, c->request, r->refusal.code, r->refusal.text);
+    } else if (r->is_ours) {
+        channel_send(&r->channel, tape_of_command(c));
+        front_remember(r->front, c);
+        return;
+    } else if (!r->quits) {
+        r->end = REMOTE_LEFT;
+    } else if (r->channel.pid <= 0 || kill(r->channel.pid, SIGTERM) != 0) {
+        r->end = REMOTE_REFUSED; /* that is all that every version knows */
+    }
+    command_free(c);
+}
+
+/* Takes `e`. */
+static void take_event(struct remote *r, struct event *e)
+{
+    if (e->kind == EVENT_STOPPED) {
+        r->end = e->code == P2P_EAGAIN ? REMOTE_MOVED : REMOTE_ENDED;
+    } else if (e->kind == EVENT_REPLY && e->request == REMOTE_ATTACH) {
+        r->is_attached = true;
+        err_set(&r->refusal, e->code, "%s", e->text != NULL ? e->text : "");
+        if (e->code != 0 && r->setup->role != ATTACH_SCRIPT) {
+            r->end = REMOTE_REFUSED;
+        }
+    } else if (e->kind == EVENT_REPLY && e->request == r->leave) {
+        r->end = REMOTE_LEFT;
+    } else {
+        e->session.runs_on = r->stays && e->session.logged_in;
+        front_post(r->front, e);
+        return;
+    }
+    event_free(e);
+}
+
+static void take_events(struct remote *r)
+{
+    while (r->end == REMOTE_NOT_YET) {
+        struct event *e = NULL;
+        char *text = NULL;
+        int rv = channel_receive(&r->channel, &text);
+
+        if (rv < 0) {
+            r->end = rv == P2P_EAGAIN ? REMOTE_NOT_YET : REMOTE_LOST;
+            return;
+        }
+        if (r->is_ours && tape_to_event(text, &e, &r->refusal) < 0) {
+            err_set(&r->refusal, P2P_EPROTO,
+                    _("the p2ptui that runs is not understood (%s); 'p2ptui -c "
+                      "quit' ends it"),
+                    r->refusal.text);
+            r->end = REMOTE_REFUSED;
+        } else if (e != NULL) {
+            take_event(r, e);
+        }
+        mem_free_secret(text);
+    }
+}
+
+static void work(struct remote *r)
+{
+    struct command *c;
+
+    front_flush(r->front);
+    take_events(r);
+    while (r->end == REMOTE_NOT_YET && channel_flush(&r->channel) &&
+           r->is_attached && (c = front_take(r->front)) != NULL) {
+        send_command(r, c);
+    }
+    if (r->until_ms == 0 && (r->leave != 0 || front_is_gone(r->front))) {
+        r->until_ms = clock_now_ms() + REMOTE_LEAVE_MS;
+    }
+}
+
+enum remote_end remote_run(struct remote *r, struct err *e)
+{
+    enum remote_end end;
+
+    for (work(r); r->end == REMOTE_NOT_YET; work(r)) {
+        struct pollfd fds[] = {
+            {.fd = front_fd(r->front), .events = POLLIN},
+            {.fd = r->channel.fd,
+             .events =
+                 buf_length(&r->channel.out) > 0 ? POLLIN | POLLOUT : POLLIN},
+        };
+
+        if (poll(fds, 2, r->until_ms != 0 ? ms_until(r->until_ms) : -1) == 0) {
+            r->end = REMOTE_LEFT;
+        }
+    }
+    end = r->end;
+    if (r->quits && (end == REMOTE_ENDED || end == REMOTE_LOST)) {
+        end = REMOTE_QUIT;
+    } else if (r->until_ms != 0 && end != REMOTE_REFUSED) {
+        end = REMOTE_LEFT;
+    }
+    *e = r->refusal;
+    channel_close(&r->channel);
+    free(r);
+    return end;
+}

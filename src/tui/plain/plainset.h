@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: MIT */
+/* plainset: the commands without a screen that show and change settings. */
+#ifndef P2P_TUI_PLAINSET_H
+#define P2P_TUI_PLAINSET_H
+
+struct buf;
+struct event;
+struct lineparse;
+struct link;
+struct options;
+
+/* "set [KEY] [VALUE]", "unset KEY", "theme THEME". Returns the answer; without
+ * --json what is shown goes to `out`. */
+struct event *plainset_run(struct options *o, struct link *link,
+                           const struct lineparse *line, struct buf *out);
+
+struct event *plainset_autostart(const struct options *o, const char *word);
+
+#endif /* P2P_TUI_PLAINSET_H */

@@ -1,0 +1,269 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Scripts and the one engine of their profile: they come, go, and outlive it."""
+import glob
+import json
+import os
+import shutil
+import signal
+import socket
+import stat
+import subprocess
+import sys
+
+from clientlib import (BUILD, DEADLINE, Lab, check, connect, engine_of,
+                       is_running, make_file, run, sha256, wait_for)
+
+OTHER_VERSION = """
+import socket
+listener = socket.socket(socket.AF_UNIX)
+listener.bind('socket')
+listener.listen()
+print(flush=True)
+guests = []
+while True:
+    guests.append(listener.accept()[0])
+    guests[-1].send(b'p2ptui 99.0 0\\nstays\\n\\0')
+"""
+started = []
+
+
+class Profile:
+    def __init__(self, lab, state):
+        self.lab, self.state = lab, state
+
+    def start(self, *words, **more):
+        started.append(subprocess.Popen(
+            [os.path.abspath(os.path.join(BUILD, 'p2ptui')), '--json',
+             '--config', self.lab.config, '--state-dir', self.state,
+             '-l', '127.0.0.1:0', *words], text=True, stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE, stderr=subprocess.PIPE, **more))
+        return started[-1]
+
+    def ready(self, *words):
+        """One that has had its first answer."""
+        process = self.start('-c', 'list', *words)
+        process.stdout.readline()
+        return process
+
+    def run(self, *words, **more):
+        return end(self.start(*words, **more))
+
+    def engine(self):
+        return engine_of(self.state)
+
+
+def end(process):
+    """Its status, and its last answer."""
+    process.stdin.close()
+    status = process.wait(DEADLINE)
+    return status, json.loads((process.stdout.readlines() or ['{}'])[-1])
+
+
+def texts(line):
+    """What comes through a socket."""
+    rest = b''
+    while data := line.recv(65536):
+        *whole, rest = (rest + data).split(b'\0')
+        yield from whole
+
+
+def headless_owner(lab, alice, bob):
+    engine = alice.ready('--headless')
+    mode = os.stat(os.path.join(alice.state, 'socket')).st_mode
+    check(stat.S_ISSOCK(mode) and stat.S_IMODE(mode) == 0o600,
+          'the socket is private, at a path of %d bytes' % len(alice.state))
+    bob.do('join_group club')
+    check(alice.run('-c', 'accept_request club bob', '-c', 'exit')[0] == 0 and
+          len(bob.do('list_files club')) == 3 and alice.engine() == engine.pid,
+          'who serves headless accepts by -c, and exit leaves it running')
+    status, answer = alice.run('--headless')
+    check(status == 1 and str(engine.pid) in answer['error']['message'],
+          'a second --headless says so and ends')
+    check(alice.run('--background')[0] == 0 and alice.engine() == engine.pid,
+          '--background has nothing to do')
+    return engine
+
+
+def other_options(lab, alice):
+    ours = lab.tracker_options()[1]
+    status, answer = alice.run('-t', ours, '-c', 'list')
+    check(status == 0 and 'warnings' not in answer, 'the same options: no word')
+    status, answer = alice.run('-l', '127.0.0.1:9', '-c', 'list')
+    check(status == 0 and answer['warnings'] == ['other_options'],
+          'another port: a warning')
+    for tracker, code in (('127.0.0.1:9', 'busy'),
+                          (ours + ',sha256:' + '1' * 64, 'wrong_pin')):
+        answer = alice.run('-t', tracker, '-c', 'create_group wrong')[1]
+        check(answer['error']['code'] == code, answer['error']['message'])
+    check(len(alice.run('-c', 'list_groups')[1]['result']) == 1,
+          'and nothing was done at the tracker that was not meant')
+
+
+def two_screens(alice):
+    lines = {name: connect(alice.state) for name in (b'a', b'b')}
+    for name, line in lines.items():
+        line.sendall(b'1 ATTACH number=2\0'
+                     b'2 WATCH group="club" name="%s"\0' % name)
+    for name, line in lines.items():
+        picture = next(text for text in texts(line) if b' pieces ' in text[:9])
+        check(b'name="%s"' % name in picture, 'a screen gets its own pieces')
+    for line in lines.values():
+        line.close()
+
+
+def bad_guests(alice):
+    for rubbish in (b'x\0', b'4294967297 QUIT\0', b'1 LIST a=1\0', b'1' * (17 << 20)):
+        with connect(alice.state) as line:
+            try:
+                line.sendall(rubbish)
+                list(texts(line))
+            except ConnectionError:
+                pass
+    with connect(alice.state) as line:
+        line.settimeout(1)
+        sent = 0
+        try:
+            while sent < 200000:
+                line.send(b'%d SETTING\0' % (sent + 1))
+                sent += 1
+        except socket.timeout:
+            pass
+        check(sent < 200000 and alice.run('-c', 'list')[0] == 0,
+              'rubbish is shown the door; who does not read holds up only himself')
+        line.settimeout(DEADLINE)
+        answers = [text for _, text in zip(range(sent + 1), texts(line))][1:]
+        check(answers == [b'%d reply\n' % (n + 1) for n in range(sent)],
+              'and has lost none of %d answers' % sent)
+
+
+def other_user(alice):
+    if os.geteuid() != 0:
+        return print('not looked at, for lack of rights: another user')
+    os.chmod(alice.state, 0o711)
+    os.chmod(os.path.join(alice.state, 'socket'), 0o666)
+    pid = os.fork()
+    if pid == 0:
+        try:
+            os.chdir(alice.state)
+            os.setuid(65534)
+            os._exit(len(connect('.').recv(1)))
+        finally:
+            os._exit(2)
+    check(os.waitpid(pid, 0)[1] == 0, 'another user gets no byte, whatever the mode')
+    os.chmod(alice.state, 0o700)
+
+
+def all_at_once(bob):
+    scripts = [bob.start('-c', 'create_group g%d' % n, '-c', 'create_group h%d' % n)
+               for n in range(4)]
+    ends = [end(script) for script in scripts]
+    check(all(status == 0 for status, _ in ends) and bob.engine() is None,
+          'four scripts at once do each thing once, and leave nothing: %s' % ends)
+
+
+def waiting_download(lab, bob, name):
+    script = bob.start('-c', 'download_file club ' + name, cwd=lab.path('here'))
+    wait_for(lambda: name in [row['name'] for row in
+                              bob.run('-c', 'show_downloads')[1]['result']],
+             'the download to begin')
+    return script
+
+
+def outliving(lab, alice, bob):
+    """Nobody gives the files at first, so that downloads wait."""
+    host = bob.ready('--plain')
+    script = waiting_download(lab, bob, 'a')
+    host.kill()
+    status, answer = end(script)
+    check(status == 1 and answer['error']['code'] == 'closed',
+          'a script is told that its engine died')
+    host = bob.ready('--plain')
+    check(bob.engine() == host.pid, 'socket and lock of the dead need no hand')
+    script = waiting_download(lab, bob, 'b')
+    check(end(host)[0] == 0, 'a script does not wait for the download of another')
+    wait_for(lambda: bob.engine() == script.pid, 'that one to take over')
+    heir = bob.ready('--headless')
+    alice.run('--background')
+    check(end(script)[0] == 0 and
+          sha256(lab.path('here', 'b')) == sha256(lab.path('b')),
+          'which gets its file, where it was typed')
+    wait_for(lambda: bob.engine() == heir.pid, '--headless to take over')
+    heir.terminate()
+    check(end(heir)[0] == 0, '--headless outlives the script that came first')
+
+
+def other_version(lab):
+    old = Profile(lab, lab.path('old'))
+    os.mkdir(old.state, 0o700)
+    engine = subprocess.Popen([sys.executable, '-c', OTHER_VERSION],
+                              cwd=old.state, stdout=subprocess.PIPE)
+    started.append(engine)
+    engine.stdout.readline()
+    status, answer = old.run('-c', 'list')
+    check(status == 1 and 'another version' in answer['error']['message'] and
+          engine.poll() is None, 'another version is named')
+    check(old.run('-c', 'quit')[0] == 0 and
+          engine.wait(DEADLINE) == -signal.SIGTERM, 'and quit ends it')
+
+
+def autostart(lab, alice):
+    """systemctl and loginctl only write down what they are asked."""
+    check('crontab' in alice.run('-c', 'autostart on')[1]['error']['message'],
+          'without systemd autostart says another way')
+    os.makedirs(lab.path('run', 'systemd', 'private'))
+    for name in 'systemctl', 'loginctl':
+        with open(lab.path('run', name), 'w') as f:
+            f.write('#!/bin/sh\necho "$@" >>%s\n' % lab.path('asked'))
+        os.chmod(f.name, 0o700)
+    env = dict(os.environ, PATH=lab.path('run'), XDG_RUNTIME_DIR=lab.path('run'))
+    answer = alice.run('-c', 'autostart on', '-c', 'autostart', env=env)[1]
+    unit, = glob.glob(alice.state + '/*.service')
+    with open(unit) as f:
+        text = f.read()
+    check(answer['result'] == {'autostart': 'on'} and
+          '"--headless" "--state-dir=%s"' % alice.state in text and
+          '"--set=net.listen=127.0.0.1:0"' in text, 'the unit has the options')
+    alice.run('-c', 'autostart off', env=env)
+    with open(lab.path('asked')) as f:
+        check([line.split()[1] for line in f] == ['enable-linger', 'enable', 'disable']
+              and not os.path.exists(unit), 'it is enabled, and taken away again')
+
+
+def story(lab):
+    first, second = lab.member('alice', 'club'), lab.client('bob')
+    second.do('create_user bob')
+    for name in 'abc':
+        first.do('upload_file %s club' % make_file(lab.path(name), 100000, name))
+    first.stop()
+    alice, bob = Profile(lab, lab.path('long' * 50)), Profile(lab, second.state)
+    os.rename(first.state, alice.state)
+    os.mkdir(lab.path('here'))
+    engine = headless_owner(lab, alice, second)
+    second.stop()
+    other_options(lab, alice)
+    two_screens(alice)
+    bad_guests(alice)
+    other_user(alice)
+    autostart(lab, alice)
+    check(alice.run('-c', 'quit')[0] == 0 and end(engine)[0] == 0 and
+          'socket' not in os.listdir(alice.state), 'quit ends the engine too')
+    all_at_once(bob)
+    outliving(lab, alice, bob)
+    other_version(lab)
+    pid = alice.engine()
+    shutil.rmtree(alice.state, ignore_errors=True)
+    wait_for(lambda: not is_running(pid), 'the engine of a deleted profile to end')
+
+
+def main():
+    with Lab() as lab:
+        try:
+            story(lab)
+        finally:
+            for process in started:
+                process.kill()
+                process.wait()
+
+
+run(main)
