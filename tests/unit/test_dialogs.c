@@ -158,7 +158,7 @@ static void dialogs_share_marked_files(void **state)
     (void)state;
     stage_type(&s, "s");
     stage_type(&s, "*");
-    assert_true(stage_shows(&s, "Share 6 files"));
+    assert_true(stage_shows(&s, "Share 8 files"));
     stage_type(&s, "u");
     stage_type(&s, "G ");
     stage_type(&s, "k ");
@@ -371,7 +371,7 @@ static void dialogs_nothing_to_undo(void **state)
  * dialog goes by itself and says so once. */
 static void dialogs_hashing_in_turns(void **state)
 {
-    struct command *c[6];
+    struct command *c[8];
     int i;
 
     (void)state;
@@ -382,23 +382,23 @@ static void dialogs_hashing_in_turns(void **state)
         assert_non_null(c[i]);
     }
     assert_null(stage_take(&s, COMMAND_UPLOAD_FILE));
-    assert_true(stage_shows(&s, "Sharing 6 files with dev_team"));
+    assert_true(stage_shows(&s, "Sharing 8 files with dev_team"));
     assert_true(stage_shows(&s, "waits"));
     stage_key(&s, KEY_RETURN); /* cancels nothing */
-    for (i = 0; i < 2; i++) {
+    for (i = 0; i < 4; i++) {
         post_reply(c[i], 0, NULL);
         c[4 + i] = stage_take(&s, COMMAND_UPLOAD_FILE);
         assert_non_null(c[4 + i]);
     }
-    for (i = 2; i < 6; i++) {
+    for (i = 4; i < 8; i++) {
         assert_int_equal(screen_ui(s.screen)->dialog_count, 1);
         post_reply(c[i], 0, NULL);
     }
     assert_int_equal(screen_ui(s.screen)->dialog_count, 0);
     s.now_ms += 5000;
     screen_tick(s.screen, s.now_ms);
-    assert_true(stage_shows(&s, "6 files are shared with dev_team"));
-    for (i = 0; i < 6; i++) {
+    assert_true(stage_shows(&s, "8 files are shared with dev_team"));
+    for (i = 0; i < 8; i++) {
         command_free(c[i]);
     }
 }

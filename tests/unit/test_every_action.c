@@ -66,6 +66,12 @@ static void at_missing(void)
     choose("team-offsite.mkv");
 }
 
+static void at_look(void)
+{
+    at_shared();
+    stage_key(&s, KEY_RETURN);
+}
+
 static void at_pieces(void)
 {
     stage_key(&s, KEY_TAB);
@@ -153,10 +159,10 @@ static void at_worries(void)
 }
 
 static void (*const places[])(void) = {
-    at_loading,   at_shared, at_missing,      at_pieces,
-    at_peers,     at_groups, at_requests,     at_member,
-    at_transfers, at_takers, at_joined_group, at_log,
-    at_setting,   at_paused, at_trackers,     at_worries,
+    at_loading,      at_shared,   at_missing, at_pieces,    at_peers,
+    at_groups,       at_requests, at_member,  at_transfers, at_takers,
+    at_joined_group, at_log,      at_setting, at_paused,    at_trackers,
+    at_worries,      at_look,
 };
 
 static void open_at(void (*place)(void))
@@ -343,6 +349,7 @@ static const struct {
     {"account.replace", "\"A computer is gone...\" leads there"},
     {"group.uninvite", "\"Open invitations\" has the button"},
     {"group.numbers", "\"Compare numbers...\" shows one's own"},
+    {"file.back", "is named in the line of keys while it has a use"},
     {"file.contents", "\"Look inside\" does it for a folder"},
     {"transfer.resume", "\"Pause or go on\" does it for what rests"},
     {"transfer.pieces_of", "has the entry of transfer.pieces"},
@@ -428,6 +435,7 @@ static const struct {
     {"transfer.more", "priority design-notes.pdf 2", NULL},
     {"transfer.less", "priority design-notes.pdf 1", NULL},
     {"transfer.limits", "limit up 1M", NULL},
+    {"file.back", NULL, "is about the cursor"},
     {"transfer.pause_all", "pause", NULL},
     {"tracker.details", NULL, "is about the cursor; \"trackers\" lists all"},
     {"tracker.copy", "copy", NULL},

@@ -27,6 +27,7 @@ static void open_view(struct stage *s, enum glyph_tier tier)
 {
     stage_open(s, tier);
     stage_key(s, KEY_RETURN);
+    stage_key(s, KEY_RETURN);
     stage_answer_all(s);
 }
 

@@ -471,6 +471,7 @@ static void main_says_that_it_is_paused(void **state)
     assert_true(stage_shows(&s, "62%  paused  p Go on"));
     assert_false(stage_shows(&s, "by itself"));
     stage_key(&s, KEY_RETURN);
+    stage_key(&s, KEY_RETURN);
     assert_true(stage_shows(&s, "Nobody is connected while it"));
     stage_close(&s);
 }

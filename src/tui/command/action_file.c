@@ -11,6 +11,8 @@
 #include "tui/pane/transfers_panes.h"
 #include "tui/terminal/draw.h"
 #include "tui/ui/band.h"
+#include "tui/ui/folder.h"
+#include "tui/ui/look.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/opener.h"
 #include "tui/ui/setup.h"
@@ -187,10 +189,15 @@ static void turn_order(struct ui *ui, struct command *chosen)
     const struct row_transfer *t =
         model_transfer(&ui->model, chosen->group, chosen->name);
     struct command *c = command_copy(chosen);
+    uint64_t files = 0, bytes = 0;
 
     if (t == NULL) {
         c->kind = COMMAND_DOWNLOAD_FILE;
         c->number = COMMAND_IN_ORDER;
+        if (ui->view_id == VIEW_MAIN && main_state_is_inside(ui)) {
+            c->text = folder_marked(ui, &files, &bytes);
+            c->number |= COMMAND_ONLY;
+        }
         ui_notice(ui, NOTICE_INFO, _("%s loads from its beginning on"),
                   c->name);
     } else if (t->is_sequential) {
@@ -249,8 +256,63 @@ static bool show_details(struct ui *ui, struct command *c)
     if (!view_detail_choose(ui, c->group, c->name)) {
         return false;
     }
+    look_close(ui);
     views_show(ui, VIEW_DETAIL);
     return true;
+}
+
+/* The main view, with the item chosen; false when nothing is known of it. */
+static bool show_item(struct ui *ui, const struct command *c,
+                      struct main_item *item)
+{
+    views_show(ui, VIEW_MAIN);
+    if (model_group(&ui->model, c->group) != NULL) {
+        main_state_choose_group(ui, c->group);
+        main_state_choose_file(ui, c->name);
+    }
+    return main_item_find(ui, c->group, c->name, item);
+}
+
+static bool show_contents(struct ui *ui, struct command *c)
+{
+    static const struct row_file unknown;
+    struct main_item item;
+
+    if (!show_item(ui, c, &item)) {
+        item.file = &unknown;
+    }
+    folder_open(ui, &item, c->text);
+    return true;
+}
+
+static bool show_look(struct ui *ui, struct command *c)
+{
+    struct main_item item;
+
+    if (show_item(ui, c, &item) && main_item_is_folder(&item) &&
+        c->text == NULL) {
+        folder_open(ui, &item, NULL);
+    } else if (c->text == NULL ||
+               !text_equal(c->text, ui->main->folder.chosen) ||
+               !folder_enter(ui)) {
+        look_open(ui, c->group, c->name, c->text);
+    }
+    return true;
+}
+
+static const char *why_not_back(const struct ui *ui, const struct selection *at)
+{
+    return at->inside != NULL ||
+                   (ui->view_id == VIEW_MAIN && ui->main->look.is_open)
+               ? NULL
+               : _("no folder is open");
+}
+
+static void go_back(struct ui *ui)
+{
+    if (!look_close(ui)) {
+        folder_leave(ui);
+    }
 }
 
 static bool show_transfers(struct ui *ui, struct command *c)
@@ -612,15 +674,21 @@ static const struct action rows[] = {
     {"file.contents", ACTION_MENU_NONE, N_("Look inside"), NULL, NULL,
      "contents", NULL, "GROUP FILE [INSIDE]",
      N_("list what is in a folder, without loading it"),
-     ACTION_IN_FILES, COMMAND_CONTENTS, .group_in_use = true},
+     ACTION_IN_FILES, COMMAND_CONTENTS, .group_in_use = true,
+     .show = show_contents},
     {"file.look", ACTION_MENU_FILE, N_("Look inside"), NULL, NULL,
      "look", NULL, "GROUP FILE [INSIDE]",
      N_("show the beginning of a file, without loading it"),
-     ACTION_IN_FILES, COMMAND_LOOK, .group_in_use = true},
+     ACTION_IN_FILES, COMMAND_LOOK, .group_in_use = true, .show = show_look},
+    {"file.back", ACTION_MENU_NONE, N_("Back"), "Backspace", N_("Back"),
+     NULL, NULL, "",
+     N_("close the look at a file, or leave a folder"),
+     ACTION_IN_FILES, ACTION_LOCAL, .why_not = why_not_back, .act = go_back},
     {"file.open", ACTION_MENU_FILE, N_("Open outside"), "e", N_("Open outside"),
      "open", NULL, "GROUP FILE [INSIDE]",
      N_("open a finished file with the system's program for it"),
-     ACTION_IN_FILES, COMMAND_OPEN, .group_in_use = true, .answer = open_outside},
+     ACTION_IN_FILES, COMMAND_OPEN, .group_in_use = true, .answer = open_outside,
+     .why_not = why_not_here, .failed = N_("Cannot open %s")},
     {"file.list", ACTION_MENU_FILE, N_("Files of the group"), NULL, NULL,
      "list_files", "files ls", "GROUP",
      N_("list what members share in a group"),

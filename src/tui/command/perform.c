@@ -40,6 +40,10 @@ const char *perform_why_not(const struct ui *ui, const struct action *a)
     if (why != NULL) {
         return why;
     }
+    if (a->takes_away && at.inside != NULL &&
+        argument_has(a->arguments, "FILE")) {
+        return _("it is about the whole folder; leave it first");
+    }
     if (argument_has(a->arguments, "FILE") &&
         !main_item_find(ui, at.group, at.name, &item)) {
         return g != NULL && g->role == GROUP_PENDING
@@ -123,6 +127,9 @@ static struct command *command_for(const struct action *a,
     }
     if (argument_has(a->arguments, "USER") && a->contexts != ACTION_ANYWHERE) {
         c->user = mem_strdup(at->user);
+    }
+    if (argument_has(a->arguments, "INSIDE")) {
+        c->text = mem_strdup(at->inside);
     }
     if (argument_has(a->arguments, "HOST:PORT")) {
         c->text = mem_strdup(at->tracker);

@@ -11,6 +11,8 @@
 #include "tui/ui/main_state.h"
 #include "tui/setting/pathname.h"
 #include "tui/setting/setting.h"
+#include "tui/ui/folder.h"
+#include "tui/ui/look.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/tables.h"
 #include "tui/ui/ui.h"
@@ -25,7 +27,7 @@
 struct wanted {
     struct command **commands; /* owned */
     size_t count;
-    uint64_t bytes;
+    uint64_t files, bytes;
 };
 
 static void wanted_free(void *data)
@@ -43,16 +45,24 @@ static void want(struct ui *ui, struct wanted *w, const struct selection *at)
 {
     struct command *c;
     struct main_item item;
+    char *only = NULL;
 
     if (!main_item_find(ui, at->group, at->name, &item)) {
+        return;
+    }
+    if (at->inside == NULL) {
+        w->files++;
+        w->bytes += main_item_size(&item);
+    } else if ((only = folder_marked(ui, &w->files, &w->bytes)) == NULL) {
         return;
     }
     c = command_new(COMMAND_DOWNLOAD_FILE, 0);
     c->group = mem_strdup(at->group);
     c->name = mem_strdup(at->name);
+    c->text = only;
+    c->number = only != NULL ? COMMAND_ONLY : 0;
     w->commands = mem_resize(w->commands, w->count + 1, sizeof(c));
     w->commands[w->count++] = c;
-    w->bytes += main_item_size(&item);
 }
 
 /* What is marked, or what is chosen when nothing is. NULL: nothing is, which
@@ -98,6 +108,7 @@ static void load(struct ui *ui, const struct wanted *w, const char *to)
     }
     free(into);
     tables_unmark(ui);
+    look_close(ui); /* the pieces take its place */
 }
 
 static bool on_download(struct ui *ui, struct dialog *d, int button)
@@ -125,14 +136,14 @@ void form_download_now(struct ui *ui)
     }
     load(ui, w, NULL);
     units_size(w->bytes, size);
-    if (w->count == 1) {
+    if (w->count == 1 && w->commands[0]->text == NULL) {
         ui_notice(ui, NOTICE_INFO, _("Loading %s, %s"), w->commands[0]->name,
                   size);
     } else {
         ui_notice(ui, NOTICE_INFO,
                   ngettext("Loading %d file, %s", "Loading %d files, %s",
-                           (unsigned long)w->count),
-                  (int)w->count, size);
+                           (unsigned long)w->files),
+                  (int)w->files, size);
     }
     wanted_free(w);
 }
@@ -202,6 +213,8 @@ static void on_answer(struct ui *ui, struct ui_request *r, struct event *e)
         ui->answered(ui, r, e);
         return;
     }
+    w->commands[0]->text = mem_strdup(r->again->text);
+    w->commands[0]->number = r->again->number;
     ask_where(ui, w,
               _("It holds hidden files, whose names begin with a dot. Programs "
                 "may obey them: is this the right place?"));

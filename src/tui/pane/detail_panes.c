@@ -43,7 +43,7 @@ static void draw_progress(const struct main_item *item, struct canvas *c,
     char text[WORDING_MAX], left[UNITS_TEXT];
 
     draw_bar(c, 1, 0, bar, have, size);
-    snprintf(text, sizeof(text), "%d%%", draw_percent(have, size));
+    snprintf(text, sizeof(text), "%d%%", main_item_percent(item));
     x += canvas_text(c, x, 0, 4, ROLE_TITLE, text) + (wide ? 3 : 2);
     x += canvas_text(c, x, 0, 20, ROLE_TEXT, wording_amount(have, size, text));
     if (t != NULL && t->state == TRANSFER_LOADING && t->eta >= 0) {

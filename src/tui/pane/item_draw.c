@@ -53,8 +53,7 @@ void item_draw_small(const struct main_item *item, struct canvas *c)
     char text[16], left[WORDING_MAX];
 
     draw_bar(c, 0, 0, c->width - 5, main_item_have(item), main_item_size(item));
-    snprintf(text, sizeof(text), "%d%%",
-             draw_percent(main_item_have(item), main_item_size(item)));
+    snprintf(text, sizeof(text), "%d%%", main_item_percent(item));
     canvas_text(c, c->width - 4, 0, 4, ROLE_TEXT, text);
     if (item->transfer != NULL && item->transfer->state == TRANSFER_LOADING) {
         draw_format(
@@ -94,7 +93,7 @@ void item_draw_tiny(const struct main_item *item, struct canvas *c)
     }
     draw_format(c, 0, 0, c->width, ROLE_TEXT, "%s %d%%",
                 wording_state(main_item_state(item), main_item_sources(item)),
-                draw_percent(main_item_have(item), main_item_size(item)));
+                main_item_percent(item));
 }
 
 void item_draw_strip(const struct spot *s)

@@ -22,6 +22,11 @@ const void *main_people_row(const struct ui *ui, size_t n);
 int main_people_compare(const void *left, const void *right, int column);
 void main_files_draw(struct ui *ui, int pane, struct canvas *c);
 void main_files_describe(const struct ui *ui, int pane, struct pane_title *t);
+void main_look_draw(struct ui *ui, int pane, struct canvas *c);
+void main_look_describe(const struct ui *ui, int pane, struct pane_title *t);
+bool main_look_press(struct ui *ui, int key);
+void main_look_about(const struct ui *ui,
+                     struct canvas *c); /* with its title */
 void main_pieces_draw(struct ui *ui, int pane, struct canvas *c);
 void main_pieces_describe(const struct ui *ui, int pane, struct pane_title *t);
 bool main_pieces_press(struct ui *ui, int key);

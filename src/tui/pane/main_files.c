@@ -37,18 +37,29 @@ static const struct main_item *item_at(const struct spot *s)
 
 /* ---- The title ---------------------------------------------------------- */
 
+/* Inside a folder those of its folders count, too. */
+static uint32_t files_in(const struct main_view *v, const struct main_item *row)
+{
+    return v->folder.path != NULL && row->file->is_directory ? row->file->files
+                                                             : 1;
+}
+
 static void count_files(const struct main_view *v, struct pane_title *t)
 {
     const struct table *files = &v->t.table[MAIN_FILES];
     char size[UNITS_TEXT], count[UNITS_TEXT], all[UNITS_TEXT];
-    uint64_t total = 0, bytes = 0, marked = 0;
+    uint64_t total = 0, bytes = 0, marked = 0, listed = 0, there = 0;
 
     for (int i = 0; i < files->count; i++) {
         total += main_item_size(files->rows[i]);
+        listed += files_in(v, files->rows[i]);
         if (tables_is_marked(&v->t, MAIN_FILES, files->rows[i])) {
             bytes += main_item_size(files->rows[i]);
-            marked++;
+            marked += files_in(v, files->rows[i]);
         }
+    }
+    for (size_t i = 0; i < v->item_count; i++) {
+        there += files_in(v, &v->items[i]);
     }
     if (marked > 0) {
         phrase_add(&t->figures, ROLE_WARNING, _("%s marked, %s"),
@@ -58,16 +69,29 @@ static void count_files(const struct main_view *v, struct pane_title *t)
         }
         phrase_add(&t->figures, ROLE_FRAME, _(" of %s"), "");
     }
-    units_count((uint64_t)files->count, count);
+    units_count(listed, count);
     if (v->t.filter != NULL) {
         snprintf(t->right, sizeof(t->right),
                  v->t.wide ? _("%s of %s files  Esc shows all") : _("%s of %s"),
-                 count, units_count(v->item_count, all));
-    } else if (files->count > 0) {
+                 count, units_count(there, all));
+    } else if (listed > 0) {
         snprintf(t->right, sizeof(t->right),
-                 ngettext("%s file, %s", "%s files, %s",
-                          (unsigned long)files->count),
+                 ngettext("%s file, %s", "%s files, %s", (unsigned long)listed),
                  count, units_size(total, size));
+    }
+}
+
+static void name_folder(const struct ui *ui, struct pane_title *t)
+{
+    const struct main_folder *f = &ui->main->folder;
+    char sign[5] = "";
+
+    text_encode(glyph_character(ui->tier, GLYPH_INTO), sign);
+    if (ui->main->t.layout > LAYOUT_NARROW) {
+        snprintf(t->more, sizeof(t->more), "%s %s %s/%s", f->item.group, sign,
+                 f->item.name, f->path);
+    } else {
+        snprintf(t->more, sizeof(t->more), "%s/%s", f->item.name, f->path);
     }
 }
 
@@ -81,11 +105,14 @@ void main_files_describe(const struct ui *ui, int pane, struct pane_title *t)
         return;
     }
     snprintf(t->more, sizeof(t->more), "%s", g->name);
+    if (main_state_is_inside(ui)) {
+        name_folder(ui, t);
+    }
     if (v->filter != NULL || v->is_typing) {
         phrase_add(&t->after, ROLE_KEY, " / ");
         phrase_add(&t->after, ROLE_WARNING, "%s",
                    v->filter != NULL ? v->filter : "");
-    } else if (v->layout <= LAYOUT_NARROW) {
+    } else if (v->layout <= LAYOUT_NARROW && !main_state_is_inside(ui)) {
         phrase_add(&t->after, ROLE_FRAME, " ");
         phrase_sign(&t->after, ROLE_FRAME, GLYPH_SORTED_DOWN);
         if (g->news > 0) {
@@ -106,9 +133,10 @@ static void draw_file_name(const struct spot *s)
 {
     const struct row_file *f = s->row;
     const char *name = item_at(s)->name, *filter = tables_filtered(s->ui);
-    enum theme_role role = f->is_new || item_at(s) == main_state_item(s->ui)
-                               ? ROLE_TITLE
-                               : ROLE_TEXT;
+    enum theme_role role =
+        f->is_new || item_at(s) == tables_chosen(&s->ui->main->t, MAIN_FILES)
+            ? ROLE_TITLE
+            : ROLE_TEXT;
     int hit = filter != NULL ? list_match_column(name, filter) : -1, used;
     struct phrase after = {0};
 
@@ -231,6 +259,10 @@ static void say_now(const struct ui *ui, const struct main_item *item,
                    _(look->word));
     } else if (wide && t != NULL && t->is_partial) {
         phrase_add(p, ROLE_FRAME, _("%u of %u"), t->files_here, t->files);
+    } else if (wide && t == NULL && item->file->files_here > 0 &&
+               item->file->files_here < item->file->files) {
+        phrase_add(p, ROLE_FRAME, _("%u of %u"), item->file->files_here,
+                   item->file->files);
     }
 }
 
@@ -291,6 +323,25 @@ static void fit_column(const struct ui *ui, struct column *a, int look,
     }
 }
 
+static void draw_way_back(const struct ui *ui, struct canvas *c, int y)
+{
+    const struct main_folder *f = &ui->main->folder;
+    int x = ui->main->t.layout < LAYOUT_NARROW ? 2 : 3;
+    struct phrase p = {0};
+
+    phrase_add(&p, ROLE_TEXT, TABLES_UP " ");
+    if (f->path[0] == '\0' && text_equal(f->item.group, ui->main->group)) {
+        phrase_add(&p, ROLE_FRAME, _("back to %s"), f->item.group);
+    } else {
+        phrase_add(&p, ROLE_FRAME, "%s", _("back"));
+    }
+    phrase_draw(&p, c, x, y, c->width - x);
+    if (f->rows.kind == ROWS_NONE) {
+        draw_cut(c, x, y + 1, c->width - x, ROLE_FRAME,
+                 _("Asking what is in it..."));
+    }
+}
+
 static void draw_rows(struct ui *ui, const struct columns *k, struct canvas *c,
                       int lines)
 {
@@ -303,7 +354,11 @@ static void draw_rows(struct ui *ui, const struct columns *k, struct canvas *c,
             line.file = *line.item->file;
         }
         line.file.size = main_item_size(line.item);
-        columns_draw_row(k, ui, c, y, &line);
+        if (main_state_is_inside(ui) && line.item->rank == 0) {
+            draw_way_back(ui, c, y);
+        } else {
+            columns_draw_row(k, ui, c, y, &line);
+        }
         tables_draw_mark(ui, MAIN_FILES, c, y, line.item);
         if (t->list.top + y == t->list.row) {
             tables_draw_chosen(ui, MAIN_FILES, c, y);

@@ -467,7 +467,8 @@ static void name_action(struct key_line *l, const struct action *a)
 static void name_first(struct key_line *l)
 {
     const struct tables *v = tables_of(l->ui);
-    const char *keys = v->view->panes[v->focus].keys;
+    const struct pane *p = &v->view->panes[v->focus];
+    const char *keys = p->keys_now != NULL ? p->keys_now(l->ui) : p->keys;
     char key[KEY_NAME_MAX];
 
     for (; keys != NULL && *keys != '\0'; keys += strspn(keys, " ")) {

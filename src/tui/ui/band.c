@@ -79,6 +79,9 @@ static const struct main_item *find_busiest(const struct main_view *v,
     const struct main_item *busiest = NULL;
     uint64_t most = 0;
 
+    if (v->folder.path != NULL) {
+        return main_item_rate(&v->folder.item) > 0 ? &v->folder.item : NULL;
+    }
     for (size_t i = 0; i < v->item_count; i++) {
         uint64_t rate = main_item_rate(&v->items[i]);
 

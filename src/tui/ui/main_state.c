@@ -10,6 +10,7 @@
 #include "tui/ui/ui.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 /* ---- Items ------------------------------------------------------------ */
 
@@ -39,6 +40,12 @@ uint64_t main_item_size(const struct main_item *item)
 uint64_t main_item_have(const struct main_item *item)
 {
     return item->transfer != NULL ? item->transfer->have : item->file->have;
+}
+
+bool main_item_is_folder(const struct main_item *item)
+{
+    return item->file != NULL ? item->file->is_directory
+                              : item->transfer->files > 0;
 }
 
 bool main_item_is_complete(const struct main_item *item)
@@ -182,11 +189,67 @@ static void build_items(const struct ui *ui, struct main_view *v)
     free(old);
 }
 
+/* ---- The files of a folder --------------------------------------------- */
+
+bool main_state_is_inside(const struct ui *ui)
+{
+    return ui->main->folder.self.count > 0;
+}
+
+void main_state_close_folder(struct main_view *v)
+{
+    struct main_folder *f = &v->folder;
+
+    if (f->self.count == 0) {
+        return;
+    }
+    free(v->t.filter);
+    v->t.filter = f->filter;
+    v->t.table[MAIN_FILES].count = 0;
+    v->item_count = 0;
+    v->band.item = NULL;
+    tables_forget(&v->t, MAIN_FILES);
+    rows_close(&f->self);
+    rows_close(&f->rows);
+    free(f->key);
+    free(f->path);
+    free(f->chosen);
+    free(f->wanted);
+    memset(f, 0, sizeof(*f));
+}
+
+static void build_inside(const struct ui *ui, struct main_view *v)
+{
+    static char dots[] = TABLES_UP;
+    static const struct row_file up = {.name = dots, .is_directory = true};
+    struct main_folder *f = &v->folder;
+    const struct row_file *self = f->self.files;
+
+    (void)main_item_find(ui, self->group, self->name, &f->item);
+    f->item.file = f->item.file != NULL ? f->item.file : self;
+    v->items = mem_resize(v->items, f->rows.count + 1, sizeof(*v->items));
+    v->item_count = 0;
+    v->place_count = 0;
+    v->band.item = NULL;
+    for (size_t i = 0; i <= f->rows.count; i++) {
+        const struct row_file *row = i == 0 ? &up : &f->rows.files[i - 1];
+        int rank = i == 0 ? 0 : row->is_directory ? 1 : 2;
+
+        v->items[v->item_count++] =
+            (struct main_item){.name = row->name,
+                               .group = self->group,
+                               .file = row,
+                               .rank = v->t.reverse ? -rank : rank};
+    }
+}
+
 const void *main_state_file(const struct ui *ui, size_t n)
 {
     struct main_view *v = ui->main;
 
-    if (n == 0) {
+    if (n == 0 && main_state_is_inside(ui)) {
+        build_inside(ui, v);
+    } else if (n == 0) {
         build_items(ui, v);
     }
     return n < v->item_count ? &v->items[n] : NULL;
@@ -197,6 +260,8 @@ const void *main_state_file(const struct ui *ui, size_t n)
 /* Each group has its own filter. */
 static void change_group(struct main_view *v, const char *group)
 {
+    main_state_close_folder(v);
+    v->look.is_open = false;
     v->filters = v->filters != NULL ? v->filters : map_new();
     if (v->group != NULL && v->t.filter != NULL) {
         map_put_text(v->filters, v->group, v->t.filter);
@@ -227,6 +292,11 @@ void main_state_free(void *state)
 {
     struct main_view *v = state;
 
+    main_state_close_folder(v);
+    rows_close(&v->look.rows);
+    free(v->look.cursor);
+    free(v->look.name);
+    free(v->look.problem);
     map_free(v->filters, free);
     free(v->band.group);
     free(v->band.name);
@@ -271,6 +341,11 @@ void main_state_choose_group(struct ui *ui, const char *name)
 
 void main_state_choose_file(struct ui *ui, const char *name)
 {
+    if (main_state_is_inside(ui) &&
+        text_equal(name, main_state_file_name(ui))) {
+        return;
+    }
+    main_state_close_folder(ui->main);
     tables_choose(ui, &ui->main->t, MAIN_FILES, name);
 }
 
@@ -283,6 +358,9 @@ const char *main_state_group_name(const struct ui *ui)
 
 const char *main_state_file_name(const struct ui *ui)
 {
+    if (main_state_is_inside(ui)) {
+        return ui->main->folder.self.files->name;
+    }
     return ui->main->t.table[MAIN_FILES].key;
 }
 
@@ -293,7 +371,8 @@ const struct row_group *main_state_group(const struct ui *ui)
 
 const struct main_item *main_state_item(const struct ui *ui)
 {
-    return tables_chosen(&ui->main->t, MAIN_FILES);
+    return main_state_is_inside(ui) ? &ui->main->folder.item
+                                    : tables_chosen(&ui->main->t, MAIN_FILES);
 }
 
 /* The engine tells no more of a file that was removed: what it told last is

@@ -16,6 +16,7 @@ struct ui;
 enum main_pane {
     MAIN_GROUPS,
     MAIN_FILES,
+    MAIN_LOOK,
     MAIN_PIECES,
     MAIN_PEERS,
     MAIN_PEOPLE,
@@ -29,6 +30,7 @@ struct main_item {
     const struct row_file *file;
     const struct row_transfer *transfer;
     size_t place; /* of `file` among those of the model */
+    int rank;     /* in a folder: "..", folders, files, whatever the order */
 };
 
 /* What the files can be sorted by. */
@@ -52,11 +54,39 @@ struct main_band {
     uint64_t request; /* the newest that was looked at */
 };
 
+/* The item whose files are listed in place of the group's (folder.h). */
+struct main_folder {
+    struct rows self; /* its row when it was opened; none: no folder is open */
+    struct main_item item; /* the same as it is now */
+    char *path;            /* in it: "" or "raw/" */
+    char *chosen;          /* the path of the row in use */
+    char *wanted;          /* the row to choose once it is listed, or NULL */
+    char *key, *filter;    /* of the list outside */
+    struct rows rows;      /* none until the engine has answered */
+    uint64_t request;      /* under way, or 0 */
+    uint64_t have, size;   /* of its transfer when that was sent */
+    enum transfer_state state;
+};
+
+/* The beginning of a file (look.h). */
+struct main_look {
+    bool is_open;
+    bool is_asked; /* for this file; otherwise it follows the cursor */
+    char *cursor;  /* tells the row that it last followed */
+    char *name;
+    char *problem; /* why there is nothing, or NULL */
+    struct rows rows;
+    uint64_t request; /* under way, or 0 */
+    int top, page;    /* lines */
+};
+
 struct main_view {
     struct tables t;
     char *group;         /* whose files are listed; NULL: none */
     struct piecemap map; /* of the band's file */
     struct main_band band;
+    struct main_folder folder;
+    struct main_look look;
     struct map *filters;     /* of the other groups, by name; or NULL */
     struct main_item *items; /* of the chosen group */
     size_t item_count;
@@ -74,7 +104,11 @@ void main_state_update(struct ui *ui);
 void main_state_choose_group(struct ui *ui, const char *name);
 void main_state_choose_file(struct ui *ui, const char *name);
 
-/* What is chosen, NULL without any. */
+bool main_state_is_inside(const struct ui *ui); /* a folder */
+void main_state_close_folder(
+    struct main_view *v); /* the list is made anew next */
+
+/* What is chosen, NULL without any. Inside a folder that is the folder. */
 const char *main_state_group_name(const struct ui *ui);
 const char *main_state_file_name(const struct ui *ui);
 const struct row_group *main_state_group(const struct ui *ui);
@@ -100,6 +134,7 @@ bool main_item_find(const struct ui *ui, const char *group, const char *name,
 enum transfer_state main_item_state(const struct main_item *item);
 uint64_t main_item_size(const struct main_item *item);
 uint64_t main_item_have(const struct main_item *item);
+bool main_item_is_folder(const struct main_item *item);
 bool main_item_is_complete(const struct main_item *item); /* what was wanted */
 int main_item_percent(const struct main_item *item);      /* of all of it */
 uint64_t main_item_rate(const struct main_item *item);    /* in and out */

@@ -165,7 +165,8 @@ void panes_tabs(struct ui *ui, struct canvas *c, const char *first)
         enum theme_role role = here ? ROLE_ACCENT : ROLE_TEXT;
         int start = x;
 
-        if (p->contexts == 0 || p->least > v->layout) {
+        if (p->contexts == 0 || p->least > v->layout ||
+            (p->is_away != NULL && p->is_away(v))) {
             continue;
         }
         if (here) {

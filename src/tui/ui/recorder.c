@@ -69,7 +69,8 @@ void recorder_free(struct recorder *r)
 /* Recordings are sent along with reports of problems. */
 static bool holds_secret(const struct event *e)
 {
-    return rows_value(&e->rows, "password") != NULL ||
+    return e->rows.kind == ROWS_LOOKS ||
+           rows_value(&e->rows, "password") != NULL ||
            rows_value(&e->rows, "spare") != NULL ||
            rows_value(&e->rows, "line") != NULL;
 }

@@ -96,6 +96,9 @@ const char *rowtext_brief(const struct rowfield *f, const void *row,
     case UNIT_SECONDS:
         return wording_time_left(n, out);
     case UNIT_PART:
+        if (((const struct row_transfer *)row)->size == 0) {
+            return wording_percent(1, 1, out); /* nothing of it is missing */
+        }
         return wording_percent((uint64_t)n,
                                ((const struct row_transfer *)row)->size, out);
     case UNIT_FILE_PART:

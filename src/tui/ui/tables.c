@@ -274,7 +274,7 @@ static void toggle_mark(struct tables *v, const void *row)
 {
     char *key = key_of(&v->view->panes[v->focus], row);
 
-    if (map_remove_text(v->marks, key) == NULL) {
+    if (map_remove_text(v->marks, key) == NULL && !text_equal(key, TABLES_UP)) {
         map_put_text(v->marks, key, v);
     }
     free(key);
@@ -424,6 +424,10 @@ void tables_click(struct ui *ui, int pane, int row, int column)
 {
     struct tables *v = tables_of(ui);
 
+    if (v->view->panes[pane].is_away != NULL &&
+        v->view->panes[pane].is_away(v)) {
+        return;
+    }
     v->focus = pane;
     if (v->view->panes[pane].click != NULL && row >= 0) {
         v->view->panes[pane].click(ui, row, column);
@@ -449,6 +453,8 @@ uint64_t tables_row_id(const struct ui *ui, int pane, int row)
 static bool can_focus(const struct tables *v, int pane)
 {
     return v->view->panes[pane].contexts != 0 &&
+           (v->view->panes[pane].is_away == NULL ||
+            !v->view->panes[pane].is_away(v)) &&
            v->view->panes[pane].least <= v->layout;
 }
 

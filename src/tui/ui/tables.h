@@ -17,6 +17,7 @@
 
 struct canvas;
 struct map;
+struct tables;
 struct ui;
 struct view_ops;
 
@@ -24,6 +25,9 @@ enum {
     TABLES_MAX = 12,     /* panes of a view */
     PANE_TEXT_MAX = 320, /* bytes of a title */
 };
+
+/* The name of a row that leads out of a list; it is never marked. */
+#define TABLES_UP ".."
 
 /* What stands in the line above a pane, from left to right. */
 struct pane_title {
@@ -44,6 +48,8 @@ struct pane {
     enum layout least; /* smaller screens have no room for it */
     unsigned contexts; /* ACTION_IN_...; 0: it never gets the focus */
     const char *keys;  /* those that the last line names first: "Enter d" */
+    const char *(*keys_now)(const struct ui *ui); /* in place of `keys` */
+    bool (*is_away)(const struct tables *v);      /* now: no tab, no focus */
     void (*draw)(struct ui *ui, int pane, struct canvas *c);
     /* `title` and `right` are filled in. */
     void (*describe)(const struct ui *ui, int pane, struct pane_title *t);

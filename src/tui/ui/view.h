@@ -49,6 +49,7 @@ enum action_context {
 struct selection {
     const char *group;
     const char *name;    /* of an item of the group */
+    const char *inside;  /* a path in that item, whose files are listed */
     const char *user;    /* a member, who asks to join, or who is connected */
     const char *tracker; /* its address */
     char peer;           /* letter of a connection */

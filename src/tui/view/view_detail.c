@@ -259,8 +259,7 @@ static void draw_stack(struct ui *ui, struct canvas *c)
     if (item->transfer != NULL && item->transfer->state == TRANSFER_LOADING) {
         wording_time_left(item->transfer->eta, left);
     }
-    used = snprintf(text, sizeof(text), "%d%%%s%s",
-                    draw_percent(main_item_have(item), main_item_size(item)),
+    used = snprintf(text, sizeof(text), "%d%%%s%s", main_item_percent(item),
                     left[0] != '\0' ? " " : "", left);
     draw_name(c, 0, 0, c->width - used - 1, ROLE_TITLE, item->name);
     draw_right(c, c->width, 0, used, ROLE_TEXT, text);

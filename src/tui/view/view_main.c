@@ -12,6 +12,8 @@
 #include "tui/terminal/draw.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/band.h"
+#include "tui/ui/folder.h"
+#include "tui/ui/look.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/panes.h"
 #include "tui/ui/setup.h"
@@ -26,6 +28,8 @@ enum {
     MAIN_PEOPLE_FROM = 15,  /* rows at the side that have room for people */
     MAIN_BAND_PERCENT = 45, /* of the rows are for pieces and peers, */
     MAIN_BAND_LEAST = 7,
+    MAIN_LOOK_FROM = 160, /* columns that have room for a look at the right */
+    MAIN_ABOUT = 7,       /* rows below that */
 };
 
 /* ---- Order of files --------------------------------------------------- */
@@ -73,7 +77,8 @@ static int compare_by(int column, const struct main_item *a,
 static int compare_items(const void *left, const void *right, int column)
 {
     const struct main_item *a = left, *b = right;
-    int order = compare_by(column, a, b);
+    int order =
+        a->rank != b->rank ? a->rank - b->rank : compare_by(column, a, b);
 
     return order != 0 ? order : list_compare_names(a->name, b->name);
 }
@@ -98,6 +103,18 @@ static bool press_group(struct ui *ui, int key)
     return key == KEY_RETURN;
 }
 
+static const char *keys_of_files(const struct ui *ui)
+{
+    return main_state_is_inside(ui) || ui->main->look.is_open
+               ? "Space d Backspace e / Enter"
+               : "Enter d s Space / p t z";
+}
+
+static bool is_look_away(const struct tables *v)
+{
+    return !((const struct main_view *)v)->look.is_open;
+}
+
 static const struct pane panes[MAIN_PANES] = {
     [MAIN_GROUPS] = {.title = N_("Groups"),
                      .least = LAYOUT_STACK,
@@ -110,7 +127,7 @@ static const struct pane panes[MAIN_PANES] = {
                      .press = press_group},
     [MAIN_FILES] = {.title = N_("Files"),
                     .contexts = ACTION_IN_FILES,
-                    .keys = "Enter d s Space / p t z",
+                    .keys_now = keys_of_files,
                     .draw = main_files_draw,
                     .describe = main_files_describe,
                     .row = main_state_file,
@@ -121,6 +138,14 @@ static const struct pane panes[MAIN_PANES] = {
                     .marked = true,
                     .searched = true,
                     .bold = true},
+    [MAIN_LOOK] = {.title = NC_("pane", "Look"),
+                   .least = LAYOUT_STACK,
+                   .contexts = ACTION_IN_FILES,
+                   .is_away = is_look_away,
+                   .keys = "Backspace d e z",
+                   .draw = main_look_draw,
+                   .describe = main_look_describe,
+                   .press = main_look_press},
     [MAIN_PIECES] = {.title = N_("Pieces"),
                      .least = LAYOUT_STACK,
                      .contexts = ACTION_IN_PIECES,
@@ -209,6 +234,13 @@ static int draw_band(struct ui *ui, struct canvas *c)
     int rows = (c->height - 2) * MAIN_BAND_PERCENT / 100, y;
     int left = c->width / 2 - (ui->main->t.wide ? 0 : 2);
 
+    if (ui->main->look.is_open && c->width < MAIN_LOOK_FROM &&
+        !band_is_in_use(ui)) {
+        y = c->height - c->height / 3;
+        panes_place(ui, MAIN_LOOK, c, 0, y + 1, c->width - 1,
+                    c->height - y - 1);
+        return y;
+    }
     if (!band_is_open(ui)) {
         draw_band_line(ui, c, c->height - 1);
         return c->height - 1;
@@ -221,6 +253,21 @@ static int draw_band(struct ui *ui, struct canvas *c)
     return y;
 }
 
+/* At the right of a wide screen; returns the columns that are left. */
+static int draw_look(struct ui *ui, struct canvas *c, int end)
+{
+    int x = c->width - c->width * 3 / 10;
+    int below = end >= 2 * MAIN_ABOUT ? MAIN_ABOUT : 0;
+    struct canvas about = canvas_inside(c, x, end - below, c->width - x, below);
+
+    if (c->width < MAIN_LOOK_FROM) {
+        return c->width;
+    }
+    panes_place(ui, MAIN_LOOK, c, x, 2, c->width - x - 1, end - 2 - below);
+    main_look_about(ui, &about);
+    return x;
+}
+
 /* A narrow screen shows the groups only while one is being chosen. */
 static void draw_panes(struct ui *ui, struct canvas *c)
 {
@@ -229,7 +276,8 @@ static void draw_panes(struct ui *ui, struct canvas *c)
     int x = !has_side ? 0 : (v->wide ? MAIN_SIDE_WIDE : MAIN_SIDE) + 1;
     int end = draw_band(ui, c);
 
-    panes_place(ui, MAIN_FILES, c, x, 2, c->width - x - 1, end - 2);
+    panes_place(ui, MAIN_FILES, c, x, 2, draw_look(ui, c, end) - x - 1,
+                end - 2);
     if (has_side) {
         draw_side(ui, c, x - 1, end);
     } else {
@@ -342,6 +390,8 @@ static void draw_stack(struct ui *ui, struct canvas *c)
     if (tables_has_focus(ui, MAIN_FILES)) {
         draw_small_title(ui, c);
         below = draw_small_band(ui, c);
+    } else if (tables_has_focus(ui, MAIN_LOOK)) {
+        panes_heading(ui, MAIN_LOOK, c, 0, 0, c->width);
     } else {
         panes_tabs(ui, c, NULL);
     }
@@ -377,6 +427,7 @@ static void chosen(const struct ui *ui, struct selection *out)
 
     out->group = of_band ? b->group : main_state_group_name(ui);
     out->name = of_band ? b->name : main_state_file_name(ui);
+    out->inside = of_band ? NULL : ui->main->folder.chosen;
     if (tables_has_focus(ui, MAIN_PEERS) && p != NULL) {
         out->user = p->user;
         out->peer = p->letter;
@@ -386,7 +437,9 @@ static void chosen(const struct ui *ui, struct selection *out)
 static bool marked(const struct ui *ui, size_t *cursor, struct selection *out)
 {
     const struct main_item *item =
-        tables_marked(&ui->main->t, MAIN_FILES, cursor);
+        main_state_is_inside(ui)
+            ? NULL
+            : tables_marked(&ui->main->t, MAIN_FILES, cursor);
 
     if (item != NULL) {
         out->group = item->group;
@@ -423,6 +476,19 @@ static bool says(const struct ui *ui, enum notice_level *level, char *out,
     return true;
 }
 
+/* Enter on a file that is being looked at is left to "Details", and Esc to a
+ * filter. */
+static bool walks(struct ui *ui, int key)
+{
+    if (key == KEY_ESCAPE) {
+        return look_close(ui) ||
+               (tables_filtered(ui) == NULL && folder_leave(ui));
+    }
+    return key == KEY_RETURN && tables_has_focus(ui, MAIN_FILES) &&
+           ui->main->t.layout >= LAYOUT_STACK &&
+           (folder_enter(ui) || look_at_chosen(ui));
+}
+
 /* Who is in no group has nobody to invite, but may be invited. */
 static bool press(struct ui *ui, int key)
 {
@@ -430,7 +496,13 @@ static bool press(struct ui *ui, int key)
         ui->wants_action = "account.join";
         return true;
     }
-    return tables_key(ui, key);
+    return walks(ui, key) || tables_key(ui, key);
+}
+
+static void settled(struct ui *ui)
+{
+    folder_follow(ui);
+    band_follow(ui);
 }
 
 const struct view_ops view_main = {
@@ -442,7 +514,7 @@ const struct view_ops view_main = {
     .columns = columns,
     .sort = MAIN_BY_AGE,
     .moved = main_state_moved,
-    .settled = band_follow,
+    .settled = settled,
     .free = main_state_free,
     .draw = {[LAYOUT_TINY] = draw_tiny,
              [LAYOUT_MICRO] = draw_micro,

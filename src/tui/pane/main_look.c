@@ -1,0 +1,176 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "tui/pane/main.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "tui/terminal/draw.h"
+#include "tui/terminal/key.h"
+#include "tui/ui/look.h"
+#include "tui/ui/main_state.h"
+#include "tui/ui/panes.h"
+#include "tui/ui/ui.h"
+#include "tui/ui/wording.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/units.h"
+
+enum { ABOUT_LABEL = 12 /* columns */ };
+
+static const struct row_look *shown(const struct ui *ui)
+{
+    const struct rows *r = &ui->main->look.rows;
+
+    return r->count > 0 && r->looks->text != NULL ? r->looks : NULL;
+}
+
+void main_look_describe(const struct ui *ui, int pane, struct pane_title *t)
+{
+    static const char *const kinds[] = {[LOOK_TEXT] = N_("text"),
+                                        [LOOK_ARCHIVE] = N_("archive"),
+                                        [LOOK_HEX] = N_("bytes")};
+    const struct row_look *l = shown(ui);
+    char size[UNITS_TEXT];
+
+    (void)pane;
+    if (ui->main->look.name != NULL) {
+        snprintf(t->more, sizeof(t->more), "%s", ui->main->look.name);
+    }
+    if (ui->main->t.layout < LAYOUT_NARROW) {
+        snprintf(t->right, sizeof(t->right), "%s", _("Esc Back"));
+    } else if (l != NULL) {
+        snprintf(t->right, sizeof(t->right),
+                 l->bytes < l->size ? _("first %s, %s, checked")
+                                    : _("%s, %s, checked"),
+                 units_size(l->bytes, size), _(kinds[l->kind]));
+    }
+}
+
+/* Text is broken where it is too long; bytes and members stay in their columns.
+ * Returns how many lines there are above `end`. */
+static int draw_lines(const struct row_look *l, struct canvas *c, int top,
+                      int end)
+{
+    int x = c->width > 60 ? 2 : 1, n = 0;
+
+    for (const char *at = l->text; *at != '\0' && n < end;) {
+        size_t length = strcspn(at, "\n");
+        char *line = mem_strndup(at, length);
+        int y = n > top ? n - top : 0;
+
+        if (l->kind == LOOK_TEXT && cell_width(line) > c->width - x) {
+            n += draw_wrapped(c, x, y, c->width - x, y + top - n, c->height - y,
+                              ROLE_TEXT, line);
+        } else if (n++ >= top) {
+            draw_cut(c, x, y, c->width - x, ROLE_TEXT, line);
+        }
+        free(line);
+        at += length + (at[length] != '\0');
+    }
+    return n;
+}
+
+static const char *say_why_nothing(const struct main_look *l, char *out,
+                                   size_t size)
+{
+    if (l->problem != NULL) {
+        return wording_sentence(l->problem, out, size);
+    }
+    if (l->request != 0) {
+        return l->is_asked ? _("Getting its beginning...") : "";
+    }
+    if (l->name == NULL) {
+        return l->cursor != NULL ? _("Enter shows what is in it.") : "";
+    }
+    return l->rows.count > 0
+               ? _("It is empty.")
+               : _("It is not here. Enter gets its beginning, d all of it.");
+}
+
+void main_look_draw(struct ui *ui, int pane, struct canvas *c)
+{
+    struct main_look *l = &ui->main->look;
+    struct canvas nowhere = canvas_inside(c, 0, 0, c->width, 0);
+    char text[WORDING_SENTENCE];
+    int lines;
+
+    look_follow(ui);
+    if (tables_has_focus(ui, pane)) {
+        canvas_cursor(c, 0, 0, false);
+    }
+    if (shown(ui) == NULL || shown(ui)->size == 0) {
+        draw_wrapped(c, 1, 0, c->width - 1, 0, c->height, ROLE_FRAME,
+                     say_why_nothing(l, text, sizeof(text)));
+        return;
+    }
+    l->page = c->height;
+    lines = draw_lines(shown(ui), &nowhere, l->top + l->page, l->top + l->page);
+    if (l->top + l->page > lines) {
+        l->top = lines > l->page ? lines - l->page : 0;
+    }
+    draw_lines(shown(ui), c, l->top, l->top + l->page);
+}
+
+/* No text has more lines than bytes; drawing finds the real end. */
+bool main_look_press(struct ui *ui, int key)
+{
+    struct main_look *l = &ui->main->look;
+    struct list list = {.row = l->top, .page = l->page};
+
+    if (shown(ui) == NULL ||
+        !list_key(&list, key, (int)strlen(shown(ui)->text) + 1)) {
+        return false;
+    }
+    l->top = list.row;
+    return true;
+}
+
+/* ---- About -------------------------------------------------------------- */
+
+/* Takes the value. */
+static void put_fact(struct canvas *c, int *y, const char *label, char *value)
+{
+    for (char *at = value; (at = strchr(at, '\n')) != NULL;) {
+        *at = ' ';
+    }
+    draw_cut(c, 1, ++*y, ABOUT_LABEL - 1, ROLE_FRAME, label);
+    draw_name(c, 1 + ABOUT_LABEL, *y, c->width - ABOUT_LABEL - 2, ROLE_TEXT,
+              value);
+    free(value);
+}
+
+void main_look_about(const struct ui *ui, struct canvas *c)
+{
+    const struct main_item *item = main_state_item(ui);
+    const struct row_file *f = item != NULL ? item->file : NULL;
+    struct pane_title t = {.title = ""};
+    char text[WORDING_MAX];
+    int y = 0;
+
+    snprintf(t.title, sizeof(t.title), "%s",
+             intl_in_context(NC_("file", "About")));
+    snprintf(t.more, sizeof(t.more), "%s",
+             main_state_is_inside(ui) ? main_state_file_name(ui) : "");
+    panes_title(c, &t, false);
+    if (f != NULL && f->publisher != NULL) {
+        put_fact(c, &y, _("Shared"),
+                 mem_printf(_("by %s, %s"), f->publisher,
+                            wording_age(f->time, ui_wall(ui), text)));
+    }
+    if (item != NULL && item->transfer != NULL &&
+        item->transfer->path != NULL) {
+        put_fact(c, &y, _("Here"), mem_strdup(item->transfer->path));
+    }
+    if (f != NULL && f->holders != NULL) {
+        put_fact(c, &y, _("Have it"), mem_strdup(f->holders));
+    }
+    if (f != NULL && f->hash != NULL) {
+        put_fact(c, &y, _("Pieces"),
+                 mem_printf("%u x %s", f->piece_count,
+                            units_size(f->piece_length, text)));
+        put_fact(c, &y, _("Hash"), mem_printf("%.16s", f->hash));
+    }
+}

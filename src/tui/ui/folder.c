@@ -1,0 +1,188 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "tui/ui/folder.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "tui/ui/main_state.h"
+#include "tui/ui/ui.h"
+#include "tui/ui/wording.h"
+#include "util/buf.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+enum {
+    FOLDER_MARKED_MAX = 64 * 1024 * 1024 /* bytes; more than all paths have */
+};
+
+static void relist(struct ui *ui)
+{
+    tables_update(ui, &ui->main->t, MAIN_FILES);
+}
+
+static void close_folder(struct ui *ui)
+{
+    struct main_view *v = ui->main;
+    char *key = v->folder.key;
+
+    v->folder.key = NULL;
+    main_state_close_folder(v);
+    v->t.table[MAIN_FILES].key = key;
+    relist(ui);
+}
+
+static void on_listed(struct ui *ui, struct ui_request *r, struct event *e)
+{
+    struct main_folder *f = &ui->main->folder;
+    struct table *t = &ui->main->t.table[MAIN_FILES];
+    char text[WORDING_SENTENCE];
+
+    if (r->id != f->request) {
+        return;
+    }
+    f->request = 0;
+    if (e->code != 0 || e->rows.kind != ROWS_CONTENTS) {
+        ui_notice(ui, NOTICE_WARNING, "%s",
+                  wording_sentence(ui_reply_text(e), text, sizeof(text)));
+        close_folder(ui);
+        return;
+    }
+    if (f->rows.kind == ROWS_NONE) {
+        mem_set_string(&t->key, f->wanted);
+        t->list.row =
+            ui->main->t.filter == NULL ? 1 : 0; /* below the way back */
+    }
+    rows_close(&f->rows);
+    f->rows = e->rows;
+    rows_init(&e->rows, ROWS_NONE);
+    relist(ui);
+}
+
+void folder_follow(struct ui *ui)
+{
+    static const struct row_transfer none;
+    struct main_folder *f = &ui->main->folder;
+    const struct row_transfer *t =
+        f->item.transfer != NULL ? f->item.transfer : &none;
+    const struct main_item *row = tables_chosen(&ui->main->t, MAIN_FILES);
+    struct command *c;
+
+    if (!main_state_is_inside(ui)) {
+        return;
+    }
+    free(f->chosen);
+    f->chosen = mem_printf("%s%s", f->path,
+                           row != NULL && row->rank != 0 ? row->name : "");
+    if (f->request != 0 || (f->rows.kind != ROWS_NONE && f->have == t->have &&
+                            f->size == t->size && f->state == t->state)) {
+        return;
+    }
+    f->have = t->have;
+    f->size = t->size;
+    f->state = t->state;
+    c = command_new(COMMAND_CONTENTS, 0);
+    c->group = mem_strdup(f->item.group);
+    c->name = mem_strdup(f->item.name);
+    c->text = mem_strdup(f->path);
+    f->request = ui_send(ui, c, on_listed)->id;
+}
+
+/* Takes both. */
+static void go(struct ui *ui, char *path, char *wanted)
+{
+    struct main_view *v = ui->main;
+
+    free(v->folder.path);
+    free(v->folder.wanted);
+    v->folder.path = path;
+    v->folder.wanted = wanted;
+    v->folder.request = 0;
+    rows_close(&v->folder.rows);
+    v->look.is_open = false;
+    v->t.focus = MAIN_FILES;
+    mem_set_string(&v->t.filter, NULL);
+    tables_forget(&v->t, MAIN_FILES);
+    relist(ui);
+}
+
+void folder_open(struct ui *ui, const struct main_item *item, const char *path)
+{
+    struct main_view *v = ui->main;
+    struct row_file self = {.group = mem_strdup(item->group),
+                            .name = mem_strdup(item->name),
+                            .size = main_item_size(item),
+                            .is_directory = true};
+    size_t length = path != NULL ? strlen(path) : 0;
+
+    main_state_close_folder(v);
+    rows_init(&v->folder.self, ROWS_FILES);
+    *(struct row_file *)rows_add(&v->folder.self) = self;
+    v->band.is_open = v->band.is_open && text_equal(v->band.name, self.name);
+    v->folder.key = mem_strdup(v->t.table[MAIN_FILES].key);
+    v->folder.filter = mem_strdup(v->t.filter);
+    go(ui,
+       length == 0
+           ? mem_strdup("")
+           : mem_printf("%s%s", path, path[length - 1] == '/' ? "" : "/"),
+       NULL);
+}
+
+bool folder_enter(struct ui *ui)
+{
+    const struct main_item *row = tables_chosen(&ui->main->t, MAIN_FILES);
+
+    if (row == NULL || !main_item_is_folder(row)) {
+        return false;
+    }
+    if (!main_state_is_inside(ui)) {
+        folder_open(ui, row, NULL);
+    } else if (row->rank == 0) {
+        folder_leave(ui);
+    } else {
+        go(ui, mem_printf("%s/", ui->main->folder.chosen), NULL);
+    }
+    return true;
+}
+
+bool folder_leave(struct ui *ui)
+{
+    const char *path = ui->main->folder.path, *last;
+
+    if (!main_state_is_inside(ui)) {
+        return false;
+    }
+    if (path[0] == '\0') {
+        close_folder(ui);
+        return true;
+    }
+    last = memrchr(path, '/', strlen(path) - 1);
+    last = last != NULL ? last + 1 : path;
+    go(ui, mem_strndup(path, (size_t)(last - path)),
+       mem_strndup(last, strlen(last) - 1));
+    return true;
+}
+
+char *folder_marked(const struct ui *ui, uint64_t *files, uint64_t *bytes)
+{
+    const struct tables *v = &ui->main->t;
+    size_t cursor = 0;
+    const struct main_item *row = tables_marked(v, MAIN_FILES, &cursor);
+    char *paths = NULL;
+    struct buf b;
+
+    buf_init(&b, FOLDER_MARKED_MAX);
+    for (row = row != NULL ? row : tables_chosen(v, MAIN_FILES);
+         row != NULL && row->rank != 0;
+         row = tables_marked(v, MAIN_FILES, &cursor)) {
+        buf_printf(&b, "%s%s\n", ui->main->folder.path, row->name);
+        *files += row->file->is_directory ? row->file->files : 1;
+        *bytes += row->file->size;
+    }
+    if (buf_length(&b) > 0) {
+        paths = mem_strndup((char *)buf_head(&b), buf_length(&b) - 1);
+    }
+    buf_close(&b);
+    return paths;
+}

@@ -1,0 +1,240 @@
+/* SPDX-License-Identifier: MIT */
+/* Inside a folder of the main view, and the look at a file. */
+#include "config.h"
+
+#include <stdarg.h>
+#include <stddef.h>
+#include <setjmp.h>
+#include <stdint.h>
+#include <cmocka.h>
+
+#include <locale.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include "msgq/event.h"
+#include "tests/tui/stage.h"
+#include "tui/screen/screen.h"
+#include "tui/terminal/key.h"
+#include "tui/ui/main_state.h"
+#include "tui/ui/ui.h"
+#include "util/err.h"
+#include "util/mem.h"
+
+static struct stage s;
+
+static struct row_file *add(struct event *e, const char *name, uint32_t files)
+{
+    struct row_file *f = rows_add(&e->rows);
+
+    *f = (struct row_file){.group = mem_strdup("dev_team"),
+                           .name = mem_strdup(name),
+                           .publisher = mem_strdup("carol"),
+                           .size = UINT64_C(4300000) * (files > 0 ? files : 1),
+                           .time = ui_wall(screen_ui(s.screen)) - 18000,
+                           .seeders = 1,
+                           .piece_count = 1800,
+                           .files = files,
+                           .is_directory = files > 0};
+    return f;
+}
+
+/* The empty answer to a command that must have been sent. */
+static struct event *expect(enum command_kind kind, const char *text,
+                            int64_t number, enum rows_kind rows)
+{
+    struct command *c = stage_take(&s, kind);
+    struct event *e = event_new(EVENT_REPLY);
+
+    assert_non_null(c);
+    assert_string_equal(c->name, "photos-2026");
+    assert_string_equal(c->text, text);
+    assert_int_equal(c->number, number);
+    e->request = c->request;
+    rows_init(&e->rows, rows);
+    command_free(c);
+    return e;
+}
+
+static void answer_list(const char *path)
+{
+    struct event *e = expect(COMMAND_CONTENTS, path, 0, ROWS_CONTENTS);
+    struct row_file *f = add(e, "about.txt", 0);
+
+    f->have = f->size = 0;
+    f->state = TRANSFER_SHARING;
+    add(e, "beach 10.jpg", 0);
+    add(e, "beach 2.jpg", 0);
+    add(e, "edited", 22);
+    add(e, "notes.txt", 0);
+    add(e, "raw", 174);
+    stage_post(&s, e);
+}
+
+static struct event *look_of(const char *path)
+{
+    struct event *e = expect(COMMAND_LOOK, path, 0, ROWS_LOOKS);
+
+    *(struct row_look *)rows_add(&e->rows) = (struct row_look){
+        .size = 4300000,
+        .bytes = 65536,
+        .text =
+            mem_strdup("Photos of the trip\n\nedited/   the 22 best, for "
+                       "printing\nPlease do not put them on the web: dora is "
+                       "on most of them.\n\033[2J\n1\n2\n3\n4\n5\nThe end\n")};
+    return e;
+}
+
+static int enter(void **state)
+{
+    struct event *e = event_new(EVENT_ROWS);
+
+    (void)state;
+    stage_open(&s, GLYPH_FULL);
+    e->group = mem_strdup("dev_team");
+    rows_init(&e->rows, ROWS_FILES);
+    add(e, "photos-2026", 200);
+    stage_post(&s, e);
+    free(stage_draw(&s, 120, 36));
+    main_state_choose_file(screen_ui(s.screen), "photos-2026");
+    stage_key(&s, KEY_RETURN);
+    answer_list("");
+    return 0;
+}
+
+static int leave(void **state)
+{
+    (void)state;
+    stage_close(&s);
+    return 0;
+}
+
+static void folder_looks_as_drawn(void **state)
+{
+    (void)state;
+    stage_type(&s, "jjj  ");
+    stage_assert_size(&s, "folder", 40, 12);
+    stage_key(&s, KEY_RETURN);
+    stage_post(&s, look_of("notes.txt"));
+    stage_assert_size(&s, "look", 40, 12);
+    stage_key(&s, KEY_BACK_TAB);
+    stage_assert_size(&s, "look", 80, 24);
+    stage_assert_size(&s, "look", 120, 36);
+    stage_assert_size(&s, "look", 200, 50);
+}
+
+static void folder_marking_all_takes_its_folders(void **state)
+{
+    (void)state;
+    stage_key(&s, '*');
+    assert_true(stage_shows(&s, "200 marked"));
+    stage_key(&s, 'd');
+    event_free(
+        expect(COMMAND_DOWNLOAD_FILE,
+               "edited\nraw\nabout.txt\nbeach 2.jpg\nbeach 10.jpg\nnotes.txt",
+               COMMAND_ONLY, ROWS_NONE));
+}
+
+static void folder_leads_back_to_where_one_was(void **state)
+{
+    (void)state;
+    stage_key(&s, 'j');
+    stage_key(&s, KEY_RETURN);
+    answer_list("raw/");
+    stage_type(&s, "Gd");
+    event_free(expect(COMMAND_DOWNLOAD_FILE, "raw/notes.txt", COMMAND_ONLY,
+                      ROWS_NONE));
+    stage_key(&s, KEY_ERASE);
+    answer_list("");
+    assert_string_equal(screen_ui(s.screen)->main->folder.chosen, "raw");
+    stage_type(&s, "gd");
+    assert_null(stage_take(&s, COMMAND_DOWNLOAD_FILE));
+    stage_key(&s, KEY_RETURN);
+    assert_false(main_state_is_inside(screen_ui(s.screen)));
+    assert_string_equal(main_state_file_name(screen_ui(s.screen)),
+                        "photos-2026");
+}
+
+static void folder_that_is_gone_is_left(void **state)
+{
+    struct event *e;
+
+    (void)state;
+    stage_key(&s, KEY_RETURN);
+    e = expect(COMMAND_CONTENTS, "edited/", 0, ROWS_NONE);
+    e->code = P2P_ENOENT;
+    stage_post(&s, e);
+    assert_false(main_state_is_inside(screen_ui(s.screen)));
+}
+
+static void look_follows_the_cursor_without_loading(void **state)
+{
+    struct event *late;
+
+    (void)state;
+    stage_key(&s, 'G');
+    stage_key(&s, KEY_RETURN);
+    late = look_of("notes.txt");
+    stage_key(&s, 'k');
+    assert_true(stage_shows(&s, "It is not here"));
+    assert_null(stage_take(&s, COMMAND_LOOK));
+    stage_post(&s, late);
+    assert_false(stage_shows(&s, "Photos of the trip"));
+    stage_type(&s, "kk");
+    assert_true(stage_shows(&s, "Look about.txt"));
+    event_free(expect(COMMAND_LOOK, "about.txt", COMMAND_IF_HERE, ROWS_NONE));
+}
+
+static void look_scrolls_and_leads_to_details(void **state)
+{
+    (void)state;
+    stage_key(&s, 'G');
+    stage_key(&s, KEY_RETURN);
+    stage_post(&s, look_of("notes.txt"));
+    assert_false(stage_shows(&s, "The end"));
+    stage_key(&s, KEY_TAB);
+    stage_key(&s, KEY_GO_END);
+    assert_true(stage_shows(&s, "The end"));
+    stage_key(&s, KEY_RETURN);
+    assert_int_equal(screen_ui(s.screen)->view_id, VIEW_DETAIL);
+    assert_true(stage_shows(&s, "photos-2026"));
+}
+
+static void file_of_no_bytes_is_all_here(void **state)
+{
+    struct event *e = event_new(EVENT_ROWS);
+    struct row_file *f;
+
+    (void)state;
+    e->group = mem_strdup("dev_team");
+    rows_init(&e->rows, ROWS_FILES);
+    f = add(e, "empty", 0);
+    f->size = 0;
+    f->state = TRANSFER_SHARING;
+    stage_post(&s, e);
+    stage_type(&s, ":info empty");
+    stage_key(&s, KEY_RETURN);
+    assert_int_equal(screen_ui(s.screen)->view_id, VIEW_DETAIL);
+    assert_true(stage_shows(&s, "100%"));
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, enter, leave)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(folder_looks_as_drawn),
+        TEST(folder_marking_all_takes_its_folders),
+        TEST(folder_leads_back_to_where_one_was),
+        TEST(folder_that_is_gone_is_left),
+        TEST(look_follows_the_cursor_without_loading),
+        TEST(look_scrolls_and_leads_to_details),
+        TEST(file_of_no_bytes_is_all_here),
+    };
+
+    setlocale(LC_ALL, "C.UTF-8");
+    setenv("TZ", "UTC", 1);
+    tzset();
+    return cmocka_run_group_tests_name("tui/folder", tests, NULL, NULL);
+}
