@@ -23,19 +23,19 @@ def main():
     with Lab() as lab, screenlib.Stage(lab) as stage:
         hasty = stage.screen('hasty', (80, 24),
                              ('--config', lab.config, '--demo', TAPE))
-        hasty.wait(r'survey-2026.tar .*(loading|↓ )')
+        hasty.wait('Norway.mkv .*% +↓')
         hasty.keys('F10')
         check(hasty.wait_end() == 0,
               'nobody is asked about a download that is played')
         screen = stage.screen('viewer', (80, 24),
                               ('--config', lab.config, '--demo', TAPE))
-        screen.wait('field-lab', r'survey-2026.tar .*loading|↓ ')
+        screen.wait('holiday films', 'Norway.mkv .*% +↓', 'abc from')
         for key, sight in (('2', 'Downloads'), ('3', 'All groups'),
-                           ('4', 'Trackers'), ('5', 'Log'), ('1', 'Pieces')):
+                           ('4', '━ Trackers'), ('5', '━ Log'), ('1', 'Pieces')):
             screen.keys(key)
             screen.wait(sight)
         print('ok: every view shows something of it')
-        screen.wait(r'survey-2026.tar .*100%')
+        screen.wait('Norway.mkv .*✓')
         print('ok: the download goes to its end')
         screen.keys('c')
         screen.wait('Cancel')

@@ -47,7 +47,7 @@ def story(lab, stage, small, size):
         '--config', lab.config, '--state-dir', client.state,
         '--download-dir', small, '-l', '127.0.0.1:0',
         '-t', '127.0.0.1:%d' % lab.tracker.port))
-    taker.wait(steps.row(FILE, r'(·|not here)'), 'd Download')
+    taker.wait(steps.row(FILE, steps.NOT_HERE), 'd Download')
     taker.keys('d')
     taker.wait(EVENT, REASON, steps.row(FILE, 'waiting'))
     check(not os.path.exists(os.path.join(small, FILE)),
@@ -56,7 +56,7 @@ def story(lab, stage, small, size):
     taker.wait(EVENT, gone=True)
     taker.wait(REASON)
     os.unlink(other)
-    taker.wait(steps.row(FILE, r' 100% .*(↑|sharing)'))
+    taker.wait(steps.row(FILE, steps.HERE))
     taker.wait('(?i)disk full', gone=True)
     check(clientlib.sha256(os.path.join(small, FILE)) ==
           clientlib.sha256(source),

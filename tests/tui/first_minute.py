@@ -43,16 +43,16 @@ def story(alice, maria):
     check(sha256(copy) == sha256(path), 'a paste and Enter bring the file')
     check(took < FIRST_PIECE_S or os.environ.get('INSTRUMENTED') == '',
           '%.1f s after Enter' % took)
-    maria.wait('Write down your password', steps.row('Norway.mkv', '100%'))
+    maria.wait('Write down your password', steps.row('Norway.mkv', steps.HERE))
     alice.wait('maria is in, with your invitation')
     alice.keys('Enter')
-    alice.wait('>holiday films')
+    alice.wait('▌holiday films')
     alice.keys('!')
     alice.wait('Is maria not the one you sent it to')
     alice.keys('Enter', '!')
     alice.wait('nobody can choose admins', 'Make maria an owner')
     alice.keys('o')
-    alice.wait(r'\[Members\]')
+    alice.wait('━ Members')
     steps.quit_all(alice, maria)
 
 

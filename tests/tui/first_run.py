@@ -25,10 +25,10 @@ def owner_begins(alice, lab):
     steps.share(alice, 'hol', FILE)
     alice.wait('is shared with|1 file is shared')
     alice.keys('5')
-    text = alice.wait(r'\[Log\]', '1 file is shared')
+    text = alice.wait('━ Log', '1 file is shared')
     check('alice shared' not in text, 'her own deed is no news to her')
     alice.keys('1')
-    alice.wait(r'\[Files\]')
+    alice.wait(steps.HOME)
     print('ok: alice made a group and shares a file')
 
 
@@ -42,7 +42,7 @@ def guest_joins(alice, bob, lab):
         screen.keys('5')  # below, a notice stands only for a while
         screen.wait(told)
         screen.keys('1')
-    bob.wait(steps.row(FILE, r'(·|not here)'))
+    bob.wait(steps.row(FILE, steps.NOT_HERE))
     print('ok: the owner saw the request and accepted')
 
 
@@ -55,7 +55,7 @@ def copy_of(bob):
 def download(alice, bob):
     if bob.size[0] >= 80:
         steps.download_to(bob, FILE, '~')
-        bob.wait(steps.row(FILE, r' 100% .*sharing'))
+        bob.wait(steps.row(FILE, steps.HERE))
     else:
         steps.download(bob, FILE)
     bob.wait('is verified')
@@ -68,7 +68,7 @@ def download(alice, bob):
 def holders(screen, count):
     """How many have the file; there is no room for that at 40 columns."""
     if screen.size[0] >= 80:
-        screen.wait(r'%s +8.0 MiB +100%% [^0-9]+%d ' % (FILE, count))
+        screen.wait('1 has it too' if count == 2 else 'nobody else online')
 
 
 def pause_stop_leave(alice, bob):
@@ -78,12 +78,12 @@ def pause_stop_leave(alice, bob):
     bob.wait(steps.row(FILE, 'stopped'))
     holders(alice, 1)
     bob.keys('p')
-    bob.wait(steps.row(FILE, '(↑|sharing)'), 'p Pause')
+    bob.wait(steps.row(FILE, steps.HERE))
     holders(alice, 2)
     steps.stop_sharing(bob, FILE)
     holders(alice, 1)
     check(os.path.exists(copy_of(bob)), 'the copy stays')
-    steps.press_until_shown(bob, 'Tab', r'\[(Groups|%s)\]' % GROUP)
+    steps.press_until_shown(bob, 'Tab', r'━ Groups|\[Groups\]')
     bob.keys('L')
     bob.wait('Leave %s' % GROUP)
     steps.press_until_gone(bob, 'y', r'Leave %s\?' % GROUP)
@@ -114,7 +114,7 @@ def log_out_and_in(stage, bob):
     bob.keys('C-u')
     bob.type('password of bob')
     bob.keys('Enter')
-    bob.wait('Welcome back, bob', 'You are in no|Files of the group you')
+    bob.wait('Welcome back, bob', 'You are in no')
     print('ok: bob logged out, and in again')
     return bob
 

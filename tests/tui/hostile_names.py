@@ -62,9 +62,9 @@ def hostile_is_refused(giver):
 
 def fine_arrives(giver, taker, clients):
     steps.share(giver, FINE[:2], FINE)
-    taker.wait(steps.row(FINE, r'(·|not here)'))
+    taker.wait(steps.row(FINE, steps.NOT_HERE))
     steps.download(taker, FINE)
-    taker.wait(steps.row(FINE, r' 100% '))
+    taker.wait(steps.row(FINE, steps.HERE))
     check(clientlib.sha256(os.path.join(clients[1].home, FINE)) ==
           clientlib.sha256(os.path.join(giver.home, FINE)),
           'a Chinese name is shared, shown and downloaded')

@@ -91,24 +91,24 @@ static void colors_256(void **state)
 {
     (void)state;
     start("xterm-256color", NULL, NULL, "look.color=auto");
-    assert_int_equal(color_of("\xe2\x94\x8c"), 243); /* a frame's corner */
-    assert_int_equal(color_of("owner"), 98);
-    assert_int_equal(color_of("\xe2\x96\x88"), 32); /* a full block */
-    assert_int_equal(color_of("\xe2\x96\x92\xe2\x96\x91"), 67);
-    assert_int_equal(color_of("━ Files"), 166);
+    assert_int_equal(color_of("─ Groups"), 241);
+    assert_int_equal(color_of("owner"), 243);
+    assert_int_equal(color_of("■"), 32);
+    assert_int_equal(color_of("↑"), 166);
+    assert_int_equal(color_of("━ Files"), 32);
     assert_int_equal(color_of("film-club"), -1); /* text */
     assert_int_equal(background_of("film-club"), -1);
-    assert_true(cell_of("m Menu").attrs.bold);
+    assert_true(cell_of("? Help").attrs.bold);
 }
 
 static void colors_8(void **state)
 {
     (void)state;
     start("xterm-256color", NULL, NULL, "look.color=8");
-    assert_int_equal(color_of("\xe2\x96\x88"), 6);
-    assert_int_equal(color_of("━ Files"), 5);
+    assert_int_equal(color_of("■"), 6);
+    assert_int_equal(color_of("↑"), 5);
     assert_int_equal(color_of("owner"), -1);
-    assert_true(cell_of("owner").attrs.bold);
+    assert_true(cell_of("?2").attrs.bold);
 }
 
 /* NO_COLOR means none at all; the attributes of the first column stay. */
@@ -117,7 +117,7 @@ static void colors_none(void **state)
     (void)state;
     start("xterm-256color", NULL, "NO_COLOR=1", "look.color=auto");
     assert_no_color();
-    assert_true(cell_of("owner").attrs.underline);
+    assert_true(cell_of("1 Home").attrs.reverse);
     assert_true(cell_of("━ Files").attrs.bold);
     tear_down(NULL);
     start("xterm-256color", NULL, NULL, "look.color=never");
@@ -129,10 +129,10 @@ static void colors_despite_no_color(void **state)
 {
     (void)state;
     start("xterm-256color", NULL, "NO_COLOR=", "look.color=auto");
-    assert_int_equal(color_of("owner"), 98);
+    assert_int_equal(color_of("owner"), 243);
     tear_down(NULL);
     start("xterm-256color", NULL, "NO_COLOR=1", "look.color=always");
-    assert_int_equal(color_of("owner"), 98);
+    assert_int_equal(color_of("owner"), 243);
 }
 
 static void themes_set_the_background(void **state)
@@ -140,8 +140,8 @@ static void themes_set_the_background(void **state)
     static const struct {
         const char *setting;
         int background, text;
-    } themes[] = {{"look.theme=dark", 234, 252},
-                  {"look.theme=light", 255, 235},
+    } themes[] = {{"look.theme=dark", 233, 252},
+                  {"look.theme=light", 231, 235},
                   {"look.theme=contrast", 16, 231}};
     size_t i;
     int x, y;
@@ -155,7 +155,9 @@ static void themes_set_the_background(void **state)
                 VTermScreenCell cell = pty_cell(&pty, x, y);
 
                 assert_true(VTERM_COLOR_IS_INDEXED(&cell.bg));
-                assert_int_equal(cell.bg.indexed.idx, themes[i].background);
+                if (y > pty_cursor(&pty).row) { /* below all grounds */
+                    assert_int_equal(cell.bg.indexed.idx, themes[i].background);
+                }
             }
         }
         tear_down(NULL);
@@ -175,7 +177,7 @@ static void theme_changes_at_once(void **state)
     frames = pty.frames;
     pty_type(&pty, "k");
     pty_wait_frames(&pty, frames + 1);
-    assert_int_equal(background_of("film-club"), 234);
+    assert_int_equal(background_of("film-club"), 233);
     assert_int_equal(color_of("film-club"), 252);
     pty_type(&pty, ":theme terminal\r");
     pty_type(&pty, "j");
@@ -186,7 +188,7 @@ static void vivid_palette(void **state)
 {
     (void)state;
     start("xterm-256color", NULL, NULL, "look.palette=vivid");
-    assert_int_equal(color_of("\xe2\x96\x88"), 28);
+    assert_int_equal(color_of("■"), 28);
 }
 
 /* ---- Cursor ----------------------------------------------------------- */
@@ -199,7 +201,7 @@ static void cursor_is_on_the_focus(void **state)
 
     (void)state;
     start("xterm-256color", NULL, NULL, "look.color=auto");
-    assert_true(pty_find(&pty, "> ", &x, &y));
+    assert_true(pty_find(&pty, "▌  debian", &x, &y));
     assert_int_equal(pty_cursor(&pty).row, y);
     assert_int_equal(pty_cursor(&pty).col, x);
     assert_true(pty_cell(&pty, x + 3, y).attrs.reverse);
@@ -232,7 +234,7 @@ static void looks_the_same_everywhere(void **state)
             print_message("terminfo has no %s\n", terms[i]);
             continue;
         }
-        start(terms[i], NULL, NULL, "look.chars=full");
+        start(terms[i], NULL, NULL, "look.color=8");
         text = pty_text(&pty);
         if (first == NULL) {
             first = text;
@@ -268,7 +270,7 @@ static void ascii_in_locale_c(void **state)
 
     (void)state;
     start("xterm-256color", "C", NULL, "look.color=auto");
-    assert_true(pty_find(&pty, "+- Groups -", &x, &y));
+    assert_true(pty_find(&pty, "- Groups -", &x, &y));
     for (i = 0; i < pty.length; i++) {
         assert_true((unsigned char)pty.output[i] < 0x80);
     }
@@ -299,6 +301,22 @@ static void refused_terminals(void **state)
 
 #define TEST(name) cmocka_unit_test_teardown(name, tear_down)
 
+/* The terminal is asked, and its answer counts whenever it comes. */
+static void colors_follow_the_background(void **state)
+{
+    (void)state;
+    start("xterm-256color", NULL, NULL, "look.color=auto");
+    assert_true(pty_sent(&pty, "\033]11;?"));
+    pty_type(&pty, "\033]11;rgb:0000/0000/0000\033\\:");
+    pty_wait_text(&pty, "Enter Run", true);
+    assert_int_equal(color_of("━ Files"), 74);
+    assert_int_equal(background_of("1 Home"), 24);
+    pty_type(&pty, "\033]11;rgb:ffff/ffff/dddd\azzz");
+    pty_wait_text(&pty, ":zzz", true);
+    assert_int_equal(color_of("━ Files"), 26);
+    assert_int_equal(background_of("━ Files"), -1);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -314,6 +332,7 @@ int main(void)
         TEST(linux_console),
         TEST(ascii_in_locale_c),
         TEST(refused_terminals),
+        TEST(colors_follow_the_background),
     };
 
     if (!pty_is_possible()) {

@@ -173,12 +173,14 @@ static void mouse_chooses_and_presses(void **state)
     assert_true(pty_find(&pty, "design-notes.pdf", &x, &y));
     pty_click(&pty, x, y);
     assert_int_equal(pty_cursor(&pty).row, y);
+    click("m Menu");
+    pty_wait_text(&pty, "[File]", true);
     click("Account");
     pty_wait_text(&pty, "[Account]", true);
     pty_type(&pty, "\033");
     pty_wait_text(&pty, "[Account]", false);
-    click("m Menu");
-    pty_wait_text(&pty, "[File]", true);
+    click("5 Log");
+    pty_wait_text(&pty, "━ Log", true);
 }
 
 /* The wheel, in the protocol of a real terminal. */

@@ -32,7 +32,7 @@ def open_settings(screen):
     screen.wait('No invitation')
     screen.leave_dialog('No invitation')
     screen.keys('6')
-    screen.wait(r'\[Look\]', '> Theme')
+    screen.wait('━ Look', '▌ Theme')
 
 
 def content(path):
@@ -47,12 +47,12 @@ def change(screen, path):
           'the rest of the file is as it was')
     screen.type('/look.borders')
     screen.keys('Enter')
-    screen.wait('> Borders')
+    screen.wait('▌ Borders')
     screen.keys('Space')
     screen.wait(r'> Borders +\[ \]')
     screen.wait('│', gone=True)
     screen.keys('d')
-    screen.wait('│', r'> Borders +\[x\]')
+    screen.wait('│', r'▌ Borders +\[x\]')
     print('ok: changed with keys, and back')
 
 

@@ -10,6 +10,15 @@ from clientlib import check
 
 NUMBERS = r'\d{5}(?: +\d{5}){4}'
 WORDS = r'(?:(?:[b-z][aiou]){2}[b-z] ){4}(?:[b-z][aiou]){2}[b-z]'
+HERE = r'✓ *(↑|[│┃]?$)'  # and offered
+NOT_HERE = r'(·|  [\d.]+[KMG]?$)'  # a small screen has its size instead
+HOME = r'━ Files|\A.* ▼ '
+ONLINE = r'\A.* ●\n'
+
+
+def owns(group):
+    """It is chosen, all is well with it, and it is mine."""
+    return '(?s)▌%s +│.* you +owner' % group
 
 
 def paste(screen, text, as_typed=False):
@@ -76,12 +85,12 @@ def share(screen, start, name):
     screen.wait('Find: ', gone=True)
     screen.wait(r'> ?Share 1 file ?<')
     screen.keys('Enter')
-    screen.wait(row(name, r' 100% .*(↑|sharing)'))
+    screen.wait(row(name, HERE))
 
 
 def row(name, rest):
     """The row of a file; sizes may stand between."""
-    return '(?m)> *%s .*%s' % (re.escape(name), rest)
+    return '(?m)▌[ ●]*%s .*%s' % (re.escape(name), rest)
 
 
 def ask_to_join(screen, group, message):
@@ -98,26 +107,26 @@ def ask_to_join(screen, group, message):
 
 def accept(screen, user, message, numbers):
     """Somebody asks; the screen says who, and which key leads there."""
-    screen.wait('%s asks to join ' % user, r'1 waits to join')
+    screen.wait('%s asks to join ' % user, r'\A.* \?1 ')
     screen.keys('r')
     screen.wait('Anybody can use the name ' + user,
                 *[message] * (screen.size[0] >= 80))
     screen.type(numbers)
     screen.keys('Enter')
-    screen.wait(r'\[Files\]')
-    screen.wait('waits to join', gone=True)
+    screen.wait(HOME)
+    screen.wait(r'\A.* \?1 ', gone=True)
 
 
 def download(screen, name):
     """Load the file that is chosen to where downloads go."""
-    screen.wait(row(name, r'(·|not here)'), 'd Download')
+    screen.wait(row(name, NOT_HERE), 'd Download')
     screen.keys('d')
-    screen.wait(row(name, r' 100% .*(↑|sharing)'))
+    screen.wait(row(name, HERE))
 
 
 def download_to(screen, name, folder):
     """Load it to another folder, and be told how much room there is."""
-    screen.wait(row(name, r'(·|not here)'))
+    screen.wait(row(name, NOT_HERE))
     ask(screen, 'D', r'Into +\[')
     screen.wait('free on the disk')
     screen.keys('C-u')

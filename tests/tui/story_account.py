@@ -38,7 +38,7 @@ def log_in_with_spare(laptop, lab, spare):
     laptop.keys('Enter')
     laptop.wait('press Enter and keep the old one')
     laptop.keys('Enter')
-    laptop.wait('choir', 'attic', 'band', '1/1 up')
+    laptop.wait('choir', 'attic', 'band', steps.ONLINE)
 
 
 def start_at_home(laptop):
@@ -48,7 +48,7 @@ def start_at_home(laptop):
     laptop.keys('password of bob', 'Enter')
     laptop.wait('Invite a friend to den', 'Copied', 'o What to do')
     laptop.keys('Enter')
-    laptop.wait('den +owner')
+    laptop.wait(steps.owns('den'))
 
 
 def take_new_account(laptop):
@@ -62,7 +62,7 @@ def take_new_account(laptop):
     laptop.keys('w')
     laptop.wait('name +bob2')
     steps.write_note(laptop)
-    laptop.wait('den +owner')
+    laptop.wait(steps.owns('den'))
 
 
 def wait_for_holder(stage, alice):
@@ -75,7 +75,7 @@ def wait_for_holder(stage, alice):
     carol.keys('BTab', 'C-u', 'songs', 'Enter')
     carol.wait('The file loads as soon as alice or anybody with a copy is online')
     alice.start()
-    carol.wait(steps.row('song.ogg', '100%'))
+    carol.wait(steps.row('song.ogg', steps.HERE))
     folder = os.path.join(os.path.realpath(carol.home), 'songs')
     later = subprocess.check_output(
         [os.path.abspath(os.path.join(BUILD, 'p2ptui')), '--print-config'],
@@ -88,7 +88,7 @@ def look_around(screen):
     screen.wait('Look around')
     screen.keys('d')
     # It is found where it is installed, or one directory above the program.
-    if 'field-lab' in screen.wait('field-lab|The demo is not installed'):
+    if 'holiday' in screen.wait('holiday|The demo is not installed'):
         print('ok: the demo plays')
     screen.keys('q')
     check(screen.wait_end() == 0, 'and ends')
@@ -104,7 +104,7 @@ def main():
             steps.paste(bob, alice.do('invite ' + group)['line'])
             bob.wait('invites you to ' + group)
             bob.keys('Enter')
-            bob.wait('>' + group)
+            bob.wait('▌' + group)
             alice.do('set_role %s bob %s' % (group, role))
         bob.keys('w')
         laptop = stage.screen('laptop', options=(

@@ -5,6 +5,7 @@ a file, and come back. Prints his screen at each step."""
 import os
 import sys
 
+import steps
 from screenlib import Stage, require_tmux
 from clientlib import Lab, check, make_file, run, sha256, wait_for
 from clusterlib import Cluster
@@ -46,16 +47,16 @@ def story(net, cluster, lab, stage):
     copy = lab.path('copy')
     bob = stage.screen('bob', host=there, options=[
         '--no-config', '--state-dir', lab.path('bob'), *lab.tracker_options()])
-    bob.wait('3/3 up', 'film')
+    bob.wait(steps.ONLINE, 'film')
     command(bob, 'download_file lab film ' + copy)
     goes_on(there, copy)
     command(bob, 'view cluster')
-    show(bob, 'three trackers', '3/3 up', 'leader', 'follower')
+    show(bob, 'three trackers', steps.ONLINE, 'leader', 'follower')
 
     cluster.leader().kill()
     alice.do('create_group second')
     goes_on(there, copy)
-    show(bob, 'the leader is killed', '2/3 up', cluster.leader().address + ' .*leader')
+    show(bob, 'the leader is killed', 'bob ◐', cluster.leader().address + ' .*leader')
 
     cluster.leader().kill()
     bob.wait('read-only')
@@ -72,7 +73,7 @@ def story(net, cluster, lab, stage):
 
     for n in cluster.nodes:
         n.start()
-    show(bob, 'all are back', '3/3 up', 'All three hold the same log', '(?s)follower.*follower')
+    show(bob, 'all are back', steps.ONLINE, 'All three hold the same log', '(?s)follower.*follower')
     wait_for(lambda: all([n.status()[k] for k in ('users', 'groups', 'items', 'peers')]
                          == [2, 2, 1, 2] for n in cluster.nodes), 'that nothing is missing')
     alice.do('create_group third')

@@ -8,6 +8,7 @@ Real programs, a real tracker, a terminal (tmux); see screenlib.
 import re
 import time
 
+import steps
 from screenlib import Stage, clientlib, require_tmux
 from steps import (ask, check, create_account, first_steps, give_password,
                    press_until_gone, press_until_shown)
@@ -26,7 +27,7 @@ def type_past_guard(screen, text):
 def find(screen, name):
     screen.type(':find ' + name)
     screen.keys('Enter')
-    screen.wait(r'> %s' % name)
+    screen.wait('▌ %s' % name)
 
 
 def numbers_of(client):
@@ -41,11 +42,11 @@ def owner_looks(alice, lab):
     alice.type(GROUP)
     alice.keys('Enter')
     alice.wait('Create a group', gone=True)
-    alice.wait('%s +owner' % GROUP)
+    alice.wait(steps.owns(GROUP))
     alice.keys('3')
-    alice.wait(r'\[All groups\]', '>%s +owner' % GROUP, 'Key +[0-9A-F:]+')
+    alice.wait('━ All groups', '▌%s +owner' % GROUP, 'Key +[0-9A-F:]+')
     alice.keys('Tab')
-    alice.wait(r'\[Requests\]', 'Nobody waits to join')
+    alice.wait('━ Requests', 'Nobody waits to join')
 
 
 def people_ask(alice, lab):
@@ -100,14 +101,14 @@ def owner_decides(alice, clients):
 
 def members_change(alice, clients):
     alice.keys('Tab')
-    alice.wait(r'\[Members\]')
+    alice.wait('━ Members')
     find(alice, 'carol')
     ask(alice, 'Enter', 'Is this the carol you know')
     alice.type(numbers_of(clients['carol']))
     alice.keys('Enter')
     alice.wait('carol +✓ member')
     clients['carol'].stop()
-    alice.wait('carol +✓ member +[0-9]+ [sm] ago', '3, 2 online')
+    alice.wait('carol +✓ member +[0-9]+ (s|min) ago', '3, 2 online')
     print('ok: who goes offline is seen without asking')
     find(alice, 'bob')
     ask(alice, 'R', 'What may bob do')
@@ -150,7 +151,7 @@ def owner_leaves(alice, clients):
 
 
 def group_is_deleted(alice):
-    press_until_shown(alice, 'Tab', r'\[All groups\]')
+    press_until_shown(alice, 'Tab', '━ All groups')
     alice.keys('c')
     alice.wait('Create a group')
     alice.type('attic')
@@ -159,7 +160,7 @@ def group_is_deleted(alice):
     alice.wait('attic +owner')
     alice.type(':find attic')
     alice.keys('Enter')
-    alice.wait('>attic')
+    alice.wait('▌attic')
     alice.keys('D')
     alice.wait('Delete attic for everyone')
     type_past_guard(alice, 'attic')

@@ -79,7 +79,7 @@ def maria_joins(maria, over, line):
     text = maria.wait('alice invites you to ' + GROUP, '1 person: alice',
                       r'Your name +\[maria ', steps.WORDS)
     steps.press_until_gone(maria, 'Enter', 'alice invites you to')
-    maria.wait('>%s +2' % GROUP)
+    maria.wait('▌' + GROUP, 'People ─+ 2 ')
     maria.keys('w')
     maria.wait(steps.WORDS)
     maria.keys('C-y')

@@ -43,7 +43,7 @@ def replace_in_script(lab, alice):
 
 
 def wrong_friend(lab, screen, line):
-    screen.wait('lab +owner')
+    screen.wait(steps.owns('lab'))
     mallory = lab.client('mallory')
     mallory.do('join %s mallory' % line)
     mallory.stop()
@@ -63,7 +63,7 @@ def two_histories(screen):
     screen.wait(r'Since (\w+ )?\d\d:\d\d', r'dora\s+is\s+not\s+in', 'Keep mine')
     screen.keys('k')
     steps.give_password(screen)
-    screen.wait('lab +owner')
+    screen.wait(steps.owns('lab'))
 
 
 def set_up_anew(lab, screen, spare):
@@ -80,7 +80,7 @@ def set_up_anew(lab, screen, spare):
     screen.wait('that knew your password is gone')
     screen.keys(spare, 'Enter')
     screen.wait('Not the tracker', gone=True)
-    screen.wait('lab +owner')
+    screen.wait(steps.owns('lab'))
     screen.keys(':move_group', 'Enter')
     screen.wait('Move lab', r'Tracker +\[')
     screen.keys('127.0.0.1:1', 'Enter')
@@ -96,7 +96,7 @@ def changed_by_thief(lab, stage):
     erin.do('create_group attic')
     erin.stop()
     screen = open_screen(stage, erin)
-    screen.wait('attic +owner')
+    screen.wait(steps.owns('attic'))
     thief.do('login erin "password of erin"')
     thief.do('passwd "password of erin" "password of thief"')
     screen.wait(r'was changed on \w+day at \d\d:\d\d', 'press g')
@@ -105,7 +105,7 @@ def changed_by_thief(lab, stage):
     screen.keys('Enter', 'y')
     screen.wait('lets erin2 in', steps.WORDS)
     screen.keys('Enter')
-    screen.wait('erin2', 'attic +owner')
+    screen.wait('erin2', steps.owns('attic'))
 
 
 def main():

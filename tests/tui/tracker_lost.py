@@ -71,13 +71,13 @@ class SlowGiver:
 
 
 def percent(screen):
-    found = re.search(r'> *%s .* (\d+)%%' % re.escape(FILE), screen.text())
+    found = re.search(r'▌[ ●]*%s .* (\d+)%%' % re.escape(FILE), screen.text())
     return int(found.group(1)) if found else 0
 
 
 def lost(giver, taker, slow, tracker):
     tracker.kill()
-    taker.wait('0/1 up', r'Tracker \S+ lost; tra')
+    taker.wait('○ offline', r'Tracker \S+ lost; tra')
     before = percent(taker)
     check(before < 100, 'it is lost in the middle, at %d%%' % before)
     while percent(taker) <= before:
@@ -85,9 +85,9 @@ def lost(giver, taker, slow, tracker):
         taker.stage.watch_frames(0.3)
     check(percent(taker) < 100, 'and the download goes on: %d%%'
           % percent(taker))
-    taker.wait('0/1 up')
+    taker.wait('○ offline')
     slow.go_on()
-    giver.wait('0/1 up', r'Tracker \S+ lost; tra|No tracker;')
+    giver.wait('○ offline', r'Tracker \S+ lost; tra|No tracker;')
 
 
 def needs_tracker(taker):
@@ -105,11 +105,11 @@ def back(giver, taker, tracker):
     tracker.start()
     began = time.monotonic()
     for screen in (taker, giver):
-        screen.wait('1/1 up', 'Tracker 127.0.0.1:%d is back' % tracker.port)
+        screen.wait(steps.ONLINE, 'Tracker 127.0.0.1:%d is back' % tracker.port)
     took = time.monotonic() - began
     check(took < BACK_SECONDS, 'both screens know it after %.1f s' % took)
     taker.wait('No tracker;', gone=True)
-    view = r'(?m)(\[Trackers\]|^Cluster ).* 1 of 1 up'
+    view = r'(?m)(━ Trackers|^Trackers ).* 1 of 1 up'
     taker.type(':trackers')
     taker.wait('(?m)^:trackers')
     taker.keys('Enter')
@@ -121,7 +121,7 @@ def back(giver, taker, tracker):
 
 
 def ends(taker, client, source):
-    taker.wait(steps.row(FILE, r' 100% .*(↑|sharing)'))
+    taker.wait(steps.row(FILE, steps.HERE))
     check(clientlib.sha256(os.path.join(client.home, FILE)) ==
           clientlib.sha256(source), 'the download is complete and right')
 
@@ -132,8 +132,8 @@ def story(size):
         clients = prepare(lab)
         giver = screen_of(stage, clients[0], (80, 24))
         taker = screen_of(stage, clients[1], size)
-        giver.wait(steps.row(FILE, 'sharing'))
-        taker.wait(steps.row(FILE, r'(·|not here)'), 'd Download')
+        giver.wait(steps.row(FILE, steps.HERE))
+        taker.wait(steps.row(FILE, steps.NOT_HERE), 'd Download')
         slow = SlowGiver(giver, clients[1])
         taker.keys('d')
         wait_for(lambda: journal_size(clients[1]) > 0, 'the first piece')

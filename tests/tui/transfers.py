@@ -33,7 +33,7 @@ def loads(giver, taker):
     taker.wait(FILE)
     giver.keys('2')
     taker.keys('2')
-    taker.wait(r'\[Downloads\]')
+    taker.wait('━ Downloads')
     taker.type(':download_file club %s\n' % FILE)
     taker.wait(r'%s +club .* [1-9][0-9]*%% .*loading' % FILE)
     giver.wait('Who takes from you .* 1 takes now', 'guest +' + FILE)
@@ -42,7 +42,7 @@ def loads(giver, taker):
 
 def look_and_pause(giver, taker):
     taker.keys('Enter')
-    text = taker.wait(r'\[Pieces\]', 'a owner .* 100%', 'Rates, last 2',
+    text = taker.wait('━ Pieces', 'a owner .* 100%', 'Rates, last 2',
                       '[0-9]+ of [0-9]+ +a owner')
     check('Load' in text and 'o Other view' in text,
           'the taker sees pieces, peers and what arrives')
@@ -60,7 +60,7 @@ def look_and_pause(giver, taker):
 def drop(giver, taker):
     giver.wait('guest +' + FILE)
     giver.keys('BTab')  # to the last pane
-    giver.wait(r'\[Who takes from you\]')
+    giver.wait('━ Who takes from you')
     steps.ask(giver, 'b', r'Drop guest\?')
     steps.press_until_gone(giver, 'y', r'Drop guest\?')
     giver.wait('guest is dropped', 'Nobody takes anything')

@@ -129,6 +129,7 @@ void main_pieces_summary(const struct ui *ui, bool in_full, struct phrase *out)
     char text[WORDING_SENTENCE];
 
     if (item == NULL) {
+        phrase_add(out, ROLE_FRAME, "%s", _("no file is chosen"));
         return;
     }
     if (reason_of(item) != NULL) {

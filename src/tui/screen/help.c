@@ -43,6 +43,7 @@ static const struct {
     {"PgUp PgDn", N_("one page")},
     {"g G", N_("first, last line")},
     {"Space", N_("mark; * all, u none")},
+    {"1-6", N_("the tabs in the first row")},
     {"m F9", N_("menu; also Alt+letter")},
     {":", N_("command line")},
     {"Esc", N_("close, cancel; never quits")},
@@ -551,7 +552,8 @@ static void put_heading(struct sheet *k, const char *text)
     put_line(k, NULL, text, ROLE_TITLE);
 }
 
-/* What can be done anywhere with a key but is in no menu belongs to none. */
+/* What can be done anywhere with a key but is in no menu belongs to none. The
+ * tabs are one line of the moves. */
 static void put_menu(struct sheet *k, enum action_menu menu)
 {
     char label[WORDING_MAX];
@@ -563,6 +565,7 @@ static void put_menu(struct sheet *k, enum action_menu menu)
         const struct action *a = action_at(i);
 
         if (a->menu == menu && a->key != NULL &&
+            strchr("12345", a->key[0]) == NULL &&
             (menu != ACTION_MENU_NONE || a->contexts == ACTION_ANYWHERE)) {
             put_line(k, a->key,
                      wording_title(_(a->label), label, sizeof(label)),

@@ -1,0 +1,280 @@
+/* SPDX-License-Identifier: MIT */
+/* How the main view follows what happens. */
+#include "config.h"
+
+#include <stdarg.h>
+#include <stddef.h>
+#include <setjmp.h>
+#include <stdint.h>
+#include <cmocka.h>
+
+#include <locale.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "tests/tui/fixture.h"
+#include "tests/tui/stage.h"
+#include "tui/screen/screen.h"
+#include "tui/terminal/key.h"
+#include "tui/ui/band.h"
+#include "tui/ui/main_state.h"
+#include "tui/ui/ui.h"
+#include "util/mem.h"
+
+#define LOADED "debian-12.11-netinst.iso"
+
+static struct stage s;
+static struct ui *ui;
+
+static int set_up(void **state)
+{
+    (void)state;
+    stage_open(&s, GLYPH_FULL);
+    s.cells.has_tones = true;
+    ui = screen_ui(s.screen);
+    return 0;
+}
+
+static int tear_down(void **state)
+{
+    (void)state;
+    stage_close(&s);
+    return 0;
+}
+
+static void pass(int64_t ms)
+{
+    screen_tick(s.screen, s.now_ms += ms);
+    ui->update(ui);
+}
+
+static struct event *at_rest(void)
+{
+    struct event *e = fixture_transfers(0);
+
+    for (size_t i = 0; i < e->rows.count; i++) {
+        struct row_transfer *t = &e->rows.transfers[i];
+
+        t->rate_down = t->rate_up = 0;
+        memset(t->spark_down, 0, sizeof(t->spark_down));
+        memset(t->spark_up, 0, sizeof(t->spark_up));
+    }
+    return e;
+}
+
+static int files_in_sight(int width, int height)
+{
+    free(stage_draw(&s, width, height));
+    return ui->main->t.table[MAIN_FILES].list.page;
+}
+
+/* Cells of a colour in the map (0) or in the graph (1), at 120x36. */
+static int count_in(int side, enum theme_role role)
+{
+    int count = 0;
+
+    free(stage_draw(&s, 120, 36));
+    for (int y = side == 0 ? 21 : 28; y < 33; y++) {
+        for (int x = 0; x < 60; x++) {
+            count += cells_at(&s.cells, side * 60 + x, y)->role == role;
+        }
+    }
+    return count;
+}
+
+static void band_closes_after_the_last_byte(void **state)
+{
+    (void)state;
+    assert_int_equal(files_in_sight(120, 36), 17);
+    assert_int_equal(files_in_sight(80, 24), 10);
+    assert_int_equal(files_in_sight(40, 12), 6);
+    stage_post(&s, at_rest());
+    pass(5500);
+    assert_true(band_is_open(ui));
+    pass(500);
+    assert_int_equal(files_in_sight(120, 36), 30);
+    assert_int_equal(files_in_sight(80, 24), 18);
+    assert_int_equal(files_in_sight(40, 12), 9);
+    assert_int_equal(band_due_ms(ui), -1);
+}
+
+static void band_opens_but_not_for_a_moment(void **state)
+{
+    struct event *e = at_rest();
+
+    (void)state;
+    stage_post(&s, at_rest());
+    pass(BAND_CLOSES_MS);
+    stage_key(&s, KEY_TAB);
+    pass(60000);
+    assert_true(band_is_open(ui));
+    stage_key(&s, KEY_BACK_TAB);
+    e->rows.transfers[2].rate_up =
+        e->rows.transfers[2].spark_up[ROWS_SPARK - 1] = 9000;
+    stage_post(&s, e);
+    assert_false(band_is_open(ui));
+    stage_type(&s, "kd");
+    pass(0);
+    assert_true(band_is_open(ui));
+}
+
+/* Keys that are pressed in it mean the file that it names. */
+static void band_tells_of_the_busiest(void **state)
+{
+    struct command *c;
+
+    (void)state;
+    stage_key(&s, 'g');
+    assert_string_equal(ui->name, "dataset-v3.tar.zst");
+    stage_key(&s, 'G');
+    assert_string_equal(ui->name, LOADED);
+    assert_true(stage_shows_at(&s, 120, 36, "Pieces " LOADED));
+    stage_type(&s, "\tp");
+    c = stage_take(&s, COMMAND_PAUSE);
+    assert_non_null(c);
+    assert_string_equal(c->name, LOADED);
+    command_free(c);
+}
+
+static void band_new_pieces_glow_and_cool(void **state)
+{
+    struct event *e = fixture_pieces(0);
+
+    (void)state;
+    stage_post(&s, fixture_pieces(0));
+    assert_int_equal(count_in(0, ROLE_IN_TONE + 4), 0);
+    e->pieces.have[60 / 8] = 0xff;
+    stage_post(&s, e);
+    assert_int_equal(count_in(0, ROLE_IN_TONE + 4), 1);
+    pass(1500);
+    assert_int_equal(count_in(0, ROLE_IN_TONE + 3), 1);
+    pass(3500);
+    assert_int_equal(count_in(0, ROLE_IN_TONE + 3), 0);
+}
+
+static void band_peer_keeps_its_colour(void **state)
+{
+    (void)state;
+    assert_true(count_in(1, ROLE_IN_TONE) > 0);
+    assert_int_equal(count_in(0, ROLE_ASH) + count_in(1, ROLE_ASH), 0);
+    stage_type(&s, "\t\tj");
+    assert_int_equal(count_in(1, ROLE_IN_TONE), 0);
+    assert_true(count_in(1, ROLE_IN_TONE + 1) > 0);
+    assert_in_range(count_in(0, ROLE_IN_TONE + 1), 1, count_in(0, ROLE_ASH));
+}
+
+/* The giver sees what goes out, to whom, and under which limit. */
+static void band_shows_what_is_given(void **state)
+{
+    struct event *e = fixture_transfers(0), *peers = fixture_peers(0);
+    struct row_peer *bob = &peers->rows.peers[0];
+
+    (void)state;
+    e->rows.transfers[0].state = TRANSFER_SHARING;
+    e->rows.transfers[0].limit_up = 1 << 20;
+    for (uint32_t i = 0; i < 10; i++) {
+        bob->given[i] = 1 + 10 * i;
+        bob->rates_up[ROWS_RATES - 1 - i] = 1 << 20;
+    }
+    stage_post(&s, e);
+    stage_post(&s, peers);
+    assert_int_equal(count_in(0, ROLE_OUT_TONE + 3), 7);
+    assert_true(stage_shows_at(&s, 120, 36, "410K"));
+    assert_true(stage_shows_at(&s, 120, 36, "┄┄┄┄   ┄ 1M"));
+    assert_true(stage_shows_at(&s, 120, 36, " 2M/s"));
+}
+
+/* A peak that has left the picture holds the scale for ten seconds. */
+static void band_scale_sinks_late(void **state)
+{
+    (void)state;
+    for (int ago = 60; ago <= 61; ago++) {
+        struct event *e = fixture_peers(0);
+
+        e->rows.peers[0].rates_down[ROWS_RATES - ago] = 25 << 20;
+        stage_post(&s, e);
+        assert_true(
+            stage_shows_at(&s, 120, 36, ago == 60 ? " 40M/s" : " 10M/s"));
+    }
+}
+
+/* Letters that are keys elsewhere are letters here; each group has its own. */
+static void files_narrow_while_typing(void **state)
+{
+    (void)state;
+    stage_type(&s, "/map");
+    assert_true(stage_shows(&s, "dev_team / map▏"));
+    assert_true(stage_shows_at(&s, 120, 36, "1 of 6 files  Esc shows all"));
+    assert_int_equal(cells_at(&s.cells, s.cells.cursor_x + 11, 3)->role,
+                     ROLE_WARNING);
+    stage_key(&s, KEY_RETURN);
+    main_state_choose_group(ui, "film-club");
+    assert_null(tables_filtered(ui));
+    main_state_choose_group(ui, "dev_team");
+    assert_true(stage_shows_at(&s, 40, 12, "dev_team / map "));
+    stage_key(&s, KEY_ESCAPE);
+    assert_true(stage_shows(&s, LOADED));
+}
+
+static void files_are_seen_when_the_group_is_left(void **state)
+{
+    struct event *e = fixture_groups();
+    struct command *c;
+
+    (void)state;
+    e->rows.groups[0].news = 2;
+    stage_post(&s, e);
+    assert_true(stage_shows_at(&s, 40, 12, "2 new"));
+    assert_null(stage_take(&s, COMMAND_SEEN));
+    main_state_choose_group(ui, "film-club");
+    c = stage_take(&s, COMMAND_SEEN);
+    assert_non_null(c);
+    assert_string_equal(c->group, "dev_team");
+    command_free(c);
+}
+
+static void files_go_with_the_last_group(void **state)
+{
+    struct event *e = event_new(EVENT_ROWS);
+
+    (void)state;
+    rows_init(&e->rows, ROWS_GROUPS);
+    stage_post(&s, e);
+    assert_null(main_state_item(ui));
+    assert_true(stage_shows(&s, "i  I have an invitation"));
+    stage_key(&s, 'i');
+    assert_non_null(ui_dialog(ui));
+}
+
+static void files_scroll_back_when_there_is_room(void **state)
+{
+    (void)state;
+    stage_key(&s, 'G');
+    assert_true(stage_shows_at(&s, 80, 16, "nobody online┃"));
+    assert_int_equal(ui->main->t.table[MAIN_FILES].list.top, 2);
+    assert_false(stage_shows(&s, "┃"));
+    assert_int_equal(ui->main->t.table[MAIN_FILES].list.top, 0);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(band_closes_after_the_last_byte),
+        TEST(band_opens_but_not_for_a_moment),
+        TEST(band_tells_of_the_busiest),
+        TEST(band_new_pieces_glow_and_cool),
+        TEST(band_peer_keeps_its_colour),
+        TEST(band_shows_what_is_given),
+        TEST(band_scale_sinks_late),
+        TEST(files_narrow_while_typing),
+        TEST(files_are_seen_when_the_group_is_left),
+        TEST(files_go_with_the_last_group),
+        TEST(files_scroll_back_when_there_is_room),
+    };
+
+    setlocale(LC_ALL, "C.UTF-8");
+    setenv("TZ", "UTC", 1);
+    return cmocka_run_group_tests_name("tui/band", tests, NULL, NULL);
+}
