@@ -1,138 +1,159 @@
-#!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Make data/demo.tape anew: four members share files in a group, and bob's
-screen is recorded while he loads one from three of them.
+"""Make data/demo.tape anew: six people share files, and bob's screen is
+recorded while he loads a film from three of them and gives it to a fourth.
 
-    unshare -n builddir=build srcdir=. tests/tui/record_demo.py [TAPE]
+    builddir=build srcdir=. python3 tests/tui/record_demo.py [TAPE]
 
-The loopback is slowed down, so this needs a network namespace of its own and
-root. What stands in the recording is of this script's making: names, paths and
-sizes are the same each time.
+The programs are the real ones, on slow lines of netlab.py, which needs root.
+Afterwards paths and addresses are made anonymous and the files are dated back;
+all else is as the engine told it.
 """
 import os
 import re
-import subprocess
 import sys
 import time
 
 os.environ.setdefault('LC_ALL', 'C.UTF-8')
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)),
-                                '..', 'system'))
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-import clientlib  # noqa: E402
-import screenlib  # noqa: E402
-from clientlib import Lab  # noqa: E402
+import steps  # noqa: E402
+from screenlib import Stage, clientlib, require_tmux  # noqa: E402
+import netlab  # noqa: E402
 
-RATE = '48mbit'
-GROUP = 'field-lab'
-BIG = 'survey-2026.tar'
-MIB = 1 << 20
-PAUSE = 700  # milliseconds between two events at most
+GROUP = 'holiday films'
+FILM = 'Summer 2026 in Norway.mkv'
+LINES = {'alice': dict(up=20000, delay=4), 'carol': dict(up=24000, delay=2),
+         'dave': dict(up=8000, delay=18)}
+EVERY = 450  # milliseconds between two tables of a kind that are kept
+DAY = 24
+
+# Name, KiB (of each file of a folder), hours ago, sharer, does bob have it?
+NEW = ((FILM, 148 << 10, 2, 'alice', False),
+       ('drone over the fjord.mp4', 81 << 10, 3, 'alice', False),
+       ('photos-2026/200', 56, 5, 'carol', False))
+OLD = (('route.gpx', 1230, 2 * DAY, 'bob', True),
+       ('packing list.txt', 2, 2 * DAY, 'dave', True),
+       ('Cabin booking.pdf', 340, 3 * DAY, 'alice', True),
+       ('night train, raw.mov', 62 << 10, 4 * DAY, 'carol', False),
+       ('IMG_9.JPG', 4200, 19 * DAY, 'dave', False),
+       ('IMG_10.JPG', 4500, 19 * DAY, 'dave', False),
+       ('IMG_102.JPG', 3990, 19 * DAY, 'dave', False),
+       ('subtitles/6', 15, 20 * DAY, 'dave', True),
+       ('Winter 2025, long cut.mkv', 39 << 10, 24 * DAY, 'alice', True),
+       ('sound of the lake.flac', 21 << 10, 27 * DAY, 'erin', False),
+       ('map of huts.pdf', 1800, 28 * DAY, 'bob', True),
+       ('Autumn walk.mp4', 13 << 10, 52 * DAY, 'dave', True),
+       ('recipes/31', 45, 53 * DAY, 'carol', False),
+       ('interview with grandpa.opus', 9600, 56 * DAY, 'alice', True),
+       ('old slides, scanned/41', 80, 74 * DAY, 'carol', False),
+       ('Spring 2026.mkv', 28 << 10, 230 * DAY, 'alice', False),
+       ('birthday song.mp3', 5300, 231 * DAY, 'bob', True),
+       ('ferry times.html', 61, 232 * DAY, 'dave', False),
+       ('garden plan.svg', 220, 260 * DAY, 'carol', True),
+       ('fireworks.mp4', 4020, 350 * DAY, 'dave', False),
+       ('Christmas letter.odt', 48, 380 * DAY, 'carol', True),
+       ('tent manual.pdf', 2250, 800 * DAY, 'bob', True))
 
 
-def slow_loopback():
-    subprocess.run(('tc qdisc add dev lo root tbf rate %s burst 256kb '
-                    'latency 100ms' % RATE).split(), check=True)
+def share(client, name, kib, group=GROUP):
+    name, _, files = name.partition('/')
+    path = os.path.join(client.home, name)
+    for n in range(int(files or 0)):
+        os.makedirs(path, exist_ok=True)
+        clientlib.make_file('%s/%d.jpg' % (path, n + 1), kib << 10, (name, n))
+    if not files:
+        clientlib.make_file(path, kib << 10, name)
+    client.do('upload_file "%s" "%s"' % (path, group))
+    return name
 
 
-def share(lab, client, name, size, seed, group=GROUP):
-    path = clientlib.make_file(os.path.join(client.home, name), size, seed)
-    client.do('upload_file %s %s' % (path, group))
-
-
-def prepare(lab):
+def prepare(lab, hosts):
     """Everything that is there before bob sits down."""
-    alice = lab.member('alice', GROUP)
-    share(lab, alice, BIG, 96 * MIB, 1)
-    share(lab, alice, 'photos-2026-07.zip', 40 * MIB, 2)
-    share(lab, alice, 'notes.pdf', 2 * MIB + 133000, 3)
-    for name in ('carol', 'dave'):
-        one = lab.member(name, GROUP, alice)
-        one.do('download_file %s %s' % (GROUP, BIG))
-    share(lab, one, 'firmware_0.9.bin', 6 * MIB, 4)
-    film = lab.member('erin', 'film-club')
-    share(lab, film, 'rough-cut.mkv', 30 * MIB, 5, 'film-club')
-    return alice, film
-
-
-def sit_down(lab, stage, alice, film, tape):
-    """bob's account is there; his screen opens on the group."""
-    bob = lab.member('bob', GROUP, alice)
-    bob.do('join_group film-club')
-    film.do('accept_request film-club bob')
+    people = {}
+    for name, host in hosts.items():
+        people[name] = lab.member(name, '"%s"' % GROUP, people.get('alice'),
+                                  host=host)
+    bob, carol = people['bob'], people['carol']
+    carol.do('create_group singers')
+    bob.do('join ' + carol.do('invite singers')['line'])
     bob.do('create_group robotics')
-    bob.do('download_file %s firmware_0.9.bin' % GROUP)
+    bob.do('create_group "my diary"')
+    bob.do('limit up 4M')
+    for name, kib, _, sharer, is_here in OLD:
+        name = share(people[sharer], name, kib)
+        if is_here and sharer != 'bob':
+            bob.do('download_file "%s" "%s"' % (GROUP, name))
+    people['erin'].stop()
+    bob.do('seen')
     bob.stop()
-    lab.clients.remove(bob)
-    return stage.screen('bob', (120, 36), (
-        '--config', lab.config, '--state-dir', bob.state, '--download-dir',
-        bob.home, '-l', '127.0.0.1:0', '-t',
-        '127.0.0.1:%d' % lab.tracker.port, '--record', tape))
+    share(carol, 'Requiem, rehearsal 3.flac', 3100, 'singers')
+    for name, kib, _, sharer, _ in reversed(NEW):
+        time.sleep(1)  # so that the film is the newest
+        share(people[sharer], name, kib)
+    for name in 'carol', 'dave':
+        people[name].do('download_file "%s" "%s"' % (GROUP, FILM))
+    return people
 
 
-def tell_story(lab, bob, film):
-    bob.wait(r'>field-lab', BIG)
-    bob.type('3')  # so that the groups' rows are in the recording
-    bob.wait('All groups', 'Members')
-    bob.type('4')
-    bob.wait('Trackers')
-    time.sleep(5)  # two looks at the figures of the tracker
-    bob.type('1')
-    bob.wait('Pieces', BIG)
-    bob.keys('Home')
-    bob.wait('> ' + BIG)
-    slow_loopback()
+def tell_story(bob, people, hosts):
+    bob.wait(FILM)
+    bob.keys(':list_files "%s"' % GROUP, 'Enter')
+    bob.wait('Files ' + GROUP, steps.row(FILM, steps.NOT_HERE))
+    for name, line in LINES.items():
+        hosts[name].cable(**line)
     bob.type('d')
-    bob.wait(BIG + r' .*loading')
-    film.do('join_group robotics "Erin, from the film club"')
-    bob.wait('erin asks to join')
-    bob.type('2')
-    bob.wait('Downloads')
-    bob.type('1')
-    bob.wait(BIG + r' .* 100% .*sharing')
-    film.do('upload_file %s film-club' % clientlib.make_file(
-        os.path.join(film.home, 'poster.pdf'), 900000, 6))
-    bob.keys(':', 'quit', 'Enter')
-    if bob.wait_end() != 0:
-        raise clientlib.Failure('p2ptui ended badly')
+    bob.wait(steps.row(FILM, r' [3-9]\d%'))
+    people['dora'].do('join_group robotics "Hi, it is me from the workshop"')
+    bob.wait(steps.row(FILM, '✓'), 'all here since')
+    people['dora'].send('download_file "%s" "%s"' % (GROUP, FILM))
+    bob.wait('going to')
+    people['dora'].answer()
+    bob.wait('all here since')
+    for key, sight in ('3', 'Members'), ('4', 'Users +[0-9]'):
+        bob.type(key)  # so that their rows are in the recording
+        bob.wait(sight)
+    steps.quit_all(bob)
 
 
 def tidy(lab, text):
-    """What would differ each time and is nobody's business."""
     text = text.replace(lab.path('bob-home'), '/home/bob')
     text = text.replace(lab.path('bob'), '/home/bob/.local/state/p2ptui')
-    text = text.replace('127.0.0.1:%d' % lab.tracker.port, 't1.lab:16666')
-    return re.sub(r'127\.0\.0\.1', 'peer.lab', text)
+    text = text.replace('%s:%d' % (lab.tracker.ip, lab.tracker.port),
+                        't1.lab:16666')
+    now = int(re.search(r'now=(\d+)', text)[1])
+    for name, _, hours, _, _ in NEW + OLD:
+        text = re.sub(r'( name="?%s"? .* time=)\d+' % name.split('/')[0],
+                      r'\g<1>%d' % (now - 3600 * hours), text)
+    return text.replace('11.78.0.', '192.0.2.')
 
 
-def shorten(text):
-    """Nobody wants to look at a screen on which nothing happens."""
-    lines, before, now = [], 0, 0
-    for line in text.split('\n'):
-        at = re.match(r'([0-9]+) ', line)
-        if at:
-            now += min(int(at[1]) - before, PAUSE)
-            before = int(at[1])
-            line = '%d%s' % (now, line[len(at[1]):])
-        lines.append(line)
-    return '\n'.join(lines)
+def thin(text):
+    """Leave out figures that the next ones replace at once."""
+    events, next_at = [], {}
+    for event in reversed(re.split(r'(?m)^(?=\d)', text)):
+        found = re.match(r'(\d+) (pieces|rates|rows.*)', event)
+        if found:
+            if next_at.get(found[2], 1e9) - int(found[1]) < EVERY:
+                continue
+            next_at[found[2]] = int(found[1])
+        events.append(event)
+    return ''.join(reversed(events))
 
 
 def main():
     tape = sys.argv[1] if len(sys.argv) > 1 else 'data/demo.tape'
-    subprocess.run(['ip', 'link', 'set', 'lo', 'up'], check=True)
-    with Lab() as lab, screenlib.Stage(lab) as stage:
-        raw = lab.path('raw.tape')
-        alice, film = prepare(lab)
-        bob = sit_down(lab, stage, alice, film, raw)
-        tell_story(lab, bob, film)
-        with open(raw) as f:
-            text = shorten(tidy(lab, f.read()))
-        with open(tape, 'w') as f:
-            f.write(text)
-    print('%s: %d bytes' % (tape, len(text)))
+    with netlab.Net() as net, clientlib.Lab(net.host('t')) as lab, \
+            Stage(lab) as stage:
+        hosts = {name: net.host(name) for name in (
+            'alice', 'bob', 'carol', 'dave', 'dora', 'erin')}
+        people = prepare(lab, hosts)
+        bob = stage.screen('bob', (120, 36), (
+            '--config', lab.config, '--state-dir', people['bob'].state,
+            '--download-dir', people['bob'].home, *lab.tracker_options(),
+            '--record', lab.path('raw.tape')), host=hosts['bob'])
+        tell_story(bob, people, hosts)
+        with open(lab.path('raw.tape')) as raw, open(tape, 'w') as out:
+            print('%s: %d bytes' % (tape, out.write(thin(tidy(lab, raw.read())))))
 
 
 if __name__ == '__main__':
-    screenlib.require_tmux()
+    require_tmux()
     clientlib.run(main)

@@ -193,8 +193,7 @@ static void band_scale_sinks_late(void **state)
 
         e->rows.peers[0].rates_down[ROWS_RATES - ago] = 25 << 20;
         stage_post(&s, e);
-        assert_true(
-            stage_shows_at(&s, 120, 36, ago == 60 ? " 40M/s" : " 10M/s"));
+        assert_int_equal(stage_shows_at(&s, 120, 36, " 40M/s"), ago == 60);
     }
 }
 
