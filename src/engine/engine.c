@@ -44,7 +44,6 @@
 #include "engine/transfer/announce.h"
 #include "engine/transfer/crier.h"
 #include "engine/transfer/filelist.h"
-#include "engine/transfer/reversal.h"
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_receipt.h"
 #include "engine/transfer/transfer_queue.h"
@@ -52,6 +51,8 @@
 #include "engine/transfer/transfer_wait.h"
 #include "engine/transfer/undo.h"
 #include "engine/transfer/upkeep.h"
+#include "engine/transfer/ways.h"
+#include "engine/trunk/dialer.h"
 #include "msgq/link.h"
 #include "net/loop.h"
 #include "net/netwatch.h"
@@ -167,6 +168,7 @@ static void on_login(void *arg, size_t n, bool serves)
         return;
     }
     reach_renew(c->reach);
+    dialer_hurry(c->dialer);
     group_session_ready(c, pin);
     transfer_resume_all(c);
     hostcmd_session_ready(c->host);
@@ -453,6 +455,7 @@ static void on_moved(void *arg)
     }
     reach_doubt(c->reach);
     announce_moved(c->announce);
+    dialer_moved(c->dialer);
     transfer_moved_all(c);
     lan_moved(c->lan);
 }
@@ -775,7 +778,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     reach_set_relay(c->reach, setup->relay);
     c->announce = announce_new(c, &engine_announce_ops, e);
     c->gossip = gossip_new(c);
-    c->reversal = reversal_new(c);
+    c->dialer = ways_new_dialer(c, setup->listen_host);
     c->mirrors = mirrors_new(c);
     e->crier = crier_new(c);
     e->news = trackernews_new(c);
@@ -811,8 +814,8 @@ static void close_core(struct engine *e)
 
     /* First what tells others of its end, while they are all there. */
     end_lan(c);
+    dialer_free(c->dialer);
     mirrors_free(c->mirrors);
-    reversal_free(c->reversal);
     announce_free(c->announce);
     group_forget_all(c);
     session_free(c->session);

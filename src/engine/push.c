@@ -18,7 +18,6 @@
 #include "engine/tracker/endpoint.h"
 #include "engine/transfer/announce.h"
 #include "engine/transfer/filelist.h"
-#include "engine/transfer/reversal.h"
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_view.h"
 #include "util/clock.h"
@@ -150,21 +149,6 @@ static void on_swarm(struct core *c, json_t *params)
     announce_push(c->announce, params);
 }
 
-/* Somebody loads an item and cannot reach us. */
-static void on_meet(struct core *c, json_t *params)
-{
-    struct endpoint p;
-    uint8_t hash[MANIFEST_HASH];
-    struct transfer *t;
-
-    if (reversal_read(c->reversal, params, hash, &p)) {
-        t = transfer_find_hash(c, hash);
-        if (t != NULL) {
-            transfer_call(t, &p);
-        }
-    }
-}
-
 static const struct {
     const char *method;
     void (*handle)(struct core *c, json_t *params);
@@ -179,7 +163,6 @@ static const struct {
     {"item.unpublished", on_unpublished},
     {"item.counts", on_counts},
     {"swarm.changed", on_swarm},
-    {"swarm.meet", on_meet},
 };
 
 static bool is_costly(size_t i)

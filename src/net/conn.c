@@ -845,6 +845,11 @@ bool conn_has_ended(const struct conn *c)
     return c->at_end || c->is_half_closed;
 }
 
+bool conn_takes_writes(const struct conn *c)
+{
+    return may_write(c) || c->via != NULL;
+}
+
 void conn_write(struct conn *c, const void *data, size_t size)
 {
     loop_assert_owner(c->loop);

@@ -102,6 +102,9 @@ void conn_resume(struct conn *c);
  * what it sent before is still to be read. */
 bool conn_has_ended(const struct conn *c);
 
+/* False when it has broken, and what is written would be dropped. */
+bool conn_takes_writes(const struct conn *c);
+
 /* Queue a copy of `size` bytes. Small writes of one loop turn leave together
  * in full records at the end of the turn. */
 void conn_write(struct conn *c, const void *data, size_t size);

@@ -3,11 +3,12 @@
 #ifndef P2P_NET_CONN_PARTS_H
 #define P2P_NET_CONN_PARTS_H
 
-#include "net/conn.h"
+#include "net/address.h"
 #include "net/loop_internal.h"
 #include "net/outq.h"
 #include "net/stream.h"
 #include "util/state.h"
+#include "util/way.h"
 
 struct conn {
     struct loop *loop; /* NULL: a parcel between two loops */
@@ -47,7 +48,7 @@ struct conn {
     void *via_arg;
     struct cert *via_cert; /* owned */
     struct way way;
-    char address[CONN_ADDRESS_MAX];
+    char address[ADDRESS_TEXT_MAX];
 };
 
 #endif /* P2P_NET_CONN_PARTS_H */

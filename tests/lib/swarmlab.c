@@ -24,6 +24,7 @@
 #include "engine/store/leaves.h"
 #include "engine/store/storage.h"
 #include "engine/tracker/membership.h"
+#include "engine/trunk/lobby.h"
 #include "lib/people.h"
 #include "net/conn.h"
 #include "net/loop.h"
@@ -69,6 +70,9 @@ static void tell_nodes(struct lab *l)
         }
         if (n->swarm != NULL) {
             swarm_set_membership(n->swarm, n->membership);
+        }
+        if (n->lobby != NULL) {
+            lobby_set_membership(n->lobby, n->membership);
         }
     }
 }
@@ -361,13 +365,6 @@ static void on_hungry(void *arg)
     n->hungry++;
 }
 
-static void on_unreachable(void *arg, const char *key)
-{
-    struct lab_node *n = arg;
-
-    (void)snprintf(n->asked, sizeof n->asked, "%s", key);
-}
-
 static void on_stopped(void *arg)
 {
     struct lab_node *n = arg;
@@ -410,7 +407,6 @@ static const struct swarm_ops calls = {
     .on_parked = on_parked,
     .on_banned = on_banned,
     .on_hungry = on_hungry,
-    .on_unreachable = on_unreachable,
     .on_stopped = on_stopped,
     .on_unreadable = on_unreadable,
 };
@@ -441,6 +437,24 @@ static void on_guest(void *arg, struct conn *parcel,
         return;
     }
     swarm_add_incoming(n->swarm, parcel, handshake);
+}
+
+static void on_channel(void *arg, struct membership *m, struct conn *channel,
+                       const uint8_t greeting[TRUNK_GREETING])
+{
+    (void)m;
+    on_guest(arg, channel, greeting);
+}
+
+static void on_trunk(void *arg, struct conn *parcel, const char sni_hex[41])
+{
+    struct lab_node *n = arg;
+    struct cert *leaf = conn_peer_cert(parcel);
+
+    (void)sni_hex;
+    n->strangers += membership_check(n->membership, leaf) == NULL;
+    cert_free(leaf);
+    lobby_take(n->lobby, parcel, n->membership);
 }
 
 struct lab_node *lab_node(struct lab *l, const char *name, struct membership *m,
@@ -499,6 +513,7 @@ void lab_start(struct lab_node *n, bool load)
                                  .host = "127.0.0.1",
                                  .find = on_sni,
                                  .admits = lab_admits,
+                                 .on_trunk = n->is_single ? NULL : on_trunk,
                                  .on_guest = on_guest,
                                  .arg = n};
     struct swarm_setup setup = {.loop = n->lab->loop,
@@ -506,12 +521,14 @@ void lab_start(struct lab_node *n, bool load)
                                 .content = n->content,
                                 .membership = n->membership,
                                 .load = load,
+                                .dialer = n->dialer,
                                 .peer_id = n->peer_id,
                                 .ops = &calls,
                                 .arg = n};
     struct err e = {0};
 
     assert(doorway_new(&door, &n->doorway, &e) == 0);
+    n->lobby = lobby_new(n->lab->loop, n->peer_id, on_channel, n);
     n->port = doorway_port(n->doorway);
     (void)snprintf(n->address, sizeof n->address, "127.0.0.1:%u", n->port);
     setup.listen_port = n->port;
@@ -615,6 +632,8 @@ void lab_stop(struct lab_node *n)
     doorway_free(n->doorway);
     n->doorway = NULL;
     swarm_stop(n->swarm);
+    lobby_free(n->lobby);
+    n->lobby = NULL;
     assert(lab_run(n->lab, lab_is_stopped, n, 10000));
     swarm_free(n->swarm);
     n->swarm = NULL;

@@ -38,13 +38,15 @@ struct lab_node {
     struct content *content;
     struct membership *membership;
     struct doorway *doorway;
+    struct lobby *lobby;
+    struct dialer *dialer; /* before lab_start(), if at all; the test's */
+    bool is_single;        /* likewise: it takes no trunks, as libtorrent */
     struct swarm *swarm;
     uint8_t peer_id[20];
     uint16_t port;
     /* what it told */
     unsigned pieces, completed, stopped, hungry, parked, unparked, unreadable;
     int park_code;
-    char asked[ENDPOINT_KEY]; /* to call, because it cannot be reached */
     char banned[65];
     unsigned bans, strangers;
     unsigned histories; /* messages */

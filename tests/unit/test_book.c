@@ -219,14 +219,14 @@ static void book_missed_tries_next_address(void **state)
     struct book_entry *e = name(b, "a", "192.168.1.2:7000", "192.0.2.1:7000");
     int64_t wait;
 
-    book_call(e, 1000);
+    e->state = BOOK_DIALING;
     book_missed(b, e, "192.168.1.2:7000", 1000);
     assert_ptr_equal(book_next(b, 1000, &wait), e);
     assert_string_equal(e->addresses[0], "192.0.2.1:7000");
     /* Told the same again, the tracker does not bring the wrong one back. */
     (void)name(b, "a", "192.168.1.2:7000", "192.0.2.1:7000");
     assert_string_equal(e->addresses[0], "192.0.2.1:7000");
-    book_call(e, 1000);
+    e->state = BOOK_DIALING;
     book_missed(b, e, "192.0.2.1:7000", 1000);
     assert_null(book_next(b, 1000, &wait));
     assert_int_equal(wait, BOOK_MISSED_MS);
@@ -239,7 +239,7 @@ static void book_know_finds_neighbour(void **state)
     struct book_entry *a = name(b, "a", "192.0.2.1:7000", NULL);
     struct book_entry *c = name(b, "c", "192.0.2.1:7000", NULL);
 
-    book_call(a, 0);
+    a->state = BOOK_DIALING;
     assert_ptr_equal(book_know(b, a, "u1/c", "192.0.2.1:7000", 0), c);
     assert_int_equal(a->state, BOOK_IDLE);
     assert_int_equal(a->failures, 1);
@@ -263,45 +263,17 @@ static void book_know_joins_entries(void **state)
     assert_null(book_find_key(b, "u2/z")); /* it was started again */
 }
 
-/* Who does not answer soon, or has no address, is asked to call us; then less
- * and less often, whatever the tracker says again. */
-static void book_next_ask_when_silent(void **state)
+/* Who told no address can still be met; one who refuses is soon tried again. */
+static void book_next_without_address(void **state)
 {
     struct book *b = *state;
-    struct book_entry *e = name(b, "a", "192.0.2.1:7000", NULL);
+    struct book_entry *e = name(b, "b", NULL, NULL);
     int64_t wait;
 
-    assert_null(book_next_ask(b, true, 0, &wait));
-    assert_int_equal(wait, -1);
-    book_call(e, 0);
-    assert_null(book_next_ask(b, false, 0, &wait));
-    assert_int_equal(wait, BOOK_ASK_MS);
-    assert_ptr_equal(book_next_ask(b, false, BOOK_ASK_MS, &wait), e);
-    book_asked(e, 0);
-    book_ended(b, e, false, 0);
-    (void)name(b, "a", "192.0.2.1:7000", NULL);
-    assert_null(book_next_ask(b, false, 0, &wait));
-    assert_int_equal(wait, BOOK_ASK_AGAIN_MS);
-    book_asked(e, 0);
-    (void)book_next_ask(b, false, 0, &wait);
-    assert_int_equal(wait, 2 * BOOK_ASK_AGAIN_MS);
-    book_connected(e, "192.0.2.1:7000");
-    assert_null(book_next_ask(b, true, INT64_MAX - 1, &wait));
-    e = name(b, "b", NULL, NULL);
-    assert_ptr_equal(book_next_ask(b, false, 0, &wait), e);
-    assert_null(book_next(b, 0, &wait)); /* there is nothing to dial */
-}
-
-/* Who loads calls by itself; it is asked only when it is needed. */
-static void book_next_ask_leaves_loaders(void **state)
-{
-    struct book *b = *state;
-    struct endpoint p = {.key = "u1/a", .id = "a"};
-    int64_t wait;
-
-    (void)book_add(b, &p);
-    assert_null(book_next_ask(b, false, 0, &wait));
-    assert_non_null(book_next_ask(b, true, 0, &wait));
+    assert_ptr_equal(book_next(b, 0, &wait), e);
+    book_refused(b, e, 0);
+    assert_null(book_next(b, 0, &wait));
+    assert_int_equal(wait, BOOK_MISSED_MS);
 }
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
@@ -321,8 +293,7 @@ int main(void)
         TEST(book_missed_tries_next_address),
         TEST(book_know_finds_neighbour),
         TEST(book_know_joins_entries),
-        TEST(book_next_ask_when_silent),
-        TEST(book_next_ask_leaves_loaders),
+        TEST(book_next_without_address),
     };
 
     return cmocka_run_group_tests_name("engine/book", tests, NULL, NULL);

@@ -26,10 +26,12 @@
 #include "engine/tracker/membership.h"
 #include "lib/swarmlab.h"
 #include "msgq/rows.h"
+#include "net/conn.h"
 #include "net/loop.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
+#include "util/hex.h"
 #include "wire/manifest.h"
 
 enum {
@@ -164,6 +166,35 @@ static bool is_up(void *taker)
     return ((struct taker *)taker)->is_up;
 }
 
+static void set_flag(void *flag)
+{
+    *(bool *)flag = true;
+}
+
+static bool is_set(void *flag)
+{
+    return *(bool *)flag;
+}
+
+static struct conn *shake_hands(const struct crowd *c)
+{
+    static const struct conn_ops ops = {.on_open = set_flag};
+    bool is_open = false;
+    char sni[2 * MANIFEST_ID + 1];
+    struct conn_setup setup = {.loop = c->lab->loop,
+                               .fd = call(c->seeder->port),
+                               .tls = membership_tls(c->user),
+                               .sni = sni,
+                               .ops = &ops,
+                               .arg = &is_open};
+    struct conn *conn;
+
+    hex_encode(c->lab->manifest->hash, MANIFEST_ID, sni);
+    conn = conn_new(&setup);
+    assert_true(lab_run(c->lab, is_set, &is_open, 10000));
+    return conn;
+}
+
 static void add_taker(struct crowd *c)
 {
     uint8_t id[PEER_ID];
@@ -186,8 +217,8 @@ static void add_taker(struct crowd *c)
     }
     t->crowd = c;
     random_fill(id, sizeof id);
-    t->peer = peer_new_outgoing(&setup, call(c->seeder->port),
-                                membership_tls(c->user));
+    t->peer = peer_new_outgoing(&setup, shake_hands(c));
+    peer_admit(t->peer);
     c->count++;
     assert_true(lab_run(c->lab, is_up, t, 10000));
 }

@@ -32,13 +32,13 @@ static bool never(void *arg)
     return false;
 }
 
-static bool has_asked(void *node)
+static bool is_unreached(void *node)
 {
-    return ((struct lab_node *)node)->asked[0] != '\0';
+    return lab_stats(node).reason == SWARM_REASON_UNREACHED;
 }
 
-/* Somebody has it all and told no address: it is asked to call, and does. */
-static void swarm_asks_who_cannot_be_called(void **state)
+/* Somebody has it all and told no address: nothing comes until it calls. */
+static void swarm_call_by_who_cannot_be_called(void **state)
 {
     struct lab *l = open_lab();
     struct lab_node *lena = lab_loader(l, "lena", NULL);
@@ -48,9 +48,7 @@ static void swarm_asks_who_cannot_be_called(void **state)
     (void)state;
     p.count = 0;
     swarm_add_peer(lena->swarm, &p);
-    assert_true(lab_run(l, has_asked, lena, LIMIT_MS));
-    assert_string_equal(lena->asked, p.key);
-    assert_int_equal(lab_stats(lena).reason, SWARM_REASON_UNREACHED);
+    assert_true(lab_run(l, is_unreached, lena, LIMIT_MS));
     p = lab_endpoint(lena);
     swarm_call(sara->swarm, &p);
     assert_true(lab_run(l, lab_is_complete, lena, LIMIT_MS));
@@ -58,8 +56,7 @@ static void swarm_asks_who_cannot_be_called(void **state)
     lab_free(l);
 }
 
-/* One whose address refuses calls is asked at once, not after a time. */
-static void swarm_asks_who_refuses(void **state)
+static void swarm_drop_peer_who_refuses(void **state)
 {
     struct lab *l = open_lab();
     struct lab_node *lena = lab_loader(l, "lena", NULL);
@@ -68,7 +65,7 @@ static void swarm_asks_who_refuses(void **state)
     (void)state;
     (void)snprintf(p.addresses[0], sizeof p.addresses[0], "127.0.0.1:1");
     swarm_add_peer(lena->swarm, &p);
-    assert_true(lab_run(l, has_asked, lena, LIMIT_MS));
+    assert_true(lab_run(l, is_unreached, lena, LIMIT_MS));
     swarm_drop_peer(lena->swarm, "u/1");
     assert_int_equal(lab_stats(lena).reason, SWARM_REASON_NO_HOLDER);
     lab_free(l);
@@ -118,7 +115,7 @@ static void swarm_add_peer_while_calling(void **state)
     (void)state;
     (void)snprintf(p.addresses[0], sizeof p.addresses[0], "127.0.0.1:1");
     swarm_add_peer(lena->swarm, &p);
-    assert_true(lab_run(l, has_asked, lena, LIMIT_MS));
+    assert_true(lab_run(l, is_unreached, lena, LIMIT_MS));
     swarm_hurry(lena->swarm);
     assert_int_equal(lab_stats(lena).reason, SWARM_REASON_UNREACHED);
     swarm_add_peer(lena->swarm, &p);
@@ -126,8 +123,7 @@ static void swarm_add_peer_while_calling(void **state)
     lab_free(l);
 }
 
-/* An address of a computer leads to its neighbour; the next one is right. Both
- * are connected once. */
+/* An address of a computer leads to its neighbour; the next one is right. */
 static void swarm_finds_right_address(void **state)
 {
     struct lab *l = open_lab();
@@ -142,8 +138,8 @@ static void swarm_finds_right_address(void **state)
     p.count = 2;
     swarm_add_peer(lena->swarm, &p);
     assert_true(lab_run(l, lab_is_complete, lena, LIMIT_MS));
-    assert_int_equal(lab_stats(lena).known, 2);
-    assert_true(lab_run(l, lab_is_complete, bert, LIMIT_MS));
+    assert_int_equal(lab_stats(lena).known, 1);
+    assert_int_equal(bert->pieces, 0);
     lab_free(l);
 }
 
@@ -193,8 +189,8 @@ static void swarm_calls_nobody_who_is_connected(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(swarm_asks_who_cannot_be_called),
-        cmocka_unit_test(swarm_asks_who_refuses),
+        cmocka_unit_test(swarm_call_by_who_cannot_be_called),
+        cmocka_unit_test(swarm_drop_peer_who_refuses),
         cmocka_unit_test(swarm_loses_holder_that_was_reached),
         cmocka_unit_test(swarm_add_peer_while_calling),
         cmocka_unit_test(swarm_finds_right_address),

@@ -21,7 +21,6 @@
 #include "engine/store/storage.h"
 #include "engine/swarm/swarm.h"
 #include "engine/transfer/announce.h"
-#include "engine/transfer/reversal.h"
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_choice.h"
 #include "engine/transfer/transfer_view.h"
@@ -405,22 +404,6 @@ void announce_hungry(struct announce *a, const uint8_t hash[32])
 {
     (void)a;
     (void)hash;
-}
-
-void reversal_ask(struct reversal *r, const char *group, const uint8_t hash[32],
-                  const char *whom)
-{
-    (void)group;
-    (void)r;
-    (void)hash;
-    (void)whom;
-}
-
-bool reversal_is_silent(const struct reversal *r, const char *key)
-{
-    (void)r;
-    (void)key;
-    return false;
 }
 
 /* ---- The swarm --------------------------------------------------------- */

@@ -18,6 +18,7 @@
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
 #include "engine/transfer/upkeep.h"
+#include "engine/trunk/dialer.h"
 #include "trust/roster.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -222,6 +223,16 @@ void accountcmd_sessions(struct core *c, const struct command *command)
     }
 }
 
+/* What the downloads of this run needed to reach other members. */
+static void add_counts(struct rows *rows, const struct dialer *d)
+{
+    struct dialer_counts n = dialer_counts(d);
+
+    core_add_number(rows, "handshakes", _("Handshakes"), n.handshakes);
+    core_add_number(rows, "meetings", _("Meetings"), n.meetings);
+    core_add_number(rows, "relays", _("Relays asked"), n.relays);
+}
+
 static void reply_whoami(struct core *c, uint64_t request)
 {
     const char *hex = c->session != NULL ? session_pin(c->session) : NULL;
@@ -247,6 +258,7 @@ static void reply_whoami(struct core *c, uint64_t request)
     core_add_field(&rows, "listen_port", _("Peer port"), port);
     core_add_field(&rows, "state_dir", _("State directory"),
                    profile_dir(c->profile));
+    add_counts(&rows, c->dialer);
     core_reply_rows(c, request, &rows);
 }
 

@@ -29,7 +29,7 @@ struct disk_port;
 struct server;
 struct reach;
 struct announce;
-struct reversal;
+struct dialer;
 struct gossip;
 struct mirrors;
 struct contact;
@@ -84,7 +84,7 @@ struct core {
     struct reach *reach;
     enum callable callable; /* this computer */
     struct announce *announce;
-    struct reversal *reversal;
+    struct dialer *dialer;
     struct gossip *gossip;
     struct mirrors *mirrors;
     struct hostcmd *host;

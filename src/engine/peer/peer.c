@@ -19,7 +19,6 @@
 #include "util/bitfield.h"
 #include "util/buf.h"
 #include "util/err.h"
-#include "util/hex.h"
 #include "util/mem.h"
 #include "util/ratelimit.h"
 #include "util/state.h"
@@ -728,19 +727,6 @@ static void read_hello(struct peer *p)
 
 /* ---- Connection's calls ------------------------------------------------ */
 
-static void on_open(void *arg)
-{
-    struct peer *p = arg;
-
-    enter(p);
-    if (let_in(p)) {
-        p->since_ms = loop_now_ms(p->loop);
-        state_move(&p->state, PEER_GREETING);
-        send_handshake(p);
-    }
-    leave(p);
-}
-
 /* It asks, or lets us tell it, more than it reads. */
 static void end_if_deaf(struct peer *p)
 {
@@ -814,7 +800,6 @@ static void on_close(void *arg, int code, const char *why)
 }
 
 static const struct conn_ops conn_calls = {
-    .on_open = on_open,
     .on_readable = on_readable,
     .on_drained = on_drained,
     .on_close = on_close,
@@ -853,20 +838,12 @@ static struct peer *peer_new(const struct peer_setup *setup)
     return p;
 }
 
-struct peer *peer_new_outgoing(const struct peer_setup *setup, int fd,
-                               struct tlsctx *tls)
+struct peer *peer_new_outgoing(const struct peer_setup *setup, struct conn *c)
 {
     struct peer *p = peer_new(setup);
-    char sni[2 * MANIFEST_ID + 1];
-    struct conn_setup conn = {.loop = setup->loop,
-                              .fd = fd,
-                              .tls = tls,
-                              .sni = sni,
-                              .ops = &conn_calls,
-                              .arg = p};
 
-    hex_encode(p->m->hash, MANIFEST_ID, sni);
-    p->conn = conn_new(&conn);
+    p->conn = c;
+    conn_set_ops(c, &conn_calls, p);
     return p;
 }
 
@@ -889,7 +866,11 @@ void peer_admit(struct peer *p)
     enter(p);
     if (let_in(p)) {
         state_move(&p->state, PEER_GREETING);
-        greet(p);
+        if (p->incoming) {
+            greet(p);
+        } else {
+            send_handshake(p);
+        }
     }
     leave(p);
 }
@@ -958,7 +939,9 @@ size_t peer_queued(const struct peer *p)
 
 int64_t peer_heard_ms(const struct peer *p)
 {
-    return p->heard_ms;
+    int64_t shared = p->conn != NULL ? conn_shared_heard_ms(p->conn) : 0;
+
+    return shared > p->heard_ms ? shared : p->heard_ms;
 }
 
 bool peer_is_stranded(const struct peer *p)
@@ -976,7 +959,7 @@ bool peer_tick(struct peer *p, int64_t now_ms)
             now_ms - p->since_ms > timeout_ms(TIMEOUT_CONNECT)) {
             fail(p, P2P_ETIMEDOUT, "no handshake came");
         }
-    } else if (now_ms - p->heard_ms > timeout_ms(TIMEOUT_IDLE)) {
+    } else if (now_ms - peer_heard_ms(p) > timeout_ms(TIMEOUT_IDLE)) {
         fail(p, P2P_ETIMEDOUT, "silent for too long");
     } else {
         if (now_ms - p->said_ms >= PEER_KEEPALIVE_MS) {

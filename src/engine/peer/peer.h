@@ -3,7 +3,7 @@
  * each other, and the requests under way in both directions. Its owner (the
  * swarm) decides; what a peer needs from it is struct peer_ops.
  *
- *   OPENING (TLS) -> GREETING (68 bytes) -> ACTIVE -> CLOSED
+ *   OPENING (who is it?) -> GREETING (68 bytes) -> ACTIVE -> CLOSED
  *   any -> CLOSED: the connection ended, the other side broke the protocol
  *   (on_closed), or the owner called peer_close() (no call back)
  * BEP 3, 6, 10, 52, 54.
@@ -29,7 +29,6 @@ struct hashes;
 struct runpool;
 struct loop;
 struct peer;
-struct tlsctx;
 
 enum {
     PEER_ID = 20,
@@ -97,9 +96,8 @@ struct peer_setup {
     void *arg;
 };
 
-/* Dialled: `fd` is connected and taken. */
-struct peer *peer_new_outgoing(const struct peer_setup *setup, int fd,
-                               struct tlsctx *tls);
+/* We called, and TLS is up. Taken; call peer_admit() next. */
+struct peer *peer_new_outgoing(const struct peer_setup *setup, struct conn *c);
 /* Accepted by somebody else, TLS done and the handshake read. Taken. Call
  * peer_admit() next, which may call back. */
 struct peer *peer_new_incoming(const struct peer_setup *setup,
@@ -125,7 +123,7 @@ bool peer_we_want(const struct peer *p);
 uint32_t peer_rtt_us(const struct peer *p);
 struct upload *peer_upload(const struct peer *p); /* NULL before active */
 size_t peer_queued(const struct peer *p);         /* bytes not yet sent */
-int64_t peer_heard_ms(const struct peer *p);      /* last byte from it */
+int64_t peer_heard_ms(const struct peer *p);      /* for whatever item */
 bool peer_is_stranded(const struct peer *p);      /* see conn_is_stranded() */
 
 /* Say. */

@@ -72,7 +72,6 @@ static struct book_entry *insert(struct book *b)
 {
     struct book_entry *e = mem_calloc(1, sizeof *e);
 
-    e->ask_ms = INT64_MAX;
     (void)map_put(b->entries, &e, sizeof e, e);
     return e;
 }
@@ -219,14 +218,9 @@ struct book_entry *book_add(struct book *b, const struct endpoint *p)
     e->is_proven = e->is_proven && book_has_same(e, p);
     if (!book_has_same(e, p) || (p->has_all && !e->has_all)) {
         set_addresses(b, e, p);
-        e->asks = 0;
-        e->ask_ms = INT64_MAX; /* first it is called */
-    }
-    if (e->count == 0 && e->asks == 0 && e->state == BOOK_IDLE) {
-        e->ask_ms = 0;
     }
     e->has_all = p->has_all;
-    e->is_silent = p->is_silent;
+    e->callable = p->callable;
     return e;
 }
 
@@ -309,14 +303,6 @@ void book_drop(struct book *b, struct book_entry *e)
 
 /* ---- What became of a call --------------------------------------------- */
 
-void book_call(struct book_entry *e, int64_t now_ms)
-{
-    e->state = BOOK_DIALING;
-    if (e->asks == 0) {
-        e->ask_ms = now_ms + (e->is_silent ? 0 : BOOK_ASK_MS);
-    }
-}
-
 void book_connected(struct book_entry *e, const char *address)
 {
     size_t i = find_address(e, address);
@@ -326,15 +312,12 @@ void book_connected(struct book_entry *e, const char *address)
     }
     e->state = BOOK_CONNECTED;
     e->misses = 0;
-    e->asks = 0;
-    e->ask_ms = INT64_MAX;
 }
 
 /* `wait` is that after the first failure. */
 static void rest(struct book *b, struct book_entry *e, bool good, int64_t wait,
                  int64_t now_ms)
 {
-    e->dial = NULL;
     e->owner = NULL;
     if (e->state == BOOK_NEVER) {
         return;
@@ -350,9 +333,6 @@ static void rest(struct book *b, struct book_entry *e, bool good, int64_t wait,
         forget(b, e);
         return;
     }
-    if (!good && e->asks == 0) {
-        e->ask_ms = now_ms;
-    }
     for (unsigned i = 1; i < e->failures && wait < BOOK_RETRY_MAX_MS; i++) {
         wait *= 2;
     }
@@ -365,6 +345,11 @@ static void rest(struct book *b, struct book_entry *e, bool good, int64_t wait,
 void book_ended(struct book *b, struct book_entry *e, bool good, int64_t now_ms)
 {
     rest(b, e, good, BOOK_RETRY_MS, now_ms);
+}
+
+void book_refused(struct book *b, struct book_entry *e, int64_t now_ms)
+{
+    rest(b, e, false, BOOK_MISSED_MS, now_ms);
 }
 
 void book_missed(struct book *b, struct book_entry *e, const char *address,
@@ -380,7 +365,6 @@ void book_missed(struct book *b, struct book_entry *e, const char *address,
         rest(b, e, false, BOOK_MISSED_MS, now_ms);
         return;
     }
-    e->dial = NULL;
     e->owner = NULL;
     e->state = BOOK_IDLE;
     e->next_ms = now_ms;
@@ -470,7 +454,7 @@ struct book_entry *book_next(const struct book *b, int64_t now_ms,
     struct book_entry *e = book_walk(b, &cursor);
 
     while (e != NULL) {
-        if (e->state == BOOK_IDLE && e->count > 0 &&
+        if (e->state == BOOK_IDLE && (e->count > 0 || e->id[0] != '\0') &&
             !(no_strangers && is_stranger(e)) &&
             (best == NULL || goes_before(e, best, now_ms))) {
             best = e;
@@ -485,45 +469,6 @@ struct book_entry *book_next(const struct book *b, int64_t now_ms,
     return best;
 }
 
-static bool may_ask(const struct book_entry *e, bool any)
-{
-    return (e->state == BOOK_IDLE || e->state == BOOK_DIALING) &&
-           e->id[0] != '\0' && e->ask_ms != INT64_MAX && !e->dropped &&
-           (any || e->has_all);
-}
-
-struct book_entry *book_next_ask(const struct book *b, bool any, int64_t now_ms,
-                                 int64_t *wait_ms)
-{
-    size_t cursor = 0;
-    struct book_entry *best = NULL;
-    struct book_entry *e = book_walk(b, &cursor);
-
-    while (e != NULL) {
-        if (may_ask(e, any) && (best == NULL || e->ask_ms < best->ask_ms)) {
-            best = e;
-        }
-        e = book_walk(b, &cursor);
-    }
-    *wait_ms = -1;
-    if (best != NULL && best->ask_ms > now_ms) {
-        *wait_ms = best->ask_ms - now_ms;
-        best = NULL;
-    }
-    return best;
-}
-
-void book_asked(struct book_entry *e, int64_t now_ms)
-{
-    int64_t wait = BOOK_ASK_AGAIN_MS;
-
-    for (unsigned i = 0; i < e->asks && wait < BOOK_ASK_MAX_MS; i++) {
-        wait *= 2;
-    }
-    e->asks++;
-    e->ask_ms = now_ms + (wait < BOOK_ASK_MAX_MS ? wait : BOOK_ASK_MAX_MS);
-}
-
 void book_hurry(struct book *b)
 {
     size_t cursor = 0;
@@ -531,10 +476,6 @@ void book_hurry(struct book *b)
 
     while (e != NULL) {
         e->next_ms = 0;
-        if (e->ask_ms != INT64_MAX) {
-            e->asks = 0;
-            e->ask_ms = 0;
-        }
         e = book_walk(b, &cursor);
     }
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* book: the computers of one swarm's members: whom to call next and where, with
- * back-off, and whom to ask to call us. A pure data structure.
+ * back-off. A pure data structure.
  *
  * A computer that a tracker names has a key and all its addresses. Of others
  * (named by members, or met before) only an address is known until they answer.
@@ -15,7 +15,6 @@
 #include "engine/tracker/endpoint.h"
 
 struct book;
-struct dial;
 
 enum {
     BOOK_ENTRIES = 2000, /* most computers of a swarm */
@@ -24,9 +23,6 @@ enum {
     BOOK_MISSED_MS = 1000, /* the same when somebody answered: one of the two
                               may just be learning that the other is a member */
     BOOK_RETRY_MAX_MS = 300000,
-    BOOK_ASK_MS = 300, /* who did not answer by then is asked to call us */
-    BOOK_ASK_AGAIN_MS = 10000, /* then doubled */
-    BOOK_ASK_MAX_MS = 600000,
     /* Addresses that other members named: so many at most, so many tried at
      * once, so often when nobody answers. */
     BOOK_INTRODUCED = 500,
@@ -36,7 +32,7 @@ enum {
 
 enum book_state {
     BOOK_IDLE,
-    BOOK_DIALING,   /* `dial` is set */
+    BOOK_DIALING,   /* `owner` is set */
     BOOK_CONNECTED, /* some connection leads there, ours or theirs */
     BOOK_NEVER,     /* ourselves */
 };
@@ -45,22 +41,19 @@ struct book_entry {
     char key[ENDPOINT_KEY];          /* "": not known yet */
     char id[ENDPOINT_ID];            /* the tracker knows it by that; or "" */
     char (*addresses)[BOOK_ADDRESS]; /* the one to try first is first */
-    size_t count;                    /* 0: it has to call us */
+    size_t count;                    /* 0: it can only be met */
     enum book_state state;
+    enum callable callable;
     bool dropped;       /* the tracker says it left; forget when idle */
     bool has_all;       /* the tracker says so */
-    bool is_silent;     /* see endpoint.h */
     bool is_introduced; /* by a member; the tracker never named it */
     bool is_apart;      /* no network of this computer leads to it */
     bool is_proven;     /* some member was connected there */
     uint32_t introducer;
     unsigned failures;
     unsigned misses; /* addresses that led elsewhere, one after the other */
-    unsigned asks;   /* in vain */
     int64_t next_ms; /* do not call before */
-    int64_t ask_ms;  /* ask it to call us then; INT64_MAX: do not */
-    struct dial *dial;
-    void *owner; /* of whoever set DIALING */
+    void *owner;     /* of whoever set DIALING */
 };
 
 struct book *book_new(void);
@@ -91,13 +84,15 @@ struct book_entry *book_know(struct book *b, struct book_entry *e,
                              const char *key, const char *address,
                              int64_t now_ms);
 
-/* We begin to call it; or are connected, and `address` leads there. */
-void book_call(struct book_entry *e, int64_t now_ms);
+/* We are connected, and `address` leads there. */
 void book_connected(struct book_entry *e, const char *address);
 
 /* A dial or connection ended. `good`: it had worked. */
 void book_ended(struct book *b, struct book_entry *e, bool good,
                 int64_t now_ms);
+
+/* A dial ended in which somebody answered, but would not talk. */
+void book_refused(struct book *b, struct book_entry *e, int64_t now_ms);
 
 /* `address` answered, but is not this computer, or nobody of the group: the
  * next one is tried at once, and after the last one it counts as a failure. */
@@ -108,12 +103,6 @@ void book_missed(struct book *b, struct book_entry *e, const char *address,
  * in *wait_ms how long until one is due (-1: there is none). */
 struct book_entry *book_next(const struct book *b, int64_t now_ms,
                              int64_t *wait_ms);
-
-/* The same for the one that is to be asked to call us: one that has it all and
- * so calls nobody by itself; `any`: others too. book_asked() when it was. */
-struct book_entry *book_next_ask(const struct book *b, bool any, int64_t now_ms,
-                                 int64_t *wait_ms);
-void book_asked(struct book_entry *e, int64_t now_ms);
 
 /* Forget waiting times: somebody tells that it is worth trying. */
 void book_hurry(struct book *b);

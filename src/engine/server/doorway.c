@@ -39,6 +39,7 @@ struct doorway {
     struct listener *listener;
     struct tlsctx *tls;
     doorway_admits_cb admits;
+    void (*on_trunk)(void *arg, struct conn *parcel, const char sni_hex[41]);
     void (*on_guest)(void *arg, struct conn *parcel,
                      const uint8_t handshake[PEERMSG_HANDSHAKE]);
     conn_opening_cb on_opening;
@@ -74,12 +75,17 @@ static void on_open(void *arg)
     struct cert *leaf = conn_peer_cert(g->conn);
     char named[41];
 
-    if (leaf != NULL && conn_sni(g->conn, named) &&
-        d->admits(d->arg, named, leaf)) {
-        timer_start(g->timer, timeout_ms(TIMEOUT_CONNECT));
-    } else {
+    if (leaf == NULL || !conn_sni(g->conn, named) ||
+        !d->admits(d->arg, named, leaf)) {
         log_trace("doorway", "%s: no member has this key", g->address);
         turn_away(g);
+    } else if (conn_is_trunk(g->conn)) {
+        struct conn *parcel = conn_detach(g->conn);
+
+        guest_free(g, true);
+        d->on_trunk(d->arg, parcel, named);
+    } else {
+        timer_start(g->timer, timeout_ms(TIMEOUT_CONNECT));
     }
     cert_free(leaf);
 }
@@ -210,6 +216,10 @@ int doorway_new(const struct doorway_setup *setup, struct doorway **out,
     LIST_INIT(&d->guests);
     d->crowd = crowd_new(DOORWAY_GUESTS, NULL);
     d->tls = tlsctx_new_peer_server(setup->find, setup->arg);
+    d->on_trunk = setup->on_trunk;
+    if (d->on_trunk != NULL) {
+        tlsctx_allow_trunks(d->tls);
+    }
     *out = d;
     return 0;
 }

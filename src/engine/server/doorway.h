@@ -31,6 +31,8 @@ struct doorway_setup {
     uint16_t port;       /* 0 = a free one */
     tlsctx_find_cb find; /* the group of an SNI */
     doorway_admits_cb admits;
+    /* A member who wants a trunk, detached. Taken. NULL: there are none. */
+    void (*on_trunk)(void *arg, struct conn *parcel, const char sni_hex[41]);
     /* A connection that said what it wants, detached. Taken. The item is the
      * one its SNI named. */
     void (*on_guest)(void *arg, struct conn *parcel,

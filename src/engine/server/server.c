@@ -14,12 +14,15 @@
 #include "crypto/tlsctx.h"
 #include "engine/disk/disk.h"
 #include "engine/server/doorway.h"
+#include "engine/server/ferry.h"
+#include "engine/server/letter.h"
 #include "engine/server/mailbox.h"
 #include "engine/store/content.h"
 #include "engine/swarm/swarm.h"
 #include "engine/swarm/throttle.h"
 #include "engine/tracker/endpoint.h"
 #include "engine/tracker/membership.h"
+#include "engine/trunk/lobby.h"
 #include "msgq/rows.h"
 #include "net/conn.h"
 #include "net/loop.h"
@@ -33,54 +36,6 @@
 #include "wire/peermsg.h"
 
 enum { SERVER_LINGER_MS = 2000 /* an item nobody asks for is put away */ };
-
-/* What travels between the threads; plain data and references. */
-enum letter_kind {
-    LETTER_SERVE,      /* to p2p-serve: hash, content, membership */
-    LETTER_EXPECT,     /* hash, membership */
-    LETTER_WITHDRAW,   /* hash */
-    LETTER_MEMBERSHIP, /* membership */
-    LETTER_ASK,        /* detail, cb, arg */
-    LETTER_TAKE,       /* fd */
-    LETTER_STOP,
-    LETTER_ASK_TAKERS, /* takers_cb, arg */
-    LETTER_DROP,       /* hash, user */
-    LETTER_CALL,       /* hash, endpoint */
-    LETTER_HISTORY, /* both ways: hash, ticket, history; up: user, membership */
-    LETTER_INCOMING, /* to p2p-dl: hash, parcel, handshake */
-    LETTER_CHANGED,  /* hash, why */
-    LETTER_STRANGER, /* membership */
-    LETTER_OPENING,  /* fd, opening */
-    LETTER_BUSY,
-    LETTER_TALLY,  /* hash, tally */
-    LETTER_STATS,  /* items, count, peers, cb, arg */
-    LETTER_TAKERS, /* peers, takers_cb, arg */
-};
-
-struct letter {
-    enum letter_kind kind;
-    uint8_t hash[32];
-    struct content *content;
-    struct membership *membership;
-    struct conn *parcel;
-    uint8_t handshake[PEERMSG_HANDSHAKE];
-    int fd; /* or -1 */
-    struct opening opening;
-    char *why;
-    char *user;
-    struct endpoint *endpoint;
-    uint64_t ticket;
-    struct peermsg_history *history;
-    struct swarm_tally tally;
-    bool has_detail;
-    server_stats_cb cb;
-    server_takers_cb takers_cb;
-    void *arg;
-    struct server_item_stats *items;
-    struct swarm_stats *stats;
-    size_t count;
-    struct rows peers;
-};
 
 struct shop;
 
@@ -103,6 +58,13 @@ struct shop {
     struct swarm *swarm;
 };
 
+/* An item that is being loaded, or was, as p2p-dl knows it. */
+struct expected {
+    uint8_t hash[32];
+    bool is_served; /* by now */
+    char group[];
+};
+
 struct server {
     /* p2p-dl's */
     struct loop *loop;
@@ -111,6 +73,9 @@ struct server {
     pthread_t thread;
     char *host; /* it listens at; "" = all; calls leave from there */
     uint16_t port;
+    struct map *expected; /* by the first 20 bytes of the hash */
+    struct lobby *dl_lobby;
+    struct ferry *dl_ferry;
     /* Each has one sender and one receiver. */
     struct mailbox *to_serve, *to_dl;
     atomic_uint openings; /* in to_dl; strangers can send them */
@@ -120,43 +85,12 @@ struct server {
     struct throttle *throttle;
     struct doorway *doorway;
     struct map *served; /* by the first 20 bytes of the hash */
+    struct lobby *lobby;
+    struct ferry *ferry;
     size_t shops;
     uint8_t peer_id[20];
     bool stopping;
 };
-
-static void letter_free(void *message)
-{
-    struct letter *t = message;
-
-    content_unref(t->content);
-    membership_unref(t->membership);
-    conn_free(t->parcel);
-    if (t->fd >= 0) {
-        close(t->fd);
-    }
-    free(t->why);
-    free(t->user);
-    free(t->endpoint);
-    free(t->history);
-    free(t->items);
-    free(t->stats);
-    rows_close(&t->peers);
-    free(t);
-}
-
-static struct letter *letter_new(enum letter_kind kind, const uint8_t *hash)
-{
-    struct letter *t = mem_calloc(1, sizeof *t);
-
-    t->kind = kind;
-    t->fd = -1;
-    if (hash != NULL) {
-        memcpy(t->hash, hash, sizeof t->hash);
-    }
-    rows_init(&t->peers, ROWS_PEERS);
-    return t;
-}
 
 static struct letter *letter_of_history(const uint8_t *hash, uint64_t ticket,
                                         const struct peermsg_history *h)
@@ -166,6 +100,25 @@ static struct letter *letter_of_history(const uint8_t *hash, uint64_t ticket,
     t->ticket = ticket;
     t->history = mem_dup(h, sizeof *h);
     return t;
+}
+
+static void send_cargo(struct mailbox *to, void *cargo)
+{
+    struct letter *t = letter_new(LETTER_CARGO, NULL);
+
+    t->cargo = cargo;
+    mailbox_send(to, t);
+}
+
+/* The value for the item that a handshake names, or NULL. */
+static void *find_greeted(const struct map *items,
+                          const uint8_t handshake[PEERMSG_HANDSHAKE])
+{
+    struct peermsg_handshake h;
+
+    return peermsg_read_handshake(handshake, &h) == 0
+               ? map_get(items, h.info_hash, sizeof h.info_hash)
+               : NULL;
 }
 
 /* ---- On p2p-serve: swarms ---------------------------------------------- */
@@ -369,13 +322,9 @@ static void on_guest(void *arg, struct conn *parcel,
                      const uint8_t handshake[PEERMSG_HANDSHAKE])
 {
     struct server *s = arg;
-    struct peermsg_handshake h;
-    struct served *v = NULL;
+    struct served *v = find_greeted(s->served, handshake);
     struct letter *t;
 
-    if (peermsg_read_handshake(handshake, &h) == 0) {
-        v = map_get(s->served, h.info_hash, sizeof h.info_hash);
-    }
     if (v == NULL) {
         conn_free(parcel);
         return;
@@ -409,6 +358,58 @@ static void on_opening(void *arg, int fd, const struct opening *o)
     t->fd = fd;
     t->opening = *o;
     mailbox_send(s->to_dl, t);
+}
+
+/* It lives where the item is that it named: most likely the next ones are there
+ * too. */
+static void on_trunk(void *arg, struct conn *parcel, const char sni_hex[41])
+{
+    struct server *s = arg;
+    const struct served *v = find_named(s, sni_hex); /* it was admitted */
+    struct letter *t;
+
+    if (v->content != NULL) {
+        lobby_take(s->lobby, parcel, v->membership);
+        return;
+    }
+    t = letter_new(LETTER_TRUNK, NULL);
+    t->parcel = parcel;
+    t->membership = membership_ref(v->membership);
+    mailbox_send(s->to_dl, t);
+}
+
+static void serve_channel(void *arg, struct membership *m, struct conn *channel,
+                          const uint8_t greeting[TRUNK_GREETING])
+{
+    struct server *s = arg;
+    const struct served *v = find_greeted(s->served, greeting);
+
+    if (v != NULL && v->content != NULL &&
+        membership_is_same(v->membership, m)) {
+        on_guest(s, channel, greeting);
+    } else {
+        conn_free(channel);
+    }
+}
+
+static void on_channel(void *arg, struct membership *m, struct conn *channel,
+                       const uint8_t greeting[TRUNK_GREETING])
+{
+    struct server *s = arg;
+    const struct served *v = find_greeted(s->served, greeting);
+
+    if (v != NULL && v->content == NULL) {
+        ferry_take(s->ferry, m, channel, greeting);
+    } else {
+        serve_channel(s, m, channel, greeting);
+    }
+}
+
+static void ship_to_dl(void *arg, void *cargo)
+{
+    const struct server *s = arg;
+
+    send_cargo(s->to_dl, cargo);
 }
 
 /* ---- On p2p-serve: letters --------------------------------------------- */
@@ -517,7 +518,6 @@ static void drop_user(struct server *s, const struct letter *t)
     }
 }
 
-/* Somebody who cannot reach us wants it. */
 static void call_taker(struct server *s, const struct letter *t)
 {
     struct served *v = map_get(s->served, t->hash, MANIFEST_ID);
@@ -545,6 +545,8 @@ static void begin_stop(struct server *s)
         forget_served(s, v);
         v = map_next(s->served, &cursor, NULL, NULL);
     }
+    lobby_free(s->lobby);
+    ferry_free(s->ferry);
     stop_when_empty(s);
 }
 
@@ -576,6 +578,11 @@ static void on_serve_mail(void *arg, void *message)
         break;
     case LETTER_MEMBERSHIP:
         take_membership(s, t);
+        lobby_set_membership(s->lobby, t->membership);
+        break;
+    case LETTER_CARGO:
+        ferry_receive(s->ferry, t->cargo);
+        t->cargo = NULL;
         break;
     case LETTER_HISTORY:
         v = map_get(s->served, t->hash, MANIFEST_ID);
@@ -614,11 +621,46 @@ static void *serve_thread(void *arg)
 {
     struct server *s = arg;
 
+    s->lobby = lobby_new(s->mirrors, s->peer_id, on_channel, s);
+    s->ferry = ferry_new(s->mirrors, ship_to_dl, serve_channel, s);
     loop_run(s->mirrors, "p2p-serve");
     return NULL;
 }
 
 /* ---- On p2p-dl --------------------------------------------------------- */
+
+static void load_channel(void *arg, struct membership *m, struct conn *channel,
+                         const uint8_t greeting[TRUNK_GREETING])
+{
+    struct server *s = arg;
+    const struct expected *x = find_greeted(s->expected, greeting);
+
+    if (x != NULL && strcmp(x->group, membership_group(m)) == 0) {
+        s->ops->on_incoming(s->arg, x->hash, channel, greeting);
+    } else {
+        conn_free(channel);
+    }
+}
+
+static void on_dl_channel(void *arg, struct membership *m, struct conn *channel,
+                          const uint8_t greeting[TRUNK_GREETING])
+{
+    struct server *s = arg;
+    const struct expected *x = find_greeted(s->expected, greeting);
+
+    if (x == NULL || x->is_served) {
+        ferry_take(s->dl_ferry, m, channel, greeting);
+    } else {
+        load_channel(s, m, channel, greeting);
+    }
+}
+
+static void ship_to_serve(void *arg, void *cargo)
+{
+    const struct server *s = arg;
+
+    send_cargo(s->to_serve, cargo);
+}
 
 static void on_dl_mail(void *arg, void *message)
 {
@@ -630,6 +672,14 @@ static void on_dl_mail(void *arg, void *message)
     case LETTER_INCOMING:
         t->parcel = NULL;
         s->ops->on_incoming(s->arg, t->hash, parcel, t->handshake);
+        break;
+    case LETTER_TRUNK:
+        t->parcel = NULL;
+        lobby_take(s->dl_lobby, parcel, t->membership);
+        break;
+    case LETTER_CARGO:
+        ferry_receive(s->dl_ferry, t->cargo);
+        t->cargo = NULL;
         break;
     case LETTER_CHANGED:
         s->ops->on_changed(s->arg, t->hash, t->why);
@@ -694,6 +744,7 @@ int server_new(const struct server_setup *setup, struct server **out,
                                  .find = on_sni,
                                  .admits = admits,
                                  .on_opening = on_opening,
+                                 .on_trunk = on_trunk,
                                  .on_guest = on_guest,
                                  .arg = s};
     int rv;
@@ -720,6 +771,9 @@ int server_new(const struct server_setup *setup, struct server **out,
         rv = err_set_errno(e, rv, "cannot start a thread");
         goto err_after_boxes;
     }
+    s->expected = map_new();
+    s->dl_lobby = lobby_new(s->loop, s->peer_id, on_dl_channel, s);
+    s->dl_ferry = ferry_new(s->loop, ship_to_serve, load_channel, s);
     *out = s;
     return 0;
 
@@ -762,6 +816,9 @@ void server_free(struct server *s)
         return;
     }
     loop_assert_owner(s->loop);
+    lobby_free(s->dl_lobby);
+    ferry_free(s->dl_ferry);
+    map_free(s->expected, free);
     mailbox_send_last(s->to_serve, letter_new(LETTER_STOP, NULL));
     (void)pthread_join(s->thread, NULL);
     /* Not on p2p-serve: it may read the last letter, and end, while we are
@@ -791,8 +848,12 @@ void server_take(struct server *s, int fd)
 void server_serve(struct server *s, struct content *c, struct membership *m)
 {
     struct letter *t = letter_new(LETTER_SERVE, content_manifest(c)->hash);
+    struct expected *x = map_get(s->expected, t->hash, MANIFEST_ID);
 
     loop_assert_owner(s->loop);
+    if (x != NULL) {
+        x->is_served = true;
+    }
     t->content = content_ref(c);
     t->membership = membership_ref(m);
     mailbox_send(s->to_serve, t);
@@ -802,8 +863,13 @@ void server_expect(struct server *s, const uint8_t hash[32],
                    struct membership *m)
 {
     struct letter *t = letter_new(LETTER_EXPECT, hash);
+    size_t size = strlen(membership_group(m)) + 1;
+    struct expected *x = mem_calloc(1, sizeof *x + size);
 
     loop_assert_owner(s->loop);
+    memcpy(x->hash, hash, sizeof x->hash);
+    memcpy(x->group, membership_group(m), size);
+    free(map_put(s->expected, hash, MANIFEST_ID, x));
     t->membership = membership_ref(m);
     mailbox_send(s->to_serve, t);
 }
@@ -811,6 +877,7 @@ void server_expect(struct server *s, const uint8_t hash[32],
 void server_withdraw(struct server *s, const uint8_t hash[32])
 {
     loop_assert_owner(s->loop);
+    free(map_remove(s->expected, hash, MANIFEST_ID));
     mailbox_send(s->to_serve, letter_new(LETTER_WITHDRAW, hash));
 }
 
@@ -819,6 +886,7 @@ void server_set_membership(struct server *s, struct membership *m)
     struct letter *t = letter_new(LETTER_MEMBERSHIP, NULL);
 
     loop_assert_owner(s->loop);
+    lobby_set_membership(s->dl_lobby, m);
     t->membership = membership_ref(m);
     mailbox_send(s->to_serve, t);
 }

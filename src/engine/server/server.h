@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: MIT */
 /* server: the thread p2p-serve: listens, accepts TLS, reads the handshake, and
  * serves complete items. Connections for an item that is still being loaded
- * are handed to p2p-dl.
+ * are handed to p2p-dl. So is a trunk that names such an item; channels for the
+ * items of the other thread are ferried there.
  *
  * All functions are called on p2p-dl's thread and travel as messages; calls
  * back run on p2p-dl's loop. No object is touched by both threads, except
@@ -117,7 +118,7 @@ void server_ask_takers(struct server *s, server_takers_cb cb, void *arg);
 void server_drop_user(struct server *s, const uint8_t hash[32],
                       const char *user);
 
-/* Call somebody who wants a served item and cannot reach us. */
+/* As swarm_call(), for a served item. */
 void server_call(struct server *s, const uint8_t hash[32],
                  const struct endpoint *p);
 

@@ -593,6 +593,9 @@ void fetch_block(struct swarm *s, struct member *m,
     size_t other_count = 0;
     int rv;
 
+    if (s->down.total == 0) {
+        log_trace("swarm", "%s: first block", s->m->name);
+    }
     note_block(s, m, b->length);
     m->rejects = 0;
     if (s->picker == NULL) {

@@ -204,6 +204,12 @@ bool meet_key(const struct swarm *s, const struct member *m,
     return endpoint_key(s->parties[m->party].user_id, id, key);
 }
 
+/* After a meeting or through a relay its address is none to call it at. */
+static bool is_called(const struct member *m)
+{
+    return m->way.kind == WAY_DIRECT || m->way.kind == WAY_LAN;
+}
+
 /* Its entry, and whether we called it there: perhaps it is another computer
  * behind the same router, or one that we are just calling elsewhere. */
 void meet_recognise(struct swarm *s, struct member *m)
@@ -217,7 +223,7 @@ void meet_recognise(struct swarm *s, struct member *m)
     own = book_find_key(s->book, key);
     is_taken = own != NULL && own != m->entry && own->state == BOOK_CONNECTED;
     m->entry = book_know(s->book, m->entry, key, address, loop_now_ms(s->loop));
-    if (!peer_is_incoming(m->peer)) {
+    if (!peer_is_incoming(m->peer) && is_called(m)) {
         (void)snprintf(m->place, sizeof m->place, "%s", address);
     }
     if (m->entry == NULL) {
@@ -268,7 +274,7 @@ void meet_listening(struct swarm *s, struct member *m)
     char place[INTRODUCE_TEXT];
     struct book_entry *e = m->entry;
 
-    if (m->place[0] != '\0' || port == 0 ||
+    if (m->place[0] != '\0' || port == 0 || !is_called(m) ||
         !introduce_from_text(peer_address(m->peer), &a)) {
         return;
     }
@@ -293,11 +299,11 @@ void meet_listening(struct swarm *s, struct member *m)
 void meet_known(struct swarm *s, struct member *m)
 {
     s->live_changed++;
+    if (m->entry != NULL && (m->place[0] != '\0' || !is_called(m))) {
+        m->entry->is_proven = true;
+    }
     if (m->place[0] == '\0') {
         return;
-    }
-    if (m->entry != NULL) {
-        m->entry->is_proven = true;
     }
     if (s->load && peercache_add(&s->cache, m->place)) {
         cache_changed(s);
@@ -354,6 +360,13 @@ static bool find_place(const struct member *m,
                             e != NULL ? e->count : 0, there, out);
 }
 
+/* Of one behind a relay we do not know how near it is. */
+static bool find_seat(const struct member *m, struct peermsg_address *out)
+{
+    return m->way.kind != WAY_RELAY &&
+           introduce_from_text(peer_address(m->peer), out);
+}
+
 /* Whom `to` may be told of: who is connected now, and not itself. */
 static size_t list_live(const struct swarm *s, const struct member *to,
                         struct peermsg_address *live)
@@ -361,7 +374,7 @@ static size_t list_live(const struct swarm *s, const struct member *to,
     struct peermsg_address there;
     size_t count = 0;
 
-    if (!introduce_from_text(peer_address(to->peer), &there)) {
+    if (!find_seat(to, &there)) {
         return 0;
     }
     for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
@@ -427,8 +440,7 @@ void meet_told(struct swarm *s, struct member *m,
     struct peermsg_address there;
     unsigned refused = 0;
 
-    if (!s->load || s->state.now > SWARM_PARKED ||
-        !introduce_from_text(peer_address(m->peer), &there)) {
+    if (!s->load || s->state.now > SWARM_PARKED || !find_seat(m, &there)) {
         return; /* who has everything calls nobody */
     }
     for (size_t i = 0; i < list->dropped_count; i++) {

@@ -19,6 +19,7 @@
 #include "engine/swarm/tally.h"
 #include "engine/swarm/throttle.h"
 #include "engine/tracker/membership.h"
+#include "engine/trunk/dialer.h"
 #include "net/conn.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
@@ -47,7 +48,7 @@ static char free_letter(const struct swarm *s)
     return ' ';
 }
 
-static struct member *new_member(struct swarm *s)
+static struct member *new_member(struct swarm *s, const struct conn *c)
 {
     struct member *m;
     uint32_t slot = 0;
@@ -63,6 +64,7 @@ static struct member *new_member(struct swarm *s)
     m->slot = slot;
     m->party = INTAKE_NOBODY;
     m->letter = ' ';
+    m->way = *conn_way(c);
     heads_start(s, m);
     s->members[slot] = m;
     s->member_count++;
@@ -134,25 +136,26 @@ static struct peer_setup peer_setup(struct swarm *s, struct member *m)
                                .arg = m};
 }
 
-bool member_connected(struct swarm *s, struct book_entry *e, int fd)
+bool member_connected(struct swarm *s, struct book_entry *e, struct conn *c)
 {
-    struct member *m = new_member(s);
+    struct member *m = new_member(s, c);
     struct peer_setup setup;
 
     if (m == NULL) {
         return false;
     }
-    e->state = BOOK_CONNECTED; /* where it leads is known after TLS */
+    e->state = BOOK_CONNECTED; /* where it leads, the handshake says */
     m->entry = e;
     setup = peer_setup(s, m);
-    m->peer = peer_new_outgoing(&setup, fd, membership_tls(s->membership));
+    m->peer = peer_new_outgoing(&setup, c);
+    peer_admit(m->peer);
     return true;
 }
 
 void member_accept(struct swarm *s, struct conn *parcel,
                    const uint8_t handshake[PEERMSG_HANDSHAKE])
 {
-    struct member *m = new_member(s);
+    struct member *m = new_member(s, parcel);
     struct peer_setup setup;
 
     if (m == NULL) {
@@ -296,7 +299,8 @@ static struct member *find_twin(const struct swarm *s, const struct member *m)
 
 /* Two computers that called each other at once keep the connection that the
  * smaller peer id began: both ends decide the same. Of two connections from
- * one side the newer counts: that side has lost the older one. */
+ * one side the newer counts: that side has lost the older one. But a relay
+ * never takes the place of what the other side got without one. */
 static bool is_newer_kept(const struct swarm *s, const struct member *newer,
                           const struct member *older)
 {
@@ -304,6 +308,9 @@ static bool is_newer_kept(const struct swarm *s, const struct member *newer,
 
     if (peer_is_incoming(newer->peer) == peer_is_incoming(older->peer)) {
         return true;
+    }
+    if ((newer->way.kind == WAY_RELAY) != (older->way.kind == WAY_RELAY)) {
+        return older->way.kind == WAY_RELAY;
     }
     return peer_is_incoming(newer->peer) != ours_is_smaller;
 }
@@ -364,7 +371,8 @@ static void on_extended(void *arg, struct peer *p)
     struct member *m = arg;
 
     heads_tell(m->swarm, m);
-    if (peer_extensions(p)->p2p_origin) {
+    /* A relay is spared like an origin: it brings what the others lack. */
+    if (peer_extensions(p)->p2p_origin || m->way.kind == WAY_RELAY) {
         fetch_origin(m->swarm, m);
     }
     meet_listening(m->swarm, m);
@@ -550,6 +558,10 @@ static void on_closed(void *arg, struct peer *p, int code, const char *why)
 
     log_trace("swarm", "%s: %s: %s", peer_address(p), err_word(code),
               why != NULL ? why : "");
+    if (code == DIALER_SWITCHED) {
+        member_follow(m->swarm, m);
+        return;
+    }
     member_end(m->swarm, m,
                code == P2P_EPROTO || code == P2P_ETOOBIG || code == P2P_EACCES);
 }

@@ -15,7 +15,7 @@ struct member;
 struct swarm;
 
 /* Those of struct swarm_above. */
-bool member_connected(struct swarm *s, struct book_entry *e, int fd);
+bool member_connected(struct swarm *s, struct book_entry *e, struct conn *c);
 void member_end(struct swarm *s, struct member *m, bool failed);
 void member_follow(struct swarm *s, struct member *m);
 void member_blame(struct swarm *s, uint32_t party, uint32_t piece);

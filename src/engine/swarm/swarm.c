@@ -26,6 +26,7 @@
 #include "engine/swarm/tally.h"
 #include "engine/swarm/throttle.h"
 #include "engine/tracker/membership.h"
+#include "engine/trunk/dialer.h"
 #include "net/conn.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
@@ -85,7 +86,11 @@ struct swarm *swarm_new(const struct swarm_setup *setup)
     s->sequential = setup->sequential;
     s->reserve = setup->reserve;
     s->listen_port = setup->listen_port;
-    s->from = setup->from;
+    if (setup->dialer == NULL) {
+        s->own_dialer = dialer_new(&(struct dialer_setup){
+            .loop = s->loop, .from = setup->from, .peer_id = setup->peer_id});
+    }
+    s->dialer = setup->dialer != NULL ? setup->dialer : s->own_dialer;
     memcpy(s->own_id, setup->peer_id, sizeof s->own_id);
     s->hashes = hashes_new(s->content);
     s->pool = runpool_new();
@@ -128,6 +133,7 @@ void swarm_free(struct swarm *s)
     timer_free(s->dial_timer);
     timer_free(s->stop_timer);
     timer_free(s->park_timer);
+    dialer_free(s->own_dialer);
     book_free(s->book);
     hashes_unref(s->hashes);
     bitfield_free(s->spread);
@@ -207,6 +213,7 @@ void swarm_set_membership(struct swarm *s, struct membership *m)
             heads_tell(s, o);
         }
     }
+    dialer_set_membership(s->dialer, m);
 }
 
 void swarm_answer_history(struct swarm *s, uint64_t ticket,

@@ -22,6 +22,7 @@
 
 struct swarm;
 struct loop;
+struct dialer;
 struct disk_port;
 struct content;
 struct membership;
@@ -41,7 +42,8 @@ struct swarm_setup {
     uint64_t reserve; /* bytes of the disk that stay free; 0: do not look */
     bool sequential;
     uint16_t listen_port;   /* told to others as "p" */
-    const char *from;       /* borrowed: local address of calls; NULL: any */
+    struct dialer *dialer;  /* outlives it; NULL: one of its own, which calls */
+    const char *from;       /* from this local address; NULL: any */
     const uint8_t *peer_id; /* 20 bytes, copied */
     const struct swarm_ops *ops;
     void *arg;
@@ -58,8 +60,7 @@ void swarm_drop_peer(struct swarm *s, const char *key);
 /* An address "ip:port" alone. */
 void swarm_add_address(struct swarm *s, const char *address);
 
-/* It asked for a call: it loads, and cannot reach us. Also for complete items.
- */
+/* Call it once, also for a complete item: it has to hear of the group. */
 void swarm_call(struct swarm *s, const struct endpoint *p);
 
 /* Nobody is connected, nor being called. */
@@ -77,7 +78,8 @@ void swarm_moved(struct swarm *s);
 bool swarm_refuse_user(struct swarm *s, const char *user, int64_t until_ms);
 
 /* An accepted connection whose TLS and 68-byte handshake were read. Taken. It
- * comes detached from the loop that accepted it. */
+ * comes detached from the loop that accepted it, or is a channel on this one.
+ */
 void swarm_add_incoming(struct swarm *s, struct conn *parcel,
                         const uint8_t handshake[68]);
 

@@ -5,17 +5,16 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "engine/policy/book.h"
 #include "engine/swarm/fetch.h"
 #include "engine/swarm/swarm_parts.h"
-#include "engine/tracker/membership.h"
-#include "net/dial.h"
+#include "engine/trunk/dialer.h"
+#include "net/conn.h"
 #include "net/interfaces.h"
 #include "net/loop.h"
-#include "util/log.h"
 #include "util/mem.h"
+#include "wire/manifest.h"
 
 /* Nobody is connected, nor being called: tell it. */
 static void tell_empty(struct swarm *s)
@@ -30,6 +29,7 @@ static void tell_empty(struct swarm *s)
 struct dialled {
     struct swarm *swarm;
     struct book_entry *entry;
+    struct dialer_wish *wish;
 };
 
 static bool is_apart(const struct book_entry *e)
@@ -42,51 +42,79 @@ static bool is_apart(const struct book_entry *e)
     return e->count > 0;
 }
 
-static void on_dialled(void *arg, int fd, const char *why)
+static void on_failed(void *arg, bool was_answered)
 {
     struct dialled *call = arg;
     struct swarm *s = call->swarm;
     struct book_entry *e = call->entry;
 
     free(call);
-    e->dial = NULL;
-    e->owner = NULL;
-    if (fd >= 0 && s->above->connected(s, e, fd)) {
-        swarm_wake_tick(s);
-        return;
+    e->is_apart = !was_answered && is_apart(e);
+    if (was_answered) {
+        book_refused(s->book, e, loop_now_ms(s->loop));
+    } else {
+        book_ended(s->book, e, false, loop_now_ms(s->loop));
     }
-    log_trace("swarm", "%s: %s", e->addresses[0],
-              fd < 0 ? why : "all places are taken");
-    if (fd >= 0) {
-        close(fd);
-    }
-    e->is_apart = fd < 0 && is_apart(e);
-    book_ended(s->book, e, false, loop_now_ms(s->loop));
     swarm_dial_more(s);
     fetch_fill_origins(s); /* they may have waited for this one */
     tell_empty(s);
 }
 
+static void on_conn(void *arg, struct conn *c)
+{
+    struct dialled *call = arg;
+    struct swarm *s = call->swarm;
+
+    call->entry->owner = NULL;
+    if (s->above->connected(s, call->entry, c)) {
+        free(call);
+        swarm_wake_tick(s);
+    } else {
+        conn_free(c);
+        on_failed(call, true);
+    }
+}
+
+static void on_stranger(void *arg)
+{
+    const struct dialled *call = arg;
+    const struct swarm *s = call->swarm;
+
+    if (s->ops->on_stranger != NULL) {
+        s->ops->on_stranger(s->arg);
+    }
+}
+
+static const struct dialer_wish_ops wish_calls = {
+    .on_conn = on_conn,
+    .on_failed = on_failed,
+    .on_stranger = on_stranger,
+};
+
 void swarm_dial_now(struct swarm *s, struct book_entry *e)
 {
     struct dialled *call = mem_calloc(1, sizeof *call);
-    const char *addresses[ENDPOINT_ADDRESSES];
+    struct endpoint to = {.count = e->count, .callable = e->callable};
 
+    memcpy(to.key, e->key, sizeof to.key);
+    memcpy(to.id, e->id, sizeof to.id);
     for (size_t i = 0; i < e->count; i++) {
-        addresses[i] = e->addresses[i];
+        memcpy(to.addresses[i], e->addresses[i], sizeof to.addresses[i]);
     }
     call->swarm = s;
     call->entry = e;
-    book_call(e, loop_now_ms(s->loop));
+    call->wish = dialer_want(s->dialer, s->membership, s->m->hash, &to,
+                             &wish_calls, call);
+    e->state = BOOK_DIALING;
     e->owner = call;
-    e->dial =
-        dial_start_any(s->loop, addresses, e->count, s->from, on_dialled, call);
 }
 
 void swarm_end_dial(struct swarm *s, struct book_entry *e)
 {
-    dial_cancel(e->dial);
-    free(e->owner);
+    struct dialled *call = e->owner;
+
+    dialer_cancel(call->wish);
+    free(call);
     e->dropped = false; /* who walks through the book must not lose it */
     book_ended(s->book, e, true, 0);
 }
@@ -98,7 +126,7 @@ void swarm_end_dials(struct swarm *s)
 
     timer_stop(s->dial_timer);
     while (e != NULL) {
-        if (e->state == BOOK_DIALING && e->dial != NULL) {
+        if (e->state == BOOK_DIALING && e->owner != NULL) {
             swarm_end_dial(s, e);
         }
         e = book_walk(s->book, &cursor);
@@ -146,29 +174,6 @@ static int64_t sooner(int64_t a, int64_t b)
     return a < 0 || (b >= 0 && b < a) ? b : a;
 }
 
-/* Who could not be reached has to come by itself. Returns how long until
- * somebody is due, or -1. */
-static int64_t ask_for_calls(struct swarm *s)
-{
-    int64_t now = loop_now_ms(s->loop), wait;
-    bool any = !has_holder(s);
-    uint32_t count = s->member_count, wanted = count_wanted(s);
-    struct book_entry *e = book_next_ask(s->book, any, now, &wait);
-
-    while (e != NULL) {
-        if (count >= wanted) {
-            return BOOK_ASK_MS; /* first those who come by then */
-        }
-        count++;
-        book_asked(e, now);
-        if (s->ops->on_unreachable != NULL) {
-            s->ops->on_unreachable(s->arg, e->key);
-        }
-        e = book_next_ask(s->book, any, now, &wait);
-    }
-    return wait;
-}
-
 void swarm_on_dial_timer(void *swarm)
 {
     swarm_dial_more(swarm);
@@ -192,9 +197,6 @@ void swarm_dial_more(struct swarm *s)
         swarm_dial_now(s, e);
         busy++;
     }
-    if (s->member_count < wanted) {
-        wait = sooner(wait, ask_for_calls(s));
-    }
     if (busy < wanted && s->member_count == 0) {
         be_hungry(s);
         wait = sooner(wait, SWARM_HUNGRY_MS);
@@ -210,7 +212,10 @@ void swarm_dial_soon(struct swarm *s, struct book_entry *e)
         return;
     }
     if (e->state == BOOK_DIALING) {
-        e->failures = 0; /* of before: our line may have been down */
+        /* The dialer goes on, with what is known now. Failures are forgotten:
+         * our line may have been down. */
+        swarm_end_dial(s, e);
+        swarm_dial_now(s, e);
     } else if (e->state == BOOK_IDLE) {
         e->next_ms = 0;
         e->failures = 0;

@@ -1,9 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* swarm_dial: whom a swarm calls, and whom it asks to call.
- *
- * A computer is called at all its addresses; the first that answers is taken.
- * Who has everything calls nobody by itself, so when it cannot be reached the
- * tracker passes on that it is asked for, and it comes (swarm_call() there).
+/* swarm_dial: whom a swarm calls, and when. How a computer is reached is up to
+ * the dialer. Who has everything calls nobody by itself.
  */
 #ifndef P2P_ENGINE_SWARM_DIAL_H
 #define P2P_ENGINE_SWARM_DIAL_H
@@ -13,7 +10,7 @@
 struct book_entry;
 struct swarm;
 
-/* Call those who are due, and ask others to call. */
+/* Call those who are due. */
 void swarm_dial_more(struct swarm *s);
 void swarm_on_dial_timer(void *swarm);
 

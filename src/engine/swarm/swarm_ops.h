@@ -61,9 +61,6 @@ struct swarm_ops {
      * changed); nothing of it is served any more. May be NULL. */
     void (*on_unreadable)(void *arg, int code, const char *why);
     void (*on_empty)(void *arg); /* the last connection or dial ended */
-    /* Somebody has it and cannot be called: let the tracker tell the computer
-     * of this key that we wait for its call. May be NULL. */
-    void (*on_unreachable)(void *arg, const char *key);
 };
 
 #endif /* P2P_ENGINE_SWARM_OPS_H */

@@ -28,10 +28,12 @@
 #include "msgq/rows.h"
 #include "util/ratelimit.h"
 #include "util/state.h"
+#include "util/way.h"
 
 struct bitfield;
 struct conn;
 struct content;
+struct dialer;
 struct disk_port;
 struct hashes;
 struct loop;
@@ -62,7 +64,7 @@ enum {
     ASK_AT_ONCE = 16,           /* requests: one run, when a peer has many */
     LEAF_WAIT_MS = 10000,       /* then a piece goes on without leaves */
     LEAF_FRESH_MS = 1000,       /* then they are asked of others too */
-    SWARM_LOST_MS = 5000,       /* silence of one who asks for a call */
+    SWARM_LOST_MS = 5000,       /* silence of one who is to be called */
     SWARM_MOVED_MS = 2000,      /* of one who is said to be elsewhere */
     STALLED_TIMEOUTS = 3,       /* so many without one block: close */
     REJECTED_MS = 1000,         /* rest after a rejected request */
@@ -135,6 +137,7 @@ struct member {
     uint32_t party;             /* index; INTAKE_NOBODY before TLS is up */
     char letter;
     char key[PUBKEY_SIZE]; /* that it has shown */
+    struct way way;
     bool was_active, in_picker;
     bool has_moved; /* the tracker says so: silence is no hiccup then */
     struct rate down, up;
@@ -188,8 +191,8 @@ enum swarm_state {
 
 /* What those below want of those above. */
 struct swarm_above {
-    /* A call was answered; false: all places are taken, `fd` is the caller's */
-    bool (*connected)(struct swarm *s, struct book_entry *e, int fd);
+    /* A call was answered; false: all places are taken, `c` is the caller's */
+    bool (*connected)(struct swarm *s, struct book_entry *e, struct conn *c);
     void (*end_member)(struct swarm *s, struct member *m, bool failed);
     void (*follow)(struct swarm *s, struct member *m); /* it is elsewhere */
     void (*blame)(struct swarm *s, uint32_t party, uint32_t piece);
@@ -212,7 +215,8 @@ struct swarm {
     bool load, sequential;
     uint8_t own_id[PEER_ID];
     uint16_t listen_port;
-    const char *from;
+    struct dialer *dialer;
+    struct dialer *own_dialer; /* the same, when none was given */
     uint64_t reserve;
 
     /* swarm.c: its life, and what all look at. */

@@ -12,6 +12,7 @@
 #include "engine/swarm/member.h"
 #include "engine/swarm/swarm_dial.h"
 #include "engine/swarm/swarm_parts.h"
+#include "engine/trunk/dialer.h"
 #include "net/conn.h"
 #include "net/loop.h"
 #include "util/map.h"
@@ -72,8 +73,8 @@ void swarm_drop_peer(struct swarm *s, const char *key)
     book_drop(s->book, book_find_key(s->book, key));
 }
 
-/* It would not ask if it had our connection: one that is silent as well was
- * lost on the way, and only this side does not know it yet. */
+/* A connection that is silent may have been lost on the way, and would keep us
+ * from calling. */
 static void end_lost(struct swarm *s, const struct endpoint *p)
 {
     int64_t before_ms = loop_now_ms(s->loop) - SWARM_LOST_MS;
@@ -109,13 +110,14 @@ void swarm_call(struct swarm *s, const struct endpoint *p)
         swarm_dial_now(s, e);
     }
     if (!swarm_wants_peers(s)) {
-        book_drop(s->book, e); /* it asks again if that was in vain */
+        book_drop(s->book, e); /* once is enough */
     }
 }
 
 void swarm_hurry(struct swarm *s)
 {
     loop_assert_owner(s->loop);
+    dialer_hurry(s->dialer);
     book_hurry(s->book);
     swarm_dial_more(s);
 }

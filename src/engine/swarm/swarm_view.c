@@ -34,7 +34,7 @@ static enum swarm_reason absence_reason(const struct swarm *s)
     while (e != NULL) {
         if (e->id[0] != '\0' && e->state != BOOK_CONNECTED && !e->dropped &&
             (e->has_all || s->member_count == 0)) {
-            if (e->failures == 0 && (e->count > 0 || e->asks == 0)) {
+            if (e->failures == 0) {
                 return SWARM_REASON_NONE;
             }
             /* Who was connected here can be reached: it went away, though the
@@ -174,7 +174,7 @@ static const char *peer_reason(const struct swarm *s, const struct member *m)
     if (m->is_slow) {
         return _("slow");
     }
-    return m->is_origin && s->origin_use != ORIGIN_ALL
+    return peer_extensions(m->peer)->p2p_origin && s->origin_use != ORIGIN_ALL
                ? _("origin: gives what others lack")
                : NULL;
 }
@@ -216,7 +216,9 @@ static void fill_row(const struct swarm *s, const struct member *m,
     row->rtt_ms = rtt == 0 ? -1 : (int32_t)((rtt + 500) / 1000);
     row->pieces = bitfield_count(peer_have(m->peer));
     row->is_seed = bitfield_is_full(peer_have(m->peer));
-    row->is_origin = m->is_origin;
+    row->is_origin = peer_extensions(m->peer)->p2p_origin;
+    row->way = m->way.kind;
+    row->via = m->way.via[0] != '\0' ? mem_strdup(m->way.via) : NULL;
     row->is_slow = s->picker != NULL && (m->is_slow || m->is_snubbed);
     row->is_incoming = peer_is_incoming(m->peer);
     row->chokes_us = peer_chokes_us(m->peer);

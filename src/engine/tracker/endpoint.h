@@ -22,8 +22,7 @@ enum {
 struct endpoint {
     char key[ENDPOINT_KEY];
     char id[ENDPOINT_ID];
-    bool has_all;   /* it only waits for calls, unless it is asked to call */
-    bool is_silent; /* it did not answer lately: ask at once */
+    bool has_all; /* it only waits for calls */
     char addresses[ENDPOINT_ADDRESSES][ENDPOINT_ADDRESS]; /* best first */
     size_t count;
     enum callable callable;

@@ -80,6 +80,22 @@ const char *membership_own_user_id(const struct membership *m)
     return m->own_user_id;
 }
 
+bool membership_is_same(const struct membership *a, const struct membership *b)
+{
+    return strcmp(a->group, b->group) == 0 &&
+           strcmp(a->own_user_id, b->own_user_id) == 0;
+}
+
+bool membership_renew(struct membership **held, struct membership *m)
+{
+    if (*held == m || !membership_is_same(*held, m)) {
+        return false;
+    }
+    membership_unref(*held);
+    *held = membership_ref(m);
+    return true;
+}
+
 uint32_t membership_entries(const struct membership *m)
 {
     return m->entries;

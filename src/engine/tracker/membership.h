@@ -7,6 +7,7 @@
 #ifndef P2P_ENGINE_MEMBERSHIP_H
 #define P2P_ENGINE_MEMBERSHIP_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 #include "trust/card.h"
@@ -30,6 +31,13 @@ void membership_unref(struct membership *m); /* NULL is allowed */
 struct tlsctx *membership_tls(const struct membership *m);
 const char *membership_group(const struct membership *m);
 const char *membership_own_user_id(const struct membership *m);
+
+/* Of the same user in the same group, at whatever time? */
+bool membership_is_same(const struct membership *a, const struct membership *b);
+
+/* If so, and `m` is another one, the reference `*held` is to `m` from now on.
+ */
+bool membership_renew(struct membership **held, struct membership *m);
 
 /* How many entries the history has, and the hash of the last, in hex. */
 uint32_t membership_entries(const struct membership *m);

@@ -12,7 +12,6 @@
 #include "engine/disk/disk.h"
 #include "engine/group/group.h"
 #include "engine/group/route.h"
-#include "engine/server/server.h"
 #include "engine/store/content.h"
 #include "engine/store/item.h"
 #include "engine/store/removal.h"
@@ -163,7 +162,7 @@ static void load(struct glimpse *g, struct membership *m, json_t *peers)
         .membership = m,
         .load = true,
         .sequential = true,
-        .from = server_host(c->server),
+        .dialer = c->dialer,
         .peer_id = g->peer_id,
         .ops = &ops,
         .arg = g,

@@ -19,7 +19,6 @@
 #include "engine/swarm/swarm.h"
 #include "engine/tracker/membership.h"
 #include "engine/transfer/announce.h"
-#include "engine/transfer/reversal.h"
 #include "engine/transfer/transfer_check.h"
 #include "engine/transfer/transfer_choice.h"
 #include "engine/transfer/transfer_receipt.h"
@@ -313,13 +312,6 @@ static void on_swarm_hungry(void *arg)
     announce_hungry(t->core->announce, t->hash);
 }
 
-static void on_unreachable(void *arg, const char *key)
-{
-    struct transfer *t = arg;
-
-    reversal_ask(t->core->reversal, t->record->group, t->hash, key);
-}
-
 /* The swarm of a download that ended serves on for those it had. */
 static void on_unreadable(void *arg, int code, const char *why)
 {
@@ -369,7 +361,6 @@ static const struct swarm_ops transfer_swarm_ops = {
     .on_touched = on_touched,
     .on_banned = on_banned,
     .on_hungry = on_swarm_hungry,
-    .on_unreachable = on_unreachable,
     .on_stopped = on_swarm_stopped,
 };
 
@@ -385,7 +376,7 @@ static void load(struct transfer *t)
         .sequential = t->record->is_sequential,
         .reserve = t->core->reserve,
         .listen_port = server_port(t->core->server),
-        .from = server_host(t->core->server),
+        .dialer = t->core->dialer,
         .peer_id = t->core->peer_id,
         .ops = &transfer_swarm_ops,
         .arg = t,

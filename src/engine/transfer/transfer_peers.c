@@ -10,18 +10,14 @@
 #include "engine/swarm/swarm.h"
 #include "engine/tracker/endpoint.h"
 #include "engine/transfer/announce.h"
-#include "engine/transfer/reversal.h"
 #include "engine/transfer/transfer_stage.h"
 #include "net/loop.h"
 #include "util/map.h"
 
 void transfer_add_peer(struct transfer *t, const struct endpoint *p)
 {
-    struct endpoint known = *p;
-
     if (t->swarm != NULL && !t->record->complete) {
-        known.is_silent = reversal_is_silent(t->core->reversal, p->key);
-        swarm_add_peer(t->swarm, &known);
+        swarm_add_peer(t->swarm, p);
     }
 }
 

@@ -1,0 +1,365 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include <stdio.h>
+#include <string.h>
+
+#include "engine/server/server.h"
+#include "engine/trunk/dialer.h"
+#include "lib/swarmlab.h"
+#include "msgq/rows.h"
+#include "net/conn.h"
+#include "net/dial.h"
+#include "wire/manifest.h"
+
+enum { MIB = 1024 * 1024, LIMIT_MS = 60000, ITEMS = 20 };
+
+/* A meeting or a relay, which comes about when the test says so. */
+struct ask {
+    dialer_helped_cb cb; /* NULL: not asked for */
+    void *arg;
+};
+
+struct scene {
+    struct lab *lab;
+    struct lab_node *lena, *sara;
+    struct dialer *dialer; /* lena's */
+    struct endpoint to;    /* sara */
+    struct ask asks[RUNGS];
+    unsigned waiting, failed; /* wishes */
+    enum way_kind way;        /* of the last one */
+};
+
+static void *on_ask(void *arg, enum rung r, const char *group, const char *key,
+                    dialer_helped_cb cb, void *cb_arg)
+{
+    struct scene *s = arg;
+
+    assert_string_equal(group, "lab");
+    assert_string_equal(key, s->to.key);
+    s->asks[r] = (struct ask){cb, cb_arg};
+    return &s->asks[r];
+}
+
+static void on_cancel(void *ask)
+{
+    ((struct ask *)ask)->cb = NULL;
+}
+
+static bool is_hard(void *arg, const char *group, const struct endpoint *p)
+{
+    (void)arg;
+    (void)group;
+    return p->callable == CALLABLE_STRICT;
+}
+
+static bool is_asked(void *ask)
+{
+    return ((struct ask *)ask)->cb != NULL;
+}
+
+static void answer(void *ask, int fd, const char *why)
+{
+    struct ask a = *(struct ask *)ask;
+
+    (void)why;
+    on_cancel(ask);
+    a.cb(a.arg, fd, "carol");
+}
+
+/* It leads to this node; NULL: it fails. */
+static void grant(struct scene *s, enum rung r, const struct lab_node *to)
+{
+    assert_true(lab_run(s->lab, is_asked, &s->asks[r], LIMIT_MS));
+    if (to == NULL) {
+        answer(&s->asks[r], P2P_ECONNECT, NULL);
+    } else {
+        (void)dial_start(s->lab->loop, "127.0.0.1", to->port, NULL, answer,
+                         &s->asks[r]);
+    }
+}
+
+static void scene_open(struct scene *s, uint64_t size, bool is_single)
+{
+    static const struct dialer_help help = {on_ask, on_cancel, is_hard};
+    const struct lab_file files[] = {{"data.bin", size}, {NULL, 0}};
+
+    *s = (struct scene){.lab = lab_new()};
+    lab_item(s->lab, files, false, 65536);
+    s->sara = lab_node(s->lab, "sara", NULL, true);
+    s->sara->is_single = is_single;
+    s->lena = lab_node(s->lab, "lena", NULL, false);
+    s->dialer = dialer_new(
+        &(struct dialer_setup){s->lab->loop, NULL, s->lena->peer_id, &help, s});
+    s->lena->dialer = s->dialer;
+    lab_start(s->sara, false);
+    lab_start(s->lena, true);
+    s->to = lab_endpoint(s->sara);
+}
+
+static void hide_sara(struct scene *s)
+{
+    s->to.count = 0;
+    s->to.callable = CALLABLE_STRICT;
+}
+
+static void scene_close(struct scene *s)
+{
+    lab_stop(s->lena);
+    dialer_free(s->dialer);
+    lab_free(s->lab);
+}
+
+static void on_conn(void *arg, struct conn *c)
+{
+    struct scene *s = arg;
+
+    s->waiting--;
+    s->way = conn_way(c)->kind;
+    conn_free(c);
+}
+
+static void on_failed(void *arg, bool was_answered)
+{
+    struct scene *s = arg;
+
+    (void)was_answered;
+    s->waiting--;
+    s->failed++;
+}
+
+static void want(struct scene *s, const uint8_t hash[32])
+{
+    static const struct dialer_wish_ops ops = {on_conn, on_failed, NULL};
+
+    s->waiting++;
+    (void)dialer_want(s->dialer, s->lena->membership, hash, &s->to, &ops, s);
+}
+
+static void want_many(struct scene *s)
+{
+    for (uint8_t i = 0; i < ITEMS; i++) {
+        want(s, (const uint8_t[32]){i});
+    }
+}
+
+static bool is_answered(void *scene)
+{
+    return ((struct scene *)scene)->waiting == 0;
+}
+
+static void expect(struct scene *s, enum way_kind way, uint64_t handshakes)
+{
+    assert_true(lab_run(s->lab, is_answered, s, LIMIT_MS));
+    assert_int_equal(s->failed, 0);
+    assert_int_equal(s->way, way);
+    assert_int_equal(dialer_counts(s->dialer).handshakes, handshakes);
+}
+
+static void dialer_shakes_hands_once_or_for_each(void **state)
+{
+    struct scene s;
+
+    (void)state;
+    for (int is_single = 0; is_single < 2; is_single++) {
+        scene_open(&s, 1, is_single);
+        want_many(&s);
+        expect(&s, WAY_LAN, is_single ? ITEMS : 1);
+        scene_close(&s);
+    }
+}
+
+/* A relay that would answer late is not waited for, so it replaces nothing. */
+static void dialer_meets_once(void **state)
+{
+    struct scene s;
+
+    (void)state;
+    scene_open(&s, 1, false);
+    hide_sara(&s);
+    want_many(&s);
+    grant(&s, RUNG_MEET, s.sara);
+    assert_true(is_asked(&s.asks[RUNG_RELAY]));
+    expect(&s, WAY_MET, 1);
+    assert_false(is_asked(&s.asks[RUNG_RELAY]));
+    want_many(&s);
+    expect(&s, WAY_MET, 1);
+    assert_int_equal(dialer_counts(s.dialer).meetings, 1);
+    scene_close(&s);
+}
+
+static void dialer_refuses_other_member(void **state)
+{
+    struct scene s;
+    const struct lab_node *bert;
+
+    (void)state;
+    scene_open(&s, 1, false);
+    bert = lab_seeder(s.lab, "bert", NULL);
+    hide_sara(&s);
+    want_many(&s);
+    grant(&s, RUNG_RELAY, NULL);
+    grant(&s, RUNG_MEET, bert);
+    assert_true(lab_run(s.lab, is_answered, &s, LIMIT_MS));
+    assert_int_equal(s.failed, ITEMS);
+    scene_close(&s);
+}
+
+/* Both see one connection, of the scene's way, and blocks have come by it. */
+static bool flows(void *scene)
+{
+    const struct scene *s = scene;
+    const struct row_peer *p;
+    struct rows rows;
+    bool result;
+
+    rows_init(&rows, ROWS_PEERS);
+    swarm_get_peers(s->lena->swarm, &rows);
+    swarm_get_peers(s->sara->swarm, &rows);
+    result = rows.count == 2;
+    for (size_t i = 0; i < rows.count; i++) {
+        p = rows_at(&rows, i);
+        result = result && p->way == s->way &&
+                 p->total_down + p->total_up > 0 &&
+                 (p->via != NULL) == (s->way == WAY_RELAY);
+    }
+    rows_close(&rows);
+    return result;
+}
+
+static void dialer_changes_way_while_data_flows(void **state)
+{
+    struct scene s;
+
+    (void)state;
+    scene_open(&s, 64 * MIB, false);
+    hide_sara(&s);
+    swarm_add_peer(s.lena->swarm, &s.to);
+    grant(&s, RUNG_RELAY, s.sara);
+    s.way = WAY_RELAY;
+    assert_true(lab_run(s.lab, flows, &s, LIMIT_MS));
+    grant(&s, RUNG_MEET, s.sara);
+    s.way = WAY_MET;
+    assert_true(lab_run(s.lab, flows, &s, LIMIT_MS));
+    assert_true(lab_run(s.lab, lab_is_complete, s.lena, LIMIT_MS));
+    assert_true(lab_is_same(s.lena));
+    assert_int_equal(dialer_counts(s.dialer).handshakes, 2);
+    scene_close(&s);
+}
+
+/* ---- A real server, with its two threads ------------------------------- */
+
+static void on_incoming(void *node, const uint8_t hash[32], struct conn *c,
+                        const uint8_t handshake[68])
+{
+    (void)hash;
+    swarm_add_incoming(((struct lab_node *)node)->swarm, c, handshake);
+}
+
+static struct server *open_server(struct scene *s, struct lab_node *n)
+{
+    static const struct server_ops ops = {.on_incoming = on_incoming};
+    struct server_setup setup = {.loop = s->lab->loop,
+                                 .disk = s->lab->disk,
+                                 .host = "127.0.0.1",
+                                 .peer_id = n->peer_id,
+                                 .ops = &ops,
+                                 .arg = n};
+    struct server *server;
+
+    assert_int_equal(server_new(&setup, &server, NULL), 0);
+    s->to = lab_endpoint(n);
+    s->to.id[0] = '\0';
+    (void)snprintf(s->to.addresses[0], ENDPOINT_ADDRESS, "127.0.0.1:%u",
+                   server_port(server));
+    return server;
+}
+
+static void on_takers(void *scene, struct rows *takers)
+{
+    (void)takers;
+    ((struct scene *)scene)->waiting--;
+}
+
+/* When the server has read its letters, make a trunk that names this item. */
+static void name_first(struct scene *s, struct server *server,
+                       const uint8_t hash[32])
+{
+    s->waiting++;
+    server_ask_takers(server, on_takers, s);
+    assert_true(lab_run(s->lab, is_answered, s, LIMIT_MS));
+    want(s, hash);
+    expect(s, WAY_LAN, 1);
+}
+
+static void ferry_brings_what_is_complete(void **state)
+{
+    const uint8_t loading[32] = {1};
+    struct server *server;
+    struct scene s;
+
+    (void)state;
+    scene_open(&s, 8 * MIB, false);
+    server = open_server(&s, s.sara);
+    server_serve(server, s.sara->content, s.sara->membership);
+    server_expect(server, loading, s.sara->membership);
+    name_first(&s, server, loading);
+    swarm_add_peer(s.lena->swarm, &s.to);
+    assert_true(lab_run(s.lab, lab_is_complete, s.lena, LIMIT_MS));
+    assert_true(lab_is_same(s.lena));
+    assert_int_equal(dialer_counts(s.dialer).handshakes, 1);
+    server_free(server);
+    scene_close(&s);
+}
+
+/* Bert is called at his server, and loads from who called. */
+static void ferry_brings_what_is_loading(void **state)
+{
+    const struct lab_file files[] = {{"other", 1}, {NULL, 0}};
+    struct lab *other = lab_new();
+    struct lab_node *bert;
+    struct server *server;
+    struct scene s;
+
+    (void)state;
+    scene_open(&s, 8 * MIB, false);
+    s.to = lab_endpoint(s.lena);
+    swarm_call(s.sara->swarm, &s.to);
+    assert_true(lab_run(s.lab, lab_is_complete, s.lena, LIMIT_MS));
+    lab_stop(s.sara);
+    bert = lab_loader(s.lab, "bert", NULL);
+    lab_item(other, files, false, 65536);
+    server = open_server(&s, bert);
+    server_serve(server, lab_node(other, "bert", NULL, true)->content,
+                 bert->membership);
+    server_expect(server, s.lab->manifest->hash, bert->membership);
+    name_first(&s, server, other->manifest->hash);
+    swarm_call(s.lena->swarm, &s.to);
+    assert_true(lab_run(s.lab, lab_is_complete, bert, LIMIT_MS));
+    assert_true(lab_is_same(bert));
+    assert_int_equal(dialer_counts(s.dialer).handshakes, 1);
+    server_free(server);
+    scene_close(&s);
+    lab_free(other);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(dialer_shakes_hands_once_or_for_each),
+        cmocka_unit_test(dialer_meets_once),
+        cmocka_unit_test(dialer_refuses_other_member),
+        cmocka_unit_test(dialer_changes_way_while_data_flows),
+        cmocka_unit_test(ferry_brings_what_is_complete),
+        cmocka_unit_test(ferry_brings_what_is_loading),
+    };
+
+    return cmocka_run_group_tests_name("engine/dialer", tests, NULL, NULL);
+}
