@@ -3,10 +3,11 @@
 """Looking into items, loading a part of a folder, and files of one name."""
 import glob
 import os
+import subprocess
 import tarfile
 import zipfile
 
-from clientlib import Lab, check, make_file, run, sha256, wait_for
+from clientlib import BUILD, Lab, check, make_file, run, sha256, wait_for
 
 HOSTILE = 'a\tb\r\n\x1b]52;c;x\x07\x9b2J\u202e' + 'and many harmless words' * 3
 
@@ -70,6 +71,10 @@ def look_before_loading(bob, top):
               == f.read(65536), 'the first 64 KiB in hex')
     check(members(bob, 'z.zip') == ['../\ufffd[2J', 'big', '...'], 'a zip')
     check(members(bob, 't.tar') == ['n' * 120, 'second'], 'a tar')
+    printed = subprocess.check_output(
+        [BUILD + '/p2ptui', '--config', bob.lab.config, '--state-dir', bob.state,
+         '-c', 'contents g trip raw', '-c', 'look g trip run.jpg'], text=True)
+    check('\ndeep ' in printed and printed.endswith('\n#!/bin/sh\n'), 'with -c')
     check(look(bob, 'empty')['lines'] == [], 'an empty file')
     wait_for(lambda: not glob.glob(bob.state + '/look/*'), 'the scratch to go')
     check(bob.do('downloads') == [] and not glob.glob(bob.home + '/trip*'),

@@ -158,7 +158,7 @@ static void dialogs_share_marked_files(void **state)
     (void)state;
     stage_type(&s, "s");
     stage_type(&s, "*");
-    assert_true(stage_shows(&s, "Share 8 files"));
+    assert_true(stage_shows(&s, "Share all 8"));
     stage_type(&s, "u");
     stage_type(&s, "G ");
     stage_type(&s, "k ");
