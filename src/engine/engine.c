@@ -515,6 +515,7 @@ static void on_files_timer(void *arg)
     struct engine *e = arg;
 
     filelist_show(e->core.files);
+    newscmd_changed(e->core.news);
 }
 
 static void on_certify(void *arg)

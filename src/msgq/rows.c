@@ -102,7 +102,8 @@ static const struct rowfield request_fields[] = {
 static const struct rowfield member_fields[] = {
     FIELD(TEXT, member, user, "user", SHOWN(NAME, N_("Who"), N_("USER"))),
     ENUM(member, role, role_words, SHOWN(ROLE, N_("Role"), N_("ROLE"))),
-    FIELD(BOOL, member, online, "online", SHOWN(YES, N_("Seen"), N_("ONLINE"))),
+    FIELD(BOOL, member, online, "online",
+          SHOWN(YES, N_("Online"), N_("ONLINE"))),
     FIELD(I64, member, since, "since", SHOWN(TIME, N_("Since"), N_("SINCE"))),
     FIELD(I64, member, seen, "seen"),
     FIELD(TEXT, member, key, "key", SHOWN(TEXT, N_("Key"), NULL)),
@@ -127,7 +128,7 @@ static const struct rowfield session_fields[] = {
 
 static const struct rowfield invite_fields[] = {
     FIELD(TEXT, invite, id, "id", SHOWN(TEXT, NULL, N_("ID"))),
-    FIELD(TEXT, invite, by, "by", SHOWN(NAME, N_("From"), N_("FROM"))),
+    FIELD(TEXT, invite, by, "by", SHOWN(NAME, N_("By"), N_("BY"))),
     ENUM(invite, role, role_words, SHOWN(ROLE, N_("Role"), N_("ROLE"))),
     FIELD(U32, invite, uses, "uses", SHOWN(COUNT, N_("People"), N_("PEOPLE"))),
     FIELD(I64, invite, made, "made", SHOWN(TIME, N_("Since"), N_("SINCE"))),
@@ -208,7 +209,7 @@ static const struct rowfield transfer_fields[] = {
     FIELD(I64, transfer, eta, "eta", SHOWN(SECONDS, N_("Left"), NULL)),
     FIELD(U32, transfer, peers, "peers",
           SHOWN(COUNT, N_("Peers"), N_("PEERS"))),
-    FIELD(U32, transfer, seeders, "seeders", SHOWN(COUNT, N_("From"), NULL)),
+    FIELD(U32, transfer, seeders, "seeders"),
     FIELD(U32, transfer, takers, "takers"),
     FIELD(I64, transfer, finished, "finished"),
     FIELD(I64, transfer, took_ms, "took_ms"),
@@ -249,7 +250,7 @@ static const struct rowfield peer_fields[] = {
     ARRAY(U32S, peer, given_ago, ROWS_GIVEN, NULL),
     FIELD(U32, peer, queue, "queue"),
     FIELD(I32, peer, rtt_ms, "rtt_ms", SHOWN(MS, N_("Ping"), NULL)),
-    FIELD(U32, peer, pieces, "pieces", SHOWN(COUNT, N_("Here"), NULL)),
+    FIELD(U32, peer, pieces, "pieces", SHOWN(COUNT, N_("Has"), NULL)),
     FIELD(BOOL, peer, is_seed, "seed"),
     FIELD(BOOL, peer, is_origin, "origin"),
     FIELD(BOOL, peer, is_incoming, "incoming", SHOWN(YES, N_("Net"), NULL)),

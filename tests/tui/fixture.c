@@ -202,11 +202,42 @@ struct event *fixture_all_transfers(unsigned step)
                  12 * MIB);
     r->transfers[6].total_down = 12 * MIB;
     r->transfers[6].peers = 11;
+    r->transfers[0].takers = 2;
+    r->transfers[2].takers = r->transfers[6].takers = 1;
+    r->transfers[5].place = 1;
+    r->transfers[3].finished = FIXTURE_NOW - 1200;
+    r->transfers[3].took_ms = 20000;
+    r->transfers[3].givers = mem_strdup("bob 61%, carol 39%");
     for (i = 0; i < sizeof(up) / sizeof(up[0]); i++) {
         struct row_transfer *t = &r->transfers[up[i].row];
 
         t->rate_up = up[i].rate * MIB / 10;
         t->total_up = up[i].given * MIB;
+    }
+    return e;
+}
+
+struct event *fixture_traffic(void)
+{
+    static const uint32_t slots[] = {60, 120, 96, 120},
+                          seconds[] = {1, 30, 900, 21600};
+    struct event *e = event_new(EVENT_ROWS);
+
+    rows_init(&e->rows, ROWS_TRAFFIC);
+    for (unsigned n = 0; n < 2 * SPAN_COUNT; n++) {
+        struct row_traffic *t = rows_add(&e->rows);
+
+        t->span = n / 2;
+        t->user = mem_strdup(n % 2 == 0 ? NULL : "bob");
+        t->slots = slots[t->span];
+        t->slot_s = seconds[t->span];
+        t->until = (FIXTURE_NOW / t->slot_s + 1) * t->slot_s;
+        for (uint32_t i = t->slots / 2; i < t->slots - 1; i++) {
+            t->down[i] = (4 + i % 5) * MIB * t->slot_s >> n;
+            t->up[i] = t->down[i] / 8;
+            t->total_down += t->down[i];
+            t->total_up += t->up[i];
+        }
     }
     return e;
 }

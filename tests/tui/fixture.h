@@ -30,6 +30,7 @@ struct event *fixture_files(void);
 struct event *fixture_transfers(unsigned step); /* rates move with `step` */
 /* The same with those of other groups; and who takes what. */
 struct event *fixture_all_transfers(unsigned step);
+struct event *fixture_traffic(void);
 struct event *fixture_takers(void);
 struct event *fixture_peers(unsigned step);
 struct event *fixture_pieces(unsigned step); /* loads a bit more each step */

@@ -33,16 +33,19 @@ def loads(giver, taker):
     taker.wait(FILE)
     giver.keys('2')
     taker.keys('2')
-    taker.wait('━ Downloads')
+    taker.wait('Nothing moves')
     taker.type(':download_file club %s\n' % FILE)
-    taker.wait(r'%s +club .* [1-9][0-9]*%% .*loading' % FILE)
-    giver.wait('Who takes from you .* 1 takes now', 'guest +' + FILE)
+    taker.wait(r'↓ %s +club .* [1-9][0-9]*%% ' % FILE)
+    giver.wait('Moving 0 in, 1 out', FILE + ' .* guest takes it')
+    giver.keys('1')
+    giver.wait('a guest .* [1-9][0-9.]*K +[1-9][0-9.]*[KM]')
+    giver.keys('2')
     print('ok: the giver sees who takes')
 
 
 def look_and_pause(giver, taker):
     taker.keys('Enter')
-    text = taker.wait('━ Pieces', 'a owner .* 100%', 'Rates, last 2',
+    text = taker.wait('━ Pieces', 'a owner .* 100%', 'now .* average',
                       '[0-9]+ of [0-9]+ +a owner')
     check('Load' in text and 'o Other view' in text,
           'the taker sees pieces, peers and what arrives')
@@ -50,7 +53,7 @@ def look_and_pause(giver, taker):
     taker.wait('Copies in the swarm')
     taker.keys('p')
     taker.wait('of 16 MiB +paused')
-    giver.wait('Nobody takes anything')
+    giver.wait('Nothing moves')
     print('ok: the taker paused')
     taker.keys('p')
     taker.wait('of 16 MiB +[0-9]+ [a-z]+ left', 'a owner')
@@ -58,12 +61,10 @@ def look_and_pause(giver, taker):
 
 
 def drop(giver, taker):
-    giver.wait('guest +' + FILE)
-    giver.keys('BTab')  # to the last pane
-    giver.wait('━ Who takes from you')
+    giver.wait('guest takes it')
     steps.ask(giver, 'b', r'Drop guest\?')
     steps.press_until_gone(giver, 'y', r'Drop guest\?')
-    giver.wait('guest is dropped', 'Nobody takes anything')
+    giver.wait('guest is dropped', 'Nothing moves')
     taker.wait('Nobody is connected')
     taker.keys('a')
     taker.wait('Members are asked for now')

@@ -120,15 +120,15 @@ static void at_transfers(void)
 static void at_paused(void)
 {
     at_transfers();
-    stage_key(&s, KEY_ARROW_DOWN);
+    stage_key(&s, KEY_TAB);
     stage_key(&s, KEY_ARROW_DOWN);
 }
 
 static void at_takers(void)
 {
     at_transfers();
-    stage_key(&s, KEY_TAB);
-    stage_key(&s, KEY_TAB);
+    stage_key(&s, KEY_ARROW_DOWN);
+    stage_key(&s, KEY_ARROW_DOWN);
 }
 
 static void at_log(void)
@@ -158,11 +158,21 @@ static void at_worries(void)
     stage_post(&s, e);
 }
 
+static void at_news(void)
+{
+    struct event *e = event_new(EVENT_ROWS);
+
+    rows_init(&e->rows, ROWS_NEWS);
+    stage_post(&s, e);
+    stage_type(&s, ":news");
+    stage_key(&s, KEY_RETURN);
+}
+
 static void (*const places[])(void) = {
     at_loading,      at_shared,   at_missing, at_pieces,    at_peers,
     at_groups,       at_requests, at_member,  at_transfers, at_takers,
     at_joined_group, at_log,      at_setting, at_paused,    at_trackers,
-    at_worries,      at_look,
+    at_worries,      at_look,     at_news,
 };
 
 static void open_at(void (*place)(void))
@@ -344,6 +354,7 @@ static const struct {
     const char *id, *why;
 } not_in_menu[] = {
     {"group.open", "opening a row is Enter everywhere"},
+    {"news.seen_all", "is named in the line of keys of what is new"},
     {"group.use", "on the screen the chosen group is the one in use"},
     {"account.concern", "the line below names its key while it has a use"},
     {"account.replace", "\"A computer is gone...\" leads there"},
@@ -438,6 +449,7 @@ static const struct {
     {"file.back", NULL, "is about the cursor"},
     {"transfer.pause_all", "pause", NULL},
     {"tracker.details", NULL, "is about the cursor; \"trackers\" lists all"},
+    {"news.seen_all", "seen", NULL},
     {"tracker.copy", "copy", NULL},
     {"transfer.pieces_of", "picture", NULL},
     {"view.notice", NULL, "is about the cursor in the log"},

@@ -126,7 +126,7 @@ static void detail_view_leads_back(void **state)
     assert_string_equal(c->group, "film-club");
     command_free(c);
     stage_key(&s, 'q');
-    assert_true(stage_shows(&s, "━ Downloads"));
+    assert_true(stage_shows(&s, "━ Next"));
     stage_close(&s);
 }
 

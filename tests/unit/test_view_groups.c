@@ -116,7 +116,7 @@ static void groups_view_accepts_marked(void **state)
     open_requests(&s);
     stage_key(&s, KEY_ARROW_DOWN);
     stage_key(&s, KEY_SPACE);
-    assert_true(stage_shows(&s, "*ivan"));
+    assert_true(stage_shows(&s, "+ivan"));
     stage_key(&s, 'A');
     assert_sent(&s, COMMAND_ACCEPT_REQUEST, "ivan", NULL);
     assert_null(stage_take(&s, COMMAND_ACCEPT_REQUEST));
@@ -140,7 +140,7 @@ static void groups_view_forgets_marks(void **state)
     stage_post(&s, e);
     assert_true(stage_shows(&s, "Nobody waits to join."));
     stage_post(&s, fixture_requests());
-    assert_false(stage_shows(&s, "*heidi"));
+    assert_false(stage_shows(&s, "+heidi"));
     stage_close(&s);
 }
 

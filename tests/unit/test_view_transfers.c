@@ -29,6 +29,7 @@ static void open_view(struct stage *s, enum glyph_tier tier)
     stage_answer_all(s);
     stage_post(s, fixture_all_transfers(0));
     stage_post(s, fixture_takers());
+    stage_post(s, fixture_traffic());
 }
 
 /* Every layout in every tier looks as it was agreed on. */
@@ -114,7 +115,7 @@ static void transfers_view_acts_on_any_group(void **state)
     assert_sends(&s, COMMAND_PAUSE, "dev_team", "debian-12.11-netinst.iso");
     stage_type(&s, ":find concert");
     stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "▌ concert-cut.mkv"));
+    assert_true(stage_shows(&s, "▌ ║ concert-cut.mkv"));
     stage_key(&s, 'p');
     assert_sends(&s, COMMAND_RESUME, "film-club", "concert-cut.mkv");
     stage_key(&s, 'v');
@@ -131,9 +132,11 @@ static void transfers_view_marks_across_groups(void **state)
     open_view(&s, GLYPH_FULL);
     stage_key(&s, KEY_SPACE);
     stage_key(&s, KEY_SPACE);
+    stage_key(&s, KEY_TAB);
+    stage_key(&s, KEY_ARROW_DOWN);
     stage_key(&s, KEY_SPACE);
     stage_answer_all(&s);
-    assert_true(stage_shows(&s, "+concert-cut.mkv"));
+    assert_true(stage_shows(&s, "+║ concert-cut.mkv"));
     stage_key(&s, 'p'); /* two of the three are loading: all are paused */
     assert_sends(&s, COMMAND_PAUSE, "dev_team", "debian-12.11-netinst.iso");
     assert_sends(&s, COMMAND_PAUSE, "dev_team", "dataset-v3.tar.zst");
@@ -189,8 +192,8 @@ static void transfers_view_stopped_is_not_done(void **state)
     t->size = 2;
     t->have = 1;
     stage_post(&s, e);
-    assert_true(stage_shows(&s, " 1 paused "));
-    assert_false(stage_shows(&s, " 1 done "));
+    assert_true(stage_shows(&s, "Next 1 waits"));
+    assert_false(stage_shows(&s, "Done 1 file"));
     stage_close(&s);
 }
 
@@ -202,20 +205,19 @@ static void transfers_view_drops_a_taker(void **state)
 
     (void)state;
     open_view(&s, GLYPH_FULL);
-    stage_key(&s, KEY_TAB);
-    stage_key(&s, KEY_TAB);
+    stage_key(&s, KEY_ARROW_DOWN);
     stage_key(&s, KEY_ARROW_DOWN);
     stage_key(&s, 'b');
-    assert_true(stage_shows(&s, "Drop carol?"));
+    assert_true(stage_shows(&s, "Drop bob?"));
     stage_key(&s, KEY_RETURN);
     assert_null(stage_take(&s, COMMAND_DROP_PEER));
     stage_key(&s, 'b');
     stage_key(&s, 'y');
     c = stage_take(&s, COMMAND_DROP_PEER);
     assert_non_null(c);
-    assert_string_equal(c->user, "carol");
+    assert_string_equal(c->user, "bob");
     assert_string_equal(c->group, "dev_team");
-    assert_string_equal(c->name, "debian-12.11-netinst.iso");
+    assert_string_equal(c->name, "design-notes.pdf");
     command_free(c);
     stage_close(&s);
 }
@@ -230,15 +232,48 @@ static void transfers_view_keeps_the_choice(void **state)
     (void)state;
     open_view(&s, GLYPH_FULL);
     stage_key(&s, KEY_ARROW_DOWN);
-    assert_true(stage_shows(&s, "▌ dataset-v3.tar.zst"));
+    assert_true(stage_shows(&s, "▌ ↓ dataset-v3.tar.zst"));
     e = fixture_all_transfers(0);
-    e->rows.transfers[4].state = TRANSFER_FAILED; /* comes first now */
+    e->rows.transfers[4].state = TRANSFER_LOADING; /* comes first now */
     stage_post(&s, e);
-    assert_true(stage_shows(&s, "▌ dataset-v3.tar.zst"));
+    assert_true(stage_shows(&s, "▌ ↓ dataset-v3.tar.zst"));
     stage_key(&s, '>'); /* by name */
-    assert_true(stage_shows(&s, "▌ dataset-v3.tar.zst"));
+    assert_true(stage_shows(&s, "▌ ↓ dataset-v3.tar.zst"));
     stage_post(&s, fixture_transfers(0));
-    assert_true(stage_shows(&s, "▌ dataset-v3.tar.zst"));
+    assert_true(stage_shows(&s, "▌ ↓ dataset-v3.tar.zst"));
+    stage_close(&s);
+}
+
+static void transfers_view_follows_a_file_into_another_list(void **state)
+{
+    struct event *e = fixture_all_transfers(0);
+    struct stage s;
+
+    (void)state;
+    open_view(&s, GLYPH_FULL);
+    assert_true(stage_shows(&s, "▌ ↓ debian"));
+    e->rows.transfers[0].state = TRANSFER_PAUSED;
+    stage_post(&s, e);
+    stage_key(&s, 'p');
+    assert_sends(&s, COMMAND_RESUME, "dev_team", "debian-12.11-netinst.iso");
+    stage_key(&s, KEY_ARROW_DOWN);
+    assert_true(stage_shows(&s, "━ Done"));
+    stage_close(&s);
+}
+
+/* The engine is silent at rest, and the past recedes all the same. */
+static void transfers_view_history_turns_and_ages(void **state)
+{
+    struct stage s;
+
+    (void)state;
+    open_view(&s, GLYPH_FULL);
+    assert_true(stage_shows(&s, "↓ 172 MiB"));
+    stage_key(&s, KEY_ARROW_LEFT);
+    assert_true(stage_shows(&s, "30 d ago"));
+    stage_key(&s, KEY_ARROW_RIGHT);
+    screen_ui(s.screen)->frozen_wall += 58;
+    assert_true(stage_shows(&s, "↓ 7.0 MiB"));
     stage_close(&s);
 }
 
@@ -251,12 +286,12 @@ static void transfers_view_answers_lists(void **state)
     stage_open(&s, GLYPH_FULL);
     stage_type(&s, ":show_downloads");
     stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "━ Downloads"));
+    assert_true(stage_shows(&s, "━ Moving"));
     stage_type(&s, ":list");
     stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "━ Sharing"));
+    assert_true(stage_shows(&s, "━ Done"));
     stage_key(&s, 'z');
-    assert_false(stage_shows(&s, "Who takes from you"));
+    assert_false(stage_shows(&s, "Moving"));
     stage_close(&s);
 }
 
@@ -272,6 +307,8 @@ int main(void)
         cmocka_unit_test(transfers_view_stopped_is_not_done),
         cmocka_unit_test(transfers_view_drops_a_taker),
         cmocka_unit_test(transfers_view_keeps_the_choice),
+        cmocka_unit_test(transfers_view_follows_a_file_into_another_list),
+        cmocka_unit_test(transfers_view_history_turns_and_ages),
         cmocka_unit_test(transfers_view_answers_lists),
     };
 

@@ -319,7 +319,7 @@ static bool show_transfers(struct ui *ui, struct command *c)
 {
     views_show(ui, VIEW_TRANSFERS);
     tables_of(ui)->focus =
-        c->kind == COMMAND_LIST ? TRANSFERS_SHARING : TRANSFERS_DOWNLOADS;
+        c->kind == COMMAND_LIST ? TRANSFERS_DONE : TRANSFERS_MOVING;
     return true;
 }
 
@@ -339,6 +339,11 @@ static void pause_all(struct ui *ui)
         }
     }
     ui_send(ui, command_new(kind, 0), NULL);
+}
+
+static void see_all(struct ui *ui)
+{
+    ui_send(ui, command_new(COMMAND_SEEN, 0), NULL);
 }
 
 static void turn_pieces(struct ui *ui, const struct command *c)
@@ -824,6 +829,10 @@ static const struct action rows[] = {
      .why_not = why_not_here, .marks = ACTION_MARKS_HERE,
      .asks = SETTING_ASK_REMOVE, .ask_about = ask_to_forget,
      .done = N_("%s left your list; its data stays"), .after = refresh_files},
+    {"news.seen_all", ACTION_MENU_NONE, N_("All seen"), "C", N_("All seen"),
+     NULL, NULL, "",
+     N_("the files of all groups are new no more"),
+     ACTION_IN_NEWS, ACTION_LOCAL, .act = see_all},
     {"transfer.clear", ACTION_MENU_TRANSFER, N_("Clear finished..."), "C", NULL,
      "clear", NULL, "",
      N_("forget files that are complete and no longer shared; data stays"),

@@ -3,18 +3,26 @@
 #include "config.h"
 
 #include "tui/command/action.h"
+#include "tui/ui/main_state.h"
+#include "tui/view/views.h"
 #include "util/intl.h"
+
+static bool show_news(struct ui *ui, struct command *c)
+{
+    views_show(ui, VIEW_MAIN);
+    return main_state_choose_news(ui, c->text);
+}
 
 /* clang-format off */
 static const struct action rows[] = {
     {"news.list", ACTION_MENU_FILE, N_("What is new"), NULL, NULL,
      "news", NULL, "",
      N_("list what others shared since your last visit, in all groups"),
-     ACTION_ANYWHERE, COMMAND_NEWS, .separator = true},
+     ACTION_ANYWHERE, COMMAND_NEWS, .separator = true, .show = show_news},
     {"news.search", ACTION_MENU_FILE, N_("Find in all groups"), NULL, NULL,
      "search", NULL, "TEXT...",
      N_("list the files of all your groups that have TEXT in their names"),
-     ACTION_ANYWHERE, COMMAND_SEARCH, .failed = N_("Cannot search")},
+     ACTION_ANYWHERE, COMMAND_SEARCH, .show = show_news},
     {"news.seen", ACTION_MENU_FILE, N_("Mark as seen"), NULL, NULL,
      "seen", NULL, "[GROUP]",
      N_("the files of a group are new no more; without one, of all"),

@@ -125,6 +125,9 @@ static void draw_graph_row(struct ui *ui, struct canvas *c, int y, int name,
         draw_cut(c, x, y + 1, width, ROLE_FRAME, cluster_word(t).word);
         return;
     }
+    for (i = 0; i < width; i++) {
+        canvas_sign(c, x + i, y + PANES_GRAPH - 1, GLYPH_SPARK_1, ROLE_RULE);
+    }
     draw_graph(c, x, y, width, PANES_GRAPH, samples, ROWS_SLOTS);
     x += width + 2;
     draw_format(c, x, y, c->width - x, ROLE_TEXT, _("%s/s now"),

@@ -218,6 +218,6 @@ void cluster_table_draw(struct ui *ui, int pane, struct canvas *c)
         return;
     }
     k = columns_for(ui, c->width);
-    columns_draw_titles(&k, c, ROLE_TITLE);
+    columns_draw_titles(&k, c, ROLE_FRAME);
     columns_draw(&k, ui, pane, &rows);
 }

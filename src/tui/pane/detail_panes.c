@@ -8,6 +8,7 @@
 
 #include "tui/pane/main.h"
 #include "tui/terminal/draw.h"
+#include "tui/ui/band.h"
 #include "tui/ui/columns.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
@@ -16,9 +17,6 @@
 #include "util/units.h"
 
 enum {
-    LABEL = 6,           /* columns right of the graph */
-    GRAPH_LEAST = 3,     /* rows, below that there is none */
-    SUMMARY_ROWS = 4,    /* under the graph: rates, a gap, upload, a gap */
     ARRIVING_FIXED = 45, /* columns of all but the bar */
 };
 
@@ -63,10 +61,10 @@ static int draw_rates(const struct row_transfer *t, struct canvas *c, int x,
     char text[UNITS_TEXT];
     int start = x;
 
-    canvas_sign(c, x, y, GLYPH_DOWN, ROLE_TEXT);
+    canvas_sign(c, x, y, GLYPH_DOWN, ROLE_HAVE);
     x += 2 + draw_format(c, x + 2, y, 10, ROLE_TEXT, "%s/s",
                          units_short(t->rate_down, text));
-    canvas_sign(c, x + 2, y, GLYPH_UP, ROLE_TEXT);
+    canvas_sign(c, x + 2, y, GLYPH_UP, ROLE_OUT);
     x += 4 + draw_format(c, x + 4, y, 10, ROLE_TEXT, "%s/s",
                          units_short(t->rate_up, text));
     return x - start;
@@ -162,10 +160,24 @@ static void draw_place(const struct main_item *item, struct canvas *c)
     }
     if (item->transfer != NULL && item->transfer->path != NULL) {
         x += 6;
-        x += canvas_text(c, x, 2, 10, ROLE_FRAME, _("To"));
+        x += canvas_text(c, x, 2, 10, ROLE_FRAME, _("Path"));
         draw_name(c, x + 3, 2, c->width - x - 4, ROLE_TEXT,
                   item->transfer->path);
     }
+}
+
+static void draw_complete(const struct ui *ui, const struct main_item *item,
+                          struct canvas *c)
+{
+    struct phrase left = {0}, right = {0};
+    char size[UNITS_TEXT];
+
+    main_pieces_summary(ui, true, &left);
+    phrase_add(&right, ROLE_TEXT, "%s   %s",
+               units_size(main_item_have(item), size),
+               wording_state(main_item_state(item), 1));
+    phrase_draw(&left, c, 1, 0, c->width - right.width - 3);
+    phrase_draw(&right, c, c->width - right.width - 1, 0, right.width);
 }
 
 void detail_header(const struct ui *ui, const struct main_item *item,
@@ -174,7 +186,12 @@ void detail_header(const struct ui *ui, const struct main_item *item,
     const struct event_pieces *p = main_state_pieces(ui);
     char text[WORDING_SENTENCE];
 
-    draw_progress(item, c, wide);
+    if (main_item_is_complete(item) && reason_of(item) == NULL) {
+        draw_complete(ui, item, c);
+        p = NULL; /* nothing arrives, and copies are not counted any more */
+    } else {
+        draw_progress(item, c, wide);
+    }
     if (wide) {
         draw_counts_wide(item, p, c);
         draw_place(item, c);
@@ -235,19 +252,43 @@ static void draw_state(const struct spot *s)
                 wording_peer(p));
 }
 
+static void draw_in(const struct spot *s)
+{
+    columns_put(s, ROLE_HAVE, s->text);
+}
+
+static void draw_out(const struct spot *s)
+{
+    columns_put(s, ROLE_OUT, s->text);
+}
+
+static void draw_either(const struct spot *s)
+{
+    const struct row_peer *p = s->row;
+    char text[UNITS_TEXT];
+
+    if (p->rate_down > 0) {
+        draw_in(s);
+    } else if (p->rate_up > 0) {
+        columns_put(s, ROLE_OUT, units_short(p->rate_up, text));
+    }
+}
+
 /* The second look has a bit more air, for the usual 80 columns. */
 static const struct column columns[] = {
     {"user", .look = {{3, 10}, {3, 10}}, main_peers_draw_who, N_("Peer")},
     {"load", .look = {{0, COLUMNS_REST}, {0, COLUMNS_REST}},
      main_peers_draw_load},
-    {"rate_down", .look = {{0, 7, true}, {0, 8, true}}, .arrow = GLYPH_DOWN,
-     .quiet = true},
-    {"rate_up", .look = {{0, 7, true}, {0, 7, true}}, .arrow = GLYPH_UP,
-     .quiet = true, .goes = 3},
-    {"pieces", .look = {{0, 7, true}, {0, 7, true}}, draw_here, .goes = 4},
-    {"total_down", .look = {{0, 5, true}, {0, 5, true}}, main_peers_draw_gave,
+    {"rate_down", .look = {{0, 7, true}, {0, 8, true}}, draw_in,
+     .arrow = GLYPH_DOWN, .quiet = true},
+    {"rate_up", .look = {{0, 7, true}, {0, 7, true}}, draw_out,
+     .arrow = GLYPH_UP, .quiet = true, .goes = 3},
+    {"pieces", .look = {{0, 5, true}, {0, 5, true}}, draw_here, .goes = 4},
+    {"total_down", .look = {{0, 6, true}, {0, 6, true}}, main_peers_draw_gave,
      .goes = 5},
-    {"bad_blocks", .look = {{0, 5, true}, {0, 5, true}}, draw_bad, .goes = 1},
+    {"total_up", .look = {{0, 6, true}, {0, 6, true}}, main_peers_draw_took,
+     N_("Took"), .goes = 3},
+    {"bad_blocks", .look = {{0, 4, true}, {0, 4, true}}, draw_bad, .goes = 1},
     {"rtt_ms", .look = {{0, 6, true}, {0, 6, true}}, .goes = 2},
     {"reason", .look = {{1, 7}, {2, 8}}, draw_state},
     {NULL},
@@ -257,7 +298,7 @@ static const struct column columns[] = {
 static const struct column tight_columns[] = {
     {"user", .look = {{2, 8}}, main_peers_draw_who},
     {"load", .look = {{0, COLUMNS_REST}}, main_peers_draw_load},
-    {"rate_down", .look = {{0, 7, true}}, .quiet = true},
+    {"rate_down", .look = {{0, 7, true}}, draw_either},
     {"reason", .look = {{1, 8}}, draw_state},
     {NULL},
 };
@@ -378,8 +419,8 @@ void detail_arriving_draw(struct ui *ui, int pane, struct canvas *c)
         }
     }
     if (y == 0) {
-        canvas_text(c, 1, 0, c->width - 2, ROLE_TEXT,
-                    _("No piece is on its way now."));
+        canvas_text(c, 1, 0, c->width - 2, ROLE_FRAME,
+                    _("No piece comes in now."));
     }
 }
 
@@ -400,56 +441,22 @@ static uint64_t average_of(const uint32_t *samples)
     return first == EVENT_HISTORY ? 0 : sum / (uint64_t)(EVENT_HISTORY - first);
 }
 
-static void draw_upload(const struct event_pieces *p, uint64_t rate,
-                        struct canvas *c, int y)
-{
-    uint64_t samples[EVENT_HISTORY];
-    char text[UNITS_TEXT];
-    int i, width = c->width - 13;
-
-    for (i = 0; i < EVENT_HISTORY; i++) {
-        samples[i] = p->rates_up[i];
-    }
-    canvas_sign(c, 1, y, GLYPH_UP, ROLE_TEXT);
-    draw_spark(c, 3, y, width - 2, samples, EVENT_HISTORY);
-    canvas_text(c, 1 + width + 1, y, 11, ROLE_TEXT, units_rate(rate, text));
-}
-
 void detail_rates_draw(struct ui *ui, int pane, struct canvas *c)
 {
-    const struct main_item *item = main_state_item(ui);
+    const struct row_transfer *t = main_state_item(ui)->transfer;
     const struct event_pieces *p = main_state_pieces(ui);
-    const char *text = _("Load is how much of a peer's speed is taken by what "
-                         "was asked of it. The least loaded are asked next.");
-    char now[UNITS_TEXT], average[UNITS_TEXT], most[UNITS_TEXT];
-    int words = draw_wrapped_lines(c->width - 2, text);
-    int graph = c->height - SUMMARY_ROWS - words - 1;
+    struct canvas graph = canvas_inside(c, 1, 2, c->width - 1, c->height - 2);
+    char now[UNITS_TEXT], average[UNITS_TEXT];
+    bool up = band_is_giving(ui);
 
     (void)pane;
-    if (p == NULL || item->transfer == NULL) {
+    if (p == NULL || t == NULL) {
         return;
     }
-    if (graph < GRAPH_LEAST) {
-        graph += words + 1;
-        words = 0;
-    }
-    if (graph < GRAPH_LEAST) {
-        graph = 0;
-    }
-    if (graph > 0) {
-        units_short(draw_graph(c, 1, 0, c->width - LABEL, graph, p->rates_down,
-                               EVENT_HISTORY),
-                    most);
-        draw_right(c, c->width, 0, 5, ROLE_FRAME, most);
-        draw_right(c, c->width, graph - 1, 5, ROLE_FRAME, "0");
-    }
-    canvas_sign(c, 1, graph, GLYPH_DOWN, ROLE_TEXT);
-    draw_format(c, 3, graph, c->width - 3, ROLE_TEXT, _("%s now   %s average"),
-                units_rate(item->transfer->rate_down, now),
-                units_rate(average_of(p->rates_down), average));
-    draw_upload(p, item->transfer->rate_up, c, graph + 2);
-    if (words > 0) {
-        draw_wrapped(c, 1, graph + SUMMARY_ROWS, c->width - 2, 0, words,
-                     ROLE_FRAME, text);
-    }
+    canvas_sign(c, 1, 0, up ? GLYPH_UP : GLYPH_DOWN, up ? ROLE_OUT : ROLE_HAVE);
+    draw_format(
+        c, 3, 0, c->width - 3, ROLE_TEXT, _("%s now   %s average"),
+        units_rate(up ? t->rate_up : t->rate_down, now),
+        units_rate(average_of(up ? p->rates_up : p->rates_down), average));
+    main_peers_graph(ui, t, &graph);
 }

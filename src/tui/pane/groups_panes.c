@@ -20,6 +20,7 @@
 #include "util/units.h"
 
 enum {
+    GROUPS_ONLINE = 8,     /* columns from which a lamp has a word */
     ABOUT_LINES = 6,       /* lines about a group, with its name */
     GROUPS_DETAILS = 18,   /* lines of a pane whose list leaves room for it */
     GROUPS_LIST_WIDE = 44, /* columns from which a list has all columns */
@@ -47,7 +48,7 @@ static void draw_key_begin(struct canvas *c, int x, int y, const char *hex)
 static void draw_empty(struct ui *ui, struct canvas *c, int pane,
                        const char *text)
 {
-    draw_wrapped(c, 1, 0, c->width - 2, 0, c->height, ROLE_TEXT, text);
+    draw_wrapped(c, 1, 0, c->width - 2, 0, c->height, ROLE_FRAME, text);
     if (tables_has_focus(ui, pane)) {
         canvas_cursor(c, 1, 0, false);
     }
@@ -145,7 +146,7 @@ static void draw_groups_rows(struct ui *ui, struct canvas *c)
     } else {
         columns_place(&k, c->width);
         if (head > 0) {
-            columns_draw_titles(&k, c, ROLE_TITLE);
+            columns_draw_titles(&k, c, ROLE_FRAME);
         }
         columns_draw(&k, ui, GROUPS_ALL, &rows);
     }
@@ -207,10 +208,10 @@ static void draw_about_key(const struct ui *ui, struct canvas *c, int x, int y,
     draw_fingerprint(c, x, y, wide ? 4 : 2, 2, g->key);
     if (wide && sum.down + sum.up > 0) {
         canvas_text(c, 1, y + 1, x - 2, ROLE_FRAME, _("Traffic"));
-        canvas_sign(c, x, y + 1, GLYPH_DOWN, ROLE_TEXT);
+        canvas_sign(c, x, y + 1, GLYPH_DOWN, ROLE_HAVE);
         x += 2 + canvas_text(c, x + 2, y + 1, 12, ROLE_TEXT,
                              units_size(sum.down, down));
-        canvas_sign(c, x + 2, y + 1, GLYPH_UP, ROLE_TEXT);
+        canvas_sign(c, x + 2, y + 1, GLYPH_UP, ROLE_OUT);
         canvas_text(c, x + 4, y + 1, 12, ROLE_TEXT, units_size(sum.up, up));
     }
 }
@@ -353,7 +354,7 @@ static void draw_request_row(struct ui *ui, struct canvas *c, int y, int table,
     struct columns k = request_places(c->width);
 
     if (tables_is_marked(tables_of(ui), table, row)) {
-        canvas_put(c, 1, y, '*', ROLE_ACCENT);
+        canvas_put(c, 1, y, '+', ROLE_WARNING);
     }
     columns_draw_row(&k, ui, c, y, row);
 }
@@ -510,7 +511,7 @@ static void draw_requests_tight(struct ui *ui, struct canvas *c)
             tables_draw_chosen(ui, GROUPS_REQUESTS, c, y);
         }
         if (tables_is_marked(v, GROUPS_REQUESTS, q)) {
-            canvas_put(c, who - 1, y, '*', ROLE_ACCENT);
+            canvas_put(c, who - 1, y, '+', ROLE_WARNING);
         }
         y++;
         if (row == l->row && says) {
@@ -535,7 +536,7 @@ void groups_requests_draw(struct ui *ui, int pane, struct canvas *c)
         draw_requests_tight(ui, c);
         return;
     }
-    columns_draw_titles(&k, c, ROLE_TITLE);
+    columns_draw_titles(&k, c, ROLE_FRAME);
     tables_draw(ui, pane, &rows, draw_request_row);
     if (l.about > 0) {
         box = canvas_inside(c, 0, l.about, c->width,
@@ -559,13 +560,17 @@ static void draw_seen(const struct spot *s)
     int64_t now = ui_wall(s->ui);
     char ago[WORDING_MAX];
 
+    canvas_sign(s->c, s->x, s->y, m->online ? GLYPH_LIT : GLYPH_UNLIT,
+                m->online ? ROLE_HAVE : ROLE_RULE);
+    if (s->width < GROUPS_ONLINE) {
+        return;
+    }
     if (!m->online && m->seen > 0 && m->seen <= now) {
-        draw_format(s->c, s->x, s->y, s->width, ROLE_FRAME, _("%s ago"),
+        draw_format(s->c, s->x + 2, s->y, s->width - 2, ROLE_FRAME, _("%s ago"),
                     wording_time_left(now - m->seen, ago));
     } else {
-        canvas_text(s->c, s->x, s->y, s->width,
-                    m->online ? ROLE_HAVE : ROLE_FRAME,
-                    m->online ? _("here") : _("away"));
+        canvas_text(s->c, s->x + 2, s->y, s->width - 2, ROLE_FRAME,
+                    m->online ? _("now") : _("no"));
     }
 }
 
@@ -604,16 +609,16 @@ static void draw_member(const struct spot *s)
 static const struct column member_columns[] = {
     {"user", .look = {{2, COLUMNS_REST}, {2, COLUMNS_REST}}, draw_member},
     {"role", .look = {{1, 8}, {1, 10}}, draw_role},
-    {"online", .look = {{1, 10}, {1, 13}}, draw_seen},
+    {"online", .look = {{1, 12}, {1, 14}}, draw_seen},
     {"since", .look = {{1, 11}, {1, 14}}},
-    {"key", .look = {{1, 7}, {1, 13}}, draw_key},
+    {"key", .look = {{1, 5}, {1, 13}}, draw_key},
     {NULL},
 };
 
 static const struct column tight_member_columns[] = {
     {"user", .look = {{1, COLUMNS_REST}, {1, COLUMNS_REST}}, draw_member},
     {"role", .look = {{0, 0}, {1, 7}}},
-    {"online", .look = {{1, 5}, {1, 10}}, draw_seen},
+    {"online", .look = {{1, 5}, {1, 12}}, draw_seen},
     {NULL},
 };
 
@@ -668,7 +673,7 @@ void groups_members_draw(struct ui *ui, int pane, struct canvas *c)
         columns_draw(&k, ui, pane, c);
         return;
     }
-    columns_draw_titles(&k, c, ROLE_TITLE);
+    columns_draw_titles(&k, c, ROLE_FRAME);
     columns_draw(&k, ui, pane, &rows);
     if (keys) {
         draw_member_keys(ui, c);

@@ -95,19 +95,3 @@ void item_draw_tiny(const struct main_item *item, struct canvas *c)
                 wording_state(main_item_state(item), main_item_sources(item)),
                 main_item_percent(item));
 }
-
-void item_draw_strip(const struct spot *s)
-{
-    const struct row_transfer *t = s->row;
-
-    piecemap_strip(s->c, s->x, s->y, s->width,
-                   model_pieces(&s->ui->model, t->group, t->name), t->have,
-                   t->size);
-}
-
-void item_draw_loading(const struct spot *s)
-{
-    const struct row_transfer *t = s->row;
-
-    columns_put(s, ROLE_TEXT, t->state == TRANSFER_LOADING ? s->text : "");
-}

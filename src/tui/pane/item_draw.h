@@ -5,7 +5,6 @@
 
 struct canvas;
 struct main_item;
-struct spot;
 struct ui;
 
 /* What can be said of a file whose pieces are not known here, from row `y`. */
@@ -20,10 +19,5 @@ void item_draw_micro(struct ui *ui, const struct main_item *item,
 
 /* A word and a percent; NULL is allowed. */
 void item_draw_tiny(const struct main_item *item, struct canvas *c);
-
-/* Columns of transfers: the small map, and a figure that is there only while it
- * loads. */
-void item_draw_strip(const struct spot *s);
-void item_draw_loading(const struct spot *s);
 
 #endif /* P2P_TUI_ITEM_DRAW_H */

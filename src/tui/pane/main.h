@@ -11,6 +11,7 @@
 struct canvas;
 struct pane_title;
 struct phrase;
+struct row_transfer;
 struct spot;
 struct ui;
 
@@ -34,11 +35,23 @@ void main_pieces_click(struct ui *ui, int row, int column);
 void main_peers_draw(struct ui *ui, int pane, struct canvas *c);
 void main_peers_describe(const struct ui *ui, int pane, struct pane_title *t);
 
+/* What is new: how its list is called, what happened, and the last day. */
+void main_news_name(const struct ui *ui, struct pane_title *t);
+void main_news_lately(struct ui *ui, int pane, struct canvas *c);
+void main_news_day(struct ui *ui, int pane, struct canvas *c);
+void main_news_describe_day(const struct ui *ui, int pane,
+                            struct pane_title *t);
+
 /* Columns of peers: letter and name, how busy it is as a bar and in percent,
- * and its part of what was given. */
+ * and the bytes that it gave and took. */
 void main_peers_draw_who(const struct spot *s);
 void main_peers_draw_load(const struct spot *s);
 void main_peers_draw_gave(const struct spot *s);
+void main_peers_draw_took(const struct spot *s);
+
+/* Their rates, a layer each. */
+void main_peers_graph(const struct ui *ui, const struct row_transfer *t,
+                      struct canvas *c);
 
 /* The map alone, from edge to edge. */
 void main_pieces_strip(struct ui *ui, struct canvas *c);

@@ -70,7 +70,7 @@ static void count_files(const struct main_view *v, struct pane_title *t)
         phrase_add(&t->figures, ROLE_FRAME, _(" of %s"), "");
     }
     units_count(listed, count);
-    if (v->t.filter != NULL) {
+    if (v->t.filter != NULL && !v->news.is_chosen) {
         snprintf(t->right, sizeof(t->right),
                  v->t.wide ? _("%s of %s files  Esc shows all") : _("%s of %s"),
                  count, units_count(there, all));
@@ -104,7 +104,12 @@ void main_files_describe(const struct ui *ui, int pane, struct pane_title *t)
     if (g == NULL) {
         return;
     }
-    snprintf(t->more, sizeof(t->more), "%s", g->name);
+    if (ui->main->news.is_chosen && !main_state_is_inside(ui)) {
+        g = &ui->main->news.row;
+        main_news_name(ui, t);
+    } else {
+        snprintf(t->more, sizeof(t->more), "%s", g->name);
+    }
     if (main_state_is_inside(ui)) {
         name_folder(ui, t);
     }
@@ -293,6 +298,24 @@ static const struct column columns[COLUMNS_MAX] = {
     {"state", .look = {{2, FILES_RATE}, {2, 14}}, draw_now, N_("Now")},
 };
 
+static void draw_group(const struct spot *s)
+{
+    columns_put(s, ROLE_FRAME, s->text);
+}
+
+static const struct column mixed_columns[COLUMNS_MAX] = {
+    {"name", .look = {{3, COLUMNS_REST}, {3, COLUMNS_REST}}, draw_file_name,
+     N_("Name")},
+    {"size", .look = {{0, 9, true}, {0, 9, true}}, .title = N_("Size"),
+     .goes = 1},
+    {"time", .look = {{0, 0}, {0, 8, true}}, draw_age, N_("Age")},
+    {"publisher", .look = {{0, 0}, {2, 5}}, draw_person, N_("By")},
+    {"group", .look = {{2, 9}, {2, 13}}, draw_group, N_("Group")},
+    {"have", .look = {{1, 4}, {2, 4}}, draw_here, N_("Here")},
+    {"state", .look = {{2, FILES_RATE}, {2, FILES_RATE + 1}}, draw_now,
+     N_("Now")},
+};
+
 static const struct column few_columns[COLUMNS_MAX] = {
     {"name", .look = {{2, COLUMNS_REST}}, draw_file_name},
     {"have", .look = {{1, 4, true}}, draw_here},
@@ -372,8 +395,15 @@ static void draw_empty(struct ui *ui, struct canvas *c)
     const char *text = "";
     int y = c->height > 8 ? 1 : 0;
 
-    if (tables_filtered(ui) != NULL) {
-        text = _("Nothing here has such a name. Esc shows all.");
+    if (ui->main->news.is_chosen) {
+        text = tables_filtered(ui) != NULL
+                   ? _("No file of your groups has such a name.")
+                   : _("Nothing is new. / finds a file in all groups.");
+    } else if (tables_filtered(ui) != NULL) {
+        y +=
+            1 + draw_wrapped(c, 3, y, c->width - 4, 0, 2, ROLE_TEXT,
+                             _("Nothing here has such a name. Esc shows all."));
+        text = _("Enter looks in all groups.");
     } else if (g == NULL) {
         return;
     } else if (g->role == GROUP_PENDING) {
@@ -417,9 +447,14 @@ void main_files_draw(struct ui *ui, int pane, struct canvas *c)
         draw_empty(ui, c);
         return;
     }
-    ui_visit(ui, main_state_group_name(ui));
+    ui_visit(ui, ui->main->news.is_chosen ? NULL : main_state_group_name(ui));
     lines = tables_scroll(ui, pane, &rows);
-    memcpy(fitted, top > 0 ? columns : few_columns, sizeof(fitted));
+    memcpy(fitted,
+           top == 0 ? few_columns
+           : ui->main->news.is_chosen && !main_state_is_inside(ui)
+               ? mixed_columns
+               : columns,
+           sizeof(fitted));
     for (struct column *a = fitted; a->key != NULL; a++) {
         if (a->draw == draw_now || a->draw == draw_person) {
             fit_column(ui, a, k.look, lines);

@@ -69,7 +69,8 @@ static void draw_group(struct ui *ui, struct canvas *c, int y, int pane,
     struct phrase mark = {0};
 
     say_mark(g, c->width >= GROUPS_WORDS, &mark);
-    draw_line(c, 1, y, is_out ? ROLE_FRAME : ROLE_TEXT, g->name, &mark);
+    draw_line(c, 1, y, is_out ? ROLE_FRAME : ROLE_TEXT,
+              g == &ui->main->news.row ? _("What is new") : g->name, &mark);
 }
 
 void main_groups_draw(struct ui *ui, int pane, struct canvas *c)

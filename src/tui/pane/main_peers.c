@@ -159,15 +159,6 @@ void main_peers_draw_load(const struct spot *s)
                p->load > 100 ? "100%" : s->text);
 }
 
-void main_peers_draw_gave(const struct spot *s)
-{
-    const struct row_peer *p = s->row;
-    char text[WORDING_MAX];
-
-    columns_put(s, ROLE_TEXT,
-                wording_percent(p->total_down, main_state_given(s->ui), text));
-}
-
 static void draw_load(const struct spot *s)
 {
     const struct row_peer *p = s->row;
@@ -223,12 +214,12 @@ static void draw_rate(const struct spot *s)
     put_amount(s, up ? ROLE_OUT : ROLE_HAVE, up ? p->rate_up : p->rate_down);
 }
 
-static void draw_gave(const struct spot *s)
+void main_peers_draw_gave(const struct spot *s)
 {
     put_amount(s, ROLE_TEXT, ((const struct row_peer *)s->row)->total_down);
 }
 
-static void draw_took(const struct spot *s)
+void main_peers_draw_took(const struct spot *s)
 {
     put_amount(s, ROLE_TEXT, ((const struct row_peer *)s->row)->total_up);
 }
@@ -244,8 +235,10 @@ static const struct column givers[] = {
     {"rate_down", .look = {{1, PEERS_SPARK}}, draw_lately, N_("last 10 s"),
      .goes = 2, .extra = true},
     {"rate_down", .look = {{0, 6, true}}, draw_rate, .arrow = GLYPH_DOWN},
-    {"total_down", .look = {{0, 6, true}}, draw_gave, N_("Gave"), .goes = 4},
-    {"total_up", .look = {{0, 6, true}}, draw_took, N_("Took"), .goes = 3},
+    {"total_down", .look = {{0, 6, true}}, main_peers_draw_gave, N_("Gave"),
+     .goes = 4},
+    {"total_up", .look = {{0, 6, true}}, main_peers_draw_took, N_("Took"),
+     .goes = 3},
     {"rtt_ms", .look = {{0, 7, true}}, draw_soft, .goes = 1},
     {NULL},
 };
@@ -256,7 +249,8 @@ static const struct column takers[] = {
     {"rate_up", .look = {{2, PEERS_SPARK}}, draw_lately, N_("last 10 s"),
      .goes = 2, .extra = true},
     {"rate_up", .look = {{0, 6, true}}, draw_rate, .arrow = GLYPH_UP},
-    {"total_up", .look = {{0, 6, true}}, draw_took, N_("Took"), .goes = 3},
+    {"total_up", .look = {{0, 6, true}}, main_peers_draw_took, N_("Took"),
+     .goes = 3},
     {"rtt_ms", .look = {{0, 7, true}}, draw_soft, .goes = 1},
     {NULL},
 };
@@ -328,8 +322,8 @@ static void add_layers(const struct ui *ui, struct graph *g, uint32_t *rest)
 }
 
 /* A column is a second, so that the picture moves on without changing. */
-static void draw_rates(const struct ui *ui, const struct row_transfer *t,
-                       struct canvas *c)
+void main_peers_graph(const struct ui *ui, const struct row_transfer *t,
+                      struct canvas *c)
 {
     const struct event_pieces *all = main_state_pieces(ui);
     int seconds = c->width - GRAPH_MARGIN;
@@ -372,6 +366,6 @@ void main_peers_draw(struct ui *ui, int pane, struct canvas *c)
     y = beside ? 0 : c->height - y > PEERS_GRAPH + 1 ? y + 1 : y;
     part = canvas_inside(c, x, y, c->width - x, c->height - y);
     if (item->transfer != NULL) {
-        draw_rates(ui, item->transfer, &part);
+        main_peers_graph(ui, item->transfer, &part);
     }
 }

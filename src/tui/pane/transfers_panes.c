@@ -4,386 +4,284 @@
 #include "tui/pane/transfers_panes.h"
 
 #include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
-#include "tui/pane/item_draw.h"
+#include "tui/pane/traffic_draw.h"
 #include "tui/terminal/draw.h"
-#include "tui/ui/columns.h"
 #include "tui/ui/tables.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
 #include "util/intl.h"
-#include "util/mem.h"
 #include "util/text.h"
 #include "util/units.h"
 
 enum {
-    DOWNLOADS_WIDE = 108, /* columns from which all columns are shown */
-    DOWNLOADS_STRIP = 76, /* and from which the small map is */
-    SHARING_HOLDERS = 70, /* and how many hold it */
-    TAKERS_TAIL = 10,     /* free columns behind the rate of one */
+    TRANSFERS_TIMED_MS = 2000, /* of a shorter download no speed is told */
+    TRANSFERS_GROUP = 16,      /* columns */
+    TRANSFERS_SIZE = 9,
+    TRANSFERS_READY = 16,
 };
 
-bool transfers_is_done(const struct row_transfer *t)
+static bool is_busy(const struct row_transfer *t)
 {
-    return t->have >= t->size && t->state != TRANSFER_HASHING &&
-           t->state != TRANSFER_PUBLISHING && t->state != TRANSFER_CHECKING;
+    return t->state == TRANSFER_LOADING || t->state == TRANSFER_HASHING ||
+           t->state == TRANSFER_PUBLISHING || t->state == TRANSFER_CHECKING;
 }
 
-enum { FAILED, CHECKED, LOADING, PAUSED, WAITING, DONE, RANKS };
-
-int transfers_rank(const struct row_transfer *t)
+enum transfers_pane transfers_pane_of(const struct row_transfer *t)
 {
-    static const int ranks[] = {
-        [TRANSFER_FAILED] = FAILED,      [TRANSFER_HASHING] = CHECKED,
-        [TRANSFER_PUBLISHING] = CHECKED, [TRANSFER_CHECKING] = CHECKED,
-        [TRANSFER_LOADING] = LOADING,    [TRANSFER_PAUSED] = PAUSED,
-        [TRANSFER_QUEUED] = WAITING,     [TRANSFER_WAITING] = WAITING,
-        [TRANSFER_NONE] = DONE,          [TRANSFER_OLDER] = DONE,
-        [TRANSFER_SHARING] = DONE,       [TRANSFER_STOPPED] = DONE,
-    };
+    if (is_busy(t) || (t->state == TRANSFER_SHARING && t->takers > 0)) {
+        return TRANSFERS_MOVING;
+    }
+    return t->state == TRANSFER_SHARING ||
+                   (t->state == TRANSFER_STOPPED && t->have >= t->size)
+               ? TRANSFERS_DONE
+               : TRANSFERS_NEXT;
+}
 
-    return t->state == TRANSFER_STOPPED && t->have < t->size ? PAUSED
-                                                             : ranks[t->state];
+const struct row_taker *transfers_taker(const struct ui *ui,
+                                        const struct row_transfer *t)
+{
+    const struct rows *r = model_rows(&ui->model, ROWS_TAKERS);
+    const struct row_taker *first = NULL;
+
+    for (size_t i = 0; i < r->count; i++) {
+        const struct row_taker *k = &r->takers[i];
+
+        if (k->user != NULL && text_equal(k->name, t->name) &&
+            text_equal(k->group, t->group) &&
+            (first == NULL || text_compare(k->user, first->user) < 0)) {
+            first = k;
+        }
+    }
+    return first;
 }
 
 /* ---- Titles ------------------------------------------------------------- */
 
-static void downloads_title(const struct tables *v, struct pane_title *t)
+static void describe_moving(const struct table *list, struct pane_title *t)
 {
-    const struct table *list = &v->table[TRANSFERS_DOWNLOADS];
-    unsigned counts[RANKS] = {0};
-    size_t used = 0;
-    int i;
+    uint64_t down = 0, up = 0;
+    unsigned in = 0, out = 0;
+    char rate[UNITS_TEXT];
 
-    for (i = 0; i < list->count; i++) {
-        counts[transfers_rank(list->rows[i])]++;
+    for (int i = 0; i < list->count; i++) {
+        const struct row_transfer *one = list->rows[i];
+
+        in += one->state == TRANSFER_LOADING;
+        out += one->takers > 0;
+        down += one->rate_down;
+        up += one->rate_up;
     }
-    for (i = 0; i < RANKS; i++) {
-        const char *const formats[RANKS] = {
-            _("%u failed"),
-            _("%u checked"),
-            _("%u loading"),
-            _("%u paused"),
-            ngettext("%u waits", "%u wait", counts[WAITING]),
-            _("%u done")};
-        char part[WORDING_MAX];
-
-        if (counts[i] > 0) {
-#pragma GCC diagnostic push
-#pragma GCC diagnostic ignored "-Wformat-nonliteral"
-            snprintf(part, sizeof(part), formats[i], counts[i]);
-#pragma GCC diagnostic pop
-            snprintf(t->right + used, sizeof(t->right) - used, "%s%s",
-                     used > 0 ? ", " : "", part);
-            used = strlen(t->right);
-        }
-    }
-}
-
-static void sharing_title(const struct tables *v, enum glyph_tier tier,
-                          struct pane_title *t)
-{
-    unsigned count = (unsigned)v->table[TRANSFERS_SHARING].count;
-    char text[UNITS_TEXT], up[5] = "", *shown;
-    uint64_t rate = 0;
-    unsigned i;
-
-    for (i = 0; i < count; i++) {
-        const struct row_transfer *t2 = v->table[TRANSFERS_SHARING].rows[i];
-
-        rate += t2->rate_up;
-    }
-    text_encode(glyph_character(tier, GLYPH_UP), up);
-    shown = mem_printf("%s %s", up, units_rate(rate, text));
-    snprintf(t->right, sizeof(t->right),
-             ngettext("%u file, %s", "%u files, %s", count), count, shown);
-    free(shown);
-}
-
-static void takers_title(const struct tables *v, struct pane_title *t)
-{
-    unsigned count = (unsigned)v->table[TRANSFERS_TAKERS].count;
-
-    snprintf(t->right, sizeof(t->right),
-             ngettext("%u takes now", "%u take now", count), count);
+    phrase_add(&t->after, ROLE_FRAME, _("%u in, %u out"), in, out);
+    phrase_sign(&t->figures, ROLE_HAVE, GLYPH_DOWN);
+    phrase_add(&t->figures, ROLE_TEXT, " %s  ", units_rate(down, rate));
+    phrase_sign(&t->figures, ROLE_OUT, GLYPH_UP);
+    phrase_add(&t->figures, ROLE_TEXT, " %s", units_rate(up, rate));
 }
 
 void transfers_describe(const struct ui *ui, int pane, struct pane_title *t)
 {
     const struct tables *v = tables_of(ui);
+    unsigned count = (unsigned)v->table[pane].count;
 
     if (v->filter != NULL) {
         snprintf(t->right, sizeof(t->right), _("with \"%s\""), v->filter);
-    } else if (v->table[pane].count == 0) {
-        return;
-    } else if (pane == TRANSFERS_DOWNLOADS) {
-        downloads_title(v, t);
-    } else if (pane == TRANSFERS_SHARING) {
-        sharing_title(v, ui->tier, t);
-    } else {
-        takers_title(v, t);
+    } else if (count > 0 && pane == TRANSFERS_MOVING) {
+        describe_moving(&v->table[pane], t);
+    } else if (count > 0 && pane == TRANSFERS_NEXT) {
+        phrase_add(&t->after, ROLE_FRAME,
+                   ngettext("%u waits", "%u wait", count), count);
+        snprintf(t->right, sizeof(t->right), "%s",
+                 count > 1 ? _("+ - earlier, later") : "");
+    } else if (count > 0) {
+        phrase_add(&t->after, ROLE_FRAME,
+                   ngettext("%u file", "%u files", count), count);
+        phrase_add(&t->figures, ROLE_FRAME, "%s  ", _("Last 24 hours"));
+        traffic_draw_totals(ui, SPAN_DAY, &t->figures);
     }
 }
 
-/* ---- Downloads ---------------------------------------------------------- */
+/* ---- The right part of a row -------------------------------------------- */
 
-/* The word that stands in the place of a rate. */
-static const char *short_state(const struct row_transfer *t)
+static void draw_ready(const struct ui *ui, const struct row_transfer *t,
+                       struct canvas *c)
 {
-    if (transfers_is_done(t)) {
-        return _("done");
-    }
-    return t->state == TRANSFER_WAITING ? _("waits")
-                                        : wording_state(t->state, 1);
-}
+    char when[WORDING_MAX], text[PANE_TEXT_MAX];
+    bool by_clock = t->eta >= 120 && t->eta < 12 * 3600;
 
-static enum theme_role state_role(const struct row_transfer *t)
-{
-    switch (t->state) {
-    case TRANSFER_FAILED:
-        return ROLE_ERROR;
-    case TRANSFER_WAITING:
-        return ROLE_WARNING;
-    case TRANSFER_SHARING:
-        return ROLE_HAVE;
-    default:
-        return t->state == TRANSFER_LOADING ? ROLE_PART : ROLE_TEXT;
+    if (t->eta > 0) {
+        snprintf(text, sizeof(text), by_clock ? _("ready %s") : _("%s left"),
+                 by_clock ? wording_clock(ui_wall(ui) + t->eta, false, when)
+                          : wording_time_left(t->eta, when));
+        draw_right(c, c->width, 0, TRANSFERS_READY - 1, ROLE_FRAME, text);
     }
 }
 
-static void draw_state(const struct spot *s)
+static void draw_busy(const struct ui *ui, const struct row_transfer *t,
+                      struct canvas *c)
 {
-    const struct row_transfer *t = s->row;
-
-    columns_put(s, state_role(t),
-                t->state == TRANSFER_LOADING ? _("loading") : short_state(t));
-}
-
-/* A state that has no column stands in the place of the rate. */
-static void draw_rate(const struct spot *s)
-{
-    const struct row_transfer *t = s->row;
-
-    if (t->state == TRANSFER_LOADING) {
-        columns_put(s, ROLE_TEXT, s->text);
-    } else if (s->look == 0) {
-        draw_right(s->c, s->x + s->width, s->y, 9, state_role(t),
-                   short_state(t));
-    }
-}
-
-static const struct column download_columns[] = {
-    {"name", .look = {{2, COLUMNS_REST}, {2, COLUMNS_REST}}},
-    {"group", .look = {{2, 11}, {2, 16}}},
-    {"size", .look = {{0, 0}, {0, 10, true}}},
-    {"have", .look = {{0, 5, true}, {0, 6, true}}},
-    {"pieces_have", .look = {{2, 12}, {2, 18}}, item_draw_strip, .extra = true},
-    {"rate_down", .look = {{0, 7, true}, {0, 8, true}}, draw_rate,
-     .arrow = GLYPH_DOWN},
-    {"eta", .look = {{0, 7, true}, {0, 7, true}}, item_draw_loading},
-    {"peers", .look = {{0, 6, true}, {0, 6, true}}, .quiet = true},
-    {"state", .look = {{0, 0}, {1, 10}}, draw_state},
-    {NULL},
-};
-
-/* ---- Sharing ------------------------------------------------------------ */
-
-/* Who holds a file is known of the group in the main view; of others only who
- * is connected. */
-static void draw_holders(const struct spot *s)
-{
-    const struct row_transfer *t = s->row;
-    const struct row_file *f = model_file(&s->ui->model, t->group, t->name);
-
-    if (f != NULL) {
-        /* The tracker may not know of us yet. */
-        uint32_t n = f->seeders == 0 && transfers_is_done(t) ? 1 : f->seeders;
-
-        draw_format(s->c, s->x, s->y, s->width, ROLE_TEXT,
-                    ngettext("%u holds it", "%u hold it", n), n);
-    } else if (t->peers > 0) {
-        draw_format(s->c, s->x, s->y, s->width, ROLE_TEXT, _("%u connected"),
-                    t->peers);
-    }
-}
-
-static void draw_rate_up(const struct spot *s)
-{
-    canvas_sign(s->c, s->x, s->y, GLYPH_UP, ROLE_HAVE);
-    canvas_text(s->c, s->x + 2, s->y, 6, ROLE_TEXT, s->text);
-}
-
-static void draw_given(const struct spot *s)
-{
+    int end = c->width - (c->width >= 34 ? TRANSFERS_READY : 0);
+    int rate = c->width >= 44 ? 9 : 6;
     char text[WORDING_MAX];
 
-    snprintf(text, sizeof(text), _("given %s"), s->text);
-    columns_put(s, ROLE_TEXT, text);
+    if (end - rate - 5 >= 4) {
+        draw_bar(c, 0, 0, end - rate - 5, t->have, t->size);
+    }
+    draw_right(c, end - rate, 0, 4, ROLE_TEXT,
+               wording_percent(t->have, t->size, text));
+    if (t->state != TRANSFER_LOADING) {
+        draw_cut(c, end - rate + 1, 0, c->width - end + rate - 1, ROLE_FRAME,
+                 wording_state(t->state, 1));
+        return;
+    }
+    draw_right(c, end, 0, rate, ROLE_HAVE, units_short(t->rate_down, text));
+    if (end < c->width) {
+        draw_ready(ui, t, c);
+    }
 }
 
-static const struct column sharing_columns[] = {
-    {"name", .look = {{2, COLUMNS_REST}, {2, COLUMNS_REST}}},
-    {"group", .look = {{2, 11}, {2, 16}}},
-    {"seeders", .look = {{1, 12}, {1, 19}}, draw_holders, .extra = true},
-    {"rate_up", .look = {{1, 9}, {1, 9}}, draw_rate_up, .quiet = true},
-    {"total_up", .look = {{0, 16, true}, {0, 16, true}}, draw_given,
-     .quiet = true},
-    {NULL},
-};
-
-/* ---- Who takes ---------------------------------------------------------- */
-
-/* The file, and a bar of how much of it is there. */
-static void draw_taken(const struct spot *s)
+static void add_takers(const struct ui *ui, const struct row_transfer *t,
+                       struct phrase *out)
 {
-    const struct row_taker *k = s->row;
-    int bar = (s->width - 2) * 20 / 47;
+    const struct row_taker *k = transfers_taker(ui, t);
 
-    draw_name(s->c, s->x, s->y, s->width - 2 - bar, ROLE_TEXT, s->text);
-    draw_bar(s->c, s->x + s->width - bar, s->y, bar, k->pieces, k->piece_count);
+    if (k != NULL && t->takers > 1) {
+        phrase_add(out, ROLE_FRAME, _("%s and %u more take it"), k->user,
+                   t->takers - 1);
+    } else if (k != NULL) {
+        phrase_add(out, ROLE_FRAME, _("%s takes it, has %d%%"), k->user,
+                   draw_percent(k->pieces, k->piece_count));
+    }
 }
 
-static void draw_has(const struct spot *s)
+static void add_why(const struct row_transfer *t, bool is_short,
+                    struct phrase *out)
 {
-    const struct row_taker *k = s->row;
-
-    draw_format(s->c, s->x, s->y, s->width, ROLE_TEXT, _("has %d%%"),
-                draw_percent(k->pieces, k->piece_count));
+    if (t->have > 0 && t->have < t->size && !is_short) {
+        phrase_add(out, ROLE_TEXT, "%d%%  ", draw_percent(t->have, t->size));
+    }
+    phrase_add(out, t->state == TRANSFER_FAILED ? ROLE_ERROR : ROLE_FRAME, "%s",
+               t->reason != NULL && t->state != TRANSFER_PAUSED && !is_short
+                   ? t->reason
+                   : wording_state(t->state, 1));
 }
 
-static void draw_took(const struct spot *s)
+static void add_origin(const struct row_transfer *t, int room,
+                       struct phrase *out)
 {
-    draw_format(s->c, s->x, s->y, 16, ROLE_TEXT, _("took %s"), s->text);
+    char took[UNITS_TEXT], rate[UNITS_TEXT];
+
+    if (t->reason != NULL || t->state == TRANSFER_STOPPED) {
+        phrase_add(out, ROLE_FRAME, "%s",
+                   t->reason != NULL ? t->reason : _("not shared now"));
+    } else if (t->givers != NULL && t->took_ms >= TRANSFERS_TIMED_MS) {
+        units_duration(t->took_ms / 1000, took);
+        units_rate(t->have * 1000 / (uint64_t)t->took_ms, rate);
+        phrase_add(out, ROLE_FRAME, _("in %s, %s, from %s"), took, rate,
+                   t->givers);
+        if (out->width > room) {
+            *out = (struct phrase){0};
+            phrase_add(out, ROLE_FRAME, _("in %s, %s"), took, t->givers);
+        }
+    } else if (t->givers != NULL) {
+        phrase_add(out, ROLE_FRAME, _("from %s"), t->givers);
+    } else if (t->is_original) {
+        phrase_add(out, ROLE_FRAME, "%s", _("shared from here"));
+    }
 }
 
-static const struct column taker_columns[] = {
-    {"user", .look = {{2, 8}, {2, 14}}},
-    {"name", .look = {{1, COLUMNS_REST}, {1, COLUMNS_REST}}, draw_taken},
-    {"rate_up", .look = {{2, 6}, {2, 6}}, draw_rate_up},
-    {"pieces", .look = {{0, 0}, {3, 9}}, draw_has},
-    {"total_up", .look = {{0, 0}, {2, 20}}, draw_took},
-    {NULL},
-};
+static void draw_story(const struct ui *ui, int pane,
+                       const struct row_transfer *t, struct canvas *c)
+{
+    bool is_short = tables_of(ui)->layout < LAYOUT_NARROW;
+    char text[WORDING_MAX];
+    const char *end = pane == TRANSFERS_MOVING ? units_short(t->rate_up, text)
+                      : pane == TRANSFERS_DONE && t->finished > 0
+                          ? wording_when(t->finished, ui_wall(ui), text)
+                          : "";
+    int room = c->width - cell_width(end) - (end[0] != '\0');
+    struct phrase words = {0};
+
+    if (pane == TRANSFERS_NEXT) {
+        add_why(t, is_short, &words);
+    } else if (pane == TRANSFERS_MOVING && !is_short) {
+        add_takers(ui, t, &words);
+    } else if (!is_short) {
+        add_origin(t, room, &words);
+    }
+    phrase_draw(&words, c, 0, 0, room);
+    draw_right(c, c->width, 0, c->width,
+               pane == TRANSFERS_MOVING ? ROLE_OUT : ROLE_FRAME, end);
+}
 
 /* ---- Lists -------------------------------------------------------------- */
 
-static const char *empty_text(const struct ui *ui, int pane)
+static void draw_sign(int pane, const struct row_transfer *t, struct canvas *c,
+                      int x, int y)
 {
-    if (tables_of(ui)->filter != NULL) {
-        return _("Nothing here has such a name. Esc shows all.");
+    if (t->state == TRANSFER_FAILED) {
+        canvas_sign(c, x, y, GLYPH_FAILED, ROLE_ERROR);
+    } else if (pane == TRANSFERS_DONE) {
+        canvas_sign(c, x, y, GLYPH_DONE,
+                    t->state == TRANSFER_SHARING ? ROLE_HAVE : ROLE_FRAME);
+    } else if (t->state == TRANSFER_LOADING) {
+        canvas_sign(c, x, y, GLYPH_DOWN, ROLE_HAVE);
+    } else if (t->state == TRANSFER_SHARING) {
+        canvas_sign(c, x, y, GLYPH_UP, ROLE_OUT);
+    } else if (t->state == TRANSFER_PAUSED || t->state == TRANSFER_STOPPED) {
+        canvas_sign(c, x, y, GLYPH_PAUSED, ROLE_FRAME);
+    } else if (t->place > 0 && t->place < 100) {
+        draw_format(c, x - 1, y, 2, ROLE_TITLE, "%2u", t->place);
     }
-    return pane == TRANSFERS_DOWNLOADS
-               ? _("Nothing is loaded.\n\n1   go to the files, d downloads one")
-           : pane == TRANSFERS_SHARING
-               ? _("You share nothing now.   s   share a file")
-               : _("Nobody takes anything from you now.");
 }
 
-/* One short line: a name, and what matters most. */
-static void draw_tight(struct ui *ui, struct canvas *c, int y, int pane,
-                       const void *row)
+/* The three lists have the same columns, and read as one. */
+static void draw_row(struct ui *ui, struct canvas *c, int y, int pane,
+                     const void *row)
 {
+    const struct tables *v = tables_of(ui);
     const struct row_transfer *t = row;
-    const struct row_taker *k = row;
-    bool up = pane == TRANSFERS_SHARING;
-    char text[UNITS_TEXT], percent[16] = "";
-    uint64_t rate;
+    bool tight = v->layout < LAYOUT_NARROW;
+    int width = tight ? 10 : c->width * 45 / 100, x = tight ? 1 : 2;
+    struct canvas story = canvas_inside(c, c->width - 1 - width, y, width, 1);
+    int end = c->width - width - (tight ? 2 : 3);
+    char size[UNITS_TEXT];
 
-    if (pane == TRANSFERS_TAKERS) {
-        draw_name(c, c->width - 12, y, 6, ROLE_TEXT, k->user);
-        canvas_sign(c, c->width - 6, y, GLYPH_UP, ROLE_HAVE);
-        canvas_text(c, c->width - 5, y, 5, ROLE_TEXT,
-                    units_short(k->rate_up, text));
-        draw_name(c, 1, y, c->width - 13, ROLE_TEXT, k->name);
-        return;
+    if (v->layout >= LAYOUT_FULL) {
+        draw_right(c, end, y, TRANSFERS_SIZE, ROLE_TEXT,
+                   units_size(t->size, size));
+        end -= TRANSFERS_SIZE;
     }
-    rate = up ? t->rate_up : t->rate_down;
-    snprintf(percent, sizeof(percent), "%d%%", draw_percent(t->have, t->size));
-    draw_right(c, c->width - 8, y, 4, ROLE_TEXT, percent);
-    if (rate > 0 && (up || t->state == TRANSFER_LOADING)) {
-        canvas_sign(c, c->width - 7, y, up ? GLYPH_UP : GLYPH_DOWN, ROLE_PART);
-        canvas_text(c, c->width - 6, y, 6, ROLE_TEXT, units_short(rate, text));
+    if (v->wide) {
+        end -= TRANSFERS_GROUP;
+        draw_name(c, end + 2, y, TRANSFERS_GROUP - 2, ROLE_FRAME, t->group);
+    }
+    draw_sign(pane, t, c, x, y);
+    draw_name(c, x + 2, y, end - x - 2, ROLE_TEXT, t->name);
+    if (is_busy(t)) {
+        draw_busy(ui, t, &story);
     } else {
-        canvas_text(c, c->width - 7, y, 7, state_role(t), short_state(t));
+        draw_story(ui, pane, t, &story);
     }
-    draw_name(c, 1, y, c->width - 13, ROLE_TEXT, t->name);
     tables_draw_mark(ui, pane, c, y, row);
-}
-
-static struct columns columns_for(int pane, int width)
-{
-    struct columns k = {ROWS_TRANSFERS, download_columns,
-                        .look = width >= DOWNLOADS_WIDE,
-                        .extras = width >= DOWNLOADS_STRIP};
-
-    if (pane == TRANSFERS_SHARING) {
-        k.all = sharing_columns;
-        k.extras = width >= SHARING_HOLDERS;
-    } else if (pane == TRANSFERS_TAKERS) {
-        k.kind = ROWS_TAKERS;
-        k.all = taker_columns;
-        width -= k.extras && k.look == 0 ? TAKERS_TAIL : 0;
-    }
-    columns_place(&k, width);
-    return k;
-}
-
-/* What stands under the downloads when there is room. */
-static void draw_note(const struct tables *v, struct canvas *c, int y)
-{
-    const struct row_transfer *t = v->focus == TRANSFERS_DOWNLOADS
-                                       ? tables_chosen(v, TRANSFERS_DOWNLOADS)
-                                       : NULL;
-    char text[WORDING_SENTENCE];
-    int i;
-
-    if (t != NULL && t->reason != NULL) {
-        wording_sentence(t->reason, text, sizeof(text));
-        draw_cut(c, 2, y, c->width - 4, ROLE_WARNING, text);
-        return;
-    }
-    for (i = 0; i < v->table[TRANSFERS_DOWNLOADS].count; i++) {
-        const struct row_transfer *one = v->table[TRANSFERS_DOWNLOADS].rows[i];
-
-        if (one->state == TRANSFER_PAUSED || one->state == TRANSFER_WAITING) {
-            draw_cut(c, 2, y, c->width - 4, ROLE_FRAME,
-                     _("Continue from where they stopped: verified pieces are "
-                       "kept on disk."));
-            return;
-        }
-    }
 }
 
 void transfers_draw(struct ui *ui, int pane, struct canvas *c)
 {
+    static const char *const empty[TRANSFERS_PANES] = {
+        N_("Nothing moves. In view 1, d downloads a file."),
+        N_("Nothing waits."), N_("Nothing is here yet. s shares a file.")};
     const struct tables *v = tables_of(ui);
-    bool tight = v->layout < LAYOUT_NARROW;
-    bool header = pane == TRANSFERS_DOWNLOADS && !tight;
-    int count = v->table[pane].count, top = header ? 1 : 0, below = 0;
-    struct columns k = columns_for(pane, c->width);
-    struct canvas rows;
 
+    if (v->table[pane].count > 0) {
+        tables_draw(ui, pane, c, draw_row);
+        return;
+    }
     if (tables_has_focus(ui, pane)) {
         canvas_cursor(c, 0, 0, false);
     }
-    if (count == 0) {
-        draw_wrapped(c, 2, header && c->height > 3 ? 1 : 0, c->width - 4, 0,
-                     c->height, ROLE_TEXT, empty_text(ui, pane));
-        return;
-    }
-    if (header) {
-        columns_draw_titles(&k, c, ROLE_FRAME);
-        below = count + 4 <= c->height ? 3 : 0;
-    }
-    rows = canvas_inside(c, 0, top, c->width, c->height - top - below);
-    if (tight) {
-        tables_draw(ui, pane, &rows, draw_tight);
-    } else {
-        columns_draw(&k, ui, pane, &rows);
-    }
-    if (below > 0) {
-        draw_note(v, c, c->height - 2);
-    }
+    draw_wrapped(c, 2, 0, c->width - 3, 0, c->height, ROLE_FRAME,
+                 v->filter != NULL
+                     ? _("Nothing here has such a name. Esc shows all.")
+                     : _(empty[pane]));
 }

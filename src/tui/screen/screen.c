@@ -447,6 +447,10 @@ static void dispatch(struct screen *s, int key)
         }
     } else if (tables_of(s->ui)->is_typing) {
         tables_type(s->ui, key, NULL);
+        if (key == KEY_RETURN &&
+            tables_chosen(tables_of(s->ui), tables_of(s->ui)->focus) == NULL) {
+            (void)views_key(s->ui, key); /* it may look further */
+        }
     } else {
         view_key(s, key);
     }

@@ -102,6 +102,7 @@ static void add_item(struct main_view *v, size_t place,
         .group = file != NULL && file->group != NULL ? file->group : v->group,
         .file = file,
         .transfer = transfer,
+        .is_mixed = v->news.is_chosen,
         .place = place};
 }
 
@@ -243,6 +244,43 @@ static void build_inside(const struct ui *ui, struct main_view *v)
     }
 }
 
+/* What is new, or was found, in all groups. */
+static void build_mixed(const struct ui *ui, struct main_view *v)
+{
+    const struct rows *files =
+        model_rows(&ui->model, v->t.filter != NULL ? ROWS_FOUND : ROWS_NEWS);
+    const struct rows *transfers = model_rows(&ui->model, ROWS_TRANSFERS);
+    struct map *here = map_new();
+
+    for (size_t i = 0; i < transfers->count; i++) {
+        if (transfers->transfers[i].hash != NULL) {
+            map_put_text(here, transfers->transfers[i].hash,
+                         &transfers->transfers[i]);
+        }
+    }
+    v->items = mem_resize(v->items, files->count + 1, sizeof(*v->items));
+    v->item_count = v->place_count = 0;
+    v->band.item = NULL;
+    for (size_t i = 0; i < files->count; i++) {
+        const struct row_file *f = &files->files[i];
+        const struct row_group *g = model_group(&ui->model, f->group);
+
+        if (f->name != NULL && f->group != NULL && f->hash != NULL &&
+            g != NULL && g->role >= GROUP_READER) {
+            add_item(v, i, f, map_get_text(here, f->hash));
+        }
+    }
+    map_free(here, NULL);
+}
+
+char *main_state_file_key(const void *row)
+{
+    const struct main_item *item = row;
+
+    return item->is_mixed ? mem_printf("%s\n%s", item->group, item->name)
+                          : mem_strdup(item->name);
+}
+
 const void *main_state_file(const struct ui *ui, size_t n)
 {
     struct main_view *v = ui->main;
@@ -250,7 +288,7 @@ const void *main_state_file(const struct ui *ui, size_t n)
     if (n == 0 && main_state_is_inside(ui)) {
         build_inside(ui, v);
     } else if (n == 0) {
-        build_items(ui, v);
+        (v->news.is_chosen ? build_mixed : build_items)(ui, v);
     }
     return n < v->item_count ? &v->items[n] : NULL;
 }
@@ -263,7 +301,7 @@ static void change_group(struct main_view *v, const char *group)
     main_state_close_folder(v);
     v->look.is_open = false;
     v->filters = v->filters != NULL ? v->filters : map_new();
-    if (v->group != NULL && v->t.filter != NULL) {
+    if (v->group != NULL && !v->news.is_chosen && v->t.filter != NULL) {
         map_put_text(v->filters, v->group, v->t.filter);
     } else {
         free(v->t.filter);
@@ -271,14 +309,24 @@ static void change_group(struct main_view *v, const char *group)
     v->t.filter = group == NULL ? NULL : map_remove_text(v->filters, group);
     v->t.is_typing = false;
     v->band.is_open = false;
-    mem_set_string(&v->group, group);
+    v->news.is_chosen = text_equal(group, MAIN_NEWS);
+    v->t.contexts = v->news.is_chosen ? ACTION_IN_NEWS : 0;
+    if (!v->news.is_chosen) {
+        mem_set_string(&v->group, group);
+    }
     tables_forget(&v->t, MAIN_FILES);
 }
 
 void main_state_moved(struct ui *ui, int pane)
 {
     struct main_view *v = ui->main;
+    const char *file = v->t.table[MAIN_FILES].key;
 
+    if (pane == MAIN_FILES && v->news.is_chosen && file != NULL &&
+        !main_state_is_inside(ui)) {
+        free(v->group);
+        v->group = mem_strndup(file, strcspn(file, "\n"));
+    }
     if (pane == MAIN_GROUPS) {
         ui_visit(ui, NULL);
         change_group(v, v->t.table[MAIN_GROUPS].key);
@@ -298,6 +346,7 @@ void main_state_free(void *state)
     free(v->look.name);
     free(v->look.problem);
     map_free(v->filters, free);
+    free(v->news.searched);
     free(v->band.group);
     free(v->band.name);
     free(v->items);
@@ -324,6 +373,86 @@ static const char *first_group(const struct ui *ui)
     return NULL;
 }
 
+static bool has_news_row(const struct ui *ui)
+{
+    return ui->model.tables[ROWS_NEWS] != NULL && first_group(ui) != NULL;
+}
+
+/* All groups as one: their new files, since the earliest visit that has any. */
+static const struct row_group *sum_up(const struct rows *r, struct main_news *n)
+{
+    memcpy(n->name, MAIN_NEWS, sizeof MAIN_NEWS);
+    n->row = (struct row_group){.name = n->name, .role = GROUP_READER};
+    for (size_t i = 0; i < r->count; i++) {
+        const struct row_group *g = &r->groups[i];
+
+        if (g->news > 0 && (n->row.news == 0 || g->visited < n->row.visited)) {
+            n->row.visited = g->visited;
+        }
+        n->row.news += g->news;
+    }
+    return &n->row;
+}
+
+const void *main_state_group_row(const struct ui *ui, size_t n)
+{
+    const struct rows *r = model_rows(&ui->model, ROWS_GROUPS);
+
+    if (has_news_row(ui) && n-- == 0) {
+        return sum_up(r, &ui->main->news);
+    }
+    return n < r->count ? &r->groups[n] : NULL;
+}
+
+/* The lists come a moment after the first frame: the group that stood there
+ * meanwhile was not visited. */
+static void begin_with_news(struct ui *ui)
+{
+    const struct rows *r = model_rows(&ui->model, ROWS_NEWS);
+    struct main_news *n = &ui->main->news;
+
+    n->began = n->began != 0 ? n->began : ui_wall(ui);
+    if (ui->keys == 0 && has_news_row(ui) && r->count > 0 &&
+        r->files[r->count - 1].time <= n->began) {
+        n->began = -1;
+        mem_set_string(&ui->visited, NULL);
+        main_state_choose_group(ui, MAIN_NEWS);
+    }
+}
+
+/* Again when a transfer came or went, since the rows say what is here. */
+static void search(struct ui *ui)
+{
+    struct main_news *n = &ui->main->news;
+    const char *text =
+        n->is_chosen && !main_state_is_inside(ui) ? ui->main->t.filter : NULL;
+    size_t transfers = model_rows(&ui->model, ROWS_TRANSFERS)->count;
+
+    if (text != NULL &&
+        (!text_equal(text, n->searched) || transfers != n->transfers)) {
+        ui_search(ui, text);
+    }
+    mem_set_string(&n->searched, text);
+    n->transfers = transfers;
+}
+
+bool main_state_choose_news(struct ui *ui, const char *text)
+{
+    char *filter;
+
+    if (!has_news_row(ui)) {
+        return false;
+    }
+    filter = mem_strdup(text);
+    main_state_close_folder(ui->main);
+    mem_set_string(&ui->main->t.filter, NULL);
+    main_state_choose_group(ui, MAIN_NEWS);
+    ui->main->t.filter = filter;
+    ui->main->t.focus = MAIN_FILES;
+    ui->stale = true;
+    return true;
+}
+
 void main_state_update(struct ui *ui)
 {
     const struct row_group *g = main_state_group(ui);
@@ -331,7 +460,9 @@ void main_state_update(struct ui *ui)
     if ((g == NULL || g->role == GROUP_NONE) && first_group(ui) != NULL) {
         main_state_choose_group(ui, first_group(ui));
     }
+    begin_with_news(ui);
     tables_update(ui, &ui->main->t, MAIN_GROUPS);
+    search(ui);
 }
 
 void main_state_choose_group(struct ui *ui, const char *name)
@@ -341,12 +472,20 @@ void main_state_choose_group(struct ui *ui, const char *name)
 
 void main_state_choose_file(struct ui *ui, const char *name)
 {
+    char *key;
+
     if (main_state_is_inside(ui) &&
         text_equal(name, main_state_file_name(ui))) {
         return;
     }
     main_state_close_folder(ui->main);
-    tables_choose(ui, &ui->main->t, MAIN_FILES, name);
+    key = name == NULL ? NULL
+                       : main_state_file_key(&(struct main_item){
+                             .name = name,
+                             .group = ui->main->group,
+                             .is_mixed = ui->main->news.is_chosen});
+    tables_choose(ui, &ui->main->t, MAIN_FILES, key);
+    free(key);
 }
 
 /* ---- What is chosen --------------------------------------------------- */
@@ -358,10 +497,13 @@ const char *main_state_group_name(const struct ui *ui)
 
 const char *main_state_file_name(const struct ui *ui)
 {
+    const char *key = ui->main->t.table[MAIN_FILES].key;
+
     if (main_state_is_inside(ui)) {
         return ui->main->folder.self.files->name;
     }
-    return ui->main->t.table[MAIN_FILES].key;
+    return key != NULL && ui->main->news.is_chosen ? strchr(key, '\n') + 1
+                                                   : key;
 }
 
 const struct row_group *main_state_group(const struct ui *ui)
@@ -394,18 +536,6 @@ const struct rows *main_state_peers(const struct ui *ui)
                ? model_rows_of(&ui->model, ROWS_PEERS, ui->main->band.group,
                                ui->main->band.name)
                : &none;
-}
-
-uint64_t main_state_given(const struct ui *ui)
-{
-    const struct rows *r = main_state_peers(ui);
-    uint64_t sum = 0;
-    size_t i;
-
-    for (i = 0; i < r->count; i++) {
-        sum += r->peers[i].total_down;
-    }
-    return sum;
 }
 
 const void *main_state_peer(const struct ui *ui, size_t n)

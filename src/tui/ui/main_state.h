@@ -20,6 +20,8 @@ enum main_pane {
     MAIN_PIECES,
     MAIN_PEERS,
     MAIN_PEOPLE,
+    MAIN_LATELY,
+    MAIN_DAY,
     MAIN_PANES
 };
 
@@ -29,8 +31,9 @@ struct main_item {
     const char *name, *group;
     const struct row_file *file;
     const struct row_transfer *transfer;
-    size_t place; /* of `file` among those of the model */
-    int rank;     /* in a folder: "..", folders, files, whatever the order */
+    size_t place;  /* of `file` among those of the model */
+    int rank;      /* in a folder: "..", folders, files, whatever the order */
+    bool is_mixed; /* in one list with files of other groups */
 };
 
 /* What the files can be sorted by. */
@@ -80,8 +83,22 @@ struct main_look {
     int top, page;    /* lines */
 };
 
+/* The name of "What is new" among the groups; no real one can have it. */
+#define MAIN_NEWS "\n"
+
+/* While it is chosen, the group of the view is that of the chosen file. */
+struct main_news {
+    bool is_chosen;
+    struct row_group row;
+    char name[sizeof MAIN_NEWS];
+    int64_t began;    /* the screen; what was new by then is shown first */
+    char *searched;   /* in all groups, */
+    size_t transfers; /* when there were so many */
+};
+
 struct main_view {
     struct tables t;
+    struct main_news news;
     char *group;         /* whose files are listed; NULL: none */
     struct piecemap map; /* of the band's file */
     struct main_band band;
@@ -102,6 +119,9 @@ void main_state_moved(struct ui *ui, int pane);
 void main_state_update(struct ui *ui);
 
 void main_state_choose_group(struct ui *ui, const char *name);
+/* What is new, or with `text` what has it in its name; false when there is no
+ * such list. */
+bool main_state_choose_news(struct ui *ui, const char *text);
 void main_state_choose_file(struct ui *ui, const char *name);
 
 bool main_state_is_inside(const struct ui *ui); /* a folder */
@@ -118,10 +138,11 @@ const struct main_item *main_state_item(const struct ui *ui);
  * (struct main_item), and the peers of the band's file (tables.h). */
 bool main_state_is_mine(const struct ui *ui, const void *row);
 const void *main_state_file(const struct ui *ui, size_t n);
+const void *main_state_group_row(const struct ui *ui, size_t n);
+char *main_state_file_key(const void *row);
 const void *main_state_peer(const struct ui *ui, size_t n);
 char *main_state_peer_key(const void *row);
 const struct rows *main_state_peers(const struct ui *ui);
-uint64_t main_state_given(const struct ui *ui); /* bytes, by all of them */
 
 /* What is known of the pieces of the band's file; NULL: nothing. */
 const struct event_pieces *main_state_pieces(const struct ui *ui);

@@ -314,10 +314,9 @@ const struct row_transfer *model_transfer(const struct model *m,
     return NULL;
 }
 
-const struct row_file *model_file(const struct model *m, const char *group,
-                                  const char *name)
+static const struct row_file *find_file(const struct rows *r, const char *group,
+                                        const char *name)
 {
-    const struct rows *r = model_rows(m, ROWS_FILES);
     size_t i;
 
     for (i = 0; name != NULL && i < r->count; i++) {
@@ -327,6 +326,16 @@ const struct row_file *model_file(const struct model *m, const char *group,
         }
     }
     return NULL;
+}
+
+const struct row_file *model_file(const struct model *m, const char *group,
+                                  const char *name)
+{
+    const struct row_file *f =
+        find_file(model_rows(m, ROWS_FILES), group, name);
+
+    f = f != NULL ? f : find_file(model_rows(m, ROWS_NEWS), group, name);
+    return f != NULL ? f : find_file(model_rows(m, ROWS_FOUND), group, name);
 }
 
 const struct event_pieces *model_pieces(const struct model *m,

@@ -176,8 +176,9 @@ void panes_tabs(struct ui *ui, struct canvas *c, const char *first)
             x += draw_name(c, x, 0, end - x < PANES_TAB ? end - x : PANES_TAB,
                            role, first);
         } else {
-            x += canvas_text(c, x, 0, end - x, role,
-                             _(p->tab != NULL ? p->tab : p->title));
+            x += canvas_text(
+                c, x, 0, end - x, role,
+                intl_in_context(p->tab != NULL ? p->tab : p->title));
         }
         if (here) {
             canvas_put(c, x++, 0, ']', role);

@@ -49,7 +49,8 @@ enum theme_role rowtext_relation(const struct row_group *g, bool chosen,
         return ROLE_WARNING;
     }
     if (g->requests > 0 && !chosen) {
-        snprintf(out, size, _("%u ask"), g->requests);
+        snprintf(out, size, ngettext("%u asks", "%u ask", g->requests),
+                 g->requests);
         return ROLE_WARNING;
     }
     snprintf(out, size, "%s", rowtext_role(g->role));

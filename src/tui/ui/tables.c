@@ -473,7 +473,8 @@ void tables_fit(struct tables *v, int width, int height)
 
 unsigned tables_contexts(const struct ui *ui)
 {
-    return tables_of(ui)->view->panes[tables_of(ui)->focus].contexts;
+    return tables_of(ui)->view->panes[tables_of(ui)->focus].contexts |
+           tables_of(ui)->contexts;
 }
 
 void tables_unmark(struct ui *ui)

@@ -93,6 +93,7 @@ struct tables {
     bool wide;          /* it had room for longer titles */
     bool alone;         /* only the pane with the focus is shown */
     struct table table[TABLES_MAX];
+    unsigned contexts; /* that hold now, besides those of the pane */
     struct map *marks;
     char *filter;   /* NULL: all */
     bool is_typing; /* keys go into the filter */

@@ -250,6 +250,20 @@ static void show_notice(struct ui *ui, const struct event *e)
     }
 }
 
+/* Who came is worth a moment of the line below, but covers nothing there. */
+static void tell_arrival(struct ui *ui, const struct rows *now)
+{
+    const struct rows *before = model_rows(&ui->model, ROWS_LATELY);
+    const struct row_lately *l = now->lately;
+
+    if (now->kind == ROWS_LATELY && before->kind == ROWS_LATELY &&
+        now->count > 0 && l->kind == LATELY_ONLINE && l->text != NULL &&
+        ui->toast.text == NULL && model_concern(&ui->model) == CONCERN_NONE &&
+        (before->count == 0 || before->lately->time < l->time)) {
+        toast_add(&ui->toast, NOTICE_INFO, l->time, l->text, ui->now_ms);
+    }
+}
+
 /* What an old picture lacks may have come at any time since. */
 static void note_pieces(struct ui *ui, const struct event *e)
 {
@@ -269,6 +283,7 @@ static void note_pieces(struct ui *ui, const struct event *e)
 void ui_event(struct ui *ui, struct event *e)
 {
     record(ui, e);
+    tell_arrival(ui, &e->rows);
     ui->dirty = true;
     ui_send_waiting(ui);
     switch (e->kind) {
@@ -331,6 +346,14 @@ static void send_watch(struct ui *ui)
     c->group = mem_strdup(ui->group);
     c->name = mem_strdup(ui->name);
     c->number = ui->watches_takers ? COMMAND_WATCH_TAKERS : 0;
+    ui_send(ui, c, keep_rows);
+}
+
+void ui_search(struct ui *ui, const char *text)
+{
+    struct command *c = command_new(COMMAND_SEARCH, 0);
+
+    c->text = mem_strdup(text);
     ui_send(ui, c, keep_rows);
 }
 

@@ -288,6 +288,18 @@ const char *wording_age(int64_t seconds, int64_t now, char out[WORDING_MAX])
     return length == 0 ? "" : out + strspn(out, " ");
 }
 
+const char *wording_when(int64_t seconds, int64_t now, char out[WORDING_MAX])
+{
+    struct tm then, today;
+
+    local_time(seconds, &then);
+    local_time(now, &today);
+    if (then.tm_year == today.tm_year && then.tm_yday == today.tm_yday) {
+        return wording_clock(seconds, false, out);
+    }
+    return wording_age(seconds, now - 86400 < seconds ? now + 86400 : now, out);
+}
+
 const char *wording_date(int64_t seconds, char out[WORDING_MAX])
 {
     time_t t = (time_t)seconds;

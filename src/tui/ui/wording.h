@@ -72,6 +72,9 @@ const char *wording_day(int64_t seconds, int64_t now, char out[WORDING_MAX]);
 /* "now", "5 min", "2 h", "Tue", "6 Dec", "2025"; "" of 0. */
 const char *wording_age(int64_t seconds, int64_t now, char out[WORDING_MAX]);
 
+/* The same, but the clock for what was today. */
+const char *wording_when(int64_t seconds, int64_t now, char out[WORDING_MAX]);
+
 /* "2028-01-02" in UTC; "" of 0. */
 const char *wording_date(int64_t seconds, char out[WORDING_MAX]);
 

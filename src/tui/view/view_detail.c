@@ -73,6 +73,9 @@ bool view_detail_choose(struct ui *ui, const char *group, const char *name)
     }
     mem_set_string(&v->group, group);
     mem_set_string(&v->name, name);
+    if (!is_over(ui)) {
+        return true;
+    }
     main_state_choose_group(ui, v->group);
     if (ui->main->t.filter != NULL &&
         !list_matches(v->name, ui->main->t.filter)) {
@@ -179,8 +182,7 @@ static const struct pane panes[DETAIL_PANES] = {
     [DETAIL_ARRIVING] = {.title = N_("Arriving now"),
                          .right = N_("piece, blocks of 16 KiB, peer"),
                          .draw = detail_arriving_draw},
-    [DETAIL_RATES] = {.title = N_("Rates, last 2 minutes"),
-                      .draw = detail_rates_draw},
+    [DETAIL_RATES] = {.title = N_("Speed"), .draw = detail_rates_draw},
 };
 
 static const char *const columns[] = {

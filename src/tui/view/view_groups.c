@@ -174,7 +174,7 @@ static const struct pane panes[GROUPS_PANES] = {
                         .name = offsetof(struct row_member, user),
                         .compare = compare_members,
                         .bold = true},
-    [GROUPS_HISTORY] = {.title = N_("What is new"),
+    [GROUPS_HISTORY] = {.title = N_("Log"),
                         .least = LAYOUT_LARGE,
                         .contexts = ACTION_IN_LOG,
                         .draw = groups_history_draw,
@@ -219,6 +219,15 @@ static const char *const columns[] = {[BY_NAME] = N_("Name"),
 
 /* ---- Layouts ---------------------------------------------------------- */
 
+/* The members get the room while nobody asks. */
+static int members_from(const struct ui *ui, int end)
+{
+    return tables_of(ui)->table[GROUPS_REQUESTS].count > 0 ||
+                   groups_state_role(ui) < GROUP_READER
+               ? 1 + (end - 1) * 48 / 100
+               : 6;
+}
+
 /* Groups at the left, requests and members at the right; on a large screen what
  * the group is and what happened there below. */
 static void draw_full(struct ui *ui, struct canvas *c)
@@ -228,7 +237,7 @@ static void draw_full(struct ui *ui, struct canvas *c)
     int left = c->width >= LAYOUT_WIDE_FROM ? (c->width - 3) * 45 / 117
                                             : (c->width - 3) * 25 / 77;
     int split = large ? bottom - ABOUT_ROWS - 1 : bottom;
-    int middle = 1 + (split - 1) * 48 / 100;
+    int middle = members_from(ui, split);
     int x = left + 1;
 
     if (large) {
@@ -245,7 +254,7 @@ static void draw_full(struct ui *ui, struct canvas *c)
 /* The groups alone, or requests above members. */
 static void draw_narrow(struct ui *ui, struct canvas *c)
 {
-    int bottom = c->height, middle = 1 + (bottom - 1) * 48 / 100;
+    int bottom = c->height, middle = members_from(ui, bottom);
 
     if (tables_has_focus(ui, GROUPS_ALL)) {
         panes_alone(ui, c);
@@ -319,7 +328,9 @@ static void draw_micro(struct ui *ui, struct canvas *c)
     char right[32] = "";
 
     if (v->focus == GROUPS_REQUESTS) {
-        snprintf(right, sizeof(right), _("%u ask"),
+        snprintf(right, sizeof(right),
+                 ngettext("%u asks", "%u ask",
+                          (unsigned)v->table[GROUPS_REQUESTS].count),
                  (unsigned)v->table[GROUPS_REQUESTS].count);
     } else if (v->table[v->focus].count > 0) {
         snprintf(right, sizeof(right), "%d", v->table[v->focus].count);
@@ -337,7 +348,8 @@ static void draw_tiny(struct ui *ui, struct canvas *c)
     if (g == NULL) {
         canvas_text(c, 0, 0, c->width, ROLE_TEXT, "p2ptui");
     } else if (g->requests > 0) {
-        draw_format(c, 0, 0, c->width, ROLE_WARNING, _("%u ask"), g->requests);
+        draw_format(c, 0, 0, c->width, ROLE_WARNING,
+                    ngettext("%u asks", "%u ask", g->requests), g->requests);
     } else {
         draw_name(c, 0, 0, c->width, ROLE_TEXT, g->name);
     }

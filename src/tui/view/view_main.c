@@ -30,6 +30,9 @@ enum {
     MAIN_BAND_LEAST = 7,
     MAIN_LOOK_FROM = 160, /* columns that have room for a look at the right */
     MAIN_ABOUT = 7,       /* rows below that */
+    MAIN_DAY_SMALL = 7,   /* rows, with their titles */
+    MAIN_DAY_LARGE = 9,
+    MAIN_LATELY_LEAST = 5,
 };
 
 /* ---- Order of files --------------------------------------------------- */
@@ -80,7 +83,8 @@ static int compare_items(const void *left, const void *right, int column)
     int order =
         a->rank != b->rank ? a->rank - b->rank : compare_by(column, a, b);
 
-    return order != 0 ? order : list_compare_names(a->name, b->name);
+    order = order != 0 ? order : list_compare_names(a->name, b->name);
+    return order != 0 ? order : text_compare(a->group, b->group);
 }
 
 /* ---- Panes ------------------------------------------------------------ */
@@ -107,7 +111,7 @@ static const char *keys_of_files(const struct ui *ui)
 {
     return main_state_is_inside(ui) || ui->main->look.is_open
                ? "Space d Backspace e / Enter"
-               : "Enter d s Space / p t z";
+               : "Enter d C s Space / p t z";
 }
 
 static bool is_look_away(const struct tables *v)
@@ -120,7 +124,7 @@ static const struct pane panes[MAIN_PANES] = {
                      .least = LAYOUT_STACK,
                      .contexts = ACTION_IN_GROUPS,
                      .draw = main_groups_draw,
-                     .kind = ROWS_GROUPS,
+                     .row = main_state_group_row,
                      .shows = main_state_is_mine,
                      .name = offsetof(struct row_group, name),
                      .bold = true,
@@ -132,6 +136,7 @@ static const struct pane panes[MAIN_PANES] = {
                     .describe = main_files_describe,
                     .row = main_state_file,
                     .name = offsetof(struct main_item, name),
+                    .key = main_state_file_key,
                     .compare = compare_items,
                     .filtered = true,
                     .sorted = true,
@@ -170,6 +175,14 @@ static const struct pane panes[MAIN_PANES] = {
                      .row = main_people_row,
                      .name = offsetof(struct row_member, user),
                      .compare = main_people_compare},
+    [MAIN_LATELY] = {.title = N_("Lately"),
+                     .right = N_("5 Log"),
+                     .opens = '5',
+                     .draw = main_news_lately},
+    [MAIN_DAY] = {.title = N_("Last 24 hours"),
+                  .opens = '2',
+                  .draw = main_news_day,
+                  .describe = main_news_describe_day},
 };
 
 static const char *const columns[] = {[MAIN_BY_NAME] = N_("Name"),
@@ -193,6 +206,13 @@ static void draw_side(struct ui *ui, struct canvas *c, int width, int end)
     const struct table *t = ui->main->t.table;
     int rows = end - 2, groups = t[MAIN_GROUPS].count + 1;
 
+    if (ui->main->t.wide && !ui->main->news.is_chosen && !band_is_open(ui) &&
+        ui->model.tables[ROWS_TRAFFIC] != NULL &&
+        groups + t[MAIN_PEOPLE].count + 2 + MAIN_DAY_SMALL <= rows) {
+        rows -= MAIN_DAY_SMALL;
+        panes_place(ui, MAIN_DAY, c, 0, rows + 3, width, MAIN_DAY_SMALL - 1);
+        draw_vertical(c, width, rows + 2, 1);
+    }
     if (rows < MAIN_PEOPLE_FROM && groups + t[MAIN_PEOPLE].count >= rows) {
         groups = rows;
     } else if (groups + t[MAIN_PEOPLE].count >= rows && groups > rows / 2) {
@@ -268,18 +288,37 @@ static int draw_look(struct ui *ui, struct canvas *c, int end)
     return x;
 }
 
+/* What stands below the new files, from column `x` on; returns its first row.
+ */
+static int draw_below_news(struct ui *ui, struct canvas *c, int x)
+{
+    int end = c->height, width = c->width - x - 1;
+    int y = 4 + ui->main->t.table[MAIN_FILES].count;
+
+    if (c->cells->height >= LAYOUT_TALL_FROM) {
+        end -= MAIN_DAY_LARGE;
+        panes_place(ui, MAIN_DAY, c, x, end + 1, width, MAIN_DAY_LARGE - 1);
+    }
+    y = y < end - MAIN_LATELY_LEAST ? y : end - MAIN_LATELY_LEAST;
+    panes_place(ui, MAIN_LATELY, c, x, y + 1, width, end - y - 1);
+    return y;
+}
+
 /* A narrow screen shows the groups only while one is being chosen. */
 static void draw_panes(struct ui *ui, struct canvas *c)
 {
     const struct tables *v = &ui->main->t;
     bool has_side = v->layout > LAYOUT_NARROW || v->focus == MAIN_GROUPS;
     int x = !has_side ? 0 : (v->wide ? MAIN_SIDE_WIDE : MAIN_SIDE) + 1;
-    int end = draw_band(ui, c);
+    bool tells = ui->main->news.is_chosen && v->filter == NULL &&
+                 !band_is_open(ui) && !main_state_is_inside(ui) &&
+                 !ui->main->look.is_open;
+    int end = tells ? draw_below_news(ui, c, x) : draw_band(ui, c);
 
-    panes_place(ui, MAIN_FILES, c, x, 2, draw_look(ui, c, end) - x - 1,
-                end - 2);
+    panes_place(ui, MAIN_FILES, c, x, 2,
+                (tells ? c->width : draw_look(ui, c, end)) - x - 1, end - 2);
     if (has_side) {
-        draw_side(ui, c, x - 1, end);
+        draw_side(ui, c, x - 1, tells ? c->height : end);
     } else {
         canvas_hit(c, 0, 1, c->width / 2, 1, HIT_LIST, MAIN_GROUPS, HIT_NO_ROW);
     }
@@ -495,6 +534,11 @@ static bool press(struct ui *ui, int key)
     if (key == 'i' && has_no_group(ui)) {
         ui->wants_action = "account.join";
         return true;
+    }
+    if (key == KEY_RETURN && tables_has_focus(ui, MAIN_FILES) &&
+        tables_filtered(ui) != NULL && main_state_item(ui) == NULL &&
+        !main_state_is_inside(ui)) {
+        return main_state_choose_news(ui, tables_filtered(ui));
     }
     return walks(ui, key) || tables_key(ui, key);
 }

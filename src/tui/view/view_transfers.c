@@ -7,10 +7,14 @@
 #include <string.h>
 
 #include "tui/pane/item_draw.h"
+#include "tui/pane/traffic_draw.h"
 #include "tui/pane/transfers_panes.h"
+#include "tui/setting/setting.h"
 #include "tui/terminal/draw.h"
+#include "tui/terminal/key.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/panes.h"
+#include "tui/ui/setup.h"
 #include "tui/ui/tables.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
@@ -20,24 +24,41 @@
 
 enum transfers_sort { BY_STATUS, BY_NAME, BY_GROUP, BY_HAVE, BY_RATE };
 
+enum {
+    GRAPH_LEAST = 6, /* rows, with its legend and its axis */
+    GRAPH_MOST = 14,
+};
+
+struct transfers_view {
+    struct tables t;
+    enum traffic_span span;
+    bool has_span; /* somebody chose it */
+};
+
 /* ---- What belongs where ------------------------------------------------- */
 
-/* Under way, or loaded since the start. */
-static bool is_download(const struct ui *ui, const void *row)
+static bool is_moving(const struct ui *ui, const void *row)
 {
     const struct row_transfer *t = row;
 
     (void)ui;
-    return t->name != NULL && (!transfers_is_done(t) || t->total_down > 0);
+    return t->name != NULL && transfers_pane_of(t) == TRANSFERS_MOVING;
 }
 
-/* Complete and offered, or given while it is loaded. */
-static bool is_shared(const struct ui *ui, const void *row)
+static bool is_next(const struct ui *ui, const void *row)
 {
     const struct row_transfer *t = row;
 
     (void)ui;
-    return t->name != NULL && (t->state == TRANSFER_SHARING || t->total_up > 0);
+    return t->name != NULL && transfers_pane_of(t) == TRANSFERS_NEXT;
+}
+
+static bool is_done(const struct ui *ui, const void *row)
+{
+    const struct row_transfer *t = row;
+
+    (void)ui;
+    return t->name != NULL && transfers_pane_of(t) == TRANSFERS_DONE;
 }
 
 /* ---- Order -------------------------------------------------------------- */
@@ -52,15 +73,28 @@ static double share_of(const struct row_transfer *t)
     return t->have >= t->size ? 1 : (double)t->have / (double)t->size;
 }
 
+/* What needs the user, the queue, what rests; what comes before what goes; the
+ * last that was done. */
+static double rank_of(const struct row_transfer *t)
+{
+    switch (transfers_pane_of(t)) {
+    case TRANSFERS_MOVING:
+        return t->state == TRANSFER_SHARING ? -1 : share_of(t);
+    case TRANSFERS_NEXT:
+        return t->state == TRANSFER_FAILED ? 2
+               : t->place > 0              ? 1.0 / t->place
+                                           : 0;
+    default:
+        return (double)t->finished;
+    }
+}
+
 static int compare_by(int column, const struct row_transfer *a,
                       const struct row_transfer *b)
 {
-    int order;
-
     switch (column) {
     case BY_STATUS:
-        order = transfers_rank(a) - transfers_rank(b);
-        return order != 0 ? order : more_first(share_of(a), share_of(b));
+        return more_first(rank_of(a), rank_of(b));
     case BY_GROUP:
         return text_compare(a->group, b->group);
     case BY_HAVE:
@@ -83,15 +117,6 @@ static int compare_items(const void *left, const void *right, int column)
     return order != 0 ? order : text_compare(a->group, b->group);
 }
 
-static int compare_takers(const void *left, const void *right, int column)
-{
-    const struct row_taker *a = left, *b = right;
-    int order = text_compare(a->user, b->user);
-
-    (void)column;
-    return order != 0 ? order : text_compare(a->name, b->name);
-}
-
 /* ---- The lists ---------------------------------------------------------- */
 
 static char *item_key(const void *row)
@@ -101,49 +126,21 @@ static char *item_key(const void *row)
     return mem_printf("%s\n%s", t->group == NULL ? "" : t->group, t->name);
 }
 
-static char *taker_key(const void *row)
-{
-    const struct row_taker *k = row;
-
-    return mem_printf("%s\n%s\n%s", k->user, k->group, k->name);
-}
-
+#define LIST(words, is_listed, more_contexts)                              \
+    {                                                                      \
+        .title = (words), .contexts = ACTION_IN_FILES | (more_contexts),   \
+        .keys = "p Enter t x Space", .draw = transfers_draw,               \
+        .describe = transfers_describe, .kind = ROWS_TRANSFERS,            \
+        .shows = (is_listed), .name = offsetof(struct row_transfer, name), \
+        .key = item_key, .compare = compare_items, .filtered = true,       \
+        .sorted = true, .marked = true                                     \
+    }
 static const struct pane panes[TRANSFERS_PANES] = {
-    [TRANSFERS_DOWNLOADS] = {.title = N_("Downloads"),
-                             .contexts = ACTION_IN_FILES,
-                             .draw = transfers_draw,
-                             .describe = transfers_describe,
-                             .kind = ROWS_TRANSFERS,
-                             .shows = is_download,
-                             .name = offsetof(struct row_transfer, name),
-                             .key = item_key,
-                             .compare = compare_items,
-                             .filtered = true,
-                             .sorted = true,
-                             .marked = true},
-    [TRANSFERS_SHARING] = {.title = N_("Sharing"),
-                           .contexts = ACTION_IN_FILES,
-                           .draw = transfers_draw,
-                           .describe = transfers_describe,
-                           .kind = ROWS_TRANSFERS,
-                           .shows = is_shared,
-                           .name = offsetof(struct row_transfer, name),
-                           .key = item_key,
-                           .compare = compare_items,
-                           .filtered = true,
-                           .sorted = true,
-                           .marked = true},
-    [TRANSFERS_TAKERS] = {.title = N_("Who takes from you"),
-                          .tab = N_("Takers"),
-                          .contexts = ACTION_IN_TAKERS,
-                          .draw = transfers_draw,
-                          .describe = transfers_describe,
-                          .kind = ROWS_TAKERS,
-                          .name = offsetof(struct row_taker, name),
-                          .key = taker_key,
-                          .compare = compare_takers,
-                          .filtered = true},
+    [TRANSFERS_MOVING] = LIST(N_("Moving"), is_moving, ACTION_IN_TAKERS),
+    [TRANSFERS_NEXT] = LIST(NC_("queue", "Next"), is_next, 0),
+    [TRANSFERS_DONE] = LIST(NC_("transfers", "Done"), is_done, 0),
 };
+#undef LIST
 
 static const char *const columns[] = {
     [BY_STATUS] = N_("Status"), [BY_NAME] = N_("Name"),
@@ -152,23 +149,91 @@ static const char *const columns[] = {
 
 /* ---- Layout ------------------------------------------------------------- */
 
-/* Three panes, one below the other; the downloads get half of the rows. */
-static void draw_three(struct ui *ui, struct canvas *c)
+/* Until one is chosen: the shortest in which something moved. */
+static enum traffic_span span_of(const struct ui *ui)
 {
-    int bottom = c->height;
-    int less = (c->height - 5) / 4;
-    int takers = bottom - less, sharing = takers - 1 - less;
+    const struct transfers_view *v = ui->view_state[VIEW_TRANSFERS];
+    enum traffic_span span = SPAN_MINUTE;
 
-    panes_place(ui, TRANSFERS_DOWNLOADS, c, 0, 2, c->width - 1, sharing - 3);
-    panes_place(ui, TRANSFERS_SHARING, c, 0, sharing, c->width - 1, less);
-    panes_place(ui, TRANSFERS_TAKERS, c, 0, takers, c->width - 1, less);
+    while (span < SPAN_DAY && v->t.table[TRANSFERS_MOVING].count == 0 &&
+           traffic_draw_total(ui, span, false) +
+                   traffic_draw_total(ui, span, true) ==
+               0) {
+        span++;
+    }
+    return v->has_span ? v->span : span;
 }
 
-/* The chosen item of downloads or sharing; NULL: nothing is, or another pane
- * has the focus. */
+static void draw_history(struct ui *ui, struct canvas *c)
+{
+    static const char *const words[SPAN_COUNT] = {N_("minute"), N_("hour"),
+                                                  N_("day"), N_("month")};
+    enum traffic_span span = span_of(ui);
+    struct phrase choice = {0};
+    int x, y = c->height - 1;
+
+    traffic_draw(ui, span, true, c);
+    phrase_sign(&choice, ROLE_KEY, GLYPH_LEFT);
+    for (enum traffic_span s = 0; s < SPAN_COUNT; s++) {
+        if (s == span || tables_of(ui)->layout >= LAYOUT_FULL) {
+            phrase_add(&choice, s == span ? ROLE_TITLE : ROLE_FRAME, " %s ",
+                       _(words[s]));
+        }
+    }
+    phrase_sign(&choice, ROLE_KEY, GLYPH_RIGHT);
+    x = (c->width - choice.width) / 2;
+    phrase_draw(&choice, c, x, y, choice.width);
+    canvas_hit_key(c, x, y, choice.width / 2, KEY_ARROW_LEFT);
+    canvas_hit_key(c, x + choice.width / 2, y, (choice.width + 1) / 2,
+                   KEY_ARROW_RIGHT);
+}
+
+/* Row by row to who has more to show, and then a blank one; returns the rest.
+ */
+static int deal_rows(const struct tables *v, int room, int *rows)
+{
+    for (int blank = 0; blank <= 1; blank++) {
+        for (int before = -1; before != room;) {
+            before = room;
+            for (int p = 0; p < TRANSFERS_PANES && room > 0; p++) {
+                if (rows[p] <
+                    (v->table[p].count > 0 ? v->table[p].count : 1) + blank) {
+                    rows[p]++;
+                    room--;
+                }
+            }
+        }
+    }
+    return room;
+}
+
+static void draw_three(struct ui *ui, struct canvas *c)
+{
+    int rows[TRANSFERS_PANES] = {0}, room = c->height - 1 - TRANSFERS_PANES;
+    int graph = room * 2 / 5 > GRAPH_MOST ? GRAPH_MOST : room * 2 / 5, y = 2;
+    struct canvas history;
+
+    if (graph < GRAPH_LEAST ||
+        settings_on(ui->setup->settings, SETTING_PLAIN)) {
+        graph = 0;
+    }
+    room = deal_rows(tables_of(ui), room - graph, rows);
+    rows[TRANSFERS_DONE] += room;
+    for (int p = 0; p < TRANSFERS_PANES; p++) {
+        panes_place(ui, p, c, 0, y, c->width - 1, rows[p]);
+        y += rows[p] + 1;
+        if (p == TRANSFERS_MOVING && graph > 0) {
+            history =
+                canvas_inside(c, 2, y - 1, c->width - 4, graph - (graph > 10));
+            draw_history(ui, &history);
+            y += graph;
+        }
+    }
+}
+
 static const struct row_transfer *chosen_item(const struct tables *v)
 {
-    return v->focus == TRANSFERS_TAKERS ? NULL : tables_chosen(v, v->focus);
+    return tables_chosen(v, v->focus);
 }
 
 static void draw_stack(struct ui *ui, struct canvas *c)
@@ -226,18 +291,125 @@ static void leave(struct ui *ui)
 
 static void chosen(const struct ui *ui, struct selection *out)
 {
-    const struct tables *v = tables_of(ui);
-    const struct row_transfer *t = chosen_item(v);
-    const struct row_taker *k = tables_chosen(v, TRANSFERS_TAKERS);
+    const struct row_transfer *t = chosen_item(tables_of(ui));
+    const struct row_taker *k;
 
     if (t != NULL) {
+        k = t->state == TRANSFER_SHARING ? transfers_taker(ui, t) : NULL;
         out->group = t->group;
         out->name = t->name;
-    } else if (k != NULL && v->focus == TRANSFERS_TAKERS) {
-        out->group = k->group;
-        out->name = k->name;
-        out->user = k->user;
+        out->user = k != NULL ? k->user : NULL;
     }
+}
+
+/* In full, what its row may have cut. */
+static bool says(const struct ui *ui, enum notice_level *level, char *out,
+                 size_t size)
+{
+    const struct row_transfer *t = chosen_item(tables_of(ui));
+
+    if (t == NULL || t->reason == NULL) {
+        return false;
+    }
+    *level = t->state == TRANSFER_FAILED ? NOTICE_ERROR : NOTICE_INFO;
+    wording_sentence(t->reason, out, size);
+    return true;
+}
+
+/* ---- Three lists as one ------------------------------------------------- */
+
+static void go_to(struct ui *ui, const char *key)
+{
+    struct tables *v = tables_of(ui);
+
+    for (int p = 0; p < TRANSFERS_PANES; p++) {
+        for (int i = 0; i < v->table[p].count; i++) {
+            char *other = item_key(v->table[p].rows[i]);
+
+            if (strcmp(key, other) == 0) {
+                tables_click(ui, p, i, 0);
+            }
+            free(other);
+        }
+    }
+}
+
+/* The choice follows its file, or a second "p" would pause the neighbour. */
+static void update(struct ui *ui)
+{
+    struct tables *v = tables_of(ui);
+    char *key = mem_strdup(v->table[v->focus].key);
+
+    tables_update(ui, v, 0);
+    if (key != NULL && !text_equal(key, v->table[v->focus].key)) {
+        go_to(ui, key);
+    }
+    for (int p = 0; p < TRANSFERS_PANES && chosen_item(v) == NULL; p++) {
+        v->focus = v->table[p].count > 0 ? p : v->focus;
+    }
+    free(key);
+}
+
+static void next_pane(struct ui *ui, int step)
+{
+    int tries = TRANSFERS_PANES;
+
+    do {
+        tables_next_pane(ui, step);
+    } while (chosen_item(tables_of(ui)) == NULL && --tries > 0);
+}
+
+/* Past the end of a list the next one begins. */
+static bool step_out(struct ui *ui, int step)
+{
+    const struct tables *v = tables_of(ui);
+    int row = v->table[v->focus].list.row + step;
+
+    if (row >= 0 && row < v->table[v->focus].count) {
+        return false;
+    }
+    for (int p = v->focus + step; p >= 0 && p < TRANSFERS_PANES; p += step) {
+        if (v->table[p].count > 0) {
+            tables_click(ui, p, step > 0 ? 0 : v->table[p].count - 1, 0);
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool press(struct ui *ui, int key)
+{
+    struct transfers_view *v = ui->view_state[VIEW_TRANSFERS];
+    bool is_longer = key == KEY_ARROW_RIGHT || key == 'l';
+
+    if (is_longer || key == KEY_ARROW_LEFT || key == 'h') {
+        v->span = (span_of(ui) + (is_longer ? 1 : SPAN_COUNT - 1)) % SPAN_COUNT;
+        v->has_span = true;
+        return true;
+    }
+    return ((key == KEY_ARROW_DOWN || key == 'j') && step_out(ui, 1)) ||
+           ((key == KEY_ARROW_UP || key == 'k') && step_out(ui, -1)) ||
+           tables_key(ui, key);
+}
+
+static bool find(struct ui *ui, const char *text, int step)
+{
+    const struct tables *v = tables_of(ui);
+    int p = v->focus, row = v->table[p].list.row + step;
+
+    for (int turn = 0; turn <= TRANSFERS_PANES; turn++) {
+        for (; row >= 0 && row < v->table[p].count; row += step) {
+            const struct row_transfer *t = v->table[p].rows[row];
+
+            if (list_matches(t->name, text)) {
+                tables_click(ui, p, row, 0);
+                return true;
+            }
+        }
+        p = (p + TRANSFERS_PANES + step) % TRANSFERS_PANES;
+        row = step > 0 ? 0 : v->table[p].count - 1;
+    }
+    return false;
 }
 
 /* In the order of the model, whichever list they are in. */
@@ -249,7 +421,7 @@ static bool marked(const struct ui *ui, size_t *cursor, struct selection *out)
         const struct row_transfer *t = &r->transfers[(*cursor)++];
 
         if (t->name != NULL &&
-            tables_is_marked(tables_of(ui), TRANSFERS_DOWNLOADS, t)) {
+            tables_is_marked(tables_of(ui), TRANSFERS_MOVING, t)) {
             out->group = t->group;
             out->name = t->name;
             out->state = t->state;
@@ -261,7 +433,7 @@ static bool marked(const struct ui *ui, size_t *cursor, struct selection *out)
 
 const struct view_ops view_transfers = {
     .name = "transfers",
-    .size = sizeof(struct tables),
+    .size = sizeof(struct transfers_view),
     .panes = panes,
     .pane_count = TRANSFERS_PANES,
     .columns = columns,
@@ -271,6 +443,11 @@ const struct view_ops view_transfers = {
              [LAYOUT_MICRO] = draw_micro,
              [LAYOUT_STACK] = draw_stack,
              [LAYOUT_NARROW] = draw_three},
+    .update = update,
     .chosen = chosen,
+    .says = says,
+    .key = press,
+    .next_pane = next_pane,
+    .find = find,
     .marked = marked,
 };

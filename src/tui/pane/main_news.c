@@ -1,0 +1,115 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "tui/pane/main.h"
+
+#include <stdio.h>
+
+#include "tui/pane/traffic_draw.h"
+#include "tui/terminal/draw.h"
+#include "tui/ui/main_state.h"
+#include "tui/ui/ui.h"
+#include "tui/ui/wording.h"
+#include "util/intl.h"
+#include "util/text.h"
+
+enum { NEWS_DAY = 6 /* columns of "28 Nov" */ };
+
+void main_news_name(const struct ui *ui, struct pane_title *t)
+{
+    const struct main_view *v = ui->main;
+    char day[WORDING_MAX];
+
+    if (v->t.filter != NULL || v->t.is_typing) {
+        snprintf(t->more, sizeof(t->more), "%s", _("in all groups"));
+    } else if (v->t.layout < LAYOUT_NARROW) {
+        snprintf(t->more, sizeof(t->more), "%s", _("What is new"));
+    } else if (v->news.row.visited > 0) {
+        snprintf(t->more, sizeof(t->more), _("new since %s"),
+                 wording_day(v->news.row.visited, ui_wall(ui), day));
+    } else {
+        snprintf(t->more, sizeof(t->more), "%s", _("new to you"));
+    }
+}
+
+static bool still_asks(const struct ui *ui, const struct row_lately *l)
+{
+    const struct rows *r = model_rows(&ui->model, ROWS_REQUESTS);
+
+    for (size_t i = 0; i < r->count && l->kind == LATELY_ASKS; i++) {
+        if (text_equal(r->requests[i].user, l->user) &&
+            text_equal(r->requests[i].group, l->group)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void draw_happened(const struct ui *ui, const struct row_lately *l,
+                          struct canvas *c, int y)
+{
+    static const struct {
+        enum glyph sign;
+        enum theme_role role;
+    } looks[] = {
+        [LATELY_SHARED] = {GLYPH_LIT, ROLE_WARNING},
+        [LATELY_DONE] = {GLYPH_DONE, ROLE_HAVE},
+        [LATELY_TOOK] = {GLYPH_UP, ROLE_OUT},
+        [LATELY_ONLINE] = {GLYPH_LIT, ROLE_HAVE},
+        [LATELY_JOINED] = {GLYPH_DONE, ROLE_HAVE},
+    };
+    int clock = wording_clock_width(false),
+        x = 2 + (clock > NEWS_DAY ? clock : NEWS_DAY);
+    const char *keys = still_asks(ui, l) ? _("r Answer") : "";
+    char when[WORDING_MAX];
+
+    canvas_text(c, 1, y, x - 1, ROLE_FRAME,
+                wording_when(l->time, ui_wall(ui), when));
+    if (l->kind == LATELY_ASKS) {
+        canvas_put(c, x, y, '?', keys[0] != '\0' ? ROLE_WARNING : ROLE_FRAME);
+    } else {
+        canvas_sign(c, x, y, looks[l->kind].sign, looks[l->kind].role);
+    }
+    x += 3;
+    x += draw_cut(c, x, y, c->width - x - cell_width(keys) - 1, ROLE_TEXT,
+                  l->text);
+    draw_keys(c, x + 1, y, keys);
+}
+
+void main_news_lately(struct ui *ui, int pane, struct canvas *c)
+{
+    const struct rows *r = model_rows(&ui->model, ROWS_LATELY);
+
+    (void)pane;
+    for (int y = 0; y < c->height && (size_t)y < r->count; y++) {
+        draw_happened(ui, &r->lately[y], c, y);
+    }
+    if (r->count == 0) {
+        draw_cut(c, 3, 0, c->width - 3, ROLE_FRAME,
+                 _("Nothing has happened yet."));
+    }
+}
+
+/* Large below what is new, else small at the side. */
+void main_news_day(struct ui *ui, int pane, struct canvas *c)
+{
+    struct canvas graph = canvas_inside(c, 1, 0, c->width - 1, c->height);
+
+    (void)pane;
+    if (ui->main->news.is_chosen) {
+        traffic_draw(ui, SPAN_DAY, false, &graph);
+    } else {
+        traffic_draw_spark(ui, false, c, 0);
+        traffic_draw_spark(ui, true, c, 3);
+    }
+    canvas_hit(c, 0, 0, c->width, c->height, HIT_KEY, '2', HIT_NO_ROW);
+}
+
+void main_news_describe_day(const struct ui *ui, int pane, struct pane_title *t)
+{
+    (void)pane;
+    if (ui->main->news.is_chosen) {
+        traffic_draw_totals(ui, SPAN_DAY, &t->after);
+        snprintf(t->right, sizeof(t->right), "2 %s", _("Transfers"));
+    }
+}

@@ -1,0 +1,64 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Somebody comes back, sees what is new in two groups, loads it, marks all as
+seen, and finds a file again. Real programs in a terminal; see screenlib."""
+import os
+
+import steps
+from screenlib import Stage, clientlib, require_tmux
+
+
+def story(lab, alice, screen):
+    screen.wait('What is new +3 new', 'alto.flac .* alice +choir',
+                'alice shared Norway.mkv with films')
+    screen.type('/scores\n')
+    screen.wait('in all groups / scores', 'scores/')
+    screen.keys('Enter')
+    screen.wait('choir › scores/', 'page1.pdf')
+    screen.keys('BSpace')
+    screen.wait('in all groups / scores')
+    screen.leave_dialog('in all groups')
+    screen.keys('*', 'd', '2')
+    screen.wait('✓ Norway.mkv +films .*from alice', '✓ alto.flac +choir',
+                'Last 24 hours +↓ 2.0 MiB')
+    print('ok: what is new comes first, and is loaded from there')
+    screen.keys('1', 'C')
+    screen.wait('Nothing is new')
+    screen.type(':list_files choir\n')
+    screen.wait('Files choir', 'alice has it too')
+    alice.do('share %s choir' % clientlib.make_file(lab.path('bass.flac'), 99))
+    clientlib.check('nobody online' not in screen.wait('● bass.flac'),
+                    'who has just shared a file has it')
+    screen.wait('choir +1 new')
+    screen.type('/norw')
+    screen.wait('Enter looks in all groups')
+    screen.keys('Enter')
+    screen.wait('in all groups / norw', 'Norway.mkv .* films +✓')
+    screen.wait('1 new', gone=True)
+    print('ok: found in another group, and the one that was left is seen')
+
+
+def main():
+    with clientlib.Lab() as lab, Stage(lab) as stage:
+        alice = lab.member('alice', 'films')
+        bob = lab.member('bob', 'films', alice)
+        alice.do('create_group choir')
+        bob.do('join_group choir')
+        alice.do('accept_request choir bob')
+        bob.stop()
+        for name, group in (('Norway.mkv', 'films'), ('alto.flac', 'choir')):
+            path = clientlib.make_file(lab.path(name), 1 << 20)
+            alice.do('share %s %s' % (path, group))
+        os.mkdir(lab.path('scores'))
+        clientlib.make_file(lab.path('scores/page1.pdf'), 99)
+        alice.do('share %s choir' % lab.path('scores'))
+        screen = stage.screen('bob', size=(120, 36), options=(
+            '--config', lab.config, '--state-dir', bob.state,
+            '-l', '127.0.0.1:0', *lab.tracker_options()))
+        story(lab, alice, screen)
+        steps.quit_all(screen)
+
+
+if __name__ == '__main__':
+    require_tmux()
+    clientlib.run(main)
