@@ -15,7 +15,7 @@ def main():
     worst = burst = 0
     with Lab() as lab:
         for what, takers, wanted in cases(lab, K * int((sys.argv + [256])[1])):
-            rates(takers, 2)  # what was asked for before still comes
+            rates(takers, 4)  # what was asked for before still comes
             got, peak = rates(takers, 10)
             limit = sum(wanted.values())
             errors = [got[key] / wanted[key] - 1 for key in wanted]

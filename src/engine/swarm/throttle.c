@@ -182,14 +182,15 @@ static void wake_followers(struct throttle *t, struct throttle_lead *l)
     }
 }
 
-/* What it gets says nothing of the line then. */
-static bool is_at_own_limit(const struct member *m)
+/* Else what it gets says nothing of what the others may have. */
+static bool waits_for_line(const struct member *m)
 {
     const struct valve *v = valve_of(m, SPEED_DOWN);
     const struct valve_account *a =
         v != NULL ? valve_tightest(v, user_of(m)) : NULL;
 
-    return a != NULL && a->wait.percent >= STOPWATCH_MOSTLY;
+    return peer_requests(m->peer) > 0 &&
+           (a == NULL || a->wait.percent < STOPWATCH_MOSTLY);
 }
 
 void throttle_came(struct member *m, uint64_t bytes)
@@ -198,7 +199,7 @@ void throttle_came(struct member *m, uint64_t bytes)
     struct throttle *t = s->throttle.owner;
     struct throttle_lead *l;
 
-    if (s->throttle.priority <= 1 || is_at_own_limit(m)) {
+    if (s->throttle.priority <= 1) {
         return;
     }
     l = map_get_text(t->leads, user_of(m));
@@ -207,8 +208,9 @@ void throttle_came(struct member *m, uint64_t bytes)
         (void)map_put_text(t->leads, user_of(m), l);
     }
     if (!leads(l) || l->swarm == s ||
-        l->swarm->throttle.priority < s->throttle.priority) {
-        l->swarm = s;
+        (l->swarm->throttle.priority < s->throttle.priority &&
+         waits_for_line(m))) {
+        l->swarm = waits_for_line(m) ? s : NULL;
         l->progress += bytes / s->throttle.priority;
         l->until_ms = loop_now_ms(s->loop) + THROTTLE_LEAD_MS;
         wake_followers(t, l);
