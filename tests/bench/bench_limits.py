@@ -7,8 +7,25 @@ import os
 import sys
 
 sys.path.insert(0, os.path.join(os.path.dirname(__file__), '../system'))
+import netlab
 from clientlib import Lab, check, run
-from limitlib import K, cases, rates
+from limitlib import K, M, begin, cases, rates, share
+
+
+def on_a_full_line():
+    """Priorities where nobody has set a limit."""
+    with netlab.Net() as net, Lab(net.host('t')) as lab:
+        alice = lab.member('alice', 'lab', host=net.host('alice', up=8000, delay=20))
+        bob = lab.member('bob', 'lab', alice, host=net.host('bob'))
+        for name in 'ab':
+            share(alice, name, 64 * M)
+        bob.do('priority lab a 3')
+        begin(bob, 'a', 'b')
+        rates([bob], 4)
+        got, _ = rates([bob], 10)
+        ratio = got['bob:a'] / got['bob:b']
+        check(2.7 < ratio < 3.3, '3 : 1 on a full line gives %.2f : 1' % ratio)
+        check(bob.do('why lab a')['cause'] == 'none', 'the line is no cause')
 
 
 def main():
@@ -27,6 +44,8 @@ def main():
             burst = max(burst, peak / limit - 1)
     check(worst <= 0.05, 'all are within 5 %')
     check(burst <= 0.25, 'there is no burst')
+    if os.geteuid() == 0:
+        on_a_full_line()
 
 
 run(main)

@@ -220,6 +220,7 @@ static void check_load(const uint8_t *data, size_t size)
     REQUIRE(peermsg_put_load(&b, 7, &x) == 0);
     REQUIRE(peermsg_read_load(buf_head(&b) + 6, buf_length(&b) - 6, &y) == 0);
     REQUIRE(x.queue == y.queue && x.rate == y.rate && x.slots == y.slots);
+    REQUIRE(x.limit == y.limit && x.held == y.held && x.held <= 100);
     buf_close(&b);
 }
 

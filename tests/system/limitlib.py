@@ -66,7 +66,7 @@ def cases(lab, unit):
     bob.do('join_group other')
     alice.do('accept_request other bob')
     for name, group in ('a', 'lab'), ('b', 'other'), ('c', 'lab'):
-        share(alice, name, 400 * unit, group)
+        share(alice, name, 600 * unit, group)
     alice.do('limit up 64K')
     begin(carol, 'c')
     wait_for(lambda: carol.transfer('c')['total_down'] > 0, 'a first block')

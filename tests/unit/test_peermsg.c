@@ -763,17 +763,20 @@ static void peermsg_extension_handshake_refused(void **state)
 static void peermsg_load_golden(void **state)
 {
     struct fixture *f = *state;
-    static const char golden[] = "d5:queuei131072e4:ratei625000e5:slotsi3ee";
+    static const char golden[] =
+        "d4:heldi99e5:limiti1024e5:queuei131072e4:ratei625000e5:slotsi3ee";
     static const char *const bad[] = {
         "",
         "le",
         "de",
+        "d5:limiti1e5:queuei1e4:ratei1e5:slotsi1ee",
+        "d4:heldi101e5:limiti1e5:queuei1e4:ratei1e5:slotsi1ee",
         "d5:queuei1e4:ratei1ee",
         "d5:queuei-1e4:ratei1e5:slotsi1ee",
         "d5:queue1:14:ratei1e5:slotsi1ee",
         "d5:queuei1e4:ratei9007199254740992e5:slotsi1ee",
     };
-    struct peermsg_load ours = {131072, 625000, 3}, theirs = {0};
+    struct peermsg_load ours = {131072, 625000, 3, 1024, 99}, theirs = {0};
     struct peermsg m;
 
     assert_int_equal(peermsg_put_load(&f->b, 5, &ours), 0);

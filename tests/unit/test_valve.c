@@ -46,9 +46,11 @@ static void run(const struct budget_rule rules[2], int64_t ms, int step_ms,
                    UINT32_MAX);
     }
     for (int64_t now = 60000; now <= 60000 + ms;) {
-        bool again = take_turn(&f[0], now);
+        /* Timers run in the order in which they were due. */
+        int first = valve_due_ms(&f[1].valve) < valve_due_ms(&f[0].valve);
+        bool again = take_turn(&f[first], now);
 
-        now += take_turn(&f[1], now) || again ? 0 : step_ms;
+        now += take_turn(&f[1 - first], now) || again ? 0 : step_ms;
     }
     for (int i = 0; i < 2; i++) {
         bytes[i] = f[i].bytes;
@@ -88,9 +90,19 @@ static void allow_the_rest_to_others(void **state)
                  MIB, 9 * MIB);
     assert_rates((struct budget_rule[]){all, {.name = b, .speed.rate = MIB}},
                  9 * MIB, MIB);
-    assert_rates(
-        (struct budget_rule[]){all, {.name = b, .speed.rate = 8 * MIB}},
-        5 * MIB, 5 * MIB);
+}
+
+/* With a loop that is later than a portion lasts, it would get a little less.
+ */
+static void allow_its_share_below_own_limit(void **state)
+{
+    uint64_t bytes[2];
+
+    (void)state;
+    run((struct budget_rule[]){{.speed.rate = 10 * MIB},
+                               {.name = b, .speed.rate = 8 * MIB}},
+        10000, 10, bytes);
+    assert_in_range(bytes[1], 49 * MIB, 52 * MIB);
 }
 
 static void allow_no_burst_after_rest(void **state)
@@ -99,7 +111,7 @@ static void allow_no_burst_after_rest(void **state)
 
     (void)state;
     run((struct budget_rule[2]){{.speed.rate = MIB}}, 1000, 1, bytes);
-    assert_in_range(bytes[0] + bytes[1], MIB, MIB + MIB / 4);
+    assert_in_range(bytes[0] + bytes[1], MIB - MIB / 20, MIB + MIB / 20);
 }
 
 static void close_gives_back(void **state)
@@ -160,6 +172,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(allow_by_priority),
         cmocka_unit_test(allow_the_rest_to_others),
+        cmocka_unit_test(allow_its_share_below_own_limit),
         cmocka_unit_test(allow_no_burst_after_rest),
         cmocka_unit_test(close_gives_back),
         cmocka_unit_test(due_never_without_limit),

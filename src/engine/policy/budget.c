@@ -112,6 +112,9 @@ int64_t budget_book(struct budget_bucket *k, int64_t bytes, int64_t now_ms)
 
     do {
         begin = booked > earliest ? booked : earliest;
+        if (earliest - booked > BUDGET_REST_MS * INT64_C(1000)) {
+            begin = now_ms * 1000 - block;
+        }
     } while (!atomic_compare_exchange_weak(&k->booked_us, &booked,
                                            begin + cost_us(k, bytes)));
     return begin / 1000;

@@ -23,6 +23,7 @@ enum {
     /* So much unused time, or that of a block, can be booked afterwards: it
      * makes up for late timers, and is the largest burst. */
     BUDGET_SLACK_MS = 200,
+    BUDGET_REST_MS = 500, /* unused beyond that: nobody was late, it rested */
 };
 
 /* A limit, or else a priority. NULL stands for any. */

@@ -164,16 +164,18 @@ static int draw_limit(const struct ui *ui, struct canvas *c, int x, int y,
     char text[SPEED_TEXT];
     int begin = x;
 
-    canvas_sign(c, x, y, d == SPEED_UP ? GLYPH_UP : GLYPH_DOWN, ROLE_TEXT);
+    (void)units_rate(s->rate, text);
+    canvas_sign(c, x, y, d == SPEED_UP ? GLYPH_UP : GLYPH_DOWN,
+                d == SPEED_UP ? ROLE_OUT : ROLE_HAVE);
     x += 2;
     if (is_chosen) {
-        x += draw_arrow(c, x, y, GLYPH_LEFT, KEY_ARROW_LEFT);
+        x += draw_arrow(c, x, y, GLYPH_OUT_OF, KEY_ARROW_LEFT);
         canvas_cursor(c, x, y, false);
     }
     x += 1 + canvas_text(c, x, y, c->width, is_chosen ? ROLE_KEY : ROLE_TEXT,
-                         s->rate > 0 ? units_rate(s->rate, text) : _("none"));
+                         s->rate > 0 ? units_round(text) : _("none"));
     if (is_chosen) {
-        x += draw_arrow(c, x, y, GLYPH_RIGHT, KEY_ARROW_RIGHT);
+        x += draw_arrow(c, x, y, GLYPH_INTO, KEY_ARROW_RIGHT);
     } else {
         canvas_hit_key(c, begin, y, x - begin, KEY_TAB);
     }
@@ -202,7 +204,7 @@ void limitline_draw(const struct ui *ui, struct canvas *c, int y)
     x = draw_limit(ui, c, x, y, SPEED_DOWN);
     x = draw_limit(ui, c, x, y, SPEED_UP);
     if (is_wide && measured(ui) > 0) {
-        (void)draw_format(c, x, y, c->width - x, ROLE_TEXT, _("of %s measured"),
-                          units_rate(measured(ui), rate));
+        (void)draw_format(c, x, y, c->width - x, ROLE_FRAME,
+                          _("of %s measured"), units_rate(measured(ui), rate));
     }
 }

@@ -195,7 +195,7 @@ static const struct setting table[SETTING_COUNT] = {
         N_("The others wait in a queue, but for small ones. 0: none waits."),
         NULL, SECTION_LIMITS, SETTING_NUMBER, 0, 1000, true},
     [SETTING_DSCP] = {
-        "limit.dscp", NULL, "0", N_("Mark of packets"), "DSCP",
+        "limit.dscp", NULL, "0", N_("Mark of packets (DSCP)"), "",
         N_("1 or 8 asks routers to let all other traffic go first. 0: no mark."),
         NULL, SECTION_LIMITS, SETTING_NUMBER, 0, 63, false},
 
