@@ -40,6 +40,10 @@ SHAPES = {
     'narrow': dict(mb=1, givers=10, takers=1, up=5000, down=128, cable=dict(delay=5)),
     'rough': dict(mb=20, takers=4, up=20000,
                   cable=dict(delay=50, jitter=25, loss=2.5, disorder=5)),
+    # Half are behind routers, the giver behind one that none of those can meet.
+    # The tracker would relay it all; it fails when that is a tenth.
+    'routers': dict(mb=10, takers=19, up=5000, routers={
+        'g0': 'symmetric', **{'m%d' % i: 'port' for i in range(0, 18, 2)}}),
     # So many programs, or for so long: only when they are named. Two cores carry
     # about 25 MB/s between 200 members.
     '20x05': dict(mb=2, takers=19, up=500, is_big=True),
@@ -90,7 +94,8 @@ class Lines(netlab.Net):
     def order(self, line):
         port, up = line.split()[1:]
         host = next(h for h in self.hosts if h.port == port)
-        netlab.run('tc', '-n', host.space, 'qdisc', 'replace', 'dev', 'eth0', 'root',
+        device = 'wan0' if isinstance(host, netlab.Router) else 'eth0'
+        netlab.run('tc', '-n', host.space, 'qdisc', 'replace', 'dev', device, 'root',
                    'tbf', 'rate', '%dkbit' % (int(up.split('=')[1]) or 10000000),
                    'burst', '16kb', 'latency', '%dms' % QUEUE_MS)
 
@@ -122,7 +127,12 @@ def plain_tcp(giver, taker, size):
 
 
 def member(lab, net, name, owner, shape, up):
-    host = net.host(name, up=up, **shape.get('cable', {}))
+    kind = shape.get('routers', {}).get(name)
+    if kind:
+        host = net.host(name, behind=net.router('r' + name, kind, up=up))
+        host.ip('-6', 'addr', 'flush', 'dev', 'eth0')
+    else:
+        host = net.host(name, up=up, **shape.get('cable', {}))
     return lab.member(name, 'lab', owner, host=host), host
 
 
@@ -137,7 +147,8 @@ def left_home(host):
 def measure(name, shape):
     size = shape['mb'] * 1000000
     make_net = netlab.Net if 'cable' in shape else Lines
-    with make_net() as net, clientlib.Lab(net.host('t')) as lab:
+    options = ['--relay', '100M'] if 'routers' in shape else []
+    with make_net() as net, clientlib.Lab(net.host('t'), options) as lab:
         source = make_file(lab.path('data'), size)
         expected = sha256(source)
         first, first_host = member(lab, net, 'g0', None, shape,
@@ -167,6 +178,7 @@ def measure(name, shape):
         if slow:
             clientlib.wait_for(lambda: sent(first) > 0, 'the slow ones to begin')
         given = sent(first)
+        relayed = left_home(lab.host)  # with all else that the tracker says
         said = sum(left_home(host) for host in hosts)
         start = time.monotonic()
         for taker in takers:
@@ -193,6 +205,9 @@ def measure(name, shape):
                 % (name, max(ends), max(ends) / ideal(shape), twice, worst, copies,
                    100 * (said / gave - 1)))
         print(line, flush=True)
+        if 'routers' in shape:
+            relayed = 100 * (left_home(lab.host) - relayed) / (size * len(takers))
+            clientlib.check(relayed < 10, 'all have it; %.1f %% were relayed' % relayed)
 
 
 def compare(name, path):

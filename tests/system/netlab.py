@@ -160,21 +160,26 @@ class Host:
 
 
 class Router(Host):
-    """A home's router: it hides the hosts behind it, one /24 and one /64."""
+    """A home's router: it hides the hosts behind it, one /24 and one /64.
+    It may stand `behind` another one, that of a carrier; then IPv6 ends there."""
 
-    def __init__(self, net, name, number, kind):
+    def __init__(self, net, name, number, kind, behind, block):
         super().__init__(net, name, number)
         self.inside = 1  # the last number given to a host
-        net.join(self, 'wan0')
+        self.block = '%s.%d.' % (block, number)
+        if behind is None:
+            net.join(self, 'wan0')
+        else:
+            behind.connect(self, 'wan0')
         self.ip('link', 'add', 'lan0', 'type', 'bridge')
         self.ip('link', 'set', 'lan0', 'up')
-        self.ip('addr', 'add', '192.168.%d.1/24' % number, 'dev', 'lan0')
+        self.ip('addr', 'add', self.block + '1/24', 'dev', 'lan0')
         self.ip('-6', 'addr', 'add', '2001:db8:%d::1/64' % number, 'dev', 'lan0', 'nodad')
         self.run('sysctl', '-qw', 'net.ipv4.ip_forward=1',
                  'net.ipv6.conf.all.forwarding=1')
         pre, mode = KINDS[kind]
         self.run('nft', '-f', '-',
-                 input=RULES % (pre % ('192.168.%d.2' % number) if pre else '', mode))
+                 input=RULES % (pre % (self.block + '2') if pre else '', mode))
 
     def open_ports(self, directory, pmp='yes', upnp='yes', rule='allow'):
         """Run miniupnpd, as many real routers do. Returns its process."""
@@ -207,17 +212,17 @@ class Router(Host):
         self.address = '11.78.0.%d' % number
         self.ip('addr', 'add', self.address + '/24', 'dev', 'wan0')
 
-    def connect(self, host):
+    def connect(self, host, name='eth0'):
         """A cable of the house, as fast as it gets."""
         self.inside += 1
         device = '%s-%d-%d' % (self.net.prefix, self.number, self.inside)
-        self.ip('link', 'add', device, 'type', 'veth', 'peer', 'name', 'eth0',
+        self.ip('link', 'add', device, 'type', 'veth', 'peer', 'name', name,
                 'netns', host.space)
         self.ip('link', 'set', device, 'master', 'lan0', 'up')
-        host.ip('link', 'set', 'eth0', 'up')
-        host.own('192.168.%d.%d' % (self.number, self.inside),
-                 '2001:db8:%d::%d' % (self.number, self.inside))
-        host.ip('route', 'add', 'default', 'via', '192.168.%d.1' % self.number)
+        host.ip('link', 'set', name, 'up')
+        host.own(self.block + str(self.inside),
+                 '2001:db8:%d::%d' % (self.number, self.inside), name)
+        host.ip('route', 'add', 'default', 'via', self.block + '1')
         host.ip('-6', 'route', 'add', 'default', 'via', '2001:db8:%d::1' % self.number)
 
 
@@ -268,7 +273,7 @@ class Net:
         for other in self.hosts:
             # The internet knows the way to the IPv6 networks of homes.
             for a, b in ((host, other), (other, host)):
-                if a is not b and isinstance(a, Router) and b.port:
+                if a is not b and isinstance(a, Router) and a.port and b.port:
                     b.ip('-6', 'route', 'replace', '2001:db8:%d::/64' % a.number,
                          'via', a.address6)
 
@@ -282,8 +287,8 @@ class Net:
                 host.cable(**cable)
         return host
 
-    def router(self, name, kind='port', **cable):
-        router = Router(self, name, len(self.hosts) + 1, kind)
+    def router(self, name, kind='port', behind=None, block='192.168', **cable):
+        router = Router(self, name, len(self.hosts) + 1, kind, behind, block)
         if cable:
             router.cable(**cable)
         return router
