@@ -187,9 +187,25 @@ static void trunk_takes_turns(void **state)
     await(p, &takers[0].got, RUNS * RUN + 1);
     assert_int_equal(takers[0].last, 'z');
     assert_int_equal(takers[2].all_then, 2 * RUN + 1);
-    assert_int_equal(takers[1].all_then, 4 * RUN + 1);
+    assert_int_equal(takers[1].all_then, 3 * RUN + 1);
     assert_int_equal(p->released, RUNS + 1);
     assert_int_equal(conn_queued(givers[0].conn), 0);
+    pair_free(p);
+}
+
+static void trunk_shares_by_bytes(void **state)
+{
+    struct pair *p = pair_new(2);
+
+    (void)state;
+    give(p, 0, RUNS);
+    for (int i = 0; i < 4 * RUNS; i++) {
+        conn_write_take(p->ends[CALLED][1].conn, zeros, RUN / 4, count_up,
+                        &p->released);
+    }
+    await(p, &p->all, 2 * RUNS * RUN);
+    assert_true(p->ends[CALLER][0].all_then > p->all - 4 * RUN);
+    assert_true(p->ends[CALLER][1].all_then > p->all - 4 * RUN);
     pair_free(p);
 }
 
@@ -273,6 +289,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(trunk_takes_turns),
+        cmocka_unit_test(trunk_shares_by_bytes),
         cmocka_unit_test(trunk_outlives_channel),
         cmocka_unit_test(trunk_cut_with_channel),
         cmocka_unit_test(trunk_bounds_channels),

@@ -25,6 +25,7 @@ enum {
     FRAME_MAX = 0xffffff,
     HELLO_MIN = TRUNK_ID + 1, /* and the way; a name may follow */
     HELLO_MAX = HELLO_MIN + WAY_NAME - 1,
+    TURN_BYTES = 16384,
     LEAVING_MAX = 2,     /* lent chunks at the carrier: one goes, one is next */
     OPENS_PER_TURN = 32, /* then others on the loop come first */
 };
@@ -47,8 +48,9 @@ struct channel {
     uint32_t number;
     TAILQ_ENTRY(channel) turn, written;
     STAILQ_HEAD(, chunk) chunks; /* not empty: it is in the trunk's `turns` */
-    size_t waiting;              /* bytes in them */
-    size_t backlog;              /* memory of the copies among them */
+    size_t ahead;    /* bytes of its last run that it has not sat out */
+    size_t waiting;  /* bytes in them */
+    size_t backlog;  /* memory of the copies among them */
     size_t given;    /* to the carrier, since that had nothing of ours */
     uint64_t end_at; /* the trunk's `given` after our last frame */
     bool is_known;   /* to the other side */
@@ -276,12 +278,29 @@ static void on_left(void *arg)
     chunk_free(k);
 }
 
+/* Who sent a long run sits out. Runs grow with an item's rate, so with equal
+ * turns the one that is ahead would stay so. */
+static struct channel *whose_turn(struct trunk *t)
+{
+    for (;;) {
+        struct channel *c = TAILQ_FIRST(&t->turns);
+        const struct chunk *k = STAILQ_FIRST(&c->chunks);
+
+        if (c->ahead < 2 * TURN_BYTES || k->data == k->copy) {
+            return c;
+        }
+        c->ahead -= TURN_BYTES;
+        TAILQ_REMOVE(&t->turns, c, turn);
+        TAILQ_INSERT_TAIL(&t->turns, c, turn);
+    }
+}
+
 /* A turn is one lent chunk, and the copies that follow it. */
 static void give_turns(struct trunk *t)
 {
     while (t->leaving < LEAVING_MAX && !TAILQ_EMPTY(&t->turns) &&
            conn_takes_writes(t->carrier)) {
-        struct channel *c = TAILQ_FIRST(&t->turns);
+        struct channel *c = whose_turn(t);
         struct chunk *k = take_chunk(c);
         const struct chunk *next = STAILQ_FIRST(&c->chunks);
 
@@ -298,6 +317,7 @@ static void give_turns(struct trunk *t)
             t->backlog -= sizeof *k + k->size;
             free(k);
         } else {
+            c->ahead = k->size;
             t->leaving++;
             conn_write_take(t->carrier, k->data, k->size, on_left, k);
         }
