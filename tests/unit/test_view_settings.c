@@ -212,7 +212,7 @@ static void settings_view_sections(void **state)
     shows(f, "━ Downloads");
     free(stage_draw(&f->s, 40, 12));
     stage_key(&f->s, KEY_TAB);
-    shows(f, "━ Network");
+    shows(f, "━ Speed limits");
     free(stage_draw(&f->s, 40, 12));
     stage_key(&f->s, KEY_BACK_TAB);
     stage_key(&f->s, KEY_BACK_TAB);
@@ -245,7 +245,7 @@ static void settings_view_answers_to_the_mouse(void **state)
 
     stage_type(s, "6");
     free(stage_draw(s, 80, 24));
-    screen_click(s->screen, &s->cells, 4, 5, s->now_ms); /* Network */
+    screen_click(s->screen, &s->cells, 4, 6, s->now_ms); /* Network */
     shows(f, "━ Settings");
     shows(f, "Listen on");
     screen_click(s->screen, &s->cells, 4, 2, s->now_ms); /* Look */
