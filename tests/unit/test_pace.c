@@ -376,9 +376,24 @@ static void pace_heeds_what_peers_tell(void **state)
     assert_true(pace_due_ms(p, PACE_BLOCK, l->now) >= measured / PACE_TRUST);
 }
 
+static void pace_held_does_not_grow(void **state)
+{
+    struct pace p;
+
+    (void)state;
+    pace_init(&p);
+    for (int64_t now = 0; now < 60000; now += 100) {
+        pace_ask(&p, PACE_BLOCK, now);
+        pace_came(&p, PACE_BLOCK, 10, now + 10);
+        pace_held(&p);
+    }
+    assert_int_equal(pace_want(&p), PACE_UNTRIED);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(pace_held_does_not_grow),
         cmocka_unit_test(pace_fits_the_line),
         cmocka_unit_test(pace_starts_fast),
         cmocka_unit_test(pace_keeps_up_with_tcp),

@@ -81,6 +81,13 @@ void pace_refused(struct pace *p, uint64_t bytes, int64_t now_ms)
     p->moved_ms = now_ms;
 }
 
+void pace_held(struct pace *p)
+{
+    uint64_t most = 2 * pace_under_way(p) + PACE_UNTRIED;
+
+    p->grown = p->grown < most ? p->grown : (uint32_t)most;
+}
+
 uint32_t pace_want(const struct pace *p)
 {
     double want = p->grown > 0 ? p->grown : justified(p);

@@ -21,6 +21,7 @@ enum {
     PACE_START = 4 * PACE_BLOCK, /* under way at a peer nobody knows yet */
     PACE_LEAST = 3 * PACE_BLOCK, /* one comes, one waits, one is asked for */
     PACE_GROWTH = 2,             /* more for each byte that came, at first */
+    PACE_UNTRIED = 64 * PACE_BLOCK,
     PACE_MOST = 1024 * PACE_BLOCK,
     PACE_AHEAD_MS = 1000, /* to send without hearing from us */
     PACE_SAMPLE_MS = 50,  /* shorter measurements are noise */
@@ -51,6 +52,9 @@ void pace_init(struct pace *p);
 void pace_ask(struct pace *p, uint64_t bytes, int64_t now_ms);
 void pace_came(struct pace *p, uint64_t bytes, uint32_t rtt_ms, int64_t now_ms);
 void pace_refused(struct pace *p, uint64_t bytes, int64_t now_ms);
+
+/* Less is asked for than it wants: quick answers prove little of its line. */
+void pace_held(struct pace *p);
 
 /* What the peer says of itself: bytes due to all its takers, bytes per second.
  */

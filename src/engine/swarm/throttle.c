@@ -262,7 +262,12 @@ uint32_t throttle_window(const struct member *m, uint32_t blocks)
 
 size_t throttle_may_ask(struct member *m, size_t blocks)
 {
-    return follow(m, allow(m, SPEED_DOWN, blocks));
+    size_t allowed = follow(m, allow(m, SPEED_DOWN, blocks));
+
+    if (allowed < blocks) {
+        pace_held(&m->pace);
+    }
+    return allowed;
 }
 
 void throttle_asked(struct member *m, uint64_t bytes)
