@@ -2,12 +2,14 @@
 # SPDX-License-Identifier: MIT
 """Waiting for the disk is for the workers: a sync on a loop would hold every
 other transfer. Needs strace, and to be allowed to use it."""
+import glob
+import os
 import re
 import shutil
 import subprocess
 import sys
 
-from clientlib import Lab, check, make_file, run
+from clientlib import Lab, check, make_file, run, sha256
 
 
 def syncs_of(lab, member, *commands):
@@ -39,6 +41,31 @@ def only_workers_sync(lab, member, *commands):
           % (member.name, len(syncs), wrong))
 
 
+def small_file(lab, giver, taker):
+    """People load thousands. It needs no journal to come through a kill."""
+    path = make_file(lab.path('small'), 16384)
+    giver.do('upload_file %s club' % path)
+    syncs = [call for _, call in syncs_of(lab, taker, 'download_file club small')
+             if '/items' in call or taker.home in call]
+    check(len(syncs) <= 11, 'a small file waits for the disk %d times' % len(syncs))
+    record, = glob.glob(taker.state + '/items/*/item')
+    here = taker.home + '/small'
+    for moment in 'writing', 'renaming', 'recording':
+        taker.kill()
+        with open(record) as f:
+            text = f.read()
+        with open(record, 'w') as f:
+            f.write(text.replace('complete = yes', 'complete = no'))
+        if moment != 'recording':
+            os.rename(here, here + '.part')
+        if moment == 'writing':
+            make_file(here + '.part', 16384, seed=2)
+        taker.start()
+        taker.do('download_file club small')
+        check(sha256(here) == sha256(path), 'whole, when killed before ' + moment)
+        giver.stop()  # from now on all is here
+
+
 def main():
     if shutil.which('strace') is None:
         print('strace is not installed')
@@ -50,6 +77,7 @@ def main():
         only_workers_sync(lab, giver, 'upload_file %s club' % path)
         only_workers_sync(lab, taker, 'download_file club data',
                           'stop_share club data', 'remove club data')
+        small_file(lab, giver, taker)
 
 
 run(main)

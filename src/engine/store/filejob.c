@@ -284,6 +284,9 @@ static int read_journal(struct opening *o)
     int rv = journal_open(path, m->hash, m->piece_count, o->result.verified,
                           doubtful, &j, &o->result.err);
 
+    if (m->piece_count == JOURNAL_NEEDLESS) {
+        bitfield_set_all(doubtful);
+    }
     if (rv == 0) {
         rv = doubt_damaged(o, written_ns, doubtful);
     }

@@ -226,9 +226,8 @@ static uint8_t *format_stamps(const struct item_record *r, size_t *size)
 typedef int (*file_writer)(const char *path, const void *data, size_t size,
                            mode_t mode);
 
-/* A new file that the system puts on the disk when it likes. */
-static int write_unsynced(const char *path, const void *data, size_t size,
-                          mode_t mode)
+static int write_new(const char *path, const void *data, size_t size,
+                     mode_t mode, bool is_synced)
 {
     int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
     int rv;
@@ -237,7 +236,24 @@ static int write_unsynced(const char *path, const void *data, size_t size,
         return err_from_errno(errno);
     }
     rv = fd_write_all(fd, data, size);
+    if (rv == 0 && is_synced && fsync(fd) < 0) {
+        rv = err_from_errno(errno);
+    }
     return close(fd) < 0 && rv == 0 ? err_from_errno(errno) : rv;
+}
+
+/* A new file that the system puts on the disk when it likes. */
+static int write_unsynced(const char *path, const void *data, size_t size,
+                          mode_t mode)
+{
+    return write_new(path, data, size, mode, false);
+}
+
+/* One whose directory is synced afterwards, once for all its files. */
+static int write_synced(const char *path, const void *data, size_t size,
+                        mode_t mode)
+{
+    return write_new(path, data, size, mode, true);
 }
 
 static int write_part(file_writer put, const char *directory, const char *name,
@@ -303,13 +319,20 @@ static int write_all(const char *directory, const struct item_record *r,
                      struct err *e)
 {
     const struct manifest *m = r->manifest;
-    file_writer put = r->is_served ? write_unsynced : fd_replace_file;
+    file_writer put = r->is_served ? write_unsynced : write_synced;
     int rv = write_part(put, directory, "info", m->info, m->info_size, e);
 
     if (rv == 0 && m->layers != NULL) {
         rv = write_part(put, directory, "layers", m->layers, m->layers_size, e);
     }
-    return rv == 0 ? write_record(put, directory, r, e) : rv;
+    rv = rv == 0 ? write_record(put, directory, r, e) : rv;
+    if (rv < 0 || r->is_served) {
+        return rv;
+    }
+    rv = fd_sync_dir(directory);
+    return rv < 0
+               ? err_set(e, rv, "cannot sync %s: %s", directory, err_text(rv))
+               : 0;
 }
 
 static int load_item(const char *items, const char *prefix, const char *hex,

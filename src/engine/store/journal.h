@@ -18,6 +18,9 @@ struct journal;
 struct bitfield;
 struct err;
 
+/* An item of one piece is hashed sooner than a journal is synced. */
+enum { JOURNAL_NEEDLESS = 1 };
+
 /* All functions are for workers of one lane (one at a time). */
 
 /* Open or make the journal at `path` for the item with this hash and number of

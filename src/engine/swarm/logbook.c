@@ -140,11 +140,11 @@ static int record(struct logbook_batch *b)
     while (b->entries != NULL && rv == 0) {
         struct logbook_entry *e = b->entries;
 
-        if (e->leaves == NULL) {
-            rv = journal_remove(b->journal, e->piece, &b->err);
-        } else {
-            rv = record_leaves(b, e);
-            rv = rv == 0 ? journal_add(b->journal, e->piece, &b->err) : rv;
+        rv = e->leaves != NULL ? record_leaves(b, e) : 0;
+        if (rv == 0 && b->journal != NULL) {
+            rv = e->leaves != NULL
+                     ? journal_add(b->journal, e->piece, &b->err)
+                     : journal_remove(b->journal, e->piece, &b->err);
         }
         if (rv == 0) {
             b->entries = e->next;
@@ -152,7 +152,8 @@ static int record(struct logbook_batch *b)
             free_entries(e);
         }
     }
-    return rv == 0 ? journal_settle(b->journal, &b->err) : rv;
+    return rv == 0 && b->journal != NULL ? journal_settle(b->journal, &b->err)
+                                         : rv;
 }
 
 static void close_files(struct logbook_batch *b)
@@ -168,7 +169,8 @@ static void batch_work(void *arg)
     struct logbook_batch *b = arg;
 
     b->code = 0;
-    if (b->journal == NULL) {
+    if (b->journal == NULL &&
+        content_manifest(b->content)->piece_count != JOURNAL_NEEDLESS) {
         b->code = open_journal(b);
     }
     if (b->code == 0) {
@@ -179,7 +181,7 @@ static void batch_work(void *arg)
     }
     if (b->code == 0 && b->mark) {
         b->code = storage_sync(content_storage(b->content), &b->err);
-        if (b->code == 0) {
+        if (b->code == 0 && b->journal != NULL) {
             b->code = journal_mark(b->journal, &b->err);
         }
     }

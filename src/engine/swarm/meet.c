@@ -305,7 +305,9 @@ void meet_known(struct swarm *s, struct member *m)
     if (m->place[0] == '\0') {
         return;
     }
-    if (s->load && peercache_add(&s->cache, m->place)) {
+    /* A single piece is here sooner than the cache would be on the disk. */
+    if (s->load && s->m->piece_count > 1 &&
+        peercache_add(&s->cache, m->place)) {
         cache_changed(s);
     }
     swarm_dial_more(s); /* there is room for another stranger */

@@ -570,8 +570,8 @@ static void on_opened(void *arg, const struct filejob_opened *result)
         on_complete(t);
         return;
     }
-    if (!STAILQ_EMPTY(&t->waiters)) { /* somebody wants it now */
-        t->record->wish = ITEM_RUN;
+    if (!STAILQ_EMPTY(&t->waiters) && t->record->wish != ITEM_RUN) {
+        t->record->wish = ITEM_RUN; /* somebody wants it now */
         remember(t);
     }
     if (t->record->complete && !result->has_changed &&
