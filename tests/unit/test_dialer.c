@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "engine/server/server.h"
+#include "engine/tracker/membership.h"
 #include "engine/trunk/dialer.h"
 #include "lib/swarmlab.h"
 #include "msgq/rows.h"
@@ -350,6 +351,44 @@ static void ferry_brings_what_is_loading(void **state)
     lab_free(other);
 }
 
+static bool is_unreached(void *node)
+{
+    return lab_is_complete(node) ||
+           lab_stats(node).reason == SWARM_REASON_UNREACHED;
+}
+
+/* A trunk is of one group, on whichever thread the item of another one is. */
+static void server_keeps_groups_apart(void **state)
+{
+    const uint8_t loading[32] = {1};
+    struct scene s;
+
+    (void)state;
+    for (int is_served = 0; is_served < 2; is_served++) {
+        struct membership *other;
+        struct server *server;
+
+        scene_open(&s, 1, false);
+        other =
+            membership_new("other", membership_own_user_id(s.sara->membership),
+                           membership_tls(s.sara->membership), s.lab->history);
+        server = open_server(&s, s.sara);
+        server_expect(server, loading, s.sara->membership);
+        server_expect(server, s.lab->manifest->hash, other);
+        if (is_served) {
+            server_serve(server, s.sara->content, other);
+        }
+        name_first(&s, server, loading);
+        endpoint_id(s.sara->peer_id, s.to.id);
+        swarm_add_peer(s.lena->swarm, &s.to);
+        assert_true(lab_run(s.lab, is_unreached, s.lena, LIMIT_MS));
+        assert_int_equal(s.lena->pieces, 0);
+        membership_unref(other);
+        server_free(server);
+        scene_close(&s);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -359,6 +398,7 @@ int main(void)
         cmocka_unit_test(dialer_changes_way_while_data_flows),
         cmocka_unit_test(ferry_brings_what_is_complete),
         cmocka_unit_test(ferry_brings_what_is_loading),
+        cmocka_unit_test(server_keeps_groups_apart),
     };
 
     return cmocka_run_group_tests_name("engine/dialer", tests, NULL, NULL);
