@@ -79,7 +79,7 @@ def owner_decides(alice, clients):
     alice.keys('C-u')
     alice.type(numbers_of(clients['bob']))
     alice.keys('Enter')
-    alice.wait('bob +✓ member +here', '2 wait to join')
+    alice.wait('bob +✓ member +● now', '2 wait to join')
     check(clients['bob'].do('list_my_groups')[0]['role'] == 'member',
           'bob is in')
     find(alice, 'eve')
@@ -94,9 +94,9 @@ def owner_decides(alice, clients):
     check(clients['eve'].do('list_groups')[0]['note'] == 'who?',
           'eve is told why')
     alice.keys('Space')
-    alice.wait(r'\*carol')
+    alice.wait(r'\+carol')
     alice.keys('A')
-    alice.wait(r'carol +\? member +here', 'Nobody waits to join')
+    alice.wait(r'carol +\? member +● now', 'Nobody waits to join')
 
 
 def members_change(alice, clients):
@@ -108,7 +108,7 @@ def members_change(alice, clients):
     alice.keys('Enter')
     alice.wait('carol +✓ member')
     clients['carol'].stop()
-    alice.wait('carol +✓ member +[0-9]+ (s|min) ago', '3, 2 online')
+    alice.wait('carol +✓ member +○ [0-9]+ (s|min) ago', '3, 2 online')
     print('ok: who goes offline is seen without asking')
     find(alice, 'bob')
     ask(alice, 'R', 'What may bob do')

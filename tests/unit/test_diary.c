@@ -106,6 +106,20 @@ static void lately_flood_leaves_the_rest(void **state)
     json_decref(kept);
 }
 
+static void lately_file_is_shared_before_it_arrives(void **state)
+{
+    struct lately *l = lately_new(NULL);
+    struct rows rows;
+
+    (void)state;
+    lately_add(l, &(struct lately_news){.kind = LATELY_DONE, .time = NOW});
+    lately_add(l, &(struct lately_news){.kind = LATELY_SHARED, .time = NOW});
+    lately_fill(l, &rows);
+    assert_int_equal(rows.lately[0].kind, LATELY_DONE);
+    rows_close(&rows);
+    lately_free(l);
+}
+
 static void receipt_counts_bytes_and_no_pause(void **state)
 {
     struct receipt *r = receipt_new(4, NULL);
@@ -150,6 +164,7 @@ int main(void)
         cmocka_unit_test(traffic_steady_rate_is_level),
         cmocka_unit_test(traffic_ages_also_while_it_is_kept),
         cmocka_unit_test(lately_flood_leaves_the_rest),
+        cmocka_unit_test(lately_file_is_shared_before_it_arrives),
         cmocka_unit_test(receipt_counts_bytes_and_no_pause),
         cmocka_unit_test(damaged_memos_say_nothing),
     };

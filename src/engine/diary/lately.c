@@ -40,7 +40,11 @@ static void insert(struct lately *l, const struct lately_line *n)
 {
     size_t at = 0, alike = 0;
 
-    while (at < l->count && l->lines[at].time > n->time) {
+    /* That a file was shared may be noted only after it has arrived. */
+    while (at < l->count &&
+           l->lines[at].time + (n->kind == LATELY_SHARED &&
+                                l->lines[at].kind == LATELY_DONE) >
+               n->time) {
         at++;
     }
     memmove(&l->lines[at + 1], &l->lines[at], (l->count++ - at) * sizeof *n);
