@@ -644,6 +644,23 @@ static void ledger_apply_runs_ahead_of_the_disk(void **state)
     assert_disk_agrees(f);
 }
 
+/* Once all entries are stored, an image may replace the state. A transaction
+ * for a reader who came late would put the old index over the new one. */
+static void ledger_late_reader_writes_nothing(void **state)
+{
+    struct fixture *f = *state;
+
+    ledger_apply(f->ledger, 1000, NULL, NULL, NULL);
+    ledger_catch_up(f->ledger, on_done, f);
+    ledger_flush(f->ledger);
+    ledger_catch_up(f->ledger, on_done, f);
+    ledger_settle(f->ledger);
+    assert_int_equal(ledger_stats(f->ledger)->commits, 1);
+    f->code = 1;
+    ledger_catch_up(f->ledger, on_done, f);
+    assert_int_equal(f->code, 0);
+}
+
 /* A disk that is full in the middle of a batch: nothing of it stays, what fits
  * alone is done, and everything works again when there is room. */
 static void ledger_disk_full_changes_nothing(void **state)
@@ -1050,6 +1067,7 @@ int main(void)
         TEST(registry_undo_restores_the_state),
         TEST(plan_repeated_operation),
         TEST(ledger_apply_runs_ahead_of_the_disk),
+        TEST(ledger_late_reader_writes_nothing),
         TEST(ledger_disk_full_changes_nothing),
         TEST(ledger_failed_sync_is_not_acknowledged),
         TEST(store_min_free_refuses),

@@ -359,12 +359,19 @@ static void write_batch(struct ledger *l, size_t changes)
     writer_commit(l->writer, &b, on_written, l);
 }
 
+/* Only of those who waited for the batch before. Its index must not be written
+ * again: an image may replace the state from now on. */
+static bool is_stored(const struct ledger *l)
+{
+    return is_replicated(l) && l->batch[l->count - 1]->index == l->reached;
+}
+
 void ledger_flush(struct ledger *l)
 {
     while (!l->is_writing && l->count == 0 && take_batch(l)) {
         size_t changes = gather_effects(l);
 
-        if (changes > 0) {
+        if (changes > 0 && !is_stored(l)) {
             write_batch(l, changes);
         } else {
             finish(l);
