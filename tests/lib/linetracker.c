@@ -15,7 +15,6 @@
 #include "util/buf.h"
 #include "util/clock.h"
 #include "util/err.h"
-#include "util/err.h"
 #include "util/mem.h"
 #include "wire/jsonrpc.h"
 

@@ -19,6 +19,7 @@
 
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
+#include "engine/tracker/vigil.h"
 #include "lib/linetracker.h"
 #include "lib/sample.h"
 #include "lib/signin.h"
@@ -410,6 +411,25 @@ static void session_write_lost_then_refused(void **state)
     }
 }
 
+static int64_t ms_until_silent(size_t bytes)
+{
+    struct vigil v = {.is_member = true};
+    int64_t now = VIGIL_TICK_MS;
+
+    while (!vigil_wait(&v, bytes, now)) {
+        now += VIGIL_TICK_MS;
+    }
+    return now;
+}
+
+/* At 10 Mbit/s a member needs 2.6 s to pass on one part of a manifest. */
+static void vigil_wait_long_line(void **state)
+{
+    (void)state;
+    assert_int_equal(ms_until_silent(2000), VIGIL_SILENT_MS);
+    assert_in_range(ms_until_silent(1400000), 3000, 5000);
+}
+
 /* Two writes never share an operation id. */
 static void session_write_twice(void **state)
 {
@@ -738,6 +758,7 @@ int main(void)
         T(session_call_changed_and_down),
         T(session_write_connection_lost),
         T(session_write_twice),
+        cmocka_unit_test(vigil_wait_long_line),
         T(session_write_lost_then_refused),
         T(session_call_no_answer),
         T(session_forget_before_answer),

@@ -163,6 +163,7 @@ static void send_call(struct uplink *u, struct uplink_call *c)
                                        &length);
 
     log_trace("uplink", "-> %s", c->method);
+    c->length = length;
     c->sent = true;
     c->is_repeated = c->was_sent;
     c->was_sent = true;
@@ -803,7 +804,7 @@ static void on_watch(void *arg)
         keep_watch(u);
         if (u->under_way < before) { /* a long line is on its way */
             vigil_wake(&u->vigil);
-        } else if (vigil_wait(&u->vigil, now)) {
+        } else if (vigil_wait(&u->vigil, TAILQ_FIRST(&u->calls)->length, now)) {
             tell_state(u);
         }
     } else if (u->vigil.is_read_only) {

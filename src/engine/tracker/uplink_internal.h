@@ -29,6 +29,7 @@ struct uplink_call {
     uplink_answer_cb cb;
     void *arg;
     int64_t deadline_ms;
+    size_t length;    /* of its line, once it was sent */
     bool sent;        /* on the connection there is now */
     bool was_sent;    /* on any connection: waits for the next one */
     bool is_repeated; /* and an earlier try may have had its effect */

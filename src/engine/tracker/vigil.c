@@ -33,13 +33,16 @@ bool vigil_hear(struct vigil *v, json_t *result)
 
 /* A call that takes long everywhere must not go from one to the next for ever.
  */
-bool vigil_wait(struct vigil *v, int64_t now_ms)
+bool vigil_wait(struct vigil *v, size_t bytes, int64_t now_ms)
 {
+    int64_t patience =
+        VIGIL_SILENT_MS + (int64_t)(bytes / VIGIL_BYTES_A_TICK) * VIGIL_TICK_MS;
+
     if (now_ms - v->doubted_ms > (int64_t)FORGIVE_MS * v->doubts) {
         v->doubts = 0;
     }
     v->quiet_ms += VIGIL_TICK_MS;
-    if (v->is_silent || v->quiet_ms < (int64_t)VIGIL_SILENT_MS << v->doubts) {
+    if (v->is_silent || v->quiet_ms < patience << v->doubts) {
         return false;
     }
     v->doubts += v->doubts < DOUBTS_MAX;

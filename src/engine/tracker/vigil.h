@@ -14,9 +14,10 @@
 
 enum {
     VIGIL_OTHERS = 6,
-    VIGIL_TICK_MS = 250,    /* between looks, while an answer is due */
-    VIGIL_SILENT_MS = 1500, /* longer than an election */
-    VIGIL_ASK_MS = 1000,    /* whether it takes changes again */
+    VIGIL_TICK_MS = 250,             /* between looks, while an answer is due */
+    VIGIL_SILENT_MS = 1500,          /* longer than an election */
+    VIGIL_BYTES_A_TICK = 128 * 1024, /* of a long line that it passes on */
+    VIGIL_ASK_MS = 1000,             /* whether it takes changes again */
 };
 
 enum vigil_health { VIGIL_SILENT, VIGIL_READ_ONLY, VIGIL_WELL };
@@ -35,8 +36,9 @@ struct vigil {
 /* Take the answer to server.hello or server.ping; true when it is news. */
 bool vigil_hear(struct vigil *v, json_t *result);
 
-/* A tick has passed without a sign of life. True when that makes it silent. */
-bool vigil_wait(struct vigil *v, int64_t now_ms);
+/* A tick has passed without a sign of life. True when that makes it silent.
+ * `bytes` is the length of the request that it owes an answer to. */
+bool vigil_wait(struct vigil *v, size_t bytes, int64_t now_ms);
 
 /* A sign of life. True when it was silent. */
 bool vigil_wake(struct vigil *v);
