@@ -756,8 +756,14 @@ static int print_line(struct tracker_options *o, struct err *e)
     return service_print_line(o->data_dir, stdout, e);
 }
 
+/* A member's database follows its log, and the copy has no log. Where that
+ * cannot be helped, a copy of what there is matters all the more. */
 static int back_up(struct tracker_options *o, struct err *e)
 {
+    json_t *answer = NULL;
+
+    (void)operate_ask(o->data_dir, "operator.flush", &answer, NULL);
+    json_decref(answer);
     return backup_make(o->data_dir, o->order[1], e);
 }
 

@@ -3,6 +3,9 @@
 """The recipes of the chapter CLUSTERS in p2p-tracker(8), one after the other."""
 import os
 import socket
+import sqlite3
+import struct
+import subprocess
 
 from clusterlib import Cluster, names, until
 from trackerlib import check, log_in, publish
@@ -110,6 +113,25 @@ with Cluster() as cluster:
     check([n.stop() for n in (leader, x, last)] == [0, 0, 0], "clean ends")
     start_alone(last)
     works(last)
+
+with Cluster() as cluster:
+    print("A backup has all that was confirmed, also from a slow disk")
+    library, trouble, copy = (os.path.join(cluster.directory, name)
+                              for name in ("badhost.so", "trouble", "copy"))
+    subprocess.run(["cc", "-shared", "-fPIC", "-o", library,
+                    os.path.dirname(os.path.abspath(__file__)) + "/../lib/badhost.c",
+                    "-ldl"], check=True)
+    a = cluster.nodes[0]
+    a.prefix = ["env", "LD_PRELOAD=" + library, "BADHOST=" + trouble, "ASAN_OPTIONS="
+                "verify_asan_link_order=0:" + os.environ.get("ASAN_OPTIONS", "")]
+    with open(trouble, "wb", 0) as f:
+        f.write(bytes(48))
+        cluster.found()
+        os.pwrite(f.fileno(), struct.pack("q", 50), 32)  # write_ms
+    a.member("alice")
+    a.order("backup", copy)
+    users = sqlite3.connect(copy + "/tracker.db").execute("SELECT name FROM users")
+    check(users.fetchall() == [("alice",)], "the last change is in it")
 
 with Cluster(5) as cluster:
     print("Five bear the loss of two, and a new one need not queue for its copy")

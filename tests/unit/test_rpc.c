@@ -107,6 +107,7 @@ static const struct {
     {"operator.delete_group", "nnnnnnnnn", ""},
     {"operator.set_quota", "nnnnnnnnn", "\"user\":\"reader\",\"items\":1"},
     {"operator.state_hash", "nnnnnnnnn", ""},
+    {"operator.flush", "nnnnnnnnn", ""},
     {"operator.status", "nnnnnnnnn", ""},
     {"operator.add_member", "nnnnnnnnn", "\"address\":\"a:1\""},
     {"operator.remove_member", "nnnnnnnnn", "\"address\":\"a:1\""},

@@ -99,6 +99,7 @@ static const struct method methods[] = {
     OPERATE("operator.delete_group", GROUP_DROP, rpc_operator_group),
     OPERATE("operator.set_quota", QUOTA, rpc_operator_quota),
     OPERATE("operator.state_hash", NONE, rpc_cluster_state_hash),
+    OPERATE("operator.flush", NONE, rpc_cluster_flush),
     OPERATE("operator.status", NONE, rpc_server_status),
     OPERATE("operator.add_member", NONE, rpc_cluster_add),
     OPERATE("operator.remove_member", NONE, rpc_cluster_remove),

@@ -169,6 +169,18 @@ static void on_changed(void *arg, int code, const char *outcome,
     }
 }
 
+int rpc_cluster_flush(struct call *c, json_t **result)
+{
+    const char *problem = ledger_problem(c->rpc->ledger);
+
+    (void)result;
+    if (problem != NULL) {
+        return call_refuse(c, P2P_EIO, "%s", problem);
+    }
+    ledger_catch_up(c->rpc->ledger, on_changed, call_defer(c));
+    return CALL_LATER;
+}
+
 int rpc_cluster_remove(struct call *c, json_t **result)
 {
     struct charter charter = {0};

@@ -18,6 +18,7 @@ void rpc_cluster_say_stale(const struct rpc *r, struct client_session *s);
 
 int rpc_cluster_state_hash(struct call *c, json_t **result);
 int rpc_cluster_add(struct call *c, json_t **result);
+int rpc_cluster_flush(struct call *c, json_t **result);
 int rpc_cluster_remove(struct call *c, json_t **result);
 int rpc_cluster_promote(struct call *c, json_t **result);
 
