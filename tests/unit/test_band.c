@@ -152,6 +152,17 @@ static void band_new_pieces_glow_and_cool(void **state)
     assert_int_equal(count_in(0, ROLE_IN_TONE + 3), 0);
 }
 
+static void band_few_of_many_glow(void **state)
+{
+    struct event *none = fixture_pieces(0);
+
+    (void)state;
+    memset(none->pieces.have, 0, none->pieces.piece_count / 8);
+    stage_post(&s, none);
+    stage_post(&s, fixture_pieces(0));
+    assert_in_range(count_in(0, ROLE_IN_TONE + 4), 1, GRID_SPARKS);
+}
+
 static void band_peer_keeps_its_colour(void **state)
 {
     (void)state;
@@ -264,6 +275,7 @@ int main(void)
         TEST(band_opens_but_not_for_a_moment),
         TEST(band_tells_of_the_busiest),
         TEST(band_new_pieces_glow_and_cool),
+        TEST(band_few_of_many_glow),
         TEST(band_peer_keeps_its_colour),
         TEST(band_shows_what_is_given),
         TEST(band_scale_sinks_late),

@@ -105,7 +105,7 @@ void leaving_begin(struct ui *ui)
     dialog_set_data(d, mark, free);
     dialog_add_text(d,
                     _("It loads and shares without a screen. That takes about "
-                      "20 MiB of memory, and your line while files move."));
+                      "10 MiB of memory, and your line while files move."));
     dialog_add_blank(d);
     dialog_add_entry(d, "p2ptui", _("comes back"), 16);
     dialog_add_entry(d, "p2ptui -c quit", _("ends it"), 16);

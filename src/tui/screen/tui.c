@@ -41,8 +41,10 @@ enum {
     TUI_FASTEST_MS = 50,  /* between two frames in that time */
     TUI_FIRST_FRAMES = 3, /* the very first ones are faster still */
     TUI_FIRST_MS = 15,
-    TUI_AGES_MS = 600000, /* after which the ages that are shown have grown */
-    TUI_BURST = 80,       /* bytes at once that no person has typed */
+    TUI_AGES_MS = 600000,  /* after which the ages that are shown have grown */
+    TUI_FRAME_BYTES = 380, /* after a larger frame the pause is longer, */
+    TUI_SLOWEST_MS = 500,  /* up to this */
+    TUI_BURST = 80,        /* bytes at once that no person has typed */
 };
 
 struct tui {
@@ -58,6 +60,7 @@ struct tui {
     bool mouse_setting; /* as it was taken over last */
     unsigned revision;  /* of the settings */
     int64_t frame_ms;   /* between two frames that only events ask for */
+    int frame_bytes;    /* of the last one */
     int64_t eager_ms;   /* of the start, or the last key */
     struct outside outside;
 };
@@ -195,6 +198,7 @@ static void draw(struct tui *t)
     term_size(t->term, &width, &height);
     cells_resize(&t->cells, width, height);
     screen_draw(t->screen, &t->cells);
+    t->frame_bytes = ui->urgent ? 0 : term_cost(t->term, &t->cells);
     term_show(t->term, &t->cells);
     ui->dirty = false;
     ui->urgent = false;
@@ -210,15 +214,20 @@ static int64_t earlier(int64_t a, int64_t b)
 }
 
 /* What was asked for with a key, or at the start, is answered soon after: then
- * frames follow each other faster. */
+ * frames follow each other faster. Otherwise the terminal gets under 2 kB a
+ * second, since its line may be the one that the files fill. */
 static int64_t frame_interval(const struct tui *t, int64_t now)
 {
+    int64_t paid =
+        earlier(TUI_SLOWEST_MS, t->frame_ms * t->frame_bytes / TUI_FRAME_BYTES);
+
     if (t->frames <= TUI_FIRST_FRAMES) {
         return TUI_FIRST_MS;
     }
-    return now - t->eager_ms < TUI_EAGER_MS && t->frame_ms > TUI_FASTEST_MS
-               ? TUI_FASTEST_MS
-               : t->frame_ms;
+    if (now - t->eager_ms < TUI_EAGER_MS) {
+        return TUI_FASTEST_MS;
+    }
+    return paid > t->frame_ms ? paid : t->frame_ms;
 }
 
 /* Milliseconds until the loop has something to do by itself. */

@@ -624,6 +624,29 @@ static bool is_row_shown(const struct terminal *t, const struct cells *c, int y)
                   (size_t)c->width * sizeof(c->cells[0])) == 0;
 }
 
+/* Curses does not tell what it writes. */
+int term_cost(const struct terminal *t, const struct cells *c)
+{
+    enum { SIGN = 3, MOVE = 8, COLOR = 12 };
+    const struct cell *last = NULL;
+    int bytes = 0;
+
+    if (t->all_is_old || c->width != t->shown.width ||
+        c->height != t->shown.height) {
+        return 0;
+    }
+    for (int i = 0; i < c->width * c->height; i++) {
+        const struct cell *cell = &c->cells[i], *old = &t->shown.cells[i];
+
+        if (cell->character != old->character || cell->role != old->role) {
+            bytes += SIGN + (last == NULL || cell != last + 1 ? MOVE : 0) +
+                     (last == NULL || cell->role != last->role ? COLOR : 0);
+            last = cell;
+        }
+    }
+    return bytes;
+}
+
 void term_show(struct terminal *t, const struct cells *c)
 {
     int x, y;

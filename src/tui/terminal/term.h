@@ -68,6 +68,9 @@ unsigned term_wishes(struct terminal *t);
 void term_resize(struct terminal *t);
 
 void term_show(struct terminal *t, const struct cells *c);
+
+/* About how many bytes that would send; 0 when all is drawn anew anyway. */
+int term_cost(const struct terminal *t, const struct cells *c);
 void term_repaint(
     struct terminal *t); /* the next term_show() draws everything */
 

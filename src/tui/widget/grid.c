@@ -254,6 +254,7 @@ static void show_arriving(const struct event_piece_arriving *a,
 void grid_build(const struct event_pieces *p, uint32_t first, uint32_t count,
                 enum grid_kind kind, struct grid_cell *out, uint32_t cells)
 {
+    uint32_t letters[UINT8_MAX + 1] = {0};
     uint32_t i, cell;
 
     for (i = 0; i < cells; i++) {
@@ -264,7 +265,10 @@ void grid_build(const struct event_pieces *p, uint32_t first, uint32_t count,
     }
     for (i = 0; i < p->arriving_count; i++) {
         cell = grid_cell_of(p->arriving[i].piece, first, count, cells);
-        if (cell < cells) {
+        /* A fast peer is asked for dozens ahead, which would only flicker. */
+        if (cell < cells &&
+            (letters[(uint8_t)p->arriving[i].letter]++ < GRID_AHEAD ||
+             p->arriving[i].done > 0)) {
             show_arriving(&p->arriving[i], &out[cell]);
         }
     }
@@ -279,15 +283,30 @@ void grid_build(const struct event_pieces *p, uint32_t first, uint32_t count,
 
 /* ---- What glows --------------------------------------------------------- */
 
+/* From `i` on; the number of pieces or more when there is none. */
+static uint32_t next_new(const struct event_pieces *before,
+                         const struct event_pieces *now, uint32_t i)
+{
+    while (i < now->piece_count &&
+           (!has_piece(now, i) || has_piece(before, i))) {
+        i = now->have[i / 8] == before->have[i / 8] ? (i | 7) + 1 : i + 1;
+    }
+    return i;
+}
+
 void grid_note(struct grid_glows *g, const struct event_pieces *before,
                const struct event_pieces *now, int64_t now_ms)
 {
-    for (uint64_t i = 0; i < now->piece_count; i++) {
-        if (now->have[i / 8] == before->have[i / 8]) {
-            i |= 7;
-        } else if (has_piece(now, (uint32_t)i) &&
-                   !has_piece(before, (uint32_t)i)) {
-            g->pieces[g->count % GRID_GLOWS] = (uint32_t)i;
+    uint64_t count = 0, n = (uint64_t)now_ms; /* not always the first */
+    uint32_t i;
+
+    for (i = 0; (i = next_new(before, now, i)) < now->piece_count; i++) {
+        count++;
+    }
+    for (i = 0; count > 0 && (i = next_new(before, now, i)) < now->piece_count;
+         i++) {
+        if (n++ * GRID_SPARKS % count < GRID_SPARKS) {
+            g->pieces[g->count % GRID_GLOWS] = i;
             g->came_ms[g->count++ % GRID_GLOWS] = now_ms;
         }
     }

@@ -67,7 +67,9 @@ void grid_build(const struct event_pieces *p, uint32_t first, uint32_t count,
                 enum grid_kind kind, struct grid_cell *out, uint32_t cells);
 
 enum {
-    GRID_GLOWS = 2048,     /* pieces that glow at once */
+    GRID_AHEAD = 2,        /* letters of a peer on pieces that have not begun */
+    GRID_SPARKS = 2,       /* pieces that begin to glow with one picture */
+    GRID_GLOWS = 128,      /* pieces that glow at once */
     GRID_BRIGHT_MS = 1500, /* for so long the most, */
     GRID_GLOW_MS = 5000,   /* and at all */
 };
@@ -79,7 +81,8 @@ struct grid_glows {
     uint64_t count; /* of all that ever came */
 };
 
-/* Note what `now` has and `before`, of the same item, had not. */
+/* Note what `now` has and `before`, of the same item, had not: of many only
+ * some, evenly spread, since each costs the terminal three changes. */
 void grid_note(struct grid_glows *g, const struct event_pieces *before,
                const struct event_pieces *now, int64_t now_ms);
 
