@@ -143,7 +143,8 @@ static bool fits(const struct action *a, unsigned contexts, bool here)
     bool anywhere = a->contexts == ACTION_ANYWHERE;
 
     return a->key != NULL && anywhere != here &&
-           (anywhere ? !is_hidden(a, contexts) : (a->contexts & contexts) != 0);
+           (anywhere || (a->contexts & contexts) != 0) &&
+           !is_hidden(a, contexts);
 }
 
 static void add_actions(struct help *h, bool here)

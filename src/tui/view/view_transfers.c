@@ -136,7 +136,8 @@ static char *item_key(const void *row)
         .sorted = true, .marked = true                                     \
     }
 static const struct pane panes[TRANSFERS_PANES] = {
-    [TRANSFERS_MOVING] = LIST(N_("Moving"), is_moving, ACTION_IN_TAKERS),
+    [TRANSFERS_MOVING] =
+        LIST(NC_("transfers", "Moving"), is_moving, ACTION_IN_TAKERS),
     [TRANSFERS_NEXT] = LIST(NC_("queue", "Next"), is_next, 0),
     [TRANSFERS_DONE] = LIST(NC_("transfers", "Done"), is_done, 0),
 };

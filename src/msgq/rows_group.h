@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: MIT */
+/* rows_group: the rows of groups and people; a part of rows.h. */
+#ifndef P2P_MSGQ_ROWS_GROUP_H
+#define P2P_MSGQ_ROWS_GROUP_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+/* What I am in a group. */
+enum group_role {
+    GROUP_NONE,     /* not a member, may ask */
+    GROUP_PENDING,  /* asked */
+    GROUP_REJECTED, /* asked and was refused */
+    GROUP_READER,   /* may download, not publish */
+    GROUP_MEMBER,
+    GROUP_ADMIN,
+    GROUP_OWNER,
+};
+
+struct row_group {
+    char *name;
+    char *owner;
+    char *note; /* reason of a rejection, or NULL */
+    char *key;  /* SHA-256 of its first entry, hex; NULL to outsiders */
+    enum group_role role;
+    uint32_t members, online, items;
+    uint32_t requests; /* waiting; 0 unless I may decide them */
+    int64_t created;   /* seconds since 1970; 0 unknown, as all times here */
+    uint64_t bytes;    /* of all items; 0 to outsiders */
+    uint32_t news;     /* files of others that were not seen yet */
+    int64_t visited;   /* when they were seen last; 0: never */
+    uint32_t owners;
+    uint32_t invites;       /* that are open */
+    bool is_hidden;         /* stands in no list of the tracker */
+    bool has_two_histories; /* somebody shows another one than ours */
+    bool is_away;           /* its tracker is: it cannot be changed now */
+    char *tracker;          /* "host:port", or NULL */
+};
+
+struct row_request {
+    char *group, *user, *message;
+    char *common;    /* groups we are both in, one a line; NULL: none */
+    int64_t time;    /* seconds since 1970 */
+    int64_t created; /* when the account was made */
+};
+
+struct row_member {
+    char *user;
+    enum group_role role;
+    bool online;
+    int64_t since; /* seconds since 1970 */
+    int64_t seen;  /* last online; 0: is, or not known */
+    char *key;     /* SHA-256 of the public key of the newest certificate, hex;
+                      NULL without any */
+    char *id;      /* 32 hex digits; never changes */
+    char *numbers; /* five, to compare; NULL in watched tables */
+    bool is_compared;            /* I have compared them */
+    bool is_unchecked;           /* I let this person in without */
+    uint64_t rate_down, rate_up; /* from and to this person, all files */
+};
+
+/* A computer that is connected to the tracker as me. */
+struct row_session {
+    char *address;
+    int64_t since; /* seconds since 1970 */
+    bool is_own;   /* this one */
+};
+
+/* An open invitation. Its line is kept nowhere. */
+struct row_invite {
+    char *id; /* 8 hex digits */
+    char *by;
+    enum group_role role;
+    uint32_t uses;       /* that are left */
+    int64_t made, until; /* seconds since 1970 */
+};
+
+/* Something that was done to a group. */
+struct row_history {
+    uint32_t number;
+    int64_t time; /* seconds since 1970 */
+    char *by;
+    char *act;  /* a stable word: "add" */
+    char *text; /* a translated sentence */
+};
+
+#endif /* P2P_MSGQ_ROWS_GROUP_H */
