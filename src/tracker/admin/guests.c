@@ -42,7 +42,7 @@ struct guests {
 };
 
 /* Who asks, and about which items of his group: in the order of the hashes. */
-struct visit {
+struct guests_visit {
     struct passkey pass;
     const struct record_user *user;
     size_t count;
@@ -88,7 +88,7 @@ static int compare_digits(const void *a, const void *b)
     return memcmp(a, b, SHORT_DIGITS);
 }
 
-static void find_items(const struct registry *r, struct visit *v)
+static void find_items(const struct registry *r, struct guests_visit *v)
 {
     const struct record_item *i;
     size_t at = 0;
@@ -105,7 +105,8 @@ static void find_items(const struct registry *r, struct visit *v)
     }
 }
 
-static bool admit(const struct guests *t, const char *query, struct visit *v)
+static bool admit(const struct guests *t, const char *query,
+                  struct guests_visit *v)
 {
     char value[VALUE_MAX];
 
@@ -196,7 +197,7 @@ static void put_swarm(const struct guests *t, const uint8_t *hash,
 
 void guests_scrape(const struct guests *t, const char *query, struct buf *out)
 {
-    struct visit v;
+    struct guests_visit v;
 
     if (!admit(t, query, &v)) {
         refuse(out, no_pass);
@@ -216,7 +217,7 @@ void guests_scrape(const struct guests *t, const char *query, struct buf *out)
 /* ---- Coming and going --------------------------------------------------- */
 
 /* The one that is known, or a new one; NULL when there are too many. */
-static struct guests_peer *seat(struct guests *t, const struct visit *v,
+static struct guests_peer *seat(struct guests *t, const struct guests_visit *v,
                                 const char *host, uint16_t port)
 {
     struct swarmdb_who who = {.user = v->user->name, .user_id = v->user->id};
@@ -265,7 +266,7 @@ void guests_announce(struct guests *t, const char *query, const char *host,
                      int64_t now_ms, struct buf *out)
 {
     int64_t port = number_of(query, "port");
-    struct visit v;
+    struct guests_visit v;
 
     if (!admit(t, query, &v)) {
         refuse(out, no_pass);
