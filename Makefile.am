@@ -103,6 +103,9 @@ CHAOS_SECONDS = 3600
 check-long: all tests/lib/netswitch
 	srcdir='$(abs_top_srcdir)' builddir='$(abs_top_builddir)' \
 		$(SHELL) $(srcdir)/tests/run-python \
+		$(srcdir)/tests/system/reach_matrix.py full || test $$? = 77
+	srcdir='$(abs_top_srcdir)' builddir='$(abs_top_builddir)' \
+		$(SHELL) $(srcdir)/tests/run-python \
 		$(srcdir)/tests/chaos/chaos.py $(CHAOS_SECONDS)
 
 .PHONY: check-long format bench lint fuzz

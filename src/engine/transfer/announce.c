@@ -130,6 +130,9 @@ static void add_peers(struct announce *a, const uint8_t *hash, json_t *peers)
     json_t *peer;
     size_t i;
 
+    if (json_array_size(peers) > 0) {
+        log_trace("announce", "%zu peers named", json_array_size(peers));
+    }
     json_array_foreach(peers, i, peer)
     {
         if (announce_read_peer(a, peer, &p)) {
