@@ -34,6 +34,7 @@ enum rowfield_unit {
     UNIT_STATE,
     UNIT_REASON,  /* the state of a transfer, with why it is so */
     UNIT_TRACKER, /* the state of one */
+    UNIT_WAY,     /* to a peer, with who relays */
     UNIT_COUNT,   /* from here on they are numbers, and stand at the right */
     UNIT_FIGURE,  /* a count that may be large, or not known */
     UNIT_BYTES,

@@ -225,10 +225,8 @@ static const struct rowfield transfer_fields[] = {
 };
 
 static const char *const way_words[] = {
-    [WAY_DIRECT] = "direct",
-    [WAY_LAN] = "lan",
-    [WAY_MET] = "met",
-    [WAY_RELAY] = "relay",
+    [WAY_DIRECT] = "direct", [WAY_LAN] = "lan",   [WAY_MET] = "met",
+    [WAY_RELAY] = "relay",   [WAY_NONE] = "none",
 };
 
 static const struct rowfield peer_fields[] = {
@@ -258,7 +256,7 @@ static const struct rowfield peer_fields[] = {
     FIELD(U32, peer, bad_blocks, "bad_blocks", SHOWN(COUNT, N_("Bad"), NULL)),
     FIELD(BOOL, peer, banned, "banned"),
     FIELD(TEXT, peer, reason, "reason", SHOWN(TEXT, N_("State"), NULL)),
-    ENUM(peer, way, way_words),
+    ENUM(peer, way, way_words, SHOWN(WAY, N_("Connected"), N_("CONNECTED"))),
     FIELD(TEXT, peer, via, "via"),
     FIELD(BOOL, peer, we_choke, NULL),
     FIELD(BOOL, peer, interested, NULL),

@@ -9,7 +9,7 @@ enum way_kind {
     WAY_LAN,    /* the same, at an address that leads there only from nearby */
     WAY_MET,    /* with the help of the tracker; nobody is between them */
     WAY_RELAY,  /* through a third computer */
-    WAY_KINDS,
+    WAY_NONE,   /* for rows only: none was found */
 };
 
 enum { WAY_NAME = 65 /* bytes of a user's name with its NUL */ };

@@ -142,20 +142,28 @@ def add_a_ghost(w):
           'for the tracker the ghost is a member')
     w.holds('a ghost in the database')
 
-    # alice is asked to call him, under the name of bob.
+    # bob is told to call him, under the name of alice.
     context = server_context()
     w.ghost.key.show(context)
     with socket.create_server(('127.0.0.1', 0)) as trap:
         trap.settimeout(DEADLINE)
-        evil.push('alice', 'swarm.meet', hash=w.hash, peer={
-            'user': 'bob', 'user_id': w.ids['bob'], 'id': 'b' * 16, 'have': 0,
-            'seed': False, 'addresses': ['%s:%d' % trap.getsockname()]})
+        address = '%s:%d' % trap.getsockname()
+        digest = w.alice.do('upload_file %s lab' % make_file(
+            w.lab.path('bait'), BLOCK, seed=7))[0]['hash']
+        w.alice.do('stop_share lab bait')
+        evil.changes['swarm.announce'] = lambda result: result['swarms'].update({
+            digest: {'peers': [{'user_id': w.ids['alice'], 'id': 'b' * 16, 'seed': True,
+                                'addresses': [address]}]}})
+        w.bob.send('download_file lab bait')
         call = trap.accept()[0]
     try:
         said = context.wrap_socket(call, server_side=True).recv(1)
     except OSError:
         said = b''
-    check(said == b'', 'she calls, sees his key and says nothing')
+    check(said == b'', 'he calls, sees the key and says nothing')
+    del evil.changes['swarm.announce']
+    w.alice.do('resume lab bait')
+    check(w.bob.answer()['ok'], 'and loads from the true one')
     w.try_forgeries(w.alice, 'add', *w.ghost.card_lines(),
                     w.ghost.consent(w.true), 'member')
 

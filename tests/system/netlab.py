@@ -127,7 +127,8 @@ class Host:
 
     def plug(self, device, name):
         """Take a device into the namespace under another name."""
-        run('ip', 'link', 'set', device, 'netns', self.space)
+        run('nsenter', '-n', '-t', str(self.net.switch.pid),  # also after enter()
+            'ip', 'link', 'set', device, 'netns', self.space)
         self.ip('link', 'set', device, 'name', name)
         self.ip('link', 'set', name, 'up')
 

@@ -116,6 +116,10 @@ def tracker_at_home():
             check(give(alice, carol, 'lab', 'b.bin', 2), 'and to the internet')
             check(give(bob, carol, 'lab', 'c.bin', 3),
                   'a neighbour that the router does not serve calls by itself')
+            dave = lab.member('dave', 'lab', alice,
+                              host=net.host('dave', behind=net.router('office')))
+            check(give(bob, dave, 'lab', 'd.bin', 4) and give(dave, bob, 'lab', 'e.bin', 5),
+                  'and meets somebody in another home')
 
 
 def both_closed():
@@ -123,17 +127,17 @@ def both_closed():
     with netlab.Net() as net:
         tracker = net.host('t')
         home = net.router('home')
-        office = net.router('office')
+        office = net.router('office', 'symmetric')
         with Lab(tracker) as lab:
             alice = lab.member('alice', 'lab', host=net.host('alice', behind=home))
             bob = lab.member('bob', 'lab', alice, host=net.host('bob', behind=office))
             path = make_file(os.path.join(alice.home, 'a.bin'), SIZE)
             alice.do('upload_file %s lab' % path)
             bob.send('download_file lab a.bin')
-            wait_for(lambda: 'must open a port' in bob.log(), 'the reason, unasked')
+            wait_for(lambda: 'open TCP port' in bob.log(), 'the reason, unasked')
             bob.kill()
             bob.start()
-            wait_for(lambda: 'must open a port' in str(bob.transfer('a.bin')),
+            wait_for(lambda: 'open TCP port' in str(bob.transfer('a.bin')),
                      'the reason')
             print('ok: two who cannot call each other are told what to do')
             office.cable(cable=0)

@@ -2,7 +2,9 @@
 # SPDX-License-Identifier: MIT
 """Two whose routers keep them apart: what they are told, relays that behave and
 one that does not, and a cluster of trackers."""
+import concurrent.futures
 import contextlib
+import multiprocessing
 import os
 import select
 import socket
@@ -37,20 +39,22 @@ def give(giver, taker, name):
     return sha256(os.path.join(taker.home, name)) == sha256(os.path.join(giver.home, name))
 
 
-def restart(client):
-    client.kill()
-    client.start()
+def two_apart(net, lab):
+    alice = at_home(net, lab, 'alice', 'symmetric')
+    return alice, at_home(net, lab, 'bob', 'symmetric', alice, ['-l', '26666'])
 
 
 def ways(client, name):
     return [(p['user'], p['way'], p['via']) for p in client.do('peers lab ' + name)]
 
 
-def explained(net, lab, alice, bob):
+def explained(net, lab):
+    alice, bob = two_apart(net, lab)
     share(alice, 'big', 16 << 20)
     bob.send('download_file lab big')
     wait_for(lambda: os.path.exists(os.path.join(bob.home, 'big.part')), 'its start')
-    restart(bob)  # the download goes on, and he can be asked
+    bob.kill()
+    bob.start()  # the download goes on, and he can be asked
     text = 'alice is not reachable: your router gives every connection another port'
     wait_for(lambda: text in str(bob.transfer('big')), 'the obstacle')
     check(ways(bob, 'big') == [('alice', 'none', None)] and
@@ -66,8 +70,6 @@ def explained(net, lab, alice, bob):
                    '192.168.%d.2' % bob.router.number)
     bob.do('download_file lab big')
     print('ok: the port that he was told to open does help')
-    bob.router.run('nft', 'flush chain ip nat pre')
-    restart(bob)
 
 
 def mischief(listener, deeds, seen):
@@ -93,7 +95,8 @@ def mischief(listener, deeds, seen):
             threading.Thread(target=carry, args=(waiting.pop(ticket), s), daemon=True).start()
 
 
-def evil_relay(net, lab, alice, bob):
+def evil_relay(net, lab):
+    alice, bob = two_apart(net, lab)
     net.host('mallory').enter()
     deeds = [lambda data: None, lambda data: data * 2, lambda data: data[::-1],
              lambda data: time.sleep(1) or data]
@@ -137,13 +140,14 @@ def with_cluster(net, lab):
         print('ok: and two meet while that one is lost')
 
 
-def main():
+def tell(story):
     with netlab.Net() as net, Lab(net.host('t')) as lab:
-        alice = at_home(net, lab, 'alice', 'symmetric')
-        bob = at_home(net, lab, 'bob', 'symmetric', alice, ['-l', '26666'])
-        explained(net, lab, alice, bob)
-        evil_relay(net, lab, alice, bob)
-        with_cluster(net, lab)
+        story(net, lab)
+
+
+def main():
+    with concurrent.futures.ProcessPoolExecutor(3, multiprocessing.get_context('fork')) as pool:
+        list(pool.map(tell, (explained, evil_relay, with_cluster)))
 
 
 clientlib.run(main)

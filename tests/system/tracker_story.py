@@ -182,9 +182,9 @@ try:
     check(eve.refused("swarm.announce", id="e" * 16, port=7003,
                       items=[digest]) == "not_authorised", "nor as seeds")
     check(eve.refused("swarm.peers", hash=digest) == "not_authorised", "peers")
-    alice.call("swarm.meet", hash=digest, id="b" * 16,
+    alice.call("reach.meet", group="films", ticket="1" * 32, proof="2" * 32, id="b" * 16,
                user_id=bob.call("account.whoami")["user_id"])
-    check(bob.notice("swarm.meet", hash=digest)["peer"]["addresses"] ==
+    check(bob.notice("reach.meet", proof="2" * 32)["peer"]["addresses"] ==
           ["127.0.0.1:7002"], "who loads asks for a call")
 
     # Nobody makes others call a stranger, also where the tracker sees no public

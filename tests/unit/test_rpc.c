@@ -14,6 +14,7 @@
 #include "crypto/sha256.h"
 #include "lib/deeds.h"
 #include "net/loop.h"
+#include "net/relay.h"
 #include "tests/lib/faultydisk.h"
 #include "tracker/online/notify.h"
 #include "tracker/online/rendezvous.h"
@@ -118,7 +119,6 @@ static const struct {
     {"swarm.locate", "nnnnyyyyn", "\"piece\":0"},
     {"swarm.have", "nnnnyyyyn", "\"have\":0"},
     {"swarm.leave", "nnnnyyyyn", ""},
-    {"swarm.meet", "nnnnyyyyn", RUN "\"user_id\":\"7\""},
     {"reach.test", "nyyyyyyyy", TICKET "\"port\":1"},
     {"reach.meet", "nnnnyyyyn", RUN TICKET "\"user_id\":\"7\""},
     {"reach.relay", "nnnnyyyyn", RUN TICKET "\"user_id\":\"7\""},
@@ -754,35 +754,34 @@ static void rpc_handle_removed_member_leaves_swarms(void **state)
     assert_int_equal(swarmdb_peer_count(f->rpc.swarmdb), 0);
 }
 
-/* Who loads asks another one of the swarm to call, and that one learns where.
- * Nobody outside the swarm is disturbed, and nobody too often. */
+/* Who loads asks another one of the group to come, and that one learns where.
+ * Nobody else is disturbed, and nobody too often. */
 static void rpc_handle_meet(void **state)
 {
     static const char announce[] =
         "\"port\":9,\"id\":\"%016x\","
         "\"items\":[{\"hash\":\"" HASH "\",\"have\":%d}]";
-    char meet[128];
+    char meet[256];
     struct fixture *f = *state;
     char params[256];
     json_t *peer;
     int n;
 
-    snprintf(meet, sizeof(meet), "\"id\":\"%016x\",\"user_id\":\"%s\"", 7,
-             f->people[OWNER]->card.id);
-    assert_string_equal(call(f, READER, "swarm.meet", meet), "invalid");
+    snprintf(meet, sizeof(meet), TICKET "\"id\":\"%016x\",\"user_id\":\"%s\"",
+             7, f->people[OWNER]->card.id);
     snprintf(params, sizeof(params), announce, 5, 0);
     assert_string_equal(call(f, READER, "swarm.announce", params), "");
-    assert_string_equal(call(f, READER, "swarm.meet", meet), "not_found");
+    assert_string_equal(call(f, READER, "reach.meet", meet), "not_found");
     snprintf(params, sizeof(params), announce, 7, 1);
     assert_string_equal(call(f, OWNER, "swarm.announce", params), "");
     /* Who takes the id of somebody else does not get in between. */
     assert_string_equal(call(f, MEMBER, "swarm.announce", params), "");
     f->lines = 0;
-    assert_string_equal(call(f, READER, "swarm.meet", meet), "");
+    assert_string_equal(call(f, READER, "reach.meet", meet), "");
     assert_int_equal(f->lines, 2); /* the answer and one notice */
     assert_ptr_equal(f->pushed, f->sessions[OWNER]);
     assert_string_equal(json_string_value(json_object_get(f->push, "method")),
-                        "swarm.meet");
+                        "reach.meet");
     peer = json_object_get(json_object_get(f->push, "params"), "peer");
     assert_string_equal(json_string_value(json_object_get(peer, "user")),
                         "reader");
@@ -793,12 +792,81 @@ static void rpc_handle_meet(void **state)
                         "127.0.0.1:9");
     clock_freeze(clock_now_us(), clock_wall()); /* or time would allow more */
     for (n = 0; n <= SESSIONS_MEETS; n++) {
-        if (strcmp(call(f, READER, "swarm.meet", meet), "busy") == 0) {
+        if (strcmp(call(f, READER, "reach.meet", meet), "busy") == 0) {
             break;
         }
     }
     clock_thaw();
     assert_in_range(n, SESSIONS_MEETS - 10, SESSIONS_MEETS);
+}
+
+static void announce_from(struct fixture *f, int who, const char *host,
+                          const char *reach, int relay)
+{
+    struct client_session *s = f->sessions[who];
+    char params[256], own[sizeof(s->host)];
+
+    memcpy(own, s->host, sizeof(own)); /* it is counted there */
+    snprintf(s->host, sizeof(s->host), "%s", host);
+    place_reader_init(&s->reader, host);
+    snprintf(params, sizeof(params),
+             "\"id\":\"%016x\",\"port\":2000,\"reach\":\"%s\",\"relay\":%d,"
+             "\"items\":[\"" HASH "\"]",
+             7, reach, relay);
+    assert_string_equal(call(f, who, "swarm.announce", params), "");
+    memcpy(s->host, own, sizeof(own));
+}
+
+static void rpc_handle_names_neighbours_first(void **state)
+{
+    struct fixture *f = *state;
+    const char *first, *last, *reach;
+
+    announce_from(f, READER, "11.0.0.1", "closed", 0);
+    announce_from(f, OWNER, "11.0.0.2", "strict", 0);
+    announce_from(f, ADMIN, "11.0.0.3", "open", 0);
+    announce_from(f, MEMBER, "11.0.0.1", "closed", 0);
+    for (int i = 0; i < 20; i++) {
+        assert_string_equal(call(f, READER, "swarm.peers", ""), "");
+        assert_int_equal(json_unpack(f->answer, "{s{s[{ss}{}{ssss}]}}",
+                                     "result", "peers", "user", &first, "user",
+                                     &last, "reach", &reach),
+                         0);
+        assert_string_equal(first, "member");
+        assert_string_equal(last, "owner");
+        assert_string_equal(reach, "strict");
+    }
+}
+
+static const char *relay_for_reader(struct fixture *f, int avoided)
+{
+    const char *user = "tracker";
+    char params[256];
+
+    snprintf(params, sizeof(params),
+             TICKET "\"id\":\"7\",\"user_id\":\"%s\",\"avoid\":[\"%s\"]",
+             f->people[OWNER]->card.id, f->people[avoided]->card.id);
+    assert_string_equal(call(f, READER, "reach.relay", params), "");
+    json_unpack(f->answer, "{s{s{ss}}}", "result", "peer", "user", &user);
+    return user;
+}
+
+static void rpc_handle_chooses_a_relay(void **state)
+{
+    struct fixture *f = *state;
+
+    relay_set_rate(rendezvous_relay(f->rpc.rendezvous), 1000);
+    announce_from(f, READER, "11.0.0.1", "open", 900);
+    announce_from(f, OWNER, "11.0.0.2", "open", 900);
+    announce_from(f, ADMIN, "11.0.0.3", "closed", 900);
+    announce_from(f, MEMBER, "11.0.0.4", "open", 0);
+    assert_string_equal(relay_for_reader(f, READER), "tracker");
+    announce_from(f, MEMBER, "11.0.0.4", "open", 100);
+    assert_string_equal(relay_for_reader(f, READER), "member");
+    assert_string_equal(relay_for_reader(f, MEMBER), "tracker");
+    announce_from(f, ADMIN, "11.0.0.3", "open", 200);
+    assert_string_equal(relay_for_reader(f, READER), "admin");
+    assert_string_equal(relay_for_reader(f, ADMIN), "member");
 }
 
 /* What a member says of its addresses is read strictly. */
@@ -1069,6 +1137,8 @@ int main(void)
         TEST(rpc_group_list_in_pages),
         TEST(rpc_group_join_has_a_limit),
         TEST(rpc_handle_meet),
+        TEST(rpc_handle_names_neighbours_first),
+        TEST(rpc_handle_chooses_a_relay),
         TEST(rpc_handle_announce_checks_addresses),
         TEST(rpc_handle_notification),
         TEST(rpc_handle_long_line),

@@ -486,9 +486,9 @@ static void session_push_of_several(void **state)
     linetracker_push(&f->trackers[0], "item.published", json_object());
     run_to(f, are_pushed, 4);
     /* Who cannot reach us may be on the other tracker only. */
-    linetracker_push(&f->trackers[1], "swarm.meet", json_object());
+    linetracker_push(&f->trackers[1], "reach.meet", json_object());
     run_to(f, are_pushed, 5);
-    assert_string_equal(f->push, "swarm.meet");
+    assert_string_equal(f->push, "reach.meet");
 }
 
 /* ---- The list ------------------------------------------------------------ */

@@ -14,6 +14,7 @@
 #include "engine/disk/memo.h"
 #include "engine/group/gossip.h"
 #include "engine/group/group.h"
+#include "engine/reach/reach_text.h"
 #include "engine/server/server.h"
 #include "engine/store/content.h"
 #include "engine/store/filejob.h"
@@ -525,6 +526,23 @@ void swarm_get_peers(const struct swarm *s, struct rows *out)
 {
     (void)s;
     (void)out;
+}
+
+const char *swarm_next_unreached(const struct swarm *s, size_t *cursor)
+{
+    (void)s;
+    (void)cursor;
+    return NULL;
+}
+
+const char *reach_explain(const struct reach *r, const char *group,
+                          const char *key, char out[ERR_TEXT_MAX])
+{
+    (void)r;
+    (void)group;
+    (void)key;
+    (void)out;
+    return NULL;
 }
 
 void swarm_get_takers(const struct swarm *s, struct rows *out)

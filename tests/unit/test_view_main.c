@@ -32,6 +32,34 @@ static void main_view_looks_as_agreed(void **state)
     stage_assert_looks("main", stage_open);
 }
 
+static void main_view_tells_the_ways(void **state)
+{
+    struct event *e = fixture_peers(0);
+    struct stage s;
+
+    (void)state;
+    stage_open(&s, GLYPH_FULL);
+    e->rows.peers[0].way = WAY_RELAY;
+    e->rows.peers[0].via = mem_strdup("carol");
+    e->rows.peers[1].way = WAY_NONE;
+    mem_set_string(&e->rows.peers[1].reason, "your router");
+    stage_post(&s, e);
+    assert_true(stage_shows(&s, "through carol"));
+    assert_true(stage_shows_at(&s, 120, 36, "not reachable"));
+    assert_true(stage_shows_at(&s, 120, 36, " direct "));
+    toast_clear(&screen_ui(s.screen)->toast);
+    for (enum callable c = CALLABLE_UNKNOWN; c <= CALLABLE_STRICT; c++) {
+        e = fixture_session(true);
+        e->session.callable = c;
+        stage_post(&s, e);
+        assert_int_equal(stage_shows(&s, "open TCP port 6000"),
+                         c >= CALLABLE_CLOSED);
+    }
+    stage_assert_size(&s, "ways", 80, 24);
+    stage_assert_size(&s, "ways", 120, 36);
+    stage_close(&s);
+}
+
 /* The ASCII tier has nothing but ASCII on the whole screen. */
 static void main_view_ascii_is_ascii(void **state)
 {
@@ -623,6 +651,7 @@ static void main_quits_with_many_commands(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(main_view_tells_the_ways),
         cmocka_unit_test(main_view_looks_as_agreed),
         cmocka_unit_test(main_view_ascii_is_ascii),
         cmocka_unit_test(main_view_every_size),

@@ -256,6 +256,8 @@ static void reply_whoami(struct core *c, uint64_t request)
         &rows, "connected", _("Connected"),
         c->session != NULL && session_is_connected(c->session) ? "yes" : "no");
     core_add_field(&rows, "listen_port", _("Peer port"), port);
+    core_add_field(&rows, "reach", _("From outside"),
+                   callable_word(c->callable));
     core_add_field(&rows, "state_dir", _("State directory"),
                    profile_dir(c->profile));
     add_counts(&rows, c->dialer);

@@ -14,23 +14,18 @@
 #include "util/intl.h"
 #include "util/map.h"
 
-bool reach_explain(const struct reach *r, const char *group, const char *key,
-                   char out[ERR_TEXT_MAX])
+const char *reach_explain(const struct reach *r, const char *group,
+                          const char *key, char out[ERR_TEXT_MAX])
 {
     const struct reach_outcome *o = map_get_text(r->outcomes, key);
     const struct group *g = group_find(r->core, group);
     const struct card *who = reach_member(g, key);
     unsigned port = server_port(r->core->server);
 
-    if (o == NULL || who == NULL || o->met == 0) {
-        return false;
+    if (o == NULL || who == NULL || o->met == 0 || o->met == P2P_EAGAIN) {
+        return NULL;
     }
-    if (o->met == P2P_EAGAIN) {
-        snprintf(out, ERR_TEXT_MAX,
-                 _("%s is not reachable: that computer answers neither you nor "
-                   "the tracker"),
-                 who->name);
-    } else if (o->met == P2P_ENOTSUP) {
+    if (o->met == P2P_ENOTSUP) {
         snprintf(out, ERR_TEXT_MAX,
                  _("%s is not reachable: one of you has only IPv4, one only "
                    "IPv6; a tracker started with --relay can pass it on"),
@@ -55,5 +50,5 @@ bool reach_explain(const struct reach *r, const char *group, const char *key,
               "can be called set net.relay"),
             who->name, port);
     }
-    return true;
+    return who->name;
 }

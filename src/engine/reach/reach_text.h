@@ -3,14 +3,13 @@
 #ifndef P2P_ENGINE_REACH_TEXT_H
 #define P2P_ENGINE_REACH_TEXT_H
 
-#include <stdbool.h>
-
 #include "util/err.h"
 
 struct reach;
 
-/* For the computer with this key. False while no meeting with it has failed. */
-bool reach_explain(const struct reach *r, const char *group, const char *key,
-                   char out[ERR_TEXT_MAX]);
+/* For the computer with this key. Returns the name of its user; NULL unless
+ * it came to the last meeting, and that failed. */
+const char *reach_explain(const struct reach *r, const char *group,
+                          const char *key, char out[ERR_TEXT_MAX]);
 
 #endif /* P2P_ENGINE_REACH_TEXT_H */

@@ -119,6 +119,7 @@ enum swarm_reason {
     SWARM_REASON_OWN_LIMIT,
     SWARM_REASON_THEIR_LIMIT,
     SWARM_REASON_PRIORITY, /* another download has a higher one */
+    SWARM_REASON_RELAYED,
 };
 
 struct swarm_cause {
@@ -126,6 +127,7 @@ struct swarm_cause {
     struct speed limit;
     bool is_of_group, is_of_item; /* our own limit */
     char user[65];                /* whom it is about, or "" */
+    char via[65];                 /* as in struct way */
 };
 
 struct swarm_stats {
@@ -141,6 +143,10 @@ struct swarm_stats {
     struct swarm_cause cause;
 };
 void swarm_get_stats(const struct swarm *s, struct swarm_stats *out);
+
+/* The keys of computers that may have what is missing, and were tried in vain;
+ * `cursor` begins at 0, NULL is the end. */
+const char *swarm_next_unreached(const struct swarm *s, size_t *cursor);
 
 /* Append ROWS_PEERS rows; fill a picture of the pieces (memory owned by the
  * event). */

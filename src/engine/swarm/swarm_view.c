@@ -125,6 +125,42 @@ static bool is_given(const struct member *m, const struct upload *u)
            !upload_is_idle(u);
 }
 
+/* When all who have what is missing are relayed. */
+static void find_relay(const struct swarm *s, struct swarm_stats *out)
+{
+    const struct member *relayed = NULL;
+
+    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+        const struct member *m = s->members[i];
+
+        if (m != NULL && m->was_active && peer_we_want(m->peer)) {
+            if (m->way.kind != WAY_RELAY) {
+                return;
+            }
+            relayed = m;
+        }
+    }
+    if (relayed != NULL) {
+        out->reason = SWARM_REASON_RELAYED;
+        (void)snprintf(out->cause.user, sizeof out->cause.user, "%s",
+                       s->parties[relayed->party].user);
+        memcpy(out->cause.via, relayed->way.via, sizeof out->cause.via);
+    }
+}
+
+const char *swarm_next_unreached(const struct swarm *s, size_t *cursor)
+{
+    const struct book_entry *e;
+
+    while ((e = book_walk(s->book, cursor)) != NULL) {
+        if (e->state != BOOK_CONNECTED && !e->dropped && e->failures > 0 &&
+            (e->has_all || s->member_count == 0)) {
+            return e->key;
+        }
+    }
+    return NULL;
+}
+
 void swarm_get_stats(const struct swarm *s, struct swarm_stats *out)
 {
     memset(out, 0, sizeof *out);
@@ -148,6 +184,9 @@ void swarm_get_stats(const struct swarm *s, struct swarm_stats *out)
     out->dialing = (uint32_t)book_count_state(s->book, BOOK_DIALING);
     out->known = (uint32_t)book_count(s->book);
     find_cause(s, out);
+    if (out->reason == SWARM_REASON_NONE) {
+        find_relay(s, out);
+    }
 }
 
 /* Why a peer is slow or unused, or NULL. */
@@ -249,6 +288,7 @@ void swarm_get_peers(const struct swarm *s, struct rows *out)
             row->load = -1;
             row->rtt_ms = -1;
             row->bad_blocks = y->bad_blocks;
+            row->way = WAY_NONE;
             row->banned = true;
         }
     }

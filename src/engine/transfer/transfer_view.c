@@ -552,6 +552,7 @@ void transfer_get_peers(const struct transfer *t, struct rows *out)
 {
     if (t->swarm != NULL) {
         swarm_get_peers(t->swarm, out);
+        transfer_why_unreached(t, out);
     }
 }
 

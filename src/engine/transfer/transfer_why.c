@@ -8,6 +8,7 @@
 
 #include "engine/core/core.h"
 #include "engine/group/route.h"
+#include "engine/reach/reach_text.h"
 #include "engine/store/item.h"
 #include "engine/transfer/transfer_stage.h"
 #include "util/err.h"
@@ -40,10 +41,42 @@ bool transfer_why_is_alone(const struct swarm_stats *s)
            s->reason == SWARM_REASON_APART || s->reason == SWARM_REASON_BANNED;
 }
 
+/* The name of the next who is online and not reachable, with a sentence. */
+static const char *next_obstacle(const struct transfer *t, size_t *cursor,
+                                 char out[ERR_TEXT_MAX])
+{
+    const char *key, *user = NULL;
+
+    while (user == NULL && t->swarm != NULL &&
+           (key = swarm_next_unreached(t->swarm, cursor)) != NULL) {
+        user = reach_explain(t->core->reach, t->record->group, key, out);
+    }
+    return user;
+}
+
+void transfer_why_unreached(const struct transfer *t, struct rows *out)
+{
+    char text[ERR_TEXT_MAX];
+    const char *user;
+    size_t cursor = 0;
+
+    while (transfer_is_in(t, STAGE_LOADING) &&
+           (user = next_obstacle(t, &cursor, text)) != NULL) {
+        struct row_peer *row = rows_add(out);
+
+        row->letter = ' ';
+        row->user = mem_strdup(user);
+        row->reason = mem_strdup(text);
+        row->way = WAY_NONE;
+        row->load = row->rtt_ms = -1;
+    }
+}
+
 static void say_alone(const struct transfer *t, const struct swarm_stats *s,
                       struct row_transfer *row)
 {
-    char size[UNITS_TEXT];
+    char size[UNITS_TEXT], text[ERR_TEXT_MAX];
+    size_t cursor = 0;
 
     if (s->reason == SWARM_REASON_BANNED) {
         say(row, "banned_source",
@@ -56,6 +89,8 @@ static void say_alone(const struct transfer *t, const struct swarm_stats *s,
             _("neither a tracker nor anybody who has it can be reached; the "
               "missing %s come when one answers"),
             missing(row, size));
+    } else if (next_obstacle(t, &cursor, text) != NULL) {
+        say(row, "unreachable", "%s", text);
     } else if (s->reason == SWARM_REASON_NO_HOLDER) {
         say(row, "no_holder",
             _("nobody online has what is missing (%s); it goes on when "
@@ -106,6 +141,22 @@ static void say_queued(const struct transfer *t, struct row_transfer *row)
     }
 }
 
+static void say_relayed(const struct swarm_cause *c, struct row_transfer *row)
+{
+    if (c->via[0] != '\0') {
+        say(row, "relayed",
+            _("it comes from %s through %s, at that relay's speed; an open "
+              "port at "
+              "one of your two routers makes it direct"),
+            c->user, c->via);
+    } else {
+        say(row, "relayed",
+            _("it comes from %s through the tracker, at that relay's speed; an "
+              "open port at one of your two routers makes it direct"),
+            c->user);
+    }
+}
+
 static void say_slow(const struct swarm_stats *s, struct row_transfer *row)
 {
     char rate[UNITS_TEXT];
@@ -116,6 +167,8 @@ static void say_slow(const struct swarm_stats *s, struct row_transfer *row)
         say(row, "their_limit",
             _("%s has set a limit of %s; who else gets it is asked too"),
             s->cause.user, units_rate(s->cause.limit.rate, rate));
+    } else if (s->reason == SWARM_REASON_RELAYED) {
+        say_relayed(&s->cause, row);
     } else if (s->reason == SWARM_REASON_CHOKED) {
         say(row, "choked",
             _("everybody who has it serves others first (%u connected); it "

@@ -8,6 +8,7 @@
 #include <stdbool.h>
 
 struct row_transfer;
+struct rows;
 struct swarm_stats;
 struct transfer;
 
@@ -17,5 +18,8 @@ bool transfer_why_is_alone(const struct swarm_stats *s);
 /* Set `cause` and `reason` of a row that has all else, if there is a cause. */
 void transfer_why(const struct transfer *t, const struct swarm_stats *loaded,
                   struct row_transfer *row);
+
+/* Append ROWS_PEERS rows of those who are not reachable, and why. */
+void transfer_why_unreached(const struct transfer *t, struct rows *out);
 
 #endif /* P2P_ENGINE_TRANSFER_WHY_H */

@@ -576,7 +576,7 @@ static void take_hello(struct trunk *t)
     struct way way = {.kind = (enum way_kind)f->body[TRUNK_ID]};
 
     memcpy(way.via, f->body + HELLO_MIN, f->length - HELLO_MIN);
-    if (f->body[TRUNK_ID] >= WAY_KINDS ||
+    if (f->body[TRUNK_ID] >= WAY_NONE ||
         (f->length > HELLO_MIN &&
          (way.kind != WAY_RELAY || !text_is_name(way.via)))) {
         trunk_end(t, P2P_EPROTO, "named a way that there is not");

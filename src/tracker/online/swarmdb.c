@@ -870,33 +870,6 @@ void swarmdb_locate(const struct swarmdb *db, const uint8_t hash[SWARMDB_HASH],
     name_some(db, hash, except, SWARMDB_WANT, piece, cb, arg);
 }
 
-void swarmdb_find(const struct swarmdb *db, const uint8_t hash[SWARMDB_HASH],
-                  const char *user_id, uint64_t id, swarmdb_peer_cb cb,
-                  void *arg)
-{
-    const struct swarmdb_swarm *s = swarm_of(db, hash);
-    const struct run *r = run_of(db, id);
-    const struct owner *o = r == NULL ? NULL : LIST_FIRST(r);
-
-    for (; o != NULL; o = LIST_NEXT(o, twin)) {
-        const struct swarmdb_member *m = member_in(s, o);
-
-        if (m != NULL && strcmp(o->card.user_id, user_id) == 0) {
-            show(s, m, cb, arg);
-        }
-    }
-}
-
-void swarmdb_show(const struct swarmdb *db, const uint8_t hash[SWARMDB_HASH],
-                  uint64_t session, swarmdb_peer_cb cb, void *arg)
-{
-    const struct swarmdb_member *m = member_of(db, session, hash);
-
-    if (m != NULL) {
-        show(swarm_of(db, hash), m, cb, arg);
-    }
-}
-
 const struct peercard *swarmdb_card(const struct swarmdb *db, uint64_t session)
 {
     const struct owner *o = owner_of(db, session);

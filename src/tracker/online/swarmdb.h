@@ -121,17 +121,6 @@ void swarmdb_locate(const struct swarmdb *db, const uint8_t hash[SWARMDB_HASH],
                     uint32_t piece, uint64_t except, swarmdb_peer_cb cb,
                     void *arg);
 
-/* Show where this user runs as `id`: one, unless a session has not ended yet
- * that was cut off. Others may have taken the same id, and mean nothing good.
- */
-void swarmdb_find(const struct swarmdb *db, const uint8_t hash[SWARMDB_HASH],
-                  const char *user_id, uint64_t id, swarmdb_peer_cb cb,
-                  void *arg);
-
-/* Show one session of a swarm, if it is there. */
-void swarmdb_show(const struct swarmdb *db, const uint8_t hash[SWARMDB_HASH],
-                  uint64_t session, swarmdb_peer_cb cb, void *arg);
-
 /* One notice about a swarm: who is there now, and who is not any more. */
 struct swarmdb_left {
     uint64_t id;

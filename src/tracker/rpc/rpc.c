@@ -110,7 +110,6 @@ static const struct method methods[] = {
     READ("swarm.locate", ITEM, READER, rpc_swarm_locate),
     READ("swarm.have", ITEM, READER, rpc_swarm_have),
     READ("swarm.leave", ITEM, READER, rpc_swarm_leave),
-    READ("swarm.meet", ITEM, READER, rpc_swarm_meet),
     READ("reach.test", USER, NONE, rpc_reach_test),
     READ("reach.meet", GROUP, READER, rpc_reach_meet),
     READ("reach.relay", GROUP, READER, rpc_reach_relay),

@@ -10,7 +10,6 @@
 #include "tracker/online/swarmdb.h"
 #include "tracker/rpc/call.h"
 #include "util/buf.h"
-#include "util/clock.h"
 #include "util/hex.h"
 #include "wire/jsonrpc.h"
 
@@ -408,68 +407,6 @@ int rpc_swarm_leave(struct call *c, json_t **result)
 
     item_hash(c, hash);
     swarmdb_leave(c->rpc->swarmdb, c->session->id, hash);
-    *result = json_object();
-    return 0;
-}
-
-/* ---- Meeting ------------------------------------------------------------ */
-
-/* Who asks to be called, and how many hear of it. */
-struct meeting {
-    struct call *call;
-    uint8_t hash[SWARMDB_HASH];
-    struct swarm_listing loader; /* as the one to be told sees it */
-    unsigned told;
-};
-
-static void tell_giver(void *arg, const struct swarmdb_peer *p)
-{
-    struct meeting *m = arg;
-    struct call *c = m->call;
-    struct client_session *giver = sessions_get(c->rpc->sessions, p->session);
-    size_t length;
-    char *line;
-
-    if (giver == NULL || giver == c->session || m->told == RPC_SWARM_TWINS) {
-        return;
-    }
-    buf_clear(c->text);
-    listing_init(&m->loader, c, giver);
-    buf_printf(c->text, "{\"hash\":\"%s\",\"peer\":", c->item->hash);
-    swarmdb_show(c->rpc->swarmdb, m->hash, c->session->id, add_peer,
-                 &m->loader);
-    buf_append_text(c->text, "}");
-    line = jsonrpc_write_notification_text("swarm.meet", c->text, &length);
-    sessions_send_take(c->rpc->sessions, giver, line, length);
-    m->told++;
-}
-
-/* Ask another member of the swarm to call the caller. */
-int rpc_swarm_meet(struct call *c, json_t **result)
-{
-    struct meeting m = {.call = c};
-    int64_t now = clock_now_ms();
-    const char *user_id = NULL;
-    uint64_t id;
-
-    if (jsonrpc_get_text(c->params, "user_id", true, RECORD_ID - 1, &user_id,
-                         &c->error) < 0 ||
-        read_id(c, &id) < 0) {
-        return c->error.code;
-    }
-    item_hash(c, m.hash);
-    if (!swarmdb_has(c->rpc->swarmdb, c->session->id, m.hash)) {
-        return call_refuse(c, P2P_EINVAL, "announce the item first");
-    }
-    if (!ratelimit_take(&c->session->meets, 1, now)) {
-        return call_refuse_for_now(
-            c, ratelimit_wait_ms(&c->session->meets, 1, now) / 1000 + 1);
-    }
-    swarmdb_find(c->rpc->swarmdb, m.hash, user_id, id, tell_giver, &m);
-    buf_clear(c->text);
-    if (m.told == 0) {
-        return call_refuse(c, P2P_ENOENT, "no such member");
-    }
     *result = json_object();
     return 0;
 }

@@ -11,7 +11,6 @@ enum {
     RPC_SWARM_ITEMS = 1000, /* items in an announce */
     RPC_SWARM_PEERS = 5000, /* peers in the answer to an announce: one line of
                                under a megabyte */
-    RPC_SWARM_TWINS = 4,    /* sessions with one id that hear of a meeting */
 };
 
 /* Each returns 0 with *result, or a code with c->error set. */
@@ -20,6 +19,5 @@ int rpc_swarm_peers(struct call *c, json_t **result);
 int rpc_swarm_locate(struct call *c, json_t **result);
 int rpc_swarm_have(struct call *c, json_t **result);
 int rpc_swarm_leave(struct call *c, json_t **result);
-int rpc_swarm_meet(struct call *c, json_t **result);
 
 #endif /* P2P_TRACKER_RPC_SWARM_H */

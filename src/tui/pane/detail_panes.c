@@ -364,11 +364,7 @@ void detail_peers_describe(const struct ui *ui, int pane, struct pane_title *t)
 
     main_peers_describe(ui, pane, t);
     if (p != NULL && tables_has_focus(ui, pane)) {
-        snprintf(t->more, sizeof(t->more), "%s  %s",
-                 p->address != NULL ? p->address : "",
-                 p->reason != NULL   ? p->reason
-                 : p->client != NULL ? p->client
-                                     : "");
+        wording_peer_line(p, t->more, sizeof(t->more));
     }
 }
 

@@ -24,6 +24,7 @@ enum {
     PEERS_SINKS = 10,   /* seconds after which the scale does */
     PEERS_GRAPH = 4,    /* rows that the list leaves to the graph */
     PEERS_NAMED = 4,    /* more holders are only counted */
+    PEERS_COLUMNS = 8,
 };
 
 static const uint32_t *rates_of(const struct ui *ui, const struct row_peer *p)
@@ -113,10 +114,13 @@ void main_peers_brief(const struct ui *ui, int room, struct phrase *out)
         const struct row_peer *p = t->rows[i];
         int percent = giving ? percent_of(ui, p) : p->load;
         struct phrase more = *out;
+        char way[WORDING_MAX];
 
         phrase_add(&more, ROLE_TITLE, "%s%c ", i > 0 ? " " : "", p->letter);
         phrase_add(&more, ROLE_FRAME, "%s", p->user != NULL ? p->user : "");
-        if (percent >= 0) {
+        if (p->way >= WAY_RELAY) {
+            phrase_add(&more, ROLE_WARNING, " %s", wording_way(p, way));
+        } else if (percent >= 0) {
             phrase_add(&more,
                        !giving && percent >= WORDING_BUSY ? ROLE_WARNING
                                                           : ROLE_FRAME,
@@ -229,7 +233,7 @@ static void draw_soft(const struct spot *s)
     columns_put(s, ROLE_FRAME, s->text);
 }
 
-static const struct column givers[] = {
+static const struct column givers[PEERS_COLUMNS] = {
     {"user", .look = {{3, COLUMNS_REST}}, main_peers_draw_who, N_("Peer")},
     {"load", .look = {{0, 11}}, draw_load},
     {"rate_down", .look = {{1, PEERS_SPARK}}, draw_lately, N_("last 10 s"),
@@ -243,7 +247,7 @@ static const struct column givers[] = {
     {NULL},
 };
 
-static const struct column takers[] = {
+static const struct column takers[PEERS_COLUMNS] = {
     {"user", .look = {{3, COLUMNS_REST}}, main_peers_draw_who, N_("Peer")},
     {"pieces", .look = {{0, 13}}, draw_has, N_("Has")},
     {"rate_up", .look = {{2, PEERS_SPARK}}, draw_lately, N_("last 10 s"),
@@ -255,15 +259,38 @@ static const struct column takers[] = {
     {NULL},
 };
 
+static void draw_way(const struct spot *s)
+{
+    const struct row_peer *p = s->row;
+
+    columns_put(s, p->way >= WAY_RELAY ? ROLE_WARNING : ROLE_FRAME, s->text);
+}
+
+/* While not all are connected directly, that explains more than the third
+ * column, or where that has no room, than the second. */
+static void show_ways(const struct table *t, bool is_wide, struct column *all)
+{
+    for (int i = 0; i < t->count; i++) {
+        const struct row_peer *p = t->rows[i];
+
+        if (p->way >= WAY_RELAY && !p->banned) {
+            all[is_wide ? 2 : 1] =
+                (struct column){"way", .look = {{is_wide, 15}}, draw_way};
+        }
+    }
+}
+
 /* Both return the rows that they took. */
 static int draw_list(struct ui *ui, struct canvas *c)
 {
     struct canvas rows = canvas_inside(c, 0, 1, c->width, c->height - 1);
-    struct columns k = {ROWS_PEERS, band_is_giving(ui) ? takers : givers,
-                        .extras = c->width >= PEERS_WIDE, .least = 8,
-                        .most = 16};
+    struct column all[PEERS_COLUMNS];
+    struct columns k = {ROWS_PEERS, all, .extras = c->width >= PEERS_WIDE,
+                        .least = 8, .most = 16};
     int count = ui->main->t.table[MAIN_PEERS].count;
 
+    memcpy(all, band_is_giving(ui) ? takers : givers, sizeof(all));
+    show_ways(&ui->main->t.table[MAIN_PEERS], k.extras, all);
     columns_place(&k, c->width);
     columns_draw_titles(&k, c, ROLE_FRAME);
     columns_draw(&k, ui, MAIN_PEERS, &rows);

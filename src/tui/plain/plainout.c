@@ -35,7 +35,7 @@ static const char *const tables[ROWS_FIELDS][PLAINOUT_COLUMNS + 1] = {
     [ROWS_TRANSFERS] = {"group", "name", "size", "have", "rate_down", "rate_up",
                         "peers", "state"},
     [ROWS_PEERS] = {"user", "address", "rate_down", "rate_up", "total_down",
-                    "total_up", "client"},
+                    "total_up", "client", "way"},
     [ROWS_TRACKERS] = {"address", "connected", "delay_ms", "version", "pin"},
     [ROWS_NEWS] = {"group", "name", "size", "have", "publisher", "time"},
     [ROWS_FOUND] = {"group", "name", "size", "have", "publisher", "time"},

@@ -233,6 +233,24 @@ static bool reminds(const struct ui *ui, int room, char *out, size_t size)
     return true;
 }
 
+/* Most homes are like that and lose little by it, so it is said softly, and
+ * only when nothing else is. */
+static void say_uncallable(const struct event_session *s, int room, char *out,
+                           size_t size)
+{
+    snprintf(
+        out, size,
+        s->callable == CALLABLE_STRICT
+            ? _("Most reach you only by relay; open TCP port %u at your router")
+            : _("Others reach you with the tracker's help; or open TCP port "
+                "%u"),
+        s->listen_port);
+    if (cell_width(out) > room) {
+        snprintf(out, size, _("To be called, open TCP port %u"),
+                 s->listen_port);
+    }
+}
+
 static int draw_sentence(const struct ui *ui, struct canvas *c, int y,
                          const struct phrase *r)
 {
@@ -268,6 +286,13 @@ static int draw_sentence(const struct ui *ui, struct canvas *c, int y,
         room = room_for(said, c, r);
         x += draw_level(c, x, y, level);
         draw_cut(c, x, y, room - x, ROLE_TEXT, said);
+    } else if (s != NULL && s->session.callable >= CALLABLE_CLOSED &&
+               (c->width >= STATUS_TIGHT ||
+                s->session.callable == CALLABLE_STRICT)) {
+        say_uncallable(&s->session, c->width - r->width - 2, said,
+                       sizeof(said));
+        room = room_for(said, c, r);
+        draw_cut(c, x, y, room - x, ROLE_FRAME, said);
     }
     return room;
 }

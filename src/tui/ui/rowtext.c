@@ -88,6 +88,8 @@ const char *rowtext_brief(const struct rowfield *f, const void *row,
         return wording_word(f->words[n]);
     case UNIT_TRACKER:
         return wording_tracker(row);
+    case UNIT_WAY:
+        return wording_way(row, out);
     case UNIT_FIGURE:
         return n < 0 ? "?" : units_count((uint64_t)n, out);
     case UNIT_BYTES:
@@ -152,6 +154,15 @@ static char *reason_text(const struct row_transfer *t)
                              : mem_printf("%s (%s)", word, t->reason);
 }
 
+static char *way_text(const struct row_peer *p)
+{
+    char text[WORDING_MAX];
+
+    return text_safe_string(p->way == WAY_NONE && p->reason != NULL
+                                ? p->reason
+                                : wording_way(p, text));
+}
+
 char *rowtext_full(const struct rowfield *f, const void *row)
 {
     const struct row_transfer *t = row;
@@ -171,6 +182,8 @@ char *rowtext_full(const struct rowfield *f, const void *row)
         return mem_strdup(wording_word(f->words[n]));
     case UNIT_REASON:
         return reason_text(t);
+    case UNIT_WAY:
+        return way_text(row);
     case UNIT_RATE:
         return mem_strdup(n == 0 ? "-" : units_rate((uint64_t)n, text));
     case UNIT_MS:

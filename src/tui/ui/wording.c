@@ -92,10 +92,45 @@ const char *wording_state(enum transfer_state state, uint32_t sources)
                : _(wording_look(state)->word);
 }
 
+const char *wording_way(const struct row_peer *p, char out[WORDING_MAX])
+{
+    if (p->way == WAY_NONE) {
+        return p->banned           ? _("banned")
+               : p->reason != NULL ? _("not reachable")
+                                   : "-";
+    }
+    if (p->way != WAY_RELAY) {
+        return p->way == WAY_LAN ? _("direct, LAN") : _("direct");
+    }
+    if (p->via == NULL) {
+        return _("through tracker");
+    }
+    snprintf(out, WORDING_MAX, _("through %s"), p->via);
+    return out;
+}
+
+void wording_peer_line(const struct row_peer *p, char *out, size_t size)
+{
+    const char *state = p->reason != NULL   ? p->reason
+                        : p->client != NULL ? p->client
+                                            : "";
+    char way[WORDING_MAX];
+
+    if (p->address == NULL) {
+        snprintf(out, size, "%s", state);
+    } else {
+        snprintf(out, size, "%s  %s  %s", wording_way(p, way), p->address,
+                 state);
+    }
+}
+
 const char *wording_peer(const struct row_peer *p)
 {
     if (p->banned) {
         return _("banned");
+    }
+    if (p->way == WAY_NONE) {
+        return _("no way");
     }
     if (p->is_slow) {
         return _("slow");

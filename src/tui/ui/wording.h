@@ -44,6 +44,11 @@ const char *wording_sentence(const char *text, char *out, size_t size);
 /* What a peer does for us in one short word: "sending", "busy", "slow"... */
 const char *wording_peer(const struct row_peer *p);
 
+/* "direct", "through carol"; and a line with that, its address and its state.
+ */
+const char *wording_way(const struct row_peer *p, char out[WORDING_MAX]);
+void wording_peer_line(const struct row_peer *p, char *out, size_t size);
+
 /* An action's label as a title: without its dots. */
 const char *wording_title(const char *label, char *out, size_t size);
 

@@ -508,10 +508,7 @@ static bool says(const struct ui *ui, enum notice_level *level, char *out,
         return false;
     }
     *level = NOTICE_INFO;
-    snprintf(out, size, "%s %s", p->address != NULL ? p->address : "",
-             p->reason != NULL   ? p->reason
-             : p->client != NULL ? p->client
-                                 : "");
+    wording_peer_line(p, out, size);
     return true;
 }
 
