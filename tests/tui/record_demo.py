@@ -28,7 +28,7 @@ DAY = 24
 # Name, KiB (of each file of a folder), hours ago, sharer, does bob have it?
 NEW = ((FILM, 148 << 10, 2, 'alice', False),
        ('drone over the fjord.mp4', 81 << 10, 3, 'alice', False),
-       ('photos-2026/200', 56, 5, 'carol', False))
+       ('photos-2026/199', 56, 5, 'carol', False))
 OLD = (('route.gpx', 1230, 2 * DAY, 'bob', True),
        ('packing list.txt', 2, 2 * DAY, 'dave', True),
        ('Cabin booking.pdf', 340, 3 * DAY, 'alice', True),
@@ -51,6 +51,12 @@ OLD = (('route.gpx', 1230, 2 * DAY, 'bob', True),
        ('fireworks.mp4', 4020, 350 * DAY, 'dave', False),
        ('Christmas letter.odt', 48, 380 * DAY, 'carol', True),
        ('tent manual.pdf', 2250, 800 * DAY, 'bob', True))
+SONG = ('Requiem, rehearsal 3.flac', 3100, 30, 'carol', False)
+ABOUT = '''Photos of the trip, July 2026
+
+Please do not put them on the web: dora is on most of them.
+If you took some yourself, share them here and I will sort them in.
+'''
 
 
 def share(client, name, kib, group=GROUP):
@@ -58,7 +64,11 @@ def share(client, name, kib, group=GROUP):
     path = os.path.join(client.home, name)
     for n in range(int(files or 0)):
         os.makedirs(path, exist_ok=True)
-        clientlib.make_file('%s/%d.jpg' % (path, n + 1), kib << 10, (name, n))
+        clientlib.make_file('%s/fjord %d.jpg' % (path, n + 1),
+                            (kib + n % 7) << 10, (name, n))
+    if name.startswith('photos'):
+        with open(path + '/about.txt', 'w') as f:
+            f.write(ABOUT)
     if not files:
         clientlib.make_file(path, kib << 10, name)
     client.do('upload_file "%s" "%s"' % (path, group))
@@ -84,7 +94,7 @@ def prepare(lab, hosts):
     people['erin'].stop()
     bob.do('seen')
     bob.stop()
-    share(carol, 'Requiem, rehearsal 3.flac', 3100, 'singers')
+    share(carol, *SONG[:2], 'singers')
     for name, kib, _, sharer, _ in reversed(NEW):
         time.sleep(1)  # so that the film is the newest
         share(people[sharer], name, kib)
@@ -107,6 +117,10 @@ def tell_story(bob, people, hosts):
     bob.wait('going to')
     people['dora'].answer()
     bob.wait('all here since')
+    bob.keys('Down', 'Down', 'Enter')
+    bob.wait('about.txt')
+    bob.keys('Home', 'Down', 'Enter')
+    bob.wait('Photos of the trip')
     for key, sight in ('3', 'Members'), ('4', 'Users +[0-9]'):
         bob.type(key)  # so that their rows are in the recording
         bob.wait(sight)
@@ -119,7 +133,7 @@ def tidy(lab, text):
     text = text.replace('%s:%d' % (lab.tracker.ip, lab.tracker.port),
                         't1.lab:16666')
     now = int(re.search(r'now=(\d+)', text)[1])
-    for name, _, hours, _, _ in NEW + OLD:
+    for name, _, hours, _, _ in NEW + OLD + (SONG,):
         text = re.sub(r'( name="?%s"? .* time=)\d+' % name.split('/')[0],
                       r'\g<1>%d' % (now - 3600 * hours), text)
     return text.replace('11.78.0.', '192.0.2.')

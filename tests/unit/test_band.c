@@ -266,6 +266,22 @@ static void files_scroll_back_when_there_is_room(void **state)
     assert_int_equal(ui->main->t.table[MAIN_FILES].list.top, 0);
 }
 
+static void files_begin_with_the_newest(void **state)
+{
+    struct event *none = event_new(EVENT_ROWS), *e = fixture_files();
+
+    (void)state;
+    none->group = mem_strdup("film-club");
+    rows_init(&none->rows, ROWS_FILES);
+    main_state_choose_group(ui, "film-club");
+    stage_post(&s, none);
+    main_state_choose_group(ui, "dev_team");
+    assert_string_equal(main_state_file_name(ui), "dataset-v3.tar.zst");
+    e->rows.files[5].time = FIXTURE_NOW;
+    stage_post(&s, e);
+    assert_string_equal(main_state_file_name(ui), "old-roadmap.odp");
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -283,6 +299,7 @@ int main(void)
         TEST(files_are_seen_when_the_group_is_left),
         TEST(files_go_with_the_last_group),
         TEST(files_scroll_back_when_there_is_room),
+        TEST(files_begin_with_the_newest),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

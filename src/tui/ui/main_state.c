@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "tui/terminal/draw.h"
+#include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -164,6 +165,11 @@ static void build_items(const struct ui *ui, struct main_view *v)
     struct main_item *old = v->items;
     size_t i;
 
+    /* What is here is known before the list, and the newest is in that. */
+    if (!last->was_chosen && files->count > 0 && v->item_count > 0 &&
+        old[0].file == NULL) {
+        tables_forget(&v->t, MAIN_FILES);
+    }
     v->items = mem_calloc(files->count + transfers->count + 1, sizeof(*old));
     v->item_count = 0;
     v->band.item = NULL;
@@ -405,15 +411,15 @@ const void *main_state_group_row(const struct ui *ui, size_t n)
 }
 
 /* The lists come a moment after the first frame: the group that stood there
- * meanwhile was not visited. */
+ * meanwhile was not visited. A recording has most to show in its group. */
 static void begin_with_news(struct ui *ui)
 {
     const struct rows *r = model_rows(&ui->model, ROWS_NEWS);
     struct main_news *n = &ui->main->news;
 
     n->began = n->began != 0 ? n->began : ui_wall(ui);
-    if (ui->keys == 0 && has_news_row(ui) && r->count > 0 &&
-        r->files[r->count - 1].time <= n->began) {
+    if (ui->keys == 0 && !ui->setup->is_demo && has_news_row(ui) &&
+        r->count > 0 && r->files[r->count - 1].time <= n->began) {
         n->began = -1;
         mem_set_string(&ui->visited, NULL);
         main_state_choose_group(ui, MAIN_NEWS);

@@ -219,6 +219,7 @@ void tables_choose(struct ui *ui, struct tables *v, int pane, const char *key)
 {
     char *copy;
 
+    v->table[pane].was_chosen = true;
     if (text_equal(v->table[pane].key, key)) {
         return;
     }
@@ -241,6 +242,7 @@ void tables_forget(struct tables *v, int pane)
     }
     free(t->key);
     t->key = NULL;
+    t->was_chosen = false;
     t->list = (struct list){.page = t->list.page};
 }
 
@@ -248,6 +250,7 @@ void tables_forget(struct tables *v, int pane)
 static void choose_row(struct ui *ui, struct tables *v, int pane, int row)
 {
     v->table[pane].list.row = row;
+    v->table[pane].was_chosen = true;
     if (note_chosen(v, pane) && v->view->moved != NULL) {
         v->view->moved(ui, pane);
         tables_update(ui, v, pane + 1);

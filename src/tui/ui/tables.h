@@ -81,8 +81,9 @@ struct table {
     const void **rows; /* the model's, valid until the next update */
     int count, room;
     struct list list;
-    int y;     /* of its first row on the screen; 0: it was not drawn */
-    char *key; /* of the chosen row; NULL: nothing yet */
+    bool was_chosen; /* by somebody, not for being the first */
+    int y;           /* of its first row on the screen; 0: it was not drawn */
+    char *key;       /* of the chosen row; NULL: nothing yet */
 };
 
 /* The first member of a view's state. */
