@@ -186,7 +186,9 @@ static void draw_person(struct ui *ui, struct canvas *c, int y,
                    units_short(up ? m->rate_up : m->rate_down, text));
     } else if (!m->online && m->seen > 0) {
         phrase_add(&p, ROLE_FRAME, "%s",
-                   wording_age(m->seen, ui_wall(ui), text));
+                   ui_wall(ui) - m->seen < 60
+                       ? _("away")
+                       : wording_age(m->seen, ui_wall(ui), text));
     } else if (m->role >= GROUP_ADMIN) {
         phrase_add(&p, ROLE_FRAME, "%s", rowtext_role(m->role));
     }

@@ -348,7 +348,19 @@ static void add_layers(const struct ui *ui, struct graph *g, uint32_t *rest)
     }
 }
 
-/* A column is a second, so that the picture moves on without changing. */
+/* Did nothing move before the last so many seconds? */
+static bool is_young(const struct event_pieces *all, bool up, int seconds)
+{
+    for (int i = 0; all != NULL && i < EVENT_HISTORY - seconds; i++) {
+        if ((up ? all->rates_up : all->rates_down)[i] > 0) {
+            return false;
+        }
+    }
+    return all != NULL && seconds > 0;
+}
+
+/* A second is a column, or two at first, so that the picture moves on without
+ * changing. */
 void main_peers_graph(const struct ui *ui, const struct row_transfer *t,
                       struct canvas *c)
 {
@@ -363,6 +375,7 @@ void main_peers_graph(const struct ui *ui, const struct row_transfer *t,
                       .limit = up ? t->limit_up : t->limit_down,
                       .since = since};
 
+    seconds /= is_young(all, up, seconds / 2) ? 2 : 1;
     g.count = seconds + g.past < ROWS_RATES ? seconds + g.past : ROWS_RATES;
     snprintf(since, sizeof(since), _("%d s ago"), g.count - g.past);
     add_layers(ui, &g, rest);

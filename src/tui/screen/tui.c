@@ -43,7 +43,8 @@ enum {
     TUI_FIRST_MS = 15,
     TUI_AGES_MS = 600000,  /* after which the ages that are shown have grown */
     TUI_FRAME_BYTES = 380, /* after a larger frame the pause is longer, */
-    TUI_SLOWEST_MS = 500,  /* up to this */
+    TUI_SLOWEST_MS = 500,  /* up to this, */
+    TUI_MOVING_MS = 1500,  /* or this while files move */
     TUI_BURST = 80,        /* bytes at once that no person has typed */
 };
 
@@ -218,8 +219,10 @@ static int64_t earlier(int64_t a, int64_t b)
  * second, since its line may be the one that the files fill. */
 static int64_t frame_interval(const struct tui *t, int64_t now)
 {
-    int64_t paid =
-        earlier(TUI_SLOWEST_MS, t->frame_ms * t->frame_bytes / TUI_FRAME_BYTES);
+    const struct event *rates = screen_ui(t->screen)->model.rates;
+    bool moves = rates != NULL && rates->rate_down + rates->rate_up > 0;
+    int64_t paid = earlier(moves ? TUI_MOVING_MS : TUI_SLOWEST_MS,
+                           t->frame_ms * t->frame_bytes / TUI_FRAME_BYTES);
 
     if (t->frames <= TUI_FIRST_FRAMES) {
         return TUI_FIRST_MS;

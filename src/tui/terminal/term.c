@@ -628,6 +628,7 @@ static bool is_row_shown(const struct terminal *t, const struct cells *c, int y)
 int term_cost(const struct terminal *t, const struct cells *c)
 {
     enum { SIGN = 3, MOVE = 8, COLOR = 12 };
+    int colors = t->style.name == THEME_TERMINAL ? COLOR : 2 * COLOR;
     const struct cell *last = NULL;
     int bytes = 0;
 
@@ -640,7 +641,7 @@ int term_cost(const struct terminal *t, const struct cells *c)
 
         if (cell->character != old->character || cell->role != old->role) {
             bytes += SIGN + (last == NULL || cell != last + 1 ? MOVE : 0) +
-                     (last == NULL || cell->role != last->role ? COLOR : 0);
+                     (last == NULL || cell->role != last->role ? colors : 0);
             last = cell;
         }
     }

@@ -189,7 +189,7 @@ static int draw_limit(const struct plot *p)
     return y;
 }
 
-void graph_draw(const struct graph *g, struct canvas *c)
+static void draw_plot(const struct graph *g, struct canvas *c)
 {
     struct plot p = {g, c, c->width - GRAPH_MARGIN,
                      c->height - (g->since != NULL ? 1 : 0),
@@ -219,6 +219,17 @@ void graph_draw(const struct graph *g, struct canvas *c)
         draw_right(c, p.width, p.height, p.width - cell_width(g->since) - 1,
                    ROLE_FRAME, _("now"));
     }
+}
+
+void graph_draw(const struct graph *g, struct canvas *c)
+{
+    /* With an even number of rows a limit of half the scale lies between two,
+     * and its line right on the columns that reach it. */
+    int odd =
+        g->limit > 0 && c->height > 4 && c->height % 2 == (g->since == NULL);
+    struct canvas even = canvas_inside(c, 0, odd, c->width, c->height - odd);
+
+    draw_plot(g, &even);
 }
 
 void graph_spark(struct canvas *c, int x, int y, const uint32_t *samples,
