@@ -5,6 +5,7 @@ to its end while somebody looks around, nothing is written, and commands are
 told that nobody is there.
 """
 import os
+import re
 import sys
 
 os.environ.setdefault('LC_ALL', 'C.UTF-8')
@@ -19,6 +20,12 @@ TAPE = os.path.abspath(os.path.join(os.environ.get('srcdir', '.'), 'data',
                                     'demo.tape'))
 
 
+def hurried(lab):
+    with open(TAPE) as tape, open(lab.path('hurried'), 'w') as out:
+        out.write(re.sub(r'(?m)^\d+', lambda at: str(int(at[0]) // 3), tape.read()))
+    return out.name
+
+
 def main():
     with Lab() as lab, screenlib.Stage(lab) as stage:
         hasty = stage.screen('hasty', (80, 24),
@@ -28,9 +35,9 @@ def main():
         check(hasty.wait_end() == 0,
               'nobody is asked about a download that is played')
         screen = stage.screen('viewer', (80, 24),
-                              ('--config', lab.config, '--demo', TAPE))
+                              ('--config', lab.config, '--demo', hurried(lab)))
         screen.wait('holiday films', 'Norway.mkv .*% +↓', 'abc from')
-        for key, sight in (('2', 'Downloads'), ('3', 'All groups'),
+        for key, sight in (('2', 'Moving'), ('3', 'All groups'),
                            ('4', '━ Trackers'), ('5', '━ Log'), ('1', 'Pieces')):
             screen.keys(key)
             screen.wait(sight)

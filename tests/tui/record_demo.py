@@ -9,6 +9,7 @@ Afterwards paths and addresses are made anonymous and the files are dated back;
 all else is as the engine told it.
 """
 import os
+import random
 import re
 import sys
 import time
@@ -22,13 +23,13 @@ GROUP = 'holiday films'
 FILM = 'Summer 2026 in Norway.mkv'
 LINES = {'alice': dict(up=20000, delay=4), 'carol': dict(up=24000, delay=2),
          'dave': dict(up=8000, delay=18)}
-EVERY = 450  # milliseconds between two tables of a kind that are kept
+EVERY = 700  # milliseconds between two tables of a kind that are kept
 DAY = 24
 
 # Name, KiB (of each file of a folder), hours ago, sharer, does bob have it?
-NEW = ((FILM, 148 << 10, 2, 'alice', False),
+NEW = ((FILM, 264 << 10, 2, 'alice', False),
        ('drone over the fjord.mp4', 81 << 10, 3, 'alice', False),
-       ('photos-2026/199', 56, 5, 'carol', False))
+       ('photos-2026/200', 56, 5, 'carol', False))
 OLD = (('route.gpx', 1230, 2 * DAY, 'bob', True),
        ('packing list.txt', 2, 2 * DAY, 'dave', True),
        ('Cabin booking.pdf', 340, 3 * DAY, 'alice', True),
@@ -52,11 +53,6 @@ OLD = (('route.gpx', 1230, 2 * DAY, 'bob', True),
        ('Christmas letter.odt', 48, 380 * DAY, 'carol', True),
        ('tent manual.pdf', 2250, 800 * DAY, 'bob', True))
 SONG = ('Requiem, rehearsal 3.flac', 3100, 30, 'carol', False)
-ABOUT = '''Photos of the trip, July 2026
-
-Please do not put them on the web: dora is on most of them.
-If you took some yourself, share them here and I will sort them in.
-'''
 
 
 def share(client, name, kib, group=GROUP):
@@ -66,13 +62,29 @@ def share(client, name, kib, group=GROUP):
         os.makedirs(path, exist_ok=True)
         clientlib.make_file('%s/fjord %d.jpg' % (path, n + 1),
                             (kib + n % 7) << 10, (name, n))
-    if name.startswith('photos'):
-        with open(path + '/about.txt', 'w') as f:
-            f.write(ABOUT)
     if not files:
         clientlib.make_file(path, kib << 10, name)
     client.do('upload_file "%s" "%s"' % (path, group))
     return name
+
+
+def begin_and_pause(client, name):
+    client.do('limit down 5M')
+    client.send('download_file "%s" "%s"' % (GROUP, name))
+    time.sleep(2)
+    client.kill()
+    client.start()
+    clientlib.wait_for(
+        lambda: client.ask('pause "%s" "%s"' % (GROUP, name))['ok'], 'a pause')
+    client.do('limit down none')
+
+
+def vary_lines(hosts, seconds):
+    """As lines do that a family shares."""
+    for _ in range(seconds):
+        name = random.choice(list(LINES))
+        hosts[name].cable(up=int(LINES[name]['up'] * random.uniform(.5, 1.3)))
+        time.sleep(1)
 
 
 def prepare(lab, hosts):
@@ -92,6 +104,7 @@ def prepare(lab, hosts):
         if is_here and sharer != 'bob':
             bob.do('download_file "%s" "%s"' % (GROUP, name))
     people['erin'].stop()
+    begin_and_pause(bob, 'night train, raw.mov')
     bob.do('seen')
     bob.stop()
     share(carol, *SONG[:2], 'singers')
@@ -110,24 +123,33 @@ def tell_story(bob, people, hosts):
     for name, line in LINES.items():
         hosts[name].cable(**line)
     bob.type('d')
-    bob.wait(steps.row(FILM, r' [3-9]\d%'))
+    vary_lines(hosts, 18)
     people['dora'].do('join_group robotics "Hi, it is me from the workshop"')
+    vary_lines(hosts, 20)
     bob.wait(steps.row(FILM, '✓'), 'all here since')
     people['dora'].send('download_file "%s" "%s"' % (GROUP, FILM))
-    bob.wait('going to')
+    bob.wait('1 takes')
+    time.sleep(15)
+    hosts['alice'].cable(up=0)
     people['dora'].answer()
     bob.wait('all here since')
     bob.keys('Down', 'Down', 'Enter')
-    bob.wait('about.txt')
-    bob.keys('Home', 'Down', 'Enter')
-    bob.wait('Photos of the trip')
+    bob.wait('fjord 1.jpg')
     for key, sight in ('3', 'Members'), ('4', 'Users +[0-9]'):
         bob.type(key)  # so that their rows are in the recording
         bob.wait(sight)
+    for group, sight in (('robotics', '1 online'), ('singers', 'Requiem'),
+                         ('my diary', '1 online')):
+        bob.keys(':list_files "%s"' % group, 'Enter')
+        bob.wait('Files ' + group, sight)
     steps.quit_all(bob)
 
 
 def tidy(lab, text):
+    # Of bob's last walk only the answers stay: with it nothing is new any more.
+    end = re.match(r'(?s).*rows=trackers\n( [^\n]*\n)*', text).end()
+    text = text[:end] + ''.join(re.findall(
+        r'(?m)^\d+ reply asked=(?:LIST_FILES|MEMBERS).*\n(?: .*\n)*', text[end:]))
     text = text.replace(lab.path('bob-home'), '/home/bob')
     text = text.replace(lab.path('bob'), '/home/bob/.local/state/p2ptui')
     text = text.replace('%s:%d' % (lab.tracker.ip, lab.tracker.port),

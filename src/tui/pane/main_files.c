@@ -413,6 +413,10 @@ static void draw_empty(struct ui *ui, struct canvas *c)
         y += 1 + draw_wrapped(c, 3, y, c->width - 4, 0, 2, ROLE_TEXT,
                               _("Your request was refused."));
         text = g->note;
+    } else if (g->items > 0 &&
+               model_rows_of(&ui->model, ROWS_FILES, g->name, NULL)->kind ==
+                   ROWS_NONE) {
+        text = _("The list of files has not come yet.");
     } else if (g->role >= GROUP_ADMIN) {
         text =
             _("No files here yet.\n\ns   share a file or a folder\ni   invite "

@@ -47,7 +47,7 @@ static const struct {
     {"m F9", N_("menu; also Alt+letter")},
     {":", N_("command line")},
     {"Esc", N_("close, cancel; never quits")},
-    {"^C", N_("quit; asks first")},
+    {"^C", N_("the same as q")},
 };
 
 /* The signs themselves stand where the text has %s. */
@@ -67,12 +67,9 @@ static const struct {
     {N_("Lists"),
      N_("%s chosen, + marked; of members: %s numbers compared, ? unchecked"),
      {GLYPH_CHOSEN, GLYPH_DONE}},
-    {N_("Load"),
-     N_("what a peer says of itself: uploads in use, queue, limit. "
-        "Full bar: somebody else is asked."),
-     {0}},
-    {N_("Trackers"),
-     N_("%s up, %s not quite, %s away"),
+    {N_("Others"),
+     N_("%s online, %s not quite, %s away. Load: how busy a peer says that it "
+        "is"),
      {GLYPH_LIT, GLYPH_HALF_LIT, GLYPH_UNLIT}},
     {N_("Notices"),
      N_("%s done, i information, ? somebody waits for you, ! warning, %s "

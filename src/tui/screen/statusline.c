@@ -476,8 +476,14 @@ static void name_action(struct key_line *l, const struct action *a)
 {
     const struct action *meant = perform_meaning(l->ui, a);
     const char *word = meant->bar;
+    const struct tables *v = tables_of(l->ui);
     char key[KEY_NAME_MAX];
 
+    if (a->act == tables_zoom) { /* a small screen has one pane anyway */
+        word = v->layout < LAYOUT_NARROW ? NULL
+               : v->alone                ? N_("All panes")
+                                         : word;
+    }
     for (int i = 0; i < l->count; i++) {
         word = l->named[i] == meant ? NULL : word;
     }

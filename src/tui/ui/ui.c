@@ -170,12 +170,6 @@ static void handle_reply(struct ui *ui, struct event *e)
 
     if (r != NULL) {
         ui->update(ui); /* callbacks look at what is chosen */
-        if (e->group == NULL) {
-            e->group = mem_strdup(r->group);
-        }
-        if (e->name == NULL) {
-            e->name = mem_strdup(r->name);
-        }
         r->on_reply(ui, r, e);
         forget_request(ui, r);
     }
@@ -225,12 +219,18 @@ static void keep_rows(struct ui *ui, struct ui_request *r, struct event *e)
     model_apply(&ui->model, rows);
 }
 
-/* Answers are kept with what was asked. */
-static void record(struct ui *ui, const struct event *e)
+/* An answer learns what it is about, and is kept with what was asked. */
+static void record(struct ui *ui, struct event *e)
 {
     const struct ui_request *r =
         e->kind == EVENT_REPLY ? find_request(ui, e->request) : NULL;
 
+    if (r != NULL && e->group == NULL) {
+        e->group = mem_strdup(r->group);
+    }
+    if (r != NULL && e->name == NULL) {
+        e->name = mem_strdup(r->name);
+    }
     if (ui->setup->recorder != NULL && (r != NULL || e->kind != EVENT_REPLY)) {
         recorder_add(ui->setup->recorder, ui->now_ms, e,
                      r == NULL ? COMMAND_KIND_COUNT : r->kind);
