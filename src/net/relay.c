@@ -34,6 +34,7 @@ struct relay_end {
     struct relay_link *link;
     int fd; /* -1 until it has come */
     struct watch *watch;
+    size_t credit; /* what it left of its last portion: windows cut them */
     bool is_in_line;
     bool is_full;   /* it takes no more now */
     bool has_ended; /* it sends no more */
@@ -64,7 +65,7 @@ struct relay {
     uint64_t rate, bytes;
     struct ratelimit budget;
     size_t portion;
-    uint8_t *buffer; /* of one portion */
+    uint8_t *buffer; /* of two portions */
     void (*on_links)(void *arg);
     void *arg;
 };
@@ -159,7 +160,9 @@ static bool carry(struct relay_end *from)
 {
     struct relay *r = from->link->relay;
     struct relay_end *to = opposite(from);
-    ssize_t seen = recv(from->fd, r->buffer, r->portion, MSG_PEEK), sent;
+    size_t most =
+        r->portion + (from->credit < r->portion ? from->credit : r->portion);
+    ssize_t seen = recv(from->fd, r->buffer, most, MSG_PEEK), sent;
 
     if (seen < 0) {
         return errno == EAGAIN;
@@ -174,6 +177,7 @@ static bool carry(struct relay_end *from)
         return errno == EAGAIN;
     }
     from->link->moved_ms = loop_now_ms(r->loop);
+    from->credit = most - (size_t)sent;
     r->bytes += (uint64_t)sent;
     ratelimit_spend(&r->budget, (double)sent, from->link->moved_ms);
     return recv(from->fd, r->buffer, (size_t)sent, MSG_TRUNC) == sent;
@@ -374,7 +378,7 @@ void relay_set_rate(struct relay *r, uint64_t rate)
     r->rate = rate;
     portion = portion < PORTION_MIN ? PORTION_MIN : portion;
     r->portion = portion > PORTION_MAX ? PORTION_MAX : (size_t)portion;
-    r->buffer = mem_resize(r->buffer, r->portion, 1);
+    r->buffer = mem_resize(r->buffer, r->portion, 2);
     ratelimit_init(&r->budget, (double)rate, (double)rate / BURSTS_A_SECOND + 1,
                    loop_now_ms(r->loop));
     if (rate == 0) {

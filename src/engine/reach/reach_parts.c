@@ -123,20 +123,28 @@ static bool may_call(const char *tracker, const char *address)
            address_scope(a) >= address_scope((const struct sockaddr *)&said_by);
 }
 
+/* The best address comes once more, for which `addresses` has room: TCP would
+ * repeat a lost SYN only after a second. */
+static struct dial *dial_twice(struct reach *r, const char **addresses,
+                               size_t count, dial_done_cb cb, void *arg)
+{
+    addresses[count] = addresses[0];
+    return dial_start_any(r->core->loop, addresses, count + 1,
+                          server_host(r->core->server), cb, arg);
+}
+
 struct dial *reach_dial(struct reach *r, const char *tracker, json_t *peer,
                         dial_done_cb cb, void *arg)
 {
     json_t *named = json_object_get(peer, "addresses");
-    const char *addresses[ENDPOINT_ADDRESSES];
+    const char *addresses[ENDPOINT_ADDRESSES + 1];
     size_t count = 0;
 
     for (size_t i = 0; i < ENDPOINT_ADDRESSES; i++) {
         addresses[count] = json_string_value(json_array_get(named, i));
         count += may_call(tracker, addresses[count]);
     }
-    return count == 0 ? NULL
-                      : dial_start_any(r->core->loop, addresses, count,
-                                       server_host(r->core->server), cb, arg);
+    return count == 0 ? NULL : dial_twice(r, addresses, count, cb, arg);
 }
 
 struct dial *reach_dial_relay(struct reach *r, const struct group *g,
@@ -149,8 +157,7 @@ struct dial *reach_dial_relay(struct reach *r, const struct group *g,
     o->kind = OPENING_RELAY;
     if (peer == NULL &&
         opening_token(reach_json_text(told, "pass"), o->proof)) {
-        return dial_start_any(r->core->loop, &tracker, 1,
-                              server_host(r->core->server), cb, arg);
+        return dial_twice(r, (const char *[2]){tracker}, 1, cb, arg);
     }
     return reach_prove(r, reach_member(g, reach_json_text(peer, "user_id")),
                        o->ticket, side, o->proof)
