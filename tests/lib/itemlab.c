@@ -39,6 +39,7 @@ static void on_ended(struct core *c)
 
 int itemlab_set_up(void **state)
 {
+    static const struct announce_ops no_announces;
     static const struct server_ops ops;
     struct core *c = &lab.core;
     struct server_setup server = {.host = "127.0.0.1", .ops = &ops};
@@ -53,7 +54,7 @@ int itemlab_set_up(void **state)
     c->shares = map_new();
     c->files = filelist_new(c);
     c->upkeep = upkeep_new(c);
-    c->announce = announce_new(c, NULL, NULL);
+    c->announce = announce_new(c, &no_announces, NULL);
     server.loop = c->loop;
     server.disk = c->disk;
     server.peer_id = c->peer_id;
