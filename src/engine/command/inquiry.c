@@ -31,6 +31,9 @@
 enum {
     INQUIRY_MAX = MANIFEST_INFO_MAX + MANIFEST_LAYERS_MAX, /* bytes */
     INQUIRY_NEIGHBOURS = 32, /* that are asked, one after the other */
+    /* At one tracker. It answers in order, and only so many a second: behind a
+     * thousand of these the first download would wait for its peers. */
+    INQUIRY_AT_ONCE = 32,
 };
 
 struct inquiry {
@@ -42,6 +45,7 @@ struct inquiry {
     int64_t parts, next;
     uint64_t holder; /* the neighbour who is asked; 0: the tracker */
     unsigned tries;
+    bool is_waiting; /* for its turn */
     inquiry_cb cb;
     void *arg;
 };
@@ -87,6 +91,27 @@ static bool ask_next_neighbour(struct inquiry *q)
     return true;
 }
 
+/* Begin the oldest that waits for this tracker, if there is room. */
+static void give_turn(struct core *c, const char *pin)
+{
+    struct inquiry *q, *oldest = NULL;
+    unsigned running = 0;
+
+    LIST_FOREACH(q, &c->inquiries, link)
+    {
+        if (strcmp(q->pin, pin) == 0) {
+            running += !q->is_waiting;
+            oldest = q->is_waiting ? q : oldest;
+        }
+    }
+    if (oldest != NULL && running < INQUIRY_AT_ONCE) {
+        oldest->is_waiting = false;
+        if (!ask_next_neighbour(oldest)) {
+            begin(oldest);
+        }
+    }
+}
+
 static void end(struct inquiry *q, int code, const char *text,
                 struct manifest *m)
 {
@@ -97,6 +122,9 @@ static void end(struct inquiry *q, int code, const char *text,
         return;
     }
     LIST_REMOVE(q, link);
+    if (!q->core->is_stopping && q->core->session != NULL) {
+        give_turn(q->core, q->pin);
+    }
     buf_close(&q->data);
     free(q);
     cb(arg, code, text, m);
@@ -259,9 +287,8 @@ void inquiry_start(struct core *c, const struct listing *l, inquiry_cb cb,
     q->cb = cb;
     q->arg = arg;
     LIST_INSERT_HEAD(&c->inquiries, q, link);
-    if (!ask_next_neighbour(q)) {
-        begin(q);
-    }
+    q->is_waiting = true;
+    give_turn(c, q->pin);
 }
 
 void inquiry_cancel_all(struct core *c)
