@@ -493,6 +493,20 @@ static void swarm_lets_dropped_user_back(void **state)
     lab_free(l);
 }
 
+/* At some moments all pieces under way are only asked for. */
+static bool is_inside_piece(void *node)
+{
+    struct event *e = event_new(EVENT_PIECES);
+    bool result = false;
+
+    swarm_get_pieces(((struct lab_node *)node)->swarm, &e->pieces);
+    for (uint32_t i = 0; i < e->pieces.arriving_count; i++) {
+        result = result || e->pieces.arriving[i].done > 0;
+    }
+    event_free(e);
+    return result && has_quarter(node);
+}
+
 /* The tables for the screen tell who and what. */
 static void swarm_tells_peers_and_pieces(void **state)
 {
@@ -507,7 +521,7 @@ static void swarm_tells_peers_and_pieces(void **state)
     seeder = lab_seeder(l, "sara", NULL);
     loader = lab_loader(l, "lena", NULL);
     lab_connect(loader, seeder);
-    assert_true(lab_run(l, has_quarter, loader, LIMIT_MS));
+    assert_true(lab_run(l, is_inside_piece, loader, LIMIT_MS));
     rows_init(&rows, ROWS_PEERS);
     swarm_get_peers(loader->swarm, &rows);
     assert_int_equal(rows.count, 1);
