@@ -27,15 +27,15 @@
 
 struct dialer_wish {
     TAILQ_ENTRY(dialer_wish) link;
-    struct remote *remote;
+    struct dialer_remote *remote;
     uint8_t item[MANIFEST_ID];
     const struct dialer_wish_ops *ops;
     void *arg;
 };
 
 /* One rung: it has a dial or an ask, then a conn, then a trunk. */
-struct attempt {
-    struct remote *remote;
+struct dialer_attempt {
+    struct dialer_remote *remote;
     enum rung rung;
     struct dial *dial;
     void *ask;
@@ -47,8 +47,8 @@ struct attempt {
 };
 
 /* Another computer, in one group. */
-struct remote {
-    LIST_ENTRY(remote) link;
+struct dialer_remote {
+    LIST_ENTRY(dialer_remote) link;
     struct dialer *dialer;
     struct membership *membership;
     struct endpoint to;
@@ -56,7 +56,7 @@ struct remote {
     size_t wish_count;
     uint8_t last_item[MANIFEST_ID];
     struct ladder ladder;
-    struct attempt attempts[RUNGS]; /* that of ladder.best is used */
+    struct dialer_attempt attempts[RUNGS]; /* that of ladder.best is used */
     struct timer *timer;
     unsigned handshakes;
     bool is_wanted;    /* the ladder has yet to hear of that */
@@ -70,7 +70,7 @@ struct dialer {
     uint8_t peer_id[TRUNK_ID];
     const struct dialer_help *help;
     void *arg;
-    LIST_HEAD(, remote) remotes;
+    LIST_HEAD(, dialer_remote) remotes;
     struct dialer_counts counts;
 };
 
@@ -78,17 +78,17 @@ static void settle(void *arg);
 
 /* ---- Computers --------------------------------------------------------- */
 
-static int64_t now_of(const struct remote *r)
+static int64_t now_of(const struct dialer_remote *r)
 {
     return loop_now_ms(r->dialer->loop);
 }
 
-static void settle_soon(struct remote *r)
+static void settle_soon(struct dialer_remote *r)
 {
     timer_start(r->timer, 0);
 }
 
-static struct trunk *trunk_of(const struct remote *r)
+static struct trunk *trunk_of(const struct dialer_remote *r)
 {
     return r->attempts[r->ladder.best].trunk;
 }
@@ -114,11 +114,11 @@ static size_t count_common(const struct endpoint *a, const struct endpoint *b)
 }
 
 /* By its key; by an address when one of the two keys is not known. */
-static struct remote *find_remote(const struct dialer *d,
-                                  const struct membership *m,
-                                  const struct endpoint *p)
+static struct dialer_remote *find_remote(const struct dialer *d,
+                                         const struct membership *m,
+                                         const struct endpoint *p)
 {
-    struct remote *r, *found = NULL;
+    struct dialer_remote *r, *found = NULL;
 
     LIST_FOREACH(r, &d->remotes, link)
     {
@@ -136,9 +136,10 @@ static struct remote *find_remote(const struct dialer *d,
 
 /* The trunk to somebody else who answered at this address: a neighbour behind
  * the same router, or a later run of the same program. */
-static struct trunk *find_tenant(const struct remote *r, const char *address)
+static struct trunk *find_tenant(const struct dialer_remote *r,
+                                 const char *address)
 {
-    const struct remote *o;
+    const struct dialer_remote *o;
 
     LIST_FOREACH(o, &r->dialer->remotes, link)
     {
@@ -152,24 +153,24 @@ static struct trunk *find_tenant(const struct remote *r, const char *address)
     return NULL;
 }
 
-static struct remote *remote_new(struct dialer *d, struct membership *m,
-                                 const struct endpoint *to)
+static struct dialer_remote *remote_new(struct dialer *d, struct membership *m,
+                                        const struct endpoint *to)
 {
-    struct remote *r = mem_calloc(1, sizeof *r);
+    struct dialer_remote *r = mem_calloc(1, sizeof *r);
 
     r->dialer = d;
     r->membership = membership_ref(m);
     r->to = *to;
     TAILQ_INIT(&r->wishes);
     for (enum rung i = RUNG_NONE; i < RUNGS; i++) {
-        r->attempts[i] = (struct attempt){.remote = r, .rung = i};
+        r->attempts[i] = (struct dialer_attempt){.remote = r, .rung = i};
     }
     r->timer = timer_new(d->loop, settle, r);
     LIST_INSERT_HEAD(&d->remotes, r, link);
     return r;
 }
 
-static void end_attempt(struct attempt *a)
+static void end_attempt(struct dialer_attempt *a)
 {
     if (a->dial != NULL) {
         dial_cancel(a->dial);
@@ -179,11 +180,11 @@ static void end_attempt(struct attempt *a)
     }
     conn_free(a->conn);
     trunk_free(a->trunk);
-    *a = (struct attempt){.remote = a->remote, .rung = a->rung};
+    *a = (struct dialer_attempt){.remote = a->remote, .rung = a->rung};
 }
 
 /* After the ladder has dropped some. */
-static void end_needless(struct remote *r)
+static void end_needless(struct dialer_remote *r)
 {
     for (enum rung i = RUNG_RELAY; i < RUNGS; i++) {
         if (i != r->ladder.best && !ladder_runs(&r->ladder, i)) {
@@ -192,13 +193,13 @@ static void end_needless(struct remote *r)
     }
 }
 
-static void stop_climb(struct remote *r)
+static void stop_climb(struct dialer_remote *r)
 {
     ladder_stop(&r->ladder);
     end_needless(r);
 }
 
-static void remote_free(struct remote *r)
+static void remote_free(struct dialer_remote *r)
 {
     ladder_lost(&r->ladder);
     stop_climb(r);
@@ -210,7 +211,7 @@ static void remote_free(struct remote *r)
 
 /* ---- Wishes ------------------------------------------------------------ */
 
-static void add_wish(struct remote *r, struct dialer_wish *w)
+static void add_wish(struct dialer_remote *r, struct dialer_wish *w)
 {
     w->remote = r;
     TAILQ_INSERT_TAIL(&r->wishes, w, link);
@@ -220,14 +221,14 @@ static void add_wish(struct remote *r, struct dialer_wish *w)
     settle_soon(r);
 }
 
-static void remove_wish(struct remote *r, struct dialer_wish *w)
+static void remove_wish(struct dialer_remote *r, struct dialer_wish *w)
 {
     TAILQ_REMOVE(&r->wishes, w, link);
     r->wish_count--;
 }
 
 /* The first one gets `c`, or fails when that is NULL. */
-static void answer_wish(struct remote *r, struct conn *c)
+static void answer_wish(struct dialer_remote *r, struct conn *c)
 {
     struct dialer_wish *w = TAILQ_FIRST(&r->wishes);
 
@@ -241,7 +242,7 @@ static void answer_wish(struct remote *r, struct conn *c)
 }
 
 /* Those for which there is no room go on waiting. */
-static void open_channels(struct remote *r, struct trunk *t)
+static void open_channels(struct dialer_remote *r, struct trunk *t)
 {
     struct conn *c;
 
@@ -251,7 +252,7 @@ static void open_channels(struct remote *r, struct trunk *t)
 }
 
 /* Who sits in its place is better than nobody; the swarms see who it is. */
-static void give_up(struct remote *r)
+static void give_up(struct dialer_remote *r)
 {
     for (size_t i = 0; i < r->to.count; i++) {
         struct trunk *t = find_tenant(r, r->to.addresses[i]);
@@ -268,9 +269,9 @@ static void give_up(struct remote *r)
 
 /* The connection is for the item that it named. The others need one each, and
  * do not wait for one another. */
-static void use_single(struct attempt *a)
+static void use_single(struct dialer_attempt *a)
 {
-    struct remote *r = a->remote;
+    struct dialer_remote *r = a->remote;
     struct dialer_wish *w, *named = NULL;
     struct conn *c = a->conn;
 
@@ -294,9 +295,9 @@ static void use_single(struct attempt *a)
 
 /* ---- Attempts ---------------------------------------------------------- */
 
-static void fail_attempt(struct attempt *a, bool may_retry)
+static void fail_attempt(struct dialer_attempt *a, bool may_retry)
 {
-    struct remote *r = a->remote;
+    struct dialer_remote *r = a->remote;
 
     end_attempt(a);
     ladder_failed(&r->ladder, a->rung, may_retry, now_of(r));
@@ -306,9 +307,9 @@ static void fail_attempt(struct attempt *a, bool may_retry)
 static void on_dialled(void *arg, int fd, const char *why);
 
 /* False when no address is left. */
-static bool call(struct attempt *a)
+static bool call(struct dialer_attempt *a)
 {
-    const struct remote *r = a->remote;
+    const struct dialer_remote *r = a->remote;
     const char *addresses[ENDPOINT_ADDRESSES];
     size_t count = 0;
 
@@ -328,9 +329,9 @@ static bool call(struct attempt *a)
 
 /* Who answered is not whom we want, or will not talk: on to the next address.
  */
-static void miss(struct attempt *a, bool may_retry, const char *why)
+static void miss(struct dialer_attempt *a, bool may_retry, const char *why)
 {
-    struct remote *r = a->remote;
+    struct dialer_remote *r = a->remote;
     size_t i = find_address(&r->to, conn_address(a->conn));
 
     log_trace("swarm", "%s: %s", conn_address(a->conn), why);
@@ -342,9 +343,9 @@ static void miss(struct attempt *a, bool may_retry, const char *why)
     }
 }
 
-static void use(struct attempt *a)
+static void use(struct dialer_attempt *a)
 {
-    struct remote *r = a->remote;
+    struct dialer_remote *r = a->remote;
 
     if (trunk_of(r) != NULL) {
         trunk_end(trunk_of(r), DIALER_SWITCHED, "there is a better way");
@@ -356,15 +357,15 @@ static void use(struct attempt *a)
 
 static void on_trunk_change(void *arg)
 {
-    const struct attempt *a = arg;
+    const struct dialer_attempt *a = arg;
 
     settle_soon(a->remote);
 }
 
 static void on_trunk_closed(void *arg)
 {
-    struct attempt *a = arg;
-    struct remote *r = a->remote;
+    struct dialer_attempt *a = arg;
+    struct dialer_remote *r = a->remote;
 
     if (a->rung != r->ladder.best) {
         fail_attempt(a, false);
@@ -383,9 +384,9 @@ static const struct trunk_ops trunk_calls = {
 
 /* The first one is used before it has said who it is, which saves a round trip.
  */
-static void begin_trunk(struct attempt *a)
+static void begin_trunk(struct dialer_attempt *a)
 {
-    struct remote *r = a->remote;
+    struct dialer_remote *r = a->remote;
     struct trunk_setup setup = {.loop = r->dialer->loop,
                                 .carrier = a->conn,
                                 .is_caller = true,
@@ -404,8 +405,8 @@ static void begin_trunk(struct attempt *a)
 
 static void on_open(void *arg)
 {
-    struct attempt *a = arg;
-    const struct remote *r = a->remote;
+    struct dialer_attempt *a = arg;
+    const struct dialer_remote *r = a->remote;
     const struct dialer_wish *w = TAILQ_FIRST(&r->wishes);
     struct cert *leaf = conn_peer_cert(a->conn);
     const struct membership_user *u =
@@ -433,7 +434,7 @@ static void on_open(void *arg)
 /* It may lack just the item that was named; and there may be other relays. */
 static void on_close(void *arg, int code, const char *why)
 {
-    struct attempt *a = arg;
+    struct dialer_attempt *a = arg;
 
     miss(a,
          a->rung == RUNG_RELAY ||
@@ -447,7 +448,7 @@ static const struct conn_ops conn_calls = {
 };
 
 /* Another one each time, since the other side may not have them all. */
-static const uint8_t *choose_item(const struct remote *r)
+static const uint8_t *choose_item(const struct dialer_remote *r)
 {
     const struct dialer_wish *w = TAILQ_FIRST(&r->wishes);
 
@@ -465,9 +466,9 @@ static const uint8_t *choose_item(const struct remote *r)
     return w->item;
 }
 
-static void shake_hands(struct attempt *a, int fd)
+static void shake_hands(struct dialer_attempt *a, int fd)
 {
-    struct remote *r = a->remote;
+    struct dialer_remote *r = a->remote;
     char sni[2 * MANIFEST_ID + 1];
     struct conn_setup setup = {.loop = r->dialer->loop,
                                .fd = fd,
@@ -496,7 +497,7 @@ static bool is_near(const char *address)
 
 static void on_dialled(void *arg, int fd, const char *why)
 {
-    struct attempt *a = arg;
+    struct dialer_attempt *a = arg;
 
     a->dial = NULL;
     if (fd < 0) {
@@ -512,7 +513,7 @@ static void on_dialled(void *arg, int fd, const char *why)
 
 static void on_helped(void *arg, int fd, const char *via)
 {
-    struct attempt *a = arg;
+    struct dialer_attempt *a = arg;
     struct way way = {.kind = a->rung == RUNG_MEET ? WAY_MET : WAY_RELAY};
 
     a->ask = NULL;
@@ -527,9 +528,9 @@ static void on_helped(void *arg, int fd, const char *via)
     conn_set_way(a->conn, &way);
 }
 
-static void start_attempt(struct attempt *a)
+static void start_attempt(struct dialer_attempt *a)
 {
-    const struct remote *r = a->remote;
+    const struct dialer_remote *r = a->remote;
     struct dialer *d = r->dialer;
 
     if (a->rung != RUNG_DIAL) {
@@ -547,9 +548,9 @@ static void start_attempt(struct attempt *a)
 /* ---- Conclusions ------------------------------------------------------- */
 
 /* A trunk has said which of its user's computers it leads to. */
-static void recognise(struct attempt *a)
+static void recognise(struct dialer_attempt *a)
 {
-    struct remote *r = a->remote;
+    struct dialer_remote *r = a->remote;
     struct endpoint p = {.count = a->rung == RUNG_DIAL};
     bool is_meant;
 
@@ -569,7 +570,7 @@ static void recognise(struct attempt *a)
 }
 
 /* A tracker cannot call into a LAN, but we may be in it. */
-static void want(struct remote *r)
+static void want(struct dialer_remote *r)
 {
     const struct dialer *d = r->dialer;
     const struct endpoint *p = &r->to;
@@ -584,7 +585,7 @@ static void want(struct remote *r)
     ladder_want(&r->ladder, &h, now_of(r));
 }
 
-static void climb(struct remote *r)
+static void climb(struct dialer_remote *r)
 {
     enum rung next;
 
@@ -600,7 +601,7 @@ static void climb(struct remote *r)
 }
 
 /* One that could not be reached is remembered for a while, with its rest. */
-static void wait_or_go(struct remote *r)
+static void wait_or_go(struct dialer_remote *r)
 {
     int64_t due = ladder_due_ms(&r->ladder), now = now_of(r);
 
@@ -618,10 +619,10 @@ static void wait_or_go(struct remote *r)
 
 static void settle(void *arg)
 {
-    struct remote *r = arg;
+    struct dialer_remote *r = arg;
 
     for (enum rung i = RUNG_RELAY; i < RUNGS; i++) {
-        struct attempt *a = &r->attempts[i];
+        struct dialer_attempt *a = &r->attempts[i];
 
         if (a->trunk != NULL && trunk_id(a->trunk) != NULL) {
             recognise(a);
@@ -641,9 +642,9 @@ static void settle(void *arg)
 /* ---- From above -------------------------------------------------------- */
 
 /* A call that nobody has answered yet begins anew, with what is known now. */
-static void renew(struct remote *r)
+static void renew(struct dialer_remote *r)
 {
-    struct attempt *a = &r->attempts[RUNG_DIAL];
+    struct dialer_attempt *a = &r->attempts[RUNG_DIAL];
 
     a->missed = 0;
     if (a->dial != NULL) {
@@ -656,7 +657,7 @@ static void renew(struct remote *r)
 }
 
 /* Swarms may know different addresses of it: the older ones stay behind. */
-static void learn(struct remote *r, const struct endpoint *p)
+static void learn(struct dialer_remote *r, const struct endpoint *p)
 {
     struct endpoint old = r->to;
     struct trunk *t = trunk_of(r);
@@ -685,7 +686,7 @@ struct dialer_wish *dialer_want(struct dialer *d, struct membership *m,
                                 const struct dialer_wish_ops *ops, void *arg)
 {
     struct dialer_wish *w = mem_calloc(1, sizeof *w);
-    struct remote *r = find_remote(d, m, to);
+    struct dialer_remote *r = find_remote(d, m, to);
 
     if (r == NULL) {
         r = remote_new(d, m, to);
@@ -712,7 +713,7 @@ void dialer_cancel(struct dialer_wish *w)
 
 void dialer_set_membership(struct dialer *d, struct membership *m)
 {
-    struct remote *r;
+    struct dialer_remote *r;
 
     LIST_FOREACH(r, &d->remotes, link)
     {
@@ -720,7 +721,7 @@ void dialer_set_membership(struct dialer *d, struct membership *m)
             continue;
         }
         for (enum rung i = RUNG_RELAY; i < RUNGS; i++) {
-            const struct attempt *a = &r->attempts[i];
+            const struct dialer_attempt *a = &r->attempts[i];
 
             if (a->trunk != NULL && membership_find(m, a->user.key) == NULL) {
                 trunk_cut(a->trunk);
@@ -731,7 +732,7 @@ void dialer_set_membership(struct dialer *d, struct membership *m)
 
 void dialer_hurry(struct dialer *d)
 {
-    struct remote *r;
+    struct dialer_remote *r;
 
     LIST_FOREACH(r, &d->remotes, link)
     {
@@ -742,7 +743,7 @@ void dialer_hurry(struct dialer *d)
 
 void dialer_moved(struct dialer *d)
 {
-    struct remote *r;
+    struct dialer_remote *r;
 
     LIST_FOREACH(r, &d->remotes, link)
     {
@@ -773,7 +774,7 @@ struct dialer *dialer_new(const struct dialer_setup *setup)
 
 void dialer_free(struct dialer *d)
 {
-    struct remote *r, *next;
+    struct dialer_remote *r, *next;
 
     if (d == NULL) {
         return;

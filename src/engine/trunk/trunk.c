@@ -31,8 +31,8 @@ enum {
 };
 
 /* Bytes of a channel that wait for their turn, or are lent to the carrier. */
-struct chunk {
-    STAILQ_ENTRY(chunk) link;
+struct trunk_chunk {
+    STAILQ_ENTRY(trunk_chunk) link;
     struct trunk *trunk;
     const void *data; /* `copy`, unless they are lent */
     size_t size;
@@ -42,12 +42,13 @@ struct chunk {
 };
 
 /* It lives until its user closes it. */
-struct channel {
+struct trunk_channel {
     struct trunk *trunk; /* NULL: ended */
     struct conn *conn;
     uint32_t number;
-    TAILQ_ENTRY(channel) turn, written;
-    STAILQ_HEAD(, chunk) chunks; /* not empty: it is in the trunk's `turns` */
+    TAILQ_ENTRY(trunk_channel) turn, written;
+    STAILQ_HEAD(, trunk_chunk)
+    chunks;          /* not empty: it is in the trunk's `turns` */
     size_t ahead;    /* bytes of its last run that it has not sat out */
     size_t waiting;  /* bytes in them */
     size_t backlog;  /* memory of the copies among them */
@@ -83,13 +84,13 @@ struct trunk {
     bool is_dry;     /* the carrier has no more in this turn */
     unsigned paused; /* channels */
     /* writing */
-    TAILQ_HEAD(, channel) turns;   /* that have chunks */
-    TAILQ_HEAD(, channel) written; /* that are to hear of on_drained */
-    unsigned leaving;              /* lent chunks at the carrier */
-    unsigned fast;                 /* channels that want no limit on `unsent` */
-    unsigned unsent;               /* see conn_set_unsent() */
-    uint64_t given;                /* bytes to the carrier, since ever */
-    size_t backlog;                /* of all channels */
+    TAILQ_HEAD(, trunk_channel) turns;   /* that have chunks */
+    TAILQ_HEAD(, trunk_channel) written; /* that are to hear of on_drained */
+    unsigned leaving;                    /* lent chunks at the carrier */
+    unsigned fast;   /* channels that want no limit on `unsent` */
+    unsigned unsent; /* see conn_set_unsent() */
+    uint64_t given;  /* bytes to the carrier, since ever */
+    size_t backlog;  /* of all channels */
 };
 
 /* ---- Time and ends ----------------------------------------------------- */
@@ -137,7 +138,7 @@ static void on_timer(void *arg)
 /* One that does not read holds up all. */
 static void channel_pause(void *arg, bool is_paused)
 {
-    struct channel *c = arg;
+    struct trunk_channel *c = arg;
     struct trunk *t = c->trunk;
 
     if (t == NULL || c->is_paused == is_paused) {
@@ -152,7 +153,7 @@ static void channel_pause(void *arg, bool is_paused)
     }
 }
 
-static void take_off(struct trunk *t, struct channel *c)
+static void take_off(struct trunk *t, struct trunk_channel *c)
 {
     bool was_full = map_count(t->channels) == TRUNK_CHANNELS;
 
@@ -176,7 +177,7 @@ static void take_off(struct trunk *t, struct channel *c)
 void trunk_end(struct trunk *t, int code, const char *why)
 {
     size_t cursor = 0;
-    struct channel *c;
+    struct trunk_channel *c;
 
     if (t->has_ended) {
         return;
@@ -216,21 +217,21 @@ static void put_head(struct trunk *t, enum frame_type type, uint32_t number,
 
 /* How many of the last `bytes` that the carrier got are the channel's, or stand
  * before some that are. */
-static size_t part_of(const struct channel *c, size_t bytes)
+static size_t part_of(const struct trunk_channel *c, size_t bytes)
 {
     uint64_t behind = c->trunk->given - c->end_at;
 
     return bytes > behind ? bytes - (size_t)behind : 0;
 }
 
-static size_t at_carrier(const struct channel *c)
+static size_t at_carrier(const struct trunk_channel *c)
 {
     size_t part = part_of(c, conn_queued(c->trunk->carrier));
 
     return part < c->given ? part : c->given;
 }
 
-static void begin_frame(struct channel *c, size_t length)
+static void begin_frame(struct trunk_channel *c, size_t length)
 {
     struct trunk *t = c->trunk;
 
@@ -250,7 +251,7 @@ static void begin_frame(struct channel *c, size_t length)
     TAILQ_INSERT_TAIL(&t->written, c, written);
 }
 
-static void chunk_free(struct chunk *k)
+static void chunk_free(struct trunk_chunk *k)
 {
     if (k->release != NULL) {
         k->release(k->owner);
@@ -258,9 +259,9 @@ static void chunk_free(struct chunk *k)
     free(k);
 }
 
-static struct chunk *take_chunk(struct channel *c)
+static struct trunk_chunk *take_chunk(struct trunk_channel *c)
 {
-    struct chunk *k = STAILQ_FIRST(&c->chunks);
+    struct trunk_chunk *k = STAILQ_FIRST(&c->chunks);
 
     STAILQ_REMOVE_HEAD(&c->chunks, link);
     c->waiting -= k->size;
@@ -271,7 +272,7 @@ static void give_turns(struct trunk *t);
 
 static void on_left(void *arg)
 {
-    struct chunk *k = arg;
+    struct trunk_chunk *k = arg;
 
     k->trunk->leaving--;
     give_turns(k->trunk);
@@ -280,11 +281,11 @@ static void on_left(void *arg)
 
 /* Who sent a long run sits out. Runs grow with an item's rate, so with equal
  * turns the one that is ahead would stay so. */
-static struct channel *whose_turn(struct trunk *t)
+static struct trunk_channel *whose_turn(struct trunk *t)
 {
     for (;;) {
-        struct channel *c = TAILQ_FIRST(&t->turns);
-        const struct chunk *k = STAILQ_FIRST(&c->chunks);
+        struct trunk_channel *c = TAILQ_FIRST(&t->turns);
+        const struct trunk_chunk *k = STAILQ_FIRST(&c->chunks);
 
         if (c->ahead < 2 * TURN_BYTES || k->data == k->copy) {
             return c;
@@ -300,9 +301,9 @@ static void give_turns(struct trunk *t)
 {
     while (t->leaving < LEAVING_MAX && !TAILQ_EMPTY(&t->turns) &&
            conn_takes_writes(t->carrier)) {
-        struct channel *c = whose_turn(t);
-        struct chunk *k = take_chunk(c);
-        const struct chunk *next = STAILQ_FIRST(&c->chunks);
+        struct trunk_channel *c = whose_turn(t);
+        struct trunk_chunk *k = take_chunk(c);
+        const struct trunk_chunk *next = STAILQ_FIRST(&c->chunks);
 
         TAILQ_REMOVE(&t->turns, c, turn);
         if (next != NULL && next->data == next->copy) {
@@ -333,7 +334,7 @@ static void end_if_deaf(struct trunk *t)
 
 static void channel_write(void *arg, const void *data, size_t size)
 {
-    struct channel *c = arg;
+    struct trunk_channel *c = arg;
     struct trunk *t = c->trunk;
 
     if (t == NULL) {
@@ -343,7 +344,7 @@ static void channel_write(void *arg, const void *data, size_t size)
         begin_frame(c, size);
         conn_write(t->carrier, data, size);
     } else {
-        struct chunk *k = mem_calloc(1, sizeof *k + size);
+        struct trunk_chunk *k = mem_calloc(1, sizeof *k + size);
 
         k->data = memcpy(k->copy, data, size);
         k->size = size;
@@ -359,15 +360,15 @@ static void channel_write(void *arg, const void *data, size_t size)
 static void channel_lend(void *arg, const void *data, size_t size,
                          void (*release)(void *owner), void *owner)
 {
-    struct channel *c = arg;
+    struct trunk_channel *c = arg;
     struct trunk *t = c->trunk;
-    struct chunk *k = mem_alloc(sizeof *k);
+    struct trunk_chunk *k = mem_alloc(sizeof *k);
 
-    *k = (struct chunk){.trunk = t,
-                        .data = data,
-                        .size = size,
-                        .release = release,
-                        .owner = owner};
+    *k = (struct trunk_chunk){.trunk = t,
+                              .data = data,
+                              .size = size,
+                              .release = release,
+                              .owner = owner};
     if (t != NULL && STAILQ_EMPTY(&c->chunks)) {
         TAILQ_INSERT_TAIL(&t->turns, c, turn);
     }
@@ -381,7 +382,7 @@ static void channel_lend(void *arg, const void *data, size_t size,
 /* The line is fast as long as one channel finds it so. */
 static void channel_set_unsent(void *arg, unsigned bytes)
 {
-    struct channel *c = arg;
+    struct trunk_channel *c = arg;
     struct trunk *t = c->trunk;
 
     if (t == NULL) {
@@ -402,7 +403,7 @@ static void on_drained(void *arg)
 {
     struct trunk *t = arg;
     uint64_t given = t->given;
-    struct channel *c;
+    struct trunk_channel *c;
 
     while ((c = TAILQ_FIRST(&t->written)) != NULL && c->end_at <= given) {
         TAILQ_REMOVE(&t->written, c, written);
@@ -468,7 +469,7 @@ static size_t read_body(struct trunk *t, void *data, size_t size)
 /* Goes on through the frames of this channel that follow each other. */
 static ssize_t channel_read(void *arg, void *data, size_t size)
 {
-    const struct channel *c = arg;
+    const struct trunk_channel *c = arg;
     struct trunk *t = c->trunk;
     size_t n = 0;
 
@@ -483,7 +484,7 @@ static ssize_t channel_read(void *arg, void *data, size_t size)
 
 static int64_t channel_measure(void *arg, enum conn_measure what)
 {
-    const struct channel *c = arg;
+    const struct trunk_channel *c = arg;
     const struct trunk *t = c->trunk;
 
     if (t == NULL) {
@@ -507,7 +508,7 @@ static int64_t channel_measure(void *arg, enum conn_measure what)
 
 static void channel_close(void *arg, bool is_cut)
 {
-    struct channel *c = arg;
+    struct trunk_channel *c = arg;
     struct trunk *t = c->trunk;
 
     if (t != NULL) {
@@ -536,14 +537,14 @@ static const struct conn_via channel_calls = {
     .close = channel_close,
 };
 
-static struct channel *find(const struct trunk *t, uint32_t number)
+static struct trunk_channel *find(const struct trunk *t, uint32_t number)
 {
     return map_get(t->channels, &number, sizeof number);
 }
 
 static struct conn *channel_new(struct trunk *t, uint32_t number)
 {
-    struct channel *c = mem_calloc(1, sizeof *c);
+    struct trunk_channel *c = mem_calloc(1, sizeof *c);
 
     c->trunk = t;
     c->number = number;
@@ -593,7 +594,7 @@ static void take_hello(struct trunk *t)
 
 /* `c` is NULL when we have closed the channel, which the other side may not
  * know yet. */
-static void take_data(struct trunk *t, struct channel *c)
+static void take_data(struct trunk *t, struct trunk_channel *c)
 {
     uint8_t waste[4096];
 
@@ -607,7 +608,7 @@ static void take_data(struct trunk *t, struct channel *c)
 static void take_frame(struct trunk *t)
 {
     struct frame *f = &t->in;
-    struct channel *c = find(t, f->number);
+    struct trunk_channel *c = find(t, f->number);
 
     if (f->head[0] == FRAME_DATA) {
         take_data(t, c);
