@@ -62,6 +62,8 @@ def take_new_account(laptop):
     laptop.keys('w')
     laptop.wait('name +bob2')
     steps.write_note(laptop)
+    laptop.wait(r'(?m)^.den ')
+    laptop.keys(':list_files den', 'Enter')
     laptop.wait(steps.owns('den'))
 
 

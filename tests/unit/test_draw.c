@@ -146,15 +146,12 @@ static void draw_wrapped_wide(void **state)
 /* The word at a title's right end gives way before the title does. */
 static void draw_title_without_room(void **state)
 {
-    struct draw_title t = {.title = "Files",
-                           .more = "dev_team",
-                           .right = "6 files, 7.2 GiB",
-                           .focused = true};
+    struct draw_title t = {.title = "Files", .right = "6 files, 7.2 GiB"};
 
     (void)state;
     draw_title(&canvas, 0, 0, 20, &t);
     draw_title(&canvas, 0, 1, 4, &t);
-    assert_screen("[Files]─ dev_team   \n[F…]                \n");
+    assert_screen(" Files              \n F…                 \n");
 }
 
 int main(void)

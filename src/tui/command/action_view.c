@@ -120,8 +120,13 @@ static void turn_filter(struct ui *ui, struct command *c)
 static const struct action *find_means(const struct ui *ui,
                                        const struct selection *at)
 {
+    const struct action *a = action_view.rows;
+
     (void)at;
-    return action_find(ui->view_id == VIEW_MAIN ? "view.filter" : "view.find");
+    while (a->run != (ui->view_id == VIEW_MAIN ? filter : find)) {
+        a++;
+    }
+    return a;
 }
 
 /* By the column that many places on; 0: by the same, the other way round. */

@@ -58,7 +58,7 @@ static const struct {
     enum glyph signs[HELP_SIGNS_MOST];
 } signs[] = {
     {N_("Grid"),
-     N_("%s here, %s%s partly, %s missing, - nobody holds it, a-z "
+     N_("%s here, %s%s partly, %s missing, - nobody has it, a-z "
         "from that peer, ? being checked, ! was bad"),
      {GLYPH_BLOCK, GLYPH_MEDIUM, GLYPH_LIGHT, GLYPH_NONE}},
     {N_("File"),

@@ -150,51 +150,21 @@ void draw_frame(struct canvas *c, int x, int y, int width, int height)
     canvas_sign(c, right, bottom, GLYPH_BOTTOM_RIGHT, ROLE_RULE);
 }
 
-/* Returns the columns used by the part that says which pane it is. */
-static int draw_title_name(struct canvas *c, int x, int y, int room,
-                           const struct draw_title *t)
+void draw_title(struct canvas *c, int x, int y, int width,
+                const struct draw_title *t)
 {
-    enum theme_role role = t->focused ? ROLE_ACCENT : ROLE_TITLE;
-    int used;
+    int right = t->right != NULL ? cell_width(t->right) : 0, used;
 
-    if (room < 3) {
-        return 0;
+    if (width < 3) {
+        return;
     }
-    canvas_put(c, x, y, t->focused ? '[' : ' ', role);
-    used = 1 + draw_cut(c, x + 1, y, room - 2, role, t->title);
-    canvas_put(c, x + used, y, t->focused ? ']' : ' ', role);
-    canvas_highlight(c, x, y, used + 1, THEME_BOLD);
-    return used + 1;
-}
-
-int draw_title(struct canvas *c, int x, int y, int width,
-               const struct draw_title *t)
-{
-    int used = draw_title_name(c, x, y, width, t);
-    int left = width - used;
-
-    if (t->more != NULL && t->more[0] != '\0' && left >= 6) {
-        int more;
-
-        canvas_sign(c, x + used, y, GLYPH_HORIZONTAL, ROLE_RULE);
-        canvas_put(c, x + used + 1, y, ' ', ROLE_TEXT);
-        used += 2;
-        more = draw_name(c, x + used, y, width - used - 1, ROLE_TEXT, t->more);
-        canvas_put(c, x + used + more, y, ' ', ROLE_TEXT);
-        used += more + 1;
+    used = 2 + draw_cut(c, x + 1, y, width - 2, ROLE_TITLE, t->title);
+    canvas_put(c, x, y, ' ', ROLE_TEXT);
+    canvas_put(c, x + used - 1, y, ' ', ROLE_TEXT);
+    if (right > 0 && used + right + 3 <= width) {
+        draw_format(c, x + width - right - 2, y, right + 2, ROLE_FRAME, " %s ",
+                    t->right);
     }
-    if (t->right != NULL && t->right[0] != '\0') {
-        int right = cell_width(t->right);
-
-        if (used + right + 3 <= width) {
-            canvas_put(c, x + width - right - 2, y, ' ', ROLE_TEXT);
-            canvas_text(c, x + width - right - 1, y, right, ROLE_TEXT,
-                        t->right);
-            canvas_put(c, x + width - 1, y, ' ', ROLE_TEXT);
-            return width - right - 1;
-        }
-    }
-    return 0;
 }
 
 int draw_percent(uint64_t part, uint64_t whole)

@@ -36,18 +36,15 @@ void draw_vertical(struct canvas *c, int x, int y, int height);
 /* The outline of the rectangle. */
 void draw_frame(struct canvas *c, int x, int y, int width, int height);
 
-/* A title in a frame's line, from column `x` on: " Files " or "[Files]",
- * then `more`, and `right` at the end, which gives way first. */
+/* A title in the line of a frame, and `right` at its end, which gives way
+ * first. */
 struct draw_title {
     const char *title;
-    const char *more;  /* NULL allowed */
     const char *right; /* NULL allowed */
-    bool focused;
 };
 
-/* Returns the column of `right`, counted from `x`; 0: it had no room. */
-int draw_title(struct canvas *c, int x, int y, int width,
-               const struct draw_title *t);
+void draw_title(struct canvas *c, int x, int y, int width,
+                const struct draw_title *t);
 
 /* Part of a whole in percent: 100 only when complete, 0 only when nothing. */
 int draw_percent(uint64_t part, uint64_t whole);

@@ -20,7 +20,6 @@ static const uint32_t characters[GLYPH_COUNT][GLYPH_TIERS] = {
     [GLYPH_TEE_LEFT] = {0x2524, 0x2524, '+'},
     [GLYPH_HEAVY] = {0x2501, 0x2550, '='},
     [GLYPH_THUMB] = {0x2503, 0x2588, '#'},
-    [GLYPH_CROSS] = {0x253c, 0x253c, '+'},
     [GLYPH_NONE] = {0x00b7, 0x00b7, '.'},
     [GLYPH_LIGHT] = {0x25ab, 0x2592, ':'},
     [GLYPH_MEDIUM] = {0x25aa, 0x2593, '='},
@@ -89,5 +88,5 @@ enum glyph_tier glyph_tier_wanted(const char *wish, const char *codeset,
 
 bool glyph_is_frame(enum glyph sign)
 {
-    return sign >= GLYPH_HORIZONTAL && sign <= GLYPH_CROSS;
+    return sign >= GLYPH_HORIZONTAL && sign <= GLYPH_THUMB;
 }

@@ -30,8 +30,7 @@ enum glyph {
     GLYPH_TEE_LEFT,
     GLYPH_HEAVY, /* the line of the pane in use */
     GLYPH_THUMB, /* of a scroll bar */
-    GLYPH_CROSS,
-    GLYPH_NONE, /* shades of a grid cell, from empty to full */
+    GLYPH_NONE,  /* shades of a grid cell, from empty to full */
     GLYPH_LIGHT,
     GLYPH_MEDIUM,
     GLYPH_BLOCK,

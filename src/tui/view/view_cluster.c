@@ -241,7 +241,7 @@ static void draw_tiny(struct ui *ui, struct canvas *c)
     struct cluster_facts f = cluster_facts(ui);
 
     draw_format(c, 0, 0, c->width, f.up < f.total ? ROLE_WARNING : ROLE_TEXT,
-                _("%u/%u up"), f.up, f.total);
+                _("%u of %u up"), f.up, f.total);
 }
 
 /* ---- What is chosen --------------------------------------------------- */
