@@ -24,7 +24,7 @@ static int draw_name_of(struct canvas *c, const char *title, bool focused)
 
     canvas_put(c, 1, 0, brackets ? '[' : ' ', ROLE_TEXT);
     canvas_put(c, x, 0, brackets ? ']' : ' ', ROLE_TEXT);
-    return x + 1;
+    return x + (brackets ? 2 : 1);
 }
 
 int panes_title(struct canvas *c, const struct pane_title *t, bool focused)

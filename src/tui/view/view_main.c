@@ -109,6 +109,9 @@ static bool press_group(struct ui *ui, int key)
 
 static const char *keys_of_files(const struct ui *ui)
 {
+    if (ui->main->t.table[MAIN_GROUPS].count == 0) {
+        return "J c";
+    }
     return main_state_is_inside(ui) || ui->main->look.is_open
                ? "Space d Backspace e / Enter"
                : "Enter d C s Space / p t z";
