@@ -79,8 +79,8 @@ bool late_is_slow(const struct swarm *s, const struct member *m, int64_t now_ms)
             !is_jammed(s, now_ms));
 }
 
-/* It says that our requests wait for its speed limit. A liar gains nothing by
- * that: it is outrun like any other. */
+/* It says that our requests wait for its speed limit. That is no excuse
+ * once it is outrun, or a few liars could keep a block from all others. */
 static bool is_limited(const struct member *m, int64_t now_ms)
 {
     return m->load.limit > 0 &&
@@ -91,7 +91,8 @@ bool late_is_stalled(const struct swarm *s, const struct member *m,
                      int64_t now_ms)
 {
     return now_ms - m->pace.moved_ms >= timeout_ms(TIMEOUT_REQUEST) &&
-           !is_limited(m, now_ms) && !is_jammed(s, now_ms);
+           (!is_limited(m, now_ms) || is_outrun(s, m, now_ms)) &&
+           !is_jammed(s, now_ms);
 }
 
 /* Sooner when nothing else came either, as from a computer that is off. */

@@ -91,11 +91,11 @@ struct rate {
  * while the swarm lives, so that blame finds the user after it left. */
 struct party {
     char user[SWARM_NAME], user_id[SWARM_NAME];
-    char address[64]; /* last seen */
-    char letter;      /* last used */
+    char address[64], letter; /* its last ones */
     uint32_t bad_blocks;
     bool banned;
-    struct ratelimit names; /* addresses it may still name */
+    struct ratelimit names;           /* addresses it may still name */
+    uint64_t spent[SPEED_DIRECTIONS]; /* of speed limits, lately */
 };
 
 /* What a connection knows of the other side's history of the group. */

@@ -61,8 +61,10 @@ static void await_portion(struct swarm *s)
     }
 }
 
+/* People come before connections: a new one costs nothing and has spent none.
+ */
 struct throttle_turn {
-    uint64_t spent;
+    uint64_t by_user, spent;
     uint32_t slot;
 };
 
@@ -70,6 +72,9 @@ static int compare_turns(const void *left, const void *right)
 {
     const struct throttle_turn *a = left, *b = right;
 
+    if (a->by_user != b->by_user) {
+        return a->by_user > b->by_user ? 1 : -1;
+    }
     return (a->spent > b->spent) - (a->spent < b->spent);
 }
 
@@ -79,9 +84,11 @@ static void go_on(struct swarm *s, enum speed_direction d)
     size_t count = 0;
 
     for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
-        if (s->members[i] != NULL && s->members[i]->was_active) {
-            turns[count++] =
-                (struct throttle_turn){s->members[i]->throttle.spent[d], i};
+        const struct member *m = s->members[i];
+
+        if (m != NULL && m->was_active) {
+            turns[count++] = (struct throttle_turn){
+                s->parties[m->party].spent[d], m->throttle.spent[d], i};
         }
     }
     qsort(turns, count, sizeof turns[0], compare_turns);
@@ -126,6 +133,7 @@ static void spend(struct member *m, enum speed_direction d, uint64_t bytes)
 
     if (v != NULL) {
         m->throttle.spent[d] += bytes;
+        m->swarm->parties[m->party].spent[d] += bytes;
         valve_spend(v, user_of(m), bytes, loop_now_ms(m->swarm->loop));
         await_portion(m->swarm);
     }
@@ -301,6 +309,7 @@ void throttle_joined(struct swarm *s, struct member *m)
     b = s->throttle.owner->budget;
     m->throttle = (struct throttle_member){
         .is_exempt = b->exempts_lan && b->count > 0 &&
+                     m->way.kind != WAY_RELAY &&
                      interfaces_are_near(peer_address(m->peer))};
     upload_set_gate(u, valve_of(m, SPEED_UP) != NULL ? &gate : NULL, m);
 }
@@ -361,6 +370,10 @@ void throttle_lap(struct swarm *s, int64_t begin_ms, int64_t now_ms)
     valve_lap(&s->throttle.valves[SPEED_UP], begin_ms, now_ms);
     stopwatch_lap(&s->throttle.yielding, begin_ms, now_ms);
     stopwatch_set(&s->throttle.yielding, false, now_ms); /* it asks anew */
+    for (uint32_t i = 0; i < s->party_count; i++) {
+        s->parties[i].spent[SPEED_DOWN] /= 2;
+        s->parties[i].spent[SPEED_UP] /= 2;
+    }
     for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
         struct member *m = s->members[i];
 
