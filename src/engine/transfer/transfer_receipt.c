@@ -84,6 +84,18 @@ static void note_taker(struct transfer *t, const struct swarm_tally *y)
         });
 }
 
+/* Perhaps nothing follows; but a member can come and go faster than we write.
+ */
+static void save_early(struct transfer *t)
+{
+    int64_t now = loop_now_ms(t->core->loop);
+
+    if (now >= t->receipt_rest_ms) {
+        t->receipt_rest_ms = now + TRANSFER_RECEIPT_MS;
+        transfer_receipt_save(t);
+    }
+}
+
 void transfer_receipt_tally(void *transfer, const struct swarm_tally *y)
 {
     struct transfer *t = transfer;
@@ -104,7 +116,7 @@ void transfer_receipt_tally(void *transfer, const struct swarm_tally *y)
     changed(t);
     if (y->is_last && t->content != NULL &&
         !bitfield_is_full(content_verified(t->content))) {
-        transfer_receipt_save(t); /* perhaps nothing follows */
+        save_early(t);
     }
 }
 

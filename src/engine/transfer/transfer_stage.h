@@ -101,7 +101,8 @@ struct transfer {
 
     /* transfer_receipt.c */
     struct receipt *receipt;
-    int64_t receipt_due_ms; /* when it is to be written; 0: it is */
+    int64_t receipt_due_ms;  /* when it is to be written; 0: it is */
+    int64_t receipt_rest_ms; /* until then no peer's end has it written */
 
     /* transfer_choice.c */
     struct bitfield *more;    /* files to be added once nothing runs; or NULL */
