@@ -32,6 +32,7 @@
 #include "engine/mirror/mirrors.h"
 #include "engine/push.h"
 #include "engine/reach/reach.h"
+#include "engine/reach/reach_give.h"
 #include "engine/reach/reach_self.h"
 #include "engine/server/server.h"
 #include "engine/store/item.h"
@@ -297,6 +298,7 @@ static void on_membership(struct core *c, struct membership *m)
     server_set_membership(c->server, m);
     transfer_set_membership(c, m);
     lookcmd_set_membership(c, m);
+    reach_follow_members(c->reach);
     lan_look(c->lan);
     grouplist_show(c->lists);
 }

@@ -361,14 +361,22 @@ struct relay *relay_new(struct loop *l, unsigned links_max,
     return r;
 }
 
-static void clear(struct relay_list *l)
+static void clear(struct relay_list *l, relay_keeps_cb keeps, void *arg)
 {
     struct relay_link *k = TAILQ_FIRST(&l->links), *next;
 
     for (; k != NULL; k = next) {
         next = TAILQ_NEXT(k, next);
-        link_free(k);
+        if (keeps == NULL || !keeps(arg, k->ticket.pair)) {
+            link_free(k);
+        }
     }
+}
+
+void relay_keep_only(struct relay *r, relay_keeps_cb keeps, void *arg)
+{
+    clear(&r->expected, keeps, arg);
+    clear(&r->joined, keeps, arg);
 }
 
 void relay_set_rate(struct relay *r, uint64_t rate)
@@ -382,9 +390,9 @@ void relay_set_rate(struct relay *r, uint64_t rate)
     ratelimit_init(&r->budget, (double)rate, (double)rate / BURSTS_A_SECOND + 1,
                    loop_now_ms(r->loop));
     if (rate == 0) {
-        clear(&r->early);
-        clear(&r->expected);
-        clear(&r->joined);
+        clear(&r->early, NULL, NULL);
+        clear(&r->expected, NULL, NULL);
+        clear(&r->joined, NULL, NULL);
     }
 }
 

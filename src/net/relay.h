@@ -7,6 +7,7 @@
 #ifndef P2P_NET_RELAY_H
 #define P2P_NET_RELAY_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 #include "net/opening.h"
@@ -48,5 +49,9 @@ struct relay_stats relay_stats(const struct relay *r);
 /* The ticket and its two connections may come in any order; `fd` is taken. */
 void relay_expect(struct relay *r, const struct relay_ticket *t);
 void relay_take(struct relay *r, int fd, const struct opening *o);
+
+/* End the links and tickets of all other pairs. */
+typedef bool (*relay_keeps_cb)(void *arg, const char *pair);
+void relay_keep_only(struct relay *r, relay_keeps_cb keeps, void *arg);
 
 #endif /* P2P_NET_RELAY_H */

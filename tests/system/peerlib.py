@@ -48,14 +48,14 @@ class Peer:
     """One connection. Every byte that arrives is counted."""
 
     def __init__(self, port, pems, sni, certificate=True, source='127.0.0.1',
-                 tls=None, session=None):
+                 tls=None, session=None, raw=None):
         self.received = b''
         self.payload = 0
         self.have_all = False
         self.bits = None
         self.choked = True
-        raw = socket.create_connection(('127.0.0.1', port), LIMIT,
-                                       source_address=(source, 0))
+        raw = raw or socket.create_connection(('127.0.0.1', port), LIMIT,
+                                              source_address=(source, 0))
         tls = tls or context(pems, certificate)
         try:
             self.sock = tls.wrap_socket(raw, server_hostname=sni,

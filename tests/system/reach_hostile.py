@@ -121,6 +121,17 @@ def relay(lab, alice, process):
         s.close()
 
 
+def removed(lab, alice):
+    bob, carol, dave = (Player(lab, name, alice) for name in ('bob', 'carol', 'dave'))
+    kept, *ended = bob.link(carol), bob.link(dave), dave.link(carol)
+    alice.do('remove_member lab dave')
+    check(not any(heard(a) for a, _ in ended), 'nothing is relayed for who was removed')
+    kept[0].sendall(b'!')
+    check(kept[1].recv(1) == b'!', 'the links of others stay')
+    for s in kept:
+        s.close()
+
+
 def main():
     os.environ['P2P_TRACE'] = 'reach'
     with Lab() as lab:
@@ -133,6 +144,7 @@ def main():
         relay(lab, lab.member('alice', 'lab'), lab.tracker.process)
     with Lab() as lab:
         alice = lab.member('alice', 'lab', options=['--set', 'net.relay=%d' % (RATE >> 10)])
+        removed(lab, alice)
         relay(lab, alice, alice.process)
 
 

@@ -271,6 +271,27 @@ static void trunk_bounds_backlog(void **state)
     pair_free(p);
 }
 
+static bool has_junk_come(void *arg)
+{
+    static const uint8_t junk[9] = {2, 0, 0, 1};
+    struct pair *p = arg;
+
+    conn_write(p->carriers[CALLED], junk, sizeof junk);
+    return conn_bytes_in(p->carriers[CALLER]) > 20 * sizeof junk;
+}
+
+/* Else who is called could keep ever more of our descriptors. */
+static void trunk_is_not_kept_by_junk(void **state)
+{
+    struct pair *p = pair_new(0);
+    int64_t heard_ms = trunk_heard_ms(p->trunks[CALLER]);
+
+    (void)state;
+    assert_true(lab_run(p->lab, has_junk_come, p, LIMIT_MS));
+    assert_int_equal(trunk_heard_ms(p->trunks[CALLER]), heard_ms);
+    pair_free(p);
+}
+
 /* Else every new try would get a channel to a computer that is gone. */
 static void trunk_ends_without_answer(void **state)
 {
@@ -294,6 +315,7 @@ int main(void)
         cmocka_unit_test(trunk_cut_with_channel),
         cmocka_unit_test(trunk_bounds_channels),
         cmocka_unit_test(trunk_bounds_backlog),
+        cmocka_unit_test(trunk_is_not_kept_by_junk),
         cmocka_unit_test(trunk_ends_without_answer),
     };
 

@@ -60,7 +60,7 @@ static void on_punched(void *arg, int fd)
 
     v->punch = NULL;
     if (fd >= 0) {
-        server_take(v->reach->core->server, fd);
+        server_take(v->reach->core->server, fd, false);
     }
 }
 
@@ -74,7 +74,7 @@ static void on_dialled(void *arg, int fd, const char *why)
         return;
     }
     (void)opening_send(fd, &v->opening); /* else TLS fails */
-    server_take(v->reach->core->server, fd);
+    server_take(v->reach->core->server, fd, v->opening.kind == OPENING_RELAY);
 }
 
 static bool has_room(const struct reach *r, const char *user_id)
@@ -179,5 +179,29 @@ void reach_expect(struct reach *r, const struct group *g, json_t *params)
         reach_prove(r, giver, t.ticket, "give", t.proofs[1])) {
         (void)snprintf(t.pair, sizeof t.pair, "%s %s", asker->id, giver->id);
         relay_expect(r->relay, &t);
+    }
+}
+
+static bool are_members(void *arg, const char *pair)
+{
+    const struct core *c = arg;
+    const struct group *g;
+    char asker[CARD_ID_SIZE];
+    size_t cursor = 0;
+
+    (void)snprintf(asker, sizeof asker, "%s", pair);
+    while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
+        if (reach_member(g, asker) != NULL &&
+            reach_member(g, pair + sizeof asker) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void reach_follow_members(struct reach *r)
+{
+    if (r != NULL) {
+        relay_keep_only(r->relay, are_members, r->core);
     }
 }

@@ -23,6 +23,9 @@ void reach_give(struct reach *r, enum reach_way way, struct group *g,
                 json_t *params);
 void reach_expect(struct reach *r, const struct group *g, json_t *params);
 
+/* A group has changed: nothing is relayed for who is gone. NULL is allowed. */
+void reach_follow_members(struct reach *r);
+
 void reach_end_visits(struct reach *r);
 
 #endif /* P2P_ENGINE_REACH_GIVE_H */

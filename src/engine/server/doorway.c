@@ -154,9 +154,9 @@ static const struct conn_ops conn_calls = {
     .on_close = on_close,
 };
 
-static void on_accept(void *arg, int fd, const char *address)
+static void add_guest(struct doorway *d, int fd, const char *address,
+                      enum way_kind way)
 {
-    struct doorway *d = arg;
     int64_t now = loop_now_ms(d->loop);
     struct crowd_place *leaves;
     struct guest *g;
@@ -183,9 +183,15 @@ static void on_accept(void *arg, int fd, const char *address)
     setup.arg = g;
     setup.on_opening = d->on_opening != NULL ? on_opening : NULL;
     g->conn = conn_new(&setup);
+    conn_set_way(g->conn, &(struct way){.kind = way});
 }
 
-void doorway_take(struct doorway *d, int fd)
+static void on_accept(void *arg, int fd, const char *address)
+{
+    add_guest(arg, fd, address, WAY_DIRECT);
+}
+
+void doorway_take(struct doorway *d, int fd, bool is_relayed)
 {
     struct sockaddr_storage other = {0};
     socklen_t size = sizeof other;
@@ -193,7 +199,7 @@ void doorway_take(struct doorway *d, int fd)
 
     (void)getpeername(fd, (struct sockaddr *)&other, &size);
     address_host((struct sockaddr *)&other, host);
-    on_accept(d, fd, host);
+    add_guest(d, fd, host, is_relayed ? WAY_RELAY : WAY_DIRECT);
 }
 
 int doorway_new(const struct doorway_setup *setup, struct doorway **out,

@@ -44,7 +44,9 @@ struct doorway_setup {
 };
 int doorway_new(const struct doorway_setup *setup, struct doorway **out,
                 struct err *e);
-void doorway_take(struct doorway *d, int fd); /* as if it was accepted */
+
+/* As if it was accepted. */
+void doorway_take(struct doorway *d, int fd, bool is_relayed);
 uint16_t doorway_port(const struct doorway *d);
 void doorway_free(struct doorway *d); /* NULL is allowed */
 

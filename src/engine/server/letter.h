@@ -17,7 +17,7 @@ enum letter_kind {
     LETTER_WITHDRAW,   /* hash */
     LETTER_MEMBERSHIP, /* membership */
     LETTER_ASK,        /* detail, cb, arg */
-    LETTER_TAKE,       /* fd */
+    LETTER_TAKE,       /* fd, is_relayed */
     LETTER_STOP,
     LETTER_ASK_TAKERS, /* takers_cb, arg */
     LETTER_DROP,       /* hash, user */
@@ -51,7 +51,7 @@ struct letter {
     uint64_t ticket;
     struct peermsg_history *history;
     struct swarm_tally tally;
-    bool has_detail;
+    bool has_detail, is_relayed;
     void (*cb)(void *arg, const struct server_item_stats *items, size_t count,
                struct rows *peers);
     void (*takers_cb)(void *arg, struct rows *takers);

@@ -592,7 +592,7 @@ static void on_serve_mail(void *arg, void *message)
         break;
     case LETTER_TAKE:
         if (s->doorway != NULL) {
-            doorway_take(s->doorway, t->fd);
+            doorway_take(s->doorway, t->fd, t->is_relayed);
             t->fd = -1;
         }
         break;
@@ -836,12 +836,13 @@ void server_free(struct server *s)
     free(s);
 }
 
-void server_take(struct server *s, int fd)
+void server_take(struct server *s, int fd, bool is_relayed)
 {
     struct letter *t = letter_new(LETTER_TAKE, NULL);
 
     loop_assert_owner(s->loop);
     t->fd = fd;
+    t->is_relayed = is_relayed;
     mailbox_send(s->to_serve, t);
 }
 

@@ -74,7 +74,7 @@ const char *server_host(const struct server *s); /* "" = all addresses */
 void server_free(struct server *s);
 
 /* Treat a connection as if it had come to our port; `fd` is taken. */
-void server_take(struct server *s, int fd);
+void server_take(struct server *s, int fd, bool is_relayed);
 
 /* Serve a complete item from now on. Both are referenced. */
 void server_serve(struct server *s, struct content *c, struct membership *m);

@@ -570,7 +570,8 @@ struct conn *trunk_open(struct trunk *t)
 
 /* ---- Frames ------------------------------------------------------------ */
 
-/* Only who called knows how the connection came about. */
+/* Who called knows more of how the connection came about. But he cannot deny a
+ * relay, whose address would then pass for his own. */
 static void take_hello(struct trunk *t)
 {
     const struct frame *f = &t->in;
@@ -587,7 +588,7 @@ static void take_hello(struct trunk *t)
     t->has_id = true;
     if (t->is_caller) {
         t->ops->on_change(t->arg);
-    } else {
+    } else if (t->far.way.kind != WAY_RELAY || way.kind == WAY_RELAY) {
         t->far.way = way;
     }
 }
@@ -638,7 +639,10 @@ static void on_readable(void *arg)
     struct trunk *t = arg;
     unsigned opens = 0;
 
-    t->heard_ms = loop_now_ms(t->loop);
+    /* Who was called cannot keep a trunk that we have no use for. */
+    if (!t->is_caller || map_count(t->channels) > 0) {
+        t->heard_ms = loop_now_ms(t->loop);
+    }
     t->is_dry = false;
     while (!t->has_ended && !t->is_dry && t->paused == 0 &&
            opens < OPENS_PER_TURN && read_head(t)) {

@@ -26,7 +26,7 @@ enum {
     TRUNK_CHANNELS = 1024,   /* at once */
     TRUNK_GREETING = 68,     /* bytes that open a channel: BEP 3's handshake */
     TRUNK_ID = 20,           /* bytes of a peer id */
-    TRUNK_LINGER_MS = 15000, /* without a channel, after the last byte came */
+    TRUNK_LINGER_MS = 15000, /* after the last channel heard something */
     TRUNK_BACKLOG = 16 * 1024 * 1024, /* bytes of messages that the other side
                                          does not read; more end it */
 };
