@@ -44,7 +44,7 @@ static void say_mark(const struct row_group *g, bool words, struct phrase *p)
     if (g->has_two_histories) {
         phrase_add(p, ROLE_ERROR, "!");
     } else if (g->role == GROUP_PENDING && !words) {
-        phrase_sign(p, ROLE_FRAME, GLYPH_CUT);
+        phrase_sign(p, ROLE_FRAME, GLYPH_UNLIT); /* dots would mean a cut */
     } else if (g->is_away || g->role < GROUP_READER) {
         enum theme_role role = rowtext_relation(g, false, text, sizeof(text));
 
