@@ -36,6 +36,7 @@ static const struct {
     {P2P_ECONNECT, -32021},     {P2P_EROFS, -32022},
     {P2P_ENAMETOOLONG, -32023}, {P2P_EMFILE, -32024},
     {P2P_EPASSWORD, -32025},    {P2P_ENOMAJORITY, -32026},
+    {P2P_EDQUOT, -32027},
 };
 
 int jsonrpc_take_long_line(struct buf *in, size_t max, size_t *searched,

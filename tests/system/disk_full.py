@@ -5,7 +5,6 @@ there is room it goes on by itself and ends right. Needs a file system of its ow
 so it runs as root or in a user namespace; else it is skipped."""
 import os
 import shutil
-import signal
 import subprocess
 import sys
 import time
@@ -110,12 +109,12 @@ def with_small_disk(lab, small):
     # then there is room: it goes on as well.
     taker.do('remove club data.bin')
     before = len(taker.log())
+    giver.do('limit up 256K')
     taker.send('download_file club data.bin %s/' % small)
     wait_for(lambda: has_data(small + '/data.bin.part') or taker.has_answer(),
              'the download to begin')
-    giver.process.send_signal(signal.SIGSTOP)
     wait_for(lambda: take_room(small), 'another program to take the room')
-    giver.process.send_signal(signal.SIGCONT)
+    giver.do('limit up none')
     wait_for(lambda: 'data.bin: ' in taker.log()[before:],
              'the disk to be full')
     taker.kill()

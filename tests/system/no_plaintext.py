@@ -188,7 +188,7 @@ def many_links(lab, giver, taker, items):
           % (len(peers), len(before)))
     for peer in peers:
         peer.close()
-    known = re.compile(r'p2p-(dl|serve|disk-\d+)|p2ptui')
+    known = re.compile(r'p2p-(attach|dl|serve|disk-\d+)|p2ptui')
     check(all(known.fullmatch(name) for name in before),
           'the threads are called %s' % ', '.join(before))
     for name in ('p2p-dl', 'p2p-serve', 'p2p-disk-1'):
