@@ -92,6 +92,8 @@ def other_options(lab, alice):
     status, answer = alice.run('-l', '127.0.0.1:9', '-c', 'list')
     check(status == 0 and answer['warnings'] == ['other_options'],
           'another port: a warning')
+    status, answer = alice.run('--set=look.language=en', '-c', 'list')
+    check('warnings' not in answer, 'the language that it speaks anyway: no word')
     for tracker, code in (('127.0.0.1:9', 'busy'),
                           (ours + ',sha256:' + '1' * 64, 'wrong_pin')):
         answer = alice.run('-t', tracker, '-c', 'create_group wrong')[1]

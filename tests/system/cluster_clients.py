@@ -81,6 +81,8 @@ def story(lab, cluster):
     wait_for(lambda: not nodes[2].is_ready(), 'a minority')
     alice.refused('create_group other', 'no_majority')
     check(rows(alice)[nodes[2].address]['problem'] == 'read-only: no majority', 'it says so')
+    check('old_list' in alice.ask('list_groups')['warnings'], 'lists may be old')
+    wait_for(lambda: 'lists are as of' in alice.log(), 'how old they are')
     bob.stop()
     bob.start()
     load(lab, bob, 'first')

@@ -32,6 +32,18 @@ def has_kept(client, name, text):
     return False
 
 
+def without_tracker(lab, client):
+    lab.tracker.stop()
+    wait_for(lambda: not client.do('trackers')[0]['connected'], 'the loss')
+    answer = client.ask('search bass')
+    check(answer['ok'] and len(answer['result']) == 1 and
+          'old_list' in answer['warnings'], 'what is known is found, with a warning')
+    client.stop()
+    client.start()
+    client.refused('news', 'no_tracker')  # "nothing" would be a guess
+    client.kill()  # its status would be that of the refusal
+
+
 def visits(lab, alice, bob):
     alice.do('create_group choir')
     bob.do('join_group choir "I sing"')
@@ -97,6 +109,8 @@ def main():
         bob.do('create_user carol')
         check(bob.do('lately') == [] and moved(bob) == [(0, 0)] * 3,
               'the next user of the profile is told nothing of it')
+        alice.do('news')
+        without_tracker(lab, alice)
 
 
 run(main)

@@ -138,6 +138,10 @@ static void receipt_counts_bytes_and_no_pause(void **state)
     assert_string_equal(receipt_giver(r, 3), "bob");
     assert_null(receipt_giver(r, 2));
     free(row.givers);
+    receipt_piece(r, 2, 50, "dave");
+    receipt_fill_row(r, &row);
+    assert_string_equal(row.givers, "carol 67%, bob 16%, dave 17%");
+    free(row.givers);
     receipt_free(r);
 }
 

@@ -72,6 +72,7 @@ static void succeed(struct errand *e, const char *text)
 {
     struct event *reply = event_new(EVENT_REPLY);
 
+    core_warn_if_old(e->core, e->command->request, e->rows.kind);
     reply->request = e->command->request;
     reply->text = mem_strdup(text);
     reply->rows = e->rows;

@@ -45,7 +45,8 @@ static void on_files(void *arg, int code, const char *text,
         answer(r, code, text);
         return;
     }
-    filelist_fill(r->core->files, r->group, true, &rows);
+    filelist_fill(r->core->files, r->group,
+                  !core_is_of_screen(r->core, r->request), &rows);
     core_reply_rows(r->core, r->request, &rows);
     core_request_free(r);
 }

@@ -20,6 +20,7 @@
 #include "trust/chronicle.h"
 #include "util/clock.h"
 #include "util/err.h"
+#include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -309,6 +310,18 @@ static void answer(struct core *c, const struct command *command)
     }
 }
 
+/* Lists are kept while the engine runs. */
+static bool knows_files(struct core *c)
+{
+    struct rows rows;
+    bool knows;
+
+    fill(c, "", 1, &rows);
+    knows = rows.count > 0;
+    rows_close(&rows);
+    return knows;
+}
+
 /* Without a list, "nothing is new" would be a guess; the diary needs none. */
 static void on_listed(void *arg, int code, const char *text,
                       const struct catalog *k)
@@ -324,6 +337,13 @@ static void on_listed(void *arg, int code, const char *text,
     }
     if (a->core->is_stopping) {
         core_reply(a->core, a->command->request, P2P_ECANCELED, NULL);
+    } else if (a->err.code == P2P_ENOTRACKER && knows_files(a->core) &&
+               (a->command->group == NULL ||
+                group_find(a->core, a->command->group) != NULL)) {
+        core_warn(
+            a->core, "old_list", NULL, "%s",
+            _("No tracker answers; only files that were known before count"));
+        answer(a->core, a->command);
     } else if (a->err.code != 0) {
         core_reply(a->core, a->command->request, a->err.code, a->err.text);
     } else {

@@ -180,9 +180,23 @@ void core_reply(struct core *c, uint64_t request, int code, const char *text)
     core_post(c, e);
 }
 
+void core_warn_if_old(struct core *c, uint64_t request, enum rows_kind kind)
+{
+    struct err e = {0};
+
+    if ((kind == ROWS_GROUPS || kind == ROWS_FILES || kind == ROWS_MEMBERS ||
+         kind == ROWS_REQUESTS || kind == ROWS_NEWS || kind == ROWS_FOUND) &&
+        request != 0 && c->session != NULL && !core_is_of_screen(c, request) &&
+        session_trouble(c->session, &e) == P2P_ENOMAJORITY) {
+        core_warn(c, "old_list", NULL, "%s", e.text);
+    }
+}
+
 void core_reply_rows(struct core *c, uint64_t request, struct rows *rows)
 {
     struct event *e = event_new(EVENT_REPLY);
+
+    core_warn_if_old(c, request, rows->kind);
 
     e->request = request;
     e->rows = *rows;

@@ -148,7 +148,8 @@ static char *shares_text(const struct receipt *r)
 {
     struct receipt_giver *g = mem_dup(r->givers, r->giver_count * sizeof *g);
     char *text = mem_strdup("");
-    double sum = 1e-9;
+    double sum = 1e-9, so_far = 0;
+    int told = 0;
 
     qsort(g, r->giver_count, sizeof *g, most_first);
     for (uint32_t i = 0; i < r->giver_count; i++) {
@@ -156,9 +157,14 @@ static char *shares_text(const struct receipt *r)
     }
     for (uint32_t i = 0; i < r->giver_count && i < RECEIPT_NAMED; i++) {
         char *before = text;
+        int share;
 
-        text = mem_printf("%s%s%s %.0f%%", before, i > 0 ? ", " : "", g[i].user,
-                          (double)g[i].bytes * 100 / sum);
+        /* The running total is rounded, so that they add up to 100. */
+        so_far += (double)g[i].bytes;
+        share = (int)(so_far * 100 / sum + 0.5) - told;
+        told += share;
+        text = mem_printf("%s%s%s %d%%", before, i > 0 ? ", " : "", g[i].user,
+                          share);
         free(before);
     }
     free(g);

@@ -13,6 +13,7 @@
 #include "engine/tracker/uplinks.h"
 #include "net/loop.h"
 #include "net/timeout.h"
+#include "util/clock.h"
 #include "util/contact.h"
 #include "util/err.h"
 #include "util/hex.h"
@@ -940,9 +941,7 @@ int session_trouble(const struct session *s, struct err *e)
         return P2P_EUSAGE;
     }
     if (uplink_is_ready(primary(s)) && uplink_vigil(primary(s))->is_read_only) {
-        return err_set(e, P2P_ENOMAJORITY,
-                       _("trackers are read-only: no majority; files and "
-                         "downloads go on"));
+        return vigil_explain(uplink_vigil(primary(s)), clock_wall(), e);
     }
     return 0;
 }

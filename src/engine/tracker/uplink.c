@@ -493,6 +493,10 @@ static void notice_minority(struct uplink *u, const struct jsonrpc_message *m)
         keep_watch(u);
         tell_state(u);
     }
+    if (text_equal(m->method, "server.stale") &&
+        vigil_hear_age(&u->vigil, m->params, clock_wall())) {
+        tell_state(u);
+    }
 }
 
 static void take_refusal(struct uplink *u, struct uplink_call *c,

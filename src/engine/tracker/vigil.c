@@ -3,6 +3,10 @@
 
 #include "engine/tracker/vigil.h"
 
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/moment.h"
+
 enum { DOUBTS_MAX = 4, FORGIVE_MS = 15000 };
 
 static bool read_address(const json_t *text, struct contact *out)
@@ -20,6 +24,7 @@ bool vigil_hear(struct vigil *v, json_t *result)
     v->is_member = read_address(json_object_get(result, "member"), &v->self);
     v->is_read_only =
         v->is_member && json_is_false(json_object_get(result, "writable"));
+    v->current_at = v->is_read_only ? v->current_at : 0;
     for (v->count = 0;
          v->is_member && v->count < VIGIL_OTHERS &&
          read_address(json_array_get(others, v->count), &v->others[v->count]);
@@ -29,6 +34,18 @@ bool vigil_hear(struct vigil *v, json_t *result)
     }
     return is_news || v->count != old.count ||
            v->is_read_only != old.is_read_only;
+}
+
+bool vigil_hear_age(struct vigil *v, json_t *params, int64_t now)
+{
+    const json_t *told = json_object_get(params, "age");
+    int64_t age = json_is_integer(told) ? json_integer_value(told) : -1;
+
+    if (!v->is_read_only || v->current_at != 0 || age < 0 || age >= now) {
+        return false;
+    }
+    v->current_at = now - age;
+    return true;
 }
 
 /* A call that takes long everywhere must not go from one to the next for ever.
@@ -65,4 +82,19 @@ enum vigil_health vigil_health(const struct vigil *v)
     return v->is_silent      ? VIGIL_SILENT
            : v->is_read_only ? VIGIL_READ_ONLY
                              : VIGIL_WELL;
+}
+
+int vigil_explain(const struct vigil *v, int64_t now, struct err *e)
+{
+    struct moment then = moment_of(v->current_at, now);
+
+    if (v->current_at == 0) {
+        return err_set(e, P2P_ENOMAJORITY,
+                       _("trackers are read-only: no majority; files and "
+                         "downloads go on"));
+    }
+    return err_set(e, P2P_ENOMAJORITY,
+                   _("trackers are read-only: no majority; lists are as of %s, "
+                     "downloads go on"),
+                   then.brief);
 }

@@ -12,6 +12,8 @@
 
 #include "util/contact.h"
 
+struct err;
+
 enum {
     VIGIL_OTHERS = 6,
     VIGIL_TICK_MS = 250,             /* between looks, while an answer is due */
@@ -28,13 +30,17 @@ struct vigil {
     struct contact self, others[VIGIL_OTHERS]; /* as the cluster calls them */
     size_t count;
     bool is_read_only, is_silent;
-    int64_t quiet_ms; /* that we have waited since its last sign of life */
-    unsigned doubts;  /* of late; each doubles our patience */
+    int64_t current_at; /* when a read-only one last knew all; 0: unknown */
+    int64_t quiet_ms;   /* that we have waited since its last sign of life */
+    unsigned doubts;    /* of late; each doubles our patience */
     int64_t doubted_ms;
 };
 
 /* Take the answer to server.hello or server.ping; true when it is news. */
 bool vigil_hear(struct vigil *v, json_t *result);
+
+/* Take server.stale, at `now` seconds since 1970; true when it is news. */
+bool vigil_hear_age(struct vigil *v, json_t *params, int64_t now);
 
 /* A tick has passed without a sign of life. True when that makes it silent.
  * `bytes` is the length of the request that it owes an answer to. */
@@ -44,5 +50,8 @@ bool vigil_wait(struct vigil *v, size_t bytes, int64_t now_ms);
 bool vigil_wake(struct vigil *v);
 
 enum vigil_health vigil_health(const struct vigil *v);
+
+/* What it means that it is read-only; returns P2P_ENOMAJORITY. */
+int vigil_explain(const struct vigil *v, int64_t now, struct err *e);
 
 #endif /* P2P_ENGINE_VIGIL_H */

@@ -833,9 +833,9 @@ static void tell_doubts(struct group_files *s, unsigned hidden, unsigned older,
         core_notice(
             s->core, NOTICE_WARNING, s->group, NULL,
             ngettext(
-                "%u file of %s is not shown: no present member has signed it",
-                "%u files of %s are not shown: no present member has signed "
-                "them",
+                "%u file of %s is not shown: its sharer left, or it is forged",
+                "%u files of %s are not shown: their sharers left, or they "
+                "are forged",
                 hidden),
             hidden, s->group);
     }

@@ -121,6 +121,18 @@ static bool is_compared(enum setting_id id)
            id != SETTING_DOWNLOAD_DIR && id != SETTING_LOG;
 }
 
+/* The one that is spoken, however it was chosen: the head of its catalog, which
+ * is the translation of nothing, names it. */
+static char *language_line(void)
+{
+    static const char nothing[] = "", field[] = "\nLanguage: ";
+    const char *name = strstr(_(nothing), field);
+
+    name = name != NULL ? name + strlen(field) : "en";
+    return mem_printf("%s=%.*s", setting_at(SETTING_LANGUAGE)->key,
+                      (int)strcspn(name, "\n"), name);
+}
+
 char *launch_settings(const struct options *o, bool only_wishes)
 {
     char *lines = mem_strdup("");
@@ -135,6 +147,11 @@ char *launch_settings(const struct options *o, bool only_wishes)
             add_line(&lines, mem_printf("%s=%s", setting_at(id)->key,
                                         settings_value(&o->settings, id)));
         }
+    }
+    /* Scripts often run in another locale, and do not mind. */
+    if (!only_wishes || o->mode == OPTIONS_SCREEN ||
+        !text_equal(settings_value(&o->settings, SETTING_LANGUAGE), "auto")) {
+        add_line(&lines, language_line());
     }
     return lines;
 }
