@@ -49,7 +49,7 @@ def hostile_is_refused(giver):
     giver.keys('s')
     giver.wait(r'Share (files|with)', r'> ?Share ?<')
     giver.type('~/evil')
-    giver.wait('Find: evil', '> *evil')
+    giver.wait('Find: evil', '[▌>] *evil')
     is_unharmed(giver, 'in the browser')
     giver.keys('Enter')
     giver.wait('Find: ', gone=True)

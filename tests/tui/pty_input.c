@@ -132,7 +132,7 @@ static void unknown_sequences_are_swallowed(void **state)
     pty_wait_text(&pty, ":nothing", true);
     pty_type(&pty, "\033");
     pty_wait_text(&pty, ":nothing", false);
-    assert_true(shows(" d Download"));
+    assert_true(shows(" s Share"));
     assert_int_equal(waitpid(pty.pid, NULL, WNOHANG), 0);
 }
 

@@ -80,7 +80,7 @@ def share(screen, start, name):
     screen.keys('s')
     screen.wait(r'Share (files|with)', r'> ?Share ?<')
     screen.type('~/' + start)
-    screen.wait('Find: ' + start, '> *' + re.escape(name))
+    screen.wait('Find: ' + start, '[▌>] *' + re.escape(name))
     screen.keys('Enter')
     screen.wait('Find: ', gone=True)
     screen.wait(r'> ?Share 1 file ?<')
@@ -95,7 +95,7 @@ def row(name, rest):
 
 def ask_to_join(screen, group, message):
     screen.keys('J')
-    screen.wait('Ask to join a group', '>%s +' % group)
+    screen.wait('Ask to join a group', '[▌>]%s +' % group)
     screen.keys('Tab')
     screen.type(message)
     screen.wait(message)

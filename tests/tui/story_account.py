@@ -53,8 +53,8 @@ def start_at_home(laptop):
 
 def take_new_account(laptop):
     laptop.keys('M-a')
-    laptop.wait('>Log in')
-    steps.press_until_shown(laptop, 'Down', '>A computer')
+    laptop.wait('[▌>]Log in')
+    steps.press_until_shown(laptop, 'Down', '[▌>]A computer')
     laptop.keys('Enter', 'password of bob', 'Enter', 'y')
     laptop.wait('lets bob2 in and takes bob out; in choir', steps.WORDS)
     laptop.keys('Enter')

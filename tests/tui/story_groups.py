@@ -108,7 +108,7 @@ def members_change(alice, clients):
     alice.keys('Enter')
     alice.wait('carol +✓ member')
     clients['carol'].stop()
-    alice.wait('carol +✓ member +○ [0-9]+ (s|min) ago', '3, 2 online')
+    alice.wait('carol +✓ member +○ [0-9]+ (s|min) ago', '2 of 3 online')
     print('ok: who goes offline is seen without asking')
     find(alice, 'bob')
     ask(alice, 'R', 'What may bob do')
@@ -120,7 +120,7 @@ def members_change(alice, clients):
     find(alice, 'carol')
     ask(alice, 'x', 'Remove carol from the group')
     press_until_gone(alice, 'y', 'Remove carol')
-    alice.wait('carol is no member any more', '2, 2 online')
+    alice.wait('carol is no member any more', '2 of 2 online')
     alice.wait('carol +✓ member', gone=True)
 
 

@@ -65,7 +65,7 @@ def bare(selected):
 
 def take_back(alice):
     alice.keys('3', 'O')
-    alice.wait('Open invitations', '>alice +member +1 ')
+    alice.wait('Open invitations', '[▌>]alice +member +1 ')
     steps.press_until_gone(alice, 'x', 'Open invitations')
 
 
@@ -97,7 +97,7 @@ def second_owner(alice):
     steps.give_password(alice)
     alice.wait('maria +owner', r'Owner +\w+ \+1')
     alice.keys('H')
-    alice.wait('When +What', r'>\d{4}-.*maria.*owner')
+    alice.wait('When +What', r'[▌>]\d{4}-.*maria.*owner')
     alice.leave_dialog('When +What')
 
 

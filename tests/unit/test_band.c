@@ -282,6 +282,19 @@ static void files_begin_with_the_newest(void **state)
     assert_string_equal(main_state_file_name(ui), "old-roadmap.odp");
 }
 
+static void band_keeps_what_the_gone_gave(void **state)
+{
+    struct event *e = fixture_peers(0);
+
+    (void)state;
+    for (size_t i = 0; i < e->rows.count; i++) {
+        memset(e->rows.peers[i].rates_down, 0,
+               sizeof(e->rows.peers[i].rates_down));
+    }
+    stage_post(&s, e);
+    assert_true(stage_shows_at(&s, 120, 36, "████████████████████"));
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -295,6 +308,7 @@ int main(void)
         TEST(band_peer_keeps_its_colour),
         TEST(band_shows_what_is_given),
         TEST(band_scale_sinks_late),
+        TEST(band_keeps_what_the_gone_gave),
         TEST(files_narrow_while_typing),
         TEST(files_are_seen_when_the_group_is_left),
         TEST(files_go_with_the_last_group),

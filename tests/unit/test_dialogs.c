@@ -249,7 +249,7 @@ static void dialogs_share_clicks(void **state)
     stage_type(&s, "s");
     free(stage_draw(&s, 80, 24));
     screen_click(s.screen, &s.cells, 10, 8, s.now_ms);
-    assert_true(stage_shows(&s, ">  holiday.mkv"));
+    assert_true(stage_shows(&s, "▌  holiday.mkv"));
     screen_click(s.screen, &s.cells, 10, 8, s.now_ms);
     assert_true(stage_shows(&s, "1 marked: holiday.mkv"));
     screen_click(s.screen, &s.cells, 10, 4, s.now_ms);

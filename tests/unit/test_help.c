@@ -107,10 +107,10 @@ static void help_scrolls(void **state)
     for (i = 0; i < 120; i++) {
         stage_key(&s, i < 100 ? KEY_ARROW_DOWN : KEY_PAGE_UP);
         text = stage_draw(&s, 60, 20);
-        assert_non_null(strchr(text, '>'));
+        assert_non_null(strstr(text, "▌"));
         assert_int_equal(
             cells_at(&s.cells, s.cells.cursor_x, s.cells.cursor_y)->character,
-            '>'); /* the cursor is on it, so that it is read aloud */
+            0x258c); /* the cursor is on it, so that it is read aloud */
         free(text);
     }
     stage_close(&s);

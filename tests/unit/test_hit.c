@@ -307,9 +307,9 @@ static void click_in_dialog_list(void **state)
     stage_type(&stage, "J");
     stage_answer_all(&stage);
     click("zine-lab");
-    assert_true(stage_shows(&stage, ">zine-lab"));
+    assert_true(stage_shows(&stage, "▌zine-lab"));
     wheel("zine-lab", KEY_ARROW_UP);
-    assert_true(stage_shows(&stage, ">book-swap"));
+    assert_true(stage_shows(&stage, "▌book-swap"));
     click("zine-lab");
     click("Ask <]");
     c = stage_take(&stage, COMMAND_JOIN_GROUP);

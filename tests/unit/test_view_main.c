@@ -23,6 +23,7 @@
 #include "tui/ui/ui.h"
 #include "tui/view/view_main.h"
 #include "util/clock.h"
+#include "util/err.h"
 #include "util/mem.h"
 
 /* Every layout in every tier looks as it was agreed on. */
@@ -648,6 +649,96 @@ static void main_quits_with_many_commands(void **state)
     stage_close(&s);
 }
 
+static void answer(struct stage *s, enum command_kind kind, int code,
+                   const char *text)
+{
+    struct command *c = stage_take(s, kind);
+    struct event *e = event_new(EVENT_REPLY);
+
+    assert_non_null(c);
+    e->request = c->request;
+    e->code = code;
+    e->text = mem_strdup(text);
+    stage_post(s, e);
+    command_free(c);
+}
+
+static void main_says_that_it_goes_on(void **state)
+{
+    struct event *e = fixture_transfers(0);
+    struct stage s;
+
+    (void)state;
+    stage_open(&s, GLYPH_FULL);
+    stage_key(&s, 'p');
+    answer(&s, COMMAND_PAUSE, 0, NULL);
+    e->rows.transfers[0].state = TRANSFER_PAUSED;
+    stage_post(&s, e);
+    stage_key(&s, 'p');
+    answer(&s, COMMAND_RESUME, 0, NULL);
+    assert_true(stage_shows(&s, " goes on"));
+    stage_close(&s);
+}
+
+static void main_names_what_stops_with_its_group(void **state)
+{
+    struct stage s;
+
+    (void)state;
+    stage_open(&s, GLYPH_FULL);
+    stage_key(&s, 'd');
+    answer(&s, COMMAND_DOWNLOAD_FILE, P2P_EACCES, "you are not in its group");
+    stage_key(&s, '5');
+    assert_true(stage_shows(&s, " stops: you are not"));
+    stage_close(&s);
+}
+
+static void main_notice_is_whole(void **state)
+{
+    struct stage s;
+
+    (void)state;
+    setenv("HOME", "/home/bob", 1);
+    stage_open(&s, GLYPH_FULL);
+    toast_clear(&screen_ui(s.screen)->toast);
+    stage_post(&s, fixture_notice(NOTICE_DONE, 0,
+                                  "Summer in Norway.mkv is verified: "
+                                  "/home/bob/Downloads/Summer in Norway.mkv"));
+    assert_true(stage_shows(&s, ": ~/Downloads/Summer in Norway.mkv"));
+    stage_close(&s);
+}
+
+static void main_who_gives_is_online(void **state)
+{
+    struct event *e = fixture_members();
+    struct stage s;
+
+    (void)state;
+    stage_open(&s, GLYPH_FULL);
+    mem_set_string(&e->rows.members[0].user, "abe");
+    e->rows.members[0].online = false;
+    e->rows.members[0].rate_down = 1000;
+    stage_post(&s, e);
+    assert_true(stage_shows_at(&s, 120, 36, "● abe"));
+    stage_close(&s);
+}
+
+static void main_steps_back_behind_help(void **state)
+{
+    struct stage s;
+
+    (void)state;
+    stage_open(&s, GLYPH_FULL);
+    stage_key(&s, '?');
+    assert_true(stage_shows(&s, "\n Up Down Scroll"));
+    for (int x = 0; x < 80; x++) {
+        assert_int_equal(cells_at(&s.cells, x, 0)->role, ROLE_RULE);
+    }
+    assert_int_equal(cells_at(&s.cells, 4, 23)->role, ROLE_KEY);
+    assert_int_equal(cells_at(&s.cells, 9, 23)->role, ROLE_FRAME);
+    stage_close(&s);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -671,6 +762,11 @@ int main(void)
         cmocka_unit_test(main_says_what_is_filtered),
         cmocka_unit_test(main_forgets_pieces_of_removed),
         cmocka_unit_test(main_says_that_it_is_paused),
+        cmocka_unit_test(main_says_that_it_goes_on),
+        cmocka_unit_test(main_names_what_stops_with_its_group),
+        cmocka_unit_test(main_notice_is_whole),
+        cmocka_unit_test(main_who_gives_is_online),
+        cmocka_unit_test(main_steps_back_behind_help),
         cmocka_unit_test(main_downloads_all_marked),
         cmocka_unit_test(main_counts_many_files),
         cmocka_unit_test(main_marks_many_files),

@@ -323,10 +323,10 @@ static void bottom_line_has_its_effect(void **state)
     struct ui *ui = screen_ui(f->s.screen);
     char *text;
 
-    shows(f, "d Download");
+    shows(f, "s Share");
     shows(f, "m Menu  ? Help");
     adopt_change(ui, SETTING_KEYBAR, "fkeys");
-    shows(f, "F5 Download");
+    shows(f, "F7 Share");
     shows(f, "F9 Menu  F1 Help");
     adopt_change(ui, SETTING_KEYBAR, "off");
     text = stage_draw(&f->s, 80, 24);

@@ -311,7 +311,7 @@ static const struct action rows[] = {
      .ask = ask_to_join},
     {"account.note", ACTION_MENU_ACCOUNT, N_("Write password down"), "w", NULL,
      "note", NULL, "[WORD]",
-     N_("show what to write down; its fourth WORD deletes the copy here"),
+     N_("show what to write down; its fourth word deletes the copy here"),
      ACTION_ANYWHERE, COMMAND_NOTE, .separator = true, .offline = true,
      .why_not = why_not_note, .show = show_note},
     {"account.concern", ACTION_MENU_NONE, N_("What to do"), "!", NULL,
@@ -362,7 +362,7 @@ static const struct action rows[] = {
      ACTION_ANYWHERE, ACTION_LOCAL, .act = leave},
     {"screen.quit_all", ACTION_MENU_ACCOUNT, N_("Quit"), NULL, NULL,
      "quit", NULL, "",
-     N_("stop everything cleanly and leave; it goes on at the next start"),
+     N_("stop loading and sharing until the next start; your tracker stays on"),
      ACTION_ANYWHERE, ACTION_LOCAL, .act = quit},
 };
 /* clang-format on */

@@ -630,7 +630,7 @@ static bool is_said(const struct ui *ui, const struct ui_request *r)
         if (n != NULL && n->text != NULL && n->level == NOTICE_DONE &&
             n->time + FILE_SECONDS >= ui_wall(ui) &&
             strncmp(n->text, r->name, strlen(r->name)) == 0) {
-            return true;
+            return n->name != NULL; /* else ours, of the key before */
         }
     }
     return false;
@@ -652,7 +652,7 @@ static const struct action rows[] = {
      .form = write_to},
     {"file.share", ACTION_MENU_FILE, N_("Share files..."), "s F7", N_("Share"),
      "upload_file", "share", "PATH [GROUP] [PIECE_SIZE]",
-     N_("hash a file or directory of this computer and offer it to GROUP"),
+     N_("share a file or a folder; it stays where it is"),
      ACTION_ANYWHERE, COMMAND_UPLOAD_FILE, .why_not = why_not_share,
      .form = share, .done = N_("%s is shared"), .failed = N_("Cannot share %s"),
      .is_said = is_said, .after = refresh_files},
@@ -663,7 +663,7 @@ static const struct action rows[] = {
     {"file.download", ACTION_MENU_FILE, N_("Download"), "d F5", N_("Download"),
      "download_file", "download get",
      "[GROUP] FILE [TO] [--only=INSIDE] [--sequential]",
-     N_("load a file from the members who have it, into TO"),
+     N_("load a file from the members who have it"),
      ACTION_IN_FILES, COMMAND_DOWNLOAD_FILE, .why_not = why_not_load,
      .form = download, .show = choose_place,
      .done = N_("%s is complete and verified"),
@@ -807,7 +807,7 @@ static const struct action rows[] = {
      ACTION_IN_FILES, COMMAND_ANNOUNCE, .done = N_("Done.")},
     {"transfer.drop_peer", ACTION_MENU_TRANSFER, N_("Drop this peer..."), "b", N_("Drop"),
      "drop_peer", NULL, "GROUP FILE USER",
-     N_("end the connections of USER for a file, and refuse it for 10 minutes"),
+     N_("end a peer's connections for a file, and refuse it for 10 minutes"),
      ACTION_IN_PEERS | ACTION_IN_TAKERS, COMMAND_DROP_PEER, .takes_away = true,
      .why_not = why_not_drop, .ask = ask_to_drop},
     {"transfer.remove", ACTION_MENU_TRANSFER, N_("Remove..."), NULL, N_("Remove"),

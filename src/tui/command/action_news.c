@@ -21,7 +21,7 @@ static const struct action rows[] = {
      ACTION_ANYWHERE, COMMAND_NEWS, .separator = true, .show = show_news},
     {"news.search", ACTION_MENU_FILE, N_("Find in all groups"), NULL, NULL,
      "search", NULL, "TEXT...",
-     N_("list the files of all your groups that have TEXT in their names"),
+     N_("list the files of all your groups that have a text in their names"),
      ACTION_ANYWHERE, COMMAND_SEARCH, .show = show_news},
     {"news.seen", ACTION_MENU_FILE, N_("Mark as seen"), NULL, NULL,
      "seen", NULL, "[GROUP]",

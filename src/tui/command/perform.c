@@ -316,6 +316,13 @@ static void say_failed(struct ui *ui, const struct action *a,
     char text[WORDING_SENTENCE];
     char *title;
 
+    /* Its group was left; that is no failure of the key that began it. */
+    if (r->kind == COMMAND_DOWNLOAD_FILE && e->code == P2P_EACCES &&
+        model_transfer(&ui->model, r->group, r->name) != NULL) {
+        ui_notice_about(ui, NOTICE_INFO, r->group, _("%s stops: %s"), r->name,
+                        why);
+        return;
+    }
     /* "undo", and there is nothing: no name to look for, and no advice. */
     if (form_error_fits(ui, r) && (about != NULL || e->code != P2P_ENOENT)) {
         title = sentence(a->failed, r);

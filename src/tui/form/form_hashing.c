@@ -150,7 +150,7 @@ static void hashing_draw(void *state, struct canvas *c, bool focused, bool bare)
     for (y = 0; y < rows && s->top + (size_t)y < s->count; y++) {
         draw_item(ui, &s->items[s->top + (size_t)y], c, y);
         if (s->top + (size_t)y == s->row && s->count > 1) {
-            canvas_highlight(c, 0, y, c->width, THEME_REVERSE);
+            canvas_choose(c, y, ROLE_ROW);
             canvas_cursor(c, 0, y, false);
         }
     }

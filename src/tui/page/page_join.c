@@ -15,6 +15,7 @@
 #include "tui/ui/newcomer.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
+#include "tui/ui/wording.h"
 #include "tui/view/adopt.h"
 #include "tui/widget/dialog.h"
 #include "util/err.h"
@@ -199,7 +200,7 @@ static void propose_download(struct page *p)
     if (room > 0 || fd_free_space(folder, &room) == 0) {
         page_give(p, "room", mem_printf(_("%s free"), units_size(room, text)));
     }
-    page_give(p, "folder", newcomer_path(folder));
+    page_give(p, "folder", wording_path(folder));
     page_set(p, "usual", page_get(p, "folder"));
     page_set(p, "size", units_size(size, text));
     page_set_flag(p, "load", page_has(p, "newest") && size <= room / 2);

@@ -11,6 +11,7 @@
 #include "msgq/command.h"
 #include "msgq/event.h"
 #include "tui/setting/pathname.h"
+#include "tui/setting/setting.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/argument.h"
 #include "tui/ui/setup.h"
@@ -134,7 +135,7 @@ static const struct page_line start_lines[] = {
     {.kind = PAGE_TEXT,
      N_("~Enter asks your router to let friends in. If it refuses, the next "
         "page says what to do.~"),
-     .when = "here"},
+     .when = "here router"},
     {.kind = PAGE_SAYS, N_("Nothing is sent before you press Enter.")},
     {.kind = PAGE_KEYS,
      N_("Enter Start and invite  Tab Next, complete  Esc Back")},
@@ -227,6 +228,8 @@ void page_start(struct ui *ui)
                                             .update = note_place};
     struct page *p = page_open(ui, &table);
 
+    page_set_flag(p, "router",
+                  settings_on(ui->setup->settings, SETTING_ROUTER));
     page_set(p, "address", page_get(p, "host"));
     page_set(p, "chosen", page_has(p, "host") ? "address" : "here");
     if (!page_has(p, "me")) {

@@ -314,9 +314,9 @@ static const char *hold_text(const struct ui *ui, const struct row_tracker *t,
 
     switch (line) {
     case HOLD_USERS:
-        snprintf(out, CLUSTER_TEXT, _("%s, %s online"),
-                 cluster_count(t, TRACKER_USERS, a),
-                 cluster_count(t, TRACKER_USERS_ONLINE, b));
+        snprintf(out, CLUSTER_TEXT, _("%s of %s online"),
+                 cluster_count(t, TRACKER_USERS_ONLINE, a),
+                 cluster_count(t, TRACKER_USERS, b));
         return _("Users");
     case HOLD_GROUPS:
         snprintf(out, CLUSTER_TEXT, wide ? _("%s, %u of them yours") : "%s",

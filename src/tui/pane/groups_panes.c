@@ -250,8 +250,8 @@ void groups_about_draw(struct ui *ui, int pane, struct canvas *c)
         draw_user(ui, c, x, 0, c->width - x, g->owner);
     }
     canvas_text(c, 1, 1, x - 2, ROLE_FRAME, _("Members"));
-    draw_format(c, x, 1, c->width - x, ROLE_TEXT, _("%u, %u online"),
-                g->members, g->online);
+    draw_format(c, x, 1, c->width - x, ROLE_TEXT, _("%u of %u online"),
+                g->online, g->members);
     canvas_text(c, 1, 2, x - 2, ROLE_FRAME, _("Files"));
     draw_files(ui, c, x, 2, g);
     canvas_text(c, 1, 3, x - 2, ROLE_FRAME, _("Since"));

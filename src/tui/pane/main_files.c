@@ -282,7 +282,11 @@ static void draw_now(const struct spot *s)
     phrase_draw(&p, s->c, s->x, s->y, s->width);
     if (s->right && p.width == 0 && main_item_state(item) == TRANSFER_NONE &&
         !is_nobodys(item)) {
-        columns_put(s, ROLE_FRAME, units_short(main_item_size(item), size));
+        uint64_t bytes = main_item_size(item);
+
+        columns_put(s, ROLE_FRAME,
+                    bytes < 1000 ? units_size(bytes, size)
+                                 : units_short(bytes, size));
     }
 }
 

@@ -8,7 +8,6 @@
 
 #include "tui/terminal/draw.h"
 #include "tui/ui/main_state.h"
-#include "tui/ui/newcomer.h"
 #include "tui/ui/rowtext.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
@@ -101,7 +100,7 @@ static void draw_ways(struct ui *ui, struct canvas *c, int y, int step)
         canvas_hit_key(c, 0, y, c->width, ways[i].key);
     }
     if (explains && ui->setup->download_dir != NULL) {
-        char *path = newcomer_path(ui->setup->download_dir);
+        char *path = wording_path(ui->setup->download_dir);
 
         canvas_text(c, 0, y + 1, GROUPS_EXPLAINED, ROLE_FRAME,
                     _("Where do downloads go?"));
@@ -144,16 +143,22 @@ const void *main_people_row(const struct ui *ui, size_t n)
     return group != NULL && n < r->count ? &r->members[n] : NULL;
 }
 
+/* Without a tracker, only what moves tells it. */
+static bool is_online(const struct row_member *m)
+{
+    return m->online || m->rate_down > 0 || m->rate_up > 0;
+}
+
 /* Who is online, then who was last. */
 int main_people_compare(const void *left, const void *right, int column)
 {
     const struct row_member *a = left, *b = right;
 
     (void)column;
-    if (a->online != b->online) {
-        return a->online ? -1 : 1;
+    if (is_online(a) != is_online(b)) {
+        return is_online(a) ? -1 : 1;
     }
-    if (!a->online && a->seen != b->seen) {
+    if (!is_online(a) && a->seen != b->seen) {
         return a->seen > b->seen ? -1 : 1;
     }
     return list_compare_names(a->user, b->user);
@@ -162,10 +167,16 @@ int main_people_compare(const void *left, const void *right, int column)
 void main_people_describe(const struct ui *ui, int pane, struct pane_title *t)
 {
     const struct table *people = &ui->main->t.table[pane];
+    const struct row_group *g =
+        model_group(&ui->model, main_state_group_name(ui));
     unsigned online = 0;
 
+    if (g != NULL && g->is_away) {
+        return; /* nobody has counted */
+    }
+
     for (int i = 0; i < people->count; i++) {
-        online += ((const struct row_member *)people->rows[i])->online;
+        online += is_online(people->rows[i]);
     }
     snprintf(t->right, sizeof(t->right),
              ui->main->t.wide ? _("%u online") : "%u", online);
@@ -195,9 +206,9 @@ static void draw_person(struct ui *ui, struct canvas *c, int y,
     if (cell_width(name) + p.width + 5 > c->width) {
         p = (struct phrase){0};
     }
-    canvas_sign(c, 1, y, m->online ? GLYPH_LIT : GLYPH_UNLIT,
-                m->online ? ROLE_HAVE : ROLE_RULE);
-    draw_line(c, 3, y, m->online ? ROLE_TEXT : ROLE_FRAME, name, &p);
+    canvas_sign(c, 1, y, is_online(m) ? GLYPH_LIT : GLYPH_UNLIT,
+                is_online(m) ? ROLE_HAVE : ROLE_RULE);
+    draw_line(c, 3, y, is_online(m) ? ROLE_TEXT : ROLE_FRAME, name, &p);
 }
 
 void main_people_draw(struct ui *ui, int pane, struct canvas *c)

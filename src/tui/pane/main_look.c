@@ -162,7 +162,7 @@ void main_look_about(const struct ui *ui, struct canvas *c)
     }
     if (item != NULL && item->transfer != NULL &&
         item->transfer->path != NULL) {
-        put_fact(c, &y, _("Here"), mem_strdup(item->transfer->path));
+        put_fact(c, &y, _("Here"), wording_path(item->transfer->path));
     }
     if (f != NULL && f->holders != NULL) {
         put_fact(c, &y, _("Have it"), mem_strdup(f->holders));

@@ -348,6 +348,33 @@ static void add_layers(const struct ui *ui, struct graph *g, uint32_t *rest)
     }
 }
 
+/* What the `total` has more than the layers came from peers that are gone. The
+ * two are sampled by different timers: what that explains does not count. */
+static void add_gone(struct graph *g, const uint32_t *total, uint32_t *rest)
+{
+    enum { SKEW = 2 /* seconds */ };
+    bool any = false;
+
+    for (int n = 0; n + SKEW < g->count; n++) {
+        uint32_t least = total[n];
+        uint64_t sum = 0;
+
+        for (int i = 0; i < g->layer_count; i++) {
+            sum += g->layers[i][n];
+        }
+        for (int i = n > SKEW ? n - SKEW : 0; i <= n + SKEW; i++) {
+            least = total[i] < least ? total[i] : least;
+        }
+        if (least > sum + sum / 8) {
+            rest[n] += total[n] - (uint32_t)sum;
+            any = true;
+        }
+    }
+    if (any && g->layer_count < GRAPH_LAYERS) {
+        g->layers[g->layer_count++] = rest;
+    }
+}
+
 /* Did nothing move before the last so many seconds? */
 static bool is_young(const struct event_pieces *all, bool up, int seconds)
 {
@@ -379,9 +406,15 @@ void main_peers_graph(const struct ui *ui, const struct row_transfer *t,
     g.count = seconds + g.past < ROWS_RATES ? seconds + g.past : ROWS_RATES;
     snprintf(since, sizeof(since), _("%d s ago"), g.count - g.past);
     add_layers(ui, &g, rest);
-    if (g.layer_count == 0 && all != NULL) {
-        g.layers[g.layer_count++] =
+    if (all != NULL) {
+        const uint32_t *total =
             (up ? all->rates_up : all->rates_down) + EVENT_HISTORY - g.count;
+
+        if (g.layer_count == 0) {
+            g.layers[g.layer_count++] = total;
+        } else {
+            add_gone(&g, total, rest);
+        }
     }
     graph_draw(&g, c);
 }

@@ -160,6 +160,12 @@ static void add_why(const struct row_transfer *t, bool is_short,
     if (t->have > 0 && t->have < t->size && !is_short) {
         phrase_add(out, ROLE_TEXT, "%d%%  ", draw_percent(t->have, t->size));
     }
+    if (t->state == TRANSFER_QUEUED && t->reason != NULL && !is_short) {
+        /* The rest is its number, which begins the row. */
+        phrase_add(out, ROLE_FRAME, "%.*s", (int)strcspn(t->reason, ";"),
+                   t->reason);
+        return;
+    }
     phrase_add(out, t->state == TRANSFER_FAILED ? ROLE_ERROR : ROLE_FRAME, "%s",
                t->reason != NULL && t->state != TRANSFER_PAUSED && !is_short
                    ? t->reason

@@ -17,6 +17,7 @@
 #include "tui/ui/argument.h"
 #include "tui/ui/newcomer.h"
 #include "tui/ui/succession.h"
+#include "tui/ui/wording.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
@@ -231,7 +232,7 @@ static bool log_in(struct talk *t)
 static bool ask_to_load(struct talk *t, const struct rows *about, bool *loads)
 {
     uint64_t size = strtoull(field(about, "newest_size"), NULL, 10);
-    char *folder = newcomer_path(t->guide->download_dir), *prompt,
+    char *folder = wording_path(t->guide->download_dir), *prompt,
          *answer = NULL;
     char text[UNITS_TEXT];
     bool goes_on;

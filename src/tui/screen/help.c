@@ -409,8 +409,9 @@ static void draw_line(const struct help *h, const struct help_line *l,
                      l->text);
     }
     if (here) {
-        canvas_put(c, 0, y, '>', ROLE_TEXT);
-        canvas_highlight(c, 0, y, c->width, THEME_REVERSE);
+        for (int i = 0; i < height_of(h, l, c->width); i++) {
+            draw_chosen(c, y + i, true);
+        }
         if (!h->is_typing) {
             canvas_cursor(c, 0, y, false);
         }
@@ -613,8 +614,8 @@ static void draw_divider(struct canvas *c, int y, const char *title)
     struct draw_title t = {.title = title};
 
     draw_horizontal(c, 1, y, c->width - 2);
-    canvas_sign(c, 0, y, GLYPH_TEE_RIGHT, ROLE_RULE);
-    canvas_sign(c, c->width - 1, y, GLYPH_TEE_LEFT, ROLE_RULE);
+    canvas_sign(c, 0, y, GLYPH_TEE_RIGHT, ROLE_ACCENT);
+    canvas_sign(c, c->width - 1, y, GLYPH_TEE_LEFT, ROLE_ACCENT);
     draw_title(c, 2, y, c->width - 4, &t);
 }
 

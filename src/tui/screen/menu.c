@@ -224,11 +224,10 @@ static void draw_entry(struct canvas *c, int y, const struct action *a,
         snprintf(name, sizeof(name), "%.*s", (int)strcspn(a->key, " "), a->key);
     }
     key_shown(name, key, sizeof(key));
-    canvas_put(c, 0, y, here ? '>' : ' ', role);
     draw_cut(c, 1, y, c->width - 4 - cell_width(key), role, _(a->label));
-    draw_right(c, c->width - 1, y, 7, role, key);
+    draw_right(c, c->width - 1, y, 7, ROLE_FRAME, key);
     if (here) {
-        canvas_highlight(c, 0, y, c->width, THEME_REVERSE);
+        draw_chosen(c, y, true);
         canvas_cursor(c, 0, y, false);
     }
 }
@@ -270,8 +269,8 @@ static void draw_entries(struct menu *m, struct canvas *c, bool framed,
         if (a->separator && i > 0 && y > 0) {
             draw_horizontal(&inner, 0, y - 1, inner.width);
             if (framed) {
-                canvas_sign(c, 0, y, GLYPH_TEE_RIGHT, ROLE_RULE);
-                canvas_sign(c, c->width - 1, y, GLYPH_TEE_LEFT, ROLE_RULE);
+                canvas_sign(c, 0, y, GLYPH_TEE_RIGHT, ROLE_ACCENT);
+                canvas_sign(c, c->width - 1, y, GLYPH_TEE_LEFT, ROLE_ACCENT);
             }
         }
         draw_entry(&inner, y, a, i == m->entry,

@@ -779,12 +779,14 @@ void screen_draw(struct screen *s, struct cells *cells)
         }
     }
     for (i = page + 1; i < ui->dialog_count; i++) {
+        canvas_fade(&all);
         dialog_draw(ui->dialogs[i], &all);
     }
     if (s->menu.open) {
         menu_draw(&s->menu, &all, ui);
     }
     if (s->help.open) {
+        canvas_fade(&all);
         help_draw(&s->help, &all);
     }
     if (page_of(ui_dialog(ui)) == NULL) {

@@ -267,12 +267,18 @@ static int draw_sentence(const struct ui *ui, struct canvas *c, int y,
         draw_cut(c, x, y, room - x, ROLE_TITLE, text);
     } else if (ui->toast.text != NULL) {
         room = room_for(ui->toast.text, c, r);
+        if (x + 2 + cell_width(ui->toast.text) > room) {
+            room = c->width; /* the rates are back in a moment */
+        }
         draw_toast(ui, c, y, room);
     } else if (s != NULL && s->session.problem != NULL &&
                model_concern(&ui->model) != CONCERN_TRACKER) {
         char *text = trouble_text(s);
 
         room = room_for(text, c, r);
+        if (s->session.trackers_up > 0 && x + 2 + cell_width(text) > room) {
+            room = c->width; /* its end says how old the lists are */
+        }
         x += draw_level(c, x, y, NOTICE_WARNING);
         draw_cut(c, x, y, room - x, ROLE_TEXT, text);
         free(text);
@@ -285,7 +291,7 @@ static int draw_sentence(const struct ui *ui, struct canvas *c, int y,
                ui->view->says(ui, &level, said, sizeof(said))) {
         room = room_for(said, c, r);
         x += draw_level(c, x, y, level);
-        draw_cut(c, x, y, room - x, ROLE_TEXT, said);
+        draw_clauses(c, x, y, room - x, ROLE_TEXT, said);
     } else if (s != NULL && s->session.callable >= CALLABLE_CLOSED &&
                (c->width >= STATUS_TIGHT ||
                 s->session.callable == CALLABLE_STRICT)) {

@@ -327,6 +327,19 @@ void canvas_ground(struct canvas *c, int x, int y, int width,
     }
 }
 
+void canvas_fade(struct canvas *c)
+{
+    for (int y = c->clip_top; y < c->clip_bottom; y++) {
+        for (int x = c->clip_left; x < c->clip_right; x++) {
+            struct cell *cell = cell_at(c, x, y);
+
+            cell->role = ROLE_RULE;
+            cell->ground = ROLE_TEXT;
+            cell->attributes = 0;
+        }
+    }
+}
+
 static bool is_word(struct canvas *c, int x, int y)
 {
     const struct cell *cell = is_visible(c, x, y) ? cell_at(c, x, y) : &blank;

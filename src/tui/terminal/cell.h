@@ -93,6 +93,9 @@ void canvas_ground(struct canvas *c, int x, int y, int width,
  * terminal without grounds shows of it. */
 void canvas_choose(struct canvas *c, int y, enum theme_role ground);
 
+/* All that has been drawn steps back, behind what is drawn next. */
+void canvas_fade(struct canvas *c);
+
 /* Put the terminal's cursor here; the last call of a frame counts. */
 void canvas_cursor(struct canvas *c, int x, int y, bool shown);
 

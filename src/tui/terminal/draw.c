@@ -148,6 +148,12 @@ void draw_frame(struct canvas *c, int x, int y, int width, int height)
     canvas_sign(c, right, y, GLYPH_TOP_RIGHT, ROLE_RULE);
     canvas_sign(c, x, bottom, GLYPH_BOTTOM_LEFT, ROLE_RULE);
     canvas_sign(c, right, bottom, GLYPH_BOTTOM_RIGHT, ROLE_RULE);
+    /* What has a frame lies on top, and is in use. */
+    for (int row = y; row <= bottom; row++) {
+        canvas_paint(c, x, row, row == y || row == bottom ? width : 1,
+                     ROLE_ACCENT);
+        canvas_paint(c, right, row, 1, ROLE_ACCENT);
+    }
 }
 
 void draw_title(struct canvas *c, int x, int y, int width,
@@ -368,6 +374,43 @@ int draw_wrapped_lines(int width, const char *text)
     return draw_wrapped(NULL, 0, 0, width, 0, 0, ROLE_TEXT, text);
 }
 
+void draw_chosen(struct canvas *c, int y, bool focused)
+{
+    canvas_put(c, 0, y,
+               c->frameless ? '>' : glyph_character(c->tier, GLYPH_CHOSEN),
+               ROLE_ACCENT);
+    canvas_choose(c, y, focused ? ROLE_ROW : ROLE_ROW_IDLE);
+}
+
+int draw_clauses(struct canvas *c, int x, int y, int room, enum theme_role role,
+                 const char *text)
+{
+    char *part = mem_strdup(text), *end;
+    int used;
+
+    while (cell_width(part) > room && (end = strrchr(part, ';')) != NULL &&
+           end[1] == ' ') {
+        *end = '\0';
+    }
+    used = draw_cut(c, x, y, room, role, part);
+    free(part);
+    return used;
+}
+
+/* The bytes that name the key: one word, or two as in "Up Down Choose". */
+static size_t key_length(const char *pair)
+{
+    size_t first = strcspn(pair, " ");
+    const char *rest = pair + first + (pair[first] != '\0');
+    size_t second = strcspn(rest, " ");
+    int key = key_from_name(rest, second);
+
+    return rest[second] != '\0' &&
+                   (key == KEY_ARROW_DOWN || key == KEY_ARROW_RIGHT)
+               ? first + 1 + second
+               : first;
+}
+
 void draw_keys(struct canvas *c, int x, int y, const char *hint)
 {
     while (*hint != '\0') {
@@ -379,7 +422,8 @@ void draw_keys(struct canvas *c, int x, int y, const char *hint)
 
         if (x + width <= c->width) {
             canvas_text(c, x, y, width, ROLE_FRAME, pair);
-            canvas_text(c, x, y, cell_text_width(pair, key), ROLE_KEY, pair);
+            canvas_text(c, x, y, cell_text_width(pair, key_length(pair)),
+                        ROLE_KEY, pair);
             canvas_hit_key(c, x, y, width, key_from_name(pair, key));
             x += width + 2;
         }

@@ -74,4 +74,11 @@ int draw_wrapped_lines(int width, const char *text);
  * one presses its key. */
 void draw_keys(struct canvas *c, int x, int y, const char *hint);
 
+/* Row `y` is the chosen one of its list; column 0 gets the sign. */
+void draw_chosen(struct canvas *c, int y, bool focused);
+
+/* As draw_cut(), but it rather ends at a semicolon than within a word. */
+int draw_clauses(struct canvas *c, int x, int y, int room, enum theme_role role,
+                 const char *text);
+
 #endif /* P2P_TUI_DRAW_H */

@@ -91,16 +91,6 @@ bool newcomer_has_room(const char *folder, uint64_t size)
     return fd_free_space(folder, &room) == 0 && size <= room / 2;
 }
 
-char *newcomer_path(const char *path)
-{
-    const char *home = getenv("HOME");
-    size_t length = home == NULL ? 0 : strlen(home);
-
-    return length > 1 && strncmp(path, home, length) == 0 && path[length] == '/'
-               ? mem_printf("~%s", path + length)
-               : mem_strdup(path);
-}
-
 char *newcomer_tracker(const char *address)
 {
     struct contact c;

@@ -19,7 +19,6 @@ char *newcomer_people(const struct rows *invitation);
 /* May a file be loaded unasked? Not if it takes over half of the room. */
 bool newcomer_has_room(const char *folder, uint64_t size);
 
-char *newcomer_path(const char *path);       /* "~/Downloads" */
 char *newcomer_tracker(const char *address); /* without the usual port */
 char *newcomer_day(int64_t seconds);         /* "24 December" */
 

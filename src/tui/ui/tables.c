@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "tui/terminal/cell.h"
+#include "tui/terminal/draw.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/ui.h"
 #include "tui/widget/edit.h"
@@ -341,11 +342,10 @@ void tables_draw_chosen(const struct ui *ui, int pane, struct canvas *c, int y)
         return;
     }
     if (c->width >= p->sign_from) {
-        canvas_put(c, 0, y,
-                   c->frameless ? '>' : glyph_character(c->tier, GLYPH_CHOSEN),
-                   ROLE_ACCENT);
+        draw_chosen(c, y, focused);
+    } else {
+        canvas_choose(c, y, focused ? ROLE_ROW : ROLE_ROW_IDLE);
     }
-    canvas_choose(c, y, focused ? ROLE_ROW : ROLE_ROW_IDLE);
     if (focused) {
         canvas_cursor(c, 0, y, false);
     }

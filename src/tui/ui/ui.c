@@ -13,6 +13,7 @@
 #include "tui/ui/recorder.h"
 #include "tui/setting/pathname.h"
 #include "tui/ui/setup.h"
+#include "tui/ui/wording.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -237,6 +238,20 @@ static void record(struct ui *ui, struct event *e)
     }
 }
 
+/* A place at the end of a notice is written from the home directory on. */
+static void add_toast(struct ui *ui, const struct event *e)
+{
+    const char *text = e->text != NULL ? e->text : "";
+    const char *colon = strstr(text, ": /");
+    size_t front = colon != NULL ? (size_t)(colon - text) + 2 : strlen(text);
+    char *place = wording_path(text + front);
+    char *all = mem_printf("%.*s%s", (int)front, text, place);
+
+    toast_add(&ui->toast, e->level, e->time, all, ui->now_ms);
+    free(all);
+    free(place);
+}
+
 /* The line below says some with their key, which a toast would cover. */
 static void show_notice(struct ui *ui, const struct event *e)
 {
@@ -246,7 +261,7 @@ static void show_notice(struct ui *ui, const struct event *e)
         }
     } else if (!text_equal(e->warning, "one_owner") &&
                !text_equal(e->warning, "invitations_ended")) {
-        toast_add(&ui->toast, e->level, e->time, e->text, ui->now_ms);
+        add_toast(ui, e);
     }
 }
 

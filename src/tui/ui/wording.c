@@ -4,6 +4,7 @@
 #include "tui/ui/wording.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 #include <wctype.h>
@@ -11,6 +12,7 @@
 #include "msgq/rows.h"
 #include "tui/terminal/draw.h"
 #include "util/intl.h"
+#include "util/mem.h"
 #include "util/text.h"
 #include "util/units.h"
 
@@ -373,4 +375,14 @@ const char *wording_tracker(const struct row_tracker *t)
         return _("in use");
     }
     return t->logged_in ? _("up") : _("no login");
+}
+
+char *wording_path(const char *path)
+{
+    const char *home = getenv("HOME");
+    size_t length = home == NULL ? 0 : strlen(home);
+
+    return length > 1 && strncmp(path, home, length) == 0 && path[length] == '/'
+               ? mem_printf("~%s", path + length)
+               : mem_strdup(path);
 }

@@ -93,4 +93,6 @@ struct row_tracker;
  * tracker list shows it. Valid as long as the row. */
 const char *wording_tracker(const struct row_tracker *t);
 
+char *wording_path(const char *path); /* "~/Downloads" */
+
 #endif /* P2P_TUI_WORDING_H */

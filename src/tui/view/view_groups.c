@@ -130,8 +130,8 @@ static void describe(const struct ui *ui, int pane, struct pane_title *t)
     } else if (pane == GROUPS_ABOUT && g != NULL) {
         snprintf(t->title, sizeof(t->title), "%s", g->name);
     } else if (pane == GROUPS_MEMBERS && g != NULL) {
-        snprintf(t->right, sizeof(t->right), _("%u, %u online"), g->members,
-                 g->online);
+        snprintf(t->right, sizeof(t->right), _("%u of %u online"), g->online,
+                 g->members);
     } else if (pane == GROUPS_REQUESTS) {
         snprintf(t->more, sizeof(t->more), "%s",
                  groups_state_name(ui) == NULL ? "" : groups_state_name(ui));

@@ -109,11 +109,20 @@ static bool press_group(struct ui *ui, int key)
 
 static const char *keys_of_files(const struct ui *ui)
 {
+    const struct main_item *item = main_state_item(ui);
+    enum transfer_state state =
+        item != NULL ? main_item_state(item) : TRANSFER_NONE;
+
     if (ui->main->t.table[MAIN_GROUPS].count == 0) {
         return "J c";
     }
-    return main_state_is_inside(ui) || ui->main->look.is_open
-               ? "Space d Backspace e / Enter"
+    if (main_state_is_inside(ui) || ui->main->look.is_open) {
+        return "Space d Backspace e / Enter";
+    }
+    /* Where only one of them has room, a download that has begun needs p. */
+    return !ui->main->t.wide &&
+                   (state == TRANSFER_LOADING || state == TRANSFER_PAUSED)
+               ? "Enter p C s Space / d t z"
                : "Enter d C s Space / p t z";
 }
 

@@ -74,9 +74,8 @@ static void draw_row(const struct browser *b, struct canvas *c, int y,
     int room = k->size_end - k->name - (e->is_directory ? 0 : BROWSER_SIZE);
     int used;
 
-    canvas_put(c, 0, y, row == b->row ? '>' : ' ', ROLE_TEXT);
     if (browser_is_marked(b, path)) {
-        canvas_put(c, k->mark, y, '*', ROLE_ACCENT);
+        canvas_put(c, k->mark, y, '+', ROLE_WARNING);
     }
     used = draw_name(c, k->name, y, room - (e->is_directory ? 2 : 0), ROLE_TEXT,
                      e->name);
@@ -88,7 +87,8 @@ static void draw_row(const struct browser *b, struct canvas *c, int y,
                    e->is_other ? "-" : units_size(e->size, text));
     }
     if (k->wide && !e->is_up) {
-        canvas_text(c, k->size_end + 2, y, 10, ROLE_TEXT, day_of(e->time, day));
+        canvas_text(c, k->size_end + 2, y, 10, ROLE_FRAME,
+                    day_of(e->time, day));
     }
     if (note != NULL) {
         canvas_text(c, k->note, y, c->width - k->note, ROLE_HAVE, note);
@@ -125,8 +125,7 @@ static void draw_list(struct browser *b, struct canvas *c, bool focused,
 
         draw_row(b, c, y, b->top + (size_t)y, &k);
         if (here) {
-            canvas_highlight(c, 0, y, c->width,
-                             focused ? THEME_REVERSE : THEME_BOLD);
+            draw_chosen(c, y, focused);
         }
         if (here && focused && !b->finding) {
             canvas_cursor(c, 0, y, false);
@@ -188,7 +187,7 @@ static void draw_help(struct browser *b, struct canvas *c, int y, bool focused)
         draw_wrapped(c, 1, y, c->width - 2, 0, 2,
                      b->problem != NULL ? ROLE_ERROR : ROLE_TEXT, state);
     } else {
-        draw_wrapped(c, 1, y, c->width - 2, 0, 2, ROLE_TEXT, help);
+        draw_wrapped(c, 1, y, c->width - 2, 0, 2, ROLE_FRAME, help);
     }
 }
 

@@ -128,7 +128,8 @@ static void draw_choice(const struct dialog *d, int index, struct canvas *c,
         draw_wrapped(c, x + 4, y, width - 4, 0, lines, ROLE_TEXT, p->text);
     }
     for (i = 0; i < lines && focused; i++) {
-        canvas_highlight(c, x, y + i, width, THEME_REVERSE);
+        canvas_paint(c, x, y + i, width, ROLE_TITLE);
+        canvas_ground(c, x, y + i, width, ROLE_ROW);
         canvas_cursor(c, x + 1, y, false);
     }
     canvas_hit(c, x, y, width, lines, HIT_PART, index, 0);
@@ -148,11 +149,9 @@ static void draw_list(struct part *p, struct canvas *c, int y, int height,
     for (i = 0; i < height && p->row_top + i < p->row_count; i++) {
         bool here = p->row_top + i == p->row;
 
-        canvas_put(c, 0, y + i, here ? '>' : ' ', ROLE_TEXT);
         draw_cut(c, 1, y + i, c->width - 1, ROLE_TEXT, p->rows[p->row_top + i]);
         if (here) {
-            canvas_highlight(c, 0, y + i, c->width,
-                             focused ? THEME_REVERSE : THEME_BOLD);
+            draw_chosen(c, y + i, focused);
         }
         if (here && focused) {
             canvas_cursor(c, 0, y + i, false);
@@ -296,7 +295,8 @@ static int draw_button(const struct dialog *d, int index, struct canvas *c,
     x += canvas_text(c, x, 0, chosen ? 2 : 1, ROLE_TEXT, chosen ? "<]" : "]");
     canvas_hit(c, start, 0, x - start, 1, HIT_BUTTON, b->number, HIT_NO_ROW);
     if (focused) {
-        canvas_highlight(c, start, 0, x - start, THEME_REVERSE);
+        canvas_paint(c, start, 0, x - start, ROLE_TITLE);
+        canvas_ground(c, start, 0, x - start, ROLE_TAB);
         canvas_cursor(c, start + 1, 0, false);
     }
     return x;
@@ -459,10 +459,10 @@ static void draw_split_frame(const struct dialog *d, struct canvas *box,
     draw_frame(box, 0, 0, box->width, box->height);
     draw_vertical(box, split, 1, line - 1);
     draw_horizontal(box, 1, line, box->width - 2);
-    canvas_sign(box, split, 0, GLYPH_TEE_DOWN, ROLE_RULE);
+    canvas_sign(box, split, 0, GLYPH_TEE_DOWN, ROLE_ACCENT);
     canvas_sign(box, split, line, GLYPH_TEE_UP, ROLE_RULE);
-    canvas_sign(box, 0, line, GLYPH_TEE_RIGHT, ROLE_RULE);
-    canvas_sign(box, box->width - 1, line, GLYPH_TEE_LEFT, ROLE_RULE);
+    canvas_sign(box, 0, line, GLYPH_TEE_RIGHT, ROLE_ACCENT);
+    canvas_sign(box, box->width - 1, line, GLYPH_TEE_LEFT, ROLE_ACCENT);
     draw_title(box, 2, 0, box->width - 4, &title);
 }
 
