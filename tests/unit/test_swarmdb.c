@@ -572,6 +572,36 @@ static void swarmdb_drop_swarm_is_silent(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
+static void count_each(void *arg, const struct swarmdb_peer *p)
+{
+    ((unsigned *)arg)[p->session]++;
+}
+
+static void swarmdb_peers_near_and_callable(void **state)
+{
+    struct swarmdb_progress all = {10, 10, NULL, 0};
+    unsigned named[901] = {0};
+
+    for (unsigned i = 1; i <= 900; i++) {
+        char user[24];
+        struct swarmdb_who who = {.user = "user", .user_id = user, .id = i};
+
+        snprintf(user, sizeof(user), "%u", i);
+        place_init(&who.place, i <= 5 ? "11.0.0.1" : "12.0.0.1", 1);
+        if (i <= 5 || i > 10) {
+            who.place.callable = CALLABLE_CLOSED;
+        }
+        swarmdb_put_session(*state, i, &who);
+        swarmdb_announce(*state, i, hash_a, &all, NULL);
+    }
+    for (int i = 0; i < 20; i++) {
+        swarmdb_peers(*state, hash_a, 1, 50, count_each, named);
+    }
+    for (int i = 2; i <= 10; i++) {
+        assert_int_equal(named[i], 20);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -579,6 +609,7 @@ int main(void)
         TEST(swarmdb_locate_by_bitmap),
         TEST(swarmdb_announce_refuses_wrong_bitmaps),
         TEST(swarmdb_peers_random),
+        TEST(swarmdb_peers_near_and_callable),
         TEST(swarmdb_peers_of_thousands),
 #ifdef HAS_MALLINFO2
         TEST(swarmdb_peer_takes_little),

@@ -18,7 +18,8 @@
 #include "util/mem.h"
 
 enum {
-    REFUSED_MAX = 256 /* members that an answer passes over: bounds its time */
+    SEARCH_STEPS = 20, /* members looked at for each that is wanted */
+    REFUSED_MAX = 256  /* members that an answer passes over: bounds its time */
 };
 #define ANY_PIECE UINT32_MAX
 
@@ -785,6 +786,8 @@ struct choice {
     uint32_t piece; /* that it must have, or ANY_PIECE */
     uint32_t count;
     uint64_t users[SWARMDB_WANT_MAX]; /* see user_start() */
+    const struct owner *named[SWARMDB_WANT_MAX];
+    struct place_reader reader;
 };
 
 /* The first 8 digits of the user id, which are random: enough to tell users
@@ -797,13 +800,16 @@ static uint64_t user_start(const struct owner *o)
     return start;
 }
 
-/* Neither the asker itself nor many of one user. */
+/* Neither the asker itself, nor anybody twice, nor many of one user. */
 static bool may_name(const struct choice *c, const struct owner *o)
 {
     uint64_t user = user_start(o);
     uint32_t same = 0;
 
     for (uint32_t i = 0; i < c->count; i++) {
+        if (c->named[i] == o) {
+            return false;
+        }
         same += c->users[i] == user;
     }
     return o != c->asker && same < SWARMDB_OF_USER;
@@ -817,23 +823,42 @@ static bool holds(const struct swarmdb_swarm *s, const struct swarmdb_member *m,
             (m->bitmap[piece / 8] & (0x80u >> (piece % 8))) != 0);
 }
 
+typedef bool choice_filter(const struct choice *c, const struct place *p);
+
+static bool is_near(const struct choice *c, const struct place *p)
+{
+    return place_view(p, &c->reader) != PLACE_FAR;
+}
+
+static bool is_callable(const struct choice *c, const struct place *p)
+{
+    (void)c;
+    return p->callable < CALLABLE_CLOSED;
+}
+
+/* Name members until there are `want`: those who fit, or with NULL any. */
 static void choose(const struct swarmdb_swarm *s, struct choice *c,
-                   swarmdb_peer_cb cb, void *arg)
+                   choice_filter *fits, uint32_t want, swarmdb_peer_cb cb,
+                   void *arg)
 {
     struct swarmdb_walk w = walk_begin(s->count);
+    uint32_t steps = fits != NULL ? c->want * SEARCH_STEPS : s->count;
     uint32_t refused = 0;
 
     for (uint32_t i = 0;
-         i < s->count && c->count < c->want && refused < REFUSED_MAX; i++) {
+         i < s->count && i < steps && c->count < want && refused < REFUSED_MAX;
+         i++) {
         const struct swarmdb_member *m = walk_next(&w, s);
 
-        if (c->piece != ANY_PIECE && !holds(s, m, c->piece)) {
+        if ((c->piece != ANY_PIECE && !holds(s, m, c->piece)) ||
+            (fits != NULL && !fits(c, &m->owner->card.place))) {
             continue;
         }
         if (!may_name(c, m->owner)) {
             refused++;
             continue;
         }
+        c->named[c->count] = m->owner;
         c->users[c->count++] = user_start(m->owner);
         show(s, m, cb, arg);
     }
@@ -851,9 +876,17 @@ static void name_some(const struct swarmdb *db,
     c.want = want > SWARMDB_WANT_MAX ? SWARMDB_WANT_MAX : want;
     c.piece = piece;
     c.count = 0;
-    if (s != NULL && want > 0) {
-        choose(s, &c, cb, arg);
+    if (s == NULL || want == 0) {
+        return;
     }
+    /* Half is left to chance: who cannot be called may be the only seed. */
+    if (c.asker != NULL && s->count > c.want) {
+        c.reader = (struct place_reader){.seen = c.asker->card.place.seen,
+                                         .scope = c.asker->card.place.scope};
+        choose(s, &c, is_near, c.want / 2, cb, arg);
+        choose(s, &c, is_callable, c.want / 2, cb, arg);
+    }
+    choose(s, &c, NULL, c.want, cb, arg);
 }
 
 void swarmdb_peers(const struct swarmdb *db, const uint8_t hash[SWARMDB_HASH],
