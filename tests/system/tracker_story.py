@@ -134,6 +134,8 @@ try:
     check(hashlib.sha256(base64.b64decode(full["info"])).hexdigest() == digest
           and full == alice.call("item.get", group="films",
                                  name="a film.mkv"), "get")
+    check(alice.call("item.get", hash=digest, more=[7, "", "0" * 64, digest])["more"]
+          == {digest: full["info"]}, "more manifests in one answer")
     check(eve.refused("item.get", hash=digest) == "not_authorised", "nor its manifest")
     check(eve.refused("item.get", hash="0" * 64) == "not_found", "unknown")
 

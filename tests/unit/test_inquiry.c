@@ -85,6 +85,40 @@ static void inquiry_start_in_parts(void **state)
     assert_int_equal(outcome, P2P_ECANCELED);
 }
 
+static void on_counted(void *arg, int code, const char *text,
+                       struct manifest *m)
+{
+    (void)text;
+    *(int *)arg += code == 0;
+    manifest_free(m);
+}
+
+static void inquiry_start_many_take_few_requests(void **state)
+{
+    struct listing l = club_listing(the_club.bob, "song", 10);
+    struct manifest *m = sample_single("song", 10, CLUB_PIECE);
+    char *text = base64_encode(m->info, m->info_size);
+
+    (void)state;
+    for (int has_more = 0; has_more < 2; has_more++) {
+        int done = 0, requests = 0;
+
+        for (int i = 0; i < 40; i++) {
+            inquiry_start(&lab.core, &l, on_counted, &done);
+        }
+        for (; done < 40; requests++) {
+            corelab_answer(&lab, "item.get", 0,
+                           json_pack("{s:s,s:{s:s}}", "info", text,
+                                     has_more ? "more" : "other", l.hash,
+                                     text));
+            itemlab_settle();
+        }
+        assert_int_equal(requests, has_more ? 10 : 40);
+    }
+    free(text);
+    manifest_free(m);
+}
+
 int main(void)
 {
 #define TEST(name) \
@@ -92,6 +126,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(inquiry_start_only_the_signed_one),
         TEST(inquiry_start_in_parts),
+        TEST(inquiry_start_many_take_few_requests),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -4,6 +4,9 @@
  *   inquiry_start --item.get--> short: all is there
  *                              long:  --item.get_part--> ... the last one
  *   --parse job--> the callback
+ *
+ * Those that wait for their turn ride along with an item.get, so that many
+ * small files take few requests.
  */
 #include "config.h"
 
@@ -33,7 +36,7 @@ enum {
     INQUIRY_NEIGHBOURS = 32, /* that are asked, one after the other */
     /* At one tracker. It answers in order, and only so many a second: behind a
      * thousand of these the first download would wait for its peers. */
-    INQUIRY_AT_ONCE = 32,
+    INQUIRY_AT_ONCE = 8,
 };
 
 struct inquiry {
@@ -46,6 +49,10 @@ struct inquiry {
     uint64_t holder; /* the neighbour who is asked; 0: the tracker */
     unsigned tries;
     bool is_waiting; /* for its turn */
+    bool has_ridden; /* it does so once: its manifest may be too long for it */
+    bool is_riding;  /* takes no turn */
+    struct inquiry *riders[JSONRPC_MORE_MAX];
+    unsigned rider_count;
     inquiry_cb cb;
     void *arg;
 };
@@ -70,12 +77,41 @@ static void call(struct inquiry *q, const char *method, json_t *params,
     }
 }
 
+/* Take the oldest that wait along; they are the last in the list. */
+static json_t *board(struct inquiry *q)
+{
+    json_t *hashes = json_array();
+    struct inquiry *r;
+    unsigned count = 0;
+
+    LIST_FOREACH(r, &q->core->inquiries, link)
+    {
+        if (r->is_waiting && !r->has_ridden &&
+            strcmp(r->listing.group, q->listing.group) == 0) {
+            q->riders[count++ % JSONRPC_MORE_MAX] = r;
+        }
+    }
+    q->rider_count = count < JSONRPC_MORE_MAX ? count : JSONRPC_MORE_MAX;
+    for (unsigned i = 0; i < q->rider_count; i++) {
+        r = q->riders[i];
+        r->is_waiting = false;
+        r->is_riding = r->has_ridden = true;
+        json_array_append_new(hashes, json_string(r->listing.hash));
+    }
+    return hashes;
+}
+
 static void begin(struct inquiry *q)
 {
+    json_t *params = json_pack("{s:s}", "hash", q->listing.hash);
+
+    if (q->holder == 0) {
+        json_object_set_new(params, "more", board(q));
+    }
     buf_close(&q->data);
     buf_init(&q->data, INQUIRY_MAX);
     q->parts = q->next = 0;
-    call(q, "item.get", json_pack("{s:s}", "hash", q->listing.hash), on_item);
+    call(q, "item.get", params, on_item);
 }
 
 static bool ask_next_neighbour(struct inquiry *q)
@@ -97,10 +133,13 @@ static void give_turn(struct core *c, const char *pin)
     struct inquiry *q, *oldest = NULL;
     unsigned running = 0;
 
+    if (c->is_stopping || c->session == NULL) {
+        return;
+    }
     LIST_FOREACH(q, &c->inquiries, link)
     {
         if (strcmp(q->pin, pin) == 0) {
-            running += !q->is_waiting;
+            running += !q->is_waiting && !q->is_riding;
             oldest = q->is_waiting ? q : oldest;
         }
     }
@@ -122,9 +161,7 @@ static void end(struct inquiry *q, int code, const char *text,
         return;
     }
     LIST_REMOVE(q, link);
-    if (!q->core->is_stopping && q->core->session != NULL) {
-        give_turn(q->core, q->pin);
-    }
+    give_turn(q->core, q->pin);
     buf_close(&q->data);
     free(q);
     cb(arg, code, text, m);
@@ -259,11 +296,30 @@ static int take_item(struct inquiry *q, json_t *result, struct err *e)
     return rv;
 }
 
+/* Who is not in the answer asks alone. */
+static void alight(struct inquiry *q, json_t *more)
+{
+    while (q->rider_count > 0) {
+        struct inquiry *r = q->riders[--q->rider_count];
+        struct err e = {0};
+
+        buf_init(&r->data, INQUIRY_MAX);
+        if (take_bytes(r, more, r->listing.hash, &e) == 0) {
+            parse(r);
+        } else {
+            r->is_riding = false;
+            r->is_waiting = true;
+            give_turn(r->core, r->pin);
+        }
+    }
+}
+
 static void on_item(void *arg, int code, const char *text, json_t *result)
 {
     struct inquiry *q = arg;
     struct err e = {0};
 
+    alight(q, code == 0 ? json_object_get(result, "more") : NULL);
     if (code == 0) {
         code = take_item(q, result, &e);
         text = e.text;

@@ -27,6 +27,7 @@
 enum {
     PARTS_MAX = (MANIFEST_INFO_MAX + MANIFEST_LAYERS_MAX) / MANIFEST_PART,
     WRITE_COST = 4096, /* bytes of traffic that one of a batch counts as */
+    MORE_BYTES = 4096, /* the longest manifest that goes along with another */
 };
 
 static const struct manifest_hasher hasher = {sha256_digest, merkle_file_root};
@@ -638,8 +639,10 @@ struct item_load {
     struct worker_job job; /* first */
     struct reader *reader; /* of the worker */
     struct call_later *later;
-    struct record_item *item; /* a copy, like the id */
-    char part[RECORD_HASH];   /* or "" */
+    struct record_item *item;                   /* a copy, like the id */
+    char part[RECORD_HASH];                     /* or "" */
+    struct record_item *more[JSONRPC_MORE_MAX]; /* copies */
+    size_t more_count;
     json_t *id;
     json_t *result; /* without the manifest */
     char *line;
@@ -647,12 +650,42 @@ struct item_load {
     struct err error;
 };
 
+/* One that cannot be read is left out, and then asked for alone. */
+static json_t *read_more(const struct item_load *l)
+{
+    json_t *more = json_object();
+
+    for (size_t i = 0; i < l->more_count; i++) {
+        struct record_blob info = {.data = NULL}, layers = {.data = NULL};
+        struct err e = {0};
+        struct buf both;
+
+        buf_init(&both, MORE_BYTES);
+        if (reader_item(l->reader, l->more[i], &info, &layers, &e) == 0 &&
+            buf_append(&both, info.data, info.size) >= 0 &&
+            (layers.size == 0 ||
+             buf_append(&both, layers.data, layers.size) >= 0)) {
+            char *text = base64_encode(buf_head(&both), buf_length(&both));
+
+            json_object_set_new(more, l->more[i]->hash, json_string(text));
+            free(text);
+        }
+        buf_close(&both);
+        record_drop_blob(&info);
+        record_drop_blob(&layers);
+    }
+    return more;
+}
+
 static void read_manifest(struct worker_job *job)
 {
     struct item_load *l = (struct item_load *)job;
     struct record_blob info = {.data = NULL};
     struct record_blob layers = {.data = NULL};
 
+    if (l->more_count > 0) {
+        json_object_set_new(l->result, "more", read_more(l));
+    }
     if (l->part[0] != '\0') {
         if (reader_part(l->reader, l->part, &info, &l->error) == 0) {
             const struct jsonrpc_bytes data = {"data", info.data, info.size};
@@ -690,6 +723,9 @@ static void on_manifest(struct worker_job *job)
     json_decref(l->id);
     json_decref(l->result);
     record_free(RECORD_ITEM, l->item);
+    for (size_t i = 0; i < l->more_count; i++) {
+        record_free(RECORD_ITEM, l->more[i]);
+    }
     free(l);
 }
 
@@ -710,6 +746,25 @@ static int find_item(struct call *c, const struct record_item **out)
     return *out == NULL ? call_refuse(c, P2P_ENOENT, "no such item") : 0;
 }
 
+/* Only of the same group: the caller's role was checked for no other. */
+static void find_more(const struct call *c, struct item_load *l)
+{
+    json_t *hashes = json_object_get(c->params, "more");
+
+    for (size_t n = 0; n < JSONRPC_MORE_MAX; n++) {
+        const char *hash = json_string_value(json_array_get(hashes, n));
+        const struct record_item *i =
+            hash != NULL && strlen(hash) == RECORD_HASH - 1
+                ? registry_item_hashed(c->rpc->registry, hash)
+                : NULL;
+
+        if (i != NULL && strcmp(i->group_id, l->item->group_id) == 0 &&
+            i->parts.size == 0 && i->info.size + i->layers.size <= MORE_BYTES) {
+            l->more[l->more_count++] = record_copy(RECORD_ITEM, i);
+        }
+    }
+}
+
 /* Takes `result`, to which the manifest or the part is added. */
 static int load(struct call *c, const struct record_item *item,
                 const char *part, json_t *result)
@@ -724,10 +779,12 @@ static int load(struct call *c, const struct record_item *item,
     memcpy(l->part, part, strlen(part) + 1);
     l->id = json_copy(c->id);
     l->result = result;
+    find_more(c, l);
     l->later = call_defer(c);
     c->session->promised =
         (*part != '\0' ? MANIFEST_PART : item->info.size + item->layers.size) /
         3 * 4;
+    c->session->promised += l->more_count * MORE_BYTES / 3 * 4;
     call_read_store(c, &c->rpc->loader, &l->job);
     return CALL_LATER;
 }
