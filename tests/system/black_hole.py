@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """A tracker's computer is gone without a word. That holds up neither the other
-trackers nor a removal."""
+trackers nor a removal. When it is a giver's, "why" says so."""
 import re
 
 import clientlib
@@ -64,7 +64,23 @@ def removal():
         print('ok: it is made when the tracker is back, also after a restart')
 
 
+def silent_giver():
+    with netlab.Net() as net, Lab(net.host('t')) as lab:
+        desk = net.host('desk', up=2000)
+        alice = lab.member('alice', 'club', host=desk)
+        bob = lab.member('bob', 'club', alice, host=net.host('laptop'))
+        alice.do('upload_file %s club' % make_file(lab.path('a.bin'), 16 << 20))
+        with clientlib.connect(bob.state) as line:
+            line.sendall(b'1 DOWNLOAD_FILE group="club" name="a.bin"\0')
+            wait_for(lambda: (bob.transfer('a.bin') or {}).get('rate_down'), 'data to flow')
+            desk.cable(cable=0)
+            wait_for(lambda: bob.do('why club a.bin')['reason'] == 'alice: stopped sending',
+                     'why to name a dead line')
+        leave(alice, bob)
+
+
 def main():
+    silent_giver()
     other_trackers()
     removal()
 

@@ -8,9 +8,11 @@
 #include "engine/swarm/swarm.h"
 #include "engine/swarm/swarm_parts.h"
 #include "engine/swarm/throttle.h"
+#include "net/loop.h"
 
 /* The disk is waited for in spells, and has no rest between them. */
 enum { BOTTLENECK_DISK = 25 /* percent */ };
+enum { BOTTLENECK_SILENT_MS = 5000 };
 
 /* True when it is the cause from now on. */
 static bool rank(struct swarm_stats *out, enum swarm_reason reason,
@@ -79,6 +81,31 @@ static void rank_takers(const struct swarm *s, struct swarm_stats *out)
     }
 }
 
+/* A line can die without a word, as when a router starts anew. */
+static void rank_silence(const struct swarm *s, struct swarm_stats *out)
+{
+    int64_t since = loop_now_ms(s->loop) - BOTTLENECK_SILENT_MS;
+    const struct member *silent = NULL;
+
+    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+        const struct member *m = s->members[i];
+
+        if (m == NULL || !m->in_picker) {
+            continue;
+        }
+        if (m->pace.moved_ms > since) {
+            return;
+        }
+        if (peer_requests(m->peer) > 0 && peer_heard_ms(m->peer) <= since) {
+            silent = m;
+        }
+    }
+    if (silent != NULL && rank(out, SWARM_REASON_SILENT, 100)) {
+        (void)snprintf(out->cause.user, sizeof out->cause.user, "%s",
+                       s->parties[silent->party].user);
+    }
+}
+
 void bottleneck_find(const struct swarm *s, struct swarm_stats *out)
 {
     const struct valve_account *a =
@@ -96,5 +123,6 @@ void bottleneck_find(const struct swarm *s, struct swarm_stats *out)
     }
     (void)rank(out, SWARM_REASON_DISK_SLOW, s->disk_wait.percent);
     (void)rank(out, SWARM_REASON_PRIORITY, s->throttle.yielding.percent);
+    rank_silence(s, out);
     rank_givers(s, out);
 }

@@ -120,6 +120,7 @@ enum swarm_reason {
     SWARM_REASON_THEIR_LIMIT,
     SWARM_REASON_PRIORITY, /* another download has a higher one */
     SWARM_REASON_RELAYED,
+    SWARM_REASON_SILENT, /* nobody who was asked says anything */
 };
 
 struct swarm_cause {

@@ -169,6 +169,8 @@ static void say_slow(const struct swarm_stats *s, struct row_transfer *row)
             s->cause.user, units_rate(s->cause.limit.rate, rate));
     } else if (s->reason == SWARM_REASON_RELAYED) {
         say_relayed(&s->cause, row);
+    } else if (s->reason == SWARM_REASON_SILENT) {
+        say(row, "silent", "%s: %s", s->cause.user, _("stopped sending"));
     } else if (s->reason == SWARM_REASON_CHOKED) {
         say(row, "choked",
             _("everybody who has it serves others first (%u connected); it "
