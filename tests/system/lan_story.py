@@ -74,6 +74,7 @@ def away(alice, bob, carol):
     wait_for(lambda: 'old.bin' not in files(bob), 'Bob to believe who withdrew it')
     share(bob, 'new.bin')
     wait_for(lambda: 'bob shared new.bin' in alice.log(), 'the news')
+    check(alice.do('look lab new.bin')[0]['bytes'] > 0, 'a look before loading')
     check(load(alice, bob, 'new.bin') and load(carol, bob, 'new.bin'),
           'a new file is told, and passed on')
     share(bob, 'oops.bin')

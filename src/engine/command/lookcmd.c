@@ -10,9 +10,11 @@
 #include "engine/command/lookjob.h"
 #include "engine/core/core.h"
 #include "engine/disk/disk.h"
+#include "engine/lan/lan.h"
 #include "engine/store/choice.h"
 #include "engine/store/content.h"
 #include "engine/tracker/catalog.h"
+#include "engine/tracker/endpoint.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/glimpse.h"
 #include "engine/transfer/transfer.h"
@@ -130,10 +132,15 @@ static void get_beginning(struct looking *l)
                l->core->session == NULL) {
         end(l, P2P_ENOENT, _("it is not on this computer"));
     } else {
+        struct endpoint near[GLIMPSE_HOLDERS];
+        size_t count =
+            lan_locate(l->core->lan, j->m->hash, near, GLIMPSE_HOLDERS);
+
         l->is_loading = true;
         l->glimpse =
             glimpse_start(l->core, l->command->group, j->m, head.first_piece,
                           head.piece_count, on_glimpse, l);
+        glimpse_set_holders(l->glimpse, near, count);
     }
 }
 

@@ -496,6 +496,27 @@ void lan_item_changed(struct lan *l, const uint8_t hash[32])
     }
 }
 
+size_t lan_locate(const struct lan *l, const uint8_t hash[32],
+                  struct endpoint *out, size_t max)
+{
+    const struct lan_line *k;
+    char hex[2 * 32 + 1];
+    size_t count = 0;
+
+    if (l == NULL) {
+        return 0;
+    }
+    hex_encode(hash, 32, hex);
+    TAILQ_FOREACH(k, &l->lines, link)
+    {
+        if (count < max && k->neighbour != NULL &&
+            neighbour_locate(k->neighbour, hex, &out[count])) {
+            count++;
+        }
+    }
+    return count;
+}
+
 uint64_t lan_next_holder(const struct lan *l, const char *hash, uint64_t after)
 {
     const struct lan_line *k;

@@ -19,6 +19,7 @@
 #include "engine/lan/talk.h"
 
 struct core;
+struct endpoint;
 struct lan;
 
 enum {
@@ -41,6 +42,10 @@ bool lan_is_on(const struct lan *l);
 void lan_look(struct lan *l);
 void lan_moved(struct lan *l);
 void lan_item_changed(struct lan *l, const uint8_t hash[32]);
+
+/* Up to `max` who hold an item whose tracker is away. Returns how many. */
+size_t lan_locate(const struct lan *l, const uint8_t hash[32],
+                  struct endpoint *out, size_t max);
 
 /* The next neighbour after number `after` (at first 0) who holds an item; 0
  * when there is none. */

@@ -62,23 +62,29 @@ static bool is_gone(const struct neighbour *n, const struct group *g,
     return catalog_is_gone(filelist_catalog(n->core->files, group_name(g)), l);
 }
 
+static bool locate(const struct neighbour *n, const struct catalog_offer *o,
+                   struct endpoint *out)
+{
+    const struct group *g = group_of(n, &o->listing);
+
+    *out = (struct endpoint){.has_all = o->has_all, .count = 1};
+    memcpy(out->id, n->is.id, sizeof out->id);
+    memcpy(out->addresses[0], n->is.address, sizeof out->addresses[0]);
+    return g != NULL && !route_is_open(n->core, group_name(g)) &&
+           endpoint_key(member_in(n, g)->id, n->is.id, out->key);
+}
+
 /* Tell the download of this file that he has it, or not any more. While the
  * tracker answers, that knows more of him. */
 static void introduce(const struct neighbour *n, const struct catalog_offer *o,
                       bool is_there)
 {
     struct transfer *t = transfer_find_listed(n->core, &o->listing);
-    const struct group *g = t != NULL && !transfer_was_complete(t)
-                                ? group_of(n, &o->listing)
-                                : NULL;
-    struct endpoint p = {.has_all = o->has_all, .count = 1};
+    struct endpoint p;
 
-    if (g == NULL || route_is_open(n->core, group_name(g)) ||
-        !endpoint_key(member_in(n, g)->id, n->is.id, p.key)) {
+    if (t == NULL || transfer_was_complete(t) || !locate(n, o, &p)) {
         return;
     }
-    memcpy(p.id, n->is.id, sizeof p.id);
-    memcpy(p.addresses[0], n->is.address, sizeof p.addresses[0]);
     if (is_there) {
         transfer_add_peer(t, &p);
     } else {
@@ -443,6 +449,14 @@ bool neighbour_has(const struct neighbour *n, const char *hash)
     const struct catalog_offer *o = map_get_text(n->offers, hash);
 
     return o != NULL && group_of(n, &o->listing) != NULL;
+}
+
+bool neighbour_locate(const struct neighbour *n, const char *hash,
+                      struct endpoint *out)
+{
+    const struct catalog_offer *o = map_get_text(n->offers, hash);
+
+    return o != NULL && locate(n, o, out);
 }
 
 void neighbour_list(const struct neighbour *n, const struct group *g,

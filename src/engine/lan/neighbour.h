@@ -59,6 +59,10 @@ bool neighbour_has(const struct neighbour *n, const char *hash);
 void neighbour_list(const struct neighbour *n, const struct group *g,
                     struct catalog *k);
 
+/* Where he gives an item; false when he does not, or its tracker answers. */
+bool neighbour_locate(const struct neighbour *n, const char *hash,
+                      struct endpoint *out);
+
 /* What this computer tells of an item; false when it does not offer it. */
 bool neighbour_describe(const struct transfer *t, struct catalog_offer *out);
 

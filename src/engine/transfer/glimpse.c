@@ -39,6 +39,8 @@ struct glimpse {
     uint8_t
         peer_id[CORE_PEER_ID]; /* its own, or it is a twin of the download */
     struct content *content;
+    struct endpoint holders[GLIMPSE_HOLDERS];
+    size_t holder_count;
     struct err err;
     struct swarm *swarm;
     struct timer *timer;
@@ -167,12 +169,22 @@ static void load(struct glimpse *g, struct membership *m, json_t *peers)
         .ops = &ops,
         .arg = g,
     });
+    for (size_t i = 0; i < g->holder_count; i++) {
+        swarm_add_peer(g->swarm, &g->holders[i]);
+    }
     for (size_t i = 0; i < json_array_size(peers); i++) {
         if (announce_read_peer(c->announce, json_array_get(peers, i), &p)) {
             swarm_add_peer(g->swarm, &p);
         }
     }
     timer_start(g->timer, GLIMPSE_SILENT_MS);
+}
+
+void glimpse_set_holders(struct glimpse *g, const struct endpoint *holders,
+                         size_t count)
+{
+    memcpy(g->holders, holders, count * sizeof *holders);
+    g->holder_count = count;
 }
 
 void glimpse_set_membership(struct glimpse *g, struct membership *m)
@@ -195,7 +207,7 @@ static void on_located(void *arg, int code, const char *text, json_t *result)
         decide(g, code, text);
     } else if (group == NULL || group_membership(group) == NULL) {
         decide(g, P2P_EACCES, _("you are not in its group"));
-    } else if (json_array_size(peers) == 0) {
+    } else if (json_array_size(peers) + g->holder_count == 0) {
         decide(g, P2P_EAGAIN, _("nobody online has it; try again later"));
     } else {
         load(g, group_membership(group), peers);
@@ -225,7 +237,7 @@ static void make_done(void *arg)
     char hash[2 * MANIFEST_HASH + 1];
     struct err e = g->err;
 
-    if (g->content == NULL || g->is_ended) {
+    if (g->content == NULL || g->is_ended || g->holder_count > 0) {
         on_located(g, e.code, e.text, NULL);
         return;
     }

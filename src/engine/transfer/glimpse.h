@@ -11,15 +11,18 @@
 #ifndef P2P_ENGINE_GLIMPSE_H
 #define P2P_ENGINE_GLIMPSE_H
 
+#include <stddef.h>
 #include <stdint.h>
 
 struct content;
 struct core;
+struct endpoint;
 struct glimpse;
 struct manifest;
 struct membership;
 
 enum { GLIMPSE_SILENT_MS = 20000 /* without a byte: it gives up */ };
+enum { GLIMPSE_HOLDERS = 16 };
 
 /* Once, and never inside another call. With code 0 the pieces can be read from
  * `content` until glimpse_end(). */
@@ -29,6 +32,11 @@ typedef void (*glimpse_cb)(void *arg, int code, const char *why,
 struct glimpse *glimpse_start(struct core *c, const char *group,
                               const struct manifest *m, uint32_t first,
                               uint32_t count, glimpse_cb cb, void *arg);
+
+/* Right after the start: with any of these, GLIMPSE_HOLDERS at most, no tracker
+ * is asked. */
+void glimpse_set_holders(struct glimpse *g, const struct endpoint *holders,
+                         size_t count);
 void glimpse_set_membership(struct glimpse *g, struct membership *m);
 
 /* At any time; it frees itself, and the engine waits for that. NULL is allowed.
