@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* translated: draws every view, menu, dialog and page of help in one language
- * at 80x24 and complains about what a reader of it would stumble over: menu
+ * at two sizes and complains about what a reader of it would stumble over: menu
  * letters that are not unique, texts that are cut where the English one is
  * not, and, in the pseudo language, text that no translator ever saw.
  *
@@ -17,6 +17,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "msgq/event.h"
 #include "tests/tui/files.h"
 #include "tests/tui/fixture.h"
 #include "tests/tui/stage.h"
@@ -26,6 +27,7 @@
 #include "tui/terminal/key.h"
 #include "tui/screen/menu.h"
 #include "tui/screen/screen.h"
+#include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
 #include "tui/view/views.h"
 #include "tests/tui/pages.h"
@@ -206,9 +208,9 @@ static void look_at_sizes(const char *screen)
     }
 }
 
-static void check(const char *screen)
+static void check_cuts(const char *screen, int width, int height)
 {
-    char *text = stage_draw(&s, WIDTH, HEIGHT);
+    char *text = stage_draw(&s, width, height);
     int count = count_of(text, "…");
 
     if (in_english) {
@@ -219,9 +221,17 @@ static void check(const char *screen)
     }
     if (!in_english) {
         at_screen++;
-        check_hint(screen);
     }
     free(text);
+}
+
+static void check(const char *screen)
+{
+    check_cuts(screen, 120, 36);
+    check_cuts(screen, WIDTH, HEIGHT);
+    if (!in_english) {
+        check_hint(screen);
+    }
     if (is_pseudo && !in_english) {
         look_at_sizes(screen);
     }
@@ -421,6 +431,117 @@ static void check_worries(void)
     }
 }
 
+/* The same for a state that takes some steps: `sign` proves that they led
+ * there. */
+static void check_state(const char *screen, const char *sign)
+{
+    if (!stage_shows_at(&s, 120, 36, sign)) {
+        complain("%s: \"%s\" is not shown", screen, sign);
+    }
+    check(screen);
+}
+
+/* Answer the command that was sent with the rows of `e`. */
+static void answer(enum command_kind kind, struct event *e)
+{
+    struct command *c = stage_take(&s, kind);
+
+    if (c == NULL) {
+        complain("the command %d was not sent", kind);
+        event_free(e);
+        return;
+    }
+    e->request = c->request;
+    command_free(c);
+    stage_post(&s, e);
+}
+
+/* A list of one file, or of one folder with so many `files`. */
+static struct event *list_of(enum rows_kind kind, const char *name,
+                             uint32_t files)
+{
+    struct event *e =
+        event_new(kind == ROWS_CONTENTS ? EVENT_REPLY : EVENT_ROWS);
+
+    e->group = kind == ROWS_FILES ? mem_strdup("dev_team") : NULL;
+    rows_init(&e->rows, kind);
+    *(struct row_file *)rows_add(&e->rows) =
+        (struct row_file){.group = mem_strdup("dev_team"),
+                          .name = mem_strdup(name),
+                          .publisher = mem_strdup("carol"),
+                          .hash = mem_printf("%064d", 0),
+                          .size = 4300000,
+                          .time = FIXTURE_NOW - 1800,
+                          .seeders = 1,
+                          .is_new = true,
+                          .piece_count = 17,
+                          .files = files,
+                          .is_directory = files > 0};
+    return e;
+}
+
+static void check_folder(void)
+{
+    struct event *look = event_new(EVENT_REPLY);
+
+    stage_open(&s, GLYPH_FULL);
+    stage_post(&s, list_of(ROWS_FILES, "2026", 200));
+    check_state("a folder", "2026");
+    main_state_choose_file(screen_ui(s.screen), "2026");
+    stage_key(&s, KEY_RETURN);
+    check_state("a folder opens", _("Asking what is in it..."));
+    answer(COMMAND_CONTENTS, list_of(ROWS_CONTENTS, "notes.txt", 0));
+    stage_type(&s, "G ");
+    check_state("in a folder", _("marked"));
+    stage_key(&s, KEY_RETURN);
+    check_state("a look begins", _("Getting its beginning..."));
+    rows_init(&look->rows, ROWS_LOOKS);
+    *(struct row_look *)rows_add(&look->rows) = (struct row_look){
+        .size = 4300000, .bytes = 65536, .text = mem_strdup("3 1 4 1 5\n")};
+    answer(COMMAND_LOOK, look);
+    check_state("a look", "3 1 4 1 5");
+    stage_close(&s);
+}
+
+static void check_news(void)
+{
+    struct event *e = fixture_groups();
+
+    stage_open(&s, GLYPH_FULL);
+    e->rows.groups[0].news = e->rows.groups[1].news = 1;
+    e->rows.groups[0].visited = e->rows.groups[1].visited = FIXTURE_NOW - 9000;
+    stage_post(&s, e);
+    free(stage_draw(&s, WIDTH, HEIGHT));
+    stage_post(&s, list_of(ROWS_NEWS, "notes.txt", 0));
+    stage_post(&s, fixture_traffic());
+    check_state("news", "notes.txt");
+    e = event_new(EVENT_ROWS);
+    rows_init(&e->rows, ROWS_NEWS);
+    stage_post(&s, e);
+    check_state("no news", _("Nothing is new. / finds a file in all groups."));
+    stage_close(&s);
+}
+
+static void check_transfers(void)
+{
+    struct event *e = fixture_all_transfers(0);
+
+    /* The engine gives its reasons in the user's language. */
+    mem_set_string(&e->rows.transfers[5].reason, _("nobody online has it"));
+    stage_open(&s, GLYPH_FULL);
+    stage_key(&s, '2');
+    stage_post(&s, e);
+    stage_post(&s, fixture_takers());
+    stage_post(&s, fixture_traffic());
+    check_state("transfers", _("Last 24 hours"));
+    stage_key(&s, 't');
+    stage_key(&s, KEY_ARROW_LEFT);
+    check("a limit");
+    stage_key(&s, 'h');
+    check_state("hours of a limit", _("Hours of the limit"));
+    stage_close(&s);
+}
+
 /* The same files in every run. */
 static void use_files(void)
 {
@@ -475,6 +596,9 @@ static void check_all(void)
     stage_open(&s, GLYPH_FULL);
     check_worries();
     stage_close(&s);
+    check_folder();
+    check_news();
+    check_transfers();
     check_pages();
 }
 

@@ -26,6 +26,7 @@
 #include "tui/ui/ui.h"
 #include "tui/view/view_settings.h"
 #include "util/fd.h"
+#include "util/intl.h"
 #include "util/mem.h"
 
 struct fixture {
@@ -166,7 +167,7 @@ static void settings_view_shows_every_setting(void **state)
         if (id != SETTING_THEME) {
             stage_type(&f->s, find);
         }
-        shows(f, a->label);
+        shows(f, intl_in_context(a->label));
         shows(f, key);
         shows(f, end); /* of the sentences: nothing was cut */
         free(find);

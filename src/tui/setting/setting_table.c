@@ -247,7 +247,7 @@ static const struct setting table[SETTING_COUNT] = {
         N_("When the terminal calls you: somebody waits, a download is done, or something failed."),
         notice_times, SECTION_NOTICES, SETTING_CHOICE, 0, 0, true},
     [SETTING_NOTICE_HOW] = {
-        "notice.how", NULL, "bell", N_("By"), "",
+        "notice.how", NULL, "bell", NC_("means", "By"), "",
         N_("OSC 9, 777 and 99 are notices of the desktop; which one works depends on the terminal."),
         notice_ways, SECTION_NOTICES, SETTING_CHOICE, 0, 0, true},
     [SETTING_NOTICE_COMMAND] = {

@@ -271,13 +271,14 @@ static void draw_setting(struct ui *ui, struct canvas *c, int y, int pane,
 
     (void)pane;
     if (value > 0) {
-        draw_cut(c, label, y, value - label - 1, ROLE_TEXT, _(a->label));
+        draw_cut(c, label, y, value - label - 1, ROLE_TEXT,
+                 intl_in_context(a->label));
         draw_value(ui, c, value, y, id);
         return;
     }
-    draw_short_value(
-        ui, c, y, id,
-        label + draw_cut(c, label, y, c->width / 2, ROLE_TEXT, _(a->label)));
+    draw_short_value(ui, c, y, id,
+                     label + draw_cut(c, label, y, c->width / 2, ROLE_TEXT,
+                                      intl_in_context(a->label)));
 }
 
 static void draw_settings(struct ui *ui, int pane, struct canvas *c)
@@ -366,7 +367,7 @@ static void draw_explanation(const struct ui *ui, struct canvas *c)
     int most = c->height <= 4 ? 2 : 3;
     int lines;
 
-    draw_cut(c, 1, 0, c->width - 2, ROLE_TITLE, _(a->label));
+    draw_cut(c, 1, 0, c->width - 2, ROLE_TITLE, intl_in_context(a->label));
     draw_right(c, c->width - 1, 0, c->width / 2, ROLE_FRAME, origin);
     lines = draw_wrapped(c, 1, 1, c->width - 2, 0, most, ROLE_TEXT, text);
     lines = lines > most ? most : lines;
@@ -472,7 +473,7 @@ static void draw_stack(struct ui *ui, struct canvas *c)
 static void draw_tiny(struct ui *ui, struct canvas *c)
 {
     draw_format(c, 0, 0, c->width, ROLE_TEXT, _("%s: %s"),
-                _(setting_at(chosen(ui))->label),
+                intl_in_context(setting_at(chosen(ui))->label),
                 settings_value(settings_of(ui), chosen(ui)));
 }
 
@@ -506,7 +507,7 @@ static bool on_typed(struct ui *ui, struct dialog *d, int button)
 static void ask_for_value(struct ui *ui, enum setting_id id)
 {
     const struct setting *a = setting_at(id);
-    struct dialog *d = dialog_new(_(a->label), a->key);
+    struct dialog *d = dialog_new(intl_in_context(a->label), a->key);
     char *text = explanation(a);
 
     dialog_add_text(d, text);
@@ -595,7 +596,8 @@ static bool find(struct ui *ui, const char *text, int step)
 
         id = (id + step + SETTING_COUNT) % SETTING_COUNT;
         a = setting_at((enum setting_id)id);
-        if (list_matches(a->key, text) || list_matches(_(a->label), text) ||
+        if (list_matches(a->key, text) ||
+            list_matches(intl_in_context(a->label), text) ||
             list_matches(_(a->help), text)) {
             view_settings_choose(ui, (enum setting_id)id);
             state_of(ui)->focus = SETTINGS_LIST;
