@@ -18,6 +18,7 @@
 #include "engine/server/doorway.h"
 #include "engine/store/item.h"
 #include "engine/swarm/swarm.h"
+#include "engine/trunk/lobby.h"
 #include "lib/swarmlab.h"
 #include "util/fd.h"
 #include "wire/manifest.h"
@@ -130,6 +131,7 @@ static void end_hastily(struct lab_node *n)
     l->port = NULL;
     l->disk = NULL;
     doorway_free(n->doorway);
+    lobby_free(n->lobby);
     swarm_free(n->swarm);
     n->swarm = NULL;
     lab_free(l);

@@ -26,7 +26,7 @@ static int tear_down(void **state)
  * fifty are evaluated. */
 static void throttle_login_guesses_of_an_hour(void **state)
 {
-    struct throttle *t = *state;
+    struct login_throttle *t = *state;
     int64_t now;
     int evaluated = 0;
     int n = 0;
@@ -43,7 +43,7 @@ static void throttle_login_guesses_of_an_hour(void **state)
 /* The delay grows from one second to the maximum and is told. */
 static void throttle_login_delays(void **state)
 {
-    struct throttle *t = *state;
+    struct login_throttle *t = *state;
     int64_t now = 1000000000;
     int64_t expected = 1;
     int n;
@@ -68,7 +68,7 @@ static void throttle_login_delays(void **state)
  * not kept out by the guesses of others. */
 static void throttle_login_known_place(void **state)
 {
-    struct throttle *t = *state;
+    struct login_throttle *t = *state;
     int64_t now = 1000000000;
     int n;
 
@@ -86,7 +86,7 @@ static void throttle_login_known_place(void **state)
 /* One address has a budget over all accounts; an IPv6 host's is its /64. */
 static void throttle_login_address_budget(void **state)
 {
-    struct throttle *t = *state;
+    struct login_throttle *t = *state;
     int64_t now = 1000000000;
     int n;
 
@@ -108,7 +108,7 @@ static void throttle_login_address_budget(void **state)
 /* Right passwords do not use up the budget of an address. */
 static void throttle_login_right_is_free(void **state)
 {
-    struct throttle *t = *state;
+    struct login_throttle *t = *state;
     int n;
 
     for (n = 0; n < 10 * THROTTLE_ADDRESS; n++) {
@@ -120,7 +120,7 @@ static void throttle_login_right_is_free(void **state)
 /* New accounts of one address. */
 static void throttle_account_budget(void **state)
 {
-    struct throttle *t = *state;
+    struct login_throttle *t = *state;
     int n;
 
     for (n = 0; n < THROTTLE_ACCOUNTS; n++) {
@@ -140,7 +140,7 @@ static void throttle_account_budget(void **state)
 /* More names than are remembered only push out the oldest. */
 static void throttle_entries_are_bounded(void **state)
 {
-    struct throttle *t = *state;
+    struct login_throttle *t = *state;
     int n;
 
     for (n = 0; n < THROTTLE_ENTRIES + 1000; n++) {
@@ -159,7 +159,7 @@ static void throttle_entries_are_bounded(void **state)
 /* A page counts as its entries do, and for who brings it only. */
 static void throttle_write_counts_entries(void **state)
 {
-    struct throttle *t = *state;
+    struct login_throttle *t = *state;
 
     assert_int_equal(throttle_write(t, "a", THROTTLE_WRITES - 1, 1000), 0);
     assert_int_equal(throttle_write(t, "a", 100, 1000), 0);
@@ -172,7 +172,7 @@ static void throttle_write_counts_entries(void **state)
  * accounts. */
 static void throttle_network_has_a_budget(void **state)
 {
-    struct throttle *t = *state;
+    struct login_throttle *t = *state;
     int64_t now = 1000000000;
     int accounts = 0;
     int logins = 0;
@@ -197,7 +197,7 @@ static void throttle_network_has_a_budget(void **state)
  * where they were right before, forgotten. */
 static void throttle_login_names_push_nothing_out(void **state)
 {
-    struct throttle *t = *state;
+    struct login_throttle *t = *state;
     int64_t now = 1000000000;
     int n;
 

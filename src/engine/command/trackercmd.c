@@ -41,8 +41,8 @@ struct question {
 };
 
 /* Somebody waits for the tracker of a line. */
-struct reach {
-    LIST_ENTRY(reach) link;
+struct tracker_contact {
+    LIST_ENTRY(tracker_contact) link;
     struct core *core;
     struct contact places[INVITATION_HOSTS];
     bool is_new[INVITATION_HOSTS]; /* in the list */
@@ -60,7 +60,7 @@ struct trackers {
     size_t named_count;
     struct map *known; /* "host:port" -> struct known */
     TAILQ_HEAD(, question) questions;
-    LIST_HEAD(, reach) reaches;
+    LIST_HEAD(, tracker_contact) reaches;
     bool is_watched;
     unsigned pending;    /* figures that are asked for, by the watching */
     struct timer *again; /* the next look; runs while watched */
@@ -587,7 +587,7 @@ void trackercmd_cert(struct core *c, const struct command *command)
 /* ---- The tracker of a line ----------------------------------------------- */
 
 /* Its place in the list, under whatever address; else session_count(). */
-static size_t find_reached(const struct reach *r)
+static size_t find_reached(const struct tracker_contact *r)
 {
     const struct session *s = r->core->session;
 
@@ -605,7 +605,7 @@ static size_t find_reached(const struct reach *r)
 }
 
 /* P2P_EAGAIN while an address may still answer. */
-static int reach_outcome(const struct reach *r)
+static int reach_outcome(const struct tracker_contact *r)
 {
     const struct session *s = r->core->session;
     int code = P2P_ENOTRACKER;
@@ -629,7 +629,7 @@ static int reach_outcome(const struct reach *r)
     return code;
 }
 
-static void reach_end(struct reach *r, int code, const char *text)
+static void reach_end(struct tracker_contact *r, int code, const char *text)
 {
     LIST_REMOVE(r, link);
     timer_free(r->end);
@@ -639,7 +639,7 @@ static void reach_end(struct reach *r, int code, const char *text)
 
 static void on_reach_end(void *arg)
 {
-    struct reach *r = arg;
+    struct tracker_contact *r = arg;
     struct session *s = r->core->session;
     int code = reach_outcome(r);
     struct err e = {0};
@@ -672,9 +672,9 @@ static void on_reach_end(void *arg)
     reach_end(r, e.code, code != 0 ? e.text : NULL);
 }
 
-static void reach_start(const struct reach *plan, const uint8_t *half)
+static void reach_start(const struct tracker_contact *plan, const uint8_t *half)
 {
-    struct reach *r = mem_dup(plan, sizeof *r);
+    struct tracker_contact *r = mem_dup(plan, sizeof *r);
     struct core *c = r->core;
 
     if (half != NULL) {
@@ -703,7 +703,7 @@ static void reach_start(const struct reach *plan, const uint8_t *half)
 void trackercmd_visit(struct core *c, const struct invitation *line, char *pin,
                       trackercmd_reach_cb cb, void *arg)
 {
-    struct reach r = {
+    struct tracker_contact r = {
         .core = c, .count = line->tracker_count, .cb = cb, .arg = arg};
 
     r.pin = pin;
@@ -714,7 +714,7 @@ void trackercmd_visit(struct core *c, const struct invitation *line, char *pin,
 void trackercmd_visit_address(struct core *c, const struct contact *at,
                               char *pin, trackercmd_reach_cb cb, void *arg)
 {
-    struct reach r = {
+    struct tracker_contact r = {
         .core = c, .places = {*at}, .count = 1, .cb = cb, .arg = arg};
 
     r.pin = pin;
@@ -798,7 +798,7 @@ struct trackers *trackercmd_new(struct core *c, const struct contact *named,
 void trackercmd_update(struct trackers *t)
 {
     struct question *q, *next;
-    struct reach *r;
+    struct tracker_contact *r;
 
     LIST_FOREACH(r, &t->reaches, link)
     {

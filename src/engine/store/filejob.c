@@ -31,7 +31,7 @@ enum {
 
 /* ---- Opening ----------------------------------------------------------- */
 
-struct opening {
+struct filejob_opening {
     struct item_record *record; /* borrowed while the job runs */
     char *state_dir;
     const struct bitfield *wanted; /* borrowed */
@@ -44,7 +44,7 @@ struct opening {
 
 static void opening_free(void *arg)
 {
-    struct opening *o = arg;
+    struct filejob_opening *o = arg;
 
     free(o->state_dir);
     free(o->leaves_path);
@@ -53,14 +53,14 @@ static void opening_free(void *arg)
 
 static void opening_drop(void *arg)
 {
-    struct opening *o = arg;
+    struct filejob_opening *o = arg;
 
     storage_unref(o->result.storage);
     bitfield_free(o->result.verified);
     opening_free(o);
 }
 
-static int keep_leaves(struct opening *o)
+static int keep_leaves(struct filejob_opening *o)
 {
     char *to;
     int rv = 0;
@@ -76,7 +76,7 @@ static int keep_leaves(struct opening *o)
     return rv;
 }
 
-static int open_shared(struct opening *o)
+static int open_shared(struct filejob_opening *o)
 {
     struct item_record *r = o->record;
     struct err *e = &o->result.err;
@@ -91,7 +91,8 @@ static int open_shared(struct opening *o)
 }
 
 /* Pieces written after the last sync before a power cut: look at them. */
-static int check_doubtful(struct opening *o, const struct bitfield *doubtful)
+static int check_doubtful(struct filejob_opening *o,
+                          const struct bitfield *doubtful)
 {
     const struct manifest *m = o->record->manifest;
     uint8_t(*leaves)[32] =
@@ -113,7 +114,7 @@ static int check_doubtful(struct opening *o, const struct bitfield *doubtful)
 }
 
 /* A download that was forgotten half way has no journal any more. */
-static int check_all(struct opening *o)
+static int check_all(struct filejob_opening *o)
 {
     struct bitfield *all = bitfield_new(o->record->manifest->piece_count);
     int rv;
@@ -124,9 +125,9 @@ static int check_all(struct opening *o)
     return rv;
 }
 
-static int read_journal(struct opening *o);
+static int read_journal(struct filejob_opening *o);
 
-static int open_chosen(struct opening *o)
+static int open_chosen(struct filejob_opening *o)
 {
     struct filejob_opened *out = &o->result;
     int rv = storage_choice_open(o->record, &out->storage, &out->err);
@@ -148,7 +149,7 @@ static int open_chosen(struct opening *o)
 
 /* First the item, then its files: a kill between the two leaves no file that
  * nobody knows of, and open_remembered() makes what is missing. */
-static int begin_download(struct opening *o)
+static int begin_download(struct filejob_opening *o)
 {
     struct item_record *r = o->record;
     struct err why = {0};
@@ -170,7 +171,7 @@ static int begin_download(struct opening *o)
 
 /* What lies there already need not be loaded. Unless we put it there it is
  * somebody's original. The loop reads the record, so a copy is changed. */
-static int open_download(struct opening *o)
+static int open_download(struct filejob_opening *o)
 {
     struct item_record r = *o->record;
     bool was_loaded = false;
@@ -197,7 +198,7 @@ static int open_download(struct opening *o)
 }
 
 /* Did a download ever begin to load? Then it has a journal. */
-static bool was_begun(const struct opening *o)
+static bool was_begun(const struct filejob_opening *o)
 {
     char *path = item_file(o->state_dir, o->record->manifest->hash, "journal");
     bool is_there = access(path, F_OK) == 0;
@@ -208,7 +209,7 @@ static bool was_begun(const struct opening *o)
 
 /* Files that were being loaded and are gone were taken away by somebody; those
  * of a download that was killed before it began were never made. */
-static int open_files(struct opening *o)
+static int open_files(struct filejob_opening *o)
 {
     struct item_record *r = o->record;
     int rv = storage_open(r->manifest, r->directory, r->file_name, r->complete,
@@ -223,7 +224,7 @@ static int open_files(struct opening *o)
 
 /* A file that was deleted, cut or written to meanwhile: what was verified of it
  * is hashed again. */
-static int doubt_damaged(struct opening *o, int64_t written_ns,
+static int doubt_damaged(struct filejob_opening *o, int64_t written_ns,
                          struct bitfield *doubtful)
 {
     struct bitfield *verified = o->result.verified;
@@ -245,7 +246,7 @@ static int doubt_damaged(struct opening *o, int64_t written_ns,
 }
 
 /* The journal must not vouch at the next start for what proved bad now. */
-static int unrecord_bad(struct opening *o, struct journal *j,
+static int unrecord_bad(struct filejob_opening *o, struct journal *j,
                         const struct bitfield *doubtful)
 {
     uint32_t piece = bitfield_next_set(doubtful, 0);
@@ -274,7 +275,7 @@ static int64_t time_of(const char *path)
 }
 
 /* What an earlier run verified, without hashing it again. */
-static int read_journal(struct opening *o)
+static int read_journal(struct filejob_opening *o)
 {
     const struct manifest *m = o->record->manifest;
     struct bitfield *doubtful = bitfield_new(m->piece_count);
@@ -317,7 +318,7 @@ static void drop_bad(const struct item_record *r, struct bitfield *verified)
     }
 }
 
-static int open_remembered(struct opening *o)
+static int open_remembered(struct filejob_opening *o)
 {
     struct item_record *r = o->record;
     struct err *e = &o->result.err;
@@ -345,7 +346,7 @@ static int open_remembered(struct opening *o)
 
 static void opening_work(void *arg)
 {
-    struct opening *o = arg;
+    struct filejob_opening *o = arg;
     const struct item_record *r = o->record;
     int rv;
 
@@ -382,7 +383,7 @@ static void opening_work(void *arg)
 
 static void opening_done(void *arg)
 {
-    struct opening *o = arg;
+    struct filejob_opening *o = arg;
 
     o->cb(o->arg, &o->result);
     opening_free(o);
@@ -392,7 +393,7 @@ void filejob_open(struct disk_port *port, const char *state_dir,
                   struct item_record *r, enum filejob_origin origin,
                   const char *leaves_path, filejob_opened_cb cb, void *arg)
 {
-    struct opening *o = mem_calloc(1, sizeof *o);
+    struct filejob_opening *o = mem_calloc(1, sizeof *o);
     struct disk_job job = {
         .work = opening_work,
         .done = opening_done,
@@ -414,14 +415,14 @@ void filejob_reopen(struct disk_port *port, const char *state_dir,
                     struct item_record *r, const struct bitfield *wanted,
                     filejob_opened_cb cb, void *arg)
 {
-    struct opening *o = mem_alloc(sizeof *o);
+    struct filejob_opening *o = mem_alloc(sizeof *o);
 
-    *o = (struct opening){.record = r,
-                          .state_dir = mem_strdup(state_dir),
-                          .wanted = wanted,
-                          .origin = FILEJOB_DISK,
-                          .cb = cb,
-                          .arg = arg};
+    *o = (struct filejob_opening){.record = r,
+                                  .state_dir = mem_strdup(state_dir),
+                                  .wanted = wanted,
+                                  .origin = FILEJOB_DISK,
+                                  .cb = cb,
+                                  .arg = arg};
     disk_submit(port, &(struct disk_job){.work = opening_work,
                                          .done = opening_done,
                                          .drop = opening_drop,

@@ -25,21 +25,21 @@ struct throttle_entry {
 };
 
 /* What an address may do, and its whole neighbourhood together. */
-struct budget {
+struct throttle_budget {
     char kind;
     double per_second;
     double burst;
 };
 
-struct throttle {
+struct login_throttle {
     struct map *entries;
     TAILQ_HEAD(, throttle_entry) by_use; /* the oldest first */
-    struct budget accounts;
+    struct throttle_budget accounts;
 };
 
-struct throttle *throttle_new(void)
+struct login_throttle *throttle_new(void)
 {
-    struct throttle *t = mem_calloc(1, sizeof(*t));
+    struct login_throttle *t = mem_calloc(1, sizeof(*t));
 
     t->entries = map_new();
     TAILQ_INIT(&t->by_use);
@@ -47,9 +47,10 @@ struct throttle *throttle_new(void)
     return t;
 }
 
-void throttle_set_accounts(struct throttle *t, unsigned count)
+void throttle_set_accounts(struct login_throttle *t, unsigned count)
 {
-    t->accounts = (struct budget){'c', 1.0 / THROTTLE_ACCOUNTS_EVERY, count};
+    t->accounts =
+        (struct throttle_budget){'c', 1.0 / THROTTLE_ACCOUNTS_EVERY, count};
 }
 
 static void entry_free(void *value)
@@ -60,7 +61,7 @@ static void entry_free(void *value)
     free(n);
 }
 
-void throttle_free(struct throttle *t)
+void throttle_free(struct login_throttle *t)
 {
     if (t != NULL) {
         map_free(t->entries, entry_free);
@@ -68,16 +69,16 @@ void throttle_free(struct throttle *t)
     }
 }
 
-static void forget(struct throttle *t, struct throttle_entry *n)
+static void forget(struct login_throttle *t, struct throttle_entry *n)
 {
     TAILQ_REMOVE(&t->by_use, n, link);
     map_remove_text(t->entries, n->key);
     entry_free(n);
 }
 
-static struct throttle_entry *entry_of(struct throttle *t, const char *key,
-                                       double per_second, double burst,
-                                       int64_t now_ms)
+static struct throttle_entry *entry_of(struct login_throttle *t,
+                                       const char *key, double per_second,
+                                       double burst, int64_t now_ms)
 {
     struct throttle_entry *n = map_get_text(t->entries, key);
 
@@ -110,11 +111,11 @@ static void address_key(char kind, const char *address, char out[KEY_MAX])
     snprintf(out, KEY_MAX, "%c%s", kind, block);
 }
 
-static const struct budget logins = {'a', 1.0 / THROTTLE_ADDRESS_EVERY,
-                                     THROTTLE_ADDRESS};
+static const struct throttle_budget logins = {'a', 1.0 / THROTTLE_ADDRESS_EVERY,
+                                              THROTTLE_ADDRESS};
 
-static struct ratelimit *address_bucket(struct throttle *t,
-                                        const struct budget *b,
+static struct ratelimit *address_bucket(struct login_throttle *t,
+                                        const struct throttle_budget *b,
                                         const char *address, int64_t now_ms)
 {
     char key[KEY_MAX];
@@ -123,8 +124,8 @@ static struct ratelimit *address_bucket(struct throttle *t,
     return &entry_of(t, key, b->per_second, b->burst, now_ms)->bucket;
 }
 
-static struct ratelimit *street_bucket(struct throttle *t,
-                                       const struct budget *b,
+static struct ratelimit *street_bucket(struct login_throttle *t,
+                                       const struct throttle_budget *b,
                                        const char *address, int64_t now_ms)
 {
     char block[ADDRESS_TEXT_MAX];
@@ -139,8 +140,9 @@ static struct ratelimit *street_bucket(struct throttle *t,
 
 /* 0, or the seconds until there is something left. Of a street that has used up
  * all no address is remembered. */
-static int64_t budget_wait(struct throttle *t, const struct budget *b,
-                           const char *address, int64_t now_ms)
+static int64_t budget_wait(struct login_throttle *t,
+                           const struct throttle_budget *b, const char *address,
+                           int64_t now_ms)
 {
     int64_t wait =
         ratelimit_wait_ms(street_bucket(t, b, address, now_ms), 1, now_ms);
@@ -152,8 +154,9 @@ static int64_t budget_wait(struct throttle *t, const struct budget *b,
     return wait > 0 ? seconds_up(wait) : 0;
 }
 
-static void budget_spend(struct throttle *t, const struct budget *b,
-                         const char *address, int64_t now_ms)
+static void budget_spend(struct login_throttle *t,
+                         const struct throttle_budget *b, const char *address,
+                         int64_t now_ms)
 {
     ratelimit_spend(street_bucket(t, b, address, now_ms), 1, now_ms);
     ratelimit_spend(address_bucket(t, b, address, now_ms), 1, now_ms);
@@ -174,8 +177,9 @@ static void known_key(const char *user, const char *address, char out[KEY_MAX])
     snprintf(out, KEY_MAX, "k%.64s%.64s", user, place);
 }
 
-static struct throttle_entry *user_entry(struct throttle *t, const char *user,
-                                         const char *address, int64_t now_ms)
+static struct throttle_entry *user_entry(struct login_throttle *t,
+                                         const char *user, const char *address,
+                                         int64_t now_ms)
 {
     char key[KEY_MAX];
 
@@ -199,7 +203,7 @@ static int64_t delay_ms(int failures)
     return INT64_C(1000) << beyond;
 }
 
-int64_t throttle_login(struct throttle *t, const char *user,
+int64_t throttle_login(struct login_throttle *t, const char *user,
                        const char *address, int64_t now_ms)
 {
     int64_t wait = budget_wait(t, &logins, address, now_ms);
@@ -223,13 +227,14 @@ int64_t throttle_login(struct throttle *t, const char *user,
     return 0;
 }
 
-static void give_back(struct throttle *t, const char *address, int64_t now_ms)
+static void give_back(struct login_throttle *t, const char *address,
+                      int64_t now_ms)
 {
     add_token(street_bucket(t, &logins, address, now_ms));
     add_token(address_bucket(t, &logins, address, now_ms));
 }
 
-void throttle_login_was_right(struct throttle *t, const char *user,
+void throttle_login_was_right(struct login_throttle *t, const char *user,
                               const char *address, int64_t now_ms)
 {
     char key[KEY_MAX];
@@ -240,7 +245,7 @@ void throttle_login_was_right(struct throttle *t, const char *user,
     entry_of(t, key, 1, 1, now_ms);
 }
 
-int64_t throttle_account(struct throttle *t, const char *address,
+int64_t throttle_account(struct login_throttle *t, const char *address,
                          int64_t now_ms)
 {
     int64_t wait = budget_wait(t, &t->accounts, address, now_ms);
@@ -252,9 +257,9 @@ int64_t throttle_account(struct throttle *t, const char *address,
 }
 
 /* What a user may do `burst` times at once, then once in `every` seconds. */
-static int64_t user_budget(struct throttle *t, char kind, const char *user_id,
-                           double every, double burst, int64_t count,
-                           int64_t now_ms)
+static int64_t user_budget(struct login_throttle *t, char kind,
+                           const char *user_id, double every, double burst,
+                           int64_t count, int64_t now_ms)
 {
     char key[KEY_MAX];
     struct ratelimit *bucket;
@@ -270,14 +275,15 @@ static int64_t user_budget(struct throttle *t, char kind, const char *user_id,
     return 0;
 }
 
-int64_t throttle_join(struct throttle *t, const char *user_id, int64_t now_ms)
+int64_t throttle_join(struct login_throttle *t, const char *user_id,
+                      int64_t now_ms)
 {
     return user_budget(t, 'j', user_id, THROTTLE_JOINS_EVERY, THROTTLE_JOINS, 1,
                        now_ms);
 }
 
-int64_t throttle_write(struct throttle *t, const char *user_id, int64_t count,
-                       int64_t now_ms)
+int64_t throttle_write(struct login_throttle *t, const char *user_id,
+                       int64_t count, int64_t now_ms)
 {
     return user_budget(t, 'w', user_id, THROTTLE_WRITES_EVERY, THROTTLE_WRITES,
                        count, now_ms);

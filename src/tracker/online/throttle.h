@@ -13,7 +13,7 @@
 
 #include <stdint.h>
 
-struct throttle;
+struct login_throttle;
 
 enum {
     THROTTLE_FREE = 5,          /* failures of an account without a delay */
@@ -37,30 +37,31 @@ enum {
     THROTTLE_ENTRIES = 65536,  /* remembered; the oldest is forgotten */
 };
 
-struct throttle *throttle_new(void); /* Never NULL. */
-void throttle_free(struct throttle *t);
+struct login_throttle *throttle_new(void); /* Never NULL. */
+void throttle_free(struct login_throttle *t);
 
 /* May `address` (without port) try a password of `user` now? 0: yes, and the
  * attempt is counted. Otherwise the seconds to wait. */
-int64_t throttle_login(struct throttle *t, const char *user,
+int64_t throttle_login(struct login_throttle *t, const char *user,
                        const char *address, int64_t now_ms);
 
 /* The attempt was right: it does not count. */
-void throttle_login_was_right(struct throttle *t, const char *user,
+void throttle_login_was_right(struct login_throttle *t, const char *user,
                               const char *address, int64_t now_ms);
 
 /* How many accounts an address may make at once. */
-void throttle_set_accounts(struct throttle *t, unsigned count);
+void throttle_set_accounts(struct login_throttle *t, unsigned count);
 
 /* May `address` make an account now? As above. */
-int64_t throttle_account(struct throttle *t, const char *address,
+int64_t throttle_account(struct login_throttle *t, const char *address,
                          int64_t now_ms);
 
 /* May the user ask to be let into a group now? As above. */
-int64_t throttle_join(struct throttle *t, const char *user_id, int64_t now_ms);
+int64_t throttle_join(struct login_throttle *t, const char *user_id,
+                      int64_t now_ms);
 
 /* May the user bring `count` entries of a group's history now? As above. */
-int64_t throttle_write(struct throttle *t, const char *user_id, int64_t count,
-                       int64_t now_ms);
+int64_t throttle_write(struct login_throttle *t, const char *user_id,
+                       int64_t count, int64_t now_ms);
 
 #endif /* P2P_TRACKER_THROTTLE_H */

@@ -27,7 +27,7 @@
 
 enum { GUIDE_TEXT = 4096 /* bytes of a sentence */ };
 
-struct talk {
+struct guide_talk {
     const struct guide *guide;
     struct event *last; /* the answer to the last command */
     struct rows note;   /* of an account that was made */
@@ -60,7 +60,7 @@ __attribute__((format(printf, 1, 2))) static void say(const char *format, ...)
 }
 
 /* Without an answer the talk is over. */
-static bool take(struct talk *t, char *line, char **answer)
+static bool take(struct guide_talk *t, char *line, char **answer)
 {
     if (line == NULL) {
         t->last->code = P2P_ECANCELED;
@@ -76,7 +76,7 @@ static bool take(struct talk *t, char *line, char **answer)
     return true;
 }
 
-static char *read_line(struct talk *t, const char *prompt, bool is_secret)
+static char *read_line(struct guide_talk *t, const char *prompt, bool is_secret)
 {
     char *line = NULL;
 
@@ -89,7 +89,7 @@ static char *read_line(struct talk *t, const char *prompt, bool is_secret)
 
 /* Enter leaves `answer` as it is. `nothing` says what it means if that is
  * NULL; without it the question is repeated. */
-static bool ask(struct talk *t, const char *question, const char *nothing,
+static bool ask(struct guide_talk *t, const char *question, const char *nothing,
                 char **answer)
 {
     const char *offer = *answer != NULL ? *answer : nothing;
@@ -104,12 +104,12 @@ static bool ask(struct talk *t, const char *question, const char *nothing,
     return goes_on;
 }
 
-static bool ask_password(struct talk *t)
+static bool ask_password(struct guide_talk *t)
 {
     return take(t, read_line(t, _("Password: "), true), &t->password);
 }
 
-static bool call(struct talk *t, const struct command *c)
+static bool call(struct guide_talk *t, const struct command *c)
 {
     event_free(t->last);
     t->last = t->guide->call(t->guide->arg, command_copy(c));
@@ -125,7 +125,7 @@ static const char *field(const struct rows *r, const char *key)
 
 /* ---- Accounts ----------------------------------------------------------- */
 
-static bool ask_account(struct talk *t)
+static bool ask_account(struct guide_talk *t)
 {
     char *prompt;
     bool goes_on;
@@ -150,7 +150,7 @@ static bool ask_account(struct talk *t)
     return goes_on;
 }
 
-static bool mend_account(struct talk *t)
+static bool mend_account(struct guide_talk *t)
 {
     char *taken = t->user;
 
@@ -166,7 +166,7 @@ static bool mend_account(struct talk *t)
     return ask(t, _("Your name"), NULL, &t->user);
 }
 
-static bool enter(struct talk *t, enum command_kind kind, char *line)
+static bool enter(struct guide_talk *t, enum command_kind kind, char *line)
 {
     while (!CALL(t, kind, .text = line, .user = t->me != NULL ? t->me : t->user,
                  .secret = t->password, .number = COMMAND_KEEP_COPY)) {
@@ -178,7 +178,7 @@ static bool enter(struct talk *t, enum command_kind kind, char *line)
     return true;
 }
 
-static void write_down(struct talk *t)
+static void write_down(struct guide_talk *t)
 {
     char *tracker = newcomer_tracker(field(&t->note, "tracker")), *word = NULL;
     const char *spare = rows_value(&t->note, "spare");
@@ -208,7 +208,7 @@ static void write_down(struct talk *t)
     free(tracker);
 }
 
-static bool reach(struct talk *t)
+static bool reach(struct guide_talk *t)
 {
     return (CALL(t, COMMAND_TRACKER_ADD, .text = t->tracker) ||
             t->last->code == P2P_EEXIST) &&
@@ -216,7 +216,7 @@ static bool reach(struct talk *t)
             CALL(t, COMMAND_TRACKER_USE, .text = t->tracker));
 }
 
-static bool log_in(struct talk *t)
+static bool log_in(struct guide_talk *t)
 {
     if (!ask(t, _("Tracker"), NULL, &t->tracker) || !reach(t) ||
         !ask(t, _("Your name"), NULL, &t->user) || !ask_password(t) ||
@@ -229,7 +229,8 @@ static bool log_in(struct talk *t)
 
 /* ---- With an invitation ------------------------------------------------- */
 
-static bool ask_to_load(struct talk *t, const struct rows *about, bool *loads)
+static bool ask_to_load(struct guide_talk *t, const struct rows *about,
+                        bool *loads)
 {
     uint64_t size = strtoull(field(about, "newest_size"), NULL, 10);
     char *folder = wording_path(t->guide->download_dir), *prompt,
@@ -249,7 +250,7 @@ static bool ask_to_load(struct talk *t, const struct rows *about, bool *loads)
     return goes_on;
 }
 
-static bool come_in(struct talk *t, const struct rows *about, char *line)
+static bool come_in(struct guide_talk *t, const struct rows *about, char *line)
 {
     char *people = newcomer_people(about);
     bool loads = false;
@@ -276,7 +277,7 @@ static bool come_in(struct talk *t, const struct rows *about, char *line)
     return true;
 }
 
-static bool join(struct talk *t, const char *message)
+static bool join(struct guide_talk *t, const char *message)
 {
     char *line = mem_strdup(message);
     bool is_in = CALL(t, COMMAND_INVITATION, .text = line);
@@ -296,7 +297,7 @@ static bool join(struct talk *t, const char *message)
 
 /* ---- Without one -------------------------------------------------------- */
 
-static bool meet(struct talk *t)
+static bool meet(struct guide_talk *t)
 {
     if (!ask(t, _("Meet at"), _("this computer"), &t->tracker)) {
         return false;
@@ -313,7 +314,7 @@ static bool meet(struct talk *t)
 }
 
 /* An account that is there may be at other trackers only. */
-static bool create(struct talk *t, char *group)
+static bool create(struct guide_talk *t, char *group)
 {
     if (t->me != NULL && CALL(t, COMMAND_CREATE_GROUP, .group = group)) {
         return true;
@@ -324,7 +325,7 @@ static bool create(struct talk *t, char *group)
            CALL(t, COMMAND_CREATE_GROUP, .group = group);
 }
 
-static bool invite(struct talk *t, char *group, const char *file)
+static bool invite(struct guide_talk *t, char *group, const char *file)
 {
     char *text = file == NULL ? NULL : pathname_absolute(file);
 
@@ -343,7 +344,7 @@ static bool invite(struct talk *t, char *group, const char *file)
     return true;
 }
 
-static bool start(struct talk *t)
+static bool start(struct guide_talk *t)
 {
     char *group = NULL, *file = NULL;
     bool is_done = ask(t, _("Name of the group"), NULL, &group) &&
@@ -358,7 +359,7 @@ static bool start(struct talk *t)
 
 /* ---- Which of them ------------------------------------------------------ */
 
-static void propose(struct talk *t)
+static void propose(struct guide_talk *t)
 {
     t->user = newcomer_name();
     if (t->user[0] == '\0') {
@@ -374,7 +375,7 @@ static void propose(struct talk *t)
     }
 }
 
-static struct event *end_talk(struct talk *t)
+static struct event *end_talk(struct guide_talk *t)
 {
     rows_close(&t->note);
     free(t->me);
@@ -393,7 +394,7 @@ bool guide_knows(const char *line)
 
 struct event *guide_run(const struct guide *g, const char *line)
 {
-    struct talk t = {.guide = g};
+    struct guide_talk t = {.guide = g};
 
     if (strcmp(line, "demo") == 0) {
         say("%s", _("The demo is a moving picture: start p2ptui without "
@@ -413,7 +414,7 @@ struct event *guide_run(const struct guide *g, const char *line)
 
 /* ---- After a theft ------------------------------------------------------ */
 
-static bool ask_passwords(struct talk *t, struct askpass *a,
+static bool ask_passwords(struct guide_talk *t, struct askpass *a,
                           struct command *both)
 {
     bool makes_up = askpass_wants_made_up(a, both);
@@ -428,7 +429,7 @@ static bool ask_passwords(struct talk *t, struct askpass *a,
     return t->last->code == 0;
 }
 
-static bool hand_over(struct talk *t, struct succession *s,
+static bool hand_over(struct guide_talk *t, struct succession *s,
                       const struct command *both)
 {
     struct succession_account old = {t->me, both->secret};
@@ -452,7 +453,7 @@ static bool hand_over(struct talk *t, struct succession *s,
     return t->last->code == 0;
 }
 
-static void tell_replaced(struct talk *t, const struct succession *s)
+static void tell_replaced(struct guide_talk *t, const struct succession *s)
 {
     char *others = succession_others(s);
     char *done = mem_printf(_("You are %s now. Share your files again. Only an "
@@ -476,7 +477,7 @@ struct event *guide_replace_account(const struct guide *g, struct askpass *a,
                                     const char *user)
 {
     struct command *both = command_new(COMMAND_PASSWD, 0);
-    struct talk t = {.guide = g};
+    struct guide_talk t = {.guide = g};
 
     propose(&t);
     mem_set_string(&t.user, user);

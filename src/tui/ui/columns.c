@@ -67,13 +67,6 @@ void columns_place(struct columns *k, int room)
     }
 }
 
-void columns_widen(struct columns *k, int n, int by)
-{
-    k->width[n - 1] -= by;
-    k->x[n] -= by;
-    k->width[n] += by;
-}
-
 static void draw_heading(const struct columns *k, int n, struct canvas *c,
                          enum theme_role role)
 {

@@ -63,9 +63,6 @@ struct columns {
 /* Find the places in a list that is `room` wide. */
 void columns_place(struct columns *k, int room);
 
-/* After that: the n-th column takes `by` from the one before it. */
-void columns_widen(struct columns *k, int n, int by);
-
 void columns_draw_titles(const struct columns *k, struct canvas *c,
                          enum theme_role role);
 
