@@ -24,22 +24,38 @@ AWAY = int(os.environ.get("BENCH_AWAY", 100000))
 CLIENTS = 64
 
 
-def write(nodes, count):
+def publications(names, files):
+    return [line("item.publish", op=NEW_OP,
+                 **n.owner.item(n.group, f, manifest(f, b"x", n.root)))
+            for f in files for n in names]
+
+
+def withdrawals(names, files):
+    return [line("item.unpublish", op=NEW_OP, group=n.group, name=f)
+            for f in files for n in names]
+
+
+def play(load, nodes, title, lines, rounds=1):
+    processes, count = [n.process for n in nodes], rounds * len(lines)
+    before = cpu(*processes)
+    seconds = load.play(lines, rounds)
+    print("%d %s of %d clients at %d: %.0f a second, %.0f for a CPU second of "
+          "all trackers (load average %.0f)" % (
+              count, title, CLIENTS, len(nodes), count / seconds,
+              count / (cpu(*processes) - before), os.getloadavg()[0]), flush=True)
+
+
+def write(nodes, count, apart=0):
+    """Both kinds in turn; then `apart` of each, since only one has a signature."""
     names = [Name(nodes[0], 1000 + n) for n in range(CLIENTS)]
-    lines = [line("item.publish", op=NEW_OP,
-                  **n.owner.item(n.group, "f", manifest("f", b"x", n.root))) for n in names]
-    lines += [line("item.unpublish", op=NEW_OP, group=n.group, name="f") for n in names]
-    rounds, processes = -(-count // len(lines)), [n.process for n in nodes]
-    count = rounds * len(lines)
+    lines = publications(names, ["f"]) + withdrawals(names, ["f"])
+    files = ["f%d" % n for n in range(apart // CLIENTS)]
     with Load() as load:
         for i, name in enumerate(names):
             load.open(nodes[i % len(nodes)], name.owner.person)
-        before = cpu(*processes)
-        seconds = load.play(lines, rounds)
-        print("%d commits of %d clients at %d: %.0f a second, %.0f for a CPU second of "
-              "all trackers (load average %.0f)" % (
-                  count, CLIENTS, len(nodes), count / seconds,
-                  count / (cpu(*processes) - before), os.getloadavg()[0]), flush=True)
+        play(load, nodes, "commits", lines, -(-count // len(lines)))
+        for kind in (publications, withdrawals) if files else ():
+            play(load, nodes, kind.__name__, kind(names, files))
 
 
 def timed(work):
@@ -57,7 +73,7 @@ def alone(cluster):
 
 
 def commits(cluster):
-    write(cluster.found(), COMMITS)
+    write(cluster.found(), COMMITS, COMMITS // 2)
     cluster.whole()
 
 

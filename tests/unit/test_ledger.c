@@ -349,6 +349,28 @@ static void ledger_manifest_is_on_disk_only(void **state)
     free(layers.data);
 }
 
+static void ledger_a_name_finds_an_item_without_namesakes(void **state)
+{
+    struct fixture *f = *state;
+    const struct record_item *first;
+    struct record_item *second;
+    struct effects drop;
+
+    make_story(f);
+    assert_int_equal(submit(f, publish_mutation(2, 100, 7)), 0);
+    first = registry_item(f->registry, id(100), "item 7");
+    second = record_copy(RECORD_ITEM, first);
+    second->hash[0] = 'f';
+    registry_load(f->registry, RECORD_ITEM, second);
+    assert_null(registry_item(f->registry, id(100), "item 7"));
+    effects_init(&drop);
+    effects_drop(&drop, RECORD_ITEM, first);
+    registry_perform(f->registry, &drop);
+    assert_ptr_equal(registry_item(f->registry, id(100), "item 7"), second);
+    assert_null(registry_item(f->registry, id(101), "item 7"));
+    effects_close(&drop);
+}
+
 static struct mutation *part_mutation(unsigned actor, unsigned n)
 {
     struct mutation *c = by(MUTATION_PUT_PART, actor);
@@ -1060,6 +1082,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(ledger_reopen_finds_everything),
         TEST(ledger_manifest_is_on_disk_only),
+        TEST(ledger_a_name_finds_an_item_without_namesakes),
         TEST(ledger_parts_belong_to_items),
         TEST(ledger_parts_have_a_limit),
         TEST(ledger_refused_mutation_changes_nothing),

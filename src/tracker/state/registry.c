@@ -26,6 +26,13 @@ struct shelf {
     int64_t stored; /* bytes of their manifests */
 };
 
+/* The items of one name in a group. Only a single one is ever asked for, so the
+ * XOR of their addresses does what a list would. */
+struct namesakes {
+    int64_t count;
+    uintptr_t items;
+};
+
 struct registry {
     struct map *all[RECORD_KINDS];    /* record_key() -> record; owns them */
     struct map *groups;               /* group id -> struct shelf */
@@ -35,6 +42,7 @@ struct registry {
     struct map *user_keys;            /* member key -> record_user */
     struct map *group_names;          /* folded name -> record_group */
     struct map *item_hashes;          /* hash -> record_item */
+    struct map *item_names;           /* group/name -> struct namesakes */
     struct map *invitations; /* half a hash, or group/key of one that is used up
                                 -> record_entry */
     struct map *op_order;    /* seq, 8 bytes -> record_op */
@@ -108,6 +116,7 @@ struct registry *registry_new(void)
     r->user_keys = map_new();
     r->group_names = map_new();
     r->item_hashes = map_new();
+    r->item_names = map_new();
     r->invitations = map_new();
     r->op_order = map_new();
     r->op_floor = INT64_MAX;
@@ -149,6 +158,7 @@ void registry_free(struct registry *r)
     map_free(r->user_keys, NULL);
     map_free(r->group_names, NULL);
     map_free(r->item_hashes, NULL);
+    map_free(r->item_names, free);
     map_free(r->invitations, NULL);
     map_free(r->op_order, NULL);
     free(r);
@@ -319,6 +329,24 @@ static struct map *extra_index(struct registry *r, enum record_kind kind,
     return NULL;
 }
 
+static void count_name(struct registry *r, const struct record_item *i,
+                       int64_t sign)
+{
+    char *key = mem_printf("%s/%s", i->group_id, i->name);
+    struct namesakes *n = map_get_text(r->item_names, key);
+
+    if (n == NULL) {
+        n = mem_calloc(1, sizeof(*n));
+        map_put_text(r->item_names, key, n);
+    }
+    n->count += sign;
+    n->items ^= (uintptr_t)i;
+    if (n->count == 0) {
+        free(map_remove_text(r->item_names, key));
+    }
+    free(key);
+}
+
 /* Add an item to the sums (sign 1), or take it out (-1). */
 static void count_item(struct registry *r, const struct record_item *i,
                        int64_t sign)
@@ -333,6 +361,7 @@ static void count_item(struct registry *r, const struct record_item *i,
     user->stored += sign * stored;
     r->stored += sign * (int64_t)(i->info.size + i->layers.size);
     r->item_bytes += (uint64_t)(sign * i->size);
+    count_name(r, i, sign);
 }
 
 /* The member key of a user who has one, or "". */
@@ -655,18 +684,11 @@ const struct record_rejection *registry_rejection(const struct registry *r,
 const struct record_item *registry_item(const struct registry *r,
                                         const char *group_id, const char *name)
 {
-    const struct record_item *i, *found = NULL;
-    size_t cursor = 0;
+    char *key = mem_printf("%s/%s", group_id, name);
+    const struct namesakes *n = map_get_text(r->item_names, key);
 
-    while ((i = registry_group_next(r, group_id, RECORD_ITEM, &cursor))) {
-        if (strcmp(i->name, name) == 0) {
-            if (found != NULL) {
-                return NULL;
-            }
-            found = i;
-        }
-    }
-    return found;
+    free(key);
+    return n != NULL && n->count == 1 ? (const void *)n->items : NULL;
 }
 
 const struct record_item *registry_item_hashed(const struct registry *r,

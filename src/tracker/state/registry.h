@@ -105,7 +105,7 @@ const struct record_request *registry_request(const struct registry *r,
 const struct record_rejection *registry_rejection(const struct registry *r,
                                                   const char *group_id,
                                                   const char *user_id);
-/* The only one of this name; it walks all of the group. */
+/* NULL also when several have this name. */
 const struct record_item *registry_item(const struct registry *r,
                                         const char *group_id, const char *name);
 const struct record_item *registry_item_hashed(const struct registry *r,
