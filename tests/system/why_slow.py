@@ -77,7 +77,7 @@ def expect(client, cause, words, name='a'):
 def limits(alice, bob, computer):
     expect(bob, 'own_limit', '128 KiB/s for all')
     bob.do('limit down none')
-    expect(bob, 'their_limit', 'alice has set a limit of 512 KiB/s')
+    expect(bob, 'their_limit', 'limit that alice has set, 512 KiB/s')
     check(wait_for(lambda: alice.do('why lab a')['cause'] == 'own_limit',
                    'the cause at the giver'), 'the giver knows it too')
     bob.do('limit down 1M lab a')

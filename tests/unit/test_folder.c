@@ -193,9 +193,11 @@ static void look_scrolls_and_leads_to_details(void **state)
     stage_key(&s, KEY_RETURN);
     stage_post(&s, look_of("notes.txt"));
     assert_false(stage_shows(&s, "The end"));
+    assert_true(stage_shows(&s, "\n↓ "));
     stage_key(&s, KEY_TAB);
     stage_key(&s, KEY_GO_END);
     assert_true(stage_shows(&s, "The end"));
+    assert_false(stage_shows(&s, "\n↓ "));
     stage_key(&s, KEY_RETURN);
     assert_int_equal(screen_ui(s.screen)->view_id, VIEW_DETAIL);
     assert_true(stage_shows(&s, "photos-2026"));

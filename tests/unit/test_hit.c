@@ -415,6 +415,17 @@ static void click_on_heading_and_tab(void **state)
     assert_int_equal(ui()->view_id, VIEW_CLUSTER);
 }
 
+static void mouse_leaves_the_log_as_it_came(void **state)
+{
+    (void)state;
+    draw(80, 24);
+    click("5 Log");
+    assert_int_equal(ui()->view_id, VIEW_LOG);
+    assert_true(screen_wants_mouse(stage.screen));
+    stage_key(&stage, KEY_ARROW_DOWN);
+    assert_false(screen_wants_mouse(stage.screen));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -437,6 +448,7 @@ int main(void)
         ON_STAGE(mouse_is_let_go_on_pages_to_copy),
         ON_STAGE(click_everywhere),
         ON_STAGE(click_on_heading_and_tab),
+        ON_STAGE(mouse_leaves_the_log_as_it_came),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

@@ -390,6 +390,25 @@ static void pace_held_does_not_grow(void **state)
     assert_int_equal(pace_want(&p), PACE_UNTRIED);
 }
 
+static void pace_time_left_is_steady_in_bursts(void **state)
+{
+    uint32_t rates[120];
+
+    (void)state;
+    for (int i = 0; i < 120; i++) {
+        rates[i] = i % 10 == 0 ? 910 : 10;
+    }
+    for (int i = 100; i < 120; i++) {
+        assert_int_equal(pace_time_left(360000, rates[i], rates, i), 3600);
+    }
+    assert_int_equal(pace_time_left(2000, 1000, rates, 120), 2);
+    assert_int_equal(pace_time_left(2000, 0, rates, 120), -1);
+    for (int i = 100; i < 120; i++) {
+        rates[i] = 0;
+    }
+    assert_int_equal(pace_time_left(360000, 1000, rates, 120), 360);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -402,6 +421,7 @@ int main(void)
         cmocka_unit_test(pace_follows_changes),
         cmocka_unit_test(pace_tells_who_is_late),
         cmocka_unit_test(pace_heeds_what_peers_tell),
+        cmocka_unit_test(pace_time_left_is_steady_in_bursts),
     };
 
     return cmocka_run_group_tests_name("engine/pace", tests, NULL, NULL);

@@ -282,6 +282,24 @@ static void page_warnings_change_nothing_by_enter(void **state)
 
 #define TEST(test) cmocka_unit_test_teardown(test, close_stage)
 
+static void page_names_all_friends_who_came(void **state)
+{
+    (void)state;
+    pages_open(&s, "invite");
+    pages_press(&s, "\n");
+    for (int i = 0; i < 2; i++) {
+        struct event *e = event_new(EVENT_NOTICE);
+
+        e->group = mem_strdup("dev_team");
+        e->user = mem_strdup(i == 0 ? "ben" : "eva");
+        e->text = mem_printf("%s is in.", e->user);
+        stage_post(&s, e);
+    }
+    pages_press(&s, "!");
+    assert_true(stage_shows(&s, "ben is in. eva is in."));
+    assert_true(stage_shows(&s, "x takes eva out"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -300,6 +318,7 @@ int main(void)
         TEST(page_gone_needs_an_answer),
         TEST(page_request_compares),
         TEST(page_warnings_change_nothing_by_enter),
+        TEST(page_names_all_friends_who_came),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

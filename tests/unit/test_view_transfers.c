@@ -295,6 +295,79 @@ static void transfers_view_answers_lists(void **state)
     stage_close(&s);
 }
 
+static void transfers_view_takes_no_keys_while_leaving(void **state)
+{
+    struct stage s;
+
+    (void)state;
+    open_view(&s, GLYPH_FULL);
+    ui_quit(screen_ui(s.screen));
+    stage_type(&s, "p2ptui");
+    assert_null(stage_take(&s, COMMAND_PAUSE));
+    assert_false(screen_ui(s.screen)->stopped);
+    stage_key(&s, 'q');
+    assert_true(screen_ui(s.screen)->stopped);
+    stage_close(&s);
+}
+
+static void transfers_view_clears_and_removes_what_is_stopped(void **state)
+{
+    struct event *e = fixture_transfers(0);
+    struct stage s;
+
+    (void)state;
+    open_view(&s, GLYPH_FULL);
+    stage_post(&s, fixture_transfers(0));
+    stage_key(&s, 'C');
+    assert_true(stage_shows(&s, "that you share no longer"));
+    for (size_t i = 0; i < e->rows.count; i++) {
+        e->rows.transfers[i].state = TRANSFER_STOPPED;
+        e->rows.transfers[i].have = e->rows.transfers[i].size;
+    }
+    stage_post(&s, e);
+    stage_key(&s, 'x');
+    assert_true(stage_shows(&s, "Remove this file?"));
+    stage_key(&s, KEY_ESCAPE);
+    stage_key(&s, 'C');
+    assert_true(stage_shows(&s, "Clear finished files?"));
+    stage_close(&s);
+}
+
+static void transfers_view_offers_hours_only_for_a_limit(void **state)
+{
+    struct stage s;
+
+    (void)state;
+    open_view(&s, GLYPH_FULL);
+    stage_type(&s, "t0h");
+    assert_true(stage_shows(&s, "Direction  Enter Keep"));
+    stage_type(&s, "2h");
+    assert_true(stage_shows(&s, "Hours of the limit"));
+    stage_close(&s);
+}
+
+static void transfers_view_names_every_layer(void **state)
+{
+    struct stage s;
+
+    (void)state;
+    open_view(&s, GLYPH_FULL);
+    assert_true(stage_shows(&s, " others"));
+    stage_close(&s);
+}
+
+static void transfers_view_opens_nothing_half(void **state)
+{
+    struct stage s;
+
+    (void)state;
+    open_view(&s, GLYPH_FULL);
+    stage_key(&s, 'e');
+    assert_true(stage_shows(&s, "it is not complete yet"));
+    assert_null(stage_take(&s, COMMAND_OPEN));
+    stage_close(&s);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -310,6 +383,11 @@ int main(void)
         cmocka_unit_test(transfers_view_follows_a_file_into_another_list),
         cmocka_unit_test(transfers_view_history_turns_and_ages),
         cmocka_unit_test(transfers_view_answers_lists),
+        cmocka_unit_test(transfers_view_takes_no_keys_while_leaving),
+        cmocka_unit_test(transfers_view_clears_and_removes_what_is_stopped),
+        cmocka_unit_test(transfers_view_offers_hours_only_for_a_limit),
+        cmocka_unit_test(transfers_view_names_every_layer),
+        cmocka_unit_test(transfers_view_opens_nothing_half),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

@@ -28,6 +28,9 @@
 struct news_count {
     uint32_t files;
     int64_t visited;
+    uint32_t items; /* new or not */
+    uint64_t bytes;
+    bool is_followed; /* for a screen, and the list has come */
 };
 
 struct newscmd {
@@ -97,6 +100,18 @@ static uint32_t mark_files(struct core *c, const char *group,
     return count;
 }
 
+static uint32_t sum_up(const struct catalog *k, uint64_t *bytes)
+{
+    const struct catalog_file *f;
+    uint32_t count = 0;
+    size_t cursor = 0;
+
+    for (*bytes = 0; (f = catalog_next(k, &cursor)) != NULL; count++) {
+        *bytes += f->listing.size;
+    }
+    return count;
+}
+
 static void look_at(struct newscmd *n, const struct group *g, bool is_seen)
 {
     struct core *c = n->core;
@@ -112,8 +127,15 @@ static void look_at(struct newscmd *n, const struct group *g, bool is_seen)
         mark_files(c, group_name(g), is_seen ? VISIT_SEEN : VISIT_NOTED);
     now.visited = visit_time(v);
     visit_save(v, k, c->port);
+    before = map_get_text(n->counts, group_name(g));
+    now.items = sum_up(k, &now.bytes);
+    now.is_followed =
+        c->is_watched &&
+        (now.items > 0 || (before != NULL && before->is_followed));
     before = map_put_text(n->counts, group_name(g), mem_dup(&now, sizeof now));
-    if (before == NULL || before->files != now.files || is_seen) {
+    if (before == NULL || before->files != now.files || is_seen ||
+        (now.is_followed &&
+         (before->items != now.items || before->bytes != now.bytes))) {
         n->on_counts(c);
     }
     free(before);
@@ -140,6 +162,11 @@ void newscmd_fill_group(const struct newscmd *n, struct row_group *row)
     if (count != NULL) {
         row->news = count->files;
         row->visited = count->visited;
+    }
+    /* The tracker's figures are as old as the last list of groups. */
+    if (count != NULL && count->is_followed && n->core->is_watched) {
+        row->items =
+            sum_up(filelist_catalog(n->core->files, row->name), &row->bytes);
     }
 }
 

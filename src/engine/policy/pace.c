@@ -147,3 +147,26 @@ bool pace_is_late(const struct pace *p, int64_t heard_ms, int64_t now_ms)
     return pace_under_way(p) > 0 &&
            (double)(now_ms - since) > expected + 4.0 * p->rtt_ms + PACE_LATE_MS;
 }
+
+/* Members pass on whole pieces, so bytes come in bursts. This looks back a
+ * quarter as far as it looks ahead, but not over a pause. */
+int64_t pace_time_left(uint64_t left, uint64_t rate, const uint32_t *rates,
+                       int count)
+{
+    enum { LONGEST_S = 60, PAUSE_S = 10 };
+    uint64_t sum = rate;
+    int seconds = 1;
+
+    if (left == 0 || rate == 0) {
+        return left == 0 ? 0 : -1;
+    }
+    for (int i = 1;
+         i <= count && i < LONGEST_S && i < seconds + PAUSE_S && sum < left / 4;
+         i++) {
+        if (rates[count - i] > 0) {
+            sum += rates[count - i];
+            seconds = i + 1;
+        }
+    }
+    return (int64_t)(left * (uint64_t)seconds / sum);
+}

@@ -75,4 +75,9 @@ double pace_due_ms(const struct pace *p, uint64_t more, int64_t now_ms);
  * come by now. */
 bool pace_is_late(const struct pace *p, int64_t heard_ms, int64_t now_ms);
 
+/* Seconds for `left` bytes of a whole download, or -1 while nothing comes, by
+ * its `rate` now and those of the `count` seconds before, the newest last. */
+int64_t pace_time_left(uint64_t left, uint64_t rate, const uint32_t *rates,
+                       int count);
+
 #endif /* P2P_ENGINE_PACE_H */

@@ -11,6 +11,7 @@
 #include "engine/group/group.h"
 #include "engine/policy/budget.h"
 #include "engine/server/server.h"
+#include "engine/policy/pace.h"
 #include "engine/store/content.h"
 #include "engine/store/item.h"
 #include "engine/swarm/swarm.h"
@@ -76,13 +77,9 @@ static uint64_t bytes_done(const struct transfer *t)
 static int64_t eta_of(const struct transfer *t)
 {
     struct choice_sum sum = transfer_sum(t);
-    uint64_t left = sum.bytes - sum.bytes_here;
 
-    if (left == 0) {
-        return 0;
-    }
-    return t->loaded.rate_down == 0 ? -1
-                                    : (int64_t)(left / t->loaded.rate_down);
+    return pace_time_left(sum.bytes - sum.bytes_here, t->loaded.rate_down,
+                          t->rates_down, EVENT_HISTORY);
 }
 
 static void post_progress(struct transfer *t, uint64_t request)

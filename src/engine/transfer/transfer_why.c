@@ -165,7 +165,7 @@ static void say_slow(const struct swarm_stats *s, struct row_transfer *row)
         say_own_limit(&s->cause, row);
     } else if (s->reason == SWARM_REASON_THEIR_LIMIT) {
         say(row, "their_limit",
-            _("%s has set a limit of %s; who else gets it is asked too"),
+            _("at the limit that %s has set, %s; other holders are asked too"),
             s->cause.user, units_rate(s->cause.limit.rate, rate));
     } else if (s->reason == SWARM_REASON_RELAYED) {
         say_relayed(&s->cause, row);

@@ -53,6 +53,15 @@ static const char *why_not_here(const struct ui *ui, const struct selection *at)
                : NULL;
 }
 
+/* Of a folder some files may be complete. */
+static const char *why_not_open(const struct ui *ui, const struct selection *at)
+{
+    struct main_item item;
+
+    return is_item(ui, at, &item) && item.transfer != NULL && item.file != NULL && !item.file->is_directory && main_item_have(&item) < main_item_size(&item)
+               ? _("it is not complete yet") : why_not_here(ui, at);
+}
+
 static const char *why_not_load(const struct ui *ui, const struct selection *at)
 {
     struct main_item item;
@@ -95,6 +104,23 @@ static const char *why_not_share(const struct ui *ui,
     return g != NULL && g->role == GROUP_PENDING
                ? _("the owner has to let you in first")
                : NULL;
+}
+
+static const char *why_not_clear(const struct ui *ui,
+                                 const struct selection *at)
+{
+    const struct rows *all = model_rows(&ui->model, ROWS_TRANSFERS);
+
+    (void)at;
+    for (size_t i = 0; i < all->count; i++) {
+        const struct row_transfer *t = &all->transfers[i];
+
+        if (t->state == TRANSFER_FAILED ||
+            (t->state == TRANSFER_STOPPED && t->have >= t->size)) {
+            return NULL;
+        }
+    }
+    return _("only for files that you share no longer");
 }
 
 static const char *why_not_drop(const struct ui *ui, const struct selection *at)
@@ -148,14 +174,15 @@ static const struct action *pause_or_resume(const struct ui *ui,
     return row_for(rest ? COMMAND_RESUME : COMMAND_PAUSE);
 }
 
-/* A download that is not complete is not shared: to stop it is to remove it. */
+/* What is not complete, or stopped already, can only be removed. */
 static const struct action *stop_or_remove(const struct ui *ui,
                                            const struct selection *at)
 {
     struct main_item item;
 
     return row_for(is_item(ui, at, &item) && item.transfer != NULL &&
-                           main_item_have(&item) < main_item_size(&item)
+                           (main_item_have(&item) < main_item_size(&item) ||
+                            main_item_state(&item) == TRANSFER_STOPPED)
                        ? COMMAND_REMOVE
                        : COMMAND_STOP_SHARE);
 }
@@ -693,7 +720,7 @@ static const struct action rows[] = {
      "open", NULL, "GROUP FILE [INSIDE]",
      N_("open a finished file with the system's program for it"),
      ACTION_IN_FILES, COMMAND_OPEN, .group_in_use = true, .answer = open_outside,
-     .why_not = why_not_here, .failed = N_("Cannot open %s")},
+     .why_not = why_not_open, .failed = N_("Cannot open %s")},
     {"file.list", ACTION_MENU_FILE, N_("Files of the group"), NULL, NULL,
      "list_files", "files ls", "GROUP",
      N_("list what members share in a group"),
@@ -836,7 +863,8 @@ static const struct action rows[] = {
     {"transfer.clear", ACTION_MENU_TRANSFER, N_("Clear finished..."), "C", NULL,
      "clear", NULL, "",
      N_("forget files that are complete and no longer shared; data stays"),
-     ACTION_IN_FILES, COMMAND_CLEAR, .ask = ask_to_clear},
+     ACTION_IN_FILES, COMMAND_CLEAR, .why_not = why_not_clear,
+     .ask = ask_to_clear},
 };
 /* clang-format on */
 

@@ -7,6 +7,7 @@
 
 #include "tui/widget/dialog.h"
 #include "tui/form/form.h"
+#include "tui/terminal/cell.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
 #include "tui/view/views.h"
@@ -15,13 +16,17 @@
 
 /* ---- Copying ----------------------------------------------------------- */
 
+enum { COPY_LABEL = 6 /* columns */ };
+
 static void add_choice(struct dialog *d, struct part *list, const char *label,
                        const char *text)
 {
     char *row;
 
     if (text != NULL && text[0] != '\0') {
-        row = mem_printf("%s  %s", label, text);
+        int gap = COPY_LABEL - cell_width(label);
+
+        row = mem_printf("%s%*s  %s", label, gap > 0 ? gap : 0, "", text);
         dialog_list_add(d, list, row, text);
         free(row);
     }

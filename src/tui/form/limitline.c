@@ -111,12 +111,7 @@ static void ask_hours(struct ui *ui)
     struct command *c = command_for(ui, ui->limits.chosen);
 
     ui->limits.is_open = false;
-    if (c->number > 0) {
-        form_open(ui, &hours_form, c);
-    } else {
-        ui_notice(ui, NOTICE_INFO, "%s",
-                  _("Choose a limit first, then its hours."));
-    }
+    form_open(ui, &hours_form, c);
     command_free(c);
 }
 
@@ -135,7 +130,7 @@ void limitline_key(struct ui *ui, int key)
         set_rate(ui, l->chosen, (uint64_t)(key - '0') * LIMITLINE_MIB);
     } else if (key == KEY_ARROW_UP || key == KEY_ARROW_DOWN || key == KEY_TAB) {
         l->chosen = l->chosen == SPEED_UP ? SPEED_DOWN : SPEED_UP;
-    } else if (key == 'h') {
+    } else if (key == 'h' && rate > 0) {
         ask_hours(ui);
     } else if (key == KEY_ESCAPE || key == KEY_CTRL_C) {
         set_rate(ui, SPEED_DOWN, l->before[SPEED_DOWN].rate);
@@ -186,16 +181,26 @@ static int draw_limit(const struct ui *ui, struct canvas *c, int x, int y,
     return x + 1;
 }
 
+/* Only a limit has hours. */
+static const char *keys_of(const struct ui_limits *l, bool is_wide)
+{
+    if (l->now[l->chosen].rate == 0) {
+        return is_wide ? _("Left Right Change  Up Down Direction  Enter Keep  "
+                           "Esc Undo")
+                       : _("Left Right Change  Enter Keep  Esc Undo");
+    }
+    return is_wide ? _("Left Right Change  Up Down Direction  0 None  h Hours  "
+                       "Enter Keep  Esc Undo")
+                   : _("0 None  h Hours  Enter Keep  Esc Undo");
+}
+
 void limitline_draw(const struct ui *ui, struct canvas *c, int y)
 {
     bool is_wide = c->width >= LIMITLINE_WIDE;
     char rate[UNITS_TEXT];
     int x = is_wide ? 1 : 0;
 
-    draw_keys(c, x, y + 1,
-              is_wide ? _("Left Right Change  Up Down Direction  0 None  h "
-                          "Hours  Enter Keep  Esc Undo")
-                      : _("0 None  h Hours  Enter Keep  Esc Undo"));
+    draw_keys(c, x, y + 1, keys_of(&ui->limits, is_wide));
     if (c->width < LIMITLINE_BOTH) {
         (void)draw_limit(ui, c, x, y, ui->limits.chosen);
         return;

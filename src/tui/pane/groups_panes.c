@@ -610,7 +610,7 @@ static const struct column member_columns[] = {
     {"user", .look = {{2, COLUMNS_REST}, {2, COLUMNS_REST}}, draw_member},
     {"role", .look = {{1, 8}, {1, 10}}, draw_role},
     {"online", .look = {{1, 12}, {1, 14}}, draw_seen},
-    {"since", .look = {{1, 10}, {1, 14}}},
+    {"since", .look = {{1, 11}, {1, 14}}},
     {"key", .look = {{1, 7}, {1, 13}}, draw_key},
     {NULL},
 };

@@ -107,11 +107,15 @@ void main_look_draw(struct ui *ui, int pane, struct canvas *c)
         return;
     }
     l->page = c->height;
-    lines = draw_lines(shown(ui), &nowhere, l->top + l->page, l->top + l->page);
+    lines = draw_lines(shown(ui), &nowhere, l->top + l->page + 1,
+                       l->top + l->page + 1);
     if (l->top + l->page > lines) {
         l->top = lines > l->page ? lines - l->page : 0;
     }
     draw_lines(shown(ui), c, l->top, l->top + l->page);
+    if (lines > l->top + l->page && c->height > 0) {
+        canvas_sign(c, 0, c->height - 1, GLYPH_DOWN, ROLE_KEY);
+    }
 }
 
 /* No text has more lines than bytes; drawing finds the real end. */

@@ -97,6 +97,9 @@ static void read_layers(const struct ui *ui, enum traffic_span span, bool up,
             rest[k] -= l->rates[i][k] < rest[k] ? l->rates[i][k] : rest[k];
         }
         l->rates[l->count][k] = rest[k];
+        if (l->count > 0 && rest[k] > 0) {
+            l->users[l->count] = _("others");
+        }
     }
     l->count++;
 }

@@ -48,6 +48,7 @@ struct screen {
     char *last_user;     /* who was logged in, offered for the next login */
     size_t next_command; /* of the setup's */
     struct hit clicked;  /* last, with no key since */
+    bool has_clicked;    /* anywhere, with no key since */
 };
 
 struct ui *screen_ui(struct screen *s)
@@ -467,6 +468,7 @@ void screen_key(struct screen *s, int key, int64_t now_ms)
     ui->urgent = true;
     toast_seen(&ui->toast, now_ms);
     s->clicked.kind = HIT_NOTHING;
+    s->has_clicked = false;
     key = translate(key);
     switch (key) {
     case KEY_CTRL_C:
@@ -479,7 +481,12 @@ void screen_key(struct screen *s, int key, int64_t now_ms)
         ui->wishes |= UI_SUSPEND;
         break;
     default:
-        dispatch(s, key);
+        /* What is typed behind q is meant for the shell. */
+        if (!ui->wants_quit) {
+            dispatch(s, key);
+        } else if (key == 'q') {
+            ui_quit(ui);
+        }
         break;
     }
     follow_wishes(s);
@@ -607,6 +614,7 @@ void screen_click(struct screen *s, const struct cells *shown, int x, int y,
     toast_seen(&s->ui->toast, now_ms);
     follow_click(s, &hit, again);
     s->clicked = hit;
+    s->has_clicked = true;
     if (again) {
         s->clicked.kind = HIT_NOTHING; /* a third one begins anew */
     }
@@ -644,7 +652,9 @@ bool screen_wants_mouse(const struct screen *s)
     if (s->help.open) {
         return false;
     }
-    return d != NULL ? !d->copying : !s->ui->view->for_copying;
+    /* Who came to a view by its tab must get away by another one. */
+    return d != NULL ? !d->copying
+                     : s->has_clicked || !s->ui->view->for_copying;
 }
 
 /* ---- Drawing ---------------------------------------------------------- */

@@ -48,6 +48,22 @@ static void replace(struct event **slot, struct event *e)
     *slot = e;
 }
 
+/* One invitation may be for several, and the last must not hide the others. */
+static void add_friend(struct model *m, struct event *e)
+{
+    enum { LONGEST = 400 };
+    const struct event *before = m->concerns[CONCERN_FRIEND];
+
+    if (before != NULL && before->text != NULL && e->text != NULL &&
+        strlen(before->text) < LONGEST) {
+        char *all = mem_printf("%s %s", before->text, e->text);
+
+        free(e->text);
+        e->text = all;
+    }
+    replace(&m->concerns[CONCERN_FRIEND], e);
+}
+
 /* What one user saw is not shown to the next. */
 static void forget_private_tables(struct model *m)
 {
@@ -98,7 +114,7 @@ static void keep_concern(struct model *m, struct event *e)
     } else if (text_equal(e->warning, "password_changed")) {
         replace(&m->concerns[CONCERN_PASSWORD], e);
     } else if (e->user != NULL) {
-        replace(&m->concerns[CONCERN_FRIEND], e);
+        add_friend(m, e);
     } else {
         event_free(e);
     }

@@ -25,8 +25,7 @@ void opener_run(struct event *e)
           spawn_detached(arguments, NULL))) {
         e->code = P2P_ENOTSUP;
         free(e->text);
-        e->text = mem_printf(
-            _("there is no desktop with xdg-open here; it lies at %s"), path);
+        e->text = mem_printf(_("no desktop here to open it: %s"), path);
     }
     free(path);
 }
