@@ -392,21 +392,21 @@ static void pace_held_does_not_grow(void **state)
 
 static void pace_time_left_is_steady_in_bursts(void **state)
 {
-    uint32_t rates[120];
+    uint32_t past[120];
 
     (void)state;
     for (int i = 0; i < 120; i++) {
-        rates[i] = i % 10 == 0 ? 910 : 10;
+        past[i] = i % 10 == 0 ? 910 : 10;
     }
     for (int i = 100; i < 120; i++) {
-        assert_int_equal(pace_time_left(360000, rates[i], rates, i), 3600);
+        assert_int_equal(pace_time_left(360000, past[i], past, i), 3600);
     }
-    assert_int_equal(pace_time_left(2000, 1000, rates, 120), 2);
-    assert_int_equal(pace_time_left(2000, 0, rates, 120), -1);
+    assert_int_equal(pace_time_left(2000, 1000, past, 120), 2);
+    assert_int_equal(pace_time_left(2000, 0, past, 120), -1);
     for (int i = 100; i < 120; i++) {
-        rates[i] = 0;
+        past[i] = 0;
     }
-    assert_int_equal(pace_time_left(360000, 1000, rates, 120), 360);
+    assert_int_equal(pace_time_left(360000, 1000, past, 120), 360);
 }
 
 int main(void)
