@@ -36,7 +36,6 @@ def story(lab, alice, screen):
     screen.wait('in all groups / norw', 'Norway.mkv .* films +✓')
     screen.wait('1 new', gone=True)
     print('ok: found in another group, and the one that was left is seen')
-    screen.leave_dialog('in all groups')
     screen.type(':members choir\n')
     screen.wait('Files +3, 1.0 MiB')
     alice.do('unpublish choir alto.flac')
