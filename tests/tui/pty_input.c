@@ -320,7 +320,7 @@ static void copies_what_is_chosen(void **state)
     (void)state;
     start_usual();
     pty_type(&pty, "y");
-    pty_wait_text(&pty, "Name  dataset-v3.tar.zst", true);
+    pty_wait_text(&pty, "Name    dataset-v3.tar.zst", true);
     pty_type(&pty, "\r");
     pty_wait_text(&pty, "Copied by the terminal", true);
     pty_wait_output(&pty, "\033]52;c;ZGF0YXNldC12My50YXIuenN0\a");

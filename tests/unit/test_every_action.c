@@ -124,6 +124,14 @@ static void at_paused(void)
     stage_key(&s, KEY_ARROW_DOWN);
 }
 
+static void at_failed(void)
+{
+    struct event *e = fixture_transfers(0);
+
+    e->rows.transfers[0].state = TRANSFER_FAILED;
+    stage_post(&s, e);
+}
+
 static void at_takers(void)
 {
     at_transfers();
@@ -172,7 +180,7 @@ static void (*const places[])(void) = {
     at_loading,      at_shared,   at_missing, at_pieces,    at_peers,
     at_groups,       at_requests, at_member,  at_transfers, at_takers,
     at_joined_group, at_log,      at_setting, at_paused,    at_trackers,
-    at_worries,      at_look,     at_news,
+    at_worries,      at_look,     at_news,    at_failed,
 };
 
 static void open_at(void (*place)(void))

@@ -217,7 +217,7 @@ static void screen_copies(void **state)
 {
     (void)state;
     stage_type(&s, "y");
-    assert_true(stage_shows(&s, "Name  debian-12.11-netinst.iso"));
+    assert_true(stage_shows(&s, "Name    debian-12.11-netinst.iso"));
     stage_key(&s, KEY_RETURN);
     assert_string_equal(screen_ui(s.screen)->wants_copy,
                         "debian-12.11-netinst.iso");

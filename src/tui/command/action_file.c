@@ -58,8 +58,11 @@ static const char *why_not_open(const struct ui *ui, const struct selection *at)
 {
     struct main_item item;
 
-    return is_item(ui, at, &item) && item.transfer != NULL && item.file != NULL && !item.file->is_directory && main_item_have(&item) < main_item_size(&item)
-               ? _("it is not complete yet") : why_not_here(ui, at);
+    return is_item(ui, at, &item) && item.transfer != NULL &&
+                   item.file != NULL && !item.file->is_directory &&
+                   main_item_have(&item) < main_item_size(&item)
+               ? _("it is not complete yet")
+               : why_not_here(ui, at);
 }
 
 static const char *why_not_load(const struct ui *ui, const struct selection *at)
@@ -82,17 +85,6 @@ static const char *why_not_resume(const struct ui *ui,
                    (main_item_state(&item) == TRANSFER_LOADING ||
                     main_item_state(&item) == TRANSFER_SHARING)
                ? _("it is not paused")
-               : why;
-}
-
-static const char *why_not_stop(const struct ui *ui, const struct selection *at)
-{
-    const char *why = why_not_here(ui, at);
-    struct main_item item;
-
-    return why == NULL && is_item(ui, at, &item) &&
-                   main_item_state(&item) == TRANSFER_STOPPED
-               ? _("it is not shared now")
                : why;
 }
 
@@ -744,7 +736,7 @@ static const struct action rows[] = {
      "stop_share", "unshare", "[GROUP] FILE",
      N_("stop serving a file; it stays on your disk and in the group's list"),
      ACTION_IN_FILES, COMMAND_STOP_SHARE, .separator = true, .takes_away = true,
-     .why_not = why_not_stop, .marks = ACTION_MARKS_HERE,
+     .why_not = why_not_here, .marks = ACTION_MARKS_HERE,
      .means = stop_or_remove, .asks = SETTING_ASK_STOP, .ask_about = ask_to_stop,
      .done = N_("%s is not shared by you any more"),
      .failed = N_("Cannot stop sharing %s")},
