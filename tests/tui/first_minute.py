@@ -18,7 +18,6 @@ FIRST_PIECE_S = 10
 
 def start_group(alice):
     """Returns what the terminal was given to copy."""
-    alice.stage.tmux('set-option', '-g', 'set-clipboard', 'on')
     alice.wait('This is the first start')
     alice.keys('s')
     alice.wait('Its name', steps.WORDS)

@@ -22,8 +22,9 @@ def owns(group):
 
 
 def paste(screen, text, as_typed=False):
-    screen.stage.tmux('set-buffer', text)
-    screen.stage.tmux('paste-buffer', *([] if as_typed else ['-p']),
+    screen.stage.tmux('set-buffer', '-b', 'test', text)
+    screen.stage.tmux('paste-buffer', '-b', 'test',
+                      *([] if as_typed else ['-p']),
                       '-t', screen.pane)
 
 

@@ -87,7 +87,7 @@ static bool on_error(struct ui *ui, struct dialog *d, int button)
 {
     if (button == FORM_COPY) {
         ui_copy(ui, d->data);
-        dialog_set_note(d, _("Copied."));
+        dialog_set_note(d, _("Copied, if the terminal allows it."));
         return false;
     }
     if (button == ERROR_LOG) {

@@ -189,8 +189,8 @@ static const struct page_line invite_lines[] = {
     {.kind = PAGE_TEXT, N_("*Invite a friend to {group}*")},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_DONE,
-     N_("Copied. Paste it into a message to one friend, where you usually "
-        "write to each other."),
+     N_("Copied, if the terminal allows it; else press l. Paste it into a "
+        "message to one friend."),
      .when = "line !uncopied"},
     {.kind = PAGE_TEXT,
      N_("This terminal cannot copy. Press l, select the line, and send it "

@@ -171,35 +171,38 @@ void outside_tick(struct outside *o, int64_t now_ms)
 
 /* ---- Copying ---------------------------------------------------------- */
 
-/* The program that keeps copied text for this display, or NULL. */
-static const char *copy_program(void)
+/* Returns the program that got the text, or NULL. Unless it is set up for that,
+ * tmux takes none by a sequence; its -w, which hands it on, came with 3.2. */
+static const char *run_copy(const char *text)
 {
-    if (getenv("WAYLAND_DISPLAY") != NULL && spawn_exists("wl-copy")) {
-        return "wl-copy";
-    }
-    if (getenv("DISPLAY") != NULL && spawn_exists("xclip")) {
-        return "xclip";
+    static const struct {
+        const char *variable, *program, *command;
+    } ways[] = {
+        {"WAYLAND_DISPLAY", "wl-copy", "wl-copy"},
+        {"DISPLAY", "xclip", "xclip -selection clipboard"},
+        {"TMUX", "tmux", "tmux load-buffer -w - || tmux load-buffer -"},
+    };
+
+    for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
+        if (getenv(ways[i].variable) != NULL && spawn_exists(ways[i].program)) {
+            char shell[] = "/bin/sh", option[] = "-c";
+            char *line = mem_strdup(ways[i].command);
+            bool runs =
+                spawn_detached((char *[]){shell, option, line, NULL}, text);
+
+            free(line);
+            return runs ? ways[i].program : NULL;
+        }
     }
     return NULL;
 }
 
-static bool run_copy(const char *program, const char *text)
-{
-    char wl_copy[] = "wl-copy", xclip[] = "xclip";
-    char selection[] = "-selection", clipboard[] = "clipboard";
-    char *with_wl[] = {wl_copy, NULL};
-    char *with_x[] = {xclip, selection, clipboard, NULL};
-
-    return spawn_detached(strcmp(program, "xclip") == 0 ? with_x : with_wl,
-                          text);
-}
-
-/* The terminal is asked always, a program besides when there is a display:
+/* The terminal is asked always, a program besides when there is one:
  * over SSH only the terminal knows where the user is. */
 static void copy(struct outside *o, struct ui *ui, const char *text)
 {
-    const char *program = copy_program();
     char *sequence = osc_copy(text);
+    const char *program = sequence != NULL ? run_copy(text) : NULL;
     /* What is said here stays in the log. */
     char *shown = osc_text(ui->copy_name != NULL          ? ui->copy_name
                            : argument_is_invitation(text) ? _("the invitation")
@@ -207,10 +210,10 @@ static void copy(struct outside *o, struct ui *ui, const char *text)
 
     if (sequence == NULL) {
         ui_notice(ui, NOTICE_WARNING, "%s", _("This is too long to copy."));
-    } else if (program != NULL && run_copy(program, text)) {
+    } else if (program != NULL) {
         ui_notice(ui, NOTICE_DONE, _("Copied with %s: %s"), program, shown);
     } else if (is_understood()) {
-        ui_notice(ui, NOTICE_DONE,
+        ui_notice(ui, NOTICE_INFO,
                   _("Copied by the terminal, if it allows that: %s"), shown);
     } else {
         ui->cannot_copy = true;
