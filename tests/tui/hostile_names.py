@@ -47,7 +47,7 @@ def is_unharmed(screen, where):
 
 def hostile_is_refused(giver):
     giver.keys('s')
-    giver.wait(r'Share (files|with)', r'> ?Share ?<')
+    giver.wait(r'Share (files|with)', r'> ?Share( 1 file)? ?<')
     giver.type('~/evil')
     giver.wait('Find: evil', '[▌>] *evil')
     is_unharmed(giver, 'in the browser')

@@ -79,7 +79,7 @@ def create_group(screen, group):
 def share(screen, start, name):
     """Share the only file in the home directory that begins with `start`."""
     screen.keys('s')
-    screen.wait(r'Share (files|with)', r'> ?Share ?<')
+    screen.wait(r'Share (files|with)', r'> ?Share( 1 file)? ?<')
     screen.type('~/' + start)
     screen.wait('Find: ' + start, '[▌>] *' + re.escape(name))
     screen.keys('Enter')

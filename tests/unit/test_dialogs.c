@@ -121,12 +121,9 @@ static void dialogs_share_promise(void **state)
     assert_non_null(strstr(text, "The 4 other members of"));
     assert_non_null(strstr(text, "and from each other."));
     free(text);
-    stage_close(&s);
-    stage_open(&s, GLYPH_FULL);
-    use_files();
     stage_post(&s, one_other_member());
-    open_share();
     assert_true(stage_shows(&s, "The other member of dev_team"));
+    assert_false(stage_shows(&s, "each other"));
 }
 
 /* Enter on a file shares it with the group in use. */
@@ -220,7 +217,7 @@ static void dialogs_share_folder(void **state)
     stage_type(&s, "s");
     assert_true(stage_shows(&s, "~ "));
     assert_true(stage_shows(&s, "films/"));
-    stage_type(&s, "j ");
+    stage_type(&s, " ");
     stage_key(&s, KEY_F1 + 6);
     c = stage_take(&s, COMMAND_UPLOAD_FILE);
     assert_non_null(c);
@@ -850,6 +847,28 @@ static void dialogs_empty_states(void **state)
     assert_true(stage_shows(&s, "Share files"));
 }
 
+static void dialogs_share_finds_what_is_typed(void **state)
+{
+    (void)state;
+    stage_type(&s, "s");
+    assert_true(stage_shows(&s, "▌  build/"));
+    assert_true(stage_shows(&s, "Enter Open"));
+    stage_type(&s, "holi");
+    stage_key(&s, KEY_RETURN);
+    assert_true(stage_shows(&s, "▌  holiday.mkv"));
+    assert_true(stage_shows(&s, "Enter Share"));
+}
+
+static void dialogs_say_that_a_key_came_too_soon(void **state)
+{
+    (void)state;
+    stage_key(&s, 'x');
+    screen_key(s.screen, 'y', screen_ui(s.screen)->now_ms + 150);
+    assert_true(stage_shows(&s, "Too soon"));
+    stage_key(&s, 'y');
+    assert_int_equal(screen_ui(s.screen)->dialog_count, 0);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
@@ -884,6 +903,8 @@ int main(void)
         TEST(dialogs_download_looks),
         TEST(dialogs_download_to),
         TEST(dialogs_empty_states),
+        TEST(dialogs_share_finds_what_is_typed),
+        TEST(dialogs_say_that_a_key_came_too_soon),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

@@ -354,6 +354,20 @@ static void show_title(const struct form_share *s, struct dialog *d,
     free(foot);
 }
 
+static const char *hint_of(const struct form_share *s)
+{
+    const struct browser_entry *e = browser_entry(s->browser);
+
+    if (e != NULL && !e->is_directory) {
+        return _("Enter Share  Space Mark  Tab Next part  . Hidden files  Esc "
+                 "Cancel");
+    }
+    return s->wide ? _("Enter Open  Space Mark  * Mark all  Tab Next "
+                       "part  . Hidden files  F7 Share  Esc Cancel")
+                   : _("Enter Open  Space Mark  Tab Next part  "
+                       ". Hidden files  F7 Share  Esc Cancel");
+}
+
 static void on_change(struct dialog *d)
 {
     struct form_share *s = d->data;
@@ -361,6 +375,7 @@ static void on_change(struct dialog *d)
     char *foot = describe_targets(s, &t);
     char *text = promise(s, chosen_group(s, d), t.count);
 
+    d->hint = hint_of(s);
     show_title(s, d, &t);
     show_entry(s);
     show_pieces(s, d, &t);
@@ -382,10 +397,12 @@ static void label_groups(struct form_share *s)
     int i;
 
     for (i = 0; i < s->count; i++) {
-        const struct share_group *g = &s->groups[i];
+        struct share_group *g = &s->groups[i];
+        const struct row_group *now = model_group(&s->ui->model, g->name);
         int room = SHARE_GROUP_WIDTH - cell_width(g->name);
         char *label;
 
+        g->members = now != NULL ? now->members : g->members;
         if (!s->wide) {
             dialog_set_text(&s->groups_at[i], g->name);
             continue;
@@ -412,10 +429,6 @@ static void on_layout(struct dialog *d, bool wide)
     }
     s->pieces_text->hidden = wide;
     dialog_set_text(s->pieces, wide ? _("Size of a piece") : _("Pieces"));
-    d->hint = wide ? _("Enter Open  Space Mark  * Mark all  Tab Next "
-                       "part  . Hidden files  F7 Share  Esc Cancel")
-                   : _("Enter Open  Space Mark  Tab Next part  "
-                       ". Hidden files  F7 Share  Esc Cancel");
     label_groups(s);
     on_change(d);
 }
@@ -627,6 +640,9 @@ void form_share(struct ui *ui, const char *group)
     }
     s->browser = form_browser(
         ui, ui->share_path != NULL ? ui->share_path : ui->setup->share_dir);
+    if (browser_entry(s->browser) != NULL && browser_entry(s->browser)->is_up) {
+        browser_key(s->browser, KEY_ARROW_DOWN);
+    }
     d = dialog_new(_("Share files"), NULL);
     dialog_set_data(d, s, share_free);
     add_parts(s, d);

@@ -181,6 +181,8 @@ void screen_event(struct screen *s, struct event *e, int64_t now_ms)
     s->ui->now_ms = now_ms;
     if (page != NULL) {
         page_hear(page, e);
+    } else if (e->rows.kind == ROWS_GROUPS && ui_dialog(s->ui) != NULL) {
+        ui_dialog(s->ui)->is_laid_out = false; /* it may count members */
     }
     ui_event(s->ui, e);
     if (session) {

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <wctype.h>
 
 #include "tui/terminal/key.h"
 #include "util/err.h"
@@ -537,6 +538,9 @@ static bool mark_key(struct browser *b, int key)
         mark_all(b);
         return true;
     case 'u':
+        if (map_count(b->marks) == 0) {
+            return false;
+        }
         unmark_all(b);
         return true;
     default:
@@ -553,6 +557,25 @@ static void toggle_hidden(struct browser *b)
     free(name);
 }
 
+static void begin_find(struct browser *b)
+{
+    b->finding = true;
+    b->found = true;
+    edit_set(&b->find, "");
+}
+
+/* A name that is just typed is looked for. If its first letter moved the cursor
+ * instead, the rest still finds it. Where a folder is chosen, letters press
+ * buttons. */
+static bool name_key(struct browser *b, int key)
+{
+    if (b->directories_only || !iswalnum((wint_t)key)) {
+        return false;
+    }
+    begin_find(b);
+    return find_key(b, key);
+}
+
 bool browser_key(struct browser *b, int key)
 {
     if (b->finding) {
@@ -567,17 +590,17 @@ bool browser_key(struct browser *b, int key)
         toggle_hidden(b);
         return true;
     case '/':
-        b->finding = true;
-        b->found = true;
-        edit_set(&b->find, "");
+        begin_find(b);
         return true;
     case 'n':
-        if (b->find.length > 0) {
-            find_from(b, b->row + 1);
+        if (b->find.length == 0) {
+            return name_key(b, key);
         }
+        find_from(b, b->row + 1);
         return true;
     default:
-        return move_key(b, key) || walk_key(b, key) || mark_key(b, key);
+        return move_key(b, key) || mark_key(b, key) || name_key(b, key) ||
+               walk_key(b, key);
     }
 }
 

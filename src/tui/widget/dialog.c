@@ -613,6 +613,9 @@ int dialog_key(struct dialog *d, struct ui *ui, int key, int64_t now_ms)
     int button;
 
     if (dialog_is_guarded(d, now_ms)) {
+        if (!d->busy) {
+            dialog_set_note(d, _("Too soon. Read, then press it again."));
+        }
         return key == KEY_ESCAPE ? DIALOG_CANCEL : DIALOG_NONE;
     }
     dialog_set_problem(d, NULL);
