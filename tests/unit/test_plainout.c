@@ -184,6 +184,27 @@ static void plainout_words_of_rows(void **state)
     assert_ptr_equal(wording_value(&name), name.value);
 }
 
+static void plainout_table_is_for_people(void **state)
+{
+    struct rows rows;
+    struct buf b;
+
+    (void)state;
+    buf_init(&b, 4096);
+    rows_init(&rows, ROWS_FOUND);
+    plainout_table(&b, &rows);
+    rows_init(&rows, ROWS_FIELDS);
+    *(struct row_field *)rows_add(&rows) = (struct row_field){
+        mem_strdup("size"), mem_strdup("Size"), mem_strdup("2048")};
+    plainout_table(&b, &rows);
+    buf_append(&b, "", 1);
+    assert_string_equal((char *)buf_head(&b),
+                        "No file of your groups has such a name.\n"
+                        "Size  2.0 KiB (2,048 bytes)\n");
+    rows_close(&rows);
+    buf_close(&b);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -194,6 +215,7 @@ int main(void)
         cmocka_unit_test(plainout_words_of_rows),
         cmocka_unit_test(plainout_status_is_the_contract),
         cmocka_unit_test(plainout_table_never_rounds_up_to_done),
+        cmocka_unit_test(plainout_table_is_for_people),
     };
     return cmocka_run_group_tests_name("tui/plainout", tests, NULL, NULL);
 }

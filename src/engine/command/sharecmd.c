@@ -591,12 +591,21 @@ uint64_t sharecmd_order(struct core *c, const struct sharecmd_order *order)
     return s->request;
 }
 
+static const char *only_group(struct core *c)
+{
+    size_t cursor = 0;
+
+    return map_count(c->groups) == 1
+               ? group_name(map_next(c->groups, &cursor, NULL, NULL))
+               : NULL;
+}
+
 void sharecmd_run(struct core *c, const struct command *command)
 {
+    const char *group = command->group != NULL ? command->group : only_group(c);
     struct sharecmd *s;
 
-    if (command->path == NULL || command->path[0] != '/' ||
-        command->group == NULL) {
+    if (command->path == NULL || command->path[0] != '/' || group == NULL) {
         core_reply(c, command->request, P2P_EUSAGE,
                    _("upload_file needs a path and a group"));
         return;
@@ -604,7 +613,7 @@ void sharecmd_run(struct core *c, const struct command *command)
     if (core_refuse_without_tracker(c, command->request)) {
         return;
     }
-    s = sharing_new(c, command->request, command->group);
+    s = sharing_new(c, command->request, group);
     s->piece_length = (uint32_t)command->number;
     if (!split_path(s, command->path)) {
         give_up(s, P2P_EINVAL, _("the root directory cannot be shared"));

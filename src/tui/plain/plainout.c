@@ -105,7 +105,7 @@ static void fields_table(struct buf *out, const struct rows *r)
         widest = width > widest ? width : widest;
     }
     for (i = 0; i < r->count; i++) {
-        safe = text_safe_string(wording_value(&r->fields[i]));
+        safe = rowtext_value(&r->fields[i]);
         buf_append_text(out, r->fields[i].label);
         pad(out, widest - text_width(r->fields[i].label) + 2);
         buf_append_text(out, safe);
@@ -151,6 +151,10 @@ void plainout_table(struct buf *out, const struct rows *rows)
         put_lines(out, rows->looks[0].text);
     } else if (rows->kind == ROWS_FIELDS) {
         fields_table(out, rows);
+    } else if (rows->kind == ROWS_FOUND && rows->count == 0) {
+        put_lines(out, _("No file of your groups has such a name."));
+    } else if (rows->kind == ROWS_NEWS && rows->count == 0) {
+        put_lines(out, _("Nothing is new."));
     } else if (tables[rows->kind][0] != NULL) {
         rows_table(out, rows);
     }

@@ -295,18 +295,23 @@ static bool is_size(const struct row_field *f)
     return false;
 }
 
-static char *field_line(const struct row_field *f)
+char *rowtext_value(const struct row_field *f)
 {
     uint64_t n =
         is_size(f) && f->value != NULL ? strtoull(f->value, NULL, 10) : 0;
     char size[UNITS_TEXT], bytes[UNITS_TEXT];
+
+    return n >= 1024 ? mem_printf(_("%s (%s bytes)"), units_size(n, size),
+                                  units_count(n, bytes))
+                     : text_safe_string(wording_value(f));
+}
+
+static char *field_line(const struct row_field *f)
+{
     char *label =
         add_column(mem_strdup(""), "", f->label != NULL ? f->label : f->key,
                    ROWTEXT_VALUE - 2);
-    char *value = n >= 1024
-                      ? mem_printf(_("%s (%s bytes)"), units_size(n, size),
-                                   units_count(n, bytes))
-                      : text_safe_string(wording_value(f));
+    char *value = rowtext_value(f);
     char *line = mem_printf("%s  %s", label, value);
 
     free(label);

@@ -23,6 +23,9 @@ const char *rowtext_brief(const struct rowfield *f, const void *row,
 /* For a text table: "8.4 MiB/s", "2026-11-18 13:20". Safe; free(). */
 char *rowtext_full(const struct rowfield *f, const void *row);
 
+/* The same for a named value. */
+char *rowtext_value(const struct row_field *f);
+
 /* The titles of the columns, or NULL where they say themselves; free(). */
 char *rowtext_header(const struct rows *r);
 
