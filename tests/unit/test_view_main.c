@@ -739,6 +739,71 @@ static void main_steps_back_behind_help(void **state)
     stage_close(&s);
 }
 
+static void main_look_knows_what_is_loading(void **state)
+{
+    struct stage s;
+
+    (void)state;
+    stage_open(&s, GLYPH_FULL);
+    free(stage_draw(&s, 200, 50));
+    answer(&s, COMMAND_LOOK, P2P_ENOENT, NULL);
+    assert_true(stage_shows_at(&s, 200, 50, "It is not all here yet."));
+    stage_close(&s);
+}
+
+static void main_limit_begins_with_what_moves(void **state)
+{
+    struct event *e = fixture_transfers(0);
+    struct stage s;
+
+    (void)state;
+    stage_open(&s, GLYPH_FULL);
+    stage_key(&s, 't');
+    assert_true(stage_shows(&s, "↓ ‹"));
+    e->rows.transfers[3].rate_up = 1000;
+    stage_post(&s, e);
+    stage_type(&s, "tt");
+    assert_true(stage_shows(&s, "↑ ‹"));
+    stage_close(&s);
+}
+
+static void main_big_map_fills_its_pane(void **state)
+{
+    const struct piecemap *m;
+    struct stage s;
+
+    (void)state;
+    stage_open(&s, GLYPH_FULL);
+    m = &screen_ui(s.screen)->main->map;
+    stage_type(&s, "\tz");
+    for (uint32_t count = 20; count < 1000; count *= 2) {
+        struct event *e = fixture_pieces(0);
+
+        e->pieces.piece_count = count;
+        e->pieces.arriving_count = 0;
+        stage_post(&s, e);
+        free(stage_draw(&s, 120, 36));
+        assert_in_range((int)count * m->cell_columns * m->cell_rows,
+                        117 * 23 / 2, 117 * 23);
+    }
+    stage_close(&s);
+}
+
+static void main_few_bytes_have_their_unit(void **state)
+{
+    struct event *e = fixture_files();
+    struct row_file *f = rows_add(&e->rows);
+    struct stage s;
+
+    (void)state;
+    *f = (struct row_file){.name = mem_strdup("tiny"), .size = 3, .seeders = 1};
+    stage_open(&s, GLYPH_FULL);
+    stage_post(&s, e);
+    stage_key(&s, 'G');
+    assert_true(stage_shows_at(&s, 40, 12, " 3 B"));
+    stage_close(&s);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -772,6 +837,10 @@ int main(void)
         cmocka_unit_test(main_marks_many_files),
         cmocka_unit_test(main_draws_many_marked_and_paused),
         cmocka_unit_test(main_quits_with_many_commands),
+        cmocka_unit_test(main_look_knows_what_is_loading),
+        cmocka_unit_test(main_limit_begins_with_what_moves),
+        cmocka_unit_test(main_big_map_fills_its_pane),
+        cmocka_unit_test(main_few_bytes_have_their_unit),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

@@ -33,8 +33,11 @@ static const struct form hours_form = {
 
 void limitline_open(struct ui *ui)
 {
+    unsigned in, out;
+
+    model_moving(&ui->model, &in, &out);
     ui->limits.is_open = true;
-    ui->limits.chosen = SPEED_UP;
+    ui->limits.chosen = in > 0 && out == 0 ? SPEED_DOWN : SPEED_UP;
     for (enum speed_direction d = 0; d < SPEED_DIRECTIONS; d++) {
         ui->limits.before[d] = model_limit(&ui->model, d);
         ui->limits.now[d] = ui->limits.before[d];

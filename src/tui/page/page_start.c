@@ -142,7 +142,7 @@ static const struct page_line start_lines[] = {
     {.kind = PAGE_HELP,
      N_("Only the names are needed. Your file stays where it is, and friends "
         "load it from there while p2ptui runs.\n\nAt this computer the tracker "
-        "goes on when you leave p2ptui; the menu Cluster stops it.")},
+        "goes on when you leave p2ptui; the menu Network stops it.")},
     {.kind = PAGE_END},
 };
 

@@ -17,7 +17,6 @@
 enum {
     TABLE_WIDE = 108,        /* columns from which everything is shown */
     TABLE_NAME = 31,         /* columns a name gets at most, with a blank */
-    TABLE_YOU = 9,           /* columns from the sign of a state to "you" */
     TABLE_SOON = 30 * 86400, /* seconds a certificate should still be valid */
 };
 
@@ -39,19 +38,14 @@ static void draw_state(const struct spot *s)
 {
     const struct row_tracker *row = s->row;
     struct cluster_state_word w = cluster_word(row);
-    int x = s->x + 2, end = s->x + s->width, you = s->x + TABLE_YOU;
+    int x = s->x + 2, end = s->x + s->width;
 
     canvas_sign(s->c, s->x, s->y, w.sign, w.role);
     x += draw_cut(s->c, x, s->y, end - x, ROLE_TEXT, w.word);
-    if (!row->is_primary || !row->connected || !row->logged_in) {
-        return;
+    if (row->is_primary && row->connected && row->logged_in) {
+        draw_format(s->c, x, s->y, end - x, ROLE_TEXT, "%s%s", _(", "),
+                    _("in use"));
     }
-    if (s->look > 0) {
-        x += canvas_text(s->c, x, s->y, end - x, ROLE_TEXT, _(", "));
-    } else {
-        x = you > x ? you : x + 1;
-    }
-    draw_cut(s->c, x, s->y, end - x, ROLE_OWN, _("you"));
 }
 
 static void draw_behind(const struct spot *s)

@@ -90,7 +90,8 @@ static void draw_counts(const struct main_item *item,
         x += draw_rates(item->transfer, c, 1, 1) + 3;
     }
     x += draw_format(c, x, 1, c->width - x, ROLE_TEXT,
-                     _("%s of %s pieces of %s"),
+                     ngettext("%s of %s piece of %s", "%s of %s pieces of %s",
+                              main_item_pieces(item)),
                      units_count(pieces_have(item), have),
                      units_count(main_item_pieces(item), all),
                      units_size(main_item_piece_length(item), length));

@@ -73,9 +73,11 @@ static int draw_lines(const struct row_look *l, struct canvas *c, int top,
     return n;
 }
 
-static const char *say_why_nothing(const struct main_look *l, char *out,
-                                   size_t size)
+static const char *say_why_nothing(const struct ui *ui, char *out, size_t size)
 {
+    const struct main_look *l = &ui->main->look;
+    const struct main_item *row = tables_chosen(&ui->main->t, MAIN_FILES);
+
     if (l->problem != NULL) {
         return wording_sentence(l->problem, out, size);
     }
@@ -85,8 +87,11 @@ static const char *say_why_nothing(const struct main_look *l, char *out,
     if (l->name == NULL) {
         return l->cursor != NULL ? _("Enter shows what is in it.") : "";
     }
-    return l->rows.count > 0
-               ? _("It is empty.")
+    if (l->rows.count > 0) {
+        return _("It is empty.");
+    }
+    return row != NULL && main_item_state(row) != TRANSFER_NONE
+               ? _("It is not all here yet. Enter shows its beginning.")
                : _("It is not here. Enter gets its beginning, d all of it.");
 }
 
@@ -103,7 +108,7 @@ void main_look_draw(struct ui *ui, int pane, struct canvas *c)
     }
     if (shown(ui) == NULL || shown(ui)->size == 0) {
         draw_wrapped(c, 1, 0, c->width - 1, 0, c->height, ROLE_FRAME,
-                     say_why_nothing(l, text, sizeof(text)));
+                     say_why_nothing(ui, text, sizeof(text)));
         return;
     }
     l->page = c->height;

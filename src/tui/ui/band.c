@@ -61,6 +61,7 @@ struct piecemap *band_map(struct ui *ui)
         .now_ms = ui->now_ms,
         .is_still = item == NULL || main_item_state(item) != TRANSFER_LOADING,
         .only = band_peer(ui)};
+    ui->main->map.is_big = ui->view_id == VIEW_MAIN && ui->main->t.alone;
     return &ui->main->map;
 }
 

@@ -21,6 +21,7 @@ enum {
     MAP_BAR_MOST = 16, /* broader says nothing more */
     MAP_BAR_GAP = 2,   /* columns between two bars */
     MAP_BAR_ROWS = 2,  /* the bar and its number */
+    MAP_BIG_ROWS = 6,  /* the same at most, in a big map */
     MAP_ROOMY = 43,    /* columns from which the legend has room */
     MAP_BROADEST = 3,  /* columns of a cell, when there are few */
     MAP_PER_PIECE = 4, /* cells there must be for each piece to draw bars */
@@ -64,7 +65,7 @@ static void choose_range(struct piecemap *m, const struct event_pieces *p)
 /* The broadest bars with which all pieces have room; false: none. */
 static bool shape_bars(struct piecemap *m, int width, int height)
 {
-    int bar;
+    int bar, most = m->is_big ? MAP_BIG_ROWS : MAP_BAR_ROWS;
 
     if ((uint64_t)m->count * MAP_PER_PIECE >
         (uint64_t)width * (uint64_t)height) {
@@ -79,7 +80,8 @@ static bool shape_bars(struct piecemap *m, int width, int height)
             m->cells = m->count;
             m->columns = columns;
             m->cell_columns = bar + MAP_BAR_GAP;
-            m->cell_rows = MAP_BAR_ROWS;
+            m->cell_rows =
+                height / (int)rows < most ? height / (int)rows : most;
             return true;
         }
     }
@@ -89,13 +91,14 @@ static bool shape_bars(struct piecemap *m, int width, int height)
 static void shape(struct piecemap *m, int width, int height, int gutter)
 {
     m->gutter = MAP_BAR_GAP; /* bars have their numbers below */
-    if (gutter > 0 && shape_bars(m, width - MAP_BAR_GAP, height)) {
+    if ((gutter > 0 || m->is_big) &&
+        shape_bars(m, width - MAP_BAR_GAP, height)) {
         return;
     }
     m->gutter = gutter;
     width -= gutter;
     m->cells = grid_cell_count(m->count, (uint32_t)width * (uint32_t)height);
-    m->cell_columns = MAP_BROADEST;
+    m->cell_columns = m->is_big ? MAP_BAR_MOST : MAP_BROADEST;
     while ((uint32_t)(width / m->cell_columns * height) < m->cells) {
         m->cell_columns--;
     }
@@ -163,16 +166,18 @@ static void draw_piece(const struct piecemap *m, const struct event_pieces *p,
     struct grid_piece state;
 
     grid_piece(p, piece, &state);
-    if (m->kind != GRID_STATE || state.total == 0 || state.is_bad) {
-        draw_fill(c, x, y, width, cell);
-    } else {
-        draw_bar(c, x, y, width - 1, state.done, state.total);
-        put_cell(c, x + width - 1, y, cell);
+    for (int row = y; row < y + m->cell_rows - 1; row++) {
+        if (m->kind != GRID_STATE || state.total == 0 || state.is_bad) {
+            draw_fill(c, x, row, width, cell);
+        } else {
+            draw_bar(c, x, row, width - 1, state.done, state.total);
+            put_cell(c, x + width - 1, row, cell);
+        }
     }
     if (m->kind == GRID_STATE && state.is_bad) {
         canvas_text(c, x + 1, y, width - 2, ROLE_ERROR, _("bad"));
     }
-    draw_format(c, x, y + 1, width, ROLE_FRAME, "%u", piece);
+    draw_format(c, x, y + m->cell_rows - 1, width, ROLE_FRAME, "%u", piece);
 }
 
 static void draw_cells(const struct piecemap *m, const struct event_pieces *p,

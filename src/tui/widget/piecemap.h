@@ -26,6 +26,7 @@ struct piecemap {
     } zooms[PIECEMAP_ZOOMS];
     int depth;               /* of zooms in use; 0: the whole item is shown */
     struct grid_light light; /* for the next drawing */
+    bool is_big;             /* likewise: few pieces grow to fill the room */
     /* As drawn last. */
     uint32_t pieces, first, count;       /* of the item; shown */
     uint32_t cells, columns;             /* cells in a row */
