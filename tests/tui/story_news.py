@@ -44,6 +44,27 @@ def story(lab, alice, screen):
     print('ok: the figures of a group follow its files')
 
 
+def sharer_leaves(lab, alice, screen, sit_down):
+    carol = lab.member('carol', 'films', alice)
+    screen.type(':list_files films\n')
+    carol.do('share ' + clientlib.make_file(lab.path('hers'), 99))
+    screen.wait('● hers')
+    alice.stop()  # so that no group is in use
+    alice.start()
+    alice.refused('share ' + lab.path('hers'), 'usage')
+    print('ok: only who is in several groups has to name one')
+    alice.do('remove_member films carol')
+    screen.keys('5')
+    screen.wait('1 file of films is not shown: its sharer left')
+    second = sit_down('second')
+    second.wait('Files choir')
+    second.type(':list_files films\n')
+    second.wait('Norway.mkv .* alice')
+    second.keys('5')
+    clientlib.check('not shown' not in second.wait('━ Log'),
+                    'the next screen is not warned again')
+
+
 def main():
     with clientlib.Lab() as lab, Stage(lab) as stage:
         alice = lab.member('alice', 'films')
@@ -58,10 +79,15 @@ def main():
         os.mkdir(lab.path('scores'))
         clientlib.make_file(lab.path('scores/page1.pdf'), 99)
         alice.do('share %s choir' % lab.path('scores'))
-        screen = stage.screen('bob', size=(120, 36), options=(
-            '--config', lab.config, '--state-dir', bob.state,
-            '-l', '127.0.0.1:0', *lab.tracker_options()))
+
+        def sit_down(name):
+            return stage.screen(name, size=(120, 36), options=(
+                '--config', lab.config, '--state-dir', bob.state,
+                '-l', '127.0.0.1:0', *lab.tracker_options()))
+
+        screen = sit_down('bob')
         story(lab, alice, screen)
+        sharer_leaves(lab, alice, screen, sit_down)
         steps.quit_all(screen)
 
 

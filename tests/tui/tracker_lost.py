@@ -87,7 +87,7 @@ def lost(giver, taker, slow, tracker):
           % percent(taker))
     taker.wait('○ offline')
     slow.go_on()
-    giver.wait('○ offline', r'Tracker \S+ lost; tra|No tracker;')
+    giver.wait('○ offline', r'Tracker \S+ lost; transfers go on \(|No tracker;')
 
 
 def needs_tracker(taker):

@@ -17,6 +17,7 @@
 #include "tests/tui/fixture.h"
 #include "tests/tui/stage.h"
 #include "tui/screen/screen.h"
+#include "tui/setting/setting.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/ui.h"
 #include "tests/tui/pages.h"
@@ -300,6 +301,23 @@ static void page_names_all_friends_who_came(void **state)
     assert_true(stage_shows(&s, "x takes eva out"));
 }
 
+static void page_start_names_the_router_only_if_it_is_asked(void **state)
+{
+    static struct settings settings;
+
+    (void)state;
+    pages_open(&s, "start");
+    assert_true(stage_shows(&s, "asks your router"));
+    stage_close(&s);
+    settings_init(&settings);
+    stage_open_settings(&s, GLYPH_FULL, &settings);
+    pages_press(&s, ":set net.router off\n:wizard\ns");
+    page_set(page_of(ui_dialog(screen_ui(s.screen))), "chosen", "here");
+    assert_true(stage_shows(&s, "(o) this computer"));
+    assert_false(stage_shows(&s, "asks your router"));
+    settings_close(&settings);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -319,6 +337,7 @@ int main(void)
         TEST(page_request_compares),
         TEST(page_warnings_change_nothing_by_enter),
         TEST(page_names_all_friends_who_came),
+        TEST(page_start_names_the_router_only_if_it_is_asked),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

@@ -368,6 +368,47 @@ static void transfers_view_opens_nothing_half(void **state)
     stage_close(&s);
 }
 
+static void transfers_view_cuts_reasons_between_clauses(void **state)
+{
+    struct event *e = fixture_transfers(0);
+    struct stage s;
+
+    (void)state;
+    open_view(&s, GLYPH_FULL);
+    for (size_t i = 0; i < e->rows.count; i++) {
+        e->rows.transfers[i].state = TRANSFER_QUEUED;
+        mem_set_string(&e->rows.transfers[i].reason,
+                       "four others load; it is number 1 of those that wait, "
+                       "and begins by itself");
+    }
+    stage_post(&s, e);
+    toast_clear(&screen_ui(s.screen)->toast);
+    assert_true(stage_shows(&s, "four others load "));
+    assert_true(stage_shows(&s, "Four others load "));
+    assert_false(stage_shows(&s, "load;"));
+    stage_close(&s);
+}
+
+static void transfers_view_orders_names_naturally(void **state)
+{
+    struct event *e = fixture_transfers(0);
+    struct stage s;
+    char *text;
+
+    (void)state;
+    open_view(&s, GLYPH_FULL);
+    for (size_t i = 0; i < 2; i++) {
+        e->rows.transfers[i].state = TRANSFER_PAUSED;
+        mem_set_string(&e->rows.transfers[i].name, i == 0 ? "IMG_10" : "IMG_9");
+    }
+    stage_post(&s, e);
+    text = stage_draw(&s, 120, 36);
+    assert_non_null(strstr(text, "IMG_9"));
+    assert_non_null(strstr(strstr(text, "IMG_9"), "IMG_10"));
+    free(text);
+    stage_close(&s);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -388,6 +429,8 @@ int main(void)
         cmocka_unit_test(transfers_view_offers_hours_only_for_a_limit),
         cmocka_unit_test(transfers_view_names_every_layer),
         cmocka_unit_test(transfers_view_opens_nothing_half),
+        cmocka_unit_test(transfers_view_cuts_reasons_between_clauses),
+        cmocka_unit_test(transfers_view_orders_names_naturally),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

@@ -43,8 +43,8 @@ static void draw_state(const struct spot *s)
     canvas_sign(s->c, s->x, s->y, w.sign, w.role);
     x += draw_cut(s->c, x, s->y, end - x, ROLE_TEXT, w.word);
     if (row->is_primary && row->connected && row->logged_in) {
-        draw_format(s->c, x, s->y, end - x, ROLE_TEXT, "%s%s", _(", "),
-                    _("in use"));
+        /* TRANSLATORS: after "up", in 12 columns together. */
+        draw_cut(s->c, x, s->y, end - x, ROLE_TEXT, _(", in use"));
     }
 }
 

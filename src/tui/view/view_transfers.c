@@ -113,7 +113,7 @@ static int compare_items(const void *left, const void *right, int column)
     const struct row_transfer *a = left, *b = right;
     int order = compare_by(column, a, b);
 
-    order = order != 0 ? order : text_compare(a->name, b->name);
+    order = order != 0 ? order : list_compare_names(a->name, b->name);
     return order != 0 ? order : text_compare(a->group, b->group);
 }
 
