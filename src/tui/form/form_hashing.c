@@ -63,7 +63,7 @@ static void draw_state(const struct ui *ui, const struct sharing_item *item,
                  item->problem != NULL ? sharing_problem(item)
                                        : state_word(item->state));
     } else if (item->state == SHARING_HASHING && rate > 0 && room > 20) {
-        draw_format(c, x, y, room, ROLE_PART, "%s  %s  %s",
+        draw_format(c, x, y, room, ROLE_HAVE, "%s  %s  %s",
                     state_word(item->state), units_rate(rate, rate_text),
                     wording_time_left(eta, left));
     } else {

@@ -169,6 +169,9 @@ void page_finish(struct page *p, struct command *c);
 #define PAGE_NAME_LINE(columns, condition)                                     \
     {.kind = PAGE_FIELD, N_("~the group sees it~"), N_("Your name"),           \
      .name = "user", .when = (condition), .width = (columns)}
+#define PAGE_UNLOCK_LINE                                                       \
+    {.kind = PAGE_FIELD, NULL, N_("Your password"), .name = "present",         \
+     .when = "locked", .width = 32, .flags = PAGE_SECRET}
 #define PAGE_PASSWORD_LINES(title, condition)                                  \
     {.kind = PAGE_FIELD, NULL, (title), "^{password}^", "own", (condition),    \
      .width = 32, .flags = PAGE_SECRET | PAGE_QUIET},                          \

@@ -30,8 +30,7 @@ static void draw_tracker(const struct spot *s)
 
 static void draw_role(const struct spot *s)
 {
-    columns_put(s, s->row == cluster_facts(s->ui).leader ? ROLE_OWN : ROLE_TEXT,
-                cluster_role(s->row));
+    columns_put(s, ROLE_TEXT, cluster_role(s->row));
 }
 
 static void draw_state(const struct spot *s)

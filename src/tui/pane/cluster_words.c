@@ -108,7 +108,7 @@ struct cluster_state_word cluster_word(const struct row_tracker *t)
     if (!t->connected && t->problem == NULL) {
         w.sign = GLYPH_HALF_LIT;
         w.word = _("connecting");
-        w.role = ROLE_PART;
+        w.role = ROLE_HAVE;
     } else if (!t->connected) {
         w.sign = GLYPH_UNLIT;
         w.word = word_of_problem(t);
@@ -116,7 +116,7 @@ struct cluster_state_word cluster_word(const struct row_tracker *t)
     } else if (!t->logged_in) {
         w.sign = GLYPH_HALF_LIT;
         w.word = _("no login");
-        w.role = ROLE_PART;
+        w.role = ROLE_HAVE;
     } else if (t->figures[TRACKER_BEHIND] > 0) {
         w.sign = GLYPH_HALF_LIT;
         w.word = _("catching up");

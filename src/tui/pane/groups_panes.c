@@ -69,7 +69,7 @@ static void draw_user(const struct ui *ui, struct canvas *c, int x, int y,
     }
     used = draw_name(c, x, y, room - tail, ROLE_TEXT, user);
     if (tail > 0) {
-        canvas_text(c, x + used + 1, y, tail, ROLE_OWN, you);
+        canvas_text(c, x + used + 1, y, tail, ROLE_TEXT, you);
     }
 }
 
@@ -574,13 +574,6 @@ static void draw_seen(const struct spot *s)
     }
 }
 
-static void draw_role(const struct spot *s)
-{
-    const struct row_member *m = s->row;
-
-    columns_put(s, m->role >= GROUP_ADMIN ? ROLE_OWN : ROLE_TEXT, s->text);
-}
-
 static void draw_key(const struct spot *s)
 {
     if (s->look > 0) {
@@ -608,7 +601,7 @@ static void draw_member(const struct spot *s)
 
 static const struct column member_columns[] = {
     {"user", .look = {{2, COLUMNS_REST}, {2, COLUMNS_REST}}, draw_member},
-    {"role", .look = {{1, 8}, {1, 10}}, draw_role},
+    {"role", .look = {{1, 8}, {1, 10}}},
     {"online", .look = {{1, 12}, {1, 14}}, draw_seen},
     {"since", .look = {{1, 11}, {1, 14}}},
     {"key", .look = {{1, 6}, {1, 13}}, draw_key},

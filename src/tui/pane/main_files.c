@@ -236,32 +236,36 @@ static void say_rate(const struct row_transfer *t, bool wide, struct phrase *p)
     }
 }
 
+static void say_state(enum transfer_state state, bool wide, struct phrase *p)
+{
+    const char *word = wording_state(state, 1);
+
+    if (state == TRANSFER_FAILED) {
+        phrase_add(p, ROLE_ERROR, "! %s", word);
+    } else if (state == TRANSFER_PAUSED && wide) {
+        phrase_sign(p, ROLE_FRAME, GLYPH_PAUSED);
+        phrase_add(p, ROLE_FRAME, " %s", word);
+    } else {
+        phrase_add(p, state == TRANSFER_OLDER ? ROLE_WARNING : ROLE_FRAME, "%s",
+                   word);
+    }
+}
+
 /* Words are for what is not as it should be, and for who hears the screen. */
 static void say_now(const struct ui *ui, const struct main_item *item,
                     bool wide, struct phrase *p)
 {
     enum transfer_state state = main_item_state(item);
-    const struct wording_look *look = wording_look(state);
     const struct row_transfer *t = item->transfer;
 
     if (is_heard(ui)) {
-        phrase_add(p, ROLE_TEXT, "%s", is_nobodys(item) ? "" : _(look->word));
+        phrase_add(p, ROLE_TEXT, "%s",
+                   is_nobodys(item) ? "" : wording_state(state, 1));
     } else if (t != NULL && (state == TRANSFER_LOADING ||
                              (state == TRANSFER_SHARING && t->rate_up > 0))) {
         say_rate(t, wide, p);
     } else if (state != TRANSFER_NONE && state != TRANSFER_SHARING) {
-        if (wide && state == TRANSFER_PAUSED) {
-            phrase_sign(p, ROLE_FRAME, GLYPH_PAUSED);
-        }
-        phrase_add(p,
-                   state == TRANSFER_FAILED || state == TRANSFER_OLDER
-                       ? look->role
-                       : ROLE_FRAME,
-                   "%s%s",
-                   state == TRANSFER_FAILED ? "! "
-                   : p->width > 0           ? " "
-                                            : "",
-                   _(look->word));
+        say_state(state, wide, p);
     } else if (wide && t != NULL && t->is_partial) {
         phrase_add(p, ROLE_FRAME, _("%u of %u"), t->files_here, t->files);
     } else if (wide && t == NULL && item->file->files_here > 0 &&

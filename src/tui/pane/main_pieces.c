@@ -52,7 +52,7 @@ static void say_progress(const struct main_item *item, bool with_amount,
     phrase_add(p, ROLE_FRAME, "  %s",
                t != NULL && state == TRANSFER_LOADING && t->eta >= 0
                    ? wording_time_left(t->eta, text)
-                   : _(wording_look(state)->word));
+                   : wording_state(state, 1));
     if (state == TRANSFER_PAUSED) {
         phrase_add(p, ROLE_KEY, "  p");
         phrase_add(p, ROLE_FRAME, " %s", _("Go on"));

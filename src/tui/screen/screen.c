@@ -687,11 +687,32 @@ static void draw_key_line(struct screen *s, struct canvas *c, int y)
     }
 }
 
+static void draw_below_dialog(struct ui *ui, struct dialog *d, struct canvas *c,
+                              int y)
+{
+    char text[WORDING_SENTENCE];
+
+    if (dialog_takes_status(d, c->width, c->height)) {
+        /* it is drawn over */
+    } else if (d->problem != NULL) {
+        if (statusline_problem(
+                c, y, wording_sentence(d->problem, text, sizeof(text)))) {
+            return;
+        }
+    } else if (dialog_note(d) != NULL && dialog_note_is_same(d)) {
+        draw_cut(c, 1, y, c->width - 1, ROLE_TEXT, dialog_note(d));
+    } else if (dialog_note(d) != NULL) {
+        statusline_say(c, y, NOTICE_INFO, dialog_note(d));
+    } else {
+        statusline_draw(ui, c, y);
+    }
+    statusline_hint(c, y + 1, dialog_hint(d));
+}
+
 static void draw_below(struct screen *s, struct canvas *c)
 {
     struct ui *ui = s->ui;
     struct dialog *d = ui_dialog(ui);
-    char text[WORDING_SENTENCE];
     int y = c->height - 2;
 
     if (s->help.open) {
@@ -700,21 +721,7 @@ static void draw_below(struct screen *s, struct canvas *c)
             c, y + 1,
             _("Up Down Scroll  Enter Do it  Letters Search  Esc Close"));
     } else if (d != NULL) {
-        if (dialog_takes_status(d, c->width, c->height)) {
-            /* it is drawn over */
-        } else if (d->problem != NULL) {
-            if (statusline_problem(
-                    c, y, wording_sentence(d->problem, text, sizeof(text)))) {
-                return;
-            }
-        } else if (dialog_note(d) != NULL && dialog_note_is_same(d)) {
-            draw_cut(c, 1, y, c->width - 1, ROLE_TEXT, dialog_note(d));
-        } else if (dialog_note(d) != NULL) {
-            statusline_say(c, y, NOTICE_INFO, dialog_note(d));
-        } else {
-            statusline_draw(ui, c, y);
-        }
-        statusline_hint(c, y + 1, dialog_hint(d));
+        draw_below_dialog(ui, d, c, y);
     } else if (s->prompt.open) {
         statusline_hint(c, y + 1,
                         _("Tab Complete  Up Down History  Enter Run"

@@ -251,6 +251,21 @@ static void say_uncallable(const struct event_session *s, int room, char *out,
     }
 }
 
+static int draw_trouble(const struct event *s, struct canvas *c, int x, int y,
+                        const struct phrase *r)
+{
+    char *text = trouble_text(s);
+    int room = room_for(text, c, r);
+
+    if (s->session.trackers_up > 0 && x + 2 + cell_width(text) > room) {
+        room = c->width; /* its end says how old the lists are */
+    }
+    x += draw_level(c, x, y, NOTICE_WARNING);
+    draw_cut(c, x, y, room - x, ROLE_TEXT, text);
+    free(text);
+    return room;
+}
+
 static int draw_sentence(const struct ui *ui, struct canvas *c, int y,
                          const struct phrase *r)
 {
@@ -273,15 +288,7 @@ static int draw_sentence(const struct ui *ui, struct canvas *c, int y,
         draw_toast(ui, c, y, room);
     } else if (s != NULL && s->session.problem != NULL &&
                model_concern(&ui->model) != CONCERN_TRACKER) {
-        char *text = trouble_text(s);
-
-        room = room_for(text, c, r);
-        if (s->session.trackers_up > 0 && x + 2 + cell_width(text) > room) {
-            room = c->width; /* its end says how old the lists are */
-        }
-        x += draw_level(c, x, y, NOTICE_WARNING);
-        draw_cut(c, x, y, room - x, ROLE_TEXT, text);
-        free(text);
+        room = draw_trouble(s, c, x, y, r);
     } else if (ui_dialog(ui) == NULL &&
                reminds(ui, c->width - r->width - 4, said, sizeof(said))) {
         room = room_for(said, c, r);

@@ -592,9 +592,6 @@ static attr_t attributes_of(struct theme_look look, const struct cell *cell)
     if (bits & THEME_DIM) {
         attributes |= A_DIM;
     }
-    if (bits & THEME_UNDERLINE) {
-        attributes |= A_UNDERLINE;
-    }
     if (bits & THEME_REVERSE) {
         attributes |= A_REVERSE;
     }

@@ -34,12 +34,10 @@ static const unsigned short entries[ROLE_COUNT][PALETTES] = {
     [ROLE_FRAME] =        {OWN|D, OWN|D, 0,     243,   245,   242,   252},
     [ROLE_TITLE] =        {OWN|B, OWN|B, 0|B,   OWN|B, 252|B, 235|B, 231|B},
     [ROLE_HAVE] =         {OWN,   6,     4,     32,    74,    26,    51},
-    [ROLE_PART] =         {OWN,   6,     4,     32,    74,    26,    153},
     [ROLE_ACCENT] =       {OWN|B, 6,     4,     32,    74,    26,    51|B},
     [ROLE_OUT] =          {OWN,   5,     5,     166,   208,   130,   214},
     [ROLE_WARNING] =      {OWN|B, OWN|B, 0|B,   OWN|B, 228|B, 90|B,  226|B},
     [ROLE_ERROR] =        {OWN|R, 1|B,   1|B,   161|B, 203|B, 88|B,  217|R},
-    [ROLE_OWN] =          {OWN,   OWN,   0,     OWN,   252,   235,   231},
     [ROLE_KEY] =          {OWN|B, OWN|B, 0|B,   OWN|B, 252|B, 235|B, 231|B},
     [ROLE_RULE] =         {OWN|D, OWN|D, 0|D,   241,   239,   250,   246},
     [ROLE_ASH] =          {OWN|D, OWN|D, 0|D,   241,   238,   252,   244},
@@ -121,8 +119,7 @@ struct theme_look theme_look(const struct theme_style *style,
         look.attributes =
             style->name == THEME_CONTRAST ? THEME_BOLD : look.attributes;
     }
-    if (style->vivid &&
-        (role == ROLE_HAVE || role == ROLE_PART || role == ROLE_IN_TONE + 1)) {
+    if (style->vivid && (role == ROLE_HAVE || role == ROLE_IN_TONE + 1)) {
         look.color = vivid_green[palette];
     }
     if (ground != ROLE_TEXT) {

@@ -17,12 +17,10 @@ enum theme_role {
     ROLE_FRAME, /* secondary text */
     ROLE_TITLE,
     ROLE_HAVE,    /* is here, comes in, is online */
-    ROLE_PART,    /* partly there */
     ROLE_ACCENT,  /* in use */
     ROLE_OUT,     /* goes out to others */
     ROLE_WARNING, /* wants you: new, marked, asks */
     ROLE_ERROR,   /* failed, bad, held by nobody */
-    ROLE_OWN,     /* what is mine */
     ROLE_KEY,     /* a key in the line of keys */
     /* Not for words: */
     ROLE_RULE, /* lines, and what is not there */
@@ -42,8 +40,7 @@ enum theme_colors { THEME_MONO, THEME_8, THEME_256, THEME_COLORS };
 enum theme_attribute {
     THEME_BOLD = 1,
     THEME_DIM = 2,
-    THEME_UNDERLINE = 4,
-    THEME_REVERSE = 8,
+    THEME_REVERSE = 4,
 };
 
 enum theme_name {

@@ -54,10 +54,9 @@ enum theme_role rowtext_relation(const struct row_group *g, bool chosen,
         return ROLE_WARNING;
     }
     snprintf(out, size, "%s", rowtext_role(g->role));
-    return g->role == GROUP_OWNER || g->role == GROUP_ADMIN ? ROLE_OWN
-           : g->role == GROUP_REJECTED                      ? ROLE_ERROR
-           : g->role >= GROUP_READER                        ? ROLE_TEXT
-                                                            : ROLE_FRAME;
+    return g->role == GROUP_REJECTED ? ROLE_ERROR
+           : g->role >= GROUP_READER ? ROLE_TEXT
+                                     : ROLE_FRAME;
 }
 
 /* ---- A field ------------------------------------------------------------ */

@@ -67,31 +67,25 @@ const char *wording_value(const struct row_field *field)
     return field->value;
 }
 
-const struct wording_look *wording_look(enum transfer_state state)
-{
-    static const struct wording_look looks[] = {
-        [TRANSFER_NONE] = {N_("not here"), 0, '\0', ROLE_TEXT},
-        [TRANSFER_HASHING] = {N_("hashing"), 0, '?', ROLE_PART},
-        [TRANSFER_QUEUED] = {N_("queued"), 0, '\0', ROLE_TEXT},
-        [TRANSFER_CHECKING] = {N_("checking"), 0, '?', ROLE_PART},
-        [TRANSFER_LOADING] = {N_("loading"), GLYPH_DOWN, '\0', ROLE_PART},
-        [TRANSFER_WAITING] = {N_("waiting"), 0, '\0', ROLE_WARNING},
-        [TRANSFER_PAUSED] = {N_("paused"), GLYPH_PAUSED, '\0', ROLE_TEXT},
-        [TRANSFER_SHARING] = {N_("sharing"), GLYPH_UP, '\0', ROLE_HAVE},
-        [TRANSFER_STOPPED] = {N_("stopped"), 0, '\0', ROLE_TEXT},
-        [TRANSFER_FAILED] = {N_("failed"), 0, '!', ROLE_ERROR},
-        [TRANSFER_OLDER] = {N_("older"), 0, '\0', ROLE_WARNING},
-        [TRANSFER_PUBLISHING] = {N_("publishing"), 0, '?', ROLE_PART},
-    };
-
-    return &looks[state];
-}
-
 const char *wording_state(enum transfer_state state, uint32_t sources)
 {
-    return state == TRANSFER_NONE && sources == 0
-               ? _("nobody online")
-               : _(wording_look(state)->word);
+    static const char *const states[] = {
+        [TRANSFER_NONE] = N_("not here"),
+        [TRANSFER_HASHING] = N_("hashing"),
+        [TRANSFER_QUEUED] = N_("queued"),
+        [TRANSFER_CHECKING] = N_("checking"),
+        [TRANSFER_LOADING] = N_("loading"),
+        [TRANSFER_WAITING] = N_("waiting"),
+        [TRANSFER_PAUSED] = N_("paused"),
+        [TRANSFER_SHARING] = N_("sharing"),
+        [TRANSFER_STOPPED] = N_("stopped"),
+        [TRANSFER_FAILED] = N_("failed"),
+        [TRANSFER_OLDER] = N_("older"),
+        [TRANSFER_PUBLISHING] = N_("publishing"),
+    };
+
+    return state == TRANSFER_NONE && sources == 0 ? _("nobody online")
+                                                  : _(states[state]);
 }
 
 const char *wording_way(const struct row_peer *p, char out[WORDING_MAX])

@@ -25,15 +25,6 @@ const char *wording_word(const char *word);
  * when the field has none. */
 const char *wording_value(const struct row_field *field);
 
-/* How a state is shown: with a sign, a plain character, or neither (0). */
-struct wording_look {
-    const char *word; /* N_() */
-    enum glyph sign;
-    char character;
-    enum theme_role role;
-};
-const struct wording_look *wording_look(enum transfer_state state);
-
 /* The word of a state; `sources` tells "not here" from "nobody online". */
 const char *wording_state(enum transfer_state state, uint32_t sources);
 

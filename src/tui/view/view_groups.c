@@ -286,7 +286,7 @@ static void draw_summary(struct ui *ui, struct canvas *c, int y)
                             g->members, g->online);
     }
     if (g->role == GROUP_OWNER) {
-        canvas_text(c, x, y, c->width - x, ROLE_OWN, _("You are the owner."));
+        canvas_text(c, x, y, c->width - x, ROLE_TEXT, _("You are the owner."));
     } else if (g->role != GROUP_NONE) {
         draw_format(c, x, y, c->width - x, ROLE_TEXT, _("You: %s."),
                     rowtext_role(g->role));

@@ -135,7 +135,7 @@ static void show_copies(struct grid_cell *cell, int copies)
         cell->role = ROLE_ERROR;
     } else if (copies > 0) {
         cell->character = copies > 9 ? '+' : (uint32_t)('0' + copies);
-        cell->role = copies == 1 ? ROLE_WARNING : ROLE_PART;
+        cell->role = copies == 1 ? ROLE_WARNING : ROLE_HAVE;
     }
 }
 
