@@ -19,11 +19,13 @@
 #include <time.h>
 
 #include "msgq/event.h"
+#include "msgq/link.h"
 #include "msgq/rowfield.h"
 #include "tests/tui/fixture.h"
 #include "tests/tui/stage.h"
 #include "tui/terminal/key.h"
 #include "tui/screen/screen.h"
+#include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -127,7 +129,25 @@ static void fill_field(void *row, const struct rowfield *f)
     }
 }
 
-static void post_rows(struct stage *s, enum rows_kind kind)
+/* By chance alone, next to none of these would be shown. */
+static void make_likely(enum rows_kind kind, void *row)
+{
+    struct row_traffic *t = row;
+
+    if (random_below(2) == 0) {
+        return;
+    }
+    if (kind == ROWS_FILES || kind == ROWS_NEWS || kind == ROWS_FOUND) {
+        mem_set_string(&((struct row_file *)row)->group, "dev_team");
+    } else if (kind == ROWS_TRANSFERS) {
+        mem_set_string(&((struct row_transfer *)row)->group, "dev_team");
+    } else if (kind == ROWS_TRAFFIC) {
+        mem_set_string(&t->user, NULL);
+        t->until = FIXTURE_NOW;
+    }
+}
+
+static struct event *random_rows(enum rows_kind kind)
 {
     struct event *e = event_new(EVENT_ROWS);
     uint32_t i, count = random_below(3) == 0 ? 0 : random_below(MOST_ROWS);
@@ -146,8 +166,31 @@ static void post_rows(struct stage *s, enum rows_kind kind)
         for (f = rows_fields(kind); f->type != ROWFIELD_END; f++) {
             fill_field(row, f);
         }
+        make_likely(kind, row);
     }
-    stage_post(s, e);
+    return e;
+}
+
+/* Folders, looks and searches get any answer. */
+static void answer_anything(struct stage *s)
+{
+    struct command *c;
+
+    for (int i = 0; i < MOST_ROWS && (c = link_take(s->link)) != NULL; i++) {
+        enum rows_kind kind = c->kind == COMMAND_CONTENTS ? ROWS_CONTENTS
+                              : c->kind == COMMAND_LOOK   ? ROWS_LOOKS
+                              : c->kind == COMMAND_SEARCH ? ROWS_FOUND
+                                                          : ROWS_NONE;
+
+        if (kind != ROWS_NONE) {
+            struct event *e = random_rows(kind);
+
+            e->kind = EVENT_REPLY;
+            e->request = c->request;
+            stage_post(s, e);
+        }
+        command_free(c);
+    }
 }
 
 static void fill_pieces(struct event_pieces *p)
@@ -228,8 +271,8 @@ static void post_anything(struct stage *s)
     struct event *e;
     int i;
 
-    for (i = 0; i < 12; i++) {
-        switch (random_below(14)) {
+    for (i = 0; i < 18; i++) {
+        switch (random_below(20)) {
         case 0:
             post_session(s);
             break;
@@ -245,6 +288,7 @@ static void post_anything(struct stage *s)
             e->rate_down = random_number();
             e->rate_up = random_number();
             e->disk_free = random_number();
+            e->limit_up.now = random_number();
             stage_post(s, e);
             break;
         case 5: /* what is known again leads to the rest */
@@ -253,7 +297,8 @@ static void post_anything(struct stage *s)
             stage_post(s, fixture_transfers(0));
             break;
         default:
-            post_rows(s, (enum rows_kind)(ROWS_GROUPS + (int)random_below(8)));
+            stage_post(s,
+                       random_rows(ROWS_GROUPS + random_below(ROWS_TRAFFIC)));
             break;
         }
     }
@@ -363,6 +408,8 @@ static void try_view(int view, bool detail)
         stage_key(&s, view);
         if (detail) {
             stage_key(&s, KEY_RETURN);
+            stage_key(&s, KEY_RETURN);
+            assert_int_equal(screen_ui(s.screen)->view_id, VIEW_DETAIL);
         }
         post_anything(&s);
         wander(&s);
@@ -423,6 +470,61 @@ static void dialogs_any_model(void **state)
     }
 }
 
+/* Into folders, looks, filters and what is new, while the lists change. */
+static void walks_any_model(void **state)
+{
+    static const char *const steps[] = {"\r",
+                                        "\r",
+                                        "j\r",
+                                        "j",
+                                        "G",
+                                        "g",
+                                        " ",
+                                        "\t",
+                                        "z",
+                                        "\033",
+                                        "1",
+                                        "O",
+                                        "/e\r",
+                                        ":news\r",
+                                        ":search a\r",
+                                        ":contents dev_team alice\r",
+                                        ":contents dev_team alice raw\r"};
+    int inside = 0, looking = 0, news = 0;
+    struct stage s;
+
+    (void)state;
+    seed = 20261225;
+    for (int round = 0; round < ROUNDS; round++) {
+        const struct main_view *v;
+
+        stage_open(&s, (enum glyph_tier)(round % GLYPH_TIERS));
+        s.cells.has_tones = true;
+        v = screen_ui(s.screen)->main;
+        stage_post(&s, random_rows(ROWS_NEWS));
+        stage_post(&s, random_rows(ROWS_FILES));
+        for (int i = 0; i < 30; i++) {
+            int most = random_below(50) == 0 ? CELL_SIDE_MAX : 200;
+
+            if (i % 8 == 7) {
+                post_anything(&s);
+            }
+            if (ui_dialog(screen_ui(s.screen)) != NULL) {
+                stage_key(&s, KEY_ESCAPE);
+            }
+            stage_type(&s, steps[random_below(sizeof steps / sizeof steps[0])]);
+            answer_anything(&s);
+            assert_drawn(&s, 1 + (int)random_below((uint32_t)most),
+                         1 + (int)random_below((uint32_t)most / 4));
+            inside += v->folder.rows.count > 0;
+            looking += v->look.rows.count > 0;
+            news += v->news.is_chosen && v->item_count > 0;
+        }
+        stage_close(&s);
+    }
+    assert_true(inside > ROUNDS && looking > ROUNDS && news > ROUNDS);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -434,6 +536,7 @@ int main(void)
         cmocka_unit_test(log_view_any_model),
         cmocka_unit_test(settings_view_any_model),
         cmocka_unit_test(dialogs_any_model),
+        cmocka_unit_test(walks_any_model),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

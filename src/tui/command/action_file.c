@@ -215,7 +215,7 @@ static void turn_order(struct ui *ui, struct command *chosen)
         c->number = COMMAND_IN_ORDER;
         if (ui->view_id == VIEW_MAIN && main_state_is_inside(ui)) {
             c->text = folder_marked(ui, &files, &bytes);
-            c->number |= COMMAND_ONLY;
+            c->number |= c->text != NULL ? COMMAND_ONLY : 0;
         }
         ui_notice(ui, NOTICE_INFO, _("%s loads from its beginning on"),
                   c->name);

@@ -383,7 +383,7 @@ static bool is_young(const struct event_pieces *all, bool up, int seconds)
             return false;
         }
     }
-    return all != NULL && seconds > 0;
+    return all != NULL;
 }
 
 /* A second is a column, or two at first, so that the picture moves on without
@@ -402,6 +402,9 @@ void main_peers_graph(const struct ui *ui, const struct row_transfer *t,
                       .limit = up ? t->limit_up : t->limit_down,
                       .since = since};
 
+    if (seconds < 2) {
+        return;
+    }
     seconds /= is_young(all, up, seconds / 2) ? 2 : 1;
     g.count = seconds + g.past < ROWS_RATES ? seconds + g.past : ROWS_RATES;
     snprintf(since, sizeof(since), _("%d s ago"), g.count - g.past);
