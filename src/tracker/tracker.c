@@ -21,10 +21,10 @@
 #include "tracker/backup.h"
 #include "tracker/client.h"
 #include "tracker/cluster/cluster.h"
+#include "tracker/online/attempts.h"
 #include "tracker/online/notify.h"
 #include "tracker/online/rendezvous.h"
 #include "tracker/online/swarmdb.h"
-#include "tracker/online/throttle.h"
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc.h"
 #include "tracker/rpc/rpc_status.h"
@@ -96,7 +96,7 @@ void tracker_setup_init(struct tracker_setup *s)
     s->clients.group_bytes = 1024 * 1024 * 1024;
     s->clients.group_items = PLAN_ITEMS_PER_GROUP;
     s->clients.total_items = 1000000;
-    s->clients.accounts = THROTTLE_ACCOUNTS;
+    s->clients.accounts = ATTEMPTS_ACCOUNTS;
     s->clients.swarm_memory = SWARMDB_MEMORY;
     s->clients.usage.unread = 256 * 1024 * 1024;
     s->clients.usage.unread_per_address = 128 * 1024 * 1024;
@@ -120,7 +120,7 @@ static void set_limits(struct tracker *t)
         limits.total_bytes = room < INT64_MAX ? room : INT64_MAX;
     }
     clients_set_limits(t->clients, &limits);
-    throttle_set_accounts(t->rpc.throttle, limits.accounts);
+    attempts_set_accounts(t->rpc.attempts, limits.accounts);
     swarmdb_set_memory(t->rpc.swarmdb, limits.swarm_memory);
     relay_set_rate(rendezvous_relay(t->rpc.rendezvous), t->setup.relay);
     store_set_min_free(t->rpc.store, t->setup.min_free);
@@ -436,7 +436,7 @@ static int open_state(struct tracker *t, struct err *e)
     t->guests = guests_new(r->registry, r->swarmdb);
     t->clients = clients_new(t->loop, t->wake, r, t->tls, &t->setup.clients);
     r->rendezvous = rendezvous_new(t->loop);
-    r->throttle = throttle_new();
+    r->attempts = attempts_new();
     set_limits(t);
     r->notify = notify_new(r->registry, r->sessions, r->swarmdb);
     r->writer = writer_new(t->loop, r->store);
@@ -616,7 +616,7 @@ void tracker_free(struct tracker *t)
     guests_free(t->guests);
     swarmdb_free(r->swarmdb);
     rendezvous_free(r->rendezvous);
-    throttle_free(r->throttle);
+    attempts_free(r->attempts);
     registry_free(r->registry);
     reader_close(r->reader);
     reader_close(r->part_reader);

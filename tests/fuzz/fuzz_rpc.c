@@ -12,10 +12,10 @@
 #include "tests/fuzz/rpc_fakes.h"
 #include "net/loop.h"
 #include "net/relay.h"
+#include "tracker/online/attempts.h"
 #include "tracker/online/notify.h"
 #include "tracker/online/rendezvous.h"
 #include "tracker/online/swarmdb.h"
-#include "tracker/online/throttle.h"
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc.h"
 #include "tracker/rpc/rpc_card.h"
@@ -123,7 +123,7 @@ static void begin(void)
     relay_set_rate(rendezvous_relay(rpc.rendezvous), 1);
     rpc.swarmdb = swarmdb_new();
     rpc.sessions = sessions_new(&session_ops, NULL);
-    rpc.throttle = throttle_new();
+    rpc.attempts = attempts_new();
     rpc.notify = notify_new(rpc.registry, rpc.sessions, rpc.swarmdb);
     rpc.writer = writer_new(NULL, NULL);
     rpc.ledger = ledger_new(rpc.registry, rpc.writer, &ledger_ops, NULL);
@@ -165,8 +165,8 @@ static void take_back(void)
     }
     REQUIRE(swarmdb_peer_count(rpc.swarmdb) == 0);
     swarmdb_flush(rpc.swarmdb, INT64_MAX / 2, notify_swarm, rpc.notify);
-    throttle_free(rpc.throttle);
-    rpc.throttle = throttle_new();
+    attempts_free(rpc.attempts);
+    rpc.attempts = attempts_new();
     if (!fakes_has_changed()) {
         return;
     }

@@ -16,10 +16,10 @@
 #include "net/loop.h"
 #include "net/relay.h"
 #include "tests/lib/faultydisk.h"
+#include "tracker/online/attempts.h"
 #include "tracker/online/notify.h"
 #include "tracker/online/rendezvous.h"
 #include "tracker/online/swarmdb.h"
-#include "tracker/online/throttle.h"
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc.h"
 #include "tracker/rpc/rpc_card.h"
@@ -287,7 +287,7 @@ static int set_up(void **state)
     r->rendezvous = rendezvous_new(f.loop);
     r->swarmdb = swarmdb_new();
     r->sessions = sessions_new(&session_ops, &f);
-    r->throttle = throttle_new();
+    r->attempts = attempts_new();
     r->notify = notify_new(r->registry, r->sessions, r->swarmdb);
     r->writer = writer_new(f.loop, r->store);
     r->ledger = ledger_new(r->registry, r->writer, &ledger_ops, &f);
@@ -330,7 +330,7 @@ static int tear_down(void **state)
     sessions_free(r->sessions);
     rendezvous_free(r->rendezvous);
     swarmdb_free(r->swarmdb);
-    throttle_free(r->throttle);
+    attempts_free(r->attempts);
     registry_free(r->registry);
     reader_close(r->reader);
     reader_close(r->part_reader);
@@ -649,8 +649,8 @@ static void rpc_group_join_has_a_limit(void **state)
     char consent[256];
     int n;
 
-    for (n = 0; n < THROTTLE_JOINS; n++) {
-        assert_int_equal(throttle_join(f->rpc.throttle,
+    for (n = 0; n < ATTEMPTS_JOINS; n++) {
+        assert_int_equal(attempts_join(f->rpc.attempts,
                                        f->sessions[OUTSIDER]->user_id,
                                        clock_now_ms()),
                          0);

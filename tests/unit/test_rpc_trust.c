@@ -15,9 +15,9 @@
 
 #include "lib/people.h"
 #include "net/loop.h"
+#include "tracker/online/attempts.h"
 #include "tracker/online/notify.h"
 #include "tracker/online/swarmdb.h"
-#include "tracker/online/throttle.h"
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc.h"
 #include "tracker/store/ledger.h"
@@ -214,7 +214,7 @@ static int set_up(void **state)
     r->registry = registry_new();
     r->swarmdb = swarmdb_new();
     r->sessions = sessions_new(&session_ops, f);
-    r->throttle = throttle_new();
+    r->attempts = attempts_new();
     r->notify = notify_new(r->registry, r->sessions, r->swarmdb);
     r->writer = writer_new(f->loop, r->store);
     r->ledger = ledger_new(r->registry, r->writer, &ledger_ops, f);
@@ -252,7 +252,7 @@ static int tear_down(void **state)
     notify_free(r->notify);
     sessions_free(r->sessions);
     swarmdb_free(r->swarmdb);
-    throttle_free(r->throttle);
+    attempts_free(r->attempts);
     registry_free(r->registry);
     reader_close(r->reader);
     store_close(r->store);
@@ -355,7 +355,7 @@ static void account_get_needs_the_password(void **state)
     get(f, "zoe", hash);
     unknown = json_dumps(f->answer, JSON_SORT_KEYS);
     assert_string_equal(wrong, unknown);
-    for (i = 0; i < THROTTLE_FREE; i++) {
+    for (i = 0; i < ATTEMPTS_FREE; i++) {
         get(f, "carol", hash);
     }
     assert_string_equal(get(f, "carol", hash), "busy");

@@ -28,7 +28,7 @@ struct reader;
 struct rendezvous;
 struct store;
 struct swarmdb;
-struct login_throttle;
+struct attempts;
 struct worker;
 struct writer;
 
@@ -63,7 +63,7 @@ struct rpc {
     struct swarmdb *swarmdb;
     struct sessions *sessions;
     struct rendezvous *rendezvous;
-    struct login_throttle *throttle;
+    struct attempts *attempts;
     struct worker *parser; /* of long lines */
     struct worker *loader; /* of manifests; the reader belongs to it */
     struct reader *reader;

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tracker/online/attempts.h"
 #include "tracker/online/notify.h"
-#include "tracker/online/throttle.h"
 #include "tracker/rpc/call.h"
 #include "trust/account.h"
 #include "util/clock.h"
@@ -100,7 +100,7 @@ static int check_card(struct call *c, const char *text, const char *signature)
     if (registry_user(c->rpc->registry, card.id) != NULL) {
         return 0;
     }
-    wait = throttle_account(c->rpc->throttle, c->session->host, clock_now_ms());
+    wait = attempts_account(c->rpc->attempts, c->session->host, clock_now_ms());
     if (wait > 0) {
         c->rpc->throttled++;
         return call_refuse_for_now(c, wait);
@@ -186,7 +186,7 @@ int rpc_card_get(struct call *c, json_t **result)
                          &c->error) < 0) {
         return c->error.code;
     }
-    wait = throttle_login(r->throttle, name, s->host, clock_now_ms());
+    wait = attempts_login(r->attempts, name, s->host, clock_now_ms());
     if (wait > 0) {
         r->throttled++;
         return call_refuse_for_now(c, wait);
@@ -202,7 +202,7 @@ int rpc_card_get(struct call *c, json_t **result)
         r->login_failures++;
         return call_refuse(c, P2P_EAUTH, "%s", err_text(P2P_EAUTH));
     }
-    throttle_login_was_right(r->throttle, name, s->host, clock_now_ms());
+    attempts_login_was_right(r->attempts, name, s->host, clock_now_ms());
     if (u->locked != 0) {
         return call_refuse(c, P2P_EACCES, "the account is locked");
     }

@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "crypto/pubkey.h"
+#include "tracker/online/attempts.h"
 #include "tracker/online/notify.h"
-#include "tracker/online/throttle.h"
 #include "tracker/rpc/call.h"
 #include "tracker/state/plan.h"
 #include "tracker/state/plan_history.h"
@@ -50,7 +50,7 @@ int rpc_group_join(struct call *c, json_t **result)
                          &consent, &c->error) < 0) {
         return c->error.code;
     }
-    wait = throttle_join(c->rpc->throttle, c->session->user_id, clock_now_ms());
+    wait = attempts_join(c->rpc->attempts, c->session->user_id, clock_now_ms());
     if (wait > 0) {
         c->rpc->throttled++;
         return call_refuse_for_now(c, wait);

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tracker/online/throttle.h"
+#include "tracker/online/attempts.h"
 #include "tracker/rpc/call.h"
 #include "tracker/store/reader.h"
 #include "tracker/store/worker.h"
@@ -243,7 +243,7 @@ static int admit(struct call *c, struct delivery *d, bool may_part)
     } else if (d->from != d->roster->count) {
         return has_changed(&c->error);
     }
-    wait = throttle_write(c->rpc->throttle, c->session->user_id, cost,
+    wait = attempts_write(c->rpc->attempts, c->session->user_id, cost,
                           clock_now_ms());
     if (wait > 0) {
         c->rpc->throttled++;

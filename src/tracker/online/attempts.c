@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "tracker/online/throttle.h"
+#include "tracker/online/attempts.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -15,8 +15,8 @@
 
 enum { KEY_MAX = 160 }; /* a letter, a name or an address */
 
-struct throttle_entry {
-    TAILQ_ENTRY(throttle_entry) link;
+struct attempts_entry {
+    TAILQ_ENTRY(attempts_entry) link;
     char *key;
     int failures;
     int64_t next_ms; /* no attempt before */
@@ -25,43 +25,43 @@ struct throttle_entry {
 };
 
 /* What an address may do, and its whole neighbourhood together. */
-struct throttle_budget {
+struct attempts_budget {
     char kind;
     double per_second;
     double burst;
 };
 
-struct login_throttle {
+struct attempts {
     struct map *entries;
-    TAILQ_HEAD(, throttle_entry) by_use; /* the oldest first */
-    struct throttle_budget accounts;
+    TAILQ_HEAD(, attempts_entry) by_use; /* the oldest first */
+    struct attempts_budget accounts;
 };
 
-struct login_throttle *throttle_new(void)
+struct attempts *attempts_new(void)
 {
-    struct login_throttle *t = mem_calloc(1, sizeof(*t));
+    struct attempts *t = mem_calloc(1, sizeof(*t));
 
     t->entries = map_new();
     TAILQ_INIT(&t->by_use);
-    throttle_set_accounts(t, THROTTLE_ACCOUNTS);
+    attempts_set_accounts(t, ATTEMPTS_ACCOUNTS);
     return t;
 }
 
-void throttle_set_accounts(struct login_throttle *t, unsigned count)
+void attempts_set_accounts(struct attempts *t, unsigned count)
 {
     t->accounts =
-        (struct throttle_budget){'c', 1.0 / THROTTLE_ACCOUNTS_EVERY, count};
+        (struct attempts_budget){'c', 1.0 / ATTEMPTS_ACCOUNTS_EVERY, count};
 }
 
 static void entry_free(void *value)
 {
-    struct throttle_entry *n = value;
+    struct attempts_entry *n = value;
 
     free(n->key);
     free(n);
 }
 
-void throttle_free(struct login_throttle *t)
+void attempts_free(struct attempts *t)
 {
     if (t != NULL) {
         map_free(t->entries, entry_free);
@@ -69,21 +69,21 @@ void throttle_free(struct login_throttle *t)
     }
 }
 
-static void forget(struct login_throttle *t, struct throttle_entry *n)
+static void forget(struct attempts *t, struct attempts_entry *n)
 {
     TAILQ_REMOVE(&t->by_use, n, link);
     map_remove_text(t->entries, n->key);
     entry_free(n);
 }
 
-static struct throttle_entry *entry_of(struct login_throttle *t,
-                                       const char *key, double per_second,
-                                       double burst, int64_t now_ms)
+static struct attempts_entry *entry_of(struct attempts *t, const char *key,
+                                       double per_second, double burst,
+                                       int64_t now_ms)
 {
-    struct throttle_entry *n = map_get_text(t->entries, key);
+    struct attempts_entry *n = map_get_text(t->entries, key);
 
     if (n == NULL) {
-        if (map_count(t->entries) >= THROTTLE_ENTRIES) {
+        if (map_count(t->entries) >= ATTEMPTS_ENTRIES) {
             forget(t, TAILQ_FIRST(&t->by_use));
         }
         n = mem_calloc(1, sizeof(*n));
@@ -111,11 +111,11 @@ static void address_key(char kind, const char *address, char out[KEY_MAX])
     snprintf(out, KEY_MAX, "%c%s", kind, block);
 }
 
-static const struct throttle_budget logins = {'a', 1.0 / THROTTLE_ADDRESS_EVERY,
-                                              THROTTLE_ADDRESS};
+static const struct attempts_budget logins = {'a', 1.0 / ATTEMPTS_ADDRESS_EVERY,
+                                              ATTEMPTS_ADDRESS};
 
-static struct ratelimit *address_bucket(struct login_throttle *t,
-                                        const struct throttle_budget *b,
+static struct ratelimit *address_bucket(struct attempts *t,
+                                        const struct attempts_budget *b,
                                         const char *address, int64_t now_ms)
 {
     char key[KEY_MAX];
@@ -124,8 +124,8 @@ static struct ratelimit *address_bucket(struct login_throttle *t,
     return &entry_of(t, key, b->per_second, b->burst, now_ms)->bucket;
 }
 
-static struct ratelimit *street_bucket(struct login_throttle *t,
-                                       const struct throttle_budget *b,
+static struct ratelimit *street_bucket(struct attempts *t,
+                                       const struct attempts_budget *b,
                                        const char *address, int64_t now_ms)
 {
     char block[ADDRESS_TEXT_MAX];
@@ -133,16 +133,15 @@ static struct ratelimit *street_bucket(struct login_throttle *t,
 
     address_block(address, 24, 48, block);
     snprintf(key, sizeof(key), "%c/%s", b->kind, block);
-    return &entry_of(t, key, THROTTLE_STREET * b->per_second,
-                     THROTTLE_STREET * b->burst, now_ms)
+    return &entry_of(t, key, ATTEMPTS_STREET * b->per_second,
+                     ATTEMPTS_STREET * b->burst, now_ms)
                 ->bucket;
 }
 
 /* 0, or the seconds until there is something left. Of a street that has used up
  * all no address is remembered. */
-static int64_t budget_wait(struct login_throttle *t,
-                           const struct throttle_budget *b, const char *address,
-                           int64_t now_ms)
+static int64_t budget_wait(struct attempts *t, const struct attempts_budget *b,
+                           const char *address, int64_t now_ms)
 {
     int64_t wait =
         ratelimit_wait_ms(street_bucket(t, b, address, now_ms), 1, now_ms);
@@ -154,9 +153,8 @@ static int64_t budget_wait(struct login_throttle *t,
     return wait > 0 ? seconds_up(wait) : 0;
 }
 
-static void budget_spend(struct login_throttle *t,
-                         const struct throttle_budget *b, const char *address,
-                         int64_t now_ms)
+static void budget_spend(struct attempts *t, const struct attempts_budget *b,
+                         const char *address, int64_t now_ms)
 {
     ratelimit_spend(street_bucket(t, b, address, now_ms), 1, now_ms);
     ratelimit_spend(address_bucket(t, b, address, now_ms), 1, now_ms);
@@ -177,9 +175,8 @@ static void known_key(const char *user, const char *address, char out[KEY_MAX])
     snprintf(out, KEY_MAX, "k%.64s%.64s", user, place);
 }
 
-static struct throttle_entry *user_entry(struct login_throttle *t,
-                                         const char *user, const char *address,
-                                         int64_t now_ms)
+static struct attempts_entry *user_entry(struct attempts *t, const char *user,
+                                         const char *address, int64_t now_ms)
 {
     char key[KEY_MAX];
 
@@ -192,29 +189,29 @@ static struct throttle_entry *user_entry(struct login_throttle *t,
 
 static int64_t delay_ms(int failures)
 {
-    int beyond = failures - THROTTLE_FREE;
+    int beyond = failures - ATTEMPTS_FREE;
 
     if (beyond < 0) {
         return 0;
     }
     if (beyond > 9) {
-        return THROTTLE_DELAY_MAX * 1000;
+        return ATTEMPTS_DELAY_MAX * 1000;
     }
     return INT64_C(1000) << beyond;
 }
 
-int64_t throttle_login(struct login_throttle *t, const char *user,
+int64_t attempts_login(struct attempts *t, const char *user,
                        const char *address, int64_t now_ms)
 {
     int64_t wait = budget_wait(t, &logins, address, now_ms);
-    struct throttle_entry *u;
+    struct attempts_entry *u;
 
     /* First: names are free, and new ones would push out what is remembered. */
     if (wait > 0) {
         return wait;
     }
     u = user_entry(t, user, address, now_ms);
-    if (u->last_ms + THROTTLE_QUIET * INT64_C(1000) < now_ms) {
+    if (u->last_ms + ATTEMPTS_QUIET * INT64_C(1000) < now_ms) {
         u->failures = 0;
     }
     if (u->next_ms > now_ms) {
@@ -227,14 +224,13 @@ int64_t throttle_login(struct login_throttle *t, const char *user,
     return 0;
 }
 
-static void give_back(struct login_throttle *t, const char *address,
-                      int64_t now_ms)
+static void give_back(struct attempts *t, const char *address, int64_t now_ms)
 {
     add_token(street_bucket(t, &logins, address, now_ms));
     add_token(address_bucket(t, &logins, address, now_ms));
 }
 
-void throttle_login_was_right(struct login_throttle *t, const char *user,
+void attempts_login_was_right(struct attempts *t, const char *user,
                               const char *address, int64_t now_ms)
 {
     char key[KEY_MAX];
@@ -245,7 +241,7 @@ void throttle_login_was_right(struct login_throttle *t, const char *user,
     entry_of(t, key, 1, 1, now_ms);
 }
 
-int64_t throttle_account(struct login_throttle *t, const char *address,
+int64_t attempts_account(struct attempts *t, const char *address,
                          int64_t now_ms)
 {
     int64_t wait = budget_wait(t, &t->accounts, address, now_ms);
@@ -257,9 +253,9 @@ int64_t throttle_account(struct login_throttle *t, const char *address,
 }
 
 /* What a user may do `burst` times at once, then once in `every` seconds. */
-static int64_t user_budget(struct login_throttle *t, char kind,
-                           const char *user_id, double every, double burst,
-                           int64_t count, int64_t now_ms)
+static int64_t user_budget(struct attempts *t, char kind, const char *user_id,
+                           double every, double burst, int64_t count,
+                           int64_t now_ms)
 {
     char key[KEY_MAX];
     struct ratelimit *bucket;
@@ -275,16 +271,15 @@ static int64_t user_budget(struct login_throttle *t, char kind,
     return 0;
 }
 
-int64_t throttle_join(struct login_throttle *t, const char *user_id,
-                      int64_t now_ms)
+int64_t attempts_join(struct attempts *t, const char *user_id, int64_t now_ms)
 {
-    return user_budget(t, 'j', user_id, THROTTLE_JOINS_EVERY, THROTTLE_JOINS, 1,
+    return user_budget(t, 'j', user_id, ATTEMPTS_JOINS_EVERY, ATTEMPTS_JOINS, 1,
                        now_ms);
 }
 
-int64_t throttle_write(struct login_throttle *t, const char *user_id,
-                       int64_t count, int64_t now_ms)
+int64_t attempts_write(struct attempts *t, const char *user_id, int64_t count,
+                       int64_t now_ms)
 {
-    return user_budget(t, 'w', user_id, THROTTLE_WRITES_EVERY, THROTTLE_WRITES,
+    return user_budget(t, 'w', user_id, ATTEMPTS_WRITES_EVERY, ATTEMPTS_WRITES,
                        count, now_ms);
 }
