@@ -41,8 +41,8 @@ struct question {
 };
 
 /* Somebody waits for the tracker of a line. */
-struct tracker_contact {
-    LIST_ENTRY(tracker_contact) link;
+struct approach {
+    LIST_ENTRY(approach) link;
     struct core *core;
     struct contact places[INVITATION_HOSTS];
     bool is_new[INVITATION_HOSTS]; /* in the list */
@@ -60,7 +60,7 @@ struct trackers {
     size_t named_count;
     struct map *known; /* "host:port" -> struct known */
     TAILQ_HEAD(, question) questions;
-    LIST_HEAD(, tracker_contact) reaches;
+    LIST_HEAD(, approach) approaches;
     bool is_watched;
     unsigned pending;    /* figures that are asked for, by the watching */
     struct timer *again; /* the next look; runs while watched */
@@ -587,7 +587,7 @@ void trackercmd_cert(struct core *c, const struct command *command)
 /* ---- The tracker of a line ----------------------------------------------- */
 
 /* Its place in the list, under whatever address; else session_count(). */
-static size_t find_reached(const struct tracker_contact *r)
+static size_t find_reached(const struct approach *r)
 {
     const struct session *s = r->core->session;
 
@@ -605,7 +605,7 @@ static size_t find_reached(const struct tracker_contact *r)
 }
 
 /* P2P_EAGAIN while an address may still answer. */
-static int reach_outcome(const struct tracker_contact *r)
+static int approach_outcome(const struct approach *r)
 {
     const struct session *s = r->core->session;
     int code = P2P_ENOTRACKER;
@@ -629,7 +629,7 @@ static int reach_outcome(const struct tracker_contact *r)
     return code;
 }
 
-static void reach_end(struct tracker_contact *r, int code, const char *text)
+static void approach_end(struct approach *r, int code, const char *text)
 {
     LIST_REMOVE(r, link);
     timer_free(r->end);
@@ -637,11 +637,11 @@ static void reach_end(struct tracker_contact *r, int code, const char *text)
     free(r);
 }
 
-static void on_reach_end(void *arg)
+static void on_approach_end(void *arg)
 {
-    struct tracker_contact *r = arg;
+    struct approach *r = arg;
     struct session *s = r->core->session;
-    int code = reach_outcome(r);
+    int code = approach_outcome(r);
     struct err e = {0};
 
     if (code == 0) {
@@ -669,12 +669,12 @@ static void on_reach_end(void *arg)
         err_set(&e, P2P_ENOTRACKER, _("%s does not answer."),
                 r->places[0].host);
     }
-    reach_end(r, e.code, code != 0 ? e.text : NULL);
+    approach_end(r, e.code, code != 0 ? e.text : NULL);
 }
 
-static void reach_start(const struct tracker_contact *plan, const uint8_t *half)
+static void approach_start(const struct approach *plan, const uint8_t *half)
 {
-    struct tracker_contact *r = mem_dup(plan, sizeof *r);
+    struct approach *r = mem_dup(plan, sizeof *r);
     struct core *c = r->core;
 
     if (half != NULL) {
@@ -694,31 +694,31 @@ static void reach_start(const struct tracker_contact *plan, const uint8_t *half)
             session_expect(c->session, n, half);
         }
     }
-    r->end = timer_new(c->loop, on_reach_end, r);
+    r->end = timer_new(c->loop, on_approach_end, r);
     timer_start(r->end,
-                reach_outcome(r) == P2P_EAGAIN ? TRACKERCMD_REACH_MS : 0);
-    LIST_INSERT_HEAD(&c->trackers->reaches, r, link);
+                approach_outcome(r) == P2P_EAGAIN ? TRACKERCMD_REACH_MS : 0);
+    LIST_INSERT_HEAD(&c->trackers->approaches, r, link);
 }
 
 void trackercmd_visit(struct core *c, const struct invitation *line, char *pin,
                       trackercmd_reach_cb cb, void *arg)
 {
-    struct tracker_contact r = {
+    struct approach r = {
         .core = c, .count = line->tracker_count, .cb = cb, .arg = arg};
 
     r.pin = pin;
     memcpy(r.places, line->trackers, sizeof r.places);
-    reach_start(&r, line->pin);
+    approach_start(&r, line->pin);
 }
 
 void trackercmd_visit_address(struct core *c, const struct contact *at,
                               char *pin, trackercmd_reach_cb cb, void *arg)
 {
-    struct tracker_contact r = {
+    struct approach r = {
         .core = c, .places = {*at}, .count = 1, .cb = cb, .arg = arg};
 
     r.pin = pin;
-    reach_start(&r, at->has_pin ? at->pin : NULL);
+    approach_start(&r, at->has_pin ? at->pin : NULL);
 }
 
 void trackercmd_reach(struct core *c, const struct invitation *line,
@@ -798,11 +798,11 @@ struct trackers *trackercmd_new(struct core *c, const struct contact *named,
 void trackercmd_update(struct trackers *t)
 {
     struct question *q, *next;
-    struct tracker_contact *r;
+    struct approach *r;
 
-    LIST_FOREACH(r, &t->reaches, link)
+    LIST_FOREACH(r, &t->approaches, link)
     {
-        if (reach_outcome(r) != P2P_EAGAIN) {
+        if (approach_outcome(r) != P2P_EAGAIN) {
             timer_start(r->end, 0); /* the list is not changed from here */
         }
     }
@@ -821,9 +821,9 @@ void trackercmd_stop(struct trackers *t)
 
     timer_stop(t->again);
     t->is_watched = false;
-    while (!LIST_EMPTY(&t->reaches)) {
-        reach_end(LIST_FIRST(&t->reaches), P2P_ECANCELED,
-                  _(err_text(P2P_ECANCELED)));
+    while (!LIST_EMPTY(&t->approaches)) {
+        approach_end(LIST_FIRST(&t->approaches), P2P_ECANCELED,
+                     _(err_text(P2P_ECANCELED)));
     }
     while (q != NULL) {
         core_reply(t->core, q->request, P2P_ECANCELED, NULL);
