@@ -115,7 +115,7 @@ void call_later_result(struct call_later *later, json_t *result)
     later_end(later, s);
 }
 
-void call_later_line(struct call_later *later, char *line, size_t length)
+static void later_line(struct call_later *later, char *line, size_t length)
 {
     struct client_session *s = later_session(later);
 
@@ -183,6 +183,34 @@ void call_read_store(struct call *c, struct worker *const *worker,
     } else { /* what a full disk has can still be read */
         on_caught_up(e, 0, "", "");
     }
+}
+
+int call_load(struct call *c, struct call_load *l, json_t *result)
+{
+    l->job.session = c->session->id;
+    l->reader = c->rpc->reader;
+    l->id = json_copy(c->id);
+    l->result = result;
+    l->later = call_defer(c);
+    call_read_store(c, &c->rpc->loader, &l->job);
+    return CALL_LATER;
+}
+
+void call_load_end(struct worker_job *job)
+{
+    struct call_load *l = (struct call_load *)job;
+
+    if (job->is_canceled) {
+        err_set(&l->error, P2P_ECANCELED, "%s", err_text(P2P_ECANCELED));
+    }
+    if (l->error.code < 0) {
+        call_later_error(l->later, l->error.code, l->error.text, 0);
+    } else {
+        later_line(l->later, l->line, l->length);
+    }
+    json_decref(l->id);
+    json_decref(l->result);
+    free(l);
 }
 
 void call_submit_later(struct call_later *later, struct mutation *mutation)

@@ -18,6 +18,7 @@
 #include "tracker/state/mutation.h"
 #include "tracker/state/registry.h"
 #include "tracker/store/ledger.h"
+#include "tracker/store/worker.h"
 #include "util/err.h"
 
 struct buf;
@@ -29,7 +30,6 @@ struct rendezvous;
 struct store;
 struct swarmdb;
 struct attempts;
-struct worker;
 struct writer;
 
 enum { CALL_LATER = 1 };
@@ -121,6 +121,18 @@ struct call_later {
     char op[RECORD_ID];
 };
 
+/* A call whose whole line the loader makes from the database. It is the first
+ * member of what its job needs. */
+struct call_load {
+    struct worker_job job; /* first */
+    struct reader *reader;
+    struct call_later *later;
+    json_t *id, *result; /* its own: another thread uses them */
+    char *line;          /* the job makes this, or the error */
+    size_t length;
+    struct err error;
+};
+
 /* Say no: a code with a sentence as by printf; returns the code. */
 int call_refuse(struct call *c, int code, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
@@ -147,7 +159,6 @@ void call_submit_later(struct call_later *later, struct mutation *mutation);
 
 /* Give a job to one of the workers of struct rpc, as soon as the database has
  * all that the registry has now. */
-struct worker_job;
 void call_read_store(struct call *c, struct worker *const *worker,
                      struct worker_job *job);
 
@@ -159,8 +170,11 @@ void call_later_error(struct call_later *later, int code, const char *text,
                       int64_t retry_after);
 void call_later_result(struct call_later *later, json_t *result);
 
-/* The same with the whole line (taken; NULL for a notification). */
-void call_later_line(struct call_later *later, char *line, size_t length);
+/* Defer a call to `l`, whose job has its two functions; takes `result`. Returns
+ * CALL_LATER. done() is call_load_end(), which answers and frees `l`, or ends
+ * with it. */
+int call_load(struct call *c, struct call_load *l, json_t *result);
+void call_load_end(struct worker_job *job);
 
 /* The usual result of a write with this outcome. */
 json_t *call_outcome(enum mutation_type type, const char *outcome);

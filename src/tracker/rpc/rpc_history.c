@@ -21,17 +21,10 @@ enum { PAGE = 250, ENTRY_USUAL = 1024 /* bytes */ };
 
 /* A page on its way from the database. */
 struct history_load {
-    struct worker_job job; /* first */
-    struct reader *reader; /* of the worker */
-    struct call_later *later;
+    struct call_load load; /* first */
     char group_id[RECORD_ID];
     int64_t from, until;
-    json_t *id; /* a copy: it is another thread that writes the line */
-    json_t *result;
     json_t *entries; /* in the result */
-    char *line;
-    size_t length;
-    struct err error;
 };
 
 static void add_entry(void *arg, const char *text, const char *signature)
@@ -44,28 +37,12 @@ static void read_entries(struct worker_job *job)
 {
     struct history_load *l = (struct history_load *)job;
 
-    if (reader_entries(l->reader, l->group_id, l->from, l->until, add_entry,
-                       l->entries, &l->error) == 0) {
-        l->line = jsonrpc_write_result(json_incref(l->id),
-                                       json_incref(l->result), &l->length);
+    if (reader_entries(l->load.reader, l->group_id, l->from, l->until,
+                       add_entry, l->entries, &l->load.error) == 0) {
+        l->load.line =
+            jsonrpc_write_result(json_incref(l->load.id),
+                                 json_incref(l->load.result), &l->load.length);
     }
-}
-
-static void on_entries(struct worker_job *job)
-{
-    struct history_load *l = (struct history_load *)job;
-
-    if (job->is_canceled) {
-        err_set(&l->error, P2P_ECANCELED, "%s", err_text(P2P_ECANCELED));
-    }
-    if (l->error.code < 0) {
-        call_later_error(l->later, l->error.code, l->error.text, 0);
-    } else {
-        call_later_line(l->later, l->line, l->length);
-    }
-    json_decref(l->id);
-    json_decref(l->result);
-    free(l);
 }
 
 /* Answer with a page of the first `count` entries, added to `result`. */
@@ -74,25 +51,19 @@ static int load(struct call *c, const struct record_group *g, int64_t count,
 {
     struct history_load *l = mem_calloc(1, sizeof(*l));
 
-    l->job.work = read_entries;
-    l->job.done = on_entries;
-    l->job.session = c->session->id;
-    l->reader = c->rpc->reader;
+    l->load.job.work = read_entries;
+    l->load.job.done = call_load_end;
     memcpy(l->group_id, g->id, sizeof(l->group_id));
     l->from = from;
     l->until = from + PAGE < count ? from + PAGE : count;
-    l->id = json_copy(c->id);
     l->entries = json_array();
-    l->result = result;
     json_object_update_new(result,
                            json_pack("{s:s, s:I, s:b, s:o}", "group_id", g->id,
                                      "count", (json_int_t)count, "hidden",
                                      g->is_hidden != 0, "entries", l->entries));
-    l->later = call_defer(c);
     c->session->promised =
         from < l->until ? (size_t)(l->until - from) * ENTRY_USUAL : 0;
-    call_read_store(c, &c->rpc->loader, &l->job);
-    return CALL_LATER;
+    return call_load(c, &l->load, result);
 }
 
 /* How many entries somebody may see: all as a member, those until he left, or

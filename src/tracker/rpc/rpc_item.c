@@ -636,18 +636,11 @@ int rpc_item_list(struct call *c, json_t **result)
 
 /* A manifest, or a part of one, on its way from the database to its line. */
 struct item_load {
-    struct worker_job job; /* first */
-    struct reader *reader; /* of the worker */
-    struct call_later *later;
-    struct record_item *item;                   /* a copy, like the id */
+    struct call_load load;                      /* first */
+    struct record_item *item;                   /* a copy */
     char part[RECORD_HASH];                     /* or "" */
     struct record_item *more[JSONRPC_MORE_MAX]; /* copies */
     size_t more_count;
-    json_t *id;
-    json_t *result; /* without the manifest */
-    char *line;
-    size_t length;
-    struct err error;
 };
 
 /* One that cannot be read is left out, and then asked for alone. */
@@ -661,7 +654,7 @@ static json_t *read_more(const struct item_load *l)
         struct buf both;
 
         buf_init(&both, MORE_BYTES);
-        if (reader_item(l->reader, l->more[i], &info, &layers, &e) == 0 &&
+        if (reader_item(l->load.reader, l->more[i], &info, &layers, &e) == 0 &&
             buf_append(&both, info.data, info.size) >= 0 &&
             (layers.size == 0 ||
              buf_append(&both, layers.data, layers.size) >= 0)) {
@@ -684,25 +677,25 @@ static void read_manifest(struct worker_job *job)
     struct record_blob layers = {.data = NULL};
 
     if (l->more_count > 0) {
-        json_object_set_new(l->result, "more", read_more(l));
+        json_object_set_new(l->load.result, "more", read_more(l));
     }
     if (l->part[0] != '\0') {
-        if (reader_part(l->reader, l->part, &info, &l->error) == 0) {
+        if (reader_part(l->load.reader, l->part, &info, &l->load.error) == 0) {
             const struct jsonrpc_bytes data = {"data", info.data, info.size};
 
-            l->line = jsonrpc_write_result_bytes(json_incref(l->id),
-                                                 json_incref(l->result), &data,
-                                                 1, &l->length);
+            l->load.line = jsonrpc_write_result_bytes(
+                json_incref(l->load.id), json_incref(l->load.result), &data, 1,
+                &l->load.length);
         }
-    } else if (reader_item(l->reader, l->item, &info, &layers, &l->error) ==
-               0) {
+    } else if (reader_item(l->load.reader, l->item, &info, &layers,
+                           &l->load.error) == 0) {
         const struct jsonrpc_bytes bytes[] = {
             {"info", info.data, info.size},
             {"layers", layers.data, layers.size}};
 
-        l->line = jsonrpc_write_result_bytes(
-            json_incref(l->id), json_incref(l->result), bytes,
-            layers.size > 0 ? 2 : 1, &l->length);
+        l->load.line = jsonrpc_write_result_bytes(
+            json_incref(l->load.id), json_incref(l->load.result), bytes,
+            layers.size > 0 ? 2 : 1, &l->load.length);
     }
     record_drop_blob(&info);
     record_drop_blob(&layers);
@@ -712,21 +705,11 @@ static void on_manifest(struct worker_job *job)
 {
     struct item_load *l = (struct item_load *)job;
 
-    if (job->is_canceled) {
-        err_set(&l->error, P2P_ECANCELED, "%s", err_text(P2P_ECANCELED));
-    }
-    if (l->error.code < 0) {
-        call_later_error(l->later, l->error.code, l->error.text, 0);
-    } else {
-        call_later_line(l->later, l->line, l->length);
-    }
-    json_decref(l->id);
-    json_decref(l->result);
     record_free(RECORD_ITEM, l->item);
     for (size_t i = 0; i < l->more_count; i++) {
         record_free(RECORD_ITEM, l->more[i]);
     }
-    free(l);
+    call_load_end(job);
 }
 
 static int find_item(struct call *c, const struct record_item **out)
@@ -771,22 +754,16 @@ static int load(struct call *c, const struct record_item *item,
 {
     struct item_load *l = mem_calloc(1, sizeof(*l));
 
-    l->job.work = read_manifest;
-    l->job.done = on_manifest;
-    l->job.session = c->session->id;
-    l->reader = c->rpc->reader;
+    l->load.job.work = read_manifest;
+    l->load.job.done = on_manifest;
     l->item = record_copy(RECORD_ITEM, item);
     memcpy(l->part, part, strlen(part) + 1);
-    l->id = json_copy(c->id);
-    l->result = result;
     find_more(c, l);
-    l->later = call_defer(c);
     c->session->promised =
         (*part != '\0' ? MANIFEST_PART : item->info.size + item->layers.size) /
         3 * 4;
     c->session->promised += l->more_count * MORE_BYTES / 3 * 4;
-    call_read_store(c, &c->rpc->loader, &l->job);
-    return CALL_LATER;
+    return call_load(c, &l->load, result);
 }
 
 int rpc_item_get(struct call *c, json_t **result)
