@@ -114,6 +114,19 @@ def two_screens(alice):
         line.close()
 
 
+def two_groups(alice, bob):
+    """The screen that came first is not forgotten by the tracker."""
+    alice.run('-c', 'create_group other')
+    with connect(alice.state) as first, connect(alice.state) as second:
+        for line, group in (first, b'club'), (second, b'other'):
+            line.sendall(b'1 ATTACH number=2\0' b'2 WATCH group="%s"\0'
+                         b'3 LIST_FILES group="%s"\0' % (group, group))
+            next(text for text in texts(line) if text.startswith(b'3 reply'))
+        bob.do('download_file club c')
+        check(any(b'rows=files' in text and b'seeders=2' in text for text in texts(first)),
+              'screens of two groups are both told who holds what')
+
+
 def bad_guests(alice):
     for rubbish in (b'x\0', b'4294967297 QUIT\0', b'1 LIST a=1\0', b'1' * (17 << 20)):
         with connect(alice.state) as line:
@@ -242,8 +255,9 @@ def story(lab):
     os.rename(first.state, alice.state)
     os.mkdir(lab.path('here'))
     engine = headless_owner(lab, alice, second)
-    second.stop()
     other_options(lab, alice)
+    two_groups(alice, second)
+    second.stop()
     two_screens(alice)
     bad_guests(alice)
     other_user(alice)

@@ -113,6 +113,15 @@ static void filelist_push_sharer_has_it_until_counted(void **state)
     assert_int_equal(seeders_shown(), 0);
 }
 
+static void filelist_push_counts_for_no_screen_end(void **state)
+{
+    (void)state;
+    push("item.counts", 1, json_pack("{s:s,s:{}}", "group", "club", "counts"));
+    assert_true(json_is_false(
+        json_object_get(corelab_call(&lab, "item.list")->params, "watch")));
+    itemlab_list(NULL, 0);
+}
+
 static void filelist_push_burst_is_one_notice(void **state)
 {
     struct listing forged = club_listing(the_club.bob, "forged", 1);
@@ -179,6 +188,7 @@ int main(void)
         TEST(filelist_push_keeps_it_equal),
         TEST(filelist_push_sharer_has_it_until_counted),
         TEST(filelist_push_burst_is_one_notice),
+        TEST(filelist_push_counts_for_no_screen_end),
         TEST(filelist_fill_counts_the_others),
         TEST(filelist_ask_signer_knew_more),
     };

@@ -737,6 +737,10 @@ static void rpc_counts_of_many_items(void **state)
     assert_int_equal(f->revision,
                      json_integer_value(json_object_get(
                          json_object_get(f->answer, "result"), "revision")));
+    assert_string_equal(call(f, READER, "item.list", "\"watch\":false"), "");
+    swarmdb_drop_session(f->rpc.swarmdb, f->sessions[OWNER]->id);
+    notify_flush(f->rpc.notify);
+    assert_int_equal(f->counted, MANY);
 }
 
 /* A member who is removed leaves the swarms in the same moment. */

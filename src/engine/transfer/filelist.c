@@ -700,6 +700,9 @@ void filelist_push(struct filelist *f, const char *method, json_t *params)
     }
     if (is_watched(s)) {
         core_refresh_files_soon(f->core);
+    } else if (strcmp(method, "item.counts") == 0 &&
+               s->round.now == ROUND_IDLE) {
+        filelist_ask(f, group, FILELIST_HELD, NULL, NULL); /* ends the watch */
     }
 }
 

@@ -549,7 +549,7 @@ static void tell_counts(struct notify *n, const char *group_id,
         struct client_session *s = sessions_of_user(n->sessions, m->user_id);
 
         for (; s != NULL; s = sessions_next_of_user(s)) {
-            if (strcmp(s->looks_at, g->id) == 0) {
+            if (sessions_watches(s, g->id)) {
                 sessions_send(n->sessions, s, line, length);
             }
         }

@@ -199,6 +199,33 @@ int64_t sessions_seen(const struct sessions *t, const char *user_id)
     return at == NULL ? 0 : *at;
 }
 
+void sessions_watch(struct client_session *s, const char group_id[RECORD_ID],
+                    bool on)
+{
+    char next[SESSIONS_WATCHES][RECORD_ID] = {""};
+    size_t count = 0;
+
+    if (on) {
+        memcpy(next[count++], group_id, RECORD_ID);
+    }
+    for (size_t i = 0; i < SESSIONS_WATCHES && count < SESSIONS_WATCHES; i++) {
+        if (strcmp(s->watched[i], group_id) != 0) {
+            memcpy(next[count++], s->watched[i], RECORD_ID);
+        }
+    }
+    memcpy(s->watched, next, sizeof(next));
+}
+
+bool sessions_watches(const struct client_session *s, const char *group_id)
+{
+    for (size_t i = 0; i < SESSIONS_WATCHES; i++) {
+        if (strcmp(s->watched[i], group_id) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void sessions_touch(struct sessions *t, struct client_session *s,
                     int64_t now_ms)
 {

@@ -20,7 +20,10 @@
 
 struct sessions;
 
-enum { SESSIONS_MEETS = 600 /* a minute */ };
+enum {
+    SESSIONS_MEETS = 600, /* a minute */
+    SESSIONS_WATCHES = 4, /* groups; one for each screen of a client */
+};
 
 struct client_session {
     uint64_t id;
@@ -31,8 +34,8 @@ struct client_session {
     bool is_logged_in;
     char user_id[RECORD_ID];
     char user[65];
-    char key[PUBKEY_SIZE];    /* of its certificate, or "" */
-    char looks_at[RECORD_ID]; /* the group whose list it shows, or "" */
+    char key[PUBKEY_SIZE];                     /* of its certificate, or "" */
+    char watched[SESSIONS_WATCHES][RECORD_ID]; /* the newest first; or "" */
     bool has_announced;
     bool is_ending;         /* sessions_trim() has chosen it */
     struct ratelimit meets; /* calls of reach.* */
@@ -79,6 +82,11 @@ bool sessions_log_out(struct sessions *t, struct client_session *s);
  * this tracker runs; 0: not known. */
 void sessions_set_seen(struct sessions *t, const char *user_id, int64_t when);
 int64_t sessions_seen(const struct sessions *t, const char *user_id);
+
+/* Whether it shows the list of a group. The oldest makes room. */
+void sessions_watch(struct client_session *s, const char group_id[RECORD_ID],
+                    bool on);
+bool sessions_watches(const struct client_session *s, const char *group_id);
 
 /* A line came: the session is alive. */
 void sessions_touch(struct sessions *t, struct client_session *s,

@@ -617,8 +617,8 @@ int rpc_item_list(struct call *c, json_t **result)
         jsonrpc_get_bool(c->params, "watch", &watch, &c->error) < 0) {
         return c->error.code;
     }
-    if (watch) {
-        memcpy(c->session->looks_at, c->group->id, sizeof(c->group->id));
+    if (json_object_get(c->params, "watch") != NULL) {
+        sessions_watch(c->session, c->group->id, watch);
     }
     buf_init(&r.removed, JSONRPC_ANSWER_MAX);
     buf_printf(c->text, "{\"revision\":%" PRIu64 ",\"items\":[",
