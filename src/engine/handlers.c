@@ -3,6 +3,8 @@
 
 #include "engine/handlers.h"
 
+#include <stdlib.h>
+
 #include <stddef.h>
 
 #include "engine/command/accountcmd.h"
@@ -28,6 +30,7 @@
 #include "engine/transfer/transfer_wait.h"
 #include "engine/transfer/undo.h"
 #include "util/err.h"
+#include "util/mem.h"
 
 static void do_cancel(struct core *c, const struct command *command)
 {
@@ -130,9 +133,21 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_SETTING] = frontcmd_setting,
 };
 
+/* The directory is chosen now: who asked may have left when the file is found.
+ */
+static void download_here(struct core *c, struct command placed)
+{
+    placed.path = mem_printf("%s/", core_download_dir(c, placed.request));
+    placed.number |= COMMAND_USUAL_PLACE;
+    errand_dispatch(c, &placed, downloadcmd_run);
+    free(placed.path);
+}
+
 void handlers_run(struct core *c, const struct command *command)
 {
-    if (handlers[command->kind] != NULL) {
+    if (command->kind == COMMAND_DOWNLOAD_FILE && command->path == NULL) {
+        download_here(c, *command);
+    } else if (handlers[command->kind] != NULL) {
         errand_dispatch(c, command, handlers[command->kind]);
     } else {
         core_reply(c, command->request, P2P_ENOTSUP, NULL);

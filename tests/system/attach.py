@@ -75,7 +75,7 @@ def headless_owner(lab, alice, bob):
           'the socket is private, at a path of %d bytes' % len(alice.state))
     bob.do('join_group club')
     check(alice.run('-c', 'accept_request club bob', '-c', 'exit')[0] == 0 and
-          len(bob.do('list_files club')) == 3 and alice.engine() == engine.pid,
+          len(bob.do('list_files club')) == 4 and alice.engine() == engine.pid,
           'who serves headless accepts by -c, and exit leaves it running')
     status, answer = alice.run('--headless')
     check(status == 1 and str(engine.pid) in answer['error']['message'],
@@ -208,6 +208,16 @@ def outliving(lab, alice, bob):
     check(end(heir)[0] == 0, '--headless outlives the script that came first')
 
 
+def leaving_early(lab, bob):
+    host = bob.ready('--plain', '--download-dir', lab.path('there'))
+    with connect(bob.state) as line:
+        line.sendall(b'1 ATTACH path="%s"\0' % lab.path('here').encode() +
+                     b'2 DOWNLOAD_FILE group="club" name="d"\0' b'3 QUIT number=1\0')
+    check(wait_for(lambda: glob.glob(lab.path('*here', 'd')), 'the file') ==
+          [lab.path('here', 'd')], 'a download keeps the directory of who has left')
+    end(host)
+
+
 def other_version(lab):
     old = Profile(lab, lab.path('old'))
     os.mkdir(old.state, 0o700)
@@ -248,7 +258,7 @@ def autostart(lab, alice):
 def story(lab):
     first, second = lab.member('alice', 'club'), lab.client('bob')
     second.do('create_user bob')
-    for name in 'abc':
+    for name in 'abcd':
         first.do('upload_file %s club' % make_file(lab.path(name), 100000, name))
     first.stop()
     alice, bob = Profile(lab, lab.path('long' * 50)), Profile(lab, second.state)
@@ -266,6 +276,7 @@ def story(lab):
           'socket' not in os.listdir(alice.state), 'quit ends the engine too')
     all_at_once(bob)
     outliving(lab, alice, bob)
+    leaving_early(lab, bob)
     other_version(lab)
     pid = alice.engine()
     shutil.rmtree(alice.state, ignore_errors=True)

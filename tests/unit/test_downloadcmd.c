@@ -346,6 +346,14 @@ static void download_hidden_names_need_place(void **state)
     download(club, NULL);
     answer_item("root", true);
     corelab_assert_reply(&lab, 1, P2P_EINVAL);
+    downloadcmd_run(&lab.core,
+                    &(struct command){.request = 2,
+                                      .group = club,
+                                      .name = song,
+                                      .path = (char[]){"/usual/"},
+                                      .number = COMMAND_USUAL_PLACE});
+    answer_item("root", true);
+    corelab_assert_reply(&lab, 2, P2P_EINVAL);
 }
 
 /* The tracker cannot pass off another group's item. */

@@ -233,7 +233,7 @@ static void on_item(void *arg, int code, const char *text, struct manifest *m)
     }
     /* Such files are not seen, and programs obey some of them: none appears
      * where nobody asked for it. */
-    if (f->manifest->has_hidden && f->path == NULL) {
+    if (f->manifest->has_hidden && (f->path == NULL || f->is_usual)) {
         snprintf(why, sizeof why,
                  _("%s has names that begin with a dot; say where to put it: "
                    "download_file GROUP FILE DIRECTORY/"),
@@ -383,17 +383,8 @@ static void on_groups(void *arg, int code, const char *text, json_t *result)
 /* A command that waits for an answer of the tracker. */
 struct pending_download {
     struct core *core;
-    struct command command; /* own copies of its strings */
+    struct command *command;
 };
-
-static void pending_free(struct pending_download *k)
-{
-    free(k->command.group);
-    free(k->command.name);
-    free(k->command.path);
-    free(k->command.text);
-    free(k);
-}
 
 static struct download *download_new(struct core *c,
                                      const struct command *command)
@@ -473,7 +464,7 @@ static void on_first_word(void *arg, int code, const char *text,
                           struct group *g)
 {
     struct pending_download *k = arg;
-    struct command *command = &k->command;
+    struct command *command = k->command;
 
     (void)text;
     (void)g;
@@ -481,11 +472,14 @@ static void on_first_word(void *arg, int code, const char *text,
         free(command->name);
         command->name = command->group;
         command->group = NULL;
+        command->number &= ~COMMAND_USUAL_PLACE;
+        free(command->path);
         command->path = command->text;
         command->text = NULL;
     }
     run(k->core, command);
-    pending_free(k);
+    command_free(command);
+    free(k);
 }
 
 void downloadcmd_run(struct core *c, const struct command *command)
@@ -500,10 +494,6 @@ void downloadcmd_run(struct core *c, const struct command *command)
     }
     k = mem_calloc(1, sizeof *k);
     k->core = c;
-    k->command.request = command->request;
-    k->command.number = command->number & COMMAND_IN_ORDER;
-    k->command.group = mem_strdup(command->group);
-    k->command.name = mem_strdup(command->name);
-    k->command.text = mem_strdup(command->text);
+    k->command = command_copy(command);
     group_need(c, command->group, on_first_word, k);
 }
