@@ -54,6 +54,19 @@ char *banner_make(bool stays, const char *settings)
     return banner;
 }
 
+void banner_set(char **banner, const char *key, const char *value)
+{
+    char *start = mem_printf("\n%s=", key), *old = *banner;
+    const char *at = strstr(old, start);
+
+    if (at != NULL) {
+        *banner = mem_printf("%.*s%s%s%s", (int)(at - old), old, start, value,
+                             strchrnul(at + 1, '\n'));
+        free(old);
+    }
+    free(start);
+}
+
 bool banner_is_ours(const char *banner)
 {
     char *line = first_line();

@@ -3,7 +3,7 @@
  *
  *     p2ptui VERSION SUM       SUM is over the names of commands and fields
  *     stays                    or "ends": with the script that started it
- *     KEY=VALUE                each setting that it took at its start
+ *     KEY=VALUE                each setting that it works with
  */
 #ifndef P2P_ATTACH_BANNER_H
 #define P2P_ATTACH_BANNER_H
@@ -12,6 +12,9 @@
 
 /* `settings` are whole lines. free() it. */
 char *banner_make(bool stays, const char *settings);
+
+/* A setting has changed; one that it does not name is passed over. */
+void banner_set(char **banner, const char *key, const char *value);
 
 bool banner_is_ours(const char *banner); /* of this very version */
 bool banner_stays(const char *banner);

@@ -46,6 +46,7 @@ struct hub {
     const struct attach_setup *setup;
     struct front *front;
     struct link *link;
+    char *banner;
     struct command *held; /* the engine's queue was full */
     int listener;         /* below 0: none */
     int inotify;          /* likewise */
@@ -203,6 +204,9 @@ static void route(struct hub *h, struct event *e)
 
 static void submit(struct hub *h, struct command *c)
 {
+    if (c->kind == COMMAND_SETTING && c->name != NULL && c->text != NULL) {
+        banner_set(&h->banner, c->name, c->text);
+    }
     h->held = link_send(h->link, c) ? NULL : c;
 }
 
@@ -305,7 +309,7 @@ static void let_in(struct hub *h)
     g->id = ++h->last_id;
     g->backlog = backlog_new(drop_text);
     h->guests[h->guest_count++] = g;
-    channel_send(&g->channel, banner_make(stays(h), h->setup->settings));
+    channel_send(&g->channel, mem_strdup(h->banner));
 }
 
 static void remove_guest(struct hub *h, size_t n)
@@ -471,6 +475,7 @@ void hub_run(struct hub *h)
     backlog_free(h->unseen);
     map_free(h->requests, free);
     link_free(h->link);
+    free(h->banner);
     free(h);
 }
 
@@ -489,6 +494,7 @@ int hub_new(const struct attach_setup *setup, struct front *front,
     h->setup = setup;
     h->front = front;
     h->link = link;
+    h->banner = banner_make(stays(h), setup->settings);
     h->requests = map_new();
     h->unseen = backlog_new(drop_text);
     h->inotify = -1;

@@ -102,6 +102,16 @@ def other_options(lab, alice):
           'and nothing was done at the tracker that was not meant')
 
 
+def edited_file(lab, alice):
+    with open(lab.path('edited'), 'w') as f:
+        f.write('limit.up = 9M\n')
+    words = '--config', f.name, '-c'
+    check(alice.run(*words, 'list')[1].get('warnings') == ['other_options'],
+          'a limit that was only written into the file: a warning')
+    check(alice.run(*words, 'set limit.up 8M')[0] == 0 and
+          'warnings' not in alice.run(*words, 'list')[1], 'one that was set: no word')
+
+
 def two_screens(alice):
     lines = {name: connect(alice.state) for name in (b'a', b'b')}
     for name, line in lines.items():
@@ -268,6 +278,7 @@ def story(lab):
     other_options(lab, alice)
     two_groups(alice, second)
     second.stop()
+    edited_file(lab, alice)
     two_screens(alice)
     bad_guests(alice)
     other_user(alice)
