@@ -16,7 +16,7 @@
 #include "util/fd.h"
 #include "util/mem.h"
 
-enum { BACKGROUND_LOG_MAX = 8 * 1024 * 1024 /* bytes that a start keeps */ };
+enum { BACKGROUND_LOG_MAX = 8 * 1024 * 1024 /* bytes */ };
 
 static int status_of(pid_t pid, int fd)
 {
@@ -58,17 +58,24 @@ int background_enter(void)
     return ends[1];
 }
 
-void background_ready(int fd, const char *state_dir)
+void background_trim_log(const char *state_dir)
 {
     char *path = mem_printf("%s/log", state_dir);
     struct stat st;
-    bool is_long = stat(path, &st) == 0 && st.st_size > BACKGROUND_LOG_MAX;
-    int null = open("/dev/null", O_RDWR | O_CLOEXEC);
-    int log = open(path,
-                   O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC |
-                       (is_long ? O_TRUNC : 0),
-                   0600);
 
+    if (stat(path, &st) == 0 && st.st_size > BACKGROUND_LOG_MAX) {
+        fd_close(open(path, O_WRONLY | O_TRUNC | O_CLOEXEC));
+    }
+    free(path);
+}
+
+void background_ready(int fd, const char *state_dir)
+{
+    char *path = mem_printf("%s/log", state_dir);
+    int null = open("/dev/null", O_RDWR | O_CLOEXEC);
+    int log = open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
+
+    background_trim_log(state_dir);
     dup2(null, STDIN_FILENO);
     dup2(null, STDOUT_FILENO);
     dup2(log >= 0 ? log : null, STDERR_FILENO);

@@ -11,4 +11,7 @@ int background_enter(void);
 /* From now on standard error is the file "log" of the profile. */
 void background_ready(int fd, const char *state_dir);
 
+/* Empty that file when it has become long. */
+void background_trim_log(const char *state_dir);
+
 #endif /* P2P_ATTACH_BACKGROUND_H */

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "attach/attach_setup.h"
+#include "attach/background.h"
 #include "attach/backlog.h"
 #include "attach/banner.h"
 #include "attach/channel.h"
@@ -187,6 +188,9 @@ static void route(struct hub *h, struct event *e)
 {
     if (e->kind == EVENT_SESSION) {
         h->is_logged_in = e->session.logged_in;
+    } else if (e->kind == EVENT_NOTICE && h->setup->role == ATTACH_BACKGROUND) {
+        background_trim_log(
+            h->setup->state_dir); /* each becomes a line there */
     }
     if (e->kind == EVENT_STOPPED) {
         h->has_stopped = true;

@@ -228,6 +228,13 @@ def leaving_early(lab, bob):
     end(host)
 
 
+def long_log(alice, bob):
+    log = os.path.join(alice.state, 'log')
+    os.truncate(log, 9 << 20)
+    bob.run('-c', 'join_group other')
+    wait_for(lambda: os.path.getsize(log) < 1 << 20, 'a long log to begin anew')
+
+
 def other_version(lab):
     old = Profile(lab, lab.path('old'))
     os.mkdir(old.state, 0o700)
@@ -288,6 +295,7 @@ def story(lab):
     all_at_once(bob)
     outliving(lab, alice, bob)
     leaving_early(lab, bob)
+    long_log(alice, bob)
     other_version(lab)
     pid = alice.engine()
     shutil.rmtree(alice.state, ignore_errors=True)
