@@ -5,7 +5,7 @@ after kill -9."""
 import glob
 import os
 
-from clientlib import Lab, check, make_file, run, wait_for
+from clientlib import Lab, check, connect, make_file, run, wait_for
 
 SIZE = 2 * 1024 * 1024
 
@@ -38,6 +38,10 @@ def without_tracker(lab, client):
     answer = client.ask('search bass')
     check(answer['ok'] and len(answer['result']) == 1 and
           'old_list' in answer['warnings'], 'what is known is found, with a warning')
+    with connect(client.state) as line:
+        line.sendall(b'1 NEWS\0')
+        next(text for text in line.makefile('rb') if b'1 reply' in text)
+    check('warnings' not in client.ask('list'), 'which goes only to who asked')
     client.stop()
     client.start()
     client.refused('news', 'no_tracker')  # "nothing" would be a guess

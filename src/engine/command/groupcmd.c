@@ -117,7 +117,8 @@ static void decide(struct errand *e, const struct roster_member *whom,
 static void tell_taken_out(struct errand *e)
 {
     if (e->round > 0) {
-        core_warn(e->core, "invitations_ended", group_name(e->group),
+        core_warn(e->core, e->command->request, "invitations_ended",
+                  group_name(e->group),
                   ngettext("Taking %s out ends %u open invitation.",
                            "Taking %s out ends %u open invitations.", e->round),
                   e->person.name, e->round);

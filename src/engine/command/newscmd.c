@@ -368,7 +368,7 @@ static void on_listed(void *arg, int code, const char *text,
                (a->command->group == NULL ||
                 group_find(a->core, a->command->group) != NULL)) {
         core_warn(
-            a->core, "old_list", NULL, "%s",
+            a->core, a->command->request, "old_list", NULL, "%s",
             _("No tracker answers; only files that were known before count"));
         answer(a->core, a->command);
     } else if (a->err.code != 0) {

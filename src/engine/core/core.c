@@ -188,7 +188,7 @@ void core_warn_if_old(struct core *c, uint64_t request, enum rows_kind kind)
          kind == ROWS_REQUESTS || kind == ROWS_NEWS || kind == ROWS_FOUND) &&
         request != 0 && c->session != NULL && !core_is_of_screen(c, request) &&
         session_trouble(c->session, &e) == P2P_ENOMAJORITY) {
-        core_warn(c, "old_list", NULL, "%s", e.text);
+        core_warn(c, request, "old_list", NULL, "%s", e.text);
     }
 }
 
@@ -233,8 +233,8 @@ void core_notice(struct core *c, enum notice_level level, const char *group,
     core_post(c, e);
 }
 
-void core_warn(struct core *c, const char *word, const char *group,
-               const char *format, ...)
+void core_warn(struct core *c, uint64_t request, const char *word,
+               const char *group, const char *format, ...)
 {
     struct event *e;
     va_list args;
@@ -242,6 +242,7 @@ void core_warn(struct core *c, const char *word, const char *group,
     va_start(args, format);
     e = notice_new(NOTICE_WARNING, group, format, args);
     va_end(args);
+    e->request = request;
     e->warning = mem_strdup(word);
     core_post(c, e);
 }

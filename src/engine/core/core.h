@@ -189,9 +189,11 @@ void core_notice(struct core *c, enum notice_level level, const char *group,
 
 /* A warning that scripts know by `word`: two_histories, other_tracker,
  * weak_password, one_owner, old_list. They get it with the next answer, so it
- * is posted before the one it belongs to. `group` may be NULL. */
-void core_warn(struct core *c, const char *word, const char *group,
-               const char *format, ...) __attribute__((format(printf, 4, 5)));
+ * is posted before the one it belongs to. Only who made `request` gets it; 0:
+ * everybody. `group` may be NULL. */
+void core_warn(struct core *c, uint64_t request, const char *word,
+               const char *group, const char *format, ...)
+    __attribute__((format(printf, 5, 6)));
 
 /* Before an answer with such rows: how old it is, if the trackers have no
  * majority. A screen has that in its status line all the time. */

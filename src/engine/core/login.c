@@ -30,6 +30,7 @@ struct login {
     struct login *later;
     struct core *core;
     const login_step *step; /* the next one */
+    uint64_t request;
     login_cb cb;
     login_unlock_cb unlock_cb;
     void *arg;
@@ -664,7 +665,7 @@ static void warn_if_weak(struct login *l)
         count += ((unsigned char)*at & 0xc0) != 0x80;
     }
     if (count < LOGIN_PASSWORD_GOOD) {
-        core_warn(l->core, "weak_password", NULL,
+        core_warn(l->core, l->request, "weak_password", NULL,
                   _("Your password has %u characters. Whoever runs %s could "
                     "guess it, and then read your files. Take five made-up "
                     "words, or 15 characters."),
@@ -774,6 +775,7 @@ static struct login *login_new(const struct command *command, const char *fresh,
     l->user = mem_strdup(command->user);
     l->password = mem_strdup(command->secret);
     l->fresh = mem_strdup(fresh);
+    l->request = command->request;
     l->bits = command->number;
     l->cb = cb;
     l->arg = arg;

@@ -169,7 +169,7 @@ static void tell_outdated(struct core *c, int64_t since)
     struct moment when = moment_of(since, clock_wall());
 
     core_warn(
-        c, "password_changed", NULL,
+        c, 0, "password_changed", NULL,
         _("Your password was changed on %s at %s. Log in with the new one."),
         when.day, when.hour);
 }

@@ -146,7 +146,7 @@ void groupnews_changed(struct core *c, const char *group,
     /* It is asked when it can be answered: after the first friend came. */
     if (r->past_count == 2 && me->role == ROSTER_OWNER &&
         h->entries[r->count - 1]->act == ENTRY_ADD) {
-        core_warn(c, "one_owner", group,
+        core_warn(c, 0, "one_owner", group,
                   _("You are the only owner of %s. If you lose your password, "
                     "nobody can choose admins or delete the group any more."),
                   group);
@@ -232,7 +232,7 @@ void groupnews_parted(struct core *c, const char *group, const char *who,
                                     who)
                        : mem_strdup(_("You stay with the people you know."));
 
-    core_warn(c, "two_histories", group, "%s %s %s", text,
+    core_warn(c, 0, "two_histories", group, "%s %s %s", text,
               _("A tracker restored from an old backup looks like this, and so "
                 "does a break-in."),
               effect);
