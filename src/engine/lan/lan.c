@@ -417,7 +417,8 @@ static bool seek(void *arg, const struct group *g)
 {
     struct lan *l = arg;
 
-    if (timer_is_running(l->look)) {
+    /* Not while there may be talks: a look can end the one that led here. */
+    if (!lan_is_on(l) && timer_is_running(l->look)) {
         timer_stop(l->look);
         on_look(l);
     }
