@@ -75,7 +75,7 @@ def headless_owner(lab, alice, bob):
           'the socket is private, at a path of %d bytes' % len(alice.state))
     bob.do('join_group club')
     check(alice.run('-c', 'accept_request club bob', '-c', 'exit')[0] == 0 and
-          len(bob.do('list_files club')) == 4 and alice.engine() == engine.pid,
+          len(bob.do('list_files club')) == 5 and alice.engine() == engine.pid,
           'who serves headless accepts by -c, and exit leaves it running')
     status, answer = alice.run('--headless')
     check(status == 1 and str(engine.pid) in answer['error']['message'],
@@ -225,6 +225,9 @@ def leaving_early(lab, bob):
                      b'2 DOWNLOAD_FILE group="club" name="d"\0' b'3 QUIT number=1\0')
     check(wait_for(lambda: glob.glob(lab.path('*here', 'd')), 'the file') ==
           [lab.path('here', 'd')], 'a download keeps the directory of who has left')
+    bob.run('--config', lab.path('edited'), '-c', 'set download.dir ' + lab.path('new'),
+            '-c', 'download_file club e')
+    check(os.path.exists(lab.path('new', 'e')), 'one that is set counts at once')
     end(host)
 
 
@@ -275,7 +278,7 @@ def autostart(lab, alice):
 def story(lab):
     first, second = lab.member('alice', 'club'), lab.client('bob')
     second.do('create_user bob')
-    for name in 'abcd':
+    for name in 'abcde':
         first.do('upload_file %s club' % make_file(lab.path(name), 100000, name))
     first.stop()
     alice, bob = Profile(lab, lab.path('long' * 50)), Profile(lab, second.state)

@@ -94,37 +94,20 @@ void frontcmd_detach(struct core *c, const struct command *command)
     watch_count(c);
 }
 
-static void set_log(struct core *c, const char *value)
-{
-    (void)c;
-    log_set_level(strcmp(value, "more") == 0 ? LOG_LEVEL_INFO : LOG_LEVEL_WARN);
-}
-
-static void set_units(struct core *c, const char *value)
-{
-    (void)c;
-    units_use_decimal(strcmp(value, "decimal") == 0);
-}
-
-/* Those that have their effect in an engine that runs. */
-static const struct {
-    const char *key;
-    void (*set)(struct core *c, const char *value);
-} settings[] = {
-    {"log.level", set_log},
-    {"look.units", set_units},
-};
-
 void frontcmd_setting(struct core *c, const struct command *command)
 {
-    if (command->name != NULL && command->text != NULL) {
-        limits_setting(c->limits, command->name, command->text);
-    }
-    for (size_t i = 0; i < sizeof settings / sizeof settings[0]; i++) {
-        if (command->text != NULL &&
-            text_equal(command->name, settings[i].key)) {
-            settings[i].set(c, command->text);
-        }
+    const char *key = command->name, *value = command->text;
+
+    if (text_equal(key, "download.dir")) {
+        mem_set_string(&core_meet_front(c, command->request)->download_dir,
+                       command->path);
+    } else if (text_equal(key, "log.level")) {
+        log_set_level(text_equal(value, "more") ? LOG_LEVEL_INFO
+                                                : LOG_LEVEL_WARN);
+    } else if (text_equal(key, "look.units")) {
+        units_use_decimal(text_equal(value, "decimal"));
+    } else if (key != NULL && value != NULL) {
+        limits_setting(c->limits, key, value);
     }
     core_reply(c, command->request, 0, NULL);
 }

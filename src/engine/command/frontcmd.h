@@ -13,7 +13,8 @@ struct core;
 void frontcmd_attach(struct core *c, const struct command *command);
 void frontcmd_detach(struct core *c, const struct command *command);
 
-/* Keys that mean nothing to the engine are passed over. */
+/* Keys that mean nothing to the engine are passed over. The directory for
+ * downloads comes as `path`, and is that front end's own. */
 void frontcmd_setting(struct core *c, const struct command *command);
 
 #endif /* P2P_ENGINE_FRONTCMD_H */

@@ -379,7 +379,7 @@ static void look_at_disk(struct core *c)
     c->disk_ms = loop_now_ms(c->loop);
     l = mem_calloc(1, sizeof *l);
     l->core = c;
-    l->path = mem_strdup(c->download_dir);
+    l->path = mem_strdup(core_download_dir(c, first_screen(c)->watch));
     job.arg = l;
     disk_submit(c->port, &job);
 }
