@@ -243,6 +243,13 @@ try:
         alice.call("group.members", group="films")["members"]), "how many")
     check(abs(last_seen() - time.time()) < 60, "last seen")
 
+    # Who enters one group has not come online in the others.
+    alice.create("aside")
+    alice.notice("group.presence", group="aside")
+    alice.call("server.ping")
+    check(("group.presence", "films") not in
+          [(n[0], n[1].get("group")) for n in alice.notices], "no news")
+
     # Roles and hand-over.
     def refused_act(member, key, *act):
         return member.refused_write(

@@ -282,6 +282,19 @@ static json_t *entry_json(const struct mutation *c, int64_t number)
                      found.signature);
 }
 
+static void note_presence(struct notify *n, const struct record_member *m)
+{
+    struct presence *p = map_get_text(n->changed, m->group_id);
+
+    if (p == NULL) {
+        p = mem_calloc(1, sizeof(*p));
+        memcpy(p->group_id, m->group_id, sizeof(p->group_id));
+        p->users = map_new();
+        map_put_text(n->changed, p->group_id, p);
+    }
+    free(map_put_text(p->users, m->user_id, mem_strdup(m->user_id)));
+}
+
 /* Who is no member any more gets the entry that says so, and no later one. */
 static void on_member(struct notify *n, const struct mutation *c,
                       const struct record_group *g, const struct effect *f)
@@ -295,7 +308,7 @@ static void on_member(struct notify *n, const struct mutation *c,
             entry_json(c, (int64_t)roster_left(g->roster, m->user_id) - 1));
     } else if (f->previous == NULL &&
                sessions_of_user(n->sessions, m->user_id) != NULL) {
-        notify_presence(n, m->user_id);
+        note_presence(n, m); /* his other groups have no news */
     }
 }
 
@@ -483,15 +496,7 @@ void notify_presence(struct notify *n, const char *user_id)
 
     while ((
         m = registry_user_next(n->registry, user_id, RECORD_MEMBER, &cursor))) {
-        struct presence *p = map_get_text(n->changed, m->group_id);
-
-        if (p == NULL) {
-            p = mem_calloc(1, sizeof(*p));
-            memcpy(p->group_id, m->group_id, sizeof(p->group_id));
-            p->users = map_new();
-            map_put_text(n->changed, p->group_id, p);
-        }
-        free(map_put_text(p->users, user_id, mem_strdup(user_id)));
+        note_presence(n, m);
     }
 }
 
