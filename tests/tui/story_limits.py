@@ -40,7 +40,7 @@ def the_rest(alice, bob):
     alice.keys('+')
     alice.wait('film has priority 2')
     alice.keys('W')
-    alice.wait('t your limit of 1.0 MiB/s for all', 'OK')
+    alice.wait('│ At your limit of 1.0 MiB/s for all', 'OK')
     alice.leave_dialog('OK')
     bob.do('pause')
     alice.keys('t', 'h')

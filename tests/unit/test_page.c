@@ -195,6 +195,8 @@ static void page_invite_replaces_its_line(void **state)
     assert_int_equal(sent(COMMAND_INVITE)->number, 3);
     assert_int_equal(taken->seconds, 6 * 86400);
     assert_string_equal(taken->text, "reader");
+    page_set(page_of(ui_dialog(screen_ui(s.screen))), "uses", "3");
+    assert_true(stage_shows(&s, "friends."));
     pages_press(&s, "n");
     assert_null(stage_take(&s, COMMAND_UNINVITE));
 }

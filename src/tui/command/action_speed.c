@@ -6,6 +6,7 @@
 #include "tui/form/form.h"
 #include "tui/form/limitline.h"
 #include "tui/ui/ui.h"
+#include "tui/ui/wording.h"
 #include "tui/view/views.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -50,8 +51,11 @@ static void prefer(struct ui *ui, const struct command *step)
 static void show_why(struct ui *ui, struct ui_request *r, struct event *e)
 {
     const char *reason = rows_value(&e->rows, "reason");
+    char text[WORDING_SENTENCE];
 
-    form_message(ui, r->name, reason != NULL ? reason : "");
+    form_message(
+        ui, r->name,
+        wording_sentence(reason != NULL ? reason : "", text, sizeof text));
 }
 
 /* clang-format off */

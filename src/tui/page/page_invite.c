@@ -191,7 +191,11 @@ static const struct page_line invite_lines[] = {
     {.kind = PAGE_DONE,
      N_("Copied, if the terminal allows it; else press l. Paste it into a "
         "message to one friend."),
-     .when = "line !uncopied"},
+     .when = "line !uncopied !several"},
+    {.kind = PAGE_DONE,
+     N_("Copied, if the terminal allows it; else press l. Paste it into a "
+        "message to your friends."),
+     .when = "line !uncopied several"},
     {.kind = PAGE_TEXT,
      N_("This terminal cannot copy. Press l, select the line, and send it "
         "where you usually write to each other."),
@@ -251,6 +255,7 @@ static void describe(struct page *p)
                                : ui_wall(p->ui) + page_number(p, "seconds")));
     page_set(p, "may",
              is_for_readers(p) ? _("only load") : _("load and share"));
+    page_set_flag(p, "several", uses > 1);
     page_set_flag(p, "uncopied", p->ui->cannot_copy);
 }
 
