@@ -160,8 +160,8 @@ static void on_sent(void *arg, size_t bytes)
 {
     struct peer *p = arg;
 
-    (void)bytes;
     p->said_ms = loop_now_ms(p->loop);
+    p->ops->on_sent(p->arg, p, bytes);
 }
 
 static const struct upload_ops upload_calls = {

@@ -80,6 +80,7 @@ struct peer_ops {
                       uint32_t count);
     void (*on_unreadable)(void *arg, struct peer *p, uint32_t piece, int code,
                           const char *why);
+    void (*on_sent)(void *arg, struct peer *p, size_t bytes); /* of blocks */
     void (*on_turn)(void *arg, struct peer *p); /* all that came was handled */
     void (*on_closed)(void *arg, struct peer *p, int code, const char *why);
 };

@@ -212,8 +212,7 @@ static void note_block(struct swarm *s, struct member *m, uint32_t bytes)
 {
     int64_t now = loop_now_ms(s->loop);
 
-    m->down.total += bytes;
-    s->down.total += bytes;
+    swarm_count(m, SPEED_DOWN, bytes);
     throttle_came(m, bytes);
     pace_came(&m->pace, bytes, round_trip_ms(m, now), now);
     s->others_changed += m->is_slow || m->is_snubbed;

@@ -80,7 +80,6 @@ void member_end(struct swarm *s, struct member *m, bool failed)
 
     if (u != NULL) {
         tally_member(s, m, true);
-        s->up_before += upload_total(u);
         s->served -= !upload_is_choked(u);
     }
     s->members[m->slot] = NULL;
@@ -533,6 +532,12 @@ static void on_hashes(void *arg, struct peer *p,
     fetch_hashes(m->swarm, m, r, data, count);
 }
 
+static void on_sent(void *arg, struct peer *p, size_t bytes)
+{
+    (void)p;
+    swarm_count(arg, SPEED_UP, bytes);
+}
+
 static void on_turn(void *arg, struct peer *p)
 {
     struct member *m = arg;
@@ -585,6 +590,7 @@ static const struct peer_ops peer_calls = {
     .on_reject = on_reject,
     .on_hashes = on_hashes,
     .on_unreadable = on_unreadable,
+    .on_sent = on_sent,
     .on_turn = on_turn,
     .on_closed = on_closed,
 };

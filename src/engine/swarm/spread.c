@@ -111,7 +111,8 @@ void spread_suggest(struct swarm *s, struct member *m)
      * pieces before it hears from us. But not more than what it gets in a
      * second: the last pieces would wait for it while our line is idle. */
     ahead = upload_asked(u) / SPREAD_SHARE;
-    if (m->up.age > 0 && (double)ahead > m->up.per_second / PICKER_BLOCK) {
+    if (m->up.per_second > 0 &&
+        (double)ahead > m->up.per_second / PICKER_BLOCK) {
         ahead = (uint64_t)(m->up.per_second / PICKER_BLOCK);
     }
     wanted = SPREAD_AHEAD + (ahead + upload_waiting(u)) / blocks;

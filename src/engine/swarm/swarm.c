@@ -286,35 +286,19 @@ static void become_serving(struct swarm *s)
 
 /* ---- Time -------------------------------------------------------------- */
 
-/* The mean since the beginning, then one that forgets. */
-static void sample(struct rate *r, double seconds)
+static void sample(struct rate *r, int64_t now_ms)
 {
-    double now = (double)(r->total - r->sampled) / seconds;
-    double weight;
-
-    r->still = r->total > r->sampled ? 0 : r->still + seconds;
-    r->sampled = r->total;
-    r->age += seconds;
-    weight = seconds / r->age > 0.4 ? seconds / r->age : 0.4;
-    r->per_second += weight * (now - r->per_second);
-    if (r->per_second < 1 || r->still * 1000 >= RATE_STILL_MS) {
-        r->per_second = 0;
-        r->age = 0;
-    }
+    r->per_second = (double)speedometer_read(&r->speed, now_ms);
 }
 
 static bool sample_all(struct swarm *s, int64_t now_ms)
 {
-    double seconds = (double)(now_ms - s->sampled_ms) / 1000.0;
-    bool moves = false;
+    bool moves = speedometer_moves(&s->down.speed, now_ms) ||
+                 speedometer_moves(&s->up.speed, now_ms);
 
-    if (seconds < 0.2) {
-        return true; /* too short to mean anything */
-    }
     throttle_lap(s, s->sampled_ms, now_ms);
     stopwatch_lap(&s->disk_wait, s->sampled_ms, now_ms);
     s->sampled_ms = now_ms;
-    s->up.total = s->up_before;
     for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
         struct member *m = s->members[i];
         struct upload *u = m != NULL ? peer_upload(m->peer) : NULL;
@@ -322,19 +306,16 @@ static bool sample_all(struct swarm *s, int64_t now_ms)
         if (u == NULL) {
             continue;
         }
-        m->up.total = upload_total(u);
-        s->up.total += m->up.total;
-        sample(&m->down, seconds);
-        sample(&m->up, seconds);
+        sample(&m->down, now_ms);
+        sample(&m->up, now_ms);
         tally_member(s, m, false);
-        moves = moves || m->down.per_second > 0 || m->up.per_second > 0 ||
-                peer_requests(m->peer) > 0 || !upload_is_idle(u) ||
+        moves = moves || peer_requests(m->peer) > 0 || !upload_is_idle(u) ||
                 peer_we_want(m->peer) || heads_are_busy(s, m) ||
                 (peer_wants_us(m->peer) && upload_is_choked(u));
     }
-    sample(&s->down, seconds);
-    sample(&s->up, seconds);
-    return moves || s->down.per_second > 0 || s->up.per_second > 0;
+    sample(&s->down, now_ms);
+    sample(&s->up, now_ms);
+    return moves;
 }
 
 static int64_t next_tick(struct swarm *s, bool moves)

@@ -4,7 +4,7 @@
  * Calls go down: swarm (life), swarm_peers (whom the tracker names) and
  * swarm_view (numbers) > member (connections) > meet (who introduces whom) >
  * swarm_dial (whom to call) > fetch (what to ask whom) > room, busy, heads >
- * serve (whom we give something) > spread, throttle > this. The other way go
+ * choke (whom we give something) > spread, throttle > this. The other way go
  * the calls of struct swarm_above.
  */
 #ifndef P2P_ENGINE_SWARM_PARTS_H
@@ -19,6 +19,7 @@
 #include "engine/peer/peer.h"
 #include "engine/policy/origin.h"
 #include "engine/policy/pace.h"
+#include "engine/policy/speedometer.h"
 #include "engine/policy/valve.h"
 #include "engine/swarm/intake.h"
 #include "engine/swarm/peercache.h"
@@ -58,8 +59,6 @@ enum {
     SWARM_PARKED_MS = 5000,     /* between looks at a full disk */
     SWARM_HELD_MS = 10000,      /* nobody has what is missing: call more */
     SWARM_HUNGRY_MS = 30000,    /* between calls for more addresses */
-    RATE_STILL_MS = 3000,       /* without a byte: the rate is 0 */
-    RATE_FIRST_MS = 50,         /* then a first rate can be told */
     SWARM_NAME = 65,            /* bytes of a user's name or id with NUL */
     ASK_AT_ONCE = 16,           /* requests: one run, when a peer has many */
     LEAF_WAIT_MS = 10000,       /* then a piece goes on without leaves */
@@ -78,11 +77,11 @@ enum {
     MEET_NAMES_PER_MINUTE = 5,
 };
 
-/* Speed of one direction, from samples. */
+/* What moves in one direction. */
 struct rate {
-    uint64_t total, sampled; /* bytes; up to the last sample */
-    double per_second;
-    double age, still; /* seconds since it began, and since the last byte */
+    uint64_t total; /* bytes */
+    struct speedometer speed;
+    double per_second;            /* at the last tick */
     uint64_t told, told_rate;     /* by the last tally */
     uint32_t history[ROWS_RATES]; /* up to then, newest last */
 };
@@ -237,7 +236,6 @@ struct swarm {
     struct map *party_by_id; /* user id -> index + 1 */
     struct map *refused;     /* user name -> second it may come back */
     struct rate up;
-    uint64_t up_before; /* total of closed members */
 
     /* meet.c */
     struct peercache cache; /* of a swarm that loads */
@@ -252,16 +250,15 @@ struct swarm {
     int64_t hungry_ms;
     int64_t held_ms; /* somebody had what was missing, or it began */
 
-    /* spread.c and busy.c */
+    /* spread.c, choke.c and busy.c */
     struct bitfield *spread; /* pieces that left, or will; or NULL */
     struct bitfield *seen;   /* pieces that takers have; or NULL */
     double spread_ms;        /* from a suggestion until its taker has it */
-    /* serve */
-    uint32_t served;    /* takers, now */
-    bool is_crowded;    /* others wait */
-    double line;        /* bytes per second that it carries, about */
-    int64_t counted_ms; /* and when that was measured */
-    double best_up;     /* bytes per second, of lately */
+    uint32_t served;         /* takers, now */
+    bool is_crowded;         /* others wait */
+    double line;             /* bytes per second that it carries, about */
+    int64_t counted_ms;      /* and when that was measured */
+    double best_up;          /* bytes per second, of lately */
 
     /* fetch.c; picker and intake are NULL when it is complete. */
     struct picker *picker;
@@ -290,6 +287,9 @@ struct swarm {
     struct look *look; /* at the free space, under way */
     struct timer *park_timer;
 };
+
+/* Bytes of the item came from `m`, or went to it. */
+void swarm_count(struct member *m, enum speed_direction d, uint64_t bytes);
 
 /* Make the tick run soon: something began to move. */
 void swarm_wake_tick(struct swarm *s);

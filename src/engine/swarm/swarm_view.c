@@ -104,24 +104,16 @@ static void find_cause(const struct swarm *s, struct swarm_stats *out)
     }
 }
 
-/* Bytes per second. Before the first sample it is what came since the last
- * look, so that a short transfer has a rate too. */
-static uint64_t rate_now(const struct swarm *s, const struct rate *r,
-                         uint64_t total)
+static uint64_t rate_now(const struct swarm *s, const struct rate *r)
 {
-    int64_t ms = loop_now_ms(s->loop) - s->sampled_ms;
-
-    if (r->per_second > 0 || ms < RATE_FIRST_MS || total <= r->sampled) {
-        return (uint64_t)r->per_second;
-    }
-    return (total - r->sampled) * 1000 / (uint64_t)ms;
+    return speedometer_read(&r->speed, loop_now_ms(s->loop));
 }
 
 /* Also between two requests, and before a first rate is known: who takes does
  * not come and go on the screen. */
 static bool is_given(const struct member *m, const struct upload *u)
 {
-    return m->up.per_second >= 1 || upload_total(u) > m->up.sampled ||
+    return speedometer_moves(&m->up.speed, loop_now_ms(m->swarm->loop)) ||
            !upload_is_idle(u);
 }
 
@@ -164,9 +156,9 @@ const char *swarm_next_unreached(const struct swarm *s, size_t *cursor)
 void swarm_get_stats(const struct swarm *s, struct swarm_stats *out)
 {
     memset(out, 0, sizeof *out);
-    out->rate_down = rate_now(s, &s->down, s->down.total);
+    out->rate_down = rate_now(s, &s->down);
     out->total_down = s->down.total;
-    out->total_up = s->up_before;
+    out->total_up = s->up.total;
     out->wasted = s->wasted;
     out->bad_blocks = s->bad_blocks;
     out->unrecorded = s->intake == NULL ? 0 : intake_unrecorded(s->intake);
@@ -177,10 +169,9 @@ void swarm_get_stats(const struct swarm *s, struct swarm_stats *out)
             out->peers++;
             out->takers += is_given(m, peer_upload(m->peer));
             out->seeders += bitfield_is_full(peer_have(m->peer));
-            out->total_up += upload_total(peer_upload(m->peer));
         }
     }
-    out->rate_up = rate_now(s, &s->up, out->total_up);
+    out->rate_up = rate_now(s, &s->up);
     out->dialing = (uint32_t)book_count_state(s->book, BOOK_DIALING);
     out->known = (uint32_t)book_count(s->book);
     find_cause(s, out);
@@ -244,9 +235,9 @@ static void fill_row(const struct swarm *s, const struct member *m,
     row->client = mem_strdup(peer_extensions(m->peer)->client);
     row->reason = mem_strdup(reason);
     row->total_down = m->down.total;
-    row->total_up = upload_total(peer_upload(m->peer));
-    row->rate_down = rate_now(s, &m->down, row->total_down);
-    row->rate_up = rate_now(s, &m->up, row->total_up);
+    row->total_up = m->up.total;
+    row->rate_down = rate_now(s, &m->down);
+    row->rate_up = rate_now(s, &m->up);
     memcpy(row->rates_down, m->down.history, sizeof row->rates_down);
     memcpy(row->rates_up, m->up.history, sizeof row->rates_up);
     upload_fill_given(peer_upload(m->peer), row);
@@ -368,8 +359,8 @@ void swarm_get_takers(const struct swarm *s, struct rows *out)
         row->group = mem_strdup(membership_group(s->membership));
         row->name = mem_strdup(s->m->name);
         row->user = mem_strdup(s->parties[m->party].user);
-        row->total_up = upload_total(u);
-        row->rate_up = rate_now(s, &m->up, row->total_up);
+        row->total_up = m->up.total;
+        row->rate_up = rate_now(s, &m->up);
         row->pieces = bitfield_count(peer_have(m->peer));
         row->piece_count = s->m->piece_count;
     }

@@ -51,7 +51,7 @@ void tally_member(struct swarm *s, struct member *m, bool is_last)
     if (!was_moving && y.ms > 2 * SWARM_TICK_MS) {
         y.ms = SWARM_TICK_MS; /* the first byte woke the tick */
     }
-    y.total_up = m->up.total = upload_total(peer_upload(m->peer));
+    y.total_up = m->up.total;
     y.down = settle(&m->down, is_last, &y.faster_down);
     y.up = settle(&m->up, is_last, &y.faster_up);
     y.has_all = bitfield_is_full(peer_have(m->peer));
