@@ -1,11 +1,26 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""A file crosses a home router and a slow, lossy line."""
+"""A file crosses a home router and a slow, lossy line. A giver whose line is
+full says so, though all that it owes waits in its router."""
 import clientlib
 import netlab
-from clientlib import check, make_file, sha256
+from clientlib import check, make_file, sha256, wait_for
+from limitlib import M, begin, share
 
 SIZE = 1 << 20
+
+
+def jam(alice, alice_at, bob):
+    alice_at.cable(up=1000, loss=0, queue=1024)
+    # Unlike BBR, this one fills a router's queue.
+    alice_at.ip('route', 'replace', '11.78.0.0/24', 'dev', 'eth0', 'congctl', 'reno')
+    share(alice, 'big', 64 * M)
+    begin(bob, 'big')
+
+    def jammed():
+        return [row for row in bob.do('peers lab big') if (row['rtt_ms'] or 0) > 1200]
+    row, = wait_for(jammed, "the router's queue to fill")
+    check(row['load'] >= 25, 'a full line is a load of %d %%' % row['load'])
 
 
 def main():
@@ -22,6 +37,7 @@ def main():
             bob.do('download_file lab data')
             check(sha256(bob.home + '/data') == sha256(source),
                   'the file is there and the same')
+            jam(alice, alice_at, bob)
 
 
 clientlib.run(main)

@@ -937,6 +937,11 @@ size_t peer_queued(const struct peer *p)
     return p->conn != NULL ? conn_queued(p->conn) : 0;
 }
 
+size_t peer_unacked(const struct peer *p)
+{
+    return p->conn != NULL ? conn_unacked(p->conn) : 0;
+}
+
 int64_t peer_heard_ms(const struct peer *p)
 {
     int64_t shared = p->conn != NULL ? conn_shared_heard_ms(p->conn) : 0;

@@ -124,6 +124,7 @@ bool peer_we_want(const struct peer *p);
 uint32_t peer_rtt_us(const struct peer *p);
 struct upload *peer_upload(const struct peer *p); /* NULL before active */
 size_t peer_queued(const struct peer *p);         /* bytes not yet sent */
+size_t peer_unacked(const struct peer *p);        /* see conn_unacked() */
 int64_t peer_heard_ms(const struct peer *p);      /* for whatever item */
 bool peer_is_stranded(const struct peer *p);      /* see conn_is_stranded() */
 

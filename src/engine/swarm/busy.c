@@ -30,16 +30,24 @@ static bool is_news(const struct peermsg_load *now,
            (now->slots == 0) != (told->slots == 0);
 }
 
+/* On a full line most of it waits in the kernel, or in the router. What waits
+ * there for one who gets no blocks belongs to other items. */
+static uint64_t due_to(const struct member *m)
+{
+    return upload_waiting(peer_upload(m->peer)) * PICKER_BLOCK +
+           peer_queued(m->peer) +
+           (m->up.per_second > 0 ? peer_unacked(m->peer) : 0);
+}
+
 static struct peermsg_load measure(struct swarm *s)
 {
     struct peermsg_load l = {.slots = choke_free(s)};
 
     for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
         const struct member *m = s->members[i];
-        const struct upload *u = m != NULL ? peer_upload(m->peer) : NULL;
 
-        if (u != NULL) {
-            l.queue += upload_waiting(u) * PICKER_BLOCK + peer_queued(m->peer);
+        if (m != NULL && m->was_active) {
+            l.queue += due_to(m);
         }
     }
     s->best_up -= s->best_up / BUSY_FORGET;

@@ -210,12 +210,12 @@ static const char *peer_reason(const struct swarm *s, const struct member *m)
 }
 
 /* How busy it is: the time it needs for what all have asked of it, as it tells
- * itself. Full scale at two seconds. */
+ * itself. Full scale at two seconds. Who wants nothing is not told. */
 static int32_t load_of(const struct member *m)
 {
     double seconds;
 
-    if (m->load.rate == 0) {
+    if (m->load.rate == 0 || !peer_we_want(m->peer)) {
         return -1;
     }
     seconds = (double)m->load.queue / (double)m->load.rate;

@@ -231,6 +231,14 @@ static size_t at_carrier(const struct trunk_channel *c)
     return part < c->given ? part : c->given;
 }
 
+static size_t in_kernel(const struct trunk_channel *c)
+{
+    size_t queued = conn_queued(c->trunk->carrier);
+
+    return part_of(c, queued + conn_unacked(c->trunk->carrier)) -
+           part_of(c, queued);
+}
+
 static void begin_frame(struct trunk_channel *c, size_t length)
 {
     struct trunk *t = c->trunk;
@@ -494,8 +502,7 @@ static int64_t channel_measure(void *arg, enum conn_measure what)
     case CONN_QUEUED:
         return (int64_t)(c->waiting + at_carrier(c));
     case CONN_UNACKED:
-        return (int64_t)part_of(c, conn_unacked(t->carrier) +
-                                       conn_queued(t->carrier));
+        return (int64_t)in_kernel(c);
     case CONN_RTT_US:
         return conn_rtt_us(t->carrier);
     case CONN_STRANDED:
