@@ -1,10 +1,13 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """What is said of a transfer is what the line carries."""
+import struct
 import time
 
 from clientlib import Lab, check, connect, run, wait_for
+from data_plane_access import Door
 from limitlib import K, M, share
+from peerlib import HASH_REQUEST, HASHES, Pems, Torrent
 
 
 def start(client, name):
@@ -33,11 +36,32 @@ def below_the_limit(alice, bob):
           'while downloads begin it reads %dK of 300K at most' % (max(read) / K))
 
 
+def hashes_count(lab, alice, bob):
+    """Fifty bytes ask for 16 KiB of them."""
+    bob.do('pause')
+    bob.do('export_member lab ' + lab.path('pems'))
+    alice.do('export lab a ' + lab.path('a.torrent'))
+    door = Door(int(alice.do('whoami')['listen_port']), Pems(lab.path('pems')),
+                alice.transfer('a'))
+    asked = Torrent(lab.path('a.torrent')).root + struct.pack('>IIII', 2, 0, 512, 0)
+    begun = time.monotonic()
+    alice.do('limit up 256K')
+    peer = door.open()
+    peer.greet(door.info_hash)
+    for _ in range(18):
+        peer.put(HASH_REQUEST, asked)
+        while peer.next()[0] != HASHES:
+            pass
+    peer.close()
+    check(time.monotonic() - begun >= 1, 'hashes are no way around a limit')
+
+
 def main():
     with Lab() as lab:
         alice = lab.member('alice', 'lab')
         bob = lab.member('bob', 'lab', alice)
         below_the_limit(alice, bob)
+        hashes_count(lab, alice, bob)
 
 
 run(main)

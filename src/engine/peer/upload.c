@@ -417,20 +417,24 @@ static void start_run(struct upload *u, unsigned slot, unsigned most)
     }
 }
 
+static unsigned allowed(struct upload *u, unsigned blocks)
+{
+    return u->gate != NULL ? u->gate->allow(u->gate_arg, blocks) : blocks;
+}
+
+/* Hashes first, or blocks would leave them nothing of a speed limit. */
 void upload_pump(struct upload *u)
 {
+    start_hashes(u);
     for (unsigned i = 0; i < UPLOAD_RUNS; i++) {
         if (u->count > 0 && u->runs[i] == NULL) {
-            unsigned most = u->gate != NULL
-                                ? u->gate->allow(u->gate_arg, u->run_blocks)
-                                : u->run_blocks;
+            unsigned most = allowed(u, u->run_blocks);
 
             if (most > 0) {
                 start_run(u, i, most);
             }
         }
     }
-    start_hashes(u);
 }
 
 void upload_set_gate(struct upload *u, const struct upload_gate *gate,
@@ -590,8 +594,13 @@ static void start_hashes(struct upload *u)
 
         if (a.reject_ms > u->now_ms || conn_queued(u->conn) >= UPLOAD_BACKLOG ||
             (a.reject_ms == 0 &&
-             !ratelimit_take(&u->hash_limit, a.cost, u->now_ms))) {
+             (allowed(u, 1) == 0 ||
+              !ratelimit_take(&u->hash_limit, a.cost, u->now_ms)))) {
             return;
+        }
+        if (a.reject_ms == 0 && u->gate != NULL) {
+            u->gate->spend(u->gate_arg,
+                           (size_t)a.request.length * MANIFEST_HASH);
         }
         u->waiting_count--;
         memmove(u->waiting, u->waiting + 1, u->waiting_count * sizeof a);

@@ -2,8 +2,8 @@
 /* throttle: holds the swarms of one thread to the budget.
  *
  * What comes is limited where it is asked for, what goes where it is taken out
- * of the queue of requests: no message ever waits behind a limit. A timer runs
- * only for a swarm that waits for a portion.
+ * of the queue of requests: only blocks and hashes wait for a limit. A timer
+ * runs only for a swarm that waits for a portion.
  *
  * Priorities need no limit among downloads from one person, since those share a
  * line: the highest leads, and the others ask in step with what it gets.
