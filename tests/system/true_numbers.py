@@ -36,6 +36,24 @@ def below_the_limit(alice, bob):
           'while downloads begin it reads %dK of 300K at most' % (max(read) / K))
 
 
+def larger_giver(lab, alice, bob):
+    carol = lab.member('carol', 'lab', alice)
+    share(alice, 'd', 16 * M)
+    carol.do('download lab d')
+    bob.do('pause')
+    bob.do('limit down none')
+    bob.do('limit down 16K --user carol')
+    alice.do('limit up 256K')
+    start(bob, 'd')
+    wait_for(lambda: sum(row['total_down'] >= 32 * K
+                         for row in bob.do('peers lab d')) == 2, 'both to give')
+    check(wait_for(lambda: bob.do('why lab d')['cause'] == 'their_limit', 'the cause', 30),
+          'a limit for who gives next to nothing is not the cause')
+    alice.do('stop_share lab d')
+    check(wait_for(lambda: '16 KiB/s for carol' in bob.do('why lab d')['reason'], 'the other'),
+          'until nobody else gives')
+
+
 def hashes_count(lab, alice, bob):
     """Fifty bytes ask for 16 KiB of them."""
     bob.do('pause')
@@ -61,6 +79,7 @@ def main():
         alice = lab.member('alice', 'lab')
         bob = lab.member('bob', 'lab', alice)
         below_the_limit(alice, bob)
+        larger_giver(lab, alice, bob)
         hashes_count(lab, alice, bob)
 
 

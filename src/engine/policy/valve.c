@@ -50,7 +50,7 @@ static bool applies(const struct valve_account *a, const char *user)
 {
     const char *only = a->bucket->rule.user;
 
-    return only == NULL || user == NULL || strcmp(only, user) == 0;
+    return only == NULL || strcmp(only, user) == 0;
 }
 
 /* Even a portion that is due at once waits for valve_collect(): else the first

@@ -55,8 +55,7 @@ void valve_rest(struct valve *v);
 
 uint64_t valve_lowest(const struct valve *v, const char *user); /* or 0 */
 
-/* The account that waited longest in the last lap, or NULL. `user` NULL: any.
- */
+/* The account that waited longest in the last lap, or NULL. */
 void valve_lap(struct valve *v, int64_t begin_ms, int64_t now_ms);
 const struct valve_account *valve_tightest(const struct valve *v,
                                            const char *user);

@@ -41,23 +41,54 @@ static void rank_rule(struct swarm_stats *out, const struct budget_rule *r,
     }
 }
 
-/* Each giver counts by its part of what comes. */
-static void rank_givers(const struct swarm *s, struct swarm_stats *out)
+/* Each giver counts by its part of what comes; who is not asked, not at all. */
+static double weight_of(const struct member *m)
+{
+    return m != NULL && m->in_picker && peer_we_want(m->peer) &&
+                   !peer_chokes_us(m->peer)
+               ? m->down.per_second + 1
+               : 0;
+}
+
+/* A limit need not hold for all givers: it is for one, or spares the LAN. */
+static void rank_own_limits(const struct swarm *s, struct swarm_stats *out)
+{
+    const struct budget_rule *rule = NULL;
+    double all = 0, held = 0, most = 0;
+
+    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+        double weight = weight_of(s->members[i]);
+        const struct valve_account *a =
+            weight > 0 ? throttle_tightest(s->members[i], SPEED_DOWN) : NULL;
+
+        all += weight;
+        if (a == NULL) {
+            continue;
+        }
+        held += weight * a->wait.percent;
+        if (weight * a->wait.percent > most) {
+            most = weight * a->wait.percent;
+            rule = &a->bucket->rule;
+        }
+    }
+    if (rule != NULL) {
+        rank_rule(out, rule, (unsigned)(held / all));
+    }
+}
+
+static void rank_their_limits(const struct swarm *s, struct swarm_stats *out)
 {
     const struct member *most = NULL;
     double all = 0, held = 0;
 
     for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
         const struct member *m = s->members[i];
+        double weight = weight_of(m);
 
-        if (m == NULL || !m->in_picker || !peer_we_want(m->peer) ||
-            peer_chokes_us(m->peer)) {
-            continue;
-        }
-        all += m->down.per_second + 1;
-        if (m->load.limit > 0) {
-            held += (m->down.per_second + 1) * (double)m->load.held;
-            most = most == NULL || m->load.limit > most->load.limit ? m : most;
+        all += weight;
+        if (weight > 0 && m->load.limit > 0) {
+            held += weight * (double)m->load.held;
+            most = weight > weight_of(most) ? m : most;
         }
     }
     if (most != NULL &&
@@ -108,9 +139,6 @@ static void rank_silence(const struct swarm *s, struct swarm_stats *out)
 
 void bottleneck_find(const struct swarm *s, struct swarm_stats *out)
 {
-    const struct valve_account *a =
-        valve_tightest(&s->throttle.valves[SPEED_DOWN], NULL);
-
     if (s->state.now == SWARM_SERVING &&
         s->throttle.valves[SPEED_UP].count > 0) {
         rank_takers(s, out);
@@ -118,11 +146,9 @@ void bottleneck_find(const struct swarm *s, struct swarm_stats *out)
     if (s->state.now != SWARM_LOADING) {
         return;
     }
-    if (a != NULL) {
-        rank_rule(out, &a->bucket->rule, a->wait.percent);
-    }
+    rank_own_limits(s, out);
     (void)rank(out, SWARM_REASON_DISK_SLOW, s->disk_wait.percent);
     (void)rank(out, SWARM_REASON_PRIORITY, s->throttle.yielding.percent);
     rank_silence(s, out);
-    rank_givers(s, out);
+    rank_their_limits(s, out);
 }

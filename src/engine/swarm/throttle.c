@@ -48,6 +48,14 @@ static struct valve *valve_of(const struct member *m, enum speed_direction d)
     return v->count == 0 || m->throttle.is_exempt ? NULL : v;
 }
 
+const struct valve_account *throttle_tightest(const struct member *m,
+                                              enum speed_direction d)
+{
+    const struct valve *v = valve_of(m, d);
+
+    return v != NULL ? valve_tightest(v, user_of(m)) : NULL;
+}
+
 /* ---- Waiting ----------------------------------------------------------- */
 
 static void await_portion(struct swarm *s)
@@ -157,9 +165,7 @@ static void on_send(void *arg, size_t bytes)
 
 const struct budget_rule *throttle_holds_taker(const struct member *m)
 {
-    const struct valve *v = valve_of(m, SPEED_UP);
-    const struct valve_account *a =
-        v != NULL ? valve_tightest(v, user_of(m)) : NULL;
+    const struct valve_account *a = throttle_tightest(m, SPEED_UP);
 
     return a != NULL && m->throttle.held.percent >= STOPWATCH_MOSTLY
                ? &a->bucket->rule
@@ -193,9 +199,7 @@ static void wake_followers(struct throttle *t, struct throttle_lead *l)
 /* Else what it gets says nothing of what the others may have. */
 static bool waits_for_line(const struct member *m)
 {
-    const struct valve *v = valve_of(m, SPEED_DOWN);
-    const struct valve_account *a =
-        v != NULL ? valve_tightest(v, user_of(m)) : NULL;
+    const struct valve_account *a = throttle_tightest(m, SPEED_DOWN);
 
     return peer_requests(m->peer) > 0 &&
            (a == NULL || a->wait.percent < STOPWATCH_MOSTLY);

@@ -15,12 +15,15 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "util/speed.h"
+
 struct budget;
 struct budget_rule;
 struct loop;
 struct member;
 struct swarm;
 struct throttle;
+struct valve_account;
 
 /* Both while the loop does not run, or on its thread. */
 struct throttle *throttle_new(struct loop *l);
@@ -46,6 +49,10 @@ void throttle_came(struct member *m, uint64_t bytes);
 /* Each second while something moves, and when nothing does any more. */
 void throttle_lap(struct swarm *s, int64_t begin_ms, int64_t now_ms);
 void throttle_rest(struct swarm *s);
+
+/* Of the limits that hold for `m`, the one waited for longest; or NULL. */
+const struct valve_account *throttle_tightest(const struct member *m,
+                                              enum speed_direction d);
 
 /* The limit that kept `m` waiting in the last lap, or NULL. */
 const struct budget_rule *throttle_holds_taker(const struct member *m);

@@ -146,8 +146,7 @@ static void say_relayed(const struct swarm_cause *c, struct row_transfer *row)
     if (c->via[0] != '\0') {
         say(row, "relayed",
             _("it comes from %s through %s, at that relay's speed; an open "
-              "port at "
-              "one of your two routers makes it direct"),
+              "port at one of your two routers makes it direct"),
             c->user, c->via);
     } else {
         say(row, "relayed",
@@ -159,7 +158,7 @@ static void say_relayed(const struct swarm_cause *c, struct row_transfer *row)
 
 static void say_slow(const struct swarm_stats *s, struct row_transfer *row)
 {
-    char rate[UNITS_TEXT];
+    char rate[UNITS_TEXT], size[UNITS_TEXT];
 
     if (s->reason == SWARM_REASON_OWN_LIMIT) {
         say_own_limit(&s->cause, row);
@@ -170,7 +169,9 @@ static void say_slow(const struct swarm_stats *s, struct row_transfer *row)
     } else if (s->reason == SWARM_REASON_RELAYED) {
         say_relayed(&s->cause, row);
     } else if (s->reason == SWARM_REASON_SILENT) {
-        say(row, "silent", "%s: %s", s->cause.user, _("stopped sending"));
+        say(row, "silent",
+            _("%s stopped sending, and will be called anew for the missing %s"),
+            s->cause.user, missing(row, size));
     } else if (s->reason == SWARM_REASON_CHOKED) {
         say(row, "choked",
             _("everybody who has it serves others first (%u connected); it "
