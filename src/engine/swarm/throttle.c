@@ -196,12 +196,20 @@ static void wake_followers(struct throttle *t, struct throttle_lead *l)
     }
 }
 
+/* It gets all of a limit of the giver's, so nobody takes any of that from it.
+ * The highest priority gets nine tenths of one that is shared. */
+static bool fills_their_limit(const struct member *m)
+{
+    return m->load.limit > 0 &&
+           m->down.per_second > 0.93 * (double)m->load.limit;
+}
+
 /* Else what it gets says nothing of what the others may have. */
 static bool waits_for_line(const struct member *m)
 {
     const struct valve_account *a = throttle_tightest(m, SPEED_DOWN);
 
-    return peer_requests(m->peer) > 0 &&
+    return peer_requests(m->peer) > 0 && !fills_their_limit(m) &&
            (a == NULL || a->wait.percent < STOPWATCH_MOSTLY);
 }
 
