@@ -123,12 +123,51 @@ static void on_late(void *arg)
     }
 }
 
+static bool is_of(const struct relay_link *k, const char *asker)
+{
+    return strcmp(k->ticket.asker, asker) == 0;
+}
+
+static unsigned count_of(const struct relay_list *l, const char *asker)
+{
+    const struct relay_link *k;
+    unsigned count = 0;
+
+    TAILQ_FOREACH(k, &l->links, next)
+    {
+        count += is_of(k, asker);
+    }
+    return count;
+}
+
+/* The oldest link of who has most, if that is two more than `asker` has. */
+static struct relay_link *find_greedy(const struct relay_list *l,
+                                      const char *asker)
+{
+    struct relay_link *k, *found = NULL;
+    unsigned most = count_of(l, asker) + 1;
+
+    TAILQ_FOREACH(k, &l->links, next)
+    {
+        unsigned count = count_of(l, k->ticket.asker);
+
+        if (count > most) {
+            most = count;
+            found = k;
+        }
+    }
+    return found;
+}
+
 static struct relay_link *link_new(struct relay *r, struct relay_list *list)
 {
     struct relay_link *k = mem_calloc(1, sizeof *k);
 
     if (list->count == RELAY_WAITING) {
-        link_free(TAILQ_FIRST(&list->links));
+        struct relay_link *greedy =
+            list == &r->expected ? find_greedy(list, "") : NULL;
+
+        link_free(greedy != NULL ? greedy : TAILQ_FIRST(&list->links));
     }
     k->relay = r;
     k->ends[0] = k->ends[1] = (struct relay_end){.link = k, .fd = -1};
@@ -188,13 +227,46 @@ static int64_t wait_ms(struct relay *r)
     return ratelimit_wait_ms(&r->budget, 1, loop_now_ms(r->loop));
 }
 
+static void line_up(struct relay_end *e)
+{
+    e->is_in_line = true;
+    TAILQ_INSERT_TAIL(&e->link->relay->line, e, in_line);
+}
+
+/* More links get nobody more turns: his others go to the end of the line. */
+static void send_back(const struct relay_link *served)
+{
+    struct relay *r = served->relay;
+    struct relay_end *e = TAILQ_FIRST(&r->line), *next, *first = NULL;
+
+    for (; e != NULL && e != first; e = next) {
+        next = TAILQ_NEXT(e, in_line);
+        if (e->link != served && is_of(e->link, served->ticket.asker)) {
+            TAILQ_REMOVE(&r->line, e, in_line);
+            line_up(e);
+            first = first != NULL ? first : e;
+        }
+    }
+}
+
+/* While others wait, who has used a whole portion lines up again at once: it
+ * would miss the turns that a late loop makes up for. */
 static void serve(struct relay_end *e)
 {
-    if (carry(e)) {
-        watch_ends(e->link);
-    } else {
+    struct relay *r = e->link->relay;
+    uint64_t before = r->bytes;
+
+    if (!carry(e)) {
         link_free(e->link);
+        return;
     }
+    if (r->bytes > before && !TAILQ_EMPTY(&r->line)) {
+        send_back(e->link);
+        if (e->credit == 0) {
+            line_up(e);
+        }
+    }
+    watch_ends(e->link);
 }
 
 static void on_turn(void *arg)
@@ -229,8 +301,7 @@ static void on_end(void *arg, int events)
             serve(e);
             return;
         }
-        e->is_in_line = true;
-        TAILQ_INSERT_TAIL(&r->line, e, in_line);
+        line_up(e);
         timer_start(r->turn, wait_ms(r));
     }
     watch_ends(e->link);
@@ -238,38 +309,46 @@ static void on_end(void *arg, int events)
 
 /* ---- Joining ------------------------------------------------------------ */
 
-/* Have fewer than `most` links, of one pair or (NULL) of all. Only one that
- * rests gives way. */
-static bool make_room(struct relay *r, const char *pair, unsigned most)
+/* Have fewer than `most` links, of the pair of `t` or of all. One that rests
+ * gives way, else one of who has more than his share. */
+static bool make_room(struct relay *r, const struct relay_ticket *t,
+                      bool of_all, unsigned most)
 {
-    struct relay_link *k, *resting = NULL;
+    struct relay_link *k, *spare = NULL;
     unsigned count = 0;
 
     TAILQ_FOREACH(k, &r->joined.links, next)
     {
-        if (pair == NULL || strcmp(k->ticket.pair, pair) == 0) {
+        if (of_all ||
+            (is_of(k, t->asker) && strcmp(k->ticket.giver, t->giver) == 0)) {
             count++;
-            resting = silence_ms(k) >= RELAY_RESTING_MS ? k : resting;
+            spare = silence_ms(k) >= RELAY_RESTING_MS ? k : spare;
         }
     }
-    if (count >= most && resting != NULL) {
-        link_free(resting);
-        count--;
+    if (count < most) {
+        return true;
     }
-    return count < most;
+    if (spare == NULL && of_all) {
+        spare = find_greedy(&r->joined, t->asker);
+    }
+    if (spare == NULL) {
+        return false;
+    }
+    link_free(spare);
+    return true;
 }
 
 static void join(struct relay_link *k)
 {
     struct relay *r = k->relay;
-    bool ok = make_room(r, k->ticket.pair, RELAY_OF_PAIR) &&
-              make_room(r, NULL, r->links_max);
+    bool ok = make_room(r, &k->ticket, false, RELAY_OF_PAIR) &&
+              make_room(r, &k->ticket, true, r->links_max);
 
     for (struct relay_end *e = k->ends; ok && e < k->ends + 2; e++) {
         ok = watch_new(r->loop, e->fd, on_end, e, &e->watch) == 0;
     }
     log_trace("reach", "relay %s %s", ok ? "joins" : "has no room for",
-              k->ticket.pair);
+              k->ticket.asker);
     if (!ok) {
         link_free(k);
         return;
@@ -367,7 +446,7 @@ static void clear(struct relay_list *l, relay_keeps_cb keeps, void *arg)
 
     for (; k != NULL; k = next) {
         next = TAILQ_NEXT(k, next);
-        if (keeps == NULL || !keeps(arg, k->ticket.pair)) {
+        if (keeps == NULL || !keeps(arg, &k->ticket)) {
             link_free(k);
         }
     }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT */
 /* relay: joins two connections that came with the same ticket, and carries
- * their bytes, within one rate for all and in equal turns. The two speak TLS
- * with each other, so it can delay and cut, but neither read nor change. It
- * never calls anybody.
+ * their bytes, within one rate for all, in equal turns for those who asked. The
+ * two speak TLS with each other, so it can delay and cut, but neither read nor
+ * change. It never calls anybody.
  */
 #ifndef P2P_NET_RELAY_H
 #define P2P_NET_RELAY_H
@@ -18,16 +18,16 @@ struct relay;
 enum {
     RELAY_OF_PAIR = 2,        /* links from one user to another */
     RELAY_WAITING = 64,       /* tickets, and connections that came before
-                                 theirs; the oldest makes room */
+                                 theirs; the oldest of who has most makes room */
     RELAY_SILENT_MS = 150000, /* ends a link; */
     RELAY_RESTING_MS = 10000, /* after this it gives way to a new one */
-    RELAY_PAIR = 80,
+    RELAY_ID = 33,
 };
 
 struct relay_ticket {
     char ticket[OPENING_TOKEN];
     char proofs[2][OPENING_TOKEN]; /* that the two ends must show */
-    char pair[RELAY_PAIR];         /* names the two users */
+    char group[RELAY_ID], asker[RELAY_ID], giver[RELAY_ID];
 };
 
 struct relay_stats {
@@ -50,8 +50,8 @@ struct relay_stats relay_stats(const struct relay *r);
 void relay_expect(struct relay *r, const struct relay_ticket *t);
 void relay_take(struct relay *r, int fd, const struct opening *o);
 
-/* End the links and tickets of all other pairs. */
-typedef bool (*relay_keeps_cb)(void *arg, const char *pair);
+/* End all other links and tickets. */
+typedef bool (*relay_keeps_cb)(void *arg, const struct relay_ticket *t);
 void relay_keep_only(struct relay *r, relay_keeps_cb keeps, void *arg);
 
 #endif /* P2P_NET_RELAY_H */

@@ -27,6 +27,7 @@
 #include "tracker/online/swarmdb.h"
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc.h"
+#include "tracker/rpc/rpc_reach.h"
 #include "tracker/rpc/rpc_status.h"
 #include "tracker/signpost.h"
 #include "tracker/state/plan.h"
@@ -187,6 +188,7 @@ static void on_tick(void *arg)
     struct tracker *t = arg;
 
     clients_sweep(t->clients, loop_now_ms(t->loop));
+    rpc_reach_sweep(&t->rpc);
     guests_sweep(t->guests, loop_now_ms(t->loop));
     flush_swarms(t);
     notify_flush(t->rpc.notify);

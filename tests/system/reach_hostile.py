@@ -7,6 +7,7 @@ import select
 import socket
 
 import clientlib
+import trackerlib
 from clientlib import DEADLINE, Lab, check, make_file, wait_for
 from evillib import Evil
 from reachlib import Player, call, heard, key_of, pour, prove, token
@@ -26,6 +27,10 @@ def tickets(lab, bob, carol, eve):
           bob.session.refused('reach.meet', **eve.wish(ticket)) == 'not_found',
           'only members meet')
     bob.session.call('reach.meet', **carol.wish(ticket))
+    for _ in range(2):
+        flood = trackerlib.Member(port, carol.session.person)
+        for _ in range(550):
+            flood.call('reach.meet', **bob.wish(token()))
     twins = [call(port, 'ask', ticket) for _ in range(2)]
     second, = select.select(twins, [], [], DEADLINE)[0]
     twins.remove(second)
@@ -34,7 +39,7 @@ def tickets(lab, bob, carol, eve):
     ports = [b'%d' % s.getsockname()[1] for s in ends]
     check([heard(s).split()[:3] for s in ends] ==
           [[b'go', b'127.0.0.1', p] for p in reversed(ports)],
-          'and is told where the other knock came from')
+          'and is told where the other knock came from, whatever others ask for')
     again = [call(port, side, ticket) for side in ('ask', 'give')]
     check(not any(map(heard, again)), 'a ticket is good once')
     check(bob.session.refused('reach.relay', **carol.wish(token())),
@@ -92,6 +97,8 @@ def strangers(lab, alice, bob, eve):
 def relay(lab, alice, process):
     bob, *others = (Player(lab, 'user%d' % n, alice) for n in range(5))
     ask, give = bob.relay_to(others[0])
+    for _ in range(70):  # these tickets do not push out his
+        others[1].relay_to(others[2])
     check(heard(call(*ask[:3], token())) == b'', 'a relay takes no wrong proof')
     a, b = call(*ask), call(*give)
     data = os.urandom(50000)
@@ -117,7 +124,12 @@ def relay(lab, alice, process):
     check(sum(got) <= RATE * (seconds + 0.15), 'the rate holds')
     got, _ = pour(links, RATE)  # now that all are under way
     check(max(got) - min(got) <= RATE // 20, 'four greedy pairs get the same: %s' % got)
-    for s in flood + list(second):
+    spare = [second] + [bob.link(other) for other in others[:-1]]
+    modest = others[0].link(others[1])  # a member's eight places were all taken
+    pour([modest] + spare, RATE // 2)
+    got, _ = pour([modest] + spare, RATE)
+    check(got[0] > sum(got) * 0.4, 'who has many links leaves others a place, and half: %s' % got)
+    for s in flood:
         s.close()
 
 
@@ -141,7 +153,9 @@ def main():
         tickets(lab, bob, carol, eve)
         strangers(lab, alice, bob, eve)
     with Lab(options=['--relay', str(RATE)]) as lab:
-        relay(lab, lab.member('alice', 'lab'), lab.tracker.process)
+        alice = lab.member('alice', 'lab')
+        removed(lab, alice)
+        relay(lab, alice, lab.tracker.process)
     with Lab() as lab:
         alice = lab.member('alice', 'lab', options=['--set', 'net.relay=%d' % (RATE >> 10)])
         removed(lab, alice)

@@ -177,26 +177,19 @@ void reach_expect(struct reach *r, const struct group *g, json_t *params)
         opening_token(reach_json_text(params, "ticket"), t.ticket) &&
         reach_prove(r, asker, t.ticket, "ask", t.proofs[0]) &&
         reach_prove(r, giver, t.ticket, "give", t.proofs[1])) {
-        (void)snprintf(t.pair, sizeof t.pair, "%s %s", asker->id, giver->id);
+        (void)snprintf(t.group, sizeof t.group, "%s", group_id(g));
+        memcpy(t.asker, asker->id, sizeof t.asker);
+        memcpy(t.giver, giver->id, sizeof t.giver);
         relay_expect(r->relay, &t);
     }
 }
 
-static bool are_members(void *arg, const char *pair)
+static bool are_members(void *core, const struct relay_ticket *t)
 {
-    const struct core *c = arg;
-    const struct group *g;
-    char asker[CARD_ID_SIZE];
-    size_t cursor = 0;
+    const struct group *g = group_find_id(core, t->group);
 
-    (void)snprintf(asker, sizeof asker, "%s", pair);
-    while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
-        if (reach_member(g, asker) != NULL &&
-            reach_member(g, pair + sizeof asker) != NULL) {
-            return true;
-        }
-    }
-    return false;
+    return reach_member(g, t->asker) != NULL &&
+           reach_member(g, t->giver) != NULL;
 }
 
 void reach_follow_members(struct reach *r)

@@ -3,6 +3,7 @@
 
 #include "tracker/online/rendezvous.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/queue.h>
@@ -19,6 +20,7 @@
 struct rendezvous_ticket {
     TAILQ_ENTRY(rendezvous_ticket) next;
     struct rendezvous *owner;
+    char user_id[RELAY_ID];
     struct opening first; /* the knock that waits, */
     int fd;               /* or -1 */
     struct timer *limit;
@@ -54,7 +56,22 @@ static void end_ticket(void *arg)
     free(t);
 }
 
-bool rendezvous_expect(struct rendezvous *r, const char *ticket)
+static void make_room(struct rendezvous *r, const char *user_id)
+{
+    struct rendezvous_ticket *t, *own = NULL;
+    unsigned count = 0;
+
+    TAILQ_FOREACH(t, &r->by_age, next)
+    {
+        if (strcmp(t->user_id, user_id) == 0 && count++ == 0) {
+            own = t;
+        }
+    }
+    end_ticket(count >= RENDEZVOUS_FEW ? own : TAILQ_FIRST(&r->by_age));
+}
+
+bool rendezvous_expect(struct rendezvous *r, const char *ticket,
+                       const char *user_id)
 {
     struct rendezvous_ticket *t;
 
@@ -62,11 +79,12 @@ bool rendezvous_expect(struct rendezvous *r, const char *ticket)
         return false;
     }
     if (map_count(r->tickets) == RENDEZVOUS_TICKETS) {
-        end_ticket(TAILQ_FIRST(&r->by_age));
+        make_room(r, user_id);
     }
     t = mem_calloc(1, sizeof(*t));
     t->owner = r;
     t->fd = -1;
+    snprintf(t->user_id, sizeof(t->user_id), "%s", user_id);
     memcpy(t->first.ticket, ticket, OPENING_TOKEN);
     t->limit = timer_new(r->loop, end_ticket, t);
     timer_start(t->limit, RENDEZVOUS_TICKET_MS);

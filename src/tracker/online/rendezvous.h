@@ -15,7 +15,8 @@ struct relay;
 struct rendezvous;
 
 enum {
-    RENDEZVOUS_TICKETS = 1024, /* the oldest makes room */
+    RENDEZVOUS_TICKETS = 1024, /* the oldest makes room, */
+    RENDEZVOUS_FEW = 16,       /* but who has so many loses his own oldest */
     RENDEZVOUS_TICKET_MS = 15000,
     RENDEZVOUS_TESTS = 256, /* at once */
     RENDEZVOUS_LINKS = 64,  /* of its relay */
@@ -27,7 +28,8 @@ struct relay *rendezvous_relay(const struct rendezvous *r);
 uint64_t rendezvous_meetings(const struct rendezvous *r); /* until now */
 
 /* The ticket is good for one knock of each side. False: it is in use. */
-bool rendezvous_expect(struct rendezvous *r, const char *ticket);
+bool rendezvous_expect(struct rendezvous *r, const char *ticket,
+                       const char *user_id);
 
 /* A connection that began with this line; `fd` is taken. */
 void rendezvous_take(struct rendezvous *r, int fd, const struct opening *o);

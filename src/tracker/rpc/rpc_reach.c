@@ -164,7 +164,7 @@ int rpc_reach_meet(struct call *c, json_t **result)
     if (!read_wish(c, &w)) {
         return c->error.code;
     }
-    if (!rendezvous_expect(c->rpc->rendezvous, w.ticket)) {
+    if (!rendezvous_expect(c->rpc->rendezvous, w.ticket, c->session->user_id)) {
         return call_refuse(c, P2P_EEXIST, "%s", err_text(P2P_EEXIST));
     }
     begin_notice(&w);
@@ -269,8 +269,9 @@ static void relay_here(const struct wish *w, struct relay *own)
     memcpy(t.ticket, w->ticket, sizeof(t.ticket));
     random_hex(OPENING_RANDOM, t.proofs[0]);
     random_hex(OPENING_RANDOM, t.proofs[1]);
-    snprintf(t.pair, sizeof(t.pair), "%s %s", c->session->user_id,
-             w->giver->user_id);
+    memcpy(t.group, c->group->id, sizeof(t.group));
+    memcpy(t.asker, c->session->user_id, sizeof(t.asker));
+    memcpy(t.giver, w->giver->user_id, sizeof(t.giver));
     relay_expect(own, &t);
     begin_notice(w);
     buf_printf(c->text, "\"pass\":\"%s\"}", t.proofs[1]);
@@ -299,4 +300,15 @@ int rpc_reach_relay(struct call *c, json_t **result)
         return call_refuse(c, P2P_ENOTSUP, "%s", err_text(P2P_ENOTSUP));
     }
     return 0;
+}
+
+static bool are_members(void *registry, const struct relay_ticket *t)
+{
+    return registry_role(registry, t->group, t->asker) >= ROLE_READER &&
+           registry_role(registry, t->group, t->giver) >= ROLE_READER;
+}
+
+void rpc_reach_sweep(struct rpc *r)
+{
+    relay_keep_only(rendezvous_relay(r->rendezvous), are_members, r->registry);
 }

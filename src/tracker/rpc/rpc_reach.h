@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 struct call;
+struct rpc;
 
 enum {
     RPC_REACH_AVOID = 8, /* relays that a caller has had; more are ignored */
@@ -16,5 +17,8 @@ enum {
 int rpc_reach_test(struct call *c, json_t **result);
 int rpc_reach_meet(struct call *c, json_t **result);
 int rpc_reach_relay(struct call *c, json_t **result);
+
+/* Relay no more for those who have left their group. */
+void rpc_reach_sweep(struct rpc *r);
 
 #endif /* P2P_TRACKER_RPC_REACH_H */
