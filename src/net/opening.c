@@ -11,7 +11,7 @@
 
 #include "util/err.h"
 
-enum { OPENING_MAX = 80, DIGITS = OPENING_TOKEN - 1 };
+enum { OPENING_MAX = 80 + OPENING_PLACE, DIGITS = OPENING_TOKEN - 1 };
 
 static const char *const starts[] = {
     [OPENING_ASK] = "p2p ask ",     [OPENING_GIVE] = "p2p give ",
@@ -29,6 +29,22 @@ static const char *read_token(const char *text, char end, char *out)
     memcpy(out, text, DIGITS);
     out[DIGITS] = '\0';
     return text + DIGITS + 1;
+}
+
+static const char *read_place(const char *text, char out[OPENING_PLACE])
+{
+    size_t length = text != NULL ? strspn(text, "0123456789abcdef.:,-") : 0;
+
+    if (length == 0 || length >= OPENING_PLACE || text[length] != '\n') {
+        return NULL;
+    }
+    memcpy(out, text, length);
+    return text + length + 1;
+}
+
+static bool is_knock(const struct opening *o)
+{
+    return o->kind == OPENING_ASK || o->kind == OPENING_GIVE;
 }
 
 bool opening_token(const char *text, char out[OPENING_TOKEN])
@@ -54,7 +70,10 @@ size_t opening_parse(const char *data, size_t size, struct opening *out)
             at = line + strlen(starts[i]);
         }
     }
-    if (out->kind == OPENING_RELAY) {
+    if (is_knock(out)) {
+        at = read_token(read_token(at, ' ', out->ticket), ' ', out->proof);
+        at = read_place(at, out->place);
+    } else if (out->kind == OPENING_RELAY) {
         at = read_token(read_token(at, ' ', out->ticket), '\n', out->proof);
     } else {
         at = read_token(at, '\n', out->ticket);
@@ -79,11 +98,12 @@ int opening_receive(int fd, struct opening *out)
 
 bool opening_send(int fd, const struct opening *o)
 {
-    bool has_proof = o->kind == OPENING_RELAY;
+    bool has_proof = is_knock(o) || o->kind == OPENING_RELAY;
     char line[OPENING_MAX];
     int length =
-        snprintf(line, sizeof line, "%s%s%s%s\n", starts[o->kind], o->ticket,
-                 has_proof ? " " : "", has_proof ? o->proof : "");
+        snprintf(line, sizeof line, "%s%s%s%s%s%s\n", starts[o->kind],
+                 o->ticket, has_proof ? " " : "", has_proof ? o->proof : "",
+                 is_knock(o) ? " " : "", is_knock(o) ? o->place : "");
 
     return send(fd, line, (size_t)length, MSG_NOSIGNAL) == length;
 }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* opening: the line "p2p KIND TICKET [PROOF]" with which a connection to a TLS
- * port says that it is for something else. Ticket and proof are random to all
- * but those who were told over TLS. The line has to come in one piece, so
- * nobody keeps half of one.
+/* opening: the line "p2p KIND TICKET [PROOF [PLACE]]" with which a connection
+ * to a TLS port says that it is for something else. Ticket and proof are random
+ * to all but those who were told over TLS. The line has to come in one piece,
+ * so nobody keeps half of one.
  */
 #ifndef P2P_NET_OPENING_H
 #define P2P_NET_OPENING_H
@@ -13,6 +13,7 @@
 enum {
     OPENING_RANDOM = 16,                    /* bytes of a ticket or proof */
     OPENING_TOKEN = 2 * OPENING_RANDOM + 1, /* in hex, with NUL */
+    OPENING_PLACE = 104,
 };
 
 enum opening_kind {
@@ -20,13 +21,14 @@ enum opening_kind {
     OPENING_GIVE,  /* and of the other */
     OPENING_BACK,  /* at who asked: the other calls back */
     OPENING_TEST,  /* at a member: the tracker tries its port */
-    OPENING_RELAY, /* at a relay; only this one has a proof */
+    OPENING_RELAY, /* at a relay */
 };
 
 struct opening {
     enum opening_kind kind;
     char ticket[OPENING_TOKEN];
-    char proof[OPENING_TOKEN];
+    char proof[OPENING_TOKEN]; /* at a relay, and of a knock */
+    char place[OPENING_PLACE]; /* of a knock (knock.h) */
 };
 
 /* Copy a ticket or proof; false when `text` (NULL allowed) is none. */

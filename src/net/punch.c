@@ -5,8 +5,6 @@
 
 #include <errno.h>
 #include <netinet/in.h>
-#include <netinet/tcp.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -14,36 +12,45 @@
 #include <uv.h>
 
 #include "net/address.h"
+#include "net/knock.h"
 #include "net/loop.h"
-#include "net/opening.h"
+#include "net/ration.h"
 #include "net/timeout.h"
 #include "net/watch.h"
 #include "util/err.h"
+#include "util/fd.h"
 #include "util/log.h"
 #include "util/mem.h"
 
-/* Three sockets share the port. The knock stays open, because it holds the
+/* All sockets share the port. The knock stays open, because it holds the
  * router's mapping. The listener gets the other's call when that is here before
  * ours has left, or comes from a port that nobody knew.
  */
-enum { GO_MAX = 96 /* bytes of "go HOST PORT DELAY\n" */ };
-
 struct punch_socket {
     int fd;
     struct watch *watch;
 };
 
+struct punch_call {
+    struct punch *punch;
+    enum knock_target target;
+    struct punch_socket socket;
+    struct timer *again;
+    unsigned count;
+};
+
 struct punch {
-    struct loop *loop;
-    struct opening opening;
-    char from[ADDRESS_TEXT_MAX];
-    uint16_t port;
-    struct sockaddr_storage tracker, other;
-    struct punch_socket listener, knock, call;
-    unsigned calls;
-    struct timer *again, *limit;
-    punch_done_cb cb;
-    void *arg;
+    struct punch_setup setup; /* without its texts */
+    char *from, *member;
+    struct knock_place own;
+    struct sockaddr_storage tracker; /* where we knock */
+    struct sockaddr_storage session; /* where next, or AF_UNSPEC */
+    struct knock_go go;
+    struct punch_socket listener, knock;
+    struct punch_call calls[KNOCK_TARGETS];
+    unsigned connections;
+    bool is_introduced, is_through;
+    struct timer *limit;
 };
 
 static const struct sockaddr *plain(const struct sockaddr_storage *a)
@@ -60,26 +67,38 @@ static void close_socket(struct punch_socket *s)
     *s = (struct punch_socket){-1, NULL};
 }
 
-void punch_cancel(struct punch *p)
+static void stop(struct punch *p)
+{
+    close_socket(&p->listener);
+    close_socket(&p->knock);
+    for (int i = 0; i < KNOCK_TARGETS; i++) {
+        close_socket(&p->calls[i].socket);
+        timer_stop(p->calls[i].again);
+    }
+    timer_stop(p->limit);
+}
+
+void punch_free(struct punch *p)
 {
     if (p == NULL) {
         return;
     }
-    close_socket(&p->listener);
-    close_socket(&p->knock);
-    close_socket(&p->call);
-    timer_free(p->again);
+    stop(p);
+    for (int i = 0; i < KNOCK_TARGETS; i++) {
+        timer_free(p->calls[i].again);
+    }
     timer_free(p->limit);
+    free(p->from);
+    free(p->member);
     free(p);
 }
 
-static void finish(struct punch *p, int fd)
+static void report(struct punch *p, int fd)
 {
-    punch_done_cb cb = p->cb;
-    void *arg = p->arg;
-
-    punch_cancel(p);
-    cb(arg, fd);
+    if (fd < 0 || ++p->connections == PUNCH_CONNECTIONS) {
+        stop(p);
+    }
+    p->setup.cb(p->setup.arg, fd);
 }
 
 /* ---- Sockets ------------------------------------------------------------ */
@@ -94,24 +113,25 @@ static void share_port(int fd)
 
 /* The first one does not share yet, so that it gets a port that nobody has. */
 static bool open_socket(struct punch *p, struct punch_socket *s,
-                        const char *host, void (*cb)(void *arg, int events))
+                        const char *host, void (*cb)(void *arg, int events),
+                        void *arg)
 {
     struct sockaddr_storage own;
     int off = 0;
 
     close_socket(s);
-    (void)address_from_host(host, p->port, &own);
+    (void)address_from_host(host, p->own.port, &own);
     s->fd =
         socket(own.ss_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
     if (s->fd < 0) {
         return false;
     }
     (void)setsockopt(s->fd, IPPROTO_IPV6, IPV6_V6ONLY, &off, sizeof off);
-    if (p->port != 0) {
+    if (p->own.port != 0) {
         share_port(s->fd);
     }
     return bind(s->fd, plain(&own), sizeof own) == 0 &&
-           watch_new(p->loop, s->fd, cb, p, &s->watch) == 0;
+           watch_new(p->setup.loop, s->fd, cb, arg, &s->watch) == 0;
 }
 
 /* The address that we were given, where it leads there; else `any`. */
@@ -128,11 +148,17 @@ static const char *own_host(const struct punch *p,
 
 static bool call(struct punch *p, struct punch_socket *s,
                  const struct sockaddr_storage *to,
-                 void (*cb)(void *arg, int events))
+                 void (*cb)(void *arg, int events), void *arg)
 {
-    const char *any = to->ss_family == AF_INET6 ? "::" : "0.0.0.0";
+    const char *host =
+        own_host(p, to, to->ss_family == AF_INET6 ? "::" : "0.0.0.0");
+    const char *said =
+        strchr(p->own.host, ':') != NULL ? p->own.host : p->own.six;
 
-    if (!open_socket(p, s, own_host(p, to, any), cb) ||
+    if (to->ss_family == AF_INET6 && strchr(said, ':') != NULL) {
+        host = said; /* there are many, and the other's firewall expects this */
+    }
+    if (!open_socket(p, s, host, cb, arg) ||
         (connect(s->fd, plain(to), sizeof *to) < 0 && errno != EINPROGRESS)) {
         return false;
     }
@@ -140,11 +166,14 @@ static bool call(struct punch *p, struct punch_socket *s,
     return true;
 }
 
-static bool get_peer(int fd, struct sockaddr_storage *out)
+static bool may_call(struct punch *p, const struct sockaddr_storage *to,
+                     const char *member)
 {
-    socklen_t size = sizeof *out;
+    char address[ADDRESS_TEXT_MAX];
 
-    return getpeername(fd, (struct sockaddr *)out, &size) == 0;
+    address_format(plain(to), address);
+    return ration_take(p->setup.ration, address, member,
+                       loop_now_ms(p->setup.loop));
 }
 
 /* ---- Calling ------------------------------------------------------------ */
@@ -156,100 +185,144 @@ static void on_listener(void *arg, int events)
 
     (void)events;
     if (fd >= 0) {
-        finish(p, fd);
+        p->is_through = true;
+        report(p, fd);
     } else if (errno != EAGAIN && errno != ECONNABORTED) {
-        finish(p, P2P_EAGAIN);
+        report(p, P2P_EAGAIN);
     }
 }
 
-static void call_later(struct punch *p)
+/* A door that is shut stays so. */
+static void call_later(struct punch_call *c)
 {
-    close_socket(&p->call);
-    timer_start(p->again,
-                p->calls < PUNCH_QUICK_CALLS ? PUNCH_AGAIN_MS : PUNCH_SLOW_MS);
+    close_socket(&c->socket);
+    if (c->target != KNOCK_DOOR && !c->punch->is_through) {
+        timer_start(c->again, ++c->count < PUNCH_QUICK_CALLS ? PUNCH_AGAIN_MS
+                                                             : PUNCH_SLOW_MS);
+    }
 }
 
 static void on_call(void *arg, int events)
 {
-    struct punch *p = arg;
+    struct punch_call *c = arg;
+    struct punch *p = c->punch;
+    struct opening back = p->setup.knock;
     struct sockaddr_storage peer;
-    int fd = p->call.fd;
+    socklen_t size = sizeof peer;
+    int fd = c->socket.fd;
 
-    if (events == WATCH_BROKEN || !get_peer(fd, &peer)) {
-        call_later(p);
+    back.kind = OPENING_BACK;
+    if (events == WATCH_BROKEN ||
+        getpeername(fd, (struct sockaddr *)&peer, &size) != 0 ||
+        (c->target == KNOCK_DOOR && !opening_send(fd, &back))) {
+        call_later(c);
         return;
     }
-    p->call.fd = -1;
-    finish(p, fd);
+    p->is_through |= c->target != KNOCK_DOOR; /* that may be a neighbour's */
+    c->socket.fd = -1;
+    close_socket(&c->socket);
+    report(p, fd);
 }
 
 static void on_again(void *arg)
 {
-    struct punch *p = arg;
+    struct punch_call *c = arg;
+    struct punch *p = c->punch;
+    struct sockaddr_storage *all = p->go.to, *to = &all[c->target];
+    bool is_hearsay = p->go.is_hearsay && c->target != KNOCK_SIX;
 
-    p->calls++;
-    if (call(p, &p->call, &p->other, on_call)) {
+    if (!may_call(p, to, is_hearsay ? NULL : p->member)) {
+        timer_start(c->again, PUNCH_SLOW_MS);
         return;
     }
-    if (errno == ENETUNREACH || errno == EAFNOSUPPORT) {
-        finish(p, P2P_ENOTSUP);
-    } else {
-        call_later(p);
+    if (call(p, &c->socket, to, on_call, c)) {
+        return;
     }
-}
-
-static void on_limit(void *arg)
-{
-    struct punch *p = arg;
-
-    finish(p, p->calls > 0 ? P2P_ETIMEDOUT : P2P_EAGAIN);
-}
-
-/* ---- Knocking ----------------------------------------------------------- */
-
-/* Returns the delay, or -1. A tracker cannot have seen a knock from nearer to
- * us than it is itself, so it sends nobody into our home. */
-static long read_go(struct punch *p, char *line)
-{
-    char tracker[ADDRESS_TEXT_MAX];
-    char *at = strncmp(line, "go ", 3) == 0 ? strchr(line + 3, ' ') : NULL;
-    long port, delay;
-
-    if (at == NULL) {
-        return -1;
+    if (errno != ENETUNREACH && errno != EAFNOSUPPORT) {
+        call_later(c);
+        return;
     }
-    *at = '\0';
-    port = strtol(at + 1, &at, 10);
-    delay = strtol(at, &at, 10);
-    address_host(plain(&p->tracker), tracker);
-    if (*at != '\n' || port < PUNCH_PORT_MIN || port > UINT16_MAX ||
-        delay > PUNCH_DELAY_MAX_MS ||
-        !address_from_host(strcmp(line + 3, "-") == 0 ? tracker : line + 3,
-                           (uint16_t)port, &p->other) ||
-        address_scope(plain(&p->other)) < address_scope(plain(&p->tracker))) {
-        return -1;
+    to->ss_family = AF_UNSPEC;
+    if (all[KNOCK_HOST].ss_family == AF_UNSPEC &&
+        all[KNOCK_SIX].ss_family == AF_UNSPEC) {
+        report(p, P2P_ENOTSUP);
     }
-    log_trace("reach", "introduced to %s port %ld", line + 3, port);
-    return delay;
 }
 
 static void hear_go(struct punch *p)
 {
-    char line[GO_MAX] = "";
-    long delay;
+    char line[KNOCK_GO_MAX] = "";
 
     if (recv(p->knock.fd, line, sizeof line - 1, 0) < 0 && errno == EAGAIN) {
         return;
     }
-    delay = read_go(p, line);
-    if (delay < 0) {
-        finish(p, P2P_EAGAIN);
+    if (!knock_read_go(p->setup.key, p->setup.knock.kind, plain(&p->tracker),
+                       line, &p->go)) {
+        report(p, P2P_EAGAIN);
         return;
+    }
+    address_format(plain(&p->go.to[KNOCK_HOST]), line);
+    log_trace("reach", "introduced to %s", line);
+    p->is_introduced = true;
+    if (strchr(p->setup.knock.place, ':') == NULL) {
+        p->go.to[KNOCK_SIX].ss_family = AF_UNSPEC; /* we have no IPv6 */
+    }
+    for (int i = 0; i < KNOCK_TARGETS; i++) {
+        if (p->go.to[i].ss_family != AF_UNSPEC) {
+            timer_start(p->calls[i].again, p->go.delay_ms);
+        }
     }
     watch_set(p->knock.watch, 0);
     watch_set(p->listener.watch, UV_READABLE);
-    timer_start(p->again, delay);
-    timer_start(p->limit, delay + PUNCH_CALL_MS);
+    timer_start(p->limit, p->go.delay_ms + PUNCH_CALL_MS);
+}
+
+/* ---- Knocking ----------------------------------------------------------- */
+
+/* Who was given one address shows no other. */
+static bool is_everywhere(const struct punch *p)
+{
+    return p->from[0] == '\0' || strcmp(p->from, "::") == 0;
+}
+
+static void note_if_public(int fd, char out[ADDRESS_TEXT_MAX])
+{
+    struct sockaddr_storage own = {0};
+    socklen_t size = sizeof own;
+
+    if (getsockname(fd, (struct sockaddr *)&own, &size) == 0 &&
+        address_scope(plain(&own)) == IPSCOPE_FAR) {
+        address_host(plain(&own), out);
+    }
+}
+
+/* The one from which the kernel would call somebody far away; nothing is sent.
+ */
+static void note_six(char out[ADDRESS_TEXT_MAX])
+{
+    int fd = socket(AF_INET6, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+    struct sockaddr_storage far;
+
+    (void)address_from_host("2001:db8::ffff", 1, &far);
+    if (fd >= 0 && connect(fd, plain(&far), sizeof far) == 0) {
+        note_if_public(fd, out);
+    }
+    fd_close(fd);
+}
+
+static bool say_place(struct punch *p)
+{
+    struct punch_setup *s = &p->setup;
+    bool is_six;
+
+    note_if_public(p->knock.fd, p->own.host);
+    is_six = strchr(p->own.host, ':') != NULL;
+    if (!is_six && is_everywhere(p)) {
+        note_six(p->own.six);
+    }
+    p->own.door = s->outside != 0 && !is_six ? s->outside : s->door;
+    knock_write(s->key, &p->own, &s->knock);
+    return opening_send(p->knock.fd, &s->knock);
 }
 
 static void on_knock(void *arg, int events)
@@ -258,81 +331,89 @@ static void on_knock(void *arg, int events)
 
     if (events == UV_READABLE) {
         hear_go(p);
-    } else if (events == UV_WRITABLE &&
-               opening_send(p->knock.fd, &p->opening)) {
+    } else if (events == UV_WRITABLE && say_place(p)) {
+        p->session.ss_family = AF_UNSPEC;
         watch_set(p->knock.watch, UV_READABLE);
+        timer_start(p->limit, timeout_ms(TIMEOUT_CONNECT));
     } else {
-        finish(p, P2P_EAGAIN);
+        close_socket(&p->knock);
+        timer_start(p->limit, 0);
     }
 }
 
-static bool begin(struct punch *p)
+static void knock(struct punch *p)
+{
+    int64_t ms = p->session.ss_family != AF_UNSPEC
+                     ? PUNCH_DETOUR_MS
+                     : timeout_ms(TIMEOUT_CONNECT);
+
+    p->own = (struct knock_place){.port = p->own.port, .host = "-", .six = "-"};
+    timer_start(p->limit,
+                call(p, &p->knock, &p->tracker, on_knock, p) ? ms : 0);
+}
+
+static void on_limit(void *arg)
+{
+    struct punch *p = arg;
+
+    if (p->session.ss_family == AF_UNSPEC) {
+        report(p, p->is_introduced ? P2P_ETIMEDOUT : P2P_EAGAIN);
+        return;
+    }
+    p->tracker = p->session;
+    p->session.ss_family = AF_UNSPEC;
+    knock(p);
+}
+
+/* Only a knock in IPv4 shows our address there, and the other may have no more.
+ */
+static void prefer_ipv4(struct punch *p, const char *host)
+{
+    struct sockaddr_storage four;
+
+    if (p->tracker.ss_family == AF_INET6 && is_everywhere(p) &&
+        address_from_host(host, address_port(plain(&p->tracker)), &four) &&
+        four.ss_family == AF_INET &&
+        address_scope(plain(&four)) == IPSCOPE_FAR &&
+        may_call(p, &four, p->member)) {
+        p->session = p->tracker;
+        p->tracker = four;
+    }
+}
+
+static bool take_port(struct punch *p)
 {
     struct punch_socket *s = &p->listener;
 
-    if (!open_socket(p, s, own_host(p, &p->tracker, "::"), on_listener) &&
-        (errno != EAFNOSUPPORT || !open_socket(p, s, "0.0.0.0", on_listener))) {
+    if (!open_socket(p, s, own_host(p, &p->tracker, "::"), on_listener, p) &&
+        (errno != EAFNOSUPPORT ||
+         !open_socket(p, s, "0.0.0.0", on_listener, p))) {
         return false;
     }
-    p->port = address_own_port(s->fd);
+    p->own.port = address_own_port(s->fd);
     share_port(s->fd);
-    return listen(s->fd, 1) == 0 && call(p, &p->knock, &p->tracker, on_knock);
+    return listen(s->fd, PUNCH_CONNECTIONS) == 0;
 }
 
-struct punch *punch_start(struct loop *l, const char *tracker, const char *from,
-                          const struct opening *knock, punch_done_cb cb,
-                          void *arg)
+struct punch *punch_new(const struct punch_setup *setup)
 {
     struct punch *p = mem_calloc(1, sizeof *p);
-    bool has_begun;
 
-    p->loop = l;
-    p->opening = *knock;
-    (void)snprintf(p->from, sizeof p->from, "%s", from);
-    p->listener.fd = p->knock.fd = p->call.fd = -1;
-    p->again = timer_new(l, on_again, p);
-    p->limit = timer_new(l, on_limit, p);
-    p->cb = cb;
-    p->arg = arg;
-    has_begun = address_from_text(tracker, &p->tracker) && begin(p);
-    timer_start(p->limit, has_begun ? timeout_ms(TIMEOUT_CONNECT) : 0);
+    p->setup = *setup;
+    p->from = mem_strdup(setup->from);
+    p->member = mem_strdup(setup->member);
+    p->listener.fd = p->knock.fd = -1;
+    for (enum knock_target i = KNOCK_DOOR; i < KNOCK_TARGETS; i++) {
+        p->calls[i] =
+            (struct punch_call){.punch = p, .target = i, .socket.fd = -1};
+        p->calls[i].again = timer_new(setup->loop, on_again, &p->calls[i]);
+    }
+    p->limit = timer_new(setup->loop, on_limit, p);
+    if (address_from_text(setup->tracker, &p->tracker) && take_port(p)) {
+        prefer_ipv4(p, setup->ipv4);
+        knock(p);
+    } else {
+        timer_start(p->limit, 0);
+    }
     return p;
-}
-
-/* ---- At the tracker ----------------------------------------------------- */
-
-static long one_way_ms(int fd)
-{
-    struct tcp_info info = {0};
-    socklen_t size = sizeof info;
-
-    (void)getsockopt(fd, IPPROTO_TCP, TCP_INFO, &info, &size);
-    return (long)(info.tcpi_rtt / 2000);
-}
-
-/* Who hears it first waits for the other. Who is nearer to the tracker, on its
- * computer or in its home, is found at the tracker's own address: "-". */
-static void say_go(int fd, int other_fd)
-{
-    long delay = one_way_ms(other_fd) - one_way_ms(fd);
-    struct sockaddr_storage reader, other;
-    char host[ADDRESS_TEXT_MAX] = "-", line[GO_MAX];
-    int length;
-
-    if (!get_peer(fd, &reader) || !get_peer(other_fd, &other)) {
-        return;
-    }
-    if (address_scope(plain(&other)) >= address_scope(plain(&reader))) {
-        address_host(plain(&other), host);
-    }
-    length = snprintf(line, sizeof line, "go %s %u %ld\n", host,
-                      (unsigned)address_port(plain(&other)),
-                      delay < 0 || delay > PUNCH_DELAY_MAX_MS ? 0 : delay);
-    (void)send(fd, line, (size_t)length, MSG_NOSIGNAL);
-}
-
-void punch_introduce(int first_fd, int second_fd)
-{
-    say_go(first_fd, second_fd);
-    say_go(second_fd, first_fd);
 }

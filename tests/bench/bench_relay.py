@@ -45,7 +45,7 @@ def change_of_way():
     size = 40 * MIB
     with netlab.Net() as net, Lab(net.host('t', delay=25), ['--relay', '2M']) as lab:
         homes = [net.router(name, delay=25) for name in ('one', 'two')]
-        alice = lab.member('alice', 'lab', host=net.host('alice', behind=homes[0]))
+        alice = lab.member('alice', 'lab', host=net.host('alice', behind=homes[0]).without_ipv6())
         bob = lab.member('bob', 'lab', alice, host=net.host('bob', behind=homes[1]))
         homes[0].run('nft', '-f', '-', input='table ip wall { chain c {\n'
                      'type filter hook forward priority -1\n'

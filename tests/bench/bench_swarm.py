@@ -130,7 +130,7 @@ def member(lab, net, name, owner, shape, up):
     kind = shape.get('routers', {}).get(name)
     if kind:
         host = net.host(name, behind=net.router('r' + name, kind, up=up))
-        host.ip('-6', 'addr', 'flush', 'dev', 'eth0')
+        host.without_ipv6()
     else:
         host = net.host(name, up=up, **shape.get('cable', {}))
     return lab.member(name, 'lab', owner, host=host), host

@@ -16,7 +16,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (length > 0) {
         REQUIRE(memchr(data, '\n', size) == data + length - 1);
         REQUIRE(opening_token(o.ticket, token));
-        REQUIRE(opening_token(o.proof, token) == (o.kind == OPENING_RELAY));
+        REQUIRE(opening_token(o.proof, token) ==
+                (o.kind != OPENING_BACK && o.kind != OPENING_TEST));
+        REQUIRE(strlen(o.place) < sizeof o.place &&
+                strpbrk(o.place, " \n") == NULL);
     }
     while (length-- > 0) {
         REQUIRE(opening_parse((const char *)data, length, &o) == 0);

@@ -108,6 +108,7 @@ class Host:
         self.port = None  # of the switch, when it has a cable of its own
         self.address = None
         self.address6 = None
+        self.has_ipv6 = True
         self.prefix = ['ip', 'netns', 'exec', self.space]
         run('ip', 'netns', 'add', self.space)
         net.hosts.append(self)  # from here on it is taken away at the end
@@ -137,6 +138,12 @@ class Host:
         self.address6 = address6
         self.ip('addr', 'add', address + '/24', 'dev', device)
         self.ip('-6', 'addr', 'add', address6 + '/64', 'dev', device, 'nodad')
+
+    def without_ipv6(self):
+        """There routers are only firewalls, through which any two meet."""
+        self.ip('-6', 'addr', 'flush', 'dev', 'eth0')
+        self.has_ipv6 = False
+        return self
 
     def move(self, number):
         """Another address in the same home, as routers give after a while."""
@@ -274,7 +281,7 @@ class Net:
         for other in self.hosts:
             # The internet knows the way to the IPv6 networks of homes.
             for a, b in ((host, other), (other, host)):
-                if a is not b and isinstance(a, Router) and a.port and b.port:
+                if a is not b and isinstance(a, Router) and a.port and b.port and b.has_ipv6:
                     b.ip('-6', 'route', 'replace', '2001:db8:%d::/64' % a.number,
                          'via', a.address6)
 

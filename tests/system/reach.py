@@ -73,7 +73,7 @@ def giver_at_home():
         office = net.router('office')
         with Lab(tracker) as lab:
             alice = lab.member('alice', 'lab', host=net.host('alice', behind=home))
-            bob = lab.member('bob', 'lab', alice, host=net.host('bob'))
+            bob = lab.member('bob', 'lab', alice, host=net.host('bob').without_ipv6())
             check(give(alice, bob, 'lab', 'a.bin', 1),
                   'who is complete and cannot be called gives to who can be')
             carol = lab.member('carol', 'lab', alice,
@@ -112,12 +112,12 @@ def tracker_at_home():
             check(give(alice, bob, 'lab', 'a.bin', 1),
                   "who is on the tracker's computer gives to its network")
             lab.tracker.ip = home.address
-            carol = lab.member('carol', 'lab', alice, host=net.host('carol'))
+            carol = lab.member('carol', 'lab', alice, host=net.host('carol').without_ipv6())
             check(give(alice, carol, 'lab', 'b.bin', 2), 'and to the internet')
             check(give(bob, carol, 'lab', 'c.bin', 3),
                   'a neighbour that the router does not serve calls by itself')
             dave = lab.member('dave', 'lab', alice,
-                              host=net.host('dave', behind=net.router('office')))
+                              host=net.host('dave', behind=net.router('office')).without_ipv6())
             check(give(bob, dave, 'lab', 'd.bin', 4) and give(dave, bob, 'lab', 'e.bin', 5),
                   'and meets somebody in another home')
 
@@ -130,7 +130,8 @@ def both_closed():
         office = net.router('office', 'symmetric')
         with Lab(tracker) as lab:
             alice = lab.member('alice', 'lab', host=net.host('alice', behind=home))
-            bob = lab.member('bob', 'lab', alice, host=net.host('bob', behind=office))
+            bob = lab.member('bob', 'lab', alice,
+                             host=net.host('bob', behind=office).without_ipv6())
             path = make_file(os.path.join(alice.home, 'a.bin'), SIZE)
             alice.do('upload_file %s lab' % path)
             bob.send('download_file lab a.bin')
@@ -154,7 +155,7 @@ def apart():
         tracker = net.host('t')
         four = net.host('four')
         six = net.host('six')
-        four.ip('-6', 'addr', 'flush', 'dev', 'eth0')
+        four.without_ipv6()
         six.ip('-4', 'addr', 'flush', 'dev', 'eth0')
         with Lab(tracker) as lab:
             alice = lab.member('alice', 'lab', host=four)

@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """Forged tickets, greedy pairs at a relay, and a tracker that introduces
-strangers.  reach_relays.py has relays that misbehave, home_routers.py routers."""
+strangers.  reach_third.py has one that lies about addresses, reach_relays.py
+relays that misbehave, home_routers.py routers."""
 import os
 import select
 import socket
@@ -21,7 +22,10 @@ def is_called(listener):
 
 def tickets(lab, bob, carol, eve):
     port, ticket = lab.tracker.port, token()
-    forged = [call(port, side, ticket) for side in ('ask', 'give', 'back', 'test')]
+
+    def knock(side):
+        return call(port, side, ticket, token(), '2000,0,-,-')
+    forged = [knock('ask'), knock('give'), call(port, 'back', ticket), call(port, 'test', ticket)]
     check(not any(map(heard, forged)), 'a forged ticket tells nobody of anybody')
     check(eve.session.refused('reach.meet', **bob.wish(ticket)) == 'not_authorised' and
           bob.session.refused('reach.meet', **eve.wish(ticket)) == 'not_found',
@@ -31,16 +35,16 @@ def tickets(lab, bob, carol, eve):
         flood = trackerlib.Member(port, carol.session.person)
         for _ in range(550):
             flood.call('reach.meet', **bob.wish(token()))
-    twins = [call(port, 'ask', ticket) for _ in range(2)]
+    twins = [knock('ask') for _ in range(2)]
     second, = select.select(twins, [], [], DEADLINE)[0]
     twins.remove(second)
     check(heard(second) == b'', 'each side knocks once')
-    ends = twins[0], call(port, 'give', ticket)
+    ends = twins[0], knock('give')
     ports = [b'%d' % s.getsockname()[1] for s in ends]
     check([heard(s).split()[:3] for s in ends] ==
           [[b'go', b'127.0.0.1', p] for p in reversed(ports)],
           'and is told where the other knock came from, whatever others ask for')
-    again = [call(port, side, ticket) for side in ('ask', 'give')]
+    again = [knock(side) for side in ('ask', 'give')]
     check(not any(map(heard, again)), 'a ticket is good once')
     check(bob.session.refused('reach.relay', **carol.wish(token())),
           'nobody relays unasked')
@@ -58,37 +62,42 @@ def strangers(lab, alice, bob, eve):
     third, honest = (socket.create_server(('127.0.0.1', 0)) for _ in range(2))
     honest.settimeout(DEADLINE)
 
-    def push(to, who=bob, signer=bob, ticket=None, run=None, method='reach.meet'):
+    def push(to, who=bob, signer=bob, ticket=None, run=None, method='reach.relay',
+             relay=bob):
         ticket = ticket or token()
         address = '%s:%d' % to.getsockname()
         evil.push('alice', method, group_id=group_id, user_id=who.user_id, ticket=ticket,
                   proof=prove(signer.key, key, ticket, run or own_run),
                   said_by='%s:%d' % third.getsockname(),
-                  peer={'user_id': eve.user_id, 'addresses': [address]})
+                  peer={'user_id': relay.user_id, 'addresses': [address]})
         return ticket
 
     def answered(ticket):
         s = honest.accept()[0]
         s.shutdown(socket.SHUT_WR)
         line, rest = heard(s).split(b'\n', 1)
-        return line.decode() == 'p2p back ' + ticket and len(rest) <= 7  # an alert
+        return len(rest) <= 7 and line.decode() == 'p2p relay %s %s' % (  # and an alert
+            ticket, prove(bob.key, key, ticket, 'give'))
 
     try:
         evil.open()
         own_run = evil.hear('alice', 'swarm.announce')['id']
         used = push(honest)
-        check(answered(used), 'a member is called back, and told only the ticket')
-        push(third, who=eve, signer=eve)
-        push(third, signer=eve)
-        push(third, run='0' * 16)
-        push(third, ticket=used)
-        push(third, method='reach.relay')  # through somebody who is no member
-        check(answered(push(honest)) and not is_called(third),
+        check(answered(used), 'a member who relays is called, and told only the ticket')
+        for method in 'reach.meet', 'reach.relay':
+            push(third, method=method, who=eve, signer=eve)
+            push(third, method=method, signer=eve)
+            push(third, method=method, run='0' * 16)
+            push(third, method=method, ticket=used)
+        push(third, relay=eve)
+        push(third, method='reach.meet')  # she knocks at the tracker, nowhere else
+        check(answered(push(honest)) and not is_called(third) and
+              alice.log().count('a wish is ignored') == 8,
               'strangers, wrong proofs and repeated ones make her call nobody')
         for _ in range(200):
             push(honest)
-        wait_for(lambda: alice.log().count('a wish is') == 207, 'all wishes')
-        check(alice.log().count('a wish is followed') <= 35,
+        wait_for(lambda: alice.log().count('a wish is') == 212, 'all wishes')
+        check(alice.log().count('a wish is followed') <= 36,
               'a member and the tracker together get a few calls only')
     finally:
         evil.close()

@@ -29,6 +29,8 @@ def member(net, lab, kind, role, owner):
     name = role + '-' + kind
     router = None if kind == 'open' else net.router('r' + name, kind)
     host = net.host(name, behind=router)
+    if not lab.tracker.ip.startswith('['):
+        host.without_ipv6()
     client = lab.member(name, 'lab', owner, host=host)
     client.kind, client.host, client.outside = kind, host, router or host
     return client
@@ -117,8 +119,11 @@ def main():
     relay = statistics.median(t.named for t in tries if not t.is_direct)
     direct = statistics.median(t.introduced for t in tries if t.is_direct)
     worst = max(t.whole for t in tries)
-    print('first block: median %.2f s by relay, %.2f s after the introduction; %.2f s '
-          'after the command at worst' % (relay, direct, worst))
+    print('first block, medians: by relay %.2f s after the tracker has named the other, '
+          '%.2f s after the command; directly %.2f s after the introduction. '
+          '%.2f s after the command at worst' % (
+              relay, statistics.median(t.whole for t in tries if not t.is_direct),
+              direct, worst))
     if FULL:
         check(relay < 1.5 and direct < 1 and worst < 8, 'that is soon enough')
 

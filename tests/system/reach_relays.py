@@ -22,7 +22,8 @@ SECRET = b'nobody else reads this. '
 
 def at_home(net, lab, name, kind, owner=None, options=()):
     router = net.router(name + '-home', kind)
-    client = lab.member(name, 'lab', owner, options, net.host(name, behind=router))
+    client = lab.member(name, 'lab', owner, options,
+                        net.host(name, behind=router).without_ipv6())
     client.router = router
     return client
 

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """Homes as they are: side by side, behind the NAT of a carrier, and with routers
-that open a port. Only IPv4, and until the end nobody relays: so whatever arrives
-has come directly."""
+that open a port. Only IPv4 unless it says so, and until the end nobody relays: so
+whatever arrives has come directly."""
 import os
 
 import clientlib
@@ -13,9 +13,10 @@ SIZE = 1 << 20
 ASK = ['--set', 'net.router=on']
 
 
-def member(lab, name, router, options=()):
+def member(lab, name, router, options=(), ipv6=False):
     host = lab.host.net.host(name, behind=router)
-    host.ip('-6', 'addr', 'flush', 'dev', 'eth0')
+    if not ipv6:
+        host.without_ipv6()
     client = lab.member(name, 'lab', lab.clients[0] if lab.clients else None, options, host)
     client.host = host
     return client
@@ -27,10 +28,17 @@ def share(client, name):
     return path
 
 
-def give(giver, taker):
+def give(giver, taker, way=None):
     name = '%s-%s' % (giver.name, taker.name)
     path = share(giver, name)
-    taker.do('download_file lab ' + name, seconds=60)
+    if way:
+        giver.do('limit up 16K')
+    taker.send('download_file lab ' + name)
+    if way:
+        wait_for(lambda: [p['way'] for p in giver.do('peers lab ' + name)] == [way],
+                 'peers to say ' + way)
+        giver.do('limit up none')
+    assert taker.answer(60)['ok']
     return sha256(os.path.join(taker.home, name)) == sha256(path)
 
 
@@ -46,10 +54,23 @@ def sent(host, device):
 def homes(net, lab):
     home = net.router('home')
     alice, bob = member(lab, 'alice', home), member(lab, 'bob', home)
-    check(give(alice, bob) and sent(home, 'wan0') < SIZE // 2, 'one home: it stays in the house')
-    carol = member(lab, 'carol', net.router('flat'))
-    check(give(alice, carol) and give(bob, carol) and give(carol, bob),
+    check(give(alice, bob, 'lan') and sent(home, 'wan0') < SIZE // 2,
+          'one home: it stays in the house')
+    flat = net.router('flat')
+    carol = member(lab, 'carol', flat)
+    check(give(alice, carol, 'met') and give(bob, carol) and give(carol, bob),
           'two homes: both ways, and from both behind one router')
+    for router in home, flat:
+        router.run('nft', 'insert rule inet filter input iifname wan0 ct state new '
+                   'meta l4proto tcp reject with tcp reset')
+        router.cable(delay=25)
+    flat.run('nft', 'insert rule inet filter forward ip daddr %s tcp flags syn / syn,ack '
+             'numgen inc mod 1000 < 9 reject with tcp reset' % home.address)
+    before = int(alice.do('whoami')['meetings'])
+    check(give(carol, alice) and int(alice.do('whoami')['meetings']) <= before + 2,
+          'routers that refuse, and one side is late: the calls are repeated')
+    flat.run('nft', 'insert rule inet filter input iifname wan0 meta l4proto tcp drop')
+    flat.cable(delay=0)
     return carol
 
 
@@ -61,8 +82,24 @@ def opened_ports(net, lab):
         router.open_ports(lab.dir, **switches)
         one = member(lab, name, router, ASK)
         be_open(one)
-        check(router.passed_on() and give(one, far), name + ': who has a port gives')
+        check(router.passed_on() and give(one, far, 'direct'),
+              name + ': who has a port gives')
         check(give(far, one), name + ': and gets')
+
+
+def families(net, lab, only_four):
+    def at_home(name, kind):
+        return member(lab, name, net.router('r' + name, kind), ipv6=True)
+    ann, ben = at_home('ann', 'symmetric'), at_home('ben', 'symmetric')
+    check(give(ann, ben), 'two who are kept apart in IPv4 meet in IPv6')
+    lab.tracker.ip = '[%s]' % lab.host.address6
+    six = at_home('six', 'port')
+    lab.tracker.ip = lab.host.address
+    check(give(only_four, six) and give(six, only_four),
+          'who talks to the tracker in IPv6 meets who has only IPv4')
+    check(give(six, ann), 'and in IPv6 who talks to it in IPv4')
+    six.host.ip('route', 'replace', 'default', 'dev', 'eth0')
+    check(give(ben, six), 'also when its own IPv4 leads nowhere')
 
 
 def carrier(net, lab, outsider):
@@ -84,6 +121,7 @@ def main():
             opened_ports(net, lab)
         else:
             print('left out: miniupnpd is not installed')
+        families(net, lab, outsider)
         carrier(net, lab, outsider)
 
 

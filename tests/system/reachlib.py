@@ -25,6 +25,11 @@ def prove(own, other, ticket, what):
                        ('p2p reach 1\0%s %s' % (ticket, what)).encode(), 'sha256')[:16].hex()
 
 
+def knock_words(own, other, ticket, side, place):
+    key = prove(own, other, ticket, 'key').encode()
+    return hmac.digest(key, (side + '\0' + place).encode(), 'sha256')[:16].hex(), place
+
+
 def call(port, *words):
     s = socket.create_connection(('127.0.0.1', port), DEADLINE)
     s.sendall(('p2p %s\n' % ' '.join(words)).encode())

@@ -186,8 +186,8 @@ try:
     check(eve.refused("swarm.peers", hash=digest) == "not_authorised", "peers")
     alice.call("reach.meet", group="films", ticket="1" * 32, proof="2" * 32, id="b" * 16,
                user_id=bob.call("account.whoami")["user_id"])
-    check(bob.notice("reach.meet", proof="2" * 32)["peer"]["addresses"] ==
-          ["127.0.0.1:7002"], "who loads asks for a call")
+    check(bob.notice("reach.meet", proof="2" * 32)["user_id"] ==
+          alice.call("account.whoami")["user_id"], "who loads asks for a call")
 
     # Nobody makes others call a stranger, also where the tracker sees no public
     # address at all. From outside, its network is where the tracker is.

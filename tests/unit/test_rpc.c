@@ -768,7 +768,6 @@ static void rpc_handle_meet(void **state)
     char meet[256];
     struct fixture *f = *state;
     char params[256];
-    json_t *peer;
     int n;
 
     snprintf(meet, sizeof(meet), TICKET "\"id\":\"%016x\",\"user_id\":\"%s\"",
@@ -786,14 +785,9 @@ static void rpc_handle_meet(void **state)
     assert_ptr_equal(f->pushed, f->sessions[OWNER]);
     assert_string_equal(json_string_value(json_object_get(f->push, "method")),
                         "reach.meet");
-    peer = json_object_get(json_object_get(f->push, "params"), "peer");
-    assert_string_equal(json_string_value(json_object_get(peer, "user")),
-                        "reader");
-    assert_string_equal(json_string_value(json_object_get(peer, "id")),
-                        "0000000000000005");
-    assert_string_equal(json_string_value(json_array_get(
-                            json_object_get(peer, "addresses"), 0)),
-                        "127.0.0.1:9");
+    assert_string_equal(json_string_value(json_object_get(
+                            json_object_get(f->push, "params"), "user_id")),
+                        f->people[READER]->card.id);
     clock_freeze(clock_now_us(), clock_wall()); /* or time would allow more */
     for (n = 0; n <= SESSIONS_MEETS; n++) {
         if (strcmp(call(f, READER, "reach.meet", meet), "busy") == 0) {

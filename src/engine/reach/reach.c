@@ -12,6 +12,7 @@
 #include "engine/reach/reach_give.h"
 #include "engine/reach/reach_parts.h"
 #include "engine/reach/reach_self.h"
+#include "net/ration.h"
 #include "net/relay.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -30,6 +31,7 @@ struct reach *reach_new(struct core *c, void (*on_change)(struct core *c))
     r->core = c;
     r->on_change = on_change;
     r->relay = relay_new(c->loop, REACH_LINKS, on_links, r);
+    r->ration = ration_new();
     r->asks = map_new();
     r->tickets = map_new();
     r->pairs = map_new();
@@ -45,6 +47,7 @@ void reach_free(struct reach *r)
     }
     reach_end_visits(r);
     relay_free(r->relay);
+    ration_free(r->ration);
     map_free(r->asks, NULL);
     map_free(r->tickets, NULL);
     map_free(r->pairs, reach_pair_free);

@@ -67,7 +67,7 @@ void reach_cancel(struct reach_ask *a)
         return;
     }
     drop_ticket(a);
-    punch_cancel(a->punch);
+    punch_free(a->punch);
     if (a->dial != NULL) {
         dial_cancel(a->dial);
     }
@@ -93,10 +93,26 @@ static void finish(struct reach_ask *a, int fd)
 
 static void on_punched(void *arg, int fd)
 {
-    struct reach_ask *a = arg;
+    finish(arg, fd);
+}
 
-    a->punch = NULL;
-    finish(a, fd);
+/* An open port is reached from behind any router. Ours may have been opened
+ * since its last test, so the other always tries it. */
+static void meet(struct reach_ask *a, json_t *told)
+{
+    struct reach *r = a->reach;
+    struct punch_setup s = {.tracker = a->tracker,
+                            .knock = a->opening,
+                            .door = server_port(r->core->server),
+                            .outside = r->outside,
+                            .cb = on_punched,
+                            .arg = a};
+
+    a->punch = reach_punch(
+        r, reach_member(group_find(r->core, a->group), a->key), told, &s);
+    if (a->punch == NULL) {
+        finish(a, P2P_EAGAIN);
+    }
 }
 
 void reach_called_back(struct reach *r, int fd, const char *ticket)
@@ -151,7 +167,6 @@ static void call_relay(struct reach_ask *a, json_t *told)
 static void on_answer(void *arg, int code, const char *text, json_t *result)
 {
     struct reach_ask *a = arg;
-    const struct core *c = a->reach->core;
 
     (void)text;
     timer_stop(a->next);
@@ -159,14 +174,14 @@ static void on_answer(void *arg, int code, const char *text, json_t *result)
         a->code = code == P2P_ENOTSUP && a->way == REACH_RELAY ? code : a->code;
         timer_start(a->next, 0);
     } else if (a->way == REACH_MEET) {
-        a->punch = punch_start(c->loop, a->tracker, server_host(c->server),
-                               &a->opening, on_punched, a);
+        meet(a, result);
     } else {
         call_relay(a, result);
     }
 }
 
-/* With a new ticket. NULL when it is no member's computer. */
+/* With a new ticket. NULL when it is no member's computer. The id is the
+ * tracker's word, which must not get the proof of "key" that way. */
 static json_t *pack_wish(struct reach_ask *a, const char *group_name)
 {
     struct reach *r = a->reach;
@@ -181,6 +196,7 @@ static json_t *pack_wish(struct reach_ask *a, const char *group_name)
     random_hex(OPENING_RANDOM, a->opening.ticket);
     (void)map_put_text(r->asks, a->opening.ticket, a);
     if (other == NULL || slash == NULL ||
+        strlen(slash + 1) != ENDPOINT_ID - 1 ||
         !reach_prove(r, other, a->opening.ticket, slash + 1, proof)) {
         return NULL;
     }

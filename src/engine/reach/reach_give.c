@@ -25,7 +25,7 @@ struct reach_visit {
     LIST_ENTRY(reach_visit) next;
     struct reach *reach;
     char user_id[CARD_ID_SIZE];
-    struct opening opening; /* for the dial */
+    struct opening opening;
     struct punch *punch;
     struct dial *dial;
     struct timer *limit;
@@ -36,7 +36,7 @@ static void end_visit(void *arg)
     struct reach_visit *v = arg;
 
     LIST_REMOVE(v, next);
-    punch_cancel(v->punch);
+    punch_free(v->punch);
     if (v->dial != NULL) {
         dial_cancel(v->dial);
     }
@@ -58,7 +58,6 @@ static void on_punched(void *arg, int fd)
 {
     struct reach_visit *v = arg;
 
-    v->punch = NULL;
     if (fd >= 0) {
         server_take(v->reach->core->server, fd, false);
     }
@@ -74,7 +73,7 @@ static void on_dialled(void *arg, int fd, const char *why)
         return;
     }
     (void)opening_send(fd, &v->opening); /* else TLS fails */
-    server_take(v->reach->core->server, fd, v->opening.kind == OPENING_RELAY);
+    server_take(v->reach->core->server, fd, true);
 }
 
 static bool has_room(const struct reach *r, const char *user_id)
@@ -145,7 +144,6 @@ void reach_give(struct reach *r, enum reach_way way, struct group *g,
                 json_t *params)
 {
     const char *tracker = reach_json_text(params, "said_by");
-    json_t *peer = json_object_get(params, "peer");
     struct reach_visit *v = begin_visit(r, g, params);
 
     log_trace("reach", "a wish is %s", v != NULL ? "followed" : "ignored");
@@ -157,12 +155,11 @@ void reach_give(struct reach *r, enum reach_way way, struct group *g,
             reach_dial_relay(r, g, tracker, params, &v->opening, on_dialled, v);
         return;
     }
-    v->punch = punch_start(r->core->loop, tracker, server_host(r->core->server),
-                           &v->opening, on_punched, v);
-    /* An open port is reached from behind any router. It may have been opened
-     * since its last test. */
-    v->opening.kind = OPENING_BACK;
-    v->dial = reach_dial(r, tracker, peer, on_dialled, v);
+    v->punch = reach_punch(r, reach_member(g, v->user_id), params,
+                           &(struct punch_setup){.tracker = tracker,
+                                                 .knock = v->opening,
+                                                 .cb = on_punched,
+                                                 .arg = v});
 }
 
 void reach_expect(struct reach *r, const struct group *g, json_t *params)

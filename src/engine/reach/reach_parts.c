@@ -16,7 +16,10 @@
 #include "engine/tracker/session.h"
 #include "engine/tracker/uplinks.h"
 #include "net/address.h"
+#include "net/knock.h"
+#include "net/loop.h"
 #include "net/punch.h"
+#include "net/ration.h"
 #include "trust/pair.h"
 #include "trust/roster.h"
 #include "util/hex.h"
@@ -110,31 +113,39 @@ bool reach_prove(struct reach *r, const struct card *other, const char *ticket,
     return true;
 }
 
+struct punch *reach_punch(struct reach *r, const struct card *other,
+                          json_t *told, struct punch_setup *s)
+{
+    if (!reach_prove(r, other, s->knock.ticket, "key", s->key)) {
+        return NULL;
+    }
+    s->loop = r->core->loop;
+    s->ration = r->ration;
+    s->ipv4 = reach_json_text(told, "ipv4");
+    s->from = server_host(r->core->server);
+    s->member = other->id;
+    return punch_new(s);
+}
+
 /* Never a service, and nothing nearer than the tracker: neighbours need none of
  * this. */
-static bool may_call(const char *tracker, const char *address)
+static bool may_call(struct reach *r, const char *tracker, const char *address)
 {
     struct sockaddr_storage said_by, to;
     const struct sockaddr *a = (const struct sockaddr *)&to;
 
     return address != NULL && address_from_text(address, &to) &&
            address_from_text(tracker, &said_by) &&
-           address_port(a) >= PUNCH_PORT_MIN &&
-           address_scope(a) >= address_scope((const struct sockaddr *)&said_by);
+           address_port(a) >= KNOCK_PORT_MIN &&
+           address_scope(a) >=
+               address_scope((const struct sockaddr *)&said_by) &&
+           ration_take(r->ration, address, NULL, loop_now_ms(r->core->loop));
 }
 
-/* The best address comes once more, for which `addresses` has room: TCP would
- * repeat a lost SYN only after a second. */
-static struct dial *dial_twice(struct reach *r, const char **addresses,
-                               size_t count, dial_done_cb cb, void *arg)
-{
-    addresses[count] = addresses[0];
-    return dial_start_any(r->core->loop, addresses, count + 1,
-                          server_host(r->core->server), cb, arg);
-}
-
-struct dial *reach_dial(struct reach *r, const char *tracker, json_t *peer,
-                        dial_done_cb cb, void *arg)
+/* The best address comes once more: TCP would repeat a lost SYN only after a
+ * second. */
+static struct dial *dial_member(struct reach *r, const char *tracker,
+                                json_t *peer, dial_done_cb cb, void *arg)
 {
     json_t *named = json_object_get(peer, "addresses");
     const char *addresses[ENDPOINT_ADDRESSES + 1];
@@ -142,9 +153,15 @@ struct dial *reach_dial(struct reach *r, const char *tracker, json_t *peer,
 
     for (size_t i = 0; i < ENDPOINT_ADDRESSES; i++) {
         addresses[count] = json_string_value(json_array_get(named, i));
-        count += may_call(tracker, addresses[count]);
+        count += may_call(r, tracker, addresses[count]);
     }
-    return count == 0 ? NULL : dial_twice(r, addresses, count, cb, arg);
+    if (count == 0) {
+        return NULL;
+    }
+    addresses[count] = addresses[0];
+    count += may_call(r, tracker, addresses[0]);
+    return dial_start_any(r->core->loop, addresses, count,
+                          server_host(r->core->server), cb, arg);
 }
 
 struct dial *reach_dial_relay(struct reach *r, const struct group *g,
@@ -157,11 +174,12 @@ struct dial *reach_dial_relay(struct reach *r, const struct group *g,
     o->kind = OPENING_RELAY;
     if (peer == NULL &&
         opening_token(reach_json_text(told, "pass"), o->proof)) {
-        return dial_twice(r, (const char *[2]){tracker}, 1, cb, arg);
+        return dial_start_any(r->core->loop, (const char *[]){tracker, tracker},
+                              2, server_host(r->core->server), cb, arg);
     }
     return reach_prove(r, reach_member(g, reach_json_text(peer, "user_id")),
                        o->ticket, side, o->proof)
-               ? reach_dial(r, tracker, peer, cb, arg)
+               ? dial_member(r, tracker, peer, cb, arg)
                : NULL;
 }
 

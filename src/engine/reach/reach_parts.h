@@ -15,6 +15,8 @@ struct card;
 struct core;
 struct group;
 struct map;
+struct punch;
+struct punch_setup;
 
 enum {
     REACH_REMEMBERED = 4096, /* entries of a map; then it begins anew */
@@ -25,6 +27,8 @@ struct reach {
     struct core *core;
     void (*on_change)(struct core *c);
     struct relay *relay;
+    struct ration *ration;
+    uint16_t outside; /* the port that the router passes on, or 0 */
     struct map *asks; /* ticket -> struct reach_ask */
     LIST_HEAD(, reach_visit) visits;
     struct map *tickets;  /* that were followed */
@@ -53,14 +57,14 @@ const char *reach_json_text(json_t *object, const char *key); /* or "" */
 const struct card *reach_member(const struct group *g, const char *id);
 
 /* What only we and `other` can say of a ticket. `what` is the id of the run
- * that is to come; towards a relay "ask" or "give". */
+ * that is to come; towards a relay "ask" or "give"; "key" is never sent. */
 bool reach_prove(struct reach *r, const struct card *other, const char *ticket,
                  const char *what, char out[OPENING_TOKEN]);
 
-/* Call a peer that the tracker at "ip:port" names; NULL without a fit address.
- */
-struct dial *reach_dial(struct reach *r, const char *tracker, json_t *peer,
-                        dial_done_cb cb, void *arg);
+/* Begin the meeting that a tracker has `told` of; `s` has the tracker, the
+ * knock, the door and the callback. NULL when `other` is. */
+struct punch *reach_punch(struct reach *r, const struct card *other,
+                          json_t *told, struct punch_setup *s);
 
 /* Call the relay that it has `told`, and complete `o`, which has the ticket and
  * OPENING_ASK or _GIVE. NULL when that is neither it nor a member. */

@@ -16,6 +16,7 @@
 #include "net/conn.h"
 #include "net/dial.h"
 #include "net/loop.h"
+#include "net/ration.h"
 #include "util/hex.h"
 #include "util/log.h"
 #include "util/mem.h"
@@ -71,6 +72,7 @@ struct dialer {
     const struct dialer_help *help;
     void *arg;
     LIST_HEAD(, dialer_remote) remotes;
+    struct ration *ration;
     struct dialer_counts counts;
 };
 
@@ -306,6 +308,13 @@ static void fail_attempt(struct dialer_attempt *a, bool may_retry)
 
 static void on_dialled(void *arg, int fd, const char *why);
 
+/* What a tracker names. Who knows no trunks has just answered there, and the
+ * books limit what members name. */
+static bool is_rationed(const struct dialer_remote *r)
+{
+    return r->to.id[0] != '\0' && !r->is_single;
+}
+
 /* False when no address is left. */
 static bool call(struct dialer_attempt *a)
 {
@@ -315,7 +324,10 @@ static bool call(struct dialer_attempt *a)
 
     for (size_t i = 0; i < r->to.count; i++) {
         if ((a->missed & 1U << i) == 0 &&
-            find_tenant(r, r->to.addresses[i]) == NULL) {
+            find_tenant(r, r->to.addresses[i]) == NULL &&
+            (!is_rationed(r) ||
+             ration_take(r->dialer->ration, r->to.addresses[i], NULL,
+                         now_of(r)))) {
             addresses[count] = r->to.addresses[i];
             count++;
         }
@@ -413,6 +425,9 @@ static void on_open(void *arg)
         leaf != NULL ? membership_check(r->membership, leaf) : NULL;
 
     cert_free(leaf);
+    if (u != NULL && a->rung == RUNG_DIAL && is_rationed(r)) {
+        ration_give_back(r->dialer->ration, conn_address(a->conn));
+    }
     if (u == NULL) {
         miss(a, a->rung == RUNG_RELAY, "no member has this key");
         if (w != NULL) {
@@ -767,6 +782,7 @@ struct dialer *dialer_new(const struct dialer_setup *setup)
     d->loop = setup->loop;
     d->from = mem_strdup(setup->from);
     memcpy(d->peer_id, setup->peer_id, sizeof d->peer_id);
+    d->ration = ration_new();
     d->help = setup->help;
     d->arg = setup->arg;
     return d;
@@ -783,6 +799,7 @@ void dialer_free(struct dialer *d)
         next = LIST_NEXT(r, link);
         remote_free(r);
     }
+    ration_free(d->ration);
     free(d->from);
     free(d);
 }

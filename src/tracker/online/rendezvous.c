@@ -10,9 +10,9 @@
 #include <unistd.h>
 
 #include "net/dial.h"
+#include "net/knock.h"
 #include "net/loop.h"
 #include "net/opening.h"
-#include "net/punch.h"
 #include "net/relay.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -103,7 +103,8 @@ static void take_knock(struct rendezvous *r, int fd, const struct opening *o)
         return;
     }
     if (t != NULL && t->first.kind != o->kind) {
-        punch_introduce(t->fd, fd);
+        knock_say_go(t->fd, fd, o);
+        knock_say_go(fd, t->fd, &t->first);
         r->meetings++;
         end_ticket(t);
     }

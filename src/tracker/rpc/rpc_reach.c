@@ -144,23 +144,23 @@ static void send_notice(const struct call *c, const char *method,
     buf_clear(c->text);
 }
 
-/* End the text with whom the reader is to call. */
-static void end_with_peer(const struct call *c, const struct client_session *of,
+/* End the text with where `other` reaches us, if that is in IPv4 and `reader`
+ * comes in IPv6. */
+static void end_with_ipv4(const struct call *c,
+                          const struct client_session *other,
                           const struct client_session *reader)
 {
-    const struct peercard *card = card_of(c, of);
+    const char *at = other->reader.tracker;
 
-    buf_append_text(c->text, "\"peer\":");
-    if (card != NULL) {
-        peercard_write(card, &reader->reader, 0, false, c->text);
-    }
-    buf_append_text(c->text, card != NULL ? "}" : "null}");
+    buf_printf(c->text, "\"ipv4\":\"%s\"}",
+               reader->reader.tracker[0] == '[' && at[0] != '[' ? at : "");
 }
 
 int rpc_reach_meet(struct call *c, json_t **result)
 {
     struct wish w;
 
+    (void)result; /* written as text */
     if (!read_wish(c, &w)) {
         return c->error.code;
     }
@@ -168,9 +168,10 @@ int rpc_reach_meet(struct call *c, json_t **result)
         return call_refuse(c, P2P_EEXIST, "%s", err_text(P2P_EEXIST));
     }
     begin_notice(&w);
-    end_with_peer(c, c->session, w.giver);
+    end_with_ipv4(c, c->session, w.giver);
     send_notice(c, "reach.meet", w.giver);
-    *result = json_object();
+    buf_append_text(c->text, "{");
+    end_with_ipv4(c, w.giver, c->session);
     return 0;
 }
 
@@ -245,6 +246,14 @@ static struct client_session *find_relay(const struct wish *w, int rank)
         }
     }
     return best;
+}
+
+static void end_with_peer(const struct call *c, const struct client_session *of,
+                          const struct client_session *reader)
+{
+    buf_append_text(c->text, "\"peer\":");
+    peercard_write(card_of(c, of), &reader->reader, 0, false, c->text);
+    buf_append_text(c->text, "}");
 }
 
 static void relay_by_member(const struct wish *w, struct client_session *member)
