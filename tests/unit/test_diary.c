@@ -65,13 +65,30 @@ static void traffic_ages_also_while_it_is_kept(void **state)
     kept = traffic_to_json(t);
     traffic_free(t);
     t = traffic_new(kept);
-    assert_int_equal(all_of(t, NOW, SPAN_HOUR).total_up, 0);
-    assert_int_equal(all_of(t, NOW, SPAN_DAY).total_down, UINT64_C(100) << 33);
+    assert_int_equal(all_of(t, NOW, SPAN_HOUR).total_up, 100);
+    assert_int_equal(all_of(t, NOW + 5000, SPAN_HOUR).total_up, 0);
+    assert_int_equal(all_of(t, NOW + 5000, SPAN_DAY).total_down, UINT64_C(100)
+                                                                     << 33);
     assert_int_equal(all_of(t, NOW + 86400, SPAN_DAY).total_up, 0);
     assert_int_equal(all_of(t, NOW + 86400, SPAN_MONTH).total_up, 100);
     assert_int_equal(all_of(t, NOW + 31 * 86400, SPAN_MONTH).total_up, 0);
     traffic_free(t);
     json_decref(kept);
+}
+
+static void traffic_outlives_a_clock_in_1970(void **state)
+{
+    struct traffic *t = traffic_new(NULL);
+
+    (void)state;
+    traffic_add(t, "alice", 0, 100, NOW * 1000, 0);
+    traffic_add(t, "alice", 0, 1, 5000, 0);
+    assert_int_equal(all_of(t, 100, SPAN_MINUTE).total_up, 0);
+    /* It was a little fast before. */
+    assert_int_equal(all_of(t, NOW - 60, SPAN_HOUR).total_up, 101);
+    assert_int_equal(all_of(t, NOW + 3600, SPAN_HOUR).total_up, 0);
+    assert_int_equal(all_of(t, NOW + 3600, SPAN_MONTH).total_up, 101);
+    traffic_free(t);
 }
 
 static void lately_flood_leaves_the_rest(void **state)
@@ -167,6 +184,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(traffic_steady_rate_is_level),
         cmocka_unit_test(traffic_ages_also_while_it_is_kept),
+        cmocka_unit_test(traffic_outlives_a_clock_in_1970),
         cmocka_unit_test(lately_flood_leaves_the_rest),
         cmocka_unit_test(lately_file_is_shared_before_it_arrives),
         cmocka_unit_test(receipt_counts_bytes_and_no_pause),

@@ -29,14 +29,29 @@ struct traffic_line {
 };
 
 struct traffic {
-    int64_t now; /* lies in the last slot of each span */
+    int64_t now;  /* lies in the last slot of each span */
+    int64_t back; /* seconds that the clock was set back by */
     size_t count;
     struct traffic_line lines[1 + TRAFFIC_PEOPLE]; /* the first is of all */
 };
 
-/* A clock that is set back takes nothing away: it goes on in the last slot. */
+/* A clock that is set back takes nothing away: it goes on in the last slot. Nor
+ * does the leap that makes up for most of that. */
+static void follow_clock(struct traffic *t, int64_t now)
+{
+    int64_t step = now - t->now;
+
+    if (step < 0) {
+        t->back -= step;
+    } else if (step > t->back / 2) {
+        t->now += step < t->back ? step : t->back;
+        t->back = 0;
+    }
+}
+
 static void advance(struct traffic *t, int64_t now)
 {
+    follow_clock(t, now);
     for (int s = 0; s < SPAN_COUNT; s++) {
         int64_t due = now / spans[s].slot_s - t->now / spans[s].slot_s;
         size_t gone = due < spans[s].slots ? (size_t)due : spans[s].slots;
@@ -194,7 +209,8 @@ json_t *traffic_to_json(const struct traffic *t)
     for (size_t i = 0; i < t->count; i++) {
         json_array_append_new(lines, line_to_json(&t->lines[i]));
     }
-    return json_pack("{s:I,s:o}", "now", (json_int_t)t->now, "lines", lines);
+    return json_pack("{s:I,s:I,s:o}", "now", (json_int_t)t->now, "back",
+                     (json_int_t)t->back, "lines", lines);
 }
 
 static void read_line(struct traffic *t, const json_t *kept)
@@ -225,6 +241,7 @@ struct traffic *traffic_new(const json_t *kept)
 
     t->count = 1;
     t->now = (int64_t)memo_number(json_object_get(kept, "now"));
+    t->back = (int64_t)memo_number(json_object_get(kept, "back"));
     json_array_foreach(json_object_get(kept, "lines"), i, one)
     {
         read_line(t, one);
