@@ -488,6 +488,16 @@ static int run_screens(struct options *o)
 
 /* ---- Without a screen ------------------------------------------------- */
 
+/* Such a unit has not failed when an engine runs already. No line in it could
+ * say so, since real failures have the same status. */
+static bool is_unit_for_engine(const struct options *o)
+{
+    const char *pid = getenv("SYSTEMD_EXEC_PID");
+
+    return o->command_count == 0 && pid != NULL &&
+           strtol(pid, NULL, 10) == getpid();
+}
+
 /* `ready` is the descriptor of background_enter(), or -1. */
 static int run_attached(struct parts *p, int ready)
 {
@@ -502,6 +512,10 @@ static int run_attached(struct parts *p, int ready)
         unblock_signals_but_ends();
         status = run_plain(p->options, p->link);
         attach_end(p->attach, &e);
+    }
+    if (e.code == ATTACH_IS_THERE && is_unit_for_engine(p->options)) {
+        fprintf(stderr, "p2ptui: %s\n", e.text);
+        return 0;
     }
     if (e.code == ATTACH_IS_THERE) {
         e.code = p->options->in_background ? 0 : P2P_EBUSY;

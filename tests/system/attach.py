@@ -68,6 +68,10 @@ def texts(line):
         yield from whole
 
 
+def as_service():
+    os.putenv('SYSTEMD_EXEC_PID', str(os.getpid()))
+
+
 def headless_owner(lab, alice, bob):
     engine = alice.ready('--headless')
     mode = os.stat(os.path.join(alice.state, 'socket')).st_mode
@@ -80,6 +84,12 @@ def headless_owner(lab, alice, bob):
     status, answer = alice.run('--headless')
     check(status == 1 and str(engine.pid) in answer['error']['message'],
           'a second --headless says so and ends')
+    check(alice.run('--headless', preexec_fn=as_service)[0] == 0,
+          'a unit of systemd has not failed for that')
+    check(alice.run('--headless', '-c', 'list', preexec_fn=as_service)[0] == 1,
+          'unless it had commands')
+    check(alice.run('--headless', env=dict(os.environ, SYSTEMD_EXEC_PID='1'))[0] == 1,
+          'what a service starts is no unit')
     check(alice.run('--background')[0] == 0 and alice.engine() == engine.pid,
           '--background has nothing to do')
     return engine
