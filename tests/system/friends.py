@@ -102,12 +102,19 @@ def one_list(lab, ann, ben, cleo):
 
 
 def one_is_off(lab, ann, ben, cleo, his):
+    check('old_list' not in ann.ask('news').get('warnings', []), 'all lists are fresh')
     ben.tracker.kill()
     wait_for(lambda: any(t['problem'] for t in ann.do('trackers')), 'the loss')
     check(away(ann) == ['choir', his], 'the list says what cannot be changed')
     check(str(ben.tracker) in ann.refused('leave_group choir', 'no_tracker'),
           'and so does a change')
     share(lab, cleo, 'garden', 'roses.bin')
+    for line in 'news', 'search roses':
+        answer = ann.ask(line)
+        check('roses.bin' in [f['name'] for f in answer['result']] and
+              'old_list' in answer.get('warnings', []), line + ' answers, and warns')
+    check('tracker of choir' in ann.log() and 'tracker of garden' not in ann.log(),
+          'of the groups that were not asked')
     load(lab, ann, 'garden', 'roses.bin')
     ann.do('passwd "password of ann" a-brand-new-password')
     check('%s gets the new password as soon' % ben.tracker in ann.log(),

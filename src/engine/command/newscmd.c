@@ -394,6 +394,11 @@ static void ask_all(void *arg)
             session_logins(c->session) == 0) {
             a->waits++;
             filelist_ask(c->files, group_name(g), NULL, on_listed, a);
+        } else if (a->command->kind != COMMAND_LATELY) {
+            core_warn(c, a->command->request, "old_list", group_name(g),
+                      _("The tracker of %s cannot be asked; only files that "
+                        "were known before count"),
+                      group_name(g));
         }
     }
     on_listed(a, 0, NULL, NULL);
