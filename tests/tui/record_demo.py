@@ -29,7 +29,7 @@ DAY = 24
 # Name, KiB (of each file of a folder), hours ago, sharer, does bob have it?
 NEW = ((FILM, 264 << 10, 2, 'alice', False),
        ('drone over the fjord.mp4', 81 << 10, 3, 'alice', False),
-       ('photos-2026/200', 56, 5, 'carol', False))
+       ('photos-2026/199', 56, 5, 'carol', False))
 OLD = (('route.gpx', 1230, 2 * DAY, 'bob', True),
        ('packing list.txt', 2, 2 * DAY, 'dave', True),
        ('Cabin booking.pdf', 340, 3 * DAY, 'alice', True),
@@ -53,6 +53,17 @@ OLD = (('route.gpx', 1230, 2 * DAY, 'bob', True),
        ('Christmas letter.odt', 48, 380 * DAY, 'carol', True),
        ('tent manual.pdf', 2250, 800 * DAY, 'bob', True))
 SONG = ('Requiem, rehearsal 3.flac', 3100, 30, 'carol', False)
+NOTE = 'about these photos.txt'
+NOTE_TEXT = '''Photos of the trip, July 2026
+
+fjord 1 to 22 are the best, for printing.
+The others are as they came out of the camera.
+
+Please do not put them on the web: dora is on most of them.
+If you took some yourself, share them here and I will sort them in.
+
+Carol
+'''
 
 
 def share(client, name, kib, group=GROUP):
@@ -62,6 +73,9 @@ def share(client, name, kib, group=GROUP):
         os.makedirs(path, exist_ok=True)
         clientlib.make_file('%s/fjord %d.jpg' % (path, n + 1),
                             (kib + n % 7) << 10, (name, n))
+    if name == 'photos-2026':
+        with open(os.path.join(path, NOTE), 'w') as note:
+            note.write(NOTE_TEXT)
     if not files:
         clientlib.make_file(path, kib << 10, name)
     client.do('upload_file "%s" "%s"' % (path, group))
@@ -145,6 +159,19 @@ def tell_story(bob, people, hosts):
     steps.quit_all(bob)
 
 
+def add_look(text, bob):
+    """--record leaves out what is in files, so the engine is asked again."""
+    bob.start()
+    look = bob.do('look "%s" photos-2026 "%s"' % (GROUP, NOTE))[0]
+    return text + (
+        '%s reply asked=LOOK group="%s" name="photos-2026" rows=looks\n'
+        ' name="%s" size=%d bytes=%d kind=%d text="%s"\n' % (
+            re.findall(r'(?m)^\d+', text)[-1], GROUP, look['name'],
+            look['size'], look['bytes'],
+            ('text', 'archive', 'hex').index(look['kind']),
+            r'\x0a'.join(look['lines'])))
+
+
 def tidy(lab, text):
     # Of bob's last walk only the answers stay: with it nothing is new any more.
     end = re.match(r'(?s).*rows=trackers\n( [^\n]*\n)*', text).end()
@@ -155,7 +182,8 @@ def tidy(lab, text):
     text = text.replace('%s:%d' % (lab.tracker.ip, lab.tracker.port),
                         't1.lab:16666')
     now = int(re.search(r'now=(\d+)', text)[1])
-    for name, _, hours, _, _ in NEW + OLD + (SONG,):
+    inside = (r'(?:fjord \d+.jpg|%s)' % NOTE,) + NEW[2][1:]
+    for name, _, hours, _, _ in NEW + OLD + (SONG, inside):
         text = re.sub(r'( name="?%s"? .* time=)\d+' % name.split('/')[0],
                       r'\g<1>%d' % (now - 3600 * hours), text)
     return text.replace('11.78.0.', '192.0.2.')
@@ -186,8 +214,10 @@ def main():
             '--download-dir', people['bob'].home, *lab.tracker_options(),
             '--record', lab.path('raw.tape')), host=hosts['bob'])
         tell_story(bob, people, hosts)
-        with open(lab.path('raw.tape')) as raw, open(tape, 'w') as out:
-            print('%s: %d bytes' % (tape, out.write(thin(tidy(lab, raw.read())))))
+        with open(lab.path('raw.tape')) as raw:
+            text = add_look(thin(tidy(lab, raw.read())), people['bob'])
+        with open(tape, 'w') as out:
+            print('%s: %d bytes' % (tape, out.write(text)))
 
 
 if __name__ == '__main__':

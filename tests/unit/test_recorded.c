@@ -15,6 +15,7 @@
 #include "msgq/tape.h"
 #include "tests/tui/stage.h"
 #include "tui/screen/screen.h"
+#include "tui/terminal/key.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
 #include "util/err.h"
@@ -45,14 +46,16 @@ static void answer_all(void)
     }
 }
 
-/* Play on until the film is so far here, and so many MiB of it were given. */
+/* Play on until the film is so far here, and so many MiB of it were given; and
+ * to the end of what was told at that moment. */
 static void play(int percent, uint64_t given)
 {
     const struct main_item *film = NULL;
 
     while (film == NULL || film->transfer == NULL || film->file == NULL ||
            main_item_percent(film) < percent ||
-           film->transfer->total_up < given << 20) {
+           film->transfer->total_up < given << 20 ||
+           tape.events[next].at_ms - tape.events[next - 1].at_ms < 50) {
         struct tape_event *t = &tape.events[next++];
 
         assert_true(next < tape.count);
@@ -104,6 +107,13 @@ static void recorded_states(void **state)
     }
     assert_looks("", "real-rest");
     assert_looks("jj\rj  j ", "real-folder");
+    stage_type(&s, "gj\r");
+    answer_all();
+    stage_assert_size(&s, "real-look", 40, 12);
+    stage_key(&s, KEY_BACK_TAB); /* only a small screen gives it the focus */
+    stage_assert_size(&s, "real-look", 80, 24);
+    stage_assert_size(&s, "real-look", 120, 36);
+    stage_type(&s, "\033");
     assert_true(main_state_choose_news(screen_ui(s.screen), NULL));
     assert_looks("", "real-news");
     stage_close(&s);

@@ -21,6 +21,7 @@
 #include "util/fd.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 struct demo {
     struct link *link;
@@ -67,6 +68,10 @@ static void play(struct demo *d)
 
 static bool is_about(const struct event *e, const struct command *c)
 {
+    if (e->rows.kind == ROWS_LOOKS && e->rows.count > 0 &&
+        !text_equal(e->rows.looks->name, c->text)) {
+        return false;
+    }
     return (c->group == NULL || e->group == NULL ||
             strcmp(c->group, e->group) == 0) &&
            (c->name == NULL || e->name == NULL ||
