@@ -339,6 +339,25 @@ static void browser_any_size(void **state)
     }
 }
 
+static void browser_sorts_numbers(void **state)
+{
+    char top[] = "/tmp/p2p-browser-XXXXXX";
+    char *nine = mem_printf("%s/day9", mkdtemp(top));
+    char *ten = mem_printf("%s/day10", top);
+    struct browser *real = browser_new(&dirlist, top);
+
+    (void)state;
+    assert_true(mkdir(nine, 0700) == 0 && mkdir(ten, 0700) == 0);
+    assert_true(browser_go(real, top, NULL));
+    while (browser_tick(real)) {
+    }
+    assert_true(rmdir(nine) == 0 && rmdir(ten) == 0 && rmdir(top) == 0);
+    assert_string_equal(real->entries[real->rows[1]].name, "day9");
+    browser_free(real);
+    free(nine);
+    free(ten);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
@@ -349,6 +368,7 @@ int main(void)
         TEST(browser_finds),          TEST(browser_hostile_names),
         TEST(browser_takes_a_path),   TEST(browser_clicks),
         TEST(browser_reads_the_disk), TEST(browser_any_size),
+        TEST(browser_sorts_numbers),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

@@ -5,10 +5,10 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 #include <wctype.h>
 
 #include "tui/terminal/key.h"
+#include "tui/widget/list.h"
 #include "util/err.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -75,7 +75,6 @@ void browser_free(struct browser *b)
 static int compare(const void *a, const void *b)
 {
     const struct browser_entry *x = a, *y = b;
-    int order;
 
     if (x->is_up != y->is_up) {
         return x->is_up ? -1 : 1;
@@ -83,8 +82,7 @@ static int compare(const void *a, const void *b)
     if (x->is_directory != y->is_directory) {
         return x->is_directory ? -1 : 1;
     }
-    order = strcasecmp(x->name, y->name);
-    return order != 0 ? order : strcmp(x->name, y->name);
+    return list_compare_names(x->name, y->name);
 }
 
 static void make_room(struct browser *b, size_t more)

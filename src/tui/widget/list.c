@@ -119,6 +119,9 @@ int list_compare_names(const char *a, const char *b)
             int m = take_number(&x), n = take_number(&y);
 
             order = m != n ? m - n : memcmp(x - m, y - n, (size_t)n);
+        } else if (*x == *y && (unsigned char)*x < 0x80) {
+            x++; /* folding is what takes the time in a large directory */
+            y++;
         } else {
             order = take_letter(&x) - take_letter(&y);
         }
