@@ -457,6 +457,7 @@ static void on_moved(void *arg)
     }
     reach_doubt(c->reach);
     announce_moved(c->announce);
+    server_moved(c->server);
     dialer_moved(c->dialer);
     transfer_moved_all(c);
     lan_moved(c->lan);

@@ -170,6 +170,22 @@ def is_cut(trunk):
         return True
 
 
+def hoards(doors, item):
+    """Whichever item they name first, they count together."""
+    trunks = []
+    for door in doors * 8:
+        trunks.append(Trunk(door))
+        trunks[-1].next()
+    nothing = {'hash': '0' * 40}
+    assert not trunks[0].gets(1, nothing)  # now the second is the most silent
+    trunks.append(Trunk(doors[0]))
+    check(trunks[-1].gets(1, item) and is_cut(trunks.pop(1)),
+          'a 17th connection ends the most silent one')
+    check(not any(trunk.gets(2, nothing) for trunk in trunks), 'and 16 still answer')
+    for trunk in trunks:
+        trunk.peer.close()
+
+
 def main():
     with Lab(options=['--relay', '10000000']) as lab:
         alice = lab.member('alice', 'lab')
@@ -186,7 +202,8 @@ def main():
         bob.send('download lab small')
         wait_for(lambda: Trunk(served).gets(1, small), 'the download to begin')
         comes_and_goes(bob, loading, small)
-        trunks = Trunk(served), Trunk(loading)  # they live on different threads
+        hoards([served, loading], own)
+        trunks = Trunk(served), Trunk(loading)
         for trunk in trunks:
             check(trunk.gets(1, own) and not trunk.gets(2, secret),
                   'a connection is for one group')

@@ -18,6 +18,8 @@
 #include "msgq/rows.h"
 #include "net/conn.h"
 #include "net/dial.h"
+#include "net/loop.h"
+#include "util/err.h"
 #include "wire/manifest.h"
 
 enum { MIB = 1024 * 1024, LIMIT_MS = 60000, ITEMS = 20 };
@@ -264,10 +266,11 @@ static void on_incoming(void *node, const uint8_t hash[32], struct conn *c,
     swarm_add_incoming(((struct lab_node *)node)->swarm, c, handshake);
 }
 
-static struct server *open_server(struct scene *s, struct lab_node *n)
+static struct server *open_server(struct scene *s, struct lab_node *n,
+                                  struct loop *downloader)
 {
     static const struct server_ops ops = {.on_incoming = on_incoming};
-    struct server_setup setup = {.loop = s->lab->loop,
+    struct server_setup setup = {.loop = downloader,
                                  .disk = s->lab->disk,
                                  .host = "127.0.0.1",
                                  .peer_id = n->peer_id,
@@ -300,23 +303,35 @@ static void name_first(struct scene *s, struct server *server,
     expect(s, WAY_LAN, 1);
 }
 
-static void ferry_brings_what_is_complete(void **state)
+static void stop_loop(void *loop, struct rows *takers)
+{
+    (void)takers;
+    loop_stop(loop);
+}
+
+/* Also on a trunk that began for an item which is being loaded. */
+static void server_gives_while_downloader_stands(void **state)
 {
     const uint8_t loading[32] = {1};
+    struct loop *downloader = loop_new();
     struct server *server;
     struct scene s;
 
     (void)state;
     scene_open(&s, 8 * MIB, false);
-    server = open_server(&s, s.sara);
+    server = open_server(&s, s.sara, downloader);
     server_serve(server, s.sara->content, s.sara->membership);
     server_expect(server, loading, s.sara->membership);
-    name_first(&s, server, loading);
+    server_ask_takers(server, stop_loop, downloader);
+    loop_run(downloader, "test");
+    want(&s, loading);
+    expect(&s, WAY_LAN, 1);
     swarm_add_peer(s.lena->swarm, &s.to);
     assert_true(lab_run(s.lab, lab_is_complete, s.lena, LIMIT_MS));
     assert_true(lab_is_same(s.lena));
     assert_int_equal(dialer_counts(s.dialer).handshakes, 1);
     server_free(server);
+    loop_free(downloader);
     scene_close(&s);
 }
 
@@ -337,7 +352,7 @@ static void ferry_brings_what_is_loading(void **state)
     lab_stop(s.sara);
     bert = lab_loader(s.lab, "bert", NULL);
     lab_item(other, files, false, 65536);
-    server = open_server(&s, bert);
+    server = open_server(&s, bert, s.lab->loop);
     server_serve(server, lab_node(other, "bert", NULL, true)->content,
                  bert->membership);
     server_expect(server, s.lab->manifest->hash, bert->membership);
@@ -372,7 +387,7 @@ static void server_keeps_groups_apart(void **state)
         other =
             membership_new("other", membership_own_user_id(s.sara->membership),
                            membership_tls(s.sara->membership), s.lab->history);
-        server = open_server(&s, s.sara);
+        server = open_server(&s, s.sara, s.lab->loop);
         server_expect(server, loading, s.sara->membership);
         server_expect(server, s.lab->manifest->hash, other);
         if (is_served) {
@@ -396,7 +411,7 @@ int main(void)
         cmocka_unit_test(dialer_meets_once),
         cmocka_unit_test(dialer_refuses_other_member),
         cmocka_unit_test(dialer_changes_way_while_data_flows),
-        cmocka_unit_test(ferry_brings_what_is_complete),
+        cmocka_unit_test(server_gives_while_downloader_stands),
         cmocka_unit_test(ferry_brings_what_is_loading),
         cmocka_unit_test(server_keeps_groups_apart),
     };

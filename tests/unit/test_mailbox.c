@@ -49,17 +49,43 @@ static void mailbox_send_last_when_full(void **state)
     loop_run(to, "test");
     assert_true(timer_is_running(limit));
     timer_free(limit);
-    mailbox_close_sender(m);
-    mailbox_close_receiver(m);
     mailbox_free(m, drop);
     loop_free(from);
     loop_free(to);
+}
+
+struct echo {
+    struct loop *loop;
+    struct mailbox *mailbox;
+    unsigned count;
+};
+
+static void send_again(void *arg, void *message)
+{
+    struct echo *e = arg;
+
+    loop_stop(e->loop);
+    assert_true(++e->count < 10000);
+    mailbox_send(e->mailbox, message);
+}
+
+static void mailbox_lets_the_loop_turn(void **state)
+{
+    struct echo e = {.loop = loop_new()};
+
+    (void)state;
+    e.mailbox = mailbox_new(e.loop, e.loop, send_again, &e);
+    mailbox_send(e.mailbox, &letter);
+    loop_run(e.loop, "test");
+    mailbox_free(e.mailbox, drop);
+    loop_free(e.loop);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(mailbox_send_last_when_full),
+        cmocka_unit_test(mailbox_lets_the_loop_turn),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "crypto/cert.h"
-#include "engine/tracker/membership.h"
 #include "net/conn.h"
+#include "net/loop.h"
 #include "util/err.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -16,29 +16,47 @@
 /* The pier is the end at the trunk, the landing the one at the item. They know
  * each other by a number. The landing goes first: CARGO_CLOSE ends the pier. */
 
-enum { LOAD_BYTES = 65536 };
+enum {
+    LOAD_BYTES = 65536,
+    OPEN_BYTES = 1024, /* about what a channel takes */
+    GAUGE_MS = 100,    /* an older one is renewed when it is looked at */
+};
 
 enum cargo_kind {
     /* to the landing */
-    CARGO_OPEN,     /* far, membership; bytes: the greeting */
+    CARGO_OPEN,     /* arrival; comes back as CARGO_READ */
     CARGO_RECEIVED, /* bytes; comes back as CARGO_READ */
     CARGO_SENT,
+    CARGO_GAUGED,
     CARGO_ENDED, /* value: the code; bytes: why */
     /* to the pier */
-    CARGO_READ,
+    CARGO_READ,   /* value: the memory that it took */
+    CARGO_GAUGE,  /* is answered with CARGO_GAUGED */
     CARGO_WRITE,  /* bytes */
     CARGO_LEND,   /* lent, size, release, owner; comes back as CARGO_SENT */
     CARGO_UNSENT, /* value */
     CARGO_CLOSE,  /* value: it is cut */
 };
 
+/* What only the pier can see of the line. */
+struct ferry_gauge {
+    uint32_t rtt_us;
+    size_t unacked;
+    int64_t heard_ms;
+};
+
+struct ferry_arrival {
+    uint8_t hash[32], greeting[TRUNK_GREETING];
+    struct conn_far far;
+};
+
 struct cargo {
+    struct cargo *next; /* in the same message */
     enum cargo_kind kind;
     uint64_t number;
     int64_t value;
-    uint32_t rtt_us;
-    struct conn_far *far;
-    struct membership *membership;
+    struct ferry_gauge gauge; /* in all that goes to the landing */
+    struct ferry_arrival *arrival;
     struct ferry *lender; /* while its trunk has the bytes */
     const void *lent;
     void (*release)(void *owner);
@@ -51,6 +69,7 @@ struct pier {
     struct ferry *ferry;
     uint64_t number;
     struct conn *channel;
+    int64_t under_way; /* its part of the ferry's */
 };
 
 struct landing {
@@ -60,17 +79,20 @@ struct landing {
     const uint8_t *unread;
     size_t unread_size;
     size_t lent; /* bytes */
-    uint32_t rtt_us;
+    struct ferry_gauge gauge;
+    int64_t gauged_ms; /* when that came, or was asked for */
 };
 
 struct ferry {
     struct loop *loop;
     void (*send)(void *arg, void *message);
-    lobby_channel_cb cb;
+    ferry_arrived_cb cb;
     void *arg;
     struct map *piers, *landings; /* by number */
     uint64_t last_number;
-    size_t under_way; /* memory of CARGO_RECEIVED */
+    int64_t under_way; /* memory of what is to come back as CARGO_READ */
+    struct cargo *first, **last; /* on board */
+    struct timer *departure;
 };
 
 static struct cargo *cargo_new(enum cargo_kind kind, uint64_t number,
@@ -87,37 +109,71 @@ static struct cargo *cargo_new(enum cargo_kind kind, uint64_t number,
 
 void ferry_drop(void *message)
 {
-    struct cargo *c = message;
+    struct cargo *next;
 
-    if (c == NULL) {
-        return;
+    for (struct cargo *c = message; c != NULL; c = next) {
+        next = c->next;
+        if (c->release != NULL) {
+            c->release(c->owner);
+        }
+        if (c->arrival != NULL) {
+            cert_free(c->arrival->far.cert);
+            free(c->arrival);
+        }
+        free(c);
     }
-    if (c->release != NULL) {
-        c->release(c->owner);
-    }
-    if (c->far != NULL) {
-        cert_free(c->far->cert);
-        free(c->far);
-    }
-    membership_unref(c->membership);
-    free(c);
 }
 
-static void ship(const struct ferry *f, struct cargo *c)
+/* What was written in one turn then leaves in one packet, too. */
+static void depart(void *arg)
 {
-    if (f != NULL) {
-        f->send(f->arg, c);
-    } else {
-        ferry_drop(c);
+    struct ferry *f = arg;
+
+    if (f->first != NULL) {
+        f->send(f->arg, f->first);
     }
+    f->first = NULL;
+    f->last = &f->first;
+}
+
+static void ship(struct ferry *f, struct cargo *c)
+{
+    if (f == NULL) {
+        ferry_drop(c);
+        return;
+    }
+    if (f->first == NULL) {
+        timer_start(f->departure, 0);
+    }
+    *f->last = c;
+    f->last = &c->next;
 }
 
 /* ---- At the trunk ------------------------------------------------------ */
 
+static void ship_gauged(const struct pier *p, struct cargo *c)
+{
+    c->gauge =
+        (struct ferry_gauge){conn_rtt_us(p->channel), conn_unacked(p->channel),
+                             conn_shared_heard_ms(p->channel)};
+    ship(p->ferry, c);
+}
+
+/* For what the other computer may send faster than it is read. */
+static void ship_counted(struct pier *p, struct cargo *c, size_t memory)
+{
+    c->value = (int64_t)memory;
+    p->under_way += c->value;
+    p->ferry->under_way += c->value;
+    if (p->ferry->under_way > FERRY_BYTES) {
+        conn_pause(p->channel);
+    }
+    ship_gauged(p, c);
+}
+
 static void on_readable(void *arg)
 {
-    const struct pier *p = arg;
-    struct ferry *f = p->ferry;
+    struct pier *p = arg;
     struct cargo *c = cargo_new(CARGO_RECEIVED, p->number, NULL, LOAD_BYTES);
     ssize_t n = 1;
 
@@ -126,12 +182,7 @@ static void on_readable(void *arg)
         c->size += n > 0 ? (size_t)n : 0;
     }
     c = mem_resize(c, 1, sizeof *c + c->size);
-    c->rtt_us = conn_rtt_us(p->channel);
-    f->under_way += sizeof *c + c->size;
-    if (f->under_way > FERRY_BYTES) {
-        conn_pause(p->channel);
-    }
-    ship(f, c);
+    ship_counted(p, c, sizeof *c + c->size);
 }
 
 static void on_close(void *arg, int code, const char *why)
@@ -140,7 +191,7 @@ static void on_close(void *arg, int code, const char *why)
     struct cargo *c = cargo_new(CARGO_ENDED, p->number, why, strlen(why) + 1);
 
     c->value = code;
-    ship(p->ferry, c);
+    ship_gauged(p, c);
 }
 
 static const struct conn_ops pier_calls = {
@@ -148,32 +199,25 @@ static const struct conn_ops pier_calls = {
     .on_close = on_close,
 };
 
-void ferry_take(struct ferry *f, struct membership *m, struct conn *channel,
+void ferry_take(struct ferry *f, const uint8_t hash[32], struct conn *channel,
                 const uint8_t greeting[TRUNK_GREETING])
 {
-    struct pier *p;
-    struct cargo *c;
+    struct pier *p = mem_alloc(sizeof *p);
+    struct cargo *c = cargo_new(CARGO_OPEN, ++f->last_number, NULL, 0);
 
-    if (map_count(f->piers) >= FERRY_CHANNELS) {
-        conn_free(channel);
-        return;
-    }
-    f->last_number++;
-    p = mem_alloc(sizeof *p);
-    *p = (struct pier){f, f->last_number, channel};
+    *p = (struct pier){.ferry = f, .number = c->number, .channel = channel};
     (void)map_put(f->piers, &p->number, sizeof p->number, p);
     conn_set_ops(channel, &pier_calls, p);
-    c = cargo_new(CARGO_OPEN, p->number, greeting, TRUNK_GREETING);
-    c->membership = membership_ref(m);
-    c->far = mem_alloc(sizeof *c->far);
-    conn_get_far(channel, c->far);
-    ship(f, c);
+    c->arrival = mem_alloc(sizeof *c->arrival);
+    memcpy(c->arrival->hash, hash, sizeof c->arrival->hash);
+    memcpy(c->arrival->greeting, greeting, TRUNK_GREETING);
+    conn_get_far(channel, &c->arrival->far);
+    ship_counted(p, c, OPEN_BYTES);
 }
 
-static void pier_free(void *arg)
+static void pier_free(struct pier *p)
 {
-    struct pier *p = arg;
-
+    (void)map_remove(p->ferry->piers, &p->number, sizeof p->number);
     conn_free(p->channel);
     free(p);
 }
@@ -181,9 +225,27 @@ static void pier_free(void *arg)
 static void on_sent(void *arg)
 {
     struct cargo *c = arg;
+    const struct pier *p =
+        map_get(c->lender->piers, &c->number, sizeof c->number);
 
     c->kind = CARGO_SENT;
-    ship(c->lender, c);
+    if (p != NULL) {
+        ship_gauged(p, c);
+    } else {
+        ship(c->lender, c);
+    }
+}
+
+static void note_read(struct ferry *f, struct pier *p, int64_t memory)
+{
+    f->under_way -= memory;
+    if (p == NULL) {
+        return;
+    }
+    p->under_way -= memory;
+    if (p->under_way == 0 || f->under_way <= FERRY_BYTES) {
+        conn_resume(p->channel);
+    }
 }
 
 /* Only CARGO_READ may come after the pier is gone. */
@@ -192,10 +254,9 @@ static void unload_at_pier(struct ferry *f, struct cargo *c)
     struct pier *p = map_get(f->piers, &c->number, sizeof c->number);
 
     if (c->kind == CARGO_READ) {
-        f->under_way -= sizeof *c + c->size;
-        if (p != NULL) {
-            conn_resume(p->channel);
-        }
+        note_read(f, p, c->value);
+    } else if (c->kind == CARGO_GAUGE) {
+        ship_gauged(p, cargo_new(CARGO_GAUGED, p->number, NULL, 0));
     } else if (c->kind == CARGO_LEND) {
         c->lender = f;
         conn_write_take(p->channel, c->lent, c->size, on_sent, c);
@@ -208,7 +269,7 @@ static void unload_at_pier(struct ferry *f, struct cargo *c)
         if (c->value != 0) {
             conn_cut(p->channel);
         }
-        pier_free(map_remove(f->piers, &c->number, sizeof c->number));
+        pier_free(p);
     }
     ferry_drop(c);
 }
@@ -263,15 +324,35 @@ static void landing_set_unsent(void *arg, unsigned bytes)
     tell(arg, CARGO_UNSENT, bytes);
 }
 
-/* The trunk bounds the messages that wait; the kernel is out of sight here. */
+/* Nothing tells when the last bytes have arrived, so who asks gets a newer
+ * answer the next time. */
+static const struct ferry_gauge *read_gauge(struct landing *l)
+{
+    if (l->ferry != NULL &&
+        loop_now_ms(l->ferry->loop) - l->gauged_ms >= GAUGE_MS) {
+        l->gauged_ms = loop_now_ms(l->ferry->loop);
+        tell(l, CARGO_GAUGE, 0);
+    }
+    return &l->gauge;
+}
+
 static int64_t landing_measure(void *arg, enum conn_measure what)
 {
-    const struct landing *l = arg;
+    struct landing *l = arg;
 
-    if (what == CONN_QUEUED) {
-        return (int64_t)l->lent;
+    switch (what) {
+    case CONN_QUEUED:
+        return (int64_t)l->lent; /* the trunk bounds the messages that wait */
+    case CONN_UNACKED:
+        return l->gauge.unacked > 0 ? (int64_t)read_gauge(l)->unacked : 0;
+    case CONN_RTT_US:
+        return l->gauge.rtt_us;
+    case CONN_HEARD_MS:
+        return read_gauge(l)->heard_ms;
+    case CONN_STRANDED:
+        break; /* see lobby_moved() */
     }
-    return what == CONN_RTT_US ? l->rtt_us : 0;
+    return 0;
 }
 
 static void landing_close(void *arg, bool is_cut)
@@ -301,52 +382,65 @@ static void land(struct ferry *f, const struct cargo *c)
 
     l->ferry = f;
     l->number = c->number;
-    l->conn = conn_new_via(f->loop, &landing_calls, l, c->far);
+    l->conn = conn_new_via(f->loop, &landing_calls, l, &c->arrival->far);
+    l->gauge = c->gauge;
     (void)map_put(f->landings, &l->number, sizeof l->number, l);
-    f->cb(f->arg, c->membership, l->conn, c->bytes);
+    f->cb(f->arg, c->arrival->hash, l->conn, c->arrival->greeting);
+}
+
+/* The user may close the landing. */
+static void hand_over(struct landing *l, const struct cargo *c)
+{
+    l->gauge = c->gauge;
+    l->gauged_ms = loop_now_ms(l->ferry->loop);
+    if (c->kind == CARGO_RECEIVED) {
+        l->unread = c->bytes;
+        l->unread_size = c->size;
+        conn_tell_readable(l->conn);
+    } else if (c->kind == CARGO_SENT) {
+        l->lent -= c->size;
+    } else if (c->kind == CARGO_ENDED) {
+        conn_tell_ended(l->conn, (int)c->value, (const char *)c->bytes);
+    }
 }
 
 static void unload_at_landing(struct ferry *f, struct cargo *c)
 {
     struct landing *l = map_get(f->landings, &c->number, sizeof c->number);
 
-    if (c->kind == CARGO_RECEIVED) {
-        if (l != NULL) {
-            l->unread = c->bytes;
-            l->unread_size = c->size;
-            l->rtt_us = c->rtt_us;
-            conn_tell_readable(l->conn);
-        }
-        c->kind = CARGO_READ;
-        ship(f, c);
-        return;
-    }
     if (c->kind == CARGO_OPEN) {
         land(f, c);
-    } else if (l != NULL && c->kind == CARGO_SENT) {
-        l->lent -= c->size;
     } else if (l != NULL) {
-        conn_tell_ended(l->conn, (int)c->value, (const char *)c->bytes);
+        hand_over(l, c);
     }
-    ferry_drop(c);
+    if (c->kind == CARGO_OPEN || c->kind == CARGO_RECEIVED) {
+        c->kind = CARGO_READ;
+        ship(f, c);
+    } else {
+        ferry_drop(c);
+    }
 }
 
 /* ---- Life -------------------------------------------------------------- */
 
 void ferry_receive(struct ferry *f, void *message)
 {
-    struct cargo *c = message;
+    struct cargo *next;
 
-    if (c->kind >= CARGO_READ) {
-        unload_at_pier(f, c);
-    } else {
-        unload_at_landing(f, c);
+    for (struct cargo *c = message; c != NULL; c = next) {
+        next = c->next;
+        c->next = NULL;
+        if (c->kind >= CARGO_READ) {
+            unload_at_pier(f, c);
+        } else {
+            unload_at_landing(f, c);
+        }
     }
 }
 
 struct ferry *ferry_new(struct loop *loop,
                         void (*send)(void *arg, void *message),
-                        lobby_channel_cb cb, void *arg)
+                        ferry_arrived_cb cb, void *arg)
 {
     struct ferry *f = mem_calloc(1, sizeof *f);
 
@@ -356,6 +450,8 @@ struct ferry *ferry_new(struct loop *loop,
     f->arg = arg;
     f->piers = map_new();
     f->landings = map_new();
+    f->last = &f->first;
+    f->departure = timer_new(loop, depart, f);
     return f;
 }
 
@@ -369,9 +465,18 @@ static void abandon(void *arg)
 
 void ferry_free(struct ferry *f)
 {
-    if (f != NULL) {
-        map_free(f->piers, pier_free);
-        map_free(f->landings, abandon);
-        free(f);
+    size_t cursor = 0;
+    struct pier *p;
+
+    if (f == NULL) {
+        return;
     }
+    while ((p = map_next(f->piers, &cursor, NULL, NULL)) != NULL) {
+        pier_free(p);
+    }
+    map_free(f->piers, NULL);
+    map_free(f->landings, abandon);
+    depart(f); /* what is lent is released on the thread that lent it */
+    timer_free(f->departure);
+    free(f);
 }

@@ -1,34 +1,37 @@
 /* SPDX-License-Identifier: MIT */
-/* ferry: brings a channel to the thread that has its item, when its trunk lives
- * on the other one. There it is a struct conn again.
+/* ferry: brings a channel from p2p-serve, where its trunk lives, to p2p-dl,
+ * which is loading its item. There it is a struct conn again.
  *
  * Blocks that are given cross as pointers and are not copied. What is received
- * is copied once; the trunk waits while too much of that is under way.
- * Each of the two threads has a ferry of its own.
+ * is copied once. Each of the two threads has a ferry of its own, which leaves
+ * once in a turn of its loop.
  */
 #ifndef P2P_ENGINE_FERRY_H
 #define P2P_ENGINE_FERRY_H
 
-#include "engine/trunk/lobby.h"
+#include "engine/trunk/trunk.h"
 
 struct ferry;
 
-enum {
-    FERRY_CHANNELS = 4 * TRUNK_CHANNELS, /* sent at once; more are closed */
-    FERRY_BYTES = 1024 * 1024, /* received and not yet read over there; beyond
-                                  that each trunk may have one load under way */
-};
+/* Received and not yet read over there. Beyond that a trunk that brings more
+ * waits until this is read. */
+enum { FERRY_BYTES = 4 * 1024 * 1024 };
+
+/* The channel is taken. */
+typedef void (*ferry_arrived_cb)(void *arg, const uint8_t hash[32],
+                                 struct conn *channel,
+                                 const uint8_t greeting[TRUNK_GREETING]);
 
 /* `send` gets a message to ferry_receive() of the other thread, in order, or to
- * ferry_drop() when that has ended. `cb` gets the channels that arrive. */
+ * ferry_drop() when that has ended. `cb` is NULL where the trunks are. */
 struct ferry *ferry_new(struct loop *loop,
                         void (*send)(void *arg, void *message),
-                        lobby_channel_cb cb, void *arg);
+                        ferry_arrived_cb cb, void *arg);
 
 /* After the trunks of this thread. NULL is allowed. */
 void ferry_free(struct ferry *f);
 
-void ferry_take(struct ferry *f, struct membership *m, struct conn *channel,
+void ferry_take(struct ferry *f, const uint8_t hash[32], struct conn *channel,
                 const uint8_t greeting[TRUNK_GREETING]);
 void ferry_receive(struct ferry *f, void *message);
 void ferry_drop(void *message); /* NULL is allowed */

@@ -18,6 +18,7 @@ enum letter_kind {
     LETTER_MEMBERSHIP, /* membership */
     LETTER_ASK,        /* detail, cb, arg */
     LETTER_TAKE,       /* fd, is_relayed */
+    LETTER_MOVED,
     LETTER_STOP,
     LETTER_ASK_TAKERS, /* takers_cb, arg */
     LETTER_DROP,       /* hash, user */
@@ -28,7 +29,6 @@ enum letter_kind {
     LETTER_STRANGER, /* membership */
     LETTER_OPENING,  /* fd, opening */
     LETTER_BUSY,
-    LETTER_TRUNK,  /* parcel, membership */
     LETTER_CARGO,  /* both ways: cargo */
     LETTER_TALLY,  /* hash, tally */
     LETTER_STATS,  /* items, count, peers, cb, arg */

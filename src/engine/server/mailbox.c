@@ -32,21 +32,25 @@ static void wake_receiver(void *arg)
 {
     struct mailbox *m = arg;
 
-    if (m->to_receiver != NULL) {
-        wake_send(m->to_receiver);
-    }
+    wake_send(m->to_receiver);
 }
 
-/* Receiver: take everything, then let a waiting sender go on. */
+/* Receiver: take what is there, then let a waiting sender go on. One who keeps
+ * sending must not keep the loop from all else. */
 static void on_mail(void *arg)
 {
     struct mailbox *m = arg;
     void *farewell = atomic_exchange(&m->farewell, NULL);
-    void *message = queue_pop(m->queue);
+    unsigned count = 0;
+    void *message;
 
-    while (message != NULL) {
+    while (count < MAILBOX_CAPACITY &&
+           (message = queue_pop(m->queue)) != NULL) {
         m->receive(m->arg, message);
-        message = queue_pop(m->queue);
+        count++;
+    }
+    if (count == MAILBOX_CAPACITY) {
+        wake_receiver(m);
     }
     if (farewell != NULL) {
         m->receive(m->arg, farewell);
@@ -94,23 +98,13 @@ struct mailbox *mailbox_new(struct loop *from, struct loop *to,
     return m;
 }
 
-void mailbox_close_sender(struct mailbox *m)
-{
-    wake_free(m->to_sender);
-    m->to_sender = NULL;
-}
-
-void mailbox_close_receiver(struct mailbox *m)
-{
-    wake_free(m->to_receiver);
-    m->to_receiver = NULL;
-}
-
 void mailbox_free(struct mailbox *m, void (*drop)(void *message))
 {
     if (m == NULL) {
         return;
     }
+    wake_free(m->to_sender);
+    wake_free(m->to_receiver);
     queue_free(m->queue, drop);
     while (m->first != NULL) {
         struct mailbox_waiting *w = m->first;

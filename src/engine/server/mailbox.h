@@ -21,11 +21,6 @@ struct mailbox *mailbox_new(struct loop *from, struct loop *to,
 /* Messages not yet received go to `drop`. NULL is allowed. */
 void mailbox_free(struct mailbox *m, void (*drop)(void *message));
 
-/* The two wake-ups belong to different loops; each thread closes its own
- * before mailbox_free(). */
-void mailbox_close_sender(struct mailbox *m);
-void mailbox_close_receiver(struct mailbox *m);
-
 void mailbox_send(struct mailbox *m, void *message);
 
 /* Once, from a sender whose loop runs no more: it arrives also when others

@@ -58,13 +58,6 @@ struct shop {
     struct swarm *swarm;
 };
 
-/* An item that is being loaded, or was, as p2p-dl knows it. */
-struct expected {
-    uint8_t hash[32];
-    bool is_served; /* by now */
-    char group[];
-};
-
 struct server {
     /* p2p-dl's */
     struct loop *loop;
@@ -73,14 +66,12 @@ struct server {
     pthread_t thread;
     char *host; /* it listens at; "" = all; calls leave from there */
     uint16_t port;
-    struct map *expected; /* by the first 20 bytes of the hash */
-    struct lobby *dl_lobby;
     struct ferry *dl_ferry;
     /* Each has one sender and one receiver. */
     struct mailbox *to_serve, *to_dl;
     atomic_uint openings; /* in to_dl; strangers can send them */
     /* p2p-serve's */
-    struct loop *mirrors;
+    struct loop *serve_loop;
     struct disk_port *disk;
     struct throttle *throttle;
     struct doorway *doorway;
@@ -108,17 +99,6 @@ static void send_cargo(struct mailbox *to, void *cargo)
 
     t->cargo = cargo;
     mailbox_send(to, t);
-}
-
-/* The value for the item that a handshake names, or NULL. */
-static void *find_greeted(const struct map *items,
-                          const uint8_t handshake[PEERMSG_HANDSHAKE])
-{
-    struct peermsg_handshake h;
-
-    return peermsg_read_handshake(handshake, &h) == 0
-               ? map_get(items, h.info_hash, sizeof h.info_hash)
-               : NULL;
 }
 
 /* ---- On p2p-serve: swarms ---------------------------------------------- */
@@ -270,7 +250,7 @@ static void open_shop(struct served *v)
 {
     struct server *s = v->server;
     struct shop *h = mem_calloc(1, sizeof *h);
-    struct swarm_setup setup = {.loop = s->mirrors,
+    struct swarm_setup setup = {.loop = s->serve_loop,
                                 .port = s->disk,
                                 .throttle = s->throttle,
                                 .content = v->content,
@@ -300,6 +280,16 @@ static struct served *find_named(const struct server *s, const char sni_hex[41])
                : NULL;
 }
 
+static struct served *find_greeted(const struct server *s,
+                                   const uint8_t handshake[PEERMSG_HANDSHAKE])
+{
+    struct peermsg_handshake h;
+
+    return peermsg_read_handshake(handshake, &h) == 0
+               ? map_get(s->served, h.info_hash, sizeof h.info_hash)
+               : NULL;
+}
+
 static struct tlsctx *on_sni(void *arg, const char sni_hex[41])
 {
     const struct served *v = find_named(arg, sni_hex);
@@ -322,7 +312,7 @@ static void on_guest(void *arg, struct conn *parcel,
                      const uint8_t handshake[PEERMSG_HANDSHAKE])
 {
     struct server *s = arg;
-    struct served *v = find_greeted(s->served, handshake);
+    struct served *v = find_greeted(s, handshake);
     struct letter *t;
 
     if (v == NULL) {
@@ -360,48 +350,26 @@ static void on_opening(void *arg, int fd, const struct opening *o)
     mailbox_send(s->to_dl, t);
 }
 
-/* It lives where the item is that it named: most likely the next ones are there
- * too. */
 static void on_trunk(void *arg, struct conn *parcel, const char sni_hex[41])
 {
     struct server *s = arg;
     const struct served *v = find_named(s, sni_hex); /* it was admitted */
-    struct letter *t;
 
-    if (v->content != NULL) {
-        lobby_take(s->lobby, parcel, v->membership);
-        return;
-    }
-    t = letter_new(LETTER_TRUNK, NULL);
-    t->parcel = parcel;
-    t->membership = membership_ref(v->membership);
-    mailbox_send(s->to_dl, t);
-}
-
-static void serve_channel(void *arg, struct membership *m, struct conn *channel,
-                          const uint8_t greeting[TRUNK_GREETING])
-{
-    struct server *s = arg;
-    const struct served *v = find_greeted(s->served, greeting);
-
-    if (v != NULL && v->content != NULL &&
-        membership_is_same(v->membership, m)) {
-        on_guest(s, channel, greeting);
-    } else {
-        conn_free(channel);
-    }
+    lobby_take(s->lobby, parcel, v->membership);
 }
 
 static void on_channel(void *arg, struct membership *m, struct conn *channel,
                        const uint8_t greeting[TRUNK_GREETING])
 {
     struct server *s = arg;
-    const struct served *v = find_greeted(s->served, greeting);
+    const struct served *v = find_greeted(s, greeting);
 
-    if (v != NULL && v->content == NULL) {
-        ferry_take(s->ferry, m, channel, greeting);
+    if (v == NULL || !membership_is_same(v->membership, m)) {
+        conn_free(channel);
+    } else if (v->content == NULL) {
+        ferry_take(s->ferry, v->hash, channel, greeting);
     } else {
-        serve_channel(s, m, channel, greeting);
+        on_guest(s, channel, greeting);
     }
 }
 
@@ -422,7 +390,7 @@ static void take_item(struct server *s, struct letter *t)
         v = mem_calloc(1, sizeof *v);
         v->server = s;
         memcpy(v->hash, t->hash, sizeof v->hash);
-        v->linger = timer_new(s->mirrors, on_linger, v);
+        v->linger = timer_new(s->serve_loop, on_linger, v);
         v->refused = map_new();
         (void)map_put(s->served, v->hash, MANIFEST_ID, v);
     } else if (v->content != t->content) {
@@ -506,7 +474,7 @@ static void answer_takers(struct server *s, const struct letter *ask)
 static void drop_user(struct server *s, const struct letter *t)
 {
     struct served *v = map_get(s->served, t->hash, MANIFEST_ID);
-    int64_t until_ms = loop_now_ms(s->mirrors) + SWARM_REFUSED_MS;
+    int64_t until_ms = loop_now_ms(s->serve_loop) + SWARM_REFUSED_MS;
 
     if (v == NULL) {
         return;
@@ -555,7 +523,7 @@ static void stop_when_empty(struct server *s)
     if (s->stopping && s->shops == 0) {
         s->stopping = false;
         disk_port_free(s->disk);
-        loop_stop(s->mirrors);
+        loop_stop(s->serve_loop);
     }
 }
 
@@ -608,6 +576,9 @@ static void on_serve_mail(void *arg, void *message)
     case LETTER_CALL:
         call_taker(s, t);
         break;
+    case LETTER_MOVED:
+        lobby_moved(s->lobby);
+        break;
     case LETTER_STOP:
         begin_stop(s);
         break;
@@ -621,38 +592,20 @@ static void *serve_thread(void *arg)
 {
     struct server *s = arg;
 
-    s->lobby = lobby_new(s->mirrors, s->peer_id, on_channel, s);
-    s->ferry = ferry_new(s->mirrors, ship_to_dl, serve_channel, s);
-    loop_run(s->mirrors, "p2p-serve");
+    s->lobby = lobby_new(s->serve_loop, s->peer_id, on_channel, s);
+    s->ferry = ferry_new(s->serve_loop, ship_to_dl, NULL, s);
+    loop_run(s->serve_loop, "p2p-serve");
     return NULL;
 }
 
 /* ---- On p2p-dl --------------------------------------------------------- */
 
-static void load_channel(void *arg, struct membership *m, struct conn *channel,
-                         const uint8_t greeting[TRUNK_GREETING])
+static void on_ferried(void *arg, const uint8_t hash[32], struct conn *channel,
+                       const uint8_t greeting[TRUNK_GREETING])
 {
-    struct server *s = arg;
-    const struct expected *x = find_greeted(s->expected, greeting);
+    const struct server *s = arg;
 
-    if (x != NULL && strcmp(x->group, membership_group(m)) == 0) {
-        s->ops->on_incoming(s->arg, x->hash, channel, greeting);
-    } else {
-        conn_free(channel);
-    }
-}
-
-static void on_dl_channel(void *arg, struct membership *m, struct conn *channel,
-                          const uint8_t greeting[TRUNK_GREETING])
-{
-    struct server *s = arg;
-    const struct expected *x = find_greeted(s->expected, greeting);
-
-    if (x == NULL || x->is_served) {
-        ferry_take(s->dl_ferry, m, channel, greeting);
-    } else {
-        load_channel(s, m, channel, greeting);
-    }
+    s->ops->on_incoming(s->arg, hash, channel, greeting);
 }
 
 static void ship_to_serve(void *arg, void *cargo)
@@ -672,10 +625,6 @@ static void on_dl_mail(void *arg, void *message)
     case LETTER_INCOMING:
         t->parcel = NULL;
         s->ops->on_incoming(s->arg, t->hash, parcel, t->handshake);
-        break;
-    case LETTER_TRUNK:
-        t->parcel = NULL;
-        lobby_take(s->dl_lobby, parcel, t->membership);
         break;
     case LETTER_CARGO:
         ferry_receive(s->dl_ferry, t->cargo);
@@ -754,41 +703,35 @@ int server_new(const struct server_setup *setup, struct server **out,
     s->arg = setup->arg;
     memcpy(s->peer_id, setup->peer_id, sizeof s->peer_id);
     s->host = mem_strdup(setup->host);
-    s->mirrors = loop_new();
-    door.loop = s->mirrors;
+    s->serve_loop = loop_new();
+    door.loop = s->serve_loop;
     s->served = map_new();
     rv = doorway_new(&door, &s->doorway, e);
     if (rv < 0) {
         goto err_after_loop;
     }
     s->port = doorway_port(s->doorway);
-    s->disk = disk_port_new(setup->disk, s->mirrors);
-    s->to_serve = mailbox_new(s->loop, s->mirrors, on_serve_mail, s);
-    s->to_dl = mailbox_new(s->mirrors, s->loop, on_dl_mail, s);
-    s->throttle = throttle_new(s->mirrors);
+    s->disk = disk_port_new(setup->disk, s->serve_loop);
+    s->to_serve = mailbox_new(s->loop, s->serve_loop, on_serve_mail, s);
+    s->to_dl = mailbox_new(s->serve_loop, s->loop, on_dl_mail, s);
+    s->throttle = throttle_new(s->serve_loop);
     rv = start_thread(s);
     if (rv != 0) {
         rv = err_set_errno(e, rv, "cannot start a thread");
         goto err_after_boxes;
     }
-    s->expected = map_new();
-    s->dl_lobby = lobby_new(s->loop, s->peer_id, on_dl_channel, s);
-    s->dl_ferry = ferry_new(s->loop, ship_to_serve, load_channel, s);
+    s->dl_ferry = ferry_new(s->loop, ship_to_serve, on_ferried, s);
     *out = s;
     return 0;
 
 err_after_boxes:
     throttle_free(s->throttle);
-    mailbox_close_receiver(s->to_serve);
-    mailbox_close_sender(s->to_serve);
     mailbox_free(s->to_serve, letter_free);
-    mailbox_close_receiver(s->to_dl);
-    mailbox_close_sender(s->to_dl);
     mailbox_free(s->to_dl, letter_free);
     disk_port_free(s->disk);
     doorway_free(s->doorway);
 err_after_loop:
-    loop_free(s->mirrors);
+    loop_free(s->serve_loop);
     map_free(s->served, NULL);
     free(s->host);
     free(s);
@@ -816,21 +759,15 @@ void server_free(struct server *s)
         return;
     }
     loop_assert_owner(s->loop);
-    lobby_free(s->dl_lobby);
     ferry_free(s->dl_ferry);
-    map_free(s->expected, free);
     mailbox_send_last(s->to_serve, letter_new(LETTER_STOP, NULL));
     (void)pthread_join(s->thread, NULL);
     /* Not on p2p-serve: it may read the last letter, and end, while we are
      * still about to wake it for that letter. */
-    mailbox_close_receiver(s->to_serve);
-    mailbox_close_sender(s->to_dl);
-    throttle_free(s->throttle);
-    loop_free(s->mirrors);
-    mailbox_close_sender(s->to_serve);
-    mailbox_close_receiver(s->to_dl);
     mailbox_free(s->to_serve, letter_free);
     mailbox_free(s->to_dl, letter_free);
+    throttle_free(s->throttle);
+    loop_free(s->serve_loop);
     map_free(s->served, NULL);
     free(s->host);
     free(s);
@@ -849,12 +786,8 @@ void server_take(struct server *s, int fd, bool is_relayed)
 void server_serve(struct server *s, struct content *c, struct membership *m)
 {
     struct letter *t = letter_new(LETTER_SERVE, content_manifest(c)->hash);
-    struct expected *x = map_get(s->expected, t->hash, MANIFEST_ID);
 
     loop_assert_owner(s->loop);
-    if (x != NULL) {
-        x->is_served = true;
-    }
     t->content = content_ref(c);
     t->membership = membership_ref(m);
     mailbox_send(s->to_serve, t);
@@ -864,13 +797,8 @@ void server_expect(struct server *s, const uint8_t hash[32],
                    struct membership *m)
 {
     struct letter *t = letter_new(LETTER_EXPECT, hash);
-    size_t size = strlen(membership_group(m)) + 1;
-    struct expected *x = mem_calloc(1, sizeof *x + size);
 
     loop_assert_owner(s->loop);
-    memcpy(x->hash, hash, sizeof x->hash);
-    memcpy(x->group, membership_group(m), size);
-    free(map_put(s->expected, hash, MANIFEST_ID, x));
     t->membership = membership_ref(m);
     mailbox_send(s->to_serve, t);
 }
@@ -878,8 +806,13 @@ void server_expect(struct server *s, const uint8_t hash[32],
 void server_withdraw(struct server *s, const uint8_t hash[32])
 {
     loop_assert_owner(s->loop);
-    free(map_remove(s->expected, hash, MANIFEST_ID));
     mailbox_send(s->to_serve, letter_new(LETTER_WITHDRAW, hash));
+}
+
+void server_moved(struct server *s)
+{
+    loop_assert_owner(s->loop);
+    mailbox_send(s->to_serve, letter_new(LETTER_MOVED, NULL));
 }
 
 void server_set_membership(struct server *s, struct membership *m)
@@ -887,7 +820,6 @@ void server_set_membership(struct server *s, struct membership *m)
     struct letter *t = letter_new(LETTER_MEMBERSHIP, NULL);
 
     loop_assert_owner(s->loop);
-    lobby_set_membership(s->dl_lobby, m);
     t->membership = membership_ref(m);
     mailbox_send(s->to_serve, t);
 }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT */
 /* server: the thread p2p-serve: listens, accepts TLS, reads the handshake, and
- * serves complete items. Connections for an item that is still being loaded
- * are handed to p2p-dl. So is a trunk that names such an item; channels for the
- * items of the other thread are ferried there.
+ * serves complete items. The trunks of all who call live here. For an item that
+ * is still being loaded a channel is ferried to p2p-dl, and a connection of its
+ * own is handed over.
  *
  * All functions are called on p2p-dl's thread and travel as messages; calls
  * back run on p2p-dl's loop. No object is touched by both threads, except
@@ -85,6 +85,9 @@ void server_expect(struct server *s, const uint8_t hash[32],
 
 /* Neither any more: its connections end, new ones are refused. */
 void server_withdraw(struct server *s, const uint8_t hash[32]);
+
+/* This computer has other addresses: trunks to one that is gone end. */
+void server_moved(struct server *s);
 
 /* New speed limits. It is referenced. */
 void server_set_budget(struct server *s, struct budget *b);

@@ -19,7 +19,7 @@
 #include "engine/swarm/tally.h"
 #include "engine/swarm/throttle.h"
 #include "engine/tracker/membership.h"
-#include "engine/trunk/dialer.h"
+#include "engine/trunk/trunk.h"
 #include "net/conn.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
@@ -563,7 +563,7 @@ static void on_closed(void *arg, struct peer *p, int code, const char *why)
 
     log_trace("swarm", "%s: %s: %s", peer_address(p), err_word(code),
               why != NULL ? why : "");
-    if (code == DIALER_SWITCHED) {
+    if (code == TRUNK_SWITCHED) {
         member_follow(m->swarm, m);
         return;
     }

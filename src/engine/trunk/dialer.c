@@ -360,7 +360,7 @@ static void use(struct dialer_attempt *a)
     struct dialer_remote *r = a->remote;
 
     if (trunk_of(r) != NULL) {
-        trunk_end(trunk_of(r), DIALER_SWITCHED, "there is a better way");
+        trunk_end(trunk_of(r), TRUNK_SWITCHED, "there is a better way");
     }
     ladder_up(&r->ladder, a->rung, now_of(r));
     end_needless(r);
@@ -690,7 +690,7 @@ static void learn(struct dialer_remote *r, const struct endpoint *p)
     }
     if (t != NULL && now_of(r) - trunk_heard_ms(t) >= DIALER_MOVED_MS &&
         find_address(p, trunk_far(t)->address) == p->count) {
-        trunk_end(t, DIALER_SWITCHED, "it is elsewhere now");
+        trunk_end(t, TRUNK_SWITCHED, "it is elsewhere now");
     }
     renew(r);
 }
@@ -763,7 +763,7 @@ void dialer_moved(struct dialer *d)
     LIST_FOREACH(r, &d->remotes, link)
     {
         if (trunk_of(r) != NULL && trunk_is_stranded(trunk_of(r))) {
-            trunk_end(trunk_of(r), DIALER_SWITCHED, "our address is gone");
+            trunk_end(trunk_of(r), TRUNK_SWITCHED, "our address is gone");
         }
         stop_climb(r);
         renew(r);

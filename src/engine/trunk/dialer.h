@@ -5,7 +5,7 @@
  * for each item.
  *
  * When a better way comes up, the channels of the worse one end with
- * DIALER_SWITCHED: who asks again then has a new one at once.
+ * TRUNK_SWITCHED: who asks again then has a new one at once.
  */
 #ifndef P2P_ENGINE_DIALER_H
 #define P2P_ENGINE_DIALER_H
@@ -14,7 +14,6 @@
 #include <stdint.h>
 
 #include "engine/policy/ladder.h"
-#include "util/err.h"
 
 struct conn;
 struct dialer;
@@ -24,7 +23,6 @@ struct loop;
 struct membership;
 
 enum {
-    DIALER_SWITCHED = P2P_EAGAIN,
     DIALER_MOVED_MS =
         2000, /* silence of a trunk to one who has new addresses */
 };

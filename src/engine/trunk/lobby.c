@@ -112,6 +112,18 @@ void lobby_set_membership(struct lobby *l, struct membership *m)
     }
 }
 
+void lobby_moved(struct lobby *l)
+{
+    struct visitor *v;
+
+    LIST_FOREACH(v, &l->visitors, link)
+    {
+        if (trunk_is_stranded(v->trunk)) {
+            trunk_end(v->trunk, TRUNK_SWITCHED, "our address is gone");
+        }
+    }
+}
+
 struct lobby *lobby_new(struct loop *loop, const uint8_t own_id[TRUNK_ID],
                         lobby_channel_cb cb, void *arg)
 {

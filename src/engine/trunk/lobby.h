@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* lobby: the trunks of those who called us, on one thread. */
+/* lobby: the trunks of those who called us. */
 #ifndef P2P_ENGINE_LOBBY_H
 #define P2P_ENGINE_LOBBY_H
 
@@ -27,5 +27,8 @@ void lobby_take(struct lobby *l, struct conn *parcel, struct membership *m);
 
 /* The group has changed: trunks of keys that are gone are cut. */
 void lobby_set_membership(struct lobby *l, struct membership *m);
+
+/* This computer has other addresses: trunks to one that is gone end. */
+void lobby_moved(struct lobby *l);
 
 #endif /* P2P_ENGINE_LOBBY_H */

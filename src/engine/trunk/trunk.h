@@ -17,6 +17,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "util/err.h"
+
 struct conn;
 struct conn_far;
 struct loop;
@@ -30,6 +32,9 @@ enum {
     TRUNK_BACKLOG = 16 * 1024 * 1024, /* bytes of messages that the other side
                                          does not read; more end it */
 };
+
+/* Channels end with this when a new one can be had at once, another way. */
+enum { TRUNK_SWITCHED = P2P_EAGAIN };
 
 struct trunk_ops {
     /* At the one who was called; the channel is taken. */
