@@ -76,6 +76,9 @@ def silent_giver():
             desk.cable(cable=0)
             wait_for(lambda: 'alice stopped sending' in bob.do('why club a.bin')['reason'],
                      'why to name a dead line')
+            row = wait_for(lambda: [p for p in bob.do('peers club a.bin') if p['reason']],
+                           'peers to name it')[0]
+            check(row['reason'] == 'stopped sending', 'a dead line is not called slow')
         leave(alice, bob)
 
 

@@ -116,6 +116,36 @@ def evil_relay(net, lab):
           'and it has read nothing')
 
 
+def crawling(net, lab):
+    alice, bob = two_apart(net, lab)
+    carol = net.host('carol')
+    lab.member('carol', 'lab', alice, ['--set', 'net.relay=300'], carol)
+    share(alice, 'big', 16 << 20)
+
+    def flows(via):
+        return any(p['via'] == via and p['total_down'] for p in bob.do('peers lab big'))
+    with clientlib.connect(bob.state) as line:
+        line.sendall(b'1 DOWNLOAD_FILE group="lab" name="big"\0')
+        wait_for(lambda: bob.transfer('big') and flows('carol'), 'data through carol')
+        lab.member('dave', 'lab', alice, ['--set', 'net.relay=300'], net.host('dave'))
+        carol.cable(up=64)
+        wait_for(lambda: flows('dave'), 'data through dave')
+    print('ok: a relay that crawls is replaced')
+
+
+def forgotten(net, lab):
+    """The time-outs are too long to be of help."""
+    alice = lab.member('alice', 'lab', host=net.host('alice', up=3000))
+    bob = at_home(net, lab, 'bob', 'symmetric', alice, ['--set', 'timeout.request=600'])
+    share(alice, 'big', 2 << 20)
+    bob.send('download_file lab big')
+    row, = wait_for(lambda: [p for p in alice.do('peers lab big') if p['total_up']], 'data')
+    port = row['address'].rsplit(':', 1)[1]
+    bob.router.run('nft', 'insert rule inet filter forward meta l4proto tcp '
+                   'ct reply proto-dst %s drop' % port)
+    check(bob.answer(60)['ok'], 'a connection that a router has forgotten is replaced')
+
+
 def with_cluster(net, lab):
     lab.host.enter()
     with Cluster() as cluster:
@@ -147,8 +177,8 @@ def tell(story):
 
 
 def main():
-    with concurrent.futures.ProcessPoolExecutor(3, multiprocessing.get_context('fork')) as pool:
-        list(pool.map(tell, (explained, evil_relay, with_cluster)))
+    with concurrent.futures.ProcessPoolExecutor(5, multiprocessing.get_context('fork')) as pool:
+        list(pool.map(tell, (explained, evil_relay, crawling, forgotten, with_cluster)))
 
 
 clientlib.run(main)

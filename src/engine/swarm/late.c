@@ -72,6 +72,16 @@ static bool is_jammed(const struct swarm *s, int64_t now_ms)
     return heard > 0 && slow > 1 && 2 * slow >= asked;
 }
 
+/* Who keeps us waiting for its speed limit says so each second. */
+bool late_is_overdue(const struct swarm *s, const struct member *m,
+                     int64_t now_ms)
+{
+    return now_ms - m->pace.moved_ms >= PACE_AHEAD_MS &&
+           (m->load.limit == 0 ||
+            now_ms - peer_heard_ms(m->peer) >= PACE_LATE_MS) &&
+           !is_jammed(s, now_ms);
+}
+
 bool late_is_slow(const struct swarm *s, const struct member *m, int64_t now_ms)
 {
     return (is_outrun(s, m, now_ms) && stands_still(s, now_ms)) ||

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* late: has a giver kept us waiting too long? Three degrees, mildest first, for
+/* late: has a giver kept us waiting too long? Four degrees, mildest first, for
  * one that has requests of ours.
  */
 #ifndef P2P_ENGINE_LATE_H
@@ -10,6 +10,10 @@
 
 struct member;
 struct swarm;
+
+/* The way to it may be at fault. */
+bool late_is_overdue(const struct swarm *s, const struct member *m,
+                     int64_t now_ms);
 
 /* Others should be asked for the same blocks. */
 bool late_is_slow(const struct swarm *s, const struct member *m,

@@ -354,6 +354,7 @@ static void on_tick(void *arg)
         runpool_trim(s->pool);
         hashes_rest(s->hashes);
     }
+    swarm_complain(s);
     swarm_seek_holder(s);
     if (s->state.now < SWARM_STOPPING && (s->member_count > 0 || moves)) {
         s->tick_is_slow = !moves;

@@ -8,6 +8,7 @@
 
 #include "engine/policy/book.h"
 #include "engine/swarm/fetch.h"
+#include "engine/swarm/late.h"
 #include "engine/swarm/swarm_parts.h"
 #include "engine/trunk/dialer.h"
 #include "net/conn.h"
@@ -237,5 +238,19 @@ void swarm_seek_holder(struct swarm *s)
     be_hungry(s);
     if (s->member_count >= SWARM_PEERS_ENOUGH) {
         swarm_dial_more(s);
+    }
+}
+
+void swarm_complain(struct swarm *s)
+{
+    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+        const struct member *m = s->members[i];
+
+        if (m != NULL && m->in_picker && m->entry != NULL &&
+            !peer_is_incoming(m->peer) && peer_requests(m->peer) > 0 &&
+            late_is_overdue(s, m, loop_now_ms(s->loop))) {
+            dialer_complain(s->dialer, s->membership, s->m->hash,
+                            m->entry->key);
+        }
     }
 }

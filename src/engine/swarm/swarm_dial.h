@@ -28,4 +28,7 @@ bool swarm_wants_peers(const struct swarm *s);
 /* Ask for more addresses when nobody has what is missing. */
 void swarm_seek_holder(struct swarm *s);
 
+/* Tell the dialer who keeps us waiting. */
+void swarm_complain(struct swarm *s);
+
 #endif /* P2P_ENGINE_SWARM_DIAL_H */

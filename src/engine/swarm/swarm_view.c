@@ -198,7 +198,9 @@ static const char *peer_reason(const struct swarm *s, const struct member *m)
     if (m->load.limit > 0) {
         return _("at its speed limit");
     }
-    if (m->is_snubbed) {
+    if (m->is_snubbed ||
+        (m->is_slow &&
+         loop_now_ms(s->loop) - peer_heard_ms(m->peer) >= PACE_LATE_MS)) {
         return _("stopped sending");
     }
     if (m->is_slow) {

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/queue.h>
+#include <unistd.h>
 
 #include "crypto/cert.h"
 #include "engine/tracker/endpoint.h"
@@ -47,6 +48,14 @@ struct dialer_attempt {
     unsigned missed;             /* set of addresses that led elsewhere */
 };
 
+/* Complaints about a trunk. */
+struct dialer_doubt {
+    int64_t since_ms;
+    uint64_t bytes;  /* that it had brought by then */
+    int64_t calm_ms; /* none counts before */
+    bool is_silent;  /* the verdict; else it crawls */
+};
+
 /* Another computer, in one group. */
 struct dialer_remote {
     LIST_ENTRY(dialer_remote) link;
@@ -59,6 +68,10 @@ struct dialer_remote {
     struct ladder ladder;
     struct dialer_attempt attempts[RUNGS]; /* that of ladder.best is used */
     struct timer *timer;
+    struct dialer_doubt doubt;
+    /* A rival climbs to the same computer, without wishes, to take the place of
+     * the doubted one. They point at each other. */
+    struct dialer_remote *rival, *doubted;
     unsigned handshakes;
     bool is_wanted;    /* the ladder has yet to hear of that */
     bool was_answered; /* in this climb */
@@ -128,7 +141,8 @@ static struct dialer_remote *find_remote(const struct dialer *d,
                         ? strcmp(p->key, r->to.key) == 0
                         : count_common(p, &r->to) > 0;
 
-        if (fits && !r->is_single && membership_is_same(r->membership, m) &&
+        if (fits && !r->is_single && r->doubted == NULL &&
+            membership_is_same(r->membership, m) &&
             (found == NULL || r->ladder.best > found->ladder.best)) {
             found = r;
         }
@@ -203,12 +217,42 @@ static void stop_climb(struct dialer_remote *r)
 
 static void remote_free(struct dialer_remote *r)
 {
+    if (r->rival != NULL) {
+        r->rival->doubted = NULL;
+    }
+    if (r->doubted != NULL) {
+        r->doubted->rival = NULL;
+    }
     ladder_lost(&r->ladder);
     stop_climb(r);
     LIST_REMOVE(r, link);
     timer_free(r->timer);
     membership_unref(r->membership);
     free(r);
+}
+
+/* The trunk that it was about is gone. */
+static void end_doubt(struct dialer_remote *r)
+{
+    if (r->rival != NULL) {
+        remote_free(r->rival);
+    }
+    r->doubt = (struct dialer_doubt){0};
+}
+
+/* Trunks to keys that are gone are cut. */
+static void take_membership(struct dialer_remote *r, struct membership *m)
+{
+    if (!membership_renew(&r->membership, m)) {
+        return;
+    }
+    for (enum rung i = RUNG_RELAY; i < RUNGS; i++) {
+        const struct dialer_attempt *a = &r->attempts[i];
+
+        if (a->trunk != NULL && membership_find(m, a->user.key) == NULL) {
+            trunk_cut(a->trunk);
+        }
+    }
 }
 
 /* ---- Wishes ------------------------------------------------------------ */
@@ -362,6 +406,7 @@ static void use(struct dialer_attempt *a)
     if (trunk_of(r) != NULL) {
         trunk_end(trunk_of(r), TRUNK_SWITCHED, "there is a better way");
     }
+    end_doubt(r);
     ladder_up(&r->ladder, a->rung, now_of(r));
     end_needless(r);
     r->was_answered = false;
@@ -384,8 +429,9 @@ static void on_trunk_closed(void *arg)
         return;
     }
     end_attempt(a);
+    end_doubt(r);
     ladder_lost(&r->ladder);
-    r->is_wanted = true;
+    r->is_wanted = r->doubted == NULL; /* a rival has one try */
     settle_soon(r);
 }
 
@@ -526,6 +572,15 @@ static void on_dialled(void *arg, int fd, const char *why)
     }
 }
 
+static bool is_known_to_crawl(const struct dialer_remote *r,
+                              const struct way *way)
+{
+    const struct dialer_remote *old = r->doubted;
+
+    return old != NULL && !old->doubt.is_silent && way->kind == WAY_RELAY &&
+           strcmp(way->via, trunk_far(trunk_of(old))->way.via) == 0;
+}
+
 static void on_helped(void *arg, int fd, const char *via)
 {
     struct dialer_attempt *a = arg;
@@ -538,6 +593,12 @@ static void on_helped(void *arg, int fd, const char *via)
     }
     if (a->rung == RUNG_RELAY && via != NULL && text_is_name(via)) {
         (void)snprintf(way.via, sizeof way.via, "%s", via);
+    }
+    if (is_known_to_crawl(a->remote, &way)) {
+        close(fd);
+        fail_attempt(a,
+                     true); /* who asks again gets another, if there is one */
+        return;
     }
     shake_hands(a, fd);
     conn_set_way(a->conn, &way);
@@ -604,7 +665,7 @@ static void climb(struct dialer_remote *r)
 {
     enum rung next;
 
-    if (trunk_of(r) == NULL && r->wish_count == 0) {
+    if (trunk_of(r) == NULL && r->wish_count == 0 && r->doubted == NULL) {
         stop_climb(r);
     } else if (trunk_of(r) == NULL && r->is_wanted) {
         want(r);
@@ -620,7 +681,7 @@ static void wait_or_go(struct dialer_remote *r)
 {
     int64_t due = ladder_due_ms(&r->ladder), now = now_of(r);
 
-    if (trunk_of(r) == NULL && r->wish_count == 0) {
+    if (trunk_of(r) == NULL && r->wish_count == 0 && r->doubted == NULL) {
         due = r->ladder.rest_ms + LADDER_REST_MAX_MS;
         if (r->ladder.vain == 0 || due <= now) {
             remote_free(r);
@@ -630,6 +691,31 @@ static void wait_or_go(struct dialer_remote *r)
     if (due != INT64_MAX) {
         timer_start(r->timer, due > now ? due - now : 0);
     }
+}
+
+/* A direct line that recovers is kept; a relay that stalled may do so again. */
+static bool is_in_vain(const struct dialer_remote *rival)
+{
+    const struct dialer_remote *old = rival->doubted;
+
+    return (trunk_of(rival) == NULL && !ladder_is_climbing(&rival->ladder)) ||
+           strcmp(rival->to.key, old->to.key) != 0 ||
+           (old->doubt.is_silent && old->ladder.best != RUNG_RELAY &&
+            trunk_heard_ms(trunk_of(old)) > old->doubt.since_ms);
+}
+
+static void take_over(struct dialer_remote *rival)
+{
+    struct dialer_remote *old = rival->doubted;
+    struct dialer_wish *w;
+
+    while ((w = TAILQ_FIRST(&old->wishes)) != NULL) {
+        remove_wish(old, w);
+        add_wish(rival, w);
+    }
+    trunk_end(trunk_of(old), TRUNK_SWITCHED, "another takes its place");
+    remote_free(old);
+    rival->doubt.calm_ms = now_of(rival) + DIALER_CALM_MS;
 }
 
 static void settle(void *arg)
@@ -644,6 +730,14 @@ static void settle(void *arg)
         }
     }
     climb(r);
+    if (r->doubted != NULL && is_in_vain(r)) {
+        remote_free(r);
+        return;
+    }
+    if (r->doubted != NULL && trunk_of(r) != NULL &&
+        trunk_id(trunk_of(r)) != NULL) {
+        take_over(r);
+    }
     if (trunk_of(r) != NULL) {
         open_channels(r, trunk_of(r));
     } else if (!ladder_is_climbing(&r->ladder)) {
@@ -710,7 +804,7 @@ struct dialer_wish *dialer_want(struct dialer *d, struct membership *m,
         learn(r, to);
     }
     if (membership_entries(m) >= membership_entries(r->membership)) {
-        (void)membership_renew(&r->membership, m);
+        take_membership(r, m);
     }
     memcpy(w->item, hash, sizeof w->item);
     w->ops = ops;
@@ -726,22 +820,61 @@ void dialer_cancel(struct dialer_wish *w)
     free(w);
 }
 
+static void start_rival(struct dialer_remote *r, const uint8_t *item)
+{
+    log_trace("trunk", "%s: %s", r->to.key,
+              r->doubt.is_silent ? "is silent" : "crawls");
+    r->rival = remote_new(r->dialer, r->membership, &r->to);
+    r->rival->doubted = r;
+    r->rival->is_wanted = true;
+    memcpy(r->rival->last_item, item, MANIFEST_ID);
+    settle_soon(r->rival);
+}
+
+static void weigh_complaint(struct dialer_remote *r, const uint8_t *item)
+{
+    struct dialer_doubt *u = &r->doubt;
+    uint64_t bytes = trunk_bytes_in(trunk_of(r));
+    int64_t now = now_of(r), span = now - u->since_ms;
+
+    if (span < DIALER_DOUBT_MS) {
+        return;
+    }
+    if (span < 2 * DIALER_DOUBT_MS) { /* else it is the first of new ones */
+        u->is_silent = trunk_heard_ms(trunk_of(r)) <= u->since_ms;
+        if (u->is_silent) {
+            start_rival(r, item);
+        } else if (r->ladder.best == RUNG_RELAY &&
+                   bytes - u->bytes < (uint64_t)span * DIALER_CRAWL / 1000) {
+            u->calm_ms = now + DIALER_CALM_MS;
+            start_rival(r, item);
+        }
+    }
+    u->since_ms = now;
+    u->bytes = bytes;
+}
+
+void dialer_complain(struct dialer *d, const struct membership *m,
+                     const uint8_t hash[32], const char *key)
+{
+    struct endpoint p = {.count = 0};
+    struct dialer_remote *r;
+
+    (void)snprintf(p.key, sizeof p.key, "%s", key);
+    r = find_remote(d, m, &p);
+    if (r != NULL && trunk_of(r) != NULL && r->rival == NULL &&
+        now_of(r) >= r->doubt.calm_ms) {
+        weigh_complaint(r, hash);
+    }
+}
+
 void dialer_set_membership(struct dialer *d, struct membership *m)
 {
     struct dialer_remote *r;
 
     LIST_FOREACH(r, &d->remotes, link)
     {
-        if (!membership_renew(&r->membership, m)) {
-            continue;
-        }
-        for (enum rung i = RUNG_RELAY; i < RUNGS; i++) {
-            const struct dialer_attempt *a = &r->attempts[i];
-
-            if (a->trunk != NULL && membership_find(m, a->user.key) == NULL) {
-                trunk_cut(a->trunk);
-            }
-        }
+        take_membership(r, m);
     }
 }
 
@@ -752,6 +885,7 @@ void dialer_hurry(struct dialer *d)
     LIST_FOREACH(r, &d->remotes, link)
     {
         ladder_renew(&r->ladder);
+        r->is_wanted |= r->doubted != NULL;
         settle_soon(r);
     }
 }

@@ -23,8 +23,10 @@ struct loop;
 struct membership;
 
 enum {
-    DIALER_MOVED_MS =
-        2000, /* silence of a trunk to one who has new addresses */
+    DIALER_MOVED_MS = 2000, /* silence of one who has new addresses */
+    DIALER_DOUBT_MS = 3000, /* of complaints, until another trunk is sought */
+    DIALER_CRAWL = 16384,   /* bytes a second; a relay should bring more */
+    DIALER_CALM_MS = 60000, /* after that: the giver may be the slow one */
 };
 
 /* Meetings and relays; as in reach_ask.h. */
@@ -63,6 +65,12 @@ struct dialer_wish *dialer_want(struct dialer *d, struct membership *m,
                                 const struct endpoint *to,
                                 const struct dialer_wish_ops *ops, void *arg);
 void dialer_cancel(struct dialer_wish *w); /* no callback */
+
+/* Each second in which this computer keeps a swarm waiting. When its trunk is
+ * silent, or crawls through a relay, another is sought. The old one is kept
+ * until that is there: it may recover, and be the only way. */
+void dialer_complain(struct dialer *d, const struct membership *m,
+                     const uint8_t hash[32], const char *key);
 
 /* The group has changed: trunks to keys that are gone are cut. */
 void dialer_set_membership(struct dialer *d, struct membership *m);

@@ -47,11 +47,10 @@ struct trunk_channel {
     struct conn *conn;
     uint32_t number;
     TAILQ_ENTRY(trunk_channel) turn, written;
-    STAILQ_HEAD(, trunk_chunk)
-    chunks;          /* not empty: it is in the trunk's `turns` */
-    size_t ahead;    /* bytes of its last run that it has not sat out */
-    size_t waiting;  /* bytes in them */
-    size_t backlog;  /* memory of the copies among them */
+    size_t ahead; /* bytes of its last run that it has not sat out */
+    STAILQ_HEAD(, trunk_chunk) chunks; /* with any it is in `turns` */
+    size_t waiting;                    /* bytes in them */
+    size_t backlog;                    /* memory of the copies among them */
     size_t given;    /* to the carrier, since that had nothing of ours */
     uint64_t end_at; /* the trunk's `given` after our last frame */
     bool is_known;   /* to the other side */
@@ -734,6 +733,11 @@ const struct conn_far *trunk_far(const struct trunk *t)
 int64_t trunk_heard_ms(const struct trunk *t)
 {
     return t->heard_ms;
+}
+
+uint64_t trunk_bytes_in(const struct trunk *t)
+{
+    return conn_bytes_in(t->carrier);
 }
 
 bool trunk_is_stranded(const struct trunk *t)

@@ -70,6 +70,7 @@ struct conn *trunk_open(struct trunk *t);
 const uint8_t *trunk_id(const struct trunk *t); /* theirs; NULL: not yet said */
 const struct conn_far *trunk_far(const struct trunk *t);
 int64_t trunk_heard_ms(const struct trunk *t);
+uint64_t trunk_bytes_in(const struct trunk *t);
 bool trunk_is_stranded(const struct trunk *t); /* see conn_is_stranded() */
 
 #endif /* P2P_ENGINE_TRUNK_H */

@@ -129,7 +129,7 @@ const char *wording_peer(const struct row_peer *p)
         return _("no way");
     }
     if (p->is_slow) {
-        return _("slow");
+        return p->rate_down > 0 ? _("slow") : _("stalled");
     }
     if (p->rate_down > 0) {
         return p->load >= WORDING_BUSY ? _("busy") : _("sending");
