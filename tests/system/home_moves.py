@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """A tracker at home comes back under another address. Nobody types anything, and
-a friend who loads nothing finds it again."""
+a friend who loads nothing finds it again, though she is far away and misses the
+first call."""
 import glob
 
 import clientlib
@@ -9,6 +10,10 @@ import netlab
 from clientlib import HomeLab, check, make_file, wait_for
 
 ON = ['--set', 'net.router=on']
+SHUT = '''table inet shut { chain input { type filter hook input priority 0
+  tcp flags == syn counter reject with tcp reset
+}
+}'''
 
 
 def has_noted(client, address):
@@ -42,7 +47,11 @@ def main():
         wait_for(lambda: has_noted(alice, office.address), 'alice to know her')
         alice.do('host stop')
         desk.carry(after)
+        office.run('nft', '-f', '-', input=SHUT)
         alice.do('host start')
+        wait_for(lambda: 'packets 0' not in office.run('nft', 'list', 'ruleset'), 'a call')
+        office.cable(delay=400)
+        office.run('nft', 'flush', 'ruleset')
         wait_for(lambda: [t['address'] for t in maria.do('trackers')] ==
                  [after.address + ':16666'], 'maria to have the new address only')
         check(meets_at(maria) == after.address + ':16666', 'the group is there')

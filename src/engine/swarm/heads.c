@@ -16,6 +16,7 @@ void heads_start(struct swarm *s, struct member *m)
     struct heads *d = &m->heads;
     int64_t now = loop_now_ms(s->loop);
 
+    d->heard_ms = now;
     random_fill(&d->ticket, sizeof d->ticket);
     ratelimit_init(&d->said, PEERMSG_HEADS_PER_SECOND, PEERMSG_HEADS_BURST,
                    now);
@@ -23,10 +24,14 @@ void heads_start(struct swarm *s, struct member *m)
                    now);
 }
 
+static bool has_history(const struct member *m)
+{
+    return peer_extensions(m->peer)->ids[PEERMSG_EXT_HISTORY] != 0;
+}
+
 static bool is_due(const struct member *m)
 {
-    return !m->heads.is_told &&
-           peer_extensions(m->peer)->ids[PEERMSG_EXT_HISTORY] != 0;
+    return !m->heads.is_told && has_history(m);
 }
 
 static bool differ(const struct swarm *s, const struct member *m)
@@ -111,8 +116,11 @@ void heads_answer(struct member *m, const struct peermsg_history *h)
 
 bool heads_are_busy(const struct swarm *s, const struct member *m)
 {
+    /* Who calls hears the head a round trip after "have all". */
+    bool is_coming = has_history(m) && m->heads.length == 0;
+
     return is_due(m) ||
-           (differ(s, m) &&
+           ((is_coming || differ(s, m)) &&
             loop_now_ms(s->loop) - m->heads.heard_ms < HEADS_HOLD_MS);
 }
 

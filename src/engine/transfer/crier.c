@@ -21,7 +21,10 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-enum { CRIER_SOON_MS = 1000 /* after a start the files are opened first */ };
+enum {
+    CRIER_SOON_MS = 1000, /* after a start the files are opened first */
+    CRIER_SLOWER = 4, /* each pause, up to CRIER_AGAIN_MS: a call may be lost */
+};
 
 struct crier {
     struct core *core;
@@ -30,6 +33,7 @@ struct crier {
     uint8_t wanted[CRIER_ITEMS][MANIFEST_HASH];
     size_t count;
     struct timer *ask, *call;
+    int64_t pause_ms; /* before the next call */
 };
 
 struct crier_question {
@@ -191,6 +195,10 @@ static void on_call(void *arg)
     size_t cursor = 0;
     struct endpoint p;
 
+    k->pause_ms *= CRIER_SLOWER;
+    if (k->pause_ms > CRIER_AGAIN_MS) {
+        k->pause_ms = CRIER_AGAIN_MS;
+    }
     while ((g = map_next(k->core->groups, &cursor, NULL, NULL)) != NULL) {
         const struct roster *r = group_roster(g);
 
@@ -204,7 +212,7 @@ static void on_call(void *arg)
                 transfer_call(t, &p);
             }
         }
-        timer_start(k->call, CRIER_AGAIN_MS);
+        timer_start(k->call, k->pause_ms);
     }
 }
 
@@ -215,7 +223,8 @@ void crier_look(struct crier *k, const struct group *g)
     if (news != NULL && group_me(g)->role >= ROSTER_ADMIN &&
         map_get_text(k->cried, news->hash) == NULL) {
         map_put_text(k->cried, news->hash, k);
-        timer_start(k->call, CRIER_SOON_MS);
+        k->pause_ms = CRIER_SOON_MS;
+        timer_start(k->call, k->pause_ms);
     }
 }
 
