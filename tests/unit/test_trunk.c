@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/server/ferry.h"
 #include "engine/trunk/trunk.h"
 #include "lib/swarmlab.h"
 #include "lib/tcppair.h"
@@ -306,6 +307,79 @@ static void trunk_ends_without_answer(void **state)
     pair_free(p);
 }
 
+/* Both ferries on one loop; messages to the landing wait while it stands. */
+struct crossing {
+    struct pair *pair;
+    struct ferry *pier, *landing;
+    void *waiting[4096];
+    size_t count;
+    bool stands;
+};
+
+static void to_landing(void *arg, void *message)
+{
+    struct crossing *x = arg;
+
+    if (x->stands) {
+        assert_true(x->count < sizeof x->waiting / sizeof *x->waiting);
+        x->waiting[x->count++] = message;
+    } else {
+        ferry_receive(x->landing, message);
+    }
+}
+
+static void to_pier(void *arg, void *message)
+{
+    ferry_receive(((struct crossing *)arg)->pier, message);
+}
+
+static void on_ferried(void *arg, const uint8_t hash[32], struct conn *c,
+                       const uint8_t greeting[TRUNK_GREETING])
+{
+    (void)hash;
+    on_channel(((struct crossing *)arg)->pair, c, greeting);
+}
+
+static bool is_ferry_full(void *pair)
+{
+    return conn_bytes_in(((struct pair *)pair)->carriers[CALLED]) >
+           FERRY_BYTES - 2 * RUN;
+}
+
+static bool is_ferry_overfull(void *pair)
+{
+    return conn_bytes_in(((struct pair *)pair)->carriers[CALLED]) >
+           FERRY_BYTES + 2 * RUN;
+}
+
+static void ferry_bounds_what_is_unread(void **state)
+{
+    struct pair *p = pair_new(1);
+    struct crossing x = {.pair = p, .stands = true};
+
+    (void)state;
+    x.pier = ferry_new(p->lab->loop, to_landing, NULL, &x);
+    x.landing = ferry_new(p->lab->loop, to_pier, on_ferried, &x);
+    ferry_take(x.pier, zeros, p->ends[CALLED][--p->count[CALLED]].conn, zeros);
+    for (int i = 0; i < RUNS; i++) {
+        conn_write_take(p->ends[CALLER][0].conn, zeros, RUN, NULL, NULL);
+    }
+    assert_true(lab_run(p->lab, is_ferry_full, p, LIMIT_MS));
+    assert_false(lab_run(p->lab, is_ferry_overfull, p, 200));
+    x.stands = false;
+    for (size_t i = 0; i < x.count; i++) {
+        ferry_receive(x.landing, x.waiting[i]);
+    }
+    await(p, &p->all, RUNS * RUN);
+    assert_true(conn_shared_heard_ms(p->ends[CALLED][0].conn) > 0);
+    ferry_free(x.landing);
+    x.stands = true;
+    x.count = 0;
+    ferry_free(x.pier);
+    ferry_drop(x.count > 0 ? x.waiting[0] : NULL);
+    pair_free(p);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -316,6 +390,7 @@ int main(void)
         cmocka_unit_test(trunk_bounds_channels),
         cmocka_unit_test(trunk_bounds_backlog),
         cmocka_unit_test(trunk_is_not_kept_by_junk),
+        cmocka_unit_test(ferry_bounds_what_is_unread),
         cmocka_unit_test(trunk_ends_without_answer),
     };
 
