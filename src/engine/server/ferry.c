@@ -69,6 +69,7 @@ struct pier {
     struct ferry *ferry;
     uint64_t number;
     struct conn *channel;
+    size_t lent;       /* bytes */
     int64_t under_way; /* its part of the ferry's */
 };
 
@@ -151,11 +152,15 @@ static void ship(struct ferry *f, struct cargo *c)
 
 /* ---- At the trunk ------------------------------------------------------ */
 
+/* Bytes are given back before the kernel has them; from then on they count as
+ * unacknowledged. */
 static void ship_gauged(const struct pier *p, struct cargo *c)
 {
-    c->gauge =
-        (struct ferry_gauge){conn_rtt_us(p->channel), conn_unacked(p->channel),
-                             conn_shared_heard_ms(p->channel)};
+    size_t out = conn_queued(p->channel) + conn_unacked(p->channel);
+
+    c->gauge = (struct ferry_gauge){conn_rtt_us(p->channel),
+                                    out > p->lent ? out - p->lent : 0,
+                                    conn_shared_heard_ms(p->channel)};
     ship(p->ferry, c);
 }
 
@@ -225,11 +230,11 @@ static void pier_free(struct pier *p)
 static void on_sent(void *arg)
 {
     struct cargo *c = arg;
-    const struct pier *p =
-        map_get(c->lender->piers, &c->number, sizeof c->number);
+    struct pier *p = map_get(c->lender->piers, &c->number, sizeof c->number);
 
     c->kind = CARGO_SENT;
     if (p != NULL) {
+        p->lent -= c->size;
         ship_gauged(p, c);
     } else {
         ship(c->lender, c);
@@ -259,6 +264,7 @@ static void unload_at_pier(struct ferry *f, struct cargo *c)
         ship_gauged(p, cargo_new(CARGO_GAUGED, p->number, NULL, 0));
     } else if (c->kind == CARGO_LEND) {
         c->lender = f;
+        p->lent += c->size;
         conn_write_take(p->channel, c->lent, c->size, on_sent, c);
         return;
     } else if (c->kind == CARGO_WRITE) {
