@@ -189,8 +189,8 @@ static void route(struct hub *h, struct event *e)
     if (e->kind == EVENT_SESSION) {
         h->is_logged_in = e->session.logged_in;
     } else if (e->kind == EVENT_NOTICE && h->setup->role == ATTACH_BACKGROUND) {
-        background_trim_log(
-            h->setup->state_dir); /* each becomes a line there */
+        /* Each notice becomes a line there. */
+        background_trim_log(h->setup->state_dir);
     }
     if (e->kind == EVENT_STOPPED) {
         h->has_stopped = true;

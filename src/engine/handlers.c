@@ -5,8 +5,6 @@
 
 #include <stdlib.h>
 
-#include <stddef.h>
-
 #include "engine/command/accountcmd.h"
 #include "engine/command/downloadcmd.h"
 #include "engine/command/errand.h"

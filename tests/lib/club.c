@@ -108,6 +108,12 @@ struct group *group_find_id(struct core *c, const char *id)
     return group_find(c, "club");
 }
 
+const char *group_name(const struct group *g)
+{
+    (void)g;
+    return "club";
+}
+
 const char *group_pin(const struct group *g)
 {
     (void)g;

@@ -195,12 +195,6 @@ void transfer_adopt(struct core *c, struct item_record *r,
     last = r;
 }
 
-const char *group_name(const struct group *g)
-{
-    (void)g;
-    return club;
-}
-
 void filelist_ask(struct filelist *f, const char *group, const char *name,
                   filelist_cb cb, void *arg)
 {

@@ -596,8 +596,7 @@ static void on_helped(void *arg, int fd, const char *via)
     }
     if (is_known_to_crawl(a->remote, &way)) {
         close(fd);
-        fail_attempt(a,
-                     true); /* who asks again gets another, if there is one */
+        fail_attempt(a, true); /* who asks again may get another */
         return;
     }
     shake_hands(a, fd);

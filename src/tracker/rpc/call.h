@@ -21,6 +21,7 @@
 #include "tracker/store/worker.h"
 #include "util/err.h"
 
+struct attempts;
 struct buf;
 struct cluster;
 struct delivery;
@@ -29,7 +30,6 @@ struct reader;
 struct rendezvous;
 struct store;
 struct swarmdb;
-struct attempts;
 struct writer;
 
 enum { CALL_LATER = 1 };
