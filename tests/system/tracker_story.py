@@ -136,6 +136,10 @@ try:
                                  name="a film.mkv"), "get")
     check(alice.call("item.get", hash=digest, more=[7, "", "0" * 64, digest])["more"]
           == {digest: full["info"]}, "more manifests in one answer")
+    secret = publish(bob, "of bob alone", "secret", bob.groups["of bob alone"].root)
+    check(list(bob.call("item.get", hash=secret, more=[digest, secret])["more"]) == [secret]
+          and list(alice.call("item.get", hash=digest, more=[secret, digest])["more"])
+          == [digest], "but none of another group")
     check(eve.refused("item.get", hash=digest) == "not_authorised", "nor its manifest")
     check(eve.refused("item.get", hash="0" * 64) == "not_found", "unknown")
 

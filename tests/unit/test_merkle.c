@@ -163,85 +163,85 @@ static void merkle_pad_first_heights(void **state)
 
 /* Roots and piece layers that libtorrent 2.0.8 made (create_torrent,
  * v2_only) of the content above. */
+static const struct {
+    uint32_t piece_length;
+    uint32_t size;
+    const char *root;
+    const char *layer; /* SHA-256 of its piece layer; NULL without one */
+} golden[] = {
+    {16384, 1,
+     "6e340b9cffb37a989ca544e6bb780a2c"
+     "78901d3fb33738768511a30617afa01d",
+     NULL},
+    {16384, 16384,
+     "8d5a927da22402130e8b3197f1be29eb"
+     "a10ca80071426f10eed00cb5fa4c4cbb",
+     NULL},
+    {16384, 16385,
+     "2d66247c6787cceae3a9218e2d6f4099"
+     "511b2e61ae0561a9757f5a7bd47a0d18",
+     "2d66247c6787cceae3a9218e2d6f4099"
+     "511b2e61ae0561a9757f5a7bd47a0d18"},
+    {16384, 81921,
+     "5a7996093ffe44aa9c061c9f3c293795"
+     "f3d9aa1717d2efe212683a40789a1d2d",
+     "fb01bcb48dee52764d2a9a536148d3c0"
+     "b30022a95167b890cdef8555de99d9a3"},
+    {16384, 327680,
+     "f7162eeca177113153e5cde544f5678f"
+     "0ac7d3a6c06108bc88aebf6782877941",
+     "91dee2d47caab8a5f685a3368058f0eb"
+     "36f7cb3df777fc24bf5db18a8704c4e6"},
+    {65536, 1,
+     "6e340b9cffb37a989ca544e6bb780a2c"
+     "78901d3fb33738768511a30617afa01d",
+     NULL},
+    {65536, 16384,
+     "8d5a927da22402130e8b3197f1be29eb"
+     "a10ca80071426f10eed00cb5fa4c4cbb",
+     NULL},
+    {65536, 40000,
+     "4a81d3b69cf757771805b618dd65bbd7"
+     "f5bfbc6d9d67599d8390bdd9da7991be",
+     NULL},
+    {65536, 65536,
+     "b0fadd6d59464b356f9a58a19050975f"
+     "f0bbf3e814d262f42343a761780ed1ee",
+     NULL},
+    {65536, 65537,
+     "3da4b677f72ff2937e8d654b32cb08e2"
+     "5aa75932eabacc5ea2cc49478337a448",
+     "3da4b677f72ff2937e8d654b32cb08e2"
+     "5aa75932eabacc5ea2cc49478337a448"},
+    {65536, 200000,
+     "df71e8f57cc0e1606cbdbd6cf50714c9"
+     "f89050f65112be14c9ef618df6700219",
+     "c62a287b9cd2806d3dd0bd0e543c6df1"
+     "e9cab47bf0cb379623616d631b7cacf7"},
+    {65536, 196608,
+     "52895f6ce79864cf8e17d53f1030020a"
+     "ab9a680b883e85ebdd06db4c738962a0",
+     "4b28b4f884702853086553e312ab8e0f"
+     "0f771286829545f3fcbe1351434c370b"},
+    {65536, 1048577,
+     "d82f5c7dd40abb5909d4430f795370ce"
+     "b911178742f9c7306bffae955fe94432",
+     "4620550e062d507b7b988a547189cd32"
+     "38fa577c29e0db5eba6e0f383b918d73"},
+    {262144, 262145,
+     "d3828b4165bdf271dad95dfd8093d8bc"
+     "908916bb3490efb2b6f0cdc29fc5d727",
+     "d3828b4165bdf271dad95dfd8093d8bc"
+     "908916bb3490efb2b6f0cdc29fc5d727"},
+    {262144, 700001,
+     "e3f14080dcc2f0be91908420dcd670a0"
+     "db3286bb4688b307820039d196fc76f0",
+     "6c8945e93db0839435cc9d25746f2e21"
+     "87c3eb192d5374f459cb9d49220170d6"},
+};
+
 static void roots_equal_libtorrent(void **state)
 {
-    static const struct {
-        uint32_t piece_length;
-        uint32_t size;
-        const char *root;
-        const char *layer; /* SHA-256 of its piece layer; NULL without one */
-    } golden[] = {
-        {16384, 1,
-         "6e340b9cffb37a989ca544e6bb780a2c"
-         "78901d3fb33738768511a30617afa01d",
-         NULL},
-        {16384, 16384,
-         "8d5a927da22402130e8b3197f1be29eb"
-         "a10ca80071426f10eed00cb5fa4c4cbb",
-         NULL},
-        {16384, 16385,
-         "2d66247c6787cceae3a9218e2d6f4099"
-         "511b2e61ae0561a9757f5a7bd47a0d18",
-         "2d66247c6787cceae3a9218e2d6f4099"
-         "511b2e61ae0561a9757f5a7bd47a0d18"},
-        {16384, 81921,
-         "5a7996093ffe44aa9c061c9f3c293795"
-         "f3d9aa1717d2efe212683a40789a1d2d",
-         "fb01bcb48dee52764d2a9a536148d3c0"
-         "b30022a95167b890cdef8555de99d9a3"},
-        {16384, 327680,
-         "f7162eeca177113153e5cde544f5678f"
-         "0ac7d3a6c06108bc88aebf6782877941",
-         "91dee2d47caab8a5f685a3368058f0eb"
-         "36f7cb3df777fc24bf5db18a8704c4e6"},
-        {65536, 1,
-         "6e340b9cffb37a989ca544e6bb780a2c"
-         "78901d3fb33738768511a30617afa01d",
-         NULL},
-        {65536, 16384,
-         "8d5a927da22402130e8b3197f1be29eb"
-         "a10ca80071426f10eed00cb5fa4c4cbb",
-         NULL},
-        {65536, 40000,
-         "4a81d3b69cf757771805b618dd65bbd7"
-         "f5bfbc6d9d67599d8390bdd9da7991be",
-         NULL},
-        {65536, 65536,
-         "b0fadd6d59464b356f9a58a19050975f"
-         "f0bbf3e814d262f42343a761780ed1ee",
-         NULL},
-        {65536, 65537,
-         "3da4b677f72ff2937e8d654b32cb08e2"
-         "5aa75932eabacc5ea2cc49478337a448",
-         "3da4b677f72ff2937e8d654b32cb08e2"
-         "5aa75932eabacc5ea2cc49478337a448"},
-        {65536, 200000,
-         "df71e8f57cc0e1606cbdbd6cf50714c9"
-         "f89050f65112be14c9ef618df6700219",
-         "c62a287b9cd2806d3dd0bd0e543c6df1"
-         "e9cab47bf0cb379623616d631b7cacf7"},
-        {65536, 196608,
-         "52895f6ce79864cf8e17d53f1030020a"
-         "ab9a680b883e85ebdd06db4c738962a0",
-         "4b28b4f884702853086553e312ab8e0f"
-         "0f771286829545f3fcbe1351434c370b"},
-        {65536, 1048577,
-         "d82f5c7dd40abb5909d4430f795370ce"
-         "b911178742f9c7306bffae955fe94432",
-         "4620550e062d507b7b988a547189cd32"
-         "38fa577c29e0db5eba6e0f383b918d73"},
-        {262144, 262145,
-         "d3828b4165bdf271dad95dfd8093d8bc"
-         "908916bb3490efb2b6f0cdc29fc5d727",
-         "d3828b4165bdf271dad95dfd8093d8bc"
-         "908916bb3490efb2b6f0cdc29fc5d727"},
-        {262144, 700001,
-         "e3f14080dcc2f0be91908420dcd670a0"
-         "db3286bb4688b307820039d196fc76f0",
-         "6c8945e93db0839435cc9d25746f2e21"
-         "87c3eb192d5374f459cb9d49220170d6"},
-    };
-
     (void)state;
     for (size_t i = 0; i < sizeof golden / sizeof golden[0]; i++) {
         struct file *f = file_new(golden[i].size, golden[i].piece_length);
