@@ -149,8 +149,7 @@ static void tell_all_again(struct announce *a)
     struct told *t;
     size_t cursor = 0;
 
-    for (t = map_next(a->items, &cursor, NULL, NULL); t != NULL;
-         t = map_next(a->items, &cursor, NULL, NULL)) {
+    while ((t = map_next(a->items, &cursor, NULL, NULL)) != NULL) {
         t->is_dirty = true;
     }
     timer_start(a->soon, ANNOUNCE_HUNGRY_MS);
@@ -424,8 +423,7 @@ static void on_hungry(void *arg)
     size_t cursor = 0;
     bool others = false;
 
-    for (t = map_next(a->items, &cursor, NULL, NULL); t != NULL;
-         t = map_next(a->items, &cursor, NULL, NULL)) {
+    while ((t = map_next(a->items, &cursor, NULL, NULL)) != NULL) {
         if (!t->is_hungry) {
             continue;
         }

@@ -49,8 +49,7 @@ bool transfer_wait_opened(struct core *c, uint64_t request,
     struct transfer *t;
     size_t cursor = 0;
 
-    for (t = map_next(c->transfers, &cursor, NULL, NULL); t != NULL;
-         t = map_next(c->transfers, &cursor, NULL, NULL)) {
+    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
         if (t->origin == FILEJOB_DISK && transfer_is_in(t, STAGE_OPENING)) {
             transfer_postpone(t, request, act);
             return true;
@@ -727,8 +726,7 @@ static bool is_used_by_other(const struct transfer *t)
     const struct transfer *o;
     size_t cursor = 0;
 
-    for (o = map_next(t->core->transfers, &cursor, NULL, NULL); o != NULL;
-         o = map_next(t->core->transfers, &cursor, NULL, NULL)) {
+    while ((o = map_next(t->core->transfers, &cursor, NULL, NULL)) != NULL) {
         if (o != t && !transfer_is_going(o) &&
             strcmp(o->record->file_name, t->record->file_name) == 0 &&
             strcmp(o->record->directory, t->record->directory) == 0) {
@@ -889,8 +887,7 @@ void transfer_set_membership(struct core *c, struct membership *m)
     struct transfer *t;
     size_t cursor = 0;
 
-    for (t = map_next(c->transfers, &cursor, NULL, NULL); t != NULL;
-         t = map_next(c->transfers, &cursor, NULL, NULL)) {
+    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
         if (strcmp(t->record->group, membership_group(m)) != 0) {
             continue;
         }
@@ -948,8 +945,7 @@ void transfer_resume_all(struct core *c)
     struct transfer *t;
     size_t cursor = 0;
 
-    for (t = map_next(c->transfers, &cursor, NULL, NULL); t != NULL;
-         t = map_next(c->transfers, &cursor, NULL, NULL)) {
+    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
         if (transfer_is_announced(t)) {
             announce(t, NULL);
         } else if (t->jobs == 0 && t->swarm == NULL) {

@@ -21,8 +21,7 @@ void transfer_leave_group(struct core *c, const char *group, const char *why)
     struct transfer *t;
     size_t cursor = 0;
 
-    for (t = map_next(c->transfers, &cursor, NULL, NULL); t != NULL;
-         t = map_next(c->transfers, &cursor, NULL, NULL)) {
+    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
         if ((group != NULL && strcmp(t->record->group, group) != 0) ||
             transfer_is_going(t) || transfer_is_in(t, STAGE_LOST) ||
             transfer_is_in(t, STAGE_FAILED)) {
@@ -44,8 +43,7 @@ void transfer_shut_down_all(struct core *c)
     char *text;
 
     transfer_cancel_copies(c);
-    for (t = map_next(c->transfers, &cursor, NULL, NULL); t != NULL;
-         t = map_next(c->transfers, &cursor, NULL, NULL)) {
+    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
         transfer_check_end(t, _("p2ptui is stopping"));
         text = transfer_stopped_text(t);
         transfer_answer_waiters(t, P2P_ECANCELED, text);
@@ -60,8 +58,7 @@ bool transfer_all_are_shut(struct core *c)
     struct transfer *t;
     size_t cursor = 0;
 
-    for (t = map_next(c->transfers, &cursor, NULL, NULL); t != NULL;
-         t = map_next(c->transfers, &cursor, NULL, NULL)) {
+    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
         if (t->swarm != NULL || t->ending != NULL) {
             return false;
         }

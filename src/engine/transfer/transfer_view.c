@@ -154,8 +154,7 @@ enum transfer_pace transfer_tick_all(struct core *c,
             t->served = *served[i].stats;
         }
     }
-    for (t = map_next(c->transfers, &cursor, NULL, NULL); t != NULL;
-         t = map_next(c->transfers, &cursor, NULL, NULL)) {
+    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
         one = tick(t, now);
         pace = one > pace ? one : pace;
     }
@@ -233,8 +232,7 @@ int transfer_find_named(struct core *c, const char *group, const char *name,
     if (*out == NULL) {
         return err_set(e, P2P_ENOENT, _("%s is not on this computer"), name);
     }
-    for (t = map_next(c->transfers, &cursor, NULL, NULL); t != NULL;
-         t = map_next(c->transfers, &cursor, NULL, NULL)) {
+    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
         if (!is_called(t->record, group, name)) {
             continue;
         }

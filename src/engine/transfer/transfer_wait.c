@@ -209,8 +209,7 @@ bool transfer_cancel_wait(struct core *c, uint64_t request)
     size_t cursor = 0;
     char *text;
 
-    for (t = map_next(c->transfers, &cursor, NULL, NULL); t != NULL;
-         t = map_next(c->transfers, &cursor, NULL, NULL)) {
+    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
         STAILQ_FOREACH(w, &t->waiters, link)
         {
             if (w->request == request) {
@@ -231,8 +230,7 @@ void transfer_cancel_copies(struct core *c)
     struct copying *k;
     size_t cursor = 0;
 
-    for (k = map_next(c->copies, &cursor, NULL, NULL); k != NULL;
-         k = map_next(c->copies, &cursor, NULL, NULL)) {
+    while ((k = map_next(c->copies, &cursor, NULL, NULL)) != NULL) {
         atomic_store(&k->is_cancelled, true);
     }
 }
@@ -415,8 +413,7 @@ void transfer_lose_patience(struct core *c)
     size_t cursor = 0;
     bool is_waiting = false;
 
-    for (t = map_next(c->transfers, &cursor, NULL, NULL); t != NULL;
-         t = map_next(c->transfers, &cursor, NULL, NULL)) {
+    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
         char *why = STAILQ_EMPTY(&t->waiters) ? NULL : why_still(t);
 
         is_waiting = is_waiting || !STAILQ_EMPTY(&t->waiters);
