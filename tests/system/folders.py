@@ -178,6 +178,58 @@ def add_while_it_loads(lab, alice, bob):
           'more is chosen before the first is here')
 
 
+def begin_box(lab, alice, bob, name):
+    """Bob has the file a of it, and would never get to the end of "slow"."""
+    os.makedirs(lab.path(name, 'hollow'))
+    write(lab.path(name, 'a'), 'theirs')
+    write(lab.path(name, 'b'), 'theirs')
+    make_file(lab.path(name, 'slow'), 4 << 20)
+    alice.do('share %s g' % lab.path(name))
+    bob.do('limit down 16K')
+    bob.do('get g %s --only a' % name)
+    return bob.home + '/' + name
+
+
+def choose_slow(bob, name):
+    with subprocess.Popen([BUILD + '/p2ptui', '--config', bob.lab.config, '--state-dir',
+                           bob.state, '-c', 'get g %s --only slow' % name],
+                          stderr=subprocess.DEVNULL) as asker:
+        try:
+            wait_for(lambda: bob.transfer(name)['state'] == 'loading', 'the next choice')
+        finally:
+            asker.kill()
+
+
+def keep_what_came_between(lab, alice, bob):
+    here = begin_box(lab, alice, bob, 'between')
+    choose_slow(bob, 'between')
+    write(here + '/slow', 'my own')
+    bob.do('remove g between')
+    check(tree(here) == ['slow'], 'an own file in the place of one that loads stays')
+
+
+def keep_what_was_edited(lab, alice, bob):
+    here = begin_box(lab, alice, bob, 'edited')
+    write(here + '/a', 'edited')
+    bob.ask('verify g edited')
+    choose_slow(bob, 'edited')
+    bob.refused('get g edited --only a', 'exists')
+    bob.do('remove g edited')
+    check(tree(here) == ['a'], 'an edit of the same size never passes for the file')
+
+
+def keep_own_directories(lab, alice, bob):
+    here = begin_box(lab, alice, bob, 'own')
+    os.mkdir(here + '/hollow')
+    bob.do('remove g own')
+    check(os.path.isdir(here + '/hollow'), 'what a part did not make stays')
+    bob.do('undo')
+    os.mkdir(here + '.part')
+    write(here + '.part/b', 'my own')
+    bob.refused('get g own --only b', 'exists')
+    check(read(here + '.part/b') == 'my own', 'a foreign .part is not written to')
+
+
 def share_one_name(alice, bob, carol):
     for who in alice, bob:
         write(who.home + '/IMG_0001.JPG', who.name)
@@ -213,6 +265,9 @@ def main():
         open_outside(lab, bob, carol)
         share_one_name(alice, bob, carol)
         add_while_it_loads(lab, alice, bob)
+        keep_what_came_between(lab, alice, bob)
+        keep_what_was_edited(lab, alice, bob)
+        keep_own_directories(lab, alice, bob)
 
 
 run(main)

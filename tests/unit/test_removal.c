@@ -86,7 +86,7 @@ static bool is_known(const struct fixture *f)
 
 static void take(struct fixture *f)
 {
-    assert_int_equal(removal_take(f->state, f->r, "mine", &f->e), 0);
+    assert_int_equal(removal_take(f->state, f->r, "mine", NULL, &f->e), 0);
     assert_false(is_known(f));
     assert_false(exists(f, "mine/a"));
     assert_false(exists(f, "mine/three"));
@@ -116,7 +116,7 @@ static void removal_take_leaves_foreign_files(void **state)
     struct fixture *f = *state;
 
     sample_write(f->home, "mine/a/b/foreign", 3);
-    assert_int_equal(removal_take(f->state, f->r, "mine", &f->e), 0);
+    assert_int_equal(removal_take(f->state, f->r, "mine", NULL, &f->e), 0);
     assert_true(exists(f, "mine/a/b/foreign"));
     assert_false(exists(f, "mine/a/b/two"));
     assert_false(exists(f, "mine/a/one"));
@@ -129,7 +129,7 @@ static void removal_take_unfinished(void **state)
     struct item_record *back = NULL;
 
     sample_write(f->home, "mine.part/a/b/two", 5);
-    assert_int_equal(removal_take(f->state, f->r, "mine.part", &f->e), 0);
+    assert_int_equal(removal_take(f->state, f->r, "mine.part", NULL, &f->e), 0);
     assert_false(exists(f, "mine.part"));
     assert_true(exists(f, "mine/a/one"));
     assert_int_equal(removal_undo(f->state, &back, &f->e), 0);

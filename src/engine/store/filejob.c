@@ -130,7 +130,8 @@ static int read_journal(struct filejob_opening *o);
 static int open_chosen(struct filejob_opening *o)
 {
     struct filejob_opened *out = &o->result;
-    int rv = storage_choice_open(o->record, &out->storage, &out->err);
+    int rv = storage_choice_open(o->record, o->wanted != NULL, &out->storage,
+                                 &out->err);
 
     if (rv == 0 && o->origin == FILEJOB_DISK) {
         rv = read_journal(o);
@@ -755,11 +756,13 @@ static void forget_work(void *arg)
 {
     struct forgetting *f = arg;
     const char *state_dir = content_state_dir(f->content);
-    char *top = storage_top(content_storage(f->content));
+    const struct storage *s = content_storage(f->content);
+    char *top = storage_top(s);
 
     f->err.code =
         f->delete_data
-            ? removal_take(state_dir, f->record, top, &f->err)
+            ? removal_take(state_dir, f->record, top, storage_choice_placed(s),
+                           &f->err)
             : item_forget(state_dir, content_manifest(f->content)->hash,
                           &f->err);
     free(top);

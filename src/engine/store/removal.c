@@ -55,6 +55,12 @@ static size_t next_file(const struct bitfield *chosen, size_t from)
     return chosen == NULL ? from : bitfield_next_set(chosen, (uint32_t)from);
 }
 
+/* Links and empty directories come with the last file. */
+static bool has_extras(const struct bitfield *chosen)
+{
+    return chosen == NULL || bitfield_is_full(chosen);
+}
+
 static int delete_files(const struct manifest *m, const struct bitfield *chosen,
                         int dir, const char *top)
 {
@@ -75,7 +81,9 @@ static int delete_files(const struct manifest *m, const struct bitfield *chosen,
         beneath_remove_parents(dir, path);
         free(path);
     }
-    extras_delete(m, dir, top);
+    if (has_extras(chosen)) {
+        extras_delete(m, dir, top);
+    }
     errno = number;
     return number == 0 ? 0 : -1;
 }
@@ -103,14 +111,13 @@ static int move_file(int from, int to, const char *path)
     return rv < 0 && !is_gone(errno) ? -1 : 0;
 }
 
-static int move_top(const struct item_record *r, int from, int to,
-                    const char *top)
+static int move_top(const struct manifest *m, const struct bitfield *chosen,
+                    int from, int to, const char *top)
 {
-    const struct manifest *m = r->manifest;
     size_t i;
 
-    for (i = next_file(r->chosen, 0); i < m->file_count;
-         i = next_file(r->chosen, i + 1)) {
+    for (i = next_file(chosen, 0); i < m->file_count;
+         i = next_file(chosen, i + 1)) {
         char *path = path_of(m, top, i);
         int rv = move_file(from, to, path);
         int number = errno;
@@ -133,13 +140,14 @@ static bool has_two_tops(const struct item_record *r, const char *top)
     return r->chosen != NULL && strcmp(top, r->file_name) != 0;
 }
 
-static int move_all(const struct item_record *r, int from, int to,
-                    const char *top)
+static int move_all(const struct item_record *r, const struct bitfield *placed,
+                    int from, int to, const char *top)
 {
-    int rv = move_top(r, from, to, top);
+    int rv = move_top(r->manifest, r->chosen, from, to, top);
 
-    return rv == 0 && has_two_tops(r, top) ? move_top(r, from, to, r->file_name)
-                                           : rv;
+    return rv == 0 && has_two_tops(r, top)
+               ? move_top(r->manifest, placed, from, to, r->file_name)
+               : rv;
 }
 
 /* Directories that were made for what did not come. */
@@ -316,17 +324,17 @@ static int make_place(const char *path)
 }
 
 static int take_to(const char *state_dir, const struct item_record *r, int from,
-                   const char *top, int place)
+                   const char *top, const struct bitfield *placed, int place)
 {
     char *path = place_path(state_dir, r, place);
     int dir = make_place(path);
-    int rv = dir < 0 ? -1 : move_all(r, from, dir, top);
+    int rv = dir < 0 ? -1 : move_all(r, placed, from, dir, top);
     int number = errno;
 
-    if (rv == 0) {
+    if (rv == 0 && has_extras(r->chosen)) {
         extras_delete(r->manifest, from, top); /* they are easily made again */
-    } else if (dir >= 0) {                     /* it goes as a whole or stays */
-        (void)move_all(r, dir, from, top);
+    } else if (rv < 0 && dir >= 0) {           /* it goes as a whole or stays */
+        (void)move_all(r, placed, dir, from, top);
         remove_empty(r->manifest, dir, top);
         (void)rmdir(path);
     }
@@ -344,7 +352,7 @@ static bool cannot_be_kept(int number)
 }
 
 int removal_take(const char *state_dir, const struct item_record *r,
-                 const char *top, struct err *e)
+                 const char *top, const struct bitfield *placed, struct err *e)
 {
     const uint8_t *hash = r->manifest->hash;
     int from = open_home(r);
@@ -359,14 +367,14 @@ int removal_take(const char *state_dir, const struct item_record *r,
         fd_close(from);
         return rv;
     }
-    rv = take_to(state_dir, r, from, top, PLACE_STATE);
+    rv = take_to(state_dir, r, from, top, placed, PLACE_STATE);
     if (rv < 0 && errno == EXDEV) {
-        rv = take_to(state_dir, r, from, top, PLACE_BESIDE);
+        rv = take_to(state_dir, r, from, top, placed, PLACE_BESIDE);
     }
     if (rv < 0 && cannot_be_kept(errno)) {
         rv = delete_files(r->manifest, r->chosen, from, top);
         if (rv == 0 && has_two_tops(r, top)) {
-            rv = delete_files(r->manifest, r->chosen, from, r->file_name);
+            rv = delete_files(r->manifest, placed, from, r->file_name);
         }
     }
     if (rv < 0) {
@@ -387,8 +395,9 @@ static int bring_back_from(const struct item_record *r, const char *path,
     int dir = open_place(path);
     int rv = 0;
 
-    if (dir >= 0 && (move_all(r, dir, to, r->file_name) < 0 ||
-                     move_all(r, dir, to, part) < 0)) {
+    if (dir >= 0 &&
+        (move_top(r->manifest, r->chosen, dir, to, r->file_name) < 0 ||
+         move_top(r->manifest, r->chosen, dir, to, part) < 0)) {
         rv = err_set_errno(e, errno, _("cannot put %s/%s back"), r->directory,
                            r->file_name);
     }
@@ -418,7 +427,7 @@ static int bring_back(const char *state_dir, const struct item_record *r,
         free(path);
     }
     if (rv == 0 && r->complete && r->manifest->extra_count > 0 &&
-        (r->chosen == NULL || bitfield_is_full(r->chosen)) &&
+        has_extras(r->chosen) &&
         extras_make(r->manifest, to, r->file_name) < 0) {
         log_warn("removal", "%s: %s", r->name, err_text(err_from_errno(errno)));
     }

@@ -16,6 +16,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+struct bitfield;
 struct manifest;
 struct item_record;
 struct err;
@@ -35,9 +36,10 @@ void removal_delete_scratch(const char *path);
 
 /* Forget the item and put its data, which has the name `top` now, aside. Where
  * there is no place for that it is deleted at once. On failure all is as it
- * was. */
+ * was. While a choice is loaded, only the `placed` files go from beside its
+ * .part. */
 int removal_take(const char *state_dir, const struct item_record *r,
-                 const char *top, struct err *e);
+                 const char *top, const struct bitfield *placed, struct err *e);
 
 /* Bring back what was removed last: its record, or P2P_ENOENT. */
 int removal_undo(const char *state_dir, struct item_record **out,

@@ -23,10 +23,10 @@
 #include "util/text.h"
 #include "wire/manifest.h"
 
-/* Without attributes only the record knows whose it is, so after the first time
- * a directory without one is taken. */
+/* Without attributes only the record knows whose it is, so a directory without
+ * one is taken where one `is_expected`. */
 static int make_top(const struct storage *s, int dir, const char *name,
-                    bool is_first, struct err *e)
+                    bool is_expected, struct err *e)
 {
     bool is_ours;
     int fd;
@@ -38,7 +38,7 @@ static int make_top(const struct storage *s, int dir, const char *name,
         return STORAGE_FAIL(s, _("cannot make %s/%s"), name, e);
     }
     fd = part_open(s->m, dir, name);
-    is_ours = !is_first && fd >= 0 && part_owner(s->m, fd) == PART_UNKNOWN;
+    is_ours = is_expected && fd >= 0 && part_owner(s->m, fd) == PART_UNKNOWN;
     fd_close(fd);
     return is_ours ? 0
                    : err_set(e, P2P_EEXIST, _("%s/%s exists already"),
@@ -46,13 +46,14 @@ static int make_top(const struct storage *s, int dir, const char *name,
 }
 
 /* NAME and NAME.part. Returns the directory that holds them, or a code. */
-static int make_tops(const struct storage *s, bool is_first, struct err *e)
+static int make_tops(const struct storage *s, bool has_name, bool has_part,
+                     struct err *e)
 {
     char *part = storage_part_name(s);
     int dir = storage_open_directory(s, e);
-    int rv = dir < 0 ? dir : make_top(s, dir, s->name, is_first, e);
+    int rv = dir < 0 ? dir : make_top(s, dir, s->name, has_name, e);
 
-    rv = rv == 0 ? make_top(s, dir, part, is_first, e) : rv;
+    rv = rv == 0 ? make_top(s, dir, part, has_part, e) : rv;
     free(part);
     if (rv < 0) {
         fd_close(dir);
@@ -75,7 +76,7 @@ int storage_choice_claim(const struct item_record *r, struct err *e)
                        r->directory, _(err_file_text(rv)));
     }
     s = storage_new(r->manifest, r->directory, r->file_name);
-    rv = make_tops(s, true, e);
+    rv = make_tops(s, false, false, e);
     fd_close(rv);
     storage_unref(s);
     return rv < 0 ? rv : 0;
@@ -97,11 +98,11 @@ static void find_placed(struct storage *s, int dir, uint32_t file)
     free(path);
 }
 
-int storage_choice_open(const struct item_record *r, struct storage **out,
-                        struct err *e)
+int storage_choice_open(const struct item_record *r, bool was_complete,
+                        struct storage **out, struct err *e)
 {
     struct storage *s = storage_new(r->manifest, r->directory, r->file_name);
-    int dir = make_tops(s, false, e);
+    int dir = make_tops(s, true, !was_complete, e);
 
     if (dir < 0) {
         storage_unref(s);
@@ -165,10 +166,16 @@ int storage_choice_settle(struct storage *s, struct item_record *r,
         }
         if (!stays) {
             bitfield_clear(r->chosen, i);
+            bitfield_clear(s->placed, i);
         }
     }
     s->chosen = choice_copy(r->chosen);
     return 0;
+}
+
+const struct bitfield *storage_choice_placed(const struct storage *s)
+{
+    return s->placed;
 }
 
 int storage_choice_scratch(const struct manifest *m, const char *directory,

@@ -7,6 +7,7 @@
 #ifndef P2P_ENGINE_STORAGE_CHOICE_H
 #define P2P_ENGINE_STORAGE_CHOICE_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct bitfield;
@@ -18,9 +19,11 @@ struct storage;
 /* Before the first choice: P2P_EEXIST when something else has its names. */
 int storage_choice_claim(const struct item_record *r, struct err *e);
 
-/* Open it for r->chosen; storage_choice_settle() follows. */
-int storage_choice_open(const struct item_record *r, struct storage **out,
-                        struct err *e);
+/* Open it for r->chosen; storage_choice_settle() follows. A choice that
+ * `was_complete` has left no NAME.part: P2P_EEXIST when somebody else made one.
+ */
+int storage_choice_open(const struct item_record *r, bool was_complete,
+                        struct storage **out, struct err *e);
 
 /* Put into `verified` what lies under its final name and fits. Files that do
  * not fit are the user's, and leave r->chosen. So do those that are missing and
@@ -28,6 +31,9 @@ int storage_choice_open(const struct item_record *r, struct storage **out,
 int storage_choice_settle(struct storage *s, struct item_record *r,
                           const struct bitfield *wanted,
                           struct bitfield *verified, struct err *e);
+
+/* The files of the item that have their final name; NULL without a choice. */
+const struct bitfield *storage_choice_placed(const struct storage *s);
 
 /* For `count` pieces from `first` on, in a directory that is thrown away. */
 int storage_choice_scratch(const struct manifest *m, const char *directory,

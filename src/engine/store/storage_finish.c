@@ -369,52 +369,41 @@ static int place_chosen(struct storage *s, int dir, struct err *e)
     return rv;
 }
 
+static int place_whole(struct storage *s, int dir, struct err *e)
+{
+    char *part = storage_part_name(s);
+    int rv = 0;
+
+    pthread_mutex_lock(&s->lock); /* readers see both or neither */
+    if (beneath_rename(dir, part, dir, s->name) < 0) {
+        rv = STORAGE_FAIL(s, _("cannot give %s/%s its final name"), part, e);
+    }
+    atomic_store(&s->is_complete, rv == 0);
+    pthread_mutex_unlock(&s->lock);
+    filecache_forget(s); /* open for writing */
+    free(part);
+    return rv;
+}
+
 int storage_finish(struct storage *s, struct err *e)
 {
-    char *part = NULL;
-    int dir = -1;
-    int rv;
+    int dir, rv;
 
     if (atomic_load(&s->is_complete) || s->is_scratch) {
         return 0;
     }
     rv = complete_files(s, e);
-    if (rv == 0) {
-        rv = tell_bad(s, e);
-    }
-    if (rv < 0) {
-        return rv;
-    }
-    rv = storage_sync(s, e);
-    if (rv < 0) {
-        return rv;
-    }
-    dir = storage_open_directory(s, e);
+    rv = rv == 0 ? tell_bad(s, e) : rv;
+    rv = rv == 0 ? storage_sync(s, e) : rv;
+    dir = rv == 0 ? storage_open_directory(s, e) : rv;
     if (dir < 0) {
         return dir;
     }
-    if (s->chosen != NULL) {
-        rv = place_chosen(s, dir, e);
-        close(dir);
+    rv = s->chosen != NULL ? place_chosen(s, dir, e) : place_whole(s, dir, e);
+    close(dir);
+    if (rv < 0) {
         return rv;
     }
-    part = storage_part_name(s);
-    pthread_mutex_lock(&s->lock); /* readers see both or neither */
-    rv = beneath_rename(dir, part, dir, s->name);
-    if (rv == 0) {
-        atomic_store(&s->is_complete, true);
-    }
-    pthread_mutex_unlock(&s->lock);
-    if (rv < 0) {
-        rv = STORAGE_FAIL(s, _("cannot give %s/%s its final name"), part, e);
-    } else {
-        filecache_forget(s); /* open for writing */
-        rv = fd_sync_dir(s->directory);
-        if (rv < 0) {
-            (void)err_set(e, rv, _("cannot sync %s"), s->directory);
-        }
-    }
-    free(part);
-    close(dir);
-    return rv;
+    rv = fd_sync_dir(s->directory);
+    return rv < 0 ? err_set(e, rv, _("cannot sync %s"), s->directory) : 0;
 }

@@ -243,7 +243,7 @@ static void on_complete(void *arg)
 
     t->record->complete = true;
     transfer_receipt_finish(t);
-    transfer_choice_tell_done(t);
+    transfer_choice_finish(t);
     take_stamps(t, FILEJOB_STAMPS_HASHED);
     if (g != NULL &&
         listing_state(&t->record->listing, group_roster(g)) != LISTING_COUNTS) {

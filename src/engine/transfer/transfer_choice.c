@@ -49,9 +49,10 @@ void transfer_choice_any_order(struct transfer *t, uint64_t request)
 bool transfer_choice_add(struct transfer *t, const struct bitfield *files)
 {
     const struct item_record *r = t->record;
+    bool is_settling = t->asked != NULL; /* such files leave the choice now */
 
     if (r->chosen == NULL || transfer_is_lost(t) ||
-        (!r->complete &&
+        (!r->complete && !is_settling &&
          bitfield_next_missing(r->chosen, files, 0) == BITFIELD_NONE)) {
         return false;
     }
@@ -124,16 +125,18 @@ void transfer_choice_opened(struct transfer *t, bool was_all_there)
     }
     bitfield_free(t->asked);
     t->asked = NULL;
-    if (!r->complete) { /* it was about an earlier choice */
-        bitfield_free(r->good);
-        r->good = NULL;
-    }
 }
 
-void transfer_choice_tell_done(struct transfer *t)
+void transfer_choice_finish(struct transfer *t)
 {
-    const struct item_record *r = t->record;
+    struct item_record *r = t->record;
 
+    /* They were about an earlier choice, and go together: stamps alone would
+     * vouch for files that did not fit. */
+    free(r->stamps);
+    bitfield_free(r->good);
+    r->stamps = NULL;
+    r->good = NULL;
     if (transfer_is_partial(t)) {
         core_notice(t->core, NOTICE_DONE, r->group, r->name,
                     _("%s: %u of %zu files are here: %s/%s"), r->name,
