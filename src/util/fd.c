@@ -333,9 +333,13 @@ int fd_create_file(const char *path, const void *data, size_t size, mode_t mode)
 
 int fd_make_dirs(const char *path)
 {
-    char *copy = mem_strdup(path);
+    char *copy;
     int rv = 0;
 
+    if (make_dir(path) == 0) {
+        return 0;
+    }
+    copy = mem_strdup(path);
     for (char *at = copy; *at != '\0' && rv == 0; at++) {
         if (*at == '/' && at > copy && at[-1] != '/') {
             *at = '\0';

@@ -228,6 +228,7 @@ def keep_own_directories(lab, alice, bob):
     write(here + '.part/b', 'my own')
     bob.refused('get g own --only b', 'exists')
     check(read(here + '.part/b') == 'my own', 'a foreign .part is not written to')
+    bob.do('forget g own')
 
 
 def share_one_name(alice, bob, carol):

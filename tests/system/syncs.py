@@ -47,16 +47,15 @@ def small_file(lab, giver, taker):
     giver.do('upload_file %s club' % path)
     syncs = [call for _, call in syncs_of(lab, taker, 'download_file club small')
              if '/items' in call or taker.home in call]
-    check(len(syncs) <= 11, 'a small file waits for the disk %d times' % len(syncs))
-    record, = glob.glob(taker.state + '/items/*/item')
+    check(len(syncs) <= 6, 'a small file waits for the disk %d times' % len(syncs))
+    stamps, = glob.glob(taker.state + '/items/*/stamps')
     here = taker.home + '/small'
-    for moment in 'writing', 'renaming', 'recording':
+    for moment in 'writing', 'renaming', 'recording', 'the stamps are on the disk':
         taker.kill()
-        with open(record) as f:
-            text = f.read()
-        with open(record, 'w') as f:
-            f.write(text.replace('complete = yes', 'complete = no'))
-        if moment != 'recording':
+        os.remove(stamps)
+        if moment.startswith('the stamps'):
+            make_file(stamps, 0)
+        elif moment != 'recording':
             os.rename(here, here + '.part')
         if moment == 'writing':
             make_file(here + '.part', 16384, seed=2)

@@ -201,6 +201,31 @@ static void item_update_changes(void **state)
                         count * sizeof *f->r->stamps);
 }
 
+/* Of one piece the stamps say that it is complete, unless they are torn. */
+static void item_complete_one_piece(void **state)
+{
+    static const struct sample_file file = {"small", 100};
+    struct fixture *f = *state;
+    char *path;
+
+    manifest_free(f->r->manifest);
+    f->r->manifest = sample_manifest("stuff", true, PIECE, &file, 1);
+    path = item_file(f->state_dir, f->r->manifest->hash, "stamps");
+    assert_int_equal(item_save(f->state_dir, f->r, &f->e), 0);
+    f->r->complete = true;
+    f->r->stamps = make_stamps(1);
+    assert_int_equal(item_complete(f->state_dir, f->r, &f->e), 0);
+    load_all(f, 1);
+    assert_true(f->found[0]->complete);
+    assert_int_equal(truncate(path, 20), 0);
+    load_all(f, 1);
+    assert_false(f->found[0]->complete);
+    assert_int_equal(item_complete(f->state_dir, f->r, &f->e), 0);
+    load_all(f, 1);
+    assert_non_null(f->found[0]->stamps);
+    free(path);
+}
+
 /* Which pieces fitted is kept with the stamps; nothing is when all did. */
 static void item_update_good_pieces(void **state)
 {
@@ -374,19 +399,13 @@ static void item_forget_removes_all(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        TEST(item_load_all_empty),
-        TEST(item_save_round_trip),
-        TEST(item_save_twice),
-        TEST(item_save_after_power_cut),
-        TEST(item_save_odd_path),
-        TEST(item_update_changes),
-        TEST(item_load_all_broken_stamps),
-        TEST(item_load_all_broken),
-        TEST(item_load_all_without_layers),
-        TEST(item_load_all_wrong_info),
-        TEST(item_load_all_clears_rests),
-        TEST(item_forget_removes_all),
-        TEST(item_update_good_pieces),
+        TEST(item_load_all_empty),      TEST(item_save_round_trip),
+        TEST(item_save_twice),          TEST(item_save_after_power_cut),
+        TEST(item_save_odd_path),       TEST(item_update_changes),
+        TEST(item_complete_one_piece),  TEST(item_load_all_broken_stamps),
+        TEST(item_load_all_broken),     TEST(item_load_all_without_layers),
+        TEST(item_load_all_wrong_info), TEST(item_load_all_clears_rests),
+        TEST(item_forget_removes_all),  TEST(item_update_good_pieces),
     };
 
     return cmocka_run_group_tests_name("engine/item", tests, NULL, NULL);

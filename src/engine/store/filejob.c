@@ -154,8 +154,11 @@ static int begin_download(struct filejob_opening *o)
 {
     struct item_record *r = o->record;
     struct err why = {0};
-    int rv = item_save(o->state_dir, r, &o->result.err);
+    int rv;
 
+    disk_step_aside();
+    rv = item_save(o->state_dir, r, &o->result.err);
+    disk_step_back();
     if (rv < 0) {
         return rv;
     }
@@ -509,7 +512,7 @@ static void stamp_work(void *arg)
     if (m->err.code == 0 && m->which != FILEJOB_STAMPS_LOOK) {
         storage_expect(s, m->record.stamps);
         m->err.code =
-            item_update(content_state_dir(m->content), &m->record, &m->err);
+            item_complete(content_state_dir(m->content), &m->record, &m->err);
     }
 }
 

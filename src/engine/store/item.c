@@ -20,6 +20,7 @@
 
 #include "crypto/sha256.h"
 #include "engine/store/hasher.h"
+#include "engine/store/journal.h"
 #include "engine/store/storage.h"
 #include "trust/lines.h"
 #include "util/bitfield.h"
@@ -42,6 +43,7 @@ enum {
                  MANIFEST_PIECES_MAX / 8 + SHA256_SIZE,
 };
 #define STAMPS_MAGIC "p2pstmp2"
+#define NO_LAYERS "de" /* of an item of small files; it takes no file */
 #define NEW_PREFIX ".new-"
 #define OLD_PREFIX ".old-"
 #define GONE_PREFIX ".gone-"
@@ -282,6 +284,17 @@ static int write_chosen(file_writer put, const char *directory,
     return rv;
 }
 
+static int write_stamps(file_writer put, const char *directory,
+                        const struct item_record *r, struct err *e)
+{
+    size_t size;
+    uint8_t *stamps = format_stamps(r, &size);
+    int rv = write_part(put, directory, "stamps", stamps, size, e);
+
+    free(stamps);
+    return rv;
+}
+
 /* Stamps first and the choice last: a record that says "complete" has them, and
  * is not about files that were only just chosen. */
 static int write_record(file_writer put, const char *directory,
@@ -292,11 +305,7 @@ static int write_record(file_writer put, const char *directory,
 
     buf_init(&text, RECORD_MAX);
     if (r->complete && r->stamps != NULL) {
-        size_t size;
-        uint8_t *stamps = format_stamps(r, &size);
-
-        rv = write_part(put, directory, "stamps", stamps, size, e);
-        free(stamps);
+        rv = write_stamps(put, directory, r, e);
     }
     if (rv == 0) {
         rv = format_record(r, &text);
@@ -322,7 +331,7 @@ static int write_all(const char *directory, const struct item_record *r,
     file_writer put = r->is_served ? write_unsynced : write_synced;
     int rv = write_part(put, directory, "info", m->info, m->info_size, e);
 
-    if (rv == 0 && m->layers != NULL) {
+    if (rv == 0 && m->layers_size > strlen(NO_LAYERS)) {
         rv = write_part(put, directory, "layers", m->layers, m->layers_size, e);
     }
     rv = rv == 0 ? write_record(put, directory, r, e) : rv;
@@ -358,17 +367,26 @@ static int put_in_place(const char *items, const char *from, const char *to,
                : err_set_errno(e, errno, "cannot make %s", to);
 }
 
+/* An empty directory `path` in `items`; mostly with one call. */
+static int make_directory(const char *items, const char *path)
+{
+    int rv;
+
+    if (mkdir(path, 0700) == 0) {
+        return 0;
+    }
+    remove_directory(path);
+    rv = fd_make_dirs(items);
+    return rv < 0 || mkdir(path, 0700) == 0 ? rv : err_from_errno(errno);
+}
+
 int item_save(const char *state_dir, const struct item_record *r, struct err *e)
 {
     char *items = items_directory(state_dir);
     char *from = item_directory(state_dir, NEW_PREFIX, r->manifest->hash);
     char *to = item_directory(state_dir, "", r->manifest->hash);
-    int rv = fd_make_dirs(items);
+    int rv = make_directory(items, from);
 
-    if (rv == 0) {
-        remove_directory(from);
-        rv = mkdir(from, 0700) == 0 ? 0 : err_from_errno(errno);
-    }
     if (rv < 0) {
         (void)err_set(e, rv, "cannot make %s: %s", from, err_text(rv));
         goto out;
@@ -401,6 +419,18 @@ int item_update(const char *state_dir, const struct item_record *r,
 
     free(directory);
     return rv;
+}
+
+int item_complete(const char *state_dir, const struct item_record *r,
+                  struct err *e)
+{
+    char *directory = item_directory(state_dir, "", r->manifest->hash);
+    bool is_noted = r->chosen == NULL &&
+                    r->manifest->piece_count == JOURNAL_NEEDLESS &&
+                    write_stamps(write_unsynced, directory, r, NULL) == 0;
+
+    free(directory);
+    return is_noted ? 0 : item_update(state_dir, r, e);
 }
 
 int item_forget(const char *state_dir, const uint8_t hash[32], struct err *e)
@@ -452,7 +482,11 @@ static int read_manifest(const char *directory, struct item_record *r,
     if (rv == 0) {
         rv = read_part(directory, "layers", MANIFEST_LAYERS_MAX, &layers,
                        &layers_size, e);
-        rv = rv == P2P_ENOENT ? 0 : rv; /* an item of small files has none */
+        if (rv == P2P_ENOENT) {
+            layers_size = strlen(NO_LAYERS);
+            layers = mem_dup(NO_LAYERS, layers_size);
+            rv = 0;
+        }
     }
     if (rv == 0) {
         rv = manifest_parse(info, info_size, layers, layers_size,
@@ -665,9 +699,8 @@ static int load_item(const char *items, const char *prefix, const char *hex,
                  r->manifest->name);
         memcpy(r->listing.hash, found, sizeof found);
         r->listing.size = r->manifest->size;
-        if (r->complete || r->chosen != NULL) {
-            read_stamps(directory, r);
-        }
+        read_stamps(directory, r);
+        r->complete |= r->chosen == NULL && r->stamps != NULL;
         *out = r; /* handed over */
         r = NULL;
     }

@@ -61,6 +61,12 @@ int item_save(const char *state_dir, const struct item_record *r,
 int item_update(const char *state_dir, const struct item_record *r,
                 struct err *e);
 
+/* The same when only "complete" and the stamps are new. Of an item of one piece
+ * the first stamps say both, and do not wait for the disk: without them the
+ * next start finds the file under its final name. Worker. */
+int item_complete(const char *state_dir, const struct item_record *r,
+                  struct err *e);
+
 /* Read all items: calls `found` for each (the record's ownership goes to it);
  * broken ones are reported through log_warn and left alone. Worker. */
 int item_load_all(const char *state_dir,

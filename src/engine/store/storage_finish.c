@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "engine/disk/beneath.h"
+#include "engine/disk/disk.h"
 #include "engine/disk/extras.h"
 #include "engine/disk/filecache.h"
 #include "engine/disk/guard.h"
@@ -404,6 +405,8 @@ int storage_finish(struct storage *s, struct err *e)
     if (rv < 0) {
         return rv;
     }
+    disk_step_aside();
     rv = fd_sync_dir(s->directory);
+    disk_step_back();
     return rv < 0 ? err_set(e, rv, _("cannot sync %s"), s->directory) : 0;
 }
