@@ -338,6 +338,26 @@ static void disk_step_aside_lets_others_work(void **state)
     finish(&f);
 }
 
+/* All of them wait at the same time. */
+static void disk_step_aside_makes_spares(void **state)
+{
+    enum { WAITING = 20 };
+    static struct fixture f;
+
+    (void)state;
+    start(&f, 1);
+    for (int i = 0; i < WAITING; i++) {
+        submit(&f, aside_work, i, NULL, DISK_NORMAL);
+        sem_wait(&f.arrived);
+    }
+    for (int i = 0; i < WAITING; i++) {
+        sem_post(&f.gate);
+    }
+    loop_run(f.loop, "test");
+    assert_int_equal(f.done_count, WAITING);
+    finish(&f);
+}
+
 static void *scratch_seen[2];
 
 static void scratch_work(void *arg)
@@ -557,6 +577,7 @@ int main(void)
         cmocka_unit_test(disk_port_free_inside_done),
         cmocka_unit_test(disk_new_names_threads),
         cmocka_unit_test(disk_step_aside_lets_others_work),
+        cmocka_unit_test(disk_step_aside_makes_spares),
         cmocka_unit_test(disk_scratch_is_per_thread),
         cmocka_unit_test(disk_port_new_two_loops),
         cmocka_unit_test(disk_port_on_idle_comes_last),

@@ -31,6 +31,9 @@ enum {
     THREADS_AUTO = 16, /* more than that the hashing of one computer rarely
                           needs, however many processors it has */
     THREADS_SPARE = 2, /* stand in for those that wait for a sync */
+    /* More are made when many wait: a file system serves all syncs of one
+     * moment with one write of its journal. */
+    THREADS_SPARE_MAX = 32,
     /* Every so many jobs the lowest class goes first, so that hashing a share
      * goes on while peers load at full speed. */
     FAIR_TURN = 16,
@@ -65,7 +68,8 @@ struct disk {
     atomic_bool is_ending;
     unsigned ports;
     unsigned working, most_working; /* the others are idle, or stand aside */
-    unsigned thread_count;
+    unsigned aside;
+    unsigned thread_count; /* grows under the lock, until it is ending */
     pthread_t threads[];
 };
 
@@ -239,25 +243,6 @@ bool disk_is_ending(void)
     return own != NULL && atomic_load(&own->is_ending);
 }
 
-void disk_step_aside(void)
-{
-    if (own != NULL) {
-        pthread_mutex_lock(&own->lock);
-        own->working--;
-        pthread_cond_signal(&own->work_to_do);
-        pthread_mutex_unlock(&own->lock);
-    }
-}
-
-void disk_step_back(void)
-{
-    if (own != NULL) {
-        pthread_mutex_lock(&own->lock);
-        own->working++;
-        pthread_mutex_unlock(&own->lock);
-    }
-}
-
 static void *worker(void *arg)
 {
     struct disk *d = arg;
@@ -292,27 +277,50 @@ static unsigned choose_threads(void)
 }
 
 /* Signals belong to the threads with a loop or a terminal. */
-static void start_workers(struct disk *d)
+static void start_workers(struct disk *d, unsigned count)
 {
     sigset_t all;
     sigset_t before;
-    unsigned i;
 
     sigfillset(&all);
     pthread_sigmask(SIG_BLOCK, &all, &before);
-    for (i = 0; i < d->thread_count; i++) {
+    while (d->thread_count < count) {
+        pthread_t *thread = &d->threads[d->thread_count];
         char name[24]; /* 15 are used: threads are few */
 
-        if (pthread_create(&d->threads[i], NULL, worker, d) != 0) {
+        if (pthread_create(thread, NULL, worker, d) != 0) {
             break;
         }
-        (void)snprintf(name, sizeof name, "p2p-disk-%u", i + 1);
-        pthread_setname_np(d->threads[i], name);
+        (void)snprintf(name, sizeof name, "p2p-disk-%u", ++d->thread_count);
+        pthread_setname_np(*thread, name);
     }
-    d->thread_count = i;
     pthread_sigmask(SIG_SETMASK, &before, NULL);
-    if (i == 0) {
+    if (d->thread_count == 0) {
         abort(); /* no thread at all: as bad as no memory */
+    }
+}
+
+void disk_step_aside(void)
+{
+    if (own != NULL) {
+        pthread_mutex_lock(&own->lock);
+        own->working--;
+        own->aside++;
+        if (own->aside <= THREADS_SPARE_MAX && !disk_is_ending()) {
+            start_workers(own, own->most_working + own->aside);
+        }
+        pthread_cond_signal(&own->work_to_do);
+        pthread_mutex_unlock(&own->lock);
+    }
+}
+
+void disk_step_back(void)
+{
+    if (own != NULL) {
+        pthread_mutex_lock(&own->lock);
+        own->working++;
+        own->aside--;
+        pthread_mutex_unlock(&own->lock);
     }
 }
 
@@ -325,15 +333,14 @@ struct disk *disk_new(unsigned threads)
     }
     threads = threads > THREADS_MAX ? THREADS_MAX : threads;
     d = mem_calloc(1, sizeof *d +
-                          (threads + THREADS_SPARE) * sizeof d->threads[0]);
+                          (threads + THREADS_SPARE_MAX) * sizeof d->threads[0]);
     pthread_mutex_init(&d->lock, NULL);
     pthread_cond_init(&d->work_to_do, NULL);
     d->lanes = map_new();
     atomic_init(&d->bytes, 0);
     atomic_init(&d->most_bytes, DISK_MEMORY);
     d->most_working = threads;
-    d->thread_count = threads + THREADS_SPARE;
-    start_workers(d);
+    start_workers(d, threads + THREADS_SPARE);
     return d;
 }
 
