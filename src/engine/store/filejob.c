@@ -125,82 +125,6 @@ static int check_all(struct filejob_opening *o)
     return rv;
 }
 
-static int read_journal(struct filejob_opening *o);
-
-static int open_chosen(struct filejob_opening *o)
-{
-    struct filejob_opened *out = &o->result;
-    int rv = storage_choice_open(o->record, o->wanted != NULL, &out->storage,
-                                 &out->err);
-
-    if (rv == 0 && o->origin == FILEJOB_DISK) {
-        rv = read_journal(o);
-    }
-    if (rv == 0) {
-        rv = storage_choice_settle(out->storage, o->record, o->wanted,
-                                   out->verified, &out->err);
-    }
-    if (rv < 0) {
-        return rv;
-    }
-    return o->origin == FILEJOB_DISK
-               ? item_update(o->state_dir, o->record, &out->err)
-               : item_save(o->state_dir, o->record, &out->err);
-}
-
-/* First the item, then its files: a kill between the two leaves no file that
- * nobody knows of, and open_remembered() makes what is missing. */
-static int begin_download(struct filejob_opening *o)
-{
-    struct item_record *r = o->record;
-    struct err why = {0};
-    int rv;
-
-    disk_step_aside();
-    rv = item_save(o->state_dir, r, &o->result.err);
-    disk_step_back();
-    if (rv < 0) {
-        return rv;
-    }
-    rv = storage_create(r->manifest, r->directory, r->file_name,
-                        &o->result.storage, &o->result.err);
-    if (rv == 0 && storage_was_begun(o->result.storage)) {
-        rv = check_all(o);
-    }
-    if (rv < 0 && item_forget(o->state_dir, r->manifest->hash, &why) < 0) {
-        log_warn("item", "%s", why.text);
-    }
-    return rv;
-}
-
-/* What lies there already need not be loaded. Unless we put it there it is
- * somebody's original. The loop reads the record, so a copy is changed. */
-static int open_download(struct filejob_opening *o)
-{
-    struct item_record r = *o->record;
-    bool was_loaded = false;
-    int rv = storage_find(r.manifest, r.directory, r.file_name,
-                          &o->result.storage, &was_loaded, &o->result.err);
-
-    if (rv == P2P_ENOENT && r.chosen != NULL) {
-        rv = storage_choice_claim(&r, &o->result.err);
-        return rv < 0 ? rv : open_chosen(o);
-    }
-    if (rv < 0) {
-        return rv == P2P_ENOENT ? begin_download(o) : rv;
-    }
-    bitfield_set_all(o->result.verified);
-    o->result.was_there = true;
-    o->result.is_original = !was_loaded;
-    r.complete = true;
-    r.chosen = NULL;
-    r.is_original = !was_loaded;
-    r.stamps = storage_expected(o->result.storage);
-    rv = item_save(o->state_dir, &r, &o->result.err);
-    free(r.stamps);
-    return rv;
-}
-
 /* Did a download ever begin to load? Then it has a journal. */
 static bool was_begun(const struct filejob_opening *o)
 {
@@ -310,6 +234,80 @@ static int read_journal(struct filejob_opening *o)
     return rv;
 }
 
+static int open_chosen(struct filejob_opening *o)
+{
+    struct filejob_opened *out = &o->result;
+    int rv = storage_choice_open(o->record, o->wanted != NULL, &out->storage,
+                                 &out->err);
+
+    if (rv == 0 && o->origin == FILEJOB_DISK) {
+        rv = read_journal(o);
+    }
+    if (rv == 0) {
+        rv = storage_choice_settle(out->storage, o->record, o->wanted,
+                                   out->verified, &out->err);
+    }
+    if (rv < 0) {
+        return rv;
+    }
+    return o->origin == FILEJOB_DISK
+               ? item_update(o->state_dir, o->record, &out->err)
+               : item_save(o->state_dir, o->record, &out->err);
+}
+
+/* First the item, then its files: a kill between the two leaves no file that
+ * nobody knows of, and open_remembered() makes what is missing. */
+static int begin_download(struct filejob_opening *o)
+{
+    struct item_record *r = o->record;
+    struct err why = {0};
+    int rv;
+
+    disk_step_aside();
+    rv = item_save(o->state_dir, r, &o->result.err);
+    disk_step_back();
+    if (rv < 0) {
+        return rv;
+    }
+    rv = storage_create(r->manifest, r->directory, r->file_name,
+                        &o->result.storage, &o->result.err);
+    if (rv == 0 && storage_was_begun(o->result.storage)) {
+        rv = check_all(o);
+    }
+    if (rv < 0 && item_forget(o->state_dir, r->manifest->hash, &why) < 0) {
+        log_warn("item", "%s", why.text);
+    }
+    return rv;
+}
+
+/* What lies there already need not be loaded. Unless we put it there it is
+ * somebody's original. The loop reads the record, so a copy is changed. */
+static int open_download(struct filejob_opening *o)
+{
+    struct item_record r = *o->record;
+    bool was_loaded = false;
+    int rv = storage_find(r.manifest, r.directory, r.file_name,
+                          &o->result.storage, &was_loaded, &o->result.err);
+
+    if (rv == P2P_ENOENT && r.chosen != NULL) {
+        rv = storage_choice_claim(&r, &o->result.err);
+        return rv < 0 ? rv : open_chosen(o);
+    }
+    if (rv < 0) {
+        return rv == P2P_ENOENT ? begin_download(o) : rv;
+    }
+    bitfield_set_all(o->result.verified);
+    o->result.was_there = true;
+    o->result.is_original = !was_loaded;
+    r.complete = true;
+    r.chosen = NULL;
+    r.is_original = !was_loaded;
+    r.stamps = storage_expected(o->result.storage);
+    rv = item_save(o->state_dir, &r, &o->result.err);
+    free(r.stamps);
+    return rv;
+}
+
 /* What did not fit when it was hashed is not hashed again as it is. */
 static void drop_bad(const struct item_record *r, struct bitfield *verified)
 {
@@ -393,46 +391,43 @@ static void opening_done(void *arg)
     opening_free(o);
 }
 
+static void submit_opening(struct disk_port *port,
+                           const struct filejob_opening *o)
+{
+    disk_submit(port, &(struct disk_job){.work = opening_work,
+                                         .done = opening_done,
+                                         .drop = opening_drop,
+                                         .arg = mem_dup(o, sizeof *o),
+                                         .lane = o->record,
+                                         .class = DISK_NORMAL});
+}
+
 void filejob_open(struct disk_port *port, const char *state_dir,
                   struct item_record *r, enum filejob_origin origin,
                   const char *leaves_path, filejob_opened_cb cb, void *arg)
 {
-    struct filejob_opening *o = mem_calloc(1, sizeof *o);
-    struct disk_job job = {
-        .work = opening_work,
-        .done = opening_done,
-        .drop = opening_drop,
-        .arg = o,
-        .class = DISK_NORMAL,
-    };
+    struct filejob_opening o = {.record = r,
+                                .state_dir = mem_strdup(state_dir),
+                                .leaves_path = mem_strdup(leaves_path),
+                                .origin = origin,
+                                .cb = cb,
+                                .arg = arg};
 
-    o->record = r;
-    o->state_dir = mem_strdup(state_dir);
-    o->leaves_path = mem_strdup(leaves_path);
-    o->origin = origin;
-    o->cb = cb;
-    o->arg = arg;
-    disk_submit(port, &job);
+    submit_opening(port, &o);
 }
 
 void filejob_reopen(struct disk_port *port, const char *state_dir,
                     struct item_record *r, const struct bitfield *wanted,
                     filejob_opened_cb cb, void *arg)
 {
-    struct filejob_opening *o = mem_alloc(sizeof *o);
+    struct filejob_opening o = {.record = r,
+                                .state_dir = mem_strdup(state_dir),
+                                .wanted = wanted,
+                                .origin = FILEJOB_DISK,
+                                .cb = cb,
+                                .arg = arg};
 
-    *o = (struct filejob_opening){.record = r,
-                                  .state_dir = mem_strdup(state_dir),
-                                  .wanted = wanted,
-                                  .origin = FILEJOB_DISK,
-                                  .cb = cb,
-                                  .arg = arg};
-    disk_submit(port, &(struct disk_job){.work = opening_work,
-                                         .done = opening_done,
-                                         .drop = opening_drop,
-                                         .arg = o,
-                                         .lane = r,
-                                         .class = DISK_NORMAL});
+    submit_opening(port, &o);
 }
 
 /* ---- Remembering ------------------------------------------------------- */
