@@ -155,8 +155,9 @@ def named(third):
             check(count.is_rationed(RATION), 'so are those to a false relay')
             count = Count(third)
             evil.push('alice', 'swarm.changed', hash=item['hash'], joined=[
+                dict(peer, id='', user_id=token()) for _ in range(20)] + [
                 dict(peer, id=run) for run in ['key'] + [secrets.token_hex(8) for _ in range(50)]])
-            check(count.is_rationed(RATION + 1), 'and to false holders')
+            check(count.is_rationed(RATION + 1), 'and to false holders, also without an id')
             evil.hear('alice', 'reach.meet')
             check(all(params.get('id') != 'key' for _, _, params in evil.heard),
                   'a false id does not bring the key of a meeting')

@@ -110,8 +110,10 @@ bool announce_read_peer(const struct announce *a, json_t *o, struct endpoint *p)
     size_t i;
 
     memset(p, 0, sizeof *p);
-    if (user_id == NULL || id == NULL || strcmp(id, a->id) == 0 ||
-        strlen(id) >= sizeof p->id || !endpoint_key(user_id, id, p->key)) {
+    /* Without an id it would pass for one that no tracker has named. */
+    if (user_id == NULL || id == NULL || id[0] == '\0' ||
+        strcmp(id, a->id) == 0 || strlen(id) >= sizeof p->id ||
+        !endpoint_key(user_id, id, p->key)) {
         return false;
     }
     (void)snprintf(p->id, sizeof p->id, "%s", id);
