@@ -63,6 +63,14 @@ def small_file(lab, giver, taker):
         taker.do('download_file club small')
         check(sha256(here) == sha256(path), 'whole, when killed before ' + moment)
         giver.stop()  # from now on all is here
+    giver.start()
+    taker.kill()
+    os.remove(stamps)
+    edited = sha256(make_file(here, 16384, seed=3))
+    taker.start()
+    taker.refused('download_file club small', 'verify')
+    check(sha256(here) == edited, 'an edit stays when a power cut takes the stamps')
+    taker.kill()  # or it ends with the status of that refusal
 
 
 def main():
