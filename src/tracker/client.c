@@ -784,6 +784,11 @@ void clients_set_limits(struct clients *t, const struct client_limits *limits)
     usage_set_limits(t->usage, &limits->usage);
 }
 
+void clients_charge(struct clients *t, const char *user_id, uint64_t us)
+{
+    usage_add_change(t->usage, user_id, us, loop_now_ms(t->loop));
+}
+
 void clients_dismiss(struct clients *t)
 {
     struct client_session *s = sessions_first(t->rpc->sessions), *next;

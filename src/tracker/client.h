@@ -62,6 +62,9 @@ struct clients *clients_new(struct loop *l, struct wake *wake, struct rpc *rpc,
                             const struct client_limits *limits);
 void clients_set_limits(struct clients *t, const struct client_limits *limits);
 
+/* The loop has worked so long on a change that this account asked for. */
+void clients_charge(struct clients *t, const char *user_id, uint64_t us);
+
 /* End those that are logged in: they come back, and ask for everything anew. */
 void clients_dismiss(struct clients *t);
 

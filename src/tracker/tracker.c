@@ -144,7 +144,15 @@ static void on_applied(void *arg, const struct mutation *c,
     notify_applied(t->rpc.notify, c, effects);
 }
 
-static const struct ledger_ops ledger_callbacks = {wake_ledger, on_applied};
+static void on_spent(void *arg, const struct mutation *c, int64_t us)
+{
+    struct tracker *t = arg;
+
+    clients_charge(t->clients, c->actor_id, (uint64_t)us);
+}
+
+static const struct ledger_ops ledger_callbacks = {wake_ledger, on_applied,
+                                                   on_spent};
 
 static void flush_swarms(struct tracker *t)
 {

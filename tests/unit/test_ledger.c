@@ -51,6 +51,7 @@ struct fixture {
     struct ledger *ledger;
     int wakes;
     int applied;
+    int charges;
     int code; /* of the last mutation */
     char outcome[RECORD_HASH];
     struct buf log; /* encoded mutations, each behind its length */
@@ -83,7 +84,15 @@ static void on_done(void *arg, int code, const char *outcome, const char *text)
     snprintf(f->outcome, sizeof(f->outcome), "%s", outcome);
 }
 
-static const struct ledger_ops ops = {on_wake, on_applied};
+static void on_spent(void *arg, const struct mutation *c, int64_t us)
+{
+    struct fixture *f = arg;
+
+    assert_true(c != NULL && us >= 0);
+    f->charges++;
+}
+
+static const struct ledger_ops ops = {on_wake, on_applied, on_spent};
 
 static void open_all(struct fixture *f)
 {
@@ -454,6 +463,7 @@ static void ledger_refused_mutation_changes_nothing(void **state)
     make_story(f);
     hash_of(f, before);
     assert_int_equal(make_user(f, 9, "Alice"), P2P_EEXIST);
+    assert_int_equal(f->charges, 2 * f->applied + 1); /* it costs, too */
     assert_int_equal(make_group(f, 2, 101, "FILMS"), P2P_EEXIST);
     assert_int_equal(in_group(f, MUTATION_REJECT, 2, 100, 3), P2P_EACCES);
     assert_int_equal(in_group(f, MUTATION_LEAVE, 1, 100, 0), P2P_ENOENT);

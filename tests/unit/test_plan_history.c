@@ -69,7 +69,7 @@ static void on_done(void *arg, int code, const char *outcome, const char *text)
     err_set(&f->error, code, "%s", text);
 }
 
-static const struct ledger_ops ops = {on_wake, on_applied};
+static const struct ledger_ops ops = {on_wake, on_applied, NULL};
 
 static void open_all(struct fixture *f)
 {

@@ -209,7 +209,7 @@ static void on_end(void *arg, struct client_session *s, const char *why)
 }
 
 static const struct sessions_ops session_ops = {on_send, on_idle, NULL, on_end};
-static const struct ledger_ops ledger_ops = {on_wake, on_applied};
+static const struct ledger_ops ledger_ops = {on_wake, on_applied, NULL};
 
 /* ---- The situation ------------------------------------------------------ */
 

@@ -107,7 +107,7 @@ static void on_applied(void *arg, const struct mutation *c,
 }
 
 static const struct sessions_ops session_ops = {on_send, on_idle, NULL, on_end};
-static const struct ledger_ops ledger_ops = {on_wake, on_applied};
+static const struct ledger_ops ledger_ops = {on_wake, on_applied, NULL};
 
 /* Somebody connects and shows this key. */
 static struct line *connect_with(struct fixture *f, const struct key *k)

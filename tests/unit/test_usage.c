@@ -98,6 +98,25 @@ static void usage_wait_for_the_loop(void **state)
     usage_free(u);
 }
 
+static void usage_changes_count_beyond_the_session(void **state)
+{
+    struct usage *u = usage_new(&limits);
+    struct usage_part a;
+
+    (void)state;
+    usage_add_change(u, "nobody", 1, 0);
+    usage_enter(u, &a, "10.0.0.1", 0);
+    usage_log_in(u, &a, "mallory", 0);
+    usage_add_change(u, "mallory", UINT32_MAX, 0);
+    usage_leave(u, &a, 0);
+    usage_add_change(u, "mallory", USAGE_LOOP_MS * 1000, 0);
+    usage_enter(u, &a, "10.0.0.2", 0);
+    usage_log_in(u, &a, "mallory", 0);
+    assert_in_range(usage_wait(u, &a, 0), 1000, 1010);
+    usage_leave(u, &a, 0);
+    usage_free(u);
+}
+
 /* A minute's traffic may come at once; more has to be waited for, also by who
  * connects anew. */
 static void usage_wait_for_traffic(void **state)
@@ -214,6 +233,7 @@ int main(void)
         cmocka_unit_test(usage_wait_until_read),
         cmocka_unit_test(usage_wait_for_all),
         cmocka_unit_test(usage_wait_for_traffic),
+        cmocka_unit_test(usage_changes_count_beyond_the_session),
         cmocka_unit_test(usage_wait_for_the_loop),
         cmocka_unit_test(usage_begin_line_of_account),
         cmocka_unit_test(sessions_surplus_of_address),

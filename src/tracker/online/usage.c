@@ -107,14 +107,15 @@ static struct usage_share *join(struct usage *u, char kind, const char *name,
     return s;
 }
 
-/* Shares that have all their traffic again are as good as new. */
+/* Shares that have all their traffic and time again are as good as new. */
 static void forget(struct usage *u, int64_t now_ms)
 {
     struct usage_share *s;
 
     while ((s = TAILQ_FIRST(&u->absent)) != NULL) {
         if (u->absent_count <= USAGE_SHARES &&
-            ratelimit_wait_ms(&s->traffic, s->traffic.burst, now_ms) > 0) {
+            (ratelimit_wait_ms(&s->traffic, s->traffic.burst, now_ms) > 0 ||
+             ratelimit_wait_ms(&s->loop, s->loop.burst, now_ms) > 0)) {
             return;
         }
         TAILQ_REMOVE(&u->absent, s, link);
@@ -226,6 +227,18 @@ void usage_add_loop(struct usage_part *p, uint64_t us, int64_t now_ms)
     if (p->account != NULL) {
         ratelimit_spend(&p->account->loop, (double)us / 1000, now_ms);
     }
+}
+
+void usage_add_change(struct usage *u, const char *user_id, uint64_t us,
+                      int64_t now_ms)
+{
+    const uint64_t most = USAGE_LOOP_SAVED_MS * UINT64_C(1000);
+    char key[ADDRESS_TEXT_MAX + 1];
+
+    snprintf(key, sizeof(key), "u%s", user_id);
+    usage_add_loop(
+        &(struct usage_part){.account = map_get_text(u->shares, key)},
+        us < most ? us : most, now_ms);
 }
 
 bool usage_is_busy(const struct usage_part *p, int64_t now_ms)

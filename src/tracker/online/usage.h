@@ -63,6 +63,11 @@ void usage_add_traffic(struct usage_part *p, size_t bytes, int64_t now_ms);
 /* Of the thread that everybody waits for. */
 void usage_add_loop(struct usage_part *p, uint64_t us, int64_t now_ms);
 
+/* The same for a change, whose session may be gone or at another tracker. One
+ * costs at most what can be saved: the machine may have stood still. */
+void usage_add_change(struct usage *u, const char *user_id, uint64_t us,
+                      int64_t now_ms);
+
 /* Its account has had so much of the loop that each of its requests has to wait
  * until others had their turn. */
 bool usage_is_busy(const struct usage_part *p, int64_t now_ms);

@@ -171,14 +171,26 @@ static bool take_batch(struct ledger *l)
     return l->count > 0;
 }
 
+/* Not by the clock of the processor, which takes a system call. */
+static void tell_spent(const struct ledger *l, const struct ledger_entry *n,
+                       int64_t began_us)
+{
+    if (n->mutation != NULL && l->ops->on_spent != NULL) {
+        l->ops->on_spent(l->arg, n->mutation, clock_now_us() - began_us);
+    }
+}
+
 static int decide(struct ledger *l, struct ledger_entry *n, uint64_t index)
 {
+    int64_t began_us = clock_now_us();
+
     n->error = (struct err){0, ""};
     effects_close(&n->effects);
     n->error.code = n->mutation == NULL
                         ? PLAN_REPEATED
                         : plan_mutation(l->registry, n->mutation, index,
                                         &n->effects, &n->error);
+    tell_spent(l, n, began_us);
     return n->error.code;
 }
 
@@ -241,7 +253,10 @@ static void perform(struct ledger *l, struct ledger_entry **entries,
         const struct ledger_entry *n = entries[i];
 
         if (n->error.code == 0) {
+            int64_t began_us = clock_now_us();
+
             l->ops->on_applied(l->arg, n->mutation, &n->effects);
+            tell_spent(l, n, began_us);
         } else if (n->error.code < 0) {
             l->stats.refused++;
         }

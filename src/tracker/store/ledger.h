@@ -29,6 +29,9 @@ struct ledger_ops {
     /* A mutation is committed. Effects still hold what was there before. */
     void (*on_applied)(void *arg, const struct mutation *c,
                        const struct effects *effects);
+    /* Deciding about it, or telling of it, has held the loop so long; also when
+     * it is refused. May be NULL. */
+    void (*on_spent)(void *arg, const struct mutation *c, int64_t us);
 };
 
 /* The end of a submitted mutation: 0 with the outcome ("" or an id), or a code
