@@ -162,7 +162,7 @@ static void add_people(const struct traffic *t, enum traffic_span s,
         int ahead = 0;
 
         for (size_t k = 1; k < t->count; k++) {
-            ahead += sums[k] > sums[i] || (sums[k] == sums[i] && k < i);
+            ahead += sums[k] > sums[i] || (k < i && sums[k] == sums[i]);
         }
         if (sums[i] > 0 && ahead < TRAFFIC_NAMED) {
             add_row(t, &t->lines[i], s, rows);

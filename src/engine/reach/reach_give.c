@@ -168,7 +168,7 @@ void reach_expect(struct reach *r, const struct group *g, json_t *params)
         reach_member(g, reach_json_text(params, "user_id"));
     const struct card *giver =
         reach_member(g, reach_json_text(params, "giver"));
-    struct relay_ticket t;
+    struct relay_ticket t = {.ticket = ""};
 
     if (asker != NULL && giver != NULL &&
         opening_token(reach_json_text(params, "ticket"), t.ticket) &&

@@ -359,7 +359,8 @@ static void light_came(const struct event_pieces *p, uint32_t first,
 
         if (at < cells && age < GRID_GLOW_MS &&
             (light->only == 0 ||
-             (p->source != NULL && p->source[g->pieces[i]] == light->only))) {
+             (p->source != NULL &&
+              (char)p->source[g->pieces[i]] == light->only))) {
             brighten(&out[at], ROLE_IN_TONE + (age < GRID_BRIGHT_MS ? 4 : 3));
         }
     }

@@ -99,7 +99,8 @@ static void shape(struct piecemap *m, int width, int height, int gutter)
     width -= gutter;
     m->cells = grid_cell_count(m->count, (uint32_t)width * (uint32_t)height);
     m->cell_columns = m->is_big ? MAP_BAR_MOST : MAP_BROADEST;
-    while ((uint32_t)(width / m->cell_columns * height) < m->cells) {
+    while (m->cell_columns > 1 &&
+           (uint32_t)(width / m->cell_columns * height) < m->cells) {
         m->cell_columns--;
     }
     m->columns = (uint32_t)(width / m->cell_columns);
