@@ -185,7 +185,8 @@ int peermsg_read_peers(const uint8_t *data, size_t size,
 /* p2p_load: how busy a peer is with the item. */
 enum {
     PEERMSG_LOADS_PER_SECOND = 1, /* messages to one peer */
-    PEERMSG_LOADS_BURST = 10,     /* early ones let pass; more end it */
+    /* Those of a line that stood still come at once; more end it. */
+    PEERMSG_LOADS_BURST = 300,
 };
 #define PEERMSG_LOAD_MAX (UINT64_C(1) << 50)
 struct peermsg_load {

@@ -661,6 +661,27 @@ static void peer_tells_its_load(void **state)
     stage_close(&t);
 }
 
+static void say_two_minutes_of_loads(struct buf *b)
+{
+    static const struct peermsg_load load = {.rate = 1000};
+
+    for (int i = 0; i < 120; i++) {
+        assert_int_equal(peermsg_put_load(b, PEERMSG_EXT_LOAD, &load), 0);
+    }
+    say_i_am_busy(b);
+}
+
+/* What was said while the line stood still arrives at once. */
+static void peer_was_held_up(void **state)
+{
+    struct stage t;
+
+    (void)state;
+    stage_open(&t, say_two_minutes_of_loads);
+    assert_true(lab_run(t.lab, shows_full_load, t.loader, 15000));
+    stage_close(&t);
+}
+
 static bool is_cut(void *actor)
 {
     clock_freeze(clock_now_us() + 10000, clock_wall());
@@ -751,6 +772,7 @@ int main(void)
         cmocka_unit_test(peer_stalls),
         cmocka_unit_test(peer_talks_and_brings_nothing),
         cmocka_unit_test(peer_tells_its_load),
+        cmocka_unit_test(peer_was_held_up),
         cmocka_unit_test(peer_is_a_black_hole),
         cmocka_unit_test(peer_is_let_go_as_set),
         cmocka_unit_test(peer_lies_and_hides_hashes),
