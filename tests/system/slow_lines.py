@@ -23,6 +23,23 @@ def jam(alice, alice_at, bob):
     check(row['load'] >= 25, 'a full line is a load of %d %%' % row['load'])
 
 
+def after_a_fast_taker(net, lab, owner):
+    host = net.host('giver')
+    giver = lab.member('giver', 'lab', owner, host=host)
+    fast, late = (lab.member(name, 'lab', owner, host=net.host(name))
+                  for name in ('fast', 'late'))
+    share(giver, 'film', 32 * M)
+    fast.do('download_file lab film')
+    fast.stop()
+    host.cable(up=4000)
+    begin(late, 'film')
+    wait_for(lambda: late.transfer('film')['total_down'] > 4 * M, 'the line to be known')
+    wait_for(lambda: any(row['load'] >= 30 for row in late.do('peers lab film')), 'load')
+    check(late.transfer('film')['total_down'] < 10 * M,
+          'what a giver once could does not hide that its line is full')
+    late.stop()
+
+
 def main():
     with netlab.Net() as net:
         tracker = net.host('t')
@@ -37,6 +54,7 @@ def main():
             bob.do('download_file lab data')
             check(sha256(bob.home + '/data') == sha256(source),
                   'the file is there and the same')
+            after_a_fast_taker(net, lab, alice)
             jam(alice, alice_at, bob)
 
 

@@ -10,7 +10,8 @@
 
 enum {
     BUSY_FORGET = 32, /* of the best rate, a part each tick */
-    BUSY_CHANGE = 4,  /* less than such a part of it is not worth a message */
+    BUSY_FORGET_FULL = 2,
+    BUSY_CHANGE = 4, /* less than such a part of it is not worth a message */
 };
 
 static bool is_other(uint64_t a, uint64_t b)
@@ -42,6 +43,7 @@ static uint64_t due_to(const struct member *m)
 static struct peermsg_load measure(struct swarm *s)
 {
     struct peermsg_load l = {.slots = choke_free(s)};
+    bool is_full;
 
     for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
         const struct member *m = s->members[i];
@@ -50,7 +52,10 @@ static struct peermsg_load measure(struct swarm *s)
             l.queue += due_to(m);
         }
     }
-    s->best_up -= s->best_up / BUSY_FORGET;
+    /* While half a second's worth waits, it gives all that it can now, however
+     * fast an earlier taker was. */
+    is_full = (double)l.queue > s->up.per_second / 2;
+    s->best_up -= s->best_up / (is_full ? BUSY_FORGET_FULL : BUSY_FORGET);
     if (s->up.per_second > s->best_up) {
         s->best_up = s->up.per_second;
     }
