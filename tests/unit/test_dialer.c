@@ -257,6 +257,39 @@ static void dialer_changes_way_while_data_flows(void **state)
     scene_close(&s);
 }
 
+static bool complaints_are_heard(void *scene)
+{
+    struct scene *s = scene;
+
+    dialer_complain(s->dialer, s->lena->membership, s->lab->manifest->hash,
+                    s->to.key);
+    return is_asked(&s->asks[RUNG_RELAY]);
+}
+
+static void dialer_learns_from_false_alarm(void **state)
+{
+    struct scene s;
+    int64_t before;
+
+    (void)state;
+    scene_open(&s, 1, false);
+    hide_sara(&s);
+    want_many(&s);
+    grant(&s, RUNG_MEET, s.sara);
+    expect(&s, WAY_MET, 1);
+    assert_true(lab_run(s.lab, complaints_are_heard, &s, LIMIT_MS));
+    before = loop_now_ms(s.lab->loop);
+    swarm_add_peer(s.lena->swarm, &s.to);
+    assert_true(lab_run(s.lab, lab_is_complete, s.lena, LIMIT_MS));
+    if (is_asked(&s.asks[RUNG_RELAY])) {
+        grant(&s, RUNG_RELAY, NULL);
+    }
+    assert_true(lab_run(s.lab, complaints_are_heard, &s, LIMIT_MS));
+    /* Two spans, since it spoke in the first; each is twice as long now. */
+    assert_true(loop_now_ms(s.lab->loop) - before > 3 * DIALER_DOUBT_MS);
+    scene_close(&s);
+}
+
 /* ---- A real server, with its two threads ------------------------------- */
 
 static void on_incoming(void *node, const uint8_t hash[32], struct conn *c,
@@ -411,6 +444,7 @@ int main(void)
         cmocka_unit_test(dialer_meets_once),
         cmocka_unit_test(dialer_refuses_other_member),
         cmocka_unit_test(dialer_changes_way_while_data_flows),
+        cmocka_unit_test(dialer_learns_from_false_alarm),
         cmocka_unit_test(server_gives_while_downloader_stands),
         cmocka_unit_test(ferry_brings_what_is_loading),
         cmocka_unit_test(server_keeps_groups_apart),

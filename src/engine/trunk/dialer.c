@@ -48,12 +48,15 @@ struct dialer_attempt {
     unsigned missed;             /* set of addresses that led elsewhere */
 };
 
+enum { DOUBT_DOUBLINGS = 2 };
+
 /* Complaints about a trunk. */
 struct dialer_doubt {
     int64_t since_ms;
     uint64_t bytes;  /* that it had brought by then */
     int64_t calm_ms; /* none counts before */
-    bool is_silent;  /* the verdict; else it crawls */
+    unsigned false_alarms;
+    bool is_silent; /* the verdict; else it crawls */
 };
 
 /* Another computer, in one group. */
@@ -692,6 +695,12 @@ static void wait_or_go(struct dialer_remote *r)
     }
 }
 
+static bool has_recovered(const struct dialer_remote *r)
+{
+    return r->doubt.is_silent &&
+           trunk_heard_ms(trunk_of(r)) > r->doubt.since_ms;
+}
+
 /* A direct line that recovers is kept; a relay that stalled may do so again. */
 static bool is_in_vain(const struct dialer_remote *rival)
 {
@@ -699,8 +708,7 @@ static bool is_in_vain(const struct dialer_remote *rival)
 
     return (trunk_of(rival) == NULL && !ladder_is_climbing(&rival->ladder)) ||
            strcmp(rival->to.key, old->to.key) != 0 ||
-           (old->doubt.is_silent && old->ladder.best != RUNG_RELAY &&
-            trunk_heard_ms(trunk_of(old)) > old->doubt.since_ms);
+           (old->ladder.best != RUNG_RELAY && has_recovered(old));
 }
 
 static void take_over(struct dialer_remote *rival)
@@ -730,6 +738,7 @@ static void settle(void *arg)
     }
     climb(r);
     if (r->doubted != NULL && is_in_vain(r)) {
+        r->doubted->doubt.false_alarms += has_recovered(r->doubted);
         remote_free(r);
         return;
     }
@@ -830,16 +839,25 @@ static void start_rival(struct dialer_remote *r, const uint8_t *item)
     settle_soon(r->rival);
 }
 
+/* TLS shows nothing of a block before its end, so a very slow line seems silent
+ * again and again, and each rival would take of the little that it has. */
+static int64_t patience_ms(const struct dialer_doubt *u)
+{
+    return (int64_t)DIALER_DOUBT_MS
+           << (u->false_alarms < DOUBT_DOUBLINGS ? u->false_alarms
+                                                 : DOUBT_DOUBLINGS);
+}
+
 static void weigh_complaint(struct dialer_remote *r, const uint8_t *item)
 {
     struct dialer_doubt *u = &r->doubt;
     uint64_t bytes = trunk_bytes_in(trunk_of(r));
     int64_t now = now_of(r), span = now - u->since_ms;
 
-    if (span < DIALER_DOUBT_MS) {
+    if (span < patience_ms(u)) {
         return;
     }
-    if (span < 2 * DIALER_DOUBT_MS) { /* else it is the first of new ones */
+    if (span < 2 * patience_ms(u)) { /* else it is the first of new ones */
         u->is_silent = trunk_heard_ms(trunk_of(r)) <= u->since_ms;
         if (u->is_silent) {
             start_rival(r, item);
