@@ -210,6 +210,13 @@ class Router(Host):
         return {int(port): to for port, to in
                 re.findall(r'dport (\d+) .*dnat ip to (\S+)', rules)}
 
+    def shift_ports(self, host):
+        """Another port outside than inside, but the same for all who are called."""
+        host.run('sysctl', '-qw', 'net.ipv4.ip_local_port_range=40000 40499')
+        ports = ', '.join('%d : %d' % (40000 + i, 20000 + i) for i in range(500))
+        self.run('nft', 'insert rule ip nat post oifname wan0 meta l4proto tcp '
+                 'snat to %s : tcp sport map { %s }' % (self.address, ports))
+
     def redial(self, number):
         """Another public address, as many providers give each night."""
         # Neighbours remember the old one, and ports are passed on whatever it is.

@@ -102,6 +102,17 @@ def families(net, lab, only_four):
     check(give(ben, six), 'also when its own IPv4 leads nowhere')
 
 
+def odd_homes(net, lab, outsider):
+    router = net.router('rshift')
+    one = member(lab, 'shift', router)
+    router.shift_ports(one.host)
+    one.host.ip('link', 'add', 'vpn0', 'up', 'type', 'veth', 'peer', 'name', 'vpn1')
+    one.host.ip('link', 'set', 'vpn1', 'up')
+    one.host.ip('addr', 'add', '11.80.0.2/24', 'dev', 'vpn0')
+    check(give(one, outsider, 'met') and give(outsider, one),
+          'a router that changes ports, and a public address that leads nowhere')
+
+
 def carrier(net, lab, outsider):
     provider = net.router('carrier', block='100.64')
     dave, erin = (member(lab, name, net.router('r' + name, behind=provider))
@@ -111,6 +122,8 @@ def carrier(net, lab, outsider):
     be_open(relay)
     check(give(dave, erin) and sent(relay.host, 'eth0') > SIZE,
           'two of its customers: through a member')
+    office = member(lab, 'office', net.router('roffice', block='11.79'))
+    check(give(office, outsider), 'public addresses behind NAT: the file arrives')
 
 
 def main():
@@ -122,6 +135,7 @@ def main():
         else:
             print('left out: miniupnpd is not installed')
         families(net, lab, outsider)
+        odd_homes(net, lab, outsider)
         carrier(net, lab, outsider)
 
 
