@@ -19,7 +19,11 @@ GROUP = 'dev_team'
 def type_past_guard(screen, text):
     """A question is deaf for a moment: type the first letter until it is
     there, then the rest."""
-    press_until_shown(screen, text[0], r'\[%s ' % text[0])
+    def is_heard():
+        screen.keys('BSpace', text[0])
+        screen.stage.watch_frames(0.2)
+        return '[%s ' % text[0] in screen.text()
+    clientlib.wait_for(is_heard, 'the first letter')
     screen.type(text[1:])
     screen.wait(re.escape('[%s ' % text))
 
