@@ -40,6 +40,25 @@ def after_a_fast_taker(net, lab, owner):
     late.stop()
 
 
+def trickle(net, lab, owner):
+    """A block takes so long that the giver's rate reads 0 before the next."""
+    host = net.host('modem')
+    giver = lab.member('modem', 'lab', owner, host=host)
+    taker = lab.member('patient', 'lab', owner, host=net.host('patient'))
+    share(giver, 'song', 4 * M)
+    host.cable(up=32, queue=1024)
+    begin(taker, 'song')
+    loads = set()
+
+    def six_blocks():
+        loads.update(row['load'] for row in taker.do('peers lab song')
+                     if row['load'] >= 0)
+        return loads and taker.transfer('song')['total_down'] >= 6 << 14
+    wait_for(six_blocks, 'six blocks', 120)
+    check(min(loads) >= 50, 'a very slow line is a load of %s %%' % sorted(loads))
+    taker.stop()
+
+
 def main():
     with netlab.Net() as net:
         tracker = net.host('t')
@@ -55,6 +74,7 @@ def main():
             check(sha256(bob.home + '/data') == sha256(source),
                   'the file is there and the same')
             after_a_fast_taker(net, lab, alice)
+            trickle(net, lab, alice)
             jam(alice, alice_at, bob)
 
 

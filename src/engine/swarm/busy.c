@@ -12,6 +12,7 @@ enum {
     BUSY_FORGET = 32, /* of the best rate, a part each tick */
     BUSY_FORGET_FULL = 2,
     BUSY_CHANGE = 4, /* less than such a part of it is not worth a message */
+    BUSY_GAP_MS = 30000, /* between two blocks for one who still takes */
 };
 
 static bool is_other(uint64_t a, uint64_t b)
@@ -31,13 +32,21 @@ static bool is_news(const struct peermsg_load *now,
            (now->slots == 0) != (told->slots == 0);
 }
 
+/* On a very slow line the rate reads 0 from one block to the next. */
+static bool gets_blocks(const struct swarm *s, const struct member *m)
+{
+    return m->up.per_second > 0 ||
+           (m->up.total > 0 && peer_wants_us(m->peer) &&
+            s->sampled_ms - m->up.speed.last_ms < BUSY_GAP_MS);
+}
+
 /* On a full line most of it waits in the kernel, or in the router. What waits
  * there for one who gets no blocks belongs to other items. */
-static uint64_t due_to(const struct member *m)
+static uint64_t due_to(const struct swarm *s, const struct member *m)
 {
     return upload_waiting(peer_upload(m->peer)) * PICKER_BLOCK +
            peer_queued(m->peer) +
-           (m->up.per_second > 0 ? peer_unacked(m->peer) : 0);
+           (gets_blocks(s, m) ? peer_unacked(m->peer) : 0);
 }
 
 static struct peermsg_load measure(struct swarm *s)
@@ -49,12 +58,12 @@ static struct peermsg_load measure(struct swarm *s)
         const struct member *m = s->members[i];
 
         if (m != NULL && m->was_active) {
-            l.queue += due_to(m);
+            l.queue += due_to(s, m);
         }
     }
     /* While half a second's worth waits, it gives all that it can now, however
      * fast an earlier taker was. */
-    is_full = (double)l.queue > s->up.per_second / 2;
+    is_full = s->up.per_second > 0 && (double)l.queue > s->up.per_second / 2;
     s->best_up -= s->best_up / (is_full ? BUSY_FORGET_FULL : BUSY_FORGET);
     if (s->up.per_second > s->best_up) {
         s->best_up = s->up.per_second;
