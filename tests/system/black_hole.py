@@ -74,7 +74,7 @@ def silent_giver():
             line.sendall(b'1 DOWNLOAD_FILE group="club" name="a.bin"\0')
             wait_for(lambda: (bob.transfer('a.bin') or {}).get('rate_down'), 'data to flow')
             desk.cable(cable=0)
-            wait_for(lambda: 'alice stopped sending' in bob.do('why club a.bin')['reason'],
+            wait_for(lambda: 'member alice stopped sending' in bob.do('why club a.bin')['reason'],
                      'why to name a dead line')
             row = wait_for(lambda: [p for p in bob.do('peers club a.bin') if p['reason']],
                            'peers to name it')[0]

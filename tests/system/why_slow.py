@@ -120,7 +120,7 @@ def holders(alice, bob):
     why = bob.do('why lab a')
     check(why['cause'] == 'none', 'below all limits: %s' % why)
     holder.byte = b'x'
-    expect(bob, 'banned_source', 'alice sent bad data')
+    expect(bob, 'banned_source', 'member alice sent bad data')
 
 
 def main():

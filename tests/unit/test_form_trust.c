@@ -275,6 +275,7 @@ static void history_has_whole_sentences(void **state)
     assert_look("dialog-history");
     press("z");
     stage_assert_size(&s, "dialog-history-line", 40, 12);
+    assert_true(stage_shows_at(&s, 24, 8, "PgDn Scroll"));
 }
 
 #define STAGED(test) \

@@ -33,6 +33,19 @@ static void main_view_looks_as_agreed(void **state)
     stage_assert_looks("main", stage_open);
 }
 
+static void main_view_names_the_load_when_small(void **state)
+{
+    struct event *e = fixture_peers(0);
+    struct stage s;
+
+    (void)state;
+    stage_open(&s, GLYPH_FULL);
+    mem_set_string(&e->rows.peers[2].user, "bartholomew");
+    stage_post(&s, e);
+    assert_true(stage_shows_at(&s, 40, 12, "carol 18% load"));
+    stage_close(&s);
+}
+
 static void main_view_tells_the_ways(void **state)
 {
     struct event *e = fixture_peers(0);
@@ -807,6 +820,7 @@ static void main_few_bytes_have_their_unit(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(main_view_names_the_load_when_small),
         cmocka_unit_test(main_view_tells_the_ways),
         cmocka_unit_test(main_view_looks_as_agreed),
         cmocka_unit_test(main_view_ascii_is_ascii),

@@ -346,6 +346,21 @@ static void transfers_view_offers_hours_only_for_a_limit(void **state)
     stage_close(&s);
 }
 
+static void transfers_view_shows_hours_when_narrow(void **state)
+{
+    struct stage s;
+    struct ui_limits *l;
+
+    (void)state;
+    open_view(&s, GLYPH_FULL);
+    stage_type(&s, "t2");
+    l = &screen_ui(s.screen)->limits;
+    l->now[l->chosen].from = 8 * 60;
+    l->now[l->chosen].to = 18 * 60;
+    assert_true(stage_shows_at(&s, 40, 12, "08:00-18:00"));
+    stage_close(&s);
+}
+
 static void transfers_view_names_every_layer(void **state)
 {
     struct stage s;
@@ -427,6 +442,7 @@ int main(void)
         cmocka_unit_test(transfers_view_takes_no_keys_while_leaving),
         cmocka_unit_test(transfers_view_clears_and_removes_what_is_stopped),
         cmocka_unit_test(transfers_view_offers_hours_only_for_a_limit),
+        cmocka_unit_test(transfers_view_shows_hours_when_narrow),
         cmocka_unit_test(transfers_view_names_every_layer),
         cmocka_unit_test(transfers_view_opens_nothing_half),
         cmocka_unit_test(transfers_view_cuts_reasons_between_clauses),

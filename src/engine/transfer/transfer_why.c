@@ -80,7 +80,7 @@ static void say_alone(const struct transfer *t, const struct swarm_stats *s,
 
     if (s->reason == SWARM_REASON_BANNED) {
         say(row, "banned_source",
-            _("%s sent bad data and is banned; the missing %s come when "
+            _("member %s sent bad data and is banned; the missing %s come when "
               "somebody else has them"),
             s->cause.user, missing(row, size));
     } else if (!route_is_open(t->core, t->record->group)) {
@@ -170,7 +170,8 @@ static void say_slow(const struct swarm_stats *s, struct row_transfer *row)
         say_relayed(&s->cause, row);
     } else if (s->reason == SWARM_REASON_SILENT) {
         say(row, "silent",
-            _("%s stopped sending, and will be called anew for the missing %s"),
+            _("member %s stopped sending, and will be called anew for the "
+              "missing %s"),
             s->cause.user, missing(row, size));
     } else if (s->reason == SWARM_REASON_CHOKED) {
         say(row, "choked",

@@ -263,7 +263,8 @@ void form_message(struct ui *ui, const char *title, const char *text)
 {
     struct dialog *d = message(title, text);
 
-    d->hint = _("Enter OK  PgDn Scroll  Esc Close");
+    d->hint = _("Enter OK  Esc Close");
+    d->cut_hint = _("Enter OK  PgDn Scroll  Esc Close");
     ui_open(ui, d);
 }
 

@@ -153,6 +153,11 @@ static int draw_arrow(struct canvas *c, int x, int y, enum glyph sign, int key)
     return 2;
 }
 
+static bool has_hours(const struct speed *s)
+{
+    return s->rate > 0 && s->from != s->to;
+}
+
 /* Returns the column behind it. */
 static int draw_limit(const struct ui *ui, struct canvas *c, int x, int y,
                       enum speed_direction d)
@@ -177,9 +182,9 @@ static int draw_limit(const struct ui *ui, struct canvas *c, int x, int y,
     } else {
         canvas_hit_key(c, begin, y, x - begin, KEY_TAB);
     }
-    if (s->rate > 0 && c->width >= LIMITLINE_WIDE &&
-        speed_hours(s, text) != NULL) {
-        x += 1 + canvas_text(c, x, y, c->width, ROLE_TEXT, text);
+    if ((is_chosen || c->width >= LIMITLINE_WIDE) && has_hours(s)) {
+        x +=
+            1 + canvas_text(c, x, y, c->width, ROLE_TEXT, speed_hours(s, text));
     }
     return x + 1;
 }
@@ -209,6 +214,10 @@ void limitline_draw(const struct ui *ui, struct canvas *c, int y)
         return;
     }
     x += 2 + canvas_text(c, x, y, c->width, ROLE_KEY, _("Limit"));
+    if (!is_wide && has_hours(&ui->limits.now[ui->limits.chosen])) {
+        (void)draw_limit(ui, c, x, y, ui->limits.chosen);
+        return;
+    }
     x = draw_limit(ui, c, x, y, SPEED_DOWN);
     x = draw_limit(ui, c, x, y, SPEED_UP);
     if (is_wide && measured(ui) > 0) {

@@ -108,7 +108,7 @@ static int percent_of(const struct ui *ui, const struct row_peer *p)
 void main_peers_brief(const struct ui *ui, int room, struct phrase *out)
 {
     const struct table *t = &ui->main->t.table[MAIN_PEERS];
-    bool giving = band_is_giving(ui);
+    bool giving = band_is_giving(ui), ends_in_load = false;
 
     for (int i = 0; i < t->count && out->count + 3 <= PHRASE_PARTS; i++) {
         const struct row_peer *p = t->rows[i];
@@ -127,9 +127,14 @@ void main_peers_brief(const struct ui *ui, int room, struct phrase *out)
                        " %d%%", percent);
         }
         if (more.width > room) {
-            return;
+            break;
         }
         *out = more;
+        ends_in_load = !giving && p->way < WAY_RELAY && percent >= 0;
+    }
+    if (ends_in_load && out->count < PHRASE_PARTS &&
+        out->width + cell_width(_(" load")) <= room) {
+        phrase_add(out, ROLE_FRAME, "%s", _(" load"));
     }
 }
 

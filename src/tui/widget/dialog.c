@@ -410,9 +410,15 @@ const char *dialog_note(const struct dialog *d)
 
 const char *dialog_hint(const struct dialog *d)
 {
-    return d->hint != NULL
-               ? d->hint
-               : _("Tab Next field  Space Choose  Enter OK  Esc Cancel");
+    if (d->hint != NULL) {
+        return d->is_cut && d->cut_hint != NULL ? d->cut_hint : d->hint;
+    }
+    for (int i = 0; i < d->part_count; i++) {
+        if (d->parts[i].kind == PART_RADIO) {
+            return _("Tab Next field  Space Choose  Enter OK  Esc Cancel");
+        }
+    }
+    return _("Tab Next field  Enter OK  Esc Cancel");
 }
 
 /* ---- Keys ------------------------------------------------------------- */

@@ -102,12 +102,13 @@ struct button {
 
 struct dialog {
     /* Set by the owner, if at all, before it is opened. Texts are borrowed. */
-    int width;         /* at most, with the frame */
-    const char *hint;  /* the line of keys */
-    const char *after; /* advice below the buttons, where there is room */
-    bool copying;      /* people copy from it: the mouse is left to the terminal
-                          while it is open */
-    bool closes;       /* a form: it does not wait for the answer */
+    int width;            /* at most, with the frame */
+    const char *hint;     /* the line of keys */
+    const char *cut_hint; /* instead, while not all of the body is shown */
+    const char *after;    /* advice below the buttons, where there is room */
+    bool copying; /* people copy from it: the mouse is left to the terminal
+                     while it is open */
+    bool closes;  /* a form: it does not wait for the answer */
     dialog_button_cb *on_button;
     dialog_complete_cb *on_complete;
     dialog_change_cb *on_change;
@@ -123,7 +124,7 @@ struct dialog {
     char *title, *about, *note;
     char *foot, *foot_text; /* a line and some lines above the buttons */
     char *bare_title, *bare_about, *bare_foot; /* NULL: the usual ones */
-    bool guarded, same, is_wide, is_laid_out;
+    bool guarded, same, is_wide, is_laid_out, is_cut;
     int64_t opened_ms;
     struct part parts[DIALOG_PARTS];
     int part_count;

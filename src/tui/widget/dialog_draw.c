@@ -239,6 +239,7 @@ static void draw_body(struct dialog *d, struct canvas *c)
         draw_part(d, i, c, y);
         y += part_height(&d->parts[i], c->width);
     }
+    d->is_cut = d->top > 0 || y > c->height;
     if (d->top > 0) {
         canvas_sign(c, c->width - 1, 0, GLYPH_SORTED_UP, ROLE_ACCENT);
     }
