@@ -34,8 +34,7 @@ const char *reach_explain(const struct reach *r, const char *group,
     } else if (o->relayed != P2P_ENOTSUP) {
         snprintf(out, ERR_TEXT_MAX,
                  _("member %s is not reachable: your routers keep you apart, "
-                   "and the "
-                   "relay fails; open TCP port %u at your router"),
+                   "and the relay fails; open TCP port %u at your router"),
                  who->name, port);
     } else if (reach_changes_ports(r, group_pin(g))) {
         snprintf(
@@ -48,9 +47,8 @@ const char *reach_explain(const struct reach *r, const char *group,
         snprintf(
             out, ERR_TEXT_MAX,
             _("member %s is not reachable: your routers keep you apart, and "
-              "nobody "
-              "relays; open TCP port %u at your router, or let a member who "
-              "can be called set net.relay"),
+              "nobody relays; open TCP port %u at your router, or let a member "
+              "who can be called set net.relay"),
             who->name, port);
     }
     return who->name;
