@@ -113,6 +113,7 @@ def with_small_disk(lab, small):
     taker.send('download_file club data.bin %s/' % small)
     wait_for(lambda: has_data(small + '/data.bin.part') or taker.has_answer(),
              'the download to begin')
+    wait_for(lambda: room(small) > SIZE, 'what was kept for undo to give way')
     wait_for(lambda: take_room(small), 'another program to take the room')
     giver.do('limit up none')
     wait_for(lambda: 'data.bin: ' in taker.log()[before:],
