@@ -152,6 +152,14 @@ static void filelist_fill_counts_the_others(void **state)
     assert_told("1 file of club is not shown");
 }
 
+static void filelist_push_counts_while_stopping(void **state)
+{
+    (void)state;
+    lab.core.is_stopping = true;
+    push("item.counts", 1, json_pack("{s:s,s:{}}", "group", "club", "counts"));
+    assert_int_equal(the_club.syncs, 0);
+}
+
 static void on_list(void *arg, int code, const char *text,
                     const struct catalog *k)
 {
@@ -189,6 +197,7 @@ int main(void)
         TEST(filelist_push_sharer_has_it_until_counted),
         TEST(filelist_push_burst_is_one_notice),
         TEST(filelist_push_counts_for_no_screen_end),
+        TEST(filelist_push_counts_while_stopping),
         TEST(filelist_fill_counts_the_others),
         TEST(filelist_ask_signer_knew_more),
     };

@@ -626,7 +626,9 @@ void filelist_ask(struct filelist *f, const char *group, const char *name,
     struct filelist_ask *a;
 
     if (f->core->is_stopping) {
-        cb(arg, P2P_ECANCELED, _("p2ptui is stopping"), NULL);
+        if (cb != NULL) {
+            cb(arg, P2P_ECANCELED, _("p2ptui is stopping"), NULL);
+        }
         return;
     }
     s = files_of(f, group);

@@ -41,7 +41,7 @@ typedef void (*filelist_cb)(void *arg, int code, const char *text,
 
 /* Bring history and catalog of a group up to date, and check the files of one
  * name; of all with NULL; those that are on this computer with FILELIST_HELD.
- * `cb` may run inside this call. */
+ * `cb` may be NULL, or run inside this call. */
 #define FILELIST_HELD ""
 void filelist_ask(struct filelist *f, const char *group, const char *name,
                   filelist_cb cb, void *arg);
