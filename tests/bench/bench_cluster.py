@@ -3,6 +3,10 @@
 """bench_cluster.py [alone] [commits] [failover] [rejoin]: three trackers on this
 computer, with fsync. The commands are signed publications and their withdrawals.
 
+On two shared processors the three make 3,300 to 4,900 commits a second, and about
+2,000 publications of different files. No single function is the cause; larger
+batches and another malloc were tried and gain a tenth at most.
+
 Environment: BENCH_COMMITS (20000), BENCH_AWAY (100000), BENCH_TRACKER (the
 program, to compare with another).
 """
