@@ -78,7 +78,7 @@ def main():
         # While it hashes, it answers others.
         began = time.monotonic()
         giver.send('upload_file %s club' % source)
-        item = giver.answer()['result'][0]
+        item = giver.answer(1200)['result'][0]  # ThreadSanitizer hashes 15 MiB/s
         print('5 GiB hashed in %.1f s' % (time.monotonic() - began))
         check(item['size'] == SIZE, '5 GiB are shared')
         giver.do('export club vast.img %s' % lab.path('vast.torrent'))
