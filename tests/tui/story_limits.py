@@ -37,11 +37,16 @@ def change_and_take_back(alice, bob):
 
 
 def the_rest(alice, bob):
+    def why_names_the_limit():
+        """A limit that was just changed has held nothing back for a second."""
+        alice.keys('W')
+        alice.wait('OK')
+        said = alice.text()
+        alice.leave_dialog('OK')
+        return '│ At your limit of 1.0 MiB/s for all' in said
     alice.keys('+')
     alice.wait('film has priority 2')
-    alice.keys('W')
-    alice.wait('│ At your limit of 1.0 MiB/s for all', 'OK')
-    alice.leave_dialog('OK')
+    wait_for(why_names_the_limit, 'why to name the limit')
     bob.do('pause')
     alice.keys('t', 'h')
     alice.wait('Hours of the limit')
