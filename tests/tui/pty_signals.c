@@ -309,6 +309,11 @@ static void resize_storm(void **state)
     pty_wait_text(&pty, "old-roadmap.odp", true);
     pty_type(&pty, "\014"); /* what the emulator kept of old sizes goes */
     after = lasting_text();
+    for (i = 0; i < 3 && strcmp(after, before) != 0; i++) {
+        pty_wait_frames(&pty, pty.frames + 1); /* that was one of the storm */
+        free(after);
+        after = lasting_text();
+    }
     assert_string_equal(after, before);
     free(before);
     free(after);
