@@ -151,9 +151,10 @@ enum {
     COMMAND_USUAL_PLACE = 1,     /* see DOWNLOAD_FILE */
     COMMAND_ONLY = 2,            /* the same */
     COMMAND_IN_ORDER = 4,        /* from its beginning to its end */
-    COMMAND_OFF = 1,             /* see SEQUENTIAL */
-    COMMAND_IF_HERE = 1,         /* no other computer is asked */
-    COMMAND_AS_SCREEN = 2,       /* ATTACH: it gets what no screen has seen */
+    COMMAND_MANY = 8,      /* text = names, one a line; answered at once */
+    COMMAND_OFF = 1,       /* see SEQUENTIAL */
+    COMMAND_IF_HERE = 1,   /* no other computer is asked */
+    COMMAND_AS_SCREEN = 2, /* ATTACH: it gets what no screen has seen */
     COMMAND_ONLY_ME =
         1, /* QUIT: others go on, and so does an engine that stays */
     COMMAND_KEEP_COPY = 1, /* of the note, until it is written down */
