@@ -19,7 +19,7 @@
 #include <unistd.h>
 
 #include "../lib/sample.h"
-#include "engine/store/crc32c.h"
+#include "engine/disk/crc32c.h"
 #include "engine/store/journal.h"
 #include "engine/store/storage.h"
 #include "util/bitfield.h"

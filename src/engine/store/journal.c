@@ -26,7 +26,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "engine/store/crc32c.h"
+#include "engine/disk/crc32c.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
 #include "util/err.h"

@@ -11,6 +11,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "engine/index/profiledb.h"
 #include "engine/tracker/groupfile.h"
 #include "engine/tracker/identity.h"
 #include "util/buf.h"
@@ -34,6 +35,7 @@ enum {
 struct profile {
     char *dir;
     int lock;
+    struct profiledb *db;
     struct identity *identity; /* or NULL */
     struct contact *pins;
     size_t pin_count;
@@ -233,6 +235,7 @@ int profile_open(const char *state_dir, struct profile **out, struct err *e)
         goto out;
     }
     rv = load_identity(p, e);
+    rv = rv < 0 ? rv : profiledb_open(p->dir, &p->db, e);
     if (rv < 0) {
         goto out;
     }
@@ -253,6 +256,7 @@ void profile_close(struct profile *p)
     if (p == NULL) {
         return;
     }
+    profiledb_close(p->db);
     if (p->lock >= 0) {
         close(p->lock);
     }
@@ -265,6 +269,11 @@ void profile_close(struct profile *p)
 const char *profile_dir(const struct profile *p)
 {
     return p->dir;
+}
+
+struct profiledb *profile_db(const struct profile *p)
+{
+    return p->db;
 }
 
 static bool is_logged_in(const struct profile *p)

@@ -11,7 +11,7 @@
  *   known-trackers  the same form: every pin ever seen (trust on first use)
  *   port            where members connected to last, for the next start
  *   groups/ID/GID/  see engine/tracker/groupfile.h
- *   items/HASH/     see engine/store/item.h
+ *   profile.db      see engine/index/profiledb.h
  */
 #ifndef P2P_ENGINE_PROFILE_H
 #define P2P_ENGINE_PROFILE_H
@@ -21,6 +21,7 @@
 #include <stdint.h>
 
 struct profile;
+struct profiledb;
 struct card;
 struct contact;
 struct deposit;
@@ -33,6 +34,7 @@ struct err;
 int profile_open(const char *state_dir, struct profile **out, struct err *e);
 void profile_close(struct profile *p); /* NULL is allowed. */
 const char *profile_dir(const struct profile *p);
+struct profiledb *profile_db(const struct profile *p);
 
 /* Who is logged in; NULL when nobody is. Borrowed until the loop runs on. */
 const char *profile_user(const struct profile *p);

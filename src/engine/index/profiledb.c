@@ -1,0 +1,893 @@
+/* SPDX-License-Identifier: MIT */
+/* Locks, in this order: write_lock, read_lock, lock. Only `lock` is never held
+ * during I/O. A change leaves the queue only after its commit, so a reader
+ * looks into the queue first and into the file then.
+ */
+#include "config.h"
+
+#include "engine/index/profiledb.h"
+
+#include <inttypes.h>
+#include <pthread.h>
+#include <stdatomic.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/queue.h>
+#include <time.h>
+
+#include "engine/disk/disk.h"
+#include "engine/index/dbfile.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/log.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+enum {
+    LINGER_MS = 200, /* until a commit that nobody waits for */
+    RETRY_MS = 2000,
+    QUEUE_BYTES = 2 << 20, /* committed without lingering */
+    PAGE_ROWS = 512,       /* read at once by profiledb_each() */
+    PAGE_BYTES = 256 << 10,
+};
+
+/* Also a copy of a row that was read. */
+struct change {
+    TAILQ_ENTRY(change) link;
+    SLIST_ENTRY(change) prefix_link;
+    atomic_uint users;
+    uint64_t number; /* from 1 */
+    enum profiledb_table table;
+    enum dbfile_action action;
+    struct profiledb_row row;
+    uint8_t bytes[];
+};
+TAILQ_HEAD(changes, change);
+
+struct profiledb_batch {
+    struct changes changes;
+};
+
+struct waiter {
+    STAILQ_ENTRY(waiter) link;
+    profiledb_synced_cb cb;
+    void *arg;
+};
+STAILQ_HEAD(waiters, waiter);
+
+struct profiledb {
+    char *dir, *path;
+    pthread_t thread;
+    bool has_thread;
+
+    pthread_mutex_t write_lock, read_lock;
+    struct dbfile *writer, *reader; /* NULL after a repair that failed */
+    atomic_uint repairs;
+
+    pthread_mutex_t lock;
+    pthread_cond_t work, committed;
+    struct changes queue;
+    struct map *latest[PROFILEDB_TABLES]; /* key -> its last queued change */
+    SLIST_HEAD(, change) prefixes;        /* queued deletions, newest first */
+    size_t queued_bytes;
+    uint64_t changes, durable;
+    uint64_t begun, ended; /* commits, also failed ones */
+    bool is_awaited, is_closing;
+    struct err failure;
+    char *damage;
+    void (*on_news)(void *arg);
+    void *news_arg;
+
+    /* The loop's thread only. */
+    struct disk_port *port;
+    struct waiters waiting, syncing;
+    struct err sync_result; /* the worker's, while `syncing` has waiters */
+};
+
+/* ---- The queue ---------------------------------------------------------- */
+
+static struct change *change_new(enum profiledb_table table,
+                                 enum dbfile_action action,
+                                 const struct profiledb_row *row)
+{
+    struct change *c = mem_alloc(sizeof *c + row->key_size + row->size + 2);
+    uint8_t *value = c->bytes + row->key_size + 1;
+
+    atomic_init(&c->users, 1);
+    c->number = 0;
+    c->table = table;
+    c->action = action;
+    c->row = *row;
+    c->row.key = c->bytes;
+    c->row.value = value;
+    if (row->key_size > 0) {
+        memcpy(c->bytes, row->key, row->key_size);
+    }
+    if (row->size > 0) {
+        memcpy(value, row->value, row->size);
+    }
+    c->bytes[row->key_size] = 0;
+    value[row->size] = 0;
+    return c;
+}
+
+static struct change *change_ref(struct change *c)
+{
+    atomic_fetch_add(&c->users, 1);
+    return c;
+}
+
+static void change_unref(struct change *c)
+{
+    if (c != NULL && atomic_fetch_sub(&c->users, 1) == 1) {
+        free(c);
+    }
+}
+
+static void dequeue(struct profiledb *db, struct change *c)
+{
+    struct map *latest = db->latest[c->table];
+
+    if (c->action == DBFILE_DELETE_PREFIX) {
+        SLIST_REMOVE(&db->prefixes, c, change, prefix_link);
+    } else if (map_get(latest, c->row.key, c->row.key_size) == c) {
+        map_remove(latest, c->row.key, c->row.key_size);
+    }
+    TAILQ_REMOVE(&db->queue, c, link);
+    db->queued_bytes -= c->row.size + sizeof *c;
+    change_unref(c);
+}
+
+/* The next commit takes the whole queue, so it can do without an older change
+ * of the same row. */
+static void enqueue(struct profiledb *db, struct change *c)
+{
+    c->number = ++db->changes;
+    TAILQ_INSERT_TAIL(&db->queue, c, link);
+    db->queued_bytes += c->row.size + sizeof *c;
+    if (c->action == DBFILE_DELETE_PREFIX) {
+        SLIST_INSERT_HEAD(&db->prefixes, c, prefix_link);
+    } else {
+        struct change *old =
+            map_put(db->latest[c->table], c->row.key, c->row.key_size, c);
+
+        if (old != NULL) {
+            dequeue(db, old);
+        }
+    }
+}
+
+struct profiledb_batch *profiledb_batch_new(void)
+{
+    struct profiledb_batch *b = mem_alloc(sizeof *b);
+
+    TAILQ_INIT(&b->changes);
+    return b;
+}
+
+void profiledb_batch_free(struct profiledb_batch *b)
+{
+    struct change *c, *next;
+
+    for (c = TAILQ_FIRST(&b->changes); c != NULL; c = next) {
+        next = TAILQ_NEXT(c, link);
+        change_unref(c);
+    }
+    free(b);
+}
+
+static void add(struct profiledb_batch *b, enum profiledb_table table,
+                enum dbfile_action action, const struct profiledb_row *row)
+{
+    struct change *c = change_new(table, action, row);
+
+    TAILQ_INSERT_TAIL(&b->changes, c, link);
+}
+
+void profiledb_batch_put(struct profiledb_batch *b, enum profiledb_table table,
+                         const void *key, size_t key_size, const void *value,
+                         size_t size)
+{
+    add(b, table, DBFILE_PUT,
+        &(struct profiledb_row){key, value, key_size, size, false});
+}
+
+void profiledb_batch_delete(struct profiledb_batch *b,
+                            enum profiledb_table table, const void *key,
+                            size_t key_size)
+{
+    add(b, table, DBFILE_DELETE,
+        &(struct profiledb_row){.key = key, .key_size = key_size});
+}
+
+void profiledb_batch_delete_prefix(struct profiledb_batch *b,
+                                   enum profiledb_table table,
+                                   const void *prefix, size_t prefix_size)
+{
+    add(b, table, DBFILE_DELETE_PREFIX,
+        &(struct profiledb_row){.key = prefix, .key_size = prefix_size});
+}
+
+void profiledb_submit(struct profiledb *db, struct profiledb_batch *b)
+{
+    struct change *c, *next;
+    bool was_idle;
+
+    pthread_mutex_lock(&db->lock);
+    was_idle = TAILQ_EMPTY(&db->queue);
+    for (c = TAILQ_FIRST(&b->changes); c != NULL; c = next) {
+        next = TAILQ_NEXT(c, link);
+        enqueue(db, c);
+    }
+    if (was_idle || db->queued_bytes >= QUEUE_BYTES) {
+        pthread_cond_signal(&db->work);
+    }
+    pthread_mutex_unlock(&db->lock);
+    free(b);
+}
+
+void profiledb_put(struct profiledb *db, enum profiledb_table table,
+                   const void *key, size_t key_size, const void *value,
+                   size_t size)
+{
+    struct profiledb_batch *b = profiledb_batch_new();
+
+    profiledb_batch_put(b, table, key, key_size, value, size);
+    profiledb_submit(db, b);
+}
+
+void profiledb_delete(struct profiledb *db, enum profiledb_table table,
+                      const void *key, size_t key_size)
+{
+    struct profiledb_batch *b = profiledb_batch_new();
+
+    profiledb_batch_delete(b, table, key, key_size);
+    profiledb_submit(db, b);
+}
+
+void profiledb_delete_prefix(struct profiledb *db, enum profiledb_table table,
+                             const void *prefix, size_t prefix_size)
+{
+    struct profiledb_batch *b = profiledb_batch_new();
+
+    profiledb_batch_delete_prefix(b, table, prefix, prefix_size);
+    profiledb_submit(db, b);
+}
+
+/* Changes or rows that a thread holds a reference to. */
+struct list {
+    struct change **at;
+    size_t count, room;
+};
+
+static void list_add(struct list *l, struct change *c)
+{
+    if (l->count == l->room) {
+        l->room = 2 * l->room + 16;
+        l->at = mem_resize(l->at, l->room, sizeof(struct change *));
+    }
+    l->at[l->count++] = c;
+}
+
+static void list_clear(struct list *l)
+{
+    for (size_t i = 0; i < l->count; i++) {
+        change_unref(l->at[i]);
+    }
+    free(l->at);
+    *l = (struct list){0};
+}
+
+/* ---- Repair ------------------------------------------------------------- */
+
+static void tell_news(const struct profiledb *db)
+{
+    if (db->on_news != NULL) {
+        db->on_news(db->news_arg);
+    }
+}
+
+static void note_damage(struct profiledb *db, char *text)
+{
+    log_warn("profile", "%s", text);
+    pthread_mutex_lock(&db->lock);
+    free(db->damage);
+    db->damage = text;
+    tell_news(db);
+    pthread_mutex_unlock(&db->lock);
+}
+
+static void disconnect(struct profiledb *db)
+{
+    dbfile_close(db->reader);
+    dbfile_close(db->writer);
+    db->reader = db->writer = NULL;
+}
+
+static int connect_both(struct profiledb *db, struct err *e)
+{
+    int code = dbfile_open(db->path, &db->writer, e);
+
+    code = code < 0 ? code : dbfile_open_reader(db->path, &db->reader, e);
+    if (code < 0) {
+        disconnect(db);
+    }
+    return code;
+}
+
+/* With write_lock and read_lock. */
+static int repair(struct profiledb *db, struct err *e)
+{
+    uint64_t rows;
+    int code;
+
+    disconnect(db);
+    atomic_fetch_add(&db->repairs, 1);
+    code = dbfile_salvage(db->path, &rows, e);
+    if (code < 0) { /* what is whole can still be read */
+        (void)connect_both(db, NULL);
+        return code;
+    }
+    note_damage(
+        db, mem_printf(_("%s was damaged. It is kept as profile.db.damaged, "
+                         "and %" PRIu64 " records were recovered from it. Your "
+                         "files are untouched. Share or download again, at "
+                         "its old place, whatever show_downloads no longer "
+                         "lists; then check 'served' and 'limit'"),
+                       db->path, rows));
+    return connect_both(db, e);
+}
+
+char *profiledb_take_damage(struct profiledb *db)
+{
+    char *text;
+
+    pthread_mutex_lock(&db->lock);
+    text = db->damage;
+    db->damage = NULL;
+    pthread_mutex_unlock(&db->lock);
+    return text;
+}
+
+void profiledb_watch(struct profiledb *db, void (*cb)(void *arg), void *arg)
+{
+    pthread_mutex_lock(&db->lock);
+    db->on_news = cb;
+    db->news_arg = arg;
+    pthread_mutex_unlock(&db->lock);
+}
+
+/* ---- The writer --------------------------------------------------------- */
+
+static int write_once(struct profiledb *db, const struct list *l, struct err *e)
+{
+    if (db->writer == NULL) {
+        return P2P_EVERIFY;
+    }
+    dbfile_begin(db->writer);
+    for (size_t i = 0; i < l->count; i++) {
+        dbfile_change(db->writer, l->at[i]->table, l->at[i]->action,
+                      &l->at[i]->row);
+    }
+    return dbfile_commit(db->writer, e);
+}
+
+static int write_changes(struct profiledb *db, const struct list *l,
+                         struct err *e)
+{
+    int code;
+
+    pthread_mutex_lock(&db->write_lock);
+    code = write_once(db, l, e);
+    if (code == P2P_EVERIFY) {
+        pthread_mutex_lock(&db->read_lock);
+        code = repair(db, e);
+        pthread_mutex_unlock(&db->read_lock);
+        code = code < 0 ? code : write_once(db, l, e);
+    }
+    pthread_mutex_unlock(&db->write_lock);
+    return code;
+}
+
+/* With `lock`, which it gives up meanwhile. */
+static void commit(struct profiledb *db)
+{
+    uint64_t last = db->changes;
+    struct list taken = {0};
+    struct err e = {0};
+    struct change *c;
+
+    TAILQ_FOREACH(c, &db->queue, link)
+    {
+        list_add(&taken, change_ref(c));
+    }
+    db->is_awaited = false;
+    db->begun++;
+    pthread_mutex_unlock(&db->lock);
+    e.code = write_changes(db, &taken, &e);
+    list_clear(&taken);
+    pthread_mutex_lock(&db->lock);
+    if (e.code == 0) {
+        db->durable = last;
+        while ((c = TAILQ_FIRST(&db->queue)) != NULL && c->number <= last) {
+            dequeue(db, c);
+        }
+    }
+    if ((e.code < 0) != (db->failure.code < 0)) {
+        tell_news(db);
+    }
+    db->failure = e;
+    db->ended++;
+    pthread_cond_broadcast(&db->committed);
+}
+
+static void linger(struct profiledb *db)
+{
+    bool has_failed = db->failure.code < 0;
+    struct timespec until;
+    long ms;
+
+    clock_gettime(CLOCK_MONOTONIC, &until);
+    ms = until.tv_nsec / 1000000 + (has_failed ? RETRY_MS : LINGER_MS);
+    until.tv_sec += ms / 1000;
+    until.tv_nsec = ms % 1000 * 1000000;
+    while (!db->is_awaited && !db->is_closing &&
+           (has_failed || db->queued_bytes < QUEUE_BYTES) &&
+           pthread_cond_timedwait(&db->work, &db->lock, &until) == 0) {
+    }
+}
+
+static void *run_writer(void *arg)
+{
+    struct profiledb *db = arg;
+    bool is_last = false;
+
+    pthread_mutex_lock(&db->lock);
+    while (!is_last) {
+        while (TAILQ_EMPTY(&db->queue) && !db->is_closing) {
+            db->is_awaited = false;
+            pthread_cond_wait(&db->work, &db->lock);
+        }
+        linger(db);
+        is_last = db->is_closing;
+        if (!TAILQ_EMPTY(&db->queue)) {
+            commit(db);
+        }
+    }
+    pthread_mutex_unlock(&db->lock);
+    return NULL;
+}
+
+/* ---- Waiting ------------------------------------------------------------ */
+
+static int copy_failure(const struct profiledb *db, struct err *e)
+{
+    if (db->failure.code < 0 && e != NULL) {
+        *e = db->failure;
+    }
+    return db->failure.code;
+}
+
+int profiledb_flush(struct profiledb *db, struct err *e)
+{
+    uint64_t last, next_commit;
+    int code;
+
+    disk_step_aside();
+    pthread_mutex_lock(&db->lock);
+    last = db->changes;
+    next_commit = db->begun + 1;
+    while (db->durable < last && db->ended < next_commit) {
+        if (db->begun == db->ended) {
+            db->is_awaited = true;
+            pthread_cond_signal(&db->work);
+        }
+        pthread_cond_wait(&db->committed, &db->lock);
+    }
+    code = db->durable < last ? copy_failure(db, e) : 0;
+    pthread_mutex_unlock(&db->lock);
+    disk_step_back();
+    return code;
+}
+
+static void sync_work(void *arg)
+{
+    struct profiledb *db = arg;
+
+    db->sync_result.code = profiledb_flush(db, &db->sync_result);
+}
+
+static void start_sync(struct profiledb *db);
+
+/* The last waiter leaves `syncing` after its callback, so that callbacks that
+ * wait again start no second job. */
+static void sync_done(void *arg)
+{
+    struct profiledb *db = arg;
+    const struct err *e = &db->sync_result;
+    struct waiter *w;
+
+    while ((w = STAILQ_FIRST(&db->syncing)) != NULL) {
+        w->cb(w->arg, e->code, e->code < 0 ? e->text : NULL);
+        STAILQ_REMOVE_HEAD(&db->syncing, link);
+        free(w);
+    }
+    start_sync(db);
+}
+
+static void start_sync(struct profiledb *db)
+{
+    if (STAILQ_EMPTY(&db->syncing) && !STAILQ_EMPTY(&db->waiting)) {
+        STAILQ_CONCAT(&db->syncing, &db->waiting);
+        disk_submit(db->port, &(struct disk_job){.work = sync_work,
+                                                 .done = sync_done,
+                                                 .arg = db,
+                                                 .class = DISK_URGENT});
+    }
+}
+
+void profiledb_sync(struct profiledb *db, struct disk_port *port,
+                    profiledb_synced_cb cb, void *arg)
+{
+    struct waiter *w = mem_alloc(sizeof *w);
+
+    *w = (struct waiter){.cb = cb, .arg = arg};
+    STAILQ_INSERT_TAIL(&db->waiting, w, link);
+    db->port = port;
+    start_sync(db);
+}
+
+static uint64_t read_count(struct profiledb *db, const uint64_t *counter)
+{
+    uint64_t count;
+
+    pthread_mutex_lock(&db->lock);
+    count = *counter;
+    pthread_mutex_unlock(&db->lock);
+    return count;
+}
+
+uint64_t profiledb_changes(struct profiledb *db)
+{
+    return read_count(db, &db->changes);
+}
+
+uint64_t profiledb_durable(struct profiledb *db)
+{
+    return read_count(db, &db->durable);
+}
+
+int profiledb_failure(struct profiledb *db, struct err *e)
+{
+    int code;
+
+    pthread_mutex_lock(&db->lock);
+    code = copy_failure(db, e);
+    pthread_mutex_unlock(&db->lock);
+    return code;
+}
+
+/* ---- Reading ------------------------------------------------------------ */
+
+static bool has_prefix(const struct profiledb_row *row,
+                       const struct profiledb_row *prefix)
+{
+    return row->key_size >= prefix->key_size &&
+           memcmp(row->key, prefix->key, prefix->key_size) == 0;
+}
+
+static int compare_keys(const struct profiledb_row *a,
+                        const struct profiledb_row *b)
+{
+    int order = memcmp(a->key, b->key,
+                       a->key_size < b->key_size ? a->key_size : b->key_size);
+
+    return order != 0
+               ? order
+               : (a->key_size > b->key_size) - (a->key_size < b->key_size);
+}
+
+/* Rows of the file, copied so that no lock is held while they are used. */
+struct page {
+    enum profiledb_table table;
+    const struct profiledb_row *prefix;
+    struct profiledb_row from;
+    bool is_exact, skips_from, has_more, is_disordered;
+    struct list rows;
+    size_t bytes;
+};
+
+static bool take_row(void *arg, const struct profiledb_row *row)
+{
+    struct page *p = arg;
+    const struct profiledb_row *last =
+        p->rows.count > 0 ? &p->rows.at[p->rows.count - 1]->row : &p->from;
+    int order = compare_keys(row, last);
+    bool is_ours = has_prefix(row, p->prefix);
+
+    /* A damaged key may misdirect searches for its neighbours. */
+    p->is_disordered = order < 0 || (!is_ours && row->is_damaged);
+    if (p->is_disordered || !is_ours) {
+        return false;
+    }
+    if (order > 0 || p->rows.count > 0 || !p->skips_from) {
+        list_add(&p->rows, change_new(p->table, DBFILE_PUT, row));
+        p->bytes += row->size;
+    }
+    p->has_more = !row->is_damaged &&
+                  (p->rows.count >= PAGE_ROWS || p->bytes >= PAGE_BYTES);
+    return !p->has_more;
+}
+
+static int read_once(struct profiledb *db, struct page *p)
+{
+    list_clear(&p->rows);
+    p->bytes = 0;
+    p->has_more = p->is_disordered = false;
+    return db->reader == NULL
+               ? P2P_EIO
+               : dbfile_read(db->reader, p->table, p->from.key,
+                             p->from.key_size, p->is_exact, take_row, p);
+}
+
+/* One repair a run at most is the readers': it may fail for want of room. */
+static int read_page(struct profiledb *db, struct page *p)
+{
+    int code;
+
+    pthread_mutex_lock(&db->read_lock);
+    code = read_once(db, p);
+    pthread_mutex_unlock(&db->read_lock);
+    if (code == P2P_EVERIFY || p->is_disordered) {
+        pthread_mutex_lock(&db->write_lock);
+        pthread_mutex_lock(&db->read_lock);
+        if (atomic_load(&db->repairs) == 0) {
+            (void)repair(db, NULL);
+        }
+        code = read_once(db, p);
+        pthread_mutex_unlock(&db->read_lock);
+        pthread_mutex_unlock(&db->write_lock);
+    }
+    return code < 0 ? P2P_EIO : 0;
+}
+
+/* The last queued change that concerns the key of `row`, or NULL. */
+static struct change *find_queued(struct profiledb *db,
+                                  enum profiledb_table table,
+                                  const struct profiledb_row *row)
+{
+    struct change *found = map_get(db->latest[table], row->key, row->key_size);
+    struct change *c;
+
+    SLIST_FOREACH(c, &db->prefixes, prefix_link)
+    {
+        if (found != NULL && c->number < found->number) {
+            break;
+        }
+        if (c->table == table && has_prefix(row, &c->row)) {
+            return c;
+        }
+    }
+    return found;
+}
+
+int profiledb_get(struct profiledb *db, enum profiledb_table table,
+                  const void *key, size_t key_size, uint8_t **value,
+                  size_t *size)
+{
+    struct profiledb_row row = {.key = key, .key_size = key_size};
+    struct page p = {
+        .table = table, .prefix = &row, .from = row, .is_exact = true};
+    struct change *c;
+    int code;
+
+    pthread_mutex_lock(&db->lock);
+    c = find_queued(db, table, &row);
+    if (c != NULL) {
+        list_add(&p.rows, change_ref(c));
+    }
+    pthread_mutex_unlock(&db->lock);
+    code = c == NULL ? read_page(db, &p) : 0;
+    c = code == 0 && p.rows.count > 0 ? p.rows.at[0] : NULL;
+    if (c == NULL || c->action != DBFILE_PUT) {
+        code = code < 0 ? code : P2P_ENOENT;
+    } else if (c->row.is_damaged) {
+        code = P2P_EVERIFY;
+    } else {
+        *value = mem_dup(c->row.value, c->row.size + 1);
+        if (size != NULL) {
+            *size = c->row.size;
+        }
+    }
+    list_clear(&p.rows);
+    return code;
+}
+
+/* The queued changes of a table, which hide rows of the file. */
+struct overlay {
+    struct list rows, prefixes;
+    size_t next; /* of `rows` */
+    profiledb_visit_cb visit;
+    void *arg;
+};
+
+static int compare_changes(const void *a, const void *b)
+{
+    return compare_keys(&(*(struct change *const *)a)->row,
+                        &(*(struct change *const *)b)->row);
+}
+
+static void take_overlay(struct profiledb *db, const struct page *p,
+                         struct overlay *o)
+{
+    struct change *c;
+    size_t cursor = 0;
+
+    pthread_mutex_lock(&db->lock);
+    while ((c = map_next(db->latest[p->table], &cursor, NULL, NULL)) != NULL) {
+        if (has_prefix(&c->row, p->prefix) &&
+            find_queued(db, p->table, &c->row) == c) {
+            list_add(&o->rows, change_ref(c));
+        }
+    }
+    SLIST_FOREACH(c, &db->prefixes, prefix_link)
+    {
+        if (c->table == p->table) {
+            list_add(&o->prefixes, change_ref(c));
+        }
+    }
+    pthread_mutex_unlock(&db->lock);
+    if (o->rows.count > 1) {
+        qsort(o->rows.at, o->rows.count, sizeof(struct change *),
+              compare_changes);
+    }
+}
+
+/* Visit the queued rows up to `row` of the file (NULL: all), and then that
+ * one, unless it is hidden. */
+static void visit_up_to(struct overlay *o, const struct profiledb_row *row)
+{
+    bool is_hidden = row == NULL;
+
+    for (; o->next < o->rows.count; o->next++) {
+        const struct change *c = o->rows.at[o->next];
+        int order = row == NULL ? -1 : compare_keys(&c->row, row);
+
+        if (order > 0) {
+            break;
+        }
+        is_hidden |= order == 0;
+        if (c->action == DBFILE_PUT) {
+            o->visit(o->arg, &c->row);
+        }
+    }
+    for (size_t i = 0; i < o->prefixes.count && !is_hidden; i++) {
+        is_hidden = has_prefix(row, &o->prefixes.at[i]->row);
+    }
+    if (!is_hidden) {
+        o->visit(o->arg, row);
+    }
+}
+
+int profiledb_each(struct profiledb *db, enum profiledb_table table,
+                   const void *prefix, size_t prefix_size,
+                   profiledb_visit_cb visit, void *arg)
+{
+    struct profiledb_row first = {.key = prefix_size > 0 ? prefix : "",
+                                  .key_size = prefix_size};
+    struct page p = {.table = table, .prefix = &first, .from = first};
+    struct overlay o = {.visit = visit, .arg = arg};
+    struct change *last = NULL;
+    int code;
+
+    take_overlay(db, &p, &o);
+    do {
+        code = read_page(db, &p);
+        for (size_t i = 0; i < p.rows.count; i++) {
+            visit_up_to(&o, &p.rows.at[i]->row);
+        }
+        if (p.has_more) {
+            change_unref(last);
+            last = change_ref(p.rows.at[p.rows.count - 1]);
+            p.from = last->row;
+            p.skips_from = true;
+        }
+    } while (code == 0 && p.has_more);
+    visit_up_to(&o, NULL);
+    change_unref(last);
+    list_clear(&p.rows);
+    list_clear(&o.rows);
+    list_clear(&o.prefixes);
+    return code;
+}
+
+/* ---- Life --------------------------------------------------------------- */
+
+static struct profiledb *profiledb_new(const char *dir)
+{
+    struct profiledb *db = mem_calloc(1, sizeof *db);
+    pthread_condattr_t monotonic;
+
+    db->dir = mem_strdup(dir);
+    db->path = mem_printf("%s/profile.db", dir);
+    pthread_mutex_init(&db->write_lock, NULL);
+    pthread_mutex_init(&db->read_lock, NULL);
+    pthread_mutex_init(&db->lock, NULL);
+    pthread_condattr_init(&monotonic);
+    pthread_condattr_setclock(&monotonic, CLOCK_MONOTONIC);
+    pthread_cond_init(&db->work, &monotonic);
+    pthread_condattr_destroy(&monotonic);
+    pthread_cond_init(&db->committed, NULL);
+    TAILQ_INIT(&db->queue);
+    STAILQ_INIT(&db->waiting);
+    STAILQ_INIT(&db->syncing);
+    for (int table = 0; table < PROFILEDB_TABLES; table++) {
+        db->latest[table] = map_new();
+    }
+    return db;
+}
+
+int profiledb_open(const char *dir, struct profiledb **out, struct err *e)
+{
+    struct profiledb *db = profiledb_new(dir);
+    int code = connect_both(db, e);
+
+    if (code == P2P_EVERIFY) {
+        code = repair(db, e);
+    }
+    if (code == 0) {
+        db->has_thread = pthread_create(&db->thread, NULL, run_writer, db) == 0;
+        code = db->has_thread
+                   ? 0
+                   : err_set(e, P2P_EINTERNAL, "cannot start a thread");
+    }
+    if (code < 0) {
+        profiledb_close(db);
+        return code;
+    }
+    pthread_setname_np(db->thread, "p2p-db");
+    *out = db;
+    return 0;
+}
+
+void profiledb_close(struct profiledb *db)
+{
+    struct waiter *w;
+
+    if (db == NULL) {
+        return;
+    }
+    if (db->has_thread) {
+        pthread_mutex_lock(&db->lock);
+        db->is_closing = true;
+        pthread_cond_signal(&db->work);
+        pthread_mutex_unlock(&db->lock);
+        pthread_join(db->thread, NULL);
+    }
+    disconnect(db);
+    while (!TAILQ_EMPTY(&db->queue)) {
+        dequeue(db, TAILQ_FIRST(&db->queue));
+    }
+    STAILQ_CONCAT(&db->syncing, &db->waiting);
+    while ((w = STAILQ_FIRST(&db->syncing)) != NULL) {
+        STAILQ_REMOVE_HEAD(&db->syncing, link);
+        free(w);
+    }
+    for (int table = 0; table < PROFILEDB_TABLES; table++) {
+        map_free(db->latest[table], NULL);
+    }
+    pthread_cond_destroy(&db->committed);
+    pthread_cond_destroy(&db->work);
+    pthread_mutex_destroy(&db->lock);
+    pthread_mutex_destroy(&db->read_lock);
+    pthread_mutex_destroy(&db->write_lock);
+    free(db->damage);
+    free(db->path);
+    free(db->dir);
+    free(db);
+}
+
+const char *profiledb_dir(const struct profiledb *db)
+{
+    return db->dir;
+}

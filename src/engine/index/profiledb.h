@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: MIT */
+/* profiledb: profile.db, tables of (key, value) with a checksum in each row.
+ *
+ * Changes are queued in memory, where readers see them at once. The thread
+ * p2p-db commits all that are queued together: soon, or at once when somebody
+ * waits. A commit that fails is repeated. Any thread may call any function
+ * but profiledb_sync().
+ */
+#ifndef P2P_ENGINE_PROFILEDB_H
+#define P2P_ENGINE_PROFILEDB_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct disk_port;
+struct err;
+struct profiledb;
+struct profiledb_batch;
+
+/* X(constant, name, has large values). The order is part of the checksums, so
+ * a new table goes to the end. */
+#define PROFILEDB_TABLE_LIST(X)     \
+    X(META, "meta", false)          \
+    X(ITEMS, "items", false)        \
+    X(DETAILS, "details", true)     \
+    X(MANIFESTS, "manifests", true) \
+    X(STAMPS, "stamps", true)       \
+    X(RECEIPTS, "receipts", true)   \
+    X(ASIDE, "aside", true)         \
+    X(ORDERS, "orders", true)       \
+    X(CATALOGS, "catalogs", true)   \
+    X(SERIALS, "serials", false)    \
+    X(VISITS, "visits", true)       \
+    X(NOTES, "notes", true)         \
+    X(LIMITS, "limits", true)       \
+    X(SERVED, "served", true)       \
+    X(MEMBERS, "members", false)
+
+enum profiledb_table {
+#define PROFILEDB_CONSTANT(constant, name, is_large) PROFILEDB_##constant,
+    PROFILEDB_TABLE_LIST(PROFILEDB_CONSTANT)
+#undef PROFILEDB_CONSTANT
+        PROFILEDB_TABLES
+};
+
+/* Open (and make) DIR/profile.db; the caller holds the profile's lock.
+ * P2P_ENOTSUP, with nothing changed, when a newer version wrote it. */
+int profiledb_open(const char *dir, struct profiledb **out, struct err *e);
+void profiledb_close(struct profiledb *db); /* commits; NULL is allowed */
+const char *profiledb_dir(const struct profiledb *db);
+
+/* ---- Changing: keys and values are copied, nothing blocks --------------- */
+
+void profiledb_put(struct profiledb *db, enum profiledb_table table,
+                   const void *key, size_t key_size, const void *value,
+                   size_t size);
+void profiledb_delete(struct profiledb *db, enum profiledb_table table,
+                      const void *key, size_t key_size);
+void profiledb_delete_prefix(struct profiledb *db, enum profiledb_table table,
+                             const void *prefix, size_t prefix_size);
+
+/* Changes that are seen and stored together or not at all. A batch belongs to
+ * one thread; profiledb_submit() and profiledb_batch_free() end it. */
+struct profiledb_batch *profiledb_batch_new(void);
+void profiledb_batch_put(struct profiledb_batch *b, enum profiledb_table table,
+                         const void *key, size_t key_size, const void *value,
+                         size_t size);
+void profiledb_batch_delete(struct profiledb_batch *b,
+                            enum profiledb_table table, const void *key,
+                            size_t key_size);
+void profiledb_batch_delete_prefix(struct profiledb_batch *b,
+                                   enum profiledb_table table,
+                                   const void *prefix, size_t prefix_size);
+void profiledb_submit(struct profiledb *db, struct profiledb_batch *b);
+void profiledb_batch_free(struct profiledb_batch *b);
+
+/* ---- Waiting until all earlier changes are durable ---------------------- */
+
+/* Blocks. After an error the changes are still queued. */
+int profiledb_flush(struct profiledb *db, struct err *e);
+
+/* `cb` runs later on the loop of `port`, unless that is freed first. All
+ * callers use one port, and share one worker. */
+typedef void (*profiledb_synced_cb)(void *arg, int code, const char *why);
+void profiledb_sync(struct profiledb *db, struct disk_port *port,
+                    profiledb_synced_cb cb, void *arg);
+
+/* The number of changes since the start, and how many of them are durable. */
+uint64_t profiledb_changes(struct profiledb *db);
+uint64_t profiledb_durable(struct profiledb *db);
+
+/* The error of the last commit, or 0. */
+int profiledb_failure(struct profiledb *db, struct err *e);
+
+/* What was found damaged since the last call, as a sentence; or NULL. free() */
+char *profiledb_take_damage(struct profiledb *db);
+
+/* `cb` runs, on any thread, when one of these two has news. It must not use
+ * `db`. NULL: no longer. */
+void profiledb_watch(struct profiledb *db, void (*cb)(void *arg), void *arg);
+
+/* ---- Reading: never waits for a commit ---------------------------------- */
+
+/* The value, with a NUL behind it; free() it. `size` may be NULL. P2P_ENOENT,
+ * P2P_EVERIFY for a wrong checksum, or P2P_EIO. */
+int profiledb_get(struct profiledb *db, enum profiledb_table table,
+                  const void *key, size_t key_size, uint8_t **value,
+                  size_t *size);
+
+struct profiledb_row {
+    const uint8_t *key, *value; /* each with a NUL behind it; borrowed */
+    size_t key_size, size;
+    bool is_damaged; /* the key or the value is not what was stored */
+};
+
+/* The rows whose key begins with `prefix`, in the order of memcmp(). `visit`
+ * may use `db`; rows that change meanwhile come in their old or new state.
+ * 0 or P2P_EIO. */
+typedef void (*profiledb_visit_cb)(void *arg, const struct profiledb_row *row);
+int profiledb_each(struct profiledb *db, enum profiledb_table table,
+                   const void *prefix, size_t prefix_size,
+                   profiledb_visit_cb visit, void *arg);
+
+#endif /* P2P_ENGINE_PROFILEDB_H */

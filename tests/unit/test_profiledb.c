@@ -1,0 +1,285 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include <stdarg.h>
+#include <stddef.h>
+#include <setjmp.h>
+#include <stdint.h>
+#include <cmocka.h>
+
+#include <signal.h>
+#include <sqlite3.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include "../lib/sample.h"
+#include "engine/disk/disk.h"
+#include "engine/index/profiledb.h"
+#include "net/loop.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/mem.h"
+
+enum { KEYS = 3000 };
+
+struct fixture {
+    char *dir, *path;
+    struct profiledb *db;
+    struct loop *loop;
+    int model[KEYS]; /* 0: no row */
+    int last, seen, damaged;
+};
+
+static void reopen(struct fixture *f)
+{
+    profiledb_close(f->db);
+    assert_int_equal(profiledb_open(f->dir, &f->db, NULL), 0);
+}
+
+static void shut(struct fixture *f)
+{
+    profiledb_close(f->db);
+    f->db = NULL;
+}
+
+static int set_up(void **state)
+{
+    struct fixture *f = mem_calloc(1, sizeof *f);
+
+    f->dir = sample_directory();
+    f->path = mem_printf("%s/profile.db", f->dir);
+    reopen(f);
+    *state = f;
+    return 0;
+}
+
+static int tear_down(void **state)
+{
+    struct fixture *f = *state;
+
+    shut(f);
+    sample_remove(f->dir);
+    free(f->path);
+    free(f);
+    return 0;
+}
+
+static void put(struct fixture *f, enum profiledb_table table, int n, int value)
+{
+    char key[16], text[16];
+
+    snprintf(key, sizeof key, "%04d", n);
+    snprintf(text, sizeof text, "v%d", value);
+    profiledb_put(f->db, table, key, 4, text, strlen(text));
+    f->model[n] = value;
+}
+
+/* The value, 0 for none, or a code. */
+static int get(const struct fixture *f, enum profiledb_table table, int n)
+{
+    uint8_t *value = NULL;
+    char key[16];
+    int code;
+
+    snprintf(key, sizeof key, "%04d", n);
+    code = profiledb_get(f->db, table, key, 4, &value, NULL);
+    code = code == 0 ? (int)strtol((char *)value + 1, NULL, 10) : code;
+    free(value);
+    return code == P2P_ENOENT ? 0 : code;
+}
+
+static void check_row(void *arg, const struct profiledb_row *row)
+{
+    struct fixture *f = arg;
+    int n = (int)strtol((const char *)row->key, NULL, 10);
+
+    if (row->is_damaged) {
+        f->damaged++;
+        return;
+    }
+    assert_in_range(n, f->last + 1, KEYS - 1);
+    assert_int_equal(strtol((const char *)row->value + 1, NULL, 10),
+                     f->model[n]);
+    f->last = n;
+    f->seen++;
+}
+
+static int count_rows(struct fixture *f, enum profiledb_table table,
+                      const char *prefix)
+{
+    f->last = -1;
+    f->seen = f->damaged = 0;
+    assert_int_equal(
+        profiledb_each(f->db, table, prefix, strlen(prefix), check_row, f), 0);
+    return f->seen;
+}
+
+static int count_model(const struct fixture *f, int from, int to)
+{
+    int count = 0;
+
+    for (int n = from; n < to; n++) {
+        count += f->model[n] != 0;
+    }
+    return count;
+}
+
+static void change_randomly(struct fixture *f, enum profiledb_table table,
+                            unsigned *seed)
+{
+    int n = rand_r(seed) % KEYS;
+    int what = rand_r(seed) % 100;
+    char key[16];
+
+    snprintf(key, sizeof key, "%04d", n);
+    if (what < 85) {
+        put(f, table, n, 1 + rand_r(seed) % 9999);
+    } else if (what < 98) {
+        profiledb_delete(f->db, table, key, 4);
+        f->model[n] = 0;
+    } else {
+        profiledb_delete_prefix(f->db, table, key, 3);
+        memset(&f->model[n - n % 10], 0, 10 * sizeof *f->model);
+    }
+    n = rand_r(seed) % KEYS;
+    assert_int_equal(get(f, table, n), f->model[n]);
+}
+
+static void follows_model(struct fixture *f, enum profiledb_table table)
+{
+    unsigned seed = 21;
+
+    memset(f->model, 0, sizeof f->model);
+    for (int round = 0; round < 12; round++) {
+        for (int i = 0; i < 500; i++) {
+            change_randomly(f, table, &seed);
+        }
+        assert_int_equal(count_rows(f, table, ""), count_model(f, 0, KEYS));
+        assert_int_equal(count_rows(f, table, "12"),
+                         count_model(f, 1200, 1300));
+        if (round % 3 == 1) {
+            assert_int_equal(profiledb_flush(f->db, NULL), 0);
+        } else if (round % 6 == 2) {
+            reopen(f);
+        }
+    }
+    profiledb_delete_prefix(f->db, table, "", 0);
+    reopen(f);
+    assert_int_equal(count_rows(f, table, ""), 0);
+}
+
+static void reads_follow_writes(void **state)
+{
+    follows_model(*state, PROFILEDB_ITEMS);
+    follows_model(*state, PROFILEDB_DETAILS);
+}
+
+static void on_synced(void *arg, int code, const char *why)
+{
+    struct fixture *f = arg;
+
+    assert_int_equal(code, 0);
+    assert_null(why);
+    assert_true(profiledb_durable(f->db) >= (uint64_t)++f->seen);
+    if (f->seen == KEYS) {
+        loop_stop(f->loop);
+    }
+}
+
+static void waiters_share_a_worker(void **state)
+{
+    struct fixture *f = *state;
+    struct disk *disk = disk_new(1);
+    struct disk_port *port;
+
+    f->loop = loop_new();
+    port = disk_port_new(disk, f->loop);
+    for (int n = 0; n < KEYS; n++) {
+        put(f, PROFILEDB_ITEMS, n, 1);
+        profiledb_sync(f->db, port, on_synced, f);
+    }
+    assert_int_equal(disk_pending(port), 1);
+    loop_run(f->loop, NULL);
+    disk_port_free(port);
+    disk_free(disk);
+    loop_free(f->loop);
+}
+
+static void failed_commit_is_repeated(void **state)
+{
+    struct fixture *f = *state;
+    struct rlimit old, small;
+    struct err e = {0};
+    int code;
+
+    signal(SIGXFSZ, SIG_IGN);
+    getrlimit(RLIMIT_FSIZE, &old);
+    small = (struct rlimit){1, old.rlim_max};
+    setrlimit(RLIMIT_FSIZE, &small);
+    put(f, PROFILEDB_ITEMS, 7, 70);
+    code = profiledb_flush(f->db, &e);
+    setrlimit(RLIMIT_FSIZE, &old);
+    assert_true(code < 0);
+    assert_non_null(strstr(e.text, "profile.db"));
+    assert_int_equal(get(f, PROFILEDB_ITEMS, 7), 70);
+    assert_int_equal(profiledb_flush(f->db, &e), 0);
+    assert_int_equal(profiledb_failure(f->db, &e), 0);
+    reopen(f);
+    assert_int_equal(get(f, PROFILEDB_ITEMS, 7), 70);
+}
+
+static void run_sql(struct fixture *f, const char *text)
+{
+    sqlite3 *sql;
+
+    shut(f);
+    assert_int_equal(sqlite3_open(f->path, &sql), SQLITE_OK);
+    assert_int_equal(sqlite3_exec(sql, text, NULL, NULL, NULL), SQLITE_OK);
+    sqlite3_close(sql);
+}
+
+static void changed_row_is_reported(void **state)
+{
+    struct fixture *f = *state;
+
+    put(f, PROFILEDB_ITEMS, 1, 10);
+    put(f, PROFILEDB_ITEMS, 2, 20);
+    run_sql(f, "UPDATE items SET value = x'763131' WHERE value = x'763130'");
+    reopen(f);
+    assert_int_equal(get(f, PROFILEDB_ITEMS, 1), P2P_EVERIFY);
+    assert_int_equal(count_rows(f, PROFILEDB_ITEMS, ""), 1);
+    assert_int_equal(f->damaged, 1);
+}
+
+static void newer_version_is_untouched(void **state)
+{
+    struct fixture *f = *state;
+    uint8_t *before, *after;
+    size_t size, size_after;
+    struct err e = {0};
+
+    run_sql(f, "PRAGMA user_version = 2");
+    assert_int_equal(fd_read_file(f->path, 1 << 20, &before, &size), 0);
+    assert_int_equal(profiledb_open(f->dir, &f->db, &e), P2P_ENOTSUP);
+    assert_non_null(strstr(e.text, "upgrade p2ptui"));
+    assert_int_equal(fd_read_file(f->path, 1 << 20, &after, &size_after), 0);
+    assert_int_equal(size, size_after);
+    assert_memory_equal(before, after, size);
+    free(before);
+    free(after);
+}
+
+int main(void)
+{
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+    const struct CMUnitTest tests[] = {
+        TEST(reads_follow_writes),        TEST(waiters_share_a_worker),
+        TEST(failed_commit_is_repeated),  TEST(changed_row_is_reported),
+        TEST(newer_version_is_untouched),
+    };
+
+    return cmocka_run_group_tests_name("engine/profiledb", tests, NULL, NULL);
+}
