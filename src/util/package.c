@@ -21,6 +21,8 @@ static const struct {
     [ABILITY_FILE_DATES] = {"file-dates", PACKAGE_CLIENT},
     [ABILITY_IGNORE_FILE] = {"ignore-file", PACKAGE_CLIENT},
     [ABILITY_HYBRID_IMPORT] = {"hybrid-import", PACKAGE_CLIENT},
+    [ABILITY_ITEM_PAGES] = {"item-pages", PACKAGE_TRACKER},
+    [ABILITY_MANY_MANIFESTS] = {"many-manifests", PACKAGE_TRACKER},
 };
 
 uint64_t package_abilities(enum package_program program)

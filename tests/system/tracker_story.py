@@ -161,6 +161,27 @@ try:
     check(len(alice.call("item.list", group="films", since=1)["items"]) == 1,
           "a revision of another tracker")
 
+    # Pages, and many manifests in one answer.
+    group = "of bob alone"
+    many = [publish(bob, group, "p%d" % n, bob.groups[group].root) for n in range(20)]
+    check(sorted(bob.call("item.get", hash=secret, more=many)["more"]) == sorted(many),
+          "more than 15 manifests")
+    page = bob.call("item.list", group=group, limit=20)
+    check(len(page["items"]) == 20 and not {"removed", "revision"} & set(page), "a first page")
+    bob.write("item.unpublish", group=group, name="p0")
+    page = bob.call("item.list", group=group, limit=20, cursor=page["next"])
+    check(([i["name"] for i in page["items"]], page["removed"], "next" in page) ==
+          (["p19"], [many[0]], False), "the last page has what changed meanwhile")
+    bob.call("item.list", group=group, limit=1, watch=True)
+    bob.call("swarm.announce", id="b" * 16, port=7001, items=[many[1]])
+    bob.notice("item.counts", group=group)
+    page = bob.call("item.list", group=group, limit=20, since=page["revision"], watch=False)
+    check((page["items"], page["counts"]) == ([], {many[1]: [1, 0]}), "counts without rows")
+    bob.call("swarm.leave", hash=many[1])
+    check("removed" not in bob.call("item.list", group=group, limit=1, cursor="1" * 33)
+          and bob.refused("item.list", group=group, limit=1, cursor="x") == "invalid",
+          "cursors that this tracker did not give")
+
     # The swarm.
     bob.call("swarm.announce", id="b" * 16, port=7001, items=[digest, "0" * 64])
     check(alice.call("swarm.peers", hash=digest)["seeders"] == 1,

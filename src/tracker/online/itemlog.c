@@ -5,29 +5,36 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <sys/queue.h>
 
+#include "crypto/sha256.h"
+#include "util/hex.h"
 #include "util/map.h"
 #include "util/mem.h"
 
 struct changed {
-    TAILQ_ENTRY(changed) link;
-    uint64_t revision;
-    char hash[];
+    uint64_t row_revision; /* of the last change but for counts */
+    uint32_t slot;
+    bool is_gone;
+    uint8_t hash[SHA256_SIZE];
 };
 
-TAILQ_HEAD(changes, changed);
+struct itemlog_slot {
+    uint64_t revision;
+    struct changed *item; /* NULL: it has changed again, or is forgotten */
+};
 
 struct itemlog_group {
-    struct changes list; /* the last change comes last */
-    struct map *hashes;  /* -> struct changed, of the list */
-    uint64_t floor;      /* what changed up to here is forgotten */
+    struct itemlog_slot *slots; /* by revision */
+    size_t count, capacity;
+    struct map *hashes; /* -> struct changed */
+    size_t gone;        /* of these */
+    uint64_t revision;
+    uint64_t floor; /* removals up to here are forgotten */
 };
 
 struct itemlog {
     struct map *groups; /* id -> struct itemlog_group */
-    uint64_t first;
-    uint64_t last; /* of all groups */
+    uint64_t last;      /* revision, of all groups */
 };
 
 struct itemlog *itemlog_new(uint64_t first)
@@ -35,7 +42,6 @@ struct itemlog *itemlog_new(uint64_t first)
     struct itemlog *l = mem_calloc(1, sizeof(*l));
 
     l->groups = map_new();
-    l->first = first;
     l->last = first;
     return l;
 }
@@ -45,6 +51,7 @@ static void history_free(void *value)
     struct itemlog_group *h = value;
 
     map_free(h->hashes, free);
+    free(h->slots);
     free(h);
 }
 
@@ -56,55 +63,18 @@ void itemlog_free(struct itemlog *l)
     }
 }
 
-uint64_t itemlog_revision(const struct itemlog *l, const char *group_id)
+bool itemlog_add_group(struct itemlog *l, const char *group_id)
 {
-    const struct itemlog_group *h = map_get_text(l->groups, group_id);
+    struct itemlog_group *h;
 
-    return h == NULL ? l->first : TAILQ_LAST(&h->list, changes)->revision;
-}
-
-static struct itemlog_group *history_of(struct itemlog *l, const char *group_id)
-{
-    struct itemlog_group *h = map_get_text(l->groups, group_id);
-
-    if (h == NULL) {
-        h = mem_calloc(1, sizeof(*h));
-        h->hashes = map_new();
-        h->floor = l->first;
-        TAILQ_INIT(&h->list);
-        map_put_text(l->groups, group_id, h);
+    if (map_get_text(l->groups, group_id) != NULL) {
+        return false;
     }
-    return h;
-}
-
-static void forget_oldest(struct itemlog_group *h)
-{
-    struct changed *c = TAILQ_FIRST(&h->list);
-
-    h->floor = c->revision;
-    TAILQ_REMOVE(&h->list, c, link);
-    free(map_remove_text(h->hashes, c->hash));
-}
-
-uint64_t itemlog_note(struct itemlog *l, const char *group_id, const char *hash)
-{
-    struct itemlog_group *h = history_of(l, group_id);
-    struct changed *c = map_get_text(h->hashes, hash);
-    size_t size = strlen(hash) + 1;
-
-    if (c != NULL) {
-        TAILQ_REMOVE(&h->list, c, link);
-    } else {
-        c = mem_alloc(sizeof(*c) + size);
-        memcpy(c->hash, hash, size);
-        map_put_text(h->hashes, hash, c);
-    }
-    c->revision = ++l->last;
-    TAILQ_INSERT_TAIL(&h->list, c, link);
-    if (map_count(h->hashes) > ITEMLOG_MAX) {
-        forget_oldest(h);
-    }
-    return c->revision;
+    h = mem_calloc(1, sizeof(*h));
+    h->hashes = map_new();
+    h->floor = h->revision = ++l->last;
+    map_put_text(l->groups, group_id, h);
+    return true;
 }
 
 void itemlog_drop_group(struct itemlog *l, const char *group_id)
@@ -116,20 +86,135 @@ void itemlog_drop_group(struct itemlog *l, const char *group_id)
     }
 }
 
-bool itemlog_since(const struct itemlog *l, const char *group_id,
-                   uint64_t since, void (*cb)(void *arg, const char *hash),
-                   void *arg)
+uint64_t itemlog_revision(const struct itemlog *l, const char *group_id)
 {
     const struct itemlog_group *h = map_get_text(l->groups, group_id);
-    const struct changed *c;
 
-    if (since < (h == NULL ? l->first : h->floor) ||
-        since > itemlog_revision(l, group_id)) {
-        return false;
+    return h->revision;
+}
+
+/* Close the holes and forget the oldest removals. Room for half as many again
+ * keeps the cost of a change constant. */
+static void compact(struct itemlog_group *h)
+{
+    size_t keep = map_count(h->hashes) - h->gone + ITEMLOG_REMOVED;
+    size_t count = 0;
+
+    for (size_t i = 0; i < h->count; i++) {
+        struct changed *c = h->slots[i].item;
+
+        if (c != NULL && c->is_gone && h->gone > keep) {
+            h->floor = h->slots[i].revision;
+            h->gone--;
+            free(map_remove(h->hashes, c->hash, sizeof(c->hash)));
+        } else if (c != NULL) {
+            c->slot = (uint32_t)count;
+            h->slots[count++] = h->slots[i];
+        }
     }
-    for (c = h == NULL ? NULL : TAILQ_LAST(&h->list, changes);
-         c != NULL && c->revision > since; c = TAILQ_PREV(c, changes, link)) {
-        cb(arg, c->hash);
+    h->count = count;
+    h->capacity = count + count / 2 + 4;
+    h->slots = mem_resize(h->slots, h->capacity, sizeof(*h->slots));
+}
+
+static struct changed *take_out(struct itemlog_group *h, const char *hash)
+{
+    struct changed fresh = {.row_revision = 0};
+    struct changed *c;
+
+    (void)hex_decode(hash, fresh.hash, sizeof(fresh.hash));
+    c = map_get(h->hashes, fresh.hash, sizeof(fresh.hash));
+    if (c != NULL) {
+        h->slots[c->slot].item = NULL;
+        return c;
     }
-    return true;
+    c = mem_dup(&fresh, sizeof(fresh));
+    map_put(h->hashes, c->hash, sizeof(c->hash), c);
+    return c;
+}
+
+uint64_t itemlog_note(struct itemlog *l, const char *group_id, const char *hash,
+                      enum itemlog_change change)
+{
+    struct itemlog_group *h = map_get_text(l->groups, group_id);
+    struct changed *c = take_out(h, hash);
+    size_t present;
+
+    h->revision = ++l->last;
+    if (change != ITEMLOG_COUNTS) {
+        c->row_revision = h->revision;
+    }
+    h->gone -= c->is_gone;
+    c->is_gone = change == ITEMLOG_GONE;
+    h->gone += c->is_gone;
+    present = map_count(h->hashes) - h->gone;
+    if (h->count == h->capacity || h->gone > 2 * (present + ITEMLOG_REMOVED)) {
+        compact(h);
+    }
+    c->slot = (uint32_t)h->count;
+    h->slots[h->count++] = (struct itemlog_slot){h->revision, c};
+    return h->revision;
+}
+
+bool itemlog_resume(const struct itemlog *l, const char *group_id,
+                    struct itemlog_cursor *c)
+{
+    const struct itemlog_group *h = map_get_text(l->groups, group_id);
+    /* A removal before the base concerns nothing that the reader has. */
+    uint64_t known = c->at > c->base ? c->at : c->base;
+
+    if (known >= h->floor && known <= h->revision) {
+        return true;
+    }
+    *c = (struct itemlog_cursor){0, h->revision, true};
+    return false;
+}
+
+static size_t first_after(const struct itemlog_group *h, uint64_t revision)
+{
+    size_t low = 0, high = h->count;
+
+    while (low < high) {
+        size_t middle = low + (high - low) / 2;
+
+        if (h->slots[middle].revision <= revision) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return low;
+}
+
+static enum itemlog_change change_for(const struct changed *item,
+                                      const struct itemlog_cursor *c)
+{
+    if (item->is_gone) {
+        return ITEMLOG_GONE;
+    }
+    return !c->is_whole && item->row_revision <= c->base ? ITEMLOG_COUNTS
+                                                         : ITEMLOG_ROW;
+}
+
+bool itemlog_page(const struct itemlog *l, const char *group_id,
+                  struct itemlog_cursor *c, size_t limit, itemlog_cb *cb,
+                  void *arg)
+{
+    const struct itemlog_group *h = map_get_text(l->groups, group_id);
+
+    for (size_t i = first_after(h, c->at); i < h->count; i++) {
+        const struct itemlog_slot *s = &h->slots[i];
+        char hash[2 * SHA256_SIZE + 1];
+
+        if (s->item == NULL || (s->item->is_gone && s->revision <= c->base)) {
+            continue;
+        }
+        if (limit-- == 0) {
+            return true;
+        }
+        c->at = s->revision;
+        hex_encode(s->item->hash, sizeof(s->item->hash), hash);
+        cb(arg, hash, change_for(s->item, c));
+    }
+    return false;
 }

@@ -76,9 +76,23 @@ void notify_free(struct notify *n)
     }
 }
 
-const struct itemlog *notify_items(const struct notify *n)
+struct itemlog *notify_items(struct notify *n, const char *group_id)
 {
+    const struct record_item *i;
+    size_t cursor = 0;
+
+    if (itemlog_add_group(n->items, group_id)) {
+        while ((i = registry_group_next(n->registry, group_id, RECORD_ITEM,
+                                        &cursor))) {
+            itemlog_note(n->items, group_id, i->hash, ITEMLOG_ROW);
+        }
+    }
     return n->items;
+}
+
+static uint64_t revision_of(struct notify *n, const char *group_id)
+{
+    return itemlog_revision(notify_items(n, group_id), group_id);
 }
 
 static const char *user_name(const struct notify *n, const char *user_id)
@@ -365,12 +379,12 @@ static void on_publish(struct notify *n, const struct mutation *c,
                        const struct record_group *g)
 {
     const struct record_item *i = registry_item_hashed(n->registry, c->hash);
-    uint64_t since = itemlog_revision(n->items, g->id);
+    uint64_t since = revision_of(n, g->id);
     struct buf text;
     size_t length;
     char *line;
 
-    itemlog_note(n->items, g->id, c->hash);
+    itemlog_note(n->items, g->id, c->hash, ITEMLOG_ROW);
     /* A later mutation, whose notice comes, may have taken it away. */
     if (i == NULL || !has_audience(n, g->id)) {
         return;
@@ -391,8 +405,8 @@ static void on_unpublish(struct notify *n, const struct mutation *c,
                          const struct record_group *g,
                          const struct record_item *i)
 {
-    uint64_t since = itemlog_revision(n->items, g->id);
-    uint64_t revision = itemlog_note(n->items, g->id, i->hash);
+    uint64_t since = revision_of(n, g->id);
+    uint64_t revision = itemlog_note(n->items, g->id, i->hash, ITEMLOG_GONE);
 
     drop_swarm(n, i);
     if (!has_audience(n, g->id)) {
@@ -588,9 +602,9 @@ static void add_counts(void *arg, const uint8_t hash[SWARMDB_HASH])
         tell_counts(n, i->group_id, r);
     }
     if (buf_length(&r->text) == 0) {
-        r->since = itemlog_revision(n->items, i->group_id);
+        r->since = revision_of(n, i->group_id);
     }
-    itemlog_note(n->items, i->group_id, i->hash);
+    itemlog_note(n->items, i->group_id, i->hash, ITEMLOG_COUNTS);
     swarmdb_counts(n->swarmdb, hash, &seeders, &leechers);
     buf_append_text(&r->text, buf_length(&r->text) == 0 ? "" : ",");
     itemrow_write_text(i->hash, &r->text);

@@ -43,8 +43,8 @@ json_t *notify_member(const struct notify *n, const struct record_member *m);
 /* How many members of a group are online. */
 size_t notify_online(const struct notify *n, const char *group_id);
 
-/* What changed in the lists of items. */
-const struct itemlog *notify_items(const struct notify *n);
+/* What changed in the lists of items, ready for questions about this group. */
+struct itemlog *notify_items(struct notify *n, const char *group_id);
 
 /* End the login of a session: its swarms, its user's presence. */
 void notify_log_out(struct notify *n, struct client_session *s);

@@ -4,6 +4,7 @@
 #include "tracker/rpc/rpc_item.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -27,8 +28,13 @@
 
 enum {
     PARTS_MAX = (MANIFEST_INFO_MAX + MANIFEST_LAYERS_MAX) / MANIFEST_PART,
-    WRITE_COST = 4096, /* bytes of traffic that one of a batch counts as */
-    MORE_BYTES = 4096, /* the longest manifest that goes along with another */
+    WRITE_COST = 4096,      /* bytes of traffic that one of a batch counts as */
+    MORE_BYTES = 64 * 1024, /* the longest manifest that goes along with */
+    MORE_TOTAL = 1024 * 1024, /* another, and all of them together */
+    /* A row is up to 18 of the values that a client of 0.1 takes in a line. */
+    UNPAGED_MAX = JSONRPC_VALUES_MAX / 18 / 1000 * 1000,
+    ROW_BYTES = 2048, /* more than the longest row */
+    CURSOR_MAX = 2 * 16 + 1,
 };
 
 static const struct manifest_hasher hasher = {sha256_digest, merkle_file_root};
@@ -567,53 +573,141 @@ int rpc_item_batch(struct call *c, json_t **result)
 /* The rows of a list, or of what changed in it. */
 struct item_rows {
     struct call *call;
+    bool is_paged;
     unsigned count;
     struct buf removed; /* hashes, as members of a list */
+    struct buf counts;  /* as members of an object */
 };
 
-static void add_row(struct item_rows *r, const struct record_item *i)
+static void add_counts(struct item_rows *r, const char *hex)
 {
-    const struct rpc *rpc = r->call->rpc;
+    uint8_t hash[SWARMDB_HASH] = {0};
+    uint32_t seeders, leechers;
 
-    buf_append_text(r->call->text, r->count++ == 0 ? "{" : ",{");
-    itemrow_write(rpc->registry, rpc->swarmdb, i, r->call->text);
-    buf_append_text(r->call->text, "}");
+    hex_decode(hex, hash, sizeof(hash));
+    swarmdb_counts(r->call->rpc->swarmdb, hash, &seeders, &leechers);
+    buf_printf(&r->counts, "%s\"%s\":[%u,%u]",
+               buf_length(&r->counts) == 0 ? "" : ",", hex, seeders, leechers);
 }
 
-static void add_changed(void *arg, const char *hash)
+static void add_changed(void *arg, const char *hash, enum itemlog_change change)
 {
     struct item_rows *r = arg;
-    const struct record_item *i =
-        registry_item_hashed(r->call->rpc->registry, hash);
+    const struct rpc *rpc = r->call->rpc;
+    const struct record_item *i = registry_item_hashed(rpc->registry, hash);
 
-    if (i != NULL && strcmp(i->group_id, r->call->group->id) == 0) {
-        add_row(r, i);
-        return;
+    if (i == NULL || strcmp(i->group_id, r->call->group->id) != 0) {
+        buf_append_text(&r->removed, buf_length(&r->removed) == 0 ? "" : ",");
+        itemrow_write_text(hash, &r->removed);
+    } else if (change == ITEMLOG_COUNTS && r->is_paged) {
+        add_counts(r, hash);
+    } else {
+        buf_append_text(r->call->text, r->count++ == 0 ? "{" : ",{");
+        itemrow_write(rpc->registry, rpc->swarmdb, i, r->call->text);
+        buf_append_text(r->call->text, "}");
     }
-    buf_append_text(&r->removed, buf_length(&r->removed) == 0 ? "" : ",");
-    itemrow_write_text(hash, &r->removed);
 }
 
-static void add_all(struct item_rows *r)
+static void add_member(struct buf *out, const char *start, struct buf *content,
+                       const char *end)
 {
-    const struct record_item *i;
-    size_t cursor = 0;
+    buf_append_text(out, start);
+    buf_append(out, buf_head(content), buf_length(content));
+    buf_append_text(out, end);
+}
 
-    while ((i = registry_group_next(r->call->rpc->registry, r->call->group->id,
-                                    RECORD_ITEM, &cursor))) {
-        add_row(r, i);
+/* `limit` is 0 for a caller that knows no pages. True when more follows. */
+static bool write_page(struct call *c, struct itemlog_cursor at, size_t limit)
+{
+    const char *id = c->group->id;
+    const struct itemlog *log = notify_items(c->rpc->notify, id);
+    struct item_rows r = {.call = c, .is_paged = limit > 0};
+    bool is_difference = itemlog_resume(log, id, &at);
+    bool has_more;
+
+    buf_init(&r.removed, JSONRPC_ANSWER_MAX);
+    buf_init(&r.counts, JSONRPC_ANSWER_MAX);
+    buf_append_text(c->text, "{\"items\":[");
+    has_more = itemlog_page(log, id, &at, limit > 0 ? limit : UNPAGED_MAX,
+                            add_changed, &r);
+    if (is_difference) {
+        add_member(c->text, "],\"removed\":[", &r.removed, "");
     }
+    buf_append_text(c->text, "]");
+    if (buf_length(&r.counts) > 0) {
+        add_member(c->text, ",\"counts\":{", &r.counts, "}");
+    }
+    if (has_more) {
+        buf_printf(c->text, ",\"next\":\"%016" PRIx64 "%016" PRIx64 "%d\"}",
+                   at.at, at.base, at.is_whole);
+    } else {
+        buf_printf(c->text, ",\"revision\":%" PRIu64 "}",
+                   itemlog_revision(log, id));
+    }
+    buf_close(&r.removed);
+    buf_close(&r.counts);
+    return has_more;
+}
+
+static bool fits_one_line(struct call *c, struct itemlog_cursor at)
+{
+    buf_clear(c->text);
+    return !write_page(c, at, 0) &&
+           buf_length(c->text) < JSONRPC_ANSWER_MAX - ROW_BYTES;
+}
+
+/* The whole list may be shorter than a difference. */
+static int write_unpaged(struct call *c, struct itemlog_cursor at)
+{
+    size_t count =
+        registry_group_count(c->rpc->registry, c->group->id, RECORD_ITEM);
+
+    if (count <= UNPAGED_MAX &&
+        (fits_one_line(c, at) ||
+         fits_one_line(c, (struct itemlog_cursor){0}))) {
+        return 0;
+    }
+    return call_refuse(c, P2P_ENOTSUP,
+                       "the group has %zu items, more than this client can "
+                       "list (at most %d); upgrade p2ptui",
+                       count, UNPAGED_MAX);
+}
+
+static int read_cursor(struct call *c, struct itemlog_cursor *at)
+{
+    const char *text = NULL;
+    int64_t since = 0;
+    char first[17], second[17];
+
+    if (jsonrpc_get_integer(c->params, "since", false, 0, INT64_MAX, &since,
+                            &c->error) < 0 ||
+        jsonrpc_get_text(c->params, "cursor", false, CURSOR_MAX, &text,
+                         &c->error) < 0) {
+        return c->error.code;
+    }
+    *at = (struct itemlog_cursor){(uint64_t)since, (uint64_t)since, false};
+    if (text == NULL) {
+        return 0;
+    }
+    if (strspn(text, "0123456789abcdef") != CURSOR_MAX ||
+        sscanf(text, "%16s%16s", first, second) != 2) {
+        return call_refuse(c, P2P_EINVAL, "the cursor is not valid");
+    }
+    *at = (struct itemlog_cursor){strtoull(first, NULL, 16),
+                                  strtoull(second, NULL, 16),
+                                  text[CURSOR_MAX - 1] == '1'};
+    return 0;
 }
 
 int rpc_item_list(struct call *c, json_t **result)
 {
-    const struct itemlog *log = notify_items(c->rpc->notify);
-    struct item_rows r = {.call = c};
-    int64_t since = 0;
+    struct itemlog_cursor at;
+    int64_t limit = 0;
     bool watch = false;
 
     (void)result; /* written as text */
-    if (jsonrpc_get_integer(c->params, "since", false, 0, INT64_MAX, &since,
+    if (read_cursor(c, &at) < 0 ||
+        jsonrpc_get_integer(c->params, "limit", false, 1, INT64_MAX, &limit,
                             &c->error) < 0 ||
         jsonrpc_get_bool(c->params, "watch", &watch, &c->error) < 0) {
         return c->error.code;
@@ -621,17 +715,11 @@ int rpc_item_list(struct call *c, json_t **result)
     if (json_object_get(c->params, "watch") != NULL) {
         sessions_watch(c->session, c->group->id, watch);
     }
-    buf_init(&r.removed, JSONRPC_ANSWER_MAX);
-    buf_printf(c->text, "{\"revision\":%" PRIu64 ",\"items\":[",
-               itemlog_revision(log, c->group->id));
-    if (itemlog_since(log, c->group->id, (uint64_t)since, add_changed, &r)) {
-        buf_append_text(c->text, "],\"removed\":[");
-        buf_append(c->text, buf_head(&r.removed), buf_length(&r.removed));
-    } else {
-        add_all(&r);
+    if (limit == 0) {
+        return write_unpaged(c, at);
     }
-    buf_append_text(c->text, "]}");
-    buf_close(&r.removed);
+    write_page(c, at,
+               limit < JSONRPC_PAGE_MAX ? (size_t)limit : JSONRPC_PAGE_MAX);
     return 0;
 }
 
@@ -640,8 +728,8 @@ struct item_load {
     struct call_load load;                      /* first */
     struct record_item *item;                   /* a copy */
     char part[RECORD_HASH];                     /* or "" */
-    struct record_item *more[JSONRPC_MORE_MAX]; /* copies */
-    size_t more_count;
+    struct record_item *more[JSONRPC_MANY_MAX]; /* copies */
+    size_t more_count, more_bytes;
 };
 
 /* One that cannot be read is left out, and then asked for alone. */
@@ -735,15 +823,19 @@ static void find_more(const struct call *c, struct item_load *l)
 {
     json_t *hashes = json_object_get(c->params, "more");
 
-    for (size_t n = 0; n < JSONRPC_MORE_MAX; n++) {
+    for (size_t n = 0; n < json_array_size(hashes) && n < JSONRPC_MANY_MAX;
+         n++) {
         const char *hash = json_string_value(json_array_get(hashes, n));
         const struct record_item *i =
             hash != NULL && strlen(hash) == RECORD_HASH - 1
                 ? registry_item_hashed(c->rpc->registry, hash)
                 : NULL;
+        size_t size = i != NULL ? i->info.size + i->layers.size : 0;
 
         if (i != NULL && strcmp(i->group_id, l->item->group_id) == 0 &&
-            i->parts.size == 0 && i->info.size + i->layers.size <= MORE_BYTES) {
+            i->parts.size == 0 && size <= MORE_BYTES &&
+            l->more_bytes + size <= MORE_TOTAL) {
+            l->more_bytes += size;
             l->more[l->more_count++] = record_copy(RECORD_ITEM, i);
         }
     }
@@ -763,7 +855,7 @@ static int load(struct call *c, const struct record_item *item,
     c->session->promised =
         (*part != '\0' ? MANIFEST_PART : item->info.size + item->layers.size) /
         3 * 4;
-    c->session->promised += l->more_count * MORE_BYTES / 3 * 4;
+    c->session->promised += l->more_bytes / 3 * 4;
     return call_load(c, &l->load, result);
 }
 
