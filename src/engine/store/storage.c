@@ -87,18 +87,6 @@ static int changed(const struct storage *s, size_t file, struct err *e)
                    layout_file(s->layout, s->m, file));
 }
 
-/* FAT and FUSE may give a file another inode number whenever it is not open, so
- * only those of the file systems that the guard knows are compared. */
-static bool is_as_expected(const struct storage *s,
-                           const struct storage_stamp *now,
-                           const struct storage_stamp *expected)
-{
-    return s->is_guarded
-               ? storage_stamp_equal(now, expected)
-               : expected->inode != 0 && now->size == expected->size &&
-                     now->mtime_ns == expected->mtime_ns;
-}
-
 /* Is the name still that of the file we have open? */
 static bool name_is_same(struct storage *s, size_t file,
                          const struct stat *opened)
@@ -118,7 +106,8 @@ static bool name_is_same(struct storage *s, size_t file,
     return is_same;
 }
 
-static int check_unchanged(struct storage *s, size_t file,
+/* Hashing does not mind the ctime: it finds out what that would tell. */
+static int check_unchanged(struct storage *s, size_t file, bool is_hashing,
                            struct filecache_file *f, struct err *e)
 {
     struct storage_stamp expected;
@@ -136,8 +125,9 @@ static int check_unchanged(struct storage *s, size_t file,
     if (fstat(f->fd, &status) < 0) {
         return err_set_errno(e, errno, _("cannot examine %s"), s->path);
     }
-    storage_make_stamp(&status, &now);
-    if (!is_as_expected(s, &now, &expected)) {
+    storage_stamp_of(s, &status, &now);
+    expected.ctime_ns = is_hashing ? 0 : expected.ctime_ns;
+    if (storage_stamp_compare(&expected, &now) == STAMP_CHANGED) {
         return changed(s, file, e);
     }
     now_ms = clock_now_ms();
@@ -300,7 +290,7 @@ static int read_file(struct storage *s, const struct piece_place *at,
         return rv;
     }
     if (storage_is_placed(s, at->file)) {
-        rv = check_unchanged(s, at->file, f, e);
+        rv = check_unchanged(s, at->file, piece == NO_CHECK, f, e);
     } else if (piece != NO_CHECK) {
         rv = check_piece(s, piece, at->file, f, e);
     }
@@ -381,8 +371,9 @@ static bool is_surely_unchanged(struct storage *s, size_t file,
         fstat(f->fd, &status) < 0 || pthread_mutex_trylock(&s->lock) != 0) {
         return false;
     }
-    storage_make_stamp(&status, &now);
-    is_same = s->stamps != NULL && is_as_expected(s, &now, &s->stamps[file]);
+    storage_stamp_of(s, &status, &now);
+    is_same = s->stamps != NULL &&
+              storage_stamp_compare(&s->stamps[file], &now) != STAMP_CHANGED;
     pthread_mutex_unlock(&s->lock);
     return is_same;
 }

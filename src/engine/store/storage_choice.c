@@ -143,7 +143,7 @@ static void find_placed(struct storage *s, int dir, uint32_t file)
     if (beneath_stat(dir, path, &status) == 0) {
         (void)bitfield_set(s->placed, file);
         if (S_ISREG(status.st_mode)) {
-            storage_make_stamp(&status, &s->stamps[file]);
+            storage_stamp_of(s, &status, &s->stamps[file]);
         }
     } else {
         (void)bitfield_set(s->dirty, file); /* it may never have been synced */
@@ -178,13 +178,19 @@ static int check_placed(struct storage *s, const struct item_record *r,
                         size_t file, bool *fits, struct err *e)
 {
     const struct manifest_file *f = &s->m->files[file];
+    enum storage_likeness likeness =
+        r->stamps != NULL
+            ? storage_stamp_compare(&r->stamps[file], &s->stamps[file])
+            : STAMP_CHANGED;
     uint8_t(*leaves)[32];
     int rv = 0;
 
     *fits = s->stamps[file].inode != 0 && s->stamps[file].size == f->size;
-    if (r->stamps != NULL &&
-        storage_stamp_equal(&r->stamps[file], &s->stamps[file]) &&
+    if (likeness != STAMP_CHANGED &&
         (r->good == NULL || choice_is_whole(f, r->good))) {
+        if (likeness == STAMP_ASSUMED) {
+            s->stamps[file].ctime_ns = 0;
+        }
         return 0;
     }
     leaves = mem_calloc(s->m->piece_length / MANIFEST_BLOCK, sizeof *leaves);

@@ -15,6 +15,7 @@
 #include "engine/disk/layout.h"
 #include "engine/store/choice.h"
 #include "engine/store/storage_site.h"
+#include "engine/store/storage_stamp.h"
 #include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -32,6 +33,7 @@ struct storage *storage_new(const struct storage_site *at)
     const struct manifest *m = at->m;
     const char *directory = at->directory;
     struct storage *s = mem_calloc(1, sizeof *s);
+    struct stat status;
 
     atomic_init(&s->refs, 1);
     s->m = m;
@@ -52,6 +54,10 @@ struct storage *storage_new(const struct storage_site *at)
     s->assumed = bitfield_new((uint32_t)m->file_count);
     s->writers = mem_calloc(m->file_count + 1, sizeof *s->writers);
     s->is_guarded = guard_works(directory);
+    if (stat(directory, &status) == 0) {
+        s->device = status.st_dev;
+        s->inode = status.st_ino;
+    }
     return s;
 }
 
@@ -156,10 +162,32 @@ int storage_refuse_top(const struct storage *s, const char *name, struct err *e)
     return rv;
 }
 
+void storage_stamp_of(const struct storage *s, const struct stat *status,
+                      struct storage_stamp *out)
+{
+    storage_make_stamp(status, out);
+    if (!s->is_guarded) {
+        out->ctime_ns = 0;
+    }
+}
+
+static bool is_other_directory(const struct storage *s, int fd)
+{
+    struct stat status;
+
+    return s->inode != 0 && fstat(fd, &status) == 0 &&
+           (status.st_dev != s->device ||
+            (s->is_guarded && status.st_ino != s->inode));
+}
+
 int storage_open_directory(const struct storage *s, struct err *e)
 {
     int fd = open(s->directory, O_PATH | O_DIRECTORY | O_CLOEXEC);
 
+    if (fd >= 0 && !atomic_load(&s->is_complete) && is_other_directory(s, fd)) {
+        close(fd);
+        return err_set_errno(e, ENOENT, _("cannot open %s"), s->directory);
+    }
     return fd >= 0 ? fd
                    : err_set_errno(e, errno, _("cannot open %s"), s->directory);
 }

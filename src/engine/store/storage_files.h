@@ -30,6 +30,7 @@ struct bitfield;
 struct err;
 struct item_layout;
 struct manifest;
+struct stat;
 struct storage_site;
 struct storage_stamp;
 
@@ -64,7 +65,8 @@ struct storage {
     struct bitfield *assumed; /* files taken for ours at the start */
     unsigned *writers;        /* of each file, how many of our writes run */
     bool is_guarded;
-    atomic_size_t undated; /* files whose date the disk did not take */
+    uint64_t device, inode; /* of `directory` at first; 0: it was missing */
+    atomic_size_t undated;  /* files whose date the disk did not take */
     const atomic_bool *is_cancelled; /* nobody wants it any more; or NULL */
     unsigned tries;                  /* how often that was found at the end */
     struct bitfield *bad;            /* the pieces that were bad then */
@@ -94,7 +96,12 @@ int storage_make_directory(const char *directory, struct err *e);
 int storage_refuse_top(const struct storage *s, const char *name,
                        struct err *e);
 
-/* The target directory, O_PATH; or a code. */
+/* The stamp of one of its files, for storage_stamp_compare(). */
+void storage_stamp_of(const struct storage *s, const struct stat *status,
+                      struct storage_stamp *out);
+
+/* The target directory, O_PATH; or a code. A download gets P2P_ENOENT when
+ * another has taken its path, as the mount point does when a disk is gone. */
 int storage_open_directory(const struct storage *s, struct err *e);
 
 /* Open a file below it, and make one that is to be written; -1 with errno. */

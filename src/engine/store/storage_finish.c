@@ -64,7 +64,7 @@ int storage_look(struct storage *s, struct storage_stamp *out, size_t *missing,
         } else if (!S_ISREG(status.st_mode)) {
             (*missing)++;
         } else {
-            storage_make_stamp(&status, &out[i]);
+            storage_stamp_of(s, &status, &out[i]);
         }
         free(path);
     }
@@ -238,7 +238,7 @@ static void date_file(struct storage *s, int dir, size_t file, const char *path,
         storage_make_stamp(&status, &now);
         if (now.size == stamp->size && now.mtime_ns == stamp->mtime_ns &&
             storage_put_date(s, file, fd) && fstat(fd, &status) == 0) {
-            storage_make_stamp(&status, stamp);
+            storage_stamp_of(s, &status, stamp);
             is_dated = has_date(&s->m->files[file], &status);
         }
         close(fd);
@@ -258,6 +258,21 @@ static bool needs_date(const struct storage *s, const struct manifest_file *f,
                                  f->first_piece + f->piece_count) == 0);
 }
 
+/* Our own chmod or rename has changed the ctime. */
+static void renew_ctime(const struct storage *s, int dir, const char *path,
+                        struct storage_stamp *stamp)
+{
+    struct storage_stamp now;
+    struct stat status;
+
+    if (stamp->ctime_ns != 0 && beneath_stat(dir, path, &status) == 0) {
+        storage_stamp_of(s, &status, &now);
+        if (storage_stamp_equal(stamp, &now)) {
+            *stamp = now;
+        }
+    }
+}
+
 /* `stamp` is from before it is hashed: what comes later is noticed by it. */
 static int complete_file(struct storage *s, int dir, size_t file,
                          struct storage_stamp *stamp, struct err *e)
@@ -271,7 +286,7 @@ static int complete_file(struct storage *s, int dir, size_t file,
         rv = STORAGE_FAIL(s, _("cannot examine %s/%s"), path, e);
     }
     if (rv == 0) {
-        storage_make_stamp(&status, stamp);
+        storage_stamp_of(s, &status, stamp);
         if (f->size > 0 && must_hash(s, file, stamp)) {
             filecache_forget(s); /* another file may have the name now */
             storage_note_written(s, file, 0); /* by somebody else */
@@ -283,6 +298,7 @@ static int complete_file(struct storage *s, int dir, size_t file,
     }
     if (rv == 0 && f->is_executable) {
         extras_allow_run(dir, path);
+        renew_ctime(s, dir, path, stamp);
         storage_note_written(s, file, 0);
     }
     free(path);
@@ -379,6 +395,7 @@ static int place_file(struct storage *s, int dir, size_t file, struct err *e)
     if (new < 0 || beneath_rename(old, last, new, last) < 0) {
         rv = STORAGE_FAIL(s, _("cannot give %s/%s its final name"), from, e);
     } else {
+        renew_ctime(s, dir, to, &s->stamps[file]);
         (void)bitfield_set(s->placed, (uint32_t)file);
         (void)bitfield_set(s->dirty, (uint32_t)file); /* its new directory */
     }
@@ -418,6 +435,8 @@ static int place_whole(struct storage *s, int dir, struct err *e)
     pthread_mutex_lock(&s->lock); /* readers see both or neither */
     if (beneath_rename(dir, part, dir, s->name) < 0) {
         rv = STORAGE_FAIL(s, _("cannot give %s/%s its final name"), part, e);
+    } else if (!s->m->is_directory) {
+        renew_ctime(s, dir, s->name, s->stamps);
     }
     atomic_store(&s->is_complete, rv == 0);
     pthread_mutex_unlock(&s->lock);

@@ -194,7 +194,7 @@ static void hash(struct transfer *t)
 
 /* Files that are as they were are not hashed again, so that what is intact is
  * soon offered again; unless nothing else explains what was found. */
-static void take_stamps(struct transfer *t, const struct storage_stamp *stamps)
+static void take_stamps(struct transfer *t, struct storage_stamp *stamps)
 {
     struct storage *s = content_storage(t->content);
     struct storage_stamp *before = storage_expected(s);
@@ -306,7 +306,9 @@ static bool has_changed(const struct transfer *t,
 
     for (size_t i = 0; hashed != NULL && i < t->record->manifest->file_count;
          i++) {
-        result = result || !storage_stamp_equal(&hashed[i], &now[i]);
+        result = result ||
+                 (choice_has(t->record->chosen, i) &&
+                  storage_stamp_compare(&hashed[i], &now[i]) == STAMP_CHANGED);
     }
     free(hashed);
     return result;
@@ -370,8 +372,8 @@ static bool may_be_back(const struct transfer *t,
         result = now[i].size == m->files[i].size &&
                  choice_has(t->record->chosen, i) &&
                  !choice_is_whole(&m->files[i], content_verified(t->content)) &&
-                 (hashed == NULL || hashed[i].size != now[i].size ||
-                  hashed[i].mtime_ns != now[i].mtime_ns);
+                 (hashed == NULL ||
+                  storage_stamp_compare(&hashed[i], &now[i]) == STAMP_CHANGED);
     }
     free(hashed);
     return result;
