@@ -14,7 +14,7 @@
 
 #include <cmocka.h>
 
-#include "util/map_internal.h"
+#include "util/siphash.h"
 #include "util/mem.h"
 
 /* The first values of the table in the reference implementation: key and
@@ -27,11 +27,11 @@ static void map_siphash_reference(void **state)
                                         8, 9, 10, 11, 12, 13, 14, 15};
 
     (void)state;
-    assert_true(map_siphash(secret, message, 0) == 0x726fdb47dd0e0e31u);
-    assert_true(map_siphash(secret, message, 1) == 0x74f839c593dc67fdu);
-    assert_true(map_siphash(secret, message, 7) == 0xab0200f58b01d137u);
-    assert_true(map_siphash(secret, message, 8) == 0x93f5f5799a932462u);
-    assert_true(map_siphash(secret, message, 15) == 0xa129ca6149be45e5u);
+    assert_true(siphash(secret, message, 0) == 0x726fdb47dd0e0e31u);
+    assert_true(siphash(secret, message, 1) == 0x74f839c593dc67fdu);
+    assert_true(siphash(secret, message, 7) == 0xab0200f58b01d137u);
+    assert_true(siphash(secret, message, 8) == 0x93f5f5799a932462u);
+    assert_true(siphash(secret, message, 15) == 0xa129ca6149be45e5u);
 }
 
 /* An empty map answers. */
