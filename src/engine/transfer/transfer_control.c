@@ -1,0 +1,438 @@
+/* SPDX-License-Identifier: MIT */
+/* transfer_control: what users, groups and the server ask of transfers;
+ * declared in transfer.h. */
+#include "config.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/core.h"
+#include "engine/index/index.h"
+#include "engine/server/server.h"
+#include "engine/store/content.h"
+#include "engine/store/item.h"
+#include "engine/tracker/membership.h"
+#include "engine/transfer/announce.h"
+#include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_check.h"
+#include "engine/transfer/transfer_choice.h"
+#include "engine/transfer/transfer_life.h"
+#include "engine/transfer/transfer_stage.h"
+#include "engine/transfer/transfer_view.h"
+#include "engine/transfer/transfer_wait.h"
+#include "net/conn.h"
+#include "net/loop.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+bool transfer_wait_opened(struct core *c, uint64_t request,
+                          void (*act)(struct transfer *t, uint64_t request))
+{
+    struct transfer *t;
+    size_t cursor = 0;
+
+    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
+        if (t->origin == FILEJOB_DISK && transfer_is_in(t, STAGE_OPENING)) {
+            transfer_postpone(t, request, act);
+            return true;
+        }
+    }
+    return false;
+}
+
+/* While files are opened the record belongs to the worker: what is asked now
+ * is done afterwards. True when `act` is not to go on. */
+static bool refuse_busy(struct transfer *t, uint64_t request,
+                        void (*act)(struct transfer *t, uint64_t request))
+{
+    if (transfer_is_going(t)) {
+        core_reply(t->core, request, P2P_EBUSY, _("it is being removed"));
+    } else if (transfer_is_in(t, STAGE_LOST)) {
+        core_reply(t->core, request, P2P_EIO, t->reason);
+    } else if (transfer_is_in(t, STAGE_OPENING)) {
+        transfer_postpone(t, request, act);
+    } else if (transfer_is_checking(t) && act == transfer_verify) {
+        transfer_postpone(t, request, act); /* not all is hashed this time */
+    } else if (transfer_is_checking(t)) {
+        core_reply(t->core, request, P2P_EBUSY,
+                   _("its files are being checked; try again after that"));
+    } else {
+        return false;
+    }
+    return true;
+}
+
+/* ---- What the user asks ------------------------------------------------ */
+
+void transfer_pause(struct transfer *t, uint64_t request)
+{
+    if (refuse_busy(t, request, transfer_pause)) {
+        return;
+    }
+    if (t->record->complete) {
+        transfer_stop(t, request);
+        return;
+    }
+    t->record->wish = ITEM_PAUSED;
+    transfer_remember(t);
+    if (t->swarm != NULL) {
+        swarm_set_paused(t->swarm, true);
+    }
+    transfer_withdraw(t);
+    transfer_move(t, STAGE_PAUSED, NULL);
+    transfer_reply_row(t, request);
+}
+
+void transfer_resume(struct transfer *t, uint64_t request)
+{
+    if (refuse_busy(t, request, transfer_resume)) {
+        return;
+    }
+    t->record->wish = ITEM_RUN;
+    transfer_remember(t);
+    if (transfer_is_in(t, STAGE_FAILED) || transfer_is_in(t, STAGE_WAITING)) {
+        transfer_move(t, STAGE_QUEUED, NULL);
+        if (t->swarm != NULL) {
+            swarm_retry(t->swarm);
+        }
+    }
+    if (t->swarm != NULL) {
+        swarm_set_paused(t->swarm, false);
+    }
+    if (!transfer_is_in(t, STAGE_SHARING)) {
+        transfer_run(t);
+    }
+    transfer_reply_row(t, request);
+}
+
+void transfer_stop(struct transfer *t, uint64_t request)
+{
+    if (refuse_busy(t, request, transfer_stop)) {
+        return;
+    }
+    if (!t->record->complete) {
+        transfer_pause(t, request);
+        return;
+    }
+    t->record->wish = ITEM_STOPPED;
+    transfer_remember(t);
+    transfer_withdraw(t);
+    transfer_end_swarm(t);
+    transfer_move(t, STAGE_STOPPED, NULL);
+    transfer_reply_row(t, request);
+}
+
+void transfer_wait_at(struct transfer *t, const char *directory,
+                      const char *file_name, uint64_t request)
+{
+    if (transfer_is_going(t)) {
+        core_reply(t->core, request, P2P_EBUSY,
+                   _("it is being removed; try again in a moment"));
+        return;
+    }
+    if (t->is_damaged && !transfer_is_checking(t)) {
+        transfer_refuse_damaged(t, request);
+        return;
+    }
+    transfer_answer_later(t, request, directory, file_name);
+    if (transfer_is_in(t, STAGE_SHARING)) {
+        transfer_answer_waiters(t, 0, NULL);
+    } else if (t->record->wish != ITEM_RUN || transfer_is_in(t, STAGE_FAILED) ||
+               transfer_is_in(t, STAGE_WAITING)) {
+        transfer_resume(t, 0);
+    } else if (transfer_is_in(t, STAGE_STOPPED) && t->jobs == 0) {
+        transfer_run(t); /* its group was left; perhaps it is ours again */
+    }
+}
+
+void transfer_wait_for(struct transfer *t, const struct bitfield *files,
+                       const char *directory, const char *file_name,
+                       uint64_t request)
+{
+    if (transfer_is_going(t) || !transfer_choice_add(t, files)) {
+        if (transfer_check_first(t, transfer_on_looked)) {
+            transfer_answer_later(t, request, directory, file_name);
+        } else {
+            transfer_wait_at(t, directory, file_name, request);
+        }
+        return;
+    }
+    transfer_answer_later(t, request, directory, file_name);
+    if (t->content != NULL && !transfer_is_checking(t)) {
+        transfer_move(t, STAGE_QUEUED, NULL);
+        transfer_run(t);
+    }
+}
+
+void transfer_wait(struct transfer *t, uint64_t request)
+{
+    transfer_wait_at(t, NULL, NULL, request);
+}
+
+/* ---- Its files --------------------------------------------------------- */
+
+void transfer_set_origin(struct transfer *t, bool is_origin)
+{
+    t->is_origin = is_origin;
+    if (t->content != NULL) {
+        content_set_origin(t->content, is_origin);
+    }
+}
+
+void transfer_set_listing(struct transfer *t, const struct listing *l,
+                          const char *publisher)
+{
+    struct item_record *r = t->record;
+    bool is_renewal = !r->is_withdrawn && r->listing.serial == l->serial &&
+                      strcmp(r->listing.by, l->by) == 0;
+
+    /* Another group may copy the root, and so have an item of the same hash. */
+    if (t->content == NULL || transfer_is_going(t) ||
+        strcmp(r->listing.group, l->group) != 0 ||
+        strcmp(r->name, l->name) != 0 || r->listing.size != l->size ||
+        (is_renewal && listing_equal(&r->listing, l))) {
+        return;
+    }
+    r->listing = *l;
+    r->is_withdrawn = false;
+    snprintf(r->publisher, sizeof r->publisher, "%s", publisher);
+    if (t->core->on_item != NULL) {
+        t->core->on_item(t->core, t->hash);
+    }
+    /* Thousands of served files would each wait for the disk; the old signature
+     * is as good a reason to sign anew. */
+    if (!is_renewal || !t->is_origin) {
+        transfer_remember(t);
+    }
+}
+
+void transfer_set_withdrawn(struct transfer *t)
+{
+    if (t->content != NULL && !transfer_is_going(t)) {
+        t->record->is_withdrawn = true;
+        transfer_remember(t);
+    }
+}
+
+void transfer_restamp(struct transfer *t)
+{
+    if (t->content == NULL || transfer_is_checking(t) || transfer_is_going(t)) {
+        return;
+    }
+    if (t->is_damaged) { /* not any more, it seems */
+        transfer_check(t, 0, transfer_on_checked);
+    } else {
+        transfer_take_stamps(t, FILEJOB_STAMPS_ACCEPT);
+    }
+}
+
+void transfer_verify(struct transfer *t, uint64_t request)
+{
+    if (transfer_check_joined(t, request) ||
+        refuse_busy(t, request, transfer_verify)) {
+        return;
+    }
+    if (!t->record->complete) {
+        core_reply(t->core, request, P2P_EBUSY,
+                   _("it is not complete; the download verifies every piece"));
+        return;
+    }
+    if (content_manifest(t->content)->piece_count == 0) {
+        transfer_reply_row(t, request);
+        return;
+    }
+    transfer_check(t, request, transfer_on_checked);
+}
+
+void transfer_changed_on_disk(struct core *c, const uint8_t hash[32],
+                              const char *why)
+{
+    struct transfer *t = transfer_find_hash(c, hash);
+
+    if (t == NULL || t->content == NULL || !t->record->complete ||
+        transfer_is_checking(t) || transfer_is_going(t)) {
+        return;
+    }
+    if (!t->is_origin) {
+        core_notice(c, NOTICE_WARNING, t->record->group, t->record->name,
+                    _("%s: %s; checking which pieces still match"),
+                    t->record->name, why);
+    }
+    transfer_check(t, 0, transfer_on_checked);
+}
+
+/* ---- What the tracker and the server tell ------------------------------- */
+
+void transfer_set_membership(struct core *c, struct membership *m)
+{
+    struct transfer *t;
+    size_t cursor = 0;
+
+    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
+        if (strcmp(t->record->group, membership_group(m)) != 0) {
+            continue;
+        }
+        if (t->swarm != NULL) {
+            swarm_set_membership(t->swarm, m);
+        } else if (transfer_is_in(t, STAGE_WAITING) && t->jobs == 0) {
+            transfer_run(t); /* it waited for its group */
+        }
+    }
+}
+
+void transfer_incoming(struct core *c, const uint8_t hash[32],
+                       struct conn *parcel, const uint8_t handshake[68])
+{
+    struct transfer *t = transfer_find_hash(c, hash);
+
+    if (t == NULL || t->swarm == NULL) {
+        conn_free(parcel);
+        return;
+    }
+    swarm_add_incoming(t->swarm, parcel, handshake);
+    core_stir(c);
+}
+
+void transfer_enter_group(struct core *c, const char *group)
+{
+    struct transfer *t;
+    size_t cursor = 0;
+
+    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
+        if (strcmp(t->record->group, group) == 0 && t->jobs == 0 &&
+            t->swarm == NULL && !transfer_is_announced(t)) {
+            transfer_run(t);
+        }
+    }
+}
+
+void transfer_resume_all(struct core *c)
+{
+    struct transfer *t;
+    size_t cursor = 0;
+
+    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
+        if (transfer_is_announced(t)) {
+            transfer_announce(t, NULL);
+        } else if (t->jobs == 0 && t->swarm == NULL) {
+            transfer_run(t);
+        }
+    }
+}
+
+/* ---- Peers -------------------------------------------------------------- */
+
+void transfer_add_peer(struct transfer *t, const struct endpoint *p)
+{
+    if (t->swarm != NULL && !t->record->complete) {
+        swarm_add_peer(t->swarm, p);
+    }
+}
+
+void transfer_drop_peer(struct transfer *t, const char *key)
+{
+    if (t->swarm != NULL) {
+        swarm_drop_peer(t->swarm, key);
+    }
+}
+
+void transfer_call(struct transfer *t, const struct endpoint *p)
+{
+    if (transfer_is_in(t, STAGE_SHARING)) {
+        server_call(t->core->server, t->hash, p);
+    } else if (t->swarm != NULL) {
+        swarm_call(t->swarm, p);
+    }
+}
+
+bool transfer_call_peers(struct transfer *t)
+{
+    if (t->swarm == NULL || t->record->complete ||
+        transfer_is_in(t, STAGE_PAUSED)) {
+        return false;
+    }
+    announce_hungry(t->core->announce, t->hash);
+    swarm_hurry(t->swarm);
+    return true;
+}
+
+void transfer_moved_all(struct core *c)
+{
+    size_t cursor = 0;
+    struct transfer *t = map_next(c->transfers, &cursor, NULL, NULL);
+
+    while (t != NULL) {
+        if (t->swarm != NULL) {
+            swarm_moved(t->swarm);
+        }
+        t = map_next(c->transfers, &cursor, NULL, NULL);
+    }
+}
+
+bool transfer_drop_user(struct transfer *t, const char *user)
+{
+    int64_t until_ms = loop_now_ms(t->core->loop) + SWARM_REFUSED_MS;
+    bool was_here = false;
+
+    if (t->swarm != NULL) {
+        was_here = swarm_refuse_user(t->swarm, user, until_ms);
+    }
+    if (transfer_is_in(t, STAGE_SHARING)) {
+        server_drop_user(t->core->server, t->hash, user);
+    }
+    return was_here || transfer_is_in(t, STAGE_SHARING);
+}
+
+/* ---- Many end at once --------------------------------------------------- */
+
+void transfer_leave_group(struct core *c, const char *group, const char *why)
+{
+    struct transfer *t;
+    size_t cursor = 0;
+
+    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
+        if ((group != NULL && strcmp(t->record->group, group) != 0) ||
+            transfer_is_going(t) || transfer_is_in(t, STAGE_LOST) ||
+            transfer_is_in(t, STAGE_FAILED)) {
+            continue;
+        }
+        transfer_withdraw(t);
+        transfer_end_swarm(t);
+        if (!transfer_is_in(t, STAGE_OPENING) && !transfer_is_checking(t)) {
+            transfer_move(t, STAGE_STOPPED, why); /* they learn it later */
+        }
+        transfer_answer_waiters(t, P2P_EACCES, why);
+    }
+}
+
+void transfer_shut_down_all(struct core *c)
+{
+    struct transfer *t;
+    size_t cursor = 0;
+    char *text;
+
+    transfer_cancel_copies(c);
+    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
+        transfer_check_end(t, _("p2ptui is stopping"));
+        text = transfer_stopped_text(t);
+        transfer_answer_waiters(t, P2P_ECANCELED, text);
+        free(text);
+        transfer_refuse_postponed(t, P2P_ECANCELED, _("p2ptui is stopping"));
+        transfer_end_swarm(t);
+    }
+}
+
+bool transfer_all_are_shut(struct core *c)
+{
+    struct transfer *t;
+    size_t cursor = 0;
+
+    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
+        if (t->swarm != NULL || t->ending != NULL) {
+            return false;
+        }
+    }
+    return true;
+}

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: MIT */
+/* transfer_life: steps of transfer.c and transfer_remove.c that the files above
+ * them take, too; for transfer*.c alone. */
+#ifndef P2P_ENGINE_TRANSFER_LIFE_H
+#define P2P_ENGINE_TRANSFER_LIFE_H
+
+#include <stdbool.h>
+
+#include "engine/store/filejob.h"
+
+struct transfer;
+
+/* Do what the user wished for, if its files are open. */
+void transfer_run(struct transfer *t);
+void transfer_announce(struct transfer *t, const char *event);
+void transfer_take_stamps(struct transfer *t, enum filejob_stamps which);
+
+/* The callbacks for transfer_check.h. */
+void transfer_on_checked(struct transfer *t);
+void transfer_on_looked(struct transfer *t, bool needs_check);
+
+/* Go on with a removal once nothing uses the item. */
+void transfer_try_remove(struct transfer *t);
+
+/* Out of the index and released; nothing may be under way. */
+void transfer_forget(struct transfer *t);
+void transfer_forget_group_wait(struct transfer *t);
+
+#endif /* P2P_ENGINE_TRANSFER_LIFE_H */

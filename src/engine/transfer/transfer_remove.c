@@ -1,0 +1,205 @@
+/* SPDX-License-Identifier: MIT */
+/* transfer_remove: the end of one item; declared in transfer.h. */
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/core.h"
+#include "engine/diary/receipt.h"
+#include "engine/group/group.h"
+#include "engine/index/index.h"
+#include "engine/store/content.h"
+#include "engine/store/item.h"
+#include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_check.h"
+#include "engine/transfer/transfer_life.h"
+#include "engine/transfer/transfer_stage.h"
+#include "engine/transfer/transfer_view.h"
+#include "engine/transfer/transfer_wait.h"
+#include "net/loop.h"
+#include "util/bitfield.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+
+void transfer_forget_group_wait(struct transfer *t)
+{
+    if (t->waits_for_group) {
+        group_forget_waiter(t->core, t);
+        t->waits_for_group = false;
+        t->jobs--;
+    }
+}
+
+void transfer_drop(void *transfer)
+{
+    struct transfer *t = transfer;
+
+    transfer_check_end(t, _("stopped"));
+    transfer_answer_waiters(t, P2P_ECANCELED, _("stopped"));
+    transfer_refuse_postponed(t, P2P_ECANCELED, _("stopped"));
+    swarm_free(t->swarm);
+    swarm_free(t->ending);
+    if (t->content != NULL) {
+        t->record->manifest = NULL; /* goes with the content */
+    }
+    content_unref(t->content);
+    item_record_free(t->record);
+    bitfield_free(t->known);
+    receipt_free(t->receipt);
+    bitfield_free(t->more);
+    bitfield_free(t->asked);
+    timer_free(t->stall.timer);
+    timer_free(t->recheck.timer);
+    free(t->obstacle);
+    free(t->sum);
+    free(t->reason);
+    free(t->unreadable);
+    free(t);
+}
+
+void transfer_forget(struct transfer *t)
+{
+    transfer_forget_group_wait(t);
+    map_remove(t->core->transfers, t->hash, MANIFEST_HASH);
+    transfer_drop(t);
+}
+
+/* The answer to who asked for the removal: what became of the data. */
+static void tell_removed(struct transfer *t)
+{
+    const struct item_record *r = t->record;
+    char *name = spelling_shown(r->name), *text = NULL;
+
+    if (t->data == TRANSFER_DATA_GOES) {
+        text = mem_printf(_("%s is removed; 'undo' brings it back within 10 "
+                            "minutes"),
+                          name);
+    } else if (t->data == TRANSFER_DATA_KEPT) {
+        text = mem_printf(_("%s is forgotten; %s/%s stays: it was shared from "
+                            "there, and only 'remove --delete' deletes it"),
+                          name, r->directory, r->file_name);
+    }
+    core_reply(t->core, t->remove_request, 0, text);
+    free(name);
+    free(text);
+}
+
+/* 'clear' removes many, with no request for each. */
+static void refuse_removal(struct transfer *t, int code, const char *why)
+{
+    if (t->remove_request == 0) {
+        core_warn(t->core, 0, "not_stored", t->record->group,
+                  _("%s is back at the next start: %s"), t->record->name, why);
+    }
+    core_reply(t->core, t->remove_request, code, why);
+}
+
+static void on_forgotten(void *arg, int code, const char *why)
+{
+    struct transfer *t = arg;
+
+    t->jobs--;
+    if (code == 0) {
+        tell_removed(t);
+        transfer_forget(t);
+        return;
+    }
+    refuse_removal(t, code, why);
+    /* It is still on the disk, so it stays in the list. */
+    t->remove_request = 0;
+    core_notice(t->core, NOTICE_ERROR, t->record->group, t->record->name,
+                "%s: %s", t->record->name, why);
+    transfer_move(t, STAGE_FAILED, why);
+}
+
+void transfer_try_remove(struct transfer *t)
+{
+    struct err e = {0};
+
+    if (!transfer_is_in(t, STAGE_REMOVING) || t->ending != NULL ||
+        t->jobs > 0) {
+        return;
+    }
+    transfer_move(t, STAGE_FORGETTING, NULL);
+    if (t->content == NULL) { /* its files could not be opened */
+        e.code = item_forget(t->core->state_dir, t->hash, &e);
+        if (e.code < 0) {
+            refuse_removal(t, e.code, e.text);
+        } else {
+            core_reply(t->core, t->remove_request, 0, e.text);
+        }
+        transfer_forget(t);
+        return;
+    }
+    t->jobs++;
+    filejob_forget(t->core->port, t->content, t->record,
+                   t->data == TRANSFER_DATA_GOES, on_forgotten, t);
+}
+
+static void remove_as(struct transfer *t, enum transfer_data data,
+                      uint64_t request)
+{
+    if (transfer_is_going(t)) {
+        core_reply(t->core, request, P2P_EBUSY, _("it is being removed"));
+        return;
+    }
+    t->data = data;
+    t->remove_request = request;
+    transfer_withdraw(t);
+    transfer_answer_waiters(t, P2P_ECANCELED, _("it was removed"));
+    transfer_refuse_postponed(t, P2P_ECANCELED, _("it was removed"));
+    transfer_check_end(t, _("it was removed"));
+    transfer_forget_group_wait(t);
+    transfer_move(t, STAGE_REMOVING, NULL);
+    transfer_end_swarm(t);
+    transfer_try_remove(t);
+}
+
+void transfer_remove(struct transfer *t, bool delete_data, uint64_t request)
+{
+    remove_as(t, delete_data ? TRANSFER_DATA_GOES : TRANSFER_DATA_STAYS,
+              request);
+}
+
+/* Is the same place shared or loaded as another item, too? */
+static bool is_used_by_other(const struct transfer *t)
+{
+    const struct transfer *o;
+    size_t cursor = 0;
+
+    while ((o = map_next(t->core->transfers, &cursor, NULL, NULL)) != NULL) {
+        if (o != t && !transfer_is_going(o) &&
+            strcmp(o->record->file_name, t->record->file_name) == 0 &&
+            strcmp(o->record->directory, t->record->directory) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void transfer_remove_data(struct transfer *t, bool with_original,
+                          uint64_t request)
+{
+    bool keeps =
+        !with_original && (t->record->is_original || is_used_by_other(t));
+
+    remove_as(t, keeps ? TRANSFER_DATA_KEPT : TRANSFER_DATA_GOES, request);
+}
+
+void transfer_unpublished(struct core *c, const uint8_t hash[32],
+                          const char *by)
+{
+    struct transfer *t = transfer_find_hash(c, hash);
+
+    if (t == NULL || transfer_is_going(t)) {
+        return;
+    }
+    core_notice(c, NOTICE_INFO, t->record->group, t->record->name,
+                _("%s was withdrawn from %s by %s, says the tracker; your copy "
+                  "stays on disk"),
+                t->record->name, t->record->group, by);
+    transfer_remove(t, false, 0);
+}
