@@ -18,6 +18,7 @@
 #include "engine/command/trackercmd.h"
 #include "engine/command/watch.h"
 #include "engine/core/core.h"
+#include "engine/core/inflight.h"
 #include "engine/core/login.h"
 #include "engine/core/saves.h"
 #include "engine/core/trackernews.h"
@@ -109,6 +110,7 @@ static void on_commands(void *arg)
             core_reply(&e->core, command->request, P2P_ECANCELED,
                        _("p2ptui is stopping"));
         } else {
+            inflight_begin(e->core.inflight, command->request);
             saves_watch(&e->core, command->request);
             handlers_run(&e->core, command);
         }
@@ -761,6 +763,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->on_unsigned = on_unsigned;
     c->on_ended = on_ended;
     STAILQ_INIT(&c->outbox);
+    c->inflight = inflight_new();
     saves_open(c);
     make_peer_id(c->peer_id);
     c->reserve = setup->reserve > 0 ? setup->reserve : 1;
@@ -778,7 +781,6 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->tick = timer_new(c->loop, on_tick, e);
     c->files_timer = timer_new(c->loop, on_files_timer, e);
     c->patience = timer_new(c->loop, on_patience, e);
-    c->copies = map_new();
     c->looks = lookcmd_new(c);
     c->lists = grouplist_new(c);
     c->files = filelist_new(c);
@@ -854,7 +856,6 @@ static void close_core(struct engine *e)
     timer_free(c->tick);
     timer_free(c->files_timer);
     timer_free(c->patience);
-    map_free(c->copies, NULL);
     grouplist_free(c->lists);
     timer_free(e->stopping);
     timer_free(e->drain);
@@ -865,6 +866,7 @@ static void close_core(struct engine *e)
     netwatch_free(e->netwatch);
     free(e->served_by);
     saves_close(c);
+    inflight_free(c->inflight);
     drop_outbox(c);
     loop_free(c->loop);
     profile_close(c->profile);

@@ -23,9 +23,9 @@
 #include "engine/command/trackercmd.h"
 #include "engine/command/watch.h"
 #include "engine/core/core.h"
+#include "engine/core/inflight.h"
 #include "engine/host/hostcmd.h"
 #include "engine/mirror/mirrors.h"
-#include "engine/transfer/transfer_wait.h"
 #include "engine/transfer/undo.h"
 #include "engine/typedname.h"
 #include "util/err.h"
@@ -34,11 +34,15 @@
 static void do_cancel(struct core *c, const struct command *command)
 {
     uint64_t request = (uint64_t)command->number;
-    bool known = sharecmd_cancel(c, request) || lookcmd_cancel(c, request) ||
-                 transfer_cancel_wait(c, request) ||
-                 mirrors_cancel_wait(c->mirrors, request);
+    enum inflight_outcome outcome = request != command->request
+                                        ? inflight_cancel(c->inflight, request)
+                                        : INFLIGHT_UNKNOWN;
 
-    core_reply(c, command->request, known ? 0 : P2P_ENOENT, NULL);
+    if (outcome == INFLIGHT_UNOWNED) {
+        core_abandon(c, request, NULL);
+    }
+    core_reply(c, command->request,
+               outcome == INFLIGHT_UNKNOWN ? P2P_ENOENT : 0, NULL);
 }
 
 static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,

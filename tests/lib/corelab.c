@@ -13,6 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/inflight.h"
 #include "engine/core/saves.h"
 #include "engine/lan/lan.h"
 #include "engine/tracker/profile.h"
@@ -283,6 +284,7 @@ void corelab_init(struct corelab *l)
     l->is_logged_in = true;
     c->loop = loop_new();
     c->link = link_new();
+    c->inflight = inflight_new();
     saves_open(c);
     c->session = mem_calloc(1, sizeof *c->session);
     c->session->lab = l;
@@ -324,6 +326,7 @@ void corelab_close(struct corelab *l)
     profile_close(c->profile);
     free(c->session);
     saves_close(c);
+    inflight_free(c->inflight);
     link_free(c->link);
     loop_free(c->loop);
     sample_remove(l->directory);

@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "engine/command/sharecmd.h"
+#include "engine/core/inflight.h"
 #include "engine/disk/disk.h"
 #include "engine/group/group.h"
 #include "engine/mirror/mirrors.h"
@@ -393,9 +394,10 @@ static void mirrors_refused_by_group(void **state)
     admission = 0;
     mirrors_session_ready(lab.core.mirrors); /* it was forgotten */
     assert_int_equal(order_count, 0);
+    inflight_begin(lab.core.inflight, 2);
     serve(2);
     corelab_assert_waits(&lab, 2);
-    assert_true(mirrors_cancel_wait(lab.core.mirrors, 2));
+    core_abandon(&lab.core, 2, NULL);
     corelab_assert_reply(&lab, 2, P2P_ECANCELED);
 }
 

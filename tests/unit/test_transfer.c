@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/core/inflight.h"
 #include "engine/core/saves.h"
 #include "engine/disk/memo.h"
 #include "engine/group/gossip.h"
@@ -633,7 +634,7 @@ static int set_up(void **state)
     c->link = link_new();
     saves_open(c);
     c->transfers = map_new();
-    c->copies = map_new();
+    c->inflight = inflight_new();
     c->groups = map_new();
     c->state_dir = f.directory;
     c->patience = timer_new(c->loop, on_timer, NULL);
@@ -650,7 +651,7 @@ static int tear_down(void **state)
     (void)state;
     map_free(c->transfers, transfer_drop);
     assert_null(f.swarm);
-    map_free(c->copies, NULL);
+    inflight_free(c->inflight);
     map_free(c->groups, NULL);
     timer_free(c->patience);
     timer_free(c->tick);
@@ -819,10 +820,11 @@ static void transfer_without_group(void **state)
 static void transfer_wait_canceled(void **state)
 {
     (void)state;
+    inflight_begin(f.core.inflight, 1);
     start_loading(1);
     transfer_wait(f.t, 2);
-    assert_true(transfer_cancel_wait(&f.core, 1));
-    assert_false(transfer_cancel_wait(&f.core, 1));
+    assert_int_equal(inflight_cancel(f.core.inflight, 1), INFLIGHT_STOPPING);
+    assert_int_equal(inflight_cancel(f.core.inflight, 1), INFLIGHT_UNKNOWN);
     assert_answer(1, P2P_ECANCELED);
     assert_waits(2); /* and it goes on loading for the other */
     assert_state(TRANSFER_LOADING);
@@ -1150,8 +1152,9 @@ static void ask_something(void)
         transfer_wait(f.t, request);
         return;
     case 4:
+        inflight_begin(f.core.inflight, request);
         transfer_wait(f.t, request);
-        (void)transfer_cancel_wait(&f.core, request);
+        (void)inflight_cancel(f.core.inflight, request);
         return;
     case 5:
         if (draw(8) == 0) {

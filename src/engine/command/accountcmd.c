@@ -10,6 +10,7 @@
 
 #include "crypto/random.h"
 #include "engine/core/core.h"
+#include "engine/core/inflight.h"
 #include "engine/core/login.h"
 #include "engine/group/group.h"
 #include "engine/group/survey.h"
@@ -34,7 +35,7 @@ enum {
 /* An answer that waits for the groups. */
 struct account_answer {
     struct core *core;
-    struct event *reply;
+    struct event *reply; /* NULL: posted */
     enum command_kind kind;
 };
 
@@ -50,7 +51,7 @@ static struct account_answer *answer_new(struct core *c,
     return a;
 }
 
-static void send_answer(void *arg)
+static void post_answer(void *arg)
 {
     struct account_answer *a = arg;
     const char *user = profile_user(a->core->profile);
@@ -66,6 +67,16 @@ static void send_answer(void *arg)
                        user, count);
     }
     core_post(a->core, a->reply);
+    a->reply = NULL;
+}
+
+static void send_answer(void *arg)
+{
+    struct account_answer *a = arg;
+
+    if (a->reply != NULL) {
+        post_answer(a);
+    }
     free(a);
 }
 
@@ -113,9 +124,14 @@ static void on_done(void *arg, int code, const char *text, struct rows *fields)
     }
     if (a->kind == COMMAND_CREATE_USER) {
         send_answer(a);
-    } else {
-        group_sync_all(a->core, on_synced, a);
+        return;
     }
+    /* The account is changed: a cancellation ends only the wait for groups. */
+    inflight_own(a->core->inflight, a->reply->request, post_answer, a);
+    if (inflight_is_canceled(a->core->inflight, a->reply->request)) {
+        post_answer(a);
+    }
+    group_sync_all(a->core, on_synced, a);
 }
 
 void accountcmd_create(struct core *c, const struct command *command)

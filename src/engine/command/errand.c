@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "crypto/cert.h"
+#include "engine/core/inflight.h"
 #include "engine/core/login.h"
 #include "engine/disk/disk.h"
 #include "engine/group/certify.h"
@@ -59,6 +60,7 @@ struct errand *errand_about_group(struct core *c, const struct command *command)
 
 static void release(struct errand *e)
 {
+    inflight_disown(e->core->inflight, e->command->request, e);
     timer_free(e->timer);
     command_free(e->command);
     json_decref(e->result);
@@ -115,6 +117,23 @@ void errand_end(struct errand *e, int code, const char *format, ...)
     }
 }
 
+/* What was sent to the tracker cannot be recalled. */
+static void cancel_write(void *errand)
+{
+    const struct errand *e = errand;
+
+    core_abandon(e->core, e->command->request,
+                 _("the tracker has not answered; the change may still be "
+                   "made"));
+}
+
+static void begin_write(struct errand *e, errand_step next)
+{
+    e->next = next;
+    e->has_written = true;
+    inflight_own(e->core->inflight, e->command->request, cancel_write, e);
+}
+
 void errand_resume(void *errand, int code, const char *text)
 {
     struct errand *e = errand;
@@ -125,6 +144,9 @@ void errand_resume(void *errand, int code, const char *text)
         errand_fail(e, code, text);
     } else if (!is_last && e->core->is_stopping) {
         errand_fail(e, P2P_ECANCELED, _("p2ptui is stopping"));
+    } else if (!is_last && !e->has_written &&
+               inflight_is_canceled(e->core->inflight, e->command->request)) {
+        errand_fail(e, P2P_ECANCELED, NULL);
     } else if (!is_last && e->group_id[0] != '\0' && e->group == NULL) {
         errand_end(e, P2P_EACCES,
                    _("you are not a member of %s; ask with 'join_group', or "
@@ -270,7 +292,7 @@ const struct roster_member *errand_member(struct errand *e)
 void errand_act(struct errand *e, const struct act_order *order,
                 errand_step next)
 {
-    e->next = next;
+    begin_write(e, next);
     act_start(e->group, order, on_group, e);
 }
 
@@ -316,7 +338,7 @@ void errand_call(struct errand *e, const char *method, json_t *params,
 void errand_write(struct errand *e, const char *method, json_t *params,
                   errand_step next)
 {
-    e->next = next;
+    begin_write(e, next);
     session_write(e->core->session, e->pin, method, params, on_answer, e);
 }
 

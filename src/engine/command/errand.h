@@ -27,8 +27,9 @@ struct errand {
     struct core *core;
     struct command *command; /* a copy */
     errand_step next;
-    errand_handler handler;       /* of errand_dispatch() */
-    char pin[SESSION_PIN_SIZE];   /* of the tracker that it calls */
+    bool has_written;           /* then it runs to its end, even if canceled */
+    errand_handler handler;     /* of errand_dispatch() */
+    char pin[SESSION_PIN_SIZE]; /* of the tracker that it calls */
     char name[TEXT_NAME_MAX + 1]; /* of its group there */
     /* What the steps bring. */
     struct group *group; /* found anew for each step */

@@ -9,6 +9,7 @@
 
 #include "engine/command/sharecmd.h"
 #include "engine/core/core.h"
+#include "engine/core/inflight.h"
 #include "engine/diary/receipt.h"
 #include "engine/disk/disk.h"
 #include "engine/group/route.h"
@@ -411,8 +412,8 @@ static void on_item_to_withdraw(void *arg, int code, const char *text,
     const struct catalog_file *f;
     struct err e = {0};
 
-    if (code != 0) {
-        answer(r, code, text);
+    if (code != 0 || inflight_is_canceled(r->core->inflight, r->request)) {
+        answer(r, code != 0 ? code : P2P_ECANCELED, text);
         return;
     }
     f = catalog_find(k, r->name, &e);

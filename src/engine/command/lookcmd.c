@@ -9,6 +9,7 @@
 #include "engine/command/inquiry.h"
 #include "engine/command/lookjob.h"
 #include "engine/core/core.h"
+#include "engine/core/inflight.h"
 #include "engine/disk/disk.h"
 #include "engine/lan/lan.h"
 #include "engine/store/choice.h"
@@ -61,6 +62,18 @@ static void end(struct looking *l, int code, const char *why)
     glimpse_end(l->glimpse);
     l->core->looks->count--;
     looking_free(l);
+}
+
+static void cancel(void *looking)
+{
+    struct looking *l = looking;
+
+    if (l->is_loading) {
+        end(l, P2P_ECANCELED, _("canceled"));
+    } else if (!l->is_answered) {
+        l->is_answered = true;
+        core_reply(l->core, l->command->request, P2P_ECANCELED, _("canceled"));
+    }
 }
 
 static struct looking *find(struct core *c, uint64_t request)
@@ -295,31 +308,11 @@ void lookcmd_run(struct core *c, const struct command *command)
     l->job.item.group = mem_strdup(command->group);
     LIST_INSERT_HEAD(&c->looks->list, l, link);
     c->looks->count++;
+    inflight_own(c->inflight, command->request, cancel, l);
     begin(l);
 }
 
 /* ---- All of them -------------------------------------------------------- */
-
-static void cancel(struct looking *l)
-{
-    if (l->is_loading) {
-        end(l, P2P_ECANCELED, _("canceled"));
-    } else if (!l->is_answered) {
-        l->is_answered = true;
-        core_reply(l->core, l->command->request, P2P_ECANCELED, _("canceled"));
-    }
-}
-
-bool lookcmd_cancel(struct core *c, uint64_t request)
-{
-    struct looking *l = find(c, request);
-
-    if (l == NULL) {
-        return false;
-    }
-    cancel(l);
-    return true;
-}
 
 void lookcmd_cancel_group(struct core *c, const char *group)
 {

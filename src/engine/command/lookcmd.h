@@ -21,7 +21,6 @@ enum { LOOKCMD_MAX = 32 /* under way at once */ };
 struct looks *lookcmd_new(struct core *c);
 void lookcmd_free(struct looks *all); /* after the workers */
 void lookcmd_run(struct core *c, const struct command *command);
-bool lookcmd_cancel(struct core *c, uint64_t request);
 void lookcmd_cancel_group(struct core *c, const char *group); /* NULL: all */
 void lookcmd_set_membership(struct core *c, struct membership *m);
 

@@ -15,6 +15,7 @@
 #include "engine/command/namesake.h"
 #include "engine/command/torrentdiff.h"
 #include "engine/core/core.h"
+#include "engine/core/inflight.h"
 #include "engine/diary/receipt.h"
 #include "engine/disk/layout.h"
 #include "engine/group/group.h"
@@ -98,6 +99,8 @@ static void close_first(struct sharecmd_first *first)
     memset(first, 0, sizeof *first);
 }
 
+static void cancel(void *sharecmd);
+
 static void sharing_free(struct sharecmd *s)
 {
     namesake_cancel(s->search);
@@ -106,6 +109,7 @@ static void sharing_free(struct sharecmd *s)
     if (s->leaves_path != NULL) {
         unlink(s->leaves_path); /* gone already when it was adopted */
     }
+    inflight_disown(s->core->inflight, s->request, s);
     map_remove(s->core->shares, &s->request, sizeof s->request);
     manifest_free(s->manifest);
     manifest_free(s->model);
@@ -748,6 +752,7 @@ static struct sharecmd *sharing_new(struct core *c, uint64_t request,
     s->phase = TRANSFER_HASHING;
     s->leaves_path = new_leaves_path(c);
     map_put(c->shares, &s->request, sizeof s->request, s);
+    inflight_own(c->inflight, s->request, cancel, s);
     return s;
 }
 
@@ -839,8 +844,10 @@ void sharecmd_import(struct core *c, const struct command *command,
 
 /* Hashing says itself when it has stopped. A publishing that is under way may
  * take effect; sharing the same again continues from there. */
-static void cancel(struct sharecmd *s)
+static void cancel(void *sharecmd)
 {
+    struct sharecmd *s = sharecmd;
+
     if (s->share != NULL) {
         share_cancel(s->share);
         return;

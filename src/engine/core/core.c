@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/inflight.h"
 #include "engine/server/server.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
@@ -37,12 +38,8 @@ static void keep_for_later(struct core *c, struct event *e)
     STAILQ_INSERT_TAIL(&c->outbox, o, link); /* the link tells of room */
 }
 
-void core_post(struct core *c, struct event *e)
+static void post(struct core *c, struct event *e)
 {
-    if (e->kind == EVENT_REPLY && c->hold_reply != NULL &&
-        c->hold_reply(c, e)) {
-        return;
-    }
     /* Facts keep their order: none may overtake those that wait. */
     if (STAILQ_EMPTY(&c->outbox) && link_post(c->link, e)) {
         return;
@@ -52,6 +49,49 @@ void core_post(struct core *c, struct event *e)
     } else {
         event_free(e);
     }
+}
+
+static void post_reply(struct core *c, struct event *e)
+{
+    bool is_late = inflight_is_abandoned(c->inflight, e->request);
+
+    if (!is_late) {
+        inflight_end(c->inflight, e->request);
+    }
+    if (c->hold_reply != NULL && c->hold_reply(c, e)) {
+        return; /* it comes here again */
+    }
+    if (is_late) {
+        inflight_end(c->inflight, e->request);
+        event_free(e);
+    } else {
+        post(c, e);
+    }
+}
+
+void core_post(struct core *c, struct event *e)
+{
+    if (e->kind == EVENT_REPLY) {
+        post_reply(c, e);
+    } else {
+        post(c, e);
+    }
+}
+
+void core_abandon(struct core *c, uint64_t request, const char *reason)
+{
+    struct event *e = event_new(EVENT_REPLY);
+
+    e->request = request;
+    e->code = P2P_ECANCELED;
+    e->text = reason != NULL ? mem_printf("%s; %s", _("canceled"), reason)
+                             : mem_strdup(_("canceled"));
+    if (reason != NULL) {
+        rows_init(&e->rows, ROWS_FIELDS);
+        core_add_field(&e->rows, "reason", _("Why"), reason);
+    }
+    inflight_abandon(c->inflight, request);
+    post(c, e);
 }
 
 struct core_front *core_front(struct core *c, uint64_t request)

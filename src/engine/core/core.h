@@ -107,7 +107,7 @@ struct core {
     struct groups *known;  /* all of them; NULL while nobody is logged in */
     struct map *transfers; /* 32 bytes of hash -> struct transfer */
     struct map *shares;    /* request number -> struct sharecmd */
-    struct map *copies;    /* request number -> struct copying */
+    struct inflight *inflight;
     LIST_HEAD(, inquiry) inquiries;
     struct timer *patience; /* somebody waits for a transfer */
     struct timer *tick;
@@ -184,6 +184,10 @@ const char *core_explain(int code, const char *text, char *out);
 /* Answer a command. */
 void core_reply(struct core *c, uint64_t request, int code, const char *text);
 void core_reply_rows(struct core *c, uint64_t request, struct rows *rows);
+
+/* Answer "canceled" now, and drop the answer that its work gives later.
+ * `reason` (or NULL) says what was awaited, and what may still happen. */
+void core_abandon(struct core *c, uint64_t request, const char *reason);
 
 /* Tell the user that something happened (a translated sentence). `group` and
  * `name` say what it is about, or NULL. */

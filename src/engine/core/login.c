@@ -10,6 +10,7 @@
 #include "crypto/cert.h"
 #include "crypto/random.h"
 #include "engine/core/core.h"
+#include "engine/core/inflight.h"
 #include "engine/disk/disk.h"
 #include "engine/tracker/identity.h"
 #include "engine/tracker/passform.h"
@@ -58,8 +59,9 @@ struct login {
     bool came_with_spare;
     char proof[CARD_HASH_SIZE]; /* of the password at `target` */
 
-    bool is_working; /* a worker has it */
-    int code;        /* of the worker */
+    bool is_committed; /* the profile has the new account */
+    bool is_working;   /* a worker has it */
+    int code;          /* of the worker */
     unsigned pings;
 };
 
@@ -93,6 +95,7 @@ static void tell(struct login *l, int code, const char *text)
     struct key *master;
     struct rows fields;
 
+    inflight_disown(l->core->inflight, l->request, l);
     if (l->unlock_cb != NULL) {
         master = code == 0 ? account_master_key(l->seed) : NULL;
         l->unlock_cb(l->arg, code, text, master);
@@ -630,6 +633,7 @@ static void commit(struct login *l)
         return;
     }
     l->next = NULL;
+    l->is_committed = true;
     session_renew(c->session);
     if (session_save_trackers(c->session, &e) < 0) {
         log_warn("login", "%s", e.text);
@@ -802,6 +806,42 @@ static void decide_ensure(struct login *l)
     }
 }
 
+static void drop(struct login *l)
+{
+    tell(l, P2P_ECANCELED, _(err_text(P2P_ECANCELED)));
+    l->core = NULL;
+    if (!l->is_working) {
+        login_free(l);
+    }
+}
+
+/* After the commit only the trackers' greetings are awaited. That wait ends,
+ * and the answer is given, since it may hold the only copy of new words. */
+static void cancel(void *login)
+{
+    struct login *l = login, **at = &l->core->logins;
+    struct core *c = l->core;
+    bool is_first = *at == l;
+
+    if (c->session != NULL) {
+        session_forget(c->session, l);
+    }
+    if (l->is_committed) {
+        core_post_session(c);
+        go_on(l);
+        return;
+    }
+    while (*at != l) {
+        at = &(*at)->later;
+    }
+    *at = l->later;
+    is_first = is_first && c->logins != NULL;
+    drop(l);
+    if (is_first) {
+        go_on(c->logins);
+    }
+}
+
 static void enqueue(struct core *c, struct login *l, const login_step *steps)
 {
     struct login **end = &c->logins;
@@ -809,10 +849,10 @@ static void enqueue(struct core *c, struct login *l, const login_step *steps)
     l->core = c;
     l->step = steps;
     if (c->is_stopping) {
-        tell(l, P2P_ECANCELED, _(err_text(P2P_ECANCELED)));
-        login_free(l);
+        drop(l);
         return;
     }
+    inflight_own(c->inflight, l->request, cancel, l);
     while (*end != NULL) {
         end = &(*end)->later;
     }
@@ -893,10 +933,6 @@ void login_cancel_all(struct core *c)
         struct login *l = c->logins;
 
         c->logins = l->later;
-        tell(l, P2P_ECANCELED, _(err_text(P2P_ECANCELED)));
-        l->core = NULL;
-        if (!l->is_working) {
-            login_free(l);
-        }
+        drop(l);
     }
 }

@@ -129,11 +129,6 @@ void mirror_wait(struct mirror *s, uint64_t request)
     mirroranswer_wait(&s->answer, request);
 }
 
-bool mirror_cancel_wait(struct mirror *s, uint64_t request)
-{
-    return mirroranswer_cancel(&s->answer, request);
-}
-
 /* ---- Looking ----------------------------------------------------------- */
 
 static void scan_free(struct mirror_scan *n)

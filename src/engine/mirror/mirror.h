@@ -49,7 +49,6 @@ void mirror_stop(struct mirror *s, const char *why);
 
 /* Answer `request` when all that is there is shared, or cannot be. */
 void mirror_wait(struct mirror *s, uint64_t request);
-bool mirror_cancel_wait(struct mirror *s, uint64_t request);
 
 /* Call `act` for each item that is a file of the directory; it takes `path`. */
 void mirror_each_item(struct mirror *s,

@@ -84,19 +84,3 @@ void mirroranswer_wait(struct mirroranswer *a, uint64_t request)
     w->request = request;
     STAILQ_INSERT_TAIL(&a->waits, w, link);
 }
-
-bool mirroranswer_cancel(struct mirroranswer *a, uint64_t request)
-{
-    struct mirroranswer_wait *w;
-
-    STAILQ_FOREACH(w, &a->waits, link)
-    {
-        if (w->request == request) {
-            STAILQ_REMOVE(&a->waits, w, mirroranswer_wait, link);
-            free(w);
-            core_reply(a->core, request, P2P_ECANCELED, _("canceled"));
-            return true;
-        }
-    }
-    return false;
-}

@@ -31,7 +31,6 @@ void mirroranswer_refuse(struct mirroranswer *a, const char *path,
                          enum leftout_cause cause);
 
 void mirroranswer_wait(struct mirroranswer *a, uint64_t request);
-bool mirroranswer_cancel(struct mirroranswer *a, uint64_t request);
 
 /* Answer all that wait: with the figures when `code` is 0. */
 void mirroranswer_send(struct mirroranswer *a, int code, const char *text);

@@ -301,16 +301,6 @@ void mirrors_end_command(struct core *c, const struct command *command)
     free(directory);
 }
 
-bool mirrors_cancel_wait(struct mirrors *v, uint64_t request)
-{
-    for (size_t i = 0; i < v->count; i++) {
-        if (mirror_cancel_wait(v->all[i], request)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* ---- Events ------------------------------------------------------------ */
 
 void mirrors_session_ready(struct mirrors *v)

@@ -30,9 +30,6 @@ void mirrors_load(struct mirrors *v);
 void mirrors_command(struct core *c, const struct command *command);
 void mirrors_end_command(struct core *c, const struct command *command);
 
-/* Give up waiting for what command `request` started; it goes on. */
-bool mirrors_cancel_wait(struct mirrors *v, uint64_t request);
-
 /* Events. */
 void mirrors_session_ready(struct mirrors *v);
 void mirrors_user_changed(struct mirrors *v);

@@ -46,6 +46,7 @@ enum transfer_stage {
 /* A command that is answered when the transfer is complete. */
 struct waiting {
     STAILQ_ENTRY(waiting) link;
+    struct transfer *transfer;
     uint64_t request;
     char *directory, *file_name; /* a copy is wanted there; NULL: none */
 };

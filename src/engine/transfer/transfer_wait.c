@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/core/inflight.h"
 #include "engine/diary/receipt.h"
 #include "engine/disk/disk.h"
 #include "engine/group/route.h"
@@ -98,13 +99,19 @@ static void copy_done(void *arg)
 {
     struct copying *k = arg;
 
-    (void)map_remove(k->core->copies, &k->request, sizeof k->request);
     if (k->err.code < 0) {
         core_reply(k->core, k->request, k->err.code, k->err.text);
     } else {
         tell_copied(k, transfer_find_hash(k->core, k->hash));
     }
     copy_drop(k);
+}
+
+static void cancel_copy(void *copying)
+{
+    struct copying *k = copying;
+
+    atomic_store(&k->is_cancelled, true);
 }
 
 static void start_copy(struct transfer *t, struct waiting *w)
@@ -122,7 +129,7 @@ static void start_copy(struct transfer *t, struct waiting *w)
     k->directory = mem_strdup(w->directory);
     k->file_name = mem_strdup(w->file_name);
     memcpy(k->hash, t->hash, sizeof k->hash);
-    (void)map_put(t->core->copies, &k->request, sizeof k->request, k);
+    inflight_own(t->core->inflight, k->request, cancel_copy, k);
     disk_submit(t->core->port, &job);
 }
 
@@ -246,6 +253,17 @@ static void tell_elsewhere(const struct transfer *t, const char *directory)
                 r->name, r->directory, directory);
 }
 
+static void cancel_wait(void *waiting)
+{
+    struct waiting *w = waiting;
+    char *text = transfer_stopped_text(w->transfer);
+
+    STAILQ_REMOVE(&w->transfer->waiters, w, waiting, link);
+    refuse(w->transfer, w->request, P2P_ECANCELED, text);
+    waiting_free(w);
+    free(text);
+}
+
 void transfer_answer_later(struct transfer *t, uint64_t request,
                            const char *directory, const char *file_name)
 {
@@ -255,7 +273,9 @@ void transfer_answer_later(struct transfer *t, uint64_t request,
         return;
     }
     w = mem_calloc(1, sizeof *w);
+    w->transfer = t;
     w->request = request;
+    inflight_own(t->core->inflight, request, cancel_wait, w);
     if (is_elsewhere(t, directory, file_name)) {
         w->directory = mem_strdup(directory);
         w->file_name = mem_strdup(file_name);
@@ -270,47 +290,9 @@ void transfer_answer_later(struct transfer *t, uint64_t request,
     }
 }
 
-static bool cancel_copy(struct core *c, uint64_t request)
-{
-    struct copying *k = map_get(c->copies, &request, sizeof request);
-
-    if (k != NULL) {
-        atomic_store(&k->is_cancelled, true);
-    }
-    return k != NULL;
-}
-
-bool transfer_cancel_wait(struct core *c, uint64_t request)
-{
-    struct transfer *t;
-    struct waiting *w;
-    size_t cursor = 0;
-    char *text;
-
-    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
-        STAILQ_FOREACH(w, &t->waiters, link)
-        {
-            if (w->request == request) {
-                STAILQ_REMOVE(&t->waiters, w, waiting, link);
-                waiting_free(w);
-                text = transfer_stopped_text(t);
-                refuse(t, request, P2P_ECANCELED, text);
-                free(text);
-                return true;
-            }
-        }
-    }
-    return cancel_copy(c, request);
-}
-
 void transfer_cancel_copies(struct core *c)
 {
-    struct copying *k;
-    size_t cursor = 0;
-
-    while ((k = map_next(c->copies, &cursor, NULL, NULL)) != NULL) {
-        atomic_store(&k->is_cancelled, true);
-    }
+    inflight_cancel_each(c->inflight, cancel_copy);
 }
 
 /* ---- Asked too early ---------------------------------------------------- */

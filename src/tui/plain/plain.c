@@ -20,6 +20,7 @@
 #include "tui/plain/askpass.h"
 #include "tui/plain/plainout.h"
 #include "tui/plain/plainset.h"
+#include "tui/plain/timelimit.h"
 #include "tui/ui/argument.h"
 #include "tui/ui/wording.h"
 #include "tui/plain/guide.h"
@@ -49,8 +50,7 @@ struct plain {
     size_t next_command; /* of setup->commands */
     char *group;         /* in use; NULL: none */
     uint64_t waiting;    /* request of the command that runs; 0: none */
-    int64_t until_ms;    /* when it is given up; 0: never */
-    bool timed_out;
+    struct timelimit limit;
     const char *command;    /* its name */
     struct command *typed;  /* itself, to be sent again; NULL for a local one */
     enum command_kind sent; /* for it, last */
@@ -254,6 +254,8 @@ static void leave(struct plain *p)
     if (!link_send(p->link, c)) {
         command_free(c);
         p->stopped = true; /* the queue is full: the engine does not listen */
+    } else if (p->limit.phase == TIMELIMIT_UNANSWERED && p->runs_on) {
+        p->stopped = true;
     }
 }
 
@@ -276,10 +278,7 @@ static void send(struct plain *p, struct command *c, const char *name)
     p->waiting = request; /* the command itself is the engine's now */
     p->command = name;
     p->shown_percent = -1;
-    p->timed_out = false;
-    p->until_ms = p->setup->timeout_s > 0
-                      ? clock_now_ms() + (int64_t)p->setup->timeout_s * 1000
-                      : 0;
+    p->limit = timelimit_start(p->setup->timeout_s, clock_now_ms());
 }
 
 /* accept_all asks for the list first and then accepts one by one. */
@@ -512,32 +511,6 @@ static bool go_on_accepting(struct plain *p, struct event *e)
     return false;
 }
 
-static char *timed_out_text(const struct plain *p)
-{
-    if (p->runs_on) {
-        return mem_strdup(
-            _("timed out; a download continues in the running p2ptui"));
-    }
-    return mem_printf(ngettext("given up after %ld second; unfinished work "
-                               "continues at the next start",
-                               "given up after %ld seconds; unfinished work "
-                               "continues at the next start",
-                               (unsigned long)p->setup->timeout_s),
-                      p->setup->timeout_s);
-}
-
-static void say_timed_out(const struct plain *p, struct event *e)
-{
-    const char *reason = rows_value(&e->rows, "reason");
-    char *text = timed_out_text(p);
-
-    e->code = P2P_ETIMEDOUT;
-    free(e->text);
-    e->text =
-        reason != NULL ? mem_printf("%s; %s", text, reason) : mem_strdup(text);
-    free(text);
-}
-
 /* False when the answer is the last word on the typed command. */
 static bool go_on_with_password(struct plain *p, const struct event *e)
 {
@@ -585,8 +558,8 @@ static void on_reply(struct plain *p, struct event *e)
         return;
     }
     p->waiting = 0;
-    if (p->timed_out && e->code == P2P_ECANCELED) {
-        say_timed_out(p, e);
+    if (p->limit.phase != TIMELIMIT_RUNNING && e->code == P2P_ECANCELED) {
+        timelimit_explain(&p->limit, p->sent, p->runs_on, e);
     }
     if (go_on_accepting(p, e)) {
         return;
@@ -786,15 +759,18 @@ static char *take_line(struct plain *p)
     return line;
 }
 
-/* For poll(): until the command is given up. */
-static int time_left(const struct plain *p)
+static void on_time_limit(struct plain *p)
 {
-    int64_t left = p->until_ms - clock_now_ms();
+    struct event *e;
 
-    if (p->until_ms == 0 || p->waiting == 0 || p->timed_out) {
-        return -1;
+    if (p->limit.phase == TIMELIMIT_CANCELING) {
+        give_up_command(p);
+        return;
     }
-    return left < 0 ? 0 : left > INT_MAX ? INT_MAX : (int)left;
+    e = event_new(EVENT_REPLY);
+    e->request = p->waiting;
+    e->code = P2P_ECANCELED;
+    on_event(p, e);
 }
 
 static void wait_once(struct plain *p)
@@ -804,25 +780,25 @@ static void wait_once(struct plain *p)
         {.fd = link_fd(p->link), .events = POLLIN},
         {.fd = 0, .events = POLLIN},
     };
+    int left = p->waiting != 0 ? timelimit_left(&p->limit, clock_now_ms()) : -1;
 
     /* Input waits while a command runs: lines are done in order. */
     fds[2].fd = p->setup->reads_input && p->waiting == 0 && !p->input_ended &&
                         !p->leaving
                     ? 0
                     : -1;
-    if (poll(fds, 3, time_left(p)) < 0 && errno != EINTR) {
+    if (poll(fds, 3, left) < 0 && errno != EINTR) {
         p->stopped = true;
         return;
-    }
-    if (time_left(p) == 0) {
-        p->timed_out = true;
-        give_up_command(p);
     }
     if (fds[0].revents != 0) {
         on_signal(p);
     }
     if (fds[1].revents != 0) {
         take_events(p);
+    }
+    if (p->waiting != 0 && timelimit_advance(&p->limit, clock_now_ms())) {
+        on_time_limit(p);
     }
     if (fds[2].fd >= 0 && fds[2].revents != 0) {
         read_input(p);
