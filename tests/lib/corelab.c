@@ -7,6 +7,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
+#include "engine/index/index.h"
 #include "lib/corelab.h"
 
 #include <stdio.h>
@@ -294,6 +295,7 @@ void corelab_init(struct corelab *l)
     c->state_dir = l->directory;
     c->groups = map_new();
     c->transfers = map_new();
+    c->index = index_new();
     c->files_timer = timer_new(c->loop, on_timer, NULL);
     c->tick = timer_new(c->loop, on_timer, NULL);
     c->on_group_lost = on_group_lost;
@@ -321,6 +323,7 @@ void corelab_close(struct corelab *l)
     }
     map_free(c->groups, NULL);
     map_free(c->transfers, NULL);
+    index_free(c->index);
     timer_free(c->files_timer);
     timer_free(c->tick);
     profile_close(c->profile);

@@ -152,6 +152,26 @@ static void finds_other_spellings(void **state)
     index_free(x);
 }
 
+static void shows_only_what_is_offered(void **state)
+{
+    struct index *x = index_new();
+    struct index_row r = some_row(1), *put;
+    uint8_t id[INDEX_ID] = {0}, hash[INDEX_HASH];
+    char *group;
+
+    (void)state;
+    r.hash[INDEX_HASH - 1] = 9;
+    put = index_put(x, &r);
+    memcpy(id, r.hash, sizeof id);
+    assert_null(index_find_offered(x, id, hash));
+    index_set_offered(x, put, true);
+    group = index_find_offered(x, id, hash);
+    assert_string_equal(group, r.group);
+    assert_memory_equal(hash, r.hash, sizeof hash);
+    free(group);
+    index_free(x);
+}
+
 static void names_its_limit(void **state)
 {
     struct index *x = index_new();
@@ -196,6 +216,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(agrees_with_a_model),
         cmocka_unit_test(finds_other_spellings),
+        cmocka_unit_test(shows_only_what_is_offered),
         cmocka_unit_test(names_its_limit),
         cmocka_unit_test(a_row_is_read_back_whole_or_not_at_all),
     };

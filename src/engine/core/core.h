@@ -106,7 +106,8 @@ struct core {
     struct map *groups;    /* name -> struct group: those that I am in */
     struct groups *known;  /* all of them; NULL while nobody is logged in */
     struct map *transfers; /* 32 bytes of hash -> struct transfer */
-    struct map *shares;    /* request number -> struct sharecmd */
+    struct index *index;
+    struct map *shares; /* request number -> struct sharecmd */
     struct inflight *inflight;
     LIST_HEAD(, inquiry) inquiries;
     struct timer *patience; /* somebody waits for a transfer */

@@ -3,6 +3,7 @@
 
 #include "engine/index/index.h"
 
+#include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/queue.h>
@@ -22,7 +23,7 @@
  * so that a start does not pay for them. */
 enum table { BY_HASH, BY_NAME, BY_PLACE, BY_SPELLING, TABLES };
 enum list { OF_ALL, OF_GROUP, OF_LIVE, LISTS };
-enum { TEXTS = 8, FIRST_BUCKETS = 64 };
+enum { TEXTS = 9, FIRST_BUCKETS = 64 };
 
 struct node {
     struct index_row row; /* first, so that a row finds its node */
@@ -56,6 +57,7 @@ struct observer {
 };
 
 struct index {
+    pthread_mutex_t lock; /* for changing what index_find_offered() reads */
     uint64_t secret[2];
     struct buckets tables[TABLES];
     struct slots all, live;
@@ -155,6 +157,13 @@ struct index_row *index_next(const struct index *x, const char *group,
                              size_t *cursor)
 {
     return slots_next(slots_of(x, group), cursor);
+}
+
+const char *index_next_group(const struct index *x, size_t *cursor)
+{
+    const struct slots *s = map_next(x->groups, cursor, NULL, NULL);
+
+    return s != NULL ? s->nodes[s->end - 1]->row.group : NULL;
 }
 
 size_t index_count_transfers(const struct index *x)
@@ -299,7 +308,37 @@ struct index_row *index_get(const struct index *x,
                             const uint8_t hash[INDEX_HASH])
 {
     return (struct index_row *)find(
-        x, hash, (uint32_t)siphash(x->secret, hash, INDEX_HASH));
+        x, hash, (uint32_t)siphash(x->secret, hash, INDEX_ID));
+}
+
+char *index_find_offered(struct index *x, const uint8_t id[INDEX_ID],
+                         uint8_t hash[INDEX_HASH])
+{
+    const struct node *n;
+    char *group = NULL;
+
+    pthread_mutex_lock(&x->lock);
+    n = *bucket(x, BY_HASH, siphash(x->secret, id, INDEX_ID));
+    while (n != NULL &&
+           (!n->row.is_offered || memcmp(n->row.hash, id, INDEX_ID) != 0)) {
+        n = n->next[BY_HASH];
+    }
+    if (n != NULL) {
+        memcpy(hash, n->row.hash, INDEX_HASH);
+        group = mem_strdup(n->row.group);
+    }
+    pthread_mutex_unlock(&x->lock);
+    return group;
+}
+
+void index_set_offered(struct index *x, struct index_row *row, bool is_offered)
+{
+    if (row->is_offered != is_offered) {
+        pthread_mutex_lock(&x->lock);
+        row->is_offered = is_offered;
+        pthread_mutex_unlock(&x->lock);
+        index_changed(x, row);
+    }
 }
 
 struct index_row *index_listed(const struct index *x, const struct listing *l)
@@ -372,8 +411,9 @@ struct index_row *index_spelled(struct index *x, const char *key,
 static const char **text_at(struct index_row *r, size_t i)
 {
     const char **const texts[TEXTS] = {
-        &r->group,     &r->group_id,  &r->by,        &r->name,
-        &r->publisher, &r->directory, &r->file_name, &r->givers};
+        &r->group,     &r->group_id,  &r->by,
+        &r->name,      &r->publisher, &r->directory,
+        &r->file_name, &r->givers,    &r->left_out_summary};
 
     return texts[i];
 }
@@ -459,6 +499,7 @@ static struct node *add(struct index *x, const struct index_row *row,
 
     n->row = *row;
     n->row.transfer = NULL;
+    n->row.is_offered = false;
     n->code = code;
     memcpy(n->name, row->name, size);
     take_texts(x, n);
@@ -495,14 +536,16 @@ static void change(struct index *x, struct node *n, struct index_row row)
 
 struct index_row *index_put(struct index *x, const struct index_row *row)
 {
-    uint32_t code = (uint32_t)siphash(x->secret, row->hash, INDEX_HASH);
+    uint32_t code = (uint32_t)siphash(x->secret, row->hash, INDEX_ID);
     struct node *n = find(x, row->hash, code);
 
+    pthread_mutex_lock(&x->lock);
     if (n == NULL) {
         n = add(x, row, code);
     } else {
         change(x, n, *row);
     }
+    pthread_mutex_unlock(&x->lock);
     tell(x, &n->row, false);
     return &n->row;
 }
@@ -513,7 +556,9 @@ void index_remove(struct index *x, struct index_row *row)
 
     index_set_transfer(x, row, NULL);
     tell(x, row, true);
+    pthread_mutex_lock(&x->lock);
     leave_tables(x, n);
+    pthread_mutex_unlock(&x->lock);
     leave_group(x, n);
     slots_remove(&x->all, n->slot[OF_ALL]);
     drop_texts(x, n, row);
@@ -558,6 +603,7 @@ struct index *index_new(void)
 {
     struct index *x = mem_calloc(1, sizeof *x);
 
+    pthread_mutex_init(&x->lock, NULL);
     siphash_secret(x->secret);
     x->groups = map_new();
     x->texts = map_new();
@@ -583,5 +629,6 @@ void index_free(struct index *x)
     map_free(x->texts, free);
     free(x->all.nodes);
     free(x->live.nodes);
+    pthread_mutex_destroy(&x->lock);
     free(x);
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* index: a row (indexrow.h) for each item that is here or is wanted, with maps
- * and lists. No I/O. One thread.
+ * and lists. No I/O. One thread, but for index_find_offered().
  *
  * A hash has one row. A key (group id, by, name) may have several: the version
  * that is held, the one that is wanted, an older one at another place.
@@ -13,14 +13,17 @@
 struct err;
 struct index;
 
-enum { INDEX_ROWS_MAX = 200000 };
+enum {
+    INDEX_ROWS_MAX = 200000,
+    INDEX_ID = 20, /* bytes of a hash that peers name */
+};
 
 struct index *index_new(void);
 void index_free(struct index *x); /* NULL is allowed; observers are not told */
 
 /* Adds a copy of `row`, or changes the one with its hash. A row keeps its
  * address until it is removed; its texts do so until they change. Only `givers`
- * may be NULL. */
+ * and `left_out_summary` may be NULL. */
 struct index_row *index_put(struct index *x, const struct index_row *row);
 void index_remove(struct index *x, struct index_row *row);
 
@@ -30,6 +33,13 @@ int index_check_room(const struct index *x, size_t more, struct err *e);
 
 void index_set_transfer(struct index *x, struct index_row *row,
                         struct transfer *t);
+
+/* A complete item that is announced, and that members of its group may ask for.
+ * The thread that listens must know at once, and so looks here itself: it gets
+ * the hash and the group's name (free()), or NULL. */
+void index_set_offered(struct index *x, struct index_row *row, bool is_offered);
+char *index_find_offered(struct index *x, const uint8_t id[INDEX_ID],
+                         uint8_t hash[INDEX_HASH]);
 
 /* ---- Maps. Those with `after` give the next match; begin with NULL. ---- */
 
@@ -57,6 +67,7 @@ struct index_row *index_spelled(struct index *x, const char *key,
 size_t index_count(const struct index *x, const char *group);
 struct index_row *index_next(const struct index *x, const char *group,
                              size_t *cursor);
+const char *index_next_group(const struct index *x, size_t *cursor);
 size_t index_count_transfers(const struct index *x);
 struct transfer *index_next_transfer(const struct index *x, size_t *cursor);
 

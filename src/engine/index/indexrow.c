@@ -35,6 +35,9 @@ enum number {
     FILES,
     FILES_HERE,
     RANK,
+    LEFT_OUT,
+    LITTER,
+    HIDDEN,
     NUMBERS,
 };
 enum flag {
@@ -45,7 +48,7 @@ enum flag {
     IS_WITHDRAWN = 16,
     NEEDS_DETAILS = 32,
 };
-enum { NUMBER_MAX = 10 /* bytes */, TEXTS = 8 };
+enum { NUMBER_MAX = 10 /* bytes */, TEXTS = 9 };
 
 static uint64_t flags_of(const struct index_row *r)
 {
@@ -79,7 +82,10 @@ static uint8_t *put_numbers(uint8_t *at, const struct index_row *r)
                                        r->pieces_have,
                                        r->files,
                                        r->files_here,
-                                       r->rank};
+                                       r->rank,
+                                       r->left_out_count,
+                                       r->litter,
+                                       r->hidden};
 
     for (size_t i = 0; i < NUMBERS; i++) {
         uint64_t n = numbers[i];
@@ -102,7 +108,8 @@ uint8_t *indexrow_encode(const struct index_row *row, size_t *size)
         row->publisher,
         row->directory,
         strcmp(row->file_name, row->name) != 0 ? row->file_name : "",
-        row->givers != NULL ? row->givers : ""};
+        row->givers != NULL ? row->givers : "",
+        row->left_out_summary != NULL ? row->left_out_summary : ""};
     size_t room = (size_t)NUMBERS * NUMBER_MAX;
     uint8_t *value, *at;
 
@@ -142,8 +149,9 @@ static bool get_texts(const uint8_t *at, const uint8_t *end,
                       struct index_row *out)
 {
     const char **const texts[TEXTS] = {
-        &out->group,     &out->group_id,  &out->by,        &out->name,
-        &out->publisher, &out->directory, &out->file_name, &out->givers};
+        &out->group,     &out->group_id,  &out->by,
+        &out->name,      &out->publisher, &out->directory,
+        &out->file_name, &out->givers,    &out->left_out_summary};
 
     for (size_t i = 0; i < TEXTS; i++) {
         const uint8_t *nul = memchr(at, 0, (size_t)(end - at));
@@ -156,6 +164,9 @@ static bool get_texts(const uint8_t *at, const uint8_t *end,
     }
     out->file_name = out->file_name[0] != '\0' ? out->file_name : out->name;
     out->givers = out->givers[0] != '\0' ? out->givers : NULL;
+    if (out->left_out_summary[0] == '\0') {
+        out->left_out_summary = NULL;
+    }
     return at == end;
 }
 
@@ -185,6 +196,9 @@ static struct index_row row_of(const uint64_t n[NUMBERS])
         .files = (uint32_t)n[FILES],
         .files_here = (uint32_t)n[FILES_HERE],
         .rank = (uint32_t)n[RANK],
+        .left_out_count = (uint32_t)n[LEFT_OUT],
+        .litter = (uint32_t)n[LITTER],
+        .hidden = (uint32_t)n[HIDDEN],
     };
 }
 

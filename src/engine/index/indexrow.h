@@ -38,7 +38,7 @@ struct index_row {
     const char *group_id, *by, *name; /* the key, as in its listing */
     const char *publisher;            /* who signed that last */
     const char *directory, *file_name;
-    const char *givers; /* as in struct row_transfer */
+    const char *givers, *left_out_summary; /* as in struct row_transfer */
     uint64_t serial, size;
     uint64_t signature;         /* indexrow_signature() of its listing */
     uint64_t chosen_size, have; /* bytes of the files that are wanted */
@@ -47,8 +47,9 @@ struct index_row {
     uint32_t took_ms;
     uint32_t piece_count, piece_length, pieces_have;
     uint32_t files, files_here; /* of a folder; 0 for a file */
-    uint32_t rank;              /* in the queue, lowest first; 0: none yet */
-    uint8_t state, run, wish;   /* the enums above */
+    uint32_t left_out_count, litter, hidden;
+    uint32_t rank;            /* in the queue, lowest first; 0: none yet */
+    uint8_t state, run, wish; /* the enums above */
     bool is_directory : 1;
     bool is_partial : 1;  /* not all files are wanted */
     bool is_original : 1; /* shared from where it lies */
@@ -60,7 +61,12 @@ struct index_row {
     struct transfer *transfer; /* index_set_transfer(); NULL: idle or ordered */
     struct order *order;       /* or NULL */
     uint64_t given;            /* bytes served by earlier transfers */
-    bool is_origin;            /* of a directory that is served */
+    uint64_t taken;            /* and downloaded */
+    uint32_t bad_blocks;
+    uint16_t tracker; /* announce.c: which one was told; 0: none */
+    bool is_due;      /* announce.c */
+    bool is_offered;  /* index_set_offered() */
+    bool is_origin;   /* of a directory that is served */
 };
 
 /* The value for the key `row->hash`; free(). */
