@@ -30,6 +30,8 @@
 #include "engine/handlers.h"
 #include "engine/host/hostcmd.h"
 #include "engine/host/hostfiles.h"
+#include "engine/index/indexrow.h"
+#include "engine/index/profiledb.h"
 #include "engine/lan/lan.h"
 #include "engine/mirror/mirrors.h"
 #include "engine/push.h"
@@ -559,15 +561,18 @@ static void send_outbox(struct engine *e)
 
 /* ---- Items of earlier runs --------------------------------------------- */
 
-static void on_found(void *arg, struct item_record *r)
+static void on_found(void *arg, const struct index_row *row)
 {
     struct engine *e = arg;
+    struct profiledb *db = profile_db(e->core.profile);
+    struct item_record *r;
+    struct err err = {0};
 
-    if (transfer_find_hash(&e->core, r->manifest->hash) != NULL) {
-        item_record_free(r);
-        return;
+    if (item_load(db, row->hash, &r, &err) < 0) {
+        profiledb_report(db, "%s", err.text);
+    } else {
+        transfer_adopt(&e->core, r, FILEJOB_DISK, NULL, 0);
     }
-    transfer_adopt(&e->core, r, FILEJOB_DISK, NULL, 0);
 }
 
 /* ---- Stopping ---------------------------------------------------------- */
@@ -728,7 +733,7 @@ static void *engine_thread(void *arg)
         session_start(e->core.session);
     }
     group_load_all(&e->core);
-    if (item_load_all(e->core.state_dir, on_found, e, &err) < 0) {
+    if (item_each_row(profile_db(e->core.profile), on_found, e, &err) < 0) {
         log_warn("engine", "%s", err.text);
     }
     mirrors_load(e->core.mirrors);

@@ -286,10 +286,10 @@ void corelab_init(struct corelab *l)
     c->loop = loop_new();
     c->link = link_new();
     c->inflight = inflight_new();
-    saves_open(c);
     c->session = mem_calloc(1, sizeof *c->session);
     c->session->lab = l;
     assert_int_equal(profile_open(l->directory, &c->profile, NULL), 0);
+    saves_open(c);
     hex_decode(CORELAB_PIN, pin, sizeof pin);
     assert_int_equal(signin(c->profile, "anna", pin), 0);
     c->state_dir = l->directory;
@@ -326,9 +326,9 @@ void corelab_close(struct corelab *l)
     index_free(c->index);
     timer_free(c->files_timer);
     timer_free(c->tick);
+    saves_close(c);
     profile_close(c->profile);
     free(c->session);
-    saves_close(c);
     inflight_free(c->inflight);
     link_free(c->link);
     loop_free(c->loop);

@@ -181,16 +181,11 @@ static void open_content(void)
         .manifest = open_manifest(), .state_dir = tool.state, .group = "group"};
     struct manifest *m = setup.manifest;
     struct err e = {0};
-    char hash[65];
-    char *item;
     int rv;
 
-    hex_encode(m->hash, sizeof m->hash, hash);
-    item = mem_printf("%s/items/%s", tool.state, hash);
-    if (fd_make_dirs(item) < 0) {
-        die(item, "cannot make it");
+    if (item_make_directory(tool.state, m, &e) < 0) {
+        die(tool.state, e.text);
     }
-    free(item);
     if (tool.load) {
         rv = storage_create_at(
             &(struct storage_site){.m = m, .directory = tool.directory},

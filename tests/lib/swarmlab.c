@@ -18,6 +18,7 @@
 #include "crypto/sha256.h"
 #include "crypto/tlsctx.h"
 #include "engine/disk/disk.h"
+#include "engine/index/profiledb.h"
 #include "engine/server/doorway.h"
 #include "engine/store/content.h"
 #include "engine/store/item.h"
@@ -249,7 +250,7 @@ static void write_leaves(const struct lab_node *n)
     struct err e = {0};
     int fd = leaves_open(n->state, m);
 
-    for (uint32_t p = 0; p < m->piece_count; p++) {
+    for (uint32_t p = 0; m->piece_count > 1 && p < m->piece_count; p++) {
         uint64_t offset;
         uint32_t length;
         bool matches = false;
@@ -464,7 +465,6 @@ struct lab_node *lab_node(struct lab *l, const char *name, struct membership *m,
     struct content_setup setup = {
         .manifest = copy_manifest(l), .state_dir = n->state, .group = "lab"};
     struct err e = {0};
-    char item[400], hex[65];
     char *top;
     int rv;
 
@@ -477,11 +477,12 @@ struct lab_node *lab_node(struct lab *l, const char *name, struct membership *m,
     (void)snprintf(n->state, sizeof n->state, "%s/%s.state", top, name);
     free(top);
     assert(fd_make_dirs(n->dir) == 0);
-    for (int i = 0; i < 32; i++) {
-        (void)snprintf(hex + 2 * i, 3, "%02x", setup.manifest->hash[i]);
+    assert(fd_make_dirs(n->state) == 0);
+    assert(item_make_directory(n->state, setup.manifest, &e) == 0);
+    if (l->keeps_profiles) {
+        assert(profiledb_open(n->state, &n->db, &e) == 0);
+        setup.db = n->db;
     }
-    (void)snprintf(item, sizeof item, "%s/items/%s", n->state, hex);
-    assert(fd_make_dirs(item) == 0);
     if (complete) {
         write_files(n);
         rv = storage_open_at(
@@ -662,6 +663,9 @@ void lab_free(struct lab *l)
     }
     disk_port_free(l->port);
     disk_free(l->disk);
+    for (unsigned i = 0; i < l->node_count; i++) {
+        profiledb_close(l->nodes[i].db);
+    }
     loop_free(l->loop);
     manifest_free(l->manifest);
     history_free(l->history);

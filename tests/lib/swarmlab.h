@@ -35,6 +35,7 @@ struct lab_file {
 struct lab_node {
     struct lab *lab;
     char name[32], dir[256], state[256], address[64];
+    struct profiledb *db; /* or NULL */
     struct content *content;
     struct membership *membership;
     struct doorway *doorway;
@@ -53,6 +54,7 @@ struct lab_node {
 };
 
 struct lab {
+    bool keeps_profiles; /* set before the first node */
     char dir[128];
     struct loop *loop;
     struct disk *disk;

@@ -139,7 +139,7 @@ static void lately_file_is_shared_before_it_arrives(void **state)
 
 static void receipt_counts_bytes_and_no_pause(void **state)
 {
-    struct receipt *r = receipt_new(4, NULL);
+    struct receipt *r = receipt_new(4, NULL, 0);
     struct row_transfer row = {0};
 
     (void)state;
@@ -167,7 +167,7 @@ static void damaged_memos_say_nothing(void **state)
     json_t *bad = json_loads("{\"from\":\"ff07\",\"givers\":[[1]],\"now\":-1,"
                              "\"lines\":[{\"slots\":[[9,0,1,1],[0,60,1,1]]}]}",
                              0, NULL);
-    struct receipt *r = receipt_new(2, bad);
+    struct receipt *r = receipt_new(2, (const uint8_t *)"\1\1\1\0\7\xff", 6);
     struct traffic *t = traffic_new(bad);
 
     (void)state;

@@ -18,6 +18,7 @@
 #include "../lib/sample.h"
 #include "engine/disk/disk.h"
 #include "engine/disk/filecache.h"
+#include "engine/index/profiledb.h"
 #include "engine/store/content.h"
 #include "engine/store/filejob.h"
 #include "engine/store/item.h"
@@ -36,6 +37,7 @@ enum { PIECE = 65536, PIECES = 4 };
 
 struct fixture {
     char *directory;
+    struct profiledb *db;
     struct loop *loop;
     struct disk *disk;
     struct disk_port *port;
@@ -52,6 +54,7 @@ static int set_up(void **state)
 
     memset(&f, 0, sizeof f);
     f.directory = sample_directory();
+    assert_int_equal(profiledb_open(f.directory, &f.db, NULL), 0);
     f.loop = loop_new();
     f.disk = disk_new(2);
     f.port = disk_port_new(f.disk, f.loop);
@@ -61,6 +64,7 @@ static int set_up(void **state)
     f.r->directory = mem_strdup(f.directory);
     f.r->file_name = mem_strdup("stuff");
     f.r->manifest = sample_manifest("stuff", true, PIECE, files, 2);
+    assert_int_equal(item_make_directory(f.directory, f.r->manifest, NULL), 0);
     *state = &f;
     return 0;
 }
@@ -76,6 +80,7 @@ static int tear_down(void **state)
     loop_free(f->loop);
     disk_free(f->disk);
     item_record_free(f->r);
+    profiledb_close(f->db);
     sample_remove(f->directory);
     return 0;
 }
@@ -92,7 +97,7 @@ static void load_all(struct fixture *f)
 
     assert_int_equal(
         storage_create(m, f->directory, "stuff", &f->storage, NULL), 0);
-    assert_int_equal(item_save(f->directory, f->r, NULL), 0);
+    assert_int_equal(item_save(f->db, f->r, NULL), 0);
     assert_int_equal(
         journal_open(path, m->hash, PIECES, verified, doubtful, &j, NULL), 0);
     for (uint32_t i = 0; i < PIECES; i++) {
@@ -121,7 +126,7 @@ static int open_as(struct fixture *f, enum filejob_origin origin)
 {
     storage_unref(f->storage);
     f->storage = NULL;
-    filejob_open(f->port, f->directory, f->r, origin, NULL, on_opened, f);
+    filejob_open(f->port, f->db, f->r, origin, NULL, on_opened, f);
     loop_run(f->loop, "test");
     return f->result.err.code;
 }
@@ -238,7 +243,7 @@ static void filejob_makes_files_of_early_kill(void **state)
     struct fixture *f = *state;
     char *part = part_of(f, "");
 
-    assert_int_equal(item_save(f->directory, f->r, NULL), 0);
+    assert_int_equal(item_save(f->db, f->r, NULL), 0);
     assert_false(is_there(part));
     open_again(f);
     assert_true(is_there(part));
@@ -269,18 +274,16 @@ static void filejob_touches_nothing_of_others(void **state)
 {
     struct fixture *f = *state;
     char *own = mem_printf("%s/stuff", f->directory);
-    char *item = item_file(f->directory, f->r->manifest->hash, "item");
     char *part = part_of(f, "");
 
     assert_int_equal(fd_replace_file(own, "mine", 4, 0600), 0);
     assert_int_equal(open_as(f, FILEJOB_DOWNLOAD), P2P_EEXIST);
-    assert_false(is_there(item));
-    assert_int_equal(item_save(f->directory, f->r, NULL), 0);
+    assert_false(item_exists(f->db, f->r->manifest->hash));
+    assert_int_equal(item_save(f->db, f->r, NULL), 0);
     assert_int_equal(open_as(f, FILEJOB_DISK), P2P_EEXIST);
     assert_true(is_there(own));
     assert_false(is_there(part));
     free(own);
-    free(item);
     free(part);
 }
 
@@ -369,6 +372,7 @@ static void make_content(struct fixture *f, struct hashing *h)
     struct content_setup setup = {.manifest = f->r->manifest,
                                   .verified = bitfield_new(PIECES),
                                   .state_dir = f->directory,
+                                  .db = f->db,
                                   .group = "club"};
 
     complete_all(f);

@@ -16,7 +16,7 @@
 
 #include "engine/disk/disk.h"
 #include "engine/server/doorway.h"
-#include "engine/store/item.h"
+#include "engine/swarm/peercache.h"
 #include "engine/swarm/swarm.h"
 #include "engine/trunk/lobby.h"
 #include "lib/swarmlab.h"
@@ -30,6 +30,7 @@ static struct lab *open_lab(void)
     const struct lab_file files[] = {{"data.bin", 64 * 1024 * KIB}, {NULL, 0}};
     struct lab *l = lab_new();
 
+    l->keeps_profiles = true;
     lab_item(l, files, false, 256 * KIB);
     return l;
 }
@@ -66,19 +67,11 @@ static void meet_members_introduce_members(void **state)
     lab_free(l);
 }
 
-static char *cache_of(const struct lab_node *n)
-{
-    return item_file(n->state, n->lab->manifest->hash, "peers");
-}
-
 static bool is_half_way(void *node)
 {
-    struct lab_node *n = node;
-    char *path = cache_of(n);
-    bool is_there = access(path, F_OK) == 0;
+    const struct lab_node *n = node;
 
-    free(path);
-    return is_there && n->pieces > 0;
+    return n->pieces > 0;
 }
 
 /* Begin a load from a seeder and stop it in the middle. */
@@ -96,28 +89,20 @@ static struct lab_node *half_loaded(struct lab *l, struct lab_node **from)
 }
 
 /* What is started again without a tracker calls whom it met before, and
- * completes. The file is private. */
+ * completes. */
 static void meet_cache_leads_back(void **state)
 {
     struct lab *l = open_lab();
     struct lab_node *sara, *lena = half_loaded(l, &sara);
-    char *path = cache_of(lena);
-    char expected[128];
-    uint8_t *text = NULL;
-    struct stat st;
+    struct peercache cache;
 
     (void)state;
-    assert_int_equal(stat(path, &st), 0);
-    assert_int_equal(st.st_mode & 0777, 0600);
-    assert_int_equal(fd_read_file(path, KIB, &text, NULL), 0);
-    (void)snprintf(expected, sizeof expected, "# p2ptui peers 1\n%s\n",
-                   sara->address);
-    assert_string_equal(text, expected);
+    peercache_load(lena->db, "lab", &cache);
+    assert_int_equal(cache.count, 1);
+    assert_string_equal(cache.list[0], sara->address);
     lab_start(lena, true);
     assert_true(lab_run(l, lab_is_complete, lena, LIMIT_MS));
     assert_true(lab_is_same(lena));
-    free(text);
-    free(path);
     lab_free(l);
 }
 
@@ -141,8 +126,12 @@ static void end_hastily(struct lab_node *n)
  * was wrong with it.) */
 static void meet_outlives_the_workers(void **state)
 {
+    struct lab_node *sara, *lena = half_loaded(open_lab(), &sara);
+
     (void)state;
-    end_hastily(lab_loader(open_lab(), "lena", NULL));
+    lab_stop(sara);
+    lab_start(lena, true);
+    end_hastily(lena);
 }
 
 /* And the one that closes the journal. */
@@ -160,34 +149,6 @@ static void swarm_outlives_the_workers(void **state)
     end_hastily(lena);
 }
 
-/* A cache that is damaged is not used and harms nothing: with an address from
- * elsewhere the load goes on, and the file is written anew. */
-static void meet_damaged_cache_is_ignored(void **state)
-{
-    struct lab *l = open_lab();
-    struct lab_node *sara, *lena = half_loaded(l, &sara);
-    char *path = cache_of(lena);
-    char text[128];
-    uint8_t *now = NULL;
-
-    (void)state;
-    (void)snprintf(text, sizeof text, "# p2ptui peers 1\n%s\nrubbish\n",
-                   sara->address);
-    assert_int_equal(fd_replace_file(path, text, strlen(text), 0600), 0);
-    lab_start(lena, true);
-    (void)lab_run(l, lab_is_complete, lena, 300);
-    assert_int_equal(lab_stats(lena).known, 0);
-    lab_connect(lena, sara);
-    assert_true(lab_run(l, lab_is_complete, lena, LIMIT_MS));
-    lab_stop(lena);
-    assert_int_equal(fd_read_file(path, KIB, &now, NULL), 0);
-    assert_null(strstr((char *)now, "rubbish"));
-    assert_non_null(strstr((char *)now, sara->address));
-    free(now);
-    free(path);
-    lab_free(l);
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -195,7 +156,6 @@ int main(void)
         cmocka_unit_test(meet_outlives_the_workers),
         cmocka_unit_test(swarm_outlives_the_workers),
         cmocka_unit_test(meet_cache_leads_back),
-        cmocka_unit_test(meet_damaged_cache_is_ignored),
     };
 
     return cmocka_run_group_tests_name("engine/meet", tests, NULL, NULL);

@@ -1,136 +1,66 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
+#include <setjmp.h>
 #include <stdint.h>
-
 #include <cmocka.h>
 
 #include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
+#include "../lib/sample.h"
+#include "engine/index/profiledb.h"
 #include "engine/swarm/peercache.h"
-#include "util/err.h"
-#include "util/fd.h"
+#include "util/clock.h"
 
-#define FIRST "# p2ptui peers 1\n"
-
-/* The newest is in front, each is there once, the oldest makes room. */
-static void peercache_newest_first(void **state)
+static void meet(struct profiledb *db, const char *user, int n)
 {
-    struct peercache c = {.count = 0};
-    char text[PEERCACHE_ADDRESS];
+    char address[PEERCACHE_ADDRESS];
 
-    (void)state;
-    assert_true(peercache_add(&c, "10.0.0.1:1"));
-    assert_false(peercache_add(&c, "10.0.0.1:1"));
-    assert_true(peercache_add(&c, "10.0.0.2:1"));
-    assert_true(peercache_add(&c, "10.0.0.1:1"));
-    assert_int_equal(c.count, 2);
-    assert_string_equal(c.list[0], "10.0.0.1:1");
-    assert_true(peercache_remove(&c, "10.0.0.1:1"));
-    assert_false(peercache_remove(&c, "10.0.0.1:1"));
-    for (unsigned i = 0; i < 2 * PEERCACHE_MAX; i++) {
-        (void)snprintf(text, sizeof text, "10.1.0.%u:1", i);
-        assert_true(peercache_add(&c, text));
-    }
-    assert_int_equal(c.count, PEERCACHE_MAX);
-    assert_string_equal(c.list[0], text);
-    assert_string_equal(c.list[PEERCACHE_MAX - 1], "10.1.0.50:1");
-    peercache_append(&c, "10.9.0.1:1"); /* no room behind */
-    assert_int_equal(c.count, PEERCACHE_MAX);
+    clock_freeze(0, INT64_C(10000) * n);
+    snprintf(address, sizeof address, "10.0.0.%d:1", n);
+    peercache_note(db, "lab", user, address);
 }
 
-/* What is written is read; the largest too. */
-static void peercache_round_trip(void **state)
+static void newest_meetings_are_kept(void **state)
 {
-    struct peercache c = {.count = 0}, d;
-    char text[PEERCACHE_ADDRESS];
-    char *written;
-
-    (void)state;
-    for (unsigned i = 0; i < PEERCACHE_MAX; i++) {
-        (void)snprintf(text, sizeof text,
-                       "[2001:db8:1111:2222:3333:4444:5555:%x]:65535", i + 1);
-        (void)peercache_add(&c, text);
-    }
-    written = peercache_format(&c);
-    assert_int_equal(peercache_parse(written, &d), 0);
-    assert_int_equal(d.count, PEERCACHE_MAX);
-    for (unsigned i = 0; i < PEERCACHE_MAX; i++) {
-        assert_string_equal(c.list[i], d.list[i]);
-    }
-    free(written);
-}
-
-/* A file that was not written by us is not used at all. */
-static void peercache_parse_refused(void **state)
-{
-    static const char *const bad[] = {
-        "",
-        "10.0.0.1:1\n",
-        "# p2ptui peers 2\n10.0.0.1:1\n",
-        FIRST "10.0.0.1:1", /* cut off */
-        FIRST "10.0.0.1:1\n10.0.0.1\n",
-        FIRST "10.0.0.1:0\n",
-        FIRST "host.test:1\n",
-        FIRST " 10.0.0.1:1\n",
-        FIRST "010.0.0.1:1\n",
-        FIRST "\n",
-        FIRST "[2001:db8:0:0:0:0:0:1]:1\n",
-        FIRST "10.0.0.1:1,sha256:00\n",
-    };
+    char *dir = sample_directory();
+    struct profiledb *db;
     struct peercache c;
 
     (void)state;
-    for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
-        assert_int_equal(peercache_parse(bad[i], &c), P2P_EINVAL);
-        assert_int_equal(c.count, 0);
+    assert_int_equal(profiledb_open(dir, &db, NULL), 0);
+    for (int n = 1; n <= PEERCACHE_EACH + 2; n++) {
+        meet(db, "anna", n);
     }
-    assert_int_equal(peercache_parse(FIRST, &c), 0);
-}
+    meet(db, "anna", PEERCACHE_EACH + 2);
+    assert_int_equal(profiledb_changes(db), PEERCACHE_EACH + 2);
+    peercache_load(db, "lab", &c);
+    assert_int_equal(c.count, PEERCACHE_EACH);
+    assert_string_equal(c.list[PEERCACHE_EACH - 1], "10.0.0.3:1");
+    peercache_load(db, "la", &c);
+    assert_int_equal(c.count, 0);
+    peercache_forget(db, "lab", "anna");
+    for (int n = 1; n <= 60; n++) {
+        char user[16];
 
-/* The file is private; none is no error, one that is damaged is. */
-static void peercache_file(void **state)
-{
-    char dir[] = "/tmp/test_peercache.XXXXXX";
-    char path[64];
-    struct peercache c = {.count = 0}, d;
-    struct stat st;
-    struct err e = {0};
-
-    (void)state;
-    assert_non_null(mkdtemp(dir));
-    (void)snprintf(path, sizeof path, "%s/peers", dir);
-    assert_int_equal(peercache_load(path, &d, &e), 0);
-    assert_int_equal(d.count, 0);
-    (void)peercache_add(&c, "10.0.0.1:1");
-    assert_int_equal(peercache_save(path, &c), 0);
-    assert_int_equal(stat(path, &st), 0);
-    assert_int_equal(st.st_mode & 0777, 0600);
-    assert_int_equal(peercache_load(path, &d, &e), 0);
-    assert_string_equal(d.list[0], "10.0.0.1:1");
-    assert_int_equal(fd_replace_file(path, FIRST "10.0.0.1:1\n\0x", 30, 0600),
-                     0);
-    assert_int_equal(peercache_load(path, &d, &e), P2P_EINVAL);
-    assert_int_equal(d.count, 0);
-    assert_non_null(strstr(e.text, path));
-    unlink(path);
-    rmdir(dir);
+        snprintf(user, sizeof user, "u%d", n);
+        meet(db, user, n);
+    }
+    peercache_load(db, "lab", &c);
+    assert_int_equal(c.count, PEERCACHE_MAX);
+    assert_string_equal(c.list[0], "10.0.0.60:1");
+    assert_string_equal(c.list[PEERCACHE_MAX - 1], "10.0.0.11:1");
+    clock_thaw();
+    profiledb_close(db);
+    sample_remove(dir);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(peercache_newest_first),
-        cmocka_unit_test(peercache_round_trip),
-        cmocka_unit_test(peercache_parse_refused),
-        cmocka_unit_test(peercache_file),
+        cmocka_unit_test(newest_meetings_are_kept),
     };
 
     return cmocka_run_group_tests_name("engine/peercache", tests, NULL, NULL);

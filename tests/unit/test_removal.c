@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "../lib/sample.h"
+#include "engine/index/profiledb.h"
 #include "engine/store/item.h"
 #include "engine/store/removal.h"
 #include "util/clock.h"
@@ -26,6 +27,7 @@ enum { PIECE = 65536 };
 
 struct fixture {
     char *state, *home;
+    struct profiledb *db;
     struct item_record *r;
     struct err e;
 };
@@ -38,6 +40,7 @@ static int set_up(void **state)
 
     memset(&f, 0, sizeof f);
     f.state = sample_directory();
+    assert_int_equal(profiledb_open(f.state, &f.db, NULL), 0);
     f.home = sample_directory();
     f.r = mem_calloc(1, sizeof *f.r);
     f.r->group = mem_strdup("club");
@@ -46,7 +49,7 @@ static int set_up(void **state)
     f.r->file_name = mem_strdup("mine");
     f.r->complete = true;
     f.r->manifest = sample_manifest("stuff", true, PIECE, files, 3);
-    assert_int_equal(item_save(f.state, f.r, &f.e), 0);
+    assert_int_equal(item_save(f.db, f.r, &f.e), 0);
     sample_write(f.home, "mine/a/one", PIECE + 7);
     sample_write(f.home, "mine/a/b/two", 5);
     sample_write(f.home, "mine/three", PIECE);
@@ -61,6 +64,7 @@ static int tear_down(void **state)
     clock_thaw();
     item_record_free(f->r);
     sample_remove(f->home);
+    profiledb_close(f->db);
     sample_remove(f->state);
     return 0;
 }
@@ -77,16 +81,12 @@ static bool exists(const struct fixture *f, const char *path)
 
 static bool is_known(const struct fixture *f)
 {
-    char *path = item_file(f->state, f->r->manifest->hash, "item");
-    bool result = access(path, F_OK) == 0;
-
-    free(path);
-    return result;
+    return item_exists(f->db, f->r->manifest->hash);
 }
 
 static void take(struct fixture *f)
 {
-    assert_int_equal(removal_take(f->state, f->r, "mine", NULL, &f->e), 0);
+    assert_int_equal(removal_take(f->db, f->r, "mine", NULL, &f->e), 0);
     assert_false(is_known(f));
     assert_false(exists(f, "mine/a"));
     assert_false(exists(f, "mine/three"));
@@ -100,14 +100,14 @@ static void removal_undo_brings_all_back(void **state)
 
     take(f);
     assert_false(exists(f, "mine"));
-    assert_int_equal(removal_undo(f->state, &back, &f->e), 0);
+    assert_int_equal(removal_undo(f->db, &back, &f->e), 0);
     assert_true(is_known(f));
     assert_true(exists(f, "mine/a/one"));
     assert_true(exists(f, "mine/a/b/two"));
     assert_true(exists(f, "mine/three"));
     assert_string_equal(back->file_name, "mine");
     item_record_free(back);
-    assert_int_equal(removal_undo(f->state, &back, &f->e), P2P_ENOENT);
+    assert_int_equal(removal_undo(f->db, &back, &f->e), P2P_ENOENT);
 }
 
 /* Files that others put into the directory are not ours to take. */
@@ -116,7 +116,7 @@ static void removal_take_leaves_foreign_files(void **state)
     struct fixture *f = *state;
 
     sample_write(f->home, "mine/a/b/foreign", 3);
-    assert_int_equal(removal_take(f->state, f->r, "mine", NULL, &f->e), 0);
+    assert_int_equal(removal_take(f->db, f->r, "mine", NULL, &f->e), 0);
     assert_true(exists(f, "mine/a/b/foreign"));
     assert_false(exists(f, "mine/a/b/two"));
     assert_false(exists(f, "mine/a/one"));
@@ -129,10 +129,10 @@ static void removal_take_unfinished(void **state)
     struct item_record *back = NULL;
 
     sample_write(f->home, "mine.part/a/b/two", 5);
-    assert_int_equal(removal_take(f->state, f->r, "mine.part", NULL, &f->e), 0);
+    assert_int_equal(removal_take(f->db, f->r, "mine.part", NULL, &f->e), 0);
     assert_false(exists(f, "mine.part"));
     assert_true(exists(f, "mine/a/one"));
-    assert_int_equal(removal_undo(f->state, &back, &f->e), 0);
+    assert_int_equal(removal_undo(f->db, &back, &f->e), 0);
     assert_true(exists(f, "mine.part/a/b/two"));
     item_record_free(back);
 }
@@ -148,12 +148,12 @@ static void removal_undo_never_overwrites(void **state)
 
     take(f);
     sample_write(f->home, "mine/three", 3);
-    assert_int_equal(removal_undo(f->state, &back, &f->e), P2P_EEXIST);
+    assert_int_equal(removal_undo(f->db, &back, &f->e), P2P_EEXIST);
     assert_int_equal(stat(path, &status), 0);
     assert_int_equal(status.st_size, 3);
     assert_false(is_known(f));
     assert_int_equal(unlink(path), 0);
-    assert_int_equal(removal_undo(f->state, &back, &f->e), 0);
+    assert_int_equal(removal_undo(f->db, &back, &f->e), 0);
     assert_int_equal(stat(path, &status), 0);
     assert_int_equal(status.st_size, PIECE);
     assert_true(exists(f, "mine/a/one"));
@@ -172,29 +172,32 @@ static void removal_clear_deletes_after_ten_minutes(void **state)
 
     take(f);
     aside = item_aside_file(f->state, f->r->manifest->hash, "");
-    next = removal_clear(f->state);
+    next = removal_clear(f->db);
     assert_true(next > 0 && next <= REMOVAL_KEEP_S + 1);
     assert_int_equal(access(aside, F_OK), 0);
     clock_freeze(clock_now_us(), now + REMOVAL_KEEP_S + 5);
-    assert_int_equal(removal_undo(f->state, &back, &f->e), P2P_ENOENT);
-    assert_int_equal(removal_clear(f->state), -1);
+    assert_int_equal(removal_undo(f->db, &back, &f->e), P2P_ENOENT);
+    assert_int_equal(removal_clear(f->db), -1);
     assert_int_not_equal(access(aside, F_OK), 0);
     free(aside);
 }
 
-static void damage(const struct fixture *f, const char *part, bool is_gone)
+/* Lose the manifest; the row and the details; all but the time. */
+static void damage(const struct fixture *f, int round)
 {
-    char *path = item_aside_file(f->state, f->r->manifest->hash, part);
+    static const unsigned lost[] = {1 << 4, 1 << 0 | 1 << 1, 0xff};
 
-    assert_int_equal(is_gone ? unlink(path) : truncate(path, 3), 0);
-    free(path);
+    for (uint8_t part = 0; part < 8; part++) {
+        if (lost[round] & 1U << part) {
+            profiledb_delete_prefix(f->db, PROFILEDB_ASIDE, &part, 1);
+        }
+    }
 }
 
 /* Without a good record nobody knows what the files are; they go all the same,
  * and nothing that a link leads to. */
 static void removal_clear_with_damaged_record(void **state)
 {
-    static const char *const damaged[] = {"info", "item", "item"};
     struct fixture *f = *state;
     char *aside = item_aside_file(f->state, f->r->manifest->hash, "");
     char *link = item_aside_file(f->state, f->r->manifest->hash, "data/link");
@@ -204,14 +207,14 @@ static void removal_clear_with_damaged_record(void **state)
     for (i = 0; i < 3; i++) {
         if (i > 0) {
             clock_thaw();
-            assert_int_equal(item_save(f->state, f->r, &f->e), 0);
+            assert_int_equal(item_save(f->db, f->r, &f->e), 0);
             sample_write(f->home, "mine/a/b/two", 5);
         }
         take(f);
         assert_int_equal(symlink(f->home, link), 0);
-        damage(f, damaged[i], i == 2);
+        damage(f, i);
         clock_freeze(clock_now_us(), clock_wall() + REMOVAL_KEEP_S + 5);
-        assert_int_equal(removal_clear(f->state), -1);
+        assert_int_equal(removal_clear(f->db), -1);
         assert_int_not_equal(access(aside, F_OK), 0);
         assert_true(exists(f, "others/original"));
     }
@@ -231,7 +234,7 @@ static void take_beside_strangers(struct fixture *f)
     inside = mem_printf("%s/mine", place);
     assert_int_equal(mkdir(place, 0777), 0);
     if (chown(place, 12345, 12345) == 0) { /* root may */
-        assert_int_equal(item_save(f->state, f->r, &f->e), 0);
+        assert_int_equal(item_save(f->db, f->r, &f->e), 0);
         sample_write(f->home, "mine/a/one", PIECE + 7);
         take(f);
         assert_false(exists(f, "mine"));
@@ -268,18 +271,18 @@ static void removal_take_on_another_file_system(void **state)
     f->r->directory = mem_strdup(place);
     sample_remove(f->home);
     f->home = mem_strdup(place);
-    assert_int_equal(item_update(f->state, f->r, &f->e), 0);
+    item_update(f->db, f->r);
     sample_write(place, "mine/a/one", PIECE + 7);
     take(f);
-    assert_int_equal(removal_undo(f->state, &back, &f->e), 0);
+    assert_int_equal(removal_undo(f->db, &back, &f->e), 0);
     assert_true(exists(f, "mine/a/one"));
     item_record_free(back);
     take(f);
     clock_freeze(clock_now_us(), clock_wall() + REMOVAL_KEEP_S + 5);
     unplug(place, true); /* it is deleted when the disk is there again */
-    assert_int_equal(removal_clear(f->state), -1);
+    assert_int_equal(removal_clear(f->db), -1);
     unplug(place, false);
-    assert_int_equal(removal_clear(f->state), -1);
+    assert_int_equal(removal_clear(f->db), -1);
     take_beside_strangers(f);
     assert_int_equal(rmdir(place), 0); /* nothing is left there */
     assert_int_equal(mkdir(place, 0700), 0);
@@ -295,13 +298,13 @@ static void removal_make_room_elsewhere(void **state)
     take(f);
     if (stat(f->state, &here) == 0 && stat("/dev/shm", &there) == 0 &&
         here.st_dev != there.st_dev) {
-        removal_make_room(f->state, "/dev/shm");
-        assert_int_equal(removal_undo(f->state, &back, &f->e), 0);
+        removal_make_room(f->db, "/dev/shm");
+        assert_int_equal(removal_undo(f->db, &back, &f->e), 0);
         item_record_free(back);
         take(f);
     }
-    removal_make_room(f->state, f->home);
-    assert_int_equal(removal_undo(f->state, &back, &f->e), P2P_ENOENT);
+    removal_make_room(f->db, f->home);
+    assert_int_equal(removal_undo(f->db, &back, &f->e), P2P_ENOENT);
 }
 
 /* The clock is set by a few seconds now and then. */
@@ -312,8 +315,8 @@ static void removal_clear_clock_corrected(void **state)
 
     take(f);
     clock_freeze(clock_now_us(), clock_wall() - 30);
-    assert_true(removal_clear(f->state) > 0);
-    assert_int_equal(removal_undo(f->state, &back, &f->e), 0);
+    assert_true(removal_clear(f->db) > 0);
+    assert_int_equal(removal_undo(f->db, &back, &f->e), 0);
     item_record_free(back);
 }
 

@@ -12,7 +12,6 @@
 
 #include "engine/core/core.h"
 #include "engine/core/inflight.h"
-#include "engine/core/saves.h"
 #include "engine/disk/memo.h"
 #include "engine/group/gossip.h"
 #include "engine/group/group.h"
@@ -23,6 +22,7 @@
 #include "engine/store/item.h"
 #include "engine/store/storage.h"
 #include "engine/swarm/swarm.h"
+#include "engine/tracker/profile.h"
 #include "engine/transfer/announce.h"
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_choice.h"
@@ -86,12 +86,12 @@ static struct fixture {
 
 /* ---- The workers ------------------------------------------------------- */
 
-void filejob_open(struct disk_port *port, const char *state_dir,
+void filejob_open(struct disk_port *port, struct profiledb *db,
                   struct item_record *r, enum filejob_origin origin,
                   const char *leaves_path, filejob_opened_cb cb, void *arg)
 {
     (void)port;
-    (void)state_dir;
+    (void)db;
     (void)r;
     (void)origin;
     (void)leaves_path;
@@ -99,7 +99,7 @@ void filejob_open(struct disk_port *port, const char *state_dir,
     f.opened_arg = arg;
 }
 
-void filejob_reopen(struct disk_port *port, const char *state_dir,
+void filejob_reopen(struct disk_port *port, struct profiledb *db,
                     struct item_record *r, const struct bitfield *wanted,
                     struct bitfield *before, filejob_opened_cb cb, void *arg)
 {
@@ -107,34 +107,7 @@ void filejob_reopen(struct disk_port *port, const char *state_dir,
     bitfield_free(before);
     assert_null(f.swarm);
     assert_int_equal(f.stamping_count, 0);
-    filejob_open(port, state_dir, r, FILEJOB_DISK, NULL, cb, arg);
-}
-
-void filejob_save(struct disk_port *port, struct content *content,
-                  const struct item_record *r, filejob_done_cb cb, void *arg)
-{
-    (void)port;
-    (void)content;
-    (void)r;
-    cb(arg, 0, NULL);
-}
-
-json_t *memo_read(const char *path)
-{
-    (void)path;
-    return NULL;
-}
-
-uint64_t memo_number(const json_t *value)
-{
-    return (uint64_t)json_integer_value(value);
-}
-
-void memo_write(struct disk_port *port, const char *path, json_t *content)
-{
-    (void)port;
-    (void)path;
-    json_decref(content);
+    filejob_open(port, db, r, FILEJOB_DISK, NULL, cb, arg);
 }
 
 void filejob_stamp(struct disk_port *port, struct content *content,
@@ -632,7 +605,7 @@ static int set_up(void **state)
     f.directory = sample_directory();
     c->loop = loop_new();
     c->link = link_new();
-    saves_open(c);
+    assert_int_equal(profile_open(f.directory, &c->profile, NULL), 0);
     c->transfers = map_new();
     c->inflight = inflight_new();
     c->groups = map_new();
@@ -655,7 +628,7 @@ static int tear_down(void **state)
     map_free(c->groups, NULL);
     timer_free(c->patience);
     timer_free(c->tick);
-    saves_close(c);
+    profile_close(c->profile);
     link_free(c->link);
     loop_free(c->loop);
     sample_remove(f.directory);
@@ -673,7 +646,8 @@ static void adopt(enum filejob_origin origin, bool complete, uint64_t request)
     r->manifest = sample_single("song", PIECE * PIECES, PIECE);
     r->complete = complete;
     if (origin == FILEJOB_DISK) {
-        (void)item_save(f.directory, r, NULL); /* or it is there still */
+        (void)item_save(profile_db(f.core.profile), r,
+                        NULL); /* or it is there still */
     }
     transfer_adopt(&f.core, r, origin, NULL, request);
     f.t = transfer_find(&f.core, "club", "song");

@@ -4,9 +4,11 @@
 #include "engine/core/saves.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/disk/disk.h"
+#include "engine/index/profiledb.h"
+#include "engine/tracker/profile.h"
 #include "net/loop.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -14,44 +16,21 @@
 #include "util/map.h"
 #include "util/mem.h"
 
-enum {
-    SAVES_RETRY_MS = 2000,
-    SAVES_RETRY_EACH_MS = 5, /* more for each failed save */
-};
-
-/* Changes are numbered from 1. */
-struct save {
-    TAILQ_ENTRY(save) running, failed;
-    struct saves *all;
-    saves_writer write;
-    char *key; /* the bytes of `write`, then the name */
-    size_t key_size;
-    uint64_t first; /* change in the write under way; 0: no write */
-    uint64_t next;  /* first change that came too late for it, or 0 */
-    uint64_t last;
-    char *why; /* of the last write, if that failed */
-};
-
 struct saves_reply {
     STAILQ_ENTRY(saves_reply) link;
-    uint64_t after, until; /* the changes during its command */
+    uint64_t after; /* changes before its command */
     struct event *event;
 };
 
 struct saves {
     struct core *core;
-    struct map *by_key;
-    struct map *commands;                 /* request -> struct saves_reply */
-    TAILQ_HEAD(saves_list, save) running; /* ordered by `first` */
-    struct saves_list failed;
-    STAILQ_HEAD(, saves_reply) held;
-    struct timer *retry;
-    uint64_t changes;
+    struct profiledb *db;
+    struct map *commands;            /* request -> struct saves_reply */
+    STAILQ_HEAD(, saves_reply) held; /* each waits in profiledb_sync() */
+    struct wake *news;
     bool is_told; /* the user knows of a failure */
     bool is_abandoned;
 };
-
-/* ---- Answers ----------------------------------------------------------- */
 
 static void warn(struct saves *all, uint64_t request, const char *why)
 {
@@ -65,36 +44,31 @@ static void warn(struct saves *all, uint64_t request, const char *why)
               why);
 }
 
-static const char *failure_after(struct saves *all, uint64_t change)
+static void release_first(void *arg, int code, const char *why)
 {
-    const struct save *s = TAILQ_LAST(&all->failed, saves_list);
+    struct saves *all = arg;
+    struct saves_reply *r = STAILQ_FIRST(&all->held);
 
-    while (s != NULL && s->last <= change) {
-        s = TAILQ_PREV(s, saves_list, failed);
+    if (r == NULL) { /* abandoned */
+        return;
     }
-    return s != NULL ? s->why : NULL;
+    STAILQ_REMOVE_HEAD(&all->held, link);
+    if (code < 0) {
+        warn(all, r->event->request, why);
+    }
+    core_post(all->core, r->event);
+    free(r);
 }
 
-static void release_replies(struct saves *all)
+/* The engine's last answer. Jobs that are left mean a disk that hangs. */
+static void release_at_end(struct saves *all)
 {
-    const struct save *oldest = TAILQ_FIRST(&all->running);
-    struct saves_reply *r;
+    struct err e = {0};
 
-    while ((r = STAILQ_FIRST(&all->held)) != NULL) {
-        bool is_early = oldest != NULL && oldest->first <= r->until;
-        const char *why;
-
-        if (is_early && !all->is_abandoned) {
-            return;
-        }
-        why = is_early ? _("the disk does not answer")
-                       : failure_after(all, r->after);
-        if (why != NULL) {
-            warn(all, r->event->request, why);
-        }
-        STAILQ_REMOVE_HEAD(&all->held, link);
-        core_post(all->core, r->event);
-        free(r);
+    if (disk_pending(all->core->port) > 0) {
+        release_first(all, P2P_ETIMEDOUT, _("the disk does not answer"));
+    } else {
+        release_first(all, profiledb_flush(all->db, &e), e.text);
     }
 }
 
@@ -103,15 +77,20 @@ static bool hold_reply(struct core *c, struct event *e)
     struct saves *all = c->saves;
     struct saves_reply *r =
         map_remove(all->commands, &e->request, sizeof e->request);
+    uint64_t changes = profiledb_changes(all->db);
 
-    if (r == NULL || r->after == all->changes) {
+    if (r == NULL || r->after == changes ||
+        profiledb_durable(all->db) >= changes) {
         free(r);
         return false;
     }
-    r->until = all->changes;
     r->event = e;
     STAILQ_INSERT_TAIL(&all->held, r, link);
-    release_replies(all);
+    if (all->is_abandoned) {
+        release_at_end(all);
+    } else {
+        profiledb_sync(all->db, c->port, release_first, all);
+    }
     return true;
 }
 
@@ -125,171 +104,77 @@ static void watch(struct saves *all, uint64_t request, uint64_t after)
 
 void saves_watch(struct core *c, uint64_t request)
 {
-    watch(c->saves, request, c->saves->changes);
-}
-
-/* ---- Writing ----------------------------------------------------------- */
-
-static void save_free(void *save)
-{
-    struct save *s = save;
-
-    free(s->key);
-    free(s->why);
-    free(s);
-}
-
-static void start(struct save *s, uint64_t first)
-{
-    struct saves *all = s->all;
-    struct save *before = TAILQ_LAST(&all->running, saves_list);
-
-    while (before != NULL && before->first > first) {
-        before = TAILQ_PREV(before, saves_list, running);
-    }
-    if (before != NULL) {
-        TAILQ_INSERT_AFTER(&all->running, before, s, running);
-    } else {
-        TAILQ_INSERT_HEAD(&all->running, s, running);
-    }
-    s->first = first;
-    s->next = 0;
-    s->write(all->core, s->key + sizeof s->write, s);
-}
-
-void saves_request(struct core *c, saves_writer write, const char *name)
-{
-    struct saves *all = c->saves;
-    size_t size = sizeof write + strlen(name) + 1;
-    char *key = mem_alloc(size);
-    struct save *s;
-
-    memcpy(key, &write, sizeof write);
-    memcpy(key + sizeof write, name, size - sizeof write);
-    s = map_get(all->by_key, key, size);
-    if (s == NULL) {
-        s = mem_alloc(sizeof *s);
-        *s = (struct save){
-            .all = all, .write = write, .key = key, .key_size = size};
-        map_put(all->by_key, key, size, s);
-    } else {
-        free(key);
-    }
-    s->last = ++all->changes;
-    if (s->first == 0) {
-        start(s, s->last);
-    } else if (s->next == 0) {
-        s->next = s->last;
-    }
-}
-
-static void note_failure(struct save *s, const char *why)
-{
-    struct saves *all = s->all;
-
-    if (TAILQ_EMPTY(&all->failed)) {
-        timer_start(all->retry, SAVES_RETRY_MS);
-    }
-    if (s->why == NULL) {
-        TAILQ_INSERT_TAIL(&all->failed, s, failed);
-    } else if (!all->is_told) { /* no command has caused it */
-        warn(all, 0, why);
-    }
-    mem_set_string(&s->why, why);
-}
-
-static void clear_failure(struct save *s, bool is_stored)
-{
-    struct saves *all = s->all;
-
-    TAILQ_REMOVE(&all->failed, s, failed);
-    mem_set_string(&s->why, NULL);
-    if (TAILQ_EMPTY(&all->failed)) {
-        if (all->is_told && is_stored) {
-            core_notice(all->core, NOTICE_DONE, NULL, NULL, "%s",
-                        _("The changes that could not be stored are stored "
-                          "now"));
-        }
-        all->is_told = false;
-        timer_stop(all->retry);
-    }
-}
-
-void saves_done(void *save, int code, const char *why)
-{
-    struct save *s = save;
-    struct saves *all = s->all;
-
-    TAILQ_REMOVE(&all->running, s, running);
-    s->first = 0;
-    if (code < 0 && code != P2P_ECANCELED) {
-        note_failure(s, why);
-    } else if (s->why != NULL) {
-        clear_failure(s, code == 0);
-    }
-    if (s->next != 0) {
-        start(s, s->next);
-    } else if (s->why == NULL) {
-        save_free(map_remove(all->by_key, s->key, s->key_size));
-    }
-    release_replies(all);
-}
-
-/* ---- Trying again ------------------------------------------------------ */
-
-bool saves_is_retry(const void *save)
-{
-    return ((const struct save *)save)->why != NULL;
-}
-
-/* With the present number: no answer that is held already waits for it. */
-static void retry_all(struct saves *all)
-{
-    struct save *s, *next;
-
-    for (s = TAILQ_FIRST(&all->failed); s != NULL; s = next) {
-        next = TAILQ_NEXT(s, failed);
-        if (s->first == 0) {
-            start(s, all->changes + 1);
-        }
-    }
-}
-
-static void on_retry(void *arg)
-{
-    struct saves *all = arg;
-
-    timer_start(all->retry,
-                SAVES_RETRY_MS +
-                    SAVES_RETRY_EACH_MS * (int64_t)map_count(all->by_key));
-    retry_all(all);
+    watch(c->saves, request, profiledb_changes(c->saves->db));
 }
 
 void saves_stop(struct core *c, uint64_t request)
 {
     watch(c->saves, request, 0);
-    retry_all(c->saves);
 }
 
 void saves_abandon(struct core *c)
 {
     c->saves->is_abandoned = true;
-    release_replies(c->saves);
+    while (!STAILQ_EMPTY(&c->saves->held)) {
+        release_first(c->saves, P2P_ETIMEDOUT, _("the disk does not answer"));
+    }
 }
 
-/* ---- Life -------------------------------------------------------------- */
+void saves_request(struct core *c, saves_writer write, const char *name)
+{
+    write(c, name, c->saves);
+}
+
+void saves_done(void *save, int code, const char *why)
+{
+    if (code < 0 && code != P2P_ECANCELED) {
+        warn(save, 0, why);
+    }
+}
+
+bool saves_is_retry(const void *save)
+{
+    return ((const struct saves *)save)->is_told;
+}
+
+/* A held answer brings its own warning. */
+static void on_news(void *arg)
+{
+    struct saves *all = arg;
+    char *damage = profiledb_take_damage(all->db);
+    struct err e = {0};
+
+    if (damage != NULL) {
+        core_warn(all->core, 0, "damaged_profile", NULL, "%s", damage);
+        free(damage);
+    }
+    if (profiledb_failure(all->db, &e) < 0) {
+        if (!all->is_told && STAILQ_EMPTY(&all->held)) {
+            warn(all, 0, e.text);
+        }
+    } else if (all->is_told) {
+        all->is_told = false;
+        core_notice(all->core, NOTICE_DONE, NULL, NULL, "%s",
+                    _("The changes that could not be stored are stored now"));
+    }
+}
+
+static void wake_for_news(void *arg)
+{
+    wake_send(arg);
+}
 
 void saves_open(struct core *c)
 {
     struct saves *all = mem_calloc(1, sizeof *all);
 
     all->core = c;
-    all->by_key = map_new();
+    all->db = profile_db(c->profile);
     all->commands = map_new();
-    all->retry = timer_new(c->loop, on_retry, all);
-    TAILQ_INIT(&all->running);
-    TAILQ_INIT(&all->failed);
+    all->news = wake_new(c->loop, on_news, all);
     STAILQ_INIT(&all->held);
+    profiledb_watch(all->db, wake_for_news, all->news);
+    wake_send(all->news);
     c->saves = all;
     c->hold_reply = hold_reply;
 }
@@ -301,8 +186,8 @@ void saves_close(struct core *c)
     saves_abandon(c);
     c->hold_reply = NULL;
     c->saves = NULL;
-    map_free(all->by_key, save_free);
+    profiledb_watch(all->db, NULL, NULL);
+    wake_free(all->news);
     map_free(all->commands, free);
-    timer_free(all->retry);
     free(all);
 }

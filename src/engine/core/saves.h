@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: MIT */
-/* saves: changes of the profile on their way to the disk.
+/* saves: what users hear of profile.db.
  *
  * The answer to a command is held until the changes that were made meanwhile
- * are stored. If one could not be, the warning "not_stored" precedes it. A
- * failed save is repeated until it succeeds, and once more at the end.
+ * are committed. If they could not be, the warning "not_stored" precedes it.
+ * Damage is told by the warning "damaged_profile".
  */
 #ifndef P2P_ENGINE_SAVES_H
 #define P2P_ENGINE_SAVES_H
@@ -13,30 +13,23 @@
 
 struct core;
 
-/* Stores the present state of what `name` stands for, then calls saves_done()
- * with `save`, at once or later. */
-typedef void (*saves_writer)(struct core *c, const char *name, void *save);
-
-/* Make and release c->saves. */
+/* Make and release c->saves; release it after c->port. */
 void saves_open(struct core *c);
 void saves_close(struct core *c);
 
-/* `name` has changed. Changes during a write share the next one. */
+/* For state that is still kept in files. */
+typedef void (*saves_writer)(struct core *c, const char *name, void *save);
 void saves_request(struct core *c, saves_writer write, const char *name);
-
-/* `why` names the file and the cause. P2P_ECANCELED: its subject is gone. */
 void saves_done(void *save, int code, const char *why);
-
-/* Did its last write fail? After a failed sync all has to be written anew. */
 bool saves_is_retry(const void *save);
 
 /* A command has arrived. */
 void saves_watch(struct core *c, uint64_t request);
 
-/* The last try; the answer to `request` tells of all that is not stored. */
+/* The answer to `request` tells of all that is not stored. */
 void saves_stop(struct core *c, uint64_t request);
 
-/* Give up the writes under way: no answer is held any more. */
+/* The engine ends: no answer is held any more. */
 void saves_abandon(struct core *c);
 
 #endif /* P2P_ENGINE_SAVES_H */

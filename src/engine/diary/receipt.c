@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: MIT */
+/* Stored (pack.h): finished, took_ms, held, holder; the number of givers, and
+ * user and bytes of each; `from`; left_out, left_out_count, litter, hidden. */
 #include "config.h"
 
 #include "engine/diary/receipt.h"
@@ -6,10 +8,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/disk/memo.h"
+#include "engine/index/pack.h"
 #include "msgq/leftout.h"
 #include "msgq/rows.h"
-#include "util/hex.h"
 #include "util/mem.h"
 
 struct receipt_giver {
@@ -49,45 +50,32 @@ static uint8_t credit(struct receipt *r, const char *user, uint64_t bytes)
     return (uint8_t)(i + 1);
 }
 
-static void read_report(struct receipt_report *out, const json_t *kept)
-{
-    out->left_out =
-        mem_strdup(json_string_value(json_object_get(kept, "left_out")));
-    out->left_out_count = (uint32_t)memo_number(json_object_get(kept, "count"));
-    out->litter = (uint32_t)memo_number(json_object_get(kept, "litter"));
-    out->hidden = (uint32_t)memo_number(json_object_get(kept, "hidden"));
-}
-
-static json_t *pack_report(const struct receipt_report *report)
-{
-    return json_pack("{s:s,s:I,s:I,s:I}", "left_out", report->left_out, "count",
-                     (json_int_t)report->left_out_count, "litter",
-                     (json_int_t)report->litter, "hidden",
-                     (json_int_t)report->hidden);
-}
-
-struct receipt *receipt_new(uint32_t piece_count, const json_t *kept)
+struct receipt *receipt_new(uint32_t piece_count, const uint8_t *kept,
+                            size_t size)
 {
     struct receipt *r = mem_calloc(1, sizeof *r);
-    const char *from = json_string_value(json_object_get(kept, "from"));
-    json_t *one;
-    size_t i;
+    struct unpack u = {.at = kept, .left = size};
+    const uint8_t *from;
 
     r->piece_count = piece_count;
     r->from = mem_calloc(piece_count + 1, 1);
-    if (from != NULL && hex_decode(from, r->from, piece_count) < 0) {
-        memset(r->from, 0, piece_count);
+    r->finished = (int64_t)unpack_number(&u);
+    r->took_ms = (int64_t)unpack_number(&u);
+    r->held = (int64_t)unpack_number(&u);
+    r->holder = mem_strdup(unpack_text(&u));
+    for (uint64_t n = unpack_number(&u); n > 0 && !u.has_failed; n--) {
+        const char *user = unpack_text(&u);
+
+        (void)credit(r, user, unpack_number(&u));
     }
-    json_array_foreach(json_object_get(kept, "givers"), i, one)
-    {
-        (void)credit(r, json_string_value(json_array_get(one, 0)),
-                     memo_number(json_array_get(one, 1)));
+    from = unpack_bytes(&u, &size);
+    if (size > 0 && size == piece_count) {
+        memcpy(r->from, from, size);
     }
-    r->finished = (int64_t)memo_number(json_object_get(kept, "finished"));
-    r->took_ms = (int64_t)memo_number(json_object_get(kept, "took_ms"));
-    r->held = (int64_t)memo_number(json_object_get(kept, "held"));
-    r->holder = mem_strdup(json_string_value(json_object_get(kept, "holder")));
-    read_report(&r->report, json_object_get(kept, "report"));
+    r->report.left_out = mem_strdup(unpack_text(&u));
+    r->report.left_out_count = (uint32_t)unpack_number(&u);
+    r->report.litter = (uint32_t)unpack_number(&u);
+    r->report.hidden = (uint32_t)unpack_number(&u);
     return r;
 }
 
@@ -106,26 +94,22 @@ void receipt_free(struct receipt *r)
     free(r);
 }
 
-json_t *receipt_to_json(const struct receipt *r)
+void receipt_pack(const struct receipt *r, struct buf *out)
 {
-    char *from = mem_alloc(2 * (size_t)r->piece_count + 1);
-    json_t *givers = json_array(), *all;
-
-    hex_encode(r->from, r->piece_count, from);
+    pack_number(out, (uint64_t)r->finished);
+    pack_number(out, (uint64_t)r->took_ms);
+    pack_number(out, (uint64_t)r->held);
+    pack_text(out, r->holder);
+    pack_number(out, r->giver_count);
     for (uint32_t i = 0; i < r->giver_count; i++) {
-        json_array_append_new(givers,
-                              json_pack("[s,I]", r->givers[i].user,
-                                        (json_int_t)r->givers[i].bytes));
+        pack_text(out, r->givers[i].user);
+        pack_number(out, r->givers[i].bytes);
     }
-    all = json_pack("{s:I,s:I,s:s?,s:I,s:o,s:s}", "finished",
-                    (json_int_t)r->finished, "took_ms", (json_int_t)r->took_ms,
-                    "holder", r->holder, "held", (json_int_t)r->held, "givers",
-                    givers, "from", from);
-    if (r->report.left_out != NULL) {
-        json_object_set_new(all, "report", pack_report(&r->report));
-    }
-    free(from);
-    return all;
+    pack_bytes(out, r->from, r->giver_count > 0 ? r->piece_count : 0);
+    pack_text(out, r->report.left_out);
+    pack_number(out, r->report.left_out_count);
+    pack_number(out, r->report.litter);
+    pack_number(out, r->report.hidden);
 }
 
 void receipt_piece(struct receipt *r, uint32_t piece, uint32_t bytes,

@@ -4,9 +4,10 @@
 #ifndef P2P_ENGINE_RECEIPT_H
 #define P2P_ENGINE_RECEIPT_H
 
-#include <jansson.h>
+#include <stddef.h>
 #include <stdint.h>
 
+struct buf;
 struct receipt;
 struct row_transfer;
 
@@ -22,10 +23,11 @@ struct receipt_report {
     uint64_t request; /* the command that is answered with it; not kept */
 };
 
-/* `kept` is what receipt_to_json() gave, or NULL. */
-struct receipt *receipt_new(uint32_t piece_count, const json_t *kept);
+/* `kept` is what receipt_pack() gave, or NULL. */
+struct receipt *receipt_new(uint32_t piece_count, const uint8_t *kept,
+                            size_t size);
 void receipt_free(struct receipt *r); /* NULL is allowed. */
-json_t *receipt_to_json(const struct receipt *r);
+void receipt_pack(const struct receipt *r, struct buf *out);
 
 /* A piece is verified; `user` may be NULL. */
 void receipt_piece(struct receipt *r, uint32_t piece, uint32_t bytes,

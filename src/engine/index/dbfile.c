@@ -473,6 +473,10 @@ int dbfile_salvage(const char *path, uint64_t *rows, struct err *e)
         *rows +=
             copy_rows(from, to, table, "SELECT key, checksum, value FROM %s");
     }
+    dbfile_change(
+        to, PROFILEDB_META, DBFILE_PUT,
+        &(struct profiledb_row){.key = (const uint8_t *)DBFILE_REPAIRED,
+                                .key_size = strlen(DBFILE_REPAIRED)});
     dbfile_close(from);
     return end_fresh(to, path, e);
 }

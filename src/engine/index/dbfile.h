@@ -9,6 +9,8 @@
 
 struct dbfile;
 
+#define DBFILE_REPAIRED "repaired" /* a key in the table meta */
+
 enum dbfile_action { DBFILE_PUT, DBFILE_DELETE, DBFILE_DELETE_PREFIX };
 
 /* Open the writing connection; make or migrate the database. */

@@ -7,9 +7,10 @@
 
 #include "engine/index/profiledb.h"
 
-#include <inttypes.h>
 #include <pthread.h>
+#include <stdarg.h>
 #include <stdatomic.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/queue.h>
@@ -26,6 +27,7 @@
 enum {
     LINGER_MS = 200, /* until a commit that nobody waits for */
     RETRY_MS = 2000,
+    REPORTS_TOLD = 3,      /* at once; the log has all */
     QUEUE_BYTES = 2 << 20, /* committed without lingering */
     PAGE_ROWS = 512,       /* read at once by profiledb_each() */
     PAGE_BYTES = 256 << 10,
@@ -75,6 +77,7 @@ struct profiledb {
     bool is_awaited, is_closing;
     struct err failure;
     char *damage;
+    unsigned reports; /* since `damage` was taken */
     void (*on_news)(void *arg);
     void *news_arg;
 
@@ -287,14 +290,40 @@ static void tell_news(const struct profiledb *db)
     }
 }
 
-static void note_damage(struct profiledb *db, char *text)
+void profiledb_report(struct profiledb *db, const char *format, ...)
 {
+    char text[2 * ERR_TEXT_MAX];
+    va_list args;
+
+    va_start(args, format);
+    vsnprintf(text, sizeof text, format, args);
+    va_end(args);
     log_warn("profile", "%s", text);
     pthread_mutex_lock(&db->lock);
-    free(db->damage);
-    db->damage = text;
+    if (db->reports++ < REPORTS_TOLD) {
+        char *before = db->damage;
+
+        db->damage = before == NULL ? mem_strdup(text)
+                                    : mem_printf("%s. %s", before, text);
+        free(before);
+    }
     tell_news(db);
     pthread_mutex_unlock(&db->lock);
+}
+
+bool profiledb_take_repaired(struct profiledb *db)
+{
+    uint8_t *value = NULL;
+    bool is_marked =
+        profiledb_get(db, PROFILEDB_META, DBFILE_REPAIRED,
+                      strlen(DBFILE_REPAIRED), &value, NULL) != P2P_ENOENT;
+
+    if (is_marked) {
+        profiledb_delete(db, PROFILEDB_META, DBFILE_REPAIRED,
+                         strlen(DBFILE_REPAIRED));
+    }
+    free(value);
+    return is_marked;
 }
 
 static void disconnect(struct profiledb *db)
@@ -328,13 +357,13 @@ static int repair(struct profiledb *db, struct err *e)
         (void)connect_both(db, NULL);
         return code;
     }
-    note_damage(
-        db, mem_printf(_("%s was damaged. It is kept as profile.db.damaged, "
-                         "and %" PRIu64 " records were recovered from it. Your "
-                         "files are untouched. Share or download again, at "
-                         "its old place, whatever show_downloads no longer "
-                         "lists; then check 'served' and 'limit'"),
-                       db->path, rows));
+    profiledb_report(
+        db,
+        _("%s was damaged. It is kept as profile.db.damaged, and %llu records "
+          "were recovered from it. Your files are untouched. Share or download "
+          "again, at its old place, whatever is no longer listed, and check "
+          "'serve' and 'limit'"),
+        db->path, (unsigned long long)rows);
     return connect_both(db, e);
 }
 
@@ -344,7 +373,13 @@ char *profiledb_take_damage(struct profiledb *db)
 
     pthread_mutex_lock(&db->lock);
     text = db->damage;
+    if (db->reports > REPORTS_TOLD) {
+        text = mem_printf(_("%s. The log names %u more"), db->damage,
+                          db->reports - REPORTS_TOLD);
+        free(db->damage);
+    }
     db->damage = NULL;
+    db->reports = 0;
     pthread_mutex_unlock(&db->lock);
     return text;
 }

@@ -93,10 +93,18 @@ uint64_t profiledb_durable(struct profiledb *db);
 /* The error of the last commit, or 0. */
 int profiledb_failure(struct profiledb *db, struct err *e);
 
-/* What was found damaged since the last call, as a sentence; or NULL. free() */
+/* Log a sentence about damage, and keep it for the user. */
+void profiledb_report(struct profiledb *db, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
+/* True once after a repair, also one of an earlier run: rows may be missing. */
+bool profiledb_take_repaired(struct profiledb *db);
+
+/* The reports since the last call, or NULL. free() */
 char *profiledb_take_damage(struct profiledb *db);
 
-/* `cb` runs, on any thread, when one of these two has news. It must not use
+/* `cb` runs, on any thread, after a report, and when commits begin or
+ * cease to fail. It must not use
  * `db`. NULL: no longer. */
 void profiledb_watch(struct profiledb *db, void (*cb)(void *arg), void *arg);
 

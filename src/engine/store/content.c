@@ -17,7 +17,9 @@ struct content {
     struct storage *storage;
     struct bitfield *verified;
     char *state_dir;
+    struct profiledb *db;
     char *group;
+    bool is_resumed;
     atomic_bool is_origin;
 };
 
@@ -30,6 +32,8 @@ struct content *content_new(const struct content_setup *setup)
     c->storage = setup->storage;
     c->verified = setup->verified;
     c->state_dir = mem_strdup(setup->state_dir);
+    c->db = setup->db;
+    c->is_resumed = setup->is_resumed;
     c->group = mem_strdup(setup->group);
     return c;
 }
@@ -72,6 +76,16 @@ struct bitfield *content_verified(const struct content *c)
 const char *content_state_dir(const struct content *c)
 {
     return c->state_dir;
+}
+
+struct profiledb *content_db(const struct content *c)
+{
+    return c->db;
+}
+
+bool content_is_resumed(const struct content *c)
+{
+    return c->is_resumed;
 }
 
 void content_set_origin(struct content *c, bool is_origin)

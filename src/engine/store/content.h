@@ -12,6 +12,7 @@
 
 struct content;
 struct manifest;
+struct profiledb;
 struct storage;
 struct bitfield;
 
@@ -19,7 +20,9 @@ struct content_setup {
     struct manifest *manifest; /* taken */
     struct storage *storage;   /* reference taken over */
     struct bitfield *verified; /* taken */
-    const char *state_dir;     /* copied; where items/HASH/ lies */
+    const char *state_dir;     /* copied; for item_file() */
+    struct profiledb *db;      /* NULL: a preview, of which nothing is kept */
+    bool is_resumed;           /* it was begun earlier */
     const char *group;         /* copied */
 };
 struct content *content_new(const struct content_setup *setup);
@@ -30,6 +33,8 @@ const struct manifest *content_manifest(const struct content *c);
 struct storage *content_storage(const struct content *c);
 struct bitfield *content_verified(const struct content *c);
 const char *content_state_dir(const struct content *c);
+struct profiledb *content_db(const struct content *c);
+bool content_is_resumed(const struct content *c);
 
 /* Is this computer an origin of the item? Whoever connects is told. */
 void content_set_origin(struct content *c, bool is_origin); /* any thread */

@@ -13,6 +13,7 @@
 #include "engine/disk/disk.h"
 #include "engine/disk/layout.h"
 #include "engine/disk/naming.h"
+#include "engine/index/profiledb.h"
 #include "engine/store/choice.h"
 #include "engine/store/content.h"
 #include "engine/store/item.h"
@@ -40,7 +41,7 @@ struct filejob_opening {
      * copy, which owns them until the loop takes them. */
     struct item_record *adopted, named;
     struct bitfield *all; /* named.chosen, if the worker made it */
-    char *state_dir;
+    struct profiledb *db;
     const struct bitfield *wanted; /* borrowed */
     struct bitfield *before;       /* the choice before it grew; or NULL */
     char *leaves_path;
@@ -59,7 +60,6 @@ static void opening_free(void *arg)
     bitfield_free(o->named.blocked);
     layout_unref(o->named.layout);
     free(o->named.file_name);
-    free(o->state_dir);
     free(o->leaves_path);
     free(o);
 }
@@ -76,14 +76,36 @@ static void opening_drop(void *arg)
 /* The item is saved by now. Without leaves they are made when a peer asks. */
 static void keep_leaves(const struct filejob_opening *o)
 {
-    char *to = item_file(o->state_dir, o->record->manifest->hash, "leaves");
+    char *to =
+        item_file(profiledb_dir(o->db), o->record->manifest->hash, "leaves");
 
-    if (rename(o->leaves_path, to) != 0) {
+    if (o->record->manifest->piece_count <= JOURNAL_NEEDLESS) {
+        (void)unlink(o->leaves_path);
+    } else if (rename(o->leaves_path, to) != 0) {
         log_warn("item", "cannot keep %s: %s", to,
                  err_text(err_from_errno(errno)));
         (void)unlink(o->leaves_path);
     }
     free(to);
+}
+
+/* A new item is refused when it cannot be stored. Of the many that a served
+ * directory or an order would bring again, none waits for a commit. */
+static int save_new(struct filejob_opening *o, const struct item_record *r)
+{
+    struct err *e = &o->result.err;
+    bool comes_again = o->origin == FILEJOB_SHARE
+                           ? r->is_served
+                           : r->manifest->piece_count <= JOURNAL_NEEDLESS;
+    int rv = item_save(o->db, r, e);
+
+    if (rv == 0 && (!comes_again || profiledb_failure(o->db, NULL) < 0)) {
+        rv = profiledb_flush(o->db, e);
+        if (rv < 0) {
+            item_forget(o->db, r->manifest->hash);
+        }
+    }
+    return rv;
 }
 
 static int open_shared(struct filejob_opening *o)
@@ -94,7 +116,7 @@ static int open_shared(struct filejob_opening *o)
 
     if (rv == 0) {
         storage_expect(o->result.storage, r->stamps);
-        rv = item_save(o->state_dir, r, e);
+        rv = save_new(o, r);
     }
     if (rv == 0 && o->leaves_path != NULL) {
         keep_leaves(o);
@@ -141,7 +163,8 @@ static int check_all(struct filejob_opening *o)
 /* Did a download ever begin to load? Then it has a journal. */
 static bool was_begun(const struct filejob_opening *o)
 {
-    char *path = item_file(o->state_dir, o->record->manifest->hash, "journal");
+    char *path =
+        item_file(profiledb_dir(o->db), o->record->manifest->hash, "journal");
     bool is_there = access(path, F_OK) == 0;
 
     free(path);
@@ -221,15 +244,17 @@ static int read_journal(struct filejob_opening *o)
     const struct manifest *m = o->record->manifest;
     struct bitfield *doubtful = bitfield_new(m->piece_count);
     struct bitfield *unsynced = bitfield_new(m->piece_count);
-    char *path = item_file(o->state_dir, m->hash, "journal");
+    char *path = item_file(profiledb_dir(o->db), m->hash, "journal");
     int64_t written_ns = time_of(path);
     struct journal *j = NULL;
-    int rv = journal_open(path, m->hash, m->piece_count, o->result.verified,
-                          unsynced, &j, &o->result.err);
+    int rv = 0;
 
     if (m->piece_count == JOURNAL_NEEDLESS) {
         bitfield_clear_all(o->result.verified);
         bitfield_set_all(unsynced);
+    } else if (m->piece_count > JOURNAL_NEEDLESS) {
+        rv = journal_open(path, m->hash, m->piece_count, o->result.verified,
+                          unsynced, &j, &o->result.err);
     }
     if (rv == 0) {
         rv = doubt_damaged(o, written_ns, doubtful);
@@ -240,7 +265,7 @@ static int read_journal(struct filejob_opening *o)
     if (rv == 0) {
         rv = check_doubtful(o, unsynced, false);
     }
-    if (rv == 0) {
+    if (rv == 0 && j != NULL) {
         rv = unrecord_bad(o, j, doubtful);
     }
     if (rv == 0 && !storage_is_complete(o->result.storage)) {
@@ -269,9 +294,11 @@ static int open_chosen(struct filejob_opening *o)
     if (rv < 0) {
         return rv;
     }
-    return o->origin == FILEJOB_DISK
-               ? item_update(o->state_dir, o->record, &out->err)
-               : item_save(o->state_dir, o->record, &out->err);
+    if (o->origin != FILEJOB_DISK) {
+        return save_new(o, o->record);
+    }
+    item_update(o->db, o->record);
+    return profiledb_flush(o->db, &out->err);
 }
 
 static int reopen_chosen(struct filejob_opening *o)
@@ -294,12 +321,8 @@ static int reopen_chosen(struct filejob_opening *o)
 static int begin_download(struct filejob_opening *o)
 {
     struct item_record *r = o->record;
-    struct err why = {0};
-    int rv;
+    int rv = save_new(o, r);
 
-    disk_step_aside();
-    rv = item_save(o->state_dir, r, &o->result.err);
-    disk_step_back();
     if (rv < 0) {
         return rv;
     }
@@ -307,8 +330,8 @@ static int begin_download(struct filejob_opening *o)
     if (rv == 0 && storage_was_begun(o->result.storage)) {
         rv = check_all(o);
     }
-    if (rv < 0 && item_forget(o->state_dir, r->manifest->hash, &why) < 0) {
-        log_warn("item", "%s", why.text);
+    if (rv < 0) {
+        item_forget(o->db, r->manifest->hash);
     }
     return rv;
 }
@@ -398,7 +421,7 @@ static int open_download(struct filejob_opening *o)
     r.chosen = NULL;
     r.is_original = !was_loaded;
     r.stamps = storage_expected(o->result.storage);
-    rv = item_save(o->state_dir, &r, &o->result.err);
+    rv = save_new(o, &r);
     free(r.stamps);
     return rv;
 }
@@ -441,6 +464,29 @@ static int open_remembered(struct filejob_opening *o)
     return rv;
 }
 
+/* The journal of an item that was lost must not vouch for a new one. */
+static int open_by_origin(struct filejob_opening *o)
+{
+    const struct item_record *r = o->record;
+    const char *state_dir = profiledb_dir(o->db);
+    int rv = item_make_directory(state_dir, r->manifest, &o->result.err);
+
+    if (rv < 0) {
+        return rv;
+    }
+    if (o->origin == FILEJOB_DISK) {
+        return r->chosen != NULL && !r->complete ? reopen_chosen(o)
+                                                 : open_remembered(o);
+    }
+    if (r->manifest->piece_count > JOURNAL_NEEDLESS) {
+        char *journal = item_file(state_dir, r->manifest->hash, "journal");
+
+        (void)unlink(journal);
+        free(journal);
+    }
+    return o->origin == FILEJOB_SHARE ? open_shared(o) : open_download(o);
+}
+
 static void opening_work(void *arg)
 {
     struct filejob_opening *o = arg;
@@ -465,18 +511,7 @@ static void opening_work(void *arg)
                               false);
         }
     }
-    switch (o->origin) {
-    case FILEJOB_SHARE:
-        rv = open_shared(o);
-        break;
-    case FILEJOB_DOWNLOAD:
-        rv = open_download(o);
-        break;
-    default:
-        rv = r->chosen != NULL && !r->complete ? reopen_chosen(o)
-                                               : open_remembered(o);
-        break;
-    }
+    rv = open_by_origin(o);
     o->result.err.code = rv;
     if (rv < 0) {
         storage_unref(o->result.storage);
@@ -512,12 +547,12 @@ static void submit_opening(struct disk_port *port,
                                          .class = DISK_NORMAL});
 }
 
-void filejob_open(struct disk_port *port, const char *state_dir,
+void filejob_open(struct disk_port *port, struct profiledb *db,
                   struct item_record *r, enum filejob_origin origin,
                   const char *leaves_path, filejob_opened_cb cb, void *arg)
 {
     struct filejob_opening o = {.record = r,
-                                .state_dir = mem_strdup(state_dir),
+                                .db = db,
                                 .leaves_path = mem_strdup(leaves_path),
                                 .origin = origin,
                                 .cb = cb,
@@ -526,12 +561,12 @@ void filejob_open(struct disk_port *port, const char *state_dir,
     submit_opening(port, &o);
 }
 
-void filejob_reopen(struct disk_port *port, const char *state_dir,
+void filejob_reopen(struct disk_port *port, struct profiledb *db,
                     struct item_record *r, const struct bitfield *wanted,
                     struct bitfield *before, filejob_opened_cb cb, void *arg)
 {
     struct filejob_opening o = {.record = r,
-                                .state_dir = mem_strdup(state_dir),
+                                .db = db,
                                 .wanted = wanted,
                                 .before = before,
                                 .origin = FILEJOB_DISK,
@@ -541,147 +576,76 @@ void filejob_reopen(struct disk_port *port, const char *state_dir,
     submit_opening(port, &o);
 }
 
-/* ---- Remembering ------------------------------------------------------- */
+/* ---- Stamping ---------------------------------------------------------- */
 
-struct remembering {
+struct stamping {
     struct content *content;
-    struct item_record record; /* own copy; the manifest is the content's */
+    const struct item_record *record; /* the loop's */
+    struct storage_stamp *stamps;
     struct err err;
     enum filejob_stamps which;
     filejob_stamped_cb cb;
-    filejob_done_cb on_written;
     void *arg;
 };
 
-static void remembering_free(void *arg)
+static void stamping_free(void *arg)
 {
-    struct remembering *m = arg;
+    struct stamping *k = arg;
 
-    free(m->record.group);
-    free(m->record.name);
-    free(m->record.directory);
-    free(m->record.file_name);
-    free(m->record.stamps);
-    bitfield_free(m->record.good);
-    bitfield_free(m->record.chosen);
-    bitfield_free(m->record.blocked);
-    content_unref(m->content);
-    free(m);
-}
-
-static struct remembering *remembering_new(struct content *content,
-                                           const struct item_record *r)
-{
-    struct remembering *m = mem_calloc(1, sizeof *m);
-    size_t count = r->manifest->file_count;
-
-    m->content = content_ref(content);
-    m->record = *r;
-    m->record.layout = NULL; /* written once, by item_save() */
-    m->record.chosen = choice_copy(r->chosen);
-    m->record.blocked = choice_copy(r->blocked);
-    m->record.group = mem_strdup(r->group);
-    m->record.name = mem_strdup(r->name);
-    m->record.directory = mem_strdup(r->directory);
-    m->record.file_name = mem_strdup(r->file_name);
-    m->record.stamps = r->stamps != NULL
-                           ? mem_dup(r->stamps, count * sizeof *r->stamps)
-                           : NULL;
-    if (r->good != NULL) {
-        m->record.good = bitfield_new(bitfield_size(r->good));
-        bitfield_copy(m->record.good, r->good);
-    }
-    return m;
-}
-
-static void remember_work(void *arg)
-{
-    struct remembering *m = arg;
-
-    disk_step_aside(); /* the syncs of many items go together */
-    m->err.code =
-        item_update(content_state_dir(m->content), &m->record, &m->err);
-    disk_step_back();
-}
-
-static void remember_done(void *arg)
-{
-    struct remembering *m = arg;
-
-    m->on_written(m->arg, m->err.code, m->err.text);
-    remembering_free(m);
+    free(k->stamps);
+    content_unref(k->content);
+    free(k);
 }
 
 static void stamp_work(void *arg)
 {
-    struct remembering *m = arg;
-    struct storage *s = content_storage(m->content);
-    size_t count = m->record.manifest->file_count;
+    struct stamping *k = arg;
+    struct storage *s = content_storage(k->content);
+    const struct manifest *m = content_manifest(k->content);
 
-    free(m->record.stamps);
-    m->record.stamps =
-        m->which == FILEJOB_STAMPS_HASHED ? storage_expected(s) : NULL;
-    if (m->record.stamps == NULL) {
-        m->record.stamps = mem_calloc(count + 1, sizeof *m->record.stamps);
-        m->err.code =
-            storage_stamp_all(s, m->record.manifest, m->record.stamps, &m->err);
+    k->stamps = k->which == FILEJOB_STAMPS_HASHED ? storage_expected(s) : NULL;
+    if (k->stamps == NULL) {
+        k->stamps = mem_calloc(m->file_count + 1, sizeof *k->stamps);
+        k->err.code = storage_stamp_all(s, m, k->stamps, &k->err);
     }
-    if (m->err.code == 0 && m->which != FILEJOB_STAMPS_LOOK) {
-        storage_expect(s, m->record.stamps);
-        m->err.code =
-            item_complete(content_state_dir(m->content), &m->record, &m->err);
+    if (k->err.code == 0 && k->which != FILEJOB_STAMPS_LOOK) {
+        storage_expect(s, k->stamps);
     }
 }
 
 static void stamp_done(void *arg)
 {
-    struct remembering *m = arg;
-    struct storage_stamp *stamps = NULL;
+    struct stamping *k = arg;
+    struct item_record r = *k->record;
 
-    if (m->err.code == 0) {
-        stamps = m->record.stamps;
-        m->record.stamps = NULL;
+    r.stamps = NULL;
+    if (k->err.code == 0) {
+        r.stamps = k->stamps;
+        k->stamps = NULL;
     }
-    m->cb(m->arg, m->err.code, m->err.text, stamps);
-    remembering_free(m);
-}
-
-void filejob_save(struct disk_port *port, struct content *content,
-                  const struct item_record *r, filejob_done_cb cb, void *arg)
-{
-    struct remembering *m = remembering_new(content, r);
-    struct disk_job job = {
-        .work = remember_work,
-        .done = remember_done,
-        .drop = remembering_free,
-        .arg = m,
-        .lane = r,
-        .class = DISK_NORMAL,
-    };
-
-    m->on_written = cb;
-    m->arg = arg;
-    disk_submit(port, &job);
+    if (k->err.code == 0 && k->which != FILEJOB_STAMPS_LOOK) {
+        item_update(content_db(k->content), &r);
+    }
+    k->cb(k->arg, k->err.code, k->err.text, r.stamps);
+    stamping_free(k);
 }
 
 void filejob_stamp(struct disk_port *port, struct content *content,
                    const struct item_record *r, enum filejob_stamps which,
                    filejob_stamped_cb cb, void *arg)
 {
-    struct remembering *m = remembering_new(content, r);
-    struct disk_job job = {
-        .work = stamp_work,
-        .done = stamp_done,
-        .drop = remembering_free,
-        .arg = m,
-        .lane = r,
-        .class = DISK_NORMAL,
-    };
+    struct stamping k = {.content = content_ref(content),
+                         .record = r,
+                         .which = which,
+                         .cb = cb,
+                         .arg = arg};
 
-    m->which = which;
-    m->cb = cb;
-    m->arg = arg;
-    disk_submit(port, &job);
+    disk_submit(port, &(struct disk_job){.work = stamp_work,
+                                         .done = stamp_done,
+                                         .drop = stamping_free,
+                                         .arg = mem_dup(&k, sizeof k),
+                                         .lane = r,
+                                         .class = DISK_NORMAL});
 }
 
 /* ---- Verifying --------------------------------------------------------- */
@@ -877,16 +841,16 @@ static void forgetting_free(void *arg)
 static void forget_work(void *arg)
 {
     struct forgetting *f = arg;
-    const char *state_dir = content_state_dir(f->content);
+    struct profiledb *db = content_db(f->content);
     const struct storage *s = content_storage(f->content);
     char *top = storage_top(s);
 
-    f->err.code =
-        f->delete_data
-            ? removal_take(state_dir, f->record, top, storage_choice_placed(s),
-                           &f->err)
-            : item_forget(state_dir, content_manifest(f->content)->hash,
-                          &f->err);
+    if (f->delete_data) {
+        f->err.code =
+            removal_take(db, f->record, top, storage_choice_placed(s), &f->err);
+    } else {
+        item_forget(db, content_manifest(f->content)->hash);
+    }
     free(top);
 }
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* filejob: work on an item's files that runs in the worker pool and comes back
- * to the loop: open, remember, verify, delete.
+ * to the loop: open, stamp, verify, delete.
  */
 #ifndef P2P_ENGINE_FILEJOB_H
 #define P2P_ENGINE_FILEJOB_H
@@ -12,6 +12,7 @@
 
 struct disk_port;
 struct content;
+struct profiledb;
 struct storage;
 struct bitfield;
 struct item_record;
@@ -39,25 +40,22 @@ typedef void (*filejob_opened_cb)(void *arg,
 
 /* Open the files of `r`, which must not be touched until `cb` runs.
  * `leaves_path` (SHARE; may be NULL) becomes the item's leaves file. */
-void filejob_open(struct disk_port *port, const char *state_dir,
+void filejob_open(struct disk_port *port, struct profiledb *db,
                   struct item_record *r, enum filejob_origin origin,
                   const char *leaves_path, filejob_opened_cb cb, void *arg);
 
 /* The same once more, after r->chosen has grown; nothing loads meanwhile.
  * `wanted` is borrowed: see storage_choice_settle(). The choice `before` is
  * handed over; it returns if a file is too big for the disk. */
-void filejob_reopen(struct disk_port *port, const char *state_dir,
+void filejob_reopen(struct disk_port *port, struct profiledb *db,
                     struct item_record *r, const struct bitfield *wanted,
                     struct bitfield *before, filejob_opened_cb cb, void *arg);
 
 typedef void (*filejob_done_cb)(void *arg, int code, const char *why);
 
-/* Write the record as it is now; a later call overtakes no earlier one. */
-void filejob_save(struct disk_port *port, struct content *content,
-                  const struct item_record *r, filejob_done_cb cb, void *arg);
-
 /* Stamps of a complete item; `cb` gets them (owned by it; NULL on failure). All
- * but LOOK tell them to the storage and write the record with them. */
+ * but LOOK tell them to the storage and store `r` with them, as it is when `cb`
+ * runs. */
 enum filejob_stamps {
     FILEJOB_STAMPS_LOOK,   /* as the files are now */
     FILEJOB_STAMPS_ACCEPT, /* the same: the content is known to be right */

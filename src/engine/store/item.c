@@ -1,90 +1,199 @@
 /* SPDX-License-Identifier: MIT */
-/* A new item is written into items/.new-HASH, synced, and renamed; one to be
- * forgotten is renamed to items/.old-HASH and deleted. What a crash leaves
- * under such names is cleared away when the items are read.
- */
 #include "config.h"
 
 #include "engine/store/item.h"
 
-#include <assert.h>
-#include <dirent.h>
-#include <errno.h>
-#include <fcntl.h>
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
-#include "crypto/sha256.h"
+#include "engine/disk/crc32c.h"
 #include "engine/disk/layout.h"
+#include "engine/index/indexrow.h"
+#include "engine/index/pack.h"
+#include "engine/index/profiledb.h"
 #include "engine/store/hasher.h"
+#include "engine/store/itemrow.h"
 #include "engine/store/journal.h"
-#include "engine/store/storage.h"
-#include "trust/lines.h"
+#include "engine/store/storage_stamp.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
-#include "util/conf.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/hex.h"
 #include "util/intl.h"
-#include "util/log.h"
 #include "util/mem.h"
-#include "util/standin.h"
-#include "util/text.h"
 #include "wire/manifest.h"
 
 enum {
-    HEX = 2 * MANIFEST_HASH,
-    RECORD_MAX = 64 * 1024, /* bytes of the file "item": a few names */
-    STAMP = 32,             /* bytes of one stamp */
-    NAMES_MAX = 4 * MANIFEST_PATHS_MAX,
-    STAMPS_HEADER = 16,
-    STAMPS_MAX = STAMPS_HEADER + MANIFEST_FILES_MAX * STAMP +
-                 MANIFEST_PIECES_MAX / 8 + SHA256_SIZE,
+    FEW_STAMPS = 16, /* written without a look at the stored ones */
+    NAMES_MAX = 2 * MANIFEST_PATHS_MAX,
 };
-#define STAMPS_MAGIC "p2pstmp2"
-#define NO_LAYERS "de" /* of an item of small files; it takes no file */
-#define NEW_PREFIX ".new-"
-#define OLD_PREFIX ".old-"
-#define GONE_PREFIX ".gone-"
 
-static const char *const wish_words[] = {
-    [ITEM_RUN] = "run",
-    [ITEM_PAUSED] = "paused",
-    [ITEM_STOPPED] = "stopped",
+/* Stored in the keys of the table aside. */
+enum part {
+    ROW,
+    DETAILS,
+    CHOSEN,
+    BLOCKED,
+    MANIFEST,
+    NAMES,
+    STAMPS,
+    STAMPS_SUM,
+    RECEIPT,
+    PARTS,
+    SINCE = UINT8_MAX, /* when it was put aside */
 };
-enum { WISHES = sizeof wish_words / sizeof wish_words[0] };
 
-static const char *const parts[] = {"item",    "info",    "layers", "leaves",
-                                    "journal", "receipt", "peers",  "stamps",
-                                    "chosen",  "names",   "blocked"};
-enum { PARTS = sizeof parts / sizeof parts[0] };
+static const struct {
+    enum profiledb_table table;
+    uint8_t letter; /* behind the hash, or 0 */
+} parts[PARTS] = {
+    [ROW] = {PROFILEDB_ITEMS, 0},
+    [DETAILS] = {PROFILEDB_DETAILS, 0},
+    [CHOSEN] = {PROFILEDB_DETAILS, 'c'},
+    [BLOCKED] = {PROFILEDB_DETAILS, 'b'},
+    [MANIFEST] = {PROFILEDB_MANIFESTS, 0},
+    [NAMES] = {PROFILEDB_MANIFESTS, 'n'},
+    [STAMPS] = {PROFILEDB_STAMPS, 0},
+    [STAMPS_SUM] = {PROFILEDB_STAMPS, 's'},
+    [RECEIPT] = {PROFILEDB_RECEIPTS, 0},
+};
 
-static char *items_directory(const char *state_dir)
+static const char *const files[] = {"journal", "leaves"};
+enum { FILES = sizeof files / sizeof files[0] };
+
+/* Flags of the details. */
+enum { IS_COMPLETE = 1, HAS_CHOICE = 2, HAS_NAMES = 4 };
+
+/* ---- Rows and files of an item ------------------------------------------ */
+
+struct stored {
+    struct profiledb *db;
+    const uint8_t *hash;
+    bool is_aside;
+    struct profiledb_batch *batch; /* takes the changes */
+};
+
+struct key {
+    enum profiledb_table table;
+    uint8_t bytes[MANIFEST_HASH + 1];
+    size_t size;
+};
+
+static struct key key_of(const struct stored *s, enum part part)
 {
-    return mem_printf("%s/items", state_dir);
+    struct key k = {.table = PROFILEDB_ASIDE, .size = sizeof k.bytes};
+
+    if (s->is_aside) {
+        k.bytes[0] = (uint8_t)part;
+        memcpy(k.bytes + 1, s->hash, MANIFEST_HASH);
+    } else {
+        k.table = parts[part].table;
+        memcpy(k.bytes, s->hash, MANIFEST_HASH);
+        k.bytes[MANIFEST_HASH] = parts[part].letter;
+        k.size -= parts[part].letter == 0;
+    }
+    return k;
 }
 
-/* items/PREFIXHASH */
-static char *item_directory(const char *state_dir, const char *prefix,
-                            const uint8_t hash[32])
+static int get(const struct stored *s, enum part part, uint8_t **value,
+               size_t *size)
 {
-    char hex[HEX + 1];
+    struct key k = key_of(s, part);
 
-    hex_encode(hash, MANIFEST_HASH, hex);
-    return mem_printf("%s/items/%s%s", state_dir, prefix, hex);
+    *value = NULL;
+    *size = 0;
+    return profiledb_get(s->db, k.table, k.bytes, k.size, value, size);
+}
+
+static void put(const struct stored *s, enum part part, const void *value,
+                size_t size)
+{
+    struct key k = key_of(s, part);
+
+    profiledb_batch_put(s->batch, k.table, k.bytes, k.size, value, size);
+}
+
+/* Closes `value`. */
+static void put_buf(const struct stored *s, enum part part, struct buf *value)
+{
+    put(s, part, buf_head(value), buf_length(value));
+    buf_close(value);
+}
+
+static void drop(const struct stored *s, enum part part)
+{
+    struct key k = key_of(s, part);
+
+    profiledb_batch_delete(s->batch, k.table, k.bytes, k.size);
+}
+
+static void drop_all(const struct stored *s)
+{
+    for (int part = 0; part < PARTS; part++) {
+        drop(s, part);
+    }
+    if (s->is_aside) {
+        drop(s, SINCE);
+    }
+}
+
+static struct stored begin(struct profiledb *db, const uint8_t hash[32])
+{
+    return (struct stored){db, hash, false, profiledb_batch_new()};
 }
 
 char *item_file(const char *state_dir, const uint8_t hash[32], const char *name)
 {
-    char hex[HEX + 1];
+    char hex[2 * MANIFEST_HASH + 1];
 
     hex_encode(hash, MANIFEST_HASH, hex);
-    return mem_printf("%s/items/%s/%s", state_dir, hex, name);
+    return mem_printf("%s/pieces/%s.%s", state_dir, hex, name);
+}
+
+char *item_aside_file(const char *state_dir, const uint8_t hash[32],
+                      const char *name)
+{
+    char hex[2 * MANIFEST_HASH + 1];
+
+    hex_encode(hash, MANIFEST_HASH, hex);
+    return mem_printf("%s/removed/%s/%s", state_dir, hex, name);
+}
+
+static char *path_of(const struct stored *s, const char *name)
+{
+    return (s->is_aside ? item_aside_file : item_file)(profiledb_dir(s->db),
+                                                       s->hash, name);
+}
+
+static void delete_files(const struct stored *s)
+{
+    for (size_t i = 0; i < FILES; i++) {
+        char *path = path_of(s, files[i]);
+
+        (void)unlink(path);
+        free(path);
+    }
+}
+
+int item_make_directory(const char *state_dir, const struct manifest *m,
+                        struct err *e)
+{
+    char *path = mem_printf("%s/pieces", state_dir);
+    int rv = 0;
+
+    if (m->piece_count > JOURNAL_NEEDLESS && access(path, F_OK) != 0) {
+        rv = fd_make_dirs(path);
+        rv = rv < 0 ? rv : fd_sync_dir(state_dir);
+    }
+    if (rv < 0) {
+        err_set(e, rv, _("cannot make the directory %s: %s"), path,
+                _(err_text(rv)));
+    }
+    free(path);
+    return rv;
 }
 
 void item_record_free(struct item_record *r)
@@ -107,868 +216,672 @@ void item_record_free(struct item_record *r)
 
 /* ---- Writing ------------------------------------------------------------ */
 
-/* Delete a directory of ours and the files it may hold. */
-static void remove_directory(const char *path)
-{
-    size_t i;
-
-    for (i = 0; i < PARTS; i++) {
-        char *file = mem_printf("%s/%s", path, parts[i]);
-        char *half = mem_printf("%s/%s.new", path, parts[i]);
-
-        (void)unlink(file);
-        (void)unlink(half); /* of fd_replace_file() */
-        free(half);
-        free(file);
-    }
-    (void)rmdir(path);
-}
-
-/* key = "value" with quotes and backslashes escaped. P2P_EINVAL for a value
- * that has no place in a line. */
-static int put_text(struct buf *out, const char *key, const char *value)
-{
-    const char *at;
-    int rv = buf_printf(out, "%s = \"", key);
-
-    for (at = value; *at != '\0' && rv == 0; at++) {
-        if ((unsigned char)*at < ' ' || *at == 0x7f) {
-            return P2P_EINVAL;
-        }
-        if (*at == '"' || *at == '\\') {
-            rv = buf_append(out, "\\", 1);
-        }
-        if (rv == 0) {
-            rv = buf_append(out, at, 1);
-        }
-    }
-    return rv == 0 ? buf_append_text(out, "\"\n") : rv;
-}
-
-/* A path may be any bytes: those that are no plain text go under KEY_hex. */
-static int put_path(struct buf *out, const char *key, const char *path)
-{
-    size_t length = strlen(path);
-    char *hex;
-    int rv;
-
-    if (text_is_utf8(path, length) && standin_is_harmless(path)) {
-        return put_text(out, key, path);
-    }
-    hex = mem_alloc(2 * length + 1);
-    hex_encode(path, length, hex);
-    rv = buf_printf(out, "%s_hex = %s\n", key, hex);
-    free(hex);
-    return rv;
-}
-
-static int format_listing(const struct item_record *r, struct buf *out)
-{
-    const struct listing *l = &r->listing;
-    int rv = put_text(out, "group_id", l->group);
-
-    rv = rv == 0 ? put_text(out, "by", l->by) : rv;
-    rv = rv == 0 ? put_text(out, "signer", l->signer) : rv;
-    rv = rv == 0 ? put_text(out, "signature", l->signature) : rv;
-    rv = rv == 0 ? put_text(out, "publisher", r->publisher) : rv;
-    return rv == 0 ? buf_printf(out,
-                                "serial = %" PRIu64 "\nentries = %" PRIu32
-                                "\nwithdrawn = %s\nrank = %" PRIu32 "\n",
-                                l->serial, l->entries,
-                                r->is_withdrawn ? "yes" : "no", r->rank)
-                   : rv;
-}
-
-static int format_record(const struct item_record *r, struct buf *out)
-{
-    int rv = buf_append_text(out, "# one item of p2ptui; written by it\n");
-
-    rv = rv == 0 ? put_text(out, "group", r->group) : rv;
-    rv = rv == 0 ? put_text(out, "name", r->name) : rv;
-    rv = rv == 0 ? put_path(out, "directory", r->directory) : rv;
-    rv = rv == 0 ? put_path(out, "file_name", r->file_name) : rv;
-    rv = rv == 0 ? buf_printf(out, "wish = %s\n", wish_words[r->wish]) : rv;
-    rv = rv == 0
-             ? buf_printf(out, "complete = %s\n", r->complete ? "yes" : "no")
-             : rv;
-    rv = rv == 0
-             ? buf_printf(out, "original = %s\n", r->is_original ? "yes" : "no")
-             : rv;
-    if (rv == 0 && r->is_sequential) {
-        rv = buf_append_text(out, "sequential = yes\n");
-    }
-    return rv == 0 ? format_listing(r, out) : rv;
-}
-
-static void put64(uint8_t *out, uint64_t value)
-{
-    int i;
-
-    for (i = 0; i < 8; i++) {
-        out[i] = (uint8_t)(value >> (8 * i));
-    }
-}
-
-static uint64_t get64(const uint8_t *from)
-{
-    uint64_t value = 0;
-    int i;
-
-    for (i = 7; i >= 0; i--) {
-        value = value << 8 | from[i];
-    }
-    return value;
-}
-
-/* magic[8] count[8] {size mtime inode device}[count] good[] sha256 of all
- * before; `good` is a bit for each piece, and left out when all fit */
-static uint8_t *format_stamps(const struct item_record *r, size_t *size)
-{
-    size_t count = r->manifest->file_count;
-    uint8_t *data;
-    size_t i;
-
-    *size = STAMPS_HEADER + count * STAMP + SHA256_SIZE +
-            (r->good == NULL ? 0 : bitfield_wire_size(r->good));
-    data = mem_calloc(1, *size);
-    memcpy(data, STAMPS_MAGIC, 8);
-    put64(data + 8, count);
-    for (i = 0; i < count; i++) {
-        uint8_t *at = data + STAMPS_HEADER + i * STAMP;
-
-        put64(at, r->stamps[i].size);
-        put64(at + 8, (uint64_t)r->stamps[i].mtime_ns);
-        put64(at + 16, r->stamps[i].inode);
-        put64(at + 24, r->stamps[i].device);
-    }
-    if (r->good != NULL) {
-        bitfield_to_wire(r->good, data + STAMPS_HEADER + count * STAMP);
-    }
-    sha256_digest(data, *size - SHA256_SIZE, data + *size - SHA256_SIZE);
-    return data;
-}
-
-typedef int (*file_writer)(const char *path, const void *data, size_t size,
-                           mode_t mode);
-
-static int write_new(const char *path, const void *data, size_t size,
-                     mode_t mode, bool is_synced)
-{
-    int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
-    int rv;
-
-    if (fd < 0) {
-        return err_from_errno(errno);
-    }
-    rv = fd_write_all(fd, data, size);
-    if (rv == 0 && is_synced && fsync(fd) < 0) {
-        rv = err_from_errno(errno);
-    }
-    return close(fd) < 0 && rv == 0 ? err_from_errno(errno) : rv;
-}
-
-/* A new file that the system puts on the disk when it likes. */
-static int write_unsynced(const char *path, const void *data, size_t size,
-                          mode_t mode)
-{
-    return write_new(path, data, size, mode, false);
-}
-
-/* One whose directory is synced afterwards, once for all its files. */
-static int write_synced(const char *path, const void *data, size_t size,
-                        mode_t mode)
-{
-    return write_new(path, data, size, mode, true);
-}
-
-static int write_part(file_writer put, const char *directory, const char *name,
-                      const void *data, size_t size, struct err *e)
-{
-    char *path = mem_printf("%s/%s", directory, name);
-    int rv = put(path, data, size, 0600);
-
-    if (rv < 0) {
-        (void)err_set(e, rv, "cannot write %s: %s", path, err_text(rv));
-    }
-    free(path);
-    return rv;
-}
-
-static int write_choice(file_writer put, const char *directory,
-                        const char *name, const struct bitfield *chosen,
-                        struct err *e)
-{
-    size_t size = bitfield_wire_size(chosen);
-    uint8_t *bits = mem_alloc(size + 1);
-    int rv;
-
-    bitfield_to_wire(chosen, bits);
-    rv = write_part(put, directory, name, bits, size, e);
-    free(bits);
-    return rv;
-}
-
-static int write_stamps(file_writer put, const char *directory,
-                        const struct item_record *r, struct err *e)
+static void put_row(const struct stored *s, const struct index_row *row)
 {
     size_t size;
-    uint8_t *stamps = format_stamps(r, &size);
-    int rv = write_part(put, directory, "stamps", stamps, size, e);
+    uint8_t *value = indexrow_encode(row, &size);
 
-    free(stamps);
-    return rv;
+    put(s, ROW, value, size);
+    free(value);
 }
 
-/* The layout, and its SHA-256. */
-static int write_names(file_writer put, const char *directory,
-                       const struct item_layout *l, struct err *e)
+static void put_details(const struct stored *s, const struct item_record *r,
+                        const struct index_row *row)
 {
-    uint8_t digest[SHA256_SIZE];
-    struct buf data;
-    int rv;
+    size_t size;
+    uint8_t *encoded = indexrow_encode(row, &size);
+    struct buf out;
 
-    buf_init(&data, NAMES_MAX);
-    rv = layout_format(l, &data);
-    sha256_digest(buf_head(&data), buf_length(&data), digest);
-    rv = rv == 0 ? buf_append(&data, digest, sizeof digest) : rv;
-    rv = rv == 0
-             ? write_part(put, directory, "names", buf_head(&data),
-                          buf_length(&data), e)
-             : err_set(e, rv,
+    buf_init(&out, PACK_MAX);
+    pack_bytes(&out, encoded, size);
+    pack_number(&out, (r->complete ? IS_COMPLETE : 0U) |
+                          (r->chosen != NULL ? HAS_CHOICE : 0U) |
+                          (r->layout != NULL ? HAS_NAMES : 0U));
+    pack_number(&out, r->listing.entries);
+    pack_text(&out, r->listing.signer);
+    pack_text(&out, r->listing.signature);
+    put_buf(s, DETAILS, &out);
+    free(encoded);
+}
+
+static void pack_bits(struct buf *out, const struct bitfield *bits)
+{
+    size_t size = bits != NULL ? bitfield_wire_size(bits) : 0;
+
+    pack_number(out, size);
+    if (size > 0) {
+        bitfield_to_wire(bits, buf_reserve(out, size));
+        buf_commit(out, size);
+    }
+}
+
+static void put_bits(const struct stored *s, enum part part,
+                     const struct bitfield *bits)
+{
+    struct buf out;
+
+    if (bits != NULL) {
+        buf_init(&out, PACK_MAX);
+        pack_bits(&out, bits);
+        put_buf(s, part, &out);
+    }
+}
+
+/* True when the stored stamps are `value` already. */
+static bool note_stamps(const struct stored *s, const struct buf *value)
+{
+    uint32_t sum = crc32c(0, buf_head(value), buf_length(value));
+    struct unpack u = {0};
+    uint8_t *stored;
+    struct buf out;
+    bool is_same = get(s, STAMPS_SUM, &stored, &u.left) == 0;
+
+    u.at = stored;
+    is_same = is_same && unpack_number(&u) == sum &&
+              unpack_number(&u) == buf_length(value);
+    free(stored);
+    buf_init(&out, PACK_MAX);
+    pack_number(&out, sum);
+    pack_number(&out, buf_length(value));
+    put_buf(s, STAMPS_SUM, &out);
+    return is_same;
+}
+
+static void put_stamps(const struct stored *s, size_t count,
+                       const struct storage_stamp *stamps,
+                       const struct bitfield *good, bool is_new)
+{
+    struct buf out;
+
+    buf_init(&out, PACK_MAX);
+    pack_bits(&out, good);
+    for (size_t i = 0; i < count; i++) {
+        pack_number(&out, stamps[i].size);
+        pack_number(&out, (uint64_t)stamps[i].mtime_ns);
+        pack_number(&out, (uint64_t)stamps[i].ctime_ns);
+        pack_number(&out, stamps[i].inode);
+        pack_number(&out, stamps[i].device);
+    }
+    if (count <= FEW_STAMPS || !note_stamps(s, &out) || is_new) {
+        put(s, STAMPS, buf_head(&out), buf_length(&out));
+    }
+    buf_close(&out);
+}
+
+static void put_record(const struct stored *s, const struct item_record *r,
+                       const struct index_row *row, bool is_new)
+{
+    put_details(s, r, row);
+    put_bits(s, CHOSEN, r->chosen);
+    put_bits(s, BLOCKED, r->blocked);
+    if (r->stamps != NULL && (r->complete || is_new)) {
+        put_stamps(s, r->manifest->file_count, r->stamps, r->good, is_new);
+    }
+}
+
+static int put_manifest(const struct stored *s, const struct item_record *r,
+                        struct err *e)
+{
+    struct buf out;
+
+    buf_init(&out, PACK_MAX);
+    pack_bytes(&out, r->manifest->info, r->manifest->info_size);
+    pack_bytes(&out, r->manifest->layers, r->manifest->layers_size);
+    put_buf(s, MANIFEST, &out);
+    if (r->layout == NULL) {
+        return 0;
+    }
+    buf_init(&out, NAMES_MAX);
+    if (layout_format(r->layout, &out) < 0) {
+        buf_close(&out);
+        return err_set(e, P2P_ETOOBIG,
                        _("the changed names of this folder take more than the "
                          "limit of %d MiB; download it to another file system"),
                        NAMES_MAX >> 20);
-    buf_close(&data);
-    return rv;
+    }
+    put_buf(s, NAMES, &out);
+    return 0;
 }
 
-/* Stamps first and the choice last: a record that says "complete" has them, and
- * is not about files that were only just chosen. */
-static int write_record(file_writer put, const char *directory,
-                        const struct item_record *r, struct err *e)
+static bool has_part(const struct stored *s, enum part part)
 {
-    struct buf text;
-    int rv = 0;
+    uint8_t *value;
+    size_t size;
+    int rv = get(s, part, &value, &size);
 
-    buf_init(&text, RECORD_MAX);
-    if (r->complete && r->stamps != NULL) {
-        rv = write_stamps(put, directory, r, e);
-    }
-    if (rv == 0) {
-        rv = format_record(r, &text);
-        if (rv < 0) {
-            (void)err_set(e, rv, "a path of this item cannot be written down");
-        }
-    }
-    if (rv == 0) {
-        rv = write_part(put, directory, "item", buf_head(&text),
-                        buf_length(&text), e);
-    }
-    if (rv == 0 && r->blocked != NULL) {
-        rv = write_choice(put, directory, "blocked", r->blocked, e);
-    }
-    if (rv == 0 && r->chosen != NULL) {
-        rv = write_choice(put, directory, "chosen", r->chosen, e);
-    }
-    buf_close(&text);
-    return rv;
+    free(value);
+    return rv != P2P_ENOENT;
 }
 
-static int write_all(const char *directory, const struct item_record *r,
-                     struct err *e)
+bool item_exists(struct profiledb *db, const uint8_t hash[32])
 {
-    const struct manifest *m = r->manifest;
-    file_writer put = r->is_served ? write_unsynced : write_synced;
-    int rv = write_part(put, directory, "info", m->info, m->info_size, e);
-
-    if (rv == 0 && m->layers_size > strlen(NO_LAYERS)) {
-        rv = write_part(put, directory, "layers", m->layers, m->layers_size, e);
-    }
-    if (rv == 0 && r->layout != NULL) {
-        rv = write_names(put, directory, r->layout, e);
-    }
-    rv = rv == 0 ? write_record(put, directory, r, e) : rv;
-    if (rv < 0 || r->is_served) {
-        return rv;
-    }
-    rv = fd_sync_dir(directory);
-    return rv < 0
-               ? err_set(e, rv, "cannot sync %s: %s", directory, err_text(rv))
-               : 0;
+    return has_part(&(struct stored){.db = db, .hash = hash}, ROW);
 }
 
-static int load_item(const char *items, const char *prefix, const char *hex,
-                     struct item_record **out, struct err *e);
-
-/* Give the finished directory its name. What is there already stays, unless it
- * is no whole item. */
-static int put_in_place(const char *items, const char *from, const char *to,
-                        struct err *e)
+int item_save(struct profiledb *db, const struct item_record *r, struct err *e)
 {
-    struct item_record *there = NULL;
-    struct err why = {0};
-
-    if (access(to, F_OK) == 0) {
-        if (load_item(items, "", strrchr(to, '/') + 1, &there, &why) == 0) {
-            item_record_free(there);
-            return err_set(e, P2P_EEXIST, "this item is there already");
-        }
-        remove_directory(to);
-    }
-    return rename(from, to) == 0
-               ? 0
-               : err_set_errno(e, errno, "cannot make %s", to);
-}
-
-/* An empty directory `path` in `items`; mostly with one call. */
-static int make_directory(const char *items, const char *path)
-{
+    struct stored s = begin(db, r->manifest->hash);
+    struct index_row row;
     int rv;
 
-    if (mkdir(path, 0700) == 0) {
-        return 0;
+    if (has_part(&s, DETAILS)) {
+        drop_all(&s);
     }
-    remove_directory(path);
-    rv = fd_make_dirs(items);
-    return rv < 0 || mkdir(path, 0700) == 0 ? rv : err_from_errno(errno);
-}
-
-int item_save(const char *state_dir, const struct item_record *r, struct err *e)
-{
-    char *items = items_directory(state_dir);
-    char *from = item_directory(state_dir, NEW_PREFIX, r->manifest->hash);
-    char *to = item_directory(state_dir, "", r->manifest->hash);
-    int rv = make_directory(items, from);
-
+    rv = put_manifest(&s, r, e);
     if (rv < 0) {
-        (void)err_set(e, rv, "cannot make %s: %s", from, err_text(rv));
-        goto out;
+        profiledb_batch_free(s.batch);
+        return rv;
     }
-    rv = write_all(from, r, e);
-    if (rv == 0) {
-        rv = put_in_place(items, from, to, e);
-    }
-    if (rv < 0) {
-        remove_directory(from);
-        goto out;
-    }
-    rv = r->is_served ? 0 : fd_sync_dir(items);
-    if (rv < 0) {
-        (void)err_set(e, rv, "cannot sync %s: %s", items, err_text(rv));
-        remove_directory(to); /* or it would block the next try */
-    }
-
-out:
-    free(to);
-    free(from);
-    free(items);
-    return rv;
+    itemrow_of(r, &row);
+    put_record(&s, r, &row, true);
+    put_row(&s, &row);
+    profiledb_submit(db, s.batch);
+    return 0;
 }
 
-int item_update(const char *state_dir, const struct item_record *r,
-                struct err *e)
+/* What only a transfer knows stays as it has stored it. */
+static void keep_progress(struct index_row *row, const struct index_row *old)
 {
-    char *directory = item_directory(state_dir, "", r->manifest->hash);
-    int rv = write_record(fd_replace_file, directory, r, e);
-
-    free(directory);
-    return rv;
-}
-
-int item_complete(const char *state_dir, const struct item_record *r,
-                  struct err *e)
-{
-    char *directory = item_directory(state_dir, "", r->manifest->hash);
-    bool is_noted = r->chosen == NULL &&
-                    r->manifest->piece_count == JOURNAL_NEEDLESS &&
-                    write_stamps(write_unsynced, directory, r, NULL) == 0;
-
-    free(directory);
-    return is_noted ? 0 : item_update(state_dir, r, e);
-}
-
-int item_save_chosen(const char *state_dir, const struct manifest *m,
-                     const struct bitfield *chosen, struct err *e)
-{
-    char *directory = item_directory(state_dir, "", m->hash);
-    int rv = write_choice(fd_replace_file, directory, "chosen", chosen, e);
-
-    free(directory);
-    return rv;
-}
-
-int item_save_stamps(const char *state_dir, const struct manifest *m,
-                     struct storage_stamp *stamps, struct err *e)
-{
-    const struct item_record r = {.manifest = manifest_ref(m),
-                                  .stamps = stamps};
-    char *directory = item_directory(state_dir, "", m->hash);
-    int rv = write_stamps(fd_replace_file, directory, &r, e);
-
-    manifest_free(r.manifest);
-    free(directory);
-    return rv;
-}
-
-int item_forget(const char *state_dir, const uint8_t hash[32], struct err *e)
-{
-    char *from = item_directory(state_dir, "", hash);
-    char *to = item_directory(state_dir, OLD_PREFIX, hash);
-    int rv = 0;
-
-    remove_directory(to);
-    if (rename(from, to) < 0) {
-        rv = err_set_errno(e, errno, "cannot forget %s", from);
-    } else {
-        char *items = items_directory(state_dir);
-
-        (void)fd_sync_dir(items); /* else it may be back after a power cut */
-        remove_directory(to);
-        free(items);
+    row->finished = old->finished;
+    row->took_ms = old->took_ms;
+    row->givers = old->givers;
+    row->wish = old->wish;
+    if (row->state == INDEX_INCOMPLETE) {
+        row->chosen_size = old->chosen_size;
+        row->have = old->have;
+        row->pieces_have = old->pieces_have;
+        row->files_here = old->files_here;
     }
-    free(to);
-    free(from);
-    return rv;
+}
+
+void item_update(struct profiledb *db, const struct item_record *r)
+{
+    struct stored s = begin(db, r->manifest->hash);
+    struct index_row row, old;
+    uint8_t *value;
+    size_t size;
+
+    itemrow_of(r, &row);
+    put_record(&s, r, &row, false);
+    if (get(&s, ROW, &value, &size) == 0 &&
+        indexrow_decode(s.hash, value, size, &old)) {
+        keep_progress(&row, &old);
+    }
+    put_row(&s, &row);
+    profiledb_submit(db, s.batch);
+    free(value);
+}
+
+void item_save_chosen(struct profiledb *db, const struct manifest *m,
+                      const struct bitfield *chosen)
+{
+    struct stored s = begin(db, m->hash);
+
+    put_bits(&s, CHOSEN, chosen);
+    profiledb_submit(db, s.batch);
+}
+
+void item_save_stamps(struct profiledb *db, const struct manifest *m,
+                      const struct storage_stamp *stamps)
+{
+    struct stored s = begin(db, m->hash);
+
+    put_stamps(&s, m->file_count, stamps, NULL, true);
+    profiledb_submit(db, s.batch);
+}
+
+void item_forget(struct profiledb *db, const uint8_t hash[32])
+{
+    struct stored s = begin(db, hash);
+
+    drop_all(&s);
+    profiledb_submit(db, s.batch);
+    delete_files(&s);
 }
 
 /* ---- Reading ------------------------------------------------------------ */
 
-static int read_part(const char *directory, const char *name, size_t max,
-                     uint8_t **data, size_t *size, struct err *e)
+static void copy_text(char *out, size_t size, const char *text)
 {
-    char *path = mem_printf("%s/%s", directory, name);
-    int rv = fd_read_file(path, max, data, size);
-
-    if (rv < 0) {
-        (void)err_set(e, rv, "cannot read %s: %s", path, err_text(rv));
-    }
-    free(path);
-    return rv;
+    snprintf(out, size, "%s", text != NULL ? text : "");
 }
 
-static int read_manifest(const char *directory, struct item_record *r,
-                         struct err *e)
+static void take_row(struct item_record *r, const struct index_row *row)
 {
-    uint8_t *info = NULL;
-    uint8_t *layers = NULL;
-    size_t info_size = 0;
-    size_t layers_size = 0;
-    int rv =
-        read_part(directory, "info", MANIFEST_INFO_MAX, &info, &info_size, e);
-
-    if (rv == 0) {
-        rv = read_part(directory, "layers", MANIFEST_LAYERS_MAX, &layers,
-                       &layers_size, e);
-        if (rv == P2P_ENOENT) {
-            layers_size = strlen(NO_LAYERS);
-            layers = mem_dup(NO_LAYERS, layers_size);
-            rv = 0;
-        }
-    }
-    if (rv == 0) {
-        rv = manifest_parse(info, info_size, layers, layers_size,
-                            &engine_hasher, &r->manifest, e);
-    }
-    free(layers);
-    free(info);
-    return rv;
+    r->group = mem_strdup(row->group);
+    r->name = mem_strdup(row->name);
+    r->directory = mem_strdup(row->directory);
+    r->file_name = mem_strdup(row->file_name);
+    indexrow_listing(row, &r->listing);
+    copy_text(r->publisher, sizeof r->publisher, row->publisher);
+    r->is_withdrawn = row->is_withdrawn;
+    r->wish = (enum item_wish)row->run;
+    r->is_original = row->is_original;
+    r->is_sequential = row->is_sequential;
+    r->rank = row->rank;
 }
 
-/* The value of a key that must be there, copied. */
-static int get_text(const struct conf *c, const char *key, char **out,
-                    struct err *e)
+static bool unpack_row(struct unpack *u, const uint8_t hash[32],
+                       struct index_row *out)
 {
-    const char *value = conf_get(c, key);
+    size_t size;
+    const uint8_t *value = unpack_bytes(u, &size);
 
-    if (value == NULL || *value == '\0') {
-        return err_set(e, P2P_EINVAL, "%s: \"%s\" is missing", conf_path(c),
-                       key);
-    }
-    *out = mem_strdup(value);
-    return 0;
+    return indexrow_decode(hash, value, size, out);
 }
 
-static int get_path(const struct conf *c, const char *key, const char *hex_key,
-                    char **out, struct err *e)
-{
-    const char *hex = conf_get(c, hex_key);
-
-    if (hex == NULL) {
-        return get_text(c, key, out, e);
-    }
-    *out = mem_calloc(strlen(hex) / 2 + 1, 1);
-    return hex_decode(hex, *out, strlen(hex) / 2) == 0
-               ? 0
-               : err_set(e, P2P_EINVAL, "%s: \"%s\" is not understood",
-                         conf_path(c), hex_key);
-}
-
-static int get_wish(const struct conf *c, enum item_wish *out, struct err *e)
-{
-    const char *value = conf_get(c, "wish");
-    int i;
-
-    for (i = 0; value != NULL && i < WISHES; i++) {
-        if (strcmp(value, wish_words[i]) == 0) {
-            *out = (enum item_wish)i;
-            return 0;
-        }
-    }
-    return err_set(e, P2P_EINVAL, "%s: \"wish\" is not understood",
-                   conf_path(c));
-}
-
-static bool is_yes(const struct conf *c, const char *key)
-{
-    const char *value = conf_get(c, key);
-
-    return value != NULL && strcmp(value, "yes") == 0;
-}
-
-static void copy_text(const struct conf *c, const char *key, char *out,
-                      size_t size)
-{
-    const char *value = conf_get(c, key);
-
-    snprintf(out, size, "%s", value != NULL ? value : "");
-}
-
-static uint64_t get_number(const struct conf *c, const char *key, uint64_t max)
-{
-    const char *value = conf_get(c, key);
-    uint64_t number;
-
-    return value != NULL && lines_number(value, max, &number) ? number : 0;
-}
-
-/* The manifest has the rest. Without a listing it belongs to no group. */
-static void read_listing(const struct conf *c, struct item_record *r)
+static int read_details(const struct stored *s, struct item_record *r,
+                        unsigned *flags)
 {
     struct listing *l = &r->listing;
+    struct unpack u = {0};
+    struct index_row row;
+    uint8_t *value;
+    int rv = get(s, DETAILS, &value, &u.left);
 
-    copy_text(c, "group_id", l->group, sizeof l->group);
-    copy_text(c, "by", l->by, sizeof l->by);
-    copy_text(c, "signer", l->signer, sizeof l->signer);
-    copy_text(c, "signature", l->signature, sizeof l->signature);
-    copy_text(c, "publisher", r->publisher, sizeof r->publisher);
-    l->serial = get_number(c, "serial", INT64_MAX);
-    l->entries = (uint32_t)get_number(c, "entries", UINT32_MAX);
-    r->is_withdrawn = is_yes(c, "withdrawn");
-    r->rank = (uint32_t)get_number(c, "rank", INT32_MAX);
-}
-
-static int check_record(const struct item_record *r, const char *path,
-                        struct err *e)
-{
-    if (r->directory[0] != '/') {
-        return err_set(e, P2P_EINVAL, "%s: the directory is not absolute",
-                       path);
+    u.at = value;
+    if (rv == 0 && unpack_row(&u, s->hash, &row)) {
+        take_row(r, &row);
+        *flags = (unsigned)unpack_number(&u);
+        l->entries = (uint32_t)unpack_number(&u);
+        copy_text(l->signer, sizeof l->signer, unpack_text(&u));
+        copy_text(l->signature, sizeof l->signature, unpack_text(&u));
+    } else if (rv == 0) {
+        rv = P2P_EVERIFY;
     }
-    if (!layout_is_name(r->file_name)) {
-        return err_set(e, P2P_EINVAL, "%s: the file name is not safe", path);
-    }
-    return 0;
-}
-
-static int read_record(const char *directory, struct item_record *r,
-                       struct err *e)
-{
-    char *path = mem_printf("%s/item", directory);
-    struct conf *c = NULL;
-    int rv = conf_load(path, &c, e);
-
-    if (rv < 0) {
-        goto out;
-    }
-    rv = get_text(c, "group", &r->group, e);
-    rv = rv == 0 ? get_text(c, "name", &r->name, e) : rv;
-    rv = rv == 0 ? get_path(c, "directory", "directory_hex", &r->directory, e)
-                 : rv;
-    rv = rv == 0 ? get_path(c, "file_name", "file_name_hex", &r->file_name, e)
-                 : rv;
-    rv = rv == 0 ? get_wish(c, &r->wish, e) : rv;
-    rv = rv == 0 ? check_record(r, path, e) : rv;
-    r->complete = is_yes(c, "complete");
-    r->is_original = is_yes(c, "original");
-    r->is_sequential = is_yes(c, "sequential");
-    read_listing(c, r);
-
-out:
-    conf_free(c);
-    free(path);
+    free(value);
     return rv;
 }
 
-/* Which pieces fitted, at `at`; false when that is not to be understood. */
-static bool read_good(const uint8_t *at, size_t size, struct item_record *r)
+/* The signature comes back with the group's list, or is made anew. */
+static int read_row_instead(const struct stored *s, struct item_record *r,
+                            unsigned *flags)
 {
-    if (size == 0) {
+    struct index_row row;
+    uint8_t *value;
+    size_t size;
+    int rv = get(s, ROW, &value, &size);
+
+    if (rv == 0 && indexrow_decode(s->hash, value, size, &row)) {
+        take_row(r, &row);
+        *flags = (row.state != INDEX_INCOMPLETE ? IS_COMPLETE : 0U) |
+                 (row.is_partial ? HAS_CHOICE : 0U);
+    } else if (rv == 0) {
+        rv = P2P_EVERIFY;
+    }
+    free(value);
+    return rv;
+}
+
+static int read_manifest(const struct stored *s, struct item_record *r)
+{
+    struct unpack u = {0};
+    size_t info_size, layers_size;
+    const uint8_t *info, *layers;
+    struct err why = {0};
+    uint8_t *value;
+    int rv = get(s, MANIFEST, &value, &u.left);
+
+    u.at = value;
+    info = unpack_bytes(&u, &info_size);
+    layers = unpack_bytes(&u, &layers_size);
+    if (rv == 0 &&
+        (manifest_parse(info, info_size,
+                        layers_size > 0 ? layers : (const uint8_t *)"de",
+                        layers_size > 0 ? layers_size : 2, &engine_hasher,
+                        &r->manifest, &why) < 0 ||
+         memcmp(r->manifest->hash, s->hash, MANIFEST_HASH) != 0)) {
+        rv = P2P_EVERIFY;
+    }
+    free(value);
+    return rv;
+}
+
+static int read_names(const struct stored *s, struct item_record *r,
+                      bool is_needed)
+{
+    uint8_t *value;
+    size_t size;
+    int rv = get(s, NAMES, &value, &size);
+
+    if (rv == 0 &&
+        layout_parse(r->manifest, (char *)value, size, &r->layout) < 0) {
+        rv = P2P_EVERIFY;
+    }
+    free(value);
+    return rv == P2P_ENOENT && !is_needed ? 0 : rv;
+}
+
+/* NULL for none, and after a failure. */
+static struct bitfield *unpack_bits(struct unpack *u, size_t count)
+{
+    size_t size;
+    const uint8_t *wire = unpack_bytes(u, &size);
+    struct bitfield *bits = size > 0 ? bitfield_new((uint32_t)count) : NULL;
+
+    if (bits != NULL && bitfield_from_wire(bits, wire, size) < 0) {
+        bitfield_free(bits);
+        u->has_failed = true;
+        return NULL;
+    }
+    return bits;
+}
+
+static int read_bits(const struct stored *s, enum part part, size_t count,
+                     struct bitfield **out)
+{
+    struct unpack u = {0};
+    uint8_t *value;
+    int rv = get(s, part, &value, &u.left);
+
+    u.at = value;
+    *out = unpack_bits(&u, count);
+    free(value);
+    return rv == 0 && u.has_failed ? P2P_EVERIFY : rv;
+}
+
+/* False when they are damaged. Without stamps the files are hashed again. */
+static bool read_stamps(const struct stored *s, struct item_record *r)
+{
+    size_t count = r->manifest->file_count;
+    struct unpack u = {0};
+    uint8_t *value;
+    int rv = get(s, STAMPS, &value, &u.left);
+
+    if (rv < 0) {
+        return rv == P2P_ENOENT;
+    }
+    u.at = value;
+    r->good = unpack_bits(&u, r->manifest->piece_count);
+    r->stamps = mem_calloc(count + 1, sizeof *r->stamps);
+    for (size_t i = 0; i < count; i++) {
+        r->stamps[i].size = unpack_number(&u);
+        r->stamps[i].mtime_ns = (int64_t)unpack_number(&u);
+        r->stamps[i].ctime_ns = (int64_t)unpack_number(&u);
+        r->stamps[i].inode = unpack_number(&u);
+        r->stamps[i].device = unpack_number(&u);
+    }
+    if (u.has_failed) {
+        free(r->stamps);
+        r->stamps = NULL;
+    }
+    free(value);
+    return !u.has_failed;
+}
+
+/* False when it is damaged: then the files that have a stamp are chosen, or
+ * all if none has. */
+static bool read_choice(const struct stored *s, struct item_record *r,
+                        bool is_needed)
+{
+    uint32_t count = (uint32_t)r->manifest->file_count;
+    int rv = read_bits(s, CHOSEN, count, &r->chosen);
+
+    if (rv == 0) {
+        rv = read_bits(s, BLOCKED, count, &r->blocked);
+        return rv == 0 || rv == P2P_ENOENT;
+    }
+    if (rv == P2P_ENOENT && !is_needed) {
         return true;
     }
-    r->good = bitfield_new(r->manifest->piece_count);
-    if (bitfield_from_wire(r->good, at, size) == 0) {
-        return true;
+    r->chosen = bitfield_new(count);
+    for (uint32_t i = 0; r->stamps != NULL && i < count; i++) {
+        if (r->stamps[i].mtime_ns != 0) {
+            bitfield_set(r->chosen, i);
+        }
     }
-    bitfield_free(r->good);
-    r->good = NULL;
+    if (!r->complete || bitfield_next_set(r->chosen, 0) == BITFIELD_NONE) {
+        bitfield_set_all(r->chosen);
+        r->complete = false;
+        r->wish = ITEM_PAUSED;
+    }
     return false;
 }
 
-static int read_choice(const char *directory, const char *name,
-                       const struct manifest *m, struct bitfield **out,
-                       struct err *e)
+static void report_restored(struct profiledb *db, const char *name,
+                            const char *group)
 {
-    uint8_t *bits = NULL;
-    size_t size = 0;
-    int rv =
-        read_part(directory, name, MANIFEST_FILES_MAX / 8 + 1, &bits, &size, e);
-
-    if (rv < 0) {
-        return rv == P2P_ENOENT ? 0 : rv;
-    }
-    *out = bitfield_new((uint32_t)m->file_count);
-    if (bitfield_from_wire(*out, bits, size) < 0) {
-        rv = err_set(e, P2P_EINVAL, "%s/%s is damaged", directory, name);
-    }
-    free(bits);
-    return rv;
+    profiledb_report(db,
+                     _("The record of %s in group %s was damaged, and is "
+                       "restored"),
+                     name, group);
 }
 
-/* Without the file the entries lie under the paths of the file tree. */
-static int read_names(const char *directory, struct item_record *r,
-                      struct err *e)
+/* Write it anew, without the rows that were damaged. */
+static void heal(const struct stored *from, const struct item_record *r)
 {
-    uint8_t digest[SHA256_SIZE];
-    uint8_t *data = NULL;
-    size_t size = 0;
-    int rv = read_part(directory, "names", NAMES_MAX, &data, &size, e);
+    struct stored s = begin(from->db, from->hash);
+    struct index_row row;
 
-    if (rv < 0) {
-        return rv == P2P_ENOENT ? 0 : rv;
-    }
-    rv = P2P_EINVAL;
-    if (size > SHA256_SIZE) {
-        size -= SHA256_SIZE;
-        sha256_digest(data, size, digest);
-        if (memcmp(digest, data + size, SHA256_SIZE) == 0) {
-            rv = layout_parse(r->manifest, (char *)data, size, &r->layout);
-        }
-    }
-    free(data);
-    return rv < 0 ? err_set(e, rv, "%s/names is damaged", directory) : 0;
+    itemrow_of(r, &row);
+    drop(&s, STAMPS);
+    drop(&s, STAMPS_SUM);
+    drop(&s, BLOCKED);
+    put_record(&s, r, &row, true);
+    profiledb_submit(s.db, s.batch);
+    report_restored(s.db, r->name, r->group);
 }
 
-/* Stamps of a complete item. Without good ones the files count as changed. */
-static void read_stamps(const char *directory, struct item_record *r)
-{
-    size_t count = r->manifest->file_count;
-    size_t least = STAMPS_HEADER + count * STAMP + SHA256_SIZE;
-    uint8_t digest[SHA256_SIZE];
-    uint8_t *data = NULL;
-    size_t size;
-    size_t i;
-
-    if (read_part(directory, "stamps", STAMPS_MAX, &data, &size, NULL) < 0) {
-        return;
-    }
-    if (size >= least && memcmp(data, STAMPS_MAGIC, 8) == 0 &&
-        get64(data + 8) == count) {
-        sha256_digest(data, size - SHA256_SIZE, digest);
-        if (memcmp(digest, data + size - SHA256_SIZE, SHA256_SIZE) == 0 &&
-            read_good(data + STAMPS_HEADER + count * STAMP, size - least, r)) {
-            r->stamps = mem_calloc(count, sizeof *r->stamps);
-        }
-    }
-    for (i = 0; r->stamps != NULL && i < count; i++) {
-        const uint8_t *at = data + STAMPS_HEADER + i * STAMP;
-
-        r->stamps[i] = (struct storage_stamp){
-            .size = get64(at),
-            .mtime_ns = (int64_t)get64(at + 8),
-            .inode = get64(at + 16),
-            .device = get64(at + 24),
-        };
-    }
-    free(data);
-}
-
-static int load_item(const char *items, const char *prefix, const char *hex,
-                     struct item_record **out, struct err *e)
-{
-    char *directory = mem_printf("%s/%s%s", items, prefix, hex);
-    struct item_record *r = mem_calloc(1, sizeof *r);
-    char found[HEX + 1];
-    int rv = read_record(directory, r, e);
-
-    if (rv == 0) {
-        rv = read_manifest(directory, r, e);
-    }
-    if (rv == 0 && r->manifest->is_directory) {
-        rv = read_choice(directory, "chosen", r->manifest, &r->chosen, e);
-    }
-    if (rv == 0 && r->chosen != NULL) {
-        rv = read_choice(directory, "blocked", r->manifest, &r->blocked, e);
-    }
-    rv = rv == 0 ? read_names(directory, r, e) : rv;
-    if (rv == 0) {
-        hex_encode(r->manifest->hash, MANIFEST_HASH, found);
-        if (strcmp(found, hex) != 0) {
-            rv = err_set(e, P2P_EVERIFY, "%s/info is not what was published",
-                         directory);
-        }
-    }
-    if (rv == 0) {
-        snprintf(r->listing.name, sizeof r->listing.name, "%s",
-                 r->manifest->name);
-        memcpy(r->listing.hash, found, sizeof found);
-        r->listing.size = r->manifest->size;
-        read_stamps(directory, r);
-        r->complete |= r->chosen == NULL && r->stamps != NULL;
-        *out = r; /* handed over */
-        r = NULL;
-    }
-    item_record_free(r);
-    free(directory);
-    return rv;
-}
-
-static bool has_prefix(const char *text, const char *prefix)
-{
-    return strncmp(text, prefix, strlen(prefix)) == 0;
-}
-
-int item_load_all(const char *state_dir,
-                  void (*found)(void *arg, struct item_record *r), void *arg,
+static int refuse(const struct stored *s, const struct item_record *r, int rv,
                   struct err *e)
 {
-    char *items = items_directory(state_dir);
-    uint8_t hash[MANIFEST_HASH];
-    struct dirent *entry;
-    DIR *dir = opendir(items);
+    if (rv == P2P_EIO) {
+        return err_set(e, rv, _("cannot read %s/profile.db"),
+                       profiledb_dir(s->db));
+    }
+    if (r->name == NULL) {
+        return err_set(e, rv, "%s", _("its record is missing or damaged"));
+    }
+    return err_set(e, P2P_EVERIFY,
+                   _("the record of %s in group %s is damaged; its files in "
+                     "%s are untouched"),
+                   r->name, r->group, r->directory);
+}
 
-    if (dir == NULL) {
-        int rv = errno == ENOENT
-                     ? 0 /* no item yet */
-                     : err_set_errno(e, errno, "cannot read %s", items);
+static int load(const struct stored *s, struct item_record **out, struct err *e)
+{
+    struct item_record *r = mem_calloc(1, sizeof *r);
+    unsigned flags = 0;
+    int rv = read_details(s, r, &flags);
+    bool is_whole = rv == 0;
 
-        free(items);
+    rv = rv == 0 || rv == P2P_EIO ? rv : read_row_instead(s, r, &flags);
+    rv = rv == 0 ? read_manifest(s, r) : rv;
+    rv = rv == 0 ? read_names(s, r, (flags & HAS_NAMES) != 0) : rv;
+    if (rv < 0) {
+        rv = refuse(s, r, rv, e);
+        item_record_free(r);
         return rv;
     }
-    while ((entry = readdir(dir)) != NULL) {
-        struct item_record *r = NULL;
-        struct err why = {0};
-
-        if (has_prefix(entry->d_name, NEW_PREFIX) ||
-            has_prefix(entry->d_name, OLD_PREFIX)) {
-            char *left = mem_printf("%s/%s", items, entry->d_name);
-
-            remove_directory(left);
-            free(left);
-        } else if (hex_decode(entry->d_name, hash, sizeof hash) < 0) {
-            continue;
-        } else if (load_item(items, "", entry->d_name, &r, &why) == 0) {
-            found(arg, r);
-        } else {
-            log_warn("item", "item %s is left out: %s", entry->d_name,
-                     why.text);
-        }
+    copy_text(r->listing.name, sizeof r->listing.name, r->manifest->name);
+    r->complete = (flags & IS_COMPLETE) != 0;
+    is_whole &= read_stamps(s, r);
+    if (r->manifest->is_directory) {
+        is_whole &= read_choice(s, r, (flags & HAS_CHOICE) != 0);
     }
-    closedir(dir);
-    free(items);
+    if (!is_whole && !s->is_aside) {
+        heal(s, r);
+    }
+    *out = r;
     return 0;
+}
+
+int item_load(struct profiledb *db, const uint8_t hash[32],
+              struct item_record **out, struct err *e)
+{
+    return load(&(struct stored){.db = db, .hash = hash}, out, e);
+}
+
+struct walk {
+    struct profiledb *db;
+    item_row_cb found;
+    void *arg;
+    size_t damaged, restored;
+};
+
+static void visit_row(void *arg, const struct profiledb_row *stored)
+{
+    struct walk *w = arg;
+    struct index_row row;
+
+    if (!stored->is_damaged && stored->key_size == MANIFEST_HASH &&
+        indexrow_decode(stored->key, stored->value, stored->size, &row)) {
+        w->found(w->arg, &row);
+    } else {
+        profiledb_delete(w->db, PROFILEDB_ITEMS, stored->key, stored->key_size);
+        w->damaged++;
+    }
+}
+
+static void restore_row(void *arg, const struct profiledb_row *details)
+{
+    struct unpack u = {.at = details->value, .left = details->size};
+    struct walk *w = arg;
+    struct index_row row;
+    struct stored s;
+
+    if (details->is_damaged || details->key_size != MANIFEST_HASH ||
+        item_exists(w->db, details->key) ||
+        !unpack_row(&u, details->key, &row)) {
+        return;
+    }
+    s = begin(w->db, row.hash);
+    put_row(&s, &row);
+    profiledb_submit(s.db, s.batch);
+    report_restored(s.db, row.name, row.group);
+    w->restored++;
+    w->found(w->arg, &row);
+}
+
+int item_each_row(struct profiledb *db, item_row_cb found, void *arg,
+                  struct err *e)
+{
+    struct walk w = {.db = db, .found = found, .arg = arg};
+    int rv = profiledb_each(db, PROFILEDB_ITEMS, NULL, 0, visit_row, &w);
+
+    if (rv == 0 && (profiledb_take_repaired(db) || w.damaged > 0)) {
+        rv = profiledb_each(db, PROFILEDB_DETAILS, NULL, 0, restore_row, &w);
+    }
+    if (w.damaged > w.restored) {
+        profiledb_report(db,
+                         _("Damaged records that could not be restored: %zu. "
+                           "Share or download again, at its old place, "
+                           "whatever is no longer listed"),
+                         w.damaged - w.restored);
+    }
+    return rv < 0 ? err_set(e, rv, _("cannot read %s/profile.db"),
+                            profiledb_dir(db))
+                  : 0;
 }
 
 /* ---- Aside -------------------------------------------------------------- */
 
-char *item_aside_file(const char *state_dir, const uint8_t hash[32],
-                      const char *name)
+/* Returns the other side. Without its journal a download is hashed again. */
+static struct stored change_sides(const struct stored *from)
 {
-    char *directory = item_directory(state_dir, GONE_PREFIX, hash);
-    char *path = mem_printf("%s/%s", directory, name);
+    struct stored to = *from;
 
-    free(directory);
-    return path;
-}
+    to.is_aside = !from->is_aside;
+    drop_all(&to);
+    for (int part = 0; part < PARTS; part++) {
+        uint8_t *value;
+        size_t size;
 
-/* Rename items/FROMHASH to items/TOHASH, which must not be there. */
-static int rename_item(const char *state_dir, const char *from_prefix,
-                       const char *to_prefix, const uint8_t hash[32],
-                       struct err *e)
-{
-    char *items = items_directory(state_dir);
-    char *from = item_directory(state_dir, from_prefix, hash);
-    char *to = item_directory(state_dir, to_prefix, hash);
-    int rv = 0;
-
-    if (rename(from, to) < 0) {
-        rv = err_set_errno(e, errno, "cannot rename %s", from);
-    } else {
-        (void)utimensat(AT_FDCWD, to, NULL, 0); /* since when */
-        (void)fd_sync_dir(items);
-    }
-    free(to);
-    free(from);
-    free(items);
-    return rv;
-}
-
-int item_put_aside(const char *state_dir, const uint8_t hash[32], struct err *e)
-{
-    return rename_item(state_dir, "", GONE_PREFIX, hash, e);
-}
-
-int item_take_back(const char *state_dir, const uint8_t hash[32], struct err *e)
-{
-    return rename_item(state_dir, GONE_PREFIX, "", hash, e);
-}
-
-void item_drop_aside(const char *state_dir, const uint8_t hash[32])
-{
-    char *path = item_directory(state_dir, GONE_PREFIX, hash);
-
-    remove_directory(path);
-    free(path);
-}
-
-size_t item_list_aside(const char *state_dir, struct item_aside **out)
-{
-    char *items = items_directory(state_dir);
-    DIR *dir = opendir(items);
-    struct dirent *entry;
-    struct stat status;
-    size_t count = 0;
-
-    *out = NULL;
-    while (dir != NULL && (entry = readdir(dir)) != NULL) {
-        struct item_aside one;
-
-        if (!has_prefix(entry->d_name, GONE_PREFIX) ||
-            hex_decode(entry->d_name + strlen(GONE_PREFIX), one.hash,
-                       sizeof one.hash) < 0 ||
-            fstatat(dirfd(dir), entry->d_name, &status, 0) < 0) {
-            continue;
+        if (get(from, part, &value, &size) == 0) {
+            put(&to, part, value, size);
         }
-        one.since_ms = (int64_t)status.st_mtim.tv_sec * 1000 +
-                       status.st_mtim.tv_nsec / 1000000;
-        *out = mem_resize(*out, count + 1, sizeof **out);
-        (*out)[count++] = one;
+        free(value);
     }
-    if (dir != NULL) {
-        closedir(dir);
+    drop_all(from);
+    for (size_t i = 0; i < FILES; i++) {
+        char *old = path_of(from, files[i]);
+        char *new = path_of(&to, files[i]);
+
+        if (rename(old, new) != 0) {
+            (void)unlink(old);
+        }
+        free(new);
+        free(old);
     }
-    free(items);
-    return count;
+    return to;
 }
 
-int item_load_aside(const char *state_dir, const uint8_t hash[32],
+void item_put_aside(struct profiledb *db, const uint8_t hash[32],
+                    int64_t since_ms)
+{
+    char *directory = item_aside_file(profiledb_dir(db), hash, "");
+    struct stored s = begin(db, hash);
+    struct buf since;
+
+    (void)fd_make_dirs(directory); /* else the data is deleted at once */
+    s = change_sides(&s);
+    buf_init(&since, PACK_MAX);
+    pack_number(&since, (uint64_t)since_ms);
+    put_buf(&s, SINCE, &since);
+    profiledb_submit(db, s.batch);
+    free(directory);
+}
+
+static void end_aside(const struct stored *s)
+{
+    char *directory = path_of(s, "");
+
+    profiledb_submit(s->db, s->batch);
+    delete_files(s);
+    (void)rmdir(directory);
+    free(directory);
+}
+
+int item_take_back(struct profiledb *db, const uint8_t hash[32], struct err *e)
+{
+    struct stored s = {db, hash, true, NULL};
+
+    if (item_exists(db, hash)) {
+        return err_set(e, P2P_EEXIST, "this item is there already");
+    }
+    s.batch = profiledb_batch_new();
+    (void)change_sides(&s);
+    end_aside(&s);
+    return 0;
+}
+
+void item_drop_aside(struct profiledb *db, const uint8_t hash[32])
+{
+    struct stored s = {db, hash, true, profiledb_batch_new()};
+
+    drop_all(&s);
+    end_aside(&s);
+}
+
+/* One whose time is damaged counts as old. */
+static void list_one(void *arg, const struct profiledb_row *row)
+{
+    struct unpack u = {.at = row->value, .left = row->size};
+    struct item_aside one = {
+        .since_ms = row->is_damaged ? 0 : (int64_t)unpack_number(&u)};
+
+    if (row->key_size == 1 + sizeof one.hash) {
+        memcpy(one.hash, row->key + 1, sizeof one.hash);
+        (void)buf_append(arg, &one, sizeof one);
+    }
+}
+
+size_t item_list_aside(struct profiledb *db, struct item_aside **out)
+{
+    const uint8_t prefix = SINCE;
+    struct buf list;
+    size_t size;
+
+    buf_init(&list, PACK_MAX);
+    (void)profiledb_each(db, PROFILEDB_ASIDE, &prefix, 1, list_one, &list);
+    size = buf_length(&list);
+    *out = size > 0 ? mem_dup(buf_head(&list), size) : NULL;
+    buf_close(&list);
+    return size / sizeof **out;
+}
+
+int item_load_aside(struct profiledb *db, const uint8_t hash[32],
                     struct item_record **out, struct err *e)
 {
-    char *items = items_directory(state_dir);
-    char hex[HEX + 1];
-    int rv;
-
-    hex_encode(hash, MANIFEST_HASH, hex);
-    rv = load_item(items, GONE_PREFIX, hex, out, e);
-    free(items);
-    return rv;
+    return load(&(struct stored){db, hash, true, NULL}, out, e);
 }

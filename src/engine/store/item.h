@@ -1,20 +1,22 @@
 /* SPDX-License-Identifier: MIT */
-/* item: one item this computer shares or loads, as it is remembered on disk.
+/* item: one item this computer shares or downloads, as profile.db keeps it.
  *
- * In the profile's state directory, items/HASH/ holds:
- *   item      key = value: group, name, directory, file name, what is wanted,
- *             and who signed it
- *   info, layers     the manifest, exact bytes
- *   leaves    32 bytes for each 16 KiB block, at their places; served to peers
- *   journal   verified pieces (downloads)
- *   receipt   who gave each piece (receipt.h)
- *   chosen    a bit for each file, when not all were asked for at once
- *   blocked   a bit for each file that left the choice because it did not fit
- *   names     local names that are not those of the file tree (layout.h)
- *   peers     where members were met (peercache.h)
- *   stamps    size, mtime, inode of each file that was hashed (complete items),
- *             and which pieces fitted, when not all did
- *   data/     only in items/.gone-HASH: what removal.h took away
+ *   table      key      value
+ *   items      HASH     its row of the index (indexrow.h)
+ *   details    HASH     that row as the record has it, and the signature
+ *              HASH c   a bit for each file, when not all were asked for at
+ * once HASH b   a bit for each file that left the choice: it did not fit
+ *   manifests  HASH     info and layers, exact bytes
+ *              HASH n   local names that are not those of the tree (layout.h)
+ *   stamps     HASH     of each file that was hashed; which pieces fitted
+ *              HASH s   a checksum of many stamps, which saves rewriting them
+ *   receipts   HASH     who gave each piece (receipt.h)
+ *
+ * An item of several pieces also has the files pieces/HASH.journal (journal.h)
+ * and pieces/HASH.leaves (leaves.h). A removed item has its rows in the table
+ * aside, and those files and its data in removed/HASH/.
+ *
+ * Any thread may call. No change waits for its commit (profiledb.h).
  */
 #ifndef P2P_ENGINE_ITEM_H
 #define P2P_ENGINE_ITEM_H
@@ -25,7 +27,9 @@
 
 #include "trust/listing.h"
 
+struct index_row;
 struct item_layout;
+struct profiledb;
 struct manifest;
 struct storage;
 struct storage_stamp;
@@ -63,56 +67,56 @@ struct item_record {
     (&(struct storage_site){(r)->manifest, (r)->layout, (r)->directory, \
                             (r)->file_name})
 
-/* Write everything of a new item (manifest, record) so that after a crash it
- * is there as a whole or not at all. One that is served does not wait for the
- * disk: what a power cut leaves of it is replaced. Worker. */
-int item_save(const char *state_dir, const struct item_record *r,
-              struct err *e);
+void item_record_free(struct item_record *r); /* NULL is allowed. */
 
-/* Change wish, complete, stamps, directory. Worker. */
-int item_update(const char *state_dir, const struct item_record *r,
-                struct err *e);
+/* Store a new item as a whole, in place of one with its hash. */
+int item_save(struct profiledb *db, const struct item_record *r, struct err *e);
 
-/* The same when only "complete" and the stamps are new. Of an item of one piece
- * the first stamps say both, and do not wait for the disk: without them the
- * next start finds the file under its final name. Worker. */
-int item_complete(const char *state_dir, const struct item_record *r,
+/* Store all but manifest and layout; many stamps only if they have changed. */
+void item_update(struct profiledb *db, const struct item_record *r);
+
+/* Only the choice, or the stamps, of an unfinished folder. */
+void item_save_chosen(struct profiledb *db, const struct manifest *m,
+                      const struct bitfield *chosen);
+void item_save_stamps(struct profiledb *db, const struct manifest *m,
+                      const struct storage_stamp *stamps);
+
+void item_forget(struct profiledb *db, const uint8_t hash[32]);
+bool item_exists(struct profiledb *db, const uint8_t hash[32]);
+
+/* The row of each item. Damaged ones are restored from the details, and told
+ * through profiledb_report(). */
+typedef void (*item_row_cb)(void *arg, const struct index_row *row);
+int item_each_row(struct profiledb *db, item_row_cb found, void *arg,
                   struct err *e);
 
-/* Write only the choice, or the stamps, of an unfinished folder. Stamps need a
- * stored choice: alone they mean "complete". Workers. */
-int item_save_chosen(const char *state_dir, const struct manifest *m,
-                     const struct bitfield *chosen, struct err *e);
-int item_save_stamps(const char *state_dir, const struct manifest *m,
-                     struct storage_stamp *stamps, struct err *e);
+/* Damaged details and stamps are told too, and made up for. P2P_EVERIFY, with a
+ * text that names the item, when its manifest or local names are lost. */
+int item_load(struct profiledb *db, const uint8_t hash[32],
+              struct item_record **out, struct err *e);
 
-/* Read all items: calls `found` for each (the record's ownership goes to it);
- * broken ones are reported through log_warn and left alone. Worker. */
-int item_load_all(const char *state_dir,
-                  void (*found)(void *arg, struct item_record *r), void *arg,
-                  struct err *e);
-int item_forget(const char *state_dir, const uint8_t hash[32], struct err *e);
-
-/* Items that were removed and may come back: items/.gone-HASH. Workers.
+/* Items that were removed and may come back. Workers.
  * item_take_back() gives P2P_EEXIST when the item is there again. */
 struct item_aside {
     uint8_t hash[32];
     int64_t since_ms; /* since 1970 */
 };
-int item_put_aside(const char *state_dir, const uint8_t hash[32],
-                   struct err *e);
-int item_take_back(const char *state_dir, const uint8_t hash[32],
-                   struct err *e);
-void item_drop_aside(const char *state_dir, const uint8_t hash[32]);
-size_t item_list_aside(const char *state_dir, struct item_aside **out);
-int item_load_aside(const char *state_dir, const uint8_t hash[32],
+void item_put_aside(struct profiledb *db, const uint8_t hash[32],
+                    int64_t since_ms);
+int item_take_back(struct profiledb *db, const uint8_t hash[32], struct err *e);
+void item_drop_aside(struct profiledb *db, const uint8_t hash[32]);
+size_t item_list_aside(struct profiledb *db, struct item_aside **out);
+int item_load_aside(struct profiledb *db, const uint8_t hash[32],
                     struct item_record **out, struct err *e);
-char *item_aside_file(const char *state_dir, const uint8_t hash[32],
-                      const char *name);      /* free() */
-void item_record_free(struct item_record *r); /* NULL is allowed. */
 
-/* Paths: "STATE/items/HASH/journal" and the like; free(). */
+/* "STATE/pieces/HASH.NAME" and "STATE/removed/HASH/NAME"; free(). */
 char *item_file(const char *state_dir, const uint8_t hash[32],
                 const char *name);
+char *item_aside_file(const char *state_dir, const uint8_t hash[32],
+                      const char *name);
+
+/* Make the directory of item_file(), if `m` has such files. Worker. */
+int item_make_directory(const char *state_dir, const struct manifest *m,
+                        struct err *e);
 
 #endif /* P2P_ENGINE_ITEM_H */

@@ -13,6 +13,7 @@
 #include "crypto/merkle.h"
 #include "crypto/sha256.h"
 #include "engine/store/item.h"
+#include "engine/store/journal.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "wire/manifest.h"
@@ -49,10 +50,15 @@ static bool lead_to_piece(const struct manifest *m, uint32_t piece,
 
 int leaves_open(const char *state_dir, const struct manifest *m)
 {
-    char *path = item_file(state_dir, m->hash, "leaves");
-    int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
-    int rv = fd >= 0 ? fd : err_from_errno(errno);
+    char *path;
+    int fd, rv;
 
+    if (m->piece_count <= JOURNAL_NEEDLESS) {
+        return P2P_ENOENT;
+    }
+    path = item_file(state_dir, m->hash, "leaves");
+    fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
+    rv = fd >= 0 ? fd : err_from_errno(errno);
     free(path);
     return rv;
 }

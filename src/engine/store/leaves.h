@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* leaves: the file items/HASH/leaves with the SHA-256 of each 16 KiB block of
+/* leaves: the file pieces/HASH.leaves with the SHA-256 of each 16 KiB block of
  * an item, at places that are easy to tell. What is read was checked against
  * the hash of its piece, since a crash may have left anything.
  */
@@ -11,7 +11,7 @@
 struct manifest;
 
 /* The descriptor of the file, which is made when it is missing, or a code.
- * Worker. */
+ * An item of one piece has none: P2P_ENOENT. Worker. */
 int leaves_open(const char *state_dir, const struct manifest *m);
 
 /* Leaves of one piece. P2P_ENOENT when they were never stored. Worker. */

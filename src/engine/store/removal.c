@@ -9,12 +9,14 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "engine/disk/beneath.h"
 #include "engine/disk/extras.h"
 #include "engine/disk/layout.h"
 #include "engine/disk/part.h"
+#include "engine/index/profiledb.h"
 #include "engine/store/item.h"
 #include "util/bitfield.h"
 #include "util/clock.h"
@@ -175,13 +177,13 @@ static void remove_empty(const struct manifest *m, const struct item_layout *l,
 enum { PLACE_STATE, PLACE_BESIDE, PLACES };
 
 /* Where data may lie aside; free(). */
-static char *place_path(const char *state_dir, const struct item_record *r,
+static char *place_path(struct profiledb *db, const struct item_record *r,
                         int place)
 {
     char hex[2 * MANIFEST_HASH + 1];
 
     if (place == PLACE_STATE) {
-        return item_aside_file(state_dir, r->manifest->hash, "data");
+        return item_aside_file(profiledb_dir(db), r->manifest->hash, "data");
     }
     hex_encode(r->manifest->hash, MANIFEST_HASH, hex);
     return mem_printf("%s/" REMOVAL_PLACE "%.16s", r->directory, hex);
@@ -199,13 +201,13 @@ static int open_home(const struct item_record *r)
 }
 
 /* Delete what lies aside of the item. */
-static void empty_places(const char *state_dir, const struct item_record *r)
+static void empty_places(struct profiledb *db, const struct item_record *r)
 {
     char *part = part_name(r->file_name);
     int place;
 
     for (place = 0; place < PLACES; place++) {
-        char *path = place_path(state_dir, r, place);
+        char *path = place_path(db, r, place);
         int dir = open_place(path);
 
         if (dir >= 0) {
@@ -227,9 +229,9 @@ static bool is_on(const char *path, dev_t disk)
 }
 
 /* May it lie beside its old place, on a disk that is not plugged in now? */
-static bool is_away(const char *state_dir, const struct item_record *r)
+static bool is_away(struct profiledb *db, const struct item_record *r)
 {
-    char *kept = place_path(state_dir, r, PLACE_STATE);
+    char *kept = place_path(db, r, PLACE_STATE);
     bool result = access(kept, F_OK) < 0 && access(r->directory, F_OK) < 0;
 
     free(kept);
@@ -271,10 +273,10 @@ void removal_delete_scratch(const char *path)
  * removal_take() puts something into the state directory: that may go as a
  * whole. What lies beside its old place cannot be told from other people's
  * files. */
-static void drop_unknown(const char *state_dir, const uint8_t hash[32],
+static void drop_unknown(struct profiledb *db, const uint8_t hash[32],
                          const struct err *why)
 {
-    char *data = item_aside_file(state_dir, hash, "data");
+    char *data = item_aside_file(profiledb_dir(db), hash, "data");
 
     if (delete_tree(AT_FDCWD, data, 0)) {
         log_warn("removal", "%s; what was removed is deleted", why->text);
@@ -290,21 +292,21 @@ static void drop_unknown(const char *state_dir, const uint8_t hash[32],
 
 /* Forget it, and delete what lies aside of it. What cannot be reached now is
  * deleted another time, if `waits`. */
-static void drop(const char *state_dir, const uint8_t hash[32], bool waits)
+static void drop(struct profiledb *db, const uint8_t hash[32], bool waits)
 {
     struct item_record *r = NULL;
     struct err e = {0};
 
-    if (item_load_aside(state_dir, hash, &r, &e) == 0) {
-        waits = waits && is_away(state_dir, r);
-        empty_places(state_dir, r);
+    if (item_load_aside(db, hash, &r, &e) == 0) {
+        waits = waits && is_away(db, r);
+        empty_places(db, r);
         item_record_free(r);
     } else {
         waits = false;
-        drop_unknown(state_dir, hash, &e);
+        drop_unknown(db, hash, &e);
     }
     if (!waits) {
-        item_drop_aside(state_dir, hash);
+        item_drop_aside(db, hash);
     }
 }
 
@@ -330,10 +332,10 @@ static int make_place(const char *path)
     return -1;
 }
 
-static int take_to(const char *state_dir, const struct item_record *r, int from,
+static int take_to(struct profiledb *db, const struct item_record *r, int from,
                    const char *top, const struct bitfield *placed, int place)
 {
-    char *path = place_path(state_dir, r, place);
+    char *path = place_path(db, r, place);
     int dir = make_place(path);
     int rv = dir < 0 ? -1 : move_all(r, placed, from, dir, top);
     int number = errno;
@@ -359,7 +361,26 @@ static bool cannot_be_kept(int number)
            number == ENAMETOOLONG;
 }
 
-int removal_take(const char *state_dir, const struct item_record *r,
+/* The record first, since nothing would delete data that it does not know of.
+ * On a full disk the removal is what makes room for the commit. */
+static int put_aside(struct profiledb *db, const uint8_t hash[32],
+                     struct err *e)
+{
+    struct timespec now;
+    int rv;
+
+    clock_gettime(CLOCK_REALTIME, &now);
+    item_put_aside(db, hash,
+                   (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000);
+    rv = profiledb_flush(db, e);
+    if (rv < 0 && !err_is_no_room(rv)) {
+        (void)item_take_back(db, hash, NULL);
+        return rv;
+    }
+    return 0;
+}
+
+int removal_take(struct profiledb *db, const struct item_record *r,
                  const char *top, const struct bitfield *placed, struct err *e)
 {
     const uint8_t *hash = r->manifest->hash;
@@ -369,15 +390,15 @@ int removal_take(const char *state_dir, const struct item_record *r,
     if (from < 0 && !is_gone(errno)) {
         return err_set_errno(e, errno, _("cannot open %s"), r->directory);
     }
-    drop(state_dir, hash, false); /* of an earlier time */
-    rv = item_put_aside(state_dir, hash, e);
+    drop(db, hash, false); /* of an earlier time */
+    rv = put_aside(db, hash, e);
     if (rv < 0 || from < 0) {
         fd_close(from);
         return rv;
     }
-    rv = take_to(state_dir, r, from, top, placed, PLACE_STATE);
+    rv = take_to(db, r, from, top, placed, PLACE_STATE);
     if (rv < 0 && errno == EXDEV) {
-        rv = take_to(state_dir, r, from, top, placed, PLACE_BESIDE);
+        rv = take_to(db, r, from, top, placed, PLACE_BESIDE);
     }
     if (rv < 0 && cannot_be_kept(errno)) {
         rv = delete_files(r->manifest, r->layout, r->chosen, from, top);
@@ -389,7 +410,7 @@ int removal_take(const char *state_dir, const struct item_record *r,
     if (rv < 0) {
         rv = err_set_errno(e, errno, _("cannot delete %s/%s"), r->directory,
                            top);
-        (void)item_take_back(state_dir, hash, NULL);
+        (void)item_take_back(db, hash, NULL);
     }
     close(from);
     return rv;
@@ -419,7 +440,7 @@ static int bring_back_from(const struct item_record *r, const char *path,
     return rv;
 }
 
-static int bring_back(const char *state_dir, const struct item_record *r,
+static int bring_back(struct profiledb *db, const struct item_record *r,
                       struct err *e)
 {
     int rv = fd_make_dirs(r->directory);
@@ -431,7 +452,7 @@ static int bring_back(const char *state_dir, const struct item_record *r,
                        _("cannot open %s"), r->directory);
     }
     for (place = 0; place < PLACES && rv == 0; place++) {
-        char *path = place_path(state_dir, r, place);
+        char *path = place_path(db, r, place);
 
         rv = bring_back_from(r, path, to, e);
         free(path);
@@ -445,21 +466,12 @@ static int bring_back(const char *state_dir, const struct item_record *r,
     return rv;
 }
 
-static bool is_here(const char *state_dir, const uint8_t hash[32])
-{
-    char *path = item_file(state_dir, hash, "item");
-    bool result = access(path, F_OK) == 0;
-
-    free(path);
-    return result;
-}
-
 /* The newest that still counts. */
-static bool find_newest(const char *state_dir, uint8_t hash[32])
+static bool find_newest(struct profiledb *db, uint8_t hash[32])
 {
     int64_t newest = (clock_wall() - REMOVAL_KEEP_S) * 1000;
     struct item_aside *list;
-    size_t count = item_list_aside(state_dir, &list);
+    size_t count = item_list_aside(db, &list);
     bool found = false;
     size_t i;
 
@@ -474,24 +486,24 @@ static bool find_newest(const char *state_dir, uint8_t hash[32])
     return found;
 }
 
-int removal_undo(const char *state_dir, struct item_record **out, struct err *e)
+int removal_undo(struct profiledb *db, struct item_record **out, struct err *e)
 {
     uint8_t hash[MANIFEST_HASH];
     struct item_record *r = NULL;
     int rv;
 
-    if (!find_newest(state_dir, hash)) {
+    if (!find_newest(db, hash)) {
         return err_set(e, P2P_ENOENT,
                        _("nothing was removed in the last 10 minutes"));
     }
-    rv = item_load_aside(state_dir, hash, &r, e);
-    if (rv == 0 && is_here(state_dir, hash)) {
+    rv = item_load_aside(db, hash, &r, e);
+    if (rv == 0 && item_exists(db, hash)) {
         rv = err_set(e, P2P_EEXIST,
                      _("%s is on this computer again; 'remove' that first"),
                      r->name);
     }
-    rv = rv == 0 ? bring_back(state_dir, r, e) : rv;
-    rv = rv == 0 ? item_take_back(state_dir, hash, e) : rv;
+    rv = rv == 0 ? bring_back(db, r, e) : rv;
+    rv = rv == 0 ? item_take_back(db, hash, e) : rv;
     if (rv < 0) {
         item_record_free(r);
         return rv;
@@ -500,11 +512,11 @@ int removal_undo(const char *state_dir, struct item_record **out, struct err *e)
     return 0;
 }
 
-int64_t removal_clear(const char *state_dir)
+int64_t removal_clear(struct profiledb *db)
 {
     int64_t now = clock_wall();
     struct item_aside *list;
-    size_t count = item_list_aside(state_dir, &list);
+    size_t count = item_list_aside(db, &list);
     int64_t next = -1;
     size_t i;
 
@@ -513,7 +525,7 @@ int64_t removal_clear(const char *state_dir)
 
         /* Or the clock was set back by more than a correction. */
         if (left <= 0 || left > INT64_C(2) * REMOVAL_KEEP_S) {
-            drop(state_dir, list[i].hash, left > -AWAY_S);
+            drop(db, list[i].hash, left > -AWAY_S);
         } else if (next < 0 || left < next) {
             next = left;
         }
@@ -522,17 +534,17 @@ int64_t removal_clear(const char *state_dir)
     return next;
 }
 
-static bool lies_on(const char *state_dir, const uint8_t hash[32], dev_t disk)
+static bool lies_on(struct profiledb *db, const uint8_t hash[32], dev_t disk)
 {
     struct item_record *r = NULL;
     bool result = false;
     int place;
 
-    if (item_load_aside(state_dir, hash, &r, NULL) < 0) {
+    if (item_load_aside(db, hash, &r, NULL) < 0) {
         return false;
     }
     for (place = 0; place < PLACES && !result; place++) {
-        char *path = place_path(state_dir, r, place);
+        char *path = place_path(db, r, place);
 
         result = is_on(path, disk);
         free(path);
@@ -541,7 +553,7 @@ static bool lies_on(const char *state_dir, const uint8_t hash[32], dev_t disk)
     return result;
 }
 
-void removal_make_room(const char *state_dir, const char *directory)
+void removal_make_room(struct profiledb *db, const char *directory)
 {
     struct stat status;
     struct item_aside *list;
@@ -551,10 +563,10 @@ void removal_make_room(const char *state_dir, const char *directory)
     if (stat(directory, &status) < 0) {
         return;
     }
-    count = item_list_aside(state_dir, &list);
+    count = item_list_aside(db, &list);
     for (i = 0; i < count; i++) {
-        if (lies_on(state_dir, list[i].hash, status.st_dev)) {
-            drop(state_dir, list[i].hash, true);
+        if (lies_on(db, list[i].hash, status.st_dev)) {
+            drop(db, list[i].hash, true);
         }
     }
     free(list);

@@ -2,12 +2,12 @@
 /* removal: the data of an item that is taken away. It lies aside for ten
  * minutes, so that 'undo' can bring it back, and is deleted then.
  *
- *   items/HASH      -> items/.gone-HASH (item.h)
- *   DIRECTORY/NAME  -> items/.gone-HASH/data/NAME or, on another file system,
+ *   its rows        -> the table aside (item.h)
+ *   DIRECTORY/NAME  -> removed/HASH/data/NAME or, on another file system,
  *                      DIRECTORY/.p2ptui-removed-HASH/NAME
  *
  * Only the item's own files go; what others put into its directory stays.
- * All functions are for workers; those with a state directory are jobs of the
+ * All functions are for workers; those with a database are jobs of the
  * lane removal_lane().
  */
 #ifndef P2P_ENGINE_REMOVAL_H
@@ -20,6 +20,7 @@ struct bitfield;
 struct item_layout;
 struct manifest;
 struct item_record;
+struct profiledb;
 struct err;
 
 enum { REMOVAL_KEEP_S = 600 /* how long removed data can come back */ };
@@ -40,18 +41,17 @@ void removal_delete_scratch(const char *path);
  * there is no place for that it is deleted at once. On failure all is as it
  * was. While a choice is loaded, only the `placed` files go from beside its
  * .part. */
-int removal_take(const char *state_dir, const struct item_record *r,
+int removal_take(struct profiledb *db, const struct item_record *r,
                  const char *top, const struct bitfield *placed, struct err *e);
 
 /* Bring back what was removed last: its record, or P2P_ENOENT. */
-int removal_undo(const char *state_dir, struct item_record **out,
-                 struct err *e);
+int removal_undo(struct profiledb *db, struct item_record **out, struct err *e);
 
 /* Delete what was removed REMOVAL_KEEP_S ago. Seconds until there is something
  * to delete again, or -1. */
-int64_t removal_clear(const char *state_dir);
+int64_t removal_clear(struct profiledb *db);
 
 /* Delete at once what lies on the disk of `directory`. */
-void removal_make_room(const char *state_dir, const char *directory);
+void removal_make_room(struct profiledb *db, const char *directory);
 
 #endif /* P2P_ENGINE_REMOVAL_H */

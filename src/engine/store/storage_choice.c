@@ -12,6 +12,7 @@
 #include "engine/disk/beneath.h"
 #include "engine/disk/layout.h"
 #include "engine/disk/part.h"
+#include "engine/index/profiledb.h"
 #include "engine/store/choice.h"
 #include "engine/store/item.h"
 #include "engine/store/storage.h"
@@ -264,7 +265,7 @@ int storage_choice_settle(struct storage *s, struct item_record *r,
 
 /* The record comes first: a NAME that it does not know of would block the
  * rename of NAME.part. */
-static int choose_all(struct storage *s, const char *state_dir, struct err *e)
+static int choose_all(struct storage *s, struct profiledb *db, struct err *e)
 {
     struct bitfield *all;
     struct stat status;
@@ -275,7 +276,8 @@ static int choose_all(struct storage *s, const char *state_dir, struct err *e)
     }
     all = bitfield_new((uint32_t)s->m->file_count);
     bitfield_set_all(all);
-    rv = item_save_chosen(state_dir, s->m, all, e);
+    item_save_chosen(db, s->m, all);
+    rv = profiledb_flush(db, e);
     if (rv < 0) {
         bitfield_free(all);
         return rv;
@@ -292,7 +294,7 @@ static int choose_all(struct storage *s, const char *state_dir, struct err *e)
 }
 
 /* With their stamps the next start need not hash the placed files. */
-static void note_placed(struct storage *s, const char *state_dir)
+static void note_placed(struct storage *s, struct profiledb *db)
 {
     struct storage_stamp *stamps = storage_expected(s);
 
@@ -303,11 +305,11 @@ static void note_placed(struct storage *s, const char *state_dir)
             stamps[i] = (struct storage_stamp){0};
         }
     }
-    (void)item_save_stamps(state_dir, s->m, stamps, NULL);
+    item_save_stamps(db, s->m, stamps);
     free(stamps);
 }
 
-int storage_choice_place(struct storage *s, const char *state_dir,
+int storage_choice_place(struct storage *s, struct profiledb *db,
                          const struct bitfield *files, struct err *e)
 {
     int dir, rv;
@@ -315,14 +317,14 @@ int storage_choice_place(struct storage *s, const char *state_dir,
     if (storage_is_complete(s)) {
         return 0;
     }
-    rv = s->chosen == NULL ? choose_all(s, state_dir, e) : 0;
+    rv = s->chosen == NULL ? choose_all(s, db, e) : 0;
     dir = rv == 0 ? make_tops(s, true, true, e) : rv;
     if (dir < 0) {
         return dir;
     }
     close(dir);
     rv = storage_finish_some(s, files, e);
-    note_placed(s, state_dir);
+    note_placed(s, db);
     return rv;
 }
 

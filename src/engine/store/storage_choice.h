@@ -14,6 +14,7 @@ struct bitfield;
 struct err;
 struct item_record;
 struct manifest;
+struct profiledb;
 struct storage;
 
 /* Before the first choice: P2P_EEXIST when something else has its names. */
@@ -44,7 +45,7 @@ int storage_choice_settle(struct storage *s, struct item_record *r,
 
 /* Give these verified and synced files of an unfinished folder their final
  * names. Without a choice, all files become the choice, also in `state_dir`. */
-int storage_choice_place(struct storage *s, const char *state_dir,
+int storage_choice_place(struct storage *s, struct profiledb *db,
                          const struct bitfield *files, struct err *e);
 
 /* The files of the item that have their final name; NULL without a choice. */

@@ -110,7 +110,8 @@ static bool needs_leaves(const struct manifest *m, uint32_t piece)
     uint64_t offset;
     uint32_t length;
 
-    return manifest_piece(m, piece, &offset, &length)->size > MANIFEST_BLOCK;
+    return m->piece_count > JOURNAL_NEEDLESS &&
+           manifest_piece(m, piece, &offset, &length)->size > MANIFEST_BLOCK;
 }
 
 static int record_leaves(struct logbook_batch *b, const struct logbook_entry *e)

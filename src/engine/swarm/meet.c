@@ -11,32 +11,25 @@
 #include "engine/disk/disk.h"
 #include "engine/policy/book.h"
 #include "engine/store/content.h"
-#include "engine/store/item.h"
-#include "engine/store/storage.h"
+#include "engine/swarm/peercache.h"
 #include "engine/swarm/swarm_dial.h"
 #include "engine/swarm/swarm_parts.h"
 #include "net/loop.h"
-#include "util/err.h"
+#include "util/bitfield.h"
 #include "util/log.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
 /* ---- The cache --------------------------------------------------------- */
 
-/* The file is read or written by a worker, with a copy of its own. The swarm
- * holds on to the one that reads: a worker may drop it at the end of all. */
+/* A worker reads it. The swarm holds on to the job too: a worker may drop it at
+ * the end of all. */
 struct meet_job {
     atomic_uint refs;
     struct swarm *swarm; /* NULL: gone meanwhile */
     struct content *content;
     struct peercache cache;
-    struct err err;
 };
-
-static char *cache_path(const struct content *c)
-{
-    return item_file(content_state_dir(c), content_manifest(c)->hash, "peers");
-}
 
 static void job_free(void *arg)
 {
@@ -48,78 +41,12 @@ static void job_free(void *arg)
     }
 }
 
-static void submit(struct swarm *s, struct meet_job *j, void (*work)(void *),
-                   void (*done)(void *))
-{
-    const struct disk_job job = {.work = work,
-                                 .done = done,
-                                 .drop = job_free,
-                                 .arg = j,
-                                 .lane = &s->cache, /* one after the other */
-                                 .class = DISK_NORMAL};
-
-    disk_submit(s->port, &job);
-}
-
-static struct meet_job *job_new(struct swarm *s)
-{
-    struct meet_job *j = mem_calloc(1, sizeof *j);
-
-    atomic_init(&j->refs, 1);
-    j->swarm = s;
-    j->content = content_ref(s->content);
-    return j;
-}
-
-static void save_work(void *arg)
-{
-    struct meet_job *j = arg;
-    char *path = cache_path(j->content);
-    int rv = peercache_save(path, &j->cache);
-
-    /* Nothing else depends on it, and a full disk has told already. An item
-     * that is being removed has no place for it any more. */
-    if (rv < 0 && rv != P2P_ENOENT) {
-        log_info("swarm", "cannot write %s: %s", path, err_text(rv));
-    }
-    free(path);
-}
-
-static void save(struct swarm *s)
-{
-    struct meet_job *j = job_new(s);
-
-    j->cache = s->cache;
-    s->cache_is_dirty = false;
-    submit(s, j, save_work, job_free);
-}
-
-static void on_save_timer(void *arg)
-{
-    struct swarm *s = arg;
-
-    if (s->cache_is_dirty) {
-        save(s);
-        timer_start(s->cache_timer, MEET_SAVE_MS);
-    }
-}
-
-/* The first news goes to the disk at once, what follows is gathered. */
-static void cache_changed(struct swarm *s)
-{
-    s->cache_is_dirty = !storage_is_scratch(content_storage(s->content));
-    if (s->cache_job == NULL && !timer_is_running(s->cache_timer)) {
-        on_save_timer(s);
-    }
-}
-
 static void load_work(void *arg)
 {
     struct meet_job *j = arg;
-    char *path = cache_path(j->content);
 
-    (void)peercache_load(path, &j->cache, &j->err);
-    free(path);
+    peercache_load(content_db(j->content), content_group(j->content),
+                   &j->cache);
 }
 
 static void load_done(void *arg)
@@ -127,40 +54,36 @@ static void load_done(void *arg)
     struct meet_job *j = arg;
     struct swarm *s = j->swarm;
 
-    if (j->err.code != 0) {
-        log_warn("swarm", "%s; the addresses in it are not used", j->err.text);
-    }
     if (s != NULL) {
         s->cache_job = NULL;
         job_free(j); /* the other one's */
         for (size_t i = 0; i < j->cache.count; i++) {
-            peercache_append(&s->cache, j->cache.list[i]);
             (void)book_add_address(s->book, j->cache.list[i]);
-        }
-        if (s->cache_is_dirty) {
-            cache_changed(s);
         }
         swarm_dial_more(s);
     }
     job_free(j);
 }
 
+/* A new download has just been told its holders. */
 void meet_start(struct swarm *s)
 {
-    s->cache_timer = timer_new(s->loop, on_save_timer, s);
-    if (s->load) {
-        s->cache_job = job_new(s);
-        atomic_fetch_add(&s->cache_job->refs, 1);
-        submit(s, s->cache_job, load_work, load_done);
-    }
-}
+    struct meet_job *j;
 
-void meet_stop(struct swarm *s)
-{
-    timer_stop(s->cache_timer);
-    if (s->cache_is_dirty && s->cache_job == NULL) {
-        save(s);
+    if (!s->load || content_db(s->content) == NULL ||
+        (!content_is_resumed(s->content) &&
+         bitfield_count(content_verified(s->content)) == 0)) {
+        return;
     }
+    j = s->cache_job = mem_calloc(1, sizeof *j);
+    atomic_init(&j->refs, 2);
+    j->swarm = s;
+    j->content = content_ref(s->content);
+    disk_submit(s->port, &(struct disk_job){.work = load_work,
+                                            .done = load_done,
+                                            .drop = job_free,
+                                            .arg = j,
+                                            .class = DISK_NORMAL});
 }
 
 void meet_free(struct swarm *s)
@@ -169,7 +92,6 @@ void meet_free(struct swarm *s)
         s->cache_job->swarm = NULL;
         job_free(s->cache_job);
     }
-    timer_free(s->cache_timer);
 }
 
 /* ---- Who is met -------------------------------------------------------- */
@@ -305,10 +227,10 @@ void meet_known(struct swarm *s, struct member *m)
     if (m->place[0] == '\0') {
         return;
     }
-    /* A single piece is here sooner than the cache would be on the disk. */
-    if (s->load && s->m->piece_count > 1 &&
-        peercache_add(&s->cache, m->place)) {
-        cache_changed(s);
+    /* A single piece is here before anybody could ask the cache. */
+    if (s->load && s->m->piece_count > 1 && content_db(s->content) != NULL) {
+        peercache_note(content_db(s->content), content_group(s->content),
+                       s->parties[m->party].user, m->place);
     }
     swarm_dial_more(s); /* there is room for another stranger */
 }
@@ -320,19 +242,10 @@ void meet_left(struct swarm *s)
 
 void meet_banned(struct swarm *s, uint32_t party)
 {
-    bool was_there = peercache_remove(&s->cache, s->parties[party].address);
-
     s->live_changed++;
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
-        const struct member *m = s->members[i];
-
-        if (m != NULL && m->party == party &&
-            peercache_remove(&s->cache, m->place)) {
-            was_there = true;
-        }
-    }
-    if (was_there) {
-        cache_changed(s);
+    if (content_db(s->content) != NULL) {
+        peercache_forget(content_db(s->content), content_group(s->content),
+                         s->parties[party].user);
     }
 }
 

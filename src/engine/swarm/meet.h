@@ -20,9 +20,8 @@ struct party;
 struct peermsg_peers;
 struct swarm;
 
-/* A swarm starts, stops, is freed; a user appears. */
+/* A swarm starts, is freed; a user appears. */
 void meet_start(struct swarm *s);
-void meet_stop(struct swarm *s);
 void meet_free(struct swarm *s);
 void meet_party(struct swarm *s, struct party *y);
 void meet_recognise(struct swarm *s, struct member *m); /* by its peer id */

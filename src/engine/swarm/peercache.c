@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: MIT */
+/* The key is "GROUP\nUSER", the value a time and an address for each meeting,
+ * newest first (pack.h). */
 #include "config.h"
 
 #include "engine/swarm/peercache.h"
@@ -7,152 +9,103 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/tracker/introduce.h"
-#include "util/err.h"
-#include "util/fd.h"
+#include "engine/index/pack.h"
+#include "engine/index/profiledb.h"
+#include "util/buf.h"
+#include "util/clock.h"
 #include "util/mem.h"
 
-#define FIRST_LINE "# p2ptui peers 1\n"
+enum { SAME_MEETING_S = 3600 };
 
-enum { FILE_MAX = sizeof FIRST_LINE + PEERCACHE_MAX * PEERCACHE_ADDRESS };
-
-static size_t find(const struct peercache *c, const char *address)
+void peercache_note(struct profiledb *db, const char *group, const char *user,
+                    const char *address)
 {
-    size_t i = 0;
+    char *key = mem_printf("%s\n%s", group, user);
+    uint64_t now = (uint64_t)clock_wall();
+    struct unpack u = {0};
+    uint8_t *old = NULL;
+    bool is_news = true;
+    struct buf out;
 
-    while (i < c->count && strcmp(c->list[i], address) != 0) {
-        i++;
-    }
-    return i;
-}
+    (void)profiledb_get(db, PROFILEDB_MEMBERS, key, strlen(key), &old, &u.left);
+    u.at = old;
+    buf_init(&out, PACK_MAX);
+    pack_number(&out, now);
+    pack_text(&out, address);
+    for (int count = 1; u.left > 0;) {
+        uint64_t time = unpack_number(&u);
+        const char *other = unpack_text(&u);
 
-static void set(struct peercache *c, size_t i, const char *address)
-{
-    (void)snprintf(c->list[i], sizeof c->list[i], "%s", address);
-}
-
-bool peercache_remove(struct peercache *c, const char *address)
-{
-    size_t i = find(c, address);
-
-    if (i == c->count) {
-        return false;
-    }
-    c->count--;
-    memmove(c->list[i], c->list[i + 1], (c->count - i) * sizeof c->list[0]);
-    return true;
-}
-
-bool peercache_add(struct peercache *c, const char *address)
-{
-    if (strlen(address) >= PEERCACHE_ADDRESS ||
-        (c->count > 0 && find(c, address) == 0)) {
-        return false;
-    }
-    (void)peercache_remove(c, address);
-    if (c->count == PEERCACHE_MAX) {
-        c->count--;
-    }
-    memmove(c->list[1], c->list[0], c->count * sizeof c->list[0]);
-    set(c, 0, address);
-    c->count++;
-    return true;
-}
-
-void peercache_append(struct peercache *c, const char *address)
-{
-    if (c->count < PEERCACHE_MAX && strlen(address) < PEERCACHE_ADDRESS &&
-        find(c, address) == c->count) {
-        set(c, c->count, address);
-        c->count++;
-    }
-}
-
-char *peercache_format(const struct peercache *c)
-{
-    char *text = mem_calloc(1, FILE_MAX);
-    size_t size = 0;
-
-    size += (size_t)snprintf(text, FILE_MAX, "%s", FIRST_LINE);
-    for (size_t i = 0; i < c->count; i++) {
-        size +=
-            (size_t)snprintf(text + size, FILE_MAX - size, "%s\n", c->list[i]);
-    }
-    return text;
-}
-
-/* Exactly what peercache_format() writes for an address. */
-static bool is_address(const char *line)
-{
-    struct peermsg_address a;
-    char again[INTRODUCE_TEXT];
-
-    if (!introduce_from_text(line, &a)) {
-        return false;
-    }
-    introduce_to_text(&a, again);
-    return strcmp(again, line) == 0;
-}
-
-int peercache_parse(const char *text, struct peercache *out)
-{
-    const size_t first = strlen(FIRST_LINE);
-    const char *at = text + first;
-    char line[PEERCACHE_ADDRESS];
-
-    memset(out, 0, sizeof *out);
-    if (strncmp(text, FIRST_LINE, first) != 0) {
-        return P2P_EINVAL;
-    }
-    while (*at != '\0') {
-        size_t length = strcspn(at, "\n");
-
-        if (length >= sizeof line || at[length] != '\n' ||
-            out->count == PEERCACHE_MAX) {
-            goto err;
+        if (other != NULL && strcmp(other, address) == 0) {
+            is_news = now - time >= SAME_MEETING_S;
+        } else if (count++ < PEERCACHE_EACH) {
+            pack_number(&out, time);
+            pack_text(&out, other);
         }
-        memcpy(line, at, length);
-        line[length] = '\0';
-        if (!is_address(line)) {
-            goto err;
-        }
-        peercache_append(out, line);
-        at += length + 1;
     }
-    return 0;
+    if (is_news) {
+        profiledb_put(db, PROFILEDB_MEMBERS, key, strlen(key), buf_head(&out),
+                      buf_length(&out));
+    }
+    buf_close(&out);
+    free(old);
+    free(key);
+}
 
-err:
+void peercache_forget(struct profiledb *db, const char *group, const char *user)
+{
+    char *key = mem_printf("%s\n%s", group, user);
+
+    profiledb_delete(db, PROFILEDB_MEMBERS, key, strlen(key));
+    free(key);
+}
+
+struct newest {
+    struct peercache *cache;
+    uint64_t times[PEERCACHE_MAX];
+};
+
+static void insert(struct newest *n, uint64_t time, const char *address)
+{
+    struct peercache *c = n->cache;
+    size_t i = c->count;
+
+    c->count += c->count < PEERCACHE_MAX;
+    for (; i > 0 && n->times[i - 1] < time; i--) {
+        if (i < PEERCACHE_MAX) {
+            n->times[i] = n->times[i - 1];
+            memcpy(c->list[i], c->list[i - 1], sizeof c->list[i]);
+        }
+    }
+    if (i < PEERCACHE_MAX) {
+        n->times[i] = time;
+        snprintf(c->list[i], sizeof c->list[i], "%s", address);
+    }
+}
+
+/* A damaged row is only a hint less, and replaced at the next meeting. */
+static void take_member(void *arg, const struct profiledb_row *row)
+{
+    struct unpack u = {.at = row->value, .left = row->size};
+
+    while (u.left > 0 && !row->is_damaged) {
+        uint64_t time = unpack_number(&u);
+        const char *address = unpack_text(&u);
+
+        if (address != NULL) {
+            insert(arg, time, address);
+        }
+    }
+}
+
+void peercache_load(struct profiledb *db, const char *group,
+                    struct peercache *out)
+{
+    char *prefix = mem_printf("%s\n", group);
+    struct newest n = {.cache = out};
+
     out->count = 0;
-    return P2P_EINVAL;
-}
-
-int peercache_load(const char *path, struct peercache *out, struct err *e)
-{
-    uint8_t *text = NULL;
-    size_t size = 0;
-    int rv = fd_read_file(path, FILE_MAX, &text, &size);
-
-    memset(out, 0, sizeof *out);
-    if (rv == P2P_ENOENT) {
-        return 0;
-    }
-    if (rv == 0) { /* a NUL inside would hide what follows */
-        rv = strlen((const char *)text) == size
-                 ? peercache_parse((const char *)text, out)
-                 : P2P_EINVAL;
-    }
-    free(text);
-    return rv == 0 ? 0
-                   : err_set(e, rv, "%s: %s", path,
-                             rv == P2P_EINVAL ? "not as it was written"
-                                              : err_text(rv));
-}
-
-int peercache_save(const char *path, const struct peercache *c)
-{
-    char *text = peercache_format(c);
-    int rv = fd_replace_file(path, text, strlen(text), 0600);
-
-    free(text);
-    return rv;
+    (void)profiledb_each(db, PROFILEDB_MEMBERS, prefix, strlen(prefix),
+                         take_member, &n);
+    free(prefix);
 }

@@ -70,8 +70,9 @@ static void look_work(void *arg)
     if (l->free < l->wanted + l->reserve) {
         discount_allocated(l);
     }
-    if (l->free < l->wanted + l->reserve) { /* it is worth more than an undo */
-        removal_make_room(content_state_dir(l->content),
+    /* It is worth more than an undo. */
+    if (l->free < l->wanted + l->reserve && content_db(l->content) != NULL) {
+        removal_make_room(content_db(l->content),
                           storage_directory(content_storage(l->content)));
         measure(l);
     }

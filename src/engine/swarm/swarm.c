@@ -158,7 +158,6 @@ void swarm_stop(struct swarm *s)
     member_end_all(s);
     timer_stop(s->tick);
     timer_stop(s->park_timer);
-    meet_stop(s);
     if (s->intake != NULL && !s->is_flushed) {
         intake_flush(s->intake);
     } else {

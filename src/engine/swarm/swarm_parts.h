@@ -22,7 +22,6 @@
 #include "engine/policy/speedometer.h"
 #include "engine/policy/valve.h"
 #include "engine/swarm/intake.h"
-#include "engine/swarm/peercache.h"
 #include "engine/swarm/swarm_ops.h"
 #include "engine/tracker/endpoint.h"
 #include "engine/tracker/introduce.h"
@@ -69,8 +68,7 @@ enum {
     REJECTED_MS = 1000,         /* rest after a rejected request */
     REJECTS_IN_A_ROW = 64,      /* then the rest is longer */
     REJECTED_LONG_MS = 15000,
-    SPREAD_KEPT = 64,    /* suggestions that are remembered */
-    MEET_SAVE_MS = 5000, /* between two writes of the cache */
+    SPREAD_KEPT = 64, /* suggestions that are remembered */
     /* New addresses that are taken from one user: a message full at once, then
      * as many as a swarm of friends needs. A liar makes us call no more. */
     MEET_NAMES_BURST = PEERMSG_PEERS_MAX,
@@ -238,11 +236,8 @@ struct swarm {
     struct rate up;
 
     /* meet.c */
-    struct peercache cache; /* of a swarm that loads */
-    bool cache_is_dirty;
-    struct meet_job *cache_job; /* reads it */
-    struct timer *cache_timer;
-    uint32_t live_changed; /* counts up when who may be told of changes */
+    struct meet_job *cache_job; /* reads where members were met */
+    uint32_t live_changed;      /* counts up when who may be told of changes */
 
     /* swarm_dial.c */
     struct book *book;

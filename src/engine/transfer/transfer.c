@@ -18,6 +18,7 @@
 #include "engine/store/storage.h"
 #include "engine/swarm/swarm.h"
 #include "engine/tracker/membership.h"
+#include "engine/tracker/profile.h"
 #include "engine/transfer/announce.h"
 #include "engine/transfer/transfer_check.h"
 #include "engine/transfer/transfer_choice.h"
@@ -439,6 +440,8 @@ static void on_opened(void *arg, const struct filejob_opened *result)
         .manifest = t->record->manifest,
         .storage = result->storage,
         .state_dir = t->core->state_dir,
+        .db = profile_db(t->core->profile),
+        .is_resumed = t->origin == FILEJOB_DISK,
         .group = t->record->group,
     };
 
@@ -507,5 +510,6 @@ void transfer_adopt(struct core *c, struct item_record *r,
         transfer_wait(t, request);
     }
     t->jobs++;
-    filejob_open(c->port, c->state_dir, r, origin, leaves_path, on_opened, t);
+    filejob_open(c->port, profile_db(c->profile), r, origin, leaves_path,
+                 on_opened, t);
 }

@@ -10,6 +10,7 @@
 #include "engine/store/choice.h"
 #include "engine/store/content.h"
 #include "engine/store/item.h"
+#include "engine/tracker/profile.h"
 #include "engine/transfer/transfer_names.h"
 #include "engine/transfer/transfer_stage.h"
 #include "engine/transfer/transfer_view.h"
@@ -92,7 +93,7 @@ void transfer_choice_reopen(struct transfer *t, filejob_opened_cb on_opened)
     r->complete = false;
     r->wish = ITEM_RUN;
     t->jobs++;
-    filejob_reopen(t->core->port, t->core->state_dir, r,
+    filejob_reopen(t->core->port, profile_db(t->core->profile), r,
                    was_complete ? t->asked : NULL, before, on_opened, t);
 }
 

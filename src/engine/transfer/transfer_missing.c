@@ -120,9 +120,8 @@ static void placing_work(void *arg)
 {
     struct placing *p = arg;
 
-    p->err.code =
-        storage_choice_place(content_storage(p->content),
-                             content_state_dir(p->content), p->files, &p->err);
+    p->err.code = storage_choice_place(
+        content_storage(p->content), content_db(p->content), p->files, &p->err);
 }
 
 static void placing_drop(void *arg)

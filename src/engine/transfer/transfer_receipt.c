@@ -8,37 +8,51 @@
 #include "engine/core/core.h"
 #include "engine/diary/diary.h"
 #include "engine/diary/receipt.h"
-#include "engine/disk/memo.h"
+#include "engine/index/pack.h"
+#include "engine/index/profiledb.h"
 #include "engine/store/content.h"
 #include "engine/store/item.h"
+#include "engine/tracker/profile.h"
 #include "engine/transfer/transfer_stage.h"
 #include "engine/transfer/transfer_wait.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
+#include "util/buf.h"
 #include "util/clock.h"
+#include "util/err.h"
+#include "util/intl.h"
 #include "util/mem.h"
 
 void transfer_receipt_open(struct transfer *t)
 {
-    char *path = item_file(t->core->state_dir, t->hash, "receipt");
-    json_t *kept = t->record->is_original && !t->record->manifest->is_directory
-                       ? NULL
-                       : memo_read(path);
+    uint8_t *kept = NULL;
+    size_t size = 0;
 
-    t->receipt = receipt_new(t->record->manifest->piece_count, kept);
-    json_decref(kept);
-    free(path);
+    if (t->origin == FILEJOB_DISK &&
+        profiledb_get(profile_db(t->core->profile), PROFILEDB_RECEIPTS, t->hash,
+                      sizeof t->hash, &kept, &size) == P2P_EVERIFY) {
+        profiledb_report(profile_db(t->core->profile),
+                         _("The record of who sent %s in group %s was damaged, "
+                           "and is dropped"),
+                         t->record->name, t->record->group);
+        profiledb_delete(profile_db(t->core->profile), PROFILEDB_RECEIPTS,
+                         t->hash, sizeof t->hash);
+    }
+    t->receipt = receipt_new(t->record->manifest->piece_count, kept, size);
+    free(kept);
 }
 
 void transfer_receipt_save(struct transfer *t)
 {
-    char *path;
+    struct buf value;
 
-    if (t->receipt_due_ms != 0) {
+    if (t->receipt_due_ms != 0 && !transfer_is_in(t, STAGE_FORGETTING)) {
         t->receipt_due_ms = 0;
-        path = item_file(t->core->state_dir, t->hash, "receipt");
-        memo_write(t->core->port, path, receipt_to_json(t->receipt));
-        free(path);
+        buf_init(&value, PACK_MAX);
+        receipt_pack(t->receipt, &value);
+        profiledb_put(profile_db(t->core->profile), PROFILEDB_RECEIPTS, t->hash,
+                      sizeof t->hash, buf_head(&value), buf_length(&value));
+        buf_close(&value);
     }
 }
 
@@ -73,7 +87,7 @@ void transfer_receipt_finish(struct transfer *t)
     free(row.left_out_summary);
 }
 
-/* The directory of a new item is there once its files are open. */
+/* A new item is stored once its files are open. */
 static void save_report(struct transfer *t, uint64_t request)
 {
     if (transfer_is_in(t, STAGE_OPENING)) {

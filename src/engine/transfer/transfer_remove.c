@@ -11,6 +11,7 @@
 #include "engine/index/index.h"
 #include "engine/store/content.h"
 #include "engine/store/item.h"
+#include "engine/tracker/profile.h"
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_check.h"
 #include "engine/transfer/transfer_life.h"
@@ -117,20 +118,14 @@ static void on_forgotten(void *arg, int code, const char *why)
 
 void transfer_try_remove(struct transfer *t)
 {
-    struct err e = {0};
-
     if (!transfer_is_in(t, STAGE_REMOVING) || t->ending != NULL ||
         t->jobs > 0) {
         return;
     }
     transfer_move(t, STAGE_FORGETTING, NULL);
     if (t->content == NULL) { /* its files could not be opened */
-        e.code = item_forget(t->core->state_dir, t->hash, &e);
-        if (e.code < 0) {
-            refuse_removal(t, e.code, e.text);
-        } else {
-            core_reply(t->core, t->remove_request, 0, e.text);
-        }
+        item_forget(profile_db(t->core->profile), t->hash);
+        core_reply(t->core, t->remove_request, 0, NULL);
         transfer_forget(t);
         return;
     }

@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "engine/core/core.h"
-#include "engine/core/saves.h"
 #include "engine/server/server.h"
 #include "engine/store/content.h"
 #include "engine/store/filejob.h"
@@ -139,26 +138,12 @@ struct choice_sum transfer_sum(const struct transfer *t)
     return now.chosen;
 }
 
-static void write_record(struct core *c, const char *hex, void *save)
-{
-    const struct transfer *t = NULL;
-    uint8_t hash[sizeof t->hash];
-
-    if (hex_decode(hex, hash, sizeof hash) == 0) {
-        t = map_get(c->transfers, hash, sizeof hash);
-    }
-    /* Without content it is being opened anew, which stores the record. */
-    if (t == NULL || t->content == NULL ||
-        transfer_is_in(t, STAGE_FORGETTING)) {
-        saves_done(save, P2P_ECANCELED, NULL);
-    } else {
-        filejob_save(c->port, t->content, t->record, saves_done, save);
-    }
-}
-
+/* Without content it is being opened anew, which stores the record. */
 void transfer_remember(struct transfer *t)
 {
-    saves_request(t->core, write_record, t->hex);
+    if (t->content != NULL && !transfer_is_in(t, STAGE_FORGETTING)) {
+        item_update(content_db(t->content), t->record);
+    }
 }
 
 void transfer_withdraw(struct transfer *t)

@@ -9,6 +9,7 @@
 #include "engine/disk/disk.h"
 #include "engine/store/item.h"
 #include "engine/store/removal.h"
+#include "engine/tracker/profile.h"
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_view.h"
 #include "net/loop.h"
@@ -34,7 +35,7 @@ static void set_can_undo(struct core *c, bool value)
 
 struct clearing {
     struct undo *undo; /* NULL once nobody waits */
-    char *state_dir;
+    struct profiledb *db;
     int64_t next; /* seconds, or -1 */
 };
 
@@ -42,15 +43,7 @@ static void clear_work(void *arg)
 {
     struct clearing *k = arg;
 
-    k->next = removal_clear(k->state_dir);
-}
-
-static void clear_drop(void *arg)
-{
-    struct clearing *k = arg;
-
-    free(k->state_dir);
-    free(k);
+    k->next = removal_clear(k->db);
 }
 
 static void clear_done(void *arg)
@@ -64,7 +57,7 @@ static void clear_done(void *arg)
         }
         set_can_undo(k->undo->core, timer_is_running(k->undo->timer));
     }
-    clear_drop(k);
+    free(k);
 }
 
 static void on_timer(void *arg)
@@ -73,7 +66,7 @@ static void on_timer(void *arg)
     struct clearing *k;
     struct disk_job job = {.work = clear_work,
                            .done = clear_done,
-                           .drop = clear_drop,
+                           .drop = free,
                            .lane = removal_lane(),
                            .class = DISK_BULK};
 
@@ -82,7 +75,7 @@ static void on_timer(void *arg)
     }
     k = mem_calloc(1, sizeof *k);
     k->undo = u;
-    k->state_dir = mem_strdup(u->core->state_dir);
+    k->db = profile_db(u->core->profile);
     u->clearing = k;
     job.arg = k;
     disk_submit(u->core->port, &job);
@@ -123,7 +116,7 @@ void undo_soon(struct undo *u)
 struct returning {
     struct core *core;
     uint64_t request;
-    char *state_dir;
+    struct profiledb *db;
     struct item_record *record;
     struct err err;
     bool has_more;
@@ -134,8 +127,8 @@ static void return_work(void *arg)
     struct returning *r = arg;
     struct item_aside *list;
 
-    r->err.code = removal_undo(r->state_dir, &r->record, &r->err);
-    r->has_more = item_list_aside(r->state_dir, &list) > 0;
+    r->err.code = removal_undo(r->db, &r->record, &r->err);
+    r->has_more = item_list_aside(r->db, &list) > 0;
     free(list);
 }
 
@@ -144,7 +137,6 @@ static void return_drop(void *arg)
     struct returning *r = arg;
 
     item_record_free(r->record);
-    free(r->state_dir);
     free(r);
 }
 
@@ -182,6 +174,6 @@ void undo_command(struct core *c, const struct command *command)
 
     r->core = c;
     r->request = command->request;
-    r->state_dir = mem_strdup(c->state_dir);
+    r->db = profile_db(c->profile);
     disk_submit(c->port, &job);
 }

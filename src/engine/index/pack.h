@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: MIT */
+/* pack: fields in the value of a row. A number is unsigned LEB128, bytes follow
+ * their number, and a text is bytes with its NUL (none: NULL).
+ */
+#ifndef P2P_ENGINE_PACK_H
+#define P2P_ENGINE_PACK_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct buf;
+
+enum { PACK_MAX = 1000 * 1000 * 1000 /* bytes: SQLite's limit for a value */ };
+
+void pack_number(struct buf *out, uint64_t number);
+void pack_bytes(struct buf *out, const void *data, size_t size);
+void pack_text(struct buf *out, const char *text);
+
+/* After a field that does not fit, `has_failed` is set and all are empty. */
+struct unpack {
+    const uint8_t *at;
+    size_t left;
+    bool has_failed;
+};
+
+uint64_t unpack_number(struct unpack *u);
+const uint8_t *unpack_bytes(struct unpack *u, size_t *size); /* borrowed */
+const char *unpack_text(struct unpack *u);                   /* borrowed */
+
+#endif /* P2P_ENGINE_PACK_H */
