@@ -6,8 +6,10 @@ import json
 import os
 import signal
 import subprocess
+import threading
 
 from clientlib import BUILD, DEADLINE, Lab, check, make_file, run, wait_for
+from evillib import Evil
 
 TIMED_OUT = 7
 WAITING = """\
@@ -18,7 +20,7 @@ sessions
 create_group second
 join_group elsewhere
 accept_request lab carol
-remove_member lab bob
+remove_member lab dave
 set_role lab bob reader
 invite lab
 upload_file {}/own.bin lab
@@ -30,7 +32,7 @@ serve {}/served lab
 passwd
 login alice""".splitlines()
 # These may do without the tracker.
-EITHER = ['list_files lab', 'members lab', 'history lab', 'invites lab', 'info lab theirs.bin',
+EITHER = ['list_files lab', 'members lab', 'history lab', 'invites lab', 'info lab mine.bin',
           'search bin', 'news', 'whoami', 'peers lab mine.bin', 'trackers']
 
 
@@ -56,8 +58,11 @@ def silent_tracker(lab, alice):
             status, said = outcome(process)
             check(status in ((0, TIMED_OUT) if line in EITHER else (TIMED_OUT,))
                   and 'does not answer' not in said, '%s: %d %s' % (line, status, said))
+            if line.startswith('remove_member'):
+                check('is removed as soon as' in said, 'a removal stays in force')
     finally:
         lab.tracker.process.send_signal(signal.SIGCONT)
+    wait_for(lambda: 'dave' not in [row['user'] for row in alice.do('members lab')], 'the removal')
     roles = {row['user']: row['role'] for row in alice.do('members lab')}
     check(roles.get('bob') == 'member', 'canceled changes were not sent later: %s' % roles)
     check('mine.bin' in [row['name'] for row in alice.do('list_files lab')], 'nor a withdrawal')
@@ -85,10 +90,31 @@ def frozen_engine(lab, alice):
         alice.process.send_signal(signal.SIGCONT)
 
 
+def unanswered_write(lab, alice):
+    alice.do('list')  # its last command gives the exit status
+    alice.stop()
+    evil, released = Evil(lab), threading.Event()
+    evil.answers['group.write'] = lambda params: released.wait(DEADLINE) and None
+    try:
+        evil.open()
+        alice.start()
+        alice.do('members lab')
+        said = wait_for(lambda: (m := outcome(attach(lab, alice, 'set_role lab bob reader')))[0]
+                        == TIMED_OUT and 'may still be made' in m[1] and m[1], 'the write')
+        print('ok: a change that was sent is not called undone: ' + said)
+        released.set()
+        wait_for(lambda: 'reader' in [row['role'] for row in alice.do('members lab')],
+                 'the change')
+    finally:
+        released.set()
+        evil.close()
+
+
 def main():
     with Lab() as lab:
         alice = lab.member('alice', 'lab')
         bob = lab.member('bob', 'lab', alice)
+        lab.member('dave', 'lab', alice)
         os.mkdir(lab.path('served'))
         for seed, name in enumerate(('own.bin', 'mine.bin', 'theirs.bin', 'served/a')):
             make_file(lab.path(name), 5000, seed)
@@ -96,6 +122,7 @@ def main():
         bob.do('upload_file %s lab' % lab.path('theirs.bin'))
         silent_tracker(lab, alice)
         frozen_engine(lab, alice)
+        unanswered_write(lab, alice)
 
 
 run(main)

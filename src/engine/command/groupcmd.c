@@ -8,6 +8,7 @@
 
 #include "crypto/random.h"
 #include "engine/command/errand.h"
+#include "engine/core/inflight.h"
 #include "engine/group/groupnews.h"
 #include "engine/tracker/entries.h"
 #include "engine/tracker/profile.h"
@@ -185,6 +186,20 @@ static void remove_member(struct errand *e)
     }
 }
 
+/* A removal is not lost to a slow tracker, also when its sender stops waiting.
+ */
+static void cancel_removal(void *errand)
+{
+    struct errand *e = errand;
+
+    suspend(e);
+    core_abandon(e->core, e->command->request,
+                 e->has_suspended
+                     ? _("the member gets nothing more from this computer, "
+                         "and is removed as soon as the tracker answers")
+                     : NULL);
+}
+
 void groupcmd_remove_member(struct core *c, const struct command *command)
 {
     struct errand *e = errand_about_group(c, command);
@@ -192,6 +207,7 @@ void groupcmd_remove_member(struct core *c, const struct command *command)
     if (e != NULL) {
         e->timer = timer_new(c->loop, suspend, e);
         timer_start(e->timer, REMOVAL_WAIT_MS);
+        inflight_own(c->inflight, command->request, cancel_removal, e);
         errand_view(e, remove_member);
     }
 }
