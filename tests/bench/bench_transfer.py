@@ -33,8 +33,7 @@ sys.path.insert(0, os.path.join(os.path.dirname(HERE), 'system'))
 import clientlib  # noqa: E402
 import goals  # noqa: E402
 from clientlib import Failure, Lab, make_file, run, wait_for  # noqa: E402
-from releaselib import RELEASE_0_1  # noqa: E402
-from rivals import SSHD, RsyncOverSsh, Syncthing, cpu_of, free_port  # noqa: E402
+from rivals import SSHD, RsyncOverSsh, Syncthing, build_release, cpu_of, free_port  # noqa: E402
 
 SIZES = [int(word) for word in os.environ.get('BENCH_SIZES', '2048 256').split()]
 FILES = int(os.environ.get('BENCH_FILES', 10000))
@@ -286,16 +285,6 @@ def compare(ours, others):
         rivals = [Rsync(ours.lab)] if has('rsync', shutil.which('rsync')) else []
         title = '%d files of 16 KiB' % FILES
         judge(title, measure(title, path, FILES / 65536, [ours] + others + rivals))
-
-
-def build_release():
-    """Release 0.1 with the default flags; None without the git history."""
-    directory = os.path.join(clientlib.BUILD, 'releases', RELEASE_0_1 + '-O2')
-    status = subprocess.call(['sh', os.path.dirname(HERE) + '/build-release',
-                              RELEASE_0_1, directory, '-g -O2'])
-    if status not in (0, 77):
-        raise Failure('release 0.1 cannot be built')
-    return directory if status == 0 else None
 
 
 def main():

@@ -14,15 +14,29 @@ import time
 import urllib.request
 from typing import Any, Optional
 
-from clientlib import wait_for
+from clientlib import BUILD, Failure, wait_for
+from releaselib import RELEASE_0_1, TESTS
 
 Row = tuple[float, float, float, str]
 SSHD = shutil.which('sshd', path='/usr/sbin:/usr/bin')
 
 
-def cpu_of(process: subprocess.Popen) -> float:
+def build_release() -> Optional[str]:
+    """Release 0.1 with the default flags; None without the git history."""
+    directory = os.path.join(BUILD, 'releases', RELEASE_0_1 + '-O2')
+    status = subprocess.call(['sh', TESTS + '/build-release', RELEASE_0_1, directory, '-g -O2'])
+    if status not in (0, 77):
+        raise Failure('release 0.1 cannot be built')
+    return directory if status == 0 else None
+
+
+def cpu_of_pid(pid: int) -> float:
     """CPU seconds of all threads of a running process, to the nanosecond."""
-    return time.clock_gettime((~process.pid << 3) | 2)
+    return time.clock_gettime((~pid << 3) | 2)
+
+
+def cpu_of(process: subprocess.Popen) -> float:
+    return cpu_of_pid(process.pid)
 
 
 def free_port() -> int:

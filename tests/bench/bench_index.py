@@ -1,0 +1,237 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Many items and large folders, beside release 0.1 where it can take them.
+
+    bench_index.py [served] [start] [all] [folder]
+
+  served   19,500 served files of 1 KB: profile, memory, start, one download
+  start    the start with 200,000 served files
+  all      marking all of 10,000, then of 100,000 files on the screen, and downloading them
+  folder   sharing and downloading a folder of 50,000, then of 500,000 files
+
+Environment:
+  BENCH_SCALE   divides every count, for a quick look (1)
+  BENCH_RIVALS  "0.1", or empty
+"""
+import contextlib
+import os
+import shlex
+import shutil
+import statistics
+import subprocess
+import sys
+import time
+from typing import Iterator, Optional
+
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'system'))
+import clientlib  # noqa: E402
+import goals  # noqa: E402
+from clientlib import Client, Failure, Lab, run, wait_for  # noqa: E402
+from rivals import build_release, cpu_of, cpu_of_pid  # noqa: E402
+
+SCALE = int(os.environ.get('BENCH_SCALE', 1))
+PATIENCE = 3600  # seconds
+GROUP_OF_0_1 = 10000  # items
+MB = 1e6
+
+
+def make_tree(top: str, count: int, size: int, per_directory: Optional[int] = None) -> str:
+    for number in range(count):
+        directory = top if per_directory is None else '%s/%d' % (top, number // per_directory)
+        if number % (per_directory or count) == 0:
+            os.makedirs(directory)
+        with open('%s/IMG_%06d.JPG' % (directory, number), 'wb') as f:
+            f.write(os.urandom(size))
+    return top
+
+
+def disk_bytes(top: str) -> int:
+    return int(subprocess.check_output(['du', '-s', '-B1', top]).split()[0])
+
+
+def memory(client: Client, field: str) -> int:
+    with open('/proc/%d/status' % client.process.pid) as f:
+        return next(int(line.split()[1]) * 1024 for line in f if line.startswith(field))
+
+
+def settle(*clients: Client) -> None:
+    """Until they use less than 2 % of a core."""
+    def is_idle() -> bool:
+        before = sum(cpu_of(one.process) for one in clients)
+        time.sleep(1)
+        return sum(cpu_of(one.process) for one in clients) - before < 0.02
+    wait_for(is_idle, 'rest', PATIENCE)
+
+
+def cost(client: Client, line: str) -> float:
+    """CPU seconds of a command, with what follows from it."""
+    before = cpu_of(client.process)
+    client.do(line, PATIENCE)
+    settle(client)
+    return cpu_of(client.process) - before
+
+
+def serve(lab: Lab, anna: Client, count: int, per_group: int) -> None:
+    for number, first in enumerate(range(0, count, per_group)):
+        files = min(per_group, count - first)
+        anna.do('create_group archive%d' % number)
+        top = make_tree(lab.path('top%d' % number), files, 1000)
+        served = int(anna.do('serve %s archive%d' % (top, number), PATIENCE)['files'])
+        if served != files:
+            raise Failure('%d of %d files are served' % (served, files))
+
+
+def start_cost(anna: Client) -> float:
+    """CPU seconds until a question about an item is answered."""
+    anna.stop()
+    anna.start()
+    anna.do('info archive0 IMG_000007.JPG', PATIENCE)
+    used = cpu_of(anna.process)
+    settle(anna)
+    return used
+
+
+def download_cost(lab: Lab, anna: Client, bob: Client, prefix: str) -> float:
+    costs = []
+    for number in range(7):
+        name = '%s%d' % (prefix, number)
+        bob.do('upload_file %s club' % clientlib.make_file(lab.path(name), 50000, hash(name)))
+        settle(anna)
+        costs.append(cost(anna, 'download_file club ' + name))
+    return statistics.median(costs[1:])
+
+
+def served(build: Optional[str]) -> dict[str, float]:
+    with Lab(build=build) as lab:
+        anna = lab.member('anna', 'club', build=build)
+        bob = lab.member('bob', 'club', anna, build=build)
+        alone = download_cost(lab, anna, bob, 'first')
+        serve(lab, anna, 19500 // SCALE, GROUP_OF_0_1 // SCALE)
+        settle(anna)
+        figures = {'profile, MB': disk_bytes(anna.state) / MB,
+                   'memory at rest after serve, MB': memory(anna, 'VmRSS') / MB}
+        figures['CPU s until the first answer'] = statistics.median(
+            start_cost(anna) for _ in range(3))
+        figures['memory at rest after a start, MB'] = memory(anna, 'VmRSS') / MB
+        figures['one download, against an empty profile'] = (
+            download_cost(lab, anna, bob, 'second') / alone)
+        return figures
+
+
+def bench_served(old: Optional[str]) -> None:
+    theirs, ours = served(old) if old else {}, served(None)
+    for (what, value), most in zip(ours.items(), (50, 40, 0.3, 40, 1.3)):
+        print('%-42s %8.2f   0.1: %8.2f' % (what, value, theirs.get(what, float('nan'))))
+        goals.at_most(what, value, most)
+
+
+def bench_start(_: Optional[str]) -> None:
+    count = 200000 // SCALE
+    with Lab() as lab:
+        anna = lab.member('anna', 'club')
+        began = time.monotonic()
+        serve(lab, anna, count, count)
+        print('%d files are served after %.0f s and %.1f CPU s'
+              % (count, time.monotonic() - began, cpu_of(anna.process)))
+        settle(anna)
+        used = statistics.median(start_cost(anna) for _ in range(3))
+        print('after a start: %.1f CPU s until rest, memory %.0f MB, profile %.0f MB'
+              % (cpu_of(anna.process), memory(anna, 'VmRSS') / MB, disk_bytes(anna.state) / MB))
+        goals.at_most('CPU s until the first answer with %d' % count, used, 0.3)
+
+
+@contextlib.contextmanager
+def screen_of(lab: Lab, client: Client) -> Iterator[list[str]]:
+    """The words that talk to a tmux in which its screen runs."""
+    tmux = ['tmux', '-S', lab.path('tmux'), '-f', os.devnull]
+    words = [os.path.abspath(os.path.join(client.build or clientlib.BUILD, 'p2ptui')), '--config',
+             lab.config, '--state-dir', client.state, '--download-dir', client.home]
+    subprocess.check_call(tmux + ['new', '-d', '-x', '120', '-y', '36',
+                                  'exec env LC_ALL=C.UTF-8 ' + shlex.join(words)])
+    try:
+        yield tmux
+    finally:
+        subprocess.call(tmux + ['kill-server'])
+
+
+def download_all(build: Optional[str], count: int) -> float:
+    with Lab(build=build) as lab:
+        anna = lab.member('anna', 'club', build=build)
+        bob = lab.member('bob', 'club', anna, build=build)
+        anna.do('serve %s club' % make_tree(lab.path('top'), count, 1000), PATIENCE)
+        bob.do('list_files club', PATIENCE)
+        bob.do('seen', PATIENCE)
+        with screen_of(lab, bob) as tmux:
+            wait_for(lambda: b'IMG_' in subprocess.check_output(tmux + ['capture-pane', '-p']),
+                     'the list', PATIENCE)
+            screen = int(subprocess.check_output(tmux + ['list-panes', '-F', '#{pane_pid}']))
+            pids = bob.process.pid, screen, anna.process.pid, lab.tracker.process.pid
+            settle(anna, bob)
+            before, began = [cpu_of_pid(pid) for pid in pids], time.monotonic()
+            subprocess.check_call(tmux + ['send-keys', '*', 'd'])
+
+            def has_all() -> bool:
+                time.sleep(count / 20000)
+                return sum(name.endswith('.JPG') for name in os.listdir(bob.home)) == count
+            wait_for(has_all, 'all files', PATIENCE)
+            took = time.monotonic() - began
+            settle(anna, bob)
+            used = [cpu_of_pid(pid) - old for pid, old in zip(pids, before)]
+        subprocess.check_call(['diff', '-r', lab.path('top'), bob.home])
+        print('%s, %d files in %.1f s; CPU s: engine %.2f, screen %.2f, giver %.2f; tracker %.2f'
+              % ('0.1' if build else 'p2ptui', count, took, *used), flush=True)
+        return sum(used[:3])
+
+
+def bench_all(old: Optional[str]) -> None:
+    if shutil.which('tmux') is None:
+        print('left out: tmux is not installed')
+        return
+    count = 10000 // SCALE
+    if old:
+        download_all(old, count)
+    few = download_all(None, count)
+    goals.at_most('CPU s of engine, screen and giver for %d' % count, few, 5)
+    goals.at_most('the same for ten times as many, as a multiple',
+                  download_all(None, 10 * count) / few, 12)
+
+
+def folder(build: Optional[str], count: int) -> dict[str, float]:
+    with Lab(build=build) as lab:
+        anna = lab.member('anna', 'club', build=build)
+        bob = lab.member('bob', 'club', anna, build=build)
+        top = make_tree(lab.path('photos'), count, 100, 1000)
+        for one in anna, bob:  # the peak so far is the password hash's
+            with open('/proc/%d/clear_refs' % one.process.pid, 'w') as f:
+                f.write('5')
+        figures = {'share, CPU s': cost(anna, 'upload_file %s club' % top),
+                   'share, most memory, MB': memory(anna, 'VmHWM') / MB}
+        before = cpu_of(anna.process)
+        figures['download, CPU s of both'] = (cost(bob, 'download_file club photos')
+                                              + cpu_of(anna.process) - before)
+        figures['download, most memory, MB'] = memory(bob, 'VmHWM') / MB
+        subprocess.check_call(['diff', '-r', top, bob.home + '/photos'])
+        print('%s, %d files: %s' % ('0.1' if build else 'p2ptui', count, '; '.join(
+            '%s %.1f' % pair for pair in figures.items())), flush=True)
+        return figures
+
+
+def bench_folder(old: Optional[str]) -> None:
+    count = 50000 // SCALE
+    if old:
+        folder(old, count)
+    few, many = folder(None, count), folder(None, 10 * count)
+    for what in few:
+        goals.at_most(what + ', ten times the files as a multiple', many[what] / few[what], 12)
+
+
+def main() -> None:
+    parts = {'served': bench_served, 'start': bench_start, 'all': bench_all, 'folder': bench_folder}
+    old = build_release() if '0.1' in os.environ.get('BENCH_RIVALS', '0.1').split() else None
+    for name in sys.argv[1:] or parts:
+        print('-- ' + name, flush=True)
+        parts[name](old)
+    goals.finish()
+
+
+run(main)
