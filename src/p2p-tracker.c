@@ -169,7 +169,8 @@ static int read_http(const char *text, struct tracker_setup *s, struct err *e)
     return 0;
 }
 
-static int read_count(const char *text, unsigned *out, struct err *e)
+static int read_count(const char *text, unsigned most, unsigned *out,
+                      struct err *e)
 {
     char *end;
     unsigned long value;
@@ -177,9 +178,9 @@ static int read_count(const char *text, unsigned *out, struct err *e)
     errno = 0;
     value = strtoul(text, &end, 10);
     if (errno != 0 || end == text || *end != '\0' || text[0] == '-' ||
-        value == 0 || value > 1000000) {
-        return err_set(e, P2P_EINVAL, "'%s' is not a number from 1 to 1000000",
-                       text);
+        value == 0 || value > most) {
+        return err_set(e, P2P_EINVAL, "'%s' is not a number from 1 to %u", text,
+                       most);
     }
     *out = (unsigned)value;
     return 0;
@@ -269,6 +270,7 @@ static int apply_limit(struct tracker_setup *s, const char *key,
 
     for (i = 0; i < sizeof(limits) / sizeof(limits[0]); i++) {
         void *at = (char *)s + limits[i].offset;
+        unsigned most = at == &s->clients.total_items ? 100000000 : 1000000;
 
         if (!spelling_is(key, limits[i].key)) {
             continue;
@@ -277,7 +279,7 @@ static int apply_limit(struct tracker_setup *s, const char *key,
             value = "0";
         }
         return limits[i].is_size ? units_read_size(value, at, e)
-                                 : read_count(value, at, e);
+                                 : read_count(value, most, at, e);
     }
     return P2P_ENOENT;
 }
@@ -417,7 +419,7 @@ static int use_trackers_file(struct tracker_options *o, const char *file,
         fprintf(stderr, "%s: %s\n", PROGRAM, e.text);
         return EXIT_USAGE;
     }
-    if (read_count(id, &number, &e) < 0 || number > c->count) {
+    if (read_count(id, UINT16_MAX, &number, &e) < 0 || number > c->count) {
         fprintf(stderr, _("%s: ID must be a line of %s, from 1 to %d\n"),
                 PROGRAM, file, (int)c->count);
         return EXIT_USAGE;

@@ -47,8 +47,8 @@ struct client_limits {
     uint64_t group_bytes; /* and that a group has, when they have no quota */
     unsigned group_items;
     uint64_t total_bytes; /* of all manifests; 0: by the disk */
-    unsigned total_items;
-    unsigned accounts; /* that an address may make at once */
+    unsigned total_items; /* 0: by the memory */
+    unsigned accounts;    /* that an address may make at once */
     uint64_t swarm_memory;
     unsigned rate; /* requests a second of one session */
     unsigned burst;

@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 #include "crypto/tlsctx.h"
@@ -93,20 +94,33 @@ void tracker_setup_init(struct tracker_setup *s)
     s->clients.anonymous = 1024;
     s->clients.per_address = 4096;
     s->clients.per_account = 64;
-    s->clients.account_bytes = 256 * 1024 * 1024;
-    s->clients.account_items = 100000;
-    s->clients.group_bytes = 1024 * 1024 * 1024;
+    s->clients.account_bytes = 1024 * 1024 * 1024;
+    s->clients.account_items = 250000;
+    s->clients.group_bytes = UINT64_C(4) * 1024 * 1024 * 1024;
     s->clients.group_items = PLAN_ITEMS_PER_GROUP;
-    s->clients.total_items = 1000000;
     s->clients.accounts = ATTEMPTS_ACCOUNTS;
     s->clients.swarm_memory = SWARMDB_MEMORY;
     s->clients.usage.unread = 256 * 1024 * 1024;
     s->clients.usage.unread_per_address = 128 * 1024 * 1024;
     s->clients.usage.unread_per_account = 32 * 1024 * 1024;
-    s->clients.usage.traffic_per_address = 32 * 1024 * 1024;
-    s->clients.usage.traffic_per_account = 4 * 1024 * 1024;
-    s->clients.rate = 200;
-    s->clients.burst = 400;
+    s->clients.usage.traffic_per_address = 64 * 1024 * 1024;
+    s->clients.usage.traffic_per_account = 16 * 1024 * 1024;
+    s->clients.rate = 1000;
+    s->clients.burst = 2000;
+}
+
+/* One account gets a fifth of them, so it cannot exhaust a small machine. */
+static unsigned items_for_memory(void)
+{
+    uint64_t bytes =
+        (uint64_t)sysconf(_SC_PHYS_PAGES) * (uint64_t)sysconf(_SC_PAGESIZE);
+    struct rlimit limit;
+
+    if (getrlimit(RLIMIT_AS, &limit) == 0 && limit.rlim_cur < bytes) {
+        bytes = limit.rlim_cur;
+    }
+    bytes /= QUOTA_ITEM_MEMORY;
+    return bytes < QUOTA_ITEMS_TOTAL ? (unsigned)bytes : QUOTA_ITEMS_TOTAL;
 }
 
 /* Unless the operator says how much manifests may take in all, they get half of
@@ -120,6 +134,9 @@ static void set_limits(struct tracker *t)
         room = store_free(t->rpc.store) / 2 +
                (uint64_t)registry_stored(t->rpc.registry) / 2;
         limits.total_bytes = room < INT64_MAX ? room : INT64_MAX;
+    }
+    if (limits.total_items == 0) {
+        limits.total_items = items_for_memory();
     }
     clients_set_limits(t->clients, &limits);
     attempts_set_accounts(t->rpc.attempts, limits.accounts);

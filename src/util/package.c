@@ -23,6 +23,8 @@ static const struct {
     [ABILITY_HYBRID_IMPORT] = {"hybrid-import", PACKAGE_CLIENT},
     [ABILITY_ITEM_PAGES] = {"item-pages", PACKAGE_TRACKER},
     [ABILITY_MANY_MANIFESTS] = {"many-manifests", PACKAGE_TRACKER},
+    [ABILITY_RAISED_LIMITS] = {"raised-limits", PACKAGE_TRACKER},
+    [ABILITY_LARGE_FOLDERS] = {"large-folders", PACKAGE_TRACKER},
 };
 
 uint64_t package_abilities(enum package_program program)

@@ -5,7 +5,7 @@ import os
 
 from clusterlib import Cluster, until
 from releaselib import release_build
-from trackerlib import PROGRAM, check
+from trackerlib import PROGRAM, Refused, check
 
 OLD = os.path.join(release_build(), "p2p-tracker")
 
@@ -37,6 +37,18 @@ with Cluster() as cluster:
     check(first.order("status").count("version 0.1.0, abilities none, must be upgraded") == 1,
           "also by the command")
 
+    alice = first.member("alice")
+    for n in range(64):
+        alice.create("group %d" % n)
+    try:
+        alice.create("one more")
+        check(False, "the limit of 0.1 holds")
+    except Refused as e:
+        check("64 groups" in str(e) and "0.1" in str(e), "and is named")
+    check("10000 items" in first.order("set-group-quota", "group 0", "default", "10001", status=1),
+          "a quota that would not hold is refused")
+    cluster.whole()
+
     second.stop()
     first.stop()
     first.start()
@@ -52,3 +64,14 @@ with Cluster() as cluster:
     use(second, OLD).start()
     check(reports(first, new, "0.1.0", new)["common_abilities"] == [], "none after a downgrade")
     cluster.whole()
+
+    second.stop()
+    use(second, PROGRAM).start()
+    reports(first, new, new, new)
+    alice.again(first.port).create("one more")
+    cluster.whole()
+    second.stop()
+    first.stop()
+    first.start()
+    until("a majority", first.is_ready)
+    alice.again(first.port).create("raised beside a silent member")

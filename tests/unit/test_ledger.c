@@ -831,14 +831,15 @@ static void ledger_group_commit(void **state)
     assert_disk_agrees(f);
 }
 
-/* Quotas: 64 groups of one owner, 32 requests of one user. */
+/* Quotas: 64 groups of one owner without raised limits, 32 requests of one
+ * user. */
 static void plan_quotas(void **state)
 {
     struct fixture *f = *state;
     unsigned n;
 
     make_story(f);
-    for (n = 1; n < PLAN_HISTORY_GROUPS; n++) {
+    for (n = 1; n < PLAN_OLD_GROUPS; n++) {
         char *name = mem_printf("group %u", n);
 
         assert_int_equal(make_group(f, 1, FIRST_GROUP + n, name), 0);

@@ -16,7 +16,9 @@
 #include "lib/deeds.h"
 #include "net/loop.h"
 #include "tracker/state/mutation.h"
+#include "tracker/state/plan.h"
 #include "tracker/state/plan_history.h"
+#include "tracker/state/plan_listing.h"
 #include "tracker/state/registry.h"
 #include "tracker/store/ledger.h"
 #include "tracker/store/store.h"
@@ -707,6 +709,52 @@ static void listing_brought_back_unless_withdrawn(void **state)
     assert_int_equal(film(f, MUTATION_PUBLISH, false, 0, 0, 2), 0);
 }
 
+/* In memory only: `count` withdrawals, ten in each second. */
+static void load_withdrawn(struct fixture *f, size_t from, size_t count)
+{
+    for (size_t n = from; n < count; n++) {
+        struct record_listing *l = record_new(RECORD_LISTING);
+
+        memcpy(l->group_id, f->h->roster->group, RECORD_ID - 1);
+        l->name = mem_printf("%zu", n);
+        l->withdrawn = 1 + (int64_t)n / 10;
+        registry_load(f->registry, RECORD_LISTING, l);
+    }
+}
+
+/* How many listings one more withdrawal would drop. */
+static size_t forgotten(struct fixture *f, bool all_can)
+{
+    struct mutation *c = deed(MUTATION_UNPUBLISH, f->people[0], f->h, f->now);
+    struct effects out;
+    size_t count = 0;
+
+    c->name = mem_strdup("film");
+    c->has_raised_limits = plan_raises_limits(f->registry, c, all_can);
+    assert_int_equal(plan_mutation(f->registry, c, 99, &out, &f->error), 0);
+    for (size_t i = 0; i < out.count; i++) {
+        count += out.list[i].kind == RECORD_LISTING && out.list[i].next == NULL;
+    }
+    effects_close(&out);
+    mutation_free(c);
+    return count;
+}
+
+/* Beside a member of 0.1 exactly what that forgets. */
+static void listing_withdrawals_are_bounded(void **state)
+{
+    struct fixture *f = *state;
+
+    make_group(f);
+    assert_int_equal(film(f, MUTATION_PUBLISH, false, 0, 0, 1), 0);
+    load_withdrawn(f, 0, PLAN_OLD_WITHDRAWN_PER_GROUP);
+    assert_int_equal(forgotten(f, false), 10);
+    assert_int_equal(forgotten(f, true), 0);
+    load_withdrawn(f, PLAN_OLD_WITHDRAWN_PER_GROUP, PLAN_WITHDRAWN_PER_GROUP);
+    assert_int_equal(forgotten(f, true),
+                     PLAN_WITHDRAWN_PER_GROUP / PLAN_WITHDRAWN_STEP + 10);
+}
+
 #define ON_STAGE(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
 
 /* The long run of "make bench": group after group. */
@@ -740,6 +788,7 @@ int main(int argc, char **argv)
         ON_STAGE(listing_signer_decides),
         ON_STAGE(listing_one_for_each_person_and_name),
         ON_STAGE(listing_brought_back_unless_withdrawn),
+        ON_STAGE(listing_withdrawals_are_bounded),
     };
 
     return argc > 1 ? agree_about(atol(argv[1]))

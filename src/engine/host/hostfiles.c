@@ -30,12 +30,14 @@ enum {
     HOSTFILES_WAIT_MS = 15000,
 };
 
+/* One account gets a fifth of the total, which has to hold a full group. */
+#define QUOTA_NOTE \
+    "# Whoever finds it can make an account, but not store more than this.\n"
+#define QUOTA_TOTAL "5G"
+
 static const char first_config[] =
     "# The tracker that p2ptui starts; p2p-tracker(8) explains the keys.\n"
-    "http = off\n"
-    "# Whoever finds it can make an account, but cannot fill this computer.\n"
-    "quota-total = 1G\n"
-    "items-total = 200000\n";
+    "http = off\n" QUOTA_NOTE "quota-total = " QUOTA_TOTAL "\n";
 
 char *hostfiles_dir(const struct core *c)
 {
@@ -140,6 +142,41 @@ static int set_address(char **text, const char *address, struct err *e)
     return 0;
 }
 
+/* Setting it would change nothing, so no other line overrides it. */
+static bool has_only(const char *text, const char *key, const char *value)
+{
+    char *copy = mem_strdup(text);
+    bool is_same;
+
+    set(&copy, key, value);
+    is_same = strcmp(copy, text) == 0;
+    free(copy);
+    return is_same;
+}
+
+/* Raise the quotas that release 0.1 wrote, unless they were edited. Its note
+ * goes, so that the same values stay when the user sets them later. */
+static void raise_quotas(char **text)
+{
+    static const char note[] = "# Whoever finds it can make an account, but "
+                               "cannot fill this computer.\n";
+    char *old = *text;
+    const char *at = strstr(old, note);
+
+    if (at == NULL) {
+        return;
+    }
+    *text = mem_printf("%.*s" QUOTA_NOTE "%s", (int)(at - old), old,
+                       at + strlen(note));
+    if (has_only(old, "quota-total", "1G")) {
+        set(text, "quota-total", QUOTA_TOTAL);
+    }
+    if (has_only(old, "items-total", "200000")) {
+        set(text, "items-total", NULL);
+    }
+    free(old);
+}
+
 /* 1 when it was changed. */
 static int configure(const struct core *c, const char *path,
                      const char *address, struct err *e)
@@ -153,6 +190,7 @@ static int configure(const struct core *c, const char *path,
         return err_set(e, rv, "%s", why.text);
     }
     text = old != NULL ? mem_strdup(old) : new_config(c);
+    raise_quotas(&text);
     set(&text, "router", c->asks_router ? "on" : "off");
     rv = address != NULL ? set_address(&text, address, e) : 0;
     if (rv == 0 && !text_equal(text, old)) {

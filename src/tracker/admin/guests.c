@@ -91,15 +91,13 @@ static int compare_digits(const void *a, const void *b)
 
 static void find_items(const struct registry *r, struct guests_visit *v)
 {
-    const struct record_item *i;
-    size_t at = 0;
-
     qsort(v->items, v->count, sizeof(v->items[0]), compare_digits);
-    while ((i = registry_group_next(r, v->pass.group_id, RECORD_ITEM, &at))) {
-        struct visit_item *asked = bsearch(i->hash, v->items, v->count,
-                                           sizeof(*asked), compare_digits);
+    for (size_t n = 0; n < v->count; n++) {
+        struct visit_item *asked = &v->items[n];
+        const struct record_item *i = registry_item_short(r, asked->digits);
 
-        if (asked != NULL &&
+        if (i != NULL && strcmp(i->group_id, v->pass.group_id) == 0 &&
+            (n == 0 || compare_digits(asked - 1, asked) != 0) &&
             hex_decode(i->hash, asked->hash, SWARMDB_HASH) == 0) {
             asked->record = i;
         }

@@ -578,6 +578,26 @@ static bool has_room(struct swarmdb *db, const struct owner *o)
     return true;
 }
 
+/* Clients know these sentences: engine/tracker/trackertext.c. */
+static int check_room(struct swarmdb *db, const struct owner *o, struct err *e)
+{
+    if (o->joined.count >= SWARMDB_SESSION_MAX) {
+        return err_set(e, P2P_EFULL, "a computer can offer at most %d items",
+                       SWARMDB_SESSION_MAX);
+    }
+    if (o->holder->count >= SWARMDB_USER_MAX) {
+        return err_set(e, P2P_EFULL,
+                       "the computers of a user can offer at most %d items",
+                       SWARMDB_USER_MAX);
+    }
+    return has_room(db, o)
+               ? 0
+               : err_set(e, P2P_EFULL,
+                         "the tracker's memory for announces is used up "
+                         "(max-swarm-memory, %llu KiB)",
+                         (unsigned long long)db->memory / 1024);
+}
+
 static struct swarmdb_swarm *
 swarm_new(struct swarmdb *db, const uint8_t hash[SWARMDB_HASH], uint32_t pieces)
 {
@@ -637,10 +657,8 @@ int swarmdb_announce(struct swarmdb *db, uint64_t session,
     if (p->bitmap != NULL && check_bitmap(p, &have, e) < 0) {
         return P2P_EINVAL;
     }
-    if (m == NULL &&
-        (o->joined.count >= SWARMDB_SESSION_MAX ||
-         o->holder->count >= SWARMDB_USER_MAX || !has_room(db, o))) {
-        return err_set(e, P2P_EFULL, "too many items are announced");
+    if (m == NULL && check_room(db, o, e) < 0) {
+        return P2P_EFULL;
     }
     if (m == NULL) {
         s = swarm_of(db, hash); /* it may have ended for want of room */

@@ -32,11 +32,11 @@ enum {
     SWARMDB_OF_USER = 8, /* computers of one user in an answer or a notice, so
                             that many sessions of one hide nobody; peers take no
                             more connections of a user either */
-    SWARMDB_SESSION_MAX = 20000, /* swarms of one session: bounds its memory */
+    SWARMDB_SESSION_MAX = 200000, /* swarms of one session: bounds its memory */
     SWARMDB_USER_MAX = 5 * SWARMDB_SESSION_MAX, /* of all sessions of a user */
     SWARMDB_ENTRY = 64,  /* bytes that a session in a swarm takes, about, */
     SWARMDB_SWARM = 320, /* and the first one of a swarm more than that */
-    SWARMDB_MEMORY = 256 * 1024 * 1024, /* bytes of all, unless set otherwise */
+    SWARMDB_MEMORY = 512 * 1024 * 1024, /* bytes of all, unless set otherwise */
     SWARMDB_BITMAPS_MAX = 16 * 1024 * 1024, /* bytes of bitmaps of one session;
                                                beyond, its partial items are
                                                not found by piece */

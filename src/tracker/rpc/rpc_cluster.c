@@ -15,23 +15,12 @@
 #include "util/mem.h"
 #include "wire/jsonrpc.h"
 
-bool rpc_cluster_all_have(const struct rpc *r, enum ability ability)
-{
-    struct cluster_status s;
-
-    if (r->cluster == NULL) {
-        return package_abilities(PACKAGE_TRACKER) & ABILITY_BIT(ability);
-    }
-    cluster_status(r->cluster, &s);
-    return s.replica.abilities & ABILITY_BIT(ability);
-}
-
 static json_t *common_abilities(const struct rpc *r)
 {
     uint64_t bits = 0;
 
     for (enum ability a = 0; a < ABILITY_COUNT; a++) {
-        bits |= rpc_cluster_all_have(r, a) ? ABILITY_BIT(a) : 0;
+        bits |= call_all_have(r, a) ? ABILITY_BIT(a) : 0;
     }
     return rpc_version_abilities(bits);
 }

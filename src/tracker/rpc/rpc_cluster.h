@@ -4,19 +4,10 @@
 #define P2P_TRACKER_RPC_CLUSTER_H
 
 #include <jansson.h>
-#include <stdbool.h>
-
-#include "util/package.h"
 
 struct call;
 struct client_session;
 struct rpc;
-
-/* Has every member reported this ability? Alone: has this tracker? Ask before
- * a mutation with a new rule, limit, field or record type is submitted, and put
- * the decision into the mutation. Never ask while applying one: the answer
- * differs between members, and they would diverge. */
-bool rpc_cluster_all_have(const struct rpc *r, enum ability ability);
 
 /* Add to the result of server.status, or of server.hello and server.ping. */
 void rpc_cluster_describe(const struct rpc *r, json_t *status);

@@ -82,12 +82,8 @@ static int64_t count_for(const struct call *c, const struct record_group *g)
 /* What waits for somebody who is invited. */
 static json_t *preview(const struct registry *r, const struct record_group *g)
 {
-    const struct record_item *newest = NULL, *i;
-    size_t cursor = 0;
+    const struct record_item *newest = registry_newest_item(r, g->id);
 
-    while ((i = registry_group_next(r, g->id, RECORD_ITEM, &cursor))) {
-        newest = newest == NULL || i->time > newest->time ? i : newest;
-    }
     return json_pack(
         "{s:I, s:o*}", "items",
         (json_int_t)registry_group_count(r, g->id, RECORD_ITEM), "newest",

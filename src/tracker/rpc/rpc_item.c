@@ -136,8 +136,8 @@ static int64_t quota_or(int64_t quota, int64_t otherwise)
 /* Settings are no part of the state, so what counts travels in the mutation. */
 static void bring_quotas(const struct call *c, struct mutation *mutation)
 {
-    const struct record_user *u =
-        registry_user(c->rpc->registry, c->session->user_id);
+    const struct registry *r = c->rpc->registry;
+    const struct record_user *u = registry_user(r, c->session->user_id);
     const struct rpc_limits *limits = &c->rpc->limits;
 
     mutation->quota_bytes = quota_or(u->quota_bytes, limits->account_bytes);
@@ -148,6 +148,17 @@ static void bring_quotas(const struct call *c, struct mutation *mutation)
         quota_or(c->group->quota_items, limits->group_items);
     mutation->total_bytes = limits->total_bytes;
     mutation->total_items = limits->total_items;
+    /* A quota that the operator has raised is not cut down to a share of the
+     * room that is left. */
+    if (u->quota_bytes > limits->account_bytes &&
+        registry_stored(r) + MANIFEST_PART <= limits->total_bytes) {
+        mutation->total_bytes = 0;
+    }
+    if ((u->quota_items > limits->account_items ||
+         c->group->quota_items > limits->group_items) &&
+        (int64_t)registry_count(r, RECORD_ITEM) < limits->total_items) {
+        mutation->total_items = 0;
+    }
 }
 
 /* After that the mutation need not carry it a second time. */

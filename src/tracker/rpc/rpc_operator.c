@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "tracker/rpc/call.h"
+#include "tracker/state/plan.h"
 #include "util/log.h"
 #include "util/text.h"
 #include "wire/jsonrpc.h"
@@ -126,6 +127,22 @@ int rpc_operator_group(struct call *c, json_t **result)
     return call_submit(c, call_mutation(c));
 }
 
+/* A quota that would not hold. */
+static int check_group_items(struct call *c, int64_t items)
+{
+    if (items > PLAN_OLD_ITEMS_MAX &&
+        !call_all_have(c->rpc, ABILITY_RAISED_LIMITS)) {
+        return call_refuse(
+            c, P2P_ENOTSUP,
+            "a group holds at most %d items " PLAN_UPGRADE_CLUSTER,
+            PLAN_OLD_ITEMS_MAX);
+    }
+    return items <= PLAN_ITEMS_MAX
+               ? 0
+               : call_refuse(c, P2P_ERANGE, "a group holds at most %d items",
+                             PLAN_ITEMS_MAX);
+}
+
 int rpc_operator_quota(struct call *c, json_t **result)
 {
     const struct record_user *u = NULL;
@@ -144,6 +161,9 @@ int rpc_operator_quota(struct call *c, json_t **result)
                             &c->error) < 0 ||
         jsonrpc_get_integer(c->params, "items", false, 0, INT64_MAX, &items,
                             &c->error) < 0) {
+        return c->error.code;
+    }
+    if (c->group != NULL && check_group_items(c, items) < 0) {
         return c->error.code;
     }
     mutation = call_mutation(c);

@@ -208,6 +208,9 @@ struct round {
     uint32_t want;             /* peers for an item */
     uint32_t budget;           /* and for all that are left */
     unsigned answered, taken;  /* items, with an answer and without */
+    unsigned full;             /* items for which there was no room */
+    struct err refusal;        /* of those, else the last one */
+    json_t *not_taken;         /* hash -> the word of its error */
     char group_id[RECORD_ID];  /* whose role was looked up last: most items */
     enum role role;            /* of a member are in few groups */
     uint64_t seen[SEEN_SLOTS]; /* the first bytes of hashes, 0: free */
@@ -303,8 +306,52 @@ static void announce_item(struct round *r, json_t *o)
                                                    : r->budget);
 }
 
-/* Items that are refused (unpublished meanwhile, left the group) are missing
- * in the answer; only when all are refused the call is. */
+static void announce_one(struct round *r, json_t *o)
+{
+    const struct err *e = &r->call->error;
+    const char *hash =
+        json_string_value(json_is_string(o) ? o : json_object_get(o, "hash"));
+
+    r->call->error.code = 0;
+    if (json_is_string(o)) {
+        announce_seed(r, hash);
+    } else {
+        announce_item(r, o);
+    }
+    if (e->code == P2P_EFULL) {
+        r->full++;
+    }
+    if (e->code == P2P_EFULL || (e->code < 0 && r->full == 0)) {
+        r->refusal = *e;
+    }
+    if (e->code < 0 && hash != NULL && strlen(hash) == RECORD_HASH - 1) {
+        json_object_set_new(r->not_taken, hash, json_string(err_word(e->code)));
+    }
+}
+
+static void write_member(struct buf *out, const char *name, const json_t *value)
+{
+    char *text = json_dumps(value, JSON_COMPACT);
+
+    buf_printf(out, ",\"%s\":%s", name, text);
+    free(text);
+}
+
+static void write_refusals(const struct round *r)
+{
+    if (json_object_size(r->not_taken) > 0) {
+        write_member(r->call->text, "not_taken", r->not_taken);
+    }
+    if (r->full > 0) {
+        json_t *refused = json_pack("{s:i, s:s}", "count", (int)r->full,
+                                    "message", r->refusal.text);
+
+        write_member(r->call->text, "refused", refused);
+        json_decref(refused);
+    }
+}
+
+/* Only when all items are refused the call is. */
 int rpc_swarm_announce(struct call *c, json_t **result)
 {
     json_t *items = json_object_get(c->params, "items");
@@ -326,16 +373,17 @@ int rpc_swarm_announce(struct call *c, json_t **result)
         return c->error.code;
     }
     r.want = (uint32_t)want;
+    r.not_taken = json_object();
     buf_printf(c->text, "{\"interval\":%d,\"swarms\":{", CALL_INTERVAL);
     json_array_foreach(items, i, o)
     {
-        if (json_is_string(o)) {
-            announce_seed(&r, json_string_value(o));
-        } else {
-            announce_item(&r, o);
-        }
+        announce_one(&r, o);
     }
-    buf_append_text(c->text, "}}");
+    buf_append_text(c->text, "}");
+    write_refusals(&r);
+    buf_append_text(c->text, "}");
+    json_decref(r.not_taken);
+    c->error = r.refusal;
     return json_array_size(items) > 0 && r.answered + r.taken == 0
                ? c->error.code
                : 0;

@@ -59,6 +59,7 @@ static const struct field fields[] = {
     FIELD(34, TEXT, signer, MUTATION_TEXT_MAX),
     FIELD(40, INT, is_restored, 8),
     FIELD(41, INT, from, 8),
+    FIELD(42, INT, has_raised_limits, 8),
 };
 
 enum { FIELDS = sizeof(fields) / sizeof(fields[0]) };

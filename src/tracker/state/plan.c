@@ -225,6 +225,21 @@ static bool has_parts(const struct plan *p)
     return true;
 }
 
+static int check_item_count(const struct plan *p)
+{
+    size_t count = registry_group_count(p->r, p->c->group_id, RECORD_ITEM);
+
+    if (!p->c->has_raised_limits && count >= PLAN_OLD_ITEMS_MAX) {
+        return err_set(p->e, P2P_EFULL,
+                       "a group holds at most %d items " PLAN_UPGRADE_CLUSTER,
+                       PLAN_OLD_ITEMS_MAX);
+    }
+    return count < PLAN_ITEMS_MAX
+               ? 0
+               : err_set(p->e, P2P_EFULL, "a group holds at most %d items",
+                         PLAN_ITEMS_MAX);
+}
+
 static int plan_publish(struct plan *p)
 {
     const struct mutation *c = p->c;
@@ -242,10 +257,8 @@ static int plan_publish(struct plan *p)
     if (!has_parts(p)) {
         return err_set(p->e, P2P_ENOENT, "a part of the manifest is missing");
     }
-    if (registry_group_count(p->r, c->group_id, RECORD_ITEM) >=
-        PLAN_ITEMS_PER_GROUP) {
-        return err_set(p->e, P2P_EFULL, "the group has %d items already",
-                       PLAN_ITEMS_PER_GROUP);
+    if (check_item_count(p) < 0) {
+        return p->e->code;
     }
     i = record_new(RECORD_ITEM);
     copy_id(i->group_id, c->group_id);
@@ -504,6 +517,31 @@ static int check_rule(struct plan *p, const struct rule *rule)
         return err_set(p->e, P2P_EACCES, "%s", err_text(P2P_EACCES));
     }
     return 0;
+}
+
+static bool is_raised(size_t count, size_t old_limit, bool all_can)
+{
+    return count > (all_can ? old_limit / 2 : old_limit);
+}
+
+bool plan_raises_limits(const struct registry *r, const struct mutation *c,
+                        bool all_can)
+{
+    size_t items = registry_group_count(r, c->group_id, RECORD_ITEM);
+    size_t withdrawn =
+        registry_count(r, RECORD_LISTING) - registry_count(r, RECORD_ITEM);
+
+    if (c->type == MUTATION_UNPUBLISH) {
+        return is_raised(registry_withdrawn_count(r, c->group_id),
+                         PLAN_OLD_WITHDRAWN_PER_GROUP, all_can) ||
+               is_raised(withdrawn, PLAN_OLD_WITHDRAWN, all_can);
+    }
+    if (c->type == MUTATION_WRITE && c->from == 0) {
+        return is_raised(registry_user_count(r, c->actor_id, RECORD_GROUP),
+                         PLAN_OLD_GROUPS, all_can);
+    }
+    return c->type == MUTATION_PUBLISH &&
+           is_raised(items, PLAN_OLD_ITEMS_MAX, all_can);
 }
 
 int plan_mutation(const struct registry *r, const struct mutation *c,

@@ -9,6 +9,7 @@
 #ifndef P2P_TRACKER_PLAN_H
 #define P2P_TRACKER_PLAN_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct mutation;
@@ -20,7 +21,9 @@ struct registry;
 enum {
     PLAN_PENDING_PER_USER = 32, /* requests to join */
     PLAN_REQUESTS_PER_GROUP = 1024,
-    PLAN_ITEMS_PER_GROUP = 10000,
+    PLAN_ITEMS_PER_GROUP = 200000, /* the default quota */
+    PLAN_ITEMS_MAX = 1000000,      /* of a group, whatever its quota */
+    PLAN_OLD_ITEMS_MAX = 10000,
     PLAN_PART_KEEP = 3600,  /* seconds that a part waits for its item */
     PLAN_MESSAGE_MAX = 512, /* bytes of a message or reason */
     PLAN_OPS = 65536,       /* operation ids remembered */
@@ -29,6 +32,16 @@ enum {
 };
 
 enum { PLAN_REPEATED = 1 };
+
+/* The end of a refusal that only the PLAN_OLD_ limits cause. */
+#define PLAN_UPGRADE_CLUSTER \
+    "until all members of the tracker's cluster are newer than version 0.1"
+
+/* Should the mutation get has_raised_limits, at which a member of 0.1 stops?
+ * Only near an old limit, so that a small cluster can still be downgraded; and
+ * past one without `all_can`, since a member may only be silent. */
+bool plan_raises_limits(const struct registry *r, const struct mutation *c,
+                        bool all_can);
 
 /* Decide about the mutation that has `index` in the log. Returns
  *   0              `out` holds the effects and the outcome

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "tracker/state/mutation.h"
+#include "tracker/state/plan.h"
 #include "tracker/state/registry.h"
 #include "trust/entry.h"
 #include "trust/history.h"
@@ -105,6 +106,7 @@ static void check_invitation(struct plan_act *a, const struct entry *entry,
 static int check_new_group(const struct plan_act *a)
 {
     const struct record_group *twin = registry_group_twin(a->r, a->after->name);
+    size_t count = registry_user_count(a->r, a->c->actor_id, RECORD_GROUP);
 
     if (registry_ban(a->r, a->group_id) != NULL) {
         return err_set(a->e, P2P_EACCES,
@@ -114,8 +116,13 @@ static int check_new_group(const struct plan_act *a)
         a->made > twin->created - CLOCKS_DIFFER) {
         return err_set(a->e, P2P_EEXIST, "there is a group of this name");
     }
-    if (registry_user_count(a->r, a->c->actor_id, RECORD_GROUP) >=
-        PLAN_HISTORY_GROUPS) {
+    if (!a->c->has_raised_limits && count >= PLAN_OLD_GROUPS) {
+        return err_set(
+            a->e, P2P_EFULL,
+            "an account can create at most %d groups " PLAN_UPGRADE_CLUSTER,
+            PLAN_OLD_GROUPS);
+    }
+    if (count >= PLAN_HISTORY_GROUPS) {
         return err_set(a->e, P2P_EFULL, "you have brought %d groups already",
                        PLAN_HISTORY_GROUPS);
     }

@@ -18,7 +18,8 @@ struct record_group;
 struct registry;
 
 enum {
-    PLAN_HISTORY_GROUPS = 64,  /* that one account may bring */
+    PLAN_HISTORY_GROUPS = 1000, /* that one account may bring */
+    PLAN_OLD_GROUPS = 64,
     PLAN_HISTORY_ENTRIES = 60, /* of one member who is no admin, in */
     PLAN_HISTORY_TIME = 3600,  /* seconds */
 };

@@ -3,12 +3,14 @@
 
 #include "tracker/state/plan_listing.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "tracker/state/mutation.h"
 #include "tracker/state/registry.h"
 #include "trust/listing.h"
 #include "util/err.h"
+#include "util/mem.h"
 
 static const struct record_listing *listing_of(const struct registry *r,
                                                const struct record_item *i)
@@ -165,36 +167,44 @@ int plan_listing_renew(const struct registry *r, const struct record_item *i,
     return 0;
 }
 
-static bool remembers_enough(const struct registry *r, const char *group_id)
+static bool remembers_enough(const struct registry *r, const char *group_id,
+                             bool is_raised)
 {
     return registry_count(r, RECORD_LISTING) >=
-               registry_count(r, RECORD_ITEM) + PLAN_WITHDRAWN ||
-           registry_group_count(r, group_id, RECORD_LISTING) >=
-               registry_group_count(r, group_id, RECORD_ITEM) +
-                   PLAN_WITHDRAWN_PER_GROUP;
+               registry_count(r, RECORD_ITEM) +
+                   (is_raised ? PLAN_WITHDRAWN : PLAN_OLD_WITHDRAWN) ||
+           registry_withdrawn_count(r, group_id) >=
+               (is_raised ? PLAN_WITHDRAWN_PER_GROUP
+                          : PLAN_OLD_WITHDRAWN_PER_GROUP);
 }
 
-/* All of that second go, so the order of the walk does not matter. False when
- * the group has none. */
-static bool forget_oldest(const struct registry *r, const char *group_id,
-                          struct effects *out)
+static int compare_withdrawn(const void *a, const void *b)
 {
-    const struct record_listing *l;
-    int64_t oldest = INT64_MAX;
-    size_t cursor = 0;
+    const struct record_listing *const *left = a, *const *right = b;
 
-    while ((l = registry_group_next(r, group_id, RECORD_LISTING, &cursor))) {
-        if (l->withdrawn != 0 && l->withdrawn < oldest) {
-            oldest = l->withdrawn;
-        }
+    return ((*left)->withdrawn > (*right)->withdrawn) -
+           ((*left)->withdrawn < (*right)->withdrawn);
+}
+
+/* All of a second go together, so the order of the walk does not matter. False
+ * when the group has none. */
+static bool forget_oldest(const struct registry *r, const char *group_id,
+                          bool is_raised, struct effects *out)
+{
+    size_t count = registry_withdrawn_count(r, group_id), cursor = 0;
+    size_t last = is_raised ? count / PLAN_WITHDRAWN_STEP : 0;
+    const struct record_listing **all = mem_calloc(count + 1, sizeof(*all));
+
+    for (size_t i = 0; i < count; i++) {
+        all[i] = registry_withdrawn_next(r, group_id, &cursor);
     }
-    cursor = 0;
-    while ((l = registry_group_next(r, group_id, RECORD_LISTING, &cursor))) {
-        if (l->withdrawn == oldest) {
-            effects_drop(out, RECORD_LISTING, l);
-        }
+    qsort(all, count, sizeof(*all), compare_withdrawn);
+    for (size_t i = 0; i < count && all[i]->withdrawn <= all[last]->withdrawn;
+         i++) {
+        effects_drop(out, RECORD_LISTING, all[i]);
     }
-    return oldest != INT64_MAX;
+    free(all);
+    return count > 0;
 }
 
 void plan_listing_withdraw(const struct registry *r,
@@ -204,8 +214,8 @@ void plan_listing_withdraw(const struct registry *r,
     struct record_listing *l;
 
     effects_drop(out, RECORD_ITEM, i);
-    if (remembers_enough(r, i->group_id) &&
-        !forget_oldest(r, i->group_id, out)) {
+    if (remembers_enough(r, i->group_id, c->has_raised_limits) &&
+        !forget_oldest(r, i->group_id, c->has_raised_limits, out)) {
         effects_drop(out, RECORD_LISTING, listing_of(r, i));
         return;
     }

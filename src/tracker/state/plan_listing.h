@@ -17,8 +17,11 @@ struct record_item;
 struct registry;
 
 enum {
-    PLAN_WITHDRAWN_PER_GROUP = 10000, /* remembered; then the oldest goes */
-    PLAN_WITHDRAWN = 200000,          /* the same of all groups */
+    PLAN_WITHDRAWN_PER_GROUP = 200000, /* remembered; then the oldest go */
+    PLAN_WITHDRAWN = 300000,           /* the same of all groups */
+    PLAN_WITHDRAWN_STEP = 16, /* this part goes at once, to pay for the walk */
+    PLAN_OLD_WITHDRAWN_PER_GROUP = 10000,
+    PLAN_OLD_WITHDRAWN = 200000,
 };
 
 /* Keep the signature that comes with a new item, set the item's `by_id`, and

@@ -18,8 +18,10 @@ struct registry;
 
 enum {
     QUOTA_SHARE = 4, /* an account has at most this part of the rest */
-    QUOTA_LITTLE = 1024 * 1024,  /* bytes of manifests that should have room */
-    QUOTA_PARTS_PER_USER = 1024, /* of long manifests; 1 GiB */
+    QUOTA_LITTLE = 1024 * 1024,   /* bytes of manifests that should have room */
+    QUOTA_PARTS_PER_USER = 1024,  /* of long manifests; 1 GiB */
+    QUOTA_ITEM_MEMORY = 3 * 1024, /* bytes that an item takes, at most */
+    QUOTA_ITEMS_TOTAL = 2000000,  /* the default, where the memory suffices */
 };
 
 /* 0 or P2P_EFULL with a sentence. */

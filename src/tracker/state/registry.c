@@ -22,8 +22,9 @@
  * first record comes and point to the records of registry.all. */
 struct shelf {
     struct map *of[RECORD_KINDS];
-    int64_t bytes;  /* of the items */
-    int64_t stored; /* bytes of their manifests */
+    int64_t bytes;                    /* of the items */
+    int64_t stored;                   /* bytes of their manifests */
+    const struct record_item *newest; /* NULL: to be looked for */
 };
 
 /* The items of one name in a group. Only a single one is ever asked for, so the
@@ -42,7 +43,9 @@ struct registry {
     struct map *user_keys;            /* member key -> record_user */
     struct map *group_names;          /* folded name -> record_group */
     struct map *item_hashes;          /* hash -> record_item */
-    struct map *item_names;           /* group/name -> struct namesakes */
+    struct map *item_shorts;          /* start of the hash -> record_item */
+    struct map *withdrawn;   /* group id -> struct shelf, of listings */
+    struct map *item_names;  /* group/name -> struct namesakes */
     struct map *invitations; /* half a hash, or group/key of one that is used up
                                 -> record_entry */
     struct map *op_order;    /* seq, 8 bytes -> record_op */
@@ -116,6 +119,8 @@ struct registry *registry_new(void)
     r->user_keys = map_new();
     r->group_names = map_new();
     r->item_hashes = map_new();
+    r->item_shorts = map_new();
+    r->withdrawn = map_new();
     r->item_names = map_new();
     r->invitations = map_new();
     r->op_order = map_new();
@@ -158,6 +163,8 @@ void registry_free(struct registry *r)
     map_free(r->user_keys, NULL);
     map_free(r->group_names, NULL);
     map_free(r->item_hashes, NULL);
+    map_free(r->item_shorts, NULL);
+    map_free(r->withdrawn, shelf_free);
     map_free(r->item_names, free);
     map_free(r->invitations, NULL);
     map_free(r->op_order, NULL);
@@ -362,6 +369,21 @@ static void count_item(struct registry *r, const struct record_item *i,
     r->stored += sign * (int64_t)(i->info.size + i->layers.size);
     r->item_bytes += (uint64_t)(sign * i->size);
     count_name(r, i, sign);
+    if (sign < 0) {
+        map_remove(r->item_shorts, i->hash, REGISTRY_SHORT_HASH);
+        group->newest = group->newest == i ? NULL : group->newest;
+        return;
+    }
+    map_put(r->item_shorts, i->hash, REGISTRY_SHORT_HASH, (void *)(uintptr_t)i);
+    if (group->newest != NULL && i->time >= group->newest->time) {
+        group->newest = i;
+    }
+}
+
+static bool is_withdrawn(enum record_kind kind, const void *record)
+{
+    return kind == RECORD_LISTING &&
+           ((const struct record_listing *)record)->withdrawn != 0;
 }
 
 /* The member key of a user who has one, or "". */
@@ -383,6 +405,9 @@ static void index_add(struct registry *r, enum record_kind kind, void *record)
 
     if (p.group_id != NULL) {
         shelf_put(r->groups, p.group_id, kind, p.key_in_group, record);
+    }
+    if (is_withdrawn(kind, record)) {
+        shelf_put(r->withdrawn, p.group_id, kind, p.key_in_group, record);
     }
     if (p.user_id != NULL) {
         shelf_put(r->users, p.user_id, kind, p.key_of_user, record);
@@ -432,6 +457,9 @@ static void index_remove(struct registry *r, enum record_kind kind,
     }
     if (p.group_id != NULL) {
         shelf_remove(r->groups, p.group_id, kind, p.key_in_group);
+    }
+    if (is_withdrawn(kind, record)) {
+        shelf_remove(r->withdrawn, p.group_id, kind, p.key_in_group);
     }
     if (p.user_id != NULL) {
         shelf_remove(r->users, p.user_id, kind, p.key_of_user);
@@ -697,6 +725,30 @@ const struct record_item *registry_item_hashed(const struct registry *r,
     return map_get_text(r->item_hashes, hash);
 }
 
+const struct record_item *registry_item_short(const struct registry *r,
+                                              const char *digits)
+{
+    return map_get(r->item_shorts, digits, REGISTRY_SHORT_HASH);
+}
+
+const struct record_item *registry_newest_item(const struct registry *r,
+                                               const char *group_id)
+{
+    struct shelf *s = map_get_text(r->groups, group_id);
+    const struct record_item *i;
+    size_t cursor = 0;
+
+    if (s == NULL || s->newest != NULL) {
+        return s == NULL ? NULL : s->newest;
+    }
+    while ((i = registry_group_next(r, group_id, RECORD_ITEM, &cursor))) {
+        if (s->newest == NULL || i->time > s->newest->time) {
+            s->newest = i;
+        }
+    }
+    return s->newest;
+}
+
 const struct record_listing *registry_listing(const struct registry *r,
                                               const char *group_id,
                                               const char *by_id,
@@ -875,6 +927,22 @@ const void *registry_user_next(const struct registry *r, const char *user_id,
                                enum record_kind kind, size_t *cursor)
 {
     const struct map *m = on_shelf(r->users, user_id, kind);
+
+    return m == NULL ? NULL : map_next(m, cursor, NULL, NULL);
+}
+
+size_t registry_withdrawn_count(const struct registry *r, const char *group_id)
+{
+    const struct map *m = on_shelf(r->withdrawn, group_id, RECORD_LISTING);
+
+    return m == NULL ? 0 : map_count(m);
+}
+
+const struct record_listing *registry_withdrawn_next(const struct registry *r,
+                                                     const char *group_id,
+                                                     size_t *cursor)
+{
+    const struct map *m = on_shelf(r->withdrawn, group_id, RECORD_LISTING);
 
     return m == NULL ? NULL : map_next(m, cursor, NULL, NULL);
 }

@@ -23,6 +23,7 @@ struct registry;
 enum {
     REGISTRY_PAGE = 500, /* records, or a few more */
     REGISTRY_PAGES = 4096,
+    REGISTRY_SHORT_HASH = 40,
 };
 
 /* One change: put `next`, or drop what has `key` when `next` is NULL. */
@@ -110,6 +111,11 @@ const struct record_item *registry_item(const struct registry *r,
                                         const char *group_id, const char *name);
 const struct record_item *registry_item_hashed(const struct registry *r,
                                                const char *hash);
+/* By the first REGISTRY_SHORT_HASH digits, as BitTorrent announces have it. */
+const struct record_item *registry_item_short(const struct registry *r,
+                                              const char *digits);
+const struct record_item *registry_newest_item(const struct registry *r,
+                                               const char *group_id);
 const struct record_listing *registry_listing(const struct registry *r,
                                               const char *group_id,
                                               const char *by_id,
@@ -170,6 +176,12 @@ const void *registry_group_next(const struct registry *r, const char *group_id,
                                 enum record_kind kind, size_t *cursor);
 const void *registry_user_next(const struct registry *r, const char *user_id,
                                enum record_kind kind, size_t *cursor);
+
+/* The same for a group's listings whose items were withdrawn. */
+size_t registry_withdrawn_count(const struct registry *r, const char *group_id);
+const struct record_listing *registry_withdrawn_next(const struct registry *r,
+                                                     const char *group_id,
+                                                     size_t *cursor);
 
 /* Show some of all users or groups, from 0 on. Returns where the next page
  * begins, or REGISTRY_PAGES. Who is there all the time is shown once, whatever

@@ -1,0 +1,154 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Large groups and many groups: quotas hold as they were given, memory stays in
+proportion, and every refusal names its number. An argument is the number of
+items; the usual one is just more than a client of 0.1 can list."""
+import os
+import secrets
+import subprocess
+import sys
+
+import clientlib
+import netlab
+import trackerlib
+from clientlib import HomeLab, Lab, check
+from releaselib import release_build
+from trackerlib import Member, Refused, manifest
+
+ITEMS = int(sys.argv[1]) if len(sys.argv) > 1 else 29001
+MEMORY_PER_ITEM = 3072  # bytes, with its announce: QUOTA_ITEM_MEMORY
+BATCH = 25
+
+
+def operate(lab, *words):
+    return subprocess.run([trackerlib.PROGRAM, *words, '--data-dir', lab.tracker.data],
+                          capture_output=True, text=True, timeout=trackerlib.LIMIT)
+
+
+def resident(lab):
+    with open('/proc/%d/statm' % lab.tracker.process.pid) as f:
+        return int(f.read().split()[1]) * os.sysconf('SC_PAGE_SIZE')
+
+
+def refusal(call, *words, **params):
+    try:
+        call(*words, **params)
+    except Refused as e:
+        return str(e)
+    return ''
+
+
+def publish(member, group, start, end):
+    """The results of publishing these items."""
+    root = member.groups[group].root
+    results = []
+    for first in range(start, end, BATCH):
+        names = ['IMG_%06d.JPG' % n for n in range(first, min(first + BATCH, end))]
+        writes = [dict(member.item(group, name, manifest(name, name.encode(), root)),
+                       method='item.publish', op=secrets.token_hex(16)) for name in names]
+        results += member.call('item.batch', group=group, writes=writes)['results']
+        member.notices.clear()
+    return results
+
+
+def hashes_of(member, group):
+    found, cursor = [], {}
+    while True:
+        page = member.call('item.list', group=group, limit=1 << 30, **cursor)
+        assert len(page['items']) <= 2000
+        found += [row['hash'] for row in page['items']]
+        if 'next' not in page:
+            return found
+        cursor = {'cursor': page['next']}
+
+
+def announce(member, items):
+    return member.call('swarm.announce', id='a' * 16, port=7001, items=items)
+
+
+def large_group(lab, alice):
+    old = lab.member('old', 'lab', build=release_build())
+    alice.join('lab')
+    old.do('accept_request lab alice')
+    old.stop()
+    alice.history('lab')
+    said = operate(lab, 'set-group-quota', 'lab', 'default', '1000001')
+    check(said.returncode != 0 and '1000000' in said.stderr, 'a quota that cannot hold')
+    check(operate(lab, 'set-group-quota', 'lab', 'default', str(ITEMS)).returncode == 0, 'quota')
+    before = resident(lab)
+    *taken, last = publish(alice, 'lab', 0, ITEMS + 1)
+    check(not any(taken) and '(%d items)' % ITEMS in last['message'], 'the quota holds exactly')
+    hashes = hashes_of(alice, 'lab')
+    check(len(hashes) == len(set(hashes)) == ITEMS, 'the pages have every item once')
+    check(not any('not_taken' in announce(alice, hashes[n:n + 1000])
+                  for n in range(0, ITEMS, 1000)), 'one session announces all')
+    each = (resident(lab) - before) // ITEMS
+    check(each < MEMORY_PER_ITEM or os.environ.get('ASAN_OPTIONS'),
+          '%d bytes of memory for an item' % each)
+    old.start()
+    said = old.ask('list_files lab')['error']['message']
+    check('upgrade p2ptui' in said and str(ITEMS) in said, 'a client of 0.1 shows: ' + said)
+    old.kill()
+    lab.clients.remove(old)
+
+
+def many_groups(alice):
+    for n in range(1000):
+        alice.create('group %d' % n)
+    check('1000 groups' in refusal(alice.create, 'one more'), 'a thousand groups, and no more')
+    check(len(alice.call('group.list', mine=True)['groups']) == 1001, 'all are listed')
+
+
+def small_tracker():
+    tracker = trackerlib.Tracker(config='items-total = 100\nitems-per-account = 50\n'
+                                        'max-swarm-memory = 4 KiB\n').start()
+    try:
+        alice = tracker.member('alice')
+        alice.create('lab')
+        check(publish(alice, 'lab', 0, 30).count({}) == 20, 'one account gets a fifth')
+        subprocess.run([trackerlib.PROGRAM, 'set-account-quota', 'alice', 'default', '70',
+                        '--data-dir', tracker.data], check=True)
+        check(publish(alice, 'lab', 30, 90).count({}) == 50, 'unless the operator gives more')
+        hashes = hashes_of(alice, 'lab')[:15]
+        answer = announce(alice, hashes + ['0' * 64])
+        check(answer['not_taken'] == {**dict.fromkeys(hashes[10:], 'full'), '0' * 64: 'not_found'}
+              and answer['refused']['count'] == 5 and '4 KiB' in answer['refused']['message'],
+              'an announce says what it did not take, and why')
+        check('max-swarm-memory' in refusal(announce, alice, hashes[10:] + ['0' * 64]),
+              'also when it took nothing')
+    finally:
+        tracker.kill()
+        tracker.remove()
+
+
+def hosted_quotas():
+    note = '# Whoever finds it can make an account, but cannot fill this computer.\n'
+    with netlab.Net() as net, HomeLab() as lab:
+        alice = lab.client('alice', host=net.host('desk'))
+        path = os.path.join(alice.state, 'tracker', 'p2p-tracker.conf')
+        os.makedirs(os.path.dirname(path))
+
+        def after_start(text):
+            with open(path, 'w') as f:
+                f.write(text)
+            alice.do('host start')
+            alice.do('host stop')
+            with open(path) as f:
+                return f.read()
+        text = after_start('http = off\n' + note + 'quota-total = 1G\nitems-total = 200000\n')
+        check('quota-total = 5G\n#items-total' in text, "0.1's values are raised")
+        check('= 1G\n' in after_start(text.replace('5G', '1G')), 'but only once')
+        check('quota-total = 2G\n#items-total' in after_start(
+            'http = off\n' + note + 'quota-total = 2G\nitems-total = 200000\n'), 'edits stay')
+
+
+def main():
+    small_tracker()
+    with Lab() as lab:
+        alice = Member(lab.tracker.port, trackerlib.Person('alice', None)).put_account()
+        large_group(lab, alice)
+        many_groups(alice)
+    hosted_quotas()
+
+
+clientlib.run(main)
