@@ -14,7 +14,7 @@
 struct backlog_entry {
     TAILQ_ENTRY(backlog_entry) link;
     void *message;
-    char *place; /* a later one with the same replaces it; NULL: an answer */
+    char *place; /* a later one with the same replaces it; NULL: none does */
 };
 
 struct backlog {
@@ -64,6 +64,9 @@ void backlog_free(struct backlog *b)
 
 static char *place_of(struct backlog *b, const struct event *e)
 {
+    if (e->part != EVENT_WHOLE) {
+        return NULL;
+    }
     switch (e->kind) {
     case EVENT_REPLY:
         return NULL;

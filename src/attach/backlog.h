@@ -4,7 +4,7 @@
  *
  * A table or picture takes the place of the one that it repeats, and of notices
  * the newest are kept. Answers are never lost: who has many waiting is not
- * listened to.
+ * listened to. Nor are the parts of a table, of which few are under way.
  */
 #ifndef P2P_ATTACH_BACKLOG_H
 #define P2P_ATTACH_BACKLOG_H

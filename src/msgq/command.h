@@ -131,6 +131,7 @@
     X(WATCH)   /* group and name of what the screen shows; NULLs allowed;       \
                   sends EVENT_ROWS/EVENT_PIECES of these from now on; number =  \
                   COMMAND_WATCH_... bits */                                     \
+    X(ACK)     /* number = enum rows_kind: a part of that table is taken */     \
     X(ATTACH)  /* a front end comes to a running engine. path = where its       \
                   downloads go, COMMAND_USUAL_PLACE; text = the trackers        \
                   that it names, as lines of a file, or NULL */                 \
@@ -147,6 +148,7 @@ enum command_kind {
 
 enum {
     COMMAND_WATCH_TAKERS = 1,    /* ROWS_TAKERS too, of all items */
+    COMMAND_WATCH_ANEW = 2,      /* the screen has dropped its tables */
     COMMAND_DELETE_ORIGINAL = 1, /* see REMOVE */
     COMMAND_USUAL_PLACE = 1,     /* see DOWNLOAD_FILE */
     COMMAND_ONLY = 2,            /* the same */

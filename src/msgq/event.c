@@ -37,6 +37,9 @@ static const struct rowfield fields[] = {
     PART(I64, "time", time),
     PART(TEXT, "group", group),
     PART(TEXT, "name", name),
+    ENUM("part", part, EVENT_CHANGES),
+    PART(TEXT, "gone", gone),
+    PART(BOOL, "more", has_more),
     ENUM("phase", progress.phase, TRANSFER_PUBLISHING),
     PART(U64, "done", progress.done),
     PART(U64, "total", progress.total),
@@ -99,6 +102,7 @@ void event_free(struct event *e)
     free(e->user);
     free(e->group);
     free(e->name);
+    free(e->gone);
     rows_close(&e->rows);
     free(e->session.tracker);
     free(e->session.user);

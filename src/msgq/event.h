@@ -3,7 +3,8 @@
  *
  * State events (ROWS, PIECES, RATES, PROGRESS) may be dropped when the queue is
  * full, because a later one repeats them; facts (REPLY, NOTICE, SESSION,
- * STOPPED) never are: the engine keeps them until there is room.
+ * STOPPED, and parts of a table) never are: the engine keeps them until there
+ * is room.
  */
 #ifndef P2P_MSGQ_EVENT_H
 #define P2P_MSGQ_EVENT_H
@@ -31,6 +32,15 @@ enum notice_level {
     NOTICE_ASK, /* somebody waits for the user */
     NOTICE_WARNING,
     NOTICE_ERROR,
+};
+
+/* The large tables, files and transfers, travel in parts (rowfeed.h). The
+ * screen answers each part with COMMAND_ACK. */
+enum event_part {
+    EVENT_WHOLE,   /* no part: all rows */
+    EVENT_FIRST,   /* replaces the table */
+    EVENT_CHANGES, /* each row replaces the one with its rows_key(), or is new
+                    */
 };
 
 struct event_session {
@@ -116,6 +126,9 @@ struct event {
                            NOTICE with a name alone is about the tracker of
                            that address */
     struct rows rows;
+    enum event_part part; /* ROWS */
+    char *gone;           /* EVENT_CHANGES: keys of rows, one a line; or NULL */
+    bool has_more;        /* the next part follows at once */
     struct event_progress progress;
     struct event_session session;
     struct event_pieces pieces;

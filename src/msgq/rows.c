@@ -186,6 +186,7 @@ static const struct rowfield transfer_fields[] = {
           SHOWN(NAME, N_("Group"), N_("GROUP"))),
     FIELD(TEXT, transfer, name, "name", SHOWN(NAME, N_("Name"), N_("NAME"))),
     FIELD(TEXT, transfer, hash, "hash"),
+    FIELD(TEXT, transfer, key, NULL),
     FIELD(TEXT, transfer, path, "path"),
     ENUM(transfer, state, state_words,
          SHOWN(REASON, N_("Status"), N_("STATE"))),
@@ -585,21 +586,72 @@ void rows_sort(struct rows *r, const char *key)
     }
 }
 
-void rows_close(struct rows *r)
+void rows_clear_at(struct rows *r, size_t n)
 {
+    void *row = rows_at(r, n);
     const struct rowfield *f;
 
-    for (size_t n = 0; n < r->count; n++) {
-        for (f = kinds[r->kind].fields; f->type != ROWFIELD_END; f++) {
-            if (r->kind == ROWS_FIELDS) { /* a password may be among them */
-                mem_free_secret(*text_at(rows_at(r, n), f));
-            } else if (f->type == ROWFIELD_TEXT) {
-                free(*text_at(rows_at(r, n), f));
-            }
+    for (f = kinds[r->kind].fields; f->type != ROWFIELD_END; f++) {
+        if (r->kind == ROWS_FIELDS) { /* a password may be among them */
+            mem_free_secret(*text_at(row, f));
+        } else if (f->type == ROWFIELD_TEXT) {
+            free(*text_at(row, f));
         }
+    }
+    memset(row, 0, kinds[r->kind].size);
+}
+
+void rows_close(struct rows *r)
+{
+    for (size_t n = 0; n < r->count; n++) {
+        rows_clear_at(r, n);
     }
     free(r->any);
     rows_init(r, ROWS_NONE);
+}
+
+const char *rows_key(const struct rows *r, size_t n)
+{
+    if (r->kind != ROWS_TRANSFERS) {
+        return r->files[n].hash;
+    }
+    return r->transfers[n].hash != NULL ? r->transfers[n].hash
+                                        : r->transfers[n].key;
+}
+
+/* As FNV-1a, but eight bytes at a time; the shift brings high bits down. */
+static uint64_t mix(uint64_t sum, const void *data, size_t size)
+{
+    for (size_t i = 0; i <= size; i += sizeof sum) {
+        uint64_t word = size - i < sizeof word ? (uint64_t)size << 56 : 0;
+
+        memcpy(&word, (const char *)data + i,
+               size - i < sizeof word ? size - i : sizeof word);
+        sum = (sum ^ word) * UINT64_C(0x9e3779b97f4a7c15);
+        sum ^= sum >> 29;
+    }
+    return sum;
+}
+
+uint64_t rows_fingerprint(const struct rows *r, size_t n)
+{
+    void *row = rows_at(r, n);
+    const struct rowfield *f;
+    uint64_t sum = 1;
+
+    for (f = kinds[r->kind].fields; f->type != ROWFIELD_END; f++) {
+        if (f->type == ROWFIELD_TEXT && *text_at(row, f) != NULL) {
+            sum = mix(sum, *text_at(row, f), strlen(*text_at(row, f)) + 1);
+        } else if (f->type == ROWFIELD_U32S || f->type == ROWFIELD_U64S) {
+            sum = mix(sum, (const char *)row + f->offset,
+                      f->count * (f->type == ROWFIELD_U32S ? 4 : 8));
+        } else {
+            int64_t number = f->type == ROWFIELD_TEXT ? 0 : rows_number(f, row);
+
+            sum = mix(sum, &number, sizeof number);
+        }
+    }
+    return sum;
 }
 
 const char *group_role_word(enum group_role role)

@@ -80,6 +80,7 @@ enum {
 
 struct row_transfer {
     char *group, *name, *hash;
+    char *key;     /* for a screen, while there is no hash yet; else NULL */
     char *path;    /* where it lies on this computer */
     char *reason;  /* why it is slow, waits or failed: a sentence, or NULL */
     char *cause;   /* the same as a stable word, "own_limit"; or NULL */
@@ -256,6 +257,13 @@ void *rows_at(const struct rows *r, size_t n); /* the n-th, from 0 */
 /* Make `to` (not in use) equal to `from`, with strings of its own. */
 void rows_copy(struct rows *to, const struct rows *from);
 void rows_close(struct rows *r);
+void rows_clear_at(struct rows *r, size_t n); /* a zeroed row stays */
+
+/* What tells a file or a transfer from all others of its table, or NULL. */
+const char *rows_key(const struct rows *r, size_t n);
+
+/* Of all fields of a row, to see whether it has changed. */
+uint64_t rows_fingerprint(const struct rows *r, size_t n);
 
 /* The value under `key` in ROWS_FIELDS; NULL without one, or in other rows. */
 const char *rows_value(const struct rows *r, const char *key);

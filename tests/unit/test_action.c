@@ -39,7 +39,8 @@ static void action_table_covers_the_engine(void **state)
     static const enum command_kind hidden[] = {
         COMMAND_ATTACH, COMMAND_DETACH,        COMMAND_SETTING,
         COMMAND_CANCEL, COMMAND_WATCH,         COMMAND_WATCH_TRACKERS,
-        COMMAND_QUIT,   COMMAND_MAKE_PASSWORD, COMMAND_INVITATION};
+        COMMAND_QUIT,   COMMAND_MAKE_PASSWORD, COMMAND_INVITATION,
+        COMMAND_ACK};
     enum command_kind kind;
     bool found;
     size_t i;

@@ -518,7 +518,7 @@ static void walks_any_model(void **state)
                          1 + (int)random_below((uint32_t)most / 4));
             inside += v->folder.rows.count > 0;
             looking += v->look.rows.count > 0;
-            news += v->news.is_chosen && v->item_count > 0;
+            news += v->news.is_chosen && v->items.count > 0;
         }
         stage_close(&s);
     }

@@ -18,6 +18,7 @@
 #include "tests/tui/fixture.h"
 #include "tests/tui/stage.h"
 #include "tui/terminal/key.h"
+#include "tui/ui/batch.h"
 #include "tui/ui/main_state.h"
 #include "tui/screen/screen.h"
 #include "tui/ui/ui.h"
@@ -518,11 +519,10 @@ static void main_says_that_it_is_paused(void **state)
     stage_close(&s);
 }
 
-/* Thousands of marked files are all downloaded, however few commands the
- * engine takes at a time. */
+/* Thousands of marked files are all downloaded, with few commands. */
 static void main_downloads_all_marked(void **state)
 {
-    enum { MANY = 3 * LINK_COMMANDS };
+    enum { MANY = 2 * BATCH_NAMES + 1 };
     struct event *e = event_new(EVENT_ROWS);
     struct command *c;
     struct stage s;
@@ -546,7 +546,11 @@ static void main_downloads_all_marked(void **state)
     stage_type(&s, "*d");
     for (round = 0; round < 6; round++) {
         while ((c = stage_take(&s, COMMAND_DOWNLOAD_FILE)) != NULL) {
-            count++;
+            assert_true((c->number & COMMAND_MANY) != 0);
+            for (const char *at = c->text; (at = strstr(at, "file-")) != NULL;
+                 at++) {
+                count++;
+            }
             command_free(c);
         }
         stage_post(&s, fixture_rates(round));
@@ -647,9 +651,9 @@ static void main_quits_with_many_commands(void **state)
     (void)state;
     stage_open(&s, GLYPH_FULL);
     post_many_files(&s);
-    stage_type(&s, "*d");
+    stage_type(&s, "*v");
     ui_quit(screen_ui(s.screen));
-    while ((c = stage_take(&s, COMMAND_DOWNLOAD_FILE)) != NULL) {
+    while ((c = stage_take(&s, COMMAND_VERIFY)) != NULL) {
         command_free(c);
         count++;
     }

@@ -14,8 +14,11 @@
 #include "engine/core/limits.h"
 #include "engine/disk/disk.h"
 #include "engine/server/server.h"
+#include "engine/tracker/catalog.h"
+#include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_view.h"
+#include "msgq/rowfeed.h"
 #include "net/loop.h"
 #include "util/fd.h"
 #include "util/map.h"
@@ -62,7 +65,12 @@ void watch_command(struct core *c, const struct command *command)
     struct core_front *f = core_meet_front(c, command->request);
     bool first = f->watch == 0;
     bool new_group = !text_equal(f->group, command->group);
+    bool is_anew = (command->number & COMMAND_WATCH_ANEW) != 0;
 
+    if (first || new_group || is_anew) {
+        rowfeed_free(f->files);
+        f->files = rowfeed_new(ROWS_FILES);
+    }
     f->watch = command->request;
     f->watches_takers = (command->number & COMMAND_WATCH_TAKERS) != 0;
     f->seen_pieces = f->seen_peers = 0;
@@ -77,7 +85,7 @@ void watch_command(struct core *c, const struct command *command)
         grouplist_watch(c->lists, command->group);
     }
     newscmd_changed(c->news);
-    if (first || new_group) {
+    if (first || new_group || is_anew) {
         itemcmd_refresh_files(c);
     }
     core_refresh_files_soon(c); /* who holds it may have changed */
@@ -243,6 +251,52 @@ static void post_transfers(struct core *c)
     }
 }
 
+static void list_files(void *arg, struct rowfeed *feed)
+{
+    const struct core_front *f = arg;
+    const struct catalog *k = filelist_catalog(f->core->files, f->group);
+    const struct catalog_file *file;
+    size_t cursor = 0;
+
+    while (k != NULL && (file = catalog_next(k, &cursor)) != NULL) {
+        rowfeed_touch(feed, file->listing.hash);
+    }
+}
+
+static void add_file(void *arg, const char *hash, struct rows *rows)
+{
+    const struct core_front *f = arg;
+    const struct catalog *k = filelist_catalog(f->core->files, f->group);
+    const struct catalog_file *file = k != NULL ? catalog_get(k, hash) : NULL;
+
+    if (file != NULL && file->publisher != NULL) {
+        filelist_fill_row(f->core->files, f->group, file, rows_add(rows));
+    }
+}
+
+static void post_files(struct core_front *f)
+{
+    const struct rowfeed_source source = {list_files, add_file, f};
+    struct event *e;
+
+    while (f->files != NULL && (e = rowfeed_next(f->files, &source)) != NULL) {
+        e->request = f->watch;
+        e->group = mem_strdup(f->group);
+        core_post(f->core, e);
+    }
+}
+
+void watch_ack(struct core *c, const struct command *command)
+{
+    struct core_front *f = core_front(c, command->request);
+
+    if (f != NULL && f->files != NULL && command->number == ROWS_FILES &&
+        rowfeed_ack(f->files) && !c->is_stopping) {
+        post_files(f);
+    }
+    core_reply(c, command->request, 0, NULL);
+}
+
 static void post_pieces(struct core_front *f, struct transfer *t)
 {
     struct core *c = f->core;
@@ -399,6 +453,7 @@ void watch_tick(struct core *c, struct rows *served_peers)
         struct core_front *f = &c->fronts[i];
         struct transfer *t = f != first ? watched(f) : NULL;
 
+        post_files(f);
         if (t != NULL) {
             server_ask_stats(c->server, transfer_hash(t), on_served_peers, f);
         }

@@ -13,6 +13,7 @@ struct command;
 struct rows;
 
 void watch_command(struct core *c, const struct command *command);
+void watch_ack(struct core *c, const struct command *command);
 
 /* A screen came or went: what is wanted by any of them? */
 void watch_count(struct core *c);

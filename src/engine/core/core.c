@@ -15,6 +15,7 @@
 #include "engine/tracker/session.h"
 #include "engine/tracker/trackertext.h"
 #include "msgq/link.h"
+#include "msgq/rowfeed.h"
 #include "net/loop.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -27,7 +28,8 @@
 static bool is_fact(const struct event *e)
 {
     return e->kind == EVENT_REPLY || e->kind == EVENT_NOTICE ||
-           e->kind == EVENT_SESSION || e->kind == EVENT_STOPPED;
+           e->kind == EVENT_SESSION || e->kind == EVENT_STOPPED ||
+           e->part != EVENT_WHOLE;
 }
 
 static void keep_for_later(struct core *c, struct event *e)
@@ -123,6 +125,8 @@ void core_forget_front(struct core_front *f)
     free(f->download_dir);
     free(f->group);
     free(f->name);
+    rowfeed_free(f->files);
+    rowfeed_free(f->transfers);
     memset(f, 0, sizeof *f);
 }
 
@@ -314,6 +318,27 @@ void core_post_rows(struct core *c, const char *group, const char *name,
     e->rows = *rows;
     rows_init(rows, ROWS_NONE);
     core_post(c, e);
+}
+
+void core_touch_file(struct core *c, const char *group, const char *hash)
+{
+    for (size_t i = 0; c->is_watched && i < COMMAND_FRONTS_MAX; i++) {
+        if (c->fronts[i].files != NULL &&
+            text_equal(c->fronts[i].group, group)) {
+            rowfeed_touch(c->fronts[i].files, hash);
+            core_stir(c);
+        }
+    }
+}
+
+void core_touch_transfer(struct core *c, const char *hash)
+{
+    for (size_t i = 0; c->is_watched && i < COMMAND_FRONTS_MAX; i++) {
+        if (c->fronts[i].transfers != NULL) {
+            rowfeed_touch(c->fronts[i].transfers, hash);
+            core_stir(c);
+        }
+    }
 }
 
 void core_post_session(struct core *c)

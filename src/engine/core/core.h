@@ -23,6 +23,7 @@ struct loop;
 struct wake;
 struct timer;
 struct profile;
+struct rowfeed;
 struct session;
 struct disk;
 struct disk_port;
@@ -66,7 +67,8 @@ struct core_front {
     uint64_t watch;     /* its last COMMAND_WATCH; 0: it is no screen */
     char *group, *name; /* what that named */
     bool watches_takers, watches_trackers;
-    uint64_t seen_pieces, seen_peers; /* fingerprints of what it got last */
+    uint64_t seen_pieces, seen_peers;  /* fingerprints of what it got last */
+    struct rowfeed *files, *transfers; /* NULL: it is no screen */
 };
 
 struct core {
@@ -212,6 +214,12 @@ void core_warn_if_old(struct core *c, uint64_t request, enum rows_kind kind);
  * the release, when no screen watches. */
 void core_post_rows(struct core *c, const char *group, const char *name,
                     struct rows *rows);
+
+/* For the screens: the row with this hash (hex) may be new, changed or gone.
+ * NULL: every row may, which costs a pass over all; a group's files are shown
+ * from the first such call on. */
+void core_touch_file(struct core *c, const char *group, const char *hash);
+void core_touch_transfer(struct core *c, const char *hash);
 
 /* Append a line to ROWS_FIELDS; the texts are copied, no value is "-". */
 void core_add_field(struct rows *rows, const char *key, const char *label,

@@ -12,7 +12,9 @@
 #include "tui/form/form.h"
 #include "tui/pane/groups_state.h"
 #include "tui/ui/argument.h"
+#include "tui/ui/batch.h"
 #include "tui/ui/main_state.h"
+#include "tui/ui/rowset.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/tables.h"
 #include "tui/ui/ui.h"
@@ -90,18 +92,14 @@ static bool is_asked(const struct ui *ui, const struct action *a)
 static void send(struct ui *ui, const struct action *a, bool asks,
                  struct command *const *c, size_t count)
 {
-    size_t i;
-
     if (asks && a->ask_about != NULL) {
         a->ask_about(ui, c, count);
-        return;
-    }
-    for (i = 0; i < count; i++) {
-        if (asks && a->ask != NULL) {
+    } else if (asks && a->ask != NULL) {
+        for (size_t i = 0; i < count; i++) {
             a->ask(ui, c[i]);
-        } else {
-            ui_send(ui, c[i], NULL);
         }
+    } else {
+        batch_send(ui, c, count);
     }
 }
 
@@ -163,10 +161,10 @@ static bool run_on_marked(struct ui *ui, const struct action *a, bool asks)
     struct command **commands = NULL;
     struct selection mark;
     size_t count = 0, cursor = 0;
-    bool any = false;
+    size_t all = 0;
 
     while (a->marks != ACTION_MARKS_NONE && views_marked(ui, &cursor, &mark)) {
-        any = true;
+        all++;
         if (a->marks == ACTION_MARKS_ALL ||
             (asks && form_may_unpublish(ui, mark.group, mark.name)) ||
             model_transfer(&ui->model, mark.group, mark.name) != NULL) {
@@ -174,15 +172,22 @@ static bool run_on_marked(struct ui *ui, const struct action *a, bool asks)
             commands[count++] = command_for(a, &mark);
         }
     }
+    if (count > 0 && count < all) {
+        ui_notice(ui, NOTICE_INFO,
+                  ngettext("%zu marked file is not on this computer.",
+                           "%zu marked files are not on this computer.",
+                           all - count),
+                  all - count);
+    }
     if (count > 0) {
         send(ui, a, asks, commands, count);
         tables_unmark(ui);
-    } else if (any) {
+    } else if (all > 0) {
         ui_notice(ui, NOTICE_INFO, "%s",
                   _("None of the marked files is on this computer."));
     }
     free(commands);
-    return any;
+    return all > 0;
 }
 
 /* Go where people are chosen, when nobody is. */
@@ -318,16 +323,13 @@ static bool ask_for_rest(struct ui *ui, const char *line)
 
 static bool is_picture(const struct ui *ui, const char *word)
 {
-    const struct rows *files = model_rows(&ui->model, ROWS_FILES);
     bool is_found = false;
 
     for (int n = 0; piecemap_word(n) != NULL; n++) {
         is_found |= strcmp(piecemap_word(n), word) == 0;
     }
-    for (size_t i = 0; is_found && files != NULL && i < files->count; i++) {
-        is_found = strcmp(files->files[i].name, word) != 0;
-    }
-    return is_found;
+    return is_found &&
+           rowset_find(ui->model.files, ROWSET_NAME, word, NULL, NULL) == NULL;
 }
 
 /* "pieces [PICTURE]" is the earlier name of "picture"; a file of such a name

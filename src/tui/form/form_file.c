@@ -11,6 +11,7 @@
 #include "tui/ui/main_state.h"
 #include "tui/setting/pathname.h"
 #include "tui/setting/setting.h"
+#include "tui/ui/batch.h"
 #include "tui/ui/folder.h"
 #include "tui/ui/look.h"
 #include "tui/ui/setup.h"
@@ -98,15 +99,20 @@ static void on_answer(struct ui *ui, struct ui_request *r, struct event *e);
 static void load(struct ui *ui, const struct wanted *w, const char *to)
 {
     char *into = to != NULL ? pathname_absolute(to) : NULL;
-    size_t i;
+    struct command **c = mem_calloc(w->count, sizeof(*c));
 
-    for (i = 0; i < w->count; i++) {
-        struct command *c = command_copy(w->commands[i]);
-
+    for (size_t i = 0; i < w->count; i++) {
+        c[i] = command_copy(w->commands[i]);
         /* Without the slash a directory that is not there is a new name. */
-        c->path = into == NULL ? NULL : mem_printf("%s/", into);
-        ui_send(ui, c, into == NULL ? on_answer : NULL);
+        c[i]->path = into == NULL ? NULL : mem_printf("%s/", into);
+        if (w->count < BATCH_FROM) {
+            ui_send(ui, c[i], into == NULL ? on_answer : NULL);
+        }
     }
+    if (w->count >= BATCH_FROM) {
+        batch_send(ui, c, w->count);
+    }
+    free(c);
     free(into);
     tables_unmark(ui);
     look_close(ui); /* the pieces take its place */

@@ -9,6 +9,7 @@
 #include "tui/form/confirm.h"
 #include "tui/form/form.h"
 #include "tui/terminal/draw.h"
+#include "tui/ui/batch.h"
 #include "tui/ui/ui.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -104,8 +105,8 @@ static void on_change(struct dialog *d)
     dialog_set_label(dialog_button(d, CONFIRM_YES), _(chosen(d)->button));
 }
 
-static void send_as(struct ui *ui, enum command_kind kind,
-                    const struct command *about)
+static struct command *command_as(const struct ui *ui, enum command_kind kind,
+                                  const struct command *about)
 {
     struct command *c = command_new(kind, 0);
 
@@ -115,7 +116,7 @@ static void send_as(struct ui *ui, enum command_kind kind,
     }
     c->name = mem_strdup(about->name);
     c->number = kind == COMMAND_REMOVE ? COMMAND_DELETE_ORIGINAL : 0;
-    ui_send(ui, c, NULL);
+    return c;
 }
 
 /* A choice that applies to no file goes to the engine, which tells why. */
@@ -123,14 +124,19 @@ static bool on_answer(struct ui *ui, struct dialog *d, int button)
 {
     enum command_kind kind = chosen(d)->kind;
     bool to_all = kind != COMMAND_UNSERVE && count_applying(ui, d, kind) == 0;
+    struct command **commands = NULL;
     const struct command *c;
+    size_t count = 0;
 
     for (size_t i = 0;
          button == CONFIRM_YES && (c = confirm_command(d, i)) != NULL; i++) {
         if (to_all || applies(ui, kind, c)) {
-            send_as(ui, kind, c);
+            commands = mem_resize(commands, count + 1, sizeof(*commands));
+            commands[count++] = command_as(ui, kind, c);
         }
     }
+    batch_send(ui, commands, count);
+    free(commands);
     return true;
 }
 

@@ -16,6 +16,7 @@
 #include "tui/terminal/key.h"
 #include "tui/ui/setup.h"
 #include "tui/form/sharing.h"
+#include "tui/ui/rowset.h"
 #include "tui/ui/ui.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -512,20 +513,13 @@ const struct dialog_widget form_browser_widget = {
 static const char *note_of(void *arg, const char *path)
 {
     const struct ui *ui = arg;
-    const struct rows *r = model_rows(&ui->model, ROWS_TRANSFERS);
-    size_t i;
+    const struct row_transfer *t =
+        rowset_find(ui->model.transfers, ROWSET_PATH, path, NULL, NULL);
 
-    for (i = 0; i < r->count; i++) {
-        const struct row_transfer *t = &r->transfers[i];
-
-        if (t->path == NULL || strcmp(t->path, path) != 0) {
-            continue;
-        }
-        return t->state == TRANSFER_SHARING   ? _("shared")
-               : t->state == TRANSFER_HASHING ? _("hashed")
-                                              : NULL;
-    }
-    return NULL;
+    return t == NULL                      ? NULL
+           : t->state == TRANSFER_SHARING ? _("shared")
+           : t->state == TRANSFER_HASHING ? _("hashed")
+                                          : NULL;
 }
 
 struct browser *form_browser(struct ui *ui, const char *start)

@@ -38,33 +38,16 @@ static const struct main_item *item_at(const struct spot *s)
 
 /* ---- The title ---------------------------------------------------------- */
 
-/* Inside a folder those of its folders count, too. */
-static uint32_t files_in(const struct main_view *v, const struct main_item *row)
-{
-    return v->folder.path != NULL && row->file->is_directory ? row->file->files
-                                                             : 1;
-}
-
 static void count_files(const struct main_view *v, struct pane_title *t)
 {
-    const struct table *files = &v->t.table[MAIN_FILES];
+    const struct rowlist *files = &v->t.table[MAIN_FILES].kept;
     char size[UNITS_TEXT], count[UNITS_TEXT], all[UNITS_TEXT];
-    uint64_t total = 0, bytes = 0, marked = 0, listed = 0, there = 0;
+    uint64_t marked = files->marked_sum.files, listed = files->sum.files;
 
-    for (int i = 0; i < files->count; i++) {
-        total += main_item_size(files->rows[i]);
-        listed += files_in(v, files->rows[i]);
-        if (tables_is_marked(&v->t, MAIN_FILES, files->rows[i])) {
-            bytes += main_item_size(files->rows[i]);
-            marked += files_in(v, files->rows[i]);
-        }
-    }
-    for (size_t i = 0; i < v->item_count; i++) {
-        there += files_in(v, &v->items[i]);
-    }
     if (marked > 0) {
         phrase_add(&t->figures, ROLE_WARNING, _("%s marked, %s"),
-                   units_count(marked, count), units_size(bytes, size));
+                   units_count(marked, count),
+                   units_size(files->marked_sum.bytes, size));
         if (!v->t.wide) {
             return;
         }
@@ -74,11 +57,11 @@ static void count_files(const struct main_view *v, struct pane_title *t)
     if (v->t.filter != NULL && !v->news.is_chosen) {
         snprintf(t->right, sizeof(t->right),
                  v->t.wide ? _("%s of %s files  Esc shows all") : _("%s of %s"),
-                 count, units_count(there, all));
+                 count, units_count(files->shown_sum.files, all));
     } else if (listed > 0) {
         snprintf(t->right, sizeof(t->right),
                  ngettext("%s file, %s", "%s files, %s", (unsigned long)listed),
-                 count, units_size(total, size));
+                 count, units_size(files->sum.bytes, size));
     }
 }
 

@@ -111,8 +111,8 @@ static void add_files(struct complete *k, const struct ui *ui,
 {
     size_t i;
 
-    for (i = 0; i < ui->main->item_count; i++) {
-        add(k, ui->main->items[i].name, prefix);
+    for (i = 0; i < ui->main->items.count; i++) {
+        add(k, ui->main->items.slots[i].name, prefix);
     }
 }
 

@@ -54,17 +54,21 @@ static int64_t due_ms(const struct demo *d)
     return d->start_ms + d->tape.events[d->next].at_ms;
 }
 
-static void play(struct demo *d)
+/* False when the screen has to read first: no part of a table may be lost. */
+static bool play(struct demo *d)
 {
-    while (d->next < d->tape.count && due_ms(d) <= clock_now_ms()) {
-        struct tape_event *t = &d->tape.events[d->next++];
+    for (; d->next < d->tape.count && due_ms(d) <= clock_now_ms(); d->next++) {
+        struct tape_event *t = &d->tape.events[d->next];
 
         /* The last picture stays: that the recorded one left is not played. */
         if (t->asked == COMMAND_KIND_COUNT && t->event->kind != EVENT_STOPPED) {
-            post(d, t->event);
+            if (!link_post(d->link, t->event)) {
+                return false;
+            }
             t->event = NULL;
         }
     }
+    return true;
 }
 
 static bool is_about(const struct event *e, const struct command *c)
@@ -147,8 +151,7 @@ static void *run(void *arg)
         eventfd_t count;
         int64_t wait = -1;
 
-        play(d);
-        if (d->next < d->tape.count) {
+        if (play(d) && d->next < d->tape.count) {
             wait = due_ms(d) - clock_now_ms();
             wait = wait < 0 ? 0 : wait > INT32_MAX ? INT32_MAX : wait;
         }

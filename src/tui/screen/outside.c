@@ -12,6 +12,7 @@
 #include "tui/terminal/spawn.h"
 #include "tui/terminal/term.h"
 #include "tui/ui/argument.h"
+#include "tui/ui/rowset.h"
 #include "tui/ui/ui.h"
 #include "util/clock.h"
 #include "util/intl.h"
@@ -64,14 +65,11 @@ static void send(const struct outside *o, char *sequence)
 /* How many are loaded, which one first, and how far all of them are. */
 static unsigned sum_up(const struct ui *ui, const char **name, int *percent)
 {
-    const struct rows *r = model_rows(&ui->model, ROWS_TRANSFERS);
+    const struct row_transfer *t;
     uint64_t have = 0, size = 0;
     unsigned count = 0;
-    size_t i;
 
-    for (i = 0; i < r->count; i++) {
-        const struct row_transfer *t = &r->transfers[i];
-
+    for (size_t i = 0; (t = model_moving_at(&ui->model, i)) != NULL; i++) {
         if (t->state == TRANSFER_LOADING) {
             *name = count == 0 ? t->name : *name;
             count++;
@@ -300,21 +298,30 @@ static void call(const struct outside *o, const char *text)
  */
 static void wish_call_when_done(struct outside *o, struct ui *ui)
 {
-    const struct rows *r = model_rows(&ui->model, ROWS_TRANSFERS);
+    struct rowlist_source s = rowset_source(ui->model.transfers);
     bool always =
         settings_choice(o->settings, SETTING_NOTICE_WHEN) == WHEN_ALWAYS;
+    const struct row_transfer *last = NULL;
 
-    for (size_t i = 0; i < r->count && ui->wants_call == NULL; i++) {
-        const struct row_transfer *t = &r->transfers[i];
+    if (ui->wants_call != NULL) {
+        return;
+    }
+    for (size_t n = rowlist_changed(&s, o->clock, 0); n < s.count;
+         n = rowlist_changed(&s, o->clock, n + 1)) {
+        const struct row_transfer *t = (const struct row_transfer *)s.rows + n;
 
         if (t->finished > o->finished &&
             (always || t->took_ms > OUTSIDE_LONG_MS)) {
-            char *name = spelling_shown(t->name);
-
             o->finished = t->finished;
-            ui->wants_call = mem_printf(_("%s is downloaded"), name);
-            free(name);
+            last = t;
         }
+    }
+    o->clock = s.clock;
+    if (last != NULL) {
+        char *name = spelling_shown(last->name);
+
+        ui->wants_call = mem_printf(_("%s is downloaded"), name);
+        free(name);
     }
 }
 

@@ -33,6 +33,7 @@ struct outside {
     int percent;                     /* shown in the tab; -1: nothing */
     int64_t percent_ms;              /* when that was sent */
     int64_t finished; /* downloads until then have called, or are old */
+    uint64_t clock;   /* of the transfers at the last look (rowset.h) */
     enum outside_focus focus;
 };
 

@@ -74,25 +74,26 @@ static bool is_shown(const struct main_band *b, const struct main_item *item)
 }
 
 /* The one that is shown counts twice, or two of a speed would take turns. */
-static const struct main_item *find_busiest(const struct main_view *v,
+static const struct main_item *find_busiest(const struct ui *ui,
                                             const struct main_item **shown)
 {
+    const struct main_view *v = ui->main;
     const struct main_item *busiest = NULL;
+    const struct row_transfer *t;
     uint64_t most = 0;
 
     if (v->folder.path != NULL) {
         return main_item_rate(&v->folder.item) > 0 ? &v->folder.item : NULL;
     }
-    for (size_t i = 0; i < v->item_count; i++) {
-        uint64_t rate = main_item_rate(&v->items[i]);
+    *shown = main_state_named(ui, v->band.group, v->band.name);
+    for (size_t i = 0; (t = model_moving_at(&ui->model, i)) != NULL; i++) {
+        uint64_t rate = main_item_rate(&(struct main_item){.transfer = t});
+        const struct main_item *item;
 
-        if (is_shown(&v->band, &v->items[i])) {
-            *shown = &v->items[i];
-            rate *= 2;
-        }
-        if (rate > most) {
+        rate *= *shown != NULL && (*shown)->transfer == t ? 2 : 1;
+        if (rate > most && (item = main_state_item_of(ui, t)) != NULL) {
             most = rate;
-            busiest = &v->items[i];
+            busiest = item;
         }
     }
     return busiest;
@@ -147,7 +148,7 @@ void band_follow(struct ui *ui)
 {
     struct main_view *v = ui->main;
     struct main_band *b = &v->band;
-    const struct main_item *shown = NULL, *busiest = find_busiest(v, &shown);
+    const struct main_item *shown = NULL, *busiest = find_busiest(ui, &shown);
 
     keep_time(b, busiest, ui->now_ms);
     b->item = choose(ui, shown, busiest);

@@ -56,6 +56,7 @@ static void on_listed(struct ui *ui, struct ui_request *r, struct event *e)
     }
     rows_close(&f->rows);
     f->rows = e->rows;
+    f->is_listed = false;
     rows_init(&e->rows, ROWS_NONE);
     relist(ui);
 }
@@ -100,6 +101,7 @@ static void go(struct ui *ui, char *path, char *wanted)
     v->folder.wanted = wanted;
     v->folder.request = 0;
     rows_close(&v->folder.rows);
+    v->folder.is_listed = false;
     v->look.is_open = false;
     v->t.focus = MAIN_FILES;
     mem_set_string(&v->t.filter, NULL);

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "tui/terminal/draw.h"
+#include "tui/ui/rowset.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
 #include "util/map.h"
@@ -94,106 +95,133 @@ uint32_t main_item_sources(const struct main_item *item)
 
 /* ---- The files of a group --------------------------------------------- */
 
-static void add_item(struct main_view *v, size_t place,
-                     const struct row_file *file,
-                     const struct row_transfer *transfer)
+static void set_item(struct main_items *l, size_t slot, struct main_item item)
 {
-    v->items[v->item_count++] = (struct main_item){
-        .name = file != NULL ? file->name : transfer->name,
-        .group = file != NULL && file->group != NULL ? file->group : v->group,
-        .file = file,
-        .transfer = transfer,
-        .is_mixed = v->news.is_chosen,
-        .place = place};
-}
-
-static bool is_of_group(const char *group, const struct row_transfer *t)
-{
-    return group != NULL && t->name != NULL && t->group != NULL &&
-           strcmp(t->group, group) == 0;
-}
-
-/* Transfers of the group by the names of their files. */
-static struct map *find_transfers(const struct rows *r, const char *group)
-{
-    struct map *known = map_new();
-    size_t i;
-
-    for (i = 0; i < r->count; i++) {
-        if (is_of_group(group, &r->transfers[i])) {
-            map_put_text(known, r->transfers[i].name, &r->transfers[i]);
-        }
+    if (slot >= l->room) {
+        l->room = 2 * slot + 2;
+        l->slots = mem_resize(l->slots, l->room, sizeof(*l->slots));
+        l->stamps = mem_resize(l->stamps, l->room, sizeof(*l->stamps));
     }
-    return known;
-}
-
-/* "bob/notes" of the group is just "notes" while no other one is here. */
-static const struct row_transfer *take_transfer(struct map *known,
-                                                const struct row_file *f)
-{
-    const char *slash = strrchr(f->name, '/');
-    const struct row_transfer *t =
-        slash != NULL ? map_get_text(known, slash + 1) : NULL;
-    bool is_it = t != NULL && t->hash != NULL && f->hash != NULL &&
-                 strcmp(t->hash, f->hash) == 0;
-
-    return map_remove_text(known, is_it ? t->name : f->name);
-}
-
-/* The rows that the list is made of. */
-static const struct rows *listed_files(const struct ui *ui)
-{
-    static const struct rows none;
-    const char *group = main_state_group_name(ui);
-
-    return group == NULL ? &none
-                         : model_rows_of(&ui->model, ROWS_FILES, group, NULL);
-}
-
-/* The files of the group, then transfers the tracker does not list now (it may
- * be away). Files come as they were sorted last: sorting thousands anew for
- * each figure that moved would take long. */
-static void build_items(const struct ui *ui, struct main_view *v)
-{
-    const char *group = main_state_group_name(ui);
-    const struct rows *files = listed_files(ui);
-    const struct rows *transfers = model_rows(&ui->model, ROWS_TRANSFERS);
-    struct map *known = find_transfers(transfers, group);
-    const struct table *last = &v->t.table[MAIN_FILES];
-    bool in_order =
-        v->place_count == files->count && (size_t)last->count == files->count;
-    struct main_item *old = v->items;
-    size_t i;
-
-    /* What is here is known before the list, and the newest is in that. */
-    if (!last->was_chosen && files->count > 0 && v->item_count > 0 &&
-        old[0].file == NULL) {
-        tables_forget(&v->t, MAIN_FILES);
+    for (; l->count <= slot; l->count++) {
+        l->slots[l->count] = (struct main_item){0};
+        l->stamps[l->count] = ++l->clock;
     }
-    v->items = mem_calloc(files->count + transfers->count + 1, sizeof(*old));
-    v->item_count = 0;
+    if (item.name != NULL || l->slots[slot].name != NULL) {
+        l->slots[slot] = item;
+        l->stamps[slot] = ++l->clock;
+    }
+}
+
+static void clear_items(struct main_view *v)
+{
+    v->items.count = 0;
+    v->items.clock++;
+    v->items.is_of_group = false;
+    v->folder.is_listed = false;
     v->band.item = NULL;
-    for (i = 0; i < files->count; i++) {
-        size_t n =
-            in_order ? ((const struct main_item *)last->rows[i])->place : i;
-        const struct row_file *f = &files->files[n];
+}
 
-        if (f->name != NULL) {
-            add_item(v, n, f,
-                     map_count(known) == 0 ? NULL : take_transfer(known, f));
-        }
-    }
-    v->place_count = v->item_count == files->count ? files->count : 0;
-    for (i = 0; i < transfers->count && map_count(known) > 0; i++) {
-        const struct row_transfer *t = &transfers->transfers[i];
+/* The model's table, if it is that of the group. */
+static const struct event *listed_files(const struct ui *ui)
+{
+    const struct event *e = ui->model.tables[ROWS_FILES];
 
-        if (is_of_group(group, t) && map_remove_text(known, t->name) != NULL) {
-            add_item(v, 0, NULL, t);
-            v->place_count = 0;
-        }
+    return e != NULL && ui->main->group != NULL &&
+                   text_equal(e->group, ui->main->group)
+               ? e
+               : NULL;
+}
+
+static const struct row_file *find_listed(const struct ui *ui,
+                                          enum rowset_map by, const char *text)
+{
+    return listed_files(ui) != NULL
+               ? rowset_find(ui->model.files, by, text, NULL, NULL)
+               : NULL;
+}
+
+static struct main_item item_of_file(const struct ui *ui,
+                                     const struct row_file *f)
+{
+    const char *group = ui->main->group;
+
+    return (struct main_item){
+        .name = f->name,
+        .group = f->group != NULL ? f->group : group,
+        .file = f,
+        .transfer =
+            f->name != NULL ? model_transfer_of(&ui->model, group, f) : NULL};
+}
+
+/* The file that is listed in its place, or NULL. */
+static const struct row_file *file_of(const struct ui *ui,
+                                      const struct row_transfer *t)
+{
+    const struct row_file *f = find_listed(ui, ROWSET_KEY, t->hash);
+
+    return f != NULL && item_of_file(ui, f).transfer == t
+               ? f
+               : find_listed(ui, ROWSET_NAME, t->name);
+}
+
+/* One that the tracker does not list now (it may be away). */
+static struct main_item item_of_transfer(const struct ui *ui,
+                                         const struct row_transfer *t)
+{
+    const char *group = ui->main->group;
+
+    if (group == NULL || !text_equal(t->group, group) ||
+        file_of(ui, t) != NULL ||
+        rowset_find(ui->model.transfers, ROWSET_NAME, t->name, group, NULL) !=
+            t) {
+        return (struct main_item){0};
     }
-    map_free(known, NULL);
-    free(old);
+    return (struct main_item){
+        .name = t->name, .group = t->group, .transfer = t};
+}
+
+/* What is here is known before the list, and the newest is in that. */
+static void start_at_top(struct main_view *v, const struct event *files)
+{
+    bool has_files = files != NULL && files->rows.count > 0;
+
+    if (v->items.lacks_files && has_files &&
+        !v->t.table[MAIN_FILES].was_chosen) {
+        mem_set_string(&v->t.table[MAIN_FILES].key, NULL);
+        v->t.table[MAIN_FILES].list.row = 0;
+    }
+    v->items.lacks_files =
+        !has_files || (v->items.lacks_files && files->has_more);
+}
+
+static void follow_group(const struct ui *ui, struct main_view *v)
+{
+    struct rowlist_source files = rowset_source(ui->model.files);
+    struct rowlist_source transfers = rowset_source(ui->model.transfers);
+    struct main_items *l = &v->items;
+
+    start_at_top(v, listed_files(ui));
+    if (!l->is_of_group || l->moves != ui->model.moves) {
+        clear_items(v);
+        l->is_of_group = true;
+        l->moves = ui->model.moves;
+        l->files_clock = l->transfers_clock = 0;
+    }
+    files.count = listed_files(ui) != NULL ? files.count : 0;
+    for (size_t n = rowlist_changed(&files, l->files_clock, 0); n < files.count;
+         n = rowlist_changed(&files, l->files_clock, n + 1)) {
+        set_item(l, 2 * n,
+                 item_of_file(ui, (const struct row_file *)files.rows + n));
+    }
+    for (size_t n = rowlist_changed(&transfers, l->transfers_clock, 0);
+         n < transfers.count;
+         n = rowlist_changed(&transfers, l->transfers_clock, n + 1)) {
+        set_item(l, 2 * n + 1,
+                 item_of_transfer(
+                     ui, (const struct row_transfer *)transfers.rows + n));
+    }
+    l->files_clock = files.clock;
+    l->transfers_clock = transfers.clock;
 }
 
 /* ---- The files of a folder --------------------------------------------- */
@@ -213,8 +241,7 @@ void main_state_close_folder(struct main_view *v)
     free(v->t.filter);
     v->t.filter = f->filter;
     v->t.table[MAIN_FILES].count = 0;
-    v->item_count = 0;
-    v->band.item = NULL;
+    clear_items(v);
     tables_forget(&v->t, MAIN_FILES);
     rows_close(&f->self);
     rows_close(&f->rows);
@@ -234,49 +261,47 @@ static void build_inside(const struct ui *ui, struct main_view *v)
 
     (void)main_item_find(ui, self->group, self->name, &f->item);
     f->item.file = f->item.file != NULL ? f->item.file : self;
-    v->items = mem_resize(v->items, f->rows.count + 1, sizeof(*v->items));
-    v->item_count = 0;
-    v->place_count = 0;
-    v->band.item = NULL;
+    if (f->is_listed && v->items.is_reversed == v->t.reverse) {
+        return;
+    }
+    clear_items(v);
+    f->is_listed = true;
+    v->items.is_reversed = v->t.reverse;
     for (size_t i = 0; i <= f->rows.count; i++) {
         const struct row_file *row = i == 0 ? &up : &f->rows.files[i - 1];
         int rank = i == 0 ? 0 : row->is_directory ? 1 : 2;
 
-        v->items[v->item_count++] =
-            (struct main_item){.name = row->name,
-                               .group = self->group,
-                               .file = row,
-                               .rank = v->t.reverse ? -rank : rank};
+        set_item(&v->items, i,
+                 (struct main_item){.name = row->name,
+                                    .group = self->group,
+                                    .file = row,
+                                    .rank = v->t.reverse ? -rank : rank});
     }
 }
 
-/* What is new, or was found, in all groups. */
+/* What is new, or was found, in all groups: the engine sends few of them. */
 static void build_mixed(const struct ui *ui, struct main_view *v)
 {
     const struct rows *files =
         model_rows(&ui->model, v->t.filter != NULL ? ROWS_FOUND : ROWS_NEWS);
-    const struct rows *transfers = model_rows(&ui->model, ROWS_TRANSFERS);
-    struct map *here = map_new();
 
-    for (size_t i = 0; i < transfers->count; i++) {
-        if (transfers->transfers[i].hash != NULL) {
-            map_put_text(here, transfers->transfers[i].hash,
-                         &transfers->transfers[i]);
-        }
-    }
-    v->items = mem_resize(v->items, files->count + 1, sizeof(*v->items));
-    v->item_count = v->place_count = 0;
-    v->band.item = NULL;
+    clear_items(v);
     for (size_t i = 0; i < files->count; i++) {
         const struct row_file *f = &files->files[i];
         const struct row_group *g = model_group(&ui->model, f->group);
 
-        if (f->name != NULL && f->group != NULL && f->hash != NULL &&
-            g != NULL && g->role >= GROUP_READER) {
-            add_item(v, i, f, map_get_text(here, f->hash));
+        if (f->name != NULL && f->hash != NULL && g != NULL &&
+            g->role >= GROUP_READER) {
+            set_item(&v->items, v->items.count,
+                     (struct main_item){.name = f->name,
+                                        .group = f->group,
+                                        .file = f,
+                                        .transfer = rowset_find(
+                                            ui->model.transfers, ROWSET_KEY,
+                                            f->hash, NULL, NULL),
+                                        .is_mixed = true});
         }
     }
-    map_free(here, NULL);
 }
 
 char *main_state_file_key(const void *row)
@@ -287,16 +312,85 @@ char *main_state_file_key(const void *row)
                           : mem_strdup(item->name);
 }
 
-const void *main_state_file(const struct ui *ui, size_t n)
+struct rowlist_source main_state_files(const struct ui *ui)
 {
     struct main_view *v = ui->main;
 
-    if (n == 0 && main_state_is_inside(ui)) {
+    v->band.item = NULL;
+    if (main_state_is_inside(ui)) {
         build_inside(ui, v);
-    } else if (n == 0) {
-        (v->news.is_chosen ? build_mixed : build_items)(ui, v);
+    } else {
+        (v->news.is_chosen ? build_mixed : follow_group)(ui, v);
     }
-    return n < v->item_count ? &v->items[n] : NULL;
+    return (struct rowlist_source){v->items.slots, v->items.count,
+                                   sizeof(struct main_item), v->items.stamps,
+                                   v->items.clock};
+}
+
+/* Inside a folder the files of its folders count, too. */
+struct rowlist_sum main_state_weigh(const struct ui *ui, const void *row)
+{
+    const struct main_item *item = row;
+    bool holds = main_state_is_inside(ui) && item->file->is_directory;
+
+    return (struct rowlist_sum){holds ? item->file->files : 1,
+                                main_item_size(item)};
+}
+
+size_t main_state_count(const struct ui *ui)
+{
+    return ui->main->t.table[MAIN_FILES].kept.order_count;
+}
+
+/* In a group's list; either row may be NULL. */
+static const struct main_item *item_for(const struct ui *ui,
+                                        const struct row_file *f,
+                                        const struct row_transfer *t)
+{
+    const struct main_items *l = &ui->main->items;
+    size_t slot = f != NULL   ? 2 * rowset_slot(ui->model.files, f)
+                  : t != NULL ? 2 * rowset_slot(ui->model.transfers, t) + 1
+                              : SIZE_MAX;
+
+    return slot < l->count && l->slots[slot].name != NULL ? &l->slots[slot]
+                                                          : NULL;
+}
+
+const struct main_item *main_state_named(const struct ui *ui, const char *group,
+                                         const char *name)
+{
+    const struct main_items *l = &ui->main->items;
+
+    if (l->is_of_group && text_equal(group, ui->main->group)) {
+        return item_for(
+            ui, find_listed(ui, ROWSET_NAME, name),
+            rowset_find(ui->model.transfers, ROWSET_NAME, name, group, NULL));
+    }
+    for (size_t i = 0; !l->is_of_group && i < l->count; i++) {
+        if (text_equal(l->slots[i].name, name) &&
+            text_equal(l->slots[i].group, group)) {
+            return &l->slots[i];
+        }
+    }
+    return NULL;
+}
+
+const struct main_item *main_state_item_of(const struct ui *ui,
+                                           const struct row_transfer *t)
+{
+    const struct main_items *l = &ui->main->items;
+
+    if (l->is_of_group) {
+        const struct main_item *item = item_for(ui, file_of(ui, t), t);
+
+        return item != NULL && item->transfer == t ? item : NULL;
+    }
+    for (size_t i = 0; i < l->count; i++) {
+        if (l->slots[i].transfer == t) {
+            return &l->slots[i];
+        }
+    }
+    return NULL;
 }
 
 /* ---- The lists -------------------------------------------------------- */
@@ -305,6 +399,8 @@ const void *main_state_file(const struct ui *ui, size_t n)
 static void change_group(struct main_view *v, const char *group)
 {
     main_state_close_folder(v);
+    v->items.is_of_group = false;
+    v->items.lacks_files = true;
     v->look.is_open = false;
     v->filters = v->filters != NULL ? v->filters : map_new();
     if (v->group != NULL && !v->news.is_chosen && v->t.filter != NULL) {
@@ -355,7 +451,8 @@ void main_state_free(void *state)
     free(v->news.searched);
     free(v->band.group);
     free(v->band.name);
-    free(v->items);
+    free(v->items.slots);
+    free(v->items.stamps);
     free(v->group);
 }
 
@@ -432,7 +529,7 @@ static void search(struct ui *ui)
     struct main_news *n = &ui->main->news;
     const char *text =
         n->is_chosen && !main_state_is_inside(ui) ? ui->main->t.filter : NULL;
-    size_t transfers = model_rows(&ui->model, ROWS_TRANSFERS)->count;
+    size_t transfers = rowset_count(ui->model.transfers);
 
     if (text != NULL &&
         (!text_equal(text, n->searched) || transfers != n->transfers)) {

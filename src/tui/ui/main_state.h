@@ -31,7 +31,6 @@ struct main_item {
     const char *name, *group;
     const struct row_file *file;
     const struct row_transfer *transfer;
-    size_t place;  /* of `file` among those of the model */
     int rank;      /* in a folder: "..", folders, files, whatever the order */
     bool is_mixed; /* in one list with files of other groups */
 };
@@ -69,6 +68,7 @@ struct main_folder {
     uint64_t request;      /* under way, or 0 */
     uint64_t have, size;   /* of its transfer when that was sent */
     enum transfer_state state;
+    bool is_listed; /* the items are made of `rows` */
 };
 
 /* The beginning of a file (look.h). */
@@ -96,6 +96,19 @@ struct main_news {
     size_t transfers; /* when there were so many */
 };
 
+/* The rows of the list of files; those without a name are unused. A group has
+ * the model's n-th file in slot 2n, and its n-th transfer in slot 2n + 1 if no
+ * file stands for that. */
+struct main_items {
+    struct main_item *slots;
+    uint64_t *stamps, clock; /* see rowlist.h */
+    size_t count, room;
+    bool is_of_group; /* as of these clocks of the model: */
+    uint64_t moves, files_clock, transfers_clock;
+    bool lacks_files; /* the group's list has not come, or not all of it */
+    bool is_reversed; /* a folder's ranks */
+};
+
 struct main_view {
     struct tables t;
     struct main_news news;
@@ -104,10 +117,8 @@ struct main_view {
     struct main_band band;
     struct main_folder folder;
     struct main_look look;
-    struct map *filters;     /* of the other groups, by name; or NULL */
-    struct main_item *items; /* of the chosen group */
-    size_t item_count;
-    size_t place_count; /* of files whose places all items have; or 0 */
+    struct map *filters; /* of the other groups, by name; or NULL */
+    struct main_items items;
 };
 
 void main_state_free(void *state);
@@ -137,12 +148,21 @@ const struct main_item *main_state_item(const struct ui *ui);
 /* For panes that list groups I have to do with, the files of the chosen one
  * (struct main_item), and the peers of the band's file (tables.h). */
 bool main_state_is_mine(const struct ui *ui, const void *row);
-const void *main_state_file(const struct ui *ui, size_t n);
+struct rowlist_source main_state_files(const struct ui *ui);
+struct rowlist_sum main_state_weigh(const struct ui *ui, const void *row);
 const void *main_state_group_row(const struct ui *ui, size_t n);
 char *main_state_file_key(const void *row);
 const void *main_state_peer(const struct ui *ui, size_t n);
 char *main_state_peer_key(const void *row);
 const struct rows *main_state_peers(const struct ui *ui);
+
+/* How many files are listed without a filter; the one of them that has this
+ * name, or this transfer (NULL: none). */
+size_t main_state_count(const struct ui *ui);
+const struct main_item *main_state_named(const struct ui *ui, const char *group,
+                                         const char *name);
+const struct main_item *main_state_item_of(const struct ui *ui,
+                                           const struct row_transfer *t);
 
 /* What is known of the pieces of the band's file; NULL: nothing. */
 const struct event_pieces *main_state_pieces(const struct ui *ui);

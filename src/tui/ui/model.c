@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tui/ui/rowset.h"
 #include "util/text.h"
 #include "util/mem.h"
 
@@ -13,6 +14,10 @@ void model_init(struct model *m)
 {
     memset(m, 0, sizeof(*m));
     m->notices = mem_calloc(MODEL_NOTICES, sizeof(*m->notices));
+    m->files = rowset_new();
+    m->transfers = rowset_new();
+    m->news = rowset_new();
+    m->found = rowset_new();
 }
 
 static void notice_close(struct model_notice *n)
@@ -39,6 +44,11 @@ void model_close(struct model *m)
         notice_close(&m->notices[i]);
     }
     free(m->notices);
+    rowset_free(m->files);
+    rowset_free(m->transfers);
+    rowset_free(m->news);
+    rowset_free(m->found);
+    free(m->moving);
     memset(m, 0, sizeof(*m));
 }
 
@@ -64,6 +74,115 @@ static void add_friend(struct model *m, struct event *e)
     replace(&m->concerns[CONCERN_FRIEND], e);
 }
 
+/* ---- Tables ------------------------------------------------------------- */
+
+static struct rowset *set_of(const struct model *m, enum rows_kind kind)
+{
+    return kind == ROWS_FILES       ? m->files
+           : kind == ROWS_TRANSFERS ? m->transfers
+           : kind == ROWS_NEWS      ? m->news
+           : kind == ROWS_FOUND     ? m->found
+                                    : NULL;
+}
+
+static void follow_moving(struct model *m, uint64_t since)
+{
+    struct rowlist_source s = rowset_source(m->transfers);
+    const struct row_transfer *t = s.rows;
+    size_t kept = 0;
+
+    m->moving = mem_resize(m->moving, s.count + m->moving_count + 1,
+                           sizeof(*m->moving));
+    for (size_t i = 0; i < m->moving_count; i++) {
+        if (m->moving[i] < s.count && s.stamps[m->moving[i]] <= since) {
+            m->moving[kept++] = m->moving[i];
+        }
+    }
+    for (size_t n = rowlist_changed(&s, since, 0); n < s.count;
+         n = rowlist_changed(&s, since, n + 1)) {
+        if (t[n].state == TRANSFER_LOADING || t[n].rate_up > 0) {
+            m->moving[kept++] = (uint32_t)n;
+        }
+    }
+    m->moving_count = kept;
+}
+
+/* `e` may be NULL. */
+static void replace_table(struct model *m, enum rows_kind kind, struct event *e)
+{
+    uint64_t since = rowset_source(m->transfers).clock;
+
+    replace(&m->tables[kind], e);
+    if (set_of(m, kind) != NULL) {
+        rowset_reset(set_of(m, kind), e != NULL ? &e->rows : NULL);
+    }
+    m->moves += kind == ROWS_FILES || kind == ROWS_TRANSFERS;
+    follow_moving(m, since);
+}
+
+/* A file and a transfer are shown as one by their name or their hash. */
+static void touch_relatives(struct model *m, enum rows_kind kind,
+                            const char *key)
+{
+    const void *row = rowset_find(set_of(m, kind), ROWSET_KEY, key, NULL, NULL);
+    const char *name;
+
+    if (row == NULL) {
+        return;
+    }
+    name = kind == ROWS_FILES ? ((const struct row_file *)row)->name
+                              : ((const struct row_transfer *)row)->name;
+    rowset_touch(kind == ROWS_FILES ? m->transfers : m->files, ROWSET_KEY, key);
+    rowset_touch(m->files, ROWSET_NAME, name);
+    rowset_touch(m->transfers, ROWSET_NAME, name);
+}
+
+static void apply_changes(struct model *m, struct event *e)
+{
+    enum rows_kind kind = e->rows.kind;
+    const struct rows *rows = &m->tables[kind]->rows;
+    uint64_t since = rowset_source(m->transfers).clock;
+    uintptr_t address = (uintptr_t)rows->any;
+
+    for (char *rest = e->gone, *key; (key = strsep(&rest, "\n")) != NULL;) {
+        touch_relatives(m, kind, key);
+        rowset_remove(set_of(m, kind), key);
+    }
+    for (size_t n = 0; n < e->rows.count; n++) {
+        const char *key = rows_key(&e->rows, n); /* moves with its row */
+
+        if (key != NULL) {
+            touch_relatives(m, kind, key);
+            rowset_put(set_of(m, kind), &e->rows, n);
+            touch_relatives(m, kind, key);
+        }
+        m->moves += address != (uintptr_t)rows->any;
+        address = (uintptr_t)rows->any;
+    }
+    m->tables[kind]->has_more = e->has_more;
+    follow_moving(m, since);
+}
+
+static bool apply_rows(struct model *m, struct event *e)
+{
+    enum rows_kind kind = e->rows.kind;
+    bool fits = (kind == ROWS_FILES || kind == ROWS_TRANSFERS) &&
+                m->tables[kind] != NULL &&
+                text_equal(m->tables[kind]->group, e->group);
+
+    if (e->part != EVENT_CHANGES) {
+        replace_table(m, kind, e);
+        return true;
+    }
+    if (fits) {
+        apply_changes(m, e);
+    }
+    event_free(e);
+    return fits;
+}
+
+/* ---- Events ------------------------------------------------------------- */
+
 /* What one user saw is not shown to the next. */
 static void forget_private_tables(struct model *m)
 {
@@ -72,7 +191,7 @@ static void forget_private_tables(struct model *m)
     replace(&m->pieces, NULL);
     for (i = 0; i <= ROWS_FIELDS; i++) {
         if (i != ROWS_TRACKERS) {
-            replace(&m->tables[i], NULL);
+            replace_table(m, (enum rows_kind)i, NULL);
         }
     }
 }
@@ -164,8 +283,7 @@ bool model_apply(struct model *m, struct event *e)
     case EVENT_REPLY:
     case EVENT_ROWS:
         if (e->rows.kind > ROWS_NONE && e->rows.kind <= ROWS_FIELDS) {
-            replace(&m->tables[e->rows.kind], e);
-            return true;
+            return apply_rows(m, e);
         }
         break;
     case EVENT_PROGRESS:
@@ -283,17 +401,18 @@ unsigned model_asking(const struct model *m)
     return count;
 }
 
+const struct row_transfer *model_moving_at(const struct model *m, size_t n)
+{
+    return n < m->moving_count
+               ? &model_rows(m, ROWS_TRANSFERS)->transfers[m->moving[n]]
+               : NULL;
+}
+
 void model_moving(const struct model *m, unsigned *in, unsigned *out)
 {
-    const struct rows *r = model_rows(m, ROWS_TRANSFERS);
-
     *in = *out = 0;
-    for (size_t i = 0; i < r->count; i++) {
-        if (r->transfers[i].state == TRANSFER_LOADING) {
-            ++*in;
-        } else if (r->transfers[i].rate_up > 0) {
-            ++*out;
-        }
+    for (size_t i = 0; i < m->moving_count; i++) {
+        ++*(model_moving_at(m, i)->state == TRANSFER_LOADING ? in : out);
     }
 }
 
@@ -310,48 +429,41 @@ const struct row_group *model_group(const struct model *m, const char *name)
     return NULL;
 }
 
+/* "bob/notes" of the group is just "notes" while no other one is here. Without
+ * this version, another of the name stands for it. */
+const struct row_transfer *model_transfer_of(const struct model *m,
+                                             const char *group,
+                                             const struct row_file *f)
+{
+    const char *slash = strrchr(f->name, '/');
+    const struct row_transfer *t =
+        rowset_find(m->transfers, ROWSET_KEY, f->hash, group, NULL);
+
+    if (t != NULL && (text_equal(t->name, f->name) ||
+                      (slash != NULL && text_equal(t->name, slash + 1)))) {
+        return t;
+    }
+    return rowset_find(m->transfers, ROWSET_NAME, f->name, group, NULL);
+}
+
 const struct row_transfer *model_transfer(const struct model *m,
                                           const char *group, const char *name)
 {
-    const struct rows *r = model_rows(m, ROWS_TRANSFERS);
-    /* "bob/notes" of the group is just "notes" while no other one is here. */
-    const struct row_file *f = name != NULL && strchr(name, '/') != NULL
-                                   ? model_file(m, group, name)
-                                   : NULL;
-    size_t i;
+    const struct row_file *f = model_file(m, group, name);
 
-    for (i = 0; name != NULL && i < r->count; i++) {
-        if ((f != NULL ? is_same(f->hash, r->transfers[i].hash)
-                       : is_same(name, r->transfers[i].name)) &&
-            is_same(group, r->transfers[i].group)) {
-            return &r->transfers[i];
-        }
-    }
-    return NULL;
-}
-
-static const struct row_file *find_file(const struct rows *r, const char *group,
-                                        const char *name)
-{
-    size_t i;
-
-    for (i = 0; name != NULL && i < r->count; i++) {
-        if (is_same(name, r->files[i].name) &&
-            is_same(group, r->files[i].group)) {
-            return &r->files[i];
-        }
-    }
-    return NULL;
+    return f != NULL
+               ? model_transfer_of(m, group, f)
+               : rowset_find(m->transfers, ROWSET_NAME, name, group, NULL);
 }
 
 const struct row_file *model_file(const struct model *m, const char *group,
                                   const char *name)
 {
-    const struct row_file *f =
-        find_file(model_rows(m, ROWS_FILES), group, name);
+    const void *f = rowset_find(m->files, ROWSET_NAME, name, group, NULL);
 
-    f = f != NULL ? f : find_file(model_rows(m, ROWS_NEWS), group, name);
-    return f != NULL ? f : find_file(model_rows(m, ROWS_FOUND), group, name);
+    f = f != NULL ? f : rowset_find(m->news, ROWSET_NAME, name, group, NULL);
+    return f != NULL ? f
+                     : rowset_find(m->found, ROWSET_NAME, name, group, NULL);
 }
 
 const struct event_pieces *model_pieces(const struct model *m,

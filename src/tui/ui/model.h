@@ -14,6 +14,8 @@
 #include "msgq/event.h"
 #include "util/speed.h"
 
+struct rowset;
+
 enum { MODEL_NOTICES = 10000 /* kept; older ones are forgotten */ };
 
 struct model_notice {
@@ -40,8 +42,12 @@ struct model {
     struct event *pieces;
     struct event *rates;
     struct event *concerns[CONCERN_NONE];
-    struct event *tables[ROWS_FIELDS + 1]; /* by kind of rows */
-    struct model_notice *notices;          /* a ring */
+    struct event *tables[ROWS_FIELDS + 1];           /* by kind of rows */
+    struct rowset *files, *transfers, *news, *found; /* over those tables */
+    uint64_t moves;   /* how often all files or transfers got new addresses */
+    uint32_t *moving; /* slots of the transfers that download or give */
+    size_t moving_count;
+    struct model_notice *notices; /* a ring */
     size_t notice_count, notice_next;
 };
 
@@ -76,7 +82,11 @@ unsigned model_asking(const struct model *m);
 /* How many transfers are loading, and how many are being taken. */
 void model_moving(const struct model *m, unsigned *in, unsigned *out);
 
-/* The rows of a kind; empty rows when there are none yet. */
+/* The n-th of these; NULL after the last. */
+const struct row_transfer *model_moving_at(const struct model *m, size_t n);
+
+/* The rows of a kind; empty rows when there are none yet. Among files and
+ * transfers there may be zeroed ones (rowset.h). */
 const struct rows *model_rows(const struct model *m, enum rows_kind kind);
 
 /* The same, if they are about this group and name (NULL: not compared). */
@@ -87,6 +97,9 @@ const struct rows *model_rows_of(const struct model *m, enum rows_kind kind,
 const struct row_group *model_group(const struct model *m, const char *name);
 const struct row_transfer *model_transfer(const struct model *m,
                                           const char *group, const char *name);
+const struct row_transfer *model_transfer_of(const struct model *m,
+                                             const char *group,
+                                             const struct row_file *f);
 const struct row_file *model_file(const struct model *m, const char *group,
                                   const char *name);
 const struct event_pieces *model_pieces(const struct model *m,

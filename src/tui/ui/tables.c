@@ -38,8 +38,15 @@ void tables_free(struct tables *v)
         v->view->free(v);
     }
     for (pane = 0; pane < TABLES_MAX; pane++) {
-        free(v->table[pane].rows);
-        free(v->table[pane].key);
+        struct table *t = &v->table[pane];
+
+        if (t->rows != t->kept.rows) {
+            free(t->rows);
+        }
+        rowlist_close(&t->kept);
+        free(t->kept_filter);
+        free(t->kept_key);
+        free(t->key);
     }
     map_free(v->marks, NULL);
     free(v->filter);
@@ -66,7 +73,7 @@ static const void *row_at(const struct ui *ui, const struct pane *p, size_t n)
 
 static bool has_list(const struct pane *p)
 {
-    return p->kind != ROWS_NONE || p->row != NULL;
+    return p->kind != ROWS_NONE || p->row != NULL || p->source != NULL;
 }
 
 static const char *text_at(const void *row, size_t offset)
@@ -80,43 +87,44 @@ static bool matches(const struct pane *p, const void *row, const char *text)
            (p->more != 0 && list_matches(text_at(row, p->more), text));
 }
 
-static bool is_listed(const struct ui *ui, const struct tables *v,
-                      const struct pane *p, const void *row)
-{
-    return (p->key != NULL || text_at(row, p->name) != NULL) &&
-           (p->shows == NULL || p->shows(ui, row)) &&
-           (!p->filtered || v->filter == NULL || matches(p, row, v->filter));
-}
-
-struct table_order {
+/* A list as it is wanted now. */
+struct table_view {
+    const struct ui *ui;
+    const struct tables *tables;
     const struct pane *pane;
     int column;
     bool reverse;
 };
 
-static int compare(const void *left, const void *right, void *arg)
+static bool is_shown(const struct table_view *o, const void *row)
 {
-    const struct table_order *o = arg;
-    int order = o->pane->compare(*(const void *const *)left,
-                                 *(const void *const *)right, o->column);
+    const struct pane *p = o->pane;
+
+    return ((p->key != NULL && p->source == NULL) ||
+            text_at(row, p->name) != NULL) &&
+           (p->shows == NULL || p->shows(o->ui, row));
+}
+
+static bool passes_filter(const void *arg, const void *row)
+{
+    const struct table_view *o = arg;
+
+    return !o->pane->filtered || o->tables->filter == NULL ||
+           matches(o->pane, row, o->tables->filter);
+}
+
+static int compare_rows(const void *arg, const void *a, const void *b)
+{
+    const struct table_view *o = arg;
+    int order = o->pane->compare(a, b, o->column);
 
     return o->reverse ? -order : order;
 }
 
-/* Figures change all the time, the order of thousands of rows hardly ever:
- * looking whether it still holds is much cheaper than sorting. */
-static void sort(const struct tables *v, const struct pane *p, struct table *t)
+static int compare(const void *left, const void *right, void *arg)
 {
-    struct table_order o = {p, p->sorted ? v->sort : -1,
-                            p->sorted && v->reverse};
-    int row;
-
-    for (row = 1; row < t->count; row++) {
-        if (compare(&t->rows[row - 1], &t->rows[row], &o) > 0) {
-            qsort_r(t->rows, (size_t)t->count, sizeof(*t->rows), compare, &o);
-            return;
-        }
-    }
+    return compare_rows(arg, *(const void *const *)left,
+                        *(const void *const *)right);
 }
 
 static char *key_of(const struct pane *p, const void *row)
@@ -135,41 +143,47 @@ static bool note_chosen(struct tables *v, int pane)
 
     free(t->key);
     t->key = key;
+    mem_set_string(&t->kept_key, key);
     return !same;
 }
 
 /* What was chosen is in another row now; when it is gone its neighbour takes
- * its place. */
+ * its place. A long list has followed its row, unless that has changed. */
 static bool keep_chosen(struct tables *v, int pane)
 {
+    const struct pane *p = &v->view->panes[pane];
     struct table *t = &v->table[pane];
+    bool is_followed = p->source != NULL && text_equal(t->key, t->kept_key);
     int i, row = t->list.row < 0 ? 0 : t->list.row;
 
     for (i = 0; i < t->count && t->key != NULL; i++) {
         int at = (row + i) % t->count;
-        char *key = key_of(&v->view->panes[pane], t->rows[at]);
-        bool found = text_equal(key, t->key);
+        char *key;
+        bool found;
 
+        if (i > 0 && is_followed &&
+            !rowlist_slot(&t->kept, t->rows[at])->is_fresh) {
+            continue;
+        }
+        key = key_of(p, t->rows[at]);
+        found = text_equal(key, t->key);
         free(key);
         if (found) {
             t->list.row = at;
-            return false;
+            break;
         }
     }
     list_clamp(&t->list, t->count);
     return note_chosen(v, pane);
 }
 
-bool tables_refill(const struct ui *ui, struct tables *v, int pane)
+static void refill_short(struct table_view *o, struct table *t)
 {
-    const struct pane *p = &v->view->panes[pane];
-    struct table *t = &v->table[pane];
     int count = 0, more;
     const void *row;
-    size_t n;
 
-    for (n = 0; (row = row_at(ui, p, n)) != NULL; n++) {
-        if (!is_listed(ui, v, p, row)) {
+    for (size_t n = 0; (row = row_at(o->ui, o->pane, n)) != NULL; n++) {
+        if (!is_shown(o, row) || !passes_filter(o, row)) {
             continue;
         }
         if (count == t->room) {
@@ -180,13 +194,65 @@ bool tables_refill(const struct ui *ui, struct tables *v, int pane)
     }
     more = count - t->count;
     t->count = count;
-    if (p->compare != NULL) {
-        sort(v, p, t);
+    if (o->pane->compare != NULL && count > 1) {
+        qsort_r(t->rows, (size_t)count, sizeof(*t->rows), compare, o);
     }
-    if (p->placed && t->list.row > 0 && more > 0) {
+    if (o->pane->placed && t->list.row > 0 && more > 0) {
         /* Who reads further down stays on the line that is read. */
         t->list.row += more;
         t->list.top += more;
+    }
+}
+
+static void judge(const void *arg, const void *row, struct rowlist_slot *slot)
+{
+    const struct table_view *o = arg;
+
+    slot->is_shown = is_shown(o, row);
+    if (!slot->is_shown) {
+        return;
+    }
+    slot->matches = passes_filter(o, row);
+    slot->is_marked = tables_is_marked(
+        o->tables, (int)(o->pane - o->tables->view->panes), row);
+    if (o->pane->weigh != NULL) {
+        slot->weight = o->pane->weigh(o->ui, row);
+    }
+}
+
+static void refill_long(const struct table_view *o, struct table *t)
+{
+    struct rowlist_source source = o->pane->source(o->ui);
+    struct rowlist_rules rules = {
+        .judge = judge,
+        .matches = passes_filter,
+        .compare = compare_rows,
+        .arg = o,
+        .has_new_order =
+            t->kept_sort != o->column || t->kept_reverse != o->reverse,
+        .has_new_filter = !text_equal(t->kept_filter, o->tables->filter)};
+    int top = 0;
+
+    /* Without a choice there is no row to follow. */
+    rowlist_update(&t->kept, &source, &rules,
+                   t->key != NULL ? &t->list.row : &top);
+    t->rows = t->kept.rows;
+    t->count = (int)t->kept.count;
+    t->kept_sort = o->column;
+    t->kept_reverse = o->reverse;
+    mem_set_string(&t->kept_filter, o->tables->filter);
+}
+
+bool tables_refill(const struct ui *ui, struct tables *v, int pane)
+{
+    const struct pane *p = &v->view->panes[pane];
+    struct table_view o = {ui, v, p, p->sorted ? v->sort : -1,
+                           p->sorted && v->reverse};
+
+    if (p->source != NULL) {
+        refill_long(&o, &v->table[pane]);
+    } else {
+        refill_short(&o, &v->table[pane]);
     }
     return keep_chosen(v, pane);
 }
@@ -207,6 +273,16 @@ void tables_update(struct ui *ui, struct tables *v, int first)
 }
 
 /* ---- What is chosen --------------------------------------------------- */
+
+int tables_row_of(const struct tables *v, int pane, const void *row)
+{
+    int at = v->table[pane].count - 1;
+
+    while (at >= 0 && v->table[pane].rows[at] != row) {
+        at--;
+    }
+    return at;
+}
 
 const void *tables_chosen(const struct tables *v, int pane)
 {
@@ -233,16 +309,28 @@ void tables_choose(struct ui *ui, struct tables *v, int pane, const char *key)
     tables_update(ui, v, pane);
 }
 
+static void unmark(struct tables *v)
+{
+    if (map_count(v->marks) == 0) {
+        return;
+    }
+    map_free(v->marks, NULL);
+    v->marks = map_new();
+    for (int pane = 0; pane < TABLES_MAX; pane++) {
+        rowlist_unmark(&v->table[pane].kept);
+    }
+}
+
 void tables_forget(struct tables *v, int pane)
 {
     struct table *t = &v->table[pane];
 
     if (v->view->panes[pane].marked) {
-        map_free(v->marks, NULL);
-        v->marks = map_new();
+        unmark(v);
     }
     free(t->key);
     t->key = NULL;
+    mem_set_string(&t->kept_key, NULL);
     t->was_chosen = false;
     t->list = (struct list){.page = t->list.page};
 }
@@ -274,32 +362,48 @@ bool tables_is_marked(const struct tables *v, int pane, const void *row)
     return marked;
 }
 
-static void toggle_mark(struct tables *v, const void *row)
+static void set_mark(struct tables *v, const void *row, bool on)
 {
-    char *key = key_of(&v->view->panes[v->focus], row);
+    const struct pane *p = &v->view->panes[v->focus];
+    char *key = key_of(p, row);
 
-    if (map_remove_text(v->marks, key) == NULL && !text_equal(key, TABLES_UP)) {
+    on = on && !text_equal(key, TABLES_UP);
+    if (on) {
         map_put_text(v->marks, key, v);
+    } else {
+        map_remove_text(v->marks, key);
+    }
+    if (p->source != NULL) {
+        rowlist_slot(&v->table[v->focus].kept, row)->is_marked = on;
     }
     free(key);
 }
 
+static void toggle_mark(struct tables *v, const void *row)
+{
+    set_mark(v, row, !tables_is_marked(v, v->focus, row));
+    rowlist_collect(&v->table[v->focus].kept);
+}
+
 static void mark_all(struct tables *v, bool on)
 {
-    const struct table *t = &v->table[v->focus];
-    int i;
+    struct table *t = &v->table[v->focus];
 
-    map_free(v->marks, NULL);
-    v->marks = map_new();
-    for (i = 0; on && i < t->count; i++) {
-        toggle_mark(v, t->rows[i]);
+    unmark(v);
+    for (int i = 0; on && i < t->count; i++) {
+        set_mark(v, t->rows[i], true);
     }
+    rowlist_collect(&t->kept);
 }
 
 const void *tables_marked(const struct tables *v, int pane, size_t *cursor)
 {
     const struct table *t = &v->table[pane];
 
+    if (v->view->panes[pane].source != NULL) {
+        return *cursor < t->kept.marked_count ? t->kept.marked[(*cursor)++]
+                                              : NULL;
+    }
     while (*cursor < (size_t)t->count) {
         const void *row = t->rows[(*cursor)++];
 

@@ -12,6 +12,7 @@
 
 #include "msgq/rows.h"
 #include "tui/terminal/phrase.h"
+#include "tui/ui/rowlist.h"
 #include "tui/widget/layout.h"
 #include "tui/widget/list.h"
 
@@ -54,10 +55,12 @@ struct pane {
     /* `title` and `right` are filled in. */
     void (*describe)(const struct ui *ui, int pane, struct pane_title *t);
 
-    /* What is listed: the model's rows of a kind, or the n-th of others (NULL
-     * after the last), and of them those that it shows. */
+    /* What is listed: the model's rows of a kind, the n-th of others (NULL
+     * after the last), or those of a long list; and of them those it shows. */
     enum rows_kind kind;
     const void *(*row)(const struct ui *ui, size_t n);
+    struct rowlist_source (*source)(const struct ui *ui);
+    struct rowlist_sum (*weigh)(const struct ui *ui, const void *row);
     bool (*shows)(const struct ui *ui, const void *row);
     size_t name; /* offset of the text that is looked for and filtered by */
     size_t more; /* and of another; 0: none */
@@ -84,6 +87,12 @@ struct table {
     bool was_chosen; /* by somebody, not for being the first */
     int y;           /* of its first row on the screen; 0: it was not drawn */
     char *key;       /* of the chosen row; NULL: nothing yet */
+
+    /* Of a pane with a source: it owns `rows`, and was made for these. */
+    struct rowlist kept;
+    char *kept_filter, *kept_key;
+    int kept_sort;
+    bool kept_reverse;
 };
 
 /* The first member of a view's state. */
@@ -121,6 +130,9 @@ bool tables_refill(const struct ui *ui, struct tables *v, int pane);
 /* By its key, with all that follows. */
 void tables_choose(struct ui *ui, struct tables *v, int pane, const char *key);
 void tables_forget(struct tables *v, int pane); /* the choice, and marks */
+
+/* Where it is in the list; -1: nowhere. */
+int tables_row_of(const struct tables *v, int pane, const void *row);
 
 /* The chosen row, NULL when there is none. */
 const void *tables_chosen(const struct tables *v, int pane);

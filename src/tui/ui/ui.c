@@ -10,6 +10,7 @@
 
 #include "msgq/link.h"
 #include "tui/widget/dialog.h"
+#include "tui/ui/batch.h"
 #include "tui/ui/recorder.h"
 #include "tui/setting/pathname.h"
 #include "tui/ui/setup.h"
@@ -65,6 +66,7 @@ void ui_free(struct ui *ui)
     }
     drop_waiting(ui);
     free(ui->unsent);
+    batch_free_all(ui);
     toast_close(&ui->toast);
     model_close(&ui->model);
     free(ui->share_path);
@@ -81,8 +83,8 @@ void ui_free(struct ui *ui)
     free(ui);
 }
 
-/* The engine takes only so many commands at a time, and somebody marks
- * thousands of files: the others wait here, in their order. */
+/* The engine takes only so many commands at a time: the others wait here, in
+ * their order. */
 void ui_send_waiting(struct ui *ui)
 {
     while (ui->unsent_first < ui->unsent_count &&
@@ -171,7 +173,9 @@ static void handle_reply(struct ui *ui, struct event *e)
     struct ui_request *r = find_request(ui, e->request);
 
     if (r != NULL) {
-        ui->update(ui); /* callbacks look at what is chosen */
+        if (r->batch == NULL) {
+            ui->update(ui); /* callbacks look at what is chosen */
+        }
         r->on_reply(ui, r, e);
         forget_request(ui, r);
     }
@@ -204,13 +208,23 @@ static bool is_outdated(const struct ui *ui, const struct event *e)
     }
 }
 
+/* A table that comes in parts is newer than any answer. */
+static bool is_followed(const struct ui *ui, const struct event *e)
+{
+    const struct event *table = ui->model.tables[e->rows.kind];
+
+    return table != NULL && table->part != EVENT_WHOLE &&
+           text_equal(table->group, e->group);
+}
+
 /* The rows of a reply become what is shown, as if they had come alone. */
 static void keep_rows(struct ui *ui, struct ui_request *r, struct event *e)
 {
     struct event *rows;
 
     (void)r;
-    if (e->code != 0 || e->rows.kind == ROWS_NONE || is_outdated(ui, e)) {
+    if (e->code != 0 || e->rows.kind == ROWS_NONE || is_outdated(ui, e) ||
+        is_followed(ui, e)) {
         return;
     }
     rows = event_new(EVENT_ROWS);
@@ -296,6 +310,60 @@ static void note_pieces(struct ui *ui, const struct event *e)
     ui->pieces_ms = ui->now_ms;
 }
 
+static void take_rows(struct ui *ui, struct event *e)
+{
+    if (e->part != EVENT_WHOLE) {
+        struct command *c =
+            command_new(COMMAND_ACK, link_next_request(ui->link));
+
+        c->number = e->rows.kind;
+        ui->has_parts = true;
+        send_in_turn(ui, c);
+    }
+    if (is_outdated(ui, e)) {
+        event_free(e);
+        return;
+    }
+    ui->peers_ms = e->rows.kind == ROWS_PEERS ? ui->now_ms : ui->peers_ms;
+    model_apply(&ui->model, e);
+}
+
+static void take_notice(struct ui *ui, struct event *e)
+{
+    if (batch_covers(ui, e)) {
+        event_free(e);
+        return;
+    }
+    if (e->level == NOTICE_ASK || e->level == NOTICE_ERROR) {
+        mem_set_string(&ui->wants_call, e->text);
+    }
+    show_notice(ui, e);
+    model_apply(&ui->model, e);
+}
+
+static void send_watch(struct ui *ui, int64_t flags)
+{
+    struct command *c = command_new(COMMAND_WATCH, 0);
+
+    c->group = mem_strdup(ui->group);
+    c->name = mem_strdup(ui->name);
+    c->number = flags | (ui->watches_takers ? COMMAND_WATCH_TAKERS : 0);
+    ui_send(ui, c, keep_rows);
+}
+
+/* The model drops the tables of a user who has gone, and changes need a base.
+ */
+static void take_session(struct ui *ui, struct event *e)
+{
+    bool had_user = model_user(&ui->model) != NULL;
+
+    model_apply(&ui->model, e);
+    if (had_user && ui->model.tables[ROWS_TRANSFERS] == NULL && ui->has_parts) {
+        ui->has_parts = false;
+        send_watch(ui, COMMAND_WATCH_ANEW);
+    }
+}
+
 void ui_event(struct ui *ui, struct event *e)
 {
     record(ui, e);
@@ -314,25 +382,18 @@ void ui_event(struct ui *ui, struct event *e)
         event_free(e);
         break;
     case EVENT_NOTICE:
-        if (e->level == NOTICE_ASK || e->level == NOTICE_ERROR) {
-            mem_set_string(&ui->wants_call, e->text);
-        }
-        show_notice(ui, e);
-        model_apply(&ui->model, e);
+        take_notice(ui, e);
         break;
     case EVENT_ROWS:
-        if (is_outdated(ui, e)) {
-            event_free(e);
-            break;
-        }
-        ui->peers_ms = e->rows.kind == ROWS_PEERS ? ui->now_ms : ui->peers_ms;
-        model_apply(&ui->model, e);
+        take_rows(ui, e);
         break;
     case EVENT_PIECES:
         note_pieces(ui, e);
         model_apply(&ui->model, e);
         break;
     case EVENT_SESSION:
+        take_session(ui, e);
+        break;
     case EVENT_RATES:
         model_apply(&ui->model, e);
         break;
@@ -352,16 +413,6 @@ void ui_refresh(struct ui *ui, enum command_kind kind, const char *group)
     struct command *c = command_new(kind, 0);
 
     c->group = mem_strdup(group);
-    ui_send(ui, c, keep_rows);
-}
-
-static void send_watch(struct ui *ui)
-{
-    struct command *c = command_new(COMMAND_WATCH, 0);
-
-    c->group = mem_strdup(ui->group);
-    c->name = mem_strdup(ui->name);
-    c->number = ui->watches_takers ? COMMAND_WATCH_TAKERS : 0;
     ui_send(ui, c, keep_rows);
 }
 
@@ -385,7 +436,7 @@ void ui_watch(struct ui *ui, const char *group, const char *name)
     ui->name = mem_strdup(name);
     free(old_group);
     free(old_name);
-    send_watch(ui);
+    send_watch(ui, 0);
     if (new_group && ui->group != NULL) {
         ui_refresh(ui, COMMAND_LIST_FILES, ui->group);
         ui_refresh(ui, COMMAND_MEMBERS, ui->group);
@@ -409,7 +460,7 @@ void ui_watch_takers(struct ui *ui, bool on)
 {
     if (ui->watches_takers != on) {
         ui->watches_takers = on;
-        send_watch(ui);
+        send_watch(ui, 0);
     }
 }
 
@@ -531,6 +582,14 @@ void ui_quit(struct ui *ui)
     ui->dirty = true;
     if (!ui_runs_on(ui)) {
         drop_waiting(ui); /* what has not begun need not begin */
+    }
+    while ((c = batch_take(ui)) != NULL) {
+        c->request = link_next_request(ui->link);
+        if (ui_runs_on(ui)) {
+            send_in_turn(ui, c);
+        } else {
+            command_free(c);
+        }
     }
     ui_visit(ui, NULL);
     c = command_new(COMMAND_QUIT, link_next_request(ui->link));

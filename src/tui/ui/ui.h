@@ -16,6 +16,7 @@
 #include "tui/ui/view.h"
 #include "util/speed.h"
 
+struct batch;
 struct dialog;
 struct link;
 struct main_view;
@@ -54,6 +55,7 @@ struct ui_request {
     int64_t sent_ms;
     struct dialog *dialog; /* waits for it; NULL when closed meanwhile */
     ui_reply_cb *on_reply;
+    struct batch *batch; /* that it is part of, or NULL */
     bool has_progress;
     struct event_progress progress;
 };
@@ -80,6 +82,7 @@ struct ui {
     struct dialog *dialogs[UI_DIALOGS]; /* owned; the last is on top */
     int dialog_count;
     struct ui_request *requests;
+    struct batch *batches;   /* owned; newest first */
     struct command **unsent; /* owned; from unsent_first on they wait until the
                                 engine has room */
     size_t unsent_first, unsent_count;
@@ -105,6 +108,7 @@ struct ui {
     bool watches_takers;     /* and who takes from us */
     int64_t now_ms;          /* of this turn, monotonic */
     int64_t frozen_wall;     /* 0, or the time that is shown instead of now */
+    bool has_parts;          /* of a table have come (msgq/rowfeed.h) */
     bool login_offered;
     bool stale;       /* the model has changed: call update() before a look */
     bool dirty;       /* draw when the frame limit allows */

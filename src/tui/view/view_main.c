@@ -147,7 +147,8 @@ static const struct pane panes[MAIN_PANES] = {
                     .keys_now = keys_of_files,
                     .draw = main_files_draw,
                     .describe = main_files_describe,
-                    .row = main_state_file,
+                    .source = main_state_files,
+                    .weigh = main_state_weigh,
                     .name = offsetof(struct main_item, name),
                     .key = main_state_file_key,
                     .compare = compare_items,
@@ -269,12 +270,12 @@ static int spare_rows(const struct ui *ui, const struct canvas *c)
     const struct table *t = ui->main->t.table;
     int most = (c->height - 2) * MAIN_BAND_SPARE / 100;
     int side = t[MAIN_GROUPS].count + t[MAIN_PEOPLE].count + 2;
-    int files = ui->main->item_count < (size_t)c->height
-                    ? (int)ui->main->item_count + 2
+    int files = main_state_count(ui) < (size_t)c->height
+                    ? (int)main_state_count(ui) + 2
                     : c->height;
     int spare = c->height - 2 - (files > side ? files : side);
 
-    if (ui->main->item_count == 0) {
+    if (main_state_count(ui) == 0) {
         return 0; /* the empty list has its own advice */
     }
     return spare < most ? spare : most;

@@ -14,6 +14,7 @@
 #include "tui/terminal/key.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/panes.h"
+#include "tui/ui/rowset.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/tables.h"
 #include "tui/ui/ui.h"
@@ -126,11 +127,16 @@ static char *item_key(const void *row)
     return mem_printf("%s\n%s", t->group == NULL ? "" : t->group, t->name);
 }
 
+static struct rowlist_source source(const struct ui *ui)
+{
+    return rowset_source(ui->model.transfers);
+}
+
 #define LIST(words, is_listed, more_contexts)                              \
     {                                                                      \
         .title = (words), .contexts = ACTION_IN_FILES | (more_contexts),   \
         .keys = "p Enter t x Space", .draw = transfers_draw,               \
-        .describe = transfers_describe, .kind = ROWS_TRANSFERS,            \
+        .describe = transfers_describe, .source = source,                  \
         .shows = (is_listed), .name = offsetof(struct row_transfer, name), \
         .key = item_key, .compare = compare_items, .filtered = true,       \
         .sorted = true, .marked = true                                     \
@@ -319,19 +325,19 @@ static bool says(const struct ui *ui, enum notice_level *level, char *out,
 
 /* ---- Three lists as one ------------------------------------------------- */
 
-static void go_to(struct ui *ui, const char *key)
+static void go_to(struct ui *ui, char *key)
 {
-    struct tables *v = tables_of(ui);
+    char *name = strchr(key, '\n');
+    const struct row_transfer *t;
+    int row;
 
-    for (int p = 0; p < TRANSFERS_PANES; p++) {
-        for (int i = 0; i < v->table[p].count; i++) {
-            char *other = item_key(v->table[p].rows[i]);
-
-            if (strcmp(key, other) == 0) {
-                tables_click(ui, p, i, 0);
-            }
-            free(other);
-        }
+    *name++ = '\0';
+    t = rowset_find(ui->model.transfers, ROWSET_NAME, name,
+                    key[0] != '\0' ? key : NULL, NULL);
+    row =
+        t != NULL ? tables_row_of(tables_of(ui), transfers_pane_of(t), t) : -1;
+    if (row >= 0) {
+        tables_click(ui, transfers_pane_of(t), row, 0);
     }
 }
 
@@ -413,21 +419,22 @@ static bool find(struct ui *ui, const char *text, int step)
     return false;
 }
 
-/* In the order of the model, whichever list they are in. */
+/* Whichever list they are in. */
 static bool marked(const struct ui *ui, size_t *cursor, struct selection *out)
 {
-    const struct rows *r = model_rows(&ui->model, ROWS_TRANSFERS);
+    const struct tables *v = tables_of(ui);
+    size_t n = (*cursor)++;
 
-    while (*cursor < r->count) {
-        const struct row_transfer *t = &r->transfers[(*cursor)++];
+    for (int p = 0; p < TRANSFERS_PANES; p++) {
+        const struct row_transfer *t = tables_marked(v, p, &n);
 
-        if (t->name != NULL &&
-            tables_is_marked(tables_of(ui), TRANSFERS_MOVING, t)) {
+        if (t != NULL) {
             out->group = t->group;
             out->name = t->name;
             out->state = t->state;
             return true;
         }
+        n -= v->table[p].kept.marked_count;
     }
     return false;
 }

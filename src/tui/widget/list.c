@@ -110,6 +110,30 @@ int list_match_column(const char *text, const char *wanted)
     return column;
 }
 
+/* Most names are, and a filter goes through 200,000 for each key. */
+static bool is_plain(const char *text)
+{
+    while (*text != '\0' && *text != '%' && (unsigned char)*text < 0x80) {
+        text++;
+    }
+    return *text == '\0';
+}
+
+static bool has_plain(const char *text, const char *wanted)
+{
+    size_t n = 0;
+
+    while (wanted[n] != '\0' && text[n] != '\0') {
+        if (spelling_lower(text[n]) == spelling_lower(wanted[n])) {
+            n++;
+        } else {
+            n = 0;
+            text++;
+        }
+    }
+    return wanted[n] == '\0';
+}
+
 bool list_matches(const char *text, const char *wanted)
 {
     char *needle;
@@ -117,6 +141,9 @@ bool list_matches(const char *text, const char *wanted)
 
     if (text == NULL) {
         return false;
+    }
+    if (is_plain(wanted) && is_plain(text)) {
+        return has_plain(text, wanted);
     }
     needle = spelling_key(wanted);
     matches = find_key(text, needle) >= 0;
@@ -139,9 +166,13 @@ static int take_letter(const char **text)
  */
 static int take_number(const char **text)
 {
-    const char *first = *text + strspn(*text, "0");
+    const char *first = *text;
 
-    *text = first + strspn(first, "0123456789");
+    while (*first == '0') {
+        first++;
+    }
+    for (*text = first; **text >= '0' && **text <= '9'; ++*text) {
+    }
     return (int)(*text - first);
 }
 

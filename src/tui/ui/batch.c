@@ -1,0 +1,214 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "tui/ui/batch.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "tui/ui/ui.h"
+#include "util/buf.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+#include "util/text.h"
+#include "util/units.h"
+
+struct batch {
+    struct batch *next; /* older */
+    struct command **commands;
+    size_t count, sent, answered, failed;
+    char *cause; /* of the first failure */
+};
+
+static void batch_free(struct batch *b)
+{
+    while (b->sent < b->count) {
+        command_free(b->commands[b->sent++]);
+    }
+    free(b->commands);
+    free(b->cause);
+    free(b);
+}
+
+void batch_free_all(struct ui *ui)
+{
+    while (ui->batches != NULL) {
+        struct batch *b = ui->batches;
+
+        ui->batches = b->next;
+        batch_free(b);
+    }
+}
+
+/* Batches go in their order: a pause must not overtake the resume before it. */
+static struct batch *oldest_unsent(const struct ui *ui)
+{
+    struct batch *oldest = NULL;
+
+    for (struct batch *b = ui->batches; b != NULL; b = b->next) {
+        oldest = b->sent < b->count ? b : oldest;
+    }
+    return oldest;
+}
+
+struct command *batch_take(struct ui *ui)
+{
+    struct batch *b = oldest_unsent(ui);
+
+    return b != NULL ? b->commands[b->sent++] : NULL;
+}
+
+bool batch_covers(const struct ui *ui, const struct event *notice)
+{
+    if (ui->batches == NULL || notice->level > NOTICE_INFO ||
+        notice->name == NULL) {
+        return false;
+    }
+    for (const struct ui_request *r = ui->requests; r != NULL; r = r->next) {
+        if (r->batch != NULL && text_equal(r->name, notice->name) &&
+            text_equal(r->group, notice->group)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- Answers ------------------------------------------------------------ */
+
+static void say_done(struct ui *ui, enum command_kind kind, size_t count)
+{
+    char files[UNITS_TEXT];
+
+    units_count(count, files);
+    ui_notice(ui, NOTICE_DONE,
+              kind == COMMAND_PAUSE        ? _("%s files are paused")
+              : kind == COMMAND_RESUME     ? _("%s files are resumed")
+              : kind == COMMAND_VERIFY     ? _("%s files are verified")
+              : kind == COMMAND_STOP_SHARE ? _("%s files are no longer shared "
+                                               "by you")
+              : kind == COMMAND_UNPUBLISH
+                  ? _("%s files are removed from the group")
+              : kind == COMMAND_FORGET
+                  ? _("%s files left your list; their data stays")
+                  : _("%s files are removed from this computer"),
+              files);
+}
+
+/* The engine tells when downloads are complete, and counts their refusals. */
+static void sum_up(struct ui *ui, const struct batch *b, enum command_kind kind)
+{
+    char failed[UNITS_TEXT], all[UNITS_TEXT];
+
+    if (b->failed == 0 && kind != COMMAND_DOWNLOAD_FILE) {
+        say_done(ui, kind, b->count);
+    } else if (b->failed > 0 && kind == COMMAND_DOWNLOAD_FILE) {
+        ui_withdraw_info(ui);
+        ui_notice(ui, NOTICE_ERROR,
+                  b->failed > 1 ? _("%s; the log (5) has more") : "%s",
+                  b->cause);
+    } else if (b->failed > 0) {
+        ui_notice(ui, NOTICE_ERROR, _("Failed for %s of %s files. %s"),
+                  units_count(b->failed, failed), units_count(b->count, all),
+                  b->cause);
+    }
+}
+
+static void log_failure(struct ui *ui, const struct ui_request *r,
+                        const struct event *e)
+{
+    char *name = r->name != NULL ? spelling_shown(r->name) : NULL;
+    const char *why = ui_reply_text(e);
+    char *text = name != NULL && strstr(why, r->name) == NULL
+                     ? mem_printf(_("%s: %s"), name, why)
+                     : spelling_shown_in(why, r->name);
+
+    model_add_notice(&ui->model, NOTICE_ERROR, ui_wall(ui), r->group, r->name,
+                     text);
+    if (r->batch->failed++ == 0) {
+        r->batch->cause = mem_strdup(text);
+    }
+    free(text);
+    free(name);
+}
+
+static void send_next(struct ui *ui);
+
+static void on_reply(struct ui *ui, struct ui_request *r, struct event *e)
+{
+    struct batch *b = r->batch, **at = &ui->batches;
+
+    if (e->code != 0) {
+        log_failure(ui, r, e);
+    }
+    if (++b->answered == b->count) {
+        sum_up(ui, b, r->kind);
+        while (*at != b) {
+            at = &(*at)->next;
+        }
+        *at = b->next;
+        batch_free(b);
+    }
+    send_next(ui);
+}
+
+static void send_next(struct ui *ui)
+{
+    struct batch *b;
+
+    while ((b = oldest_unsent(ui)) != NULL &&
+           b->sent - b->answered < BATCH_WINDOW) {
+        ui_send(ui, b->commands[b->sent++], on_reply)->batch = b;
+    }
+}
+
+/* ---- Sending ------------------------------------------------------------ */
+
+/* Downloads of one group from the first on as one command; returns how many it
+ * took. */
+static size_t add_downloads(struct batch *b, struct command *const *c,
+                            size_t count)
+{
+    struct command *many = command_new(COMMAND_DOWNLOAD_FILE, 0);
+    struct buf names;
+    size_t n = 0;
+
+    many->group = mem_strdup(c[0]->group);
+    many->path = mem_strdup(c[0]->path);
+    many->number = c[0]->number | COMMAND_MANY;
+    buf_init(&names, SIZE_MAX / 2);
+    while (n < count && n < BATCH_NAMES &&
+           text_equal(c[n]->group, many->group)) {
+        (void)buf_printf(&names, "%s\n", c[n]->name); /* it has no limit */
+        command_free(c[n++]);
+    }
+    many->text =
+        mem_strndup((const char *)buf_head(&names), buf_length(&names) - 1);
+    buf_close(&names);
+    b->commands[b->count++] = many;
+    return n;
+}
+
+void batch_send(struct ui *ui, struct command *const *c, size_t count)
+{
+    struct batch *b;
+
+    if (count < BATCH_FROM) {
+        for (size_t i = 0; i < count; i++) {
+            ui_send(ui, c[i], NULL);
+        }
+        return;
+    }
+    b = mem_calloc(1, sizeof *b);
+    b->commands = mem_calloc(count, sizeof(struct command *));
+    for (size_t i = 0; i < count;) {
+        if (c[i]->kind == COMMAND_DOWNLOAD_FILE) {
+            i += add_downloads(b, c + i, count - i);
+        } else {
+            b->commands[b->count++] = c[i++];
+        }
+    }
+    b->next = ui->batches;
+    ui->batches = b;
+    send_next(ui);
+}
