@@ -272,13 +272,73 @@ static void newer_version_is_untouched(void **state)
     free(after);
 }
 
+static void fill(struct fixture *f)
+{
+    for (int n = 0; n < KEYS; n++) {
+        put(f, PROFILEDB_ITEMS, n, n + 1);
+        put(f, PROFILEDB_DETAILS, n, n + 1);
+    }
+    shut(f);
+}
+
+/* Either all rows are there, or the loss is told; no row is ever wrong. */
+static void check_damaged(struct fixture *f, const uint8_t *file, size_t size,
+                          int least)
+{
+    int found, damaged;
+    char *told;
+
+    assert_int_equal(fd_replace_file(f->path, file, size, 0600), 0);
+    reopen(f);
+    found = count_rows(f, PROFILEDB_ITEMS, "");
+    damaged = f->damaged;
+    found += count_rows(f, PROFILEDB_DETAILS, "");
+    damaged += f->damaged;
+    if (found + damaged < 2 * KEYS) {
+        (void)profiledb_check(f->db);
+    }
+    told = profiledb_take_damage(f->db);
+    assert_true(told != NULL || found + damaged == 2 * KEYS);
+    assert_in_range(found, least, 2 * KEYS);
+    put(f, PROFILEDB_ITEMS, 1, 2);
+    assert_int_equal(profiledb_flush(f->db, NULL), 0);
+    free(told);
+    shut(f);
+}
+
+static void damaged_file_is_recovered(void **state)
+{
+    enum { PAGE = 4096, ROWS_OF_A_PAGE = 400 };
+    struct fixture *f = *state;
+    unsigned seed = 21;
+    uint8_t *file;
+    size_t size;
+
+    fill(f);
+    assert_int_equal(fd_read_file(f->path, 1 << 20, &file, &size), 0);
+    for (int round = 0; round < 25; round++) {
+        size_t at = PAGE + (size_t)rand_r(&seed) % (size - PAGE);
+        uint8_t bit = (uint8_t)(1 << rand_r(&seed) % 8);
+
+        file[at] ^= bit;
+        check_damaged(f, file, size, 2 * KEYS - ROWS_OF_A_PAGE);
+        file[at] ^= bit;
+    }
+    memset(file, 0, PAGE); /* header and schema */
+    check_damaged(f, file, size, 2 * KEYS);
+    memset(file + size - (size_t)20 * PAGE, 0, PAGE);
+    check_damaged(f, file, size, 2 * KEYS - ROWS_OF_A_PAGE);
+    check_damaged(f, file, 0, 0);
+    free(file);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
     const struct CMUnitTest tests[] = {
         TEST(reads_follow_writes),        TEST(waiters_share_a_worker),
         TEST(failed_commit_is_repeated),  TEST(changed_row_is_reported),
-        TEST(newer_version_is_untouched),
+        TEST(newer_version_is_untouched), TEST(damaged_file_is_recovered),
     };
 
     return cmocka_run_group_tests_name("engine/profiledb", tests, NULL, NULL);

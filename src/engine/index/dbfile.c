@@ -3,11 +3,15 @@
  * among the connections of this process. So there is no "-shm" to map, which
  * NFS and FUSE may refuse, and readers still run beside the writer. It does so
  * only for connections that were opened for writing.
+ *
+ * SQLite takes a damaged WAL for a short one. So the commits are counted in the
+ * table meta, and afterwards in the file "-commits", which needs no sync.
  */
 #include "config.h"
 
 #include "engine/index/dbfile.h"
 
+#include <endian.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <sqlite3.h>
@@ -27,7 +31,9 @@ enum {
     DBFILE_VERSION = 1,              /* PRAGMA user_version */
     DBFILE_APPLICATION = 0x50325043, /* "P2PC" */
     DBFILE_BUSY_MS = 10000,
+    DBFILE_PAGE = 4096,
 };
+#define COMMITS "commits" /* the key */
 
 enum { SQL_GET = DBFILE_DELETE_PREFIX + 1, SQL_FROM, SQL_KINDS };
 
@@ -53,6 +59,8 @@ struct dbfile {
     sqlite3 *sql;
     char *path;
     sqlite3_stmt *statements[PROFILEDB_TABLES][SQL_KINDS];
+    int count_fd; /* the writer's "-commits", or -1 */
+    uint64_t commits;
     struct err failure; /* the first of this transaction */
 };
 
@@ -210,10 +218,25 @@ void dbfile_change(struct dbfile *f, enum profiledb_table table,
     sqlite3_reset(q);
 }
 
+static void put_meta(struct dbfile *f, const char *key, const void *value,
+                     size_t size)
+{
+    struct profiledb_row row = {(const uint8_t *)key, value, strlen(key), size,
+                                false};
+
+    dbfile_change(f, PROFILEDB_META, DBFILE_PUT, &row);
+}
+
 int dbfile_commit(struct dbfile *f, struct err *e)
 {
+    uint64_t count[2] = {htole64(f->commits + 1), ~htole64(f->commits + 1)};
+
+    put_meta(f, COMMITS, count, sizeof *count);
     run(f, "COMMIT");
-    if (f->failure.code < 0) {
+    if (f->failure.code == 0) {
+        f->commits++;
+        (void)fd_pwrite_all(f->count_fd, count, sizeof count, 0);
+    } else {
         sqlite3_exec(f->sql, "ROLLBACK", NULL, NULL, NULL);
         /* On a full disk, the next try can reuse the room of the WAL. */
         sqlite3_wal_checkpoint(f->sql, NULL);
@@ -259,6 +282,40 @@ int dbfile_read(struct dbfile *f, enum profiledb_table table, const void *from,
     return take_failure(f, NULL);
 }
 
+bool dbfile_is_consistent(struct dbfile *f)
+{
+    bool is_ok =
+        ask(f, "SELECT integrity_check = 'ok' FROM pragma_integrity_check") ==
+        1;
+    int code = take_failure(f, NULL);
+
+    return code < 0 ? code != P2P_EVERIFY : is_ok;
+}
+
+static bool take_count(void *arg, const struct profiledb_row *row)
+{
+    uint64_t *count = arg;
+
+    if (!row->is_damaged && row->size == sizeof *count) {
+        memcpy(count, row->value, sizeof *count);
+        *count = le64toh(*count);
+    }
+    return false;
+}
+
+bool dbfile_has_lost_commits(struct dbfile *f)
+{
+    char *path = mem_printf("%s-commits", f->path);
+    uint64_t count[2];
+
+    (void)dbfile_read(f, PROFILEDB_META, COMMITS, strlen(COMMITS), true,
+                      take_count, &f->commits);
+    f->count_fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
+    free(path);
+    return fd_pread_all(f->count_fd, count, sizeof count, 0) == 0 &&
+           count[0] == ~count[1] && le64toh(count[0]) > f->commits;
+}
+
 /* ---- Opening ------------------------------------------------------------ */
 
 static struct dbfile *connect_to(const char *path)
@@ -266,6 +323,7 @@ static struct dbfile *connect_to(const char *path)
     struct dbfile *f = mem_calloc(1, sizeof *f);
 
     f->path = mem_strdup(path);
+    f->count_fd = -1;
     /* Counting takes a lock for each allocation. Only the first call counts. */
     (void)sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
     if (check(f, sqlite3_open_v2(path, &f->sql,
@@ -275,6 +333,20 @@ static struct dbfile *connect_to(const char *path)
         sqlite3_db_config(f->sql, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
     }
     return f;
+}
+
+/* Without a WAL there is nothing to count. */
+static void end_count(const struct dbfile *f)
+{
+    char *wal = mem_printf("%s-wal", f->path);
+    char *count = mem_printf("%s-commits", f->path);
+
+    close(f->count_fd);
+    if (access(wal, F_OK) != 0) {
+        (void)unlink(count);
+    }
+    free(count);
+    free(wal);
 }
 
 void dbfile_close(struct dbfile *f)
@@ -288,6 +360,9 @@ void dbfile_close(struct dbfile *f)
         }
     }
     sqlite3_close(f->sql);
+    if (f->count_fd >= 0) {
+        end_count(f);
+    }
     free(f->path);
     free(f);
 }
@@ -352,19 +427,24 @@ static struct dbfile *begin_fresh(const char *path)
                 _(err_text(code)));
     }
     run(f, "PRAGMA journal_mode = OFF; PRAGMA synchronous = FULL; "
-           "PRAGMA auto_vacuum = NONE; BEGIN");
+           "PRAGMA page_size = 4096; PRAGMA auto_vacuum = NONE; BEGIN");
     migrate(f, 0);
     free(fresh);
     return f;
 }
 
-static void move_aside(const char *path, const char *suffix)
+/* One that `stays` is replaced later, so that its name is never missing. */
+static void move_aside(const char *path, const char *suffix, bool stays)
 {
     char *from = mem_printf("%s%s", path, suffix);
     char *to = mem_printf("%s.damaged%s", path, suffix);
 
-    (void)unlink(to);
-    (void)rename(from, to);
+    if (access(from, F_OK) == 0) {
+        (void)unlink(to);
+    }
+    if (!stays || link(from, to) != 0) {
+        (void)rename(from, to);
+    }
     free(to);
     free(from);
 }
@@ -380,11 +460,9 @@ static int end_fresh(struct dbfile *f, const char *path, struct err *e)
     code = take_failure(f, e);
     sqlite3_db_config(f->sql, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 0, NULL);
     dbfile_close(f);
-    if (code == 0 && access(path, F_OK) == 0) {
-        move_aside(path, "");
-    }
     if (code == 0) {
-        move_aside(path, "-wal");
+        move_aside(path, "", true);
+        move_aside(path, "-wal", false);
         if (rename(fresh, path) != 0 || fd_sync_dir(dir) < 0) {
             code = err_set_errno(e, errno, _("cannot write %s"), path);
         }
@@ -420,7 +498,8 @@ int dbfile_open(const char *path, struct dbfile **out, struct err *e)
         check(f, SQLITE_NOTADB);
     }
     run(f, "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; "
-           "PRAGMA cache_size = -1024; PRAGMA journal_size_limit = 4194304; "
+           "PRAGMA cache_size = -1024; PRAGMA journal_size_limit = 2097152; "
+           "PRAGMA wal_autocheckpoint = 256; "
            "PRAGMA cell_size_check = ON; PRAGMA secure_delete = OFF; "
            "PRAGMA temp_store = MEMORY");
     if (f->failure.code == 0 && version < DBFILE_VERSION) {
@@ -448,35 +527,82 @@ int dbfile_open_reader(const char *path, struct dbfile **out, struct err *e)
 
 /* ---- Repair ------------------------------------------------------------- */
 
-static uint64_t copy_rows(struct dbfile *from, struct dbfile *to,
-                          enum profiledb_table table, const char *format)
+/* Header and schema are page 1, and every database of this version has its
+ * tables at the same pages. Offsets: sqlite.org/fileformat.html, 1.3. */
+static void replace_first_page(const char *path, const char *fresh)
 {
+    int from = open(fresh, O_RDONLY | O_CLOEXEC);
+    int to = open(path, O_WRONLY | O_CLOEXEC);
+    uint8_t page[DBFILE_PAGE];
+
+    if (fd_pread_all(from, page, sizeof page, 0) == 0) {
+        page[18] = page[19] = 2; /* WAL */
+        memset(page + 28, 0, 4); /* as many pages as the file has */
+        (void)fd_pwrite_all(to, page, sizeof page, 0);
+    }
+    fd_close(to);
+    fd_close(from);
+}
+
+/* False when it ended at damage. */
+static bool copy_rows(struct dbfile *from, struct dbfile *to,
+                      enum profiledb_table table, const char *clause)
+{
+    char *format =
+        mem_printf("SELECT key, checksum, value FROM %%s %s", clause);
     sqlite3_stmt *q = prepare(from, format, table);
     struct profiledb_row row;
-    uint64_t count = 0;
 
     while (q != NULL && next_row(from, q, table, &row)) {
         dbfile_change(to, table, DBFILE_PUT, &row);
-        count++;
     }
     sqlite3_finalize(q);
-    return count;
+    free(format);
+    return take_failure(from, NULL) == 0;
 }
 
-int dbfile_salvage(const char *path, uint64_t *rows, struct err *e)
+/* A damaged page ends a scan: go on from the other end, and from both ends of
+ * each first byte of the keys. */
+static void copy_table(struct dbfile *from, struct dbfile *to,
+                       enum profiledb_table table)
+{
+    if (copy_rows(from, to, table, "")) {
+        return;
+    }
+    copy_rows(from, to, table,
+              tables[table].is_large ? "ORDER BY rowid DESC"
+                                     : "ORDER BY key DESC");
+    for (unsigned n = 0; n < 2 * 256; n++) {
+        char *clause =
+            mem_printf("WHERE key >= x'%02x' AND key < x'%02xffffffff' "
+                       "ORDER BY key %s",
+                       n / 2, n / 2, n % 2 ? "DESC" : "ASC");
+
+        if (copy_rows(from, to, table, clause)) {
+            n |= 1;
+        }
+        free(clause);
+    }
+}
+
+int dbfile_salvage(const char *path, uint64_t *items, struct err *e)
 {
     struct dbfile *to = begin_fresh(path);
-    struct dbfile *from = connect_to(path);
+    struct dbfile *from;
 
-    *rows = 0;
-    for (int table = 0; table < PROFILEDB_TABLES; table++) {
-        *rows +=
-            copy_rows(from, to, table, "SELECT key, checksum, value FROM %s");
+    run(to, "COMMIT; BEGIN");
+    if (to->failure.code == 0) {
+        replace_first_page(path, to->path);
     }
-    dbfile_change(
-        to, PROFILEDB_META, DBFILE_PUT,
-        &(struct profiledb_row){.key = (const uint8_t *)DBFILE_REPAIRED,
-                                .key_size = strlen(DBFILE_REPAIRED)});
+    from = connect_to(path);
+    run(from, "PRAGMA cell_size_check = ON");
+    for (int table = 0; table < PROFILEDB_TABLES; table++) {
+        copy_table(from, to, table);
+    }
     dbfile_close(from);
+    put_meta(to, DBFILE_REPAIRED, NULL, 0);
+    *items = (uint64_t)ask(to, "SELECT count(*) FROM (SELECT key FROM items "
+                               "UNION SELECT key FROM details "
+                               "WHERE length(key) = 32)");
     return end_fresh(to, path, e);
 }

@@ -33,8 +33,14 @@ int dbfile_read(struct dbfile *f, enum profiledb_table table, const void *from,
                 size_t from_size, bool is_exact, dbfile_take_cb take,
                 void *arg);
 
+/* Reads the whole file, but no checksums. */
+bool dbfile_is_consistent(struct dbfile *f);
+
+/* Once, before the first commit: did the last run make more than are there? */
+bool dbfile_has_lost_commits(struct dbfile *f);
+
 /* With all connections closed: rename the database to PATH.damaged, and put
- * one with all its readable rows in its place. `rows` counts them. */
-int dbfile_salvage(const char *path, uint64_t *rows, struct err *e);
+ * one with all its readable rows in its place. `items` counts the items. */
+int dbfile_salvage(const char *path, uint64_t *items, struct err *e);
 
 #endif /* P2P_ENGINE_DBFILE_H */

@@ -64,7 +64,7 @@ struct profiledb {
 
     pthread_mutex_t write_lock, read_lock;
     struct dbfile *writer, *reader; /* NULL after a repair that failed */
-    atomic_uint repairs;
+    bool is_checked, has_lost_commits;
 
     pthread_mutex_t lock;
     pthread_cond_t work, committed;
@@ -340,6 +340,8 @@ static int connect_both(struct profiledb *db, struct err *e)
     code = code < 0 ? code : dbfile_open_reader(db->path, &db->reader, e);
     if (code < 0) {
         disconnect(db);
+    } else {
+        db->has_lost_commits = dbfile_has_lost_commits(db->writer);
     }
     return code;
 }
@@ -347,24 +349,46 @@ static int connect_both(struct profiledb *db, struct err *e)
 /* With write_lock and read_lock. */
 static int repair(struct profiledb *db, struct err *e)
 {
-    uint64_t rows;
+    uint64_t items;
     int code;
 
     disconnect(db);
-    atomic_fetch_add(&db->repairs, 1);
-    code = dbfile_salvage(db->path, &rows, e);
+    db->is_checked = true;
+    code = dbfile_salvage(db->path, &items, e);
     if (code < 0) { /* what is whole can still be read */
         (void)connect_both(db, NULL);
         return code;
     }
     profiledb_report(
         db,
-        _("%s was damaged. It is kept as profile.db.damaged, and %llu records "
-          "were recovered from it. Your files are untouched. Share or download "
-          "again, at its old place, whatever is no longer listed, and check "
-          "'serve' and 'limit'"),
-        db->path, (unsigned long long)rows);
+        _("%s was damaged, and is kept as profile.db.damaged. Shares and "
+          "downloads recovered from it: %llu. Your files are untouched. Share "
+          "or download again, at its old place, whatever is no longer listed, "
+          "and check your served directories and limits"),
+        db->path, (unsigned long long)items);
     return connect_both(db, e);
+}
+
+/* Only once: a repair may fail for want of room. */
+static bool check(struct profiledb *db, bool is_damaged)
+{
+    bool is_repaired = false;
+
+    pthread_mutex_lock(&db->write_lock);
+    pthread_mutex_lock(&db->read_lock);
+    if (!db->is_checked) {
+        is_damaged = is_damaged || !dbfile_is_consistent(db->writer);
+        is_repaired = is_damaged && repair(db, NULL) == 0;
+    }
+    db->is_checked = true;
+    pthread_mutex_unlock(&db->read_lock);
+    pthread_mutex_unlock(&db->write_lock);
+    return is_repaired;
+}
+
+bool profiledb_check(struct profiledb *db)
+{
+    return check(db, false);
 }
 
 char *profiledb_take_damage(struct profiledb *db)
@@ -627,7 +651,7 @@ struct page {
     enum profiledb_table table;
     const struct profiledb_row *prefix;
     struct profiledb_row from;
-    bool is_exact, skips_from, has_more, is_disordered;
+    bool is_exact, skips_from, has_more, is_disordered, has_damage;
     struct list rows;
     size_t bytes;
 };
@@ -641,7 +665,8 @@ static bool take_row(void *arg, const struct profiledb_row *row)
     bool is_ours = has_prefix(row, p->prefix);
 
     /* A damaged key may misdirect searches for its neighbours. */
-    p->is_disordered = order < 0 || (!is_ours && row->is_damaged);
+    p->is_disordered = order < 0;
+    p->has_damage |= row->is_damaged;
     if (p->is_disordered || !is_ours) {
         return false;
     }
@@ -656,32 +681,27 @@ static bool take_row(void *arg, const struct profiledb_row *row)
 
 static int read_once(struct profiledb *db, struct page *p)
 {
+    int code = P2P_EIO;
+
     list_clear(&p->rows);
     p->bytes = 0;
-    p->has_more = p->is_disordered = false;
-    return db->reader == NULL
-               ? P2P_EIO
-               : dbfile_read(db->reader, p->table, p->from.key,
-                             p->from.key_size, p->is_exact, take_row, p);
+    p->has_more = p->is_disordered = p->has_damage = false;
+    pthread_mutex_lock(&db->read_lock);
+    if (db->reader != NULL) {
+        code = dbfile_read(db->reader, p->table, p->from.key, p->from.key_size,
+                           p->is_exact, take_row, p);
+    }
+    pthread_mutex_unlock(&db->read_lock);
+    return code == 0 && p->is_disordered ? P2P_EVERIFY : code;
 }
 
-/* One repair a run at most is the readers': it may fail for want of room. */
 static int read_page(struct profiledb *db, struct page *p)
 {
-    int code;
+    int code = read_once(db, p);
 
-    pthread_mutex_lock(&db->read_lock);
-    code = read_once(db, p);
-    pthread_mutex_unlock(&db->read_lock);
-    if (code == P2P_EVERIFY || p->is_disordered) {
-        pthread_mutex_lock(&db->write_lock);
-        pthread_mutex_lock(&db->read_lock);
-        if (atomic_load(&db->repairs) == 0) {
-            (void)repair(db, NULL);
-        }
+    if (code == P2P_EVERIFY || p->has_damage) {
+        (void)check(db, code == P2P_EVERIFY);
         code = read_once(db, p);
-        pthread_mutex_unlock(&db->read_lock);
-        pthread_mutex_unlock(&db->write_lock);
     }
     return code < 0 ? P2P_EIO : 0;
 }
@@ -869,6 +889,13 @@ int profiledb_open(const char *dir, struct profiledb **out, struct err *e)
 
     if (code == P2P_EVERIFY) {
         code = repair(db, e);
+    } else if (code == 0 && db->has_lost_commits) {
+        profiledb_report(db,
+                         _("The last changes before p2ptui ended are lost, "
+                           "because %s-wal was damaged or missing. Your files "
+                           "are untouched. Repeat your last commands"),
+                         db->path);
+        (void)profiledb_check(db);
     }
     if (code == 0) {
         db->has_thread = pthread_create(&db->thread, NULL, run_writer, db) == 0;

@@ -97,6 +97,10 @@ int profiledb_failure(struct profiledb *db, struct err *e);
 void profiledb_report(struct profiledb *db, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
+/* A row is missing that must be there: check the whole file, once in a run, and
+ * repair it. True when that happened, so that a second look may help. */
+bool profiledb_check(struct profiledb *db);
+
 /* True once after a repair, also one of an earlier run: rows may be missing. */
 bool profiledb_take_repaired(struct profiledb *db);
 

@@ -108,6 +108,19 @@ static int get(const struct stored *s, enum part part, uint8_t **value,
     return profiledb_get(s->db, k.table, k.bytes, k.size, value, size);
 }
 
+/* Of a part that every item has: damage nearby can hide it. */
+static int get_needed(const struct stored *s, enum part part, uint8_t **value,
+                      size_t *size)
+{
+    int rv = get(s, part, value, size);
+
+    if (rv == P2P_ENOENT && !s->is_aside && item_exists(s->db, s->hash) &&
+        profiledb_check(s->db)) {
+        rv = get(s, part, value, size);
+    }
+    return rv;
+}
+
 static void put(const struct stored *s, enum part part, const void *value,
                 size_t size)
 {
@@ -477,7 +490,7 @@ static int read_details(const struct stored *s, struct item_record *r,
     struct unpack u = {0};
     struct index_row row;
     uint8_t *value;
-    int rv = get(s, DETAILS, &value, &u.left);
+    int rv = get_needed(s, DETAILS, &value, &u.left);
 
     u.at = value;
     if (rv == 0 && unpack_row(&u, s->hash, &row)) {
@@ -520,7 +533,7 @@ static int read_manifest(const struct stored *s, struct item_record *r)
     const uint8_t *info, *layers;
     struct err why = {0};
     uint8_t *value;
-    int rv = get(s, MANIFEST, &value, &u.left);
+    int rv = get_needed(s, MANIFEST, &value, &u.left);
 
     u.at = value;
     info = unpack_bytes(&u, &info_size);
