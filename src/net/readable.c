@@ -12,6 +12,7 @@
 
 struct readable {
     struct watch *watch;
+    int events;
     void (*cb)(void *arg);
     void *arg;
 };
@@ -20,17 +21,18 @@ static void on_event(void *arg, int events)
 {
     struct readable *r = arg;
 
-    if (events == WATCH_BROKEN || (events & UV_READABLE)) {
+    if (events == WATCH_BROKEN || (events & r->events)) {
         r->cb(r->arg);
     }
 }
 
-int readable_new(struct loop *l, int fd, void (*cb)(void *arg), void *arg,
-                 struct readable **out)
+static int start(struct loop *l, int fd, int events, void (*cb)(void *arg),
+                 void *arg, struct readable **out)
 {
     struct readable *r = mem_calloc(1, sizeof *r);
     int rv;
 
+    r->events = events;
     r->cb = cb;
     r->arg = arg;
     rv = watch_new(l, fd, on_event, r, &r->watch);
@@ -38,14 +40,26 @@ int readable_new(struct loop *l, int fd, void (*cb)(void *arg), void *arg,
         free(r);
         return rv;
     }
-    watch_set(r->watch, UV_READABLE);
+    watch_set(r->watch, events);
     *out = r;
     return 0;
 }
 
+int readable_new(struct loop *l, int fd, void (*cb)(void *arg), void *arg,
+                 struct readable **out)
+{
+    return start(l, fd, UV_READABLE, cb, arg, out);
+}
+
+int readable_new_urgent(struct loop *l, int fd, void (*cb)(void *arg),
+                        void *arg, struct readable **out)
+{
+    return start(l, fd, UV_PRIORITIZED, cb, arg, out);
+}
+
 void readable_set(struct readable *r, bool on)
 {
-    watch_set(r->watch, on ? UV_READABLE : 0);
+    watch_set(r->watch, on ? r->events : 0);
 }
 
 void readable_free(struct readable *r)

@@ -14,6 +14,10 @@ struct readable;
 int readable_new(struct loop *l, int fd, void (*cb)(void *arg), void *arg,
                  struct readable **out);
 
+/* The same for POLLPRI, by which files of /proc tell of a change. */
+int readable_new_urgent(struct loop *l, int fd, void (*cb)(void *arg),
+                        void *arg, struct readable **out);
+
 /* Off: `cb` does not run until it is on again. On when made. */
 void readable_set(struct readable *r, bool on);
 

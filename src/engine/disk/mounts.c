@@ -1,0 +1,201 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/disk/mounts.h"
+
+#include <fcntl.h>
+#include <linux/magic.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/sysmacros.h>
+#include <sys/vfs.h>
+#include <unistd.h>
+
+#include "net/readable.h"
+#include "util/fd.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+#define MOUNTINFO "/proc/self/mountinfo"
+
+/* Older headers lack some of these. */
+enum {
+    EXFAT_TYPE = 0x2011bab0,
+    FUSE_TYPE = 0x65735546,
+    NTFS_TYPE = 0x7366746e
+};
+
+struct mounts_watch {
+    int fd;
+    struct readable *changes;
+    struct map *mounts; /* "NUMBER DEVICE ROOT POINT" -> mount point */
+    void (*cb)(void *arg, const char *point);
+    void *arg;
+};
+
+/* Before Linux 5.8 only the device is known, which a bind mount may share. */
+uint64_t mounts_id(int dir, const char *path)
+{
+    struct stat status;
+#ifdef STATX_MNT_ID
+    struct statx more;
+
+    if (statx(dir, path, AT_EMPTY_PATH, STATX_MNT_ID, &more) == 0 &&
+        (more.stx_mask & STATX_MNT_ID) != 0) {
+        return more.stx_mnt_id + 1;
+    }
+#endif
+    return fstatat(dir, path, &status, AT_EMPTY_PATH) == 0
+               ? (uint64_t)status.st_dev + 1
+               : 0;
+}
+
+/* Of the directory that is mounted, which tells bind mounts apart. */
+static uint64_t root_inode(int dir)
+{
+    uint64_t id = mounts_id(dir, ""), inode = 0;
+    int at = openat(dir, ".", O_PATH | O_CLOEXEC);
+    struct stat status;
+
+    while (at >= 0 && mounts_id(at, "") == id && fstat(at, &status) == 0 &&
+           status.st_ino != inode) {
+        int parent = openat(at, "..", O_PATH | O_CLOEXEC);
+
+        inode = status.st_ino;
+        close(at);
+        at = parent;
+    }
+    fd_close(at);
+    return inode;
+}
+
+uint64_t mounts_identity(int dir)
+{
+    const uint64_t prime = UINT64_C(0x100000001b3);
+    struct statfs disk;
+    struct stat status;
+    uint64_t id;
+
+    if (fstatfs(dir, &disk) < 0 || fstat(dir, &status) < 0 ||
+        disk.f_type == MSDOS_SUPER_MAGIC || disk.f_type == EXFAT_TYPE ||
+        disk.f_type == NTFS_TYPE ||
+        (disk.f_type == FUSE_TYPE && major(status.st_dev) != 0)) {
+        return MOUNTS_ANONYMOUS;
+    }
+    memcpy(&id, &disk.f_fsid, sizeof id);
+    return ((id * prime + (uint64_t)disk.f_type) * prime + root_inode(dir))
+               << 2 |
+           2;
+}
+
+bool mounts_is_below(const char *path, const char *top)
+{
+    size_t length = strcmp(top, "/") == 0 ? 0 : strlen(top);
+
+    return strncmp(path, top, length) == 0 &&
+           (path[length] == '/' || path[length] == '\0');
+}
+
+/* Blanks and backslashes stand as \ooo. */
+static char *unescape(const char *from)
+{
+    char *text = mem_strdup(from), *to = text;
+
+    while (*from != '\0') {
+        if (from[0] == '\\' && strspn(from + 1, "01234567") >= 3) {
+            *to++ =
+                (char)((from[1] & 3) << 6 | (from[2] & 7) << 3 | (from[3] & 7));
+            from += 4;
+        } else {
+            *to++ = *from++;
+        }
+    }
+    *to = '\0';
+    return text;
+}
+
+static struct map *read_mounts(void)
+{
+    struct map *mounts = map_new();
+    FILE *f = fopen(MOUNTINFO, "re");
+    char *line = NULL;
+    size_t room = 0;
+
+    while (f != NULL && getline(&line, &room, f) > 0) {
+        char *point = line;
+
+        for (int field = 0; field < 4; field++) {
+            point += strcspn(point, " ");
+            point += *point == ' ';
+        }
+        point[strcspn(point, " \n")] = '\0';
+        free(map_put_text(mounts, line, unescape(point)));
+    }
+    free(line);
+    if (f != NULL) {
+        (void)fclose(f);
+    }
+    return mounts;
+}
+
+static unsigned tell_missing(const struct mounts_watch *w,
+                             const struct map *all, const struct map *others)
+{
+    const char *point;
+    const void *key;
+    size_t cursor = 0, length;
+    unsigned count = 0;
+
+    while ((point = map_next(all, &cursor, &key, &length)) != NULL) {
+        if (map_get(others, key, length) == NULL) {
+            w->cb(w->arg, point);
+            count++;
+        }
+    }
+    return count;
+}
+
+/* A disk that was mounted again at once may have got its old line. */
+static void on_change(void *arg)
+{
+    struct mounts_watch *w = arg;
+    struct map *before = w->mounts;
+    unsigned count;
+
+    w->mounts = read_mounts();
+    count = tell_missing(w, before, w->mounts);
+    if (count + tell_missing(w, w->mounts, before) == 0) {
+        w->cb(w->arg, "/");
+    }
+    map_free(before, free);
+}
+
+struct mounts_watch *mounts_watch_new(struct loop *l,
+                                      void (*cb)(void *arg, const char *point),
+                                      void *arg)
+{
+    struct mounts_watch *w = mem_calloc(1, sizeof *w);
+
+    w->cb = cb;
+    w->arg = arg;
+    w->fd = open(MOUNTINFO, O_RDONLY | O_CLOEXEC);
+    w->mounts = read_mounts();
+    if (w->fd < 0 ||
+        readable_new_urgent(l, w->fd, on_change, w, &w->changes) < 0) {
+        mounts_watch_free(w);
+        return NULL;
+    }
+    return w;
+}
+
+void mounts_watch_free(struct mounts_watch *w)
+{
+    if (w != NULL) {
+        readable_free(w->changes);
+        fd_close(w->fd);
+        map_free(w->mounts, free);
+        free(w);
+    }
+}

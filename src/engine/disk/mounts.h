@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: MIT */
+/* mounts: which mount a directory is on, and word of each mount that comes or
+ * goes. inotify reports neither.
+ */
+#ifndef P2P_ENGINE_MOUNTS_H
+#define P2P_ENGINE_MOUNTS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct loop;
+struct mounts_watch;
+
+/* The identity of a FAT, exFAT or NTFS disk, which tells nothing. */
+#define MOUNTS_ANONYMOUS UINT64_C(1)
+
+/* The number of the mount of `path` below `dir` ("": of `dir` itself), valid
+ * until it is unmounted; 0 with errno. Blocks. */
+uint64_t mounts_id(int dir, const char *path);
+
+/* A number that is the same each time that the same disk or directory is
+ * mounted; never 0. Blocks. */
+uint64_t mounts_identity(int dir);
+
+/* Is `path` the directory `top`, or below it? Only the texts are compared. */
+bool mounts_is_below(const char *path, const char *top);
+
+/* `cb` gets the mount point of each mount that came or went. NULL where the
+ * system does not tell. */
+struct mounts_watch *mounts_watch_new(struct loop *l,
+                                      void (*cb)(void *arg, const char *point),
+                                      void *arg);
+void mounts_watch_free(struct mounts_watch *w); /* NULL is allowed */
+
+#endif /* P2P_ENGINE_MOUNTS_H */

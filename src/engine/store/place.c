@@ -1,0 +1,167 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/store/place.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <mntent.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "engine/disk/mounts.h"
+#include "engine/disk/part.h"
+#include "engine/index/profiledb.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+
+#define KEY "mount " /* in the table meta, before each mount point */
+
+struct point_search {
+    const char *path;
+    struct err *err;
+    int code;
+};
+
+static bool has_entries(const char *path)
+{
+    DIR *dir = opendir(path);
+    const struct dirent *entry;
+    bool has_one = dir == NULL && (errno == EACCES || errno == ENOTDIR);
+
+    while (dir != NULL && !has_one && (entry = readdir(dir)) != NULL) {
+        has_one =
+            strcmp(entry->d_name, ".") != 0 && strcmp(entry->d_name, "..") != 0;
+    }
+    if (dir != NULL) {
+        closedir(dir);
+    }
+    return has_one;
+}
+
+/* Links are followed, so one that leads to another disk is a mount point. */
+static bool is_mounted(const char *point)
+{
+    char *parent =
+        mem_strndup(point, (size_t)(strrchr(point, '/') - point) + 1);
+    uint64_t id = mounts_id(AT_FDCWD, point);
+    bool result = id != 0 && id != mounts_id(AT_FDCWD, parent);
+
+    free(parent);
+    return result;
+}
+
+static void check_point(struct point_search *s, const char *point)
+{
+    if (s->code == 0 && point[0] == '/' && mounts_is_below(s->path, point) &&
+        !has_entries(point) && !is_mounted(point)) {
+        s->code =
+            err_set(s->err, P2P_ENOENT, _("no disk is mounted at %s"), point);
+    }
+}
+
+static void on_remembered(void *arg, const struct profiledb_row *row)
+{
+    if (!row->is_damaged) {
+        check_point(arg, (const char *)row->key + strlen(KEY));
+    }
+}
+
+static void check_fstab(struct point_search *s)
+{
+    FILE *f = setmntent("/etc/fstab", "re");
+    struct mntent entry;
+    char line[PATH_MAX];
+
+    while (f != NULL && getmntent_r(f, &entry, line, sizeof line) != NULL) {
+        check_point(s, entry.mnt_dir);
+    }
+    if (f != NULL) {
+        endmntent(f);
+    }
+}
+
+int place_check_mounted(struct profiledb *db, const char *path, struct err *e)
+{
+    struct point_search s = {path, e, 0};
+
+    if (!has_entries(path)) {
+        (void)profiledb_each(db, PROFILEDB_META, KEY, strlen(KEY),
+                             on_remembered, &s);
+        check_fstab(&s);
+    }
+    return s.code;
+}
+
+static void remember(struct profiledb *db, const char *point)
+{
+    char *key = mem_printf(KEY "%s", point);
+    uint8_t *value = NULL;
+
+    if (profiledb_get(db, PROFILEDB_META, key, strlen(key), &value, NULL) < 0) {
+        profiledb_put(db, PROFILEDB_META, key, strlen(key), "", 0);
+    }
+    free(value);
+    free(key);
+}
+
+void place_note(struct profiledb *db, const char *path)
+{
+    char *point = mem_strdup(path);
+    uint64_t above = mounts_id(AT_FDCWD, "/");
+
+    for (size_t end = 0; path[end] != '\0';) {
+        uint64_t id;
+
+        end += 1 + strcspn(path + end + 1, "/");
+        point[end] = '\0';
+        id = mounts_id(AT_FDCWD, point);
+        if (id != 0 && id != above) {
+            remember(db, point);
+        }
+        above = id;
+        point[end] = path[end];
+    }
+    free(point);
+}
+
+/* 0 or an errno. */
+static int find(const char *path, const char *directory, const char *name)
+{
+    char *part = part_name(name);
+    char *other = mem_printf("%s/%s", directory, part);
+    struct stat status;
+    int number = lstat(path, &status) == 0 ? 0 : errno;
+
+    if (number == ENOENT && lstat(other, &status) == 0) {
+        number = 0;
+    }
+    free(other);
+    free(part);
+    return number;
+}
+
+enum place_state place_look(struct profiledb *db, const char *directory,
+                            const char *name, struct err *e)
+{
+    char *path =
+        mem_printf("%s/%s", directory[1] != '\0' ? directory : "", name);
+    int number = find(path, directory, name);
+    enum place_state state = number == 0 ? PLACE_HERE : PLACE_MISSING;
+
+    if (place_check_mounted(db, path, e) < 0) {
+        state = PLACE_UNMOUNTED;
+    } else if (number == ENOENT || number == ENOTDIR) {
+        (void)err_set(e, P2P_ENOENT, _("%s is missing"), path);
+    } else if (number != 0) {
+        (void)err_set_errno(e, number, _("cannot open %s"), path);
+        state = number == EACCES ? PLACE_MISSING : PLACE_UNMOUNTED;
+    }
+    free(path);
+    return state;
+}
