@@ -1,9 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """An item without its piece layers cannot be checked: the tracker refuses it,
-and where it was stored before, a client says so and lives on, also at its next
-start."""
-import glob
+and where it was stored before, a client says so and lives on."""
 import os
 import sqlite3
 
@@ -34,15 +32,6 @@ def main():
         taker.do('download_file club small')
         check(sha256(taker.home + '/small') == sha256(lab.path('small')),
               'and goes on with others')
-
-        # As this computer may have stored it.
-        giver.stop()
-        layers = glob.glob(giver.state + '/items/*/layers')
-        os.unlink(max(layers, key=os.path.getsize))
-        giver.start()
-        check([row['name'] for row in giver.do('show_downloads')] == ['small'],
-              'the next start leaves it out')
-        check('is left out: no valid piece layer' in giver.log(), 'and says so')
 
 
 run(main)

@@ -154,7 +154,7 @@ class Story:
 
     def shares_survive(self):
         self.giver.kill()
-        self.giver_disk.drop_cache(self.giver.state + '/items', unsynced_too=False)
+        self.giver_disk.drop_cache(self.giver.state, unsynced_too=False)
         self.giver.start()
         for name, call in self.shared:
             self.taker.do('download_file club ' + name)
@@ -237,7 +237,7 @@ def main():
         for shape in 'piece', 'file', 'folder':
             s.in_turn('data of a ' + shape, partial(s.download, shape, home),
                       'fdatasync', 'close', 'renameat2')
-            s.in_turn('its record', partial(s.download, shape, '/items'), 'fsync', 'rename')
+            s.in_turn('its record', partial(s.download, shape, '/profile.db'), 'fdatasync')
             s.in_turn('a sync, all writes after it, and a kill',
                       partial(s.download, shape, home, kills=True), 'fdatasync', kinds=[SYNC])
         check(s.download('many', home, SYNC, 1), 'many files')
@@ -245,7 +245,7 @@ def main():
         s.taker.do('download_file club ' + name)
         s.in_turn('copy', partial(s.copy, name), 'fdatasync', 'close')
         for shape in 'file', 'folder':
-            s.in_turn('share of a ' + shape, partial(s.sharing, shape), 'fsync', 'rename')
+            s.in_turn('share of a ' + shape, partial(s.sharing, shape), 'fdatasync', 'rename')
         s.shares_survive()
         s.lost_in_the_middle(errno.ENOSPC)
         s.syncs_keep_failing()

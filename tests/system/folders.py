@@ -8,6 +8,7 @@ import tarfile
 import zipfile
 
 from clientlib import BUILD, Lab, check, make_file, run, sha256, wait_for
+from profilelib import SEQUENTIAL, has_flag
 
 HOSTILE = 'a\tb\r\n\x1b]52;c;x\x07\x9b2J\u202e' + 'and many harmless words' * 3
 
@@ -94,8 +95,7 @@ def load_some(alice, bob, carol, top):
 
     alice.stop()
     bob.send('get g trip --only 2.jpg --only 3.jpg --sequential')
-    wait_for(lambda: 'sequential' in read(glob.glob(
-        bob.state + '/items/*/item')[0]) and 'trip waits' in bob.log(), 'bob')
+    wait_for(lambda: has_flag(bob, 'trip', SEQUENTIAL) and 'trip waits' in bob.log(), 'bob')
     bob.kill()
     # As if the kill had come between two renames.
     make_file(here + '/2.jpg', 150001, 1)

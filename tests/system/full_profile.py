@@ -8,6 +8,7 @@ import subprocess
 import sys
 
 from clientlib import Lab, check, make_file, run, wait_for
+from profilelib import stored_items
 
 LARGE = 40 << 20  # smaller downloads do not queue
 
@@ -18,6 +19,11 @@ def read(path):
 
 
 def fill(client):
+    """The room that the WAL has already would last for many commits."""
+    client.do('list')  # its last command gives the exit status
+    client.stop()
+    client.start()
+    client.do('show_downloads')
     with contextlib.suppress(OSError), open(client.state + '/fill', 'wb', 0) as f:
         while True:
             f.write(bytes(4096))
@@ -123,17 +129,9 @@ def set_up(lab):
     for name in 'zero.bin', 'one.bin', 'two.bin':
         bob.do('upload_file %s lab' % make_file(lab.path(name), LARGE, name))
         alice.send('download_file lab ' + name)
-        wait_for(lambda: len(stored_items(alice, name)) == 1, name + ' to begin')
+        wait_for(lambda: name in stored_items(alice), name + ' to begin')
         restart(alice)
     return alice, bob
-
-
-def stored_items(client, name):
-    found = []
-    for one in os.listdir(client.state + '/items'):
-        with contextlib.suppress(OSError), open('%s/items/%s/item' % (client.state, one)) as f:
-            found += [one] if one[0] != '.' and name in f.read() else []
-    return found
 
 
 def try_command(alice, command, probe):
@@ -188,7 +186,7 @@ def removal_without_room(lab, alice):
 def main():
     with Lab() as lab:
         os.mkdir(lab.path('alice'))
-        if subprocess.call(['mount', '-t', 'tmpfs', '-o', 'size=2m,mode=700', 'tmpfs',
+        if subprocess.call(['mount', '-t', 'tmpfs', '-o', 'size=4m,mode=700', 'tmpfs',
                             lab.path('alice')], stderr=subprocess.DEVNULL) != 0:
             print('no file system of its own is to be had')
             sys.exit(77)

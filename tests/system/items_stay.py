@@ -8,6 +8,7 @@ import subprocess
 
 from clientlib import (BUILD, DEADLINE, Lab, check, make_file, run, sha256,
                        wait_for)
+from profilelib import WITHDRAWN, has_flag
 
 
 def signers(client):
@@ -78,16 +79,12 @@ def backup_restored(lab, anna, carl):
 
 
 def tracker_emptied(lab, anna, carl):
-    digest = carl.do('download_file club three')[0]['hash']
+    carl.do('download_file club three')
     carl.stop()
     anna.do('unpublish club three')
     anna.stop()
     carl.start()
-
-    def knows():
-        with open(os.path.join(carl.state, 'items', digest, 'item')) as f:
-            return 'withdrawn = yes' in f.read()
-    wait_for(knows, 'carl to learn of it')
+    wait_for(lambda: has_flag(carl, 'three', WITHDRAWN), 'carl to learn of it')
     check('three' not in signers(carl), 'who was away does not bring it back')
     lab.tracker.stop()
     for name in os.listdir(lab.tracker.data):

@@ -5,24 +5,10 @@ verified piece, and ends right."""
 import os
 
 from clientlib import Lab, check, make_file, run, sha256, wait_for
+from profilelib import journal_size
 
 KILLS = int(os.environ.get('P2P_TEST_KILLS', 50))
 SIZE = 768 * 1024 * 1024
-
-
-def journal_of(client):
-    for folder, _, names in os.walk(client.state + '/items'):
-        if 'journal' in names:
-            return os.path.join(folder, 'journal')
-    return None
-
-
-def journal_size(client):
-    path = journal_of(client)
-    try:
-        return os.path.getsize(path) if path else 0
-    except FileNotFoundError:
-        return 0
 
 
 def main():

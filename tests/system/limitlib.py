@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: MIT
 """Downloads that run while a test goes on, and their rates."""
-import glob
 import time
 
 from clientlib import wait_for
+from profilelib import stored_items
 
 K = 1024
 M = 1024 * K
@@ -19,14 +19,8 @@ def share(client, name, size, group='lab'):
 def begin(client, *names, group='lab'):
     """The command would answer only at the end; a restart goes on without it."""
     for name in names:
-        records = client.state + '/items/*/item'
-
-        def ranked():
-            return sum('rank = 0' not in open(path).read()
-                       for path in glob.glob(records))
-        before = ranked()
         client.send('download %s %s' % (group, name))
-        wait_for(lambda: ranked() > before, name + ' to begin')
+        wait_for(lambda: stored_items(client).get(name, {}).get('rank'), name + ' to begin')
         client.kill()
         client.start()
 

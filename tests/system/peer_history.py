@@ -9,6 +9,7 @@ import threading
 import time
 
 from clientlib import Lab, check, make_file, run, wait_for
+from profilelib import met
 from peerlib import BLOCK, EXTENDED, Ended, Peer, bdecode, context
 from trackerlib import log_in
 from trustlib import History, Person
@@ -126,8 +127,7 @@ class Club:
             client.do('download_file club held')
             client.send('download_file club wanted')
             wait_for(lambda: os.path.exists(client.home + '/wanted.part'), 'a start')
-        cache = '%s/items/%s/peers' % (self.carl.state, self.wanted['hash'])
-        wait_for(lambda: os.path.exists(cache), 'carl to meet bob')
+        wait_for(lambda: met(self.carl), 'carl to meet bob')
         for client in self.bob, self.carl:
             client.kill()
             self.start(client)

@@ -277,7 +277,7 @@ def restarted(lab, giver, taker):
 
     # A pause holds over a restart, and a resume ends it.
     taker.send('download_file club large.bin')
-    journal = os.path.join(taker.state, 'items', item['hash'], 'journal')
+    journal = os.path.join(taker.state, 'pieces', item['hash'] + '.journal')
     wait_for(lambda: os.path.exists(journal) and os.path.getsize(journal),
              'the first piece')
     giver.do('stop_share club large.bin')  # so that it cannot end too soon

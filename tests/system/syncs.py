@@ -2,14 +2,14 @@
 # SPDX-License-Identifier: MIT
 """Waiting for the disk is for the workers: a sync on a loop would hold every
 other transfer. Needs strace, and to be allowed to use it."""
-import glob
 import os
 import re
 import shutil
 import subprocess
 import sys
 
-from clientlib import Lab, check, make_file, run, sha256
+from clientlib import Lab, check, make_file, run, sha256, wait_for
+from profilelib import stored_items
 
 
 def syncs_of(lab, member, *commands):
@@ -36,7 +36,7 @@ def syncs_of(lab, member, *commands):
 
 def only_workers_sync(lab, member, *commands):
     syncs = list(syncs_of(lab, member, *commands))
-    wrong = [one for one in syncs if not one[0].startswith('p2p-disk-')]
+    wrong = [one for one in syncs if not one[0].startswith(('p2p-disk-', 'p2p-db'))]
     check(syncs and not wrong, '%s: %d syncs; on a loop: %s'
           % (member.name, len(syncs), wrong))
 
@@ -45,17 +45,26 @@ def small_file(lab, giver, taker):
     """People load thousands. It needs no journal to come through a kill."""
     path = make_file(lab.path('small'), 16384)
     giver.do('upload_file %s club' % path)
+    giver.do('stop_share club small')
+    taker.send('download_file club small')
+    wait_for(lambda: 'small' in stored_items(taker), 'its record')
+    taker.kill()
+    begun = shutil.copytree(taker.state, lab.path('begun'), ignore=shutil.ignore_patterns('socket'))
+
+    def rewind():
+        shutil.rmtree(taker.state)
+        shutil.copytree(begun, taker.state)
+    taker.start()
+    taker.do('remove club small')
+    giver.do('resume club small')
     syncs = [call for _, call in syncs_of(lab, taker, 'download_file club small')
-             if '/items' in call or taker.home in call]
+             if taker.state in call or taker.home in call]
     check(len(syncs) <= 6, 'a small file waits for the disk %d times' % len(syncs))
-    stamps, = glob.glob(taker.state + '/items/*/stamps')
     here = taker.home + '/small'
-    for moment in 'writing', 'renaming', 'recording', 'the stamps are on the disk':
+    for moment in 'writing', 'renaming', 'recording':
         taker.kill()
-        os.remove(stamps)
-        if moment.startswith('the stamps'):
-            make_file(stamps, 0)
-        elif moment != 'recording':
+        rewind()
+        if moment != 'recording':
             os.rename(here, here + '.part')
         if moment == 'writing':
             make_file(here + '.part', 16384, seed=2)
@@ -65,7 +74,7 @@ def small_file(lab, giver, taker):
         giver.stop()  # from now on all is here
     giver.start()
     taker.kill()
-    os.remove(stamps)
+    rewind()
     edited = sha256(make_file(here, 16384, seed=3))
     taker.start()
     taker.refused('download_file club small', 'verify')

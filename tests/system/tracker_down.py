@@ -6,22 +6,16 @@ import os
 import time
 
 from clientlib import Lab, check, make_file, run, sha256, wait_for
+from profilelib import journal_size
 
 SIZE = 384 * 1024 * 1024
 RESTARTS = int(os.environ.get('P2P_TEST_RESTARTS', 20))
 
 
-def has_data(client):
-    """Whether a piece was verified: then it is in the item's journal."""
-    return any(os.path.getsize(os.path.join(folder, 'journal')) > 0
-               for folder, _, names in os.walk(client.state + '/items')
-               if 'journal' in names)
-
-
 def killed_in_the_middle(lab, giver, taker, source):
     """The swarm is among the members."""
     taker.send('download_file club data.bin')
-    wait_for(lambda: has_data(taker), 'first data')
+    wait_for(lambda: journal_size(taker), 'first data')
     lab.tracker.kill()
     reply = taker.answer()
     check(reply['ok'], 'it completes without the tracker: %s'

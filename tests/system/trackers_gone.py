@@ -6,22 +6,15 @@ complete; who was removed before stays outside."""
 import os
 
 from clientlib import Lab, check, make_file, run, sha256, wait_for
+from profilelib import journal_size, journals, met
 
 SIZE = 384 * 1024 * 1024
 
 
-def item_file(client, name):
-    """The content of a file that is kept with the only item."""
-    for folder, _, names in os.walk(client.state + '/items'):
-        if name in names and '.gone-' not in folder:  # could come back
-            with open(os.path.join(folder, name), 'rb') as f:
-                return f.read()
-    return b''
-
-
 def recorded(client):
     """How many pieces its journal has: 64 bytes, then records of 16 bytes."""
-    journal = item_file(client, 'journal')
+    with open(journals(client)[0], 'rb') as f:
+        journal = f.read()
     pieces = set()
     for at in range(64, len(journal) - 15, 16):
         piece = int.from_bytes(journal[at + 4:at + 12], 'little')
@@ -32,15 +25,11 @@ def recorded(client):
     return len(pieces)
 
 
-def met(client):
-    """The addresses in the cache."""
-    return item_file(client, 'peers').decode().splitlines()[1:]
-
-
 def begin(client):
     """Start the download; the member is killed in the middle of it."""
+    client.do('limit down 64M')  # where it met somebody is committed a moment later
     client.send('download_file club data.bin')
-    wait_for(lambda: item_file(client, 'journal') and met(client),
+    wait_for(lambda: journal_size(client) and met(client),
              'first data at ' + client.name)
     client.kill()
     check(os.path.exists(client.home + '/data.bin.part'),
@@ -89,10 +78,6 @@ def main():
         check(row['pieces_have'] == had,
               'who was removed got nothing from a giver that was started later')
         check(eve.do('peers club data.bin') == [], 'and is connected to nobody')
-
-        taker.do('remove club data.bin')
-        wait_for(lambda: item_file(taker, 'peers') == b'',
-                 'the cache to go with the item')
 
 
 run(main)

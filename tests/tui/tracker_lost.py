@@ -17,6 +17,7 @@ import time
 import steps
 from screenlib import Stage, clientlib, require_tmux
 from clientlib import check, wait_for
+from profilelib import journal_size
 
 SIZE = 384 * 1024 * 1024
 GROUP = 'club'
@@ -40,13 +41,6 @@ def screen_of(stage, client, size):
         '--config', client.lab.config, '--state-dir', client.state,
         '--download-dir', client.home, '-l', '127.0.0.1:0',
         '-t', '127.0.0.1:%d' % client.lab.tracker.port))
-
-
-def journal_size(client):
-    """Bytes of the journal: it grows with each verified piece."""
-    return sum(os.path.getsize(os.path.join(folder, 'journal'))
-               for folder, _, names in os.walk(client.state + '/items')
-               if 'journal' in names)
 
 
 class SlowGiver:
