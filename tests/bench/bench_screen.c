@@ -171,14 +171,14 @@ static void first_files(void)
 
 /* The cursor goes to and fro between two rows. A frame that is being drawn
  * moves it about, so the column counts too. */
-static void key_to_screen(void)
+static void key_to_screen(const char *what, const char *size)
 {
     int64_t us[KEYS];
     struct pty p;
     VTermPos base;
     size_t i;
 
-    start(&p, "--many", "--flood");
+    start(&p, size, "--flood");
     pty_wait_text(&p, "000 files", true);
     pty_wait_frames(&p, p.frames + 1);
     base = pty_cursor(&p);
@@ -193,7 +193,35 @@ static void key_to_screen(void)
         us[i] = clock_now_us() - begin;
     }
     pty_close(&p);
-    report("key to screen, 8 downloads, 1,000 events/s", us, KEYS, 30);
+    report(what, us, KEYS, 30);
+}
+
+/* These read every row once. */
+static void keys_on_all_rows(void)
+{
+    static const struct {
+        const char *what, *keys, *shows;
+    } steps[] = {
+        {"200,000 files: mark all", "*", "200,000 marked"},
+        {"200,000 files: filter", "/19999", "12 marked"},
+        {"200,000 files: end the filter", "\033", "200,000 marked"},
+        {"200,000 files: sort by size", "<", "▼ Size"},
+        {"200,000 transfers: first look", "2", " wait"},
+    };
+    struct pty p;
+
+    start(&p, "--huge", NULL);
+    pty_wait_text(&p, "200,000 files", true);
+    run_for(&p, SETTLE_MS);
+    for (size_t i = 0; i < sizeof(steps) / sizeof(steps[0]); i++) {
+        int64_t us = -clock_now_us();
+
+        pty_send(&p, steps[i].keys);
+        pty_wait_text(&p, steps[i].shows, true);
+        us += clock_now_us();
+        report(steps[i].what, &us, 1, 500);
+    }
+    pty_close(&p);
 }
 
 /* Esc is only known when nothing follows it for a while. */
@@ -310,7 +338,9 @@ int main(void)
     first_frame("start to first frame", NULL);
     first_frame("start to first frame, 10,000 files", "--many");
     first_files();
-    key_to_screen();
+    key_to_screen("key to screen, 8 downloads, 1,000 events/s", "--many");
+    key_to_screen("the same, 200,000 files and transfers", "--huge");
+    keys_on_all_rows();
     escape_to_screen();
     measure("1,000 events a second", "--flood", NULL, 2, 20);
     measure("1,000 events a second, 10,000 files", "--flood", "--many", 2, 20);

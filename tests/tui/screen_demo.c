@@ -2,8 +2,8 @@
 /* screen_demo: the full screen on a small engine of the imagination, for
  * looking at it and for tests that need a terminal.
  *
- *   screen_demo [--live | --flood] [--many] [--first-run] [--logged-out]
- *               [--log PATH] [--set KEY=VALUE ...]
+ *   screen_demo [--live | --flood] [--many | --huge] [--first-run]
+ *               [--logged-out] [--log PATH] [--set KEY=VALUE ...]
  */
 #include "config.h"
 
@@ -34,11 +34,17 @@ struct demo {
     int wake; /* an eventfd */
     bool live, flood, first_run;
     bool many; /* 500 groups, 10,000 files, 8 of them loading */
+    bool huge; /* and 200,000 files, each with a transfer */
     unsigned step;
     atomic_bool logged_out, stopped;
 };
 
-enum { MANY_GROUPS = 500, MANY_FILES = 10000, MANY_TRANSFERS = 9 };
+enum {
+    MANY_GROUPS = 500,
+    MANY_FILES = 10000,
+    MANY_TRANSFERS = 9,
+    HUGE_FILES = 200000
+};
 
 static void add_file(struct rows *r, size_t n)
 {
@@ -56,15 +62,20 @@ static void add_transfer(struct rows *r, size_t n)
 
     t->group = mem_strdup("dev_team");
     t->name = mem_printf("measurement-%05zu.dat", n + 10);
-    t->state = TRANSFER_LOADING;
     t->size = 1 << 30;
+    if (n >= MANY_TRANSFERS) {
+        t->state = TRANSFER_QUEUED;
+        return;
+    }
+    t->state = TRANSFER_LOADING;
     t->have = (uint64_t)n << 26;
     t->rate_down = n << 20;
 }
 
 /* As large as people may have it. */
-static void enlarge(struct event *e)
+static void enlarge(struct event *e, bool huge)
 {
+    bool is_all = huge && e->part != EVENT_CHANGES;
     struct rows *r = &e->rows;
     struct row_group *g;
 
@@ -76,18 +87,23 @@ static void enlarge(struct event *e)
         g->role = GROUP_MEMBER;
         g->members = (uint32_t)n;
     }
-    while (r->kind == ROWS_FILES && r->count < MANY_FILES) {
+    while (r->kind == ROWS_FILES &&
+           r->count < (huge ? HUGE_FILES : MANY_FILES)) {
         add_file(r, r->count);
     }
-    while (r->kind == ROWS_TRANSFERS && r->count < MANY_TRANSFERS) {
+    while (r->kind == ROWS_TRANSFERS &&
+           r->count < (is_all ? HUGE_FILES - 10 : MANY_TRANSFERS)) {
         add_transfer(r, r->count);
+    }
+    for (size_t n = 0; r->kind == ROWS_TRANSFERS && n < r->count; n++) {
+        r->transfers[n].key = mem_strdup(r->transfers[n].name);
     }
 }
 
 static void post(struct demo *d, struct event *e)
 {
     if (e != NULL && d->many) {
-        enlarge(e);
+        enlarge(e, d->huge);
     }
     if (e != NULL && !link_post(d->link, e)) {
         event_free(e);
@@ -103,8 +119,10 @@ static void wake(void *arg)
 
 static void post_step(struct demo *d)
 {
-    d->step++;
-    post(d, fixture_transfers(d->step));
+    struct event *transfers = fixture_transfers(++d->step);
+
+    transfers->part = d->many ? EVENT_CHANGES : EVENT_WHOLE;
+    post(d, transfers);
     post(d, fixture_rates(d->step));
     post(d, fixture_peers(d->step));
     post(d, fixture_pieces(d->step));
@@ -219,7 +237,8 @@ int main(int argc, char **argv)
 
     setlocale(LC_ALL, "");
     for (i = 1; i < argc; i++) {
-        d.many = d.many || strcmp(argv[i], "--many") == 0;
+        d.huge = d.huge || strcmp(argv[i], "--huge") == 0;
+        d.many = d.many || d.huge || strcmp(argv[i], "--many") == 0;
         d.live = d.live || strcmp(argv[i], "--live") == 0;
         d.flood = d.flood || strcmp(argv[i], "--flood") == 0;
         d.logged_out = d.logged_out || strcmp(argv[i], "--logged-out") == 0;
