@@ -6,6 +6,7 @@
 #include <poll.h>
 #include <signal.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "attach/attach_setup.h"
 #include "attach/banner.h"
@@ -153,6 +154,25 @@ int remote_new(const struct attach_setup *setup, struct front *front,
     return 0;
 }
 
+/* Takes `c`. The engine would hang up on one that is too long. */
+static void forward(struct remote *r, struct command *c)
+{
+    char *text = tape_of_command(c);
+
+    if (text != NULL && strlen(text) < CHANNEL_COMMAND_MAX) {
+        channel_send(&r->channel, text);
+        front_remember(r->front, c);
+        return;
+    }
+    mem_free_secret(text);
+    text = mem_printf(_("the list of files is longer than %d MiB; choose "
+                        "fewer at a time, or their folder"),
+                      CHANNEL_COMMAND_MAX >> 20);
+    front_fail(r->front, c->request, P2P_ETOOBIG, text);
+    free(text);
+    command_free(c);
+}
+
 /* Takes `c`. */
 static void send_command(struct remote *r, struct command *c)
 {
@@ -163,8 +183,7 @@ static void send_command(struct remote *r, struct command *c)
     if (c->kind != COMMAND_QUIT && r->refusal.code != 0) {
         front_fail(r->front, c->request, r->refusal.code, r->refusal.text);
     } else if (r->is_ours) {
-        channel_send(&r->channel, tape_of_command(c));
-        front_remember(r->front, c);
+        forward(r, c);
         return;
     } else if (!r->quits) {
         r->end = REMOTE_LEFT;

@@ -276,7 +276,7 @@ static int read_text(struct tape_reader *r, char **out)
     if (r->at[0] != '"') {
         return complain(r, "a text must stand in quotes");
     }
-    buf_init(&b, TAPE_FILE_MAX);
+    buf_init(&b, TAPE_MESSAGE_MAX);
     r->at++;
     while (rv == 0 && *r->at != '"') {
         if (*r->at == '\0' || *r->at == '\n') {

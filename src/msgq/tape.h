@@ -20,8 +20,8 @@ struct err;
 struct event;
 
 enum {
-    TAPE_FILE_MAX = 64 * 1024 * 1024, /* bytes; hours of a busy screen */
-    TAPE_MESSAGE_MAX = 256 * 1024 * 1024,
+    TAPE_FILE_MAX = 64 * 1024 * 1024,      /* bytes; hours of a busy screen */
+    TAPE_MESSAGE_MAX = 1024 * 1024 * 1024, /* 200,000 rows with long paths */
     TAPE_EVENTS_MAX = 1000000,
     TAPE_PIECES_MAX = 1 << 24, /* of an item */
 };

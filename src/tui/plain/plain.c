@@ -36,9 +36,9 @@
 #include "util/textfile.h"
 
 enum {
-    PLAIN_OUTPUT_MAX = 256 * 1024 * 1024, /* bytes of one answer */
-    PLAIN_STEP = 10,                      /* percent between progress lines */
-    PLAIN_INTERRUPTED = 130,              /* exit status after SIGINT */
+    PLAIN_OUTPUT_MAX = INT32_MAX, /* bytes; twice what an answer has */
+    PLAIN_STEP = 10,              /* percent between progress lines */
+    PLAIN_INTERRUPTED = 130,      /* exit status after SIGINT */
 };
 
 struct plain {

@@ -14,7 +14,7 @@
 #include "util/text.h"
 
 enum {
-    FOLDER_MARKED_MAX = 64 * 1024 * 1024 /* bytes; more than all paths have */
+    FOLDER_MARKED_MAX = 300 * 1024 * 1024 /* bytes; more than all paths have */
 };
 
 static void relist(struct ui *ui)
