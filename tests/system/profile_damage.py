@@ -51,13 +51,13 @@ def flip(path, at):
 
 
 def outcome(anna):
+    """A refusal names the file, and comes as it is."""
     anna.start()
-    try:
-        wait_for(lambda: SAYS.search(anna.log()) or shared(anna) == NAMES, 'shares or a warning')
-    except (Failure, BrokenPipeError):
-        if anna.process.wait(5) <= 0 or anna.state not in anna.log():
-            raise
-        return 'refused'
+    reply = anna.ask('show_downloads')
+    if not reply['ok']:
+        check(anna.state in reply['error']['message'], reply['error']['message'])
+        return reply['error']['message']
+    wait_for(lambda: SAYS.search(anna.log()) or shared(anna) == NAMES, 'shares or a warning')
     return 'said' if SAYS.search(anna.log()) else 'harmless'
 
 
@@ -114,8 +114,8 @@ def whole_database(lab, anna, bob, copy):
     restore(anna, copy)
     change(anna, 'PRAGMA user_version = 2')
     before = sha256(database(anna))
-    check(outcome(anna) == 'refused' and 'upgrade p2ptui' in anna.log() and
-          sha256(database(anna)) == before, 'a newer database is refused, and not changed')
+    check('upgrade p2ptui' in outcome(anna) and sha256(database(anna)) == before,
+          'a newer database is refused, and not changed')
 
 
 def main():

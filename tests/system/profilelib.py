@@ -41,7 +41,8 @@ def stored_items(client):
     for value in rows(client, 'items').values():
         numbers = [sum((byte & 127) << 7 * i for i, byte in enumerate(one))
                    for one in re.findall(rb'[\x80-\xff]*[\0-\x7f]', value)[:21]]
-        items[value.split(b'\0')[-6].decode()] = {'flags': numbers[3], 'rank': numbers[20]}
+        name = re.search(rb'\0[0-9a-f]{64}\0[0-9a-f]{32}\0([^\0]*)', value)[1]
+        items[name.decode()] = {'flags': numbers[3], 'rank': numbers[20]}
     return items
 
 

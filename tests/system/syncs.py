@@ -77,7 +77,7 @@ def small_file(lab, giver, taker):
     rewind()
     edited = sha256(make_file(here, 16384, seed=3))
     taker.start()
-    taker.refused('download_file club small', 'verify')
+    taker.refused('download_file club small', 'exists')
     check(sha256(here) == edited, 'an edit stays when a power cut takes the stamps')
     taker.kill()  # or it ends with the status of that refusal
 
