@@ -18,6 +18,7 @@
 #include "engine/disk/part.h"
 #include "engine/index/profiledb.h"
 #include "engine/store/item.h"
+#include "engine/store/storage_stamp.h"
 #include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -508,6 +509,10 @@ int removal_undo(struct profiledb *db, struct item_record **out, struct err *e)
         item_record_free(r);
         return rv;
     }
+    for (size_t i = 0; r->stamps != NULL && i < r->manifest->file_count; i++) {
+        r->stamps[i].ctime_ns = 0; /* the renames have changed it */
+    }
+    item_update(db, r);
     *out = r;
     return 0;
 }
