@@ -46,3 +46,14 @@ struct letter *letter_new(enum letter_kind kind, const uint8_t *hash)
     rows_init(&t->peers, ROWS_PEERS);
     return t;
 }
+
+struct letter *letter_of_history(const uint8_t *hash, uint64_t ticket,
+                                        const struct peermsg_history *h)
+{
+    struct letter *t = letter_new(LETTER_HISTORY, hash);
+
+    t->ticket = ticket;
+    t->history = mem_dup(h, sizeof *h);
+    return t;
+}
+

@@ -12,12 +12,14 @@
 struct server_item_stats;
 
 enum letter_kind {
-    LETTER_SERVE,      /* to p2p-serve: hash, content, membership */
-    LETTER_EXPECT,     /* hash, membership */
-    LETTER_WITHDRAW,   /* hash */
-    LETTER_MEMBERSHIP, /* membership */
-    LETTER_ASK,        /* detail, cb, arg */
-    LETTER_TAKE,       /* fd, is_relayed */
+    LETTER_SERVE,       /* to p2p-serve: hash, content, membership */
+    LETTER_EXPECT,      /* hash, membership */
+    LETTER_WITHDRAW,    /* hash */
+    LETTER_MEMBERSHIP,  /* membership */
+    LETTER_CLOSE_GROUP, /* why: its name, or NULL */
+    LETTER_REST,        /* hash */
+    LETTER_ASK,         /* detail, cb, arg */
+    LETTER_TAKE,        /* fd, is_relayed */
     LETTER_MOVED,
     LETTER_STOP,
     LETTER_ASK_TAKERS, /* takers_cb, arg */
@@ -25,6 +27,8 @@ enum letter_kind {
     LETTER_CALL,       /* hash, endpoint */
     LETTER_HISTORY, /* both ways: hash, ticket, history; up: user, membership */
     LETTER_INCOMING, /* to p2p-dl: hash, parcel, handshake */
+    LETTER_WANTED,   /* hash */
+    LETTER_RESTED,   /* hash, total_up, is_busy */
     LETTER_CHANGED,  /* hash, why */
     LETTER_STRANGER, /* membership */
     LETTER_OPENING,  /* fd, opening */
@@ -48,10 +52,10 @@ struct letter {
     char *why;
     char *user;
     struct endpoint *endpoint;
-    uint64_t ticket;
+    uint64_t ticket, total_up;
     struct peermsg_history *history;
     struct swarm_tally tally;
-    bool has_detail, is_relayed;
+    bool has_detail, is_relayed, is_busy;
     void (*cb)(void *arg, const struct server_item_stats *items, size_t count,
                struct rows *peers);
     void (*takers_cb)(void *arg, struct rows *takers);
@@ -64,6 +68,7 @@ struct letter {
 
 /* `hash` may be NULL. */
 struct letter *letter_new(enum letter_kind kind, const uint8_t *hash);
+struct letter *letter_of_history(const uint8_t *hash, uint64_t ticket, const struct peermsg_history *h);
 void letter_free(void *message); /* with all that it still holds */
 
 #endif /* P2P_ENGINE_LETTER_H */

@@ -6,17 +6,20 @@
 #include <assert.h>
 #include <pthread.h>
 #include <signal.h>
-#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "crypto/cert.h"
 #include "crypto/tlsctx.h"
 #include "engine/disk/disk.h"
+#include "engine/index/index.h"
 #include "engine/server/doorway.h"
+#include "engine/server/earlydata.h"
 #include "engine/server/ferry.h"
 #include "engine/server/letter.h"
 #include "engine/server/mailbox.h"
+#include "engine/server/server_parts.h"
 #include "engine/store/content.h"
 #include "engine/swarm/swarm.h"
 #include "engine/swarm/throttle.h"
@@ -35,7 +38,10 @@
 #include "wire/manifest.h"
 #include "wire/peermsg.h"
 
-enum { SERVER_LINGER_MS = 2000 /* an item nobody asks for is put away */ };
+enum {
+    SERVER_LINGER_MS = 2000, /* an item nobody asks for is put away */
+    SERVER_WAITING = 16384,  /* connections whose items are being opened */
+};
 
 struct shop;
 
@@ -43,7 +49,9 @@ struct shop;
 struct served {
     uint8_t hash[32];
     struct server *server;
-    struct content *content; /* NULL: it is being loaded on p2p-dl */
+    struct content *content;   /* NULL: it is downloaded or opened on p2p-dl */
+    struct earlydata *waiting; /* not NULL: it is being opened */
+    size_t waiting_count;
     struct membership *membership;
     struct shop *shop; /* NULL: nobody is connected */
     uint64_t total_up; /* of shops that were closed */
@@ -58,41 +66,6 @@ struct shop {
     struct swarm *swarm;
 };
 
-struct server {
-    /* p2p-dl's */
-    struct loop *loop;
-    const struct server_ops *ops;
-    void *arg;
-    pthread_t thread;
-    char *host; /* it listens at; "" = all; calls leave from there */
-    uint16_t port;
-    struct ferry *dl_ferry;
-    /* Each has one sender and one receiver. */
-    struct mailbox *to_serve, *to_dl;
-    atomic_uint openings; /* in to_dl; strangers can send them */
-    /* p2p-serve's */
-    struct loop *serve_loop;
-    struct disk_port *disk;
-    struct throttle *throttle;
-    struct doorway *doorway;
-    struct map *served; /* by the first 20 bytes of the hash */
-    struct lobby *lobby;
-    struct ferry *ferry;
-    size_t shops;
-    uint8_t peer_id[20];
-    bool stopping;
-};
-
-static struct letter *letter_of_history(const uint8_t *hash, uint64_t ticket,
-                                        const struct peermsg_history *h)
-{
-    struct letter *t = letter_new(LETTER_HISTORY, hash);
-
-    t->ticket = ticket;
-    t->history = mem_dup(h, sizeof *h);
-    return t;
-}
-
 static void send_cargo(struct mailbox *to, void *cargo)
 {
     struct letter *t = letter_new(LETTER_CARGO, NULL);
@@ -104,6 +77,7 @@ static void send_cargo(struct mailbox *to, void *cargo)
 /* ---- On p2p-serve: swarms ---------------------------------------------- */
 
 static void stop_when_empty(struct server *s);
+static void on_linger(void *arg);
 
 static void on_shop_stopped(void *arg)
 {
@@ -133,8 +107,31 @@ static void close_shop(struct served *v)
     swarm_stop(h->swarm);
 }
 
+static void end_waiting(struct served *v, earlydata_take_cb take)
+{
+    struct earlydata *list = v->waiting;
+
+    v->server->waiting -= v->waiting_count;
+    v->waiting = NULL;
+    v->waiting_count = 0;
+    earlydata_release(list, take, v->server);
+}
+
+static struct served *add_served(struct server *s, const uint8_t hash[32])
+{
+    struct served *v = mem_calloc(1, sizeof *v);
+
+    v->server = s;
+    memcpy(v->hash, hash, sizeof v->hash);
+    v->linger = timer_new(s->serve_loop, on_linger, v);
+    v->refused = map_new();
+    (void)map_put(s->served, v->hash, MANIFEST_ID, v);
+    return v;
+}
+
 static void forget_served(struct server *s, struct served *v)
 {
+    end_waiting(v, NULL);
     close_shop(v);
     (void)map_remove(s->served, v->hash, MANIFEST_ID);
     timer_free(v->linger);
@@ -179,13 +176,13 @@ static void on_linger(void *arg)
 }
 
 /* NULL is allowed: the item was withdrawn meanwhile. */
-static void tell_stranger(const struct served *v)
+static void tell_stranger(const struct server *s, struct membership *m)
 {
-    if (v != NULL) {
+    if (m != NULL) {
         struct letter *t = letter_new(LETTER_STRANGER, NULL);
 
-        t->membership = membership_ref(v->membership);
-        mailbox_send(v->server->to_dl, t);
+        t->membership = membership_ref(m);
+        mailbox_send(s->to_dl, t);
     }
 }
 
@@ -193,7 +190,7 @@ static void on_shop_stranger(void *arg)
 {
     const struct shop *h = arg;
 
-    tell_stranger(h->served);
+    tell_stranger(h->server, h->served != NULL ? h->served->membership : NULL);
 }
 
 static void on_shop_history(void *arg, uint64_t ticket, const char *user,
@@ -271,67 +268,140 @@ static void open_shop(struct served *v)
 
 /* ---- On p2p-serve: who comes in ---------------------------------------- */
 
-static struct served *find_named(const struct server *s, const char sni_hex[41])
+/* The group of an item that is served, expected or offered; else NULL. */
+static struct membership *group_of(const struct server *s,
+                                   const uint8_t id[MANIFEST_ID],
+                                   uint8_t hash[MANIFEST_HASH])
 {
-    uint8_t id[MANIFEST_ID];
+    const struct served *v = map_get(s->served, id, MANIFEST_ID);
+    struct membership *m;
+    char *group;
 
-    return hex_decode(sni_hex, id, sizeof id) == 0
-               ? map_get(s->served, id, sizeof id)
-               : NULL;
+    if (v != NULL) {
+        memcpy(hash, v->hash, sizeof v->hash);
+        return v->membership;
+    }
+    group = s->index != NULL ? index_find_offered(s->index, id, hash) : NULL;
+    m = group != NULL ? map_get_text(s->groups, group) : NULL;
+    free(group);
+    return m;
 }
 
-static struct served *find_greeted(const struct server *s,
-                                   const uint8_t handshake[PEERMSG_HANDSHAKE])
+static struct membership *group_named(const struct server *s,
+                                      const char sni_hex[41])
+{
+    uint8_t id[MANIFEST_ID], hash[MANIFEST_HASH];
+
+    return hex_decode(sni_hex, id, sizeof id) == 0 ? group_of(s, id, hash)
+                                                   : NULL;
+}
+
+static struct membership *
+group_greeted(const struct server *s,
+              const uint8_t handshake[PEERMSG_HANDSHAKE],
+              uint8_t hash[MANIFEST_HASH])
 {
     struct peermsg_handshake h;
 
     return peermsg_read_handshake(handshake, &h) == 0
-               ? map_get(s->served, h.info_hash, sizeof h.info_hash)
+               ? group_of(s, h.info_hash, hash)
                : NULL;
 }
 
 static struct tlsctx *on_sni(void *arg, const char sni_hex[41])
 {
-    const struct served *v = find_named(arg, sni_hex);
+    const struct membership *m = group_named(arg, sni_hex);
 
-    return v != NULL ? membership_tls(v->membership) : NULL;
+    return m != NULL ? membership_tls(m) : NULL;
 }
 
 static bool admits(void *arg, const char sni_hex[41], const struct cert *leaf)
 {
-    const struct served *v = find_named(arg, sni_hex);
+    struct membership *m = group_named(arg, sni_hex);
 
-    if (v == NULL || membership_check(v->membership, leaf) == NULL) {
-        tell_stranger(v);
+    if (m == NULL || membership_check(m, leaf) == NULL) {
+        tell_stranger(arg, m);
         return false;
     }
     return true;
 }
 
-static void on_guest(void *arg, struct conn *parcel,
-                     const uint8_t handshake[PEERMSG_HANDSHAKE])
+/* For an item that is open. */
+static void pass_on(void *arg, struct conn *conn, bool is_channel,
+                    const uint8_t handshake[PEERMSG_HANDSHAKE])
 {
     struct server *s = arg;
-    struct served *v = find_greeted(s, handshake);
+    uint8_t hash[MANIFEST_HASH];
+    struct served *v = group_greeted(s, handshake, hash) != NULL
+                           ? map_get(s->served, hash, MANIFEST_ID)
+                           : NULL;
     struct letter *t;
 
     if (v == NULL) {
-        conn_free(parcel);
-        return;
-    }
-    if (v->content == NULL) {
-        t = letter_new(LETTER_INCOMING, v->hash);
-        t->parcel = parcel;
+        conn_free(conn);
+    } else if (v->content != NULL) {
+        if (v->shop == NULL) {
+            open_shop(v);
+        }
+        timer_stop(v->linger);
+        swarm_add_incoming(v->shop->swarm, conn, handshake);
+        mailbox_send(s->to_dl, letter_new(LETTER_BUSY, hash));
+    } else if (is_channel) {
+        ferry_take(s->ferry, hash, conn, handshake);
+    } else {
+        t = letter_new(LETTER_INCOMING, hash);
+        t->parcel = conn;
         memcpy(t->handshake, handshake, sizeof t->handshake);
         mailbox_send(s->to_dl, t);
+    }
+}
+
+/* A guest may have been removed since it was admitted; a trunk is cut then. */
+static bool is_member(const struct membership *m, struct conn *guest)
+{
+    struct cert *leaf = conn_peer_cert(guest);
+    bool is_in = leaf != NULL && membership_check(m, leaf) != NULL;
+
+    cert_free(leaf);
+    return is_in;
+}
+
+/* `trunk` is the group that a channel's trunk was admitted to; NULL: a guest.
+ */
+static void receive(struct server *s, const struct membership *trunk,
+                    struct conn *conn,
+                    const uint8_t handshake[PEERMSG_HANDSHAKE])
+{
+    uint8_t hash[MANIFEST_HASH];
+    struct membership *m = group_greeted(s, handshake, hash);
+    struct served *v = m != NULL ? map_get(s->served, hash, MANIFEST_ID) : NULL;
+    bool is_open = v != NULL && v->waiting == NULL;
+
+    if (m == NULL || (trunk != NULL && !membership_is_same(m, trunk)) ||
+        (!is_open && (s->waiting == SERVER_WAITING ||
+                      (trunk == NULL && !is_member(m, conn))))) {
+        conn_free(conn);
         return;
     }
-    if (v->shop == NULL) {
-        open_shop(v);
+    if (is_open) {
+        pass_on(s, conn, trunk != NULL, handshake);
+        return;
     }
-    timer_stop(v->linger);
-    swarm_add_incoming(v->shop->swarm, parcel, handshake);
-    mailbox_send(s->to_dl, letter_new(LETTER_BUSY, v->hash));
+    if (v == NULL) {
+        v = add_served(s, hash);
+        v->membership = membership_ref(m);
+        mailbox_send(s->to_dl, letter_new(LETTER_WANTED, hash));
+    }
+    v->waiting = earlydata_hold(v->waiting, s->serve_loop, conn, trunk != NULL,
+                                handshake);
+    v->waiting_count++;
+    s->waiting++;
+}
+
+static void on_guest(void *arg, struct conn *parcel,
+                     const uint8_t handshake[PEERMSG_HANDSHAKE])
+{
+    receive(arg, NULL, parcel, handshake);
 }
 
 static void on_opening(void *arg, int fd, const struct opening *o)
@@ -353,24 +423,19 @@ static void on_opening(void *arg, int fd, const struct opening *o)
 static void on_trunk(void *arg, struct conn *parcel, const char sni_hex[41])
 {
     struct server *s = arg;
-    const struct served *v = find_named(s, sni_hex); /* it was admitted */
+    struct membership *m = group_named(s, sni_hex);
 
-    lobby_take(s->lobby, parcel, v->membership);
+    if (m != NULL && is_member(m, parcel)) { /* the index may have changed */
+        lobby_take(s->lobby, parcel, m);
+    } else {
+        conn_free(parcel);
+    }
 }
 
 static void on_channel(void *arg, struct membership *m, struct conn *channel,
                        const uint8_t greeting[TRUNK_GREETING])
 {
-    struct server *s = arg;
-    const struct served *v = find_greeted(s, greeting);
-
-    if (v == NULL || !membership_is_same(v->membership, m)) {
-        conn_free(channel);
-    } else if (v->content == NULL) {
-        ferry_take(s->ferry, v->hash, channel, greeting);
-    } else {
-        on_guest(s, channel, greeting);
-    }
+    receive(arg, m, channel, greeting);
 }
 
 static void ship_to_dl(void *arg, void *cargo)
@@ -382,17 +447,18 @@ static void ship_to_dl(void *arg, void *cargo)
 
 /* ---- On p2p-serve: letters --------------------------------------------- */
 
+static void note_group(struct server *s, struct membership *m)
+{
+    membership_unref(
+        map_put_text(s->groups, membership_group(m), membership_ref(m)));
+}
+
 static void take_item(struct server *s, struct letter *t)
 {
     struct served *v = map_get(s->served, t->hash, MANIFEST_ID);
 
     if (v == NULL) {
-        v = mem_calloc(1, sizeof *v);
-        v->server = s;
-        memcpy(v->hash, t->hash, sizeof v->hash);
-        v->linger = timer_new(s->serve_loop, on_linger, v);
-        v->refused = map_new();
-        (void)map_put(s->served, v->hash, MANIFEST_ID, v);
+        v = add_served(s, t->hash);
     } else if (v->content != t->content) {
         close_shop(v);
     }
@@ -402,6 +468,59 @@ static void take_item(struct server *s, struct letter *t)
     v->membership = t->membership;
     t->content = NULL;
     t->membership = NULL;
+    note_group(s, v->membership);
+    end_waiting(v, pass_on);
+}
+
+static bool refuses_somebody(const struct served *v)
+{
+    uintptr_t now = (uintptr_t)(loop_now_ms(v->server->serve_loop) / 1000);
+    size_t cursor = 0;
+    const void *second;
+
+    do {
+        second = map_next(v->refused, &cursor, NULL, NULL);
+    } while (second != NULL && (uintptr_t)second < now);
+    return second != NULL;
+}
+
+static void rest(struct server *s, const uint8_t hash[32])
+{
+    struct served *v = map_get(s->served, hash, MANIFEST_ID);
+    struct letter *t = letter_new(LETTER_RESTED, hash);
+
+    t->is_busy =
+        v != NULL && (v->content == NULL || refuses_somebody(v) ||
+                      (v->shop != NULL && !swarm_is_empty(v->shop->swarm)));
+    if (v != NULL && !t->is_busy) {
+        close_shop(v);
+        t->total_up = v->total_up;
+        forget_served(s, v);
+    }
+    mailbox_send(s->to_dl, t);
+}
+
+static bool is_of(const struct membership *m, const char *group)
+{
+    return group == NULL || strcmp(membership_group(m), group) == 0;
+}
+
+static void close_group(struct server *s, const char *group)
+{
+    size_t cursor = 0;
+    struct membership *m;
+    struct served *v;
+
+    while ((v = map_next(s->served, &cursor, NULL, NULL)) != NULL) {
+        if (is_of(v->membership, group)) {
+            forget_served(s, v);
+        }
+    }
+    for (cursor = 0; (m = map_next(s->groups, &cursor, NULL, NULL)) != NULL;) {
+        if (is_of(m, group)) {
+            membership_unref(map_remove_text(s->groups, membership_group(m)));
+        }
+    }
 }
 
 static void take_membership(struct server *s, struct letter *t)
@@ -410,8 +529,9 @@ static void take_membership(struct server *s, struct letter *t)
     size_t cursor = 0;
     struct served *v = map_next(s->served, &cursor, NULL, NULL);
 
+    note_group(s, t->membership);
     while (v != NULL) {
-        if (strcmp(membership_group(v->membership), group) == 0) {
+        if (is_of(v->membership, group)) {
             membership_unref(v->membership);
             v->membership = membership_ref(t->membership);
             if (v->shop != NULL) {
@@ -503,16 +623,10 @@ static void call_taker(struct server *s, const struct letter *t)
 
 static void begin_stop(struct server *s)
 {
-    size_t cursor = 0;
-    struct served *v = map_next(s->served, &cursor, NULL, NULL);
-
     s->stopping = true;
     doorway_free(s->doorway);
     s->doorway = NULL;
-    while (v != NULL) {
-        forget_served(s, v);
-        v = map_next(s->served, &cursor, NULL, NULL);
-    }
+    close_group(s, NULL);
     lobby_free(s->lobby);
     ferry_free(s->ferry);
     stop_when_empty(s);
@@ -543,6 +657,12 @@ static void on_serve_mail(void *arg, void *message)
         if (v != NULL) {
             forget_served(s, v);
         }
+        break;
+    case LETTER_REST:
+        rest(s, t->hash);
+        break;
+    case LETTER_CLOSE_GROUP:
+        close_group(s, t->why);
         break;
     case LETTER_MEMBERSHIP:
         take_membership(s, t);
@@ -630,6 +750,12 @@ static void on_dl_mail(void *arg, void *message)
         ferry_receive(s->dl_ferry, t->cargo);
         t->cargo = NULL;
         break;
+    case LETTER_WANTED:
+        s->ops->on_wanted(s->arg, t->hash);
+        break;
+    case LETTER_RESTED:
+        s->ops->on_rested(s->arg, t->hash, t->is_busy, t->total_up);
+        break;
     case LETTER_CHANGED:
         s->ops->on_changed(s->arg, t->hash, t->why);
         break;
@@ -706,6 +832,8 @@ int server_new(const struct server_setup *setup, struct server **out,
     s->serve_loop = loop_new();
     door.loop = s->serve_loop;
     s->served = map_new();
+    s->groups = map_new();
+    s->index = setup->index;
     rv = doorway_new(&door, &s->doorway, e);
     if (rv < 0) {
         goto err_after_loop;
@@ -733,6 +861,7 @@ err_after_boxes:
 err_after_loop:
     loop_free(s->serve_loop);
     map_free(s->served, NULL);
+    map_free(s->groups, NULL);
     free(s->host);
     free(s);
     return rv;
@@ -769,106 +898,7 @@ void server_free(struct server *s)
     throttle_free(s->throttle);
     loop_free(s->serve_loop);
     map_free(s->served, NULL);
+    map_free(s->groups, NULL);
     free(s->host);
     free(s);
-}
-
-void server_take(struct server *s, int fd, bool is_relayed)
-{
-    struct letter *t = letter_new(LETTER_TAKE, NULL);
-
-    loop_assert_owner(s->loop);
-    t->fd = fd;
-    t->is_relayed = is_relayed;
-    mailbox_send(s->to_serve, t);
-}
-
-void server_serve(struct server *s, struct content *c, struct membership *m)
-{
-    struct letter *t = letter_new(LETTER_SERVE, content_manifest(c)->hash);
-
-    loop_assert_owner(s->loop);
-    t->content = content_ref(c);
-    t->membership = membership_ref(m);
-    mailbox_send(s->to_serve, t);
-}
-
-void server_expect(struct server *s, const uint8_t hash[32],
-                   struct membership *m)
-{
-    struct letter *t = letter_new(LETTER_EXPECT, hash);
-
-    loop_assert_owner(s->loop);
-    t->membership = membership_ref(m);
-    mailbox_send(s->to_serve, t);
-}
-
-void server_withdraw(struct server *s, const uint8_t hash[32])
-{
-    loop_assert_owner(s->loop);
-    mailbox_send(s->to_serve, letter_new(LETTER_WITHDRAW, hash));
-}
-
-void server_moved(struct server *s)
-{
-    loop_assert_owner(s->loop);
-    mailbox_send(s->to_serve, letter_new(LETTER_MOVED, NULL));
-}
-
-void server_set_membership(struct server *s, struct membership *m)
-{
-    struct letter *t = letter_new(LETTER_MEMBERSHIP, NULL);
-
-    loop_assert_owner(s->loop);
-    t->membership = membership_ref(m);
-    mailbox_send(s->to_serve, t);
-}
-
-void server_answer_history(struct server *s, const uint8_t hash[32],
-                           uint64_t ticket, const struct peermsg_history *h)
-{
-    loop_assert_owner(s->loop);
-    mailbox_send(s->to_serve, letter_of_history(hash, ticket, h));
-}
-
-void server_ask_stats(struct server *s, const uint8_t *detail,
-                      server_stats_cb cb, void *arg)
-{
-    struct letter *t = letter_new(LETTER_ASK, detail);
-
-    loop_assert_owner(s->loop);
-    t->has_detail = detail != NULL;
-    t->cb = cb;
-    t->arg = arg;
-    mailbox_send(s->to_serve, t);
-}
-
-void server_ask_takers(struct server *s, server_takers_cb cb, void *arg)
-{
-    struct letter *t = letter_new(LETTER_ASK_TAKERS, NULL);
-
-    loop_assert_owner(s->loop);
-    t->takers_cb = cb;
-    t->arg = arg;
-    mailbox_send(s->to_serve, t);
-}
-
-void server_drop_user(struct server *s, const uint8_t hash[32],
-                      const char *user)
-{
-    struct letter *t = letter_new(LETTER_DROP, hash);
-
-    loop_assert_owner(s->loop);
-    t->user = mem_strdup(user);
-    mailbox_send(s->to_serve, t);
-}
-
-void server_call(struct server *s, const uint8_t hash[32],
-                 const struct endpoint *p)
-{
-    struct letter *t = letter_new(LETTER_CALL, hash);
-
-    loop_assert_owner(s->loop);
-    t->endpoint = mem_dup(p, sizeof *p);
-    mailbox_send(s->to_serve, t);
 }

@@ -4,9 +4,12 @@
  * is still being loaded a channel is ferried to p2p-dl, and a connection of its
  * own is handed over.
  *
+ * An item that the index offers needs no entry here. When a member asks for it,
+ * the connection waits for p2p-dl to open it.
+ *
  * All functions are called on p2p-dl's thread and travel as messages; calls
  * back run on p2p-dl's loop. No object is touched by both threads, except
- * content and membership, which are made for that.
+ * content, membership and index_find_offered(), which are made for that.
  */
 #ifndef P2P_ENGINE_SERVER_H
 #define P2P_ENGINE_SERVER_H
@@ -17,6 +20,7 @@
 
 struct server;
 struct budget;
+struct index;
 struct loop;
 struct opening;
 struct disk;
@@ -35,6 +39,13 @@ struct server_ops {
      * hand it to swarm_add_incoming(). */
     void (*on_incoming)(void *arg, const uint8_t hash[32], struct conn *parcel,
                         const uint8_t handshake[68]);
+    /* A member waits for an item that the index offers: server_serve(),
+     * server_expect() or server_withdraw() must follow. */
+    void (*on_wanted)(void *arg, const uint8_t hash[32]);
+    /* The answer to server_rest(). Unless it is busy it has no entry any more,
+     * and `total_up` bytes were sent of it. */
+    void (*on_rested)(void *arg, const uint8_t hash[32], bool is_busy,
+                      uint64_t total_up);
     /* A complete item is no longer what was hashed, or cannot be read. */
     void (*on_changed)(void *arg, const uint8_t hash[32], const char *why);
     /* Somebody connected for a served item: its numbers begin to change. May
@@ -55,6 +66,7 @@ struct server_ops {
 struct server_setup {
     struct loop *loop; /* p2p-dl's, for calls back */
     struct disk *disk;
+    struct index *index;    /* or NULL */
     const char *host;       /* "" = all addresses */
     uint16_t port;          /* 0 = a free one */
     const uint8_t *peer_id; /* 20 bytes, copied */
@@ -85,6 +97,12 @@ void server_expect(struct server *s, const uint8_t hash[32],
 
 /* Neither any more: its connections end, new ones are refused. */
 void server_withdraw(struct server *s, const uint8_t hash[32]);
+
+/* Release the content of an item, unless somebody is connected or refused. */
+void server_rest(struct server *s, const uint8_t hash[32]);
+
+/* Withdraw all of a group (NULL: of each), and forget its membership. */
+void server_close_group(struct server *s, const char *group);
 
 /* This computer has other addresses: trunks to one that is gone end. */
 void server_moved(struct server *s);
