@@ -30,8 +30,7 @@
 #include "engine/handlers.h"
 #include "engine/host/hostcmd.h"
 #include "engine/host/hostfiles.h"
-#include "engine/index/indexrow.h"
-#include "engine/index/profiledb.h"
+#include "engine/index/index.h"
 #include "engine/lan/lan.h"
 #include "engine/mirror/mirrors.h"
 #include "engine/push.h"
@@ -39,7 +38,6 @@
 #include "engine/reach/reach_give.h"
 #include "engine/reach/reach_self.h"
 #include "engine/server/server.h"
-#include "engine/store/item.h"
 #include "engine/store/sweep.h"
 #include "engine/swarm/swarm.h"
 #include "engine/tracker/identity.h"
@@ -50,8 +48,10 @@
 #include "engine/transfer/crier.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_receipt.h"
 #include "engine/transfer/transfer_queue.h"
+#include "engine/transfer/transfer_row.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/transfer_wait.h"
 #include "engine/transfer/undo.h"
@@ -239,6 +239,17 @@ static void on_changed(void *arg, const uint8_t hash[32], const char *why)
     transfer_changed_on_disk(&e->core, hash, why);
 }
 
+static void on_wanted(void *arg, const uint8_t hash[32])
+{
+    transfer_pool_wanted(arg, hash);
+}
+
+static void on_rested(void *arg, const uint8_t hash[32], bool is_busy,
+                      uint64_t total_up)
+{
+    transfer_pool_rested(arg, hash, is_busy, total_up);
+}
+
 static void on_busy(void *arg)
 {
     struct engine *e = arg;
@@ -274,7 +285,7 @@ static void on_tally(void *arg, const uint8_t hash[32],
                      const struct swarm_tally *y)
 {
     struct core *c = arg;
-    struct transfer *t = transfer_find_hash(c, hash);
+    struct transfer *t = transfer_live(c, hash);
 
     if (t != NULL) {
         transfer_receipt_tally(t, y);
@@ -297,6 +308,8 @@ static const struct server_ops engine_server_ops = {
     .on_incoming = on_incoming,
     .on_changed = on_changed,
     .on_busy = on_busy,
+    .on_wanted = on_wanted,
+    .on_rested = on_rested,
 };
 
 static void on_membership(struct core *c, struct membership *m)
@@ -376,21 +389,20 @@ static void on_user_change(struct core *c)
     lan_look(c->lan);
 }
 
-static bool describe_item(void *arg, const uint8_t hash[32],
+static bool describe_item(void *arg, const struct index_row *row,
                           struct announce_item *out)
 {
     struct engine *e = arg;
-    struct transfer *t = transfer_find_hash(&e->core, hash);
-    const struct group *g =
-        t != NULL ? group_find(&e->core, transfer_group(t)) : NULL;
+    const struct transfer *t = row->transfer;
+    const struct group *g = group_find(&e->core, row->group);
 
-    if (g == NULL || !transfer_is_announced(t)) {
+    if (g == NULL || !transfer_row_is_announced(row)) {
         return false;
     }
     out->pin = group_pin(g);
-    out->have = transfer_pieces_have(t);
-    out->left = transfer_bytes_left(t);
-    out->bitmap = transfer_bitmap(t, &out->bitmap_size);
+    out->have = t != NULL ? transfer_pieces_have(t) : row->pieces_have;
+    out->left = t != NULL ? transfer_bytes_left(t) : 0;
+    out->bitmap = t != NULL ? transfer_bitmap(t, &out->bitmap_size) : NULL;
     return true;
 }
 
@@ -398,7 +410,7 @@ static void add_peer(void *arg, const uint8_t hash[32],
                      const struct endpoint *p)
 {
     struct engine *e = arg;
-    struct transfer *t = transfer_find_hash(&e->core, hash);
+    struct transfer *t = transfer_live(&e->core, hash);
 
     if (t != NULL) {
         transfer_add_peer(t, p);
@@ -410,7 +422,7 @@ static void add_peer(void *arg, const uint8_t hash[32],
 static void drop_peer(void *arg, const uint8_t hash[32], const char *key)
 {
     struct engine *e = arg;
-    struct transfer *t = transfer_find_hash(&e->core, hash);
+    struct transfer *t = transfer_live(&e->core, hash);
 
     if (t != NULL) {
         transfer_drop_peer(t, key);
@@ -556,22 +568,6 @@ static void send_outbox(struct engine *e)
     }
     if (e->is_finished) {
         loop_stop(e->core.loop);
-    }
-}
-
-/* ---- Items of earlier runs --------------------------------------------- */
-
-static void on_found(void *arg, const struct index_row *row)
-{
-    struct engine *e = arg;
-    struct profiledb *db = profile_db(e->core.profile);
-    struct item_record *r;
-    struct err err = {0};
-
-    if (item_load(db, row->hash, &r, &err) < 0) {
-        profiledb_report(db, "%s", err.text);
-    } else {
-        transfer_adopt(&e->core, r, FILEJOB_DISK, NULL, 0);
     }
 }
 
@@ -726,16 +722,13 @@ static void make_peer_id(uint8_t out[CORE_PEER_ID])
 static void *engine_thread(void *arg)
 {
     struct engine *e = arg;
-    struct err err = {0};
 
     hostcmd_resume(e->core.host);
     if (e->core.session != NULL) {
         session_start(e->core.session);
     }
     group_load_all(&e->core);
-    if (item_each_row(profile_db(e->core.profile), on_found, e, &err) < 0) {
-        log_warn("engine", "%s", err.text);
-    }
+    transfer_pool_load(&e->core);
     mirrors_load(e->core.mirrors);
     core_post_session(&e->core);
     timer_start(e->certify, CERTIFY_LOOK_MS);
@@ -754,7 +747,8 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->download_dir = mem_strdup(setup->download_dir);
     c->is_dir_named = setup->is_dir_named;
     c->groups = map_new();
-    c->transfers = map_new();
+    c->index = index_new();
+    transfer_pool_open(c);
     c->shares = map_new();
     c->on_membership = on_membership;
     c->on_group = on_group;
@@ -855,7 +849,7 @@ static void close_core(struct engine *e)
     sharecmd_drop_all(c);
     lookcmd_free(c->looks);
     map_free(c->shares, NULL);
-    map_free(c->transfers, transfer_drop);
+    transfer_pool_close(c);
     limits_free(c->limits);
     map_free(c->groups, NULL);
     timer_free(c->tick);
@@ -873,6 +867,7 @@ static void close_core(struct engine *e)
     saves_close(c);
     inflight_free(c->inflight);
     drop_outbox(c);
+    index_free(c->index);
     loop_free(c->loop);
     profile_close(c->profile);
     for (size_t i = 0; i < COMMAND_FRONTS_MAX; i++) {
@@ -931,6 +926,7 @@ int engine_new(const struct engine_setup *setup, struct engine **out,
     init_core(e, setup);
     server.loop = e->core.loop;
     server.disk = e->core.disk;
+    server.index = e->core.index;
     server.peer_id = e->core.peer_id;
     rv = start_server(e, &server, err);
     if (rv < 0) {

@@ -13,13 +13,13 @@
 #include "engine/group/certify.h"
 #include "engine/group/group.h"
 #include "engine/group/route.h"
+#include "engine/index/index.h"
 #include "engine/mirror/mirrors.h"
 #include "engine/reach/reach.h"
 #include "engine/tracker/endpoint.h"
 #include "engine/transfer/announce.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer.h"
-#include "engine/transfer/transfer_view.h"
 #include "util/clock.h"
 #include "util/hex.h"
 #include "util/intl.h"
@@ -111,7 +111,7 @@ static void on_published(struct core *c, json_t *params)
 
     /* A tracker that had lost the item did not note who holds it. */
     if (hex_decode(text_of(params, "hash"), hash, sizeof hash) == 0 &&
-        transfer_find_hash(c, hash) != NULL) {
+        index_get(c->index, hash) != NULL) {
         announce_item(c->announce, hash, NULL);
     }
     filelist_push(c->files, "item.published", params);
@@ -175,13 +175,13 @@ static bool is_costly(size_t i)
 static bool is_meddling(struct core *c, const char *pin, json_t *params)
 {
     uint8_t hash[MANIFEST_HASH];
-    const struct transfer *t =
+    const struct index_row *row =
         hex_decode(text_of(params, "hash"), hash, sizeof hash) == 0
-            ? transfer_find_hash(c, hash)
+            ? index_get(c->index, hash)
             : NULL;
-    const struct group *g = t != NULL ? group_find(c, transfer_group(t)) : NULL;
+    const struct group *g = row != NULL ? group_find(c, row->group) : NULL;
 
-    return t != NULL && (g == NULL || strcmp(group_pin(g), pin) != 0);
+    return row != NULL && (g == NULL || strcmp(group_pin(g), pin) != 0);
 }
 
 void push_handle(struct core *c, const char *pin, const char *method,

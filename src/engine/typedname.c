@@ -6,9 +6,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/inflight.h"
+#include "engine/index/index.h"
 #include "engine/tracker/catalog.h"
 #include "engine/transfer/filelist.h"
-#include "engine/transfer/transfer_view.h"
+#include "engine/transfer/transfer_pool.h"
+#include "engine/transfer/transfer_row.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -58,22 +61,72 @@ struct typedname {
     char *group; /* of the best file here */
 };
 
-static void search_here(struct typedname *n)
+static void offer(struct typedname *n, const struct index_row *row)
 {
     const struct command *command = n->command;
-    const struct transfer *t;
-    size_t cursor = 0;
+    struct listing l;
 
-    while ((t = map_next(n->core->transfers, &cursor, NULL, NULL)) != NULL) {
-        const struct listing *l = transfer_listing(t);
+    indexrow_listing(row, &l);
+    if ((command->group == NULL || strcmp(command->group, row->group) == 0) &&
+        listing_is_by(&l, row->publisher, command->name) &&
+        spelling_search_offer(&n->search, row->name, NULL)) {
+        mem_set_string(&n->group, row->group);
+    }
+}
 
-        if ((command->group == NULL ||
-             strcmp(command->group, transfer_group(t)) == 0) &&
-            listing_is_by(l, transfer_publisher(t), command->name) &&
-            spelling_search_offer(&n->search, l->name, NULL)) {
-            mem_set_string(&n->group, transfer_group(t));
+static void search_here(struct typedname *n)
+{
+    const struct spelling_search *s = &n->search;
+    struct index *x = n->core->index;
+    const struct index_row *row = NULL;
+
+    for (size_t i = 0; i < sizeof s->keys / sizeof *s->keys; i++) {
+        while ((row = index_spelled(x, s->keys[i], row)) != NULL) {
+            offer(n, row);
         }
     }
+    for (size_t i = 0; i < sizeof s->hashed / sizeof *s->hashed; i++) {
+        while (s->hashed[i] != NULL &&
+               (row = index_named(x, s->hashed[i], row)) != NULL) {
+            offer(n, row);
+        }
+    }
+}
+
+static void end(struct typedname *n)
+{
+    spelling_search_close(&n->search);
+    command_free(n->command);
+    free(n->group);
+    free(n);
+}
+
+static void on_open(void *arg)
+{
+    struct typedname *n = arg;
+
+    if (n->core->is_stopping) {
+        core_reply(n->core, n->command->request, P2P_ECANCELED,
+                   _("p2ptui is stopping"));
+    } else if (!inflight_is_canceled(n->core->inflight, n->command->request)) {
+        n->handler(n->core, n->command);
+    }
+    end(n);
+}
+
+/* A handler finds an idle item open, and so looked at. */
+static void run(struct typedname *n)
+{
+    const struct command *command = n->command;
+    bool opens = command->name != NULL && command->kind != COMMAND_WATCH &&
+                 command->kind != COMMAND_SETTING &&
+                 command->kind != COMMAND_FORGET;
+
+    transfer_when_open(
+        n->core,
+        opens ? transfer_row_named(n->core, command->group, command->name)
+              : NULL,
+        on_open, n);
 }
 
 static bool is_destructive(const struct command *command)
@@ -113,12 +166,10 @@ static void on_listed(void *arg, int code, const char *text,
         core_reply(n->core, command->request, e.code, e.text);
     } else {
         respell_file(command, n->search.best);
-        n->handler(n->core, command);
+        run(n);
+        return;
     }
-    spelling_search_close(&n->search);
-    command_free(command);
-    free(n->group);
-    free(n);
+    end(n);
 }
 
 /* A download without a group searches all catalogs itself. */
@@ -133,26 +184,24 @@ static bool needs_search(struct core *c, const struct command *command)
            (command->kind != COMMAND_DOWNLOAD_FILE || command->group != NULL) &&
            (k == NULL ||
             catalog_named(k, listing_name_in(command->name)) == NULL) &&
-           transfer_find(c, command->group, command->name) == NULL;
+           transfer_row_named(c, command->group, command->name) == NULL;
 }
 
 void typedname_run(struct core *c, const struct command *command,
                    errand_handler handler)
 {
-    struct typedname n = {
-        .core = c, .command = command_copy(command), .handler = handler};
+    struct typedname *n = mem_alloc(sizeof *n);
 
-    respell_user(c, n.command);
+    *n = (struct typedname){
+        .core = c, .command = command_copy(command), .handler = handler};
+    respell_user(c, n->command);
     if (command->name != NULL && needs_search(c, command)) {
-        spelling_search_init(&n.search, listing_name_in(command->name));
-        search_here(&n);
+        spelling_search_init(&n->search, listing_name_in(command->name));
+        search_here(n);
     }
-    if (n.group != NULL) {
-        filelist_ask(c->files, n.group, command->name, on_listed,
-                     mem_dup(&n, sizeof n));
-        return;
+    if (n->group != NULL) {
+        filelist_ask(c->files, n->group, command->name, on_listed, n);
+    } else {
+        run(n);
     }
-    handler(c, n.command);
-    spelling_search_close(&n.search);
-    command_free(n.command);
 }

@@ -53,10 +53,11 @@ void session_write(struct session *s, const char *pin, const char *method,
     session_call_to(s, pin, method, params, cb, arg);
 }
 
-void session_call_all(struct session *s, const char *pin, const char *method,
-                      json_t *params, session_answer_cb cb, void *arg)
+size_t session_call_all(struct session *s, const char *pin, const char *method,
+                        json_t *params, session_answer_cb cb, void *arg)
 {
     session_call_to(s, pin, method, params, cb, arg);
+    return 1;
 }
 
 void session_call_at(struct session *s, size_t n, const char *method,
@@ -294,7 +295,6 @@ void corelab_init(struct corelab *l)
     assert_int_equal(signin(c->profile, "anna", pin), 0);
     c->state_dir = l->directory;
     c->groups = map_new();
-    c->transfers = map_new();
     c->index = index_new();
     c->files_timer = timer_new(c->loop, on_timer, NULL);
     c->tick = timer_new(c->loop, on_timer, NULL);
@@ -322,7 +322,6 @@ void corelab_close(struct corelab *l)
         rows_close(&l->replies[i].rows);
     }
     map_free(c->groups, NULL);
-    map_free(c->transfers, NULL);
     index_free(c->index);
     timer_free(c->files_timer);
     timer_free(c->tick);

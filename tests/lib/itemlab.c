@@ -18,6 +18,7 @@
 #include "engine/transfer/announce.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/upkeep.h"
 #include "lib/itemlab.h"
@@ -53,6 +54,7 @@ int itemlab_set_up(void **state)
     c->port = disk_port_new(c->disk, c->loop);
     c->shares = map_new();
     c->files = filelist_new(c);
+    transfer_pool_open(c);
     c->upkeep = upkeep_new(c);
     c->announce = announce_new(c, &no_announces, NULL);
     server.loop = c->loop;
@@ -75,8 +77,7 @@ int itemlab_tear_down(void **state)
     disk_port_free(c->port);
     disk_free(c->disk);
     map_free(c->shares, NULL);
-    map_free(c->transfers, transfer_drop);
-    c->transfers = map_new();
+    transfer_pool_close(c);
     core_forget_front(&c->fronts[0]);
     club_close();
     corelab_close(&lab);

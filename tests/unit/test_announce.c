@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "engine/index/index.h"
 #include "engine/server/server.h"
 #include "engine/tracker/endpoint.h"
 #include "engine/transfer/announce.h"
@@ -40,16 +41,16 @@ const char *server_host(const struct server *s)
     return "127.0.0.1";
 }
 
-static bool describe(void *arg, const uint8_t hash[32],
+static bool describe(void *arg, const struct index_row *row,
                      struct announce_item *out)
 {
     unsigned item;
 
     (void)arg;
-    memcpy(&item, hash, sizeof item);
+    memcpy(&item, row->hash, sizeof item);
     out->pin = item == ELSEWHERE ? "other" : CORELAB_PIN;
     out->have = item;
-    out->left = 7;
+    out->left = row->is_offered ? 0 : 7;
     return item < items || item == ELSEWHERE;
 }
 
@@ -105,12 +106,23 @@ static void hash_of(unsigned item, uint8_t hash[32])
     memcpy(hash, &item, sizeof item);
 }
 
+static struct index_row *row_of(unsigned item)
+{
+    struct index_row row = {.group = "",
+                            .group_id = "",
+                            .by = "",
+                            .name = "",
+                            .publisher = "",
+                            .directory = "",
+                            .file_name = ""};
+
+    hash_of(item, row.hash);
+    return index_put(lab.core.index, &row);
+}
+
 static void tell(unsigned item, const char *event)
 {
-    uint8_t hash[32];
-
-    hash_of(item, hash);
-    announce_item(announce, hash, event);
+    announce_item(announce, row_of(item)->hash, event);
 }
 
 /* Run until the tracker is told of items; those of that call. */
@@ -180,6 +192,65 @@ static void announce_many_in_batches(void **state)
     assert_int_equal(told, items);
 }
 
+/* Answer until all `items` are told, with few calls open at a time. */
+static void offer_all(json_t *result)
+{
+    size_t told = 0;
+
+    for (unsigned i = 0; i < items; i++) {
+        index_set_offered(lab.core.index, row_of(i), true);
+        announce_row(announce, row_of(i));
+    }
+    while (told < items) {
+        (void)next_call();
+        assert_true(lab.call_count <= ANNOUNCE_WINDOW + 1);
+        while (lab.call_count > 0) {
+            told += json_array_size(json_object_get(
+                corelab_call(&lab, "swarm.announce")->params, "items"));
+            corelab_answer(&lab, "swarm.announce", 0, json_incref(result));
+        }
+    }
+    assert_int_equal(told, items);
+    json_decref(result);
+}
+
+static void announce_names_the_limit_of_an_old_tracker(void **state)
+{
+    (void)state;
+    items = ANNOUNCE_OLD_LIMIT;
+    offer_all(json_object());
+    assert_null(announce_refusal(announce, row_of(0)));
+    tell(items++, NULL);
+    (void)next_call();
+    corelab_answer(&lab, "swarm.announce", 0, json_object());
+    assert_non_null(strstr(announce_refusal(announce, row_of(0)), "20000"));
+}
+
+static void announce_passes_a_refusal_on(void **state)
+{
+    (void)state;
+    items = 3;
+    offer_all(json_pack("{s:{s:i,s:s}}", "refused", "count", 1, "message",
+                        "at most 2"));
+    assert_non_null(strstr(announce_refusal(announce, row_of(0)), "at most 2"));
+}
+
+static void announce_leaves_together(void **state)
+{
+    (void)state;
+    items = 100;
+    offer_all(json_object());
+    for (unsigned i = 0; i < items; i++) {
+        announce_leave(announce, row_of(i)->hash);
+    }
+    assert_int_equal(lab.call_count, 1);
+    corelab_answer(&lab, "swarm.leave", 0, NULL);
+    assert_int_equal(
+        json_array_size(json_object_get(
+            corelab_call(&lab, "swarm.announce")->params, "items")),
+        99);
+}
+
 static void announce_waits_for_login(void **state)
 {
     (void)state;
@@ -208,6 +279,7 @@ static void announce_leave_tells_it(void **state)
                             corelab_call(&lab, "swarm.leave")->params, "hash")),
                         hex);
     corelab_answer(&lab, "swarm.leave", 0, NULL);
+    items = 0;
     announce_all_to(announce, CORELAB_PIN, 0);
     assert_int_equal(lab.call_count, 0); /* nothing is left */
 }
@@ -264,9 +336,9 @@ static void announce_keeps_trackers_apart(void **state)
 
     (void)state;
     items = 1;
-    announce_item(announce, hash, NULL);
-    memcpy(hash, &other, sizeof other);
-    announce_item(announce, hash, NULL);
+    tell(0, NULL);
+    tell(other, NULL);
+    hash_of(other, hash);
     lab.on_call = check_tracker;
     while (lab.call_count < 2) {
         loop_run(lab.core.loop, NULL);
@@ -280,9 +352,15 @@ int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
     const struct CMUnitTest tests[] = {
-        TEST(announce_gathers_items),        TEST(announce_many_in_batches),
-        TEST(announce_waits_for_login),      TEST(announce_leave_tells_it),
-        TEST(announce_keeps_trackers_apart), TEST(announce_brings_peers),
+        TEST(announce_gathers_items),
+        TEST(announce_many_in_batches),
+        TEST(announce_waits_for_login),
+        TEST(announce_leave_tells_it),
+        TEST(announce_keeps_trackers_apart),
+        TEST(announce_brings_peers),
+        TEST(announce_names_the_limit_of_an_old_tracker),
+        TEST(announce_passes_a_refusal_on),
+        TEST(announce_leaves_together),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "engine/command/itemcmd.h"
+#include "engine/index/index.h"
 #include "lib/itemlab.h"
 #include "util/err.h"
 #include "util/map.h"
@@ -93,7 +94,7 @@ static void itemcmd_list_and_clear_stopped(void **state)
     assert_int_equal(lab.replies[1].rows.count, 1);
     assert_int_equal(lab.replies[2].rows.count, 0);
     run(itemcmd_clear, 3, NULL);
-    assert_int_equal(map_count(lab.core.transfers), 0);
+    assert_int_equal(index_count(lab.core.index, NULL), 0);
 }
 
 int main(void)

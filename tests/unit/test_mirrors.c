@@ -17,11 +17,13 @@
 #include "engine/core/inflight.h"
 #include "engine/disk/disk.h"
 #include "engine/group/group.h"
+#include "engine/index/index.h"
 #include "engine/mirror/mirrors.h"
 #include "engine/store/storage_stamp.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/publication.h"
 #include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_view.h"
 #include "lib/corelab.h"
 #include "lib/sample.h"
@@ -149,14 +151,21 @@ bool sharecmd_cancel(struct core *c, uint64_t request)
 
 struct transfer *transfer_find_hash(struct core *c, const uint8_t hash[32])
 {
-    return map_get(c->transfers, hash, MANIFEST_HASH);
+    return transfer_of(c, index_get(c->index, hash));
+}
+
+struct transfer *transfer_of(struct core *c, struct index_row *row)
+{
+    (void)c;
+    return row != NULL ? row->transfer : NULL;
 }
 
 void transfer_remove(struct transfer *t, bool delete_data, uint64_t request)
 {
     (void)request;
     assert_false(delete_data);
-    free(map_remove(lab.core.transfers, t->hash, MANIFEST_HASH));
+    index_remove(lab.core.index, index_get(lab.core.index, t->hash));
+    free(t);
 }
 
 void transfer_set_origin(struct transfer *t, bool is_origin)
@@ -252,6 +261,13 @@ static void write_file(const char *name, uint64_t size)
 static void shared(unsigned n)
 {
     struct transfer *t = mem_calloc(1, sizeof *t);
+    struct index_row row = {.group = club,
+                            .group_id = "",
+                            .by = "",
+                            .name = t->name,
+                            .publisher = "",
+                            .directory = top,
+                            .file_name = t->name};
     char *path = mem_printf("%s/%s", top, orders[n].name);
     struct stat status;
 
@@ -259,7 +275,8 @@ static void shared(unsigned n)
     storage_make_stamp(&status, &t->stamp);
     (void)snprintf(t->name, sizeof t->name, "%s", orders[n].name);
     t->hash[0] = (uint8_t)(n + 1);
-    (void)map_put(lab.core.transfers, t->hash, MANIFEST_HASH, t);
+    memcpy(row.hash, t->hash, sizeof row.hash);
+    index_set_transfer(lab.core.index, index_put(lab.core.index, &row), t);
     free(path);
     orders[n].on_end(orders[n].arg, 0, NULL);
 }
@@ -285,14 +302,13 @@ static int set_up(void **state)
 
 static int tear_down(void **state)
 {
-    const void *key;
     size_t cursor = 0;
     struct transfer *t;
 
     (void)state;
     mirrors_free(lab.core.mirrors);
     disk_port_free(lab.core.port);
-    while ((t = map_next(lab.core.transfers, &cursor, &key, NULL)) != NULL) {
+    while ((t = index_next_transfer(lab.core.index, &cursor)) != NULL) {
         free(t);
     }
     corelab_close(&lab);
@@ -363,7 +379,7 @@ static void mirror_withdraws_deleted(void **state)
     assert_int_equal(unlink(path), 0);
     run();
     withdrawal.ops->on_done(withdrawal.arg, 0, NULL);
-    assert_int_equal(map_count(lab.core.transfers), 0);
+    assert_int_equal(index_count(lab.core.index, NULL), 0);
     free(path);
 }
 
@@ -424,7 +440,7 @@ static void mirrors_end_by_command(void **state)
     serve_one();
     mirrors_end_command(&lab.core, &end);
     corelab_assert_reply(&lab, 2, 0);
-    assert_int_equal(map_count(lab.core.transfers), 1); /* only stopped */
+    assert_int_equal(index_count(lab.core.index, NULL), 1); /* only stopped */
     mirrors_end_command(&lab.core, &again);
     corelab_assert_reply(&lab, 3, P2P_ENOENT);
 }

@@ -14,6 +14,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "engine/index/index.h"
 #include "engine/store/content.h"
 #include "engine/tracker/membership.h"
 #include "engine/server/server.h"
@@ -38,6 +39,8 @@ struct stage {
     unsigned changed, incoming, takers, strangers;
     bool is_answered;
     uint64_t total_up;
+    struct index *index;
+    unsigned wanted, rested;
 };
 
 static void on_incoming(void *arg, const uint8_t hash[32], struct conn *parcel,
@@ -67,7 +70,31 @@ static void on_stranger(void *arg, const char *group)
     t->strangers++;
 }
 
-static const struct server_ops calls = {.on_stranger = on_stranger,
+static void on_wanted(void *arg, const uint8_t hash[32])
+{
+    struct stage *t = arg;
+
+    assert_memory_equal(hash, t->lab->manifest->hash, 32);
+    t->wanted++;
+    server_serve(t->server, t->host->content, t->host->membership);
+}
+
+static void on_rested(void *arg, const uint8_t hash[32], bool is_busy,
+                      uint64_t total_up)
+{
+    struct stage *t = arg;
+
+    if (is_busy) {
+        server_rest(t->server, hash);
+    } else {
+        t->rested++;
+        t->total_up = total_up;
+    }
+}
+
+static const struct server_ops calls = {.on_wanted = on_wanted,
+                                        .on_rested = on_rested,
+                                        .on_stranger = on_stranger,
                                         .on_incoming = on_incoming,
                                         .on_changed = on_changed};
 
@@ -81,6 +108,7 @@ static void stage_open(struct stage *t, uint64_t size, bool complete)
     t->lab = lab_new();
     lab_item(t->lab, files, false, PIECE);
     t->host = lab_node(t->lab, "sara", NULL, complete);
+    setup.index = t->index = index_new();
     setup.loop = t->lab->loop;
     setup.disk = t->lab->disk;
     setup.peer_id = t->host->peer_id;
@@ -94,6 +122,7 @@ static void stage_open(struct stage *t, uint64_t size, bool complete)
 static void stage_close(struct stage *t)
 {
     server_free(t->server);
+    index_free(t->index);
     lab_free(t->lab);
 }
 
@@ -160,6 +189,57 @@ static void server_serves_complete_item(void **state)
     assert_true(lab_run(t.lab, is_answered, &t, LIMIT_MS));
     assert_true(t.total_up >= 16 * 1024 * KIB);
     assert_int_equal(t.incoming, 0);
+    stage_close(&t);
+}
+
+static void offer(struct stage *t)
+{
+    struct index_row row = {.group = "lab",
+                            .group_id = "",
+                            .by = "",
+                            .name = "data.bin",
+                            .publisher = "",
+                            .directory = "",
+                            .file_name = ""};
+
+    memcpy(row.hash, t->lab->manifest->hash, sizeof row.hash);
+    index_set_offered(t->index, index_put(t->index, &row), true);
+    server_set_membership(t->server, t->host->membership);
+}
+
+static bool has_rested(void *arg)
+{
+    return ((struct stage *)arg)->rested > 0;
+}
+
+static void server_asks_for_offered_item(void **state)
+{
+    struct stage t;
+
+    (void)state;
+    stage_open(&t, 4 * PIECE, true);
+    offer(&t);
+    assert_true(lab_run(t.lab, lab_is_complete, t.loader, LIMIT_MS));
+    assert_true(lab_is_same(t.loader));
+    assert_int_equal(t.wanted, 1);
+    server_rest(t.server, t.lab->manifest->hash);
+    assert_true(lab_run(t.lab, has_rested, &t, LIMIT_MS));
+    assert_true(t.total_up >= 4 * PIECE);
+    stage_close(&t);
+}
+
+static void server_opens_nothing_for_stranger(void **state)
+{
+    struct stage t;
+
+    (void)state;
+    stage_open(&t, PIECE, true);
+    lab_remove(t.lab, "lena");
+    offer(&t);
+    assert_true(lab_run(t.lab, met_stranger, &t, LIMIT_MS));
+    server_ask_stats(t.server, NULL, take_stats, &t);
+    assert_true(lab_run(t.lab, is_answered, &t, LIMIT_MS));
+    assert_int_equal(t.wanted, 0);
     stage_close(&t);
 }
 
@@ -394,6 +474,8 @@ int main(void)
         cmocka_unit_test(server_tells_of_stranger),
         cmocka_unit_test(server_serves_complete_item),
         cmocka_unit_test(server_hands_over_expected_item),
+        cmocka_unit_test(server_asks_for_offered_item),
+        cmocka_unit_test(server_opens_nothing_for_stranger),
         cmocka_unit_test(server_refuses_unknown_item),
         cmocka_unit_test(server_tells_of_changed_file),
         cmocka_unit_test(server_ends_removed_member),

@@ -15,6 +15,7 @@
 #include "engine/disk/memo.h"
 #include "engine/group/gossip.h"
 #include "engine/group/group.h"
+#include "engine/index/index.h"
 #include "engine/reach/reach_text.h"
 #include "engine/server/server.h"
 #include "engine/store/content.h"
@@ -26,6 +27,7 @@
 #include "engine/transfer/announce.h"
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_choice.h"
+#include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/transfer_wait.h"
 #include "lib/sample.h"
@@ -339,6 +341,43 @@ void server_expect(struct server *s, const uint8_t hash[32],
     (void)m;
 }
 
+static bool is_asked_to_rest;
+
+void server_rest(struct server *s, const uint8_t hash[32])
+{
+    (void)s;
+    (void)hash;
+    is_asked_to_rest = true;
+}
+
+void server_close_group(struct server *s, const char *group)
+{
+    (void)s;
+    (void)group;
+}
+
+void server_set_membership(struct server *s, struct membership *m)
+{
+    (void)s;
+    (void)m;
+}
+
+void announce_row(struct announce *a, struct index_row *row)
+{
+    announce_item(a, row->hash, NULL);
+}
+
+void announce_all(struct announce *a)
+{
+    (void)a;
+}
+
+bool swarm_is_empty(const struct swarm *s)
+{
+    (void)s;
+    return true;
+}
+
 void server_withdraw(struct server *s, const uint8_t hash[32])
 {
     (void)s;
@@ -606,7 +645,8 @@ static int set_up(void **state)
     c->loop = loop_new();
     c->link = link_new();
     assert_int_equal(profile_open(f.directory, &c->profile, NULL), 0);
-    c->transfers = map_new();
+    c->index = index_new();
+    transfer_pool_open(c);
     c->inflight = inflight_new();
     c->groups = map_new();
     c->state_dir = f.directory;
@@ -622,7 +662,8 @@ static int tear_down(void **state)
     struct core *c = &f.core;
 
     (void)state;
-    map_free(c->transfers, transfer_drop);
+    transfer_pool_close(c);
+    index_free(c->index);
     assert_null(f.swarm);
     inflight_free(c->inflight);
     map_free(c->groups, NULL);

@@ -13,6 +13,7 @@
 #include "engine/diary/receipt.h"
 #include "engine/disk/disk.h"
 #include "engine/group/route.h"
+#include "engine/index/index.h"
 #include "engine/server/server.h"
 #include "engine/store/removal.h"
 #include "engine/tracker/catalog.h"
@@ -22,13 +23,14 @@
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_choice.h"
 #include "engine/transfer/transfer_names.h"
+#include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_receipt.h"
+#include "engine/transfer/transfer_row.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/undo.h"
 #include "msgq/leftout.h"
 #include "util/err.h"
 #include "util/intl.h"
-#include "util/map.h"
 #include "util/mem.h"
 
 /* ---- Files of a group -------------------------------------------------- */
@@ -84,28 +86,34 @@ struct item_listing {
     bool shared; /* only what is offered, or would be if its files were fit */
 };
 
+static bool is_shared(struct core *c, const struct index_row *row)
+{
+    const struct transfer *t = row->transfer;
+
+    if (t != NULL && transfer_is_announced(t) && transfer_pieces_have(t) > 0) {
+        return true;
+    }
+    return (t != NULL ? transfer_was_complete(t)
+                      : row->state >= INDEX_COMPLETE) &&
+           transfer_row_state(c, row) != TRANSFER_STOPPED;
+}
+
 static void on_numbers(void *arg, const struct server_item_stats *items,
                        size_t count, struct rows *peers)
 {
     struct item_listing *l = arg;
-    struct transfer *t;
+    const struct index_row *row;
     struct rows rows;
     size_t cursor = 0;
-    bool is_shared;
 
     (void)peers;
     transfer_tick_all(l->core, items, count);
     rows_init(&rows, ROWS_TRANSFERS);
-    for (t = map_next(l->core->transfers, &cursor, NULL, NULL); t != NULL;
-         t = map_next(l->core->transfers, &cursor, NULL, NULL)) {
-        is_shared =
-            (transfer_is_announced(t) && transfer_pieces_have(t) > 0) ||
-            (transfer_was_complete(t) && transfer_state(t) != TRANSFER_STOPPED);
-        if (!l->shared || is_shared) {
-            transfer_fill_row(t, rows_add(&rows));
+    while ((row = index_next(l->core->index, NULL, &cursor)) != NULL) {
+        if (!l->shared || is_shared(l->core, row)) {
+            transfer_row_fill(l->core, row, rows_add(&rows));
         }
     }
-    transfer_tell_apart(l->core, &rows);
     sharecmd_fill_rows(l->core, &rows);
     core_reply_rows(l->core, l->request, &rows);
     core_ask_ended(l->core);
@@ -332,12 +340,16 @@ void itemcmd_locate(struct core *c, const struct command *command)
 static void each_transfer(struct core *c,
                           void (*act)(struct transfer *t, uint64_t request))
 {
-    struct transfer *t;
+    struct index_row *row;
     size_t cursor = 0;
 
-    for (t = map_next(c->transfers, &cursor, NULL, NULL); t != NULL;
-         t = map_next(c->transfers, &cursor, NULL, NULL)) {
-        if (!transfer_is_complete(t)) {
+    while ((row = index_next(c->index, NULL, &cursor)) != NULL) {
+        bool is_done =
+            row->transfer == NULL &&
+            (row->state != INDEX_INCOMPLETE || act == transfer_pause);
+        struct transfer *t = is_done ? NULL : transfer_of(c, row);
+
+        if (t != NULL && !transfer_is_complete(t)) {
             act(t, 0);
         }
     }
@@ -453,17 +465,24 @@ void itemcmd_remove(struct core *c, const struct command *command)
 
 void itemcmd_forget(struct core *c, const struct command *command)
 {
-    struct transfer *t = find(c, command);
+    struct index_row *row;
+    struct err e = {0};
 
-    if (t != NULL) {
-        transfer_remove(t, false, command->request);
+    if (command->name == NULL) {
+        core_reply(c, command->request, P2P_EUSAGE, err_text(P2P_EUSAGE));
+    } else if (transfer_row_choose(c, command->group, command->name, &row, &e) <
+               0) {
+        core_reply(c, command->request, e.code, e.text);
+    } else {
+        transfer_pool_forget(c, row, command->request);
     }
 }
 
-static bool is_finished(const struct transfer *t)
+static bool is_finished(struct core *c, const struct index_row *row)
 {
-    return transfer_is_lost(t) ||
-           (transfer_state(t) == TRANSFER_STOPPED && transfer_is_complete(t));
+    return row->state == INDEX_AWAY || transfer_row_is_unreadable(row) ||
+           (row->state == INDEX_COMPLETE &&
+            transfer_row_state(c, row) == TRANSFER_STOPPED);
 }
 
 static void no_work(void *arg)
@@ -485,15 +504,14 @@ static void on_cleared(void *arg)
 
 void itemcmd_clear(struct core *c, const struct command *command)
 {
-    struct transfer *t;
+    struct index_row *row;
     size_t cursor = 0;
     unsigned count = 0;
     struct core_request *r = core_request_new(c, command);
 
-    for (t = map_next(c->transfers, &cursor, NULL, NULL); t != NULL;
-         t = map_next(c->transfers, &cursor, NULL, NULL)) {
-        if (is_finished(t)) {
-            transfer_remove(t, false, 0);
+    while ((row = index_next(c->index, NULL, &cursor)) != NULL) {
+        if (is_finished(c, row)) {
+            transfer_pool_forget(c, row, 0);
             count++;
         }
     }

@@ -13,15 +13,16 @@
 #include "engine/core/core.h"
 #include "engine/core/limits.h"
 #include "engine/disk/disk.h"
+#include "engine/index/index.h"
 #include "engine/server/server.h"
 #include "engine/tracker/catalog.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_row.h"
 #include "engine/transfer/transfer_view.h"
 #include "msgq/rowfeed.h"
 #include "net/loop.h"
 #include "util/fd.h"
-#include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
 
@@ -233,16 +234,14 @@ static bool has_changed(uint64_t *seen, uint64_t now)
 
 static void post_transfers(struct core *c)
 {
-    struct transfer *t;
+    const struct index_row *row;
     struct rows rows;
     size_t cursor = 0;
 
     rows_init(&rows, ROWS_TRANSFERS);
-    for (t = map_next(c->transfers, &cursor, NULL, NULL); t != NULL;
-         t = map_next(c->transfers, &cursor, NULL, NULL)) {
-        transfer_fill_row(t, rows_add(&rows));
+    while ((row = index_next(c->index, NULL, &cursor)) != NULL) {
+        transfer_row_fill(c, row, rows_add(&rows));
     }
-    transfer_tell_apart(c, &rows);
     sharecmd_fill_rows(c, &rows);
     if (has_changed(&c->seen.transfers, sum_transfers(&rows))) {
         core_post_rows(c, NULL, NULL, &rows);
@@ -355,8 +354,7 @@ void watch_takers(struct core *c, struct rows *takers)
     struct transfer *t;
     size_t cursor = 0;
 
-    for (t = map_next(c->transfers, &cursor, NULL, NULL); t != NULL;
-         t = map_next(c->transfers, &cursor, NULL, NULL)) {
+    while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
         transfer_get_takers(t, takers);
     }
     if (has_changed(&c->seen.takers, sum_takers(takers))) {

@@ -105,10 +105,10 @@ struct core {
     char *download_dir; /* where downloads go that name no place */
     bool is_dir_named;  /* by an option, which a script's directory yields to */
     uint8_t peer_id[CORE_PEER_ID];
-    struct map *groups;    /* name -> struct group: those that I am in */
-    struct groups *known;  /* all of them; NULL while nobody is logged in */
-    struct map *transfers; /* 32 bytes of hash -> struct transfer */
+    struct map *groups;   /* name -> struct group: those that I am in */
+    struct groups *known; /* all of them; NULL while nobody is logged in */
     struct index *index;
+    struct transfer_pool *pool;
     struct map *shares; /* request number -> struct sharecmd */
     struct inflight *inflight;
     LIST_HEAD(, inquiry) inquiries;

@@ -10,13 +10,13 @@
 #include "engine/core/core.h"
 #include "engine/group/group.h"
 #include "engine/group/route.h"
+#include "engine/index/index.h"
 #include "engine/lan/discovery.h"
 #include "engine/lan/keyring.h"
 #include "engine/lan/lanmsg.h"
 #include "engine/lan/neighbour.h"
 #include "engine/tracker/catalog.h"
 #include "engine/transfer/filelist.h"
-#include "engine/transfer/transfer_view.h"
 #include "net/address.h"
 #include "net/loop.h"
 #include "trust/lines.h"
@@ -460,12 +460,12 @@ static void list(void *arg, const struct group *g, struct catalog *files)
 {
     const struct lan *l = arg;
     const struct lan_line *k;
-    const struct transfer *t;
+    const struct index_row *row;
     struct catalog_offer own;
     size_t cursor = 0;
 
-    while ((t = map_next(l->core->transfers, &cursor, NULL, NULL)) != NULL) {
-        if (neighbour_describe(t, &own)) {
+    while ((row = index_next(l->core->index, group_name(g), &cursor)) != NULL) {
+        if (neighbour_describe(l->core, row, &own)) {
             catalog_put_offer(files, &own);
         }
     }
@@ -479,7 +479,7 @@ static void list(void *arg, const struct group *g, struct catalog *files)
 
 void lan_item_changed(struct lan *l, const uint8_t hash[32])
 {
-    const struct transfer *t;
+    const struct index_row *row;
     const struct lan_line *k;
 
     if (l == NULL) {
@@ -491,9 +491,9 @@ void lan_item_changed(struct lan *l, const uint8_t hash[32])
             neighbour_item_changed(k->neighbour, hash);
         }
     }
-    t = lan_is_on(l) && l->away > 0 ? transfer_find_hash(l->core, hash) : NULL;
-    if (t != NULL) {
-        filelist_hear(l->core->files, transfer_group(t), NULL);
+    row = lan_is_on(l) && l->away > 0 ? index_get(l->core->index, hash) : NULL;
+    if (row != NULL) {
+        filelist_hear(l->core->files, row->group, NULL);
     }
 }
 

@@ -9,12 +9,15 @@
 #include "engine/core/core.h"
 #include "engine/group/group.h"
 #include "engine/group/route.h"
+#include "engine/index/index.h"
 #include "engine/lan/lanmsg.h"
 #include "engine/lan/talk.h"
 #include "engine/tracker/catalog.h"
 #include "engine/tracker/membership.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_pool.h"
+#include "engine/transfer/transfer_row.h"
 #include "engine/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "util/hex.h"
@@ -79,7 +82,8 @@ static bool locate(const struct neighbour *n, const struct catalog_offer *o,
 static void introduce(const struct neighbour *n, const struct catalog_offer *o,
                       bool is_there)
 {
-    struct transfer *t = transfer_find_listed(n->core, &o->listing);
+    const struct index_row *row = index_listed(n->core->index, &o->listing);
+    struct transfer *t = row != NULL ? row->transfer : NULL;
     struct endpoint p;
 
     if (t == NULL || transfer_was_complete(t) || !locate(n, o, &p)) {
@@ -117,30 +121,35 @@ static void show_groups(const struct neighbour *n)
 
 /* ---- Telling ------------------------------------------------------------ */
 
-bool neighbour_describe(const struct transfer *t, struct catalog_offer *out)
+bool neighbour_describe(struct core *c, const struct index_row *row,
+                        struct catalog_offer *out)
 {
-    const struct manifest *m;
-
-    if (t == NULL || !transfer_is_announced(t) || transfer_is_withdrawn(t)) {
+    if (row == NULL || !transfer_row_is_announced(row) || row->is_withdrawn) {
         return false;
     }
-    m = transfer_manifest(t);
-    *out = (struct catalog_offer){.listing = *transfer_listing(t),
-                                  .piece_count = m->piece_count,
-                                  .piece_length = m->piece_length,
-                                  .files = (uint32_t)m->file_count,
-                                  .is_directory = m->is_directory,
-                                  .has_all = transfer_bytes_left(t) == 0};
-    return true;
+    *out = (struct catalog_offer){.piece_count = row->piece_count,
+                                  .piece_length = row->piece_length,
+                                  .files = row->is_directory ? row->files : 1,
+                                  .is_directory = row->is_directory,
+                                  .has_all =
+                                      row->transfer == NULL ||
+                                      transfer_bytes_left(row->transfer) == 0};
+    return transfer_row_listing(c, row, &out->listing);
 }
 
-static bool is_for_him(const struct neighbour *n, const struct transfer *t,
+static bool is_in_common_group(const struct neighbour *n,
+                               const struct index_row *row)
+{
+    return row != NULL && is_common(n, group_find_id(n->core, row->group_id));
+}
+
+/* Nothing is read for who is no member. */
+static bool is_for_him(const struct neighbour *n, const struct index_row *row,
                        struct catalog_offer *out)
 {
-    const struct group *g =
-        neighbour_describe(t, out) ? group_of(n, &out->listing) : NULL;
-
-    return g != NULL && !is_gone(n, g, &out->listing);
+    return is_in_common_group(n, row) &&
+           neighbour_describe(n->core, row, out) &&
+           !is_gone(n, group_find_id(n->core, row->group_id), &out->listing);
 }
 
 static void add_item(struct neighbour *n, const uint8_t *hash, json_t *rows)
@@ -150,7 +159,7 @@ static void add_item(struct neighbour *n, const uint8_t *hash, json_t *rows)
     char hex[CARD_HASH_SIZE];
 
     hex_encode(hash, MANIFEST_HASH, hex);
-    if (is_for_him(n, transfer_find_hash(n->core, hash), &own)) {
+    if (is_for_him(n, index_get(n->core->index, hash), &own)) {
         map_put(n->told, hash, MANIFEST_HASH, n);
         json_array_append_new(rows, lanmsg_write_offer(&own));
     } else if (map_remove(n->told, hash, MANIFEST_HASH) != NULL) {
@@ -205,10 +214,8 @@ void neighbour_go_on(struct neighbour *n)
 /* He does not even learn that something moves in other groups. */
 void neighbour_item_changed(struct neighbour *n, const uint8_t hash[32])
 {
-    const struct transfer *t = transfer_find_hash(n->core, hash);
-
     if (map_get(n->told, hash, MANIFEST_HASH) != NULL ||
-        (t != NULL && group_of(n, transfer_listing(t)) != NULL)) {
+        is_in_common_group(n, index_get(n->core->index, hash))) {
         map_put(n->due, hash, MANIFEST_HASH, n);
         neighbour_go_on(n);
     }
@@ -264,23 +271,24 @@ static json_t *pack_part(const struct manifest *m, size_t offset)
 }
 
 /* What the parameters name, if we offer it to him. */
-static const struct transfer *find_offered(const struct neighbour *n,
-                                           json_t *params)
+static struct index_row *find_offered(const struct neighbour *n, json_t *params,
+                                      struct catalog_offer *own)
 {
     uint8_t hash[MANIFEST_HASH];
-    const struct transfer *t = NULL;
-    struct catalog_offer own;
+    struct index_row *row = NULL;
 
     if (hex_decode(lanmsg_text(params, "hash"), hash, sizeof hash) == 0) {
-        t = transfer_find_hash(n->core, hash);
+        row = index_get(n->core->index, hash);
     }
-    return is_for_him(n, t, &own) ? t : NULL;
+    return is_for_him(n, row, own) ? row : NULL;
 }
 
 json_t *neighbour_answer(struct neighbour *n, const char *method,
                          json_t *params)
 {
-    const struct transfer *t = find_offered(n, params);
+    struct catalog_offer own;
+    const struct transfer *t =
+        transfer_of(n->core, find_offered(n, params, &own));
     int64_t part = core_json_integer(params, "part"), parts;
 
     if (t == NULL) {
@@ -301,15 +309,13 @@ json_t *neighbour_answer(struct neighbour *n, const char *method,
 
 static void begin_group(struct neighbour *n, const struct group *g)
 {
-    const struct transfer *t;
+    const struct index_row *row;
     size_t cursor = 0;
 
     map_put_text(n->groups, group_id(g), n);
     tell_head(n, g); /* at the last one he may not have known us there */
-    while ((t = map_next(n->core->transfers, &cursor, NULL, NULL)) != NULL) {
-        if (strcmp(transfer_group(t), group_name(g)) == 0) {
-            map_put(n->due, transfer_hash(t), MANIFEST_HASH, n);
-        }
+    while ((row = index_next(n->core->index, group_name(g), &cursor)) != NULL) {
+        map_put(n->due, row->hash, MANIFEST_HASH, n);
     }
     timer_start(n->soon, 1); /* also to say that there is nothing */
 }
@@ -401,22 +407,22 @@ static bool hear_items(struct neighbour *n, json_t *params)
 /* Withdrawals are not signed: only who could withdraw a file is believed. */
 static void hear_gone(struct neighbour *n, json_t *params)
 {
-    const struct transfer *t = find_offered(n, params);
+    struct catalog_offer own;
+    const struct index_row *row = find_offered(n, params, &own);
+    const struct listing *l = &own.listing;
     const struct roster_member *he;
-    const struct listing *l;
     const struct group *g;
 
-    if (t == NULL) {
+    if (row == NULL) {
         return;
     }
-    l = transfer_listing(t);
     g = group_of(n, l);
     he = roster_find_key(group_roster(g), n->is.key);
     if (l->serial == (uint64_t)core_json_integer(params, "serial") &&
         (he->role >= ROSTER_ADMIN || strcmp(he->card.id, l->by) == 0)) {
         filelist_note_gone(n->core->files, group_name(g), l);
         if (is_gone(n, g, l)) { /* all neighbours are told */
-            n->core->on_item(n->core, transfer_hash(t));
+            n->core->on_item(n->core, row->hash);
         }
     }
 }

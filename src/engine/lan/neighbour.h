@@ -17,14 +17,14 @@
 struct catalog;
 struct catalog_offer;
 struct group;
+struct index_row;
 struct neighbour;
 struct talk;
-struct transfer;
 
 enum {
     NEIGHBOUR_BATCH = 16,     /* files in one message */
-    NEIGHBOUR_FILES = 20000,  /* that are kept of one */
-    NEIGHBOUR_TOTAL = 200000, /* and of all */
+    NEIGHBOUR_FILES = 200000, /* that are kept of one */
+    NEIGHBOUR_TOTAL = 400000, /* and of all */
 };
 
 struct neighbour_setup {
@@ -64,6 +64,7 @@ bool neighbour_locate(const struct neighbour *n, const char *hash,
                       struct endpoint *out);
 
 /* What this computer tells of an item; false when it does not offer it. */
-bool neighbour_describe(const struct transfer *t, struct catalog_offer *out);
+bool neighbour_describe(struct core *c, const struct index_row *row,
+                        struct catalog_offer *out);
 
 #endif /* P2P_ENGINE_NEIGHBOUR_H */

@@ -17,6 +17,7 @@
 #include "engine/disk/disk.h"
 #include "engine/disk/exclusion.h"
 #include "engine/group/group.h"
+#include "engine/index/index.h"
 #include "engine/mirror/dirscan.h"
 #include "engine/mirror/dirwatch.h"
 #include "engine/mirror/mirroranswer.h"
@@ -27,6 +28,7 @@
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/publication.h"
 #include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_view.h"
 #include "msgq/rows.h"
 #include "net/loop.h"
@@ -532,13 +534,13 @@ void mirror_each_item(struct mirror *s,
                       void (*act)(void *arg, struct transfer *t, char *path),
                       void *arg)
 {
-    struct transfer *t;
+    struct index_row *row;
     size_t cursor = 0;
-    char *path;
 
-    for (t = map_next(s->core->transfers, &cursor, NULL, NULL); t != NULL;
-         t = map_next(s->core->transfers, &cursor, NULL, NULL)) {
-        path = path_of(s, t);
+    while ((row = index_next(s->core->index, s->group, &cursor)) != NULL) {
+        struct transfer *t = transfer_of(s->core, row);
+        char *path = t != NULL ? path_of(s, t) : NULL;
+
         if (path != NULL) {
             act(arg, t, path);
         }
@@ -632,9 +634,9 @@ static void drop_queue(struct mirror *s)
 
 static void make_plan(struct mirror *s, struct dirscan *found)
 {
-    struct haves haves = {
-        mem_calloc(map_count(s->core->transfers) + 1, sizeof *haves.list), 0,
-        map_new()};
+    struct haves haves = {mem_calloc(index_count(s->core->index, s->group) + 1,
+                                     sizeof *haves.list),
+                          0, map_new()};
     struct mirrorplan_input in = {.found = found, .is_held = is_held, .arg = s};
     struct mirrorplan_step *steps;
     const struct work *w;

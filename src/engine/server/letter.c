@@ -48,7 +48,7 @@ struct letter *letter_new(enum letter_kind kind, const uint8_t *hash)
 }
 
 struct letter *letter_of_history(const uint8_t *hash, uint64_t ticket,
-                                        const struct peermsg_history *h)
+                                 const struct peermsg_history *h)
 {
     struct letter *t = letter_new(LETTER_HISTORY, hash);
 
@@ -56,4 +56,3 @@ struct letter *letter_of_history(const uint8_t *hash, uint64_t ticket,
     t->history = mem_dup(h, sizeof *h);
     return t;
 }
-

@@ -68,7 +68,8 @@ struct letter {
 
 /* `hash` may be NULL. */
 struct letter *letter_new(enum letter_kind kind, const uint8_t *hash);
-struct letter *letter_of_history(const uint8_t *hash, uint64_t ticket, const struct peermsg_history *h);
+struct letter *letter_of_history(const uint8_t *hash, uint64_t ticket,
+                                 const struct peermsg_history *h);
 void letter_free(void *message); /* with all that it still holds */
 
 #endif /* P2P_ENGINE_LETTER_H */

@@ -725,6 +725,18 @@ int item_load(struct profiledb *db, const uint8_t hash[32],
     return load(&(struct stored){.db = db, .hash = hash}, out, e);
 }
 
+int item_load_listing(struct profiledb *db, const uint8_t hash[32],
+                      struct listing *out)
+{
+    struct item_record *r = mem_calloc(1, sizeof *r);
+    unsigned flags;
+    int rv = read_details(&(struct stored){.db = db, .hash = hash}, r, &flags);
+
+    *out = r->listing;
+    item_record_free(r);
+    return rv;
+}
+
 struct walk {
     struct profiledb *db;
     item_row_cb found;

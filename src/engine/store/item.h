@@ -95,6 +95,10 @@ int item_each_row(struct profiledb *db, item_row_cb found, void *arg,
 int item_load(struct profiledb *db, const uint8_t hash[32],
               struct item_record **out, struct err *e);
 
+/* Only its listing; 0 or a negative code. */
+int item_load_listing(struct profiledb *db, const uint8_t hash[32],
+                      struct listing *out);
+
 /* Items that were removed and may come back. Workers.
  * item_take_back() gives P2P_EEXIST when the item is there again. */
 struct item_aside {

@@ -505,18 +505,20 @@ void session_write(struct session *s, const char *pin, const char *method,
     session_call_to(s, pin, method, params, cb, arg);
 }
 
-void session_call_all(struct session *s, const char *pin, const char *method,
-                      json_t *params, session_answer_cb cb, void *arg)
+size_t session_call_all(struct session *s, const char *pin, const char *method,
+                        json_t *params, session_answer_cb cb, void *arg)
 {
-    size_t i;
+    size_t calls = 0;
 
-    for (i = 0; i < s->list.count; i++) {
+    for (size_t i = 0; i < s->list.count; i++) {
         if (uplinks_is_in(s->list.places[i].uplink) &&
             uplinks_has_pin(s->list.places[i].uplink, pin)) {
             session_call_at(s, i, method, json_deep_copy(params), cb, arg);
+            calls++;
         }
     }
     json_decref(params);
+    return calls;
 }
 
 void session_call_at(struct session *s, size_t n, const char *method,

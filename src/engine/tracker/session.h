@@ -111,10 +111,10 @@ void session_call_as(struct session *s, const char *pin, const struct key *key,
                      const char *method, json_t *params, session_answer_cb cb,
                      void *arg);
 
-/* Call it at every address of it where we are logged in: as many answers come.
- * A connection that is lost ends its call with P2P_ECLOSED. */
-void session_call_all(struct session *s, const char *pin, const char *method,
-                      json_t *params, session_answer_cb cb, void *arg);
+/* Call it at every address of it where we are logged in: as many answers come
+ * as are returned. A connection that is lost ends its call with P2P_ECLOSED. */
+size_t session_call_all(struct session *s, const char *pin, const char *method,
+                        json_t *params, session_answer_cb cb, void *arg);
 
 /* The same at tracker `n`, logged in or not. */
 void session_call_at(struct session *s, size_t n, const char *method,

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/index/index.h"
 #include "engine/server/server.h"
 #include "engine/tracker/endpoint.h"
 #include "engine/tracker/introduce.h"
@@ -19,6 +20,7 @@
 #include "util/contact.h"
 #include "util/err.h"
 #include "util/hex.h"
+#include "util/intl.h"
 #include "util/ipscope.h"
 #include "util/log.h"
 #include "util/map.h"
@@ -31,26 +33,52 @@ enum {
     ANNOUNCE_LOCAL = 8,  /* own addresses; the tracker takes no more */
 };
 
-/* One item that waits to be told, and when it was told last. */
+/* An item that waits to be told, or that is being downloaded. Where an item was
+ * told is in its row, and so is the mark of the many that wait for a pass. */
 struct told {
     uint8_t hash[ANNOUNCE_HASH];
-    char pin[SESSION_PIN_SIZE]; /* where it was told, or "" */
-    const char *event;          /* static word or NULL */
+    const char *event; /* static word or NULL */
     bool is_dirty;
     bool is_hungry;
     int64_t asked_ms; /* for more peers */
+};
+
+struct announce_tracker {
+    struct announce *announce;
+    char pin[SESSION_PIN_SIZE];
+    size_t items;    /* that it was told */
+    json_t *leaving; /* items that go with its next call */
+    unsigned leaves; /* calls of swarm.leave without an answer */
+    bool tells_refusals;
+    char *refusal; /* or NULL */
+};
+
+static const size_t to_all = SIZE_MAX;
+
+/* A walk through the index: of the rows that are due, or of all for one address
+ * that knows nothing of us. */
+struct announce_pass {
+    struct announce_pass *next;
+    size_t to; /* place in the session's list, or to_all */
+    char pin[SESSION_PIN_SIZE];
+    size_t cursor;
 };
 
 struct announce {
     struct core *core;
     const struct announce_ops *ops;
     void *arg;
-    struct map *items;    /* hash -> struct told */
+    struct map *items;                  /* hash -> struct told */
+    struct announce_tracker **trackers; /* by row->tracker - 1 */
+    size_t tracker_count;
+    struct announce_pass *passes;
+    long calls;           /* without an answer */
     char id[ENDPOINT_ID]; /* of this run */
     char local[ANNOUNCE_LOCAL][ADDRESS_TEXT_MAX];
     size_t local_count;
     struct portmap *portmap; /* NULL until there is something to announce */
-    uint16_t outside;        /* the port that the router passes on, or 0 */
+    bool has_items;
+    uint16_t outside; /* the port that the router passes on, or 0 */
     struct timer *soon;
     struct timer *hungry;
     struct timer *again;
@@ -66,7 +94,42 @@ static struct told *get_told(struct announce *a, const uint8_t *hash)
         t->asked_ms = INT64_MIN / 2;
         map_put(a->items, hash, ANNOUNCE_HASH, t);
     }
+    a->has_items = true;
     return t;
+}
+
+/* Its number for rows. */
+static uint16_t meet_tracker(struct announce *a, const char *pin)
+{
+    struct announce_tracker *k;
+
+    for (size_t i = 0; i < a->tracker_count; i++) {
+        if (strcmp(a->trackers[i]->pin, pin) == 0) {
+            return (uint16_t)(i + 1);
+        }
+    }
+    k = mem_calloc(1, sizeof *k);
+    k->announce = a;
+    k->leaving = json_array();
+    snprintf(k->pin, sizeof k->pin, "%s", pin);
+    a->trackers = mem_resize(a->trackers, a->tracker_count + 1,
+                             sizeof(struct announce_tracker *));
+    a->trackers[a->tracker_count++] = k;
+    return (uint16_t)a->tracker_count;
+}
+
+static struct announce_tracker *tracker_of(struct announce *a, const char *pin)
+{
+    uint16_t number = meet_tracker(a, pin);
+
+    return a->trackers[number - 1];
+}
+
+static void soon(struct announce *a)
+{
+    if (!timer_is_running(a->soon)) {
+        timer_start(a->soon, ANNOUNCE_SOON_MS);
+    }
 }
 
 /* ---- Whom the trackers name -------------------------------------------- */
@@ -145,33 +208,67 @@ static void add_peers(struct announce *a, const uint8_t *hash, json_t *peers)
 
 /* ---- Announcing -------------------------------------------------------- */
 
-/* A batch was lost and nobody knows which items it held. */
-static void tell_all_again(struct announce *a)
+/* `reason` is the tracker's. The user hears it once for each login. */
+static void note_refusal(struct announce_tracker *k, const char *reason)
 {
-    struct told *t;
-    size_t cursor = 0;
+    struct core *c = k->announce->core;
 
-    while ((t = map_next(a->items, &cursor, NULL, NULL)) != NULL) {
-        t->is_dirty = true;
+    if (k->refusal != NULL) {
+        return;
     }
-    timer_start(a->soon, ANNOUNCE_HUNGRY_MS);
+    k->refusal =
+        !k->tells_refusals && k->items > ANNOUNCE_OLD_LIMIT
+            ? mem_printf(
+                  _("the tracker takes at most %d items from one computer, and "
+                    "this one has %zu; the others can be neither given nor "
+                    "downloaded until it is upgraded, or you 'forget' some"),
+                  ANNOUNCE_OLD_LIMIT, k->items)
+            : mem_printf(
+                  _("the tracker refuses some of this computer's %zu items, "
+                    "which can be neither given nor downloaded: %.200s"),
+                  k->items, reason);
+    log_warn("announce", "%s", k->refusal);
+    core_warn(c, 0, "too_many_items", NULL, "%s", k->refusal);
+}
+
+/* A tracker of 0.1 says nothing as long as it takes one item of a call. */
+static void check_refusal(struct announce_tracker *k, json_t *result)
+{
+    const char *message = json_string_value(
+        json_object_get(json_object_get(result, "refused"), "message"));
+
+    k->tells_refusals |=
+        json_object_get(result, "room") != NULL || message != NULL;
+    if (message != NULL ||
+        (!k->tells_refusals && k->items > ANNOUNCE_OLD_LIMIT)) {
+        note_refusal(k, message);
+    }
 }
 
 static void on_announced(void *arg, int code, const char *text, json_t *result)
 {
-    struct announce *a = arg;
+    struct announce_tracker *k = arg;
+    struct announce *a = k->announce;
     json_t *swarms = json_object_get(result, "swarms");
     uint8_t hash[ANNOUNCE_HASH];
     const char *key;
     json_t *swarm;
 
+    a->calls--;
+    if (a->passes != NULL) {
+        soon(a);
+    }
     if (code != 0) {
         log_info("announce", "not accepted: %s", text);
-        if (code == P2P_EBUSY || code == P2P_ETIMEDOUT) {
-            tell_all_again(a);
+        if (code == P2P_EFULL) {
+            note_refusal(k, text != NULL ? text : err_text(code));
+        } else if (code == P2P_EBUSY || code == P2P_ETIMEDOUT) {
+            announce_all(a); /* nobody knows which items it held */
+            timer_start(a->soon, ANNOUNCE_HUNGRY_MS);
         }
         return;
     }
+    check_refusal(k, result);
     core_refresh_files_soon(a->core); /* we count as a holder now */
     json_object_foreach(swarms, key, swarm)
     {
@@ -182,18 +279,19 @@ static void on_announced(void *arg, int code, const char *text, json_t *result)
 }
 
 /* Adds to `size` about how many bytes it takes in the line. */
-static json_t *pack_item(const struct announce_item *item, const char *event,
-                         size_t *size)
+static json_t *pack_item(const uint8_t *hash, const struct announce_item *item,
+                         const char *event, size_t *size)
 {
     char hex[2 * ANNOUNCE_HASH + 1];
     char *bitmap;
     json_t *one;
 
-    hex_encode(item->hash, ANNOUNCE_HASH, hex);
-    *size += ANNOUNCE_ITEM;
+    hex_encode(hash, ANNOUNCE_HASH, hex);
     if (item->left == 0 && event == NULL) {
+        *size += sizeof hex + 2;
         return json_string(hex);
     }
+    *size += ANNOUNCE_ITEM;
     one = json_pack("{s:s,s:I,s:I}", "hash", hex, "have",
                     (json_int_t)item->have, "left", (json_int_t)item->left);
     if (event != NULL) {
@@ -210,12 +308,10 @@ static json_t *pack_item(const struct announce_item *item, const char *event,
     return one;
 }
 
-static const size_t to_all = SIZE_MAX;
-
 /* Items on their way into calls, to one address of a tracker or to all. */
 struct announce_batch {
     struct announce *announce;
-    char pin[SESSION_PIN_SIZE];
+    struct announce_tracker *tracker; /* of the items in `list` */
     size_t to; /* place in the session's list, or to_all */
     json_t *list;
     size_t size; /* bytes in the line, about */
@@ -255,8 +351,7 @@ static void ask_router(struct announce *a)
 {
     const struct core *c = a->core;
 
-    if (a->portmap == NULL && c->asks_router &&
-        (map_count(a->items) > 0 || is_relay(a)) &&
+    if (a->portmap == NULL && c->asks_router && (a->has_items || is_relay(a)) &&
         (has_tracker_elsewhere(c->session) || a->ops->is_hosting(a->arg))) {
         a->portmap =
             portmap_new(c->loop, server_host(c->server), server_port(c->server),
@@ -284,126 +379,259 @@ static json_t *pack_place(struct announce *a, const char *pin)
     return params;
 }
 
-static void send_batch(struct announce_batch *b)
-{
-    struct announce *a = b->announce;
-    json_t *params;
-
-    if (json_array_size(b->list) > 0) {
-        params = pack_place(a, b->pin);
-        json_object_set(params, "items", b->list);
-        if (b->to == to_all) {
-            session_call_all(a->core->session, b->pin, "swarm.announce", params,
-                             on_announced, a);
-        } else {
-            session_call_at(a->core->session, b->to, "swarm.announce", params,
-                            on_announced, a);
-        }
-    }
-    json_decref(b->list);
-    b->list = json_array();
-    b->size = 0;
-}
-
-static void on_left(void *arg, int code, const char *text, json_t *result)
-{
-    struct announce *a = arg;
-
-    (void)code;
-    (void)text;
-    (void)result;
-    core_refresh_files_soon(a->core); /* we count no longer */
-}
-
-static void leave(struct announce *a, const struct told *t)
-{
-    char hex[2 * ANNOUNCE_HASH + 1];
-
-    if (t != NULL && t->pin[0] != '\0') {
-        hex_encode(t->hash, ANNOUNCE_HASH, hex);
-        session_call_all(a->core->session, t->pin, "swarm.leave",
-                         json_pack("{s:s}", "hash", hex), on_left, a);
-    }
-}
-
-/* A batch without a pin takes that of its first item. P2P_ENOENT: nobody
- * describes it any more; P2P_EAGAIN: it is for another tracker. */
-static int add_item(struct announce_batch *b, struct told *t, const char *event)
-{
-    struct announce *a = b->announce;
-    struct announce_item item = {0};
-
-    memcpy(item.hash, t->hash, sizeof item.hash);
-    if (!a->ops->describe(a->arg, t->hash, &item)) {
-        return P2P_ENOENT;
-    }
-    if (strcmp(t->pin, item.pin) != 0) {
-        leave(a, t);
-        snprintf(t->pin, sizeof t->pin, "%s", item.pin);
-    }
-    if (b->pin[0] == '\0') {
-        memcpy(b->pin, t->pin, sizeof b->pin);
-    } else if (strcmp(b->pin, t->pin) != 0) {
-        free(item.bitmap);
-        return P2P_EAGAIN;
-    }
-    json_array_append_new(b->list, pack_item(&item, event, &b->size));
-    free(item.bitmap);
-    if (json_array_size(b->list) == ANNOUNCE_BATCH ||
-        b->size >= ANNOUNCE_BYTES / 2) {
-        send_batch(b);
-    }
-    return 0;
-}
-
 static bool is_in(const struct announce *a)
 {
     return a->core->session != NULL && session_logins(a->core->session) > 0;
 }
 
-/* Everything that changed goes out, to one tracker in each turn; items nobody
- * describes are forgotten. */
-static void on_soon(void *arg)
+/* `items` is taken. */
+static void call(struct announce_tracker *k, size_t to, json_t *items)
 {
-    struct announce *a = arg;
-    struct announce_batch b = {.announce = a, .to = to_all};
+    struct announce *a = k->announce;
+    json_t *params = pack_place(a, k->pin);
+    size_t calls = 1;
+
+    json_object_set_new(params, "items", items);
+    if (to == to_all) {
+        calls = session_call_all(a->core->session, k->pin, "swarm.announce",
+                                 params, on_announced, k);
+    } else {
+        session_call_at(a->core->session, to, "swarm.announce", params,
+                        on_announced, k);
+    }
+    a->calls += (long)calls;
+}
+
+static void send_leaving(struct announce_tracker *k)
+{
+    json_t *items = k->leaving;
+
+    if (json_array_size(items) > 0) {
+        k->leaving = json_array();
+        call(k, to_all, items);
+    }
+}
+
+static void send_batch(struct announce_batch *b)
+{
+    if (b->list != NULL) {
+        send_leaving(b->tracker); /* one of them may be back */
+        call(b->tracker, b->to, b->list);
+    }
+    b->list = NULL;
+    b->size = 0;
+}
+
+static void on_left(void *arg, int code, const char *text, json_t *result)
+{
+    struct announce_tracker *k = arg;
+
+    (void)code;
+    (void)text;
+    (void)result;
+    k->leaves--;
+    send_leaving(k);
+    core_refresh_files_soon(k->announce->core); /* we count no longer */
+}
+
+/* The first goes at once; those that follow it closely go together. */
+static void leave(struct announce *a, struct index_row *row)
+{
+    struct announce_tracker *k = a->trackers[row->tracker - 1];
+    char hex[2 * ANNOUNCE_HASH + 1];
+
+    row->tracker = 0;
+    k->items--;
+    if (!is_in(a)) {
+        return;
+    }
+    hex_encode(row->hash, ANNOUNCE_HASH, hex);
+    if (k->leaves == 0) {
+        k->leaves += (unsigned)session_call_all(
+            a->core->session, k->pin, "swarm.leave",
+            json_pack("{s:s}", "hash", hex), on_left, k);
+        return;
+    }
+    json_array_append_new(
+        k->leaving, json_pack("{s:s,s:s}", "hash", hex, "event", "stopped"));
+    if (json_array_size(k->leaving) * ANNOUNCE_ITEM >= ANNOUNCE_BYTES) {
+        send_leaving(k);
+    }
+}
+
+static struct announce_batch *batch_for(struct map *batches,
+                                        const struct announce_batch *like,
+                                        struct announce_tracker *k)
+{
+    struct announce_batch *b = map_get_text(batches, k->pin);
+
+    if (b == NULL) {
+        b = mem_dup(like, sizeof *like);
+        b->tracker = k;
+        map_put_text(batches, k->pin, b);
+    }
+    b->list = b->list != NULL ? b->list : json_array();
+    return b;
+}
+
+/* `batches` has one for each tracker; if `like` names one, only its items go.
+ * Returns the bytes that are left to download; -1 when it is not announced. */
+static int64_t add_item(struct map *batches, const struct announce_batch *like,
+                        struct index_row *row, const char *event)
+{
+    struct announce *a = like->announce;
+    struct announce_item item = {0};
+    struct announce_tracker *k;
+    struct announce_batch *b;
+    uint16_t number;
+
+    if (row == NULL || !a->ops->describe(a->arg, row, &item)) {
+        return -1;
+    }
+    number = meet_tracker(a, item.pin);
+    k = a->trackers[number - 1];
+    if (row->tracker != number) {
+        if (row->tracker != 0) {
+            leave(a, row);
+        }
+        row->tracker = number;
+        k->items++;
+    }
+    if (like->tracker == NULL || like->tracker == k) {
+        b = batch_for(batches, like, k);
+        json_array_append_new(b->list,
+                              pack_item(row->hash, &item, event, &b->size));
+        if (json_array_size(b->list) == ANNOUNCE_BATCH ||
+            b->size >= ANNOUNCE_BYTES / 2) {
+            send_batch(b);
+        }
+    }
+    free(item.bitmap);
+    return (int64_t)item.left;
+}
+
+static void end_batch(void *value)
+{
+    send_batch(value);
+    free(value);
+}
+
+static void tell_changed(struct announce *a)
+{
+    struct announce_batch like = {.announce = a, .to = to_all};
+    struct map *batches = map_new();
     struct told *t;
     size_t cursor = 0;
 
-    ask_router(a);
-    if (!is_in(a)) {
-        return; /* announce_item is called for all when a session is there */
-    }
-    b.list = json_array();
     while ((t = map_next(a->items, &cursor, NULL, NULL)) != NULL) {
-        int rv = t->is_dirty ? add_item(&b, t, t->event) : 0;
+        struct index_row *row = index_get(a->core->index, t->hash);
+        int64_t left =
+            t->is_dirty ? add_item(batches, &like, row, t->event) : 1;
 
-        if (rv == 0) {
-            t->is_dirty = false;
-            t->event = NULL;
-        } else if (rv == P2P_EAGAIN) {
-            timer_start(a->soon, 0);
-        } else {
+        if (t->is_dirty && row != NULL) {
+            row->is_due = false;
+        }
+        t->is_dirty = false;
+        t->event = NULL;
+        if (left <= 0) {
             free(map_remove(a->items, t->hash, ANNOUNCE_HASH));
         }
     }
-    send_batch(&b);
-    json_decref(b.list);
+    map_free(batches, end_batch);
+}
+
+/* False when it has to wait for answers. */
+static bool walk(struct announce *a, struct announce_pass *p)
+{
+    struct announce_batch like = {.announce = a, .to = p->to};
+    struct map *batches = map_new();
+    struct index_row *row;
+
+    like.tracker = p->to != to_all ? tracker_of(a, p->pin) : NULL;
+    do {
+        row = index_next(a->core->index, NULL, &p->cursor);
+        if (row != NULL && (p->to != to_all || row->is_due)) {
+            row->is_due = row->is_due && p->to != to_all;
+            (void)add_item(batches, &like, row, NULL);
+        }
+    } while (row != NULL && a->calls < ANNOUNCE_WINDOW);
+    map_free(batches, end_batch);
+    return row == NULL;
+}
+
+static void go_on(struct announce *a)
+{
+    while (a->passes != NULL && a->calls < ANNOUNCE_WINDOW &&
+           walk(a, a->passes)) {
+        struct announce_pass *done = a->passes;
+
+        a->passes = done->next;
+        free(done);
+    }
+}
+
+static void on_soon(void *arg)
+{
+    struct announce *a = arg;
+
+    ask_router(a);
+    if (is_in(a)) { /* else announce_all() comes with the login */
+        tell_changed(a);
+        go_on(a);
+    }
+}
+
+static void start_pass(struct announce *a, const char *pin, size_t to)
+{
+    struct announce_pass **at = &a->passes;
+
+    while (*at != NULL && (*at)->to != to) {
+        at = &(*at)->next;
+    }
+    if (*at == NULL) {
+        *at = mem_calloc(1, sizeof **at);
+    }
+    (*at)->to = to;
+    (*at)->cursor = 0;
+    snprintf((*at)->pin, sizeof(*at)->pin, "%s", pin);
+}
+
+void announce_row(struct announce *a, struct index_row *row)
+{
+    row->is_due = true;
+    a->has_items = true;
+    if (a->passes == NULL || a->passes->to != to_all || a->passes->cursor > 0) {
+        start_pass(a, "", to_all);
+    }
+    soon(a);
+}
+
+void announce_all(struct announce *a)
+{
+    struct index_row *row;
+    size_t cursor = 0;
+
+    while ((row = index_next(a->core->index, NULL, &cursor)) != NULL) {
+        row->is_due = true;
+    }
+    for (size_t i = 0; i < a->tracker_count; i++) {
+        mem_set_string(&a->trackers[i]->refusal, NULL);
+    }
+    start_pass(a, "", to_all);
+    soon(a);
 }
 
 void announce_all_to(struct announce *a, const char *pin, size_t n)
 {
-    struct announce_batch b = {.announce = a, .to = n, .list = json_array()};
-    struct told *t;
-    size_t cursor = 0;
-
     ask_router(a);
-    snprintf(b.pin, sizeof b.pin, "%s", pin);
-    while ((t = map_next(a->items, &cursor, NULL, NULL)) != NULL) {
-        add_item(&b, t, NULL);
-    }
-    send_batch(&b);
-    json_decref(b.list);
+    start_pass(a, pin, n);
+    go_on(a);
+}
+
+const char *announce_refusal(const struct announce *a,
+                             const struct index_row *row)
+{
+    return row->tracker != 0 ? a->trackers[row->tracker - 1]->refusal : NULL;
 }
 
 static void ask_peers(struct announce *a, struct told *t)
@@ -441,35 +669,26 @@ static void on_hungry(void *arg)
     }
 }
 
-/* Unless it is among `pins` already. */
-static void tell_place_to(struct announce *a, const char *pin, struct map *pins)
-{
-    json_t *params;
-
-    if (pin != NULL && pin[0] != '\0' && map_get_text(pins, pin) == NULL) {
-        map_put_text(pins, pin, a);
-        params = pack_place(a, pin);
-        json_object_set_new(params, "items", json_array());
-        session_call_all(a->core->session, pin, "swarm.announce", params,
-                         on_announced, a);
-    }
-}
-
 static void tell_place(struct announce *a)
 {
     const struct session *s = a->core->session;
-    struct map *pins = map_new();
-    struct told *t;
-    size_t cursor = 0;
 
-    while (is_in(a) && (t = map_next(a->items, &cursor, NULL, NULL)) != NULL) {
-        tell_place_to(a, t->pin, pins);
+    if (!is_in(a)) {
+        return;
     }
-    for (size_t i = 0; is_relay(a) && is_in(a) && i < session_count(s); i++) {
+    for (size_t i = 0; is_relay(a) && i < session_count(s); i++) {
+        const char *pin = uplink_known_pin(session_uplink(s, i));
+
         ask_router(a);
-        tell_place_to(a, uplink_known_pin(session_uplink(s, i)), pins);
+        if (pin != NULL && pin[0] != '\0') {
+            (void)meet_tracker(a, pin);
+        }
     }
-    map_free(pins, NULL);
+    for (size_t i = 0; i < a->tracker_count; i++) {
+        if (a->trackers[i]->items > 0 || is_relay(a)) {
+            call(a->trackers[i], to_all, json_array());
+        }
+    }
 }
 
 /* This computer may have moved. A new session tells that anyway. */
@@ -508,9 +727,21 @@ void announce_free(struct announce *a)
     if (a == NULL) {
         return;
     }
-    if (a->core->session != NULL) {
-        session_forget(a->core->session, a);
+    for (size_t i = 0; i < a->tracker_count; i++) {
+        if (a->core->session != NULL) {
+            session_forget(a->core->session, a->trackers[i]);
+        }
+        json_decref(a->trackers[i]->leaving);
+        free(a->trackers[i]->refusal);
+        free(a->trackers[i]);
     }
+    while (a->passes != NULL) {
+        struct announce_pass *p = a->passes;
+
+        a->passes = p->next;
+        free(p);
+    }
+    free(a->trackers);
     portmap_free(a->portmap);
     timer_free(a->soon);
     timer_free(a->hungry);
@@ -528,19 +759,17 @@ void announce_item(struct announce *a, const uint8_t hash[32],
     if (event != NULL) {
         t->event = event;
     }
-    if (!timer_is_running(a->soon)) {
-        timer_start(a->soon, ANNOUNCE_SOON_MS);
-    }
+    soon(a);
 }
 
 void announce_leave(struct announce *a, const uint8_t hash[32])
 {
-    struct told *t = map_remove(a->items, hash, ANNOUNCE_HASH);
+    struct index_row *row = index_get(a->core->index, hash);
 
-    if (is_in(a)) {
-        leave(a, t);
+    free(map_remove(a->items, hash, ANNOUNCE_HASH));
+    if (row != NULL && row->tracker != 0) {
+        leave(a, row);
     }
-    free(t);
 }
 
 void announce_hungry(struct announce *a, const uint8_t hash[32])

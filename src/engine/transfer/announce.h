@@ -13,11 +13,14 @@
 struct core;
 struct announce;
 struct endpoint;
+struct index_row;
 
 enum {
     ANNOUNCE_BATCH = 500,       /* items in a call; the tracker takes 1000 */
     ANNOUNCE_BYTES = 48 * 1024, /* of items in a call; an ordinary line has
                                    64 KiB (JSONRPC_LINE_MAX) */
+    ANNOUNCE_WINDOW = 4, /* calls without an answer, while idle items go out */
+    ANNOUNCE_OLD_LIMIT = 20000, /* items that a tracker of 0.1 takes */
     ANNOUNCE_SOON_MS = 20,      /* gathers what changes together */
     ANNOUNCE_HAVE_MS = 5000,    /* between progress reports of one item */
     ANNOUNCE_HUNGRY_MS = 5000,  /* between questions for more peers */
@@ -27,7 +30,6 @@ enum {
 /* What is announced, asked through these, so that announce does not know
  * transfer. */
 struct announce_item {
-    uint8_t hash[32];
     const char *pin; /* of the only tracker that may hear of it */
     uint32_t have;   /* pieces */
     uint64_t left;   /* bytes */
@@ -36,7 +38,7 @@ struct announce_item {
 };
 struct announce_ops {
     /* Fill `out` for an item; false: it is not announced any more. */
-    bool (*describe)(void *arg, const uint8_t hash[32],
+    bool (*describe)(void *arg, const struct index_row *row,
                      struct announce_item *out);
     void (*add_peer)(void *arg, const uint8_t hash[32],
                      const struct endpoint *p);
@@ -55,6 +57,14 @@ void announce_free(struct announce *a); /* NULL is allowed. */
 void announce_item(struct announce *a, const uint8_t hash[32],
                    const char *event);
 void announce_leave(struct announce *a, const uint8_t hash[32]);
+
+/* The same for very many: they follow as fast as the tracker answers. */
+void announce_row(struct announce *a, struct index_row *row);
+void announce_all(struct announce *a);
+
+/* Why a tracker took not all items, as a sentence; or NULL. */
+const char *announce_refusal(const struct announce *a,
+                             const struct index_row *row);
 
 /* Address `n` of this tracker knows nothing of us: tell it everything. */
 void announce_all_to(struct announce *a, const char *pin, size_t n);

@@ -10,9 +10,12 @@
 #include "engine/core/core.h"
 #include "engine/group/group.h"
 #include "engine/group/route.h"
+#include "engine/index/index.h"
 #include "engine/tracker/endpoint.h"
 #include "engine/transfer/announce.h"
 #include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_pool.h"
+#include "engine/transfer/transfer_row.h"
 #include "engine/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "trust/history.h"
@@ -23,6 +26,7 @@
 
 enum {
     CRIER_SOON_MS = 1000, /* after a start the files are opened first */
+    CRIER_SERVED = 4096,  /* items whose bytes are remembered */
     CRIER_SLOWER = 4, /* each pause, up to CRIER_AGAIN_MS: a call may be lost */
 };
 
@@ -46,28 +50,28 @@ struct crier_question {
 /* The group of an item, when I may say where it meets. */
 static struct group *group_in_charge(struct core *c, const uint8_t *hash)
 {
-    const struct transfer *t = transfer_find_hash(c, hash);
-    struct group *g = t != NULL ? group_find(c, transfer_group(t)) : NULL;
+    const struct index_row *row = index_get(c->index, hash);
+    struct group *g = row != NULL ? group_find(c, row->group) : NULL;
 
     return g != NULL && group_me(g)->role >= ROSTER_ADMIN ? g : NULL;
 }
 
 /* Where he was, and the item to call him about; or NULL. */
-static struct transfer *recall(struct core *c, const struct group *g,
-                               const char *id, struct endpoint *out)
+static struct index_row *recall(struct core *c, const struct group *g,
+                                const char *id, struct endpoint *out)
 {
     const char *note = group_note(g, "met", id), *hex;
     json_t *kept = note != NULL ? json_loads(note, 0, NULL) : NULL;
     uint8_t hash[MANIFEST_HASH];
-    struct transfer *t = NULL;
+    struct index_row *row = NULL;
 
     if (json_unpack(kept, "{s:s}", "hash", &hex) == 0 &&
         hex_decode(hex, hash, sizeof hash) == 0 &&
         announce_read_peer(c->announce, kept, out)) {
-        t = transfer_find_hash(c, hash);
+        row = index_get(c->index, hash);
     }
     json_decref(kept);
-    return t != NULL && transfer_is_announced(t) ? t : NULL;
+    return row != NULL && transfer_row_is_announced(row) ? row : NULL;
 }
 
 static void keep(struct group *g, const char *id, const uint8_t *hash,
@@ -163,6 +167,10 @@ void crier_served(struct crier *k, const uint8_t hash[32], uint64_t bytes)
 {
     void *mark = (void *)(uintptr_t)(bytes | 1);
 
+    if (map_count(k->served) > CRIER_SERVED) {
+        map_free(k->served, NULL);
+        k->served = map_new();
+    }
     if (bytes > 0 && map_get(k->served, hash, MANIFEST_HASH) != mark) {
         map_put(k->served, hash, MANIFEST_HASH, mark);
         crier_note(k, hash);
@@ -188,12 +196,40 @@ static const struct entry *news_of(const struct core *c, const struct group *g)
                : NULL;
 }
 
+struct crier_call {
+    struct core *core;
+    uint8_t hash[MANIFEST_HASH];
+    struct endpoint to;
+};
+
+static void on_open(void *arg)
+{
+    struct crier_call *q = arg;
+    struct transfer *t =
+        q->core->is_stopping ? NULL : transfer_live(q->core, q->hash);
+
+    if (t != NULL) {
+        transfer_call(t, &q->to);
+    }
+    free(q);
+}
+
+static void call(struct core *c, const struct group *g, const char *id)
+{
+    struct crier_call q = {.core = c};
+    struct index_row *row = recall(c, g, id, &q.to);
+
+    if (row != NULL) {
+        memcpy(q.hash, row->hash, sizeof q.hash);
+        transfer_when_open(c, row, on_open, mem_dup(&q, sizeof q));
+    }
+}
+
 static void on_call(void *arg)
 {
     struct crier *k = arg;
     const struct group *g;
     size_t cursor = 0;
-    struct endpoint p;
 
     k->pause_ms *= CRIER_SLOWER;
     if (k->pause_ms > CRIER_AGAIN_MS) {
@@ -206,11 +242,7 @@ static void on_call(void *arg)
             continue;
         }
         for (uint32_t i = 0; i < r->member_count && i < CRIER_MEMBERS; i++) {
-            struct transfer *t = recall(k->core, g, r->members[i].card.id, &p);
-
-            if (t != NULL) {
-                transfer_call(t, &p);
-            }
+            call(k->core, g, r->members[i].card.id);
         }
         timer_start(k->call, k->pause_ms);
     }

@@ -11,13 +11,16 @@
 #include "engine/disk/disk.h"
 #include "engine/group/group.h"
 #include "engine/group/route.h"
+#include "engine/index/index.h"
 #include "engine/store/serials.h"
 #include "engine/tracker/catalog.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
+#include "engine/transfer/transfer_row.h"
 #include "engine/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "util/err.h"
+#include "util/hex.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -274,12 +277,21 @@ static void check(struct group_files *s)
 /* The signatures that are kept here were checked when they came. */
 static void want_held(struct group_files *s)
 {
-    const struct transfer *t;
+    const struct index_row *row;
     size_t cursor = 0;
 
-    while ((t = map_next(s->core->transfers, &cursor, NULL, NULL)) != NULL) {
-        catalog_checked(s->catalog, transfer_listing(t), true);
-        catalog_want(s->catalog, transfer_listing(t)->name);
+    while ((row = index_next(s->core->index, s->group, &cursor)) != NULL) {
+        const struct catalog_file *f;
+        char hex[CARD_HASH_SIZE];
+        struct listing l;
+
+        hex_encode(row->hash, INDEX_HASH, hex);
+        f = catalog_get(s->catalog, hex);
+        if (f != NULL && f->check < CATALOG_SIGNED &&
+            transfer_row_listing(s->core, row, &l)) {
+            catalog_checked(s->catalog, &l, true);
+        }
+        catalog_want(s->catalog, row->name);
     }
 }
 
@@ -788,7 +800,7 @@ void filelist_note_gone(struct filelist *f, const char *group,
 static void fill_row(const struct group_files *s, const struct catalog_file *f,
                      struct row_file *row)
 {
-    const struct transfer *t = transfer_find_listed(s->core, &f->listing);
+    const struct index_row *here = index_listed(s->core->index, &f->listing);
 
     row->group = mem_strdup(s->group);
     row->name = catalog_label(s->catalog, f);
@@ -808,8 +820,8 @@ static void fill_row(const struct group_files *s, const struct catalog_file *f,
     row->piece_length = f->piece_length;
     row->is_directory = f->is_directory;
     row->files = f->files;
-    if (t != NULL) {
-        transfer_fill_file(t, row);
+    if (here != NULL) {
+        transfer_row_fill_file(s->core, here, row);
     }
     if (catalog_is_older(s->catalog, &f->listing)) {
         row->state = TRANSFER_OLDER;

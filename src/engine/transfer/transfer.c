@@ -11,10 +11,12 @@
 #include "engine/diary/receipt.h"
 #include "engine/group/gossip.h"
 #include "engine/group/group.h"
+#include "engine/index/index.h"
 #include "engine/server/server.h"
 #include "engine/store/content.h"
 #include "engine/store/filejob.h"
 #include "engine/store/item.h"
+#include "engine/store/itemrow.h"
 #include "engine/store/storage.h"
 #include "engine/swarm/swarm.h"
 #include "engine/tracker/membership.h"
@@ -35,7 +37,6 @@
 #include "util/err.h"
 #include "util/hex.h"
 #include "util/intl.h"
-#include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
@@ -101,6 +102,7 @@ static void on_stamped(void *arg, int code, const char *why,
     if (code == 0) {
         free(t->record->stamps);
         t->record->stamps = stamps;
+        transfer_update_row(t);
     } else {
         core_warn(t->core, 0, "not_stored", t->record->group, "%s: %s",
                   t->record->name, why);
@@ -203,7 +205,7 @@ static void on_unreadable(void *arg, int code, const char *why)
     struct transfer *t = arg;
 
     (void)code;
-    transfer_changed_on_disk(t->core, t->hash, why);
+    transfer_changed(t, why);
 }
 
 static void on_stranger(void *arg)
@@ -216,7 +218,7 @@ static void on_stranger(void *arg)
 static void answer_history(struct core *c, const struct gossip_way *way,
                            const struct peermsg_history *h)
 {
-    struct transfer *t = transfer_find_hash(c, way->item);
+    struct transfer *t = transfer_live(c, way->item);
 
     if (t != NULL && t->swarm != NULL) {
         swarm_answer_history(t->swarm, way->ticket, h);
@@ -300,6 +302,7 @@ void transfer_on_looked(struct transfer *t, bool needs_check)
 static void serve(struct transfer *t)
 {
     bool has_changes = t->is_damaged || transfer_has_blocked(t);
+    bool is_known = t->row->is_offered && t->told_ms == 0 && !has_changes;
     char text[ERR_TEXT_MAX];
 
     if (t->record->wish != ITEM_RUN) {
@@ -307,13 +310,17 @@ static void serve(struct transfer *t)
         return;
     }
     server_serve(t->core->server, t->content, membership_of(t));
+    index_set_offered(t->core->index, t->row, true);
     if (has_changes) {
         transfer_describe_damage(t, text, sizeof text);
     }
     transfer_move(t, STAGE_SHARING, has_changes ? text : NULL);
     transfer_check_watch(t, transfer_on_looked);
-    transfer_announce(t, t->is_damaged || transfer_is_partial(t) ? "started"
-                                                                 : "completed");
+    if (!is_known) { /* else it was announced from its row */
+        transfer_announce(t, t->is_damaged || transfer_is_partial(t)
+                                 ? "started"
+                                 : "completed");
+    }
 }
 
 /* ---- Starting ---------------------------------------------------------- */
@@ -406,6 +413,20 @@ void transfer_on_checked(struct transfer *t)
     }
 }
 
+void transfer_changed(struct transfer *t, const char *why)
+{
+    if (t->content == NULL || !t->record->complete || transfer_is_checking(t) ||
+        transfer_is_going(t)) {
+        return;
+    }
+    if (!t->is_origin) {
+        core_notice(t->core, NOTICE_WARNING, t->record->group, t->record->name,
+                    _("%s: %s; checking which pieces still match"),
+                    t->record->name, why);
+    }
+    transfer_check(t, 0, transfer_on_checked);
+}
+
 /* Opening failed: a new item is not here, a remembered one needs the user. */
 static void fail(struct transfer *t, int code, const char *why)
 {
@@ -433,9 +454,8 @@ static void fail(struct transfer *t, int code, const char *why)
     transfer_do_postponed(t);
 }
 
-static void on_opened(void *arg, const struct filejob_opened *result)
+static void take_files(struct transfer *t, const struct filejob_opened *result)
 {
-    struct transfer *t = arg;
     struct content_setup setup = {
         .manifest = t->record->manifest,
         .storage = result->storage,
@@ -488,6 +508,37 @@ static void on_opened(void *arg, const struct filejob_opened *result)
     transfer_do_postponed(t);
 }
 
+static void on_opened(void *arg, const struct filejob_opened *result)
+{
+    struct transfer *t = arg;
+    struct opening_waiter *waiters = t->on_open;
+
+    t->core->pool->waking -= t->is_waking;
+    t->is_waking = false;
+    t->on_open = NULL;
+    take_files(t, result); /* which may be its end */
+    transfer_tell_opened(waiters);
+}
+
+static void enter_index(struct transfer *t)
+{
+    struct index *x = t->core->index;
+    struct index_row row;
+
+    t->row = index_get(x, t->hash);
+    t->is_waking = t->origin == FILEJOB_DISK && t->row != NULL &&
+                   t->row->state != INDEX_ORDERED;
+    t->core->pool->waking += t->is_waking;
+    if (!t->is_waking) {
+        itemrow_of(t->record, &row);
+        t->row = index_put(x, &row);
+    }
+    t->is_origin = t->row->is_origin;
+    t->given_before = t->row->given;
+    t->used_ms = loop_now_ms(t->core->loop);
+    index_set_transfer(x, t->row, t);
+}
+
 void transfer_adopt(struct core *c, struct item_record *r,
                     enum filejob_origin origin, const char *leaves_path,
                     uint64_t request)
@@ -505,7 +556,7 @@ void transfer_adopt(struct core *c, struct item_record *r,
     STAILQ_INIT(&t->postponed);
     transfer_stage_init(t);
     transfer_receipt_open(t);
-    map_put(c->transfers, t->hash, MANIFEST_HASH, t);
+    enter_index(t);
     if (request != 0) {
         transfer_wait(t, request);
     }

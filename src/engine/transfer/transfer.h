@@ -41,8 +41,8 @@ void transfer_adopt(struct core *c, struct item_record *r,
  * changes on the disk is then the directory's business, not the user's. */
 void transfer_set_origin(struct transfer *t, bool is_origin);
 
-/* Keep a signature that counts, or that the item is out of its group. Not while
- * a worker has the record: upkeep comes again. */
+/* Keep a signature that counts, or that the item is out of its group. While an
+ * idle item is opened, that is done afterwards. */
 void transfer_set_listing(struct transfer *t, const struct listing *l,
                           const char *publisher);
 void transfer_set_withdrawn(struct transfer *t);
@@ -72,8 +72,8 @@ void transfer_remove(struct transfer *t, bool delete_data, uint64_t request);
 void transfer_remove_data(struct transfer *t, bool with_original,
                           uint64_t request);
 
-/* After a start the files of what is here are opened one by one. True when some
- * are not yet open: `act` is called later, and may have to wait again. */
+/* True while the files of an item from the profile are being
+ * opened: `act` is called later, and may have to wait again. */
 bool transfer_wait_opened(struct core *c, uint64_t request,
                           void (*act)(struct transfer *t, uint64_t request));
 
@@ -109,8 +109,5 @@ void transfer_moved_all(struct core *c);
 /* End the connections of a user and refuse it for SWARM_REFUSED_MS. False when
  * it is surely not connected. */
 bool transfer_drop_user(struct transfer *t, const char *user);
-
-/* For map_free() of core->transfers. */
-void transfer_drop(void *transfer);
 
 #endif /* P2P_ENGINE_TRANSFER_H */

@@ -18,6 +18,7 @@
 #include "engine/transfer/transfer_check.h"
 #include "engine/transfer/transfer_choice.h"
 #include "engine/transfer/transfer_life.h"
+#include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_stage.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/transfer_wait.h"
@@ -33,7 +34,7 @@ bool transfer_wait_opened(struct core *c, uint64_t request,
     struct transfer *t;
     size_t cursor = 0;
 
-    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
+    while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
         if (t->origin == FILEJOB_DISK && transfer_is_in(t, STAGE_OPENING)) {
             transfer_postpone(t, request, act);
             return true;
@@ -175,24 +176,64 @@ void transfer_wait(struct transfer *t, uint64_t request)
 
 void transfer_set_origin(struct transfer *t, bool is_origin)
 {
-    t->is_origin = is_origin;
+    t->is_origin = t->row->is_origin = is_origin;
     if (t->content != NULL) {
         content_set_origin(t->content, is_origin);
     }
+}
+
+/* What is to be kept once the worker has given the record back. */
+struct amendment {
+    struct core *core;
+    uint8_t hash[MANIFEST_HASH];
+    bool is_withdrawal;
+    struct listing listing;
+    char publisher[CARD_NAME_SIZE];
+};
+
+static void amend(void *arg)
+{
+    struct amendment *a = arg;
+    struct transfer *t =
+        a->core->is_stopping ? NULL : transfer_live(a->core, a->hash);
+
+    if (t != NULL && a->is_withdrawal) {
+        transfer_set_withdrawn(t);
+    } else if (t != NULL) {
+        transfer_set_listing(t, &a->listing, a->publisher);
+    }
+    free(a);
+}
+
+static void amend_later(struct transfer *t, const struct listing *l,
+                        const char *publisher)
+{
+    struct amendment *a = mem_calloc(1, sizeof *a);
+
+    a->core = t->core;
+    memcpy(a->hash, t->hash, sizeof a->hash);
+    a->is_withdrawal = l == NULL;
+    if (l != NULL) {
+        a->listing = *l;
+        snprintf(a->publisher, sizeof a->publisher, "%s", publisher);
+    }
+    transfer_after_opening(t, amend, a);
 }
 
 void transfer_set_listing(struct transfer *t, const struct listing *l,
                           const char *publisher)
 {
     struct item_record *r = t->record;
-    bool is_renewal = !r->is_withdrawn && r->listing.serial == l->serial &&
-                      strcmp(r->listing.by, l->by) == 0;
 
+    if (t->is_waking) {
+        amend_later(t, l, publisher);
+        return;
+    }
     /* Another group may copy the root, and so have an item of the same hash. */
     if (t->content == NULL || transfer_is_going(t) ||
         strcmp(r->listing.group, l->group) != 0 ||
         strcmp(r->name, l->name) != 0 || r->listing.size != l->size ||
-        (is_renewal && listing_equal(&r->listing, l))) {
+        (!r->is_withdrawn && listing_equal(&r->listing, l))) {
         return;
     }
     r->listing = *l;
@@ -201,16 +242,14 @@ void transfer_set_listing(struct transfer *t, const struct listing *l,
     if (t->core->on_item != NULL) {
         t->core->on_item(t->core, t->hash);
     }
-    /* Thousands of served files would each wait for the disk; the old signature
-     * is as good a reason to sign anew. */
-    if (!is_renewal || !t->is_origin) {
-        transfer_remember(t);
-    }
+    transfer_remember(t);
 }
 
 void transfer_set_withdrawn(struct transfer *t)
 {
-    if (t->content != NULL && !transfer_is_going(t)) {
+    if (t->is_waking) {
+        amend_later(t, NULL, NULL);
+    } else if (t->content != NULL && !transfer_is_going(t)) {
         t->record->is_withdrawn = true;
         transfer_remember(t);
     }
@@ -249,28 +288,23 @@ void transfer_verify(struct transfer *t, uint64_t request)
 void transfer_changed_on_disk(struct core *c, const uint8_t hash[32],
                               const char *why)
 {
-    struct transfer *t = transfer_find_hash(c, hash);
+    struct transfer *t = transfer_find_hash(c, hash); /* opening looks, too */
 
-    if (t == NULL || t->content == NULL || !t->record->complete ||
-        transfer_is_checking(t) || transfer_is_going(t)) {
-        return;
+    if (t != NULL) {
+        transfer_changed(t, why);
     }
-    if (!t->is_origin) {
-        core_notice(c, NOTICE_WARNING, t->record->group, t->record->name,
-                    _("%s: %s; checking which pieces still match"),
-                    t->record->name, why);
-    }
-    transfer_check(t, 0, transfer_on_checked);
 }
 
 /* ---- What the tracker and the server tell ------------------------------- */
 
 void transfer_set_membership(struct core *c, struct membership *m)
 {
+    const struct transfer_group *g =
+        map_get_text(c->pool->groups, membership_group(m));
     struct transfer *t;
     size_t cursor = 0;
 
-    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
+    while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
         if (strcmp(t->record->group, membership_group(m)) != 0) {
             continue;
         }
@@ -280,12 +314,15 @@ void transfer_set_membership(struct core *c, struct membership *m)
             transfer_run(t); /* it waited for its group */
         }
     }
+    if (g != NULL && g->reason != NULL && !g->is_left) {
+        transfer_pool_offer(c, g->name);
+    }
 }
 
 void transfer_incoming(struct core *c, const uint8_t hash[32],
                        struct conn *parcel, const uint8_t handshake[68])
 {
-    struct transfer *t = transfer_find_hash(c, hash);
+    struct transfer *t = transfer_live(c, hash);
 
     if (t == NULL || t->swarm == NULL) {
         conn_free(parcel);
@@ -295,17 +332,34 @@ void transfer_incoming(struct core *c, const uint8_t hash[32],
     core_stir(c);
 }
 
+void transfer_unpublished(struct core *c, const uint8_t hash[32],
+                          const char *by)
+{
+    struct index_row *row = index_get(c->index, hash);
+
+    if (row == NULL || row->state == INDEX_ORDERED ||
+        (row->transfer != NULL && transfer_is_going(row->transfer))) {
+        return;
+    }
+    core_notice(c, NOTICE_INFO, row->group, row->name,
+                _("%s was withdrawn from %s by %s, says the tracker; your copy "
+                  "stays on disk"),
+                row->name, row->group, by);
+    transfer_pool_forget(c, row, 0);
+}
+
 void transfer_enter_group(struct core *c, const char *group)
 {
     struct transfer *t;
     size_t cursor = 0;
 
-    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
+    while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
         if (strcmp(t->record->group, group) == 0 && t->jobs == 0 &&
             t->swarm == NULL && !transfer_is_announced(t)) {
             transfer_run(t);
         }
     }
+    transfer_pool_offer(c, group);
 }
 
 void transfer_resume_all(struct core *c)
@@ -313,13 +367,15 @@ void transfer_resume_all(struct core *c)
     struct transfer *t;
     size_t cursor = 0;
 
-    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
+    while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
         if (transfer_is_announced(t)) {
             transfer_announce(t, NULL);
         } else if (t->jobs == 0 && t->swarm == NULL) {
             transfer_run(t);
         }
     }
+    transfer_pool_offer(c, NULL);
+    announce_all(c->announce);
 }
 
 /* ---- Peers -------------------------------------------------------------- */
@@ -361,13 +417,13 @@ bool transfer_call_peers(struct transfer *t)
 void transfer_moved_all(struct core *c)
 {
     size_t cursor = 0;
-    struct transfer *t = map_next(c->transfers, &cursor, NULL, NULL);
+    struct transfer *t = index_next_transfer(c->index, &cursor);
 
     while (t != NULL) {
         if (t->swarm != NULL) {
             swarm_moved(t->swarm);
         }
-        t = map_next(c->transfers, &cursor, NULL, NULL);
+        t = index_next_transfer(c->index, &cursor);
     }
 }
 
@@ -392,7 +448,7 @@ void transfer_leave_group(struct core *c, const char *group, const char *why)
     struct transfer *t;
     size_t cursor = 0;
 
-    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
+    while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
         if ((group != NULL && strcmp(t->record->group, group) != 0) ||
             transfer_is_going(t) || transfer_is_in(t, STAGE_LOST) ||
             transfer_is_in(t, STAGE_FAILED)) {
@@ -405,6 +461,7 @@ void transfer_leave_group(struct core *c, const char *group, const char *why)
         }
         transfer_answer_waiters(t, P2P_EACCES, why);
     }
+    transfer_pool_withdraw(c, group, why);
 }
 
 void transfer_shut_down_all(struct core *c)
@@ -414,7 +471,7 @@ void transfer_shut_down_all(struct core *c)
     char *text;
 
     transfer_cancel_copies(c);
-    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
+    while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
         transfer_check_end(t, _("p2ptui is stopping"));
         text = transfer_stopped_text(t);
         transfer_answer_waiters(t, P2P_ECANCELED, text);
@@ -429,7 +486,7 @@ bool transfer_all_are_shut(struct core *c)
     struct transfer *t;
     size_t cursor = 0;
 
-    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
+    while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
         if (t->swarm != NULL || t->ending != NULL) {
             return false;
         }

@@ -15,6 +15,9 @@ void transfer_run(struct transfer *t);
 void transfer_announce(struct transfer *t, const char *event);
 void transfer_take_stamps(struct transfer *t, enum filejob_stamps which);
 
+/* The files of a complete item are no longer what was hashed. */
+void transfer_changed(struct transfer *t, const char *why);
+
 /* The callbacks for transfer_check.h. */
 void transfer_on_checked(struct transfer *t);
 void transfer_on_looked(struct transfer *t, bool needs_check);
@@ -24,6 +27,7 @@ void transfer_try_remove(struct transfer *t);
 
 /* Out of the index and released; nothing may be under way. */
 void transfer_forget(struct transfer *t);
+void transfer_drop(struct transfer *t); /* the latter only */
 void transfer_forget_group_wait(struct transfer *t);
 
 #endif /* P2P_ENGINE_TRANSFER_LIFE_H */

@@ -6,13 +6,13 @@
 #include <stdlib.h>
 
 #include "engine/core/core.h"
+#include "engine/index/index.h"
 #include "engine/store/item.h"
 #include "engine/transfer/transfer_stage.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/transfer_why.h"
 #include "util/err.h"
 #include "util/intl.h"
-#include "util/map.h"
 #include "util/mem.h"
 
 static uint64_t missing(const struct transfer *t)
@@ -52,14 +52,14 @@ static int compare_ranks(const void *left, const void *right)
 /* All that load or wait, in their order, and new ones last; free(). */
 static struct transfer **line_up(struct core *c, size_t *count)
 {
-    struct transfer **line =
-        mem_calloc(map_count(c->transfers) + 1, sizeof(struct transfer *));
+    struct transfer **line = mem_calloc(index_count_transfers(c->index) + 1,
+                                        sizeof(struct transfer *));
     struct transfer *t;
     size_t cursor = 0;
     uint32_t last = 0;
 
     *count = 0;
-    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
+    while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
         last = t->record->rank > last ? t->record->rank : last;
         t->turn = (struct transfer_turn){0};
         if (is_in_line(t)) {

@@ -21,7 +21,6 @@
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/intl.h"
-#include "util/map.h"
 #include "util/mem.h"
 #include "util/spelling.h"
 
@@ -34,10 +33,9 @@ void transfer_forget_group_wait(struct transfer *t)
     }
 }
 
-void transfer_drop(void *transfer)
+void transfer_drop(struct transfer *t)
 {
-    struct transfer *t = transfer;
-
+    transfer_tell_opened(t->on_open); /* only when the engine ends */
     transfer_check_end(t, _("stopped"));
     transfer_answer_waiters(t, P2P_ECANCELED, _("stopped"));
     transfer_refuse_postponed(t, P2P_ECANCELED, _("stopped"));
@@ -63,9 +61,12 @@ void transfer_drop(void *transfer)
 
 void transfer_forget(struct transfer *t)
 {
+    struct index_row *row = t->row;
+    struct index *x = t->core->index;
+
     transfer_forget_group_wait(t);
-    map_remove(t->core->transfers, t->hash, MANIFEST_HASH);
     transfer_drop(t);
+    index_remove(x, row);
 }
 
 /* The answer to who asked for the removal: what became of the data. */
@@ -162,13 +163,12 @@ void transfer_remove(struct transfer *t, bool delete_data, uint64_t request)
 /* Is the same place shared or loaded as another item, too? */
 static bool is_used_by_other(const struct transfer *t)
 {
-    const struct transfer *o;
-    size_t cursor = 0;
+    const struct index_row *o = NULL;
 
-    while ((o = map_next(t->core->transfers, &cursor, NULL, NULL)) != NULL) {
-        if (o != t && !transfer_is_going(o) &&
-            strcmp(o->record->file_name, t->record->file_name) == 0 &&
-            strcmp(o->record->directory, t->record->directory) == 0) {
+    while ((o = index_at(t->core->index, t->record->directory,
+                         t->record->file_name, o)) != NULL) {
+        if (o != t->row && o->state != INDEX_ORDERED &&
+            (o->transfer == NULL || !transfer_is_going(o->transfer))) {
             return true;
         }
     }
@@ -182,19 +182,4 @@ void transfer_remove_data(struct transfer *t, bool with_original,
         !with_original && (t->record->is_original || is_used_by_other(t));
 
     remove_as(t, keeps ? TRANSFER_DATA_KEPT : TRANSFER_DATA_GOES, request);
-}
-
-void transfer_unpublished(struct core *c, const uint8_t hash[32],
-                          const char *by)
-{
-    struct transfer *t = transfer_find_hash(c, hash);
-
-    if (t == NULL || transfer_is_going(t)) {
-        return;
-    }
-    core_notice(c, NOTICE_INFO, t->record->group, t->record->name,
-                _("%s was withdrawn from %s by %s, says the tracker; your copy "
-                  "stays on disk"),
-                t->record->name, t->record->group, by);
-    transfer_remove(t, false, 0);
 }

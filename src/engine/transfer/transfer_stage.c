@@ -8,16 +8,18 @@
 #include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/diary/receipt.h"
+#include "engine/index/index.h"
 #include "engine/server/server.h"
 #include "engine/store/content.h"
 #include "engine/store/filejob.h"
 #include "engine/store/item.h"
+#include "engine/store/itemrow.h"
 #include "engine/transfer/announce.h"
+#include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/err.h"
-#include "util/hex.h"
 #include "util/log.h"
-#include "util/map.h"
 #include "util/mem.h"
 
 #define TO(s) STATE_BIT(STAGE_##s)
@@ -60,6 +62,103 @@ void transfer_stage_init(struct transfer *t)
     state_init(&t->stage, rules, "transfer", STAGE_OPENING);
 }
 
+bool transfer_is_at_rest(const struct transfer *t)
+{
+    if (!t->record->complete) {
+        return transfer_is_in(t, STAGE_PAUSED);
+    }
+    return transfer_is_in(t, STAGE_SHARING) ||
+           transfer_is_in(t, STAGE_STOPPED) || transfer_is_in(t, STAGE_WAITING);
+}
+
+static void add_progress(const struct transfer *t, struct index_row *row)
+{
+    struct choice_sum sum = transfer_sum(t);
+    bool has_changes = t->is_damaged || t->unreadable != NULL;
+
+    row->chosen_size = sum.bytes;
+    row->have = sum.bytes_here;
+    row->files_here = row->is_directory ? sum.files_here : 0;
+    if (t->content == NULL) {
+        row->state = INDEX_AWAY;
+        row->needs_details = true;
+        return;
+    }
+    row->state = has_changes ? INDEX_DAMAGED : row->state;
+    row->pieces_have = bitfield_count(content_verified(t->content));
+    row->needs_details =
+        has_changes || transfer_has_blocked(t) ||
+        (t->record->complete ? row->is_partial || t->record->stamps == NULL
+                             : row->run == INDEX_RUN);
+}
+
+void transfer_update_row(struct transfer *t)
+{
+    struct row_transfer kept = {0};
+    struct index_row row;
+
+    if (transfer_is_in(t, STAGE_OPENING) || transfer_is_in(t, STAGE_REMOVING) ||
+        transfer_is_in(t, STAGE_FORGETTING)) {
+        index_changed(t->core->index, t->row);
+        return;
+    }
+    itemrow_of(t->record, &row);
+    add_progress(t, &row);
+    receipt_fill_row(t->receipt, &kept);
+    row.wish = t->row->wish;
+    row.finished = kept.finished;
+    row.took_ms =
+        kept.took_ms < UINT32_MAX ? (uint32_t)kept.took_ms : UINT32_MAX;
+    row.givers = kept.givers;
+    row.left_out_summary = kept.left_out_summary;
+    row.left_out_count = kept.left_out_count;
+    row.litter = kept.litter;
+    row.hidden = kept.hidden;
+    index_put(t->core->index, &row);
+    free(kept.givers);
+    free(kept.last_holder);
+    free(kept.left_out_summary);
+}
+
+/* A sweep walks all transfers, so many must come to rest for the next. */
+static void settle(struct transfer *t)
+{
+    struct transfer_pool *p = t->core->pool;
+
+    t->used_ms = loop_now_ms(t->core->loop);
+    if (++p->settled > POOL_SPARE + index_count_transfers(t->core->index) / 4) {
+        p->is_pressed = true;
+        timer_start(p->sweep, 0);
+    } else if (!timer_is_running(p->sweep)) {
+        timer_start(p->sweep, POOL_IDLE_MS);
+    }
+}
+
+void transfer_after_opening(struct transfer *t, void (*cb)(void *arg),
+                            void *arg)
+{
+    struct opening_waiter *w = mem_alloc(sizeof *w);
+
+    *w = (struct opening_waiter){t->on_open, cb, arg};
+    t->on_open = w;
+}
+
+void transfer_tell_opened(struct opening_waiter *list)
+{
+    struct opening_waiter *oldest = NULL, *w;
+
+    while ((w = list) != NULL) {
+        list = w->next;
+        w->next = oldest;
+        oldest = w;
+    }
+    while ((w = oldest) != NULL) {
+        oldest = w->next;
+        w->cb(w->arg);
+        free(w);
+    }
+}
+
 void transfer_move(struct transfer *t, enum transfer_stage stage,
                    const char *reason)
 {
@@ -71,6 +170,13 @@ void transfer_move(struct transfer *t, enum transfer_stage stage,
     }
     free(t->reason);
     t->reason = text;
+    if (t->row->is_offered && stage != STAGE_QUEUED && stage != STAGE_SHARING) {
+        transfer_withdraw(t);
+    }
+    transfer_update_row(t);
+    if (transfer_is_at_rest(t)) {
+        settle(t);
+    }
     if (t->core->on_item != NULL) {
         t->core->on_item(t->core, t->hash);
     }
@@ -143,11 +249,13 @@ void transfer_remember(struct transfer *t)
 {
     if (t->content != NULL && !transfer_is_in(t, STAGE_FORGETTING)) {
         item_update(content_db(t->content), t->record);
+        transfer_update_row(t);
     }
 }
 
 void transfer_withdraw(struct transfer *t)
 {
+    index_set_offered(t->core->index, t->row, false);
     server_withdraw(t->core->server, t->hash);
     announce_leave(t->core->announce, t->hash);
     t->given_before += t->served.total_up;

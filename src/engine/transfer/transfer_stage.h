@@ -22,6 +22,7 @@
 
 struct core;
 struct content;
+struct index_row;
 struct item_record;
 struct timer;
 struct transfer;
@@ -97,8 +98,39 @@ struct transfer_recheck {
     void (*on_looked)(struct transfer *t, bool needs_check);
 };
 
+/* Who wants to know when its files are open. */
+struct opening_waiter {
+    struct opening_waiter *next;
+    void (*cb)(void *arg);
+    void *arg;
+};
+
+enum {
+    POOL_IDLE_MS = 20000,
+    POOL_SPARE = 128, /* idle transfers, beyond which they go early */
+};
+
+/* Why the idle items of a group are not offered. */
+struct transfer_group {
+    struct core *core;
+    char *name;
+    char *reason; /* or NULL */
+    bool is_left; /* else they wait for it */
+    bool is_asking;
+};
+
+struct transfer_pool {
+    struct map *groups; /* name -> struct transfer_group */
+    struct timer *sweep;
+    size_t settled; /* transfers that came to rest since the last sweep */
+    size_t waking;
+    bool is_pressed;
+    uint64_t large_drops;
+};
+
 struct transfer {
     struct core *core;
+    struct index_row *row;
     char hex[2 * MANIFEST_HASH + 1];
     uint8_t hash[MANIFEST_HASH];
     struct item_record *record; /* its manifest is the content's */
@@ -116,6 +148,14 @@ struct transfer {
     uint64_t given_before; /* bytes served before it was withdrawn last */
     uint32_t rates_down[EVENT_HISTORY], rates_up[EVENT_HISTORY]; /* as there */
     int64_t rates_ms, told_ms;
+
+    /* transfer_pool.c */
+    bool is_waking;     /* it was idle, and its files are being opened */
+    bool awaits_server; /* the answer to server_rest() */
+    bool is_leaving;    /* nobody has used it since that question */
+    int64_t used_ms;
+    unsigned copies;                /* to other places, under way */
+    struct opening_waiter *on_open; /* the newest first */
 
     /* transfer_receipt.c */
     struct receipt *receipt;
@@ -160,6 +200,18 @@ void transfer_stage_init(struct transfer *t);
 /* Go to `stage`, or stay there; `reason` (copied) is shown, or NULL. */
 void transfer_move(struct transfer *t, enum transfer_stage stage,
                    const char *reason);
+
+/* Its row says what its record does, unless a worker has that. */
+void transfer_update_row(struct transfer *t);
+
+/* Is it in a stage that a row can stand for? */
+bool transfer_is_at_rest(const struct transfer *t);
+
+/* Call `cb` when its files are open, or it goes: who ends the opening takes
+ * t->on_open first, and passes it to transfer_tell_opened(). */
+void transfer_after_opening(struct transfer *t, void (*cb)(void *arg),
+                            void *arg);
+void transfer_tell_opened(struct opening_waiter *list);
 
 /* The word for it that people know. */
 enum transfer_state transfer_stage_shown(const struct transfer *t);

@@ -9,6 +9,7 @@
 #include "engine/core/core.h"
 #include "engine/diary/receipt.h"
 #include "engine/group/group.h"
+#include "engine/index/index.h"
 #include "engine/policy/budget.h"
 #include "engine/policy/pace.h"
 #include "engine/server/server.h"
@@ -20,9 +21,7 @@
 #include "engine/transfer/transfer_why.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
-#include "util/hex.h"
 #include "util/intl.h"
-#include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
@@ -150,103 +149,23 @@ enum transfer_pace transfer_tick_all(struct core *c,
     c->rate_down = 0;
     c->rate_up = 0;
     for (i = 0; i < count; i++) {
-        t = map_get(c->transfers, served[i].hash, MANIFEST_HASH);
+        t = transfer_live(c, served[i].hash);
         if (t != NULL && transfer_is_in(t, STAGE_SHARING)) {
             t->served = *served[i].stats;
         }
     }
-    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
+    while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
         one = tick(t, now);
         pace = one > pace ? one : pace;
     }
     return pace;
 }
 
-struct transfer *transfer_find_hash(struct core *c, const uint8_t hash[32])
+struct transfer *transfer_live(const struct core *c, const uint8_t hash[32])
 {
-    return map_get(c->transfers, hash, MANIFEST_HASH);
-}
+    const struct index_row *row = index_get(c->index, hash);
 
-struct transfer *transfer_find_listed(struct core *c, const struct listing *l)
-{
-    uint8_t hash[MANIFEST_HASH];
-
-    return hex_decode(l->hash, hash, sizeof hash) == 0
-               ? transfer_find_hash(c, hash)
-               : NULL;
-}
-
-static bool is_called(const struct item_record *r, const char *group,
-                      const char *name)
-{
-    return (strcmp(r->name, name) == 0 ||
-            listing_is_called(&r->listing, r->publisher, name)) &&
-           (group == NULL || strcmp(r->group, group) == 0);
-}
-
-struct transfer *transfer_find(struct core *c, const char *group,
-                               const char *name)
-{
-    struct transfer *t, *found = NULL;
-    size_t cursor = 0;
-
-    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
-        if (is_called(t->record, group, name) &&
-            (found == NULL ||
-             t->record->listing.serial > found->record->listing.serial)) {
-            found = t;
-        }
-    }
-    return found;
-}
-
-/* How `r` is told from another file of its name; free(). */
-static char *label_beside(const struct item_record *r,
-                          const struct item_record *other)
-{
-    return strcmp(r->publisher, other->publisher) != 0
-               ? mem_printf("%s/%s", r->publisher, r->name)
-               : mem_printf("%.*s/%s", LISTING_HASH_SHORT, r->listing.hash,
-                            r->name);
-}
-
-static int refuse_namesakes(const struct item_record *a,
-                            const struct item_record *b, struct err *e)
-{
-    char *one = label_beside(a, b), *other = label_beside(b, a);
-
-    err_set(e, P2P_EINVAL,
-            _("several files have this name; say which, as in %s or %s"), one,
-            other);
-    free(one);
-    free(other);
-    return P2P_EINVAL;
-}
-
-int transfer_find_named(struct core *c, const char *group, const char *name,
-                        struct transfer **out, struct err *e)
-{
-    const struct transfer *t;
-    size_t cursor = 0;
-
-    *out = transfer_find(c, group, name);
-    if (*out == NULL) {
-        return err_set(e, P2P_ENOENT, _("%s is not on this computer"), name);
-    }
-    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
-        if (!is_called(t->record, group, name)) {
-            continue;
-        }
-        if (strcmp(t->record->group, (*out)->record->group) != 0) {
-            return err_set(e, P2P_EINVAL,
-                           _("%s is in %s and in %s; say which group you mean"),
-                           name, (*out)->record->group, t->record->group);
-        }
-        if (strcmp(t->record->listing.by, (*out)->record->listing.by) != 0) {
-            return refuse_namesakes((*out)->record, t->record, e);
-        }
-    }
-    return 0;
+    return row != NULL ? row->transfer : NULL;
 }
 
 const struct listing *transfer_listing(const struct transfer *t)
@@ -335,14 +254,14 @@ bool transfer_was_complete(const struct transfer *t)
 
 bool transfer_is_announced(const struct transfer *t)
 {
-    return transfer_is_in(t, STAGE_SHARING) ||
-           (t->swarm != NULL && !t->record->complete &&
-            t->record->wish == ITEM_RUN);
+    return t->row->is_offered || (t->swarm != NULL && !t->record->complete &&
+                                  t->record->wish == ITEM_RUN);
 }
 
 uint32_t transfer_pieces_have(const struct transfer *t)
 {
     return t->content != NULL ? bitfield_count(content_verified(t->content))
+           : t->is_waking     ? t->row->pieces_have
                               : 0;
 }
 
@@ -359,21 +278,6 @@ struct content *transfer_content(const struct transfer *t)
 const struct bitfield *transfer_chosen(const struct transfer *t)
 {
     return t->record->chosen;
-}
-
-const struct listing *transfer_listing_at(struct core *c, const char *directory,
-                                          const char *file_name)
-{
-    const struct transfer *t;
-    size_t cursor = 0;
-
-    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
-        if (strcmp(t->record->file_name, file_name) == 0 &&
-            strcmp(t->record->directory, directory) == 0) {
-            return &t->record->listing;
-        }
-    }
-    return NULL;
 }
 
 uint8_t *transfer_bitmap(const struct transfer *t, size_t *size)
@@ -504,7 +408,7 @@ void transfer_fill_row(const struct transfer *t, struct row_transfer *row)
     }
     row->rate_down = loaded.rate_down;
     row->rate_up = loaded.rate_up + t->served.rate_up;
-    row->total_down = loaded.total_down;
+    row->total_down = loaded.total_down + t->row->taken;
     row->total_up = loaded.total_up + t->served.total_up + t->given_before;
     for (int i = 0; i < ROWS_SPARK; i++) {
         row->spark_down[i] = t->rates_down[EVENT_HISTORY - ROWS_SPARK + i];
@@ -515,7 +419,7 @@ void transfer_fill_row(const struct transfer *t, struct row_transfer *row)
     row->seeders = loaded.seeders;
     row->takers = loaded.takers + t->served.takers;
     receipt_fill_row(t->receipt, row);
-    row->bad_blocks = loaded.bad_blocks;
+    row->bad_blocks = loaded.bad_blocks + t->row->bad_blocks;
     row->is_origin = t->is_origin;
     row->is_original = t->record->is_original;
     fill_limits(t, row);
@@ -538,45 +442,6 @@ void transfer_add_names(const struct transfer *t,
         core_add_field(fields, "changed", _("Changed"), names);
     }
     free(names);
-}
-
-static const struct item_record *record_of(struct core *c,
-                                           const struct row_transfer *row)
-{
-    uint8_t hash[MANIFEST_HASH];
-
-    (void)hex_decode(row->hash, hash, sizeof hash);
-    return transfer_find_hash(c, hash)->record;
-}
-
-static void label_pair(struct core *c, struct row_transfer *one,
-                       struct row_transfer *other)
-{
-    const struct item_record *a = record_of(c, one), *b = record_of(c, other);
-
-    if (strcmp(a->listing.by, b->listing.by) != 0) {
-        free(one->name);
-        free(other->name);
-        one->name = label_beside(a, b);
-        other->name = label_beside(b, a);
-    }
-}
-
-void transfer_tell_apart(struct core *c, struct rows *rows)
-{
-    struct map *names = map_new();
-
-    for (size_t i = 0; i < rows->count; i++) {
-        struct row_transfer *row = &rows->transfers[i];
-        char *key = mem_printf("%s/%s", row->group, row->name);
-        struct row_transfer *other = map_put_text(names, key, row);
-
-        if (other != NULL) {
-            label_pair(c, row, other);
-        }
-        free(key);
-    }
-    map_free(names, NULL);
 }
 
 void transfer_fill_file(const struct transfer *t, struct row_file *row)

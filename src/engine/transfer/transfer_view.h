@@ -33,15 +33,16 @@ enum transfer_pace transfer_tick_all(struct core *c,
                                      const struct server_item_stats *served,
                                      size_t count);
 
-/* Find by hash, or by group and name (listing_is_called()), of several the
- * newest. NULL when not here. */
+/* NULL also when the item is idle. */
+struct transfer *transfer_live(const struct core *c, const uint8_t hash[32]);
+
+/* transfer_of() the row with this hash, or of transfer_row_named(). */
 struct transfer *transfer_find_hash(struct core *c, const uint8_t hash[32]);
 struct transfer *transfer_find_listed(struct core *c, const struct listing *l);
 struct transfer *transfer_find(struct core *c, const char *group,
                                const char *name);
 
-/* The same for what a user named: P2P_ENOENT when it is not here, P2P_EINVAL
- * when it is here in several groups, or from several people. */
+/* The same for transfer_row_choose(). */
 int transfer_find_named(struct core *c, const char *group, const char *name,
                         struct transfer **out, struct err *e);
 
@@ -95,8 +96,6 @@ void transfer_fill_row(const struct transfer *t, struct row_transfer *row);
 /* The missing or changed files of such a row, as a field. */
 void transfer_add_names(const struct transfer *t,
                         const struct row_transfer *row, struct rows *fields);
-/* Give such rows of one name, but from several people, names that differ. */
-void transfer_tell_apart(struct core *c, struct rows *rows);
 void transfer_fill_file(const struct transfer *t, struct row_file *row);
 void transfer_get_peers(const struct transfer *t, struct rows *out);
 void transfer_get_takers(const struct transfer *t, struct rows *out);

@@ -13,6 +13,7 @@
 #include "engine/diary/receipt.h"
 #include "engine/disk/disk.h"
 #include "engine/group/route.h"
+#include "engine/index/index.h"
 #include "engine/store/content.h"
 #include "engine/store/item.h"
 #include "engine/store/storage.h"
@@ -26,7 +27,6 @@
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/intl.h"
-#include "util/map.h"
 #include "util/mem.h"
 #include "util/spelling.h"
 #include "util/units.h"
@@ -98,11 +98,15 @@ static void tell_copied(const struct copying *k, const struct transfer *t)
 static void copy_done(void *arg)
 {
     struct copying *k = arg;
+    struct transfer *t = transfer_live(k->core, k->hash);
 
+    if (t != NULL && t->copies > 0) {
+        t->copies--;
+    }
     if (k->err.code < 0) {
         core_reply(k->core, k->request, k->err.code, k->err.text);
     } else {
-        tell_copied(k, transfer_find_hash(k->core, k->hash));
+        tell_copied(k, t);
     }
     copy_drop(k);
 }
@@ -129,6 +133,7 @@ static void start_copy(struct transfer *t, struct waiting *w)
     k->directory = mem_strdup(w->directory);
     k->file_name = mem_strdup(w->file_name);
     memcpy(k->hash, t->hash, sizeof k->hash);
+    t->copies++;
     inflight_own(t->core->inflight, k->request, cancel_copy, k);
     disk_submit(t->core->port, &job);
 }
@@ -438,7 +443,7 @@ static char *why_still(const struct transfer *t)
 static void on_members(void *arg, int code, const char *text, json_t *result)
 {
     struct asking *a = arg;
-    struct transfer *t = transfer_find_hash(a->core, a->hash);
+    struct transfer *t = transfer_live(a->core, a->hash);
     char *why = t != NULL && !STAILQ_EMPTY(&t->waiters) ? why_still(t) : NULL;
 
     (void)text;
@@ -474,7 +479,7 @@ void transfer_lose_patience(struct core *c)
     size_t cursor = 0;
     bool is_waiting = false;
 
-    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
+    while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
         char *why = STAILQ_EMPTY(&t->waiters) ? NULL : why_still(t);
 
         is_waiting = is_waiting || !STAILQ_EMPTY(&t->waiters);

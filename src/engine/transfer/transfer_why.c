@@ -211,6 +211,32 @@ static const char *stage_cause(const struct transfer *t,
     return route_is_open(t->core, t->record->group) ? "waiting" : "no_tracker";
 }
 
+static void say_paused(struct row_transfer *row)
+{
+    char size[UNITS_TEXT];
+
+    say(row, "paused", _("you paused it; the missing %s wait until you resume"),
+        missing(row, size));
+}
+
+void transfer_why_idle(struct core *c, const char *reason,
+                       struct row_transfer *row)
+{
+    const char *damage = groupdamage_text(c, row->group);
+
+    if (damage != NULL && row->state != TRANSFER_STOPPED &&
+        row->state != TRANSFER_FAILED) {
+        say(row, "damaged_history", "%s", damage);
+    } else if (row->state == TRANSFER_PAUSED) {
+        say_paused(row);
+    } else if (row->state == TRANSFER_WAITING &&
+               !route_is_open(c, row->group)) {
+        say(row, "no_tracker", "%s", reason);
+    } else if (reason != NULL) {
+        say(row, transfer_state_word(row->state), "%s", reason);
+    }
+}
+
 void transfer_why(const struct transfer *t, const struct swarm_stats *loaded,
                   struct row_transfer *row)
 {
@@ -235,9 +261,7 @@ void transfer_why(const struct transfer *t, const struct swarm_stats *loaded,
                 : _("its files on this computer have changed; move "
                     "them away or 'remove' it to download it again"));
     } else if (transfer_is_in(t, STAGE_PAUSED)) {
-        say(row, "paused",
-            _("you paused it; the missing %s wait until you resume"),
-            missing(row, size));
+        say_paused(row);
     } else if (transfer_is_in(t, STAGE_SHARING)) {
         say_slow(t->served.reason != SWARM_REASON_NONE ? &t->served : loaded,
                  row);

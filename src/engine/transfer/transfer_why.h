@@ -7,6 +7,7 @@
 
 #include <stdbool.h>
 
+struct core;
 struct row_transfer;
 struct rows;
 struct swarm_stats;
@@ -18,6 +19,10 @@ bool transfer_why_is_alone(const struct swarm_stats *s);
 /* Set `cause` and `reason` of a row that has all else, if there is a cause. */
 void transfer_why(const struct transfer *t, const struct swarm_stats *loaded,
                   struct row_transfer *row);
+
+/* The same for an idle item, whose state came with `reason` or NULL. */
+void transfer_why_idle(struct core *c, const char *reason,
+                       struct row_transfer *row);
 
 /* Append ROWS_PEERS rows of those who are not reachable, and why. */
 void transfer_why_unreached(const struct transfer *t, struct rows *out);

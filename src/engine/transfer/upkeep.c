@@ -9,18 +9,24 @@
 #include "crypto/random.h"
 #include "engine/core/core.h"
 #include "engine/group/group.h"
+#include "engine/index/index.h"
 #include "engine/store/serials.h"
 #include "engine/tracker/catalog.h"
 #include "engine/tracker/profile.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/publication.h"
 #include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_pool.h"
+#include "engine/transfer/transfer_row.h"
 #include "engine/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "util/err.h"
+#include "util/hex.h"
 #include "util/log.h"
 #include "util/map.h"
 #include "util/mem.h"
+
+enum { UPKEEP_PAUSE_MS = 10 };
 
 /* One write under way. */
 struct upkeep_step {
@@ -38,8 +44,9 @@ struct upkeep_group {
     bool is_wanted;   /* another one */
     bool has_waited;  /* the next one is for others' files, too */
     bool does_others; /* this one is */
-    struct listing *todo;
+    uint8_t (*todo)[INDEX_HASH];
     size_t count;
+    struct timer *pause; /* while too many items are being opened */
     struct upkeep_step steps[UPKEEP_PARALLEL];
     struct timer *wait;
 };
@@ -61,10 +68,10 @@ static void pump(struct upkeep_group *k);
 
 /* ---- What is to be done ------------------------------------------------- */
 
-static bool is_own(const struct core *c, const struct transfer *t)
+static bool is_own(const struct core *c, const struct index_row *row)
 {
-    return strcmp(transfer_listing(t)->by, profile_user_id(c->profile)) == 0 ||
-           strcmp(transfer_publisher(t), profile_user(c->profile)) == 0;
+    return strcmp(row->by, profile_user_id(c->profile)) == 0 ||
+           strcmp(row->publisher, profile_user(c->profile)) == 0;
 }
 
 static void wait_for_others(struct upkeep_group *k, const struct roster *r)
@@ -79,7 +86,7 @@ static void wait_for_others(struct upkeep_group *k, const struct roster *r)
 
 /* For a file that is here and does not count at the tracker, which has it as
  * `f` or not at all. False when this computer can do nothing for it now. */
-static bool plan_holding(struct upkeep_step *s, const struct transfer *t,
+static bool plan_holding(struct upkeep_step *s, const struct index_row *row,
                          const struct catalog_file *f)
 {
     struct upkeep_group *k = s->group;
@@ -90,10 +97,10 @@ static bool plan_holding(struct upkeep_step *s, const struct transfer *t,
 
     if (me == NULL || me->role < ROSTER_MEMBER ||
         strcmp(s->listing.group, r->group) != 0 ||
-        (!counts && !transfer_was_complete(t))) {
+        (!counts && row->state == INDEX_INCOMPLETE)) {
         return false;
     }
-    if (!k->does_others && !is_own(k->core, t)) {
+    if (!k->does_others && !is_own(k->core, row)) {
         wait_for_others(k, r);
         return false;
     }
@@ -108,29 +115,52 @@ static bool plan_holding(struct upkeep_step *s, const struct transfer *t,
     return true;
 }
 
-/* Decided at the last moment: another holder may have been quicker. */
-static bool plan(struct upkeep_step *s, const struct catalog *list)
+static bool is_held(const struct index_row *row)
 {
-    const struct catalog_file *f = catalog_get(list, s->listing.hash);
-    struct transfer *t = transfer_find_listed(s->group->core, &s->listing);
+    return row != NULL && row->state != INDEX_ORDERED &&
+           row->state != INDEX_AWAY && !transfer_row_is_unreadable(row) &&
+           (row->transfer == NULL || !transfer_is_going(row->transfer));
+}
 
+/* Keep the signature that counts at the tracker. */
+static void follow(struct core *c, struct index_row *row,
+                   const struct catalog_file *f, const struct catalog *list)
+{
+    if ((row->is_withdrawn ||
+         row->signature != indexrow_signature(&f->listing)) &&
+        strcmp(row->group_id, f->listing.group) == 0 &&
+        !catalog_is_older(list, &f->listing) && transfer_of(c, row) != NULL) {
+        transfer_set_listing(row->transfer, &f->listing, f->publisher);
+    }
+}
+
+/* Decided at the last moment: another holder may have been quicker. */
+static bool plan(struct upkeep_step *s, const uint8_t hash[INDEX_HASH],
+                 const struct catalog *list)
+{
+    struct core *c = s->group->core;
+    struct index_row *row = index_get(c->index, hash);
+    const struct catalog_file *f;
+    char hex[CARD_HASH_SIZE];
+
+    hex_encode(hash, INDEX_HASH, hex);
+    f = catalog_get(list, hex);
     if (f != NULL && serials_is_withdrawn(catalog_seen(list), &f->listing)) {
         s->kind = PUBLICATION_WITHDRAW; /* it came back with a backup */
         s->listing = f->listing;
         return true;
     }
-    if (t == NULL || transfer_is_going(t) || transfer_is_lost(t)) {
+    if (!is_held(row)) {
         return false;
     }
     if (f != NULL && f->publisher != NULL) {
-        if (!catalog_is_older(list, &f->listing)) {
-            transfer_set_listing(t, &f->listing, f->publisher);
-        }
+        follow(c, row, f, list);
         return false;
     }
-    return !transfer_is_withdrawn(t) && !catalog_is_older(list, &s->listing) &&
+    return !row->is_withdrawn && transfer_row_listing(c, row, &s->listing) &&
+           !catalog_is_older(list, &s->listing) &&
            !serials_is_withdrawn(catalog_seen(list), &s->listing) &&
-           plan_holding(s, t, f);
+           plan_holding(s, row, f);
 }
 
 /* ---- Doing it ----------------------------------------------------------- */
@@ -168,11 +198,14 @@ static void on_done(void *arg, int code, const char *text)
 {
     struct upkeep_step *s = arg;
     struct upkeep_group *k = s->group;
-    struct transfer *t = transfer_find_listed(k->core, &s->listing);
+    bool is_news =
+        (code == 0 && s->kind != PUBLICATION_WITHDRAW) || code == P2P_EVERIFY;
+    struct transfer *t =
+        is_news ? transfer_find_listed(k->core, &s->listing) : NULL;
 
     s->publication = NULL;
     if (code == 0) {
-        if (t != NULL && s->kind != PUBLICATION_WITHDRAW) {
+        if (t != NULL) {
             keep_listing(s, t);
         }
     } else if (code == P2P_EVERIFY) {
@@ -194,8 +227,12 @@ static void start_step(struct upkeep_group *k, struct upkeep_step *s)
     s->group = k;
     while (s->publication == NULL && k->count > 0 &&
            publication_check(k->core, k->name, NULL) == 0) {
-        s->listing = k->todo[--k->count];
-        if (plan(s, filelist_catalog(k->core->files, k->name))) {
+        if (transfer_pool_is_busy(k->core)) {
+            timer_start(k->pause, UPKEEP_PAUSE_MS);
+            return;
+        }
+        if (plan(s, k->todo[--k->count],
+                 filelist_catalog(k->core->files, k->name))) {
             s->publication = publication_start(k->core, s->kind, k->name,
                                                &s->listing, &step_ops, s, NULL);
         }
@@ -213,12 +250,12 @@ static void tell_waiters(struct upkeep *u)
     }
 }
 
-static void add_todo(struct upkeep_group *k, const struct listing *l)
+static void add_todo(struct upkeep_group *k, const uint8_t hash[INDEX_HASH])
 {
     if ((k->count & (k->count + 1)) == 0) { /* the room doubles */
-        k->todo = mem_resize(k->todo, 2 * k->count + 1, sizeof *l);
+        k->todo = mem_resize(k->todo, 2 * k->count + 1, sizeof *k->todo);
     }
-    k->todo[k->count++] = *l;
+    memcpy(k->todo[k->count++], hash, INDEX_HASH);
 }
 
 static void on_list(void *arg, int code, const char *text,
@@ -226,7 +263,8 @@ static void on_list(void *arg, int code, const char *text,
 {
     struct upkeep_group *k = arg;
     const struct catalog_file *f;
-    const struct transfer *t;
+    const struct index_row *row;
+    uint8_t hash[INDEX_HASH];
     size_t cursor = 0;
 
     if (code != 0) {
@@ -234,15 +272,14 @@ static void on_list(void *arg, int code, const char *text,
         pump(k);
         return;
     }
-    while ((t = map_next(k->core->transfers, &cursor, NULL, NULL)) != NULL) {
-        if (strcmp(transfer_group(t), k->name) == 0) {
-            add_todo(k, transfer_listing(t));
-        }
+    while ((row = index_next(k->core->index, k->name, &cursor)) != NULL) {
+        add_todo(k, row->hash);
     }
     cursor = 0;
     while ((f = catalog_next(list, &cursor)) != NULL) {
-        if (serials_is_withdrawn(catalog_seen(list), &f->listing)) {
-            add_todo(k, &f->listing);
+        if (serials_is_withdrawn(catalog_seen(list), &f->listing) &&
+            hex_decode(f->listing.hash, hash, sizeof hash) == 0) {
+            add_todo(k, hash);
         }
     }
     pump(k);
@@ -256,9 +293,10 @@ static void pump(struct upkeep_group *k)
         start_step(k, &k->steps[i]);
         is_writing = is_writing || k->steps[i].publication != NULL;
     }
-    if (is_writing) {
+    if (is_writing || (k->count > 0 && timer_is_running(k->pause))) {
         return;
     }
+    timer_stop(k->pause);
     free(k->todo);
     k->todo = NULL;
     k->count = 0;
@@ -276,6 +314,11 @@ static void pump(struct upkeep_group *k)
 
 /* ---- Life --------------------------------------------------------------- */
 
+static void on_paused(void *arg)
+{
+    pump(arg);
+}
+
 static void on_waited(void *arg)
 {
     struct upkeep_group *k = arg;
@@ -287,16 +330,9 @@ static void on_waited(void *arg)
 /* Who has nothing to do with its files need not load a group's list. */
 static bool has_a_part(struct core *c, const char *group)
 {
-    const struct transfer *t;
-    size_t cursor = 0;
-
-    while ((t = map_next(c->transfers, &cursor, NULL, NULL)) != NULL) {
-        if (strcmp(transfer_group(t), group) == 0) {
-            return true;
-        }
-    }
-    return serials_has_withdrawn(
-        catalog_seen(filelist_catalog(c->files, group)));
+    return index_count(c->index, group) > 0 ||
+           serials_has_withdrawn(
+               catalog_seen(filelist_catalog(c->files, group)));
 }
 
 void upkeep_look(struct upkeep *u, const char *group)
@@ -312,6 +348,7 @@ void upkeep_look(struct upkeep *u, const char *group)
         k->core = u->core;
         k->name = mem_strdup(group);
         k->wait = timer_new(u->core->loop, on_waited, k);
+        k->pause = timer_new(u->core->loop, on_paused, k);
         map_put_text(u->groups, group, k);
     }
     k->is_wanted = true;
@@ -350,6 +387,7 @@ static void drop_group(void *value)
         publication_cancel(k->steps[i].publication);
     }
     timer_free(k->wait);
+    timer_free(k->pause);
     free(k->todo);
     free(k->name);
     free(k);

@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: MIT */
+/* transfer_pool: transfers on demand. An idle item is only its row in the
+ * index, and is offered and announced from there. Its transfer is made when a
+ * member or a command asks, and is dropped when it has been idle for a while:
+ *
+ *   row --transfer_of()--> OPENING --> SHARING, STOPPED or PAUSED
+ *       <-- the server has let go of it <-- idle for POOL_IDLE_MS, or
+ * POOL_SPARE others have become idle
+ *
+ * A pointer to a transfer is therefore valid only in this turn of the loop,
+ * unless the transfer has a job or somebody waits for it.
+ */
+#ifndef P2P_ENGINE_TRANSFER_POOL_H
+#define P2P_ENGINE_TRANSFER_POOL_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct core;
+struct index_row;
+struct transfer;
+
+/* Sets c->pool. Closing stores the rows of the idle transfers, and drops all.
+ */
+void transfer_pool_open(struct core *c);
+void transfer_pool_close(struct core *c);
+
+/* Read the rows of the profile, and start what is unfinished. */
+void transfer_pool_load(struct core *c);
+
+/* Its record and manifest are there at once, its files a moment later. NULL for
+ * NULL, for a row that is only ordered, and when its record is unreadable. */
+struct transfer *transfer_of(struct core *c, struct index_row *row);
+
+/* Call `cb` once, perhaps inside this call, when the files of `row` are open or
+ * cannot be. It looks the item up again; while the engine stops it only cleans
+ * up. A large manifest is read by a worker. */
+void transfer_when_open(struct core *c, struct index_row *row,
+                        void (*cb)(void *arg), void *arg);
+
+/* Who would open many waits while this holds. */
+bool transfer_pool_is_busy(const struct core *c);
+
+/* As transfer_remove() without the data, but it opens nothing. */
+void transfer_pool_forget(struct core *c, struct index_row *row,
+                          uint64_t request);
+
+/* Offer the idle items of a group (NULL: of each) once it is ready; or no
+ * longer, for the reason `why`. */
+void transfer_pool_offer(struct core *c, const char *group);
+void transfer_pool_withdraw(struct core *c, const char *group, const char *why);
+
+/* As in struct server_ops. */
+void transfer_pool_wanted(struct core *c, const uint8_t hash[32]);
+void transfer_pool_rested(struct core *c, const uint8_t hash[32], bool is_busy,
+                          uint64_t total_up);
+
+#endif /* P2P_ENGINE_TRANSFER_POOL_H */

@@ -1,0 +1,261 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/transfer/transfer_row.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/core.h"
+#include "engine/group/group.h"
+#include "engine/index/index.h"
+#include "engine/policy/budget.h"
+#include "engine/store/item.h"
+#include "engine/tracker/profile.h"
+#include "engine/transfer/transfer_stage.h"
+#include "engine/transfer/transfer_view.h"
+#include "engine/transfer/transfer_why.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+/* ---- Finding ------------------------------------------------------------ */
+
+static bool is_called(const struct index_row *row, const char *group,
+                      const char *words)
+{
+    struct listing l;
+
+    if (row->state == INDEX_ORDERED ||
+        (group != NULL && strcmp(row->group, group) != 0)) {
+        return false;
+    }
+    indexrow_listing(row, &l);
+    return listing_is_by(&l, row->publisher, words);
+}
+
+static struct index_row *next_called(struct core *c, const char *group,
+                                     const char *words, struct index_row *row)
+{
+    do {
+        row = index_named(c->index, listing_name_in(words), row);
+    } while (row != NULL && !is_called(row, group, words));
+    return row;
+}
+
+struct index_row *transfer_row_named(struct core *c, const char *group,
+                                     const char *name)
+{
+    struct index_row *row = NULL, *found = NULL;
+
+    while ((row = next_called(c, group, name, row)) != NULL) {
+        if (found == NULL || row->serial > found->serial) {
+            found = row;
+        }
+    }
+    return found;
+}
+
+/* How `row` is told from another file of its name; free(). */
+static char *label_beside(const struct index_row *row,
+                          const struct index_row *other)
+{
+    char hex[2 * INDEX_HASH + 1];
+
+    hex_encode(row->hash, INDEX_HASH, hex);
+    return strcmp(row->publisher, other->publisher) != 0
+               ? mem_printf("%s/%s", row->publisher, row->name)
+               : mem_printf("%.*s/%s", LISTING_HASH_SHORT, hex, row->name);
+}
+
+static int refuse_namesakes(const struct index_row *a,
+                            const struct index_row *b, struct err *e)
+{
+    char *one = label_beside(a, b), *other = label_beside(b, a);
+
+    err_set(e, P2P_EINVAL,
+            _("several files have this name; say which, as in %s or %s"), one,
+            other);
+    free(one);
+    free(other);
+    return P2P_EINVAL;
+}
+
+int transfer_row_choose(struct core *c, const char *group, const char *name,
+                        struct index_row **out, struct err *e)
+{
+    struct index_row *row = NULL;
+
+    *out = transfer_row_named(c, group, name);
+    if (*out == NULL) {
+        return err_set(e, P2P_ENOENT, _("%s is not on this computer"), name);
+    }
+    while ((row = next_called(c, group, name, row)) != NULL) {
+        if (strcmp(row->group, (*out)->group) != 0) {
+            return err_set(e, P2P_EINVAL,
+                           _("%s is in %s and in %s; say which group you mean"),
+                           name, (*out)->group, row->group);
+        }
+        if (strcmp(row->by, (*out)->by) != 0) {
+            return refuse_namesakes(*out, row, e);
+        }
+    }
+    return 0;
+}
+
+/* ---- Reading ------------------------------------------------------------ */
+
+bool transfer_row_listing(struct core *c, const struct index_row *row,
+                          struct listing *out)
+{
+    if (row->transfer != NULL) {
+        *out = *transfer_listing(row->transfer);
+        return true;
+    }
+    return row->state != INDEX_ORDERED &&
+           item_load_listing(profile_db(c->profile), row->hash, out) == 0;
+}
+
+bool transfer_row_is_announced(const struct index_row *row)
+{
+    return row->is_offered ||
+           (row->transfer != NULL && transfer_is_announced(row->transfer));
+}
+
+bool transfer_row_is_unreadable(const struct index_row *row)
+{
+    return row->state == INDEX_DAMAGED && row->transfer == NULL;
+}
+
+/* While an idle item is opened, its row knows more than its transfer. */
+static const struct transfer *transfer_to_show(const struct index_row *row)
+{
+    return row->transfer != NULL && !row->transfer->is_waking ? row->transfer
+                                                              : NULL;
+}
+
+static bool is_of_other_group(struct core *c, const struct index_row *row)
+{
+    const struct group *g = group_find(c, row->group);
+
+    return g != NULL && strcmp(row->group_id, group_roster(g)->group) != 0;
+}
+
+static enum transfer_state
+idle_state(struct core *c, const struct index_row *row, const char **reason)
+{
+    const struct transfer_group *g;
+
+    *reason = NULL;
+    if (row->is_offered) {
+        return TRANSFER_SHARING;
+    }
+    if (transfer_row_is_unreadable(row)) {
+        *reason = _("its record is damaged; share or download it again at its "
+                    "place, or 'forget' it");
+        return TRANSFER_FAILED;
+    }
+    if (row->run != INDEX_RUN) {
+        return row->state == INDEX_COMPLETE ? TRANSFER_STOPPED
+                                            : TRANSFER_PAUSED;
+    }
+    if (row->state == INDEX_COMPLETE && is_of_other_group(c, row)) {
+        *reason = _("it belongs to an earlier group of this name; 'forget' it");
+        return TRANSFER_WAITING;
+    }
+    g = map_get_text(c->pool->groups, row->group);
+    if (row->state != INDEX_COMPLETE || g == NULL || g->reason == NULL) {
+        return TRANSFER_QUEUED;
+    }
+    *reason = g->reason;
+    return g->is_left ? TRANSFER_STOPPED : TRANSFER_WAITING;
+}
+
+enum transfer_state transfer_row_state(struct core *c,
+                                       const struct index_row *row)
+{
+    const struct transfer *t = transfer_to_show(row);
+    const char *reason;
+
+    return t != NULL ? transfer_state(t) : idle_state(c, row, &reason);
+}
+
+static void fill_counts(const struct index_row *row, struct row_transfer *out)
+{
+    out->size = row->chosen_size;
+    out->have = row->have;
+    out->files = row->files;
+    out->files_here = row->files_here;
+    out->piece_count = row->piece_count;
+    out->piece_length = row->piece_length;
+    out->pieces_have = row->pieces_have;
+    out->total_down = row->taken;
+    out->total_up = row->given;
+    out->bad_blocks = row->bad_blocks;
+    out->eta = row->have < row->chosen_size ? -1 : 0;
+    out->finished = row->finished;
+    out->took_ms = row->took_ms;
+    out->left_out_count = row->left_out_count;
+    out->litter = row->litter;
+    out->hidden = row->hidden;
+}
+
+static void fill_idle(struct core *c, const struct index_row *row,
+                      struct row_transfer *out)
+{
+    const char *reason;
+
+    out->group = mem_strdup(row->group);
+    out->name = mem_strdup(row->name);
+    out->hash = mem_alloc(2 * INDEX_HASH + 1);
+    hex_encode(row->hash, INDEX_HASH, out->hash);
+    out->path = mem_printf("%s/%s", row->directory, row->file_name);
+    out->state = idle_state(c, row, &reason);
+    out->givers = mem_strdup(row->givers);
+    out->left_out_summary = mem_strdup(row->left_out_summary);
+    out->is_partial = row->is_partial;
+    out->is_sequential = row->is_sequential;
+    out->is_origin = row->is_origin;
+    out->is_original = row->is_original;
+    out->limit_down =
+        budget_lowest(c->budget, SPEED_DOWN, row->group, row->name);
+    out->limit_up = budget_lowest(c->budget, SPEED_UP, row->group, row->name);
+    out->priority = budget_priority(c->budget, row->group, row->name);
+    fill_counts(row, out);
+    transfer_why_idle(c, reason, out);
+}
+
+void transfer_row_fill(struct core *c, const struct index_row *row,
+                       struct row_transfer *out)
+{
+    const struct transfer *t = transfer_to_show(row);
+    const struct index_row *other = NULL;
+
+    if (t != NULL) {
+        transfer_fill_row(t, out);
+    } else {
+        fill_idle(c, row, out);
+    }
+    while ((other = index_named(c->index, row->name, other)) != NULL) {
+        if (strcmp(other->group, row->group) == 0 &&
+            strcmp(other->by, row->by) != 0) {
+            free(out->name);
+            out->name = label_beside(row, other);
+        }
+    }
+}
+
+void transfer_row_fill_file(struct core *c, const struct index_row *row,
+                            struct row_file *out)
+{
+    const struct transfer *t = transfer_to_show(row);
+
+    if (t != NULL) {
+        transfer_fill_file(t, out);
+        return;
+    }
+    out->state = transfer_row_state(c, row);
+    out->have = row->have;
+    out->files_here = out->is_directory ? row->files_here : 0;
+}

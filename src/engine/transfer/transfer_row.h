@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: MIT */
+/* transfer_row: questions about an item that its row answers, whether it has a
+ * transfer or not. None of them makes one. */
+#ifndef P2P_ENGINE_TRANSFER_ROW_H
+#define P2P_ENGINE_TRANSFER_ROW_H
+
+#include <stdbool.h>
+
+#include "msgq/rows.h"
+
+struct core;
+struct err;
+struct index_row;
+struct listing;
+
+/* By group (NULL: any) and name (listing_is_called()), of several the newest.
+ * NULL when not here, or only ordered. */
+struct index_row *transfer_row_named(struct core *c, const char *group,
+                                     const char *name);
+
+/* The same for what a user named: P2P_ENOENT when it is not here, P2P_EINVAL
+ * when it is here in several groups, or from several people. */
+int transfer_row_choose(struct core *c, const char *group, const char *name,
+                        struct index_row **out, struct err *e);
+
+/* Its signed listing; of an idle item that is read from the profile. */
+bool transfer_row_listing(struct core *c, const struct index_row *row,
+                          struct listing *out);
+
+bool transfer_row_is_announced(const struct index_row *row);
+
+/* Its record could not be read: it can be forgotten, or be added again. */
+bool transfer_row_is_unreadable(const struct index_row *row);
+enum transfer_state transfer_row_state(struct core *c,
+                                       const struct index_row *row);
+
+/* As transfer_fill_row(), with a name that tells it from its namesakes. */
+void transfer_row_fill(struct core *c, const struct index_row *row,
+                       struct row_transfer *out);
+void transfer_row_fill_file(struct core *c, const struct index_row *row,
+                            struct row_file *out);
+
+#endif /* P2P_ENGINE_TRANSFER_ROW_H */
