@@ -23,7 +23,7 @@ static const struct {
     [LEFTOUT_CHANGED] = {"changed", N_("it changed while it was hashed")},
     [LEFTOUT_VANISHED] = {"vanished", N_("it was removed meanwhile")},
     [LEFTOUT_TOO_DEEP] = {"too_deep",
-                          N_("more than 32 levels deep; share a subfolder")},
+                          N_("more than 64 levels deep; share a subfolder")},
     [LEFTOUT_TOO_LONG] = {"path_too_long",
                           N_("path longer than 3840 bytes; share a subfolder")},
     [LEFTOUT_TOO_BIG] = {"too_big", N_("larger than 16 TiB; split it")},

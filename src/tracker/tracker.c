@@ -109,8 +109,7 @@ void tracker_setup_init(struct tracker_setup *s)
     s->clients.burst = 2000;
 }
 
-/* One account gets a fifth of them, so it cannot exhaust a small machine. */
-static unsigned items_for_memory(void)
+static uint64_t memory_size(void)
 {
     uint64_t bytes =
         (uint64_t)sysconf(_SC_PHYS_PAGES) * (uint64_t)sysconf(_SC_PAGESIZE);
@@ -119,8 +118,7 @@ static unsigned items_for_memory(void)
     if (getrlimit(RLIMIT_AS, &limit) == 0 && limit.rlim_cur < bytes) {
         bytes = limit.rlim_cur;
     }
-    bytes /= QUOTA_ITEM_MEMORY;
-    return bytes < QUOTA_ITEMS_TOTAL ? (unsigned)bytes : QUOTA_ITEMS_TOTAL;
+    return bytes;
 }
 
 /* Unless the operator says how much manifests may take in all, they get half of
@@ -135,8 +133,11 @@ static void set_limits(struct tracker *t)
                (uint64_t)registry_stored(t->rpc.registry) / 2;
         limits.total_bytes = room < INT64_MAX ? room : INT64_MAX;
     }
-    if (limits.total_items == 0) {
-        limits.total_items = items_for_memory();
+    t->rpc.memory = memory_size();
+    if (limits.total_items == 0) { /* no account exhausts a small machine */
+        room = t->rpc.memory / QUOTA_ITEM_MEMORY;
+        limits.total_items =
+            room < QUOTA_ITEMS_TOTAL ? (unsigned)room : QUOTA_ITEMS_TOTAL;
     }
     clients_set_limits(t->clients, &limits);
     attempts_set_accounts(t->rpc.attempts, limits.accounts);

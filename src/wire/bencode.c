@@ -302,6 +302,30 @@ bool bencode_next(const struct bencode *container, struct bencode_cursor *at,
     return true;
 }
 
+bool bencode_descend(const struct bencode *top, struct bencode_cursor *at,
+                     struct bencode *key)
+{
+    const uint8_t *from = top->start + (at->offset > 0 ? at->offset : 1);
+    const uint8_t *value = skip_value(from, top->start + top->size);
+
+    if (value == NULL || value[0] != 'd' || value[1] == 'e' ||
+        value[1] == '0') {
+        return false;
+    }
+    view_value(from, value, key);
+    at->offset = (size_t)(value + 1 - top->start);
+    return true;
+}
+
+bool bencode_ascend(const struct bencode *top, struct bencode_cursor *at)
+{
+    size_t offset = at->offset > 0 ? at->offset : 1;
+    bool has_ended = top->start[offset] == 'e';
+
+    at->offset = offset + has_ended;
+    return has_ended;
+}
+
 bool bencode_find(const struct bencode *dict, const char *key,
                   struct bencode *out)
 {

@@ -14,7 +14,7 @@
 
 struct buf;
 
-enum { BENCODE_DEPTH = 40 /* item depth 32 plus the levels around it */ };
+enum { BENCODE_DEPTH = 72 /* item depth 64 plus the levels around it */ };
 
 enum bencode_type {
     BENCODE_INTEGER,
@@ -57,6 +57,13 @@ struct bencode_cursor {
 };
 bool bencode_next(const struct bencode *container, struct bencode_cursor *at,
                   struct bencode *key, struct bencode *value);
+
+/* Walk nested dictionaries with one cursor, so that each byte is read once.
+ * bencode_descend() steps into the next value if that is a dictionary whose
+ * first key is not empty; bencode_ascend() steps out of one that has ended. */
+bool bencode_descend(const struct bencode *top, struct bencode_cursor *at,
+                     struct bencode *key);
+bool bencode_ascend(const struct bencode *top, struct bencode_cursor *at);
 
 /* Writing: the caller keeps keys sorted, and has made sure that `b` may grow
  * by what is put: a token that does not fit is left out whole. */

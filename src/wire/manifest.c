@@ -24,26 +24,22 @@ enum {
 
 /* A directory of the file tree that is being read. */
 struct manifest_level {
-    struct bencode dict;
-    struct bencode_cursor at;
-    size_t path_length; /* bytes of its own path, with '/' behind it */
-    size_t true_length; /* the same of its true path */
-    uint32_t number;    /* tells directories apart in `names` */
+    struct map *names;      /* folded -> not NULL */
+    struct map *true_names; /* that were met -> not NULL */
+    size_t path_length;     /* bytes of its own path, with '/' behind it */
+    size_t true_length;     /* the same of its true path */
 };
 
 /* Reading of a file tree: depth first, without recursion. */
 struct manifest_walk {
     struct manifest *m;
     struct err *e;
-    struct map *names; /* directory number and folded name -> not NULL */
     const struct map *true_names; /* manifest_internal.h; or NULL */
-    struct map *true_paths;       /* with those: what was met -> not NULL */
     size_t true_length;           /* bytes of true_path */
     size_t capacity;              /* files allocated */
     size_t extra_capacity;
-    size_t path_bytes; /* of all files and extras */
+    size_t true_bytes; /* of all true paths that differ */
     uint64_t pieces;
-    uint32_t directories; /* numbers given so far */
     size_t depth;
     struct manifest_level levels[MANIFEST_DEPTH_MAX];
     char path[MANIFEST_PATH_MAX + 1];
@@ -56,6 +52,14 @@ struct layer {
     size_t size; /* bytes */
     bool is_used;
 };
+
+size_t manifest_paths_limit(size_t info_size)
+{
+    uint64_t limit =
+        MANIFEST_OLD_PATHS_MAX + (uint64_t)MANIFEST_PATHS_PER_BYTE * info_size;
+
+    return limit < MANIFEST_PATHS_MAX ? (size_t)limit : MANIFEST_PATHS_MAX;
+}
 
 /* `length` bytes of foreign text for an error message. */
 static const char *quote(const void *text, size_t length, char out[QUOTE_MAX])
@@ -76,20 +80,13 @@ static bool is_allowed(const struct manifest *m, const uint8_t *name,
 
 /* Remember a name of a directory. False when one that differs at most in case
  * is there already. */
-static bool remember_name(struct map *names, uint32_t directory,
-                          const char *name, size_t length)
+static bool remember_name(struct map *names, const char *name, size_t length)
 {
     static char present;
     char *copy = mem_strndup(name, length);
     char *folded = text_fold(copy);
-    size_t folded_length = strlen(folded);
-    uint8_t *key = mem_alloc(sizeof(directory) + folded_length);
-    void *twin;
+    void *twin = map_put_text(names, folded, &present);
 
-    memcpy(key, &directory, sizeof(directory));
-    memcpy(key + sizeof(directory), folded, folded_length);
-    twin = map_put(names, key, sizeof(directory) + folded_length, &present);
-    free(key);
     free(folded);
     free(copy);
     return twin == NULL;
@@ -111,15 +108,22 @@ static struct manifest_file *add_file(struct manifest_walk *w)
 }
 
 /* The true form of `path`, which is a copy of w->path. */
-static char *copy_true_path(struct manifest_walk *w, char *path)
+static char *copy_true_path(struct manifest_walk *w, char *path, size_t length)
 {
-    if (w->true_names == NULL ||
-        (strlen(path) == w->true_length &&
-         memcmp(path, w->true_path, w->true_length) == 0)) {
+    if (w->true_names == NULL || (length == w->true_length &&
+                                  memcmp(w->path, w->true_path, length) == 0)) {
         return path;
     }
-    w->path_bytes += w->true_length;
-    return mem_strndup(w->true_path, w->true_length);
+    w->true_bytes += w->true_length;
+    return w->m->is_summary ? path : mem_strndup(w->true_path, w->true_length);
+}
+
+/* A summary needs only the first, to tell a file from a directory. */
+static char *copy_path(const struct manifest_walk *w, size_t length)
+{
+    return w->m->is_summary && w->m->extent.files > 1
+               ? NULL
+               : mem_strndup(w->path, length);
 }
 
 static void free_path(char *path, char *true_path)
@@ -135,18 +139,24 @@ static void add_extra(struct manifest_walk *w, size_t path_length, char *target,
                       char *true_target)
 {
     struct manifest *m = w->m;
-    char *path = mem_strndup(w->path, path_length);
+    char *path;
 
+    if (m->is_summary) {
+        (void)copy_true_path(w, NULL, path_length);
+        free_path(target, true_target);
+        return;
+    }
+    path = copy_path(w, path_length);
     if (m->extra_count == w->extra_capacity) {
         w->extra_capacity = w->extra_capacity * 2 + 8;
         m->extras =
             mem_resize(m->extras, w->extra_capacity, sizeof(*m->extras));
     }
-    m->extras[m->extra_count++] =
-        (struct manifest_extra){.path = path,
-                                .target = target,
-                                .true_path = copy_true_path(w, path),
-                                .true_target = true_target};
+    m->extras[m->extra_count++] = (struct manifest_extra){
+        .path = path,
+        .target = target,
+        .true_path = copy_true_path(w, path, path_length),
+        .true_target = true_target};
 }
 
 /* Give the file its place in the pieces of the item (BEP 52: every file that
@@ -173,16 +183,19 @@ static int count_pieces(struct manifest_walk *w, struct manifest_file *f)
 /* Count one more entry of the tree, with the bytes it takes in memory. */
 static int count_entry(struct manifest_walk *w, size_t bytes)
 {
-    if (w->m->file_count + w->m->extra_count == MANIFEST_FILES_MAX) {
+    struct manifest_extent *x = &w->m->extent;
+    size_t limit = manifest_paths_limit(x->info);
+
+    if (x->files++ == MANIFEST_FILES_MAX) {
         return err_set(w->e, P2P_ETOOBIG, "the item has more than %d files",
                        MANIFEST_FILES_MAX);
     }
-    w->path_bytes += bytes;
-    if (w->path_bytes > MANIFEST_PATHS_MAX) {
+    x->paths += bytes;
+    if (x->paths + w->true_bytes > limit) {
         return err_set(w->e, P2P_ETOOBIG,
-                       "the item's paths are too long: over %d MiB in all; "
+                       "the item's paths are too long: over %zu MiB in all; "
                        "share it in parts",
-                       MANIFEST_PATHS_MAX >> 20);
+                       limit >> 20);
     }
     return 0;
 }
@@ -267,8 +280,8 @@ static int read_link(struct manifest_walk *w, const struct bencode *properties,
         free(target);
         return refuse_long_path(w);
     }
-    rv = count_entry(w, path_length + strlen(target) +
-                            (true_target != target ? strlen(true_target) : 0));
+    w->true_bytes += true_target != target ? strlen(true_target) : 0;
+    rv = count_entry(w, path_length + strlen(target));
     if (rv < 0) {
         free_path(target, true_target);
         return rv;
@@ -310,8 +323,8 @@ static int read_file(struct manifest_walk *w, const struct bencode *properties,
         return err_set(w->e, P2P_EINVAL, "a file has no valid root");
     }
     f = add_file(w);
-    f->path = mem_strndup(w->path, path_length);
-    f->true_path = copy_true_path(w, f->path);
+    f->path = copy_path(w, path_length);
+    f->true_path = copy_true_path(w, f->path, path_length);
     f->has_mtime = bencode_find_integer(properties, "mtime", &f->mtime);
     w->m->has_mtimes |= f->has_mtime;
     f->size = (uint64_t)size;
@@ -324,26 +337,35 @@ static int read_file(struct manifest_walk *w, const struct bencode *properties,
 
 /* Go into a directory of the file tree; `path_length` is that of its path with
  * the '/' behind it. */
-static int enter_directory(struct manifest_walk *w, const struct bencode *dict,
-                           size_t path_length)
+static int enter_directory(struct manifest_walk *w, size_t path_length)
 {
+    struct manifest_extent *x = &w->m->extent;
+
     if (w->depth == MANIFEST_DEPTH_MAX) {
         return err_set(w->e, P2P_ETOOBIG, "directories nest deeper than %d",
                        MANIFEST_DEPTH_MAX);
     }
-    if (w->directories == MANIFEST_FILES_MAX) {
+    if (x->directories++ == MANIFEST_FILES_MAX) {
         return err_set(
             w->e, P2P_ETOOBIG,
             "the item has too many directories: over %d; share it in parts",
             MANIFEST_FILES_MAX);
     }
     w->levels[w->depth++] = (struct manifest_level){
-        .dict = *dict,
+        .names = map_new(),
+        .true_names = w->true_names != NULL ? map_new() : NULL,
         .path_length = path_length,
         .true_length = path_length > 0 ? w->true_length + 1 : 0,
-        .number = w->directories++,
     };
+    x->depth = w->depth > x->depth ? w->depth : x->depth;
     return 0;
+}
+
+static void leave_directory(struct manifest_walk *w)
+{
+    w->depth--;
+    map_free(w->levels[w->depth].names, NULL);
+    map_free(w->levels[w->depth].true_names, NULL);
 }
 
 /* The same as extend_path(), for the true path. */
@@ -355,7 +377,6 @@ static int extend_true_path(struct manifest_walk *w,
         map_get(w->true_names, w->path, level->path_length + key->length);
     size_t length = name != NULL ? strlen(name) : key->length;
     char *at = w->true_path + level->true_length;
-    uint8_t id[sizeof level->number + MANIFEST_PATH_MAX];
 
     w->true_length = level->true_length + length;
     if (w->true_length + 1 > MANIFEST_PATH_MAX) {
@@ -363,9 +384,7 @@ static int extend_true_path(struct manifest_walk *w,
     }
     memcpy(at, name != NULL ? name : (const char *)key->text, length);
     at[length] = '/';
-    memcpy(id, &level->number, sizeof level->number);
-    memcpy(id + sizeof level->number, at, length);
-    if (map_put(w->true_paths, id, sizeof level->number + length, w) != NULL) {
+    if (map_put(level->true_names, at, length, w) != NULL) {
         return err_set(w->e, P2P_EINVAL, "two files have one true name");
     }
     return 0;
@@ -386,8 +405,7 @@ static int extend_path(struct manifest_walk *w,
     if (level->path_length + key->length + 1 > MANIFEST_PATH_MAX) {
         return refuse_long_path(w);
     }
-    if (!w->m->is_foreign &&
-        !remember_name(w->names, level->number, name, key->length)) {
+    if (!w->m->is_foreign && !remember_name(level->names, name, key->length)) {
         return err_set(w->e, P2P_EINVAL,
                        "two names differ only in case: \"%s\"",
                        quote(name, key->length, quoted));
@@ -399,7 +417,7 @@ static int extend_path(struct manifest_walk *w,
     return w->true_names != NULL ? extend_true_path(w, level, key) : 0;
 }
 
-/* Read one name of a directory: a file, a link or a directory. */
+/* Read one name of a directory: a file, a link or an empty directory. */
 static int read_entry(struct manifest_walk *w,
                       const struct manifest_level *level,
                       const struct bencode *key, const struct bencode *value)
@@ -424,10 +442,6 @@ static int read_entry(struct manifest_walk *w,
         }
         return rv;
     }
-    if (first.length > 0) {
-        w->path[end] = '/';
-        return enter_directory(w, value, end + 1);
-    }
     if (properties.type != BENCODE_DICT ||
         bencode_next(value, &at, &first, &(struct bencode){0})) {
         return err_set(w->e, P2P_EINVAL, "a file is also a directory");
@@ -435,36 +449,52 @@ static int read_entry(struct manifest_walk *w,
     return read_file(w, &properties, end);
 }
 
+static int read_step(struct manifest_walk *w, const struct bencode *tree,
+                     struct bencode_cursor *at)
+{
+    const struct manifest_level *level = &w->levels[w->depth - 1];
+    struct bencode key, value;
+    int rv;
+
+    if (bencode_ascend(tree, at)) {
+        leave_directory(w);
+        return 0;
+    }
+    if (!bencode_descend(tree, at, &key)) {
+        return bencode_next(tree, at, &key, &value)
+                   ? read_entry(w, level, &key, &value)
+                   : err_set(w->e, P2P_EINVAL, "the file tree is broken");
+    }
+    rv = extend_path(w, level, &key);
+    if (rv < 0) {
+        return rv;
+    }
+    w->path[level->path_length + key.length] = '/';
+    return enter_directory(w, level->path_length + key.length + 1);
+}
+
 /* Read all files of the tree into the manifest. */
 static int read_tree(struct manifest *m, const struct bencode *tree,
                      const struct map *true_names, struct err *e)
 {
     struct manifest_walk *w = mem_calloc(1, sizeof(*w));
-    struct bencode key;
-    struct bencode value;
+    struct bencode_cursor at = {0};
     int rv;
 
     w->m = m;
     w->e = e;
-    w->names = map_new();
     w->true_names = true_names;
-    w->true_paths = map_new();
-    rv = enter_directory(w, tree, 0);
+    rv = enter_directory(w, 0);
     while (rv == 0 && w->depth > 0) {
-        struct manifest_level *level = &w->levels[w->depth - 1];
-
-        if (bencode_next(&level->dict, &level->at, &key, &value)) {
-            rv = read_entry(w, level, &key, &value);
-        } else {
-            w->depth--;
-        }
+        rv = read_step(w, tree, &at);
     }
     m->piece_count = (uint32_t)w->pieces;
     if (rv == 0 && m->file_count == 0) {
         rv = err_set(e, P2P_EINVAL, "the item has no files");
     }
-    map_free(w->names, NULL);
-    map_free(w->true_paths, NULL);
+    while (w->depth > 0) {
+        leave_directory(w);
+    }
     free(w);
     return rv;
 }
@@ -557,6 +587,8 @@ static int read_info(struct manifest *m, struct err *e)
     struct map *true_names;
     int rv;
 
+    m->extent.info = m->info_size;
+    m->extent.layers = m->layers_size;
     if (bencode_parse(m->info, m->info_size, &info) < 0 ||
         info.type != BENCODE_DICT) {
         return err_set(e, P2P_EINVAL, "the manifest is not canonical bencode");
@@ -573,8 +605,8 @@ static int read_info(struct manifest *m, struct err *e)
         rv = read_tree(m, &tree, true_names, e);
     }
     if (rv == 0) {
-        m->is_directory = m->file_count != 1 || m->extra_count > 0 ||
-                          strcmp(m->files[0].path, m->name) != 0;
+        m->is_directory =
+            m->extent.files > 1 || strcmp(m->files[0].path, m->name) != 0;
         name_item(m, true_names);
     }
     map_free(true_names, free);
@@ -618,13 +650,14 @@ static int take_layer(const struct manifest *m, struct manifest_file *f,
                       struct layer *layer, const struct manifest_hasher *hasher,
                       struct err *e)
 {
+    const char *path = f->path != NULL ? f->path : "";
     char quoted[QUOTE_MAX];
     const void *hashes;
     uint8_t root[HASH];
 
     if (layer == NULL || layer->size != (size_t)f->piece_count * HASH) {
         return err_set(e, P2P_EINVAL, "no valid piece layer for \"%s\"",
-                       quote(f->path, strlen(f->path), quoted));
+                       quote(path, strlen(path), quoted));
     }
     if (!layer->is_used) {
         hashes = layer->hashes;
@@ -633,7 +666,7 @@ static int take_layer(const struct manifest *m, struct manifest_file *f,
         if (memcmp(root, f->root, HASH) != 0) {
             return err_set(e, P2P_EVERIFY,
                            "the piece layer of \"%s\" does not match its root",
-                           quote(f->path, strlen(f->path), quoted));
+                           quote(path, strlen(path), quoted));
         }
         layer->is_used = true;
     }
@@ -669,55 +702,76 @@ static int read_layers(struct manifest *m, const struct manifest_hasher *hasher,
     return rv;
 }
 
+/* A summary only borrows the bytes. */
+static uint8_t *hold(const struct manifest *m, const uint8_t *data, size_t size)
+{
+    return data == NULL || m->is_summary ? (uint8_t *)(uintptr_t)data
+                                         : mem_dup(data, size);
+}
+
+static int parse(const uint8_t *info, size_t info_size, const uint8_t *layers,
+                 size_t layers_size, const struct manifest_hasher *hasher,
+                 bool is_summary, struct manifest **out, struct err *e)
+{
+    struct manifest *m;
+    int rv;
+
+    if (info_size > MANIFEST_INFO_MAX || layers_size > MANIFEST_LAYERS_MAX) {
+        return err_set(e, P2P_ETOOBIG,
+                       "the manifest is too large: over %d MiB of names or %d "
+                       "MiB of hashes",
+                       MANIFEST_INFO_MAX >> 20, MANIFEST_LAYERS_MAX >> 20);
+    }
+    m = mem_calloc(1, sizeof(*m));
+    m->is_summary = is_summary;
+    m->info = hold(m, info != NULL ? info : (const uint8_t *)"", info_size);
+    m->info_size = info_size;
+    m->layers = hold(m, layers, layers_size);
+    m->layers_size = layers != NULL ? layers_size : 0;
+    rv = read_info(m, e);
+    rv = rv == 0 ? read_layers(m, hasher, e) : rv;
+    if (rv < 0) {
+        manifest_free(m);
+        return rv;
+    }
+    hasher->digest(m->info, m->info_size, m->hash);
+    *out = m;
+    return 0;
+}
+
 int manifest_parse(const uint8_t *info, size_t info_size, const uint8_t *layers,
                    size_t layers_size, const struct manifest_hasher *hasher,
                    struct manifest **out, struct err *e)
 {
-    struct manifest *m = NULL;
-    int rv;
+    return parse(info, info_size, layers, layers_size, hasher, false, out, e);
+}
 
-    if (info_size > MANIFEST_INFO_MAX || layers_size > MANIFEST_LAYERS_MAX) {
-        return err_set(e, P2P_ETOOBIG, "the manifest is too large");
-    }
-    m = mem_calloc(1, sizeof(*m));
-    m->info = mem_dup(info, info_size);
-    m->info_size = info_size;
-    rv = read_info(m, e);
-    if (rv < 0) {
-        goto out;
-    }
-    if (layers != NULL) {
-        m->layers = mem_dup(layers, layers_size);
-        m->layers_size = layers_size;
-    }
-    rv = read_layers(m, hasher, e);
-    if (rv < 0) {
-        goto out;
-    }
-    hasher->digest(m->info, m->info_size, m->hash);
-    *out = m; /* handed over: the caller frees it */
-    m = NULL;
+static int parse_bytes(const uint8_t *data, size_t size,
+                       const struct manifest_hasher *hasher, bool is_summary,
+                       struct manifest **out, struct err *e)
+{
+    struct bencode info;
+    size_t used;
 
-out:
-    manifest_free(m);
-    return rv;
+    if (bencode_parse_prefix(data, size, &info, &used) < 0) {
+        return err_set(e, P2P_EINVAL, "the manifest is not canonical bencode");
+    }
+    return parse(data, used, used < size ? data + used : NULL, size - used,
+                 hasher, is_summary, out, e);
 }
 
 int manifest_parse_bytes(const uint8_t *data, size_t size,
                          const struct manifest_hasher *hasher,
                          struct manifest **out, struct err *e)
 {
-    struct bencode info;
-    size_t used;
+    return parse_bytes(data, size, hasher, false, out, e);
+}
 
-    if (size > (size_t)MANIFEST_INFO_MAX + MANIFEST_LAYERS_MAX) {
-        return err_set(e, P2P_ETOOBIG, "the manifest is too large");
-    }
-    if (bencode_parse_prefix(data, size, &info, &used) < 0) {
-        return err_set(e, P2P_EINVAL, "the manifest is not canonical bencode");
-    }
-    return manifest_parse(data, used, used < size ? data + used : NULL,
-                          size - used, hasher, out, e);
+int manifest_check_bytes(const uint8_t *data, size_t size,
+                         const struct manifest_hasher *hasher,
+                         struct manifest **out, struct err *e)
+{
+    return parse_bytes(data, size, hasher, true, out, e);
 }
 
 size_t manifest_size(const struct manifest *m)
@@ -868,10 +922,12 @@ void manifest_free(struct manifest *m)
     }
     free(m->extras);
     free(m->files);
-    free(m->info);
+    if (!m->is_summary) {
+        free(m->info);
+        free(m->layers);
+    }
     free_path(m->name, m->true_name);
     free(m->root_pem);
-    free(m->layers);
     free(m);
 }
 

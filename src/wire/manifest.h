@@ -25,17 +25,18 @@ struct buf;
 enum {
     MANIFEST_HASH = 32, /* bytes: SHA-256 of the info bytes */
     MANIFEST_ID = 20,   /* bytes: the hash cut for SNI and handshake */
-    MANIFEST_INFO_MAX = 10 * 1024 * 1024,
-    MANIFEST_LAYERS_MAX = 72 * 1024 * 1024, /* all pieces, and the roots of
+    MANIFEST_INFO_MAX = 160 * 1024 * 1024,
+    MANIFEST_LAYERS_MAX = 104 * 1024 * 1024, /* all pieces, and the roots of
                                                many files */
     MANIFEST_PART = 1024 * 1024, /* bytes: longer ones travel in parts */
-    MANIFEST_DEPTH_MAX = 32,
-    MANIFEST_FILES_MAX = 200000, /* about what MANIFEST_INFO_MAX holds */
-    MANIFEST_PATH_MAX = 3840,    /* bytes; with the name and ".part" it
-                                    stays below PATH_MAX */
-    MANIFEST_PATHS_MAX = 32 * 1024 * 1024, /* bytes of all paths: a deep tree
+    MANIFEST_DEPTH_MAX = 64,
+    MANIFEST_FILES_MAX = 1000000, /* and as many directories */
+    MANIFEST_PATH_MAX = 3840,     /* bytes; with the name and ".part" it
+                                     stays below PATH_MAX */
+    MANIFEST_PATHS_MAX = 256 * 1024 * 1024, /* bytes of all paths: a deep tree
                                               repeats its directories in each */
-    MANIFEST_ROOT_PEM_MAX = 8192,          /* bytes; one certificate */
+    MANIFEST_PATHS_PER_BYTE = 8,  /* of info, beyond MANIFEST_OLD_PATHS_MAX */
+    MANIFEST_ROOT_PEM_MAX = 8192, /* bytes; one certificate */
     MANIFEST_TORRENT_EXTRA = 64 * 1024, /* bytes of a .torrent beside info and
                                            layers: announce URLs, comments */
     MANIFEST_PIECES_MAX = 2097152,      /* libtorrent's limit too */
@@ -44,6 +45,37 @@ enum {
     MANIFEST_BLOCK = 16384,
 };
 #define MANIFEST_FILE_SIZE_MAX (UINT64_C(1) << 44) /* 16 TiB */
+
+/* What clients and trackers of release 0.1 take. */
+enum {
+    MANIFEST_OLD_INFO_MAX = 10 * 1024 * 1024,
+    MANIFEST_OLD_LAYERS_MAX = 72 * 1024 * 1024,
+    MANIFEST_OLD_DEPTH_MAX = 32,
+    MANIFEST_OLD_FILES_MAX = 200000,
+    MANIFEST_OLD_PATHS_MAX = 32 * 1024 * 1024,
+};
+
+/* What the limits are about. */
+struct manifest_extent {
+    size_t files;               /* with links and empty directories */
+    size_t directories, depth;  /* both count the top */
+    size_t paths, info, layers; /* bytes */
+};
+
+enum manifest_excess {
+    MANIFEST_FITS,
+    MANIFEST_TOO_MANY,
+    MANIFEST_TOO_DEEP,
+    MANIFEST_LONG_PATHS,
+    MANIFEST_MANY_LAYERS,
+    MANIFEST_LONG_INFO, /* and nothing else */
+};
+
+/* The first limit of 0.1 that it is past. */
+enum manifest_excess manifest_old_excess(const struct manifest_extent *x);
+
+/* Bytes that all paths may take: memory stays in proportion to the info. */
+size_t manifest_paths_limit(size_t info_size);
 
 struct manifest_file {
     char *path;       /* "dir/name", components joined with '/'; for a single
@@ -91,6 +123,8 @@ struct manifest {
     char *root_pem;  /* "ssl-cert" or NULL */
     uint8_t *layers; /* the bencoded "piece layers" dictionary or NULL */
     size_t layers_size;
+    struct manifest_extent extent;
+    bool is_summary;    /* of manifest_check_bytes() */
     bool is_foreign;    /* of manifest_parse_foreign() */
     atomic_uint others; /* owners beside the first */
 };
@@ -120,6 +154,11 @@ int manifest_parse(const uint8_t *info, size_t info_size, const uint8_t *layers,
  * bytes, and the layers right behind. manifest_copy() gives `size` bytes of it
  * from `offset` on, which must be there. */
 int manifest_parse_bytes(const uint8_t *data, size_t size,
+                         const struct manifest_hasher *hasher,
+                         struct manifest **out, struct err *e);
+/* The same checks in little memory. The result borrows `data`, and has no
+ * paths or extras. */
+int manifest_check_bytes(const uint8_t *data, size_t size,
                          const struct manifest_hasher *hasher,
                          struct manifest **out, struct err *e);
 size_t manifest_size(const struct manifest *m);
@@ -158,7 +197,7 @@ struct manifest *manifest_ref(const struct manifest *m);
 /* What is needed to make one. `files` are in any order; roots and layers are
  * those of hashed files. Names, paths and links are portable ones, and their
  * true forms NULL unless they differ. Dates are left out when only they would
- * take the manifest past MANIFEST_INFO_MAX: has_mtimes tells. */
+ * take the manifest past what 0.1 takes: has_mtimes tells. */
 struct manifest_source {
     const char *name; /* a directory with one file of its own name cannot be
                          told from the file and is refused (BEP 52) */

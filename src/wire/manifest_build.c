@@ -20,6 +20,19 @@ enum { HASH = 32 /* bytes of SHA-256 */ };
 /* Bytes that hold any of our bencoded numbers or length prefixes. */
 enum { TOKEN_MAX = 32 };
 
+enum manifest_excess manifest_old_excess(const struct manifest_extent *x)
+{
+    if (x->files > MANIFEST_OLD_FILES_MAX ||
+        x->directories > MANIFEST_OLD_FILES_MAX) {
+        return MANIFEST_TOO_MANY;
+    }
+    return x->depth > MANIFEST_OLD_DEPTH_MAX     ? MANIFEST_TOO_DEEP
+           : x->paths > MANIFEST_OLD_PATHS_MAX   ? MANIFEST_LONG_PATHS
+           : x->layers > MANIFEST_OLD_LAYERS_MAX ? MANIFEST_MANY_LAYERS
+           : x->info > MANIFEST_OLD_INFO_MAX     ? MANIFEST_LONG_INFO
+                                                 : MANIFEST_FITS;
+}
+
 /* A byte's place in the order of paths: '/' ends a component, so it comes
  * before every byte of a longer name. */
 static int path_rank(char c)
@@ -281,17 +294,39 @@ static int put_layers(struct buf *b, const struct manifest_source *s,
     return 0;
 }
 
+/* `undated`, which may be empty, if 0.1 takes that; else `info`. */
+static int parse_one(const struct buf *info, const struct buf *undated,
+                     const struct buf *layers,
+                     const struct manifest_hasher *hasher,
+                     struct manifest **out, struct err *e)
+{
+    size_t size = buf_length(undated);
+
+    if (size > 0 && size <= MANIFEST_OLD_INFO_MAX &&
+        manifest_parse(buf_head(undated), size, buf_head(layers),
+                       buf_length(layers), hasher, out, NULL) == 0) {
+        if (manifest_old_excess(&(*out)->extent) == MANIFEST_FITS) {
+            return 0;
+        }
+        manifest_free(*out);
+        *out = NULL;
+    }
+    return manifest_parse(buf_head(info), buf_length(info), buf_head(layers),
+                          buf_length(layers), hasher, out, e);
+}
+
 int manifest_build(const struct manifest_source *source,
                    const struct manifest_hasher *hasher, struct manifest **out,
                    struct err *e)
 {
     const struct manifest_source_file **files = NULL;
     struct manifest *m = NULL;
-    struct buf info;
+    struct buf info, undated;
     struct buf layers;
     int rv;
 
     buf_init(&info, SIZE_MAX / 2); /* check_source bounds it */
+    buf_init(&undated, SIZE_MAX / 2);
     buf_init(&layers, SIZE_MAX / 2);
     rv = check_source(source, e);
     if (rv < 0) {
@@ -309,17 +344,16 @@ int manifest_build(const struct manifest_source *source,
         }
     }
     put_info(&info, source, files, true);
-    if (buf_length(&info) > MANIFEST_INFO_MAX) {
-        buf_clear(&info);
-        put_info(&info, source, files, false);
+    if (buf_length(&info) > MANIFEST_OLD_INFO_MAX &&
+        source->file_count <= MANIFEST_OLD_FILES_MAX) {
+        put_info(&undated, source, files, false);
     }
     qsort(files, source->file_count, sizeof(*files), compare_by_root);
     rv = put_layers(&layers, source, files, e);
     if (rv < 0) {
         goto out;
     }
-    rv = manifest_parse(buf_head(&info), buf_length(&info), buf_head(&layers),
-                        buf_length(&layers), hasher, &m, e);
+    rv = parse_one(&info, &undated, &layers, hasher, &m, e);
     if (rv == 0 && m->is_directory != source->is_directory) {
         rv = err_set(e, P2P_EINVAL,
                      "a directory that holds only a file of its own name "
@@ -333,6 +367,7 @@ int manifest_build(const struct manifest_source *source,
 out:
     manifest_free(m);
     buf_close(&info);
+    buf_close(&undated);
     buf_close(&layers);
     free(files);
     return rv;

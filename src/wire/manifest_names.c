@@ -62,7 +62,8 @@ int manifest_names_read(const struct bencode *info, const char *name,
     *out = map_new();
     is_valid = table.type == BENCODE_DICT;
     while (is_valid && bencode_next(&table, &at, &key, &value)) {
-        is_valid = read_name(*out, name, &key, &value);
+        is_valid = map_count(*out) < 2 * MANIFEST_FILES_MAX &&
+                   read_name(*out, name, &key, &value);
     }
     if (!is_valid) {
         map_free(*out, free);

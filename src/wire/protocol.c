@@ -6,6 +6,9 @@
 #include <fnmatch.h>
 #include <string.h>
 
+#include "util/package.h"
+#include "util/text.h"
+
 bool protocol_is_too_new(const json_t *hello)
 {
     const json_t *oldest = json_object_get(hello, "min_protocol");
@@ -14,6 +17,22 @@ bool protocol_is_too_new(const json_t *hello)
         oldest = json_object_get(hello, "protocol");
     }
     return json_integer_value(oldest) > PROTOCOL_NUMBER;
+}
+
+uint64_t protocol_abilities(const json_t *hello)
+{
+    const json_t *words = json_object_get(hello, "abilities");
+    uint64_t bits = 0;
+
+    for (size_t i = 0; i < json_array_size(words); i++) {
+        const char *word = json_string_value(json_array_get(words, i));
+
+        for (enum ability a = 0; a < ABILITY_COUNT; a++) {
+            bits |=
+                text_equal(word, package_ability_word(a)) ? ABILITY_BIT(a) : 0;
+        }
+    }
+    return bits;
 }
 
 bool protocol_is_mismatch(const char *message)

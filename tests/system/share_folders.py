@@ -69,7 +69,7 @@ def paths(lab, ann):
 
 def rules(lab, ann):
     top = make_tree(lab.path('untidy'), 'a.jpg', 'Thumbs.db', 'sub/.DS_Store', '.git/HEAD',
-                    'build/x', 'sub/build', 'b.log', 'keep.log', 'd/' * 33 + 'f',
+                    'build/x', 'sub/build', 'b.log', 'keep.log', 'd/' * 65 + 'f',
                     'pc/account', 'pc/known-trackers')
     shutil.copytree(lab.tracker.data, top + '/backup', ignore=shutil.ignore_patterns(
         'control', 'bulletin'))
@@ -78,7 +78,7 @@ def rules(lab, ann):
     with open(top + '/.p2pignore', 'w', encoding='utf-8-sig', newline='\r\n') as f:
         f.write('build/\n*.log\n!keep.log\n')
     wanted = {'Thumbs.db': 'litter', 'sub/.DS_Store': 'litter', 'build': 'ignored',
-              'b.log': 'ignored', 'd/' * 32 + 'd': 'too_deep', 'pc': 'keys', 'backup': 'keys',
+              'b.log': 'ignored', 'd/' * 64 + 'd': 'too_deep', 'pc': 'keys', 'backup': 'keys',
               'pipe': 'special', 'up': 'outward_link'}
     row = share(ann, top)
     check(causes(row) == wanted, 'the answer names what is left out: %s' % causes(row))

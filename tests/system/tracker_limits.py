@@ -9,9 +9,8 @@ import subprocess
 import sys
 
 import clientlib
-import netlab
 import trackerlib
-from clientlib import HomeLab, Lab, check
+from clientlib import Lab, check
 from releaselib import release_build
 from trackerlib import Member, Refused, manifest
 
@@ -121,34 +120,12 @@ def small_tracker():
         tracker.remove()
 
 
-def hosted_quotas():
-    note = '# Whoever finds it can make an account, but cannot fill this computer.\n'
-    with netlab.Net() as net, HomeLab() as lab:
-        alice = lab.client('alice', host=net.host('desk'))
-        path = os.path.join(alice.state, 'tracker', 'p2p-tracker.conf')
-        os.makedirs(os.path.dirname(path))
-
-        def after_start(text):
-            with open(path, 'w') as f:
-                f.write(text)
-            alice.do('host start')
-            alice.do('host stop')
-            with open(path) as f:
-                return f.read()
-        text = after_start('http = off\n' + note + 'quota-total = 1G\nitems-total = 200000\n')
-        check('quota-total = 5G\n#items-total' in text, "0.1's values are raised")
-        check('= 1G\n' in after_start(text.replace('5G', '1G')), 'but only once')
-        check('quota-total = 2G\n#items-total' in after_start(
-            'http = off\n' + note + 'quota-total = 2G\nitems-total = 200000\n'), 'edits stay')
-
-
 def main():
     small_tracker()
     with Lab() as lab:
         alice = Member(lab.tracker.port, trackerlib.Person('alice', None)).put_account()
         large_group(lab, alice)
         many_groups(alice)
-    hosted_quotas()
 
 
 clientlib.run(main)

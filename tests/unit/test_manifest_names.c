@@ -400,7 +400,7 @@ static void manifest_parse_number_of_files(void **state)
 
         start(&b);
         for (int i = 0; i < MANIFEST_FILES_MAX + extra; i++) {
-            snprintf(name, sizeof(name), "%06d", i);
+            snprintf(name, sizeof(name), "%07d", i);
             bencode_put_text(&b, name);
             put_file(&b);
         }

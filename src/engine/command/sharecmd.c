@@ -72,7 +72,8 @@ struct sharecmd {
     struct storage_stamp *stamps;
     bool keeps_litter;
     bool has_standins_on_disk; /* an import of what libtorrent downloaded */
-    bool has_lost_dates;       /* our own manifest had no room for them */
+    struct manifest_extent extent;
+    bool has_lost_dates; /* our own manifest had no room for them */
     struct receipt_report report;
     struct namesake *search; /* while it runs */
     struct sharecmd_first first;
@@ -163,6 +164,18 @@ static void tell_entries(const struct sharecmd *s, const char *name)
     }
 }
 
+static void warn_if_too_large(const struct sharecmd *s, const char *name)
+{
+    char *cause = share_old_excess(&s->extent);
+
+    if (cause != NULL) {
+        core_warn(s->core, s->request, "needs_upgrade", s->group,
+                  _("Members with p2ptui 0.1 must upgrade to download %s: %s"),
+                  name, cause);
+    }
+    free(cause);
+}
+
 /* Tell what a folder's item lacks; `t` keeps it for the answer and for info. */
 static void tell_report(struct sharecmd *s, struct transfer *t)
 {
@@ -186,6 +199,7 @@ static void tell_report(struct sharecmd *s, struct transfer *t)
                              "%u hidden names are included in %s", r->hidden),
                     (unsigned)r->hidden, name);
     }
+    warn_if_too_large(s, name);
     if (s->has_lost_dates) {
         core_warn(s->core, s->request, "no_dates", s->group,
                   _("%s is shared without modification times: it has too many "
@@ -529,6 +543,7 @@ static void offer(struct sharecmd *s, struct manifest *equal)
         manifest_free(s->manifest);
         s->manifest = equal;
     }
+    s->extent = s->manifest->extent;
     if (s->has_old) {
         replace(s);
     } else {
@@ -700,6 +715,7 @@ static void start_hashing(struct sharecmd *s, const char *root_pem)
         .leaves_path = s->leaves_path,
         .root_pem = root_pem,
         .keeps_litter = s->keeps_litter,
+        .is_for_old_tracker = publication_has_old_tracker(s->core, s->group),
         .model = s->model != NULL ? s->model : s->first.namesake,
         .ops = &sharing_ops,
         .arg = s,

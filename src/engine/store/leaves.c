@@ -33,6 +33,25 @@ static uint32_t count_of(const struct manifest *m, uint32_t piece)
     return (length - 1) / MERKLE_BLOCK + 1;
 }
 
+bool leaves_are_kept(uint64_t file_size)
+{
+    return file_size > MERKLE_BLOCK;
+}
+
+/* False, and nothing is copied, when the piece's leaves are in the file. */
+static bool copy_root(const struct manifest *m, uint32_t piece, uint8_t *leaf)
+{
+    uint64_t offset;
+    uint32_t length;
+    const struct manifest_file *f = manifest_piece(m, piece, &offset, &length);
+
+    if (leaves_are_kept(f->size)) {
+        return false;
+    }
+    memcpy(leaf, f->root, SHA256_SIZE);
+    return true;
+}
+
 static bool lead_to_piece(const struct manifest *m, uint32_t piece,
                           const uint8_t (*leaves)[32])
 {
@@ -71,6 +90,9 @@ int leaves_read(int fd, const struct manifest *m, uint32_t piece,
     if (piece >= m->piece_count) {
         return P2P_ERANGE;
     }
+    if (copy_root(m, piece, leaves[0])) {
+        return 0;
+    }
     rv = fd_pread_all(fd, leaves, (size_t)count_of(m, piece) * SHA256_SIZE,
                       offset_of(m, piece));
     if (rv == P2P_ERANGE ||
@@ -85,8 +107,12 @@ int leaves_read_cached(int fd, const struct manifest *m, uint32_t piece,
 {
     struct iovec part = {.iov_base = leaves,
                          .iov_len = (size_t)count_of(m, piece) * SHA256_SIZE};
-    int rv = fd_preadv_cached(fd, &part, 1, offset_of(m, piece));
+    int rv;
 
+    if (copy_root(m, piece, leaves[0])) {
+        return 0;
+    }
+    rv = fd_preadv_cached(fd, &part, 1, offset_of(m, piece));
     if (rv == 0 && !lead_to_piece(m, piece, (const uint8_t(*)[32])leaves)) {
         return P2P_ENOENT;
     }
@@ -96,8 +122,13 @@ int leaves_read_cached(int fd, const struct manifest *m, uint32_t piece,
 int leaves_write(int fd, const struct manifest *m, uint32_t piece,
                  const uint8_t (*leaves)[32], uint32_t count)
 {
+    uint8_t root[SHA256_SIZE];
+
     if (piece >= m->piece_count || count != count_of(m, piece)) {
         return P2P_ERANGE;
+    }
+    if (copy_root(m, piece, root)) {
+        return 0;
     }
     return fd_pwrite_all(fd, leaves, (size_t)count * SHA256_SIZE,
                          offset_of(m, piece));

@@ -6,9 +6,13 @@
 #ifndef P2P_ENGINE_LEAVES_H
 #define P2P_ENGINE_LEAVES_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct manifest;
+
+/* Not of a file of one block: its leaf is its root. */
+bool leaves_are_kept(uint64_t file_size);
 
 /* The descriptor of the file, which is made when it is missing, or a code.
  * An item of one piece has none: P2P_ENOENT. Worker. */

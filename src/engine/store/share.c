@@ -19,6 +19,7 @@
 #include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <stdatomic.h>
 #include <stdbool.h>
 #include <stdlib.h>
@@ -29,6 +30,7 @@
 #include "crypto/sha256.h"
 #include "engine/disk/disk.h"
 #include "engine/store/hasher.h"
+#include "engine/store/leaves.h"
 #include "engine/store/tree.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -45,6 +47,7 @@ enum {
     PROGRESS_MS = 250,
     INFO_FILE = 68, /* "1:", "d0:d6:lengthi1e11:pieces root32:...ee" */
     INFO_EMPTY = 19,
+    INFO_DATE = 19, /* "5:mtimei1700000000e" */
 };
 
 struct share {
@@ -55,7 +58,7 @@ struct share {
     char *root_pem;
     char *leaves_path;
     uint32_t piece_length;
-    bool keeps_litter;
+    bool keeps_litter, is_for_old_tracker;
     struct manifest *model;
     const struct share_ops *ops;
     void *arg;
@@ -124,6 +127,46 @@ static void submit(struct share *s, struct chunk *c, void (*work)(void *),
                                             .class = DISK_BULK});
 }
 
+char *share_old_excess(const struct manifest_extent *x)
+{
+    switch (manifest_old_excess(x)) {
+    case MANIFEST_TOO_MANY:
+        return mem_printf(_("it has more than %d files or folders"),
+                          MANIFEST_OLD_FILES_MAX);
+    case MANIFEST_TOO_DEEP:
+        return mem_printf(_("it is more than %d levels deep"),
+                          MANIFEST_OLD_DEPTH_MAX);
+    case MANIFEST_LONG_PATHS:
+        return mem_printf(_("its paths take more than %d MiB"),
+                          MANIFEST_OLD_PATHS_MAX >> 20);
+    case MANIFEST_MANY_LAYERS:
+        return mem_printf(_("its checksums take more than %d MiB"),
+                          MANIFEST_OLD_LAYERS_MAX >> 20);
+    case MANIFEST_LONG_INFO:
+        return mem_printf(_("the list of its %zu files takes more than %d MiB"),
+                          x->files, MANIFEST_OLD_INFO_MAX >> 20);
+    case MANIFEST_FITS:
+    default:
+        return NULL;
+    }
+}
+
+int share_check_old(const struct manifest_extent *x, const char *name,
+                    struct err *e)
+{
+    char *cause = share_old_excess(x);
+    int rv = cause == NULL
+                 ? 0
+                 : err_set(e, P2P_ETOOBIG,
+                           _("a tracker of version 0.1 cannot take %s: %s. Ask "
+                             "its operator to upgrade it, or share the "
+                             "subfolders separately"),
+                           name, cause);
+
+    free(cause);
+    return rv;
+}
+
 /* ---- On workers: scanning ----------------------------------------------- */
 
 /* Bytes that a file takes in the info dictionary, at least. */
@@ -131,14 +174,38 @@ static size_t info_bytes(const struct tree_file *f)
 {
     const char *slash = strrchr(f->path, '/');
     size_t name = strlen(slash != NULL ? slash + 1 : f->path);
+    size_t digits = (size_t)(name > 9) + (name > 99); /* beyond the first */
 
-    return name + (f->stamp.size > 0 ? INFO_FILE : INFO_EMPTY);
+    for (uint64_t rest = f->stamp.size / 10; rest > 0; rest /= 10) {
+        digits++;
+    }
+    return name + digits + (f->stamp.size > 0 ? INFO_FILE : INFO_EMPTY);
+}
+
+/* Said now, not after hours of hashing. */
+static int check_extent(const struct share *s, struct err *e)
+{
+    const struct manifest_extent *x = &s->tree.extent;
+    size_t info = x->info + s->tree.count * INFO_DATE;
+    /* Directories and extras take info too, which is not in x->info. */
+    size_t paths = manifest_paths_limit(
+        info + (x->directories + s->tree.extra_count) * NAME_MAX);
+
+    if (info > MANIFEST_INFO_MAX) {
+        return err_set(e, P2P_ETOOBIG,
+                       _("%s has too many files: their names take more than "
+                         "the limit of %d MiB; share it in parts"),
+                       s->path, MANIFEST_INFO_MAX >> 20);
+    }
+    if (x->paths > paths) {
+        return tree_refuse_paths(&s->tree, paths, e);
+    }
+    return s->is_for_old_tracker ? share_check_old(x, s->tree.name, e) : 0;
 }
 
 static int number_pieces(struct share *s, struct err *e)
 {
     uint64_t pieces = 0;
-    size_t info = 0;
     size_t i;
 
     for (i = 0; i < s->tree.count; i++) {
@@ -156,16 +223,10 @@ static int number_pieces(struct share *s, struct err *e)
         f->first_piece = (uint32_t)pieces;
         f->piece_count = (uint32_t)count;
         pieces += count;
-        info += info_bytes(f);
-    }
-    if (info > MANIFEST_INFO_MAX) { /* said now, not after hours of hashing */
-        return err_set(e, P2P_ETOOBIG,
-                       _("%s has too many files: their names take more than "
-                         "the limit of %d MiB; share it in parts"),
-                       s->path, MANIFEST_INFO_MAX >> 20);
+        s->tree.extent.info += info_bytes(f);
     }
     s->piece_count = (uint32_t)pieces;
-    return 0;
+    return check_extent(s, e);
 }
 
 static bool is_piece_length(uint32_t length)
@@ -301,6 +362,9 @@ static int hash_one(struct share *s, size_t file, int fd, uint32_t piece,
         merkle_piece_root((const merkle_hash *)leaves, count, f->stamp.size,
                           s->piece_length, s->hashes[piece]);
         c->bytes += length;
+    }
+    if (rv == 0 && leaves_are_kept(f->stamp.size) &&
+        atomic_load(&f->failure) == LEFTOUT_NONE) {
         rv =
             keep_leaves(s, piece, count, (const uint8_t(*)[32])leaves, &c->err);
     }
@@ -370,6 +434,7 @@ static int move_pieces(struct share *s, struct tree_file *f, uint32_t first,
     memmove(s->hashes + first, s->hashes + f->first_piece,
             f->piece_count * sizeof *s->hashes);
     f->first_piece = first;
+    size = leaves_are_kept(f->stamp.size) ? size : 0;
     for (uint64_t at = 0; at < size && rv == 0; at += DISK_BUFFER) {
         size_t now = size - at < DISK_BUFFER ? size - at : DISK_BUFFER;
 
@@ -469,7 +534,10 @@ static void build_manifest(struct share *s, struct err *e)
     tell_apart(&s->tree, name);
     source.files = mem_calloc(source.file_count, sizeof *source.files);
     fill_source(s, name, source.files);
-    (void)manifest_build(&source, &engine_hasher, &s->manifest, e);
+    if (manifest_build(&source, &engine_hasher, &s->manifest, e) == 0 &&
+        s->is_for_old_tracker) {
+        (void)share_check_old(&s->manifest->extent, name, e);
+    }
     free(source.files);
     free(name);
 }
@@ -617,6 +685,7 @@ struct share *share_start(const struct share_setup *setup)
     s->leaves_path = mem_strdup(setup->leaves_path);
     s->piece_length = setup->piece_length;
     s->keeps_litter = setup->keeps_litter;
+    s->is_for_old_tracker = setup->is_for_old_tracker;
     s->model = setup->model != NULL ? manifest_ref(setup->model) : NULL;
     s->ops = setup->ops;
     s->arg = setup->arg;

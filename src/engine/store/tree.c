@@ -63,9 +63,29 @@ static int leave_out_failed(struct tree_scan *s, const char *path,
                : err_set_errno(e, errno, _("cannot read %s/%s"), s->top, path);
 }
 
-static bool is_full(const struct tree *t)
+/* Refuses during the walk, which bounds its time and memory. */
+static int count_entry(struct tree_scan *s, size_t path_bytes, struct err *e)
 {
-    return t->count + t->extra_count == MANIFEST_FILES_MAX;
+    struct manifest_extent *x = &s->t->extent;
+
+    if (++x->files > MANIFEST_FILES_MAX) {
+        return err_set(
+            e, P2P_ETOOBIG,
+            _("%s holds more than %d files; share its subfolders separately"),
+            s->top, MANIFEST_FILES_MAX);
+    }
+    x->paths += path_bytes;
+    return x->paths <= MANIFEST_PATHS_MAX
+               ? 0
+               : tree_refuse_paths(s->t, MANIFEST_PATHS_MAX, e);
+}
+
+int tree_refuse_paths(const struct tree *t, size_t limit, struct err *e)
+{
+    return err_set(e, P2P_ETOOBIG,
+                   _("the paths in %s take more than the limit of %d MiB "
+                     "together; share its subfolders separately"),
+                   t->path, (int)(limit >> 20));
 }
 
 static int add_file(struct tree_scan *s, const char *path,
@@ -74,16 +94,13 @@ static int add_file(struct tree_scan *s, const char *path,
     struct tree *t = s->t;
     struct tree_file *f;
 
-    if (is_full(t)) {
-        return err_set(
-            e, P2P_ETOOBIG,
-            _("%s holds more than %d files; share its subfolders separately"),
-            s->top, MANIFEST_FILES_MAX);
-    }
     if ((uint64_t)status->st_size > MANIFEST_FILE_SIZE_MAX) {
         return t->is_directory ? leave_out(s, path, LEFTOUT_TOO_BIG)
                                : err_set(e, P2P_ETOOBIG, "%s: %s", s->top,
                                          leftout_reason(LEFTOUT_TOO_BIG));
+    }
+    if (count_entry(s, strlen(path), e) < 0) {
+        return P2P_ETOOBIG;
     }
     if (t->count == s->room) {
         s->room = s->room * 2 + 16;
@@ -105,12 +122,10 @@ static int add_extra(struct tree_scan *s, const char *path, char *target,
 {
     struct tree *t = s->t;
 
-    if (is_full(t)) {
+    if (count_entry(s, strlen(path) + (target != NULL ? strlen(target) : 0),
+                    e) < 0) {
         free(target);
-        return err_set(
-            e, P2P_ETOOBIG,
-            _("%s holds more than %d files; share its subfolders separately"),
-            s->top, MANIFEST_FILES_MAX);
+        return P2P_ETOOBIG;
     }
     if (t->extra_count == s->extra_room) {
         s->extra_room = s->extra_room * 2 + 16;
@@ -290,6 +305,19 @@ static int scan_name(struct tree_scan *s, const struct tree_level *l,
     return rv;
 }
 
+static int count_directory(struct tree_scan *s, unsigned depth, struct err *e)
+{
+    struct manifest_extent *x = &s->t->extent;
+
+    x->depth = depth > x->depth ? depth : x->depth;
+    return ++x->directories <= MANIFEST_FILES_MAX
+               ? 0
+               : err_set(e, P2P_ETOOBIG,
+                         _("%s holds more than %d folders; share its "
+                           "subfolders separately"),
+                         s->top, MANIFEST_FILES_MAX);
+}
+
 /* `fd` is taken. Recursion ends at MANIFEST_DEPTH_MAX. */
 static int scan_directory(struct tree_scan *s, int fd, const char *path,
                           unsigned depth, struct err *e)
@@ -319,9 +347,9 @@ static int scan_directory(struct tree_scan *s, int fd, const char *path,
     map_free(l.names, NULL);
     closedir(l.dir);
     if (rv == 0 && *path != '\0' && s->t->count + s->t->extra_count == before) {
-        rv = add_extra(s, path, NULL, e);
+        return add_extra(s, path, NULL, e);
     }
-    return rv;
+    return rv == 0 ? count_directory(s, depth, e) : rv;
 }
 
 /* ---- Stand-ins, and what remains ---------------------------------------- */

@@ -13,9 +13,9 @@
 
 #include "engine/store/storage_stamp.h"
 #include "msgq/leftout.h"
+#include "wire/manifest.h"
 
 struct err;
-struct manifest;
 
 struct tree_file {
     char *path;    /* relative to the top; the name itself for a single file */
@@ -43,6 +43,8 @@ struct tree {
     uint64_t size;             /* bytes of all files */
     struct tree_extra *extras; /* what is there beside files; in no order */
     size_t extra_count;
+    struct manifest_extent
+        extent; /* at least; info and layers are the user's */
     struct leftout left_out;
     uint32_t hidden; /* names below the top that begin with a dot */
 };
@@ -61,6 +63,9 @@ struct tree_setup {
  * close. */
 int tree_scan(struct tree *t, const struct tree_setup *setup, struct err *e);
 void tree_close(struct tree *t);
+
+/* Its paths take more than `limit` bytes: P2P_ETOOBIG with a sentence. */
+int tree_refuse_paths(const struct tree *t, size_t limit, struct err *e);
 
 /* A file failed, as `e` says with the code `code`. In a directory it is marked
  * with `cause`, `e` is cleared and the result is 0; for a single file, or with

@@ -88,6 +88,9 @@ static const struct rewording {
         "0.1; "
         "ask its operator to upgrade it, unpublish some, "
         "or share folders instead of single files")},
+    {"this tracker has memory for manifests of at most %d MiB",
+     N_("this tracker has memory for manifests of at most %d MiB; share the "
+        "subfolders separately")},
     {"a group holds at most %d items",
      N_("a group holds at most %d items; unpublish some, or share folders "
         "instead of single files")},

@@ -340,6 +340,7 @@ static int read_hello(struct uplink *u, json_t *result, struct err *e)
     u->clock_ahead = time > 0 ? time - clock_wall() : 0;
     vigil_hear(&u->vigil, result);
     mem_set_string(&u->version, version);
+    u->abilities = protocol_abilities(result);
     u->delay_ms = (int32_t)(loop_now_ms(u->loop) - u->asked_ms);
     if (json_integer_value(json_object_get(result, "protocol")) <= 0) {
         return err_set(e, P2P_EPROTO, "%s",

@@ -75,6 +75,7 @@ struct uplink {
     char pin[2 * CONTACT_PIN_SIZE + 1];
     int64_t cert_until;
     char *version;
+    uint64_t abilities;  /* ABILITY_BIT()s */
     int64_t clock_ahead; /* seconds, of the tracker's clock */
     char *problem;
     int problem_code;

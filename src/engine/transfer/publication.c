@@ -12,6 +12,7 @@
 #include "engine/group/group.h"
 #include "engine/group/route.h"
 #include "engine/store/serials.h"
+#include "engine/store/share.h"
 #include "engine/tracker/catalog.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
@@ -76,6 +77,22 @@ int publication_check(struct core *c, const char *group, struct err *e)
                        group);
     }
     return 0;
+}
+
+bool publication_has_old_tracker(const struct core *c, const char *group)
+{
+    struct route r = route_of(c, group);
+
+    for (size_t n = 0; c->session != NULL && n < session_count(c->session);
+         n++) {
+        const struct uplink *u = session_uplink(c->session, n);
+
+        if (u != NULL && text_equal(uplink_known_pin(u), r.pin) &&
+            uplink_lacks(u, ABILITY_LARGE_FOLDERS)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 int publication_sign(struct core *c, const char *group,
@@ -397,10 +414,13 @@ static int send_next(struct publication *p, struct err *e)
         enqueue(p, pack_item(p));
     } else if (p->kind == PUBLICATION_SIGN) {
         enqueue(p, pack_signed(p));
-    } else if ((m = p->ops->manifest(p->arg)) != NULL) {
-        send_manifest(p, m);
-    } else {
+    } else if ((m = p->ops->manifest(p->arg)) == NULL) {
         return err_set(e, P2P_ENOENT, "%s", _("it was removed"));
+    } else if (publication_has_old_tracker(p->core, p->group) &&
+               share_check_old(&m->extent, m->name, e) < 0) {
+        return P2P_ETOOBIG;
+    } else {
+        send_manifest(p, m);
     }
     return 0;
 }

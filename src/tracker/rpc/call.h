@@ -61,6 +61,7 @@ struct rpc {
     struct ledger *ledger;
     struct cluster *cluster; /* NULL: it stands alone */
     const char *data_dir;
+    uint64_t memory; /* bytes that the process can get */
     struct swarmdb *swarmdb;
     struct sessions *sessions;
     struct rendezvous *rendezvous;

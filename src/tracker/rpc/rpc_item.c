@@ -16,6 +16,7 @@
 #include "tracker/online/swarmdb.h"
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc_version.h"
+#include "tracker/state/plan.h"
 #include "tracker/store/reader.h"
 #include "tracker/store/worker.h"
 #include "trust/listing.h"
@@ -28,8 +29,11 @@
 
 enum {
     PARTS_MAX = (MANIFEST_INFO_MAX + MANIFEST_LAYERS_MAX) / MANIFEST_PART,
-    WRITE_COST = 4096,      /* bytes of traffic that one of a batch counts as */
-    MORE_BYTES = 64 * 1024, /* the longest manifest that goes along with */
+    OLD_PARTS_MAX =
+        (MANIFEST_OLD_INFO_MAX + MANIFEST_OLD_LAYERS_MAX) / MANIFEST_PART,
+    CHECK_MEMORY = 8,  /* a manifest may be this part of the machine's memory */
+    WRITE_COST = 4096, /* bytes of traffic that one of a batch counts as */
+    MORE_BYTES = 64 * 1024,   /* the longest manifest that goes along with */
     MORE_TOTAL = 1024 * 1024, /* another, and all of them together */
     /* A row is up to 18 of the values that a client of 0.1 takes in a line. */
     UNPAGED_MAX = JSONRPC_VALUES_MAX / 18 / 1000 * 1000,
@@ -338,9 +342,8 @@ static void check_parts(struct worker_job *job)
     int rv = join_parts(a, data, &size);
 
     if (rv == 0) {
-        rv = manifest_parse_bytes(data, size, &hasher, &m, &a->error);
+        rv = manifest_check_bytes(data, size, &hasher, &m, &a->error);
     }
-    free(data);
     if (rv == 0) {
         rv = check_manifest(m, a->name, &a->error);
     }
@@ -349,6 +352,7 @@ static void check_parts(struct worker_job *job)
         (void)check_root(a->mutation, a->root_pem, &a->error);
     }
     manifest_free(m);
+    free(data);
 }
 
 static void on_parts_checked(struct worker_job *job)
@@ -394,6 +398,28 @@ static int read_parts(struct call *c, struct record_blob *out)
                : call_refuse(c, P2P_EINVAL, "the item is not valid");
 }
 
+/* A member of 0.1 would not hand out further parts. */
+static int check_part_count(struct call *c, size_t count)
+{
+    uint64_t room = c->rpc->memory / CHECK_MEMORY / MANIFEST_PART;
+
+    if (count <= OLD_PARTS_MAX) {
+        return 0;
+    }
+    if (!call_all_have(c->rpc, ABILITY_LARGE_FOLDERS)) {
+        return call_refuse(
+            c, P2P_ETOOBIG,
+            "a manifest has at most %d MiB " PLAN_UPGRADE_CLUSTER,
+            OLD_PARTS_MAX);
+    }
+    return count <= room
+               ? 0
+               : call_refuse(
+                     c, P2P_ETOOBIG,
+                     "this tracker has memory for manifests of at most %d MiB",
+                     room > OLD_PARTS_MAX ? (int)room : OLD_PARTS_MAX);
+}
+
 static int publish_parts(struct call *c)
 {
     struct mutation *mutation = call_mutation(c);
@@ -404,6 +430,9 @@ static int publish_parts(struct call *c)
 
     if (rv == 0) {
         rv = read_parts(c, &mutation->parts);
+    }
+    if (rv == 0) {
+        rv = check_part_count(c, mutation->parts.size / SHA256_SIZE);
     }
     if (rv == 0) {
         rv = take_listing(c, mutation);
