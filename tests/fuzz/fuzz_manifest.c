@@ -182,6 +182,24 @@ static void check_equal(const struct manifest *a, const struct manifest *b)
     }
 }
 
+/* The tracker's way of reading takes exactly what the clients' does. */
+static void check_summary(const uint8_t *data, size_t size)
+{
+    struct manifest *m = NULL, *summary = NULL;
+
+    REQUIRE(manifest_parse_bytes(data, size, &hasher, &m, NULL) ==
+            manifest_check_bytes(data, size, &hasher, &summary, NULL));
+    if (m != NULL) {
+        REQUIRE(m->is_directory == summary->is_directory);
+        REQUIRE(m->file_count == summary->file_count &&
+                m->size == summary->size);
+        REQUIRE(memcmp(&m->extent, &summary->extent, sizeof m->extent) == 0);
+        REQUIRE(m->extent.files == m->file_count + m->extra_count);
+    }
+    manifest_free(summary);
+    manifest_free(m);
+}
+
 /* Build the item again, its files in reverse order. */
 static struct manifest *rebuild(const struct manifest *m)
 {
@@ -298,6 +316,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
     read_listing(data, size);
     read_foreign(data, size);
+    check_summary(data, size);
     rv = manifest_parse_torrent(data, size, &hasher, &m, &e);
     if (rv < 0) {
         REQUIRE(m == NULL && e.code == rv && e.text[0] != '\0');

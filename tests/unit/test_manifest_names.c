@@ -113,7 +113,7 @@ static int finish(struct buf *b, const char *name, size_t length)
 
 static void start(struct buf *b)
 {
-    buf_init(b, 16 << 20);
+    buf_init(b, MANIFEST_INFO_MAX);
     bencode_put_begin_dict(b);
     bencode_put_text(b, "file tree");
     bencode_put_begin_dict(b);

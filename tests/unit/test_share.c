@@ -19,6 +19,7 @@
 #include "engine/disk/disk.h"
 #include "engine/store/item.h"
 #include "engine/store/removal.h"
+#include "engine/store/leaves.h"
 #include "engine/store/share.h"
 #include "engine/store/storage.h"
 #include "msgq/leftout.h"
@@ -172,8 +173,7 @@ static void check_leaves(struct fixture *f)
         uint32_t count = (size - 1) / BLOCK + 1;
 
         sha256_leaves(data, size, (uint8_t(*)[32])expected);
-        assert_int_equal(
-            fd_pread_all(fd, found, count * 32, (uint64_t)i * slot), 0);
+        assert_int_equal(leaves_read(fd, m, i, (uint8_t(*)[32])found), 0);
         assert_memory_equal(found, expected, count * 32);
     }
     close(fd);
@@ -459,12 +459,12 @@ static void share_start_too_deep(void **state)
 
     (void)state;
     start(&f, 2);
-    for (i = 0; i < 60; i++) {
+    for (i = 0; i < 70; i++) {
         strncat(path, "/d", sizeof path - strlen(path) - 1);
     }
     strncat(path, "/f", sizeof path - strlen(path) - 1);
     sample_write(f.directory, path, 1);
-    expect_refused(&f, "stuff", P2P_EINVAL, "32 levels");
+    expect_refused(&f, "stuff", P2P_EINVAL, "64 levels");
     finish(&f);
 }
 

@@ -242,3 +242,88 @@ void choice_sum_file(struct choice_sum *sum, const struct manifest *m,
         sum->bytes_here -= (uint64_t)f->piece_count * m->piece_length - f->size;
     }
 }
+
+struct choice_tally {
+    struct choice_sum sum;
+    struct bitfield *seen; /* the pieces in the sum; NULL: nothing is counted */
+    bool is_complete;
+};
+
+struct choice_tally *choice_tally_new(void)
+{
+    return mem_calloc(1, sizeof(struct choice_tally));
+}
+
+void choice_tally_free(struct choice_tally *t)
+{
+    if (t != NULL) {
+        bitfield_free(t->seen);
+        free(t);
+    }
+}
+
+static struct choice_sum sum_all(const struct manifest *m,
+                                 const struct bitfield *chosen,
+                                 const struct bitfield *have, bool is_complete)
+{
+    struct choice_sum sum = {0};
+
+    for (size_t i = 0; i < m->file_count; i++) {
+        if (choice_has(chosen, i)) {
+            choice_sum_file(&sum, m, i, have, is_complete);
+        }
+    }
+    return sum;
+}
+
+/* Count the new pieces of the file that has `piece`; returns the next one. */
+static uint32_t tally_file(struct choice_tally *t, const struct manifest *m,
+                           const struct bitfield *chosen,
+                           const struct bitfield *have, uint32_t piece)
+{
+    uint64_t offset;
+    uint32_t length;
+    const struct manifest_file *f = manifest_piece(m, piece, &offset, &length);
+    size_t file = (size_t)(f - m->files);
+    struct choice_sum before = {0}, after = {0};
+
+    choice_sum_file(&before, m, file, t->seen, false);
+    while (piece < f->first_piece + f->piece_count) {
+        bitfield_set(t->seen, piece);
+        piece = bitfield_next_missing(t->seen, have, piece);
+    }
+    choice_sum_file(&after, m, file, t->seen, false);
+    if (choice_has(chosen, file)) {
+        t->sum.files_here += after.files_here - before.files_here;
+        t->sum.pieces_here += after.pieces_here - before.pieces_here;
+        t->sum.bytes_here += after.bytes_here - before.bytes_here;
+    }
+    return piece;
+}
+
+struct choice_sum choice_tally(struct choice_tally *t, const struct manifest *m,
+                               const struct bitfield *chosen,
+                               const struct bitfield *have, bool is_complete)
+{
+    uint32_t piece;
+
+    if (t == NULL || have == NULL) {
+        return sum_all(m, chosen, have, is_complete);
+    }
+    if (t->seen != NULL && t->is_complete == is_complete &&
+        bitfield_count(t->seen) == bitfield_count(have)) {
+        return t->sum;
+    }
+    if (t->seen == NULL || t->is_complete != is_complete ||
+        bitfield_next_missing(have, t->seen, 0) != BITFIELD_NONE) {
+        bitfield_free(t->seen);
+        t->seen = choice_copy(have);
+        t->is_complete = is_complete;
+        t->sum = sum_all(m, chosen, t->seen, is_complete);
+    }
+    piece = bitfield_next_missing(t->seen, have, 0);
+    while (piece != BITFIELD_NONE) {
+        piece = tally_file(t, m, chosen, have, piece);
+    }
+    return t->sum;
+}

@@ -56,4 +56,16 @@ void choice_sum_file(struct choice_sum *sum, const struct manifest *m,
                      size_t file, const struct bitfield *have,
                      bool is_complete);
 
+/* The sum of the chosen files, kept up to date by what has changed: a walk over
+ * all files for each new piece would be quadratic. It serves one manifest and
+ * one choice. */
+struct choice_tally;
+struct choice_tally *choice_tally_new(void);
+void choice_tally_free(struct choice_tally *t); /* NULL is allowed. */
+
+/* `t` may be NULL, then all is counted; the rest as for choice_sum_file(). */
+struct choice_sum choice_tally(struct choice_tally *t, const struct manifest *m,
+                               const struct bitfield *chosen,
+                               const struct bitfield *have, bool is_complete);
+
 #endif /* P2P_ENGINE_CHOICE_H */
