@@ -22,6 +22,7 @@
 #include "engine/group/route.h"
 #include "engine/store/item.h"
 #include "engine/store/share.h"
+#include "engine/store/tree.h"
 #include "engine/store/storage.h"
 #include "engine/tracker/catalog.h"
 #include "engine/tracker/profile.h"
@@ -166,7 +167,7 @@ static void tell_entries(const struct sharecmd *s, const char *name)
 
 static void warn_if_too_large(const struct sharecmd *s, const char *name)
 {
-    char *cause = share_old_excess(&s->extent);
+    char *cause = tree_old_excess(&s->extent);
 
     if (cause != NULL) {
         core_warn(s->core, s->request, "needs_upgrade", s->group,
@@ -715,7 +716,6 @@ static void start_hashing(struct sharecmd *s, const char *root_pem)
         .leaves_path = s->leaves_path,
         .root_pem = root_pem,
         .keeps_litter = s->keeps_litter,
-        .is_for_old_tracker = publication_has_old_tracker(s->core, s->group),
         .model = s->model != NULL ? s->model : s->first.namesake,
         .ops = &sharing_ops,
         .arg = s,

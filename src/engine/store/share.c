@@ -127,46 +127,6 @@ static void submit(struct share *s, struct chunk *c, void (*work)(void *),
                                             .class = DISK_BULK});
 }
 
-char *share_old_excess(const struct manifest_extent *x)
-{
-    switch (manifest_old_excess(x)) {
-    case MANIFEST_TOO_MANY:
-        return mem_printf(_("it has more than %d files or folders"),
-                          MANIFEST_OLD_FILES_MAX);
-    case MANIFEST_TOO_DEEP:
-        return mem_printf(_("it is more than %d levels deep"),
-                          MANIFEST_OLD_DEPTH_MAX);
-    case MANIFEST_LONG_PATHS:
-        return mem_printf(_("its paths take more than %d MiB"),
-                          MANIFEST_OLD_PATHS_MAX >> 20);
-    case MANIFEST_MANY_LAYERS:
-        return mem_printf(_("its checksums take more than %d MiB"),
-                          MANIFEST_OLD_LAYERS_MAX >> 20);
-    case MANIFEST_LONG_INFO:
-        return mem_printf(_("the list of its %zu files takes more than %d MiB"),
-                          x->files, MANIFEST_OLD_INFO_MAX >> 20);
-    case MANIFEST_FITS:
-    default:
-        return NULL;
-    }
-}
-
-int share_check_old(const struct manifest_extent *x, const char *name,
-                    struct err *e)
-{
-    char *cause = share_old_excess(x);
-    int rv = cause == NULL
-                 ? 0
-                 : err_set(e, P2P_ETOOBIG,
-                           _("a tracker of version 0.1 cannot take %s: %s. Ask "
-                             "its operator to upgrade it, or share the "
-                             "subfolders separately"),
-                           name, cause);
-
-    free(cause);
-    return rv;
-}
-
 /* ---- On workers: scanning ----------------------------------------------- */
 
 /* Bytes that a file takes in the info dictionary, at least. */
@@ -200,7 +160,7 @@ static int check_extent(const struct share *s, struct err *e)
     if (x->paths > paths) {
         return tree_refuse_paths(&s->tree, paths, e);
     }
-    return s->is_for_old_tracker ? share_check_old(x, s->tree.name, e) : 0;
+    return s->is_for_old_tracker ? tree_check_old(x, s->tree.name, e) : 0;
 }
 
 static int number_pieces(struct share *s, struct err *e)
@@ -536,7 +496,7 @@ static void build_manifest(struct share *s, struct err *e)
     fill_source(s, name, source.files);
     if (manifest_build(&source, &engine_hasher, &s->manifest, e) == 0 &&
         s->is_for_old_tracker) {
-        (void)share_check_old(&s->manifest->extent, name, e);
+        (void)tree_check_old(&s->manifest->extent, name, e);
     }
     free(source.files);
     free(name);

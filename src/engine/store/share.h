@@ -12,7 +12,6 @@
 struct share;
 struct disk_port;
 struct manifest;
-struct manifest_extent;
 struct storage_stamp;
 struct err;
 struct leftout;
@@ -42,7 +41,7 @@ struct share_setup {
     uint32_t piece_length;   /* 0: chosen from the size */
     const char *leaves_path; /* file to write the leaves to; replaced */
     bool keeps_litter;
-    bool is_for_old_tracker;      /* refuse what share_check_old() does */
+    bool is_for_old_tracker;      /* refuse what tree_check_old() does */
     const struct manifest *model; /* no rule leaves its paths out; or NULL */
     const struct share_ops *ops;
     void *arg;
@@ -53,14 +52,6 @@ struct share_setup {
  * Never NULL; errors come to on_done.
  * When the port is freed everything is released and on_done is not called. */
 struct share *share_start(const struct share_setup *setup);
-
-/* Why release 0.1 does not take such an item, as a clause; NULL when it does.
- * free(). */
-char *share_old_excess(const struct manifest_extent *x);
-
-/* The same as the refusal for a tracker of 0.1: 0 or P2P_ETOOBIG. */
-int share_check_old(const struct manifest_extent *x, const char *name,
-                    struct err *e);
 
 /* Give up: on_done(P2P_ECANCELED) follows from the loop. Not after on_done: the
  * share is gone then. */

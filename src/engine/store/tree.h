@@ -82,4 +82,12 @@ int tree_open(struct tree *t, size_t file, int *fd, struct err *e);
  * are marked are left out. Blocks. */
 int tree_finish(struct tree *t, struct err *e);
 
+/* Why release 0.1 does not take such an item, as a clause; NULL when it does.
+ * free(). */
+char *tree_old_excess(const struct manifest_extent *x);
+
+/* The same as the refusal for a tracker of 0.1: 0 or P2P_ETOOBIG. */
+int tree_check_old(const struct manifest_extent *x, const char *name,
+                   struct err *e);
+
 #endif /* P2P_ENGINE_TREE_H */

@@ -12,7 +12,7 @@
 #include "engine/group/group.h"
 #include "engine/group/route.h"
 #include "engine/store/serials.h"
-#include "engine/store/share.h"
+#include "engine/store/tree.h"
 #include "engine/tracker/catalog.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
@@ -416,8 +416,9 @@ static int send_next(struct publication *p, struct err *e)
         enqueue(p, pack_signed(p));
     } else if ((m = p->ops->manifest(p->arg)) == NULL) {
         return err_set(e, P2P_ENOENT, "%s", _("it was removed"));
-    } else if (publication_has_old_tracker(p->core, p->group) &&
-               share_check_old(&m->extent, m->name, e) < 0) {
+    } else if (manifest_old_excess(&m->extent) != MANIFEST_FITS &&
+               publication_has_old_tracker(p->core, p->group) &&
+               tree_check_old(&m->extent, m->name, e) < 0) {
         return P2P_ETOOBIG;
     } else {
         send_manifest(p, m);
