@@ -16,6 +16,7 @@
 #include "attach/background.h"
 #include "attach/channel.h"
 #include "engine/engine.h"
+#include "engine/upgrade/upgrade.h"
 #include "msgq/command.h"
 #include "msgq/event.h"
 #include "msgq/link.h"
@@ -183,6 +184,7 @@ struct parts {
     char **words;
     struct attach *attach; /* NULL while a recording plays */
     struct engine *engine; /* when it runs in this process */
+    bool has_waited;       /* for an upgrade */
 };
 
 static struct engine_setup engine_setup_of(const struct options *o)
@@ -230,12 +232,30 @@ static void join_engine(void *arg)
     engine_free(p->engine);
 }
 
-/* When this fails the engine is started here, and says why. */
+static bool is_upgrading(void *arg)
+{
+    struct parts *p = arg;
+    bool has_begun = upgrade_has_begun(p->engine_setup.state_dir);
+
+    if (has_begun && !p->has_waited) {
+        p->has_waited = true;
+        log_warn(
+            "upgrade", "%s",
+            _("waiting for another p2ptui, which is upgrading the profile"));
+    }
+    return has_begun;
+}
+
+/* When this fails the engine is started here, and says why. An upgrade is done
+ * first, where the user sees it and no time limit applies. */
 static bool spawn_engine(void *arg)
 {
     const struct parts *p = arg;
     struct child c;
 
+    if (upgrade_items(p->engine_setup.state_dir) < 0) {
+        return false;
+    }
     return child_start(&c, CHILD_SELF, (const char *const *)p->words) == 0 &&
            child_end(&c, SPAWN_MS) == 0;
 }
@@ -273,6 +293,7 @@ static void parts_init(struct parts *p, struct options *o)
         .wishes = p->wishes,
         .start = start_engine,
         .join = join_engine,
+        .is_upgrading = is_upgrading,
         .spawn = runs_on ? spawn_engine : NULL,
         .arg = p,
     };

@@ -58,6 +58,9 @@ static int find_engine(struct attach *a, struct err *e)
         if (rv != P2P_EAGAIN) {
             return rv;
         }
+        if (s->is_upgrading != NULL && s->is_upgrading(s->arg)) {
+            end = clock_now_ms() + ATTACH_LOCKED_MS;
+        }
         pause = pause < ATTACH_PAUSE_MS ? 2 * pause : pause;
         poll(NULL, 0, pause);
     } while (clock_now_ms() < end);

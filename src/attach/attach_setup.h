@@ -32,6 +32,8 @@ struct attach_setup {
     void (*join)(void *arg);
     /* Or in another one, which stays; true when it is ready. NULL: never. */
     bool (*spawn)(void *arg);
+    /* Who holds the profile is worth any wait. May be NULL. */
+    bool (*is_upgrading)(void *arg);
     void *arg;
 };
 

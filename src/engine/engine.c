@@ -58,6 +58,7 @@
 #include "engine/transfer/upkeep.h"
 #include "engine/transfer/ways.h"
 #include "engine/trunk/dialer.h"
+#include "engine/upgrade/upgrade.h"
 #include "msgq/link.h"
 #include "net/loop.h"
 #include "net/netwatch.h"
@@ -730,6 +731,7 @@ static void *engine_thread(void *arg)
     group_load_all(&e->core);
     transfer_pool_load(&e->core);
     mirrors_load(e->core.mirrors);
+    upgrade_warn_of_kept(&e->core);
     core_post_session(&e->core);
     timer_start(e->certify, CERTIFY_LOOK_MS);
     on_commands(e);
@@ -916,7 +918,7 @@ int engine_new(const struct engine_setup *setup, struct engine **out,
     };
     int rv;
 
-    rv = profile_open(setup->state_dir, &e->core.profile, err);
+    rv = upgrade_open_profile(setup->state_dir, &e->core.profile, err);
     if (rv < 0) {
         free(e);
         return rv == P2P_EBUSY ? P2P_EAGAIN : rv;

@@ -13,6 +13,7 @@
 
 #include "engine/group/gossip.h"
 #include "engine/group/group.h"
+#include "engine/index/profiledb.h"
 #include "engine/store/serials.h"
 #include "engine/tracker/catalog.h"
 #include "lib/club.h"
@@ -23,6 +24,7 @@
 
 struct club the_club;
 
+static struct profiledb *db;
 static struct serials *seen;
 static struct catalog *catalog;
 
@@ -36,7 +38,8 @@ void club_open(void)
     assert_int_equal(people_add(the_club.history, the_club.anna->key,
                                 the_club.bob, "member"),
                      0);
-    seen = serials_open(the_club.directory);
+    assert_int_equal(profiledb_open(the_club.directory, &db, NULL), 0);
+    seen = serials_open(db, "club");
     catalog = NULL;
 }
 
@@ -44,6 +47,7 @@ void club_close(void)
 {
     catalog_free(catalog);
     serials_free(seen);
+    profiledb_close(db);
     history_free(the_club.history);
     person_free(the_club.anna);
     person_free(the_club.bob);
@@ -150,7 +154,7 @@ const struct roster *group_roster(const struct group *g)
     return the_club.history->roster;
 }
 
-const char *group_dir(const struct group *g)
+const char *group_key(const struct group *g)
 {
     (void)g;
     return the_club.directory;

@@ -1,14 +1,17 @@
 /* SPDX-License-Identifier: MIT */
 /* killat: preloaded into a program, it ends it by SIGKILL just before its
  * change number $KILLAT to a regular file or a directory, counted over all
- * threads.
+ * threads. Or $KILLAT_FILE holds that number as a countdown of 64 bits, which a
+ * test sets while the program runs.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
+#include <fcntl.h>
 #include <signal.h>
 #include <stdatomic.h>
 #include <stdint.h>
 #include <stdlib.h>
+#include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/types.h>
 
@@ -19,13 +22,30 @@ ssize_t killat_pwrite(int fd, const void *data, size_t size,
 int killat_ftruncate(int fd, int64_t size) __asm__("ftruncate64");
 int killat_rename(const char *from, const char *to) __asm__("rename");
 int killat_unlink(const char *path) __asm__("unlink");
+int killat_unlinkat(int dir, const char *path, int flags) __asm__("unlinkat");
+int killat_renameat2(int from_dir, const char *from, int to_dir, const char *to,
+                     unsigned flags) __asm__("renameat2");
+int killat_fsync(int fd) __asm__("fsync");
+int killat_fdatasync(int fd) __asm__("fdatasync");
+
+static _Atomic int64_t own_countdown;
+static _Atomic int64_t *countdown = &own_countdown;
+
+__attribute__((constructor)) static void read_plan(void)
+{
+    const char *number = getenv("KILLAT"), *path = getenv("KILLAT_FILE");
+
+    if (number != NULL) {
+        own_countdown = strtol(number, NULL, 10);
+    } else if (path != NULL) {
+        countdown = mmap(NULL, sizeof *countdown, PROT_READ | PROT_WRITE,
+                         MAP_SHARED, open(path, O_RDWR | O_CLOEXEC), 0);
+    }
+}
 
 static void count_change(void)
 {
-    static atomic_long count;
-    const char *last = getenv("KILLAT");
-
-    if (last != NULL && ++count >= strtol(last, NULL, 10)) {
+    if (--*countdown == 0) {
         (void)raise(SIGKILL);
     }
 }
@@ -83,4 +103,42 @@ int killat_unlink(const char *path)
     *(void **)&real = dlsym(RTLD_NEXT, "unlink");
     count_change();
     return real(path);
+}
+
+int killat_unlinkat(int dir, const char *path, int flags)
+{
+    int (*real)(int, const char *, int);
+
+    *(void **)&real = dlsym(RTLD_NEXT, "unlinkat");
+    count_change();
+    return real(dir, path, flags);
+}
+
+int killat_renameat2(int from_dir, const char *from, int to_dir, const char *to,
+                     unsigned flags)
+{
+    int (*real)(int, const char *, int, const char *, unsigned);
+
+    *(void **)&real = dlsym(RTLD_NEXT, "renameat2");
+    count_change();
+    return real(from_dir, from, to_dir, to, flags);
+}
+
+static int sync_by(const char *name, int fd)
+{
+    int (*real)(int);
+
+    *(void **)&real = dlsym(RTLD_NEXT, name);
+    count_change();
+    return real(fd);
+}
+
+int killat_fsync(int fd)
+{
+    return sync_by("fsync", fd);
+}
+
+int killat_fdatasync(int fd)
+{
+    return sync_by("fdatasync", fd);
 }

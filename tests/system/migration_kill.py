@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The first start on data of release 0.1, killed before each of its writes in turn: the next start
-has everything, and what was changed is still there in its old form."""
+"""The first start on data of release 0.1, killed before one of its writes: the next start has
+everything. Each write of a tracker is tried; of a profile a seeded choice, or with "full" each."""
 import contextlib
 import itertools
 import os
@@ -10,12 +10,13 @@ import signal
 import sqlite3
 import subprocess
 
+import crashlib
 from clientlib import Failure, check, run, wait_for
-from samplelib import SampleLab, expect, preload, tree, unpack
+from samplelib import SampleLab, expect, killat, tree, unpack
 
 COPY = '.before-upgrade'
-# Caches and counters, which each release writes anew. Stamps hold inode numbers.
-RENEWED = ('stamps', 'peers', 'diary')
+KEPT = ('account', 'history')
+OLD = ('items', 'items.upgraded', 'not-upgraded', 'upgrading', 'notes', 'serials', 'served')
 
 
 def renew(lab, name):
@@ -40,13 +41,13 @@ def is_killed(server, prefix):
     return True
 
 
-def tracker(lab, killat):
+def tracker(lab, prefix):
     facts = renew(lab, 'tracker')['tracker']
     server = lab.server('tracker')
     old = dump(server.database)
     for number in itertools.count(1):
         renew(lab, 'tracker')
-        was_killed = is_killed(server, killat + ['KILLAT=%d' % number])
+        was_killed = is_killed(server, prefix + ['KILLAT=%d' % number])
         state = server.start().order('state-hash')
         server.kill()
         check(state == facts['state-hash'] and dump(server.database + COPY) == old
@@ -99,33 +100,34 @@ def first_start(lab, name, facts, prefix=()):
     return client.process.returncode
 
 
-def profile(lab, name, killat):
-    for number in itertools.count(1):
+def profile(lab, name, prefix, random):
+    number = kills = 0
+    while True:
+        number += 1 if crashlib.IS_FULL else random.randint(1, 24)
         facts = renew(lab, name)[name]
-        old = {top: tree(lab.path(top)) for top in (name, name + '-home')}
-        status = first_start(lab, name, facts, killat + ['KILLAT=%d' % number])
+        old, home = tree(lab.path(name)), tree(lab.path(name + '-home'))
+        status = first_start(lab, name, facts, prefix + ['KILLAT=%d' % number])
         first_start(lab, name, facts)
-        changed = [path for top in old for now in [tree(lab.path(top))]
-                   for path, (_, data) in old[top].items()
-                   if os.path.basename(path) not in RENEWED
-                   and not (path in now and now[path][1].startswith(data))]
-        check(not changed, '%s, write %d: files are at most added to %s' % (name, number, changed))
+        now = tree(lab.path(name))
+        check(tree(lab.path(name + '-home')) == home
+              and all(now[path] == old[path] for path in old if os.path.basename(path) in KEPT)
+              and not [path for path in now if os.path.basename(path) in OLD],
+              '%s, write %d: the second start finishes' % (name, number))
         if status == 0:
             break
-    check(number > 3, 'a first start of %d writes' % number)
+        kills += 1
+    check(kills > 3, '%s: %d kills' % (name, kills))
 
 
 def main():
     with SampleLab() as lab:
-        killat = ['env',
-                  'LD_PRELOAD=%s %s' % (preload(lab, 'killat'), os.environ.get('LD_PRELOAD', '')),
-                  'ASAN_OPTIONS=%s:verify_asan_link_order=0' % os.environ.get('ASAN_OPTIONS', '')]
+        prefix, random = killat(lab), crashlib.seeded()
         unpack(lab.dir, ['files'])
-        tracker(lab, killat)
+        tracker(lab, prefix)
         no_room(lab)
         member(lab)
         for name in 'bob', 'carol', 'alice':
-            profile(lab, name, killat)
+            profile(lab, name, prefix, random)
 
 
 run(main)

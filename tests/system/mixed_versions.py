@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: MIT
 """The main story with clients of release 0.1 and of this tree in one group: an old owner at a new
 tracker, and a new owner at an old one. At the end the old programs are upgraded."""
-import glob
 import os
 
 from clientlib import BUILD, Lab, check, make_file, run, sha256, wait_for
@@ -88,16 +87,10 @@ def removal(lab, admin, holder, victim):
 
 
 def upgrade(lab, old, new):
-    """In place, so that files keep their inodes: nothing has to be hashed again."""
-    def stamps():
-        return {path: (sha256(path), os.stat(path).st_mtime_ns)
-                for path in glob.glob(old.state + '/items/*/stamps')}
-
     def items():
         return sorted((r['name'], r['state'], r['have']) for r in old.do('show_downloads'))
     had = items()
     old.stop()
-    before = stamps()
     lab.tracker.stop()
     lab.tracker.build = old.build = BUILD
     lab.tracker.start()
@@ -107,7 +100,6 @@ def upgrade(lab, old, new):
     wait_for(lambda: new.do('whoami')['connected'] == 'yes', 'the tracker')
     new.do('remove lab %s-folder' % old.name)
     download(lab, new, old.name + '-folder')
-    check(before and stamps() == before, 'the stamps of 0.1 hold')
 
 
 def story(own, other):

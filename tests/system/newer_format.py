@@ -71,10 +71,8 @@ def profiles(lab, facts):
     bob = lab.person('bob')
     expect(bob, facts['bob'], is_alone=True)
     bob.stop()
-    edit(lab.path('bob/format'), b'1\n', b'2\n')
-    for path in glob.glob(lab.path('bob/items/*/item')):
-        edit(path, b'wish = ', b'mode = ')
-    os.mkdir(lab.path('bob/items/.new-0'))  # a start would clean it away
+    edit(lab.path('bob/format'), b'2\n', b'3\n')
+    os.makedirs(lab.path('bob/items/.new-0'))  # a start would clean it away
     profile_is_refused(lab, 'bob', 'a newer profile')
 
     history, = glob.glob(lab.path('carol/groups/*/*/history'))

@@ -7,6 +7,7 @@ import sys
 from clientlib import BUILD
 
 RELEASE_0_1 = 'ad7620d4'
+FORMAT_1 = '26261b2a'  # the last version that kept a profile in files
 TESTS = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 
 

@@ -141,6 +141,12 @@ def preload(lab, name):
     return library
 
 
+def killat(lab):
+    """The prefix for a program that tests/lib/killat.c is to end; add its variable."""
+    return ['env', 'LD_PRELOAD=%s %s' % (preload(lab, 'killat'), os.environ.get('LD_PRELOAD', '')),
+            'ASAN_OPTIONS=%s:verify_asan_link_order=0' % os.environ.get('ASAN_OPTIONS', '')]
+
+
 class Server(clusterlib.Node):
     """A single tracker or a cluster's member, at its fixed address."""
 

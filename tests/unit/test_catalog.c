@@ -13,6 +13,7 @@
 
 #include "engine/store/serials.h"
 #include "engine/tracker/catalog.h"
+#include "engine/tracker/profile.h"
 #include "lib/itemlab.h"
 #include "util/err.h"
 #include "util/mem.h"
@@ -75,7 +76,7 @@ static void put(struct catalog *k, struct listing l)
 
 static void catalog_put_from_hostile_tracker(void **state)
 {
-    struct serials *seen = serials_open(lab.directory);
+    struct serials *seen = serials_open(profile_db(lab.core.profile), "other");
     struct catalog *k = catalog_new(the_club.history->roster, seen);
     struct listing l = club_listing(the_club.bob, "song", 10), other = l;
 
@@ -106,7 +107,7 @@ static bool takes_offer(struct catalog *k, struct listing l)
 
 static void catalog_put_offer_not_what_is_gone(void **state)
 {
-    struct serials *seen = serials_open(lab.directory);
+    struct serials *seen = serials_open(profile_db(lab.core.profile), "other");
     struct catalog *k = catalog_new(the_club.history->roster, seen);
     struct listing l = club_listing(the_club.bob, "song", 10);
     json_t *empty = json_object();

@@ -19,8 +19,10 @@
 #include "engine/group/act.h"
 #include "engine/group/group.h"
 #include "engine/group/route.h"
+#include "engine/index/profiledb.h"
 #include "engine/tracker/entries.h"
 #include "engine/tracker/membership.h"
+#include "engine/tracker/profile.h"
 #include "lib/corelab.h"
 #include "lib/people.h"
 #include "net/loop.h"
@@ -197,7 +199,8 @@ static void group_need_works_without_a_tracker(void **state)
 
 static void group_load_mends_a_damaged_end(void **state)
 {
-    char *path = mem_printf("%s/history", group_dir(group));
+    char *path =
+        mem_printf("%s/groups/%s/history", lab.directory, group_key(group));
     int fd = open(path, O_WRONLY);
 
     (void)state;
@@ -216,7 +219,8 @@ static void group_load_mends_a_damaged_end(void **state)
 /* The last entry is lost: it has removed bob. */
 static void lose_removal(void)
 {
-    char *path = mem_printf("%s/history", group_dir(group));
+    char *path =
+        mem_printf("%s/groups/%s/history", lab.directory, group_key(group));
     int fd;
 
     remove_by_owner(tracker, bob);
@@ -270,17 +274,12 @@ static void group_offer_puts_nothing_in_the_place_of_lost_entries(void **state)
 
 static void group_load_finds_a_damaged_suspension(void **state)
 {
-    char *path = mem_printf("%s/notes", group_dir(group));
-    uint8_t *text;
-    size_t size;
-
     (void)state;
     assert_true(group_suspend(group, "bob"));
     restart();
     assert_false(group_is_damaged(group) || is_served(bob));
-    assert_int_equal(fd_read_file(path, 1 << 20, &text, &size), 0);
-    *strstr((char *)text, bob->card.id) ^= 1;
-    assert_int_equal(fd_replace_file(path, text, size, 0600), 0);
+    profiledb_put(profile_db(lab.core.profile), PROFILEDB_NOTES,
+                  group_key(group), strlen(group_key(group)), "{\"susp", 6);
     for (int i = 0; i < 2; i++) {
         restart();
         group_set_note(group, "group", "hidden", "yes");
@@ -289,8 +288,6 @@ static void group_load_finds_a_damaged_suspension(void **state)
     sync_with(tracker);
     restart();
     assert_false(group_is_damaged(group));
-    free(text);
-    free(path);
 }
 
 static void group_need_remembers_my_removal(void **state)

@@ -16,6 +16,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "engine/index/profiledb.h"
 #include "engine/mirror/dirscan.h"
 #include "engine/mirror/mirrorlist.h"
 #include "engine/mirror/mirrorplan.h"
@@ -331,35 +332,34 @@ static void mirrorplan_holds_secrets_of_state(void **state)
     assert_false(mirrorplan_holds_secrets("/srv/p2ptui-old", "/srv/p2ptui"));
 }
 
-static void mirrorlist_save_and_load(void **state)
+static void add_entry(void *arg, const struct mirrorlist_entry *entry)
 {
-    struct mirrorlist_entry list[] = {
-        {(char *)(uintptr_t) "u1", (char *)(uintptr_t) "a \"group\"",
-         (char *)(uintptr_t) "/srv/x y", false},
-        {(char *)(uintptr_t) "u2", (char *)(uintptr_t) "b",
-         (char *)(uintptr_t) "/", true}};
-    struct mirrorlist_entry *back;
-    struct err e = {0};
-    size_t count;
+    char *text = arg;
 
-    assert_int_equal(mirrorlist_load(*state, &back, &count, &e), 0);
-    assert_int_equal(count, 0);
-    mirrorlist_free(back, count);
-    assert_int_equal(mirrorlist_save(*state, list, 2, &e), 0);
-    assert_int_equal(mirrorlist_load(*state, &back, &count, &e), 0);
-    assert_int_equal(count, 2);
-    assert_string_equal(back[0].group, "a \"group\"");
-    assert_string_equal(back[0].directory, "/srv/x y");
-    assert_string_equal(back[1].user_id, "u2");
-    mirrorlist_free(back, count);
-    put(*state, "served",
-        "[{\"user_id\":\"u\",\"group\":\"g\","
-        "\"directory\":\"relative\"}, 7]");
-    assert_int_equal(mirrorlist_load(*state, &back, &count, &e), 0);
-    assert_int_equal(count, 0);
-    mirrorlist_free(back, count);
-    put(*state, "served", "no list");
-    assert_int_equal(mirrorlist_load(*state, &back, &count, &e), P2P_EPROTO);
+    snprintf(text + strlen(text), 100, "%s|%s|%s|%d;", entry->user_id,
+             entry->group, entry->directory, entry->keeps_litter);
+}
+
+static void mirrorlist_put_and_load(void **state)
+{
+    const struct mirrorlist_entry list[] = {
+        {.user_id = "u1", .group = "a b", .directory = "/srv/x \xff"},
+        {.user_id = "u2", .group = "b", .directory = "/", .keeps_litter = true},
+        {.user_id = "u2", .group = "c", .directory = "/"},
+        {.user_id = "u3", .group = "c", .directory = "relative"}};
+    struct profiledb *db;
+    char found[400] = "";
+
+    assert_int_equal(profiledb_open(*state, &db, NULL), 0);
+    for (size_t i = 0; i < 4; i++) {
+        mirrorlist_put(db, &list[i]);
+    }
+    mirrorlist_delete(db, &list[2]);
+    profiledb_close(db);
+    assert_int_equal(profiledb_open(*state, &db, NULL), 0);
+    mirrorlist_load(db, add_entry, found);
+    assert_string_equal(found, "u1|a b|/srv/x \xff|0;u2|b|/|1;");
+    profiledb_close(db);
 }
 
 #define WITH(f) cmocka_unit_test_setup_teardown(f, make_scratch, remove_scratch)
@@ -377,7 +377,7 @@ int main(void)
         cmocka_unit_test(mirrorplan_item_name_of_paths),
         cmocka_unit_test(mirrorplan_path_in_top),
         cmocka_unit_test(mirrorplan_holds_secrets_of_state),
-        WITH(mirrorlist_save_and_load),
+        WITH(mirrorlist_put_and_load),
     };
 
     return cmocka_run_group_tests_name("engine/serve", tests, NULL, NULL);

@@ -8,7 +8,6 @@
 
 #include "engine/command/keepers.h"
 #include "engine/core/core.h"
-#include "engine/core/saves.h"
 #include "engine/diary/diary.h"
 #include "engine/diary/visit.h"
 #include "engine/group/group.h"
@@ -114,19 +113,6 @@ static uint32_t sum_up(const struct catalog *k, uint64_t *bytes)
     return count;
 }
 
-static void write_visit(struct core *c, const char *group, void *save)
-{
-    const struct catalog *k =
-        group_find(c, group) != NULL ? filelist_catalog(c->files, group) : NULL;
-
-    if (k == NULL) {
-        saves_done(save, P2P_ECANCELED, NULL);
-    } else {
-        visit_save(filelist_visit(c->files, group), k, c->port, saves_done,
-                   save);
-    }
-}
-
 static void look_at(struct newscmd *n, const struct group *g, bool is_seen)
 {
     struct core *c = n->core;
@@ -141,9 +127,7 @@ static void look_at(struct newscmd *n, const struct group *g, bool is_seen)
     now.files =
         mark_files(c, group_name(g), is_seen ? VISIT_SEEN : VISIT_NOTED);
     now.visited = visit_time(v);
-    if (visit_has_changed(v)) {
-        saves_request(c, write_visit, group_name(g));
-    }
+    visit_save(v, k);
     before = map_get_text(n->counts, group_name(g));
     now.items = sum_up(k, &now.bytes);
     now.is_followed =

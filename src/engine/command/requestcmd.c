@@ -9,7 +9,7 @@
 
 #include "engine/command/errand.h"
 #include "engine/command/grouplist.h"
-#include "engine/tracker/groupfile.h"
+#include "engine/index/jsonrow.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
 #include "trust/chronicle.h"
@@ -39,35 +39,19 @@ static void tell_numbers(struct errand *e)
 
 /* The numbers that I read out must be of the group that I consented to, not of
  * one that the tracker shows later. */
-static char *asked_path(const struct errand *e)
+static json_t *load_asked(const struct errand *e)
 {
-    const struct profile *p = e->core->profile;
-
-    return mem_printf("%s/groups/%s", profile_dir(p), e->person.id);
-}
-
-static void on_remembered(void *arg, int code, const char *why)
-{
-    struct errand *e = arg;
-
-    if (code < 0) {
-        core_warn(e->core, e->command->request, "not_stored", NULL,
-                  _("Write the numbers down; they are not stored: %s"), why);
-    }
-    tell_numbers(e);
+    return group_load_notes(e->core->profile, e->person.id, NULL);
 }
 
 static void remember_asked(struct errand *e)
 {
-    char *dir = asked_path(e);
-    json_t *asked = groupfile_load_notes(dir, NULL);
-    struct err err = {0};
+    json_t *asked = load_asked(e);
 
     json_object_set_new(asked, e->command->group, json_string(e->numbers));
-    (void)groupfile_save_notes(dir, asked, &err);
-    groupfile_flush(e->core->port, dir, &err, on_remembered, e);
-    json_decref(asked);
-    free(dir);
+    jsonrow_put(profile_db(e->core->profile), PROFILEDB_NOTES, e->person.id,
+                asked);
+    tell_numbers(e);
 }
 
 static void on_asked(struct errand *e)
@@ -415,15 +399,13 @@ static void numbers_in_group(struct errand *e)
 
 static bool recall_asked(struct errand *e)
 {
-    char *dir = asked_path(e);
-    json_t *asked = groupfile_load_notes(dir, NULL);
+    json_t *asked = load_asked(e);
     const char *numbers =
         json_string_value(json_object_get(asked, e->command->group));
 
     snprintf(e->numbers, sizeof e->numbers, "%s",
              numbers != NULL ? numbers : "");
     json_decref(asked);
-    free(dir);
     return e->numbers[0] != '\0';
 }
 

@@ -8,27 +8,23 @@
 #include <time.h>
 
 #include "engine/core/core.h"
-#include "engine/core/saves.h"
-#include "engine/disk/memo.h"
+#include "engine/index/jsonrow.h"
 #include "engine/server/server.h"
 #include "engine/swarm/throttle.h"
+#include "engine/tracker/profile.h"
 #include "net/dscp.h"
 #include "net/loop.h"
 #include "util/clock.h"
 #include "util/err.h"
-#include "util/fd.h"
 #include "util/intl.h"
 #include "util/log.h"
 #include "util/mem.h"
 #include "util/text.h"
 
-enum { LIMITS_FILE_MAX = 1 << 20 };
-
 static const char *const directions[] = {"down", "up"};
 
 struct limits {
     struct core *core;
-    char *path;
     struct limits_settings settings;
     /* The first two are those for all, by direction; their rate may be 0. */
     struct budget_rule rules[LIMITS_MAX];
@@ -162,7 +158,7 @@ void limits_tick(struct limits *l)
     }
 }
 
-/* ---- The file ---------------------------------------------------------- */
+/* ---- The row ----------------------------------------------------------- */
 
 static json_t *rule_json(const struct limits *l, size_t i)
 {
@@ -176,21 +172,15 @@ static json_t *rule_json(const struct limits *l, size_t i)
         i < SPEED_DIRECTIONS ? speed_text(&l->settings.all[i], setting) : NULL);
 }
 
-static void write_rules(struct core *c, const char *name, void *save)
+static void save(const struct limits *l)
 {
-    const struct limits *l = c->limits;
     json_t *all = json_array();
 
-    (void)name;
     for (size_t i = 0; i < l->count; i++) {
         json_array_append_new(all, rule_json(l, i));
     }
-    memo_store(c->port, l->path, all, saves_done, save);
-}
-
-static void save(struct limits *l)
-{
-    saves_request(l->core, write_rules, "");
+    jsonrow_put(profile_db(l->core->profile), PROFILEDB_LIMITS, LIMITS_KEY,
+                all);
 }
 
 static bool read_speed(json_t *one, const char *key, struct speed *out)
@@ -214,7 +204,7 @@ static void read_rule(struct limits *l, json_t *one)
 
     if (priority < 0 || priority > ROWS_PRIORITY_MAX ||
         !read_speed(one, "limit", &r.speed) || !put(l, &r)) {
-        log_warn("limits", "%s: a rule is left out", l->path);
+        log_warn("limits", "a stored rule is left out");
     } else if (read_speed(one, "setting", &setting)) {
         l->settings.all[r.direction] = setting;
     }
@@ -223,19 +213,19 @@ static void read_rule(struct limits *l, json_t *one)
 
 static void load(struct limits *l)
 {
-    uint8_t *data = NULL;
-    size_t size = 0;
-    int rv = fd_read_file(l->path, LIMITS_FILE_MAX, &data, &size);
-    json_t *all = rv < 0 ? NULL : json_loadb((const char *)data, size, 0, NULL);
+    int rv;
+    json_t *all = jsonrow_get(profile_db(l->core->profile), PROFILEDB_LIMITS,
+                              LIMITS_KEY, &rv);
 
     if (rv != P2P_ENOENT && !json_is_array(all)) {
-        log_warn("limits", "%s cannot be read; set the limits anew", l->path);
+        log_warn("limits", "%s",
+                 _("the stored speed limits and priorities are damaged; set "
+                   "them again"));
     }
     for (size_t i = 0; i < json_array_size(all); i++) {
         read_rule(l, json_array_get(all, i));
     }
     json_decref(all);
-    free(data);
 }
 
 /* ---- Life -------------------------------------------------------------- */
@@ -264,8 +254,6 @@ struct limits *limits_new(struct core *c, const struct limits_settings *s)
     struct limits *l = mem_calloc(1, sizeof *l);
 
     l->core = c;
-    c->limits = l; /* configure() may save */
-    l->path = mem_printf("%s/limits", c->state_dir);
     l->timer = timer_new(c->loop, hand_out, l);
     l->rules[SPEED_UP].direction = SPEED_UP;
     l->count = SPEED_DIRECTIONS;
@@ -287,7 +275,6 @@ void limits_free(struct limits *l)
     throttle_free(l->core->throttle);
     budget_unref(l->core->budget);
     timer_free(l->timer);
-    free(l->path);
     free(l);
 }
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* limits: the speed limits and priorities that a person has set. They are kept
- * in the profile's file "limits"; those that hold at this time of day make the
+ * in profile.db; those that hold at this time of day make the
  * budget of both threads.
  *
  * The limit for all is a setting, too. Of the setting and the command, the one
@@ -15,6 +15,8 @@ struct core;
 struct event;
 struct limits;
 struct rows;
+
+#define LIMITS_KEY "rules" /* of their row */
 
 enum { LIMITS_MAX = 256 /* rules */ };
 

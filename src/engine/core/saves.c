@@ -4,6 +4,7 @@
 #include "engine/core/saves.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "engine/core/core.h"
 #include "engine/disk/disk.h"
@@ -16,17 +17,35 @@
 #include "util/map.h"
 #include "util/mem.h"
 
+enum { SAVES_RETRY_MS = 2000 };
+
 struct saves_reply {
     STAILQ_ENTRY(saves_reply) link;
-    uint64_t after; /* changes before its command */
+    uint64_t after;            /* changes before its command */
+    uint64_t writes, failures; /* of files, before its command */
     struct event *event;
+};
+
+/* A write of a file. */
+struct save {
+    struct saves *all;
+    saves_writer write;
+    LIST_ENTRY(save) link;
+    bool is_retry;
+    char name[];
 };
 
 struct saves {
     struct core *core;
     struct profiledb *db;
-    struct map *commands;            /* request -> struct saves_reply */
-    STAILQ_HEAD(, saves_reply) held; /* each waits in profiledb_sync() */
+    struct map *commands;             /* request -> struct saves_reply */
+    STAILQ_HEAD(, saves_reply) held;  /* each waits in profiledb_sync() */
+    STAILQ_HEAD(, saves_reply) early; /* until `running` is empty */
+    LIST_HEAD(, save) running;
+    struct map *failed; /* name -> struct save */
+    uint64_t writes, failures;
+    char *why; /* of the last of these failures */
+    struct timer *retry;
     struct wake *news;
     bool is_told; /* the user knows of a failure */
     bool is_abandoned;
@@ -55,6 +74,8 @@ static void release_first(void *arg, int code, const char *why)
     STAILQ_REMOVE_HEAD(&all->held, link);
     if (code < 0) {
         warn(all, r->event->request, why);
+    } else if (r->failures != all->failures && map_count(all->failed) > 0) {
+        warn(all, r->event->request, all->why);
     }
     core_post(all->core, r->event);
     free(r);
@@ -72,6 +93,22 @@ static void release_at_end(struct saves *all)
     }
 }
 
+static void await_commit(struct saves *all)
+{
+    struct saves_reply *r;
+
+    while ((LIST_EMPTY(&all->running) || all->is_abandoned) &&
+           (r = STAILQ_FIRST(&all->early)) != NULL) {
+        STAILQ_REMOVE_HEAD(&all->early, link);
+        STAILQ_INSERT_TAIL(&all->held, r, link);
+        if (all->is_abandoned) {
+            release_at_end(all);
+        } else {
+            profiledb_sync(all->db, all->core->port, release_first, all);
+        }
+    }
+}
+
 static bool hold_reply(struct core *c, struct event *e)
 {
     struct saves *all = c->saves;
@@ -79,37 +116,61 @@ static bool hold_reply(struct core *c, struct event *e)
         map_remove(all->commands, &e->request, sizeof e->request);
     uint64_t changes = profiledb_changes(all->db);
 
-    if (r == NULL || r->after == changes ||
-        profiledb_durable(all->db) >= changes) {
+    if (r == NULL ||
+        (r->writes == all->writes &&
+         (r->after == changes || profiledb_durable(all->db) >= changes))) {
         free(r);
         return false;
     }
     r->event = e;
-    STAILQ_INSERT_TAIL(&all->held, r, link);
-    if (all->is_abandoned) {
-        release_at_end(all);
-    } else {
-        profiledb_sync(all->db, c->port, release_first, all);
-    }
+    STAILQ_INSERT_TAIL(&all->early, r, link);
+    await_commit(all);
     return true;
 }
 
-static void watch(struct saves *all, uint64_t request, uint64_t after)
+static void watch(struct saves *all, uint64_t request, struct saves_reply since)
 {
-    struct saves_reply *r = mem_calloc(1, sizeof *r);
-
-    r->after = after;
-    free(map_put(all->commands, &request, sizeof request, r));
+    free(map_put(all->commands, &request, sizeof request,
+                 mem_dup(&since, sizeof since)));
 }
 
 void saves_watch(struct core *c, uint64_t request)
 {
-    watch(c->saves, request, profiledb_changes(c->saves->db));
+    struct saves *all = c->saves;
+
+    watch(all, request,
+          (struct saves_reply){.after = profiledb_changes(all->db),
+                               .writes = all->writes,
+                               .failures = all->failures});
+}
+
+static void start(struct saves *all, saves_writer write, const char *name)
+{
+    struct save *s = mem_calloc(1, sizeof *s + strlen(name) + 1);
+
+    s->all = all;
+    s->write = write;
+    s->is_retry = map_get_text(all->failed, name) != NULL;
+    memcpy(s->name, name, strlen(name));
+    LIST_INSERT_HEAD(&all->running, s, link);
+    write(all->core, s->name, s);
+}
+
+static void retry_all(void *arg)
+{
+    struct saves *all = arg;
+    const struct save *s;
+    size_t cursor = 0;
+
+    while ((s = map_next(all->failed, &cursor, NULL, NULL)) != NULL) {
+        start(all, s->write, s->name);
+    }
 }
 
 void saves_stop(struct core *c, uint64_t request)
 {
-    watch(c->saves, request, 0);
+    watch(c->saves, request, (struct saves_reply){0});
+    retry_all(c->saves);
 }
 
 void saves_abandon(struct core *c)
@@ -118,23 +179,42 @@ void saves_abandon(struct core *c)
     while (!STAILQ_EMPTY(&c->saves->held)) {
         release_first(c->saves, P2P_ETIMEDOUT, _("the disk does not answer"));
     }
+    await_commit(c->saves);
 }
 
 void saves_request(struct core *c, saves_writer write, const char *name)
 {
-    write(c, name, c->saves);
+    c->saves->writes++;
+    start(c->saves, write, name);
 }
 
 void saves_done(void *save, int code, const char *why)
 {
+    struct save *s = save;
+    struct saves *all = s->all;
+
+    LIST_REMOVE(s, link);
     if (code < 0 && code != P2P_ECANCELED) {
-        warn(save, 0, why);
+        if (s->is_retry && !all->is_told) { /* no command has caused it */
+            warn(all, 0, why);
+        }
+        all->failures++;
+        mem_set_string(&all->why, why);
+        free(map_put_text(all->failed, s->name, s));
+        timer_start(all->retry, SAVES_RETRY_MS);
+    } else {
+        if (s->is_retry) {
+            free(map_remove_text(all->failed, s->name));
+            wake_send(all->news);
+        }
+        free(s);
     }
+    await_commit(all);
 }
 
 bool saves_is_retry(const void *save)
 {
-    return ((const struct saves *)save)->is_told;
+    return ((const struct save *)save)->is_retry;
 }
 
 /* A held answer brings its own warning. */
@@ -152,7 +232,7 @@ static void on_news(void *arg)
         if (!all->is_told && STAILQ_EMPTY(&all->held)) {
             warn(all, 0, e.text);
         }
-    } else if (all->is_told) {
+    } else if (all->is_told && map_count(all->failed) == 0) {
         all->is_told = false;
         core_notice(all->core, NOTICE_DONE, NULL, NULL, "%s",
                     _("The changes that could not be stored are stored now"));
@@ -172,7 +252,10 @@ void saves_open(struct core *c)
     all->db = profile_db(c->profile);
     all->commands = map_new();
     all->news = wake_new(c->loop, on_news, all);
+    all->failed = map_new();
+    all->retry = timer_new(c->loop, retry_all, all);
     STAILQ_INIT(&all->held);
+    STAILQ_INIT(&all->early);
     profiledb_watch(all->db, wake_for_news, all->news);
     wake_send(all->news);
     c->saves = all;
@@ -188,6 +271,14 @@ void saves_close(struct core *c)
     c->saves = NULL;
     profiledb_watch(all->db, NULL, NULL);
     wake_free(all->news);
+    for (struct save *s = LIST_FIRST(&all->running), *next; s != NULL;
+         s = next) {
+        next = LIST_NEXT(s, link);
+        free(s);
+    }
+    timer_free(all->retry);
+    map_free(all->failed, free);
     map_free(all->commands, free);
+    free(all->why);
     free(all);
 }

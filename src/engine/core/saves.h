@@ -17,7 +17,9 @@ struct core;
 void saves_open(struct core *c);
 void saves_close(struct core *c);
 
-/* For state that is still kept in files. */
+/* The same for histories, which are files. `write` stores the present state of
+ * `name`, then calls saves_done() with `save`; P2P_ECANCELED: it is gone. After
+ * a failure it is called again, and has to write all anew. */
 typedef void (*saves_writer)(struct core *c, const char *name, void *save);
 void saves_request(struct core *c, saves_writer write, const char *name);
 void saves_done(void *save, int code, const char *why);

@@ -7,7 +7,7 @@
 
 #include "engine/core/core.h"
 #include "engine/diary/traffic.h"
-#include "engine/disk/memo.h"
+#include "engine/index/jsonrow.h"
 #include "engine/swarm/swarm_ops.h"
 #include "engine/tracker/profile.h"
 #include "net/loop.h"
@@ -24,7 +24,7 @@ struct diary_rates {
 struct diary {
     struct core *core;
     void (*on_rates)(struct core *c);
-    char *path, *user;
+    char *user;
     struct lately *lately;
     struct traffic *traffic;
     struct map *rates; /* user -> struct diary_rates, unless both are 0 */
@@ -42,7 +42,8 @@ static bool open_for_user(struct diary *d)
     if (user == NULL || text_equal(user, d->user)) {
         return user != NULL;
     }
-    kept = memo_read(d->path);
+    kept = jsonrow_get(profile_db(d->core->profile), PROFILEDB_META, DIARY_KEY,
+                       NULL);
     if (!text_equal(json_string_value(json_object_get(kept, "user")), user)) {
         json_object_clear(kept);
     }
@@ -72,10 +73,10 @@ static void save(void *arg)
     struct diary *d = arg;
 
     timer_stop(d->save);
-    memo_write(d->core->port, d->path,
-               json_pack("{s:s,s:o,s:o}", "user", d->user, "lately",
-                         lately_to_json(d->lately), "traffic",
-                         traffic_to_json(d->traffic)));
+    jsonrow_put(profile_db(d->core->profile), PROFILEDB_META, DIARY_KEY,
+                json_pack("{s:s,s:o,s:o}", "user", d->user, "lately",
+                          lately_to_json(d->lately), "traffic",
+                          traffic_to_json(d->traffic)));
 }
 
 static void fill(struct diary *d, enum rows_kind kind, struct rows *rows)
@@ -201,7 +202,6 @@ struct diary *diary_new(struct core *c, void (*on_rates)(struct core *c))
 
     d->core = c;
     d->on_rates = on_rates;
-    d->path = mem_printf("%s/diary", c->state_dir);
     d->rates = map_new();
     d->show = timer_new(c->loop, on_show, d);
     d->save = timer_new(c->loop, save, d);
@@ -219,6 +219,5 @@ void diary_free(struct diary *d)
     lately_free(d->lately);
     traffic_free(d->traffic);
     free(d->user);
-    free(d->path);
     free(d);
 }

@@ -8,6 +8,8 @@
 
 #include "engine/diary/lately.h"
 
+#define DIARY_KEY "diary" /* of its row in the table "meta" */
+
 struct core;
 struct diary;
 struct swarm_tally;

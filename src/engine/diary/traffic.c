@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/disk/memo.h"
 #include "msgq/rows.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -213,6 +212,14 @@ json_t *traffic_to_json(const struct traffic *t)
                      (json_int_t)t->back, "lines", lines);
 }
 
+/* 0 for anything that cannot be a count. */
+static uint64_t stored_number(const json_t *value)
+{
+    json_int_t n = json_integer_value(value);
+
+    return n > 0 && n < INT64_C(1) << 53 ? (uint64_t)n : 0;
+}
+
 static void read_line(struct traffic *t, const json_t *kept)
 {
     struct traffic_line *l =
@@ -220,15 +227,15 @@ static void read_line(struct traffic *t, const json_t *kept)
     json_t *one;
     size_t n;
 
-    l->met = (int64_t)memo_number(json_object_get(kept, "met"));
+    l->met = (int64_t)stored_number(json_object_get(kept, "met"));
     json_array_foreach(json_object_get(kept, "slots"), n, one)
     {
-        uint64_t s = memo_number(json_array_get(one, 0));
-        uint64_t i = memo_number(json_array_get(one, 1));
+        uint64_t s = stored_number(json_array_get(one, 0));
+        uint64_t i = stored_number(json_array_get(one, 1));
 
         if (s < SPAN_COUNT && i < spans[s].slots) {
-            l->bytes[s][DOWN][i] = memo_number(json_array_get(one, 2));
-            l->bytes[s][UP][i] = memo_number(json_array_get(one, 3));
+            l->bytes[s][DOWN][i] = stored_number(json_array_get(one, 2));
+            l->bytes[s][UP][i] = stored_number(json_array_get(one, 3));
         }
     }
 }
@@ -240,8 +247,8 @@ struct traffic *traffic_new(const json_t *kept)
     size_t i;
 
     t->count = 1;
-    t->now = (int64_t)memo_number(json_object_get(kept, "now"));
-    t->back = (int64_t)memo_number(json_object_get(kept, "back"));
+    t->now = (int64_t)stored_number(json_object_get(kept, "now"));
+    t->back = (int64_t)stored_number(json_object_get(kept, "back"));
     json_array_foreach(json_object_get(kept, "lines"), i, one)
     {
         read_line(t, one);

@@ -127,8 +127,9 @@ static void add_bad_notes(struct core *c, const struct err *why,
 static void load(struct core *c, const char *parent, const char *id)
 {
     char *dir = mem_printf("%s/%s", parent, id);
+    char *key = mem_printf("%s/%s", profile_user_id(c->profile), id);
     struct err e = {0};
-    json_t *notes = group_load_notes(dir, &e);
+    json_t *notes = group_load_notes(c->profile, key, &e);
     const char *label = note_in(notes, "label"); /* written after the history */
     struct groupfile_check check;
     struct history *h = groupfile_load_history(dir, label != NULL, &check);
@@ -152,6 +153,7 @@ static void load(struct core *c, const char *parent, const char *id)
         history_free(h);
     }
     json_decref(notes);
+    free(key);
     free(dir);
 }
 
@@ -708,9 +710,9 @@ const char *group_id(const struct group *g)
     return g->id;
 }
 
-const char *group_dir(const struct group *g)
+const char *group_key(const struct group *g)
 {
-    return g->dir;
+    return g->key;
 }
 
 const char *group_root_pem(const struct group *g)

@@ -76,7 +76,9 @@ void group_push(struct core *c, const char *pin, json_t *params);
 const char *group_name(const struct group *g); /* its label: route.h */
 const char *group_pin(const struct group *g);  /* of its tracker */
 const char *group_id(const struct group *g);   /* 32 digits */
-const char *group_dir(const struct group *g);  /* in the profile */
+/* "USER_ID/GROUP_ID": of its rows in profile.db, and its directory in groups/
+ */
+const char *group_key(const struct group *g);
 const char *group_root_pem(const struct group *g);
 
 /* All borrowed, until the group changes. */

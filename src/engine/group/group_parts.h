@@ -28,7 +28,7 @@ struct group {
     struct core *core;
     char id[CARD_ID_SIZE];
     char *name; /* its label: engine/group/route.h */
-    char *dir, *root_pem;
+    char *dir, *key, *root_pem;
     char pin[CARD_HASH_SIZE]; /* of its tracker */
     bool has_moved;           /* and that one was not asked yet */
     struct history *history;

@@ -5,50 +5,47 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "engine/core/core.h"
 #include "engine/core/saves.h"
 #include "engine/group/group_parts.h"
 #include "engine/group/groupdamage.h"
-#include "engine/store/crc32c.h"
+#include "engine/index/jsonrow.h"
 #include "engine/tracker/groupfile.h"
 #include "engine/tracker/profile.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/map.h"
+#include "util/mem.h"
 #include "util/text.h"
 
-/* Of the notes that keep members out; 0 without such. They are the only record
- * of a removal that has not reached the tracker. */
-static json_int_t checksum(const json_t *notes)
+static bool has_lost_rows(const struct profile *p)
 {
-    static const char *const subjects[] = {"suspended", "outdated"};
-    uint32_t crc = 0;
+    char *path = mem_printf("%s/profile.db.damaged", profile_dir(p));
+    bool is_there = access(path, F_OK) == 0;
 
-    for (size_t i = 0; i < sizeof subjects / sizeof subjects[0]; i++) {
-        const json_t *some = json_object_get(notes, subjects[i]);
-        char *text = json_object_size(some) > 0
-                         ? json_dumps(some, JSON_COMPACT | JSON_SORT_KEYS)
-                         : NULL;
-
-        crc = text != NULL ? crc32c(crc, text, strlen(text)) : crc;
-        free(text);
-    }
-    return crc;
+    free(path);
+    return is_there;
 }
 
-json_t *group_load_notes(const char *dir, struct err *e)
+json_t *group_load_notes(const struct profile *p, const char *key,
+                         struct err *e)
 {
-    json_t *notes = groupfile_load_notes(dir, e);
-    json_int_t stored = json_integer_value(json_object_get(notes, "checksum"));
+    int rv;
+    json_t *notes = jsonrow_get(profile_db(p), PROFILEDB_NOTES, key, &rv);
 
-    if (stored != 0 && stored != checksum(notes)) {
-        err_set(e, P2P_EIO, _("%s/notes: the checksum is wrong"), dir);
+    if (rv == P2P_ENOENT
+            ? has_lost_rows(p)
+            : rv < 0 || json_object_get(notes, GROUPNOTE_DAMAGED) != NULL) {
+        err_set(e, P2P_EIO, _("%s/profile.db: the notes of %s are lost"),
+                profile_dir(p), key);
     }
-    return notes;
+    json_object_del(notes, GROUPNOTE_DAMAGED);
+    return notes != NULL ? notes : json_object();
 }
 
-/* A damaged file stays as it is: the next start has to find it, too. */
+/* Damaged notes stay as they are: the next start has to find them, too. */
 static void write_changes(struct group *g, struct err *e)
 {
     uint32_t count = g->history->roster->count;
@@ -61,9 +58,9 @@ static void write_changes(struct group *g, struct err *e)
         g->damage->file.has_bad_notes) {
         err_set(e, P2P_EIO, "%s", g->damage->file.damage.text);
     } else if (g->has_new_notes) {
-        json_object_set_new(g->notes, "checksum",
-                            json_integer(checksum(g->notes)));
-        g->has_new_notes = groupfile_save_notes(g->dir, g->notes, e) < 0;
+        jsonrow_put(profile_db(g->core->profile), PROFILEDB_NOTES, g->key,
+                    json_incref(g->notes));
+        g->has_new_notes = false;
     }
 }
 
@@ -79,7 +76,6 @@ static void write_group(struct core *c, const char *id, void *save)
     }
     if (saves_is_retry(save)) {
         g->saved = 0;
-        g->has_new_notes = true;
     }
     write_changes(g, &e);
     groupfile_flush(c->port, g->dir, &e, saves_done, save);

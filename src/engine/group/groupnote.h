@@ -11,10 +11,16 @@
 
 struct err;
 struct group;
+struct profile;
 struct roster_member;
 
-/* Those stored in `dir`; `e` tells of damage that may have undone a removal. */
-json_t *group_load_notes(const char *dir, struct err *e);
+/* A member of stored notes that were taken from damaged ones. */
+#define GROUPNOTE_DAMAGED "damaged"
+
+/* Those of group_key(), an object in any case. `e` (NULL allowed) tells of
+ * damage that may have undone a removal. */
+json_t *group_load_notes(const struct profile *p, const char *key,
+                         struct err *e);
 
 /* NULL stands for none. */
 const char *group_note(const struct group *g, const char *subject,

@@ -38,15 +38,15 @@ struct group *groupstate_new(struct core *c, struct history *h, const char *pin)
     g->core = c;
     memcpy(g->id, h->roster->group, sizeof g->id - 1);
     g->name = mem_strdup(h->roster->name);
-    g->dir = mem_printf("%s/groups/%s/%s", profile_dir(c->profile),
-                        profile_user_id(c->profile), g->id);
+    g->key = mem_printf("%s/%s", profile_user_id(c->profile), g->id);
+    g->dir = mem_printf("%s/groups/%s", profile_dir(c->profile), g->key);
     g->root_pem = root_pem(h->roster);
     g->history = h;
     g->chronicle = chronicle_new(h);
     g->saved = pin == NULL ? h->roster->count : 0;
     g->is_kept = pin == NULL;
     g->damage = map_get_text(c->known->damaged, g->id);
-    g->notes = groupfile_load_notes(g->dir, NULL);
+    g->notes = group_load_notes(c->profile, g->key, NULL);
     if (group_note(g, "group", "label") != NULL) {
         mem_set_string(&g->name, group_note(g, "group", "label"));
     }
@@ -70,6 +70,7 @@ void groupstate_free(struct group *g)
     json_decref(g->notes);
     free(g->root_pem);
     free(g->dir);
+    free(g->key);
     free(g->name);
     free(g);
 }

@@ -9,6 +9,7 @@
 
 #include "engine/core/core.h"
 #include "engine/group/group_parts.h"
+#include "util/err.h"
 #include "util/map.h"
 #include "util/mem.h"
 
@@ -109,6 +110,11 @@ void route_call(const struct core *c, const char *label, const char *method,
 {
     struct route r = route_of(c, label);
 
+    if (c->session == NULL) { /* the profile has lost its list of trackers */
+        json_decref(params);
+        cb(arg, P2P_ENOTRACKER, err_text(P2P_ENOTRACKER), NULL);
+        return;
+    }
     session_call_to(c->session, r.pin, method, with_name(&r, params), cb, arg);
 }
 

@@ -8,133 +8,99 @@
 
 #include <jansson.h>
 
-#include "util/err.h"
-#include "util/fd.h"
-#include "util/hex.h"
+#include "engine/index/profiledb.h"
+#include "util/intl.h"
+#include "util/log.h"
 #include "util/mem.h"
-#include "util/text.h"
 
-enum {
-    MIRRORLIST_MAX = 1024 * 1024 /* bytes of the file; some hundred paths */
+struct mirrorlist_reader {
+    struct profiledb *db;
+    mirrorlist_found_cb found;
+    void *arg;
 };
 
-/* JSON holds only UTF-8: any other path is kept in base64. */
-static char *read_directory(json_t *one)
+static char *key_of(const struct mirrorlist_entry *entry, size_t *size)
 {
-    const char *coded =
-        json_string_value(json_object_get(one, "directory_base64"));
-    uint8_t *bytes;
-    size_t size;
-    char *path;
+    size_t user_end = strlen(entry->user_id);
+    char *key =
+        mem_printf("%s %s %s", entry->user_id, entry->group, entry->directory);
 
-    if (coded == NULL ||
-        base64_decode(coded, MIRRORLIST_MAX, &bytes, &size) < 0) {
-        return mem_strdup(json_string_value(json_object_get(one, "directory")));
-    }
-    path = mem_strndup((const char *)bytes, size);
-    free(bytes);
-    return path;
+    *size = strlen(key);
+    key[user_end] = key[user_end + 1 + strlen(entry->group)] = '\0';
+    return key;
 }
 
-static bool read_entry(json_t *one, struct mirrorlist_entry *out)
+static const char *next_part(const struct profiledb_row *row, const char *part)
 {
-    char *directory = read_directory(one);
-    const char *user_id, *group;
+    const char *end = part + strlen(part);
 
-    if (json_unpack(one, "{s:s,s:s}", "user_id", &user_id, "group", &group) <
-            0 ||
-        directory == NULL || directory[0] != '/') {
-        free(directory);
-        return false;
-    }
-    out->user_id = mem_strdup(user_id);
-    out->group = mem_strdup(group);
-    out->directory = directory;
-    /* Release 0.1 served litter and wrote no "all". */
-    out->keeps_litter = !json_is_false(json_object_get(one, "all"));
-    return true;
+    return end < (const char *)row->key + row->key_size ? end + 1 : end;
 }
 
-static json_t *pack_entry(const struct mirrorlist_entry *entry)
+static void read_row(void *arg, const struct profiledb_row *row)
 {
-    size_t length = strlen(entry->directory);
-    char *coded = text_is_utf8(entry->directory, length)
-                      ? NULL
-                      : base64_encode(entry->directory, length);
-    json_t *one = json_pack(
-        "{s:s,s:s,s:s,s:b}", "user_id", entry->user_id, "group", entry->group,
-        coded != NULL ? "directory_base64" : "directory",
-        coded != NULL ? coded : entry->directory, "all", entry->keeps_litter);
+    const struct mirrorlist_reader *r = arg;
+    json_t *value = json_loads((const char *)row->value, 0, NULL);
+    struct mirrorlist_entry entry = {
+        .user_id = (const char *)row->key,
+        .keeps_litter = json_is_true(json_object_get(value, "all"))};
 
-    free(coded);
-    return one;
-}
-
-int mirrorlist_load(const char *state_dir, struct mirrorlist_entry **out,
-                    size_t *count, struct err *e)
-{
-    char *path = mem_printf("%s/served", state_dir);
-    struct mirrorlist_entry *list = NULL;
-    json_t *all = NULL, *one;
-    uint8_t *data = NULL;
-    size_t size = 0, n = 0, i;
-    int rv = fd_read_file(path, MIRRORLIST_MAX, &data, &size);
-
-    if (rv == P2P_ENOENT) {
-        rv = 0;
-    } else if (rv == 0) {
-        all =
-            json_loadb((const char *)data, size, JSON_REJECT_DUPLICATES, NULL);
-        rv = json_is_array(all) ? 0 : P2P_EPROTO;
-    }
-    if (rv < 0) {
-        (void)err_set(e, rv, "%s cannot be read; serve the directories anew",
-                      path);
+    entry.group = next_part(row, entry.user_id);
+    entry.directory = next_part(row, entry.group);
+    if (row->is_damaged || value == NULL || entry.directory[0] != '/') {
+        log_warn(
+            "mirror",
+            _("the record that %s is served to %s is damaged; serve it again"),
+            entry.directory, entry.group);
+        profiledb_delete(r->db, PROFILEDB_SERVED, row->key, row->key_size);
     } else {
-        list = mem_calloc(json_array_size(all) + 1, sizeof *list);
-        json_array_foreach(all, i, one)
-        {
-            n += read_entry(one, &list[n]);
-        }
-        *out = list;
-        *count = n;
+        r->found(r->arg, &entry);
     }
-    json_decref(all);
-    free(data);
-    free(path);
-    return rv;
+    json_decref(value);
 }
 
-int mirrorlist_save(const char *state_dir, const struct mirrorlist_entry *list,
-                    size_t count, struct err *e)
+void mirrorlist_load(struct profiledb *db, mirrorlist_found_cb found, void *arg)
 {
-    char *path = mem_printf("%s/served", state_dir);
-    json_t *all = json_array();
-    char *text;
-    size_t i;
-    int rv;
+    struct mirrorlist_reader r = {db, found, arg};
 
-    for (i = 0; i < count; i++) {
-        json_array_append_new(all, pack_entry(&list[i]));
+    if (profiledb_each(db, PROFILEDB_SERVED, NULL, 0, read_row, &r) < 0) {
+        log_warn("mirror", "%s",
+                 _("the list of served directories cannot be read; serve them "
+                   "again"));
     }
-    text = json_dumps(all, JSON_INDENT(1));
-    rv = text == NULL ? P2P_EINVAL
-                      : fd_replace_file(path, text, strlen(text), 0600);
-    if (rv < 0) {
-        (void)err_set(e, rv, "cannot write %s: %s", path, err_text(rv));
-    }
+}
+
+void mirrorlist_put(struct profiledb *db, const struct mirrorlist_entry *entry)
+{
+    json_t *value = json_pack("{s:b}", "all", entry->keeps_litter);
+    char *text = json_dumps(value, JSON_COMPACT);
+    size_t size;
+    char *key = key_of(entry, &size);
+
+    profiledb_put(db, PROFILEDB_SERVED, key, size, text, strlen(text));
+    free(key);
     free(text);
-    json_decref(all);
-    free(path);
-    return rv;
+    json_decref(value);
 }
 
-void mirrorlist_free(struct mirrorlist_entry *list, size_t count)
+void mirrorlist_delete(struct profiledb *db,
+                       const struct mirrorlist_entry *entry)
 {
-    for (size_t i = 0; i < count; i++) {
-        free((void *)(uintptr_t)list[i].user_id);
-        free((void *)(uintptr_t)list[i].group);
-        free((void *)(uintptr_t)list[i].directory);
-    }
-    free(list);
+    size_t size;
+    char *key = key_of(entry, &size);
+
+    profiledb_delete(db, PROFILEDB_SERVED, key, size);
+    free(key);
+}
+
+bool mirrorlist_has(struct profiledb *db, const struct mirrorlist_entry *entry)
+{
+    uint8_t *value = NULL;
+    size_t size;
+    char *key = key_of(entry, &size);
+    int rv = profiledb_get(db, PROFILEDB_SERVED, key, size, &value, NULL);
+
+    free(value);
+    free(key);
+    return rv == 0;
 }

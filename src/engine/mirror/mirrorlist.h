@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* mirrorlist: which directories are served, as it is remembered in the state
- * directory (the file "served").
+/* mirrorlist: which directories are served, a row of profile.db for each. Its
+ * key is user id, group and directory with a NUL between them; its value is
+ * JSON.
  */
 #ifndef P2P_ENGINE_MIRRORLIST_H
 #define P2P_ENGINE_MIRRORLIST_H
@@ -8,7 +9,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-struct err;
+struct profiledb;
 
 struct mirrorlist_entry {
     const char *user_id; /* who shares it */
@@ -17,11 +18,15 @@ struct mirrorlist_entry {
     bool keeps_litter;
 };
 
-/* No file is an empty list. Release with mirrorlist_free(). */
-int mirrorlist_load(const char *state_dir, struct mirrorlist_entry **out,
-                    size_t *count, struct err *e);
-int mirrorlist_save(const char *state_dir, const struct mirrorlist_entry *list,
-                    size_t count, struct err *e);
-void mirrorlist_free(struct mirrorlist_entry *list, size_t count);
+/* `found` borrows the entry. Damaged rows are named in the log, and dropped. */
+typedef void (*mirrorlist_found_cb)(void *arg,
+                                    const struct mirrorlist_entry *entry);
+void mirrorlist_load(struct profiledb *db, mirrorlist_found_cb found,
+                     void *arg);
+
+bool mirrorlist_has(struct profiledb *db, const struct mirrorlist_entry *entry);
+void mirrorlist_put(struct profiledb *db, const struct mirrorlist_entry *entry);
+void mirrorlist_delete(struct profiledb *db,
+                       const struct mirrorlist_entry *entry);
 
 #endif /* P2P_ENGINE_MIRRORLIST_H */

@@ -9,7 +9,6 @@
 #include <string.h>
 
 #include "engine/core/core.h"
-#include "engine/core/saves.h"
 #include "engine/disk/exclusion.h"
 #include "engine/mirror/mirror.h"
 #include "engine/mirror/mirrorlist.h"
@@ -31,27 +30,19 @@ struct mirrors {
 
 /* ---- The list ---------------------------------------------------------- */
 
-static int save(struct mirrors *v, struct err *e)
+static struct mirrorlist_entry entry_of(const struct mirror *s)
 {
-    struct mirrorlist_entry *list = mem_calloc(v->count + 1, sizeof *list);
-    int rv;
-
-    for (size_t i = 0; i < v->count; i++) {
-        list[i] = (struct mirrorlist_entry){
-            mirror_user_id(v->all[i]), mirror_group(v->all[i]),
-            mirror_directory(v->all[i]), mirror_keeps_litter(v->all[i])};
-    }
-    rv = mirrorlist_save(v->core->state_dir, list, v->count, e);
-    free(list);
-    return rv;
+    return (struct mirrorlist_entry){.user_id = mirror_user_id(s),
+                                     .group = mirror_group(s),
+                                     .directory = mirror_directory(s),
+                                     .keeps_litter = mirror_keeps_litter(s)};
 }
 
-static void write_list(struct core *c, const char *name, void *job)
+static void save(const struct mirrors *v, const struct mirror *s)
 {
-    struct err e = {0};
+    const struct mirrorlist_entry entry = entry_of(s);
 
-    (void)name;
-    saves_done(job, save(c->mirrors, &e), e.text);
+    mirrorlist_put(profile_db(v->core->profile), &entry);
 }
 
 struct mirrors *mirrors_new(struct core *c)
@@ -75,6 +66,14 @@ static void drop(struct mirrors *v, struct mirror *s)
     mirror_free(s);
 }
 
+static void forget(struct mirrors *v, struct mirror *s)
+{
+    const struct mirrorlist_entry entry = entry_of(s);
+
+    mirrorlist_delete(profile_db(v->core->profile), &entry);
+    drop(v, s);
+}
+
 void mirrors_free(struct mirrors *v)
 {
     if (v == NULL) {
@@ -89,15 +88,9 @@ void mirrors_free(struct mirrors *v)
 
 static void on_refused(void *arg, struct mirror *s)
 {
-    struct mirrors *v = arg;
-    struct err e = {0};
-
     log_info("mirror", "%s is not served to %s any more", mirror_directory(s),
              mirror_group(s));
-    drop(v, s);
-    if (save(v, &e) < 0) {
-        log_warn("mirror", "%s", e.text);
-    }
+    forget(arg, s);
 }
 
 static struct mirror *add(struct mirrors *v, const char *user_id,
@@ -132,24 +125,18 @@ static struct mirror *find(struct mirrors *v, const char *user_id,
     return NULL;
 }
 
+static void on_stored(void *arg, const struct mirrorlist_entry *entry)
+{
+    struct mirror *s = add(arg, entry->user_id, entry->group, entry->directory);
+
+    mirror_set_keeps_litter(s, entry->keeps_litter);
+    mirror_mark_items(s);
+    mirror_wake(s);
+}
+
 void mirrors_load(struct mirrors *v)
 {
-    struct mirrorlist_entry *list = NULL;
-    struct err e = {0};
-    struct mirror *s;
-    size_t count = 0, i;
-
-    if (mirrorlist_load(v->core->state_dir, &list, &count, &e) < 0) {
-        log_warn("mirror", "%s", e.text);
-        return;
-    }
-    for (i = 0; i < count; i++) {
-        s = add(v, list[i].user_id, list[i].group, list[i].directory);
-        mirror_set_keeps_litter(s, list[i].keeps_litter);
-        mirror_mark_items(s);
-        mirror_wake(s);
-    }
-    mirrorlist_free(list, count);
+    mirrorlist_load(profile_db(v->core->profile), on_stored, v);
 }
 
 /* ---- Commands ---------------------------------------------------------- */
@@ -191,19 +178,11 @@ static void start_serving(struct core *c, const struct command *command,
     struct mirror *s = find(v, user_id, command->group, directory);
     bool keeps_litter = text_equal(command->text, COMMAND_ALL);
     bool is_new = s == NULL;
-    struct err e = {0};
 
     s = is_new ? add(v, user_id, command->group, directory) : s;
     if (is_new || keeps_litter != mirror_keeps_litter(s)) {
         mirror_set_keeps_litter(s, keeps_litter);
-        if (save(v, &e) < 0) {
-            mirror_set_keeps_litter(s, !keeps_litter);
-            if (is_new) {
-                drop(v, s);
-            }
-            core_reply(c, command->request, e.code, e.text);
-            return;
-        }
+        save(v, s);
     }
     mirror_wait(s, command->request);
     mirror_each_item(s, resume, NULL);
@@ -278,7 +257,6 @@ void mirrors_end_command(struct core *c, const struct command *command)
     const char *path = directory != NULL ? directory : command->path;
     struct mirror *s =
         path != NULL ? find(c->mirrors, NULL, command->group, path) : NULL;
-    struct err e = {0};
     char text[ERR_TEXT_MAX];
 
     if (s == NULL) {
@@ -289,13 +267,10 @@ void mirrors_end_command(struct core *c, const struct command *command)
     while (s != NULL) {
         mirror_stop(s, _("stopped"));
         mirror_each_item(s, stop_item, NULL);
-        drop(c->mirrors, s);
+        forget(c->mirrors, s);
         s = find(c->mirrors, NULL, command->group, path);
         if (s == NULL) {
-            if (save(c->mirrors, &e) < 0) { /* warns, and tries again */
-                saves_request(c, write_list, "");
-            }
-            core_reply(c, command->request, e.code, e.text);
+            core_reply(c, command->request, 0, NULL);
         }
     }
     free(directory);
@@ -319,9 +294,6 @@ void mirrors_user_changed(struct mirrors *v)
 
 void mirrors_group_lost(struct mirrors *v, const char *group)
 {
-    struct err e = {0};
-    bool any = false;
-
     for (size_t i = v->count; i > 0; i--) {
         struct mirror *s = v->all[i - 1];
 
@@ -329,12 +301,8 @@ void mirrors_group_lost(struct mirrors *v, const char *group)
             core_notice(v->core, NOTICE_WARNING, group, NULL,
                         _("%s is not served any more: you are not in %s"),
                         mirror_directory(s), group);
-            drop(v, s);
-            any = true;
+            forget(v, s);
         }
-    }
-    if (any && save(v, &e) < 0) {
-        log_warn("mirror", "%s", e.text);
     }
 }
 

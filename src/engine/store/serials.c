@@ -3,27 +3,23 @@
 
 #include "engine/store/serials.h"
 
-#include <errno.h>
-#include <fcntl.h>
-#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/disk/disk.h"
-#include "trust/lines.h"
+#include "engine/index/profiledb.h"
 #include "trust/listing.h"
-#include "util/buf.h"
-#include "util/err.h"
-#include "util/fd.h"
+#include "util/intl.h"
 #include "util/log.h"
 #include "util/map.h"
 #include "util/mem.h"
 
+/* A row: "GROUP_KEY/BY NAME" -> the number, little-endian, and the flags. */
 enum {
     KEY_SIZE = CARD_ID_SIZE + LISTING_NAME_SIZE,
-    FILE_MAX = 3 * SERIALS_MAX * (KEY_SIZE + 24),
-    SPARE_LINES = 1000, /* that are out of date, before it is written anew */
+    FLAGS_AT = 8,
+    FLAG_WITHDRAWN = 1,
+    FLAG_GONE = 2,
 };
 
 struct serial {
@@ -32,18 +28,17 @@ struct serial {
     bool is_gone;
 };
 
-struct serials {
-    char *path;
-    struct map *newest; /* "BY NAME" -> struct serial */
-    bool has_withdrawn;
-    struct buf unsaved;
-    size_t lines; /* of the file, with those */
+struct serials_cache {
+    size_t prefix_size;
+    struct map *newest; /* "BY NAME" -> struct serial; NULL: not read yet */
+    size_t damaged;
+    bool has_withdrawn, is_full;
 };
 
-struct serials_job {
-    char *path;
-    struct buf lines;
-    bool is_whole;
+struct serials {
+    struct profiledb *db;
+    char *prefix;
+    struct serials_cache *cache;
 };
 
 static const char *key_of(const struct listing *l, char key[KEY_SIZE])
@@ -52,93 +47,92 @@ static const char *key_of(const struct listing *l, char key[KEY_SIZE])
     return key;
 }
 
-/* False when that is nothing new. */
-static bool put(struct serials *s, const char *key, struct serial next)
+static void read_row(void *arg, const struct profiledb_row *row)
 {
-    const struct serial *known = map_get_text(s->newest, key);
+    const struct serials *s = arg;
+    struct serials_cache *cache = s->cache;
+    struct serial *n;
 
-    if (known == NULL ? map_count(s->newest) >= SERIALS_MAX
-                      : next.number < known->number ||
-                            (next.number == known->number &&
-                             (known->is_withdrawn || !next.is_withdrawn))) {
-        return false;
+    if (row->is_damaged || row->size <= FLAGS_AT) {
+        profiledb_delete(s->db, PROFILEDB_SERIALS, row->key, row->key_size);
+        cache->damaged++;
+        return;
     }
-    s->has_withdrawn = s->has_withdrawn || next.is_withdrawn;
-    free(map_put_text(s->newest, key, mem_dup(&next, sizeof next)));
-    return true;
+    n = mem_calloc(1, sizeof *n);
+    for (int i = 0; i < FLAGS_AT; i++) {
+        n->number |= (uint64_t)row->value[i] << (8 * i);
+    }
+    n->is_withdrawn = (row->value[FLAGS_AT] & FLAG_WITHDRAWN) != 0;
+    n->is_gone = (row->value[FLAGS_AT] & FLAG_GONE) != 0;
+    cache->has_withdrawn = cache->has_withdrawn || n->is_withdrawn;
+    free(map_put(cache->newest, row->key + cache->prefix_size,
+                 row->key_size - cache->prefix_size, n));
 }
 
-/* NULL when that is nothing new. */
-static const struct serial *mark(struct serials *s, const char *key,
-                                 uint64_t number, bool is_gone)
+static struct map *newest(const struct serials *s)
 {
-    struct serial *known = map_get_text(s->newest, key);
+    struct serials_cache *cache = s->cache;
 
-    if (known == NULL || known->number != number || known->is_withdrawn ||
-        known->is_gone == is_gone) {
-        return NULL;
-    }
-    known->is_gone = is_gone;
-    return known;
-}
+    if (cache->newest == NULL) {
+        struct serials reader = *s;
 
-/* "+SERIAL BY NAME", with "-" when it was withdrawn, "!" when it is gone. */
-static void read_line(struct serials *s, char *line)
-{
-    struct serial next = {.is_withdrawn = line[0] == '-'};
-    char *blank = strchr(line, ' ');
-
-    s->lines++;
-    if (blank != NULL && strchr("+-!", line[0]) != NULL) {
-        *blank = '\0';
-        if (lines_number(line + 1, INT64_MAX, &next.number)) {
-            (void)put(s, blank + 1, next);
-            (void)mark(s, blank + 1, next.number, line[0] == '!');
+        cache->newest = map_new();
+        if (profiledb_each(s->db, PROFILEDB_SERIALS, s->prefix,
+                           cache->prefix_size, read_row, &reader) < 0 ||
+            cache->damaged > 0) {
+            log_warn("profile", "%s",
+                     _("the record of the newest versions in a group is "
+                       "damaged; the tracker's list restores it"));
         }
     }
+    return cache->newest;
 }
 
-static void add_line(struct serials *s, const char *key, size_t length,
-                     const struct serial *n)
+static void store(const struct serials *s, const char *key,
+                  const struct serial *n)
 {
-    s->lines++;
-    (void)buf_printf(&s->unsaved, "%c%" PRIu64 " %.*s\n",
-                     n->is_withdrawn ? '-'
-                     : n->is_gone    ? '!'
-                                     : '+',
-                     n->number, (int)length, key);
+    char *row_key = mem_printf("%s%s", s->prefix, key);
+    uint8_t value[FLAGS_AT + 1];
+
+    for (int i = 0; i < FLAGS_AT; i++) {
+        value[i] = (uint8_t)(n->number >> (8 * i));
+    }
+    value[FLAGS_AT] = (uint8_t)((n->is_withdrawn ? FLAG_WITHDRAWN : 0) |
+                                (n->is_gone ? FLAG_GONE : 0));
+    profiledb_put(s->db, PROFILEDB_SERIALS, row_key, strlen(row_key), value,
+                  sizeof value);
+    free(row_key);
 }
 
-struct serials *serials_open(const char *directory)
+static bool has_room(const struct serials *s)
+{
+    if (map_count(newest(s)) >= SERIALS_MAX && !s->cache->is_full) {
+        s->cache->is_full = true;
+        log_warn("profile",
+                 _("a group has had more than %d file names; for further ones "
+                   "an old version cannot be told from the newest"),
+                 SERIALS_MAX);
+    }
+    return !s->cache->is_full;
+}
+
+struct serials *serials_open(struct profiledb *db, const char *group_key)
 {
     struct serials *s = mem_calloc(1, sizeof *s);
-    uint8_t *data = NULL, *end;
-    size_t size = 0, at = 0;
 
-    s->path = mem_printf("%s/serials", directory);
-    s->newest = map_new();
-    buf_init(&s->unsaved, FILE_MAX);
-    if (fd_read_file(s->path, FILE_MAX, &data, &size) < 0) {
-        return s;
-    }
-    while (at < size && (end = memchr(data + at, '\n', size - at)) != NULL) {
-        *end = '\0';
-        read_line(s, (char *)data + at);
-        at = (size_t)(end - data) + 1;
-    }
-    if (at < size) {
-        s->lines = FILE_MAX; /* nothing is appended to half a line */
-    }
-    free(data);
+    s->db = db;
+    s->prefix = mem_printf("%s/", group_key);
+    s->cache = mem_calloc(1, sizeof *s->cache);
+    s->cache->prefix_size = strlen(s->prefix);
     return s;
 }
 
 void serials_free(struct serials *s)
 {
     if (s != NULL) {
-        map_free(s->newest, free);
-        buf_close(&s->unsaved);
-        free(s->path);
+        map_free(s->cache->newest, free);
+        free(s->cache);
+        free(s->prefix);
         free(s);
     }
 }
@@ -146,7 +140,7 @@ void serials_free(struct serials *s)
 uint64_t serials_newest(const struct serials *s, const struct listing *l)
 {
     char key[KEY_SIZE];
-    const struct serial *known = map_get_text(s->newest, key_of(l, key));
+    const struct serial *known = map_get_text(newest(s), key_of(l, key));
 
     return known != NULL ? known->number : 0;
 }
@@ -154,30 +148,37 @@ uint64_t serials_newest(const struct serials *s, const struct listing *l)
 bool serials_is_withdrawn(const struct serials *s, const struct listing *l)
 {
     char key[KEY_SIZE];
-    const struct serial *known = map_get_text(s->newest, key_of(l, key));
+    const struct serial *known = map_get_text(newest(s), key_of(l, key));
 
     return known != NULL && known->is_withdrawn && known->number == l->serial;
 }
 
 bool serials_has_withdrawn(const struct serials *s)
 {
-    return s->has_withdrawn;
+    (void)newest(s);
+    return s->cache->has_withdrawn;
 }
 
 void serials_note(struct serials *s, const struct listing *l, bool is_withdrawn)
 {
     const struct serial next = {l->serial, is_withdrawn, false};
     char key[KEY_SIZE];
+    const struct serial *known = map_get_text(newest(s), key_of(l, key));
 
-    if (put(s, key_of(l, key), next)) {
-        add_line(s, key, strlen(key), &next);
+    if (known == NULL ? has_room(s)
+                      : next.number > known->number ||
+                            (next.number == known->number && is_withdrawn &&
+                             !known->is_withdrawn)) {
+        s->cache->has_withdrawn = s->cache->has_withdrawn || is_withdrawn;
+        free(map_put_text(newest(s), key, mem_dup(&next, sizeof next)));
+        store(s, key, &next);
     }
 }
 
 bool serials_is_gone(const struct serials *s, const struct listing *l)
 {
     char key[KEY_SIZE];
-    const struct serial *known = map_get_text(s->newest, key_of(l, key));
+    const struct serial *known = map_get_text(newest(s), key_of(l, key));
 
     return known != NULL && known->is_gone && known->number == l->serial;
 }
@@ -185,10 +186,12 @@ bool serials_is_gone(const struct serials *s, const struct listing *l)
 void serials_set_gone(struct serials *s, const struct listing *l, bool is_gone)
 {
     char key[KEY_SIZE];
-    const struct serial *changed = mark(s, key_of(l, key), l->serial, is_gone);
+    struct serial *known = map_get_text(newest(s), key_of(l, key));
 
-    if (changed != NULL) {
-        add_line(s, key, strlen(key), changed);
+    if (known != NULL && known->number == l->serial && !known->is_withdrawn &&
+        known->is_gone != is_gone) {
+        known->is_gone = is_gone;
+        store(s, key, known);
     }
 }
 
@@ -200,7 +203,7 @@ void serials_sweep(struct serials *s,
     const void *key;
     size_t cursor = 0, length;
 
-    while ((n = map_next(s->newest, &cursor, &key, &length)) != NULL) {
+    while ((n = map_next(newest(s), &cursor, &key, &length)) != NULL) {
         if (!n->is_gone && length > CARD_ID_SIZE && length < KEY_SIZE) {
             struct listing l = {.serial = n->number};
 
@@ -212,74 +215,4 @@ void serials_sweep(struct serials *s,
             }
         }
     }
-}
-
-static int append(const char *path, const struct buf *lines)
-{
-    int fd = open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
-    int rv;
-
-    if (fd < 0) {
-        return err_from_errno(errno);
-    }
-    rv = fd_write_all(fd, buf_head(lines), buf_length(lines));
-    fd_close(fd);
-    return rv;
-}
-
-static void save_work(void *arg)
-{
-    struct serials_job *j = arg;
-    int rv = j->is_whole ? fd_replace_file(j->path, buf_head(&j->lines),
-                                           buf_length(&j->lines), 0600)
-                         : append(j->path, &j->lines);
-
-    if (rv < 0 && rv != P2P_ENOENT) { /* the group may be gone */
-        log_warn("serials", "cannot write %s: %s", j->path, err_text(rv));
-    }
-}
-
-static void save_free(void *arg)
-{
-    struct serials_job *j = arg;
-
-    buf_close(&j->lines);
-    free(j->path);
-    free(j);
-}
-
-static void add_all_lines(struct serials *s)
-{
-    const struct serial *n;
-    const void *key;
-    size_t cursor = 0, length;
-
-    buf_clear(&s->unsaved);
-    s->lines = 0;
-    while ((n = map_next(s->newest, &cursor, &key, &length)) != NULL) {
-        add_line(s, key, length, n);
-    }
-}
-
-void serials_save(struct serials *s, struct disk_port *port)
-{
-    struct serials_job *j;
-
-    if (buf_length(&s->unsaved) == 0) {
-        return;
-    }
-    j = mem_calloc(1, sizeof *j);
-    j->is_whole = s->lines > 2 * map_count(s->newest) + SPARE_LINES;
-    if (j->is_whole) {
-        add_all_lines(s);
-    }
-    j->path = mem_strdup(s->path);
-    j->lines = s->unsaved;
-    buf_init(&s->unsaved, FILE_MAX);
-    disk_submit(port, &(struct disk_job){.work = save_work,
-                                         .done = save_free,
-                                         .drop = save_free,
-                                         .arg = j,
-                                         .lane = s,
-                                         .class = DISK_NORMAL});
 }

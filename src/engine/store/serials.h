@@ -2,8 +2,8 @@
 /* serials: the newest version that was seen of each person's file in a group.
  *
  * Old signatures stay good, so a tracker could offer last year's file as the
- * present one. Lines are appended to a file; losing the last ones in a power
- * cut only means to have seen less.
+ * present one. Each name has a row in profile.db; those of a group are read at
+ * the first question about it.
  */
 #ifndef P2P_ENGINE_SERIALS_H
 #define P2P_ENGINE_SERIALS_H
@@ -11,14 +11,14 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-struct disk_port;
 struct listing;
+struct profiledb;
 struct serials;
 
-enum { SERIALS_MAX = 100000 /* names of a group that are remembered */ };
+enum { SERIALS_MAX = 1000000 /* names of a group that are remembered */ };
 
-/* Read what `directory` keeps. Never NULL. */
-struct serials *serials_open(const char *directory);
+/* For group_key(). Never NULL. */
+struct serials *serials_open(struct profiledb *db, const char *group_key);
 void serials_free(struct serials *s); /* NULL is allowed. */
 
 /* For the `by` and `name` of a listing; 0 when none was seen. */
@@ -41,8 +41,5 @@ void serials_set_gone(struct serials *s, const struct listing *l, bool is_gone);
 void serials_sweep(struct serials *s,
                    bool (*is_listed)(void *arg, const struct listing *l),
                    void *arg);
-
-/* Let a worker write what was noted. */
-void serials_save(struct serials *s, struct disk_port *port);
 
 #endif /* P2P_ENGINE_SERIALS_H */

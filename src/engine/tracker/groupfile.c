@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #include "engine/disk/disk.h"
-#include "engine/store/crc32c.h"
+#include "engine/disk/crc32c.h"
 #include "trust/history.h"
 #include "util/buf.h"
 #include "util/err.h"
@@ -428,36 +428,6 @@ int groupfile_save_history(const char *dir, const struct history *h,
     return rv < 0 ? rv : ended;
 }
 
-json_t *groupfile_load_notes(const char *dir, struct err *e)
-{
-    char *path = mem_printf("%s/notes", dir);
-    json_error_t error = {0};
-    json_t *notes = json_load_file(path, 0, &error);
-
-    if (!json_is_object(notes)) {
-        if (access(path, F_OK) == 0) {
-            err_set(e, P2P_EIO, "%s: %s", path, error.text);
-        }
-        json_decref(notes);
-        notes = json_object();
-    }
-    free(path);
-    return notes;
-}
-
-int groupfile_save_notes(const char *dir, const json_t *notes, struct err *e)
-{
-    char *path = mem_printf("%s/notes", dir);
-    char *text = json_dumps(notes, JSON_INDENT(1));
-    int rv = text != NULL ? fd_make_dirs(dir) : P2P_EINTERNAL;
-
-    if (rv == 0) {
-        rv = replace_all(path, text, strlen(text));
-    }
-    free(text);
-    return finish(path, rv, e);
-}
-
 /* ---- Syncing ----------------------------------------------------------- */
 
 struct flushing {
@@ -478,7 +448,7 @@ static int sync_file(const char *path)
 
 static void flush_work(void *arg)
 {
-    static const char *const names[] = {"history", "end", "notes", ".", ".."};
+    static const char *const names[] = {"history", "end", ".", ".."};
     struct flushing *f = arg;
 
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {

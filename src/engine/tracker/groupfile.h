@@ -4,16 +4,14 @@
  *   history   an entry a line: its signature and its lines, with tabs between
  *   end       one line: the number of entries, the hash of the last, a CRC-32C
  *             of their signatures, and a CRC-32C of this line
- *   notes     JSON: what only this computer knows of the group
  *
- * All are written at once, so that kill -9 loses nothing; a worker waits for
+ * Both are written at once, so that kill -9 loses nothing; a worker waits for
  * the disk. A crash can leave a last line without its end, which "end" does not
  * count yet. Every other difference is damage.
  */
 #ifndef P2P_ENGINE_GROUPFILE_H
 #define P2P_ENGINE_GROUPFILE_H
 
-#include <jansson.h>
 #include <stdbool.h>
 #include <stdint.h>
 
@@ -56,11 +54,6 @@ uint32_t groupfile_covered(const struct groupfile_check *k,
 /* The file has the entries before `from`; the rest is replaced. */
 int groupfile_save_history(const char *dir, const struct history *h,
                            uint32_t from, struct err *e);
-
-/* An object in any case; `e` (NULL allowed) tells of a file that is unreadable.
- */
-json_t *groupfile_load_notes(const char *dir, struct err *e);
-int groupfile_save_notes(const char *dir, const json_t *notes, struct err *e);
 
 /* Sync what was saved. `cb` (NULL allowed) gets `earlier` if that is a failure.
  */

@@ -28,7 +28,7 @@ enum {
     PROFILE_PORT_MAX = 16,        /* bytes of the file "port" */
     /* Raise it with any change to a file of the profile that the release before
      * would misread, drop or overwrite. */
-    PROFILE_FORMAT = 1,
+    PROFILE_FORMAT = 2,
     PROFILE_PINS_MAX = 1024, /* trackers remembered */
 };
 
@@ -36,6 +36,7 @@ struct profile {
     char *dir;
     int lock;
     struct profiledb *db;
+    bool is_db_new;            /* all that it holds is in older files, too */
     struct identity *identity; /* or NULL */
     struct contact *pins;
     size_t pin_count;
@@ -86,17 +87,18 @@ static long read_format(const struct profile *p)
     return format;
 }
 
-/* Without it the format is 1 as well, so a failure stops nothing. */
-static void mark_format(const struct profile *p)
+int profile_mark_format(struct profile *p, struct err *e)
 {
     char *path = path_of(p, "format");
     char *text = mem_printf("%d\n", PROFILE_FORMAT);
+    int rv = read_format(p) == PROFILE_FORMAT
+                 ? 0
+                 : profile_write_private(path, text, e);
 
-    if (read_format(p) != PROFILE_FORMAT) {
-        (void)profile_write_private(path, text, NULL);
-    }
+    p->is_db_new = false;
     free(text);
     free(path);
+    return rv;
 }
 
 /* Whether `test` holds for an entry of the directory. */
@@ -202,6 +204,20 @@ static void load_pins(struct profile *p)
     free(path);
 }
 
+/* One that has vanished is reported like one that was emptied. */
+static int open_db(struct profile *p, struct err *e)
+{
+    bool is_missing = !has_file(p, "profile.db");
+    char *path = path_of(p, "profile.db");
+
+    p->is_db_new = is_missing && read_format(p) < PROFILE_FORMAT;
+    if (is_missing && !p->is_db_new) {
+        (void)fd_create_file(path, "", 0, 0600);
+    }
+    free(path);
+    return profiledb_open(p->dir, &p->db, e);
+}
+
 int profile_open(const char *state_dir, struct profile **out, struct err *e)
 {
     struct profile *p = mem_calloc(1, sizeof *p);
@@ -235,11 +251,10 @@ int profile_open(const char *state_dir, struct profile **out, struct err *e)
         goto out;
     }
     rv = load_identity(p, e);
-    rv = rv < 0 ? rv : profiledb_open(p->dir, &p->db, e);
+    rv = rv < 0 ? rv : open_db(p, e);
     if (rv < 0) {
         goto out;
     }
-    mark_format(p);
     load_pins(p);
     *out = p;
     p = NULL;
@@ -264,6 +279,22 @@ void profile_close(struct profile *p)
     free(p->pins);
     free(p->dir);
     free(p);
+}
+
+void profile_abandon(struct profile *p)
+{
+    static const char *const names[] = {"profile.db-wal", "profile.db"};
+
+    profiledb_close(p->db);
+    p->db = NULL;
+    for (size_t i = 0; p->is_db_new && i < sizeof names / sizeof names[0];
+         i++) {
+        char *path = path_of(p, names[i]);
+
+        (void)unlink(path);
+        free(path);
+    }
+    profile_close(p);
 }
 
 const char *profile_dir(const struct profile *p)

@@ -33,6 +33,12 @@ struct err;
  * when another process uses it, P2P_ENOTSUP when its format is newer. */
 int profile_open(const char *state_dir, struct profile **out, struct err *e);
 void profile_close(struct profile *p); /* NULL is allowed. */
+
+/* No older version may use it from now on. */
+int profile_mark_format(struct profile *p, struct err *e);
+/* Close it after a failed upgrade; a database that was made for it goes. */
+void profile_abandon(struct profile *p);
+
 const char *profile_dir(const struct profile *p);
 struct profiledb *profile_db(const struct profile *p);
 

@@ -67,7 +67,7 @@ struct filelist_ask {
 struct group_files {
     struct core *core;
     char *group;
-    char *directory; /* of the group that the next three are of, or NULL */
+    char *key; /* group_key() */
     struct serials *seen;
     struct visit *visit;
     struct catalog *catalog;
@@ -125,11 +125,11 @@ static void close_catalog(struct group_files *s)
     catalog_free(s->catalog);
     serials_free(s->seen);
     visit_free(s->visit);
-    free(s->directory);
+    free(s->key);
     s->catalog = NULL;
     s->seen = NULL;
     s->visit = NULL;
-    s->directory = NULL;
+    s->key = NULL;
     s->revision = -1;
 }
 
@@ -147,11 +147,11 @@ static struct group *follow_group(struct group_files *s)
         s->route = now;
         s->revision = -1;
     }
-    if (s->catalog == NULL || strcmp(s->directory, group_dir(g)) != 0) {
+    if (s->catalog == NULL || strcmp(s->key, group_key(g)) != 0) {
         close_catalog(s);
-        s->directory = mem_strdup(group_dir(g));
-        s->seen = serials_open(s->directory);
-        s->visit = visit_open(s->directory);
+        s->key = mem_strdup(group_key(g));
+        s->seen = serials_open(profile_db(s->core->profile), s->key);
+        s->visit = visit_open(profile_db(s->core->profile), s->key);
         s->catalog = catalog_new(group_roster(g), s->seen);
     }
     catalog_set_roster(s->catalog, group_roster(g));
@@ -236,7 +236,6 @@ static void check_done(void *arg)
         for (size_t i = 0; i < j->count; i++) {
             catalog_checked(s->catalog, &j->listings[i], j->is_signed[i]);
         }
-        serials_save(s->seen, s->core->port);
     }
     free(j);
     if (is_watched(s)) {
@@ -269,7 +268,6 @@ static void check(struct group_files *s)
     free(j);
     tell_change(s);
     if (s->round.now == ROUND_CHECKING && go_on(s, 0, NULL) != NULL) {
-        serials_save(s->seen, s->core->port);
         end_round(s, 0, NULL);
     }
 }
@@ -682,7 +680,6 @@ void filelist_note(struct filelist *f, const char *group,
 
     if (follow_group(s) != NULL) {
         catalog_note(s->catalog, l, is_withdrawn);
-        serials_save(s->seen, f->core->port);
     }
 }
 
@@ -703,7 +700,6 @@ void filelist_push(struct filelist *f, const char *method, json_t *params)
     } else if (strcmp(method, "item.unpublished") == 0) {
         catalog_drop(s->catalog,
                      json_string_value(json_object_get(params, "hash")));
-        serials_save(s->seen, f->core->port);
     } else {
         take_counts(s, json_object_get(params, "counts"));
     }
@@ -791,7 +787,6 @@ void filelist_note_gone(struct filelist *f, const char *group,
         catalog_drop(s->catalog, l->hash);
         catalog_note(s->catalog, l, false);
         serials_set_gone(s->seen, l, true);
-        serials_save(s->seen, f->core->port);
     }
 }
 

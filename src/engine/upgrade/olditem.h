@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: MIT */
+/* olditem: an item of profile format 1, a directory with these files:
+ *
+ *   item             key = value: group, name, place, wish, signature
+ *   info, layers     the manifest
+ *   stamps           of each file that was hashed, and the pieces that fitted
+ *   chosen, blocked  a bit for each file
+ *   names            the layout, and its SHA-256
+ *   receipt, peers   JSON; an address a line
+ *   journal, leaves  as today
+ *   data/            of a removed item, what 'undo' brings back
+ */
+#ifndef P2P_ENGINE_OLDITEM_H
+#define P2P_ENGINE_OLDITEM_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct err;
+struct profiledb;
+
+/* Queue its rows; no file is changed. `e` names the item if that is possible.
+ * Removed items must come first: one may have been downloaded again. */
+int olditem_import(struct profiledb *db, const char *path,
+                   const uint8_t hash[32], bool is_removed, struct err *e);
+
+/* When its rows are durable: move the files that stay files. */
+int olditem_move_files(struct profiledb *db, const char *path,
+                       const uint8_t hash[32], bool is_removed);
+
+/* Unknown files stay, and the directory with them. */
+void olditem_delete(const char *path);
+
+#endif /* P2P_ENGINE_OLDITEM_H */

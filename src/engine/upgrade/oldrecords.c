@@ -1,0 +1,293 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/upgrade/oldrecords.h"
+
+#include <dirent.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/limits.h"
+#include "engine/diary/diary.h"
+#include "engine/diary/visit.h"
+#include "engine/disk/crc32c.h"
+#include "engine/group/groupnote.h"
+#include "engine/index/jsonrow.h"
+#include "engine/mirror/mirrorlist.h"
+#include "engine/store/serials.h"
+#include "trust/lines.h"
+#include "trust/listing.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+enum { OLD_FILE_MAX = 128 << 20 /* three lines for each of 100,000 serials */ };
+
+struct old_reader {
+    struct profiledb *db;
+    oldrecords_done_cb done;
+    void *arg;
+};
+
+struct old_file {
+    struct profiledb *db;
+    const char *key; /* its directory below groups/ */
+    char *text;      /* "" if it is unreadable */
+    json_t *json;    /* or NULL */
+};
+
+/* ---- Of the profile: each returns whether all was understood ------------ */
+
+/* Of two rules about the same the later one counts. */
+static bool import_limits(const struct old_file *f)
+{
+    json_t *kept = jsonrow_get(f->db, PROFILEDB_LIMITS, LIMITS_KEY, NULL);
+    char none[SPEED_TEXT];
+    json_t *rule;
+    size_t i;
+
+    speed_text(&(struct speed){0}, none);
+    json_array_foreach(kept, i, rule)
+    {
+        if (json_integer_value(json_object_get(rule, "priority")) > 0 ||
+            !text_equal(json_string_value(json_object_get(rule, "limit")),
+                        none)) {
+            json_array_append(f->json, rule);
+        }
+    }
+    json_decref(kept);
+    if (json_is_array(f->json)) {
+        jsonrow_put(f->db, PROFILEDB_LIMITS, LIMITS_KEY, json_incref(f->json));
+    }
+    return json_is_array(f->json);
+}
+
+/* A path that is not UTF-8 is in base64. */
+static char *served_directory(const json_t *one)
+{
+    const char *coded =
+        json_string_value(json_object_get(one, "directory_base64"));
+    uint8_t *bytes;
+    size_t size;
+    char *path;
+
+    if (coded == NULL ||
+        base64_decode(coded, OLD_FILE_MAX, &bytes, &size) < 0) {
+        return mem_strdup(json_string_value(json_object_get(one, "directory")));
+    }
+    path = mem_strndup((const char *)bytes, size);
+    free(bytes);
+    return path;
+}
+
+static bool import_served(const struct old_file *f)
+{
+    bool is_whole = json_is_array(f->json);
+    json_t *one;
+    size_t i;
+
+    json_array_foreach(f->json, i, one)
+    {
+        char *directory = served_directory(one);
+        /* Release 0.1 served litter and wrote no "all". */
+        struct mirrorlist_entry entry = {
+            .directory = directory,
+            .keeps_litter = !json_is_false(json_object_get(one, "all"))};
+
+        if (json_unpack(one, "{s:s,s:s}", "user_id", &entry.user_id, "group",
+                        &entry.group) < 0 ||
+            directory == NULL || directory[0] != '/') {
+            is_whole = false;
+        } else if (!mirrorlist_has(f->db, &entry)) {
+            mirrorlist_put(f->db, &entry);
+        }
+        free(directory);
+    }
+    return is_whole;
+}
+
+/* It was never synced, so a broken one is no news. */
+static bool import_diary(const struct old_file *f)
+{
+    json_t *kept = jsonrow_get(f->db, PROFILEDB_META, DIARY_KEY, NULL);
+
+    if (kept == NULL && f->json != NULL) {
+        jsonrow_put(f->db, PROFILEDB_META, DIARY_KEY, json_incref(f->json));
+    }
+    json_decref(kept);
+    return true;
+}
+
+/* ---- Of a group, or of a user ------------------------------------------- */
+
+/* Format 1 has one of the notes that keep members out; release 0.1 has none. */
+static bool has_good_checksum(const json_t *notes)
+{
+    static const char *const subjects[] = {"suspended", "outdated"};
+    json_int_t stored = json_integer_value(json_object_get(notes, "checksum"));
+    uint32_t crc = 0;
+
+    for (size_t i = 0; i < sizeof subjects / sizeof subjects[0]; i++) {
+        const json_t *some = json_object_get(notes, subjects[i]);
+        char *text = json_object_size(some) > 0
+                         ? json_dumps(some, JSON_COMPACT | JSON_SORT_KEYS)
+                         : NULL;
+
+        crc = text != NULL ? crc32c(crc, text, strlen(text)) : crc;
+        free(text);
+    }
+    return stored == 0 || stored == crc;
+}
+
+static bool import_notes(const struct old_file *f)
+{
+    int rv;
+    json_t *kept = jsonrow_get(f->db, PROFILEDB_NOTES, f->key, &rv);
+    json_t *notes = json_object();
+    bool is_whole = json_is_object(f->json) && has_good_checksum(f->json);
+
+    json_object_update(notes, f->json);
+    json_object_update_recursive(notes, kept);
+    if (strchr(f->key, '/') != NULL) { /* else its keys are names of groups */
+        json_object_del(notes, "checksum");
+        if (!is_whole || (rv < 0 && rv != P2P_ENOENT)) {
+            json_object_set_new(notes, GROUPNOTE_DAMAGED, json_true());
+        }
+    }
+    jsonrow_put(f->db, PROFILEDB_NOTES, f->key, notes);
+    json_decref(kept);
+    return is_whole;
+}
+
+/* "+SERIAL BY NAME", with "-" when it was withdrawn, "!" when it is gone. */
+static bool import_serial(struct serials *s, char *line)
+{
+    struct listing l = {.serial = 0};
+    const char *number = strsep(&line, " "), *by = strsep(&line, " ");
+
+    if (line == NULL || number[0] == '\0' || strchr("+-!", number[0]) == NULL ||
+        !lines_number(number + 1, INT64_MAX, &l.serial)) {
+        return false;
+    }
+    snprintf(l.by, sizeof l.by, "%s", by);
+    snprintf(l.name, sizeof l.name, "%s", line);
+    serials_note(s, &l, number[0] == '-');
+    serials_set_gone(s, &l, number[0] == '!');
+    return true;
+}
+
+/* A last line without its end is left by a crash. */
+static bool import_serials(const struct old_file *f)
+{
+    struct serials *s = serials_open(f->db, f->key);
+    char *rest = f->text, *line;
+    bool is_whole = true;
+
+    while ((line = strsep(&rest, "\n")) != NULL && rest != NULL) {
+        is_whole = import_serial(s, line) && is_whole;
+    }
+    serials_free(s);
+    return is_whole;
+}
+
+static bool import_visit(const struct old_file *f)
+{
+    struct visit *v = visit_open(f->db, f->key);
+    int64_t time = json_integer_value(json_object_get(f->json, "time"));
+    const char *hash;
+    json_t *is_seen;
+
+    json_object_foreach(json_object_get(f->json, "files"), hash, is_seen)
+    {
+        if (visit_mark(v, hash) != VISIT_SEEN) {
+            visit_set_mark(v, hash,
+                           json_is_true(is_seen) ? VISIT_SEEN : VISIT_NOTED);
+        }
+    }
+    if (time > visit_time(v)) {
+        visit_set_time(v, time);
+    }
+    visit_save(v, NULL);
+    visit_free(v);
+    return json_is_object(f->json) || f->text[0] == '\0'; /* 0.1 did not sync */
+}
+
+/* ---- Finding them ------------------------------------------------------- */
+
+static void import(const struct old_reader *r, const char *key,
+                   const char *name, bool (*take)(const struct old_file *f))
+{
+    const char *top = profiledb_dir(r->db);
+    char *path = key == NULL ? mem_printf("%s/%s", top, name)
+                             : mem_printf("%s/groups/%s/%s", top, key, name);
+    uint8_t *data = NULL;
+    int rv = fd_read_file(path, OLD_FILE_MAX, &data, NULL);
+
+    if (rv != P2P_ENOENT) {
+        struct old_file f = {r->db, key,
+                             rv == 0 ? (char *)data : mem_strdup(""), NULL};
+        bool is_whole;
+
+        f.json = json_loads(f.text, 0, NULL);
+        is_whole = take(&f);
+        r->done(r->arg, path,
+                rv < 0     ? _(err_file_text(rv))
+                : is_whole ? NULL
+                           : _("it is damaged"));
+        json_decref(f.json);
+        free(f.text);
+    }
+    free(path);
+}
+
+/* `prefix` is "" or "USER_ID/". */
+static void each_id(const struct old_reader *r, const char *prefix,
+                    void (*visit)(const struct old_reader *r, const char *key))
+{
+    char *path = mem_printf("%s/groups/%s", profiledb_dir(r->db), prefix);
+    DIR *dir = opendir(path);
+    const struct dirent *entry;
+
+    while (dir != NULL && (entry = readdir(dir)) != NULL) {
+        char *key = mem_printf("%s%s", prefix, entry->d_name);
+
+        if (lines_is_hex(entry->d_name, CARD_ID_SIZE - 1)) {
+            visit(r, key);
+        }
+        free(key);
+    }
+    if (dir != NULL) {
+        closedir(dir);
+    }
+    free(path);
+}
+
+static void import_group(const struct old_reader *r, const char *key)
+{
+    import(r, key, "notes", import_notes);
+    import(r, key, "serials", import_serials);
+    import(r, key, "visit", import_visit);
+}
+
+static void import_user(const struct old_reader *r, const char *key)
+{
+    char *prefix = mem_printf("%s/", key);
+
+    import(r, key, "notes", import_notes);
+    each_id(r, prefix, import_group);
+    free(prefix);
+}
+
+void oldrecords_import(struct profiledb *db, oldrecords_done_cb done, void *arg)
+{
+    const struct old_reader r = {db, done, arg};
+
+    import(&r, NULL, "limits", import_limits);
+    import(&r, NULL, "served", import_served);
+    import(&r, NULL, "diary", import_diary);
+    each_id(&r, "", import_user);
+}

@@ -1,0 +1,348 @@
+/* SPDX-License-Identifier: MIT */
+/* The steps, each durable before the next:
+ *
+ *   1. the rows are committed, and no old file is touched
+ *   2. the format is marked
+ *   3. small files go, unreadable ones to KEPT; ITEMS is renamed to IMPORTED
+ *   4. journals, leaves and removed data leave IMPORTED, and the rest is
+ * deleted
+ *
+ * The engine runs only after step 4. So a file in ITEMS is never older than its
+ * row, and to import it again loses nothing.
+ */
+#include "config.h"
+
+#include "engine/upgrade/upgrade.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "engine/core/core.h"
+#include "engine/index/profiledb.h"
+#include "engine/tracker/profile.h"
+#include "engine/upgrade/olditem.h"
+#include "engine/upgrade/oldrecords.h"
+#include "util/clock.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/log.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+#define ITEMS "items"
+#define IMPORTED "items.upgraded"
+#define KEPT "not-upgraded"
+#define BEGUN "upgrading"
+#define REMOVED_PREFIX ".gone-"
+
+enum {
+    QUIET_MS = 1000,
+    PROGRESS_MS = 10000,
+    BATCH_ITEMS = 1000, /* in one commit; the time bounds large ones */
+    BATCH_MS = 500,
+};
+
+struct upgrade {
+    struct profile *profile;
+    struct profiledb *db;
+    const char *dir;
+    struct map *files; /* path -> why it is kept, or "": it is deleted */
+    size_t items;
+    bool wants_removed;
+    int64_t say_ms, flush_ms;
+    struct err err;
+};
+
+static bool has_file(const char *dir, const char *name)
+{
+    char *path = mem_printf("%s/%s", dir, name);
+    bool is_there = access(path, F_OK) == 0;
+
+    free(path);
+    return is_there;
+}
+
+static bool has_old_items(const char *dir)
+{
+    return has_file(dir, ITEMS) || has_file(dir, IMPORTED);
+}
+
+static void fail(struct upgrade *u, int code, const char *path)
+{
+    if (code < 0 && u->err.code == 0) {
+        err_set(&u->err, code, "%s: %s", path, _(err_file_text(code)));
+    }
+}
+
+static char *parent_of(const char *path)
+{
+    return mem_strndup(path, (size_t)(strrchr(path, '/') - path));
+}
+
+/* `result` is that of the call that changed `path`. */
+static void sync_change(struct upgrade *u, int result, const char *path)
+{
+    int code = result < 0 ? err_from_errno(errno) : 0;
+    char *parent = parent_of(path);
+
+    fail(u, code < 0 ? code : fd_sync_dir(parent), path);
+    free(parent);
+}
+
+/* Under its path in the profile, below KEPT. */
+static void keep(struct upgrade *u, const char *path, const char *why)
+{
+    const char *inside = path + strlen(u->dir);
+    char *to = mem_printf("%s/" KEPT "%s", u->dir, inside);
+    char *parent = parent_of(to);
+
+    for (unsigned n = 2; access(to, F_OK) == 0; n++) {
+        free(to);
+        to = mem_printf("%s/" KEPT "%s.%u", u->dir, inside, n);
+    }
+    fail(u, fd_make_dirs(parent), parent);
+    sync_change(u, rename(path, to), path);
+    if (u->err.code == 0) {
+        log_warn("upgrade", _("not upgraded, but kept as %s: %s"), to, why);
+    }
+    free(parent);
+    free(to);
+}
+
+static void note_file(void *arg, const char *path, const char *why)
+{
+    const struct upgrade *u = arg;
+
+    free(map_put_text(u->files, path, mem_strdup(why != NULL ? why : "")));
+}
+
+/* ---- Items -------------------------------------------------------------- */
+
+/* False for a name that is no item's. */
+static bool parse_name(const char *name, uint8_t hash[32], bool *is_removed)
+{
+    *is_removed = strncmp(name, REMOVED_PREFIX, strlen(REMOVED_PREFIX)) == 0;
+    return hex_decode(*is_removed ? name + strlen(REMOVED_PREFIX) : name, hash,
+                      32) == 0;
+}
+
+static void show_progress(struct upgrade *u)
+{
+    if (clock_now_ms() >= u->say_ms) {
+        u->say_ms = clock_now_ms() + PROGRESS_MS;
+        log_warn("upgrade",
+                 _("upgrading the profile in %s; items read so far: %zu"),
+                 u->dir, u->items);
+    }
+}
+
+static void each_item(struct upgrade *u, const char *directory,
+                      void (*visit)(struct upgrade *u, const char *path,
+                                    const char *name))
+{
+    DIR *dir = opendir(directory);
+    const struct dirent *entry;
+
+    if (dir == NULL) {
+        fail(u, errno == ENOENT ? 0 : err_from_errno(errno), directory);
+        return;
+    }
+    for (errno = 0; u->err.code == 0 && (entry = readdir(dir)) != NULL;
+         errno = 0) {
+        char *path = mem_printf("%s/%s", directory, entry->d_name);
+
+        if (strcmp(entry->d_name, ".") != 0 &&
+            strcmp(entry->d_name, "..") != 0) {
+            visit(u, path, entry->d_name);
+            show_progress(u);
+        }
+        free(path);
+    }
+    fail(u, errno == 0 ? 0 : err_from_errno(errno), directory);
+    closedir(dir);
+}
+
+static void import_item(struct upgrade *u, const char *path, const char *name)
+{
+    struct err why = {0};
+    uint8_t hash[32];
+    bool is_removed;
+
+    if (!parse_name(name, hash, &is_removed) ||
+        is_removed != u->wants_removed) {
+        return;
+    }
+    if (olditem_import(u->db, path, hash, is_removed, &why) < 0) {
+        note_file(u, path, why.text);
+    }
+    if (++u->items % BATCH_ITEMS == 0 || clock_now_ms() >= u->flush_ms) {
+        (void)profiledb_flush(u->db, &u->err);
+        u->flush_ms = clock_now_ms() + BATCH_MS;
+    }
+}
+
+/* A crash of the old version leaves .new-HASH and .old-HASH. */
+static void clear_item(struct upgrade *u, const char *path, const char *name)
+{
+    uint8_t hash[32];
+    bool is_removed;
+
+    if (parse_name(name, hash, &is_removed)) {
+        fail(u, olditem_move_files(u->db, path, hash, is_removed), path);
+    } else if (strncmp(name, ".new-", 5) != 0 &&
+               strncmp(name, ".old-", 5) != 0) {
+        return;
+    }
+    if (u->err.code == 0) {
+        olditem_delete(path);
+    }
+}
+
+static void clear_imported(struct upgrade *u)
+{
+    char *path = mem_printf("%s/" IMPORTED, u->dir);
+
+    if (u->err.code == 0 && access(path, F_OK) == 0) {
+        each_item(u, path, clear_item);
+        if (u->err.code == 0 && rmdir(path) < 0) {
+            keep(u, path, _("it holds unknown files"));
+        }
+        sync_change(u, 0, path);
+    }
+    free(path);
+}
+
+/* ---- The steps ---------------------------------------------------------- */
+
+static void clear_files(struct upgrade *u)
+{
+    const char *why;
+    const void *key;
+    size_t cursor = 0, size;
+
+    while (u->err.code == 0 &&
+           (why = map_next(u->files, &cursor, &key, &size)) != NULL) {
+        char *path = mem_strndup(key, size);
+
+        if (why[0] != '\0') {
+            keep(u, path, why);
+        } else {
+            sync_change(u, unlink(path), path);
+        }
+        free(path);
+    }
+}
+
+static void run(struct upgrade *u)
+{
+    char *items = mem_printf("%s/" ITEMS, u->dir);
+    char *imported = mem_printf("%s/" IMPORTED, u->dir);
+    bool has_items = access(items, F_OK) == 0;
+
+    clear_imported(u);
+    u->wants_removed = true;
+    each_item(u, items, import_item);
+    u->wants_removed = false;
+    each_item(u, items, import_item);
+    oldrecords_import(u->db, note_file, u);
+    if (!has_items && map_count(u->files) == 0) {
+        (void)profile_mark_format(u->profile, NULL); /* nothing is at stake */
+    } else if (u->err.code == 0 && profiledb_flush(u->db, &u->err) == 0 &&
+               profile_mark_format(u->profile, &u->err) == 0) {
+        clear_files(u);
+    }
+    if (u->err.code == 0 && has_items) {
+        sync_change(u, rename(items, imported), items);
+        clear_imported(u);
+    }
+    free(imported);
+    free(items);
+}
+
+static void delete_if_empty(struct upgrade *u, const char *path,
+                            const char *name)
+{
+    (void)u;
+    (void)name;
+    (void)rmdir(path);
+}
+
+/* item_put_aside() has made directories. */
+static int give_up(struct upgrade *u, struct err *e)
+{
+    char *removed = mem_printf("%s/removed", u->dir);
+    int rv = err_set(e, u->err.code,
+                     _("cannot upgrade the profile: %s. Nothing is lost; "
+                       "remove the cause and start again"),
+                     u->err.text);
+
+    u->err.code = 0;
+    each_item(u, removed, delete_if_empty);
+    (void)rmdir(removed);
+    free(removed);
+    profile_abandon(u->profile);
+    return rv;
+}
+
+int upgrade_open_profile(const char *state_dir, struct profile **out,
+                         struct err *e)
+{
+    struct upgrade u = {.dir = state_dir, .say_ms = clock_now_ms() + QUIET_MS};
+    int rv = profile_open(state_dir, &u.profile, e);
+    char *begun;
+
+    if (rv < 0) {
+        return rv;
+    }
+    u.db = profile_db(u.profile);
+    u.files = map_new();
+    u.flush_ms = clock_now_ms() + BATCH_MS;
+    begun = mem_printf("%s/" BEGUN, state_dir);
+    if (has_old_items(state_dir)) {
+        (void)fd_create_file(begun, "", 0, 0600);
+    }
+    run(&u);
+    if (upgrade_has_begun(state_dir)) {
+        (void)unlink(begun);
+    }
+    free(begun);
+    map_free(u.files, free);
+    if (u.err.code < 0) {
+        return give_up(&u, e);
+    }
+    *out = u.profile;
+    return 0;
+}
+
+int upgrade_items(const char *state_dir)
+{
+    struct profile *p = NULL;
+    struct err e = {0};
+    int rv =
+        has_old_items(state_dir) ? upgrade_open_profile(state_dir, &p, &e) : 0;
+
+    profile_close(p);
+    return rv;
+}
+
+bool upgrade_has_begun(const char *state_dir)
+{
+    return has_file(state_dir, BEGUN);
+}
+
+void upgrade_warn_of_kept(struct core *c)
+{
+    if (has_file(c->state_dir, KEPT)) {
+        core_notice(c, NOTICE_WARNING, NULL, NULL,
+                    _("Some records of an older version could not be upgraded. "
+                      "Share or download again, at its old place, what "
+                      "show_downloads lacks; then delete %s/%s"),
+                    c->state_dir, KEPT);
+    }
+}
