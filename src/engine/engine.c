@@ -14,6 +14,7 @@
 #include "engine/command/itemcmd.h"
 #include "engine/command/lookcmd.h"
 #include "engine/command/newscmd.h"
+#include "engine/command/restore.h"
 #include "engine/command/sharecmd.h"
 #include "engine/command/trackercmd.h"
 #include "engine/command/watch.h"
@@ -86,6 +87,7 @@ struct engine {
     size_t tracker_count;
     struct trackernews *news;
     struct crier *crier;
+    struct restore *restore;
     struct netwatch *netwatch;
     char *served_by;  /* address of the last primary, or NULL */
     bool is_finished; /* ends when the last fact is delivered */
@@ -328,6 +330,7 @@ static void on_group(struct core *c, struct group *g)
     grouplist_changed(c->lists, g);
     hostcmd_tell_group(c->host, g);
     crier_look(((struct engine *)c)->crier, g);
+    restore_retry(((struct engine *)c)->restore);
     certify_members(c, g, NULL, NULL);
     filelist_follow(c->files, group_name(g));
     upkeep_look(c->upkeep, group_name(g));
@@ -793,6 +796,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->dialer = ways_new_dialer(c, setup->listen_host);
     c->mirrors = mirrors_new(c);
     e->crier = crier_new(c);
+    e->restore = restore_new(c);
     e->news = trackernews_new(c);
     c->trackers = trackercmd_new(c, setup->trackers, setup->tracker_count);
     c->host = hostcmd_new(c);
@@ -838,6 +842,7 @@ static void close_core(struct engine *e)
     trackercmd_free(c->trackers);
     hostcmd_free(c->host);
     crier_free(e->crier);
+    restore_free(e->restore);
     trackernews_free(e->news);
     server_free(c->server);
     /* Then the workers: after a stop that took too long they may still use

@@ -332,15 +332,21 @@ static void put_record(const struct stored *s, const struct item_record *r,
     }
 }
 
-static int put_manifest(const struct stored *s, const struct item_record *r,
-                        struct err *e)
+static void put_manifest(const struct stored *s, const struct manifest *m)
 {
     struct buf out;
 
     buf_init(&out, PACK_MAX);
-    pack_bytes(&out, r->manifest->info, r->manifest->info_size);
-    pack_bytes(&out, r->manifest->layers, r->manifest->layers_size);
+    pack_bytes(&out, m->info, m->info_size);
+    pack_bytes(&out, m->layers, m->layers_size);
     put_buf(s, MANIFEST, &out);
+}
+
+static int put_names(const struct stored *s, const struct item_record *r,
+                     struct err *e)
+{
+    struct buf out;
+
     if (r->layout == NULL) {
         return 0;
     }
@@ -380,7 +386,8 @@ int item_save(struct profiledb *db, const struct item_record *r, struct err *e)
     if (has_part(&s, DETAILS)) {
         drop_all(&s);
     }
-    rv = put_manifest(&s, r, e);
+    put_manifest(&s, r->manifest);
+    rv = put_names(&s, r, e);
     if (rv < 0) {
         profiledb_batch_free(s.batch);
         return rv;
@@ -423,6 +430,14 @@ void item_update(struct profiledb *db, const struct item_record *r)
     put_row(&s, &row);
     profiledb_submit(db, s.batch);
     free(value);
+}
+
+void item_save_manifest(struct profiledb *db, const struct manifest *m)
+{
+    struct stored s = begin(db, m->hash);
+
+    put_manifest(&s, m);
+    profiledb_submit(db, s.batch);
 }
 
 void item_save_chosen(struct profiledb *db, const struct manifest *m,
@@ -686,8 +701,9 @@ static int refuse(const struct stored *s, const struct item_record *r, int rv,
         return err_set(e, rv, "%s", _("its record is missing or damaged"));
     }
     return err_set(e, P2P_EVERIFY,
-                   _("the record of %s in group %s is damaged; its files in "
-                     "%s are untouched"),
+                   _("The record of %s in group %s is damaged. If the tracker "
+                     "cannot restore it, 'forget' it, and share or download it "
+                     "again in %s, where its files are untouched"),
                    r->name, r->group, r->directory);
 }
 

@@ -81,6 +81,9 @@ void item_save_chosen(struct profiledb *db, const struct manifest *m,
 void item_save_stamps(struct profiledb *db, const struct manifest *m,
                       const struct storage_stamp *stamps);
 
+/* In place of a damaged one. */
+void item_save_manifest(struct profiledb *db, const struct manifest *m);
+
 void item_forget(struct profiledb *db, const uint8_t hash[32]);
 bool item_exists(struct profiledb *db, const uint8_t hash[32]);
 
