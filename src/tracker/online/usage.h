@@ -21,7 +21,7 @@ enum {
     USAGE_SAVED_S = 60,   /* traffic of so many seconds may come at once */
     USAGE_SHARES = 65536, /* remembered without a session */
     USAGE_LOOP_MS =
-        250, /* of the loop's time an account may have each second */
+        500, /* of the loop's time an account may have each second */
     USAGE_LOOP_SAVED_MS = 2000, /* and at once */
     USAGE_LOOP_BUSY_MS = 20     /* who had that lately waits for turns */
 };
