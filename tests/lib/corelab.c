@@ -238,7 +238,7 @@ int session_trouble(const struct session *s, struct err *e)
 const struct uplink *session_uplink(const struct session *s, size_t n)
 {
     (void)s;
-    fail_msg("there is no connection %zu", n);
+    (void)n;
     return NULL;
 }
 

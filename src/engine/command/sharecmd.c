@@ -716,6 +716,7 @@ static void start_hashing(struct sharecmd *s, const char *root_pem)
         .leaves_path = s->leaves_path,
         .root_pem = root_pem,
         .keeps_litter = s->keeps_litter,
+        .is_for_old_tracker = publication_has_old_tracker(s->core, s->group),
         .model = s->model != NULL ? s->model : s->first.namesake,
         .ops = &sharing_ops,
         .arg = s,
