@@ -7,6 +7,7 @@ import os
 import subprocess
 import sys
 
+import profilelib
 from clientlib import Lab, check, make_file, run, wait_for
 from profilelib import stored_items
 
@@ -85,7 +86,8 @@ def commands(lab, numbers):
         ('set_role lab bob admin', count_entries('role')),
         ('remove_member lab carol', count_entries('remove')),
         ('create_group second', lambda client: len(histories(client))),
-        ('join_group club', lambda client: 'club' in ''.join(stored(client, 'notes'))),
+        ('join_group club',
+         lambda client: b'club' in b''.join(profilelib.rows(client, 'notes').values())),
         ('leave_group old', count_entries('remove')),
         ('passwd "password of alice" another-long-password',
          lambda client: read(client.state + '/account')),

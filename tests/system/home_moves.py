@@ -3,10 +3,9 @@
 """A tracker at home comes back under another address. Nobody types anything, and
 a friend who loads nothing finds it again, though she is far away and misses the
 first call."""
-import glob
-
 import clientlib
 import netlab
+import profilelib
 from clientlib import HomeLab, check, make_file, wait_for
 
 ON = ['--set', 'net.router=on']
@@ -17,11 +16,7 @@ SHUT = '''table inet shut { chain input { type filter hook input priority 0
 
 
 def has_noted(client, address):
-    for path in glob.glob(client.state + '/groups/*/*/notes'):
-        with open(path) as f:
-            if address in f.read():
-                return True
-    return False
+    return address.encode() in b''.join(profilelib.rows(client, 'notes').values())
 
 
 def meets_at(client):

@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: MIT
 """What is new, what happened, what moved and who gave it: true, and still there
 after kill -9."""
-import glob
 import os
 
+import profilelib
 from clientlib import Lab, check, connect, make_file, run, wait_for
 
 SIZE = 2 * 1024 * 1024
@@ -25,11 +25,7 @@ def moved(client, user=None):
 
 
 def has_kept(client, name, text):
-    for path in glob.glob(os.path.join(client.state, '**', name), recursive=True):
-        with open(path) as f:
-            if text in f.read():
-                return True
-    return False
+    return text.encode() in profilelib.rows(client, 'meta').get(name.encode(), b'')
 
 
 def without_tracker(lab, client):

@@ -12,7 +12,6 @@
 
 #include "engine/core/core.h"
 #include "engine/core/inflight.h"
-#include "engine/disk/memo.h"
 #include "engine/group/gossip.h"
 #include "engine/group/group.h"
 #include "engine/index/index.h"

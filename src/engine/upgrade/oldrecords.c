@@ -46,16 +46,14 @@ struct old_file {
 static bool import_limits(const struct old_file *f)
 {
     json_t *kept = jsonrow_get(f->db, PROFILEDB_LIMITS, LIMITS_KEY, NULL);
-    char none[SPEED_TEXT];
     json_t *rule;
     size_t i;
 
-    speed_text(&(struct speed){0}, none);
     json_array_foreach(kept, i, rule)
     {
         if (json_integer_value(json_object_get(rule, "priority")) > 0 ||
             !text_equal(json_string_value(json_object_get(rule, "limit")),
-                        none)) {
+                        "none")) {
             json_array_append(f->json, rule);
         }
     }
