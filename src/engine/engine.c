@@ -34,6 +34,7 @@
 #include "engine/index/index.h"
 #include "engine/lan/lan.h"
 #include "engine/mirror/mirrors.h"
+#include "engine/place/places.h"
 #include "engine/push.h"
 #include "engine/reach/reach.h"
 #include "engine/reach/reach_give.h"
@@ -87,6 +88,7 @@ struct engine {
     size_t tracker_count;
     struct trackernews *news;
     struct crier *crier;
+    struct places *places;
     struct restore *restore;
     struct netwatch *netwatch;
     char *served_by;  /* address of the last primary, or NULL */
@@ -733,6 +735,7 @@ static void *engine_thread(void *arg)
     }
     group_load_all(&e->core);
     transfer_pool_load(&e->core);
+    e->places = places_open(&e->core);
     mirrors_load(e->core.mirrors);
     upgrade_warn_of_kept(&e->core);
     core_post_session(&e->core);
@@ -857,6 +860,7 @@ static void close_core(struct engine *e)
     lookcmd_free(c->looks);
     map_free(c->shares, NULL);
     transfer_pool_close(c);
+    places_close(e->places);
     limits_free(c->limits);
     map_free(c->groups, NULL);
     timer_free(c->tick);

@@ -8,6 +8,7 @@
 
 #include "engine/core/inflight.h"
 #include "engine/index/index.h"
+#include "engine/place/places.h"
 #include "engine/tracker/catalog.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer_pool.h"
@@ -114,19 +115,58 @@ static void on_open(void *arg)
     end(n);
 }
 
-/* A handler finds an idle item open, and so looked at. */
-static void run(struct typedname *n)
+static void open_item(struct typedname *n, bool opens)
 {
     const struct command *command = n->command;
-    bool opens = command->name != NULL && command->kind != COMMAND_WATCH &&
-                 command->kind != COMMAND_SETTING &&
-                 command->kind != COMMAND_FORGET;
 
     transfer_when_open(
         n->core,
         opens ? transfer_row_named(n->core, command->group, command->name)
               : NULL,
         on_open, n);
+}
+
+static bool needs_files(const struct command *command)
+{
+    return command->kind == COMMAND_OPEN || command->kind == COMMAND_VERIFY ||
+           command->kind == COMMAND_RESUME;
+}
+
+static void on_looked(void *arg, enum place_state state, const char *why)
+{
+    struct typedname *n = arg;
+    const struct command *command = n->command;
+
+    (void)state;
+    if (why != NULL && needs_files(command)) {
+        core_reply(n->core, command->request,
+                   command->kind == COMMAND_OPEN ? P2P_ENOENT : P2P_EIO, why);
+        end(n);
+    } else {
+        open_item(n, !n->core->is_stopping);
+    }
+}
+
+/* A handler finds an idle item open; one that speaks of its files, looked at.
+ */
+static void run(struct typedname *n)
+{
+    const struct command *command = n->command;
+    enum command_kind kind = command->kind;
+    bool looks = needs_files(command) || kind == COMMAND_INFO ||
+                 kind == COMMAND_WHY || kind == COMMAND_LOOK ||
+                 kind == COMMAND_CONTENTS;
+    struct index_row *row;
+    struct err e = {0};
+
+    if (looks && command->name != NULL &&
+        transfer_row_choose(n->core, command->group, command->name, &row, &e) ==
+            0) {
+        places_look(n->core, row, on_looked, n);
+    } else {
+        open_item(n, command->name != NULL && kind != COMMAND_WATCH &&
+                         kind != COMMAND_SETTING && kind != COMMAND_FORGET);
+    }
 }
 
 static bool is_destructive(const struct command *command)

@@ -14,6 +14,7 @@
 #include "engine/disk/disk.h"
 #include "engine/group/route.h"
 #include "engine/index/index.h"
+#include "engine/place/places.h"
 #include "engine/server/server.h"
 #include "engine/store/removal.h"
 #include "engine/tracker/catalog.h"
@@ -148,14 +149,31 @@ static void reply_transfers(struct core *c, uint64_t request, bool shared)
     server_ask_stats(c->server, NULL, on_numbers, l);
 }
 
+static void on_seen(void *arg)
+{
+    struct item_listing *l = arg;
+
+    if (l->core->is_stopping) {
+        core_reply(l->core, l->request, P2P_ECANCELED, _("p2ptui is stopping"));
+    } else {
+        reply_transfers(l->core, l->request, l->shared);
+    }
+    free(l);
+}
+
+static void reply_when_seen(struct item_listing l)
+{
+    places_when_seen(l.core, on_seen, mem_dup(&l, sizeof l));
+}
+
 void itemcmd_show_downloads(struct core *c, const struct command *command)
 {
-    reply_transfers(c, command->request, false);
+    reply_when_seen((struct item_listing){c, command->request, false});
 }
 
 void itemcmd_list(struct core *c, const struct command *command)
 {
-    reply_transfers(c, command->request, true);
+    reply_when_seen((struct item_listing){c, command->request, true});
 }
 
 /* The transfer a command names, or NULL after refusing. */
@@ -206,6 +224,7 @@ void itemcmd_info(struct core *c, const struct command *command)
     core_add_field(&rows, "path", _("Path"), row.path);
     core_add_field(&rows, "state", _("State"), transfer_state_word(row.state));
     if (row.reason != NULL) {
+        core_add_field(&rows, "cause", _("Cause"), row.cause);
         core_add_field(&rows, "reason", _("Reason"), row.reason);
     }
     transfer_add_names(t, &row, &rows);
@@ -480,7 +499,8 @@ void itemcmd_forget(struct core *c, const struct command *command)
 
 static bool is_finished(struct core *c, const struct index_row *row)
 {
-    return row->state == INDEX_AWAY || transfer_row_is_unreadable(row) ||
+    return (row->is_away && !row->is_unmounted) ||
+           transfer_row_is_unreadable(row) ||
            (row->state == INDEX_COMPLETE &&
             transfer_row_state(c, row) == TRANSFER_STOPPED);
 }

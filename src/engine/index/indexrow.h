@@ -20,7 +20,6 @@ enum index_state {
     INDEX_ORDERED, /* no manifest yet, so no record and no transfer */
     INDEX_INCOMPLETE,
     INDEX_COMPLETE,
-    INDEX_AWAY,    /* its place is missing */
     INDEX_DAMAGED, /* complete once, but not every piece fits */
 };
 enum index_run { INDEX_RUN, INDEX_PAUSED, INDEX_STOPPED };
@@ -63,10 +62,13 @@ struct index_row {
     uint64_t given;            /* bytes served by earlier transfers */
     uint64_t taken;            /* and downloaded */
     uint32_t bad_blocks;
-    uint16_t tracker; /* announce.c: which one was told; 0: none */
-    bool is_due;      /* announce.c */
-    bool is_offered;  /* index_set_offered() */
-    bool is_origin;   /* of a directory that is served */
+    uint16_t tracker;      /* announce.c: which one was told; 0: none */
+    bool is_due;           /* announce.c */
+    bool is_offered;       /* index_set_offered() */
+    bool is_origin;        /* of a directory that is served */
+    bool is_away : 1;      /* its place is missing (place/places.h) */
+    bool is_unmounted : 1; /* if so: its disk is */
+    bool is_away_told : 1;
 };
 
 /* The value for the key `row->hash`; free(). */

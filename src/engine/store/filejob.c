@@ -487,6 +487,30 @@ static int open_by_origin(struct filejob_opening *o)
     return o->origin == FILEJOB_SHARE ? open_shared(o) : open_download(o);
 }
 
+/* Nothing is made in the mount point of a disk that is gone. */
+static int open_in_place(struct filejob_opening *o)
+{
+    const struct item_record *r = o->record;
+    struct filejob_opened *out = &o->result;
+    char *path = mem_printf("%s/%s", r->directory, r->file_name);
+    bool may_write = !r->complete || r->manifest->is_directory;
+    struct err why = {0};
+    int rv = may_write ? place_check_mounted(o->db, path, &out->err) : 0;
+
+    rv = rv == 0 ? open_by_origin(o) : rv;
+    if (rv == 0 && o->origin != FILEJOB_DISK) {
+        place_note(o->db, path);
+    } else if (rv < 0 && o->origin == FILEJOB_DISK) {
+        out->place = place_look(o->db, r->directory, r->file_name, &why);
+        if (out->place != PLACE_HERE) {
+            out->err = why;
+            rv = why.code;
+        }
+    }
+    free(path);
+    return rv;
+}
+
 static void opening_work(void *arg)
 {
     struct filejob_opening *o = arg;
@@ -511,7 +535,7 @@ static void opening_work(void *arg)
                               false);
         }
     }
-    rv = open_by_origin(o);
+    rv = open_in_place(o);
     o->result.err.code = rv;
     if (rv < 0) {
         storage_unref(o->result.storage);
@@ -645,6 +669,58 @@ void filejob_stamp(struct disk_port *port, struct content *content,
                                          .drop = stamping_free,
                                          .arg = mem_dup(&k, sizeof k),
                                          .lane = r,
+                                         .class = DISK_NORMAL});
+}
+
+/* ---- Looking ----------------------------------------------------------- */
+
+struct place_job {
+    struct content *content;
+    char *name;
+    enum place_state state;
+    struct err err;
+    filejob_placed_cb cb;
+    void *arg;
+};
+
+static void place_work(void *arg)
+{
+    struct place_job *j = arg;
+    const struct storage *s = content_storage(j->content);
+
+    j->state = place_look_at(content_db(j->content), storage_directory(s),
+                             j->name, s, &j->err);
+}
+
+static void place_drop(void *arg)
+{
+    struct place_job *j = arg;
+
+    content_unref(j->content);
+    free(j->name);
+    free(j);
+}
+
+static void place_done(void *arg)
+{
+    const struct place_job *j = arg;
+
+    j->cb(j->arg, j->state, j->err.text);
+    place_drop(arg);
+}
+
+void filejob_look(struct disk_port *port, struct content *content,
+                  const struct item_record *r, filejob_placed_cb cb, void *arg)
+{
+    struct place_job j = {.content = content_ref(content),
+                          .name = mem_strdup(r->file_name),
+                          .cb = cb,
+                          .arg = arg};
+
+    disk_submit(port, &(struct disk_job){.work = place_work,
+                                         .done = place_done,
+                                         .drop = place_drop,
+                                         .arg = mem_dup(&j, sizeof j),
                                          .class = DISK_NORMAL});
 }
 

@@ -8,6 +8,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "engine/store/place.h"
 #include "util/err.h"
 
 struct disk_port;
@@ -27,6 +28,7 @@ enum filejob_origin {
 /* What opening found. On failure `storage` is NULL. */
 struct filejob_opened {
     struct err err;
+    enum place_state place;  /* after a failure */
     struct err refusal;      /* of a further choice; the earlier one is open */
     struct storage *storage; /* reference handed over */
     struct bitfield *verified; /* pieces that are there; handed over */
@@ -67,6 +69,12 @@ typedef void (*filejob_stamped_cb)(void *arg, int code, const char *why,
 void filejob_stamp(struct disk_port *port, struct content *content,
                    const struct item_record *r, enum filejob_stamps which,
                    filejob_stamped_cb cb, void *arg);
+
+/* place_look_at(); `why` is empty when the item is here. */
+typedef void (*filejob_placed_cb)(void *arg, enum place_state state,
+                                  const char *why);
+void filejob_look(struct disk_port *port, struct content *content,
+                  const struct item_record *r, filejob_placed_cb cb, void *arg);
 
 /* Hash every piece that is not `known` to be good; there is at least one.
  * `on_progress` with bytes done, then `on_done` with the good pieces (owned by

@@ -16,6 +16,7 @@
 #include "engine/disk/mounts.h"
 #include "engine/disk/part.h"
 #include "engine/index/profiledb.h"
+#include "engine/store/storage.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -59,7 +60,7 @@ static bool is_mounted(const char *point)
 static void check_point(struct point_search *s, const char *point)
 {
     if (s->code == 0 && point[0] == '/' && mounts_is_below(s->path, point) &&
-        !has_entries(point) && !is_mounted(point)) {
+        !is_mounted(point) && !has_entries(point)) {
         s->code =
             err_set(s->err, P2P_ENOENT, _("no disk is mounted at %s"), point);
     }
@@ -90,11 +91,9 @@ int place_check_mounted(struct profiledb *db, const char *path, struct err *e)
 {
     struct point_search s = {path, e, 0};
 
-    if (!has_entries(path)) {
-        (void)profiledb_each(db, PROFILEDB_META, KEY, strlen(KEY),
-                             on_remembered, &s);
-        check_fstab(&s);
-    }
+    (void)profiledb_each(db, PROFILEDB_META, KEY, strlen(KEY), on_remembered,
+                         &s);
+    check_fstab(&s);
     return s.code;
 }
 
@@ -138,12 +137,21 @@ static int find(const char *path, const char *directory, const char *name)
     struct stat status;
     int number = lstat(path, &status) == 0 ? 0 : errno;
 
-    if (number == ENOENT && lstat(other, &status) == 0) {
+    /* It may have got its final name between the two. */
+    if (number == ENOENT &&
+        (lstat(other, &status) == 0 || lstat(path, &status) == 0)) {
         number = 0;
     }
     free(other);
     free(part);
     return number;
+}
+
+char *place_missing_text(const char *directory, const char *name)
+{
+    return mem_printf(
+        _("%s/%s is missing: moved, or on a disk that is not mounted"),
+        directory[1] != '\0' ? directory : "", name);
 }
 
 enum place_state place_look(struct profiledb *db, const char *directory,
@@ -163,5 +171,18 @@ enum place_state place_look(struct profiledb *db, const char *directory,
         state = number == EACCES ? PLACE_MISSING : PLACE_UNMOUNTED;
     }
     free(path);
+    return state;
+}
+
+enum place_state place_look_at(struct profiledb *db, const char *directory,
+                               const char *name, const struct storage *s,
+                               struct err *e)
+{
+    enum place_state state = place_look(db, directory, name, e);
+
+    if (state == PLACE_HERE && s != NULL && !storage_has_directory(s)) {
+        (void)err_set(e, P2P_ENOENT, _("%s was mounted anew"), directory);
+        return PLACE_UNMOUNTED;
+    }
     return state;
 }

@@ -5,8 +5,8 @@
  * name NAME.part until every piece is verified, then renamed (never over
  * something that exists). Files are opened beneath the target directory only
  * (openat2 RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS, or component by component
- * where the kernel lacks it). A shared file is served only while its size,
- * mtime and inode are those that were hashed.
+ * where the kernel lacks it). A shared file is served only while its stamp is
+ * the one that was hashed (storage_stamp.h).
  *
  * Functions marked "worker" block and are called from disk jobs; several
  * workers may use one storage at once.
@@ -33,6 +33,9 @@ struct iovec;
  * that is not. */
 int storage_create_at(const struct storage_site *at, struct storage **out,
                       struct err *e);
+
+/* Does its path still lead to the directory that it writes to? Worker. */
+bool storage_has_directory(const struct storage *s);
 
 /* Did storage_create_at() find a .part of this item, which may hold pieces? */
 bool storage_was_begun(const struct storage *s);

@@ -95,6 +95,14 @@ int storage_create_at(const struct storage_site *at, struct storage **out,
     return 0;
 }
 
+bool storage_has_directory(const struct storage *s)
+{
+    int dir = storage_open_directory(s, NULL);
+
+    fd_close(dir);
+    return dir >= 0;
+}
+
 bool storage_was_begun(const struct storage *s)
 {
     return s->was_begun;

@@ -61,8 +61,13 @@ static void on_swarm_stopped(void *arg)
 
     transfer_swarm_ended(t);
     transfer_receipt_save(t);
-    if (transfer_is_in(t, STAGE_QUEUED) &&
-        (!t->record->complete || t->more != NULL)) {
+    if (transfer_is_in(t, STAGE_LOST)) {
+        transfer_close_files(t);
+        if (t->comes_back) {
+            transfer_come_back(t);
+        }
+    } else if (transfer_is_in(t, STAGE_QUEUED) &&
+               (!t->record->complete || t->more != NULL)) {
         transfer_run(t); /* that waited for it */
     }
     t->core->on_ended(t->core);
@@ -146,6 +151,31 @@ static void on_empty(void *arg)
     core_stir(t->core);
 }
 
+static void on_place(void *arg, enum place_state state, const char *why)
+{
+    struct transfer *t = arg;
+
+    t->jobs--;
+    if (!transfer_is_in(t, STAGE_FAILED) ||
+        (state != PLACE_HERE && transfer_go_away(t, state, why))) {
+        on_job_ended(t);
+    } else if (transfer_check_is_due(t)) {
+        transfer_check_watch(t, transfer_on_looked);
+        transfer_do_postponed(t);
+    } else {
+        core_notice(t->core, NOTICE_ERROR, t->record->group, t->record->name,
+                    "%s: %s", t->record->name, t->reason);
+        transfer_answer_waiters(t, t->failure, t->reason);
+    }
+}
+
+/* An error of the disk may only mean that it was unplugged. */
+static void look_at_place(struct transfer *t)
+{
+    t->jobs++;
+    filejob_look(t->core->port, t->content, t->record, on_place, t);
+}
+
 static void on_parked(void *arg, int code, const char *why)
 {
     struct transfer *t = arg;
@@ -165,12 +195,14 @@ static void on_parked(void *arg, int code, const char *why)
     t->is_explained = true;
     text = transfer_parked_text(code, why);
     transfer_move(t, err_is_no_room(code) ? STAGE_WAITING : STAGE_FAILED, text);
-    core_notice(t->core, NOTICE_ERROR, t->record->group, t->record->name,
-                "%s: %s", t->record->name, text);
-    free(text);
-    if (!err_is_no_room(code)) {
-        transfer_answer_waiters(t, code, why);
+    if (err_is_no_room(code)) {
+        core_notice(t->core, NOTICE_ERROR, t->record->group, t->record->name,
+                    "%s: %s", t->record->name, text);
+    } else {
+        t->failure = code;
+        look_at_place(t);
     }
+    free(text);
 }
 
 static void on_touched(void *arg, const char *why)
@@ -365,7 +397,8 @@ static void on_group_ready(void *arg, int code, const char *text,
 void transfer_run(struct transfer *t)
 {
     if (t->content == NULL || transfer_is_going(t) || t->core->is_stopping ||
-        transfer_is_checking(t) || transfer_is_in(t, STAGE_FAILED)) {
+        transfer_is_checking(t) || transfer_is_in(t, STAGE_FAILED) ||
+        transfer_is_lost(t)) {
         return;
     }
     if (transfer_check_is_due(t)) { /* it failed last time */
@@ -399,8 +432,7 @@ void transfer_on_checked(struct transfer *t)
     if (transfer_is_going(t)) {
         transfer_try_remove(t);
     } else if (transfer_is_in(t, STAGE_FAILED)) {
-        transfer_check_watch(t, transfer_on_looked);
-        transfer_do_postponed(t);
+        look_at_place(t);
     } else if (t->unreadable != NULL) {
         transfer_refuse_damaged(t, 0);
         transfer_run(t);
@@ -415,8 +447,8 @@ void transfer_on_checked(struct transfer *t)
 
 void transfer_changed(struct transfer *t, const char *why)
 {
-    if (t->content == NULL || !t->record->complete || transfer_is_checking(t) ||
-        transfer_is_going(t)) {
+    if (t->content == NULL || transfer_is_lost(t) || !t->record->complete ||
+        transfer_is_checking(t) || transfer_is_going(t)) {
         return;
     }
     if (!t->is_origin) {
@@ -427,11 +459,81 @@ void transfer_changed(struct transfer *t, const char *why)
     transfer_check(t, 0, transfer_on_checked);
 }
 
-/* Opening failed: a new item is not here, a remembered one needs the user. */
-static void fail(struct transfer *t, int code, const char *why)
+/* ---- Away --------------------------------------------------------------- */
+
+static void mark_away(struct transfer *t, enum place_state state, int code,
+                      const char *why)
 {
-    transfer_answer_waiters(t, code, why);
+    t->failure = code;
+    t->is_emptied = state == PLACE_HERE && code == P2P_ENOENT &&
+                    t->record->complete && t->record->manifest->is_directory;
+    t->row->is_away = true;
+    t->row->is_unmounted = state == PLACE_UNMOUNTED;
+    transfer_move(t, STAGE_LOST, why);
+    if (state != PLACE_UNMOUNTED) {
+        transfer_answer_waiters(t, code, t->reason);
+    }
+    transfer_do_postponed(t);
+}
+
+struct item_record *transfer_close(struct transfer *t)
+{
+    if (transfer_is_going(t) || t->jobs > (unsigned)t->waits_for_group) {
+        return NULL;
+    }
+    transfer_forget_group_wait(t);
+    transfer_check_end(t, _("its files are no longer there"));
+    transfer_withdraw(t);
+    transfer_end_swarm(t);
+    transfer_move(t, STAGE_LOST, t->reason);
+    if (t->ending == NULL) {
+        transfer_close_files(t);
+    }
+    return t->record;
+}
+
+bool transfer_go_away(struct transfer *t, enum place_state state,
+                      const char *why)
+{
+    if (transfer_close(t) == NULL) {
+        return transfer_is_going(t);
+    }
+    t->comes_back = false;
+    mark_away(t, state, P2P_ENOENT, why);
+    return true;
+}
+
+void transfer_come_back(struct transfer *t)
+{
+    if (!transfer_is_lost(t) || t->core->is_stopping) {
+        return;
+    }
+    t->comes_back = t->ending != NULL;
+    if (t->comes_back) {
+        return;
+    }
+    t->is_waking = t->row->is_away; /* its row is shown meanwhile */
+    t->core->pool->waking += t->is_waking;
+    if (t->more != NULL) {
+        transfer_choice_reopen(t, on_opened);
+        return;
+    }
+    transfer_move(t, STAGE_OPENING, NULL);
+    t->jobs++;
+    filejob_open(t->core->port, profile_db(t->core->profile), t->record,
+                 FILEJOB_DISK, NULL, on_opened, t);
+}
+
+/* ---- Opening ------------------------------------------------------------ */
+
+/* Opening failed: a new item is not here, a remembered one is away. */
+static void fail(struct transfer *t, const struct filejob_opened *result)
+{
+    int code = result->err.code;
+    const char *why = result->err.text;
+
     if (t->origin != FILEJOB_DISK) {
+        transfer_answer_waiters(t, code, why);
         if (transfer_is_going(t)) { /* what could not be made is gone */
             core_reply(t->core, t->remove_request, 0, NULL);
         }
@@ -443,15 +545,7 @@ static void fail(struct transfer *t, int code, const char *why)
         transfer_try_remove(t);
         return;
     }
-    transfer_move(t, STAGE_LOST, why);
-    if (!t->is_origin) {
-        core_notice(t->core, NOTICE_ERROR, t->record->group, t->record->name,
-                    code == P2P_ENOENT ? _("%s: %s; put it back, or "
-                                           "'forget' it")
-                                       : "%s: %s",
-                    t->record->name, why);
-    }
-    transfer_do_postponed(t);
+    mark_away(t, result->place, code, why);
 }
 
 static void take_files(struct transfer *t, const struct filejob_opened *result)
@@ -467,9 +561,10 @@ static void take_files(struct transfer *t, const struct filejob_opened *result)
 
     t->jobs--;
     if (result->err.code != 0) {
-        fail(t, result->err.code, result->err.text);
+        fail(t, result);
         return;
     }
+    t->row->is_away = t->row->is_away_told = false;
     setup.verified = result->verified;
     t->content = content_new(&setup);
     content_set_origin(t->content, t->is_origin);

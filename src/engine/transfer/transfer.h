@@ -6,6 +6,7 @@
  *           --they changed--> HASHING     --it is complete--> SHARING
  *   LOADING --complete--> SHARING;  LOADING <--> PAUSED, SHARING <--> STOPPED
  *   SHARING --files changed--> LOOKING --> HASHING --what fits--> QUEUED
+ *   any --its place is missing--> LOST (away) --it is back--> OPENING
  *   any --transfer_remove--> REMOVING --nothing uses it--> FORGETTING --> gone
  *
  * The table of all moves is in transfer_stage.c.
@@ -47,8 +48,26 @@ void transfer_set_listing(struct transfer *t, const struct listing *l,
                           const char *publisher);
 void transfer_set_withdrawn(struct transfer *t);
 
-/* Its files were touched and hashed anew: the content is the same. */
 void transfer_restamp(struct transfer *t);
+
+/* Its place is missing: offer nothing, and close its files. Who waits for it
+ * goes on waiting only for a disk. False, and nothing happens, while a worker
+ * has it. */
+bool transfer_go_away(struct transfer *t, enum place_state state,
+                      const char *why);
+
+/* The same without a word, so that its record may be changed; NULL when busy.
+ */
+struct item_record *transfer_close(struct transfer *t);
+
+/* Open its files again after one of these. */
+void transfer_come_back(struct transfer *t);
+
+/* A look has found files that are not as they were hashed. */
+void transfer_recheck(struct transfer *t);
+
+/* Files of a complete folder are missing: transfer_wait_for() brings them. */
+void transfer_set_lacking(struct transfer *t, bool lacks_files);
 
 /* What the item's owner can ask. Each answers `request`; while the files are
  * being opened it is done as soon as they are. */

@@ -198,9 +198,12 @@ static void take_stamps(struct transfer *t, struct storage_stamp *stamps)
 {
     struct storage *s = content_storage(t->content);
     struct storage_stamp *before = storage_expected(s);
+    bool is_remounted = before != NULL && (before->inode != stamps->inode ||
+                                           before->device != stamps->device);
 
     if (!storage_keep_unchanged(t->record->manifest, before, stamps,
-                                t->known)) {
+                                t->known) &&
+        !is_remounted) {
         bitfield_clear_all(t->known);
     }
     storage_expect(s, stamps);
@@ -293,56 +296,6 @@ void transfer_check_end(struct transfer *t, const char *why)
     }
     core_reply(t->core, t->verify_request, P2P_ECANCELED, why);
     t->verify_request = 0;
-}
-
-/* ---- A repeated download ------------------------------------------------ */
-
-static bool has_changed(const struct transfer *t,
-                        const struct storage_stamp *now)
-{
-    struct storage_stamp *hashed =
-        storage_expected(content_storage(t->content));
-    bool result = false;
-
-    for (size_t i = 0; hashed != NULL && i < t->record->manifest->file_count;
-         i++) {
-        result = result ||
-                 (choice_has(t->record->chosen, i) &&
-                  storage_stamp_compare(&hashed[i], &now[i]) == STAMP_CHANGED);
-    }
-    free(hashed);
-    return result;
-}
-
-static void on_first_look(void *arg, int code, const char *why,
-                          struct storage_stamp *stamps)
-{
-    struct transfer *t = arg;
-    bool is_idle = !t->core->is_stopping && (transfer_is_in(t, STAGE_SHARING) ||
-                                             transfer_is_in(t, STAGE_STOPPED));
-    bool needs_check = is_idle && (code != 0 || has_changed(t, stamps));
-
-    (void)why;
-    free(stamps);
-    t->jobs--;
-    if (is_idle && !needs_check) {
-        transfer_answer_waiters(t, 0, NULL);
-    }
-    t->recheck.on_looked(t, needs_check);
-}
-
-bool transfer_check_first(struct transfer *t,
-                          void (*on_look)(struct transfer *t, bool needs_check))
-{
-    if (!transfer_is_in(t, STAGE_SHARING) || t->is_damaged || t->is_origin ||
-        t->record->manifest->piece_count == 0) {
-        return false;
-    }
-    t->recheck.on_looked = on_look;
-    t->jobs++;
-    filejob_stamp(t->core->port, t->content, t->record, FILEJOB_STAMPS_LOOK,
-                  on_first_look, t);
-    return true;
 }
 
 /* ---- Files that are put back ------------------------------------------- */

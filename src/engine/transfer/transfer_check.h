@@ -26,12 +26,6 @@ void transfer_check(struct transfer *t, uint64_t request,
 void transfer_check_opened(struct transfer *t,
                            void (*on_checked)(struct transfer *t));
 
-/* Of an item that is shared as intact, look at the files before the waiters are
- * answered. False, and nothing happens, for any other. */
-bool transfer_check_first(struct transfer *t,
-                          void (*on_look)(struct transfer *t,
-                                          bool needs_check));
-
 /* While files are changed or gone, look now and then whether one may be back.
  * `on_look` follows each look, which counts among t->jobs. */
 void transfer_check_watch(struct transfer *t,

@@ -54,7 +54,8 @@ bool transfer_choice_add(struct transfer *t, const struct bitfield *files)
     const struct item_record *r = t->record;
     bool is_settling = t->asked != NULL; /* such files leave the choice now */
 
-    if (r->chosen == NULL || transfer_is_lost(t) ||
+    if (r->chosen == NULL ||
+        (transfer_is_lost(t) && r->complete && !t->is_emptied) ||
         (!r->complete && !is_settling &&
          bitfield_next_missing(r->chosen, files, 0) == BITFIELD_NONE)) {
         return false;
@@ -72,20 +73,16 @@ void transfer_choice_reopen(struct transfer *t, filejob_opened_cb on_opened)
     bool was_complete = r->complete;
     struct bitfield *before;
 
-    transfer_withdraw(t);
-    transfer_end_swarm(t);
-    transfer_move(t, STAGE_QUEUED, NULL);
+    if (!transfer_is_lost(t)) {
+        transfer_withdraw(t);
+        transfer_end_swarm(t);
+        transfer_move(t, STAGE_QUEUED, NULL);
+    }
     if (t->ending != NULL || t->jobs > 0) {
         return;
     }
     transfer_move(t, STAGE_OPENING, NULL);
-    r->manifest = manifest_ref(r->manifest); /* it outlives this content */
-    content_unref(t->content);
-    t->content = NULL;
-    free(t->sum);
-    t->sum = NULL;
-    t->is_damaged = false;
-    t->origin = FILEJOB_DISK;
+    transfer_close_files(t);
     t->asked = t->more;
     t->more = NULL;
     before = choice_copy(r->chosen);
@@ -107,7 +104,7 @@ static void tell_in_the_way(struct transfer *t)
 
     mem_set_string(&t->obstacle, NULL); /* it may have been moved away */
     if (file != BITFIELD_NONE) {
-        err_set(&e, P2P_EEXIST,
+        err_set(&e, t->is_repairing ? P2P_EVERIFY : P2P_EEXIST,
                 _("%s/%s/%s is another file, and stays; move it away to "
                   "download this one"),
                 r->directory, r->file_name,

@@ -24,6 +24,7 @@
 #include "engine/transfer/transfer_wait.h"
 #include "net/conn.h"
 #include "net/loop.h"
+#include "util/bitfield.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -50,10 +51,10 @@ static bool refuse_busy(struct transfer *t, uint64_t request,
 {
     if (transfer_is_going(t)) {
         core_reply(t->core, request, P2P_EBUSY, _("it is being removed"));
-    } else if (transfer_is_in(t, STAGE_LOST)) {
-        core_reply(t->core, request, P2P_EIO, t->reason);
-    } else if (transfer_is_in(t, STAGE_OPENING)) {
+    } else if (transfer_is_opening(t)) {
         transfer_postpone(t, request, act);
+    } else if (transfer_is_lost(t)) {
+        core_reply(t->core, request, P2P_EIO, t->reason);
     } else if (transfer_is_checking(t) && act == transfer_verify) {
         transfer_postpone(t, request, act); /* not all is hashed this time */
     } else if (transfer_is_checking(t)) {
@@ -133,7 +134,13 @@ void transfer_wait_at(struct transfer *t, const char *directory,
                    _("it is being removed; try again in a moment"));
         return;
     }
-    if (t->is_damaged && !transfer_is_checking(t)) {
+    if (transfer_is_lost(t) && !t->comes_back) { /* for its disk */
+        transfer_answer_later(t, request, directory, file_name);
+        core_notice(t->core, NOTICE_WARNING, t->record->group, t->record->name,
+                    _("%s waits: %s"), t->record->name, t->reason);
+        return;
+    }
+    if (t->is_damaged && !transfer_is_checking(t) && !transfer_is_lost(t)) {
         transfer_refuse_damaged(t, request);
         return;
     }
@@ -148,20 +155,35 @@ void transfer_wait_at(struct transfer *t, const char *directory,
     }
 }
 
+/* Missing files come as a choice of all does: each under its final name, beside
+ * those that are there. An original is not filled for the sake of a copy. */
+static void begin_repair(struct transfer *t, const char *directory)
+{
+    struct item_record *r = t->record;
+
+    if (t->lacks_files && r->complete && r->chosen == NULL &&
+        !transfer_is_in(t, STAGE_OPENING) && !transfer_is_going(t) &&
+        (directory == NULL || !r->is_original)) {
+        r->chosen = bitfield_new((uint32_t)r->manifest->file_count);
+        bitfield_set_all(r->chosen);
+        t->is_repairing = true;
+    }
+    t->lacks_files = false;
+}
+
 void transfer_wait_for(struct transfer *t, const struct bitfield *files,
                        const char *directory, const char *file_name,
                        uint64_t request)
 {
+    begin_repair(t, directory);
     if (transfer_is_going(t) || !transfer_choice_add(t, files)) {
-        if (transfer_check_first(t, transfer_on_looked)) {
-            transfer_answer_later(t, request, directory, file_name);
-        } else {
-            transfer_wait_at(t, directory, file_name, request);
-        }
+        transfer_wait_at(t, directory, file_name, request);
         return;
     }
     transfer_answer_later(t, request, directory, file_name);
-    if (t->content != NULL && !transfer_is_checking(t)) {
+    if (transfer_is_lost(t)) {
+        transfer_come_back(t);
+    } else if (t->content != NULL && !transfer_is_checking(t)) {
         transfer_move(t, STAGE_QUEUED, NULL);
         transfer_run(t);
     }
@@ -255,16 +277,17 @@ void transfer_set_withdrawn(struct transfer *t)
     }
 }
 
-void transfer_restamp(struct transfer *t)
+void transfer_recheck(struct transfer *t)
 {
-    if (t->content == NULL || transfer_is_checking(t) || transfer_is_going(t)) {
-        return;
-    }
-    if (t->is_damaged) { /* not any more, it seems */
+    if (t->record->complete && t->jobs == 0 && !transfer_is_checking(t) &&
+        !transfer_is_going(t)) {
         transfer_check(t, 0, transfer_on_checked);
-    } else {
-        transfer_take_stamps(t, FILEJOB_STAMPS_ACCEPT);
     }
+}
+
+void transfer_set_lacking(struct transfer *t, bool lacks_files)
+{
+    t->lacks_files = lacks_files;
 }
 
 void transfer_verify(struct transfer *t, uint64_t request)
@@ -492,4 +515,16 @@ bool transfer_all_are_shut(struct core *c)
         }
     }
     return true;
+}
+
+void transfer_restamp(struct transfer *t)
+{
+    if (t->content == NULL || transfer_is_checking(t) || transfer_is_going(t)) {
+        return;
+    }
+    if (t->is_damaged) { /* not any more, it seems */
+        transfer_check(t, 0, transfer_on_checked);
+    } else {
+        transfer_take_stamps(t, FILEJOB_STAMPS_ACCEPT);
+    }
 }

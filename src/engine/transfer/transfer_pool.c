@@ -291,8 +291,8 @@ static void drop(struct transfer *t)
 
     log_trace("transfer", "%s: idle", row->name);
     store_row(t);
-    if (t->reason != NULL && !row->is_offered && row->run == INDEX_RUN &&
-        !transfer_is_of_other_group(t)) {
+    if (t->reason != NULL && !row->is_offered && !row->is_away &&
+        row->run == INDEX_RUN && !transfer_is_of_other_group(t)) {
         struct transfer_group *g = group_of(c, row->group);
 
         mem_set_string(&g->reason, t->reason);
@@ -397,7 +397,7 @@ void transfer_pool_forget(struct core *c, struct index_row *row,
 static bool waits_for_group(const struct index_row *row)
 {
     return row->transfer == NULL && row->state == INDEX_COMPLETE &&
-           row->run == INDEX_RUN && !row->is_offered;
+           row->run == INDEX_RUN && !row->is_offered && !row->is_away;
 }
 
 static void offer(struct core *c, struct index_row *row)
@@ -422,6 +422,7 @@ static void on_group_ready(void *arg, int code, const char *text,
         return;
     }
     g->is_left = false;
+    g->is_ready = code == 0;
     mem_set_string(&g->reason, code == 0      ? NULL
                                : text != NULL ? text
                                               : err_text(code));
@@ -472,6 +473,35 @@ void transfer_pool_offer(struct core *c, const char *group)
     }
 }
 
+void transfer_pool_set_away(struct core *c, struct index_row *row, bool is_away)
+{
+    struct transfer_group *g = group_of(c, row->group);
+    struct group *ready = group_find(c, row->group);
+
+    if (row->is_away == is_away) {
+        return;
+    }
+    row->is_away = is_away;
+    row->is_away_told = false;
+    if (row->is_offered) {
+        stop_offering(c, row);
+        server_withdraw(c->server, row->hash); /* somebody may wait for it */
+    } else if (waits_for_group(row) && g->is_ready && ready != NULL &&
+               strcmp(row->group_id, group_roster(ready)->group) == 0) {
+        offer(c, row);
+    } else if (waits_for_group(row) && !g->is_ready && !g->is_asking &&
+               !g->is_left && g->reason == NULL) {
+        offer_group(c, row->group);
+    }
+    index_changed(c->index, row);
+    core_stir(c);
+}
+
+struct places **transfer_pool_places(const struct core *c)
+{
+    return &c->pool->places;
+}
+
 void transfer_pool_withdraw(struct core *c, const char *group, const char *why)
 {
     struct index_row *row;
@@ -482,6 +512,7 @@ void transfer_pool_withdraw(struct core *c, const char *group, const char *why)
 
         if (!g->is_left) {
             g->is_left = true;
+            g->is_ready = false;
             mem_set_string(&g->reason, why);
         }
         if (row->transfer == NULL && row->is_offered) {

@@ -18,6 +18,7 @@
 
 struct core;
 struct index_row;
+struct places;
 struct transfer;
 
 /* Sets c->pool. Closing stores the rows of the idle transfers, and drops all.
@@ -49,6 +50,13 @@ void transfer_pool_forget(struct core *c, struct index_row *row,
  * longer, for the reason `why`. */
 void transfer_pool_offer(struct core *c, const char *group);
 void transfer_pool_withdraw(struct core *c, const char *group, const char *why);
+
+/* An idle item is no longer offered, or again. */
+void transfer_pool_set_away(struct core *c, struct index_row *row,
+                            bool is_away);
+
+/* Where place/places.c keeps itself. */
+struct places **transfer_pool_places(const struct core *c);
 
 /* As in struct server_ops. */
 void transfer_pool_wanted(struct core *c, const uint8_t hash[32]);

@@ -126,7 +126,11 @@ void transfer_try_remove(struct transfer *t)
     transfer_move(t, STAGE_FORGETTING, NULL);
     if (t->content == NULL) { /* its files could not be opened */
         item_forget(profile_db(t->core->profile), t->hash);
-        core_reply(t->core, t->remove_request, 0, NULL);
+        core_reply(t->core, t->remove_request, 0,
+                   t->data == TRANSFER_DATA_STAYS
+                       ? NULL
+                       : _("it is forgotten; its files are away, so nothing is "
+                           "deleted"));
         transfer_forget(t);
         return;
     }

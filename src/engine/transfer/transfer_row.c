@@ -151,6 +151,9 @@ idle_state(struct core *c, const struct index_row *row, const char **reason)
     if (row->is_offered) {
         return TRANSFER_SHARING;
     }
+    if (row->is_away) {
+        return TRANSFER_FAILED;
+    }
     if (transfer_row_is_unreadable(row)) {
         *reason = _("its record is damaged; share or download it again at its "
                     "place, or 'forget' it");
@@ -223,7 +226,15 @@ static void fill_idle(struct core *c, const struct index_row *row,
     out->limit_up = budget_lowest(c->budget, SPEED_UP, row->group, row->name);
     out->priority = budget_priority(c->budget, row->group, row->name);
     fill_counts(row, out);
-    transfer_why_idle(c, reason, out);
+    if (row->is_away) {
+        char *why = place_missing_text(row->directory, row->file_name);
+
+        transfer_why_away(why, out);
+        out->have = out->files_here = out->pieces_have = 0;
+        free(why);
+    } else {
+        transfer_why_idle(c, reason, out);
+    }
 }
 
 void transfer_row_fill(struct core *c, const struct index_row *row,
@@ -256,6 +267,6 @@ void transfer_row_fill_file(struct core *c, const struct index_row *row,
         return;
     }
     out->state = transfer_row_state(c, row);
-    out->have = row->have;
-    out->files_here = out->is_directory ? row->files_here : 0;
+    out->have = row->is_away ? 0 : row->have;
+    out->files_here = out->is_directory && !row->is_away ? row->files_here : 0;
 }

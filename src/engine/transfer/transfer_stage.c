@@ -27,22 +27,22 @@
 /* Where a transfer goes whose files are open and are not being checked. */
 #define ANYWHERE                                                         \
     (TO(QUEUED) | TO(WAITING) | TO(LOADING) | TO(PAUSED) | TO(SHARING) | \
-     TO(STOPPED) | TO(FAILED) | TO(LOOKING) | TO(REMOVING))
+     TO(STOPPED) | TO(FAILED) | TO(LOOKING) | TO(LOST) | TO(REMOVING))
 
 static const struct state_rule rules[] = {
     [STAGE_OPENING] = {"opening",
                        TO(LOST) | TO(QUEUED) | TO(HASHING) | TO(REMOVING)},
-    [STAGE_LOST] = {"lost", TO(REMOVING)},
+    [STAGE_LOST] = {"lost", TO(OPENING) | TO(REMOVING)},
     [STAGE_QUEUED] = {"queued", ANYWHERE | TO(OPENING)},
     [STAGE_WAITING] = {"waiting", ANYWHERE},
     [STAGE_LOADING] = {"loading", ANYWHERE},
     [STAGE_PAUSED] = {"paused", ANYWHERE},
-    [STAGE_SHARING] = {"sharing",
-                       TO(QUEUED) | TO(STOPPED) | TO(LOOKING) | TO(REMOVING)},
+    [STAGE_SHARING] = {"sharing", TO(QUEUED) | TO(STOPPED) | TO(LOOKING) |
+                                      TO(LOST) | TO(REMOVING)},
     [STAGE_STOPPED] = {"stopped", ANYWHERE & ~TO(FAILED)},
     [STAGE_FAILED] = {"failed", ANYWHERE & ~(TO(WAITING) | TO(SHARING))},
     [STAGE_LOOKING] = {"looking", TO(HASHING) | TO(FAILED) | TO(REMOVING)},
-    [STAGE_HASHING] = {"hashing", TO(QUEUED) | TO(REMOVING)},
+    [STAGE_HASHING] = {"hashing", TO(QUEUED) | TO(LOST) | TO(REMOVING)},
     [STAGE_REMOVING] = {"removing", TO(FORGETTING)},
     [STAGE_FORGETTING] = {"forgetting", TO(FAILED)},
 };
@@ -64,6 +64,9 @@ void transfer_stage_init(struct transfer *t)
 
 bool transfer_is_at_rest(const struct transfer *t)
 {
+    if (transfer_is_in(t, STAGE_LOST)) {
+        return t->failure == P2P_ENOENT; /* a row knows no other reason */
+    }
     if (!t->record->complete) {
         return transfer_is_in(t, STAGE_PAUSED);
     }
@@ -79,11 +82,6 @@ static void add_progress(const struct transfer *t, struct index_row *row)
     row->chosen_size = sum.bytes;
     row->have = sum.bytes_here;
     row->files_here = row->is_directory ? sum.files_here : 0;
-    if (t->content == NULL) {
-        row->state = INDEX_AWAY;
-        row->needs_details = true;
-        return;
-    }
     row->state = has_changes ? INDEX_DAMAGED : row->state;
     row->pieces_have = bitfield_count(content_verified(t->content));
     row->needs_details =
@@ -97,7 +95,8 @@ void transfer_update_row(struct transfer *t)
     struct row_transfer kept = {0};
     struct index_row row;
 
-    if (transfer_is_in(t, STAGE_OPENING) || transfer_is_in(t, STAGE_REMOVING) ||
+    if (t->content == NULL || transfer_is_in(t, STAGE_LOST) ||
+        transfer_is_in(t, STAGE_REMOVING) ||
         transfer_is_in(t, STAGE_FORGETTING)) {
         index_changed(t->core->index, t->row);
         return;
@@ -234,7 +233,7 @@ struct choice_sum transfer_sum(const struct transfer *t)
             choice_sum_file(&now.chosen, r->manifest, i, have, r->complete);
         }
     }
-    if (have == NULL && r->complete) {
+    if (have == NULL && r->complete && !transfer_is_in(t, STAGE_LOST)) {
         now.chosen.bytes_here = now.chosen.bytes;
         now.chosen.files_here = now.chosen.files;
     }
@@ -251,6 +250,22 @@ void transfer_remember(struct transfer *t)
         item_update(content_db(t->content), t->record);
         transfer_update_row(t);
     }
+}
+
+void transfer_close_files(struct transfer *t)
+{
+    if (t->content != NULL) {
+        (void)manifest_ref(t->record->manifest); /* it outlives this content */
+        content_unref(t->content);
+    }
+    bitfield_free(t->known);
+    free(t->sum);
+    mem_set_string(&t->unreadable, NULL);
+    t->content = NULL;
+    t->known = NULL;
+    t->sum = NULL;
+    t->is_damaged = false;
+    t->origin = FILEJOB_DISK;
 }
 
 void transfer_withdraw(struct transfer *t)

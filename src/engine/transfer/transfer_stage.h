@@ -30,7 +30,7 @@ struct transfer;
 /* Its files are open in all but the first two. */
 enum transfer_stage {
     STAGE_OPENING,
-    STAGE_LOST,    /* they could not be opened: it can only be removed */
+    STAGE_LOST,    /* away: they cannot be opened, and are tried again */
     STAGE_QUEUED,  /* runs when its group and its last swarm let it */
     STAGE_WAITING, /* for its group, or for room on the disk */
     STAGE_LOADING,
@@ -117,6 +117,7 @@ struct transfer_group {
     char *reason; /* or NULL */
     bool is_left; /* else they wait for it */
     bool is_asking;
+    bool is_ready; /* its idle items are offered */
 };
 
 struct transfer_pool {
@@ -125,6 +126,7 @@ struct transfer_pool {
     size_t settled; /* transfers that came to rest since the last sweep */
     size_t waking;
     bool is_pressed;
+    struct places *places;
     uint64_t large_drops;
 };
 
@@ -179,6 +181,13 @@ struct transfer {
     int unreadable_code;
     struct transfer_recheck recheck;
 
+    /* While it is away, or may be. */
+    int failure;       /* why the disk was last given up: a code */
+    bool is_emptied;   /* a folder whose top is there, but no file */
+    bool comes_back;   /* when its last swarm has stopped */
+    bool lacks_files;  /* at the last look: a download brings them again */
+    bool is_repairing; /* it does so now */
+
     /* transfer_missing.c */
     struct transfer_stall stall;
 
@@ -224,6 +233,9 @@ struct choice_sum transfer_sum(const struct transfer *t);
 
 /* Its record has changed: store it (saves.h). */
 void transfer_remember(struct transfer *t);
+
+/* Let go of its content, which nothing may use any more. */
+void transfer_close_files(struct transfer *t);
 
 /* Offer it no longer. */
 void transfer_withdraw(struct transfer *t);

@@ -196,6 +196,21 @@ bool transfer_is_lost(const struct transfer *t)
     return transfer_is_in(t, STAGE_LOST);
 }
 
+bool transfer_is_emptied(const struct transfer *t)
+{
+    return transfer_is_lost(t) && t->is_emptied;
+}
+
+bool transfer_is_opening(const struct transfer *t)
+{
+    return transfer_is_in(t, STAGE_OPENING) || t->comes_back;
+}
+
+const char *transfer_reason(const struct transfer *t)
+{
+    return t->reason;
+}
+
 struct core *transfer_core(const struct transfer *t)
 {
     return t->core;

@@ -224,7 +224,8 @@ void transfer_answer_waiters(struct transfer *t, int code, const char *why)
         if (code != 0) {
             refuse(t, w->request, code, why);
         } else if (t->obstacle != NULL) {
-            core_reply(t->core, w->request, P2P_EEXIST, t->obstacle);
+            core_reply(t->core, w->request,
+                       t->is_repairing ? P2P_EVERIFY : P2P_EEXIST, t->obstacle);
         } else if (w->directory != NULL && transfer_is_partial(t)) {
             refuse_copy(t, w->request);
         } else if (w->directory != NULL) {
@@ -237,6 +238,7 @@ void transfer_answer_waiters(struct transfer *t, int code, const char *why)
     if (code == 0) {
         free(t->obstacle);
         t->obstacle = NULL;
+        t->is_repairing = false;
     }
 }
 

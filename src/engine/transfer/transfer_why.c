@@ -9,6 +9,7 @@
 #include "engine/core/core.h"
 #include "engine/group/groupdamage.h"
 #include "engine/group/route.h"
+#include "engine/index/indexrow.h"
 #include "engine/reach/reach_text.h"
 #include "engine/store/item.h"
 #include "engine/transfer/transfer_stage.h"
@@ -219,6 +220,11 @@ static void say_paused(struct row_transfer *row)
         missing(row, size));
 }
 
+void transfer_why_away(const char *why, struct row_transfer *row)
+{
+    say(row, "away", _("away: %s; it continues when that is back"), why);
+}
+
 void transfer_why_idle(struct core *c, const char *reason,
                        struct row_transfer *row)
 {
@@ -243,8 +249,9 @@ void transfer_why(const struct transfer *t, const struct swarm_stats *loaded,
     const char *damage = groupdamage_text(t->core, t->record->group);
     char size[UNITS_TEXT];
 
-    if (damage != NULL && !transfer_is_in(t, STAGE_STOPPED) &&
-        !transfer_is_in(t, STAGE_LOST)) {
+    if (transfer_is_in(t, STAGE_LOST) && t->row->is_away) {
+        transfer_why_away(t->reason, row);
+    } else if (damage != NULL && !transfer_is_in(t, STAGE_STOPPED)) {
         say(row, "damaged_history", "%s", damage);
     } else if (loaded->reason == SWARM_REASON_QUOTA) {
         say(row, "quota",

@@ -27,4 +27,6 @@ void transfer_why_idle(struct core *c, const char *reason,
 /* Append ROWS_PEERS rows of those who are not reachable, and why. */
 void transfer_why_unreached(const struct transfer *t, struct rows *out);
 
+void transfer_why_away(const char *why, struct row_transfer *row);
+
 #endif /* P2P_ENGINE_TRANSFER_WHY_H */

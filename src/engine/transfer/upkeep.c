@@ -117,8 +117,8 @@ static bool plan_holding(struct upkeep_step *s, const struct index_row *row,
 
 static bool is_held(const struct index_row *row)
 {
-    return row != NULL && row->state != INDEX_ORDERED &&
-           row->state != INDEX_AWAY && !transfer_row_is_unreadable(row) &&
+    return row != NULL && row->state != INDEX_ORDERED && !row->is_away &&
+           !transfer_row_is_unreadable(row) &&
            (row->transfer == NULL || !transfer_is_going(row->transfer));
 }
 

@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/place/placerow.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/core.h"
+#include "engine/disk/layout.h"
+#include "engine/index/index.h"
+#include "engine/store/item.h"
+#include "engine/store/itemrow.h"
+#include "engine/tracker/profile.h"
+#include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_pool.h"
+#include "engine/transfer/transfer_view.h"
+#include "util/bitfield.h"
+#include "util/err.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+struct storage_stamp placerow_stamp(const struct index_row *row)
+{
+    return (struct storage_stamp){.size = row->size,
+                                  .mtime_ns = row->stamp.mtime_ns,
+                                  .ctime_ns = row->stamp.ctime_ns,
+                                  .inode = row->stamp.inode,
+                                  .device = row->stamp.device};
+}
+
+void placerow_set_origin(struct index_row *row, bool is_origin)
+{
+    row->is_origin = is_origin;
+    if (row->transfer != NULL) {
+        transfer_set_origin(row->transfer, is_origin);
+    }
+}
+
+bool placerow_set_away(struct core *c, struct index_row *row,
+                       enum place_state state, const char *why)
+{
+    char *text;
+    bool is_done;
+
+    if (row->transfer == NULL) {
+        row->is_unmounted = state == PLACE_UNMOUNTED;
+        transfer_pool_set_away(c, row, true);
+        return true;
+    }
+    text = why != NULL ? mem_strdup(why)
+                       : place_missing_text(row->directory, row->file_name);
+    is_done = transfer_go_away(row->transfer, state, text);
+    free(text);
+    return is_done;
+}
+
+void placerow_set_back(struct core *c, struct index_row *row)
+{
+    if (!row->is_away) {
+        return;
+    }
+    if (row->transfer != NULL) {
+        transfer_come_back(row->transfer);
+    } else if (row->is_directory || row->state != INDEX_COMPLETE) {
+        (void)transfer_of(c, row);
+    } else {
+        transfer_pool_set_away(c, row, false);
+    }
+}
+
+static void set_place(struct item_record *r, const char *directory,
+                      const char *name, const struct storage_stamp *stamps)
+{
+    r->is_original |=
+        strcmp(r->directory, directory) != 0 || strcmp(r->file_name, name) != 0;
+    mem_set_string(&r->directory, directory);
+    mem_set_string(&r->file_name, name);
+    layout_unref(r->layout);
+    r->layout = layout_original(r->manifest);
+    free(r->stamps);
+    r->stamps = mem_dup(stamps, r->manifest->file_count * sizeof *stamps);
+    bitfield_free(r->good);
+    bitfield_free(r->chosen);
+    bitfield_free(r->blocked);
+    r->good = r->chosen = r->blocked = NULL;
+}
+
+static bool move_idle(struct core *c, struct index_row *row,
+                      const char *directory, const char *name,
+                      const struct storage_stamp *stamps)
+{
+    struct profiledb *db = profile_db(c->profile);
+    struct index_row moved = *row, fresh;
+    struct item_record *r;
+    struct err e = {0};
+
+    if (item_load(db, row->hash, &r, &e) < 0) {
+        return false;
+    }
+    set_place(r, directory, name, stamps);
+    (void)item_save(db, r, &e);
+    itemrow_of(r, &fresh);
+    moved.directory = fresh.directory;
+    moved.file_name = fresh.file_name;
+    moved.stamp = fresh.stamp;
+    moved.is_original = fresh.is_original;
+    transfer_pool_set_away(c, index_put(c->index, &moved), false);
+    item_record_free(r);
+    return true;
+}
+
+bool placerow_move(struct core *c, struct index_row *row, const char *directory,
+                   const char *name, const struct storage_stamp *stamps)
+{
+    struct item_record *r;
+    struct err e = {0};
+
+    if (row->transfer == NULL) {
+        return move_idle(c, row, directory, name, stamps);
+    }
+    r = transfer_close(row->transfer);
+    if (r == NULL) {
+        return false;
+    }
+    set_place(r, directory, name, stamps);
+    (void)item_save(profile_db(c->profile), r, &e);
+    transfer_come_back(row->transfer);
+    return true;
+}
