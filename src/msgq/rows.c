@@ -509,20 +509,23 @@ static char **text_at(void *row, const struct rowfield *f)
     return (char **)((char *)row + f->offset);
 }
 
-void rows_copy(struct rows *to, const struct rows *from)
+void rows_copy_row(enum rows_kind kind, void *to, const void *from)
 {
     const struct rowfield *f;
 
+    memcpy(to, from, kinds[kind].size);
+    for (f = kinds[kind].fields; f->type != ROWFIELD_END; f++) {
+        if (f->type == ROWFIELD_TEXT) {
+            *text_at(to, f) = mem_strdup(*text_at(to, f));
+        }
+    }
+}
+
+void rows_copy(struct rows *to, const struct rows *from)
+{
     rows_init(to, from->kind);
     for (size_t n = 0; n < from->count; n++) {
-        void *row = rows_add(to);
-
-        memcpy(row, rows_at(from, n), kinds[from->kind].size);
-        for (f = kinds[from->kind].fields; f->type != ROWFIELD_END; f++) {
-            if (f->type == ROWFIELD_TEXT) {
-                *text_at(row, f) = mem_strdup(*text_at(row, f));
-            }
-        }
+        rows_copy_row(from->kind, rows_add(to), rows_at(from, n));
     }
 }
 

@@ -3,6 +3,8 @@
 
 #include "engine/command/watch.h"
 
+#include <stddef.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -18,20 +20,25 @@
 #include "engine/tracker/catalog.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_row.h"
 #include "engine/transfer/transfer_view.h"
 #include "msgq/rowfeed.h"
 #include "net/loop.h"
 #include "util/fd.h"
+#include "util/hex.h"
 #include "util/mem.h"
 #include "util/text.h"
 
-static struct transfer *watched(const struct core_front *f)
+/* The key of the n-th share that is being hashed; no hash begins so. */
+#define SHARE_KEY "share-"
+
+static struct index_row *watched(const struct core_front *f)
 {
     if (f == NULL || f->group == NULL || f->name == NULL) {
         return NULL;
     }
-    return transfer_find(f->core, f->group, f->name);
+    return transfer_row_named(f->core, f->group, f->name);
 }
 
 /* The peers of its item come with the tick; other screens ask for theirs. */
@@ -47,17 +54,53 @@ static struct core_front *first_screen(struct core *c)
 
 const uint8_t *watch_hash(struct core *c)
 {
-    struct transfer *t = watched(first_screen(c));
+    const struct index_row *row = watched(first_screen(c));
 
-    return t != NULL ? transfer_hash(t) : NULL;
+    return row != NULL && row->transfer != NULL ? row->hash : NULL;
+}
+
+/* A file's row tells what is here only while there is no row of a transfer.
+ * Namesakes get or lose their labels. */
+static void on_row(void *arg, const struct index_row *row, bool is_removed)
+{
+    struct core *c = (void *)((char *)arg - offsetof(struct core, fronts));
+    const struct index_row *other = NULL;
+    char hex[2 * INDEX_HASH + 1];
+
+    hex_encode(row->hash, INDEX_HASH, hex);
+    core_touch_transfer(c, hex);
+    if (is_removed) {
+        core_touch_file(c, row->group, hex);
+    }
+    while ((other = index_named(c->index, row->name, other)) != NULL) {
+        if (other != row && strcmp(other->group, row->group) == 0) {
+            hex_encode(other->hash, INDEX_HASH, hex);
+            core_touch_transfer(c, hex);
+        }
+    }
 }
 
 void watch_count(struct core *c)
 {
     c->is_watched = first_screen(c) != NULL;
+    index_unobserve(c->index, c->fronts); /* `c` may be another observer's */
+    if (c->is_watched) {
+        index_observe(c->index, on_row, c->fronts);
+    }
     c->watches_takers = false;
     for (size_t i = 0; i < COMMAND_FRONTS_MAX; i++) {
         c->watches_takers |= c->fronts[i].watches_takers;
+    }
+}
+
+/* Only its journal knows which pieces a partial item has. */
+static void open_if_partial(struct core_front *f)
+{
+    struct index_row *row = watched(f);
+
+    if (row != NULL && row->pieces_have > 0 &&
+        row->pieces_have < row->piece_count && !f->core->is_stopping) {
+        (void)transfer_of(f->core, row);
     }
 }
 
@@ -72,6 +115,11 @@ void watch_command(struct core *c, const struct command *command)
         rowfeed_free(f->files);
         f->files = rowfeed_new(ROWS_FILES);
     }
+    if (first || is_anew) {
+        rowfeed_free(f->transfers);
+        f->transfers = rowfeed_new(ROWS_TRANSFERS);
+        rowfeed_touch(f->transfers, NULL);
+    }
     f->watch = command->request;
     f->watches_takers = (command->number & COMMAND_WATCH_TAKERS) != 0;
     f->seen_pieces = f->seen_peers = 0;
@@ -79,6 +127,7 @@ void watch_command(struct core *c, const struct command *command)
     mem_set_string(&f->group, command->group);
     mem_set_string(&f->name, command->name);
     watch_count(c);
+    open_if_partial(f);
     if (first) {
         grouplist_refresh(c->lists);
         newscmd_greet(c->news);
@@ -124,37 +173,6 @@ static void mix_text(uint64_t *sum, const char *text)
     mix_number(sum, text != NULL);
 }
 
-static uint64_t sum_transfers(const struct rows *rows)
-{
-    uint64_t sum = UINT64_C(14695981039346656037);
-    const struct row_transfer *t;
-    size_t i;
-
-    for (i = 0; i < rows->count; i++) {
-        t = &rows->transfers[i];
-        mix_text(&sum, t->group);
-        mix_text(&sum, t->name);
-        mix_text(&sum, t->reason);
-        mix_number(&sum, t->state);
-        mix_number(&sum, t->limit_down);
-        mix_number(&sum, t->limit_up);
-        mix_number(&sum, t->priority);
-        mix_number(&sum, t->place);
-        mix_number(&sum, t->have);
-        mix_number(&sum, t->size);
-        mix_number(&sum, t->files_here);
-        mix_number(&sum, t->is_sequential);
-        mix_number(&sum, t->rate_down);
-        mix_number(&sum, t->rate_up);
-        mix_number(&sum, t->total_up);
-        mix_number(&sum, t->peers);
-        mix_number(&sum, t->takers);
-        mix(&sum, t->spark_down, sizeof t->spark_down);
-        mix(&sum, t->spark_up, sizeof t->spark_up);
-    }
-    return sum;
-}
-
 static uint64_t sum_peers(const struct rows *rows)
 {
     uint64_t sum = UINT64_C(14695981039346656037);
@@ -182,17 +200,9 @@ static uint64_t sum_peers(const struct rows *rows)
 static uint64_t sum_takers(const struct rows *rows)
 {
     uint64_t sum = UINT64_C(14695981039346656037);
-    const struct row_taker *k;
-    size_t i;
 
-    for (i = 0; i < rows->count; i++) {
-        k = &rows->takers[i];
-        mix_text(&sum, k->group);
-        mix_text(&sum, k->name);
-        mix_text(&sum, k->user);
-        mix_number(&sum, k->rate_up);
-        mix_number(&sum, k->total_up);
-        mix_number(&sum, k->pieces);
+    for (size_t i = 0; i < rows->count; i++) {
+        mix_number(&sum, rows_fingerprint(rows, i));
     }
     return sum;
 }
@@ -232,22 +242,72 @@ static bool has_changed(uint64_t *seen, uint64_t now)
 
 /* ---- Posting ------------------------------------------------------------ */
 
-static void post_transfers(struct core *c)
+static void touch_shares(const struct core_front *f)
 {
+    char key[2 * INDEX_HASH];
+
+    for (size_t n = 0; n < f->shares.count; n++) {
+        (void)snprintf(key, sizeof key, SHARE_KEY "%zu", n);
+        rowfeed_touch(f->transfers, key);
+    }
+}
+
+static void list_transfers(void *arg, struct rowfeed *feed)
+{
+    const struct core_front *f = arg;
     const struct index_row *row;
-    struct rows rows;
+    char hex[2 * INDEX_HASH + 1];
     size_t cursor = 0;
 
-    rows_init(&rows, ROWS_TRANSFERS);
-    while ((row = index_next(c->index, NULL, &cursor)) != NULL) {
-        transfer_row_fill(c, row, rows_add(&rows));
+    while ((row = index_next(f->core->index, NULL, &cursor)) != NULL) {
+        hex_encode(row->hash, INDEX_HASH, hex);
+        rowfeed_touch(feed, hex);
     }
-    sharecmd_fill_rows(c, &rows);
-    if (has_changed(&c->seen.transfers, sum_transfers(&rows))) {
-        core_post_rows(c, NULL, NULL, &rows);
-    } else {
-        rows_close(&rows);
+    touch_shares(f);
+}
+
+static void add_share(const struct core_front *f, const char *key,
+                      struct rows *rows)
+{
+    size_t n = strtoul(key + strlen(SHARE_KEY), NULL, 10);
+
+    if (n < f->shares.count) {
+        struct row_transfer *row = rows_add(rows);
+
+        rows_copy_row(ROWS_TRANSFERS, row, &f->shares.transfers[n]);
+        row->key = mem_strdup(key);
     }
+}
+
+static void add_transfer(void *arg, const char *key, struct rows *rows)
+{
+    const struct core_front *f = arg;
+    const struct index_row *row;
+    uint8_t hash[INDEX_HASH];
+
+    if (hex_decode(key, hash, sizeof hash) != 0) {
+        add_share(f, key, rows);
+    } else if ((row = index_get(f->core->index, hash)) != NULL) {
+        transfer_row_fill(f->core, row, rows_add(rows));
+    }
+}
+
+/* Progress and rates change without a word from the index. */
+static void touch_moving(struct core_front *f)
+{
+    const struct transfer *t;
+    char hex[2 * INDEX_HASH + 1];
+    size_t cursor = 0;
+
+    while ((t = index_next_transfer(f->core->index, &cursor)) != NULL) {
+        hex_encode(transfer_hash(t), INDEX_HASH, hex);
+        rowfeed_touch(f->transfers, hex);
+    }
+    touch_shares(f); /* those that have ended, too */
+    rows_close(&f->shares);
+    rows_init(&f->shares, ROWS_TRANSFERS);
+    sharecmd_fill_rows(f->core, &f->shares);
+    touch_shares(f);
 }
 
 static void list_files(void *arg, struct rowfeed *feed)
@@ -273,14 +333,17 @@ static void add_file(void *arg, const char *hash, struct rows *rows)
     }
 }
 
-static void post_files(struct core_front *f)
+static void post_parts(struct core_front *f, enum rows_kind kind)
 {
-    const struct rowfeed_source source = {list_files, add_file, f};
+    const struct rowfeed_source files = {list_files, add_file, f};
+    const struct rowfeed_source transfers = {list_transfers, add_transfer, f};
     struct event *e;
 
-    while (f->files != NULL && (e = rowfeed_next(f->files, &source)) != NULL) {
+    while ((e = kind == ROWS_FILES
+                    ? rowfeed_next(f->files, &files)
+                    : rowfeed_next(f->transfers, &transfers)) != NULL) {
         e->request = f->watch;
-        e->group = mem_strdup(f->group);
+        e->group = mem_strdup(kind == ROWS_FILES ? f->group : NULL);
         core_post(f->core, e);
     }
 }
@@ -288,23 +351,47 @@ static void post_files(struct core_front *f)
 void watch_ack(struct core *c, const struct command *command)
 {
     struct core_front *f = core_front(c, command->request);
+    bool of_files = command->number == ROWS_FILES;
 
-    if (f != NULL && f->files != NULL && command->number == ROWS_FILES &&
-        rowfeed_ack(f->files) && !c->is_stopping) {
-        post_files(f);
+    if (f != NULL && f->watch != 0 && !c->is_stopping &&
+        rowfeed_ack(of_files ? f->files : f->transfers)) {
+        post_parts(f, of_files ? ROWS_FILES : ROWS_TRANSFERS);
     }
     core_reply(c, command->request, 0, NULL);
 }
 
-static void post_pieces(struct core_front *f, struct transfer *t)
+/* Of an idle item, which has all pieces or none. */
+static void picture_of_row(const struct index_row *row, struct event_pieces *p)
+{
+    bool has_all = row->pieces_have > 0;
+
+    p->piece_count = row->piece_count;
+    p->piece_length = row->piece_length;
+    p->have = mem_calloc(row->piece_count / 8 + 1, 1);
+    p->copies = mem_calloc((size_t)row->piece_count + 1, 1);
+    p->source = mem_calloc((size_t)row->piece_count + 1, 1);
+    for (uint32_t n = 0; has_all && n < row->piece_count; n++) {
+        p->have[n / 8] |= (uint8_t)(0x80U >> n % 8);
+        p->source[n] = '.';
+    }
+}
+
+static void post_pieces(struct core_front *f, const struct index_row *row)
 {
     struct core *c = f->core;
     struct event *e = event_new(EVENT_PIECES);
 
-    e->group = mem_strdup(transfer_group(t));
+    e->group = mem_strdup(row->group);
     e->name = mem_strdup(f->name);
     e->request = f->watch;
-    transfer_get_pieces(t, &e->pieces);
+    if (row->transfer != NULL) {
+        transfer_get_pieces(row->transfer, &e->pieces);
+    } else if (row->pieces_have == 0 || row->pieces_have == row->piece_count) {
+        picture_of_row(row, &e->pieces);
+    } else {
+        event_free(e); /* the last picture of its transfer still holds */
+        return;
+    }
     if (has_changed(&f->seen_pieces, sum_pieces(&e->pieces))) {
         core_post(c, e);
     } else {
@@ -318,7 +405,9 @@ static void post_peers(struct core_front *f, struct transfer *t,
     if (served_peers->kind == ROWS_NONE) {
         rows_init(served_peers, ROWS_PEERS);
     }
-    transfer_get_peers(t, served_peers);
+    if (t != NULL) {
+        transfer_get_peers(t, served_peers);
+    }
     if (has_changed(&f->seen_peers, sum_peers(served_peers))) {
         struct event *e = event_new(EVENT_ROWS);
 
@@ -333,11 +422,11 @@ static void post_peers(struct core_front *f, struct transfer *t,
 
 static void post_item(struct core_front *f, struct rows *served_peers)
 {
-    struct transfer *t = watched(f);
+    const struct index_row *row = watched(f);
 
-    if (t != NULL && !f->core->is_stopping) {
-        post_pieces(f, t);
-        post_peers(f, t, served_peers);
+    if (row != NULL && !f->core->is_stopping) {
+        post_pieces(f, row);
+        post_peers(f, row->transfer, served_peers);
     }
 }
 
@@ -444,16 +533,21 @@ void watch_tick(struct core *c, struct rows *served_peers)
         return;
     }
     look_at_disk(c);
-    post_transfers(c);
+    for (size_t i = 0; i < COMMAND_FRONTS_MAX; i++) {
+        if (c->fronts[i].watch != 0) {
+            touch_moving(&c->fronts[i]);
+            post_parts(&c->fronts[i], ROWS_FILES);
+            post_parts(&c->fronts[i], ROWS_TRANSFERS);
+        }
+    }
     post_rates(c);
     post_item(first, served_peers);
     for (size_t i = 0; i < COMMAND_FRONTS_MAX; i++) {
         struct core_front *f = &c->fronts[i];
-        struct transfer *t = f != first ? watched(f) : NULL;
+        const struct index_row *row = f != first ? watched(f) : NULL;
 
-        post_files(f);
-        if (t != NULL) {
-            server_ask_stats(c->server, transfer_hash(t), on_served_peers, f);
+        if (row != NULL) {
+            server_ask_stats(c->server, row->hash, on_served_peers, f);
         }
     }
 }

@@ -127,6 +127,7 @@ void core_forget_front(struct core_front *f)
     free(f->name);
     rowfeed_free(f->files);
     rowfeed_free(f->transfers);
+    rows_close(&f->shares);
     memset(f, 0, sizeof *f);
 }
 

@@ -69,6 +69,7 @@ struct core_front {
     bool watches_takers, watches_trackers;
     uint64_t seen_pieces, seen_peers;  /* fingerprints of what it got last */
     struct rowfeed *files, *transfers; /* NULL: it is no screen */
+    struct rows shares;                /* being hashed, at the last tick */
 };
 
 struct core {
@@ -120,7 +121,7 @@ struct core {
     struct core_front fronts[COMMAND_FRONTS_MAX];
     struct grouplist *lists; /* of groups, requests and members */
     struct {                 /* fingerprints of what was posted last */
-        uint64_t transfers, rates, takers;
+        uint64_t rates, takers;
     } seen;
     bool asks_router; /* to pass on our ports */
     bool is_stopping;

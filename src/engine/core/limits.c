@@ -137,6 +137,7 @@ static void hand_out(void *arg)
     server_set_budget(c->server, c->budget);
     await_hours(l, second);
     c->seen.rates = 0; /* screens are told */
+    core_touch_transfer(c, NULL);
     core_stir(c);
 }
 

@@ -187,6 +187,7 @@ void index_set_transfer(struct index *x, struct index_row *row,
         slots_remove(&x->live, node_of(row)->slot[OF_LIVE]);
     }
     row->transfer = t;
+    index_changed(x, row);
 }
 
 /* ---- Maps --------------------------------------------------------------- */
