@@ -363,22 +363,26 @@ static bool cannot_be_kept(int number)
 }
 
 /* The record first, since nothing would delete data that it does not know of.
- * On a full disk the removal is what makes room for the commit. */
-static int put_aside(struct profiledb *db, const uint8_t hash[32],
+ * 1 when the disk of both is full: only a deletion makes room for a commit. */
+static int put_aside(struct profiledb *db, const uint8_t hash[32], int home,
                      struct err *e)
 {
     struct timespec now;
+    struct stat status;
     int rv;
 
     clock_gettime(CLOCK_REALTIME, &now);
     item_put_aside(db, hash,
                    (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000);
     rv = profiledb_flush(db, e);
-    if (rv < 0 && !err_is_no_room(rv)) {
-        (void)item_take_back(db, hash, NULL);
-        return rv;
+    if (err_is_no_room(rv) && fstat(home, &status) == 0 &&
+        is_on(profiledb_dir(db), status.st_dev)) {
+        return 1;
     }
-    return 0;
+    if (rv < 0) {
+        (void)item_take_back(db, hash, NULL);
+    }
+    return rv;
 }
 
 int removal_take(struct profiledb *db, const struct item_record *r,
@@ -392,12 +396,13 @@ int removal_take(struct profiledb *db, const struct item_record *r,
         return err_set_errno(e, errno, _("cannot open %s"), r->directory);
     }
     drop(db, hash, false); /* of an earlier time */
-    rv = put_aside(db, hash, e);
+    rv = put_aside(db, hash, from, e);
     if (rv < 0 || from < 0) {
         fd_close(from);
         return rv;
     }
-    rv = take_to(db, r, from, top, placed, PLACE_STATE);
+    errno = ENOSPC;
+    rv = rv > 0 ? -1 : take_to(db, r, from, top, placed, PLACE_STATE);
     if (rv < 0 && errno == EXDEV) {
         rv = take_to(db, r, from, top, placed, PLACE_BESIDE);
     }
