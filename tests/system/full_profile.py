@@ -109,7 +109,8 @@ def count_entries(act):
 
 
 def set_up(lab):
-    alice = lab.member('alice', 'lab', options=['--set', 'limit.downloads=1'])
+    alice = lab.member('alice', 'lab', options=['--set', 'limit.downloads=1',
+                                                '--set', 'download.reserve=0'])
     bob = lab.member('bob', 'lab', alice)
     lab.member('carol', 'lab', alice).stop()
     for group in 'club', 'old':
@@ -127,6 +128,8 @@ def set_up(lab):
     alice.do('stop_share lab stopped.bin')
     alice.do('serve %s lab' % lab.path('served'))
     alice.do('tracker add 127.0.0.3:%d' % lab.tracker.port)
+    bob.do('upload_file %s lab' % make_file(lab.path('spare.bin'), 400000))
+    alice.do('download_file lab spare.bin %s/' % alice.state)
     bob.do('limit up 16K')
     for name in 'zero.bin', 'one.bin', 'two.bin':
         bob.do('upload_file %s lab' % make_file(lab.path(name), LARGE, name))
@@ -137,6 +140,8 @@ def set_up(lab):
 
 
 def try_command(alice, command, probe):
+    if command == 'undo':
+        alice.do('remove lab album')
     before = probe(alice)
     fill(alice)
     logged = len(alice.log())
@@ -185,6 +190,17 @@ def removal_without_room(lab, alice):
     alice.do('set_role lab bob member')
 
 
+def removal_makes_room(alice):
+    """Of a download that lies on the profile's disk."""
+    fill(alice)
+    reply = alice.ask('remove lab spare.bin')
+    check(reply['ok'] and not os.path.exists(alice.state + '/spare.bin'), 'remove makes room')
+    alice.kill()
+    make_room(alice)
+    restart(alice)
+    check(alice.transfer('spare.bin') is None, 'and is stored in that room')
+
+
 def main():
     with Lab() as lab:
         os.mkdir(lab.path('alice'))
@@ -196,6 +212,7 @@ def main():
             lab.config = make_file(lab.path('alice', 'p2ptui.conf'), 0)
             alice, bob = set_up(lab)
             stored_later(alice)
+            removal_makes_room(alice)
             removal_without_room(lab, alice)
             for command, probe in commands(lab, bob.do('numbers lab')['numbers']):
                 try_command(alice, command, probe)
