@@ -179,6 +179,7 @@ static void on_login(void *arg, size_t n, bool serves)
         announce_all_to(c->announce, pin, n);
         return;
     }
+    filelist_doubt(c->files);
     reach_renew(c->reach);
     dialer_hurry(c->dialer);
     group_session_ready(c, pin);
@@ -376,6 +377,7 @@ static void on_group_moved(struct core *c)
 static void on_group_lost(struct core *c, const char *group)
 {
     mirrors_group_lost(c->mirrors, group);
+    filelist_delete_lost(c->files);
     newscmd_changed(c->news);
     lookcmd_cancel_group(c, group);
     lan_look(c->lan);
@@ -391,6 +393,7 @@ static void on_user_change(struct core *c)
     transfer_leave_group(c, NULL, _("nobody who may download it is logged in"));
     reach_renew(c->reach);
     group_forget_all(c);
+    filelist_unload_lost(c->files);
     group_load_all(c);
     lan_look(c->lan);
 }

@@ -198,8 +198,8 @@ static void on_listed(void *arg, int code, const char *text,
         core_reply(n->core, command->request, code, text);
     } else if (spelling_search_result(&n->search, &e) == NULL) {
         core_reply(n->core, command->request, e.code, e.text);
-    } else if (k == NULL && is_destructive(command) &&
-               n->search.fit < SPELLING_SAME_NFC) {
+    } else if ((k == NULL || filelist_is_old(n->core->files, n->group)) &&
+               is_destructive(command) && n->search.fit < SPELLING_SAME_NFC) {
         err_set(&e, P2P_ENOENT,
                 _("%s is not on this computer; did you mean %s?"),
                 command->name, n->search.best);
@@ -240,7 +240,7 @@ void typedname_run(struct core *c, const struct command *command,
         search_here(n);
     }
     if (n->group != NULL) {
-        filelist_ask(c->files, n->group, command->name, on_listed, n);
+        filelist_ask_known(c->files, n->group, command->name, on_listed, n);
     } else {
         run(n);
     }

@@ -94,6 +94,7 @@ static void catalog_put_from_hostile_tracker(void **state)
         put(k, l);
     }
     assert_null(catalog_get(k, l.hash));
+    assert_true(catalog_totals(k)->is_cut);
     catalog_free(k);
     serials_free(seen);
 }

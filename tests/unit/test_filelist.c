@@ -11,7 +11,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/index/profiledb.h"
 #include "engine/tracker/catalog.h"
+#include "engine/tracker/profile.h"
 #include "engine/transfer/filelist.h"
 #include "lib/itemlab.h"
 #include "util/err.h"
@@ -188,6 +190,232 @@ static void filelist_ask_signer_knew_more(void **state)
     assert_int_equal(shown(), 1);
 }
 
+/* ---- Pages, and the stored list ----------------------------------------- */
+
+static int answered;
+
+static void on_answer(void *arg, int code, const char *text,
+                      const struct catalog *k)
+{
+    (void)arg, (void)text, (void)k;
+    answered = code;
+}
+
+static void ask(void)
+{
+    answered = 1;
+    filelist_ask_known(lab.core.files, "club", NULL, on_answer, NULL);
+}
+
+static void restart(void)
+{
+    filelist_free(lab.core.files);
+    lab.core.files = filelist_new(&lab.core);
+}
+
+static json_t *asked(const char *key)
+{
+    return json_object_get(corelab_call(&lab, "item.list")->params, key);
+}
+
+/* Files by their one-letter names. `removed` NULL begins a whole list, and
+ * `revision` 0 promises more. */
+static void page(const struct listing *all, const char *items,
+                 const char *removed, int revision)
+{
+    json_t *p = revision > 0 ? json_pack("{s:i}", "revision", revision)
+                             : json_pack("{s:s}", "next", "more");
+    json_t *rows = json_array(), *gone = json_array();
+
+    for (; *items != '\0'; items++) {
+        json_t *row = club_row(all[*items - 'a']);
+
+        json_object_set_new(row, "seeders", json_integer(3));
+        json_array_append_new(rows, row);
+    }
+    for (size_t i = 0; removed != NULL && removed[i] != '\0'; i++) {
+        json_array_append_new(gone, json_string(all[removed[i] - 'a'].hash));
+    }
+    json_object_set_new(p, "items", rows);
+    if (removed != NULL) {
+        json_object_set(p, "removed", gone);
+    }
+    json_decref(gone);
+    corelab_answer(&lab, "item.list", 0, p);
+}
+
+static const struct listing *four_files(void)
+{
+    static struct listing all[4];
+
+    for (size_t i = 0; i < 4; i++) {
+        all[i] = club_listing(the_club.bob, (char[]){(char)('a' + i), 0}, 1);
+    }
+    return all;
+}
+
+static void assert_shown(const char *names, uint32_t seeders)
+{
+    struct rows rows;
+
+    itemlab_settle();
+    assert_int_equal(answered, 0);
+    filelist_fill(lab.core.files, "club", false, &rows);
+    rows_sort(&rows, "name");
+    assert_int_equal(rows.count, strlen(names));
+    for (size_t i = 0; i < rows.count; i++) {
+        assert_int_equal(rows.files[i].name[0], names[i]);
+        assert_int_equal(rows.files[i].seeders, seeders);
+    }
+    rows_close(&rows);
+}
+
+static void ask_in_vain(void)
+{
+    ask();
+    corelab_answer(&lab, "item.list", P2P_ENOTRACKER, NULL);
+}
+
+static const struct listing *store_two(void)
+{
+    const struct listing *all = four_files();
+
+    ask();
+    page(all, "ab", NULL, 5);
+    assert_shown("ab", 3);
+    restart();
+    return all;
+}
+
+static void filelist_ask_pages_with_changes_and_failover(void **state)
+{
+    const struct listing *all = store_two();
+
+    (void)state;
+    ask();
+    page(all, "c", NULL, 0); /* the tracker has restarted */
+    assert_string_equal(json_string_value(asked("cursor")), "more");
+    page(all, "a", "", 0);
+    page(all, "d", NULL, 0); /* another member took over */
+    page(all, "b", "", 0);
+    assert_int_equal(answered, 1);
+    page(all, "c", "d", 9);
+    assert_shown("bc", 3);
+    restart();
+    ask();
+    assert_int_equal(json_integer_value(asked("since")), 9);
+    page(all, "", "", 9);
+    assert_shown("bc", 3);
+}
+
+static void filelist_ask_after_broken_pages(void **state)
+{
+    const struct listing *all = store_two();
+
+    (void)state;
+    ask();
+    page(all, "c", "a", 0);
+    corelab_answer(&lab, "item.list", P2P_ENOTRACKER, NULL);
+    assert_shown("bc", 0);
+    restart();
+    ask();
+    assert_int_equal(json_integer_value(asked("since")), 5);
+    page(all, "d", NULL, 0);
+    corelab_answer(&lab, "item.list", P2P_ENOTRACKER, NULL);
+    assert_shown("bcd", 0);
+    restart();
+    ask();
+    assert_null(asked("since"));
+    page(all, "d", NULL, 7);
+    assert_shown("d", 3);
+}
+
+static void filelist_ask_pages_without_end(void **state)
+{
+    (void)state;
+    ask();
+    for (unsigned i = 0; answered == 1; i++) {
+        assert_true(i < 100000);
+        page(NULL, "", "", 0);
+    }
+    assert_int_equal(answered, P2P_EPROTO);
+}
+
+static void filelist_ask_half_a_first_list_is_none(void **state)
+{
+    (void)state;
+    ask();
+    page(four_files(), "a", NULL, 0);
+    corelab_answer(&lab, "item.list", P2P_ENOTRACKER, NULL);
+    assert_int_equal(answered, P2P_ENOTRACKER);
+    restart();
+    ask_in_vain();
+    assert_int_equal(answered, P2P_ENOTRACKER);
+}
+
+static void filelist_ask_known_checks_nothing_twice(void **state)
+{
+    (void)state;
+    store_two();
+    assert_null(filelist_loaded(lab.core.files, "club"));
+    ask_in_vain();
+    assert_int_equal(answered, 0); /* without a worker */
+    assert_shown("ab", 0);
+    assert_true(filelist_is_old(lab.core.files, "club"));
+    filelist_ask(lab.core.files, "club", NULL, on_answer, NULL);
+    corelab_answer(&lab, "item.list", P2P_ENOTRACKER, NULL);
+    assert_int_equal(answered, P2P_ENOTRACKER);
+    restart();
+    club_remove_bob();
+    ask_in_vain();
+    assert_shown("", 0);
+}
+
+static void filelist_ask_known_not_what_we_withdrew(void **state)
+{
+    const struct listing *all = store_two();
+
+    (void)state;
+    filelist_note(lab.core.files, "club", &all[0], true);
+    restart();
+    ask_in_vain();
+    assert_shown("b", 0);
+}
+
+static void spoil_row(void *arg, const struct profiledb_row *row)
+{
+    struct profiledb *db = profile_db(lab.core.profile);
+    int *step = arg;
+
+    if (--*step == 0) {
+        profiledb_delete(db, PROFILEDB_CATALOGS, row->key, row->key_size);
+    } else if (*step == 3) {
+        profiledb_put(db, PROFILEDB_CATALOGS, row->key, row->key_size,
+                      row->value, row->size - 1);
+    }
+}
+
+/* Each of two files and their head is deleted, then cut. */
+static void filelist_ask_known_damaged_row(void **state)
+{
+    (void)state;
+    store_two();
+    for (int i = 1; i <= 6; i++) {
+        int step = i;
+
+        profiledb_each(profile_db(lab.core.profile), PROFILEDB_CATALOGS, "", 0,
+                       spoil_row, &step);
+        ask_in_vain();
+        assert_int_equal(answered, P2P_ENOTRACKER);
+        assert_told("The stored list of files of club is damaged");
+        ask();
+        assert_null(asked("since"));
+        page(four_files(), "ab", NULL, 5);
+        assert_shown("ab", 3);
+        restart();
+    }
+}
+
 int main(void)
 {
 #define TEST(name) \
@@ -200,6 +428,13 @@ int main(void)
         TEST(filelist_push_counts_while_stopping),
         TEST(filelist_fill_counts_the_others),
         TEST(filelist_ask_signer_knew_more),
+        TEST(filelist_ask_pages_with_changes_and_failover),
+        TEST(filelist_ask_after_broken_pages),
+        TEST(filelist_ask_pages_without_end),
+        TEST(filelist_ask_half_a_first_list_is_none),
+        TEST(filelist_ask_known_checks_nothing_twice),
+        TEST(filelist_ask_known_not_what_we_withdrew),
+        TEST(filelist_ask_known_damaged_row),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

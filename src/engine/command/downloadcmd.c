@@ -264,7 +264,8 @@ static void on_listed(void *arg, int code, const char *text,
     struct transfer *there = NULL;
 
     if (file != NULL) {
-        there = transfer_find_listed(f->core, &file->listing);
+        there = transfer_find_listed(f->core,
+                                     (struct listing[]){catalog_listing(file)});
     } else if (code != P2P_ECANCELED && e.code != P2P_EINVAL) {
         there = transfer_find(f->core, f->group, f->name);
         if (there != NULL && transfer_is_of_other_group(there)) {
@@ -276,7 +277,7 @@ static void on_listed(void *arg, int code, const char *text,
     } else if (file == NULL) {
         give_up(f, code != 0 ? code : e.code, code != 0 ? text : e.text);
     } else {
-        f->listing = file->listing;
+        f->listing = catalog_listing(file);
         snprintf(f->publisher, sizeof f->publisher, "%s", file->publisher);
         inquiry_start(f->core, &f->listing, on_item, f);
     }

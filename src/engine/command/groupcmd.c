@@ -10,6 +10,7 @@
 #include "engine/command/errand.h"
 #include "engine/core/inflight.h"
 #include "engine/group/groupnews.h"
+#include "engine/tracker/catalog.h"
 #include "engine/tracker/entries.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
@@ -18,6 +19,7 @@
 #include "trust/root.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "wire/jsonrpc.h"
 
 enum {
     REMOVAL_WAIT_MS = 1000 /* that he is served while no tracker answers */
@@ -367,11 +369,44 @@ static void settle_all(struct errand *e)
     settle_next(e);
 }
 
-/* A tracker that refuses its list must not prevent the settle. */
+static void ask_other_files(struct errand *e, const char *cursor);
+
+/* Only the signers are kept. A tracker that refuses its list, or does not end
+ * it, must not prevent the settle. */
 static void on_other_files(void *errand, int code, const char *text,
-                           json_t *result)
+                           json_t *page)
 {
-    errand_answered(errand, 0, text, code == 0 ? result : NULL);
+    struct errand *e = errand;
+    const char *next = json_string_value(json_object_get(page, "next"));
+    json_t *kept = json_object_get(e->result, "items"), *row;
+    size_t i;
+
+    if (code == 0 && json_object_get(page, "removed") == NULL) {
+        json_array_clear(kept);
+    }
+    json_array_foreach(json_object_get(page, "items"), i, row)
+    {
+        const char *signer = json_string_value(json_object_get(row, "signer"));
+
+        if (signer != NULL && pubkey_is_valid(signer) &&
+            json_array_size(kept) < CATALOG_FILES_MAX) {
+            json_array_append_new(kept, json_pack("{s:s}", "signer", signer));
+        }
+    }
+    if (next != NULL && ++e->round < CATALOG_FILES_MAX / JSONRPC_PAGE_MAX) {
+        ask_other_files(e, next);
+    } else {
+        e->round = 0;
+        errand_resume(e, 0, text);
+    }
+}
+
+static void ask_other_files(struct errand *e, const char *cursor)
+{
+    route_call(e->core, e->command->group, "item.list",
+               json_pack("{s:s,s:i,s:s*}", "group", e->command->group, "limit",
+                         JSONRPC_PAGE_MAX, "cursor", cursor),
+               on_other_files, e);
 }
 
 /* Afterwards the tracker does not list the files of who is out. */
@@ -381,10 +416,10 @@ static void list_other_files(struct errand *e)
         settle_all(e); /* it is silent, or has our history */
         return;
     }
+    json_decref(e->result);
+    e->result = json_pack("{s:[]}", "items");
     e->next = settle_all;
-    route_call(e->core, e->command->group, "item.list",
-               json_pack("{s:s}", "group", e->command->group), on_other_files,
-               e);
+    ask_other_files(e, NULL);
 }
 
 static void settle(struct errand *e)

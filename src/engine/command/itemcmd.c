@@ -54,6 +54,7 @@ static void on_files(void *arg, int code, const char *text,
         answer(r, code, text);
         return;
     }
+    filelist_warn_if_old(r->core->files, r->group, r->request);
     filelist_fill(r->core->files, r->group,
                   !core_is_of_screen(r->core, r->request), &rows);
     core_reply_rows(r->core, r->request, &rows);
@@ -68,8 +69,8 @@ void itemcmd_list_files(struct core *c, const struct command *command)
         return;
     }
     if (!core_refuse_without_tracker(c, command->request)) {
-        filelist_ask(c->files, command->group, NULL, on_files,
-                     core_request_new(c, command));
+        filelist_ask_known(c->files, command->group, NULL, on_files,
+                           core_request_new(c, command));
     }
 }
 
@@ -329,7 +330,7 @@ static void on_item_to_locate(void *arg, int code, const char *text,
         answer(r, e.code, e.text);
     } else {
         route_call(r->core, r->group, "swarm.locate",
-                   json_pack("{s:s,s:I}", "hash", f->listing.hash, "piece",
+                   json_pack("{s:s,s:I}", "hash", f->hash, "piece",
                              (json_int_t)strtoll(r->text, NULL, 10)),
                    on_located, r);
     }
@@ -453,7 +454,8 @@ static void on_item_to_withdraw(void *arg, int code, const char *text,
         f = f != NULL && f->check == CATALOG_SIGNED ? f : NULL;
     }
     if (f == NULL || publication_start(r->core, PUBLICATION_WITHDRAW, r->group,
-                                       &f->listing, &ops, r, &e) == NULL) {
+                                       (struct listing[]){catalog_listing(f)},
+                                       &ops, r, &e) == NULL) {
         answer(r, e.code, e.text);
     }
 }

@@ -67,7 +67,7 @@ static void on_peers(void *arg, int code, const char *text, json_t *result)
 
         json_object_set_new(filelist_holders(r->core->files, r->group), r->text,
                             json_string(names));
-        filelist_show(r->core->files);
+        core_touch_file(r->core, r->group, r->text);
         free(names);
     }
     core_request_free(r);
@@ -83,12 +83,12 @@ static void ask_for(struct core *c, const struct core_front *front)
     struct core_request *r;
 
     if (f == NULL || f->seeders == 0 || f->piece_count == 0 ||
-        json_object_get(known, f->listing.hash) != NULL) {
+        json_object_get(known, f->hash) != NULL) {
         return;
     }
-    json_object_set_new(known, f->listing.hash, json_null()); /* asked */
+    json_object_set_new(known, f->hash, json_null()); /* asked */
     r = core_request_new(c, &(struct command){.group = front->group});
-    r->text = mem_strdup(f->listing.hash);
+    r->text = mem_strdup(f->hash);
     route_call(c, r->group, "swarm.locate",
                json_pack("{s:s,s:i}", "hash", r->text, "piece", 0), on_peers,
                r);

@@ -84,7 +84,7 @@ static void on_catalog(void *arg, int code, const char *text,
     }
     f = catalog_find(catalog, k->rule.name, &e);
     if (f != NULL) {
-        mem_set_string(&k->rule.name, f->listing.name);
+        mem_set_string(&k->rule.name, f->name);
     }
     finish(k, e.code, e.text);
 }
@@ -125,7 +125,7 @@ static void look_up(struct limitcmd *k)
             mem_set_string(&r->group, transfer_group(t));
             mem_set_string(&r->name, transfer_name(t));
         } else if (e.code == P2P_ENOENT && r->group != NULL) {
-            filelist_ask(c->files, r->group, r->name, on_catalog, k);
+            filelist_ask_known(c->files, r->group, r->name, on_catalog, k);
             return;
         }
     }

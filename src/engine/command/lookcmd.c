@@ -216,21 +216,23 @@ static void take_transfer(struct looking *l, const struct transfer *t)
 
 static void take_listed(struct looking *l, const struct catalog_file *f)
 {
-    const struct transfer *t = transfer_find_listed(l->core, &f->listing);
+    const struct listing listing = catalog_listing(f);
+    const struct transfer *t = transfer_find_listed(l->core, &listing);
+    const bool is_old = filelist_is_old(l->core->files, l->command->group);
     const struct manifest *last = l->core->looks->last;
 
     l->job.item.publisher = mem_strdup(f->publisher);
     l->job.item.time = f->time;
-    l->job.item.seeders = f->seeders;
-    l->job.item.leechers = f->leechers;
+    l->job.item.seeders = is_old ? f->near_seeders : f->seeders;
+    l->job.item.leechers = is_old ? f->near_leechers : f->leechers;
     if (t != NULL) {
         take_transfer(l, t);
-    } else if (last != NULL && inquiry_fits(&f->listing, last)) {
+    } else if (last != NULL && inquiry_fits(&listing, last)) {
         go_inside(l, last);
     } else if (l->command->number == COMMAND_IF_HERE) {
         end(l, P2P_ENOENT, _("it is not on this computer"));
     } else {
-        inquiry_start(l->core, &f->listing, on_manifest, l);
+        inquiry_start(l->core, &listing, on_manifest, l);
     }
 }
 
@@ -257,7 +259,7 @@ static void begin(struct looking *l)
 {
     struct core *c = l->core;
     const struct command *asked = l->command;
-    const struct catalog *k = filelist_catalog(c->files, asked->group);
+    const struct catalog *k = filelist_loaded(c->files, asked->group);
     const struct catalog_file *f;
     struct transfer *t;
     struct err e = {0};
@@ -266,7 +268,8 @@ static void begin(struct looking *l)
         end(l, P2P_ECANCELED, NULL);
     } else if (transfer_wait_opened(c, asked->request, on_opened)) {
         return;
-    } else if (k != NULL && (f = catalog_choose(k, asked->name, &e)) != NULL) {
+    } else if (k != NULL && !filelist_is_old(c->files, asked->group) &&
+               (f = catalog_choose(k, asked->name, &e)) != NULL) {
         take_listed(l, f);
     } else if (e.code != P2P_EINVAL &&
                transfer_find_named(c, asked->group, asked->name, &t, &e) == 0) {
@@ -274,7 +277,7 @@ static void begin(struct looking *l)
     } else if (c->session == NULL) {
         end(l, e.code, e.text);
     } else {
-        filelist_ask(c->files, asked->group, asked->name, on_listed, l);
+        filelist_ask_known(c->files, asked->group, asked->name, on_listed, l);
     }
 }
 

@@ -135,13 +135,15 @@ static void on_catalog(void *arg, int code, const char *text,
     }
     n->candidates = mem_calloc(NAMESAKE_FETCHES_MAX, sizeof *n->candidates);
     for (f = code == 0 ? catalog_named(k, own->name) : NULL; f != NULL;
-         f = LIST_NEXT(f, namesakes)) {
-        if (f->publisher != NULL && inquiry_fits(&f->listing, own)) {
+         f = catalog_next_named(f)) {
+        const struct listing l = catalog_listing(f);
+
+        if (f->publisher != NULL && inquiry_fits(&l, own)) {
             n->equal = manifest_ref(own);
         } else if (f->publisher != NULL && n->count < NAMESAKE_FETCHES_MAX &&
-                   (f->listing.size == own->size ||
-                    (f->listing.size > own->size && n->setup.allows_litter))) {
-            n->candidates[n->count++] = f->listing;
+                   (f->size == own->size ||
+                    (f->size > own->size && n->setup.allows_litter))) {
+            n->candidates[n->count++] = l;
         }
     }
     fetch_next(n);

@@ -12,6 +12,7 @@
 #include "engine/diary/visit.h"
 #include "engine/group/group.h"
 #include "engine/group/route.h"
+#include "engine/list/listround.h"
 #include "engine/tracker/catalog.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
@@ -31,7 +32,9 @@ struct news_count {
     int64_t visited;
     uint32_t items; /* new or not */
     uint64_t bytes;
-    bool is_followed; /* for a screen, and the list has come */
+    bool is_followed;   /* for a screen, and the list has come */
+    struct map *newest; /* for a screen: hash -> itself, of the new files that
+                           may be in its table; NULL: not known */
 };
 
 struct newscmd {
@@ -47,7 +50,15 @@ struct news_ask {
     struct core *core;
     struct command *command;
     unsigned waits;
+    bool has_list;
     struct err err;
+};
+
+/* Its wait for the histories, which may outlive it. */
+struct news_tour {
+    struct news_ask *ask; /* NULL: it waits no longer */
+    struct timer *patience;
+    int64_t since_ms;
 };
 
 /* ---- Marks -------------------------------------------------------------- */
@@ -67,79 +78,116 @@ static void note_arrival(struct core *c, const struct group *g, struct visit *v)
     }
 }
 
-/* Give every file of others at least this mark; returns how many are new. */
-static uint32_t mark_files(struct core *c, const char *group,
-                           enum visit_mark least)
+static void forget_newest(struct news_count *count)
 {
-    const struct catalog *k = filelist_catalog(c->files, group);
-    struct visit *v = filelist_visit(c->files, group);
-    const struct catalog_file *f;
-    uint32_t count = 0;
-    size_t cursor = 0;
-
-    while ((f = catalog_next(k, &cursor)) != NULL) {
-        enum visit_mark mark;
-
-        if (f->publisher == NULL ||
-            text_equal(f->publisher, profile_user(c->profile))) {
-            continue;
-        }
-        mark = visit_mark(v, f->listing.hash);
-        if (mark == VISIT_UNKNOWN) {
-            diary_add(c->diary, (struct lately_news){.kind = LATELY_SHARED,
-                                                     .time = f->time,
-                                                     .user = f->publisher,
-                                                     .group = group,
-                                                     .name = f->listing.name,
-                                                     .bytes = f->listing.size});
-        }
-        if (mark < least) {
-            visit_set_mark(v, f->listing.hash, least);
-        }
-        count += mark != VISIT_SEEN && least != VISIT_SEEN;
-    }
-    return count;
+    map_free(count->newest, free);
+    count->newest = NULL;
 }
 
-static uint32_t sum_up(const struct catalog *k, uint64_t *bytes)
+static void count_free(void *value)
+{
+    forget_newest(value);
+    free(value);
+}
+
+/* What one look at a group works with. */
+struct news_look {
+    struct core *core;
+    const char *group;
+    struct catalog *catalog;
+    struct visit *visit;
+    struct news_count *count;
+    enum visit_mark least; /* that every file of others gets */
+};
+
+static void mark_file(const struct news_look *l, const struct catalog_file *f)
+{
+    enum visit_mark mark = VISIT_SEEN;
+    bool is_new;
+
+    if (f->publisher != NULL &&
+        !text_equal(f->publisher, profile_user(l->core->profile))) {
+        mark = visit_mark(l->visit, f->hash);
+    }
+    if (mark == VISIT_UNKNOWN) {
+        diary_add(l->core->diary, (struct lately_news){.kind = LATELY_SHARED,
+                                                       .time = f->time,
+                                                       .user = f->publisher,
+                                                       .group = l->group,
+                                                       .name = f->name,
+                                                       .bytes = f->size});
+    }
+    if (mark < l->least) {
+        visit_set_mark(l->visit, f->hash, l->least);
+    }
+    is_new = mark != VISIT_SEEN && l->least != VISIT_SEEN;
+    if (is_new && !f->is_new && l->count->newest != NULL) {
+        free(map_put_text(l->count->newest, f->hash, mem_strdup(f->hash)));
+    }
+    catalog_set_new(l->catalog, f, is_new);
+}
+
+/* All files at the first look and for "seen"; else those that have changed. */
+static void mark_files(const struct news_look *l)
 {
     const struct catalog_file *f;
-    uint32_t count = 0;
     size_t cursor = 0;
 
-    for (*bytes = 0; (f = catalog_next(k, &cursor)) != NULL; count++) {
-        *bytes += f->listing.size;
+    if (!l->core->is_watched) {
+        forget_newest(l->count);
     }
-    return count;
+    if (l->least == VISIT_SEEN ||
+        !catalog_has_reader(l->catalog, CATALOG_FOR_NEWS)) {
+        catalog_add_reader(l->catalog, CATALOG_FOR_NEWS);
+        forget_newest(l->count);
+        while ((f = catalog_next(l->catalog, &cursor)) != NULL) {
+            mark_file(l, f);
+        }
+    }
+    while ((f = catalog_next_changed(l->catalog, CATALOG_FOR_NEWS)) != NULL) {
+        if (!f->is_dropped) {
+            mark_file(l, f);
+        }
+    }
 }
 
 static void look_at(struct newscmd *n, const struct group *g, bool is_seen)
 {
     struct core *c = n->core;
-    const struct catalog *k = filelist_catalog(c->files, group_name(g));
-    struct visit *v = filelist_visit(c->files, group_name(g));
-    struct news_count now, *before;
+    const char *name = group_name(g);
+    struct news_look l = {.core = c,
+                          .group = name,
+                          .catalog = filelist_catalog(c->files, name),
+                          .count = map_get_text(n->counts, name),
+                          .least = is_seen ? VISIT_SEEN : VISIT_NOTED};
+    const struct catalog_totals *now = catalog_totals(l.catalog);
+    struct news_count *count = l.count;
+    bool has_changed = count == NULL || is_seen;
 
-    note_arrival(c, g, v);
-    if (is_seen) {
-        visit_set_time(v, clock_wall());
+    if (count == NULL) {
+        l.count = count = mem_calloc(1, sizeof *count);
+        map_put_text(n->counts, name, count);
     }
-    now.files =
-        mark_files(c, group_name(g), is_seen ? VISIT_SEEN : VISIT_NOTED);
-    now.visited = visit_time(v);
-    visit_save(v, k);
-    before = map_get_text(n->counts, group_name(g));
-    now.items = sum_up(k, &now.bytes);
-    now.is_followed =
-        c->is_watched &&
-        (now.items > 0 || (before != NULL && before->is_followed));
-    before = map_put_text(n->counts, group_name(g), mem_dup(&now, sizeof now));
-    if (before == NULL || before->files != now.files || is_seen ||
-        (now.is_followed &&
-         (before->items != now.items || before->bytes != now.bytes))) {
+    l.visit = filelist_visit(c->files, name);
+    note_arrival(c, g, l.visit);
+    if (is_seen) {
+        visit_set_time(l.visit, clock_wall());
+        core_touch_file(c, name, NULL);
+    }
+    mark_files(&l);
+    visit_save(l.visit, l.catalog);
+    count->is_followed =
+        c->is_watched && (now->files > 0 || count->is_followed);
+    has_changed |= count->files != now->news ||
+                   (count->is_followed &&
+                    (count->items != now->files || count->bytes != now->bytes));
+    count->files = now->news;
+    count->items = now->files;
+    count->bytes = now->bytes;
+    count->visited = visit_time(l.visit);
+    if (has_changed) {
         n->on_counts(c);
     }
-    free(before);
 }
 
 /* At all groups when `only` is NULL. */
@@ -166,8 +214,12 @@ void newscmd_fill_group(const struct newscmd *n, struct row_group *row)
     }
     /* The tracker's figures are as old as the last list of groups. */
     if (count != NULL && count->is_followed && n->core->is_watched) {
-        row->items =
-            sum_up(filelist_catalog(n->core->files, row->name), &row->bytes);
+        const struct catalog *k = filelist_loaded(n->core->files, row->name);
+
+        if (k != NULL) {
+            row->items = catalog_totals(k)->files;
+            row->bytes = catalog_totals(k)->bytes;
+        }
     }
 }
 
@@ -188,9 +240,10 @@ struct news_hits {
 static bool has_part(const char *name, const struct news_hits *h)
 {
     const char *part = h->part;
-    char *folded = spelling_name_key(name), *standin = spelling_key(name);
+    char *folded = spelling_name_key(name);
+    char *standin = strchr(part, '%') != NULL ? spelling_key(name) : NULL;
     bool has = strstr(folded, part) != NULL ||
-               (strchr(part, '%') != NULL && strstr(standin, part) != NULL);
+               (standin != NULL && strstr(standin, part) != NULL);
 
     for (size_t i = 0; i < sizeof h->whole.hashed / sizeof *h->whole.hashed;
          i++) {
@@ -201,25 +254,27 @@ static bool has_part(const char *name, const struct news_hits *h)
     return has;
 }
 
-static void find_in(struct core *c, const char *group, struct news_hits *h)
+static void add_hit(struct news_hits *h, const char *group,
+                    const struct catalog_file *f)
 {
-    const struct catalog *k = filelist_catalog(c->files, group);
-    const struct visit *v = filelist_visit(c->files, group);
+    if ((h->count & (h->count - 1)) == 0) {
+        h->list = mem_resize(h->list, 2 * h->count + 1, sizeof *h->list);
+    }
+    h->list[h->count++] = (struct news_hit){group, f};
+}
+
+static void find_in(const struct catalog *k, const char *group,
+                    struct news_hits *h)
+{
     const struct catalog_file *f;
     size_t cursor = 0;
 
-    while ((f = catalog_next(k, &cursor)) != NULL) {
-        if (f->publisher == NULL ||
-            (h->part != NULL
-                 ? !has_part(f->listing.name, h)
-                 : visit_mark(v, f->listing.hash) != VISIT_NOTED ||
-                       text_equal(f->publisher, profile_user(c->profile)))) {
-            continue;
+    while ((h->part != NULL || catalog_totals(k)->news > 0) &&
+           (f = catalog_next(k, &cursor)) != NULL) {
+        if (f->publisher != NULL &&
+            (h->part != NULL ? has_part(f->name, h) : f->is_new)) {
+            add_hit(h, group, f);
         }
-        if ((h->count & (h->count - 1)) == 0) {
-            h->list = mem_resize(h->list, 2 * h->count + 1, sizeof *h->list);
-        }
-        h->list[h->count++] = (struct news_hit){group, f};
     }
 }
 
@@ -228,12 +283,53 @@ static int newest_first(const void *left, const void *right)
     const struct catalog_file *a = ((const struct news_hit *)left)->file;
     const struct catalog_file *b = ((const struct news_hit *)right)->file;
 
-    return a->time == b->time  ? strcmp(a->listing.name, b->listing.name)
+    return a->time == b->time  ? strcmp(a->name, b->name)
            : a->time > b->time ? -1
                                : 1;
 }
 
-static void fill(struct core *c, const char *part, size_t most,
+static void keep_newest(struct news_hits *h, size_t most)
+{
+    if (h->count > 1) {
+        qsort(h->list, h->count, sizeof *h->list, newest_first);
+    }
+    h->count = h->count < most ? h->count : most;
+}
+
+/* The catalog is walked only when one of the newest has gone, and others wait
+ * for its place. */
+static void find_newest(const struct catalog *k, const char *group,
+                        struct news_count *count, struct news_hits *all)
+{
+    struct news_hits h = {.part = NULL};
+    const char *hash;
+    size_t cursor = 0;
+
+    while (count->newest != NULL &&
+           (hash = map_next(count->newest, &cursor, NULL, NULL)) != NULL) {
+        const struct catalog_file *f = catalog_get(k, hash);
+
+        if (f != NULL && f->is_new && f->publisher != NULL) {
+            add_hit(&h, group, f);
+        }
+    }
+    if (h.count < catalog_totals(k)->news &&
+        (count->newest == NULL || h.count < map_count(count->newest))) {
+        h.count = 0;
+        find_in(k, group, &h);
+    }
+    keep_newest(&h, NEWSCMD_ROWS);
+    forget_newest(count);
+    count->newest = map_new();
+    for (size_t i = 0; i < h.count; i++) {
+        hash = h.list[i].file->hash;
+        map_put_text(count->newest, hash, mem_strdup(hash));
+        add_hit(all, group, h.list[i].file);
+    }
+    free(h.list);
+}
+
+static void fill(struct core *c, const char *part, bool is_for_screen,
                  struct rows *rows)
 {
     struct news_hits h = {.part = part != NULL ? spelling_key(part) : NULL};
@@ -244,13 +340,18 @@ static void fill(struct core *c, const char *part, size_t most,
         spelling_search_init(&h.whole, part);
     }
     while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
-        find_in(c, group_name(g), &h);
+        const struct catalog *k = filelist_catalog(c->files, group_name(g));
+        struct news_count *count = map_get_text(c->news->counts, group_name(g));
+
+        if (part == NULL && is_for_screen && count != NULL) {
+            find_newest(k, group_name(g), count, &h);
+        } else {
+            find_in(k, group_name(g), &h);
+        }
     }
-    if (h.count > 1) {
-        qsort(h.list, h.count, sizeof *h.list, newest_first);
-    }
+    keep_newest(&h, is_for_screen ? NEWSCMD_ROWS : SIZE_MAX);
     rows_init(rows, part != NULL ? ROWS_FOUND : ROWS_NEWS);
-    for (size_t i = 0; i < h.count && i < most; i++) {
+    for (size_t i = 0; i < h.count; i++) {
         filelist_fill_row(c->files, h.list[i].group, h.list[i].file,
                           rows_add(rows));
     }
@@ -264,15 +365,22 @@ static void fill(struct core *c, const char *part, size_t most,
 static void on_soon(void *arg)
 {
     struct newscmd *n = arg;
+    const struct group *g;
     struct rows rows;
+    size_t cursor = 0;
 
     if (n->core->is_stopping) {
         return;
     }
-    look(n, NULL, false);
+    while ((g = map_next(n->core->groups, &cursor, NULL, NULL)) != NULL) {
+        if (n->core->is_watched ||
+            filelist_loaded(n->core->files, group_name(g)) != NULL) {
+            look_at(n, g, false);
+        }
+    }
     if (n->core->is_watched) {
         keepers_ask(n->core);
-        fill(n->core, NULL, NEWSCMD_ROWS, &rows);
+        fill(n->core, NULL, true, &rows);
         if (rows.count > 0 || !n->was_empty) {
             n->was_empty = rows.count == 0;
             core_post_rows(n->core, NULL, NULL, &rows);
@@ -343,23 +451,23 @@ static void answer(struct core *c, const struct command *command)
     } else if (command->kind == COMMAND_LATELY) {
         diary_reply(c->diary, command->request, ROWS_LATELY);
     } else {
-        fill(c, command->text,
-             core_is_of_screen(c, command->request) ? NEWSCMD_ROWS : SIZE_MAX,
-             &rows);
+        fill(c, command->text, core_is_of_screen(c, command->request), &rows);
         core_reply_rows(c, command->request, &rows);
     }
 }
 
-/* Lists are kept while the engine runs. */
-static bool knows_files(struct core *c)
+static void warn_of_old_lists(struct core *c, const struct command *command)
 {
-    struct rows rows;
-    bool knows;
+    const struct group *g;
+    size_t cursor = 0;
 
-    fill(c, "", 1, &rows);
-    knows = rows.count > 0;
-    rows_close(&rows);
-    return knows;
+    while (command->kind != COMMAND_LATELY &&
+           (g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
+        if (command->group == NULL ||
+            strcmp(command->group, group_name(g)) == 0) {
+            filelist_warn_if_old(c->files, group_name(g), command->request);
+        }
+    }
 }
 
 /* Without a list, "nothing is new" would be a guess; the diary needs none. */
@@ -368,8 +476,9 @@ static void on_listed(void *arg, int code, const char *text,
 {
     struct news_ask *a = arg;
 
-    (void)k;
-    if (code != 0 && a->command->kind != COMMAND_LATELY) {
+    a->has_list |= k != NULL;
+    if (code != 0 && a->command->kind != COMMAND_LATELY &&
+        (a->err.code == 0 || code != P2P_ENOTRACKER)) {
         err_set(&a->err, code, "%s", text != NULL ? text : err_text(code));
     }
     if (--a->waits > 0) {
@@ -377,58 +486,89 @@ static void on_listed(void *arg, int code, const char *text,
     }
     if (a->core->is_stopping) {
         core_reply(a->core, a->command->request, P2P_ECANCELED, NULL);
-    } else if (a->err.code == P2P_ENOTRACKER && knows_files(a->core) &&
-               (a->command->group == NULL ||
-                group_find(a->core, a->command->group) != NULL)) {
-        core_warn(a->core, a->command->request, "old_list", NULL, "%s",
-                  _("No tracker answers; only files that were known before are "
-                    "included"));
+    } else if (a->err.code == 0 ||
+               (a->err.code == P2P_ENOTRACKER && a->has_list)) {
+        warn_of_old_lists(a->core, a->command);
         answer(a->core, a->command);
-    } else if (a->err.code != 0) {
-        core_reply(a->core, a->command->request, a->err.code, a->err.text);
     } else {
-        answer(a->core, a->command);
+        core_reply(a->core, a->command->request, a->err.code, a->err.text);
     }
     command_free(a->command);
     free(a);
 }
 
-/* A tracker that is away while others answer is not waited for. */
-static void ask_all(void *arg)
+/* A tracker that is away while others answer is not waited for, nor one that
+ * has been silent since `silent_ms`. */
+static void ask_all(struct news_ask *a, int64_t silent_ms)
 {
-    struct news_ask *a = arg;
     struct core *c = a->core;
     const struct group *g;
     size_t cursor = 0;
 
     while (!c->is_stopping &&
            (g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
-        if (route_is_open(c, group_name(g)) ||
-            session_logins(c->session) == 0) {
+        const char *name = group_name(g);
+
+        if (route_heard_ms(c, name) >= silent_ms &&
+            (route_is_open(c, name) || session_logins(c->session) == 0)) {
             a->waits++;
-            filelist_ask(c->files, group_name(g), NULL, on_listed, a);
-        } else if (a->command->kind != COMMAND_LATELY) {
-            core_warn(c, a->command->request, "old_list", group_name(g),
-                      _("The tracker of %s cannot be reached; only files that "
-                        "were known before are included"),
-                      group_name(g));
+            filelist_ask_known(c->files, name, NULL, on_listed, a);
+        } else if (filelist_set_old(c->files, name)) {
+            a->waits++;
+            filelist_ask_stored(c->files, name, NULL, on_listed, a);
         }
     }
     on_listed(a, 0, NULL, NULL);
 }
 
+static void on_toured(void *arg)
+{
+    struct news_tour *t = arg;
+
+    timer_free(t->patience);
+    if (t->ask != NULL) {
+        ask_all(t->ask, INT64_MIN);
+    }
+    free(t);
+}
+
+static void on_tour_is_slow(void *arg)
+{
+    struct news_tour *t = arg;
+    struct news_ask *a = t->ask;
+    struct core *c = a->core;
+    const struct group *g;
+    size_t cursor = 0;
+
+    while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
+        if (route_heard_ms(c, group_name(g)) < t->since_ms &&
+            filelist_set_old(c->files, group_name(g))) {
+            t->ask = NULL;
+            ask_all(a, t->since_ms);
+            return;
+        }
+    }
+    t->since_ms = loop_now_ms(c->loop);
+    timer_start(t->patience, LISTROUND_SILENT_MS);
+}
+
 static void ask_lists(struct core *c, const struct command *command)
 {
     struct news_ask *a = mem_calloc(1, sizeof *a);
+    struct news_tour *t;
 
     a->core = c;
     a->command = command_copy(command);
     a->waits = 1;
     if (command->group != NULL) {
-        filelist_ask(c->files, command->group, NULL, on_listed, a);
-    } else {
-        group_sync_all(c, ask_all, a);
+        filelist_ask_known(c->files, command->group, NULL, on_listed, a);
+        return;
     }
+    t = mem_alloc(sizeof *t);
+    *t = (struct news_tour){a, timer_new(c->loop, on_tour_is_slow, t),
+                            loop_now_ms(c->loop)};
+    timer_start(t->patience, LISTROUND_SILENT_MS);
+    group_sync_all(c, on_toured, t);
 }
 
 void newscmd_run(struct core *c, const struct command *command)
@@ -461,6 +601,6 @@ struct newscmd *newscmd_new(struct core *c, void (*on_counts)(struct core *c))
 void newscmd_free(struct newscmd *n)
 {
     timer_free(n->soon);
-    map_free(n->counts, free);
+    map_free(n->counts, count_free);
     free(n);
 }

@@ -313,18 +313,19 @@ static void on_holders(void *arg, int code, const char *text, json_t *result)
 
 /* We published it and do not have it any more: this computer lost its power
  * between the publishing and the note of it, and then the file changed. */
-static const struct listing *find_left_over(const struct sharecmd *s,
-                                            const struct catalog *k)
+static const struct catalog_file *find_left_over(const struct sharecmd *s,
+                                                 const struct catalog *k)
 {
     const struct catalog_file *f = catalog_named(k, s->listing.name);
 
-    while (f != NULL && (f->publisher == NULL ||
-                         strcmp(f->listing.by, s->listing.by) != 0)) {
-        f = LIST_NEXT(f, namesakes);
+    while (f != NULL &&
+           (f->publisher == NULL || strcmp(f->by, s->listing.by) != 0)) {
+        f = catalog_next_named(f);
     }
     return f != NULL && s->on_end != NULL && !s->has_withdrawn &&
-                   transfer_find_listed(s->core, &f->listing) == NULL
-               ? &f->listing
+                   transfer_find_listed(
+                       s->core, (struct listing[]){catalog_listing(f)}) == NULL
+               ? f
                : NULL;
 }
 
@@ -332,8 +333,7 @@ static void on_compared(void *arg, int code, const char *text,
                         const struct catalog *k)
 {
     struct sharecmd *s = arg;
-    const struct catalog_file *same;
-    const struct listing *left;
+    const struct catalog_file *same, *left;
 
     if (code != 0) {
         give_up(s, code, text);
@@ -342,12 +342,12 @@ static void on_compared(void *arg, int code, const char *text,
     same = catalog_get(k, s->listing.hash);
     left = find_left_over(s, k);
     if (same != NULL && same->publisher != NULL &&
-        inquiry_fits(&same->listing, s->manifest)) {
-        s->listing = same->listing;
+        inquiry_fits((struct listing[]){catalog_listing(same)}, s->manifest)) {
+        s->listing = catalog_listing(same);
         snprintf(s->publisher, sizeof s->publisher, "%s", same->publisher);
         adopt(s);
     } else if (left != NULL) {
-        s->in_the_way = *left;
+        s->in_the_way = catalog_listing(left);
         route_call(s->core, s->group, "swarm.peers",
                    json_pack("{s:s}", "hash", left->hash), on_holders, s);
     } else {
@@ -365,9 +365,9 @@ static bool has_twin(const struct sharecmd *s)
     const struct transfer *t = transfer_find(s->core, s->group, words);
 
     free(words);
-    for (; f != NULL; f = LIST_NEXT(f, namesakes)) {
-        if (!f->is_nearby && strcmp(f->listing.by, l->by) == 0 &&
-            strcmp(f->listing.hash, l->hash) != 0) {
+    for (; f != NULL; f = catalog_next_named(f)) {
+        if (!f->is_nearby && strcmp(f->by, l->by) == 0 &&
+            strcmp(f->hash, l->hash) != 0) {
             return true;
         }
     }

@@ -144,7 +144,7 @@ static void on_listed(void *arg, int code, const char *text,
     } else if ((f = catalog_choose(k, t->r->name, &t->err)) == NULL) {
         answer(t, t->err.code, t->err.text);
     } else {
-        t->listing = f->listing;
+        t->listing = catalog_listing(f);
         inquiry_start(t->r->core, &t->listing, on_manifest, t);
     }
 }
@@ -301,8 +301,8 @@ static void on_compared(void *arg, int code, const char *text,
     hex_encode(t->manifest->hash, MANIFEST_HASH, hash);
     f = k != NULL ? catalog_get(k, hash) : NULL;
     if (f != NULL && f->publisher != NULL &&
-        inquiry_fits(&f->listing, t->manifest)) {
-        t->listing = f->listing;
+        inquiry_fits((struct listing[]){catalog_listing(f)}, t->manifest)) {
+        t->listing = catalog_listing(f);
         hand_over(t, f->publisher);
     } else if (g != NULL && (k == NULL || t->data == NULL) && t->is_signed &&
                listing_state(&t->listing, group_roster(g)) == LISTING_COUNTS) {

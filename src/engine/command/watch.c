@@ -318,7 +318,7 @@ static void list_files(void *arg, struct rowfeed *feed)
     size_t cursor = 0;
 
     while (k != NULL && (file = catalog_next(k, &cursor)) != NULL) {
-        rowfeed_touch(feed, file->listing.hash);
+        rowfeed_touch(feed, file->hash);
     }
 }
 

@@ -170,10 +170,10 @@ static void keep_listed(struct visit *v, const struct catalog *k)
         v->buckets[i] = (struct visit_bucket){.has_changed = true};
     }
     while ((f = catalog_next(k, &cursor)) != NULL) {
-        enum visit_mark mark = find(old, mark_of(f->listing.hash));
+        enum visit_mark mark = find(old, mark_of(f->hash));
 
         if (mark != VISIT_UNKNOWN) {
-            visit_set_mark(v, f->listing.hash, mark);
+            visit_set_mark(v, f->hash, mark);
         }
     }
     for (size_t i = 0; i < BUCKETS; i++) {

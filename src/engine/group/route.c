@@ -97,6 +97,24 @@ int64_t route_time(const struct core *c, const char *label)
     return session_time(c->session, r.pin);
 }
 
+int64_t route_heard_ms(const struct core *c, const char *label)
+{
+    struct route r = route_of(c, label);
+    int64_t last = 0;
+
+    for (size_t i = 0; r.pin[0] != '\0' && c->session != NULL &&
+                       i < session_count(c->session);
+         i++) {
+        const struct uplink *u = session_uplink(c->session, i);
+
+        if (u != NULL && text_equal(uplink_known_pin(u), r.pin) &&
+            uplink_heard_ms(u) > last) {
+            last = uplink_heard_ms(u);
+        }
+    }
+    return last;
+}
+
 static json_t *with_name(const struct route *r, json_t *params)
 {
     if (json_object_get(params, "group") != NULL) {

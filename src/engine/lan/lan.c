@@ -15,6 +15,7 @@
 #include "engine/lan/keyring.h"
 #include "engine/lan/lanmsg.h"
 #include "engine/lan/neighbour.h"
+#include "engine/list/groupfiles.h"
 #include "engine/tracker/catalog.h"
 #include "engine/transfer/filelist.h"
 #include "net/address.h"
@@ -545,7 +546,7 @@ void lan_call(struct lan *l, uint64_t holder, const char *method,
 
 struct lan *lan_new(struct core *c, const char *host, uint16_t port)
 {
-    static const struct filelist_neighbours ops = {
+    static const struct groupfiles_neighbours ops = {
         .seek = seek, .has_any = has_any, .list = list};
     struct lan *l = mem_calloc(1, sizeof *l);
 

@@ -3,62 +3,325 @@
 
 #include "engine/tracker/catalog.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "engine/store/serials.h"
 #include "trust/lines.h"
-#include "util/err.h"
-#include "util/intl.h"
+#include "util/buf.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/siphash.h"
 
-LIST_HEAD(namesakes, catalog_file);
+enum { QUEUE_WANTED = CATALOG_READERS, QUEUES, FIRST_ROOM = 16 };
+
+/* A member's id or key, which many files share. */
+struct person {
+    const struct catalog *catalog;
+    const struct roster_member *member; /* NULL: none has it now */
+    size_t users;
+    char text[];
+};
+
+/* Chained through the files, since entries of a map would double their size. */
+struct bucket {
+    struct catalog_file *by_hash;
+    LIST_HEAD(, catalog_file) by_key;
+};
 
 struct catalog {
     struct roster *roster;
     struct serials *seen;
-    struct map *files; /* hash -> struct catalog_file */
-    struct map *names; /* name -> struct namesakes */
-    struct map *keys;  /* spelling_name_key() -> the same, linked by `alike` */
-    TAILQ_HEAD(, catalog_file) wanted;
-    bool has_offers;
+    struct map *people; /* text -> struct person */
+    uint64_t secret[2];
+    size_t room; /* of the next two; a power of two */
+    struct catalog_file **files;
+    struct bucket *buckets;
+    struct catalog_totals totals;
+    struct buf queues[QUEUES];  /* of pointers to files */
+    unsigned readers;           /* a bit for each */
+    struct catalog_file *freed; /* dropped, and given to a reader last */
+    bool wants_all, has_offers, is_in_whole_list;
 };
 
-struct catalog *catalog_new(const struct roster *r, struct serials *seen)
-{
-    struct catalog *k = mem_calloc(1, sizeof *k);
+/* ---- People ------------------------------------------------------------- */
 
-    k->roster = roster_copy(r);
-    k->seen = seen;
-    k->files = map_new();
-    k->names = map_new();
-    k->keys = map_new();
-    TAILQ_INIT(&k->wanted);
-    return k;
+static struct person *person_of(const char *text)
+{
+    return (struct person *)((uintptr_t)text - offsetof(struct person, text));
 }
 
-void catalog_free(struct catalog *k)
+static void find_member(const struct catalog *k, struct person *p)
 {
-    if (k != NULL) {
-        map_free(k->files, free);
-        map_free(k->names, free);
-        map_free(k->keys, free);
-        roster_free(k->roster);
-        free(k);
+    p->member = strlen(p->text) == CARD_ID_SIZE - 1
+                    ? roster_find(k->roster, p->text)
+                    : roster_find_key(k->roster, p->text);
+}
+
+static const char *hold_person(struct catalog *k, const char *text)
+{
+    struct person *p = map_get_text(k->people, text);
+
+    if (p == NULL) {
+        p = mem_calloc(1, sizeof *p + strlen(text) + 1);
+        p->catalog = k;
+        memcpy(p->text, text, strlen(text) + 1);
+        find_member(k, p);
+        map_put_text(k->people, text, p);
     }
+    p->users++;
+    return p->text;
+}
+
+static void release_person(struct catalog *k, const char *text)
+{
+    if (--person_of(text)->users == 0) {
+        free(map_remove_text(k->people, text));
+    }
+}
+
+/* ---- Tables ------------------------------------------------------------- */
+
+static uint32_t code_of(const struct catalog *k, const char *text)
+{
+    return (uint32_t)siphash(k->secret, (const uint8_t *)text, strlen(text));
+}
+
+static uint32_t key_code_of(const struct catalog *k, const char *name)
+{
+    char *key = spelling_name_key(name);
+    uint32_t code = code_of(k, key);
+
+    free(key);
+    return code;
+}
+
+static struct bucket *bucket_of(const struct catalog *k, uint32_t code)
+{
+    return &k->buckets[code & (k->room - 1)];
+}
+
+static void link_file(struct catalog *k, struct catalog_file *f)
+{
+    struct bucket *b = bucket_of(k, f->key_code);
+
+    LIST_INSERT_HEAD(&b->by_key, f, alike);
+    b = bucket_of(k, f->hash_code);
+    f->chain = b->by_hash;
+    b->by_hash = f;
+}
+
+static void unlink_file(struct catalog *k, struct catalog_file *f)
+{
+    struct catalog_file **at = &bucket_of(k, f->hash_code)->by_hash;
+
+    while (*at != f) {
+        at = &(*at)->chain;
+    }
+    *at = f->chain;
+    LIST_REMOVE(f, alike);
+    k->files[f->position] = k->files[--k->totals.files];
+    k->files[f->position]->position = f->position;
+}
+
+static void grow(struct catalog *k, size_t room)
+{
+    free(k->buckets);
+    k->room = room;
+    k->buckets = mem_calloc(room, sizeof *k->buckets);
+    k->files = mem_resize(k->files, room, sizeof(struct catalog_file *));
+    for (size_t i = 0; i < k->totals.files; i++) {
+        link_file(k, k->files[i]);
+    }
+}
+
+static struct catalog_file *get(const struct catalog *k, const char *hash)
+{
+    uint32_t code = code_of(k, hash);
+    struct catalog_file *f = bucket_of(k, code)->by_hash;
+
+    while (f != NULL && (f->hash_code != code || strcmp(f->hash, hash) != 0)) {
+        f = f->chain;
+    }
+    return f;
+}
+
+static struct catalog_file *skip_to(struct catalog_file *f, const char *name)
+{
+    while (f != NULL && strcmp(f->name, name) != 0) {
+        f = LIST_NEXT(f, alike);
+    }
+    return f;
+}
+
+static struct catalog_file *first_named(const struct catalog *k,
+                                        const char *name)
+{
+    return skip_to(LIST_FIRST(&bucket_of(k, key_code_of(k, name))->by_key),
+                   name);
+}
+
+static struct catalog_file *next_named(const struct catalog_file *f)
+{
+    return skip_to(LIST_NEXT(f, alike), f->name);
+}
+
+const struct catalog_file *catalog_get(const struct catalog *k,
+                                       const char *hash)
+{
+    return get(k, hash);
+}
+
+const struct catalog_file *catalog_next(const struct catalog *k, size_t *cursor)
+{
+    return *cursor < k->totals.files ? k->files[(*cursor)++] : NULL;
+}
+
+const struct catalog_file *catalog_named(const struct catalog *k,
+                                         const char *name)
+{
+    return first_named(k, name);
+}
+
+const struct catalog_file *catalog_next_named(const struct catalog_file *f)
+{
+    return next_named(f);
+}
+
+void catalog_visit_alike(const struct catalog *k,
+                         const struct spelling_search *s,
+                         catalog_visitor *visit, void *arg)
+{
+    struct catalog_file *f;
+
+    for (size_t i = 0; i < 2; i++) {
+        uint32_t code = code_of(k, s->keys[i]);
+
+        LIST_FOREACH(f, &bucket_of(k, code)->by_key, alike)
+        {
+            if (f->key_code == code) {
+                visit(arg, f);
+            }
+        }
+    }
+    for (size_t i = 0; i < 3 && s->hashed[i] != NULL; i++) { /* another key */
+        for (f = first_named(k, s->hashed[i]); f != NULL; f = next_named(f)) {
+            visit(arg, f);
+        }
+    }
+}
+
+const struct catalog_totals *catalog_totals(const struct catalog *k)
+{
+    return &k->totals;
+}
+
+static void copy_text(char *out, size_t size, const char *text)
+{
+    size_t length = text != NULL ? strnlen(text, size - 1) : 0;
+
+    memcpy(out, length > 0 ? text : "", length);
+    out[length] = '\0';
+}
+
+struct listing catalog_listing(const struct catalog_file *f)
+{
+    struct listing l = {
+        .size = f->size, .serial = f->serial, .entries = f->entries};
+
+    memcpy(l.group, person_of(f->by)->catalog->roster->group, sizeof l.group);
+    memcpy(l.hash, f->hash, sizeof l.hash);
+    copy_text(l.by, sizeof l.by, f->by);
+    copy_text(l.name, sizeof l.name, f->name);
+    copy_text(l.signer, sizeof l.signer, f->signer);
+    copy_text(l.signature, sizeof l.signature, f->name + strlen(f->name) + 1);
+    return l;
+}
+
+static bool has_listing(const struct catalog_file *f, const struct listing *l)
+{
+    struct listing own = catalog_listing(f);
+
+    return listing_equal(&own, l);
+}
+
+/* ---- Queues ------------------------------------------------------------- */
+
+static void enqueue(struct catalog *k, unsigned queue, struct catalog_file *f)
+{
+    if (!(f->queues >> queue & 1) &&
+        (queue == QUEUE_WANTED || k->readers >> queue & 1)) {
+        f->queues |= (uint8_t)(1U << queue);
+        (void)buf_append(&k->queues[queue], &f, sizeof(struct catalog_file *));
+    }
+}
+
+static struct catalog_file *dequeue(struct catalog *k, unsigned queue)
+{
+    struct buf *b = &k->queues[queue];
+    struct catalog_file *f;
+
+    free(k->freed);
+    k->freed = NULL;
+    if (buf_length(b) == 0) {
+        buf_close(b);
+        buf_init(b, SIZE_MAX / 2);
+        return NULL;
+    }
+    memcpy(&f, buf_head(b), sizeof(struct catalog_file *));
+    buf_consume(b, sizeof(struct catalog_file *));
+    f->queues &= (uint8_t) ~(1U << queue);
+    k->freed = f->is_dropped && f->queues == 0 ? f : NULL;
+    return f;
+}
+
+static void touch(struct catalog *k, struct catalog_file *f)
+{
+    for (unsigned reader = 0; reader < CATALOG_READERS; reader++) {
+        enqueue(k, reader, f);
+    }
+}
+
+/* Their labels depend on each other, and on which is the newest. */
+static void touch_namesakes(struct catalog *k, const char *name)
+{
+    if (catalog_has_reader(k, CATALOG_FOR_SCREEN)) {
+        for (struct catalog_file *f = first_named(k, name); f != NULL;
+             f = next_named(f)) {
+            enqueue(k, CATALOG_FOR_SCREEN, f);
+        }
+    }
+}
+
+void catalog_add_reader(struct catalog *k, enum catalog_reader reader)
+{
+    k->readers |= 1U << reader;
+}
+
+bool catalog_has_reader(const struct catalog *k, enum catalog_reader reader)
+{
+    return k->readers >> reader & 1;
+}
+
+const struct catalog_file *catalog_next_changed(struct catalog *k,
+                                                enum catalog_reader reader)
+{
+    return dequeue(k, reader);
 }
 
 /* ---- What counts -------------------------------------------------------- */
 
+/* With a high serial one member could make another's files look old. */
+static bool is_by_author(const struct roster_member *by, const char *signer)
+{
+    return by == NULL || strcmp(by->card.key, signer) == 0;
+}
+
 void catalog_note(struct catalog *k, const struct listing *l, bool is_withdrawn)
 {
-    const struct roster_member *by = roster_find(k->roster, l->by);
-
-    /* With a high serial one member could make another's files look old. */
-    if (by == NULL || strcmp(by->card.key, l->signer) == 0) {
+    if (is_by_author(roster_find(k->roster, l->by), l->signer)) {
         serials_note(k->seen, l, is_withdrawn);
+        touch_namesakes(k, l->name);
     }
 }
 
@@ -72,140 +335,241 @@ const struct serials *catalog_seen(const struct catalog *k)
     return k->seen;
 }
 
+/* Add a file's part to the totals, or with -1 take it away. */
+static void tally(struct catalog *k, const struct catalog_file *f, int sign)
+{
+    struct catalog_totals *t = &k->totals;
+    const uint32_t one = (uint32_t)sign;
+
+    t->bytes += (uint64_t)sign * f->size;
+    t->nearby += one * f->is_nearby;
+    t->listed += one * f->is_listed;
+    t->hidden += one * (f->check >= CATALOG_SIGNED && f->publisher == NULL &&
+                        !f->is_replaced);
+    t->ahead += one * (f->entries > k->roster->count);
+    t->news += one * f->is_new;
+}
+
+void catalog_set_new(struct catalog *k, const struct catalog_file *f,
+                     bool is_new)
+{
+    if (f->is_new != is_new) {
+        k->totals.news += is_new ? 1 : UINT32_MAX;
+        k->files[f->position]->is_new = is_new;
+    }
+}
+
+/* As listing_state(), with the signer looked up once for all its files. The
+ * file must be out of the totals. */
 static void judge(struct catalog *k, struct catalog_file *f)
 {
-    f->publisher = NULL;
-    if (f->check == CATALOG_SIGNED &&
-        listing_state(&f->listing, k->roster) == LISTING_COUNTS) {
-        f->publisher = roster_find_key(k->roster, f->listing.signer)->card.name;
-        if (!f->is_nearby) { /* or a list without it would mean it is gone */
-            catalog_note(k, &f->listing, false);
-        }
+    const struct roster_member *m = person_of(f->signer)->member;
+    const bool counted = f->publisher != NULL;
+    const bool counts = f->check == CATALOG_SIGNED && !f->is_replaced &&
+                        f->entries <= k->roster->count && m != NULL &&
+                        m->role >= ROSTER_MEMBER;
+
+    f->publisher = counts ? m->card.name : NULL;
+    /* Not one of the LAN, or a list without it would mean that it is gone. */
+    if (counts && !f->is_nearby &&
+        is_by_author(person_of(f->by)->member, f->signer)) {
+        struct listing l = catalog_listing(f);
+
+        serials_note(k->seen, &l, false);
+    }
+    if (counts != counted) {
+        touch_namesakes(k, f->name);
+        enqueue(k, CATALOG_FOR_NEWS, f);
     }
 }
 
 void catalog_set_roster(struct catalog *k, const struct roster *r)
 {
-    struct catalog_file *f;
+    struct person *p;
     size_t cursor = 0;
 
     if (strcmp(r->head, k->roster->head) == 0) {
         return;
     }
+    for (size_t i = 0; i < k->totals.files; i++) {
+        tally(k, k->files[i], -1);
+    }
     roster_free(k->roster);
     k->roster = roster_copy(r);
-    while ((f = map_next(k->files, &cursor, NULL, NULL)) != NULL) {
-        judge(k, f);
+    while ((p = map_next(k->people, &cursor, NULL, NULL)) != NULL) {
+        find_member(k, p);
     }
-}
-
-bool catalog_is_behind(const struct catalog *k)
-{
-    const struct catalog_file *f;
-    size_t cursor = 0;
-
-    while ((f = catalog_next(k, &cursor)) != NULL) {
-        if (f->listing.entries > k->roster->count) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static void set_check(struct catalog *k, struct catalog_file *f,
-                      enum catalog_check check)
-{
-    if (f->check == CATALOG_WANTED) {
-        TAILQ_REMOVE(&k->wanted, f, wanted);
-    }
-    f->check = check;
-    if (check == CATALOG_WANTED) {
-        TAILQ_INSERT_TAIL(&k->wanted, f, wanted);
-    }
-}
-
-typedef void catalog_visit(void *arg, struct catalog_file *f);
-
-/* Every file whose name may fit the search; some twice. */
-static void visit_alike(const struct catalog *k,
-                        const struct spelling_search *s, catalog_visit *visit,
-                        void *arg)
-{
-    const struct namesakes *all;
-    struct catalog_file *f;
-
-    for (size_t i = 0; i < 2; i++) {
-        all = map_get_text(k->keys, s->keys[i]);
-        for (f = all != NULL ? LIST_FIRST(all) : NULL; f != NULL;
-             f = LIST_NEXT(f, alike)) {
-            visit(arg, f);
-        }
-    }
-    for (size_t i = 0; i < 3 && s->hashed[i] != NULL; i++) {
-        all = map_get_text(k->names, s->hashed[i]); /* it has another key */
-        for (f = all != NULL ? LIST_FIRST(all) : NULL; f != NULL;
-             f = LIST_NEXT(f, namesakes)) {
-            visit(arg, f);
-        }
+    for (size_t i = 0; i < k->totals.files; i++) {
+        judge(k, k->files[i]);
+        tally(k, k->files[i], 1);
     }
 }
 
 static void want_file(void *arg, struct catalog_file *f)
 {
     if (f->check == CATALOG_UNCHECKED) {
-        set_check(arg, f, CATALOG_WANTED);
-    }
-}
-
-static void want_namesakes(struct catalog *k, struct namesakes *all)
-{
-    for (struct catalog_file *f = LIST_FIRST(all); f != NULL;
-         f = LIST_NEXT(f, namesakes)) {
-        want_file(k, f);
+        f->check = CATALOG_WANTED;
+        enqueue(arg, QUEUE_WANTED, f);
     }
 }
 
 void catalog_want(struct catalog *k, const char *name)
 {
-    struct namesakes *all;
-    size_t cursor = 0;
+    struct catalog_file *f = name != NULL ? first_named(k, name) : NULL;
 
     if (name == NULL) {
-        while ((all = map_next(k->names, &cursor, NULL, NULL)) != NULL) {
-            want_namesakes(k, all);
+        for (size_t i = 0; !k->wants_all && i < k->totals.files; i++) {
+            want_file(k, k->files[i]);
         }
-    } else if ((all = map_get_text(k->names, name)) != NULL) {
-        want_namesakes(k, all);
+        k->wants_all = true;
+    } else if (f != NULL) {
+        for (; f != NULL; f = next_named(f)) {
+            want_file(k, f);
+        }
     } else {
         struct spelling_search s;
 
         spelling_search_init(&s, name);
-        visit_alike(k, &s, want_file, k);
+        catalog_visit_alike(k, &s, want_file, k);
         spelling_search_close(&s);
     }
 }
 
-size_t catalog_wanted(const struct catalog *k, struct listing *out, size_t max)
+size_t catalog_take_wanted(struct catalog *k, struct listing *out, size_t max)
 {
-    const struct catalog_file *f = TAILQ_FIRST(&k->wanted);
+    const struct catalog_file *f;
     size_t count = 0;
 
-    for (; f != NULL && count < max; f = TAILQ_NEXT(f, wanted)) {
-        out[count++] = f->listing;
+    while (count < max && (f = dequeue(k, QUEUE_WANTED)) != NULL) {
+        if (f->check == CATALOG_WANTED && !f->is_dropped) {
+            out[count++] = catalog_listing(f);
+        }
     }
     return count;
 }
 
 void catalog_checked(struct catalog *k, const struct listing *l, bool is_signed)
 {
-    struct catalog_file *f = map_get_text(k->files, l->hash);
+    struct catalog_file *f = get(k, l->hash);
 
     /* The tracker may have put something else in its place meanwhile. */
-    if (f != NULL && f->check != CATALOG_SIGNED &&
-        listing_equal(&f->listing, l)) {
-        set_check(k, f, is_signed ? CATALOG_SIGNED : CATALOG_FORGED);
+    if (f != NULL && f->check != CATALOG_SIGNED && has_listing(f, l)) {
+        tally(k, f, -1);
+        f->check = is_signed ? CATALOG_SIGNED : CATALOG_FORGED;
         judge(k, f);
+        tally(k, f, 1);
+        enqueue(k, CATALOG_FOR_STORE, f);
     }
+}
+
+/* ---- Adding and dropping ------------------------------------------------ */
+
+static struct catalog_file *new_file(struct catalog *k, const struct listing *l)
+{
+    const size_t name = strlen(l->name) + 1, rest = strlen(l->signature) + 1;
+    struct catalog_file *f = mem_alloc(sizeof *f + name + rest);
+
+    *f = (struct catalog_file){.by = hold_person(k, l->by),
+                               .signer = hold_person(k, l->signer),
+                               .size = l->size,
+                               .serial = l->serial,
+                               .entries = l->entries,
+                               .hash_code = code_of(k, l->hash),
+                               .key_code = key_code_of(k, l->name)};
+    memcpy(f->hash, l->hash, sizeof f->hash);
+    memcpy(f->name, l->name, name);
+    memcpy(f->name + name, l->signature, rest);
+    if (k->totals.files == k->room) {
+        grow(k, 2 * k->room);
+    }
+    f->position = k->totals.files++;
+    k->files[f->position] = f;
+    link_file(k, f);
+    return f;
+}
+
+static void describe(struct catalog_file *f, const struct catalog_row *row)
+{
+    f->time = row->time;
+    f->seeders = row->seeders;
+    f->leechers = row->leechers;
+    f->piece_count = row->file.piece_count;
+    f->piece_length = row->file.piece_length;
+    f->files = row->file.files;
+    f->is_directory = row->file.is_directory;
+}
+
+static bool is_described(const struct catalog_file *f,
+                         const struct catalog_row *row)
+{
+    return f->time == row->time && f->seeders == row->seeders &&
+           f->leechers == row->leechers &&
+           f->piece_count == row->file.piece_count &&
+           f->piece_length == row->file.piece_length &&
+           f->files == row->file.files &&
+           f->is_directory == row->file.is_directory;
+}
+
+/* Until a whole list ends, the files that it replaces are here too. */
+static struct catalog_file *
+add_file(struct catalog *k, const struct catalog_row *row, bool is_nearby)
+{
+    struct catalog_file *f;
+
+    if (k->is_in_whole_list ? k->totals.listed >= CATALOG_FILES_MAX ||
+                                  k->totals.files >= 2 * CATALOG_FILES_MAX
+                            : k->totals.files >= CATALOG_FILES_MAX) {
+        k->totals.is_cut = true;
+        return NULL;
+    }
+    f = new_file(k, &row->file.listing);
+    describe(f, row);
+    f->check = (uint8_t)row->check;
+    f->is_nearby = is_nearby;
+    f->is_listed = !is_nearby;
+    judge(k, f);
+    tally(k, f, 1);
+    touch(k, f);
+    if (k->wants_all) {
+        want_file(k, f);
+    }
+    return f;
+}
+
+static void drop_file(struct catalog *k, struct catalog_file *f)
+{
+    if (!f->is_nearby) {
+        struct listing l = catalog_listing(f);
+
+        serials_set_gone(k->seen, &l, true);
+    }
+    tally(k, f, -1);
+    unlink_file(k, f);
+    touch(k, f);
+    if (f->publisher != NULL) {
+        touch_namesakes(k, f->name);
+    }
+    release_person(k, f->by);
+    release_person(k, f->signer);
+    f->by = f->signer = f->publisher = NULL;
+    f->is_dropped = true;
+    if (f->queues == 0) {
+        free(f);
+    }
+}
+
+void catalog_drop(struct catalog *k, const char *hash)
+{
+    struct catalog_file *f = hash != NULL ? get(k, hash) : NULL;
+
+    if (f != NULL) {
+        drop_file(k, f);
+    }
+}
+
+bool catalog_restore(struct catalog *k, const struct catalog_row *row)
+{
+    return add_file(k, row, false) != NULL;
 }
 
 /* ---- What the tracker says ---------------------------------------------- */
@@ -215,107 +579,60 @@ static int64_t number_of(json_t *row, const char *key)
     return json_integer_value(json_object_get(row, key));
 }
 
-static void copy_text(json_t *row, const char *key, char *out, size_t size)
+static void read_text(json_t *row, const char *key, char *out, size_t size)
 {
-    const char *text = json_string_value(json_object_get(row, key));
-
-    snprintf(out, size, "%s", text != NULL ? text : "");
+    copy_text(out, size, json_string_value(json_object_get(row, key)));
 }
 
 /* What is missing or cut makes the signature wrong. */
-static void read_listing(const struct catalog *k, json_t *row,
-                         struct listing *l)
+static void read_row(const struct catalog *k, json_t *row,
+                     struct catalog_row *out)
 {
+    struct listing *l = &out->file.listing;
+
     memcpy(l->group, k->roster->group, sizeof l->group);
-    copy_text(row, "by_id", l->by, sizeof l->by);
-    copy_text(row, "name", l->name, sizeof l->name);
-    copy_text(row, "hash", l->hash, sizeof l->hash);
-    copy_text(row, "signer", l->signer, sizeof l->signer);
-    copy_text(row, "signature", l->signature, sizeof l->signature);
+    read_text(row, "by_id", l->by, sizeof l->by);
+    read_text(row, "name", l->name, sizeof l->name);
+    read_text(row, "hash", l->hash, sizeof l->hash);
+    read_text(row, "signer", l->signer, sizeof l->signer);
+    read_text(row, "signature", l->signature, sizeof l->signature);
     l->size = (uint64_t)number_of(row, "size");
     l->serial = (uint64_t)number_of(row, "serial");
     l->entries = (uint32_t)number_of(row, "entries");
+    out->time = number_of(row, "time");
+    out->seeders = (uint32_t)number_of(row, "seeders");
+    out->leechers = (uint32_t)number_of(row, "leechers");
+    out->file.piece_count = (uint32_t)number_of(row, "pieces");
+    out->file.piece_length = (uint32_t)number_of(row, "piece_length");
+    out->file.files = (uint32_t)number_of(row, "files");
+    out->file.is_directory = json_is_true(json_object_get(row, "directory"));
 }
 
-static struct namesakes *list_in(struct map *lists, const char *key)
+const struct catalog_file *catalog_put(struct catalog *k, json_t *json)
 {
-    struct namesakes *all = map_get_text(lists, key);
-
-    if (all == NULL) {
-        all = mem_calloc(1, sizeof *all);
-        map_put_text(lists, key, all);
-    }
-    return all;
-}
-
-static void drop_if_empty(struct map *lists, const char *key)
-{
-    if (LIST_EMPTY(list_in(lists, key))) {
-        free(map_remove_text(lists, key));
-    }
-}
-
-static struct catalog_file *add_file(struct catalog *k, const struct listing *l)
-{
-    struct catalog_file *f = mem_calloc(1, sizeof *f);
-    char *key = spelling_name_key(l->name);
-    struct namesakes *same = list_in(k->names, l->name);
-    struct namesakes *similar = list_in(k->keys, key);
-
-    f->listing = *l;
-    LIST_INSERT_HEAD(same, f, namesakes);
-    LIST_INSERT_HEAD(similar, f, alike);
-    map_put_text(k->files, l->hash, f);
-    free(key);
-    return f;
-}
-
-void catalog_drop(struct catalog *k, const char *hash)
-{
-    struct catalog_file *f =
-        hash != NULL ? map_remove_text(k->files, hash) : NULL;
-    char *key;
-
-    if (f == NULL) {
-        return;
-    }
-    if (!f->is_nearby) {
-        serials_set_gone(k->seen, &f->listing, true);
-    }
-    set_check(k, f, CATALOG_UNCHECKED);
-    LIST_REMOVE(f, namesakes);
-    LIST_REMOVE(f, alike);
-    key = spelling_name_key(f->listing.name);
-    drop_if_empty(k->names, f->listing.name);
-    drop_if_empty(k->keys, key);
-    free(key);
-    free(f);
-}
-
-const struct catalog_file *catalog_put(struct catalog *k, json_t *row)
-{
-    struct listing l = {.size = 0};
+    struct catalog_row row = {.check = CATALOG_UNCHECKED};
+    const struct listing *l = &row.file.listing;
     struct catalog_file *f;
 
-    read_listing(k, row, &l);
-    f = map_get_text(k->files, l.hash);
-    if (f == NULL || f->is_nearby || !listing_equal(&f->listing, &l)) {
-        catalog_drop(k, l.hash);
-        if (!lines_is_hex(l.hash, sizeof l.hash - 1) ||
-            map_count(k->files) >= CATALOG_FILES_MAX) {
-            return NULL;
+    read_row(k, json, &row);
+    f = get(k, l->hash);
+    if (f != NULL && !f->is_nearby && has_listing(f, l)) {
+        k->totals.listed += !f->is_listed;
+        f->is_listed = true;
+        if (!is_described(f, &row)) {
+            describe(f, &row);
+            touch(k, f);
         }
-        f = add_file(k, &l);
-        serials_set_gone(k->seen, &l, false);
+        return f;
     }
-    f->is_listed = true;
-    f->time = number_of(row, "time");
-    f->seeders = (uint32_t)number_of(row, "seeders");
-    f->leechers = (uint32_t)number_of(row, "leechers");
-    f->piece_count = (uint32_t)number_of(row, "pieces");
-    f->piece_length = (uint32_t)number_of(row, "piece_length");
-    f->files = (uint32_t)number_of(row, "files");
-    f->is_directory = json_is_true(json_object_get(row, "directory"));
+    if (f != NULL) {
+        drop_file(k, f);
+    }
+    f = lines_is_hex(l->hash, sizeof l->hash - 1) ? add_file(k, &row, false)
+                                                  : NULL;
+    if (f != NULL) {
+        serials_set_gone(k->seen, l, false);
+    }
     return f;
 }
 
@@ -326,38 +643,58 @@ void catalog_put_counts(struct catalog *k, json_t *counts)
 
     json_object_foreach(counts, hash, pair)
     {
-        struct catalog_file *f = map_get_text(k->files, hash);
+        uint32_t all = (uint32_t)json_integer_value(json_array_get(pair, 0));
+        uint32_t some = (uint32_t)json_integer_value(json_array_get(pair, 1));
+        struct catalog_file *f = get(k, hash);
 
-        if (f != NULL) {
-            f->seeders = (uint32_t)json_integer_value(json_array_get(pair, 0));
-            f->leechers = (uint32_t)json_integer_value(json_array_get(pair, 1));
+        if (f != NULL && (f->seeders != all || f->leechers != some)) {
+            f->seeders = all;
+            f->leechers = some;
+            touch(k, f);
         }
     }
 }
 
 static bool has_name_by(void *arg, const struct listing *l)
 {
-    const struct catalog_file *f = catalog_named(arg, l->name);
+    const struct catalog_file *f = first_named(arg, l->name);
 
-    while (f != NULL && strcmp(f->listing.by, l->by) != 0) {
-        f = LIST_NEXT(f, namesakes);
+    while (f != NULL && strcmp(f->by, l->by) != 0) {
+        f = next_named(f);
     }
     return f != NULL;
 }
 
-/* Without "removed" it is the whole list. What stays is not checked again. */
-void catalog_take(struct catalog *k, json_t *result)
+static void begin_whole_list(struct catalog *k)
 {
-    json_t *removed = json_object_get(result, "removed");
-    json_t *rows = json_object_get(result, "items");
-    struct catalog_file *f;
-    size_t cursor = 0;
-
-    if (k->has_offers) {
-        catalog_clear_offers(k);
+    for (size_t i = 0; i < k->totals.files; i++) {
+        k->files[i]->is_listed = false;
     }
-    while (removed == NULL && (f = map_next(k->files, &cursor, NULL, NULL))) {
-        f->is_listed = false;
+    k->totals.listed = 0;
+    k->totals.is_cut = false;
+    k->is_in_whole_list = true;
+}
+
+static void end_whole_list(struct catalog *k)
+{
+    for (size_t i = k->totals.files; i-- > 0;) {
+        if (!k->files[i]->is_listed) {
+            drop_file(k, k->files[i]);
+        }
+    }
+    serials_sweep(k->seen, has_name_by, k);
+    k->is_in_whole_list = false;
+}
+
+/* What stays is not checked again. */
+void catalog_take(struct catalog *k, json_t *page)
+{
+    json_t *removed = json_object_get(page, "removed");
+    json_t *rows = json_object_get(page, "items");
+
+    catalog_clear_offers(k);
+    if (removed == NULL) {
+        begin_whole_list(k);
     }
     for (size_t i = 0; i < json_array_size(removed); i++) {
         catalog_drop(k, json_string_value(json_array_get(removed, i)));
@@ -365,14 +702,9 @@ void catalog_take(struct catalog *k, json_t *result)
     for (size_t i = 0; i < json_array_size(rows); i++) {
         (void)catalog_put(k, json_array_get(rows, i));
     }
-    cursor = 0;
-    while (removed == NULL && (f = map_next(k->files, &cursor, NULL, NULL))) {
-        if (!f->is_listed) {
-            catalog_drop(k, f->listing.hash);
-        }
-    }
-    if (removed == NULL) {
-        serials_sweep(k->seen, has_name_by, k);
+    catalog_put_counts(k, json_object_get(page, "counts"));
+    if (k->is_in_whole_list && !json_is_string(json_object_get(page, "next"))) {
+        end_whole_list(k);
     }
 }
 
@@ -384,197 +716,103 @@ bool catalog_is_gone(const struct catalog *k, const struct listing *l)
            serials_is_gone(k->seen, l);
 }
 
+static void set_replaced(struct catalog *k, struct catalog_file *f, bool is)
+{
+    tally(k, f, -1);
+    f->is_replaced = is;
+    judge(k, f);
+    tally(k, f, 1);
+}
+
 void catalog_clear_offers(struct catalog *k)
 {
-    struct catalog_file *f;
-    size_t cursor = 0;
+    for (size_t i = k->has_offers ? k->totals.files : 0; i-- > 0;) {
+        struct catalog_file *f = k->files[i];
 
-    while ((f = map_next(k->files, &cursor, NULL, NULL)) != NULL) {
-        f->seeders = f->leechers = 0;
+        if (f->near_seeders > 0 || f->near_leechers > 0) {
+            f->near_seeders = f->near_leechers = 0;
+            enqueue(k, CATALOG_FOR_SCREEN, f);
+        }
         if (f->is_nearby) {
-            catalog_drop(k, f->listing.hash);
+            drop_file(k, f);
+        } else if (f->is_replaced) {
+            set_replaced(k, f, false);
         }
     }
     k->has_offers = false;
 }
 
+/* The tracker's list may be from before its author shared a new version. */
+static void replace_older(struct catalog *k, const struct catalog_file *newer)
+{
+    if (!is_by_author(person_of(newer->by)->member, newer->signer)) {
+        return;
+    }
+    for (struct catalog_file *f = first_named(k, newer->name); f != NULL;
+         f = next_named(f)) {
+        if (!f->is_nearby && f->by == newer->by && f->serial < newer->serial) {
+            set_replaced(k, f, true);
+        }
+    }
+}
+
 void catalog_put_offer(struct catalog *k, const struct catalog_offer *o)
 {
     const struct listing *l = &o->listing;
-    struct catalog_file *f = map_get_text(k->files, l->hash);
+    struct catalog_file *f = get(k, l->hash);
 
-    if (f == NULL) {
-        if (map_count(k->files) >= CATALOG_FILES_MAX ||
-            listing_state(l, k->roster) != LISTING_COUNTS ||
-            catalog_is_gone(k, l)) {
-            return;
+    k->has_offers = true;
+    if (f == NULL && listing_state(l, k->roster) == LISTING_COUNTS &&
+        !catalog_is_gone(k, l)) {
+        struct catalog_row row = {.file = *o, .check = CATALOG_SIGNED};
+
+        row.time = l->serial <= UINT32_MAX ? (int64_t)l->serial : 0;
+        if ((f = add_file(k, &row, true)) != NULL) {
+            replace_older(k, f);
         }
-        f = add_file(k, l);
-        f->is_nearby = k->has_offers = true;
-        f->check = CATALOG_SIGNED;
-        f->time = l->serial <= UINT32_MAX ? (int64_t)l->serial : 0;
-        f->piece_count = o->piece_count;
-        f->piece_length = o->piece_length;
-        f->files = o->files;
-        f->is_directory = o->is_directory;
-        judge(k, f);
+    } else if (f != NULL) {
+        catalog_checked(k, l, true);
     }
-    f->seeders += o->has_all;
-    f->leechers += !o->has_all;
-}
-
-/* ---- Looking ------------------------------------------------------------ */
-
-const struct catalog_file *catalog_get(const struct catalog *k,
-                                       const char *hash)
-{
-    return map_get_text(k->files, hash);
-}
-
-const struct catalog_file *catalog_next(const struct catalog *k, size_t *cursor)
-{
-    return map_next(k->files, cursor, NULL, NULL);
-}
-
-const struct catalog_file *catalog_named(const struct catalog *k,
-                                         const char *name)
-{
-    const struct namesakes *all = map_get_text(k->names, name);
-
-    return all != NULL ? LIST_FIRST(all) : NULL;
-}
-
-char *catalog_label(const struct catalog *k, const struct catalog_file *f)
-{
-    const struct listing *l = &f->listing;
-    const struct catalog_file *o = catalog_named(k, l->name);
-    bool is_alone = true;
-
-    for (; o != NULL; o = LIST_NEXT(o, namesakes)) {
-        if (o != f && o->publisher == f->publisher) {
-            return mem_printf("%.*s/%s", LISTING_HASH_SHORT, l->hash, l->name);
-        }
-        is_alone = is_alone && (o == f || o->publisher == NULL);
+    if (f != NULL) {
+        f->near_seeders += o->has_all;
+        f->near_leechers += !o->has_all;
+        enqueue(k, CATALOG_FOR_SCREEN, f);
     }
-    return is_alone ? mem_strdup(l->name)
-                    : mem_printf("%s/%s", f->publisher, l->name);
 }
 
-static void refuse_several(const struct catalog *k,
-                           const struct catalog_file *a,
-                           const struct catalog_file *b, struct err *e)
-{
-    char *one = catalog_label(k, a), *other = catalog_label(k, b);
+/* ---- Life --------------------------------------------------------------- */
 
-    err_set(e, P2P_EINVAL,
-            _("several files have this name; say which, as in %s or %s"), one,
-            other);
-    free(one);
-    free(other);
+struct catalog *catalog_new(const struct roster *r, struct serials *seen)
+{
+    struct catalog *k = mem_calloc(1, sizeof *k);
+
+    k->roster = roster_copy(r);
+    k->seen = seen;
+    k->people = map_new();
+    siphash_secret(k->secret);
+    grow(k, FIRST_ROOM);
+    for (size_t i = 0; i < QUEUES; i++) {
+        buf_init(&k->queues[i], SIZE_MAX / 2);
+    }
+    return k;
 }
 
-static const struct catalog_file *find_exact(const struct catalog *k,
-                                             const char *words, struct err *e)
+void catalog_free(struct catalog *k)
 {
-    const struct catalog_file *f = catalog_named(k, listing_name_in(words));
-    const struct catalog_file *found = NULL;
-    bool has_other = false;
-
-    for (; f != NULL; f = LIST_NEXT(f, namesakes)) {
-        if (f->publisher == NULL) {
-            has_other = true;
-        } else if (listing_is_called(&f->listing, f->publisher, words)) {
-            if (found != NULL) {
-                refuse_several(k, f, found, e);
-                return NULL;
-            }
-            found = f;
+    if (k == NULL) {
+        return;
+    }
+    for (unsigned i = 0; i < QUEUES; i++) {
+        while (dequeue(k, i) != NULL) {
+            /* frees the dropped ones */
         }
     }
-    if (found == NULL && has_other) {
-        err_set(e, P2P_EVERIFY,
-                _("no current member has signed %s; ask somebody who has it to "
-                  "share it again"),
-                words);
-    } else if (found == NULL) {
-        err_set(e, P2P_ENOENT, "%s",
-                _("there is no such file; 'list_files GROUP' shows all"));
+    for (size_t i = 0; i < k->totals.files; i++) {
+        free(k->files[i]);
     }
-    return found;
-}
-
-struct catalog_query {
-    const char *words;
-    struct spelling_search *search;
-};
-
-/* One that is not checked yet may turn out to be a rival. */
-static void offer_file(void *arg, struct catalog_file *f)
-{
-    const struct catalog_query *q = arg;
-
-    if (f->publisher != NULL
-            ? listing_is_by(&f->listing, f->publisher, q->words)
-            : f->check == CATALOG_UNCHECKED || f->check == CATALOG_WANTED ||
-                  strcmp(f->listing.name, q->search->typed) == 0) {
-        spelling_search_offer(q->search, f->listing.name, NULL);
-    }
-}
-
-void catalog_search(const struct catalog *k, const char *words,
-                    struct spelling_search *s)
-{
-    visit_alike(k, s, offer_file, &(struct catalog_query){words, s});
-}
-
-enum spelling_fit catalog_fit(const struct catalog *k, const char *words)
-{
-    struct spelling_search s;
-    enum spelling_fit fit;
-
-    spelling_search_init(&s, listing_name_in(words));
-    catalog_search(k, words, &s);
-    fit = s.fit;
-    spelling_search_close(&s);
-    return fit;
-}
-
-const struct catalog_file *catalog_find(const struct catalog *k,
-                                        const char *words, struct err *e)
-{
-    const char *name = listing_name_in(words);
-    const struct catalog_file *found = NULL;
-    struct spelling_search s;
-
-    if (catalog_named(k, name) != NULL) {
-        return find_exact(k, words, e);
-    }
-    spelling_search_init(&s, name);
-    catalog_search(k, words, &s);
-    if (s.best == NULL || spelling_search_result(&s, e) != NULL) {
-        char *exact = mem_printf("%.*s%s", (int)(name - words), words,
-                                 s.best != NULL ? s.best : name);
-
-        found = find_exact(k, exact, e);
-        free(exact);
-    }
-    spelling_search_close(&s);
-    return found;
-}
-
-const struct catalog_file *catalog_choose(const struct catalog *k,
-                                          const char *words, struct err *e)
-{
-    const struct catalog_file *file = catalog_find(k, words, e);
-    const struct listing *l = file != NULL ? &file->listing : NULL;
-
-    if (l != NULL && catalog_is_older(k, l) &&
-        strncmp(words, l->hash, LISTING_HASH_SHORT) != 0) {
-        err_set(e, P2P_EVERIFY,
-                _("%s is older than a version you saw; to download it anyway, "
-                  "call it %.8s/%s"),
-                l->name, l->hash, l->name);
-        return NULL;
-    }
-    return file;
+    free(k->files);
+    free(k->buckets);
+    map_free(k->people, free);
+    roster_free(k->roster);
+    free(k);
 }

@@ -21,7 +21,7 @@ struct catalog;
 struct err;
 struct serials;
 
-enum { CATALOG_FILES_MAX = 20000 /* twice what a tracker takes */ };
+enum { CATALOG_FILES_MAX = 200000 };
 
 enum catalog_check {
     CATALOG_UNCHECKED,
@@ -30,19 +30,47 @@ enum catalog_check {
     CATALOG_FORGED
 };
 
+/* The name is followed by the signature; catalog_listing() has both. */
 struct catalog_file {
-    LIST_ENTRY(catalog_file) namesakes;
-    LIST_ENTRY(catalog_file) alike; /* in spelling_name_key() */
-    TAILQ_ENTRY(catalog_file) wanted;
-    struct listing listing;
-    enum catalog_check check;
+    struct catalog_file *chain;     /* in the table of hashes */
+    LIST_ENTRY(catalog_file) alike; /* in that of spelling_name_key() */
+    const char *by, *signer;
     const char *publisher; /* its signer in the roster; NULL: does not count */
-    bool is_listed;        /* while a whole list is taken */
-    bool is_nearby;        /* somebody in the LAN has it; no tracker said so */
+    uint64_t size, serial;
+    uint32_t entries;
+    uint32_t position, hash_code, key_code;
     /* Only the tracker says so. */
     int64_t time;
     uint32_t seeders, leechers, piece_count, piece_length, files;
-    bool is_directory;
+    uint16_t near_seeders, near_leechers; /* by the offers of the LAN */
+    uint8_t check;                        /* enum catalog_check */
+    uint8_t queues;                       /* a bit for each that it is in */
+    bool is_directory : 1;
+    bool is_listed : 1;   /* while a whole list is taken */
+    bool is_nearby : 1;   /* somebody in the LAN has it; no tracker said so */
+    bool is_replaced : 1; /* by a newer version in the LAN */
+    bool is_new : 1;      /* catalog_set_new() */
+    bool is_dropped : 1;  /* only queues still have it */
+    char hash[CARD_HASH_SIZE];
+    char name[];
+};
+
+struct catalog_totals {
+    uint32_t files;          /* whether they count or not */
+    uint64_t bytes;          /* of those */
+    uint32_t nearby, listed; /* with these flags */
+    uint32_t hidden;         /* checked, and not counting */
+    uint32_t ahead; /* their signer knew more of the group than we do */
+    uint32_t news;
+    bool is_cut; /* a file was left out for CATALOG_FILES_MAX */
+};
+
+/* Each gets the files that have changed since it last asked. */
+enum catalog_reader {
+    CATALOG_FOR_STORE,
+    CATALOG_FOR_SCREEN,
+    CATALOG_FOR_NEWS,
+    CATALOG_READERS
 };
 
 /* A file that a computer in the LAN holds. */
@@ -52,6 +80,14 @@ struct catalog_offer {
     bool is_directory, has_all;
 };
 
+/* A file as the tracker listed it. */
+struct catalog_row {
+    struct catalog_offer file;
+    int64_t time;
+    uint32_t seeders, leechers;
+    enum catalog_check check;
+};
+
 /* The roster is copied; `seen` is borrowed. */
 struct catalog *catalog_new(const struct roster *r, struct serials *seen);
 void catalog_free(struct catalog *k); /* NULL is allowed. */
@@ -59,12 +95,16 @@ void catalog_free(struct catalog *k); /* NULL is allowed. */
 /* Judge all anew, if this roster of the group is another one. */
 void catalog_set_roster(struct catalog *k, const struct roster *r);
 
-/* What the tracker says: an answer to item.list, one of its rows (NULL when it
- * is not taken), that one is gone, and how many hold them. */
-void catalog_take(struct catalog *k, json_t *result);
+/* What the tracker says: a page of item.list, one of its rows (NULL when it is
+ * not taken), that one is gone, and how many hold them. A page without
+ * "removed" begins a whole list, and the first one without "next" ends it. */
+void catalog_take(struct catalog *k, json_t *page);
 const struct catalog_file *catalog_put(struct catalog *k, json_t *row);
 void catalog_drop(struct catalog *k, const char *hash);
 void catalog_put_counts(struct catalog *k, json_t *counts);
+
+/* What it said before the start. False when it is not taken. */
+bool catalog_restore(struct catalog *k, const struct catalog_row *row);
 
 /* While the tracker is away: forget what the LAN held, and add what it holds
  * now, with signatures that are checked. The tracker's next list ends it. */
@@ -74,14 +114,12 @@ void catalog_put_offer(struct catalog *k, const struct catalog_offer *o);
 /* Is it known here to be withdrawn or replaced? No offer brings it back. */
 bool catalog_is_gone(const struct catalog *k, const struct listing *l);
 
-/* Did a signer know more of the group than we do? */
-bool catalog_is_behind(const struct catalog *k);
+const struct catalog_totals *catalog_totals(const struct catalog *k);
 
-/* Want those of a name, or like it, checked (NULL: all). The first `max` of all
- * that are wanted are copied to `out`, again and again until the result is
- * told. */
+/* Want those of a name, or like it, checked; NULL: all, also later ones. Up to
+ * `max` that are wanted are taken to `out`; their results must be told. */
 void catalog_want(struct catalog *k, const char *name);
-size_t catalog_wanted(const struct catalog *k, struct listing *out, size_t max);
+size_t catalog_take_wanted(struct catalog *k, struct listing *out, size_t max);
 void catalog_checked(struct catalog *k, const struct listing *l,
                      bool is_signed);
 
@@ -91,14 +129,35 @@ void catalog_note(struct catalog *k, const struct listing *l,
 bool catalog_is_older(const struct catalog *k, const struct listing *l);
 const struct serials *catalog_seen(const struct catalog *k);
 
-/* Files, whether they count or not: by hash; all, from *cursor = 0 on; the
- * first of a name, which its `namesakes` follow. */
+/* A reader starts with no changes, and must keep asking. The file may be
+ * is_dropped, and is valid until the next call; NULL after the last. */
+void catalog_add_reader(struct catalog *k, enum catalog_reader reader);
+bool catalog_has_reader(const struct catalog *k, enum catalog_reader reader);
+const struct catalog_file *catalog_next_changed(struct catalog *k,
+                                                enum catalog_reader reader);
+
+void catalog_set_new(struct catalog *k, const struct catalog_file *f,
+                     bool is_new);
+
+struct listing catalog_listing(const struct catalog_file *f);
+
+/* Files, whether they count or not: by hash; all, from *cursor = 0 on, while
+ * none is dropped; the first of a name, and the next. */
 const struct catalog_file *catalog_get(const struct catalog *k,
                                        const char *hash);
 const struct catalog_file *catalog_next(const struct catalog *k,
                                         size_t *cursor);
 const struct catalog_file *catalog_named(const struct catalog *k,
                                          const char *name);
+const struct catalog_file *catalog_next_named(const struct catalog_file *f);
+
+/* Every file whose name may fit the search; some twice. */
+typedef void catalog_visitor(void *arg, struct catalog_file *f);
+void catalog_visit_alike(const struct catalog *k,
+                         const struct spelling_search *s,
+                         catalog_visitor *visit, void *arg);
+
+/* ---- Typed names (catalog_find.c) ---- */
 
 /* Offer the names that `words` may mean to a search for their last part; and
  * how well the best of them fits. */

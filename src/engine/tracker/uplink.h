@@ -157,6 +157,9 @@ int64_t uplink_cert_until(const struct uplink *u);
 const char *uplink_far_end(const struct uplink *u);
 uint16_t uplink_own_port(const struct uplink *u);
 
+/* loop_now_ms() at its last sign of life; 0: none yet. */
+int64_t uplink_heard_ms(const struct uplink *u);
+
 int32_t uplink_delay_ms(const struct uplink *u); /* -1 unknown */
 
 #endif /* P2P_ENGINE_UPLINK_H */

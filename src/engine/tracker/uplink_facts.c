@@ -123,3 +123,8 @@ int uplink_explain_mismatch(const struct uplink *u, bool is_tracker_newer,
                            "its operator must upgrade p2p-tracker"),
                    u->address, version);
 }
+
+int64_t uplink_heard_ms(const struct uplink *u)
+{
+    return u->heard_ms;
+}

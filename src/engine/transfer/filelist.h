@@ -2,38 +2,44 @@
 /* filelist: the catalogs of my groups, kept equal to the tracker's lists. All
  * that is shown, told or loaded comes from here.
  *
- * A whole list is asked for only once: notices bring what changes, and later
- * questions name the revision that is here. Workers check the signatures.
+ * A whole list is asked for only once, and stored: notices bring what changes,
+ * and later questions name the revision that is here. engine/list has the
+ * parts.
  */
 #ifndef P2P_ENGINE_FILELIST_H
 #define P2P_ENGINE_FILELIST_H
 
 #include <jansson.h>
 #include <stdbool.h>
+#include <stdint.h>
 
 struct catalog;
 struct catalog_file;
 struct core;
 struct filelist;
-struct group;
+struct groupfiles_neighbours;
 struct listing;
 struct row_file;
 struct rows;
+struct serials;
 struct visit;
 
 enum {
-    FILELIST_BATCH = 128,       /* signatures in one job */
     FILELIST_QUIET_MS = 1000,   /* without a new file: they are told as one */
     FILELIST_BURST_MS = 120000, /* or after so long */
     FILELIST_FRESH_MS = 5000, /* until the tracker has counted who shared it */
-    FILELIST_SEEK_MS = 3000,  /* that a question waits for neighbours */
-    FILELIST_GATHER_MS = 300, /* gathers what they say */
+    FILELIST_GATHER_MS = 300, /* gathers what neighbours say */
 };
 
 struct filelist *filelist_new(struct core *c);
 
 /* After the groups and the session. Who waits gets P2P_ECANCELED. */
 void filelist_free(struct filelist *f); /* NULL is allowed. */
+
+/* After a change of user: free the catalogs of groups that are not mine. After
+ * leaving a group: delete the stored ones, too. */
+void filelist_unload_lost(struct filelist *f);
+void filelist_delete_lost(struct filelist *f);
 
 /* `k` is borrowed, and NULL unless the code is 0. */
 typedef void (*filelist_cb)(void *arg, int code, const char *text,
@@ -45,10 +51,34 @@ typedef void (*filelist_cb)(void *arg, int code, const char *text,
 #define FILELIST_HELD ""
 void filelist_ask(struct filelist *f, const char *group, const char *name,
                   filelist_cb cb, void *arg);
+
+/* The same, but with the stored list, if there is one, when the tracker fails
+ * or is silent; and with that list at once, or P2P_ENOTRACKER. */
+void filelist_ask_known(struct filelist *f, const char *group, const char *name,
+                        filelist_cb cb, void *arg);
+void filelist_ask_stored(struct filelist *f, const char *group,
+                         const char *name, filelist_cb cb, void *arg);
 void filelist_forget(struct filelist *f, const void *arg);
 
-/* As it is now, borrowed; NULL when we are not in this group. */
-const struct catalog *filelist_catalog(struct filelist *f, const char *group);
+/* Did the tracker confirm the list on this connection, with no notice missed
+ * since? filelist_doubt(): there is a new connection. */
+bool filelist_is_current(struct filelist *f, const char *group);
+void filelist_doubt(struct filelist *f);
+
+/* Was the last answer not the tracker's? Then the warning "old_list"; and
+ * "list_cut" past CATALOG_FILES_MAX. */
+bool filelist_is_old(struct filelist *f, const char *group);
+void filelist_warn_if_old(struct filelist *f, const char *group,
+                          uint64_t request);
+
+/* The tracker is away or silent. False when no list is stored. */
+bool filelist_set_old(struct filelist *f, const char *group);
+
+/* As they are now, borrowed; NULL when we are not in this group. Only the first
+ * loads a stored catalog. */
+struct catalog *filelist_catalog(struct filelist *f, const char *group);
+struct catalog *filelist_loaded(struct filelist *f, const char *group);
+const struct serials *filelist_seen(struct filelist *f, const char *group);
 
 /* Of a group that has a catalog, and borrowed like it: what was seen, the row
  * of a file that counts, and what such rows say of holders (hash -> text; it is
@@ -81,15 +111,8 @@ void filelist_follow(struct filelist *f, const char *group);
 /* ---- While the tracker is away ------------------------------------------- */
 
 /* Members in the LAN stand in for it, for all questions but FILELIST_HELD. */
-struct filelist_neighbours {
-    /* Look for some; false when there cannot be any. */
-    bool (*seek)(void *arg, const struct group *g);
-    bool (*has_any)(void *arg, const struct group *g);
-    /* catalog_put_offer() of all that they and this computer hold. */
-    void (*list)(void *arg, const struct group *g, struct catalog *k);
-};
 void filelist_set_neighbours(struct filelist *f,
-                             const struct filelist_neighbours *ops,
+                             const struct groupfiles_neighbours *ops,
                              void *arg); /* NULL: none */
 
 /* Is the tracker away, with neighbours there? Then nobody waits for it. */

@@ -13,10 +13,10 @@
 #include "engine/group/route.h"
 #include "engine/store/serials.h"
 #include "engine/store/tree.h"
-#include "engine/tracker/catalog.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
 #include "engine/transfer/filelist.h"
+#include "trust/listing.h"
 #include "util/err.h"
 #include "util/hex.h"
 #include "util/intl.h"
@@ -113,8 +113,7 @@ int publication_sign(struct core *c, const char *group,
     snprintf(out->by, sizeof out->by, "%s", profile_user_id(c->profile));
     snprintf(out->name, sizeof out->name, "%s", m->name);
     hex_encode(m->hash, MANIFEST_HASH, out->hash);
-    newest =
-        serials_newest(catalog_seen(filelist_catalog(c->files, group)), out);
+    newest = serials_newest(filelist_seen(c->files, group), out);
     now = route_time(c, group);
     out->serial = now > (int64_t)newest ? (uint64_t)now : newest + 1;
     listing_sign(out, profile_key(c->profile));

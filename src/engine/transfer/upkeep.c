@@ -108,8 +108,8 @@ static bool plan_holding(struct upkeep_step *s, const struct index_row *row,
         s->listing.entries = r->count;
         listing_sign(&s->listing, profile_key(p));
     }
-    s->kind = f != NULL && f->listing.serial == s->listing.serial &&
-                      strcmp(f->listing.by, s->listing.by) == 0
+    s->kind = f != NULL && f->serial == s->listing.serial &&
+                      strcmp(f->by, s->listing.by) == 0
                   ? PUBLICATION_SIGN
                   : PUBLICATION_RESTORE;
     return true;
@@ -126,12 +126,21 @@ static bool is_held(const struct index_row *row)
 static void follow(struct core *c, struct index_row *row,
                    const struct catalog_file *f, const struct catalog *list)
 {
-    if ((row->is_withdrawn ||
-         row->signature != indexrow_signature(&f->listing)) &&
-        strcmp(row->group_id, f->listing.group) == 0 &&
-        !catalog_is_older(list, &f->listing) && transfer_of(c, row) != NULL) {
-        transfer_set_listing(row->transfer, &f->listing, f->publisher);
+    const struct listing l = catalog_listing(f);
+
+    if ((row->is_withdrawn || row->signature != indexrow_signature(&l)) &&
+        strcmp(row->group_id, l.group) == 0 && !catalog_is_older(list, &l) &&
+        transfer_of(c, row) != NULL) {
+        transfer_set_listing(row->transfer, &l, f->publisher);
     }
+}
+
+static bool is_withdrawn(const struct catalog *list,
+                         const struct catalog_file *f)
+{
+    const struct listing l = catalog_listing(f);
+
+    return serials_is_withdrawn(catalog_seen(list), &l);
 }
 
 /* Decided at the last moment: another holder may have been quicker. */
@@ -145,9 +154,9 @@ static bool plan(struct upkeep_step *s, const uint8_t hash[INDEX_HASH],
 
     hex_encode(hash, INDEX_HASH, hex);
     f = catalog_get(list, hex);
-    if (f != NULL && serials_is_withdrawn(catalog_seen(list), &f->listing)) {
+    if (f != NULL && is_withdrawn(list, f)) {
         s->kind = PUBLICATION_WITHDRAW; /* it came back with a backup */
-        s->listing = f->listing;
+        s->listing = catalog_listing(f);
         return true;
     }
     if (!is_held(row)) {
@@ -276,9 +285,10 @@ static void on_list(void *arg, int code, const char *text,
         add_todo(k, row->hash);
     }
     cursor = 0;
-    while ((f = catalog_next(list, &cursor)) != NULL) {
-        if (serials_is_withdrawn(catalog_seen(list), &f->listing) &&
-            hex_decode(f->listing.hash, hash, sizeof hash) == 0) {
+    while (serials_has_withdrawn(catalog_seen(list)) &&
+           (f = catalog_next(list, &cursor)) != NULL) {
+        if (is_withdrawn(list, f) &&
+            hex_decode(f->hash, hash, sizeof hash) == 0) {
             add_todo(k, hash);
         }
     }
@@ -331,8 +341,7 @@ static void on_waited(void *arg)
 static bool has_a_part(struct core *c, const char *group)
 {
     return index_count(c->index, group) > 0 ||
-           serials_has_withdrawn(
-               catalog_seen(filelist_catalog(c->files, group)));
+           serials_has_withdrawn(filelist_seen(c->files, group));
 }
 
 void upkeep_look(struct upkeep *u, const char *group)

@@ -1,0 +1,291 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/list/groupfiles.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/core.h"
+#include "engine/diary/visit.h"
+#include "engine/group/group.h"
+#include "engine/group/route.h"
+#include "engine/store/serials.h"
+#include "engine/tracker/catalog.h"
+#include "engine/tracker/profile.h"
+#include "net/loop.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "util/units.h"
+
+/* ---- Storing ------------------------------------------------------------ */
+
+void groupfiles_save(struct groupfiles *s)
+{
+    struct catalog_head head = s->head;
+
+    timer_stop(s->saving);
+    if (s->catalog == NULL) {
+        return;
+    }
+    if (catalog_totals(s->catalog)->is_cut) {
+        head.revision = -1; /* no difference brings what was left out */
+    }
+    if (s->store != NULL) {
+        catalog_store_save(s->store, s->catalog, &head);
+    }
+}
+
+void groupfiles_save_soon(struct groupfiles *s)
+{
+    if (!timer_is_running(s->saving)) {
+        timer_start(s->saving, GROUPFILES_SAVE_MS);
+    }
+}
+
+static void on_saving(void *arg)
+{
+    if (groupfiles_open(arg) != NULL) {
+        groupfiles_save(arg);
+    }
+}
+
+/* ---- Loading ------------------------------------------------------------ */
+
+static void unload(struct groupfiles *s)
+{
+    catalog_free(s->catalog);
+    catalog_store_free(s->store);
+    serials_free(s->seen);
+    visit_free(s->visit);
+    free(s->key);
+    json_object_clear(s->holders);
+    timer_stop(s->saving);
+    *s = (struct groupfiles){.core = s->core,
+                             .lan = s->lan,
+                             .group = s->group,
+                             .head.revision = -1,
+                             .catalog_number = s->catalog_number + 1,
+                             .holders = s->holders,
+                             .saving = s->saving};
+}
+
+struct group *groupfiles_open(struct groupfiles *s)
+{
+    struct profile *p = s->core->profile;
+    struct group *g = group_find(s->core, s->group);
+
+    if (s->key != NULL && (g == NULL || strcmp(s->key, group_key(g)) != 0 ||
+                           (s->store == NULL) != group_is_damaged(g))) {
+        unload(s);
+    }
+    if (g == NULL) {
+        return NULL;
+    }
+    if (s->key == NULL) {
+        s->key = mem_strdup(group_key(g));
+        s->seen = serials_open(profile_db(p), s->key);
+        s->visit = visit_open(profile_db(p), s->key);
+        s->store = group_is_damaged(g) /* its roster could judge nothing */
+                       ? NULL
+                       : catalog_store_open(profile_db(p), s->key, &s->head);
+    }
+    if (strcmp(s->head.pin, group_pin(g)) != 0) {
+        snprintf(s->head.pin, sizeof s->head.pin, "%s", group_pin(g));
+        s->head.revision = -1;
+        s->catalog_number++;
+    }
+    if (s->catalog != NULL) {
+        catalog_set_roster(s->catalog, group_roster(g));
+    }
+    return g;
+}
+
+/* The client may have ended between a withdrawal and the notice of it. */
+static void drop_withdrawn(struct groupfiles *s)
+{
+    const struct catalog_file *f;
+    size_t cursor = 0;
+
+    while ((f = catalog_next(s->catalog, &cursor)) != NULL) {
+        struct listing l = catalog_listing(f);
+
+        if (serials_is_withdrawn(s->seen, &l)) {
+            catalog_drop(s->catalog, l.hash);
+            s->head.revision = -1;
+            cursor--; /* the last file has taken its place */
+        }
+    }
+}
+
+struct group *groupfiles_load(struct groupfiles *s)
+{
+    struct group *g = groupfiles_open(s);
+
+    if (g == NULL || s->catalog != NULL) {
+        return g;
+    }
+    s->catalog = catalog_new(group_roster(g), s->seen);
+    if (s->store != NULL && !catalog_store_load(s->store, s->catalog)) {
+        core_notice(s->core, NOTICE_WARNING, s->group, NULL,
+                    _("The stored list of files of %s is damaged; the tracker "
+                      "is asked for it again"),
+                    s->group);
+        catalog_free(s->catalog);
+        s->catalog = catalog_new(group_roster(g), s->seen);
+        s->head.revision = -1;
+        s->head.time = 0;
+    }
+    if (s->store != NULL) {
+        catalog_add_reader(s->catalog, CATALOG_FOR_STORE);
+    }
+    if (catalog_totals(s->catalog)->files > 0 &&
+        serials_has_withdrawn(s->seen)) {
+        drop_withdrawn(s);
+    }
+    catalog_add_reader(s->catalog, CATALOG_FOR_SCREEN);
+    s->may_have_older = true;
+    return g;
+}
+
+bool groupfiles_has_list(struct groupfiles *s)
+{
+    return groupfiles_load(s) != NULL && s->head.time != 0;
+}
+
+/* ---- Telling ------------------------------------------------------------ */
+
+void groupfiles_warn_if_cut(const struct groupfiles *s, uint64_t request)
+{
+    char limit[UNITS_TEXT];
+
+    if (s->catalog != NULL && catalog_totals(s->catalog)->is_cut) {
+        core_warn(s->core, request, "list_cut", s->group,
+                  _("%s has more than %s files, the limit for a group; the "
+                    "others are not listed. Share folders instead of single "
+                    "files."),
+                  s->group, units_count(CATALOG_FILES_MAX, limit));
+    }
+}
+
+static void look_at_limit(struct groupfiles *s)
+{
+    const struct catalog_totals *t = catalog_totals(s->catalog);
+
+    if (!s->has_told_cut) {
+        groupfiles_warn_if_cut(s, 0);
+    }
+    s->has_told_cut = t->is_cut;
+    if (t->is_cut && t->files < CATALOG_FILES_MAX) {
+        s->head.revision = -1; /* there is room for what was left out */
+    }
+}
+
+void groupfiles_tell(struct groupfiles *s)
+{
+    const struct catalog_file *f;
+
+    if (s->catalog == NULL) {
+        return;
+    }
+    while ((f = catalog_next_changed(s->catalog, CATALOG_FOR_SCREEN)) != NULL) {
+        if (!s->may_have_older && f->publisher != NULL) {
+            struct listing l = catalog_listing(f);
+
+            s->may_have_older = catalog_is_older(s->catalog, &l);
+        }
+        core_touch_file(s->core, s->group, f->hash);
+    }
+    look_at_limit(s);
+    if (core_watches(s->core, s->group)) {
+        core_refresh_files_soon(s->core);
+    }
+    if (s->core->on_files != NULL) {
+        s->core->on_files(s->core);
+    }
+}
+
+void groupfiles_set_confirmed(struct groupfiles *s, bool is_confirmed)
+{
+    if (s->is_confirmed != is_confirmed) {
+        s->is_confirmed = is_confirmed;
+        s->is_shown = false; /* all counts of holders are others */
+        core_refresh_files_soon(s->core);
+    }
+}
+
+void groupfiles_clear(struct groupfiles *s, json_t *by_hash)
+{
+    const char *hash;
+    json_t *value;
+
+    json_object_foreach(by_hash, hash, value)
+    {
+        core_touch_file(s->core, s->group, hash);
+    }
+    json_object_clear(by_hash);
+}
+
+/* ---- Neighbours --------------------------------------------------------- */
+
+const struct group *groupfiles_away(const struct groupfiles *s)
+{
+    return s->lan->ops != NULL && !route_is_open(s->core, s->group)
+               ? group_find(s->core, s->group)
+               : NULL;
+}
+
+bool groupfiles_has_neighbours(const struct groupfiles *s)
+{
+    const struct group *g = groupfiles_away(s);
+
+    return g != NULL && s->lan->ops->has_any(s->lan->arg, g);
+}
+
+bool groupfiles_seek(const struct groupfiles *s, int code)
+{
+    const struct group *g = code == P2P_ENOTRACKER || code == P2P_ETIMEDOUT
+                                ? groupfiles_away(s)
+                                : NULL;
+
+    return g != NULL && s->lan->ops->seek(s->lan->arg, g);
+}
+
+void groupfiles_take_offers(struct groupfiles *s)
+{
+    const struct group *g = groupfiles_away(s);
+
+    if (g != NULL && groupfiles_load(s) != NULL) {
+        s->is_nearby = true;
+        groupfiles_set_confirmed(s, false);
+        groupfiles_clear(s, s->holders);
+        catalog_clear_offers(s->catalog);
+        s->lan->ops->list(s->lan->arg, g, s->catalog);
+        groupfiles_tell(s);
+    }
+}
+
+/* ---- Life --------------------------------------------------------------- */
+
+void groupfiles_init(struct groupfiles *s, struct core *c, const char *group,
+                     const struct groupfiles_lan *lan)
+{
+    *s = (struct groupfiles){.core = c,
+                             .lan = lan,
+                             .group = mem_strdup(group),
+                             .head.revision = -1,
+                             .holders = json_object(),
+                             .saving = timer_new(c->loop, on_saving, s)};
+}
+
+void groupfiles_close(struct groupfiles *s)
+{
+    groupfiles_save(s);
+    unload(s);
+    json_decref(s->holders);
+    timer_free(s->saving);
+    free(s->group);
+}

@@ -1,0 +1,111 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""The lists of files outlive the client: they answer without a tracker and with a
+silent one, say that they are old, and are nobody else's."""
+import os
+import signal
+import sqlite3
+
+from clientlib import Client, Lab, check, make_file, run, wait_for
+
+
+def share(lab: Lab, client: Client, name: str, group: str = 'club') -> None:
+    client.do('upload_file %s %s' % (make_file(lab.path(name), 100, name), group))
+
+
+def listed(client: Client, line: str, is_old: bool) -> list:
+    reply = client.ask(line)
+    check(reply['ok'] and ('old_list' in reply.get('warnings', [])) == is_old,
+          '%s answers with %s list' % (line, 'the stored' if is_old else 'a fresh'))
+    return sorted((row['name'], row['seeders']) for row in reply['result'])
+
+
+def is_fresh(client: Client, files: list) -> bool:
+    reply = client.ask('list_files club')
+    return (reply['ok'] and 'warnings' not in reply and
+            sorted((row['name'], row['seeders']) for row in reply['result']) == files)
+
+
+def stored_rows(client: Client) -> int:
+    client.stop()
+    db = sqlite3.connect(os.path.join(client.state, 'profile.db'))
+    count = db.execute('SELECT count(*) FROM catalogs').fetchone()[0]
+    db.close()
+    client.start()
+    client.do('whoami')
+    return count
+
+
+def from_the_store(bob: Client) -> None:
+    both = [('Alto', 0), ('bass', 0)]  # nobody is known to have them now
+    check(listed(bob, 'list_files club', True) == both, 'the files')
+    check(listed(bob, 'news', True) == both, 'the news')
+    check(listed(bob, 'search ALT', True) == both[:1], 'a search')
+    check(bob.ask('info club alto')['ok'], 'a typed name')
+
+
+def silent_tracker(lab: Lab, bob: Client) -> None:
+    lab.tracker.process.send_signal(signal.SIGSTOP)
+    try:
+        from_the_store(bob)
+        bob.kill()
+        bob.start()
+        check(len(listed(bob, 'news', True)) == 2, 'also after a start')
+    finally:
+        lab.tracker.process.send_signal(signal.SIGCONT)
+    wait_for(lambda: is_fresh(bob, [('Alto', 2), ('bass', 1)]), 'a fresh list')
+
+
+def changes_meanwhile(lab: Lab, alice: Client, bob: Client) -> None:
+    bob.stop()
+    alice.do('unpublish club bass')
+    share(lab, alice, 'tenor')
+    bob.start()
+    check([name for name, _ in listed(bob, 'list_files club', False)] == ['Alto', 'tenor'],
+          'the first list after a start has what changed meanwhile')
+    bob.kill()
+    lab.tracker.stop()
+    bob.start()
+    check(listed(bob, 'list_files club', True) == [('Alto', 0), ('tenor', 0)],
+          'and a withdrawn file does not come back')
+    lab.tracker.start()
+    wait_for(lambda: is_fresh(bob, [('Alto', 2), ('tenor', 1)]), 'the restarted tracker')
+
+
+def nobody_elses(lab: Lab, alice: Client, bob: Client) -> None:
+    wait_for(lambda: alice.ask('list_my_groups')['ok'], 'the tracker')
+    carl = lab.member('carl', 'club', alice)
+    carl.do('list_files club')
+    check(stored_rows(carl) == 3, 'two files and a head are stored')
+    carl.stop()
+    alice.do('remove_member club carl')
+    carl.start()
+    carl.refused('list_files club', 'not_authorised')
+    check(stored_rows(carl) == 0, 'a removed member keeps no list')
+    bob.do('logout')
+    bob.do('create_user dora')
+    lab.tracker.stop()
+    bob.refused('list_files club', 'no_tracker')
+    check(not bob.ask('search alto').get('result'), 'the next user finds nothing')
+
+
+def main() -> None:
+    with Lab() as lab:
+        alice = lab.member('alice', 'club')
+        bob = lab.member('bob', 'club', alice)
+        share(lab, alice, 'Alto')
+        share(lab, alice, 'bass')
+        bob.do('download_file club Alto')
+        wait_for(lambda: is_fresh(bob, [('Alto', 2), ('bass', 1)]), 'the list')
+        bob.kill()
+        lab.tracker.stop()
+        bob.start()
+        from_the_store(bob)
+        lab.tracker.start()
+        wait_for(lambda: is_fresh(bob, [('Alto', 2), ('bass', 1)]), 'the tracker')
+        silent_tracker(lab, bob)
+        changes_meanwhile(lab, alice, bob)
+        nobody_elses(lab, alice, bob)
+
+
+run(main)
