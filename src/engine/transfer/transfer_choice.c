@@ -124,7 +124,7 @@ void transfer_choice_opened(struct transfer *t,
     struct item_record *r = t->record;
 
     if (r->manifest->is_directory) {
-        t->sum = mem_calloc(1, sizeof *t->sum);
+        t->sum = choice_tally_new();
     }
     if (t->origin == FILEJOB_DOWNLOAD && t->asked == NULL &&
         r->chosen != NULL) {

@@ -53,7 +53,7 @@ void transfer_drop(struct transfer *t)
     timer_free(t->stall.timer);
     timer_free(t->recheck.timer);
     free(t->obstacle);
-    free(t->sum);
+    choice_tally_free(t->sum);
     free(t->reason);
     free(t->unreadable);
     free(t);

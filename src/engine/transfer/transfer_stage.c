@@ -219,28 +219,14 @@ struct choice_sum transfer_sum(const struct transfer *t)
     const struct item_record *r = t->record;
     const struct bitfield *have =
         t->content != NULL ? content_verified(t->content) : NULL;
-    struct transfer_sum now = {.verified =
-                                   have != NULL ? bitfield_count(have) : 0,
-                               .is_complete = r->complete};
+    struct choice_sum sum =
+        choice_tally(t->sum, r->manifest, r->chosen, have, r->complete);
 
-    if (t->sum != NULL && t->sum->chosen.files > 0 &&
-        t->sum->verified == now.verified &&
-        t->sum->is_complete == now.is_complete) {
-        return t->sum->chosen;
+    if (have == NULL && r->complete) {
+        sum.bytes_here = sum.bytes;
+        sum.files_here = sum.files;
     }
-    for (size_t i = 0; i < r->manifest->file_count; i++) {
-        if (choice_has(r->chosen, i)) {
-            choice_sum_file(&now.chosen, r->manifest, i, have, r->complete);
-        }
-    }
-    if (have == NULL && r->complete && !transfer_is_in(t, STAGE_LOST)) {
-        now.chosen.bytes_here = now.chosen.bytes;
-        now.chosen.files_here = now.chosen.files;
-    }
-    if (t->sum != NULL) {
-        *t->sum = now;
-    }
-    return now.chosen;
+    return sum;
 }
 
 /* Without content it is being opened anew, which stores the record. */
@@ -259,7 +245,7 @@ void transfer_close_files(struct transfer *t)
         content_unref(t->content);
     }
     bitfield_free(t->known);
-    free(t->sum);
+    choice_tally_free(t->sum);
     mem_set_string(&t->unreadable, NULL);
     t->content = NULL;
     t->known = NULL;

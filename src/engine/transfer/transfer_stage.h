@@ -67,13 +67,6 @@ enum transfer_data {
     TRANSFER_DATA_KEPT, /* it was asked to go, but is an original */
 };
 
-/* A folder may have very many files: they are counted only after a change. */
-struct transfer_sum {
-    struct choice_sum chosen;
-    uint32_t verified;
-    bool is_complete;
-};
-
 /* Where it stands in the queue. */
 struct transfer_turn {
     bool is_large, is_queued;
@@ -167,7 +160,7 @@ struct transfer {
     /* transfer_choice.c */
     struct bitfield *more;    /* files to be added once nothing runs; or NULL */
     struct bitfield *asked;   /* those that it is being opened for */
-    struct transfer_sum *sum; /* of a folder whose files are open */
+    struct choice_tally *sum; /* of a folder whose files are open */
 
     /* transfer_check.c */
     struct bitfield *known; /* pieces that need not be hashed; NULL when no
