@@ -154,6 +154,7 @@ static void link_count_unread(struct client_link *k)
     struct clients *t = k->clients;
     size_t queued = conn_queued(k->conn);
 
+    k->session->unread = queued;
     if (!k->is_owing && queued > CLIENT_STEP) {
         k->is_owing = true;
         k->reads =

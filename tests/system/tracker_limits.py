@@ -91,6 +91,20 @@ def large_group(lab, alice):
     lab.clients.remove(old)
 
 
+def slow_reader(alice):
+    slow = alice.again()
+    asked = [slow.send('item.list', {'group': 'lab', 'limit': 2000}) for _ in range(30)]
+    hashes_of(alice, 'lab')  # meanwhile the socket of the other session fills
+    alice.write('item.unpublish', group='lab', name='IMG_000000.JPG')
+    revision = alice.notice('item.unpublished')['revision']
+    for number in asked:
+        slow.answer(number)
+    check(slow.notice('item.counts', counts={})['since'] >= revision
+          and 'item.unpublished' not in dict(slow.notices),
+          'a session that does not read gets a gap instead of the changes')
+    slow.close()
+
+
 def many_groups(alice):
     for n in range(1000):
         alice.create('group %d' % n)
@@ -125,6 +139,7 @@ def main():
     with Lab() as lab:
         alice = Member(lab.tracker.port, trackerlib.Person('alice', None)).put_account()
         large_group(lab, alice)
+        slow_reader(alice)
         many_groups(alice)
 
 

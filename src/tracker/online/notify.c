@@ -31,16 +31,24 @@ struct presence {
     struct map *users; /* user id -> itself */
 };
 
+/* A session that has missed changes of a group's list. */
+struct laggard {
+    uint64_t session;
+    char group_id[RECORD_ID];
+};
+
 struct notify {
     struct registry *registry;
     struct sessions *sessions;
     struct swarmdb *swarmdb;
     struct itemlog *items;
-    struct map *changed; /* group id -> struct presence */
+    struct map *changed;  /* group id -> struct presence */
+    struct map *laggards; /* session and group -> struct laggard */
 };
 
 enum {
     NOTICE_MAX = 4 * 1024 * 1024, /* more goes into the next one */
+    UNREAD_MAX = 1024 * 1024,     /* above, a session misses changes of lists */
     COUNTS_MAX = RECORD_HASH + 32 /* bytes of one */
 };
 
@@ -53,6 +61,7 @@ struct notify *notify_new(struct registry *r, struct sessions *sessions,
     n->sessions = sessions;
     n->swarmdb = swarmdb;
     n->changed = map_new();
+    n->laggards = map_new();
     /* A client brings revisions from earlier starts, and from other members of
      * a cluster: they must lie far apart, and below 2^53 for JSON. */
     n->items = itemlog_new((uint64_t)(1 + random_below(INT32_MAX)) << 21);
@@ -71,6 +80,7 @@ void notify_free(struct notify *n)
 {
     if (n != NULL) {
         map_free(n->changed, presence_free);
+        map_free(n->laggards, free);
         itemlog_free(n->items);
         free(n);
     }
@@ -113,12 +123,13 @@ static void tell_user(struct notify *n, const char *user_id, const char *method,
     free(line);
 }
 
-/* Tell all members with at least this role; `line` is taken. */
-static void tell_members(struct notify *n, const char *group_id,
-                         enum role least, char *line, size_t length)
+/* Tell all members with at least this role; `params` is taken. */
+static void tell_group(struct notify *n, const char *group_id, enum role least,
+                       const char *method, json_t *params)
 {
     const struct record_member *m;
-    size_t cursor = 0;
+    size_t cursor = 0, length;
+    char *line = jsonrpc_write_notification(method, params, &length);
 
     while ((m = registry_group_next(n->registry, group_id, RECORD_MEMBER,
                                     &cursor))) {
@@ -127,16 +138,6 @@ static void tell_members(struct notify *n, const char *group_id,
         }
     }
     free(line);
-}
-
-/* The same; `params` is taken. */
-static void tell_group(struct notify *n, const char *group_id, enum role least,
-                       const char *method, json_t *params)
-{
-    size_t length;
-    char *line = jsonrpc_write_notification(method, params, &length);
-
-    tell_members(n, group_id, least, line, length);
 }
 
 json_t *notify_member(const struct notify *n, const struct record_member *m)
@@ -365,6 +366,41 @@ static bool has_audience(const struct notify *n, const char *group_id)
     return m != NULL;
 }
 
+/* A slow reader would have the whole list of a large group queued here. */
+static void send_change(struct notify *n, struct client_session *s,
+                        const char *group_id, const char *line, size_t length)
+{
+    struct laggard l = {.session = s->id};
+    size_t key = offsetof(struct laggard, group_id) + sizeof(l.group_id);
+
+    if (s->unread <= UNREAD_MAX) {
+        sessions_send(n->sessions, s, line, length);
+        return;
+    }
+    memcpy(l.group_id, group_id, sizeof(l.group_id));
+    free(map_put(n->laggards, &l, key, mem_dup(&l, sizeof(l))));
+}
+
+/* To all members, or to those who watch the list; `line` is taken. */
+static void tell_change(struct notify *n, const char *group_id,
+                        bool needs_watch, char *line, size_t length)
+{
+    const struct record_member *m;
+    size_t cursor = 0;
+
+    while ((m = registry_group_next(n->registry, group_id, RECORD_MEMBER,
+                                    &cursor))) {
+        struct client_session *s = sessions_of_user(n->sessions, m->user_id);
+
+        for (; s != NULL; s = sessions_next_of_user(s)) {
+            if (!needs_watch || sessions_watches(s, group_id)) {
+                send_change(n, s, group_id, line, length);
+            }
+        }
+    }
+    free(line);
+}
+
 /* Begin a notice of a change in a list, from revision to revision. */
 static void begin_change(const struct record_group *g, uint64_t since,
                          uint64_t revision, struct buf *out)
@@ -397,7 +433,7 @@ static void on_publish(struct notify *n, const struct mutation *c,
     itemrow_write(n->registry, n->swarmdb, i, &text);
     buf_append_text(&text, "}");
     line = jsonrpc_write_notification_text("item.published", &text, &length);
-    tell_members(n, g->id, ROLE_READER, line, length);
+    tell_change(n, g->id, false, line, length);
     buf_close(&text);
 }
 
@@ -407,16 +443,20 @@ static void on_unpublish(struct notify *n, const struct mutation *c,
 {
     uint64_t since = revision_of(n, g->id);
     uint64_t revision = itemlog_note(n->items, g->id, i->hash, ITEMLOG_GONE);
+    size_t length;
+    char *line;
 
     drop_swarm(n, i);
     if (!has_audience(n, g->id)) {
         return;
     }
-    tell_group(n, g->id, ROLE_READER, "item.unpublished",
-               json_pack("{s:s, s:I, s:I, s:s, s:s, s:s}", "group", g->name,
-                         "since", (json_int_t)since, "revision",
-                         (json_int_t)revision, "name", i->name, "hash", i->hash,
-                         "by", user_name(n, c->actor_id)));
+    line = jsonrpc_write_notification(
+        "item.unpublished",
+        json_pack("{s:s, s:I, s:I, s:s, s:s, s:s}", "group", g->name, "since",
+                  (json_int_t)since, "revision", (json_int_t)revision, "name",
+                  i->name, "hash", i->hash, "by", user_name(n, c->actor_id)),
+        &length);
+    tell_change(n, g->id, false, line, length);
 }
 
 /* A new item may replace one. */
@@ -551,10 +591,8 @@ static void tell_counts(struct notify *n, const char *group_id,
                         struct recount *r)
 {
     const struct record_group *g = registry_group(n->registry, group_id);
-    const struct record_member *m;
     struct buf text;
     size_t length;
-    size_t cursor = 0;
     char *line;
 
     buf_init(&text, 2 * NOTICE_MAX);
@@ -563,17 +601,7 @@ static void tell_counts(struct notify *n, const char *group_id,
     buf_append(&text, buf_head(&r->text), buf_length(&r->text));
     buf_append_text(&text, "}}");
     line = jsonrpc_write_notification_text("item.counts", &text, &length);
-    while (
-        (m = registry_group_next(n->registry, g->id, RECORD_MEMBER, &cursor))) {
-        struct client_session *s = sessions_of_user(n->sessions, m->user_id);
-
-        for (; s != NULL; s = sessions_next_of_user(s)) {
-            if (sessions_watches(s, g->id)) {
-                sessions_send(n->sessions, s, line, length);
-            }
-        }
-    }
-    free(line);
+    tell_change(n, g->id, true, line, length);
     buf_close(&text);
     buf_clear(&r->text);
 }
@@ -629,12 +657,49 @@ static void flush_counts(struct notify *n)
     map_free(all.groups, free);
 }
 
+/* A notice that follows no revision the client has makes it ask for the rest.
+ */
+static void tell_gap(struct notify *n, struct client_session *s,
+                     const struct record_group *g)
+{
+    json_int_t revision = (json_int_t)revision_of(n, g->id);
+    size_t length;
+    char *line = jsonrpc_write_notification(
+        "item.counts",
+        json_pack("{s:s, s:I, s:I, s:{}}", "group", g->name, "since", revision,
+                  "revision", revision, "counts"),
+        &length);
+
+    sessions_send_take(n->sessions, s, line, length);
+}
+
+static void flush_laggards(struct notify *n)
+{
+    struct laggard *l;
+    const void *key;
+    size_t cursor = 0, length;
+
+    while ((l = map_next(n->laggards, &cursor, &key, &length)) != NULL) {
+        struct client_session *s = sessions_get(n->sessions, l->session);
+
+        if (s != NULL && s->unread > UNREAD_MAX) {
+            continue;
+        }
+        if (s != NULL &&
+            registry_member(n->registry, l->group_id, s->user_id)) {
+            tell_gap(n, s, registry_group(n->registry, l->group_id));
+        }
+        free(map_remove(n->laggards, key, length));
+    }
+}
+
 void notify_flush(struct notify *n)
 {
     const struct presence *p;
     size_t cursor = 0;
 
     flush_counts(n);
+    flush_laggards(n);
     if (map_count(n->changed) == 0) {
         return;
     }

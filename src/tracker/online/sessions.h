@@ -46,6 +46,7 @@ struct client_session {
     uint64_t answered; /* bytes of answers until now, and of what was read */
     uint64_t spent_us; /* the loop's time until now */
     size_t promised;   /* bytes of the answer that is being made */
+    size_t unread;     /* bytes that wait to be sent to it */
     void *link;        /* of the top */
     TAILQ_ENTRY(client_session) by_use;
     LIST_ENTRY(client_session) of_user;
