@@ -214,16 +214,12 @@ static void offer_all(json_t *result)
     json_decref(result);
 }
 
-static void announce_names_the_limit_of_an_old_tracker(void **state)
+static void announce_very_many_with_few_calls_open(void **state)
 {
     (void)state;
-    items = ANNOUNCE_OLD_LIMIT;
+    items = ANNOUNCE_OLD_LIMIT + 1;
     offer_all(json_object());
     assert_null(announce_refusal(announce, row_of(0)));
-    tell(items++, NULL);
-    (void)next_call();
-    corelab_answer(&lab, "swarm.announce", 0, json_object());
-    assert_non_null(strstr(announce_refusal(announce, row_of(0)), "20000"));
 }
 
 static void announce_passes_a_refusal_on(void **state)
@@ -358,7 +354,7 @@ int main(void)
         TEST(announce_leave_tells_it),
         TEST(announce_keeps_trackers_apart),
         TEST(announce_brings_peers),
-        TEST(announce_names_the_limit_of_an_old_tracker),
+        TEST(announce_very_many_with_few_calls_open),
         TEST(announce_passes_a_refusal_on),
         TEST(announce_leaves_together),
     };

@@ -366,6 +366,14 @@ void announce_row(struct announce *a, struct index_row *row)
     announce_item(a, row->hash, NULL);
 }
 
+const char *announce_refusal(const struct announce *a,
+                             const struct index_row *row)
+{
+    (void)a;
+    (void)row;
+    return NULL;
+}
+
 void announce_all(struct announce *a)
 {
     (void)a;

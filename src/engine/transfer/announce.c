@@ -13,6 +13,7 @@
 #include "engine/tracker/endpoint.h"
 #include "engine/tracker/introduce.h"
 #include "engine/tracker/session.h"
+#include "engine/tracker/trackertext.h"
 #include "engine/tracker/uplink.h"
 #include "net/interfaces.h"
 #include "net/loop.h"
@@ -25,6 +26,7 @@
 #include "util/log.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "wire/peermsg.h"
 
 enum {
@@ -49,8 +51,7 @@ struct announce_tracker {
     size_t items;    /* that it was told */
     json_t *leaving; /* items that go with its next call */
     unsigned leaves; /* calls of swarm.leave without an answer */
-    bool tells_refusals;
-    char *refusal; /* or NULL */
+    char *refusal;   /* or NULL */
 };
 
 static const size_t to_all = SIZE_MAX;
@@ -208,27 +209,33 @@ static void add_peers(struct announce *a, const uint8_t *hash, json_t *peers)
 
 /* ---- Announcing -------------------------------------------------------- */
 
-/* `reason` is the tracker's. The user hears it once for each login. */
+/* The user hears it once for each login. */
 static void note_refusal(struct announce_tracker *k, const char *reason)
 {
-    struct core *c = k->announce->core;
-
-    if (k->refusal != NULL) {
-        return;
+    if (k->refusal == NULL) {
+        k->refusal =
+            mem_printf(_("some of this computer's %zu items can be neither "
+                         "given nor downloaded: %.300s"),
+                       k->items, reason);
+        log_warn("announce", "%s", k->refusal);
+        core_warn(k->announce->core, 0, "too_many_items", NULL, "%s",
+                  k->refusal);
     }
-    k->refusal =
-        !k->tells_refusals && k->items > ANNOUNCE_OLD_LIMIT
-            ? mem_printf(
-                  _("the tracker takes at most %d items from one computer, and "
-                    "this one has %zu; the others can be neither given nor "
-                    "downloaded until it is upgraded, or you 'forget' some"),
-                  ANNOUNCE_OLD_LIMIT, k->items)
-            : mem_printf(
-                  _("the tracker refuses some of this computer's %zu items, "
-                    "which can be neither given nor downloaded: %.200s"),
-                  k->items, reason);
-    log_warn("announce", "%s", k->refusal);
-    core_warn(c, 0, "too_many_items", NULL, "%s", k->refusal);
+}
+
+static bool is_old(const struct announce_tracker *k)
+{
+    const struct session *s = k->announce->core->session;
+
+    for (size_t i = 0; i < session_count(s); i++) {
+        const struct uplink *u = session_uplink(s, i);
+
+        if (text_equal(uplink_known_pin(u), k->pin) &&
+            uplink_lacks(u, ABILITY_ITEM_PAGES)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* A tracker of 0.1 says nothing as long as it takes one item of a call. */
@@ -236,12 +243,13 @@ static void check_refusal(struct announce_tracker *k, json_t *result)
 {
     const char *message = json_string_value(
         json_object_get(json_object_get(result, "refused"), "message"));
+    char text[ERR_TEXT_MAX];
 
-    k->tells_refusals |=
-        json_object_get(result, "room") != NULL || message != NULL;
-    if (message != NULL ||
-        (!k->tells_refusals && k->items > ANNOUNCE_OLD_LIMIT)) {
-        note_refusal(k, message);
+    if (message == NULL && k->items > ANNOUNCE_OLD_LIMIT && is_old(k)) {
+        message = "too many items are announced"; /* as when it takes none */
+    }
+    if (message != NULL) {
+        note_refusal(k, trackertext(message, text, sizeof text));
     }
 }
 

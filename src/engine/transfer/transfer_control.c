@@ -29,6 +29,7 @@
 #include "util/map.h"
 #include "util/mem.h"
 
+/* Not for those that members ask for, which may never end. */
 bool transfer_wait_opened(struct core *c, uint64_t request,
                           void (*act)(struct transfer *t, uint64_t request))
 {
@@ -36,7 +37,8 @@ bool transfer_wait_opened(struct core *c, uint64_t request,
     size_t cursor = 0;
 
     while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
-        if (t->origin == FILEJOB_DISK && transfer_is_in(t, STAGE_OPENING)) {
+        if (t->origin == FILEJOB_DISK && transfer_is_in(t, STAGE_OPENING) &&
+            !t->row->is_offered) {
             transfer_postpone(t, request, act);
             return true;
         }

@@ -19,6 +19,7 @@
 #include "engine/store/storage.h"
 #include "engine/store/storage_copy.h"
 #include "engine/tracker/session.h"
+#include "engine/transfer/announce.h"
 #include "engine/transfer/transfer_names.h"
 #include "engine/transfer/transfer_missing.h"
 #include "engine/transfer/transfer_stage.h"
@@ -364,6 +365,7 @@ static char *say_all_is_well(const struct row_transfer *row)
 
 void transfer_answer_why(struct transfer *t, uint64_t request)
 {
+    const char *refusal = announce_refusal(t->core->announce, t->row);
     struct row_transfer *row;
     struct rows rows, fields;
 
@@ -374,7 +376,10 @@ void transfer_answer_why(struct transfer *t, uint64_t request)
     rows_init(&rows, ROWS_TRANSFERS);
     row = rows_add(&rows);
     transfer_fill_row(t, row);
-    if (row->cause == NULL) {
+    if (row->cause == NULL && refusal != NULL) {
+        row->cause = mem_strdup("too_many_items");
+        row->reason = mem_strdup(refusal);
+    } else if (row->cause == NULL) {
         row->cause = mem_strdup("none");
         row->reason = say_all_is_well(row);
     }

@@ -12,6 +12,7 @@
 #include "engine/index/indexrow.h"
 #include "engine/reach/reach_text.h"
 #include "engine/store/item.h"
+#include "engine/transfer/announce.h"
 #include "engine/transfer/transfer_stage.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -247,6 +248,7 @@ void transfer_why(const struct transfer *t, const struct swarm_stats *loaded,
                   struct row_transfer *row)
 {
     const char *damage = groupdamage_text(t->core, t->record->group);
+    const char *refusal = announce_refusal(t->core->announce, t->row);
     char size[UNITS_TEXT];
 
     if (transfer_is_in(t, STAGE_LOST) && t->row->is_away) {
@@ -274,6 +276,8 @@ void transfer_why(const struct transfer *t, const struct swarm_stats *loaded,
                  row);
     } else if (!transfer_is_in(t, STAGE_LOADING)) {
         return;
+    } else if (transfer_why_is_alone(loaded) && refusal != NULL) {
+        say(row, "too_many_items", "%s", refusal);
     } else if (transfer_why_is_alone(loaded)) {
         say_alone(t, loaded, row);
     } else if (t->turn.is_queued) {
