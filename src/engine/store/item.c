@@ -8,6 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "crypto/sha256.h"
 #include "engine/disk/crc32c.h"
 #include "engine/disk/layout.h"
 #include "engine/index/indexrow.h"
@@ -28,6 +29,7 @@
 
 enum {
     FEW_STAMPS = 16, /* written without a look at the stored ones */
+    PEM_KEY = 16,    /* bytes of the digest */
     NAMES_MAX = 2 * MANIFEST_PATHS_MAX,
 };
 
@@ -332,13 +334,27 @@ static void put_record(const struct stored *s, const struct item_record *r,
     }
 }
 
+/* The group's certificate is most of a small manifest, so it is cut out and
+ * stored once, under its digest. */
 static void put_manifest(const struct stored *s, const struct manifest *m)
 {
+    size_t size = m->root_pem != NULL ? strlen(m->root_pem) : 0;
+    const uint8_t *pem =
+        size > 0 ? memmem(m->info, m->info_size, m->root_pem, size) : NULL;
+    size_t head = pem != NULL ? (size_t)(pem - m->info) : m->info_size;
+    uint8_t digest[SHA256_SIZE];
     struct buf out;
 
     buf_init(&out, PACK_MAX);
-    pack_bytes(&out, m->info, m->info_size);
+    pack_bytes(&out, m->info, head);
     pack_bytes(&out, m->layers, m->layers_size);
+    if (pem != NULL) {
+        sha256_digest(pem, size, digest);
+        profiledb_batch_put(s->batch, PROFILEDB_MANIFESTS, digest, PEM_KEY, pem,
+                            size);
+        pack_bytes(&out, digest, PEM_KEY);
+        pack_bytes(&out, pem + size, m->info_size - head - size);
+    }
     put_buf(s, MANIFEST, &out);
 }
 
@@ -541,26 +557,58 @@ static int read_row_instead(const struct stored *s, struct item_record *r,
     return rv;
 }
 
+/* Append the certificate, and what follows it. */
+static int complete_info(const struct stored *s, struct unpack *u,
+                         struct buf *info)
+{
+    size_t key_size, tail_size, size;
+    const uint8_t *key = unpack_bytes(u, &key_size);
+    const uint8_t *tail = unpack_bytes(u, &tail_size);
+    uint8_t *pem;
+    int rv =
+        profiledb_get(s->db, PROFILEDB_MANIFESTS, key, key_size, &pem, &size);
+
+    if (rv == 0) {
+        (void)buf_append(info, pem, size);
+        (void)buf_append(info, tail, tail_size);
+        free(pem);
+    }
+    return rv;
+}
+
+static int parse_manifest(const struct stored *s, struct unpack *u,
+                          struct manifest **out)
+{
+    size_t head_size, layers_size;
+    const uint8_t *head = unpack_bytes(u, &head_size);
+    const uint8_t *layers = unpack_bytes(u, &layers_size);
+    struct err why = {0};
+    struct buf info;
+    int rv;
+
+    buf_init(&info, PACK_MAX);
+    (void)buf_append(&info, head, head_size);
+    rv = u->left > 0 ? complete_info(s, u, &info) : 0;
+    if (rv == 0 &&
+        (manifest_parse(buf_head(&info), buf_length(&info),
+                        layers_size > 0 ? layers : (const uint8_t *)"de",
+                        layers_size > 0 ? layers_size : 2, &engine_hasher, out,
+                        &why) < 0 ||
+         memcmp((*out)->hash, s->hash, MANIFEST_HASH) != 0)) {
+        rv = P2P_EVERIFY;
+    }
+    buf_close(&info);
+    return rv;
+}
+
 static int read_manifest(const struct stored *s, struct item_record *r)
 {
     struct unpack u = {0};
-    size_t info_size, layers_size;
-    const uint8_t *info, *layers;
-    struct err why = {0};
     uint8_t *value;
     int rv = get_needed(s, MANIFEST, &value, &u.left);
 
     u.at = value;
-    info = unpack_bytes(&u, &info_size);
-    layers = unpack_bytes(&u, &layers_size);
-    if (rv == 0 &&
-        (manifest_parse(info, info_size,
-                        layers_size > 0 ? layers : (const uint8_t *)"de",
-                        layers_size > 0 ? layers_size : 2, &engine_hasher,
-                        &r->manifest, &why) < 0 ||
-         memcmp(r->manifest->hash, s->hash, MANIFEST_HASH) != 0)) {
-        rv = P2P_EVERIFY;
-    }
+    rv = rv == 0 ? parse_manifest(s, &u, &r->manifest) : rv;
     free(value);
     return rv;
 }

@@ -7,6 +7,7 @@
  *              HASH c   a bit for each file, when not all were asked for at
  * once HASH b   a bit for each file that left the choice: it did not fit
  *   manifests  HASH     info and layers, exact bytes
+ *              DIGEST   a group's certificate, which is cut out of them
  *              HASH n   local names that are not those of the tree (layout.h)
  *   stamps     HASH     of each file that was hashed; which pieces fitted
  *              HASH s   a checksum of many stamps, which saves rewriting them
