@@ -10,7 +10,6 @@
 
 #include "crypto/random.h"
 #include "engine/command/grouplist.h"
-#include "engine/command/inquiry.h"
 #include "engine/command/itemcmd.h"
 #include "engine/command/lookcmd.h"
 #include "engine/command/newscmd.h"
@@ -34,6 +33,8 @@
 #include "engine/index/index.h"
 #include "engine/lan/lan.h"
 #include "engine/mirror/mirrors.h"
+#include "engine/order/inquiry.h"
+#include "engine/order/orders.h"
 #include "engine/place/places.h"
 #include "engine/push.h"
 #include "engine/reach/reach.h"
@@ -186,6 +187,7 @@ static void on_login(void *arg, size_t n, bool serves)
     transfer_resume_all(c);
     hostcmd_session_ready(c->host);
     newscmd_greet(c->news);
+    orders_retry(c);
     mirrors_session_ready(c->mirrors);
     grouplist_refresh(c->lists);
     itemcmd_refresh_files(c);
@@ -363,6 +365,7 @@ static void on_unsigned(struct core *c, const char *group)
 static void on_group_joined(struct core *c, const char *group)
 {
     transfer_enter_group(c, group);
+    orders_retry(c);
     if (core_watches(c, group)) {
         itemcmd_refresh_files(c);
     }
@@ -376,6 +379,7 @@ static void on_group_moved(struct core *c)
 
 static void on_group_lost(struct core *c, const char *group)
 {
+    orders_group_lost(c, group);
     mirrors_group_lost(c->mirrors, group);
     filelist_delete_lost(c->files);
     newscmd_changed(c->news);
@@ -395,6 +399,7 @@ static void on_user_change(struct core *c)
     group_forget_all(c);
     filelist_unload_lost(c->files);
     group_load_all(c);
+    orders_user_changed(c);
     lan_look(c->lan);
 }
 
@@ -654,6 +659,7 @@ static void start_stop(struct engine *e, uint64_t request)
     }
     e->core.is_stopping = true;
     e->quit_request = request;
+    orders_stop(&e->core);
     saves_stop(&e->core, request);
     timer_stop(e->core.tick);
     timer_stop(e->core.files_timer);
@@ -739,6 +745,7 @@ static void *engine_thread(void *arg)
     group_load_all(&e->core);
     transfer_pool_load(&e->core);
     e->places = places_open(&e->core);
+    orders_load(&e->core);
     mirrors_load(e->core.mirrors);
     upgrade_warn_of_kept(&e->core);
     core_post_session(&e->core);
@@ -795,6 +802,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->lists = grouplist_new(c);
     c->files = filelist_new(c);
     c->upkeep = upkeep_new(c);
+    orders_open(c);
     c->reach = reach_new(c, on_reach);
     reach_set_relay(c->reach, setup->relay);
     c->announce = announce_new(c, &engine_announce_ops, e);
@@ -859,6 +867,7 @@ static void close_core(struct engine *e)
     diary_free(c->diary);
     disk_port_free(c->port);
     disk_free(c->disk);
+    orders_close(c);
     sharecmd_drop_all(c);
     lookcmd_free(c->looks);
     map_free(c->shares, NULL);

@@ -26,6 +26,7 @@
 #include "engine/core/inflight.h"
 #include "engine/host/hostcmd.h"
 #include "engine/mirror/mirrors.h"
+#include "engine/order/order_control.h"
 #include "engine/transfer/undo.h"
 #include "engine/typedname.h"
 #include "util/err.h"
@@ -137,9 +138,16 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_SETTING] = frontcmd_setting,
 };
 
+static void run_respelled(struct core *c, const struct command *command)
+{
+    if (!order_control_run(c, command)) {
+        handlers[command->kind](c, command);
+    }
+}
+
 static void run_handler(struct core *c, const struct command *command)
 {
-    typedname_run(c, command, handlers[command->kind]);
+    typedname_run(c, command, run_respelled);
 }
 
 static void dispatch(struct core *c, struct command respelled)

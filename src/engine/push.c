@@ -15,6 +15,7 @@
 #include "engine/group/route.h"
 #include "engine/index/index.h"
 #include "engine/mirror/mirrors.h"
+#include "engine/order/orders.h"
 #include "engine/reach/reach.h"
 #include "engine/tracker/endpoint.h"
 #include "engine/transfer/announce.h"
@@ -122,6 +123,7 @@ static void on_unpublished(struct core *c, json_t *params)
     uint8_t hash[MANIFEST_HASH];
 
     if (hex_decode(text_of(params, "hash"), hash, sizeof hash) == 0) {
+        orders_unpublished(c, hash);
         if (!mirrors_unpublished(c->mirrors, hash)) {
             transfer_unpublished(c, hash, text_of(params, "by"));
         }

@@ -11,10 +11,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/command/inquiry.h"
 #include "lib/itemlab.h"
 #include "lib/sample.h"
 #include "util/err.h"
+#include "engine/order/inquiry.h"
 #include "util/hex.h"
 #include "wire/manifest.h"
 

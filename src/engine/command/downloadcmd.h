@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* downloadcmd: load an item of a group: find it, get and check its manifest,
- * choose the place, start a transfer.
+/* downloadcmd: download_file: read its words and its place, and place orders
+ * (order/orders.h).
  */
 #ifndef P2P_ENGINE_DOWNLOADCMD_H
 #define P2P_ENGINE_DOWNLOADCMD_H

@@ -14,6 +14,7 @@
 #include "engine/disk/disk.h"
 #include "engine/group/route.h"
 #include "engine/index/index.h"
+#include "engine/order/order_control.h"
 #include "engine/place/places.h"
 #include "engine/server/server.h"
 #include "engine/store/removal.h"
@@ -207,16 +208,21 @@ static void add_report(struct rows *rows, const struct receipt_report *r)
 
 void itemcmd_info(struct core *c, const struct command *command)
 {
-    struct transfer *t = find(c, command);
+    struct index_row *ordered =
+        order_control_named(c, command->group, command->name);
+    struct transfer *t = ordered == NULL ? find(c, command) : NULL;
     struct row_transfer row = {0};
     struct rows holder, rows;
 
-    if (t == NULL) {
+    if (t == NULL && ordered == NULL) {
         return;
     }
     rows_init(&holder, ROWS_TRANSFERS);
-    row.name = NULL;
-    transfer_fill_row(t, rows_add(&holder));
+    if (t != NULL) {
+        transfer_fill_row(t, rows_add(&holder));
+    } else {
+        transfer_row_fill(c, ordered, rows_add(&holder));
+    }
     row = holder.transfers[0];
     rows_init(&rows, ROWS_FIELDS);
     core_add_field(&rows, "name", _("Name"), row.name);
@@ -239,8 +245,10 @@ void itemcmd_info(struct core *c, const struct command *command)
     core_add_number(&rows, "uploaded", _("Uploaded"), row.total_up);
     core_add_number(&rows, "bad_blocks", _("Bad blocks refused"),
                     row.bad_blocks);
-    transfer_names_add_fields(t, &rows);
-    add_report(&rows, transfer_receipt_report(t));
+    if (t != NULL) {
+        transfer_names_add_fields(t, &rows);
+        add_report(&rows, transfer_receipt_report(t));
+    }
     core_reply_rows(c, command->request, &rows);
     rows_close(&holder);
 }

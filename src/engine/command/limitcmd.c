@@ -8,6 +8,8 @@
 #include "engine/core/core.h"
 #include "engine/core/limits.h"
 #include "engine/group/group.h"
+#include "engine/index/indexrow.h"
+#include "engine/order/order_control.h"
 #include "engine/tracker/catalog.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer_queue.h"
@@ -111,6 +113,7 @@ static void look_up(struct limitcmd *k)
 {
     struct budget_rule *r = &k->rule;
     struct core *c = k->core;
+    const struct index_row *ordered = order_control_named(c, r->group, r->name);
     struct err e = {0};
     struct transfer *t;
 
@@ -120,7 +123,10 @@ static void look_up(struct limitcmd *k)
     } else if (r->user != NULL) {
         (void)find_user(c, r, &e);
     }
-    if (e.code == 0 && r->name != NULL) {
+    if (e.code == 0 && ordered != NULL && ordered->by[0] != '\0') {
+        mem_set_string(&r->group, ordered->group);
+        mem_set_string(&r->name, ordered->name);
+    } else if (e.code == 0 && r->name != NULL) {
         if (transfer_find_named(c, r->group, r->name, &t, &e) == 0) {
             mem_set_string(&r->group, transfer_group(t));
             mem_set_string(&r->name, transfer_name(t));

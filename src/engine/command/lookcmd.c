@@ -6,12 +6,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/command/inquiry.h"
 #include "engine/command/lookjob.h"
 #include "engine/core/core.h"
 #include "engine/core/inflight.h"
 #include "engine/disk/disk.h"
 #include "engine/lan/lan.h"
+#include "engine/order/inquiry.h"
 #include "engine/store/choice.h"
 #include "engine/store/content.h"
 #include "engine/tracker/catalog.h"

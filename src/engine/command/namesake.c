@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/command/inquiry.h"
 #include "engine/core/core.h"
+#include "engine/order/inquiry.h"
 #include "engine/tracker/catalog.h"
 #include "engine/transfer/filelist.h"
 #include "util/mem.h"

@@ -6,9 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/command/inquiry.h"
 #include "engine/core/core.h"
 #include "engine/index/index.h"
+#include "engine/order/inquiry.h"
 #include "engine/store/item.h"
 #include "engine/tracker/profile.h"
 #include "engine/transfer/transfer_pool.h"

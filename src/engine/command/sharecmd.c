@@ -11,7 +11,6 @@
 #include <unistd.h>
 
 #include "crypto/random.h"
-#include "engine/command/inquiry.h"
 #include "engine/command/namesake.h"
 #include "engine/command/torrentdiff.h"
 #include "engine/core/core.h"
@@ -20,6 +19,7 @@
 #include "engine/disk/layout.h"
 #include "engine/group/group.h"
 #include "engine/group/route.h"
+#include "engine/order/inquiry.h"
 #include "engine/store/item.h"
 #include "engine/store/share.h"
 #include "engine/store/tree.h"

@@ -9,11 +9,11 @@
 #include <sys/stat.h>
 
 #include "engine/command/downloadcmd.h"
-#include "engine/command/inquiry.h"
 #include "engine/command/sharecmd.h"
 #include "engine/core/core.h"
 #include "engine/disk/disk.h"
 #include "engine/group/group.h"
+#include "engine/order/inquiry.h"
 #include "engine/store/hasher.h"
 #include "engine/tracker/catalog.h"
 #include "engine/tracker/session.h"

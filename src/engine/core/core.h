@@ -40,6 +40,7 @@ struct trackers;
 struct hostcmd;
 struct lan;
 struct looks;
+struct order;
 struct undo;
 struct upkeep;
 struct map;
@@ -70,6 +71,18 @@ struct core_front {
     uint64_t seen_pieces, seen_peers;  /* fingerprints of what it got last */
     struct rowfeed *files, *transfers; /* NULL: it is no screen */
     struct rows shares;                /* being hashed, at the last tick */
+};
+
+/* A request that the engine has made itself has this bit. */
+#define CORE_OWN_REQUEST (UINT64_C(1) << 63)
+
+/* What the floors below order/orders.h need of it. */
+struct core_orders {
+    /* The state of an order; `row`, unless NULL, gets its cause and reason. */
+    enum transfer_state (*fill)(const struct order *o,
+                                struct row_transfer *row);
+    /* Sees each event for a request first. True: it is not to be posted. */
+    bool (*take_event)(struct core *c, struct event *e);
 };
 
 struct core {
@@ -112,7 +125,8 @@ struct core {
     struct transfer_pool *pool;
     struct map *shares; /* request number -> struct sharecmd */
     struct inflight *inflight;
-    LIST_HEAD(, inquiry) inquiries;
+    struct core_orders *orders;
+    TAILQ_HEAD(, inquiry) inquiries;
     struct timer *patience; /* somebody waits for a transfer */
     struct timer *tick;
     STAILQ_HEAD(, core_outgoing) outbox; /* facts for a full queue */

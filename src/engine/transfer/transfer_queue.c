@@ -27,10 +27,23 @@ static bool is_small(const struct transfer *t)
     return missing(t) <= TRANSFER_QUEUE_SMALL;
 }
 
-static bool is_in_line(const struct transfer *t)
+bool transfer_queue_has(const struct transfer *t)
 {
     return transfer_is_in(t, STAGE_LOADING) && t->swarm != NULL &&
            !t->record->complete;
+}
+
+bool transfer_queue_is_stalled(const struct transfer *t)
+{
+    struct swarm_stats s;
+
+    if (!transfer_queue_has(t)) {
+        return !transfer_is_in(t, STAGE_OPENING) && t->jobs == 0 &&
+               t->copies == 0 && !transfer_is_checking(t);
+    }
+    swarm_get_stats(t->swarm, &s);
+    return s.rate_down == 0 &&
+           (transfer_why_is_alone(&s) || s.reason == SWARM_REASON_SILENT);
 }
 
 static void set_rank(struct transfer *t, uint32_t rank)
@@ -62,7 +75,7 @@ static struct transfer **line_up(struct core *c, size_t *count)
     while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
         last = t->record->rank > last ? t->record->rank : last;
         t->turn = (struct transfer_turn){0};
-        if (is_in_line(t)) {
+        if (transfer_queue_has(t)) {
             line[(*count)++] = t;
         }
     }
@@ -175,7 +188,7 @@ void transfer_queue_move(struct transfer *t, uint64_t place, uint64_t request)
 {
     char *text;
 
-    if (!is_in_line(t)) {
+    if (!transfer_queue_has(t)) {
         core_reply(t->core, request, P2P_EINVAL,
                    _("it is neither downloading nor in the queue"));
         return;

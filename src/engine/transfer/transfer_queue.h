@@ -8,6 +8,7 @@
 #ifndef P2P_ENGINE_TRANSFER_QUEUE_H
 #define P2P_ENGINE_TRANSFER_QUEUE_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct core;
@@ -16,6 +17,12 @@ struct transfer;
 enum { TRANSFER_QUEUE_SMALL = 1024 * 1024 /* bytes that are missing */ };
 
 void transfer_queue_look(struct core *c);
+
+/* Is it downloading, or waiting for its turn? */
+bool transfer_queue_has(const struct transfer *t);
+
+/* Does it stand still, until a member or the user does something? */
+bool transfer_queue_is_stalled(const struct transfer *t);
 
 /* It has begun to load; a piece of it has come. */
 void transfer_queue_enter(struct transfer *t);

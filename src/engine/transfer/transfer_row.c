@@ -148,6 +148,9 @@ idle_state(struct core *c, const struct index_row *row, const char **reason)
     const struct transfer_group *g;
 
     *reason = NULL;
+    if (row->state == INDEX_ORDERED) {
+        return c->orders->fill(row->order, NULL);
+    }
     if (row->is_offered) {
         return TRANSFER_SHARING;
     }
@@ -233,7 +236,11 @@ static void fill_idle(struct core *c, const struct index_row *row,
         out->have = out->files_here = out->pieces_have = 0;
         free(why);
     } else {
-        transfer_why_idle(c, reason, out);
+        if (row->state == INDEX_ORDERED) {
+            (void)c->orders->fill(row->order, out);
+        } else {
+            transfer_why_idle(c, reason, out);
+        }
     }
 }
 
@@ -249,8 +256,8 @@ void transfer_row_fill(struct core *c, const struct index_row *row,
         fill_idle(c, row, out);
     }
     while ((other = index_named(c->index, row->name, other)) != NULL) {
-        if (strcmp(other->group, row->group) == 0 &&
-            strcmp(other->by, row->by) != 0) {
+        if (strcmp(other->group, row->group) == 0 && row->by[0] != '\0' &&
+            other->by[0] != '\0' && strcmp(other->by, row->by) != 0) {
             free(out->name);
             out->name = label_beside(row, other);
         }

@@ -241,6 +241,11 @@ const char *transfer_file_name(const struct transfer *t)
     return t->record->file_name;
 }
 
+bool transfer_is_being_created(const struct transfer *t)
+{
+    return t->origin != FILEJOB_DISK && transfer_is_in(t, STAGE_OPENING);
+}
+
 bool transfer_is_going(const struct transfer *t)
 {
     return transfer_is_in(t, STAGE_REMOVING) ||

@@ -68,6 +68,9 @@ const char *transfer_directory(const struct transfer *t); /* of its data */
 const char *transfer_file_name(const struct transfer *t); /* in there */
 bool transfer_is_going(const struct transfer *t);         /* is being removed */
 
+/* Is it new, so that its files may not exist yet? */
+bool transfer_is_being_created(const struct transfer *t);
+
 /* As hashed, one for each file; NULL when they are not known. */
 const struct storage_stamp *transfer_stamps(const struct transfer *t);
 bool transfer_is_complete(const struct transfer *t);

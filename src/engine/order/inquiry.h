@@ -20,6 +20,11 @@ typedef void (*inquiry_cb)(void *arg, int code, const char *text,
 void inquiry_start(struct core *c, const struct listing *l, inquiry_cb cb,
                    void *arg);
 
+/* The same for many, which then share their requests: add each, then flush. */
+void inquiry_add(struct core *c, const struct listing *l, inquiry_cb cb,
+                 void *arg);
+void inquiry_flush(struct core *c);
+
 bool inquiry_fits(const struct listing *l, const struct manifest *m);
 
 /* The engine ends, and the session is gone: who still waits gets

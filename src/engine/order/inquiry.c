@@ -10,7 +10,7 @@
  */
 #include "config.h"
 
-#include "engine/command/inquiry.h"
+#include "engine/order/inquiry.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -40,7 +40,8 @@ enum {
 };
 
 struct inquiry {
-    LIST_ENTRY(inquiry) link;
+    TAILQ_ENTRY(inquiry) link;
+    STAILQ_ENTRY(inquiry) riding;
     struct core *core;
     char pin[SESSION_PIN_SIZE];
     struct listing listing;
@@ -48,11 +49,11 @@ struct inquiry {
     int64_t parts, next;
     uint64_t holder; /* the neighbour who is asked; 0: the tracker */
     unsigned tries;
-    bool is_waiting; /* for its turn */
-    bool has_ridden; /* it does so once: its manifest may be too long for it */
-    bool is_riding;  /* takes no turn */
-    struct inquiry *riders[JSONRPC_MORE_MAX];
-    unsigned rider_count;
+    bool is_waiting;    /* for its turn */
+    bool has_ridden;    /* in vain: its manifest may be too long for that */
+    bool is_riding;     /* takes no turn */
+    bool was_left_over; /* by an answer that had no room for it */
+    STAILQ_HEAD(, inquiry) riders;
     inquiry_cb cb;
     void *arg;
 };
@@ -77,26 +78,22 @@ static void call(struct inquiry *q, const char *method, json_t *params,
     }
 }
 
-/* Take the oldest that wait along; they are the last in the list. */
+/* Take the oldest that wait along. */
 static json_t *board(struct inquiry *q)
 {
+    unsigned most = q->was_left_over ? JSONRPC_MORE_MAX : JSONRPC_MANY_MAX;
     json_t *hashes = json_array();
     struct inquiry *r;
-    unsigned count = 0;
 
-    LIST_FOREACH(r, &q->core->inquiries, link)
+    TAILQ_FOREACH(r, &q->core->inquiries, link)
     {
-        if (r->is_waiting && !r->has_ridden &&
+        if (r->is_waiting && !r->has_ridden && json_array_size(hashes) < most &&
             strcmp(r->listing.group, q->listing.group) == 0) {
-            q->riders[count++ % JSONRPC_MORE_MAX] = r;
+            STAILQ_INSERT_TAIL(&q->riders, r, riding);
+            r->is_waiting = false;
+            r->is_riding = true;
+            json_array_append_new(hashes, json_string(r->listing.hash));
         }
-    }
-    q->rider_count = count < JSONRPC_MORE_MAX ? count : JSONRPC_MORE_MAX;
-    for (unsigned i = 0; i < q->rider_count; i++) {
-        r = q->riders[i];
-        r->is_waiting = false;
-        r->is_riding = r->has_ridden = true;
-        json_array_append_new(hashes, json_string(r->listing.hash));
     }
     return hashes;
 }
@@ -127,26 +124,41 @@ static bool ask_next_neighbour(struct inquiry *q)
     return true;
 }
 
-/* Begin the oldest that waits for this tracker, if there is room. */
-static void give_turn(struct core *c, const char *pin)
+/* The oldest that waits for a tracker with a free turn. */
+static struct inquiry *next_in_turn(struct core *c)
 {
-    struct inquiry *q, *oldest = NULL;
-    unsigned running = 0;
+    const char *full = "";
+    struct inquiry *q, *r;
 
-    if (c->is_stopping || c->session == NULL) {
-        return;
-    }
-    LIST_FOREACH(q, &c->inquiries, link)
+    TAILQ_FOREACH(q, &c->inquiries, link)
     {
-        if (strcmp(q->pin, pin) == 0) {
-            running += !q->is_waiting && !q->is_riding;
-            oldest = q->is_waiting ? q : oldest;
+        unsigned running = 0;
+
+        if (!q->is_waiting || strcmp(q->pin, full) == 0) {
+            continue;
         }
+        TAILQ_FOREACH(r, &c->inquiries, link)
+        {
+            running +=
+                !r->is_waiting && !r->is_riding && strcmp(r->pin, q->pin) == 0;
+        }
+        if (running < INQUIRY_AT_ONCE) {
+            return q;
+        }
+        full = q->pin;
     }
-    if (oldest != NULL && running < INQUIRY_AT_ONCE) {
-        oldest->is_waiting = false;
-        if (!ask_next_neighbour(oldest)) {
-            begin(oldest);
+    return NULL;
+}
+
+void inquiry_flush(struct core *c)
+{
+    struct inquiry *q;
+
+    while (!c->is_stopping && c->session != NULL &&
+           (q = next_in_turn(c)) != NULL) {
+        q->is_waiting = false;
+        if (!ask_next_neighbour(q)) {
+            begin(q);
         }
     }
 }
@@ -160,8 +172,10 @@ static void end(struct inquiry *q, int code, const char *text,
     if (code != 0 && ask_next_neighbour(q)) {
         return;
     }
-    LIST_REMOVE(q, link);
-    give_turn(q->core, q->pin);
+    TAILQ_REMOVE(&q->core->inquiries, q, link);
+    if (!q->is_riding) {
+        inquiry_flush(q->core);
+    }
     buf_close(&q->data);
     free(q);
     cb(arg, code, text, m);
@@ -299,22 +313,27 @@ static int take_item(struct inquiry *q, json_t *result, struct err *e)
     return rv;
 }
 
-/* Who is not in the answer asks alone. */
-static void alight(struct inquiry *q, json_t *more)
+/* One that every tracker would have looked at, and that is not in the answer,
+ * asks alone. The others ride again, in the smaller groups of release 0.1. */
+static void alight(struct inquiry *q, int code, json_t *more)
 {
-    while (q->rider_count > 0) {
-        struct inquiry *r = q->riders[--q->rider_count];
+    struct inquiry *r;
+
+    for (unsigned n = 0; (r = STAILQ_FIRST(&q->riders)) != NULL; n++) {
         struct err e = {0};
 
+        STAILQ_REMOVE_HEAD(&q->riders, riding);
         buf_init(&r->data, INQUIRY_MAX);
         if (take_bytes(r, more, r->listing.hash, &e) == 0) {
             parse(r);
         } else {
+            r->has_ridden = code == 0 && n < JSONRPC_MORE_MAX;
+            r->was_left_over = true;
             r->is_riding = false;
             r->is_waiting = true;
-            give_turn(r->core, r->pin);
         }
     }
+    inquiry_flush(q->core);
 }
 
 static void on_item(void *arg, int code, const char *text, json_t *result)
@@ -322,7 +341,7 @@ static void on_item(void *arg, int code, const char *text, json_t *result)
     struct inquiry *q = arg;
     struct err e = {0};
 
-    alight(q, code == 0 ? json_object_get(result, "more") : NULL);
+    alight(q, code, json_object_get(result, "more"));
     if (code == 0) {
         code = take_item(q, result, &e);
         text = e.text;
@@ -334,8 +353,8 @@ static void on_item(void *arg, int code, const char *text, json_t *result)
     }
 }
 
-void inquiry_start(struct core *c, const struct listing *l, inquiry_cb cb,
-                   void *arg)
+void inquiry_add(struct core *c, const struct listing *l, inquiry_cb cb,
+                 void *arg)
 {
     struct inquiry *q = mem_calloc(1, sizeof *q);
     const struct group *g = group_find_id(c, l->group);
@@ -345,14 +364,24 @@ void inquiry_start(struct core *c, const struct listing *l, inquiry_cb cb,
     q->listing = *l;
     q->cb = cb;
     q->arg = arg;
-    LIST_INSERT_HEAD(&c->inquiries, q, link);
     q->is_waiting = true;
-    give_turn(c, q->pin);
+    STAILQ_INIT(&q->riders);
+    if (TAILQ_EMPTY(&c->inquiries)) {
+        TAILQ_INIT(&c->inquiries); /* struct core begins as zeros */
+    }
+    TAILQ_INSERT_TAIL(&c->inquiries, q, link);
+}
+
+void inquiry_start(struct core *c, const struct listing *l, inquiry_cb cb,
+                   void *arg)
+{
+    inquiry_add(c, l, cb, arg);
+    inquiry_flush(c);
 }
 
 void inquiry_cancel_all(struct core *c)
 {
-    while (!LIST_EMPTY(&c->inquiries)) {
-        end(LIST_FIRST(&c->inquiries), P2P_ECANCELED, _("canceled"), NULL);
+    while (!TAILQ_EMPTY(&c->inquiries)) {
+        end(TAILQ_FIRST(&c->inquiries), P2P_ECANCELED, _("canceled"), NULL);
     }
 }

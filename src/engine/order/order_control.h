@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: MIT */
+/* order_control: the commands for downloads, applied to orders. */
+#ifndef P2P_ENGINE_ORDER_CONTROL_H
+#define P2P_ENGINE_ORDER_CONTROL_H
+
+#include <stdbool.h>
+
+struct command;
+struct core;
+struct index_row;
+
+/* The row of the one order that a user's words mean; or NULL. */
+struct index_row *order_control_named(struct core *c, const char *group,
+                                      const char *words);
+
+/* True when the command names an order, and is answered. One for all downloads
+ * is applied to the orders, and is left to its handler. */
+bool order_control_run(struct core *c, const struct command *command);
+
+#endif /* P2P_ENGINE_ORDER_CONTROL_H */

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/order/order_decide.h"
+
+#include <string.h>
+
+#include "engine/index/indexrow.h"
+
+static bool is_wanted_elsewhere(const struct order_facts *f)
+{
+    return f->directory != NULL &&
+           (strcmp(f->directory, f->held->directory) != 0 ||
+            (f->file_name != NULL &&
+             strcmp(f->file_name, f->held->file_name) != 0));
+}
+
+enum order_verdict order_decide(const struct order_facts *f)
+{
+    if (f->held != NULL && f->place != PLACE_MISSING) {
+        if (!is_wanted_elsewhere(f)) {
+            return ORDER_LEAVE;
+        }
+        if (f->place == PLACE_HERE) {
+            return ORDER_COPY;
+        }
+    }
+    return f->listed != NULL ? ORDER_DOWNLOAD : ORDER_REFUSE;
+}

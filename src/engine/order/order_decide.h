@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: MIT */
+/* order_decide: the one answer to "is it here already?". No I/O. */
+#ifndef P2P_ENGINE_ORDER_DECIDE_H
+#define P2P_ENGINE_ORDER_DECIDE_H
+
+#include <stdbool.h>
+
+#include "engine/store/place.h"
+
+struct index_row;
+struct listing;
+
+struct order_facts {
+    const struct listing *listed; /* the catalog's version; NULL: none counts */
+    const struct index_row *held; /* NULL: not on this computer */
+    enum place_state place;       /* of `held`, just looked at */
+    const char *directory;        /* that the user named; NULL: any */
+    const char *file_name;        /* NULL: any */
+};
+
+enum order_verdict {
+    ORDER_DOWNLOAD, /* a held row is forgotten first */
+    ORDER_LEAVE,    /* it is, or will be, where it is wanted */
+    ORDER_COPY,
+    ORDER_REFUSE,
+};
+
+enum order_verdict order_decide(const struct order_facts *f);
+
+#endif /* P2P_ENGINE_ORDER_DECIDE_H */

@@ -1,0 +1,728 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/order/order_run.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/inflight.h"
+#include "engine/disk/naming.h"
+#include "engine/group/group.h"
+#include "engine/index/index.h"
+#include "engine/order/inquiry.h"
+#include "engine/order/order_decide.h"
+#include "engine/order/order_search.h"
+#include "engine/order/order_target.h"
+#include "engine/place/places.h"
+#include "engine/store/choice.h"
+#include "engine/store/item.h"
+#include "engine/tracker/catalog.h"
+#include "engine/transfer/filelist.h"
+#include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_choice.h"
+#include "engine/transfer/transfer_names.h"
+#include "engine/transfer/transfer_pool.h"
+#include "engine/transfer/transfer_row.h"
+#include "engine/transfer/transfer_view.h"
+#include "net/loop.h"
+#include "util/bitfield.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "wire/manifest.h"
+
+enum {
+    LOOK_VALID_MS = 1000, /* a look at the target, for orders of a batch */
+    REFUSAL_MS = 10000,   /* after which a full target is tried again */
+};
+
+static void examine(struct order *o);
+
+static struct core *core_of(const struct order *o)
+{
+    return o->all->core;
+}
+
+/* The argument for a callback, and the order that it is for; NULL when the
+ * attempt was given up meanwhile. */
+static struct order_attempt *await(struct order *o, bool asks_tracker)
+{
+    o->attempt->is_busy = true;
+    o->attempt->asks_tracker = asks_tracker;
+    return o->attempt;
+}
+
+static struct order *resume(struct order_attempt *a)
+{
+    struct order *o = a->order;
+
+    a->is_busy = a->asks_tracker = false;
+    if (o == NULL) {
+        order_book_free_attempt(a);
+    } else {
+        timer_start(o->all->soon, 0);
+    }
+    return o;
+}
+
+static void set_error(struct order *o, int code, const char *text)
+{
+    char out[ERR_TEXT_MAX];
+    const char *why = core_explain(code, text, out);
+
+    err_set(&o->attempt->err, code, "%s",
+            why != NULL ? why : _(err_text(code)));
+}
+
+/* ---- When it cannot begin ----------------------------------------------- */
+
+void order_run_release(struct order *o, int code, const char *text)
+{
+    uint64_t request = o->request;
+
+    o->request = 0;
+    core_reply(core_of(o), request, code, text);
+}
+
+bool order_run_has_group(struct order *o)
+{
+    struct core *c = core_of(o);
+    const struct group *g = o->group != NULL ? group_find(c, o->group) : NULL;
+
+    if (o->group_id != NULL &&
+        (g == NULL || strcmp(group_roster(g)->group, o->group_id) != 0)) {
+        g = group_find_id(c, o->group_id);
+        if (g != NULL) {
+            mem_set_string(&o->group, group_name(g)); /* its label changed */
+        }
+    }
+    return o->group != NULL ? g != NULL : map_count(c->groups) > 0;
+}
+
+enum order_cause order_run_disk_cause(const struct order *o)
+{
+    const struct order_target *t = o->target;
+
+    if (t->mount.code != 0) {
+        return ORDER_NO_DISK;
+    }
+    if (t->refusal.code != 0 &&
+        loop_now_ms(core_of(o)->loop) - t->refused_ms < REFUSAL_MS) {
+        return t->refusal.code == P2P_EDQUOT ? ORDER_NO_QUOTA : ORDER_NO_ROOM;
+    }
+    return o->only == NULL && o->size > t->room ? ORDER_NO_ROOM
+                                                : ORDER_NO_CAUSE;
+}
+
+/* A command gets the refusal. Without one the row stays, and shows it. */
+static void refuse(struct order *o)
+{
+    struct err e = o->attempt->err;
+
+    if (o->request != 0) {
+        order_run_release(o, e.code, e.text);
+    } else {
+        order_book_tally(o, e.text);
+        if ((e.code != P2P_ENOENT || o->by == NULL) &&
+            order_book_hold(o, ORDER_FAILED, e.text)) {
+            return;
+        }
+    }
+    order_book_drop(o);
+}
+
+static void defer(struct order *o, enum order_cause cause)
+{
+    struct err e = o->attempt->err;
+    char *text;
+
+    if (!order_book_hold(o, cause, NULL)) {
+        if (o->request == 0) {
+            order_book_tally(o, e.text);
+        }
+        order_run_release(o, e.code, e.text);
+        order_book_drop(o);
+    } else if (o->request != 0) {
+        text = mem_printf(_("%s; the download is kept, and begins by itself "
+                            "when that is over ('remove' ends it)"),
+                          e.text);
+        order_run_release(o, e.code, text);
+        free(text);
+    }
+}
+
+static bool is_tracker_away(int code)
+{
+    return code == P2P_ENOTRACKER || code == P2P_ETIMEDOUT ||
+           code == P2P_ECLOSED || code == P2P_ECONNECT || code == P2P_EBUSY ||
+           code == P2P_EPIN || code == P2P_ETLS;
+}
+
+/* A step has failed with attempt->err. */
+static void give_up(struct order *o)
+{
+    int code = o->attempt->err.code;
+    bool has_group = order_run_has_group(o);
+
+    timer_start(o->all->soon, 0);
+    if (o->request == 0 && o->is_stored && !has_group) {
+        defer(o, ORDER_LOGGED_OUT);
+    } else if (has_group && (is_tracker_away(code) ||
+                             (o->request == 0 && (code == P2P_ENOTLOGIN ||
+                                                  code == P2P_ECANCELED)))) {
+        defer(o, ORDER_NO_TRACKER);
+    } else {
+        refuse(o);
+    }
+}
+
+static void fail(struct order *o, int code, const char *text)
+{
+    set_error(o, code, text);
+    give_up(o);
+}
+
+static void cancel(void *order)
+{
+    struct order *o = order;
+    struct core *c = core_of(o);
+    bool is_kept = order_run_has_group(o) && order_book_keep(o, NULL);
+    struct event *e = event_new(EVENT_REPLY);
+    const char *why = _("the download has not begun, and is kept");
+
+    e->request = o->request;
+    e->code = P2P_ECANCELED;
+    e->text = mem_strdup(_("canceled"));
+    o->request = 0;
+    if (is_kept) {
+        free(e->text);
+        e->text = mem_printf("%s; %s", _("canceled"), why);
+        rows_init(&e->rows, ROWS_FIELDS);
+        core_add_field(&e->rows, "reason", _("Why"), why);
+    } else {
+        order_book_drop(o);
+    }
+    core_post(c, e);
+}
+
+void order_run_cancel_all(struct core *c)
+{
+    inflight_cancel_each(c->inflight, cancel);
+}
+
+/* ---- With the transfer -------------------------------------------------- */
+
+/* The request that the transfer answers. */
+static uint64_t hand_over(struct order *o)
+{
+    inflight_disown(core_of(o)->inflight, o->request, o);
+    if (o->request == 0) {
+        o->request = CORE_OWN_REQUEST | ++o->all->requests;
+    }
+    order_book_move(o, ORDERS_RUNNING);
+    o->cause = ORDER_NO_CAUSE;
+    o->attempt->begun_ms = loop_now_ms(core_of(o)->loop);
+    map_put(o->all->by_request, &o->request, sizeof o->request, o);
+    return o->request;
+}
+
+/* The row of a transfer that could not be opened is gone by now. */
+static void after_failure(struct order *o)
+{
+    const struct err *e = &o->attempt->err;
+
+    if (o->attempt->is_new && err_is_no_room(e->code)) {
+        o->target->refusal = *e;
+        o->target->refused_ms = loop_now_ms(core_of(o)->loop);
+        defer(o, order_run_disk_cause(o));
+    } else {
+        refuse(o);
+    }
+}
+
+/* Names that the disk refused, or links that were left out. */
+static void note_remark(const struct order *o, const struct event *e)
+{
+    const struct row_transfer *row =
+        e->rows.kind == ROWS_TRANSFERS && e->rows.count == 1 ? e->rows.transfers
+                                                             : NULL;
+
+    if (row != NULL && e->text != NULL && o->all->done.why == NULL &&
+        (row->renamed_from != NULL ||
+         row->renamed_count + row->skipped_link_count + row->undated > 0)) {
+        o->all->done.why = mem_strdup(e->text);
+    }
+}
+
+static bool take_answer(struct order *o, const struct event *e, bool is_own)
+{
+    timer_start(o->all->soon, 0);
+    if (e->code == 0 || e->code == P2P_ECANCELED ||
+        (!is_own && !err_is_no_room(e->code))) {
+        if (is_own && e->code == 0) {
+            order_book_tally(o, NULL);
+            note_remark(o, e);
+        }
+        order_book_drop(o);
+        return is_own;
+    }
+    o->request = is_own ? 0 : o->request;
+    inflight_own(core_of(o)->inflight, o->request, cancel, o);
+    set_error(o, e->code, e->text);
+    order_book_move(o, ORDERS_STARTING);
+    o->attempt->poll = after_failure;
+    return true;
+}
+
+bool order_run_take_event(struct core *c, struct event *e)
+{
+    bool is_own = (e->request & CORE_OWN_REQUEST) != 0;
+    struct order *o = e->kind == EVENT_REPLY
+                          ? map_remove(order_book_of(c)->by_request,
+                                       &e->request, sizeof e->request)
+                          : NULL;
+
+    return o != NULL ? take_answer(o, e, is_own) : is_own;
+}
+
+/* ---- Downloading -------------------------------------------------------- */
+
+static struct index_row *held_at(struct core *c, const char *directory,
+                                 const char *file_name)
+{
+    struct index_row *row = NULL;
+
+    do {
+        row = index_at(c->index, directory, file_name, row);
+    } while (row != NULL && row->state == INDEX_ORDERED);
+    return row;
+}
+
+/* Beside a namesake from somebody else: "IMG_0001 (bob).JPG". A name that is
+ * too long for that stays, and is refused as any that is taken. */
+static char *choose_name(const struct order *o, const struct manifest *m)
+{
+    const char *name = o->file_name != NULL ? o->file_name : naming_usual(m);
+    const struct index_row *there =
+        held_at(core_of(o), o->target->directory, name);
+    const char *dot = m->is_directory ? NULL : strrchr(name + 1, '.');
+    size_t stem = dot != NULL ? (size_t)(dot - name) : strlen(name);
+
+    if (there == NULL || strcmp(there->by, o->by) == 0 ||
+        strcmp(name, naming_usual(m)) != 0 ||
+        strlen(name) + strlen(o->attempt->publisher) + 3 > TEXT_COMPONENT_MAX) {
+        return mem_strdup(name);
+    }
+    return mem_printf("%.*s (%s)%s", (int)stem, name, o->attempt->publisher,
+                      name + stem);
+}
+
+/* Its own choice must be right; that of an earlier order is added if it is. */
+static int choose_files(struct order *o, struct bitfield **out)
+{
+    struct order_attempt *a = o->attempt;
+    struct bitfield *both;
+    struct err ignored = {0};
+
+    if (choice_parse(a->manifest, o->only, out, &a->err) < 0) {
+        return a->err.code;
+    }
+    if (order_book_twin(o) != NULL && order_book_keep(o, NULL) &&
+        choice_parse(a->manifest, o->only, &both, &ignored) == 0) {
+        bitfield_free(*out);
+        *out = both;
+    }
+    if (bitfield_is_full(*out)) {
+        bitfield_free(*out);
+        *out = NULL;
+    }
+    return 0;
+}
+
+static void adopt(struct order *o, struct bitfield *chosen)
+{
+    struct order_attempt *a = o->attempt;
+    struct core *c = core_of(o);
+    struct item_record *r = mem_calloc(1, sizeof *r);
+
+    r->chosen = chosen;
+    r->directory = mem_strdup(o->target->directory);
+    r->file_name = choose_name(o, a->manifest);
+    r->is_sequential = o->is_sequential;
+    r->group = mem_strdup(o->group);
+    r->name = mem_strdup(a->manifest->name);
+    r->listing = a->listing;
+    memcpy(r->publisher, a->publisher, sizeof r->publisher);
+    r->wish = ITEM_RUN;
+    r->manifest = a->manifest;
+    a->manifest = NULL;
+    a->is_new = true;
+    order_book_hide(o);
+    transfer_adopt(c, r, FILEJOB_DOWNLOAD, NULL, hand_over(o));
+    core_stir(c);
+}
+
+static struct index_row *held_version(const struct order *o)
+{
+    struct index_row *row = index_get(core_of(o)->index, o->hash);
+
+    return row != NULL && row->state != INDEX_ORDERED ? row : NULL;
+}
+
+static int check_manifest(const struct order *o, const struct group *g)
+{
+    const struct manifest *m = o->attempt->manifest;
+    struct index *x = core_of(o)->index;
+    struct err *e = &o->attempt->err;
+
+    /* Such files are not seen, and programs obey some of them: none appears
+     * where nobody asked for it. */
+    if (m->has_hidden && o->is_usual) {
+        return err_set(e, P2P_EINVAL,
+                       _("%s has names that begin with a dot; say where to put "
+                         "it: download_file GROUP FILE DIRECTORY/"),
+                       o->name);
+    }
+    if (m->root_pem == NULL || strcmp(m->root_pem, group_root_pem(g)) != 0) {
+        return err_set(e, P2P_EVERIFY,
+                       _("the item was not made for this group: it has "
+                         "another group's certificate"));
+    }
+    return index_get(x, o->hash) != NULL ? 0 : index_check_room(x, 1, e);
+}
+
+static void on_group(void *arg, int code, const char *text, struct group *g)
+{
+    struct order *o = resume(arg);
+    struct bitfield *chosen = NULL;
+
+    if (o == NULL) {
+        return;
+    }
+    if (code != 0) {
+        fail(o, code, text);
+    } else if (held_version(o) != NULL) {
+        examine(o); /* another command was faster */
+    } else if (check_manifest(o, g) < 0 || choose_files(o, &chosen) < 0) {
+        refuse(o);
+    } else {
+        adopt(o, chosen);
+    }
+}
+
+static void on_manifest(void *arg, int code, const char *text,
+                        struct manifest *m)
+{
+    struct order_attempt *a = arg;
+    struct order *o;
+
+    a->manifest = m;
+    o = resume(a);
+    if (o != NULL && code != 0) {
+        fail(o, code, text);
+    } else if (o != NULL) {
+        group_need(core_of(o), o->group, on_group, await(o, true));
+    }
+}
+
+/* A command on a full disk gets a transfer all the same, which waits. */
+static void check_target(struct order *o)
+{
+    struct order_attempt *a = o->attempt;
+    enum order_cause cause;
+
+    if (!order_target_is_fresh(
+            o->target, a->begun_ms - (o->request != 0 ? 0 : LOOK_VALID_MS))) {
+        a->poll = check_target;
+        return;
+    }
+    cause = order_run_disk_cause(o);
+    if (cause == ORDER_NO_DISK) {
+        set_error(o, P2P_EIO, o->target->mount.text);
+        defer(o, cause);
+    } else if (cause != ORDER_NO_CAUSE && o->request == 0) {
+        set_error(o, P2P_ENOSPC, NULL);
+        defer(o, cause);
+    } else if (a->manifest != NULL) {
+        group_need(core_of(o), o->group, on_group, await(o, true));
+    } else {
+        inquiry_add(core_of(o), &a->listing, on_manifest, await(o, true));
+        timer_start(o->all->soon, 0);
+    }
+}
+
+static bool is_going(const struct index_row *row)
+{
+    return row->transfer != NULL && transfer_is_going(row->transfer);
+}
+
+static void download(struct order *o)
+{
+    const struct index_row *row = held_version(o);
+
+    if (row != NULL && is_going(row)) {
+        o->attempt->poll = download;
+    } else if (row != NULL) {
+        fail(o, P2P_EBUSY, _("its earlier copy could not be forgotten"));
+    } else if (o->attempt->err.code != 0) {
+        give_up(o); /* the stored list has named it */
+    } else {
+        check_target(o);
+    }
+}
+
+/* ---- What is here ------------------------------------------------------- */
+
+/* While no list is confirmed, the version that is here counts. */
+static struct index_row *find_held(const struct order *o)
+{
+    const struct order_attempt *a = o->attempt;
+    struct index_row *row = a->is_listed ? held_version(o) : NULL;
+    const struct group *g;
+
+    if (row != NULL || a->err.code == 0 || a->err.code == P2P_ECANCELED ||
+        a->err.code == P2P_EINVAL || (o->request == 0 && o->by != NULL)) {
+        return row;
+    }
+    row = transfer_row_named(core_of(o), o->group, a->words);
+    g = row != NULL ? group_find(core_of(o), row->group) : NULL;
+    return g == NULL || strcmp(group_roster(g)->group, row->group_id) == 0
+               ? row
+               : NULL;
+}
+
+/* The name that is asked for; NULL when any will do. Beside a namesake, or on a
+ * disk that refuses its name, the item has another one, and needs no copy. */
+static const char *wanted_name(const struct order *o, const struct transfer *t)
+{
+    const char *usual = naming_usual(transfer_manifest(t));
+    const char *name = o->file_name != NULL ? o->file_name : usual;
+
+    return strcmp(name, usual) == 0 &&
+                   strcmp(o->target->directory, transfer_directory(t)) == 0 &&
+                   (transfer_names_is_renamed(t) ||
+                    held_at(core_of(o), o->target->directory, name) != NULL)
+               ? NULL
+               : name;
+}
+
+static void wait_for(struct order *o, struct transfer *t, const char *copy)
+{
+    char *directory = copy != NULL ? mem_strdup(o->target->directory) : NULL;
+    char *file_name = mem_strdup(copy);
+    struct bitfield *files = NULL;
+
+    if (choice_parse(transfer_manifest(t), o->only, &files, &o->attempt->err) <
+        0) {
+        refuse(o);
+    } else {
+        if (o->is_sequential) {
+            transfer_choice_in_order(t, 0);
+        }
+        order_book_hide(o);
+        transfer_wait_for(t, files, directory, file_name, hand_over(o));
+    }
+    bitfield_free(files);
+    free(directory);
+    free(file_name);
+}
+
+static void decide(struct order *o, struct index_row *row,
+                   enum place_state place)
+{
+    struct transfer *t =
+        place != PLACE_MISSING ? transfer_of(core_of(o), row) : NULL;
+    const struct order_facts facts = {
+        .listed = o->attempt->is_listed ? &o->attempt->listing : NULL,
+        .held = row,
+        .place = t != NULL ? place : PLACE_MISSING, /* or has no record */
+        .directory = o->is_usual ? NULL : o->target->directory,
+        .file_name = t != NULL ? wanted_name(o, t) : NULL,
+    };
+
+    switch (order_decide(&facts)) {
+    case ORDER_DOWNLOAD:
+        if (row != NULL) {
+            transfer_pool_forget(core_of(o), row, 0);
+        }
+        download(o);
+        break;
+    case ORDER_LEAVE:
+        wait_for(o, t, NULL);
+        break;
+    case ORDER_COPY:
+        wait_for(o, t, facts.file_name);
+        break;
+    case ORDER_REFUSE:
+        give_up(o);
+        break;
+    }
+}
+
+static void on_looked(void *arg, enum place_state place, const char *why)
+{
+    struct order *o = resume(arg);
+    struct index_row *row = o != NULL ? find_held(o) : NULL;
+
+    (void)why;
+    if (row != NULL && !is_going(row)) {
+        decide(o, row, place);
+    } else if (o != NULL) {
+        examine(o);
+    }
+}
+
+static void examine(struct order *o)
+{
+    struct index_row *row = find_held(o);
+
+    if (row != NULL && is_going(row)) {
+        o->attempt->poll = examine;
+    } else if (row == NULL || (row->transfer != NULL &&
+                               transfer_is_being_created(row->transfer))) {
+        decide(o, row, PLACE_HERE);
+    } else {
+        places_look(core_of(o), row, on_looked, await(o, false));
+    }
+}
+
+/* ---- The file list ------------------------------------------------------ */
+
+static const struct catalog_file *choose(const struct order *o,
+                                         const struct catalog *k, struct err *e)
+{
+    const struct catalog_file *f;
+
+    if (o->by == NULL) {
+        return catalog_choose(k, o->name, e);
+    }
+    for (f = catalog_named(k, o->name); f != NULL; f = catalog_next_named(f)) {
+        struct listing l = catalog_listing(f);
+
+        if (f->publisher != NULL && strcmp(f->by, o->by) == 0 &&
+            (o->is_pinned ? f->serial == o->serial
+                          : !catalog_is_older(k, &l))) {
+            return f;
+        }
+    }
+    err_set(e, P2P_ENOENT, _("it is no longer shared with %s"), o->group);
+    return NULL;
+}
+
+static void set_version(struct order *o, const struct listing *l,
+                        const char *publisher)
+{
+    struct order_attempt *a = o->attempt;
+
+    a->is_listed = true;
+    a->listing = *l;
+    snprintf(a->publisher, sizeof a->publisher, "%s", publisher);
+    order_book_bind(o, l);
+    order_book_inherit_place(o);
+}
+
+static void take_list(struct order *o, const struct catalog *k, struct err *e)
+{
+    const struct catalog_file *f = k != NULL ? choose(o, k, e) : NULL;
+
+    if (f != NULL) {
+        struct listing l = catalog_listing(f);
+
+        o->is_pinned |= listing_name_in(o->name) != o->name &&
+                        strncmp(o->name, f->hash, LISTING_HASH_SHORT) == 0;
+        set_version(o, &l, f->publisher);
+    }
+    examine(o);
+}
+
+static void on_stored_list(void *arg, int code, const char *text,
+                           const struct catalog *k)
+{
+    struct order *o = resume(arg);
+
+    (void)code;
+    (void)text;
+    if (o != NULL) {
+        take_list(o, k, &(struct err){0});
+    }
+}
+
+static void on_list(void *arg, int code, const char *text,
+                    const struct catalog *k)
+{
+    struct order *o = resume(arg);
+
+    if (o == NULL) {
+        return;
+    }
+    if (code != 0) {
+        set_error(o, code, text);
+    }
+    if (is_tracker_away(code) && order_run_has_group(o)) {
+        filelist_ask_stored(core_of(o)->files, o->group, o->name,
+                            on_stored_list, await(o, false));
+    } else {
+        take_list(o, k, &o->attempt->err);
+    }
+}
+
+/* A command gets the newest list; a batch shares the one that is kept. */
+static void ask_list(struct order *o)
+{
+    struct filelist *files = core_of(o)->files;
+
+    if (o->request == 0 && filelist_is_current(files, o->group)) {
+        filelist_ask_stored(files, o->group, o->name, on_list, await(o, false));
+    } else {
+        filelist_ask(files, o->group, o->name, on_list, await(o, true));
+    }
+}
+
+static void on_found(void *arg, int code, const char *text, const char *group)
+{
+    struct order *o = resume(arg);
+
+    if (o != NULL && code != 0) {
+        fail(o, code, text);
+    } else if (o != NULL) {
+        o->group = mem_strdup(group);
+        ask_list(o);
+    }
+}
+
+static void begin_attempt(struct order *o)
+{
+    order_book_move(o, ORDERS_STARTING);
+    o->attempt = mem_calloc(1, sizeof *o->attempt);
+    o->attempt->order = o;
+    o->attempt->begun_ms = loop_now_ms(core_of(o)->loop);
+    o->attempt->words = mem_strdup(o->name);
+    inflight_own(core_of(o)->inflight, o->request, cancel, o);
+    order_book_inherit_place(o);
+    timer_start(o->all->soon, 0);
+}
+
+void order_run_begin(struct order *o)
+{
+    begin_attempt(o);
+    if (core_of(o)->session == NULL) {
+        set_error(o, P2P_ENOTRACKER, NULL);
+        examine(o);
+    } else if (o->group != NULL) {
+        ask_list(o);
+    } else {
+        order_search_start(core_of(o), o->name, on_found, await(o, true));
+    }
+}
+
+void order_run_known(struct order *o, const struct listing *l,
+                     const char *publisher, struct manifest *m)
+{
+    begin_attempt(o);
+    o->attempt->manifest = m;
+    set_version(o, l, publisher);
+    examine(o);
+}

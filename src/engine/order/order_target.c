@@ -1,0 +1,110 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/order/order_target.h"
+
+#include <stdlib.h>
+
+#include "engine/disk/disk.h"
+#include "engine/order/order_book.h"
+#include "engine/store/place.h"
+#include "engine/tracker/profile.h"
+#include "net/loop.h"
+#include "util/fd.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+struct target_look {
+    struct order_target *target; /* a reference; the worker reads its path */
+    struct profiledb *db;
+    int64_t begun_ms;
+    struct err mount;
+    uint64_t free_bytes;
+};
+
+struct order_target *order_target_get(struct orders *all, const char *directory)
+{
+    struct order_target *t = map_get_text(all->targets, directory);
+
+    if (t == NULL) {
+        t = mem_calloc(1, sizeof *t);
+        t->all = all;
+        t->directory = mem_strdup(directory);
+        t->looked_ms = -1;
+        t->room = UINT64_MAX;
+        map_put_text(all->targets, directory, t);
+    }
+    t->refs++;
+    return t;
+}
+
+void order_target_unref(struct order_target *t)
+{
+    if (--t->refs == 0) {
+        map_remove_text(t->all->targets, t->directory);
+        free(t->directory);
+        free(t);
+    }
+}
+
+static void look_work(void *arg)
+{
+    struct target_look *l = arg;
+
+    if (place_check_mounted(l->db, l->target->directory, &l->mount) == 0) {
+        place_note(l->db, l->target->directory); /* it may be unplugged */
+    }
+    if (fd_free_space(l->target->directory, &l->free_bytes) < 0) {
+        l->free_bytes = UINT64_MAX;
+    }
+}
+
+static void look_free(void *arg)
+{
+    struct target_look *l = arg;
+
+    order_target_unref(l->target);
+    free(l);
+}
+
+static void look_done(void *arg)
+{
+    struct target_look *l = arg;
+    struct order_target *t = l->target;
+    uint64_t reserve = t->all->core->reserve;
+    uint64_t room = l->free_bytes > reserve ? l->free_bytes - reserve : 0;
+
+    if (t->mount.code != l->mount.code || room > t->room) {
+        timer_start(t->all->retry, 0);
+    }
+    t->is_looking = false;
+    t->looked_ms = l->begun_ms;
+    t->mount = l->mount;
+    t->room = room;
+    timer_start(t->all->soon, 0);
+    look_free(l);
+}
+
+bool order_target_is_fresh(struct order_target *t, int64_t since_ms)
+{
+    struct core *c = t->all->core;
+    struct target_look *l;
+
+    if (t->looked_ms >= 0 && t->looked_ms >= since_ms) {
+        return true;
+    }
+    if (!t->is_looking) {
+        t->is_looking = true;
+        t->refs++;
+        l = mem_calloc(1, sizeof *l);
+        l->target = t;
+        l->db = profile_db(c->profile);
+        l->begun_ms = loop_now_ms(c->loop);
+        disk_submit(c->port, &(struct disk_job){.work = look_work,
+                                                .done = look_done,
+                                                .drop = look_free,
+                                                .arg = l,
+                                                .class = DISK_NORMAL});
+    }
+    return false;
+}

@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: MIT */
+/* order_target: a destination directory, shared by its orders, so that one
+ * look at the disk serves them all.
+ */
+#ifndef P2P_ENGINE_ORDER_TARGET_H
+#define P2P_ENGINE_ORDER_TARGET_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "util/err.h"
+
+struct orders;
+
+struct order_target {
+    struct orders *all;
+    char *directory;
+    unsigned refs;
+    bool is_looking;
+    int64_t looked_ms;  /* when the last finished look began; -1: never */
+    struct err mount;   /* set while its disk is not mounted */
+    uint64_t room;      /* bytes above the reserve */
+    struct err refusal; /* a file could not be created for lack of room, */
+    int64_t refused_ms; /* and when */
+};
+
+struct order_target *order_target_get(struct orders *all,
+                                      const char *directory);
+void order_target_unref(struct order_target *t);
+
+/* True when it was looked at since then. Otherwise a look begins, whose end
+ * starts the timer `all->soon`. */
+bool order_target_is_fresh(struct order_target *t, int64_t since_ms);
+
+#endif /* P2P_ENGINE_ORDER_TARGET_H */

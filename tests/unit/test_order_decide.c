@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include <stdarg.h>
+#include <stddef.h>
+#include <setjmp.h>
+#include <stdint.h>
+#include <cmocka.h>
+
+#include "engine/index/indexrow.h"
+#include "engine/order/order_decide.h"
+#include "trust/listing.h"
+
+static const struct listing listed;
+static const struct index_row held = {.directory = "/a", .file_name = "song"};
+
+static void order_decide_table(void **state)
+{
+    static const struct {
+        struct order_facts facts;
+        enum order_verdict verdict;
+    } cases[] = {
+        {{&listed, NULL, PLACE_HERE, NULL, NULL}, ORDER_DOWNLOAD},
+        {{NULL, NULL, PLACE_HERE, "/a", NULL}, ORDER_REFUSE},
+        {{&listed, &held, PLACE_HERE, NULL, "other"}, ORDER_LEAVE},
+        {{NULL, &held, PLACE_HERE, "/a", "song"}, ORDER_LEAVE},
+        {{&listed, &held, PLACE_HERE, "/a", NULL}, ORDER_LEAVE},
+        {{&listed, &held, PLACE_HERE, "/a", "other"}, ORDER_COPY},
+        {{NULL, &held, PLACE_HERE, "/b", "song"}, ORDER_COPY},
+        {{&listed, &held, PLACE_MISSING, NULL, NULL}, ORDER_DOWNLOAD},
+        {{&listed, &held, PLACE_MISSING, "/a", "song"}, ORDER_DOWNLOAD},
+        {{NULL, &held, PLACE_MISSING, "/b", "song"}, ORDER_REFUSE},
+        {{&listed, &held, PLACE_UNMOUNTED, NULL, NULL}, ORDER_LEAVE},
+        {{&listed, &held, PLACE_UNMOUNTED, "/a", "song"}, ORDER_LEAVE},
+        {{&listed, &held, PLACE_UNMOUNTED, "/b", "song"}, ORDER_DOWNLOAD},
+        {{NULL, &held, PLACE_UNMOUNTED, "/b", "song"}, ORDER_REFUSE},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        if (order_decide(&cases[i].facts) != cases[i].verdict) {
+            fail_msg("case %zu", i);
+        }
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {cmocka_unit_test(order_decide_table)};
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
