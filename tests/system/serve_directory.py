@@ -232,7 +232,7 @@ def main():
         row = server.do('serve %s club' % top)
         check(int(row['files']) == COUNT + 1 and int(row['refused']) == 0,
               '%d files are served' % (COUNT + 1))
-        server.refused('serve %s/items club' % server.state, 'invalid')
+        server.refused('serve %s/groups club' % server.state, 'invalid')
         found = names(member)
         check(len(found) == COUNT + 1 and 'sub--f0001.bin' in found and
               'sub--dir--big.bin' in found, 'all are in the list of the group')

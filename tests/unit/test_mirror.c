@@ -9,6 +9,7 @@
 #include <cmocka.h>
 
 #include <fcntl.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -64,8 +65,10 @@ static void look(const char *dir, int notify, struct dirscan *d)
 {
     atomic_bool cancel = false;
     struct err e = {0};
+    const struct dirscan_request r = {
+        .top = dir, .notify = notify, .cancel = &cancel};
 
-    assert_int_equal(dirscan_run(dir, false, notify, &cancel, d, &e), 0);
+    assert_int_equal(dirscan_run(&r, d, &e), 0);
 }
 
 /* ---- dirscan ----------------------------------------------------------- */
@@ -122,8 +125,10 @@ static void dirscan_run_missing_top(void **state)
     char *gone = mem_printf("%s/gone", (char *)*state);
     struct dirscan d;
     struct err e = {0};
+    const struct dirscan_request r = {
+        .top = gone, .notify = -1, .cancel = &cancel};
 
-    assert_int_equal(dirscan_run(gone, false, -1, &cancel, &d, &e), P2P_ENOENT);
+    assert_int_equal(dirscan_run(&r, &d, &e), P2P_ENOENT);
     assert_non_null(strstr(e.text, gone));
     free(gone);
 }
@@ -193,83 +198,59 @@ static void dirscan_find_and_compare(void **state)
     free(b);
 }
 
-/* ---- mirrorplan --------------------------------------------------------- */
-
-static bool holds_b(void *arg, const struct dirscan_file *file)
+/* Only what was asked for is seen, once, and nothing else is taken for gone. */
+static void dirscan_run_some_paths(void **state)
 {
-    (void)arg;
-    return strcmp(file->path, "held") == 0;
+    static const char *const paths[] = {"a/x", "a/gone", "b",
+                                        "b/y", "link/x", ".hidden/z"};
+    atomic_bool cancel = false;
+    struct dirscan_request r = {
+        .top = *state, .notify = -1, .cancel = &cancel, .paths = map_new()};
+    char *link = mem_printf("%s/link", r.top);
+    struct dirscan d;
+
+    put(r.top, "a/x", "1");
+    put(r.top, "a/other", "1");
+    put(r.top, "b/y", "1");
+    put(r.top, ".hidden/z", "1");
+    assert_int_equal(symlink("a", link), 0);
+    for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
+        (void)map_put_text(r.paths, paths[i], &r);
+    }
+    assert_int_equal(dirscan_run(&r, &d, NULL), 0);
+    assert_int_equal(d.file_count, 2);
+    assert_string_equal(d.files[0].path, "a/x");
+    assert_string_equal(d.files[1].path, "b/y");
+    assert_false(dirscan_may_hold(&d, "a/gone"));
+    assert_false(dirscan_may_hold(&d, "b/gone"));
+    assert_true(dirscan_may_hold(&d, "a/other"));
+    dirscan_close(&d);
+    map_free(r.paths, NULL);
+    free(link);
 }
 
-static struct dirscan_file file(const char *path, uint64_t size)
+static void dirscan_run_depth_limit(void **state)
 {
-    return (struct dirscan_file){.path = (char *)(uintptr_t)path,
-                                 .stamp = {.size = size, .inode = 1}};
-}
+    char path[2 * DIRSCAN_DEPTH_MAX + 2] = "";
+    struct dirscan d;
 
-static const struct mirrorplan_step *
-step_of(const struct mirrorplan_step *steps, size_t count, const char *path)
-{
-    for (size_t i = 0; i < count; i++) {
-        if (strcmp(steps[i].path, path) == 0) {
-            return &steps[i];
+    for (size_t i = 0; i <= DIRSCAN_DEPTH_MAX; i++) {
+        memcpy(path + 2 * i, "f", 2);
+        put(*state, path, "1");
+        if (i < DIRSCAN_DEPTH_MAX) {
+            memcpy(path + 2 * i, "d/", 2);
         }
     }
-    return NULL;
+    look(*state, -1, &d);
+    assert_int_equal(d.file_count, DIRSCAN_DEPTH_MAX);
+    assert_int_equal(d.left_out.totals[LEFTOUT_TOO_DEEP], 1);
+    dirscan_close(&d);
 }
 
-static void mirrorplan_make_compares(void **state)
-{
-    struct dirscan_file files[] = {file("changed", 2), file("held", 3),
-                                   file("lost", 4), file("new", 5),
-                                   file("same", 6)};
-    struct dirscan d = {.files = files, .file_count = 5};
-    const struct storage_stamp was = {.size = 1, .inode = 1};
-    struct mirrorplan_have have[] = {{"same", &files[4].stamp, NULL},
-                                     {"gone", &was, NULL},
-                                     {"changed", &was, NULL},
-                                     {"lost", NULL, NULL}};
-    struct mirrorplan_input in = {&d, have, 4, holds_b, NULL};
-    struct mirrorplan_step *steps;
-    size_t count;
-
-    (void)state;
-    steps = mirrorplan_make(&in, &count);
-    assert_int_equal(count, 4);
-    assert_int_equal(step_of(steps, count, "new")->act, MIRRORPLAN_SHARE);
-    assert_ptr_equal(step_of(steps, count, "new")->file, &files[3]);
-    assert_int_equal(step_of(steps, count, "changed")->act, MIRRORPLAN_REPLACE);
-    assert_int_equal(step_of(steps, count, "lost")->act, MIRRORPLAN_REPLACE);
-    assert_int_equal(step_of(steps, count, "gone")->act, MIRRORPLAN_DROP);
-    assert_string_equal(step_of(steps, count, "gone")->have->path, "gone");
-    assert_null(step_of(steps, count, "same"));
-    assert_null(step_of(steps, count, "held"));
-    free(steps);
-}
-
-/* What could not be looked at is not taken for gone. */
-static void mirrorplan_make_partial_drops_nothing(void **state)
-{
-    struct dirscan d = {.is_partial = true};
-    const struct storage_stamp was = {.size = 1};
-    struct mirrorplan_have have[] = {{"a", &was, NULL}};
-    struct mirrorplan_input in = {&d, have, 1, holds_b, NULL};
-    struct mirrorplan_step *steps;
-    size_t count;
-
-    (void)state;
-    steps = mirrorplan_make(&in, &count);
-    assert_int_equal(count, 0);
-    free(steps);
-    d.is_partial = false;
-    steps = mirrorplan_make(&in, &count);
-    assert_int_equal(count, 1);
-    free(steps);
-}
+/* ---- mirrorplan --------------------------------------------------------- */
 
 static void mirrorplan_item_name_of_paths(void **state)
 {
-    struct map *taken = map_new();
     char *name = mirrorplan_item_name("a b/c/d.txt", false);
 
     (void)state;
@@ -277,26 +258,24 @@ static void mirrorplan_item_name_of_paths(void **state)
     free(name);
     assert_true(mirrorplan_is_named("plain", false, "plain"));
     assert_true(mirrorplan_is_named("a/\xff", false, "a--%FF"));
-    assert_true(mirrorplan_take_name(taken, "a/b.txt"));
-    assert_false(mirrorplan_take_name(taken, "a--b.txt"));
+    assert_true(mirrorplan_is_named("a/b", false, "a--b"));
+    assert_false(mirrorplan_is_named("a/b", false, "a-"));
     name = mirrorplan_item_name("a--b.txt", true);
     assert_true(mirrorplan_is_named("a--b.txt", true, name));
     assert_false(mirrorplan_is_named("a/b.txt", true, name));
     free(name);
-    map_free(taken, NULL);
 }
 
 static void check_path(const char *top, const char *directory,
                        const char *expected)
 {
-    char *path = mirrorplan_path_in(top, directory, "f");
+    char path[PATH_MAX];
 
-    if (expected == NULL) {
-        assert_null(path);
-    } else {
+    assert_int_equal(mirrorplan_path_in(top, directory, "f", path),
+                     expected != NULL);
+    if (expected != NULL) {
         assert_string_equal(path, expected);
     }
-    free(path);
 }
 
 static void mirrorplan_path_in_top(void **state)
@@ -372,8 +351,8 @@ int main(void)
         WITH(dirscan_run_missing_top),
         WITH(dirscan_run_watches),
         WITH(dirscan_find_and_compare),
-        cmocka_unit_test(mirrorplan_make_compares),
-        cmocka_unit_test(mirrorplan_make_partial_drops_nothing),
+        WITH(dirscan_run_some_paths),
+        WITH(dirscan_run_depth_limit),
         cmocka_unit_test(mirrorplan_item_name_of_paths),
         cmocka_unit_test(mirrorplan_path_in_top),
         cmocka_unit_test(mirrorplan_holds_secrets_of_state),

@@ -16,6 +16,8 @@
 #include <unistd.h>
 
 #include "engine/disk/exclusion.h"
+#include "engine/disk/guard.h"
+#include "engine/disk/mounts.h"
 #include "engine/mirror/dirwatch.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -53,7 +55,8 @@ static void add_dir(struct dirscan *d, const char *path, int watch)
 }
 
 /* `path` is taken. */
-static void add_file(struct dirscan *d, char *path, const struct stat *status)
+static void add_file(struct dirscan *d, char *path, const struct stat *status,
+                     bool has_ctime)
 {
     struct dirscan_file *f;
 
@@ -71,6 +74,7 @@ static void add_file(struct dirscan *d, char *path, const struct stat *status)
     memset(f, 0, sizeof *f);
     f->path = path;
     storage_make_stamp(status, &f->stamp);
+    f->stamp.ctime_ns = has_ctime ? f->stamp.ctime_ns : 0;
     f->rights = (struct dirscan_rights){status->st_mode, status->st_uid,
                                         status->st_gid};
 }
@@ -88,19 +92,64 @@ static void watch_directory(struct dirscan *d, int notify, int fd,
         add_dir(d, path, watch);
         return;
     }
+    if (!d->is_unwatched) {
+        log_warn("mirror", "cannot watch %s: %s", path[0] != '\0' ? path : "it",
+                 strerror(errno));
+    }
     d->is_unwatched = true;
-    log_warn("mirror", "cannot watch %s: %s", path[0] != '\0' ? path : "it",
-             strerror(errno));
 }
 
 /* One walk. */
 struct dir_walk {
     struct dirscan *d;
-    int notify;
-    const atomic_bool *cancel;
+    const struct dirscan_request *request;
     struct exclusion exclusion;
     size_t top_length;
 };
+
+/* An open directory on the way. */
+struct dir_level {
+    int fd;
+    unsigned depth; /* 1: the top */
+    uint64_t mount;
+    bool has_ctime;
+};
+
+static void add_mount(struct dirscan *d, int fd, const char *path)
+{
+    for (size_t i = 0; i < d->mount_count; i++) {
+        if (strcmp(d->mounts[i].path, path) == 0) {
+            return;
+        }
+    }
+    d->mounts = mem_resize(d->mounts, d->mount_count + 1, sizeof *d->mounts);
+    d->mounts[d->mount_count++] =
+        (struct dirscan_mount){mem_strdup(path), mounts_identity(fd)};
+}
+
+/* `above` is NULL for the top. */
+static struct dir_level enter(const struct dir_walk *w,
+                              const struct dir_level *above, int fd,
+                              const char *path)
+{
+    struct dir_level level = {.fd = fd, .depth = 1, .mount = mounts_id(fd, "")};
+    char *absolute;
+
+    if (above != NULL) {
+        level.depth += above->depth;
+        level.has_ctime = above->has_ctime;
+    }
+    if (above == NULL || above->mount != level.mount) {
+        add_mount(w->d, fd, path);
+        level.has_ctime = false;
+    }
+    if (!level.has_ctime) { /* the root of a new disk may have whole seconds */
+        absolute = mem_printf("%s/%s", w->request->top, path);
+        level.has_ctime = guard_works(absolute);
+        free(absolute);
+    }
+    return level;
+}
 
 /* A call for the entry at `path` failed with errno. */
 static void note_unread(struct dirscan *d, const char *path)
@@ -117,27 +166,30 @@ static void note_unread(struct dirscan *d, const char *path)
     }
 }
 
-static void walk_directory(const struct dir_walk *w, int fd, const char *path,
-                           unsigned depth);
-
-static void walk_below(const struct dir_walk *w, int parent, const char *name,
-                       const char *path, unsigned depth)
+/* False when it is left out. */
+static bool open_below(const struct dir_walk *w, const struct dir_level *parent,
+                       const char *name, const char *path,
+                       struct dir_level *out)
 {
     int fd;
 
-    if (depth == DIRSCAN_DEPTH_MAX) {
+    if (parent->depth == DIRSCAN_DEPTH_MAX) {
         leftout_add(&w->d->left_out, path, LEFTOUT_TOO_DEEP);
-        return;
+        return false;
     }
-    fd = openat(parent, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+    fd = openat(parent->fd, name,
+                O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
     if (fd < 0) {
         note_unread(w->d, path);
-    } else if (exclusion_holds_keys(fd)) {
+        return false;
+    }
+    if (exclusion_holds_keys(fd)) {
         leftout_add(&w->d->left_out, path, LEFTOUT_KEYS);
         close(fd);
-    } else {
-        walk_directory(w, fd, path, depth + 1);
+        return false;
     }
+    *out = enter(w, parent, fd, path);
+    return true;
 }
 
 static enum leftout_cause find_cause(const struct dir_walk *w, const char *name,
@@ -163,40 +215,58 @@ static enum leftout_cause find_cause(const struct dir_walk *w, const char *name,
                                           : LEFTOUT_SPECIAL;
 }
 
-/* `path` is taken. */
-static void walk_entry(const struct dir_walk *w, int parent, const char *name,
-                       char *path, unsigned depth)
+/* Is this a file or directory that is not left out? */
+static bool examine(const struct dir_walk *w, const struct dir_level *parent,
+                    const char *name, const char *path, struct stat *status)
 {
     enum leftout_cause cause;
-    struct stat status;
 
-    if (fstatat(parent, name, &status, AT_SYMLINK_NOFOLLOW) < 0) {
+    if (fstatat(parent->fd, name, status, AT_SYMLINK_NOFOLLOW) < 0) {
         note_unread(w->d, path);
-    } else if ((cause = find_cause(w, name, path, depth, status.st_mode)) !=
-               LEFTOUT_NONE) {
-        leftout_add(&w->d->left_out, path, cause);
-    } else if (S_ISREG(status.st_mode)) {
-        add_file(w->d, path, &status);
-        return;
-    } else {
-        walk_below(w, parent, name, path, depth);
+        return false;
     }
-    free(path);
+    cause = find_cause(w, name, path, parent->depth, status->st_mode);
+    if (cause != LEFTOUT_NONE) {
+        leftout_add(&w->d->left_out, path, cause);
+    }
+    return cause == LEFTOUT_NONE;
 }
 
-/* `fd` is taken. Recursion ends at DIRSCAN_DEPTH_MAX. */
-static void walk_directory(const struct dir_walk *w, int fd, const char *path,
-                           unsigned depth)
+static void walk_directory(const struct dir_walk *w,
+                           const struct dir_level *level, const char *path);
+
+/* `path` is taken. */
+static void walk_entry(const struct dir_walk *w, const struct dir_level *parent,
+                       const char *name, char *path)
 {
-    DIR *dir = fdopendir(fd);
+    struct dir_level below;
+    struct stat status;
+
+    if (!examine(w, parent, name, path, &status)) {
+        free(path);
+    } else if (S_ISREG(status.st_mode)) {
+        add_file(w->d, path, &status, parent->has_ctime);
+    } else {
+        if (open_below(w, parent, name, path, &below)) {
+            walk_directory(w, &below, path);
+        }
+        free(path);
+    }
+}
+
+/* Closes the directory. Recursion ends at DIRSCAN_DEPTH_MAX. */
+static void walk_directory(const struct dir_walk *w,
+                           const struct dir_level *level, const char *path)
+{
+    DIR *dir = fdopendir(level->fd);
     struct dirent *entry;
 
     if (dir == NULL) {
-        fd_close(fd);
+        fd_close(level->fd);
         note_unread(w->d, path);
         return;
     }
-    watch_directory(w->d, w->notify, fd, path);
+    watch_directory(w->d, w->request->notify, level->fd, path);
     do {
         errno = 0;
         entry = readdir(dir);
@@ -204,14 +274,56 @@ static void walk_directory(const struct dir_walk *w, int fd, const char *path,
             note_unread(w->d, path);
         } else if (entry != NULL && strcmp(entry->d_name, ".") != 0 &&
                    strcmp(entry->d_name, "..") != 0) {
-            walk_entry(w, fd, entry->d_name,
+            walk_entry(w, level, entry->d_name,
                        path[0] == '\0'
                            ? mem_strdup(entry->d_name)
-                           : mem_printf("%s/%s", path, entry->d_name),
-                       depth);
+                           : mem_printf("%s/%s", path, entry->d_name));
         }
-    } while (entry != NULL && !atomic_load(w->cancel));
+    } while (entry != NULL && !atomic_load(w->request->cancel));
     closedir(dir);
+}
+
+/* Go on from `name`, which is a part of `path`. The directories on the way pass
+ * the same checks as in a walk of all. */
+static void walk_path(const struct dir_walk *w, const struct dir_level *parent,
+                      char *path, char *name)
+{
+    char *slash = strchr(name, '/');
+    struct dir_level below;
+    struct stat status;
+
+    if (slash == NULL) {
+        walk_entry(w, parent, name, mem_strdup(path));
+        return;
+    }
+    *slash = '\0';
+    if (map_get_text(w->d->paths, path) == NULL && /* or it is walked anyway */
+        examine(w, parent, name, path, &status) && S_ISDIR(status.st_mode) &&
+        open_below(w, parent, name, path, &below)) {
+        *slash = '/';
+        walk_path(w, &below, path, slash + 1);
+        close(below.fd);
+    }
+}
+
+static void walk_top(const struct dir_walk *w, int fd)
+{
+    struct dir_level top = enter(w, NULL, fd, "");
+    const void *key;
+    size_t cursor = 0, length;
+
+    if (w->d->paths == NULL) {
+        walk_directory(w, &top, "");
+        return;
+    }
+    while (!atomic_load(w->request->cancel) &&
+           map_next(w->d->paths, &cursor, &key, &length) != NULL) {
+        char *path = mem_strndup(key, length);
+
+        walk_path(w, &top, path, path);
+        free(path);
+    }
+    close(fd);
 }
 
 static int compare_files(const void *a, const void *b)
@@ -233,15 +345,49 @@ const struct dirscan_file *dirscan_find(const struct dirscan *d,
                                         sizeof *d->files, compare_path);
 }
 
-bool dirscan_may_hold(const struct dirscan *d, const char *path)
+/* Is the path, or a directory above it, in the set? */
+static bool is_below_any(const struct map *set, const char *path)
 {
-    for (size_t end = 0; d->unread != NULL && path[end] != '\0';) {
+    for (size_t end = 0; path[end] != '\0';) {
         end += 1 + strcspn(path + end + 1, "/");
-        if (map_get(d->unread, path, end) != NULL) {
+        if (map_get(set, path, end) != NULL) {
             return true;
         }
     }
-    return d->is_partial;
+    return false;
+}
+
+bool dirscan_covers(const struct dirscan *d, const char *path)
+{
+    return d->paths == NULL || is_below_any(d->paths, path);
+}
+
+bool dirscan_may_hold(const struct dirscan *d, const char *path)
+{
+    return d->is_partial || !dirscan_covers(d, path) ||
+           (d->unread != NULL && is_below_any(d->unread, path));
+}
+
+/* A directory that is moved away gives no event for each of its files. */
+void dirscan_forget_gone(const struct dirscan *d, struct map *m,
+                         void (*drop)(void *value))
+{
+    const struct map *walked = d->has_directories ? m : d->paths;
+    const void *key;
+    size_t cursor = 0, length;
+
+    while (map_next(walked, &cursor, &key, &length) != NULL) {
+        char *path = mem_strndup(key, length);
+        void *value =
+            dirscan_find(d, path) == NULL && !dirscan_may_hold(d, path)
+                ? map_remove_text(m, path)
+                : NULL;
+
+        if (value != NULL && drop != NULL) {
+            drop(value);
+        }
+        free(path);
+    }
 }
 
 bool dirscan_same_rights(const struct dirscan_rights *a,
@@ -250,27 +396,28 @@ bool dirscan_same_rights(const struct dirscan_rights *a,
     return a->mode == b->mode && a->user == b->user && a->group == b->group;
 }
 
-int dirscan_run(const char *top, bool keeps_litter, int notify,
-                const atomic_bool *cancel, struct dirscan *out, struct err *e)
+int dirscan_run(const struct dirscan_request *r, struct dirscan *out,
+                struct err *e)
 {
-    struct dir_walk w = {.d = out,
-                         .notify = notify,
-                         .cancel = cancel,
-                         .top_length = strlen(top)};
+    const char *top = r->top;
+    struct dir_walk w = {.d = out, .request = r, .top_length = strlen(top)};
     int fd = open(top, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     int rv;
 
-    memset(out, 0, sizeof *out);
+    *out = (struct dirscan){.paths = r->paths,
+                            .has_directories =
+                                r->has_directories || r->paths == NULL,
+                            .is_remounted = r->is_remounted};
     if (fd < 0) {
         return err_set_errno(e, errno, _("cannot read %s"), top);
     }
     rv = exclusion_check_place(top, e);
-    rv = rv == 0 ? exclusion_open(&w.exclusion, top, keeps_litter, e) : rv;
+    rv = rv == 0 ? exclusion_open(&w.exclusion, top, r->keeps_litter, e) : rv;
     if (rv < 0) {
         close(fd);
         return rv;
     }
-    walk_directory(&w, fd, "", 1);
+    walk_top(&w, fd);
     exclusion_close(&w.exclusion);
     if (out->file_count > 0) {
         qsort(out->files, out->file_count, sizeof *out->files, compare_files);
@@ -286,6 +433,10 @@ void dirscan_close(struct dirscan *d)
     for (size_t i = 0; i < d->dir_count; i++) {
         free(d->dirs[i].path);
     }
+    for (size_t i = 0; i < d->mount_count; i++) {
+        free(d->mounts[i].path);
+    }
+    free(d->mounts);
     free(d->files);
     free(d->dirs);
     leftout_close(&d->left_out);

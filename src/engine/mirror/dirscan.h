@@ -20,8 +20,8 @@ struct err;
 struct map;
 
 enum {
-    DIRSCAN_DEPTH_MAX = 32,
-    DIRSCAN_FILES_MAX = 20000, /* items of one session at a tracker */
+    DIRSCAN_DEPTH_MAX = 64,
+    DIRSCAN_FILES_MAX = 200000, /* as many as a computer can hold */
 };
 
 /* Who may read a file: this changes without its stamp. */
@@ -40,7 +40,29 @@ struct dirscan_dir {
     int watch;  /* dirwatch_add() */
 };
 
+/* The top, and each mount point below it. */
+struct dirscan_mount {
+    char *path;        /* relative; "" for the top */
+    uint64_t identity; /* mounts_identity() */
+};
+
+struct dirscan_request {
+    const char *top; /* absolute */
+    bool keeps_litter;
+    /* A descriptor of dirwatch.c, or -1. Each directory is watched before it is
+     * read, so that no change is missed. */
+    int notify;
+    const atomic_bool *cancel;
+    struct map *paths; /* a set: only these, and all below them; NULL: all */
+    bool has_directories, is_remounted; /* passed on to the result */
+};
+
 struct dirscan {
+    const struct map *paths; /* of the request */
+    bool has_directories;    /* one of them is or was a directory; or all */
+    bool is_remounted;       /* mounts may have changed since the last scan */
+    struct dirscan_mount *mounts;
+    size_t mount_count;
     struct dirscan_file *files; /* sorted by path (strcmp) */
     size_t file_count, file_room;
     struct dirscan_dir *dirs; /* those that are watched */
@@ -51,17 +73,22 @@ struct dirscan {
     bool is_unwatched;  /* the system allows no more watches */
 };
 
-/* Look at `top` (absolute). Blocks. Each directory is watched with `notify`, a
- * descriptor of dirwatch.c (-1: none), before it is read, so that no change is
- * missed. An error only when the top or its .p2pignore cannot be
- * used; release with dirscan_close() otherwise. */
-int dirscan_run(const char *top, bool keeps_litter, int notify,
-                const atomic_bool *cancel, struct dirscan *out, struct err *e);
+/* Blocks. An error only when the top or its .p2pignore cannot be used; release
+ * with dirscan_close() otherwise. */
+int dirscan_run(const struct dirscan_request *r, struct dirscan *out,
+                struct err *e);
 void dirscan_close(struct dirscan *d);
 
 /* The file with this path, or NULL. */
 const struct dirscan_file *dirscan_find(const struct dirscan *d,
                                         const char *path);
+
+/* Was this path, or a directory above it, asked for? */
+bool dirscan_covers(const struct dirscan *d, const char *path);
+
+/* Remove the files that are gone from a map by path. `drop` may be NULL. */
+void dirscan_forget_gone(const struct dirscan *d, struct map *m,
+                         void (*drop)(void *value));
 
 /* May a file that was not found be there all the same? */
 bool dirscan_may_hold(const struct dirscan *d, const char *path);

@@ -9,14 +9,14 @@
 #include <stdint.h>
 
 struct core;
+struct index_row;
 struct mirror;
-struct transfer;
 
 enum {
-    MIRROR_GATHER_MS = 100, /* between an event and the scan; more come */
     MIRROR_RETRY_MS = 5000, /* after the tracker was busy or did not answer */
-    MIRROR_LOOK_MS = 60000, /* between scans where the system tells nothing */
-    MIRROR_PARALLEL = 8,    /* files hashed or published at once */
+    MIRROR_PROBLEM_MS = 60000, /* after a full disk, here or at the tracker */
+    MIRROR_FULL_MS = 600000,   /* after a quota, which may be raised */
+    MIRROR_PARALLEL = 8,       /* files hashed or published at once */
     MIRROR_SMALL =
         256 * 1024, /* bytes of files that mostly wait for the tracker */
     MIRROR_PARALLEL_SMALL = 64,
@@ -31,6 +31,7 @@ struct mirror_setup {
     void *arg;
 };
 struct mirror *mirror_new(const struct mirror_setup *setup);
+void mirror_forget(struct mirror *s); /* what the profile knows of its disks */
 void mirror_free(struct mirror *s);
 
 const char *mirror_user_id(const struct mirror *s);
@@ -50,17 +51,13 @@ void mirror_stop(struct mirror *s, const char *why);
 /* Answer `request` when all that is there is shared, or cannot be. */
 void mirror_wait(struct mirror *s, uint64_t request);
 
-/* Call `act` for each item that is a file of the directory; it takes `path`. */
+/* Call `act` for each item that is a file of the directory. */
 void mirror_each_item(struct mirror *s,
-                      void (*act)(void *arg, struct transfer *t, char *path),
-                      void *arg);
-
-/* Others take them from here last. */
-void mirror_mark_items(struct mirror *s);
+                      void (*act)(struct core *c, struct index_row *row));
 
 /* An item was withdrawn from the group. False when it is none of ours. `by_us`:
  * because the file changed or is gone; else it does not come back. */
-bool mirror_unpublished(struct mirror *s, const struct transfer *t,
+bool mirror_unpublished(struct mirror *s, const struct index_row *row,
                         bool *by_us);
 
 #endif /* P2P_ENGINE_MIRROR_H */

@@ -34,11 +34,31 @@ void mirroranswer_count(struct mirroranswer *a, struct dirscan *found)
     }
 }
 
-void mirroranswer_refuse(struct mirroranswer *a, const char *path,
+void mirroranswer_refuse(struct mirroranswer *a,
+                         const struct dirscan_file *file,
                          enum leftout_cause cause)
 {
     a->refusals++;
-    leftout_add(&a->left_out, path, cause);
+    a->bytes -= file->stamp.size;
+    leftout_add(&a->left_out, file->path, cause);
+}
+
+bool mirroranswer_count_unseen(struct mirroranswer *a, uint64_t size)
+{
+    if (a->left_out.totals[LEFTOUT_TOO_MANY] == 0) {
+        return false;
+    }
+    a->left_out.totals[LEFTOUT_TOO_MANY]--;
+    a->left_out.total--;
+    a->failures--;
+    a->files++;
+    a->bytes += size;
+    return true;
+}
+
+bool mirroranswer_is_due(const struct mirroranswer *a)
+{
+    return !STAILQ_EMPTY(&a->waits);
 }
 
 static void reply_figures(struct mirroranswer *a, uint64_t request)

@@ -13,6 +13,7 @@
 
 struct core;
 struct dirscan;
+struct dirscan_file;
 
 struct mirroranswer {
     struct core *core;
@@ -27,10 +28,16 @@ struct mirroranswer {
 
 /* Start the figures anew; takes the left_out of `found`. */
 void mirroranswer_count(struct mirroranswer *a, struct dirscan *found);
-void mirroranswer_refuse(struct mirroranswer *a, const char *path,
+void mirroranswer_refuse(struct mirroranswer *a,
+                         const struct dirscan_file *file,
                          enum leftout_cause cause);
 
+/* A file that is shared was among those past the limit of the scan. False when
+ * there were none. */
+bool mirroranswer_count_unseen(struct mirroranswer *a, uint64_t size);
+
 void mirroranswer_wait(struct mirroranswer *a, uint64_t request);
+bool mirroranswer_is_due(const struct mirroranswer *a); /* somebody waits */
 
 /* Answer all that wait: with the figures when `code` is 0. */
 void mirroranswer_send(struct mirroranswer *a, int code, const char *text);

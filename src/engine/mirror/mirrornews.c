@@ -14,18 +14,17 @@
 
 struct map *mirrornews_tell_failed(struct core *c, const char *group,
                                    const struct leftout *left_out,
-                                   struct map *told)
+                                   struct map *told, bool is_whole)
 {
-    struct map *now = map_new();
+    struct map *now = is_whole ? map_new() : told;
     unsigned fresh = 0;
 
     for (size_t i = 0; i < left_out->count; i++) {
         const struct leftout_entry *entry = &left_out->entries[i];
 
-        if (entry->cause > LEFTOUT_KEYS) {
+        if (entry->cause > LEFTOUT_KEYS || entry->cause == LEFTOUT_TOO_MANY) {
             continue;
         }
-        (void)map_put_text(now, entry->path, now);
         if (map_get_text(told, entry->path) == NULL &&
             fresh++ < MIRRORNEWS_NAMED) {
             char *words = leftout_describe(entry);
@@ -34,13 +33,16 @@ struct map *mirrornews_tell_failed(struct core *c, const char *group,
                         words);
             free(words);
         }
+        (void)map_put_text(now, entry->path, now);
     }
     if (fresh > MIRRORNEWS_NAMED) {
         core_notice(c, NOTICE_WARNING, group, NULL,
                     _("Left out: %u more; 'serve' names them"),
                     fresh - MIRRORNEWS_NAMED);
     }
-    map_free(told, NULL);
+    if (is_whole) {
+        map_free(told, NULL);
+    }
     return now;
 }
 

@@ -3,6 +3,8 @@
 #ifndef P2P_ENGINE_MIRRORNEWS_H
 #define P2P_ENGINE_MIRRORNEWS_H
 
+#include <stdbool.h>
+
 #include "util/text.h"
 
 struct core;
@@ -17,10 +19,11 @@ struct mirrornews {
 };
 
 /* Tell of the entries that failed and are not in `told`,
- * a few by name. Returns the new set for `told`, which is taken. */
+ * a few by name. Returns the new set for `told`, which is taken; it keeps the
+ * old paths unless the scan `is_whole`. */
 struct map *mirrornews_tell_failed(struct core *c, const char *group,
                                    const struct leftout *left_out,
-                                   struct map *told);
+                                   struct map *told, bool is_whole);
 
 void mirrornews_add(struct mirrornews *n, const char *path);
 

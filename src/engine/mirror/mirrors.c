@@ -10,12 +10,13 @@
 
 #include "engine/core/core.h"
 #include "engine/disk/exclusion.h"
+#include "engine/index/index.h"
 #include "engine/mirror/mirror.h"
 #include "engine/mirror/mirrorlist.h"
 #include "engine/mirror/mirrorplan.h"
+#include "engine/place/placerow.h"
 #include "engine/tracker/profile.h"
-#include "engine/transfer/transfer.h"
-#include "engine/transfer/transfer_view.h"
+#include "engine/transfer/transfer_pool.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/log.h"
@@ -71,6 +72,7 @@ static void forget(struct mirrors *v, struct mirror *s)
     const struct mirrorlist_entry entry = entry_of(s);
 
     mirrorlist_delete(profile_db(v->core->profile), &entry);
+    mirror_forget(s);
     drop(v, s);
 }
 
@@ -125,12 +127,19 @@ static struct mirror *find(struct mirrors *v, const char *user_id,
     return NULL;
 }
 
+/* Others take it from here last. */
+static void mark_origin(struct core *c, struct index_row *row)
+{
+    (void)c;
+    placerow_set_origin(row, true);
+}
+
 static void on_stored(void *arg, const struct mirrorlist_entry *entry)
 {
     struct mirror *s = add(arg, entry->user_id, entry->group, entry->directory);
 
     mirror_set_keeps_litter(s, entry->keeps_litter);
-    mirror_mark_items(s);
+    mirror_each_item(s, mark_origin);
     mirror_wake(s);
 }
 
@@ -161,13 +170,10 @@ static bool holds_secrets(const struct core *c, const char *directory)
 }
 
 /* Everything of a directory that was stopped goes on, too. */
-static void resume(void *arg, struct transfer *t, char *path)
+static void resume(struct core *c, struct index_row *row)
 {
-    (void)arg;
-    free(path);
-    if (transfer_state(t) == TRANSFER_STOPPED) {
-        transfer_resume(t, 0);
-    }
+    placerow_set_origin(row, true);
+    transfer_pool_set_running(c, row, true);
 }
 
 static void start_serving(struct core *c, const struct command *command,
@@ -185,7 +191,7 @@ static void start_serving(struct core *c, const struct command *command,
         save(v, s);
     }
     mirror_wait(s, command->request);
-    mirror_each_item(s, resume, NULL);
+    mirror_each_item(s, resume);
     mirror_wake(s);
 }
 
@@ -223,12 +229,10 @@ void mirrors_command(struct core *c, const struct command *command)
     free(directory);
 }
 
-static void stop_item(void *arg, struct transfer *t, char *path)
+static void stop_item(struct core *c, struct index_row *row)
 {
-    (void)arg;
-    free(path);
-    transfer_set_origin(t, false);
-    transfer_stop(t, 0);
+    placerow_set_origin(row, false);
+    transfer_pool_set_running(c, row, false);
 }
 
 /* With an item's name, the path is that of its file, at any depth in the served
@@ -266,7 +270,7 @@ void mirrors_end_command(struct core *c, const struct command *command)
     }
     while (s != NULL) {
         mirror_stop(s, _("stopped"));
-        mirror_each_item(s, stop_item, NULL);
+        mirror_each_item(s, stop_item);
         forget(c->mirrors, s);
         s = find(c->mirrors, NULL, command->group, path);
         if (s == NULL) {
@@ -308,11 +312,11 @@ void mirrors_group_lost(struct mirrors *v, const char *group)
 
 bool mirrors_unpublished(struct mirrors *v, const uint8_t hash[32])
 {
-    const struct transfer *t = transfer_find_hash(v->core, hash);
+    const struct index_row *row = index_get(v->core->index, hash);
     bool by_us = false;
 
-    for (size_t i = 0; t != NULL && i < v->count; i++) {
-        if (mirror_unpublished(v->all[i], t, &by_us)) {
+    for (size_t i = 0; row != NULL && i < v->count; i++) {
+        if (mirror_unpublished(v->all[i], row, &by_us)) {
             return by_us;
         }
     }

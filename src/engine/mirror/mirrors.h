@@ -4,12 +4,12 @@
  *
  *   OFF --login, command, start--> ASKING --the group's history is
  *   there--> ON;  ASKING --refused--> OFF
- *   ON --logout, the directory cannot be read--> OFF;  any --unserve--> gone
+ *   ON --logout--> OFF;  any --unserve--> gone
  *
- * ON: a change (dirwatch.c) starts a scan soon (dirscan.c, on a worker); its
- * result is compared with what is shared (mirrorplan.c); the steps are worked
- * off a few at a time: hash and publish, withdraw and publish anew, withdraw.
- * A file that is open for writing waits until it is closed.
+ * ON: each change is scanned (treewatch.c) and compared with the index
+ * (mirror_plan.c), and the steps are worked off (mirror_work.c). A file that is
+ * open for writing waits until it is closed. A directory that is missing, or on
+ * another mount (mirrordisks.c), is away: nothing of it is withdrawn.
  */
 #ifndef P2P_ENGINE_MIRRORS_H
 #define P2P_ENGINE_MIRRORS_H

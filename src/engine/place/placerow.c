@@ -99,6 +99,7 @@ static bool move_idle(struct core *c, struct index_row *row,
         return false;
     }
     set_place(r, directory, name, stamps);
+    r->wish = row->run == INDEX_RUN ? ITEM_RUN : ITEM_STOPPED;
     (void)item_save(db, r, &e);
     itemrow_of(r, &fresh);
     moved.directory = fresh.directory;

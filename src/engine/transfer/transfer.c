@@ -565,6 +565,9 @@ static void take_files(struct transfer *t, const struct filejob_opened *result)
         return;
     }
     t->row->is_away = t->row->is_away_told = false;
+    if (t->origin == FILEJOB_DISK && t->record->complete) {
+        t->record->wish = t->row->run == INDEX_RUN ? ITEM_RUN : ITEM_STOPPED;
+    }
     setup.verified = result->verified;
     t->content = content_new(&setup);
     content_set_origin(t->content, t->is_origin);

@@ -473,28 +473,65 @@ void transfer_pool_offer(struct core *c, const char *group)
     }
 }
 
-void transfer_pool_set_away(struct core *c, struct index_row *row, bool is_away)
+/* After a change of an idle row: it is offered if, and only if, it may be. */
+static void reconsider(struct core *c, struct index_row *row)
 {
-    struct transfer_group *g = group_of(c, row->group);
-    struct group *ready = group_find(c, row->group);
+    const struct transfer_group *g = group_of(c, row->group);
+    const struct group *ready = group_find(c, row->group);
 
-    if (row->is_away == is_away) {
-        return;
-    }
-    row->is_away = is_away;
-    row->is_away_told = false;
     if (row->is_offered) {
         stop_offering(c, row);
         server_withdraw(c->server, row->hash); /* somebody may wait for it */
-    } else if (waits_for_group(row) && g->is_ready && ready != NULL &&
-               strcmp(row->group_id, group_roster(ready)->group) == 0) {
-        offer(c, row);
-    } else if (waits_for_group(row) && !g->is_ready && !g->is_asking &&
-               !g->is_left && g->reason == NULL) {
+    } else if (waits_for_group(row) && g->is_ready) {
+        if (ready != NULL &&
+            strcmp(row->group_id, group_roster(ready)->group) == 0) {
+            offer(c, row);
+        }
+    } else if (waits_for_group(row) && !g->is_asking && g->reason == NULL) {
         offer_group(c, row->group);
     }
     index_changed(c->index, row);
     core_stir(c);
+}
+
+void transfer_pool_set_away(struct core *c, struct index_row *row, bool is_away)
+{
+    if (row->is_away != is_away) {
+        row->is_away = is_away;
+        row->is_away_told = false;
+        reconsider(c, row);
+    }
+}
+
+static void put_row(struct core *c, const struct index_row *row)
+{
+    size_t size;
+    uint8_t *value = indexrow_encode(row, &size);
+
+    profiledb_put(profile_db(c->profile), PROFILEDB_ITEMS, row->hash,
+                  sizeof row->hash, value, size);
+    free(value);
+}
+
+/* Only the row is stored: a record that is read takes this from there. */
+void transfer_pool_set_running(struct core *c, struct index_row *row,
+                               bool is_running)
+{
+    struct transfer *t = row->transfer;
+
+    if (t != NULL && !is_running) {
+        transfer_stop(t, 0);
+    } else if (t != NULL && transfer_state(t) == TRANSFER_STOPPED) {
+        transfer_resume(t, 0);
+    }
+    if ((t == NULL || transfer_is_lost(t) || t->is_waking) &&
+        (row->run == INDEX_RUN) != is_running) {
+        row->run = is_running ? INDEX_RUN : INDEX_STOPPED;
+        put_row(c, row);
+        if (t == NULL) {
+            reconsider(c, row);
+        }
+    }
 }
 
 struct places **transfer_pool_places(const struct core *c)

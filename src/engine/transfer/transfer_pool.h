@@ -55,6 +55,10 @@ void transfer_pool_withdraw(struct core *c, const char *group, const char *why);
 void transfer_pool_set_away(struct core *c, struct index_row *row,
                             bool is_away);
 
+/* Stop sharing a complete item, or go on; it opens nothing. */
+void transfer_pool_set_running(struct core *c, struct index_row *row,
+                               bool is_running);
+
 /* Where place/places.c keeps itself. */
 struct places **transfer_pool_places(const struct core *c);
 

@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: MIT */
+/* mirror_parts: what a mirror is made of; for mirror*.c alone.
+ *
+ * mirror.c turns it on and off, mirror_plan.c compares a scan with the index,
+ * and mirror_work.c carries out the steps. They call each other in this order.
+ */
+#ifndef P2P_ENGINE_MIRROR_PARTS_H
+#define P2P_ENGINE_MIRROR_PARTS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <sys/queue.h>
+
+#include "engine/mirror/dirscan.h"
+#include "engine/mirror/mirroranswer.h"
+#include "engine/mirror/mirrornews.h"
+#include "util/err.h"
+#include "util/state.h"
+
+/* A file that is not shared as long as it is as it was. */
+struct mirror_refusal {
+    struct storage_stamp stamp;
+    struct dirscan_rights rights;
+    enum leftout_cause cause;
+    bool is_unpublished; /* taken out of the group: the rights do not matter */
+};
+
+/* A scan that is being compared, a slice at each turn of the loop. */
+struct mirror_plan {
+    struct dirscan *found;  /* borrowed from the watch; NULL: none */
+    struct bitfield *known; /* its files that have a row */
+    size_t row_cursor, file_cursor;
+    bool has_seen_rows;
+    struct timer *timer;
+};
+
+struct mirror {
+    struct core *core;
+    char *user_id, *group, *directory;
+    void (*on_refused)(void *arg, struct mirror *s);
+    void *arg;
+    struct state state;
+    bool keeps_litter;
+    struct treewatch *watch; /* while it is on */
+    struct mirrordisks *disks;
+    struct mirror_plan plan;
+    struct err away; /* why its top is; else the code is 0 */
+
+    struct map *refused; /* path -> struct mirror_refusal */
+    struct map *steps;   /* path -> struct mirror_step, waiting or under way */
+    struct map *names;   /* listed names of the shares under way */
+    TAILQ_HEAD(, mirror_step) queue;
+    unsigned running;
+    struct timer *retry;
+    struct err problem; /* keeps it from being settled, until it passes */
+    struct err full;    /* a limit that no new file gets past */
+
+    struct mirroranswer answer;
+    bool is_count_stale; /* the answer's figures */
+    bool is_settled;     /* once everything found was shared */
+    struct map *told;    /* paths whose failure had a notice */
+    bool told_unwatched, told_full;
+    unsigned notices;
+    struct mirrornews shared, withdrawn;
+};
+
+#endif /* P2P_ENGINE_MIRROR_PARTS_H */

@@ -1,0 +1,310 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/mirror/mirror_plan.h"
+
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/core.h"
+#include "engine/disk/mounts.h"
+#include "engine/group/group.h"
+#include "engine/index/index.h"
+#include "engine/mirror/mirror_parts.h"
+#include "engine/mirror/mirror_work.h"
+#include "engine/mirror/mirrordisks.h"
+#include "engine/mirror/treewatch.h"
+#include "engine/place/placerow.h"
+#include "msgq/rows.h"
+#include "net/loop.h"
+#include "trust/roster.h"
+#include "util/bitfield.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+enum { PLAN_SLICE = 4096 /* rows or files in one turn of the loop */ };
+
+/* ---- Away ---------------------------------------------------------------- */
+
+static bool has_lost_all(void *arg, const char *top)
+{
+    const struct mirror *s = arg;
+    const struct index_row *row;
+    char path[PATH_MAX];
+    size_t cursor = 0;
+    bool has_any = false;
+
+    while ((row = index_next(s->core->index, s->group, &cursor)) != NULL) {
+        const struct dirscan_file *file;
+
+        if (!mirror_work_path(s, row, path) ||
+            (top[0] != '\0' && !mounts_is_below(path, top))) {
+            continue;
+        }
+        file = dirscan_find(s->plan.found, path);
+        if (file != NULL && file->stamp.size == row->size &&
+            file->stamp.mtime_ns == row->stamp.mtime_ns) {
+            return false;
+        }
+        has_any = true;
+    }
+    return has_any;
+}
+
+static void set_away(struct mirror *s, int code, const char *why)
+{
+    if (s->away.code == 0) {
+        core_notice(s->core, NOTICE_WARNING, s->group, NULL,
+                    _("%s is away: %s. Its files stay listed, and are served "
+                      "again when it is back"),
+                    s->directory, why);
+    }
+    (void)err_set(&s->away, code, "%s", why);
+    s->is_settled = false;
+}
+
+static void on_disk_away(void *arg, const char *path)
+{
+    const struct mirror *s = arg;
+
+    if (path[0] != '\0') {
+        core_notice(s->core, NOTICE_WARNING, s->group, NULL,
+                    _("%s/%s is away: its disk is not mounted. Its files stay "
+                      "listed, and are served again when it is back"),
+                    s->directory, path);
+    }
+}
+
+static void check_disks(struct mirror *s)
+{
+    const struct mirrordisks_ops ops = {has_lost_all, on_disk_away, s};
+
+    mirrordisks_update(s->disks, s->plan.found, &ops);
+    if (mirrordisks_is_away(s->disks, "")) {
+        set_away(s, P2P_ENOENT,
+                 _("its disk is not mounted, or is another one (to serve what "
+                   "is there now, 'unserve' it first)"));
+    } else {
+        s->away.code = 0;
+    }
+}
+
+/* ---- Rows and files ------------------------------------------------------ */
+
+static bool is_as_refused(const struct mirror_refusal *before,
+                          const struct dirscan_file *now)
+{
+    struct storage_stamp stamp = before->stamp;
+
+    stamp.ctime_ns = 0;
+    return storage_stamp_compare(&stamp, &now->stamp) != STAMP_CHANGED &&
+           (before->is_unpublished ||
+            dirscan_same_rights(&before->rights, &now->rights));
+}
+
+/* Unless it is being written, or was refused as it is. */
+static void share(struct mirror *s, const struct dirscan_file *file,
+                  const struct index_row *row)
+{
+    const struct mirror_refusal *before = map_get_text(s->refused, file->path);
+
+    if (treewatch_is_open(s->watch, file->path, file->stamp.size)) {
+        mirror_work_drop(s, file->path);
+    } else if (before == NULL || !is_as_refused(before, file)) {
+        free(map_remove_text(s->refused, file->path));
+        s->is_count_stale |= s->plan.found->paths != NULL;
+        mirror_work_add(s, file->path, file, row);
+    } else if (s->plan.found->paths == NULL) {
+        mirroranswer_refuse(&s->answer, file, before->cause);
+    }
+}
+
+static bool is_unchanged(const struct mirror *s, const struct index_row *row,
+                         const struct dirscan_file *file)
+{
+    const struct group *g = group_find(s->core, s->group);
+    struct storage_stamp hashed = placerow_stamp(row);
+
+    /* A check that found other content has stamped the file anew. */
+    return row->state != INDEX_DAMAGED &&
+           (g == NULL || strcmp(row->group_id, group_roster(g)->group) == 0) &&
+           storage_stamp_compare(&hashed, &file->stamp) != STAMP_CHANGED;
+}
+
+/* A scan that stopped at its limit has not seen every row: these get one of
+ * their own. */
+static void compare_unseen(struct mirror *s, struct index_row *row,
+                           const char *path)
+{
+    const struct dirscan *found = s->plan.found;
+
+    if (found->paths == NULL && found->file_count == DIRSCAN_FILES_MAX &&
+        mirroranswer_count_unseen(&s->answer, row->size)) {
+        treewatch_scan(s->watch, path, 0);
+    } else if (!dirscan_may_hold(found, path)) {
+        mirror_work_add(s, path, NULL, row);
+    }
+}
+
+static void compare_row(struct mirror *s, struct index_row *row)
+{
+    struct dirscan *found = s->plan.found;
+    const struct dirscan_file *file;
+    char path[PATH_MAX];
+
+    if (!mirror_work_path(s, row, path)) {
+        return;
+    }
+    placerow_set_origin(row, true);
+    if (found == NULL || mirrordisks_is_away(s->disks, path)) {
+        (void)placerow_set_away(s->core, row, PLACE_UNMOUNTED, NULL);
+        return;
+    }
+    file = dirscan_find(found, path);
+    if (file == NULL) {
+        compare_unseen(s, row, path);
+        return;
+    }
+    (void)bitfield_set(s->plan.known, (uint32_t)(file - found->files));
+    if (is_unchanged(s, row, file)) {
+        mirror_work_drop(s, path);
+        placerow_set_back(s->core, row);
+    } else {
+        share(s, file, row);
+    }
+}
+
+/* Without a directory among the paths, the index knows the rows by place. */
+static void compare_paths(struct mirror *s)
+{
+    const void *key;
+    size_t cursor = 0, length;
+
+    while (map_next(s->plan.found->paths, &cursor, &key, &length) != NULL) {
+        char *path =
+            mem_printf("%s/%.*s", s->directory, (int)length, (const char *)key);
+        char *name = strrchr(path, '/');
+        struct index_row *row = NULL;
+
+        mirror_work_drop(s, path + strlen(s->directory) + 1);
+        *name++ = '\0';
+        while ((row = index_at(s->core->index, path, name, row)) != NULL) {
+            compare_row(s, row);
+        }
+        free(path);
+    }
+}
+
+/* False when a slice is used up. */
+static bool compare_rows(struct mirror *s)
+{
+    struct mirror_plan *p = &s->plan;
+
+    for (int i = 0; i < PLAN_SLICE && !p->has_seen_rows; i++) {
+        struct index_row *row =
+            index_next(s->core->index, s->group, &p->row_cursor);
+
+        p->has_seen_rows = row == NULL;
+        if (row != NULL) {
+            compare_row(s, row);
+        }
+    }
+    return p->has_seen_rows;
+}
+
+static bool compare_files(struct mirror *s)
+{
+    struct mirror_plan *p = &s->plan;
+
+    for (int i = 0; i < PLAN_SLICE && p->file_cursor < p->found->file_count;
+         i++, p->file_cursor++) {
+        const struct dirscan_file *file = &p->found->files[p->file_cursor];
+
+        if (!bitfield_test(p->known, (uint32_t)p->file_cursor) &&
+            !mirrordisks_is_away(s->disks, file->path)) {
+            share(s, file, NULL);
+        }
+    }
+    return p->file_cursor == p->found->file_count;
+}
+
+/* ---- Scans --------------------------------------------------------------- */
+
+void mirror_plan_on_timer(void *mirror)
+{
+    struct mirror *s = mirror;
+
+    if (!compare_rows(s) || !compare_files(s)) {
+        timer_start(s->plan.timer, 1);
+        return;
+    }
+    bitfield_free(s->plan.known);
+    s->plan = (struct mirror_plan){.timer = s->plan.timer};
+    treewatch_go_on(s->watch);
+    mirror_work_run(s);
+}
+
+/* The new plan holds all of the old one. */
+static void begin_whole(struct mirror *s, struct dirscan *found)
+{
+    mirror_work_drop_all(s);
+    timer_stop(s->retry);
+    s->problem.code = s->full.code = 0;
+    s->is_count_stale = false;
+    check_disks(s);
+    mirroranswer_count(&s->answer, found);
+}
+
+static void tell_unwatched(struct mirror *s, const struct dirscan *found)
+{
+    if (found->is_unwatched && !s->told_unwatched) {
+        s->told_unwatched = true;
+        core_notice(s->core, NOTICE_WARNING, s->group, NULL,
+                    _("Some changes in %s are seen only once a minute: this "
+                      "system cannot watch more directories "
+                      "(fs.inotify.max_user_watches)"),
+                    s->directory);
+    }
+}
+
+void mirror_plan_on_scan(void *mirror, struct dirscan *found)
+{
+    struct mirror *s = mirror;
+    bool is_whole = found->paths == NULL;
+
+    if (!is_whole && !mirrordisks_agree(s->disks, found)) {
+        treewatch_scan(s->watch, NULL, 0);
+        treewatch_go_on(s->watch);
+        return;
+    }
+    s->plan.found = found;
+    s->plan.known = bitfield_new((uint32_t)found->file_count);
+    dirscan_forget_gone(found, s->refused, free);
+    tell_unwatched(s, found);
+    s->told = mirrornews_tell_failed(s->core, s->group, &found->left_out,
+                                     s->told, is_whole);
+    if (is_whole) {
+        begin_whole(s, found);
+    } else if (!found->has_directories) {
+        compare_paths(s);
+        s->plan.has_seen_rows = true;
+    }
+    mirror_plan_on_timer(s);
+}
+
+void mirror_plan_on_failure(void *mirror, const struct err *e)
+{
+    struct mirror *s = mirror;
+    struct index_row *row;
+    size_t cursor = 0;
+
+    mirror_work_drop_all(s);
+    while (s->away.code == 0 &&
+           (row = index_next(s->core->index, s->group, &cursor)) != NULL) {
+        compare_row(s, row);
+    }
+    set_away(s, e->code, e->text);
+    mirror_work_run(s);
+}

@@ -1,0 +1,435 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/mirror/mirror_work.h"
+
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/command/sharecmd.h"
+#include "engine/core/core.h"
+#include "engine/index/index.h"
+#include "engine/mirror/mirror.h"
+#include "engine/mirror/mirror_parts.h"
+#include "engine/mirror/mirrorplan.h"
+#include "engine/mirror/treewatch.h"
+#include "engine/transfer/transfer_pool.h"
+#include "engine/transfer/publication.h"
+#include "engine/transfer/transfer_view.h"
+#include "msgq/rows.h"
+#include "net/loop.h"
+#include "trust/listing.h"
+#include "util/intl.h"
+#include "util/log.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+struct mirror_step {
+    TAILQ_ENTRY(mirror_step) link; /* while it waits for its turn */
+    struct mirror *mirror;         /* NULL: given up */
+    struct dirscan_file file;      /* of a withdrawal only the path */
+    uint8_t hash[INDEX_HASH];      /* of the item before */
+    bool has_file, has_old, is_running, is_hashed;
+    bool has_changed; /* again, while it was running */
+    char *name;       /* as listed, while a new file is being shared */
+    uint64_t order;   /* of sharecmd */
+    struct publication *withdrawal;
+};
+
+bool mirror_work_path(const struct mirror *s, const struct index_row *row,
+                      char *path)
+{
+    return row->state != INDEX_ORDERED && row->state != INDEX_INCOMPLETE &&
+           !row->is_directory && strcmp(row->group, s->group) == 0 &&
+           (row->transfer == NULL || !transfer_is_going(row->transfer)) &&
+           mirrorplan_path_in(s->directory, row->directory, row->file_name,
+                              path) &&
+           (mirrorplan_is_named(path, false, row->name) ||
+            mirrorplan_is_named(path, true, row->name));
+}
+
+/* ---- The list ------------------------------------------------------------ */
+
+static void step_free(struct mirror_step *w)
+{
+    free(w->file.path);
+    free(w->name);
+    free(w);
+}
+
+/* Take it out of all lists. */
+static void step_detach(struct mirror_step *w)
+{
+    struct mirror *s = w->mirror;
+
+    (void)map_remove_text(s->steps, w->file.path);
+    if (w->name != NULL) {
+        (void)map_remove_text(s->names, w->name);
+    }
+    if (w->is_running) {
+        s->running--;
+    } else {
+        TAILQ_REMOVE(&s->queue, w, link);
+    }
+}
+
+void mirror_work_drop(struct mirror *s, const char *path)
+{
+    struct mirror_step *w = map_get_text(s->steps, path);
+
+    if (w != NULL && w->is_running) {
+        w->has_changed = true;
+    } else if (w != NULL) {
+        step_detach(w);
+        step_free(w);
+    }
+}
+
+void mirror_work_drop_all(struct mirror *s)
+{
+    while (!TAILQ_EMPTY(&s->queue)) {
+        mirror_work_drop(s, TAILQ_FIRST(&s->queue)->file.path);
+    }
+}
+
+void mirror_work_add(struct mirror *s, const char *path,
+                     const struct dirscan_file *file,
+                     const struct index_row *row)
+{
+    struct mirror_step *w;
+
+    mirror_work_drop(s, path);
+    if (map_get_text(s->steps, path) != NULL) {
+        return;
+    }
+    w = mem_calloc(1, sizeof *w);
+    w->mirror = s;
+    w->has_file = file != NULL;
+    w->has_old = row != NULL;
+    if (file != NULL) {
+        w->file = *file;
+    }
+    if (row != NULL) {
+        memcpy(w->hash, row->hash, sizeof w->hash);
+    }
+    w->file.path = mem_strdup(path);
+    (void)map_put_text(s->steps, path, w);
+    TAILQ_INSERT_TAIL(&s->queue, w, link);
+}
+
+bool mirror_work_is_running(const struct mirror *s, const char *path)
+{
+    const struct mirror_step *w = map_get_text(s->steps, path);
+
+    return w != NULL && w->is_running;
+}
+
+/* Orders that are under way end by themselves, and find nobody. */
+void mirror_work_end(struct mirror *s)
+{
+    struct mirror_step *w;
+    size_t cursor = 0;
+
+    mirror_work_drop_all(s);
+    while ((w = map_next(s->steps, &cursor, NULL, NULL)) != NULL) {
+        step_detach(w);
+        w->mirror = NULL;
+        if (w->order != 0) {
+            (void)sharecmd_cancel(s->core, w->order); /* frees it, or later */
+        } else {
+            publication_cancel(w->withdrawal);
+            step_free(w);
+        }
+    }
+}
+
+/* ---- Outcomes ------------------------------------------------------------ */
+
+/* Remember that this file, as it is, cannot be shared; `text` says why. */
+static void refuse(struct mirror *s, const struct mirror_step *w, int code,
+                   const char *text)
+{
+    const char *path = w->file.path;
+    const struct mirror_refusal why = {.stamp = w->file.stamp,
+                                       .rights = w->file.rights,
+                                       .cause = w->is_hashed ? LEFTOUT_REFUSED
+                                                : code == P2P_EACCES
+                                                    ? LEFTOUT_PERMISSION
+                                                    : LEFTOUT_UNREADABLE};
+
+    mirroranswer_refuse(&s->answer, &w->file, why.cause);
+    free(map_put_text(s->refused, path, mem_dup(&why, sizeof why)));
+    log_info("mirror", "%s/%s is not shared: %s", s->directory, path, text);
+    if (s->notices < MIRROR_NOTICES) {
+        s->notices++;
+        core_notice(s->core, NOTICE_WARNING, s->group, NULL,
+                    _("%s is not shared: %s"), path, text);
+    }
+}
+
+/* Files past a limit, which are tried again when there may be room. */
+static unsigned count_surplus_files(const struct mirror *s)
+{
+    return s->answer.left_out.totals[LEFTOUT_TOO_MANY];
+}
+
+/* Will it work later without any change of the file? */
+static bool is_passing(int code)
+{
+    return code == P2P_ENOTRACKER || code == P2P_ENOMAJORITY ||
+           code == P2P_EBUSY || code == P2P_ETIMEDOUT ||
+           code == P2P_ECANCELED || code == P2P_EPIN || code == P2P_ECLOSED ||
+           code == P2P_ENOTLOGIN ||
+           err_is_no_room(code); /* here, or at the tracker */
+}
+
+/* A new session wakes the mirror by itself. */
+static void note_problem(struct mirror *s, int code, const char *text)
+{
+    (void)err_set(&s->problem, code, "%s",
+                  text != NULL ? text : _(err_text(code)));
+    if (code == P2P_EBUSY || code == P2P_ETIMEDOUT) {
+        treewatch_scan(s->watch, NULL, MIRROR_RETRY_MS);
+    } else if (code == P2P_ENOMAJORITY || err_is_no_room(code)) {
+        timer_start(s->retry, MIRROR_PROBLEM_MS);
+    }
+}
+
+static void step_end(struct mirror_step *w)
+{
+    struct mirror *s = w->mirror;
+
+    if (s != NULL) {
+        step_detach(w);
+        if (w->has_changed) {
+            treewatch_scan(s->watch, w->file.path, TREEWATCH_GATHER_MS);
+        }
+    }
+    step_free(w);
+    if (s != NULL) {
+        mirror_work_run(s);
+    }
+}
+
+static void note_shared(struct mirror *s, struct mirror_step *w, int code,
+                        const char *text)
+{
+    if (code == 0) {
+        if (s->is_settled) {
+            mirrornews_add(&s->shared, w->file.path);
+        }
+    } else if (code == P2P_EVERIFY || code == P2P_ENOENT) {
+        s->is_count_stale = true; /* it changed while it was hashed */
+        treewatch_scan(s->watch, w->file.path, MIRROR_RETRY_MS);
+    } else if (code == P2P_EFULL) {
+        (void)err_set(&s->full, code, "%s", text);
+        mirroranswer_refuse(&s->answer, &w->file, LEFTOUT_TOO_MANY);
+    } else if (is_passing(code)) {
+        note_problem(s, code, text);
+        mirror_work_drop_all(s); /* each would be hashed in vain */
+    } else {
+        refuse(s, w, code, text);
+    }
+}
+
+static void on_shared(void *arg, int code, const char *text)
+{
+    struct mirror_step *w = arg;
+
+    if (w->mirror != NULL) {
+        note_shared(w->mirror, w, code, text);
+    }
+    step_end(w);
+}
+
+static void on_withdrawn(void *arg, int code, const char *text)
+{
+    struct mirror_step *w = arg;
+    struct mirror *s = w->mirror;
+    struct index_row *row = index_get(s->core->index, w->hash);
+
+    /* Somebody else's item is only forgotten here. */
+    if (code != 0 && code != P2P_ENOENT && code != P2P_EACCES) {
+        note_problem(s, code, text);
+    } else if (row != NULL) {
+        transfer_pool_forget(s->core, row, 0);
+        mirrornews_add(&s->withdrawn, w->file.path);
+        s->is_count_stale = true;
+    }
+    step_end(w);
+}
+
+/* ---- Beginning ----------------------------------------------------------- */
+
+/* The file may have been opened for writing since the plan was made. */
+static bool is_wanted(void *arg)
+{
+    struct mirror_step *w = arg;
+
+    w->is_hashed = true;
+    return w->mirror != NULL &&
+           !treewatch_is_open(w->mirror->watch, w->file.path, 1);
+}
+
+/* Two paths may give one name; false when the other was first. */
+static bool take_name(struct mirror *s, struct mirror_step *w)
+{
+    char *name = mirrorplan_listed_name(w->file.path, false);
+    const struct index_row *row = NULL;
+    bool is_free = map_get_text(s->names, name) == NULL;
+    char path[PATH_MAX];
+
+    while (is_free && (row = index_named(s->core->index, name, row)) != NULL) {
+        is_free =
+            !mirror_work_path(s, row, path) || strcmp(path, w->file.path) == 0;
+    }
+    if (is_free) {
+        w->name = name;
+        (void)map_put_text(s->names, name, w);
+    } else {
+        free(name);
+    }
+    return is_free;
+}
+
+/* An item keeps its name, whatever becomes of the file that had the other. */
+static bool start_sharing(struct mirror *s, struct mirror_step *w,
+                          const struct index_row *old)
+{
+    char *path = mem_printf("%s/%s", s->directory, w->file.path);
+    char *name = mirrorplan_item_name(
+        w->file.path, old != NULL
+                          ? !mirrorplan_is_named(w->file.path, false, old->name)
+                          : !take_name(s, w));
+    struct sharecmd_order order = {
+        .group = s->group,
+        .path = path,
+        .top = s->directory,
+        .name = name,
+        .replaces = old != NULL ? w->hash : NULL,
+        .is_wanted = is_wanted,
+        .on_end = on_shared,
+        .arg = w,
+    };
+
+    w->order = sharecmd_order(s->core, &order);
+    free(name);
+    free(path);
+    return w->order != 0;
+}
+
+static bool start_withdrawal(struct mirror *s, struct mirror_step *w,
+                             const struct index_row *old)
+{
+    static const struct publication_ops ops = {.on_done = on_withdrawn};
+    struct listing l;
+
+    if (old != NULL) {
+        indexrow_listing(old, &l);
+        w->withdrawal = publication_start(s->core, PUBLICATION_WITHDRAW,
+                                          s->group, &l, &ops, w, NULL);
+    }
+    return w->withdrawal != NULL;
+}
+
+/* False when the step is over at once. */
+static bool start(struct mirror *s, struct mirror_step *w)
+{
+    const struct index_row *old =
+        w->has_old ? index_get(s->core->index, w->hash) : NULL;
+
+    if (publication_check(s->core, s->group, &s->problem) < 0) {
+        return false;
+    }
+    if (!w->has_file) {
+        return start_withdrawal(s, w, old);
+    }
+    if (old == NULL &&
+        (s->full.code != 0 ||
+         index_check_room(s->core->index, map_count(s->names) + 1, &s->full) <
+             0)) {
+        mirroranswer_refuse(&s->answer, &w->file, LEFTOUT_TOO_MANY);
+        return false;
+    }
+    return start_sharing(s, w, old);
+}
+
+/* ---- Settling ------------------------------------------------------------ */
+
+static void tell_full(struct mirror *s)
+{
+    unsigned surplus = count_surplus_files(s);
+
+    if (surplus > 0 && s->full.code == 0) { /* the scan has stopped */
+        (void)index_check_room(s->core->index, DIRSCAN_FILES_MAX + 1, &s->full);
+    }
+    if (surplus > 0 && (!s->told_full || mirroranswer_is_due(&s->answer))) {
+        core_warn(s->core, 0, "limit", s->group,
+                  ngettext("%u file of %s is not served: %s",
+                           "%u files of %s are not served: %s", surplus),
+                  surplus, s->directory, s->full.text);
+    }
+    s->told_full = surplus > 0;
+    if (surplus > 0 && !timer_is_running(s->retry)) {
+        timer_start(s->retry, MIRROR_FULL_MS);
+    }
+}
+
+/* Nothing is left to do: that is what a "serve" waits for. */
+static void settle(struct mirror *s)
+{
+    unsigned served = s->answer.files - s->answer.refusals;
+
+    mirrornews_tell(s->core, s->group, &s->shared, &s->withdrawn);
+    if (s->away.code != 0 || s->problem.code != 0) {
+        const struct err *e = s->away.code != 0 ? &s->away : &s->problem;
+
+        mirroranswer_send(&s->answer, e->code, e->text);
+        return;
+    }
+    if (s->is_count_stale && (count_surplus_files(s) > 0 || !s->is_settled ||
+                              mirroranswer_is_due(&s->answer))) {
+        treewatch_scan(s->watch, NULL, 0);
+        return;
+    }
+    tell_full(s);
+    if (!s->is_settled) {
+        s->is_settled = true;
+        core_notice(s->core, NOTICE_DONE, s->group, NULL,
+                    ngettext("%u file of %s is served to %s",
+                             "%u files of %s are served to %s", served),
+                    served, s->directory, s->group);
+    }
+    mirroranswer_send(&s->answer, 0, NULL);
+}
+
+static bool has_room(const struct mirror *s, const struct mirror_step *w)
+{
+    return s->running < (w->file.stamp.size <= MIRROR_SMALL
+                             ? MIRROR_PARALLEL_SMALL
+                             : MIRROR_PARALLEL);
+}
+
+void mirror_work_run(struct mirror *s)
+{
+    struct mirror_step *w;
+
+    if (s->plan.found != NULL || s->core->is_stopping) {
+        return;
+    }
+    while ((w = TAILQ_FIRST(&s->queue)) != NULL && has_room(s, w)) {
+        TAILQ_REMOVE(&s->queue, w, link);
+        w->is_running = true;
+        s->running++;
+        if (!start(s, w)) {
+            step_detach(w);
+            step_free(w);
+        }
+    }
+    if (map_count(s->steps) == 0 && !treewatch_is_busy(s->watch)) {
+        map_free(s->steps, NULL); /* it may have grown large */
+        s->steps = map_new();
+        settle(s);
+    }
+}

@@ -1,0 +1,362 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/mirror/treewatch.h"
+
+#include <fcntl.h>
+#include <stdatomic.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/disk/disk.h"
+#include "engine/disk/exclusion.h"
+#include "engine/disk/mounts.h"
+#include "engine/mirror/dirscan.h"
+#include "engine/mirror/dirwatch.h"
+#include "net/loop.h"
+#include "net/readable.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+struct tree_scan {
+    struct treewatch *watch; /* NULL: nobody wants it any more */
+    struct dirscan_request request;
+    char *top;
+    atomic_bool is_cancelled;
+    bool is_done;
+    struct dirscan found;
+    struct err err;
+};
+
+struct treewatch {
+    struct treewatch_setup setup;
+    bool keeps_litter;
+    int notify; /* or a code */
+    struct readable *events;
+    struct mounts_watch *mounts;
+    struct map *watched; /* watch number -> path of a directory */
+    struct map *open;    /* path -> created or written */
+    struct timer *soon, *look;
+    int64_t soon_ms; /* when that one ends */
+    int64_t away_ms; /* the last pause for a missing top */
+    struct tree_scan *scan;
+
+    /* What the next scan is for. */
+    bool is_due, needs_all, has_directories, is_remounted;
+    struct map *paths;
+};
+
+/* Values of `open`. */
+static char created, written;
+
+/* ---- Asking for a scan --------------------------------------------------- */
+
+static void arm(struct treewatch *w, int64_t delay_ms)
+{
+    int64_t due = loop_now_ms(w->setup.loop) + delay_ms;
+
+    if (!timer_is_running(w->soon) || due < w->soon_ms) {
+        w->soon_ms = due;
+        timer_start(w->soon, delay_ms);
+    }
+}
+
+void treewatch_scan(struct treewatch *w, const char *path, int64_t delay_ms)
+{
+    w->needs_all |= path == NULL || map_count(w->paths) > DIRSCAN_FILES_MAX;
+    if (!w->needs_all) {
+        (void)map_put_text(w->paths, path, w);
+    }
+    arm(w, delay_ms);
+}
+
+static void on_look(void *arg)
+{
+    treewatch_scan(arg, NULL, 0);
+}
+
+static void on_mount(void *arg, const char *point)
+{
+    struct treewatch *w = arg;
+
+    if (mounts_is_below(point, w->setup.top) ||
+        mounts_is_below(w->setup.top, point)) {
+        w->is_remounted = true;
+        treewatch_scan(w, NULL, 0);
+    }
+}
+
+/* ---- Events -------------------------------------------------------------- */
+
+static void on_entry_event(struct treewatch *w, const char *path,
+                           const struct dirwatch_event *e)
+{
+    if (e->is_directory) {
+        w->has_directories = true;
+    } else if (e->change == DIRWATCH_WRITTEN) {
+        (void)map_put_text(w->open, path, &written);
+        return;
+    } else if (e->change == DIRWATCH_CREATED) {
+        (void)map_put_text(w->open, path, &created);
+    } else if (e->change != DIRWATCH_TOUCHED) {
+        (void)map_remove_text(w->open, path);
+    }
+    treewatch_scan(w, path, TREEWATCH_GATHER_MS);
+}
+
+/* A directory's own events come from its parent as well, unless it is the top.
+ */
+static bool concerns_all(const char *directory, const struct dirwatch_event *e)
+{
+    return directory[0] == '\0' && e->change != DIRWATCH_WRITTEN &&
+           (e->name == NULL || strcmp(e->name, EXCLUSION_FILE) == 0);
+}
+
+static void on_event(void *arg, const struct dirwatch_event *e)
+{
+    struct treewatch *w = arg;
+    const char *directory = map_get(w->watched, &e->watch, sizeof e->watch);
+    char *path;
+
+    if (e->change == DIRWATCH_LOST) { /* who knows what is closed by now */
+        map_free(w->open, NULL);
+        w->open = map_new();
+        treewatch_scan(w, NULL, TREEWATCH_GATHER_MS);
+    } else if (directory == NULL) {
+        return;
+    } else if (concerns_all(directory, e)) {
+        treewatch_scan(w, NULL, TREEWATCH_GATHER_MS);
+    } else if (e->name != NULL && !dirscan_is_ignored(e->name)) {
+        path = mem_printf("%s%s%s", directory, *directory ? "/" : "", e->name);
+        on_entry_event(w, path, e);
+        free(path);
+    }
+    if (e->change == DIRWATCH_ENDED) {
+        free(map_remove(w->watched, &e->watch, sizeof e->watch));
+    }
+}
+
+static void on_events(void *arg)
+{
+    struct treewatch *w = arg;
+
+    dirwatch_read(w->notify, on_event, w);
+}
+
+/* ---- Scanning ------------------------------------------------------------ */
+
+static void scan_free(void *arg)
+{
+    struct tree_scan *n = arg;
+
+    fd_close(n->request.notify);
+    map_free(n->request.paths, NULL);
+    dirscan_close(&n->found);
+    free(n->top);
+    free(n);
+}
+
+static void scan_work(void *arg)
+{
+    struct tree_scan *n = arg;
+
+    (void)dirscan_run(&n->request, &n->found, &n->err);
+}
+
+/* A directory that was moved keeps its watch under the new path. */
+static void take_watches(struct treewatch *w, const struct dirscan *found)
+{
+    struct map *fresh = map_new();
+    const char *path;
+    const void *key;
+    size_t cursor = 0;
+
+    for (size_t i = 0; i < found->dir_count; i++) {
+        const struct dirscan_dir *d = &found->dirs[i];
+
+        (void)map_put(fresh, &d->watch, sizeof d->watch, w);
+        free(map_put(w->watched, &d->watch, sizeof d->watch,
+                     mem_strdup(d->path)));
+    }
+    while (found->has_directories &&
+           (path = map_next(w->watched, &cursor, &key, NULL)) != NULL) {
+        int watch;
+
+        memcpy(&watch, key, sizeof watch);
+        if (map_get(fresh, &watch, sizeof watch) == NULL &&
+            dirscan_covers(found, path)) {
+            dirwatch_remove(w->notify, watch);
+            free(map_remove(w->watched, &watch, sizeof watch));
+        }
+    }
+    map_free(fresh, NULL);
+}
+
+static void on_failure(struct treewatch *w, struct tree_scan *n)
+{
+    struct err e = n->err;
+
+    w->is_remounted = true; /* it may come back as another disk */
+    w->needs_all = true;
+    w->away_ms = w->away_ms * 3 / 2 + 500;
+    if (w->away_ms > TREEWATCH_AWAY_MS) {
+        w->away_ms = TREEWATCH_AWAY_MS;
+    }
+    timer_start(w->look, w->away_ms);
+    treewatch_go_on(w);
+    w->setup.on_failure(w->setup.arg, &e);
+}
+
+static void scan_done(void *arg)
+{
+    struct tree_scan *n = arg;
+    struct treewatch *w = n->watch;
+
+    if (w == NULL) {
+        scan_free(n);
+        return;
+    }
+    n->is_done = true;
+    if (n->err.code == 0) {
+        take_watches(w, &n->found);
+        dirscan_forget_gone(&n->found, w->open, NULL);
+    }
+    if (w->events != NULL) {
+        readable_set(w->events, true);
+        on_events(w); /* what came meanwhile: is anything being written? */
+    }
+    if (n->err.code != 0) {
+        on_failure(w, n);
+        return;
+    }
+    w->away_ms = 0;
+    if (w->events == NULL || n->found.is_unwatched) {
+        timer_start(w->look, TREEWATCH_LOOK_MS);
+    }
+    w->setup.on_scan(w->setup.arg, &n->found);
+}
+
+static void fill_request(struct treewatch *w, struct tree_scan *n)
+{
+    n->top = mem_strdup(w->setup.top);
+    n->request = (struct dirscan_request){
+        .top = n->top,
+        .keeps_litter = w->keeps_litter,
+        .notify = w->notify >= 0 ? fcntl(w->notify, F_DUPFD_CLOEXEC, 0) : -1,
+        .cancel = &n->is_cancelled,
+        .paths = w->needs_all ? NULL : w->paths,
+        .has_directories = w->has_directories,
+        .is_remounted = w->is_remounted,
+    };
+    if (w->needs_all) {
+        map_free(w->paths, NULL);
+        timer_stop(w->look);
+    }
+    w->paths = map_new();
+    w->is_due = w->needs_all = w->has_directories = w->is_remounted = false;
+}
+
+/* Events wait in the kernel meanwhile: which directory a watch belongs to is
+ * known when the scan is done. */
+static void on_soon(void *arg)
+{
+    struct treewatch *w = arg;
+
+    if (w->scan != NULL) {
+        w->is_due = true;
+        return;
+    }
+    w->scan = mem_calloc(1, sizeof *w->scan);
+    w->scan->watch = w;
+    fill_request(w, w->scan);
+    if (w->events != NULL) {
+        readable_set(w->events, false);
+    }
+    disk_submit(w->setup.port, &(struct disk_job){.work = scan_work,
+                                                  .done = scan_done,
+                                                  .drop = scan_free,
+                                                  .arg = w->scan,
+                                                  .class = DISK_NORMAL});
+}
+
+void treewatch_go_on(struct treewatch *w)
+{
+    scan_free(w->scan);
+    w->scan = NULL;
+    if (w->is_due) {
+        arm(w, 0);
+    }
+}
+
+/* ---- Life ---------------------------------------------------------------- */
+
+struct treewatch *treewatch_new(const struct treewatch_setup *setup)
+{
+    struct treewatch *w = mem_calloc(1, sizeof *w);
+    int rv;
+
+    w->setup = *setup;
+    w->watched = map_new();
+    w->open = map_new();
+    w->paths = map_new();
+    w->soon = timer_new(setup->loop, on_soon, w);
+    w->look = timer_new(setup->loop, on_look, w);
+    w->mounts = mounts_watch_new(setup->loop, on_mount, w);
+    w->needs_all = w->is_remounted = true;
+    w->notify = dirwatch_open();
+    rv = w->notify < 0
+             ? 0
+             : readable_new(setup->loop, w->notify, on_events, w, &w->events);
+    if (rv < 0) {
+        fd_close(w->notify);
+        w->notify = rv;
+    }
+    return w;
+}
+
+void treewatch_free(struct treewatch *w)
+{
+    if (w == NULL) {
+        return;
+    }
+    if (w->scan != NULL && w->scan->is_done) {
+        scan_free(w->scan);
+    } else if (w->scan != NULL) {
+        atomic_store(&w->scan->is_cancelled, true);
+        w->scan->watch = NULL;
+    }
+    mounts_watch_free(w->mounts);
+    readable_free(w->events);
+    fd_close(w->notify);
+    timer_free(w->soon);
+    timer_free(w->look);
+    map_free(w->watched, free);
+    map_free(w->open, NULL);
+    map_free(w->paths, NULL);
+    free(w);
+}
+
+int treewatch_problem(const struct treewatch *w)
+{
+    return w->notify < 0 ? w->notify : 0;
+}
+
+void treewatch_keep_litter(struct treewatch *w, bool keeps_litter)
+{
+    w->keeps_litter = keeps_litter;
+}
+
+bool treewatch_is_busy(const struct treewatch *w)
+{
+    return w->scan != NULL || timer_is_running(w->soon);
+}
+
+bool treewatch_is_open(const struct treewatch *w, const char *path,
+                       uint64_t size)
+{
+    const char *why = map_get_text(w->open, path);
+
+    return why == &written || (why == &created && size == 0);
+}

@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: MIT */
+/* treewatch: follows a directory tree. Changes (dirwatch.h) are gathered, then
+ * a worker scans only the paths that they name (dirscan.h). The whole tree is
+ * scanned at first, after a mount, and when changes were lost. While the top
+ * cannot be read, it is tried again at growing pauses.
+ */
+#ifndef P2P_ENGINE_TREEWATCH_H
+#define P2P_ENGINE_TREEWATCH_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct dirscan;
+struct dirscan_file;
+struct disk_port;
+struct err;
+struct loop;
+struct treewatch;
+
+enum {
+    TREEWATCH_GATHER_MS = 100, /* between an event and the scan; more come */
+    TREEWATCH_LOOK_MS =
+        60000,                /* between scans where the system tells nothing */
+    TREEWATCH_AWAY_MS = 8000, /* the longest pause for a missing top */
+};
+
+struct treewatch_setup {
+    struct loop *loop;
+    struct disk_port *port;
+    const char *top; /* absolute and without links; borrowed */
+    /* `found` is valid, and no other scan comes, until treewatch_go_on(). */
+    void (*on_scan)(void *arg, struct dirscan *found);
+    /* The top, or its .p2pignore, cannot be read. */
+    void (*on_failure)(void *arg, const struct err *e);
+    void *arg;
+};
+
+/* Not inside a callback. The first scan follows treewatch_scan(). */
+struct treewatch *treewatch_new(const struct treewatch_setup *setup);
+void treewatch_free(struct treewatch *w); /* NULL is allowed */
+
+/* Why changes are only seen each TREEWATCH_LOOK_MS: a code, or 0. */
+int treewatch_problem(const struct treewatch *w);
+
+void treewatch_keep_litter(struct treewatch *w, bool keeps_litter);
+
+/* Scan the file at the relative `path` (NULL: all) at most `delay_ms` later. */
+void treewatch_scan(struct treewatch *w, const char *path, int64_t delay_ms);
+void treewatch_go_on(struct treewatch *w);
+
+/* Is a scan due, under way or in use? */
+bool treewatch_is_busy(const struct treewatch *w);
+
+/* Was the file written to and not yet closed? One of this `size` that was only
+ * created counts when it is empty. */
+bool treewatch_is_open(const struct treewatch *w, const char *path,
+                       uint64_t size);
+
+#endif /* P2P_ENGINE_TREEWATCH_H */

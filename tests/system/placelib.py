@@ -1,0 +1,101 @@
+# SPDX-License-Identifier: MIT
+"""Disks that come and go, in a mount namespace of the test's own."""
+import contextlib
+import os
+import subprocess
+import sys
+from typing import Iterator
+
+from clientlib import Client, Lab, make_file, sha256, wait_for
+from folderlib import works
+
+
+def enter_namespace() -> None:
+    """Runs the test anew in one; it is skipped where that is not allowed."""
+    if os.environ.get('P2P_OWN_MOUNTS') is None:
+        if not works('unshare', '--mount', 'true'):
+            print('no mount namespace can be made here')
+            sys.exit(77)
+        os.environ['P2P_OWN_MOUNTS'] = '1'
+        os.execvp('unshare', ['unshare', '--mount', sys.executable, '-u'] + sys.argv)
+
+
+class Disk:
+    """A directory for a bind mount, or an image of ext4 or exFAT."""
+
+    def __init__(self, lab: Lab, kind: str, name: str) -> None:
+        self.kind = kind
+        self.source = lab.path(name + '.disk')
+        self.point = ''
+        if kind == 'bind':
+            os.mkdir(self.source)
+            return
+        with open(self.source, 'wb') as f:
+            f.truncate(32 << 20)
+        if not works('mkfs.' + kind, self.source) or not works('losetup', '-f'):
+            print('no %s can be made here' % kind)
+            sys.exit(77)
+
+    def plug(self, point: str) -> None:
+        os.makedirs(point, exist_ok=True)
+        if self.kind == 'exfat':
+            device = subprocess.check_output(['losetup', '-f', '--show', self.source], text=True)
+            is_mounted = works('mount.exfat-fuse', device.strip(), point)
+            works('losetup', '-d', device.strip())
+        else:
+            option = 'bind' if self.kind == 'bind' else 'loop'
+            is_mounted = works('mount', '-o', option, self.source, point)
+        if not is_mounted:
+            print('no %s can be mounted here' % self.kind)
+            sys.exit(77)
+        self.point = point
+
+    def unplug(self) -> None:
+        if self.point:
+            subprocess.run(['umount', '-l', self.point], check=True)
+        self.point = ''
+        if self.kind != 'bind':  # two mounts of one image would ruin it
+            wait_for(lambda: not subprocess.check_output(['losetup', '-j', self.source]),
+                     'the last file on the disk to be closed')
+
+
+@contextlib.contextmanager
+def plugged(lab: Lab, kind: str, point: str, name: str = '') -> Iterator[Disk]:
+    disk = Disk(lab, kind, name or os.path.basename(point))
+    disk.plug(point)
+    try:
+        yield disk
+    finally:
+        if disk.point:
+            works('umount', '-l', disk.point)
+
+
+def fill(top: str, sizes: dict) -> str:
+    for name, size in sizes.items():
+        os.makedirs(os.path.dirname(os.path.join(top, name)), exist_ok=True)
+        make_file(os.path.join(top, name), size, top + name)
+    return top
+
+
+def tree(top: str) -> dict:
+    paths = [os.path.join(folder, name) for folder, _, names in os.walk(top) for name in names]
+    return {os.path.relpath(path, top): sha256(path) for path in paths}
+
+
+def listed(client: Client) -> dict:
+    return {row['name']: row for row in client.do('list_files club')}
+
+
+def wait_away(client: Client, name: str) -> dict:
+    wait_for(lambda: client.transfer(name).get('cause') == 'away', name + ' to be away')
+    return client.transfer(name)
+
+
+def wait_sharing(client: Client, name: str) -> None:
+    wait_for(lambda: client.transfer(name)['state'] == 'sharing', name + ' to be shared')
+
+
+def bytes_read(client: Client) -> int:
+    """Also through the cache. Only root may know that of a process with secrets."""
+    with open('/proc/%d/io' % client.process.pid) as f:
+        return int(f.readline().split()[1])
