@@ -31,6 +31,8 @@ STORY = (
     ('forget lab letters', 'letters', None),
     ('limit up none', 'limit', None),
 )
+# The data of an interrupted removal or undo may lie in its place, and 'undo' takes it up again.
+MIDWAY = {'download_file': ['incomplete'], 'remove': ['forgotten'], 'undo': ['forgotten']}
 
 
 def seeded():
@@ -96,7 +98,7 @@ def state_of(lab, client, item, row):
 
 
 def verify(lab, client, answered):
-    """After so many steps, and perhaps a part of the next. Returns whether that one took effect."""
+    """After so many steps, and perhaps a part of the next. Returns the state of its subject."""
     rows = settled_rows(client)
     expected = {subject: None for _, subject, _ in STORY}
     expected.update((subject, state) for _, subject, state in STORY[:answered])
@@ -107,7 +109,7 @@ def verify(lab, client, answered):
     for item, now in found.items():
         allowed = [expected[item]]
         if item == subject:
-            allowed += [state] + ['incomplete'] * line.startswith('download')
+            allowed += [state, *MIDWAY.get(line.split()[0], ())]
         if now not in allowed:
             raise Failure('%s is %s instead of %s during "%s": %s'
                           % (item, now, allowed, line, rows.get(item)))
@@ -116,4 +118,4 @@ def verify(lab, client, answered):
             raise Failure('the original %s was changed' % name)
     if 'damaged' in client.log():
         raise Failure('a crash is reported as damage')
-    return found.get(subject) == state
+    return found.get(subject)
