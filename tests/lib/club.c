@@ -86,7 +86,7 @@ json_t *club_row(struct listing l)
                      (json_int_t)l.serial, "entries", (int)l.entries);
 }
 
-const struct catalog *club_catalog(struct listing l)
+struct catalog *club_catalog(struct listing l)
 {
     json_t *row = club_row(l);
 

@@ -30,6 +30,6 @@ struct listing club_listing(const struct person *by, const char *name,
 json_t *club_row(struct listing l);
 
 /* A catalog with only this file, which is checked; until the next call. */
-const struct catalog *club_catalog(struct listing l);
+struct catalog *club_catalog(struct listing l);
 
 #endif /* P2P_TESTS_CLUB_H */

@@ -26,7 +26,7 @@ def main():
         db.close()
         check(changed == 1, 'the item lost its layers')
         lab.tracker.start()
-        wait_for(lambda: taker.ask('list_files club')['ok'], 'the tracker')
+        wait_for(lambda: taker.fresh('list_files club')['ok'], 'the tracker')
         text = taker.refused('download_file club big', 'invalid')
         check('piece layer' in text, 'refused: ' + text)
         taker.do('download_file club small')

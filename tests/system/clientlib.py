@@ -259,6 +259,12 @@ class Client:
                           % (self.name, line, code, reply))
         return reply['error']['message']
 
+    def fresh(self, line):
+        """The answer, which is not ok if it rests on a stored list."""
+        reply = self.ask(line)
+        return dict(reply, ok=False, result=[]) if 'old_list' in reply.get('warnings', []) \
+            else reply
+
     def transfer(self, name):
         for row in self.do('show_downloads'):
             if row['name'] == name:

@@ -12,7 +12,7 @@ from profilelib import WITHDRAWN, has_flag
 
 
 def signers(client):
-    reply = client.ask('list_files club')
+    reply = client.fresh('list_files club')
     return reply['ok'] and {r['name']: r['publisher'] for r in reply['result']}
 
 

@@ -40,8 +40,7 @@ def without_tracker(lab, client):
     check('warnings' not in client.ask('list'), 'which goes only to who asked')
     client.stop()
     client.start()
-    client.refused('news', 'no_tracker')  # "nothing" would be a guess
-    client.kill()  # its status would be that of the refusal
+    check(client.ask('search bass')['result'] == answer['result'], 'also after a start')
 
 
 def visits(lab, alice, bob):

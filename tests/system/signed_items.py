@@ -23,7 +23,7 @@ def share(lab, client, name, seed):
 
 def start_tracker(lab, client):
     lab.tracker.start()
-    wait_for(lambda: client.ask('list_files club')['ok'], 'the tracker')
+    wait_for(lambda: client.fresh('list_files club')['ok'], 'the tracker')
 
 
 def one_name_twice(lab, anna, bob, carl):
@@ -80,7 +80,7 @@ def older_one(lab, anna, carl):
     start_tracker(lab, anna)
     anna.do('unpublish club prices')
     share(lab, anna, 'prices', 4)
-    wait_for(lambda: carl.ask('list_files club')['ok'], 'the new one')
+    wait_for(lambda: carl.fresh('list_files club')['ok'], 'the new one')
     for one in anna, carl, lab.tracker:
         one.stop()
     shutil.rmtree(lab.tracker.data)

@@ -27,7 +27,7 @@ def is_fresh(client: Client, files: list) -> bool:
 
 
 def stored_rows(client: Client) -> int:
-    client.stop()
+    client.kill()
     db = sqlite3.connect(os.path.join(client.state, 'profile.db'))
     count = db.execute('SELECT count(*) FROM catalogs').fetchone()[0]
     db.close()

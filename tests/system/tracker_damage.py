@@ -244,7 +244,7 @@ def item_comes_back(lab, alice):
     check(session.refused('item.get', hash=digest) == 'io', 'damage while it runs is not served')
     wait_for(lambda: lab.tracker.log().count('damaged item holiday.bin') == 2, 'the repair')
     alice.start()
-    wait_for(lambda: 'holiday.bin' in str(alice.ask('list_files lab')), 'the item once more')
+    wait_for(lambda: 'holiday.bin' in str(alice.fresh('list_files lab')), 'the item once more')
 
 
 def main():

@@ -22,12 +22,13 @@ def killed_in_the_middle(lab, giver, taker, source):
           % reply.get('error'))
     check(sha256(taker.home + '/data.bin') == sha256(source),
           'and is right')
-    text = taker.refused('list_files club', 'no_tracker')
+    check(taker.ask('list_files club')['warnings'] == ['old_list'], 'the list is the stored one')
+    text = taker.refused('unpublish club data.bin', 'no_tracker')
     check(text != '', 'what needs the tracker says so: ' + text)
 
 
 def is_listed(client, seeders):
-    reply = client.ask('list_files club')
+    reply = client.fresh('list_files club')
     return reply['ok'] and reply['result'] and \
         reply['result'][0]['seeders'] == seeders
 

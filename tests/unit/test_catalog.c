@@ -132,6 +132,110 @@ static void catalog_put_offer_not_what_is_gone(void **state)
     serials_free(seen);
 }
 
+static void catalog_put_offer_newer_hides_listed(void **state)
+{
+    struct listing old = club_listing(the_club.bob, "song", 10);
+    struct listing new = club_listing(the_club.bob, "song", 11),
+                   false_one = new;
+    struct catalog *k = club_catalog(old);
+
+    (void)state;
+    assert_true(takes_offer(k, new));
+    assert_string_equal(catalog_find(k, "song", NULL)->hash, new.hash);
+    assert_int_equal(catalog_totals(k)->hidden, 0);
+    listing_sign(&false_one, the_club.anna->key);
+    assert_true(takes_offer(k, false_one));
+    assert_non_null(catalog_get(k, old.hash)->publisher);
+    catalog_clear_offers(k);
+    assert_string_equal(catalog_find(k, "song", NULL)->hash, old.hash);
+}
+
+enum { SOME = 60 };
+
+static void change_at_random(struct catalog *k, const struct listing *l,
+                             unsigned *seed)
+{
+    const struct catalog_file *f = catalog_get(k, l->hash);
+    unsigned step = (unsigned)rand_r(seed) % 8;
+
+    if (step < 3) {
+        put(k, *l);
+    } else if (step == 3) {
+        catalog_drop(k, l->hash);
+    } else if (step == 4) {
+        catalog_checked(k, l, l->size % 5 != 0);
+    } else if (step == 5 && f != NULL) {
+        catalog_set_new(k, f, !f->is_new);
+    } else if (step == 6) {
+        (void)takes_offer(k, *l);
+    }
+}
+
+/* `shown` is what a reader of the changes believes to count. */
+static void assert_in_step(struct catalog *k, const struct listing *all,
+                           bool shown[SOME])
+{
+    struct catalog_totals sum = {.files = 0};
+    const struct catalog_file *f;
+
+    while ((f = catalog_next_changed(k, CATALOG_FOR_SCREEN)) != NULL) {
+        shown[f->size - 1] = f->publisher != NULL;
+    }
+    for (size_t i = 0; i < SOME; i++) {
+        const struct catalog_file *o = catalog_named(k, all[i].name);
+
+        f = catalog_get(k, all[i].hash);
+        while (o != NULL && o != f) {
+            o = catalog_next_named(o);
+        }
+        assert_ptr_equal(o, f);
+        assert_int_equal(shown[i], f != NULL && f->publisher != NULL);
+        if (f != NULL) {
+            sum.files++;
+            sum.bytes += f->size;
+            sum.news += f->is_new;
+            sum.nearby += f->is_nearby;
+            sum.hidden += f->check >= CATALOG_SIGNED && f->publisher == NULL &&
+                          !f->is_replaced;
+        }
+    }
+    assert_int_equal(catalog_totals(k)->files, sum.files);
+    assert_int_equal(catalog_totals(k)->bytes, sum.bytes);
+    assert_int_equal(catalog_totals(k)->news, sum.news);
+    assert_int_equal(catalog_totals(k)->nearby, sum.nearby);
+    assert_int_equal(catalog_totals(k)->hidden, sum.hidden);
+}
+
+static void catalog_totals_and_changes_at_random(void **state)
+{
+    struct serials *seen = serials_open(profile_db(lab.core.profile), "other");
+    struct catalog *k = catalog_new(the_club.history->roster, seen);
+    static struct listing all[SOME];
+    bool shown[SOME] = {false};
+    unsigned seed = 1;
+
+    (void)state;
+    for (size_t i = 0; i < SOME; i++) {
+        const char name[] = {(char)((i % 2 ? 'a' : 'A') + i % 11), '\0'};
+
+        all[i] =
+            club_listing(i % 3 ? the_club.bob : the_club.anna, name, i + 1);
+    }
+    catalog_add_reader(k, CATALOG_FOR_SCREEN);
+    for (unsigned i = 0; i < 5000; i++) {
+        change_at_random(k, &all[rand_r(&seed) % SOME], &seed);
+        if (i == 4000) {
+            club_remove_bob();
+            catalog_set_roster(k, the_club.history->roster);
+        }
+        if (i % 7 == 0) {
+            assert_in_step(k, all, shown);
+        }
+    }
+    catalog_free(k);
+    serials_free(seen);
+}
+
 int main(void)
 {
 #define TEST(name) \
@@ -142,6 +246,8 @@ int main(void)
         TEST(catalog_note_not_for_others),
         TEST(catalog_put_offer_not_what_is_gone),
         TEST(catalog_put_from_hostile_tracker),
+        TEST(catalog_put_offer_newer_hides_listed),
+        TEST(catalog_totals_and_changes_at_random),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -14,6 +14,7 @@
 #include "engine/store/item.h"
 #include "engine/store/share.h"
 #include "engine/store/storage_stamp.h"
+#include "engine/tracker/catalog.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_receipt.h"
@@ -94,11 +95,16 @@ void filelist_ask(struct filelist *f, const char *group, const char *name,
     cb(arg, 0, NULL, filelist_catalog(f, group));
 }
 
-const struct catalog *filelist_catalog(struct filelist *f, const char *group)
+struct catalog *filelist_catalog(struct filelist *f, const char *group)
 {
     (void)f;
     assert_string_equal(group, club);
     return club_catalog(listed);
+}
+
+const struct serials *filelist_seen(struct filelist *f, const char *group)
+{
+    return catalog_seen(filelist_catalog(f, group));
 }
 
 void filelist_note(struct filelist *f, const char *group,
