@@ -96,6 +96,22 @@ def each_row(lab, anna, bob, copy):
         check(outcome(anna) == 'harmless', table + ': healed for good')
 
 
+def not_restored(lab, anna, bob, copy):
+    """No tracker has the manifest any more. The warning's advice must work."""
+    restore(anna, copy)
+    anna.start()
+    anna.do('unpublish club small.bin')
+    wait_for(lambda: len(bob.do('list_files club')) == 2, 'the withdrawal')
+    restore(anna, copy)
+    change(anna, "DELETE FROM manifests WHERE instr(value, CAST('small.bin' AS BLOB))")
+    anna.start()
+    anna.ask('verify club small.bin')
+    wait_for(lambda: "'forget' it" in anna.log(), 'the advice')
+    anna.do('forget club small.bin')
+    anna.do('upload_file %s club' % lab.path('small.bin'))
+    fetch_all(lab, bob, 'shared again')
+
+
 def whole_database(lab, anna, bob, copy):
     restore(anna, copy)
     with open(database(anna), 'r+b') as f:
@@ -136,6 +152,7 @@ def main():
         each_file(anna, killed)
         whole_database(lab, anna, bob, stopped)
         each_row(lab, anna, bob, stopped)
+        not_restored(lab, anna, bob, stopped)
 
 
 run(main)
