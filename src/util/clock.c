@@ -35,15 +35,28 @@ int64_t clock_cpu_us(void)
     return (int64_t)now.tv_sec * 1000000 + now.tv_nsec / 1000;
 }
 
-int64_t clock_wall(void)
+int64_t clock_wall_ms(void)
 {
     struct timespec now;
 
     if (atomic_load_explicit(&frozen, memory_order_acquire)) {
-        return atomic_load_explicit(&frozen_wall, memory_order_relaxed);
+        return atomic_load_explicit(&frozen_wall, memory_order_relaxed) * 1000;
     }
     clock_gettime(CLOCK_REALTIME, &now);
-    return (int64_t)now.tv_sec;
+    return (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
+}
+
+int64_t clock_wall(void)
+{
+    return clock_wall_ms() / 1000;
+}
+
+void clock_deadline(int64_t ms, struct timespec *out)
+{
+    clock_gettime(CLOCK_MONOTONIC, out);
+    ms += out->tv_nsec / 1000000;
+    out->tv_sec += (time_t)(ms / 1000);
+    out->tv_nsec = (long)(ms % 1000 * 1000000);
 }
 
 void clock_freeze(int64_t monotonic_us, int64_t wall)

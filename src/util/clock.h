@@ -5,11 +5,17 @@
 
 #include <stdint.h>
 
+struct timespec;
+
 int64_t clock_now_ms(void); /* monotonic; for timers and rates */
 int64_t clock_now_us(void); /* monotonic */
 int64_t
 clock_cpu_us(void);       /* of this thread; what others do costs it nothing */
 int64_t clock_wall(void); /* seconds since 1970; for people and certificates */
+int64_t clock_wall_ms(void);
+
+/* For waits with CLOCK_MONOTONIC; never frozen. */
+void clock_deadline(int64_t ms, struct timespec *out);
 
 /* Tests only: from now on return these values; clock_thaw() ends it. */
 void clock_freeze(int64_t monotonic_us, int64_t wall);

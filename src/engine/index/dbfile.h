@@ -5,9 +5,10 @@
 #ifndef P2P_ENGINE_DBFILE_H
 #define P2P_ENGINE_DBFILE_H
 
-#include "engine/index/profiledb.h"
+#include "engine/index/dbrow.h"
 
 struct dbfile;
+struct err;
 
 #define DBFILE_REPAIRED "repaired" /* a key in the table meta */
 

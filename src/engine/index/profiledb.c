@@ -18,6 +18,7 @@
 
 #include "engine/disk/disk.h"
 #include "engine/index/dbfile.h"
+#include "util/clock.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/log.h"
@@ -484,12 +485,8 @@ static void linger(struct profiledb *db)
 {
     bool has_failed = db->failure.code < 0;
     struct timespec until;
-    long ms;
 
-    clock_gettime(CLOCK_MONOTONIC, &until);
-    ms = until.tv_nsec / 1000000 + (has_failed ? RETRY_MS : LINGER_MS);
-    until.tv_sec += ms / 1000;
-    until.tv_nsec = ms % 1000 * 1000000;
+    clock_deadline(has_failed ? RETRY_MS : LINGER_MS, &until);
     while (!db->is_awaited && !db->is_closing &&
            (has_failed || db->queued_bytes < QUEUE_BYTES) &&
            pthread_cond_timedwait(&db->work, &db->lock, &until) == 0) {

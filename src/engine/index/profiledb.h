@@ -13,36 +13,12 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "engine/index/dbrow.h"
+
 struct disk_port;
 struct err;
 struct profiledb;
 struct profiledb_batch;
-
-/* X(constant, name, has large values). The order is part of the checksums, so
- * a new table goes to the end. */
-#define PROFILEDB_TABLE_LIST(X)     \
-    X(META, "meta", false)          \
-    X(ITEMS, "items", false)        \
-    X(DETAILS, "details", true)     \
-    X(MANIFESTS, "manifests", true) \
-    X(STAMPS, "stamps", true)       \
-    X(RECEIPTS, "receipts", true)   \
-    X(ASIDE, "aside", true)         \
-    X(ORDERS, "orders", true)       \
-    X(CATALOGS, "catalogs", true)   \
-    X(SERIALS, "serials", false)    \
-    X(VISITS, "visits", true)       \
-    X(NOTES, "notes", true)         \
-    X(LIMITS, "limits", true)       \
-    X(SERVED, "served", true)       \
-    X(MEMBERS, "members", false)
-
-enum profiledb_table {
-#define PROFILEDB_CONSTANT(constant, name, is_large) PROFILEDB_##constant,
-    PROFILEDB_TABLE_LIST(PROFILEDB_CONSTANT)
-#undef PROFILEDB_CONSTANT
-        PROFILEDB_TABLES
-};
 
 /* Open (and make) DIR/profile.db; the caller holds the profile's lock.
  * P2P_ENOTSUP, with nothing changed, when a newer version wrote it. */
@@ -119,12 +95,6 @@ void profiledb_watch(struct profiledb *db, void (*cb)(void *arg), void *arg);
 int profiledb_get(struct profiledb *db, enum profiledb_table table,
                   const void *key, size_t key_size, uint8_t **value,
                   size_t *size);
-
-struct profiledb_row {
-    const uint8_t *key, *value; /* each with a NUL behind it; borrowed */
-    size_t key_size, size;
-    bool is_damaged; /* the key or the value is not what was stored */
-};
 
 /* The rows whose key begins with `prefix`, in the order of memcmp(). `visit`
  * may use `db`; rows that change meanwhile come in their old or new state.

@@ -26,7 +26,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "trust/listing.h"
+#include "engine/store/itemrecord.h"
 
 struct index_row;
 struct item_layout;
@@ -36,32 +36,6 @@ struct storage;
 struct storage_stamp;
 struct bitfield;
 struct err;
-
-enum item_wish { ITEM_RUN, ITEM_PAUSED, ITEM_STOPPED };
-
-struct item_record {
-    char *group, *name;     /* as published */
-    char *directory;        /* absolute, where the data lies */
-    char *file_name;        /* name there (differs from `name` on request) */
-    struct listing listing; /* as it counted when it came */
-    char publisher[CARD_NAME_SIZE]; /* who signed that */
-    bool is_withdrawn;              /* from its group, while we were away */
-    bool is_served; /* of a directory, which gives it again; not kept */
-    enum item_wish wish;
-    bool complete;    /* all verified, under its final name */
-    bool is_original; /* shared from where it lies, not loaded */
-    bool is_sequential;
-    struct bitfield
-        *chosen; /* files that `complete` is about; NULL: all; owned */
-    /* Wanted, but another file was in its place. Only the bits that are not in
-     * `chosen` count. NULL: none; owned. */
-    struct bitfield *blocked;
-    uint32_t rank;                /* in the queue, lowest first; 0: none yet */
-    struct manifest *manifest;    /* owned */
-    struct item_layout *layout;   /* owned; like `manifest` it never changes */
-    struct storage_stamp *stamps; /* file_count, when complete; owned */
-    struct bitfield *good; /* pieces that fitted then; NULL: all; owned */
-};
 
 /* The argument for storage_open_at() and its like. */
 #define ITEM_SITE(r)                                                    \

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "engine/index/indexrow.h"
-#include "engine/store/item.h"
+#include "engine/store/itemrecord.h"
 #include "engine/store/storage_stamp.h"
 #include "util/bitfield.h"
 #include "wire/manifest.h"

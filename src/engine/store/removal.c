@@ -9,7 +9,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "engine/disk/beneath.h"
@@ -367,13 +366,10 @@ static bool cannot_be_kept(int number)
 static int put_aside(struct profiledb *db, const uint8_t hash[32], int home,
                      struct err *e)
 {
-    struct timespec now;
     struct stat status;
     int rv;
 
-    clock_gettime(CLOCK_REALTIME, &now);
-    item_put_aside(db, hash,
-                   (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000);
+    item_put_aside(db, hash, clock_wall_ms());
     rv = profiledb_flush(db, e);
     if (err_is_no_room(rv) && fstat(home, &status) == 0 &&
         is_on(profiledb_dir(db), status.st_dev)) {
