@@ -56,6 +56,7 @@ def without_tracker(lab, anna, bob):
     bob.stop()
     lab.tracker.start()
     wait_for(lambda: anna.ask('unpublish club withdrawn')['ok'], 'the tracker')
+    anna.do('unpublish club replaced')
     anna.do('upload_file %s club' % make_file(lab.path('replaced'), 7000, seed=99))
     anna.do('upload_file %s club' % make_file(lab.path('new'), 100, seed=98))
     bob.start()

@@ -59,7 +59,7 @@ def main():
                  == ABSENT, 'the others to name their cause')
         begun = count_files(bob, 'a', '.part')
         check(begun < ABSENT, 'not all of them are transfers: %d' % begun)
-        wait_for(lambda: '%d files are downloaded' % PRESENT in bob.log(), 'one notice for all')
+        wait_for(lambda: '%d files are downloaded' % PRESENT in bob.log(), 'one notice for all', 10)
         bob.kill()
         bob.start()
         carl.start()
