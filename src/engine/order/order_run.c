@@ -147,7 +147,7 @@ static void defer(struct order *o, enum order_cause cause)
         order_book_drop(o);
     } else if (o->request != 0) {
         text = mem_printf(_("%s; the download is kept, and begins by itself "
-                            "when that is over ('remove' ends it)"),
+                            "as soon as it can ('remove' ends it)"),
                           e.text);
         order_run_release(o, e.code, text);
         free(text);

@@ -293,7 +293,8 @@ void transfer_answer_later(struct transfer *t, uint64_t request,
         }
     }
     STAILQ_INSERT_TAIL(&t->waiters, w, link);
-    if (!timer_is_running(t->core->patience)) {
+    if ((request & CORE_OWN_REQUEST) == 0 &&
+        !timer_is_running(t->core->patience)) {
         timer_start(t->core->patience, PATIENCE_MS);
     }
 }
@@ -479,6 +480,19 @@ static void explain(struct transfer *t, const char *why)
                json_pack("{s:s}", "group", t->record->group), on_members, a);
 }
 
+static bool has_command_waiting(const struct transfer *t)
+{
+    const struct waiting *w;
+
+    STAILQ_FOREACH(w, &t->waiters, link)
+    {
+        if ((w->request & CORE_OWN_REQUEST) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Nobody should wait without a word. */
 void transfer_lose_patience(struct core *c)
 {
@@ -487,9 +501,9 @@ void transfer_lose_patience(struct core *c)
     bool is_waiting = false;
 
     while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
-        char *why = STAILQ_EMPTY(&t->waiters) ? NULL : why_still(t);
+        char *why = has_command_waiting(t) ? why_still(t) : NULL;
 
-        is_waiting = is_waiting || !STAILQ_EMPTY(&t->waiters);
+        is_waiting = is_waiting || has_command_waiting(t);
         if (why == NULL) {
             t->is_explained = false; /* it moves; next time it is news */
         } else if (!t->is_explained) {
