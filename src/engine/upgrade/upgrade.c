@@ -4,8 +4,8 @@
  *   1. the rows are committed, and no old file is touched
  *   2. the format is marked
  *   3. small files go, unreadable ones to KEPT; ITEMS is renamed to IMPORTED
- *   4. journals, leaves and removed data leave IMPORTED, and the rest is
- * deleted
+ *   4. journals, leaves and removed data leave it; it is renamed to OBSOLETE
+ *   5. that is deleted, mostly while the engine runs: it can take minutes
  *
  * The engine runs only after step 4. So a file in ITEMS is never older than its
  * row, and to import it again loses nothing.
@@ -22,6 +22,7 @@
 #include <unistd.h>
 
 #include "engine/core/core.h"
+#include "engine/disk/disk.h"
 #include "engine/index/profiledb.h"
 #include "engine/tracker/profile.h"
 #include "engine/upgrade/olditem.h"
@@ -37,6 +38,7 @@
 
 #define ITEMS "items"
 #define IMPORTED "items.upgraded"
+#define OBSOLETE "items.obsolete"
 #define KEPT "not-upgraded"
 #define BEGUN "upgrading"
 #define REMOVED_PREFIX ".gone-"
@@ -46,6 +48,7 @@ enum {
     PROGRESS_MS = 10000,
     BATCH_ITEMS = 1000, /* in one commit; the time bounds large ones */
     BATCH_MS = 500,
+    DELETE_ITEMS = 50, /* in one job */
 };
 
 struct upgrade {
@@ -54,7 +57,8 @@ struct upgrade {
     const char *dir;
     struct map *files; /* path -> why it is kept, or "": it is deleted */
     size_t items;
-    bool wants_removed;
+    bool wants_removed, has_more;
+    struct core *core; /* in step 5 */
     int64_t say_ms, flush_ms;
     struct err err;
 };
@@ -153,7 +157,8 @@ static void each_item(struct upgrade *u, const char *directory,
         fail(u, errno == ENOENT ? 0 : err_from_errno(errno), directory);
         return;
     }
-    for (errno = 0; u->err.code == 0 && (entry = readdir(dir)) != NULL;
+    for (errno = 0;
+         u->err.code == 0 && !u->has_more && (entry = readdir(dir)) != NULL;
          errno = 0) {
         char *path = mem_printf("%s/%s", directory, entry->d_name);
 
@@ -188,33 +193,77 @@ static void import_item(struct upgrade *u, const char *path, const char *name)
 }
 
 /* A crash of the old version leaves .new-HASH and .old-HASH. */
-static void clear_item(struct upgrade *u, const char *path, const char *name)
+static void delete_item(struct upgrade *u, const char *path, const char *name)
+{
+    uint8_t hash[32];
+    bool is_removed;
+
+    if (parse_name(name, hash, &is_removed) || strncmp(name, ".new-", 5) == 0 ||
+        strncmp(name, ".old-", 5) == 0) {
+        olditem_delete(path);
+        u->has_more = access(path, F_OK) != 0 && ++u->items == DELETE_ITEMS;
+    }
+}
+
+/* Nothing depends on it, so a failure is left to the next start. */
+static void delete_some(void *arg)
+{
+    struct upgrade *u = arg;
+    char *path = mem_printf("%s/" OBSOLETE, u->dir);
+
+    u->items = 0;
+    u->has_more = false;
+    u->say_ms = INT64_MAX;
+    each_item(u, path, delete_item);
+    if (u->err.code == 0 && !u->has_more && rmdir(path) < 0 &&
+        errno != ENOENT) {
+        keep(u, path, _("it holds unknown files"));
+    }
+    free(path);
+}
+
+static void delete_more(void *arg)
+{
+    struct upgrade *u = arg;
+
+    if (!u->has_more || u->core->is_stopping) {
+        free(u);
+        return;
+    }
+    disk_submit(u->core->port, &(struct disk_job){.work = delete_some,
+                                                  .done = delete_more,
+                                                  .drop = free,
+                                                  .arg = u,
+                                                  .class = DISK_BULK});
+}
+
+static void move_files(struct upgrade *u, const char *path, const char *name)
 {
     uint8_t hash[32];
     bool is_removed;
 
     if (parse_name(name, hash, &is_removed)) {
         fail(u, olditem_move_files(u->db, path, hash, is_removed), path);
-    } else if (strncmp(name, ".new-", 5) != 0 &&
-               strncmp(name, ".old-", 5) != 0) {
-        return;
-    }
-    if (u->err.code == 0) {
-        olditem_delete(path);
     }
 }
 
 static void clear_imported(struct upgrade *u)
 {
     char *path = mem_printf("%s/" IMPORTED, u->dir);
+    char *obsolete = mem_printf("%s/" OBSOLETE, u->dir);
+    struct upgrade deletion = {.dir = u->dir};
 
     if (u->err.code == 0 && access(path, F_OK) == 0) {
-        each_item(u, path, clear_item);
-        if (u->err.code == 0 && rmdir(path) < 0) {
-            keep(u, path, _("it holds unknown files"));
+        each_item(u, path, move_files);
+        do { /* what an earlier upgrade has left */
+            delete_some(&deletion);
+        } while (deletion.has_more);
+        if (u->err.code == 0) {
+            sync_change(u, rename(path, obsolete), path);
+            delete_some(&deletion);
         }
-        sync_change(u, 0, path);
     }
+    free(obsolete);
     free(path);
 }
 
@@ -338,6 +387,12 @@ bool upgrade_has_begun(const char *state_dir)
 
 void upgrade_warn_of_kept(struct core *c)
 {
+    const struct upgrade deletion = {.dir = c->state_dir,
+                                     .core = c,
+                                     .has_more =
+                                         has_file(c->state_dir, OBSOLETE)};
+
+    delete_more(mem_dup(&deletion, sizeof deletion));
     if (has_file(c->state_dir, KEPT)) {
         core_notice(c, NOTICE_WARNING, NULL, NULL,
                     _("Some records of an older version could not be upgraded. "
