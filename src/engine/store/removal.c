@@ -340,6 +340,9 @@ static int take_to(struct profiledb *db, const struct item_record *r, int from,
     int rv = dir < 0 ? -1 : move_all(r, placed, from, dir, top);
     int number = errno;
 
+    if (rv == 0) {
+        (void)fd_sync_dir(path);
+    }
     if (rv == 0 && has_extras(r->chosen)) {
         extras_delete(r->manifest, r->layout, from,
                       top);          /* they are easily made again */
@@ -414,6 +417,7 @@ int removal_take(struct profiledb *db, const struct item_record *r,
                            top);
         (void)item_take_back(db, hash, NULL);
     }
+    (void)fd_sync_dir(r->directory); /* or a power cut brings the files back */
     close(from);
     return rv;
 }
@@ -464,6 +468,7 @@ static int bring_back(struct profiledb *db, const struct item_record *r,
         extras_make(r->manifest, r->layout, to, r->file_name) < 0) {
         log_warn("removal", "%s: %s", r->name, err_text(err_from_errno(errno)));
     }
+    (void)fd_sync_dir(r->directory); /* before the record says they are here */
     close(to);
     return rv;
 }
