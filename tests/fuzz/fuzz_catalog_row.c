@@ -8,7 +8,7 @@
 #include "engine/tracker/catalog_store.h"
 #include "tests/fuzz/fuzz.h"
 
-enum { NUMBERS = 50 /* bytes */ };
+enum { FIXED = 82 /* bytes */ };
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
@@ -16,7 +16,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     const struct listing *l = &row.file.listing;
 
     if (catalog_store_decode(data, size, &row)) {
-        REQUIRE(NUMBERS + strlen(l->by) + strlen(l->signer) + strlen(l->name) +
+        REQUIRE(FIXED + strlen(l->by) + strlen(l->signer) + strlen(l->name) +
                     strlen(l->signature) + 4 ==
                 size);
         REQUIRE(row.check != CATALOG_WANTED && row.check <= CATALOG_FORGED);

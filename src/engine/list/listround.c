@@ -77,7 +77,7 @@ struct listround {
     bool has_base;   /* the pages began with a whole list, or at our revision */
     struct err away; /* how the tracker failed */
     bool has_sought; /* neighbours, since the tracker last answered */
-    struct timer *seeking, *ticking;
+    struct timer *seeking, *ticking, *yielding;
     int64_t heard_ms, quiet_ms; /* the tracker's last sign, and time since */
 };
 
@@ -513,6 +513,17 @@ static void begin_round(struct listround *r)
 
 /* ---- Questions ---------------------------------------------------------- */
 
+static bool is_slow_to_load(struct groupfiles *s)
+{
+    return groupfiles_open(s) != NULL && s->catalog == NULL &&
+           s->store != NULL && catalog_store_count(s->store) >= LISTROUND_LARGE;
+}
+
+static void on_yielded(void *arg)
+{
+    begin_round(arg);
+}
+
 void listround_ask(struct listround *r, enum listround_need need,
                    const char *name, listround_cb cb, void *arg)
 {
@@ -532,7 +543,11 @@ void listround_ask(struct listround *r, enum listround_need need,
         if (may_be_old(a) && has_waited_enough(r)) {
             stop_waiting(r);
         }
-        begin_round(r);
+        if (need != LISTROUND_ENGINE || !is_slow_to_load(r->files)) {
+            begin_round(r);
+        } else if (!timer_is_running(r->yielding)) {
+            timer_start(r->yielding, LISTROUND_YIELD_MS);
+        }
     } else if (groupfiles_has_list(r->files) || r->files->is_nearby) {
         want(r, a);
         STAILQ_INSERT_TAIL(&r->stored, a, link);
@@ -610,6 +625,7 @@ struct listround *listround_new(struct groupfiles *s)
     STAILQ_INIT(&r->stored);
     r->seeking = timer_new(s->core->loop, end_seeking, r);
     r->ticking = timer_new(s->core->loop, on_tick, r);
+    r->yielding = timer_new(s->core->loop, on_yielded, r);
     return r;
 }
 
@@ -624,5 +640,6 @@ void listround_free(struct listround *r)
 {
     timer_free(r->seeking);
     timer_free(r->ticking);
+    timer_free(r->yielding);
     free(r);
 }

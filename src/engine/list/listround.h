@@ -16,6 +16,8 @@ enum {
     LISTROUND_SEEK_MS = 3000,   /* that a question waits for neighbours */
     LISTROUND_SILENT_MS = 2000, /* that a stored list waits for the tracker, */
     LISTROUND_GLANCE_MS = 1000, /* or once for neighbours */
+    LISTROUND_LARGE = 5000,     /* stored files: the engine's own questions */
+    LISTROUND_YIELD_MS = 1000,  /* wait so long, for the first commands */
 };
 
 enum listround_need {

@@ -33,7 +33,7 @@ struct catalog {
     struct roster *roster;
     struct serials *seen;
     struct map *people; /* text -> struct person */
-    uint64_t secret[2];
+    uint64_t secret[2], last_number;
     size_t room; /* of the next two; a power of two */
     struct catalog_file **files;
     struct bucket *buckets;
@@ -510,20 +510,24 @@ static bool is_described(const struct catalog_file *f,
            f->is_directory == row->file.is_directory;
 }
 
-/* Until a whole list ends, the files that it replaces are here too. */
+/* Until a whole list ends, the files that it replaces are here too, and may
+ * have been stored so. */
 static struct catalog_file *
 add_file(struct catalog *k, const struct catalog_row *row, bool is_nearby)
 {
     struct catalog_file *f;
 
-    if (k->is_in_whole_list ? k->totals.listed >= CATALOG_FILES_MAX ||
-                                  k->totals.files >= 2 * CATALOG_FILES_MAX
-                            : k->totals.files >= CATALOG_FILES_MAX) {
+    if (k->totals.files >= 2 * CATALOG_FILES_MAX ||
+        (row->number == 0 &&
+         (k->is_in_whole_list ? k->totals.listed : k->totals.files) >=
+             CATALOG_FILES_MAX)) {
         k->totals.is_cut = true;
         return NULL;
     }
     f = new_file(k, &row->file.listing);
     describe(f, row);
+    f->number = k->last_number =
+        row->number > k->last_number ? row->number : k->last_number + 1;
     f->check = (uint8_t)row->check;
     f->is_nearby = is_nearby;
     f->is_listed = !is_nearby;
@@ -565,6 +569,16 @@ void catalog_drop(struct catalog *k, const char *hash)
     if (f != NULL) {
         drop_file(k, f);
     }
+}
+
+void catalog_reserve(struct catalog *k, uint64_t count)
+{
+    size_t room = k->room;
+
+    while (room < count && room < CATALOG_FILES_MAX) {
+        room *= 2;
+    }
+    grow(k, room);
 }
 
 bool catalog_restore(struct catalog *k, const struct catalog_row *row)

@@ -36,6 +36,7 @@ struct catalog_file {
     LIST_ENTRY(catalog_file) alike; /* in that of spelling_name_key() */
     const char *by, *signer;
     const char *publisher; /* its signer in the roster; NULL: does not count */
+    uint64_t number;       /* rises in the order in which files came */
     uint64_t size, serial;
     uint32_t entries;
     uint32_t position, hash_code, key_code;
@@ -83,6 +84,7 @@ struct catalog_offer {
 /* A file as the tracker listed it. */
 struct catalog_row {
     struct catalog_offer file;
+    uint64_t number; /* of a stored one; else 0 */
     int64_t time;
     uint32_t seeders, leechers;
     enum catalog_check check;
@@ -103,7 +105,9 @@ const struct catalog_file *catalog_put(struct catalog *k, json_t *row);
 void catalog_drop(struct catalog *k, const char *hash);
 void catalog_put_counts(struct catalog *k, json_t *counts);
 
-/* What it said before the start. False when it is not taken. */
+/* What it said before the start: so many files, each once. False when one is
+ * not taken. */
+void catalog_reserve(struct catalog *k, uint64_t count);
 bool catalog_restore(struct catalog *k, const struct catalog_row *row);
 
 /* While the tracker is away: forget what the LAN held, and add what it holds

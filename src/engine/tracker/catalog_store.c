@@ -15,10 +15,11 @@
 #include "util/mem.h"
 
 /* A head has the key "h" and group_key(). A file has "f", 15 bytes of the
- * SHA-256 of that key, and its hash. Numbers are little-endian. */
+ * SHA-256 of that key, and its number, big-endian: so a page of the list
+ * changes few pages of the database. Numbers in values are little-endian. */
 enum {
     PREFIX = 16,
-    FILE_KEY = PREFIX + SHA256_SIZE,
+    FILE_KEY = PREFIX + sizeof(uint64_t),
     TIME_STEP_S = 60, /* by which the stored time may lag */
 };
 
@@ -31,7 +32,7 @@ struct stored_head {
 struct stored_file {
     uint64_t size, serial, time;
     uint32_t entries, seeders, leechers, piece_count, piece_length, files;
-    uint8_t check, is_directory;
+    uint8_t check, is_directory, hash[SHA256_SIZE];
 } __attribute__((packed));
 
 struct catalog_store {
@@ -45,8 +46,11 @@ struct catalog_store {
 
 static void make_prefix(const char *head_key, uint8_t key[FILE_KEY])
 {
-    sha256_digest(head_key, strlen(head_key), key + 1);
+    uint8_t digest[SHA256_SIZE];
+
+    sha256_digest(head_key, strlen(head_key), digest);
     key[0] = 'f';
+    memcpy(key + 1, digest, PREFIX - 1);
 }
 
 static void erase(struct profiledb *db, const char *head_key)
@@ -87,6 +91,7 @@ bool catalog_store_decode(const uint8_t *value, size_t size,
     }
     memcpy(&f, value, sizeof f);
     value += sizeof f;
+    hex_encode(f.hash, sizeof f.hash, l->hash);
     l->size = le64toh(f.size);
     l->serial = le64toh(f.serial);
     l->entries = le32toh(f.entries);
@@ -117,16 +122,23 @@ static void load_file(void *arg, const struct profiledb_row *stored)
         s->is_damaged = true;
         return;
     }
-    hex_encode(stored->key + PREFIX, SHA256_SIZE, row.file.listing.hash);
+    memcpy(&row.number, stored->key + PREFIX, sizeof row.number);
+    row.number = be64toh(row.number);
     s->is_damaged = !catalog_restore(s->loading, &row);
+}
+
+uint64_t catalog_store_count(const struct catalog_store *s)
+{
+    return le64toh(s->head.count);
 }
 
 bool catalog_store_load(struct catalog_store *s, struct catalog *k)
 {
     s->loading = k;
+    catalog_reserve(k, catalog_store_count(s));
     if (profiledb_each(s->db, PROFILEDB_CATALOGS, s->key, PREFIX, load_file,
                        s) == 0 &&
-        !s->is_damaged && catalog_totals(k)->files == le64toh(s->head.count)) {
+        !s->is_damaged && catalog_totals(k)->files == catalog_store_count(s)) {
         return true;
     }
     erase(s->db, s->head_key);
@@ -176,19 +188,21 @@ static void put_file(struct catalog_store *s, struct profiledb_batch *b,
                      const struct catalog_file *f)
 {
     const struct listing l = catalog_listing(f);
-    const struct stored_file fixed = {htole64(f->size),
-                                      htole64(f->serial),
-                                      htole64((uint64_t)f->time),
-                                      htole32(f->entries),
-                                      htole32(f->seeders),
-                                      htole32(f->leechers),
-                                      htole32(f->piece_count),
-                                      htole32(f->piece_length),
-                                      htole32(f->files),
-                                      f->check,
-                                      f->is_directory};
+    struct stored_file fixed = {htole64(f->size),
+                                htole64(f->serial),
+                                htole64((uint64_t)f->time),
+                                htole32(f->entries),
+                                htole32(f->seeders),
+                                htole32(f->leechers),
+                                htole32(f->piece_count),
+                                htole32(f->piece_length),
+                                htole32(f->files),
+                                f->check,
+                                f->is_directory,
+                                {0}};
     char value[sizeof fixed + sizeof l], *end = value + sizeof fixed;
 
+    (void)hex_decode(f->hash, fixed.hash, sizeof fixed.hash);
     memcpy(value, &fixed, sizeof fixed);
     end = stpcpy(end, l.by) + 1;
     end = stpcpy(end, l.signer) + 1;
@@ -198,7 +212,6 @@ static void put_file(struct catalog_store *s, struct profiledb_batch *b,
                         (size_t)(end - value));
 }
 
-/* A dropped file is in the queue before the one that took its hash. */
 static bool put_changes(struct catalog_store *s, struct profiledb_batch *b,
                         struct catalog *k)
 {
@@ -206,11 +219,13 @@ static bool put_changes(struct catalog_store *s, struct profiledb_batch *b,
     bool has_any = false;
 
     while ((f = catalog_next_changed(k, CATALOG_FOR_STORE)) != NULL) {
+        const uint64_t number = htobe64(f->number);
+
         if (f->is_nearby) {
             continue;
         }
         has_any = true;
-        (void)hex_decode(f->hash, s->key + PREFIX, SHA256_SIZE);
+        memcpy(s->key + PREFIX, &number, sizeof number);
         if (f->is_dropped) {
             profiledb_batch_delete(b, PROFILEDB_CATALOGS, s->key, FILE_KEY);
         } else {

@@ -30,6 +30,7 @@ struct catalog_store *catalog_store_open(struct profiledb *db,
                                          const char *group_key,
                                          struct catalog_head *head);
 void catalog_store_free(struct catalog_store *s); /* NULL is allowed. */
+uint64_t catalog_store_count(const struct catalog_store *s); /* of files */
 
 /* Fill an empty catalog. False when a row is damaged or missing: then all rows
  * are deleted, and the caller begins with a new catalog and no head. */
@@ -44,7 +45,7 @@ void catalog_store_prune(struct profiledb *db, const char *user,
                          bool (*is_kept)(void *arg, const char *group),
                          void *arg);
 
-/* The value of a file's row, without the group and hash of its listing. */
+/* The value of a file's row, without its number and group. */
 bool catalog_store_decode(const uint8_t *value, size_t size,
                           struct catalog_row *out);
 
