@@ -868,11 +868,11 @@ static void close_core(struct engine *e)
     disk_port_free(c->port);
     disk_free(c->disk);
     orders_close(c);
-    sharecmd_drop_all(c);
     lookcmd_free(c->looks);
-    map_free(c->shares, NULL);
     transfer_pool_close(c);
     places_close(e->places);
+    sharecmd_drop_all(c);
+    map_free(c->shares, NULL);
     limits_free(c->limits);
     map_free(c->groups, NULL);
     timer_free(c->tick);

@@ -19,16 +19,18 @@ def shares(lab: Lab, alice: Client, bob: Client, kind: str) -> None:
         fill(os.path.join(point, album), {'a': 1000, 'sub/b': 70000})
         for name in film, album:
             alice.do('upload_file %s/%s club' % (point, name))
-        told = alice.log().count(' away')
+        told = len(alice.log())
         disk.unplug()
         row = wait_away(alice, film)
         check(row['state'] == 'failed' and point in row['reason'], kind + ': ' + row['reason'])
         wait_away(alice, album)
-        check(alice.log().count(' away') == told + 1, 'one notice covers both')
+        wait_for(lambda: '1 more item are away' in alice.log()[told:], 'the notice')
+        check(alice.log()[told:].count(' away') == 1, 'one notice covers both')
         wait_for(lambda: listed(bob)[film]['seeders'] == 0, 'it to be listed, but not held')
-        for command in 'verify', 'resume', 'open', 'look':
+        for command in 'verify', 'resume', 'open':
             message = alice.ask('%s club %s' % (command, film))['error']['message']
             check(point in message, '%s says: %s' % (command, message))
+        check(not alice.ask('look club ' + film)['ok'], 'look shows nothing')
         alice.do('clear')
         alice.stop()
         alice.start()

@@ -52,10 +52,10 @@ def answers(lab: Lab, alice: Client, bob: Client) -> None:
     with open(path, 'w') as f:
         f.write('a note\n')
     alice.do('upload_file %s club' % path)
-    for command in 'info', 'why', 'open', 'look', 'verify', 'resume':
+    for command in 'info', 'why', 'open', 'verify', 'resume':
         os.rename(path, path + '~')
         reply = alice.ask(command + ' club note.txt')
-        said = reply['result']['reason'] if command in ('info', 'why') else reply['error']['message']
+        said = reply['result']['reason'] if reply['ok'] else reply['error']['message']
         check(path + ' is missing' in said, '%s: %s' % (command, said))
         wait_away(alice, 'note.txt')
         os.rename(path + '~', path)

@@ -18,11 +18,11 @@
 #include "engine/disk/disk.h"
 #include "engine/group/group.h"
 #include "engine/index/index.h"
+#include "engine/mirror/mirror.h"
 #include "engine/mirror/mirrors.h"
-#include "engine/store/storage_stamp.h"
+#include "engine/place/placerow.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/publication.h"
-#include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_view.h"
 #include "lib/corelab.h"
@@ -35,16 +35,9 @@
 #include "wire/manifest.h"
 
 /* A real directory that is watched; what is shared from it is played here: the
- * group, the orders to sharecmd, and the transfers that come of them. */
+ * group, the orders to sharecmd, and the rows that come of them. */
 
-enum { ORDERS = 8 };
-
-struct transfer {
-    char name[64];
-    uint8_t hash[MANIFEST_HASH];
-    struct storage_stamp stamp;
-    bool is_origin;
-};
+enum { ORDERS = 80 };
 
 static struct corelab lab;
 static struct disk *disk;
@@ -122,9 +115,16 @@ void publication_cancel(struct publication *p)
     p->ops = NULL;
 }
 
-const struct listing *transfer_listing(const struct transfer *t)
+struct group *group_find(struct core *c, const char *name)
 {
-    (void)t;
+    (void)c;
+    (void)name;
+    return NULL;
+}
+
+const struct roster *group_roster(const struct group *g)
+{
+    (void)g;
     return NULL;
 }
 
@@ -149,83 +149,18 @@ bool sharecmd_cancel(struct core *c, uint64_t request)
     return true;
 }
 
-struct transfer *transfer_find_hash(struct core *c, const uint8_t hash[32])
+void transfer_pool_forget(struct core *c, struct index_row *row,
+                          uint64_t request)
 {
-    return transfer_of(c, index_get(c->index, hash));
+    (void)request;
+    index_remove(c->index, row);
 }
 
-struct transfer *transfer_of(struct core *c, struct index_row *row)
+void transfer_pool_set_running(struct core *c, struct index_row *row,
+                               bool is_running)
 {
     (void)c;
-    return row != NULL ? row->transfer : NULL;
-}
-
-void transfer_remove(struct transfer *t, bool delete_data, uint64_t request)
-{
-    (void)request;
-    assert_false(delete_data);
-    index_remove(lab.core.index, index_get(lab.core.index, t->hash));
-    free(t);
-}
-
-void transfer_set_origin(struct transfer *t, bool is_origin)
-{
-    t->is_origin = is_origin;
-}
-
-void transfer_resume(struct transfer *t, uint64_t request)
-{
-    (void)t;
-    (void)request;
-}
-
-void transfer_stop(struct transfer *t, uint64_t request)
-{
-    (void)t;
-    (void)request;
-}
-
-const char *transfer_directory(const struct transfer *t)
-{
-    (void)t;
-    return top;
-}
-
-const char *transfer_file_name(const struct transfer *t)
-{
-    return t->name;
-}
-
-const char *transfer_name(const struct transfer *t)
-{
-    return t->name;
-}
-
-const char *transfer_group(const struct transfer *t)
-{
-    (void)t;
-    return club;
-}
-
-const uint8_t *transfer_hash(const struct transfer *t)
-{
-    return t->hash;
-}
-
-const struct storage_stamp *transfer_stamps(const struct transfer *t)
-{
-    return &t->stamp;
-}
-
-bool transfer_is_complete(const struct transfer *t)
-{
-    return transfer_was_complete(t);
-}
-
-bool transfer_was_complete(const struct transfer *t)
-{
-    (void)t;
-    return true;
+    row->run = is_running ? INDEX_RUN : INDEX_STOPPED;
 }
 
 bool transfer_is_going(const struct transfer *t)
@@ -234,22 +169,34 @@ bool transfer_is_going(const struct transfer *t)
     return false;
 }
 
-bool transfer_is_of_other_group(const struct transfer *t)
+struct storage_stamp placerow_stamp(const struct index_row *row)
 {
-    (void)t;
-    return false;
+    return (struct storage_stamp){row->size, row->stamp.mtime_ns,
+                                  row->stamp.ctime_ns, row->stamp.inode,
+                                  row->stamp.device};
 }
 
-bool transfer_is_lost(const struct transfer *t)
+void placerow_set_origin(struct index_row *row, bool is_origin)
 {
-    (void)t;
-    return false;
+    row->is_origin = is_origin;
 }
 
-enum transfer_state transfer_state(const struct transfer *t)
+bool placerow_set_away(struct core *c, struct index_row *row,
+                       enum place_state state, const char *why)
 {
-    (void)t;
-    return TRANSFER_SHARING;
+    (void)state;
+    (void)why;
+    row->is_away = true;
+    loop_stop(c->loop);
+    return true;
+}
+
+void placerow_set_back(struct core *c, struct index_row *row)
+{
+    if (row->is_away) {
+        row->is_away = false;
+        loop_stop(c->loop);
+    }
 }
 
 static void write_file(const char *name, uint64_t size)
@@ -260,23 +207,25 @@ static void write_file(const char *name, uint64_t size)
 /* Order `n` is done: the file as it is now is an item. */
 static void shared(unsigned n)
 {
-    struct transfer *t = mem_calloc(1, sizeof *t);
-    struct index_row row = {.group = club,
+    char *path = mem_printf("%s/%s", top, orders[n].name);
+    struct index_row row = {.hash = {(uint8_t)(n + 1)},
+                            .group = club,
                             .group_id = "",
                             .by = "",
-                            .name = t->name,
+                            .name = orders[n].name,
                             .publisher = "",
                             .directory = top,
-                            .file_name = t->name};
-    char *path = mem_printf("%s/%s", top, orders[n].name);
+                            .file_name = orders[n].name,
+                            .state = INDEX_COMPLETE};
+    struct storage_stamp stamp;
     struct stat status;
 
     assert_int_equal(stat(path, &status), 0);
-    storage_make_stamp(&status, &t->stamp);
-    (void)snprintf(t->name, sizeof t->name, "%s", orders[n].name);
-    t->hash[0] = (uint8_t)(n + 1);
-    memcpy(row.hash, t->hash, sizeof row.hash);
-    index_set_transfer(lab.core.index, index_put(lab.core.index, &row), t);
+    storage_make_stamp(&status, &stamp);
+    row.size = stamp.size;
+    row.stamp = (struct index_stamp){stamp.mtime_ns, stamp.ctime_ns,
+                                     stamp.inode, stamp.device};
+    (void)index_put(lab.core.index, &row);
     free(path);
     orders[n].on_end(orders[n].arg, 0, NULL);
 }
@@ -302,15 +251,9 @@ static int set_up(void **state)
 
 static int tear_down(void **state)
 {
-    size_t cursor = 0;
-    struct transfer *t;
-
     (void)state;
     mirrors_free(lab.core.mirrors);
     disk_port_free(lab.core.port);
-    while ((t = index_next_transfer(lab.core.index, &cursor)) != NULL) {
-        free(t);
-    }
     corelab_close(&lab);
     disk_free(disk);
     sample_remove(top);
@@ -391,12 +334,55 @@ static void mirror_leaves_out_unpublished(void **state)
     (void)state;
     serve_one();
     assert_false(mirrors_unpublished(lab.core.mirrors, hash));
-    transfer_remove(transfer_find_hash(&lab.core, hash), false, 0);
+    index_remove(lab.core.index, index_get(lab.core.index, hash));
     write_file("b", 20);
     run();
     assert_int_equal(order_count, 2);
     assert_string_equal(orders[1].name, "b");
     shared(1);
+}
+
+static void mirror_waits_for_missing_top(void **state)
+{
+    const uint8_t hash[MANIFEST_HASH] = {1};
+    char *elsewhere = mem_printf("%s.moved", top);
+
+    (void)state;
+    serve_one();
+    withdrawal.ops = NULL;
+    assert_int_equal(rename(top, elsewhere), 0);
+    run();
+    assert_true(index_get(lab.core.index, hash)->is_away);
+    assert_int_equal(rename(elsewhere, top), 0);
+    run();
+    assert_false(index_get(lab.core.index, hash)->is_away);
+    assert_null(withdrawal.ops);
+    assert_int_equal(order_count, 1);
+    free(elsewhere);
+}
+
+/* After the first refusal no further file is hashed, and all are tried again.
+ */
+static void mirror_stops_at_quota(void **state)
+{
+    (void)state;
+    for (unsigned i = 0; i < MIRROR_PARALLEL_SMALL + 2; i++) {
+        char name[16];
+
+        (void)snprintf(name, sizeof name, "%u", i);
+        write_file(name, 10);
+    }
+    serve(1);
+    run();
+    orders[0].on_end(orders[0].arg, P2P_EFULL, "quota");
+    for (unsigned i = 1; i < MIRROR_PARALLEL_SMALL; i++) {
+        shared(i);
+    }
+    assert_int_equal(order_count, MIRROR_PARALLEL_SMALL);
+    corelab_assert_reply(&lab, 1, 0);
+    serve(2);
+    run();
+    assert_int_equal(order_count, MIRROR_PARALLEL_SMALL + 3);
 }
 
 /* ---- Who may ----------------------------------------------------------- */
@@ -452,7 +438,8 @@ int main(void)
         TEST(mirror_shares_all_files),  TEST(mirror_follows_new_and_changed),
         TEST(mirror_withdraws_deleted), TEST(mirror_leaves_out_unpublished),
         TEST(mirrors_refused_by_group), TEST(mirrors_end_with_login),
-        TEST(mirrors_end_by_command),
+        TEST(mirrors_end_by_command),   TEST(mirror_waits_for_missing_top),
+        TEST(mirror_stops_at_quota),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -127,7 +127,8 @@ static void on_report(void *arg, const char *path, struct leftout *left_out,
     free(text);
 }
 
-static const struct share_ops ops = {on_progress, on_report, on_done};
+static const struct share_ops ops = {
+    .on_progress = on_progress, .on_report = on_report, .on_done = on_done};
 
 static void begin(struct fixture *f, const char *name, uint32_t piece_length)
 {

@@ -11,13 +11,18 @@
 #include <string.h>
 
 #include "engine/command/sharecmd.h"
+#include "engine/index/index.h"
+#include "engine/place/placerow.h"
+#include "engine/place/places.h"
 #include "engine/store/item.h"
 #include "engine/store/share.h"
 #include "engine/store/storage_stamp.h"
 #include "engine/tracker/catalog.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_receipt.h"
+#include "engine/transfer/transfer_row.h"
 #include "engine/transfer/transfer_view.h"
 #include "lib/club.h"
 #include "lib/corelab.h"
@@ -46,8 +51,7 @@ static struct {
 
 /* The transfer that is here. */
 static struct {
-    bool is_here, is_complete, is_restamped;
-    uint8_t hash[MANIFEST_HASH];
+    bool is_here, is_restamped;
     uint64_t answers; /* this request */
 } here;
 
@@ -172,14 +176,6 @@ void filelist_forget(struct filelist *f, const void *arg)
     (void)arg;
 }
 
-struct transfer *transfer_find_listed(struct core *c, const struct listing *l)
-{
-    uint8_t hash[MANIFEST_HASH];
-
-    assert_int_equal(hex_decode(l->hash, hash, sizeof hash), 0);
-    return transfer_find_hash(c, hash);
-}
-
 const struct listing *transfer_listing(const struct transfer *t)
 {
     (void)t;
@@ -194,36 +190,10 @@ void transfer_set_listing(struct transfer *t, const struct listing *l,
     assert_string_equal(publisher, "anna");
 }
 
-struct transfer *transfer_find_hash(struct core *c, const uint8_t hash[32])
-{
-    (void)c;
-    return here.is_here && memcmp(hash, here.hash, MANIFEST_HASH) == 0
-               ? (struct transfer *)(void *)&here
-               : NULL;
-}
-
-bool transfer_is_lost(const struct transfer *t)
-{
-    (void)t;
-    return false;
-}
-
 bool transfer_is_going(const struct transfer *t)
 {
     (void)t;
     return false;
-}
-
-bool transfer_is_partial(const struct transfer *t)
-{
-    (void)t;
-    return false;
-}
-
-bool transfer_is_complete(const struct transfer *t)
-{
-    (void)t;
-    return here.is_complete;
 }
 
 const char *transfer_directory(const struct transfer *t)
@@ -244,18 +214,102 @@ void transfer_resume(struct transfer *t, uint64_t request)
     here.answers = request;
 }
 
-void transfer_remove(struct transfer *t, bool delete_data, uint64_t request)
+static void put_row(const uint8_t hash[MANIFEST_HASH], enum index_state state)
+{
+    struct index_row row = {.group = club,
+                            .group_id = listed.group,
+                            .by = listed.by,
+                            .name = "song",
+                            .publisher = "anna",
+                            .directory = "/there",
+                            .file_name = "song",
+                            .size = OLD,
+                            .state = (uint8_t)state};
+
+    memcpy(row.hash, hash, sizeof row.hash);
+    index_put(lab.core.index, &row)->transfer =
+        (struct transfer *)(void *)&here;
+    here.is_here = true;
+}
+
+struct transfer *transfer_of(struct core *c, struct index_row *row)
+{
+    (void)c;
+    return row->transfer;
+}
+
+struct transfer *transfer_live(const struct core *c, const uint8_t hash[32])
+{
+    return index_get(c->index, hash)->transfer;
+}
+
+struct index_row *transfer_row_named(struct core *c, const char *group,
+                                     const char *name)
+{
+    (void)c;
+    (void)group;
+    (void)name;
+    return NULL;
+}
+
+bool transfer_row_is_unreadable(const struct index_row *row)
+{
+    (void)row;
+    return false;
+}
+
+enum transfer_state transfer_state(const struct transfer *t)
 {
     (void)t;
-    assert_false(delete_data);
-    assert_int_equal(request, 0);
+    return TRANSFER_SHARING;
+}
+
+void transfer_pool_forget(struct core *c, struct index_row *row,
+                          uint64_t request)
+{
+    (void)request;
+    row->transfer = NULL;
+    index_remove(c->index, row);
     here.is_here = false;
 }
 
-void transfer_restamp(struct transfer *t)
+static void forget_all(void)
 {
-    (void)t;
+    struct index_row *row;
+    size_t cursor = 0;
+
+    while ((row = index_next(lab.core.index, NULL, &cursor)) != NULL) {
+        transfer_pool_forget(&lab.core, row, 0);
+    }
+}
+
+void places_look(struct core *c, struct index_row *row, places_look_cb cb,
+                 void *arg)
+{
+    (void)c;
+    (void)row;
+    cb(arg, PLACE_HERE, NULL);
+}
+
+struct storage_stamp placerow_stamp(const struct index_row *row)
+{
+    return (struct storage_stamp){.size = row->size};
+}
+
+void placerow_set_origin(struct index_row *row, bool is_origin)
+{
+    row->is_origin = is_origin;
+}
+
+bool placerow_move(struct core *c, struct index_row *row, const char *directory,
+                   const char *name, const struct storage_stamp *stamps)
+{
+    (void)c;
+    assert_string_equal(row->directory, directory);
+    assert_string_equal(row->file_name, name);
+    assert_non_null(stamps);
     here.is_restamped = true;
+    return true;
 }
 
 void transfer_set_origin(struct transfer *t, bool is_origin)
@@ -277,10 +331,8 @@ void transfer_adopt(struct core *c, struct item_record *r,
     assert_true(listing_is_signed(&r->listing));
     assert_string_equal(r->directory, "/there");
     assert_string_equal(r->file_name, "song");
-    here.is_here = true;
-    here.is_complete = true;
     here.answers = request;
-    memcpy(here.hash, r->manifest->hash, MANIFEST_HASH);
+    put_row(r->manifest->hash, INDEX_COMPLETE);
     item_record_free(last);
     last = r;
 }
@@ -303,6 +355,7 @@ static int tear_down(void **state)
     (void)state;
     assert_int_equal(map_count(lab.core.shares), 0);
     map_free(lab.core.shares, NULL);
+    forget_all();
     club_close();
     corelab_close(&lab);
     return 0;
@@ -318,9 +371,10 @@ static void hash_of(uint64_t size, uint8_t hash[MANIFEST_HASH])
 
 static void be_here(uint64_t size, bool is_complete)
 {
-    here.is_here = true;
-    here.is_complete = is_complete;
-    hash_of(size, here.hash);
+    uint8_t hash[MANIFEST_HASH];
+
+    hash_of(size, hash);
+    put_row(hash, is_complete ? INDEX_COMPLETE : INDEX_INCOMPLETE);
 }
 
 static void share(void)
@@ -362,7 +416,7 @@ static void share_what_is_published(void **state)
     listed = club_listing(the_club.bob, "song", NEW);
     corelab_answer(&lab, "item.publish", P2P_EEXIST, NULL);
     assert_int_equal(here.answers, 1);
-    here.is_here = false;
+    forget_all();
     share();
     hashed(NEW, 0);
     listed = club_listing(the_club.anna, "song", OLD);
@@ -379,7 +433,7 @@ static void share_what_is_here(void **state)
     hashed(NEW, 0);
     corelab_answer(&lab, "item.publish", 0, NULL);
     assert_int_equal(here.answers, 1); /* it goes on */
-    here.is_complete = false;
+    be_here(NEW, false);
     share();
     hashed(NEW, 0);
     corelab_answer(&lab, "item.publish", 0, NULL);

@@ -125,6 +125,15 @@ void filejob_stamp(struct disk_port *port, struct content *content,
     f.stamping_count++;
 }
 
+void filejob_look(struct disk_port *port, struct content *content,
+                  const struct item_record *r, filejob_placed_cb cb, void *arg)
+{
+    (void)port;
+    (void)content;
+    (void)r;
+    cb(arg, PLACE_HERE, "");
+}
+
 struct filejob_verify *
 filejob_verify_start(struct disk_port *port, struct content *content,
                      const struct bitfield *known,
@@ -1000,14 +1009,17 @@ static void transfer_changed_while_opening(void **state)
     assert_state(TRANSFER_SHARING);
 }
 
-/* The directory that it belongs to wrote it anew, with the same content. */
-static void transfer_restamp_while_sharing(void **state)
+/* Its disk is unplugged, and plugged in again. */
+static void transfer_away_and_back(void **state)
 {
     (void)state;
     start_sharing();
-    transfer_restamp(f.t);
-    assert_state(TRANSFER_SHARING);
-    stamped(FILEJOB_STAMPS_ACCEPT, 0);
+    assert_true(transfer_go_away(f.t, PLACE_UNMOUNTED, "no disk"));
+    assert_state(TRANSFER_FAILED);
+    assert_false(f.is_served);
+    assert_false(f.is_announced);
+    transfer_come_back(f.t);
+    opened(PIECES, false);
     admitted(0);
     assert_state(TRANSFER_SHARING);
 }
@@ -1199,8 +1211,10 @@ static void let_something_happen(void)
         transfer_changed_on_disk(&f.core, transfer_hash(f.t), "written to");
         return;
     case 2:
-        if (f.stamping_count < STAMPINGS / 2) {
-            transfer_restamp(f.t);
+        if (transfer_is_lost(f.t)) {
+            transfer_come_back(f.t);
+        } else {
+            (void)transfer_go_away(f.t, PLACE_UNMOUNTED, "no disk");
         }
         return;
     case 3:
@@ -1331,7 +1345,7 @@ int main(void)
         TEST(transfer_changed_before_start),
         TEST(transfer_changed_while_sharing),
         TEST(transfer_changed_while_opening),
-        TEST(transfer_restamp_while_sharing),
+        TEST(transfer_away_and_back),
         TEST(transfer_remove_while_loading),
         TEST(transfer_remove_while_opening),
         TEST(transfer_remove_while_checking),

@@ -461,9 +461,9 @@ static void on_look_step(void *arg)
 
     if (row == NULL) {
         end_look(w, PLACE_HERE, NULL);
-    } else if (t != NULL && (transfer_is_opening(t) ||
-                             (transfer_state(t) == TRANSFER_CHECKING &&
-                              w->steps++ < CHECK_STEPS))) {
+    } else if (t != NULL &&
+               (transfer_is_opening(t) ||
+                (transfer_is_being_looked_at(t) && w->steps++ < CHECK_STEPS))) {
         timer_start(w->timer, CHECK_STEP_MS);
     } else if (t != NULL && row->is_directory && w->probe.is_complete &&
                w->probe.content == NULL && transfer_content(t) != NULL &&

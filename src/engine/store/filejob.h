@@ -60,7 +60,6 @@ typedef void (*filejob_done_cb)(void *arg, int code, const char *why);
  * runs. */
 enum filejob_stamps {
     FILEJOB_STAMPS_LOOK,   /* as the files are now */
-    FILEJOB_STAMPS_ACCEPT, /* the same: the content is known to be right */
     FILEJOB_STAMPS_HASHED, /* as they were when they were hashed: who writes to
                               them between is noticed */
 };

@@ -29,9 +29,13 @@
 #include "crypto/merkle.h"
 #include "crypto/sha256.h"
 #include "engine/disk/disk.h"
+#include "engine/disk/guard.h"
+#include "engine/store/choice.h"
 #include "engine/store/hasher.h"
+#include "engine/store/item.h"
 #include "engine/store/leaves.h"
 #include "engine/store/tree.h"
+#include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -62,6 +66,11 @@ struct share {
     struct manifest *model;
     const struct share_ops *ops;
     void *arg;
+
+    struct profiledb *db;
+    uint8_t known_item[MANIFEST_HASH];
+    struct bitfield *known; /* files that have their hashes from it; or NULL */
+    bool is_all_known;
 
     struct tree tree;
     uint32_t piece_count;
@@ -97,6 +106,7 @@ static void share_unref(struct share *s)
     tree_close(&s->tree);
     manifest_free(s->manifest);
     manifest_free(s->model);
+    bitfield_free(s->known);
     free(s->hashes);
     free(s->leaves_path);
     free(s->root_pem);
@@ -280,6 +290,55 @@ static uint64_t leaves_place(const struct share *s, uint32_t piece)
     return (uint64_t)piece * (s->piece_length / MERKLE_BLOCK) * SHA256_SIZE;
 }
 
+/* A file keeps its inode and its ctime when a directory above it is moved. */
+static bool take_known(struct share *s, const struct item_record *r,
+                       size_t file)
+{
+    const struct tree_file *f = &s->tree.files[file];
+    const struct manifest_file *old = &r->manifest->files[file];
+
+    if (!choice_has(r->chosen, file) || old->size != f->stamp.size ||
+        r->stamps[file].device != f->stamp.device ||
+        storage_stamp_compare(&r->stamps[file], &f->stamp) != STAMP_PROVEN) {
+        return false;
+    }
+    for (uint32_t i = 0; i < f->piece_count; i++) {
+        memcpy(s->hashes[f->first_piece + i],
+               manifest_piece_hash(r->manifest, old->first_piece + i),
+               SHA256_SIZE);
+    }
+    (void)bitfield_set(s->known, (uint32_t)file);
+    return true;
+}
+
+/* The leaves of these files are left as holes, and made when a peer asks. */
+static void known_work(void *arg)
+{
+    struct chunk *c = arg;
+    struct share *s = c->s;
+    struct item_record *r = NULL;
+    struct err e = {0};
+
+    if (guard_works(s->tree.path) &&
+        item_load(s->db, s->known_item, &r, &e) == 0 && r->stamps != NULL &&
+        r->good == NULL && r->manifest->file_count == s->tree.count &&
+        r->manifest->piece_length == s->piece_length &&
+        ftruncate(s->leaves_fd, (off_t)leaves_place(s, s->piece_count)) == 0) {
+        s->known = bitfield_new((uint32_t)s->tree.count);
+        s->is_all_known = r->manifest->is_directory == s->tree.is_directory;
+        for (size_t i = 0; i < s->tree.count; i++) {
+            bool is_known = take_known(s, r, i);
+
+            c->bytes += is_known ? s->tree.files[i].stamp.size : 0;
+            s->is_all_known &=
+                is_known && (!s->tree.is_directory ||
+                             strcmp(r->manifest->files[i].true_path,
+                                    s->tree.files[i].path) == 0);
+        }
+    }
+    item_record_free(r);
+}
+
 static int keep_leaves(const struct share *s, uint32_t piece, uint32_t count,
                        const uint8_t (*leaves)[32], struct err *e)
 {
@@ -339,7 +398,10 @@ static int hash_file(struct share *s, size_t file, uint32_t *piece,
     struct tree_file *f = &s->tree.files[file];
     uint32_t at = *piece, end = f->first_piece + f->piece_count;
     int fd = -1;
-    int rv = f->piece_count > 0 ? tree_open(&s->tree, file, &fd, &c->err) : 0;
+    bool is_known = s->known != NULL && bitfield_test(s->known, (uint32_t)file);
+    int rv = f->piece_count > 0 && !is_known
+                 ? tree_open(&s->tree, file, &fd, &c->err)
+                 : 0;
 
     *piece = end = end < c->end ? end : c->end;
     if (fd < 0) {
@@ -530,6 +592,9 @@ static void hand_over(struct share *s)
     close(s->leaves_fd);
     s->leaves_fd = -1;
     s->manifest = NULL;
+    if (s->is_all_known && bitfield_size(s->known) == m->file_count) {
+        s->ops->on_all_known(s->arg);
+    }
     if (s->ops->on_report != NULL) {
         s->ops->on_report(s->arg, s->tree.path, &s->tree.left_out,
                           s->tree.hidden);
@@ -633,11 +698,33 @@ static void chunk_done(void *arg)
     share_unref(s);
 }
 
+static void scan_done(void *arg)
+{
+    struct share *s = take_result(arg);
+    const uint8_t *known =
+        !has_ended(s) && s->ops->find_known != NULL && s->tree.count > 0
+            ? s->ops->find_known(s->arg, s->tree.size, s->tree.count,
+                                 &s->tree.files->stamp)
+            : NULL;
+
+    if (known != NULL) {
+        memcpy(s->known_item, known, sizeof s->known_item);
+        submit(s, mem_calloc(1, sizeof(struct chunk)), known_work, chunk_done);
+    } else {
+        if (!has_ended(s)) {
+            tell_progress(s);
+        }
+        go_on(s);
+    }
+    share_unref(s);
+}
+
 struct share *share_start(const struct share_setup *setup)
 {
     struct share *s = mem_calloc(1, sizeof *s);
 
     s->port = setup->port;
+    s->db = setup->db;
     s->path = mem_strdup(setup->path);
     s->top = mem_strdup(setup->top);
     s->name = mem_strdup(setup->name);
@@ -652,7 +739,7 @@ struct share *share_start(const struct share_setup *setup)
     s->leaves_fd = -1;
     s->tree.dir = -1;
     s->told_ms = INT64_MIN / 2;
-    submit(s, mem_calloc(1, sizeof(struct chunk)), scan_work, chunk_done);
+    submit(s, mem_calloc(1, sizeof(struct chunk)), scan_work, scan_done);
     return s;
 }
 

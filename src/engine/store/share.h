@@ -12,6 +12,7 @@
 struct share;
 struct disk_port;
 struct manifest;
+struct profiledb;
 struct storage_stamp;
 struct err;
 struct leftout;
@@ -29,10 +30,17 @@ struct share_ops {
      * sentence. */
     void (*on_done)(void *arg, int code, const char *why, struct manifest *m,
                     struct storage_stamp *stamps);
+    /* After the scan: the hash of an item that these files may be, or NULL.
+     * Those whose stamps prove it are not read. If that is so for all, with the
+     * same paths, on_all_known follows. NULL: everything is hashed. */
+    const uint8_t *(*find_known)(void *arg, uint64_t size, size_t count,
+                                 const struct storage_stamp *first);
+    void (*on_all_known)(void *arg);
 };
 
 struct share_setup {
     struct disk_port *port;
+    struct profiledb *db;    /* for find_known */
     const char *path;        /* absolute; file or directory */
     const char *top;         /* `path` lies in this directory, and no symbolic
                                 link below it is followed; NULL: anywhere */

@@ -154,10 +154,12 @@ static void on_empty(void *arg)
 static void on_place(void *arg, enum place_state state, const char *why)
 {
     struct transfer *t = arg;
+    bool is_emptied = transfer_check_is_due(t) && t->failure == P2P_ENOENT;
 
     t->jobs--;
     if (!transfer_is_in(t, STAGE_FAILED) ||
-        (state != PLACE_HERE && transfer_go_away(t, state, why))) {
+        ((state != PLACE_HERE || is_emptied) &&
+         transfer_go_away(t, state, state != PLACE_HERE ? why : t->reason))) {
         on_job_ended(t);
     } else if (transfer_check_is_due(t)) {
         transfer_check_watch(t, transfer_on_looked);

@@ -48,8 +48,6 @@ void transfer_set_listing(struct transfer *t, const struct listing *l,
                           const char *publisher);
 void transfer_set_withdrawn(struct transfer *t);
 
-void transfer_restamp(struct transfer *t);
-
 /* Its place is missing: offer nothing, and close its files. Who waits for it
  * goes on waiting only for a disk. False, and nothing happens, while a worker
  * has it. */

@@ -221,6 +221,7 @@ static void on_looked(void *arg, int code, const char *why,
     if (!transfer_is_in(t, STAGE_LOOKING) || t->core->is_stopping) {
         t->on_checked(t);
     } else if (code != 0) {
+        t->failure = code;
         transfer_move(t, STAGE_FAILED, why);
         core_reply(t->core, t->verify_request, code, why);
         t->verify_request = 0;

@@ -518,15 +518,3 @@ bool transfer_all_are_shut(struct core *c)
     }
     return true;
 }
-
-void transfer_restamp(struct transfer *t)
-{
-    if (t->content == NULL || transfer_is_checking(t) || transfer_is_going(t)) {
-        return;
-    }
-    if (t->is_damaged) { /* not any more, it seems */
-        transfer_check(t, 0, transfer_on_checked);
-    } else {
-        transfer_take_stamps(t, FILEJOB_STAMPS_ACCEPT);
-    }
-}

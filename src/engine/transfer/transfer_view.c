@@ -206,6 +206,11 @@ bool transfer_is_opening(const struct transfer *t)
     return transfer_is_in(t, STAGE_OPENING) || t->comes_back;
 }
 
+bool transfer_is_being_looked_at(const struct transfer *t)
+{
+    return transfer_is_checking(t) || t->jobs > (unsigned)t->waits_for_group;
+}
+
 const char *transfer_reason(const struct transfer *t)
 {
     return t->reason;

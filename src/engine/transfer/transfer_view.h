@@ -49,6 +49,7 @@ int transfer_find_named(struct core *c, const char *group, const char *name,
 /* Were its files not to be opened? Then only removing it helps. */
 bool transfer_is_lost(const struct transfer *t);
 bool transfer_is_emptied(const struct transfer *t); /* lost, but for its top */
+bool transfer_is_being_looked_at(const struct transfer *t);
 bool transfer_is_opening(const struct transfer *t); /* or soon will be */
 const char *
 transfer_reason(const struct transfer *t); /* of its stage, or NULL */

@@ -1,0 +1,97 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/share/sharing.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "engine/core/core.h"
+#include "engine/core/inflight.h"
+#include "net/loop.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/map.h"
+
+void sharing_close_first(struct sharing_first *first)
+{
+    if (first->leaves_path != NULL) {
+        unlink(first->leaves_path);
+    }
+    manifest_free(first->namesake);
+    manifest_free(first->manifest);
+    free(first->stamps);
+    free(first->leaves_path);
+    free(first->report.left_out);
+    memset(first, 0, sizeof *first);
+}
+
+void sharing_drop(struct sharing *s)
+{
+    timer_free(s->retry);
+    sharing_close_first(&s->first);
+    free(s->report.left_out);
+    if (s->leaves_path != NULL) {
+        unlink(s->leaves_path); /* gone already when it was adopted */
+    }
+    inflight_disown(s->core->inflight, s->request, s);
+    map_remove(s->core->shares, &s->request, sizeof s->request);
+    manifest_free(s->manifest);
+    manifest_free(s->model);
+    free(s->stamps);
+    free(s->leaves_path);
+    free(s->top);
+    free(s->item_name);
+    free(s->group);
+    free(s->directory);
+    free(s->name);
+    free(s->path);
+    free(s);
+}
+
+void sharing_end(struct sharing *s, int code, const char *text)
+{
+    void (*on_end)(void *arg, int code, const char *text) = s->on_end;
+    void *arg = s->arg;
+    char why[ERR_TEXT_MAX];
+
+    if (on_end == NULL) {
+        core_reply(s->core, s->request, code, text);
+        sharing_drop(s);
+        return;
+    }
+    snprintf(why, sizeof why, "%s", text != NULL ? text : _(err_text(code)));
+    sharing_drop(s); /* first: the next order may come inside the call */
+    on_end(arg, code, why);
+}
+
+void sharing_tell_progress(struct sharing *s, enum transfer_state phase,
+                           uint64_t done, uint64_t total)
+{
+    struct event *e;
+    int64_t ms;
+
+    if (phase != s->phase) {
+        s->phase = phase;
+        s->started_ms = loop_now_ms(s->core->loop);
+    }
+    ms = loop_now_ms(s->core->loop) - s->started_ms;
+    s->done = done;
+    s->total = total;
+    core_stir(s->core);
+    if (s->on_end != NULL) {
+        return; /* no command waits for it */
+    }
+    e = event_new(EVENT_PROGRESS);
+    e->request = s->request;
+    e->progress.phase = phase;
+    e->progress.done = done;
+    e->progress.total = total;
+    e->progress.rate = ms > 0 ? done * 1000 / (uint64_t)ms : 0;
+    e->progress.eta = e->progress.rate > 0
+                          ? (int64_t)((total - done) / e->progress.rate)
+                          : -1;
+    core_post(s->core, e);
+}

@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: MIT */
+/* sharing: one file or folder that is being shared.
+ *
+ *   group -> hashing -> the search for a namesake    command/sharecmd.c
+ *   -> publishing                                    sharing_publish.c
+ *   -> a new item, or an old one in this place       sharing_adopt.c
+ */
+#ifndef P2P_ENGINE_SHARING_H
+#define P2P_ENGINE_SHARING_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "engine/diary/receipt.h"
+#include "msgq/rows.h"
+#include "trust/listing.h"
+#include "wire/manifest.h"
+
+/* The result of the first hashing, while a second one follows a namesake. */
+struct sharing_first {
+    struct manifest *namesake; /* NULL: there is no second hashing */
+    struct manifest *manifest;
+    struct storage_stamp *stamps;
+    char *leaves_path;
+    struct receipt_report report;
+};
+
+struct sharing {
+    struct core *core;
+    uint64_t request;
+    char *group;
+    char *directory; /* where the file lies */
+    char *name;      /* of the file or directory in it */
+    char *path;
+    uint32_t piece_length;
+    char *leaves_path;
+    struct share *share; /* while hashing */
+    enum transfer_state phase;
+    uint64_t done, total;
+    int64_t started_ms;              /* the phase */
+    struct publication *publication; /* while the tracker is written to */
+    struct listing listing;
+    char publisher[CARD_NAME_SIZE];
+    struct manifest *model; /* of an import */
+    struct manifest *manifest;
+    struct storage_stamp *stamps;
+    bool keeps_litter;
+    bool has_standins_on_disk; /* an import of what libtorrent downloaded */
+    struct manifest_extent extent;
+    bool has_lost_dates; /* our own manifest had no room for them */
+    struct receipt_report report;
+    struct namesake *search; /* while it runs */
+    struct sharing_first first;
+    /* An item of the group that these files may be, under any name or path. */
+    uint8_t former[MANIFEST_HASH];
+    bool has_former;
+    bool is_former;               /* the stamps of all files prove it */
+    bool is_looking, is_canceled; /* a cancel waits for places_look() */
+    struct timer *retry;          /* while the item is busy; or NULL */
+    unsigned tries;
+    /* Of an order; NULL when a command asked for it. */
+    char *top, *item_name;
+    uint8_t replaces[MANIFEST_HASH];
+    bool has_old, has_withdrawn;
+    struct listing in_the_way; /* what withdraw_old() withdraws */
+    bool (*is_wanted)(void *arg);
+    void (*on_end)(void *arg, int code, const char *text);
+    void *arg;
+};
+
+void sharing_close_first(struct sharing_first *first);
+void sharing_drop(struct sharing *s);
+
+/* Answer, and free it. */
+void sharing_end(struct sharing *s, int code, const char *text);
+
+void sharing_tell_progress(struct sharing *s, enum transfer_state phase,
+                           uint64_t done, uint64_t total);
+
+#endif /* P2P_ENGINE_SHARING_H */

@@ -1,0 +1,349 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/share/sharing_adopt.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/core.h"
+#include "engine/disk/layout.h"
+#include "engine/index/index.h"
+#include "engine/place/placerow.h"
+#include "engine/place/places.h"
+#include "engine/share/sharing.h"
+#include "engine/store/item.h"
+#include "engine/store/tree.h"
+#include "engine/tracker/profile.h"
+#include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_pool.h"
+#include "engine/transfer/transfer_receipt.h"
+#include "engine/transfer/transfer_row.h"
+#include "engine/transfer/transfer_view.h"
+#include "msgq/leftout.h"
+#include "net/loop.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+
+enum { BUSY_MS = 20, BUSY_TRIES = 500 /* while a worker has the item */ };
+
+static bool is_same_place(const struct sharing *s, const char *directory,
+                          const char *name)
+{
+    return strcmp(directory, s->directory) == 0 && strcmp(name, s->name) == 0;
+}
+
+/* ---- The report ---------------------------------------------------------- */
+
+/* A screen shows no answer, so its log gets the first entries one by one. */
+static void tell_entries(const struct sharing *s, const char *name)
+{
+    enum { NAMED = 20 };
+    const char *list = s->report.left_out;
+    struct leftout_entry entry;
+
+    for (int i = 0; i < NAMED && leftout_next(&list, &entry); i++) {
+        char *words = leftout_describe(&entry);
+
+        core_notice(s->core, NOTICE_INFO, s->group, name, _("Left out: %s"),
+                    words);
+        free(words);
+        free(entry.path);
+    }
+}
+
+static void warn_if_too_large(const struct sharing *s, const char *name)
+{
+    char *cause = tree_old_excess(&s->extent);
+
+    if (cause != NULL) {
+        core_warn(s->core, s->request, "needs_upgrade", s->group,
+                  _("Members with p2ptui 0.1 must upgrade to download %s: %s"),
+                  name, cause);
+    }
+    free(cause);
+}
+
+/* Tell what a folder's item lacks; `t` keeps it for the answer and for info. */
+static void tell_report(struct sharing *s, struct transfer *t)
+{
+    const struct receipt_report *r = &s->report;
+    char *summary = leftout_summary(r->left_out, r->left_out_count);
+    const char *name = transfer_name(t);
+
+    if (r->left_out_count > 1 && core_is_of_screen(s->core, s->request)) {
+        tell_entries(s, name);
+    }
+    if (summary != NULL) {
+        core_notice(s->core,
+                    r->left_out_count > r->litter ? NOTICE_WARNING
+                                                  : NOTICE_INFO,
+                    s->group, name, "%s", summary);
+    }
+    free(summary);
+    if (r->hidden > 0) {
+        core_notice(s->core, NOTICE_INFO, s->group, name,
+                    ngettext("%u hidden name is included in %s",
+                             "%u hidden names are included in %s", r->hidden),
+                    (unsigned)r->hidden, name);
+    }
+    warn_if_too_large(s, name);
+    if (s->has_lost_dates) {
+        core_warn(s->core, s->request, "no_dates", s->group,
+                  _("%s is shared without modification times: it has too many "
+                    "files; share it in parts to keep them"),
+                  name);
+    }
+    if (is_same_place(s, transfer_directory(t), transfer_file_name(t))) {
+        transfer_receipt_set_report(t, r);
+    }
+}
+
+/* ---- Files that were moved ------------------------------------------------
+ */
+
+static bool is_same_file(const struct index_row *row,
+                         const struct storage_stamp *stamp)
+{
+    struct storage_stamp hashed = placerow_stamp(row);
+
+    return storage_stamp_equal(&hashed, stamp);
+}
+
+/* Equal numbers are only a hint, and the name is the better one. */
+bool sharing_find_former(struct sharing *s, uint64_t size, size_t count,
+                         const struct storage_stamp *first)
+{
+    const struct index_row *row, *best = NULL;
+    size_t cursor = 0;
+
+    while ((row = index_next(s->core->index, s->group, &cursor)) != NULL) {
+        if (row->size == size &&
+            (row->is_directory ? row->files == count
+                               : is_same_file(row, first)) &&
+            row->state == INDEX_COMPLETE &&
+            (best == NULL || strcmp(row->file_name, s->name) == 0)) {
+            best = row;
+        }
+    }
+    s->has_former = best != NULL;
+    if (best != NULL) {
+        memcpy(s->former, best->hash, sizeof s->former);
+    }
+    return s->has_former;
+}
+
+static bool is_proven(const struct sharing *s, const struct index_row *row)
+{
+    return s->is_former && memcmp(s->former, row->hash, sizeof s->former) == 0;
+}
+
+/* A rename changes the ctime of a single file, so its hash must tell. */
+static bool has_same_content(const struct sharing *s,
+                             const struct index_row *row)
+{
+    struct item_record *r = NULL;
+    struct err e = {0};
+    bool is_same = is_proven(s, row);
+
+    if (!is_same && !row->is_directory && !s->manifest->is_directory &&
+        item_load(profile_db(s->core->profile), row->hash, &r, &e) == 0) {
+        is_same = memcmp(r->manifest->files->root, s->manifest->files->root,
+                         MANIFEST_HASH) == 0;
+        item_record_free(r);
+    }
+    return is_same;
+}
+
+static void look(struct sharing *s, struct index_row *row, places_look_cb cb)
+{
+    s->is_looking = true;
+    places_look(s->core, row, cb, s);
+}
+
+/* False when it has ended instead. */
+static bool go_on(struct sharing *s)
+{
+    s->is_looking = false;
+    if (s->is_canceled || s->core->is_stopping) {
+        sharing_end(s, P2P_ECANCELED, _("canceled"));
+        return false;
+    }
+    return true;
+}
+
+/* ---- A new item ---------------------------------------------------------- */
+
+static void add_item(struct sharing *s)
+{
+    struct item_record *r = mem_calloc(1, sizeof *r);
+    struct transfer *t;
+
+    r->group = mem_strdup(s->group);
+    r->name = mem_strdup(s->manifest->name);
+    r->directory = mem_strdup(s->directory);
+    r->file_name = mem_strdup(s->name);
+    r->listing = s->listing;
+    memcpy(r->publisher, s->publisher, sizeof r->publisher);
+    r->is_served = s->on_end != NULL;
+    r->wish = ITEM_RUN;
+    r->complete = true;
+    r->manifest = s->manifest;
+    r->layout = s->has_standins_on_disk ? NULL : layout_original(s->manifest);
+    r->stamps = s->stamps;
+    s->manifest = NULL;
+    s->stamps = NULL;
+    transfer_adopt(s->core, r, FILEJOB_SHARE, s->leaves_path,
+                   s->on_end == NULL ? s->request : 0);
+    mem_set_string(&s->leaves_path, NULL); /* the adoption renames it */
+    t = transfer_live(s->core, r->manifest->hash);
+    if (s->on_end != NULL) {
+        transfer_set_origin(t, true);
+        sharing_end(s, 0, NULL);
+        return;
+    }
+    if (r->manifest->is_directory) {
+        tell_report(s, t);
+    }
+    sharing_drop(s);
+}
+
+/* Under its old name a renamed item is served from the new path, too. */
+static void on_former_looked(void *arg, enum place_state state, const char *why)
+{
+    struct sharing *s = arg;
+    struct index_row *row;
+
+    (void)why;
+    if (!go_on(s)) {
+        return;
+    }
+    row = index_get(s->core->index, s->former);
+    if (row != NULL && state == PLACE_MISSING && !row->is_origin) {
+        (void)placerow_move(s->core, row, s->directory, s->name, s->stamps);
+    }
+    s->has_former = false;
+    sharing_adopt(s);
+}
+
+/* ---- An item that is known ------------------------------------------------
+ */
+
+static void keep_item(struct sharing *s, struct index_row *row)
+{
+    /* A file that was only touched has no new listing, and needs no transfer.
+     */
+    struct transfer *t =
+        s->listing.hash[0] != '\0' ? transfer_of(s->core, row) : NULL;
+
+    if (t != NULL) {
+        transfer_set_listing(t, &s->listing, s->publisher);
+    }
+    if (s->on_end != NULL) {
+        placerow_set_origin(row, true);
+        sharing_end(s, 0, NULL);
+    } else if (t == NULL) {
+        sharing_end(s, P2P_ECANCELED, _("canceled"));
+    } else {
+        if (s->manifest->is_directory) {
+            tell_report(s, t);
+        }
+        transfer_resume(t, s->request);
+        sharing_drop(s);
+    }
+}
+
+static void on_retry(void *arg)
+{
+    sharing_adopt(arg);
+}
+
+static void retry(struct sharing *s)
+{
+    if (s->tries++ == BUSY_TRIES) {
+        sharing_end(s, P2P_EBUSY,
+                    _("it is being removed; try again in a moment"));
+        return;
+    }
+    if (s->retry == NULL) {
+        s->retry = timer_new(s->core->loop, on_retry, s);
+    }
+    timer_start(s->retry, BUSY_MS);
+}
+
+static void move_item(struct sharing *s, struct index_row *row)
+{
+    if (row->transfer != NULL && s->listing.hash[0] != '\0') {
+        transfer_set_listing(row->transfer, &s->listing, s->publisher);
+    }
+    if (s->has_standins_on_disk || row->state == INDEX_INCOMPLETE) {
+        transfer_pool_forget(s->core, row, 0);
+        retry(s);
+    } else if (placerow_move(s->core, row, s->directory, s->name, s->stamps)) {
+        keep_item(s, row);
+    } else if (row->transfer == NULL) { /* its record is unreadable */
+        transfer_pool_forget(s->core, row, 0);
+        add_item(s);
+    } else {
+        retry(s);
+    }
+}
+
+/* It has another place. Unless that is gone or spoilt, these files are a copy.
+ */
+static void on_looked(void *arg, enum place_state state, const char *why)
+{
+    struct sharing *s = arg;
+    struct index_row *row;
+
+    (void)why;
+    if (!go_on(s)) {
+        return;
+    }
+    row = index_get(s->core->index, s->manifest->hash);
+    if (row == NULL) {
+        add_item(s);
+    } else if (state != PLACE_HERE || row->state == INDEX_DAMAGED ||
+               (row->transfer != NULL &&
+                transfer_state(row->transfer) == TRANSFER_CHECKING)) {
+        move_item(s, row);
+    } else if (s->on_end != NULL) {
+        sharing_end(s, P2P_EEXIST,
+                    _("the same file is here already, in another place"));
+    } else if (row->state == INDEX_COMPLETE && !row->is_partial) {
+        keep_item(s, row);
+    } else {
+        sharing_end(s, P2P_EEXIST,
+                    _("this item is here already, but not complete; 'remove' "
+                      "it first to share your own copy"));
+    }
+}
+
+void sharing_adopt(struct sharing *s)
+{
+    struct index *x = s->core->index;
+    struct index_row *row = index_get(x, s->manifest->hash);
+    struct index_row *former = s->has_former ? index_get(x, s->former) : NULL;
+
+    if (row == NULL || row->state == INDEX_ORDERED) {
+        if (former != NULL && has_same_content(s, former)) {
+            look(s, former, on_former_looked);
+        } else {
+            add_item(s);
+        }
+    } else if (row->transfer != NULL && transfer_is_going(row->transfer)) {
+        retry(s);
+    } else if (transfer_row_is_unreadable(row)) {
+        transfer_pool_forget(s->core, row, 0);
+        add_item(s);
+    } else if (row->state == INDEX_INCOMPLETE ||
+               !is_same_place(s, row->directory, row->file_name)) {
+        look(s, row, on_looked);
+    } else if (is_proven(s, row) && !row->is_away && !row->is_partial &&
+               row->state == INDEX_COMPLETE) {
+        keep_item(s, row);
+    } else {
+        move_item(s, row);
+    }
+}
