@@ -215,16 +215,18 @@ static void on_listed(void *arg, int code, const char *text,
 /* A download without a group searches all catalogs itself. */
 static bool needs_search(struct core *c, const struct command *command)
 {
-    const struct catalog *k =
-        command->group != NULL && group_find(c, command->group) != NULL
-            ? filelist_catalog(c->files, command->group)
-            : NULL;
+    const struct catalog *k = NULL;
 
-    return command->kind != COMMAND_WATCH && command->kind != COMMAND_SETTING &&
-           (command->kind != COMMAND_DOWNLOAD_FILE || command->group != NULL) &&
-           (k == NULL ||
-            catalog_named(k, listing_name_in(command->name)) == NULL) &&
-           transfer_row_named(c, command->group, command->name) == NULL;
+    if (command->kind == COMMAND_WATCH || command->kind == COMMAND_SETTING ||
+        (command->kind == COMMAND_DOWNLOAD_FILE && command->group == NULL) ||
+        transfer_row_named(c, command->group, command->name) != NULL) {
+        return false; /* and no catalog is loaded for it */
+    }
+    if (command->group != NULL && group_find(c, command->group) != NULL) {
+        k = filelist_catalog(c->files, command->group);
+    }
+    return k == NULL ||
+           catalog_named(k, listing_name_in(command->name)) == NULL;
 }
 
 void typedname_run(struct core *c, const struct command *command,
