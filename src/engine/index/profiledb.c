@@ -35,9 +35,9 @@ enum {
 };
 
 /* Also a copy of a row that was read. */
-struct change {
-    TAILQ_ENTRY(change) link;
-    SLIST_ENTRY(change) prefix_link;
+struct db_change {
+    TAILQ_ENTRY(db_change) link;
+    SLIST_ENTRY(db_change) prefix_link;
     atomic_uint users;
     uint64_t number; /* from 1 */
     enum profiledb_table table;
@@ -45,7 +45,7 @@ struct change {
     struct profiledb_row row;
     uint8_t bytes[];
 };
-TAILQ_HEAD(changes, change);
+TAILQ_HEAD(changes, db_change);
 
 struct profiledb_batch {
     struct changes changes;
@@ -71,7 +71,7 @@ struct profiledb {
     pthread_cond_t work, committed;
     struct changes queue;
     struct map *latest[PROFILEDB_TABLES]; /* key -> its last queued change */
-    SLIST_HEAD(, change) prefixes;        /* queued deletions, newest first */
+    SLIST_HEAD(, db_change) prefixes;     /* queued deletions, newest first */
     size_t queued_bytes;
     uint64_t changes, durable;
     uint64_t begun, ended; /* commits, also failed ones */
@@ -90,11 +90,11 @@ struct profiledb {
 
 /* ---- The queue ---------------------------------------------------------- */
 
-static struct change *change_new(enum profiledb_table table,
-                                 enum dbfile_action action,
-                                 const struct profiledb_row *row)
+static struct db_change *change_new(enum profiledb_table table,
+                                    enum dbfile_action action,
+                                    const struct profiledb_row *row)
 {
-    struct change *c = mem_alloc(sizeof *c + row->key_size + row->size + 2);
+    struct db_change *c = mem_alloc(sizeof *c + row->key_size + row->size + 2);
     uint8_t *value = c->bytes + row->key_size + 1;
 
     atomic_init(&c->users, 1);
@@ -115,25 +115,25 @@ static struct change *change_new(enum profiledb_table table,
     return c;
 }
 
-static struct change *change_ref(struct change *c)
+static struct db_change *change_ref(struct db_change *c)
 {
     atomic_fetch_add(&c->users, 1);
     return c;
 }
 
-static void change_unref(struct change *c)
+static void change_unref(struct db_change *c)
 {
     if (c != NULL && atomic_fetch_sub(&c->users, 1) == 1) {
         free(c);
     }
 }
 
-static void dequeue(struct profiledb *db, struct change *c)
+static void dequeue(struct profiledb *db, struct db_change *c)
 {
     struct map *latest = db->latest[c->table];
 
     if (c->action == DBFILE_DELETE_PREFIX) {
-        SLIST_REMOVE(&db->prefixes, c, change, prefix_link);
+        SLIST_REMOVE(&db->prefixes, c, db_change, prefix_link);
     } else if (map_get(latest, c->row.key, c->row.key_size) == c) {
         map_remove(latest, c->row.key, c->row.key_size);
     }
@@ -144,7 +144,7 @@ static void dequeue(struct profiledb *db, struct change *c)
 
 /* The next commit takes the whole queue, so it can do without an older change
  * of the same row. */
-static void enqueue(struct profiledb *db, struct change *c)
+static void enqueue(struct profiledb *db, struct db_change *c)
 {
     c->number = ++db->changes;
     TAILQ_INSERT_TAIL(&db->queue, c, link);
@@ -152,7 +152,7 @@ static void enqueue(struct profiledb *db, struct change *c)
     if (c->action == DBFILE_DELETE_PREFIX) {
         SLIST_INSERT_HEAD(&db->prefixes, c, prefix_link);
     } else {
-        struct change *old =
+        struct db_change *old =
             map_put(db->latest[c->table], c->row.key, c->row.key_size, c);
 
         if (old != NULL) {
@@ -171,7 +171,7 @@ struct profiledb_batch *profiledb_batch_new(void)
 
 void profiledb_batch_free(struct profiledb_batch *b)
 {
-    struct change *c, *next;
+    struct db_change *c, *next;
 
     for (c = TAILQ_FIRST(&b->changes); c != NULL; c = next) {
         next = TAILQ_NEXT(c, link);
@@ -183,7 +183,7 @@ void profiledb_batch_free(struct profiledb_batch *b)
 static void add(struct profiledb_batch *b, enum profiledb_table table,
                 enum dbfile_action action, const struct profiledb_row *row)
 {
-    struct change *c = change_new(table, action, row);
+    struct db_change *c = change_new(table, action, row);
 
     TAILQ_INSERT_TAIL(&b->changes, c, link);
 }
@@ -214,7 +214,7 @@ void profiledb_batch_delete_prefix(struct profiledb_batch *b,
 
 void profiledb_submit(struct profiledb *db, struct profiledb_batch *b)
 {
-    struct change *c, *next;
+    struct db_change *c, *next;
     bool was_idle;
 
     pthread_mutex_lock(&db->lock);
@@ -259,27 +259,27 @@ void profiledb_delete_prefix(struct profiledb *db, enum profiledb_table table,
 }
 
 /* Changes or rows that a thread holds a reference to. */
-struct list {
-    struct change **at;
+struct db_list {
+    struct db_change **at;
     size_t count, room;
 };
 
-static void list_add(struct list *l, struct change *c)
+static void list_add(struct db_list *l, struct db_change *c)
 {
     if (l->count == l->room) {
         l->room = 2 * l->room + 16;
-        l->at = mem_resize(l->at, l->room, sizeof(struct change *));
+        l->at = mem_resize(l->at, l->room, sizeof(struct db_change *));
     }
     l->at[l->count++] = c;
 }
 
-static void list_clear(struct list *l)
+static void list_clear(struct db_list *l)
 {
     for (size_t i = 0; i < l->count; i++) {
         change_unref(l->at[i]);
     }
     free(l->at);
-    *l = (struct list){0};
+    *l = (struct db_list){0};
 }
 
 /* ---- Repair ------------------------------------------------------------- */
@@ -419,7 +419,8 @@ void profiledb_watch(struct profiledb *db, void (*cb)(void *arg), void *arg)
 
 /* ---- The writer --------------------------------------------------------- */
 
-static int write_once(struct profiledb *db, const struct list *l, struct err *e)
+static int write_once(struct profiledb *db, const struct db_list *l,
+                      struct err *e)
 {
     if (db->writer == NULL) {
         return P2P_EVERIFY;
@@ -432,7 +433,7 @@ static int write_once(struct profiledb *db, const struct list *l, struct err *e)
     return dbfile_commit(db->writer, e);
 }
 
-static int write_changes(struct profiledb *db, const struct list *l,
+static int write_changes(struct profiledb *db, const struct db_list *l,
                          struct err *e)
 {
     int code;
@@ -453,9 +454,9 @@ static int write_changes(struct profiledb *db, const struct list *l,
 static void commit(struct profiledb *db)
 {
     uint64_t last = db->changes;
-    struct list taken = {0};
+    struct db_list taken = {0};
     struct err e = {0};
-    struct change *c;
+    struct db_change *c;
 
     TAILQ_FOREACH(c, &db->queue, link)
     {
@@ -644,18 +645,18 @@ static int compare_keys(const struct profiledb_row *a,
 }
 
 /* Rows of the file, copied so that no lock is held while they are used. */
-struct page {
+struct db_page {
     enum profiledb_table table;
     const struct profiledb_row *prefix;
     struct profiledb_row from;
     bool is_exact, skips_from, has_more, is_disordered, has_damage;
-    struct list rows;
+    struct db_list rows;
     size_t bytes;
 };
 
 static bool take_row(void *arg, const struct profiledb_row *row)
 {
-    struct page *p = arg;
+    struct db_page *p = arg;
     const struct profiledb_row *last =
         p->rows.count > 0 ? &p->rows.at[p->rows.count - 1]->row : &p->from;
     int order = compare_keys(row, last);
@@ -676,7 +677,7 @@ static bool take_row(void *arg, const struct profiledb_row *row)
     return !p->has_more;
 }
 
-static int read_once(struct profiledb *db, struct page *p)
+static int read_once(struct profiledb *db, struct db_page *p)
 {
     int code = P2P_EIO;
 
@@ -692,7 +693,7 @@ static int read_once(struct profiledb *db, struct page *p)
     return code == 0 && p->is_disordered ? P2P_EVERIFY : code;
 }
 
-static int read_page(struct profiledb *db, struct page *p)
+static int read_page(struct profiledb *db, struct db_page *p)
 {
     int code = read_once(db, p);
 
@@ -704,12 +705,13 @@ static int read_page(struct profiledb *db, struct page *p)
 }
 
 /* The last queued change that concerns the key of `row`, or NULL. */
-static struct change *find_queued(struct profiledb *db,
-                                  enum profiledb_table table,
-                                  const struct profiledb_row *row)
+static struct db_change *find_queued(struct profiledb *db,
+                                     enum profiledb_table table,
+                                     const struct profiledb_row *row)
 {
-    struct change *found = map_get(db->latest[table], row->key, row->key_size);
-    struct change *c;
+    struct db_change *found =
+        map_get(db->latest[table], row->key, row->key_size);
+    struct db_change *c;
 
     SLIST_FOREACH(c, &db->prefixes, prefix_link)
     {
@@ -728,9 +730,9 @@ int profiledb_get(struct profiledb *db, enum profiledb_table table,
                   size_t *size)
 {
     struct profiledb_row row = {.key = key, .key_size = key_size};
-    struct page p = {
+    struct db_page p = {
         .table = table, .prefix = &row, .from = row, .is_exact = true};
-    struct change *c;
+    struct db_change *c;
     int code;
 
     pthread_mutex_lock(&db->lock);
@@ -757,7 +759,7 @@ int profiledb_get(struct profiledb *db, enum profiledb_table table,
 
 /* The queued changes of a table, which hide rows of the file. */
 struct overlay {
-    struct list rows, prefixes;
+    struct db_list rows, prefixes;
     size_t next; /* of `rows` */
     profiledb_visit_cb visit;
     void *arg;
@@ -765,14 +767,14 @@ struct overlay {
 
 static int compare_changes(const void *a, const void *b)
 {
-    return compare_keys(&(*(struct change *const *)a)->row,
-                        &(*(struct change *const *)b)->row);
+    return compare_keys(&(*(struct db_change *const *)a)->row,
+                        &(*(struct db_change *const *)b)->row);
 }
 
-static void take_overlay(struct profiledb *db, const struct page *p,
+static void take_overlay(struct profiledb *db, const struct db_page *p,
                          struct overlay *o)
 {
-    struct change *c;
+    struct db_change *c;
     size_t cursor = 0;
 
     pthread_mutex_lock(&db->lock);
@@ -790,7 +792,7 @@ static void take_overlay(struct profiledb *db, const struct page *p,
     }
     pthread_mutex_unlock(&db->lock);
     if (o->rows.count > 1) {
-        qsort(o->rows.at, o->rows.count, sizeof(struct change *),
+        qsort(o->rows.at, o->rows.count, sizeof(struct db_change *),
               compare_changes);
     }
 }
@@ -802,7 +804,7 @@ static void visit_up_to(struct overlay *o, const struct profiledb_row *row)
     bool is_hidden = row == NULL;
 
     for (; o->next < o->rows.count; o->next++) {
-        const struct change *c = o->rows.at[o->next];
+        const struct db_change *c = o->rows.at[o->next];
         int order = row == NULL ? -1 : compare_keys(&c->row, row);
 
         if (order > 0) {
@@ -827,9 +829,9 @@ int profiledb_each(struct profiledb *db, enum profiledb_table table,
 {
     struct profiledb_row first = {.key = prefix_size > 0 ? prefix : "",
                                   .key_size = prefix_size};
-    struct page p = {.table = table, .prefix = &first, .from = first};
+    struct db_page p = {.table = table, .prefix = &first, .from = first};
     struct overlay o = {.visit = visit, .arg = arg};
-    struct change *last = NULL;
+    struct db_change *last = NULL;
     int code;
 
     take_overlay(db, &p, &o);

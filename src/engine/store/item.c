@@ -34,7 +34,7 @@ enum {
 };
 
 /* Stored in the keys of the table aside. */
-enum part {
+enum item_part {
     ROW,
     DETAILS,
     CHOSEN,
@@ -78,15 +78,15 @@ struct stored {
     struct profiledb_batch *batch; /* takes the changes */
 };
 
-struct key {
+struct item_key {
     enum profiledb_table table;
     uint8_t bytes[MANIFEST_HASH + 1];
     size_t size;
 };
 
-static struct key key_of(const struct stored *s, enum part part)
+static struct item_key key_of(const struct stored *s, enum item_part part)
 {
-    struct key k = {.table = PROFILEDB_ASIDE, .size = sizeof k.bytes};
+    struct item_key k = {.table = PROFILEDB_ASIDE, .size = sizeof k.bytes};
 
     if (s->is_aside) {
         k.bytes[0] = (uint8_t)part;
@@ -100,10 +100,10 @@ static struct key key_of(const struct stored *s, enum part part)
     return k;
 }
 
-static int get(const struct stored *s, enum part part, uint8_t **value,
+static int get(const struct stored *s, enum item_part part, uint8_t **value,
                size_t *size)
 {
-    struct key k = key_of(s, part);
+    struct item_key k = key_of(s, part);
 
     *value = NULL;
     *size = 0;
@@ -111,8 +111,8 @@ static int get(const struct stored *s, enum part part, uint8_t **value,
 }
 
 /* Of a part that every item has: damage nearby can hide it. */
-static int get_needed(const struct stored *s, enum part part, uint8_t **value,
-                      size_t *size)
+static int get_needed(const struct stored *s, enum item_part part,
+                      uint8_t **value, size_t *size)
 {
     int rv = get(s, part, value, size);
 
@@ -123,24 +123,25 @@ static int get_needed(const struct stored *s, enum part part, uint8_t **value,
     return rv;
 }
 
-static void put(const struct stored *s, enum part part, const void *value,
+static void put(const struct stored *s, enum item_part part, const void *value,
                 size_t size)
 {
-    struct key k = key_of(s, part);
+    struct item_key k = key_of(s, part);
 
     profiledb_batch_put(s->batch, k.table, k.bytes, k.size, value, size);
 }
 
 /* Closes `value`. */
-static void put_buf(const struct stored *s, enum part part, struct buf *value)
+static void put_buf(const struct stored *s, enum item_part part,
+                    struct buf *value)
 {
     put(s, part, buf_head(value), buf_length(value));
     buf_close(value);
 }
 
-static void drop(const struct stored *s, enum part part)
+static void drop(const struct stored *s, enum item_part part)
 {
-    struct key k = key_of(s, part);
+    struct item_key k = key_of(s, part);
 
     profiledb_batch_delete(s->batch, k.table, k.bytes, k.size);
 }
@@ -270,7 +271,7 @@ static void pack_bits(struct buf *out, const struct bitfield *bits)
     }
 }
 
-static void put_bits(const struct stored *s, enum part part,
+static void put_bits(const struct stored *s, enum item_part part,
                      const struct bitfield *bits)
 {
     struct buf out;
@@ -378,7 +379,7 @@ static int put_names(const struct stored *s, const struct item_record *r,
     return 0;
 }
 
-static bool has_part(const struct stored *s, enum part part)
+static bool has_part(const struct stored *s, enum item_part part)
 {
     uint8_t *value;
     size_t size;
@@ -643,7 +644,7 @@ static struct bitfield *unpack_bits(struct unpack *u, size_t count)
     return bits;
 }
 
-static int read_bits(const struct stored *s, enum part part, size_t count,
+static int read_bits(const struct stored *s, enum item_part part, size_t count,
                      struct bitfield **out)
 {
     struct unpack u = {0};
