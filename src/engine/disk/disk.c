@@ -69,6 +69,8 @@ struct disk {
     unsigned ports;
     unsigned working, most_working; /* the others are idle, or stand aside */
     unsigned aside;
+    unsigned idle;
+    bool is_waking;        /* one of those is signalled, and wakes the next */
     unsigned thread_count; /* grows under the lock, until it is ending */
     pthread_t threads[];
 };
@@ -156,12 +158,25 @@ static struct disk_entry *next_entry(struct disk *d)
     return NULL;
 }
 
+/* One at a time: a burst of short jobs would wake a thread for each. */
+static void wake_worker(struct disk *d)
+{
+    bool has_job = false;
+
+    for (int i = 0; i < CLASSES; i++) {
+        has_job |= d->queue[i].first != NULL;
+    }
+    if (has_job && d->idle > 0 && !d->is_waking &&
+        d->working < d->most_working) {
+        d->is_waking = true;
+        pthread_cond_signal(&d->work_to_do);
+    }
+}
+
 static void enqueue(struct disk *d, struct disk_entry *e)
 {
     list_add(&d->queue[e->job.class], e);
-    if (d->working < d->most_working) {
-        pthread_cond_signal(&d->work_to_do);
-    }
+    wake_worker(d);
 }
 
 /* Data left the memory: those who waited for room may go. Under the lock. */
@@ -254,12 +269,16 @@ static void *worker(void *arg)
         e = d->working < d->most_working ? next_entry(d) : NULL;
         if (e != NULL) {
             d->working++;
+            wake_worker(d);
             run(d, e);
             d->working--;
         } else if (atomic_load(&d->is_ending)) {
             break;
         } else {
+            d->idle++;
             pthread_cond_wait(&d->work_to_do, &d->lock);
+            d->idle--;
+            d->is_waking = false;
         }
     }
     pthread_mutex_unlock(&d->lock);
@@ -309,7 +328,7 @@ void disk_step_aside(void)
         if (own->aside <= THREADS_SPARE_MAX && !disk_is_ending()) {
             start_workers(own, own->most_working + own->aside);
         }
-        pthread_cond_signal(&own->work_to_do);
+        wake_worker(own);
         pthread_mutex_unlock(&own->lock);
     }
 }

@@ -432,6 +432,7 @@ void order_book_tally(const struct order *o, const char *why)
 {
     struct order_tally *y = why == NULL ? &o->all->done : &o->all->failed;
 
+    o->all->tallied_ms = loop_now_ms(o->all->core->loop);
     if (y->count++ == 0) {
         mem_set_string(&y->group, o->group);
         mem_set_string(&y->name, o->name);

@@ -99,6 +99,7 @@ struct orders {
         unsigned count;
         char *group, *name, *why; /* of the first */
     } done, failed;
+    int64_t tallied_ms;
 };
 
 struct orders *order_book_of(const struct core *c);

@@ -243,20 +243,6 @@ static void after_failure(struct order *o)
     }
 }
 
-/* Names that the disk refused, or links that were left out. */
-static void note_remark(const struct order *o, const struct event *e)
-{
-    const struct row_transfer *row =
-        e->rows.kind == ROWS_TRANSFERS && e->rows.count == 1 ? e->rows.transfers
-                                                             : NULL;
-
-    if (row != NULL && e->text != NULL && o->all->done.why == NULL &&
-        (row->renamed_from != NULL ||
-         row->renamed_count + row->skipped_link_count + row->undated > 0)) {
-        o->all->done.why = mem_strdup(e->text);
-    }
-}
-
 static bool take_answer(struct order *o, const struct event *e, bool is_own)
 {
     timer_start(o->all->soon, 0);
@@ -264,7 +250,6 @@ static bool take_answer(struct order *o, const struct event *e, bool is_own)
         (!is_own && !err_is_no_room(e->code))) {
         if (is_own && e->code == 0) {
             order_book_tally(o, NULL);
-            note_remark(o, e);
         }
         order_book_drop(o);
         return is_own;

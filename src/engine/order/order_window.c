@@ -24,6 +24,7 @@
 enum {
     TICK_MS = 500,
     PATIENCE_MS = 2000, /* for a tracker's answer, or a transfer's first peer */
+    QUIET_MS = 10000,   /* without a result: those so far are told */
     RETRY_MS = 3000,
     RETRY_PER_MS = 10, /* held orders that make the pause 1 ms longer */
 };
@@ -296,16 +297,13 @@ static void tell_done(struct core *c, const struct order_tally *y)
     char *name = spelling_shown(y->name);
 
     if (y->count == 1) {
-        core_notice(c, NOTICE_INFO, y->group, y->name, _("%s is downloaded"),
+        core_notice(c, NOTICE_DONE, y->group, y->name, _("%s is downloaded"),
                     name);
     } else {
-        core_notice(c, NOTICE_INFO, y->group, NULL,
+        core_notice(c, NOTICE_DONE, y->group, NULL,
                     ngettext("%u file is downloaded", "%u files are downloaded",
                              y->count),
                     y->count);
-    }
-    if (y->why != NULL) {
-        core_notice(c, NOTICE_WARNING, y->group, NULL, "%s", y->why);
     }
     free(name);
 }
@@ -348,8 +346,9 @@ void order_window_on_tick(void *orders)
     while (keep_slow(all, now)) {
     }
     count_active(all, active);
-    if (active[ORDERS_SMALL] + active[ORDERS_LARGE] == 0 &&
-        !has_any(all, ORDERS_SMALL) && !has_any(all, ORDERS_LARGE)) {
+    if (now - all->tallied_ms >= QUIET_MS ||
+        (active[ORDERS_SMALL] + active[ORDERS_LARGE] == 0 &&
+         !has_any(all, ORDERS_SMALL) && !has_any(all, ORDERS_LARGE))) {
         order_window_tell(all);
     }
     order_window_on_soon(all);

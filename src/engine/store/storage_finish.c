@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "engine/disk/beneath.h"
+#include "engine/disk/dirsync.h"
 #include "engine/disk/disk.h"
 #include "engine/disk/extras.h"
 #include "engine/disk/filecache.h"
@@ -450,7 +451,7 @@ static int sync_directory(const struct storage *s, struct err *e)
     int rv;
 
     disk_step_aside();
-    rv = fd_sync_dir(s->directory);
+    rv = dirsync(s->directory);
     disk_step_back();
     return rv < 0 ? err_set(e, rv, _("cannot sync %s"), s->directory) : 0;
 }

@@ -162,7 +162,8 @@ void transfer_choice_finish(struct transfer *t)
                     _("%s: %u of %zu files are here: %s/%s"), r->name,
                     (unsigned)bitfield_count(r->chosen),
                     r->manifest->file_count, r->directory, r->file_name);
-    } else {
+    } else if (STAILQ_EMPTY(&t->waiters) || transfer_has_command(t)) {
+        /* Orders without a command are told together. */
         core_notice(t->core, NOTICE_DONE, r->group, r->name,
                     _("%s is verified: %s/%s"), r->name, r->directory,
                     r->file_name);

@@ -192,6 +192,19 @@ bool transfer_is_in(const struct transfer *t, enum transfer_stage stage)
     return t->stage.now == (int)stage;
 }
 
+bool transfer_has_command(const struct transfer *t)
+{
+    const struct waiting *w;
+
+    STAILQ_FOREACH(w, &t->waiters, link)
+    {
+        if ((w->request & CORE_OWN_REQUEST) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool transfer_is_checking(const struct transfer *t)
 {
     return transfer_is_in(t, STAGE_LOOKING) || transfer_is_in(t, STAGE_HASHING);

@@ -221,6 +221,9 @@ enum transfer_state transfer_stage_shown(const struct transfer *t);
 bool transfer_is_in(const struct transfer *t, enum transfer_stage stage);
 bool transfer_is_checking(const struct transfer *t);
 
+/* Does a command wait for it? An order of the engine's own is none. */
+bool transfer_has_command(const struct transfer *t);
+
 /* The files that are wanted, and what is here of them. */
 struct choice_sum transfer_sum(const struct transfer *t);
 

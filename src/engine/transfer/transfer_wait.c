@@ -480,19 +480,6 @@ static void explain(struct transfer *t, const char *why)
                json_pack("{s:s}", "group", t->record->group), on_members, a);
 }
 
-static bool has_command_waiting(const struct transfer *t)
-{
-    const struct waiting *w;
-
-    STAILQ_FOREACH(w, &t->waiters, link)
-    {
-        if ((w->request & CORE_OWN_REQUEST) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Nobody should wait without a word. */
 void transfer_lose_patience(struct core *c)
 {
@@ -501,9 +488,9 @@ void transfer_lose_patience(struct core *c)
     bool is_waiting = false;
 
     while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
-        char *why = has_command_waiting(t) ? why_still(t) : NULL;
+        char *why = transfer_has_command(t) ? why_still(t) : NULL;
 
-        is_waiting = is_waiting || has_command_waiting(t);
+        is_waiting = is_waiting || transfer_has_command(t);
         if (why == NULL) {
             t->is_explained = false; /* it moves; next time it is news */
         } else if (!t->is_explained) {
