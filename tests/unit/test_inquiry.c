@@ -114,8 +114,29 @@ static void inquiry_start_many_take_few_requests(void **state)
                                      text));
             itemlab_settle();
         }
-        assert_int_equal(requests, has_more ? 10 : 40);
+        assert_int_equal(requests, has_more ? 9 : 40);
     }
+    free(text);
+    manifest_free(m);
+}
+
+static void inquiry_flush_sends_all_together(void **state)
+{
+    struct listing l = club_listing(the_club.bob, "song", 10);
+    struct manifest *m = sample_single("song", 10, CLUB_PIECE);
+    char *text = base64_encode(m->info, m->info_size);
+    int done = 0;
+
+    (void)state;
+    for (int i = 0; i < 256; i++) {
+        inquiry_add(&lab.core, &l, on_counted, &done);
+    }
+    inquiry_flush(&lab.core);
+    corelab_answer(
+        &lab, "item.get", 0,
+        json_pack("{s:s,s:{s:s}}", "info", text, "more", l.hash, text));
+    itemlab_settle();
+    assert_int_equal(done, 256);
     free(text);
     manifest_free(m);
 }
@@ -128,6 +149,7 @@ int main(void)
         TEST(inquiry_start_only_the_signed_one),
         TEST(inquiry_start_in_parts),
         TEST(inquiry_start_many_take_few_requests),
+        TEST(inquiry_flush_sends_all_together),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

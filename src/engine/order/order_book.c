@@ -56,7 +56,7 @@ static struct order *allocate(struct orders *all, const char *name,
 
     o->all = all;
     o->name = mem_strdup(name);
-    o->target = order_target_get(all, directory);
+    o->target = order_target_get(&all->targets, directory);
     o->list = ORDERS_STARTING;
     TAILQ_INSERT_TAIL(&all->lists[o->list], o, link);
     return o;
@@ -238,7 +238,7 @@ void order_book_inherit_place(struct order *o)
 
     if (twin != NULL && twin->cause != ORDER_FAILED && o->is_usual) {
         order_target_unref(o->target);
-        o->target = order_target_get(o->all, twin->target->directory);
+        o->target = order_target_get(&o->all->targets, twin->target->directory);
         mem_set_string(&o->file_name, twin->file_name);
         o->is_usual = twin->is_usual;
     }

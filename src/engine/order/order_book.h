@@ -9,11 +9,11 @@
 
 #include "engine/core/core.h"
 #include "engine/index/indexrow.h"
+#include "engine/order/order_target.h"
 #include "trust/listing.h"
 #include "util/err.h"
 
 struct manifest;
-struct order_target;
 
 enum order_list {
     ORDERS_SMALL, /* ready; these two have a window each */
@@ -90,8 +90,8 @@ struct orders {
     struct order_queue lists[ORDERS_LISTS];
     struct map *by_hash;    /* stored orders */
     struct map *by_request; /* running ones */
-    struct map *targets;    /* directory -> struct order_target */
-    struct map *stalled;    /* `by` -> its stalled transfers, as size_t */
+    struct order_targets targets;
+    struct map *stalled; /* `by` -> its stalled transfers, as size_t */
     uint32_t first_rank, last_rank;
     uint64_t requests; /* made by ourselves */
     struct timer *soon, *tick, *retry;

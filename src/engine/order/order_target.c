@@ -5,8 +5,8 @@
 
 #include <stdlib.h>
 
+#include "engine/core/core.h"
 #include "engine/disk/disk.h"
-#include "engine/order/order_book.h"
 #include "engine/store/place.h"
 #include "engine/tracker/profile.h"
 #include "net/loop.h"
@@ -22,9 +22,10 @@ struct target_look {
     uint64_t free_bytes;
 };
 
-struct order_target *order_target_get(struct orders *all, const char *directory)
+struct order_target *order_target_get(struct order_targets *all,
+                                      const char *directory)
 {
-    struct order_target *t = map_get_text(all->targets, directory);
+    struct order_target *t = map_get_text(all->by_directory, directory);
 
     if (t == NULL) {
         t = mem_calloc(1, sizeof *t);
@@ -32,7 +33,7 @@ struct order_target *order_target_get(struct orders *all, const char *directory)
         t->directory = mem_strdup(directory);
         t->looked_ms = -1;
         t->room = UINT64_MAX;
-        map_put_text(all->targets, directory, t);
+        map_put_text(all->by_directory, directory, t);
     }
     t->refs++;
     return t;
@@ -41,7 +42,7 @@ struct order_target *order_target_get(struct orders *all, const char *directory)
 void order_target_unref(struct order_target *t)
 {
     if (--t->refs == 0) {
-        map_remove_text(t->all->targets, t->directory);
+        map_remove_text(t->all->by_directory, t->directory);
         free(t->directory);
         free(t);
     }
@@ -75,13 +76,13 @@ static void look_done(void *arg)
     uint64_t room = l->free_bytes > reserve ? l->free_bytes - reserve : 0;
 
     if (t->mount.code != l->mount.code || room > t->room) {
-        timer_start(t->all->retry, 0);
+        timer_start(t->all->on_changed, 0);
     }
     t->is_looking = false;
     t->looked_ms = l->begun_ms;
     t->mount = l->mount;
     t->room = room;
-    timer_start(t->all->soon, 0);
+    timer_start(t->all->on_looked, 0);
     look_free(l);
 }
 

@@ -10,10 +10,15 @@
 
 #include "util/err.h"
 
-struct orders;
+struct order_targets {
+    struct core *core;
+    struct map *by_directory;
+    struct timer *on_looked;  /* started after each look, */
+    struct timer *on_changed; /* and after one that may end a cause */
+};
 
 struct order_target {
-    struct orders *all;
+    struct order_targets *all;
     char *directory;
     unsigned refs;
     bool is_looking;
@@ -24,12 +29,11 @@ struct order_target {
     int64_t refused_ms; /* and when */
 };
 
-struct order_target *order_target_get(struct orders *all,
+struct order_target *order_target_get(struct order_targets *all,
                                       const char *directory);
 void order_target_unref(struct order_target *t);
 
-/* True when it was looked at since then. Otherwise a look begins, whose end
- * starts the timer `all->soon`. */
+/* True when it was looked at since then. Otherwise a look begins. */
 bool order_target_is_fresh(struct order_target *t, int64_t since_ms);
 
 #endif /* P2P_ENGINE_ORDER_TARGET_H */

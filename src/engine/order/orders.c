@@ -75,7 +75,8 @@ void orders_retry(struct core *c)
     struct order_target *t;
     size_t cursor = 0;
 
-    while ((t = map_next(all->targets, &cursor, NULL, NULL)) != NULL) {
+    while ((t = map_next(all->targets.by_directory, &cursor, NULL, NULL)) !=
+           NULL) {
         t->looked_ms = -1;
     }
     if (!TAILQ_EMPTY(&all->lists[ORDERS_HELD])) {
@@ -154,12 +155,12 @@ void orders_open(struct core *c)
     }
     all->by_hash = map_new();
     all->by_request = map_new();
-    all->targets = map_new();
     all->stalled = map_new();
     all->first_rank = all->last_rank = UINT32_MAX / 2; /* room on both sides */
     all->soon = timer_new(c->loop, order_window_on_soon, all);
     all->tick = timer_new(c->loop, order_window_on_tick, all);
     all->retry = timer_new(c->loop, order_window_on_retry, all);
+    all->targets = (struct order_targets){c, map_new(), all->soon, all->retry};
     c->orders = &all->hooks;
 }
 
@@ -215,7 +216,7 @@ void orders_close(struct core *c)
     }
     map_free(all->by_hash, NULL);
     map_free(all->by_request, NULL);
-    map_free(all->targets, NULL);
+    map_free(all->targets.by_directory, NULL);
     map_free(all->stalled, free);
     timer_free(all->soon);
     timer_free(all->tick);
