@@ -109,6 +109,12 @@ static void agrees_with_a_model(void **state)
     struct index *x = index_new();
     unsigned puts = 0, removes = 0;
 
+    index_begin_load(x);
+    for (unsigned id = 0; id < IDS / 2; id++) {
+        model[id] = some_row(id);
+        index_put(x, &model[id]);
+    }
+    index_end_load(x);
     index_observe(x, count_change, x);
     for (unsigned i = 0; i < STEPS; i++) {
         unsigned id = draw(IDS);

@@ -246,7 +246,7 @@ static void build(struct index *x, enum table table)
 
     free(b->heads);
     for (b->count = FIRST_BUCKETS; b->count < 2 * x->all.count;) {
-        b->count *= 4;
+        b->count *= 2;
     }
     b->heads = mem_calloc(b->count, sizeof(struct node *));
     while ((row = slots_next(&x->all, &cursor)) != NULL) {
@@ -294,12 +294,18 @@ static struct node *candidate(struct index *x, enum table table, uint64_t code,
                          : *bucket(x, table, code);
 }
 
+static struct node *first_by_hash(const struct index *x, uint64_t code)
+{
+    return x->tables[BY_HASH].heads != NULL ? *bucket(x, BY_HASH, code) : NULL;
+}
+
 static struct node *find(const struct index *x, const uint8_t hash[INDEX_HASH],
                          uint32_t code)
 {
-    struct node *n = *bucket(x, BY_HASH, code);
+    struct node *n = first_by_hash(x, code);
 
-    while (n != NULL && memcmp(n->row.hash, hash, INDEX_HASH) != 0) {
+    while (n != NULL &&
+           (n->code != code || memcmp(n->row.hash, hash, INDEX_HASH) != 0)) {
         n = n->next[BY_HASH];
     }
     return n;
@@ -319,7 +325,7 @@ char *index_find_offered(struct index *x, const uint8_t id[INDEX_ID],
     char *group = NULL;
 
     pthread_mutex_lock(&x->lock);
-    n = *bucket(x, BY_HASH, siphash(x->secret, id, INDEX_ID));
+    n = first_by_hash(x, siphash(x->secret, id, INDEX_ID));
     while (n != NULL &&
            (!n->row.is_offered || memcmp(n->row.hash, id, INDEX_ID) != 0)) {
         n = n->next[BY_HASH];
@@ -549,6 +555,23 @@ struct index_row *index_put(struct index *x, const struct index_row *row)
     pthread_mutex_unlock(&x->lock);
     tell(x, &n->row, false);
     return &n->row;
+}
+
+void index_begin_load(struct index *x)
+{
+    pthread_mutex_lock(&x->lock);
+    if (x->all.count == 0) {
+        free(x->tables[BY_HASH].heads);
+        x->tables[BY_HASH].heads = NULL;
+    }
+    pthread_mutex_unlock(&x->lock);
+}
+
+void index_end_load(struct index *x)
+{
+    pthread_mutex_lock(&x->lock);
+    build(x, BY_HASH);
+    pthread_mutex_unlock(&x->lock);
 }
 
 void index_remove(struct index *x, struct index_row *row)

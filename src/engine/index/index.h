@@ -27,6 +27,11 @@ void index_free(struct index *x); /* NULL is allowed; observers are not told */
 struct index_row *index_put(struct index *x, const struct index_row *row);
 void index_remove(struct index *x, struct index_row *row);
 
+/* Between these two an empty index is filled faster: all rows that are put have
+ * different hashes, and none is looked up. */
+void index_begin_load(struct index *x);
+void index_end_load(struct index *x);
+
 /* P2P_ETOOBIG, with a text that names the limit, when `more` new rows would
  * pass it. Who adds items asks first; stored rows are always taken. */
 int index_check_room(const struct index *x, size_t more, struct err *e);

@@ -577,9 +577,11 @@ void transfer_pool_load(struct core *c)
     struct err e = {0};
     size_t cursor = 0;
 
+    index_begin_load(c->index);
     if (item_each_row(profile_db(c->profile), on_row, c, &e) < 0) {
         profiledb_report(profile_db(c->profile), "%s", e.text);
     }
+    index_end_load(c->index);
     while ((row = index_next(c->index, NULL, &cursor)) != NULL) {
         if (row->needs_details) {
             (void)transfer_of(c, row);
