@@ -13,6 +13,7 @@
 
 #include "engine/command/itemcmd.h"
 #include "engine/index/index.h"
+#include "engine/place/places.h"
 #include "lib/itemlab.h"
 #include "util/err.h"
 #include "util/map.h"
@@ -82,6 +83,20 @@ static void itemcmd_forget_one_of_two(void **state)
     run(itemcmd_info, 3, "a");
     corelab_assert_reply(&lab, 3, 0);
     assert_string_equal(rows_value(&lab.replies[3].rows, "size"), "1");
+}
+
+void places_look(struct core *c, struct index_row *row, places_look_cb cb,
+                 void *arg)
+{
+    (void)c;
+    (void)row;
+    cb(arg, PLACE_HERE, NULL);
+}
+
+void places_when_seen(struct core *c, void (*cb)(void *arg), void *arg)
+{
+    (void)c;
+    cb(arg);
 }
 
 static void itemcmd_list_and_clear_stopped(void **state)

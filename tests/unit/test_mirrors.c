@@ -18,7 +18,7 @@
 #include "engine/disk/disk.h"
 #include "engine/group/group.h"
 #include "engine/index/index.h"
-#include "engine/mirror/mirror.h"
+#include "engine/mirror/mirror_parts.h"
 #include "engine/mirror/mirrors.h"
 #include "engine/place/placerow.h"
 #include "engine/transfer/filelist.h"
@@ -156,8 +156,8 @@ void transfer_pool_forget(struct core *c, struct index_row *row,
     index_remove(c->index, row);
 }
 
-void transfer_pool_set_running(struct core *c, struct index_row *row,
-                               bool is_running)
+void placerow_set_running(struct core *c, struct index_row *row,
+                          bool is_running)
 {
     (void)c;
     row->run = is_running ? INDEX_RUN : INDEX_STOPPED;

@@ -987,7 +987,7 @@ static void transfer_changed_while_sharing(void **state)
     transfer_changed_on_disk(&f.core, transfer_hash(f.t), "it was written to");
     transfer_changed_on_disk(&f.core, transfer_hash(f.t), "it was written to");
     assert_state(TRANSFER_CHECKING);
-    stamped(FILEJOB_STAMPS_LOOK, P2P_ENOENT);
+    stamped(FILEJOB_STAMPS_LOOK, P2P_EIO);
     assert_state(TRANSFER_FAILED);
     transfer_resume(f.t, 1); /* they are back: nothing is offered unseen */
     assert_state(TRANSFER_CHECKING);

@@ -38,7 +38,7 @@
 #include "util/text.h"
 #include "wire/manifest.h"
 
-static void start_hashing(struct sharing *s, const char *root_pem);
+static void start_hashing(struct sharecmd *s, const char *root_pem);
 static void cancel(void *sharing);
 
 static void on_progress(void *arg, uint64_t done, uint64_t total)
@@ -47,7 +47,7 @@ static void on_progress(void *arg, uint64_t done, uint64_t total)
 }
 
 /* Publish what was hashed, as the item `equal` (taken) unless that is NULL. */
-static void offer(struct sharing *s, struct manifest *equal)
+static void offer(struct sharecmd *s, struct manifest *equal)
 {
     s->has_lost_dates = equal == NULL && !s->manifest->has_mtimes;
     if (equal != NULL) {
@@ -71,7 +71,7 @@ static char *new_leaves_path(const struct core *c)
 }
 
 /* Exchange the present result with the one that is put aside. */
-static void swap_first(struct sharing *s)
+static void swap_first(struct sharecmd *s)
 {
     struct sharing_first aside = s->first;
 
@@ -87,7 +87,7 @@ static void swap_first(struct sharing *s)
  * pieces, may be what lies here: hashing in its way tells. */
 static void on_namesake(void *arg, struct manifest *m)
 {
-    struct sharing *s = arg;
+    struct sharecmd *s = arg;
 
     if (m == NULL || manifest_same_content(m, s->manifest)) {
         offer(s, m);
@@ -100,7 +100,7 @@ static void on_namesake(void *arg, struct manifest *m)
     start_hashing(s, m->root_pem);
 }
 
-static void on_hashed_again(struct sharing *s)
+static void on_hashed_again(struct sharecmd *s)
 {
     struct manifest *equal = NULL;
 
@@ -115,7 +115,7 @@ static void on_hashed_again(struct sharing *s)
 }
 
 /* Of the item that is here under this name, or NULL; it is not opened. */
-static struct manifest *held_manifest(const struct sharing *s)
+static struct manifest *held_manifest(const struct sharecmd *s)
 {
     const struct index_row *row =
         s->on_end == NULL
@@ -136,7 +136,7 @@ static struct manifest *held_manifest(const struct sharing *s)
     return m;
 }
 
-static void find_namesake(struct sharing *s)
+static void find_namesake(struct sharecmd *s)
 {
     bool is_served = s->on_end != NULL;
     struct manifest *held = held_manifest(s);
@@ -164,7 +164,7 @@ static void find_namesake(struct sharing *s)
 
 /* A .torrent that was made for the group keeps its hash, so that the program
  * which made it is in the same swarm. Any other only vouches for the data. */
-static void follow_model(struct sharing *s)
+static void follow_model(struct sharecmd *s)
 {
     struct err e = {0};
 
@@ -191,7 +191,7 @@ static void follow_model(struct sharing *s)
 static void on_hashed(void *arg, int code, const char *why, struct manifest *m,
                       struct storage_stamp *stamps)
 {
-    struct sharing *s = arg;
+    struct sharecmd *s = arg;
 
     s->share = NULL;
     s->manifest = m;
@@ -209,12 +209,12 @@ static void on_hashed(void *arg, int code, const char *why, struct manifest *m,
     }
 }
 
-static bool split_path(struct sharing *s, const char *path);
+static bool split_path(struct sharecmd *s, const char *path);
 
 static void on_report(void *arg, const char *path, struct leftout *left_out,
                       uint32_t hidden)
 {
-    struct sharing *s = arg;
+    struct sharecmd *s = arg;
 
     free(s->path);
     free(s->directory);
@@ -232,7 +232,7 @@ static void on_report(void *arg, const char *path, struct leftout *left_out,
 static const uint8_t *find_known(void *arg, uint64_t size, size_t count,
                                  const struct storage_stamp *first)
 {
-    struct sharing *s = arg;
+    struct sharecmd *s = arg;
 
     s->is_former = false;
     return s->on_end == NULL && sharing_find_former(s, size, count, first)
@@ -242,7 +242,7 @@ static const uint8_t *find_known(void *arg, uint64_t size, size_t count,
 
 static void on_all_known(void *arg)
 {
-    struct sharing *s = arg;
+    struct sharecmd *s = arg;
 
     s->is_former = true;
 }
@@ -255,7 +255,7 @@ static const struct share_ops sharing_ops = {
     .on_done = on_hashed,
 };
 
-static void start_hashing(struct sharing *s, const char *root_pem)
+static void start_hashing(struct sharecmd *s, const char *root_pem)
 {
     struct share_setup setup = {
         .port = s->core->port,
@@ -279,7 +279,7 @@ static void start_hashing(struct sharing *s, const char *root_pem)
 
 static void on_group(void *arg, int code, const char *text, struct group *g)
 {
-    struct sharing *s = arg;
+    struct sharecmd *s = arg;
 
     if (code != 0) {
         sharing_end(s, code, text);
@@ -289,7 +289,7 @@ static void on_group(void *arg, int code, const char *text, struct group *g)
 }
 
 /* Split an absolute path; trailing slashes are dropped. */
-static bool split_path(struct sharing *s, const char *path)
+static bool split_path(struct sharecmd *s, const char *path)
 {
     size_t length = strlen(path);
     const char *slash;
@@ -309,10 +309,10 @@ static bool split_path(struct sharing *s, const char *path)
     return true;
 }
 
-static struct sharing *sharing_new(struct core *c, uint64_t request,
-                                   const char *group)
+static struct sharecmd *sharing_new(struct core *c, uint64_t request,
+                                    const char *group)
 {
-    struct sharing *s = mem_calloc(1, sizeof *s);
+    struct sharecmd *s = mem_calloc(1, sizeof *s);
 
     s->core = c;
     s->request = request;
@@ -329,7 +329,7 @@ uint64_t sharecmd_order(struct core *c, const struct sharecmd_order *order)
     /* Numbers of commands count from 1; orders are far above. */
     static uint64_t last = UINT64_C(1) << 63;
     struct group *g = group_find(c, order->group);
-    struct sharing *s;
+    struct sharecmd *s;
 
     if (g == NULL) {
         return 0;
@@ -362,7 +362,7 @@ void sharecmd_run(struct core *c, const struct command *command)
 {
     const char *group = command->group != NULL ? command->group : only_group(c);
     struct err e = {0};
-    struct sharing *s;
+    struct sharecmd *s;
 
     if (command->path == NULL || command->path[0] != '/' || group == NULL) {
         core_reply(c, command->request, P2P_EUSAGE,
@@ -401,7 +401,7 @@ void sharecmd_import(struct core *c, const struct command *command,
                      struct manifest *model, const struct listing *l,
                      const char *publisher)
 {
-    struct sharing *s = sharing_new(c, command->request, command->group);
+    struct sharecmd *s = sharing_new(c, command->request, command->group);
 
     s->model = model;
     s->piece_length = model->is_foreign ? 0 : model->piece_length;
@@ -421,7 +421,7 @@ void sharecmd_import(struct core *c, const struct command *command,
  * take effect; sharing the same again continues from there. */
 static void cancel(void *sharing)
 {
-    struct sharing *s = sharing;
+    struct sharecmd *s = sharing;
 
     if (s->share != NULL) {
         share_cancel(s->share);
@@ -441,7 +441,7 @@ static void cancel(void *sharing)
 
 bool sharecmd_cancel(struct core *c, uint64_t request)
 {
-    struct sharing *s = map_get(c->shares, &request, sizeof request);
+    struct sharecmd *s = map_get(c->shares, &request, sizeof request);
 
     if (s == NULL) {
         return false;
@@ -452,7 +452,7 @@ bool sharecmd_cancel(struct core *c, uint64_t request)
 
 void sharecmd_cancel_all(struct core *c)
 {
-    struct sharing *s;
+    struct sharecmd *s;
     size_t cursor = 0;
 
     for (s = map_next(c->shares, &cursor, NULL, NULL); s != NULL;
@@ -463,7 +463,7 @@ void sharecmd_cancel_all(struct core *c)
 
 void sharecmd_drop_all(struct core *c)
 {
-    struct sharing *s;
+    struct sharecmd *s;
     size_t cursor = 0;
 
     for (s = map_next(c->shares, &cursor, NULL, NULL); s != NULL;
@@ -495,7 +495,7 @@ void sharecmd_clean_up(const char *state_dir)
 void sharecmd_fill_rows(const struct core *c, struct rows *rows)
 {
     struct row_transfer *row;
-    struct sharing *s;
+    struct sharecmd *s;
     size_t cursor = 0;
 
     for (s = map_next(c->shares, &cursor, NULL, NULL); s != NULL;

@@ -12,17 +12,6 @@ struct core;
 struct index_row;
 struct mirror;
 
-enum {
-    MIRROR_RETRY_MS = 5000, /* after the tracker was busy or did not answer */
-    MIRROR_PROBLEM_MS = 60000, /* after a full disk, here or at the tracker */
-    MIRROR_FULL_MS = 600000,   /* after a quota, which may be raised */
-    MIRROR_PARALLEL = 8,       /* files hashed or published at once */
-    MIRROR_SMALL =
-        256 * 1024, /* bytes of files that mostly wait for the tracker */
-    MIRROR_PARALLEL_SMALL = 64,
-    MIRROR_NOTICES = 5, /* refused files that are told one by one */
-};
-
 struct mirror_setup {
     struct core *core;
     const char *user_id, *group, *directory; /* copied */

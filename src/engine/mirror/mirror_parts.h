@@ -17,6 +17,17 @@
 #include "util/err.h"
 #include "util/state.h"
 
+enum {
+    MIRROR_RETRY_MS = 5000, /* after the tracker was busy or did not answer */
+    MIRROR_PROBLEM_MS = 60000, /* after a full disk, here or at the tracker */
+    MIRROR_FULL_MS = 600000,   /* after a quota, which may be raised */
+    MIRROR_PARALLEL = 8,       /* files hashed or published at once */
+    MIRROR_SMALL =
+        256 * 1024, /* bytes of files that mostly wait for the tracker */
+    MIRROR_PARALLEL_SMALL = 64,
+    MIRROR_NOTICES = 5, /* refused files that are told one by one */
+};
+
 /* A file that is not shared as long as it is as it was. */
 struct mirror_refusal {
     struct storage_stamp stamp;

@@ -10,7 +10,6 @@
 #include "engine/command/sharecmd.h"
 #include "engine/core/core.h"
 #include "engine/index/index.h"
-#include "engine/mirror/mirror.h"
 #include "engine/mirror/mirror_parts.h"
 #include "engine/mirror/mirrorplan.h"
 #include "engine/mirror/treewatch.h"

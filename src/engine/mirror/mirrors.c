@@ -16,7 +16,6 @@
 #include "engine/mirror/mirrorplan.h"
 #include "engine/place/placerow.h"
 #include "engine/tracker/profile.h"
-#include "engine/transfer/transfer_pool.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/log.h"
@@ -173,7 +172,7 @@ static bool holds_secrets(const struct core *c, const char *directory)
 static void resume(struct core *c, struct index_row *row)
 {
     placerow_set_origin(row, true);
-    transfer_pool_set_running(c, row, true);
+    placerow_set_running(c, row, true);
 }
 
 static void start_serving(struct core *c, const struct command *command,
@@ -232,7 +231,7 @@ void mirrors_command(struct core *c, const struct command *command)
 static void stop_item(struct core *c, struct index_row *row)
 {
     placerow_set_origin(row, false);
-    transfer_pool_set_running(c, row, false);
+    placerow_set_running(c, row, false);
 }
 
 /* With an item's name, the path is that of its file, at any depth in the served

@@ -20,7 +20,7 @@
 #include "util/map.h"
 #include "util/mem.h"
 
-struct tree_scan {
+struct treewatch_job {
     struct treewatch *watch; /* NULL: nobody wants it any more */
     struct dirscan_request request;
     char *top;
@@ -41,7 +41,7 @@ struct treewatch {
     struct timer *soon, *look;
     int64_t soon_ms; /* when that one ends */
     int64_t away_ms; /* the last pause for a missing top */
-    struct tree_scan *scan;
+    struct treewatch_job *scan;
 
     /* What the next scan is for. */
     bool is_due, needs_all, has_directories, is_remounted;
@@ -149,7 +149,7 @@ static void on_events(void *arg)
 
 static void scan_free(void *arg)
 {
-    struct tree_scan *n = arg;
+    struct treewatch_job *n = arg;
 
     fd_close(n->request.notify);
     map_free(n->request.paths, NULL);
@@ -160,7 +160,7 @@ static void scan_free(void *arg)
 
 static void scan_work(void *arg)
 {
-    struct tree_scan *n = arg;
+    struct treewatch_job *n = arg;
 
     (void)dirscan_run(&n->request, &n->found, &n->err);
 }
@@ -194,7 +194,7 @@ static void take_watches(struct treewatch *w, const struct dirscan *found)
     map_free(fresh, NULL);
 }
 
-static void on_failure(struct treewatch *w, struct tree_scan *n)
+static void on_failure(struct treewatch *w, struct treewatch_job *n)
 {
     struct err e = n->err;
 
@@ -211,7 +211,7 @@ static void on_failure(struct treewatch *w, struct tree_scan *n)
 
 static void scan_done(void *arg)
 {
-    struct tree_scan *n = arg;
+    struct treewatch_job *n = arg;
     struct treewatch *w = n->watch;
 
     if (w == NULL) {
@@ -238,7 +238,7 @@ static void scan_done(void *arg)
     w->setup.on_scan(w->setup.arg, &n->found);
 }
 
-static void fill_request(struct treewatch *w, struct tree_scan *n)
+static void fill_request(struct treewatch *w, struct treewatch_job *n)
 {
     n->top = mem_strdup(w->setup.top);
     n->request = (struct dirscan_request){

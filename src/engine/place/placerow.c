@@ -37,6 +37,19 @@ void placerow_set_origin(struct index_row *row, bool is_origin)
     }
 }
 
+void placerow_set_running(struct core *c, struct index_row *row,
+                          bool is_running)
+{
+    struct transfer *t = row->transfer;
+
+    if (t != NULL && !is_running) {
+        transfer_stop(t, 0);
+    } else if (t != NULL && transfer_state(t) == TRANSFER_STOPPED) {
+        transfer_resume(t, 0);
+    }
+    transfer_pool_set_running(c, row, is_running);
+}
+
 bool placerow_set_away(struct core *c, struct index_row *row,
                        enum place_state state, const char *why)
 {

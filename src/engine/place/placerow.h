@@ -18,6 +18,9 @@ struct storage_stamp placerow_stamp(const struct index_row *row);
 
 void placerow_set_origin(struct index_row *row, bool is_origin);
 
+void placerow_set_running(struct core *c, struct index_row *row,
+                          bool is_running);
+
 /* It is not offered until it is back. `why` may be NULL. False when its
  * transfer is busy: look again later. */
 bool placerow_set_away(struct core *c, struct index_row *row,

@@ -47,12 +47,12 @@ enum sweep_kind {
     SWEEP_ALL
 };
 
-struct sweep {
+struct place_sweep {
     enum sweep_kind kind;
     char *point; /* SWEEP_MOUNT: a directory above all that came or went */
 };
 
-struct sweep_job {
+struct place_batch {
     struct places *places;
     struct profiledb *db;
     bool closes_files;
@@ -80,7 +80,7 @@ struct places {
     void *arg;
     LIST_HEAD(, place_wait) looks, waits;
 
-    struct sweep now, next;
+    struct place_sweep now, next;
     size_t cursor;
     struct map *directories; /* met by this sweep -> how many of their rows */
     bool is_working;
@@ -149,7 +149,7 @@ static bool is_swept(struct places *p, const struct index_row *row)
 
 static void sweep_work(void *arg)
 {
-    struct sweep_job *j = arg;
+    struct place_batch *j = arg;
 
     if (j->closes_files) { /* they may be of the disk before */
         filecache_close_idle(0);
@@ -161,7 +161,7 @@ static void sweep_work(void *arg)
 
 static void sweep_drop(void *arg)
 {
-    struct sweep_job *j = arg;
+    struct place_batch *j = arg;
 
     for (size_t i = 0; i < j->count; i++) {
         placeprobe_close(&j->probes[i]);
@@ -207,7 +207,7 @@ static void apply(struct places *p, const struct placeprobe *probe)
 
 static void sweep_done(void *arg)
 {
-    struct sweep_job *j = arg;
+    struct place_batch *j = arg;
     struct places *p = j->places;
 
     for (size_t i = 0; i < j->count; i++) {
@@ -221,7 +221,7 @@ static void sweep_done(void *arg)
 /* False at the end of the rows. */
 static bool submit_rows(struct places *p)
 {
-    struct sweep_job *j = mem_calloc(1, sizeof *j);
+    struct place_batch *j = mem_calloc(1, sizeof *j);
     const struct index_row *row;
     unsigned folders = 0;
 
@@ -280,7 +280,7 @@ static void end_sweep(struct places *p)
     map_free(p->directories, free);
     free(p->now.point);
     p->directories = NULL;
-    p->now = (struct sweep){0};
+    p->now = (struct place_sweep){0};
     if (p->next.kind != SWEEP_NONE) {
         timer_start(p->step, p->next.kind == SWEEP_ALL ? POLL_MS : 0);
     }
@@ -297,7 +297,7 @@ static void on_step(void *arg)
     }
     if (p->now.kind == SWEEP_NONE) {
         p->now = p->next;
-        p->next = (struct sweep){0};
+        p->next = (struct place_sweep){0};
         p->cursor = p->polled_files = 0;
         p->directories = map_new();
     }

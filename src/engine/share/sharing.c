@@ -28,7 +28,7 @@ void sharing_close_first(struct sharing_first *first)
     memset(first, 0, sizeof *first);
 }
 
-void sharing_drop(struct sharing *s)
+void sharing_drop(struct sharecmd *s)
 {
     timer_free(s->retry);
     sharing_close_first(&s->first);
@@ -51,7 +51,7 @@ void sharing_drop(struct sharing *s)
     free(s);
 }
 
-void sharing_end(struct sharing *s, int code, const char *text)
+void sharing_end(struct sharecmd *s, int code, const char *text)
 {
     void (*on_end)(void *arg, int code, const char *text) = s->on_end;
     void *arg = s->arg;
@@ -67,7 +67,7 @@ void sharing_end(struct sharing *s, int code, const char *text)
     on_end(arg, code, why);
 }
 
-void sharing_tell_progress(struct sharing *s, enum transfer_state phase,
+void sharing_tell_progress(struct sharecmd *s, enum transfer_state phase,
                            uint64_t done, uint64_t total)
 {
     struct event *e;

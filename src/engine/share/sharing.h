@@ -25,7 +25,7 @@ struct sharing_first {
     struct receipt_report report;
 };
 
-struct sharing {
+struct sharecmd {
     struct core *core;
     uint64_t request;
     char *group;
@@ -69,12 +69,12 @@ struct sharing {
 };
 
 void sharing_close_first(struct sharing_first *first);
-void sharing_drop(struct sharing *s);
+void sharing_drop(struct sharecmd *s);
 
 /* Answer, and free it. */
-void sharing_end(struct sharing *s, int code, const char *text);
+void sharing_end(struct sharecmd *s, int code, const char *text);
 
-void sharing_tell_progress(struct sharing *s, enum transfer_state phase,
+void sharing_tell_progress(struct sharecmd *s, enum transfer_state phase,
                            uint64_t done, uint64_t total);
 
 #endif /* P2P_ENGINE_SHARING_H */

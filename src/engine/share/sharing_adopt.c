@@ -28,7 +28,7 @@
 
 enum { BUSY_MS = 20, BUSY_TRIES = 500 /* while a worker has the item */ };
 
-static bool is_same_place(const struct sharing *s, const char *directory,
+static bool is_same_place(const struct sharecmd *s, const char *directory,
                           const char *name)
 {
     return strcmp(directory, s->directory) == 0 && strcmp(name, s->name) == 0;
@@ -37,7 +37,7 @@ static bool is_same_place(const struct sharing *s, const char *directory,
 /* ---- The report ---------------------------------------------------------- */
 
 /* A screen shows no answer, so its log gets the first entries one by one. */
-static void tell_entries(const struct sharing *s, const char *name)
+static void tell_entries(const struct sharecmd *s, const char *name)
 {
     enum { NAMED = 20 };
     const char *list = s->report.left_out;
@@ -53,7 +53,7 @@ static void tell_entries(const struct sharing *s, const char *name)
     }
 }
 
-static void warn_if_too_large(const struct sharing *s, const char *name)
+static void warn_if_too_large(const struct sharecmd *s, const char *name)
 {
     char *cause = tree_old_excess(&s->extent);
 
@@ -66,7 +66,7 @@ static void warn_if_too_large(const struct sharing *s, const char *name)
 }
 
 /* Tell what a folder's item lacks; `t` keeps it for the answer and for info. */
-static void tell_report(struct sharing *s, struct transfer *t)
+static void tell_report(struct sharecmd *s, struct transfer *t)
 {
     const struct receipt_report *r = &s->report;
     char *summary = leftout_summary(r->left_out, r->left_out_count);
@@ -112,7 +112,7 @@ static bool is_same_file(const struct index_row *row,
 }
 
 /* Equal numbers are only a hint, and the name is the better one. */
-bool sharing_find_former(struct sharing *s, uint64_t size, size_t count,
+bool sharing_find_former(struct sharecmd *s, uint64_t size, size_t count,
                          const struct storage_stamp *first)
 {
     const struct index_row *row, *best = NULL;
@@ -134,13 +134,13 @@ bool sharing_find_former(struct sharing *s, uint64_t size, size_t count,
     return s->has_former;
 }
 
-static bool is_proven(const struct sharing *s, const struct index_row *row)
+static bool is_proven(const struct sharecmd *s, const struct index_row *row)
 {
     return s->is_former && memcmp(s->former, row->hash, sizeof s->former) == 0;
 }
 
 /* A rename changes the ctime of a single file, so its hash must tell. */
-static bool has_same_content(const struct sharing *s,
+static bool has_same_content(const struct sharecmd *s,
                              const struct index_row *row)
 {
     struct item_record *r = NULL;
@@ -156,14 +156,14 @@ static bool has_same_content(const struct sharing *s,
     return is_same;
 }
 
-static void look(struct sharing *s, struct index_row *row, places_look_cb cb)
+static void look(struct sharecmd *s, struct index_row *row, places_look_cb cb)
 {
     s->is_looking = true;
     places_look(s->core, row, cb, s);
 }
 
 /* False when it has ended instead. */
-static bool go_on(struct sharing *s)
+static bool go_on(struct sharecmd *s)
 {
     s->is_looking = false;
     if (s->is_canceled || s->core->is_stopping) {
@@ -175,7 +175,7 @@ static bool go_on(struct sharing *s)
 
 /* ---- A new item ---------------------------------------------------------- */
 
-static void add_item(struct sharing *s)
+static void add_item(struct sharecmd *s)
 {
     struct item_record *r = mem_calloc(1, sizeof *r);
     struct transfer *t;
@@ -212,7 +212,7 @@ static void add_item(struct sharing *s)
 /* Under its old name a renamed item is served from the new path, too. */
 static void on_former_looked(void *arg, enum place_state state, const char *why)
 {
-    struct sharing *s = arg;
+    struct sharecmd *s = arg;
     struct index_row *row;
 
     (void)why;
@@ -230,7 +230,7 @@ static void on_former_looked(void *arg, enum place_state state, const char *why)
 /* ---- An item that is known ------------------------------------------------
  */
 
-static void keep_item(struct sharing *s, struct index_row *row)
+static void keep_item(struct sharecmd *s, struct index_row *row)
 {
     /* A file that was only touched has no new listing, and needs no transfer.
      */
@@ -259,7 +259,7 @@ static void on_retry(void *arg)
     sharing_adopt(arg);
 }
 
-static void retry(struct sharing *s)
+static void retry(struct sharecmd *s)
 {
     if (s->tries++ == BUSY_TRIES) {
         sharing_end(s, P2P_EBUSY,
@@ -272,7 +272,7 @@ static void retry(struct sharing *s)
     timer_start(s->retry, BUSY_MS);
 }
 
-static void move_item(struct sharing *s, struct index_row *row)
+static void move_item(struct sharecmd *s, struct index_row *row)
 {
     if (row->transfer != NULL && s->listing.hash[0] != '\0') {
         transfer_set_listing(row->transfer, &s->listing, s->publisher);
@@ -294,7 +294,7 @@ static void move_item(struct sharing *s, struct index_row *row)
  */
 static void on_looked(void *arg, enum place_state state, const char *why)
 {
-    struct sharing *s = arg;
+    struct sharecmd *s = arg;
     struct index_row *row;
 
     (void)why;
@@ -320,7 +320,7 @@ static void on_looked(void *arg, enum place_state state, const char *why)
     }
 }
 
-void sharing_adopt(struct sharing *s)
+void sharing_adopt(struct sharecmd *s)
 {
     struct index *x = s->core->index;
     struct index_row *row = index_get(x, s->manifest->hash);

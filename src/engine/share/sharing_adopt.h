@@ -9,15 +9,15 @@
 #include <stddef.h>
 #include <stdint.h>
 
-struct sharing;
+struct sharecmd;
 struct storage_stamp;
 
 /* Set s->former to the item that `count` files of `size` bytes most likely are.
  * `first` is the stamp of the first one. */
-bool sharing_find_former(struct sharing *s, uint64_t size, size_t count,
+bool sharing_find_former(struct sharecmd *s, uint64_t size, size_t count,
                          const struct storage_stamp *first);
 
 /* It is published: serve it, answer, and free `s`, perhaps later. */
-void sharing_adopt(struct sharing *s);
+void sharing_adopt(struct sharecmd *s);
 
 #endif /* P2P_ENGINE_SHARING_ADOPT_H */

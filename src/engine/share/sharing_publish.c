@@ -26,7 +26,7 @@
 #include "util/intl.h"
 #include "util/mem.h"
 
-static void refuse_twin(struct sharing *s)
+static void refuse_twin(struct sharecmd *s)
 {
     char sentence[ERR_TEXT_MAX];
 
@@ -37,12 +37,12 @@ static void refuse_twin(struct sharing *s)
     sharing_end(s, P2P_EEXIST, sentence);
 }
 
-static void withdraw_old(struct sharing *s);
+static void withdraw_old(struct sharecmd *s);
 
 /* Does another computer of ours offer the item that is in the way? */
 static void on_holders(void *arg, int code, const char *text, json_t *result)
 {
-    struct sharing *s = arg;
+    struct sharecmd *s = arg;
     const char *own = profile_user(s->core->profile);
     const char *user;
     json_t *peer;
@@ -65,7 +65,7 @@ static void on_holders(void *arg, int code, const char *text, json_t *result)
 
 /* We published it and do not have it any more: this computer lost its power
  * between the publishing and the note of it, and then the file changed. */
-static const struct catalog_file *find_left_over(const struct sharing *s,
+static const struct catalog_file *find_left_over(const struct sharecmd *s,
                                                  const struct catalog *k)
 {
     const struct catalog_file *f = catalog_named(k, s->listing.name);
@@ -84,7 +84,7 @@ static const struct catalog_file *find_left_over(const struct sharing *s,
 static void on_compared(void *arg, int code, const char *text,
                         const struct catalog *k)
 {
-    struct sharing *s = arg;
+    struct sharecmd *s = arg;
     const struct catalog_file *same, *left;
 
     if (code != 0) {
@@ -108,7 +108,7 @@ static void on_compared(void *arg, int code, const char *text,
 }
 
 /* Have I shared something else under this name? */
-static bool has_twin(const struct sharing *s)
+static bool has_twin(const struct sharecmd *s)
 {
     const struct listing *l = &s->listing;
     const struct catalog_file *f =
@@ -129,7 +129,7 @@ static bool has_twin(const struct sharing *s)
 
 /* Neighbours hear of all that is served, and upkeep.c brings to the tracker
  * what it lacks. So only the tracker's refusals are left to do. */
-static void share_nearby(struct sharing *s)
+static void share_nearby(struct sharecmd *s)
 {
     const struct roster *r = group_roster(group_find(s->core, s->group));
 
@@ -150,7 +150,7 @@ static void share_nearby(struct sharing *s)
 
 static void on_published(void *arg, int code, const char *text)
 {
-    struct sharing *s = arg;
+    struct sharecmd *s = arg;
 
     s->publication = NULL;
     if (code == 0 && s->on_end == NULL) {
@@ -170,7 +170,7 @@ static void on_published(void *arg, int code, const char *text)
 
 static const struct manifest *manifest_of(void *arg)
 {
-    const struct sharing *s = arg;
+    const struct sharecmd *s = arg;
 
     return s->manifest;
 }
@@ -180,7 +180,7 @@ static void on_sent(void *arg, uint64_t done, uint64_t total)
     sharing_tell_progress(arg, TRANSFER_PUBLISHING, done, total);
 }
 
-void sharing_publish(struct sharing *s)
+void sharing_publish(struct sharecmd *s)
 {
     static const struct publication_ops ops = {.manifest = manifest_of,
                                                .on_progress = on_sent,
@@ -206,7 +206,7 @@ void sharing_publish(struct sharing *s)
 
 static void on_withdrawn(void *arg, int code, const char *text)
 {
-    struct sharing *s = arg;
+    struct sharecmd *s = arg;
     struct index_row *old =
         s->has_old ? index_get(s->core->index, s->replaces) : NULL;
 
@@ -222,7 +222,7 @@ static void on_withdrawn(void *arg, int code, const char *text)
     sharing_publish(s);
 }
 
-static void withdraw_old(struct sharing *s)
+static void withdraw_old(struct sharecmd *s)
 {
     static const struct publication_ops ops = {.on_done = on_withdrawn};
     struct err e = {0};
@@ -235,7 +235,7 @@ static void withdraw_old(struct sharing *s)
     }
 }
 
-void sharing_replace(struct sharing *s)
+void sharing_replace(struct sharecmd *s)
 {
     const struct index_row *old = index_get(s->core->index, s->replaces);
 

@@ -517,13 +517,8 @@ static void put_row(struct core *c, const struct index_row *row)
 void transfer_pool_set_running(struct core *c, struct index_row *row,
                                bool is_running)
 {
-    struct transfer *t = row->transfer;
+    const struct transfer *t = row->transfer;
 
-    if (t != NULL && !is_running) {
-        transfer_stop(t, 0);
-    } else if (t != NULL && transfer_state(t) == TRANSFER_STOPPED) {
-        transfer_resume(t, 0);
-    }
     if ((t == NULL || transfer_is_lost(t) || t->is_waking) &&
         (row->run == INDEX_RUN) != is_running) {
         row->run = is_running ? INDEX_RUN : INDEX_STOPPED;

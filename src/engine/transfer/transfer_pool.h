@@ -55,7 +55,7 @@ void transfer_pool_withdraw(struct core *c, const char *group, const char *why);
 void transfer_pool_set_away(struct core *c, struct index_row *row,
                             bool is_away);
 
-/* Stop sharing a complete item, or go on; it opens nothing. */
+/* Stop sharing a complete item whose files are not open, or go on. */
 void transfer_pool_set_running(struct core *c, struct index_row *row,
                                bool is_running);
 
