@@ -76,6 +76,7 @@ enum {
     ROWS_SPARK = 32, /* samples of a rate history, one a second, newest last */
     ROWS_GIVEN = 64, /* pieces that a peer got lately, */
     ROWS_GIVEN_MS = 5000, /* which is within so long */
+    ROWS_NEWS_MAX = 1000, /* of what is new or found a screen gets the newest */
 };
 
 struct row_transfer {

@@ -456,6 +456,53 @@ static void batch_is_sent_before_leaving(void **state)
     stage_close(&s);
 }
 
+static void notices_of_many_files_become_one(void **state)
+{
+    const struct model *m;
+    struct stage s;
+    size_t before;
+
+    (void)state;
+    stage_open(&s, GLYPH_FULL);
+    m = &screen_ui(s.screen)->model;
+    before = m->notice_count;
+    for (unsigned n = 1; n <= 2010; n++) {
+        struct event *e = fixture_notice(NOTICE_DONE, 0, "it is verified");
+
+        mem_set_string(&e->group, "dev_team");
+        free(e->name);
+        e->name = mem_printf("f%u", n);
+        screen_event(s.screen, e, s.now_ms);
+    }
+    assert_int_equal(m->notice_count - before, 11);
+    assert_string_equal(model_notice(m, 0)->text,
+                        "2,000 more files are done; the last is f2010");
+    stage_close(&s);
+}
+
+/* The newest file may be in any part. */
+static void parts_leave_the_cursor_at_the_top(void **state)
+{
+    struct stage s;
+
+    (void)state;
+    open_sources(ITEMS_MAX, 1);
+    sources[0].values[ITEMS_MAX - 1] = 17;
+    stage_open(&s, GLYPH_FULL);
+    main_state_choose_group(screen_ui(s.screen), "film-club");
+    stage_post(&s, fixture_session(false));
+    stage_post(&s, fixture_session(true));
+    stage_post(&s, fixture_groups());
+    free(stage_draw(&s, 80, 24));
+    for (struct event *e; (e = next_part(&sources[0])) != NULL;) {
+        screen_event(s.screen, e, s.now_ms);
+        rowfeed_ack(sources[0].feed);
+        free(stage_draw(&s, 80, 24));
+    }
+    assert_string_equal(main_state_item(screen_ui(s.screen))->name, "f5999");
+    stage_close(&s);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_teardown(name, close_sources)
@@ -464,6 +511,8 @@ int main(void)
         TEST(parts_keep_the_choice),
         TEST(parts_wait_for_a_stopped_screen),
         TEST(parts_begin_anew_after_a_logout),
+        TEST(parts_leave_the_cursor_at_the_top),
+        TEST(notices_of_many_files_become_one),
         TEST(batch_has_one_summary),
         TEST(batch_is_sent_before_leaving),
     };

@@ -31,6 +31,7 @@
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/undo.h"
 #include "msgq/leftout.h"
+#include "msgq/rowfeed.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -56,6 +57,11 @@ static void on_files(void *arg, int code, const char *text,
         return;
     }
     filelist_warn_if_old(r->core->files, r->group, r->request);
+    if (core_is_of_screen(r->core, r->request) &&
+        catalog_totals(k)->files > ROWFEED_PART) {
+        answer(r, 0, NULL); /* its feed brings them */
+        return;
+    }
     filelist_fill(r->core->files, r->group,
                   !core_is_of_screen(r->core, r->request), &rows);
     core_reply_rows(r->core, r->request, &rows);

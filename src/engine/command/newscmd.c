@@ -318,7 +318,7 @@ static void find_newest(const struct catalog *k, const char *group,
         h.count = 0;
         find_in(k, group, &h);
     }
-    keep_newest(&h, NEWSCMD_ROWS);
+    keep_newest(&h, ROWS_NEWS_MAX);
     forget_newest(count);
     count->newest = map_new();
     for (size_t i = 0; i < h.count; i++) {
@@ -349,7 +349,7 @@ static void fill(struct core *c, const char *part, bool is_for_screen,
             find_in(k, group_name(g), &h);
         }
     }
-    keep_newest(&h, is_for_screen ? NEWSCMD_ROWS : SIZE_MAX);
+    keep_newest(&h, is_for_screen ? ROWS_NEWS_MAX : SIZE_MAX);
     rows_init(rows, part != NULL ? ROWS_FOUND : ROWS_NEWS);
     for (size_t i = 0; i < h.count; i++) {
         filelist_fill_row(c->files, h.list[i].group, h.list[i].file,

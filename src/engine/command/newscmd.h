@@ -13,7 +13,6 @@ struct newscmd;
 struct row_group;
 
 enum {
-    NEWSCMD_ROWS = 1000,   /* a screen gets the newest so many */
     NEWSCMD_SOON_MS = 300, /* gathers the changes of a burst */
 };
 

@@ -136,7 +136,7 @@ static bool on_download(struct ui *ui, struct dialog *d, int button)
 void form_download_now(struct ui *ui)
 {
     struct wanted *w = wanted_new(ui);
-    char size[UNITS_TEXT];
+    char size[UNITS_TEXT], count[UNITS_TEXT];
 
     if (w == NULL) {
         return;
@@ -150,9 +150,9 @@ void form_download_now(struct ui *ui)
         free(name);
     } else {
         ui_notice(ui, NOTICE_INFO,
-                  ngettext("Downloading %d file, %s",
-                           "Downloading %d files, %s", (unsigned long)w->files),
-                  (int)w->files, size);
+                  ngettext("Downloading %s file, %s",
+                           "Downloading %s files, %s", (unsigned long)w->files),
+                  units_count(w->files, count), size);
     }
     wanted_free(w);
 }

@@ -23,7 +23,8 @@ void item_draw_about(const struct main_item *item, struct canvas *c, int y)
         char reason[WORDING_SENTENCE];
 
         y += draw_wrapped(
-            c, 1, y, room, 0, 4, ROLE_WARNING,
+            c, 1, y, room, 0, 4,
+            state == TRANSFER_QUEUED ? ROLE_TEXT : ROLE_WARNING,
             wording_sentence(item->transfer->reason, reason, sizeof(reason)));
     }
     if (f != NULL && f->publisher != NULL) {

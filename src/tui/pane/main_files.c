@@ -38,8 +38,9 @@ static const struct main_item *item_at(const struct spot *s)
 
 /* ---- The title ---------------------------------------------------------- */
 
-static void count_files(const struct main_view *v, struct pane_title *t)
+static void count_files(const struct ui *ui, struct pane_title *t)
 {
+    const struct main_view *v = ui->main;
     const struct rowlist *files = &v->t.table[MAIN_FILES].kept;
     char size[UNITS_TEXT], count[UNITS_TEXT], all[UNITS_TEXT];
     uint64_t marked = files->marked_sum.files, listed = files->sum.files;
@@ -58,6 +59,8 @@ static void count_files(const struct main_view *v, struct pane_title *t)
         snprintf(t->right, sizeof(t->right),
                  v->t.wide ? _("%s of %s files  Esc shows all") : _("%s of %s"),
                  count, units_count(files->shown_sum.files, all));
+    } else if (main_state_is_cut(ui)) {
+        snprintf(t->right, sizeof(t->right), _("the newest %s"), count);
     } else if (listed > 0) {
         snprintf(t->right, sizeof(t->right),
                  ngettext("%s file, %s", "%s files, %s", (unsigned long)listed),
@@ -113,7 +116,7 @@ void main_files_describe(const struct ui *ui, int pane, struct pane_title *t)
     if (v->is_typing) {
         phrase_sign(&t->after, ROLE_TEXT, GLYPH_CARET);
     }
-    count_files(ui->main, t);
+    count_files(ui, t);
 }
 
 /* ---- The columns -------------------------------------------------------- */

@@ -83,6 +83,7 @@ void transfers_describe(const struct ui *ui, int pane, struct pane_title *t)
 {
     const struct tables *v = tables_of(ui);
     unsigned count = (unsigned)v->table[pane].count;
+    char number[UNITS_TEXT];
 
     if (v->filter != NULL) {
         snprintf(t->right, sizeof(t->right), _("with \"%s\""), v->filter);
@@ -90,12 +91,14 @@ void transfers_describe(const struct ui *ui, int pane, struct pane_title *t)
         describe_moving(&v->table[pane], t);
     } else if (count > 0 && pane == TRANSFERS_NEXT) {
         phrase_add(&t->after, ROLE_FRAME,
-                   ngettext("%u waits", "%u wait", count), count);
+                   ngettext("%s waits", "%s wait", count),
+                   units_count(count, number));
         snprintf(t->right, sizeof(t->right), "%s",
                  count > 1 ? _("+ - earlier, later") : "");
     } else if (count > 0) {
         phrase_add(&t->after, ROLE_FRAME,
-                   ngettext("%u file", "%u files", count), count);
+                   ngettext("%s file", "%s files", count),
+                   units_count(count, number));
         phrase_add(&t->figures, ROLE_FRAME, "%s  ", _("Last 24 hours"));
         traffic_draw_totals(ui, SPAN_DAY, &t->figures);
     }

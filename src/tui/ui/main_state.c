@@ -14,6 +14,11 @@
 #include "util/mem.h"
 #include "util/text.h"
 
+enum {
+    MAIN_LONG = 100,      /* files of a list that may come in parts */
+    MAIN_GROWS_MS = 3000, /* between two of them at most */
+};
+
 /* ---- Items ------------------------------------------------------------ */
 
 bool main_item_find(const struct ui *ui, const char *group, const char *name,
@@ -180,18 +185,28 @@ static struct main_item item_of_transfer(const struct ui *ui,
         .name = t->name, .group = t->group, .transfer = t};
 }
 
-/* What is here is known before the list, and the newest is in that. */
-static void start_at_top(struct main_view *v, const struct event *files)
+/* What is here is known before the list, and the newest is in that. A long list
+ * comes in no order, as its signatures are checked. */
+static void start_at_top(const struct ui *ui, size_t count)
 {
-    bool has_files = files != NULL && files->rows.count > 0;
+    struct main_items *l = &ui->main->items;
+    struct table *t = &ui->main->t.table[MAIN_FILES];
 
-    if (v->items.lacks_files && has_files &&
-        !v->t.table[MAIN_FILES].was_chosen) {
-        mem_set_string(&v->t.table[MAIN_FILES].key, NULL);
-        v->t.table[MAIN_FILES].list.row = 0;
+    if (!l->lacks_files || count == l->grew_to) {
+        return;
     }
-    v->items.lacks_files =
-        !has_files || (v->items.lacks_files && files->has_more);
+    if (l->grew_to > 0 && (l->keys != ui->keys || count < MAIN_LONG ||
+                           ui->now_ms - l->grew_ms > MAIN_GROWS_MS)) {
+        l->lacks_files = false;
+        return;
+    }
+    l->keys = ui->keys;
+    l->grew_ms = ui->now_ms;
+    l->grew_to = count;
+    if (!t->was_chosen) {
+        mem_set_string(&t->key, NULL);
+        t->list.row = 0;
+    }
 }
 
 static void follow_group(const struct ui *ui, struct main_view *v)
@@ -200,7 +215,7 @@ static void follow_group(const struct ui *ui, struct main_view *v)
     struct rowlist_source transfers = rowset_source(ui->model.transfers);
     struct main_items *l = &v->items;
 
-    start_at_top(v, listed_files(ui));
+    start_at_top(ui, listed_files(ui) != NULL ? files.count : 0);
     if (!l->is_of_group || l->moves != ui->model.moves) {
         clear_items(v);
         l->is_of_group = true;
@@ -285,6 +300,7 @@ static void build_mixed(const struct ui *ui, struct main_view *v)
     const struct rows *files =
         model_rows(&ui->model, v->t.filter != NULL ? ROWS_FOUND : ROWS_NEWS);
 
+    start_at_top(ui, files->count > 0 ? v->news.row.news : 0);
     clear_items(v);
     for (size_t i = 0; i < files->count; i++) {
         const struct row_file *f = &files->files[i];
@@ -335,6 +351,15 @@ struct rowlist_sum main_state_weigh(const struct ui *ui, const void *row)
 
     return (struct rowlist_sum){holds ? item->file->files : 1,
                                 main_item_size(item)};
+}
+
+bool main_state_is_cut(const struct ui *ui)
+{
+    const struct main_view *v = ui->main;
+
+    return v->news.is_chosen && !main_state_is_inside(ui) &&
+           main_state_count(ui) >= ROWS_NEWS_MAX &&
+           (v->t.filter != NULL || v->news.row.news > ROWS_NEWS_MAX);
 }
 
 size_t main_state_count(const struct ui *ui)
@@ -401,6 +426,7 @@ static void change_group(struct main_view *v, const char *group)
     main_state_close_folder(v);
     v->items.is_of_group = false;
     v->items.lacks_files = true;
+    v->items.grew_to = 0;
     v->look.is_open = false;
     v->filters = v->filters != NULL ? v->filters : map_new();
     if (v->group != NULL && !v->news.is_chosen && v->t.filter != NULL) {

@@ -106,7 +106,10 @@ struct main_items {
     bool is_of_group; /* as of these clocks of the model: */
     uint64_t moves, files_clock, transfers_clock;
     bool lacks_files; /* the group's list has not come, or not all of it */
-    bool is_reversed; /* a folder's ranks */
+    int64_t grew_ms;  /* when some of it came last, */
+    size_t grew_to;
+    unsigned long keys; /* and the keys pressed before its first part */
+    bool is_reversed;   /* a folder's ranks */
 };
 
 struct main_view {
@@ -163,6 +166,9 @@ const struct main_item *main_state_named(const struct ui *ui, const char *group,
                                          const char *name);
 const struct main_item *main_state_item_of(const struct ui *ui,
                                            const struct row_transfer *t);
+
+/* What is new, or was found, is more than the engine has sent. */
+bool main_state_is_cut(const struct ui *ui);
 
 /* What is known of the pieces of the band's file; NULL: nothing. */
 const struct event_pieces *main_state_pieces(const struct ui *ui);

@@ -311,6 +311,15 @@ void model_add_notice(struct model *m, enum notice_level level, int64_t time,
     }
 }
 
+void model_amend_notice(struct model *m, int64_t time, const char *text)
+{
+    struct model_notice *n =
+        &m->notices[(m->notice_next + MODEL_NOTICES - 1) % MODEL_NOTICES];
+
+    n->time = time;
+    mem_set_string(&n->text, text);
+}
+
 const struct model_notice *model_notice(const struct model *m, size_t n)
 {
     if (n >= m->notice_count) {

@@ -65,6 +65,9 @@ const struct model_notice *model_notice(const struct model *m, size_t n);
 void model_add_notice(struct model *m, enum notice_level level, int64_t time,
                       const char *group, const char *name, const char *text);
 
+/* The newest notice gets another time and text. */
+void model_amend_notice(struct model *m, int64_t time, const char *text);
+
 /* A group with two histories: `first` (NULL allowed) if it is one; or NULL. */
 const struct row_group *model_parted_group(const struct model *m,
                                            const char *first);

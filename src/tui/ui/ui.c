@@ -19,9 +19,15 @@
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/spelling.h"
 #include "util/text.h"
+#include "util/units.h"
 
-enum { UI_NOTICE_MAX = 1024 /* bytes of a notice made here */ };
+enum {
+    UI_NOTICE_MAX = 1024, /* bytes of a notice made here */
+    UI_RUN_MS = 5000,     /* between two notices of a run at most */
+    UI_RUN_SHOWN = 10,    /* of a run are shown singly */
+};
 
 struct ui *ui_new(struct link *link, const struct tui_setup *setup,
                   enum glyph_tier tier)
@@ -328,9 +334,45 @@ static void take_rows(struct ui *ui, struct event *e)
     model_apply(&ui->model, e);
 }
 
+/* Thousands of them would push all else out of the log. True: `e` has become
+ * part of one line. */
+static bool fold_notice(struct ui *ui, const struct event *e)
+{
+    struct ui_run *run = &ui->run;
+    char text[UI_NOTICE_MAX], more[UNITS_TEXT], *name;
+
+    if (e->level != NOTICE_DONE || e->group == NULL || e->name == NULL) {
+        return false;
+    }
+    run->count = ui->now_ms - run->last_ms > UI_RUN_MS ? 1 : run->count + 1;
+    run->last_ms = ui->now_ms;
+    if (run->count <= UI_RUN_SHOWN) {
+        run->line = NULL;
+        return false;
+    }
+    if (run->line == NULL || run->line != model_notice(&ui->model, 0)) {
+        model_add_notice(&ui->model, e->level, e->time, e->group, NULL,
+                         e->text);
+        run->line = model_notice(&ui->model, 0);
+        run->folded = 1;
+        return true;
+    }
+    name = spelling_shown(e->name);
+    (void)snprintf(text, sizeof(text),
+                   _("%s more files are done; the last is %s"),
+                   units_count(++run->folded, more), name);
+    model_amend_notice(&ui->model, e->time, text);
+    if (ui->toast.next == NULL || ui->toast.next_level == NOTICE_DONE) {
+        ui->toast.waiting = 0; /* this one counts them */
+        toast_add(&ui->toast, e->level, e->time, text, ui->now_ms);
+    }
+    free(name);
+    return true;
+}
+
 static void take_notice(struct ui *ui, struct event *e)
 {
-    if (batch_covers(ui, e)) {
+    if (batch_covers(ui, e) || fold_notice(ui, e)) {
         event_free(e);
         return;
     }

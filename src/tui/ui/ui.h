@@ -67,6 +67,13 @@ struct ui_limits {
     struct speed now[SPEED_DIRECTIONS], before[SPEED_DIRECTIONS];
 };
 
+/* Good news about single files that follow each other closely. */
+struct ui_run {
+    size_t count, folded; /* all, and those that `line` stands for */
+    int64_t last_ms;
+    const struct model_notice *line;
+};
+
 struct ui {
     struct model model;
     struct link *link;
@@ -75,6 +82,7 @@ struct ui {
     int adopted_chars, adopted_grid; /* choices of these settings, to see when
                                         they change */
     struct toast toast;
+    struct ui_run run;
     struct ui_limits limits;
     struct grid_glows glows;     /* of the model's pieces */
     int64_t pieces_ms, peers_ms; /* when those were told */

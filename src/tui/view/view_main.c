@@ -595,6 +595,12 @@ static bool press(struct ui *ui, int key)
         !main_state_is_inside(ui)) {
         return main_state_choose_news(ui, tables_filtered(ui));
     }
+    if (key == '*' && tables_has_focus(ui, MAIN_FILES) &&
+        main_state_is_cut(ui)) {
+        ui_notice(ui, NOTICE_WARNING, "%s",
+                  _("Only the newest files are listed and marked here. Choose "
+                    "a group to mark all."));
+    }
     return walks(ui, key) || tables_key(ui, key);
 }
 
