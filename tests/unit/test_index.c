@@ -107,7 +107,7 @@ static void compare(struct index *x, const struct index_row *q)
 static void agrees_with_a_model(void **state)
 {
     struct index *x = index_new();
-    unsigned puts = 0, removes = 0;
+    unsigned removes = 0;
 
     index_begin_load(x);
     for (unsigned id = 0; id < IDS / 2; id++) {
@@ -134,11 +134,10 @@ static void agrees_with_a_model(void **state)
             assert_true(there == NULL || put == there);
             r.transfer = model[id].transfer;
             model[id] = r;
-            puts++;
         }
         compare(x, &r);
     }
-    assert_int_equal(changes, puts);
+    assert_int_equal(changes, STEPS);
     assert_int_equal(removals, removes);
     index_free(x);
 }
@@ -201,7 +200,7 @@ static void a_row_is_read_back_whole_or_not_at_all(void **state)
     (void)state;
     r.size = UINT64_MAX;
     r.stamp = (struct index_stamp){-5, 6, 7, 8};
-    r.state = INDEX_AWAY;
+    r.state = INDEX_DAMAGED;
     r.is_withdrawn = true;
     r.rank = 9;
     value = indexrow_encode(&r, &size);

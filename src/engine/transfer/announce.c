@@ -212,11 +212,13 @@ static void add_peers(struct announce *a, const uint8_t *hash, json_t *peers)
 /* The user hears it once for each login. */
 static void note_refusal(struct announce_tracker *k, const char *reason)
 {
+    char text[ERR_TEXT_MAX];
+
     if (k->refusal == NULL) {
         k->refusal =
             mem_printf(_("some of this computer's %zu items can be neither "
                          "given nor downloaded: %.300s"),
-                       k->items, reason);
+                       k->items, trackertext(reason, text, sizeof text));
         log_warn("announce", "%s", k->refusal);
         core_warn(k->announce->core, 0, "too_many_items", NULL, "%s",
                   k->refusal);
@@ -230,7 +232,7 @@ static bool is_old(const struct announce_tracker *k)
     for (size_t i = 0; i < session_count(s); i++) {
         const struct uplink *u = session_uplink(s, i);
 
-        if (text_equal(uplink_known_pin(u), k->pin) &&
+        if (u != NULL && text_equal(uplink_known_pin(u), k->pin) &&
             uplink_lacks(u, ABILITY_ITEM_PAGES)) {
             return true;
         }
@@ -243,13 +245,12 @@ static void check_refusal(struct announce_tracker *k, json_t *result)
 {
     const char *message = json_string_value(
         json_object_get(json_object_get(result, "refused"), "message"));
-    char text[ERR_TEXT_MAX];
 
     if (message == NULL && k->items > ANNOUNCE_OLD_LIMIT && is_old(k)) {
         message = "too many items are announced"; /* as when it takes none */
     }
     if (message != NULL) {
-        note_refusal(k, trackertext(message, text, sizeof text));
+        note_refusal(k, message);
     }
 }
 
