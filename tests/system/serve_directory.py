@@ -213,6 +213,25 @@ def full_tracker(lab, server, member, top):
     check('no-room.bin' in names(member), 'when it has, the file is shared')
 
 
+def past_the_quota(lab, server, member, top):
+    """What does not fit is counted, and follows when there is room."""
+    count = len(names(member))
+    reload_tracker(lab, 'items-per-group = %d\n' % (count + 3))
+    for i in range(100):
+        make_file(os.path.join(top, 'many%02d.bin' % i), 10, 200 + i)
+    row = server.do('serve %s club' % top)
+    check((int(row['files']), int(row['refused'])) == (count + 3, 97)
+          and len(names(member)) == count + 3, 'the answer counts as the group does')
+    wait_for(lambda: '97 files of' in server.log(), 'the warning')
+    check(str(count + 3) in server.log().split('97 files of')[-1], 'it names the quota')
+    os.unlink(os.path.join(top, 'no-room.bin'))
+    in_group(member, lambda n: sum(name.startswith('many') for name in n) == 4,
+             'the room of a removed file is used')
+    reload_tracker(lab, '')
+    row = server.do('serve %s club' % top)
+    check((int(row['files']), int(row['refused'])) == (count + 99, 0), 'all fit a larger quota')
+
+
 def main():
     with Lab() as lab:
         top = lab.path('archive')
@@ -248,6 +267,7 @@ def main():
         restart(server, member, top)
         hard_times(lab, server, member, top)
         full_tracker(lab, server, member, top)
+        past_the_quota(lab, server, member, top)
 
         # An admin takes a file out: it does not come back by itself.
         server.do('unpublish club f0000.bin')

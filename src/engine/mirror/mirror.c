@@ -4,6 +4,9 @@
 #include "engine/mirror/mirror.h"
 
 #include <limits.h>
+#ifdef __GLIBC__
+#include <malloc.h>
+#endif
 #include <stdlib.h>
 #include <string.h>
 
@@ -105,6 +108,15 @@ static void on_retry(void *arg)
     treewatch_scan(s->watch, NULL, 0);
 }
 
+/* A scan leaves free memory between the rows, which glibc would keep. */
+static void on_trim(void *arg)
+{
+    (void)arg;
+#ifdef __GLIBC__
+    (void)malloc_trim(0);
+#endif
+}
+
 static void turn_on(struct mirror *s)
 {
     const struct treewatch_setup setup = {.loop = s->core->loop,
@@ -192,6 +204,7 @@ struct mirror *mirror_new(const struct mirror_setup *setup)
         .core = s->core, .group = s->group, .directory = s->directory};
     STAILQ_INIT(&s->answer.waits);
     s->retry = timer_new(s->core->loop, on_retry, s);
+    s->trim = timer_new(s->core->loop, on_trim, s);
     s->plan.timer = timer_new(s->core->loop, mirror_plan_on_timer, s);
     return s;
 }
@@ -205,6 +218,7 @@ void mirror_free(struct mirror *s)
 {
     mirror_stop(s, _("stopped"));
     timer_free(s->retry);
+    timer_free(s->trim);
     timer_free(s->plan.timer);
     mirrordisks_close(s->disks);
     map_free(s->refused, free);

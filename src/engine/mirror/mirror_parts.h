@@ -21,6 +21,7 @@ enum {
     MIRROR_RETRY_MS = 5000, /* after the tracker was busy or did not answer */
     MIRROR_PROBLEM_MS = 60000, /* after a full disk, here or at the tracker */
     MIRROR_FULL_MS = 600000,   /* after a quota, which may be raised */
+    MIRROR_TRIM_MS = 15000,    /* after work, when its transfers are gone too */
     MIRROR_PARALLEL = 8,       /* files hashed or published at once */
     MIRROR_SMALL =
         256 * 1024, /* bytes of files that mostly wait for the tracker */
@@ -62,7 +63,7 @@ struct mirror {
     struct map *names;   /* listed names of the shares under way */
     TAILQ_HEAD(, mirror_step) queue;
     unsigned running;
-    struct timer *retry;
+    struct timer *retry, *trim;
     struct err problem; /* keeps it from being settled, until it passes */
     struct err full;    /* a limit that no new file gets past */
 

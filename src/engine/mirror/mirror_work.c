@@ -429,6 +429,7 @@ void mirror_work_run(struct mirror *s)
     if (map_count(s->steps) == 0 && !treewatch_is_busy(s->watch)) {
         map_free(s->steps, NULL); /* it may have grown large */
         s->steps = map_new();
+        timer_start(s->trim, MIRROR_TRIM_MS);
         settle(s);
     }
 }
