@@ -364,7 +364,7 @@ static void tell_full(struct mirror *s)
         (void)index_check_room(s->core->index, DIRSCAN_FILES_MAX + 1, &s->full);
     }
     if (surplus > 0 && (!s->told_full || mirroranswer_is_due(&s->answer))) {
-        core_warn(s->core, 0, "limit", s->group,
+        core_warn(s->core, 0, "not_served", s->group,
                   ngettext("%u file of %s is not served: %s",
                            "%u files of %s are not served: %s", surplus),
                   surplus, s->directory, s->full.text);
