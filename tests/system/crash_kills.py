@@ -30,7 +30,7 @@ def is_killed(client, line):
 
 
 def finish(client, line, state, step):
-    if state == 'forgotten' and line != 'undo':
+    if state == 'forgotten' and line.startswith('remove'):
         client.do('undo')
     if state != crashlib.STORY[step][2] or line.startswith(('upload', 'download')):
         client.do(line)

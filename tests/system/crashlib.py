@@ -31,8 +31,9 @@ STORY = (
     ('forget lab letters', 'letters', None),
     ('limit up none', 'limit', None),
 )
-# The data of an interrupted removal or undo may lie in its place, and 'undo' takes it up again.
-MIDWAY = {'download_file': ['incomplete'], 'remove': ['forgotten'], 'undo': ['forgotten']}
+# 'forgotten': data in its place, without a record. The same download takes it up, or 'undo'.
+MIDWAY = {'download_file': ['incomplete', 'forgotten'], 'remove': ['forgotten'],
+          'undo': ['forgotten']}
 
 
 def seeded():
@@ -66,7 +67,8 @@ def command(lab, number):
 def settled_rows(client):
     def rows():
         found = client.do('show_downloads')
-        return all(row['state'] != 'checking' for row in found) and [found]
+        return not any(row['state'] == 'checking' or row['state'] == 'queued' and row['have']
+                       for row in found) and [found]
     return {row['name']: row for row in wait_for(rows, 'the files to be checked')[0]}
 
 
