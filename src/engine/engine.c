@@ -747,7 +747,7 @@ static void *engine_thread(void *arg)
     e->places = places_open(&e->core);
     orders_load(&e->core);
     mirrors_load(e->core.mirrors);
-    upgrade_warn_of_kept(&e->core);
+    upgrade_finish(&e->core);
     core_post_session(&e->core);
     timer_start(e->certify, CERTIFY_LOOK_MS);
     on_commands(e);

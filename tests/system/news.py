@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: MIT
 """What is new, what happened, what moved and who gave it: true, and still there
 after kill -9."""
-import os
 
 import profilelib
 from clientlib import Lab, check, connect, make_file, run, wait_for

@@ -220,8 +220,8 @@ static void import(const struct old_reader *r, const char *key,
                    const char *name, bool (*take)(const struct old_file *f))
 {
     const char *top = profiledb_dir(r->db);
-    char *path = key == NULL ? mem_printf("%s/%s", top, name)
-                             : mem_printf("%s/groups/%s/%s", top, key, name);
+    char *path = key[0] == '\0' ? mem_printf("%s/%s", top, name)
+                                : mem_printf("%s/groups/%s/%s", top, key, name);
     uint8_t *data = NULL;
     int rv = fd_read_file(path, OLD_FILE_MAX, &data, NULL);
 
@@ -284,8 +284,8 @@ void oldrecords_import(struct profiledb *db, oldrecords_done_cb done, void *arg)
 {
     const struct old_reader r = {db, done, arg};
 
-    import(&r, NULL, "limits", import_limits);
-    import(&r, NULL, "served", import_served);
-    import(&r, NULL, "diary", import_diary);
+    import(&r, "", "limits", import_limits);
+    import(&r, "", "served", import_served);
+    import(&r, "", "diary", import_diary);
     each_id(&r, "", import_user);
 }

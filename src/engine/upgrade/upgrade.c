@@ -385,7 +385,7 @@ bool upgrade_has_begun(const char *state_dir)
     return has_file(state_dir, BEGUN);
 }
 
-void upgrade_warn_of_kept(struct core *c)
+void upgrade_finish(struct core *c)
 {
     const struct upgrade deletion = {.dir = c->state_dir,
                                      .core = c,

@@ -25,6 +25,6 @@ bool upgrade_has_begun(const char *state_dir);
 
 /* Let workers delete the old files that are left, and warn as long as some are
  * kept that could not be upgraded. */
-void upgrade_warn_of_kept(struct core *c);
+void upgrade_finish(struct core *c);
 
 #endif /* P2P_ENGINE_UPGRADE_H */
