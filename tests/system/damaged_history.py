@@ -34,7 +34,9 @@ def is_shared(alice):
 
 
 def sees(client, name):
-    return any(row['name'] == name for row in client.ask('list_files lab').get('result') or [])
+    """With a holder: a stored list has none."""
+    return any(row['name'] == name and row['seeders'] > 0
+               for row in client.ask('list_files lab').get('result') or [])
 
 
 def restored_by_a_member(lab, alice, bob, carol, history):
@@ -89,7 +91,7 @@ def main():
         bob = lab.member('bob', 'lab', alice, ON, b)
         carol = lab.member('carol', 'lab', alice, ON, c)
         alice.do('upload_file %s lab' % make_file(lab.path('x.bin'), 300000))
-        check(sees(carol, 'x.bin'), 'Carol knows the file')
+        check(carol.do('list_files lab')[0]['name'] == 'x.bin', 'Carol knows the file')
         carol.stop()
         alice.do('remove_member lab carol')
         check(len(bob.do('members lab')) == 2, 'Bob knows of her removal')

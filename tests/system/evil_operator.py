@@ -218,6 +218,7 @@ def exchange_a_file(w):
         'hash': params.get('hash', w.hash), 'info': b64(info)}
     check('does not match' in refused(w.bob, 'download_file lab plans'),
           'another file behind the true signature')
+    evil.answers['item.list'] = lambda params: params.pop('since', None) and None  # all rows
     for what, signer in (('her signature', None), ('his', w.ghost),
                          ("the former admin's, from her time", w.mallory)):
         row = {'hash': hash_of(info), 'size': 4}
@@ -232,9 +233,10 @@ def exchange_a_file(w):
               w.bob.do('list_files lab') == w.bob.do('show_downloads') == [],
               'another file with %s: not listed, not loaded' % what)
     evil.changes.clear()
-    evil.answers.clear()
+    del evil.answers['item.get']
     w.restart(w.bob)
     w.bob.do('download_file lab plans')
+    evil.answers.clear()
     check(sha256(w.bob.home + '/plans') == sha256(w.file), 'the true one loads')
 
 

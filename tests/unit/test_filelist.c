@@ -416,6 +416,32 @@ static void filelist_ask_known_damaged_row(void **state)
     }
 }
 
+static void filelist_ask_too_many_files(void **state)
+{
+    json_t *rows = json_array();
+    struct event *e;
+    char hash[65];
+
+    (void)state;
+    for (int i = 0; i <= CATALOG_FILES_MAX; i++) {
+        snprintf(hash, sizeof hash, "%064d", i);
+        json_array_append_new(rows, json_pack("{s:s}", "hash", hash));
+    }
+    filelist_ask(lab.core.files, "club", "a", on_answer, NULL);
+    corelab_answer(&lab, "item.list", 0,
+                   json_pack("{s:i,s:o}", "revision", 1, "items", rows));
+    e = itemlab_event(EVENT_NOTICE, true);
+    assert_string_equal(e->warning, "list_cut");
+    assert_non_null(strstr(e->text, "200,000"));
+    event_free(e);
+    hash[58] = '0'; /* one that was taken goes */
+    push("item.unpublished", 1,
+         json_pack("{s:s,s:s}", "group", "club", "hash", hash));
+    ask();
+    assert_null(asked("since"));
+    corelab_answer(&lab, "item.list", P2P_EACCES, NULL);
+}
+
 int main(void)
 {
 #define TEST(name) \
@@ -435,6 +461,7 @@ int main(void)
         TEST(filelist_ask_known_checks_nothing_twice),
         TEST(filelist_ask_known_not_what_we_withdrew),
         TEST(filelist_ask_known_damaged_row),
+        TEST(filelist_ask_too_many_files),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
