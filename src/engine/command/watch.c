@@ -288,7 +288,13 @@ static void add_transfer(void *arg, const char *key, struct rows *rows)
     if (hex_decode(key, hash, sizeof hash) != 0) {
         add_share(f, key, rows);
     } else if ((row = index_get(f->core->index, hash)) != NULL) {
-        transfer_row_fill(f->core, row, rows_add(rows));
+        struct row_transfer *t = rows_add(rows);
+
+        transfer_row_fill(f->core, row, t);
+        /* Scripts know it as failed; it continues without the user. */
+        if (t->state == TRANSFER_FAILED && text_equal(t->cause, "away")) {
+            t->state = TRANSFER_WAITING;
+        }
     }
 }
 

@@ -74,6 +74,7 @@ static const char *why_not_load(const struct ui *ui, const struct selection *at)
     struct main_item item;
 
     return is_item(ui, at, &item) && item.transfer != NULL &&
+                   !text_equal(item.transfer->cause, "away") &&
                    main_item_have(&item) >= main_item_size(&item)
                ? _("it is on this computer")
                : NULL;
@@ -111,7 +112,7 @@ static const char *why_not_clear(const struct ui *ui,
     for (size_t i = 0; i < all->count; i++) {
         const struct row_transfer *t = &all->transfers[i];
 
-        if (t->state == TRANSFER_FAILED ||
+        if (t->state == TRANSFER_FAILED || text_equal(t->cause, "away") ||
             (t->state == TRANSFER_STOPPED && t->have >= t->size)) {
             return NULL;
         }

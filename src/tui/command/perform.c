@@ -421,6 +421,12 @@ static void say_failed(struct ui *ui, const struct action *a,
                         why);
         return;
     }
+    /* The engine keeps it until a tracker answers: nothing is to be decided. */
+    if (r->kind == COMMAND_DOWNLOAD_FILE && e->code == P2P_ENOTRACKER) {
+        ui_notice_about(ui, NOTICE_WARNING, r->group, "%s",
+                        wording_sentence(why, text, sizeof(text)));
+        return;
+    }
     /* "undo", and there is nothing: no name to look for, and no advice. */
     if (form_error_fits(ui, r) && (about != NULL || e->code != P2P_ENOENT)) {
         title = sentence(a->failed, r);

@@ -113,6 +113,9 @@ void main_files_describe(const struct ui *ui, int pane, struct pane_title *t)
                        ngettext("%u new", "%u new", g->news), g->news);
         }
     }
+    if (g->is_away && t->after.width == 0 && main_state_count(ui) > 0) {
+        phrase_add(&t->after, ROLE_FRAME, " %s", _("(may be out of date)"));
+    }
     if (v->is_typing) {
         phrase_sign(&t->after, ROLE_TEXT, GLYPH_CARET);
     }
@@ -179,6 +182,11 @@ static bool is_nobodys(const struct main_item *item)
            main_item_have(item) == 0 && main_item_sources(item) == 0;
 }
 
+static bool is_away(const struct main_item *item)
+{
+    return item->transfer != NULL && text_equal(item->transfer->cause, "away");
+}
+
 static void draw_here(const struct spot *s)
 {
     const struct main_item *item = item_at(s);
@@ -191,6 +199,8 @@ static void draw_here(const struct spot *s)
         canvas_text(s->c, s->x, s->y, rest, ROLE_FRAME,
                     cell_width(_("nobody online")) <= rest ? _("nobody online")
                                                            : _("nobody"));
+    } else if (is_away(item)) {
+        canvas_sign(s->c, s->x, s->y, GLYPH_NONE, ROLE_RULE);
     } else if (percent == 100 && main_item_is_complete(item) &&
                !is_heard(s->ui)) {
         canvas_sign(s->c, s->right ? s->x + s->width - 1 : s->x, s->y,
@@ -246,7 +256,9 @@ static void say_now(const struct ui *ui, const struct main_item *item,
     enum transfer_state state = main_item_state(item);
     const struct row_transfer *t = item->transfer;
 
-    if (is_heard(ui)) {
+    if (is_away(item)) {
+        phrase_add(p, ROLE_WARNING, "%s", _("away"));
+    } else if (is_heard(ui)) {
         phrase_add(p, ROLE_TEXT, "%s",
                    is_nobodys(item) ? "" : wording_state(state, 1));
     } else if (t != NULL && (state == TRANSFER_LOADING ||
