@@ -11,7 +11,6 @@
 #include "util/err.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/piece.h"
 #include "util/standin.h"
 #include "util/text.h"
 #include "wire/bencode.h"
@@ -19,6 +18,7 @@
 
 enum {
     HASH = 32,       /* bytes of SHA-256 */
+    PIECE_STEP = 4,  /* pieces for each entry of piece_files */
     QUOTE_MAX = 160, /* bytes of a name inside an error text, with its NUL */
 };
 
@@ -702,6 +702,26 @@ static int read_layers(struct manifest *m, const struct manifest_hasher *hasher,
     return rv;
 }
 
+/* A search through all files of a large folder misses the cache at each step.
+ */
+static void index_pieces(struct manifest *m)
+{
+    size_t count = m->piece_count / PIECE_STEP + 2;
+    uint32_t file = 0;
+
+    if (m->is_summary || m->file_count < count / PIECE_STEP + PIECE_STEP) {
+        return;
+    }
+    m->piece_files = mem_calloc(count, sizeof(*m->piece_files));
+    for (size_t i = 0; i < count; i++) {
+        while (file + 1 < m->file_count &&
+               m->files[file + 1].first_piece <= i * PIECE_STEP) {
+            file++;
+        }
+        m->piece_files[i] = file;
+    }
+}
+
 /* A summary only borrows the bytes. */
 static uint8_t *hold(const struct manifest *m, const uint8_t *data, size_t size)
 {
@@ -734,6 +754,7 @@ static int parse(const uint8_t *info, size_t info_size, const uint8_t *layers,
         manifest_free(m);
         return rv;
     }
+    index_pieces(m);
     hasher->digest(m->info, m->info_size, m->hash);
     *out = m;
     return 0;
@@ -920,6 +941,7 @@ void manifest_free(struct manifest *m)
         free_path(m->extras[i].path, m->extras[i].true_path);
         free_path(m->extras[i].target, m->extras[i].true_target);
     }
+    free(m->piece_files);
     free(m->extras);
     free(m->files);
     if (!m->is_summary) {
@@ -929,14 +951,6 @@ void manifest_free(struct manifest *m)
     free_path(m->name, m->true_name);
     free(m->root_pem);
     free(m);
-}
-
-uint32_t manifest_choose_piece_length(uint64_t size)
-{
-    _Static_assert((int)PIECE_LONGEST == (int)MANIFEST_PIECE_MAX,
-                   "what is chosen must be allowed");
-
-    return piece_length_for(size);
 }
 
 const struct manifest_file *manifest_piece(const struct manifest *m,
@@ -949,6 +963,10 @@ const struct manifest_file *manifest_piece(const struct manifest *m,
     size_t high = m->file_count;
 
     assert(piece < m->piece_count);
+    if (m->piece_files != NULL) {
+        low = m->piece_files[piece / PIECE_STEP];
+        high = (size_t)m->piece_files[piece / PIECE_STEP + 1] + 1;
+    }
     while (high - low > 1) { /* files[low].first_piece <= piece */
         size_t middle = low + (high - low) / 2;
 

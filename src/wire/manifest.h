@@ -124,9 +124,10 @@ struct manifest {
     uint8_t *layers; /* the bencoded "piece layers" dictionary or NULL */
     size_t layers_size;
     struct manifest_extent extent;
-    bool is_summary;    /* of manifest_check_bytes() */
-    bool is_foreign;    /* of manifest_parse_foreign() */
-    atomic_uint others; /* owners beside the first */
+    uint32_t *piece_files; /* for manifest_piece(); NULL with few files */
+    bool is_summary;       /* of manifest_check_bytes() */
+    bool is_foreign;       /* of manifest_parse_foreign() */
+    atomic_uint others;    /* owners beside the first */
 };
 
 /* The hash functions, given by the caller because wire knows no crypto:

@@ -12,6 +12,7 @@
 #include "util/buf.h"
 #include "util/err.h"
 #include "util/mem.h"
+#include "util/piece.h"
 #include "wire/bencode.h"
 #include "wire/manifest_internal.h"
 
@@ -67,6 +68,14 @@ static int compare_by_root(const void *a, const void *b)
     const struct manifest_source_file *const *right = b;
 
     return memcmp((*left)->root, (*right)->root, HASH);
+}
+
+uint32_t manifest_choose_piece_length(uint64_t size)
+{
+    _Static_assert((int)PIECE_LONGEST == (int)MANIFEST_PIECE_MAX,
+                   "what is chosen must be allowed");
+
+    return piece_length_for(size);
 }
 
 static uint64_t pieces_of(const struct manifest_source *s,
