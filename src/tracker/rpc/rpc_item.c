@@ -16,7 +16,7 @@
 #include "tracker/online/swarmdb.h"
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc_version.h"
-#include "tracker/state/plan.h"
+#include "tracker/state/quota.h"
 #include "tracker/store/reader.h"
 #include "tracker/store/worker.h"
 #include "trust/listing.h"
@@ -409,7 +409,7 @@ static int check_part_count(struct call *c, size_t count)
     if (!call_all_have(c->rpc, ABILITY_LARGE_FOLDERS)) {
         return call_refuse(
             c, P2P_ETOOBIG,
-            "a manifest has at most %d MiB " PLAN_UPGRADE_CLUSTER,
+            "a manifest has at most %d MiB " QUOTA_UPGRADE_CLUSTER,
             OLD_PARTS_MAX);
     }
     return count <= room

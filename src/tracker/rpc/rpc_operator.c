@@ -7,6 +7,7 @@
 
 #include "tracker/rpc/call.h"
 #include "tracker/state/plan.h"
+#include "tracker/state/quota.h"
 #include "util/log.h"
 #include "util/text.h"
 #include "wire/jsonrpc.h"
@@ -134,7 +135,7 @@ static int check_group_items(struct call *c, int64_t items)
         !call_all_have(c->rpc, ABILITY_RAISED_LIMITS)) {
         return call_refuse(
             c, P2P_ENOTSUP,
-            "a group holds at most %d items " PLAN_UPGRADE_CLUSTER,
+            "a group holds at most %d items " QUOTA_UPGRADE_CLUSTER,
             PLAN_OLD_ITEMS_MAX);
     }
     return items <= PLAN_ITEMS_MAX

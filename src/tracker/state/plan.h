@@ -33,10 +33,6 @@ enum {
 
 enum { PLAN_REPEATED = 1 };
 
-/* The end of a refusal that only the PLAN_OLD_ limits cause. */
-#define PLAN_UPGRADE_CLUSTER \
-    "until all members of the tracker's cluster are newer than version 0.1"
-
 /* Should the mutation get has_raised_limits, at which a member of 0.1 stops?
  * Only near an old limit, so that a small cluster can still be downgraded; and
  * past one without `all_can`, since a member may only be silent. */

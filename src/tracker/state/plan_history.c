@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "tracker/state/mutation.h"
-#include "tracker/state/plan.h"
+#include "tracker/state/quota.h"
 #include "tracker/state/registry.h"
 #include "trust/entry.h"
 #include "trust/history.h"
@@ -119,7 +119,7 @@ static int check_new_group(const struct plan_act *a)
     if (!a->c->has_raised_limits && count >= PLAN_OLD_GROUPS) {
         return err_set(
             a->e, P2P_EFULL,
-            "an account can create at most %d groups " PLAN_UPGRADE_CLUSTER,
+            "an account can create at most %d groups " QUOTA_UPGRADE_CLUSTER,
             PLAN_OLD_GROUPS);
     }
     if (count >= PLAN_HISTORY_GROUPS) {
