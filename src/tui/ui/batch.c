@@ -14,66 +14,6 @@
 #include "util/text.h"
 #include "util/units.h"
 
-struct batch {
-    struct batch *next; /* older */
-    struct command **commands;
-    size_t count, sent, answered, failed;
-    char *cause; /* of the first failure */
-};
-
-static void batch_free(struct batch *b)
-{
-    while (b->sent < b->count) {
-        command_free(b->commands[b->sent++]);
-    }
-    free(b->commands);
-    free(b->cause);
-    free(b);
-}
-
-void batch_free_all(struct ui *ui)
-{
-    while (ui->batches != NULL) {
-        struct batch *b = ui->batches;
-
-        ui->batches = b->next;
-        batch_free(b);
-    }
-}
-
-/* Batches go in their order: a pause must not overtake the resume before it. */
-static struct batch *oldest_unsent(const struct ui *ui)
-{
-    struct batch *oldest = NULL;
-
-    for (struct batch *b = ui->batches; b != NULL; b = b->next) {
-        oldest = b->sent < b->count ? b : oldest;
-    }
-    return oldest;
-}
-
-struct command *batch_take(struct ui *ui)
-{
-    struct batch *b = oldest_unsent(ui);
-
-    return b != NULL ? b->commands[b->sent++] : NULL;
-}
-
-bool batch_covers(const struct ui *ui, const struct event *notice)
-{
-    if (ui->batches == NULL || notice->level > NOTICE_INFO ||
-        notice->name == NULL) {
-        return false;
-    }
-    for (const struct ui_request *r = ui->requests; r != NULL; r = r->next) {
-        if (r->batch != NULL && text_equal(r->name, notice->name) &&
-            text_equal(r->group, notice->group)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* ---- Answers ------------------------------------------------------------ */
 
 static void say_done(struct ui *ui, enum command_kind kind, size_t count)
@@ -96,7 +36,8 @@ static void say_done(struct ui *ui, enum command_kind kind, size_t count)
 }
 
 /* The engine tells when downloads are complete, and counts their refusals. */
-static void sum_up(struct ui *ui, const struct batch *b, enum command_kind kind)
+static void sum_up(struct ui *ui, const struct ui_batch *b,
+                   enum command_kind kind)
 {
     char failed[UNITS_TEXT], all[UNITS_TEXT];
 
@@ -136,27 +77,23 @@ static void send_next(struct ui *ui);
 
 static void on_reply(struct ui *ui, struct ui_request *r, struct event *e)
 {
-    struct batch *b = r->batch, **at = &ui->batches;
+    struct ui_batch *b = r->batch;
 
     if (e->code != 0) {
         log_failure(ui, r, e);
     }
     if (++b->answered == b->count) {
         sum_up(ui, b, r->kind);
-        while (*at != b) {
-            at = &(*at)->next;
-        }
-        *at = b->next;
-        batch_free(b);
+        ui_end_batch(ui, b);
     }
     send_next(ui);
 }
 
 static void send_next(struct ui *ui)
 {
-    struct batch *b;
+    struct ui_batch *b;
 
-    while ((b = oldest_unsent(ui)) != NULL &&
+    while ((b = ui_unsent_batch(ui)) != NULL &&
            b->sent - b->answered < BATCH_WINDOW) {
         ui_send(ui, b->commands[b->sent++], on_reply)->batch = b;
     }
@@ -166,7 +103,7 @@ static void send_next(struct ui *ui)
 
 /* Downloads of one group from the first on as one command; returns how many it
  * took. */
-static size_t add_downloads(struct batch *b, struct command *const *c,
+static size_t add_downloads(struct ui_batch *b, struct command *const *c,
                             size_t count)
 {
     struct command *many = command_new(COMMAND_DOWNLOAD_FILE, 0);
@@ -191,7 +128,7 @@ static size_t add_downloads(struct batch *b, struct command *const *c,
 
 void batch_send(struct ui *ui, struct command *const *c, size_t count)
 {
-    struct batch *b;
+    struct ui_batch *b;
 
     if (count < BATCH_FROM) {
         for (size_t i = 0; i < count; i++) {

@@ -10,7 +10,6 @@
 
 #include "msgq/link.h"
 #include "tui/widget/dialog.h"
-#include "tui/ui/batch.h"
 #include "tui/ui/recorder.h"
 #include "tui/setting/pathname.h"
 #include "tui/ui/setup.h"
@@ -59,6 +58,32 @@ static void drop_waiting(struct ui *ui)
     ui->unsent_first = ui->unsent_count = 0;
 }
 
+struct ui_batch *ui_unsent_batch(const struct ui *ui)
+{
+    struct ui_batch *oldest = NULL;
+
+    for (struct ui_batch *b = ui->batches; b != NULL; b = b->next) {
+        oldest = b->sent < b->count ? b : oldest;
+    }
+    return oldest;
+}
+
+void ui_end_batch(struct ui *ui, struct ui_batch *b)
+{
+    struct ui_batch **at = &ui->batches;
+
+    while (*at != b) {
+        at = &(*at)->next;
+    }
+    *at = b->next;
+    while (b->sent < b->count) {
+        command_free(b->commands[b->sent++]);
+    }
+    free(b->commands);
+    free(b->cause);
+    free(b);
+}
+
 void ui_free(struct ui *ui)
 {
     while (ui->dialog_count > 0) {
@@ -72,7 +97,9 @@ void ui_free(struct ui *ui)
     }
     drop_waiting(ui);
     free(ui->unsent);
-    batch_free_all(ui);
+    while (ui->batches != NULL) {
+        ui_end_batch(ui, ui->batches);
+    }
     toast_close(&ui->toast);
     model_close(&ui->model);
     free(ui->share_path);
@@ -370,6 +397,21 @@ static bool fold_notice(struct ui *ui, const struct event *e)
     return true;
 }
 
+/* Good news about a file of a batch: the summary says it. */
+static bool batch_covers(const struct ui *ui, const struct event *e)
+{
+    if (ui->batches == NULL || e->level > NOTICE_INFO || e->name == NULL) {
+        return false;
+    }
+    for (const struct ui_request *r = ui->requests; r != NULL; r = r->next) {
+        if (r->batch != NULL && text_equal(r->name, e->name) &&
+            text_equal(r->group, e->group)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void take_notice(struct ui *ui, struct event *e)
 {
     if (batch_covers(ui, e) || fold_notice(ui, e)) {
@@ -625,7 +667,8 @@ void ui_quit(struct ui *ui)
     if (!ui_runs_on(ui)) {
         drop_waiting(ui); /* what has not begun need not begin */
     }
-    while ((c = batch_take(ui)) != NULL) {
+    for (struct ui_batch *b; (b = ui_unsent_batch(ui)) != NULL;) {
+        c = b->commands[b->sent++];
         c->request = link_next_request(ui->link);
         if (ui_runs_on(ui)) {
             send_in_turn(ui, c);

@@ -16,7 +16,6 @@
 #include "tui/ui/view.h"
 #include "util/speed.h"
 
-struct batch;
 struct dialog;
 struct link;
 struct main_view;
@@ -45,6 +44,14 @@ enum {
 struct ui_request;
 typedef void ui_reply_cb(struct ui *ui, struct ui_request *r, struct event *e);
 
+/* The commands of one action on many files (batch.h). */
+struct ui_batch {
+    struct ui_batch *next;     /* older */
+    struct command **commands; /* owned from `sent` on */
+    size_t count, sent, answered, failed;
+    char *cause; /* of the first failure */
+};
+
 struct ui_request {
     struct ui_request *next;
     uint64_t id;
@@ -55,7 +62,7 @@ struct ui_request {
     int64_t sent_ms;
     struct dialog *dialog; /* waits for it; NULL when closed meanwhile */
     ui_reply_cb *on_reply;
-    struct batch *batch; /* that it is part of, or NULL */
+    struct ui_batch *batch; /* that it is part of, or NULL */
     bool has_progress;
     struct event_progress progress;
 };
@@ -90,9 +97,9 @@ struct ui {
     struct dialog *dialogs[UI_DIALOGS]; /* owned; the last is on top */
     int dialog_count;
     struct ui_request *requests;
-    struct batch *batches;   /* owned; newest first */
-    struct command **unsent; /* owned; from unsent_first on they wait until the
-                                engine has room */
+    struct ui_batch *batches; /* owned; newest first */
+    struct command **unsent;  /* owned; from unsent_first on they wait until the
+                                 engine has room */
     size_t unsent_first, unsent_count;
     const struct view_ops *view;                  /* shown now; see views.h */
     enum view_id view_id, view_before;            /* before: where q leads */
@@ -146,6 +153,11 @@ void ui_free(struct ui *ui);
  * the request. */
 struct ui_request *ui_send(struct ui *ui, struct command *c,
                            ui_reply_cb *on_reply);
+
+/* The oldest with commands left, or NULL: a pause must not overtake the resume
+ * before it. */
+struct ui_batch *ui_unsent_batch(const struct ui *ui);
+void ui_end_batch(struct ui *ui, struct ui_batch *b);
 
 /* The link may have room again. */
 void ui_send_waiting(struct ui *ui);
