@@ -156,8 +156,8 @@ static sqlite3_stmt *statement(struct dbfile *f, enum profiledb_table table,
     return f->statements[table][kind];
 }
 
-static bool bind(struct dbfile *f, sqlite3_stmt *q, int place, const void *data,
-                 size_t size)
+static bool bind_blob(struct dbfile *f, sqlite3_stmt *q, int place,
+                      const void *data, size_t size)
 {
     return check(f, sqlite3_bind_blob64(q, place, size > 0 ? data : "", size,
                                         SQLITE_STATIC));
@@ -206,11 +206,11 @@ void dbfile_change(struct dbfile *f, enum profiledb_table table,
     if (q == NULL) {
         return;
     }
-    bind(f, q, 1, row->key, row->key_size);
+    bind_blob(f, q, 1, row->key, row->key_size);
     if (action == DBFILE_PUT) { /* a damaged row stays one */
         sqlite3_bind_int64(
             q, 2, row->is_damaged ? -1 : (int64_t)checksum(table, row));
-        bind(f, q, 3, row->value, row->size);
+        bind_blob(f, q, 3, row->value, row->size);
     } else if (action == DBFILE_DELETE_PREFIX) {
         bind_end(q, row);
     }
@@ -274,7 +274,7 @@ int dbfile_read(struct dbfile *f, enum profiledb_table table, const void *from,
     sqlite3_stmt *q = statement(f, table, is_exact ? SQL_GET : SQL_FROM);
     struct profiledb_row row;
 
-    if (q != NULL && bind(f, q, 1, from, from_size)) {
+    if (q != NULL && bind_blob(f, q, 1, from, from_size)) {
         while (next_row(f, q, table, &row) && take(arg, &row)) {
         }
         sqlite3_reset(q);

@@ -342,6 +342,7 @@ static void adopt(struct order *o, struct bitfield *chosen)
     r->listing = a->listing;
     memcpy(r->publisher, a->publisher, sizeof r->publisher);
     r->wish = ITEM_RUN;
+    r->is_ordered = o->is_stored && o->request == 0;
     r->manifest = a->manifest;
     a->manifest = NULL;
     a->is_new = true;

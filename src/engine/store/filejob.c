@@ -94,9 +94,7 @@ static void keep_leaves(const struct filejob_opening *o)
 static int save_new(struct filejob_opening *o, const struct item_record *r)
 {
     struct err *e = &o->result.err;
-    bool comes_again = o->origin == FILEJOB_SHARE
-                           ? r->is_served
-                           : r->manifest->piece_count <= JOURNAL_NEEDLESS;
+    bool comes_again = r->is_served || r->is_ordered;
     int rv = item_save(o->db, r, e);
 
     if (rv == 0 && (!comes_again || profiledb_failure(o->db, NULL) < 0)) {

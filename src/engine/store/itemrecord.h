@@ -18,7 +18,8 @@ struct item_record {
     struct listing listing; /* as it counted when it came */
     char publisher[CARD_NAME_SIZE]; /* who signed that */
     bool is_withdrawn;              /* from its group, while we were away */
-    bool is_served; /* of a directory, which gives it again; not kept */
+    bool is_served;  /* of a directory, which gives it again; not kept */
+    bool is_ordered; /* by an order that no command waits for; not kept */
     enum item_wish wish;
     bool complete;    /* all verified, under its final name */
     bool is_original; /* shared from where it lies, not loaded */
