@@ -3,6 +3,7 @@
 
 #include "engine/transfer/transfer_pool.h"
 
+#include <malloc.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -27,6 +28,8 @@
 
 enum {
     POOL_FRESH_MS = 100, /* used since then: it stays in any case */
+    POOL_BURST = 1000,   /* changes of rows */
+    POOL_TRIM_MS = 1000, /* after the last burst */
     POOL_OPENING = 64,   /* at once, for work that nobody waits for */
     POOL_LARGE = 2000,   /* files or pieces, whose manifest is slow to read */
 };
@@ -585,11 +588,34 @@ void transfer_pool_load(struct core *c)
     transfer_pool_offer(c, NULL);
 }
 
+/* Work on many items leaves free pages between the rows, which glibc keeps. */
+static void on_trim(void *arg)
+{
+    (void)arg;
+#ifdef __GLIBC__
+    (void)malloc_trim(0);
+#endif
+}
+
+static void on_change(void *arg, const struct index_row *row, bool is_removed)
+{
+    struct transfer_pool *p = arg;
+
+    (void)row;
+    (void)is_removed;
+    if (++p->changes == POOL_BURST) {
+        p->changes = 0;
+        timer_start(p->trim, POOL_TRIM_MS);
+    }
+}
+
 void transfer_pool_open(struct core *c)
 {
     c->pool = mem_calloc(1, sizeof *c->pool);
     c->pool->groups = map_new();
     c->pool->sweep = timer_new(c->loop, on_sweep, c);
+    c->pool->trim = timer_new(c->loop, on_trim, NULL);
+    index_observe(c->index, on_change, c->pool);
 }
 
 static void group_drop(void *value)
@@ -620,7 +646,9 @@ void transfer_pool_close(struct core *c)
         index_set_transfer(c->index, row, NULL);
     }
     map_free(c->pool->groups, group_drop);
+    index_unobserve(c->index, c->pool);
     timer_free(c->pool->sweep);
+    timer_free(c->pool->trim);
     free(c->pool);
     c->pool = NULL;
 }

@@ -115,7 +115,8 @@ struct transfer_group {
 
 struct transfer_pool {
     struct map *groups; /* name -> struct transfer_group */
-    struct timer *sweep;
+    struct timer *sweep, *trim;
+    size_t changes; /* of rows, since `trim` was last put off */
     size_t settled; /* transfers that came to rest since the last sweep */
     size_t waking;
     bool is_pressed;
