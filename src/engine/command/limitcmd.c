@@ -12,6 +12,7 @@
 #include "engine/order/order_control.h"
 #include "engine/tracker/catalog.h"
 #include "engine/transfer/filelist.h"
+#include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_queue.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/transfer_wait.h"

@@ -18,6 +18,7 @@
 #include "engine/tracker/catalog.h"
 #include "engine/tracker/session.h"
 #include "engine/transfer/filelist.h"
+#include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_view.h"
 #include "util/buf.h"
 #include "util/contact.h"

@@ -21,8 +21,8 @@
 /* The tables are chained through the rows, since a struct map would cost more
  * than a row for each of them. All but the first are built at their first use,
  * so that a start does not pay for them. */
-enum table { BY_HASH, BY_NAME, BY_PLACE, BY_SPELLING, TABLES };
-enum list { OF_ALL, OF_GROUP, OF_LIVE, LISTS };
+enum index_table { BY_HASH, BY_NAME, BY_PLACE, BY_SPELLING, TABLES };
+enum index_list { OF_ALL, OF_GROUP, OF_LIVE, LISTS };
 enum { TEXTS = 9, FIRST_BUCKETS = 64 };
 
 struct node {
@@ -74,7 +74,7 @@ static struct node *node_of(const struct index_row *row)
 
 /* ---- Lists -------------------------------------------------------------- */
 
-static void slots_add(struct slots *s, struct node *n, enum list list)
+static void slots_add(struct slots *s, struct node *n, enum index_list list)
 {
     s->hole = s->count == s->end ? s->end : s->hole;
     while (s->hole < s->end && s->nodes[s->hole] != NULL) {
@@ -203,7 +203,7 @@ static uint64_t code_of_place(const struct index *x, const char *directory,
     return code_of_text(x, directory) * 3 + code_of_text(x, file_name);
 }
 
-static uint64_t code_of(const struct index *x, enum table table,
+static uint64_t code_of(const struct index *x, enum index_table table,
                         const struct node *n)
 {
     uint64_t code;
@@ -224,13 +224,13 @@ static uint64_t code_of(const struct index *x, enum table table,
     return code;
 }
 
-static struct node **bucket(const struct index *x, enum table table,
+static struct node **bucket(const struct index *x, enum index_table table,
                             uint64_t code)
 {
     return &x->tables[table].heads[code & (x->tables[table].count - 1)];
 }
 
-static void chain(struct index *x, enum table table, struct node *n)
+static void chain(struct index *x, enum index_table table, struct node *n)
 {
     struct node **head = bucket(x, table, code_of(x, table, n));
 
@@ -238,7 +238,7 @@ static void chain(struct index *x, enum table table, struct node *n)
     *head = n;
 }
 
-static void build(struct index *x, enum table table)
+static void build(struct index *x, enum index_table table)
 {
     struct buckets *b = &x->tables[table];
     const struct index_row *row;
@@ -257,7 +257,7 @@ static void build(struct index *x, enum table table)
 /* `n` is in the list of all already. */
 static void enter_tables(struct index *x, struct node *n)
 {
-    for (enum table table = 0; table < TABLES; table++) {
+    for (enum index_table table = 0; table < TABLES; table++) {
         if (x->tables[table].heads == NULL) {
             continue;
         }
@@ -271,7 +271,7 @@ static void enter_tables(struct index *x, struct node *n)
 
 static void leave_tables(struct index *x, const struct node *n)
 {
-    for (enum table table = 0; table < TABLES; table++) {
+    for (enum index_table table = 0; table < TABLES; table++) {
         if (x->tables[table].heads != NULL) {
             struct node **at = bucket(x, table, code_of(x, table, n));
 
@@ -284,8 +284,8 @@ static void leave_tables(struct index *x, const struct node *n)
 }
 
 /* The next candidate; the caller compares. */
-static struct node *candidate(struct index *x, enum table table, uint64_t code,
-                              const struct index_row *after)
+static struct node *candidate(struct index *x, enum index_table table,
+                              uint64_t code, const struct index_row *after)
 {
     if (x->tables[table].heads == NULL) {
         build(x, table);

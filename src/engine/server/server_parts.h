@@ -5,8 +5,9 @@
 
 #include <pthread.h>
 #include <stdatomic.h>
-
-#include "engine/server/server.h"
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
 
 struct server {
     /* p2p-dl's */

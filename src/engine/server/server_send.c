@@ -4,6 +4,7 @@
 
 #include "engine/server/letter.h"
 #include "engine/server/mailbox.h"
+#include "engine/server/server.h"
 #include "engine/server/server_parts.h"
 #include "engine/store/content.h"
 #include "engine/tracker/endpoint.h"

@@ -19,6 +19,7 @@
 #include "engine/tracker/session.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/publication.h"
+#include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_row.h"
 #include "engine/transfer/transfer_view.h"

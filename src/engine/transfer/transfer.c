@@ -24,7 +24,7 @@
 #include "engine/transfer/announce.h"
 #include "engine/transfer/transfer_check.h"
 #include "engine/transfer/transfer_choice.h"
-#include "engine/transfer/transfer_life.h"
+#include "engine/transfer/transfer_internal.h"
 #include "engine/transfer/transfer_missing.h"
 #include "engine/transfer/transfer_receipt.h"
 #include "engine/transfer/transfer_queue.h"
@@ -657,9 +657,7 @@ void transfer_adopt(struct core *c, struct item_record *r,
     transfer_stage_init(t);
     transfer_receipt_open(t);
     enter_index(t);
-    if (request != 0) {
-        transfer_wait(t, request);
-    }
+    transfer_answer_later(t, request, NULL, NULL);
     t->jobs++;
     filejob_open(c->port, profile_db(c->profile), r, origin, leaves_path,
                  on_opened, t);

@@ -23,6 +23,7 @@
 struct bitfield;
 struct core;
 struct endpoint;
+struct err;
 struct transfer;
 struct item_record;
 struct listing;
@@ -37,6 +38,20 @@ struct event_pieces;
 void transfer_adopt(struct core *c, struct item_record *r,
                     enum filejob_origin origin, const char *leaves_path,
                     uint64_t request);
+
+/* transfer_of() the row with this hash, or of transfer_row_named(). */
+struct transfer *transfer_find_hash(struct core *c, const uint8_t hash[32]);
+struct transfer *transfer_find_listed(struct core *c, const struct listing *l);
+struct transfer *transfer_find(struct core *c, const char *group,
+                               const char *name);
+
+/* The same for transfer_row_choose(). */
+int transfer_find_named(struct core *c, const char *group, const char *name,
+                        struct transfer **out, struct err *e);
+
+/* Of the item that lies there, or will; NULL: none. */
+const struct listing *transfer_listing_at(struct core *c, const char *directory,
+                                          const char *file_name);
 
 /* Mark it as served from a directory: others take it from here last. What
  * changes on the disk is then the directory's business, not the user's. */

@@ -17,7 +17,7 @@
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_check.h"
 #include "engine/transfer/transfer_choice.h"
-#include "engine/transfer/transfer_life.h"
+#include "engine/transfer/transfer_internal.h"
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_stage.h"
 #include "engine/transfer/transfer_view.h"

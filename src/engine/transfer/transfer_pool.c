@@ -17,7 +17,7 @@
 #include "engine/tracker/profile.h"
 #include "engine/transfer/announce.h"
 #include "engine/transfer/transfer.h"
-#include "engine/transfer/transfer_life.h"
+#include "engine/transfer/transfer_internal.h"
 #include "engine/transfer/transfer_row.h"
 #include "engine/transfer/transfer_stage.h"
 #include "engine/transfer/transfer_view.h"
@@ -109,7 +109,7 @@ static void call_when_open(struct transfer *t, void (*cb)(void *arg), void *arg)
     }
 }
 
-struct reading {
+struct record_job {
     struct core *core;
     struct profiledb *db;
     uint8_t hash[INDEX_HASH];
@@ -121,7 +121,7 @@ struct reading {
 
 static void read_work(void *arg)
 {
-    struct reading *j = arg;
+    struct record_job *j = arg;
     struct err e = {0};
 
     if (item_load(j->db, j->hash, &j->record, &e) < 0) {
@@ -131,7 +131,7 @@ static void read_work(void *arg)
 
 static void read_done(void *arg)
 {
-    struct reading *j = arg;
+    struct record_job *j = arg;
     struct core *c = j->core;
     struct index_row *row =
         c->is_stopping ? NULL : index_get(c->index, j->hash);
@@ -149,7 +149,7 @@ static void read_done(void *arg)
 void transfer_when_open(struct core *c, struct index_row *row,
                         void (*cb)(void *arg), void *arg)
 {
-    struct reading *j;
+    struct record_job *j;
 
     if (row == NULL || row->transfer != NULL || row->state == INDEX_ORDERED ||
         !is_large(row)) {
@@ -157,11 +157,11 @@ void transfer_when_open(struct core *c, struct index_row *row,
         return;
     }
     j = mem_alloc(sizeof *j);
-    *j = (struct reading){.core = c,
-                          .db = profile_db(c->profile),
-                          .drops = c->pool->large_drops,
-                          .cb = cb,
-                          .arg = arg};
+    *j = (struct record_job){.core = c,
+                             .db = profile_db(c->profile),
+                             .drops = c->pool->large_drops,
+                             .cb = cb,
+                             .arg = arg};
     memcpy(j->hash, row->hash, sizeof j->hash);
     disk_submit(c->port, &(struct disk_job){.work = read_work,
                                             .done = read_done,

@@ -14,7 +14,7 @@
 #include "engine/tracker/profile.h"
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_check.h"
-#include "engine/transfer/transfer_life.h"
+#include "engine/transfer/transfer_internal.h"
 #include "engine/transfer/transfer_stage.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/transfer_wait.h"

@@ -36,16 +36,6 @@ enum transfer_pace transfer_tick_all(struct core *c,
 /* NULL also when the item is idle. */
 struct transfer *transfer_live(const struct core *c, const uint8_t hash[32]);
 
-/* transfer_of() the row with this hash, or of transfer_row_named(). */
-struct transfer *transfer_find_hash(struct core *c, const uint8_t hash[32]);
-struct transfer *transfer_find_listed(struct core *c, const struct listing *l);
-struct transfer *transfer_find(struct core *c, const char *group,
-                               const char *name);
-
-/* The same for transfer_row_choose(). */
-int transfer_find_named(struct core *c, const char *group, const char *name,
-                        struct transfer **out, struct err *e);
-
 /* Were its files not to be opened? Then only removing it helps. */
 bool transfer_is_lost(const struct transfer *t);
 bool transfer_is_emptied(const struct transfer *t); /* lost, but for its top */
@@ -83,10 +73,6 @@ uint32_t transfer_pieces_have(const struct transfer *t);
 uint64_t transfer_bytes_left(const struct transfer *t);     /* of all files */
 struct content *transfer_content(const struct transfer *t); /* or NULL */
 const struct bitfield *transfer_chosen(const struct transfer *t); /* choice.h */
-
-/* Of the item that lies there, or will; NULL: none. */
-const struct listing *transfer_listing_at(struct core *c, const char *directory,
-                                          const char *file_name);
 
 /* The bits in wire order, or NULL when all or none are there; free(). */
 uint8_t *transfer_bitmap(const struct transfer *t, size_t *size);

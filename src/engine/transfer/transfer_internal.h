@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* transfer_life: steps of transfer.c and transfer_remove.c that the files above
- * them take, too; for transfer*.c alone. */
-#ifndef P2P_ENGINE_TRANSFER_LIFE_H
-#define P2P_ENGINE_TRANSFER_LIFE_H
+/* transfer_internal: steps of transfer.c and transfer_remove.c that the files
+ * above them take, too; for transfer*.c alone. */
+#ifndef P2P_ENGINE_TRANSFER_INTERNAL_H
+#define P2P_ENGINE_TRANSFER_INTERNAL_H
 
 #include <stdbool.h>
 
@@ -30,4 +30,4 @@ void transfer_forget(struct transfer *t);
 void transfer_drop(struct transfer *t); /* the latter only */
 void transfer_forget_group_wait(struct transfer *t);
 
-#endif /* P2P_ENGINE_TRANSFER_LIFE_H */
+#endif /* P2P_ENGINE_TRANSFER_INTERNAL_H */
