@@ -363,11 +363,25 @@ static int replace_end(const char *path, uint64_t offset, const void *data,
     return rv;
 }
 
+static int sync_file(const char *path)
+{
+    int fd = open(path, O_RDONLY | O_CLOEXEC);
+    int rv = fd < 0 || fsync(fd) < 0 ? err_from_errno(errno) : 0;
+
+    fd_close(fd);
+    return rv == P2P_ENOENT ? 0 : rv;
+}
+
+/* A power cut must not put an empty file in the place of a history. That is
+ * rare enough for a sync on the loop. */
 static int replace_all(const char *path, const void *data, size_t size)
 {
     char *fresh = mem_printf("%s.new", path);
     int rv = replace_end(fresh, 0, data, size);
 
+    if (rv == 0 && access(path, F_OK) == 0) {
+        rv = sync_file(fresh);
+    }
     if (rv == 0 && rename(fresh, path) < 0) {
         rv = err_from_errno(errno);
     }
@@ -436,15 +450,6 @@ struct flushing {
     void (*cb)(void *arg, int code, const char *why);
     void *arg;
 };
-
-static int sync_file(const char *path)
-{
-    int fd = open(path, O_RDONLY | O_CLOEXEC);
-    int rv = fd < 0 || fsync(fd) < 0 ? err_from_errno(errno) : 0;
-
-    fd_close(fd);
-    return rv == P2P_ENOENT ? 0 : rv;
-}
 
 static void flush_work(void *arg)
 {
