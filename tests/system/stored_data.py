@@ -9,9 +9,15 @@ import os
 from clientlib import check, run, sha256, wait_for
 from samplelib import MEMBERS, SampleLab, address, expect, tree, unpack, whole_cluster
 
+# Default quotas are not stored. Those that the operator has set stay.
+RAISED = {'list-accounts': (('of 100000', 'of 250000'), ('of 256 MiB', 'of 1.0 GiB')),
+          'list-groups': (('of 10000 ', 'of 200000'), ('of 1.0 GiB', 'of 4.0 GiB'))}
+
 
 def same_listings(server, facts, what):
     for order, said in facts.items():
+        for old, new in RAISED.get(order, ()):
+            said = said.replace(old, new)
         check(server.order(order) == said, '%s: %s' % (what, order))
 
 
