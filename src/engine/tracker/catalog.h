@@ -21,7 +21,7 @@ struct catalog;
 struct err;
 struct serials;
 
-enum { CATALOG_FILES_MAX = 200000 };
+enum { CATALOG_FILES_MAX = 1000000 /* the largest quota of a group */ };
 
 enum catalog_check {
     CATALOG_UNCHECKED,
