@@ -49,10 +49,6 @@ struct transfer *transfer_find(struct core *c, const char *group,
 int transfer_find_named(struct core *c, const char *group, const char *name,
                         struct transfer **out, struct err *e);
 
-/* Of the item that lies there, or will; NULL: none. */
-const struct listing *transfer_listing_at(struct core *c, const char *directory,
-                                          const char *file_name);
-
 /* Mark it as served from a directory: others take it from here last. What
  * changes on the disk is then the directory's business, not the user's. */
 void transfer_set_origin(struct transfer *t, bool is_origin);

@@ -232,19 +232,6 @@ int transfer_find_named(struct core *c, const char *group, const char *name,
     return rv;
 }
 
-const struct listing *transfer_listing_at(struct core *c, const char *directory,
-                                          const char *file_name)
-{
-    struct index_row *row = NULL;
-
-    while ((row = index_at(c->index, directory, file_name, row)) != NULL) {
-        if (transfer_of(c, row) != NULL) {
-            return transfer_listing(row->transfer);
-        }
-    }
-    return NULL;
-}
-
 /* ---- Dropping ----------------------------------------------------------- */
 
 static bool is_idle(const struct transfer *t)

@@ -32,7 +32,7 @@ static bool is_called(const struct index_row *row, const char *group,
         return false;
     }
     indexrow_listing(row, &l);
-    return listing_is_by(&l, row->publisher, words);
+    return listing_is_called(&l, row->publisher, words);
 }
 
 static struct index_row *next_called(struct core *c, const char *group,

@@ -257,11 +257,6 @@ bool transfer_is_going(const struct transfer *t)
            transfer_is_in(t, STAGE_FORGETTING);
 }
 
-const struct storage_stamp *transfer_stamps(const struct transfer *t)
-{
-    return t->record->stamps;
-}
-
 bool transfer_is_complete(const struct transfer *t)
 {
     return t->record->complete && !t->is_damaged;

@@ -18,7 +18,6 @@ struct listing;
 struct manifest;
 struct server_item_stats;
 struct event_pieces;
-struct storage_stamp;
 
 /* How soon the numbers will be others: the pace of the next tick. */
 enum transfer_pace {
@@ -62,8 +61,6 @@ bool transfer_is_going(const struct transfer *t);         /* is being removed */
 /* Is it new, so that its files may not exist yet? */
 bool transfer_is_being_created(const struct transfer *t);
 
-/* As hashed, one for each file; NULL when they are not known. */
-const struct storage_stamp *transfer_stamps(const struct transfer *t);
 bool transfer_is_complete(const struct transfer *t);
 bool transfer_is_partial(const struct transfer *t); /* not all is chosen */
 /* Was it complete, even if its files have changed since? */
