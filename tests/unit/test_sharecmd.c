@@ -238,6 +238,12 @@ struct transfer *transfer_of(struct core *c, struct index_row *row)
     return row->transfer;
 }
 
+void transfer_when_stored(struct transfer *t, void (*cb)(void *arg), void *arg)
+{
+    (void)t;
+    cb(arg);
+}
+
 struct transfer *transfer_live(const struct core *c, const uint8_t hash[32])
 {
     return index_get(c->index, hash)->transfer;

@@ -175,6 +175,19 @@ static bool go_on(struct sharecmd *s)
 
 /* ---- A new item ---------------------------------------------------------- */
 
+/* Only now may "serve" count it: its answer waits for what is queued. */
+static void on_stored(void *arg)
+{
+    struct sharecmd *s = arg;
+
+    if (go_on(s)) {
+        sharing_end(
+            s,
+            index_listed(s->core->index, &s->listing) != NULL ? 0 : P2P_ENOENT,
+            NULL);
+    }
+}
+
 static void add_item(struct sharecmd *s)
 {
     struct item_record *r = mem_calloc(1, sizeof *r);
@@ -200,7 +213,8 @@ static void add_item(struct sharecmd *s)
     t = transfer_live(s->core, r->manifest->hash);
     if (s->on_end != NULL) {
         transfer_set_origin(t, true);
-        sharing_end(s, 0, NULL);
+        s->is_looking = true;
+        transfer_when_stored(t, on_stored, s);
         return;
     }
     if (r->manifest->is_directory) {

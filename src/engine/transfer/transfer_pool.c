@@ -170,6 +170,11 @@ void transfer_when_open(struct core *c, struct index_row *row,
                                             .class = DISK_NORMAL});
 }
 
+void transfer_when_stored(struct transfer *t, void (*cb)(void *arg), void *arg)
+{
+    transfer_after_opening(t, cb, arg);
+}
+
 bool transfer_pool_is_busy(const struct core *c)
 {
     return c->pool->waking >= POOL_OPENING;

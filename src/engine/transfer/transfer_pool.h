@@ -39,6 +39,10 @@ struct transfer *transfer_of(struct core *c, struct index_row *row);
 void transfer_when_open(struct core *c, struct index_row *row,
                         void (*cb)(void *arg), void *arg);
 
+/* Right after transfer_adopt(): `cb` runs later, when the record is queued for
+ * the profile, or the item is gone because it could not be opened. */
+void transfer_when_stored(struct transfer *t, void (*cb)(void *arg), void *arg);
+
 /* Who would open many waits while this holds. */
 bool transfer_pool_is_busy(const struct core *c);
 
