@@ -45,7 +45,7 @@ def order_without_tracker(lab, bob):
     check(rows['song']['size'] == 50000 and rows['song']['path'] == lab.path('got', 'song'),
           'the stored list resolves a name, and a place stays until another is named')
     check(rows['paused']['state'] == 'paused', 'a pause outlasts it too')
-    check(bob.do('why song')['cause'] == 'no_tracker' and 'tracker' in bob.do('info song')['reason'],
+    check(bob.do('why song')['cause'] == bob.do('info song')['cause'] == 'no_tracker',
           'why and info name the cause')
     check(bob.do('list') == [], 'an order is not offered')
 
@@ -74,6 +74,22 @@ def without_tracker(lab, anna, bob):
     check(bob.transfer('nonsense') is None, 'clear forgets a failed order')
     bob.do('resume paused')
     arrives(lab, 'paused', bob.home + '/paused', 'a resumed order begins')
+
+
+def refusals(lab, anna, bob):
+    os.mkdir(lab.path('dots'))
+    make_file(lab.path('dots', '.profile'), 10)
+    anna.do('upload_file %s club' % lab.path('dots'))
+    bob.do('create_group den')
+    bob.do('upload_file %s den' % lab.path('late'))
+    bob.do('forget den late')
+    bob.stop()  # it would stay with the group that it named last
+    bob.start()
+    for words, code, text in (('club dots', 'invalid', 'begin with a dot'),
+                              ('late', 'invalid', 'say which'),
+                              ('nothing', 'not_found', 'none of your groups')):
+        check(text in bob.refused('download_file ' + words, code)
+              and bob.transfer(words.split()[-1]) is None, 'refused and not kept: ' + words)
 
 
 def silent_tracker(lab, bob):
@@ -140,6 +156,7 @@ def main():
         anna.do('upload_file %s club' % lab.path('album'))
         bob.do('list_files club')
         without_tracker(lab, anna, bob)
+        refusals(lab, anna, bob)
         silent_tracker(lab, bob)
         gone_from_disk(lab, bob)
         without_room(lab, anna, bob)
