@@ -51,6 +51,7 @@ static const char *const sentences[] = {
     N_("parameter items must be a list of at most %d"),
     N_("announce the item first"),
     N_("the addresses are not valid"),
+    N_("the cursor is not valid"),
     N_("the account has a newer password"),
     N_("the group has changed"),
     N_("the operator of this tracker has deleted the account"),

@@ -407,10 +407,10 @@ static int check_part_count(struct call *c, size_t count)
         return 0;
     }
     if (!call_all_have(c->rpc, ABILITY_LARGE_FOLDERS)) {
-        return call_refuse(
-            c, P2P_ETOOBIG,
-            "a manifest has at most %d MiB " QUOTA_UPGRADE_CLUSTER,
-            OLD_PARTS_MAX);
+        return call_refuse(c, P2P_ETOOBIG,
+                           "a manifest has at most %d MiB until all members of "
+                           "the tracker's cluster are newer than version 0.1",
+                           OLD_PARTS_MAX);
     }
     return count <= room
                ? 0

@@ -135,7 +135,8 @@ static int check_group_items(struct call *c, int64_t items)
         !call_all_have(c->rpc, ABILITY_RAISED_LIMITS)) {
         return call_refuse(
             c, P2P_ENOTSUP,
-            "a group holds at most %d items " QUOTA_UPGRADE_CLUSTER,
+            "a group holds at most %d items until all members of the tracker's "
+            "cluster are newer than version 0.1",
             PLAN_OLD_ITEMS_MAX);
     }
     return items <= PLAN_ITEMS_MAX

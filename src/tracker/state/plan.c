@@ -231,7 +231,8 @@ static int check_item_count(const struct plan *p)
 
     if (!p->c->has_raised_limits && count >= PLAN_OLD_ITEMS_MAX) {
         return err_set(p->e, P2P_EFULL,
-                       "a group holds at most %d items " QUOTA_UPGRADE_CLUSTER,
+                       "a group holds at most %d items until all members of "
+                       "the tracker's cluster are newer than version 0.1",
                        PLAN_OLD_ITEMS_MAX);
     }
     return count < PLAN_ITEMS_MAX

@@ -119,7 +119,8 @@ static int check_new_group(const struct plan_act *a)
     if (!a->c->has_raised_limits && count >= PLAN_OLD_GROUPS) {
         return err_set(
             a->e, P2P_EFULL,
-            "an account can create at most %d groups " QUOTA_UPGRADE_CLUSTER,
+            "an account can create at most %d groups until all members of the "
+            "tracker's cluster are newer than version 0.1",
             PLAN_OLD_GROUPS);
     }
     if (count >= PLAN_HISTORY_GROUPS) {

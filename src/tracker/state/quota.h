@@ -24,10 +24,6 @@ enum {
     QUOTA_ITEMS_TOTAL = 2000000,  /* the default, where the memory suffices */
 };
 
-/* The end of a refusal that only the limits of 0.1 cause. */
-#define QUOTA_UPGRADE_CLUSTER \
-    "until all members of the tracker's cluster are newer than version 0.1"
-
 /* 0 or P2P_EFULL with a sentence. */
 int quota_for_item(const struct registry *r, const struct mutation *c,
                    struct err *e);
