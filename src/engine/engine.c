@@ -120,6 +120,11 @@ static void on_commands(void *arg)
         } else {
             inflight_begin(e->core.inflight, command->request);
             saves_watch(&e->core, command->request);
+            if (command->kind == COMMAND_FORGET ||
+                command->kind == COMMAND_UNDO ||
+                command->kind == COMMAND_UNSERVE) {
+                saves_require(&e->core, command->request);
+            }
             handlers_run(&e->core, command);
         }
         command_free(command);

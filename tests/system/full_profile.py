@@ -147,6 +147,8 @@ def try_command(alice, command, probe):
     logged = len(alice.log())
     reply = alice.ask(command)
     said = alice.log()[logged:] if 'not_stored' in reply.get('warnings', []) else ''
+    if command.split()[0] in ('forget', 'undo', 'unserve'):
+        check(not (reply['ok'] and said), command + ': what is not stored is an error')
     said = said if reply['ok'] else reply['error']['message']
     alice.kill()
     make_room(alice)

@@ -24,6 +24,7 @@ struct saves_reply {
     uint64_t after;            /* changes before its command */
     uint64_t writes, failures; /* of files, before its command */
     struct event *event;
+    bool is_strict;
 };
 
 /* A write of a file. */
@@ -74,6 +75,12 @@ static void release_first(void *arg, int code, const char *why)
     STAILQ_REMOVE_HEAD(&all->held, link);
     if (code < 0) {
         warn(all, r->event->request, why);
+        if (r->is_strict && r->event->code == 0) {
+            r->event->code = code;
+            mem_set_string(&r->event->text, why);
+            rows_close(&r->event->rows);
+            rows_init(&r->event->rows, ROWS_NONE);
+        }
     } else if (r->failures != all->failures && map_count(all->failed) > 0) {
         warn(all, r->event->request, all->why);
     }
@@ -142,6 +149,14 @@ void saves_watch(struct core *c, uint64_t request)
           (struct saves_reply){.after = profiledb_changes(all->db),
                                .writes = all->writes,
                                .failures = all->failures});
+}
+
+void saves_require(struct core *c, uint64_t request)
+{
+    struct saves_reply *r =
+        map_get(c->saves->commands, &request, sizeof request);
+
+    r->is_strict = true;
 }
 
 static void start(struct saves *all, saves_writer write, const char *name)

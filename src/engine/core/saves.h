@@ -28,6 +28,9 @@ bool saves_is_retry(const void *save);
 /* A command has arrived. */
 void saves_watch(struct core *c, uint64_t request);
 
+/* After saves_watch(): a failed commit is this command's error. */
+void saves_require(struct core *c, uint64_t request);
+
 /* The answer to `request` tells of all that is not stored. */
 void saves_stop(struct core *c, uint64_t request);
 
