@@ -157,6 +157,10 @@ static void store_leaves(const struct manifest *m, struct storage *s)
     struct err e = {0};
     int fd = leaves_open(tool.state, m);
 
+    if (fd == P2P_ENOENT) { /* an item of one piece keeps none */
+        free(leaves);
+        return;
+    }
     for (uint32_t p = 0; p < m->piece_count; p++) {
         uint64_t offset;
         uint32_t length;

@@ -67,7 +67,6 @@ def answers(lab: Lab, alice: Client, bob: Client) -> None:
     os.rename(path, path + '~')
     alice.start()
     wait_away(alice, 'note.txt')
-    check(True, 'a start finds what is missing')
 
 
 def shared_again(lab: Lab, alice: Client, bob: Client) -> None:
@@ -112,8 +111,8 @@ def ctimes(lab: Lab, alice: Client, bob: Client) -> None:
     with open(paths[1], 'r+b') as f:
         f.write(b'edit')
     os.utime(paths[1], ns=(status.st_atime_ns, status.st_mtime_ns))
-    wait_for(lambda: 'changed' in alice.do('info club edited').get('reason', ''), 'the edit')
-    check(True, 'an edit that keeps size and mtime is noticed')
+    wait_for(lambda: 'changed' in alice.do('info club edited').get('reason', ''),
+             'the edit that keeps size and mtime')
 
 
 def main() -> None:

@@ -80,7 +80,6 @@ def moved_and_back(lab: Lab, server: Client, member: Client) -> None:
     os.rename(top + '-gone', top)
     wait_for(lambda: 'n' in listed(member), 'the directory to be taken up again')
     member.do('download_file club m')
-    check(True, 'a directory that is moved back is served without a command')
 
 
 def main() -> None:

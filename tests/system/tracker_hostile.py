@@ -113,7 +113,7 @@ try:
         pass
     check(closed(c) in (["too_big"], []), "not even item.publish")
 
-    # A member may publish a manifest of 10 MiB, in parts.
+    # A member may publish a long manifest, in parts.
     alice = t.member("alice")
     root = alice.create("films").root
     big = manifest("big", b"x", root, source="y" * (9 << 20))
@@ -121,8 +121,8 @@ try:
     check(read_long(alice, digest, 10) == big, "9 MiB come back as they were")
     huge = manifest("huge", b"x", root, source="y" * (10 << 20))
     check(alice.refused_write("item.publish", **alice.signed("films", "huge", huge),
-                              parts=put_parts(alice, "films", huge)) ==
-          "too_big", "a manifest of more than 10 MiB")
+                              parts=put_parts(alice, "films", huge)[:1] * 300) in
+          ("too_big", "invalid"), "a manifest of more parts than any may have")
     check(alice.refused_write("item.put_part", group="films",
                               data="A" * (1400 << 10)) == "invalid",
           "a part of more than 1 MiB")

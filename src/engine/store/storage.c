@@ -591,11 +591,6 @@ size_t storage_undated(const struct storage *s)
     return atomic_load(&s->undated);
 }
 
-bool storage_is_scratch(const struct storage *s)
-{
-    return s->is_scratch;
-}
-
 bool storage_close_idle(void)
 {
     filecache_close_idle(FILECACHE_IDLE_MS);

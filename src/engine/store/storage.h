@@ -67,7 +67,6 @@ uint64_t storage_wanted_bytes(const struct storage *s);
 
 /* How many files storage_finish() could not give their date. */
 size_t storage_undated(const struct storage *s);
-bool storage_is_scratch(const struct storage *s); /* storage_choice.h */
 
 /* Read or write within one piece. Worker. Reads past the end of the file but
  * within the piece length give zeros (libtorrent asks for padded tail blocks).
