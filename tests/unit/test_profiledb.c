@@ -17,6 +17,7 @@
 
 #include "../lib/sample.h"
 #include "engine/disk/disk.h"
+#include "engine/index/dbfile.h"
 #include "engine/index/profiledb.h"
 #include "net/loop.h"
 #include "util/err.h"
@@ -332,13 +333,39 @@ static void damaged_file_is_recovered(void **state)
     free(file);
 }
 
+static void salvage_without_descriptors_loses_nothing(void **state)
+{
+    struct fixture *f = *state;
+    struct rlimit usual, few;
+    uint64_t items;
+
+    fill(f);
+    assert_int_equal(getrlimit(RLIMIT_NOFILE, &usual), 0);
+    for (int spare = 0; spare < 4; spare++) {
+        int lowest = dup(STDERR_FILENO);
+
+        close(lowest);
+        few = (struct rlimit){(rlim_t)lowest + (rlim_t)spare, usual.rlim_max};
+        assert_int_equal(setrlimit(RLIMIT_NOFILE, &few), 0);
+        (void)dbfile_salvage(f->path, &items, NULL);
+        assert_int_equal(setrlimit(RLIMIT_NOFILE, &usual), 0);
+        reopen(f);
+        assert_int_equal(count_rows(f, PROFILEDB_ITEMS, ""), KEYS);
+        shut(f);
+    }
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
     const struct CMUnitTest tests[] = {
-        TEST(reads_follow_writes),        TEST(waiters_share_a_worker),
-        TEST(failed_commit_is_repeated),  TEST(changed_row_is_reported),
-        TEST(newer_version_is_untouched), TEST(damaged_file_is_recovered),
+        TEST(reads_follow_writes),
+        TEST(waiters_share_a_worker),
+        TEST(failed_commit_is_repeated),
+        TEST(changed_row_is_reported),
+        TEST(newer_version_is_untouched),
+        TEST(damaged_file_is_recovered),
+        TEST(salvage_without_descriptors_loses_nothing),
     };
 
     return cmocka_run_group_tests_name("engine/profiledb", tests, NULL, NULL);

@@ -552,13 +552,19 @@ static bool copy_rows(struct dbfile *from, struct dbfile *to,
         mem_printf("SELECT key, checksum, value FROM %%s %s", clause);
     sqlite3_stmt *q = prepare(from, format, table);
     struct profiledb_row row;
+    struct err e = {0};
 
     while (q != NULL && next_row(from, q, table, &row)) {
         dbfile_change(to, table, DBFILE_PUT, &row);
     }
     sqlite3_finalize(q);
     free(format);
-    return take_failure(from, NULL) == 0;
+    /* A lack of descriptors or the like says nothing about the file. */
+    if (take_failure(from, &e) < 0 && e.code != P2P_EVERIFY &&
+        e.code != P2P_EIO && to->failure.code == 0) {
+        to->failure = e;
+    }
+    return e.code == 0;
 }
 
 /* A damaged page ends a scan: go on from the other end, and from both ends of

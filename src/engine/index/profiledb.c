@@ -422,8 +422,15 @@ void profiledb_watch(struct profiledb *db, void (*cb)(void *arg), void *arg)
 static int write_once(struct profiledb *db, const struct db_list *l,
                       struct err *e)
 {
-    if (db->writer == NULL) {
-        return P2P_EVERIFY;
+    int code = 0;
+
+    if (db->writer == NULL) { /* after a repair that could not reconnect */
+        pthread_mutex_lock(&db->read_lock);
+        code = connect_both(db, e);
+        pthread_mutex_unlock(&db->read_lock);
+    }
+    if (code < 0) {
+        return code;
     }
     dbfile_begin(db->writer);
     for (size_t i = 0; i < l->count; i++) {
