@@ -13,8 +13,8 @@
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/map.h"
+#include "util/map_internal.h"
 #include "util/mem.h"
-#include "util/siphash.h"
 #include "util/spelling.h"
 #include "util/text.h"
 

@@ -10,8 +10,8 @@
 
 #include "trust/listing.h"
 #include "util/hex.h"
+#include "util/map_internal.h"
 #include "util/mem.h"
-#include "util/siphash.h"
 
 enum number {
     STATE,
