@@ -172,7 +172,7 @@ static void batch_work(void *arg)
 
     b->code = 0;
     if (b->journal == NULL &&
-        content_manifest(b->content)->piece_count != JOURNAL_NEEDLESS) {
+        content_manifest(b->content)->piece_count > JOURNAL_NEEDLESS) {
         b->code = open_journal(b);
     }
     if (b->code == 0) {
