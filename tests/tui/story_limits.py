@@ -38,16 +38,15 @@ def change_and_take_back(alice, bob):
 
 def the_rest(alice, bob):
     def why_names_the_limit():
-        """A limit that was just changed has held nothing back for a second."""
+        """Each answer is about its own last second: the right one stays open."""
         alice.keys('W')
-        alice.wait('OK')
-        said = alice.text()
+        if '│ At your limit of 1.0 MiB/s for all' in alice.wait('Enter OK'):
+            return True
         alice.leave_dialog('OK')
-        return '│ At your limit of 1.0 MiB/s for all' in said
+        return False
     alice.keys('+')
     alice.wait('film has priority 2')
     wait_for(why_names_the_limit, 'why to name the limit')
-    alice.keys('W')
     alice.wait('Speed limits')
     alice.keys('Right', 'Enter')
     alice.wait('Upload limit .*‹ 1 MiB/s ›')
