@@ -5,8 +5,19 @@ fine. The download ends right and the culprit is named."""
 import os
 
 from clientlib import Lab, check, make_file, run, sha256, wait_for
+from samplelib import preload
 
 SIZE = 96 * 1024 * 1024 + 1
+
+
+class FailingDisk:
+    """A host that misreads the file to which the link "damaged" points."""
+
+    def __init__(self, lab):
+        self.prefix = [
+            'env', 'BITROT=' + lab.path('damaged'),
+            'LD_PRELOAD=%s %s' % (preload(lab, 'bitrot'), os.environ.get('LD_PRELOAD', '')),
+            'ASAN_OPTIONS=%s:verify_asan_link_order=0' % os.environ.get('ASAN_OPTIONS', '')]
 
 
 def main():
@@ -15,22 +26,14 @@ def main():
         expected = sha256(source)
         good = lab.member('good', 'lab')
         doomed = lab.member('doomed', 'lab', good)
-        evil = lab.member('evil', 'lab', good)
+        evil = lab.member('evil', 'lab', good, ['-l', '127.0.0.1:0'], FailingDisk(lab))
         good.do('upload_file %s lab' % source)
         for client in (doomed, evil):
             client.do('download_file lab data.bin')
 
-        # The evil one serves what it claims to be verified: bits are flipped
-        # under a file whose size, time and inode stay as they were.
-        path = evil.home + '/data.bin'
-        before = os.stat(path)
-        with open(path, 'r+b') as f:
-            for offset in range(100, SIZE, 65536):
-                f.seek(offset)
-                byte = f.read(1)
-                f.seek(offset)
-                f.write(bytes([byte[0] ^ 1]))
-        os.utime(path, ns=(before.st_atime_ns, before.st_mtime_ns))
+        # The evil one serves what it claims to be verified. A write would
+        # change the ctime and be noticed, so the bits flip as they are read.
+        os.symlink(evil.home + '/data.bin', lab.path('damaged'))
 
         victim = lab.member('victim', 'lab', good)
         victim.send('download_file lab data.bin')
