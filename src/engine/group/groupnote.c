@@ -78,7 +78,11 @@ static void write_group(struct core *c, const char *id, void *save)
         g->saved = 0;
     }
     write_changes(g, &e);
-    groupfile_flush(c->port, g->dir, &e, saves_done, save);
+    if (g->is_kept) {
+        groupfile_flush(c->port, g->dir, &e, saves_done, save);
+    } else { /* it has no directory yet */
+        saves_done(save, e.code, e.text);
+    }
 }
 
 /* Not only when the last sync has ended: kill -9 is to lose nothing. */
