@@ -542,7 +542,7 @@ void itemcmd_clear(struct core *c, const struct command *command)
 {
     struct index_row *row;
     size_t cursor = 0;
-    unsigned count = 0;
+    unsigned count = order_control_clear(c);
     struct core_request *r = core_request_new(c, command);
 
     while ((row = index_next(c->index, NULL, &cursor)) != NULL) {

@@ -96,12 +96,20 @@ static void set_sequential(struct order *o, const struct command *command)
     (void)order_book_keep(o, NULL);
 }
 
-static void clear_failed(struct order *o, const struct command *command)
+unsigned order_control_clear(struct core *c)
 {
-    (void)command;
-    if (o->cause == ORDER_FAILED) {
-        order_book_drop(o);
+    struct order *o,
+        *next = TAILQ_FIRST(&order_book_of(c)->lists[ORDERS_ASIDE]);
+    unsigned count = 0;
+
+    while ((o = next) != NULL) {
+        next = TAILQ_NEXT(o, link);
+        if (o->cause == ORDER_FAILED && order_book_row(o) != NULL) {
+            order_book_drop(o);
+            count++;
+        }
     }
+    return count;
 }
 
 /* Its number in its list. It and those before it get ranks below all others,
@@ -224,7 +232,6 @@ static const struct {
     [COMMAND_STOP_SHARE] = {pause_order, reply_row},
     [COMMAND_RESUME] = {resume_order, reply_row},
     [COMMAND_SEQUENTIAL] = {set_sequential, reply_row},
-    [COMMAND_CLEAR] = {clear_failed, NULL},
     [COMMAND_REMOVE] = {NULL, remove_order},
     [COMMAND_FORGET] = {NULL, remove_order},
     [COMMAND_QUEUE] = {NULL, queue_order},

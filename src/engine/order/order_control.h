@@ -13,6 +13,9 @@ struct index_row;
 struct index_row *order_control_named(struct core *c, const char *group,
                                       const char *words);
 
+/* Forgets the orders that have failed; returns their number. */
+unsigned order_control_clear(struct core *c);
+
 /* True when the command names an order, and is answered. One for all downloads
  * is applied to the orders, and is left to its handler. */
 bool order_control_run(struct core *c, const struct command *command);

@@ -67,6 +67,13 @@ enum theme_role rowtext_relation(const struct row_group *g, bool chosen,
 
 /* ---- A field ------------------------------------------------------------ */
 
+/* An order also has the size 0, until its file is found. */
+static bool is_empty_and_complete(const struct row_transfer *t)
+{
+    return t->size == 0 &&
+           (t->state == TRANSFER_SHARING || t->state == TRANSFER_STOPPED);
+}
+
 static const char *text_of(const struct rowfield *f, const void *row)
 {
     return *(char *const *)((const char *)row + f->offset);
@@ -104,7 +111,7 @@ const char *rowtext_brief(const struct rowfield *f, const void *row,
     case UNIT_SECONDS:
         return wording_time_left(n, out);
     case UNIT_PART:
-        if (((const struct row_transfer *)row)->size == 0) {
+        if (is_empty_and_complete(row)) {
             return wording_percent(1, 1, out); /* nothing of it is missing */
         }
         return wording_percent((uint64_t)n,
@@ -207,7 +214,9 @@ char *rowtext_full(const struct rowfield *f, const void *row)
     case UNIT_MS:
         return n < 0 ? mem_strdup("-") : mem_printf("%d ms", (int)n);
     case UNIT_PART:
-        return part_text(t->have, t->size);
+        return t->size == 0 && !is_empty_and_complete(t)
+                   ? part_text(0, 1)
+                   : part_text(t->have, t->size);
     case UNIT_FILE_PART:
         return file->state == TRANSFER_NONE ? mem_strdup("-")
                                             : part_text(file->have, file->size);
