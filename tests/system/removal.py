@@ -73,18 +73,68 @@ def unfinished(lab, giver, taker):
           'it comes back and goes on (%d pieces were there)' % row['pieces_have'])
 
 
-def one_shot(lab, taker):
-    """People see what became of it."""
+def write(path, text, mode='w'):
+    os.makedirs(os.path.dirname(path), exist_ok=True)
+    with open(path, mode) as file:
+        file.write(text)
+
+
+def holds(path, text):
+    if not os.path.exists(path):
+        return False
+    with open(path) as file:
+        return file.read() == text
+
+
+def own_files(lab, giver, taker):
+    """What the user wrote stays, whether or not the change was noticed."""
+    def here(name):
+        return os.path.join(taker.home, name)
+
+    for name in ('again', 'edited', 'seen', 'longer', 'touched', 'album/a',
+                 'album/b', 'moved/a'):
+        write(lab.path(name), name.ljust(9))
+    for name in ('again', 'edited', 'seen', 'longer', 'touched', 'album', 'moved'):
+        giver.do('upload_file %s club' % lab.path(name))
+        taker.do('download_file club ' + name)
+    os.unlink(here('again'))
+    os.rename(here('moved'), here('elsewhere'))
     taker.stop()
+    taker.start()
+    mine = ('again', 'edited', 'seen', 'album/a', 'moved/a')
+    for name in mine:
+        write(here(name), 'same size')
+    write(here('longer'), 'mine', 'a')
+    os.utime(here('touched'), (1, 1))
+    taker.send('verify club seen')
+    taker.answer()
+    for name in ('again', 'edited', 'seen', 'longer', 'touched', 'moved', 'album'):
+        taker.do('remove club ' + name)
+    for name in mine:
+        check(holds(here(name), 'same size'), name + ' stays')
+    check(holds(here('longer'), 'longer   mine'), 'what was appended to stays')
+    check(not os.path.exists(here('touched')), 'a new date is no change')
+    check(not os.path.exists(here('album/b')), 'the rest of a folder goes')
+    taker.do('undo')
+    check(holds(here('album/b'), 'album/b  ') and holds(here('album/a'), 'same size'),
+          'undo puts the rest back beside the edit')
+    os.rename(here('edited'), here('edited.mine'))
+    taker.do('download_file club edited')
+    taker.do('remove club edited')
+    check(not os.path.exists(here('edited')), 'a second download goes')
+
+
+def one_shot(lab, taker, name, words):
+    """People see what became of it."""
     done = subprocess.run(
         [os.path.join(BUILD, 'p2ptui'), '--config', lab.config, '--state-dir',
          taker.state, '-t', '127.0.0.1:%d' % lab.tracker.port, '-l',
-         '127.0.0.1:0', '-c', 'remove club long.bin'],
+         '127.0.0.1:0', '-c', 'remove club ' + name],
         stdout=subprocess.PIPE, stderr=subprocess.PIPE, timeout=120,
         env=dict(os.environ, LC_ALL='C.UTF-8', HOME=taker.home))
     said = done.stderr.decode()
-    check(done.returncode == 0 and done.stdout == b'' and "'undo'" in said,
-          'it says how to get it back: ' + said.strip())
+    check(done.returncode == 0 and done.stdout == b'' and words in said,
+          'it says what became of it: ' + said.strip())
 
 
 def main():
@@ -94,7 +144,10 @@ def main():
         originals(lab, giver)
         copies(taker)
         unfinished(lab, giver, taker)
-        one_shot(lab, taker)
+        own_files(lab, giver, taker)
+        taker.stop()
+        one_shot(lab, taker, 'long.bin', "'undo'")
+        one_shot(lab, taker, 'album', 'stays: ' + os.path.join(taker.home, 'album/a'))
 
 
 run(main)

@@ -899,6 +899,7 @@ struct forgetting {
     struct content *content;
     const struct item_record *record; /* borrowed */
     bool delete_data;
+    char *changed; /* what stays for that reason, or NULL */
     struct err err;
     filejob_done_cb cb;
     void *arg;
@@ -909,22 +910,31 @@ static void forgetting_free(void *arg)
     struct forgetting *f = arg;
 
     content_unref(f->content);
+    free(f->changed);
     free(f);
 }
 
 static void forget_work(void *arg)
 {
     struct forgetting *f = arg;
+    const struct item_record *r = f->record;
     struct profiledb *db = content_db(f->content);
     const struct storage *s = content_storage(f->content);
-    char *top = storage_top(s);
+    const struct bitfield *files =
+        storage_is_complete(s) ? r->chosen : storage_choice_placed(s);
+    struct bitfield *ours = NULL;
+    char *top;
 
-    if (f->delete_data) {
-        f->err.code =
-            removal_take(db, f->record, top, storage_choice_placed(s), &f->err);
-    } else {
+    if (!f->delete_data) {
         item_forget(db, content_manifest(f->content)->hash);
+        return;
     }
+    if (!r->is_original && (storage_is_complete(s) || r->chosen != NULL)) {
+        files = ours = removal_unchanged(r, files, &f->changed);
+    }
+    top = storage_top(s);
+    f->err.code = removal_take(db, r, top, files, &f->err);
+    bitfield_free(ours);
     free(top);
 }
 
@@ -932,7 +942,8 @@ static void forget_done(void *arg)
 {
     struct forgetting *f = arg;
 
-    f->cb(f->arg, f->err.code, f->err.text);
+    /* On success the text is the path of what stays, or NULL. */
+    f->cb(f->arg, f->err.code, f->err.code < 0 ? f->err.text : f->changed);
     forgetting_free(f);
 }
 

@@ -16,7 +16,9 @@
 #include "engine/disk/layout.h"
 #include "engine/disk/part.h"
 #include "engine/index/profiledb.h"
+#include "engine/store/choice.h"
 #include "engine/store/item.h"
+#include "engine/store/storage.h"
 #include "engine/store/storage_stamp.h"
 #include "util/bitfield.h"
 #include "util/clock.h"
@@ -27,6 +29,7 @@
 #include "util/log.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
+#include "crypto/merkle.h"
 
 enum {
     AWAY_S = 30 * 86400,                /* then a disk does not come back */
@@ -147,10 +150,19 @@ static bool has_two_tops(const struct item_record *r, const char *top)
     return r->chosen != NULL && strcmp(top, r->file_name) != 0;
 }
 
+static const struct bitfield *files_in(const struct item_record *r,
+                                       const char *top,
+                                       const struct bitfield *placed)
+{
+    return placed != NULL && strcmp(top, r->file_name) == 0 ? placed
+                                                            : r->chosen;
+}
+
 static int move_all(const struct item_record *r, const struct bitfield *placed,
                     int from, int to, const char *top)
 {
-    int rv = move_top(r->manifest, r->layout, r->chosen, from, to, top);
+    int rv = move_top(r->manifest, r->layout, files_in(r, top, placed), from,
+                      to, top);
 
     return rv == 0 && has_two_tops(r, top)
                ? move_top(r->manifest, r->layout, placed, from, to,
@@ -310,6 +322,83 @@ static void drop(struct profiledb *db, const uint8_t hash[32], bool waits)
     }
 }
 
+/* ---- Changed files ------------------------------------------------------ */
+
+/* `*s` is opened at the first need. */
+static bool hash_matches(const struct item_record *r,
+                         const struct manifest_file *f, struct storage **s)
+{
+    uint8_t(*leaves)[32] = mem_calloc(
+        r->manifest->piece_length / MERKLE_BLOCK + 1, sizeof *leaves);
+    struct err e = {0};
+    bool matches =
+        *s != NULL || storage_open_at(ITEM_SITE(r), true, s, &e) == 0;
+
+    for (uint32_t i = 0; matches && i < f->piece_count; i++) {
+        if (storage_hash_piece(*s, f->first_piece + i, leaves, &matches, &e) <
+            0) {
+            matches = false;
+        }
+    }
+    free(leaves);
+    return matches;
+}
+
+/* Stamps are taken anew after a change, so they prove nothing without `good`.
+ */
+static bool is_unchanged(const struct item_record *r, size_t file,
+                         const struct stat *status, struct storage **s)
+{
+    const struct manifest_file *f = &r->manifest->files[file];
+    struct storage_stamp now;
+
+    storage_make_stamp(status, &now);
+    if (!S_ISREG(status->st_mode) || now.size != f->size) {
+        return false;
+    }
+    if (r->stamps != NULL && (r->good == NULL || choice_is_whole(f, r->good)) &&
+        storage_stamp_compare(&r->stamps[file], &now) != STAMP_CHANGED) {
+        return true;
+    }
+    return hash_matches(r, f, s);
+}
+
+struct bitfield *removal_unchanged(const struct item_record *r,
+                                   const struct bitfield *files, char **changed)
+{
+    const struct manifest *m = r->manifest;
+    struct bitfield *result = bitfield_new((uint32_t)m->file_count);
+    struct storage *s = NULL;
+    int home = open_home(r);
+
+    *changed = NULL;
+    for (size_t i = next_file(files, 0); i < m->file_count;
+         i = next_file(files, i + 1)) {
+        char *path = path_of(m, r->layout, r->file_name, i);
+        const char *last;
+        struct stat status;
+        int parent =
+            home < 0 ? -1 : beneath_open_parent(home, path, false, &last);
+
+        /* What cannot be examined cannot be moved: removal_take() says why. */
+        if (parent < 0 ||
+            fstatat(parent, last, &status, AT_SYMLINK_NOFOLLOW) < 0 ||
+            is_unchanged(r, i, &status, &s)) {
+            bitfield_set(result, (uint32_t)i);
+        } else if (*changed == NULL) {
+            *changed = mem_printf("%s/%s", r->directory, path);
+        } else { /* several: their folder */
+            free(*changed);
+            *changed = mem_printf("%s/%s/", r->directory, r->file_name);
+        }
+        fd_close(parent);
+        free(path);
+    }
+    storage_unref(s);
+    fd_close(home);
+    return result;
+}
+
 /* ---- Taking away -------------------------------------------------------- */
 
 /* EXDEV when somebody else was first: what is put there would be theirs. */
@@ -406,7 +495,8 @@ int removal_take(struct profiledb *db, const struct item_record *r,
         rv = take_to(db, r, from, top, placed, PLACE_BESIDE);
     }
     if (rv < 0 && cannot_be_kept(errno)) {
-        rv = delete_files(r->manifest, r->layout, r->chosen, from, top);
+        rv = delete_files(r->manifest, r->layout, files_in(r, top, placed),
+                          from, top);
         if (rv == 0 && has_two_tops(r, top)) {
             rv = delete_files(r->manifest, r->layout, placed, from,
                               r->file_name);

@@ -37,10 +37,16 @@ int removal_delete(const struct manifest *m, const struct item_layout *l,
 /* Delete a directory that nobody else writes to, with all that is in it. */
 void removal_delete_scratch(const char *path);
 
+/* Those of `files` (NULL: all) under the item's final name that are still as
+ * they were downloaded, or gone; bitfield_free(). `changed`: the path of the
+ * one that is not, the folder if there are several, or NULL; free(). */
+struct bitfield *removal_unchanged(const struct item_record *r,
+                                   const struct bitfield *files,
+                                   char **changed);
+
 /* Forget the item and put its data, which has the name `top` now, aside. Where
  * there is no place for that it is deleted at once. On failure all is as it
- * was. While a choice is loaded, only the `placed` files go from beside its
- * .part. */
+ * was. From under its final name only the `placed` files go (NULL: all). */
 int removal_take(struct profiledb *db, const struct item_record *r,
                  const char *top, const struct bitfield *placed, struct err *e);
 

@@ -55,7 +55,7 @@ void transfer_refuse_damaged(struct transfer *t, uint64_t request)
     const char *why = t->unreadable != NULL
                           ? t->unreadable
                           : _("its files on this computer have changed; move "
-                              "them away or 'remove' it to download it again");
+                              "them away to download it again");
 
     if (request != 0) {
         core_reply(t->core, request, code, why);
@@ -148,7 +148,7 @@ static void answer(struct transfer *t, uint32_t bad, bool is_blocked)
     } else {
         core_reply(t->core, t->verify_request, P2P_EVERIFY,
                    _("some pieces on disk no longer match; put the file back, "
-                     "share it again, or 'remove' it and download it"));
+                     "share it again, or move it away and download it"));
     }
     t->verify_request = 0;
 }

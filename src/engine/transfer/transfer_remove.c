@@ -70,12 +70,16 @@ void transfer_forget(struct transfer *t)
 }
 
 /* The answer to who asked for the removal: what became of the data. */
-static void tell_removed(struct transfer *t)
+static void tell_removed(struct transfer *t, const char *changed)
 {
     const struct item_record *r = t->record;
     char *name = spelling_shown(r->name), *text = NULL;
 
-    if (t->data == TRANSFER_DATA_GOES) {
+    if (t->data == TRANSFER_DATA_GOES && changed != NULL) {
+        text = mem_printf(
+            _("%s is removed, but what has changed on disk stays: %s"), name,
+            changed);
+    } else if (t->data == TRANSFER_DATA_GOES) {
         text = mem_printf(_("%s is removed; 'undo' brings it back within 10 "
                             "minutes"),
                           name);
@@ -105,7 +109,7 @@ static void on_forgotten(void *arg, int code, const char *why)
 
     t->jobs--;
     if (code == 0) {
-        tell_removed(t);
+        tell_removed(t, why);
         transfer_forget(t);
         return;
     }

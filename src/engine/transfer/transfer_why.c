@@ -268,7 +268,7 @@ void transfer_why(const struct transfer *t, const struct swarm_stats *loaded,
             t->unreadable != NULL
                 ? t->unreadable
                 : _("its files on this computer have changed; move "
-                    "them away or 'remove' it to download it again"));
+                    "them away to download it again"));
     } else if (transfer_is_in(t, STAGE_PAUSED)) {
         say_paused(row);
     } else if (transfer_is_in(t, STAGE_SHARING)) {
