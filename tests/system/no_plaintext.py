@@ -188,10 +188,10 @@ def many_links(lab, giver, taker, items):
           % (len(peers), len(before)))
     for peer in peers:
         peer.close()
-    known = re.compile(r'p2p-(attach|dl|serve|disk-\d+)|p2ptui')
+    known = re.compile(r'p2p-(attach|db|dl|serve|disk-\d+)|p2ptui')
     check(all(known.fullmatch(name) for name in before),
           'the threads are called %s' % ', '.join(before))
-    for name in ('p2p-dl', 'p2p-serve', 'p2p-disk-1'):
+    for name in ('p2p-db', 'p2p-dl', 'p2p-serve', 'p2p-disk-1'):
         check(before.count(name) == 1, 'one thread is ' + name)
     check('p2p-ui' not in before, 'no screen, no p2p-ui')
 
