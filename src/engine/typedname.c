@@ -132,6 +132,21 @@ static bool needs_files(const struct command *command)
            command->kind == COMMAND_RESUME;
 }
 
+/* The codes of release 0.1, where `verify` tells files that were missing at the
+ * start from those that went later. */
+static int away_code(struct core *c, const struct command *command)
+{
+    struct index_row *row;
+    struct err e = {0};
+
+    if (command->kind == COMMAND_VERIFY &&
+        transfer_row_choose(c, command->group, command->name, &row, &e) == 0 &&
+        row->was_here) {
+        return row->state == INDEX_COMPLETE ? P2P_ENOENT : P2P_EBUSY;
+    }
+    return command->kind == COMMAND_OPEN ? P2P_ENOENT : P2P_EIO;
+}
+
 static void on_looked(void *arg, enum place_state state, const char *why)
 {
     struct typedname *n = arg;
@@ -139,8 +154,7 @@ static void on_looked(void *arg, enum place_state state, const char *why)
 
     (void)state;
     if (why != NULL && needs_files(command)) {
-        core_reply(n->core, command->request,
-                   command->kind == COMMAND_OPEN ? P2P_ENOENT : P2P_EIO, why);
+        core_reply(n->core, command->request, away_code(n->core, command), why);
         end(n);
     } else {
         open_item(n, !n->core->is_stopping);

@@ -30,11 +30,13 @@ def shares(lab: Lab, alice: Client, bob: Client, kind: str) -> None:
         for command in 'verify', 'resume', 'open':
             message = alice.ask('%s club %s' % (command, film))['error']['message']
             check(point in message, '%s says: %s' % (command, message))
+        alice.refused('verify club ' + film, 'not_found')
         check(not alice.ask('look club ' + film)['ok'], 'look shows nothing')
         alice.do('clear')
         alice.stop()
         alice.start()
         wait_away(alice, film)
+        alice.refused('verify club ' + film, 'io')
         before = bytes_read(alice)
         disk.plug(point)
         wait_sharing(alice, film)

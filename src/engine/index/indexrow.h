@@ -69,6 +69,7 @@ struct index_row {
     bool is_away : 1;      /* its place is missing (place/places.h) */
     bool is_unmounted : 1; /* if so: its disk is */
     bool is_away_told : 1;
+    bool was_here : 1; /* its place was seen since the start */
 };
 
 /* The value for the key `row->hash`; free(). */

@@ -188,6 +188,7 @@ static void apply(struct places *p, const struct placeprobe *probe)
     }
     if (probe->state == PLACE_HERE) {
         p->polled_files += row->files;
+        row->was_here = true;
     }
     if (was_away && probe->state == PLACE_HERE && !probe->has_changed &&
         p->now.kind == SWEEP_SAMPLE) {

@@ -567,6 +567,7 @@ static void take_files(struct transfer *t, const struct filejob_opened *result)
         return;
     }
     t->row->is_away = t->row->is_away_told = false;
+    t->row->was_here = true;
     if (t->origin == FILEJOB_DISK && t->record->complete) {
         t->record->wish = t->row->run == INDEX_RUN ? ITEM_RUN : ITEM_STOPPED;
     }
