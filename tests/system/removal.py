@@ -106,8 +106,9 @@ def own_files(lab, giver, taker):
         write(here(name), 'same size')
     write(here('longer'), 'mine', 'a')
     os.utime(here('touched'), (1, 1))
-    taker.send('verify club seen')
-    taker.answer()
+    taker.refused('verify club seen', 'verify')
+    taker.refused('download_file club longer', 'verify')
+    taker.refused('verify club longer', 'verify')
     for name in ('again', 'edited', 'seen', 'longer', 'touched', 'moved', 'album'):
         taker.do('remove club ' + name)
     for name in mine:

@@ -488,6 +488,18 @@ static bool is_in_vain(const struct storage *s)
            (s->is_cancelled != NULL && atomic_load(s->is_cancelled));
 }
 
+/* No piece covers what was appended, so the last one counts as changed. */
+static bool has_grown(struct storage *s, const struct manifest_file *file)
+{
+    bool result;
+
+    pthread_mutex_lock(&s->lock);
+    result =
+        s->stamps != NULL && s->stamps[file - s->m->files].size > file->size;
+    pthread_mutex_unlock(&s->lock);
+    return result;
+}
+
 int storage_hash_piece(struct storage *s, uint32_t piece, uint8_t (*leaves)[32],
                        bool *matches, struct err *e)
 {
@@ -509,6 +521,10 @@ int storage_hash_piece(struct storage *s, uint32_t piece, uint8_t (*leaves)[32],
     }
     expected = manifest_piece_hash(s->m, piece);
     file = manifest_piece(s->m, piece, &start, &length);
+    if (start + length == file->size && atomic_load(&s->is_complete) &&
+        has_grown(s, file)) {
+        return 0;
+    }
     for (done = 0; done < length; done += DISK_BUFFER) {
         uint32_t now =
             length - done < DISK_BUFFER ? length - done : DISK_BUFFER;
