@@ -12,7 +12,6 @@
 #include <string.h>
 #include <sys/random.h>
 
-#include "util/map_internal.h"
 #include "util/mem.h"
 
 static uint64_t rotate(uint64_t x, unsigned bits)

@@ -34,4 +34,12 @@ void *map_remove_text(struct map *m, const char *key);
 void *map_next(const struct map *m, size_t *cursor, const void **key,
                size_t *length);
 
+/* The keyed hash of maps, for other hash tables too. */
+
+/* A key for one table. */
+void siphash_secret(uint64_t out[2]);
+
+/* SipHash-2-4 of `length` bytes with the two halves of the key. */
+uint64_t siphash(const uint64_t secret[2], const uint8_t *data, size_t length);
+
 #endif /* P2P_UTIL_MAP_H */

@@ -14,7 +14,6 @@
 
 #include <cmocka.h>
 
-#include "util/map_internal.h"
 #include "util/mem.h"
 
 /* The first values of the table in the reference implementation: key and

@@ -13,7 +13,6 @@
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/map.h"
-#include "util/map_internal.h"
 #include "util/mem.h"
 #include "util/spelling.h"
 #include "util/text.h"

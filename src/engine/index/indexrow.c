@@ -10,7 +10,7 @@
 
 #include "trust/listing.h"
 #include "util/hex.h"
-#include "util/map_internal.h"
+#include "util/map.h"
 #include "util/mem.h"
 
 enum number {

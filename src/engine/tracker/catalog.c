@@ -10,7 +10,6 @@
 #include "trust/lines.h"
 #include "util/buf.h"
 #include "util/map.h"
-#include "util/map_internal.h"
 #include "util/mem.h"
 
 enum { QUEUE_WANTED = CATALOG_READERS, QUEUES, FIRST_ROOM = 16 };
