@@ -10,6 +10,7 @@
 
 #include "engine/command/accountcmd.h"
 #include "engine/core/login.h"
+#include "engine/core/saves.h"
 #include "engine/disk/disk.h"
 #include "lib/corelab.h"
 #include "lib/signin.h"
@@ -145,8 +146,10 @@ static void accountcmd_passwd_is_on_disk_first(void **state)
                                         .number = COMMAND_KEEP_COPY});
     loop_run(lab.core.loop, NULL);
     corelab_assert_waits(&lab, 2);
+    saves_close(&lab.core);
     profile_close(lab.core.profile);
     assert_int_equal(profile_open(lab.directory, &lab.core.profile, NULL), 0);
+    saves_open(&lab.core);
     d = profile_deposit(lab.core.profile, CORELAB_PIN);
     assert_int_equal(d->card.number, 2);
     assert_true(d->is_due && d->password.is_there && deposit_has_spare(d));

@@ -432,9 +432,9 @@ static void filelist_ask_too_many_files(void **state)
                    json_pack("{s:i,s:o}", "revision", 1, "items", rows));
     e = itemlab_event(EVENT_NOTICE, true);
     assert_string_equal(e->warning, "list_cut");
-    assert_non_null(strstr(e->text, "200,000"));
+    assert_non_null(strstr(e->text, "1,000,000"));
     event_free(e);
-    hash[58] = '0'; /* one that was taken goes */
+    hash[57] = '0'; /* one that was taken goes */
     push("item.unpublished", 1,
          json_pack("{s:s,s:s}", "group", "club", "hash", hash));
     ask();

@@ -49,7 +49,8 @@ static void itemcmd_list_files_by_signers(void **state)
     assert_int_equal(lab.notices, 1);
     run(itemcmd_list_files, 2, NULL);
     corelab_answer(&lab, "item.list", P2P_ETIMEDOUT, NULL);
-    corelab_assert_reply(&lab, 2, P2P_ETIMEDOUT);
+    corelab_assert_reply(&lab, 2, 0); /* from the stored list */
+    assert_int_equal(lab.replies[2].rows.count, 1);
 }
 
 static void itemcmd_unpublish_one_of_two(void **state)

@@ -82,7 +82,7 @@ static void watch_command_one_of_two(void **state)
     (void)state;
     itemlab_hold(club_listing(the_club.anna, "a", 2));
     watch_command(&lab.core, &command);
-    assert_ptr_equal(watch_hash(&lab.core), transfer_hash(t));
+    assert_memory_equal(watch_hash(&lab.core), transfer_hash(t), 32);
     e = tick(EVENT_PIECES);
     assert_string_equal(e->name, name);
     event_free(e);
