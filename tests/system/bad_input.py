@@ -268,9 +268,9 @@ def damage(shell):
     with open(shell.path('good.bin'), 'r+b') as f:
         f.write(b'not what it was')
     shell.wrong('a file that has changed', 6, 'verify', '-c', 'verify lab good.bin',
-                says='remove')
+                says='away')
     shell.wrong('a copy that has changed', 6, 'verify', '-c', 'download lab good.bin',
-                says='remove')
+                says='away')
 
 
 PLAIN = (
