@@ -79,6 +79,7 @@
 struct engine {
     struct core core; /* first, so that core's hooks find the engine */
     pthread_t thread;
+    int64_t pushed_ms;      /* for push_handle() */
     struct wake *commands;  /* the screen pushed a command */
     struct timer *stopping; /* ends a stop that takes too long */
     struct sweep *sweep;    /* closes files that nobody reads */
@@ -203,7 +204,7 @@ static void on_push(void *arg, const char *pin, const char *method,
 {
     struct engine *e = arg;
 
-    push_handle(&e->core, pin, method, params);
+    push_handle(&e->core, &e->pushed_ms, pin, method, params);
 }
 
 static void on_new_pin(void *arg, const char *address, const char *pin_hex)
@@ -544,7 +545,7 @@ static void on_tick(void *arg)
     if (!c->is_stopping) {
         sweep_soon(e->sweep); /* what moves may have opened files */
         server_ask_stats(c->server, watch_hash(c), on_stats, e);
-        if (c->watches_takers) {
+        if (watch_wants_takers(c)) {
             server_ask_takers(c->server, on_takers, e);
         }
     }

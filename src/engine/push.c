@@ -32,14 +32,14 @@ enum {
 };
 
 /* What is dropped stands in the lists all the same. */
-static bool may_cost(struct core *c)
+static bool may_cost(int64_t *spent_ms)
 {
     int64_t now = clock_now_ms();
 
-    if (c->pushed_ms - now >= (int64_t)PUSH_BURST * PUSH_EVERY_MS) {
+    if (*spent_ms - now >= (int64_t)PUSH_BURST * PUSH_EVERY_MS) {
         return false;
     }
-    c->pushed_ms = (c->pushed_ms > now ? c->pushed_ms : now) + PUSH_EVERY_MS;
+    *spent_ms = (*spent_ms > now ? *spent_ms : now) + PUSH_EVERY_MS;
     return true;
 }
 
@@ -186,8 +186,8 @@ static bool is_meddling(struct core *c, const char *pin, json_t *params)
     return row != NULL && (g == NULL || strcmp(group_pin(g), pin) != 0);
 }
 
-void push_handle(struct core *c, const char *pin, const char *method,
-                 json_t *params)
+void push_handle(struct core *c, int64_t *spent_ms, const char *pin,
+                 const char *method, json_t *params)
 {
     size_t i;
 
@@ -205,7 +205,7 @@ void push_handle(struct core *c, const char *pin, const char *method,
     route_relabel(c, pin, params);
     for (i = 0; i < sizeof pushes / sizeof pushes[0]; i++) {
         if (strcmp(pushes[i].method, method) == 0 &&
-            (!is_costly(i) || may_cost(c))) {
+            (!is_costly(i) || may_cost(spent_ms))) {
             pushes[i].handle(c, params);
             return;
         }

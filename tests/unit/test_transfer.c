@@ -327,6 +327,12 @@ uint16_t server_port(const struct server *s)
     return 1;
 }
 
+void server_set_budget(struct server *s, struct budget *b)
+{
+    (void)s;
+    (void)b;
+}
+
 const char *server_host(const struct server *s)
 {
     (void)s;

@@ -87,10 +87,16 @@ void watch_count(struct core *c)
     if (c->is_watched) {
         index_observe(c->index, on_row, c->fronts);
     }
-    c->watches_takers = false;
+}
+
+bool watch_wants_takers(const struct core *c)
+{
+    bool is_wanted = false;
+
     for (size_t i = 0; i < COMMAND_FRONTS_MAX; i++) {
-        c->watches_takers |= c->fronts[i].watches_takers;
+        is_wanted |= c->fronts[i].watches_takers;
     }
+    return is_wanted;
 }
 
 /* Only its journal knows which pieces a partial item has. */
@@ -457,21 +463,21 @@ void watch_takers(struct core *c, struct rows *takers)
     }
 }
 
-static void post_rates(struct core *c)
+static void post_rates(struct core *c, uint64_t disk_free)
 {
     uint64_t sum = UINT64_C(14695981039346656037);
     struct event *e;
 
     mix_number(&sum, c->rate_down);
     mix_number(&sum, c->rate_up);
-    mix_number(&sum, c->disk_free);
+    mix_number(&sum, disk_free);
     if (!has_changed(&c->seen.rates, sum)) {
         return;
     }
     e = event_new(EVENT_RATES);
     e->rate_down = c->rate_down;
     e->rate_up = c->rate_up;
-    e->disk_free = c->disk_free;
+    e->disk_free = disk_free;
     limits_fill_rates(c->limits, e);
     core_post(c, e);
 }
@@ -502,15 +508,16 @@ static void look_work(void *arg)
 static void look_done(void *arg)
 {
     struct watch_look *l = arg;
+    struct core_front *f = first_screen(l->core);
 
-    l->core->disk_free = l->bytes;
-    if (!l->core->is_stopping) {
-        post_rates(l->core);
+    if (f != NULL && !l->core->is_stopping) {
+        f->disk_free = l->bytes;
+        post_rates(l->core, l->bytes);
     }
     look_free(l);
 }
 
-static void look_at_disk(struct core *c)
+static void look_at_disk(struct core *c, struct core_front *f)
 {
     struct disk_job job = {
         .work = look_work,
@@ -520,13 +527,13 @@ static void look_at_disk(struct core *c)
     };
     struct watch_look *l;
 
-    if (c->disk_ms != 0 && loop_now_ms(c->loop) - c->disk_ms < CORE_DISK_MS) {
+    if (f->disk_ms != 0 && loop_now_ms(c->loop) - f->disk_ms < CORE_DISK_MS) {
         return;
     }
-    c->disk_ms = loop_now_ms(c->loop);
+    f->disk_ms = loop_now_ms(c->loop);
     l = mem_calloc(1, sizeof *l);
     l->core = c;
-    l->path = mem_strdup(core_download_dir(c, first_screen(c)->watch));
+    l->path = mem_strdup(core_download_dir(c, f->watch));
     job.arg = l;
     disk_submit(c->port, &job);
 }
@@ -538,7 +545,7 @@ void watch_tick(struct core *c, struct rows *served_peers)
     if (!c->is_watched) {
         return;
     }
-    look_at_disk(c);
+    look_at_disk(c, first);
     for (size_t i = 0; i < COMMAND_FRONTS_MAX; i++) {
         if (c->fronts[i].watch != 0) {
             touch_moving(&c->fronts[i]);
@@ -546,7 +553,7 @@ void watch_tick(struct core *c, struct rows *served_peers)
             post_parts(&c->fronts[i], ROWS_TRANSFERS);
         }
     }
-    post_rates(c);
+    post_rates(c, first->disk_free);
     post_item(first, served_peers);
     for (size_t i = 0; i < COMMAND_FRONTS_MAX; i++) {
         struct core_front *f = &c->fronts[i];

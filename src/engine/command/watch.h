@@ -6,6 +6,7 @@
 #ifndef P2P_ENGINE_WATCH_H
 #define P2P_ENGINE_WATCH_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct core;
@@ -17,6 +18,7 @@ void watch_ack(struct core *c, const struct command *command);
 
 /* A screen came or went: what is wanted by any of them? */
 void watch_count(struct core *c);
+bool watch_wants_takers(const struct core *c);
 
 /* The hash of the item that the first screen watches, or NULL. */
 const uint8_t *watch_hash(struct core *c);

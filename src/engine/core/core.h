@@ -16,7 +16,6 @@
 
 struct link;
 struct limits;
-struct budget;
 struct throttle;
 struct login;
 struct loop;
@@ -65,6 +64,8 @@ struct core_front {
     struct core *core; /* NULL: this place is free */
     uint64_t id;
     char *download_dir; /* NULL: the engine's */
+    uint64_t disk_free; /* bytes there; 0: unknown */
+    int64_t disk_ms;    /* when that was looked up */
     uint64_t watch;     /* its last COMMAND_WATCH; 0: it is no screen */
     char *group, *name; /* what that named */
     bool watches_takers, watches_trackers;
@@ -92,10 +93,8 @@ struct core {
     struct session *session; /* NULL when no tracker is known */
     struct disk *disk;
     struct disk_port *port;
-    struct limits *limits; /* which looks after the next three */
-    struct budget *budget;
+    struct limits *limits; /* which looks after the throttle */
     struct throttle *throttle;
-    unsigned at_once; /* downloads; 0: any number */
     struct server *server;
     struct reach *reach;
     enum callable callable; /* this computer */
@@ -131,7 +130,6 @@ struct core {
     struct timer *tick;
     STAILQ_HEAD(, core_outgoing) outbox; /* facts for a full queue */
     bool is_watched; /* a screen wants tables without asking */
-    bool watches_takers;
     struct core_front fronts[COMMAND_FRONTS_MAX];
     struct grouplist *lists; /* of groups, requests and members */
     struct {                 /* fingerprints of what was posted last */
@@ -168,11 +166,8 @@ struct core {
     uint64_t reserve;            /* bytes of a disk that downloads leave free */
     struct filelist *files;      /* of my groups */
     struct timer *files_timer;   /* shows them soon */
-    uint64_t disk_free;          /* bytes where downloads go; 0 unknown */
-    int64_t disk_ms;             /* when that was looked up */
     uint64_t rate_down, rate_up; /* of all transfers, for EVENT_RATES */
     bool tick_is_soon;           /* the timer runs with CORE_TICK_MS */
-    int64_t pushed_ms; /* until when costly pushes have used up their share */
 };
 
 /* Post an event. Facts are kept until there is room; pictures are dropped.

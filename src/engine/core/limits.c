@@ -29,6 +29,7 @@ struct limits {
     /* The first two are those for all, by direction; their rate may be 0. */
     struct budget_rule rules[LIMITS_MAX];
     size_t count;
+    struct budget *budget;
     struct timer *timer; /* until hours begin or end */
     int minute;          /* of the day, that the budget is made for */
     uint64_t measured[SPEED_DIRECTIONS];
@@ -130,11 +131,11 @@ static void hand_out(void *arg)
             now[count++] = l->rules[i];
         }
     }
-    budget_unref(c->budget);
-    c->budget = budget_new(now, count, loop_now_ms(c->loop));
-    c->budget->exempts_lan = l->settings.exempts_lan;
-    throttle_set_budget(c->throttle, c->budget);
-    server_set_budget(c->server, c->budget);
+    budget_unref(l->budget);
+    l->budget = budget_new(now, count, loop_now_ms(c->loop));
+    l->budget->exempts_lan = l->settings.exempts_lan;
+    throttle_set_budget(c->throttle, l->budget);
+    server_set_budget(c->server, l->budget);
     await_hours(l, second);
     c->seen.rates = 0; /* screens are told */
     core_touch_transfer(c, NULL);
@@ -243,7 +244,6 @@ static void configure(struct limits *l, const struct limits_settings *s)
         }
     }
     l->settings = *s;
-    l->core->at_once = s->at_once;
     hand_out(l);
     if (ends_command) {
         save(l);
@@ -265,6 +265,16 @@ struct limits *limits_new(struct core *c, const struct limits_settings *s)
     return l;
 }
 
+const struct budget *limits_budget(const struct limits *l)
+{
+    return l != NULL ? l->budget : NULL;
+}
+
+unsigned limits_at_once(const struct limits *l)
+{
+    return l != NULL ? l->settings.at_once : 0;
+}
+
 void limits_free(struct limits *l)
 {
     if (l == NULL) {
@@ -274,7 +284,7 @@ void limits_free(struct limits *l)
         budget_rule_close(&l->rules[i]);
     }
     throttle_free(l->core->throttle);
-    budget_unref(l->core->budget);
+    budget_unref(l->budget);
     timer_free(l->timer);
     free(l);
 }

@@ -31,6 +31,10 @@ struct limits_settings {
 struct limits *limits_new(struct core *c, const struct limits_settings *s);
 void limits_free(struct limits *l); /* NULL is allowed. */
 
+/* What holds now. NULL is allowed: nothing is limited. */
+const struct budget *limits_budget(const struct limits *l);
+unsigned limits_at_once(const struct limits *l);
+
 /* A setting was changed, which may be one of ours. */
 void limits_setting(struct limits *l, const char *key, const char *value);
 

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 
+#include "engine/core/limits.h"
 #include "engine/group/route.h"
 #include "engine/index/index.h"
 #include "engine/lan/lan.h"
@@ -256,7 +257,7 @@ static void start_timers(struct orders *all, size_t active)
 void order_window_on_soon(void *orders)
 {
     struct orders *all = orders;
-    unsigned at_once = all->core->at_once;
+    unsigned at_once = limits_at_once(all->core->limits);
     size_t active[ORDERS_WINDOWS];
 
     if (all->core->is_stopping) {

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "engine/core/core.h"
+#include "engine/core/limits.h"
 #include "engine/index/index.h"
 #include "engine/store/item.h"
 #include "engine/transfer/transfer_stage.h"
@@ -101,6 +102,7 @@ static uint64_t sooner(uint64_t soonest, const struct transfer *t)
 static void give_turns(const struct core *c, struct transfer **line,
                        size_t count)
 {
+    unsigned at_once = limits_at_once(c->limits);
     uint32_t loading = 0, waiting = 0;
     uint64_t soonest = 0;
 
@@ -110,7 +112,7 @@ static void give_turns(const struct core *c, struct transfer **line,
 
         t->turn.is_large = !is_small(t);
         t->turn.is_queued =
-            t->turn.is_large && c->at_once > 0 && loading >= c->at_once;
+            t->turn.is_large && at_once > 0 && loading >= at_once;
         if (is_alone) {
             t->turn.place = ++waiting;
         } else if (t->turn.is_queued) {

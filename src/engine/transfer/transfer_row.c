@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/core/limits.h"
 #include "engine/group/group.h"
 #include "engine/index/index.h"
 #include "engine/policy/budget.h"
@@ -224,10 +225,12 @@ static void fill_idle(struct core *c, const struct index_row *row,
     out->is_sequential = row->is_sequential;
     out->is_origin = row->is_origin;
     out->is_original = row->is_original;
-    out->limit_down =
-        budget_lowest(c->budget, SPEED_DOWN, row->group, row->name);
-    out->limit_up = budget_lowest(c->budget, SPEED_UP, row->group, row->name);
-    out->priority = budget_priority(c->budget, row->group, row->name);
+    out->limit_down = budget_lowest(limits_budget(c->limits), SPEED_DOWN,
+                                    row->group, row->name);
+    out->limit_up = budget_lowest(limits_budget(c->limits), SPEED_UP,
+                                  row->group, row->name);
+    out->priority =
+        budget_priority(limits_budget(c->limits), row->group, row->name);
     fill_counts(row, out);
     if (row->is_away) {
         char *why = place_missing_text(row->directory, row->file_name);

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/core/limits.h"
 #include "engine/diary/receipt.h"
 #include "engine/group/group.h"
 #include "engine/index/index.h"
@@ -366,7 +367,7 @@ static enum transfer_state shown_state(const struct transfer *t)
 
 static void fill_limits(const struct transfer *t, struct row_transfer *row)
 {
-    const struct budget *b = t->core->budget;
+    const struct budget *b = limits_budget(t->core->limits);
 
     row->limit_down = budget_lowest(b, SPEED_DOWN, row->group, row->name);
     row->limit_up = budget_lowest(b, SPEED_UP, row->group, row->name);
