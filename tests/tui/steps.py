@@ -4,6 +4,7 @@ screen says that it is done. What is waited for is short enough to stand on a
 screen of 40 columns, too.
 """
 import re
+import time
 
 from screenlib import Failure, clientlib
 from clientlib import check
@@ -14,6 +15,8 @@ HERE = r'✓ *(↑|[│┃]?$)'  # and offered
 NOT_HERE = r'(·|  [\d.]+[KMG]?$)'  # a small screen has its size instead
 HOME = r'━ Files|\A.* ▼ '
 ONLINE = r'\A.* ●\n'
+DIALOG_GUARD_S = 0.35  # a question ignores what was typed ahead
+KEY_IGNORED_S = 10
 
 
 def owns(group):
@@ -162,13 +165,18 @@ def ask(screen, key, question):
 
 
 def press_until_gone(screen, key, pattern):
-    """Press again while a dialog does not take keys yet."""
+    """A key for a dialog that may not take keys yet. A second press too soon
+    would reach what lies behind the dialog on a slow machine."""
+    again = time.monotonic() + DIALOG_GUARD_S
+
     def gone():
+        nonlocal again
         if not re.search(pattern, screen.text()):
             return True
-        screen.keys(key)
-        screen.stage.watch_frames(0.2)
-        return not re.search(pattern, screen.text())
+        if time.monotonic() > again:
+            screen.keys(key)
+            again = time.monotonic() + KEY_IGNORED_S
+        return False
     clientlib.wait_for(gone, '%r to be gone' % pattern)
 
 
