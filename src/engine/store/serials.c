@@ -3,7 +3,7 @@
 
 #include "engine/store/serials.h"
 
-#include <stdio.h>
+#include <endian.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -20,17 +20,23 @@ enum {
     FLAGS_AT = 8,
     FLAG_WITHDRAWN = 1,
     FLAG_GONE = 2,
+    FIRST_ROOM = 16,
 };
+#define SERIAL_CODES (UINT64_MAX >> 2)
 
+/* Only the database has the names, which would take five times this memory.
+ * Nobody else knows the secret of the codes, so two of SERIALS_MAX names share
+ * one in less than one of a million runs. */
 struct serial {
+    uint64_t code : 62; /* 0: a free slot */
+    uint64_t flags : 2;
     uint64_t number;
-    bool is_withdrawn;
-    bool is_gone;
 };
 
 struct serials_cache {
-    size_t prefix_size;
-    struct map *newest; /* "BY NAME" -> struct serial; NULL: not read yet */
+    uint64_t secret[2];
+    struct serial *slots; /* linear probing; NULL: not read yet */
+    size_t room, count;   /* a power of two; at most three quarters of it */
     size_t damaged;
     bool has_withdrawn, is_full;
 };
@@ -41,64 +47,106 @@ struct serials {
     struct serials_cache *cache;
 };
 
-static const char *key_of(const struct listing *l, char key[KEY_SIZE])
+static size_t key_of(const struct listing *l, char key[KEY_SIZE])
 {
-    snprintf(key, KEY_SIZE, "%s %s", l->by, l->name);
-    return key;
+    return (size_t)(stpcpy(stpcpy(stpcpy(key, l->by), " "), l->name) - key);
+}
+
+static uint64_t code_of(const struct serials *s, const void *key, size_t size)
+{
+    return siphash(s->cache->secret, key, size) % SERIAL_CODES + 1;
+}
+
+/* The one with this code, or the free one for it. */
+static struct serial *slot_of(const struct serials_cache *cache, uint64_t code)
+{
+    size_t at = code & (cache->room - 1);
+
+    while (cache->slots[at].code != 0 && cache->slots[at].code != code) {
+        at = (at + 1) & (cache->room - 1);
+    }
+    return &cache->slots[at];
+}
+
+static void grow(struct serials_cache *cache)
+{
+    struct serial *old = cache->slots;
+    size_t old_room = cache->room;
+
+    cache->room = old != NULL ? 2 * old_room : FIRST_ROOM;
+    cache->slots = mem_calloc(cache->room, sizeof *old);
+    for (size_t i = 0; old != NULL && i < old_room; i++) {
+        if (old[i].code != 0) {
+            *slot_of(cache, old[i].code) = old[i];
+        }
+    }
+    free(old);
+}
+
+static void put(struct serials_cache *cache, uint64_t code, uint64_t number,
+                unsigned flags)
+{
+    struct serial *n = slot_of(cache, code);
+
+    cache->count += n->code == 0;
+    cache->has_withdrawn |= (flags & FLAG_WITHDRAWN) != 0;
+    *n = (struct serial){code & SERIAL_CODES, flags & 3, number};
+    if (cache->count > cache->room / 4 * 3) {
+        grow(cache);
+    }
 }
 
 static void read_row(void *arg, const struct profiledb_row *row)
 {
     const struct serials *s = arg;
-    struct serials_cache *cache = s->cache;
-    struct serial *n;
+    size_t skip = strlen(s->prefix);
+    uint64_t number;
 
     if (row->is_damaged || row->size <= FLAGS_AT) {
         profiledb_delete(s->db, PROFILEDB_SERIALS, row->key, row->key_size);
-        cache->damaged++;
+        s->cache->damaged++;
         return;
     }
-    n = mem_calloc(1, sizeof *n);
-    for (int i = 0; i < FLAGS_AT; i++) {
-        n->number |= (uint64_t)row->value[i] << (8 * i);
-    }
-    n->is_withdrawn = (row->value[FLAGS_AT] & FLAG_WITHDRAWN) != 0;
-    n->is_gone = (row->value[FLAGS_AT] & FLAG_GONE) != 0;
-    cache->has_withdrawn = cache->has_withdrawn || n->is_withdrawn;
-    free(map_put(cache->newest, row->key + cache->prefix_size,
-                 row->key_size - cache->prefix_size, n));
+    memcpy(&number, row->value, sizeof number);
+    put(s->cache, code_of(s, row->key + skip, row->key_size - skip),
+        le64toh(number), row->value[FLAGS_AT]);
 }
 
-static struct map *newest(const struct serials *s)
+static struct serials_cache *loaded(const struct serials *s)
 {
-    struct serials_cache *cache = s->cache;
-
-    if (cache->newest == NULL) {
+    if (s->cache->slots == NULL) {
         struct serials reader = *s;
 
-        cache->newest = map_new();
+        grow(s->cache);
         if (profiledb_each(s->db, PROFILEDB_SERIALS, s->prefix,
-                           cache->prefix_size, read_row, &reader) < 0 ||
-            cache->damaged > 0) {
+                           strlen(s->prefix), read_row, &reader) < 0 ||
+            s->cache->damaged > 0) {
             log_warn("profile", "%s",
                      _("the record of the newest versions in a group is "
                        "damaged; the tracker's list restores it"));
         }
     }
-    return cache->newest;
+    return s->cache;
 }
 
-static void store(const struct serials *s, const char *key,
-                  const struct serial *n)
+/* All zero when none was seen. */
+static struct serial find(const struct serials *s, const struct listing *l)
 {
-    char *row_key = mem_printf("%s%s", s->prefix, key);
-    uint8_t value[FLAGS_AT + 1];
+    char key[KEY_SIZE];
 
-    for (int i = 0; i < FLAGS_AT; i++) {
-        value[i] = (uint8_t)(n->number >> (8 * i));
-    }
-    value[FLAGS_AT] = (uint8_t)((n->is_withdrawn ? FLAG_WITHDRAWN : 0) |
-                                (n->is_gone ? FLAG_GONE : 0));
+    return *slot_of(loaded(s), code_of(s, key, key_of(l, key)));
+}
+
+static void store(const struct serials *s, const struct listing *l,
+                  unsigned flags)
+{
+    char key[KEY_SIZE], *row_key;
+    uint64_t number = htole64(l->serial);
+    uint8_t value[FLAGS_AT + 1] = {[FLAGS_AT] = (uint8_t)flags};
+
+    put(s->cache, code_of(s, key, key_of(l, key)), l->serial, flags);
+    memcpy(value, &number, sizeof number);
+    row_key = mem_printf("%s%s", s->prefix, key);
     profiledb_put(s->db, PROFILEDB_SERIALS, row_key, strlen(row_key), value,
                   sizeof value);
     free(row_key);
@@ -106,7 +154,7 @@ static void store(const struct serials *s, const char *key,
 
 static bool has_room(const struct serials *s)
 {
-    if (map_count(newest(s)) >= SERIALS_MAX && !s->cache->is_full) {
+    if (s->cache->count >= SERIALS_MAX && !s->cache->is_full) {
         s->cache->is_full = true;
         log_warn("profile",
                  _("a group has had more than %d file names; for further ones "
@@ -123,14 +171,14 @@ struct serials *serials_open(struct profiledb *db, const char *group_key)
     s->db = db;
     s->prefix = mem_printf("%s/", group_key);
     s->cache = mem_calloc(1, sizeof *s->cache);
-    s->cache->prefix_size = strlen(s->prefix);
+    siphash_secret(s->cache->secret);
     return s;
 }
 
 void serials_free(struct serials *s)
 {
     if (s != NULL) {
-        map_free(s->cache->newest, free);
+        free(s->cache->slots);
         free(s->cache);
         free(s->prefix);
         free(s);
@@ -139,59 +187,69 @@ void serials_free(struct serials *s)
 
 uint64_t serials_newest(const struct serials *s, const struct listing *l)
 {
-    char key[KEY_SIZE];
-    const struct serial *known = map_get_text(newest(s), key_of(l, key));
-
-    return known != NULL ? known->number : 0;
+    return find(s, l).number;
 }
 
 bool serials_is_withdrawn(const struct serials *s, const struct listing *l)
 {
-    char key[KEY_SIZE];
-    const struct serial *known = map_get_text(newest(s), key_of(l, key));
+    struct serial known = find(s, l);
 
-    return known != NULL && known->is_withdrawn && known->number == l->serial;
+    return known.number == l->serial && (known.flags & FLAG_WITHDRAWN) != 0;
 }
 
 bool serials_has_withdrawn(const struct serials *s)
 {
-    (void)newest(s);
-    return s->cache->has_withdrawn;
+    return loaded(s)->has_withdrawn;
 }
 
 void serials_note(struct serials *s, const struct listing *l, bool is_withdrawn)
 {
-    const struct serial next = {l->serial, is_withdrawn, false};
-    char key[KEY_SIZE];
-    const struct serial *known = map_get_text(newest(s), key_of(l, key));
+    struct serial known = find(s, l);
 
-    if (known == NULL ? has_room(s)
-                      : next.number > known->number ||
-                            (next.number == known->number && is_withdrawn &&
-                             !known->is_withdrawn)) {
-        s->cache->has_withdrawn = s->cache->has_withdrawn || is_withdrawn;
-        free(map_put_text(newest(s), key, mem_dup(&next, sizeof next)));
-        store(s, key, &next);
+    if (known.code == 0 ? has_room(s)
+                        : l->serial > known.number ||
+                              (l->serial == known.number && is_withdrawn &&
+                               (known.flags & FLAG_WITHDRAWN) == 0)) {
+        store(s, l, is_withdrawn ? FLAG_WITHDRAWN : 0);
     }
 }
 
 bool serials_is_gone(const struct serials *s, const struct listing *l)
 {
-    char key[KEY_SIZE];
-    const struct serial *known = map_get_text(newest(s), key_of(l, key));
+    struct serial known = find(s, l);
 
-    return known != NULL && known->is_gone && known->number == l->serial;
+    return known.number == l->serial && (known.flags & FLAG_GONE) != 0;
 }
 
 void serials_set_gone(struct serials *s, const struct listing *l, bool is_gone)
 {
-    char key[KEY_SIZE];
-    struct serial *known = map_get_text(newest(s), key_of(l, key));
+    struct serial known = find(s, l);
 
-    if (known != NULL && known->number == l->serial && !known->is_withdrawn &&
-        known->is_gone != is_gone) {
-        known->is_gone = is_gone;
-        store(s, key, known);
+    if (known.code != 0 && known.number == l->serial &&
+        known.flags == (is_gone ? 0 : FLAG_GONE)) {
+        store(s, l, is_gone ? FLAG_GONE : 0);
+    }
+}
+
+struct serials_walk {
+    struct serials *serials;
+    bool (*is_listed)(void *arg, const struct listing *l);
+    void *arg;
+};
+
+static void sweep_row(void *arg, const struct profiledb_row *row)
+{
+    const struct serials_walk *w = arg;
+    size_t skip = strlen(w->serials->prefix), length = row->key_size - skip;
+    struct listing l = {.serial = 0};
+
+    if (!row->is_damaged && length > CARD_ID_SIZE && length < KEY_SIZE) {
+        memcpy(l.by, row->key + skip, CARD_ID_SIZE - 1);
+        memcpy(l.name, row->key + skip + CARD_ID_SIZE, length - CARD_ID_SIZE);
+        if (!w->is_listed(w->arg, &l)) {
+            l.serial = serials_newest(w->serials, &l);
+            serials_set_gone(w->serials, &l, true);
+        }
     }
 }
 
@@ -199,20 +257,6 @@ void serials_sweep(struct serials *s,
                    bool (*is_listed)(void *arg, const struct listing *l),
                    void *arg)
 {
-    const struct serial *n;
-    const void *key;
-    size_t cursor = 0, length;
-
-    while ((n = map_next(newest(s), &cursor, &key, &length)) != NULL) {
-        if (!n->is_gone && length > CARD_ID_SIZE && length < KEY_SIZE) {
-            struct listing l = {.serial = n->number};
-
-            memcpy(l.by, key, CARD_ID_SIZE - 1);
-            memcpy(l.name, (const char *)key + CARD_ID_SIZE,
-                   length - CARD_ID_SIZE);
-            if (!is_listed(arg, &l)) {
-                serials_set_gone(s, &l, true);
-            }
-        }
-    }
+    (void)profiledb_each(s->db, PROFILEDB_SERIALS, s->prefix, strlen(s->prefix),
+                         sweep_row, &(struct serials_walk){s, is_listed, arg});
 }
