@@ -6,7 +6,6 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <fnmatch.h>
 #include <limits.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -30,19 +29,22 @@
 /* What editors, browsers, rsync and p2ptui itself call a file that is not
  * finished. Names with a dot in front are hidden anyway. */
 static const char *const ignored[] = {
-    ".*",         "*~",           "#*#",        "*.part",    "*.tmp",
-    "*.temp",     "*.swp",        "*.swx",      "*.bak~",    "*.new~",
-    "*.download", "*.crdownload", "*.filepart", "*.partial", "*.aria2",
+    ".part",     ".tmp",        ".temp",     ".swp",     ".swx",
+    ".download", ".crdownload", ".filepart", ".partial", ".aria2",
 };
 
+/* Not by fnmatch(), which converts each name to wide characters. */
 bool dirscan_is_ignored(const char *name)
 {
+    const char *end = name + strlen(name), *extension = strrchr(name, '.');
+
     for (size_t i = 0; i < sizeof ignored / sizeof ignored[0]; i++) {
-        if (fnmatch(ignored[i], name, 0) == 0) {
+        if (extension != NULL && strcmp(ignored[i], extension) == 0) {
             return true;
         }
     }
-    return false;
+    return *name == '.' || (end > name && end[-1] == '~') ||
+           (*name == '#' && end > name + 1 && end[-1] == '#');
 }
 
 static void add_dir(struct dirscan *d, const char *path, int watch)
