@@ -3,8 +3,9 @@
 """Files that were deleted, moved or touched: each answer rests on a look at the disk."""
 import os
 import shutil
+import subprocess
 
-from clientlib import Client, Lab, check, make_file, run, sha256, skip_part, wait_for
+from clientlib import BUILD, Client, Lab, check, make_file, run, sha256, skip_part, wait_for
 from placelib import bytes_read, fill, tree, wait_away, wait_sharing
 
 ALBUM = {'a.jpg': 100000, 'empty': 0, 'sub/b.jpg': 300000, 'sub/c.txt': 10}
@@ -102,6 +103,22 @@ def shared_again(lab: Lab, alice: Client, bob: Client) -> None:
     check(row['path'] == lab.path('new', 'old.bin'), 'a second copy changes nothing')
 
 
+def shared_while_wanted(lab: Lab, alice: Client, bob: Client) -> None:
+    top = fill(lab.path('desk', 'taxes'), {'a.pdf': 5000, 'sub/b.pdf': 10})
+    want = tree(top)
+    alice.do('upload_file %s club' % top)
+    os.rename(lab.path('desk'), lab.path('drawer'))
+    subprocess.run([os.path.join(BUILD, 'p2ptui'), '--config', lab.config, '--state-dir',
+                    alice.state, '--timeout', '1', '-c',
+                    'download_file club taxes %s/' % alice.home],
+                   stdin=subprocess.DEVNULL, capture_output=True)
+    wait_for(lambda: alice.do('info club taxes').get('cause') == 'no_holder', 'it to wait')
+    row, = alice.do('upload_file %s club' % lab.path('drawer', 'taxes'))
+    check(row['path'] == lab.path('drawer', 'taxes'), 'a whole copy replaces an empty download')
+    bob.do('download_file club taxes')
+    check(tree(bob.home + '/taxes') == want, 'and is served')
+
+
 def ctimes(lab: Lab, alice: Client, bob: Client) -> None:
     paths = [make_file(lab.path(name), 200000, name) for name in ('touched', 'edited')]
     for path in paths:
@@ -122,7 +139,8 @@ def main() -> None:
     with Lab() as lab:
         alice = lab.member('alice', 'club')
         bob = lab.member('bob', 'club', alice)
-        for story in downloaded_again, folder_deleted_half_way, answers, shared_again, ctimes:
+        for story in (downloaded_again, folder_deleted_half_way, answers, shared_again,
+                      shared_while_wanted, ctimes):
             story(lab, alice, bob)
 
 

@@ -327,6 +327,8 @@ static void on_looked(void *arg, enum place_state state, const char *why)
                     _("the same file is here already, in another place"));
     } else if (row->state == INDEX_COMPLETE && !row->is_partial) {
         keep_item(s, row);
+    } else if (row->state == INDEX_INCOMPLETE && row->have == 0) {
+        move_item(s, row); /* the download may wait for this very copy */
     } else {
         sharing_end(s, P2P_EEXIST,
                     _("this item is here already, but not complete; 'remove' "
