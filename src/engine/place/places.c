@@ -369,10 +369,16 @@ static void tell(struct places *p, const struct index_row *first,
                          : missing;
 
     if (count == 1) {
-        core_notice(p->core, NOTICE_WARNING, first->group, first->name,
-                    _("%s is away: %s. It continues when that is back; or "
-                      "'forget' it"),
-                    first->name, why);
+        core_notice(
+            p->core, NOTICE_WARNING, first->group, first->name,
+            first->is_unmounted
+                ? _("%s is away: %s. It continues when that is back; or "
+                    "'forget' it")
+            : first->is_original ? _("%s is away: %s. Put it back, share it "
+                                     "from its new place, or 'forget' it")
+                                 : _("%s is away: %s. Put it back, download it "
+                                     "again, or 'forget' it"),
+            first->name, why);
     } else {
         core_notice(p->core, NOTICE_WARNING, NULL, NULL,
                     ngettext("%s and %u more item are away: %s. They continue "

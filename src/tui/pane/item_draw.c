@@ -13,7 +13,15 @@
 #include "tui/ui/wording.h"
 #include "util/intl.h"
 
-void item_draw_about(const struct main_item *item, struct canvas *c, int y)
+bool item_has_unknown_holders(const struct ui *ui, const struct main_item *item)
+{
+    const struct row_group *g = model_group(&ui->model, item->group);
+
+    return g != NULL && g->is_away && main_item_sources(item) == 0;
+}
+
+void item_draw_about(const struct ui *ui, const struct main_item *item,
+                     struct canvas *c, int y)
 {
     const struct row_file *f = item->file;
     enum transfer_state state = main_item_state(item);
@@ -33,7 +41,7 @@ void item_draw_about(const struct main_item *item, struct canvas *c, int y)
         draw_name(c, 1 + used, y, room - used, ROLE_TEXT, f->publisher);
         y++;
     }
-    if (f != NULL) {
+    if (f != NULL && !item_has_unknown_holders(ui, item)) {
         draw_format(c, 1, y, room, ROLE_TEXT,
                     _("Online: %u with all of it, %u downloading"), f->seeders,
                     f->leechers);

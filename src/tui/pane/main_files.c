@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
+#include "tui/pane/item_draw.h"
 #include "tui/pane/main.h"
 
 #include <stdio.h>
@@ -176,10 +177,11 @@ static bool is_heard(const struct ui *ui)
     return settings_on(ui->setup->settings, SETTING_PLAIN);
 }
 
-static bool is_nobodys(const struct main_item *item)
+static bool is_nobodys(const struct ui *ui, const struct main_item *item)
 {
     return main_item_state(item) == TRANSFER_NONE &&
-           main_item_have(item) == 0 && main_item_sources(item) == 0;
+           !item_has_unknown_holders(ui, item) && main_item_have(item) == 0 &&
+           main_item_sources(item) == 0;
 }
 
 static bool is_away(const struct main_item *item)
@@ -195,7 +197,7 @@ static void draw_here(const struct spot *s)
     int bar = s->width > FILES_BAR && !is_heard(s->ui) ? FILES_BAR : 0;
     bool loads = state == TRANSFER_LOADING;
 
-    if (is_nobodys(item)) {
+    if (is_nobodys(s->ui, item)) {
         canvas_text(s->c, s->x, s->y, rest, ROLE_FRAME,
                     cell_width(_("nobody online")) <= rest ? _("nobody online")
                                                            : _("nobody"));
@@ -260,7 +262,7 @@ static void say_now(const struct ui *ui, const struct main_item *item,
         phrase_add(p, ROLE_WARNING, "%s", _("away"));
     } else if (is_heard(ui)) {
         phrase_add(p, ROLE_TEXT, "%s",
-                   is_nobodys(item) ? "" : wording_state(state, 1));
+                   is_nobodys(ui, item) ? "" : wording_state(state, 1));
     } else if (t != NULL && (state == TRANSFER_LOADING ||
                              (state == TRANSFER_SHARING && t->rate_up > 0))) {
         say_rate(t, wide, p);
@@ -285,7 +287,7 @@ static void draw_now(const struct spot *s)
     say_now(s->ui, item, s->look > 0, &p);
     phrase_draw(&p, s->c, s->x, s->y, s->width);
     if (s->right && p.width == 0 && main_item_state(item) == TRANSFER_NONE &&
-        !is_nobodys(item)) {
+        !is_nobodys(s->ui, item)) {
         uint64_t bytes = main_item_size(item);
 
         columns_put(s, ROLE_FRAME,

@@ -17,6 +17,7 @@
 #include "tui/ui/wording.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "util/units.h"
 
 enum { ABOUT_LABEL = 12 /* columns */ };
@@ -90,6 +91,10 @@ static const char *say_why_nothing(const struct ui *ui, char *out, size_t size)
     }
     if (l->rows.count > 0) {
         return _("It is empty.");
+    }
+    if (row != NULL && row->transfer != NULL &&
+        text_equal(row->transfer->cause, "away")) {
+        return wording_sentence(row->transfer->reason, out, size);
     }
     return row != NULL && main_item_state(row) != TRANSFER_NONE
                ? _("It is not complete yet. Enter shows its beginning.")

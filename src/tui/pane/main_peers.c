@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
+#include "tui/pane/item_draw.h"
 #include "tui/pane/main.h"
 
 #include <stdio.h>
@@ -93,6 +94,10 @@ void main_peers_summary(const struct ui *ui, bool in_full, struct phrase *out)
         return;
     }
     count = say_holders(item, in_full, out);
+    if (count == 0 && item_has_unknown_holders(ui, item)) {
+        phrase_add(out, ROLE_FRAME, "%s", _("not known without the tracker"));
+        return;
+    }
     if (!main_item_is_complete(item)) {
         phrase_add(out, ROLE_FRAME, "%s",
                    count == 0

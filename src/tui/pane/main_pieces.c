@@ -287,7 +287,7 @@ void main_pieces_draw(struct ui *ui, int pane, struct canvas *c)
     } else if (is_at_rest(ui, item)) {
         draw_at_rest(ui, c);
     } else if (main_state_pieces(ui) == NULL) {
-        item_draw_about(item, c, 1);
+        item_draw_about(ui, item, c, 1);
     } else {
         draw_with_note(ui, reason_of(item), tables_has_focus(ui, pane), c);
     }

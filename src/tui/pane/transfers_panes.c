@@ -27,12 +27,18 @@ static bool is_busy(const struct row_transfer *t)
            t->state == TRANSFER_PUBLISHING || t->state == TRANSFER_CHECKING;
 }
 
+/* It was complete, so it is not in the queue. */
+static bool is_done_but_away(const struct row_transfer *t)
+{
+    return (t->finished > 0 || t->is_original) && text_equal(t->cause, "away");
+}
+
 enum transfers_pane transfers_pane_of(const struct row_transfer *t)
 {
     if (is_busy(t) || (t->state == TRANSFER_SHARING && t->takers > 0)) {
         return TRANSFERS_MOVING;
     }
-    return t->state == TRANSFER_SHARING ||
+    return t->state == TRANSFER_SHARING || is_done_but_away(t) ||
                    (t->state == TRANSFER_STOPPED && t->have >= t->size)
                ? TRANSFERS_DONE
                : TRANSFERS_NEXT;
@@ -160,6 +166,8 @@ static void add_takers(const struct ui *ui, const struct row_transfer *t,
 static void add_why(const struct row_transfer *t, bool is_short,
                     struct phrase *out)
 {
+    char why[WORDING_SENTENCE];
+
     if (t->have > 0 && t->have < t->size && !is_short) {
         phrase_add(out, ROLE_TEXT, "%d%%  ", draw_percent(t->have, t->size));
     }
@@ -171,18 +179,20 @@ static void add_why(const struct row_transfer *t, bool is_short,
     }
     phrase_add(out, t->state == TRANSFER_FAILED ? ROLE_ERROR : ROLE_FRAME, "%s",
                t->reason != NULL && t->state != TRANSFER_PAUSED && !is_short
-                   ? t->reason
+                   ? wording_paths(t->reason, why, sizeof(why))
                    : wording_state(t->state, 1));
 }
 
 static void add_origin(const struct row_transfer *t, int room,
                        struct phrase *out)
 {
-    char took[UNITS_TEXT], rate[UNITS_TEXT];
+    char took[UNITS_TEXT], rate[UNITS_TEXT], why[WORDING_SENTENCE];
 
     if (t->reason != NULL || t->state == TRANSFER_STOPPED) {
         phrase_add(out, ROLE_FRAME, "%s",
-                   t->reason != NULL ? t->reason : _("not shared now"));
+                   t->reason != NULL
+                       ? wording_paths(t->reason, why, sizeof(why))
+                       : _("not shared now"));
     } else if (t->givers != NULL && t->took_ms >= TRANSFERS_TIMED_MS) {
         units_duration(t->took_ms / 1000, took);
         units_rate(t->have * 1000 / (uint64_t)t->took_ms, rate);
@@ -230,6 +240,8 @@ static void draw_sign(int pane, const struct row_transfer *t, struct canvas *c,
 {
     if (t->state == TRANSFER_FAILED) {
         canvas_sign(c, x, y, GLYPH_FAILED, ROLE_ERROR);
+    } else if (is_done_but_away(t)) {
+        canvas_sign(c, x, y, GLYPH_NONE, ROLE_WARNING);
     } else if (pane == TRANSFERS_DONE) {
         canvas_sign(c, x, y, GLYPH_DONE,
                     t->state == TRANSFER_SHARING ? ROLE_HAVE : ROLE_FRAME);

@@ -44,13 +44,14 @@ void notice_draw_line(struct canvas *c, int y, const struct model_notice *n)
     int clock = wording_clock_width(!tight) + 1;
     int gap = tight ? 0 : 1;
     int x = 1 + clock + gap;
-    char text[WORDING_MAX];
+    char text[WORDING_SENTENCE];
 
     canvas_text(c, 1, y, clock, ROLE_FRAME,
                 wording_clock(n->time, !tight, text));
     notice_draw_sign(c, x, y, n->level);
     x += 2 + gap;
-    draw_cut(c, x, y, c->width - x - 1, ROLE_TEXT, n->text);
+    draw_cut(c, x, y, c->width - x - 1, ROLE_TEXT,
+             wording_paths(n->text != NULL ? n->text : "", text, sizeof(text)));
 }
 
 bool notice_is_of_tracker(const struct model_notice *n)

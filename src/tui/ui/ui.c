@@ -286,18 +286,14 @@ static void record(struct ui *ui, struct event *e)
     }
 }
 
-/* A place at the end of a notice is written from the home directory on. */
 static void add_toast(struct ui *ui, const struct event *e)
 {
     const char *text = e->text != NULL ? e->text : "";
-    const char *colon = strstr(text, ": /");
-    size_t front = colon != NULL ? (size_t)(colon - text) + 2 : strlen(text);
-    char *place = wording_path(text + front);
-    char *all = mem_printf("%.*s%s", (int)front, text, place);
+    char *all = mem_strdup(text);
 
+    (void)wording_paths(text, all, strlen(text) + 1);
     toast_add(&ui->toast, e->level, e->time, all, ui->now_ms);
     free(all);
-    free(place);
 }
 
 /* The line below says some with their key, which a toast would cover. */

@@ -156,6 +156,31 @@ static bool begins_with_word(const char *text)
     return n > 0 && strchr(" ,;", text[n]) != NULL;
 }
 
+/* The length of the home directory if `path` lies in it; else 0. */
+static size_t home_length(const char *path)
+{
+    const char *home = path[0] == '/' ? getenv("HOME") : NULL;
+    size_t length = home == NULL ? 0 : strlen(home);
+
+    return length > 1 && strncmp(path, home, length) == 0 && path[length] == '/'
+               ? length
+               : 0;
+}
+
+const char *wording_paths(const char *text, char *out, size_t size)
+{
+    size_t used = 0;
+
+    for (const char *at = text; *at != '\0' && used + 1 < size; used++) {
+        size_t home = at == text || at[-1] == ' ' ? home_length(at) : 0;
+
+        out[used] = *(home > 0 ? "~" : at);
+        at += home > 0 ? home : 1;
+    }
+    out[used] = '\0';
+    return out;
+}
+
 const char *wording_sentence(const char *text, char *out, size_t size)
 {
     uint32_t first;
@@ -167,7 +192,8 @@ const char *wording_sentence(const char *text, char *out, size_t size)
     } else {
         used = 0;
     }
-    snprintf(out, size, "%s%s", capital, text + used);
+    snprintf(out, size, "%s", capital);
+    (void)wording_paths(text + used, out + strlen(out), size - strlen(out));
     return out;
 }
 
@@ -375,10 +401,7 @@ const char *wording_tracker(const struct row_tracker *t)
 
 char *wording_path(const char *path)
 {
-    const char *home = getenv("HOME");
-    size_t length = home == NULL ? 0 : strlen(home);
+    size_t home = home_length(path);
 
-    return length > 1 && strncmp(path, home, length) == 0 && path[length] == '/'
-               ? mem_printf("~%s", path + length)
-               : mem_strdup(path);
+    return mem_printf("%s%s", home > 0 ? "~" : "", path + home);
 }

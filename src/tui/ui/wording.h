@@ -86,4 +86,7 @@ const char *wording_tracker(const struct row_tracker *t);
 
 char *wording_path(const char *path); /* "~/Downloads" */
 
+/* `text` with each of its paths written so. */
+const char *wording_paths(const char *text, char *out, size_t size);
+
 #endif /* P2P_TUI_WORDING_H */

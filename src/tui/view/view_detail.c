@@ -131,7 +131,7 @@ static void draw_pieces(struct ui *ui, int pane, struct canvas *c)
         canvas_cursor(c, 1, 0, false);
     }
     if (p == NULL) {
-        item_draw_about(main_state_item(ui), c, 0);
+        item_draw_about(ui, main_state_item(ui), c, 0);
         return;
     }
     piecemap_draw(m, p, &map, wide ? GUTTER_WIDE : GUTTER, focused, pane);
@@ -271,7 +271,7 @@ static void draw_stack(struct ui *ui, struct canvas *c)
         piecemap_draw(band_map(ui), main_state_pieces(ui), &map, 0, !on_peers,
                       DETAIL_PIECES);
     } else {
-        item_draw_about(item, &map, 0);
+        item_draw_about(ui, item, &map, 0);
     }
     detail_peers_draw(ui, DETAIL_PEERS, &peers);
 }

@@ -120,6 +120,10 @@ static const char *keys_of_files(const struct ui *ui)
     if (main_state_is_inside(ui) || ui->main->look.is_open) {
         return "Space d Backspace e / Enter";
     }
+    if (state == TRANSFER_WAITING && item->transfer != NULL &&
+        !text_equal(item->transfer->cause, "away") && !ui->main->t.wide) {
+        return "Enter x C s Space / p t z";
+    }
     /* Where only one of them has room, a download that has begun needs p. */
     return !ui->main->t.wide &&
                    (state == TRANSFER_LOADING || state == TRANSFER_PAUSED)

@@ -1,0 +1,70 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Files are deleted and moved behind the screen, and the tracker goes off. The screen says
+what is true, and which step helps."""
+import os
+
+import steps
+from screenlib import Screen, Stage, clientlib, require_tmux
+from clientlib import Client, Lab, check, make_file
+
+
+def choose(screen: Screen, name: str) -> None:
+    screen.keys(':')
+    screen.type('list_files club')
+    screen.keys('Enter')
+    screen.wait('━ Files club')
+    screen.keys('/', 'C-u')
+    screen.type(name)
+    screen.keys('Enter')
+    screen.wait('Files club / ' + name, steps.row(name, ''), 'm Menu  . Help')
+
+
+def previewed_after_deletion(lab: Lab, bob: Client, screen: Screen) -> None:
+    choose(screen, 'tenor')
+    os.unlink(os.path.join(bob.home, 'tenor'))
+    screen.keys('Enter')
+    text = screen.wait('Preview tenor', steps.row('tenor', 'away'), r'download\s+it\s+again')
+    check('not complete' not in text, 'a deleted file is not called incomplete')
+    screen.keys('BSpace', '2')
+    text = screen.wait('The queue is empty', r'tenor .*away: ~/tenor')
+    check('✓ tenor' not in text, 'it neither waits nor is here')
+    screen.keys('5')
+    screen.wait('tenor is away: ~/tenor')
+    screen.keys('1')
+
+
+def tracker_off(lab: Lab, bob: Client, screen: Screen) -> None:
+    lab.tracker.stop()
+    screen.wait('offline')
+    choose(screen, 'bass')
+    text = screen.wait('the one stored on', 'not known without the tracker')
+    check('nobody' not in text, 'without a tracker nobody is said to be offline')
+    screen.keys('d')
+    text = screen.wait(steps.row('bass', 'waiting'), 'x Remove')
+    check('Online: 0' not in text, 'nor in the facts of a download')
+    lab.tracker.start()
+    screen.wait(steps.row('bass', steps.HERE))
+
+
+def main() -> None:
+    with Lab() as lab, Stage(lab) as stage:
+        anna = lab.member('anna', 'club')
+        bob = lab.member('bob', 'club', anna)
+        for name in 'alto', 'tenor', 'bass':
+            anna.do('upload_file %s club' % make_file(lab.path(name), 100, name))
+        for name in 'alto', 'tenor':
+            bob.do('download_file club ' + name)
+        bob.stop()
+        screen = stage.screen('bob', options=(
+            '--config', lab.config, '--state-dir', bob.state, '--download-dir', bob.home,
+            '-l', '127.0.0.1:0', *lab.tracker_options()))
+        screen.wait(steps.ONLINE, 'bass')
+        for part in previewed_after_deletion, tracker_off:
+            part(lab, bob, screen)
+        steps.quit_all(screen)
+
+
+if __name__ == '__main__':
+    require_tmux()
+    clientlib.run(main)
