@@ -1,17 +1,17 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """Each file of a profile is emptied, and gets a flipped bit; so does each row of an item.
-The client then works as before, or says what is wrong. It never drops a share in silence."""
+The client says so, and then works as before or refuses to start."""
 import os
 import re
 import shutil
 
 from clientlib import Failure, Lab, check, make_file, run, sha256, wait_for
-from profilelib import change, database, rows
+from profilelib import change, database, journal_size, rows
 
 SIZES = {'small.bin': 1000, 'large.bin': 600000, 'album/a': 70000, 'album/b': 9}
 NAMES = 'album', 'large.bin', 'small.bin'
-SAYS = re.compile('damaged|are lost')
+SAYS = re.compile('damaged|corrupt|are lost')
 
 
 def restore(client, copy):
@@ -61,20 +61,83 @@ def outcome(anna):
     return 'said' if SAYS.search(anna.log()) else 'harmless'
 
 
-def each_file(anna, copy):
+def spoil(path, how):
+    """In a database the bit is one of a name: free space is never read."""
+    with open(path, 'rb') as f:
+        data = f.read()
+    if how == 'emptied':
+        os.truncate(path, 0)
+    elif path.endswith('.db'):
+        for name in re.finditer(b'small.bin', data):
+            flip(path, name.start())
+    else:
+        flip(path, 0 if path.endswith('.leaves') else len(data) // 2)
+
+
+def use_everything(lab, anna, bob, what):
+    wait_for(lambda: set(NAMES) <= set(shared(anna)), 'the shares: ' + what)
+    fetch_all(lab, bob, what)
+    anna.do('download_file club bobs.bin')
+    check(sha256(anna.home + '/bobs.bin') == sha256(lab.path('bobs.bin')), what + ': it works')
+
+
+def one_file(lab, anna, bob, path, how):
+    what = '%s %s' % (path, how)
+    name = os.path.basename(path)
+    full = os.path.join(anna.state, path)
+    with open(full, 'rb') as f:
+        before = f.read()
+    if (name, how) == ('profile.db', 'flipped'):  # else the WAL has newer pages
+        change(anna, 'PRAGMA user_version')
+    spoil(full, how)
+    anna.start()
+    reply = anna.ask('show_downloads')
+    if not reply['ok']:
+        check(full in reply['error']['message'], what + ': refused, by name')
+        return
+    if name in ('profile.db', 'profile.db-wal'):  # whole_database() and each_row() go on
+        anna.ask('verify club small.bin')
+        wait_for(lambda: SAYS.search(anna.log()), 'the warning: ' + what, 30)
+        return
+    use_everything(lab, anna, bob, what)
+    word = 'leaves file' if name.endswith('.leaves') else name
+    check(any(word in line and SAYS.search(line) for line in anna.log().splitlines()),
+          what + ': said')
+    anna.stop()
+    if name != 'profile.db-commits' and not name.endswith('.journal'):
+        with open(full, 'rb') as f:
+            check(f.read() == before, what + ': healed')
+
+
+def each_file(lab, anna, bob, copy, home):
     paths = [os.path.relpath(os.path.join(folder, name), copy)
-             for folder, _, names in os.walk(copy) for name in names]
+             for folder, _, names in os.walk(copy) for name in names
+             if os.path.getsize(os.path.join(folder, name))]
+    check({re.sub('.*[/.]', '', path) for path in paths} >=
+          {'journal', 'leaves', 'db-wal', 'end', 'port', 'added-trackers'}, 'a full profile')
     for path in sorted(paths):
-        size = os.path.getsize(os.path.join(copy, path))
-        for how in ('emptied', 'flipped') if size else ():
+        for how in 'emptied', 'flipped':
             restore(anna, copy)
-            if how == 'emptied':
-                os.truncate(os.path.join(anna.state, path), 0)
-            else:
-                flip(os.path.join(anna.state, path), size // 2)
-            result = outcome(anna)
-            check(result == 'said' or not path.endswith('-wal'),
-                  '%s %s: %s' % (path, how, result))
+            shutil.rmtree(anna.home)
+            shutil.copytree(home, anna.home)
+            one_file(lab, anna, bob, path, how)
+
+
+def half_download(lab, anna, bob):
+    """Paused, with a journal. Its leaves go: nobody asks anna for them."""
+    others = set(os.listdir(anna.state + '/pieces'))
+    bob.do('upload_file %s club' % make_file(lab.path('bobs.bin'), 3000000, 'bob'))
+    bob.do('limit up 500K')
+    anna.send('download_file club bobs.bin')
+    wait_for(lambda: journal_size(anna) > 64, 'a verified piece')
+    anna.kill()
+    anna.start()
+    anna.do('pause club bobs.bin')
+    anna.kill()
+    bob.do('limit up none')
+    for name in set(os.listdir(anna.state + '/pieces')) - others:
+        if name.endswith('.leaves'):
+            os.unlink(os.path.join(anna.state, 'pieces', name))
 
 
 def each_row(lab, anna, bob, copy):
@@ -96,19 +159,27 @@ def each_row(lab, anna, bob, copy):
         check(outcome(anna) == 'harmless', table + ': healed for good')
 
 
-def not_restored(lab, anna, bob, copy):
-    """No tracker has the manifest any more. The warning's advice must work."""
+def only_here(lab, anna, bob, copy):
+    """No tracker has the manifests any more. Unchanged files give them back; for a changed
+    one the warning's advice must work."""
     restore(anna, copy)
     anna.start()
-    anna.do('unpublish club small.bin')
-    wait_for(lambda: len(bob.do('list_files club')) == 2, 'the withdrawal')
+    for name in NAMES:
+        anna.do('unpublish club ' + name)
+    wait_for(lambda: len(bob.do('list_files club')) == 1, 'the withdrawals')
     restore(anna, copy)
-    change(anna, "DELETE FROM manifests WHERE instr(value, CAST('small.bin' AS BLOB))")
+    change(anna, 'DELETE FROM manifests')
+    make_file(lab.path('small.bin'), 1000, 'other')
     anna.start()
-    anna.ask('verify club small.bin')
-    wait_for(lambda: "'forget' it" in anna.log(), 'the advice')
+    for name in NAMES:
+        anna.ask('verify club ' + name)
+    for name in 'album', 'large.bin':
+        wait_for(lambda: anna.ask('verify club ' + name)['ok'], name + ' to be hashed again')
+    check("'forget' it" in anna.log() and not anna.ask('verify club small.bin')['ok'],
+          'a changed file is not taken for the item')
     anna.do('forget club small.bin')
-    anna.do('upload_file %s club' % lab.path('small.bin'))
+    for name in NAMES:
+        anna.do('upload_file %s club' % lab.path(name))
     fetch_all(lab, bob, 'shared again')
 
 
@@ -143,16 +214,16 @@ def main():
             make_file(lab.path(name), size, name)
         for name in NAMES:
             anna.do('upload_file %s club' % lab.path(name))
-        anna.kill()
-        killed = keep_copy(anna, 'killed')
-        anna.start()
-        wait_for(lambda: shared(anna) == NAMES, 'the shares')
+        anna.do('tracker add localhost:%d' % lab.tracker.port)
         anna.stop()
         stopped = keep_copy(anna, 'stopped')
-        each_file(anna, killed)
+        anna.start()
+        half_download(lab, anna, bob)
+        each_file(lab, anna, bob, keep_copy(anna, 'killed'),
+                  shutil.copytree(anna.home, lab.path('home')))
         whole_database(lab, anna, bob, stopped)
         each_row(lab, anna, bob, stopped)
-        not_restored(lab, anna, bob, stopped)
+        only_here(lab, anna, bob, stopped)
 
 
 run(main)

@@ -259,7 +259,7 @@ static void item_update_leaves_large_rows(void **state)
     struct fixture *f = *state;
     struct sample_file files[COUNT];
     char names[COUNT][8];
-    uint8_t *value;
+    uint64_t before;
 
     for (int i = 0; i < COUNT; i++) {
         snprintf(names[i], sizeof names[i], "f%02d", i);
@@ -269,15 +269,10 @@ static void item_update_leaves_large_rows(void **state)
     f->r->manifest = sample_manifest("stuff", true, PIECE, files, COUNT);
     make_complete(f);
     save(f);
-    spoil(f, PROFILEDB_STAMPS, 0, "same");
+    before = profiledb_changes(f->db);
     f->r->wish = ITEM_STOPPED;
     item_update(f->db, f->r);
-    assert_int_equal(profiledb_get(f->db, PROFILEDB_STAMPS,
-                                   f->r->manifest->hash, MANIFEST_HASH, &value,
-                                   NULL),
-                     0);
-    assert_string_equal(value, "same");
-    free(value);
+    assert_int_equal(profiledb_changes(f->db) - before, 2); /* row, details */
     f->r->stamps[COUNT - 1].inode = 3;
     item_update(f->db, f->r);
     load_all(f, 1);

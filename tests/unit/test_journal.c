@@ -258,12 +258,13 @@ static void journal_open_cut_anywhere(void **state)
     size_t cut;
 
     for (cut = 0; cut <= size; cut++) {
-        check_damaged(f, data, cut, cut < HEADER ? 0 : (cut - HEADER) / RECORD);
+        check_damaged(f, data, cut,
+                      cut < HEADER ? SIZE_MAX : (cut - HEADER) / RECORD);
     }
     free(data);
 }
 
-/* Flip bits of every byte: what is behind the damage is not believed. */
+/* Flip bits of every byte: all is hashed again. */
 static void journal_open_flipped_anywhere(void **state)
 {
     struct fixture *f = *state;
@@ -273,12 +274,10 @@ static void journal_open_flipped_anywhere(void **state)
 
     for (at = 0; at < size; at++) {
         data[at] ^= (uint8_t)(1u << (at % 8));
-        check_damaged(f, data, size,
-                      at < HEADER ? SIZE_MAX : (at - HEADER) / RECORD);
+        check_damaged(f, data, size, SIZE_MAX);
         data[at] ^= (uint8_t)(1u << (at % 8));
         data[at] ^= 0xff;
-        check_damaged(f, data, size,
-                      at < HEADER ? SIZE_MAX : (at - HEADER) / RECORD);
+        check_damaged(f, data, size, SIZE_MAX);
         data[at] ^= 0xff;
     }
     free(data);
@@ -302,7 +301,7 @@ static void journal_open_lost_blocks(void **state)
     data = tell_story(f, &size);
     memcpy(record, data + HEADER + RECORD, RECORD);
     memcpy(data + HEADER + 5 * RECORD, record, RECORD); /* a1 once more */
-    check_damaged(f, data, size, 5);
+    check_damaged(f, data, size, SIZE_MAX);
     free(data);
 }
 

@@ -7,19 +7,20 @@
 #include <stdint.h>
 #include <cmocka.h>
 
+#include <errno.h>
+#include <fcntl.h>
 #include <signal.h>
 #include <sqlite3.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/resource.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include "../lib/sample.h"
-#include "engine/disk/disk.h"
 #include "engine/index/dbfile.h"
 #include "engine/index/profiledb.h"
-#include "net/loop.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/mem.h"
@@ -29,9 +30,9 @@ enum { KEYS = 3000 };
 struct fixture {
     char *dir, *path;
     struct profiledb *db;
-    struct loop *loop;
     int model[KEYS]; /* 0: no row */
-    int last, seen, damaged;
+    bool was_seen[KEYS];
+    int seen, damaged;
 };
 
 static void reopen(struct fixture *f)
@@ -101,17 +102,18 @@ static void check_row(void *arg, const struct profiledb_row *row)
         f->damaged++;
         return;
     }
-    assert_in_range(n, f->last + 1, KEYS - 1);
+    assert_in_range(n, 0, KEYS - 1);
+    assert_false(f->was_seen[n]);
     assert_int_equal(strtol((const char *)row->value + 1, NULL, 10),
                      f->model[n]);
-    f->last = n;
+    f->was_seen[n] = true;
     f->seen++;
 }
 
 static int count_rows(struct fixture *f, enum profiledb_table table,
                       const char *prefix)
 {
-    f->last = -1;
+    memset(f->was_seen, 0, sizeof f->was_seen);
     f->seen = f->damaged = 0;
     assert_int_equal(
         profiledb_each(f->db, table, prefix, strlen(prefix), check_row, f), 0);
@@ -128,6 +130,15 @@ static int count_model(const struct fixture *f, int from, int to)
     return count;
 }
 
+static void delete_prefix(struct profiledb *db, enum profiledb_table table,
+                          const char *prefix, size_t size)
+{
+    struct profiledb_batch *b = profiledb_batch_new();
+
+    profiledb_batch_delete_prefix(b, db, table, prefix, size);
+    profiledb_submit(db, b);
+}
+
 static void change_randomly(struct fixture *f, enum profiledb_table table,
                             unsigned *seed)
 {
@@ -142,7 +153,7 @@ static void change_randomly(struct fixture *f, enum profiledb_table table,
         profiledb_delete(f->db, table, key, 4);
         f->model[n] = 0;
     } else {
-        profiledb_delete_prefix(f->db, table, key, 3);
+        delete_prefix(f->db, table, key, 3);
         memset(&f->model[n - n % 10], 0, 10 * sizeof *f->model);
     }
     n = rand_r(seed) % KEYS;
@@ -167,7 +178,7 @@ static void follows_model(struct fixture *f, enum profiledb_table table)
             reopen(f);
         }
     }
-    profiledb_delete_prefix(f->db, table, "", 0);
+    delete_prefix(f->db, table, "", 0);
     reopen(f);
     assert_int_equal(count_rows(f, table, ""), 0);
 }
@@ -176,37 +187,6 @@ static void reads_follow_writes(void **state)
 {
     follows_model(*state, PROFILEDB_ITEMS);
     follows_model(*state, PROFILEDB_DETAILS);
-}
-
-static void on_synced(void *arg, int code, const char *why)
-{
-    struct fixture *f = arg;
-
-    assert_int_equal(code, 0);
-    assert_null(why);
-    assert_true(profiledb_durable(f->db) >= (uint64_t)++f->seen);
-    if (f->seen == KEYS) {
-        loop_stop(f->loop);
-    }
-}
-
-static void waiters_share_a_worker(void **state)
-{
-    struct fixture *f = *state;
-    struct disk *disk = disk_new(1);
-    struct disk_port *port;
-
-    f->loop = loop_new();
-    port = disk_port_new(disk, f->loop);
-    for (int n = 0; n < KEYS; n++) {
-        put(f, PROFILEDB_ITEMS, n, 1);
-        profiledb_sync(f->db, port, on_synced, f);
-    }
-    assert_int_equal(disk_pending(port), 1);
-    loop_run(f->loop, NULL);
-    disk_port_free(port);
-    disk_free(disk);
-    loop_free(f->loop);
 }
 
 static void failed_commit_is_repeated(void **state)
@@ -355,16 +335,102 @@ static void salvage_without_descriptors_loses_nothing(void **state)
     }
 }
 
+static int renames_left = -1;
+
+/* In place of the C library's, for a crash before any of them. */
+int rename(const char *from, const char *to)
+{
+    if (renames_left >= 0 && renames_left-- == 0) {
+        _exit(1);
+    }
+    return renameat(AT_FDCWD, from, AT_FDCWD, to);
+}
+
+/* True if it came to its end. Its last row is only in the WAL. */
+static bool salvage_in_child(struct fixture *f, int renames)
+{
+    pid_t child = fork();
+    uint64_t items;
+    int status;
+
+    if (child == 0) {
+        reopen(f);
+        put(f, PROFILEDB_ITEMS, renames, 1);
+        _exit(profiledb_flush(f->db, NULL));
+    }
+    assert_int_equal(waitpid(child, &status, 0), child);
+    child = fork();
+    if (child == 0) {
+        renames_left = renames;
+        _exit(dbfile_salvage(f->path, &items, NULL) == 0 ? 0 : 2);
+    }
+    assert_int_equal(waitpid(child, &status, 0), child);
+    assert_in_range(WEXITSTATUS(status), 0, 1);
+    return status == 0;
+}
+
+static void crash_in_salvage_loses_nothing(void **state)
+{
+    struct fixture *f = *state;
+    bool has_ended = false;
+
+    for (int n = 0; !has_ended; n++) {
+        shut(f);
+        has_ended = salvage_in_child(f, n);
+        reopen(f);
+        assert_int_equal(get(f, PROFILEDB_ITEMS, n), 1);
+        assert_true(n > 0 || !has_ended);
+    }
+}
+
+static int reads_left = -1;
+
+static ssize_t failing_pread(int fd, void *data, size_t size, off_t offset)
+{
+    if (reads_left >= 0 && reads_left-- == 0) {
+        errno = EIO;
+        return -1;
+    }
+    return pread(fd, data, size, offset);
+}
+
+static void failed_read_is_no_damage(void **state)
+{
+    sqlite3_vfs *vfs = sqlite3_vfs_find("unix");
+    struct fixture *f = *state;
+    uint64_t items;
+
+    fill(f);
+    vfs->xSetSystemCall(vfs, "pread", (sqlite3_syscall_ptr)failing_pread);
+    vfs->xSetSystemCall(vfs, "pread64", (sqlite3_syscall_ptr)failing_pread);
+    for (int n = 0; n < 12; n++) {
+        reopen(f);
+        reads_left = n;
+        assert_int_equal(count_rows(f, PROFILEDB_ITEMS, ""), KEYS);
+        assert_int_equal(reads_left, -1);
+        reads_left = n;
+        assert_false(profiledb_check(f->db));
+        assert_null(profiledb_take_damage(f->db));
+        shut(f);
+        reads_left = n;
+        (void)dbfile_salvage(f->path, &items, NULL);
+    }
+    vfs->xSetSystemCall(vfs, NULL, NULL);
+    reopen(f);
+    assert_int_equal(count_rows(f, PROFILEDB_ITEMS, ""), KEYS);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
     const struct CMUnitTest tests[] = {
         TEST(reads_follow_writes),
-        TEST(waiters_share_a_worker),
         TEST(failed_commit_is_repeated),
         TEST(changed_row_is_reported),
         TEST(newer_version_is_untouched),
         TEST(damaged_file_is_recovered),
+        TEST(crash_in_salvage_loses_nothing),
+        TEST(failed_read_is_no_damage),
         TEST(salvage_without_descriptors_loses_nothing),
     };
 

@@ -7,9 +7,11 @@
 #include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/group/group.h"
 #include "engine/index/index.h"
 #include "engine/order/inquiry.h"
 #include "engine/store/item.h"
+#include "engine/store/share.h"
 #include "engine/tracker/profile.h"
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_row.h"
@@ -29,6 +31,7 @@ struct lost {
     struct restore *all;
     uint8_t hash[INDEX_HASH];
     bool is_asked;
+    struct share *hashing; /* NULL until the one try; ended after that */
 };
 
 static bool is_lost(const struct index_row *row)
@@ -36,17 +39,14 @@ static bool is_lost(const struct index_row *row)
     return row != NULL && transfer_row_is_unreadable(row);
 }
 
-/* If the manifest was not all that it lacked, it is not asked for again. */
-static void on_manifest(void *arg, int code, const char *text,
-                        struct manifest *m)
+/* Takes `m`. If that was not all that it lacked, it is not asked for again. */
+static void restore(struct lost *l, struct manifest *m)
 {
-    struct lost *l = arg;
     struct core *c = l->all->core;
-    struct index_row *row = code == 0 ? index_get(c->index, l->hash) : NULL;
+    struct index_row *row = index_get(c->index, l->hash);
 
-    (void)text;
-    l->is_asked = code == 0;
-    if (is_lost(row) && !c->is_stopping) {
+    l->is_asked = m != NULL && memcmp(m->hash, l->hash, sizeof l->hash) == 0;
+    if (l->is_asked && is_lost(row) && !c->is_stopping) {
         item_save_manifest(profile_db(c->profile), m);
         if (transfer_of(c, row) != NULL) {
             core_notice(c, NOTICE_DONE, row->group, row->name,
@@ -57,6 +57,69 @@ static void on_manifest(void *arg, int code, const char *text,
         }
     }
     manifest_free(m);
+}
+
+static void on_progress(void *arg, uint64_t done, uint64_t total)
+{
+    const struct lost *l = arg;
+
+    (void)done;
+    (void)total;
+    if (l->all->core->is_stopping) {
+        share_cancel(l->hashing);
+    }
+}
+
+static void on_hashed(void *arg, int code, const char *why, struct manifest *m,
+                      struct storage_stamp *stamps)
+{
+    (void)code;
+    (void)why;
+    free(stamps);
+    restore(arg, m);
+}
+
+/* Unchanged files give the same manifest. Nothing is published. */
+static void hash_again(struct lost *l, const struct index_row *row,
+                       const struct group *g)
+{
+    static const struct share_ops ops = {.on_progress = on_progress,
+                                         .on_done = on_hashed};
+    struct core *c = l->all->core;
+    char *path = mem_printf("%s/%s", row->directory, row->file_name);
+    /* The next start deletes it. */
+    char *leaves = mem_printf("%s/leaves-%p.new", c->state_dir, (void *)l);
+
+    l->hashing = share_start(
+        &(struct share_setup){.port = c->port,
+                              .path = path,
+                              .name = row->is_origin ? row->name : NULL,
+                              .root_pem = group_root_pem(g),
+                              .piece_length = row->piece_length,
+                              .keeps_litter = row->litter == 0,
+                              .leaves_path = leaves,
+                              .ops = &ops,
+                              .arg = l});
+    free(leaves);
+    free(path);
+}
+
+static void on_manifest(void *arg, int code, const char *text,
+                        struct manifest *m)
+{
+    struct lost *l = arg;
+    struct core *c = l->all->core;
+    const struct index_row *row =
+        c->is_stopping ? NULL : index_get(c->index, l->hash);
+    const struct group *g =
+        is_lost(row) ? group_find_id(c, row->group_id) : NULL;
+
+    (void)text;
+    if (code < 0 && g != NULL && row->have == row->size && l->hashing == NULL) {
+        hash_again(l, row, g);
+    } else {
+        restore(l, m);
+    }
 }
 
 static void ask_all(void *arg)

@@ -39,9 +39,10 @@ struct save {
 struct saves {
     struct core *core;
     struct profiledb *db;
-    struct map *commands;             /* request -> struct saves_reply */
-    STAILQ_HEAD(, saves_reply) held;  /* each waits in profiledb_sync() */
-    STAILQ_HEAD(, saves_reply) early; /* until `running` is empty */
+    struct map *commands;            /* request -> struct saves_reply */
+    STAILQ_HEAD(, saves_reply) held; /* until the flush has ended */
+    STAILQ_HEAD(, saves_reply)
+    early; /* until `running` is empty, and no flush */
     LIST_HEAD(, save) running;
     struct map *failed; /* name -> struct save */
     uint64_t writes, failures;
@@ -49,7 +50,8 @@ struct saves {
     struct timer *retry;
     struct wake *news;
     bool is_told; /* the user knows of a failure */
-    bool is_abandoned;
+    bool is_abandoned, is_flushing;
+    struct err flushed; /* the worker's, while it is flushing */
 };
 
 static void warn(struct saves *all, uint64_t request, const char *why)
@@ -64,14 +66,10 @@ static void warn(struct saves *all, uint64_t request, const char *why)
               why);
 }
 
-static void release_first(void *arg, int code, const char *why)
+static void release_first(struct saves *all, int code, const char *why)
 {
-    struct saves *all = arg;
     struct saves_reply *r = STAILQ_FIRST(&all->held);
 
-    if (r == NULL) { /* abandoned */
-        return;
-    }
     STAILQ_REMOVE_HEAD(&all->held, link);
     if (code < 0) {
         warn(all, r->event->request, why);
@@ -100,19 +98,41 @@ static void release_at_end(struct saves *all)
     }
 }
 
+static void await_commit(struct saves *all);
+
+static void flush_work(void *arg)
+{
+    struct saves *all = arg;
+
+    all->flushed.code = profiledb_flush(all->db, &all->flushed);
+}
+
+static void flush_done(void *arg)
+{
+    struct saves *all = arg;
+
+    while (!STAILQ_EMPTY(&all->held)) {
+        release_first(all, all->flushed.code, all->flushed.text);
+    }
+    all->is_flushing = false;
+    await_commit(all);
+}
+
 static void await_commit(struct saves *all)
 {
-    struct saves_reply *r;
-
-    while ((LIST_EMPTY(&all->running) || all->is_abandoned) &&
-           (r = STAILQ_FIRST(&all->early)) != NULL) {
-        STAILQ_REMOVE_HEAD(&all->early, link);
-        STAILQ_INSERT_TAIL(&all->held, r, link);
-        if (all->is_abandoned) {
+    if (all->is_abandoned) {
+        STAILQ_CONCAT(&all->held, &all->early);
+        while (!STAILQ_EMPTY(&all->held)) {
             release_at_end(all);
-        } else {
-            profiledb_sync(all->db, all->core->port, release_first, all);
         }
+    } else if (LIST_EMPTY(&all->running) && !all->is_flushing &&
+               !STAILQ_EMPTY(&all->early)) {
+        STAILQ_CONCAT(&all->held, &all->early);
+        all->is_flushing = true;
+        disk_submit(all->core->port, &(struct disk_job){.work = flush_work,
+                                                        .done = flush_done,
+                                                        .arg = all,
+                                                        .class = DISK_URGENT});
     }
 }
 

@@ -20,6 +20,7 @@
 #include "engine/group/route.h"
 #include "engine/group/survey.h"
 #include "engine/tracker/entries.h"
+#include "engine/index/profiledb.h"
 #include "engine/tracker/groupfile.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
@@ -136,6 +137,10 @@ static void load(struct core *c, const char *parent, const char *id)
 
     if (e.code < 0) {
         add_bad_notes(c, &e, &check);
+    }
+    if (check.has_bad_end) { /* a crash can leave it empty */
+        profiledb_report(profile_db(c->profile),
+                         _("%s/end was empty or corrupt, and is rebuilt"), dir);
     }
     if (check.damage.code < 0) {
         label = label != NULL ? label : check.intact > 0 ? h->roster->name : id;

@@ -35,12 +35,11 @@ enum {
 };
 #define COMMITS "commits" /* the key */
 
-enum { SQL_GET = DBFILE_DELETE_PREFIX + 1, SQL_FROM, SQL_KINDS };
+enum { SQL_GET = DBFILE_DELETE + 1, SQL_FROM, SQL_KINDS };
 
 static const char *const sql_formats[SQL_KINDS] = {
     [DBFILE_PUT] = "INSERT OR REPLACE INTO %s VALUES (?1, ?2, ?3)",
     [DBFILE_DELETE] = "DELETE FROM %s WHERE key = ?1",
-    [DBFILE_DELETE_PREFIX] = "DELETE FROM %s WHERE key >= ?1 AND key < ?2",
     [SQL_GET] = "SELECT key, checksum, value FROM %s WHERE key = ?1",
     [SQL_FROM] =
         "SELECT key, checksum, value FROM %s WHERE key >= ?1 ORDER BY key",
@@ -71,7 +70,10 @@ static int code_of(const struct dbfile *f, int status)
     int number = sqlite3_system_errno(f->sql);
 
     switch (status) {
-    case SQLITE_CORRUPT:
+    case SQLITE_NOMEM:
+        return err_from_errno(ENOMEM);
+    case SQLITE_CORRUPT: /* SQLite says this of a read that fails, too */
+        return errno == EIO ? P2P_EIO : P2P_EVERIFY;
     case SQLITE_NOTADB:
     case SQLITE_CONSTRAINT:
     case SQLITE_ERROR: /* our SQL does not fit the schema */
@@ -109,6 +111,7 @@ static int take_failure(struct dbfile *f, struct err *e)
 {
     int code = f->failure.code;
 
+    errno = 0; /* for code_of() */
     if (code < 0 && e != NULL) {
         *e = f->failure;
     }
@@ -178,25 +181,6 @@ void dbfile_begin(struct dbfile *f)
     run(f, "BEGIN IMMEDIATE");
 }
 
-/* The first key behind all that begin with the key of `row`. */
-static void bind_end(sqlite3_stmt *q, const struct profiledb_row *row)
-{
-    size_t size = row->key_size;
-    uint8_t *end;
-
-    while (size > 0 && row->key[size - 1] == UINT8_MAX) {
-        size--;
-    }
-    if (size == 0) { /* none: longer than any key */
-        size = UINT16_MAX;
-        end = memset(mem_alloc(size), UINT8_MAX, size);
-    } else {
-        end = mem_dup(row->key, size);
-        end[size - 1]++;
-    }
-    sqlite3_bind_blob64(q, 2, end, size, free);
-}
-
 void dbfile_change(struct dbfile *f, enum profiledb_table table,
                    enum dbfile_action action, const struct profiledb_row *row)
 {
@@ -211,8 +195,6 @@ void dbfile_change(struct dbfile *f, enum profiledb_table table,
         sqlite3_bind_int64(
             q, 2, row->is_damaged ? -1 : (int64_t)checksum(table, row));
         bind_blob(f, q, 3, row->value, row->size);
-    } else if (action == DBFILE_DELETE_PREFIX) {
-        bind_end(q, row);
     }
     check(f, sqlite3_step(q));
     sqlite3_reset(q);
@@ -227,15 +209,22 @@ static void put_meta(struct dbfile *f, const char *key, const void *value,
     dbfile_change(f, PROFILEDB_META, DBFILE_PUT, &row);
 }
 
+static void write_count(const struct dbfile *f)
+{
+    uint64_t count[2] = {htole64(f->commits), ~htole64(f->commits)};
+
+    (void)fd_pwrite_all(f->count_fd, count, sizeof count, 0);
+}
+
 int dbfile_commit(struct dbfile *f, struct err *e)
 {
-    uint64_t count[2] = {htole64(f->commits + 1), ~htole64(f->commits + 1)};
+    uint64_t count = htole64(f->commits + 1);
 
-    put_meta(f, COMMITS, count, sizeof *count);
+    put_meta(f, COMMITS, &count, sizeof count);
     run(f, "COMMIT");
     if (f->failure.code == 0) {
         f->commits++;
-        (void)fd_pwrite_all(f->count_fd, count, sizeof count, 0);
+        write_count(f);
     } else {
         sqlite3_exec(f->sql, "ROLLBACK", NULL, NULL, NULL);
         /* On a full disk, the next try can reuse the room of the WAL. */
@@ -261,11 +250,14 @@ static bool next_row(struct dbfile *f, sqlite3_stmt *q,
     row->key_size = (size_t)sqlite3_column_bytes(q, 0);
     row->value = sqlite3_column_blob(q, 2);
     row->size = (size_t)sqlite3_column_bytes(q, 2);
+    if (row->key == NULL || row->value == NULL) { /* empty, or no memory */
+        status = sqlite3_errcode(f->sql);
+    }
     row->key = row->key != NULL ? row->key : (const uint8_t *)"";
     row->value = row->value != NULL ? row->value : (const uint8_t *)"";
     row->is_damaged =
         !has_blob_key || sqlite3_column_int64(q, 1) != checksum(table, row);
-    return true;
+    return check(f, status);
 }
 
 int dbfile_read(struct dbfile *f, enum profiledb_table table, const void *from,
@@ -274,6 +266,7 @@ int dbfile_read(struct dbfile *f, enum profiledb_table table, const void *from,
     sqlite3_stmt *q = statement(f, table, is_exact ? SQL_GET : SQL_FROM);
     struct profiledb_row row;
 
+    errno = 0;
     if (q != NULL && bind_blob(f, q, 1, from, from_size)) {
         while (next_row(f, q, table, &row) && take(arg, &row)) {
         }
@@ -282,14 +275,14 @@ int dbfile_read(struct dbfile *f, enum profiledb_table table, const void *from,
     return take_failure(f, NULL);
 }
 
-bool dbfile_is_consistent(struct dbfile *f)
+int dbfile_check(struct dbfile *f)
 {
-    bool is_ok =
-        ask(f, "SELECT integrity_check = 'ok' FROM pragma_integrity_check") ==
-        1;
-    int code = take_failure(f, NULL);
-
-    return code < 0 ? code != P2P_EVERIFY : is_ok;
+    errno = 0;
+    if (ask(f, "SELECT integrity_check = 'ok' FROM pragma_integrity_check") !=
+        1) {
+        check(f, SQLITE_CORRUPT);
+    }
+    return take_failure(f, NULL);
 }
 
 static bool take_count(void *arg, const struct profiledb_row *row)
@@ -303,17 +296,29 @@ static bool take_count(void *arg, const struct profiledb_row *row)
     return false;
 }
 
-bool dbfile_has_lost_commits(struct dbfile *f)
+int dbfile_start_count(struct dbfile *f, struct err *e)
 {
-    char *path = mem_printf("%s-commits", f->path);
-    uint64_t count[2];
+    uint64_t count[2] = {0, UINT64_MAX};
+    char *path;
+    int code = dbfile_read(f, PROFILEDB_META, COMMITS, strlen(COMMITS), true,
+                           take_count, &f->commits);
 
-    (void)dbfile_read(f, PROFILEDB_META, COMMITS, strlen(COMMITS), true,
-                      take_count, &f->commits);
-    f->count_fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
+    if (code < 0) {
+        return err_set(e, code, _("cannot read %s: %s"), f->path,
+                       _(err_text(code)));
+    }
+    path = mem_printf("%s-commits", f->path);
+    if (access(path, F_OK) != 0) { /* so that no crash leaves it empty */
+        (void)fd_replace_file(path, count, sizeof count, 0600);
+    }
+    f->count_fd = open(path, O_RDWR | O_CLOEXEC | O_NOFOLLOW);
     free(path);
-    return fd_pread_all(f->count_fd, count, sizeof count, 0) == 0 &&
-           count[0] == ~count[1] && le64toh(count[0]) > f->commits;
+    code = fd_pread_all(f->count_fd, count, sizeof count, 0);
+    write_count(f);
+    if (code == P2P_ERANGE || count[0] != ~count[1]) {
+        return DBFILE_COUNT_DAMAGED;
+    }
+    return le64toh(count[0]) > f->commits ? DBFILE_COMMITS_LOST : 0;
 }
 
 /* ---- Opening ------------------------------------------------------------ */
@@ -335,20 +340,6 @@ static struct dbfile *connect_to(const char *path)
     return f;
 }
 
-/* Without a WAL there is nothing to count. */
-static void end_count(const struct dbfile *f)
-{
-    char *wal = mem_printf("%s-wal", f->path);
-    char *count = mem_printf("%s-commits", f->path);
-
-    close(f->count_fd);
-    if (access(wal, F_OK) != 0) {
-        (void)unlink(count);
-    }
-    free(count);
-    free(wal);
-}
-
 void dbfile_close(struct dbfile *f)
 {
     if (f == NULL) {
@@ -360,9 +351,7 @@ void dbfile_close(struct dbfile *f)
         }
     }
     sqlite3_close(f->sql);
-    if (f->count_fd >= 0) {
-        end_count(f);
-    }
+    fd_close(f->count_fd);
     free(f->path);
     free(f);
 }
@@ -379,7 +368,7 @@ static int hand_over(struct dbfile *f, struct dbfile **out, struct err *e)
     return code;
 }
 
-/* Version 1. A search in a table without row ids reads whole rows. */
+/* A search in a table without row ids reads whole rows. */
 static void make_tables(struct dbfile *f)
 {
     for (int table = 0; table < PROFILEDB_TABLES; table++) {
@@ -393,29 +382,13 @@ static void make_tables(struct dbfile *f)
     }
 }
 
-/* The step from each version to the next. */
-static void (*const migrations[DBFILE_VERSION])(struct dbfile *f) = {
-    make_tables,
-};
-
-/* Within a transaction. */
-static void migrate(struct dbfile *f, int64_t version)
-{
-    char *mark = mem_printf("PRAGMA user_version = %d; "
-                            "PRAGMA application_id = %d",
-                            DBFILE_VERSION, DBFILE_APPLICATION);
-
-    for (; version < DBFILE_VERSION; version++) {
-        migrations[version](f);
-    }
-    run(f, mark);
-    free(mark);
-}
-
 /* An empty database in a transaction, under a name that no start looks at. */
 static struct dbfile *begin_fresh(const char *path)
 {
     char *fresh = mem_printf("%s.new", path);
+    char *mark =
+        mem_printf("PRAGMA user_version = %d; PRAGMA application_id = %d",
+                   DBFILE_VERSION, DBFILE_APPLICATION);
     struct dbfile *f;
     int code;
 
@@ -428,7 +401,9 @@ static struct dbfile *begin_fresh(const char *path)
     }
     run(f, "PRAGMA journal_mode = OFF; PRAGMA synchronous = FULL; "
            "PRAGMA page_size = 4096; PRAGMA auto_vacuum = NONE; BEGIN");
-    migrate(f, 0);
+    make_tables(f);
+    run(f, mark);
+    free(mark);
     free(fresh);
     return f;
 }
@@ -449,28 +424,45 @@ static void move_aside(const char *path, const char *suffix, bool stays)
     free(from);
 }
 
-/* Give `f` the name `path`. A WAL there belongs to another database. */
+/* If there is a "PATH.ready", give it the name `path`. A WAL there belongs to
+ * the old database, and the two cannot move at once: so each start calls this.
+ */
+static int install_ready(const char *path, struct err *e)
+{
+    char *ready = mem_printf("%s.ready", path);
+    char *dir = mem_strndup(path, (size_t)(strrchr(path, '/') - path));
+    int code = 0;
+
+    if (access(ready, F_OK) == 0) {
+        (void)fd_sync_dir(dir);
+        move_aside(path, "", true);
+        move_aside(path, "-wal", false);
+        if (rename(ready, path) != 0 || fd_sync_dir(dir) < 0) {
+            code = err_set_errno(e, errno, _("cannot write %s"), path);
+        }
+    }
+    free(dir);
+    free(ready);
+    return code;
+}
+
 static int end_fresh(struct dbfile *f, const char *path, struct err *e)
 {
     char *fresh = mem_strdup(f->path);
-    char *dir = mem_strndup(path, (size_t)(strrchr(path, '/') - path));
+    char *ready = mem_printf("%s.ready", path);
     int code;
 
     run(f, "COMMIT; PRAGMA journal_mode = WAL");
     code = take_failure(f, e);
     sqlite3_db_config(f->sql, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 0, NULL);
     dbfile_close(f);
-    if (code == 0) {
-        move_aside(path, "", true);
-        move_aside(path, "-wal", false);
-        if (rename(fresh, path) != 0 || fd_sync_dir(dir) < 0) {
-            code = err_set_errno(e, errno, _("cannot write %s"), path);
-        }
+    if (code == 0 && rename(fresh, ready) != 0) {
+        code = err_set_errno(e, errno, _("cannot write %s"), path);
     }
     (void)unlink(fresh);
-    free(dir);
+    free(ready);
     free(fresh);
-    return code;
+    return code < 0 ? code : install_ready(path, e);
 }
 
 int dbfile_open(const char *path, struct dbfile **out, struct err *e)
@@ -478,9 +470,9 @@ int dbfile_open(const char *path, struct dbfile **out, struct err *e)
     struct stat status = {.st_size = 1};
     struct dbfile *f;
     int64_t version;
-    int code = 0;
+    int code = install_ready(path, e);
 
-    if (stat(path, &status) != 0 && errno == ENOENT) {
+    if (code == 0 && stat(path, &status) != 0 && errno == ENOENT) {
         code = end_fresh(begin_fresh(path), path, e);
     }
     if (code < 0 || status.st_size == 0) { /* SQLite would delete its WAL */
@@ -502,11 +494,6 @@ int dbfile_open(const char *path, struct dbfile **out, struct err *e)
            "PRAGMA wal_autocheckpoint = 256; "
            "PRAGMA cell_size_check = ON; PRAGMA secure_delete = OFF; "
            "PRAGMA temp_store = MEMORY");
-    if (f->failure.code == 0 && version < DBFILE_VERSION) {
-        dbfile_begin(f);
-        migrate(f, version);
-        run(f, "COMMIT");
-    }
     if (f->failure.code == 0) {
         sqlite3_db_config(f->sql, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 0, NULL);
     }
@@ -559,12 +546,12 @@ static bool copy_rows(struct dbfile *from, struct dbfile *to,
     }
     sqlite3_finalize(q);
     free(format);
-    /* A lack of descriptors or the like says nothing about the file. */
+    /* A failed read or a lack of descriptors says nothing about the file. */
     if (take_failure(from, &e) < 0 && e.code != P2P_EVERIFY &&
-        e.code != P2P_EIO && to->failure.code == 0) {
+        to->failure.code == 0) {
         to->failure = e;
     }
-    return e.code == 0;
+    return e.code != P2P_EVERIFY;
 }
 
 /* A damaged page ends a scan: go on from the other end, and from both ends of

@@ -12,9 +12,9 @@ struct err;
 
 #define DBFILE_REPAIRED "repaired" /* a key in the table meta */
 
-enum dbfile_action { DBFILE_PUT, DBFILE_DELETE, DBFILE_DELETE_PREFIX };
+enum dbfile_action { DBFILE_PUT, DBFILE_DELETE };
 
-/* Open the writing connection; make or migrate the database. */
+/* Open the writing connection; make the database if it is missing. */
 int dbfile_open(const char *path, struct dbfile **out, struct err *e);
 /* A further connection, while that one is open. */
 int dbfile_open_reader(const char *path, struct dbfile **out, struct err *e);
@@ -35,10 +35,11 @@ int dbfile_read(struct dbfile *f, enum profiledb_table table, const void *from,
                 void *arg);
 
 /* Reads the whole file, but no checksums. */
-bool dbfile_is_consistent(struct dbfile *f);
+int dbfile_check(struct dbfile *f);
 
-/* Once, before the first commit: did the last run make more than are there? */
-bool dbfile_has_lost_commits(struct dbfile *f);
+/* Once, before the first commit: compare the commits with "PATH-commits". */
+enum { DBFILE_COMMITS_LOST = 1, DBFILE_COUNT_DAMAGED };
+int dbfile_start_count(struct dbfile *f, struct err *e);
 
 /* With all connections closed: rename the database to PATH.damaged, and put
  * one with all its readable rows in its place. `items` counts the items. */

@@ -24,7 +24,8 @@
     X(NOTES, "notes", true)         \
     X(LIMITS, "limits", true)       \
     X(SERVED, "served", true)       \
-    X(MEMBERS, "members", false)
+    X(MEMBERS, "members", false)    \
+    X(FILES, "files", true)
 
 enum profiledb_table {
 #define PROFILEDB_CONSTANT(constant, name, is_large) PROFILEDB_##constant,

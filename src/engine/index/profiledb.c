@@ -37,7 +37,6 @@ enum {
 /* Also a copy of a row that was read. */
 struct db_change {
     TAILQ_ENTRY(db_change) link;
-    SLIST_ENTRY(db_change) prefix_link;
     atomic_uint users;
     uint64_t number; /* from 1 */
     enum profiledb_table table;
@@ -49,14 +48,8 @@ TAILQ_HEAD(changes, db_change);
 
 struct profiledb_batch {
     struct changes changes;
+    enum profiledb_table table; /* for delete_row() */
 };
-
-struct waiter {
-    STAILQ_ENTRY(waiter) link;
-    profiledb_synced_cb cb;
-    void *arg;
-};
-STAILQ_HEAD(waiters, waiter);
 
 struct profiledb {
     char *dir, *path;
@@ -65,15 +58,15 @@ struct profiledb {
 
     pthread_mutex_t write_lock, read_lock;
     struct dbfile *writer, *reader; /* NULL after a repair that failed */
-    bool is_checked, has_lost_commits;
+    bool is_checked;
+    int count_state; /* of dbfile_start_count() */
 
     pthread_mutex_t lock;
     pthread_cond_t work, committed;
     struct changes queue;
     struct map *latest[PROFILEDB_TABLES]; /* key -> its last queued change */
-    SLIST_HEAD(, db_change) prefixes;     /* queued deletions, newest first */
     size_t queued_bytes;
-    uint64_t changes, durable;
+    _Atomic uint64_t changes, durable;
     uint64_t begun, ended; /* commits, also failed ones */
     bool is_awaited, is_closing;
     struct err failure;
@@ -81,11 +74,6 @@ struct profiledb {
     unsigned reports; /* since `damage` was taken */
     void (*on_news)(void *arg);
     void *news_arg;
-
-    /* The loop's thread only. */
-    struct disk_port *port;
-    struct waiters waiting, syncing;
-    struct err sync_result; /* the worker's, while `syncing` has waiters */
 };
 
 /* ---- The queue ---------------------------------------------------------- */
@@ -132,9 +120,7 @@ static void dequeue(struct profiledb *db, struct db_change *c)
 {
     struct map *latest = db->latest[c->table];
 
-    if (c->action == DBFILE_DELETE_PREFIX) {
-        SLIST_REMOVE(&db->prefixes, c, db_change, prefix_link);
-    } else if (map_get(latest, c->row.key, c->row.key_size) == c) {
+    if (map_get(latest, c->row.key, c->row.key_size) == c) {
         map_remove(latest, c->row.key, c->row.key_size);
     }
     TAILQ_REMOVE(&db->queue, c, link);
@@ -146,18 +132,14 @@ static void dequeue(struct profiledb *db, struct db_change *c)
  * of the same row. */
 static void enqueue(struct profiledb *db, struct db_change *c)
 {
+    struct db_change *old =
+        map_put(db->latest[c->table], c->row.key, c->row.key_size, c);
+
     c->number = ++db->changes;
     TAILQ_INSERT_TAIL(&db->queue, c, link);
     db->queued_bytes += c->row.size + sizeof *c;
-    if (c->action == DBFILE_DELETE_PREFIX) {
-        SLIST_INSERT_HEAD(&db->prefixes, c, prefix_link);
-    } else {
-        struct db_change *old =
-            map_put(db->latest[c->table], c->row.key, c->row.key_size, c);
-
-        if (old != NULL) {
-            dequeue(db, old);
-        }
+    if (old != NULL) {
+        dequeue(db, old);
     }
 }
 
@@ -204,12 +186,20 @@ void profiledb_batch_delete(struct profiledb_batch *b,
         &(struct profiledb_row){.key = key, .key_size = key_size});
 }
 
+static void delete_row(void *arg, const struct profiledb_row *row)
+{
+    struct profiledb_batch *b = arg;
+
+    profiledb_batch_delete(b, b->table, row->key, row->key_size);
+}
+
 void profiledb_batch_delete_prefix(struct profiledb_batch *b,
+                                   struct profiledb *db,
                                    enum profiledb_table table,
                                    const void *prefix, size_t prefix_size)
 {
-    add(b, table, DBFILE_DELETE_PREFIX,
-        &(struct profiledb_row){.key = prefix, .key_size = prefix_size});
+    b->table = table;
+    (void)profiledb_each(db, table, prefix, prefix_size, delete_row, b);
 }
 
 void profiledb_submit(struct profiledb *db, struct profiledb_batch *b)
@@ -246,15 +236,6 @@ void profiledb_delete(struct profiledb *db, enum profiledb_table table,
     struct profiledb_batch *b = profiledb_batch_new();
 
     profiledb_batch_delete(b, table, key, key_size);
-    profiledb_submit(db, b);
-}
-
-void profiledb_delete_prefix(struct profiledb *db, enum profiledb_table table,
-                             const void *prefix, size_t prefix_size)
-{
-    struct profiledb_batch *b = profiledb_batch_new();
-
-    profiledb_batch_delete_prefix(b, table, prefix, prefix_size);
     profiledb_submit(db, b);
 }
 
@@ -339,12 +320,12 @@ static int connect_both(struct profiledb *db, struct err *e)
     int code = dbfile_open(db->path, &db->writer, e);
 
     code = code < 0 ? code : dbfile_open_reader(db->path, &db->reader, e);
+    code = code < 0 ? code : dbfile_start_count(db->writer, e);
+    db->count_state = code;
     if (code < 0) {
         disconnect(db);
-    } else {
-        db->has_lost_commits = dbfile_has_lost_commits(db->writer);
     }
-    return code;
+    return code < 0 ? code : 0;
 }
 
 /* With write_lock and read_lock. */
@@ -354,8 +335,8 @@ static int repair(struct profiledb *db, struct err *e)
     int code;
 
     disconnect(db);
-    db->is_checked = true;
     code = dbfile_salvage(db->path, &items, e);
+    db->is_checked = code != P2P_EIO;
     if (code < 0) { /* what is whole can still be read */
         (void)connect_both(db, NULL);
         return code;
@@ -377,11 +358,12 @@ static bool check(struct profiledb *db, bool is_damaged)
 
     pthread_mutex_lock(&db->write_lock);
     pthread_mutex_lock(&db->read_lock);
-    if (!db->is_checked) {
-        is_damaged = is_damaged || !dbfile_is_consistent(db->writer);
-        is_repaired = is_damaged && repair(db, NULL) == 0;
+    if (!db->is_checked && db->writer != NULL) {
+        int code = is_damaged ? P2P_EVERIFY : dbfile_check(db->writer);
+
+        db->is_checked = code == 0;
+        is_repaired = code == P2P_EVERIFY && repair(db, NULL) == 0;
     }
-    db->is_checked = true;
     pthread_mutex_unlock(&db->read_lock);
     pthread_mutex_unlock(&db->write_lock);
     return is_repaired;
@@ -554,71 +536,14 @@ int profiledb_flush(struct profiledb *db, struct err *e)
     return code;
 }
 
-static void sync_work(void *arg)
-{
-    struct profiledb *db = arg;
-
-    db->sync_result.code = profiledb_flush(db, &db->sync_result);
-}
-
-static void start_sync(struct profiledb *db);
-
-/* The last waiter leaves `syncing` after its callback, so that callbacks that
- * wait again start no second job. */
-static void sync_done(void *arg)
-{
-    struct profiledb *db = arg;
-    const struct err *e = &db->sync_result;
-    struct waiter *w;
-
-    while ((w = STAILQ_FIRST(&db->syncing)) != NULL) {
-        w->cb(w->arg, e->code, e->code < 0 ? e->text : NULL);
-        STAILQ_REMOVE_HEAD(&db->syncing, link);
-        free(w);
-    }
-    start_sync(db);
-}
-
-static void start_sync(struct profiledb *db)
-{
-    if (STAILQ_EMPTY(&db->syncing) && !STAILQ_EMPTY(&db->waiting)) {
-        STAILQ_CONCAT(&db->syncing, &db->waiting);
-        disk_submit(db->port, &(struct disk_job){.work = sync_work,
-                                                 .done = sync_done,
-                                                 .arg = db,
-                                                 .class = DISK_URGENT});
-    }
-}
-
-void profiledb_sync(struct profiledb *db, struct disk_port *port,
-                    profiledb_synced_cb cb, void *arg)
-{
-    struct waiter *w = mem_alloc(sizeof *w);
-
-    *w = (struct waiter){.cb = cb, .arg = arg};
-    STAILQ_INSERT_TAIL(&db->waiting, w, link);
-    db->port = port;
-    start_sync(db);
-}
-
-static uint64_t read_count(struct profiledb *db, const uint64_t *counter)
-{
-    uint64_t count;
-
-    pthread_mutex_lock(&db->lock);
-    count = *counter;
-    pthread_mutex_unlock(&db->lock);
-    return count;
-}
-
 uint64_t profiledb_changes(struct profiledb *db)
 {
-    return read_count(db, &db->changes);
+    return db->changes;
 }
 
 uint64_t profiledb_durable(struct profiledb *db)
 {
-    return read_count(db, &db->durable);
+    return db->durable;
 }
 
 int profiledb_failure(struct profiledb *db, struct err *e)
@@ -706,30 +631,11 @@ static int read_page(struct profiledb *db, struct db_page *p)
 
     if (code == P2P_EVERIFY || p->has_damage) {
         (void)check(db, code == P2P_EVERIFY);
+    }
+    if (code < 0 || p->has_damage) {
         code = read_once(db, p);
     }
     return code < 0 ? P2P_EIO : 0;
-}
-
-/* The last queued change that concerns the key of `row`, or NULL. */
-static struct db_change *find_queued(struct profiledb *db,
-                                     enum profiledb_table table,
-                                     const struct profiledb_row *row)
-{
-    struct db_change *found =
-        map_get(db->latest[table], row->key, row->key_size);
-    struct db_change *c;
-
-    SLIST_FOREACH(c, &db->prefixes, prefix_link)
-    {
-        if (found != NULL && c->number < found->number) {
-            break;
-        }
-        if (c->table == table && has_prefix(row, &c->row)) {
-            return c;
-        }
-    }
-    return found;
 }
 
 int profiledb_get(struct profiledb *db, enum profiledb_table table,
@@ -743,7 +649,7 @@ int profiledb_get(struct profiledb *db, enum profiledb_table table,
     int code;
 
     pthread_mutex_lock(&db->lock);
-    c = find_queued(db, table, &row);
+    c = map_get(db->latest[table], key, key_size);
     if (c != NULL) {
         list_add(&p.rows, change_ref(c));
     }
@@ -764,70 +670,21 @@ int profiledb_get(struct profiledb *db, enum profiledb_table table,
     return code;
 }
 
-/* The queued changes of a table, which hide rows of the file. */
-struct overlay {
-    struct db_list rows, prefixes;
-    size_t next; /* of `rows` */
-    profiledb_visit_cb visit;
-    void *arg;
-};
-
-static int compare_changes(const void *a, const void *b)
+/* Key -> its queued change, which hides the row of the file. */
+static struct map *copy_queued(struct profiledb *db, const struct db_page *p)
 {
-    return compare_keys(&(*(struct db_change *const *)a)->row,
-                        &(*(struct db_change *const *)b)->row);
-}
-
-static void take_overlay(struct profiledb *db, const struct db_page *p,
-                         struct overlay *o)
-{
+    struct map *queued = map_new();
     struct db_change *c;
     size_t cursor = 0;
 
     pthread_mutex_lock(&db->lock);
     while ((c = map_next(db->latest[p->table], &cursor, NULL, NULL)) != NULL) {
-        if (has_prefix(&c->row, p->prefix) &&
-            find_queued(db, p->table, &c->row) == c) {
-            list_add(&o->rows, change_ref(c));
-        }
-    }
-    SLIST_FOREACH(c, &db->prefixes, prefix_link)
-    {
-        if (c->table == p->table) {
-            list_add(&o->prefixes, change_ref(c));
+        if (has_prefix(&c->row, p->prefix)) {
+            map_put(queued, c->row.key, c->row.key_size, change_ref(c));
         }
     }
     pthread_mutex_unlock(&db->lock);
-    if (o->rows.count > 1) {
-        qsort(o->rows.at, o->rows.count, sizeof(struct db_change *),
-              compare_changes);
-    }
-}
-
-/* Visit the queued rows up to `row` of the file (NULL: all), and then that
- * one, unless it is hidden. */
-static void visit_up_to(struct overlay *o, const struct profiledb_row *row)
-{
-    bool is_hidden = row == NULL;
-
-    for (; o->next < o->rows.count; o->next++) {
-        const struct db_change *c = o->rows.at[o->next];
-        int order = row == NULL ? -1 : compare_keys(&c->row, row);
-
-        if (order > 0) {
-            break;
-        }
-        is_hidden |= order == 0;
-        if (c->action == DBFILE_PUT) {
-            o->visit(o->arg, &c->row);
-        }
-    }
-    for (size_t i = 0; i < o->prefixes.count && !is_hidden; i++) {
-        is_hidden = has_prefix(row, &o->prefixes.at[i]->row);
-    }
-    if (!is_hidden) {
-        o->visit(o->arg, row);
-    }
+    return queued;
 }
 
 int profiledb_each(struct profiledb *db, enum profiledb_table table,
@@ -837,15 +694,20 @@ int profiledb_each(struct profiledb *db, enum profiledb_table table,
     struct profiledb_row first = {.key = prefix_size > 0 ? prefix : "",
                                   .key_size = prefix_size};
     struct db_page p = {.table = table, .prefix = &first, .from = first};
-    struct overlay o = {.visit = visit, .arg = arg};
-    struct db_change *last = NULL;
+    struct map *queued = copy_queued(db, &p);
+    struct db_change *c, *last = NULL;
+    size_t cursor = 0;
     int code;
 
-    take_overlay(db, &p, &o);
     do {
         code = read_page(db, &p);
         for (size_t i = 0; i < p.rows.count; i++) {
-            visit_up_to(&o, &p.rows.at[i]->row);
+            const struct profiledb_row *row = &p.rows.at[i]->row;
+
+            if (map_count(queued) == 0 ||
+                map_get(queued, row->key, row->key_size) == NULL) {
+                visit(arg, row);
+            }
         }
         if (p.has_more) {
             change_unref(last);
@@ -854,11 +716,15 @@ int profiledb_each(struct profiledb *db, enum profiledb_table table,
             p.skips_from = true;
         }
     } while (code == 0 && p.has_more);
-    visit_up_to(&o, NULL);
+    while ((c = map_next(queued, &cursor, NULL, NULL)) != NULL) {
+        if (c->action == DBFILE_PUT) {
+            visit(arg, &c->row);
+        }
+        change_unref(c);
+    }
+    map_free(queued, NULL);
     change_unref(last);
     list_clear(&p.rows);
-    list_clear(&o.rows);
-    list_clear(&o.prefixes);
     return code;
 }
 
@@ -880,8 +746,6 @@ static struct profiledb *profiledb_new(const char *dir)
     pthread_condattr_destroy(&monotonic);
     pthread_cond_init(&db->committed, NULL);
     TAILQ_INIT(&db->queue);
-    STAILQ_INIT(&db->waiting);
-    STAILQ_INIT(&db->syncing);
     for (int table = 0; table < PROFILEDB_TABLES; table++) {
         db->latest[table] = map_new();
     }
@@ -895,7 +759,10 @@ int profiledb_open(const char *dir, struct profiledb **out, struct err *e)
 
     if (code == P2P_EVERIFY) {
         code = repair(db, e);
-    } else if (code == 0 && db->has_lost_commits) {
+    } else if (db->count_state == DBFILE_COUNT_DAMAGED) {
+        profiledb_report(db, _("%s-commits was damaged, and is rebuilt"),
+                         db->path);
+    } else if (db->count_state == DBFILE_COMMITS_LOST) {
         profiledb_report(db,
                          _("The last changes before p2ptui ended are lost, "
                            "because %s-wal was damaged or missing. Your files "
@@ -920,8 +787,6 @@ int profiledb_open(const char *dir, struct profiledb **out, struct err *e)
 
 void profiledb_close(struct profiledb *db)
 {
-    struct waiter *w;
-
     if (db == NULL) {
         return;
     }
@@ -935,11 +800,6 @@ void profiledb_close(struct profiledb *db)
     disconnect(db);
     while (!TAILQ_EMPTY(&db->queue)) {
         dequeue(db, TAILQ_FIRST(&db->queue));
-    }
-    STAILQ_CONCAT(&db->syncing, &db->waiting);
-    while ((w = STAILQ_FIRST(&db->syncing)) != NULL) {
-        STAILQ_REMOVE_HEAD(&db->syncing, link);
-        free(w);
     }
     for (int table = 0; table < PROFILEDB_TABLES; table++) {
         map_free(db->latest[table], NULL);

@@ -3,8 +3,7 @@
  *
  * Changes are queued in memory, where readers see them at once. The thread
  * p2p-db commits all that are queued together: soon, or at once when somebody
- * waits. A commit that fails is repeated. Any thread may call any function
- * but profiledb_sync().
+ * waits. A commit that fails is repeated. Any thread may call.
  */
 #ifndef P2P_ENGINE_PROFILEDB_H
 #define P2P_ENGINE_PROFILEDB_H
@@ -15,7 +14,6 @@
 
 #include "engine/index/dbrow.h"
 
-struct disk_port;
 struct err;
 struct profiledb;
 struct profiledb_batch;
@@ -33,8 +31,6 @@ void profiledb_put(struct profiledb *db, enum profiledb_table table,
                    size_t size);
 void profiledb_delete(struct profiledb *db, enum profiledb_table table,
                       const void *key, size_t key_size);
-void profiledb_delete_prefix(struct profiledb *db, enum profiledb_table table,
-                             const void *prefix, size_t prefix_size);
 
 /* Changes that are seen and stored together or not at all. A batch belongs to
  * one thread; profiledb_submit() and profiledb_batch_free() end it. */
@@ -45,7 +41,9 @@ void profiledb_batch_put(struct profiledb_batch *b, enum profiledb_table table,
 void profiledb_batch_delete(struct profiledb_batch *b,
                             enum profiledb_table table, const void *key,
                             size_t key_size);
+/* Those that `db` has now; it reads them. */
 void profiledb_batch_delete_prefix(struct profiledb_batch *b,
+                                   struct profiledb *db,
                                    enum profiledb_table table,
                                    const void *prefix, size_t prefix_size);
 void profiledb_submit(struct profiledb *db, struct profiledb_batch *b);
@@ -55,12 +53,6 @@ void profiledb_batch_free(struct profiledb_batch *b);
 
 /* Blocks. After an error the changes are still queued. */
 int profiledb_flush(struct profiledb *db, struct err *e);
-
-/* `cb` runs later on the loop of `port`, unless that is freed first. All
- * callers use one port, and share one worker. */
-typedef void (*profiledb_synced_cb)(void *arg, int code, const char *why);
-void profiledb_sync(struct profiledb *db, struct disk_port *port,
-                    profiledb_synced_cb cb, void *arg);
 
 /* The number of changes since the start, and how many of them are durable. */
 uint64_t profiledb_changes(struct profiledb *db);
@@ -91,12 +83,12 @@ void profiledb_watch(struct profiledb *db, void (*cb)(void *arg), void *arg);
 /* ---- Reading: never waits for a commit ---------------------------------- */
 
 /* The value, with a NUL behind it; free() it. `size` may be NULL. P2P_ENOENT,
- * P2P_EVERIFY for a wrong checksum, or P2P_EIO. */
+ * P2P_EVERIFY for a wrong checksum, or P2P_EIO, which may pass. */
 int profiledb_get(struct profiledb *db, enum profiledb_table table,
                   const void *key, size_t key_size, uint8_t **value,
                   size_t *size);
 
-/* The rows whose key begins with `prefix`, in the order of memcmp(). `visit`
+/* The rows whose key begins with `prefix`, in no fixed order. `visit`
  * may use `db`; rows that change meanwhile come in their old or new state.
  * 0 or P2P_EIO. */
 typedef void (*profiledb_visit_cb)(void *arg, const struct profiledb_row *row);

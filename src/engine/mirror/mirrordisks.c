@@ -80,8 +80,11 @@ void mirrordisks_close(struct mirrordisks *d)
 
 void mirrordisks_forget(struct mirrordisks *d)
 {
-    profiledb_delete_prefix(d->db, PROFILEDB_META, d->prefix,
-                            strlen(d->prefix));
+    struct profiledb_batch *b = profiledb_batch_new();
+
+    profiledb_batch_delete_prefix(b, d->db, PROFILEDB_META, d->prefix,
+                                  strlen(d->prefix));
+    profiledb_submit(d->db, b);
 }
 
 static void set_identity(const struct mirrordisks *d, struct served_disk *disk,

@@ -18,6 +18,8 @@
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/map.h"
+#include "util/intl.h"
+#include "util/log.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 #include "wire/peermsg.h"
@@ -235,13 +237,23 @@ static int read_leaves(struct cache *c, uint32_t piece, struct err *e)
                    ? 0
                    : P2P_EAGAIN;
     }
-    if (leaves_read(c->fd, c->h->m, piece, c->leaves) == 0) {
+    rv = leaves_read(c->fd, c->h->m, piece, c->leaves);
+    if (rv == 0) {
         return 0;
+    }
+    if (rv == P2P_EVERIFY) {
+        log_warn(
+            "profile",
+            _("The leaves file of %s was empty or corrupt, and is rebuilt"),
+            c->h->m->name);
     }
     rv = storage_hash_piece(content_storage(c->h->content), piece, c->leaves,
                             &matches, e);
     if (rv == 0 && !matches) {
         rv = err_set(e, P2P_EVERIFY, "piece %u changed on disk", piece);
+    } else if (rv == 0) {
+        (void)leaves_write(c->fd, c->h->m, piece,
+                           (const uint8_t(*)[32])c->leaves, c->count);
     }
     return rv;
 }

@@ -9,7 +9,6 @@
 #include <unistd.h>
 
 #include "crypto/sha256.h"
-#include "engine/disk/crc32c.h"
 #include "engine/disk/layout.h"
 #include "engine/index/indexrow.h"
 #include "engine/index/pack.h"
@@ -42,7 +41,6 @@ enum item_part {
     MANIFEST,
     NAMES,
     STAMPS,
-    STAMPS_SUM,
     RECEIPT,
     PARTS,
     SINCE = UINT8_MAX, /* when it was put aside */
@@ -52,15 +50,10 @@ static const struct {
     enum profiledb_table table;
     uint8_t letter; /* behind the hash, or 0 */
 } parts[PARTS] = {
-    [ROW] = {PROFILEDB_ITEMS, 0},
-    [DETAILS] = {PROFILEDB_DETAILS, 0},
-    [CHOSEN] = {PROFILEDB_DETAILS, 'c'},
-    [BLOCKED] = {PROFILEDB_DETAILS, 'b'},
-    [MANIFEST] = {PROFILEDB_MANIFESTS, 0},
-    [NAMES] = {PROFILEDB_MANIFESTS, 'n'},
-    [STAMPS] = {PROFILEDB_STAMPS, 0},
-    [STAMPS_SUM] = {PROFILEDB_STAMPS, 's'},
-    [RECEIPT] = {PROFILEDB_RECEIPTS, 0},
+    [ROW] = {PROFILEDB_ITEMS, 0},          [DETAILS] = {PROFILEDB_DETAILS, 0},
+    [CHOSEN] = {PROFILEDB_DETAILS, 'c'},   [BLOCKED] = {PROFILEDB_DETAILS, 'b'},
+    [MANIFEST] = {PROFILEDB_MANIFESTS, 0}, [NAMES] = {PROFILEDB_MANIFESTS, 'n'},
+    [STAMPS] = {PROFILEDB_STAMPS, 0},      [RECEIPT] = {PROFILEDB_RECEIPTS, 0},
 };
 
 static const char *const files[] = {"journal", "leaves"};
@@ -76,6 +69,7 @@ struct stored {
     const uint8_t *hash;
     bool is_aside;
     struct profiledb_batch *batch; /* takes the changes */
+    bool *has_failed;              /* set by a read that fails; or NULL */
 };
 
 struct item_key {
@@ -104,10 +98,15 @@ static int get(const struct stored *s, enum item_part part, uint8_t **value,
                size_t *size)
 {
     struct item_key k = key_of(s, part);
+    int rv;
 
     *value = NULL;
     *size = 0;
-    return profiledb_get(s->db, k.table, k.bytes, k.size, value, size);
+    rv = profiledb_get(s->db, k.table, k.bytes, k.size, value, size);
+    if (rv == P2P_EIO && s->has_failed != NULL) {
+        *s->has_failed = true;
+    }
+    return rv;
 }
 
 /* Of a part that every item has: damage nearby can hide it. */
@@ -158,7 +157,7 @@ static void drop_all(const struct stored *s)
 
 static struct stored begin(struct profiledb *db, const uint8_t hash[32])
 {
-    return (struct stored){db, hash, false, profiledb_batch_new()};
+    return (struct stored){db, hash, false, profiledb_batch_new(), NULL};
 }
 
 char *item_file(const char *state_dir, const uint8_t hash[32], const char *name)
@@ -232,6 +231,31 @@ void item_record_free(struct item_record *r)
 
 /* ---- Writing ------------------------------------------------------------ */
 
+static bool is_stored(const struct stored *s, enum item_part part,
+                      const void *value, size_t size)
+{
+    uint8_t *old;
+    size_t old_size;
+    bool is_same = get(s, part, &old, &old_size) == 0 && size == old_size &&
+                   memcmp(old, value, size) == 0;
+
+    free(old);
+    return is_same;
+}
+
+void item_save_row(struct profiledb *db, const struct index_row *row)
+{
+    size_t size;
+    uint8_t *value = indexrow_encode(row, &size);
+
+    if (!is_stored(&(struct stored){.db = db, .hash = row->hash}, ROW, value,
+                   size)) {
+        profiledb_put(db, PROFILEDB_ITEMS, row->hash, sizeof row->hash, value,
+                      size);
+    }
+    free(value);
+}
+
 static void put_row(const struct stored *s, const struct index_row *row)
 {
     size_t size;
@@ -283,26 +307,6 @@ static void put_bits(const struct stored *s, enum item_part part,
     }
 }
 
-/* True when the stored stamps are `value` already. */
-static bool note_stamps(const struct stored *s, const struct buf *value)
-{
-    uint32_t sum = crc32c(0, buf_head(value), buf_length(value));
-    struct unpack u = {0};
-    uint8_t *stored;
-    struct buf out;
-    bool is_same = get(s, STAMPS_SUM, &stored, &u.left) == 0;
-
-    u.at = stored;
-    is_same = is_same && unpack_number(&u) == sum &&
-              unpack_number(&u) == buf_length(value);
-    free(stored);
-    buf_init(&out, PACK_MAX);
-    pack_number(&out, sum);
-    pack_number(&out, buf_length(value));
-    put_buf(s, STAMPS_SUM, &out);
-    return is_same;
-}
-
 static void put_stamps(const struct stored *s, size_t count,
                        const struct storage_stamp *stamps,
                        const struct bitfield *good, bool is_new)
@@ -318,7 +322,8 @@ static void put_stamps(const struct stored *s, size_t count,
         pack_number(&out, stamps[i].inode);
         pack_number(&out, stamps[i].device);
     }
-    if (count <= FEW_STAMPS || !note_stamps(s, &out) || is_new) {
+    if (is_new || count <= FEW_STAMPS ||
+        !is_stored(s, STAMPS, buf_head(&out), buf_length(&out))) {
         put(s, STAMPS, buf_head(&out), buf_length(&out));
     }
     buf_close(&out);
@@ -732,7 +737,6 @@ static void heal(const struct stored *from, const struct item_record *r)
 
     itemrow_of(r, &row);
     drop(&s, STAMPS);
-    drop(&s, STAMPS_SUM);
     drop(&s, BLOCKED);
     put_record(&s, r, &row, true);
     profiledb_submit(s.db, s.batch);
@@ -756,29 +760,32 @@ static int refuse(const struct stored *s, const struct item_record *r, int rv,
                    r->name, r->group, r->directory);
 }
 
-static int load(const struct stored *s, struct item_record **out, struct err *e)
+static int load(struct stored s, struct item_record **out, struct err *e)
 {
     struct item_record *r = mem_calloc(1, sizeof *r);
+    bool has_failed = false, is_whole;
     unsigned flags = 0;
-    int rv = read_details(s, r, &flags);
-    bool is_whole = rv == 0;
+    int rv;
 
-    rv = rv == 0 || rv == P2P_EIO ? rv : read_row_instead(s, r, &flags);
-    rv = rv == 0 ? read_manifest(s, r) : rv;
-    rv = rv == 0 ? read_names(s, r, (flags & HAS_NAMES) != 0) : rv;
-    if (rv < 0) {
-        rv = refuse(s, r, rv, e);
+    s.has_failed = &has_failed;
+    is_whole = read_details(&s, r, &flags) == 0;
+    rv = is_whole ? 0 : read_row_instead(&s, r, &flags);
+    rv = rv == 0 ? read_manifest(&s, r) : rv;
+    rv = rv == 0 ? read_names(&s, r, (flags & HAS_NAMES) != 0) : rv;
+    if (rv == 0) {
+        copy_text(r->listing.name, sizeof r->listing.name, r->manifest->name);
+        r->complete = (flags & IS_COMPLETE) != 0;
+        is_whole &= read_stamps(&s, r);
+        is_whole &= !r->manifest->is_directory ||
+                    read_choice(&s, r, (flags & HAS_CHOICE) != 0);
+    }
+    if (rv < 0 || has_failed) {
+        rv = refuse(&s, r, has_failed ? P2P_EIO : rv, e);
         item_record_free(r);
         return rv;
     }
-    copy_text(r->listing.name, sizeof r->listing.name, r->manifest->name);
-    r->complete = (flags & IS_COMPLETE) != 0;
-    is_whole &= read_stamps(s, r);
-    if (r->manifest->is_directory) {
-        is_whole &= read_choice(s, r, (flags & HAS_CHOICE) != 0);
-    }
-    if (!is_whole && !s->is_aside) {
-        heal(s, r);
+    if (!is_whole && !s.is_aside) {
+        heal(&s, r);
     }
     *out = r;
     return 0;
@@ -787,7 +794,7 @@ static int load(const struct stored *s, struct item_record **out, struct err *e)
 int item_load(struct profiledb *db, const uint8_t hash[32],
               struct item_record **out, struct err *e)
 {
-    return load(&(struct stored){.db = db, .hash = hash}, out, e);
+    return load((struct stored){.db = db, .hash = hash}, out, e);
 }
 
 int item_load_listing(struct profiledb *db, const uint8_t hash[32],
@@ -828,17 +835,14 @@ static void restore_row(void *arg, const struct profiledb_row *details)
     struct unpack u = {.at = details->value, .left = details->size};
     struct walk *w = arg;
     struct index_row row;
-    struct stored s;
 
     if (details->is_damaged || details->key_size != MANIFEST_HASH ||
         item_exists(w->db, details->key) ||
         !unpack_row(&u, details->key, &row)) {
         return;
     }
-    s = begin(w->db, row.hash);
-    put_row(&s, &row);
-    profiledb_submit(s.db, s.batch);
-    report_restored(s.db, row.name, row.group);
+    item_save_row(w->db, &row);
+    report_restored(w->db, row.name, row.group);
     w->restored++;
     w->found(w->arg, &row);
 }
@@ -924,7 +928,7 @@ static void end_aside(const struct stored *s)
 
 int item_take_back(struct profiledb *db, const uint8_t hash[32], struct err *e)
 {
-    struct stored s = {db, hash, true, NULL};
+    struct stored s = {db, hash, true, NULL, NULL};
 
     if (item_exists(db, hash)) {
         return err_set(e, P2P_EEXIST, "this item is there already");
@@ -937,7 +941,7 @@ int item_take_back(struct profiledb *db, const uint8_t hash[32], struct err *e)
 
 void item_drop_aside(struct profiledb *db, const uint8_t hash[32])
 {
-    struct stored s = {db, hash, true, profiledb_batch_new()};
+    struct stored s = {db, hash, true, profiledb_batch_new(), NULL};
 
     drop_all(&s);
     end_aside(&s);
@@ -973,5 +977,5 @@ size_t item_list_aside(struct profiledb *db, struct item_aside **out)
 int item_load_aside(struct profiledb *db, const uint8_t hash[32],
                     struct item_record **out, struct err *e)
 {
-    return load(&(struct stored){db, hash, true, NULL}, out, e);
+    return load((struct stored){db, hash, true, NULL, NULL}, out, e);
 }

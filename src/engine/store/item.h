@@ -10,7 +10,6 @@
  *              DIGEST   a group's certificate, which is cut out of them
  *              HASH n   local names that are not those of the tree (layout.h)
  *   stamps     HASH     of each file that was hashed; which pieces fitted
- *              HASH s   a checksum of many stamps, which saves rewriting them
  *   receipts   HASH     who gave each piece (receipt.h)
  *
  * An item of several pieces also has the files pieces/HASH.journal (journal.h)
@@ -56,6 +55,9 @@ void item_save_chosen(struct profiledb *db, const struct manifest *m,
 void item_save_stamps(struct profiledb *db, const struct manifest *m,
                       const struct storage_stamp *stamps);
 
+/* Only its row of the index, unless that is stored already. */
+void item_save_row(struct profiledb *db, const struct index_row *row);
+
 /* In place of a damaged one. */
 void item_save_manifest(struct profiledb *db, const struct manifest *m);
 
@@ -69,7 +71,8 @@ int item_each_row(struct profiledb *db, item_row_cb found, void *arg,
                   struct err *e);
 
 /* Damaged details and stamps are told too, and made up for. P2P_EVERIFY, with a
- * text that names the item, when its manifest or local names are lost. */
+ * text that names the item, when its manifest or local names are lost.
+ * P2P_EIO is no damage, and changes nothing. */
 int item_load(struct profiledb *db, const uint8_t hash[32],
               struct item_record **out, struct err *e);
 

@@ -31,6 +31,8 @@
 #include "util/buf.h"
 #include "util/err.h"
 #include "util/fd.h"
+#include "util/intl.h"
+#include "util/log.h"
 #include "util/mem.h"
 
 #define MAGIC "p2pjrnl1"
@@ -265,9 +267,11 @@ static bool replay_record(struct replay *r, const struct journal *j,
     }
 }
 
-/* Read records up to the first that is torn or foreign. */
+/* Read records up to the first that a crash has left out. P2P_EVERIFY for one
+ * that is damaged. */
 static int replay_all(struct journal *j, struct replay *r, uint64_t size)
 {
+    static const uint8_t hole[RECORD];
     uint8_t *chunk = mem_alloc(CHUNK);
     uint64_t count = (size - HEADER) / RECORD;
     int rv = 0;
@@ -284,6 +288,7 @@ static int replay_all(struct journal *j, struct replay *r, uint64_t size)
         for (i = 0; i < now; i += RECORD) {
             if (!replay_record(r, j, chunk + i, j->records)) {
                 count = j->records; /* the end */
+                rv = memcmp(chunk + i, hole, RECORD) == 0 ? 0 : P2P_EVERIFY;
                 break;
             }
             j->records++;
@@ -330,14 +335,14 @@ static int write_header(struct journal *j, struct err *e)
                   : 0;
 }
 
-/* A broken header says nothing about what is on disk: everything is doubtful.
- * A file shorter than a header never held a record. */
-static int start_anew(struct journal *j, struct replay *r, uint64_t size,
-                      struct err *e)
+/* A damaged journal says nothing about what is on disk: all is doubtful. */
+static int start_anew(struct journal *j, struct replay *r, struct err *e)
 {
-    if (size > HEADER) {
-        bitfield_set_all(r->doubtful);
-    }
+    log_warn("profile", _("%s was empty or corrupt, and is rebuilt"), j->path);
+    bitfield_clear_all(r->verified);
+    bitfield_set_all(r->doubtful);
+    r->list_count = 0;
+    j->records = 0;
     return write_header(j, e);
 }
 
@@ -354,20 +359,23 @@ static int load(struct journal *j, struct replay *r, struct err *e)
     }
     size = (uint64_t)status.st_size;
     if (size < HEADER) {
-        return start_anew(j, r, size, e);
+        return start_anew(j, r, e);
     }
     rv = fd_pread_all(j->fd, header, HEADER, 0);
     if (rv < 0) {
         return err_set(e, rv, "cannot read %s: %s", j->path, err_text(rv));
     }
     if (get32(header + 60) != crc32c(0, header, HEADER - 4)) {
-        return start_anew(j, r, size, e);
+        return start_anew(j, r, e);
     }
     make_header(j, expected);
     if (memcmp(header, expected, HEADER) != 0) {
         return err_set(e, P2P_EVERIFY, "%s belongs to another item", j->path);
     }
     rv = replay_all(j, r, size);
+    if (rv == P2P_EVERIFY) {
+        return start_anew(j, r, e);
+    }
     if (rv < 0) {
         return err_set(e, rv, "cannot read %s: %s", j->path, err_text(rv));
     }
@@ -384,6 +392,7 @@ int journal_open(const char *path, const uint8_t hash[32], uint32_t piece_count,
 {
     struct replay r = {.verified = verified, .doubtful = doubtful};
     struct journal *j = mem_calloc(1, sizeof *j);
+    bool is_new = access(path, F_OK) != 0 && errno == ENOENT;
     int rv;
 
     bitfield_clear_all(verified);
@@ -399,7 +408,7 @@ int journal_open(const char *path, const uint8_t hash[32], uint32_t piece_count,
         rv = err_set_errno(e, errno, "cannot open %s", path);
         goto out;
     }
-    rv = load(j, &r, e);
+    rv = is_new ? write_header(j, e) : load(j, &r, e);
     if (rv == 0) {
         j->needs_session = r.list_count > 0;
         replay_settle(&r, doubtful);

@@ -4,9 +4,9 @@
  * A record is appended right after a verified piece was written; a mark after
  * the data was synced. Only records before a mark count. Pieces of later ones
  * are doubtful, also after kill -9: their sync may have failed, with no time or
- * no room to record that. A torn or foreign tail is cut off. So the journal
- * never claims more than what is on disk, and resuming never hashes more than
- * what was written since the last mark.
+ * no room to record that. A torn tail is cut off. So the journal never claims
+ * more than what is on disk, and resuming hashes only what was written since
+ * the last mark; but all if the journal is damaged.
  */
 #ifndef P2P_ENGINE_JOURNAL_H
 #define P2P_ENGINE_JOURNAL_H

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/uio.h>
+#include <unistd.h>
 
 #include "crypto/merkle.h"
 #include "crypto/sha256.h"
@@ -76,7 +77,11 @@ int leaves_open(const char *state_dir, const struct manifest *m)
         return P2P_ENOENT;
     }
     path = item_file(state_dir, m->hash, "leaves");
-    fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
+    fd = open(path, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    if (fd < 0 || posix_fallocate(fd, 0, 1) != 0) { /* empty means damaged */
+        fd_close(fd);
+        fd = open(path, O_RDWR | O_CLOEXEC | O_NOFOLLOW);
+    }
     rv = fd >= 0 ? fd : err_from_errno(errno);
     free(path);
     return rv;
@@ -85,6 +90,7 @@ int leaves_open(const char *state_dir, const struct manifest *m)
 int leaves_read(int fd, const struct manifest *m, uint32_t piece,
                 uint8_t (*leaves)[32])
 {
+    static const uint8_t hole[SHA256_SIZE];
     int rv;
 
     if (piece >= m->piece_count) {
@@ -95,9 +101,12 @@ int leaves_read(int fd, const struct manifest *m, uint32_t piece,
     }
     rv = fd_pread_all(fd, leaves, (size_t)count_of(m, piece) * SHA256_SIZE,
                       offset_of(m, piece));
-    if (rv == P2P_ERANGE ||
-        (rv == 0 && !lead_to_piece(m, piece, (const uint8_t(*)[32])leaves))) {
-        return P2P_ENOENT;
+    if (rv == P2P_ERANGE) {
+        return lseek(fd, 0, SEEK_END) == 0 ? P2P_EVERIFY : P2P_ENOENT;
+    }
+    if (rv == 0 && !lead_to_piece(m, piece, (const uint8_t(*)[32])leaves)) {
+        return memcmp(leaves[0], hole, sizeof hole) == 0 ? P2P_ENOENT
+                                                         : P2P_EVERIFY;
     }
     return rv;
 }

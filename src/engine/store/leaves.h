@@ -18,7 +18,8 @@ bool leaves_are_kept(uint64_t file_size);
  * An item of one piece has none: P2P_ENOENT. Worker. */
 int leaves_open(const char *state_dir, const struct manifest *m);
 
-/* Leaves of one piece. P2P_ENOENT when they were never stored. Worker. */
+/* Leaves of one piece. P2P_ENOENT when they were never stored, P2P_EVERIFY
+ * when they are wrong or the file is empty. Worker. */
 int leaves_read(int fd, const struct manifest *m, uint32_t piece,
                 uint8_t (*leaves)[32]);
 int leaves_write(int fd, const struct manifest *m, uint32_t piece,

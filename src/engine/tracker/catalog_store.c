@@ -60,7 +60,7 @@ static void erase(struct profiledb *db, const char *head_key)
 
     make_prefix(head_key, key);
     profiledb_batch_delete(b, PROFILEDB_CATALOGS, head_key, strlen(head_key));
-    profiledb_batch_delete_prefix(b, PROFILEDB_CATALOGS, key, PREFIX);
+    profiledb_batch_delete_prefix(b, db, PROFILEDB_CATALOGS, key, PREFIX);
     profiledb_submit(db, b);
 }
 

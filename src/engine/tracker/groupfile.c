@@ -107,6 +107,12 @@ static size_t line_start(const char *data, size_t at)
 
 /* ---- The end ----------------------------------------------------------- */
 
+static void add_crc(char end[END_SIZE + 1])
+{
+    snprintf(end + END_CRC, END_SIZE - END_CRC + 1, "%08" PRIx32 "\n",
+             crc32c(0, end, END_CRC));
+}
+
 /* The hashes chain the texts, but not the signatures. */
 static void format_end(const struct history *h, uint32_t count,
                        char out[END_SIZE + 1])
@@ -120,12 +126,12 @@ static void format_end(const struct history *h, uint32_t count,
     }
     snprintf(out, END_CRC + 1, "%010" PRIu32 " %.64s %08" PRIx32 " ", count,
              h->entries[count - 1]->hash, crc);
-    snprintf(out + END_CRC, END_SIZE - END_CRC + 1, "%08" PRIx32 "\n",
-             crc32c(0, out, END_CRC));
+    add_crc(out);
 }
 
 /* Its number of entries; 0 when it is missing or damaged itself. */
-static uint32_t read_end(const char *dir, char out[END_SIZE + 1])
+static uint32_t read_end(const char *dir, char out[END_SIZE + 1],
+                         bool *is_damaged)
 {
     char *path = mem_printf("%s/end", dir);
     uint8_t *data = NULL;
@@ -133,11 +139,12 @@ static uint32_t read_end(const char *dir, char out[END_SIZE + 1])
     size_t size = 0;
 
     if (fd_read_file(path, END_SIZE, &data, &size) == 0 && size == END_SIZE) {
-        memcpy(out, data, END_SIZE + 1);
-        if (strtoul(out + END_CRC, NULL, 16) == crc32c(0, out, END_CRC)) {
-            count = (uint32_t)strtoul(out, NULL, 10);
-        }
+        memcpy(out, data, END_CRC);
+        add_crc(out);
+        count =
+            memcmp(out, data, size) == 0 ? (uint32_t)strtoul(out, NULL, 10) : 0;
     }
+    *is_damaged = data != NULL && count == 0;
     free(data);
     free(path);
     return count;
@@ -173,7 +180,7 @@ static struct history *take_signed(const char *dir, const char *data,
 {
     struct history *h = take_lines(data, size, HISTORY_ENTRIES_MAX, used);
     char stored[END_SIZE + 1] = "", ours[END_SIZE + 1];
-    uint32_t count = read_end(dir, stored), good = 0;
+    uint32_t count = read_end(dir, stored, &k->has_bad_end), good = 0;
 
     if (count > 0 && count <= h->roster->count) {
         format_end(h, count, ours);

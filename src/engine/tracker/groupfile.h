@@ -30,7 +30,7 @@ struct groupfile_check {
     char head[ENTRY_HASH_SIZE];
     char
         last[ENTRY_HASH_SIZE]; /* of a good last line after the damage, or "" */
-    bool has_end;
+    bool has_end, has_bad_end;
     size_t size;        /* of the damaged lines and all others */
     bool has_bad_notes; /* for the caller to set */
     size_t tail_size;

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/disk/crc32c.h"
 #include "crypto/cert.h"
 #include "trust/lines.h"
 #include "util/hex.h"
@@ -224,6 +225,16 @@ struct deposit *identity_place(struct identity *i, const char *pin)
 
 /* ---- As text ------------------------------------------------------------- */
 
+/* Of all but itself. Release 0.1 ignores it, and writes none. */
+static json_int_t checksum_of(const json_t *all)
+{
+    char *text = json_dumps(all, JSON_COMPACT | JSON_SORT_KEYS);
+    uint32_t sum = text != NULL ? crc32c(0, text, strlen(text)) : 0;
+
+    mem_free_secret(text);
+    return sum;
+}
+
 char *identity_write(const struct identity *i)
 {
     json_t *keys = json_array(), *trackers = json_object(), *all;
@@ -247,6 +258,7 @@ char *identity_write(const struct identity *i)
     }
     all = json_pack("{s:o,s:o,s:s,s:b}", "keys", keys, "trackers", trackers,
                     "note", i->note, "note_is_spare", i->note_is_spare);
+    json_object_set_new(all, "crc32c", json_integer(checksum_of(all)));
     text = json_dumps(all, JSON_INDENT(1));
     json_decref(all);
     return text;
@@ -296,12 +308,15 @@ struct identity *identity_read(const char *text)
 {
     json_t *all = json_loads(text, 0, NULL);
     struct identity *i = identity_new();
+    json_int_t sum = json_integer_value(json_object_get(all, "crc32c"));
+    bool is_whole =
+        json_object_del(all, "crc32c") < 0 || sum == checksum_of(all);
 
     if (!words_read(text_of(all, "note"), i->note)) {
         i->note[0] = '\0';
     }
     i->note_is_spare = json_is_true(json_object_get(all, "note_is_spare"));
-    if (!read_keys(i, json_object_get(all, "keys")) ||
+    if (!is_whole || !read_keys(i, json_object_get(all, "keys")) ||
         !read_deposits(i, json_object_get(all, "trackers"))) {
         identity_free(i);
         i = NULL;

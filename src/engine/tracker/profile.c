@@ -24,8 +24,8 @@
 #include "util/mem.h"
 
 enum {
-    PROFILE_FILE_MAX = 64 * 1024, /* bytes; far above any file kept here */
-    PROFILE_PORT_MAX = 16,        /* bytes of the file "port" */
+    PROFILE_FILE_MAX = 256 * 1024, /* bytes; far above any file kept here */
+    PROFILE_PORT_MAX = 16,         /* bytes of the file "port" */
     /* Raise it with any change to a file of the profile that the release before
      * would misread, drop or overwrite. */
     PROFILE_FORMAT = 2,
@@ -73,15 +73,63 @@ static bool has_file(const struct profile *p, const char *name)
     return is_there;
 }
 
-/* 0 without a readable mark, as release 0.1 leaves a profile. */
+/* The copy goes first, so that no crash leaves an outdated one. */
+static int save_small(const struct profile *p, const char *name,
+                      const void *data, size_t size, struct err *e)
+{
+    char *path = path_of(p, name);
+    int rv;
+
+    profiledb_delete(p->db, PROFILEDB_FILES, name, strlen(name));
+    rv = profiledb_flush(p->db, e);
+    if (rv == 0 && (rv = fd_replace_file(path, data, size, 0600)) < 0) {
+        err_set(e, rv, _("cannot write %s: %s"), path, _(err_text(rv)));
+    } else if (rv == 0) {
+        profiledb_put(p->db, PROFILEDB_FILES, name, strlen(name), data, size);
+    }
+    free(path);
+    return rv;
+}
+
+/* Damage empties a file or keeps its size. Any other change is taken for an
+ * edit, or for the work of release 0.1. */
+static void check_small(const struct profile *p, const char *name)
+{
+    char *path = path_of(p, name);
+    uint8_t *data = NULL, *copy = NULL;
+    size_t size = 0, copy_size = 0;
+
+    (void)profiledb_get(p->db, PROFILEDB_FILES, name, strlen(name), &copy,
+                        &copy_size);
+    if (fd_read_file(path, PROFILE_FILE_MAX, &data, &size) == 0 && size > 0 &&
+        size != copy_size) {
+        profiledb_put(p->db, PROFILEDB_FILES, name, strlen(name), data, size);
+    } else if (data != NULL && copy == NULL) {
+        profiledb_report(p->db, _("%s was damaged, and is deleted"), path);
+        (void)unlink(path);
+    } else if (data != NULL && (size == 0 || memcmp(data, copy, size) != 0)) {
+        profiledb_report(p->db, _("%s was damaged, and is rebuilt"), path);
+        (void)fd_replace_file(path, copy, copy_size, 0600);
+    }
+    free(copy);
+    free(data);
+    free(path);
+}
+
+/* 0 without a mark, as release 0.1 leaves a profile; -1 for a damaged one. */
 static long read_format(const struct profile *p)
 {
     char *path = path_of(p, "format");
     uint8_t *text = NULL;
+    char *end = NULL;
     long format = fd_read_file(path, PROFILE_FILE_MAX, &text, NULL) == 0
-                      ? strtol((char *)text, NULL, 10)
+                      ? strtol((char *)text, &end, 10)
                       : 0;
 
+    if (end != NULL &&
+        (format < 1 || (format <= PROFILE_FORMAT && *end != '\n'))) {
+        format = -1;
+    }
     free(text);
     free(path);
     return format;
@@ -91,10 +139,13 @@ int profile_mark_format(struct profile *p, struct err *e)
 {
     char *path = path_of(p, "format");
     char *text = mem_printf("%d\n", PROFILE_FORMAT);
-    int rv = read_format(p) == PROFILE_FORMAT
-                 ? 0
-                 : profile_write_private(path, text, e);
+    long format = read_format(p);
+    int rv =
+        format == PROFILE_FORMAT ? 0 : profile_write_private(path, text, e);
 
+    if (format < 0) {
+        profiledb_report(p->db, _("%s was damaged, and is rebuilt"), path);
+    }
     p->is_db_new = false;
     free(text);
     free(path);
@@ -130,15 +181,15 @@ static bool has_newer_history(const char *user_dir)
 static int check_format(const struct profile *p, struct err *e)
 {
     char *groups = path_of(p, "groups");
-    bool is_newer =
-        read_format(p) > PROFILE_FORMAT || has_entry(groups, has_newer_history);
+    bool is_newer = has_entry(groups, has_newer_history);
 
     free(groups);
-    if (is_newer) {
+    if (is_newer || read_format(p) > PROFILE_FORMAT) {
         return err_set(e, P2P_ENOTSUP,
                        _("the profile in %s was written by a newer version: "
-                         "upgrade p2ptui. Nothing was changed"),
-                       p->dir);
+                         "upgrade p2ptui. Nothing was changed. If none has run "
+                         "here, %s/format is damaged: delete it"),
+                       p->dir, p->dir);
     }
     return 0;
 }
@@ -192,7 +243,7 @@ static void load_pins(struct profile *p)
     char *save = NULL;
     char *line;
 
-    if (fd_read_file(path, PROFILE_FILE_MAX * 4, &text, NULL) == 0) {
+    if (fd_read_file(path, PROFILE_FILE_MAX, &text, NULL) == 0) {
         for (line = strtok_r((char *)text, "\n", &save); line != NULL;
              line = strtok_r(NULL, "\n", &save)) {
             if (contact_parse(line, &c, NULL) == 0 && c.has_pin) {
@@ -220,6 +271,9 @@ static int open_db(struct profile *p, struct err *e)
 
 int profile_open(const char *state_dir, struct profile **out, struct err *e)
 {
+    static const char *const small[] = {"last-user",      "trackers",
+                                        "added-trackers", "known-trackers",
+                                        "port",           "pcp-secret"};
     struct profile *p = mem_calloc(1, sizeof *p);
     char *path = NULL;
     int rv;
@@ -255,6 +309,9 @@ int profile_open(const char *state_dir, struct profile **out, struct err *e)
     if (rv < 0) {
         goto out;
     }
+    for (size_t i = 0; i < sizeof small / sizeof small[0]; i++) {
+        check_small(p, small[i]);
+    }
     load_pins(p);
     *out = p;
     p = NULL;
@@ -283,7 +340,8 @@ void profile_close(struct profile *p)
 
 void profile_abandon(struct profile *p)
 {
-    static const char *const names[] = {"profile.db-wal", "profile.db"};
+    static const char *const names[] = {"profile.db-commits", "profile.db-wal",
+                                        "profile.db"};
 
     profiledb_close(p->db);
     p->db = NULL;
@@ -392,27 +450,22 @@ uint16_t profile_port(const struct profile *p)
 
 int profile_save_port(struct profile *p, uint16_t port, struct err *e)
 {
-    char *path = path_of(p, "port");
-    char *text = mem_printf("%u\n", (unsigned)port);
-    int rv = profile_write_private(path, text, e);
+    char text[PROFILE_PORT_MAX];
 
-    free(text);
-    free(path);
-    return rv;
+    snprintf(text, sizeof text, "%u\n", (unsigned)port);
+    return save_small(p, "port", text, strlen(text), e);
 }
 
 /* Offered by the next login form. */
 static void keep_name(const struct profile *p, const char *user)
 {
-    char *path = path_of(p, "last-user");
     char *line = mem_printf("%s\n", user);
     struct err e = {0};
 
-    if (profile_write_private(path, line, &e) < 0) {
+    if (save_small(p, "last-user", line, strlen(line), &e) < 0) {
         log_warn("profile", "%s", e.text);
     }
     free(line);
-    free(path);
 }
 
 static int save_identity(const struct profile *p, const struct identity *i,
@@ -570,22 +623,24 @@ static void put_contact(struct buf *b, const struct contact *c)
     }
 }
 
+/* An empty list is no file: one without a tracker would be an error. */
 static int save_contacts(struct profile *p, const char *name,
                          const struct contact *list, size_t count,
                          struct err *e)
 {
     char *path = path_of(p, name);
     struct buf b;
-    size_t i;
-    int rv;
+    int rv = 0;
 
     buf_init(&b, 1 << 20);
-    for (i = 0; i < count; i++) {
+    for (size_t i = 0; i < count; i++) {
         put_contact(&b, &list[i]);
     }
-    rv = fd_replace_file(path, buf_head(&b), buf_length(&b), 0600);
-    if (rv < 0) {
-        err_set(e, rv, _("cannot write %s: %s"), path, _(err_text(rv)));
+    if (count > 0) {
+        rv = save_small(p, name, buf_head(&b), buf_length(&b), e);
+    } else if (unlink(path) != 0 && errno != ENOENT) {
+        rv = err_set(e, P2P_EIO, _("cannot remove %s: %s"), path,
+                     strerror(errno));
     }
     buf_close(&b);
     free(path);
@@ -598,30 +653,10 @@ int profile_save_trackers(struct profile *p, const struct contact *list,
     return save_contacts(p, "trackers", list, count, e);
 }
 
-/* An empty list is no file: one without a tracker would be an error. */
-static int save_or_remove(struct profile *p, const char *name,
-                          const struct contact *list, size_t count,
-                          struct err *e)
-{
-    char *path;
-    int rv = 0;
-
-    if (count > 0) {
-        return save_contacts(p, name, list, count, e);
-    }
-    path = path_of(p, name);
-    if (unlink(path) != 0 && errno != ENOENT) {
-        rv = err_set(e, P2P_EIO, _("cannot remove %s: %s"), path,
-                     strerror(errno));
-    }
-    free(path);
-    return rv;
-}
-
 int profile_save_added_trackers(struct profile *p, const struct contact *list,
                                 size_t count, struct err *e)
 {
-    return save_or_remove(p, "added-trackers", list, count, e);
+    return save_contacts(p, "added-trackers", list, count, e);
 }
 
 static int forget_in(struct profile *p, const char *name,
@@ -636,7 +671,7 @@ static int forget_in(struct profile *p, const char *name,
             list[kept++] = list[i];
         }
     }
-    return kept < count ? save_or_remove(p, name, list, (size_t)kept, e) : 0;
+    return kept < count ? save_contacts(p, name, list, (size_t)kept, e) : 0;
 }
 
 int profile_forget_tracker(struct profile *p, const struct contact *c,

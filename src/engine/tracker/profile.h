@@ -12,6 +12,9 @@
  *   port            where members connected to last, for the next start
  *   groups/ID/GID/  see engine/tracker/groupfile.h
  *   profile.db      see engine/index/profiledb.h
+ *
+ * The small files stay files, for release 0.1 and so that the pins outlive a
+ * lost database. That has a copy of each, which restores a damaged one.
  */
 #ifndef P2P_ENGINE_PROFILE_H
 #define P2P_ENGINE_PROFILE_H

@@ -73,9 +73,15 @@ static void wake(struct core *c, struct index_row *row)
     struct profiledb *db = profile_db(c->profile);
     struct item_record *r;
     struct err e = {0};
+    int rv = item_load(db, row->hash, &r, &e);
 
-    if (item_load(db, row->hash, &r, &e) == 0) {
+    if (rv == 0) {
         transfer_adopt(c, r, FILEJOB_DISK, NULL, 0);
+        return;
+    }
+    if (rv == P2P_EIO) { /* the next use tries again */
+        log_warn("profile", "%s: %s", row->name, e.text);
+        server_withdraw(c->server, row->hash);
         return;
     }
     if (row->state != INDEX_DAMAGED) {
@@ -250,20 +256,8 @@ static bool is_idle(const struct transfer *t)
 /* Whoever stores a record knows neither its progress nor its receipt. */
 static void store_row(struct transfer *t)
 {
-    struct profiledb *db = profile_db(t->core->profile);
-    uint8_t *value, *old = NULL;
-    size_t size, old_size = 0;
-
     transfer_update_row(t);
-    value = indexrow_encode(t->row, &size);
-    if (profiledb_get(db, PROFILEDB_ITEMS, t->hash, sizeof t->hash, &old,
-                      &old_size) < 0 ||
-        size != old_size || memcmp(value, old, size) != 0) {
-        profiledb_put(db, PROFILEDB_ITEMS, t->hash, sizeof t->hash, value,
-                      size);
-    }
-    free(old);
-    free(value);
+    item_save_row(profile_db(t->core->profile), t->row);
 }
 
 static struct transfer_group *group_of(struct core *c, const char *name)
@@ -498,16 +492,6 @@ void transfer_pool_set_away(struct core *c, struct index_row *row, bool is_away)
     }
 }
 
-static void put_row(struct core *c, const struct index_row *row)
-{
-    size_t size;
-    uint8_t *value = indexrow_encode(row, &size);
-
-    profiledb_put(profile_db(c->profile), PROFILEDB_ITEMS, row->hash,
-                  sizeof row->hash, value, size);
-    free(value);
-}
-
 /* Only the row is stored: a record that is read takes this from there. */
 void transfer_pool_set_running(struct core *c, struct index_row *row,
                                bool is_running)
@@ -517,7 +501,7 @@ void transfer_pool_set_running(struct core *c, struct index_row *row,
     if ((t == NULL || transfer_is_lost(t) || t->is_waking) &&
         (row->run == INDEX_RUN) != is_running) {
         row->run = is_running ? INDEX_RUN : INDEX_STOPPED;
-        put_row(c, row);
+        item_save_row(profile_db(c->profile), row);
         if (t == NULL) {
             reconsider(c, row);
         }
