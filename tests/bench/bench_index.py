@@ -166,6 +166,7 @@ def download_all(build: Optional[str], count: int) -> float:
                      'the list', PATIENCE)
             screen = int(subprocess.check_output(tmux + ['list-panes', '-F', '#{pane_pid}']))
             pids = bob.process.pid, screen, anna.process.pid, lab.tracker.process.pid
+            os.sync()  # the giver's new files would be on another computer
             settle(anna, bob)
             before, began = [cpu_of_pid(pid) for pid in pids], time.monotonic()
             subprocess.check_call(tmux + ['send-keys', '*', 'd'])

@@ -172,9 +172,12 @@ int beneath_open_file(int dir, const char *path, int flags, struct stat *status)
 
 int beneath_stat(int dir, const char *path, struct stat *status)
 {
-    int fd = beneath_open(dir, path, O_PATH, 0);
-    int rv;
+    int fd, rv;
 
+    if (strchr(path, '/') == NULL && strcmp(path, "..") != 0) {
+        return fstatat(dir, path, status, AT_SYMLINK_NOFOLLOW);
+    }
+    fd = beneath_open(dir, path, O_PATH, 0);
     if (fd < 0) {
         return -1;
     }

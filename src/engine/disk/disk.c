@@ -251,6 +251,39 @@ static void run(struct disk *d, struct disk_entry *e)
     release_entry(e);
 }
 
+/* The same for `first` and all that wait in its lane. */
+static void run_lane(struct disk *d, struct disk_entry *first)
+{
+    const void *lane = first->job.lane;
+    struct disk_lane *l = map_get(d->lanes, &lane, sizeof lane);
+    struct disk_entry *e, *next;
+    size_t count = 0;
+    void **args;
+    bool is_worked;
+
+    first->next = l->waiting.first;
+    l->waiting = (struct disk_list){NULL, NULL};
+    pthread_mutex_unlock(&d->lock);
+    for (e = first; e != NULL; e = e->next) {
+        count++;
+    }
+    args = mem_calloc(count, sizeof *args);
+    for (e = first, count = 0; e != NULL; e = e->next) {
+        args[count++] = e->job.arg;
+    }
+    is_worked = first->job.work_all(args, count);
+    free(args);
+    pthread_mutex_lock(&d->lock);
+    leave_lane(d, lane);
+    for (e = first; e != NULL; e = next) {
+        next = e->next;
+        e->job.lane = NULL;
+        e->job.work_all = NULL;
+        e->is_worked = is_worked;
+        (is_worked ? run : enqueue)(d, e);
+    }
+}
+
 static _Thread_local struct disk *own; /* the worker's */
 
 bool disk_is_ending(void)
@@ -270,7 +303,7 @@ static void *worker(void *arg)
         if (e != NULL) {
             d->working++;
             wake_worker(d);
-            run(d, e);
+            (e->job.work_all != NULL ? run_lane : run)(d, e);
             d->working--;
         } else if (atomic_load(&d->is_ending)) {
             break;
@@ -325,7 +358,8 @@ void disk_step_aside(void)
         pthread_mutex_lock(&own->lock);
         own->working--;
         own->aside++;
-        if (own->aside <= THREADS_SPARE_MAX && !disk_is_ending()) {
+        if (own->aside <= THREADS_SPARE_MAX && !disk_is_ending() &&
+            own->thread_count < own->most_working + own->aside) {
             start_workers(own, own->most_working + own->aside);
         }
         wake_worker(own);
@@ -511,6 +545,7 @@ void disk_submit(struct disk_port *p, const struct disk_job *job)
     struct disk_lane *l = NULL;
 
     assert(job->work != NULL && job->done != NULL);
+    assert(job->work_all == NULL || job->lane != NULL);
     assert((unsigned)job->class < CLASSES);
     e->job = *job;
     e->port = p;

@@ -32,6 +32,9 @@ struct disk_job {
     void (*work)(void *arg); /* on a worker; must not touch loop objects */
     void (*done)(void *arg); /* on the submitting loop */
     void (*drop)(void *arg); /* instead of done when the port went away */
+    /* Optional, the same for all jobs of a lane: works on all that wait there.
+     * After false each runs its work() instead, outside the lane. */
+    bool (*work_all)(void *const *args, size_t count);
     void *arg;
     const void *lane;
     enum disk_class class;

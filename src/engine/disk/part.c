@@ -20,6 +20,8 @@
 #include "util/standin.h"
 #include "wire/manifest.h"
 
+/* The item's hash. Release 0.1 wrote it in hex, which does not fit into an
+ * inode of ext4 and takes a block of its own. */
 #define MARK "user.p2ptui.item"
 enum { MARK_LENGTH = 2 * MANIFEST_HASH };
 
@@ -44,10 +46,7 @@ int part_open(const struct manifest *m, int dir, const char *name)
 
 static void put_mark(const struct manifest *m, int fd)
 {
-    char hex[MARK_LENGTH + 1];
-
-    hex_encode(m->hash, MANIFEST_HASH, hex);
-    (void)fsetxattr(fd, MARK, hex, MARK_LENGTH, 0); /* not everywhere */
+    (void)fsetxattr(fd, MARK, m->hash, MANIFEST_HASH, 0); /* not everywhere */
     guard_put(fd, GUARD_OURS);
 }
 
@@ -61,7 +60,10 @@ enum part_owner part_owner(const struct manifest *m, int fd)
         return errno == ERANGE ? PART_FOREIGN : PART_UNKNOWN;
     }
     hex_encode(m->hash, MANIFEST_HASH, hex);
-    return length == MARK_LENGTH && memcmp(found, hex, MARK_LENGTH) == 0
+    return (length == MANIFEST_HASH &&
+            memcmp(found, m->hash, MANIFEST_HASH) == 0) ||
+                   (length == MARK_LENGTH &&
+                    memcmp(found, hex, MARK_LENGTH) == 0)
                ? PART_OURS
                : PART_FOREIGN;
 }

@@ -93,6 +93,10 @@ void storage_fake_meminfo(const char *path);
 int storage_finish(struct storage *s, struct err *e);
 struct bitfield *storage_take_bad(struct storage *s); /* or NULL; any thread */
 
+/* The same for many, which share their syncs; see storage_sync_all(). */
+struct storage_task;
+bool storage_finish_all(const struct storage_task *tasks, size_t count);
+
 /* The same for some `files` of a choice; the storage stays incomplete. Those
  * that prove bad stay in the .part. Worker. */
 int storage_finish_some(struct storage *s, const struct bitfield *files,

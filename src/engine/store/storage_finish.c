@@ -21,6 +21,7 @@
 #include "engine/disk/guard.h"
 #include "engine/store/choice.h"
 #include "engine/store/storage_files.h"
+#include "engine/store/storage_sync.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -469,20 +470,51 @@ static int sync_and_place(struct storage *s, struct err *e)
     return rv;
 }
 
-int storage_finish(struct storage *s, struct err *e)
+static int give_name(struct storage *s, struct err *e)
 {
     int rv = 0;
 
-    if (s->is_scratch) {
-        return 0;
-    }
     if (!atomic_load(&s->is_complete)) { /* or only the last sync failed */
         rv = complete_files(s, e);
         rv = rv == 0 ? tell_bad(s, e) : rv;
         rv = rv == 0 ? sync_and_place(s, e) : rv;
         atomic_store(&s->is_complete, rv == 0);
     }
-    return rv == 0 ? sync_directory(s, e) : rv;
+    return rv;
+}
+
+int storage_finish(struct storage *s, struct err *e)
+{
+    int rv = s->is_scratch ? 0 : give_name(s, e);
+
+    return rv == 0 && !s->is_scratch ? sync_directory(s, e) : rv;
+}
+
+bool storage_finish_all(const struct storage_task *tasks, size_t count)
+{
+    const struct storage_task *t, *synced = NULL;
+
+    if (!storage_sync_all(tasks, count)) {
+        return false;
+    }
+    for (t = tasks; t < tasks + count; t++) {
+        if (t->err->code == 0) {
+            t->err->code = give_name(t->storage, t->err);
+        }
+    }
+    for (t = tasks; t < tasks + count; t++) {
+        if (t->err->code != 0) {
+            continue;
+        }
+        if (synced != NULL &&
+            strcmp(synced->storage->directory, t->storage->directory) == 0) {
+            *t->err = *synced->err;
+        } else {
+            t->err->code = sync_directory(t->storage, t->err);
+            synced = t;
+        }
+    }
+    return true;
 }
 
 int storage_finish_some(struct storage *s, const struct bitfield *files,

@@ -245,10 +245,14 @@ static int take_found(struct storage *s, bool *was_loaded, struct err *e)
 int storage_find(const struct storage_site *at, struct storage **out,
                  bool *was_loaded, struct err *e)
 {
+    char *path = mem_printf("%s/%s", at->directory,
+                            at->name != NULL ? at->name : at->m->name);
+    bool is_absent = access(path, F_OK) < 0 && errno == ENOENT;
     struct storage *s;
     int rv;
 
-    if (storage_open_at(at, true, &s, e) < 0) {
+    free(path);
+    if (is_absent || storage_open_at(at, true, &s, e) < 0) {
         return P2P_ENOENT;
     }
     rv = is_the_item(s, e);

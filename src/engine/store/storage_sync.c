@@ -11,10 +11,12 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/magic.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/uio.h>
 #include <sys/utsname.h>
+#include <sys/vfs.h>
 #include <unistd.h>
 
 #include "engine/disk/beneath.h"
@@ -33,6 +35,9 @@
 enum {
     SYNC_COST = 64 * 1024, /* a disk writes that while it syncs one file */
     MEMINFO_MAX = 64 * 1024,
+    TASKS_FEW = 4,                  /* are synced one after the other */
+    TASKS_SLACK = 16 * 1024 * 1024, /* downloads under way, and the profile */
+    UNCOVERED = -1,
 };
 
 /* What was written before one sync began. */
@@ -40,6 +45,7 @@ struct sync_batch {
     struct bitfield *files, *pieces;
     uint64_t bytes;
     int syncfs_fd;
+    int covered; /* 0 or the errno of a syncfs() since then; or UNCOVERED */
 };
 
 static const char *meminfo = "/proc/meminfo";
@@ -135,16 +141,45 @@ static int sync_each(const struct storage *s, const struct bitfield *dirty,
     return rv;
 }
 
+/* A syncfs() misses an error that an earlier one has reported, but the file
+ * itself still has it. */
+static int check_covered(const struct storage *s, int number, struct err *e)
+{
+    int dir = storage_open_directory(s, e);
+    char *path;
+    int fd;
+
+    if (dir < 0) {
+        return dir;
+    }
+    path = storage_relative_path(s, 0);
+    fd = beneath_open(dir, path, O_RDONLY | O_NONBLOCK, 0);
+    if (fd >= 0 ? sync_file_range(fd, 0, 0, SYNC_FILE_RANGE_WAIT_BEFORE) < 0
+                : errno != ENOENT) {
+        number = errno;
+    }
+    fd_close(fd);
+    close(dir);
+    free(path);
+    return number == 0 ? 0
+                       : err_set_errno(e, number, _("cannot sync %s"), s->path);
+}
+
 static int sync_files(const struct storage *s, struct sync_batch *b,
                       struct err *e)
 {
     uint64_t files = bitfield_count(b->files);
-    int rv = files > STORAGE_SYNC_FEW && syncfs_reports_errors() &&
-                     count_unwritten() <= b->bytes + files * SYNC_COST
-                 ? sync_file_system(s, b, e)
-                 : sync_each(s, b->files, e);
-    int number = filecache_take_error(s);
+    int number, rv = 0;
 
+    if (b->covered != UNCOVERED) {
+        rv = check_covered(s, b->covered, e);
+    } else if (files > STORAGE_SYNC_FEW && syncfs_reports_errors() &&
+               count_unwritten() <= b->bytes + files * SYNC_COST) {
+        rv = sync_file_system(s, b, e);
+    } else if (files > 0) {
+        rv = sync_each(s, b->files, e);
+    }
+    number = filecache_take_error(s);
     return rv == 0 && number != 0
                ? err_set_errno(e, number, _("cannot sync %s"), s->path)
                : rv;
@@ -172,9 +207,10 @@ static void drop_cached(const struct storage *s, const struct bitfield *files)
 }
 
 /* Under the lock. */
-static struct sync_batch take_batch(struct storage *s)
+static struct sync_batch take_batch(struct storage *s, int covered)
 {
-    struct sync_batch b = {s->dirty, s->unsynced, s->dirty_bytes, s->syncfs_fd};
+    struct sync_batch b = {s->dirty, s->unsynced, s->dirty_bytes, s->syncfs_fd,
+                           covered};
 
     s->dirty = bitfield_new(bitfield_size(b.files));
     s->unsynced = bitfield_new(bitfield_size(b.pieces));
@@ -186,7 +222,7 @@ static struct sync_batch take_batch(struct storage *s)
 
 /* Under the sync lock: a second sync finds nothing dirty, but what the first
  * one took is not yet on disk. */
-static int sync_dirty(struct storage *s, struct err *e)
+static int sync_dirty(struct storage *s, int covered, struct err *e)
 {
     struct sync_batch b;
     int rv;
@@ -198,7 +234,7 @@ static int sync_dirty(struct storage *s, struct err *e)
         return err_set(e, rv, _("cannot sync %s: %s"), s->path,
                        _(err_text(rv)));
     }
-    b = take_batch(s);
+    b = take_batch(s, covered);
     pthread_mutex_unlock(&s->lock);
     rv = sync_files(s, &b, e);
     if (rv < 0) {
@@ -224,10 +260,59 @@ int storage_sync(struct storage *s, struct err *e)
 
     disk_step_aside();
     pthread_mutex_lock(&s->sync_lock);
-    rv = sync_dirty(s, e);
+    rv = sync_dirty(s, UNCOVERED, e);
     pthread_mutex_unlock(&s->sync_lock);
     disk_step_back();
     return rv;
+}
+
+/* Odd, so that it is no object's address. */
+const void *storage_lane(const struct storage *s)
+{
+    return s->is_guarded && !s->is_scratch && !s->m->is_directory &&
+                   s->m->piece_count == 1
+               ? (const void *)((uintptr_t)s->device << 1 | 1)
+               : NULL;
+}
+
+/* As sync_batch.covered. Stacked file systems keep a file's errors where
+ * sync_file_range() does not look. */
+static int cover(const struct storage_task *tasks, size_t count)
+{
+    const struct storage *s = tasks[0].storage;
+    int dir = storage_open_directory(s, NULL), number = UNCOVERED;
+    int fd = dir < 0 ? -1 : openat(dir, ".", O_RDONLY | O_CLOEXEC);
+    struct statfs disk;
+
+    if (fd >= 0 && fstatfs(fd, &disk) == 0 &&
+        (disk.f_type == EXT4_SUPER_MAGIC || disk.f_type == XFS_SUPER_MAGIC ||
+         disk.f_type == TMPFS_MAGIC) &&
+        syncfs_reports_errors() &&
+        count_unwritten() <= TASKS_SLACK + count * SYNC_COST) {
+        number = syncfs(fd) == 0 ? 0 : errno;
+    }
+    fd_close(fd);
+    fd_close(dir);
+    return number;
+}
+
+bool storage_sync_all(const struct storage_task *tasks, size_t count)
+{
+    int covered;
+    bool is_synced;
+
+    disk_step_aside();
+    covered = count > TASKS_FEW ? cover(tasks, count) : UNCOVERED;
+    is_synced = count <= TASKS_FEW || covered != UNCOVERED;
+    for (size_t i = 0; is_synced && i < count; i++) {
+        struct storage *s = tasks[i].storage;
+
+        pthread_mutex_lock(&s->sync_lock);
+        tasks[i].err->code = sync_dirty(s, covered, tasks[i].err);
+        pthread_mutex_unlock(&s->sync_lock);
+    }
+    disk_step_back();
+    return is_synced;
 }
 
 struct bitfield *storage_take_lost(struct storage *s)

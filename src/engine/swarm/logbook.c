@@ -192,6 +192,29 @@ static void batch_work(void *arg)
     }
 }
 
+/* Items of one piece, which have nothing to record. */
+static bool finish_all(void *const *args, size_t count)
+{
+    struct storage_task *tasks = mem_calloc(count, sizeof *tasks);
+    bool is_done;
+
+    for (size_t i = 0; i < count; i++) {
+        struct logbook_batch *b = args[i];
+
+        tasks[i] = (struct storage_task){content_storage(b->content), &b->err};
+    }
+    is_done = storage_finish_all(tasks, count);
+    for (size_t i = 0; is_done && i < count; i++) {
+        struct logbook_batch *b = args[i];
+
+        b->code = b->err.code;
+        free_entries(b->entries);
+        b->entries = NULL;
+    }
+    free(tasks);
+    return is_done;
+}
+
 static void batch_free(struct logbook_batch *b)
 {
     free_entries(b->entries);
@@ -292,7 +315,12 @@ static void submit(struct logbook *l, struct logbook_batch *b)
                            .arg = b,
                            .lane = l->content,
                            .class = DISK_NORMAL};
+    const void *shared = storage_lane(content_storage(l->content));
 
+    if (b->finish && !b->close && shared != NULL) {
+        job.work_all = finish_all;
+        job.lane = shared;
+    }
     b->journal = l->journal;
     l->journal = NULL;
     b->leaves = l->leaves;
@@ -323,8 +351,10 @@ static bool is_due(const struct logbook *l)
     if (l->want_mark || l->want_finish || l->want_close) {
         return true;
     }
-    return l->first != NULL && (!timer_is_running(l->gather) ||
-                                l->gathered >= LOGBOOK_GATHER_BYTES);
+    return l->first != NULL &&
+           content_manifest(l->content)->piece_count > JOURNAL_NEEDLESS &&
+           (!timer_is_running(l->gather) ||
+            l->gathered >= LOGBOOK_GATHER_BYTES);
 }
 
 /* Put everything that waits into one job. */
