@@ -45,6 +45,12 @@ static void must(bool ok)
     }
 }
 
+static void write_long_point(const uint8_t *point, char out[PUBKEY_SIZE])
+{
+    hex_encode(point, POINT, out); /* 4, x, y -> 2 or 3, x */
+    out[1] = (char)('2' + (point[LONG_POINT - 1] & 1));
+}
+
 /* False for the point at infinity, which a stranger's certificate may hold. */
 static bool write_point(const EVP_PKEY *pkey, char out[PUBKEY_SIZE])
 {
@@ -56,10 +62,11 @@ static bool write_point(const EVP_PKEY *pkey, char out[PUBKEY_SIZE])
         size < POINT) {
         return false;
     }
-    if (size == LONG_POINT) { /* 4, x, y -> 2 or 3, x */
-        point[0] = (uint8_t)(2 + (point[LONG_POINT - 1] & 1));
+    if (size == LONG_POINT) {
+        write_long_point(point, out);
+    } else {
+        hex_encode(point, POINT, out);
     }
-    hex_encode(point, POINT, out);
     return true;
 }
 
@@ -74,8 +81,15 @@ bool pubkey_of_cert(const struct cert *c, char out[PUBKEY_SIZE])
     char curve[sizeof SN_X9_62_prime256v1] = "";
     bool ok = pkey != NULL && EVP_PKEY_is_a(pkey, "EC") == 1 &&
               EVP_PKEY_get_group_name(pkey, curve, sizeof curve, NULL) == 1 &&
-              strcmp(curve, SN_X9_62_prime256v1) == 0 && write_point(pkey, out);
+              strcmp(curve, SN_X9_62_prime256v1) == 0;
+    const ASN1_BIT_STRING *bits = X509_get0_pubkey_bitstr(cert_handle(c));
 
+    /* `pkey` was decoded from these bytes, and is slow to encode again. */
+    if (ok && ASN1_STRING_length(bits) == LONG_POINT) {
+        write_long_point(ASN1_STRING_get0_data(bits), out);
+    } else {
+        ok = ok && write_point(pkey, out);
+    }
     ERR_clear_error();
     return ok;
 }

@@ -100,7 +100,8 @@ struct peermsg_reader *peermsg_reader_new(size_t bitfield_bytes,
     if (longest < 1 + bitfield_bytes) {
         longest = 1 + bitfield_bytes;
     }
-    r = mem_calloc(1, sizeof(*r) + LENGTH_SIZE + longest);
+    r = mem_alloc(sizeof(*r) + LENGTH_SIZE + longest);
+    memset(r, 0, sizeof(*r));
     r->place = place;
     r->arg = arg;
     r->bitfield_length = (uint32_t)(1 + bitfield_bytes);

@@ -11,6 +11,7 @@
 
 #include "engine/core/inflight.h"
 #include "engine/server/server.h"
+#include "engine/index/index.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
 #include "engine/tracker/trackertext.h"
@@ -405,11 +406,16 @@ void core_ask_ended(struct core *c)
     c->on_ended(c);
 }
 
+enum { TICK_MANY = 200 }; /* transfers */
+
 void core_stir(struct core *c)
 {
     if (!c->is_stopping && !c->tick_is_soon) {
         c->tick_is_soon = true;
-        timer_start(c->tick, CORE_TICK_MS);
+        /* A tick walks all transfers, and the screen gets a row for each. */
+        timer_start(c->tick, index_count_transfers(c->index) > TICK_MANY
+                                 ? 3 * CORE_TICK_MS
+                                 : CORE_TICK_MS);
     }
 }
 

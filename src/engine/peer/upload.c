@@ -4,6 +4,7 @@
 #include "engine/peer/upload.h"
 
 #include <assert.h>
+#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/uio.h>
@@ -69,16 +70,14 @@ struct upload {
     const struct upload_gate *gate; /* or NULL */
     void *gate_arg;
     bool fast, choked;
-    struct upload_ask queue[UPLOAD_QUEUE]; /* a ring */
     unsigned head, count;
     struct upload_ask last; /* of those taken out of it; length 0: none yet */
     struct send *runs[UPLOAD_RUNS];
     unsigned run_blocks; /* most blocks of the next run */
     int64_t since_ms;    /* and what was sent since then, to judge by */
     size_t sent;
-    int64_t rest_ms;                            /* when the last run ended */
-    int64_t moved_ms;                           /* or began */
-    struct hash_ask waiting[UPLOAD_HASH_QUEUE]; /* in order */
+    int64_t rest_ms;  /* when the last run ended */
+    int64_t moved_ms; /* or began */
     unsigned waiting_count;
     struct hash_job *hash_job; /* one at a time keeps answers in order */
     struct ratelimit hash_limit, bad_limit;
@@ -91,12 +90,16 @@ struct upload {
     } given[ROWS_GIVEN]; /* a ring */
     uint64_t given_count;
     struct buf out;
+    /* Large and mostly unused, so not cleared. */
+    struct upload_ask queue[UPLOAD_QUEUE];      /* a ring */
+    struct hash_ask waiting[UPLOAD_HASH_QUEUE]; /* in order */
 };
 
 struct upload *upload_new(const struct upload_setup *setup)
 {
-    struct upload *u = mem_calloc(1, sizeof *u);
+    struct upload *u = mem_alloc(sizeof *u);
 
+    memset(u, 0, offsetof(struct upload, queue));
     u->loop = setup->loop;
     u->conn = setup->conn;
     u->port = setup->port;
@@ -651,8 +654,8 @@ static bool has_runs(const struct upload *u)
 
 bool upload_is_sending(const struct upload *u)
 {
-    return has_runs(u) ||
-           (u->conn != NULL && conn_unacked(u->conn) > RUN_BLOCK);
+    return has_runs(u) || (u->conn != NULL && u->total > 0 &&
+                           conn_unacked(u->conn) > RUN_BLOCK);
 }
 
 bool upload_is_lagging(const struct upload *u)

@@ -513,7 +513,7 @@ size_t session_call_all(struct session *s, const char *pin, const char *method,
     for (size_t i = 0; i < s->list.count; i++) {
         if (uplinks_is_in(s->list.places[i].uplink) &&
             uplinks_has_pin(s->list.places[i].uplink, pin)) {
-            session_call_at(s, i, method, json_deep_copy(params), cb, arg);
+            session_call_at(s, i, method, json_copy(params), cb, arg);
             calls++;
         }
     }
