@@ -13,10 +13,10 @@
 #include "engine/core/core.h"
 #include "engine/group/group.h"
 #include "engine/index/index.h"
+#include "engine/index/profiledb.h"
 #include "engine/mirror/mirror_parts.h"
 #include "engine/mirror/mirror_plan.h"
 #include "engine/mirror/mirror_work.h"
-#include "engine/mirror/mirrordisks.h"
 #include "engine/mirror/treewatch.h"
 #include "engine/place/placerow.h"
 #include "engine/tracker/profile.h"
@@ -193,8 +193,9 @@ struct mirror *mirror_new(const struct mirror_setup *setup)
     s->on_refused = setup->on_refused;
     s->arg = setup->arg;
     state_init(&s->state, mirror_rules, "mirror", MIRROR_OFF);
-    s->disks =
-        mirrordisks_open(profile_db(s->core->profile), s->group, s->directory);
+    s->disks_prefix = place_served_prefix(s->group, s->directory);
+    s->disks = place_served_load(profile_db(s->core->profile), s->disks_prefix,
+                                 s->directory);
     s->refused = map_new();
     s->steps = map_new();
     s->names = map_new();
@@ -211,7 +212,8 @@ struct mirror *mirror_new(const struct mirror_setup *setup)
 
 void mirror_forget(struct mirror *s)
 {
-    mirrordisks_forget(s->disks);
+    profiledb_delete_prefix(profile_db(s->core->profile), PROFILEDB_META,
+                            s->disks_prefix, strlen(s->disks_prefix));
 }
 
 void mirror_free(struct mirror *s)
@@ -220,7 +222,8 @@ void mirror_free(struct mirror *s)
     timer_free(s->retry);
     timer_free(s->trim);
     timer_free(s->plan.timer);
-    mirrordisks_close(s->disks);
+    map_free(s->disks, free);
+    free(s->disks_prefix);
     map_free(s->refused, free);
     map_free(s->steps, NULL);
     map_free(s->names, NULL);

@@ -54,7 +54,8 @@ struct mirror {
     struct state state;
     bool keeps_litter;
     struct treewatch *watch; /* while it is on */
-    struct mirrordisks *disks;
+    char *disks_prefix;
+    struct map *disks; /* place_served_load() */
     struct mirror_plan plan;
     struct err away; /* why its top is; else the code is 0 */
 

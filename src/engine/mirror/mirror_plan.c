@@ -13,9 +13,9 @@
 #include "engine/index/index.h"
 #include "engine/mirror/mirror_parts.h"
 #include "engine/mirror/mirror_work.h"
-#include "engine/mirror/mirrordisks.h"
 #include "engine/mirror/treewatch.h"
 #include "engine/place/placerow.h"
+#include "engine/tracker/profile.h"
 #include "msgq/rows.h"
 #include "net/loop.h"
 #include "trust/roster.h"
@@ -28,9 +28,9 @@ enum { PLAN_SLICE = 4096 /* rows or files in one turn of the loop */ };
 
 /* ---- Away ---------------------------------------------------------------- */
 
-static bool has_lost_all(void *arg, const char *top)
+/* Do shared files lie below `top`, and was none found? */
+static bool has_lost_all(const struct mirror *s, const char *top)
 {
-    const struct mirror *s = arg;
     const struct index_row *row;
     char path[PATH_MAX];
     size_t cursor = 0;
@@ -65,24 +65,100 @@ static void set_away(struct mirror *s, int code, const char *why)
     s->is_settled = false;
 }
 
-static void on_disk_away(void *arg, const char *path)
+static uint64_t identity_in(const struct dirscan *found, const char *path)
 {
-    const struct mirror *s = arg;
+    for (size_t i = 0; i < found->mount_count; i++) {
+        if (strcmp(found->mounts[i].path, path) == 0) {
+            return found->mounts[i].identity;
+        }
+    }
+    return 0;
+}
 
-    if (path[0] != '\0') {
+/* A top that is seen for the first time is only doubted when it is empty. */
+static bool is_doubtful(const struct place_mount *m, uint64_t now,
+                        const struct dirscan *found)
+{
+    if (m->path[0] == '\0' && m->identity == 0) {
+        return found->file_count == 0;
+    }
+    return now != m->identity ||
+           (now == MOUNTS_ANONYMOUS && (found->is_remounted || m->is_away));
+}
+
+/* On another mount, or none, files are away until a known one is found. */
+static void check_disk(struct mirror *s, struct place_mount *m)
+{
+    uint64_t now = identity_in(s->plan.found, m->path);
+    bool was_away = m->is_away;
+
+    m->is_away = is_doubtful(m, now, s->plan.found) && has_lost_all(s, m->path);
+    if (m->is_away ? !was_away : now != m->identity) {
+        m->identity = m->is_away ? m->identity : now;
+        place_served_store(profile_db(s->core->profile), s->disks_prefix,
+                           m->path, m->identity);
+    }
+    if (m->is_away && !was_away && m->path[0] != '\0') {
         core_notice(s->core, NOTICE_WARNING, s->group, NULL,
                     _("%s/%s is away: its disk is not mounted. Its files stay "
                       "listed, and are served again when it is back"),
-                    s->directory, path);
+                    s->directory, m->path);
     }
+}
+
+static bool is_away(const struct mirror *s, const char *path)
+{
+    const struct place_mount *m;
+    size_t cursor = 0;
+
+    while ((m = map_next(s->disks, &cursor, NULL, NULL)) != NULL) {
+        if (m->is_away &&
+            (m->path[0] == '\0' || mounts_is_below(path, m->path))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Did the scan pass through this directory, or walk it? */
+static bool was_met(const struct dirscan *found, const char *directory)
+{
+    const void *key;
+    size_t cursor = 0, length, own = strlen(directory);
+
+    while (map_next(found->paths, &cursor, &key, &length) != NULL) {
+        if (length > own && memcmp(key, directory, own) == 0 &&
+            ((const char *)key)[own] == '/') {
+            return true;
+        }
+    }
+    return own == 0 || dirscan_covers(found, directory);
+}
+
+/* Did a scan of some paths meet only disks that are known and here? */
+static bool disks_agree(const struct mirror *s, const struct dirscan *found)
+{
+    const struct place_mount *m;
+    size_t cursor = 0;
+
+    while ((m = map_next(s->disks, &cursor, NULL, NULL)) != NULL) {
+        if ((m->is_away || identity_in(found, m->path) != m->identity) &&
+            was_met(found, m->path)) {
+            return false;
+        }
+    }
+    return true;
 }
 
 static void check_disks(struct mirror *s)
 {
-    const struct mirrordisks_ops ops = {has_lost_all, on_disk_away, s};
+    struct place_mount *m;
+    size_t cursor = 0;
 
-    mirrordisks_update(s->disks, s->plan.found, &ops);
-    if (mirrordisks_is_away(s->disks, "")) {
+    while ((m = map_next(s->disks, &cursor, NULL, NULL)) != NULL) {
+        check_disk(s, m);
+    }
+    if (is_away(s, "")) {
         set_away(s, P2P_ENOENT,
                  _("its disk is not mounted, or is another one (to serve what "
                    "is there now, 'unserve' it first)"));
@@ -158,7 +234,7 @@ static void compare_row(struct mirror *s, struct index_row *row)
         return;
     }
     placerow_set_origin(row, true);
-    if (found == NULL || mirrordisks_is_away(s->disks, path)) {
+    if (found == NULL || is_away(s, path)) {
         (void)placerow_set_away(s->core, row, PLACE_UNMOUNTED, NULL);
         return;
     }
@@ -223,7 +299,7 @@ static bool compare_files(struct mirror *s)
         const struct dirscan_file *file = &p->found->files[p->file_cursor];
 
         if (!bitfield_test(p->known, (uint32_t)p->file_cursor) &&
-            !mirrordisks_is_away(s->disks, file->path)) {
+            !is_away(s, file->path)) {
             share(s, file, NULL);
         }
     }
@@ -274,7 +350,10 @@ void mirror_plan_on_scan(void *mirror, struct dirscan *found)
     struct mirror *s = mirror;
     bool is_whole = found->paths == NULL;
 
-    if (!is_whole && !mirrordisks_agree(s->disks, found)) {
+    for (size_t i = 0; i < found->mount_count; i++) {
+        (void)place_served_get(s->disks, found->mounts[i].path);
+    }
+    if (!is_whole && !disks_agree(s, found)) {
         treewatch_scan(s->watch, NULL, 0);
         treewatch_go_on(s->watch);
         return;

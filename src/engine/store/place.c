@@ -6,6 +6,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <inttypes.h>
 #include <limits.h>
 #include <mntent.h>
 #include <stdio.h>
@@ -19,6 +20,7 @@
 #include "engine/store/storage.h"
 #include "util/err.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 
 #define KEY "mount " /* in the table meta, before each mount point */
@@ -61,8 +63,10 @@ static void check_point(struct point_search *s, const char *point)
 {
     if (s->code == 0 && point[0] == '/' && mounts_is_below(s->path, point) &&
         !is_mounted(point) && !has_entries(point)) {
-        s->code =
-            err_set(s->err, P2P_ENOENT, _("no disk is mounted at %s"), point);
+        s->code = err_set(s->err, P2P_ENOENT,
+                          _("no disk is mounted at %s (if none belongs there, "
+                            "put any file into that directory)"),
+                          point);
     }
 }
 
@@ -127,6 +131,96 @@ void place_note(struct profiledb *db, const char *path)
         point[end] = path[end];
     }
     free(point);
+}
+
+/* The deepest directory that exists is the mount point if it is empty. Or the
+ * one below was, and went with its disk. */
+void place_infer(struct profiledb *db, const char *directory, const char *name,
+                 uint64_t device, bool may_be_bound)
+{
+    char *point = mem_printf("%s/%s", directory, name), *cut = NULL;
+    struct stat status = {0};
+
+    while (stat(point[0] != '\0' ? point : "/", &status) < 0 &&
+           errno == ENOENT && point[0] != '\0') {
+        cut = strrchr(point, '/');
+        *cut = '\0';
+    }
+    if (status.st_dev != 0 && (status.st_dev != device || may_be_bound)) {
+        if (point[0] != '\0' && !has_entries(point)) {
+            remember(db, point);
+        } else if (device != 0 && status.st_dev != device &&
+                   strlen(point) < strlen(directory) && cut != NULL) {
+            *cut = '/';
+            remember(db, point);
+        }
+    }
+    free(point);
+}
+
+struct served_load {
+    struct map *mounts;
+    size_t skip;
+};
+
+char *place_served_prefix(const char *group, const char *top)
+{
+    return mem_printf("disk %s %s//", group, top);
+}
+
+struct place_mount *place_served_get(struct map *mounts, const char *path)
+{
+    struct place_mount *m = map_get_text(mounts, path);
+
+    if (m == NULL) {
+        m = mem_calloc(1, sizeof *m + strlen(path) + 1);
+        memcpy(m->path, path, strlen(path) + 1);
+        (void)map_put_text(mounts, path, m);
+    }
+    return m;
+}
+
+static void on_served(void *arg, const struct profiledb_row *row)
+{
+    const struct served_load *l = arg;
+
+    if (!row->is_damaged) {
+        place_served_get(l->mounts, (const char *)row->key + l->skip)
+            ->identity = row->size > 0
+                             ? strtoull((const char *)row->value, NULL, 16)
+                             : PLACE_UNSEEN;
+    }
+}
+
+struct map *place_served_load(struct profiledb *db, const char *prefix,
+                              const char *top)
+{
+    struct served_load l = {map_new(), strlen(prefix)};
+    char *below = mem_printf(KEY "%s/", top);
+
+    (void)profiledb_each(db, PROFILEDB_META, prefix, l.skip, on_served, &l);
+    if (place_served_get(l.mounts, "")->identity == PLACE_UNSEEN) {
+        l.skip = strlen(below);
+        (void)profiledb_each(db, PROFILEDB_META, below, l.skip, on_served, &l);
+    }
+    free(below);
+    return l.mounts;
+}
+
+void place_served_store(struct profiledb *db, const char *prefix,
+                        const char *path, uint64_t identity)
+{
+    char *key = mem_printf("%s%s", prefix, path);
+    char value[sizeof "ffffffffffffffff"];
+    int size = snprintf(value, sizeof value, "%" PRIx64, identity);
+
+    if (identity == 0) {
+        profiledb_delete(db, PROFILEDB_META, key, strlen(key));
+    } else {
+        profiledb_put(db, PROFILEDB_META, key, strlen(key), value,
+                      (size_t)size);
+    }
+    free(key);
 }
 
 /* 0 or an errno. */

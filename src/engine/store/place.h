@@ -6,7 +6,11 @@
 #ifndef P2P_ENGINE_PLACE_H
 #define P2P_ENGINE_PLACE_H
 
+#include <stdbool.h>
+#include <stdint.h>
+
 struct err;
+struct map;
 struct profiledb;
 struct storage;
 
@@ -37,5 +41,29 @@ int place_check_mounted(struct profiledb *db, const char *path, struct err *e);
 
 /* Remember the mount points on the way to `path`, which exists. */
 void place_note(struct profiledb *db, const char *path);
+
+/* For an item whose mounts were never noted: if it is missing, remember the
+ * likely mount point, unless that lies on `device` (0: not known) and is not
+ * taken for a bind mount. */
+void place_infer(struct profiledb *db, const char *directory, const char *name,
+                 uint64_t device, bool may_be_bound);
+
+/* A served directory also remembers which disk it saw at its top and at each
+ * mount point below, under the prefix from place_served_prefix(); free(). */
+#define PLACE_UNSEEN UINT64_C(3) /* no mounts_identity() is this */
+struct place_mount {
+    uint64_t identity; /* 0: it is no mount point */
+    bool is_away;      /* not stored */
+    char path[];       /* relative; "" for the top */
+};
+char *place_served_prefix(const char *group, const char *top);
+
+/* A map by path, with values to free(). While the top is PLACE_UNSEEN it
+ * includes the mount points that are known from items. */
+struct map *place_served_load(struct profiledb *db, const char *prefix,
+                              const char *top);
+struct place_mount *place_served_get(struct map *mounts, const char *path);
+void place_served_store(struct profiledb *db, const char *prefix,
+                        const char *path, uint64_t identity);
 
 #endif /* P2P_ENGINE_PLACE_H */

@@ -19,6 +19,7 @@
 #include "engine/store/hasher.h"
 #include "engine/store/item.h"
 #include "engine/store/journal.h"
+#include "engine/store/place.h"
 #include "engine/store/storage_stamp.h"
 #include "engine/swarm/peercache.h"
 #include "engine/tracker/introduce.h"
@@ -487,6 +488,15 @@ static bool is_aside(struct profiledb *db, const uint8_t hash[32],
     return is_found;
 }
 
+/* A bind mount has the device of its mount point, so for a file of a served
+ * subdirectory ("sub--file"), which would be withdrawn, none is trusted. */
+static void infer_mount(struct profiledb *db, const struct item_record *r)
+{
+    place_infer(db, r->directory, r->file_name,
+                r->stamps != NULL ? r->stamps->device : 0,
+                r->is_original && strstr(r->name, "--") != NULL);
+}
+
 static int import(struct profiledb *db, const char *path,
                   const struct item_record *r, struct err *e)
 {
@@ -522,6 +532,8 @@ int olditem_import(struct profiledb *db, const char *path,
     rv = rv == 0 ? import(db, path, r, &why) : rv;
     if (rv == 0 && is_removed) {
         item_put_aside(db, hash, since_ms);
+    } else if (rv == 0) {
+        infer_mount(db, r);
     } else if (rv < 0 && r->name != NULL) {
         err_set(e, rv, _("%s in group %s: %s"), r->name, r->group, why.text);
     } else if (rv < 0) {

@@ -15,6 +15,7 @@
 #include "engine/group/groupnote.h"
 #include "engine/index/jsonrow.h"
 #include "engine/mirror/mirrorlist.h"
+#include "engine/store/place.h"
 #include "engine/store/serials.h"
 #include "trust/lines.h"
 #include "trust/listing.h"
@@ -101,7 +102,11 @@ static bool import_served(const struct old_file *f)
             directory == NULL || directory[0] != '/') {
             is_whole = false;
         } else if (!mirrorlist_has(f->db, &entry)) {
+            char *prefix = place_served_prefix(entry.group, entry.directory);
+
             mirrorlist_put(f->db, &entry);
+            place_served_store(f->db, prefix, "", PLACE_UNSEEN);
+            free(prefix);
         }
         free(directory);
     }
