@@ -175,6 +175,33 @@ static void transfers_view_pauses_all(void **state)
     stage_close(&s);
 }
 
+/* Until its file is found, an order has 0 of 0 bytes, like an empty file. */
+static void transfers_view_order_is_not_complete(void **state)
+{
+    struct event *e = event_new(EVENT_ROWS);
+    struct row_transfer *t;
+    struct command *c;
+    struct stage s;
+
+    (void)state;
+    open_view(&s, GLYPH_FULL);
+    rows_init(&e->rows, ROWS_TRANSFERS);
+    t = rows_add(&e->rows);
+    t->group = mem_strdup("dev_team");
+    t->name = mem_strdup("ordered");
+    t->state = TRANSFER_WAITING;
+    stage_post(&s, e);
+    assert_true(stage_shows(&s, "Next 1 waits"));
+    stage_key(&s, 'P');
+    c = stage_take(&s, COMMAND_PAUSE);
+    assert_non_null(c);
+    command_free(c);
+    stage_key(&s, 'x');
+    assert_true(stage_shows(&s, "Cancel the download"));
+    assert_false(stage_shows(&s, "Stop sharing"));
+    stage_close(&s);
+}
+
 /* Nothing is done that stopped half-way, as after a logout. */
 static void transfers_view_stopped_is_not_done(void **state)
 {
@@ -433,6 +460,7 @@ int main(void)
         cmocka_unit_test(transfers_view_acts_on_any_group),
         cmocka_unit_test(transfers_view_marks_across_groups),
         cmocka_unit_test(transfers_view_pauses_all),
+        cmocka_unit_test(transfers_view_order_is_not_complete),
         cmocka_unit_test(transfers_view_stopped_is_not_done),
         cmocka_unit_test(transfers_view_drops_a_taker),
         cmocka_unit_test(transfers_view_keeps_the_choice),

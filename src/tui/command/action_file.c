@@ -75,6 +75,7 @@ static const char *why_not_load(const struct ui *ui, const struct selection *at)
 
     return is_item(ui, at, &item) && item.transfer != NULL &&
                    !text_equal(item.transfer->cause, "away") &&
+                   main_transfer_has_all(item.transfer) &&
                    main_item_have(&item) >= main_item_size(&item)
                ? _("it is on this computer")
                : NULL;
@@ -185,6 +186,7 @@ static const struct action *stop_or_remove(const struct ui *ui,
         return row_for(COMMAND_UNPUBLISH);
     }
     return row_for(main_item_have(&item) < main_item_size(&item) ||
+                           !main_transfer_has_all(item.transfer) ||
                            main_item_state(&item) == TRANSFER_STOPPED
                        ? COMMAND_REMOVE
                        : COMMAND_STOP_SHARE);
@@ -362,8 +364,8 @@ static void pause_all(struct ui *ui)
     for (i = 0; i < r->count; i++) {
         const struct row_transfer *t = &r->transfers[i];
 
-        if (t->have < t->size && t->state != TRANSFER_PAUSED &&
-            t->state != TRANSFER_FAILED) {
+        if (t->name != NULL && !main_transfer_has_all(t) &&
+            t->state != TRANSFER_PAUSED && t->state != TRANSFER_FAILED) {
             kind = COMMAND_PAUSE;
         }
     }

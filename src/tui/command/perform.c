@@ -99,7 +99,7 @@ static void send(struct ui *ui, const struct action *a, bool asks,
             a->ask(ui, c[i]);
         }
     } else {
-        batch_send(ui, c, count);
+        batch_send(ui, c, count, NULL);
     }
 }
 

@@ -105,13 +105,8 @@ static void load(struct ui *ui, const struct wanted *w, const char *to)
         c[i] = command_copy(w->commands[i]);
         /* Without the slash a directory that is not there is a new name. */
         c[i]->path = into == NULL ? NULL : mem_printf("%s/", into);
-        if (w->count < BATCH_FROM) {
-            ui_send(ui, c[i], into == NULL ? on_answer : NULL);
-        }
     }
-    if (w->count >= BATCH_FROM) {
-        batch_send(ui, c, w->count);
-    }
+    batch_send(ui, c, w->count, into == NULL ? on_answer : NULL);
     free(c);
     free(into);
     tables_unmark(ui);

@@ -10,6 +10,7 @@
 #include "tui/form/form.h"
 #include "tui/terminal/draw.h"
 #include "tui/ui/batch.h"
+#include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -70,7 +71,8 @@ static bool applies(const struct ui *ui, enum command_kind kind,
         return form_may_unpublish(ui, c->group, c->name);
     }
     if (kind == COMMAND_STOP_SHARE) {
-        return t != NULL && t->have >= t->size && t->state != TRANSFER_STOPPED;
+        return t != NULL && main_transfer_has_all(t) &&
+               t->state != TRANSFER_STOPPED;
     }
     return t != NULL &&
            (kind != COMMAND_UNSERVE || (t->is_origin && t->path != NULL));
@@ -135,7 +137,7 @@ static bool on_answer(struct ui *ui, struct dialog *d, int button)
             commands[count++] = command_as(ui, kind, c);
         }
     }
-    batch_send(ui, commands, count);
+    batch_send(ui, commands, count, NULL);
     free(commands);
     return true;
 }
@@ -175,7 +177,7 @@ static const char *label_of(const struct ui *ui, const struct choice *choice,
                        ? _("Delete from this computer, also your originals")
                        : _("Delete your original from this computer");
         }
-        if (t != NULL && count == 1 && t->have < t->size) {
+        if (t != NULL && count == 1 && !main_transfer_has_all(t)) {
             return _("Cancel the download, and delete the unfinished file");
         }
     }
@@ -217,7 +219,8 @@ static const char *first_choice(const struct ui *ui, struct command *const *c,
         const struct row_transfer *t = transfer_of(ui, c[i]);
 
         is_here = is_here || t != NULL;
-        keeps = keeps && (t == NULL || t->have >= t->size || t->is_original);
+        keeps =
+            keeps && (t == NULL || main_transfer_has_all(t) || t->is_original);
     }
     while (choice->kind != (keeps && is_here ? COMMAND_FORGET : kind)) {
         choice++;

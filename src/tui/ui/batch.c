@@ -126,13 +126,14 @@ static size_t add_downloads(struct ui_batch *b, struct command *const *c,
     return n;
 }
 
-void batch_send(struct ui *ui, struct command *const *c, size_t count)
+void batch_send(struct ui *ui, struct command *const *c, size_t count,
+                ui_reply_cb *on_single)
 {
     struct ui_batch *b;
 
     if (count < BATCH_FROM) {
         for (size_t i = 0; i < count; i++) {
-            ui_send(ui, c[i], NULL);
+            ui_send(ui, c[i], on_single);
         }
         return;
     }

@@ -5,10 +5,7 @@
 #ifndef P2P_TUI_BATCH_H
 #define P2P_TUI_BATCH_H
 
-#include <stddef.h>
-
-struct command;
-struct ui;
+#include "tui/ui/ui.h"
 
 enum {
     BATCH_FROM = 10,    /* files; fewer are answered one by one */
@@ -17,6 +14,7 @@ enum {
 };
 
 /* Takes the commands, which are of one kind, not the array. */
-void batch_send(struct ui *ui, struct command *const *c, size_t count);
+void batch_send(struct ui *ui, struct command *const *c, size_t count,
+                ui_reply_cb *on_single);
 
 #endif /* P2P_TUI_BATCH_H */

@@ -61,6 +61,14 @@ bool main_item_is_complete(const struct main_item *item)
            main_item_state(item) == TRANSFER_STOPPED;
 }
 
+/* An order has the size 0 too, but no piece size, until its file is found. */
+bool main_transfer_has_all(const struct row_transfer *t)
+{
+    return t->have >= t->size &&
+           (t->size > 0 || t->piece_length > 0 ||
+            t->state == TRANSFER_SHARING || t->state == TRANSFER_STOPPED);
+}
+
 int main_item_percent(const struct main_item *item)
 {
     return main_item_size(item) == 0 && main_item_is_complete(item)

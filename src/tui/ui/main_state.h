@@ -183,8 +183,9 @@ uint64_t main_item_size(const struct main_item *item);
 uint64_t main_item_have(const struct main_item *item);
 bool main_item_is_folder(const struct main_item *item);
 bool main_item_is_complete(const struct main_item *item); /* what was wanted */
-int main_item_percent(const struct main_item *item);      /* of all of it */
-uint64_t main_item_rate(const struct main_item *item);    /* in and out */
+bool main_transfer_has_all(const struct row_transfer *t);
+int main_item_percent(const struct main_item *item);   /* of all of it */
+uint64_t main_item_rate(const struct main_item *item); /* in and out */
 uint32_t main_item_sources(const struct main_item *item);
 uint32_t main_item_pieces(const struct main_item *item);
 uint32_t main_item_piece_length(const struct main_item *item);

@@ -12,6 +12,7 @@
 #include "msgq/rowfield.h"
 #include "msgq/rows.h"
 #include "tui/terminal/cell.h"
+#include "tui/ui/main_state.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/spelling.h"
@@ -67,13 +68,6 @@ enum theme_role rowtext_relation(const struct row_group *g, bool chosen,
 
 /* ---- A field ------------------------------------------------------------ */
 
-/* An order also has the size 0, until its file is found. */
-static bool is_empty_and_complete(const struct row_transfer *t)
-{
-    return t->size == 0 &&
-           (t->state == TRANSFER_SHARING || t->state == TRANSFER_STOPPED);
-}
-
 static const char *text_of(const struct rowfield *f, const void *row)
 {
     return *(char *const *)((const char *)row + f->offset);
@@ -111,7 +105,7 @@ const char *rowtext_brief(const struct rowfield *f, const void *row,
     case UNIT_SECONDS:
         return wording_time_left(n, out);
     case UNIT_PART:
-        if (is_empty_and_complete(row)) {
+        if (main_transfer_has_all(row)) {
             return wording_percent(1, 1, out); /* nothing of it is missing */
         }
         return wording_percent((uint64_t)n,
@@ -214,7 +208,7 @@ char *rowtext_full(const struct rowfield *f, const void *row)
     case UNIT_MS:
         return n < 0 ? mem_strdup("-") : mem_printf("%d ms", (int)n);
     case UNIT_PART:
-        return t->size == 0 && !is_empty_and_complete(t)
+        return t->size == 0 && !main_transfer_has_all(t)
                    ? part_text(0, 1)
                    : part_text(t->have, t->size);
     case UNIT_FILE_PART:

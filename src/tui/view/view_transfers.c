@@ -71,7 +71,8 @@ static int more_first(double a, double b)
 
 static double share_of(const struct row_transfer *t)
 {
-    return t->have >= t->size ? 1 : (double)t->have / (double)t->size;
+    return t->have >= t->size ? main_transfer_has_all(t)
+                              : (double)t->have / (double)t->size;
 }
 
 /* What needs the user, the queue, what rests; what comes before what goes; the
