@@ -87,6 +87,25 @@ static void filelist_push_keeps_it_equal(void **state)
     assert_int_equal(shown(), 0);
 }
 
+/* A tracker tells a slow reader only once that it has missed something. */
+static void filelist_push_gap_while_checking(void **state)
+{
+    struct listing a = club_listing(the_club.bob, "a", 1);
+
+    (void)state;
+    watch(NULL, 0);
+    filelist_refresh(lab.core.files);
+    corelab_answer(
+        &lab, "item.list", 0,
+        json_pack("{s:i,s:[o]}", "revision", 2, "items", club_row(a)));
+    push("item.counts", 7, json_pack("{s:s,s:{}}", "group", "club", "counts"));
+    assert_int_equal(shown(), 1);
+    assert_int_equal(lab.call_count, 1);
+    itemlab_list(NULL, 0);
+    assert_int_equal(shown(), 0);
+    assert_int_equal(lab.call_count, 0);
+}
+
 static uint32_t seeders_shown(void)
 {
     struct rows rows;
@@ -448,6 +467,7 @@ int main(void)
     cmocka_unit_test_setup_teardown(name, itemlab_set_up, itemlab_tear_down)
     const struct CMUnitTest tests[] = {
         TEST(filelist_push_keeps_it_equal),
+        TEST(filelist_push_gap_while_checking),
         TEST(filelist_push_sharer_has_it_until_counted),
         TEST(filelist_push_burst_is_one_notice),
         TEST(filelist_push_counts_for_no_screen_end),

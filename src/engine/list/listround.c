@@ -24,7 +24,7 @@
 enum {
     TICK_MS = 250,   /* counted, so that our own delays are nobody's silence */
     GATHER_MS = 300, /* for the lists of neighbours that are there already */
-    PAGES_MAX = 1000 /* of a round: ten times the largest list */
+    PAGES_MAX = 1000 /* of a round: twice the largest list */
 };
 
 /* One round answers all who asked before it began:

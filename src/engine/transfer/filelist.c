@@ -420,7 +420,7 @@ void filelist_push(struct filelist *f, const char *method, json_t *params)
         groupfiles_save(&s->files);
     }
     listround_check(s->round);
-    if (listround_is_idle(s->round) && is_watched(s) && s->files.has_gap) {
+    if (is_watched(s) && s->files.has_gap) {
         refresh(f, group);
     } else if (listround_is_idle(s->round) && !is_watched(s) && is_counts) {
         filelist_ask(f, group, FILELIST_HELD, NULL, NULL); /* ends the watch */
