@@ -74,6 +74,36 @@ static void put(struct catalog *k, struct listing l)
     json_decref(row);
 }
 
+/* One member can share every spelling of a name. No lookup may walk them all:
+ * this would take minutes. */
+static void catalog_named_among_many_spellings(void **state)
+{
+    enum { LETTERS = 17 };
+    struct serials *seen = serials_open(profile_db(lab.core.profile), "other");
+    struct catalog *k = catalog_new(the_club.history->roster, seen);
+    struct catalog_row row = {.file.listing =
+                                  club_listing(the_club.bob, "a", 1)};
+    struct listing *l = &row.file.listing;
+    const struct catalog_file *f;
+    size_t cursor = 0;
+
+    (void)state;
+    l->name[LETTERS] = '\0';
+    for (int n = 0; n < 1 << LETTERS; n++) {
+        for (int i = 0; i < LETTERS; i++) {
+            l->name[i] = n >> i & 1 ? 'A' : 'a';
+        }
+        snprintf(l->hash, sizeof l->hash, "%064d", n);
+        assert_true(catalog_restore(k, &row));
+    }
+    while ((f = catalog_next(k, &cursor)) != NULL) {
+        assert_ptr_equal(catalog_named(k, f->name), f);
+        assert_null(catalog_next_named(f));
+    }
+    catalog_free(k);
+    serials_free(seen);
+}
+
 static void catalog_put_from_hostile_tracker(void **state)
 {
     struct serials *seen = serials_open(profile_db(lab.core.profile), "other");
@@ -246,6 +276,7 @@ int main(void)
         TEST(catalog_note_not_for_others),
         TEST(catalog_put_offer_not_what_is_gone),
         TEST(catalog_put_from_hostile_tracker),
+        TEST(catalog_named_among_many_spellings),
         TEST(catalog_put_offer_newer_hides_listed),
         TEST(catalog_totals_and_changes_at_random),
     };

@@ -25,7 +25,7 @@ struct person {
 /* Chained through the files, since entries of a map would double their size. */
 struct bucket {
     struct catalog_file *by_hash;
-    LIST_HEAD(, catalog_file) by_key;
+    LIST_HEAD(, catalog_file) by_name, by_key;
 };
 
 struct catalog {
@@ -86,15 +86,6 @@ static uint32_t code_of(const struct catalog *k, const char *text)
     return (uint32_t)siphash(k->secret, (const uint8_t *)text, strlen(text));
 }
 
-static uint32_t key_code_of(const struct catalog *k, const char *name)
-{
-    char *key = spelling_name_key(name);
-    uint32_t code = code_of(k, key);
-
-    free(key);
-    return code;
-}
-
 static struct bucket *bucket_of(const struct catalog *k, uint32_t code)
 {
     return &k->buckets[code & (k->room - 1)];
@@ -102,8 +93,10 @@ static struct bucket *bucket_of(const struct catalog *k, uint32_t code)
 
 static void link_file(struct catalog *k, struct catalog_file *f)
 {
-    struct bucket *b = bucket_of(k, f->key_code);
+    struct bucket *b = bucket_of(k, code_of(k, f->name));
 
+    LIST_INSERT_HEAD(&b->by_name, f, named);
+    b = bucket_of(k, f->key_code);
     LIST_INSERT_HEAD(&b->by_key, f, alike);
     b = bucket_of(k, f->hash_code);
     f->chain = b->by_hash;
@@ -118,6 +111,7 @@ static void unlink_file(struct catalog *k, struct catalog_file *f)
         at = &(*at)->chain;
     }
     *at = f->chain;
+    LIST_REMOVE(f, named);
     LIST_REMOVE(f, alike);
     k->files[f->position] = k->files[--k->totals.files];
     k->files[f->position]->position = f->position;
@@ -148,7 +142,7 @@ static struct catalog_file *get(const struct catalog *k, const char *hash)
 static struct catalog_file *skip_to(struct catalog_file *f, const char *name)
 {
     while (f != NULL && strcmp(f->name, name) != 0) {
-        f = LIST_NEXT(f, alike);
+        f = LIST_NEXT(f, named);
     }
     return f;
 }
@@ -156,13 +150,12 @@ static struct catalog_file *skip_to(struct catalog_file *f, const char *name)
 static struct catalog_file *first_named(const struct catalog *k,
                                         const char *name)
 {
-    return skip_to(LIST_FIRST(&bucket_of(k, key_code_of(k, name))->by_key),
-                   name);
+    return skip_to(LIST_FIRST(&bucket_of(k, code_of(k, name))->by_name), name);
 }
 
 static struct catalog_file *next_named(const struct catalog_file *f)
 {
-    return skip_to(LIST_NEXT(f, alike), f->name);
+    return skip_to(LIST_NEXT(f, named), f->name);
 }
 
 const struct catalog_file *catalog_get(const struct catalog *k,
@@ -467,6 +460,7 @@ static struct catalog_file *new_file(struct catalog *k, const struct listing *l)
 {
     const size_t name = strlen(l->name) + 1, rest = strlen(l->signature) + 1;
     struct catalog_file *f = mem_alloc(sizeof *f + name + rest);
+    char *key = spelling_name_key(l->name);
 
     *f = (struct catalog_file){.by = hold_person(k, l->by),
                                .signer = hold_person(k, l->signer),
@@ -474,7 +468,8 @@ static struct catalog_file *new_file(struct catalog *k, const struct listing *l)
                                .serial = l->serial,
                                .entries = l->entries,
                                .hash_code = code_of(k, l->hash),
-                               .key_code = key_code_of(k, l->name)};
+                               .key_code = code_of(k, key)};
+    free(key);
     memcpy(f->hash, l->hash, sizeof f->hash);
     memcpy(f->name, l->name, name);
     memcpy(f->name + name, l->signature, rest);
@@ -496,17 +491,6 @@ static void describe(struct catalog_file *f, const struct catalog_row *row)
     f->piece_length = row->file.piece_length;
     f->files = row->file.files;
     f->is_directory = row->file.is_directory;
-}
-
-static bool is_described(const struct catalog_file *f,
-                         const struct catalog_row *row)
-{
-    return f->time == row->time && f->seeders == row->seeders &&
-           f->leechers == row->leechers &&
-           f->piece_count == row->file.piece_count &&
-           f->piece_length == row->file.piece_length &&
-           f->files == row->file.files &&
-           f->is_directory == row->file.is_directory;
 }
 
 /* Until a whole list ends, the files that it replaces are here too, and may
@@ -632,7 +616,8 @@ const struct catalog_file *catalog_put(struct catalog *k, json_t *json)
     if (f != NULL && !f->is_nearby && has_listing(f, l)) {
         k->totals.listed += !f->is_listed;
         f->is_listed = true;
-        if (!is_described(f, &row)) {
+        if (f->time != row.time || f->seeders != row.seeders ||
+            f->leechers != row.leechers) { /* the rest follows from the hash */
             describe(f, &row);
             touch(k, f);
         }

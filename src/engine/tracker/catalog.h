@@ -33,6 +33,7 @@ enum catalog_check {
 /* The name is followed by the signature; catalog_listing() has both. */
 struct catalog_file {
     struct catalog_file *chain;     /* in the table of hashes */
+    LIST_ENTRY(catalog_file) named; /* in that of names */
     LIST_ENTRY(catalog_file) alike; /* in that of spelling_name_key() */
     const char *by, *signer;
     const char *publisher; /* its signer in the roster; NULL: does not count */
