@@ -9,6 +9,7 @@
 
 #include "msgq/rowfield.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
 
@@ -622,39 +623,27 @@ const char *rows_key(const struct rows *r, size_t n)
                                         : r->transfers[n].key;
 }
 
-/* As FNV-1a, but eight bytes at a time; the shift brings high bits down. */
-static uint64_t mix(uint64_t sum, const void *data, size_t size)
-{
-    for (size_t i = 0; i <= size; i += sizeof sum) {
-        uint64_t word = size - i < sizeof word ? (uint64_t)size << 56 : 0;
-
-        memcpy(&word, (const char *)data + i,
-               size - i < sizeof word ? size - i : sizeof word);
-        sum = (sum ^ word) * UINT64_C(0x9e3779b97f4a7c15);
-        sum ^= sum >> 29;
-    }
-    return sum;
-}
-
 uint64_t rows_fingerprint(const struct rows *r, size_t n)
 {
     void *row = rows_at(r, n);
     const struct rowfield *f;
-    uint64_t sum = 1;
+    uint64_t sum[2] = {0}; /* so far, and the next field if it is a number */
 
     for (f = kinds[r->kind].fields; f->type != ROWFIELD_END; f++) {
-        if (f->type == ROWFIELD_TEXT && *text_at(row, f) != NULL) {
-            sum = mix(sum, *text_at(row, f), strlen(*text_at(row, f)) + 1);
-        } else if (f->type == ROWFIELD_U32S || f->type == ROWFIELD_U64S) {
-            sum = mix(sum, (const char *)row + f->offset,
-                      f->count * (f->type == ROWFIELD_U32S ? 4 : 8));
-        } else {
-            int64_t number = f->type == ROWFIELD_TEXT ? 0 : rows_number(f, row);
+        const void *data = (const char *)row + f->offset;
+        size_t size = 0;
 
-            sum = mix(sum, &number, sizeof number);
+        if (f->type == ROWFIELD_TEXT) {
+            data = *text_at(row, f);
+            size = data != NULL ? strlen(data) + 1 : 0;
+        } else if (f->type == ROWFIELD_U32S || f->type == ROWFIELD_U64S) {
+            size = f->count * (f->type == ROWFIELD_U32S ? 4 : 8);
+        } else {
+            sum[1] = (uint64_t)rows_number(f, row);
         }
+        sum[0] = siphash(sum, data != NULL ? data : "", size);
     }
-    return sum;
+    return sum[0];
 }
 
 const char *group_role_word(enum group_role role)
