@@ -12,7 +12,7 @@ import clientlib
 import trackerlib
 from clientlib import Lab, check
 from releaselib import release_build
-from trackerlib import Member, Refused, manifest
+from trackerlib import Refused, manifest
 
 ITEMS = int(sys.argv[1]) if len(sys.argv) > 1 else 29001
 MEMORY_PER_ITEM = 3072  # bytes, with its announce: QUOTA_ITEM_MEMORY
@@ -112,6 +112,23 @@ def many_groups(alice):
     check(len(alice.call('group.list', mine=True)['groups']) == 1001, 'all are listed')
 
 
+def one_name(alice):
+    """A restored item may name any first sharer, and clients compare all of a name."""
+    alice.create('twins')
+    root = alice.groups['twins'].root
+
+    def twin(n, **more):
+        return alice.item('twins', 'a', manifest('a', b'%d' % n, root), **more)
+    for first in range(0, 1024, 32):
+        writes = [dict(twin(n, by='%032x' % n), method='item.publish', restore=True,
+                       op=secrets.token_hex(16)) for n in range(first, first + 32)]
+        assert not any(alice.call('item.batch', group='twins', writes=writes)['results'])
+    check('1024 items of this name' in refusal(alice.write, 'item.publish', restore=True,
+                                               **twin(1024, by='f' * 32)),
+          'a name is restored only so often')
+    check(not refusal(alice.write, 'item.publish', **twin(1025)), 'a member can still use it')
+
+
 def small_tracker():
     tracker = trackerlib.Tracker(config='items-total = 100\nitems-per-account = 50\n'
                                         'max-swarm-memory = 4 KiB\n').start()
@@ -137,10 +154,11 @@ def small_tracker():
 def main():
     small_tracker()
     with Lab() as lab:
-        alice = Member(lab.tracker.port, trackerlib.Person('alice', None)).put_account()
+        alice = trackerlib.register(lab.tracker.port, 'alice')
         large_group(lab, alice)
         slow_reader(alice)
         many_groups(alice)
+        one_name(trackerlib.register(lab.tracker.port, 'bob'))
 
 
 clientlib.run(main)

@@ -268,6 +268,24 @@ static void swarmdb_counts_follow(void **state)
     assert_int_equal(swarmdb_peer_count(db), 0);
 }
 
+static void swarmdb_leave_user_with_all_sessions(void **state)
+{
+    struct swarmdb *db = *state;
+
+    for (uint64_t session = MALLORY; session < MALLORY + 3; session++) {
+        assert_int_equal(announce(db, session, hash_a, 10, NULL), 0);
+        assert_int_equal(announce(db, session, hash_b, 10, NULL), 0);
+    }
+    assert_int_equal(announce(db, 1, hash_a, 3, NULL), 0);
+    put_session(db, MALLORY + 3, MALLORY + 3);
+    assert_false(swarmdb_leave_user(db, "nobody", hash_a));
+    assert_true(swarmdb_leave_user(db, "1000000", hash_a));
+    assert_counts(db, hash_a, 0, 1);
+    assert_counts(db, hash_b, 3, 0);
+    assert_false(swarmdb_leave_user(db, "1000000", hash_b));
+    assert_int_equal(swarmdb_peer_count(db), 1);
+}
+
 /* A holder of a piece is found by its bitmap; "not told" finds nobody but
  * seeds. */
 static void swarmdb_locate_by_bitmap(void **state)
@@ -606,6 +624,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(swarmdb_counts_follow),
+        TEST(swarmdb_leave_user_with_all_sessions),
         TEST(swarmdb_locate_by_bitmap),
         TEST(swarmdb_announce_refuses_wrong_bitmaps),
         TEST(swarmdb_peers_random),

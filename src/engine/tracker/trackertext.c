@@ -54,6 +54,7 @@ static const char *const sentences[] = {
     N_("the cursor is not valid"),
     N_("the account has a newer password"),
     N_("the group has changed"),
+    N_("the group has %d items of this name"),
     N_("the operator of this tracker has deleted the account"),
     N_("the operator of this tracker has deleted the group"),
     N_("the signature is for another file"),

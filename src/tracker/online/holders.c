@@ -45,6 +45,11 @@ static unsigned rank_of(size_t count)
     return rank;
 }
 
+struct holder *holders_find(const struct holders *h, const char *user_id)
+{
+    return map_get_text(h->users, user_id);
+}
+
 struct holder *holders_enter(struct holders *h, const char *user_id)
 {
     struct holder *u = map_get_text(h->users, user_id);

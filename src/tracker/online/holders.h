@@ -23,6 +23,7 @@ struct holder {
 
 struct holders *holders_new(void); /* Never NULL. */
 void holders_free(struct holders *h);
+struct holder *holders_find(const struct holders *h, const char *user_id);
 
 /* One more session of a user, or one less; the last one ends the holder, who
  * has no entries then. */

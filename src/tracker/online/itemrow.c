@@ -37,16 +37,32 @@ static void write_listing(const struct registry *r, const struct record_item *i,
     }
 }
 
+static void count(const struct swarmdb *db, const struct record_item *i,
+                  uint32_t *seeders, uint32_t *leechers)
+{
+    uint8_t hash[SWARMDB_HASH] = {0};
+
+    hex_decode(i->hash, hash, sizeof(hash));
+    swarmdb_counts(db, hash, seeders, leechers);
+}
+
+void itemrow_write_counts(const struct swarmdb *db, const struct record_item *i,
+                          struct buf *out)
+{
+    uint32_t seeders, leechers;
+
+    count(db, i, &seeders, &leechers);
+    buf_printf(out, "%s\"%s\":[%u,%u]", buf_length(out) == 0 ? "" : ",",
+               i->hash, seeders, leechers);
+}
+
 void itemrow_write(const struct registry *r, const struct swarmdb *db,
                    const struct record_item *i, struct buf *out)
 {
     const struct record_user *publisher = registry_user(r, i->publisher_id);
-    uint8_t hash[SWARMDB_HASH] = {0};
-    uint32_t seeders;
-    uint32_t leechers;
+    uint32_t seeders, leechers;
 
-    hex_decode(i->hash, hash, sizeof(hash));
-    swarmdb_counts(db, hash, &seeders, &leechers);
+    count(db, i, &seeders, &leechers);
     buf_append_text(out, "\"name\":");
     itemrow_write_text(i->name, out);
     buf_append_text(out, ",\"publisher\":");

@@ -13,6 +13,10 @@ struct swarmdb;
 /* Add a string in quotes. */
 void itemrow_write_text(const char *text, struct buf *out);
 
+/* Add "hash":[seeders,leechers] to the members of an object. */
+void itemrow_write_counts(const struct swarmdb *db, const struct record_item *i,
+                          struct buf *out);
+
 /* Add the members "name" to "leechers", without braces. */
 void itemrow_write(const struct registry *r, const struct swarmdb *db,
                    const struct record_item *i, struct buf *out);

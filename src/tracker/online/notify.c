@@ -175,20 +175,15 @@ size_t notify_online(const struct notify *n, const char *group_id)
 static void leave_swarms(struct notify *n, const char *group_id,
                          const char *user_id)
 {
-    const struct client_session *s = sessions_of_user(n->sessions, user_id);
+    const struct record_item *i;
+    uint8_t hash[SWARMDB_HASH];
+    size_t cursor = 0;
 
-    for (; s != NULL; s = sessions_next_of_user(s)) {
-        const struct record_item *i;
-        size_t cursor = 0;
-
-        while ((i = registry_group_next(n->registry, group_id, RECORD_ITEM,
-                                        &cursor))) {
-            uint8_t hash[SWARMDB_HASH];
-
-            if (hex_decode(i->hash, hash, sizeof(hash)) == 0) {
-                swarmdb_leave(n->swarmdb, s->id, hash);
-            }
-        }
+    while ((i = registry_group_next(n->registry, group_id, RECORD_ITEM,
+                                    &cursor)) &&
+           hex_decode(i->hash, hash, sizeof(hash)) == 0 &&
+           swarmdb_leave_user(n->swarmdb, user_id, hash)) {
+        /* until the user is in no swarm */
     }
 }
 
@@ -613,8 +608,6 @@ static void add_counts(void *arg, const uint8_t hash[SWARMDB_HASH])
     const struct record_item *i;
     char hex[2 * SWARMDB_HASH + 1];
     struct recount *r;
-    uint32_t seeders;
-    uint32_t leechers;
 
     hex_encode(hash, SWARMDB_HASH, hex);
     i = registry_item_hashed(n->registry, hex);
@@ -633,10 +626,7 @@ static void add_counts(void *arg, const uint8_t hash[SWARMDB_HASH])
         r->since = revision_of(n, i->group_id);
     }
     itemlog_note(n->items, i->group_id, i->hash, ITEMLOG_COUNTS);
-    swarmdb_counts(n->swarmdb, hash, &seeders, &leechers);
-    buf_append_text(&r->text, buf_length(&r->text) == 0 ? "" : ",");
-    itemrow_write_text(i->hash, &r->text);
-    buf_printf(&r->text, ":[%u,%u]", seeders, leechers);
+    itemrow_write_counts(n->swarmdb, i, &r->text);
 }
 
 static void flush_counts(struct notify *n)

@@ -701,6 +701,23 @@ void swarmdb_leave(struct swarmdb *db, uint64_t session,
     }
 }
 
+bool swarmdb_leave_user(struct swarmdb *db, const char *user_id,
+                        const uint8_t hash[SWARMDB_HASH])
+{
+    const struct holder *u = holders_find(db->holders, user_id);
+    struct swarmdb_swarm *s = u != NULL ? swarm_of(db, hash) : NULL;
+    uint32_t at;
+
+    for (struct owner *o = s != NULL ? LIST_FIRST(&u->owners) : NULL;
+         o != NULL && s != NULL; o = LIST_NEXT(o, of_holder)) {
+        if (joined_get(&o->joined, s, &at)) {
+            leave(db, o, s, at, true);
+            s = swarm_of(db, hash); /* the last one frees it */
+        }
+    }
+    return u != NULL && u->count > 0;
+}
+
 void swarmdb_drop_session(struct swarmdb *db, uint64_t session)
 {
     struct owner *o = owner_of(db, session);

@@ -100,6 +100,9 @@ bool swarmdb_has(const struct swarmdb *db, uint64_t session,
                  const uint8_t hash[SWARMDB_HASH]);
 void swarmdb_leave(struct swarmdb *db, uint64_t session,
                    const uint8_t hash[SWARMDB_HASH]);
+/* With all sessions at once. True when the user is still in some swarm. */
+bool swarmdb_leave_user(struct swarmdb *db, const char *user_id,
+                        const uint8_t hash[SWARMDB_HASH]);
 void swarmdb_drop_session(struct swarmdb *db, uint64_t session);
 void swarmdb_drop_swarm(struct swarmdb *db, const uint8_t hash[SWARMDB_HASH]);
 

@@ -195,6 +195,13 @@ static int take_listing(struct call *c, struct mutation *mutation)
         return c->error.code;
     }
     mutation->is_restored = json_is_true(json_object_get(c->params, "restore"));
+    /* It may name any first sharer, and clients compare all of a name. */
+    if (mutation->is_restored && mutation->type == MUTATION_PUBLISH &&
+        registry_name_count(c->rpc->registry, c->group->id, listing.name) >=
+            ROSTER_MEMBERS_MAX) {
+        return call_refuse(c, P2P_EFULL, "the group has %d items of this name",
+                           ROSTER_MEMBERS_MAX);
+    }
     mutation->text = mem_strdup(text);
     mutation->signer = mem_strdup(signer);
     mutation->signature = mem_strdup(signature);
@@ -619,17 +626,6 @@ struct item_rows {
     struct buf counts;  /* as members of an object */
 };
 
-static void add_counts(struct item_rows *r, const char *hex)
-{
-    uint8_t hash[SWARMDB_HASH] = {0};
-    uint32_t seeders, leechers;
-
-    hex_decode(hex, hash, sizeof(hash));
-    swarmdb_counts(r->call->rpc->swarmdb, hash, &seeders, &leechers);
-    buf_printf(&r->counts, "%s\"%s\":[%u,%u]",
-               buf_length(&r->counts) == 0 ? "" : ",", hex, seeders, leechers);
-}
-
 static void add_changed(void *arg, const char *hash, enum itemlog_change change)
 {
     struct item_rows *r = arg;
@@ -640,20 +636,12 @@ static void add_changed(void *arg, const char *hash, enum itemlog_change change)
         buf_append_text(&r->removed, buf_length(&r->removed) == 0 ? "" : ",");
         itemrow_write_text(hash, &r->removed);
     } else if (change == ITEMLOG_COUNTS && r->is_paged) {
-        add_counts(r, hash);
+        itemrow_write_counts(rpc->swarmdb, i, &r->counts);
     } else {
         buf_append_text(r->call->text, r->count++ == 0 ? "{" : ",{");
         itemrow_write(rpc->registry, rpc->swarmdb, i, r->call->text);
         buf_append_text(r->call->text, "}");
     }
-}
-
-static void add_member(struct buf *out, const char *start, struct buf *content,
-                       const char *end)
-{
-    buf_append_text(out, start);
-    buf_append(out, buf_head(content), buf_length(content));
-    buf_append_text(out, end);
 }
 
 /* `limit` is 0 for a caller that knows no pages. True when more follows. */
@@ -671,11 +659,13 @@ static bool write_page(struct call *c, struct itemlog_cursor at, size_t limit)
     has_more = itemlog_page(log, id, &at, limit > 0 ? limit : UNPAGED_MAX,
                             add_changed, &r);
     if (is_difference) {
-        add_member(c->text, "],\"removed\":[", &r.removed, "");
+        buf_append_text(c->text, "],\"removed\":[");
+        buf_append(c->text, buf_head(&r.removed), buf_length(&r.removed));
     }
     buf_append_text(c->text, "]");
     if (buf_length(&r.counts) > 0) {
-        add_member(c->text, ",\"counts\":{", &r.counts, "}");
+        buf_printf(c->text, ",\"counts\":{%.*s}", (int)buf_length(&r.counts),
+                   (const char *)buf_head(&r.counts));
     }
     if (has_more) {
         buf_printf(c->text, ",\"next\":\"%016" PRIx64 "%016" PRIx64 "%d\"}",

@@ -7,7 +7,6 @@
 
 #include "tracker/rpc/call.h"
 #include "tracker/state/plan.h"
-#include "tracker/state/quota.h"
 #include "util/log.h"
 #include "util/text.h"
 #include "wire/jsonrpc.h"
@@ -128,23 +127,6 @@ int rpc_operator_group(struct call *c, json_t **result)
     return call_submit(c, call_mutation(c));
 }
 
-/* A quota that would not hold. */
-static int check_group_items(struct call *c, int64_t items)
-{
-    if (items > PLAN_OLD_ITEMS_MAX &&
-        !call_all_have(c->rpc, ABILITY_RAISED_LIMITS)) {
-        return call_refuse(
-            c, P2P_ENOTSUP,
-            "a group holds at most %d items until all members of the tracker's "
-            "cluster are newer than version 0.1",
-            PLAN_OLD_ITEMS_MAX);
-    }
-    return items <= PLAN_ITEMS_MAX
-               ? 0
-               : call_refuse(c, P2P_ERANGE, "a group holds at most %d items",
-                             PLAN_ITEMS_MAX);
-}
-
 int rpc_operator_quota(struct call *c, json_t **result)
 {
     const struct record_user *u = NULL;
@@ -165,7 +147,10 @@ int rpc_operator_quota(struct call *c, json_t **result)
                             &c->error) < 0) {
         return c->error.code;
     }
-    if (c->group != NULL && check_group_items(c, items) < 0) {
+    if (c->group != NULL &&
+        plan_check_item_count(items,
+                              call_all_have(c->rpc, ABILITY_RAISED_LIMITS),
+                              &c->error) < 0) {
         return c->error.code;
     }
     mutation = call_mutation(c);

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tracker/online/itemrow.h"
 #include "tracker/online/peercard.h"
 #include "tracker/online/swarmdb.h"
 #include "tracker/rpc/call.h"
@@ -329,25 +330,18 @@ static void announce_one(struct round *r, json_t *o)
     }
 }
 
-static void write_member(struct buf *out, const char *name, const json_t *value)
-{
-    char *text = json_dumps(value, JSON_COMPACT);
-
-    buf_printf(out, ",\"%s\":%s", name, text);
-    free(text);
-}
-
-static void write_refusals(const struct round *r)
+static void write_refusals(const struct round *r, struct buf *out)
 {
     if (json_object_size(r->not_taken) > 0) {
-        write_member(r->call->text, "not_taken", r->not_taken);
+        char *text = json_dumps(r->not_taken, JSON_COMPACT);
+
+        buf_printf(out, ",\"not_taken\":%s", text);
+        free(text);
     }
     if (r->full > 0) {
-        json_t *refused = json_pack("{s:i, s:s}", "count", (int)r->full,
-                                    "message", r->refusal.text);
-
-        write_member(r->call->text, "refused", refused);
-        json_decref(refused);
+        buf_printf(out, ",\"refused\":{\"count\":%u,\"message\":", r->full);
+        itemrow_write_text(r->refusal.text, out);
+        buf_append_text(out, "}");
     }
 }
 
@@ -380,7 +374,7 @@ int rpc_swarm_announce(struct call *c, json_t **result)
         announce_one(&r, o);
     }
     buf_append_text(c->text, "}");
-    write_refusals(&r);
+    write_refusals(&r, c->text);
     buf_append_text(c->text, "}");
     json_decref(r.not_taken);
     c->error = r.refusal;

@@ -225,19 +225,17 @@ static bool has_parts(const struct plan *p)
     return true;
 }
 
-static int check_item_count(const struct plan *p)
+int plan_check_item_count(int64_t count, bool is_raised, struct err *e)
 {
-    size_t count = registry_group_count(p->r, p->c->group_id, RECORD_ITEM);
-
-    if (!p->c->has_raised_limits && count >= PLAN_OLD_ITEMS_MAX) {
-        return err_set(p->e, P2P_EFULL,
+    if (!is_raised && count > PLAN_OLD_ITEMS_MAX) {
+        return err_set(e, P2P_EFULL,
                        "a group holds at most %d items until all members of "
                        "the tracker's cluster are newer than version 0.1",
                        PLAN_OLD_ITEMS_MAX);
     }
-    return count < PLAN_ITEMS_MAX
+    return count <= PLAN_ITEMS_MAX
                ? 0
-               : err_set(p->e, P2P_EFULL, "a group holds at most %d items",
+               : err_set(e, P2P_EFULL, "a group holds at most %d items",
                          PLAN_ITEMS_MAX);
 }
 
@@ -258,7 +256,9 @@ static int plan_publish(struct plan *p)
     if (!has_parts(p)) {
         return err_set(p->e, P2P_ENOENT, "a part of the manifest is missing");
     }
-    if (check_item_count(p) < 0) {
+    if (plan_check_item_count(
+            (int64_t)registry_group_count(p->r, c->group_id, RECORD_ITEM) + 1,
+            c->has_raised_limits, p->e) < 0) {
         return p->e->code;
     }
     i = record_new(RECORD_ITEM);

@@ -709,14 +709,28 @@ const struct record_rejection *registry_rejection(const struct registry *r,
     return get(r, RECORD_REJECTION, group_id, user_id);
 }
 
-const struct record_item *registry_item(const struct registry *r,
-                                        const char *group_id, const char *name)
+static struct namesakes namesakes_of(const struct registry *r,
+                                     const char *group_id, const char *name)
 {
     char *key = mem_printf("%s/%s", group_id, name);
     const struct namesakes *n = map_get_text(r->item_names, key);
 
     free(key);
-    return n != NULL && n->count == 1 ? (const void *)n->items : NULL;
+    return n != NULL ? *n : (struct namesakes){0};
+}
+
+int64_t registry_name_count(const struct registry *r, const char *group_id,
+                            const char *name)
+{
+    return namesakes_of(r, group_id, name).count;
+}
+
+const struct record_item *registry_item(const struct registry *r,
+                                        const char *group_id, const char *name)
+{
+    struct namesakes n = namesakes_of(r, group_id, name);
+
+    return n.count == 1 ? (const void *)n.items : NULL;
 }
 
 const struct record_item *registry_item_hashed(const struct registry *r,

@@ -109,6 +109,8 @@ const struct record_rejection *registry_rejection(const struct registry *r,
 /* NULL also when several have this name. */
 const struct record_item *registry_item(const struct registry *r,
                                         const char *group_id, const char *name);
+int64_t registry_name_count(const struct registry *r, const char *group_id,
+                            const char *name);
 const struct record_item *registry_item_hashed(const struct registry *r,
                                                const char *hash);
 /* By the first REGISTRY_SHORT_HASH digits, as BitTorrent announces have it. */
