@@ -6,6 +6,7 @@
 #include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/queue.h>
 
 #include "trust/listing.h"
@@ -15,21 +16,30 @@
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/spelling.h"
-#include "util/text.h"
 
 /* The tables are chained through the rows, since a struct map would cost more
  * than a row for each of them. All but the first are built at their first use,
  * so that a start does not pay for them. */
 enum index_table { BY_HASH, BY_NAME, BY_PLACE, BY_SPELLING, TABLES };
 enum index_list { OF_ALL, OF_GROUP, OF_LIVE, LISTS };
-enum { TEXTS = 9, FIRST_BUCKETS = 64 };
+enum { TEXTS = 9, FIRST_BUCKETS = 64, BUILD_BATCH = 64, WALK_AHEAD = 16 };
 
 struct node {
     struct index_row row; /* first, so that a row finds its node */
     struct node *next[TABLES];
     uint32_t code; /* of its hash, for growing */
     uint32_t slot[LISTS];
+    bool is_in_block;
     char name[];
+};
+
+/* The rows of a large load lie in blocks, which spares a system call and a page
+ * fault for every dozen. The room of those that are removed stays unused. */
+enum { BLOCK_AFTER = 4096 /* rows */, BLOCK_BYTES = 512 << 10 };
+struct node_block {
+    struct node_block *older;
+    size_t used;
+    _Alignas(struct node) uint8_t bytes[BLOCK_BYTES];
 };
 
 struct buckets {
@@ -63,6 +73,7 @@ struct index {
     struct map *groups; /* name -> struct slots */
     struct map *texts;  /* text -> struct shared_text */
     struct node *last;  /* put last, as the next may have its texts */
+    struct node_block *block;
     SLIST_HEAD(, observer) observers;
 };
 
@@ -103,7 +114,12 @@ static struct index_row *slots_next(const struct slots *s, size_t *cursor)
 {
     while (s != NULL && *cursor < s->end) {
         struct node *n = s->nodes[(*cursor)++];
+        size_t ahead = *cursor + WALK_AHEAD;
 
+        if (ahead < s->end && s->nodes[ahead] != NULL) { /* walks test flags */
+            __builtin_prefetch(&s->nodes[ahead]->row.state);
+            __builtin_prefetch(&s->nodes[ahead]->row.is_offered);
+        }
         if (n != NULL) {
             return &n->row;
         }
@@ -229,28 +245,41 @@ static struct node **bucket(const struct index *x, enum index_table table,
     return &x->tables[table].heads[code & (x->tables[table].count - 1)];
 }
 
-static void chain(struct index *x, enum index_table table, struct node *n)
+static void chain(struct node **head, enum index_table table, struct node *n)
 {
-    struct node **head = bucket(x, table, code_of(x, table, n));
-
     n->next[table] = *head;
     *head = n;
 }
 
+/* In batches, so that the cache misses of nodes and of buckets overlap. */
 static void build(struct index *x, enum index_table table)
 {
     struct buckets *b = &x->tables[table];
-    const struct index_row *row;
-    size_t cursor = 0;
+    struct node *nodes[BUILD_BATCH], **heads[BUILD_BATCH];
+    size_t cursor = 0, count;
 
     free(b->heads);
-    for (b->count = FIRST_BUCKETS; b->count < 2 * x->all.count;) {
+    for (b->count = FIRST_BUCKETS; b->count < x->all.count;) {
         b->count *= 2;
     }
     b->heads = mem_calloc(b->count, sizeof(struct node *));
-    while ((row = slots_next(&x->all, &cursor)) != NULL) {
-        chain(x, table, node_of(row));
-    }
+    do {
+        for (count = 0; count < BUILD_BATCH && cursor < x->all.end; cursor++) {
+            nodes[count] = x->all.nodes[cursor];
+            if (nodes[count] != NULL) {
+                __builtin_prefetch(&nodes[count]->row.name);
+                __builtin_prefetch(nodes[count]->next, 1);
+                __builtin_prefetch(nodes[count++]->name);
+            }
+        }
+        for (size_t i = 0; i < count; i++) {
+            heads[i] = bucket(x, table, code_of(x, table, nodes[i]));
+            __builtin_prefetch(heads[i], 1);
+        }
+        for (size_t i = 0; i < count; i++) {
+            chain(heads[i], table, nodes[i]);
+        }
+    } while (count > 0);
 }
 
 /* `n` is in the list of all already. */
@@ -263,7 +292,7 @@ static void enter_tables(struct index *x, struct node *n)
         if (x->all.count > x->tables[table].count) {
             build(x, table);
         } else {
-            chain(x, table, n);
+            chain(bucket(x, table, code_of(x, table, n)), table, n);
         }
     }
 }
@@ -436,11 +465,17 @@ static const char *take_text(struct index *x, const struct node *n,
 {
     struct shared_text *s;
 
-    if (text == NULL || strcmp(text, n->name) == 0) {
-        return text != NULL ? n->name : NULL;
+    if (text == NULL) {
+        return NULL;
     }
-    s = text_equal(text, likely) ? shared_of(likely)
-                                 : map_get_text(x->texts, text);
+    if (likely != NULL && strcmp(text, likely) == 0) {
+        shared_of(likely)->users++;
+        return likely;
+    }
+    if (strcmp(text, n->name) == 0) {
+        return n->name;
+    }
+    s = map_get_text(x->texts, text);
     if (s == NULL) {
         size_t size = strlen(text) + 1;
 
@@ -497,11 +532,46 @@ void index_changed(struct index *x, const struct index_row *row)
     tell(x, row, false);
 }
 
+static struct node *node_new(struct index *x, size_t name_size)
+{
+    size_t size = (offsetof(struct node, name) + name_size + 7) & ~(size_t)7;
+    bool is_in_block = x->tables[BY_HASH].heads == NULL &&
+                       x->all.count >= BLOCK_AFTER && size <= BLOCK_BYTES;
+    struct node_block *b = x->block;
+    struct node *n;
+
+    if (is_in_block && (b == NULL || b->used + size > BLOCK_BYTES)) {
+        b = mem_alloc(sizeof *b);
+#ifdef MADV_POPULATE_WRITE
+        (void)madvise((void *)((uintptr_t)b & ~(uintptr_t)4095), sizeof *b,
+                      MADV_POPULATE_WRITE);
+#endif
+        b->older = x->block;
+        b->used = 0;
+        x->block = b;
+    }
+    if (is_in_block) {
+        n = (void *)(b->bytes + b->used);
+        b->used += size;
+    } else {
+        n = mem_alloc(size);
+    }
+    n->is_in_block = is_in_block;
+    return n;
+}
+
+static void node_free(struct node *n)
+{
+    if (n != NULL && !n->is_in_block) {
+        free(n);
+    }
+}
+
 static struct node *add(struct index *x, const struct index_row *row,
                         uint32_t code)
 {
     size_t size = strlen(row->name) + 1;
-    struct node *n = mem_alloc(sizeof *n + size);
+    struct node *n = node_new(x, size);
 
     n->row = *row;
     n->row.transfer = NULL;
@@ -586,7 +656,7 @@ void index_remove(struct index *x, struct index_row *row)
     slots_remove(&x->all, n->slot[OF_ALL]);
     drop_texts(x, n, row);
     x->last = NULL;
-    free(n);
+    node_free(n);
 }
 
 int index_check_room(const struct index *x, size_t more, struct err *e)
@@ -643,7 +713,13 @@ void index_free(struct index *x)
         index_unobserve(x, SLIST_FIRST(&x->observers)->arg);
     }
     for (size_t i = 0; i < x->all.end; i++) {
-        free(x->all.nodes[i]);
+        node_free(x->all.nodes[i]);
+    }
+    while (x->block != NULL) {
+        struct node_block *b = x->block;
+
+        x->block = b->older;
+        free(b);
     }
     for (size_t i = 0; i < TABLES; i++) {
         free(x->tables[i].heads);
