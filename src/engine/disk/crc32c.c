@@ -4,6 +4,21 @@
 #include "engine/disk/crc32c.h"
 
 #include <pthread.h>
+#include <string.h>
+
+#if defined(__GNUC__) && defined(__x86_64__)
+#define HAS_INSTRUCTION 1
+
+__attribute__((target("sse4.2"))) static uint32_t
+add_words(uint32_t crc, const uint8_t *from, size_t count)
+{
+    for (uint64_t word; count-- > 0; from += sizeof word) {
+        memcpy(&word, from, sizeof word);
+        crc = (uint32_t)__builtin_ia32_crc32di(crc, word);
+    }
+    return crc;
+}
+#endif
 
 /* table[n]: a byte that n more bytes follow ("slicing by 8"). */
 static uint32_t table[8][256];
@@ -35,6 +50,13 @@ uint32_t crc32c(uint32_t crc, const void *data, size_t size)
 
     pthread_once(&once, make_table);
     crc = ~crc;
+#ifdef HAS_INSTRUCTION
+    if (__builtin_cpu_supports("sse4.2")) {
+        crc = add_words(crc, from, size / 8);
+        from += size - size % 8;
+        size %= 8;
+    }
+#endif
     for (; size >= 8; size -= 8, from += 8) {
         crc = table[7][(crc ^ from[0]) & 0xff] ^
               table[6][((crc >> 8) ^ from[1]) & 0xff] ^
