@@ -45,34 +45,28 @@ static void must(bool ok)
     }
 }
 
-static void write_long_point(const uint8_t *point, char out[PUBKEY_SIZE])
-{
-    hex_encode(point, POINT, out); /* 4, x, y -> 2 or 3, x */
-    out[1] = (char)('2' + (point[LONG_POINT - 1] & 1));
-}
-
 /* False for the point at infinity, which a stranger's certificate may hold. */
-static bool write_point(const EVP_PKEY *pkey, char out[PUBKEY_SIZE])
+static bool write_point(const uint8_t *point, size_t size,
+                        char out[PUBKEY_SIZE])
 {
-    uint8_t point[LONG_POINT];
-    size_t size;
-
-    if (EVP_PKEY_get_octet_string_param(pkey, OSSL_PKEY_PARAM_PUB_KEY, point,
-                                        sizeof point, &size) != 1 ||
-        size < POINT) {
+    if (size < POINT) {
         return false;
     }
-    if (size == LONG_POINT) {
-        write_long_point(point, out);
-    } else {
-        hex_encode(point, POINT, out);
+    hex_encode(point, POINT, out);
+    if (size == LONG_POINT) { /* 4, x, y -> 2 or 3, x */
+        out[1] = (char)('2' + (point[LONG_POINT - 1] & 1));
     }
     return true;
 }
 
 void pubkey_of(const struct key *k, char out[PUBKEY_SIZE])
 {
-    must(write_point(key_handle(k), out));
+    uint8_t point[LONG_POINT];
+    size_t size = 0;
+
+    must(EVP_PKEY_get_octet_string_param(key_handle(k), OSSL_PKEY_PARAM_PUB_KEY,
+                                         point, sizeof point, &size) == 1 &&
+         write_point(point, size, out));
 }
 
 bool pubkey_of_cert(const struct cert *c, char out[PUBKEY_SIZE])
@@ -85,11 +79,8 @@ bool pubkey_of_cert(const struct cert *c, char out[PUBKEY_SIZE])
     const ASN1_BIT_STRING *bits = X509_get0_pubkey_bitstr(cert_handle(c));
 
     /* `pkey` was decoded from these bytes, and is slow to encode again. */
-    if (ok && ASN1_STRING_length(bits) == LONG_POINT) {
-        write_long_point(ASN1_STRING_get0_data(bits), out);
-    } else {
-        ok = ok && write_point(pkey, out);
-    }
+    ok = ok && write_point(ASN1_STRING_get0_data(bits),
+                           (size_t)ASN1_STRING_length(bits), out);
     ERR_clear_error();
     return ok;
 }

@@ -37,6 +37,7 @@ enum {
     /* Every so many jobs the lowest class goes first, so that hashing a share
      * goes on while peers load at full speed. */
     FAIR_TURN = 16,
+    LANE_AT_ONCE = 256,
     PAGE = 4096,
 };
 
@@ -251,36 +252,28 @@ static void run(struct disk *d, struct disk_entry *e)
     release_entry(e);
 }
 
-/* The same for `first` and all that wait in its lane. */
-static void run_lane(struct disk *d, struct disk_entry *first)
+/* The same for `e` and those that wait in its lane. */
+static void run_lane(struct disk *d, struct disk_entry *e)
 {
-    const void *lane = first->job.lane;
-    struct disk_lane *l = map_get(d->lanes, &lane, sizeof lane);
-    struct disk_entry *e, *next;
+    struct disk_lane *l = map_get(d->lanes, &e->job.lane, sizeof e->job.lane);
+    struct disk_entry *all[LANE_AT_ONCE];
+    void *args[LANE_AT_ONCE];
     size_t count = 0;
-    void **args;
     bool is_worked;
 
-    first->next = l->waiting.first;
-    l->waiting = (struct disk_list){NULL, NULL};
-    pthread_mutex_unlock(&d->lock);
-    for (e = first; e != NULL; e = e->next) {
-        count++;
-    }
-    args = mem_calloc(count, sizeof *args);
-    for (e = first, count = 0; e != NULL; e = e->next) {
+    do {
+        all[count] = e;
         args[count++] = e->job.arg;
-    }
-    is_worked = first->job.work_all(args, count);
-    free(args);
+    } while (count < LANE_AT_ONCE && (e = list_take(&l->waiting)) != NULL);
+    pthread_mutex_unlock(&d->lock);
+    is_worked = all[0]->job.work_all(args, count);
     pthread_mutex_lock(&d->lock);
-    leave_lane(d, lane);
-    for (e = first; e != NULL; e = next) {
-        next = e->next;
-        e->job.lane = NULL;
-        e->job.work_all = NULL;
-        e->is_worked = is_worked;
-        (is_worked ? run : enqueue)(d, e);
+    leave_lane(d, all[0]->job.lane);
+    for (size_t i = 0; i < count; i++) {
+        all[i]->job.lane = NULL;
+        all[i]->job.work_all = NULL;
+        all[i]->is_worked = is_worked;
+        (is_worked ? run : enqueue)(d, all[i]);
     }
 }
 

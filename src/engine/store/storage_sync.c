@@ -146,21 +146,18 @@ static int sync_each(const struct storage *s, const struct bitfield *dirty,
 static int check_covered(const struct storage *s, int number, struct err *e)
 {
     int dir = storage_open_directory(s, e);
-    char *path;
     int fd;
 
     if (dir < 0) {
         return dir;
     }
-    path = storage_relative_path(s, 0);
-    fd = beneath_open(dir, path, O_RDONLY | O_NONBLOCK, 0);
+    fd = beneath_open(dir, s->part, O_RDONLY | O_NONBLOCK, 0);
     if (fd >= 0 ? sync_file_range(fd, 0, 0, SYNC_FILE_RANGE_WAIT_BEFORE) < 0
                 : errno != ENOENT) {
         number = errno;
     }
     fd_close(fd);
     close(dir);
-    free(path);
     return number == 0 ? 0
                        : err_set_errno(e, number, _("cannot sync %s"), s->path);
 }
