@@ -404,16 +404,6 @@ void profiledb_watch(struct profiledb *db, void (*cb)(void *arg), void *arg)
 static int write_once(struct profiledb *db, const struct db_list *l,
                       struct err *e)
 {
-    int code = 0;
-
-    if (db->writer == NULL) { /* after a repair that could not reconnect */
-        pthread_mutex_lock(&db->read_lock);
-        code = connect_both(db, e);
-        pthread_mutex_unlock(&db->read_lock);
-    }
-    if (code < 0) {
-        return code;
-    }
     dbfile_begin(db->writer);
     for (size_t i = 0; i < l->count; i++) {
         dbfile_change(db->writer, l->at[i]->table, l->at[i]->action,
@@ -428,10 +418,10 @@ static int write_changes(struct profiledb *db, const struct db_list *l,
     int code;
 
     pthread_mutex_lock(&db->write_lock);
-    code = write_once(db, l, e);
+    code = db->writer != NULL ? write_once(db, l, e) : P2P_EVERIFY;
     if (code == P2P_EVERIFY) {
         pthread_mutex_lock(&db->read_lock);
-        code = repair(db, e);
+        code = db->writer != NULL ? repair(db, e) : connect_both(db, e);
         pthread_mutex_unlock(&db->read_lock);
         code = code < 0 ? code : write_once(db, l, e);
     }
@@ -565,15 +555,13 @@ static bool has_prefix(const struct profiledb_row *row,
            memcmp(row->key, prefix->key, prefix->key_size) == 0;
 }
 
-static int compare_keys(const struct profiledb_row *a,
-                        const struct profiledb_row *b)
+static bool is_before(const struct profiledb_row *a,
+                      const struct profiledb_row *b)
 {
     int order = memcmp(a->key, b->key,
                        a->key_size < b->key_size ? a->key_size : b->key_size);
 
-    return order != 0
-               ? order
-               : (a->key_size > b->key_size) - (a->key_size < b->key_size);
+    return order != 0 ? order < 0 : a->key_size < b->key_size;
 }
 
 /* Rows of the file, copied so that no lock is held while they are used. */
@@ -581,7 +569,7 @@ struct db_page {
     enum profiledb_table table;
     const struct profiledb_row *prefix;
     struct profiledb_row from;
-    bool is_exact, skips_from, has_more, is_disordered, has_damage;
+    bool is_exact, has_more, is_disordered, has_damage;
     struct db_list rows;
     size_t bytes;
 };
@@ -591,19 +579,15 @@ static bool take_row(void *arg, const struct profiledb_row *row)
     struct db_page *p = arg;
     const struct profiledb_row *last =
         p->rows.count > 0 ? &p->rows.at[p->rows.count - 1]->row : &p->from;
-    int order = compare_keys(row, last);
-    bool is_ours = has_prefix(row, p->prefix);
 
     /* A damaged key may misdirect searches for its neighbours. */
-    p->is_disordered = order < 0;
+    p->is_disordered = is_before(row, last);
     p->has_damage |= row->is_damaged;
-    if (p->is_disordered || !is_ours) {
+    if (p->is_disordered || !has_prefix(row, p->prefix)) {
         return false;
     }
-    if (order > 0 || p->rows.count > 0 || !p->skips_from) {
-        list_add(&p->rows, change_new(p->table, DBFILE_PUT, row));
-        p->bytes += row->size;
-    }
+    list_add(&p->rows, change_new(p->table, DBFILE_PUT, row));
+    p->bytes += row->size;
     p->has_more = !row->is_damaged &&
                   (p->rows.count >= PAGE_ROWS || p->bytes >= PAGE_BYTES);
     return !p->has_more;
@@ -713,7 +697,7 @@ int profiledb_each(struct profiledb *db, enum profiledb_table table,
             change_unref(last);
             last = change_ref(p.rows.at[p.rows.count - 1]);
             p.from = last->row;
-            p.skips_from = true;
+            p.from.key_size++; /* with its NUL: the next possible key */
         }
     } while (code == 0 && p.has_more);
     while ((c = map_next(queued, &cursor, NULL, NULL)) != NULL) {
