@@ -27,6 +27,10 @@
 
 enum {
     LINGER_MS = 200, /* until a commit that nobody waits for */
+    /* After a commit of many rows. A download changes its rows three times, and
+     * in a large table each commit of a row writes a page of its own. */
+    BURST_MS = 1500,
+    BURST_ROWS = 200,
     RETRY_MS = 2000,
     REPORTS_TOLD = 3,      /* at once; the log has all */
     QUEUE_BYTES = 2 << 20, /* committed without lingering */
@@ -68,7 +72,7 @@ struct profiledb {
     size_t queued_bytes;
     _Atomic uint64_t changes, durable;
     uint64_t begun, ended; /* commits, also failed ones */
-    bool is_awaited, is_closing;
+    bool is_awaited, is_closing, is_burst;
     struct err failure;
     char *damage;
     unsigned reports; /* since `damage` was taken */
@@ -442,6 +446,7 @@ static void commit(struct profiledb *db)
         list_add(&taken, change_ref(c));
     }
     db->is_awaited = false;
+    db->is_burst = taken.count >= BURST_ROWS;
     db->begun++;
     pthread_mutex_unlock(&db->lock);
     e.code = write_changes(db, &taken, &e);
@@ -466,7 +471,10 @@ static void linger(struct profiledb *db)
     bool has_failed = db->failure.code < 0;
     struct timespec until;
 
-    clock_deadline(has_failed ? RETRY_MS : LINGER_MS, &until);
+    clock_deadline(has_failed     ? RETRY_MS
+                   : db->is_burst ? BURST_MS
+                                  : LINGER_MS,
+                   &until);
     while (!db->is_awaited && !db->is_closing &&
            (has_failed || db->queued_bytes < QUEUE_BYTES) &&
            pthread_cond_timedwait(&db->work, &db->lock, &until) == 0) {
