@@ -11,6 +11,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "engine/index/index.h"
 #include "engine/server/server.h"
 #include "engine/tracker/membership.h"
 #include "engine/trunk/dialer.h"
@@ -19,8 +20,10 @@
 #include "net/conn.h"
 #include "net/dial.h"
 #include "net/loop.h"
+#include "net/timeout.h"
 #include "util/err.h"
 #include "wire/manifest.h"
+#include "wire/peermsg.h"
 
 enum { MIB = 1024 * 1024, LIMIT_MS = 60000, ITEMS = 20 };
 
@@ -38,6 +41,9 @@ struct scene {
     struct ask asks[RUNGS];
     unsigned waiting, failed; /* wishes */
     enum way_kind way;        /* of the last one */
+    struct index *index;      /* of the server; may be NULL */
+    struct conn *held[SERVER_WAITING_EACH + 1];
+    unsigned held_count;
 };
 
 static void *on_ask(void *arg, enum rung r, const char *group, const char *key,
@@ -299,14 +305,22 @@ static void on_incoming(void *node, const uint8_t hash[32], struct conn *c,
     swarm_add_incoming(((struct lab_node *)node)->swarm, c, handshake);
 }
 
+static void open_never(void *node, const uint8_t hash[32])
+{
+    (void)node;
+    (void)hash;
+}
+
 static struct server *open_server(struct scene *s, struct lab_node *n,
                                   struct loop *downloader)
 {
-    static const struct server_ops ops = {.on_incoming = on_incoming};
+    static const struct server_ops ops = {.on_incoming = on_incoming,
+                                          .on_wanted = open_never};
     struct server_setup setup = {.loop = downloader,
                                  .disk = s->lab->disk,
                                  .host = "127.0.0.1",
                                  .peer_id = n->peer_id,
+                                 .index = s->index,
                                  .ops = &ops,
                                  .arg = n};
     struct server *server;
@@ -437,6 +451,93 @@ static void server_keeps_groups_apart(void **state)
     }
 }
 
+static void on_held_event(void *scene)
+{
+    (void)scene;
+}
+
+static void on_held_close(void *scene, int code, const char *why)
+{
+    (void)code;
+    (void)why;
+    ((struct scene *)scene)->failed++;
+}
+
+static void hold(void *scene, struct conn *c)
+{
+    static const struct conn_ops ops = {.on_open = on_held_event,
+                                        .on_readable = on_held_event,
+                                        .on_close = on_held_close};
+    struct scene *s = scene;
+    struct peermsg_handshake h = {0};
+    uint8_t greeting[PEERMSG_HANDSHAKE];
+
+    s->held[s->held_count++] = c;
+    conn_set_ops(c, &ops, s);
+    memcpy(h.info_hash, s->lab->manifest->hash, sizeof h.info_hash);
+    peermsg_write_handshake(&h, greeting);
+    conn_write(c, greeting, sizeof greeting);
+}
+
+static bool has_failure(void *scene)
+{
+    return ((struct scene *)scene)->failed > 0;
+}
+
+/* Of `count` connections for an item that never opens, one is closed. */
+static void wait_in_vain(unsigned count, int64_t seconds)
+{
+    static const struct dialer_wish_ops ops = {hold, on_failed, NULL};
+    const int64_t usual = timeout_ms(TIMEOUT_REQUEST) / 1000;
+    const int64_t to_connect = timeout_ms(TIMEOUT_CONNECT) / 1000;
+    struct index_row row = {.group = "lab",
+                            .group_id = "",
+                            .by = "",
+                            .name = "",
+                            .publisher = "",
+                            .directory = "",
+                            .file_name = ""};
+    struct server *server;
+    struct scene s;
+
+    timeout_set(TIMEOUT_REQUEST, seconds);
+    timeout_set(TIMEOUT_CONNECT, LIMIT_MS / 1000); /* the caller stays */
+    scene_open(&s, 1, false);
+    s.index = index_new();
+    memcpy(row.hash, s.lab->manifest->hash, sizeof row.hash);
+    index_set_offered(s.index, index_put(s.index, &row), true);
+    server = open_server(&s, s.sara, s.lab->loop);
+    server_set_membership(server, s.sara->membership);
+    name_first(&s, server, row.hash);
+    for (unsigned i = 0; i < count; i++) {
+        (void)dialer_want(s.dialer, s.lena->membership, row.hash, &s.to, &ops,
+                          &s);
+    }
+    assert_true(lab_run(s.lab, has_failure, &s, LIMIT_MS / 4));
+    assert_int_equal(s.held_count, count);
+    assert_int_equal(s.failed, 1);
+    while (s.held_count > 0) {
+        conn_free(s.held[--s.held_count]);
+    }
+    server_free(server);
+    index_free(s.index);
+    scene_close(&s);
+    timeout_set(TIMEOUT_REQUEST, usual);
+    timeout_set(TIMEOUT_CONNECT, to_connect);
+}
+
+static void server_ends_a_long_wait_for_an_item(void **state)
+{
+    (void)state;
+    wait_in_vain(1, 1);
+}
+
+static void server_caps_those_who_wait_for_an_item(void **state)
+{
+    (void)state;
+    wait_in_vain(SERVER_WAITING_EACH + 1, LIMIT_MS / 1000);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -448,6 +549,8 @@ int main(void)
         cmocka_unit_test(server_gives_while_downloader_stands),
         cmocka_unit_test(ferry_brings_what_is_loading),
         cmocka_unit_test(server_keeps_groups_apart),
+        cmocka_unit_test(server_ends_a_long_wait_for_an_item),
+        cmocka_unit_test(server_caps_those_who_wait_for_an_item),
     };
 
     return cmocka_run_group_tests_name("engine/dialer", tests, NULL, NULL);

@@ -30,6 +30,7 @@
 #include "net/conn.h"
 #include "net/loop.h"
 #include "net/opening.h"
+#include "net/timeout.h"
 #include "util/err.h"
 #include "util/hex.h"
 #include "util/log.h"
@@ -170,7 +171,9 @@ static void on_linger(void *arg)
 {
     struct served *v = arg;
 
-    if (v->shop != NULL && swarm_is_empty(v->shop->swarm)) {
+    if (v->waiting != NULL) { /* a disk hangs; who calls again asks anew */
+        forget_served(v->server, v);
+    } else if (v->shop != NULL && swarm_is_empty(v->shop->swarm)) {
         close_shop(v);
     }
 }
@@ -379,6 +382,7 @@ static void receive(struct server *s, const struct membership *trunk,
 
     if (m == NULL || (trunk != NULL && !membership_is_same(m, trunk)) ||
         (!is_open && (s->waiting == SERVER_WAITING ||
+                      (v != NULL && v->waiting_count == SERVER_WAITING_EACH) ||
                       (trunk == NULL && !is_member(m, conn))))) {
         conn_free(conn);
         return;
@@ -390,6 +394,7 @@ static void receive(struct server *s, const struct membership *trunk,
     if (v == NULL) {
         v = add_served(s, hash);
         v->membership = membership_ref(m);
+        timer_start(v->linger, timeout_ms(TIMEOUT_REQUEST));
         mailbox_send(s->to_dl, letter_new(LETTER_WANTED, hash));
     }
     v->waiting = earlydata_hold(v->waiting, s->serve_loop, conn, trunk != NULL,

@@ -34,6 +34,8 @@ struct swarm_tally;
 struct endpoint;
 struct peermsg_history;
 
+enum { SERVER_WAITING_EACH = 256 /* connections, while one item opens */ };
+
 struct server_ops {
     /* A connection for an item that was announced with server_expect(). Taken:
      * hand it to swarm_add_incoming(). */
