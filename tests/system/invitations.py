@@ -22,7 +22,9 @@ def alone_with_the_line(lab, alice, bob):
     maria = lab.client('maria')
     maria.refused('join %s maria' % line[:-1], 'invalid')
     begin = time.monotonic()
-    maria.do('join %s maria' % line)
+    reply = maria.ask('join %s maria' % line)
+    check(reply['ok'] and 'not_stored' not in reply.get('warnings', []),
+          'the first join is stored, and says nothing else: %s' % reply)
     maria.do('download_file lab film.bin')
     took = time.monotonic() - begin
     check(sha256(os.path.join(maria.home, 'film.bin')) == sha256(path) and

@@ -2,12 +2,13 @@
 # SPDX-License-Identifier: MIT
 """Only what a member signed is listed and loaded, whatever stands in the
 tracker's database; and two people may share files of one name."""
+import hashlib
 import os
 import shutil
 import sqlite3
 
 from clientlib import Lab, check, make_file, run, sha256, wait_for
-from trackerlib import manifest, register
+from trackerlib import manifest, publish, register
 
 
 def files(client):
@@ -72,6 +73,33 @@ def batch_has_rules(lab, anna):
           'a batch has a limit')
 
 
+def other_certificate(lab, carl):
+    """A member signs a manifest that would let another group's members in."""
+    ida = register(lab.tracker.port, 'ida')
+    own, other = ida.create('own').root, ida.create('other').root
+    carl.do('join_group own')
+    ida.accept('own', 'carl')
+    carl.stop()
+    publish(ida, 'own', 'stray', own)
+    info = manifest('stray', b'stray', other)
+    signature = ida.signed('own', 'stray', info)['signature']
+    lab.tracker.stop()  # an honest one refuses it, too
+    db = sqlite3.connect(os.path.join(lab.tracker.data, 'tracker.db'))
+    with db:
+        for table, column, value in ('items', 'info', info), ('listings', 'signature', signature):
+            db.execute("UPDATE %s SET hash = ?, %s = ?, checksum = NULL WHERE name = 'stray'"
+                       % (table, column), (hashlib.sha256(info).hexdigest(), value))
+    db.close()
+    carl.start()
+    start_tracker(lab, carl)
+    wait_for(lambda: carl.fresh('list_files own').get('result'), 'the list')
+    text = carl.refused('download_file own stray', 'verify')
+    check(own != other and "another group's certificate" in text, 'refused: ' + text)
+    check(carl.transfer('stray') is None and 'stray' not in ' '.join(os.listdir(carl.home)),
+          'nothing of it is kept')
+    carl.do('leave_group own')
+
+
 def older_one(lab, anna, carl):
     share(lab, anna, 'prices', 3)
     lab.tracker.stop()
@@ -124,6 +152,7 @@ def main():
         share(lab, anna, 'plan', 5)
         one_name_twice(lab, anna, bob, carl)
         batch_has_rules(lab, anna)
+        other_certificate(lab, carl)
         older_one(lab, anna, carl)
         exchanged(lab, carl)
         for one in bob, carl:
