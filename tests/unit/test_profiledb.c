@@ -130,15 +130,6 @@ static int count_model(const struct fixture *f, int from, int to)
     return count;
 }
 
-static void delete_prefix(struct profiledb *db, enum profiledb_table table,
-                          const char *prefix, size_t size)
-{
-    struct profiledb_batch *b = profiledb_batch_new();
-
-    profiledb_batch_delete_prefix(b, db, table, prefix, size);
-    profiledb_submit(db, b);
-}
-
 static void change_randomly(struct fixture *f, enum profiledb_table table,
                             unsigned *seed)
 {
@@ -153,7 +144,7 @@ static void change_randomly(struct fixture *f, enum profiledb_table table,
         profiledb_delete(f->db, table, key, 4);
         f->model[n] = 0;
     } else {
-        delete_prefix(f->db, table, key, 3);
+        profiledb_delete_prefix(f->db, table, key, 3);
         memset(&f->model[n - n % 10], 0, 10 * sizeof *f->model);
     }
     n = rand_r(seed) % KEYS;
@@ -178,7 +169,7 @@ static void follows_model(struct fixture *f, enum profiledb_table table)
             reopen(f);
         }
     }
-    delete_prefix(f->db, table, "", 0);
+    profiledb_delete_prefix(f->db, table, "", 0);
     reopen(f);
     assert_int_equal(count_rows(f, table, ""), 0);
 }

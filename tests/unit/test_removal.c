@@ -189,10 +189,7 @@ static void damage(const struct fixture *f, int round)
 
     for (uint8_t part = 0; part < 8; part++) {
         if (lost[round] & 1U << part) {
-            struct profiledb_batch *b = profiledb_batch_new();
-
-            profiledb_batch_delete_prefix(b, f->db, PROFILEDB_ASIDE, &part, 1);
-            profiledb_submit(f->db, b);
+            profiledb_delete_prefix(f->db, PROFILEDB_ASIDE, &part, 1);
         }
     }
 }

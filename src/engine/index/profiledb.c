@@ -197,13 +197,14 @@ static void delete_row(void *arg, const struct profiledb_row *row)
     profiledb_batch_delete(b, b->table, row->key, row->key_size);
 }
 
-void profiledb_batch_delete_prefix(struct profiledb_batch *b,
-                                   struct profiledb *db,
-                                   enum profiledb_table table,
-                                   const void *prefix, size_t prefix_size)
+void profiledb_delete_prefix(struct profiledb *db, enum profiledb_table table,
+                             const void *prefix, size_t prefix_size)
 {
+    struct profiledb_batch *b = profiledb_batch_new();
+
     b->table = table;
     (void)profiledb_each(db, table, prefix, prefix_size, delete_row, b);
+    profiledb_submit(db, b);
 }
 
 void profiledb_submit(struct profiledb *db, struct profiledb_batch *b)

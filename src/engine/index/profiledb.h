@@ -31,6 +31,9 @@ void profiledb_put(struct profiledb *db, enum profiledb_table table,
                    size_t size);
 void profiledb_delete(struct profiledb *db, enum profiledb_table table,
                       const void *key, size_t key_size);
+/* This one reads the keys. */
+void profiledb_delete_prefix(struct profiledb *db, enum profiledb_table table,
+                             const void *prefix, size_t prefix_size);
 
 /* Changes that are seen and stored together or not at all. A batch belongs to
  * one thread; profiledb_submit() and profiledb_batch_free() end it. */
@@ -41,11 +44,6 @@ void profiledb_batch_put(struct profiledb_batch *b, enum profiledb_table table,
 void profiledb_batch_delete(struct profiledb_batch *b,
                             enum profiledb_table table, const void *key,
                             size_t key_size);
-/* Those that `db` has now; it reads them. */
-void profiledb_batch_delete_prefix(struct profiledb_batch *b,
-                                   struct profiledb *db,
-                                   enum profiledb_table table,
-                                   const void *prefix, size_t prefix_size);
 void profiledb_submit(struct profiledb *db, struct profiledb_batch *b);
 void profiledb_batch_free(struct profiledb_batch *b);
 

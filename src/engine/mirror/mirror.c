@@ -212,12 +212,8 @@ struct mirror *mirror_new(const struct mirror_setup *setup)
 
 void mirror_forget(struct mirror *s)
 {
-    struct profiledb *db = profile_db(s->core->profile);
-    struct profiledb_batch *b = profiledb_batch_new();
-
-    profiledb_batch_delete_prefix(b, db, PROFILEDB_META, s->disks_prefix,
-                                  strlen(s->disks_prefix));
-    profiledb_submit(db, b);
+    profiledb_delete_prefix(profile_db(s->core->profile), PROFILEDB_META,
+                            s->disks_prefix, strlen(s->disks_prefix));
 }
 
 void mirror_free(struct mirror *s)

@@ -55,13 +55,11 @@ static void make_prefix(const char *head_key, uint8_t key[FILE_KEY])
 
 static void erase(struct profiledb *db, const char *head_key)
 {
-    struct profiledb_batch *b = profiledb_batch_new();
     uint8_t key[FILE_KEY];
 
     make_prefix(head_key, key);
-    profiledb_batch_delete(b, PROFILEDB_CATALOGS, head_key, strlen(head_key));
-    profiledb_batch_delete_prefix(b, db, PROFILEDB_CATALOGS, key, PREFIX);
-    profiledb_submit(db, b);
+    profiledb_delete_prefix(db, PROFILEDB_CATALOGS, key, PREFIX);
+    profiledb_delete(db, PROFILEDB_CATALOGS, head_key, strlen(head_key));
 }
 
 /* ---- Reading ------------------------------------------------------------ */
