@@ -39,7 +39,6 @@ static const struct rowfield fields[] = {
     PART(TEXT, "name", name),
     ENUM("part", part, EVENT_CHANGES),
     PART(TEXT, "gone", gone),
-    PART(BOOL, "more", has_more),
     ENUM("phase", progress.phase, TRANSFER_PUBLISHING),
     PART(U64, "done", progress.done),
     PART(U64, "total", progress.total),

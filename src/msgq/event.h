@@ -128,7 +128,6 @@ struct event {
     struct rows rows;
     enum event_part part; /* ROWS */
     char *gone;           /* EVENT_CHANGES: keys of rows, one a line; or NULL */
-    bool has_more;        /* the next part follows at once */
     struct event_progress progress;
     struct event_session session;
     struct event_pieces pieces;

@@ -27,7 +27,6 @@ struct rowfeed {
     unsigned unacknowledged;
     bool wants_all, has_begun;
     bool is_blocked; /* by the window */
-    bool has_more;   /* as the last part said */
 };
 
 struct rowfeed *rowfeed_new(enum rows_kind kind)
@@ -131,11 +130,10 @@ static struct event *make_part(struct rowfeed *f,
         e->gone = mem_strndup((const char *)buf_head(&gone), buf_length(&gone));
     }
     buf_close(&gone);
-    e->has_more = !STAILQ_EMPTY(&f->queue);
     return e;
 }
 
-/* An empty part with `has_more` is sent: its acknowledgement brings the next
+/* An empty part is sent if more follow: its acknowledgement brings the next
  * turn, and the sender's loop does other work in between. */
 struct event *rowfeed_next(struct rowfeed *f,
                            const struct rowfeed_source *source)
@@ -149,11 +147,10 @@ struct event *rowfeed_next(struct rowfeed *f,
     }
     e = make_part(f, source);
     if (e->part == EVENT_CHANGES && e->rows.count == 0 && e->gone == NULL &&
-        !e->has_more && !f->has_more) {
+        STAILQ_EMPTY(&f->queue)) {
         event_free(e);
         return NULL;
     }
-    f->has_more = e->has_more;
     f->unacknowledged++;
     return e;
 }

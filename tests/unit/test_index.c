@@ -69,7 +69,7 @@ static void count_change(void *arg, const struct index_row *row,
 /* Each lookup for what `q` has finds as many rows as the model has. */
 static void compare(struct index *x, const struct index_row *q)
 {
-    int named = 0, keyed = 0, placed = 0, grouped = 0, live = 0;
+    int named = 0, placed = 0, grouped = 0, live = 0;
     const struct index_row *r = NULL;
     size_t cursor = 0;
 
@@ -77,8 +77,6 @@ static void compare(struct index *x, const struct index_row *q)
         if (r->name != NULL) {
             assert_same(index_get(x, r->hash), r);
             named += r->name == q->name;
-            keyed += r->name == q->name && r->by == q->by &&
-                     r->group_id == q->group_id;
             placed +=
                 r->directory == q->directory && r->file_name == q->file_name;
             grouped += r->group == q->group;
@@ -89,9 +87,6 @@ static void compare(struct index *x, const struct index_row *q)
     for (r = NULL; (r = index_named(x, q->name, r)) != NULL;) {
         named--;
     }
-    while ((r = index_keyed(x, q->group_id, q->by, q->name, r)) != NULL) {
-        keyed--;
-    }
     while ((r = index_at(x, q->directory, q->file_name, r)) != NULL) {
         placed--;
     }
@@ -101,7 +96,7 @@ static void compare(struct index *x, const struct index_row *q)
     for (cursor = 0; index_next_transfer(x, &cursor) != NULL;) {
         live--;
     }
-    assert_true(!named && !keyed && !placed && !grouped && !live);
+    assert_true(!named && !placed && !grouped && !live);
 }
 
 static void agrees_with_a_model(void **state)

@@ -395,19 +395,6 @@ struct index_row *index_named(struct index *x, const char *name,
     return (struct index_row *)n;
 }
 
-struct index_row *index_keyed(struct index *x, const char *group_id,
-                              const char *by, const char *name,
-                              const struct index_row *after)
-{
-    struct index_row *row = index_named(x, name, after);
-
-    while (row != NULL &&
-           (strcmp(row->group_id, group_id) != 0 || strcmp(row->by, by) != 0)) {
-        row = index_named(x, name, row);
-    }
-    return row;
-}
-
 struct index_row *index_at(struct index *x, const char *directory,
                            const char *file_name, const struct index_row *after)
 {

@@ -55,9 +55,6 @@ struct index_row *index_listed(const struct index *x, const struct listing *l);
 /* In any group. */
 struct index_row *index_named(struct index *x, const char *name,
                               const struct index_row *after);
-struct index_row *index_keyed(struct index *x, const char *group_id,
-                              const char *by, const char *name,
-                              const struct index_row *after);
 struct index_row *index_at(struct index *x, const char *directory,
                            const char *file_name,
                            const struct index_row *after);

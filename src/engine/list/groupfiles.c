@@ -193,9 +193,7 @@ void groupfiles_tell(struct groupfiles *s)
     }
     while ((f = catalog_next_changed(s->catalog, CATALOG_FOR_SCREEN)) != NULL) {
         if (!s->may_have_older && f->publisher != NULL) {
-            struct listing l = catalog_listing(f);
-
-            s->may_have_older = catalog_is_older(s->catalog, &l);
+            s->may_have_older = catalog_file_is_older(f);
         }
         core_touch_file(s->core, s->group, f->hash);
     }

@@ -322,6 +322,13 @@ bool catalog_is_older(const struct catalog *k, const struct listing *l)
     return l->serial < serials_newest(k->seen, l);
 }
 
+bool catalog_file_is_older(const struct catalog_file *f)
+{
+    struct listing l = catalog_listing(f);
+
+    return catalog_is_older(person_of(f->by)->catalog, &l);
+}
+
 const struct serials *catalog_seen(const struct catalog *k)
 {
     return k->seen;

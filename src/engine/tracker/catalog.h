@@ -132,6 +132,7 @@ void catalog_checked(struct catalog *k, const struct listing *l,
 void catalog_note(struct catalog *k, const struct listing *l,
                   bool is_withdrawn);
 bool catalog_is_older(const struct catalog *k, const struct listing *l);
+bool catalog_file_is_older(const struct catalog_file *f);
 const struct serials *catalog_seen(const struct catalog *k);
 
 /* A reader starts with no changes, and must keep asking. The file may be

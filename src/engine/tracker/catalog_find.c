@@ -138,18 +138,13 @@ const struct catalog_file *catalog_choose(const struct catalog *k,
                                           const char *words, struct err *e)
 {
     const struct catalog_file *file = catalog_find(k, words, e);
-    struct listing l;
 
-    if (file == NULL) {
-        return NULL;
-    }
-    l = catalog_listing(file);
-    if (catalog_is_older(k, &l) &&
-        strncmp(words, l.hash, LISTING_HASH_SHORT) != 0) {
+    if (file != NULL && catalog_file_is_older(file) &&
+        strncmp(words, file->hash, LISTING_HASH_SHORT) != 0) {
         err_set(e, P2P_EVERIFY,
                 _("%s is older than a version you saw; to download it anyway, "
                   "call it %.8s/%s"),
-                l.name, l.hash, l.name);
+                file->name, file->hash, file->name);
         return NULL;
     }
     return file;

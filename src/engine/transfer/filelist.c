@@ -53,13 +53,6 @@ static bool is_watched(const struct group_list *s)
 
 /* ---- News --------------------------------------------------------------- */
 
-static bool is_older(const struct catalog *k, const struct catalog_file *f)
-{
-    struct listing l = catalog_listing(f);
-
-    return catalog_is_older(k, &l);
-}
-
 static void tell_news(const struct group_list *s)
 {
     struct core *c = s->files.core;
@@ -73,7 +66,7 @@ static void tell_news(const struct group_list *s)
         const struct catalog_file *f = catalog_get(s->files.catalog, hash);
 
         if (f != NULL && f->publisher != NULL &&
-            strcmp(f->publisher, own) != 0 && !is_older(s->files.catalog, f)) {
+            strcmp(f->publisher, own) != 0 && !catalog_file_is_older(f)) {
             is_by_one =
                 is_by_one && (last == NULL || last->publisher == f->publisher);
             last = f;
@@ -545,7 +538,7 @@ static unsigned count_older(struct group_list *s)
     size_t cursor = 0;
 
     while ((f = catalog_next(k, &cursor)) != NULL) {
-        count += f->publisher != NULL && is_older(k, f);
+        count += f->publisher != NULL && catalog_file_is_older(f);
     }
     s->files.may_have_older = false;
     return count;

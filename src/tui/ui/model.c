@@ -159,7 +159,6 @@ static void apply_changes(struct model *m, struct event *e)
         m->moves += address != (uintptr_t)rows->any;
         address = (uintptr_t)rows->any;
     }
-    m->tables[kind]->has_more = e->has_more;
     follow_moving(m, since);
 }
 
