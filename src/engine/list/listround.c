@@ -78,6 +78,7 @@ struct listround {
     struct err away; /* how the tracker failed */
     bool has_sought; /* neighbours, since the tracker last answered */
     struct timer *seeking, *ticking, *yielding;
+    size_t unannounced;         /* rows, when `yielding` last ended */
     int64_t heard_ms, quiet_ms; /* the tracker's last sign, and time since */
 };
 
@@ -519,9 +520,24 @@ static bool is_slow_to_load(struct groupfiles *s)
            s->store != NULL && catalog_store_count(s->store) >= LISTROUND_LARGE;
 }
 
+/* A list from before our announces would count us as no holder: each file would
+ * be fetched and stored, and all again with the next list. */
 static void on_yielded(void *arg)
 {
-    begin_round(arg);
+    struct listround *r = arg;
+    const struct index *x = r->core->index;
+    const struct index_row *row;
+    size_t cursor = 0, before = r->unannounced;
+
+    r->unannounced = 0;
+    while ((row = index_next(x, NULL, &cursor)) != NULL) {
+        r->unannounced += row->is_due && row->is_offered;
+    }
+    if (r->unannounced > 0 && (before == 0 || r->unannounced < before)) {
+        timer_start(r->yielding, LISTROUND_YIELD_MS);
+    } else {
+        begin_round(r);
+    }
 }
 
 void listround_ask(struct listround *r, enum listround_need need,
