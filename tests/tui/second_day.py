@@ -6,7 +6,9 @@ import os
 
 import steps
 from screenlib import Screen, Stage, clientlib, require_tmux
-from clientlib import Client, Lab, check, make_file
+from clientlib import Client, Lab, check, make_file, wait_for
+
+SONGS = ['song%d' % n for n in range(10)]
 
 
 def choose(screen: Screen, name: str) -> None:
@@ -17,7 +19,7 @@ def choose(screen: Screen, name: str) -> None:
     screen.keys('/', 'C-u')
     screen.type(name)
     screen.keys('Enter')
-    screen.wait('Files club / ' + name, steps.row(name, ''), 'm Menu  . Help')
+    screen.wait('Files club / ' + name, '▌[ ●]*' + name, 'm Menu  . Help')
 
 
 def previewed_after_deletion(lab: Lab, bob: Client, screen: Screen) -> None:
@@ -43,7 +45,13 @@ def tracker_off(lab: Lab, bob: Client, screen: Screen) -> None:
     screen.keys('d')
     text = screen.wait(steps.row('bass', 'waiting'), 'x Remove')
     check('Online: 0' not in text, 'nor in the facts of a download')
+    choose(screen, 'song')
+    os.unlink(os.path.join(bob.home, SONGS[0]))
+    screen.keys('*', 'd')
+    screen.wait('9 files are here; other downloads are waiting')
     lab.tracker.start()
+    wait_for(lambda: os.path.exists(os.path.join(bob.home, SONGS[0])), 'the kept download')
+    choose(screen, 'bass')
     screen.wait(steps.row('bass', steps.HERE))
 
 
@@ -51,15 +59,15 @@ def main() -> None:
     with Lab() as lab, Stage(lab) as stage:
         anna = lab.member('anna', 'club')
         bob = lab.member('bob', 'club', anna)
-        for name in 'alto', 'tenor', 'bass':
+        for name in ('alto', 'tenor', 'bass', *SONGS):
             anna.do('upload_file %s club' % make_file(lab.path(name), 100, name))
-        for name in 'alto', 'tenor':
+        for name in ('alto', 'tenor', *SONGS):
             bob.do('download_file club ' + name)
         bob.stop()
         screen = stage.screen('bob', options=(
             '--config', lab.config, '--state-dir', bob.state, '--download-dir', bob.home,
             '-l', '127.0.0.1:0', *lab.tracker_options()))
-        screen.wait(steps.ONLINE, 'bass')
+        screen.wait(steps.ONLINE, '13 files')
         for part in previewed_after_deletion, tracker_off:
             part(lab, bob, screen)
         steps.quit_all(screen)

@@ -293,13 +293,19 @@ static bool keep_slow(struct orders *all, int64_t now)
     return false;
 }
 
-static void tell_done(struct core *c, const struct order_tally *y)
+static void tell_done(struct core *c, const struct order_tally *y, bool is_all)
 {
     char *name = spelling_shown(y->name);
 
     if (y->count == 1) {
         core_notice(c, NOTICE_DONE, y->group, y->name, _("%s is downloaded"),
                     name);
+    } else if (!is_all) {
+        core_notice(c, NOTICE_INFO, y->group, NULL,
+                    ngettext("%u file is here; other downloads are waiting",
+                             "%u files are here; other downloads are waiting",
+                             y->count),
+                    y->count);
     } else {
         core_notice(c, NOTICE_DONE, y->group, NULL,
                     ngettext("%u file is downloaded", "%u files are downloaded",
@@ -329,7 +335,7 @@ static void tell_failed(struct core *c, const struct order_tally *y)
 void order_window_tell(struct orders *all)
 {
     if (all->done.count > 0) {
-        tell_done(all->core, &all->done);
+        tell_done(all->core, &all->done, TAILQ_EMPTY(&all->lists[ORDERS_HELD]));
     }
     if (all->failed.count > 0) {
         tell_failed(all->core, &all->failed);
