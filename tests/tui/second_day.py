@@ -22,6 +22,17 @@ def choose(screen: Screen, name: str) -> None:
     screen.wait('Files club / ' + name, '▌[ ●]*' + name, 'm Menu  . Help')
 
 
+def deleted_download(lab: Lab, bob: Client, screen: Screen) -> None:
+    path = os.path.join(bob.home, 'alto')
+    choose(screen, 'alto')
+    screen.wait(steps.row('alto', steps.HERE))
+    screen.keys('d')
+    check('Downloading' not in screen.wait('alto is complete'), 'd looks, and finds it')
+    os.unlink(path)
+    screen.keys('d')
+    wait_for(lambda: os.path.exists(path), 'the deleted file to come again')
+
+
 def previewed_after_deletion(lab: Lab, bob: Client, screen: Screen) -> None:
     choose(screen, 'tenor')
     os.unlink(os.path.join(bob.home, 'tenor'))
@@ -68,7 +79,7 @@ def main() -> None:
             '--config', lab.config, '--state-dir', bob.state, '--download-dir', bob.home,
             '-l', '127.0.0.1:0', *lab.tracker_options()))
         screen.wait(steps.ONLINE, '13 files')
-        for part in previewed_after_deletion, tracker_off:
+        for part in deleted_download, previewed_after_deletion, tracker_off:
             part(lab, bob, screen)
         steps.quit_all(screen)
 

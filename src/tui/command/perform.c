@@ -28,7 +28,8 @@
 
 /* ---- May I? ------------------------------------------------------------- */
 
-const char *perform_why_not(const struct ui *ui, const struct action *a)
+static const char *why_not(const struct ui *ui, const struct action *a,
+                           bool trusts_rows)
 {
     const struct row_group *g;
     struct selection at;
@@ -41,7 +42,7 @@ const char *perform_why_not(const struct ui *ui, const struct action *a)
     }
     views_chosen(ui, &at);
     g = model_group(&ui->model, at.group);
-    why = a->why_not == NULL ? NULL : a->why_not(ui, &at);
+    why = a->why_not == NULL || !trusts_rows ? NULL : a->why_not(ui, &at);
     if (why != NULL) {
         return why;
     }
@@ -58,6 +59,11 @@ const char *perform_why_not(const struct ui *ui, const struct action *a)
     return g == NULL && !a->any_group && strncmp(a->arguments, "GROUP", 5) == 0
                ? _("choose a group first")
                : NULL;
+}
+
+const char *perform_why_not(const struct ui *ui, const struct action *a)
+{
+    return why_not(ui, a, true);
 }
 
 const struct action *perform_meaning(const struct ui *ui,
@@ -214,7 +220,8 @@ static bool lacks_person(struct ui *ui, const struct action *a,
 
 static void perform(struct ui *ui, const struct action *a, bool asks)
 {
-    const char *why = perform_why_not(ui, a);
+    /* A complete file may have been deleted; only the engine sees the disk. */
+    const char *why = why_not(ui, a, a->kind != COMMAND_DOWNLOAD_FILE);
     const struct action *meant;
     struct selection at;
     struct command *c;

@@ -139,9 +139,15 @@ void form_download_now(struct ui *ui)
     load(ui, w, NULL);
     units_size(w->bytes, size);
     if (w->count == 1 && w->commands[0]->text == NULL) {
-        char *name = spelling_shown(w->commands[0]->name);
+        const struct command *c = w->commands[0];
+        const struct row_transfer *t =
+            model_transfer(&ui->model, c->group, c->name);
+        char *name = spelling_shown(c->name);
 
-        ui_notice(ui, NOTICE_INFO, _("Downloading %s, %s"), name, size);
+        /* Of a complete one the answer says whether it is still here. */
+        if (t == NULL || t->state != TRANSFER_SHARING || t->is_partial) {
+            ui_notice(ui, NOTICE_INFO, _("Downloading %s, %s"), name, size);
+        }
         free(name);
     } else {
         ui_notice(ui, NOTICE_INFO,
