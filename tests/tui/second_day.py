@@ -59,7 +59,7 @@ def tracker_off(lab: Lab, bob: Client, screen: Screen) -> None:
     choose(screen, 'song')
     os.unlink(os.path.join(bob.home, SONGS[0]))
     screen.keys('*', 'd')
-    screen.wait('9 files are here; other downloads are waiting')
+    screen.wait('9 files are downloaded; others are waiting')
     lab.tracker.start()
     wait_for(lambda: os.path.exists(os.path.join(bob.home, SONGS[0])), 'the kept download')
     choose(screen, 'bass')

@@ -302,8 +302,8 @@ static void tell_done(struct core *c, const struct order_tally *y, bool is_all)
                     name);
     } else if (!is_all) {
         core_notice(c, NOTICE_INFO, y->group, NULL,
-                    ngettext("%u file is here; other downloads are waiting",
-                             "%u files are here; other downloads are waiting",
+                    ngettext("%u file is downloaded; others are waiting",
+                             "%u files are downloaded; others are waiting",
                              y->count),
                     y->count);
     } else {
