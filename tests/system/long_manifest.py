@@ -6,7 +6,7 @@ import hashlib
 import os
 
 import trackerlib
-from clientlib import Lab, check, run, wait_for
+from clientlib import Lab, check, make_file, run, wait_for
 
 PIECE = 16384
 PIECES = 1 << 20
@@ -24,6 +24,7 @@ def zeros(name, root):
 
 
 def main():
+    os.environ['P2P_TRACE'] = 'transfer'
     with Lab() as lab:
         owner = trackerlib.register(lab.tracker.port, 'owner')
         root = owner.create('club').root
@@ -82,6 +83,18 @@ def main():
         taker.do('download_file club names')
         check(sorted(os.listdir(taker.home + '/names')) ==
               sorted(os.listdir(top)), 'and loaded')
+
+        # No look at the start opens a single file.
+        many = make_file(lab.path('many'), 2100 * PIECE)
+        line = "upload_file '%s' club %d" % (many, PIECE)
+        giver.do(line)
+        check(giver.transfer('many')['pieces'] == 2100, 'a file of many pieces')
+        for again in line, 'download_file club many':
+            giver.stop()
+            giver.start()
+            wait_for(lambda: giver.fresh('list_files club')['ok'], 'the tracker')
+            giver.do(again)
+        check('read by the loop' not in giver.log(), 'a worker reads its manifest')
         owner.close()
 
 

@@ -232,6 +232,21 @@ static void put_row(const uint8_t hash[MANIFEST_HASH], enum index_state state)
     here.is_here = true;
 }
 
+bool transfer_must_wait(struct core *c, struct index_row *row)
+{
+    (void)c;
+    (void)row;
+    return false;
+}
+
+void transfer_when_open(struct core *c, struct index_row *row,
+                        void (*cb)(void *arg), void *arg)
+{
+    (void)c;
+    (void)row;
+    cb(arg);
+}
+
 struct transfer *transfer_of(struct core *c, struct index_row *row)
 {
     (void)c;

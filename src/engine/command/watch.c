@@ -106,7 +106,7 @@ static void open_if_partial(struct core_front *f)
 
     if (row != NULL && row->pieces_have > 0 &&
         row->pieces_have < row->piece_count && !f->core->is_stopping) {
-        (void)transfer_of(f->core, row);
+        transfer_when_open(f->core, row, NULL, NULL);
     }
 }
 

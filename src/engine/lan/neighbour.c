@@ -287,12 +287,13 @@ json_t *neighbour_answer(struct neighbour *n, const char *method,
                          json_t *params)
 {
     struct catalog_offer own;
-    const struct transfer *t =
-        transfer_of(n->core, find_offered(n, params, &own));
+    struct index_row *row = find_offered(n, params, &own);
+    bool is_coming = transfer_must_wait(n->core, row);
+    const struct transfer *t = is_coming ? NULL : transfer_of(n->core, row);
     int64_t part = core_json_integer(params, "part"), parts;
 
     if (t == NULL) {
-        return NULL;
+        return is_coming ? json_null() : NULL;
     }
     parts =
         (int64_t)(manifest_size(transfer_manifest(t)) - 1) / MANIFEST_PART + 1;

@@ -37,6 +37,8 @@ struct talk_call {
     void *arg;
 };
 
+enum { DEFER_MS = 50 };
+
 struct talk {
     struct loop *loop;
     const struct keyring *ring;
@@ -45,6 +47,7 @@ struct talk {
     char called[PUBKEY_SIZE]; /* whom; "" when he called us */
     char own_tls[PUBKEY_SIZE], other_tls[PUBKEY_SIZE];
     bool is_open;
+    bool is_deferred; /* the first line of `in` is to be taken again */
     struct buf in;
     size_t searched;
     STAILQ_HEAD(, talk_call) calls; /* only the first is under way */
@@ -193,9 +196,14 @@ static void end_call(struct talk *t, int code, json_t *result)
 static void answer(struct talk *t, const struct jsonrpc_message *m)
 {
     json_t *result = t->ops->on_request(t->arg, m->method, m->params);
-    json_t *id = json_incref(m->id);
+    json_t *id;
     size_t length;
 
+    t->is_deferred = json_is_null(result);
+    if (t->is_deferred) {
+        return;
+    }
+    id = json_incref(m->id);
     send_line(t, result != NULL
                      ? jsonrpc_write_result(id, result, &length)
                      : jsonrpc_write_error(id, P2P_ENOENT, err_text(P2P_ENOENT),
@@ -239,7 +247,7 @@ static int take_line(struct talk *t)
         rv = P2P_EPROTO;
     }
     jsonrpc_close(&m);
-    buf_consume(&t->in, used);
+    buf_consume(&t->in, t->is_deferred ? 0 : used);
     return rv;
 }
 
@@ -268,7 +276,8 @@ static void on_readable(void *arg)
         now = clock_now_ms();
         ratelimit_spend(&t->time, (double)(now - began), now);
         conn_pause(t->conn);
-        timer_start(t->turn, ratelimit_wait_ms(&t->time, 1, now) + 1);
+        timer_start(t->turn, ratelimit_wait_ms(&t->time, 1, now) +
+                                 (t->is_deferred ? DEFER_MS : 1));
         timer_start(t->silence, TALK_SILENCE_MS);
     }
 }

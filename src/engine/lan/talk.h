@@ -28,7 +28,8 @@ struct talk_ops {
     void (*on_open)(void *arg, const char *key); /* his member key */
     /* False ends the talk. */
     bool (*on_notice)(void *arg, const char *method, json_t *params);
-    /* The result, which is taken; NULL: there is no such thing. */
+    /* The result, which is taken; NULL: there is no such thing; json_null():
+     * not yet, it is called again soon. */
     json_t *(*on_request)(void *arg, const char *method, json_t *params);
     void (*on_room)(void *arg);
     void (*on_close)(void *arg);

@@ -169,11 +169,6 @@ static void sweep_drop(void *arg)
     free(j);
 }
 
-static void no_wait(void *arg)
-{
-    (void)arg;
-}
-
 /* A sample that has news stands for the rows that were passed over. */
 static void apply(struct places *p, const struct placeprobe *probe)
 {
@@ -202,7 +197,7 @@ static void apply(struct places *p, const struct placeprobe *probe)
             ask_sweep(p, SWEEP_ALL, 0);
         }
     } else if (p->now.kind == SWEEP_ALL && row->is_directory && !row->is_away) {
-        transfer_when_open(p->core, row, no_wait, NULL); /* that looks inside */
+        transfer_when_open(p->core, row, NULL, NULL); /* that looks inside */
     }
 }
 
@@ -497,7 +492,8 @@ static void look_done(void *arg)
     (void)placeprobe_apply(&w->probe, c);
     if (w->probe.state != PLACE_HERE) {
         end_look(w, w->probe.state, w->probe.why);
-    } else if (row != NULL && (row->is_directory || row->transfer != NULL)) {
+    } else if (row != NULL && (row->is_directory || row->transfer != NULL ||
+                               transfer_must_wait(c, row))) {
         transfer_when_open(c, row, on_look_step, w);
     } else {
         on_look_step(w);

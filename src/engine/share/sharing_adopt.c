@@ -244,13 +244,26 @@ static void on_former_looked(void *arg, enum place_state state, const char *why)
 /* ---- An item that is known ------------------------------------------------
  */
 
+static void on_opened(void *arg)
+{
+    if (go_on(arg)) {
+        sharing_adopt(arg);
+    }
+}
+
 static void keep_item(struct sharecmd *s, struct index_row *row)
 {
     /* A file that was only touched has no new listing, and needs no transfer.
      */
-    struct transfer *t =
-        s->listing.hash[0] != '\0' ? transfer_of(s->core, row) : NULL;
+    struct index_row *needed = s->listing.hash[0] != '\0' ? row : NULL;
+    struct transfer *t;
 
+    if (transfer_must_wait(s->core, needed)) {
+        s->is_looking = true;
+        transfer_when_open(s->core, row, on_opened, s);
+        return;
+    }
+    t = needed != NULL ? transfer_of(s->core, row) : NULL;
     if (t != NULL) {
         transfer_set_listing(t, &s->listing, s->publisher);
     }

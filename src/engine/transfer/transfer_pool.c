@@ -75,6 +75,9 @@ static void wake(struct core *c, struct index_row *row)
     struct err e = {0};
     int rv = item_load(db, row->hash, &r, &e);
 
+    if (is_large(row)) {
+        log_trace("transfer", "%s: read by the loop", row->name);
+    }
     if (rv == 0) {
         transfer_adopt(c, r, FILEJOB_DISK, NULL, 0);
         return;
@@ -108,14 +111,15 @@ struct transfer *transfer_of(struct core *c, struct index_row *row)
 
 static void call_when_open(struct transfer *t, void (*cb)(void *arg), void *arg)
 {
-    if (t != NULL && t->is_waking) {
+    if (cb != NULL && t != NULL && t->is_waking) {
         transfer_after_opening(t, cb, arg);
-    } else {
+    } else if (cb != NULL) {
         cb(arg);
     }
 }
 
 struct record_job {
+    struct record_job *next; /* waits for the same record */
     struct core *core;
     struct profiledb *db;
     uint8_t hash[INDEX_HASH];
@@ -148,17 +152,28 @@ static void read_done(void *arg)
     } else {
         item_record_free(j->record);
     }
-    call_when_open(transfer_of(c, row), j->cb, j->arg);
-    free(j);
+    c->pool->has_failed = transfer_of(c, row) == NULL;
+    (void)map_remove(c->pool->reading, j->hash, sizeof j->hash);
+    for (struct record_job *next; j != NULL; j = next) {
+        next = j->next;
+        call_when_open(c->is_stopping ? NULL : transfer_live(c, j->hash), j->cb,
+                       j->arg);
+        free(j);
+    }
+}
+
+static bool needs_worker(const struct index_row *row)
+{
+    return row != NULL && row->transfer == NULL &&
+           row->state != INDEX_ORDERED && is_large(row);
 }
 
 void transfer_when_open(struct core *c, struct index_row *row,
                         void (*cb)(void *arg), void *arg)
 {
-    struct record_job *j;
+    struct record_job *j, *first;
 
-    if (row == NULL || row->transfer != NULL || row->state == INDEX_ORDERED ||
-        !is_large(row)) {
+    if (!needs_worker(row)) {
         call_when_open(transfer_of(c, row), cb, arg);
         return;
     }
@@ -169,11 +184,34 @@ void transfer_when_open(struct core *c, struct index_row *row,
                              .cb = cb,
                              .arg = arg};
     memcpy(j->hash, row->hash, sizeof j->hash);
+    first = map_get(c->pool->reading, j->hash, sizeof j->hash);
+    if (first != NULL) {
+        j->next = first->next;
+        first->next = j;
+        return;
+    }
+    (void)map_put(c->pool->reading, j->hash, sizeof j->hash, j);
     disk_submit(c->port, &(struct disk_job){.work = read_work,
                                             .done = read_done,
                                             .drop = read_done,
                                             .arg = j,
                                             .class = DISK_NORMAL});
+}
+
+bool transfer_must_wait(struct core *c, struct index_row *row)
+{
+    if (!needs_worker(row) || row->state == INDEX_DAMAGED || c->is_stopping) {
+        return false;
+    }
+    if (map_get(c->pool->reading, row->hash, sizeof row->hash) != NULL) {
+        return true;
+    }
+    if (c->pool->has_failed) { /* or the polling would never end */
+        c->pool->has_failed = false;
+        return false;
+    }
+    transfer_when_open(c, row, NULL, NULL);
+    return true;
 }
 
 void transfer_when_stored(struct transfer *t, void (*cb)(void *arg), void *arg)
@@ -184,11 +222,6 @@ void transfer_when_stored(struct transfer *t, void (*cb)(void *arg), void *arg)
 bool transfer_pool_is_busy(const struct core *c)
 {
     return c->pool->waking >= POOL_OPENING;
-}
-
-static void nobody_waits(void *arg)
-{
-    (void)arg;
 }
 
 /* Opening ends in server_serve(), or else in transfer_withdraw(). */
@@ -202,7 +235,7 @@ void transfer_pool_wanted(struct core *c, const uint8_t hash[32])
         row->transfer->is_leaving = true; /* the server has let go of it */
         use(row->transfer);
     } else {
-        transfer_when_open(c, row, nobody_waits, NULL);
+        transfer_when_open(c, row, NULL, NULL);
     }
 }
 
@@ -501,6 +534,7 @@ void transfer_pool_set_running(struct core *c, struct index_row *row,
     if ((t == NULL || transfer_is_lost(t) || t->is_waking) &&
         (row->run == INDEX_RUN) != is_running) {
         row->run = is_running ? INDEX_RUN : INDEX_STOPPED;
+        c->pool->large_drops += is_large(row);
         item_save_row(profile_db(c->profile), row);
         if (t == NULL) {
             reconsider(c, row);
@@ -589,6 +623,7 @@ void transfer_pool_open(struct core *c)
 {
     c->pool = mem_calloc(1, sizeof *c->pool);
     c->pool->groups = map_new();
+    c->pool->reading = map_new();
     c->pool->sweep = timer_new(c->loop, on_sweep, c);
     c->pool->trim = timer_new(c->loop, on_trim, NULL);
     index_observe(c->index, on_change, c->pool);
@@ -622,6 +657,7 @@ void transfer_pool_close(struct core *c)
         index_set_transfer(c->index, row, NULL);
     }
     map_free(c->pool->groups, group_drop);
+    map_free(c->pool->reading, NULL);
     index_unobserve(c->index, c->pool);
     timer_free(c->pool->sweep);
     timer_free(c->pool->trim);

@@ -29,15 +29,21 @@ void transfer_pool_close(struct core *c);
 /* Read the rows of the profile, and start what is unfinished. */
 void transfer_pool_load(struct core *c);
 
-/* Its record and manifest are there at once, its files a moment later. NULL for
- * NULL, for a row that is only ordered, and when its record is unreadable. */
+/* Its record and manifest are there at once, its files a moment later; for a
+ * large item one of the next two calls comes first, or the loop stands. NULL
+ * for NULL, for a row that is only ordered, and when its record is unreadable.
+ */
 struct transfer *transfer_of(struct core *c, struct index_row *row);
 
-/* Call `cb` once, perhaps inside this call, when the files of `row` are open or
- * cannot be. It looks the item up again; while the engine stops it only cleans
- * up. A large manifest is read by a worker. */
+/* Call `cb` (or NULL) once, perhaps inside this call, when the files of `row`
+ * are open or cannot be. It looks the item up again; while the engine stops it
+ * only cleans up. A large manifest is read by a worker. */
 void transfer_when_open(struct core *c, struct index_row *row,
                         void (*cb)(void *arg), void *arg);
+
+/* For who polls instead: true while a worker reads the manifest of `row` (or
+ * NULL), which this starts. */
+bool transfer_must_wait(struct core *c, struct index_row *row);
 
 /* Right after transfer_adopt(): `cb` runs later, when the record is queued for
  * the profile, or the item is gone because it could not be opened. */

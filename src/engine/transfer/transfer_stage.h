@@ -122,6 +122,8 @@ struct transfer_pool {
     bool is_pressed;
     struct places *places;
     uint64_t large_drops;
+    struct map *reading; /* hash -> struct record_job */
+    bool has_failed;     /* the last of those */
 };
 
 struct transfer {

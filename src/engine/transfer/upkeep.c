@@ -122,17 +122,22 @@ static bool is_held(const struct index_row *row)
            (row->transfer == NULL || !transfer_is_going(row->transfer));
 }
 
-/* Keep the signature that counts at the tracker. */
-static void follow(struct core *c, struct index_row *row,
+/* Keep the signature that counts at the tracker. False: not yet. */
+static bool follow(struct core *c, struct index_row *row,
                    const struct catalog_file *f, const struct catalog *list)
 {
     const struct listing l = catalog_listing(f);
 
     if ((row->is_withdrawn || row->signature != indexrow_signature(&l)) &&
-        strcmp(row->group_id, l.group) == 0 && !catalog_is_older(list, &l) &&
-        transfer_of(c, row) != NULL) {
-        transfer_set_listing(row->transfer, &l, f->publisher);
+        strcmp(row->group_id, l.group) == 0 && !catalog_is_older(list, &l)) {
+        if (transfer_must_wait(c, row)) {
+            return false;
+        }
+        if (transfer_of(c, row) != NULL) {
+            transfer_set_listing(row->transfer, &l, f->publisher);
+        }
     }
+    return true;
 }
 
 static bool is_withdrawn(const struct catalog *list,
@@ -145,7 +150,7 @@ static bool is_withdrawn(const struct catalog *list,
 
 /* Decided at the last moment: another holder may have been quicker. */
 static bool plan(struct upkeep_step *s, const uint8_t hash[INDEX_HASH],
-                 const struct catalog *list)
+                 const struct catalog *list, bool *is_early)
 {
     struct core *c = s->group->core;
     struct index_row *row = index_get(c->index, hash);
@@ -163,13 +168,13 @@ static bool plan(struct upkeep_step *s, const uint8_t hash[INDEX_HASH],
         return false;
     }
     if (f != NULL && f->publisher != NULL) {
-        follow(c, row, f, list);
+        *is_early = !follow(c, row, f, list);
         return false;
     }
     return !row->is_withdrawn && transfer_row_listing(c, row, &s->listing) &&
            !catalog_is_older(list, &s->listing) &&
            !serials_is_withdrawn(catalog_seen(list), &s->listing) &&
-           plan_holding(s, row, f);
+           plan_holding(s, row, f) && !(*is_early = transfer_must_wait(c, row));
 }
 
 /* ---- Doing it ----------------------------------------------------------- */
@@ -236,12 +241,18 @@ static void start_step(struct upkeep_group *k, struct upkeep_step *s)
     s->group = k;
     while (s->publication == NULL && k->count > 0 &&
            publication_check(k->core, k->name, NULL) == 0) {
-        if (transfer_pool_is_busy(k->core)) {
+        bool is_early = transfer_pool_is_busy(k->core);
+        bool is_due =
+            !is_early &&
+            plan(s, k->todo[k->count - 1],
+                 filelist_catalog(k->core->files, k->name), &is_early);
+
+        if (is_early) {
             timer_start(k->pause, UPKEEP_PAUSE_MS);
             return;
         }
-        if (plan(s, k->todo[--k->count],
-                 filelist_catalog(k->core->files, k->name))) {
+        k->count--;
+        if (is_due) {
             s->publication = publication_start(k->core, s->kind, k->name,
                                                &s->listing, &step_ops, s, NULL);
         }
