@@ -76,6 +76,10 @@ def expect(client, cause, words, name='a'):
 
 def limits(alice, bob, computer):
     expect(bob, 'own_limit', '128 KiB/s for all')
+    bob.do('limit down 100K')
+    before = bob.transfer('a')['total_down']
+    wait_for(lambda: bob.transfer('a')['total_down'] > before, 'a block')
+    check(bob.do('why lab a')['cause'] == 'own_limit', 'a changed limit is the cause at once')
     bob.do('limit down none')
     expect(bob, 'their_limit', 'limit that alice has set, 512 KiB/s')
     check(wait_for(lambda: alice.do('why lab a')['cause'] == 'own_limit',

@@ -61,6 +61,13 @@ static void top_up(const struct valve *v, struct valve_account *a,
     if (a->credit < v->block && !a->wait.is_running) {
         a->due_ms = budget_book(a->bucket, a->portion, now_ms);
         stopwatch_set(&a->wait, true, now_ms);
+        a->begun_ms = a->begun_ms != 0 ? a->begun_ms : now_ms;
+        if (!a->has_lap && a->due_ms > now_ms) {
+            struct stopwatch ahead = a->wait;
+
+            stopwatch_lap(&ahead, a->begun_ms, a->due_ms);
+            a->wait.percent = ahead.percent;
+        }
     }
 }
 
@@ -152,7 +159,11 @@ uint64_t valve_lowest(const struct valve *v, const char *user)
 void valve_lap(struct valve *v, int64_t begin_ms, int64_t now_ms)
 {
     for (size_t i = 0; i < v->count; i++) {
-        stopwatch_lap(&v->accounts[i].wait, begin_ms, now_ms);
+        struct valve_account *a = &v->accounts[i];
+
+        stopwatch_lap(&a->wait, a->begun_ms > begin_ms ? a->begun_ms : begin_ms,
+                      now_ms);
+        a->has_lap = a->begun_ms != 0;
     }
 }
 

@@ -25,6 +25,8 @@ struct valve_account {
     int64_t credit, portion; /* bytes */
     struct stopwatch wait;   /* runs while a portion is booked */
     int64_t due_ms;
+    int64_t begun_ms; /* its first booking; 0: none */
+    bool has_lap;     /* else `wait.percent` is of the time since then */
 };
 
 /* All zeros is one without limits. */

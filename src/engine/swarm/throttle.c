@@ -320,6 +320,7 @@ void throttle_joined(struct swarm *s, struct member *m)
     }
     b = s->throttle.owner->budget;
     m->throttle = (struct throttle_member){
+        .held = m->throttle.held, /* for `why`, until it is measured anew */
         .is_exempt = b->exempts_lan && b->count > 0 &&
                      m->way.kind != WAY_RELAY &&
                      interfaces_are_near(peer_address(m->peer))};
