@@ -384,6 +384,9 @@ void mirror_plan_on_failure(void *mirror, const struct err *e)
            (row = index_next(s->core->index, s->group, &cursor)) != NULL) {
         compare_row(s, row);
     }
-    set_away(s, e->code, e->text);
+    set_away(s, e->code,
+             e->code == P2P_ENOENT
+                 ? _("the directory is missing, or its disk is not mounted")
+                 : e->text);
     mirror_work_run(s);
 }

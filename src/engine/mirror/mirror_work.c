@@ -143,6 +143,19 @@ void mirror_work_end(struct mirror *s)
     }
 }
 
+/* The item before, unless it has gone or has got another place meanwhile. */
+static struct index_row *old_row(const struct mirror_step *w)
+{
+    struct index_row *row =
+        w->has_old ? index_get(w->mirror->core->index, w->hash) : NULL;
+    char path[PATH_MAX];
+
+    return row != NULL && mirror_work_path(w->mirror, row, path) &&
+                   strcmp(path, w->file.path) == 0
+               ? row
+               : NULL;
+}
+
 /* ---- Outcomes ------------------------------------------------------------ */
 
 /* Remember that this file, as it is, cannot be shared; `text` says why. */
@@ -246,7 +259,7 @@ static void on_withdrawn(void *arg, int code, const char *text)
 {
     struct mirror_step *w = arg;
     struct mirror *s = w->mirror;
-    struct index_row *row = index_get(s->core->index, w->hash);
+    struct index_row *row = old_row(w);
 
     /* Somebody else's item is only forgotten here. */
     if (code != 0 && code != P2P_ENOENT && code != P2P_EACCES) {
@@ -335,8 +348,7 @@ static bool start_withdrawal(struct mirror *s, struct mirror_step *w,
 /* False when the step is over at once. */
 static bool start(struct mirror *s, struct mirror_step *w)
 {
-    const struct index_row *old =
-        w->has_old ? index_get(s->core->index, w->hash) : NULL;
+    const struct index_row *old = old_row(w);
 
     if (publication_check(s->core, s->group, &s->problem) < 0) {
         return false;
