@@ -4,7 +4,7 @@
 nothing is withdrawn, and nothing is written into their mount points."""
 import os
 
-from clientlib import Client, Lab, check, make_file, run, sha256, wait_for
+from clientlib import Client, Lab, check, make_file, run, wait_for
 from placelib import enter_namespace, fill, listed, plugged, wait_away, wait_sharing
 from releaselib import release_build
 
@@ -65,8 +65,8 @@ def main() -> None:
             usb.plug(top + '/usb')
             card.plug(lab.path('media', 'card'))
             wait_sharing(alice, 'usb--deep--y')
-            wait_for(lambda: os.path.exists(card.point + '/own'), 'the kept download')
-            check(sha256(card.point + '/own') == sha256(top + '/own'), 'it is on the disk')
+            wait_sharing(bob, 'photo')
+            wait_for(lambda: bob.transfer('own')['cause'] != 'away', 'the order to see its disk')
 
 
 enter_namespace()

@@ -20,20 +20,23 @@ static void order_decide_table(void **state)
         struct order_facts facts;
         enum order_verdict verdict;
     } cases[] = {
-        {{&listed, NULL, PLACE_HERE, NULL, NULL}, ORDER_DOWNLOAD},
-        {{NULL, NULL, PLACE_HERE, "/a", NULL}, ORDER_REFUSE},
-        {{&listed, &held, PLACE_HERE, NULL, "other"}, ORDER_LEAVE},
-        {{NULL, &held, PLACE_HERE, "/a", "song"}, ORDER_LEAVE},
-        {{&listed, &held, PLACE_HERE, "/a", NULL}, ORDER_LEAVE},
-        {{&listed, &held, PLACE_HERE, "/a", "other"}, ORDER_COPY},
-        {{NULL, &held, PLACE_HERE, "/b", "song"}, ORDER_COPY},
-        {{&listed, &held, PLACE_MISSING, NULL, NULL}, ORDER_DOWNLOAD},
-        {{&listed, &held, PLACE_MISSING, "/a", "song"}, ORDER_DOWNLOAD},
-        {{NULL, &held, PLACE_MISSING, "/b", "song"}, ORDER_REFUSE},
-        {{&listed, &held, PLACE_UNMOUNTED, NULL, NULL}, ORDER_LEAVE},
-        {{&listed, &held, PLACE_UNMOUNTED, "/a", "song"}, ORDER_LEAVE},
-        {{&listed, &held, PLACE_UNMOUNTED, "/b", "song"}, ORDER_DOWNLOAD},
-        {{NULL, &held, PLACE_UNMOUNTED, "/b", "song"}, ORDER_REFUSE},
+        {{&listed, NULL, PLACE_HERE, NULL, NULL, false}, ORDER_DOWNLOAD},
+        {{NULL, NULL, PLACE_HERE, "/a", NULL, false}, ORDER_REFUSE},
+        {{&listed, &held, PLACE_HERE, NULL, "other", false}, ORDER_LEAVE},
+        {{NULL, &held, PLACE_HERE, "/a", "song", false}, ORDER_LEAVE},
+        {{&listed, &held, PLACE_HERE, "/a", NULL, false}, ORDER_LEAVE},
+        {{&listed, &held, PLACE_HERE, "/a", "other", false}, ORDER_COPY},
+        {{NULL, &held, PLACE_HERE, "/b", "song", false}, ORDER_COPY},
+        {{&listed, &held, PLACE_MISSING, NULL, NULL, false}, ORDER_DOWNLOAD},
+        {{&listed, &held, PLACE_MISSING, "/a", "song", false}, ORDER_DOWNLOAD},
+        {{NULL, &held, PLACE_MISSING, "/b", "song", false}, ORDER_REFUSE},
+        {{&listed, &held, PLACE_UNMOUNTED, NULL, NULL, false}, ORDER_LEAVE},
+        {{&listed, &held, PLACE_UNMOUNTED, "/a", "song", false}, ORDER_LEAVE},
+        {{&listed, &held, PLACE_UNMOUNTED, "/b", "song", false},
+         ORDER_DOWNLOAD},
+        {{NULL, &held, PLACE_UNMOUNTED, "/b", "song", false}, ORDER_REFUSE},
+        {{&listed, &held, PLACE_HERE, "/b", "song", true}, ORDER_DOWNLOAD},
+        {{&listed, &held, PLACE_HERE, "/a", "song", true}, ORDER_LEAVE},
     };
 
     (void)state;

@@ -5,6 +5,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
@@ -136,6 +137,18 @@ int extras_make(const struct manifest *m, const struct item_layout *l, int dir,
     return rv == 0 ? sync_directories(m, l, dir, top) : rv;
 }
 
+static bool is_our_link(const char *path, const char *target, int parent,
+                        const char *name)
+{
+    char *text = link_text(path, target), now[PATH_MAX];
+    ssize_t size = readlinkat(parent, name, now, sizeof now);
+    bool result =
+        size == (ssize_t)strlen(text) && memcmp(now, text, (size_t)size) == 0;
+
+    free(text);
+    return result;
+}
+
 void extras_delete(const struct manifest *m, const struct item_layout *l,
                    int dir, const char *top)
 {
@@ -144,14 +157,12 @@ void extras_delete(const struct manifest *m, const struct item_layout *l,
         char *path = mem_printf("%s/%s", top, layout_extra(l, m, i - 1));
         const char *name;
         int parent = beneath_open_parent(dir, path, false, &name);
-        struct stat status;
 
         if (parent >= 0) {
             if (x->target == NULL) {
                 (void)unlinkat(parent, name, AT_REMOVEDIR);
-            } else if (fstatat(parent, name, &status, AT_SYMLINK_NOFOLLOW) ==
-                           0 &&
-                       S_ISLNK(status.st_mode)) {
+            } else if (is_our_link(layout_extra(l, m, i - 1),
+                                   layout_target(l, m, i - 1), parent, name)) {
                 (void)unlinkat(parent, name, 0);
             }
             close(parent);

@@ -25,7 +25,7 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-enum { STORED_USUAL = 1, STORED_FILE_NAME = 2 };
+enum { STORED_USUAL = 1, STORED_FILE_NAME = 2, STORED_NO_DISK = 4 };
 
 struct orders *order_book_of(const struct core *c)
 {
@@ -192,7 +192,8 @@ static void show(struct order *o, struct index_row *row)
 static void store(const struct order *o, const struct index_row *row)
 {
     unsigned flags = (o->is_usual ? STORED_USUAL : 0) |
-                     (o->file_name != NULL ? STORED_FILE_NAME : 0);
+                     (o->file_name != NULL ? STORED_FILE_NAME : 0) |
+                     (o->cause == ORDER_NO_DISK ? STORED_NO_DISK : 0);
     size_t size;
     uint8_t *encoded = indexrow_encode(row, &size);
     struct buf value;
@@ -258,6 +259,19 @@ static void inherit(struct order *o, const struct order *twin)
     order_book_inherit_place(o);
 }
 
+static void tell_replaced(const struct order *o, const struct order *twin)
+{
+    const struct index_row now = row_of(o), before = row_of(twin);
+
+    if (o->target != twin->target ||
+        strcmp(now.file_name, before.file_name) != 0) {
+        core_notice(o->all->core, NOTICE_WARNING, o->group, now.name,
+                    _("%s will be downloaded to %s/%s instead of %s/%s"),
+                    now.name, now.directory, now.file_name, before.directory,
+                    before.file_name);
+    }
+}
+
 static void replace_twin(struct order *o)
 {
     struct order *twin = order_book_twin(o);
@@ -267,6 +281,9 @@ static void replace_twin(struct order *o)
     }
     if (twin->cause != ORDER_FAILED) {
         inherit(o, twin);
+    }
+    if (twin->cause != ORDER_FAILED && twin->request == 0) {
+        tell_replaced(o, twin);
     }
     twin->is_stored = false; /* its row and its value are overwritten */
     if (twin->request == 0) {
@@ -299,7 +316,7 @@ bool order_book_hold(struct order *o, enum order_cause cause,
     o->cause = cause;
     mem_set_string(&o->detail, detail);
     order_book_move(o, cause >= ORDER_PAUSED ? ORDERS_ASIDE : ORDERS_HELD);
-    if (row == NULL || o->list == ORDERS_ASIDE) {
+    if (row == NULL || o->list == ORDERS_ASIDE || cause == ORDER_NO_DISK) {
         return order_book_keep(o, NULL);
     }
     index_changed(o->all->core->index, row); /* such a cause is not stored */
@@ -359,6 +376,11 @@ static void restore(struct orders *all, struct stored_order *s)
     o->cause = o->detail != NULL          ? ORDER_FAILED
                : row->run == INDEX_PAUSED ? ORDER_PAUSED
                                           : ORDER_NO_CAUSE;
+    if ((s->flags & STORED_NO_DISK) != 0 && o->cause == ORDER_NO_CAUSE) {
+        o->cause = ORDER_NO_DISK;
+        o->target->mount.code = P2P_ENOENT; /* until it is looked at */
+        (void)order_target_is_fresh(o->target, 0);
+    }
     all->first_rank = o->rank < all->first_rank ? o->rank : all->first_rank;
     all->last_rank = o->rank > all->last_rank ? o->rank : all->last_rank;
     show(o, row);
@@ -420,7 +442,9 @@ void order_book_load(struct orders *all)
         if (sorted[i]->cause == ORDER_NO_CAUSE) {
             order_book_make_ready(sorted[i]);
         } else {
-            order_book_move(sorted[i], ORDERS_ASIDE);
+            order_book_move(sorted[i], sorted[i]->cause >= ORDER_PAUSED
+                                           ? ORDERS_ASIDE
+                                           : ORDERS_HELD);
         }
     }
     free(sorted);

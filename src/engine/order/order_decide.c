@@ -21,7 +21,7 @@ enum order_verdict order_decide(const struct order_facts *f)
         if (!is_wanted_elsewhere(f)) {
             return ORDER_LEAVE;
         }
-        if (f->place == PLACE_HERE) {
+        if (f->place == PLACE_HERE && (!f->is_changed || f->listed == NULL)) {
             return ORDER_COPY;
         }
     }

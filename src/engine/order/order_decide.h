@@ -16,6 +16,7 @@ struct order_facts {
     enum place_state place;       /* of `held`, just looked at */
     const char *directory;        /* that the user named; NULL: any */
     const char *file_name;        /* NULL: any */
+    bool is_changed;              /* `held` is a download that was changed */
 };
 
 enum order_verdict {

@@ -40,6 +40,7 @@ enum {
 };
 
 static void examine(struct order *o);
+static void after_check(struct order *o);
 
 static struct core *core_of(const struct order *o)
 {
@@ -527,6 +528,8 @@ static void decide(struct order *o, struct index_row *row,
         .place = t != NULL ? place : PLACE_MISSING, /* or has no record */
         .directory = o->is_usual ? NULL : o->target->directory,
         .file_name = t != NULL ? wanted_name(o, t) : NULL,
+        .is_changed = t != NULL && !row->is_original &&
+                      transfer_was_complete(t) && !transfer_is_complete(t),
     };
 
     switch (order_decide(&facts)) {
@@ -540,11 +543,27 @@ static void decide(struct order *o, struct index_row *row,
         wait_for(o, t, NULL);
         break;
     case ORDER_COPY:
-        wait_for(o, t, facts.file_name);
+        if (transfer_state(t) == TRANSFER_CHECKING) {
+            o->attempt->poll = after_check;
+        } else {
+            wait_for(o, t, facts.file_name);
+        }
         break;
     case ORDER_REFUSE:
         give_up(o);
         break;
+    }
+}
+
+/* Another look could begin another check. */
+static void after_check(struct order *o)
+{
+    struct index_row *row = find_held(o);
+
+    if (row != NULL && !is_going(row) && !row->is_away) {
+        decide(o, row, PLACE_HERE);
+    } else {
+        examine(o);
     }
 }
 

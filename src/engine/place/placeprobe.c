@@ -79,7 +79,8 @@ static void compare_inside(struct placeprobe *p)
         if (choice_has(p->chosen, i)) {
             p->lacks_files |= now[i].inode == 0;
             p->has_changed |=
-                m->files[i].size > 0 && (now[i].inode | hashed[i].inode) != 0 &&
+                (m->files[i].size | now[i].size | hashed[i].size) != 0 &&
+                (now[i].inode | hashed[i].inode) != 0 &&
                 storage_stamp_compare(&hashed[i], &now[i]) == STAMP_CHANGED;
         }
     }

@@ -9,6 +9,7 @@
 #include "engine/core/core.h"
 #include "engine/disk/layout.h"
 #include "engine/index/index.h"
+#include "engine/index/profiledb.h"
 #include "engine/store/item.h"
 #include "engine/store/itemrow.h"
 #include "engine/tracker/profile.h"
@@ -99,6 +100,23 @@ static void set_place(struct item_record *r, const char *directory,
     r->good = r->chosen = r->blocked = NULL;
 }
 
+/* item_save() begins anew, but who sent the item and when is still true. */
+static void save_moved(struct core *c, const struct item_record *r)
+{
+    struct profiledb *db = profile_db(c->profile);
+    const uint8_t *hash = r->manifest->hash;
+    uint8_t *receipt = NULL;
+    size_t size = 0;
+    int rv = profiledb_get(db, PROFILEDB_RECEIPTS, hash, INDEX_HASH, &receipt,
+                           &size);
+
+    (void)item_save(db, r, &(struct err){0});
+    if (rv == 0) {
+        profiledb_put(db, PROFILEDB_RECEIPTS, hash, INDEX_HASH, receipt, size);
+    }
+    free(receipt);
+}
+
 static bool move_idle(struct core *c, struct index_row *row,
                       const char *directory, const char *name,
                       const struct storage_stamp *stamps)
@@ -113,13 +131,15 @@ static bool move_idle(struct core *c, struct index_row *row,
     }
     set_place(r, directory, name, stamps);
     r->wish = row->run == INDEX_RUN ? ITEM_RUN : ITEM_STOPPED;
-    (void)item_save(db, r, &e);
+    save_moved(c, r);
     itemrow_of(r, &fresh);
     moved.directory = fresh.directory;
     moved.file_name = fresh.file_name;
     moved.stamp = fresh.stamp;
     moved.is_original = fresh.is_original;
-    transfer_pool_set_away(c, index_put(c->index, &moved), false);
+    row = index_put(c->index, &moved);
+    item_save_row(db, row);
+    transfer_pool_set_away(c, row, false);
     item_record_free(r);
     return true;
 }
@@ -128,7 +148,6 @@ bool placerow_move(struct core *c, struct index_row *row, const char *directory,
                    const char *name, const struct storage_stamp *stamps)
 {
     struct item_record *r;
-    struct err e = {0};
 
     if (row->transfer == NULL) {
         return move_idle(c, row, directory, name, stamps);
@@ -138,7 +157,7 @@ bool placerow_move(struct core *c, struct index_row *row, const char *directory,
         return false;
     }
     set_place(r, directory, name, stamps);
-    (void)item_save(profile_db(c->profile), r, &e);
+    save_moved(c, r);
     transfer_come_back(row->transfer);
     return true;
 }

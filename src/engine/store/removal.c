@@ -357,7 +357,7 @@ static bool is_unchanged(const struct item_record *r, size_t file,
         return false;
     }
     if (r->stamps != NULL && (r->good == NULL || choice_is_whole(f, r->good)) &&
-        storage_stamp_compare(&r->stamps[file], &now) != STAMP_CHANGED) {
+        storage_stamp_compare(&r->stamps[file], &now) == STAMP_PROVEN) {
         return true;
     }
     return hash_matches(r, f, s);

@@ -595,8 +595,9 @@ static void take_files(struct transfer *t, const struct filejob_opened *result)
         transfer_remember(t);
     }
     if (t->record->complete && !result->has_changed &&
-        transfer_sum(t).pieces_here <
-            transfer_sum(t).pieces) { /* known from last time */
+        (transfer_sum(t).pieces_here <
+             transfer_sum(t).pieces || /* known from last time */
+         transfer_missing_count_grown(t) > 0)) {
         t->is_damaged = true;
         transfer_refuse_damaged(t, 0);
     }

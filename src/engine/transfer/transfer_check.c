@@ -164,7 +164,8 @@ static void on_hashed(void *arg, int code, const char *why,
     bitfield_free(t->known);
     t->known = NULL;
     bitfield_copy(content_verified(t->content), good);
-    bad = transfer_sum(t).pieces - transfer_sum(t).pieces_here;
+    bad = transfer_sum(t).pieces - transfer_sum(t).pieces_here +
+          transfer_missing_count_grown(t);
     if (code == 0) {
         keep_verdict(t->record, good);
     }
@@ -186,6 +187,10 @@ static void hash(struct transfer *t)
                                                   .on_done = on_hashed};
 
     t->verify_done = 0;
+    if (t->record->manifest->piece_count == 0) {
+        on_hashed(t, 0, NULL, bitfield_new(0));
+        return;
+    }
     t->verify =
         filejob_verify_start(t->core->port, t->content, t->known, &ops, t);
 }
@@ -323,11 +328,13 @@ static bool may_be_back(const struct transfer *t,
     bool result = false;
 
     for (size_t i = 0; i < m->file_count && !result; i++) {
-        result = now[i].size == m->files[i].size &&
-                 choice_has(t->record->chosen, i) &&
-                 !choice_is_whole(&m->files[i], content_verified(t->content)) &&
-                 (hashed == NULL ||
-                  storage_stamp_compare(&hashed[i], &now[i]) == STAMP_CHANGED);
+        result =
+            now[i].size == m->files[i].size &&
+            choice_has(t->record->chosen, i) &&
+            (!choice_is_whole(&m->files[i], content_verified(t->content)) ||
+             (hashed != NULL && hashed[i].size != now[i].size)) &&
+            (hashed == NULL ||
+             storage_stamp_compare(&hashed[i], &now[i]) == STAMP_CHANGED);
     }
     free(hashed);
     return result;

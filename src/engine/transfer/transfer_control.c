@@ -303,10 +303,6 @@ void transfer_verify(struct transfer *t, uint64_t request)
                    _("it is not complete; the download verifies every piece"));
         return;
     }
-    if (content_manifest(t->content)->piece_count == 0) {
-        transfer_reply_row(t, request);
-        return;
-    }
     transfer_check(t, request, transfer_on_checked);
 }
 

@@ -40,6 +40,27 @@ static bool is_wanted(const struct transfer *t, size_t file)
             !bitfield_test(placed, (uint32_t)file));
 }
 
+/* `stamps` may be NULL. */
+static bool has_grown(const struct transfer *t,
+                      const struct storage_stamp *stamps, size_t file)
+{
+    return stamps != NULL && t->record->manifest->files[file].size == 0 &&
+           stamps[file].size > 0 && is_wanted(t, file);
+}
+
+uint32_t transfer_missing_count_grown(const struct transfer *t)
+{
+    struct storage_stamp *stamps =
+        storage_expected(content_storage(t->content));
+    uint32_t count = 0;
+
+    for (size_t file = 0; file < t->record->manifest->file_count; file++) {
+        count += has_grown(t, stamps, file);
+    }
+    free(stamps);
+    return count;
+}
+
 /* Appends the first `most` names. Returns how many files there are. */
 static uint32_t list_missing(const struct transfer *t, const char *separator,
                              uint32_t most, struct buf *out)
@@ -48,11 +69,14 @@ static uint32_t list_missing(const struct transfer *t, const char *separator,
     const struct item_layout *layout =
         storage_layout(content_storage(t->content));
     const struct bitfield *have = content_verified(t->content);
+    struct storage_stamp *stamps =
+        t->is_damaged ? storage_expected(content_storage(t->content)) : NULL;
     uint32_t count = 0;
 
     for (uint32_t file = 0; file < m->file_count; file++) {
         bool is_missing = is_wanted(t, file)
-                              ? !choice_is_whole(&m->files[file], have)
+                              ? !choice_is_whole(&m->files[file], have) ||
+                                    has_grown(t, stamps, file)
                               : transfer_is_blocked(t, file);
 
         if (is_missing && ++count <= most) {
@@ -62,6 +86,7 @@ static uint32_t list_missing(const struct transfer *t, const char *separator,
             free(name);
         }
     }
+    free(stamps);
     return count;
 }
 

@@ -28,4 +28,8 @@ void transfer_missing_watch(struct transfer *t,
 char *transfer_missing_lines(const struct transfer *t);
 char *transfer_missing_text(const struct transfer *t, uint32_t most);
 
+/* How many chosen files should be empty, and were not at the last look. They
+ * have no piece that could show it. */
+uint32_t transfer_missing_count_grown(const struct transfer *t);
+
 #endif /* P2P_ENGINE_TRANSFER_MISSING_H */
