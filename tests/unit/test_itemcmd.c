@@ -13,6 +13,9 @@
 
 #include "engine/command/itemcmd.h"
 #include "engine/index/index.h"
+#include "engine/order/order_book.h"
+#include "engine/order/order_control.h"
+#include "engine/order/orders.h"
 #include "engine/place/places.h"
 #include "lib/itemlab.h"
 #include "util/err.h"
@@ -100,6 +103,21 @@ void places_when_seen(struct core *c, void (*cb)(void *arg), void *arg)
     cb(arg);
 }
 
+void places_observe(struct core *c, void (*cb)(void *arg), void *arg)
+{
+    (void)c;
+    (void)cb;
+    (void)arg;
+}
+
+static void hold_order(const char *name, enum order_cause cause)
+{
+    struct order *o =
+        order_book_new(order_book_of(&lab.core), "club", name, lab.directory);
+
+    assert_true(order_book_hold(o, cause, "why"));
+}
+
 static void itemcmd_list_and_clear_stopped(void **state)
 {
     (void)state;
@@ -109,8 +127,16 @@ static void itemcmd_list_and_clear_stopped(void **state)
     corelab_assert_reply(&lab, 2, 0);
     assert_int_equal(lab.replies[1].rows.count, 1);
     assert_int_equal(lab.replies[2].rows.count, 0);
+    orders_open(&lab.core);
+    hold_order("failed", ORDER_FAILED);
+    hold_order("failed too", ORDER_FAILED);
+    hold_order("paused", ORDER_PAUSED);
+    assert_int_equal(order_control_clear(&lab.core), 2);
+    hold_order("failed", ORDER_FAILED);
     run(itemcmd_clear, 3, NULL);
-    assert_int_equal(index_count(lab.core.index, NULL), 0);
+    assert_int_equal(index_count(lab.core.index, NULL), 1);
+    assert_non_null(index_named(lab.core.index, "paused", NULL));
+    orders_close(&lab.core);
 }
 
 int main(void)

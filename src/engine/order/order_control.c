@@ -98,13 +98,10 @@ static void set_sequential(struct order *o, const struct command *command)
 
 unsigned order_control_clear(struct core *c)
 {
-    struct order *o, *next;
+    struct order *o,
+        *next = TAILQ_FIRST(&order_book_of(c)->lists[ORDERS_ASIDE]);
     unsigned count = 0;
 
-    if (c->orders == NULL) {
-        return 0;
-    }
-    next = TAILQ_FIRST(&order_book_of(c)->lists[ORDERS_ASIDE]);
     while ((o = next) != NULL) {
         next = TAILQ_NEXT(o, link);
         if (o->cause == ORDER_FAILED && order_book_row(o) != NULL) {
