@@ -128,6 +128,7 @@ P2P_NEED([OPENSSL], [openssl >= 3.0], [libssl-dev])
 P2P_NEED([UV], [libuv >= 1.42], [libuv1-dev])
 P2P_NEED([JANSSON], [jansson >= 2.13], [libjansson-dev])
 P2P_NEED([SQLITE], [sqlite3 >= 3.37], [libsqlite3-dev]) dnl STRICT tables
+P2P_NEED([ZSTD], [libzstd >= 1.4.5], [libzstd-dev])
 P2P_NEED([QRENCODE], [libqrencode], [libqrencode-dev])
 P2P_NEED([ARGON2], [libargon2], [libargon2-dev])
 P2P_NEED([UPNP], [miniupnpc >= 2.1], [libminiupnpc-dev])

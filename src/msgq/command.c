@@ -20,7 +20,8 @@ static const struct rowfield fields[] = {
     PART(TEXT, "name", name),          PART(TEXT, "path", path),
     PART(TEXT, "text", text),          PART(TEXT, "secret", secret),
     PART(TEXT, "new_secret", secret2), PART(I64, "number", number),
-    PART(I64, "seconds", seconds),     {.type = ROWFIELD_END},
+    PART(I64, "seconds", seconds),     PART(I64, "bytes", bytes),
+    PART(I64, "options", options),     {.type = ROWFIELD_END},
 };
 
 const struct rowfield *command_fields(void)
@@ -70,7 +71,8 @@ struct command *command_copy(const struct command *c)
 bool command_can_repeat(enum command_kind kind)
 {
     return kind == COMMAND_DOWNLOAD_FILE || kind == COMMAND_VERIFY ||
-           kind == COMMAND_SERVE;
+           kind == COMMAND_SERVE || kind == COMMAND_FOLLOW ||
+           kind == COMMAND_WAIT;
 }
 
 void command_drop(void *message)

@@ -93,6 +93,17 @@
                          shared and followed; answered when what is there is    \
                          shared; text as for UPLOAD_FILE; ROWS_FIELDS */        \
     X(UNSERVE)        /* group or NULL for any, path: no longer */              \
+    X(UNWATCH)        /* group, name: its changes wait for UPLOAD_FILE */       \
+    X(CHANGES)        /* group, name; ROWS_CHANGES */                           \
+    X(FOLLOW)         /* group, name or NULL, path or NULL, bytes = most room,  \
+                         number = copies or 0; ROWS_FOLLOWS with the one */     \
+    X(UNFOLLOW)       /* group, name or NULL */                                 \
+    X(FOLLOWS)        /* ROWS_FOLLOWS */                                        \
+    X(COPIES)         /* group, name or NULL; ROWS_COPIES */                    \
+    X(WAIT)           /* group, name, number = copies; ROWS_COPIES */           \
+    X(TRASH)          /* ROWS_TRASH */                                          \
+    X(RESTORE)        /* path, text = another place (absolute) or NULL;         \
+                         ROWS_FIELDS path */                                    \
     X(STOP_SHARE)     /* group, name: I stop serving it */                      \
     X(UNPUBLISH)      /* group, name: removed for everyone */                   \
     X(REMOVE)         /* group, name: forget it and delete what was loaded;     \
@@ -165,6 +176,15 @@ enum {
     COMMAND_AS_READER = 1  /* may load, but not share */
 };
 
+/* Bits of `options`. */
+enum {
+    COMMAND_OPTION_WATCH = 1,   /* UPLOAD_FILE: every later change too */
+    COMMAND_OPTION_REPLACE = 2, /* UPLOAD_FILE: my item of that name */
+    COMMAND_OPTION_REPAIR = 4,  /* VERIFY */
+    COMMAND_OPTION_ONCE = 8,    /* FOLLOW: catch up, and keep no rule */
+    COMMAND_OPTION_HIDDEN = 16, /* FOLLOW: hidden names too */
+};
+
 #define COMMAND_ALL "all" /* litter is shared, too */
 
 struct command {
@@ -174,7 +194,9 @@ struct command {
     char *secret, *secret2;                  /* owned; wiped when freed */
     int64_t number;
     int64_t seconds; /* how long something lasts */
-    bool with_code;  /* for who prints the answer: as a QR code, too */
+    int64_t bytes;   /* 0: no limit */
+    int64_t options;
+    bool with_code; /* for who prints the answer: as a QR code, too */
 };
 
 /* A zeroed command; the receiver frees it with command_free() (NULL allowed).

@@ -165,6 +165,15 @@ static const struct rowfield file_fields[] = {
     FIELD(U32, file, piece_length, "piece_length"),
     ENUM(file, state, state_words, SHOWN(STATE, NULL, N_("STATE"))),
     FIELD(U64, file, have, "have", SHOWN(FILE_PART, NULL, N_("HAVE"))),
+    FIELD(U32, file, copies, "copies", SHOWN(COUNT, NULL, N_("COPIES"))),
+    FIELD(U32, file, copies_off, "copies_off"),
+    FIELD(BOOL, file, has_update, "update"),
+    FIELD(U64, file, update_bytes, "update_bytes"),
+    FIELD(U32, file, files_new, "files_new"),
+    FIELD(U32, file, files_changed, "files_changed"),
+    FIELD(U32, file, files_removed, "files_removed"),
+    FIELD(BOOL, file, is_watched, "watched"),
+    FIELD(BOOL, file, is_followed, "followed"),
     END,
 };
 
@@ -223,6 +232,7 @@ static const struct rowfield transfer_fields[] = {
     FIELD(TEXT, transfer, givers, "givers"),
     FIELD(TEXT, transfer, last_holder, NULL),
     FIELD(I64, transfer, last_held, NULL),
+    FIELD(U64, transfer, reused, "reused"),
     FIELD(U32, transfer, bad_blocks, "bad_blocks"),
     FIELD(BOOL, transfer, is_origin, "origin"),
     FIELD(BOOL, transfer, is_original, "original"),
@@ -360,6 +370,70 @@ static const struct rowfield piece_fields[] = {
     END,
 };
 
+static const char *const change_words[] = {
+    [CHANGE_NEW] = "new",
+    [CHANGE_CHANGED] = "changed",
+    [CHANGE_RENAMED] = "renamed",
+    [CHANGE_REMOVED] = "removed",
+};
+
+static const char *const source_words[] = {
+    [CHANGE_ON_DISK] = "disk", [CHANGE_IN_NEWEST] = "newest"};
+
+static const struct rowfield change_fields[] = {
+    FIELD(TEXT, change, path, "path", SHOWN(NAME, N_("Name"), N_("NAME"))),
+    {.type = ROWFIELD_ENUM,
+     .key = "kind",
+     .offset = offsetof(struct row_change, kind),
+     .count = COUNT(change_words),
+     .json = "change",
+     .words = change_words,
+     SHOWN(TEXT, N_("Change"), N_("CHANGE"))},
+    FIELD(TEXT, change, from, "from", SHOWN(NAME, N_("Before"), N_("BEFORE"))),
+    ENUM(change, source, source_words, SHOWN(TEXT, N_("Where"), N_("WHERE"))),
+    FIELD(U64, change, size, "size", SHOWN(BYTES, N_("Size"), N_("SIZE"))),
+    END,
+};
+
+static const struct rowfield follow_fields[] = {
+    FIELD(TEXT, follow, group, "group", SHOWN(NAME, N_("Group"), N_("GROUP"))),
+    FIELD(TEXT, follow, name, "name", SHOWN(NAME, N_("Name"), N_("NAME"))),
+    FIELD(TEXT, follow, path, "into", SHOWN(NAME, N_("Place"), N_("INTO"))),
+    FIELD(U64, follow, used, "used", SHOWN(BYTES, N_("Size"), N_("SIZE"))),
+    FIELD(U64, follow, max, "max", SHOWN(BYTES, N_("Limit"), N_("LIMIT"))),
+    FIELD(U32, follow, copies, "copies",
+          SHOWN(COUNT, N_("Copies"), N_("COPIES"))),
+    FIELD(BOOL, follow, takes_hidden, "hidden"),
+    FIELD(U32, follow, pending, "pending", SHOWN(COUNT, NULL, N_("WAITING"))),
+    FIELD(TEXT, follow, reason, "reason", SHOWN(TEXT, NULL, N_("STATE"))),
+    END,
+};
+
+static const struct rowfield copy_fields[] = {
+    FIELD(TEXT, copy, group, "group"),
+    FIELD(TEXT, copy, name, "name", SHOWN(NAME, N_("Name"), N_("NAME"))),
+    FIELD(TEXT, copy, user, "user", SHOWN(NAME, N_("Who"), N_("USER"))),
+    FIELD(TEXT, copy, computer, "computer"),
+    FIELD(BOOL, copy, is_own, "own",
+          SHOWN(YES, N_("This one"), N_("THIS ONE"))),
+    FIELD(BOOL, copy, is_online, "online",
+          SHOWN(YES, N_("Online"), N_("ONLINE"))),
+    FIELD(I64, copy, heard, "heard",
+          SHOWN(TIME, N_("Last heard"), N_("LAST HEARD"))),
+    END,
+};
+
+static const struct rowfield trash_fields[] = {
+    FIELD(TEXT, trash, group, "group"),
+    FIELD(TEXT, trash, name, "name"),
+    FIELD(TEXT, trash, path, "path", SHOWN(NAME, N_("Name"), N_("NAME"))),
+    FIELD(TEXT, trash, place, "place"),
+    FIELD(U64, trash, size, "size", SHOWN(BYTES, N_("Size"), N_("SIZE"))),
+    FIELD(I64, trash, time, "time", SHOWN(TIME, N_("Since"), N_("SINCE"))),
+    FIELD(I64, trash, until, "until", SHOWN(TIME, N_("Until"), N_("UNTIL"))),
+    END,
+};
+
 static const struct rowfield limit_fields[] = {
     FIELD(TEXT, limit, direction, "direction",
           SHOWN(TEXT, N_("Way"), N_("WAY"))),
@@ -416,6 +490,10 @@ static const struct {
     [ROWS_SESSIONS] = {"sessions", sizeof(struct row_session), session_fields},
     [ROWS_INVITES] = {"invites", sizeof(struct row_invite), invite_fields},
     [ROWS_HISTORY] = {"history", sizeof(struct row_history), history_fields},
+    [ROWS_CHANGES] = {"changes", sizeof(struct row_change), change_fields},
+    [ROWS_FOLLOWS] = {"follows", sizeof(struct row_follow), follow_fields},
+    [ROWS_COPIES] = {"copies", sizeof(struct row_copy), copy_fields},
+    [ROWS_TRASH] = {"trash", sizeof(struct row_trash), trash_fields},
     [ROWS_FIELDS] = {"fields", sizeof(struct row_field), field_fields},
 };
 

@@ -14,6 +14,7 @@
 
 #include "msgq/rows_diary.h"
 #include "msgq/rows_group.h"
+#include "msgq/rows_version.h"
 #include "util/way.h"
 
 enum rows_kind {
@@ -37,6 +38,10 @@ enum rows_kind {
     ROWS_SESSIONS,
     ROWS_INVITES,
     ROWS_HISTORY,
+    ROWS_CHANGES,
+    ROWS_FOLLOWS,
+    ROWS_COPIES,
+    ROWS_TRASH,
     ROWS_FIELDS,
 };
 
@@ -70,6 +75,14 @@ struct row_file {
     uint32_t files, files_here; /* of a folder, at any depth */
     enum transfer_state state;
     uint64_t have; /* verified bytes here */
+    /* Computers with all of this version, this one included: those that are
+     * online, and those that are off. */
+    uint32_t copies, copies_off;
+    bool has_update;       /* an older version is here, */
+    uint64_t update_bytes; /* and at most so much differs; 0: not known yet */
+    uint32_t files_new, files_changed, files_removed; /* of an original, since
+                                                         it was published */
+    bool is_watched, is_followed;
 };
 
 enum {
@@ -108,6 +121,7 @@ struct row_transfer {
     char *givers;    /* "alice 64%, bob 36%", or one name; NULL: nobody */
     char *last_holder; /* who was last connected with all of it, or NULL; */
     int64_t last_held; /* and when */
+    uint64_t reused;   /* bytes of `have` that an older version gave */
     uint32_t bad_blocks;
     bool is_origin;   /* of a directory that is served */
     bool is_original; /* shared from where it lies, not loaded */
@@ -244,6 +258,10 @@ struct rows {
         struct row_session *sessions;
         struct row_invite *invites;
         struct row_history *history;
+        struct row_change *changes;
+        struct row_follow *follows;
+        struct row_copy *copies;
+        struct row_trash *trash;
         struct row_field *fields;
         void *any;
     };

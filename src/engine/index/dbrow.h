@@ -25,7 +25,12 @@
     X(LIMITS, "limits", true)       \
     X(SERVED, "served", true)       \
     X(MEMBERS, "members", false)    \
-    X(FILES, "files", true)
+    X(FILES, "files", true)         \
+    X(FOLLOWS, "follows", true)     \
+    X(WATCHED, "watched", true)     \
+    X(TRASH, "trash", true)         \
+    X(PLANS, "plans", true)         \
+    X(COPIES, "copies", true)
 
 enum profiledb_table {
 #define PROFILEDB_CONSTANT(constant, name, is_large) PROFILEDB_##constant,

@@ -161,7 +161,7 @@ static int set_number(struct command *c, const char *name, const char *word,
         return err_set(e, P2P_EUSAGE, _("%s must be a number, not '%s'"), name,
                        word);
     }
-    c->number = (int64_t)value;
+    *(strcmp(name, "SIZE") == 0 ? &c->bytes : &c->number) = (int64_t)value;
     return 0;
 }
 
@@ -263,7 +263,7 @@ static int set_field(struct lineparse *p, const char *name, const char *word,
 
     if (!text_is_utf8(word, strlen(word)) && field != &c->path &&
         strcmp(name, "DATA") != 0 && strcmp(name, "FILE") != 0 &&
-        strcmp(name, "INSIDE") != 0) {
+        strcmp(name, "INSIDE") != 0 && strcmp(name, "NEW_PATH") != 0) {
         return err_set(e, P2P_EUSAGE, _("%s is not valid UTF-8"), name);
     }
     if ((field == &c->group || field == &c->user) &&
@@ -424,25 +424,29 @@ static bool find_option(const struct action *a, const char *word,
     return false;
 }
 
-static int option_bit(const char *name)
+static void set_flag(struct command *c, const char *name)
 {
     static const struct {
         const char *name;
-        int bit;
-    } bits[] = {
-        {"--delete", COMMAND_DELETE_ORIGINAL},
-        {"--hidden", COMMAND_HIDDEN},
-        {"--stolen", COMMAND_STOLEN},
-        {"--sequential", COMMAND_IN_ORDER},
-        {"--off", COMMAND_OFF},
+        int bit, option;
+    } flags[] = {
+        {"--delete", COMMAND_DELETE_ORIGINAL, 0},
+        {"--hidden", COMMAND_HIDDEN, COMMAND_OPTION_HIDDEN},
+        {"--stolen", COMMAND_STOLEN, 0},
+        {"--sequential", COMMAND_IN_ORDER, 0},
+        {"--off", COMMAND_OFF, 0},
+        {"--watch", 0, COMMAND_OPTION_WATCH},
+        {"--replace", 0, COMMAND_OPTION_REPLACE},
+        {"--repair", 0, COMMAND_OPTION_REPAIR},
+        {"--once", 0, COMMAND_OPTION_ONCE},
     };
 
-    for (size_t i = 0; i < sizeof bits / sizeof bits[0]; i++) {
-        if (strcmp(bits[i].name, name) == 0) {
-            return bits[i].bit;
+    for (size_t i = 0; i < sizeof flags / sizeof flags[0]; i++) {
+        if (strcmp(flags[i].name, name) == 0) {
+            c->number |= c->kind != COMMAND_FOLLOW ? flags[i].bit : 0;
+            c->options |= flags[i].option;
         }
     }
-    return 0;
 }
 
 /* The options are taken, and the other words fill the places. */
@@ -462,7 +466,7 @@ static int fill_with_options(struct lineparse *p, char **words, size_t count,
         } else if (strcmp(option.name, "--all") == 0) {
             mem_set_string(&p->command->text, COMMAND_ALL);
         } else if (option.value[0] == '\0') {
-            p->command->number |= option_bit(option.name);
+            set_flag(p->command, option.name);
             p->command->with_code |= strcmp(option.name, "--qr") == 0;
         } else if (equals != NULL) {
             rv = set_field(p, option.value, equals + 1, e);

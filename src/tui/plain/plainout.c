@@ -48,6 +48,11 @@ static const char *const tables[ROWS_FIELDS][PLAINOUT_COLUMNS + 1] = {
     [ROWS_SESSIONS] = {"address", "since", "is_own"},
     [ROWS_INVITES] = {"id", "by", "role", "uses", "made", "until"},
     [ROWS_HISTORY] = {"time", "text"},
+    [ROWS_CHANGES] = {"path", "kind", "source", "size", "from"},
+    [ROWS_FOLLOWS] = {"group", "name", "path", "used", "max", "copies",
+                      "pending", "reason"},
+    [ROWS_COPIES] = {"name", "user", "is_own", "is_online", "heard"},
+    [ROWS_TRASH] = {"path", "size", "time", "until"},
 };
 
 static void pad(struct buf *out, int columns)

@@ -64,6 +64,7 @@ char **argument_field(struct command *c, const char *name)
         {"PIECE", NULL},
         {"PIECE_SIZE", NULL},
         {"N", NULL},
+        {"SIZE", NULL},
         {"TIME", NULL},
         {"RATE", NULL},
         {"PLACE", NULL},
@@ -81,7 +82,8 @@ char **argument_field(struct command *c, const char *name)
 void argument_set(struct command *c, const char *name, const char *word)
 {
     char **field = argument_field(c, name);
-    bool is_path = field == &c->path || strcmp(name, "DATA") == 0;
+    bool is_path = field == &c->path || strcmp(name, "DATA") == 0 ||
+                   strcmp(name, "NEW_PATH") == 0;
     bool is_read = c->kind == COMMAND_UPLOAD_FILE || c->kind == COMMAND_SERVE ||
                    c->kind == COMMAND_IMPORT;
 

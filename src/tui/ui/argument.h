@@ -8,9 +8,10 @@
  *   PASSWORD NEW_PASSWORD  secret, secret2
  *   MESSAGE REASON ROLE TEXT COMMAND VALUE THEME PICTURE   text
  *   LINE WORD NUMBERS ID   text
- *   DATA                text (made absolute)
+ *   DATA NEW_PATH       text (made absolute)
  *   PIECE PIECE_SIZE N  number
  *   PLACE RATE          number ("2M", "none")
+ *   SIZE                bytes ("20G")
  *   TIME                seconds ("7d")
  *
  * Options stand last: "[--hidden]" sets a bit of number, "[--for=TIME]" has a

@@ -248,6 +248,13 @@ static const struct line_column {
     [ROWS_SESSIONS] = {{"address", 39}, {"since", 16}, {"is_own", 12}},
     [ROWS_INVITES] =
         {{"by", 13}, {"role", 10}, {"uses", 8}, {"made", 16}, {"until", 16}},
+    [ROWS_CHANGES] = {{"path", 36}, {"kind", 9}, {"source", 8}, {"size", 9}},
+    [ROWS_FOLLOWS] = {{"group", 12}, {"name", 14}, {"path", 26}, {"used", 9}},
+    [ROWS_COPIES] = {{"name", 24},
+                     {"user", 14},
+                     {"is_online", 8},
+                     {"heard", 16}},
+    [ROWS_TRASH] = {{"path", 38}, {"size", 9}, {"until", 16}},
     [ROWS_HISTORY] = {{"time", ROWTEXT_VALUE - 2}, {"text", 0}},
 };
 

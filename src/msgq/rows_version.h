@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: MIT */
+/* rows_version: the rows of versions, following, copies and the trash; a part
+ * of rows.h. */
+#ifndef P2P_MSGQ_ROWS_VERSION_H
+#define P2P_MSGQ_ROWS_VERSION_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+enum change_kind { CHANGE_NEW, CHANGE_CHANGED, CHANGE_RENAMED, CHANGE_REMOVED };
+
+enum change_source {
+    CHANGE_ON_DISK,   /* against the version that is held */
+    CHANGE_IN_NEWEST, /* against that too */
+};
+
+struct row_change {
+    char *path;
+    char *from; /* of a renamed file; else NULL */
+    enum change_kind kind;
+    enum change_source source;
+    uint64_t size;
+};
+
+struct row_follow {
+    char *group, *name; /* NULL: the whole group */
+    char *path;         /* the directory that it downloads to */
+    char *reason;       /* why it is behind: a sentence, or NULL */
+    uint64_t max, used; /* bytes; `max` 0: no limit */
+    uint32_t copies;    /* the goal; 0: everything is downloaded */
+    uint32_t pending;   /* items that are not up to date yet */
+    bool takes_hidden;
+};
+
+/* A computer that holds the newest version of an item whole. */
+struct row_copy {
+    char *group, *name, *user;
+    char *computer; /* its lasting id; NULL: a client of 0.1 */
+    int64_t heard;  /* seconds since 1970 */
+    bool is_online, is_own;
+};
+
+struct row_trash {
+    char *group, *name; /* of the item */
+    char *path;         /* where the file was */
+    char *place;        /* where it is now */
+    uint64_t size;
+    int64_t time, until;
+};
+
+#endif /* P2P_MSGQ_ROWS_VERSION_H */
