@@ -1,0 +1,44 @@
+/* SPDX-License-Identifier: MIT */
+/* diff: the difference of two versions of an item, by true path and root.
+ * Linear time; no I/O. Dates and modes do not count.
+ */
+#ifndef P2P_ENGINE_DIFF_H
+#define P2P_ENGINE_DIFF_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct manifest;
+
+#define DIFF_NONE UINT32_MAX
+
+enum diff_kind {
+    DIFF_SAME,
+    DIFF_NEW,     /* only in the new version */
+    DIFF_CHANGED, /* other content at the same path */
+    DIFF_MOVED,   /* the same content at another path; never an empty file */
+    DIFF_REMOVED, /* only in the old version */
+    DIFF_KINDS,
+};
+
+/* A file of one version. The numbers are those of files of the other. A file
+ * moves to one path at most, and only if its own path loses that content. */
+struct diff_file {
+    enum diff_kind kind;
+    uint32_t at_path; /* which has the same path, or DIFF_NONE */
+    uint32_t content; /* of DIFF_SAME and DIFF_MOVED; else DIFF_NONE */
+};
+
+struct diff {
+    struct diff_file *old_files, *new_files;
+    /* Links and empty directories; they do not move. */
+    enum diff_kind *old_extras, *new_extras;
+    uint32_t files[DIFF_KINDS], extras[DIFF_KINDS]; /* how many of each kind */
+    uint64_t bytes; /* of the new and changed files */
+};
+
+/* A single file and a folder have no path in common, but it may move. */
+struct diff *diff_new(const struct manifest *old, const struct manifest *new);
+void diff_free(struct diff *d); /* NULL is allowed. */
+
+#endif /* P2P_ENGINE_DIFF_H */
