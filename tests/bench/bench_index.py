@@ -87,6 +87,7 @@ def start_cost(anna: Client) -> float:
     anna.start()
     anna.do('info archive0 IMG_000007.JPG', PATIENCE)
     used = cpu_of(anna.process)
+    time.sleep(2)  # a large list is loaded only after an idle second
     settle(anna)
     return used
 
