@@ -516,8 +516,8 @@ add_file(struct catalog *k, const struct catalog_row *row, bool is_nearby)
     }
     f = new_file(k, &row->file.listing);
     describe(f, row);
-    f->number = k->last_number =
-        row->number > k->last_number ? row->number : k->last_number + 1;
+    f->number = row->number != 0 ? row->number : k->last_number + 1;
+    k->last_number = f->number > k->last_number ? f->number : k->last_number;
     f->check = (uint8_t)row->check;
     f->is_nearby = is_nearby;
     f->is_listed = !is_nearby;
