@@ -385,6 +385,40 @@ static void mirror_stops_at_quota(void **state)
     assert_int_equal(order_count, MIRROR_PARALLEL_SMALL + 3);
 }
 
+/* The second order has made its row already when the first ends. */
+static void mirror_fills_the_index(void **state)
+{
+    struct index_row row = {.group = "other",
+                            .group_id = "",
+                            .by = "",
+                            .name = "x",
+                            .publisher = "",
+                            .directory = "/",
+                            .file_name = "x"};
+    char name[16];
+
+    (void)state;
+    for (unsigned i = 1; i <= INDEX_ROWS_MAX - MIRROR_PARALLEL_SMALL - 1; i++) {
+        memcpy(row.hash + 1, &i, sizeof i);
+        (void)index_put(lab.core.index, &row);
+    }
+    for (unsigned i = 0; i <= MIRROR_PARALLEL_SMALL; i++) {
+        (void)snprintf(name, sizeof name, "%u", i);
+        write_file(name, 10);
+    }
+    serve(1);
+    run();
+    memset(row.hash, 0, sizeof row.hash);
+    row.hash[0] = 2; /* as in shared() */
+    row.name = orders[1].name;
+    (void)index_put(lab.core.index, &row);
+    for (unsigned i = 0; i < order_count; i++) {
+        shared(i);
+    }
+    assert_int_equal(index_count(lab.core.index, NULL), INDEX_ROWS_MAX);
+    run(); /* ends at once: the last order has stopped the loop */
+}
+
 /* ---- Who may ----------------------------------------------------------- */
 
 static void mirrors_refused_by_group(void **state)
@@ -439,7 +473,7 @@ int main(void)
         TEST(mirror_withdraws_deleted), TEST(mirror_leaves_out_unpublished),
         TEST(mirrors_refused_by_group), TEST(mirrors_end_with_login),
         TEST(mirrors_end_by_command),   TEST(mirror_waits_for_missing_top),
-        TEST(mirror_stops_at_quota),
+        TEST(mirror_stops_at_quota),    TEST(mirror_fills_the_index),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

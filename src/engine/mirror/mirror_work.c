@@ -415,8 +415,14 @@ static void settle(struct mirror *s)
     mirroranswer_send(&s->answer, 0, NULL);
 }
 
+/* A running step may have its row already, so near the limit of items a new
+ * file waits until the count is exact. */
 static bool has_room(const struct mirror *s, const struct mirror_step *w)
 {
+    if (!w->has_old && s->running > 0 &&
+        index_count(s->core->index, NULL) + s->running >= INDEX_ROWS_MAX) {
+        return false;
+    }
     return s->running < (w->file.stamp.size <= MIRROR_SMALL
                              ? MIRROR_PARALLEL_SMALL
                              : MIRROR_PARALLEL);
