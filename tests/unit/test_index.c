@@ -5,6 +5,7 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -137,6 +138,36 @@ static void agrees_with_a_model(void **state)
     index_free(x);
 }
 
+/* These rows lie in blocks, but for the first thousands. */
+static void a_large_load_is_found_and_removed(void **state)
+{
+    enum { MANY = 9000 };
+    struct index *x = index_new();
+    char name[16];
+
+    (void)state;
+    index_begin_load(x);
+    for (unsigned id = 0; id < MANY; id++) {
+        struct index_row r = some_row(id);
+
+        snprintf(name, sizeof name, "n%u", id);
+        r.name = name;
+        index_put(x, &r);
+    }
+    index_end_load(x);
+    for (unsigned id = 0; id < MANY; id += 2) {
+        index_remove(x, index_get(x, some_row(id).hash));
+    }
+    for (unsigned id = 0; id < MANY; id++) {
+        const struct index_row *row = index_get(x, some_row(id).hash);
+
+        snprintf(name, sizeof name, "n%u", id);
+        assert_int_equal(row != NULL, id % 2);
+        assert_ptr_equal(index_named(x, name, NULL), row);
+    }
+    index_free(x);
+}
+
 static void finds_other_spellings(void **state)
 {
     struct index *x = index_new();
@@ -215,6 +246,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(agrees_with_a_model),
+        cmocka_unit_test(a_large_load_is_found_and_removed),
         cmocka_unit_test(finds_other_spellings),
         cmocka_unit_test(shows_only_what_is_offered),
         cmocka_unit_test(names_its_limit),
