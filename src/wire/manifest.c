@@ -608,6 +608,7 @@ static int read_info(struct manifest *m, struct err *e)
         m->is_directory =
             m->extent.files > 1 || strcmp(m->files[0].path, m->name) != 0;
         name_item(m, true_names);
+        rv = manifest_names_read_origin(m, &info, e);
     }
     map_free(true_names, free);
     return rv;
@@ -950,6 +951,7 @@ void manifest_free(struct manifest *m)
     }
     free_path(m->name, m->true_name);
     free(m->root_pem);
+    free(m->served_path);
     free(m);
 }
 

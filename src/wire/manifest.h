@@ -8,6 +8,9 @@
  * the true name; the key of the item's own name is empty. Hybrid (v1) items are
  * refused.
  *
+ * "p2p base" is the hash of the version before. "p2p path" is where a served
+ * file lies below its directory; it must lead to the item's name.
+ *
  * Links (BEP 47) name a place below the item's own directory, so they cannot
  * lead out of it. An empty directory is an empty dictionary in the file tree.
  */
@@ -120,8 +123,12 @@ struct manifest {
     size_t file_count;
     struct manifest_extra *extras; /* in the same order */
     size_t extra_count;
-    char *root_pem;  /* "ssl-cert" or NULL */
-    uint8_t *layers; /* the bencoded "piece layers" dictionary or NULL */
+    bool has_base;
+    uint8_t base[MANIFEST_HASH];
+    char *served_path; /* "p2p path" or NULL: true names joined with '/', none
+                          of which begins with '.' */
+    char *root_pem;    /* "ssl-cert" or NULL */
+    uint8_t *layers;   /* the bencoded "piece layers" dictionary or NULL */
     size_t layers_size;
     struct manifest_extent extent;
     uint32_t *piece_files; /* for manifest_piece(); NULL with few files */
@@ -184,9 +191,13 @@ enum { MANIFEST_LISTING = 3 };
 bool manifest_read_listing(const uint8_t *data, size_t size,
                            char *out[MANIFEST_LISTING]);
 
-/* The same names, links and contents in the same pieces, whatever the dates and
- * modes? */
+/* The same names, links and contents in the same pieces, whatever the dates,
+ * modes, base and served path? */
 bool manifest_same_content(const struct manifest *a, const struct manifest *b);
+
+/* The true name of the item for a served file: "--" stands for each '/'. Two
+ * paths may lead to one name; the second gets a hash. New memory. */
+char *manifest_served_name(const char *path, bool is_second);
 
 /* Is it private to the group with this root? */
 bool manifest_is_for(const struct manifest *m, const char *root_pem);
@@ -206,6 +217,8 @@ struct manifest_source {
     bool is_directory;
     uint32_t piece_length;
     const char *root_pem;
+    const uint8_t *base;     /* MANIFEST_HASH bytes, or NULL */
+    const char *served_path; /* or NULL */
     struct manifest_source_file {
         const char *path; /* relative, '/'-joined; ignored for a single file */
         const char *link; /* target of a symbolic link, in the item; or NULL */

@@ -9,6 +9,7 @@
 struct bencode;
 struct buf;
 struct err;
+struct manifest;
 struct manifest_source;
 struct map;
 
@@ -22,7 +23,11 @@ int manifest_names_read(const struct bencode *info, const char *name,
  * new memory. NULL when it is longer than MANIFEST_PATH_MAX. */
 char *manifest_names_target(const struct map *names, char *target);
 
-/* Write the key and the table, unless no name has a stand-in. */
+/* Read "p2p base" and "p2p path" of a manifest that has its names. */
+int manifest_names_read_origin(struct manifest *m, const struct bencode *info,
+                               struct err *e);
+
+/* Write those of the three keys that the source has. */
 void manifest_names_write(struct buf *b, const struct manifest_source *s);
 
 #endif /* P2P_WIRE_MANIFEST_INTERNAL_H */

@@ -14,7 +14,9 @@
 #include "wire/bencode.h"
 #include "wire/manifest.h"
 
+#define BASE_KEY "p2p base"
 #define NAMES_KEY "p2p names"
+#define PATH_KEY "p2p path"
 
 /* A string of at most a path's length and without NUL, or NULL; free(). */
 static char *copy_text(const struct bencode *value)
@@ -100,6 +102,71 @@ char *manifest_names_target(const struct map *names, char *target)
     return strcmp(joined, target) == 0 ? target : mem_strdup(joined);
 }
 
+char *manifest_served_name(const char *path, bool is_second)
+{
+    char *hashed = is_second ? standin_hashed(path) : NULL;
+    const char *from = is_second ? hashed : path;
+    char *name = mem_alloc(2 * strlen(from) + 1);
+    char *to = name;
+
+    for (; *from != '\0'; from++) {
+        if (*from == '/') {
+            *to++ = '-';
+            *to++ = '-';
+        } else {
+            *to++ = *from;
+        }
+    }
+    *to = '\0';
+    free(hashed);
+    return name;
+}
+
+static bool leads_to(const char *path, bool is_second, const char *true_name)
+{
+    char *name = manifest_served_name(path, is_second);
+    bool is_same = strcmp(name, true_name) == 0;
+
+    free(name);
+    return is_same;
+}
+
+/* A hidden name could not be told from the listed one, and is never served. */
+static bool is_served_path(const char *path, const char *true_name)
+{
+    for (size_t at = 0, end = 0, depth = 0; at == 0 || path[end] != '\0';
+         at = end + 1) {
+        end = at + strcspn(path + at, "/");
+        if (path[at] == '.' || !standin_is_file_name(path + at, end - at) ||
+            depth++ > MANIFEST_DEPTH_MAX) {
+            return false;
+        }
+    }
+    return leads_to(path, false, true_name) || leads_to(path, true, true_name);
+}
+
+int manifest_names_read_origin(struct manifest *m, const struct bencode *info,
+                               struct err *e)
+{
+    struct bencode value;
+
+    m->has_base = bencode_find(info, BASE_KEY, &value);
+    if (m->has_base) {
+        if (value.type != BENCODE_STRING || value.length != MANIFEST_HASH) {
+            return err_set(e, P2P_EINVAL, "the base is not a hash");
+        }
+        memcpy(m->base, value.text, MANIFEST_HASH);
+    }
+    if (!bencode_find(info, PATH_KEY, &value)) {
+        return 0;
+    }
+    m->served_path = copy_text(&value);
+    return m->served_path != NULL && !m->is_directory &&
+                   is_served_path(m->served_path, m->true_name)
+               ? 0
+               : err_set(e, P2P_EINVAL, "the path does not fit the name");
+}
+
 struct manifest_names_row {
     const void *path;
     size_t length;
@@ -146,8 +213,16 @@ void manifest_names_write(struct buf *b, const struct manifest_source *s)
         standin_collect(names, s->files[i].path, s->files[i].true_path);
         standin_collect(names, s->files[i].link, s->files[i].true_link);
     }
+    if (s->base != NULL) {
+        bencode_put_text(b, BASE_KEY);
+        bencode_put_string(b, s->base, MANIFEST_HASH);
+    }
     if (map_count(names) > 0) {
         put_table(b, names);
+    }
+    if (s->served_path != NULL) {
+        bencode_put_text(b, PATH_KEY);
+        bencode_put_text(b, s->served_path);
     }
     map_free(names, free);
 }

@@ -40,6 +40,14 @@ struct publications {
     TAILQ_HEAD(, publication) waiting;
 };
 
+/* A tracker of 0.1 knows no "replaces". */
+enum version_step {
+    VERSION_BEGUN,
+    VERSION_WITHDRAWING, /* the base */
+    VERSION_PUBLISHING,
+    VERSION_REVERTING, /* that failed: `listing` is the base's, signed anew */
+};
+
 struct publication {
     TAILQ_ENTRY(publication) link;
     json_t *params; /* while it is among those that wait */
@@ -50,6 +58,10 @@ struct publication {
     struct listing listing;
     json_t *parts; /* names of those the tracker has of a long manifest */
     bool has_synced;
+    struct manifest *base; /* or NULL */
+    enum version_step step;
+    bool has_withdrawn;
+    struct err failure; /* with VERSION_REVERTING */
     const struct publication_ops *ops;
     void *arg;
 };
@@ -122,6 +134,7 @@ int publication_sign(struct core *c, const char *group,
 
 static void publication_free(struct publication *p)
 {
+    manifest_free(p->base);
     json_decref(p->parts);
     free(p->group);
     free(p);
@@ -133,20 +146,42 @@ static void end(struct publication *p, int code, const char *text)
         filelist_note(p->core->files, p->group, &p->listing,
                       p->kind == PUBLICATION_WITHDRAW);
     }
+    if (p->step == VERSION_REVERTING) {
+        code = p->failure.code;
+        text = p->failure.text;
+    }
     p->ops->on_done(p->arg, code, text);
     publication_free(p);
 }
 
 static int send_next(struct publication *p, struct err *e);
 
+/* The group is not left without any version. The base gets a new serial: those
+ * who heard of its withdrawal take the old one no more. */
+static void fail(struct publication *p, int code, const char *text)
+{
+    struct err e = {0};
+
+    if (p->step == VERSION_PUBLISHING && p->has_withdrawn &&
+        publication_sign(p->core, p->group, p->base, &p->listing, &e) == 0) {
+        p->step = VERSION_REVERTING;
+        err_set(&p->failure, code, "%s", text);
+        json_array_clear(p->parts);
+        if (send_next(p, &e) == 0) {
+            return;
+        }
+    }
+    end(p, code, text);
+}
+
 static void go_on(struct publication *p, int code, const char *text)
 {
     struct err e = {0};
 
     if (code != 0) {
-        end(p, code, text);
+        fail(p, code, text);
     } else if (send_next(p, &e) < 0) {
-        end(p, e.code, e.text);
+        fail(p, e.code, e.text);
     }
 }
 
@@ -163,6 +198,12 @@ static void on_written(struct publication *p, int code, const char *text)
     if (g != NULL && !p->has_synced) { /* it lacks a part of the history */
         p->has_synced = true;
         group_sync(g, on_synced, p);
+    } else if (p->step == VERSION_WITHDRAWING) {
+        p->step = VERSION_PUBLISHING;
+        p->has_withdrawn = code == 0;
+        go_on(p, code == P2P_ENOENT ? 0 : code, text);
+    } else if (code != 0) {
+        fail(p, code, text);
     } else {
         end(p, code, text);
     }
@@ -176,6 +217,12 @@ static const char *const methods[] = {
     [PUBLICATION_SIGN] = "item.sign",
     [PUBLICATION_WITHDRAW] = "item.unpublish",
 };
+
+static const char *method_of(const struct publication *p)
+{
+    return methods[p->step == VERSION_WITHDRAWING ? PUBLICATION_WITHDRAW
+                                                  : p->kind];
+}
 
 static void send_waiting(struct publications *all);
 
@@ -256,7 +303,7 @@ static void send_batch(struct publications *all)
         random_hex(OP_BYTES, op);
         json_object_set_new(one, "op", json_string(op));
         json_object_set_new(one, "method",
-                            json_string(methods[all->sent[i]->kind]));
+                            json_string(method_of(all->sent[i])));
         json_array_append_new(writes, one);
     }
     route_call(
@@ -285,8 +332,8 @@ static void send_waiting(struct publications *all)
     if (all->count > 1) {
         send_batch(all);
     } else {
-        route_write(all->core, all->group, methods[p->kind], dequeue(p),
-                    on_answer, all);
+        route_write(all->core, all->group, method_of(p), dequeue(p), on_answer,
+                    all);
     }
 }
 
@@ -377,6 +424,17 @@ static json_t *pack_signed(const struct publication *p)
     return params;
 }
 
+static void withdraw_base(struct publication *p)
+{
+    json_t *params = pack_item(p);
+    char hash[2 * MANIFEST_HASH + 1];
+
+    hex_encode(p->base->hash, MANIFEST_HASH, hash);
+    json_object_set_new(params, "hash", json_string(hash));
+    p->step = VERSION_WITHDRAWING;
+    enqueue(p, params);
+}
+
 static void send_manifest(struct publication *p, const struct manifest *m)
 {
     size_t offset = json_array_size(p->parts) * (size_t)MANIFEST_PART;
@@ -384,6 +442,10 @@ static void send_manifest(struct publication *p, const struct manifest *m)
 
     if (manifest_size(m) > MANIFEST_PART && offset < manifest_size(m)) {
         send_part(p, m, offset);
+        return;
+    }
+    if (p->base != NULL && p->step <= VERSION_WITHDRAWING) {
+        withdraw_base(p);
         return;
     }
     params = pack_signed(p);
@@ -413,6 +475,8 @@ static int send_next(struct publication *p, struct err *e)
         enqueue(p, pack_item(p));
     } else if (p->kind == PUBLICATION_SIGN) {
         enqueue(p, pack_signed(p));
+    } else if (p->step == VERSION_REVERTING) {
+        send_manifest(p, p->base);
     } else if ((m = p->ops->manifest(p->arg)) == NULL) {
         return err_set(e, P2P_ENOENT, "%s", _("it was removed"));
     } else if (manifest_old_excess(&m->extent) != MANIFEST_FITS &&
@@ -425,10 +489,11 @@ static int send_next(struct publication *p, struct err *e)
     return 0;
 }
 
-struct publication *
-publication_start(struct core *c, enum publication_kind kind, const char *group,
-                  const struct listing *l, const struct publication_ops *ops,
-                  void *arg, struct err *e)
+static struct publication *start(struct core *c, enum publication_kind kind,
+                                 const char *group, const struct listing *l,
+                                 const struct manifest *base,
+                                 const struct publication_ops *ops, void *arg,
+                                 struct err *e)
 {
     struct publication *p = mem_calloc(1, sizeof *p);
 
@@ -437,6 +502,7 @@ publication_start(struct core *c, enum publication_kind kind, const char *group,
     p->group = mem_strdup(group);
     p->listing = *l;
     p->parts = json_array();
+    p->base = base != NULL ? manifest_ref(base) : NULL;
     p->ops = ops;
     p->arg = arg;
     if (send_next(p, e) < 0) {
@@ -444,6 +510,23 @@ publication_start(struct core *c, enum publication_kind kind, const char *group,
         return NULL;
     }
     return p;
+}
+
+struct publication *
+publication_start(struct core *c, enum publication_kind kind, const char *group,
+                  const struct listing *l, const struct publication_ops *ops,
+                  void *arg, struct err *e)
+{
+    return start(c, kind, group, l, NULL, ops, arg, e);
+}
+
+struct publication *publication_start_version(struct core *c, const char *group,
+                                              const struct listing *l,
+                                              const struct manifest *base,
+                                              const struct publication_ops *ops,
+                                              void *arg, struct err *e)
+{
+    return start(c, PUBLICATION_NEW, group, l, base, ops, arg, e);
 }
 
 void publication_cancel(struct publication *p)

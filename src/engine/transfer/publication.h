@@ -50,6 +50,14 @@ publication_start(struct core *c, enum publication_kind kind, const char *group,
                   const struct listing *l, const struct publication_ops *ops,
                   void *arg, struct err *e);
 
+/* The same as PUBLICATION_NEW, in the place of `base`, of which it keeps a
+ * reference. P2P_EEXIST in on_done: another version is the newest by now. */
+struct publication *publication_start_version(struct core *c, const char *group,
+                                              const struct listing *l,
+                                              const struct manifest *base,
+                                              const struct publication_ops *ops,
+                                              void *arg, struct err *e);
+
 /* No callback follows; it may take effect all the same. NULL is allowed. */
 void publication_cancel(struct publication *p);
 
