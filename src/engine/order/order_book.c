@@ -25,7 +25,13 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-enum { STORED_USUAL = 1, STORED_FILE_NAME = 2, STORED_NO_DISK = 4 };
+enum {
+    STORED_USUAL = 1,
+    STORED_FILE_NAME = 2,
+    STORED_NO_DISK = 4,
+    STORED_FOLLOWED = 8,
+    STORED_NO_HIDDEN = 16
+};
 
 struct orders *order_book_of(const struct core *c)
 {
@@ -192,6 +198,8 @@ static void show(struct order *o, struct index_row *row)
 static void store(const struct order *o, const struct index_row *row)
 {
     unsigned flags = (o->is_usual ? STORED_USUAL : 0) |
+                     (o->is_followed ? STORED_FOLLOWED : 0) |
+                     (o->refuses_hidden ? STORED_NO_HIDDEN : 0) |
                      (o->file_name != NULL ? STORED_FILE_NAME : 0) |
                      (o->cause == ORDER_NO_DISK ? STORED_NO_DISK : 0);
     size_t size;
@@ -220,8 +228,17 @@ static void unstore(struct order *o)
     }
 }
 
+static void tell_follower(struct order *o, int code, const char *why)
+{
+    if (o->is_followed && o->all->observer != NULL) {
+        o->all->observer(o->all->observer_arg, o->hash, code, why);
+    }
+    o->is_followed = false;
+}
+
 void order_book_drop(struct order *o)
 {
+    tell_follower(o, P2P_ECANCELED, NULL);
     unstore(o);
     order_book_free(o);
 }
@@ -287,6 +304,9 @@ static void replace_twin(struct order *o)
     }
     twin->is_stored = false; /* its row and its value are overwritten */
     if (twin->request == 0) {
+        if (!o->is_followed) {
+            tell_follower(twin, P2P_ECANCELED, NULL);
+        }
         order_book_free(twin);
     }
 }
@@ -366,6 +386,8 @@ static void restore(struct orders *all, struct stored_order *s)
     o->serial = row->serial;
     o->rank = row->rank;
     o->is_usual = (s->flags & STORED_USUAL) != 0;
+    o->is_followed = (s->flags & STORED_FOLLOWED) != 0;
+    o->refuses_hidden = (s->flags & STORED_NO_HIDDEN) != 0;
     o->is_pinned = row->wish == INDEX_THIS_VERSION;
     o->is_sequential = row->is_sequential;
     if ((s->flags & STORED_FILE_NAME) != 0) {
@@ -452,10 +474,14 @@ void order_book_load(struct orders *all)
 
 /* ---- As people see it --------------------------------------------------- */
 
-void order_book_tally(const struct order *o, const char *why)
+void order_book_tally(struct order *o, int code, const char *why)
 {
-    struct order_tally *y = why == NULL ? &o->all->done : &o->all->failed;
+    struct order_tally *y = code == 0 ? &o->all->done : &o->all->failed;
 
+    if (o->is_followed) {
+        tell_follower(o, code, why);
+        return;
+    }
     o->all->tallied_ms = loop_now_ms(o->all->core->loop);
     if (y->count++ == 0) {
         mem_set_string(&y->group, o->group);

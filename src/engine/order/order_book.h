@@ -10,6 +10,7 @@
 #include "engine/core/core.h"
 #include "engine/index/indexrow.h"
 #include "engine/order/order_target.h"
+#include "engine/order/orders.h"
 #include "trust/listing.h"
 #include "util/err.h"
 
@@ -79,7 +80,8 @@ struct order {
     bool is_usual;  /* nobody asked for this place */
     bool is_pinned; /* this version, not the newest */
     bool is_sequential;
-    bool is_stored; /* in profile.db and `by_hash` */
+    bool is_followed, refuses_hidden; /* as in struct order_wish */
+    bool is_stored;                   /* in profile.db and `by_hash` */
 };
 
 TAILQ_HEAD(order_queue, order);
@@ -100,6 +102,8 @@ struct orders {
         char *group, *name, *why; /* of the first */
     } done, failed;
     int64_t tallied_ms;
+    orders_observer observer;
+    void *observer_arg;
 };
 
 struct orders *order_book_of(const struct core *c);
@@ -136,8 +140,9 @@ void order_book_drop(struct order *o);
 void order_book_free(struct order *o);
 void order_book_free_attempt(struct order_attempt *a);
 
-/* Count it for the next notice; `why` is NULL when the file is here. */
-void order_book_tally(const struct order *o, const char *why);
+/* Count it for the next notice, or tell its follower; `code` is 0 when the file
+ * is here. */
+void order_book_tally(struct order *o, int code, const char *why);
 
 void order_book_load(struct orders *all);
 enum transfer_state order_book_fill(const struct order *o,

@@ -126,9 +126,10 @@ static void refuse(struct order *o)
     if (o->request != 0) {
         order_run_release(o, e.code, e.text);
     } else {
-        order_book_tally(o, e.text);
-        if ((e.code != P2P_ENOENT || o->by == NULL) &&
-            order_book_hold(o, ORDER_FAILED, e.text)) {
+        bool stays = !o->is_followed && (e.code != P2P_ENOENT || o->by == NULL);
+
+        order_book_tally(o, e.code, e.text);
+        if (stays && order_book_hold(o, ORDER_FAILED, e.text)) {
             return;
         }
     }
@@ -142,7 +143,7 @@ static void defer(struct order *o, enum order_cause cause)
 
     if (!order_book_hold(o, cause, NULL)) {
         if (o->request == 0) {
-            order_book_tally(o, e.text);
+            order_book_tally(o, e.code, e.text);
         }
         order_run_release(o, e.code, e.text);
         order_book_drop(o);
@@ -250,7 +251,7 @@ static bool take_answer(struct order *o, const struct event *e, bool is_own)
     if (e->code == 0 || e->code == P2P_ECANCELED ||
         (!is_own && !err_is_no_room(e->code))) {
         if (is_own && e->code == 0) {
-            order_book_tally(o, NULL);
+            order_book_tally(o, 0, NULL);
         }
         order_book_drop(o);
         return is_own;
@@ -367,6 +368,12 @@ static int check_manifest(const struct order *o, const struct group *g)
 
     /* Such files are not seen, and programs obey some of them: none appears
      * where nobody asked for it. */
+    if (m->has_hidden && o->refuses_hidden) {
+        return err_set(e, P2P_EINVAL,
+                       _("%s has names that begin with a dot; only 'follow "
+                         "--hidden' takes it"),
+                       o->name);
+    }
     if (m->has_hidden && o->is_usual) {
         return err_set(e, P2P_EINVAL,
                        _("%s has names that begin with a dot; say where to put "

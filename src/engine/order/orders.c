@@ -28,6 +28,8 @@ static struct order *order_of(struct core *c, const struct order_wish *w)
     o->only = mem_strdup(w->only);
     o->is_usual = w->is_usual;
     o->is_sequential = w->is_sequential;
+    o->is_followed = w->is_followed;
+    o->refuses_hidden = w->refuses_hidden;
     (void)order_target_is_fresh(o->target, 0);
     return o;
 }
@@ -60,6 +62,7 @@ int orders_enqueue(struct core *c, const struct order_wish *w,
     order_book_bind(o, &l);
     order_book_make_ready(o);
     if (!order_book_keep(o, e) && e->code != 0) {
+        o->is_followed = false; /* the result says it */
         order_book_drop(o);
         return e->code;
     }
@@ -68,6 +71,12 @@ int orders_enqueue(struct core *c, const struct order_wish *w,
 }
 
 /* ---- Events ------------------------------------------------------------- */
+
+void orders_observe(struct core *c, orders_observer observer, void *arg)
+{
+    order_book_of(c)->observer = observer;
+    order_book_of(c)->observer_arg = arg;
+}
 
 void orders_retry(struct core *c)
 {
@@ -87,7 +96,7 @@ void orders_retry(struct core *c)
 static void end(struct order *o, int code, const char *why)
 {
     if (o->request == 0) {
-        order_book_tally(o, why);
+        order_book_tally(o, code, why);
     }
     order_run_release(o, code, why);
     order_book_drop(o);

@@ -24,6 +24,10 @@ struct order_wish {
     const char *only;      /* paths in a folder, one a line; NULL: all */
     bool is_usual;         /* nobody asked for this place */
     bool is_sequential;
+    /* For orders_enqueue(). A follower's order brings back no file that the
+     * user has deleted. Its end is told to the observer, and in no notice. */
+    bool is_followed;
+    bool refuses_hidden; /* P2P_EINVAL for a hidden name at any depth */
 };
 
 /* c->orders: make it, read it after the items, and release it after the
@@ -50,6 +54,13 @@ void orders_place_known(struct core *c, const struct order_wish *w,
  * P2P_ETOOBIG when the index is full. */
 int orders_enqueue(struct core *c, const struct order_wish *w,
                    const struct catalog_file *f, struct err *e);
+
+/* The end of each followed order, also of one from before the start. `code` 0:
+ * it is here; P2P_ECANCELED: the user has removed it, or a command or a newer
+ * version has taken its place. The observer (NULL: none) only takes a note. */
+typedef void (*orders_observer)(void *arg, const uint8_t hash[32], int code,
+                                const char *why);
+void orders_observe(struct core *c, orders_observer observer, void *arg);
 
 /* A tracker, a group or a disk may be back. */
 void orders_retry(struct core *c);

@@ -60,7 +60,13 @@ static const char *const files[] = {"journal", "leaves"};
 enum { FILES = sizeof files / sizeof files[0] };
 
 /* Flags of the details. */
-enum { IS_COMPLETE = 1, HAS_CHOICE = 2, HAS_NAMES = 4 };
+enum {
+    IS_COMPLETE = 1,
+    HAS_CHOICE = 2,
+    HAS_NAMES = 4,
+    HAS_BASE = 8,
+    KEEPS_DELETED = 16
+};
 
 /* ---- Rows and files of an item ------------------------------------------ */
 
@@ -276,10 +282,15 @@ static void put_details(const struct stored *s, const struct item_record *r,
     pack_bytes(&out, encoded, size);
     pack_number(&out, (r->complete ? IS_COMPLETE : 0U) |
                           (r->chosen != NULL ? HAS_CHOICE : 0U) |
-                          (r->layout != NULL ? HAS_NAMES : 0U));
+                          (r->layout != NULL ? HAS_NAMES : 0U) |
+                          (r->has_base ? HAS_BASE : 0U) |
+                          (r->keeps_deleted ? KEEPS_DELETED : 0U));
     pack_number(&out, r->listing.entries);
     pack_text(&out, r->listing.signer);
     pack_text(&out, r->listing.signature);
+    if (r->has_base) {
+        pack_bytes(&out, r->base, sizeof r->base);
+    }
     put_buf(s, DETAILS, &out);
     free(encoded);
 }
@@ -520,6 +531,19 @@ static bool unpack_row(struct unpack *u, const uint8_t hash[32],
     return indexrow_decode(hash, value, size, out);
 }
 
+static void unpack_base(struct unpack *u, unsigned flags, struct item_record *r)
+{
+    size_t size = 0;
+    const uint8_t *base =
+        (flags & HAS_BASE) != 0 ? unpack_bytes(u, &size) : NULL;
+
+    r->keeps_deleted = (flags & KEEPS_DELETED) != 0;
+    r->has_base = size == sizeof r->base;
+    if (r->has_base) {
+        memcpy(r->base, base, size);
+    }
+}
+
 static int read_details(const struct stored *s, struct item_record *r,
                         unsigned *flags)
 {
@@ -536,6 +560,7 @@ static int read_details(const struct stored *s, struct item_record *r,
         l->entries = (uint32_t)unpack_number(&u);
         copy_text(l->signer, sizeof l->signer, unpack_text(&u));
         copy_text(l->signature, sizeof l->signature, unpack_text(&u));
+        unpack_base(&u, *flags, r);
     } else if (rv == 0) {
         rv = P2P_EVERIFY;
     }

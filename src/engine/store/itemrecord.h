@@ -24,6 +24,11 @@ struct item_record {
     bool complete;    /* all verified, under its final name */
     bool is_original; /* shared from where it lies, not loaded */
     bool is_sequential;
+    /* An update: the version with the hash `base` lies at the same place, until
+     * this one is complete. It may be this version, which is then repaired. */
+    bool has_base;
+    bool keeps_deleted; /* files of the base that are missing stay so */
+    uint8_t base[32];
     struct bitfield
         *chosen; /* files that `complete` is about; NULL: all; owned */
     /* Wanted, but another file was in its place. Only the bits that are not in

@@ -14,7 +14,8 @@
 #include "engine/disk/guard.h"
 #include "engine/disk/layout.h"
 #include "engine/store/choice.h"
-#include "engine/store/storage_site.h"
+#include "engine/store/item.h"
+#include "engine/store/storage.h"
 #include "engine/store/storage_stamp.h"
 #include "util/bitfield.h"
 #include "util/clock.h"
@@ -76,6 +77,11 @@ void storage_free(struct storage *s)
     bitfield_free(s->unsynced);
     fd_close(s->syncfs_fd);
     layout_unref(s->layout);
+    if (s->base != NULL) {
+        item_record_free(s->base->record);
+        free(s->base->files);
+        free(s->base);
+    }
     free(s->writers);
     free(s->stamps);
     free(s->path);
@@ -83,6 +89,11 @@ void storage_free(struct storage *s)
     free(s->name);
     free(s->directory);
     free(s);
+}
+
+const struct storage_base *storage_base(const struct storage *s)
+{
+    return s->base;
 }
 
 /* ---- Names -------------------------------------------------------------- */
@@ -112,7 +123,16 @@ char *storage_final_path(const struct storage *s, size_t file)
 
 char *storage_relative_path(const struct storage *s, size_t file)
 {
-    return path_below(s, storage_is_placed(s, file) ? s->name : s->part, file);
+    bool is_placed = storage_is_placed(s, file);
+    const struct item_record *old = s->base != NULL ? s->base->record : NULL;
+
+    if (is_placed && old != NULL && old->manifest->is_directory &&
+        s->base->files[file] != UINT32_MAX) {
+        return mem_printf(
+            "%s/%s", s->name,
+            layout_file(old->layout, old->manifest, s->base->files[file]));
+    }
+    return path_below(s, is_placed ? s->name : s->part, file);
 }
 
 char *storage_part_name(const struct storage *s)

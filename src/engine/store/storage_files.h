@@ -31,6 +31,7 @@ struct err;
 struct item_layout;
 struct manifest;
 struct stat;
+struct storage_base;
 struct storage_site;
 struct storage_stamp;
 
@@ -52,6 +53,8 @@ struct storage {
     struct bitfield *_Atomic skipped; /* pieces */
     uint64_t wanted_bytes;
     bool is_scratch; /* it never gets a final name */
+
+    struct storage_base *base; /* of an update; or NULL */
 
     pthread_mutex_t lock;
     struct storage_stamp *stamps; /* what files must look like, or NULL */
