@@ -224,6 +224,7 @@ static void put_row(const uint8_t hash[MANIFEST_HASH], enum index_state state)
                             .directory = "/there",
                             .file_name = "song",
                             .size = OLD,
+                            .have = 1,
                             .state = (uint8_t)state};
 
     memcpy(row.hash, hash, sizeof row.hash);
