@@ -113,9 +113,13 @@ class SyncthingNode:
         os.makedirs(home)
         with open(home + '/config.xml', 'w') as f:
             f.write(SYNCTHING_CONFIG.format(gui=self.gui, port=self.port))
+        self.home = home
+        self.start()
+
+    def start(self) -> None:
         # STMONITORED: no supervising process, whose child's time we could not read.
         self.process = subprocess.Popen(
-            ['syncthing', 'serve', '--home', home, '--no-browser', '--no-default-folder',
+            ['syncthing', 'serve', '--home', self.home, '--no-browser', '--no-default-folder',
              '--no-upgrade'], env=dict(os.environ, STMONITORED='yes'), stdout=subprocess.DEVNULL)
 
     def call(self, route: str, body: Optional[dict] = None, method: Optional[str] = None) -> Any:

@@ -1,0 +1,299 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""What a change to a shared folder costs, beside rsync and Syncthing.
+
+    bench_versions.py [tree] [file] [followers]
+
+  tree       10,000, then 100,000 files of 1 KiB: first copy, one new file, 1,000 renames, restart
+  file       512 MiB: 1 % overwritten, 100 scattered bytes, 1 MiB appended
+  followers  what the publisher sends of a change of 50 MB to 20 followers
+
+Bytes are those on the loopback of a network namespace of its own, in both directions and with
+the tracker's. rsync runs unencrypted, to its daemon.
+
+Environment:
+  BENCH_SCALE   divides every count and size, for a quick look (1)
+  BENCH_RIVALS  "rsync syncthing", or fewer
+"""
+import contextlib
+import filecmp
+import os
+import random
+import shutil
+import socket
+import subprocess
+import sys
+import time
+from typing import Callable, Iterator, Protocol
+
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'system'))
+import goals  # noqa: E402
+import rivals  # noqa: E402
+from clientlib import Lab, run, wait_for  # noqa: E402
+from rivals import cpu_of  # noqa: E402
+
+SCALE = int(os.environ.get('BENCH_SCALE', 1))
+RIVALS = os.environ.get('BENCH_RIVALS', 'rsync syncthing').split()
+PATIENCE = 3600  # seconds
+MB, MIB = 1e6, 1 << 20
+Figures = dict[str, float]
+
+
+class Pair(Protocol):
+    """A sender with the folder `source`, and a receiver that gets it as `copy`."""
+    source: str
+    copy: str
+
+    def begin(self) -> None:
+        """Start the first copy."""
+
+    def changed(self) -> None:
+        """For a program that does not watch."""
+
+    def cpu(self) -> float:
+        """Seconds of both ends so far."""
+
+    def restart(self) -> Figures:
+        """What the sender costs at rest and at a start."""
+
+
+def memory(process: subprocess.Popen) -> float:
+    with open('/proc/%d/status' % process.pid) as f:
+        return next(int(line.split()[1]) / 1024 for line in f if line.startswith('VmRSS'))
+
+
+def settle(cpu: Callable[[], float]) -> None:
+    """Until less than 2 % of a core is used."""
+    def is_idle() -> bool:
+        before = cpu()
+        time.sleep(2)
+        return cpu() - before < 0.04
+    wait_for(is_idle, 'rest', PATIENCE)
+
+
+class Ours:
+    def __init__(self, lab: Lab) -> None:
+        self.anna = lab.member('anna', 'club')
+        self.bob = lab.member('bob', 'club', self.anna)
+        self.source, self.copy = lab.path('photos'), lab.path('copy', 'photos')
+
+    def begin(self) -> None:
+        self.anna.do('upload_file %s club --watch' % self.source, PATIENCE)
+        self.bob.do('follow club photos --into ' + os.path.dirname(self.copy))
+
+    def changed(self) -> None:
+        pass
+
+    def cpu(self) -> float:
+        return cpu_of(self.anna.process) + cpu_of(self.bob.process)
+
+    def restart(self) -> Figures:
+        at_rest = memory(self.anna.process)
+        self.anna.stop()
+        self.anna.start()
+        settle(self.cpu)
+        return {'memory at rest, MiB': at_rest, 'restart, CPU s': cpu_of(self.anna.process)}
+
+
+class Rsync:
+    def __init__(self, lab: Lab) -> None:
+        self.source, self.copy = lab.path('photos'), lab.path('copy')
+        self.config = lab.path('rsyncd.conf')
+        self.used = 0.0
+        with open(self.config, 'w') as f:
+            f.write('use chroot = no\nlog file = /dev/null\n[photos]\npath = %s\n' % self.source)
+            f.write('uid = 0\ngid = 0\n' if os.geteuid() == 0 else '')
+
+    def changed(self) -> None:
+        with socket.create_server(('127.0.0.1', 0)) as listener:
+            client = subprocess.Popen(
+                ['rsync', '-a', '--delete', '--modify-window=-1',
+                 'rsync://127.0.0.1:%d/photos/' % listener.getsockname()[1], self.copy])
+            with listener.accept()[0] as line:
+                server = subprocess.Popen(['rsync', '--daemon', '--config', self.config],
+                                          stdin=line, stdout=line)
+        self.used += rivals.reap(client) + rivals.reap(server)
+
+    begin = changed
+
+    def cpu(self) -> float:
+        return self.used
+
+    def restart(self) -> Figures:
+        return {}
+
+
+class Syncthing:
+    def __init__(self, lab: Lab, devices: rivals.Syncthing) -> None:
+        self.devices = devices
+        self.source, self.copy = lab.path('photos'), lab.path('copy')
+
+    def begin(self) -> None:
+        for node, path in zip(self.devices.nodes, (self.source, self.copy)):
+            node.call('config/folders', {
+                'id': 'photos', 'path': path, 'fsWatcherEnabled': True, 'fsWatcherDelayS': 2,
+                'devices': [{'deviceID': device} for device in self.devices.devices]})
+
+    def changed(self) -> None:
+        pass
+
+    def cpu(self) -> float:
+        return sum(cpu_of(node.process) for node in self.devices.nodes)
+
+    def restart(self) -> Figures:
+        node = self.devices.nodes[0]
+        at_rest = memory(node.process)
+        node.process.terminate()
+        node.process.wait()
+        node.start()
+        wait_for(node.device, 'Syncthing to start')
+        settle(self.cpu)
+        return {'memory at rest, MiB': at_rest, 'restart, CPU s': cpu_of(node.process)}
+
+
+@contextlib.contextmanager
+def pair_of(name: str) -> Iterator[Pair]:
+    with Lab() as lab:
+        if name == 'syncthing':
+            with rivals.Syncthing(lab.path('syncthing')) as devices:
+                yield Syncthing(lab, devices)
+        else:
+            yield Rsync(lab) if name == 'rsync' else Ours(lab)
+
+
+def loopback_bytes() -> int:
+    with open('/proc/net/dev') as f:
+        return next(int(line.split(':')[1].split()[0]) for line in f if 'lo:' in line)
+
+
+def has_arrived(pair: Pair, names: list[str]) -> bool:
+    def is_same(name: str) -> bool:
+        source, copy = (os.path.join(top, name) for top in (pair.source, pair.copy))
+        return os.path.exists(copy) and os.stat(copy).st_mtime // 1 == os.stat(
+            source).st_mtime // 1 and filecmp.cmp(source, copy, shallow=False)
+    filecmp.clear_cache()
+    while names and is_same(names[-1]):
+        names.pop()
+    return not names
+
+
+def carry(pair: Pair, step: Callable[[], None], names: list[str]) -> tuple[float, float]:
+    """MB and seconds until these files have arrived."""
+    before, began = loopback_bytes(), time.monotonic()
+    step()
+    wait_for(lambda: has_arrived(pair, names), 'the change', PATIENCE)
+    took = time.monotonic() - began
+    settle(pair.cpu)
+    subprocess.check_call(['diff', '-r', '-x', '.stfolder', pair.source, pair.copy])
+    return (loopback_bytes() - before) / MB, took
+
+
+def write(top: str, name: str, size: int, offset: int = 0) -> str:
+    path = os.path.join(top, name)
+    os.makedirs(os.path.dirname(path), exist_ok=True)
+    with open(os.open(path, os.O_WRONLY | os.O_CREAT, 0o644), 'wb') as f:
+        f.seek(offset)
+        for done in range(0, size, MIB):
+            f.write(os.urandom(min(MIB, size - done)))
+    return name
+
+
+def tree(pair: Pair, count: int) -> Figures:
+    names = [write(pair.source, '%d/IMG_%06d.JPG' % (n // 1000, n), 1024) for n in range(count)]
+    os.sync()
+    before = pair.cpu()
+    carry(pair, pair.begin, list(names))
+    figures = {'first copy, CPU s': pair.cpu() - before}
+    figures['one new file, MB'], figures['one new file, s'] = carry(
+        pair, pair.changed, [write(pair.source, '0/new.jpg', 1024)])
+    renamed = [name.replace('IMG', 'holiday') for name in names[:1000]]
+    for old, new in zip(names, renamed):
+        os.rename(os.path.join(pair.source, old), os.path.join(pair.source, new))
+    figures['1,000 renamed, MB'] = carry(pair, pair.changed, renamed)[0]
+    return figures | pair.restart()
+
+
+def large_file(pair: Pair, size: int) -> Figures:
+    carry(pair, pair.begin, [write(pair.source, 'disk.img', size)])
+    changes = {'1 % overwritten, MB': [(size // 100, size // 3)],
+               '100 scattered bytes, MB': [(1, at) for at in
+                                           random.Random(1).sample(range(size), 100)],
+               '1 MiB appended, MB': [(MIB, size)]}
+    figures = {}
+    for what, writes in changes.items():
+        for length, offset in writes:
+            write(pair.source, 'disk.img', length, offset)
+        figures[what] = carry(pair, pair.changed, ['disk.img'])[0]
+    return figures
+
+
+def compare(story: Callable[[Pair, int], Figures], size: int) -> dict[str, Figures]:
+    table = {}
+    for name in ['p2ptui'] + [one for one in ('rsync', 'syncthing') if one in RIVALS]:
+        if name != 'p2ptui' and shutil.which(name) is None:
+            print('left out: %s is not installed' % name)
+            continue
+        with pair_of(name) as pair:
+            table[name] = story(pair, size)
+    print('%-28s' % size + ''.join('%11s' % name for name in table))
+    for what in table['p2ptui']:
+        print('%-28s' % what + ''.join('%11.3f' % column.get(what, float('nan'))
+                                       for column in table.values()), flush=True)
+    return table
+
+
+def bench_tree() -> None:
+    few = compare(tree, 10000 // SCALE)['p2ptui']
+    table = compare(tree, 100000 // SCALE)
+    ours, first = table['p2ptui'], 'first copy, CPU s'
+    goals.at_most('the first copy against a tenth of it', ours[first] / few[first], 12)
+    if 'rsync' in table:
+        goals.at_most("the first copy against rsync's", ours[first] / table['rsync'][first], 1)
+    for what, most in zip(list(ours)[1:], (0.05, 4, 0.05, 50, 1.5)):
+        goals.at_most(what, ours[what], most)
+
+
+def bench_file() -> None:
+    ours = compare(large_file, 512 * MIB // SCALE)['p2ptui']
+    for what, most in zip(ours, (5.6, 2.0, 1.14)):
+        goals.at_most(what, ours[what], most)
+
+
+def bench_followers() -> None:
+    size = 50000000 // SCALE
+    with Lab() as lab:
+        anna = lab.member('anna', 'club')
+        followers = [lab.member('follower%d' % n, 'club', anna) for n in range(20)]
+        source = lab.path('photos')
+        for one in followers:
+            one.do('follow club --into ' + one.home)
+
+        def publish(name: str) -> int:
+            """Bytes that the publisher has sent when all have the file."""
+            anna.do('upload_file %s club' % source)
+            wait_for(lambda: all(os.path.exists('%s/photos/%s' % (one.home, name))
+                                 for one in followers), name, PATIENCE)
+            settle(lambda: cpu_of(anna.process))
+            return next(row['total_up'] for row in anna.do('traffic')
+                        if row['span'] == 'day' and not row['user'])
+        before = publish(write(source, 'first.jpg', MIB))
+        sent = publish(write(source, 'film.mkv', size)) - before
+        goals.at_most('copies of a change that the publisher sends to 20', sent / size, 1.3)
+
+
+def main() -> None:
+    if os.environ.get('P2P_OWN_NETWORK') is None:
+        if subprocess.call(['unshare', '--map-root-user', '--net', 'true']) != 0:
+            print('left out: no network namespace can be made here')
+            return
+        os.environ['P2P_OWN_NETWORK'] = '1'
+        os.execvp('unshare', ['unshare', '--map-root-user', '--net', sys.executable, *sys.argv])
+    subprocess.check_call(['ip', 'link', 'set', 'lo', 'up'])
+    parts = {'tree': bench_tree, 'file': bench_file, 'followers': bench_followers}
+    for name in sys.argv[1:] or parts:
+        print('-- ' + name, flush=True)
+        parts[name]()
+    goals.finish()
+
+
+run(main)
