@@ -151,3 +151,9 @@ enum listing_state listing_state(const struct listing *l,
     return m != NULL && m->role >= ROSTER_MEMBER ? LISTING_COUNTS
                                                  : LISTING_UNKNOWN;
 }
+
+bool listing_is_by_author(const struct listing *l, const struct roster *r)
+{
+    return listing_state(l, r) == LISTING_COUNTS &&
+           strcmp(roster_find_key(r, l->signer)->card.id, l->by) == 0;
+}

@@ -70,4 +70,8 @@ const char *listing_name_in(const char *words);
 enum listing_state listing_state(const struct listing *l,
                                  const struct roster *r);
 
+/* Does it count, signed with the present key of its `by`? Holders may sign a
+ * listing anew and could sign anything, so no other may change a held copy. */
+bool listing_is_by_author(const struct listing *l, const struct roster *r);
+
 #endif /* P2P_TRUST_LISTING_H */

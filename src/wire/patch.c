@@ -1,0 +1,94 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "wire/patch.h"
+
+#include <stdlib.h>
+#include <zstd.h>
+
+#include "util/err.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+enum {
+    RESULT_MAX = MANIFEST_INFO_MAX + MANIFEST_LAYERS_MAX,
+    WINDOW_LOG_MIN = 17,
+};
+
+struct patch_bytes patch_bytes_of(const struct manifest *m)
+{
+    struct patch_bytes b = {mem_alloc(manifest_size(m)), manifest_size(m)};
+
+    manifest_copy(m, 0, b.size, b.data);
+    return b;
+}
+
+/* The window must reach from the end of the result to the start of the base. */
+static int window_log(size_t size)
+{
+    int log = WINDOW_LOG_MIN;
+
+    while ((size_t)1 << log < size) {
+        log++;
+    }
+    return log;
+}
+
+struct patch_bytes patch_make(struct patch_bytes base, struct patch_bytes next)
+{
+    size_t bound = ZSTD_compressBound(next.size);
+    size_t room = bound < PATCH_MAX ? bound : PATCH_MAX;
+    ZSTD_CCtx *z = ZSTD_createCCtx();
+    struct patch_bytes patch = {NULL, 0};
+
+    if (z == NULL) {
+        return patch;
+    }
+    ZSTD_CCtx_setParameter(z, ZSTD_c_compressionLevel, 1);
+    ZSTD_CCtx_setParameter(z, ZSTD_c_checksumFlag, 1);
+    ZSTD_CCtx_setParameter(z, ZSTD_c_enableLongDistanceMatching, 1);
+    ZSTD_CCtx_setParameter(z, ZSTD_c_windowLog,
+                           window_log(base.size + next.size));
+    ZSTD_CCtx_refPrefix(z, base.data, base.size);
+    patch.data = mem_alloc(room);
+    patch.size = ZSTD_compress2(z, patch.data, room, next.data, next.size);
+    ZSTD_freeCCtx(z);
+    if (ZSTD_isError(patch.size)) {
+        free(patch.data);
+        return (struct patch_bytes){NULL, 0};
+    }
+    return patch;
+}
+
+size_t patch_result_size(struct patch_bytes patch)
+{
+    /* Its two errors are the largest numbers. */
+    unsigned long long size = ZSTD_getFrameContentSize(patch.data, patch.size);
+
+    return size <= RESULT_MAX && ZSTD_findFrameCompressedSize(
+                                     patch.data, patch.size) == patch.size
+               ? (size_t)size
+               : 0;
+}
+
+int patch_apply(struct patch_bytes *bytes, struct patch_bytes patch,
+                struct err *e)
+{
+    size_t size = patch_result_size(patch), got = 0;
+    ZSTD_DCtx *z = size > 0 ? ZSTD_createDCtx() : NULL;
+    uint8_t *data = NULL;
+
+    if (z != NULL) {
+        data = mem_alloc(size);
+        ZSTD_DCtx_refPrefix(z, bytes->data, bytes->size);
+        got = ZSTD_decompressDCtx(z, data, size, patch.data, patch.size);
+        ZSTD_freeDCtx(z);
+    }
+    if (data == NULL || got != size) {
+        free(data);
+        return err_set(e, P2P_EVERIFY, "the patch does not fit its base");
+    }
+    free(bytes->data);
+    *bytes = (struct patch_bytes){data, size};
+    return 0;
+}
