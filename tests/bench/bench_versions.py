@@ -283,11 +283,12 @@ def bench_followers() -> None:
 
 def main() -> None:
     if os.environ.get('P2P_OWN_NETWORK') is None:
-        if subprocess.call(['unshare', '--map-root-user', '--net', 'true']) != 0:
+        unshare = ['unshare', '--net'] + ['--map-current-user', '--keep-caps'] * (os.geteuid() > 0)
+        if subprocess.call([*unshare, 'true']) != 0:
             print('left out: no network namespace can be made here')
             return
         os.environ['P2P_OWN_NETWORK'] = '1'
-        os.execvp('unshare', ['unshare', '--map-root-user', '--net', sys.executable, *sys.argv])
+        os.execvp('unshare', [*unshare, sys.executable, *sys.argv])
     subprocess.check_call(['ip', 'link', 'set', 'lo', 'up'])
     parts = {'tree': bench_tree, 'file': bench_file, 'followers': bench_followers}
     for name in sys.argv[1:] or parts:
