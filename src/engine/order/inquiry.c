@@ -3,6 +3,7 @@
  *
  *   inquiry_start --item.get--> short: all is there
  *                              long:  --item.get_part--> ... the last one
+ *                              or patches for a version that is here
  *   --parse job--> the callback
  *
  * Those that wait for their turn ride along with an item.get, so that many
@@ -19,9 +20,13 @@
 #include "engine/core/core.h"
 #include "engine/disk/disk.h"
 #include "engine/group/group.h"
+#include "engine/index/index.h"
 #include "engine/lan/lan.h"
 #include "engine/store/hasher.h"
+#include "engine/store/item.h"
+#include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
+#include "engine/transfer/transfer_view.h"
 #include "trust/listing.h"
 #include "util/buf.h"
 #include "util/err.h"
@@ -30,6 +35,7 @@
 #include "util/mem.h"
 #include "wire/jsonrpc.h"
 #include "wire/manifest.h"
+#include "wire/patch.h"
 
 enum {
     INQUIRY_MAX = MANIFEST_INFO_MAX + MANIFEST_LAYERS_MAX, /* bytes */
@@ -37,6 +43,7 @@ enum {
     /* At one tracker. It answers in order, and only so many a second: behind a
      * thousand of these the first download would wait for its peers. */
     INQUIRY_AT_ONCE = 8,
+    INQUIRY_BASE_HASHES = 64, /* a base with fewer is worth no request alone */
 };
 
 struct inquiry {
@@ -49,6 +56,8 @@ struct inquiry {
     int64_t parts, next;
     uint64_t holder; /* the neighbour who is asked; 0: the tracker */
     unsigned tries;
+    uint8_t base[INDEX_HASH];
+    bool has_base;      /* patches for it are asked for */
     bool is_waiting;    /* for its turn */
     bool has_ridden;    /* in vain: its manifest may be too long for that */
     bool is_riding;     /* takes no turn */
@@ -62,6 +71,11 @@ struct inquiry {
 struct parsing {
     struct inquiry *inquiry; /* the loop's */
     struct buf data;
+    struct patch_bytes patches[PATCH_CHAIN_MAX]; /* or these, */
+    size_t patch_count;
+    struct manifest *base; /* for this one; NULL: it is read from `db` */
+    uint8_t base_hash[INDEX_HASH];
+    struct profiledb *db;
     struct manifest *m;
     struct err err;
 };
@@ -101,8 +115,12 @@ static json_t *board(struct inquiry *q)
 static void begin(struct inquiry *q)
 {
     json_t *params = json_pack("{s:s}", "hash", q->listing.hash);
+    char base[2 * INDEX_HASH + 1];
 
-    if (q->holder == 0) {
+    if (q->holder == 0 && q->has_base) {
+        hex_encode(q->base, INDEX_HASH, base);
+        json_object_set_new(params, "base", json_string(base));
+    } else if (q->holder == 0) {
         json_object_set_new(params, "more", board(q));
     }
     buf_close(&q->data);
@@ -192,10 +210,35 @@ bool inquiry_fits(const struct listing *l, const struct manifest *m)
            l->size == m->size;
 }
 
+static void rebuild(struct parsing *p)
+{
+    struct item_record *r = NULL;
+    struct patch_bytes bytes;
+    int rv = 0;
+
+    if (p->base == NULL && item_load(p->db, p->base_hash, &r, &p->err) < 0) {
+        return;
+    }
+    bytes = patch_bytes_of(r != NULL ? r->manifest : p->base);
+    item_record_free(r);
+    for (size_t i = 0; rv == 0 && i < p->patch_count; i++) {
+        rv = patch_apply(&bytes, p->patches[i], &p->err);
+    }
+    if (rv == 0) {
+        (void)manifest_parse_bytes(bytes.data, bytes.size, &engine_hasher,
+                                   &p->m, &p->err);
+    }
+    free(bytes.data);
+}
+
 static void parse_work(void *arg)
 {
     struct parsing *p = arg;
 
+    if (p->db != NULL) {
+        rebuild(p);
+        return;
+    }
     (void)manifest_parse_bytes(buf_head(&p->data), buf_length(&p->data),
                                &engine_hasher, &p->m, &p->err);
 }
@@ -204,6 +247,10 @@ static void parsing_free(void *arg)
 {
     struct parsing *p = arg;
 
+    for (size_t i = 0; i < p->patch_count; i++) {
+        free(p->patches[i].data);
+    }
+    manifest_free(p->base);
     manifest_free(p->m);
     buf_close(&p->data);
     free(p);
@@ -215,12 +262,13 @@ static void parse_done(void *arg)
     struct inquiry *q = p->inquiry;
     struct manifest *m = p->m;
 
-    if (m == NULL) {
+    if (p->db != NULL && (m == NULL || !inquiry_fits(&q->listing, m))) {
+        q->has_base = false; /* the whole, then */
+        q->is_waiting = true;
+        inquiry_flush(q->core);
+    } else if (m == NULL) {
         end(q, p->err.code, p->err.text, NULL);
-        parsing_free(p);
-        return;
-    }
-    if (!inquiry_fits(&q->listing, m)) {
+    } else if (!inquiry_fits(&q->listing, m)) {
         end(q, P2P_EVERIFY,
             _("the tracker's description of the item does not match its name "
               "and hash"),
@@ -232,13 +280,39 @@ static void parse_done(void *arg)
     parsing_free(p);
 }
 
-static void parse(struct inquiry *q)
+/* One that cannot be read stays empty, and fits no base. */
+static void take_patches(struct parsing *p, struct core *c, json_t *patches)
+{
+    const struct index_row *row = index_get(c->index, p->inquiry->base);
+    json_t *one = json_object();
+
+    for (size_t i = 0; i < json_array_size(patches) && i < PATCH_CHAIN_MAX;
+         i++) {
+        struct patch_bytes *b = &p->patches[p->patch_count++];
+
+        json_object_set(one, "patch", json_array_get(patches, i));
+        (void)jsonrpc_get_base64(one, "patch", PATCH_MAX, &b->data, &b->size,
+                                 NULL);
+    }
+    json_decref(one);
+    if (row != NULL && row->transfer != NULL) {
+        p->base = manifest_ref(transfer_manifest(row->transfer));
+    }
+    memcpy(p->base_hash, p->inquiry->base, INDEX_HASH);
+    p->db = profile_db(c->profile);
+}
+
+/* `patches` may be NULL. */
+static void parse(struct inquiry *q, json_t *patches)
 {
     struct parsing *p = mem_calloc(1, sizeof *p);
 
     p->inquiry = q;
     p->data = q->data;
     buf_init(&q->data, 0);
+    if (patches != NULL) {
+        take_patches(p, q->core, patches);
+    }
     disk_submit(q->core->port, &(struct disk_job){.work = parse_work,
                                                   .done = parse_done,
                                                   .drop = parsing_free,
@@ -271,7 +345,7 @@ static void on_part(void *arg, int code, const char *text, json_t *result);
 static void go_on(struct inquiry *q)
 {
     if (q->next == q->parts) {
-        parse(q);
+        parse(q, NULL);
         return;
     }
     call(q, "item.get_part",
@@ -325,7 +399,7 @@ static void alight(struct inquiry *q, int code, json_t *more)
         STAILQ_REMOVE_HEAD(&q->riders, riding);
         buf_init(&r->data, INQUIRY_MAX);
         if (take_bytes(r, more, r->listing.hash, &e) == 0) {
-            parse(r);
+            parse(r, NULL);
         } else {
             r->has_ridden = code == 0 && n < JSONRPC_MORE_MAX;
             r->was_left_over = true;
@@ -342,6 +416,11 @@ static void on_item(void *arg, int code, const char *text, json_t *result)
     struct err e = {0};
 
     alight(q, code, json_object_get(result, "more"));
+    if (code == 0 && q->has_base &&
+        json_object_get(result, "patches") != NULL) {
+        parse(q, json_object_get(result, "patches"));
+        return;
+    }
     if (code == 0) {
         code = take_item(q, result, &e);
         text = e.text;
@@ -350,6 +429,25 @@ static void on_item(void *arg, int code, const char *text, json_t *result)
         end(q, code, text, NULL);
     } else {
         go_on(q);
+    }
+}
+
+/* The newest version before it of which the manifest is here. */
+static void find_base(struct inquiry *q)
+{
+    const struct listing *l = &q->listing;
+    const struct index_row *row = NULL;
+    uint64_t newest = 0;
+
+    while ((row = index_named(q->core->index, l->name, row)) != NULL) {
+        if (row->state != INDEX_ORDERED && row->serial < l->serial &&
+            row->serial >= newest && strcmp(row->by, l->by) == 0 &&
+            strcmp(row->group_id, l->group) == 0 &&
+            row->piece_count + row->files >= INQUIRY_BASE_HASHES) {
+            newest = row->serial;
+            memcpy(q->base, row->hash, INDEX_HASH);
+            q->has_base = q->has_ridden = true;
+        }
     }
 }
 
@@ -366,6 +464,7 @@ void inquiry_add(struct core *c, const struct listing *l, inquiry_cb cb,
     q->arg = arg;
     q->is_waiting = true;
     STAILQ_INIT(&q->riders);
+    find_base(q);
     if (TAILQ_EMPTY(&c->inquiries)) {
         TAILQ_INIT(&c->inquiries); /* struct core begins as zeros */
     }

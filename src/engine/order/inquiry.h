@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* inquiry: read the manifest of an item from the tracker, in parts when it is
- * long; from neighbours while that is away. A worker checks that it is the one
- * that was signed.
+ * long, as patches when an earlier version is here; from neighbours while that
+ * is away. A worker checks that it is the one that was signed.
  */
 #ifndef P2P_ENGINE_INQUIRY_H
 #define P2P_ENGINE_INQUIRY_H

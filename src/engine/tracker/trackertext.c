@@ -32,6 +32,7 @@ static const char *const sentences[] = {
     N_("the group has an item of this name already"),
     N_("this item is published already"),
     N_("the file was withdrawn or replaced"),
+    N_("a newer version was published meanwhile"),
     N_("the account is locked"),
     N_("a part of the manifest is missing"),
     N_("no such item"),

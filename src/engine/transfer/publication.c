@@ -9,6 +9,7 @@
 
 #include "crypto/random.h"
 #include "engine/core/core.h"
+#include "engine/disk/disk.h"
 #include "engine/group/group.h"
 #include "engine/group/route.h"
 #include "engine/store/serials.h"
@@ -23,11 +24,13 @@
 #include "util/mem.h"
 #include "wire/jsonrpc.h"
 #include "wire/manifest.h"
+#include "wire/patch.h"
 
 enum {
     BATCH_BYTES =
         JSONRPC_LINE_MAX - 4096, /* of the writes, without their ops */
     OP_BYTES = 16,
+    PATCH_FROM = 4096, /* bytes of a manifest; shorter ones can go together */
 };
 
 /* Of one group: a tracker that is slow holds up no other. */
@@ -40,12 +43,21 @@ struct publications {
     TAILQ_HEAD(, publication) waiting;
 };
 
-/* A tracker of 0.1 knows no "replaces". */
+/* The ways of a version, each taken when the tracker refuses the one before. */
 enum version_step {
-    VERSION_BEGUN,
+    VERSION_NONE,
+    VERSION_PATCH,
+    VERSION_WHOLE,
+    VERSION_STORING,     /* its parts, for a tracker that knows no "replaces" */
     VERSION_WITHDRAWING, /* the base */
     VERSION_PUBLISHING,
     VERSION_REVERTING, /* that failed: `listing` is the base's, signed anew */
+};
+
+struct patch_job {
+    struct publication *publication; /* the loop's; NULL: canceled */
+    struct manifest *base, *next;
+    struct patch_bytes patch;
 };
 
 struct publication {
@@ -60,6 +72,8 @@ struct publication {
     bool has_synced;
     struct manifest *base; /* or NULL */
     enum version_step step;
+    struct patch_job *job;
+    struct patch_bytes patch;
     bool has_withdrawn;
     struct err failure; /* with VERSION_REVERTING */
     const struct publication_ops *ops;
@@ -91,7 +105,7 @@ int publication_check(struct core *c, const char *group, struct err *e)
     return 0;
 }
 
-bool publication_has_old_tracker(const struct core *c, const char *group)
+static bool lacks(const struct core *c, const char *group, enum ability ability)
 {
     struct route r = route_of(c, group);
 
@@ -100,11 +114,16 @@ bool publication_has_old_tracker(const struct core *c, const char *group)
         const struct uplink *u = session_uplink(c->session, n);
 
         if (u != NULL && text_equal(uplink_known_pin(u), r.pin) &&
-            uplink_lacks(u, ABILITY_LARGE_FOLDERS)) {
+            uplink_lacks(u, ability)) {
             return true;
         }
     }
     return false;
+}
+
+bool publication_has_old_tracker(const struct core *c, const char *group)
+{
+    return lacks(c, group, ABILITY_LARGE_FOLDERS);
 }
 
 int publication_sign(struct core *c, const char *group,
@@ -134,6 +153,10 @@ int publication_sign(struct core *c, const char *group,
 
 static void publication_free(struct publication *p)
 {
+    if (p->job != NULL) {
+        p->job->publication = NULL;
+    }
+    free(p->patch.data);
     manifest_free(p->base);
     json_decref(p->parts);
     free(p->group);
@@ -198,6 +221,14 @@ static void on_written(struct publication *p, int code, const char *text)
     if (g != NULL && !p->has_synced) { /* it lacks a part of the history */
         p->has_synced = true;
         group_sync(g, on_synced, p);
+    } else if (p->step == VERSION_PATCH &&
+               (code == P2P_ENOENT || code == P2P_EVERIFY)) {
+        p->step = VERSION_WHOLE; /* it lacks the base */
+        go_on(p, 0, NULL);
+    } else if ((p->step == VERSION_PATCH || p->step == VERSION_WHOLE) &&
+               code == P2P_ENOTSUP) {
+        p->step = VERSION_STORING; /* a member of its cluster is older */
+        go_on(p, 0, NULL);
     } else if (p->step == VERSION_WITHDRAWING) {
         p->step = VERSION_PUBLISHING;
         p->has_withdrawn = code == 0;
@@ -353,7 +384,7 @@ static void enqueue(struct publication *p, json_t *params)
     }
     p->params = params;
     p->size =
-        json_array_size(p->parts) > 0
+        json_array_size(p->parts) > 0 || p->step == VERSION_PATCH
             ? BATCH_BYTES /* alone */
             : json_dumpb(params, NULL, 0, JSON_COMPACT | JSON_ENSURE_ASCII);
     TAILQ_INSERT_TAIL(&all->waiting, p, link);
@@ -424,15 +455,70 @@ static json_t *pack_signed(const struct publication *p)
     return params;
 }
 
-static void withdraw_base(struct publication *p)
+static json_t *add_base(const struct publication *p, json_t *params,
+                        const char *key)
 {
-    json_t *params = pack_item(p);
     char hash[2 * MANIFEST_HASH + 1];
 
     hex_encode(p->base->hash, MANIFEST_HASH, hash);
-    json_object_set_new(params, "hash", json_string(hash));
-    p->step = VERSION_WITHDRAWING;
-    enqueue(p, params);
+    json_object_set_new(params, key, json_string(hash));
+    return params;
+}
+
+static void patch_work(void *arg)
+{
+    struct patch_job *j = arg;
+    struct patch_bytes base = patch_bytes_of(j->base);
+    struct patch_bytes next = patch_bytes_of(j->next);
+
+    j->patch = patch_make(base, next);
+    free(base.data);
+    free(next.data);
+}
+
+static void patch_free(void *arg)
+{
+    struct patch_job *j = arg;
+
+    manifest_free(j->base);
+    manifest_free(j->next);
+    free(j->patch.data);
+    free(j);
+}
+
+static void patch_done(void *arg)
+{
+    struct patch_job *j = arg;
+    struct publication *p = j->publication;
+
+    if (p != NULL) {
+        p->job = NULL;
+        p->patch = j->patch;
+        j->patch.data = NULL;
+        p->step = p->patch.size > 0 ? VERSION_PATCH : VERSION_WHOLE;
+        go_on(p, 0, NULL);
+    }
+    patch_free(j);
+}
+
+static void send_patch(struct publication *p, const struct manifest *m)
+{
+    if (p->patch.size > 0) {
+        json_t *params = add_base(p, pack_signed(p), "replaces");
+
+        add_bytes(params, "patch", p->patch.data, p->patch.size);
+        enqueue(p, params);
+        return;
+    }
+    p->job = mem_alloc(sizeof *p->job);
+    *p->job = (struct patch_job){.publication = p,
+                                 .base = manifest_ref(p->base),
+                                 .next = manifest_ref(m)};
+    disk_submit(p->core->port, &(struct disk_job){.work = patch_work,
+                                                  .done = patch_done,
+                                                  .drop = patch_free,
+                                                  .arg = p->job,
+                                                  .class = DISK_NORMAL});
 }
 
 static void send_manifest(struct publication *p, const struct manifest *m)
@@ -444,11 +530,15 @@ static void send_manifest(struct publication *p, const struct manifest *m)
         send_part(p, m, offset);
         return;
     }
-    if (p->base != NULL && p->step <= VERSION_WITHDRAWING) {
-        withdraw_base(p);
+    if (p->step == VERSION_STORING || p->step == VERSION_WITHDRAWING) {
+        p->step = VERSION_WITHDRAWING;
+        enqueue(p, add_base(p, pack_item(p), "hash"));
         return;
     }
     params = pack_signed(p);
+    if (p->step == VERSION_WHOLE) {
+        add_base(p, params, "replaces");
+    }
     if (p->kind == PUBLICATION_RESTORE) {
         json_object_set_new(params, "restore", json_true());
     }
@@ -483,6 +573,8 @@ static int send_next(struct publication *p, struct err *e)
                publication_has_old_tracker(p->core, p->group) &&
                tree_check_old(&m->extent, m->name, e) < 0) {
         return P2P_ETOOBIG;
+    } else if (p->step == VERSION_PATCH) {
+        send_patch(p, m);
     } else {
         send_manifest(p, m);
     }
@@ -502,7 +594,12 @@ static struct publication *start(struct core *c, enum publication_kind kind,
     p->group = mem_strdup(group);
     p->listing = *l;
     p->parts = json_array();
-    p->base = base != NULL ? manifest_ref(base) : NULL;
+    if (base != NULL) {
+        p->base = manifest_ref(base);
+        p->step = lacks(c, group, ABILITY_VERSIONS)   ? VERSION_STORING
+                  : manifest_size(base) >= PATCH_FROM ? VERSION_PATCH
+                                                      : VERSION_WHOLE;
+    }
     p->ops = ops;
     p->arg = arg;
     if (send_next(p, e) < 0) {

@@ -122,12 +122,40 @@ static bool is_held(const struct index_row *row)
            (row->transfer == NULL || !transfer_is_going(row->transfer));
 }
 
-/* Keep the signature that counts at the tracker. False: not yet. */
+/* Followers take only what its author has signed. He vouches for what he shared
+ * himself, under the serial that he gave it. */
+static bool plan_signing_again(struct upkeep_step *s,
+                               const struct index_row *row,
+                               const struct catalog_file *f)
+{
+    struct core *c = s->group->core;
+    const struct roster *r = group_roster(group_find(c, s->group->name));
+    const struct listing l = catalog_listing(f);
+
+    if (!row->is_original || l.serial != row->serial ||
+        strcmp(l.by, row->by) != 0 ||
+        strcmp(l.by, profile_user_id(c->profile)) != 0 ||
+        listing_is_by_author(&l, r)) {
+        return false;
+    }
+    s->kind = PUBLICATION_SIGN;
+    s->listing = l;
+    s->listing.entries = r->count;
+    listing_sign(&s->listing, profile_key(c->profile));
+    return listing_is_by_author(&s->listing, r);
+}
+
+/* Keep the signature that counts at the tracker, but no serial that somebody
+ * has raised in the author's name. False: not yet. */
 static bool follow(struct core *c, struct index_row *row,
                    const struct catalog_file *f, const struct catalog *list)
 {
     const struct listing l = catalog_listing(f);
 
+    if (l.serial > row->serial &&
+        !listing_is_by_author(&l, group_roster(group_find(c, row->group)))) {
+        return true;
+    }
     if ((row->is_withdrawn || row->signature != indexrow_signature(&l)) &&
         strcmp(row->group_id, l.group) == 0 && !catalog_is_older(list, &l)) {
         if (transfer_must_wait(c, row)) {
@@ -168,6 +196,9 @@ static bool plan(struct upkeep_step *s, const uint8_t hash[INDEX_HASH],
         return false;
     }
     if (f != NULL && f->publisher != NULL) {
+        if (plan_signing_again(s, row, f)) {
+            return !(*is_early = transfer_must_wait(c, row));
+        }
         *is_early = !follow(c, row, f, list);
         return false;
     }

@@ -11,6 +11,7 @@
 #include "crypto/random.h"
 #include "tracker/online/itemlog.h"
 #include "tracker/online/itemrow.h"
+#include "tracker/online/patches.h"
 #include "tracker/online/peercard.h"
 #include "tracker/online/sessions.h"
 #include "tracker/online/swarmdb.h"
@@ -42,6 +43,7 @@ struct notify {
     struct sessions *sessions;
     struct swarmdb *swarmdb;
     struct itemlog *items;
+    struct patches *patches;
     struct map *changed;  /* group id -> struct presence */
     struct map *laggards; /* session and group -> struct laggard */
 };
@@ -62,6 +64,7 @@ struct notify *notify_new(struct registry *r, struct sessions *sessions,
     n->swarmdb = swarmdb;
     n->changed = map_new();
     n->laggards = map_new();
+    n->patches = patches_new();
     /* A client brings revisions from earlier starts, and from other members of
      * a cluster: they must lie far apart, and below 2^53 for JSON. */
     n->items = itemlog_new((uint64_t)(1 + random_below(INT32_MAX)) << 21);
@@ -82,6 +85,7 @@ void notify_free(struct notify *n)
         map_free(n->changed, presence_free);
         map_free(n->laggards, free);
         itemlog_free(n->items);
+        patches_free(n->patches);
         free(n);
     }
 }
@@ -98,6 +102,11 @@ struct itemlog *notify_items(struct notify *n, const char *group_id)
         }
     }
     return n->items;
+}
+
+const struct patches *notify_patches(const struct notify *n)
+{
+    return n->patches;
 }
 
 static uint64_t revision_of(struct notify *n, const char *group_id)
@@ -416,6 +425,7 @@ static void on_publish(struct notify *n, const struct mutation *c,
     char *line;
 
     itemlog_note(n->items, g->id, c->hash, ITEMLOG_ROW);
+    patches_add(n->patches, c);
     /* A later mutation, whose notice comes, may have taken it away. */
     if (i == NULL || !has_audience(n, g->id)) {
         return;
@@ -447,9 +457,11 @@ static void on_unpublish(struct notify *n, const struct mutation *c,
     }
     line = jsonrpc_write_notification(
         "item.unpublished",
-        json_pack("{s:s, s:I, s:I, s:s, s:s, s:s}", "group", g->name, "since",
-                  (json_int_t)since, "revision", (json_int_t)revision, "name",
-                  i->name, "hash", i->hash, "by", user_name(n, c->actor_id)),
+        json_pack("{s:s, s:I, s:I, s:s, s:s, s:s, s:s*}", "group", g->name,
+                  "since", (json_int_t)since, "revision", (json_int_t)revision,
+                  "name", i->name, "hash", i->hash, "by",
+                  user_name(n, c->actor_id), "replaced_by",
+                  c->type == MUTATION_PUBLISH ? c->hash : NULL),
         &length);
     tell_change(n, g->id, false, line, length);
 }

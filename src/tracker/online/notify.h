@@ -16,6 +16,7 @@ struct mutation;
 struct effects;
 struct itemlog;
 struct notify;
+struct patches;
 struct record_member;
 struct registry;
 struct client_session;
@@ -45,6 +46,8 @@ size_t notify_online(const struct notify *n, const char *group_id);
 
 /* What changed in the lists of items, ready for questions about this group. */
 struct itemlog *notify_items(struct notify *n, const char *group_id);
+
+const struct patches *notify_patches(const struct notify *n);
 
 /* End the login of a session: its swarms, its user's presence. */
 void notify_log_out(struct notify *n, struct client_session *s);

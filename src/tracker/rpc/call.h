@@ -72,6 +72,7 @@ struct rpc {
     struct worker *checker; /* of manifests in parts and of histories, with a
                                reader of its own: that may take seconds */
     struct reader *part_reader;
+    size_t rebuilding; /* bytes of manifests that patches lead to */
     struct delivery *deliveries[CALL_DELIVERIES]; /* that wait for a page */
     struct notify *notify;
     char pin[65];       /* of the tracker, hex */

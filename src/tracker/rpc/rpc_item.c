@@ -3,29 +3,25 @@
 
 #include "tracker/rpc/rpc_item.h"
 
-#include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "crypto/merkle.h"
 #include "crypto/sha256.h"
-#include "tracker/online/itemlog.h"
-#include "tracker/online/itemrow.h"
-#include "tracker/online/notify.h"
 #include "tracker/online/swarmdb.h"
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc_version.h"
+#include "tracker/state/plan_listing.h"
 #include "tracker/state/quota.h"
 #include "tracker/store/reader.h"
 #include "tracker/store/worker.h"
 #include "trust/listing.h"
-#include "util/buf.h"
 #include "util/hex.h"
 #include "util/mem.h"
 #include "util/text.h"
 #include "wire/jsonrpc.h"
 #include "wire/manifest.h"
+#include "wire/patch.h"
 
 enum {
     PARTS_MAX = (MANIFEST_INFO_MAX + MANIFEST_LAYERS_MAX) / MANIFEST_PART,
@@ -33,12 +29,6 @@ enum {
         (MANIFEST_OLD_INFO_MAX + MANIFEST_OLD_LAYERS_MAX) / MANIFEST_PART,
     CHECK_MEMORY = 8,  /* a manifest may be this part of the machine's memory */
     WRITE_COST = 4096, /* bytes of traffic that one of a batch counts as */
-    MORE_BYTES = 64 * 1024,   /* the longest manifest that goes along with */
-    MORE_TOTAL = 1024 * 1024, /* another, and all of them together */
-    /* A row is up to 18 of the values that a client of 0.1 takes in a line. */
-    UNPAGED_MAX = JSONRPC_VALUES_MAX / 18 / 1000 * 1000,
-    ROW_BYTES = 2048, /* more than the longest row */
-    CURSOR_MAX = 2 * 16 + 1,
 };
 
 static const struct manifest_hasher hasher = {sha256_digest, merkle_file_root};
@@ -67,10 +57,9 @@ static void move_blob(struct record_blob *to, uint8_t **from, size_t size)
     *from = NULL;
 }
 
-/* Everything but the manifest itself. */
+/* Everything but its name and the manifest itself. */
 static void describe_item(struct mutation *mutation, const struct manifest *m)
 {
-    mutation->name = mem_strdup(m->name);
     hex_encode(m->hash, MANIFEST_HASH, mutation->hash);
     if (m->root_pem != NULL) {
         mutation->root_pem = mem_strdup(m->root_pem);
@@ -86,6 +75,7 @@ static struct mutation *publish_mutation(struct manifest *m)
 {
     struct mutation *mutation = mutation_new(MUTATION_PUBLISH, 0);
 
+    mutation->name = mem_strdup(m->name);
     describe_item(mutation, m);
     move_blob(&mutation->blob, &m->info, m->info_size);
     if (m->layers != NULL) {
@@ -179,6 +169,27 @@ static int check_root(struct mutation *mutation, const char *root_pem,
     return 0;
 }
 
+static int take_replaces(struct call *c, struct mutation *mutation)
+{
+    uint8_t hash[MANIFEST_HASH];
+
+    if (json_object_get(c->params, "replaces") == NULL) {
+        return 0;
+    }
+    if (mutation->type != MUTATION_PUBLISH || mutation->is_restored) {
+        return call_refuse(c, P2P_EINVAL, "the item is not valid");
+    }
+    if (!call_all_have(c->rpc, ABILITY_VERSIONS)) {
+        return rpc_version_too_old(&c->error);
+    }
+    if (jsonrpc_get_hex(c->params, "replaces", hash, sizeof(hash), &c->error) <
+        0) {
+        return c->error.code;
+    }
+    hex_encode(hash, sizeof(hash), mutation->replaces);
+    return 0;
+}
+
 /* The signature of a member makes it an item. */
 static int take_listing(struct call *c, struct mutation *mutation)
 {
@@ -205,7 +216,7 @@ static int take_listing(struct call *c, struct mutation *mutation)
     mutation->text = mem_strdup(text);
     mutation->signer = mem_strdup(signer);
     mutation->signature = mem_strdup(signature);
-    return 0;
+    return take_replaces(c, mutation);
 }
 
 int rpc_item_sign(struct call *c, json_t **result)
@@ -253,7 +264,8 @@ int rpc_item_publish(struct call *c, json_t **result)
     struct mutation *mutation;
 
     (void)result;
-    if (json_object_get(c->params, "parts") != NULL) {
+    if (json_object_get(c->params, "parts") != NULL ||
+        json_object_get(c->params, "patch") != NULL) {
         return publish_parts(c);
     }
     mutation = take_draft(c);
@@ -302,23 +314,24 @@ int rpc_item_put_part(struct call *c, json_t **result)
     return call_submit(c, mutation);
 }
 
-/* A manifest that is put together again, to be checked as a whole. */
+/* A manifest that is put together again, to be checked as a whole: from its
+ * parts, or from its base and a patch. Then the tracker stores the parts. */
 struct assembly {
     struct worker_job job; /* first */
     struct reader *reader; /* of the worker */
     struct call_later *later;
-    struct mutation *mutation; /* has the parts */
-    char *name;
+    struct mutation *mutation; /* has the name, and the parts or the patch */
+    struct record_item *base;  /* a copy, with a patch */
+    struct patch_bytes bytes;
+    size_t reserved, stored; /* bytes: in rpc->rebuilding; as parts */
     char *root_pem;
     struct err error;
 };
 
 /* All parts behind each other. */
-static int join_parts(struct assembly *a, uint8_t *data, size_t *size)
+static int join_parts(struct assembly *a, const struct record_blob *parts)
 {
-    const struct record_blob *parts = &a->mutation->parts;
-
-    *size = 0;
+    a->bytes.data = mem_alloc(parts->size / SHA256_SIZE * MANIFEST_PART);
     for (size_t i = 0; i < parts->size; i += SHA256_SIZE) {
         struct record_blob part = {.data = NULL};
         char hash[RECORD_HASH];
@@ -329,8 +342,8 @@ static int join_parts(struct assembly *a, uint8_t *data, size_t *size)
         if (rv < 0) {
             return rv;
         }
-        memcpy(data + *size, part.data, part.size);
-        *size += part.size;
+        memcpy(a->bytes.data + a->bytes.size, part.data, part.size);
+        a->bytes.size += part.size;
         record_drop_blob(&part);
         if (i + SHA256_SIZE < parts->size && part.size != MANIFEST_PART) {
             return err_set(&a->error, P2P_EINVAL, "the item is not valid");
@@ -339,45 +352,139 @@ static int join_parts(struct assembly *a, uint8_t *data, size_t *size)
     return 0;
 }
 
+static struct patch_bytes patch_of(const struct mutation *mutation)
+{
+    return (struct patch_bytes){mutation->patch.data, mutation->patch.size};
+}
+
+static int rebuild(struct assembly *a)
+{
+    struct record_blob info = {.data = NULL}, layers = {.data = NULL};
+    int rv = a->base->parts.size > 0
+                 ? join_parts(a, &a->base->parts)
+                 : reader_item(a->reader, a->base, &info, &layers, &a->error);
+
+    if (info.size > 0) {
+        a->bytes.size = info.size + layers.size;
+        a->bytes.data = mem_resize(info.data, a->bytes.size, 1);
+    }
+    if (info.size > 0 && layers.size > 0) {
+        memcpy(a->bytes.data + info.size, layers.data, layers.size);
+    }
+    record_drop_blob(&layers);
+    return rv < 0 ? rv
+                  : patch_apply(&a->bytes, patch_of(a->mutation), &a->error);
+}
+
+static size_t part_size(const struct assembly *a, size_t offset)
+{
+    size_t left = a->bytes.size - offset;
+
+    return left < MANIFEST_PART ? left : MANIFEST_PART;
+}
+
+/* The mutation becomes what a client without the base would have caused. */
+static void divide(struct assembly *a, const struct manifest *m)
+{
+    struct record_blob *parts = &a->mutation->parts;
+    size_t count = (a->bytes.size + MANIFEST_PART - 1) / MANIFEST_PART;
+
+    if (count == 1) {
+        record_set_blob(&a->mutation->blob, m->info, m->info_size);
+        record_set_blob(&a->mutation->layers, m->layers, m->layers_size);
+        a->stored = a->bytes.size;
+        return;
+    }
+    parts->size = count * SHA256_SIZE;
+    parts->data = mem_alloc(parts->size);
+    for (size_t i = 0; i < count; i++) {
+        sha256_digest(a->bytes.data + i * MANIFEST_PART,
+                      part_size(a, i * MANIFEST_PART),
+                      parts->data + i * SHA256_SIZE);
+    }
+}
+
 static void check_parts(struct worker_job *job)
 {
     struct assembly *a = (struct assembly *)job;
-    uint8_t *data =
-        mem_alloc(a->mutation->parts.size / SHA256_SIZE * MANIFEST_PART);
     struct manifest *m = NULL;
-    size_t size;
-    int rv = join_parts(a, data, &size);
+    int rv = a->base != NULL ? rebuild(a) : join_parts(a, &a->mutation->parts);
 
     if (rv == 0) {
-        rv = manifest_check_bytes(data, size, &hasher, &m, &a->error);
+        rv = manifest_check_bytes(a->bytes.data, a->bytes.size, &hasher, &m,
+                                  &a->error);
     }
     if (rv == 0) {
-        rv = check_manifest(m, a->name, &a->error);
+        rv = check_manifest(m, a->mutation->name, &a->error);
     }
     if (rv == 0) {
         describe_item(a->mutation, m);
-        (void)check_root(a->mutation, a->root_pem, &a->error);
+        rv = check_root(a->mutation, a->root_pem, &a->error);
+    }
+    if (rv == 0 && a->base != NULL) {
+        divide(a, m);
+    } else {
+        free(a->bytes.data);
+        a->bytes = (struct patch_bytes){NULL, 0};
     }
     manifest_free(m);
-    free(data);
 }
 
-static void on_parts_checked(struct worker_job *job)
+static void end_assembly(struct assembly *a)
 {
-    struct assembly *a = (struct assembly *)job;
-
-    if (job->is_canceled) {
-        err_set(&a->error, P2P_ECANCELED, "%s", err_text(P2P_ECANCELED));
-    }
+    a->later->rpc->rebuilding -= a->reserved;
     if (a->error.code < 0) {
         call_later_error(a->later, a->error.code, a->error.text, 0);
         mutation_free(a->mutation);
     } else {
         call_submit_later(a->later, a->mutation);
     }
-    free(a->name);
+    if (a->base != NULL) {
+        record_free(RECORD_ITEM, a->base);
+    }
+    free(a->bytes.data);
     free(a->root_pem);
     free(a);
+}
+
+static struct mutation *next_part(struct assembly *a)
+{
+    const struct mutation *item = a->mutation;
+    struct mutation *part = mutation_new(MUTATION_PUT_PART, item->time);
+
+    memcpy(part->actor_id, item->actor_id, RECORD_ID);
+    memcpy(part->group_id, item->group_id, RECORD_ID);
+    part->quota_bytes = item->quota_bytes;
+    part->total_bytes = item->total_bytes;
+    hex_encode(item->parts.data + a->stored / MANIFEST_PART * SHA256_SIZE,
+               SHA256_SIZE, part->hash);
+    record_set_blob(&part->blob, a->bytes.data + a->stored,
+                    part_size(a, a->stored));
+    a->stored += part->blob.size;
+    return part;
+}
+
+/* One after the other, so that others get their turn. */
+static void store_parts(void *arg, int code, const char *outcome,
+                        const char *text)
+{
+    struct assembly *a = arg;
+
+    (void)outcome;
+    if (code < 0) {
+        err_set(&a->error, code, "%s", text);
+    }
+    if (a->error.code < 0 || a->stored == a->bytes.size) {
+        end_assembly(a);
+    } else {
+        call_write(a->later->rpc, next_part(a), store_parts, a);
+    }
+}
+
+static void on_parts_checked(struct worker_job *job)
+{
+    store_parts(job, job->is_canceled ? P2P_ECANCELED : 0, NULL,
+                err_text(P2P_ECANCELED));
 }
 
 /* The list of parts as bytes. */
@@ -427,40 +534,81 @@ static int check_part_count(struct call *c, size_t count)
                      room > OLD_PARTS_MAX ? (int)room : OLD_PARTS_MAX);
 }
 
+/* A few bytes may claim a large result, so all that limits it comes first. */
+static int read_patch(struct call *c, struct assembly *a)
+{
+    struct mutation *mutation = a->mutation;
+    const struct record_item *base;
+    size_t size;
+
+    if (jsonrpc_get_base64(c->params, "patch", PATCH_MAX, &mutation->patch.data,
+                           &mutation->patch.size, &c->error) < 0 ||
+        plan_listing_base(c->rpc->registry, mutation, &base, &c->error) < 0) {
+        return c->error.code;
+    }
+    size = patch_result_size(patch_of(mutation));
+    if (size == 0) {
+        return call_refuse(c, P2P_EINVAL, "the item is not valid");
+    }
+    if (base == NULL) {
+        return call_refuse(c, P2P_ENOENT, "no such item");
+    }
+    if (check_part_count(c, (size + MANIFEST_PART - 1) / MANIFEST_PART) < 0) {
+        return c->error.code;
+    }
+    if (c->rpc->rebuilding > 0 &&
+        c->rpc->rebuilding + size > c->rpc->memory / CHECK_MEMORY) {
+        return call_refuse_for_now(c, 1);
+    }
+    a->base = record_copy(RECORD_ITEM, base);
+    a->reserved = size;
+    c->rpc->rebuilding += size;
+    return 0;
+}
+
+static int read_assembly(struct call *c, struct assembly *a)
+{
+    struct record_blob *parts = &a->mutation->parts;
+    const char *name = NULL;
+
+    if (jsonrpc_get_text(c->params, "name", true, TEXT_COMPONENT_MAX, &name,
+                         &c->error) < 0) {
+        return c->error.code;
+    }
+    a->mutation->name = mem_strdup(name);
+    if (json_object_get(c->params, "parts") == NULL) {
+        return take_listing(c, a->mutation) < 0 ? c->error.code
+                                                : read_patch(c, a);
+    }
+    return read_parts(c, parts) < 0 ||
+                   check_part_count(c, parts->size / SHA256_SIZE) < 0
+               ? c->error.code
+               : take_listing(c, a->mutation);
+}
+
 static int publish_parts(struct call *c)
 {
-    struct mutation *mutation = call_mutation(c);
-    const char *name = NULL;
-    struct assembly *a;
-    int rv = jsonrpc_get_text(c->params, "name", true, TEXT_COMPONENT_MAX,
-                              &name, &c->error);
+    struct assembly *a = mem_calloc(1, sizeof(*a));
+    size_t read;
 
-    if (rv == 0) {
-        rv = read_parts(c, &mutation->parts);
+    a->mutation = call_mutation(c);
+    if (read_assembly(c, a) < 0) {
+        mutation_free(a->mutation);
+        free(a);
+        return c->error.code;
     }
-    if (rv == 0) {
-        rv = check_part_count(c, mutation->parts.size / SHA256_SIZE);
-    }
-    if (rv == 0) {
-        rv = take_listing(c, mutation);
-    }
-    if (rv < 0) {
-        mutation_free(mutation);
-        return rv;
-    }
-    bring_quotas(c, mutation);
-    a = mem_calloc(1, sizeof(*a));
+    bring_quotas(c, a->mutation);
     a->job.work = check_parts;
     a->job.done = on_parts_checked;
     a->job.session = c->session->id;
     a->reader = c->rpc->part_reader;
-    a->mutation = mutation;
-    a->name = mem_strdup(name);
     a->root_pem = mem_strdup(c->group->root_pem);
     a->later = call_defer(c);
     /* A short line, but as much work as if all had come with it: one part may
-     * be named many times. */
-    c->session->answered += mutation->parts.size / SHA256_SIZE * MANIFEST_PART;
+     * be named many times, and a patch may lead from much to little. */
+    read = (a->base != NULL ? a->base->parts : a->mutation->parts).size /
+           SHA256_SIZE * MANIFEST_PART;
+    c->session->answered += read > a->reserved ? read : a->reserved;
     call_read_store(c, &c->rpc->checker, &a->job);
     return CALL_LATER;
 }
@@ -613,320 +761,4 @@ int rpc_item_batch(struct call *c, json_t **result)
         submit_write(c, json_array_get(writes, i), &b->writes[i]);
     }
     return CALL_LATER;
-}
-
-/* ---- Look --------------------------------------------------------------- */
-
-/* The rows of a list, or of what changed in it. */
-struct item_rows {
-    struct call *call;
-    bool is_paged;
-    unsigned count;
-    struct buf removed; /* hashes, as members of a list */
-    struct buf counts;  /* as members of an object */
-};
-
-static void add_changed(void *arg, const char *hash, enum itemlog_change change)
-{
-    struct item_rows *r = arg;
-    const struct rpc *rpc = r->call->rpc;
-    const struct record_item *i = registry_item_hashed(rpc->registry, hash);
-
-    if (i == NULL || strcmp(i->group_id, r->call->group->id) != 0) {
-        buf_append_text(&r->removed, buf_length(&r->removed) == 0 ? "" : ",");
-        itemrow_write_text(hash, &r->removed);
-    } else if (change == ITEMLOG_COUNTS && r->is_paged) {
-        itemrow_write_counts(rpc->swarmdb, i, &r->counts);
-    } else {
-        buf_append_text(r->call->text, r->count++ == 0 ? "{" : ",{");
-        itemrow_write(rpc->registry, rpc->swarmdb, i, r->call->text);
-        buf_append_text(r->call->text, "}");
-    }
-}
-
-/* `limit` is 0 for a caller that knows no pages. True when more follows. */
-static bool write_page(struct call *c, struct itemlog_cursor at, size_t limit)
-{
-    const char *id = c->group->id;
-    const struct itemlog *log = notify_items(c->rpc->notify, id);
-    struct item_rows r = {.call = c, .is_paged = limit > 0};
-    bool is_difference = itemlog_resume(log, id, &at);
-    bool has_more;
-
-    buf_init(&r.removed, JSONRPC_ANSWER_MAX);
-    buf_init(&r.counts, JSONRPC_ANSWER_MAX);
-    buf_append_text(c->text, "{\"items\":[");
-    has_more = itemlog_page(log, id, &at, limit > 0 ? limit : UNPAGED_MAX,
-                            add_changed, &r);
-    if (is_difference) {
-        buf_append_text(c->text, "],\"removed\":[");
-        buf_append(c->text, buf_head(&r.removed), buf_length(&r.removed));
-    }
-    buf_append_text(c->text, "]");
-    if (buf_length(&r.counts) > 0) {
-        buf_printf(c->text, ",\"counts\":{%.*s}", (int)buf_length(&r.counts),
-                   (const char *)buf_head(&r.counts));
-    }
-    if (has_more) {
-        buf_printf(c->text, ",\"next\":\"%016" PRIx64 "%016" PRIx64 "%d\"}",
-                   at.at, at.base, at.is_whole);
-    } else {
-        buf_printf(c->text, ",\"revision\":%" PRIu64 "}",
-                   itemlog_revision(log, id));
-    }
-    buf_close(&r.removed);
-    buf_close(&r.counts);
-    return has_more;
-}
-
-static bool fits_one_line(struct call *c, struct itemlog_cursor at)
-{
-    buf_clear(c->text);
-    return !write_page(c, at, 0) &&
-           buf_length(c->text) < JSONRPC_ANSWER_MAX - ROW_BYTES;
-}
-
-/* The whole list may be shorter than a difference. */
-static int write_unpaged(struct call *c, struct itemlog_cursor at)
-{
-    size_t count =
-        registry_group_count(c->rpc->registry, c->group->id, RECORD_ITEM);
-
-    if (count <= UNPAGED_MAX &&
-        (fits_one_line(c, at) ||
-         fits_one_line(c, (struct itemlog_cursor){0}))) {
-        return 0;
-    }
-    return call_refuse(c, P2P_ENOTSUP,
-                       "the group has %zu items, more than this client can "
-                       "list (at most %d); upgrade p2ptui",
-                       count, UNPAGED_MAX);
-}
-
-static int read_cursor(struct call *c, struct itemlog_cursor *at)
-{
-    const char *text = NULL;
-    int64_t since = 0;
-    char first[17], second[17];
-
-    if (jsonrpc_get_integer(c->params, "since", false, 0, INT64_MAX, &since,
-                            &c->error) < 0 ||
-        jsonrpc_get_text(c->params, "cursor", false, CURSOR_MAX, &text,
-                         &c->error) < 0) {
-        return c->error.code;
-    }
-    *at = (struct itemlog_cursor){(uint64_t)since, (uint64_t)since, false};
-    if (text == NULL) {
-        return 0;
-    }
-    if (strspn(text, "0123456789abcdef") != CURSOR_MAX ||
-        sscanf(text, "%16s%16s", first, second) != 2) {
-        return call_refuse(c, P2P_EINVAL, "the cursor is not valid");
-    }
-    *at = (struct itemlog_cursor){strtoull(first, NULL, 16),
-                                  strtoull(second, NULL, 16),
-                                  text[CURSOR_MAX - 1] == '1'};
-    return 0;
-}
-
-int rpc_item_list(struct call *c, json_t **result)
-{
-    struct itemlog_cursor at;
-    int64_t limit = 0;
-    bool watch = false;
-
-    (void)result; /* written as text */
-    if (read_cursor(c, &at) < 0 ||
-        jsonrpc_get_integer(c->params, "limit", false, 1, INT64_MAX, &limit,
-                            &c->error) < 0 ||
-        jsonrpc_get_bool(c->params, "watch", &watch, &c->error) < 0) {
-        return c->error.code;
-    }
-    if (json_object_get(c->params, "watch") != NULL) {
-        sessions_watch(c->session, c->group->id, watch);
-    }
-    if (limit == 0) {
-        return write_unpaged(c, at);
-    }
-    write_page(c, at,
-               limit < JSONRPC_PAGE_MAX ? (size_t)limit : JSONRPC_PAGE_MAX);
-    return 0;
-}
-
-/* A manifest, or a part of one, on its way from the database to its line. */
-struct item_load {
-    struct call_load load;                      /* first */
-    struct record_item *item;                   /* a copy */
-    char part[RECORD_HASH];                     /* or "" */
-    struct record_item *more[JSONRPC_MANY_MAX]; /* copies */
-    size_t more_count, more_bytes;
-};
-
-/* One that cannot be read is left out, and then asked for alone. */
-static json_t *read_more(const struct item_load *l)
-{
-    json_t *more = json_object();
-
-    for (size_t i = 0; i < l->more_count; i++) {
-        struct record_blob info = {.data = NULL}, layers = {.data = NULL};
-        struct err e = {0};
-        struct buf both;
-
-        buf_init(&both, MORE_BYTES);
-        if (reader_item(l->load.reader, l->more[i], &info, &layers, &e) == 0 &&
-            buf_append(&both, info.data, info.size) >= 0 &&
-            (layers.size == 0 ||
-             buf_append(&both, layers.data, layers.size) >= 0)) {
-            char *text = base64_encode(buf_head(&both), buf_length(&both));
-
-            json_object_set_new(more, l->more[i]->hash, json_string(text));
-            free(text);
-        }
-        buf_close(&both);
-        record_drop_blob(&info);
-        record_drop_blob(&layers);
-    }
-    return more;
-}
-
-static void read_manifest(struct worker_job *job)
-{
-    struct item_load *l = (struct item_load *)job;
-    struct record_blob info = {.data = NULL};
-    struct record_blob layers = {.data = NULL};
-
-    if (l->more_count > 0) {
-        json_object_set_new(l->load.result, "more", read_more(l));
-    }
-    if (l->part[0] != '\0') {
-        if (reader_part(l->load.reader, l->part, &info, &l->load.error) == 0) {
-            const struct jsonrpc_bytes data = {"data", info.data, info.size};
-
-            l->load.line = jsonrpc_write_result_bytes(
-                json_incref(l->load.id), json_incref(l->load.result), &data, 1,
-                &l->load.length);
-        }
-    } else if (reader_item(l->load.reader, l->item, &info, &layers,
-                           &l->load.error) == 0) {
-        const struct jsonrpc_bytes bytes[] = {
-            {"info", info.data, info.size},
-            {"layers", layers.data, layers.size}};
-
-        l->load.line = jsonrpc_write_result_bytes(
-            json_incref(l->load.id), json_incref(l->load.result), bytes,
-            layers.size > 0 ? 2 : 1, &l->load.length);
-    }
-    record_drop_blob(&info);
-    record_drop_blob(&layers);
-}
-
-static void on_manifest(struct worker_job *job)
-{
-    struct item_load *l = (struct item_load *)job;
-
-    record_free(RECORD_ITEM, l->item);
-    for (size_t i = 0; i < l->more_count; i++) {
-        record_free(RECORD_ITEM, l->more[i]);
-    }
-    call_load_end(job);
-}
-
-static int find_item(struct call *c, const struct record_item **out)
-{
-    const char *name = NULL;
-    int rv;
-
-    *out = c->item;
-    if (*out == NULL) {
-        rv = jsonrpc_get_text(c->params, "name", true, TEXT_COMPONENT_MAX,
-                              &name, &c->error);
-        if (rv < 0) {
-            return rv;
-        }
-        *out = registry_item(c->rpc->registry, c->group->id, name);
-    }
-    return *out == NULL ? call_refuse(c, P2P_ENOENT, "no such item") : 0;
-}
-
-/* Only of the same group: the caller's role was checked for no other. */
-static void find_more(const struct call *c, struct item_load *l)
-{
-    json_t *hashes = json_object_get(c->params, "more");
-
-    for (size_t n = 0; n < json_array_size(hashes) && n < JSONRPC_MANY_MAX;
-         n++) {
-        const char *hash = json_string_value(json_array_get(hashes, n));
-        const struct record_item *i =
-            hash != NULL && strlen(hash) == RECORD_HASH - 1
-                ? registry_item_hashed(c->rpc->registry, hash)
-                : NULL;
-        size_t size = i != NULL ? i->info.size + i->layers.size : 0;
-
-        if (i != NULL && strcmp(i->group_id, l->item->group_id) == 0 &&
-            i->parts.size == 0 && size <= MORE_BYTES &&
-            l->more_bytes + size <= MORE_TOTAL) {
-            l->more_bytes += size;
-            l->more[l->more_count++] = record_copy(RECORD_ITEM, i);
-        }
-    }
-}
-
-/* Takes `result`, to which the manifest or the part is added. */
-static int load(struct call *c, const struct record_item *item,
-                const char *part, json_t *result)
-{
-    struct item_load *l = mem_calloc(1, sizeof(*l));
-
-    l->load.job.work = read_manifest;
-    l->load.job.done = on_manifest;
-    l->item = record_copy(RECORD_ITEM, item);
-    memcpy(l->part, part, strlen(part) + 1);
-    find_more(c, l);
-    c->session->promised =
-        (*part != '\0' ? MANIFEST_PART : item->info.size + item->layers.size) /
-        3 * 4;
-    c->session->promised += l->more_bytes / 3 * 4;
-    return call_load(c, &l->load, result);
-}
-
-int rpc_item_get(struct call *c, json_t **result)
-{
-    const struct record_item *i;
-    json_t *answer;
-    int rv = find_item(c, &i);
-
-    if (rv < 0 || c->id == NULL) {
-        return rv;
-    }
-    answer = json_pack("{s:s, s:s, s:s, s:s, s:I}", "group", c->group->name,
-                       "name", i->name, "hash", i->hash, "publisher",
-                       call_user_name(c->rpc, i->publisher_id), "time",
-                       (json_int_t)i->time);
-    if (i->parts.size == 0) {
-        return load(c, i, "", answer);
-    }
-    json_object_set_new(
-        answer, "parts",
-        json_integer((json_int_t)(i->parts.size / SHA256_SIZE)));
-    *result = answer;
-    return 0;
-}
-
-int rpc_item_get_part(struct call *c, json_t **result)
-{
-    const struct record_blob *parts = &c->item->parts;
-    char hash[RECORD_HASH];
-    int64_t part = 0;
-    int rv = jsonrpc_get_integer(c->params, "part", true, 0, PARTS_MAX, &part,
-                                 &c->error);
-
-    (void)result;
-    if (rv < 0 || c->id == NULL) {
-        return rv;
-    }
-    if ((size_t)part >= parts->size / SHA256_SIZE) {
-        return call_refuse(c, P2P_ENOENT, "a part of the manifest is missing");
-    }
-    hex_encode(parts->data + (size_t)part * SHA256_SIZE, SHA256_SIZE, hash);
-    return load(c, c->item, hash, json_pack("{s:I}", "part", (json_int_t)part));
 }

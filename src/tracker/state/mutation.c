@@ -60,6 +60,8 @@ static const struct field fields[] = {
     FIELD(40, INT, is_restored, 8),
     FIELD(41, INT, from, 8),
     FIELD(42, INT, has_raised_limits, 8),
+    FIELD(43, HASH, replaces, 64),
+    FIELD(44, BLOB, patch, MUTATION_BLOB_MAX),
 };
 
 enum { FIELDS = sizeof(fields) / sizeof(fields[0]) };
@@ -112,6 +114,7 @@ void mutation_free(struct mutation *c)
     free(c->blob.data);
     free(c->layers.data);
     free(c->parts.data);
+    free(c->patch.data);
     free(c->box.data);
     free(c->box_spare.data);
     roster_free(c->common);

@@ -54,6 +54,7 @@ struct mutation {
     char login[RECORD_HASH];       /* SHA-256 of the login secret, */
     char login_spare[RECORD_HASH]; /* and of the one of the spare password */
     char hash[RECORD_HASH];        /* of an item, a part or an entry */
+    char replaces[RECORD_HASH];    /* the item that a version follows, or "" */
     char *name;                    /* of an item */
     char *text;                    /* message, reason, a card, or a listing */
     char *root_pem;                /* that a manifest names */
@@ -65,6 +66,7 @@ struct mutation {
     struct record_blob box;        /* a sealed seed, */
     struct record_blob box_spare;  /* and under the spare password */
     struct record_blob parts;      /* hashes of the parts of a manifest */
+    struct record_blob patch;      /* from `replaces`; no part of the state */
     int64_t size;                  /* bytes of an item */
     int64_t piece_length;          /* bytes */
     int64_t pieces;

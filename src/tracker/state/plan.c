@@ -225,6 +225,53 @@ static bool has_parts(const struct plan *p)
     return true;
 }
 
+static void note_parts(struct map *set, const struct record_blob *parts)
+{
+    for (size_t i = 0; i < parts->size; i += SHA256_SIZE) {
+        char hex[RECORD_HASH];
+
+        hex_encode(parts->data + i, SHA256_SIZE, hex);
+        map_put_text(set, hex, set);
+    }
+}
+
+/* The hashes of all parts that belong to an item other than `except`. */
+static struct map *used_parts(const struct plan *p,
+                              const struct record_item *except)
+{
+    struct map *used = map_new();
+    const struct record_item *item;
+    size_t cursor = 0;
+
+    while ((item = registry_next(p->r, RECORD_ITEM, &cursor))) {
+        if (item != except) {
+            note_parts(used, &item->parts);
+        }
+    }
+    return used;
+}
+
+/* They would count for the quota for another hour. One that somebody else has
+ * brought since may be waiting for his item. */
+static void free_parts(struct plan *p, const struct record_item *base)
+{
+    struct map *used = used_parts(p, base);
+
+    note_parts(used, &p->c->parts);
+    for (size_t i = 0; i < base->parts.size; i += SHA256_SIZE) {
+        const struct record_part *part;
+        char hex[RECORD_HASH];
+
+        hex_encode(base->parts.data + i, SHA256_SIZE, hex);
+        part = registry_part(p->r, hex);
+        if (map_put_text(used, hex, used) == NULL && part != NULL &&
+            strcmp(part->user_id, base->publisher_id) == 0) {
+            effects_drop(p->out, RECORD_PART, part);
+        }
+    }
+    map_free(used, NULL);
+}
+
 int plan_check_item_count(int64_t count, bool is_raised, struct err *e)
 {
     if (!is_raised && count > PLAN_OLD_ITEMS_MAX) {
@@ -243,10 +290,11 @@ static int plan_publish(struct plan *p)
 {
     const struct mutation *c = p->c;
     struct record_item *i;
-    int rv = quota_for_item(p->r, c, p->e);
+    const struct record_item *base;
 
-    if (rv < 0) {
-        return rv;
+    if (plan_listing_base(p->r, c, &base, p->e) < 0 ||
+        quota_for_item(p->r, c, base, p->e) < 0) {
+        return p->e->code;
     }
     if (c->name == NULL || !text_is_component(c->name, strlen(c->name)) ||
         c->hash[0] == '\0' || (c->blob.size == 0) == (c->parts.size == 0) ||
@@ -256,7 +304,8 @@ static int plan_publish(struct plan *p)
     if (!has_parts(p)) {
         return err_set(p->e, P2P_ENOENT, "a part of the manifest is missing");
     }
-    if (plan_check_item_count(
+    if (base == NULL &&
+        plan_check_item_count(
             (int64_t)registry_group_count(p->r, c->group_id, RECORD_ITEM) + 1,
             c->has_raised_limits, p->e) < 0) {
         return p->e->code;
@@ -277,6 +326,9 @@ static int plan_publish(struct plan *p)
     record_set_blob(&i->parts, c->parts.data, c->parts.size);
     effects_put(p->out, RECORD_ITEM, i);
     set_outcome(p, c->hash);
+    if (base != NULL && base->parts.size > 0) {
+        free_parts(p, base);
+    }
     return plan_listing_put(p->r, i, c, p->out, p->e);
 }
 
@@ -379,25 +431,6 @@ static int plan_quota(struct plan *p)
 
 /* ---- Housekeeping ------------------------------------------------------- */
 
-/* The hashes of all parts that belong to an item. */
-static struct map *used_parts(const struct plan *p)
-{
-    static char present;
-    struct map *used = map_new();
-    const struct record_item *item;
-    size_t cursor = 0;
-
-    while ((item = registry_next(p->r, RECORD_ITEM, &cursor))) {
-        for (size_t i = 0; i < item->parts.size; i += SHA256_SIZE) {
-            char hex[RECORD_HASH];
-
-            hex_encode(item->parts.data + i, SHA256_SIZE, hex);
-            map_put_text(used, hex, &present);
-        }
-    }
-    return used;
-}
-
 static void expire_parts(struct plan *p)
 {
     struct map *used;
@@ -407,7 +440,7 @@ static void expire_parts(struct plan *p)
     if (registry_count(p->r, RECORD_PART) == 0) {
         return;
     }
-    used = used_parts(p);
+    used = used_parts(p, NULL);
     while ((part = registry_next(p->r, RECORD_PART, &cursor))) {
         if (part->time + PLAN_PART_KEEP <= p->c->time &&
             map_get_text(used, part->hash) == NULL) {

@@ -86,6 +86,30 @@ static void keep(const struct listing *l, struct effects *out)
     effects_put(out, RECORD_LISTING, n);
 }
 
+static int refuse_late(struct err *e)
+{
+    return err_set(e, P2P_EEXIST, "a newer version was published meanwhile");
+}
+
+int plan_listing_base(const struct registry *r, const struct mutation *c,
+                      const struct record_item **out, struct err *e)
+{
+    const struct record_listing *known =
+        c->replaces[0] != '\0' && c->name != NULL
+            ? registry_listing(r, c->group_id, c->actor_id, c->name)
+            : NULL;
+
+    *out = NULL;
+    if (known == NULL || known->withdrawn != 0) {
+        return 0;
+    }
+    if (strcmp(known->hash, c->replaces) != 0) {
+        return refuse_late(e);
+    }
+    *out = registry_item_hashed(r, known->hash);
+    return 0;
+}
+
 /* May `l` take the place of `known`, which may be NULL? Nobody pushes aside
  * what another one stands for. */
 static int check_place(const struct registry *r, const struct mutation *c,
@@ -104,6 +128,12 @@ static int check_place(const struct registry *r, const struct mutation *c,
         is_taken = is_taken && !is_first_hand;
     } else if (!is_first_hand || strcmp(l->by, c->actor_id) != 0) {
         return refuse_other(e);
+    } else if (c->replaces[0] != '\0') {
+        /* A holder's serial proves nothing, and must not block the author. */
+        return known != NULL && l->serial <= (uint64_t)known->serial &&
+                       is_key_of(r, c->group_id, known->signer, l->by)
+                   ? refuse_late(e)
+                   : 0;
     } else {
         is_taken = is_taken && known->withdrawn == 0;
     }

@@ -24,6 +24,11 @@ enum {
     PLAN_OLD_WITHDRAWN = 200000,
 };
 
+/* The item whose place a publication takes: *out is NULL when it names none, or
+ * its author has none of the name. P2P_EEXIST: he has another. */
+int plan_listing_base(const struct registry *r, const struct mutation *c,
+                      const struct record_item **out, struct err *e);
+
 /* Keep the signature that comes with a new item, set the item's `by_id`, and
  * drop the items that it replaces. P2P_EAGAIN: its signer knows entries that
  * are not here. P2P_EEXIST: another item is in the way. P2P_EVERIFY: it is

@@ -22,18 +22,20 @@ static bool is_fair(int64_t total, int64_t used, int64_t own)
     return total <= 0 || own <= (total - used) / QUOTA_SHARE;
 }
 
+/* `freed`: bytes of an item of the same account that goes. */
 static int check_total(const struct registry *r, const struct mutation *c,
-                       struct err *e)
+                       int64_t freed, struct err *e)
 {
     int64_t size = (int64_t)(c->blob.size + c->layers.size);
-    int64_t own = registry_user_stored(r, c->actor_id) + size;
+    int64_t own = registry_user_stored(r, c->actor_id) + size - freed;
     int64_t parts = (int64_t)registry_user_count(r, c->actor_id, RECORD_PART);
     int64_t items = (int64_t)registry_user_count(r, c->actor_id, RECORD_ITEM);
 
     return is_fair(c->total_bytes, registry_stored(r),
                    own + parts * RECORD_PART_MAX) &&
-                   is_fair(c->total_items,
-                           (int64_t)registry_count(r, RECORD_ITEM), items + 1)
+                   (freed > 0 ||
+                    is_fair(c->total_items,
+                            (int64_t)registry_count(r, RECORD_ITEM), items + 1))
                ? 0
                : err_set(e, P2P_EFULL,
                          "this tracker has no room for more files");
@@ -48,31 +50,42 @@ static int used_up(const char *whose, int64_t quota, const char *unit,
                    (long long)quota, unit);
 }
 
-int quota_for_item(const struct registry *r, const struct mutation *c,
-                   struct err *e)
+static int64_t size_of(const struct record_blob *info,
+                       const struct record_blob *layers,
+                       const struct record_blob *parts)
 {
-    int64_t size = (int64_t)(c->blob.size + c->layers.size +
-                             c->parts.size / SHA256_SIZE * RECORD_PART_MAX);
+    return (int64_t)(info->size + layers->size +
+                     parts->size / SHA256_SIZE * RECORD_PART_MAX);
+}
+
+int quota_for_item(const struct registry *r, const struct mutation *c,
+                   const struct record_item *base, struct err *e)
+{
+    int64_t size = size_of(&c->blob, &c->layers, &c->parts);
+    int64_t freed =
+        base != NULL ? size_of(&base->info, &base->layers, &base->parts) : 0;
+    bool is_own = base != NULL && strcmp(base->publisher_id, c->actor_id) == 0;
 
     if (c->quota_bytes > 0 &&
-        registry_user_stored(r, c->actor_id) + size > c->quota_bytes) {
+        registry_user_stored(r, c->actor_id) + size - (is_own ? freed : 0) >
+            c->quota_bytes) {
         return used_up("your", c->quota_bytes / 1024, "KiB", e);
     }
-    if (c->quota_items > 0 &&
+    if (c->quota_items > 0 && !is_own &&
         (int64_t)registry_user_count(r, c->actor_id, RECORD_ITEM) >=
             c->quota_items) {
         return used_up("your", c->quota_items, "items", e);
     }
     if (c->group_bytes > 0 &&
-        registry_group_stored(r, c->group_id) + size > c->group_bytes) {
+        registry_group_stored(r, c->group_id) + size - freed > c->group_bytes) {
         return used_up("the group's", c->group_bytes / 1024, "KiB", e);
     }
-    if (c->group_items > 0 &&
+    if (c->group_items > 0 && base == NULL &&
         (int64_t)registry_group_count(r, c->group_id, RECORD_ITEM) >=
             c->group_items) {
         return used_up("the group's", c->group_items, "items", e);
     }
-    return check_total(r, c, e);
+    return check_total(r, c, is_own ? freed : 0, e);
 }
 
 int quota_for_part(const struct registry *r, const struct mutation *c,
@@ -92,5 +105,5 @@ int quota_for_part(const struct registry *r, const struct mutation *c,
         (int64_t)count * RECORD_PART_MAX > c->quota_bytes) {
         return used_up("your", c->quota_bytes / 1024, "KiB", e);
     }
-    return there == NULL ? check_total(r, c, e) : 0;
+    return there == NULL ? check_total(r, c, 0, e) : 0;
 }

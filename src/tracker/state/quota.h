@@ -14,6 +14,7 @@
 
 struct mutation;
 struct err;
+struct record_item;
 struct registry;
 
 enum {
@@ -24,9 +25,9 @@ enum {
     QUOTA_ITEMS_TOTAL = 2000000,  /* the default, where the memory suffices */
 };
 
-/* 0 or P2P_EFULL with a sentence. */
+/* 0 or P2P_EFULL with a sentence. `base`, which the item replaces, or NULL. */
 int quota_for_item(const struct registry *r, const struct mutation *c,
-                   struct err *e);
+                   const struct record_item *base, struct err *e);
 int quota_for_part(const struct registry *r, const struct mutation *c,
                    struct err *e);
 
