@@ -456,3 +456,26 @@ int manifest_write_torrent(const struct manifest *m,
     bencode_put_end(out);
     return 0;
 }
+
+bool manifest_read_listing(const uint8_t *data, size_t size,
+                           char *out[MANIFEST_LISTING])
+{
+    struct bencode torrent, list, key, part[MANIFEST_LISTING];
+    struct bencode_cursor at = {0};
+
+    if (bencode_parse(data, size, &torrent) < 0 ||
+        !bencode_find(&torrent, "p2p listing", &list) ||
+        list.type != BENCODE_LIST) {
+        return false;
+    }
+    for (size_t i = 0; i < MANIFEST_LISTING; i++) {
+        if (!bencode_next(&list, &at, &key, &part[i]) ||
+            part[i].type != BENCODE_STRING) {
+            return false;
+        }
+    }
+    for (size_t i = 0; i < MANIFEST_LISTING; i++) {
+        out[i] = mem_strndup((const char *)part[i].text, part[i].length);
+    }
+    return true;
+}
