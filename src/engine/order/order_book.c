@@ -25,13 +25,7 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-enum {
-    STORED_USUAL = 1,
-    STORED_FILE_NAME = 2,
-    STORED_NO_DISK = 4,
-    STORED_FOLLOWED = 8,
-    STORED_NO_HIDDEN = 16
-};
+enum { STORED_USUAL = 1, STORED_FILE_NAME = 2, STORED_NO_DISK = 4 };
 
 struct orders *order_book_of(const struct core *c)
 {
@@ -86,6 +80,8 @@ void order_book_free_attempt(struct order_attempt *a)
 {
     manifest_free(a->manifest);
     free(a->words);
+    free(a->directory);
+    free(a->file_name);
     free(a);
 }
 
@@ -198,8 +194,6 @@ static void show(struct order *o, struct index_row *row)
 static void store(const struct order *o, const struct index_row *row)
 {
     unsigned flags = (o->is_usual ? STORED_USUAL : 0) |
-                     (o->is_followed ? STORED_FOLLOWED : 0) |
-                     (o->refuses_hidden ? STORED_NO_HIDDEN : 0) |
                      (o->file_name != NULL ? STORED_FILE_NAME : 0) |
                      (o->cause == ORDER_NO_DISK ? STORED_NO_DISK : 0);
     size_t size;
@@ -230,8 +224,8 @@ static void unstore(struct order *o)
 
 static void tell_follower(struct order *o, int code, const char *why)
 {
-    if (o->is_followed && o->all->observer != NULL) {
-        o->all->observer(o->all->observer_arg, o->hash, code, why);
+    if (o->is_followed && o->all->follower != NULL) {
+        o->all->follower->on_end(o->all->follower_arg, o->hash, code, why);
     }
     o->is_followed = false;
 }
@@ -254,7 +248,8 @@ void order_book_inherit_place(struct order *o)
 {
     const struct order *twin = order_book_twin(o);
 
-    if (twin != NULL && twin->cause != ORDER_FAILED && o->is_usual) {
+    if (twin != NULL && twin->cause != ORDER_FAILED && o->is_usual &&
+        !twin->is_followed) {
         order_target_unref(o->target);
         o->target = order_target_get(&o->all->targets, twin->target->directory);
         mem_set_string(&o->file_name, twin->file_name);
@@ -299,7 +294,8 @@ static void replace_twin(struct order *o)
     if (twin->cause != ORDER_FAILED) {
         inherit(o, twin);
     }
-    if (twin->cause != ORDER_FAILED && twin->request == 0) {
+    if (twin->cause != ORDER_FAILED && twin->request == 0 &&
+        !twin->is_followed) {
         tell_replaced(o, twin);
     }
     twin->is_stored = false; /* its row and its value are overwritten */
@@ -323,7 +319,9 @@ bool order_book_keep(struct order *o, struct err *e)
     }
     replace_twin(o);
     row = row_of(o);
-    store(o, &row);
+    if (!o->is_followed) { /* a follower orders anew after a start */
+        store(o, &row);
+    }
     show(o, &row);
     return true;
 }
@@ -386,8 +384,6 @@ static void restore(struct orders *all, struct stored_order *s)
     o->serial = row->serial;
     o->rank = row->rank;
     o->is_usual = (s->flags & STORED_USUAL) != 0;
-    o->is_followed = (s->flags & STORED_FOLLOWED) != 0;
-    o->refuses_hidden = (s->flags & STORED_NO_HIDDEN) != 0;
     o->is_pinned = row->wish == INDEX_THIS_VERSION;
     o->is_sequential = row->is_sequential;
     if ((s->flags & STORED_FILE_NAME) != 0) {

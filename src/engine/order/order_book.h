@@ -51,7 +51,8 @@ struct order_attempt {
     bool is_listed;                /* `listing` is set */
     bool is_new;                   /* its transfer was made for it */
     bool is_stalled;
-    char *words; /* as typed */
+    char *words;                 /* as typed */
+    char *directory, *file_name; /* as its follower has admitted it */
     struct listing listing;
     char publisher[CARD_NAME_SIZE];
     struct manifest *manifest;
@@ -80,8 +81,8 @@ struct order {
     bool is_usual;  /* nobody asked for this place */
     bool is_pinned; /* this version, not the newest */
     bool is_sequential;
-    bool is_followed, refuses_hidden; /* as in struct order_wish */
-    bool is_stored;                   /* in profile.db and `by_hash` */
+    bool is_followed; /* as in struct order_wish */
+    bool is_stored;   /* in profile.db and `by_hash` */
 };
 
 TAILQ_HEAD(order_queue, order);
@@ -102,8 +103,8 @@ struct orders {
         char *group, *name, *why; /* of the first */
     } done, failed;
     int64_t tallied_ms;
-    orders_observer observer;
-    void *observer_arg;
+    const struct orders_follower *follower; /* or NULL */
+    void *follower_arg;
 };
 
 struct orders *order_book_of(const struct core *c);

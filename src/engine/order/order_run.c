@@ -336,8 +336,10 @@ static void adopt(struct order *o, struct bitfield *chosen)
     struct item_record *r = mem_calloc(1, sizeof *r);
 
     r->chosen = chosen;
-    r->directory = mem_strdup(o->target->directory);
-    r->file_name = choose_name(o, a->manifest);
+    r->directory =
+        mem_strdup(o->is_followed ? a->directory : o->target->directory);
+    r->file_name =
+        o->is_followed ? mem_strdup(a->file_name) : choose_name(o, a->manifest);
     r->is_sequential = o->is_sequential;
     r->group = mem_strdup(o->group);
     r->name = mem_strdup(a->manifest->name);
@@ -368,12 +370,6 @@ static int check_manifest(const struct order *o, const struct group *g)
 
     /* Such files are not seen, and programs obey some of them: none appears
      * where nobody asked for it. */
-    if (m->has_hidden && o->refuses_hidden) {
-        return err_set(e, P2P_EINVAL,
-                       _("%s has names that begin with a dot; only 'follow "
-                         "--hidden' takes it"),
-                       o->name);
-    }
     if (m->has_hidden && o->is_usual) {
         return err_set(e, P2P_EINVAL,
                        _("%s has names that begin with a dot; say where to put "
@@ -386,6 +382,35 @@ static int check_manifest(const struct order *o, const struct group *g)
                          "another group's certificate"));
     }
     return index_get(x, o->hash) != NULL ? 0 : index_check_room(x, 1, e);
+}
+
+static void on_group(void *arg, int code, const char *text, struct group *g);
+
+static void on_admitted(void *arg, const struct err *e, const char *directory,
+                        const char *file_name)
+{
+    struct order *o = resume(arg);
+
+    if (o == NULL || e == NULL) {
+        return;
+    }
+    if (e->code != 0) {
+        o->attempt->err = *e;
+        refuse(o);
+    } else {
+        o->attempt->directory = mem_strdup(directory);
+        o->attempt->file_name = mem_strdup(file_name);
+        group_need(core_of(o), o->group, on_group, await(o, true));
+    }
+}
+
+static void ask_follower(struct order *o)
+{
+    const struct order_wish w = {.directory = o->target->directory,
+                                 .file_name = o->file_name};
+
+    o->all->follower->admit(o->all->follower_arg, &w, &o->attempt->listing,
+                            o->attempt->manifest, on_admitted, await(o, false));
 }
 
 static void on_group(void *arg, int code, const char *text, struct group *g)
@@ -402,6 +427,9 @@ static void on_group(void *arg, int code, const char *text, struct group *g)
         examine(o); /* another command was faster */
     } else if (check_manifest(o, g) < 0 || choose_files(o, &chosen) < 0) {
         refuse(o);
+    } else if (o->is_followed && o->attempt->directory == NULL) {
+        bitfield_free(chosen);
+        ask_follower(o);
     } else {
         adopt(o, chosen);
     }

@@ -29,7 +29,7 @@ static struct order *order_of(struct core *c, const struct order_wish *w)
     o->is_usual = w->is_usual;
     o->is_sequential = w->is_sequential;
     o->is_followed = w->is_followed;
-    o->refuses_hidden = w->refuses_hidden;
+    o->is_pinned = w->is_followed;
     (void)order_target_is_fresh(o->target, 0);
     return o;
 }
@@ -72,10 +72,25 @@ int orders_enqueue(struct core *c, const struct order_wish *w,
 
 /* ---- Events ------------------------------------------------------------- */
 
-void orders_observe(struct core *c, orders_observer observer, void *arg)
+void orders_set_follower(struct core *c, const struct orders_follower *f,
+                         void *arg)
 {
-    order_book_of(c)->observer = observer;
-    order_book_of(c)->observer_arg = arg;
+    order_book_of(c)->follower = f;
+    order_book_of(c)->follower_arg = arg;
+}
+
+void *orders_follower_arg(const struct core *c)
+{
+    return order_book_of(c)->follower_arg;
+}
+
+void orders_cancel_followed(struct core *c, const uint8_t hash[32])
+{
+    struct order *o = map_get(order_book_of(c)->by_hash, hash, INDEX_HASH);
+
+    if (o != NULL && o->is_followed && o->list != ORDERS_RUNNING) {
+        order_book_drop(o);
+    }
 }
 
 void orders_retry(struct core *c)

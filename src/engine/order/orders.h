@@ -25,9 +25,9 @@ struct order_wish {
     bool is_usual;         /* nobody asked for this place */
     bool is_sequential;
     /* For orders_enqueue(). A follower's order brings back no file that the
-     * user has deleted. Its end is told to the observer, and in no notice. */
+     * user has deleted. It is for one version, is not stored, and its end is
+     * told in no notice. */
     bool is_followed;
-    bool refuses_hidden; /* P2P_EINVAL for a hidden name at any depth */
 };
 
 /* c->orders: make it, read it after the items, and release it after the
@@ -55,12 +55,27 @@ void orders_place_known(struct core *c, const struct order_wish *w,
 int orders_enqueue(struct core *c, const struct order_wish *w,
                    const struct catalog_file *f, struct err *e);
 
-/* The end of each followed order, also of one from before the start. `code` 0:
- * it is here; P2P_ECANCELED: the user has removed it, or a command or a newer
- * version has taken its place. The observer (NULL: none) only takes a note. */
-typedef void (*orders_observer)(void *arg, const uint8_t hash[32], int code,
-                                const char *why);
-void orders_observe(struct core *c, orders_observer observer, void *arg);
+/* `e` has code 0 when the item may go to this place. NULL: the engine ends. */
+typedef void (*orders_admitted_cb)(void *arg, const struct err *e,
+                                   const char *directory,
+                                   const char *file_name);
+
+struct orders_follower {
+    /* The manifest is known, and nothing is written yet. `w` has the place. */
+    void (*admit)(void *arg, const struct order_wish *w,
+                  const struct listing *l, const struct manifest *m,
+                  orders_admitted_cb cb, void *cb_arg);
+    /* `code` 0: it is here; P2P_ECANCELED: the user has removed it, or a
+     * command or a newer version has taken its place. Only takes a note. */
+    void (*on_end)(void *arg, const uint8_t hash[32], int code,
+                   const char *why);
+};
+void orders_set_follower(struct core *c, const struct orders_follower *f,
+                         void *arg);
+void *orders_follower_arg(const struct core *c);
+
+/* One that has a transfer goes on. */
+void orders_cancel_followed(struct core *c, const uint8_t hash[32]);
 
 /* A tracker, a group or a disk may be back. */
 void orders_retry(struct core *c);
