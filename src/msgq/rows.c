@@ -80,6 +80,7 @@ static const struct rowfield group_fields[] = {
     FIELD(TEXT, group, key, "key"),
     FIELD(U32, group, news, NULL),
     FIELD(I64, group, visited, NULL),
+    FIELD(U32, group, only_here, NULL),
     FIELD(U32, group, owners, "owners"),
     FIELD(U32, group, invites, "invites"),
     FIELD(BOOL, group, is_hidden, "hidden"),
@@ -218,6 +219,7 @@ static const struct rowfield transfer_fields[] = {
     FIELD(TEXT, transfer, missing, "missing", .lines = true),
     FIELD(TEXT, transfer, changed, "changed", .lines = true),
     FIELD(BOOL, transfer, is_sequential, "sequential"),
+    FIELD(BOOL, transfer, is_only_here, NULL),
     FIELD(U64, transfer, rate_down, "rate_down", SHOWN(RATE, NULL, N_("DOWN"))),
     FIELD(U64, transfer, rate_up, "rate_up", SHOWN(RATE, NULL, N_("UP"))),
     FIELD(U64, transfer, total_down, "total_down"),
@@ -325,9 +327,10 @@ static const struct rowfield tracker_fields[] = {
 };
 
 static const char *const lately_words[] = {
-    [LATELY_SHARED] = "shared", [LATELY_DONE] = "done",
-    [LATELY_ASKS] = "asks",     [LATELY_TOOK] = "took",
-    [LATELY_ONLINE] = "online", [LATELY_JOINED] = "joined",
+    [LATELY_SHARED] = "shared",   [LATELY_DONE] = "done",
+    [LATELY_ASKS] = "asks",       [LATELY_TOOK] = "took",
+    [LATELY_ONLINE] = "online",   [LATELY_JOINED] = "joined",
+    [LATELY_UPDATED] = "updated",
 };
 
 static const struct rowfield lately_fields[] = {

@@ -110,6 +110,7 @@ struct row_transfer {
     uint32_t files, files_here; /* of a folder; 0 for a file */
     bool is_partial; /* only some files are wanted: `size` is theirs */
     bool is_sequential;
+    bool is_only_here; /* whole here, and on no other computer that is online */
     uint64_t rate_down, rate_up;   /* bytes per second, smoothed */
     uint64_t total_down, total_up; /* bytes of payload since start */
     uint64_t spark_down[ROWS_SPARK], spark_up[ROWS_SPARK];

@@ -9,12 +9,13 @@
 enum { ROWS_RATES = 120 /* samples for a graph, newest last */ };
 
 enum lately_kind {
-    LATELY_SHARED, /* by `user` */
-    LATELY_DONE,   /* a download */
-    LATELY_ASKS,   /* `user`, to join */
-    LATELY_TOOK,   /* `user`, from here */
-    LATELY_ONLINE, /* `user` came */
-    LATELY_JOINED, /* I did; `user` let me in */
+    LATELY_SHARED,  /* by `user` */
+    LATELY_DONE,    /* a download */
+    LATELY_ASKS,    /* `user`, to join */
+    LATELY_TOOK,    /* `user`, from here */
+    LATELY_ONLINE,  /* `user` came */
+    LATELY_JOINED,  /* I did; `user` let me in */
+    LATELY_UPDATED, /* by `user`, who added `files` */
 };
 
 /* Something that happened; the newest comes first. */

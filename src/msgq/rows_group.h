@@ -24,11 +24,12 @@ struct row_group {
     char *key;  /* SHA-256 of its first entry, hex; NULL to outsiders */
     enum group_role role;
     uint32_t members, online, items;
-    uint32_t requests; /* waiting; 0 unless I may decide them */
-    int64_t created;   /* seconds since 1970; 0 unknown, as all times here */
-    uint64_t bytes;    /* of all items; 0 to outsiders */
-    uint32_t news;     /* files of others that were not seen yet */
-    int64_t visited;   /* when they were seen last; 0: never */
+    uint32_t requests;  /* waiting; 0 unless I may decide them */
+    int64_t created;    /* seconds since 1970; 0 unknown, as all times here */
+    uint64_t bytes;     /* of all items; 0 to outsiders */
+    uint32_t news;      /* files of others that were not seen yet */
+    int64_t visited;    /* when they were seen last; 0: never */
+    uint32_t only_here; /* for a screen: items that no other computer has */
     uint32_t owners;
     uint32_t invites;       /* that are open */
     bool is_hidden;         /* stands in no list of the tracker */

@@ -27,7 +27,14 @@
 #include "util/spelling.h"
 #include "util/text.h"
 
+enum {
+    NEWS_COPIES_MS = 10000, /* between questions about groups out of sight */
+    NEWS_FILES_PER_MS =
+        50, /* of the pause after a count of what is only here */
+};
+
 struct news_count {
+    uint32_t only_here;
     uint32_t files;
     int64_t visited;
     uint32_t items; /* new or not */
@@ -40,7 +47,8 @@ struct news_count {
 struct newscmd {
     struct core *core;
     void (*on_counts)(struct core *c);
-    struct timer *soon;
+    struct timer *soon, *recount, *poll;
+    int64_t recount_ms; /* its pause */
     struct map *counts; /* group -> struct news_count */
     bool was_empty;     /* the table that screens got last */
 };
@@ -110,12 +118,15 @@ static void mark_file(const struct news_look *l, const struct catalog_file *f)
         mark = visit_mark(l->visit, f->hash);
     }
     if (mark == VISIT_UNKNOWN) {
-        diary_add(l->core->diary, (struct lately_news){.kind = LATELY_SHARED,
-                                                       .time = f->time,
-                                                       .user = f->publisher,
-                                                       .group = l->group,
-                                                       .name = f->name,
-                                                       .bytes = f->size});
+        diary_add(l->core->diary,
+                  (struct lately_news){.kind = f->is_version ? LATELY_UPDATED
+                                                             : LATELY_SHARED,
+                                       .time = f->time,
+                                       .user = f->publisher,
+                                       .group = l->group,
+                                       .name = f->name,
+                                       .added = f->added,
+                                       .bytes = f->is_version ? 0 : f->size});
     }
     if (mark < l->least) {
         visit_set_mark(l->visit, f->hash, l->least);
@@ -210,6 +221,7 @@ void newscmd_fill_group(const struct newscmd *n, struct row_group *row)
 
     if (count != NULL) {
         row->news = count->files;
+        row->only_here = count->only_here;
         row->visited = count->visited;
     }
     /* The tracker's figures are as old as the last list of groups. */
@@ -362,6 +374,49 @@ static void fill(struct core *c, const char *part, bool is_for_screen,
 
 /* ---- Screens ------------------------------------------------------------ */
 
+static void on_recount(void *arg)
+{
+    struct newscmd *n = arg;
+    const struct group *g;
+    size_t cursor = 0;
+    bool has_changed = false;
+
+    n->recount_ms = 0;
+    while (!n->core->is_stopping &&
+           (g = map_next(n->core->groups, &cursor, NULL, NULL)) != NULL) {
+        struct news_count *count = map_get_text(n->counts, group_name(g));
+        uint32_t now = filelist_count_only_here(n->core->files, group_name(g));
+
+        if (count != NULL) {
+            has_changed |= count->only_here != now;
+            count->only_here = now;
+            n->recount_ms += count->items / NEWS_FILES_PER_MS;
+        }
+    }
+    if (has_changed) {
+        n->on_counts(n->core);
+    }
+}
+
+/* The tracker tells new counts only for the groups that a screen shows. */
+static void on_poll(void *arg)
+{
+    struct newscmd *n = arg;
+    const struct group *g;
+    size_t cursor = 0;
+
+    while (n->core->is_watched && !n->core->is_stopping &&
+           (g = map_next(n->core->groups, &cursor, NULL, NULL)) != NULL) {
+        const struct news_count *count = map_get_text(n->counts, group_name(g));
+
+        if (count != NULL && count->items > 0 &&
+            !core_watches(n->core, group_name(g))) {
+            filelist_follow(n->core->files, group_name(g));
+            timer_start(n->poll, NEWS_COPIES_MS);
+        }
+    }
+}
+
 static void on_soon(void *arg)
 {
     struct newscmd *n = arg;
@@ -379,6 +434,12 @@ static void on_soon(void *arg)
         }
     }
     if (n->core->is_watched) {
+        if (!timer_is_running(n->recount)) {
+            timer_start(n->recount, n->recount_ms);
+        }
+        if (!timer_is_running(n->poll)) {
+            timer_start(n->poll, NEWS_COPIES_MS);
+        }
         keepers_ask(n->core);
         fill(n->core, NULL, true, &rows);
         if (rows.count > 0 || !n->was_empty) {
@@ -594,6 +655,8 @@ struct newscmd *newscmd_new(struct core *c, void (*on_counts)(struct core *c))
     n->core = c;
     n->on_counts = on_counts;
     n->soon = timer_new(c->loop, on_soon, n);
+    n->recount = timer_new(c->loop, on_recount, n);
+    n->poll = timer_new(c->loop, on_poll, n);
     n->counts = map_new();
     return n;
 }
@@ -601,6 +664,8 @@ struct newscmd *newscmd_new(struct core *c, void (*on_counts)(struct core *c))
 void newscmd_free(struct newscmd *n)
 {
     timer_free(n->soon);
+    timer_free(n->recount);
+    timer_free(n->poll);
     map_free(n->counts, count_free);
     free(n);
 }

@@ -43,8 +43,9 @@ static void insert(struct lately *l, const struct lately_line *n)
 
     /* That a file was shared may be noted only after it has arrived. */
     while (at < l->count &&
-           l->lines[at].time + (n->kind == LATELY_SHARED &&
-                                l->lines[at].kind == LATELY_DONE) >
+           l->lines[at].time +
+                   ((n->kind == LATELY_SHARED || n->kind == LATELY_UPDATED) &&
+                    l->lines[at].kind == LATELY_DONE) >
                n->time) {
         at++;
     }
@@ -74,7 +75,7 @@ static struct lately_line line_of(const struct lately_news *n)
         .group = copy_of(n->group),
         .name = copy_of(n->name),
         .detail = copy_of(n->detail),
-        .files = n->name != NULL,
+        .files = n->kind == LATELY_UPDATED ? n->added : n->name != NULL,
         .bytes = n->bytes,
         .is_part = n->is_part,
     };
@@ -85,6 +86,10 @@ static bool is_alike(const struct lately_line *a, const struct lately_line *b)
     if (a->kind != b->kind || strcmp(a->user, b->user) != 0 ||
         strcmp(a->group, b->group) != 0) {
         return false;
+    }
+    if (a->kind == LATELY_UPDATED) {
+        return llabs(a->time - b->time) <= LATELY_CLOSE_S &&
+               strcmp(a->name, b->name) == 0;
     }
     if (a->files == 0) {
         return true; /* only the last time is of interest */
@@ -103,7 +108,9 @@ void lately_add(struct lately *l, const struct lately_news *n)
         const struct lately_line *o = &l->lines[i];
 
         if (is_alike(o, &line)) {
-            line.files = o->files + (strcmp(o->name, line.name) != 0);
+            line.files = o->files + (n->kind == LATELY_UPDATED
+                                         ? n->added
+                                         : strcmp(o->name, line.name) != 0);
             line.bytes += o->bytes;
             line.time = o->time > line.time ? o->time : line.time;
             drop(l, i);
@@ -146,6 +153,14 @@ static char *took_text(const struct lately_line *o, const char *size)
                       o->user, o->name, size);
 }
 
+char *lately_version_text(const char *user, const char *name, uint32_t added)
+{
+    return added == 0 ? mem_printf(_("%s updated %s"), user, name)
+                      : mem_printf(ngettext("%s added %u file to %s",
+                                            "%s added %u files to %s", added),
+                                   user, added, name);
+}
+
 static char *text_of(const struct lately_line *o)
 {
     char size[UNITS_TEXT];
@@ -158,6 +173,8 @@ static char *text_of(const struct lately_line *o)
                                          o->user, o->files, o->group)
                             : mem_printf(_("%s shared %s with %s"), o->user,
                                          o->name, o->group);
+    case LATELY_UPDATED:
+        return lately_version_text(o->user, o->name, o->files);
     case LATELY_DONE:
         return done_text(o, units_size(o->bytes, size));
     case LATELY_TOOK:
@@ -230,7 +247,7 @@ static void read_line(struct lately *l, json_t *kept)
 
     if (json_unpack(kept, LINE_FORM, &kind, &time, &n.user, &n.group, &n.name,
                     &n.detail, &files, &bytes, &took_ms, &is_part) != 0 ||
-        kind < 0 || kind > LATELY_JOINED || time < 0) {
+        kind < 0 || kind > LATELY_UPDATED || time < 0) {
         return;
     }
     line = line_of(&n);

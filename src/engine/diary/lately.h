@@ -27,6 +27,7 @@ struct lately_news {
     const char *user, *group, *name; /* as in struct row_lately, or NULL */
     const char *detail;              /* DONE: the givers; ASKS: the message */
     uint64_t bytes;
+    uint32_t added;  /* UPDATED: files */
     int64_t took_ms; /* DONE */
     bool is_part;    /* TOOK: the taker does not have all of it */
 };
@@ -35,6 +36,9 @@ struct lately_news {
 struct lately *lately_new(const json_t *kept);
 void lately_free(struct lately *l); /* NULL is allowed. */
 json_t *lately_to_json(const struct lately *l);
+
+/* "alice added 20 files to photos"; free(). */
+char *lately_version_text(const char *user, const char *name, uint32_t added);
 
 void lately_add(struct lately *l, const struct lately_news *n);
 void lately_fill(const struct lately *l, struct rows *rows); /* ROWS_LATELY */

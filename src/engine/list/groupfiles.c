@@ -11,11 +11,13 @@
 #include "engine/diary/visit.h"
 #include "engine/group/group.h"
 #include "engine/group/route.h"
+#include "engine/index/index.h"
 #include "engine/store/serials.h"
 #include "engine/tracker/catalog.h"
 #include "engine/tracker/profile.h"
 #include "net/loop.h"
 #include "util/err.h"
+#include "util/hex.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -184,6 +186,14 @@ static void look_at_limit(struct groupfiles *s)
     }
 }
 
+static bool is_held(const struct groupfiles *s, const struct catalog_file *f)
+{
+    uint8_t hash[INDEX_HASH];
+
+    return hex_decode(f->hash, hash, sizeof hash) == 0 &&
+           index_get(s->core->index, hash) != NULL;
+}
+
 void groupfiles_tell(struct groupfiles *s)
 {
     const struct catalog_file *f;
@@ -196,6 +206,9 @@ void groupfiles_tell(struct groupfiles *s)
             s->may_have_older = catalog_file_is_older(f);
         }
         core_touch_file(s->core, s->group, f->hash);
+        if (s->core->is_watched && is_held(s, f)) {
+            core_touch_transfer(s->core, f->hash);
+        }
     }
     look_at_limit(s);
     if (core_watches(s->core, s->group)) {

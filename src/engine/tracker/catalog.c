@@ -12,7 +12,12 @@
 #include "util/map.h"
 #include "util/mem.h"
 
-enum { QUEUE_WANTED = CATALOG_READERS, QUEUES, FIRST_ROOM = 16 };
+enum {
+    QUEUE_WANTED = CATALOG_READERS,
+    QUEUES,
+    FIRST_ROOM = 16,
+    DROPPED_MAX = 4096
+};
 
 /* A member's id or key, which many files share. */
 struct person {
@@ -20,6 +25,12 @@ struct person {
     const struct roster_member *member; /* NULL: none has it now */
     size_t users;
     char text[];
+};
+
+/* A listing that has gone; the next version may follow it. */
+struct dropped {
+    uint64_t serial;
+    uint32_t files;
 };
 
 /* Chained through the files, since entries of a map would double their size. */
@@ -31,7 +42,8 @@ struct bucket {
 struct catalog {
     struct roster *roster;
     struct serials *seen;
-    struct map *people; /* text -> struct person */
+    struct map *people;  /* text -> struct person */
+    struct map *dropped; /* `by` and name -> struct dropped */
     uint64_t secret[2], last_number;
     size_t room; /* of the next two; a power of two */
     struct catalog_file **files;
@@ -494,6 +506,7 @@ static void describe(struct catalog_file *f, const struct catalog_row *row)
     f->time = row->time;
     f->seeders = row->seeders;
     f->leechers = row->leechers;
+    f->copies = row->copies;
     f->piece_count = row->file.piece_count;
     f->piece_length = row->file.piece_length;
     f->files = row->file.files;
@@ -519,6 +532,8 @@ add_file(struct catalog *k, const struct catalog_row *row, bool is_nearby)
     f->number = row->number != 0 ? row->number : k->last_number + 1;
     k->last_number = f->number > k->last_number ? f->number : k->last_number;
     f->check = (uint8_t)row->check;
+    f->added = row->added;
+    f->is_version = row->is_version;
     f->is_nearby = is_nearby;
     f->is_listed = !is_nearby;
     judge(k, f);
@@ -528,6 +543,41 @@ add_file(struct catalog *k, const struct catalog_row *row, bool is_nearby)
         want_file(k, f);
     }
     return f;
+}
+
+static void note_dropped(struct catalog *k, const struct catalog_file *f)
+{
+    char *key = mem_printf("%s%s", f->by, f->name);
+    const struct dropped d = {f->serial, f->files};
+
+    if (map_count(k->dropped) == DROPPED_MAX) {
+        map_free(k->dropped, free);
+        k->dropped = map_new();
+    }
+    free(map_put_text(k->dropped, key, mem_dup(&d, sizeof d)));
+    free(key);
+}
+
+/* A whole list drops the old version only at its end. */
+static void find_predecessor(struct catalog *k, struct catalog_row *row)
+{
+    const struct listing *l = &row->file.listing;
+    char key[sizeof l->by + sizeof l->name];
+    struct dropped *d;
+
+    for (const struct catalog_file *f = first_named(k, l->name); f != NULL;
+         f = next_named(f)) {
+        if (strcmp(f->by, l->by) == 0) {
+            note_dropped(k, f);
+        }
+    }
+    (void)stpcpy(stpcpy(key, l->by), l->name);
+    d = map_remove_text(k->dropped, key);
+    row->is_version = d != NULL && d->serial < l->serial;
+    if (row->is_version && row->file.files > d->files) {
+        row->added = row->file.files - d->files;
+    }
+    free(d);
 }
 
 static void drop_file(struct catalog *k, struct catalog_file *f)
@@ -557,6 +607,7 @@ void catalog_drop(struct catalog *k, const char *hash)
     struct catalog_file *f = hash != NULL ? get(k, hash) : NULL;
 
     if (f != NULL) {
+        note_dropped(k, f);
         drop_file(k, f);
     }
 }
@@ -588,6 +639,29 @@ static void read_text(json_t *row, const char *key, char *out, size_t size)
     copy_text(out, size, json_string_value(json_object_get(row, key)));
 }
 
+static uint16_t count_at(json_t *list, size_t at, json_int_t fallback)
+{
+    json_t *one = json_array_get(list, at);
+    json_int_t count = one != NULL ? json_integer_value(one) : fallback;
+
+    return count < 0 ? 0 : count > UINT16_MAX ? UINT16_MAX : (uint16_t)count;
+}
+
+/* A tracker of 0.1 knows only the seeders. */
+static struct catalog_copies read_copies(json_t *list, size_t at,
+                                         uint32_t seeders)
+{
+    return (struct catalog_copies){count_at(list, at, seeders),
+                                   count_at(list, at + 1, 0),
+                                   count_at(list, at + 2, 0)};
+}
+
+static bool has_copies(const struct catalog_file *f,
+                       const struct catalog_copies *c)
+{
+    return memcmp(&f->copies, c, sizeof *c) == 0;
+}
+
 /* What is missing or cut makes the signature wrong. */
 static void read_row(const struct catalog *k, json_t *row,
                      struct catalog_row *out)
@@ -606,6 +680,7 @@ static void read_row(const struct catalog *k, json_t *row,
     out->time = number_of(row, "time");
     out->seeders = (uint32_t)number_of(row, "seeders");
     out->leechers = (uint32_t)number_of(row, "leechers");
+    out->copies = read_copies(json_object_get(row, "copies"), 0, out->seeders);
     out->file.piece_count = (uint32_t)number_of(row, "pieces");
     out->file.piece_length = (uint32_t)number_of(row, "piece_length");
     out->file.files = (uint32_t)number_of(row, "files");
@@ -624,7 +699,8 @@ const struct catalog_file *catalog_put(struct catalog *k, json_t *json)
         k->totals.listed += !f->is_listed;
         f->is_listed = true;
         if (f->time != row.time || f->seeders != row.seeders ||
-            f->leechers != row.leechers) { /* the rest follows from the hash */
+            f->leechers != row.leechers ||
+            !has_copies(f, &row.copies)) { /* the rest follows from the hash */
             describe(f, &row);
             touch(k, f);
         }
@@ -633,6 +709,7 @@ const struct catalog_file *catalog_put(struct catalog *k, json_t *json)
     if (f != NULL) {
         drop_file(k, f);
     }
+    find_predecessor(k, &row);
     f = lines_is_hex(l->hash, sizeof l->hash - 1) ? add_file(k, &row, false)
                                                   : NULL;
     if (f != NULL) {
@@ -650,9 +727,12 @@ void catalog_put_counts(struct catalog *k, json_t *counts)
     {
         uint32_t all = (uint32_t)json_integer_value(json_array_get(pair, 0));
         uint32_t some = (uint32_t)json_integer_value(json_array_get(pair, 1));
+        struct catalog_copies copies = read_copies(pair, 2, all);
         struct catalog_file *f = get(k, hash);
 
-        if (f != NULL && (f->seeders != all || f->leechers != some)) {
+        if (f != NULL && (f->seeders != all || f->leechers != some ||
+                          !has_copies(f, &copies))) {
+            f->copies = copies;
             f->seeders = all;
             f->leechers = some;
             touch(k, f);
@@ -794,6 +874,7 @@ struct catalog *catalog_new(const struct roster *r, struct serials *seen)
     k->roster = roster_copy(r);
     k->seen = seen;
     k->people = map_new();
+    k->dropped = map_new();
     siphash_secret(k->secret);
     grow(k, FIRST_ROOM);
     for (size_t i = 0; i < QUEUES; i++) {
@@ -818,6 +899,7 @@ void catalog_free(struct catalog *k)
     free(k->files);
     free(k->buckets);
     map_free(k->people, free);
+    map_free(k->dropped, free);
     roster_free(k->roster);
     free(k);
 }

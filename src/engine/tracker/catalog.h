@@ -30,6 +30,12 @@ enum catalog_check {
     CATALOG_FORGED
 };
 
+/* Computers that hold a file whole, this one included. */
+struct catalog_copies {
+    uint16_t online, off;
+    uint16_t recent; /* of those that are off: heard within a week */
+};
+
 /* The name is followed by the signature; catalog_listing() has both. */
 struct catalog_file {
     struct catalog_file *chain;     /* in the table of hashes */
@@ -44,10 +50,13 @@ struct catalog_file {
     /* Only the tracker says so. */
     int64_t time;
     uint32_t seeders, leechers, piece_count, piece_length, files;
+    uint32_t added; /* files more than the version that it replaced here */
+    struct catalog_copies copies;
     uint16_t near_seeders, near_leechers; /* by the offers of the LAN */
     uint8_t check;                        /* enum catalog_check */
     uint8_t queues;                       /* a bit for each that it is in */
     bool is_directory : 1;
+    bool is_version : 1;  /* it replaced one that was listed here */
     bool is_listed : 1;   /* while a whole list is taken */
     bool is_nearby : 1;   /* somebody in the LAN has it; no tracker said so */
     bool is_replaced : 1; /* by a newer version in the LAN */
@@ -88,6 +97,9 @@ struct catalog_row {
     uint64_t number; /* of a stored one; else 0 */
     int64_t time;
     uint32_t seeders, leechers;
+    struct catalog_copies copies;
+    uint32_t added;
+    bool is_version;
     enum catalog_check check;
 };
 

@@ -32,7 +32,9 @@ struct stored_head {
 struct stored_file {
     uint64_t size, serial, time;
     uint32_t entries, seeders, leechers, piece_count, piece_length, files;
-    uint8_t check, is_directory, hash[SHA256_SIZE];
+    uint32_t added;
+    uint16_t online, off, recent;
+    uint8_t check, is_directory, is_version, hash[SHA256_SIZE];
 } __attribute__((packed));
 
 struct catalog_store {
@@ -96,6 +98,10 @@ bool catalog_store_decode(const uint8_t *value, size_t size,
     out->time = (int64_t)le64toh(f.time);
     out->seeders = le32toh(f.seeders);
     out->leechers = le32toh(f.leechers);
+    out->added = le32toh(f.added);
+    out->is_version = f.is_version != 0;
+    out->copies = (struct catalog_copies){le16toh(f.online), le16toh(f.off),
+                                          le16toh(f.recent)};
     out->file.piece_count = le32toh(f.piece_count);
     out->file.piece_length = le32toh(f.piece_length);
     out->file.files = le32toh(f.files);
@@ -195,8 +201,13 @@ static void put_file(struct catalog_store *s, struct profiledb_batch *b,
                                 htole32(f->piece_count),
                                 htole32(f->piece_length),
                                 htole32(f->files),
+                                htole32(f->added),
+                                htole16(f->copies.online),
+                                htole16(f->copies.off),
+                                htole16(f->copies.recent),
                                 f->check,
                                 f->is_directory,
+                                f->is_version,
                                 {0}};
     char value[sizeof fixed + sizeof l], *end = value + sizeof fixed;
 

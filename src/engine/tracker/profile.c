@@ -11,9 +11,11 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "crypto/random.h"
 #include "engine/index/profiledb.h"
 #include "engine/tracker/groupfile.h"
 #include "engine/tracker/identity.h"
+#include "trust/lines.h"
 #include "util/buf.h"
 #include "util/contact.h"
 #include "util/err.h"
@@ -30,6 +32,7 @@ enum {
      * would misread, drop or overwrite. */
     PROFILE_FORMAT = 2,
     PROFILE_PINS_MAX = 1024, /* trackers remembered */
+    PROFILE_COMPUTER = 16,   /* digits */
 };
 
 struct profile {
@@ -40,6 +43,7 @@ struct profile {
     struct identity *identity; /* or NULL */
     struct contact *pins;
     size_t pin_count;
+    char computer[PROFILE_COMPUTER + 1]; /* "" until it is needed */
 };
 
 static char *path_of(const struct profile *p, const char *name)
@@ -271,9 +275,9 @@ static int open_db(struct profile *p, struct err *e)
 
 int profile_open(const char *state_dir, struct profile **out, struct err *e)
 {
-    static const char *const small[] = {"last-user",      "trackers",
-                                        "added-trackers", "known-trackers",
-                                        "port",           "pcp-secret"};
+    static const char *const small[] = {
+        "last-user", "trackers",   "added-trackers", "known-trackers",
+        "port",      "pcp-secret", "computer"};
     struct profile *p = mem_calloc(1, sizeof *p);
     char *path = NULL;
     int rv;
@@ -446,6 +450,30 @@ uint16_t profile_port(const struct profile *p)
     free(text);
     free(path);
     return (uint16_t)port;
+}
+
+const char *profile_computer(struct profile *p)
+{
+    uint8_t *text = NULL;
+    struct err e = {0};
+    char *path;
+
+    if (p->computer[0] != '\0') {
+        return p->computer;
+    }
+    path = path_of(p, "computer");
+    if (fd_read_file(path, PROFILE_COMPUTER, &text, NULL) == 0 &&
+        lines_is_hex((char *)text, PROFILE_COMPUTER)) {
+        memcpy(p->computer, text, PROFILE_COMPUTER);
+    } else {
+        random_hex(PROFILE_COMPUTER / 2, p->computer);
+        if (save_small(p, "computer", p->computer, PROFILE_COMPUTER, &e) < 0) {
+            log_warn("profile", "%s", e.text);
+        }
+    }
+    free(text);
+    free(path);
+    return p->computer;
 }
 
 int profile_save_port(struct profile *p, uint16_t port, struct err *e)

@@ -10,6 +10,7 @@
  *   added-trackers  the same form: trackers that the user added by a command
  *   known-trackers  the same form: every pin ever seen (trust on first use)
  *   port            where members connected to last, for the next start
+ *   computer        the lasting id of this computer
  *   groups/ID/GID/  see engine/tracker/groupfile.h
  *   profile.db      see engine/index/profiledb.h
  *
@@ -102,6 +103,9 @@ int profile_add_pin(struct profile *p, const struct contact *c,
 /* The port that members know this computer by; 0 when there is none. */
 uint16_t profile_port(const struct profile *p);
 int profile_save_port(struct profile *p, uint16_t port, struct err *e);
+
+/* 16 hexadecimal digits that tell this profile from the account's others. */
+const char *profile_computer(struct profile *p);
 
 /* Write private text (mode 0600) to an absolute path. */
 int profile_write_private(const char *path, const char *text, struct err *e);

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/diary/lately.h"
 #include "engine/diary/visit.h"
 #include "engine/group/group.h"
 #include "engine/group/route.h"
@@ -20,6 +21,7 @@
 #include "net/loop.h"
 #include "util/clock.h"
 #include "util/err.h"
+#include "util/hex.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -73,7 +75,13 @@ static void tell_news(const struct group_list *s)
             count++;
         }
     }
-    if (count == 1) {
+    if (count == 1 && last->is_version) {
+        char *text =
+            lately_version_text(last->publisher, last->name, last->added);
+
+        core_notice(c, NOTICE_INFO, group, last->name, "%s", text);
+        free(text);
+    } else if (count == 1) {
         core_notice(c, NOTICE_INFO, group, last->name,
                     _("%s shared %s with %s"), last->publisher, last->name,
                     group);
@@ -480,6 +488,62 @@ void filelist_note_gone(struct filelist *f, const char *group,
 
 /* ---- The table ---------------------------------------------------------- */
 
+static const struct index_row *whole_row(const struct groupfiles *s,
+                                         const struct catalog_file *f)
+{
+    uint8_t hash[INDEX_HASH];
+    const struct index_row *row = hex_decode(f->hash, hash, sizeof hash) == 0
+                                      ? index_get(s->core->index, hash)
+                                      : NULL;
+
+    return row != NULL && transfer_row_is_whole(row) ? row : NULL;
+}
+
+/* Others are online only as far as the tracker or the LAN says so now. */
+static uint32_t copies_online(const struct groupfiles *s,
+                              const struct catalog_file *f)
+{
+    const uint32_t told = s->is_confirmed ? f->copies.online : f->near_seeders;
+    const struct index_row *own = told == 0 ? whole_row(s, f) : NULL;
+
+    return own != NULL ? own->is_offered : told;
+}
+
+static uint32_t copies_known(const struct catalog_file *f)
+{
+    return (uint32_t)f->copies.online + f->copies.off;
+}
+
+bool filelist_is_only_here(struct filelist *f, const struct index_row *row)
+{
+    const struct groupfiles *s =
+        f != NULL ? map_get_text(f->groups, row->group) : NULL;
+    const struct catalog_file *file;
+    char hash[CARD_HASH_SIZE];
+
+    hex_encode(row->hash, INDEX_HASH, hash);
+    file =
+        s != NULL && s->catalog != NULL ? catalog_get(s->catalog, hash) : NULL;
+    return transfer_row_is_whole(row) &&
+           (file == NULL || copies_online(s, file) <= row->is_offered);
+}
+
+uint32_t filelist_count_only_here(struct filelist *f, const char *group)
+{
+    const struct groupfiles *s = files_of(f, group);
+    const struct catalog_file *file;
+    uint32_t count = 0;
+    size_t cursor = 0;
+
+    while (s->catalog != NULL && (file = catalog_next(s->catalog, &cursor))) {
+        const struct index_row *own =
+            copies_known(file) <= 1 ? whole_row(s, file) : NULL;
+
+        count += own != NULL && copies_known(file) <= own->is_offered;
+    }
+    return count;
+}
+
 static void fill_row(const struct group_list *list,
                      const struct catalog_file *f, struct row_file *row)
 {
@@ -502,6 +566,9 @@ static void fill_row(const struct group_list *list,
     if (row->seeders == 0) {
         row->seeders = json_object_get(list->fresh, row->hash) != NULL;
     }
+    row->copies = copies_online(s, f);
+    row->copies_off =
+        copies_known(f) > row->copies ? copies_known(f) - row->copies : 0;
     row->piece_count = f->piece_count;
     row->piece_length = f->piece_length;
     row->is_directory = f->is_directory;

@@ -18,6 +18,7 @@ struct catalog_file;
 struct core;
 struct filelist;
 struct groupfiles_neighbours;
+struct index_row;
 struct listing;
 struct row_file;
 struct rows;
@@ -87,6 +88,12 @@ struct visit *filelist_visit(struct filelist *f, const char *group);
 void filelist_fill_row(struct filelist *f, const char *group,
                        const struct catalog_file *file, struct row_file *row);
 json_t *filelist_holders(struct filelist *f, const char *group);
+
+/* Is it whole here, and on no other computer that is online? How many items of
+ * a group are whole here and on no other computer at all; that walks its list.
+ */
+bool filelist_is_only_here(struct filelist *f, const struct index_row *row);
+uint32_t filelist_count_only_here(struct filelist *f, const char *group);
 
 /* This computer has published or withdrawn it. */
 void filelist_note(struct filelist *f, const char *group,

@@ -13,6 +13,7 @@
 #include "engine/policy/budget.h"
 #include "engine/store/item.h"
 #include "engine/tracker/profile.h"
+#include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer_stage.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/transfer_why.h"
@@ -122,6 +123,12 @@ bool transfer_row_is_announced(const struct index_row *row)
 {
     return row->is_offered ||
            (row->transfer != NULL && transfer_is_announced(row->transfer));
+}
+
+bool transfer_row_is_whole(const struct index_row *row)
+{
+    return row->state == INDEX_COMPLETE && !row->is_partial && !row->is_away &&
+           (row->transfer == NULL || transfer_is_complete(row->transfer));
 }
 
 bool transfer_row_is_unreadable(const struct index_row *row)
@@ -258,6 +265,7 @@ void transfer_row_fill(struct core *c, const struct index_row *row,
     } else {
         fill_idle(c, row, out);
     }
+    out->is_only_here = c->is_watched && filelist_is_only_here(c->files, row);
     while ((other = index_named(c->index, row->name, other)) != NULL) {
         if (strcmp(other->group, row->group) == 0 && row->by[0] != '\0' &&
             other->by[0] != '\0' && strcmp(other->by, row->by) != 0) {

@@ -29,6 +29,9 @@ bool transfer_row_listing(struct core *c, const struct index_row *row,
 
 bool transfer_row_is_announced(const struct index_row *row);
 
+/* All of it is here, as far as is known; if it is offered too, it is a copy. */
+bool transfer_row_is_whole(const struct index_row *row);
+
 /* Its record could not be read: it can be forgotten, or be added again. */
 bool transfer_row_is_unreadable(const struct index_row *row);
 enum transfer_state transfer_row_state(struct core *c,

@@ -53,6 +53,7 @@ static void draw_happened(const struct ui *ui, const struct row_lately *l,
         enum theme_role role;
     } looks[] = {
         [LATELY_SHARED] = {GLYPH_LIT, ROLE_WARNING},
+        [LATELY_UPDATED] = {GLYPH_LIT, ROLE_WARNING},
         [LATELY_DONE] = {GLYPH_DONE, ROLE_HAVE},
         [LATELY_TOOK] = {GLYPH_UP, ROLE_OUT},
         [LATELY_ONLINE] = {GLYPH_LIT, ROLE_HAVE},
