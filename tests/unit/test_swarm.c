@@ -402,7 +402,7 @@ static void swarm_does_not_connect_to_itself(void **state)
     lab_free(l);
 }
 
-/* A file that changed on disk is not served any more, and that is said. */
+/* Of a file that changed on disk no bad block is sent, and that is said. */
 static void swarm_stops_serving_changed_file(void **state)
 {
     struct lab *l = lab_new();
@@ -420,7 +420,7 @@ static void swarm_stops_serving_changed_file(void **state)
     (void)lab_run(l, lab_is_complete, loader, 1000);
     assert_int_equal(loader->completed, 0);
     assert_int_equal(loader->bans, 0);
-    assert_int_equal(seeder->unreadable, 1);
+    assert_true(seeder->unreadable > 0);
     lab_free(l);
 }
 

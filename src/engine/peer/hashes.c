@@ -7,13 +7,14 @@
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/uio.h>
 #include <unistd.h>
 
 #include "crypto/merkle.h"
+#include "crypto/sha256.h"
 #include "engine/store/content.h"
 #include "engine/store/leaves.h"
 #include "engine/store/storage.h"
-#include "util/bitfield.h"
 #include "util/buf.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -178,11 +179,10 @@ void hashes_unref(struct hashes *h)
     free(h);
 }
 
-/* Are all pieces verified whose leaves the request names? */
+/* Are all pieces offered whose leaves the request names? */
 static bool has_pieces(const struct hashes *h, const struct hash_tree *t,
                        const struct peermsg_hash_request *r)
 {
-    const struct bitfield *verified = content_verified(h->content);
     uint32_t low, high;
 
     if (r->base >= t->piece_height && !t->is_small) {
@@ -191,7 +191,7 @@ static bool has_pieces(const struct hashes *h, const struct hash_tree *t,
     low = r->index >> t->piece_height;
     high = (r->index + r->length - 1) >> t->piece_height;
     for (uint32_t i = low; i <= high && i < t->file->piece_count; i++) {
-        if (!bitfield_test(verified, t->file->first_piece + i)) {
+        if (!content_was_offered(h->content, t->file->first_piece + i)) {
             return false;
         }
     }
@@ -379,6 +379,45 @@ int hashes_answer_now(struct hashes *h, const struct peermsg_hash_request *r,
     struct cache c = {.h = h, .fd = atomic_load(&h->leaves), .is_now = true};
 
     return c.fd < 0 ? P2P_EAGAIN : make_answer(&c, r, out, NULL);
+}
+
+/* libtorrent may ask for more than the last block has, and gets zeros. */
+static bool fits_leaf(const struct cache *c, uint32_t block,
+                      const struct iovec *data)
+{
+    uint64_t offset;
+    uint32_t length;
+    merkle_hash leaf;
+
+    (void)manifest_piece(c->h->m, c->piece, &offset, &length);
+    length =
+        block + 1 < c->count ? MANIFEST_BLOCK : length - block * MANIFEST_BLOCK;
+    if (block >= c->count || data->iov_len < length) {
+        return false;
+    }
+    sha256_leaves(data->iov_base, length, &leaf);
+    return memcmp(leaf, c->leaves[block], sizeof leaf) == 0;
+}
+
+bool hashes_read_proved(const struct hashes *h, uint32_t piece, uint32_t first,
+                        struct iovec *blocks, int count)
+{
+    struct cache c = {.h = h,
+                      .fd = leaves_open(content_state_dir(h->content), h->m),
+                      .piece = UINT32_MAX,
+                      .leaves =
+                          mem_calloc(h->m->piece_length / MANIFEST_BLOCK, 32)};
+    bool fits = load_leaves(&c, piece, NULL) == 0 &&
+                storage_read_unchecked(content_storage(h->content), piece,
+                                       first * MANIFEST_BLOCK, blocks, count,
+                                       NULL) == 0;
+
+    for (int i = 0; i < count && fits; i++) {
+        fits = fits_leaf(&c, first + (uint32_t)i, &blocks[i]);
+    }
+    fd_close(c.fd);
+    free(c.leaves);
+    return fits;
 }
 
 void hashes_rest(struct hashes *h)

@@ -56,6 +56,12 @@ int hashes_answer(struct hashes *h, const struct peermsg_hash_request *r,
 int hashes_answer_now(struct hashes *h, const struct peermsg_hash_request *r,
                       struct buf *out);
 
+/* Read whole blocks from `first` on, whatever the file's stamp is; false unless
+ * each fits its leaf. Worker. */
+struct iovec;
+bool hashes_read_proved(const struct hashes *h, uint32_t piece, uint32_t first,
+                        struct iovec *blocks, int count);
+
 /* Nobody has asked for a while: close the file. On the same loop. */
 void hashes_rest(struct hashes *h);
 

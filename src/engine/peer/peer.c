@@ -156,6 +156,11 @@ static void on_unreadable(void *arg, uint32_t piece, int code, const char *why)
     p->ops->on_unreadable(p->arg, p, piece, code, why);
 }
 
+static void on_offer(void *arg, uint32_t piece, bool has)
+{
+    (has ? peer_send_have : peer_send_donthave)(arg, piece);
+}
+
 static void on_sent(void *arg, size_t bytes)
 {
     struct peer *p = arg;
@@ -166,6 +171,7 @@ static void on_sent(void *arg, size_t bytes)
 
 static const struct upload_ops upload_calls = {
     .on_unreadable = on_unreadable,
+    .on_offer = on_offer,
     .on_sent = on_sent,
 };
 

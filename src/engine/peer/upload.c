@@ -33,6 +33,7 @@ struct upload_ask {
 struct send {
     struct upload *upload;
     struct content *content; /* referenced */
+    struct hashes *hashes;   /* referenced */
     uint8_t *buffer;
     struct upload_ask asks[RUN_BLOCKS];
     unsigned count;
@@ -40,7 +41,8 @@ struct send {
     size_t bytes;   /* bytes of payload */
     uint32_t piece; /* read last, in vain when there is a code */
     int code;
-    struct err err;
+    bool is_bad;    /* it was hashed, and does not fit */
+    struct err err; /* also when the blocks of a changed file did fit */
 };
 
 struct hash_ask {
@@ -82,6 +84,7 @@ struct upload {
     struct hash_job *hash_job; /* one at a time keeps answers in order */
     struct ratelimit hash_limit, bad_limit;
     unsigned hash_rejects;
+    struct bitfield *refused; /* pieces that were taken back; or NULL */
     int64_t now_ms;
     uint64_t total, asked;
     struct upload_given {
@@ -146,6 +149,7 @@ void upload_free(struct upload *u)
     upload_stop(u);
     content_unref(u->content);
     hashes_unref(u->hashes);
+    bitfield_free(u->refused);
     buf_close(&u->out);
     free(u);
 }
@@ -177,6 +181,7 @@ static void start_hashes(struct upload *u);
 static void send_free(struct send *s)
 {
     content_unref(s->content);
+    hashes_unref(s->hashes);
     free(s);
 }
 
@@ -208,12 +213,44 @@ static unsigned stretch(const struct upload_ask *asks, unsigned first,
     return i - first;
 }
 
+static bool is_verified(const struct content *c, uint32_t piece)
+{
+    return bitfield_test(content_verified(c), piece);
+}
+
+/* Stamps vouch only for verified pieces, and a check may begin during the read.
+ * Others, and those of a changed file, are hashed before they leave. */
+static int read_blocks(struct send *s, uint32_t begin, struct iovec *parts,
+                       int count, bool may_wait)
+{
+    struct storage *from = content_storage(s->content);
+    struct err e = {0};
+    int rv = P2P_EVERIFY;
+
+    if (is_verified(s->content, s->piece)) {
+        rv = may_wait
+                 ? storage_read(from, s->piece, begin, parts, count, &e)
+                 : storage_read_cached(from, s->piece, begin, parts, count);
+    }
+    if (rv == 0) {
+        rv = is_verified(s->content, s->piece) ? 0 : P2P_EVERIFY;
+    } else if (e.code != 0) {
+        s->err = e;
+    }
+    if (rv != P2P_EVERIFY || !may_wait || !storage_is_complete(from)) {
+        return rv;
+    }
+    s->is_bad = begin % PEERMSG_BLOCK != 0 ||
+                !hashes_read_proved(s->hashes, s->piece, begin / PEERMSG_BLOCK,
+                                    parts, count);
+    return s->is_bad ? rv : 0;
+}
+
 /* Read blocks that follow each other to `at`, without waiting for the disk or
  * with. Returns where they end. */
 static uint8_t *read_stretch(struct send *s, const struct upload_ask *asks,
                              unsigned count, uint8_t *at, bool may_wait)
 {
-    struct storage *from = content_storage(s->content);
     struct iovec parts[RUN_BLOCKS];
 
     for (unsigned i = 0; i < count; i++) {
@@ -225,10 +262,7 @@ static uint8_t *read_stretch(struct send *s, const struct upload_ask *asks,
         at += asks[i].length;
     }
     s->piece = asks[0].piece;
-    s->code = may_wait ? storage_read(from, asks[0].piece, asks[0].begin, parts,
-                                      (int)count, &s->err)
-                       : storage_read_cached(from, asks[0].piece, asks[0].begin,
-                                             parts, (int)count);
+    s->code = read_blocks(s, asks[0].begin, parts, (int)count, may_wait);
     return at;
 }
 
@@ -335,21 +369,17 @@ static void run_released(void *arg)
     upload_pump(u);
 }
 
-static void run_done(void *arg)
+/* The piece is taken back first, so that the rejections are no surprise. */
+static void refuse_run(struct upload *u, struct send *s)
 {
-    struct send *s = arg;
-    struct upload *u = s->upload;
-    uint32_t piece = s->piece;
-    struct err e = s->err;
-    int code = s->code;
-
-    if (u == NULL) {
-        run_drop(s);
-        return;
-    }
-    if (code == 0) {
-        conn_write_take(u->conn, s->buffer, s->size, run_released, s);
-        return;
+    if (s->is_bad) {
+        if (u->refused == NULL) {
+            u->refused =
+                bitfield_new(content_manifest(u->content)->piece_count);
+        }
+        if (bitfield_set(u->refused, s->piece)) {
+            u->ops->on_offer(u->arg, s->piece, false);
+        }
     }
     forget_run(u, s);
     for (unsigned i = 0; i < s->count; i++) {
@@ -358,7 +388,27 @@ static void run_done(void *arg)
     runpool_give(u->pool, s->buffer);
     send_free(s);
     upload_pump(u);
-    u->ops->on_unreadable(u->arg, piece, code, e.text); /* may free `u` */
+}
+
+static void run_done(void *arg)
+{
+    struct send *s = arg;
+    struct upload *u = s->upload;
+    uint32_t piece = s->piece;
+    struct err e = s->err;
+
+    if (u == NULL) {
+        run_drop(s);
+        return;
+    }
+    if (s->code == 0) {
+        conn_write_take(u->conn, s->buffer, s->size, run_released, s);
+    } else {
+        refuse_run(u, s);
+    }
+    if (e.code != 0) {
+        u->ops->on_unreadable(u->arg, piece, e.code, e.text); /* may free `u` */
+    }
 }
 
 /* Take the next requests out of the queue. Many pieces are shorter than a run,
@@ -373,8 +423,10 @@ static void gather(struct upload *u, struct send *s, unsigned most)
                is_next(queued(u, more - 1), queued(u, more))) {
             more++;
         }
-        if (s->count + more > most) {
-            return;
+        if (s->count + more > most ||
+            (s->count > 0 && !(is_verified(u->content, u->last.piece) &&
+                               is_verified(u->content, queued(u, 0)->piece)))) {
+            return; /* a bad piece takes no other with it */
         }
         for (unsigned i = 0; i < more; i++) {
             const struct upload_ask *a = queued(u, i);
@@ -406,6 +458,7 @@ static void start_run(struct upload *u, unsigned slot, unsigned most)
     }
     s->upload = u;
     s->content = content_ref(u->content);
+    s->hashes = hashes_ref(u->hashes);
     s->buffer = runpool_take(u->pool);
     gather(u, s, most);
     if (u->gate != NULL) {
@@ -480,7 +533,7 @@ static bool can_serve(const struct upload *u, const struct upload_ask *a)
            a->length > 0 && a->length <= PEERMSG_BLOCK &&
            a->begin < m->piece_length &&
            a->length <= m->piece_length - a->begin &&
-           bitfield_test(content_verified(u->content), a->piece);
+           content_was_offered(u->content, a->piece);
 }
 
 int upload_request(struct upload *u, uint32_t piece, uint32_t begin,
@@ -636,8 +689,22 @@ int upload_hash_request(struct upload *u, const struct peermsg_hash_request *r,
     return 0;
 }
 
+static void offer_again(struct upload *u)
+{
+    for (uint32_t i = bitfield_next_set(u->refused, 0); i != BITFIELD_NONE;
+         i = bitfield_next_set(u->refused, i + 1)) {
+        if (is_verified(u->content, i)) {
+            bitfield_clear(u->refused, i);
+            u->ops->on_offer(u->arg, i, true);
+        }
+    }
+}
+
 void upload_tick(struct upload *u, int64_t now_ms)
 {
+    if (u->refused != NULL) {
+        offer_again(u);
+    }
     u->now_ms = now_ms;
     start_hashes(u);
 }

@@ -46,6 +46,8 @@ enum {
 struct upload_ops {
     /* Data could not be read: P2P_EVERIFY when the file changed. */
     void (*on_unreadable)(void *arg, uint32_t piece, int code, const char *why);
+    /* A piece of a complete item proved bad, or is good again. */
+    void (*on_offer)(void *arg, uint32_t piece, bool has);
     void (*on_sent)(void *arg, size_t bytes); /* payload, to the kernel */
 };
 

@@ -148,14 +148,15 @@ static void on_shop_unreadable(void *arg, int code, const char *why)
     struct served *v = h->served;
     struct letter *t;
 
-    (void)code;
     if (v == NULL) {
         return;
     }
     t = letter_new(LETTER_CHANGED, v->hash);
     t->why = mem_strdup(why);
     mailbox_send(h->server->to_dl, t);
-    forget_served(h->server, v);
+    if (code != P2P_EVERIFY) {
+        forget_served(h->server, v);
+    }
 }
 
 static void on_shop_empty(void *arg)

@@ -16,6 +16,8 @@ struct content {
     struct manifest *manifest;
     struct storage *storage;
     struct bitfield *verified;
+    struct bitfield *doubted; /* offered during the last check */
+    atomic_bool is_doubted;
     char *state_dir;
     struct profiledb *db;
     char *group;
@@ -31,6 +33,7 @@ struct content *content_new(const struct content_setup *setup)
     c->manifest = setup->manifest;
     c->storage = setup->storage;
     c->verified = setup->verified;
+    c->doubted = bitfield_new(c->manifest->piece_count);
     c->state_dir = mem_strdup(setup->state_dir);
     c->db = setup->db;
     c->is_resumed = setup->is_resumed;
@@ -53,6 +56,7 @@ void content_unref(struct content *c)
     storage_unref(c->storage); /* first: it reads the manifest */
     manifest_free(c->manifest);
     bitfield_free(c->verified);
+    bitfield_free(c->doubted);
     free(c->state_dir);
     free(c->group);
     free(c);
@@ -71,6 +75,25 @@ struct storage *content_storage(const struct content *c)
 struct bitfield *content_verified(const struct content *c)
 {
     return c->verified;
+}
+
+void content_doubt(struct content *c, const struct bitfield *pieces)
+{
+    if (pieces != NULL) {
+        bitfield_copy(c->doubted, pieces);
+    }
+    atomic_store(&c->is_doubted, pieces != NULL);
+}
+
+const struct bitfield *content_offered(const struct content *c)
+{
+    return atomic_load(&c->is_doubted) ? c->doubted : c->verified;
+}
+
+bool content_was_offered(const struct content *c, uint32_t piece)
+{
+    return bitfield_test(c->verified, piece) ||
+           bitfield_test(c->doubted, piece);
 }
 
 const char *content_state_dir(const struct content *c)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* content: what the two engine threads share about one item: the manifest, the
  * files, and the bitmap of verified pieces. Reference-counted; everything but
- * the bitmap and the mark of an origin never changes. The bitmap has one
+ * the bitmaps and the mark of an origin never changes. The bitmaps have one
  * writer: the thread of the swarm that loads the item.
  */
 #ifndef P2P_ENGINE_CONTENT_H
@@ -35,6 +35,13 @@ struct bitfield *content_verified(const struct content *c);
 const char *content_state_dir(const struct content *c);
 struct profiledb *content_db(const struct content *c);
 bool content_is_resumed(const struct content *c);
+
+/* While a complete item is checked, no piece is verified, but `pieces` (copied)
+ * are still offered: each block is hashed before it is sent. NULL ends that.
+ * Requests may still come for what was offered. */
+void content_doubt(struct content *c, const struct bitfield *pieces);
+const struct bitfield *content_offered(const struct content *c);
+bool content_was_offered(const struct content *c, uint32_t piece);
 
 /* Is this computer an origin of the item? Whoever connects is told. */
 void content_set_origin(struct content *c, bool is_origin); /* any thread */

@@ -34,7 +34,8 @@ enum {
     PARTS_ON_STACK = 64,
     CHECK_NAME_MS = 1000, /* how often a served file is looked up by name */
 };
-#define NO_CHECK UINT32_MAX /* no piece */
+
+enum read_kind { READ_CHECKED, READ_HASHING, READ_UNCHECKED };
 
 /* ---- Open files --------------------------------------------------------- */
 
@@ -278,10 +279,9 @@ static int check_piece(struct storage *s, uint32_t piece, size_t file,
     return rv == 0 && !matches ? changed(s, file, e) : rv;
 }
 
-/* `piece` is that of the place, or NO_CHECK while it is hashed itself. */
 static int read_file(struct storage *s, const struct piece_place *at,
-                     uint32_t piece, struct iovec *parts, int count,
-                     struct err *e)
+                     uint32_t piece, enum read_kind kind, struct iovec *parts,
+                     int count, struct err *e)
 {
     struct filecache_file *f;
     int rv = get_readable(s, at->file, &f, e);
@@ -289,9 +289,9 @@ static int read_file(struct storage *s, const struct piece_place *at,
     if (rv < 0) {
         return rv;
     }
-    if (storage_is_placed(s, at->file)) {
-        rv = check_unchanged(s, at->file, piece == NO_CHECK, f, e);
-    } else if (piece != NO_CHECK) {
+    if (storage_is_placed(s, at->file) && kind != READ_UNCHECKED) {
+        rv = check_unchanged(s, at->file, kind == READ_HASHING, f, e);
+    } else if (kind == READ_CHECKED) {
         rv = check_piece(s, piece, at->file, f, e);
     }
     if (rv == 0) {
@@ -308,7 +308,7 @@ static int read_file(struct storage *s, const struct piece_place *at,
 }
 
 static int read_parts(struct storage *s, uint32_t piece, uint32_t offset,
-                      struct iovec *parts, int count, bool checks,
+                      struct iovec *parts, int count, enum read_kind kind,
                       struct err *e)
 {
     struct iovec few[PARTS_ON_STACK];
@@ -331,7 +331,7 @@ static int read_parts(struct storage *s, uint32_t piece, uint32_t offset,
     memcpy(copy, parts, (size_t)count * sizeof *copy);
     count = cut_parts(copy, count, at.rest);
     if (count > 0) {
-        rv = read_file(s, &at, checks ? piece : NO_CHECK, copy, count, e);
+        rv = read_file(s, &at, piece, kind, copy, count, e);
     }
     if (copy != few) {
         free(copy);
@@ -342,7 +342,13 @@ static int read_parts(struct storage *s, uint32_t piece, uint32_t offset,
 int storage_read(struct storage *s, uint32_t piece, uint32_t offset,
                  struct iovec *parts, int count, struct err *e)
 {
-    return read_parts(s, piece, offset, parts, count, true, e);
+    return read_parts(s, piece, offset, parts, count, READ_CHECKED, e);
+}
+
+int storage_read_unchecked(struct storage *s, uint32_t piece, uint32_t offset,
+                           struct iovec *parts, int count, struct err *e)
+{
+    return read_parts(s, piece, offset, parts, count, READ_UNCHECKED, e);
 }
 
 /* The same of a file that is being loaded. */
@@ -530,7 +536,7 @@ int storage_hash_piece(struct storage *s, uint32_t piece, uint8_t (*leaves)[32],
             length - done < DISK_BUFFER ? length - done : DISK_BUFFER;
         struct iovec part = {.iov_base = buffer, .iov_len = now};
 
-        rv = read_parts(s, piece, done, &part, 1, false, e);
+        rv = read_parts(s, piece, done, &part, 1, READ_HASHING, e);
         if (rv < 0) {
             /* What was never written, or is gone, does not match. */
             return !atomic_load(&s->is_complete) &&

@@ -88,6 +88,10 @@ int storage_read(struct storage *s, uint32_t piece, uint32_t offset,
  * disk, or find out something first. */
 int storage_read_cached(struct storage *s, uint32_t piece, uint32_t offset,
                         const struct iovec *parts, int count);
+
+/* Whatever the file holds now: the caller hashes it. Worker. */
+int storage_read_unchecked(struct storage *s, uint32_t piece, uint32_t offset,
+                           struct iovec *parts, int count, struct err *e);
 int storage_write(struct storage *s, uint32_t piece, uint32_t offset,
                   const void *data, size_t size, struct err *e);
 

@@ -660,6 +660,8 @@ void fetch_reject(struct swarm *s, struct member *m,
         if (other != NULL) {
             fetch_fill(s, other);
         }
+    } else if (!bitfield_test(peer_have(m->peer), b->piece)) {
+        fetch_fill_all(s); /* it has taken the piece back */
     } else if (!peer_chokes_us(m->peer)) {
         m->is_snubbed = true; /* it cannot serve so much: ask little, later */
         m->rejects++;

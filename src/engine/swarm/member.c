@@ -358,7 +358,7 @@ static void on_active(void *arg, struct peer *p)
     m->tally_ms = loop_now_ms(s->loop);
     m->letter = free_letter(s);
     s->parties[m->party].letter = m->letter;
-    peer_send_pieces(p, content_verified(s->content));
+    peer_send_pieces(p, content_offered(s->content));
     throttle_joined(s, m);
     choke_joined(s, m);
     swarm_wake_tick(s);
@@ -489,8 +489,10 @@ static void on_unreadable(void *arg, struct peer *p, uint32_t piece, int code,
     if (s->state.now != SWARM_SERVING || s->unreadable) {
         return;
     }
-    s->unreadable = true; /* libtorrent bans whoever serves a changed file */
-    member_end_all(s);
+    if (code != P2P_EVERIFY) { /* of a changed file, what fits is sent */
+        s->unreadable = true;
+        member_end_all(s);
+    }
     if (s->ops->on_unreadable != NULL) {
         s->ops->on_unreadable(s->arg, code, why);
     }

@@ -57,8 +57,9 @@ struct swarm_ops {
     /* Needs more addresses (nobody has what is missing, or too few peers). */
     void (*on_hungry)(void *arg);
     void (*on_stopped)(void *arg); /* after swarm_stop(); now swarm_free() */
-    /* A complete item cannot be read as it was hashed (P2P_EVERIFY: a file
-     * changed); nothing of it is served any more. May be NULL. */
+    /* A complete item cannot be read as it was hashed; nothing of it is
+     * served any more. P2P_EVERIFY: a file changed, and blocks that still fit
+     * are served on. May be NULL. */
     void (*on_unreadable)(void *arg, int code, const char *why);
     void (*on_empty)(void *arg); /* the last connection or dial ended */
 };

@@ -7,6 +7,9 @@
 #include <stdlib.h>
 
 #include "engine/core/core.h"
+#include "engine/group/group.h"
+#include "engine/index/index.h"
+#include "engine/server/server.h"
 #include "engine/store/content.h"
 #include "engine/store/filejob.h"
 #include "engine/store/item.h"
@@ -163,7 +166,12 @@ static void on_hashed(void *arg, int code, const char *why,
     t->verify = NULL;
     bitfield_free(t->known);
     t->known = NULL;
+    if (bitfield_next_missing(content_offered(t->content), good, 0) !=
+        BITFIELD_NONE) {
+        transfer_withdraw(t); /* peers hear of more when they connect again */
+    }
     bitfield_copy(content_verified(t->content), good);
+    content_doubt(t->content, NULL);
     bad = transfer_sum(t).pieces - transfer_sum(t).pieces_here +
           transfer_missing_count_grown(t);
     if (code == 0) {
@@ -240,7 +248,31 @@ static void on_looked(void *arg, int code, const char *why,
     free(stamps);
 }
 
-/* Nothing is offered until what may have changed is hashed. */
+/* What was good when it was last hashed may still be. */
+static void offer_doubted(struct transfer *t)
+{
+    const struct item_record *r = t->record;
+    const struct group *g = group_find(t->core, r->group);
+    struct bitfield *pieces = bitfield_new(r->manifest->piece_count);
+
+    for (size_t i = 0; i < r->manifest->file_count; i++) {
+        choice_put_pieces(&r->manifest->files[i], pieces,
+                          choice_has(r->chosen, i));
+    }
+    for (uint32_t i = 0; r->good != NULL && i < bitfield_size(pieces); i++) {
+        if (!bitfield_test(r->good, i)) {
+            bitfield_clear(pieces, i);
+        }
+    }
+    content_doubt(t->content, pieces);
+    bitfield_free(pieces);
+    if (t->row->is_offered && g != NULL && group_membership(g) != NULL) {
+        server_serve(t->core->server, t->content, group_membership(g));
+    }
+    t->told_ms = loop_now_ms(t->core->loop); /* the result is announced */
+}
+
+/* Nothing counts as verified until what may have changed is hashed. */
 static void suspend(struct transfer *t, enum transfer_stage stage,
                     void (*on_checked)(struct transfer *t))
 {
@@ -252,10 +284,8 @@ static void suspend(struct transfer *t, enum transfer_stage stage,
     if (t->verify_request == 0) { /* who asks for it wants all to be hashed */
         bitfield_copy(t->known, have);
     }
+    offer_doubted(t);
     bitfield_clear_all(have);
-    if (transfer_is_in(t, STAGE_SHARING)) {
-        transfer_withdraw(t);
-    }
     transfer_end_swarm(t);
     transfer_move(t, stage, NULL);
 }
@@ -340,7 +370,7 @@ static bool may_be_back(const struct transfer *t,
     return result;
 }
 
-/* A check interrupts all uploads, so a file that keeps changing gets few. */
+/* A check reads the whole file, so a file that keeps changing gets few. */
 static void schedule_look(struct transfer *t)
 {
     struct transfer_recheck *r = &t->recheck;

@@ -2,11 +2,11 @@
 /* transfer_check: the files of a complete item are looked at again, because the
  * user asks for it or because they changed.
  *
- *   transfer_check: nothing is offered -> LOOKING: stamps are taken anew ->
+ *   transfer_check: nothing is verified -> LOOKING: stamps are taken anew ->
  *   HASHING what may have changed -> QUEUED, and `on_checked` goes on
  *
  * Or FAILED, when they cannot be looked at: `on_checked` is called then, too,
- * and the check stays due.
+ * and the check stays due. Meanwhile uploads go on (content_doubt()).
  */
 #ifndef P2P_ENGINE_TRANSFER_CHECK_H
 #define P2P_ENGINE_TRANSFER_CHECK_H

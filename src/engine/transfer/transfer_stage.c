@@ -169,7 +169,8 @@ void transfer_move(struct transfer *t, enum transfer_stage stage,
     }
     free(t->reason);
     t->reason = text;
-    if (t->row->is_offered && stage != STAGE_QUEUED && stage != STAGE_SHARING) {
+    if (t->row->is_offered && stage != STAGE_QUEUED && stage != STAGE_SHARING &&
+        !transfer_is_checking(t)) {
         transfer_withdraw(t);
     }
     transfer_update_row(t);

@@ -38,7 +38,7 @@ enum transfer_stage {
     STAGE_SHARING, /* by the server thread */
     STAGE_STOPPED,
     STAGE_FAILED,
-    STAGE_LOOKING,  /* nothing is offered: are the files as they were? */
+    STAGE_LOOKING,  /* nothing is verified: are the files as they were? */
     STAGE_HASHING,  /* and those that are not are hashed */
     STAGE_REMOVING, /* nothing may use it any more */
     STAGE_FORGETTING,

@@ -151,7 +151,7 @@ enum transfer_pace transfer_tick_all(struct core *c,
     c->rate_up = 0;
     for (i = 0; i < count; i++) {
         t = transfer_live(c, served[i].hash);
-        if (t != NULL && transfer_is_in(t, STAGE_SHARING)) {
+        if (t != NULL && t->row->is_offered) {
             t->served = *served[i].stats;
         }
     }
