@@ -36,6 +36,7 @@ struct row_group {
     bool has_two_histories; /* somebody shows another one than ours */
     bool is_damaged;        /* our copy of its history is: nothing is served */
     bool is_away;           /* its tracker is: it cannot be changed now */
+    bool is_followed;       /* a follow rule covers all of it */
     char *tracker;          /* "host:port", or NULL */
 };
 
