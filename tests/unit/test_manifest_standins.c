@@ -308,6 +308,65 @@ static void manifest_build_dates(void **state)
     manifest_free(large);
 }
 
+/* NULL when it is refused. */
+static struct manifest *build_served(const char *true_name, const char *path,
+                                     const uint8_t *base)
+{
+    char *name = standin_name(true_name);
+    struct manifest_source_file file = {0};
+    struct manifest_source source = {.name = name,
+                                     .true_name = true_name,
+                                     .piece_length = MANIFEST_PIECE_MIN,
+                                     .base = base,
+                                     .served_path = path,
+                                     .files = &file,
+                                     .file_count = 1};
+    struct manifest *m = NULL;
+
+    manifest_build(&source, &reference_hasher, &m, NULL);
+    free(name);
+    return m;
+}
+
+static void manifest_build_base_and_path(void **state)
+{
+    char *second = manifest_served_name("a/b\xfc", true);
+    struct manifest *one = build_served(second, NULL, NULL);
+    struct manifest *two = build_served(second, "a/b\xfc", one->hash);
+
+    (void)state;
+    assert_true(!one->has_base && one->served_path == NULL);
+    assert_true(two->has_base);
+    assert_memory_equal(two->base, one->hash, MANIFEST_HASH);
+    assert_string_equal(two->served_path, "a/b\xfc");
+    assert_true(manifest_same_content(one, two));
+    manifest_free(one);
+    manifest_free(two);
+    free(second);
+}
+
+static void manifest_parse_forged_path(void **state)
+{
+    static const char *const forged[][2] = {
+        {"a--b.jpg", "a/b.desktop"},
+        {"a--..--b", "a/../b"},
+        {"--b", "/b"},
+        {"a--.ssh--b", "a/.ssh/b"},
+        {"a----b", "a//b"},
+        {"a--", "a/"},
+        {"a", ""},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof forged / sizeof *forged; i++) {
+        struct manifest *plain = build_served(forged[i][0], NULL, NULL);
+
+        assert_non_null(plain);
+        assert_null(build_served(forged[i][0], forged[i][1], NULL));
+        manifest_free(plain);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -318,6 +377,8 @@ int main(void)
         cmocka_unit_test(manifest_build_links_to_standins),
         cmocka_unit_test(manifest_parse_forged_names),
         cmocka_unit_test(manifest_build_dates),
+        cmocka_unit_test(manifest_build_base_and_path),
+        cmocka_unit_test(manifest_parse_forged_path),
     };
     return cmocka_run_group_tests_name("wire/manifest stand-ins", tests, NULL,
                                        NULL);
