@@ -17,6 +17,7 @@
 #include "engine/mirror/mirrors.h"
 #include "engine/order/orders.h"
 #include "engine/reach/reach.h"
+#include "engine/share/sharing_version.h"
 #include "engine/tracker/endpoint.h"
 #include "engine/transfer/announce.h"
 #include "engine/transfer/filelist.h"
@@ -124,7 +125,8 @@ static void on_unpublished(struct core *c, json_t *params)
 
     if (hex_decode(text_of(params, "hash"), hash, sizeof hash) == 0) {
         orders_unpublished(c, hash);
-        if (!mirrors_unpublished(c->mirrors, hash)) {
+        if (!sharing_is_replaced(c, hash) &&
+            !mirrors_unpublished(c->mirrors, hash)) {
             transfer_unpublished(c, hash, text_of(params, "by"));
         }
     }

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "engine/command/sharecmd.h"
+#include "engine/disk/disk.h"
 #include "engine/index/index.h"
 #include "engine/place/placerow.h"
 #include "engine/place/places.h"
@@ -75,6 +76,14 @@ void share_cancel(struct share *s)
 {
     assert_ptr_equal(s, &hashing);
     hashing.is_canceled = true;
+}
+
+void __wrap_disk_submit(struct disk_port *port, const struct disk_job *job);
+void __wrap_disk_submit(struct disk_port *port, const struct disk_job *job)
+{
+    (void)port;
+    job->work(job->arg);
+    job->done(job->arg);
 }
 
 /* `size` 0: it failed. */
@@ -510,6 +519,9 @@ static void order(uint64_t old)
         o.replaces = hash;
     }
     assert_true(sharecmd_order(&lab.core, &o) > 0);
+    if (old > 0) {
+        hashing.ops->on_base(hashing.arg, transfer_manifest(NULL));
+    }
 }
 
 static void assert_ended(int code)
@@ -518,18 +530,20 @@ static void assert_ended(int code)
     assert_int_equal(ended.code, code);
 }
 
-/* The old item goes right before the new one comes. */
+/* The old item stays until the new one is stored. */
 static void order_replaces_item(void **state)
 {
+    uint8_t hash[MANIFEST_HASH];
+
     (void)state;
+    hash_of(NEW, hash);
     be_here(OLD, true);
     order(OLD);
     hashed(NEW, 0);
     assert_true(here.is_here);
-    corelab_answer(&lab, "item.unpublish", 0, NULL);
-    assert_false(here.is_here);
     corelab_answer(&lab, "item.publish", 0, NULL);
-    assert_true(here.is_here);
+    assert_int_equal(index_count(lab.core.index, NULL), 1);
+    assert_non_null(index_get(lab.core.index, hash));
     assert_ended(0);
 }
 

@@ -21,6 +21,7 @@
 #include "engine/share/sharing.h"
 #include "engine/share/sharing_adopt.h"
 #include "engine/share/sharing_publish.h"
+#include "engine/share/sharing_version.h"
 #include "engine/store/item.h"
 #include "engine/store/share.h"
 #include "engine/tracker/profile.h"
@@ -55,11 +56,7 @@ static void offer(struct sharecmd *s, struct manifest *equal)
         s->manifest = equal;
     }
     s->extent = s->manifest->extent;
-    if (s->has_old) {
-        sharing_replace(s);
-    } else {
-        sharing_publish(s);
-    }
+    sharing_publish(s);
 }
 
 static char *new_leaves_path(const struct core *c)
@@ -118,10 +115,9 @@ static void on_hashed_again(struct sharecmd *s)
 static struct manifest *held_manifest(const struct sharecmd *s)
 {
     const struct index_row *row =
-        s->on_end == NULL
-            ? transfer_row_named(s->core, s->group, s->manifest->name)
-        : s->has_old ? index_get(s->core->index, s->replaces)
-                     : NULL;
+        !s->is_served ? transfer_row_named(s->core, s->group, s->manifest->name)
+        : s->has_old  ? index_get(s->core->index, s->replaces)
+                      : NULL;
     struct manifest *m = NULL;
     struct item_record *r;
     struct err e = {0};
@@ -138,7 +134,7 @@ static struct manifest *held_manifest(const struct sharecmd *s)
 
 static void find_namesake(struct sharecmd *s)
 {
-    bool is_served = s->on_end != NULL;
+    bool is_served = s->is_served;
     struct manifest *held = held_manifest(s);
     struct namesake_setup setup = {
         .core = s->core,
@@ -204,6 +200,12 @@ static void on_hashed(void *arg, int code, const char *why, struct manifest *m,
         sharing_end(s, P2P_EVERIFY, _("the file is being written"));
     } else if (s->model != NULL) {
         follow_model(s);
+    } else if (sharing_is_unchanged(s)) {
+        offer(s, manifest_ref(sharing_base(s)));
+    } else if (sharing_base(s) != NULL && !s->is_served &&
+               (s->report.litter == 0 || s->on_end != NULL ||
+                sharing_base(s)->file_count <= m->file_count)) {
+        offer(s, NULL); /* else only litter may be missing */
     } else {
         find_namesake(s);
     }
@@ -240,6 +242,39 @@ static const uint8_t *find_known(void *arg, uint64_t size, size_t count,
                : NULL;
 }
 
+static const uint8_t *find_base(void *arg, const char *path)
+{
+    struct sharecmd *s = arg;
+    const struct index_row *row;
+
+    if (s->model != NULL || s->first.namesake != NULL) {
+        return NULL;
+    }
+    if (!s->is_served) {
+        const char *name = strrchr(path, '/') + 1;
+
+        row = sharing_find_own(s->core, s->group, name, path);
+        if (row == NULL && s->takes_over) {
+            row = sharing_find_own(s->core, s->group, name, NULL);
+        }
+        s->has_old = row != NULL;
+        if (row != NULL) {
+            memcpy(s->replaces, row->hash, sizeof s->replaces);
+        }
+    }
+    s->is_former = false;
+    memcpy(s->former, s->replaces, sizeof s->former);
+    return s->has_old ? s->replaces : NULL;
+}
+
+static void on_base(void *arg, const struct manifest *base)
+{
+    struct sharecmd *s = arg;
+
+    manifest_free(s->base);
+    s->base = manifest_ref(base);
+}
+
 static void on_all_known(void *arg)
 {
     struct sharecmd *s = arg;
@@ -250,6 +285,8 @@ static void on_all_known(void *arg)
 static const struct share_ops sharing_ops = {
     .find_known = find_known,
     .on_all_known = on_all_known,
+    .find_base = find_base,
+    .on_base = on_base,
     .on_report = on_report,
     .on_progress = on_progress,
     .on_done = on_hashed,
@@ -269,12 +306,31 @@ static void start_hashing(struct sharecmd *s, const char *root_pem)
         .keeps_litter = s->keeps_litter,
         .is_for_old_tracker = publication_has_old_tracker(s->core, s->group),
         .model = s->model != NULL ? s->model : s->first.namesake,
+        .parent = s->parent != NULL && s->first.namesake == NULL
+                      ? s->parent->hash
+                      : NULL,
+        .recent = s->recent,
+        .is_private = s->is_private,
         .ops = &sharing_ops,
         .arg = s,
     };
 
     s->started_ms = loop_now_ms(s->core->loop);
     s->share = share_start(&setup);
+}
+
+static void hash_again(struct sharecmd *s)
+{
+    struct manifest *m = s->manifest;
+
+    free(s->stamps);
+    free(s->report.left_out);
+    s->manifest = NULL;
+    s->stamps = NULL;
+    s->report.left_out = NULL;
+    s->phase = TRANSFER_HASHING;
+    start_hashing(s, m->root_pem);
+    manifest_free(m);
 }
 
 static void on_group(void *arg, int code, const char *text, struct group *g)
@@ -318,6 +374,7 @@ static struct sharecmd *sharing_new(struct core *c, uint64_t request,
     s->request = request;
     s->group = mem_strdup(group);
     s->phase = TRANSFER_HASHING;
+    s->hash_again = hash_again;
     s->leaves_path = new_leaves_path(c);
     map_put(c->shares, &s->request, sizeof s->request, s);
     inflight_own(c->inflight, s->request, cancel, s);
@@ -337,6 +394,10 @@ uint64_t sharecmd_order(struct core *c, const struct sharecmd_order *order)
     s = sharing_new(c, ++last, order->group);
     s->top = mem_strdup(order->top);
     s->item_name = mem_strdup(order->name);
+    s->is_served = order->top != NULL;
+    s->recent = order->recent;
+    s->is_private = order->is_private;
+    s->keeps_litter = order->keeps_litter;
     s->is_wanted = order->is_wanted;
     s->on_end = order->on_end;
     s->arg = order->arg;
@@ -375,6 +436,8 @@ void sharecmd_run(struct core *c, const struct command *command)
     s = sharing_new(c, command->request, group);
     s->piece_length = (uint32_t)command->number;
     s->keeps_litter = text_equal(command->text, COMMAND_ALL);
+    s->takes_over = (command->options & COMMAND_OPTION_REPLACE) != 0;
+    s->watches = (command->options & COMMAND_OPTION_WATCH) != 0;
     if (!split_path(s, command->path)) {
         sharing_end(s, P2P_EINVAL, _("the root directory cannot be shared"));
         return;
@@ -443,7 +506,7 @@ bool sharecmd_cancel(struct core *c, uint64_t request)
 {
     struct sharecmd *s = map_get(c->shares, &request, sizeof request);
 
-    if (s == NULL) {
+    if (s == NULL || s->is_adopted) {
         return false;
     }
     cancel(s);
@@ -500,6 +563,9 @@ void sharecmd_fill_rows(const struct core *c, struct rows *rows)
 
     for (s = map_next(c->shares, &cursor, NULL, NULL); s != NULL;
          s = map_next(c->shares, &cursor, NULL, NULL)) {
+        if (s->is_adopted || (s->recent != NULL && s->done == s->total)) {
+            continue; /* the item has a row of its own */
+        }
         row = rows_add(rows);
         row->group = mem_strdup(s->group);
         row->name = mem_strdup(s->name);

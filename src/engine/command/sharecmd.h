@@ -11,6 +11,7 @@ struct core;
 struct command;
 struct listing;
 struct manifest;
+struct map;
 struct rows;
 
 void sharecmd_run(struct core *c, const struct command *command);
@@ -22,17 +23,22 @@ void sharecmd_import(struct core *c, const struct command *command,
                      struct manifest *model, const struct listing *l,
                      const char *publisher);
 
-/* The same for a file that is served: its answer is a call. */
+/* The same for a file that is served, or an item that is watched: its answer is
+ * a call. */
 struct sharecmd_order {
     const char *group;
     const char *path; /* absolute */
-    const char *top;  /* the directory that is served */
+    const char *top;  /* the directory that is served; NULL: a watch */
     const char *name; /* true name of the item */
     /* 32 bytes: the item that this file was before, or NULL. When the content
-     * is the same nothing is published; otherwise the old item is withdrawn
-     * right before the new one is published. */
+     * is the same nothing is published; otherwise its next version is. */
     const uint8_t *replaces;
-    /* Asked when the file is hashed: is it still what should be shared? */
+    /* Of a watch, as in struct share_setup; borrowed until on_end. */
+    const struct map *recent;
+    bool (*is_private)(const char *name);
+    bool keeps_litter;
+    /* Asked when the file is hashed: is it still what should be shared? May be
+     * NULL. */
     bool (*is_wanted)(void *arg);
     /* Once, unless canceled by sharecmd_drop_all(). */
     void (*on_end)(void *arg, int code, const char *text);

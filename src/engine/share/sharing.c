@@ -40,6 +40,8 @@ void sharing_drop(struct sharecmd *s)
     map_remove(s->core->shares, &s->request, sizeof s->request);
     manifest_free(s->manifest);
     manifest_free(s->model);
+    manifest_free(s->base);
+    manifest_free(s->parent);
     free(s->stamps);
     free(s->leaves_path);
     free(s->top);
@@ -62,9 +64,22 @@ void sharing_end(struct sharecmd *s, int code, const char *text)
         sharing_drop(s);
         return;
     }
-    snprintf(why, sizeof why, "%s", text != NULL ? text : _(err_text(code)));
+    snprintf(why, sizeof why, "%s",
+             text != NULL ? text
+             : code != 0  ? _(err_text(code))
+                          : "");
     sharing_drop(s); /* first: the next order may come inside the call */
     on_end(arg, code, why);
+}
+
+bool sharing_go_on(struct sharecmd *s)
+{
+    s->is_looking = false;
+    if (s->is_canceled || s->core->is_stopping) {
+        sharing_end(s, P2P_ECANCELED, _("canceled"));
+        return false;
+    }
+    return true;
 }
 
 void sharing_tell_progress(struct sharecmd *s, enum transfer_state phase,

@@ -3,6 +3,7 @@
  *
  *   group -> hashing -> the search for a namesake    command/sharecmd.c
  *   -> publishing                                    sharing_publish.c
+ *      (as the next version of an item)              sharing_version.c
  *   -> a new item, or an old one in this place       sharing_adopt.c
  */
 #ifndef P2P_ENGINE_SHARING_H
@@ -24,6 +25,11 @@ struct sharing_first {
     char *leaves_path;
     struct receipt_report report;
 };
+
+struct sharecmd;
+
+/* A command's files are published, and about to be served. */
+typedef void (*sharing_cb)(const struct sharecmd *s);
 
 struct sharecmd {
     struct core *core;
@@ -58,10 +64,23 @@ struct sharecmd {
     bool is_looking, is_canceled; /* a cancel waits for places_look() */
     struct timer *retry;          /* while the item is busy; or NULL */
     unsigned tries;
+    bool is_adopted; /* its transfer answers */
+    /* Of a version. */
+    uint8_t replaces[MANIFEST_HASH];
+    bool has_old;
+    struct manifest *base;    /* of that item, if it could be read */
+    struct manifest *parent;  /* the tracker's newest, if that is another */
+    bool takes_over, watches; /* --replace, --watch */
+    bool is_first;            /* the tracker lists none before it */
+    unsigned rounds;
+    void (*hash_again)(struct sharecmd *s);
+    void (*after_note)(struct sharecmd *s);
+    sharing_cb on_shared; /* or NULL */
     /* Of an order; NULL when a command asked for it. */
     char *top, *item_name;
-    uint8_t replaces[MANIFEST_HASH];
-    bool has_old, has_withdrawn;
+    bool is_served, has_withdrawn;
+    const struct map *recent; /* of a watch, as in struct share_setup */
+    bool (*is_private)(const char *name);
     struct listing in_the_way; /* what withdraw_old() withdraws */
     bool (*is_wanted)(void *arg);
     void (*on_end)(void *arg, int code, const char *text);
@@ -73,6 +92,9 @@ void sharing_drop(struct sharecmd *s);
 
 /* Answer, and free it. */
 void sharing_end(struct sharecmd *s, int code, const char *text);
+
+/* After a wait with `is_looking`. False when it has ended instead. */
+bool sharing_go_on(struct sharecmd *s);
 
 void sharing_tell_progress(struct sharecmd *s, enum transfer_state phase,
                            uint64_t done, uint64_t total);

@@ -7,11 +7,13 @@
 #include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/core/inflight.h"
 #include "engine/disk/layout.h"
 #include "engine/index/index.h"
 #include "engine/place/placerow.h"
 #include "engine/place/places.h"
 #include "engine/share/sharing.h"
+#include "engine/share/sharing_version.h"
 #include "engine/store/item.h"
 #include "engine/store/tree.h"
 #include "engine/tracker/profile.h"
@@ -162,29 +164,22 @@ static void look(struct sharecmd *s, struct index_row *row, places_look_cb cb)
     places_look(s->core, row, cb, s);
 }
 
-/* False when it has ended instead. */
-static bool go_on(struct sharecmd *s)
-{
-    s->is_looking = false;
-    if (s->is_canceled || s->core->is_stopping) {
-        sharing_end(s, P2P_ECANCELED, _("canceled"));
-        return false;
-    }
-    return true;
-}
-
 /* ---- A new item ---------------------------------------------------------- */
 
-/* Only now may "serve" count it: its answer waits for what is queued. */
+/* Only now may the old version go, and "serve" count it: its answer waits for
+ * what is queued. */
 static void on_stored(void *arg)
 {
     struct sharecmd *s = arg;
+    const struct index_row *row = index_listed(s->core->index, &s->listing);
 
-    if (go_on(s)) {
-        sharing_end(
-            s,
-            index_listed(s->core->index, &s->listing) != NULL ? 0 : P2P_ENOENT,
-            NULL);
+    if (!s->core->is_stopping) {
+        sharing_retire(s);
+    }
+    if (s->is_adopted) {
+        sharing_drop(s);
+    } else if (sharing_go_on(s)) {
+        sharing_end(s, row != NULL ? 0 : P2P_ENOENT, NULL);
     }
 }
 
@@ -193,13 +188,16 @@ static void add_item(struct sharecmd *s)
     struct item_record *r = mem_calloc(1, sizeof *r);
     struct transfer *t;
 
+    if (s->on_shared != NULL) {
+        s->on_shared(s);
+    }
     r->group = mem_strdup(s->group);
     r->name = mem_strdup(s->manifest->name);
     r->directory = mem_strdup(s->directory);
     r->file_name = mem_strdup(s->name);
     r->listing = s->listing;
     memcpy(r->publisher, s->publisher, sizeof r->publisher);
-    r->is_served = s->on_end != NULL;
+    r->is_served = s->is_served;
     r->wish = ITEM_RUN;
     r->complete = true;
     r->manifest = s->manifest;
@@ -211,16 +209,19 @@ static void add_item(struct sharecmd *s)
                    s->on_end == NULL ? s->request : 0);
     mem_set_string(&s->leaves_path, NULL); /* the adoption renames it */
     t = transfer_live(s->core, r->manifest->hash);
-    if (s->on_end != NULL) {
+    if (s->is_served) {
         transfer_set_origin(t, true);
-        s->is_looking = true;
-        transfer_when_stored(t, on_stored, s);
-        return;
-    }
-    if (r->manifest->is_directory) {
+    } else if (r->manifest->is_directory && s->on_end != NULL) {
+        transfer_receipt_set_report(t, &s->report);
+    } else if (r->manifest->is_directory) {
         tell_report(s, t);
     }
-    sharing_drop(s);
+    s->is_looking = true;
+    s->is_adopted = s->on_end == NULL;
+    if (s->is_adopted) {
+        inflight_disown(s->core->inflight, s->request, s);
+    }
+    transfer_when_stored(t, on_stored, s);
 }
 
 /* Under its old name a renamed item is served from the new path, too. */
@@ -230,7 +231,7 @@ static void on_former_looked(void *arg, enum place_state state, const char *why)
     struct index_row *row;
 
     (void)why;
-    if (!go_on(s)) {
+    if (!sharing_go_on(s)) {
         return;
     }
     row = index_get(s->core->index, s->former);
@@ -246,7 +247,7 @@ static void on_former_looked(void *arg, enum place_state state, const char *why)
 
 static void on_opened(void *arg)
 {
-    if (go_on(arg)) {
+    if (sharing_go_on(arg)) {
         sharing_adopt(arg);
     }
 }
@@ -267,14 +268,18 @@ static void keep_item(struct sharecmd *s, struct index_row *row)
     if (t != NULL) {
         transfer_set_listing(t, &s->listing, s->publisher);
     }
+    sharing_retire(s);
     if (s->on_end != NULL) {
-        placerow_set_origin(row, true);
+        placerow_set_origin(row, s->is_served);
         sharing_end(s, 0, NULL);
     } else if (t == NULL) {
         sharing_end(s, P2P_ECANCELED, _("canceled"));
     } else {
         if (s->manifest->is_directory) {
             tell_report(s, t);
+        }
+        if (s->on_shared != NULL) {
+            s->on_shared(s);
         }
         transfer_resume(t, s->request);
         sharing_drop(s);
@@ -325,13 +330,14 @@ static void on_looked(void *arg, enum place_state state, const char *why)
     struct index_row *row;
 
     (void)why;
-    if (!go_on(s)) {
+    if (!sharing_go_on(s)) {
         return;
     }
     row = index_get(s->core->index, s->manifest->hash);
     if (row == NULL) {
         add_item(s);
     } else if (state != PLACE_HERE || row->state == INDEX_DAMAGED ||
+               s->takes_over ||
                (row->transfer != NULL &&
                 transfer_state(row->transfer) == TRANSFER_CHECKING)) {
         move_item(s, row);

@@ -14,31 +14,51 @@
 #include "engine/order/inquiry.h"
 #include "engine/share/sharing.h"
 #include "engine/share/sharing_adopt.h"
+#include "engine/share/sharing_version.h"
 #include "engine/tracker/catalog.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/publication.h"
 #include "engine/transfer/transfer.h"
-#include "engine/transfer/transfer_pool.h"
-#include "engine/transfer/transfer_row.h"
 #include "engine/transfer/transfer_view.h"
 #include "util/err.h"
+#include "util/hex.h"
 #include "util/intl.h"
 #include "util/mem.h"
+
+enum { ROUNDS_MAX = 4 /* while others keep publishing under its name */ };
 
 static void refuse_twin(struct sharecmd *s)
 {
     char sentence[ERR_TEXT_MAX];
 
-    snprintf(sentence, sizeof sentence,
-             _("%s already holds another item called %s; rename yours, or "
-               "unpublish the other one first"),
-             s->group, s->manifest->name);
+    snprintf(
+        sentence, sizeof sentence,
+        s->is_served ? _("%s already holds another item called %s; rename "
+                         "yours, or unpublish the other one first")
+        : s->has_old
+            ? _("%s has a newer version of %s, from another computer or "
+                "path of yours; 'upload_file --replace' publishes this one "
+                "over it")
+            : _("%s already holds another item called %s; rename yours, "
+                "or make it the next version with 'upload_file --replace'"),
+        s->group, s->manifest->name);
+    sharing_forget_note(s);
     sharing_end(s, P2P_EEXIST, sentence);
 }
 
 static void withdraw_old(struct sharecmd *s);
+static void send_item(struct sharecmd *s);
+static void share_nearby(struct sharecmd *s);
+
+static bool is_manifest(const struct manifest *m, const char *hash)
+{
+    uint8_t bytes[MANIFEST_HASH];
+
+    return m != NULL && hex_decode(hash, bytes, sizeof bytes) == 0 &&
+           memcmp(m->hash, bytes, sizeof bytes) == 0;
+}
 
 /* Does another computer of ours offer the item that is in the way? */
 static void on_holders(void *arg, int code, const char *text, json_t *result)
@@ -64,48 +84,106 @@ static void on_holders(void *arg, int code, const char *text, json_t *result)
     withdraw_old(s);
 }
 
-/* We published it and do not have it any more: this computer lost its power
- * between the publishing and the note of it, and then the file changed. */
-static const struct catalog_file *find_left_over(const struct sharecmd *s,
-                                                 const struct catalog *k)
+/* What the group lists as mine under its name. */
+static const struct catalog_file *find_own(const struct sharecmd *s,
+                                           const struct catalog *k)
 {
     const struct catalog_file *f = catalog_named(k, s->listing.name);
 
-    while (f != NULL &&
-           (f->publisher == NULL || strcmp(f->by, s->listing.by) != 0)) {
+    while (f != NULL && (f->is_nearby || strcmp(f->by, s->listing.by) != 0)) {
         f = catalog_next_named(f);
     }
-    return f != NULL && s->on_end != NULL && !s->has_withdrawn &&
-                   index_listed(s->core->index,
-                                (struct listing[]){catalog_listing(f)}) == NULL
-               ? f
-               : NULL;
+    return f;
+}
+
+/* A manifest names its base, so it is built again. */
+static void on_parent(void *arg, int code, const char *text, struct manifest *m)
+{
+    struct sharecmd *s = arg;
+
+    manifest_free(s->parent);
+    s->parent = m;
+    if (!sharing_go_on(s)) {
+        return;
+    }
+    if (code != 0) {
+        sharing_end(s, code, text);
+    } else {
+        s->hash_again(s);
+    }
+}
+
+/* `f` is not the version that was followed. It may be one that this computer
+ * sent before it lost its power, or one that it has published meanwhile. */
+static void follow_other(struct sharecmd *s, const struct catalog_file *f)
+{
+    const struct listing l = catalog_listing(f);
+    const struct index_row *row = index_listed(s->core->index, &l);
+    const struct index_row *here =
+        sharing_find_own(s->core, s->group, s->name, s->path);
+
+    if (s->is_served && !s->has_withdrawn &&
+        (row == NULL ||
+         (s->has_old && row == index_get(s->core->index, s->replaces)))) {
+        s->in_the_way = l;
+        route_call(s->core, s->group, "swarm.peers",
+                   json_pack("{s:s}", "hash", f->hash), on_holders, s);
+    } else if (!s->is_served && s->model == NULL &&
+               (s->takes_over || sharing_is_noted(s, f->hash) ||
+                (here != NULL && here->serial >= f->serial))) {
+        s->is_looking = true;
+        inquiry_start(s->core, &l, on_parent, s);
+    } else {
+        refuse_twin(s);
+    }
+}
+
+static void take_listed(struct sharecmd *s, const struct catalog_file *f)
+{
+    if (s->on_end == NULL && is_manifest(s->base, f->hash)) {
+        core_notice(s->core, NOTICE_DONE, s->group, s->manifest->name,
+                    _("%s is up to date in %s: nothing has changed"),
+                    s->manifest->name, s->group);
+    }
+    s->listing = catalog_listing(f);
+    snprintf(s->publisher, sizeof s->publisher, "%s", f->publisher);
+    sharing_adopt(s);
 }
 
 static void on_compared(void *arg, int code, const char *text,
                         const struct catalog *k)
 {
     struct sharecmd *s = arg;
-    const struct catalog_file *same, *left;
+    const struct catalog_file *same, *own;
 
+    if (code != 0 && filelist_seek(s->core->files, s->group, code)) {
+        share_nearby(s);
+        return;
+    }
     if (code != 0) {
         sharing_end(s, code, text);
         return;
     }
     same = catalog_get(k, s->listing.hash);
-    left = find_left_over(s, k);
+    own = find_own(s, k);
     if (same != NULL && same->publisher != NULL &&
         inquiry_fits((struct listing[]){catalog_listing(same)}, s->manifest)) {
-        s->listing = catalog_listing(same);
-        snprintf(s->publisher, sizeof s->publisher, "%s", same->publisher);
-        sharing_adopt(s);
-    } else if (left != NULL) {
-        s->in_the_way = catalog_listing(left);
-        route_call(s->core, s->group, "swarm.peers",
-                   json_pack("{s:s}", "hash", left->hash), on_holders, s);
-    } else {
+        take_listed(s, same);
+    } else if (s->rounds++ == ROUNDS_MAX) {
         refuse_twin(s);
+    } else if (own == NULL || own == same ||
+               (s->manifest->has_base &&
+                is_manifest(sharing_base(s), own->hash))) {
+        s->is_first = own == NULL || own == same;
+        send_item(s);
+    } else {
+        follow_other(s, own);
     }
+}
+
+static void compare(struct sharecmd *s)
+{
+    filelist_ask(s->core->files, s->group, s->listing.name, on_compared, s);
 }
 
 /* Have I shared something else under this name? */
@@ -136,6 +214,9 @@ static void share_nearby(struct sharecmd *s)
 
     if (listing_state(&s->listing, r) != LISTING_COUNTS) {
         sharing_end(s, P2P_EACCES, _(err_text(P2P_EACCES)));
+    } else if (s->has_old && !is_manifest(s->base, s->listing.hash)) {
+        sharing_end(s, P2P_ENOTRACKER,
+                    _("a new version needs the tracker, which is away"));
     } else if (has_twin(s)) {
         refuse_twin(s);
     } else {
@@ -149,19 +230,34 @@ static void share_nearby(struct sharecmd *s)
     }
 }
 
+static void tell_published(const struct sharecmd *s)
+{
+    const char *name = s->manifest->name;
+    char *changes = NULL;
+
+    if (s->is_first) {
+        core_notice(s->core, NOTICE_DONE, s->group, name,
+                    _("%s is shared with %s"), name, s->group);
+    } else {
+        changes = sharing_describe_changes(s);
+        core_notice(s->core, NOTICE_DONE, s->group, name,
+                    _("%s is updated in %s: %s"), name, s->group, changes);
+    }
+    free(changes);
+}
+
 static void on_published(void *arg, int code, const char *text)
 {
     struct sharecmd *s = arg;
 
     s->publication = NULL;
-    if (code == 0 && s->on_end == NULL) {
-        core_notice(s->core, NOTICE_DONE, s->group, s->manifest->name,
-                    _("%s is shared with %s"), s->manifest->name, s->group);
+    if (code == 0 && !s->is_served) {
+        tell_published(s);
     }
     if (code == 0) {
         sharing_adopt(s);
-    } else if (code == P2P_EEXIST) {
-        filelist_ask(s->core->files, s->group, s->listing.name, on_compared, s);
+    } else if (code == P2P_EEXIST || (code == P2P_ENOENT && !s->is_first)) {
+        compare(s);
     } else if (filelist_seek(s->core->files, s->group, code)) {
         share_nearby(s);
     } else {
@@ -181,46 +277,85 @@ static void on_sent(void *arg, uint64_t done, uint64_t total)
     sharing_tell_progress(arg, TRANSFER_PUBLISHING, done, total);
 }
 
-void sharing_publish(struct sharecmd *s)
+static void start_sending(struct sharecmd *s)
 {
     static const struct publication_ops ops = {.manifest = manifest_of,
                                                .on_progress = on_sent,
                                                .on_done = on_published};
     struct err e = {0};
 
-    if (publication_sign(s->core, s->group, s->manifest, &s->listing, &e) ==
-        0) {
-        snprintf(s->publisher, sizeof s->publisher, "%s",
-                 profile_user(s->core->profile));
-        if (filelist_has_neighbours(s->core->files, s->group)) {
-            session_retry(s->core->session);
-            share_nearby(s);
-            return;
-        }
-        s->publication = publication_start(s->core, PUBLICATION_NEW, s->group,
-                                           &s->listing, &ops, s, &e);
-    }
+    s->publication =
+        s->is_first ? publication_start(s->core, PUBLICATION_NEW, s->group,
+                                        &s->listing, &ops, s, &e)
+                    : publication_start_version(s->core, s->group, &s->listing,
+                                                sharing_base(s), &ops, s, &e);
     if (s->publication == NULL) {
         sharing_end(s, e.code, e.text);
+    }
+}
+
+/* False when it has ended instead. */
+static bool sign(struct sharecmd *s)
+{
+    struct err e = {0};
+
+    if (publication_sign(s->core, s->group, s->manifest, &s->listing, &e) < 0) {
+        sharing_end(s, e.code, e.text);
+        return false;
+    }
+    snprintf(s->publisher, sizeof s->publisher, "%s",
+             profile_user(s->core->profile));
+    return true;
+}
+
+/* The list may have raised the serial. Of the many files of a served directory
+ * none waits for a note. */
+static void send_item(struct sharecmd *s)
+{
+    if (s->rounds > 0 && !sign(s)) {
+        return;
+    }
+    if (s->is_served) {
+        start_sending(s);
+    } else {
+        sharing_note(s, start_sending);
+    }
+}
+
+void sharing_publish(struct sharecmd *s)
+{
+    const struct index_row *old =
+        s->has_old ? index_get(s->core->index, s->replaces) : NULL;
+    bool is_same = s->has_old &&
+                   memcmp(s->manifest->hash, s->replaces, MANIFEST_HASH) == 0;
+
+    if (is_same && s->is_served && s->base != NULL) { /* only touched */
+        sharing_adopt(s);
+    } else if (!sign(s)) {
+        return;
+    } else if (filelist_has_neighbours(s->core->files, s->group)) {
+        session_retry(s->core->session);
+        share_nearby(s);
+    } else if (s->has_old && !s->is_served) {
+        compare(s);
+    } else {
+        s->is_first = sharing_base(s) == NULL || is_same ||
+                      (old != NULL && strcmp(old->by, s->listing.by) != 0);
+        send_item(s);
     }
 }
 
 static void on_withdrawn(void *arg, int code, const char *text)
 {
     struct sharecmd *s = arg;
-    struct index_row *old =
-        s->has_old ? index_get(s->core->index, s->replaces) : NULL;
 
     s->publication = NULL;
-    /* What somebody else shared first stays, beside the new one. */
     if (code != 0 && code != P2P_ENOENT && code != P2P_EACCES) {
         sharing_end(s, code, text);
-        return;
+    } else {
+        s->is_first = true;
+        send_item(s);
     }
-    if (old != NULL) {
-        transfer_pool_forget(s->core, old, 0);
-    }
-    sharing_publish(s);
 }
 
 static void withdraw_old(struct sharecmd *s)
@@ -233,19 +368,5 @@ static void withdraw_old(struct sharecmd *s)
                                        &s->in_the_way, &ops, s, &e);
     if (s->publication == NULL) {
         sharing_end(s, e.code, e.text);
-    }
-}
-
-void sharing_replace(struct sharecmd *s)
-{
-    const struct index_row *old = index_get(s->core->index, s->replaces);
-
-    if (old == NULL || transfer_row_is_unreadable(old)) {
-        sharing_publish(s);
-    } else if (memcmp(s->manifest->hash, s->replaces, MANIFEST_HASH) != 0) {
-        indexrow_listing(old, &s->in_the_way);
-        withdraw_old(s);
-    } else { /* touched, not changed */
-        sharing_adopt(s);
     }
 }

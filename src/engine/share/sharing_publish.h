@@ -6,11 +6,8 @@
 
 struct sharecmd;
 
-/* Both go on with sharing_adopt(), or end `s`. */
+/* Goes on with sharing_adopt(), or ends `s`. With s->has_old it is the next
+ * version of that item, unless it is the same. */
 void sharing_publish(struct sharecmd *s);
-
-/* A served file that was the item s->replaces: that is withdrawn first, unless
- * the content is the same. */
-void sharing_replace(struct sharecmd *s);
 
 #endif /* P2P_ENGINE_SHARING_PUBLISH_H */

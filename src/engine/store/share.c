@@ -24,22 +24,24 @@
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "crypto/merkle.h"
 #include "crypto/sha256.h"
 #include "engine/disk/disk.h"
-#include "engine/disk/guard.h"
-#include "engine/store/choice.h"
+#include "engine/index/profiledb.h"
+#include "engine/store/carry.h"
 #include "engine/store/hasher.h"
 #include "engine/store/item.h"
 #include "engine/store/leaves.h"
+#include "engine/store/place.h"
 #include "engine/store/tree.h"
-#include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "util/standin.h"
 #include "wire/manifest.h"
@@ -49,7 +51,8 @@ enum {
                                       hand over, short enough to stop soon */
     CHUNK_PIECES = 64,             /* of small files, each opened */
     PROGRESS_MS = 250,
-    INFO_FILE = 68, /* "1:", "d0:d6:lengthi1e11:pieces root32:...ee" */
+    MANY_PIECES = 32768, /* a version that grows past it gets longer ones */
+    INFO_FILE = 68,      /* "1:", "d0:d6:lengthi1e11:pieces root32:...ee" */
     INFO_EMPTY = 19,
     INFO_DATE = 19, /* "5:mtimei1700000000e" */
 };
@@ -69,8 +72,11 @@ struct share {
 
     struct profiledb *db;
     uint8_t known_item[MANIFEST_HASH];
-    struct bitfield *known; /* files that have their hashes from it; or NULL */
-    bool is_all_known;
+    bool has_known, is_base, is_all_known;
+    struct carry *known; /* or NULL */
+    uint8_t *parent;
+    struct map *recent;
+    bool (*is_private)(const char *name);
 
     struct tree tree;
     uint32_t piece_count;
@@ -106,7 +112,9 @@ static void share_unref(struct share *s)
     tree_close(&s->tree);
     manifest_free(s->manifest);
     manifest_free(s->model);
-    bitfield_free(s->known);
+    carry_free(s->known);
+    map_free(s->recent, NULL);
+    free(s->parent);
     free(s->hashes);
     free(s->leaves_path);
     free(s->root_pem);
@@ -175,7 +183,7 @@ static int check_extent(const struct share *s, struct err *e)
 
 static int number_pieces(struct share *s, struct err *e)
 {
-    uint64_t pieces = 0;
+    uint64_t pieces = 0, all = 0; /* to hash; with those that are known */
     size_t i;
 
     for (i = 0; i < s->tree.count; i++) {
@@ -183,7 +191,7 @@ static int number_pieces(struct share *s, struct err *e)
         uint64_t count =
             (f->stamp.size + s->piece_length - 1) / s->piece_length;
 
-        if (count > MANIFEST_PIECES_MAX - pieces) {
+        if (count > MANIFEST_PIECES_MAX - all) {
             return err_set(e, P2P_ETOOBIG,
                            _("%s has more than the limit of %d pieces; give a "
                              "larger piece size, up to %dM"),
@@ -191,8 +199,9 @@ static int number_pieces(struct share *s, struct err *e)
                            MANIFEST_PIECE_MAX >> 20);
         }
         f->first_piece = (uint32_t)pieces;
-        f->piece_count = (uint32_t)count;
-        pieces += count;
+        f->piece_count = f->source == 0 ? (uint32_t)count : 0;
+        pieces += f->piece_count;
+        all += count;
         s->tree.extent.info += info_bytes(f);
     }
     s->piece_count = (uint32_t)pieces;
@@ -205,21 +214,114 @@ static bool is_piece_length(uint32_t length)
            (length & (length - 1)) == 0;
 }
 
+/* A file that was only renamed is as quiet as its content. */
+static bool is_fresh(const struct share *s, const struct storage_stamp *stamp)
+{
+    struct timespec now;
+    int64_t age_ms;
+
+    (void)clock_gettime(CLOCK_REALTIME, &now);
+    age_ms = now.tv_sec * 1000 + (now.tv_nsec - stamp->ctime_ns) / 1000000;
+    return age_ms >= 0 && age_ms < SHARE_QUIET_MS &&
+           carry_find(s->known, stamp) == 0;
+}
+
+static enum leftout_cause filter(void *arg, const char *path,
+                                 const struct storage_stamp *stamp)
+{
+    const struct share *s = arg;
+    const char *slash = strrchr(path, '/');
+
+    if (s->is_private(slash != NULL ? slash + 1 : path) &&
+        !carry_has(s->known, path)) {
+        return LEFTOUT_TEMPORARY;
+    }
+    return map_get_text(s->recent, path) != NULL ||
+                   (stamp != NULL && is_fresh(s, stamp))
+               ? LEFTOUT_CHANGED
+               : LEFTOUT_NONE;
+}
+
+static void on_mount(void *arg, const char *point)
+{
+    const struct share *s = arg;
+    char *path = mem_printf("%s/%s", s->tree.path, point);
+
+    place_note(s->db, path);
+    free(path);
+}
+
 static void scan_work(void *arg)
 {
     struct chunk *c = arg;
     struct share *s = c->s;
-    struct tree_setup setup = {.path = s->path,
-                               .top = s->top,
-                               .keeps_litter = s->keeps_litter,
-                               .model = s->model,
-                               .cancel = &s->is_cancelled};
+    struct tree_setup setup = {
+        .path = s->path,
+        .top = s->top,
+        .keeps_litter = s->keeps_litter,
+        .model = s->model,
+        .cancel = &s->is_cancelled,
+        .filter = s->recent != NULL ? filter : NULL,
+        .on_mount = s->db != NULL && s->top == NULL ? on_mount : NULL,
+        .arg = s};
 
-    if (tree_scan(&s->tree, &setup, &c->err) < 0) {
+    if (s->recent != NULL &&
+        (!s->is_base ||
+         (s->known = carry_load(s->db, s->known_item)) == NULL)) {
+        (void)err_set(&c->err, P2P_ENOENT,
+                      _("its last version is not here; share it again"));
         return;
     }
+    (void)tree_scan(&s->tree, &setup, &c->err);
+}
+
+/* With another length all is hashed, and travels, again. */
+static uint32_t choose_piece_length(const struct share *s)
+{
+    uint32_t usual = manifest_choose_piece_length(s->tree.size);
+    const struct manifest *base =
+        s->is_base && s->known != NULL ? s->known->record->manifest : NULL;
+    uint64_t most;
+
+    if (base == NULL) {
+        return usual;
+    }
+    most = base->size / base->piece_length > MANY_PIECES || s->tree.held != NULL
+               ? MANIFEST_PIECES_MAX / 2
+               : MANY_PIECES;
+    return usual > base->piece_length &&
+                   s->tree.size / base->piece_length > most
+               ? usual
+               : base->piece_length;
+}
+
+static bool has_known_pieces(const struct share *s)
+{
+    return s->known != NULL &&
+           s->known->record->manifest->piece_length == s->piece_length;
+}
+
+static int make_leaves(struct share *s, struct err *e)
+{
+    (void)unlink(s->leaves_path);
+    s->leaves_fd =
+        open(s->leaves_path, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW,
+             0600);
+    return s->leaves_fd < 0
+               ? err_set_errno(e, errno, _("cannot make %s"), s->leaves_path)
+               : 0;
+}
+
+static void plan_work(void *arg)
+{
+    struct chunk *c = arg;
+    struct share *s = c->s;
+
+    if (s->has_known && s->known == NULL) {
+        s->known = carry_load(s->db, s->known_item);
+    }
     if (s->piece_length == 0) {
-        s->piece_length = manifest_choose_piece_length(s->tree.size);
+        s->piece_length = choose_piece_length(s);
     }
     if (!is_piece_length(s->piece_length)) {
         (void)err_set(&c->err, P2P_EINVAL,
@@ -227,17 +329,14 @@ static void scan_work(void *arg)
                       "16 MiB");
         return;
     }
-    if (number_pieces(s, &c->err) < 0) {
-        return;
+    s->is_all_known = has_known_pieces(s) && carry_match(s->known, &s->tree);
+    for (size_t i = 0; i < s->tree.count; i++) {
+        c->bytes +=
+            s->tree.files[i].source > 0 ? s->tree.files[i].stamp.size : 0;
     }
-    s->hashes = mem_calloc((size_t)s->piece_count + 1, sizeof *s->hashes);
-    (void)unlink(s->leaves_path);
-    s->leaves_fd =
-        open(s->leaves_path, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW,
-             0600);
-    if (s->leaves_fd < 0) {
-        (void)err_set_errno(&c->err, errno, _("cannot make %s"),
-                            s->leaves_path);
+    if (number_pieces(s, &c->err) == 0) {
+        s->hashes = mem_calloc((size_t)s->piece_count + 1, sizeof *s->hashes);
+        (void)make_leaves(s, &c->err);
     }
 }
 
@@ -288,55 +387,6 @@ static int hash_piece(struct share *s, int fd, uint64_t offset, uint32_t length,
 static uint64_t leaves_place(const struct share *s, uint32_t piece)
 {
     return (uint64_t)piece * (s->piece_length / MERKLE_BLOCK) * SHA256_SIZE;
-}
-
-/* A file keeps its inode and its ctime when a directory above it is moved. */
-static bool take_known(struct share *s, const struct item_record *r,
-                       size_t file)
-{
-    const struct tree_file *f = &s->tree.files[file];
-    const struct manifest_file *old = &r->manifest->files[file];
-
-    if (!choice_has(r->chosen, file) || old->size != f->stamp.size ||
-        r->stamps[file].device != f->stamp.device ||
-        storage_stamp_compare(&r->stamps[file], &f->stamp) != STAMP_PROVEN) {
-        return false;
-    }
-    for (uint32_t i = 0; i < f->piece_count; i++) {
-        memcpy(s->hashes[f->first_piece + i],
-               manifest_piece_hash(r->manifest, old->first_piece + i),
-               SHA256_SIZE);
-    }
-    (void)bitfield_set(s->known, (uint32_t)file);
-    return true;
-}
-
-/* The leaves of these files are left as holes, and made when a peer asks. */
-static void known_work(void *arg)
-{
-    struct chunk *c = arg;
-    struct share *s = c->s;
-    struct item_record *r = NULL;
-    struct err e = {0};
-
-    if (guard_works(s->tree.path) &&
-        item_load(s->db, s->known_item, &r, &e) == 0 && r->stamps != NULL &&
-        r->good == NULL && r->manifest->file_count == s->tree.count &&
-        r->manifest->piece_length == s->piece_length &&
-        ftruncate(s->leaves_fd, (off_t)leaves_place(s, s->piece_count)) == 0) {
-        s->known = bitfield_new((uint32_t)s->tree.count);
-        s->is_all_known = r->manifest->is_directory == s->tree.is_directory;
-        for (size_t i = 0; i < s->tree.count; i++) {
-            bool is_known = take_known(s, r, i);
-
-            c->bytes += is_known ? s->tree.files[i].stamp.size : 0;
-            s->is_all_known &=
-                is_known && (!s->tree.is_directory ||
-                             strcmp(r->manifest->files[i].true_path,
-                                    s->tree.files[i].path) == 0);
-        }
-    }
-    item_record_free(r);
 }
 
 static int keep_leaves(const struct share *s, uint32_t piece, uint32_t count,
@@ -398,10 +448,7 @@ static int hash_file(struct share *s, size_t file, uint32_t *piece,
     struct tree_file *f = &s->tree.files[file];
     uint32_t at = *piece, end = f->first_piece + f->piece_count;
     int fd = -1;
-    bool is_known = s->known != NULL && bitfield_test(s->known, (uint32_t)file);
-    int rv = f->piece_count > 0 && !is_known
-                 ? tree_open(&s->tree, file, &fd, &c->err)
-                 : 0;
+    int rv = f->piece_count > 0 ? tree_open(&s->tree, file, &fd, &c->err) : 0;
 
     *piece = end = end < c->end ? end : c->end;
     if (fd < 0) {
@@ -443,50 +490,59 @@ static const char *item_name(const struct share *s)
     return s->name != NULL && !s->tree.is_directory ? s->name : s->tree.name;
 }
 
-/* Move the hashes of a file to the pieces from `first` on, further ahead. */
-static int move_pieces(struct share *s, struct tree_file *f, uint32_t first,
-                       struct err *e)
+static const struct manifest_file *known_file(const struct share *s,
+                                              const struct tree_file *f)
 {
-    uint64_t from = leaves_place(s, f->first_piece);
-    uint64_t to = leaves_place(s, first);
-    uint64_t size =
-        (f->stamp.size + MERKLE_BLOCK - 1) / MERKLE_BLOCK * SHA256_SIZE;
+    return f->source > 0 ? &s->known->record->manifest->files[f->source - 1]
+                         : NULL;
+}
+
+/* Leaves that cannot be read are left as holes, and made when a peer asks. */
+static int copy_leaves(const struct share *s, int fd, uint64_t size,
+                       uint64_t from, uint64_t to)
+{
+    uint64_t bytes = (size + MERKLE_BLOCK - 1) / MERKLE_BLOCK * SHA256_SIZE;
     int rv = 0;
 
-    memmove(s->hashes + first, s->hashes + f->first_piece,
-            f->piece_count * sizeof *s->hashes);
-    f->first_piece = first;
-    size = leaves_are_kept(f->stamp.size) ? size : 0;
-    for (uint64_t at = 0; at < size && rv == 0; at += DISK_BUFFER) {
-        size_t now = size - at < DISK_BUFFER ? size - at : DISK_BUFFER;
+    for (uint64_t at = 0; leaves_are_kept(size) && at < bytes && rv == 0;
+         at += DISK_BUFFER) {
+        size_t now = bytes - at < DISK_BUFFER ? bytes - at : DISK_BUFFER;
 
-        rv = fd_pread_all(s->leaves_fd, disk_scratch(), now, from + at);
-        if (rv == 0) {
+        if (fd >= 0 && fd_pread_all(fd, disk_scratch(), now, from + at) == 0) {
             rv = fd_pwrite_all(s->leaves_fd, disk_scratch(), now, to + at);
         }
     }
+    return rv;
+}
+
+/* Known files were not hashed, and those that failed have left gaps: the leaves
+ * move to the pieces that they have in the manifest. */
+static int gather_leaves(struct share *s, struct err *e)
+{
+    const struct manifest *m = s->manifest;
+    int hashed = s->leaves_fd, rv = make_leaves(s, e);
+    int known = has_known_pieces(s) ? leaves_open(profiledb_dir(s->db),
+                                                  s->known->record->manifest)
+                                    : -1;
+
+    for (size_t i = 0; i < m->file_count && rv == 0; i++) {
+        const struct tree_file *f = &s->tree.files[i];
+        const struct manifest_file *old = known_file(s, f);
+
+        rv = copy_leaves(
+            s, old != NULL ? known : hashed, f->stamp.size,
+            leaves_place(s, old != NULL ? old->first_piece : f->first_piece),
+            leaves_place(s, m->files[i].first_piece));
+    }
+    if (rv == 0 && s->known != NULL &&
+        ftruncate(s->leaves_fd, (off_t)leaves_place(s, m->piece_count)) < 0) {
+        rv = err_from_errno(errno);
+    }
+    fd_close(known);
+    fd_close(hashed);
     return rv < 0 ? err_set(e, rv, _("cannot write %s: %s"), s->leaves_path,
                             _(err_text(rv)))
                   : 0;
-}
-
-/* Files that failed while they were hashed have left gaps in the pieces. */
-static int close_gaps(struct share *s, struct err *e)
-{
-    uint32_t first = 0;
-    int rv = 0;
-
-    for (size_t i = 0; i < s->tree.count && rv == 0; i++) {
-        struct tree_file *f = &s->tree.files[i];
-
-        rv = f->first_piece != first ? move_pieces(s, f, first, e) : 0;
-        first += f->piece_count;
-    }
-    if (rv == 0 && first < s->piece_count &&
-        ftruncate(s->leaves_fd, (off_t)leaves_place(s, first)) < 0) {
-        rv = err_set_errno(e, errno, _("cannot write %s"), s->leaves_path);
-    }
-    return rv;
 }
 
 static const char *or_else(const char *standin, const char *path)
@@ -513,6 +569,7 @@ static void fill_source(const struct share *s, const char *name,
 
     for (i = 0; i < s->tree.count; i++) {
         const struct tree_file *f = &s->tree.files[i];
+        const struct manifest_file *old = known_file(s, f);
         uint8_t(*hashes)[32] = s->hashes + f->first_piece;
 
         files[i].path =
@@ -528,6 +585,11 @@ static void fill_source(const struct share *s, const char *name,
                              f->stamp.size, s->piece_length, files[i].root);
         }
         files[i].layer = f->piece_count > 1 ? hashes[0] : NULL;
+        if (old != NULL) {
+            files[i].piece_count = old->piece_count;
+            files[i].layer = old->layer;
+            memcpy(files[i].root, old->root, sizeof old->root);
+        }
     }
     for (i = 0; i < s->tree.extra_count; i++) {
         struct manifest_source_file *to = &files[s->tree.count + i];
@@ -541,6 +603,11 @@ static void fill_source(const struct share *s, const char *name,
     }
 }
 
+static bool has_base(const struct share *s)
+{
+    return s->is_base && s->known != NULL;
+}
+
 static void build_manifest(struct share *s, struct err *e)
 {
     char *name = standin_name(item_name(s));
@@ -550,6 +617,9 @@ static void build_manifest(struct share *s, struct err *e)
         .is_directory = s->tree.is_directory,
         .piece_length = s->piece_length,
         .root_pem = s->root_pem,
+        .base = s->parent != NULL ? s->parent
+                : has_base(s)     ? s->known_item
+                                  : NULL,
         .file_count = s->tree.count + s->tree.extra_count,
     };
 
@@ -564,13 +634,32 @@ static void build_manifest(struct share *s, struct err *e)
     free(name);
 }
 
+static int keep_entries(struct share *s, struct err *e)
+{
+    int rv = has_base(s) ? carry_keep(s->known, &s->tree, s->recent, e) : 0;
+
+    for (size_t i = 0; i < s->tree.count && rv == 0; i++) {
+        if (s->tree.files[i].source > 0 && !has_known_pieces(s)) {
+            rv = err_set(e, P2P_EIO,
+                         _("%s cannot be read now, and another piece size "
+                           "needs every file"),
+                         s->tree.files[i].path);
+        }
+    }
+    return rv;
+}
+
 static void finish_work(void *arg)
 {
     struct chunk *c = arg;
+    struct share *s = c->s;
 
-    if (tree_finish(&c->s->tree, &c->err) == 0 &&
-        close_gaps(c->s, &c->err) == 0) {
-        build_manifest(c->s, &c->err);
+    if (tree_finish(&s->tree, &c->err) == 0 && keep_entries(s, &c->err) == 0) {
+        build_manifest(s, &c->err);
+    }
+    if (c->err.code == 0 &&
+        (s->known != NULL || s->manifest->piece_count != s->piece_count)) {
+        (void)gather_leaves(s, &c->err);
     }
 }
 
@@ -592,7 +681,10 @@ static void hand_over(struct share *s)
     close(s->leaves_fd);
     s->leaves_fd = -1;
     s->manifest = NULL;
-    if (s->is_all_known && bitfield_size(s->known) == m->file_count) {
+    if (has_base(s)) {
+        s->ops->on_base(s->arg, s->known->record->manifest);
+    }
+    if (s->is_all_known) {
         s->ops->on_all_known(s->arg);
     }
     if (s->ops->on_report != NULL) {
@@ -698,25 +790,52 @@ static void chunk_done(void *arg)
     share_unref(s);
 }
 
+static void set_known(struct share *s, const uint8_t *hash)
+{
+    s->has_known = hash != NULL;
+    if (hash != NULL) {
+        memcpy(s->known_item, hash, sizeof s->known_item);
+    }
+}
+
+static void find_base(struct share *s, const char *path)
+{
+    set_known(s, s->ops->find_base != NULL ? s->ops->find_base(s->arg, path)
+                                           : NULL);
+    s->is_base = s->has_known;
+}
+
 static void scan_done(void *arg)
 {
     struct share *s = take_result(arg);
-    const uint8_t *known =
-        !has_ended(s) && s->ops->find_known != NULL && s->tree.count > 0
-            ? s->ops->find_known(s->arg, s->tree.size, s->tree.count,
-                                 &s->tree.files->stamp)
-            : NULL;
 
-    if (known != NULL) {
-        memcpy(s->known_item, known, sizeof s->known_item);
-        submit(s, mem_calloc(1, sizeof(struct chunk)), known_work, chunk_done);
-    } else {
-        if (!has_ended(s)) {
-            tell_progress(s);
-        }
-        go_on(s);
+    if (has_ended(s)) {
+        end_if_idle(s);
+        share_unref(s);
+        return;
     }
+    if (!s->has_known) {
+        find_base(s, s->tree.path);
+    }
+    if (!s->has_known && s->ops->find_known != NULL) {
+        set_known(s, s->ops->find_known(s->arg, s->tree.size, s->tree.count,
+                                        &s->tree.files->stamp));
+    }
+    submit(s, mem_calloc(1, sizeof(struct chunk)), plan_work, chunk_done);
     share_unref(s);
+}
+
+static void take_watch(struct share *s, const struct share_setup *setup)
+{
+    const void *path;
+    size_t size, cursor = 0;
+
+    s->recent = map_new();
+    while (map_next(setup->recent, &cursor, &path, &size) != NULL) {
+        (void)map_put(s->recent, path, size, s);
+    }
+    s->is_private = setup->is_private;
+    find_base(s, s->path);
 }
 
 struct share *share_start(const struct share_setup *setup)
@@ -739,6 +858,11 @@ struct share *share_start(const struct share_setup *setup)
     s->leaves_fd = -1;
     s->tree.dir = -1;
     s->told_ms = INT64_MIN / 2;
+    s->parent =
+        setup->parent != NULL ? mem_dup(setup->parent, MANIFEST_HASH) : NULL;
+    if (setup->recent != NULL) {
+        take_watch(s, setup);
+    }
     submit(s, mem_calloc(1, sizeof(struct chunk)), scan_work, scan_done);
     return s;
 }

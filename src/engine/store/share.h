@@ -12,10 +12,15 @@
 struct share;
 struct disk_port;
 struct manifest;
+struct map;
 struct profiledb;
 struct storage_stamp;
 struct err;
 struct leftout;
+
+enum {
+    SHARE_QUIET_MS = 2000 /* without a change, before a watch takes a file */
+};
 
 struct share_ops {
     /* At most 4 times a second. */
@@ -36,6 +41,11 @@ struct share_ops {
     const uint8_t *(*find_known)(void *arg, uint64_t size, size_t count,
                                  const struct storage_stamp *first);
     void (*on_all_known)(void *arg);
+    /* Asked before that, with the real path: the item of which this is the next
+     * version, or NULL. If it can be read, on_base gets its manifest
+     * (borrowed) before on_report. Both may be NULL. */
+    const uint8_t *(*find_base)(void *arg, const char *path);
+    void (*on_base)(void *arg, const struct manifest *base);
 };
 
 struct share_setup {
@@ -51,6 +61,13 @@ struct share_setup {
     bool keeps_litter;
     bool is_for_old_tracker;      /* refuse what tree_check_old() does */
     const struct manifest *model; /* no rule leaves its paths out; or NULL */
+    const uint8_t *parent; /* the base that the manifest names, if that is not
+                              the one of find_base; or NULL */
+    /* Of a watch, else NULL: the set of paths that are not quiet yet, which is
+     * copied. They stay as they are in the base; new names that `is_private`
+     * are left out. */
+    const struct map *recent;
+    bool (*is_private)(const char *name);
     const struct share_ops *ops;
     void *arg;
 };

@@ -14,6 +14,7 @@
 
 #include "engine/disk/beneath.h"
 #include "engine/disk/exclusion.h"
+#include "engine/disk/mounts.h"
 #include "engine/store/removal.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -28,8 +29,7 @@
 struct tree_scan {
     struct tree *t;
     const char *top; /* for messages */
-    const atomic_bool *cancel;
-    size_t room, extra_room;
+    const struct tree_setup *setup;
     struct exclusion exclusion;
     struct map *kept; /* paths of the model, and their directories; or NULL */
     bool needs_standins;
@@ -45,10 +45,30 @@ struct tree_level {
 
 static char present; /* the value in a map that is a set */
 
+void tree_leave_out(struct tree *t, const char *path, enum leftout_cause cause)
+{
+    leftout_add(&t->left_out, path, cause);
+    if (cause <= LEFTOUT_CHANGED) {
+        t->held = t->held != NULL ? t->held : map_new();
+        (void)map_put_text(t->held, path, &present);
+    }
+}
+
+bool tree_is_below(const struct map *set, const char *path)
+{
+    for (size_t end = 0; set != NULL && path[end] != '\0';) {
+        end += 1 + strcspn(path + end + 1, "/");
+        if (map_get(set, path, end) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static int leave_out(struct tree_scan *s, const char *path,
                      enum leftout_cause cause)
 {
-    leftout_add(&s->t->left_out, path, cause);
+    tree_leave_out(s->t, path, cause);
     return 0;
 }
 
@@ -88,6 +108,30 @@ int tree_refuse_paths(const struct tree *t, size_t limit, struct err *e)
                    t->path, (int)(limit >> 20));
 }
 
+struct tree_file *tree_add_file(struct tree *t, const char *path)
+{
+    struct tree_file *f;
+
+    if (t->count == t->room) {
+        t->room = t->room * 2 + 16;
+        t->files = mem_resize(t->files, t->room, sizeof *t->files);
+    }
+    f = &t->files[t->count++];
+    memset(f, 0, sizeof *f);
+    f->path = mem_strdup(path);
+    return f;
+}
+
+void tree_add_extra(struct tree *t, const char *path, char *target)
+{
+    if (t->extra_count == t->extra_room) {
+        t->extra_room = t->extra_room * 2 + 16;
+        t->extras = mem_resize(t->extras, t->extra_room, sizeof *t->extras);
+    }
+    t->extras[t->extra_count++] =
+        (struct tree_extra){.path = mem_strdup(path), .target = target};
+}
+
 static int add_file(struct tree_scan *s, const char *path,
                     const struct stat *status, struct err *e)
 {
@@ -102,13 +146,7 @@ static int add_file(struct tree_scan *s, const char *path,
     if (count_entry(s, strlen(path), e) < 0) {
         return P2P_ETOOBIG;
     }
-    if (t->count == s->room) {
-        s->room = s->room * 2 + 16;
-        t->files = mem_resize(t->files, s->room, sizeof *t->files);
-    }
-    f = &t->files[t->count++];
-    memset(f, 0, sizeof *f);
-    f->path = mem_strdup(path);
+    f = tree_add_file(t, path);
     f->mtime = status->st_mtim.tv_sec;
     storage_make_stamp(status, &f->stamp);
     f->is_executable = (status->st_mode & S_IXUSR) != 0;
@@ -120,19 +158,12 @@ static int add_file(struct tree_scan *s, const char *path,
 static int add_extra(struct tree_scan *s, const char *path, char *target,
                      struct err *e)
 {
-    struct tree *t = s->t;
-
     if (count_entry(s, strlen(path) + (target != NULL ? strlen(target) : 0),
                     e) < 0) {
         free(target);
         return P2P_ETOOBIG;
     }
-    if (t->extra_count == s->extra_room) {
-        s->extra_room = s->extra_room * 2 + 16;
-        t->extras = mem_resize(t->extras, s->extra_room, sizeof *t->extras);
-    }
-    t->extras[t->extra_count++] =
-        (struct tree_extra){.path = mem_strdup(path), .target = target};
+    tree_add_extra(s->t, path, target);
     return 0;
 }
 
@@ -230,6 +261,10 @@ static int scan_below(struct tree_scan *s, const struct tree_level *l,
         close(fd);
         return leave_out(s, path, LEFTOUT_KEYS);
     }
+    if (s->setup->on_mount != NULL &&
+        mounts_id(fd, "") != mounts_id(dirfd(l->dir), "")) {
+        s->setup->on_mount(s->setup->arg, path);
+    }
     return scan_directory(s, fd, path, l->depth + 1, e);
 }
 
@@ -260,6 +295,13 @@ static int scan_entry(struct tree_scan *s, const struct tree_level *l,
         return leave_out_failed(s, path, e);
     }
     cause = find_cause(s, l, path, S_ISDIR(status.st_mode));
+    if (cause == LEFTOUT_NONE && s->setup->filter != NULL) {
+        struct storage_stamp stamp;
+
+        storage_make_stamp(&status, &stamp);
+        cause = s->setup->filter(s->setup->arg, path,
+                                 S_ISREG(status.st_mode) ? &stamp : NULL);
+    }
     if (cause != LEFTOUT_NONE) {
         return leave_out(s, path, cause);
     }
@@ -292,8 +334,9 @@ static int scan_name(struct tree_scan *s, const struct tree_level *l,
     size_t before = s->t->count + s->t->extra_count;
     char *path = *l->path == '\0' ? mem_strdup(name)
                                   : mem_printf("%s/%s", l->path, name);
-    int rv = atomic_load(s->cancel) ? err_set(e, P2P_ECANCELED, _("canceled"))
-                                    : scan_entry(s, l, name, path, e);
+    int rv = atomic_load(s->setup->cancel)
+                 ? err_set(e, P2P_ECANCELED, _("canceled"))
+                 : scan_entry(s, l, name, path, e);
 
     if (s->t->count + s->t->extra_count > before) {
         s->t->hidden += *name == '.';
@@ -371,9 +414,12 @@ static void give_standins(struct tree *t)
     }
     standin_paths(paths, entries, count, standins);
     for (size_t i = 0; i < t->count; i++) {
+        free(t->files[i].standin);
         t->files[i].standin = standins[i];
     }
     for (size_t i = 0, target = entries; i < t->extra_count; i++) {
+        free(t->extras[i].standin);
+        free(t->extras[i].target_standin);
         t->extras[i].standin = standins[t->count + i];
         if (t->extras[i].target != NULL) {
             t->extras[i].target_standin = standins[target++];
@@ -402,7 +448,7 @@ static void retract(struct tree *t, const char *path, enum leftout_cause cause)
     const char *slash = strrchr(path, '/');
 
     t->hidden -= *(slash != NULL ? slash + 1 : path) == '.';
-    leftout_add(&t->left_out, path, cause);
+    tree_leave_out(t, path, cause);
 }
 
 static void drop_long_extras(struct tree *t)
@@ -496,6 +542,75 @@ static int compare_paths(const void *a, const void *b)
     }
 }
 
+static int arrange(struct tree *t, bool needs_standins, struct err *e)
+{
+    int rv;
+
+    if (needs_standins) {
+        give_standins(t);
+        drop_long_extras(t);
+    }
+    rv = drop_failed_files(t, e);
+    if (rv == 0) {
+        qsort(t->files, t->count, sizeof *t->files, compare_paths);
+    }
+    return rv;
+}
+
+static void add_directories(struct map *set, const char *path)
+{
+    for (const char *at = path; (at = strchr(at + 1, '/')) != NULL;) {
+        (void)map_put(set, path, (size_t)(at - path), &present);
+    }
+}
+
+/* False when an entry is there or below it, or a file or link above it. */
+static bool take_path(struct map *taken, struct map *directories,
+                      const char *path, bool is_directory)
+{
+    if (tree_is_below(taken, path) || map_get_text(directories, path) != NULL) {
+        return false;
+    }
+    add_directories(directories, path);
+    (void)map_put_text(is_directory ? directories : taken, path, &present);
+    return true;
+}
+
+static int compare_depth(const void *a, const void *b)
+{
+    const struct tree_extra *x = a, *y = b;
+
+    return strcmp(y->path, x->path); /* what lies in a directory comes first */
+}
+
+int tree_rearrange(struct tree *t, struct err *e)
+{
+    struct map *taken = map_new(), *directories = map_new();
+    size_t kept = 0;
+
+    for (size_t i = 0; i < t->count; i++) {
+        if (!take_path(taken, directories, t->files[i].path, false)) {
+            atomic_store(&t->files[i].failure, LEFTOUT_VANISHED);
+        }
+    }
+    if (t->extra_count > 0) {
+        qsort(t->extras, t->extra_count, sizeof *t->extras, compare_depth);
+    }
+    for (size_t i = 0; i < t->extra_count; i++) {
+        struct tree_extra *x = &t->extras[i];
+
+        if (take_path(taken, directories, x->path, x->target == NULL)) {
+            t->extras[kept++] = *x;
+        } else {
+            free_extra(x);
+        }
+    }
+    t->extra_count = kept;
+    map_free(taken, NULL);
+    map_free(directories, NULL);
+    return arrange(t, true, e);
+}
+
 /* ---- The top ------------------------------------------------------------ */
 
 /* Open a directory (with a slash at its end), without leaving `beneath`. */
@@ -562,8 +677,7 @@ static int open_top(struct tree_scan *s, const char *path, const char *beneath,
     return rv;
 }
 
-/* The set of a manifest's true paths and of the directories above them. */
-static struct map *collect_paths(const struct manifest *m)
+struct map *tree_collect_paths(const struct manifest *m, bool with_files)
 {
     struct map *paths = map_new();
 
@@ -572,9 +686,9 @@ static struct map *collect_paths(const struct manifest *m)
                                ? m->files[i].true_path
                                : m->extras[i - m->file_count].true_path;
 
-        for (size_t end = 0; path[end] != '\0';) {
-            end += 1 + strcspn(path + end + 1, "/");
-            (void)map_put(paths, path, end, &present);
+        add_directories(paths, path);
+        if (with_files || i >= m->file_count) {
+            (void)map_put_text(paths, path, &present);
         }
     }
     return paths;
@@ -593,19 +707,12 @@ static int scan_top(struct tree_scan *s, const struct tree_setup *setup,
         fd_close(fd);
         return rv;
     }
-    s->kept = setup->model != NULL ? collect_paths(setup->model) : NULL;
+    s->kept =
+        setup->model != NULL ? tree_collect_paths(setup->model, true) : NULL;
     rv = scan_directory(s, fd, "", 1, e);
     map_free(s->kept, NULL);
     exclusion_close(&s->exclusion);
-    if (rv == 0 && s->needs_standins) {
-        give_standins(t);
-        drop_long_extras(t);
-    }
-    rv = rv == 0 ? drop_failed_files(t, e) : rv;
-    if (rv == 0) {
-        qsort(t->files, t->count, sizeof *t->files, compare_paths);
-    }
-    return rv;
+    return rv == 0 ? arrange(t, s->needs_standins, e) : rv;
 }
 
 static bool has_dots(const char *path)
@@ -644,7 +751,7 @@ static int resolve(struct tree *t, struct err *e)
 int tree_scan(struct tree *t, const struct tree_setup *setup, struct err *e)
 {
     size_t length = strlen(setup->path);
-    struct tree_scan s = {.t = t, .cancel = setup->cancel};
+    struct tree_scan s = {.t = t, .setup = setup};
     int rv = 0;
 
     memset(t, 0, sizeof *t);
@@ -685,6 +792,7 @@ void tree_close(struct tree *t)
         free_extra(&t->extras[i]);
     }
     free(t->extras);
+    map_free(t->held, NULL);
     leftout_close(&t->left_out);
     free(t->path);
     if (t->dir >= 0) {
@@ -764,7 +872,7 @@ int tree_finish(struct tree *t, struct err *e)
     for (size_t i = 0; i < t->count && rv == 0; i++) {
         struct stat status;
 
-        if (!has_failed(t, i)) {
+        if (!has_failed(t, i) && t->files[i].source == 0) {
             rv = beneath_stat(t->dir, t->files[i].path, &status) < 0
                      ? fail_call(t, i, e)
                      : compare_stamp(t, i, &status, e);

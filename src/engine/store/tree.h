@@ -16,6 +16,7 @@
 #include "wire/manifest.h"
 
 struct err;
+struct map;
 
 struct tree_file {
     char *path;    /* relative to the top; the name itself for a single file */
@@ -25,6 +26,7 @@ struct tree_file {
     bool is_executable;
     atomic_int failure;                /* enum leftout_cause */
     uint32_t first_piece, piece_count; /* the user's */
+    uint32_t source; /* carry.h: the file that has its hashes, plus 1; or 0 */
 };
 
 struct tree_extra {
@@ -40,13 +42,15 @@ struct tree {
     int dir; /* paths are relative to it */
     struct tree_file *files;
     size_t count;
+    size_t room, extra_room;
     uint64_t size;             /* bytes of all files */
     struct tree_extra *extras; /* what is there beside files; in no order */
     size_t extra_count;
     struct manifest_extent
         extent; /* at least; info and layers are the user's */
     struct leftout left_out;
-    uint32_t hidden; /* names below the top that begin with a dot */
+    struct map *held; /* a set: left out for what may pass; or NULL */
+    uint32_t hidden;  /* names below the top that begin with a dot */
 };
 
 struct tree_setup {
@@ -56,6 +60,11 @@ struct tree_setup {
     bool keeps_litter;
     const struct manifest *model; /* no rule leaves its paths out; or NULL */
     const atomic_bool *cancel;    /* stops it early, with P2P_ECANCELED */
+    /* May leave out more; `stamp` is NULL unless it is a file. Or NULL. */
+    enum leftout_cause (*filter)(void *arg, const char *path,
+                                 const struct storage_stamp *stamp);
+    void (*on_mount)(void *arg, const char *point); /* or NULL */
+    void *arg;
 };
 
 /* Look at the files. Blocks. An entry of a directory that cannot be shared is
@@ -63,6 +72,20 @@ struct tree_setup {
  * close. */
 int tree_scan(struct tree *t, const struct tree_setup *setup, struct err *e);
 void tree_close(struct tree *t);
+
+void tree_leave_out(struct tree *t, const char *path, enum leftout_cause cause);
+
+/* Entries that the scan did not find; `target` is taken. tree_rearrange()
+ * follows, and drops the later of two entries that exclude each other. */
+struct tree_file *tree_add_file(struct tree *t, const char *path);
+void tree_add_extra(struct tree *t, const char *path, char *target);
+int tree_rearrange(struct tree *t, struct err *e);
+
+/* Is `path`, or a directory above it, in the set (NULL: an empty one)? */
+bool tree_is_below(const struct map *set, const char *path);
+
+/* The set of a manifest's true paths and of the directories above them. */
+struct map *tree_collect_paths(const struct manifest *m, bool with_files);
 
 /* Its paths take more than `limit` bytes: P2P_ETOOBIG with a sentence. */
 int tree_refuse_paths(const struct tree *t, size_t limit, struct err *e);

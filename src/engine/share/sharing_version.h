@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: MIT */
+/* sharing_version: what is shared as the next version of an item of mine.
+ *
+ * Each hash is noted in the profile before it goes to the tracker. After a
+ * crash the note tells a version that this computer sent from one of another.
+ */
+#ifndef P2P_ENGINE_SHARING_VERSION_H
+#define P2P_ENGINE_SHARING_VERSION_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct core;
+struct index_row;
+struct manifest;
+struct sharecmd;
+
+/* The newest complete version of my item with this true name, at `path` or
+ * (NULL) anywhere; or NULL. */
+struct index_row *sharing_find_own(struct core *c, const char *group,
+                                   const char *name, const char *path);
+
+/* The version that it follows, or NULL. */
+const struct manifest *sharing_base(const struct sharecmd *s);
+
+/* Is there no change that is worth a version? Dates are none. */
+bool sharing_is_unchanged(const struct sharecmd *s);
+
+/* "20 new, 1 changed"; free(). */
+char *sharing_describe_changes(const struct sharecmd *s);
+
+/* `then` follows when the note is durable, unless `s` was canceled. */
+void sharing_note(struct sharecmd *s, void (*then)(struct sharecmd *s));
+bool sharing_is_noted(const struct sharecmd *s, const char *hash);
+void sharing_forget_note(const struct sharecmd *s);
+
+/* s->listing is stored: forget the versions before it, and all notes. */
+void sharing_retire(const struct sharecmd *s);
+
+/* Is this computer putting another version in its place? */
+bool sharing_is_replaced(const struct core *c, const uint8_t hash[32]);
+
+#endif /* P2P_ENGINE_SHARING_VERSION_H */

@@ -1,0 +1,234 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/store/carry.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/disk/guard.h"
+#include "engine/store/choice.h"
+#include "engine/store/item.h"
+#include "engine/store/place.h"
+#include "engine/store/tree.h"
+#include "util/bitfield.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+enum { FLAPPING_MAX = 2 /* files that come and go, such as locks */ };
+
+struct carry *carry_load(struct profiledb *db, const uint8_t hash[32])
+{
+    struct item_record *r = NULL;
+    struct carry *c;
+
+    if (item_load(db, hash, &r, &(struct err){0}) < 0 || r->stamps == NULL) {
+        item_record_free(r);
+        return NULL;
+    }
+    c = mem_alloc(sizeof *c);
+    *c = (struct carry){db, r, map_new(), map_new(),
+                        tree_collect_paths(r->manifest, false)};
+    for (size_t i = 0; i < r->manifest->file_count; i++) {
+        struct manifest_file *f = &r->manifest->files[i];
+
+        (void)map_put_text(c->paths, f->true_path, f);
+        (void)map_put(c->inodes, &r->stamps[i].inode, sizeof(uint64_t), f);
+    }
+    return c;
+}
+
+void carry_free(struct carry *c)
+{
+    if (c != NULL) {
+        map_free(c->paths, NULL);
+        map_free(c->inodes, NULL);
+        map_free(c->others, NULL);
+        item_record_free(c->record);
+        free(c);
+    }
+}
+
+static uint32_t source_of(const struct carry *c, const struct manifest_file *f)
+{
+    return f != NULL ? (uint32_t)(f - c->record->manifest->files) + 1 : 0;
+}
+
+bool carry_has(const struct carry *c, const char *path)
+{
+    return map_get_text(c->paths, path) != NULL ||
+           map_get_text(c->others, path) != NULL;
+}
+
+uint32_t carry_find(const struct carry *c, const struct storage_stamp *stamp)
+{
+    uint32_t n =
+        source_of(c, map_get(c->inodes, &stamp->inode, sizeof stamp->inode));
+
+    return n > 0 && storage_stamp_equal(&c->record->stamps[n - 1], stamp) ? n
+                                                                          : 0;
+}
+
+/* A check stores the stamps of changed files, too. */
+static bool is_intact(const struct item_record *r, uint32_t file)
+{
+    const struct manifest_file *f = &r->manifest->files[file];
+
+    return choice_has(r->chosen, file) && f->size == r->stamps[file].size &&
+           (r->good == NULL || choice_is_whole(f, r->good));
+}
+
+/* A rename changes the ctime of a file, but not of those in a directory. */
+static uint32_t find_source(const struct carry *c, const struct tree *t,
+                            struct tree_file *f, bool has_inodes)
+{
+    const struct item_record *r = c->record;
+    uint32_t at =
+        t->is_directory ? source_of(c, map_get_text(c->paths, f->path)) : 1;
+    struct storage_stamp now = f->stamp;
+    uint32_t moved = has_inodes ? carry_find(c, &now) : 0;
+
+    now.ctime_ns = has_inodes ? now.ctime_ns : 0;
+    if (at > 0 && is_intact(r, at - 1) &&
+        storage_stamp_compare(&r->stamps[at - 1], &now) ==
+            (has_inodes ? STAMP_PROVEN : STAMP_ASSUMED)) {
+        f->stamp = now;
+        return at;
+    }
+    return moved > 0 && is_intact(r, moved - 1) &&
+                   (at == 0 || r->stamps[at - 1].inode != now.inode)
+               ? moved
+               : 0;
+}
+
+bool carry_match(const struct carry *c, struct tree *t)
+{
+    const struct manifest *m = c->record->manifest;
+    bool has_inodes = guard_works(t->path);
+    bool is_all =
+        m->is_directory == t->is_directory && m->file_count == t->count;
+
+    for (size_t i = 0; i < t->count; i++) {
+        struct tree_file *f = &t->files[i];
+
+        f->source = find_source(c, t, f, has_inodes);
+        is_all =
+            is_all && f->source == i + 1 &&
+            f->stamp.device == c->record->stamps[i].device &&
+            (!t->is_directory || strcmp(m->files[i].true_path, f->path) == 0);
+    }
+    return is_all;
+}
+
+/* ---- Entries that are not in the tree ------------------------------------ */
+
+struct absence {
+    const struct carry *carry;
+    struct tree *tree;
+    const struct map *recent;
+    char *directory; /* the last one whose mounts were looked at */
+    uint32_t going, vanished;
+};
+
+static bool lacks_disk(struct absence *a, const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    char *relative =
+        mem_strndup(path, slash != NULL ? (size_t)(slash - path) : 0);
+    char *full = mem_printf("%s/%s", a->tree->path, relative);
+    bool lacks = slash != NULL && !text_equal(a->directory, relative) &&
+                 place_check_mounted(a->carry->db, full, &(struct err){0}) < 0;
+
+    if (lacks) {
+        tree_leave_out(a->tree, relative, LEFTOUT_UNREADABLE);
+    }
+    free(a->directory);
+    a->directory = relative;
+    free(full);
+    return lacks;
+}
+
+static bool must_stay(struct absence *a, const char *path)
+{
+    if (tree_is_below(a->tree->held, path) || lacks_disk(a, path)) {
+        return true;
+    }
+    a->going += tree_is_below(a->recent, path);
+    return tree_is_below(a->recent, path);
+}
+
+static void keep_file(struct absence *a, uint32_t file)
+{
+    const struct item_record *r = a->carry->record;
+    const struct manifest_file *old = &r->manifest->files[file];
+    struct tree_file *f = tree_add_file(a->tree, old->true_path);
+
+    /* With no stamp it is checked before any of it is served. */
+    f->stamp = is_intact(r, file) ? r->stamps[file]
+                                  : (struct storage_stamp){.size = old->size};
+    f->mtime = old->mtime;
+    f->is_executable = old->is_executable;
+    f->source = file + 1;
+    a->tree->size += old->size;
+}
+
+static void keep_files(struct absence *a)
+{
+    const struct carry *c = a->carry;
+    const struct manifest *m = c->record->manifest;
+    struct bitfield *here = bitfield_new((uint32_t)m->file_count + 1);
+    struct bitfield *moved = bitfield_new((uint32_t)m->file_count + 1);
+
+    for (size_t i = 0; i < a->tree->count; i++) {
+        const struct tree_file *f = &a->tree->files[i];
+
+        (void)bitfield_set(here, source_of(c, map_get_text(c->paths, f->path)));
+        (void)bitfield_set(moved, carry_find(c, &f->stamp));
+    }
+    for (uint32_t i = 0; i < m->file_count; i++) {
+        if (bitfield_test(here, i + 1)) {
+            continue;
+        }
+        if (must_stay(a, m->files[i].true_path)) {
+            keep_file(a, i);
+        } else {
+            a->vanished += !bitfield_test(moved, i + 1);
+        }
+    }
+    bitfield_free(here);
+    bitfield_free(moved);
+}
+
+int carry_keep(const struct carry *c, struct tree *t, const struct map *recent,
+               struct err *e)
+{
+    const struct manifest *m = c->record->manifest;
+    struct absence a = {.carry = c, .tree = t, .recent = recent};
+    size_t before = t->count + t->extra_count;
+
+    if (!m->is_directory || !t->is_directory) {
+        return 0;
+    }
+    keep_files(&a);
+    for (size_t i = 0; i < m->extra_count; i++) {
+        if (must_stay(&a, m->extras[i].true_path)) {
+            tree_add_extra(t, m->extras[i].true_path,
+                           mem_strdup(m->extras[i].true_target));
+        }
+    }
+    free(a.directory);
+    if (a.going > FLAPPING_MAX) {
+        return err_set(e, P2P_EVERIFY, _("files are being deleted"));
+    }
+    if (recent != NULL && a.vanished > CARRY_VANISHED_MIN &&
+        a.vanished > m->file_count / 2) {
+        return err_set(e, P2P_ERANGE,
+                       _("%u of its %zu files have vanished; if that is "
+                         "intended, share it again"),
+                       (unsigned)a.vanished, m->file_count);
+    }
+    return t->count + t->extra_count > before ? tree_rearrange(t, e) : 0;
+}

@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: MIT */
+/* carry: what a tree that is shared takes over from an item that is here: the
+ * hashes of unchanged files, and the entries that cannot be seen now. Workers.
+ */
+#ifndef P2P_ENGINE_CARRY_H
+#define P2P_ENGINE_CARRY_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct err;
+struct item_record;
+struct map;
+struct profiledb;
+struct storage_stamp;
+struct tree;
+
+enum {
+    CARRY_VANISHED_MIN = 20 /* fewer files may vanish without a question */
+};
+
+struct carry {
+    struct profiledb *db;
+    struct item_record *record;
+    struct map *paths;  /* true path -> struct manifest_file */
+    struct map *inodes; /* the same by inode */
+    struct map *others; /* a set: links and directories */
+};
+
+/* NULL when its record is unreadable, or it is not complete. */
+struct carry *carry_load(struct profiledb *db, const uint8_t hash[32]);
+void carry_free(struct carry *c); /* NULL is allowed */
+
+/* Has it this path, as an entry or as a directory? */
+bool carry_has(const struct carry *c, const char *path);
+
+/* The number of the file with this inode, size and mtime, plus 1; or 0. */
+uint32_t carry_find(const struct carry *c, const struct storage_stamp *stamp);
+
+/* Set `source` in the files whose hashes are known. True when the tree has the
+ * item's files and no others, each with the stamp that is stored. */
+bool carry_match(const struct carry *c, struct tree *t);
+
+/* After tree_finish(): put back what lies at t->held, below a mount point
+ * without its disk, or at `recent`. With that set (else NULL) nobody asked for
+ * the version: P2P_EVERIFY while files are being deleted, P2P_ERANGE when most
+ * have vanished. */
+int carry_keep(const struct carry *c, struct tree *t, const struct map *recent,
+               struct err *e);
+
+#endif /* P2P_ENGINE_CARRY_H */
