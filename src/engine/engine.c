@@ -24,6 +24,7 @@
 #include "engine/core/trackernews.h"
 #include "engine/diary/diary.h"
 #include "engine/disk/disk.h"
+#include "engine/follow/follows.h"
 #include "engine/group/certify.h"
 #include "engine/group/gossip.h"
 #include "engine/group/group.h"
@@ -345,12 +346,14 @@ static void on_group(struct core *c, struct group *g)
     certify_members(c, g, NULL, NULL);
     filelist_follow(c->files, group_name(g));
     upkeep_look(c->upkeep, group_name(g));
+    follows_wake(c);
     mirrors_session_ready(c->mirrors);
 }
 
 static void on_files(struct core *c)
 {
     newscmd_changed(c->news);
+    follows_wake(c);
 }
 
 static void show_lists(struct core *c)
@@ -385,6 +388,7 @@ static void on_group_moved(struct core *c)
 
 static void on_group_lost(struct core *c, const char *group)
 {
+    follows_group_lost(c, group);
     orders_group_lost(c, group);
     mirrors_group_lost(c->mirrors, group);
     filelist_delete_lost(c->files);
@@ -665,6 +669,7 @@ static void start_stop(struct engine *e, uint64_t request)
     }
     e->core.is_stopping = true;
     e->quit_request = request;
+    follows_stop(&e->core);
     orders_stop(&e->core);
     saves_stop(&e->core, request);
     timer_stop(e->core.tick);
@@ -752,6 +757,7 @@ static void *engine_thread(void *arg)
     transfer_pool_load(&e->core);
     e->places = places_open(&e->core);
     orders_load(&e->core);
+    follows_open(&e->core);
     mirrors_load(e->core.mirrors);
     upgrade_finish(&e->core);
     core_post_session(&e->core);
@@ -873,6 +879,7 @@ static void close_core(struct engine *e)
     diary_free(c->diary);
     disk_port_free(c->port);
     disk_free(c->disk);
+    follows_close(c);
     orders_close(c);
     lookcmd_free(c->looks);
     transfer_pool_close(c);

@@ -24,6 +24,7 @@
 #include "engine/command/watch.h"
 #include "engine/core/core.h"
 #include "engine/core/inflight.h"
+#include "engine/follow/follows.h"
 #include "engine/host/hostcmd.h"
 #include "engine/mirror/mirrors.h"
 #include "engine/order/order_control.h"
@@ -102,6 +103,9 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_VERIFY] = itemcmd_verify,
     [COMMAND_SERVE] = mirrors_command,
     [COMMAND_UNSERVE] = mirrors_end_command,
+    [COMMAND_FOLLOW] = follows_follow,
+    [COMMAND_UNFOLLOW] = follows_unfollow,
+    [COMMAND_FOLLOWS] = follows_list,
     [COMMAND_STOP_SHARE] = itemcmd_stop_share,
     [COMMAND_UNPUBLISH] = itemcmd_unpublish,
     [COMMAND_REMOVE] = itemcmd_remove,
@@ -140,6 +144,7 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
 
 static void run_respelled(struct core *c, const struct command *command)
 {
+    follows_note_command(c, command);
     if (!order_control_run(c, command)) {
         handlers[command->kind](c, command);
     }

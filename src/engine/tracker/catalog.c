@@ -253,6 +253,9 @@ static bool has_listing(const struct catalog_file *f, const struct listing *l)
 
 static void enqueue(struct catalog *k, unsigned queue, struct catalog_file *f)
 {
+    if (queue == CATALOG_FOR_SCREEN) {
+        enqueue(k, CATALOG_FOR_FOLLOW, f);
+    }
     if (!(f->queues >> queue & 1) &&
         (queue == QUEUE_WANTED || k->readers >> queue & 1)) {
         f->queues |= (uint8_t)(1U << queue);
@@ -300,6 +303,14 @@ static void touch_namesakes(struct catalog *k, const char *name)
 void catalog_add_reader(struct catalog *k, enum catalog_reader reader)
 {
     k->readers |= 1U << reader;
+}
+
+void catalog_remove_reader(struct catalog *k, enum catalog_reader reader)
+{
+    k->readers &= ~(1U << reader);
+    while (dequeue(k, reader) != NULL) {
+        /* frees the dropped ones */
+    }
 }
 
 bool catalog_has_reader(const struct catalog *k, enum catalog_reader reader)

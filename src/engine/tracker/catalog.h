@@ -81,6 +81,7 @@ enum catalog_reader {
     CATALOG_FOR_STORE,
     CATALOG_FOR_SCREEN,
     CATALOG_FOR_NEWS,
+    CATALOG_FOR_FOLLOW, /* gets what the screen gets */
     CATALOG_READERS
 };
 
@@ -150,6 +151,7 @@ const struct serials *catalog_seen(const struct catalog *k);
 /* A reader starts with no changes, and must keep asking. The file may be
  * is_dropped, and is valid until the next call; NULL after the last. */
 void catalog_add_reader(struct catalog *k, enum catalog_reader reader);
+void catalog_remove_reader(struct catalog *k, enum catalog_reader reader);
 bool catalog_has_reader(const struct catalog *k, enum catalog_reader reader);
 const struct catalog_file *catalog_next_changed(struct catalog *k,
                                                 enum catalog_reader reader);

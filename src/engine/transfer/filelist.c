@@ -46,6 +46,8 @@ struct filelist {
     struct core *core;
     struct map *groups; /* name -> struct group_list */
     struct groupfiles_lan lan;
+    filelist_followed_cb is_followed; /* or NULL */
+    void *followed_arg;
 };
 
 static bool is_watched(const struct group_list *s)
@@ -573,12 +575,22 @@ static void fill_row(const struct group_list *list,
     row->piece_length = f->piece_length;
     row->is_directory = f->is_directory;
     row->files = f->files;
+    row->is_followed =
+        s->core->files->is_followed != NULL &&
+        s->core->files->is_followed(s->core->files->followed_arg, &l);
     if (here != NULL) {
         transfer_row_fill_file(s->core, here, row);
     }
     if (catalog_is_older(s->catalog, &l)) {
         row->state = TRANSFER_OLDER;
     }
+}
+
+void filelist_set_followed(struct filelist *f, filelist_followed_cb cb,
+                           void *arg)
+{
+    f->is_followed = cb;
+    f->followed_arg = arg;
 }
 
 void filelist_fill_row(struct filelist *f, const char *group,

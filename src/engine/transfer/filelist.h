@@ -95,6 +95,11 @@ json_t *filelist_holders(struct filelist *f, const char *group);
 bool filelist_is_only_here(struct filelist *f, const struct index_row *row);
 uint32_t filelist_count_only_here(struct filelist *f, const char *group);
 
+/* Who knows row_file.is_followed. */
+typedef bool (*filelist_followed_cb)(void *arg, const struct listing *l);
+void filelist_set_followed(struct filelist *f, filelist_followed_cb cb,
+                           void *arg);
+
 /* This computer has published or withdrawn it. */
 void filelist_note(struct filelist *f, const char *group,
                    const struct listing *l, bool is_withdrawn);

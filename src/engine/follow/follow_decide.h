@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: MIT */
+/* follow_decide: what a rule does about one listed item. No I/O. */
+#ifndef P2P_ENGINE_FOLLOW_DECIDE_H
+#define P2P_ENGINE_FOLLOW_DECIDE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct index_row;
+
+enum follow_state {
+    FOLLOW_DONE,    /* here, or not wanted */
+    FOLLOW_REMOVED, /* by the user */
+    FOLLOW_WANTED,  /* to be ordered, at once or when it is due */
+    FOLLOW_COMING,
+    FOLLOW_AWAY, /* the disk of its copy is not mounted */
+    FOLLOW_NO_ROOM,
+    /* These two are results of an order. */
+    FOLLOW_HIDDEN,
+    FOLLOW_FAILED,
+};
+
+struct follow_facts {
+    const struct index_row *held; /* the newest that is here, or NULL */
+    bool is_newest;               /* `held` is the listed version */
+    bool is_ordered, is_declined;
+    uint64_t cost, room;   /* bytes that it needs, and that --max leaves */
+    uint32_t goal, copies; /* with the downloads under way; goal 0: none */
+};
+
+enum follow_state follow_decide(const struct follow_facts *f);
+
+enum { FOLLOW_SLOT_MS = 3000, FOLLOW_SLOTS = 100 };
+
+/* How long a volunteer leaves an item to the others. The item's `dice` rotates
+ * the roster, so each member has another rank; the first `missing` ranks share
+ * a slot. `own_dice` parts the computers of one member. */
+int64_t follow_delay_ms(uint32_t position, uint32_t members, uint32_t missing,
+                        uint64_t dice, uint64_t own_dice);
+
+#endif /* P2P_ENGINE_FOLLOW_DECIDE_H */

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: MIT */
+/* follow_place: where a new item goes below the directory of a rule. Blocks. */
+#ifndef P2P_ENGINE_FOLLOW_PLACE_H
+#define P2P_ENGINE_FOLLOW_PLACE_H
+
+#include "trust/listing.h"
+#include "util/err.h"
+
+struct manifest;
+struct profiledb;
+
+struct follow_place {
+    char *directory; /* the rule's; afterwards the item's. Both for free() */
+    char *file_name; /* NULL: its own */
+    char by[CARD_ID_SIZE], user[CARD_NAME_SIZE];
+};
+
+/* Claims the top-level name for `by`, and makes the directories of a served
+ * file. P2P_EEXIST for one that is there and was not made so. Calls must not
+ * overlap. */
+int follow_place_prepare(struct profiledb *db, const struct manifest *m,
+                         struct follow_place *p, struct err *e);
+
+/* A group's or user's name as a visible file name; free(). */
+char *follow_place_component(const char *name);
+
+#endif /* P2P_ENGINE_FOLLOW_PLACE_H */

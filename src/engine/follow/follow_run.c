@@ -1,0 +1,614 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/follow/follow_run.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/disk/disk.h"
+#include "engine/follow/follow_place.h"
+#include "engine/group/group.h"
+#include "engine/index/index.h"
+#include "engine/store/place.h"
+#include "engine/tracker/catalog.h"
+#include "engine/tracker/profile.h"
+#include "engine/transfer/filelist.h"
+#include "engine/transfer/transfer_pool.h"
+#include "engine/transfer/transfer_row.h"
+#include "engine/transfer/transfer_view.h"
+#include "engine/update/diff.h"
+#include "net/loop.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+#include "util/text.h"
+#include "wire/manifest.h"
+
+enum {
+    BATCH = 2000,    /* items in a turn of the loop */
+    OWN_MS = 2000,   /* my listing may come before its row does */
+    RETRY_MS = 2000, /* doubled with each failure, */
+    RETRY_DOUBLINGS = 10,
+    ROOM_MS = 10000, /* the trash may have shrunk */
+    /* Others see a download only once it runs, so a volunteer orders little. */
+    FRESH_MS = 1500, /* of the counts that it goes by */
+    VOLUNTEER_FILES = 32,
+    VOLUNTEER_BYTES = 64 << 20,
+};
+
+static struct core *core_of(const struct follow_rule *r)
+{
+    return r->all->core;
+}
+
+static int64_t now_of(const struct follow_rule *r)
+{
+    return loop_now_ms(core_of(r)->loop);
+}
+
+/* ---- Facts -------------------------------------------------------------- */
+
+static const struct catalog_file *newest(const struct follow_item *i)
+{
+    const struct catalog *k =
+        filelist_loaded(core_of(i->rule)->files, i->rule->group);
+    const struct catalog_file *f = k != NULL ? catalog_named(k, i->name) : NULL;
+    const struct catalog_file *best = NULL;
+
+    for (; f != NULL; f = catalog_next_named(f)) {
+        if (f->publisher != NULL && strcmp(f->by, i->by) == 0 &&
+            !catalog_file_is_older(f) &&
+            (best == NULL || f->serial > best->serial)) {
+            best = f;
+        }
+    }
+    return best;
+}
+
+/* Of several copies an original counts first, then the newest. */
+static struct index_row *find_held(struct index *x, const struct listing *l)
+{
+    struct index_row *row = NULL, *best = NULL;
+
+    while ((row = index_named(x, l->name, row)) != NULL) {
+        if (row->state != INDEX_ORDERED && strcmp(row->by, l->by) == 0 &&
+            strcmp(row->group_id, l->group) == 0 &&
+            (best == NULL || row->is_original ||
+             (!best->is_original && row->serial > best->serial))) {
+            best = row;
+        }
+    }
+    return best;
+}
+
+static bool is_below(const struct follow_rule *r, const struct index_row *row)
+{
+    size_t length = strlen(r->directory);
+
+    return strncmp(row->directory, r->directory, length) == 0 &&
+           (row->directory[length] == '\0' || row->directory[length] == '/');
+}
+
+uint64_t follow_run_count(struct follow_rule *r)
+{
+    const struct index_row *row;
+    size_t cursor = 0;
+
+    r->used = 0;
+    r->is_counted = true;
+    while ((row = index_next(core_of(r)->index, r->group, &cursor)) != NULL) {
+        if (!row->is_original && (!row->is_away || row->is_unmounted) &&
+            is_below(r, row) &&
+            follow_rule_covers(r, row->group_id, row->by, row->name)) {
+            const struct follow_item *i =
+                map_get(r->all->ordered, row->hash, INDEX_HASH);
+
+            r->used += i != NULL ? i->cost : row->chosen_size;
+        }
+    }
+    return r->used;
+}
+
+/* The rows are counted again only when the running sum leaves too little. */
+static uint64_t room_for(struct follow_rule *r, uint64_t cost)
+{
+    if (r->max == 0) {
+        return UINT64_MAX;
+    }
+    if (!r->is_counted && cost + r->used > r->max) {
+        (void)follow_run_count(r);
+    }
+    return r->max > r->used ? r->max - r->used : 0;
+}
+
+/* ---- Ordering ----------------------------------------------------------- */
+
+static void fail(struct follow_item *i, enum follow_state state,
+                 const char *why)
+{
+    struct follow_rule *r = i->rule;
+    unsigned doublings =
+        i->failures < RETRY_DOUBLINGS ? i->failures : RETRY_DOUBLINGS;
+
+    i->failures++;
+    i->state = state;
+    i->due_ms =
+        state == FOLLOW_HIDDEN ? 0 : now_of(r) + (RETRY_MS << doublings);
+    mem_set_string(&i->why, why);
+    timer_start(r->all->soon, 0);
+}
+
+static void order(struct follow_item *i, const struct catalog_file *f,
+                  const struct index_row *held)
+{
+    struct follow_rule *r = i->rule;
+    const struct order_wish w = {
+        .group = r->group,
+        .words = i->name,
+        .directory = held != NULL ? held->directory : r->directory,
+        .file_name = held != NULL ? held->file_name : NULL,
+        .is_followed = true};
+    struct err e = {0};
+
+    if (orders_enqueue(core_of(r), &w, f, &e) < 0) {
+        fail(i, FOLLOW_FAILED, e.text);
+        return;
+    }
+    i->state = FOLLOW_COMING;
+    i->is_update = held != NULL;
+    i->due_ms = 0;
+    r->used += i->cost;
+    r->moved_ms = now_of(r);
+    map_put(r->all->ordered, i->hash, INDEX_HASH, i);
+}
+
+static uint64_t dice(const char *seed, const uint8_t hash[INDEX_HASH])
+{
+    static const uint64_t no_secret[2];
+    const uint64_t key[2] = {
+        siphash(no_secret, (const uint8_t *)seed, strlen(seed)), 0};
+
+    return siphash(key, hash, INDEX_HASH);
+}
+
+static uint32_t copies_of(const struct catalog_file *f)
+{
+    return (uint32_t)f->copies.online + f->copies.recent + f->leechers;
+}
+
+/* Rarest first; among equals each volunteer has another sequence. */
+static void volunteer(struct follow_item *i, const struct catalog_file *f,
+                      const struct roster *roster)
+{
+    struct profile *p = core_of(i->rule)->profile;
+    const struct roster_member *me = roster_find(roster, profile_user_id(p));
+    const uint64_t own = dice(profile_computer(p), i->hash);
+    const int64_t delay = follow_delay_ms(
+        me != NULL ? (uint32_t)(me - roster->members) : 0, roster->member_count,
+        i->rule->goal - copies_of(f), dice("", i->hash), own);
+
+    i->due_ms = i->since_ms + delay;
+    i->urgency =
+        (uint64_t)copies_of(f) << 48 | (uint64_t)delay << 16 | own >> 48;
+}
+
+static void want(struct follow_item *i, const struct catalog_file *f,
+                 const struct index_row *held, bool has_turn)
+{
+    struct follow_rule *r = i->rule;
+    const struct roster *roster = group_roster(follow_rule_group(r));
+    const struct listing l = catalog_listing(f);
+    const int64_t now = now_of(r);
+
+    i->since_ms = i->state == FOLLOW_WANTED ? i->since_ms : now;
+    i->state = FOLLOW_WANTED;
+    i->due_ms = i->since_ms;
+    i->urgency = 0;
+    if (r->goal > 0 && held == NULL) {
+        volunteer(i, f, roster);
+    }
+    if (text_equal(i->by, profile_user_id(core_of(r)->profile))) {
+        i->due_ms += OWN_MS;
+    }
+    if (!listing_is_by_author(&l, roster) &&
+        (held != NULL || roster_find(roster, i->by) != NULL)) {
+        fail(i, FOLLOW_FAILED,
+             _("its newest version is not signed by the member who shared it"));
+    } else if (r->goal > 0 && held == NULL && f->seeders == 0) {
+        fail(i, FOLLOW_FAILED, _("nobody online has it"));
+    } else if (i->due_ms <= now && (i->urgency == 0 || has_turn)) {
+        order(i, f, held);
+    }
+}
+
+static void begin_version(struct follow_item *i, const uint8_t hash[INDEX_HASH])
+{
+    if (map_get(i->rule->all->ordered, i->hash, INDEX_HASH) == i) {
+        map_remove(i->rule->all->ordered, i->hash, INDEX_HASH);
+        orders_cancel_followed(core_of(i->rule), i->hash);
+        i->rule->is_counted = false;
+    }
+    memcpy(i->hash, hash, INDEX_HASH);
+    i->state = FOLLOW_DONE;
+    i->cost = i->failures = 0;
+    i->is_told = false;
+}
+
+/* A rule for the item comes before one for its group. */
+static bool yields(const struct follow_rule *r, const struct listing *l)
+{
+    const struct follow_rule *other;
+
+    TAILQ_FOREACH(other, &r->all->rules, link)
+    {
+        if (r->name == NULL && r->once == 0 && other->name != NULL &&
+            other->once == 0 && strcmp(other->key, r->key) == 0 &&
+            follow_rule_covers(other, l->group, l->by, l->name)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void decide(struct follow_item *i, const struct catalog_file *f,
+                   const struct listing *l, bool has_turn)
+{
+    struct follow_rule *r = i->rule;
+    struct core *c = core_of(r);
+    const struct index_row *same = index_get(c->index, i->hash);
+    const bool is_here = same != NULL && same->state != INDEX_ORDERED;
+    struct follow_facts facts = {.is_newest = is_here,
+                                 .held =
+                                     is_here ? same : find_held(c->index, l),
+                                 .is_ordered = same != NULL,
+                                 .goal = r->goal,
+                                 .copies = copies_of(f)};
+    enum follow_state state;
+
+    if (facts.held == NULL || !is_below(r, facts.held)) {
+        i->cost = f->size; /* that of an update is known with its manifest */
+    }
+    facts.is_declined = facts.held == NULL && follow_rule_is_declined(c, l);
+    facts.cost = i->cost;
+    facts.room = room_for(r, is_here ? 0 : i->cost);
+    state = follow_decide(&facts);
+    if (state == FOLLOW_DONE) {
+        follow_rule_drop_item(i);
+    } else if (state != FOLLOW_WANTED) {
+        i->state = state;
+        i->due_ms = state == FOLLOW_NO_ROOM ? now_of(r) + ROOM_MS : 0;
+    } else if (i->state != FOLLOW_HIDDEN &&
+               (i->state != FOLLOW_FAILED || i->due_ms <= now_of(r))) {
+        want(i, f, facts.held, has_turn);
+    }
+}
+
+static void examine(struct follow_item *i, bool has_turn)
+{
+    const struct catalog_file *f = newest(i);
+    uint8_t hash[INDEX_HASH];
+    struct listing l;
+
+    if (f != NULL) {
+        l = catalog_listing(f);
+    }
+    if (f == NULL || yields(i->rule, &l)) {
+        follow_rule_drop_item(i);
+        return;
+    }
+    (void)hex_decode(f->hash, hash, sizeof hash);
+    if (memcmp(hash, i->hash, sizeof hash) != 0) {
+        begin_version(i, hash);
+    }
+    if (map_get(i->rule->all->ordered, hash, sizeof hash) != i) {
+        decide(i, f, &l, has_turn);
+    }
+}
+
+/* ---- Changes ------------------------------------------------------------ */
+
+static void touch_file(struct follow_rule *r, const struct catalog_file *f)
+{
+    if (r->name != NULL && strcmp(r->name, f->name) != 0) {
+        return;
+    }
+    if (f->is_dropped) {
+        r->has_dropped = true;
+    } else if (r->by == NULL || strcmp(r->by, f->by) == 0) {
+        follow_rule_touch(follow_rule_item(r, f->by, f->name, true));
+    }
+}
+
+/* The catalog has one queue for all rules of its group. */
+static void read_changes(struct follow_rule *first, struct catalog *k)
+{
+    const bool is_new = !catalog_has_reader(k, CATALOG_FOR_FOLLOW);
+    const struct catalog_file *f;
+    struct follow_rule *r;
+
+    catalog_add_reader(k, CATALOG_FOR_FOLLOW);
+    do {
+        f = catalog_next_changed(k, CATALOG_FOR_FOLLOW);
+        TAILQ_FOREACH(r, &first->all->rules, link)
+        {
+            if (strcmp(r->key, first->key) != 0) {
+                continue;
+            }
+            r->is_walked &= !is_new;
+            if (f != NULL && r->is_walked) {
+                touch_file(r, f);
+            }
+        }
+    } while (f != NULL);
+}
+
+static void walk(struct follow_rule *r, const struct catalog *k)
+{
+    const struct catalog_file *f;
+    struct follow_item *i;
+    size_t cursor = 0;
+
+    r->is_walked = true;
+    (void)follow_run_count(r);
+    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        follow_rule_touch(i);
+    }
+    for (cursor = 0; (f = catalog_next(k, &cursor)) != NULL;) {
+        touch_file(r, f);
+    }
+}
+
+void follow_run_changes(struct follow_rule *r)
+{
+    struct catalog *k = filelist_catalog(core_of(r)->files, r->group);
+    struct follow_item *i;
+
+    read_changes(r, k);
+    if (!r->is_walked) {
+        walk(r, k);
+    }
+    for (int n = 0; n < BATCH && (i = TAILQ_FIRST(&r->dirty)) != NULL; n++) {
+        TAILQ_REMOVE(&r->dirty, i, link);
+        i->is_dirty = false;
+        examine(i, false);
+    }
+    if (!TAILQ_EMPTY(&r->dirty)) {
+        timer_start(r->all->soon, 1);
+    }
+}
+
+void follow_run_on_row(void *follows, const struct index_row *row,
+                       bool is_removed)
+{
+    const bool is_gone = is_removed || row->is_away;
+    struct follow_rule *r;
+
+    TAILQ_FOREACH(r, &((struct follows *)follows)->rules, link)
+    {
+        if (follow_rule_covers(r, row->group_id, row->by, row->name)) {
+            struct follow_item *i =
+                follow_rule_item(r, row->by, row->name, is_gone);
+
+            r->is_counted &= !is_gone || row->state == INDEX_ORDERED;
+            if (i != NULL && i->state == FOLLOW_REMOVED && !is_gone) {
+                r->used += row->chosen_size;
+            }
+            follow_rule_touch(i);
+        }
+    }
+}
+
+/* ---- What was put off --------------------------------------------------- */
+
+static int compare_urgency(const void *left, const void *right)
+{
+    uint64_t a = (*(struct follow_item *const *)left)->urgency;
+    uint64_t b = (*(struct follow_item *const *)right)->urgency;
+
+    return (a > b) - (a < b);
+}
+
+bool follow_run_is_moving(const struct follow_item *i)
+{
+    struct core *c = core_of(i->rule);
+    const struct index_row *row = index_get(c->index, i->hash);
+    enum transfer_state state =
+        row != NULL ? transfer_row_state(c, row) : TRANSFER_WAITING;
+
+    return state != TRANSFER_WAITING && state != TRANSFER_PAUSED &&
+           state != TRANSFER_FAILED && state != TRANSFER_STOPPED;
+}
+
+void follow_run_due(struct follow_rule *r)
+{
+    struct follow_item *i, **due = mem_calloc(map_count(r->items) + 1,
+                                              sizeof(struct follow_item *));
+    size_t cursor = 0, count = 0, files = 0;
+    uint64_t bytes = 0;
+
+    r->has_wanted = false;
+    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        const bool is_due = i->due_ms != 0 && i->due_ms <= now_of(r);
+
+        if (r->has_dropped && newest(i) == NULL) {
+            follow_rule_touch(i);
+        } else if (i->state == FOLLOW_COMING && follow_run_is_moving(i)) {
+            files++;
+            bytes += i->cost;
+        } else if (is_due && i->state == FOLLOW_WANTED && i->urgency != 0) {
+            due[count++] = i;
+        } else if (is_due) {
+            r->is_counted &= i->state != FOLLOW_NO_ROOM;
+            follow_rule_touch(i);
+        }
+        r->has_wanted |= i->state == FOLLOW_WANTED;
+    }
+    if (files > 0 || r->has_wanted) {
+        r->moved_ms = now_of(r);
+    }
+    count = now_of(r) - r->listed_ms < FRESH_MS ? count : 0;
+    r->has_dropped = false;
+    qsort(due, count, sizeof(struct follow_item *), compare_urgency);
+    for (size_t n = 0;
+         n < count && files++ < VOLUNTEER_FILES && bytes < VOLUNTEER_BYTES;
+         n++) {
+        bytes += due[n]->cost;
+        examine(due[n], true);
+    }
+    free(due);
+}
+
+/* ---- With the manifest -------------------------------------------------- */
+
+struct admission {
+    struct follows *all;
+    struct profiledb *db;
+    struct manifest *manifest, *base; /* `base`: only for the cost */
+    struct follow_place place;
+    bool is_update, is_missing;
+    uint64_t cost;
+    struct err err;
+    orders_admitted_cb cb;
+    void *arg;
+};
+
+static void admission_free(void *arg)
+{
+    struct admission *a = arg;
+
+    manifest_free(a->manifest);
+    manifest_free(a->base);
+    free(a->place.directory);
+    free(a->place.file_name);
+    free(a);
+}
+
+static void admission_work(void *arg)
+{
+    struct admission *a = arg;
+    struct diff *d = a->base != NULL ? diff_new(a->base, a->manifest) : NULL;
+
+    a->cost = d != NULL ? d->bytes : a->cost;
+    diff_free(d);
+    if (!a->is_update) {
+        (void)follow_place_prepare(a->db, a->manifest, &a->place, &a->err);
+    } else if (place_look(a->db, a->place.directory, a->place.file_name,
+                          &a->err) == PLACE_MISSING) {
+        a->is_missing = true;
+    }
+}
+
+/* False when an update turns out too large. */
+static bool take_room(struct follow_item *i, uint64_t cost)
+{
+    const uint64_t more = cost > i->cost ? cost - i->cost : 0;
+    const bool fits = more <= room_for(i->rule, more);
+
+    i->cost = cost;
+    i->rule->used += fits ? more : 0;
+    return fits;
+}
+
+static void admission_done(void *arg)
+{
+    struct admission *a = arg;
+    struct follow_item *i =
+        map_get(a->all->ordered, a->manifest->hash, INDEX_HASH);
+
+    if (i != NULL && a->is_missing) {
+        const struct catalog_file *f = newest(i);
+
+        if (f != NULL) {
+            follow_rule_decline(a->all->core, catalog_listing(f).group, i->by,
+                                i->name, true);
+        }
+    }
+    if (i == NULL || (a->err.code == 0 && !take_room(i, a->cost))) {
+        err_set(&a->err, P2P_ECANCELED, "%s", _("canceled"));
+    }
+    a->cb(a->arg, &a->err, a->place.directory, a->place.file_name);
+    admission_free(a);
+}
+
+static void admission_drop(void *arg)
+{
+    struct admission *a = arg;
+
+    a->cb(a->arg, NULL, NULL, NULL);
+    admission_free(a);
+}
+
+/* Only its author's signature puts an item among his others. */
+static void set_owner(struct follow_place *p, struct follow_rule *r,
+                      const struct listing *l)
+{
+    const struct group *g = follow_rule_group(r);
+    const struct roster_member *m =
+        g != NULL ? roster_find_key(group_roster(g), l->signer) : NULL;
+
+    snprintf(p->by, sizeof p->by, "%s", m != NULL ? m->card.id : "");
+    snprintf(p->user, sizeof p->user, "%s", m != NULL ? m->card.name : "");
+}
+
+static void admit(void *follows, const struct order_wish *w,
+                  const struct listing *l, const struct manifest *m,
+                  orders_admitted_cb cb, void *arg)
+{
+    struct follows *all = follows;
+    struct core *c = all->core;
+    struct follow_item *i = map_get(all->ordered, m->hash, INDEX_HASH);
+    struct index_row *held = find_held(c->index, l);
+    struct admission *a;
+
+    if (i == NULL || (m->has_hidden && !i->rule->takes_hidden)) {
+        if (i != NULL) {
+            fail(i, FOLLOW_HIDDEN,
+                 _("it has names that begin with a dot; --hidden takes it"));
+        }
+        cb(arg, &(struct err){.code = P2P_ECANCELED}, NULL, NULL);
+        return;
+    }
+    a = mem_alloc(sizeof *a);
+    *a = (struct admission){.all = all,
+                            .db = profile_db(c->profile),
+                            .manifest = manifest_ref(m),
+                            .place.directory = mem_strdup(w->directory),
+                            .place.file_name = mem_strdup(w->file_name),
+                            .is_update = i->is_update,
+                            .cost = m->size,
+                            .cb = cb,
+                            .arg = arg};
+    set_owner(&a->place, i->rule, l);
+    if (held != NULL && is_below(i->rule, held) &&
+        transfer_of(c, held) != NULL) {
+        a->base = manifest_ref(transfer_manifest(held->transfer));
+    }
+    disk_submit(c->port, &(struct disk_job){.work = admission_work,
+                                            .done = admission_done,
+                                            .drop = admission_drop,
+                                            .arg = a,
+                                            .lane = all,
+                                            .class = DISK_NORMAL});
+}
+
+static void on_end(void *follows, const uint8_t hash[32], int code,
+                   const char *why)
+{
+    struct follows *all = follows;
+    struct follow_item *i = map_remove(all->ordered, hash, INDEX_HASH);
+
+    if (i == NULL) {
+        return;
+    }
+    i->rule->is_counted &= code == 0;
+    if (code != 0 && i->state != FOLLOW_HIDDEN) {
+        fail(i, FOLLOW_FAILED, why != NULL ? why : _(err_text(code)));
+    }
+    follow_rule_touch(i);
+}
+
+const struct orders_follower follow_run_follower = {admit, on_end};

@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: MIT */
+/* follow_run: from changes of catalogs and rows to orders.
+ *
+ *   changed item -> follow_decide() -> order -> its manifest -> hidden names,
+ *   --max, follow_place_prepare() -> transfer -> the order's end
+ *
+ * A catalog is walked once for each rule; after that only changes are seen.
+ */
+#ifndef P2P_ENGINE_FOLLOW_RUN_H
+#define P2P_ENGINE_FOLLOW_RUN_H
+
+#include "engine/follow/follow_rule.h"
+#include "engine/order/orders.h"
+
+extern const struct orders_follower follow_run_follower;
+void follow_run_on_row(void *follows, const struct index_row *row,
+                       bool is_removed);
+
+/* Look at some of what has changed; `soon` is started if more is left. */
+void follow_run_changes(struct follow_rule *r);
+
+/* Look at what was put off. */
+void follow_run_due(struct follow_rule *r);
+
+/* Of FOLLOW_COMING: does its download run, or wait only for its turn? */
+bool follow_run_is_moving(const struct follow_item *i);
+
+/* Bytes below its directory, those on their way, and their trash. */
+uint64_t follow_run_count(struct follow_rule *r);
+
+#endif /* P2P_ENGINE_FOLLOW_RUN_H */

@@ -1,0 +1,638 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/follow/follows.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/inflight.h"
+#include "engine/core/saves.h"
+#include "engine/follow/follow_place.h"
+#include "engine/follow/follow_run.h"
+#include "engine/group/group.h"
+#include "engine/group/route.h"
+#include "engine/index/index.h"
+#include "engine/order/order_control.h"
+#include "engine/place/places.h"
+#include "engine/tracker/catalog.h"
+#include "engine/transfer/filelist.h"
+#include "engine/transfer/transfer_row.h"
+#include "net/loop.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+#include "util/text.h"
+#include "util/units.h"
+
+enum {
+    TICK_MS = 500,
+    TICK_PER_MS = 20,   /* items that make the pause 1 ms longer */
+    ASK_MAX_MS = 60000, /* the pause doubles while the list is not current */
+    POLL_MS = 15000,
+    PATIENCE_MS = 10000, /* of --once, while all that is missing stands still */
+    NAMED_MAX = 10,      /* items in a reason */
+};
+
+static struct follows *follows_of(const struct core *c)
+{
+    return orders_follower_arg(c);
+}
+
+/* ---- As people see it --------------------------------------------------- */
+
+static char *why_of(const struct follow_item *i)
+{
+    struct core *c = i->rule->all->core;
+    const struct index_row *row = index_get(c->index, i->hash);
+    struct rows rows;
+    char size[UNITS_TEXT], max[UNITS_TEXT], *why = NULL;
+
+    switch (i->state) {
+    case FOLLOW_REMOVED:
+        return mem_strdup(_("you removed it; download_file brings it back"));
+    case FOLLOW_AWAY:
+        return mem_strdup(_("its disk is not mounted"));
+    case FOLLOW_NO_ROOM:
+        return mem_printf(_("its %s would pass --max %s"),
+                          units_size(i->cost, size),
+                          units_size(i->rule->max, max));
+    case FOLLOW_HIDDEN:
+    case FOLLOW_FAILED:
+        return mem_strdup(i->why);
+    default:
+        break;
+    }
+    if (i->state == FOLLOW_COMING && row == NULL) {
+        why = mem_strdup(_("you paused it"));
+    } else if (i->state == FOLLOW_COMING && !follow_run_is_moving(i)) {
+        rows_init(&rows, ROWS_TRANSFERS);
+        transfer_row_fill(c, row, rows_add(&rows));
+        why = mem_strdup(rows.transfers[0].reason);
+        rows_close(&rows);
+    }
+    return why;
+}
+
+/* "a: why; b: why; and 7 more" for what is not simply on its way; or NULL. */
+static char *reason_of(const struct follow_rule *r, bool with_removed)
+{
+    const struct follow_item *i;
+    size_t cursor = 0;
+    unsigned count = 0;
+    char *text = NULL, *why, *longer;
+
+    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        why = with_removed || i->state != FOLLOW_REMOVED ? why_of(i) : NULL;
+        if (why != NULL && count++ < NAMED_MAX) {
+            char *name = spelling_shown(i->name);
+
+            longer = mem_printf("%s%s%s: %s", text != NULL ? text : "",
+                                text != NULL ? "; " : "", name, why);
+            free(name);
+            free(text);
+            text = longer;
+        }
+        free(why);
+    }
+    if (count > NAMED_MAX) {
+        longer = mem_printf(_("%s; and %u more"), text, count - NAMED_MAX);
+        free(text);
+        text = longer;
+    }
+    return text;
+}
+
+static uint32_t count_pending(const struct follow_rule *r)
+{
+    const struct follow_item *i;
+    size_t cursor = 0;
+    uint32_t count = 0;
+
+    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        count += i->state != FOLLOW_REMOVED && i->state != FOLLOW_DONE;
+    }
+    return count;
+}
+
+static void add_row(struct rows *rows, struct follow_rule *r)
+{
+    *(struct row_follow *)rows_add(rows) = (struct row_follow){
+        .group = mem_strdup(r->group),
+        .name = mem_strdup(r->name),
+        .path = mem_strdup(r->directory),
+        .reason = route_is_open(r->all->core, r->group)
+                      ? reason_of(r, true)
+                      : mem_strdup(_(err_text(P2P_ENOTRACKER))),
+        .max = r->max,
+        .used = follow_run_count(r),
+        .copies = r->goal,
+        .pending = count_pending(r),
+        .takes_hidden = r->takes_hidden};
+}
+
+static void reply_row(struct follow_rule *r, uint64_t request)
+{
+    struct rows rows;
+
+    rows_init(&rows, ROWS_FOLLOWS);
+    add_row(&rows, r);
+    core_reply_rows(r->all->core, request, &rows);
+}
+
+/* One notice for all that was newly left out; a failure may pass at once. */
+static void tell_left(struct follow_rule *r)
+{
+    struct follow_item *i, *first = NULL;
+    size_t cursor = 0;
+    unsigned count = 0;
+    char *name, *why;
+
+    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        if (!i->is_told &&
+            (i->state == FOLLOW_NO_ROOM || i->state == FOLLOW_HIDDEN ||
+             (i->state == FOLLOW_FAILED && i->failures > 1))) {
+            i->is_told = true;
+            first = count++ == 0 ? i : first;
+        }
+    }
+    if (first == NULL) {
+        return;
+    }
+    name = spelling_shown(first->name);
+    why = why_of(first);
+    if (count == 1) {
+        core_notice(r->all->core, NOTICE_WARNING, r->group, first->name,
+                    _("%s is not downloaded: %s"), name, why);
+    } else {
+        core_notice(r->all->core, NOTICE_WARNING, r->group, NULL,
+                    ngettext("%u file is not downloaded; the first is %s: %s",
+                             "%u files are not downloaded; the first is %s: %s",
+                             count),
+                    count, name, why);
+    }
+    free(name);
+    free(why);
+}
+
+static bool is_followed(void *follows, const struct listing *l)
+{
+    struct follow_rule *r;
+
+    TAILQ_FOREACH(r, &((struct follows *)follows)->rules, link)
+    {
+        if (r->once == 0 && follow_rule_covers(r, l->group, l->by, l->name) &&
+            follow_rule_group(r) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- The end of a rule -------------------------------------------------- */
+
+static void end_rule(struct follow_rule *r, int code, const char *text)
+{
+    struct follows *all = r->all;
+    struct catalog *k = filelist_loaded(all->core->files, r->group);
+    struct follow_rule *other;
+
+    core_reply(all->core, r->once, code, text);
+    core_touch_file(all->core, r->group, NULL);
+    filelist_forget(all->core->files, r);
+    TAILQ_FOREACH(other, &all->rules, link)
+    {
+        if (other != r && strcmp(other->key, r->key) == 0) {
+            other->is_walked = false; /* it takes over */
+            k = NULL;
+        }
+    }
+    if (k != NULL) {
+        catalog_remove_reader(k, CATALOG_FOR_FOLLOW);
+    }
+    follow_rule_free(r);
+    timer_start(all->soon, 0);
+}
+
+static void cancel(void *rule)
+{
+    end_rule(rule, P2P_ECANCELED, _("canceled"));
+}
+
+static bool is_settled(const struct follow_rule *r, int64_t now)
+{
+    const struct follow_item *i;
+    size_t cursor = 0;
+
+    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        if (i->is_dirty || i->state == FOLLOW_WANTED ||
+            (i->state == FOLLOW_FAILED && i->failures < 2) ||
+            (i->state == FOLLOW_COMING && now - r->moved_ms < PATIENCE_MS)) {
+            return false;
+        }
+    }
+    return r->is_walked;
+}
+
+static void end_once(struct follow_rule *r)
+{
+    const uint32_t count = count_pending(r);
+    char *reason, *text;
+
+    if (count == 0) {
+        reply_row(r, r->once);
+        r->once = 0;
+        end_rule(r, 0, NULL);
+        return;
+    }
+    reason = reason_of(r, false);
+    text = mem_printf(ngettext("%u file is not up to date: %s",
+                               "%u files are not up to date: %s", count),
+                      count, reason != NULL ? reason : "");
+    end_rule(r, P2P_EIO, text);
+    free(text);
+    free(reason);
+}
+
+/* ---- Keeping up --------------------------------------------------------- */
+
+static void on_list(void *rule, int code, const char *text,
+                    const struct catalog *k)
+{
+    struct follow_rule *r = rule;
+
+    (void)text;
+    (void)k;
+    r->is_asking = false;
+    r->is_listed |= code == 0;
+    r->listed_ms = loop_now_ms(r->all->core->loop);
+    timer_start(r->all->soon, 0);
+}
+
+/* No notice brings the counts of copies, so a volunteer asks for them. */
+static int64_t poll_pause_ms(const struct follow_rule *r, const struct group *g)
+{
+    if (r->goal == 0) {
+        return INT64_MAX;
+    }
+    return r->has_wanted || r->entries != group_roster(g)->count ? TICK_MS
+                                                                 : POLL_MS;
+}
+
+/* True when it will have to ask for the list again. */
+static bool keep_list(struct follow_rule *r, const struct group *g)
+{
+    struct core *c = r->all->core;
+    const int64_t age_ms = loop_now_ms(c->loop) - r->listed_ms;
+
+    if (r->is_asking || !route_is_open(c, r->group)) {
+        r->ask_pause_ms *= r->is_asking;
+        return false;
+    }
+    r->is_listed &= filelist_is_current(c->files, r->group);
+    r->ask_pause_ms *= !r->is_listed;
+    if (age_ms >= (r->is_listed ? poll_pause_ms(r, g) : r->ask_pause_ms)) {
+        r->is_asking = true;
+        r->entries = group_roster(g)->count;
+        r->ask_pause_ms +=
+            r->ask_pause_ms < ASK_MAX_MS ? r->ask_pause_ms + TICK_MS : 0;
+        filelist_ask(c->files, r->group, r->name, on_list, r);
+    }
+    return !r->is_listed || r->goal > 0;
+}
+
+static void run_rules(struct follows *all, bool is_tick)
+{
+    struct follow_rule *r, *next = TAILQ_FIRST(&all->rules);
+    size_t items = 0;
+    bool is_waiting = false;
+
+    while ((r = next) != NULL && all->has_seen_places) {
+        const struct group *g = follow_rule_group(r);
+
+        next = TAILQ_NEXT(r, link);
+        if (g == NULL && r->once != 0) {
+            end_rule(r, P2P_EACCES, _("you are not in its group"));
+        }
+        if (g == NULL) {
+            continue;
+        }
+        is_waiting |= keep_list(r, g);
+        follow_run_changes(r);
+        if (is_tick) {
+            follow_run_due(r);
+        }
+        items += map_count(r->items);
+        if (is_tick && r->once == 0) {
+            tell_left(r);
+        } else if (r->once != 0 && (is_tick || map_count(r->items) == 0) &&
+                   is_settled(r, loop_now_ms(all->core->loop))) {
+            end_once(r);
+        }
+    }
+    if ((items > 0 || is_waiting) && !timer_is_running(all->tick)) {
+        timer_start(all->tick, TICK_MS + items / TICK_PER_MS);
+    }
+}
+
+static void on_soon(void *follows)
+{
+    run_rules(follows, false);
+}
+
+static void on_tick(void *follows)
+{
+    run_rules(follows, true);
+}
+
+void follows_wake(struct core *c)
+{
+    if (follows_of(c) != NULL && !TAILQ_EMPTY(&follows_of(c)->rules)) {
+        timer_start(follows_of(c)->soon, 0);
+    }
+}
+
+/* ---- Commands ----------------------------------------------------------- */
+
+static struct follow_rule *find(struct core *c, const struct group *g,
+                                const char *by, const char *name)
+{
+    struct follow_rule *r;
+
+    TAILQ_FOREACH(r, &follows_of(c)->rules, link)
+    {
+        if (g != NULL && r->once == 0 && strcmp(r->key, group_key(g)) == 0 &&
+            text_equal(r->by, by) && text_equal(r->name, name)) {
+            return r;
+        }
+    }
+    return NULL;
+}
+
+bool follows_has_group(struct core *c, const char *group)
+{
+    return follows_of(c) != NULL &&
+           find(c, group_find(c, group), NULL, NULL) != NULL;
+}
+
+struct pending_follow {
+    struct core *core;
+    struct command *command;
+    char *usual; /* the download directory of who asked */
+};
+
+static char *choose_directory(const struct pending_follow *p,
+                              const struct follow_rule *before)
+{
+    char *component, *path;
+    size_t length;
+
+    if (p->command->path == NULL && before != NULL) {
+        return mem_strdup(before->directory);
+    }
+    component = follow_place_component(p->command->group);
+    path = p->command->path != NULL ? mem_strdup(p->command->path)
+                                    : mem_printf("%s/%s", p->usual, component);
+    for (length = strlen(path); length > 1 && path[length - 1] == '/';) {
+        path[--length] = '\0';
+    }
+    free(component);
+    return path;
+}
+
+static void begin_rule(const struct pending_follow *p, const struct group *g,
+                       const struct catalog_file *f)
+{
+    const struct command *command = p->command;
+    struct core *c = p->core;
+    const char *by = f != NULL ? f->by : NULL,
+               *name = f != NULL ? f->name : NULL;
+    struct follow_rule *before = find(c, g, by, name);
+    char *directory =
+        choose_directory(p, before != NULL ? before : find(c, g, NULL, NULL));
+    struct follow_rule *r =
+        follow_rule_new(follows_of(c), group_key(g), group_name(g), by, name);
+
+    r->directory = directory;
+    r->max = (uint64_t)command->bytes;
+    r->goal =
+        command->number < UINT16_MAX ? (uint32_t)command->number : UINT16_MAX;
+    r->takes_hidden = (command->options & COMMAND_OPTION_HIDDEN) != 0;
+    r->moved_ms = loop_now_ms(c->loop);
+    follow_rule_note_group(c, group_roster(g)->group);
+    if ((command->options & COMMAND_OPTION_ONCE) != 0) {
+        r->once = command->request;
+        inflight_own(c->inflight, r->once, cancel, r);
+        return;
+    }
+    if (before != NULL) {
+        end_rule(before, 0, NULL);
+    }
+    if (f != NULL) {
+        follow_rule_decline(c, group_roster(g)->group, by, name, false);
+    }
+    follow_rule_store(r);
+    saves_require(c, command->request);
+    core_touch_file(c, r->group, NULL);
+    if (r->all->has_seen_places) {
+        follow_run_changes(r);
+    }
+    reply_row(r, command->request);
+}
+
+/* A whole group can be followed while its tracker is away. */
+static void on_first_list(void *arg, int code, const char *text,
+                          const struct catalog *k)
+{
+    struct pending_follow *p = arg;
+    const struct command *command = p->command;
+    struct core *c = p->core;
+    const struct group *g = group_find(c, command->group);
+    const struct catalog_file *f = NULL;
+    struct err e = {0};
+
+    if (c->is_stopping || inflight_is_canceled(c->inflight, command->request)) {
+        core_reply(c, command->request, P2P_ECANCELED, _("canceled"));
+    } else if (code != 0 &&
+               (code != P2P_ENOTRACKER || g == NULL || command->name != NULL ||
+                (command->options & COMMAND_OPTION_ONCE) != 0)) {
+        core_reply(c, command->request, code, text);
+    } else if (command->name != NULL &&
+               (f = catalog_choose(k, command->name, &e)) == NULL) {
+        core_reply(c, command->request, e.code, e.text);
+    } else {
+        filelist_warn_if_old(c->files, command->group, command->request);
+        begin_rule(p, g, f);
+    }
+    command_free(p->command);
+    free(p->usual);
+    free(p);
+}
+
+void follows_follow(struct core *c, const struct command *command)
+{
+    struct pending_follow *p;
+
+    if (command->group == NULL || command->bytes < 0 || command->number < 0 ||
+        (command->path != NULL && command->path[0] != '/')) {
+        core_reply(c, command->request, P2P_EUSAGE, NULL);
+    } else if (!core_refuse_without_tracker(c, command->request)) {
+        p = mem_alloc(sizeof *p);
+        *p = (struct pending_follow){
+            c, command_copy(command),
+            mem_strdup(core_download_dir(c, command->request))};
+        ((command->options & COMMAND_OPTION_ONCE) != 0 ? filelist_ask
+                                                       : filelist_ask_known)(
+            c->files, command->group, command->name, on_first_list, p);
+    }
+}
+
+/* The item may be listed no more, or be called by its label. */
+static bool is_meant(struct follow_rule *r, const struct command *command)
+{
+    const struct catalog_file *f;
+
+    if (r->once != 0 || follow_rule_group(r) == NULL ||
+        !text_equal(r->group, command->group)) {
+        return false;
+    }
+    if (r->name == NULL || command->name == NULL) {
+        return command->name == NULL;
+    }
+    f = catalog_find(filelist_catalog(r->all->core->files, r->group),
+                     command->name, &(struct err){0});
+    return f != NULL
+               ? strcmp(f->by, r->by) == 0 && strcmp(f->name, r->name) == 0
+               : strcmp(r->name, command->name) == 0;
+}
+
+void follows_unfollow(struct core *c, const struct command *command)
+{
+    struct follow_rule *r, *next = TAILQ_FIRST(&follows_of(c)->rules);
+    unsigned count = 0;
+
+    while ((r = next) != NULL) {
+        next = TAILQ_NEXT(r, link);
+        if (is_meant(r, command)) {
+            follow_rule_delete(r);
+            end_rule(r, 0, NULL);
+            count++;
+        }
+    }
+    saves_require(c, command->request);
+    core_reply(
+        c, command->request, count > 0 ? 0 : P2P_ENOENT,
+        count > 0 ? NULL
+        : follows_has_group(c, command->group)
+            ? _("you follow its whole group; 'remove' leaves out one file")
+            : _("you do not follow that; 'follows' lists what you do"));
+}
+
+void follows_list(struct core *c, const struct command *command)
+{
+    struct follow_rule *r;
+    struct rows rows;
+
+    rows_init(&rows, ROWS_FOLLOWS);
+    TAILQ_FOREACH(r, &follows_of(c)->rules, link)
+    {
+        if (r->once == 0 && follow_rule_group(r) != NULL) {
+            add_row(&rows, r);
+        }
+    }
+    core_reply_rows(c, command->request, &rows);
+}
+
+static void decline(struct core *c, const struct index_row *row)
+{
+    if (row != NULL) {
+        follow_rule_decline(c, row->group_id, row->by, row->name, true);
+    }
+}
+
+/* The note counts only while the item has no row, so a refusal does no harm. */
+void follows_note_command(struct core *c, const struct command *command)
+{
+    struct index_row *row = NULL;
+    size_t cursor = 0;
+
+    if ((command->kind == COMMAND_REMOVE || command->kind == COMMAND_FORGET) &&
+        command->name != NULL) {
+        (void)transfer_row_choose(c, command->group, command->name, &row,
+                                  &(struct err){0});
+        decline(c, row);
+        decline(c, order_control_named(c, command->group, command->name));
+    }
+    while (command->kind == COMMAND_CLEAR &&
+           (row = index_next(c->index, NULL, &cursor)) != NULL) {
+        decline(c, row->is_away || row->run == INDEX_STOPPED ? row : NULL);
+    }
+}
+
+void follows_group_lost(struct core *c, const char *group)
+{
+    struct follow_rule *r, *next = NULL;
+
+    if (follows_of(c) != NULL) {
+        next = TAILQ_FIRST(&follows_of(c)->rules);
+    }
+    while ((r = next) != NULL) {
+        next = TAILQ_NEXT(r, link);
+        if (r->once == 0 && text_equal(r->group, group) &&
+            follow_rule_group(r) == NULL) {
+            follow_rule_delete(r);
+            end_rule(r, 0, NULL);
+        }
+    }
+}
+
+/* ---- Life --------------------------------------------------------------- */
+
+static void on_places_seen(void *core)
+{
+    struct core *c = core;
+
+    if (!c->is_stopping) {
+        follows_of(c)->has_seen_places = true;
+        follows_wake(c);
+    }
+}
+
+void follows_open(struct core *c)
+{
+    struct follows *all = mem_calloc(1, sizeof *all);
+
+    all->core = c;
+    TAILQ_INIT(&all->rules);
+    all->ordered = map_new();
+    all->soon = timer_new(c->loop, on_soon, all);
+    all->tick = timer_new(c->loop, on_tick, all);
+    orders_set_follower(c, &follow_run_follower, all);
+    index_observe(c->index, follow_run_on_row, all);
+    filelist_set_followed(c->files, is_followed, all);
+    follow_rule_load_all(all);
+    places_when_seen(c, on_places_seen, c);
+}
+
+void follows_stop(struct core *c)
+{
+    while (!TAILQ_EMPTY(&follows_of(c)->rules)) {
+        end_rule(TAILQ_FIRST(&follows_of(c)->rules), P2P_ECANCELED,
+                 _("p2ptui is stopping"));
+    }
+}
+
+void follows_close(struct core *c)
+{
+    struct follows *all = follows_of(c);
+
+    if (all != NULL) {
+        index_unobserve(c->index, all);
+        orders_set_follower(c, NULL, NULL);
+        map_free(all->ordered, NULL);
+        timer_free(all->soon);
+        timer_free(all->tick);
+        free(all);
+    }
+}

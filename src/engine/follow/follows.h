@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: MIT */
+/* follows: the commands follow, unfollow and follows, and the life of their
+ * rules. docs/internals/versions.md has the overview.
+ */
+#ifndef P2P_ENGINE_FOLLOWS_H
+#define P2P_ENGINE_FOLLOWS_H
+
+#include <stdbool.h>
+
+struct command;
+struct core;
+
+/* After orders_load(); before orders_stop(); between the workers' end and
+ * orders_close(). */
+void follows_open(struct core *c);
+void follows_stop(struct core *c);
+void follows_close(struct core *c);
+
+void follows_follow(struct core *c, const struct command *command);
+void follows_unfollow(struct core *c, const struct command *command);
+void follows_list(struct core *c, const struct command *command);
+
+/* Sees each command first: what the user removes is not brought back. */
+void follows_note_command(struct core *c, const struct command *command);
+
+/* A catalog, a group, a tracker or the user has changed. */
+void follows_wake(struct core *c);
+void follows_group_lost(struct core *c, const char *group);
+
+/* Is there a rule for the whole group? */
+bool follows_has_group(struct core *c, const char *group);
+
+#endif /* P2P_ENGINE_FOLLOWS_H */

@@ -1,0 +1,137 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""'follow' downloads what is new by itself, stays in its directory, and brings
+nothing back that the user has removed."""
+import os
+
+from clientlib import Lab, check, make_file, run, sha256, wait_for
+
+
+def share(lab, member, name, files=None, size=3000):
+    """A file, or a folder with `files` (path -> seed); returns its path."""
+    top = lab.path('of-' + member.name, name)
+    for path, seed in (files or {'': member.name + name}).items():
+        path = os.path.join(top, path) if path else top
+        os.makedirs(os.path.dirname(path), exist_ok=True)
+        make_file(path, size, seed)
+    member.do('upload_file %s club' % top)
+    return top
+
+
+def arrives(path, original):
+    wait_for(lambda: os.path.isfile(path) and sha256(path) == sha256(original), path)
+
+
+def rule(member):
+    return member.do('follows')[0]
+
+
+def is_left(member, name, why):
+    def named():
+        parts = (rule(member)['reason'] or '').split(name + ': ')
+        return len(parts) > 1 and why in parts[1].split(': ')[0]
+    wait_for(named, '%s to be named: %s' % (name, why))
+
+
+def by_itself(lab, anna, bob, into):
+    early = share(lab, anna, 'early')
+    own = share(lab, bob, 'own')
+    row = bob.do('follow club --into %s' % into)[0]
+    check(row['into'] == into, 'the answer names the directory')
+    arrives(into + '/early', early)
+    arrives(into + '/album/x/a', share(lab, anna, 'album', {'x/a': 1, 'b': 2}) + '/x/a')
+    check(all(f['followed'] for f in bob.do('list_files club')), 'files say that they are followed')
+    bob.kill()
+    missed = share(lab, anna, 'missed')
+    lab.tracker.stop()
+    bob.start()
+    lab.tracker.start()
+    arrives(into + '/missed', missed)
+    wait_for(lambda: rule(bob)['pending'] == 0, 'nothing to be pending')
+    check(not os.path.exists(into + '/own') and bob.transfer('own')['path'] == own,
+          'an own item is left alone')
+
+
+def rule_5_removed_stays_removed(lab, anna, bob, into):
+    bob.do('remove club early')
+    os.unlink(into + '/missed')
+    bob.stop()
+    bob.start()
+    is_left(bob, 'early', 'you removed it')
+    is_left(bob, 'missed', 'you removed it')
+    bob.do('clear')
+    arrives(into + '/later', share(lab, anna, 'later'))
+    check(not {'early', 'missed'} & set(os.listdir(into)), 'neither came back')
+    bob.do('download_file club early %s/' % into)
+    wait_for(lambda: 'early' not in rule(bob)['reason'], 'download_file to bring it back')
+
+
+def rule_9_only_its_own_places(lab, anna, bob, into):
+    carl = lab.member('carl', 'club', anna)
+    arrives(into + '/album (carl)/c', share(lab, carl, 'album', {'c': 3}) + '/c')
+    arrives(into + '/note.txt', share(lab, anna, 'note.txt'))
+    arrives(into + '/note (carl).txt', share(lab, carl, 'note.txt'))
+    os.mkdir(into + '/mine')
+    share(lab, anna, 'mine', {'a': 4})
+    is_left(bob, 'mine', 'exists already')
+    share(lab, anna, '.profile')
+    share(lab, anna, 'deep', {'a': 5, 'x/.git/config': 6})
+    for name in '.profile', 'deep':
+        is_left(bob, name, '--hidden')
+    check(os.listdir(into + '/mine') == [] and not {'.profile', 'deep'} & set(os.listdir(into)),
+          'nothing of these is written')
+    wait_for(lambda: 'not downloaded' in bob.log(), 'a notice')
+    os.rmdir(into + '/mine')
+    check(bob.do('follow club --hidden')[0]['into'] == into, 'a rule keeps its directory')
+    for path in '.profile', 'deep/x/.git/config', 'mine/a':
+        arrives(into + '/' + path, lab.path('of-anna', path))
+    carl.stop()
+
+
+def rule_2_unfollow_removes_nothing(lab, anna, bob, into):
+    before = sorted(os.listdir(into))
+    anna.do('unpublish club later')
+    bob.refused('unfollow club album', 'not_found')
+    bob.do('unfollow club')
+    bob.refused('unfollow club', 'not_found')
+    bob.do('list')
+    bob.stop()
+    bob.start()
+    check(bob.do('follows') == [], 'the rule is gone')
+    bob.do('follow club mine --into %s' % into)
+    check([f['name'] for f in bob.do('list_files club') if f['followed']] == ['mine'], 'one file')
+    bob.do('leave_group club')
+    check(bob.do('follows') == [] and sorted(os.listdir(into)) == before, 'all files stay')
+
+
+def rule_9_max_and_once(lab, anna):
+    anna.do('create_group den')
+    dora = lab.member('dora', 'den', anna)
+    into = dora.home + '/den'
+    for name in 'abc':
+        anna.do('upload_file %s den' % make_file(lab.path(name), 40000, name))
+    message = dora.refused('follow den --once --max 100000', 'io')
+    check('would pass --max' in message and len(os.listdir(into)) == 2, message)
+    row = dora.do('follow den --once')[0]
+    check(sorted(os.listdir(into)) == list('abc') and row['used'] == 120000, 'all is here')
+    check(dora.do('follows') == [], '--once keeps no rule')
+    dora.do('remove den a')
+    check('a: you removed it' in dora.do('follow den --once')[0]['reason']
+          and not os.path.exists(into + '/a'), 'a removal outlasts it')
+    dora.refused('follow den nothing', 'not_found')
+    lab.tracker.stop()
+    dora.refused('follow den --once', 'no_tracker')
+    dora.do('list')
+
+
+def main():
+    with Lab() as lab:
+        anna = lab.member('anna', 'club')
+        bob = lab.member('bob', 'club', anna)
+        for part in (by_itself, rule_5_removed_stays_removed, rule_9_only_its_own_places,
+                     rule_2_unfollow_removes_nothing):
+            part(lab, anna, bob, lab.path('into'))
+        rule_9_max_and_once(lab, anna)
+
+
+run(main)
