@@ -757,7 +757,7 @@ static void *engine_thread(void *arg)
     transfer_pool_load(&e->core);
     e->places = places_open(&e->core);
     orders_load(&e->core);
-    follows_open(&e->core);
+    follows_open(&e->core, show_lists);
     mirrors_load(e->core.mirrors);
     upgrade_finish(&e->core);
     core_post_session(&e->core);

@@ -9,6 +9,7 @@
 #include "engine/command/errand.h"
 #include "engine/command/newscmd.h"
 #include "engine/diary/diary.h"
+#include "engine/follow/follows.h"
 #include "engine/group/groupdamage.h"
 #include "engine/group/presence.h"
 #include "engine/group/survey.h"
@@ -95,6 +96,7 @@ static void add_own_group(const struct core *c, struct rows *rows,
             ? mem_strdup(session_address_at(c->session, group_pin(g)))
             : NULL;
     row->is_hidden = group_is_hidden(g);
+    row->is_followed = follows_has_group(c, g);
     row->is_damaged = groupdamage_text(c, row->name) != NULL;
     row->has_two_histories = group_is_parted(g) || group_quarrel(g) != NULL;
 }

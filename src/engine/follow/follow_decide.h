@@ -15,9 +15,10 @@ enum follow_state {
     FOLLOW_COMING,
     FOLLOW_AWAY, /* the disk of its copy is not mounted */
     FOLLOW_NO_ROOM,
-    /* These two are results of an order. */
+    /* Of one that is wanted: */
+    FOLLOW_BLOCKED, /* until its listing or its holders change */
     FOLLOW_HIDDEN,
-    FOLLOW_FAILED,
+    FOLLOW_FAILED, /* it is tried again */
 };
 
 struct follow_facts {

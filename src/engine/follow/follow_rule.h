@@ -44,8 +44,8 @@ struct follow_rule {
     bool is_counted, is_walked, is_asking;
     bool has_dropped; /* some file has left the catalog; it has no `by` then */
     bool is_listed;   /* the tracker has answered */
-    bool has_wanted;
-    uint32_t entries; /* of the roster, when the list was asked for */
+    bool has_wanted, is_fresh; /* a volunteer orders only right after a list */
+    uint32_t entries;          /* of the roster, when the list was asked for */
     int64_t listed_ms, ask_pause_ms, moved_ms;
 };
 
@@ -55,6 +55,7 @@ struct follows {
     struct map *ordered; /* hash -> its follow_item */
     struct timer *soon, *tick;
     bool has_seen_places;
+    void (*on_rules)(struct core *c);
 };
 
 struct follow_rule *follow_rule_new(struct follows *all, const char *key,

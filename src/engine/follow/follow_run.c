@@ -11,7 +11,6 @@
 #include "engine/follow/follow_place.h"
 #include "engine/group/group.h"
 #include "engine/index/index.h"
-#include "engine/store/place.h"
 #include "engine/tracker/catalog.h"
 #include "engine/tracker/profile.h"
 #include "engine/transfer/filelist.h"
@@ -24,18 +23,17 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/spelling.h"
 #include "util/text.h"
 #include "wire/manifest.h"
 
 enum {
-    BATCH = 2000,    /* items in a turn of the loop */
-    OWN_MS = 2000,   /* my listing may come before its row does */
-    RETRY_MS = 2000, /* doubled with each failure, */
+    BATCH = 2000,      /* items in a turn of the loop */
+    OWN_MS = 2000,     /* my listing may come before its row does */
+    COUNTED_MS = 5000, /* until the tracker counts who has just shared it */
+    RETRY_MS = 2000,   /* doubled with each failure, */
     RETRY_DOUBLINGS = 10,
     ROOM_MS = 10000, /* the trash may have shrunk */
     /* Others see a download only once it runs, so a volunteer orders little. */
-    FRESH_MS = 1500, /* of the counts that it goes by */
     VOLUNTEER_FILES = 32,
     VOLUNTEER_BYTES = 64 << 20,
 };
@@ -107,7 +105,9 @@ uint64_t follow_run_count(struct follow_rule *r)
             const struct follow_item *i =
                 map_get(r->all->ordered, row->hash, INDEX_HASH);
 
-            r->used += i != NULL ? i->cost : row->chosen_size;
+            r->used += i != NULL && row->state < INDEX_COMPLETE
+                           ? i->cost
+                           : row->chosen_size;
         }
     }
     return r->used;
@@ -134,10 +134,10 @@ static void fail(struct follow_item *i, enum follow_state state,
     unsigned doublings =
         i->failures < RETRY_DOUBLINGS ? i->failures : RETRY_DOUBLINGS;
 
-    i->failures++;
+    i->failures += state == FOLLOW_FAILED;
     i->state = state;
     i->due_ms =
-        state == FOLLOW_HIDDEN ? 0 : now_of(r) + (RETRY_MS << doublings);
+        state == FOLLOW_FAILED ? now_of(r) + (RETRY_MS << doublings) : 0;
     mem_set_string(&i->why, why);
     timer_start(r->all->soon, 0);
 }
@@ -203,6 +203,7 @@ static void want(struct follow_item *i, const struct catalog_file *f,
     const struct roster *roster = group_roster(follow_rule_group(r));
     const struct listing l = catalog_listing(f);
     const int64_t now = now_of(r);
+    const bool was_blocked = i->state == FOLLOW_BLOCKED;
 
     i->since_ms = i->state == FOLLOW_WANTED ? i->since_ms : now;
     i->state = FOLLOW_WANTED;
@@ -216,10 +217,12 @@ static void want(struct follow_item *i, const struct catalog_file *f,
     }
     if (!listing_is_by_author(&l, roster) &&
         (held != NULL || roster_find(roster, i->by) != NULL)) {
-        fail(i, FOLLOW_FAILED,
+        fail(i, FOLLOW_BLOCKED,
              _("its newest version is not signed by the member who shared it"));
     } else if (r->goal > 0 && held == NULL && f->seeders == 0) {
-        fail(i, FOLLOW_FAILED, _("nobody online has it"));
+        if (was_blocked || now - i->since_ms >= COUNTED_MS) {
+            fail(i, FOLLOW_BLOCKED, _("nobody online has it"));
+        }
     } else if (i->due_ms <= now && (i->urgency == 0 || has_turn)) {
         order(i, f, held);
     }
@@ -450,11 +453,13 @@ void follow_run_due(struct follow_rule *r)
     if (files > 0 || r->has_wanted) {
         r->moved_ms = now_of(r);
     }
-    count = now_of(r) - r->listed_ms < FRESH_MS ? count : 0;
+    count = r->is_fresh ? count : 0;
+    r->is_fresh = false;
     r->has_dropped = false;
     qsort(due, count, sizeof(struct follow_item *), compare_urgency);
     for (size_t n = 0;
-         n < count && files++ < VOLUNTEER_FILES && bytes < VOLUNTEER_BYTES;
+         n < count && files++ < VOLUNTEER_FILES + count / VOLUNTEER_FILES &&
+         bytes < VOLUNTEER_BYTES;
          n++) {
         bytes += due[n]->cost;
         examine(due[n], true);
@@ -469,7 +474,7 @@ struct admission {
     struct profiledb *db;
     struct manifest *manifest, *base; /* `base`: only for the cost */
     struct follow_place place;
-    bool is_update, is_missing;
+    bool is_update;
     uint64_t cost;
     struct err err;
     orders_admitted_cb cb;
@@ -496,9 +501,6 @@ static void admission_work(void *arg)
     diff_free(d);
     if (!a->is_update) {
         (void)follow_place_prepare(a->db, a->manifest, &a->place, &a->err);
-    } else if (place_look(a->db, a->place.directory, a->place.file_name,
-                          &a->err) == PLACE_MISSING) {
-        a->is_missing = true;
     }
 }
 
@@ -519,14 +521,6 @@ static void admission_done(void *arg)
     struct follow_item *i =
         map_get(a->all->ordered, a->manifest->hash, INDEX_HASH);
 
-    if (i != NULL && a->is_missing) {
-        const struct catalog_file *f = newest(i);
-
-        if (f != NULL) {
-            follow_rule_decline(a->all->core, catalog_listing(f).group, i->by,
-                                i->name, true);
-        }
-    }
     if (i == NULL || (a->err.code == 0 && !take_room(i, a->cost))) {
         err_set(&a->err, P2P_ECANCELED, "%s", _("canceled"));
     }

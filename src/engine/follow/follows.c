@@ -37,7 +37,7 @@ enum {
 
 static struct follows *follows_of(const struct core *c)
 {
-    return orders_follower_arg(c);
+    return c->orders != NULL ? orders_follower_arg(c) : NULL;
 }
 
 /* ---- As people see it --------------------------------------------------- */
@@ -58,6 +58,7 @@ static char *why_of(const struct follow_item *i)
         return mem_printf(_("its %s would pass --max %s"),
                           units_size(i->cost, size),
                           units_size(i->rule->max, max));
+    case FOLLOW_BLOCKED:
     case FOLLOW_HIDDEN:
     case FOLLOW_FAILED:
         return mem_strdup(i->why);
@@ -150,9 +151,8 @@ static void tell_left(struct follow_rule *r)
     char *name, *why;
 
     while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
-        if (!i->is_told &&
-            (i->state == FOLLOW_NO_ROOM || i->state == FOLLOW_HIDDEN ||
-             (i->state == FOLLOW_FAILED && i->failures > 1))) {
+        if (!i->is_told && i->state >= FOLLOW_NO_ROOM &&
+            (i->state != FOLLOW_FAILED || i->failures > 1)) {
             i->is_told = true;
             first = count++ == 0 ? i : first;
         }
@@ -192,6 +192,14 @@ static bool is_followed(void *follows, const struct listing *l)
 
 /* ---- The end of a rule -------------------------------------------------- */
 
+static void show(const struct follow_rule *r)
+{
+    if (!r->all->core->is_stopping) {
+        core_touch_file(r->all->core, r->group, NULL);
+        r->all->on_rules(r->all->core);
+    }
+}
+
 static void end_rule(struct follow_rule *r, int code, const char *text)
 {
     struct follows *all = r->all;
@@ -199,7 +207,7 @@ static void end_rule(struct follow_rule *r, int code, const char *text)
     struct follow_rule *other;
 
     core_reply(all->core, r->once, code, text);
-    core_touch_file(all->core, r->group, NULL);
+    show(r);
     filelist_forget(all->core->files, r);
     TAILQ_FOREACH(other, &all->rules, link)
     {
@@ -265,7 +273,7 @@ static void on_list(void *rule, int code, const char *text,
     (void)text;
     (void)k;
     r->is_asking = false;
-    r->is_listed |= code == 0;
+    r->is_listed = r->is_fresh = code == 0;
     r->listed_ms = loop_now_ms(r->all->core->loop);
     timer_start(r->all->soon, 0);
 }
@@ -320,7 +328,7 @@ static void run_rules(struct follows *all, bool is_tick)
         }
         is_waiting |= keep_list(r, g);
         follow_run_changes(r);
-        if (is_tick) {
+        if (is_tick || r->is_fresh) {
             follow_run_due(r);
         }
         items += map_count(r->items);
@@ -355,7 +363,7 @@ void follows_wake(struct core *c)
 
 /* ---- Commands ----------------------------------------------------------- */
 
-static struct follow_rule *find(struct core *c, const struct group *g,
+static struct follow_rule *find(const struct core *c, const struct group *g,
                                 const char *by, const char *name)
 {
     struct follow_rule *r;
@@ -370,10 +378,9 @@ static struct follow_rule *find(struct core *c, const struct group *g,
     return NULL;
 }
 
-bool follows_has_group(struct core *c, const char *group)
+bool follows_has_group(const struct core *c, const struct group *g)
 {
-    return follows_of(c) != NULL &&
-           find(c, group_find(c, group), NULL, NULL) != NULL;
+    return follows_of(c) != NULL && find(c, g, NULL, NULL) != NULL;
 }
 
 struct pending_follow {
@@ -434,7 +441,7 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
     }
     follow_rule_store(r);
     saves_require(c, command->request);
-    core_touch_file(c, r->group, NULL);
+    show(r);
     if (r->all->has_seen_places) {
         follow_run_changes(r);
     }
@@ -524,7 +531,7 @@ void follows_unfollow(struct core *c, const struct command *command)
     core_reply(
         c, command->request, count > 0 ? 0 : P2P_ENOENT,
         count > 0 ? NULL
-        : follows_has_group(c, command->group)
+        : follows_has_group(c, group_find(c, command->group))
             ? _("you follow its whole group; 'remove' leaves out one file")
             : _("you do not follow that; 'follows' lists what you do"));
 }
@@ -599,11 +606,12 @@ static void on_places_seen(void *core)
     }
 }
 
-void follows_open(struct core *c)
+void follows_open(struct core *c, void (*on_rules)(struct core *c))
 {
     struct follows *all = mem_calloc(1, sizeof *all);
 
     all->core = c;
+    all->on_rules = on_rules;
     TAILQ_INIT(&all->rules);
     all->ordered = map_new();
     all->soon = timer_new(c->loop, on_soon, all);

@@ -9,10 +9,11 @@
 
 struct command;
 struct core;
+struct group;
 
 /* After orders_load(); before orders_stop(); between the workers' end and
- * orders_close(). */
-void follows_open(struct core *c);
+ * orders_close(). `on_rules` runs when one has come or gone. */
+void follows_open(struct core *c, void (*on_rules)(struct core *c));
 void follows_stop(struct core *c);
 void follows_close(struct core *c);
 
@@ -28,6 +29,6 @@ void follows_wake(struct core *c);
 void follows_group_lost(struct core *c, const char *group);
 
 /* Is there a rule for the whole group? */
-bool follows_has_group(struct core *c, const char *group);
+bool follows_has_group(const struct core *c, const struct group *g);
 
 #endif /* P2P_ENGINE_FOLLOWS_H */
