@@ -74,6 +74,14 @@ static bool is_own(const struct core *c, const struct index_row *row)
            strcmp(row->publisher, profile_user(c->profile)) == 0;
 }
 
+/* Somebody else's word that it is mine must not become my own. */
+static bool is_only_said_mine(const struct core *c, const struct index_row *row)
+{
+    return !row->is_original &&
+           strcmp(row->by, profile_user_id(c->profile)) == 0 &&
+           strcmp(row->publisher, profile_user(c->profile)) != 0;
+}
+
 static void wait_for_others(struct upkeep_group *k, const struct roster *r)
 {
     uint32_t most = r->member_count * UPKEEP_MEMBER_MS;
@@ -97,7 +105,8 @@ static bool plan_holding(struct upkeep_step *s, const struct index_row *row,
 
     if (me == NULL || me->role < ROSTER_MEMBER ||
         strcmp(s->listing.group, r->group) != 0 ||
-        (!counts && row->state == INDEX_INCOMPLETE)) {
+        (!counts &&
+         (row->state == INDEX_INCOMPLETE || is_only_said_mine(k->core, row)))) {
         return false;
     }
     if (!k->does_others && !is_own(k->core, row)) {
