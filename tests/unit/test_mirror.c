@@ -27,6 +27,7 @@
 #include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "wire/manifest.h"
 
 /* ---- A scratch directory ----------------------------------------------- */
 
@@ -249,9 +250,9 @@ static void dirscan_run_depth_limit(void **state)
 
 /* ---- mirrorplan --------------------------------------------------------- */
 
-static void mirrorplan_item_name_of_paths(void **state)
+static void manifest_served_name_of_paths(void **state)
 {
-    char *name = mirrorplan_item_name("a b/c/d.txt", false);
+    char *name = manifest_served_name("a b/c/d.txt", false);
 
     (void)state;
     assert_string_equal(name, "a b--c--d.txt");
@@ -260,7 +261,7 @@ static void mirrorplan_item_name_of_paths(void **state)
     assert_true(mirrorplan_is_named("a/\xff", false, "a--%FF"));
     assert_true(mirrorplan_is_named("a/b", false, "a--b"));
     assert_false(mirrorplan_is_named("a/b", false, "a-"));
-    name = mirrorplan_item_name("a--b.txt", true);
+    name = manifest_served_name("a--b.txt", true);
     assert_true(mirrorplan_is_named("a--b.txt", true, name));
     assert_false(mirrorplan_is_named("a/b.txt", true, name));
     free(name);
@@ -353,7 +354,7 @@ int main(void)
         WITH(dirscan_find_and_compare),
         WITH(dirscan_run_some_paths),
         WITH(dirscan_run_depth_limit),
-        cmocka_unit_test(mirrorplan_item_name_of_paths),
+        cmocka_unit_test(manifest_served_name_of_paths),
         cmocka_unit_test(mirrorplan_path_in_top),
         cmocka_unit_test(mirrorplan_holds_secrets_of_state),
         WITH(mirrorlist_put_and_load),

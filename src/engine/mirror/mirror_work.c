@@ -23,6 +23,7 @@
 #include "util/log.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "wire/manifest.h"
 
 struct mirror_step {
     TAILQ_ENTRY(mirror_step) link; /* while it waits for its turn */
@@ -310,7 +311,7 @@ static bool start_sharing(struct mirror *s, struct mirror_step *w,
                           const struct index_row *old)
 {
     char *path = mem_printf("%s/%s", s->directory, w->file.path);
-    char *name = mirrorplan_item_name(
+    char *name = manifest_served_name(
         w->file.path, old != NULL
                           ? !mirrorplan_is_named(w->file.path, false, old->name)
                           : !take_name(s, w));

@@ -10,36 +10,11 @@
 #include "engine/disk/mounts.h"
 #include "util/mem.h"
 #include "util/standin.h"
-
-static char *join(const char *path)
-{
-    char *name = mem_alloc(2 * strlen(path) + 1);
-    char *to = name;
-
-    for (; *path != '\0'; path++) {
-        if (*path == '/') {
-            *to++ = '-';
-            *to++ = '-';
-        } else {
-            *to++ = *path;
-        }
-    }
-    *to = '\0';
-    return name;
-}
-
-char *mirrorplan_item_name(const char *path, bool is_second)
-{
-    char *hashed = is_second ? standin_hashed(path) : NULL;
-    char *name = join(is_second ? hashed : path);
-
-    free(hashed);
-    return name;
-}
+#include "wire/manifest.h"
 
 char *mirrorplan_listed_name(const char *path, bool is_second)
 {
-    char *name = mirrorplan_item_name(path, is_second);
+    char *name = manifest_served_name(path, is_second);
     char *standin = standin_name(name);
 
     free(name);

@@ -6,11 +6,6 @@
 
 #include <stdbool.h>
 
-/* The true name of the item for a relative path: "--" stands for each '/'. Two
- * paths may give one name; the second form has a hash of the path, too. free().
- */
-char *mirrorplan_item_name(const char *path, bool is_second);
-
 /* Is an item that is listed under this name that of `path`? */
 bool mirrorplan_is_named(const char *path, bool is_second, const char *listed);
 
