@@ -66,6 +66,24 @@ static void catalog_note_not_for_others(void **state)
     assert_int_equal(find(club_listing(the_club.anna, "song", 9), "song"), 0);
 }
 
+static void rule_1_no_serial_for_who_has_left(void **state)
+{
+    struct listing own = club_listing(the_club.bob, "song", 10);
+    struct listing forged = club_listing(the_club.bob, "song", 999);
+    struct catalog *k;
+
+    (void)state;
+    assert_int_equal(find(own, "song"), 0);
+    club_remove_bob();
+    listing_sign(&forged, the_club.anna->key);
+    k = club_catalog(forged);
+    assert_string_equal(catalog_get(k, forged.hash)->publisher, "anna");
+    catalog_note(k, &forged, true);
+    assert_int_equal(serials_newest(catalog_seen(k), &own), 10);
+    catalog_note(k, &own, true);
+    assert_true(serials_is_withdrawn(catalog_seen(k), &own));
+}
+
 static void put(struct catalog *k, struct listing l)
 {
     json_t *row = club_row(l);
@@ -273,6 +291,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(catalog_choose_only_what_counts),
         TEST(catalog_choose_older_by_hash),
+        TEST(rule_1_no_serial_for_who_has_left),
         TEST(catalog_note_not_for_others),
         TEST(catalog_put_offer_not_what_is_gone),
         TEST(catalog_put_from_hostile_tracker),

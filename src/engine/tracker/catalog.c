@@ -326,15 +326,21 @@ const struct catalog_file *catalog_next_changed(struct catalog *k,
 
 /* ---- What counts -------------------------------------------------------- */
 
-/* With a high serial one member could make another's files look old. */
+/* With a high serial one member could make another's files look old, also those
+ * of somebody who has left. */
 static bool is_by_author(const struct roster_member *by, const char *signer)
 {
-    return by == NULL || strcmp(by->card.key, signer) == 0;
+    return by != NULL && strcmp(by->card.key, signer) == 0;
 }
 
 void catalog_note(struct catalog *k, const struct listing *l, bool is_withdrawn)
 {
-    if (is_by_author(roster_find(k->roster, l->by), l->signer)) {
+    const struct roster_member *by = roster_find(k->roster, l->by);
+    const uint64_t known = serials_newest(k->seen, l);
+
+    /* That a former member's file is gone has to be remembered all the same. */
+    if (is_by_author(by, l->signer) ||
+        (by == NULL && (known == l->serial || (known == 0 && is_withdrawn)))) {
         serials_note(k->seen, l, is_withdrawn);
         touch_namesakes(k, l->name);
     }
@@ -575,11 +581,13 @@ static void find_predecessor(struct catalog *k, struct catalog_row *row)
     const struct listing *l = &row->file.listing;
     char key[sizeof l->by + sizeof l->name];
     struct dropped *d;
+    size_t left = ROSTER_MEMBERS_MAX; /* only a hostile tracker lists more */
 
-    for (const struct catalog_file *f = first_named(k, l->name); f != NULL;
-         f = next_named(f)) {
+    for (const struct catalog_file *f = first_named(k, l->name);
+         f != NULL && left-- > 0; f = next_named(f)) {
         if (strcmp(f->by, l->by) == 0) {
             note_dropped(k, f);
+            break;
         }
     }
     (void)stpcpy(stpcpy(key, l->by), l->name);
