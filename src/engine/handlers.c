@@ -18,7 +18,6 @@
 #include "engine/command/newscmd.h"
 #include "engine/command/limitcmd.h"
 #include "engine/command/requestcmd.h"
-#include "engine/command/sharecmd.h"
 #include "engine/command/torrentcmd.h"
 #include "engine/command/trackercmd.h"
 #include "engine/command/watch.h"
@@ -26,7 +25,9 @@
 #include "engine/core/inflight.h"
 #include "engine/follow/follows.h"
 #include "engine/host/hostcmd.h"
+#include "engine/mirror/changes.h"
 #include "engine/mirror/mirrors.h"
+#include "engine/mirror/watches.h"
 #include "engine/order/order_control.h"
 #include "engine/transfer/undo.h"
 #include "engine/typedname.h"
@@ -86,8 +87,10 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_UNINVITE] = invitecmd_end,
     [COMMAND_INVITATION] = invitecmd_follow,
     [COMMAND_JOIN] = invitecmd_follow,
-    [COMMAND_LIST_FILES] = itemcmd_list_files,
-    [COMMAND_UPLOAD_FILE] = sharecmd_run,
+    [COMMAND_LIST_FILES] = changes_list_files,
+    [COMMAND_UPLOAD_FILE] = watches_share,
+    [COMMAND_UNWATCH] = watches_unwatch,
+    [COMMAND_CHANGES] = changes_command,
     [COMMAND_DOWNLOAD_FILE] = downloadcmd_run,
     [COMMAND_CONTENTS] = lookcmd_run,
     [COMMAND_LOOK] = lookcmd_run,

@@ -19,7 +19,9 @@
 #include "engine/group/group.h"
 #include "engine/index/index.h"
 #include "engine/mirror/mirror_parts.h"
+#include "engine/mirror/changes.h"
 #include "engine/mirror/mirrors.h"
+#include "engine/mirror/watches.h"
 #include "engine/place/placerow.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/publication.h"
@@ -141,6 +143,29 @@ uint64_t sharecmd_order(struct core *c, const struct sharecmd_order *order)
     loop_stop(c->loop);
     return order_count;
 }
+
+struct watches *watches_new(struct core *c)
+{
+    (void)c;
+    return NULL;
+}
+
+struct changes *changes_new(struct core *c)
+{
+    (void)c;
+    return NULL;
+}
+
+#define UNUSED_PART(name, type) \
+    void name(struct type *all) \
+    {                           \
+        (void)all;              \
+    }
+UNUSED_PART(watches_free, watches)
+UNUSED_PART(watches_load, watches)
+UNUSED_PART(watches_wake, watches)
+UNUSED_PART(changes_stop, changes)
+UNUSED_PART(changes_free, changes)
 
 bool sharecmd_cancel(struct core *c, uint64_t request)
 {

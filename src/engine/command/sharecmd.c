@@ -222,6 +222,9 @@ static void on_report(void *arg, const char *path, struct leftout *left_out,
     free(s->directory);
     free(s->name);
     (void)split_path(s, path); /* never the root directory */
+    if (s->on_left_out != NULL) {
+        s->on_left_out(s->arg, left_out);
+    }
     s->report = (struct receipt_report){
         .left_out = leftout_text(left_out),
         .left_out_count = left_out->total,
@@ -396,6 +399,7 @@ uint64_t sharecmd_order(struct core *c, const struct sharecmd_order *order)
     s->item_name = mem_strdup(order->name);
     s->is_served = order->top != NULL;
     s->recent = order->recent;
+    s->on_left_out = order->on_left_out;
     s->is_private = order->is_private;
     s->keeps_litter = order->keeps_litter;
     s->is_wanted = order->is_wanted;
@@ -419,7 +423,8 @@ static const char *only_group(struct core *c)
                : NULL;
 }
 
-void sharecmd_run(struct core *c, const struct command *command)
+void sharecmd_run(struct core *c, const struct command *command,
+                  sharing_cb on_shared)
 {
     const char *group = command->group != NULL ? command->group : only_group(c);
     struct err e = {0};
@@ -436,6 +441,7 @@ void sharecmd_run(struct core *c, const struct command *command)
     s = sharing_new(c, command->request, group);
     s->piece_length = (uint32_t)command->number;
     s->keeps_litter = text_equal(command->text, COMMAND_ALL);
+    s->on_shared = on_shared;
     s->takes_over = (command->options & COMMAND_OPTION_REPLACE) != 0;
     s->watches = (command->options & COMMAND_OPTION_WATCH) != 0;
     if (!split_path(s, command->path)) {
@@ -511,6 +517,24 @@ bool sharecmd_cancel(struct core *c, uint64_t request)
     }
     cancel(s);
     return true;
+}
+
+static void ignore_end(void *arg, int code, const char *text)
+{
+    (void)arg;
+    (void)code;
+    (void)text;
+}
+
+void sharecmd_abandon(struct core *c, uint64_t order)
+{
+    struct sharecmd *s =
+        order != 0 ? map_get(c->shares, &order, sizeof order) : NULL;
+
+    if (s != NULL) {
+        s->on_end = ignore_end;
+        cancel(s);
+    }
 }
 
 void sharecmd_cancel_all(struct core *c)

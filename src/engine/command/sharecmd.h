@@ -9,12 +9,16 @@
 
 struct core;
 struct command;
+struct leftout;
 struct listing;
 struct manifest;
 struct map;
 struct rows;
+struct sharecmd;
 
-void sharecmd_run(struct core *c, const struct command *command);
+/* `on_shared` (or NULL) runs when the item has its row, before the answer. */
+void sharecmd_run(struct core *c, const struct command *command,
+                  void (*on_shared)(const struct sharecmd *s));
 
 /* The same for data that a .torrent describes; `model` is taken. With a listing
  * that counts (else NULL) it is a copy of that item, and nothing is published.
@@ -37,6 +41,7 @@ struct sharecmd_order {
     const struct map *recent;
     bool (*is_private)(const char *name);
     bool keeps_litter;
+    void (*on_left_out)(void *arg, const struct leftout *l);
     /* Asked when the file is hashed: is it still what should be shared? May be
      * NULL. */
     bool (*is_wanted)(void *arg);
@@ -50,6 +55,9 @@ uint64_t sharecmd_order(struct core *c, const struct sharecmd_order *order);
 
 /* Give up what command `request` started; false when it did not start any. */
 bool sharecmd_cancel(struct core *c, uint64_t request);
+
+/* The same for an order, of which nothing more is heard; 0 is allowed. */
+void sharecmd_abandon(struct core *c, uint64_t order);
 
 /* Append a row for each file that is being hashed. */
 void sharecmd_fill_rows(const struct core *c, struct rows *rows);

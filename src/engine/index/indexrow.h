@@ -62,6 +62,7 @@ struct index_row {
     uint64_t given;            /* bytes served by earlier transfers */
     uint64_t taken;            /* and downloaded */
     uint32_t bad_blocks;
+    uint32_t files_new, files_changed, files_removed; /* mirror/changes.h */
     uint16_t tracker;      /* announce.c: which one was told; 0: none */
     bool is_due;           /* announce.c */
     bool is_offered;       /* index_set_offered() */
@@ -69,7 +70,9 @@ struct index_row {
     bool is_away : 1;      /* its place is missing (place/places.h) */
     bool is_unmounted : 1; /* if so: its disk is */
     bool is_away_told : 1;
-    bool was_here : 1; /* its place was seen since the start */
+    bool is_watched : 1;    /* mirror/watches.h */
+    bool is_up_to_date : 1; /* and nothing hinders that watch */
+    bool was_here : 1;      /* its place was seen since the start */
 };
 
 /* The value for the key `row->hash`; free(). */

@@ -18,6 +18,7 @@
 #include "engine/disk/guard.h"
 #include "engine/disk/mounts.h"
 #include "engine/mirror/dirwatch.h"
+#include "engine/store/tree.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
@@ -200,7 +201,7 @@ static enum leftout_cause find_cause(const struct dir_walk *w, const char *name,
 {
     enum leftout_cause cause;
 
-    if (dirscan_is_ignored(name)) {
+    if (dirscan_is_ignored(name) && !w->request->only_directories) {
         return LEFTOUT_TEMPORARY;
     }
     cause = exclusion_cause(&w->exclusion, path, S_ISDIR(mode));
@@ -269,13 +270,18 @@ static void walk_directory(const struct dir_walk *w,
         return;
     }
     watch_directory(w->d, w->request->notify, level->fd, path);
+    if (w->request->is_flat) {
+        closedir(dir);
+        return;
+    }
     do {
         errno = 0;
         entry = readdir(dir);
         if (entry == NULL && errno != 0) {
             note_unread(w->d, path);
         } else if (entry != NULL && strcmp(entry->d_name, ".") != 0 &&
-                   strcmp(entry->d_name, "..") != 0) {
+                   strcmp(entry->d_name, "..") != 0 &&
+                   (entry->d_type != DT_REG || !w->request->only_directories)) {
             walk_entry(w, level, entry->d_name,
                        path[0] == '\0'
                            ? mem_strdup(entry->d_name)
@@ -347,27 +353,15 @@ const struct dirscan_file *dirscan_find(const struct dirscan *d,
                                         sizeof *d->files, compare_path);
 }
 
-/* Is the path, or a directory above it, in the set? */
-static bool is_below_any(const struct map *set, const char *path)
-{
-    for (size_t end = 0; path[end] != '\0';) {
-        end += 1 + strcspn(path + end + 1, "/");
-        if (map_get(set, path, end) != NULL) {
-            return true;
-        }
-    }
-    return false;
-}
-
 bool dirscan_covers(const struct dirscan *d, const char *path)
 {
-    return d->paths == NULL || is_below_any(d->paths, path);
+    return d->paths == NULL || tree_is_below(d->paths, path);
 }
 
 bool dirscan_may_hold(const struct dirscan *d, const char *path)
 {
     return d->is_partial || !dirscan_covers(d, path) ||
-           (d->unread != NULL && is_below_any(d->unread, path));
+           tree_is_below(d->unread, path);
 }
 
 /* A directory that is moved away gives no event for each of its files. */

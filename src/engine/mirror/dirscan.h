@@ -49,6 +49,8 @@ struct dirscan_mount {
 struct dirscan_request {
     const char *top; /* absolute */
     bool keeps_litter;
+    bool only_directories; /* hidden ones too */
+    bool is_flat;          /* only the top itself */
     /* A descriptor of dirwatch.c, or -1. Each directory is watched before it is
      * read, so that no change is missed. */
     int notify;

@@ -11,9 +11,11 @@
 #include "engine/core/core.h"
 #include "engine/disk/exclusion.h"
 #include "engine/index/index.h"
+#include "engine/mirror/changes.h"
 #include "engine/mirror/mirror.h"
 #include "engine/mirror/mirrorlist.h"
 #include "engine/mirror/mirrorplan.h"
+#include "engine/mirror/watches.h"
 #include "engine/place/placerow.h"
 #include "engine/tracker/profile.h"
 #include "util/err.h"
@@ -26,6 +28,8 @@ struct mirrors {
     struct core *core;
     struct mirror **all;
     size_t count;
+    struct watches *watches;
+    struct changes *changes;
 };
 
 /* ---- The list ---------------------------------------------------------- */
@@ -50,7 +54,19 @@ struct mirrors *mirrors_new(struct core *c)
     struct mirrors *v = mem_calloc(1, sizeof *v);
 
     v->core = c;
+    v->watches = watches_new(c);
+    v->changes = changes_new(c);
     return v;
+}
+
+struct watches *mirrors_watches(const struct mirrors *v)
+{
+    return v->watches;
+}
+
+struct changes *mirrors_changes(const struct mirrors *v)
+{
+    return v->changes;
 }
 
 /* Only those behind it move: who walks from the end misses none. */
@@ -83,6 +99,8 @@ void mirrors_free(struct mirrors *v)
     while (v->count > 0) {
         drop(v, v->all[v->count - 1]);
     }
+    watches_free(v->watches);
+    changes_free(v->changes);
     free(v->all);
     free(v);
 }
@@ -145,6 +163,7 @@ static void on_stored(void *arg, const struct mirrorlist_entry *entry)
 void mirrors_load(struct mirrors *v)
 {
     mirrorlist_load(profile_db(v->core->profile), on_stored, v);
+    watches_load(v->watches);
 }
 
 /* ---- Commands ---------------------------------------------------------- */
@@ -283,6 +302,7 @@ void mirrors_end_command(struct core *c, const struct command *command)
 
 void mirrors_session_ready(struct mirrors *v)
 {
+    watches_wake(v->watches);
     for (size_t i = v->count; i > 0; i--) {
         mirror_wake(v->all[i - 1]); /* it may be gone afterwards */
     }
@@ -324,6 +344,7 @@ bool mirrors_unpublished(struct mirrors *v, const uint8_t hash[32])
 
 void mirrors_stop(struct mirrors *v)
 {
+    changes_stop(v->changes);
     for (size_t i = 0; i < v->count; i++) {
         mirror_stop(v->all[i], _("p2ptui is stopping"));
     }

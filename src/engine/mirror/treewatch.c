@@ -93,6 +93,12 @@ static void on_mount(void *arg, const char *point)
 static void on_entry_event(struct treewatch *w, const char *path,
                            const struct dirwatch_event *e)
 {
+    if (w->setup.on_change != NULL) {
+        w->setup.on_change(w->setup.arg, path);
+        if (!e->is_directory || w->setup.is_flat) {
+            return;
+        }
+    }
     if (e->is_directory) {
         w->has_directories = true;
     } else if (e->change == DIRWATCH_WRITTEN) {
@@ -128,7 +134,8 @@ static void on_event(void *arg, const struct dirwatch_event *e)
         return;
     } else if (concerns_all(directory, e)) {
         treewatch_scan(w, NULL, TREEWATCH_GATHER_MS);
-    } else if (e->name != NULL && !dirscan_is_ignored(e->name)) {
+    } else if (e->name != NULL &&
+               (w->setup.on_change != NULL || !dirscan_is_ignored(e->name))) {
         path = mem_printf("%s%s%s", directory, *directory ? "/" : "", e->name);
         on_entry_event(w, path, e);
         free(path);
@@ -249,6 +256,8 @@ static void fill_request(struct treewatch *w, struct treewatch_job *n)
         .paths = w->needs_all ? NULL : w->paths,
         .has_directories = w->has_directories,
         .is_remounted = w->is_remounted,
+        .only_directories = w->setup.on_change != NULL,
+        .is_flat = w->setup.is_flat,
     };
     if (w->needs_all) {
         map_free(w->paths, NULL);

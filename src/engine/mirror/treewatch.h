@@ -32,6 +32,10 @@ struct treewatch_setup {
     void (*on_scan)(void *arg, struct dirscan *found);
     /* The top, or its .p2pignore, cannot be read. */
     void (*on_failure)(void *arg, const struct err *e);
+    /* If set, each path that changes comes here at once, hidden ones too, and a
+     * scan finds only directories; with `is_flat` only the top. */
+    void (*on_change)(void *arg, const char *path);
+    bool is_flat;
     void *arg;
 };
 

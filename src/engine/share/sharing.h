@@ -26,9 +26,10 @@ struct sharing_first {
     struct receipt_report report;
 };
 
+struct leftout;
 struct sharecmd;
 
-/* A command's files are published, and about to be served. */
+/* A command's files are published, and have their row. */
 typedef void (*sharing_cb)(const struct sharecmd *s);
 
 struct sharecmd {
@@ -80,6 +81,7 @@ struct sharecmd {
     char *top, *item_name;
     bool is_served, has_withdrawn;
     const struct map *recent; /* of a watch, as in struct share_setup */
+    void (*on_left_out)(void *arg, const struct leftout *l);
     bool (*is_private)(const char *name);
     struct listing in_the_way; /* what withdraw_old() withdraws */
     bool (*is_wanted)(void *arg);

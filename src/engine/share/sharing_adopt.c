@@ -188,9 +188,6 @@ static void add_item(struct sharecmd *s)
     struct item_record *r = mem_calloc(1, sizeof *r);
     struct transfer *t;
 
-    if (s->on_shared != NULL) {
-        s->on_shared(s);
-    }
     r->group = mem_strdup(s->group);
     r->name = mem_strdup(s->manifest->name);
     r->directory = mem_strdup(s->directory);
@@ -215,6 +212,9 @@ static void add_item(struct sharecmd *s)
         transfer_receipt_set_report(t, &s->report);
     } else if (r->manifest->is_directory) {
         tell_report(s, t);
+    }
+    if (s->on_shared != NULL) {
+        s->on_shared(s);
     }
     s->is_looking = true;
     s->is_adopted = s->on_end == NULL;

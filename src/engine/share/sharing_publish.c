@@ -150,6 +150,15 @@ static void take_listed(struct sharecmd *s, const struct catalog_file *f)
     sharing_adopt(s);
 }
 
+/* A watch brings back nothing that somebody may have withdrawn. */
+static bool leaves_it_to_upkeep(const struct sharecmd *s)
+{
+    const struct index_row *old = index_get(s->core->index, s->replaces);
+
+    return s->recent != NULL &&
+           (old == NULL || !sharing_has_notes(s->core, old));
+}
+
 static void on_compared(void *arg, int code, const char *text,
                         const struct catalog *k)
 {
@@ -169,6 +178,8 @@ static void on_compared(void *arg, int code, const char *text,
     if (same != NULL && same->publisher != NULL &&
         inquiry_fits((struct listing[]){catalog_listing(same)}, s->manifest)) {
         take_listed(s, same);
+    } else if (own == NULL && leaves_it_to_upkeep(s)) {
+        sharing_end(s, P2P_EAGAIN, NULL);
     } else if (s->rounds++ == ROUNDS_MAX) {
         refuse_twin(s);
     } else if (own == NULL || own == same ||

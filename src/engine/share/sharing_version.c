@@ -22,6 +22,8 @@
 #include "util/standin.h"
 #include "util/text.h"
 
+#define NOTE_KEY "sent %s/%s/%s" /* group id, name, hash; in the table meta */
+
 static bool lies_at(const struct index_row *row, const char *path)
 {
     const char *slash = strrchr(path, '/');
@@ -110,7 +112,7 @@ char *sharing_describe_changes(const struct sharecmd *s)
 
 static char *note_key(const struct sharecmd *s, const char *hash)
 {
-    return mem_printf("sent %s/%s/%s", s->listing.group, s->listing.name, hash);
+    return mem_printf(NOTE_KEY, s->listing.group, s->listing.name, hash);
 }
 
 /* A profile that cannot be written refuses the item later. */
@@ -162,6 +164,23 @@ bool sharing_is_noted(const struct sharecmd *s, const char *hash)
     free(path);
     free(key);
     return is_noted;
+}
+
+static void on_note(void *has_any, const struct profiledb_row *row)
+{
+    (void)row;
+    *(bool *)has_any = true;
+}
+
+bool sharing_has_notes(struct core *c, const struct index_row *row)
+{
+    char *key = mem_printf(NOTE_KEY, row->group_id, row->name, "");
+    bool has_any = false;
+
+    (void)profiledb_each(profile_db(c->profile), PROFILEDB_META, key,
+                         strlen(key), on_note, &has_any);
+    free(key);
+    return has_any;
 }
 
 static void forget_notes(const struct sharecmd *s, const char *hash)

@@ -32,6 +32,7 @@ char *sharing_describe_changes(const struct sharecmd *s);
 /* `then` follows when the note is durable, unless `s` was canceled. */
 void sharing_note(struct sharecmd *s, void (*then)(struct sharecmd *s));
 bool sharing_is_noted(const struct sharecmd *s, const char *hash);
+bool sharing_has_notes(struct core *c, const struct index_row *row);
 void sharing_forget_note(const struct sharecmd *s);
 
 /* s->listing is stored: forget the versions before it, and all notes. */

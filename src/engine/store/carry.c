@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "engine/disk/guard.h"
+#include "engine/disk/layout.h"
 #include "engine/store/choice.h"
 #include "engine/store/item.h"
 #include "engine/store/place.h"
@@ -18,7 +19,11 @@
 #include "util/mem.h"
 #include "util/text.h"
 
-enum { FLAPPING_MAX = 2 /* files that come and go, such as locks */ };
+enum {
+    FLAPPING_MAX = 2,   /* files that come and go, such as locks */
+    CLOCK_SLACK_S = 60, /* between a ctime and a serial, the tracker's time */
+    NS_PER_S = 1000000000,
+};
 
 struct carry *carry_load(struct profiledb *db, const uint8_t hash[32])
 {
@@ -35,7 +40,7 @@ struct carry *carry_load(struct profiledb *db, const uint8_t hash[32])
     for (size_t i = 0; i < r->manifest->file_count; i++) {
         struct manifest_file *f = &r->manifest->files[i];
 
-        (void)map_put_text(c->paths, f->true_path, f);
+        (void)map_put_text(c->paths, layout_file(r->layout, r->manifest, i), f);
         (void)map_put(c->inodes, &r->stamps[i].inode, sizeof(uint64_t), f);
     }
     return c;
@@ -63,6 +68,14 @@ bool carry_has(const struct carry *c, const char *path)
            map_get_text(c->others, path) != NULL;
 }
 
+uint32_t carry_at(const struct carry *c, const struct tree *t, const char *path)
+{
+    if (!t->is_directory || !c->record->manifest->is_directory) {
+        return t->is_directory == c->record->manifest->is_directory;
+    }
+    return source_of(c, map_get_text(c->paths, path));
+}
+
 uint32_t carry_find(const struct carry *c, const struct storage_stamp *stamp)
 {
     uint32_t n =
@@ -81,13 +94,25 @@ static bool is_intact(const struct item_record *r, uint32_t file)
            (r->good == NULL || choice_is_whole(f, r->good));
 }
 
+bool carry_is_decayed(const struct carry *c, const char *path,
+                      const struct storage_stamp *stamp)
+{
+    const struct item_record *r = c->record;
+    const struct manifest_file *f =
+        r->good != NULL ? map_get_text(c->paths, path) : NULL;
+
+    return f != NULL && !choice_is_whole(f, r->good) &&
+           f->size == stamp->size && f->mtime == stamp->mtime_ns / NS_PER_S &&
+           stamp->ctime_ns / NS_PER_S + CLOCK_SLACK_S <
+               (int64_t)r->listing.serial;
+}
+
 /* A rename changes the ctime of a file, but not of those in a directory. */
 static uint32_t find_source(const struct carry *c, const struct tree *t,
                             struct tree_file *f, bool has_inodes)
 {
     const struct item_record *r = c->record;
-    uint32_t at =
-        t->is_directory ? source_of(c, map_get_text(c->paths, f->path)) : 1;
+    uint32_t at = carry_at(c, t, f->path);
     struct storage_stamp now = f->stamp;
     uint32_t moved = has_inodes ? carry_find(c, &now) : 0;
 
@@ -185,7 +210,7 @@ static void keep_files(struct absence *a)
     for (size_t i = 0; i < a->tree->count; i++) {
         const struct tree_file *f = &a->tree->files[i];
 
-        (void)bitfield_set(here, source_of(c, map_get_text(c->paths, f->path)));
+        (void)bitfield_set(here, carry_at(c, a->tree, f->path));
         (void)bitfield_set(moved, carry_find(c, &f->stamp));
     }
     for (uint32_t i = 0; i < m->file_count; i++) {

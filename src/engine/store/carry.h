@@ -22,7 +22,7 @@ enum {
 struct carry {
     struct profiledb *db;
     struct item_record *record;
-    struct map *paths;  /* true path -> struct manifest_file */
+    struct map *paths;  /* local path -> struct manifest_file */
     struct map *inodes; /* the same by inode */
     struct map *others; /* a set: links and directories */
 };
@@ -34,8 +34,17 @@ void carry_free(struct carry *c); /* NULL is allowed */
 /* Has it this path, as an entry or as a directory? */
 bool carry_has(const struct carry *c, const char *path);
 
+/* The number of the file at this path of `t`, plus 1; or 0. */
+uint32_t carry_at(const struct carry *c, const struct tree *t,
+                  const char *path);
+
 /* The number of the file with this inode, size and mtime, plus 1; or 0. */
 uint32_t carry_find(const struct carry *c, const struct storage_stamp *stamp);
+
+/* Did a check find other content in a file that nobody has written to since the
+ * version was published? */
+bool carry_is_decayed(const struct carry *c, const char *path,
+                      const struct storage_stamp *stamp);
 
 /* Set `source` in the files whose hashes are known. True when the tree has the
  * item's files and no others, each with the stamp that is stored. */

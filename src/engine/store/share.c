@@ -236,6 +236,9 @@ static enum leftout_cause filter(void *arg, const char *path,
         !carry_has(s->known, path)) {
         return LEFTOUT_TEMPORARY;
     }
+    if (stamp != NULL && carry_is_decayed(s->known, path, stamp)) {
+        return LEFTOUT_UNREADABLE;
+    }
     return map_get_text(s->recent, path) != NULL ||
                    (stamp != NULL && is_fresh(s, stamp))
                ? LEFTOUT_CHANGED

@@ -5,15 +5,18 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "engine/core/core.h"
 #include "engine/group/group.h"
 #include "engine/index/index.h"
 #include "engine/server/server.h"
+#include "engine/index/indexrow.h"
 #include "engine/store/content.h"
 #include "engine/store/filejob.h"
 #include "engine/store/item.h"
 #include "engine/store/storage.h"
+#include "engine/tracker/profile.h"
 #include "engine/transfer/transfer_choice.h"
 #include "engine/transfer/transfer_missing.h"
 #include "engine/transfer/transfer_stage.h"
@@ -23,6 +26,7 @@
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 enum {
     RECHECK_MS = 2000,
@@ -31,6 +35,12 @@ enum {
 };
 
 /* ---- Words ------------------------------------------------------------- */
+
+static bool is_own_original(const struct transfer *t)
+{
+    return t->record->is_original && !t->is_origin &&
+           text_equal(t->row->by, profile_user_id(t->core->profile));
+}
 
 void transfer_describe_damage(const struct transfer *t, char *out, size_t size)
 {
@@ -48,6 +58,12 @@ void transfer_describe_damage(const struct transfer *t, char *out, size_t size)
                  _("the file changed on disk: %u of %u pieces still match and "
                    "are offered"),
                  (unsigned)sum.pieces_here, (unsigned)sum.pieces);
+    }
+    if (t->unreadable == NULL && is_own_original(t)) {
+        size_t length = strlen(out);
+
+        snprintf(out + length, size - length, "; %s",
+                 _("share it again to publish the changes"));
     }
     free(names);
 }
@@ -81,6 +97,9 @@ static void tell_checked(struct transfer *t, uint32_t bad)
         core_notice(t->core, NOTICE_ERROR, r->group, r->name, "%s: %s", r->name,
                     t->unreadable);
         return;
+    }
+    if (t->row->is_up_to_date && t->verify_request == 0) {
+        return; /* its watch publishes the changes */
     }
     core_notice(
         t->core, NOTICE_WARNING, r->group, r->name,

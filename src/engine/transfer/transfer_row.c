@@ -280,6 +280,10 @@ void transfer_row_fill_file(struct core *c, const struct index_row *row,
 {
     const struct transfer *t = transfer_to_show(row);
 
+    out->files_new = row->files_new;
+    out->files_changed = row->files_changed;
+    out->files_removed = row->files_removed;
+    out->is_watched = row->is_watched;
     if (t != NULL) {
         transfer_fill_file(t, out);
         return;

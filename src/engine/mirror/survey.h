@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: MIT */
+/* survey: compare the files of an item with its record. Workers. */
+#ifndef P2P_ENGINE_SURVEY_H
+#define P2P_ENGINE_SURVEY_H
+
+#include <stdatomic.h>
+#include <stdint.h>
+
+#include "msgq/rows.h"
+
+struct carry;
+struct err;
+
+struct survey {
+    const atomic_bool *cancel;
+    /* Gets a row for each change, and then a file of the old size is hashed.
+     * NULL: only stamps are compared. */
+    struct rows *rows;
+    uint32_t counts[CHANGE_REMOVED + 1];
+};
+
+int survey_run(struct survey *s, const struct carry *item, struct err *e);
+
+/* `from` may be NULL. */
+void survey_add_row(struct rows *rows, enum change_source source,
+                    enum change_kind kind, const char *path, const char *from,
+                    uint64_t size);
+
+#endif /* P2P_ENGINE_SURVEY_H */

@@ -1,0 +1,509 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/mirror/watches.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/command/sharecmd.h"
+#include "engine/core/core.h"
+#include "engine/index/index.h"
+#include "engine/index/profiledb.h"
+#include "engine/mirror/dirscan.h"
+#include "engine/mirror/mirrors.h"
+#include "engine/mirror/treewatch.h"
+#include "engine/share/sharing.h"
+#include "engine/share/sharing_version.h"
+#include "engine/store/share.h"
+#include "engine/tracker/profile.h"
+#include "engine/transfer/transfer_row.h"
+#include "net/loop.h"
+#include "util/err.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+enum {
+    GATHER_MS = 200, /* so that a burst of changes is one version */
+    RETRY_MAX_MS = 300000,
+    PAUSE_MS = 250,        /* after a version, */
+    PAUSE_HASHES = 64,     /* and 1 ms for so many of its files and pieces, */
+    STREAK_MAX = 16,       /* times the versions in a row; */
+    STREAK_GAP_MS = 10000, /* such a gap ends the row */
+    TOLD_MAX = 100,
+};
+
+struct watch {
+    struct core *core;
+    /* Stored. */
+    char *key; /* "USER_ID/GROUP/NAME" */
+    char *group, *path;
+    uint64_t disk; /* mounts_identity() of `top`; 0: not seen yet */
+    bool is_directory, keeps_litter;
+    bool is_blocked; /* until the user shares again */
+
+    char *top;
+    struct treewatch *tree;
+    struct map *recent; /* path -> time of its last change */
+    struct map *told;   /* a set: paths that were left out */
+    struct timer *timer;
+    uint64_t order; /* under way, or 0 */
+    uint8_t version[INDEX_HASH];
+    bool is_due, is_away, is_ended;
+    int64_t resume_ms, retry_ms;
+    unsigned streak;
+    char *problem; /* that was told last */
+    struct watches *all;
+};
+
+struct watches {
+    struct core *core;
+    struct map *by_key;
+};
+
+static const char *name_of(const struct watch *w)
+{
+    return strrchr(w->path, '/') + 1;
+}
+
+static char *key_of(const struct core *c, const char *group, const char *name)
+{
+    const char *user = profile_user_id(c->profile);
+
+    return mem_printf("%s/%s/%s", user != NULL ? user : "", group, name);
+}
+
+static struct watch *find(const struct watches *all, const char *group,
+                          const char *name)
+{
+    char *key = key_of(all->core, group, name);
+    struct watch *w = map_get_text(all->by_key, key);
+
+    free(key);
+    return w;
+}
+
+static void save(const struct watch *w)
+{
+    char *value = mem_printf("%d%d%d %" PRIx64 " %s", w->is_directory,
+                             w->keeps_litter, w->is_blocked, w->disk, w->path);
+
+    profiledb_put(profile_db(w->core->profile), PROFILEDB_WATCHED, w->key,
+                  strlen(w->key), value, strlen(value));
+    free(value);
+}
+
+/* Its row, which shows the watch from now on; or NULL. */
+static struct index_row *mark_row(const struct watch *w)
+{
+    struct index_row *row =
+        sharing_find_own(w->core, w->group, name_of(w), w->path);
+    char hex[2 * INDEX_HASH + 1];
+
+    if (row != NULL) {
+        row->is_watched = !w->is_ended;
+        row->is_up_to_date = !w->is_ended && w->problem == NULL;
+        hex_encode(row->hash, INDEX_HASH, hex);
+        core_touch_file(w->core, w->group, hex);
+    }
+    return row;
+}
+
+static void watch_free(void *watch)
+{
+    struct watch *w = watch;
+
+    sharecmd_abandon(w->core, w->order);
+    treewatch_free(w->tree);
+    timer_free(w->timer);
+    map_free(w->recent, free);
+    map_free(w->told, NULL);
+    free(w->problem);
+    free(w->top);
+    free(w->path);
+    free(w->group);
+    free(w->key);
+    free(w);
+}
+
+static void end(struct watch *w)
+{
+    w->is_ended = true;
+    (void)mark_row(w);
+    (void)map_remove_text(w->all->by_key, w->key);
+    profiledb_delete(profile_db(w->core->profile), PROFILEDB_WATCHED, w->key,
+                     strlen(w->key));
+    watch_free(w);
+}
+
+/* NULL: there is none any more. */
+static void set_problem(struct watch *w, const char *text)
+{
+    if (text != NULL && !text_equal(text, w->problem)) {
+        core_notice(w->core, NOTICE_WARNING, w->group, name_of(w),
+                    _("Changes to %s are not published: %s"), name_of(w), text);
+    }
+    mem_set_string(&w->problem, text);
+    (void)mark_row(w);
+}
+
+/* ---- Publishing ---------------------------------------------------------- */
+
+static void note_change(struct watch *w, const char *path)
+{
+    int64_t now = loop_now_ms(w->core->loop);
+
+    free(map_put_text(w->recent, path, mem_dup(&now, sizeof now)));
+    if (!timer_is_running(w->timer)) {
+        timer_start(w->timer, SHARE_QUIET_MS + GATHER_MS);
+    }
+}
+
+static void look_in(struct watch *w, int64_t delay_ms)
+{
+    w->is_due = true;
+    w->resume_ms = loop_now_ms(w->core->loop) + delay_ms;
+    timer_start(w->timer, delay_ms);
+}
+
+static void retry(struct watch *w)
+{
+    w->retry_ms =
+        w->retry_ms < RETRY_MAX_MS / 2 ? w->retry_ms * 2 + 1000 : RETRY_MAX_MS;
+    look_in(w, w->retry_ms);
+}
+
+/* The tracker handles the whole manifest of each version. */
+static void pause_after(struct watch *w, const struct index_row *row)
+{
+    int64_t now = loop_now_ms(w->core->loop);
+
+    w->streak = now - w->resume_ms > STREAK_GAP_MS
+                    ? 1
+                    : w->streak + (w->streak < STREAK_MAX);
+    w->resume_ms =
+        now + PAUSE_MS +
+        (int64_t)w->streak * (row->files + row->piece_count) / PAUSE_HASHES;
+}
+
+static void on_end(void *arg, int code, const char *text)
+{
+    struct watch *w = arg;
+    const struct index_row *row;
+
+    w->order = 0;
+    if (code != P2P_EVERIFY && code != P2P_EAGAIN && code != P2P_ECANCELED) {
+        set_problem(w, code != 0 ? text : NULL);
+    }
+    if (code == P2P_ERANGE || code == P2P_EEXIST) {
+        w->is_blocked = true;
+        save(w);
+    } else if (code != 0) {
+        retry(w);
+    } else {
+        row = mark_row(w);
+        if (row != NULL && memcmp(row->hash, w->version, INDEX_HASH) != 0) {
+            pause_after(w, row);
+        }
+        w->retry_ms = 0;
+        timer_start(w->timer, 0);
+    }
+}
+
+static void on_left_out(void *arg, const struct leftout *l)
+{
+    struct watch *w = arg;
+
+    for (size_t i = 0; i < l->count; i++) {
+        const struct leftout_entry *x = &l->entries[i];
+        char *words;
+
+        if (x->cause == LEFTOUT_CHANGED) { /* perhaps without an event */
+            note_change(w, x->path);
+        } else if (x->cause != LEFTOUT_IGNORED && x->cause != LEFTOUT_LITTER &&
+                   x->cause != LEFTOUT_VANISHED &&
+                   map_count(w->told) < TOLD_MAX &&
+                   map_put_text(w->told, x->path, w) == NULL) {
+            words = leftout_describe(x);
+            core_notice(w->core, NOTICE_WARNING, w->group, name_of(w),
+                        x->cause == LEFTOUT_TEMPORARY
+                            ? _("%s: %s is published only when you share again")
+                            : _("%s: %s is not updated"),
+                        name_of(w), words);
+            free(words);
+        }
+    }
+}
+
+static void publish(struct watch *w, const struct index_row *row)
+{
+    const struct sharecmd_order order = {.group = w->group,
+                                         .path = w->path,
+                                         .recent = w->recent,
+                                         .is_private = dirscan_is_ignored,
+                                         .keeps_litter = w->keeps_litter,
+                                         .on_left_out = on_left_out,
+                                         .on_end = on_end,
+                                         .arg = w};
+
+    w->is_due = false;
+    memcpy(w->version, row->hash, sizeof w->version);
+    w->order = row->run == INDEX_RUN ? sharecmd_order(w->core, &order) : 0;
+    if (w->order == 0) {
+        retry(w);
+    }
+}
+
+/* Forget the paths that are quiet; when will the next one be? */
+static int64_t settle(struct watch *w, int64_t now)
+{
+    int64_t next = INT64_MAX, *changed;
+    size_t cursor = 0, size;
+    const void *path;
+
+    while ((changed = map_next(w->recent, &cursor, &path, &size)) != NULL) {
+        if (*changed + SHARE_QUIET_MS <= now) {
+            w->is_due = true;
+            free(map_remove(w->recent, path, size));
+        } else if (*changed + SHARE_QUIET_MS < next) {
+            next = *changed + SHARE_QUIET_MS;
+        }
+    }
+    return next;
+}
+
+static void on_timer(void *arg)
+{
+    struct watch *w = arg;
+    int64_t now = loop_now_ms(w->core->loop), next = settle(w, now);
+    const struct index_row *row;
+
+    if (w->is_due && now < w->resume_ms) {
+        timer_start(w->timer, w->resume_ms - now);
+        return;
+    }
+    if (next != INT64_MAX) {
+        timer_start(w->timer, next - now + GATHER_MS);
+    }
+    if (!w->is_due || w->order != 0 || w->is_away || w->is_blocked ||
+        w->core->is_stopping || find(w->all, w->group, name_of(w)) != w ||
+        (!w->is_directory && next != INT64_MAX)) {
+        return;
+    }
+    row = mark_row(w);
+    if (row == NULL ||
+        (row->is_withdrawn && !sharing_has_notes(w->core, row))) {
+        core_notice(w->core, NOTICE_INFO, w->group, name_of(w),
+                    _("%s is no longer kept up to date: it is not shared from "
+                      "here any more"),
+                    name_of(w));
+        end(w);
+    } else {
+        publish(w, row);
+    }
+}
+
+/* ---- The disk ------------------------------------------------------------ */
+
+static void on_change(void *arg, const char *path)
+{
+    struct watch *w = arg;
+
+    if (w->is_directory || strcmp(path, name_of(w)) == 0) {
+        note_change(w, path);
+        if (w->retry_ms > 0) { /* it may have mended what failed */
+            w->retry_ms = 0;
+            look_in(w, SHARE_QUIET_MS + GATHER_MS);
+        }
+    }
+}
+
+/* After a scan of all, changes may have been missed, and may go on. */
+static void on_scan(void *arg, struct dirscan *found)
+{
+    struct watch *w = arg;
+    uint64_t disk = found->mounts[0].identity;
+
+    if (w->disk == 0) {
+        w->disk = disk;
+        save(w);
+    }
+    w->is_away = disk != w->disk;
+    if (w->is_away) {
+        set_problem(w, _("its disk is not mounted, or it is another one; if "
+                         "that is intended, share it again"));
+    } else if (found->paths == NULL) {
+        look_in(w, SHARE_QUIET_MS);
+    }
+    treewatch_go_on(w->tree);
+}
+
+static void on_failure(void *arg, const struct err *e)
+{
+    struct watch *w = arg;
+
+    w->is_away = true;
+    set_problem(w, e->text);
+}
+
+/* `from` has the stored fields; its key is taken. */
+static struct watch *begin(struct watches *all, const struct watch *from)
+{
+    struct core *c = all->core;
+    struct watch *w = mem_dup(from, sizeof *w);
+    size_t parent = (size_t)(strrchr(from->path, '/') - from->path);
+
+    w->core = c;
+    w->all = all;
+    w->group = mem_strdup(from->group);
+    w->path = mem_strdup(from->path);
+    w->top = w->is_directory ? mem_strdup(w->path)
+                             : mem_strndup(w->path, parent > 0 ? parent : 1);
+    w->recent = map_new();
+    w->told = map_new();
+    w->timer = timer_new(c->loop, on_timer, w);
+    w->is_away = true; /* until it is seen */
+    w->tree =
+        treewatch_new(&(struct treewatch_setup){.loop = c->loop,
+                                                .port = c->port,
+                                                .top = w->top,
+                                                .on_change = on_change,
+                                                .is_flat = !w->is_directory,
+                                                .on_scan = on_scan,
+                                                .on_failure = on_failure,
+                                                .arg = w});
+    treewatch_keep_litter(w->tree, w->keeps_litter);
+    treewatch_scan(w->tree, NULL, 0);
+    (void)map_put_text(all->by_key, w->key, w);
+    set_problem(w,
+                w->is_blocked ? _("it waits until you share it again") : NULL);
+    return w;
+}
+
+/* ---- All of them --------------------------------------------------------- */
+
+struct watches *watches_new(struct core *c)
+{
+    struct watches *all = mem_alloc(sizeof *all);
+
+    *all = (struct watches){c, map_new()};
+    return all;
+}
+
+void watches_free(struct watches *all)
+{
+    map_free(all->by_key, watch_free);
+    free(all);
+}
+
+static void on_stored(void *arg, const struct profiledb_row *row)
+{
+    struct watches *all = arg;
+    struct profiledb *db = profile_db(all->core->profile);
+    const char *key = (const char *)row->key, *value = (const char *)row->value;
+    const char *group = strchr(key, '/'), *name = strrchr(key, '/');
+    struct watch w = {.path = strchr(value, '/')};
+
+    if (row->is_damaged || group == name || w.path == NULL || row->size < 4) {
+        profiledb_report(db, _("the record of a watch is damaged; repeat "
+                               "'upload_file --watch'"));
+        profiledb_delete(db, PROFILEDB_WATCHED, row->key, row->key_size);
+        return;
+    }
+    w.key = mem_strdup(key);
+    w.group = mem_strndup(group + 1, (size_t)(name - group) - 1);
+    w.is_directory = value[0] == '1';
+    w.keeps_litter = value[1] == '1';
+    w.is_blocked = value[2] == '1';
+    w.disk = strtoull(value + 4, NULL, 16);
+    (void)begin(all, &w);
+    free(w.group);
+}
+
+void watches_load(struct watches *all)
+{
+    (void)profiledb_each(profile_db(all->core->profile), PROFILEDB_WATCHED,
+                         NULL, 0, on_stored, all);
+}
+
+/* It begins anew, since the user has agreed to what is there now. */
+static void on_shared(const struct sharecmd *s)
+{
+    struct watches *all = mirrors_watches(s->core->mirrors);
+    struct watch *old = find(all, s->group, s->name);
+    bool goes_on = old != NULL && (s->has_old || s->takes_over ||
+                                   strcmp(old->path, s->path) != 0);
+    const struct index_row *row = index_listed(all->core->index, &s->listing);
+    bool is_own = row != NULL && row == sharing_find_own(all->core, s->group,
+                                                         s->name, s->path);
+
+    if (!is_own) {
+        if (s->watches) {
+            core_warn(all->core, s->request, "not_watched", s->group,
+                      _("%s is not kept up to date: it is a copy of what is "
+                        "shared from elsewhere"),
+                      s->name);
+        }
+        return;
+    }
+    if (old != NULL) {
+        end(old);
+    }
+    if (s->watches || goes_on) {
+        save(begin(all,
+                   &(struct watch){.key = key_of(all->core, s->group, s->name),
+                                   .group = s->group,
+                                   .path = s->path,
+                                   .is_directory = row->is_directory,
+                                   .keeps_litter = s->keeps_litter}));
+    }
+}
+
+void watches_share(struct core *c, const struct command *command)
+{
+    sharecmd_run(c, command, on_shared);
+}
+
+void watches_unwatch(struct core *c, const struct command *command)
+{
+    struct watches *all = mirrors_watches(c->mirrors);
+    struct index_row *row = NULL;
+    struct watch *w = NULL;
+    struct err e = {0};
+
+    if (command->group != NULL && command->name != NULL) {
+        w = find(all, command->group, command->name);
+        if (w == NULL && transfer_row_choose(all->core, command->group,
+                                             command->name, &row, &e) == 0) {
+            w = row->is_watched ? find(all, row->group, row->file_name) : NULL;
+            (void)err_set(&e, P2P_ENOENT, _("%s is not kept up to date"),
+                          command->name);
+        }
+    }
+    if (w != NULL) {
+        end(w);
+        core_reply(all->core, command->request, 0, NULL);
+    } else {
+        core_reply(all->core, command->request,
+                   e.code != 0 ? e.code : P2P_EUSAGE,
+                   e.code != 0 ? e.text : _("name a group and a file"));
+    }
+}
+
+void watches_wake(struct watches *all)
+{
+    struct watch *w;
+    size_t cursor = 0;
+
+    while ((w = map_next(all->by_key, &cursor, NULL, NULL)) != NULL) {
+        (void)mark_row(w);
+        if (w->is_due && !w->is_away) {
+            w->retry_ms = 0;
+            look_in(w, SHARE_QUIET_MS);
+        }
+    }
+}

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: MIT */
+/* watches: items of mine whose changes are published without a command.
+ *
+ * treewatch.c tells which paths change. When one has been quiet for
+ * SHARE_QUIET_MS the item is shared again; the others stay as they were.
+ */
+#ifndef P2P_ENGINE_WATCHES_H
+#define P2P_ENGINE_WATCHES_H
+
+struct command;
+struct core;
+struct watches;
+
+struct watches *watches_new(struct core *c);
+void watches_free(struct watches *all);
+
+/* Go on with those of the profile. After the items are loaded. */
+void watches_load(struct watches *all);
+
+/* "upload_file", perhaps with --watch, and "unwatch". */
+void watches_share(struct core *c, const struct command *command);
+void watches_unwatch(struct core *c, const struct command *command);
+
+/* The tracker is there again. */
+void watches_wake(struct watches *all);
+
+#endif /* P2P_ENGINE_WATCHES_H */

@@ -1,0 +1,113 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""upload_file --watch publishes every change, and no accident. The parts run side by side, since
+each version waits for two quiet seconds."""
+import os
+import shutil
+from concurrent.futures import ThreadPoolExecutor
+from typing import Callable
+
+from clientlib import Client, Lab, check, make_file, run, wait_for
+from placelib import enter_namespace, fill, listed, plugged
+from publishlib import check_download, contents, version, wait_listed
+
+
+def watch(lab: Lab, anna: Client, sizes: dict) -> str:
+    top = fill(lab.path('top'), sizes)
+    anna.do('upload_file %s club --watch' % top)
+    return top
+
+
+def wait_told(client: Client, words: str) -> None:
+    def is_told() -> bool:
+        client.do('show_downloads')
+        return words in client.log()
+    wait_for(is_told, 'the notice: ' + words)
+
+
+def busy_and_hidden(lab: Lab, anna: Client, bob: Client) -> None:
+    top = watch(lab, anna, {'log': 1, '.known/a': 1})
+    fill(top, {'new/dir/file': 5, '.secret': 1, '.known/b': 1})
+    with open(top + '/log', 'ab', buffering=0) as log:
+        wait_for(lambda: log.write(b'x') and 'new/dir/file' in contents(bob, 'top'), 'the new file')
+        check(contents(bob, 'top') == {'log': 1, '.known/a': 1, '.known/b': 1, 'new/dir/file': 5},
+              'the busy file is as it was, and the new hidden name is left out')
+        wait_for(lambda: contents(bob, 'top')['log'] == log.tell(), 'the file, quiet and open')
+    wait_told(anna, '.secret')
+    anna.do('upload_file %s club' % top)
+    check('.secret' in contents(bob, 'top') and listed(anna)['top']['watched'], 'shared again')
+
+
+def restart_and_unwatch(lab: Lab, anna: Client, bob: Client) -> None:
+    top, song = watch(lab, anna, {'a': 1, 'b': 70000}), lab.path('song')
+    make_file(song, 10)
+    anna.do('upload_file %s club --watch' % song)
+    anna.kill()
+    fill(top, {'while-off': 1})
+    os.rename(top + '/b', top + '/c')
+    anna.start()
+    wait_listed(bob, 'top', 'while-off')
+    check_download(bob, top)
+    anna.do('unwatch club top')
+    anna.refused('unwatch club top', 'not_found')
+    anna.kill()
+    anna.start()
+    fill(top, {'unasked': 1})
+    for size in 20, 30:
+        make_file(song, size)
+        wait_for(lambda: listed(bob)['song']['size'] == size, 'the watched file')
+    row = listed(anna)['top']
+    check('unasked' not in contents(bob, 'top') and row['files_new'] == 1 and
+          not row['watched'], 'no longer watched')
+
+
+def rule_6_away_is_not_deleted(lab: Lab, anna: Client, bob: Client) -> None:
+    top = lab.path('top')
+    with plugged(lab, 'bind', top, 'outer') as outer:
+        with plugged(lab, 'bind', top + '/disk', 'inner') as inner:
+            watch(lab, anna, {'a': 1, 'disk/b': 2})
+            inner.unplug()
+        fill(top, {'c': 3})
+        check(wait_listed(bob, 'top', 'c') == {'a': 1, 'disk/b': 2, 'c': 3}, 'a vanished mount')
+        wait_told(anna, 'disk')
+        before = version(bob, 'top')
+        outer.unplug()
+        fill(top, {'beneath': 1})
+        wait_told(anna, 'its disk is not mounted')
+        shutil.rmtree(top)
+        wait_told(anna, 'cannot read')
+        check(version(bob, 'top') == before, 'nothing was published')
+        outer.plug(top)
+        fill(top, {'d': 4})
+        check(set(wait_listed(bob, 'top', 'd')) == {'a', 'disk/b', 'c', 'd'}, 'it goes on')
+
+
+def rule_7_mass_deletion_waits(lab: Lab, anna: Client, bob: Client) -> None:
+    top = watch(lab, anna, dict({'many/%d' % i: 1 for i in range(21)}, a=1))
+    os.rename(top + '/many', top + '/moved')
+    wait_listed(bob, 'top', 'moved/0')
+    before = version(bob, 'top')
+    shutil.rmtree(top + '/moved')
+    fill(top, {'b': 1})
+    wait_told(anna, '21 of its 22 files have vanished')
+    check(version(bob, 'top') == before, 'nothing is published')
+    check(listed(anna)['top']['files_removed'] == 21, 'the row tells')
+    anna.do('upload_file %s club' % top)
+    fill(top, {'c': 1})
+    check(set(wait_listed(bob, 'top', 'c')) == {'a', 'b', 'c'}, 'until it is shared again')
+
+
+def in_lab(part: Callable[[Lab, Client, Client], None]) -> None:
+    with Lab() as lab:
+        anna = lab.member('anna', 'club')
+        part(lab, anna, lab.member('bob', 'club', anna))
+
+
+def main() -> None:
+    with ThreadPoolExecutor(4) as pool:
+        list(pool.map(in_lab, [busy_and_hidden, restart_and_unwatch, rule_6_away_is_not_deleted,
+                               rule_7_mass_deletion_waits]))
+
+
+enter_namespace()
+run(main)
