@@ -171,6 +171,8 @@ static void dialogs_share_marked_files(void **state)
     stage_key(&s, KEY_TAB);
     stage_key(&s, KEY_TAB);
     stage_key(&s, KEY_TAB);
+    stage_key(&s, KEY_TAB);
+    stage_key(&s, KEY_TAB);
     stage_key(&s, KEY_SPACE); /* pieces of 1 MiB */
     stage_key(&s, KEY_F1 + 6);
     c = stage_take(&s, COMMAND_UPLOAD_FILE);
@@ -178,6 +180,7 @@ static void dialogs_share_marked_files(void **state)
     assert_string_equal(c->path, "/home/alice/Public/release-1.0.tar.zst");
     assert_string_equal(c->group, "film-club");
     assert_int_equal(c->number, 1024 * 1024);
+    assert_int_equal(c->options, 0);
     command_free(c);
     c = stage_take(&s, COMMAND_UPLOAD_FILE);
     assert_non_null(c);
@@ -237,7 +240,7 @@ static void dialogs_share_litter(void **state)
     stage_key(&s, KEY_ARROW_LEFT);
     stage_type(&s, " ");
     assert_true(stage_shows(&s, "(o) leave out"));
-    for (int i = 0; i < 5; i++) { /* three groups, then the two choices */
+    for (int i = 0; i < 7; i++) { /* three groups, then twice two choices */
         stage_key(&s, KEY_TAB);
     }
     stage_key(&s, KEY_SPACE);
@@ -247,6 +250,7 @@ static void dialogs_share_litter(void **state)
     c = stage_take(&s, COMMAND_UPLOAD_FILE);
     assert_non_null(c);
     assert_string_equal(c->text, COMMAND_ALL);
+    assert_int_equal(c->options, COMMAND_OPTION_WATCH);
     command_free(c);
 }
 

@@ -132,6 +132,33 @@ static void at_failed(void)
     stage_post(&s, e);
 }
 
+/* Of an original that is kept up to date, or not. */
+static void at_original(bool is_watched)
+{
+    struct event *files = fixture_files(), *here = fixture_transfers(0);
+
+    for (size_t i = 0; i < files->rows.count; i++) {
+        files->rows.files[i].is_watched = is_watched;
+    }
+    for (size_t i = 0; i < here->rows.count; i++) {
+        here->rows.transfers[i].is_original = true;
+        mem_set_string(&here->rows.transfers[i].path, "/data/notes");
+    }
+    stage_post(&s, files);
+    stage_post(&s, here);
+    at_shared();
+}
+
+static void at_watched(void)
+{
+    at_original(true);
+}
+
+static void at_unwatched(void)
+{
+    at_original(false);
+}
+
 static void at_takers(void)
 {
     at_transfers();
@@ -180,7 +207,8 @@ static void (*const places[])(void) = {
     at_loading,      at_shared,   at_missing, at_pieces,    at_peers,
     at_groups,       at_requests, at_member,  at_transfers, at_takers,
     at_joined_group, at_log,      at_setting, at_paused,    at_trackers,
-    at_worries,      at_look,     at_news,    at_failed,
+    at_worries,      at_look,     at_news,    at_failed,    at_watched,
+    at_unwatched,
 };
 
 static void open_at(void (*place)(void))
@@ -383,6 +411,9 @@ static const struct {
     {"transfer.remove", "is a choice of \"Stop or remove...\""},
     {"file.unpublish", "is a choice of \"Stop or remove...\""},
     {"file.unserve", "is a choice of \"Stop or remove...\""},
+    {"file.unfollow", "\"Follow...\" has the button"},
+    {"file.restore", "\"Trash\" has the button"},
+    {"file.wait", "is for scripts; the screen has the column Copies"},
     {"tracker.details", "opening a row is Enter everywhere"},
     {"tracker.copy", "\"Copy name, hash...\" does it for a tracker"},
     {"view.notice", "opening a row is Enter everywhere"},
@@ -524,6 +555,9 @@ static const struct {
     {"group.open", "list_files dev_team", NULL},
     {"account.stolen", "passwd --stolen", NULL},
     {"file.download_to", "download_file dev_team team-offsite.mkv ./x", NULL},
+    {"file.publish", "upload_file ./x dev_team", NULL},
+    {"file.watch", "upload_file ./x dev_team --watch", NULL},
+    {"file.repair", "verify design-notes.pdf --repair", NULL},
     {"transfer.more", "priority design-notes.pdf 2", NULL},
     {"transfer.less", "priority design-notes.pdf 1", NULL},
     {"transfer.limits", "limit up 1M", NULL},
@@ -595,6 +629,14 @@ static const struct {
     {"--sequential", "--sequential"},
     {"--off", "--off"},
     {"--all", "--all"},
+    {"--watch", "--watch"},
+    {"--replace", "--replace"},
+    {"--repair", "--repair"},
+    {"--once", "--once"},
+    {"--into=DIRECTORY", "--into ./x"},
+    {"--max=SIZE", "--max 1G"},
+    {"--copies=N", "--copies 3"},
+    {"NEW_PATH", "./x"},
     {"--stolen", "--stolen"},
     {"--qr", "--qr"},
     {"--role=ROLE", "--role reader"},

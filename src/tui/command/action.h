@@ -64,6 +64,7 @@ struct action {
     /* When it is possible. */
     bool offline;   /* also without a login */
     bool any_group; /* GROUP is none that was chosen before */
+    bool or_group;  /* without a chosen FILE it is about the whole group */
     unsigned roles; /* 1 << enum group_role: in which groups; 0: all of mine */
     /* Why not with what is chosen, as a sentence; NULL: it is possible. */
     const char *(*why_not)(const struct ui *ui, const struct selection *at);

@@ -251,6 +251,7 @@ static void ask_to_quit(struct ui *ui, dialog_button_cb *on_button)
 {
     struct running n = running_now(ui);
     struct dialog *d;
+    char *copies;
 
     if (n.loading + n.hashing + n.giving == 0 ||
         !settings_on(ui->setup->settings, SETTING_ASK_QUIT)) {
@@ -259,6 +260,10 @@ static void ask_to_quit(struct ui *ui, dialog_button_cb *on_button)
     }
     d = confirm_new(mem_strdup(_("Quit p2ptui?")), NULL, 0);
     list_running(d, &n);
+    copies = leaving_copies(ui);
+    if (copies != NULL) {
+        add_line(d, copies);
+    }
     d->after =
         ui_runs_on(ui)
             ? _("The key q closes the screen and keeps everything running.")

@@ -16,6 +16,7 @@
 #include "tui/ui/opener.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
+#include "tui/ui/version.h"
 #include "tui/ui/wording.h"
 #include "tui/view/view_detail.h"
 #include "tui/view/views.h"
@@ -74,6 +75,7 @@ static const char *why_not_load(const struct ui *ui, const struct selection *at)
     struct main_item item;
 
     return is_item(ui, at, &item) && item.transfer != NULL &&
+                   !version_has_update(&item) &&
                    !text_equal(item.transfer->cause, "away") &&
                    main_transfer_has_all(item.transfer) &&
                    main_item_have(&item) >= main_item_size(&item)
@@ -190,6 +192,17 @@ static const struct action *stop_or_remove(const struct ui *ui,
                            main_item_state(&item) == TRANSFER_STOPPED
                        ? COMMAND_REMOVE
                        : COMMAND_STOP_SHARE);
+}
+
+/* What is known to differ needs no second check. */
+static const struct action *verify_or_repair(const struct ui *ui,
+                                             const struct selection *at)
+{
+    struct main_item item;
+
+    return is_item(ui, at, &item) && version_is_damaged(&item)
+               ? &action_version.rows[0]
+               : row_for(COMMAND_VERIFY);
 }
 
 /* ---- Doing it ----------------------------------------------------------- */
@@ -642,7 +655,8 @@ static const struct action rows[] = {
      "verify", NULL, "[GROUP] FILE [--repair]",
      N_("hash the file on disk again and compare"),
      ACTION_IN_FILES, COMMAND_VERIFY, .why_not = why_not_here,
-     .marks = ACTION_MARKS_ALL, .done = N_("%s is verified"),
+     .marks = ACTION_MARKS_ALL, .means = verify_or_repair,
+     .done = N_("%s is verified"),
      .failed = N_("Cannot verify %s"), .is_said = is_said},
     {"file.copy", ACTION_MENU_FILE, N_("Copy name, hash..."), "y", NULL,
      "copy", NULL, "",

@@ -14,6 +14,7 @@
 #include "tui/ui/main_state.h"
 #include "tui/ui/rowtext.h"
 #include "tui/ui/ui.h"
+#include "tui/ui/version.h"
 #include "tui/view/views.h"
 #include "tui/widget/dialog.h"
 #include "tui/widget/edit.h"
@@ -515,13 +516,19 @@ static char *leaving_text(const struct ui *ui, const char *group)
         mem_printf(ngettext("You can no longer download its %u file.",
                             "You can no longer download its %u files.", all),
                    all);
-    char *stops = mem_printf(
-        ngettext("You stop serving %u file; other holders continue.",
-                 "You stop serving %u files; other holders continue.", mine),
-        mine);
-    char *text =
-        mem_printf("%s %s%s%s", loses, mine > 0 ? stops : "",
-                   mine > 0 ? " " : "", _("What you have stays on your disk."));
+    char *stops = version_only_here(&ui->model, group);
+    char *text;
+
+    if (stops == NULL && mine > 0) {
+        stops = mem_printf(
+            ngettext("You stop serving %u file; other holders continue.",
+                     "You stop serving %u files; other holders continue.",
+                     mine),
+            mine);
+    }
+    text = mem_printf("%s %s%s%s", loses, stops != NULL ? stops : "",
+                      stops != NULL ? " " : "",
+                      _("What you have stays on your disk."));
 
     free(loses);
     free(stops);

@@ -3,49 +3,149 @@
 #include "config.h"
 
 #include "tui/command/action.h"
+#include "tui/form/form.h"
+#include "tui/ui/main_state.h"
+#include "tui/ui/ui.h"
 #include "util/intl.h"
+
+/* ---- When it is possible ------------------------------------------------ */
+
+/* Zeroed when nothing is chosen. */
+static struct main_item item_at(const struct ui *ui, const struct selection *at)
+{
+    struct main_item item = {0};
+
+    main_item_find(ui, at->group, at->name, &item);
+    return item;
+}
+
+static const char *why_not_publish(const struct ui *ui,
+                                   const struct selection *at)
+{
+    const struct row_transfer *t = item_at(ui, at).transfer;
+
+    return t == NULL || !t->is_original ? _("only for what you have shared")
+           : t->is_origin ? _("a served directory publishes its changes itself")
+                          : NULL;
+}
+
+static const char *why_not_watch(const struct ui *ui,
+                                 const struct selection *at)
+{
+    const struct row_file *f = item_at(ui, at).file;
+
+    return f != NULL && f->is_watched ? _("it is kept up to date already")
+                                      : why_not_publish(ui, at);
+}
+
+static const char *why_not_unwatch(const struct ui *ui,
+                                   const struct selection *at)
+{
+    const struct row_file *f = item_at(ui, at).file;
+
+    return f != NULL && f->is_watched ? NULL : _("it is not kept up to date");
+}
+
+static const char *why_not_follow(const struct ui *ui,
+                                  const struct selection *at)
+{
+    const struct row_group *g = model_group(&ui->model, at->group);
+
+    return g != NULL && g->role < GROUP_READER
+               ? _("the owner has to let you in first")
+               : NULL;
+}
+
+static const char *why_not_repair(const struct ui *ui,
+                                  const struct selection *at)
+{
+    const struct row_transfer *t = item_at(ui, at).transfer;
+
+    return t == NULL || t->is_original ? _("only for a downloaded copy") : NULL;
+}
+
+/* ---- Doing it ----------------------------------------------------------- */
+
+static void publish(struct ui *ui, const struct command *c)
+{
+    form_publish(ui, c, 0);
+}
+
+static void watch(struct ui *ui, const struct command *c)
+{
+    form_publish(ui, c, COMMAND_OPTION_WATCH);
+}
+
+static void repair(struct ui *ui, const struct command *about)
+{
+    struct command *c = command_copy(about);
+
+    c->kind = COMMAND_VERIFY;
+    c->options = COMMAND_OPTION_REPAIR;
+    ui_send(ui, c, NULL);
+}
+
+/* ---- The rows ----------------------------------------------------------- */
 
 /* clang-format off */
 static const struct action rows[] = {
-    {"file.changes", ACTION_MENU_NONE, N_("Changes"), NULL, NULL,
+    /* The first row: the key of file.verify means it for a damaged copy. */
+    {"file.repair", ACTION_MENU_FILE, N_("Repair"), NULL, NULL,
+     NULL, NULL, "GROUP FILE",
+     N_("download the blocks that differ; the old content goes to the trash"),
+     ACTION_IN_FILES, ACTION_LOCAL, .why_not = why_not_repair, .run = repair},
+    {"file.publish", ACTION_MENU_FILE, N_("Share changes"), "S", N_("Share changes"),
+     NULL, NULL, "GROUP FILE",
+     N_("publish what has changed as the next version"),
+     ACTION_IN_FILES, ACTION_LOCAL, .why_not = why_not_publish, .run = publish},
+    {"file.watch", ACTION_MENU_FILE, N_("Keep up to date"), NULL, NULL,
+     NULL, NULL, "GROUP FILE",
+     N_("publish every change from now on, automatically"),
+     ACTION_IN_FILES, ACTION_LOCAL, .why_not = why_not_watch, .run = watch},
+    {"file.changes", ACTION_MENU_FILE, N_("Changes"), NULL, NULL,
      "changes", NULL, "GROUP FILE",
      N_("list what differs on the disk, and in the newest version"),
-     ACTION_IN_FILES, COMMAND_CHANGES, .group_in_use = true, .shows_rows = true},
-    {"file.unwatch", ACTION_MENU_NONE, N_("Stop keeping up to date"), NULL, NULL,
+     ACTION_IN_FILES, COMMAND_CHANGES, .group_in_use = true,
+     .answer = form_changes},
+    {"file.unwatch", ACTION_MENU_FILE, N_("Stop keeping up to date"), NULL, NULL,
      "unwatch", NULL, "GROUP FILE",
      N_("publish changes only when you share the file or folder again"),
      ACTION_IN_FILES, COMMAND_UNWATCH, .group_in_use = true,
-     .done = N_("%s is no longer kept up to date")},
-    {"file.follow", ACTION_MENU_NONE, N_("Follow"), NULL, NULL,
+     .why_not = why_not_unwatch, .done = N_("%s is no longer kept up to date")},
+    {"file.follow", ACTION_MENU_FILE, N_("Follow..."), "F", N_("Follow"),
      "follow", NULL,
      "GROUP [FILE] [--into=DIRECTORY] [--max=SIZE] [--copies=N] [--hidden] [--once]",
      N_("download new files and new versions automatically"),
-     ACTION_ANYWHERE, COMMAND_FOLLOW, .group_in_use = true},
+     ACTION_IN_GROUPS | ACTION_IN_FILES, COMMAND_FOLLOW, .group_in_use = true,
+     .or_group = true, .why_not = why_not_follow, .form = form_follow,
+     .done = N_("%s is followed"), .failed = N_("Cannot follow %s")},
     {"file.unfollow", ACTION_MENU_NONE, N_("Stop following"), NULL, NULL,
      "unfollow", NULL, "GROUP [FILE]",
      N_("stop following; the files stay on your disk"),
      ACTION_ANYWHERE, COMMAND_UNFOLLOW, .group_in_use = true,
      .done = N_("%s is no longer followed")},
-    {"file.follows", ACTION_MENU_NONE, N_("What I follow"), NULL, NULL,
+    {"file.follows", ACTION_MENU_FILE, N_("What I follow"), NULL, NULL,
      "follows", NULL, "",
      N_("list the groups and folders that you follow"),
-     ACTION_ANYWHERE, COMMAND_FOLLOWS, .offline = true, .shows_rows = true},
-    {"file.copies", ACTION_MENU_NONE, N_("Copies"), NULL, NULL,
+     ACTION_ANYWHERE, COMMAND_FOLLOWS, .offline = true, .answer = form_follows},
+    {"file.copies", ACTION_MENU_FILE, N_("Copies"), NULL, NULL,
      "copies", NULL, "GROUP [FILE]",
      N_("list the computers that hold all of the newest version"),
-     ACTION_ANYWHERE, COMMAND_COPIES, .group_in_use = true, .shows_rows = true},
+     ACTION_ANYWHERE, COMMAND_COPIES, .group_in_use = true, .or_group = true,
+     .shows_rows = true},
     {"file.wait", ACTION_MENU_NONE, N_("Wait for copies"), NULL, NULL,
      "wait", NULL, "GROUP FILE [--copies=N]",
      N_("wait until N computers, this one included, confirm a whole copy"),
      ACTION_IN_FILES, COMMAND_WAIT, .group_in_use = true, .shows_rows = true},
-    {"file.trash", ACTION_MENU_NONE, N_("Trash"), NULL, NULL,
+    {"file.trash", ACTION_MENU_FILE, N_("Trash"), NULL, NULL,
      "trash", NULL, "",
      N_("list the files that updates have replaced or removed"),
-     ACTION_ANYWHERE, COMMAND_TRASH, .offline = true, .shows_rows = true},
+     ACTION_ANYWHERE, COMMAND_TRASH, .offline = true, .answer = form_trash},
     {"file.restore", ACTION_MENU_NONE, N_("Restore"), NULL, NULL,
      "restore", NULL, "PATH [NEW_PATH]",
      N_("bring a file back from the trash"),
-     ACTION_ANYWHERE, COMMAND_RESTORE, .offline = true, .shows_rows = true},
+     ACTION_ANYWHERE, COMMAND_RESTORE, .offline = true,
+     .done = N_("The file is restored")},
 };
 /* clang-format on */
 

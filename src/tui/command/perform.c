@@ -50,7 +50,7 @@ static const char *why_not(const struct ui *ui, const struct action *a,
         argument_has(a->arguments, "FILE")) {
         return _("this acts on the whole folder; leave the folder first");
     }
-    if (argument_has(a->arguments, "FILE") &&
+    if (argument_has(a->arguments, "FILE") && !a->or_group &&
         !main_item_find(ui, at.group, at.name, &item)) {
         return g != NULL && g->role == GROUP_PENDING
                    ? _("the owner has to let you in first")
@@ -98,6 +98,9 @@ static bool is_asked(const struct ui *ui, const struct action *a)
 static void send(struct ui *ui, const struct action *a, bool asks,
                  struct command *const *c, size_t count)
 {
+    /* No setting lets the last copy go without a question. */
+    asks =
+        asks || (a->kind == COMMAND_REMOVE && form_is_only_here(ui, c, count));
     if (asks && a->ask_about != NULL) {
         a->ask_about(ui, c, count);
     } else if (asks && a->ask != NULL) {
@@ -242,6 +245,9 @@ static void perform(struct ui *ui, const struct action *a, bool asks)
         return;
     }
     views_chosen(ui, &at);
+    if (a->or_group && (tables_contexts(ui) & ACTION_IN_GROUPS) != 0) {
+        at.name = NULL;
+    }
     c = command_for(a, &at);
     if (lacks_person(ui, a, c)) {
         command_free(c);

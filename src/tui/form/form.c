@@ -348,13 +348,34 @@ static bool show_whole_row(struct ui *ui, struct dialog *d, int button)
     return button != FORM_SEND;
 }
 
+struct dialog *form_table(const char *title, const char *about,
+                          const struct rows *rows)
+{
+    struct dialog *d = dialog_new(title, about);
+    char *line = rowtext_header(rows);
+    struct part *list;
+
+    d->width = FORM_ROW + 5;
+    d->copying = rows->kind == ROWS_FIELDS; /* fingerprints and paths */
+    if (line != NULL && rows->count > 0) {
+        dialog_add(d, PART_HEADER, line);
+    }
+    free(line);
+    list = dialog_add_list(d, "row");
+    list->hidden = rows->count == 0;
+    for (size_t i = 0; i < rows->count; i++) {
+        line = rowtext_line(rows, i);
+        add_row(d, list, line,
+                rows->kind == ROWS_FIELDS || rows->kind == ROWS_HISTORY);
+        free(line);
+    }
+    return d;
+}
+
 void form_rows(struct ui *ui, const char *title, const char *about,
                const struct event *e)
 {
     struct dialog *d;
-    char *line;
-    size_t i;
-    struct part *list;
 
     if (e->rows.count == 0) {
         form_message(ui, title,
@@ -362,24 +383,10 @@ void form_rows(struct ui *ui, const char *title, const char *about,
                                      : _("There is nothing to show."));
         return;
     }
-    d = dialog_new(title, about);
-    d->width = FORM_ROW + 5;
-    if (e->rows.kind == ROWS_FIELDS) {
-        d->copying = true; /* fingerprints and paths */
-    }
-    line = rowtext_header(&e->rows);
-    if (line != NULL) {
-        dialog_add(d, PART_HEADER, line);
-    }
-    free(line);
-    list = dialog_add_list(d, "row");
-    for (i = 0; i < e->rows.count; i++) {
-        line = rowtext_line(&e->rows, i);
-        add_row(d, list, line,
-                e->rows.kind == ROWS_FIELDS || e->rows.kind == ROWS_HISTORY);
-        free(line);
-    }
+    d = form_table(title, about, &e->rows);
     if (e->rows.kind == ROWS_HISTORY) {
+        struct part *list = dialog_part(d, "row");
+
         list->row = list->row_count - 1; /* the newest */
         dialog_add_key(d, FORM_SEND, 'z');
         d->on_button = show_whole_row;

@@ -43,8 +43,20 @@ void form_download_now(struct ui *ui);
 /* Ask whether to stop, remove or unpublish these files; the kind of the first
  * command is chosen at first. Takes the commands, not the array. */
 void form_remove(struct ui *ui, struct command *const *c, size_t count);
+/* Is one of their files here, and confirmed by no other computer? */
+bool form_is_only_here(const struct ui *ui, struct command *const *c,
+                       size_t count);
 bool form_may_unpublish(const struct ui *ui, const char *group,
                         const char *name);
+
+/* Follow the folder that `c` names, or else its group; or change that rule. */
+void form_follow(struct ui *ui, struct command *c);
+/* Share the original that `about` names again, with COMMAND_OPTION_ bits. */
+void form_publish(struct ui *ui, const struct command *about, int64_t options);
+/* The answers to COMMAND_FOLLOWS, COMMAND_CHANGES and COMMAND_TRASH. */
+void form_follows(struct ui *ui, struct ui_request *r, struct event *e);
+void form_changes(struct ui *ui, struct ui_request *r, struct event *e);
+void form_trash(struct ui *ui, struct ui_request *r, struct event *e);
 
 /* Copy what is chosen; of an item its name, hash or place. */
 void form_copy(struct ui *ui);
@@ -58,6 +70,9 @@ void form_sort(struct ui *ui);
 /* Show the rows or the text of a reply; `about` is a name or NULL. */
 void form_rows(struct ui *ui, const char *title, const char *about,
                const struct event *e);
+/* A dialog with the rows as its list "row", still without buttons. */
+struct dialog *form_table(const char *title, const char *about,
+                          const struct rows *rows);
 /* A request failed while its user waits: say so in a dialog, unless a key was
  * pressed since, or much time has passed. */
 bool form_error_fits(const struct ui *ui, const struct ui_request *r);

@@ -17,6 +17,7 @@
 #include "tui/ui/setup.h"
 #include "tui/ui/tables.h"
 #include "tui/ui/ui.h"
+#include "tui/ui/version.h"
 #include "tui/view/views.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -143,9 +144,13 @@ void form_download_now(struct ui *ui)
         const struct row_transfer *t =
             model_transfer(&ui->model, c->group, c->name);
         char *name = spelling_shown(c->name);
+        struct main_item item;
 
         /* Of a complete one the answer says whether it is still here. */
-        if (t == NULL || t->state != TRANSFER_SHARING || t->is_partial) {
+        if (main_item_find(ui, c->group, c->name, &item) &&
+            version_has_update(&item)) {
+            ui_notice(ui, NOTICE_INFO, _("Updating %s"), name);
+        } else if (t == NULL || t->state != TRANSFER_SHARING || t->is_partial) {
             ui_notice(ui, NOTICE_INFO, _("Downloading %s, %s"), name, size);
         }
         free(name);

@@ -33,6 +33,7 @@ static void share_path(struct ui *ui, const char *path, const struct command *c)
                        S_ISREG(st.st_mode) ? (uint64_t)st.st_size : 0,
                        S_ISDIR(st.st_mode));
     item->keeps_litter = text_equal(c->text, COMMAND_ALL);
+    item->options = c->options;
     sharing_start(ui);
     form_hashing(ui);
 }
@@ -128,6 +129,14 @@ static void try_again(struct ui *ui, const struct command *c)
     ui_send(ui, command_copy(c), NULL);
 }
 
+static void repair_copy(struct ui *ui, const struct command *refused)
+{
+    struct command *c = command_copy(refused);
+
+    c->options |= COMMAND_OPTION_REPAIR;
+    ui_send(ui, c, NULL);
+}
+
 static void ask_to_join(struct ui *ui, const struct command *c)
 {
     want(ui, COMMAND_JOIN_GROUP, c->group);
@@ -174,6 +183,7 @@ static void show_usage(struct ui *ui, const struct command *c)
 
 static const struct remedy again = {N_("Try again"), try_again},
                            reshare = {N_("Share again"), share_again},
+                           repair = {N_("Repair"), repair_copy},
                            other_file = {N_("Another file"), share_another},
                            renamed = {N_("Another name"), rename_and_share},
                            unpublish = {N_("Unpublish the other"),
@@ -247,7 +257,9 @@ static struct remedies for_code(const struct ui *ui, const struct command *c,
     case P2P_ENOENT:
         return (struct remedies){c->group != NULL ? &list : NULL, NULL};
     case P2P_EVERIFY:
-        return (struct remedies){t != NULL && t->is_original ? &reshare : NULL,
+        return (struct remedies){t != NULL && t->is_original ? &reshare
+                                 : c->kind == COMMAND_VERIFY ? &repair
+                                                             : NULL,
                                  NULL};
     case P2P_ENOTRACKER:
     case P2P_ECONNECT:

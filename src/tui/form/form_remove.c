@@ -62,6 +62,19 @@ static const struct row_transfer *transfer_of(const struct ui *ui,
     return model_transfer(&ui->model, c->group, c->name);
 }
 
+bool form_is_only_here(const struct ui *ui, struct command *const *c,
+                       size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        const struct row_transfer *t = transfer_of(ui, c[i]);
+
+        if (t != NULL && t->is_only_here) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool applies(const struct ui *ui, enum command_kind kind,
                     const struct command *c)
 {
@@ -184,6 +197,18 @@ static const char *label_of(const struct ui *ui, const struct choice *choice,
     return _(choice->label);
 }
 
+static const char *effect_of(const struct ui *ui, const struct choice *choice,
+                             struct command *const *c, size_t count)
+{
+    if (choice->kind != COMMAND_REMOVE || !form_is_only_here(ui, c, count)) {
+        return _(choice->effect);
+    }
+    return count > 1 ? _("! For some, no other computer confirms a copy. u "
+                         "undoes it within 10 minutes.")
+                     : _("! No other computer confirms a copy. u undoes it "
+                         "within 10 minutes.");
+}
+
 static void add_choices(const struct ui *ui, struct dialog *d,
                         struct command *const *c, size_t count)
 {
@@ -200,7 +225,7 @@ static void add_choices(const struct ui *ui, struct dialog *d,
                    ? mem_printf(_("%s (%zu of %zu)"), label, some, count)
                    : mem_strdup(label);
         dialog_add_radio(d, "choice", k->label, text);
-        dialog_add_text(d, _(k->effect))->indent = REMOVE_INDENT;
+        dialog_add_text(d, effect_of(ui, k, c, count))->indent = REMOVE_INDENT;
         free(text);
     }
 }

@@ -30,7 +30,8 @@ enum {
     SHARE_GROUPS = 12,
     SHARE_SIZES = 3,
     SHARE_LITTER_PARTS = 4,
-    SHARE_NAMES = 2, /* of marked files that are named; fewer if narrow */
+    SHARE_WATCH_PARTS = 5, /* with a blank line at each end */
+    SHARE_NAMES = 2,       /* of marked files that are named; fewer if narrow */
     SHARE_GROUP_WIDTH = 14,
 };
 
@@ -52,7 +53,8 @@ struct form_share {
     bool wide;
     /* Parts that change; the first of several. */
     struct part *name, *facts, *access, *groups_at, *pieces, *automatic, *sizes;
-    struct part *pieces_text, *litter;
+    struct part *pieces_text, *litter, *watch;
+    bool had_folder;          /* among the targets, at the last look */
     struct browser_mark here; /* the file under the cursor, as if marked */
 };
 
@@ -116,6 +118,11 @@ static int64_t chosen_length(const struct dialog *d)
 static bool keeps_litter(const struct dialog *d, bool is_directory)
 {
     return is_directory && dialog_chosen(d, "litter") == 1;
+}
+
+static bool is_watched(const struct dialog *d)
+{
+    return dialog_chosen(d, "watch") == 0;
 }
 
 /* ---- Texts ------------------------------------------------------------ */
@@ -202,6 +209,16 @@ static void show_litter(struct form_share *s, bool has_folder)
     s->litter[0].hidden = !has_folder || !s->wide;
     s->pieces->hidden = has_folder && !s->wide;
     s->pieces_text->hidden = has_folder || s->wide;
+}
+
+/* On for a folder and off for files, until the user says otherwise. */
+static void propose_watch(struct form_share *s, struct dialog *d,
+                          bool has_folder)
+{
+    if (has_folder != s->had_folder) {
+        dialog_choose(d, "watch", has_folder ? "yes" : "no");
+    }
+    s->had_folder = has_folder;
 }
 
 /* "a, b and 3 more" */
@@ -306,22 +323,21 @@ static char *same_as(const struct form_share *s, const struct dialog *d,
     char *path = pathname_quote(shortened);
     char *group = pathname_quote(chosen_group(s, d)->name);
     int64_t length = chosen_length(d);
-    char *text;
+    char *text, *whole;
 
     text = length == 0
                ? mem_printf(_("Same as  :upload_file %s %s"), path, group)
                : mem_printf(_("Same as  :upload_file %s %s %lldK"), path, group,
                             (long long)length / 1024);
-    if (keeps_litter(d, t->list[0]->is_directory)) {
-        char *plain = text;
-
-        text = mem_printf("%s --all", plain);
-        free(plain);
-    }
+    whole =
+        mem_printf("%s%s%s", text,
+                   keeps_litter(d, t->list[0]->is_directory) ? " --all" : "",
+                   is_watched(d) ? " --watch" : "");
+    free(text);
     free(shortened);
     free(path);
     free(group);
-    return text;
+    return whole;
 }
 
 static void show_button(struct dialog *d, const struct targets *t)
@@ -404,6 +420,7 @@ static void on_change(struct dialog *d)
     show_entry(s);
     show_pieces(s, d, &t);
     show_litter(s, t.has_folder);
+    propose_watch(s, d, t.has_folder);
     show_button(d, &t);
     dialog_set_foot(d, foot, text);
     if (t.count > 0) {
@@ -448,6 +465,7 @@ static void on_layout(struct dialog *d, bool wide)
 
     s->wide = wide;
     s->access->hidden = wide;
+    s->watch[0].hidden = s->watch[SHARE_WATCH_PARTS - 1].hidden = !wide;
     s->automatic->hidden = !wide;
     for (i = 0; i < SHARE_SIZES; i++) {
         s->sizes[i].hidden = !wide;
@@ -562,6 +580,7 @@ static bool on_share(struct ui *ui, struct dialog *d, int button)
                         m->size, m->is_directory);
 
         item->keeps_litter = keeps_litter(d, m->is_directory);
+        item->options = is_watched(d) ? COMMAND_OPTION_WATCH : 0;
     }
     free(t.list);
     if (t.count == 0 && e != NULL && e->is_directory && !e->is_up) {
@@ -613,6 +632,18 @@ static const char *piece_label(int64_t bytes, char out[UNITS_TEXT])
     return out;
 }
 
+static void add_watch(struct form_share *s, struct dialog *d)
+{
+    s->watch = d->parts + d->part_count;
+    dialog_add_blank(d);
+    dialog_add_text(d, _("Keep up to date"));
+    dialog_add_radio(d, "watch", "yes", _("yes"))->indent = 2;
+    dialog_add_radio(d, "watch", "no", _("no"))->beside = true;
+    d->parts[d->part_count - 1].indent = 2;
+    dialog_choose(d, "watch", "no");
+    dialog_add_blank(d);
+}
+
 static void add_choices(struct form_share *s, struct dialog *d)
 {
     char size[UNITS_TEXT];
@@ -624,7 +655,7 @@ static void add_choices(struct form_share *s, struct dialog *d)
     for (i = 0; i < s->count; i++) {
         dialog_add_radio(d, "group", NULL, s->groups[i].name)->indent = 2;
     }
-    dialog_add_blank(d);
+    add_watch(s, d);
     s->pieces = dialog_add_text(d, _("Pieces"));
     s->pieces_text = dialog_add_text(d, "");
     s->pieces_text->indent = 2;

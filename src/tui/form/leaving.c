@@ -12,6 +12,7 @@
 #include "tui/setting/options.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
+#include "tui/ui/version.h"
 #include "tui/ui/wording.h"
 #include "tui/widget/dialog.h"
 #include "util/err.h"
@@ -89,6 +90,20 @@ static bool on_button(struct ui *ui, struct dialog *d, int button)
         leave(ui);
     }
     return true;
+}
+
+char *leaving_copies(const struct ui *ui)
+{
+    const struct rows *all = model_rows(&ui->model, ROWS_TRANSFERS);
+    char *text = version_only_here(&ui->model, NULL);
+
+    for (size_t i = 0; text == NULL && i < all->count; i++) {
+        if (all->transfers[i].state == TRANSFER_SHARING) {
+            text =
+                mem_strdup(_("No shared file exists only on this computer."));
+        }
+    }
+    return text;
 }
 
 void leaving_begin(struct ui *ui)

@@ -12,4 +12,7 @@ void leaving_begin(struct ui *ui);
 /* `word` is "on" or "off"; NULL asks. */
 void leaving_autostart(struct ui *ui, const char *word);
 
+/* Whether anything exists only here, for free(); NULL: nothing is shared. */
+char *leaving_copies(const struct ui *ui);
+
 #endif /* P2P_TUI_LEAVING_H */

@@ -184,6 +184,7 @@ static struct command *command_of(const struct sharing_item *item)
     c->path = mem_strdup(item->path);
     c->group = mem_strdup(item->group);
     c->number = item->piece_length;
+    c->options = item->options;
     c->text = item->keeps_litter ? mem_strdup(COMMAND_ALL) : NULL;
     return c;
 }

@@ -35,6 +35,7 @@ struct sharing_item {
     uint64_t size; /* bytes; of a directory known once it is read */
     bool is_directory;
     bool keeps_litter;
+    int64_t options; /* COMMAND_OPTION_ bits */
     enum sharing_state state;
     uint64_t request; /* while it is hashed */
     char *problem;    /* owned; why it failed */

@@ -14,6 +14,7 @@
 #include "tui/ui/main_state.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
+#include "tui/ui/version.h"
 #include "tui/ui/wording.h"
 #include "util/intl.h"
 #include "util/text.h"
@@ -116,6 +117,12 @@ void main_files_describe(const struct ui *ui, int pane, struct pane_title *t)
     }
     if (g->is_away && t->after.width == 0 && main_state_count(ui) > 0) {
         phrase_add(&t->after, ROLE_FRAME, " %s", _("(may be out of date)"));
+    }
+    if (g->is_followed && v->filter == NULL && !v->is_typing) {
+        phrase_add(&t->after, ROLE_FRAME, " ");
+        phrase_sign(&t->after, ROLE_FRAME, GLYPH_AUTOMATIC);
+        phrase_add(&t->after, ROLE_FRAME, " %s",
+                   v->layout >= LAYOUT_NARROW ? _("followed") : "");
     }
     if (v->is_typing) {
         phrase_sign(&t->after, ROLE_TEXT, GLYPH_CARET);
@@ -251,17 +258,43 @@ static void say_state(enum transfer_state state, bool wide, struct phrase *p)
     }
 }
 
+/* In a followed group each row would have it. */
+static void say_automatic(const struct ui *ui, const struct main_item *item,
+                          bool wide, struct phrase *p)
+{
+    const struct row_group *g = model_group(&ui->model, item->group);
+    const struct row_file *f = item->file;
+
+    if (f == NULL ||
+        !(f->is_watched || (f->is_followed && g != NULL && !g->is_followed))) {
+        return;
+    }
+    if (!is_heard(ui)) {
+        phrase_sign(p, ROLE_FRAME, GLYPH_AUTOMATIC);
+    }
+    if (wide || is_heard(ui)) {
+        phrase_add(p, ROLE_FRAME, p->width > 0 ? " %s" : "%s",
+                   f->is_watched ? _("kept up to date") : _("followed"));
+    }
+}
+
 /* Words are for what is not as it should be, and for who hears the screen. */
 static void say_now(const struct ui *ui, const struct main_item *item,
                     bool wide, struct phrase *p)
 {
     enum transfer_state state = main_item_state(item);
     const struct row_transfer *t = item->transfer;
+    char text[WORDING_SENTENCE];
 
+    version_summary(item, ui->main->t.layout < LAYOUT_NARROW, text,
+                    sizeof(text));
     if (is_away(item)) {
         phrase_add(p, ROLE_WARNING, "%s", _("away"));
+    } else if (text[0] != '\0') {
+        phrase_add(p, ROLE_WARNING, "%s", text);
     } else if (is_heard(ui)) {
-        phrase_add(p, ROLE_TEXT, "%s",
+        say_automatic(ui, item, wide, p);
+        phrase_add(p, ROLE_TEXT, p->width > 0 ? ", %s" : "%s",
                    is_nobodys(ui, item) ? "" : wording_state(state, 1));
     } else if (t != NULL && (state == TRANSFER_LOADING ||
                              (state == TRANSFER_SHARING && t->rate_up > 0))) {
@@ -274,7 +307,37 @@ static void say_now(const struct ui *ui, const struct main_item *item,
                item->file->files_here < item->file->files) {
         phrase_add(p, ROLE_FRAME, _("%u of %u"), item->file->files_here,
                    item->file->files);
+    } else {
+        say_automatic(ui, item, wide, p);
     }
+}
+
+/* "3", or "2+1" with one that is off. A single copy has a sign besides its
+ * colour. */
+static void say_copies(const struct ui *ui, const struct row_file *f,
+                       struct phrase *p)
+{
+    uint32_t all = f != NULL ? f->copies + f->copies_off : 0;
+    enum theme_role role = all == 1 ? ROLE_WARNING : ROLE_FRAME;
+
+    if (all > 0 && is_heard(ui)) {
+        phrase_add(p, role, ngettext("%u copy", "%u copies", all), all);
+        if (f->copies_off > 0) {
+            phrase_add(p, role, _(", %u off"), f->copies_off);
+        }
+    } else if (all > 0) {
+        phrase_add(p, role, f->copies_off > 0 ? "%u+%u" : "%u", f->copies,
+                   f->copies_off);
+        phrase_add(p, role, "%s", all == 1 ? "!" : " ");
+    }
+}
+
+static void draw_copies(const struct spot *s)
+{
+    struct phrase p = {0};
+
+    say_copies(s->ui, item_at(s)->file, &p);
+    phrase_draw(&p, s->c, s->x + s->width - p.width, s->y, s->width);
 }
 
 /* A screen without a column of sizes has them where nothing else stands. */
@@ -304,6 +367,8 @@ static const struct column columns[COLUMNS_MAX] = {
     {"time", .look = {{0, 7, true}, {0, 8, true}}, draw_age, N_("Age"),
      .goes = 1},
     {"publisher", .look = {{0, 0}, {2, 5}}, draw_person, N_("By")},
+    {"copies", .look = {{1, 0, true}, {1, 0, true}}, draw_copies, N_("Copies"),
+     .goes = 3},
     {"have", .look = {{2, 4}, {2, FILES_BAR + 5}}, draw_here, N_("Here")},
     {"state", .look = {{2, FILES_RATE}, {2, 14}}, draw_now, N_("Now")},
 };
@@ -321,6 +386,8 @@ static const struct column mixed_columns[COLUMNS_MAX] = {
     {"time", .look = {{0, 0}, {0, 8, true}}, draw_age, N_("Age")},
     {"publisher", .look = {{0, 0}, {2, 5}}, draw_person, N_("By")},
     {"group", .look = {{2, 9}, {2, 13}}, draw_group, N_("Group")},
+    {"copies", .look = {{1, 0, true}, {1, 0, true}}, draw_copies, N_("Copies"),
+     .goes = 2},
     {"have", .look = {{1, 4}, {2, 4}}, draw_here, N_("Here")},
     {"state", .look = {{2, FILES_RATE}, {2, FILES_RATE + 1}}, draw_now,
      N_("Now")},
@@ -328,31 +395,39 @@ static const struct column mixed_columns[COLUMNS_MAX] = {
 
 static const struct column few_columns[COLUMNS_MAX] = {
     {"name", .look = {{2, COLUMNS_REST}}, draw_file_name},
+    {"copies", .look = {{1, 0, true}}, draw_copies},
     {"have", .look = {{1, 4, true}}, draw_here},
     {"state", .look = {{1, FILES_RATE, true}}, draw_now},
 };
 
 /* ---- The list ----------------------------------------------------------- */
 
-/* The sharer and what happens get what the rows in sight need. */
+/* The sharer, the copies and what happens get what the rows in sight need. */
 static void fit_column(const struct ui *ui, struct column *a, int look,
                        int lines)
 {
     const struct table *t = &ui->main->t.table[MAIN_FILES];
 
-    for (int y = 0; y < lines && a->look[look].width > 0; y++) {
+    for (int y = 0; y < lines; y++) {
         const struct main_item *item = t->rows[t->list.top + y];
         struct phrase p = {0};
 
         if (a->draw == draw_now) {
             say_now(ui, item, look > 0, &p);
-        } else if (item->file != NULL && item->file->publisher != NULL) {
+        } else if (a->draw == draw_copies) {
+            say_copies(ui, item->file, &p);
+        } else if (a->look[look].width > 0 && item->file != NULL &&
+                   item->file->publisher != NULL) {
             phrase_add(&p, ROLE_TEXT, "%.*s", FILES_PERSON,
                        item->file->publisher);
         }
         if (p.width > a->look[look].width) {
             a->look[look].width = (short)p.width;
         }
+    }
+    if (a->draw == draw_copies && a->title != NULL && a->look[look].width > 0 &&
+        a->look[look].width < cell_width(_(a->title))) {
+        a->look[look].width = (short)cell_width(_(a->title));
     }
 }
 
@@ -469,7 +544,8 @@ void main_files_draw(struct ui *ui, int pane, struct canvas *c)
                : columns,
            sizeof(fitted));
     for (struct column *a = fitted; a->key != NULL; a++) {
-        if (a->draw == draw_now || a->draw == draw_person) {
+        if (a->draw == draw_now || a->draw == draw_person ||
+            a->draw == draw_copies) {
             fit_column(ui, a, k.look, lines);
         }
     }

@@ -120,7 +120,10 @@ static void say_since(const struct ui *ui, const struct row_transfer *t,
                        ? wording_clock(t->finished, false, text)
                        : wording_day(t->finished, ui_wall(ui), text));
     }
-    if (in_full && t->givers != NULL) {
+    if (t->reused > 0) {
+        phrase_add(p, ROLE_FRAME, _(", %s reused"),
+                   units_size(t->reused, text));
+    } else if (in_full && t->givers != NULL) {
         phrase_add(p, ROLE_FRAME,
                    strchr(t->givers, '%') != NULL ? ": %s" : _(", from %s"),
                    t->givers);
@@ -206,6 +209,21 @@ static void draw_with_note(struct ui *ui, const char *reason, bool focused,
     }
 }
 
+/* Of an update, in the last row; returns the rows that it took. */
+static int draw_reuse(const struct row_transfer *t, struct canvas *c)
+{
+    char reused[UNITS_TEXT], rest[UNITS_TEXT];
+
+    if (t == NULL || t->reused == 0 || c->height < PIECES_NOTE) {
+        return 0;
+    }
+    draw_format(
+        c, 1, c->height - 1, c->width - 2, ROLE_TEXT, _("%s reused, %s new"),
+        units_size(t->reused, reused),
+        units_size(t->size > t->reused ? t->size - t->reused : 0, rest));
+    return 1;
+}
+
 static void draw_facts(const struct ui *ui, struct canvas *c, int y)
 {
     const struct main_item *item = ui->main->band.item;
@@ -271,7 +289,8 @@ static bool is_at_rest(const struct ui *ui, const struct main_item *item)
     return !band_is_open(ui) && ui->main->map.kind == GRID_STATE &&
            (item->transfer == NULL ||
             (main_item_is_complete(item) && reason_of(item) == NULL &&
-             !item->transfer->is_partial));
+             !item->transfer->is_partial &&
+             (item->transfer->reused == 0 || main_state_pieces(ui) == NULL)));
 }
 
 void main_pieces_draw(struct ui *ui, int pane, struct canvas *c)
@@ -289,7 +308,10 @@ void main_pieces_draw(struct ui *ui, int pane, struct canvas *c)
     } else if (main_state_pieces(ui) == NULL) {
         item_draw_about(ui, item, c, 1);
     } else {
-        draw_with_note(ui, reason_of(item), tables_has_focus(ui, pane), c);
+        struct canvas above = canvas_inside(
+            c, 0, 0, c->width, c->height - draw_reuse(item->transfer, c));
+
+        draw_with_note(ui, reason_of(item), tables_has_focus(ui, pane), &above);
     }
 }
 

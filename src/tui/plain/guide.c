@@ -277,6 +277,8 @@ static bool come_in(struct guide_talk *t, const struct rows *about, char *line)
         t->guide->begin(t->guide->arg, c);
     }
     say("%s", loads ? _("You are in. It is downloading.") : _("You are in."));
+    say("%s", _("The command follow downloads the group's new files "
+                "automatically."));
     return true;
 }
 

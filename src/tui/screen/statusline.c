@@ -518,6 +518,9 @@ static int order_in_bar(const struct action *a, unsigned contexts)
         : (contexts & ACTION_IN_SETTINGS) != 0 ? ACTION_MENU_VIEW
                                                : ACTION_MENU_FILE;
 
+    if (a->or_group) {
+        return BAR_REST; /* panes that want it in front name it */
+    }
     if (a->contexts != ACTION_ANYWHERE) {
         return a->takes_away ? BAR_TAKES_AWAY : BAR_OWN;
     }

@@ -19,6 +19,7 @@
 #include "tui/view/adopt.h"
 #include "tui/terminal/cell.h"
 #include "tui/terminal/editor.h"
+#include "tui/form/leaving.h"
 #include "tui/screen/outside.h"
 #include "tui/screen/screen.h"
 #include "tui/setting/options.h"
@@ -32,6 +33,7 @@
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
+#include "util/text.h"
 
 /* The loop sleeps until a key, an event or a signal comes. A key is answered
  * at once; events alone draw at most look.refresh times a second, so that a
@@ -500,10 +502,24 @@ static void mention_tracker(const struct ui *ui)
     }
 }
 
+/* It stays on the terminal: may this computer be switched off? */
+static void mention_copies(const struct ui *ui, const char *text)
+{
+    const struct options *o = ui->setup->options;
+
+    if (text != NULL && !ui->setup->is_demo && (o == NULL || !o->quiet)) {
+        char *safe = text_safe_string(text);
+
+        fprintf(stderr, "%s\n", safe);
+        free(safe);
+    }
+}
+
 int tui_run(struct link *link, const struct tui_setup *setup, struct err *e)
 {
     struct tui t = {.link = link, .frame_fd = -1};
     int errors = -1;
+    char *copies = NULL;
     int rv;
 
     prctl(PR_SET_NAME, "p2p-ui");
@@ -530,6 +546,9 @@ int tui_run(struct link *link, const struct tui_setup *setup, struct err *e)
     draw(&t);
     while (!t.gone && !screen_ui(t.screen)->stopped) {
         turn(&t);
+        if (copies == NULL && screen_ui(t.screen)->wants_quit) {
+            copies = leaving_copies(screen_ui(t.screen)); /* rows will go */
+        }
     }
     term_close(t.term);
     restore_errors(errors);
@@ -540,6 +559,8 @@ int tui_run(struct link *link, const struct tui_setup *setup, struct err *e)
     cells_close(&t.cells);
     rv = screen_ui(t.screen)->wants_demo && !t.gone ? TUI_WANTS_DEMO : 0;
     rv = ui_runs_on(screen_ui(t.screen)) ? TUI_RUNS_ON : rv;
+    mention_copies(screen_ui(t.screen), copies);
+    free(copies);
     mention_tracker(screen_ui(t.screen));
     screen_free(t.screen);
     return rv;

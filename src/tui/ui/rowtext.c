@@ -11,6 +11,7 @@
 #include "msgq/leftout.h"
 #include "msgq/rowfield.h"
 #include "msgq/rows.h"
+#include "tui/setting/pathname.h"
 #include "tui/terminal/cell.h"
 #include "tui/ui/main_state.h"
 #include "util/intl.h"
@@ -124,7 +125,7 @@ const char *rowtext_brief(const struct rowfield *f, const void *row,
         return n < 0 ? "?" : out;
     default:
         snprintf(out, WORDING_MAX, "%lld", (long long)n);
-        return out;
+        return f->words != NULL ? wording_word(f->words[n]) : out;
     }
 }
 
@@ -248,13 +249,13 @@ static const struct line_column {
     [ROWS_SESSIONS] = {{"address", 39}, {"since", 16}, {"is_own", 12}},
     [ROWS_INVITES] =
         {{"by", 13}, {"role", 10}, {"uses", 8}, {"made", 16}, {"until", 16}},
-    [ROWS_CHANGES] = {{"path", 36}, {"kind", 9}, {"source", 8}, {"size", 9}},
-    [ROWS_FOLLOWS] = {{"group", 12}, {"name", 14}, {"path", 26}, {"used", 9}},
-    [ROWS_COPIES] = {{"name", 24},
-                     {"user", 14},
+    [ROWS_CHANGES] = {{"kind", 9}, {"path", 39}, {"source", 8}, {"size", 9}},
+    [ROWS_FOLLOWS] = {{"group", 14}, {"name", 14}, {"path", 28}, {"used", 9}},
+    [ROWS_COPIES] = {{"user", 14},
+                     {"name", 26},
                      {"is_online", 8},
                      {"heard", 16}},
-    [ROWS_TRASH] = {{"path", 38}, {"size", 9}, {"until", 16}},
+    [ROWS_TRASH] = {{"path", 42}, {"size", 9}, {"time", 16}},
     [ROWS_HISTORY] = {{"time", ROWTEXT_VALUE - 2}, {"text", 0}},
 };
 
@@ -282,6 +283,41 @@ static char *add_column(char *line, const char *gap, const char *text,
     return longer;
 }
 
+/* The end of a path says the most: it is cut in front. For free(). */
+static char *path_text(const char *path, int width)
+{
+    char *home = wording_path(path), *safe = text_safe_string(home), *cut;
+    const char *tail = safe;
+
+    while (cell_width(tail) > (tail == safe ? width : width - 2) ||
+           ((unsigned char)*tail & 0xc0) == 0x80) {
+        tail++;
+    }
+    cut = mem_printf("%s%s", tail == safe ? "" : "..", tail);
+    free(safe);
+    free(home);
+    return cut;
+}
+
+/* What a dialog writes otherwise than a narrow column, or NULL; for free(). */
+static char *own_text(enum rows_kind kind, const struct rowfield *f,
+                      const void *row, int width)
+{
+    const struct row_trash *trash = row;
+
+    if (kind == ROWS_TRASH && text_equal(f->key, "path")) {
+        const char *name = pathname_base(trash->path);
+
+        return mem_printf("%s  (%s)", name, trash->name ? trash->name : "-");
+    }
+    if (text_equal(f->key, "path") && text_of(f, row) != NULL) {
+        return path_text(text_of(f, row), width);
+    }
+    return f->unit == UNIT_TIME || text_equal(f->key, "name")
+               ? rowtext_full(f, row)
+               : NULL;
+}
+
 /* Without a row: the titles, which leave room for the mark of the list. */
 static char *line_of(enum rows_kind kind, const void *row)
 {
@@ -289,16 +325,15 @@ static char *line_of(enum rows_kind kind, const void *row)
 
     for (const struct line_column *c = lines[kind]; c->key != NULL; c++) {
         const struct rowfield *f = rows_field(kind, c->key);
-        char *time =
-            row != NULL && f->unit == UNIT_TIME ? rowtext_full(f, row) : NULL;
+        char *own = row != NULL ? own_text(kind, f, row, c->width) : NULL;
 
         line = add_column(line, c == lines[kind] ? "" : "  ",
-                          time != NULL       ? time
+                          own != NULL        ? own
                           : row != NULL      ? rowtext_brief(f, row, 0, text)
                           : f->title != NULL ? intl_in_context(f->title)
                                              : "",
                           c->width);
-        free(time);
+        free(own);
     }
     return line;
 }

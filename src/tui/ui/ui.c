@@ -105,6 +105,7 @@ void ui_free(struct ui *ui)
     free(ui->share_path);
     free(ui->group);
     free(ui->new_group);
+    free(ui->joined);
     free(ui->visited);
     free(ui->first_file);
     free(ui->find_text);
@@ -323,6 +324,22 @@ static void tell_arrival(struct ui *ui, const struct rows *now)
     }
 }
 
+/* By invitation or by request; following it is offered then. */
+static void note_joined(struct ui *ui, const struct rows *now)
+{
+    for (size_t i = 0; now->kind == ROWS_GROUPS && i < now->count; i++) {
+        const struct row_group *g = &now->groups[i];
+        const struct row_group *before = model_group(&ui->model, g->name);
+
+        if (g->role >= GROUP_READER && g->role != GROUP_OWNER &&
+            (before != NULL ? before->role < GROUP_READER
+                            : text_equal(g->name, ui->new_group) ||
+                                  ui->model.tables[ROWS_GROUPS] != NULL)) {
+            mem_set_string(&ui->joined, g->name);
+        }
+    }
+}
+
 /* What an old picture lacks may have come at any time since. */
 static void note_pieces(struct ui *ui, const struct event *e)
 {
@@ -448,6 +465,7 @@ void ui_event(struct ui *ui, struct event *e)
 {
     record(ui, e);
     tell_arrival(ui, &e->rows);
+    note_joined(ui, &e->rows);
     ui->dirty = true;
     ui_send_waiting(ui);
     switch (e->kind) {

@@ -115,6 +115,7 @@ struct ui {
     char *group, *name;      /* what the engine watches for us; NULL allowed */
     char *first_file;        /* loaded with an invitation; or NULL */
     char *new_group;         /* made here: chosen once it is listed; or NULL */
+    char *joined;            /* the group that was joined last; or NULL */
     struct sharing *sharing; /* owned by the screen; files on their
                                 way, or NULL */
     unsigned long keys;      /* pressed so far */

@@ -39,6 +39,12 @@ static const char *const words[] = {
     N_("sharing"),
     N_("stopped"),
     N_("failed"),
+    N_("new"),
+    N_("changed"),
+    N_("renamed"),
+    N_("removed"),
+    N_("disk"),
+    N_("newest"),
     N_("yes"),
     N_("no"),
 };

@@ -18,6 +18,7 @@
 #include "tui/ui/panes.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
+#include "tui/ui/version.h"
 #include "tui/ui/wording.h"
 #include "util/intl.h"
 #include "util/text.h"
@@ -120,9 +121,16 @@ static const char *keys_of_files(const struct ui *ui)
     if (main_state_is_inside(ui) || ui->main->look.is_open) {
         return "Space d Backspace e / Enter";
     }
+    if (version_has_changes(item)) {
+        return "S Enter s Space /";
+    }
     if (state == TRANSFER_WAITING && item->transfer != NULL &&
         !text_equal(item->transfer->cause, "away") && !ui->main->t.wide) {
         return "Enter x C s Space / p t z";
+    }
+    if (ui->joined != NULL && state != TRANSFER_LOADING &&
+        text_equal(ui->joined, main_state_group_name(ui))) {
+        return "Enter d F s Space / p t z";
     }
     /* Where only one of them has room, a download that has begun needs p. */
     return !ui->main->t.wide &&
@@ -140,6 +148,7 @@ static const struct pane panes[MAIN_PANES] = {
     [MAIN_GROUPS] = {.title = N_("Groups"),
                      .least = LAYOUT_STACK,
                      .contexts = ACTION_IN_GROUPS,
+                     .keys = "Enter F",
                      .draw = main_groups_draw,
                      .row = main_state_group_row,
                      .shows = main_state_is_mine,
@@ -560,16 +569,36 @@ static const char *copied(const struct ui *ui)
                                              : at.name;
 }
 
+/* On the chosen file; else the offer to follow a group that was joined. */
+static bool advises(const struct ui *ui, char *out, size_t size)
+{
+    const struct row_group *g = main_state_group(ui);
+    bool is_brief = ui->main->t.layout < LAYOUT_NARROW;
+
+    if (tables_has_focus(ui, MAIN_FILES) && !main_state_is_inside(ui) &&
+        version_advice(main_state_item(ui), is_brief, out, size)) {
+        return true;
+    }
+    if (g == NULL || g->is_followed || !text_equal(g->name, ui->joined)) {
+        return false;
+    }
+    snprintf(out, size, "%s",
+             is_brief
+                 ? _("F gets new files automatically")
+                 : _("F follows this group: new files come automatically"));
+    return true;
+}
+
 /* What the list has no column for, of the peer under the cursor. */
 static bool says(const struct ui *ui, enum notice_level *level, char *out,
                  size_t size)
 {
     const struct row_peer *p = tables_chosen(&ui->main->t, MAIN_PEERS);
 
-    if (p == NULL || !tables_has_focus(ui, MAIN_PEERS)) {
-        return false;
-    }
     *level = NOTICE_INFO;
+    if (p == NULL || !tables_has_focus(ui, MAIN_PEERS)) {
+        return advises(ui, out, size);
+    }
     wording_peer_line(p, out, size);
     return true;
 }
@@ -604,6 +633,13 @@ static bool press(struct ui *ui, int key)
         ui_notice(ui, NOTICE_WARNING, "%s",
                   _("Only the newest files are listed and marked here. Choose "
                     "a group to mark all."));
+    }
+    if (key == KEY_RETURN && tables_has_focus(ui, MAIN_FILES) &&
+        !main_state_is_inside(ui) && !ui->main->look.is_open &&
+        (version_has_changes(main_state_item(ui)) ||
+         version_has_update(main_state_item(ui)))) {
+        ui->wants_action = "file.changes";
+        return true;
     }
     return walks(ui, key) || tables_key(ui, key);
 }

@@ -96,6 +96,15 @@ static uint8_t main_giver(const struct event_pieces *p, uint32_t low,
     return best == GRID_LETTERS ? '.' : (uint8_t)('a' + best);
 }
 
+/* Did an older version give all of these pieces? */
+static bool is_reused(const struct event_pieces *p, uint32_t low, uint32_t high)
+{
+    while (p->source != NULL && low < high && p->source[low] == GRID_REUSED) {
+        low++;
+    }
+    return low == high;
+}
+
 void grid_describe(const struct event_pieces *p, uint32_t first, uint32_t count,
                    uint32_t cells, uint32_t index, struct grid_span *out)
 {
@@ -106,7 +115,8 @@ void grid_describe(const struct event_pieces *p, uint32_t first, uint32_t count,
     out->last = high - 1;
     out->have = count_have(p, low, high);
     out->copies = out->have == high - low ? -1 : rarest_missing(p, low, high);
-    out->giver = main_giver(p, low, high);
+    out->giver =
+        is_reused(p, low, high) ? GRID_REUSED : main_giver(p, low, high);
 }
 
 static enum glyph shade(uint32_t have, uint32_t of)
@@ -162,6 +172,10 @@ static void build_cell(const struct event_pieces *p, uint32_t low,
 
     cell->character = 0;
     show_shade(cell, have, high - low);
+    if (have == high - low && is_reused(p, low, high)) {
+        cell->sign = GLYPH_REUSED;
+        cell->role = ROLE_ASH;
+    }
     switch (kind) {
     case GRID_PERCENT:
         show_percent(cell, have, high - low);
@@ -314,7 +328,8 @@ void grid_note(struct grid_glows *g, const struct event_pieces *before,
 
 static bool is_shade(const struct grid_cell *cell)
 {
-    return cell->character == 0 && cell->sign != GLYPH_NONE;
+    return cell->character == 0 && cell->sign != GLYPH_NONE &&
+           cell->sign != GLYPH_REUSED;
 }
 
 /* Of two tones in a cell the brighter one counts. */

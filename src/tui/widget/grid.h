@@ -25,6 +25,8 @@ enum grid_kind {
     GRID_KINDS
 };
 
+enum { GRID_REUSED = '=' /* the source of a piece of an older version */ };
+
 struct grid_cell {
     uint32_t character; /* 0: `sign` is shown */
     enum glyph sign;
@@ -37,7 +39,7 @@ struct grid_span {
     uint32_t have;
     int copies;    /* of the rarest missing piece; -1: none is missing, or
                       copies are not known */
-    uint8_t giver; /* letter of who gave most, '.', or 0 */
+    uint8_t giver; /* letter of who gave most, '.', GRID_REUSED or 0 */
 };
 
 /* How many cells are used for `count` pieces when there is room for `room`. */

@@ -50,6 +50,8 @@ void piecemap_reset(struct piecemap *m)
 static void choose_range(struct piecemap *m, const struct event_pieces *p)
 {
     m->pieces = p->piece_count;
+    m->has_reused = p->source != NULL &&
+                    memchr(p->source, GRID_REUSED, p->piece_count) != NULL;
     while (m->depth > 0 && m->zooms[m->depth - 1].first +
                                    (uint64_t)m->zooms[m->depth - 1].count >
                                p->piece_count) {
@@ -490,6 +492,8 @@ void piecemap_describe(const struct piecemap *m, const struct event_pieces *p,
         say(&s, "%s", _(", nobody here holds what is missing"));
     } else if (told == 0 && span.copies > 0) {
         say(&s, _(", rarest held by %d"), span.copies);
+    } else if (told == 0 && span.giver == GRID_REUSED) {
+        say(&s, "%s", _(", reused from the version before"));
     } else if (told == 0 && span.giver >= 'a') {
         say(&s, _(", mostly from %s"), who_is((char)span.giver, peers, letter));
     }
@@ -526,7 +530,10 @@ static void draw_state_legend(const struct piecemap *m, struct canvas *c, int x,
     struct legend l = {.room = c->width - x};
     char scale[MAP_ROOMY * 4];
 
-    explain(&l, here, GLYPH_BLOCK, "", _("here"));
+    if (m->has_reused) {
+        explain(&l, ROLE_ASH, GLYPH_REUSED, "", _("reused"));
+    }
+    explain(&l, here, GLYPH_BLOCK, "", m->has_reused ? _("new") : _("here"));
     if (m->light.peers != NULL) {
         explain(&l, ROLE_OUT_TONE + 3, GLYPH_BLOCK, "", _("just sent"));
         explain(&l, ROLE_TITLE, GLYPH_COUNT, "ab", _("going to"));

@@ -28,6 +28,7 @@ struct piecemap {
     struct grid_light light; /* for the next drawing */
     bool is_big;             /* likewise: few pieces grow to fill the room */
     /* As drawn last. */
+    bool has_reused;
     uint32_t pieces, first, count;       /* of the item; shown */
     uint32_t cells, columns;             /* cells in a row */
     int cell_columns, cell_rows, gutter; /* of the screen */

@@ -1,0 +1,372 @@
+/* SPDX-License-Identifier: MIT */
+/* The dialogs of following, of an item's changes and of the trash. */
+#include "config.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "tui/form/form.h"
+#include "tui/setting/pathname.h"
+#include "tui/setting/setting.h"
+#include "tui/ui/main_state.h"
+#include "tui/ui/setup.h"
+#include "tui/ui/ui.h"
+#include "tui/ui/version.h"
+#include "tui/ui/wording.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+#include "util/text.h"
+#include "util/units.h"
+
+enum {
+    VERSION_OTHER = FORM_BROWSE + 1, /* a dialog's second action */
+    FOLLOW_GROUP,
+    FOLLOW_WIDTH = 72,
+    FOLLOW_NUMBER_MAX = 24, /* bytes of a field */
+};
+
+static void free_rows(void *rows)
+{
+    rows_close(rows);
+    free(rows);
+}
+
+/* A list of the rows of `e`, which the dialog keeps as its data. */
+static struct dialog *list_new(const char *title, const struct event *e,
+                               dialog_button_cb *on_button)
+{
+    struct dialog *d = form_table(title, NULL, &e->rows);
+    struct rows *rows = mem_calloc(1, sizeof(*rows));
+
+    rows_copy(rows, &e->rows);
+    dialog_set_data(d, rows, free_rows);
+    d->on_button = on_button;
+    return d;
+}
+
+/* ---- Following ---------------------------------------------------------- */
+
+static bool refuse(struct dialog *d, const char *field, const char *problem)
+{
+    dialog_set_problem(d, problem);
+    dialog_focus(d, dialog_part(d, field));
+    return false;
+}
+
+static bool read_limits(struct dialog *d, struct command *c)
+{
+    const char *max = dialog_text(d, "max"), *copies = dialog_text(d, "copies");
+    uint64_t bytes = 0;
+    struct err e = {0};
+
+    if (max[0] != '\0' &&
+        (units_read_size(max, &bytes, &e) < 0 || bytes > INT64_MAX)) {
+        return refuse(d, "max", _("Type a size such as 20G, or nothing."));
+    }
+    c->bytes = (int64_t)bytes;
+    c->number = strtol(copies, NULL, 10);
+    if (copies[strspn(copies, "0123456789")] != '\0' ||
+        (copies[0] != '\0' && c->number == 0)) {
+        return refuse(d, "copies", _("Type a number from 1 on, or nothing."));
+    }
+    return true;
+}
+
+static bool on_follow(struct ui *ui, struct dialog *d, int button)
+{
+    struct command *c = d->data;
+
+    if (button == FOLLOW_GROUP) {
+        form_follow(ui, &(struct command){.group = c->group});
+        return true;
+    }
+    c->kind = button == VERSION_OTHER ? COMMAND_UNFOLLOW : COMMAND_FOLLOW;
+    return (button != FORM_SEND || read_limits(d, c)) &&
+           form_answer(ui, d, button == VERSION_OTHER ? FORM_SEND : button);
+}
+
+static bool complete_place(struct ui *ui, struct dialog *d, struct edit *e)
+{
+    return e == dialog_part(d, "PATH")->edit && form_complete_path(ui, d, e);
+}
+
+/* As it can be typed again without loss: "20G", "1500M". For free(). */
+static char *exact_size(uint64_t bytes)
+{
+    int unit = 0;
+
+    for (; bytes > 0 && bytes % 1024 == 0 && unit < 4; unit++) {
+        bytes /= 1024;
+    }
+    return bytes == 0
+               ? mem_strdup("")
+               : mem_printf("%" PRIu64 "%.*s", bytes, unit > 0, &" KMGT"[unit]);
+}
+
+static void add_limits(struct dialog *d, const struct row_follow *rule)
+{
+    char *path = wording_path(rule->path), *max = exact_size(rule->max);
+    char *copies = mem_printf("%.0u", rule->copies);
+
+    dialog_add_field(d, "PATH", _("Into"), path, 0);
+    dialog_add_field(d, "max", _("Most room"), max, FOLLOW_NUMBER_MAX);
+    dialog_add_field(d, "copies", _("Copies"), copies, 4);
+    dialog_add_blank(d);
+    dialog_add_text(d, _("Most room is a size such as 20G. With a number of "
+                         "copies, only files that have fewer are downloaded. "
+                         "Empty fields set no limit."));
+    free(path);
+    free(max);
+    free(copies);
+}
+
+static struct dialog *follow_new(const struct row_follow *rule)
+{
+    struct command *c = command_new(COMMAND_FOLLOW, 0);
+    char *name = spelling_shown(rule->name != NULL ? rule->name : rule->group);
+    char *title = mem_printf(_("Follow %s"), name);
+    struct dialog *d = dialog_new(title, rule->name ? rule->group : NULL);
+
+    c->group = mem_strdup(rule->group);
+    c->name = mem_strdup(rule->name);
+    c->options = rule->takes_hidden ? COMMAND_OPTION_HIDDEN : 0;
+    dialog_set_data(d, c, command_drop);
+    d->width = FOLLOW_WIDTH;
+    d->on_button = on_follow;
+    d->on_complete = complete_place;
+    d->hint = _("Tab Complete, next field  Enter Follow  Esc Cancel");
+    dialog_add_blank(d);
+    dialog_add_text(d, rule->name != NULL
+                           ? _("Its new versions are downloaded automatically.")
+                           : _("New files and new versions are downloaded "
+                               "automatically."));
+    free(title);
+    free(name);
+    return d;
+}
+
+static void ask_to_follow(struct ui *ui, const struct row_follow *rule,
+                          bool exists)
+{
+    struct dialog *d = follow_new(rule);
+    char text[WORDING_SENTENCE];
+
+    if (rule->reason != NULL) {
+        dialog_add_text(d, wording_sentence(rule->reason, text, sizeof(text)));
+    }
+    dialog_add_blank(d);
+    add_limits(d, rule);
+    dialog_add_button(d, FORM_SEND, _("Follow"), 0);
+    if (exists) {
+        dialog_add_button(d, VERSION_OTHER, _("Stop following"), 0);
+    } else if (rule->name != NULL) {
+        dialog_add_button(d, FOLLOW_GROUP, _("The whole group"), 0);
+    }
+    dialog_add_button(d, FORM_BROWSE, _("Browse"), 0);
+    dialog_add_button(d, FORM_CLOSE, _("Cancel"), 0);
+    ui_open(ui, d);
+}
+
+/* A folder that is here already stays where it is. */
+static void propose_rule(struct ui *ui, char *group, char *name)
+{
+    const struct row_transfer *t =
+        name != NULL ? model_transfer(&ui->model, group, name) : NULL;
+    char *usual = settings_path(ui->setup->settings, SETTING_DOWNLOAD_DIR);
+    const char *base = usual != NULL ? usual : ui->setup->download_dir;
+    struct row_follow rule = {.group = group, .name = name};
+
+    rule.path =
+        t != NULL && t->path != NULL
+            ? mem_strndup(t->path, (size_t)(pathname_base(t->path) - t->path))
+            : mem_printf("%s/%s", base != NULL ? base : ".", group);
+    ask_to_follow(ui, &rule, false);
+    free(rule.path);
+    free(usual);
+}
+
+/* The item's own rule counts before its group's. */
+static void on_rules(struct ui *ui, struct ui_request *r, struct event *e)
+{
+    const struct row_follow *found = NULL;
+
+    for (size_t i = 0; e->rows.kind == ROWS_FOLLOWS && i < e->rows.count; i++) {
+        const struct row_follow *rule = rows_at(&e->rows, i);
+
+        if (text_equal(rule->group, r->group) &&
+            (text_equal(rule->name, r->name) ||
+             (rule->name == NULL && found == NULL))) {
+            found = rule;
+        }
+    }
+    if (found != NULL) {
+        ask_to_follow(ui, found, true);
+    } else {
+        propose_rule(ui, r->group, r->name);
+    }
+}
+
+void form_follow(struct ui *ui, struct command *c)
+{
+    const struct row_group *g = model_group(&ui->model, c->group);
+    struct main_item item = {0};
+    struct command *question;
+
+    main_item_find(ui, c->group, c->name, &item);
+    if ((g != NULL && g->is_followed) ||
+        (item.file != NULL && item.file->is_followed)) {
+        question = command_copy(c);
+        question->kind = COMMAND_FOLLOWS;
+        ui_send(ui, question, on_rules);
+    } else if (item.file != NULL && item.file->is_directory &&
+               (item.transfer == NULL || !item.transfer->is_original)) {
+        propose_rule(ui, c->group, c->name);
+    } else {
+        propose_rule(ui, c->group, NULL);
+    }
+}
+
+static bool on_follows(struct ui *ui, struct dialog *d, int button)
+{
+    if (button == FORM_SEND) {
+        ask_to_follow(ui, rows_at(d->data, (size_t)dialog_chosen(d, "row")),
+                      true);
+    }
+    return true;
+}
+
+void form_follows(struct ui *ui, struct ui_request *r, struct event *e)
+{
+    struct dialog *d;
+
+    (void)r;
+    if (e->rows.count == 0) {
+        form_message(ui, _("What I follow"),
+                     _("Nothing yet. F follows the chosen group or folder."));
+        return;
+    }
+    d = list_new(_("What I follow"), e, on_follows);
+    dialog_add_button(d, FORM_SEND, _("Change or stop"), 0);
+    dialog_add_button(d, FORM_CLOSE, _("Close"), 0);
+    d->hint = _("Up Down Choose  Enter Change or stop  Esc Close");
+    ui_open(ui, d);
+}
+
+/* ---- Changes ------------------------------------------------------------ */
+
+void form_publish(struct ui *ui, const struct command *about, int64_t options)
+{
+    const struct row_transfer *t =
+        model_transfer(&ui->model, about->group, about->name);
+    struct command *c;
+
+    if (t != NULL && t->path != NULL) {
+        c = command_new(COMMAND_UPLOAD_FILE, 0);
+        c->group = mem_strdup(t->group);
+        c->path = mem_strdup(t->path);
+        c->options = options;
+        ui_send(ui, c, NULL);
+    }
+}
+
+static bool on_changes(struct ui *ui, struct dialog *d, int button)
+{
+    const struct command *about = d->data;
+    struct main_item item;
+
+    if (!main_item_find(ui, about->group, about->name, &item)) {
+        return true;
+    }
+    if (button == VERSION_OTHER && version_has_changes(&item)) {
+        form_publish(ui, about, 0);
+    } else if (button == VERSION_OTHER) {
+        struct command *c = command_copy(about);
+
+        c->kind = COMMAND_DOWNLOAD_FILE;
+        ui_send(ui, c, NULL);
+    } else if (button == FORM_SEND) {
+        ui->wants_action = "file.look";
+    }
+    return true;
+}
+
+void form_changes(struct ui *ui, struct ui_request *r, struct event *e)
+{
+    char *name = spelling_shown(r->name), summary[WORDING_SENTENCE];
+    char *title = mem_printf(_("Changes of %s"), name);
+    struct main_item item = {0};
+    struct dialog *d;
+
+    main_item_find(ui, r->group, r->name, &item);
+    d = form_table(title,
+                   version_summary(&item, false, summary, sizeof(summary)),
+                   &e->rows);
+    if (e->rows.count == 0) {
+        dialog_add_text(d, e->text != NULL ? e->text : _("Nothing differs."));
+    }
+    dialog_set_data(d, command_copy(r->again), command_drop);
+    d->on_button = on_changes;
+    d->hint = _("Up Down Choose  Enter Look inside  Esc Close");
+    dialog_add_button(d, FORM_SEND, _("Look inside"), 0);
+    if (version_has_changes(&item)) {
+        dialog_add_button(d, VERSION_OTHER, _("Share changes"), 'S');
+    } else if (version_has_update(&item)) {
+        dialog_add_button(d, VERSION_OTHER, _("Update"), 'd');
+    }
+    dialog_add_button(d, FORM_CLOSE, _("Close"), 0);
+    ui_open(ui, d);
+    free(title);
+    free(name);
+}
+
+/* ---- The trash ---------------------------------------------------------- */
+
+static const struct form restore_form = {
+    .title = N_("Restore"),
+    .width = FOLLOW_WIDTH,
+    .lines = {{.kind = PART_BLANK},
+              {PART_FIELD, N_("Restore as"), "NEW_PATH",
+               .must = N_("Type where to write it.")},
+              {.kind = PART_BLANK}},
+    .send = N_("Restore"),
+    .close = N_("Cancel"),
+    .hint = N_("Tab Complete, next field  Enter Restore  Esc Cancel"),
+};
+
+static bool on_trash(struct ui *ui, struct dialog *d, int button)
+{
+    const struct row_trash *row =
+        rows_at(d->data, (size_t)dialog_chosen(d, "row"));
+    struct command c = {.kind = COMMAND_RESTORE};
+
+    if (button == FORM_SEND) {
+        c.path = row->path;
+        c.text = wording_path(row->path);
+        d = form_new(ui, &restore_form, &c);
+        d->on_complete = form_complete_path;
+        ui_open(ui, d);
+        free(c.text);
+    }
+    return true;
+}
+
+void form_trash(struct ui *ui, struct ui_request *r, struct event *e)
+{
+    struct dialog *d;
+
+    (void)r;
+    if (e->rows.count == 0) {
+        form_message(ui, _("Trash"),
+                     _("The trash is empty. It keeps the files that updates "
+                       "replace or remove."));
+        return;
+    }
+    d = list_new(_("Trash"), e, on_trash);
+    dialog_add_button(d, FORM_SEND, _("Restore"), 'r');
+    dialog_add_button(d, FORM_CLOSE, _("Close"), 0);
+    d->hint = _("Up Down Choose  Enter Restore  Esc Close");
+    ui_open(ui, d);
+}

@@ -1,0 +1,127 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "tui/ui/version.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "tui/ui/main_state.h"
+#include "tui/ui/model.h"
+#include "tui/ui/wording.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "util/units.h"
+
+bool version_has_changes(const struct main_item *item)
+{
+    const struct row_file *f = item != NULL ? item->file : NULL;
+
+    return f != NULL &&
+           (f->files_new > 0 || f->files_changed > 0 || f->files_removed > 0);
+}
+
+bool version_has_update(const struct main_item *item)
+{
+    return item != NULL && item->file != NULL && item->file->has_update &&
+           (item->transfer == NULL ||
+            !text_equal(item->transfer->hash, item->file->hash));
+}
+
+bool version_is_damaged(const struct main_item *item)
+{
+    return item != NULL && item->transfer != NULL &&
+           item->transfer->changed != NULL && !item->transfer->is_original;
+}
+
+static void list_changes(const struct row_file *f, bool is_brief, char *out,
+                         size_t size)
+{
+    const uint32_t counts[] = {f->files_new, f->files_changed,
+                               f->files_removed};
+    char words[3][WORDING_MAX];
+
+    snprintf(words[0], WORDING_MAX,
+             is_brief ? "+%u" : ngettext("%u new", "%u new", counts[0]),
+             counts[0]);
+    snprintf(words[1], WORDING_MAX,
+             is_brief ? "~%u" : ngettext("%u changed", "%u changed", counts[1]),
+             counts[1]);
+    snprintf(words[2], WORDING_MAX,
+             is_brief ? "-%u" : ngettext("%u removed", "%u removed", counts[2]),
+             counts[2]);
+    for (int i = 0; i < 3; i++) {
+        size_t used = strlen(out);
+
+        if (counts[i] > 0) {
+            snprintf(out + used, size - used, "%s%s",
+                     used == 0  ? ""
+                     : is_brief ? " "
+                                : ", ",
+                     words[i]);
+        }
+    }
+}
+
+const char *version_summary(const struct main_item *item, bool is_brief,
+                            char *out, size_t size)
+{
+    char bytes[UNITS_TEXT];
+
+    out[0] = '\0';
+    if (version_has_changes(item) && item->file->is_directory) {
+        list_changes(item->file, is_brief, out, size);
+    } else if (version_has_changes(item)) {
+        snprintf(out, size, "%s", _("changed"));
+    } else if (version_has_update(item)) {
+        snprintf(out, size,
+                 is_brief || item->file->update_bytes == 0 ? _("update")
+                                                           : _("update: %s"),
+                 units_size(item->file->update_bytes, bytes));
+    }
+    return out;
+}
+
+bool version_advice(const struct main_item *item, bool is_brief, char *out,
+                    size_t size)
+{
+    char summary[WORDING_SENTENCE];
+
+    version_summary(item, false, summary, sizeof(summary));
+    if (version_is_damaged(item)) {
+        snprintf(out, size, "%s",
+                 is_brief ? _("This copy differs.  v Repair")
+                          : _("This copy differs from what was shared.  "
+                              "v Repair"));
+    } else if (summary[0] != '\0' && is_brief) {
+        snprintf(out, size, "%s", summary);
+    } else if (version_has_changes(item)) {
+        snprintf(out, size, "%s",
+                 _("The group lacks your changes.  Enter List them"));
+    } else if (version_has_update(item)) {
+        snprintf(out, size, "%s",
+                 _("There is a newer version.  Enter List the changes"));
+    } else {
+        return false;
+    }
+    return true;
+}
+
+char *version_only_here(const struct model *m, const char *group)
+{
+    const struct rows *all = model_rows(m, ROWS_GROUPS);
+    unsigned count = 0;
+
+    for (size_t i = 0; i < all->count; i++) {
+        if (group == NULL || text_equal(all->groups[i].name, group)) {
+            count += all->groups[i].only_here;
+        }
+    }
+    return count == 0
+               ? NULL
+               : mem_printf(ngettext("%u file exists only on this computer.",
+                                     "%u files exist only on this computer.",
+                                     count),
+                            count);
+}

@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: MIT */
+/* version: what the rows say about an item's changes, updates and copies. */
+#ifndef P2P_TUI_VERSION_H
+#define P2P_TUI_VERSION_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+struct main_item;
+struct model;
+
+/* Each is false for NULL. */
+bool version_has_changes(const struct main_item *item); /* not published yet */
+bool version_has_update(const struct main_item *item);  /* not started yet */
+bool version_is_damaged(const struct main_item *item);  /* a downloaded copy */
+
+/* "20 new, 1 changed" or "update: 2.1 MiB"; with `is_brief` "+20 ~1" or
+ * "update". "" when there is neither. Returns `out`. */
+const char *version_summary(const struct main_item *item, bool is_brief,
+                            char *out, size_t size);
+
+/* What needs the user, and the keys for it; false when nothing does. */
+bool version_advice(const struct main_item *item, bool is_brief, char *out,
+                    size_t size);
+
+/* A sentence on the files of `group` (NULL: of all groups) that no other
+ * computer has, for free(); NULL when there are none. */
+char *version_only_here(const struct model *m, const char *group);
+
+#endif /* P2P_TUI_VERSION_H */

@@ -1,0 +1,314 @@
+/* SPDX-License-Identifier: MIT */
+/* Changes, updates, following, copies and the trash on the screen. */
+#include "config.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <cmocka.h>
+
+#include <locale.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include "msgq/event.h"
+#include "tests/tui/fixture.h"
+#include "tests/tui/stage.h"
+#include "tui/screen/screen.h"
+#include "tui/setting/setting.h"
+#include "tui/terminal/key.h"
+#include "tui/ui/main_state.h"
+#include "tui/ui/ui.h"
+#include "util/mem.h"
+
+#define GROUP "dev_team"
+
+enum { MIB = 1024 * 1024 };
+
+static const struct {
+    const char *name;
+    bool is_original;
+    struct row_file file;
+} items[] = {
+    {"photos", true, {.copies = 3, .files_new = 20, .files_changed = 1}},
+    {"recipes",
+     false,
+     {.copies = 2, .has_update = true, .update_bytes = 2202010}},
+    {"songs", false, {.copies = 2, .copies_off = 1, .is_followed = true}},
+    {"thesis", true, {.copies = 1, .is_watched = true}},
+};
+
+static void add_item(size_t i, struct rows *files, struct rows *transfers)
+{
+    struct row_file *f = rows_add(files);
+
+    *f = items[i].file;
+    f->group = mem_strdup(GROUP);
+    f->name = mem_strdup(items[i].name);
+    f->publisher = mem_strdup(items[i].is_original ? "alice" : "bob");
+    f->hash = mem_printf("%064zu", i);
+    f->size = 90 * MIB;
+    f->time = FIXTURE_NOW - 3600 * (int64_t)(i + 1);
+    f->is_directory = true;
+    f->files = f->piece_count = 90;
+    f->piece_length = MIB;
+    f->seeders = f->copies;
+    *(struct row_transfer *)rows_add(transfers) = (struct row_transfer){
+        .group = mem_strdup(GROUP),
+        .name = mem_strdup(f->name),
+        .hash = mem_printf("%064zu", f->has_update ? 99 : i),
+        .path = mem_printf("/data/%s", f->name),
+        .state = TRANSFER_SHARING,
+        .size = f->size,
+        .have = f->size,
+        .is_original = items[i].is_original,
+        .is_only_here = f->copies == 1};
+}
+
+static void post_items(struct stage *s)
+{
+    struct event *files = event_new(EVENT_ROWS), *here = event_new(EVENT_ROWS);
+
+    files->group = mem_strdup(GROUP);
+    rows_init(&files->rows, ROWS_FILES);
+    rows_init(&here->rows, ROWS_TRANSFERS);
+    for (size_t i = 0; i < sizeof(items) / sizeof(items[0]); i++) {
+        add_item(i, &files->rows, &here->rows);
+    }
+    stage_post(s, files);
+    stage_post(s, here);
+    free(stage_draw(s, 80, 24));
+}
+
+static void open_items(struct stage *s, enum glyph_tier tier)
+{
+    stage_open(s, tier);
+    post_items(s);
+    stage_key(s, 'g');
+}
+
+static void press_on(struct stage *s, const char *name, int key)
+{
+    main_state_choose_file(screen_ui(s->screen), name);
+    stage_key(s, key);
+}
+
+/* Answer the command of this kind with one zeroed row, for the caller. */
+static struct event *reply_to(struct stage *s, enum command_kind kind,
+                              enum rows_kind rows)
+{
+    struct command *c = stage_take(s, kind);
+    struct event *e = event_new(EVENT_REPLY);
+
+    assert_non_null(c);
+    e->request = c->request;
+    rows_init(&e->rows, rows);
+    command_free(c);
+    return e;
+}
+
+static void rows_look_as_agreed(void **state)
+{
+    (void)state;
+    stage_assert_looks("versions", open_items);
+}
+
+static void one_key_shares_the_changes(void **state)
+{
+    struct command *c;
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    assert_true(stage_shows(&s, "20 new, 1 changed"));
+    press_on(&s, "recipes", 'S');
+    assert_null(stage_take(&s, COMMAND_UPLOAD_FILE));
+    press_on(&s, "photos", 'S');
+    c = stage_take(&s, COMMAND_UPLOAD_FILE);
+    assert_string_equal(c->path, "/data/photos");
+    assert_int_equal(c->options, 0);
+    command_free(c);
+    stage_close(&s);
+}
+
+static void enter_lists_changes_and_d_takes_them(void **state)
+{
+    struct command *c;
+    struct event *e;
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    assert_true(stage_shows(&s, "update: 2.1 MiB"));
+    press_on(&s, "recipes", KEY_RETURN);
+    e = reply_to(&s, COMMAND_CHANGES, ROWS_CHANGES);
+    *(struct row_change *)rows_add(&e->rows) =
+        (struct row_change){.path = mem_strdup("soups/pea.txt"),
+                            .kind = CHANGE_RENAMED,
+                            .source = CHANGE_IN_NEWEST};
+    stage_post(&s, e);
+    assert_true(stage_shows(&s, "renamed    soups/pea.txt"));
+    stage_key(&s, 'd');
+    c = stage_take(&s, COMMAND_DOWNLOAD_FILE);
+    assert_string_equal(c->name, "recipes");
+    assert_null(c->path);
+    command_free(c);
+    stage_close(&s);
+}
+
+static void a_folder_is_followed_where_it_lies(void **state)
+{
+    struct command *c;
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    press_on(&s, "recipes", 'F');
+    stage_type(&s, "\t2G\tx");
+    stage_key(&s, KEY_RETURN);
+    assert_true(stage_shows(&s, "Type a number from 1 on"));
+    stage_key(&s, KEY_ERASE);
+    stage_type(&s, "3");
+    stage_key(&s, KEY_RETURN);
+    c = stage_take(&s, COMMAND_FOLLOW);
+    assert_string_equal(c->name, "recipes");
+    assert_int_equal(strncmp(c->path, "/data", 5), 0);
+    assert_int_equal(c->bytes, 2048LL * MIB);
+    assert_int_equal(c->number, 3);
+    command_free(c);
+    stage_close(&s);
+}
+
+static void a_rule_is_shown_and_stopped(void **state)
+{
+    struct command *c;
+    struct event *e;
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    press_on(&s, "songs", 'F');
+    e = reply_to(&s, COMMAND_FOLLOWS, ROWS_FOLLOWS);
+    *(struct row_follow *)rows_add(&e->rows) =
+        (struct row_follow){.group = mem_strdup(GROUP),
+                            .name = mem_strdup("songs"),
+                            .path = mem_strdup("/data"),
+                            .max = 1500LL * MIB};
+    stage_post(&s, e);
+    assert_true(stage_shows(&s, "1500M"));
+    for (int i = 0; i < 4; i++) {
+        stage_key(&s, KEY_ARROW_DOWN);
+    }
+    stage_key(&s, KEY_RETURN);
+    c = stage_take(&s, COMMAND_UNFOLLOW);
+    assert_string_equal(c->name, "songs");
+    command_free(c);
+    stage_close(&s);
+}
+
+static void following_is_offered_after_joining(void **state)
+{
+    struct event *e = fixture_groups();
+    struct command *c;
+    struct stage s;
+
+    (void)state;
+    stage_open(&s, GLYPH_FULL);
+    assert_false(stage_shows(&s, "F follows"));
+    e->rows.groups[0].role = GROUP_PENDING;
+    stage_post(&s, e);
+    e = fixture_groups();
+    e->rows.groups[0].role = GROUP_MEMBER;
+    stage_post(&s, e);
+    screen_tick(s.screen, s.now_ms += 60000);
+    assert_true(stage_shows(&s, "F follows this group"));
+    stage_key(&s, 'F');
+    stage_key(&s, KEY_RETURN);
+    c = stage_take(&s, COMMAND_FOLLOW);
+    assert_string_equal(c->group, GROUP);
+    assert_null(c->name);
+    command_free(c);
+    stage_close(&s);
+}
+
+static void the_last_copy_asks_despite_the_setting(void **state)
+{
+    struct settings settings;
+    struct command *c;
+    struct stage s;
+
+    (void)state;
+    settings_init(&settings);
+    settings_put(&settings, SETTING_ASK_REMOVE, ORIGIN_FILE, "no", NULL);
+    stage_open_settings(&s, GLYPH_FULL, &settings);
+    post_items(&s);
+    stage_type(&s, ":remove songs\r");
+    c = stage_take(&s, COMMAND_REMOVE);
+    assert_non_null(c);
+    command_free(c);
+    stage_type(&s, ":remove thesis --delete\r");
+    assert_null(stage_take(&s, COMMAND_REMOVE));
+    assert_true(stage_shows(&s, "No other computer confirms a copy"));
+    stage_close(&s);
+    settings_close(&settings);
+}
+
+static void leaving_a_group_names_what_is_only_here(void **state)
+{
+    struct event *e = fixture_groups();
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    e->rows.groups[0].role = GROUP_MEMBER;
+    e->rows.groups[0].only_here = 2;
+    stage_post(&s, e);
+    stage_type(&s, ":leave_group " GROUP "\r");
+    assert_true(stage_shows_at(&s, 120, 36, "2 files exist only"));
+    stage_close(&s);
+}
+
+static void a_file_comes_back_from_the_trash(void **state)
+{
+    struct command *c;
+    struct event *e;
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    stage_type(&s, ":trash\r");
+    e = reply_to(&s, COMMAND_TRASH, ROWS_TRASH);
+    *(struct row_trash *)rows_add(&e->rows) =
+        (struct row_trash){.name = mem_strdup("recipes"),
+                           .path = mem_strdup("/data/recipes/pea.txt")};
+    stage_post(&s, e);
+    assert_true(stage_shows_at(&s, 40, 12, "pea.txt"));
+    stage_key(&s, KEY_RETURN);
+    stage_key(&s, KEY_RETURN);
+    c = stage_take(&s, COMMAND_RESTORE);
+    assert_string_equal(c->path, "/data/recipes/pea.txt");
+    command_free(c);
+    stage_close(&s);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(rows_look_as_agreed),
+        cmocka_unit_test(one_key_shares_the_changes),
+        cmocka_unit_test(enter_lists_changes_and_d_takes_them),
+        cmocka_unit_test(a_folder_is_followed_where_it_lies),
+        cmocka_unit_test(a_rule_is_shown_and_stopped),
+        cmocka_unit_test(following_is_offered_after_joining),
+        cmocka_unit_test(the_last_copy_asks_despite_the_setting),
+        cmocka_unit_test(leaving_a_group_names_what_is_only_here),
+        cmocka_unit_test(a_file_comes_back_from_the_trash),
+    };
+
+    setlocale(LC_ALL, "C.UTF-8");
+    setenv("TZ", "UTC", 1);
+    tzset();
+    return cmocka_run_group_tests_name("tui/main_versions", tests, NULL, NULL);
+}
