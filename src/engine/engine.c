@@ -682,8 +682,7 @@ static void start_stop(struct engine *e, uint64_t request)
     login_cancel_all(&e->core);
     trackercmd_stop(e->core.trackers);
     hostcmd_cancel_all(e->core.host);
-    sharecmd_cancel_all(&e->core);
-    lookcmd_cancel_group(&e->core, NULL);
+    handlers_cancel_all(&e->core);
     transfer_shut_down_all(&e->core);
     timer_start(e->stopping, ENGINE_STOP_MS);
     timer_start(e->drain, 0);

@@ -18,9 +18,12 @@
 #include "engine/command/newscmd.h"
 #include "engine/command/limitcmd.h"
 #include "engine/command/requestcmd.h"
+#include "engine/command/sharecmd.h"
 #include "engine/command/torrentcmd.h"
 #include "engine/command/trackercmd.h"
 #include "engine/command/watch.h"
+#include "engine/copies/copylist.h"
+#include "engine/copies/copywait.h"
 #include "engine/core/core.h"
 #include "engine/core/inflight.h"
 #include "engine/follow/follows.h"
@@ -101,6 +104,8 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_INFO] = itemcmd_info,
     [COMMAND_PEERS] = itemcmd_peers,
     [COMMAND_LOCATE] = itemcmd_locate,
+    [COMMAND_COPIES] = copylist_run,
+    [COMMAND_WAIT] = copywait_run,
     [COMMAND_PAUSE] = itemcmd_pause,
     [COMMAND_RESUME] = itemcmd_resume,
     [COMMAND_VERIFY] = itemcmd_verify,
@@ -184,4 +189,11 @@ void handlers_run(struct core *c, const struct command *command)
     } else {
         core_reply(c, command->request, P2P_ENOTSUP, NULL);
     }
+}
+
+void handlers_cancel_all(struct core *c)
+{
+    sharecmd_cancel_all(c);
+    lookcmd_cancel_group(c, NULL);
+    copywait_cancel_all(c);
 }

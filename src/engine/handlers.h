@@ -8,4 +8,7 @@ struct core;
 
 void handlers_run(struct core *c, const struct command *command);
 
+/* The engine stops: end the commands that have no object of their module. */
+void handlers_cancel_all(struct core *c);
+
 #endif /* P2P_ENGINE_HANDLERS_H */

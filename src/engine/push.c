@@ -8,6 +8,7 @@
 #include "engine/command/grouplist.h"
 #include "engine/command/itemcmd.h"
 #include "engine/command/newscmd.h"
+#include "engine/copies/copywait.h"
 #include "engine/core/core.h"
 #include "engine/diary/diary.h"
 #include "engine/group/certify.h"
@@ -167,11 +168,14 @@ static const struct {
     {"item.unpublished", on_unpublished},
     {"item.counts", on_counts},
     {"swarm.changed", on_swarm},
+    {"copy.asked", copywait_asked},
+    {"copy.confirmed", copywait_confirmed},
 };
 
 static bool is_costly(size_t i)
 {
     return pushes[i].handle == on_requested ||
+           pushes[i].handle == copywait_asked ||
            pushes[i].handle == on_rejected || pushes[i].handle == on_certified;
 }
 

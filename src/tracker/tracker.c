@@ -22,6 +22,7 @@
 #include "tracker/backup.h"
 #include "tracker/client.h"
 #include "tracker/cluster/cluster.h"
+#include "tracker/copystore.h"
 #include "tracker/online/attempts.h"
 #include "tracker/online/notify.h"
 #include "tracker/online/rendezvous.h"
@@ -68,6 +69,7 @@ struct tracker {
     struct signpost *signpost;
     struct http *http;
     struct guests *guests;
+    struct copystore *copies;
     struct rpc rpc;
     struct wake *wake;
     struct timer *tick;
@@ -214,6 +216,7 @@ static void on_tick(void *arg)
 {
     struct tracker *t = arg;
 
+    copystore_tick(t->copies);
     clients_sweep(t->clients, loop_now_ms(t->loop));
     rpc_reach_sweep(&t->rpc);
     guests_sweep(t->guests, loop_now_ms(t->loop));
@@ -345,6 +348,7 @@ static void on_replaced(void *arg)
     struct rpc *r = &t->rpc;
 
     clients_dismiss(t->clients);
+    copystore_prune(t->copies);
     flush_swarms(t);
     notify_free(r->notify); /* it knows revisions of the old lists */
     r->notify = notify_new(r->registry, r->sessions, r->swarmdb);
@@ -505,6 +509,8 @@ static int open_state(struct tracker *t, struct err *e)
         return rv;
     }
     r->swarmdb = swarmdb_new();
+    t->copies = copystore_open(t->loop, r->data_dir, swarmdb_copydb(r->swarmdb),
+                               r->registry);
     t->guests = guests_new(r->registry, r->swarmdb);
     t->clients = clients_new(t->loop, t->wake, r, t->tls, &t->setup.clients);
     r->rendezvous = rendezvous_new(t->loop);
@@ -686,6 +692,7 @@ void tracker_free(struct tracker *t)
     notify_free(r->notify);
     sessions_free(r->sessions);
     guests_free(t->guests);
+    copystore_close(t->copies);
     swarmdb_free(r->swarmdb);
     rendezvous_free(r->rendezvous);
     attempts_free(r->attempts);

@@ -26,6 +26,7 @@ static const struct {
     [ABILITY_RAISED_LIMITS] = {"raised-limits", PACKAGE_TRACKER},
     [ABILITY_LARGE_FOLDERS] = {"large-folders", PACKAGE_TRACKER},
     [ABILITY_VERSIONS] = {"versions", PACKAGE_TRACKER},
+    [ABILITY_COPIES] = {"copies", PACKAGE_TRACKER},
 };
 
 uint64_t package_abilities(enum package_program program)

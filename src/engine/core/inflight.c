@@ -69,6 +69,14 @@ void inflight_disown(struct inflight *all, uint64_t request, const void *owner)
     }
 }
 
+void *inflight_owner(const struct inflight *all, uint64_t request,
+                     inflight_cancel_fn cancel)
+{
+    const struct inflight_command *k = find(all, request);
+
+    return k != NULL && k->cancel == cancel ? k->owner : NULL;
+}
+
 enum inflight_outcome inflight_cancel(struct inflight *all, uint64_t request)
 {
     struct inflight_command *k = find(all, request);

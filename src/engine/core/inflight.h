@@ -24,6 +24,10 @@ void inflight_own(struct inflight *all, uint64_t request,
                   inflight_cancel_fn cancel, void *owner);
 void inflight_disown(struct inflight *all, uint64_t request, const void *owner);
 
+/* The owner, if it is owned with this function; else NULL. */
+void *inflight_owner(const struct inflight *all, uint64_t request,
+                     inflight_cancel_fn cancel);
+
 enum inflight_outcome {
     INFLIGHT_UNKNOWN,  /* answered already */
     INFLIGHT_STOPPING, /* its owner answers */

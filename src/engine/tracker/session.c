@@ -315,7 +315,8 @@ static void on_state(void *arg, struct uplink *u)
 static bool counts_from_all(const char *method)
 {
     return strcmp(method, "group.entry") == 0 ||
-           strncmp(method, "reach.", 6) == 0;
+           strncmp(method, "reach.", 6) == 0 ||
+           strncmp(method, "copy.", 5) == 0;
 }
 
 static void on_push(void *arg, struct uplink *u, const char *method,

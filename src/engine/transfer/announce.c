@@ -8,10 +8,12 @@
 #include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/group/route.h"
 #include "engine/index/index.h"
 #include "engine/server/server.h"
 #include "engine/tracker/endpoint.h"
 #include "engine/tracker/introduce.h"
+#include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
 #include "engine/tracker/trackertext.h"
 #include "engine/tracker/uplink.h"
@@ -83,6 +85,8 @@ struct announce {
     struct timer *soon;
     struct timer *hungry;
     struct timer *again;
+    struct timer *settling;
+    unsigned settle_tries; /* 0: the trackers know that they have heard all */
 };
 
 static struct told *get_told(struct announce *a, const uint8_t *hash)
@@ -382,6 +386,8 @@ static json_t *pack_place(struct announce *a, const char *pin)
     params = json_pack("{s:s,s:i,s:o,s:o*}", "id", a->id, "port",
                        (int)server_port(s), "local", local, "outside",
                        a->outside != 0 ? json_integer(a->outside) : NULL);
+    json_object_set_new(params, "computer",
+                        json_string(profile_computer(a->core->profile)));
     if (a->ops->describe_place != NULL) {
         a->ops->describe_place(a->arg, pin, params);
     }
@@ -568,6 +574,57 @@ static bool walk(struct announce *a, struct announce_pass *p)
     return row == NULL;
 }
 
+static bool has_untold(const struct announce *a)
+{
+    const struct index_row *row;
+    size_t cursor = 0;
+
+    while ((row = index_next(a->core->index, NULL, &cursor)) != NULL) {
+        if (row->tracker == 0 && row->state == INDEX_COMPLETE &&
+            row->run == INDEX_RUN && !row->is_away && !row->is_withdrawn &&
+            route_is_open(a->core, row->group)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void on_settled(void *arg, int code, const char *text, json_t *result)
+{
+    (void)arg;
+    (void)result;
+    if (code != 0) {
+        log_info("announce", "not settled: %s", text);
+    }
+}
+
+/* A tracker remembers the copies of an earlier run until it hears this. */
+static void settle(void *arg)
+{
+    struct announce *a = arg;
+    struct session *s = a->core->session;
+
+    if (a->passes != NULL || a->settle_tries == 0 || !is_in(a)) {
+        return;
+    }
+    if (--a->settle_tries > 0 && has_untold(a)) {
+        timer_start(a->settling, ANNOUNCE_SETTLE_MS);
+        return;
+    }
+    a->settle_tries = 0;
+    for (size_t i = 0; i < session_count(s); i++) {
+        const struct uplink *u = session_uplink(s, i);
+
+        if (u != NULL && uplink_is_logged_in(u) &&
+            !uplink_lacks(u, ABILITY_COPIES)) {
+            session_call_at(s, i, "copy.settle",
+                            json_pack("{s:s}", "computer",
+                                      profile_computer(a->core->profile)),
+                            on_settled, NULL);
+        }
+    }
+}
+
 static void go_on(struct announce *a)
 {
     while (a->passes != NULL && a->calls < ANNOUNCE_WINDOW &&
@@ -576,6 +633,9 @@ static void go_on(struct announce *a)
 
         a->passes = done->next;
         free(done);
+    }
+    if (!timer_is_running(a->settling)) {
+        settle(a);
     }
 }
 
@@ -626,6 +686,7 @@ void announce_all(struct announce *a)
     for (size_t i = 0; i < a->tracker_count; i++) {
         mem_set_string(&a->trackers[i]->refusal, NULL);
     }
+    a->settle_tries = ANNOUNCE_SETTLE_TRIES;
     start_pass(a, "", to_all);
     soon(a);
 }
@@ -633,6 +694,7 @@ void announce_all(struct announce *a)
 void announce_all_to(struct announce *a, const char *pin, size_t n)
 {
     ask_router(a);
+    a->settle_tries = ANNOUNCE_SETTLE_TRIES;
     start_pass(a, pin, n);
     go_on(a);
 }
@@ -727,6 +789,7 @@ struct announce *announce_new(struct core *c, const struct announce_ops *ops,
     a->soon = timer_new(c->loop, on_soon, a);
     a->hungry = timer_new(c->loop, on_hungry, a);
     a->again = timer_new(c->loop, on_again, a);
+    a->settling = timer_new(c->loop, settle, a);
     timer_start(a->again, 0);
     return a;
 }
@@ -755,6 +818,7 @@ void announce_free(struct announce *a)
     timer_free(a->soon);
     timer_free(a->hungry);
     timer_free(a->again);
+    timer_free(a->settling);
     map_free(a->items, free);
     free(a);
 }

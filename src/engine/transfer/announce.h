@@ -24,6 +24,9 @@ enum {
     ANNOUNCE_SOON_MS = 20,      /* gathers what changes together */
     ANNOUNCE_HAVE_MS = 5000,    /* between progress reports of one item */
     ANNOUNCE_HUNGRY_MS = 5000,  /* between questions for more peers */
+    ANNOUNCE_SETTLE_MS =
+        1000, /* between looks for items that are still being opened, */
+    ANNOUNCE_SETTLE_TRIES = 30, /* and how many */
     ANNOUNCE_AGAIN_MS = 600000, /* own addresses are told again */
 };
 

@@ -5,6 +5,7 @@
 
 #include <inttypes.h>
 
+#include "tracker/online/copydb.h"
 #include "tracker/online/swarmdb.h"
 #include "tracker/state/registry.h"
 #include "util/buf.h"
@@ -37,43 +38,59 @@ static void write_listing(const struct registry *r, const struct record_item *i,
     }
 }
 
-static void count(const struct swarmdb *db, const struct record_item *i,
-                  uint32_t *seeders, uint32_t *leechers)
+struct item_counts {
+    uint32_t seeders, leechers, online, off, recent;
+};
+
+static void count_copy(void *arg, const struct swarmdb_copy *copy)
 {
+    struct item_counts *n = arg;
+
+    n->online += copy->session != 0 && !copy->is_repeated;
+    n->off += copy->session == 0;
+    n->recent += copy->session == 0 && copy->computer->is_recent;
+}
+
+static struct item_counts count(const struct swarmdb *db,
+                                const struct record_item *i)
+{
+    struct item_counts n = {0};
     uint8_t hash[SWARMDB_HASH] = {0};
 
     hex_decode(i->hash, hash, sizeof(hash));
-    swarmdb_counts(db, hash, seeders, leechers);
+    swarmdb_counts(db, hash, &n.seeders, &n.leechers);
+    swarmdb_copies(db, hash, count_copy, &n);
+    return n;
 }
 
 void itemrow_write_counts(const struct swarmdb *db, const struct record_item *i,
                           struct buf *out)
 {
-    uint32_t seeders, leechers;
+    const struct item_counts n = count(db, i);
 
-    count(db, i, &seeders, &leechers);
-    buf_printf(out, "%s\"%s\":[%u,%u]", buf_length(out) == 0 ? "" : ",",
-               i->hash, seeders, leechers);
+    buf_printf(out, "%s\"%s\":[%u,%u,%u,%u,%u]",
+               buf_length(out) == 0 ? "" : ",", i->hash, n.seeders, n.leechers,
+               n.online, n.off, n.recent);
 }
 
 void itemrow_write(const struct registry *r, const struct swarmdb *db,
                    const struct record_item *i, struct buf *out)
 {
     const struct record_user *publisher = registry_user(r, i->publisher_id);
-    uint32_t seeders, leechers;
+    const struct item_counts n = count(db, i);
 
-    count(db, i, &seeders, &leechers);
     buf_append_text(out, "\"name\":");
     itemrow_write_text(i->name, out);
     buf_append_text(out, ",\"publisher\":");
     itemrow_write_text(publisher == NULL ? "" : publisher->name, out);
-    buf_printf(out,
-               ",\"hash\":\"%s\",\"size\":%" PRId64 ",\"time\":%" PRId64
-               ",\"directory\":%s,\"piece_length\":%" PRId64
-               ",\"pieces\":%" PRId64 ",\"seeders\":%u,\"leechers\":%u",
-               i->hash, (int64_t)i->size, (int64_t)i->time,
-               i->is_directory ? "true" : "false", (int64_t)i->piece_length,
-               (int64_t)i->pieces, seeders, leechers);
+    buf_printf(
+        out,
+        ",\"hash\":\"%s\",\"size\":%" PRId64 ",\"time\":%" PRId64
+        ",\"directory\":%s,\"piece_length\":%" PRId64 ",\"pieces\":%" PRId64
+        ",\"seeders\":%u,\"leechers\":%u,\"copies\":[%u,%u,%u]",
+        i->hash, (int64_t)i->size, (int64_t)i->time,
+        i->is_directory ? "true" : "false", (int64_t)i->piece_length,
+        (int64_t)i->pieces, n.seeders, n.leechers, n.online, n.off, n.recent);
     if (i->is_directory) {
         buf_printf(out, ",\"files\":%" PRId64, i->files);
     }

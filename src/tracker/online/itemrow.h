@@ -13,7 +13,8 @@ struct swarmdb;
 /* Add a string in quotes. */
 void itemrow_write_text(const char *text, struct buf *out);
 
-/* Add "hash":[seeders,leechers] to the members of an object. */
+/* Add "hash":[seeders,leechers,online,off,recent] to the members of an object.
+ */
 void itemrow_write_counts(const struct swarmdb *db, const struct record_item *i,
                           struct buf *out);
 

@@ -51,7 +51,7 @@ struct notify {
 enum {
     NOTICE_MAX = 4 * 1024 * 1024, /* more goes into the next one */
     UNREAD_MAX = 1024 * 1024,     /* above, a session misses changes of lists */
-    COUNTS_MAX = RECORD_HASH + 32 /* bytes of one */
+    COUNTS_MAX = RECORD_HASH + 64 /* bytes of one */
 };
 
 struct notify *notify_new(struct registry *r, struct sessions *sessions,

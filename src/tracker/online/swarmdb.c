@@ -10,6 +10,7 @@
 #include <sys/queue.h>
 
 #include "crypto/random.h"
+#include "tracker/online/copydb.h"
 #include "tracker/online/holders.h"
 #include "tracker/online/joined.h"
 #include "tracker/online/peercard.h"
@@ -30,6 +31,7 @@ struct owner {
     struct joined joined; /* its swarms */
     size_t bitmap_bytes;  /* in all of them */
     struct holder *holder;
+    struct copydb_computer *computer; /* NULL: it holds no copies */
     LIST_ENTRY(owner) of_holder;
     LIST_ENTRY(owner) twin;
 };
@@ -84,6 +86,7 @@ struct swarmdb {
     struct map *recounted; /* hashes of swarms with other counts -> db */
     struct map *downloads; /* hash -> uint64_t; it outlasts the swarm */
     struct holders *holders;
+    struct copydb *copies;
     uint64_t memory; /* bytes for all entries */
     size_t peers;
     size_t bitmap_bytes; /* of all owners */
@@ -92,6 +95,13 @@ struct swarmdb {
     size_t waiting;               /* those RESTING with changes */
     struct swarmdb_notice notice; /* the one that is made; too big a stack */
 };
+
+static void on_copies(void *arg, const uint8_t *hash)
+{
+    struct swarmdb *db = arg;
+
+    map_put(db->recounted, hash, SWARMDB_HASH, db);
+}
 
 struct swarmdb *swarmdb_new(void)
 {
@@ -102,6 +112,7 @@ struct swarmdb *swarmdb_new(void)
     db->runs = map_new();
     db->downloads = map_new();
     db->holders = holders_new();
+    db->copies = copydb_new(on_copies, db);
     db->memory = SWARMDB_MEMORY;
     db->recounted = map_new();
     TAILQ_INIT(&db->due);
@@ -140,6 +151,7 @@ void swarmdb_free(struct swarmdb *db)
     map_free(db->runs, free);
     map_free(db->downloads, free);
     holders_free(db->holders);
+    copydb_free(db->copies);
     map_free(db->recounted, NULL);
     free(db);
 }
@@ -235,6 +247,9 @@ void swarmdb_put_session(struct swarmdb *db, uint64_t session,
     if (o == NULL) {
         o = mem_calloc(1, sizeof(*o));
         o->session = session;
+        o->computer = who->has_copies ? copydb_enter(db->copies, who->user_id,
+                                                     who->computer)
+                                      : NULL;
         map_put(db->owners, &session, sizeof(session), o);
     } else if (peercard_is(&o->card, who->user_id, who->id, &who->place)) {
         return;
@@ -674,6 +689,7 @@ int swarmdb_announce(struct swarmdb *db, uint64_t session,
         is_news = true;
     }
     set_have(s, m, have);
+    copydb_set(db->copies, o->computer, hash, is_seed(s, m));
     if (p->bitmap != NULL || have == 0 || have == s->pieces) {
         set_bitmap(db, s, m, have > 0 && have < s->pieces ? p->bitmap : NULL);
     }
@@ -696,6 +712,7 @@ void swarmdb_leave(struct swarmdb *db, uint64_t session,
     struct swarmdb_swarm *s = swarm_of(db, hash);
     uint32_t at;
 
+    copydb_set(db->copies, o != NULL ? o->computer : NULL, hash, false);
     if (s != NULL && o != NULL && joined_get(&o->joined, s, &at)) {
         leave(db, o, s, at, true);
     }
@@ -706,8 +723,14 @@ bool swarmdb_leave_user(struct swarmdb *db, const char *user_id,
 {
     const struct holder *u = holders_find(db->holders, user_id);
     struct swarmdb_swarm *s = u != NULL ? swarm_of(db, hash) : NULL;
+    struct copydb_computer *slots = copydb_slots(db->copies, user_id, false);
+    bool has_copies = false;
     uint32_t at;
 
+    for (size_t k = 0; slots != NULL && k < COPYDB_COMPUTERS; k++) {
+        copydb_set(db->copies, &slots[k], hash, false);
+        has_copies |= slots[k].items.count > 0;
+    }
     for (struct owner *o = s != NULL ? LIST_FIRST(&u->owners) : NULL;
          o != NULL && s != NULL; o = LIST_NEXT(o, of_holder)) {
         if (joined_get(&o->joined, s, &at)) {
@@ -715,7 +738,7 @@ bool swarmdb_leave_user(struct swarmdb *db, const char *user_id,
             s = swarm_of(db, hash); /* the last one frees it */
         }
     }
-    return u != NULL && u->count > 0;
+    return has_copies || (u != NULL && u->count > 0);
 }
 
 void swarmdb_drop_session(struct swarmdb *db, uint64_t session)
@@ -733,6 +756,7 @@ void swarmdb_drop_session(struct swarmdb *db, uint64_t session)
     }
     leave_run(db, o);
     leave_holder(db, o);
+    copydb_exit(db->copies, o->computer);
     map_remove(db->owners, &session, sizeof(session));
     owner_free(o);
 }
@@ -743,8 +767,73 @@ void swarmdb_drop_swarm(struct swarmdb *db, const uint8_t hash[SWARMDB_HASH])
     uint32_t left = s == NULL ? 0 : s->count;
 
     free(map_remove(db->downloads, hash, SWARMDB_HASH));
+    copydb_drop_item(db->copies, hash);
     while (left-- > 0) { /* the last one frees the swarm */
         leave(db, s->members[left].owner, s, left, false);
+    }
+}
+
+/* ---- Copies ------------------------------------------------------------- */
+
+struct copydb *swarmdb_copydb(struct swarmdb *db)
+{
+    return db->copies;
+}
+
+uint64_t swarmdb_computer(const struct swarmdb *db, uint64_t session)
+{
+    const struct owner *o = owner_of(db, session);
+
+    return o != NULL && o->computer != NULL ? o->computer->id : 0;
+}
+
+struct settling {
+    const struct swarmdb *db;
+    const struct owner *owner;
+};
+
+static bool is_announced(void *arg, const struct copydb_computer *c,
+                         const uint8_t *hash)
+{
+    const struct settling *s = arg;
+
+    (void)c;
+    return member_in(swarm_of(s->db, hash), s->owner) != NULL;
+}
+
+void swarmdb_settle(struct swarmdb *db, uint64_t session, const char *user_id,
+                    uint64_t computer)
+{
+    struct copydb_computer *slots = copydb_slots(db->copies, user_id, false);
+    struct settling s = {db, owner_of(db, session)};
+
+    for (size_t k = 0; slots != NULL && k < COPYDB_COMPUTERS; k++) {
+        if (slots[k].id == computer) {
+            copydb_prune(db->copies, &slots[k], is_announced, &s);
+        }
+    }
+}
+
+void swarmdb_copies(const struct swarmdb *db, const uint8_t hash[SWARMDB_HASH],
+                    swarmdb_copy_cb cb, void *arg)
+{
+    const struct copydb_item *i = copydb_get(db->copies, hash);
+    const struct swarmdb_swarm *s = swarm_of(db, hash);
+    const uint64_t mark = copydb_new_mark(db->copies);
+
+    for (uint32_t k = 0; s != NULL && k < s->count; k++) {
+        const struct owner *o = s->members[k].owner;
+
+        if (is_seed(s, &s->members[k]) && o->computer != NULL) {
+            cb(arg, &(struct swarmdb_copy){o->computer, o->session,
+                                           o->computer->mark == mark});
+            o->computer->mark = mark;
+        }
+    }
+    for (uint32_t k = 0; i != NULL && k < i->count; k++) {
+        if (i->holders[k]->mark != mark) {
+            cb(arg, &(struct swarmdb_copy){.computer = i->holders[k]});
+        }
     }
 }
 

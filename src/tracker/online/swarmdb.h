@@ -21,6 +21,8 @@
 
 #include "tracker/online/place.h"
 
+struct copydb;
+struct copydb_computer;
 struct err;
 struct peercard;
 struct swarmdb;
@@ -75,6 +77,8 @@ struct swarmdb_who {
     const char *user_id;
     uint64_t id; /* of this run of the client */
     struct place place;
+    uint64_t computer; /* its lasting id; 0: a client of 0.1 */
+    bool has_copies;   /* false: what it holds is no copy */
 };
 void swarmdb_put_session(struct swarmdb *db, uint64_t session,
                          const struct swarmdb_who *who);
@@ -100,7 +104,8 @@ bool swarmdb_has(const struct swarmdb *db, uint64_t session,
                  const uint8_t hash[SWARMDB_HASH]);
 void swarmdb_leave(struct swarmdb *db, uint64_t session,
                    const uint8_t hash[SWARMDB_HASH]);
-/* With all sessions at once. True when the user is still in some swarm. */
+/* With all sessions at once. True when the user is still in some swarm, or
+ * has a copy. */
 bool swarmdb_leave_user(struct swarmdb *db, const char *user_id,
                         const uint8_t hash[SWARMDB_HASH]);
 void swarmdb_drop_session(struct swarmdb *db, uint64_t session);
@@ -108,6 +113,26 @@ void swarmdb_drop_swarm(struct swarmdb *db, const uint8_t hash[SWARMDB_HASH]);
 
 void swarmdb_counts(const struct swarmdb *db, const uint8_t hash[SWARMDB_HASH],
                     uint32_t *seeders, uint32_t *leechers);
+
+/* ---- Copies: seeds that are online, and what copydb.h remembers ---------- */
+
+struct copydb *swarmdb_copydb(struct swarmdb *db);
+
+/* The lasting id under which a session counts, or 0. */
+uint64_t swarmdb_computer(const struct swarmdb *db, uint64_t session);
+
+/* The session has announced all that its computer holds. */
+void swarmdb_settle(struct swarmdb *db, uint64_t session, const char *user_id,
+                    uint64_t computer);
+
+struct swarmdb_copy {
+    const struct copydb_computer *computer;
+    uint64_t session; /* 0: it is off */
+    bool is_repeated; /* the computer was shown with another session */
+};
+typedef void (*swarmdb_copy_cb)(void *arg, const struct swarmdb_copy *copy);
+void swarmdb_copies(const struct swarmdb *db, const uint8_t hash[SWARMDB_HASH],
+                    swarmdb_copy_cb cb, void *arg);
 
 /* How often a peer has completed the item since this tracker started. */
 uint64_t swarmdb_downloads(const struct swarmdb *db,

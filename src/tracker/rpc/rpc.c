@@ -14,6 +14,7 @@
 #include "tracker/rpc/rpc_card.h"
 #include "tracker/rpc/rpc_certificate.h"
 #include "tracker/rpc/rpc_cluster.h"
+#include "tracker/rpc/rpc_copy.h"
 #include "tracker/rpc/rpc_group.h"
 #include "tracker/rpc/rpc_history.h"
 #include "tracker/rpc/rpc_item.h"
@@ -111,6 +112,10 @@ static const struct method methods[] = {
     READ("swarm.locate", ITEM, READER, rpc_swarm_locate),
     READ("swarm.have", ITEM, READER, rpc_swarm_have),
     READ("swarm.leave", ITEM, READER, rpc_swarm_leave),
+    READ("copy.list", GROUP, READER, rpc_copy_list),
+    READ("copy.settle", USER, NONE, rpc_copy_settle),
+    READ("copy.ask", ITEM, READER, rpc_copy_ask),
+    READ("copy.confirm", ITEM, READER, rpc_copy_confirm),
     READ("reach.test", USER, NONE, rpc_reach_test),
     READ("reach.meet", GROUP, READER, rpc_reach_meet),
     READ("reach.relay", GROUP, READER, rpc_reach_relay),

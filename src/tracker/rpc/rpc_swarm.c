@@ -10,6 +10,7 @@
 #include "tracker/online/peercard.h"
 #include "tracker/online/swarmdb.h"
 #include "tracker/rpc/call.h"
+#include "tracker/rpc/rpc_copy.h"
 #include "util/buf.h"
 #include "util/hex.h"
 #include "wire/jsonrpc.h"
@@ -162,9 +163,11 @@ static int read_id(struct call *c, uint64_t *id)
 static int put_session(struct call *c)
 {
     const struct client_session *s = c->session;
-    struct swarmdb_who who = {.user = s->user, .user_id = s->user_id};
+    struct swarmdb_who who = {
+        .user = s->user, .user_id = s->user_id, .has_copies = true};
 
-    if (read_id(c, &who.id) < 0 || read_place(c, &who.place) < 0) {
+    if (read_id(c, &who.id) < 0 || read_place(c, &who.place) < 0 ||
+        rpc_copy_computer(c, &who.computer) < 0) {
         return c->error.code;
     }
     swarmdb_put_session(c->rpc->swarmdb, s->id, &who);

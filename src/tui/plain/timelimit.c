@@ -47,7 +47,8 @@ static char *sentence(const struct timelimit *t, enum command_kind kind,
         return mem_strdup(_("timed out; p2ptui does not answer, and may still "
                             "carry the command out"));
     }
-    if (!command_can_repeat(kind) && kind != COMMAND_IMPORT) {
+    if (kind == COMMAND_WAIT ||
+        (!command_can_repeat(kind) && kind != COMMAND_IMPORT)) {
         return mem_printf(ngettext("given up after %ld second",
                                    "given up after %ld seconds", count),
                           t->seconds);

@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: MIT */
+/* copywait: the command `wait`, and this computer's answers to the waits of
+ * others. Each round of a wait asks the holders that have not confirmed yet:
+ *
+ *   waiter --copy.ask--> tracker --copy.asked--> holder, who looks at its disk
+ *   waiter <--copy.confirmed-- tracker <--copy.confirm-- holder
+ */
+#ifndef P2P_ENGINE_COPYWAIT_H
+#define P2P_ENGINE_COPYWAIT_H
+
+#include <jansson.h>
+
+struct command;
+struct core;
+
+enum {
+    COPYWAIT_GOAL = 2,        /* without --copies */
+    COPYWAIT_FIRST_MS = 250,  /* between rounds; it doubles */
+    COPYWAIT_PAUSE_MS = 2000, /* up to this */
+    COPYWAIT_OF_USER = 8,     /* computers that count */
+};
+
+void copywait_run(struct core *c, const struct command *command);
+void copywait_cancel_all(struct core *c);
+
+/* The two notices. */
+void copywait_asked(struct core *c, json_t *params);
+void copywait_confirmed(struct core *c, json_t *params);
+
+#endif /* P2P_ENGINE_COPYWAIT_H */
