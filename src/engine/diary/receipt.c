@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* Stored (pack.h): finished, took_ms, held, holder; the number of givers, and
- * user and bytes of each; `from`; left_out, left_out_count, litter, hidden. */
+ * user and bytes of each; `from`; left_out, left_out_count, litter, hidden;
+ * reused. */
 #include "config.h"
 
 #include "engine/diary/receipt.h"
@@ -23,6 +24,7 @@ struct receipt {
     uint8_t *from; /* for each piece: the place of its giver + 1, or 0 */
     struct receipt_giver *givers;
     int64_t finished, took_ms, counted_ms;
+    uint64_t reused;
     char *holder;
     int64_t held;
     struct receipt_report report;
@@ -76,6 +78,7 @@ struct receipt *receipt_new(uint32_t piece_count, const uint8_t *kept,
     r->report.left_out_count = (uint32_t)unpack_number(&u);
     r->report.litter = (uint32_t)unpack_number(&u);
     r->report.hidden = (uint32_t)unpack_number(&u);
+    r->reused = unpack_number(&u);
     return r;
 }
 
@@ -110,6 +113,12 @@ void receipt_pack(const struct receipt *r, struct buf *out)
     pack_number(out, r->report.left_out_count);
     pack_number(out, r->report.litter);
     pack_number(out, r->report.hidden);
+    pack_number(out, r->reused);
+}
+
+void receipt_reuse(struct receipt *r, uint32_t bytes)
+{
+    r->reused = (r->finished == 0 ? r->reused : 0) + bytes;
 }
 
 void receipt_piece(struct receipt *r, uint32_t piece, uint32_t bytes,
@@ -195,6 +204,7 @@ void receipt_fill_row(const struct receipt *r, struct row_transfer *row)
 {
     row->finished = r->finished;
     row->took_ms = r->took_ms;
+    row->reused = r->reused;
     row->last_holder = mem_strdup(r->holder);
     row->last_held = r->held;
     row->left_out_count = r->report.left_out_count;

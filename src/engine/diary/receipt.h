@@ -29,6 +29,10 @@ struct receipt *receipt_new(uint32_t piece_count, const uint8_t *kept,
 void receipt_free(struct receipt *r); /* NULL is allowed. */
 void receipt_pack(const struct receipt *r, struct buf *out);
 
+/* Before receipt_piece(): so much of it came from an older version. The count
+ * begins anew after receipt_finish(). */
+void receipt_reuse(struct receipt *r, uint32_t bytes);
+
 /* A piece is verified; `user` may be NULL. */
 void receipt_piece(struct receipt *r, uint32_t piece, uint32_t bytes,
                    const char *user);

@@ -52,6 +52,8 @@ struct picker {
     uint32_t pieces, piece_length;
     uint32_t (*piece_size)(const void *arg, uint32_t piece);
     const void *arg;
+    bool (*has_block)(const void *blocks, uint32_t piece, uint32_t block);
+    const void *blocks;
     bool is_sequential;
     uint32_t seeds;
     uint32_t used;  /* peers */
@@ -78,6 +80,8 @@ struct picker *picker_new(const struct picker_setup *setup)
     p->piece_length = setup->piece_length;
     p->piece_size = setup->piece_size;
     p->arg = setup->arg;
+    p->has_block = setup->has_block;
+    p->blocks = setup->blocks;
     p->is_sequential = setup->sequential;
     p->verified = bitfield_new(p->pieces);
     p->complete = bitfield_new(p->pieces);
@@ -169,6 +173,12 @@ static struct load *load_start(struct picker *p, uint32_t piece)
     assert(size >= 1 && size <= p->piece_length);
     rarity_take(p->rarity, piece);
     l = load_new(piece, size);
+    for (uint32_t i = 0; p->has_block != NULL && i < l->blocks; i++) {
+        if (p->has_block(p->blocks, piece, i)) {
+            load_set_here(l, i, NOBODY);
+        }
+    }
+    load_advance_hint(l);
     if (p->load_count == p->load_room) {
         p->load_room = p->load_room * 2 + 16;
         p->loads = mem_resize(p->loads, p->load_room, sizeof(struct load *));

@@ -38,6 +38,9 @@ struct picker_setup {
     uint32_t piece_count, piece_length;
     uint32_t (*piece_size)(const void *arg, uint32_t piece);
     const void *arg;
+    /* Is a block of a piece that is begun now here already? May be NULL. */
+    bool (*has_block)(const void *blocks, uint32_t piece, uint32_t block);
+    const void *blocks;
     const struct bitfield *have;
     const struct bitfield *skipped; /* count as verified; or NULL */
     uint64_t seed;

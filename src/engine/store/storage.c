@@ -6,10 +6,12 @@
 #include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/fs.h>
 #include <pthread.h>
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <sys/uio.h>
 #include <unistd.h>
@@ -486,6 +488,28 @@ int storage_write(struct storage *s, uint32_t piece, uint32_t offset,
     storage_note_piece(s, piece, at.file, size);
     filecache_release(f);
     return rv;
+}
+
+bool storage_clone(struct storage *s, uint32_t piece, uint32_t offset,
+                   size_t size, int from)
+{
+    struct filecache_file *f;
+    struct piece_place at;
+    bool is_cloned;
+
+    if (find_place(s, piece, offset, size, &at) < 0 ||
+        storage_is_placed(s, at.file) ||
+        get_file(s, at.file, true, &f, NULL) < 0) {
+        return false;
+    }
+    begin_write(s, at.file, f);
+    is_cloned = ioctl(f->fd, FICLONERANGE,
+                      &(struct file_clone_range){from, at.offset, size,
+                                                 at.offset}) == 0;
+    end_write(s, at.file, f);
+    storage_note_piece(s, piece, at.file, 0);
+    filecache_release(f);
+    return is_cloned;
 }
 
 static bool is_in_vain(const struct storage *s)

@@ -95,6 +95,18 @@ int storage_read_unchecked(struct storage *s, uint32_t piece, uint32_t offset,
 int storage_write(struct storage *s, uint32_t piece, uint32_t offset,
                   const void *data, size_t size, struct err *e);
 
+/* Write the blocks of a piece that the base's file at its path has too, and set
+ * them in `blocks`. Unless `leaves` are known that is all or none, and all sets
+ * the leaves. 1, or 0 when the file has nothing there, or a code. Worker. */
+int storage_reuse_piece(struct storage *s, uint32_t piece,
+                        uint8_t (*leaves)[32], bool knows_leaves,
+                        struct bitfield *blocks, struct err *e);
+
+/* Share the extents that `from` has at the same place; false when the file
+ * system cannot. */
+bool storage_clone(struct storage *s, uint32_t piece, uint32_t offset,
+                   size_t size, int from);
+
 /* fdatasync what was written. Worker. */
 int storage_sync(struct storage *s, struct err *e);
 

@@ -8,12 +8,13 @@
 
 #include "crypto/random.h"
 #include "engine/disk/disk.h"
-#include "engine/peer/hashes.h"
 #include "engine/policy/book.h"
 #include "engine/policy/picker.h"
 #include "engine/store/content.h"
 #include "engine/store/storage.h"
 #include "engine/swarm/late.h"
+#include "engine/swarm/leafask.h"
+#include "engine/swarm/reuse.h"
 #include "engine/swarm/room.h"
 #include "engine/swarm/swarm_parts.h"
 #include "engine/swarm/tally.h"
@@ -38,6 +39,13 @@ static uint32_t piece_size(const void *arg, uint32_t piece)
     return length;
 }
 
+static bool has_block(const void *swarm, uint32_t piece, uint32_t block)
+{
+    const struct swarm *s = swarm;
+
+    return intake_has_block(s->intake, piece, block);
+}
+
 void fetch_start(struct swarm *s)
 {
     struct picker_setup picker = {
@@ -56,6 +64,9 @@ void fetch_start(struct swarm *s)
                                   .ops = &intake_calls,
                                   .arg = s};
 
+    reuse_start(s);
+    picker.has_block = s->reuse != NULL ? has_block : NULL;
+    picker.blocks = s;
     random_fill(&picker.seed, sizeof picker.seed);
     s->picker = picker_new(&picker);
     s->intake = intake_new(&intake);
@@ -71,6 +82,7 @@ void fetch_free(struct swarm *s)
     s->picker = NULL;
     intake_free(s->intake);
     s->intake = NULL;
+    reuse_free(s);
     free(s->leaf_asks);
     s->leaf_asks = NULL;
     s->leaf_count = 0;
@@ -87,101 +99,20 @@ static bool is_loading(const struct swarm *s)
 
 /* ---- Leaves ------------------------------------------------------------ */
 
-/* Is an answer on its way that is worth waiting for? Another peer that begins
- * to bring blocks is asked too when the first one is slow. */
-static bool is_asked_for_leaves(const struct swarm *s, const struct member *m,
-                                uint32_t piece)
-{
-    int64_t fresh = loop_now_ms(s->loop) + LEAF_WAIT_MS - LEAF_FRESH_MS;
-
-    for (size_t i = 0; i < s->leaf_count; i++) {
-        const struct leaf_ask *a = &s->leaf_asks[i];
-
-        if (a->piece == piece && (a->member == m || a->until_ms > fresh)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static void drop_leaf_ask(struct swarm *s, size_t i)
-{
-    s->leaf_count--;
-    s->leaf_asks[i] = s->leaf_asks[s->leaf_count];
-}
-
-static void ask_leaves(struct swarm *s, struct member *m, uint32_t piece)
-{
-    uint32_t parts = hashes_request_count(s->m, piece);
-
-    if (m->refuses_hashes || is_asked_for_leaves(s, m, piece)) {
-        return;
-    }
-    for (uint32_t i = 0; i < parts; i++) {
-        struct leaf_ask *a;
-
-        if (s->leaf_count == s->leaf_room) {
-            s->leaf_room = s->leaf_room == 0 ? 32 : s->leaf_room * 2;
-            s->leaf_asks =
-                mem_resize(s->leaf_asks, s->leaf_room, sizeof *s->leaf_asks);
-        }
-        a = &s->leaf_asks[s->leaf_count];
-        a->piece = piece;
-        a->part = i;
-        a->member = m;
-        a->until_ms = loop_now_ms(s->loop) + LEAF_WAIT_MS;
-        hashes_request(s->m, piece, i, &a->request);
-        if (peer_ask_hashes(m->peer, &a->request) < 0) {
-            return; /* too many under way; the piece does without */
-        }
-        s->leaf_count++;
-    }
-}
-
 void fetch_hashes(struct swarm *s, struct member *m,
                   const struct peermsg_hash_request *r, const uint8_t *data,
                   uint32_t count)
 {
-    size_t i = 0;
-    struct leaf_ask a;
+    uint32_t piece =
+        s->picker != NULL ? leafask_take(s, m, r, data, count) : BITFIELD_NONE;
 
-    if (s->picker == NULL) {
+    if (piece == BITFIELD_NONE) {
         return;
     }
-    while (i < s->leaf_count &&
-           (s->leaf_asks[i].member != m ||
-            memcmp(&s->leaf_asks[i].request, r, sizeof *r) != 0)) {
-        i++;
-    }
-    if (i == s->leaf_count) {
-        return; /* too late */
-    }
-    a = s->leaf_asks[i];
-    drop_leaf_ask(s, i);
-    if (data == NULL) {
-        m->refuses_hashes = true; /* libtorrent's leechers may */
-        return;
-    }
-    if (!hashes_are_proved(s->m, a.piece, r, data, count)) {
-        s->above->blame(s, m->party, a.piece);
-        return;
-    }
-    if (intake_add_leaves(s->intake, a.piece, a.part, data, r->length)) {
-        picker_set_leaves_known(s->picker, a.piece);
-    }
-}
-
-static void expire_leaf_asks(struct swarm *s, int64_t now_ms)
-{
-    size_t i = 0;
-
-    while (i < s->leaf_count) {
-        if (s->leaf_asks[i].until_ms > now_ms) {
-            i++;
-            continue;
-        }
-        s->leaf_asks[i].member->refuses_hashes = true;
-        drop_leaf_ask(s, i);
+    if (s->reuse != NULL && reuse_take_leaves(s, piece)) {
+        fetch_fill_all(s);
+    } else {
+        picker_set_leaves_known(s->picker, piece);
     }
 }
 
@@ -326,11 +257,14 @@ static void begin_pieces(struct swarm *s, struct member *m,
         }
         last = b[i].piece;
         (void)intake_start(s->intake, last);
+        if (s->reuse != NULL) {
+            reuse_give_up(s, last);
+        }
         if (picker_is_alone(s->picker, last)) {
             s->wasted += intake_keep_only(s->intake, last, m->party);
         }
         if (!intake_knows_leaves(s->intake, last)) {
-            ask_leaves(s, m, last);
+            (void)leafask_send(s, m, last);
         } else if (!picker_are_leaves_known(s->picker, last)) {
             picker_set_leaves_known(s->picker, last);
         }
@@ -412,6 +346,9 @@ void fetch_fill(struct swarm *s, struct member *m)
         intake_await_room(s->intake);
         return;
     }
+    if (s->reuse != NULL) {
+        reuse_ask_leaves(s, m);
+    }
     under_way = peer_requests(m->peer);
     want = wanted_requests(m);
     /* In whole runs, so that the other side can read whole runs. */
@@ -424,6 +361,7 @@ void fetch_fill(struct swarm *s, struct member *m)
     if (count == 0) {
         return;
     }
+    offer = s->reuse != NULL ? reuse_mask(s, m, offer) : offer;
     count = picker_pick(s->picker, m->slot, offer,
                         (uint64_t)pace_rate(&m->pace), blocks, count);
     if (count == 0) {
@@ -463,6 +401,9 @@ void fetch_fill_all(struct swarm *s)
 
     if (!is_loading(s)) {
         return;
+    }
+    if (s->reuse != NULL && !s->is_queued && !room_is_in_doubt(s)) {
+        reuse_work(s);
     }
     for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
         struct member *m = s->members[i];
@@ -504,8 +445,6 @@ void fetch_add(struct swarm *s, struct member *m)
 
 void fetch_remove(struct swarm *s, struct member *m)
 {
-    size_t i = 0;
-
     bitfield_free(m->offer);
     m->offer = NULL;
     s->others_changed++;
@@ -515,13 +454,7 @@ void fetch_remove(struct swarm *s, struct member *m)
     if (s->picker == NULL) {
         return;
     }
-    while (i < s->leaf_count) {
-        if (s->leaf_asks[i].member == m) {
-            drop_leaf_ask(s, i);
-        } else {
-            i++;
-        }
-    }
+    leafask_forget(s, m);
     if (m->in_picker) {
         picker_remove_peer(s->picker, m->slot, peer_have(m->peer));
         m->in_picker = false;
@@ -678,11 +611,14 @@ static void on_piece(void *arg, uint32_t piece)
 {
     struct swarm *s = arg;
     uint32_t giver = intake_main_giver(s->intake, piece);
+    uint32_t reused = intake_reused(s->intake, piece);
 
     (void)bitfield_set(content_verified(s->content), piece);
     picker_verified(s->picker, piece);
-    s->sources[piece] = giver < s->party_count ? s->parties[giver].letter : '.';
-    tally_piece(s, piece, giver);
+    s->sources[piece] = giver < s->party_count ? s->parties[giver].letter
+                        : reused > 0           ? '='
+                                               : '.';
+    tally_piece(s, piece, giver, reused);
     for (uint32_t i = 0; i < s->bad_count; i++) {
         if (s->bad_pieces[i].piece == piece) {
             s->bad_count--;
@@ -768,6 +704,16 @@ void fetch_park(struct swarm *s, int code, const char *why)
 static void on_write_failed(void *arg, int code, const char *why)
 {
     fetch_park(arg, code, why);
+}
+
+static void on_reused(void *arg, uint32_t piece, enum intake_reuse result)
+{
+    struct swarm *s = arg;
+
+    reuse_done(s, piece, result);
+    if (result != INTAKE_REUSE_FAILED) {
+        fetch_fill_all(s);
+    }
 }
 
 static void on_room(void *arg)
@@ -889,6 +835,7 @@ static const struct intake_ops intake_calls = {
     .on_bad_piece = on_bad_piece,
     .on_write_failed = on_write_failed,
     .on_lost = on_lost,
+    .on_reused = on_reused,
     .on_room = on_room,
     .on_finished = on_finished,
     .on_flushed = on_flushed,
@@ -967,7 +914,7 @@ void fetch_tick(struct swarm *s, int64_t now_ms)
     if (!is_loading(s)) {
         return;
     }
-    expire_leaf_asks(s, now_ms);
+    leafask_expire(s, now_ms);
     s->others_changed++; /* rates and waiting times have */
     for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
         struct member *m = s->members[i];

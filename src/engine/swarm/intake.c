@@ -14,6 +14,7 @@
 #include "engine/peer/runpool.h"
 #include "engine/store/content.h"
 #include "engine/store/storage.h"
+#include "engine/swarm/intake_parts.h"
 #include "engine/swarm/logbook.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
@@ -22,85 +23,9 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-enum { GATHER_MS = 1 }; /* how long a short run waits for others */
-
-/* Memory that blocks land in: a full run, or several short ones. Held by each
- * run that lies in it, by each connection that is writing into it now, and by
- * the intake while there is room left. */
-struct intake_buffer {
-    unsigned holders;
-    size_t used;
-    uint8_t *data;
-};
-
-/* Blocks of a run, a bit each. here and good never overlap with free places:
- *   taken  a connection is writing the block to its place in `data` now
- *   here   received, not verified
- *   good   verified and written
- *   busy   in a job; a part of here
- */
-struct run {
-    struct intake_buffer *buffer;
-    uint8_t *data; /* in `buffer` */
-    uint32_t all, taken, here, good, busy;
-    uint32_t giver[RUN_BLOCKS];
-};
-
-struct intake_piece {
-    uint32_t piece, size, blocks, run_count;
-    uint32_t parts, parts_known; /* answers that make up the leaves */
-    uint32_t part_mask;          /* which; a piece of 16 MiB has two */
-    bool knows_leaves, failed;   /* failed: a write waits for intake_retry() */
-    bool whole_busy;             /* a job checks the whole piece */
-    bool is_lost; /* a sync failed after some of it was written */
-    uint8_t (*leaves)[32];
-    struct run runs[];
-};
-
-struct intake {
-    struct loop *loop;
-    struct disk_port *port;
-    struct content *content;
-    const struct manifest *m;
-    struct runpool *pool;
-    const struct intake_ops *ops;
-    void *arg;
-    struct logbook *logbook;
-    struct map *loads;           /* piece -> struct intake_piece */
-    struct intake_buffer *open;  /* has room for more short runs; or NULL */
-    struct check *gathered;      /* not submitted yet; or NULL */
-    struct timer *timer;         /* submits it */
-    struct room_wait *room_wait; /* while the memory is full; or NULL */
-    size_t backlog, jobs;
-    bool flushing, finishing;
-};
-
-/* Parked in the pool until there is room. */
-struct room_wait {
-    struct intake *in; /* NULL: it is gone */
-};
-
-/* A run in a check; its load stays while the job is under way. */
-struct check_part {
-    struct intake_piece *load;
-    uint32_t run;
-    uint32_t mask; /* blocks to check */
-    uint32_t bad;  /* result: those that do not match */
-    int code;      /* result: of writing the others */
-};
-
-/* One job: runs of one or several pieces, or a whole piece without leaves.
- * Lives until its done(). */
-struct check {
-    struct intake *in;
-    struct content *content; /* referenced */
-    struct check_part parts[RUN_BLOCKS];
-    unsigned part_count, blocks;
-    struct intake_piece *whole; /* instead of parts */
-    bool matches;               /* result: the whole piece */
-    size_t bytes;
-    int code;
-    struct err err;
+enum {
+    GATHER_MS = 1,     /* how long a short run waits for others */
+    IDLE_PIECES = 256, /* that keep their leaves until they are requested */
 };
 
 static void on_logbook_finished(void *arg, int code, const char *why)
@@ -246,6 +171,7 @@ static void check_drop(void *arg)
 {
     struct check *c = arg;
 
+    bitfield_free(c->reused);
     content_unref(c->content);
     free(c);
 }
@@ -363,6 +289,9 @@ uint32_t intake_main_giver(const struct intake *in, uint32_t piece)
     for (uint32_t i = 0; i < ld->blocks; i++) {
         uint32_t g = ld->runs[i / RUN_BLOCKS].giver[i % RUN_BLOCKS];
 
+        if (g == INTAKE_NOBODY) {
+            continue; /* reused */
+        }
         if (votes == 0) {
             best = g;
         }
@@ -659,7 +588,14 @@ static void check_work(void *arg)
 {
     struct check *c = arg;
 
-    if (c->whole != NULL) {
+    if (c->reused != NULL) {
+        int rv = storage_reuse_piece(
+            content_storage(c->content), c->whole->piece, c->whole->leaves,
+            c->whole->knows_leaves, c->reused, &c->err);
+
+        c->has_old = rv > 0;
+        c->code = rv < 0 ? rv : 0;
+    } else if (c->whole != NULL) {
         check_whole(c);
     } else {
         check_parts(c);
@@ -769,6 +705,36 @@ static void whole_checked(struct intake *in, const struct check *c)
     piece_done(in, ld);
 }
 
+static void reuse_checked(struct intake *in, const struct check *c)
+{
+    struct intake_piece *ld = c->whole;
+    uint32_t piece = ld->piece,
+             count = c->code < 0 ? 0 : bitfield_count(c->reused);
+    enum intake_reuse result = c->code < 0 ? INTAKE_REUSE_FAILED
+                               : c->has_old && count == 0 && !ld->knows_leaves
+                                   ? INTAKE_REUSE_LEAVES
+                                   : INTAKE_REUSE_DONE;
+
+    ld->whole_busy = false;
+    for (uint32_t i = 0; i < ld->blocks && count > 0; i++) {
+        uint32_t run = i / RUN_BLOCKS, block = i % RUN_BLOCKS;
+
+        if (bitfield_test(c->reused, i)) {
+            ld->runs[run].good |= UINT32_C(1) << block;
+            ld->runs[run].giver[block] = INTAKE_NOBODY;
+            ld->reused += (uint32_t)span_bytes(ld, run, block, block + 1);
+        }
+    }
+    if (count == ld->blocks) {
+        piece_done(in, ld);
+    } else if (count == 0 && (!ld->knows_leaves || ld->is_lost ||
+                              map_count(in->loads) > IDLE_PIECES)) {
+        (void)map_remove(in->loads, &piece, sizeof piece);
+        piece_free(in, ld);
+    }
+    in->ops->on_reused(in->arg, piece, result);
+}
+
 static void close_when_flushed(struct intake *in)
 {
     if (in->flushing && in->jobs == 0) {
@@ -783,7 +749,9 @@ static void check_done(void *arg)
 
     in->jobs--;
     in->backlog -= c->bytes;
-    if (c->whole != NULL) {
+    if (c->reused != NULL) {
+        reuse_checked(in, c);
+    } else if (c->whole != NULL) {
         whole_checked(in, c);
     }
     for (unsigned i = 0; i < c->part_count; i++) {
@@ -812,7 +780,7 @@ static void submit(struct intake *in, struct check *c)
                            .done = check_done,
                            .drop = check_drop,
                            .arg = c,
-                           .class = DISK_NORMAL,
+                           .class = c->reused != NULL ? DISK_BULK : DISK_NORMAL,
                            .bytes = c->bytes};
 
     in->backlog += c->bytes;
@@ -838,6 +806,30 @@ static void submit_whole(struct intake *in, struct intake_piece *ld)
     ld->whole_busy = true;
     c->bytes = ld->size;
     submit(in, c);
+}
+
+void intake_reuse(struct intake *in, uint32_t piece)
+{
+    struct check *c = check_new(in);
+
+    (void)intake_start(in, piece);
+    c->whole = find(in, piece);
+    c->whole->whole_busy = true;
+    c->reused = bitfield_new(c->whole->blocks);
+    submit(in, c);
+}
+
+bool intake_has_block(const struct intake *in, uint32_t piece, uint32_t block)
+{
+    const struct intake_piece *ld = find(in, piece);
+
+    return ld != NULL &&
+           (ld->runs[block / RUN_BLOCKS].good >> (block % RUN_BLOCKS) & 1) != 0;
+}
+
+uint32_t intake_reused(const struct intake *in, uint32_t piece)
+{
+    return find(in, piece)->reused;
 }
 
 /* Many pieces are shorter than RUN_BLOCKS: runs that become ready soon after

@@ -29,6 +29,12 @@ struct runpool;
 
 #define INTAKE_NOBODY UINT32_MAX /* no giver, or blocks of several givers */
 
+enum intake_reuse {
+    INTAKE_REUSE_DONE,   /* what is missing must be downloaded */
+    INTAKE_REUSE_LEAVES, /* it differs; its leaves will tell where */
+    INTAKE_REUSE_FAILED, /* on_write_failed follows */
+};
+
 struct intake_ops {
     void (*on_piece)(void *arg, uint32_t piece); /* verified and on disk */
     void (*on_bad_block)(void *arg, uint32_t piece, uint32_t block,
@@ -37,6 +43,8 @@ struct intake_ops {
     void (*on_write_failed)(void *arg, int code, const char *why);
     /* After on_piece, or in its place: the piece must be downloaded again. */
     void (*on_lost)(void *arg, uint32_t piece);
+    /* After intake_reuse(), and after on_piece if all of it fitted. */
+    void (*on_reused)(void *arg, uint32_t piece, enum intake_reuse result);
     void (*on_room)(void *arg); /* after intake_await_room() */
     /* After intake_finish() (code 0: files have their final names) or
      * intake_flush(). */
@@ -58,6 +66,14 @@ void intake_free(struct intake *in); /* nothing under way; NULL is allowed */
 /* Begin a piece (again); true when it was not begun yet. */
 bool intake_start(struct intake *in, uint32_t piece);
 bool intake_has(const struct intake *in, uint32_t piece);
+
+/* Take what fits of a piece from the old file (storage_reuse_piece()); nothing
+ * of it may be requested meanwhile. Then: was a block taken, and how many
+ * bytes?
+ */
+void intake_reuse(struct intake *in, uint32_t piece);
+bool intake_has_block(const struct intake *in, uint32_t piece, uint32_t block);
+uint32_t intake_reused(const struct intake *in, uint32_t piece);
 
 /* Drop what others than `giver` gave of a piece whose leaves are not known.
  * Returns bytes. */

@@ -105,15 +105,6 @@ static void park(struct swarm *s, const struct look *l)
     s->above->park(s, P2P_ENOSPC, e.text);
 }
 
-static void request_blocks(struct swarm *s)
-{
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
-        if (s->members[i] != NULL) {
-            s->above->fill(s, s->members[i]);
-        }
-    }
-}
-
 static void look_done(void *arg)
 {
     struct look *l = arg;
@@ -129,7 +120,7 @@ static void look_done(void *arg)
         } else if (s->state.now == SWARM_LOADING) {
             timer_start(s->park_timer, ROOM_MS);
             if (l->holds_requests) {
-                request_blocks(s);
+                s->above->fill_all(s);
             }
         } else if (s->state.now == SWARM_PARKED && is_enough) {
             s->above->go_on(s);

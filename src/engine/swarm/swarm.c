@@ -67,6 +67,7 @@ static const struct swarm_above above = {
     .park = fetch_park,
     .go_on = fetch_retry,
     .fill = fetch_fill,
+    .fill_all = fetch_fill_all,
 };
 
 struct swarm *swarm_new(const struct swarm_setup *setup)
@@ -115,6 +116,7 @@ struct swarm *swarm_new(const struct swarm_setup *setup)
         fetch_start(s);
         timer_start(s->dial_timer, 0);
         room_look(s);
+        fetch_fill_all(s); /* an update begins without peers */
     }
     return s;
 }
@@ -239,6 +241,7 @@ void swarm_set_paused(struct swarm *s, bool paused)
         return;
     }
     book_hurry(s->book);
+    fetch_fill_all(s);
     swarm_dial_more(s);
 }
 

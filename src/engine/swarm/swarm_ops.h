@@ -41,8 +41,10 @@ struct swarm_ops {
                        const struct peermsg_history *h);
     /* Each second while a connection carries something, and at its end. */
     void (*on_tally)(void *arg, const struct swarm_tally *y);
-    /* Before on_piece(): who gave most of it, or NULL. */
-    void (*on_given)(void *arg, uint32_t piece, const char *user);
+    /* Before on_piece(): who gave most of it, or NULL, and the bytes that an
+     * older version gave. */
+    void (*on_given)(void *arg, uint32_t piece, const char *user,
+                     uint32_t reused);
     void (*on_piece)(void *arg, uint32_t piece); /* verified and on disk */
     void (*on_complete)(void *arg);              /* renamed; now serving */
     /* Loading stopped: P2P_ENOSPC (goes on by itself) or another code. code 0:

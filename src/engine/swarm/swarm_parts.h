@@ -3,9 +3,9 @@
  *
  * Calls go down: swarm (life), swarm_peers (whom the tracker names) and
  * swarm_view (numbers) > member (connections) > meet (who introduces whom) >
- * swarm_dial (whom to call) > fetch (what to ask whom) > room, busy, heads >
- * choke (whom we give something) > spread, throttle > this. The other way go
- * the calls of struct swarm_above.
+ * swarm_dial (whom to call) > fetch (what to ask whom) > reuse > leafask, room,
+ * busy, heads > choke (whom we give something) > spread, throttle > this. The
+ * other way go the calls of struct swarm_above.
  */
 #ifndef P2P_ENGINE_SWARM_PARTS_H
 #define P2P_ENGINE_SWARM_PARTS_H
@@ -197,6 +197,7 @@ struct swarm_above {
     void (*park)(struct swarm *s, int code, const char *why);
     void (*go_on)(struct swarm *s);                  /* after that */
     void (*fill)(struct swarm *s, struct member *m); /* it may be asked again */
+    void (*fill_all)(struct swarm *s);
 };
 
 /* Each field stands under the file that looks after it. */
@@ -258,7 +259,8 @@ struct swarm {
     /* fetch.c; picker and intake are NULL when it is complete. */
     struct picker *picker;
     struct intake *intake;
-    bool is_flushed; /* the journal is closed */
+    struct reuse *reuse; /* NULL unless it is an update */
+    bool is_flushed;     /* the journal is closed */
     struct leaf_ask *leaf_asks;
     size_t leaf_count, leaf_room;
     enum origin_use origin_use;
@@ -272,7 +274,8 @@ struct swarm {
     struct rate down;
     uint64_t wasted;
     uint32_t bad_blocks;
-    char *sources; /* a letter for each piece; '.' from disk, 0 missing */
+    char *sources; /* a letter for each piece; '.' from disk, '=' reused, 0
+                      missing */
 
     /* throttle.c */
     struct throttle_swarm throttle;

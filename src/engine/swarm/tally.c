@@ -63,11 +63,12 @@ void tally_member(struct swarm *s, struct member *m, bool is_last)
     }
 }
 
-void tally_piece(struct swarm *s, uint32_t piece, uint32_t party)
+void tally_piece(struct swarm *s, uint32_t piece, uint32_t party,
+                 uint32_t reused)
 {
     if (s->ops->on_given != NULL) {
         s->ops->on_given(s->arg, piece,
-                         party < s->party_count ? s->parties[party].user
-                                                : NULL);
+                         party < s->party_count ? s->parties[party].user : NULL,
+                         reused);
     }
 }

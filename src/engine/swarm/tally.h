@@ -11,6 +11,7 @@ struct swarm;
 
 /* After each sample of its rates, and before it is forgotten. */
 void tally_member(struct swarm *s, struct member *m, bool is_last);
-void tally_piece(struct swarm *s, uint32_t piece, uint32_t party);
+void tally_piece(struct swarm *s, uint32_t piece, uint32_t party,
+                 uint32_t reused);
 
 #endif /* P2P_ENGINE_TALLY_H */

@@ -160,14 +160,16 @@ void transfer_receipt_tally(void *transfer, const struct swarm_tally *y)
     }
 }
 
-void transfer_receipt_given(void *transfer, uint32_t piece, const char *user)
+void transfer_receipt_given(void *transfer, uint32_t piece, const char *user,
+                            uint32_t reused)
 {
     struct transfer *t = transfer;
     uint64_t offset;
     uint32_t length;
 
     manifest_piece(t->record->manifest, piece, &offset, &length);
-    receipt_piece(t->receipt, piece, length, user);
+    receipt_reuse(t->receipt, reused);
+    receipt_piece(t->receipt, piece, length - reused, user);
     changed(t);
 }
 

@@ -24,7 +24,8 @@ const struct receipt_report *transfer_receipt_report(const struct transfer *t);
 
 /* For struct swarm_ops. */
 void transfer_receipt_tally(void *transfer, const struct swarm_tally *y);
-void transfer_receipt_given(void *transfer, uint32_t piece, const char *user);
+void transfer_receipt_given(void *transfer, uint32_t piece, const char *user,
+                            uint32_t reused);
 
 /* Answers with ROWS_PIECES. */
 void transfer_receipt_reply(struct transfer *t, uint64_t request);
