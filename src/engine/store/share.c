@@ -611,6 +611,15 @@ static bool has_base(const struct share *s)
     return s->is_base && s->known != NULL;
 }
 
+/* Of a served file in a subdirectory, whose name alone is ambiguous. */
+static const char *served_path(const struct share *s)
+{
+    const char *path = s->top != NULL ? s->path + strlen(s->top) : "";
+
+    path += strspn(path, "/");
+    return strchr(path, '/') != NULL ? path : NULL;
+}
+
 static void build_manifest(struct share *s, struct err *e)
 {
     char *name = standin_name(item_name(s));
@@ -620,6 +629,7 @@ static void build_manifest(struct share *s, struct err *e)
         .is_directory = s->tree.is_directory,
         .piece_length = s->piece_length,
         .root_pem = s->root_pem,
+        .served_path = served_path(s),
         .base = s->parent != NULL ? s->parent
                 : has_base(s)     ? s->known_item
                                   : NULL,
