@@ -42,6 +42,9 @@ bob look lab data.bin
 bob pieces lab data.bin
 bob why lab data.bin
 bob locate lab data.bin 0
+bob follow lab folder
+bob follows
+bob unfollow lab folder
 bob limit up 100M
 bob limit
 bob search data

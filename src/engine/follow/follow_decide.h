@@ -31,7 +31,7 @@ struct follow_facts {
 
 enum follow_state follow_decide(const struct follow_facts *f);
 
-enum { FOLLOW_SLOT_MS = 3000, FOLLOW_SLOTS = 100 };
+enum { FOLLOW_SLOT_MS = 2000, FOLLOW_SLOTS = 100 };
 
 /* How long a volunteer leaves an item to the others. The item's `dice` rotates
  * the roster, so each member has another rank; the first `missing` ranks share

@@ -56,21 +56,18 @@ bool follow_rule_covers(const struct follow_rule *r, const char *group_id,
 struct follow_item *follow_rule_item(struct follow_rule *r, const char *by,
                                      const char *name, bool may_add)
 {
-    const size_t length = strlen(name);
-    struct follow_item *i = mem_calloc(1, sizeof *i + length + 1), *known;
     char *key = mem_printf("%s%s", by, name);
+    struct follow_item *i = map_get_text(r->items, key);
 
-    known = map_get_text(r->items, key);
-    if (known == NULL && may_add) {
+    if (i == NULL && may_add) {
+        i = mem_calloc(1, sizeof *i + strlen(name) + 1);
         i->rule = r;
         snprintf(i->by, sizeof i->by, "%s", by);
-        memcpy(i->name, name, length);
-        map_put_text(r->items, key, known = i);
-    } else {
-        free(i);
+        memcpy(i->name, name, strlen(name) + 1);
+        map_put_text(r->items, key, i);
     }
     free(key);
-    return known;
+    return i;
 }
 
 void follow_rule_touch(struct follow_item *i)
