@@ -66,6 +66,9 @@ enum leftout_cause exclusion_cause(const struct exclusion *x, const char *path,
     enum ignore_verdict verdict = ignore_match(x->patterns, path, is_directory);
     const char *slash = strrchr(path, '/');
 
+    if (strcmp(slash != NULL ? slash + 1 : path, EXCLUSION_TRASH) == 0) {
+        return LEFTOUT_LITTER; /* whatever the patterns say */
+    }
     if (verdict != IGNORE_NO_MATCH) {
         return verdict == IGNORE_EXCLUDED ? LEFTOUT_IGNORED : LEFTOUT_NONE;
     }
@@ -118,6 +121,12 @@ int exclusion_check_place(const char *path, struct err *e)
             rv = err_set(e, P2P_EINVAL,
                          _("%s holds the keys of a profile or tracker; nothing "
                            "in it is ever shared"),
+                         real);
+        }
+        if (strcmp(strrchr(real, '/') + 1, EXCLUSION_TRASH) == 0) {
+            rv = err_set(e, P2P_EINVAL,
+                         _("%s is the trash, which is never shared; 'restore' "
+                           "brings a file back"),
                          real);
         }
         fd_close(fd);

@@ -11,6 +11,7 @@
 #include "msgq/leftout.h"
 
 #define EXCLUSION_FILE ".p2pignore"
+#define EXCLUSION_TRASH ".p2ptui-trash" /* update/trash.h */
 
 struct err;
 struct ignore;

@@ -15,13 +15,12 @@
 #include "engine/disk/beneath.h"
 #include "engine/disk/layout.h"
 #include "util/err.h"
+#include "util/fd.h"
 #include "util/log.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-/* What a link at `path` has to say to lead to `target`; both are paths in the
- * item. free() it. */
-static char *link_text(const char *path, const char *target)
+char *extras_link_text(const char *path, const char *target)
 {
     const char *rest = path;
     const char *to = target;
@@ -56,19 +55,17 @@ static char *link_text(const char *path, const char *target)
     return text;
 }
 
-static int make_one(const char *path, const char *target, int parent,
-                    const char *name)
+int extras_make_one(int dir, const char *path, const char *link)
 {
-    char *text;
-    int rv;
+    const char *name;
+    int parent = beneath_open_parent(dir, path, true, &name);
+    int rv = parent < 0     ? -1
+             : link == NULL ? mkdirat(parent, name, 0777)
+                            : symlinkat(link, parent, name);
 
-    if (target == NULL) {
-        return mkdirat(parent, name, 0777);
-    }
-    text = link_text(path, target);
-    rv = symlinkat(text, parent, name);
-    free(text);
-    if (rv < 0 && (errno == EPERM || errno == EOPNOTSUPP || errno == ENOSYS)) {
+    fd_close(parent);
+    if (rv < 0 && parent >= 0 && link != NULL &&
+        (errno == EPERM || errno == EOPNOTSUPP || errno == ENOSYS)) {
         log_warn("extras", "no links on this file system: %s is left out",
                  path);
         return 0;
@@ -85,22 +82,22 @@ static int make_all(const struct manifest *m, const struct item_layout *l,
         const char *local = layout_extra(l, m, i);
         const char *target = layout_target(l, m, i);
         const char *name;
-        char *path;
-        int parent;
+        char *path, *text;
 
         if ((target != NULL) != links) {
             continue;
         }
         path = mem_printf("%s/%s", top, local);
-        parent = beneath_open_parent(dir, path, true, &name);
-        rv = parent < 0 ? -1
-             : links && layout_omits_links(l)
-                 ? 0
-                 : make_one(local, target, parent, name);
-        if (parent >= 0) {
-            rv = rv < 0 && errno == EEXIST ? 0 : rv; /* of a former run */
-            close(parent);
+        text = links ? extras_link_text(local, target) : NULL;
+        if (links && layout_omits_links(l)) {
+            int parent = beneath_open_parent(dir, path, true, &name);
+
+            rv = parent < 0 ? -1 : 0;
+            fd_close(parent);
+        } else if (extras_make_one(dir, path, text) < 0) {
+            rv = errno == EEXIST ? 0 : -1; /* of a former run */
         }
+        free(text);
         free(path);
     }
     return rv;
@@ -137,16 +134,15 @@ int extras_make(const struct manifest *m, const struct item_layout *l, int dir,
     return rv == 0 ? sync_directories(m, l, dir, top) : rv;
 }
 
-static bool is_our_link(const char *path, const char *target, int parent,
-                        const char *name)
+bool extras_is_link(int dir, const char *path, const char *text)
 {
-    char *text = link_text(path, target), now[PATH_MAX];
-    ssize_t size = readlinkat(parent, name, now, sizeof now);
-    bool result =
-        size == (ssize_t)strlen(text) && memcmp(now, text, (size_t)size) == 0;
+    char now[PATH_MAX];
+    int parent = beneath_open_parent(dir, path, false, &path);
+    ssize_t size = parent < 0 ? -1 : readlinkat(parent, path, now, sizeof now);
 
-    free(text);
-    return result;
+    fd_close(parent);
+    return size == (ssize_t)strlen(text) &&
+           memcmp(now, text, (size_t)size) == 0;
 }
 
 void extras_delete(const struct manifest *m, const struct item_layout *l,
@@ -161,9 +157,14 @@ void extras_delete(const struct manifest *m, const struct item_layout *l,
         if (parent >= 0) {
             if (x->target == NULL) {
                 (void)unlinkat(parent, name, AT_REMOVEDIR);
-            } else if (is_our_link(layout_extra(l, m, i - 1),
-                                   layout_target(l, m, i - 1), parent, name)) {
-                (void)unlinkat(parent, name, 0);
+            } else {
+                char *text = extras_link_text(layout_extra(l, m, i - 1),
+                                              layout_target(l, m, i - 1));
+
+                if (extras_is_link(parent, name, text)) {
+                    (void)unlinkat(parent, name, 0);
+                }
+                free(text);
             }
             close(parent);
         }

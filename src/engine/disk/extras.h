@@ -6,6 +6,8 @@
 #ifndef P2P_ENGINE_EXTRAS_H
 #define P2P_ENGINE_EXTRAS_H
 
+#include <stdbool.h>
+
 struct item_layout;
 struct manifest;
 
@@ -13,6 +15,14 @@ struct manifest;
  * goes without them. -1 with errno. */
 int extras_make(const struct manifest *m, const struct item_layout *l, int dir,
                 const char *top);
+
+/* What a link at `path` has to say to lead to `target`; both are paths in the
+ * item. free() it. */
+char *extras_link_text(const char *path, const char *target);
+
+/* A link with this text, or a directory for NULL; not synced. -1 with errno. */
+int extras_make_one(int dir, const char *path, const char *link);
+bool extras_is_link(int dir, const char *path, const char *text);
 
 /* Delete links, and directories that are empty. What has taken the place of
  * one stays. */

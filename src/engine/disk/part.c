@@ -153,3 +153,13 @@ bool part_adopt(const struct manifest *m, int dir, const char *part)
     close(fd);
     return is_taken;
 }
+
+void part_mark(const struct manifest *m, int dir, const char *name)
+{
+    int fd = part_open(m, dir, name);
+
+    if (fd >= 0) {
+        put_mark(m, fd);
+        close(fd);
+    }
+}

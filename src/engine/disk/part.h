@@ -31,4 +31,7 @@ int part_make(const struct manifest *m, int dir, const char *part);
 /* Take one that is there: when it is ours, or nobody's and nothing is in it. */
 bool part_adopt(const struct manifest *m, int dir, const char *part);
 
+/* An update has made the directory `name` that of this version. */
+void part_mark(const struct manifest *m, int dir, const char *name);
+
 #endif /* P2P_ENGINE_PART_H */

@@ -42,6 +42,8 @@ enum item_part {
     NAMES,
     STAMPS,
     RECEIPT,
+    PLAN,
+    PLAN_DONE,
     PARTS,
     SINCE = UINT8_MAX, /* when it was put aside */
 };
@@ -50,10 +52,16 @@ static const struct {
     enum profiledb_table table;
     uint8_t letter; /* behind the hash, or 0 */
 } parts[PARTS] = {
-    [ROW] = {PROFILEDB_ITEMS, 0},          [DETAILS] = {PROFILEDB_DETAILS, 0},
-    [CHOSEN] = {PROFILEDB_DETAILS, 'c'},   [BLOCKED] = {PROFILEDB_DETAILS, 'b'},
-    [MANIFEST] = {PROFILEDB_MANIFESTS, 0}, [NAMES] = {PROFILEDB_MANIFESTS, 'n'},
-    [STAMPS] = {PROFILEDB_STAMPS, 0},      [RECEIPT] = {PROFILEDB_RECEIPTS, 0},
+    [ROW] = {PROFILEDB_ITEMS, 0},
+    [DETAILS] = {PROFILEDB_DETAILS, 0},
+    [CHOSEN] = {PROFILEDB_DETAILS, 'c'},
+    [BLOCKED] = {PROFILEDB_DETAILS, 'b'},
+    [MANIFEST] = {PROFILEDB_MANIFESTS, 0},
+    [NAMES] = {PROFILEDB_MANIFESTS, 'n'},
+    [STAMPS] = {PROFILEDB_STAMPS, 0},
+    [RECEIPT] = {PROFILEDB_RECEIPTS, 0},
+    [PLAN] = {PROFILEDB_PLANS, ITEM_PLAN},
+    [PLAN_DONE] = {PROFILEDB_PLANS, ITEM_PLAN_DONE},
 };
 
 static const char *const files[] = {"journal", "leaves"};

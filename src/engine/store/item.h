@@ -11,6 +11,8 @@
  *              HASH n   local names that are not those of the tree (layout.h)
  *   stamps     HASH     of each file that was hashed; which pieces fitted
  *   receipts   HASH     who gave each piece (receipt.h)
+ *   plans      HASH p   the running plan of an update from it (update/plan.h)
+ *              HASH d   the steps that are done
  *
  * An item of several pieces also has the files pieces/HASH.journal (journal.h)
  * and pieces/HASH.leaves (leaves.h). A removed item has its rows in the table
@@ -35,6 +37,8 @@ struct storage;
 struct storage_stamp;
 struct bitfield;
 struct err;
+
+enum { ITEM_PLAN = 'p', ITEM_PLAN_DONE = 'd' };
 
 /* The argument for storage_open_at() and its like. */
 #define ITEM_SITE(r)                                                    \

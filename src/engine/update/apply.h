@@ -22,8 +22,8 @@ struct storage_stamp;
 struct apply_task {
     struct profiledb *db;
     const struct item_record *old, *new; /* only new->chosen are wanted */
-    bool brings_back; /* files that the user has deleted */
-    bool is_repair;   /* and those that he changed; his go to the trash */
+    bool brings_back;                    /* files that the user has deleted */
+    bool is_repair; /* and those that he changed; his go to the trash */
 };
 
 /* All bits and stamps are those of the files of `new`. */

@@ -1,0 +1,479 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/update/plan.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "engine/disk/beneath.h"
+#include "engine/disk/extras.h"
+#include "engine/disk/guard.h"
+#include "engine/index/pack.h"
+#include "engine/index/profiledb.h"
+#include "engine/store/item.h"
+#include "engine/update/planfile.h"
+#include "engine/update/trash.h"
+#include "util/buf.h"
+#include "util/clock.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/intl.h"
+#include "util/log.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+enum { KEY = MANIFEST_HASH + 1, EXTENSION_MAX = 32, KEPT_TRIES = 10000 };
+
+struct run {
+    struct plan_top home, trash;
+    const char *date;
+    struct buf done;
+};
+
+/* ---- Renames: all give -1 with errno ------------------------------------ */
+
+/* With `swaps` the two change places, and neither name is ever free. */
+static int move(int from_dir, const char *from, int to_dir, const char *to,
+                bool swaps)
+{
+    int old = beneath_open_parent(from_dir, from, false, &from);
+    int new = old < 0 ? -1 : beneath_open_parent(to_dir, to, true, &to);
+    int rv = new < 0 ? -1
+             : swaps ? renameat2(old, from, new, to, RENAME_EXCHANGE)
+                     : beneath_rename(old, from, new, to);
+
+    fd_close(new);
+    fd_close(old);
+    return rv;
+}
+
+static int remove_directory(int dir, const char *path)
+{
+    int parent = beneath_open_parent(dir, path, false, &path);
+    int rv = parent < 0 ? -1 : unlinkat(parent, path, AT_REMOVEDIR);
+
+    fd_close(parent);
+    return rv;
+}
+
+static char *kept_path(const char *path, bool is_directory, const char *date,
+                       int number)
+{
+    const char *slash = strrchr(path, '/');
+    const char *name = slash != NULL ? slash + 1 : path;
+    const char *dot = strrchr(name, '.');
+    char mark[64];
+    size_t stem, room;
+
+    if (is_directory || dot == NULL || dot == name ||
+        strlen(dot) > EXTENSION_MAX) {
+        dot = name + strlen(name);
+    }
+    if (number > 1) {
+        snprintf(mark, sizeof mark, " (my changes %s %d)", date, number);
+    } else {
+        snprintf(mark, sizeof mark, " (my changes %s)", date);
+    }
+    room = NAME_MAX - strlen(mark) - strlen(dot);
+    stem = (size_t)(dot - name) < room ? (size_t)(dot - name) : room;
+    while (stem > 1 && (name[stem] & 0xc0) == 0x80) { /* inside a character */
+        stem--;
+    }
+    return mem_printf("%.*s%s%s", (int)(name + stem - path), path, mark, dot);
+}
+
+/* Give what the user has at `path` another name. */
+static int keep(struct run *r, const char *path, bool is_directory)
+{
+    int rv = -1, number = EEXIST;
+
+    for (int i = 1; i < KEPT_TRIES && rv < 0 && number == EEXIST; i++) {
+        char *to = kept_path(path, is_directory, r->date, i);
+
+        rv = move(r->home.fd, path, r->home.fd, to, false);
+        number = errno;
+        if (rv == 0) {
+            planfile_pack(&r->done,
+                          &(struct plan_step){.action = PLAN_KEPT, .from = to});
+        }
+        free(to);
+    }
+    errno = number;
+    return rv;
+}
+
+/* Whatever still stands at `path`, or in place of one of its directories, is
+ * the user's. */
+static int clear_way(struct run *r, const char *path)
+{
+    char *part = mem_strdup(path), *slash;
+    struct stat status;
+    int rv;
+
+    while ((rv = beneath_stat(r->home.fd, part, &status)) < 0 &&
+           (errno == ENOTDIR || errno == ELOOP) &&
+           (slash = strrchr(part, '/')) != NULL) {
+        *slash = '\0';
+    }
+    rv = rv == 0           ? keep(r, part, S_ISDIR(status.st_mode))
+         : errno == ENOENT ? 0
+                           : -1;
+    free(part);
+    return rv;
+}
+
+/* ---- Steps: 1 when done, 0 when its file is gone, or -1 with errno ------- */
+
+static int remove_old(const struct run *r, const struct plan_step *s)
+{
+    struct storage_stamp now;
+    int state =
+        planfile_examine(&r->home, s->old.path, &s->old, STAMP_PROVEN, &now);
+    char *path, *slash;
+
+    if (state == PLANFILE_FITS && s->old.is_directory) {
+        (void)remove_directory(r->home.fd, s->old.path);
+    } else if (state < 0 || (state == PLANFILE_FITS &&
+                             move(r->home.fd, s->old.path, r->trash.fd,
+                                  s->old.path, false) < 0 &&
+                             errno != EEXIST)) {
+        return -1;
+    }
+    path = mem_strdup(s->old.path);
+    while ((slash = strrchr(path, '/')) != NULL && slash > path + s->stays) {
+        *slash = '\0';
+        if (remove_directory(r->home.fd, path) < 0 && errno != ENOENT) {
+            break;
+        }
+    }
+    free(path);
+    return 1;
+}
+
+/* Where a file cannot be changed it stays as it is, as at a download. */
+static void set_attributes(const struct run *r, const struct plan_step *s,
+                           struct storage_stamp *stamp)
+{
+    const struct timespec times[] = {{.tv_nsec = UTIME_OMIT},
+                                     {.tv_sec = (time_t)s->new.mtime}};
+    struct stat status;
+    int fd = beneath_open_file(r->home.fd, s->new.path, O_RDONLY, &status);
+
+    if (fd >= 0 && s->sets_mode) {
+        mode_t mode = status.st_mode & 0666;
+
+        (void)fchmod(fd,
+                     s->new.is_executable ? mode | (mode & 0444) >> 2 : mode);
+    }
+    if (fd >= 0 && s->sets_date) {
+        (void)futimens(fd, times);
+    }
+    if (fd >= 0 && fstat(fd, &status) == 0) {
+        storage_make_stamp(&status, stamp);
+        stamp->ctime_ns = r->home.has_ctimes ? stamp->ctime_ns : 0;
+    }
+    fd_close(fd);
+}
+
+static int adjust(const struct run *r, struct plan_step *s,
+                  enum storage_likeness enough)
+{
+    struct storage_stamp now;
+    int state = planfile_examine(&r->home, s->new.path, &s->new, enough, &now);
+
+    if (state != PLANFILE_FITS) {
+        return state < 0 ? -1 : 0;
+    }
+    if (s->sets_date || s->sets_mode) {
+        set_attributes(r, s, &now);
+    }
+    s->new.stamp = now;
+    return 1;
+}
+
+/* Without an exchange the name is free between two renames. */
+static int replace(const struct run *r, int dir, const struct plan_step *s)
+{
+    const char *path = s->new.path;
+
+    if (move(dir, s->from, r->home.fd, path, true) == 0) {
+        return move(dir, s->from, r->trash.fd, path, false);
+    }
+    return move(r->home.fd, path, r->trash.fd, path, false) < 0
+               ? -1
+               : move(dir, s->from, r->home.fd, path, false);
+}
+
+static bool is_replaceable(const struct run *r, const struct plan_step *s)
+{
+    struct storage_stamp now;
+    struct stat status;
+
+    if (s->replaces_any) {
+        return beneath_stat(r->home.fd, s->new.path, &status) == 0 &&
+               S_ISREG(status.st_mode);
+    }
+    return s->old.path != NULL &&
+           planfile_examine(&r->home, s->new.path, &s->old, STAMP_PROVEN,
+                            &now) == PLANFILE_FITS;
+}
+
+static int place(struct run *r, struct plan_step *s)
+{
+    const struct plan_top *top = s->action == PLAN_MOVE ? &r->trash : &r->home;
+    const char *path = s->new.path;
+    struct storage_stamp now;
+    int source = planfile_examine(top, s->from, &s->new, STAMP_CHANGED, &now);
+    int rv;
+
+    if (source == PLANFILE_FITS) {
+        s->new.stamp = now;
+        if (is_replaceable(r, s)) {
+            return replace(r, top->fd, s) < 0 ? -1
+                                              : adjust(r, s, STAMP_CHANGED);
+        }
+    }
+    /* It is there after a crash, or when the user has the same. */
+    rv = source < 0 ? -1 : adjust(r, s, STAMP_CHANGED);
+    if (rv == 1 && source == PLANFILE_OTHER) { /* exchanged, and no more */
+        return move(top->fd, s->from, r->trash.fd, path, false) < 0 &&
+                       errno != EEXIST
+                   ? -1
+                   : 1;
+    }
+    if (rv != 0 || source != PLANFILE_FITS) {
+        return rv;
+    }
+    return clear_way(r, path) < 0 ||
+                   move(top->fd, s->from, r->home.fd, path, false) < 0
+               ? -1
+               : adjust(r, s, STAMP_CHANGED);
+}
+
+static int make(struct run *r, struct plan_step *s)
+{
+    int rv = adjust(r, s, STAMP_PROVEN);
+
+    if (rv != 0) {
+        return rv;
+    }
+    return clear_way(r, s->new.path) < 0 ||
+                   extras_make_one(r->home.fd, s->new.path, s->new.link) < 0
+               ? -1
+               : 1;
+}
+
+/* ---- Plans -------------------------------------------------------------- */
+
+static const char *path_of(const struct plan_step *s)
+{
+    return s->new.path != NULL ? s->new.path : s->old.path;
+}
+
+static int run_steps(struct run *r, const char *home, struct unpack u,
+                     struct err *e)
+{
+    struct plan_step s;
+
+    while (planfile_unpack(&u, &s)) {
+        int rv = s.action == PLAN_REMOVE   ? remove_old(r, &s)
+                 : s.action == PLAN_ADJUST ? adjust(r, &s, STAMP_PROVEN)
+                 : s.action == PLAN_MAKE   ? make(r, &s)
+                                           : place(r, &s);
+
+        if (rv < 0) {
+            return err_set_errno(e, errno, _("cannot update %s/%s"), home,
+                                 path_of(&s));
+        }
+        if (rv > 0) {
+            planfile_pack(&r->done, &s);
+        }
+    }
+    return 0;
+}
+
+/* Neighbours share their directories; those that are gone need no sync. */
+static int sync_steps(int dir, const char *top, struct unpack u, struct err *e)
+{
+    const char *before = "";
+    struct plan_step s;
+    int rv;
+
+    while (planfile_unpack(&u, &s)) {
+        if (beneath_sync_parents(dir, path_of(&s), before) < 0 &&
+            errno != ENOTDIR && errno != ELOOP) {
+            return err_set_errno(e, errno, _("cannot sync %s"), top);
+        }
+        before = path_of(&s);
+    }
+    rv = fd_sync_dir(top);
+    return rv < 0 ? err_set(e, rv, _("cannot sync %s"), top) : 0;
+}
+
+static int load(struct profiledb *db, const uint8_t hash[32], char row,
+                struct buf *out, struct err *e)
+{
+    uint8_t key[KEY], *value = NULL;
+    size_t size;
+    int rv;
+
+    memcpy(key, hash, MANIFEST_HASH);
+    key[MANIFEST_HASH] = (uint8_t)row;
+    rv = profiledb_get(db, PROFILEDB_PLANS, key, KEY, &value, &size);
+    rv = rv == 0 ? buf_append(out, value, size) : rv;
+    free(value);
+    /* Without the row, the files are known again by their content. */
+    return rv == 0 || rv == P2P_ENOENT || rv == P2P_EVERIFY
+               ? 0
+               : err_set(e, rv, _("cannot read %s"), "profile.db");
+}
+
+static void save(struct profiledb *db, const uint8_t hash[32], char row,
+                 const struct buf *value)
+{
+    uint8_t key[KEY];
+
+    memcpy(key, hash, MANIFEST_HASH);
+    key[MANIFEST_HASH] = (uint8_t)row;
+    if (value != NULL) {
+        profiledb_put(db, PROFILEDB_PLANS, key, KEY, buf_head(value),
+                      buf_length(value));
+    } else {
+        profiledb_delete(db, PROFILEDB_PLANS, key, KEY);
+    }
+}
+
+int plan_load_done(struct profiledb *db, const uint8_t hash[32],
+                   struct buf *out, struct err *e)
+{
+    return load(db, hash, ITEM_PLAN_DONE, out, e);
+}
+
+void plan_save_done(struct profiledb *db, const uint8_t hash[32],
+                    const struct buf *steps)
+{
+    save(db, hash, ITEM_PLAN_DONE, steps);
+}
+
+/* If the item is there, its disk is not away: the user has deleted the trash.
+ */
+static bool has_item(int home, struct unpack u)
+{
+    struct plan_step s;
+    struct stat status;
+    char *top;
+    bool result;
+
+    if (home < 0 || !planfile_unpack(&u, &s)) {
+        return false;
+    }
+    top = mem_strndup(path_of(&s), strcspn(path_of(&s), "/"));
+    result = beneath_stat(home, top, &status) == 0;
+    free(top);
+    return result;
+}
+
+static int carry_out(struct profiledb *db, const uint8_t hash[32],
+                     const struct buf *plan, struct err *e)
+{
+    struct unpack u = {buf_head(plan), buf_length(plan), false};
+    const char *home = unpack_text(&u), *trash = unpack_text(&u);
+    struct run r = {.date = unpack_text(&u)};
+    int rv;
+
+    r.home.fd = open(home, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    r.home.has_ctimes = r.trash.has_ctimes = guard_works(home);
+    r.trash.fd = r.home.fd < 0 ? -1 : trash_open(trash, home);
+    if (r.trash.fd < 0 && has_item(r.home.fd, u) && fd_make_dirs(trash) == 0) {
+        r.trash.fd = trash_open(trash, home);
+    }
+    buf_init(&r.done, PACK_MAX);
+    rv = r.trash.fd < 0 ? err_set_errno(e, errno, _("cannot open %s"),
+                                        r.home.fd < 0 ? home : trash)
+                        : plan_load_done(db, hash, &r.done, e);
+    if (rv == 0) {
+        rv = run_steps(&r, home, u, e);
+        rv = rv == 0 ? sync_steps(r.trash.fd, trash, u, e) : rv;
+        rv = rv == 0 ? sync_steps(r.home.fd, home, u, e) : rv;
+        plan_save_done(db, hash, &r.done);
+    }
+    if (rv == 0) {
+        save(db, hash, ITEM_PLAN, NULL);
+        rv = profiledb_flush(db, e); /* before an empty trash goes */
+    }
+    if (rv == 0) {
+        trash_settle(db, trash);
+    }
+    buf_close(&r.done);
+    fd_close(r.trash.fd);
+    fd_close(r.home.fd);
+    return rv;
+}
+
+int plan_run(struct profiledb *db, const struct item_record *old,
+             const struct buf *steps, struct err *e)
+{
+    time_t now = (time_t)clock_wall();
+    char date[16] = "", *trash;
+    struct buf plan;
+    struct tm local;
+    int rv;
+
+    if (localtime_r(&now, &local) != NULL) {
+        (void)strftime(date, sizeof date, "%Y-%m-%d", &local);
+    }
+    trash_lock();
+    rv = trash_make(db, old, date, &trash, e);
+    buf_init(&plan, PACK_MAX);
+    pack_text(&plan, old->directory);
+    pack_text(&plan, trash);
+    pack_text(&plan, date);
+    rv = rv == 0 ? buf_append(&plan, buf_head(steps), buf_length(steps)) : rv;
+    if (rv == 0) {
+        save(db, old->manifest->hash, ITEM_PLAN, &plan);
+        rv = profiledb_flush(db, e);
+    }
+    rv = rv == 0 ? carry_out(db, old->manifest->hash, &plan, e) : rv;
+    trash_unlock();
+    buf_close(&plan);
+    free(trash);
+    return rv;
+}
+
+int plan_resume(struct profiledb *db, const uint8_t hash[32], struct err *e)
+{
+    struct buf plan;
+    int rv;
+
+    buf_init(&plan, PACK_MAX);
+    trash_lock();
+    rv = load(db, hash, ITEM_PLAN, &plan, e);
+    if (rv == 0 && buf_length(&plan) > 0) {
+        rv = carry_out(db, hash, &plan, e);
+    }
+    trash_unlock();
+    buf_close(&plan);
+    return rv;
+}
+
+static void resume_row(void *db, const struct profiledb_row *row)
+{
+    struct err e = {0};
+
+    if (row->key_size == KEY && row->key[MANIFEST_HASH] == ITEM_PLAN &&
+        plan_resume(db, row->key, &e) < 0) {
+        log_warn("update", "%s", e.text);
+    }
+}
+
+void plan_resume_all(struct profiledb *db)
+{
+    (void)profiledb_each(db, PROFILEDB_PLANS, "", 0, resume_row, db);
+}

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: MIT */
+/* plan: carries out the steps of an update (planfile.h) so that a crash loses
+ * nothing. They are committed first, and each can be repeated.
+ *
+ * The table `plans` has two rows under the hash of the old version: the plan
+ * while it runs, and the steps that all plans so far have carried out. All
+ * functions are for workers.
+ */
+#ifndef P2P_ENGINE_PLAN_H
+#define P2P_ENGINE_PLAN_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct buf;
+struct err;
+struct item_record;
+struct profiledb;
+
+int plan_run(struct profiledb *db, const struct item_record *old,
+             const struct buf *steps, struct err *e);
+
+/* Finish the plan that a crash or an error has interrupted, if there is one. */
+int plan_resume(struct profiledb *db, const uint8_t hash[32], struct err *e);
+void plan_resume_all(struct profiledb *db);
+
+/* Append the steps that were carried out, with the stamps that they left. */
+int plan_load_done(struct profiledb *db, const uint8_t hash[32],
+                   struct buf *out, struct err *e);
+void plan_save_done(struct profiledb *db, const uint8_t hash[32],
+                    const struct buf *steps);
+
+#endif /* P2P_ENGINE_PLAN_H */

@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: MIT */
+/* trash: what updates have replaced or removed. Each update has a directory,
+ * with a row in the table `trash`; the files have their old paths below it.
+ *
+ *   STATE/trash/DATE-RANDOM/NAME/...           or, on another file system,
+ *   DIRECTORY/.p2ptui-trash/DATE-RANDOM/NAME/...
+ *
+ * The functions are for workers, unless they say otherwise.
+ */
+#ifndef P2P_ENGINE_TRASH_H
+#define P2P_ENGINE_TRASH_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct err;
+struct item_record;
+struct profiledb;
+struct rows;
+
+/* The settings, for the whole process; any thread. */
+void trash_set_days(unsigned days);
+void trash_set_yielding(bool lets_oldest_go);
+
+/* Bytes from items at or below `directory`; any thread. */
+uint64_t trash_size(struct profiledb *db, const char *directory);
+
+/* If the setting allows, delete the oldest of those until `bytes` are free.
+ * NULL: of all items on the disk of `disk`. Returns the bytes that remain. */
+uint64_t trash_make_room(struct profiledb *db, const char *directory,
+                         const char *disk, uint64_t bytes);
+
+void trash_expire(struct profiledb *db);
+
+/* ROWS_TRASH, newest first. */
+void trash_list(struct profiledb *db, struct rows *out);
+
+/* Bring back the newest file that was at `path` or lies there in the trash, or
+ * all below it. Nothing is overwritten. `to` may be NULL; free() `*where`. */
+int trash_restore(struct profiledb *db, const char *path, const char *to,
+                  char **where, struct err *e);
+
+/* ---- For plan.c, between trash_lock() and trash_unlock() ----------------- */
+
+void trash_lock(void);
+void trash_unlock(void);
+
+/* A new directory; free() `*place`, also after an error. */
+int trash_make(struct profiledb *db, const struct item_record *r,
+               const char *date, char **place, struct err *e);
+
+/* -1 with errno, also while the disk of `home` is away. */
+int trash_open(const char *place, const char *home);
+
+/* Count what it holds, and delete it if that is nothing. */
+void trash_settle(struct profiledb *db, const char *place);
+
+#endif /* P2P_ENGINE_TRASH_H */
