@@ -58,6 +58,9 @@ static void post_reply(struct core *c, struct event *e)
 {
     bool is_late = inflight_is_abandoned(c->inflight, e->request);
 
+    if (e->code == 0 && e->text == NULL) {
+        e->text = mem_strdup(inflight_text(c->inflight, e->request));
+    }
     if (!is_late) {
         inflight_end(c->inflight, e->request);
     }

@@ -4,6 +4,7 @@
 #include "engine/core/inflight.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "util/map.h"
 #include "util/mem.h"
@@ -13,6 +14,7 @@ struct inflight_command {
     inflight_cancel_fn cancel; /* NULL: no owner */
     void *owner;
     bool is_canceled, is_abandoned;
+    char text[];
 };
 
 struct inflight {
@@ -43,7 +45,7 @@ static struct inflight_command *find(const struct inflight *all,
 
 void inflight_begin(struct inflight *all, uint64_t request)
 {
-    struct inflight_command *k = mem_calloc(1, sizeof *k);
+    struct inflight_command *k = mem_calloc(1, sizeof *k + 1);
 
     k->request = request;
     free(map_put(all->by_request, &request, sizeof request, k));
@@ -132,6 +134,24 @@ bool inflight_is_abandoned(const struct inflight *all, uint64_t request)
     const struct inflight_command *k = find(all, request);
 
     return k != NULL && k->is_abandoned;
+}
+
+void inflight_set_text(struct inflight *all, uint64_t request, const char *text)
+{
+    struct inflight_command *k = find(all, request);
+
+    if (k != NULL) {
+        k = mem_resize(k, 1, sizeof *k + strlen(text) + 1);
+        memcpy(k->text, text, strlen(text) + 1);
+        (void)map_put(all->by_request, &request, sizeof request, k);
+    }
+}
+
+const char *inflight_text(const struct inflight *all, uint64_t request)
+{
+    const struct inflight_command *k = find(all, request);
+
+    return k != NULL && k->text[0] != '\0' ? k->text : NULL;
 }
 
 void inflight_end(struct inflight *all, uint64_t request)

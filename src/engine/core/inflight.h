@@ -45,6 +45,11 @@ bool inflight_is_canceled(const struct inflight *all, uint64_t request);
 void inflight_abandon(struct inflight *all, uint64_t request);
 bool inflight_is_abandoned(const struct inflight *all, uint64_t request);
 
+/* Words for its answer, if that is a success and has none. */
+void inflight_set_text(struct inflight *all, uint64_t request,
+                       const char *text);
+const char *inflight_text(const struct inflight *all, uint64_t request);
+
 /* Its work has answered. */
 void inflight_end(struct inflight *all, uint64_t request);
 

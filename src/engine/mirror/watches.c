@@ -28,7 +28,7 @@
 #include "util/text.h"
 
 enum {
-    GATHER_MS = 200, /* so that a burst of changes is one version */
+    GATHER_MS = 100, /* so that a burst of changes is one version */
     RETRY_MAX_MS = 300000,
     PAUSE_MS = 250,        /* after a version, */
     PAUSE_HASHES = 64,     /* and 1 ms for so many of its files and pieces, */
@@ -107,6 +107,7 @@ static struct index_row *mark_row(const struct watch *w)
     if (row != NULL) {
         row->is_watched = !w->is_ended;
         row->is_up_to_date = !w->is_ended && w->problem == NULL;
+        index_changed(w->core->index, row);
         hex_encode(row->hash, INDEX_HASH, hex);
         core_touch_file(w->core, w->group, hex);
     }

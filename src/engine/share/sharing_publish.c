@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/core/inflight.h"
 #include "engine/group/group.h"
 #include "engine/group/route.h"
 #include "engine/index/index.h"
@@ -138,12 +139,19 @@ static void follow_other(struct sharecmd *s, const struct catalog_file *f)
     }
 }
 
+/* As a notice, and in the answer to a command; `text` is taken. */
+static void tell(const struct sharecmd *s, char *text)
+{
+    core_notice(s->core, NOTICE_DONE, s->group, s->manifest->name, "%s", text);
+    inflight_set_text(s->core->inflight, s->request, text);
+    free(text);
+}
+
 static void take_listed(struct sharecmd *s, const struct catalog_file *f)
 {
     if (s->on_end == NULL && is_manifest(s->base, f->hash)) {
-        core_notice(s->core, NOTICE_DONE, s->group, s->manifest->name,
-                    _("%s is up to date in %s: nothing has changed"),
-                    s->manifest->name, s->group);
+        tell(s, mem_printf(_("%s is up to date in %s: nothing has changed"),
+                           s->manifest->name, s->group));
     }
     s->listing = catalog_listing(f);
     snprintf(s->publisher, sizeof s->publisher, "%s", f->publisher);
@@ -251,8 +259,8 @@ static void tell_published(const struct sharecmd *s)
                     _("%s is shared with %s"), name, s->group);
     } else {
         changes = sharing_describe_changes(s);
-        core_notice(s->core, NOTICE_DONE, s->group, name,
-                    _("%s is updated in %s: %s"), name, s->group, changes);
+        tell(s,
+             mem_printf(_("%s is updated in %s: %s"), name, s->group, changes));
     }
     free(changes);
 }

@@ -598,7 +598,7 @@ void transfer_pool_load(struct core *c)
     transfer_pool_offer(c, NULL);
 }
 
-/* Work on many items leaves free pages between the rows, which glibc keeps. */
+/* Work on many items, or a large one, leaves free pages that glibc keeps. */
 static void on_trim(void *arg)
 {
     (void)arg;
@@ -611,9 +611,9 @@ static void on_change(void *arg, const struct index_row *row, bool is_removed)
 {
     struct transfer_pool *p = arg;
 
-    (void)row;
     (void)is_removed;
-    if (++p->changes == POOL_BURST) {
+    if (++p->changes == POOL_BURST ||
+        (is_large(row) && !timer_is_running(p->trim))) {
         p->changes = 0;
         timer_start(p->trim, POOL_TRIM_MS);
     }
