@@ -3,8 +3,9 @@
 """'follow' downloads what is new by itself, stays in its directory, and brings
 nothing back that the user has removed."""
 import os
+import subprocess
 
-from clientlib import Lab, check, make_file, run, sha256, wait_for
+from clientlib import BUILD, Lab, check, make_file, run, sha256, wait_for
 
 
 def share(lab, member, name, files=None, size=3000):
@@ -119,6 +120,12 @@ def rule_9_max_and_once(lab, anna):
     check('a: you removed it' in dora.do('follow den --once')[0]['reason']
           and not os.path.exists(into + '/a'), 'a removal outlasts it')
     dora.refused('follow den nothing', 'not_found')
+    anna.do('upload_file %s den' % make_file(lab.path('lonely'), 40000))
+    anna.stop()
+    done = subprocess.run([BUILD + '/p2ptui', '--config', lab.config, '--state-dir', dora.state,
+                           '--timeout', '1', '-c', 'follow den --once'], capture_output=True)
+    check(done.returncode == 7, 'it can be canceled')
+    check('lonely: nobody online' in dora.refused('follow den --once', 'io'), 'it gives up')
     lab.tracker.stop()
     dora.refused('follow den --once', 'no_tracker')
     dora.do('list')

@@ -15,6 +15,7 @@
 #include "engine/tracker/profile.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer_pool.h"
+#include "engine/transfer/transfer_queue.h"
 #include "engine/transfer/transfer_row.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/update/diff.h"
@@ -419,11 +420,12 @@ bool follow_run_is_moving(const struct follow_item *i)
 {
     struct core *c = core_of(i->rule);
     const struct index_row *row = index_get(c->index, i->hash);
-    enum transfer_state state =
-        row != NULL ? transfer_row_state(c, row) : TRANSFER_WAITING;
 
-    return state != TRANSFER_WAITING && state != TRANSFER_PAUSED &&
-           state != TRANSFER_FAILED && state != TRANSFER_STOPPED;
+    if (row != NULL && row->transfer != NULL) {
+        return !transfer_queue_is_stalled(row->transfer) &&
+               !transfer_queue_is_parked(row->transfer);
+    }
+    return row != NULL && transfer_row_state(c, row) == TRANSFER_QUEUED;
 }
 
 void follow_run_due(struct follow_rule *r)

@@ -70,7 +70,9 @@ static char *why_of(const struct follow_item *i)
     } else if (i->state == FOLLOW_COMING && !follow_run_is_moving(i)) {
         rows_init(&rows, ROWS_TRANSFERS);
         transfer_row_fill(c, row, rows_add(&rows));
-        why = mem_strdup(rows.transfers[0].reason);
+        why = mem_strdup(rows.transfers[0].reason != NULL
+                             ? rows.transfers[0].reason
+                             : _("its download is not moving"));
         rows_close(&rows);
     }
     return why;

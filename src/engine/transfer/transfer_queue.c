@@ -47,6 +47,18 @@ bool transfer_queue_is_stalled(const struct transfer *t)
            (transfer_why_is_alone(&s) || s.reason == SWARM_REASON_SILENT);
 }
 
+bool transfer_queue_is_parked(const struct transfer *t)
+{
+    struct swarm_stats s = {0};
+
+    if (transfer_queue_has(t)) {
+        swarm_get_stats(t->swarm, &s);
+    }
+    return s.reason == SWARM_REASON_DISK_FULL ||
+           s.reason == SWARM_REASON_DISK_ERROR ||
+           s.reason == SWARM_REASON_QUOTA;
+}
+
 static void set_rank(struct transfer *t, uint32_t rank)
 {
     t->record->rank = rank;

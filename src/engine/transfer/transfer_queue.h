@@ -23,6 +23,7 @@ bool transfer_queue_has(const struct transfer *t);
 
 /* Does it stand still, until a member or the user does something? */
 bool transfer_queue_is_stalled(const struct transfer *t);
+bool transfer_queue_is_parked(const struct transfer *t); /* by its disk */
 
 /* It has begun to load; a piece of it has come. */
 void transfer_queue_enter(struct transfer *t);
