@@ -37,10 +37,10 @@ def confirmed(client: Client, count: int, name: str = 'a.bin') -> list:
 def times_out(lab: Lab, client: Client, count: int, name: str = 'a.bin') -> bool:
     done = subprocess.run(
         [os.path.join(BUILD, 'p2ptui'), '--config', lab.config, '--state-dir', client.state,
-         '--timeout', '1', '-c', 'wait lab %s --copies %d' % (name, count)],
+         '--timeout', '2', '-c', 'wait lab %s --copies %d' % (name, count)],
         capture_output=True, text=True, timeout=60, env=dict(os.environ, LC_ALL='C'))
     print(done.stderr.strip())
-    return done.returncode != 0 and 'given up' in done.stderr
+    return done.returncode != 0 and '%d of %d' % (count - 1, count) in done.stderr
 
 
 def restarts(lab: Lab, alice: Client, bob: Client) -> None:
@@ -105,6 +105,36 @@ def folders(lab: Lab, alice: Client, bob: Client, carol: Client) -> None:
     expect(alice, ['alice'], 'which no longer counts', 'photos')
 
 
+def changed(lab: Lab, alice: Client, bob: Client) -> None:
+    alice.do('upload_file %s lab' % make_file(lab.path('b.bin'), 100000, 'b'))
+    bob.do('download_file lab b.bin')
+    with open(bob.home + '/b.bin', 'r+b') as f:
+        f.write(b'edited')
+    check(times_out(lab, alice, 2, 'b.bin'), 'an edited file is not confirmed')
+    expect(alice, ['alice'], 'and is no copy', 'b.bin')
+
+
+def versions(lab: Lab, alice: Client, bob: Client) -> None:
+    def news() -> list:
+        return [r['text'] for r in bob.do('lately') if r['name'] == 'album' and r['user']]
+    os.mkdir(lab.path('album'))
+    make_file(lab.path('album', 'first'), 1000)
+    alice.do('upload_file %s lab' % lab.path('album'))
+    bob.do('download_file lab album')
+    expect(bob, ['alice', 'bob'], 'the first version has two copies', 'album')
+    for number in range(20):
+        make_file(lab.path('album', str(number)), 1000, number + 2)
+    alice.do('upload_file %s lab' % lab.path('album'))
+    expect(bob, ['alice'], 'an older version is no copy', 'album')
+    wait_for(lambda: 'alice added 20 files to album' in bob.log(), 'the notice')
+    check(news()[0] == 'alice added 20 files to album', 'the version is news')
+    check('album was withdrawn' not in bob.log(), 'and no withdrawal')
+    bob.stop()
+    alice.do('upload_file %s lab' % make_file(lab.path('b.bin'), 100000, 'other'))
+    bob.start()
+    check('alice updated b.bin' in [r['text'] for r in bob.do('lately')], 'also after an absence')
+
+
 def leaving(lab: Lab, alice: Client, bob: Client, carol: Client) -> None:
     carol.do('download_file lab a.bin')
     expect(alice, ['alice', 'bob', 'carol'], 'three copies')
@@ -140,6 +170,8 @@ def main() -> None:
         confirming(lab, alice, bob)
         copied_profile(lab, alice, bob)
         folders(lab, alice, bob, carol)
+        changed(lab, alice, bob)
+        versions(lab, alice, bob)
         leaving(lab, alice, bob, carol)
 
 

@@ -42,6 +42,8 @@ bob look lab data.bin
 bob pieces lab data.bin
 bob why lab data.bin
 bob locate lab data.bin 0
+bob wait lab data.bin --copies 2
+bob copies lab
 bob follow lab folder
 bob follows
 bob unfollow lab folder

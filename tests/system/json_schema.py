@@ -12,6 +12,7 @@ PAGE = os.path.join(os.environ.get('srcdir', '.'), 'man/p2ptui.1')
 SIZE = 3 * 1024 * 1024
 
 NUMBERS = set('''members online files requests created bytes time since seen
+    copies copies_off heard
     takers finished took_ms slots slot_seconds piece files_here
     size seeders leechers pieces piece_length have pieces_have rate_down rate_up
     total_down total_up eta peers bad_blocks load queue rtt_ms delay_ms
@@ -28,6 +29,7 @@ LISTS = {'missing', 'changed', 'renamed', 'skipped_links'}
 # The same word is a count in one list and something else in another.
 OTHER = {('upload_file', 'left_out'): list,
          ('limit', 'holds'): bool,
+         ('copies', 'online'): bool, ('wait', 'online'): bool,
          ('members', 'online'): bool, ('trackers', 'requests'): list,
          ('traffic', 'down'): list, ('traffic', 'up'): list,
          ('look', 'lines'): list,
@@ -132,6 +134,8 @@ def main():
             'members': (alice, 'members lab'),
             'invites': (alice, 'invites lab'),
             'news': (bob, 'news'),
+            'copies': (bob, 'copies lab'),
+            'wait': (bob, 'wait lab data.bin'),
             'search': (bob, 'search data'),
             'lately': (bob, 'lately'),
             'traffic': (bob, 'traffic'),

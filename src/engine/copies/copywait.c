@@ -77,9 +77,8 @@ static void end(struct copywait *w, int code, const char *text)
 static void cancel(void *owner)
 {
     struct copywait *w = owner;
-    char *text =
-        mem_printf(_("canceled; computers that confirmed %s: %zu of %zu"),
-                   w->command->name, w->rows.count, goal_of(w));
+    char *text = mem_printf(_("computers that confirmed %s: %zu of %zu"),
+                            w->command->name, w->rows.count, goal_of(w));
 
     end(w, P2P_ECANCELED, text);
     free(text);

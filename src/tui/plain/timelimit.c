@@ -71,11 +71,12 @@ void timelimit_explain(const struct timelimit *t, enum command_kind kind,
                        bool runs_on, struct event *reply)
 {
     const char *reason = rows_value(&reply->rows, "reason");
-    char *text = sentence(t, kind, runs_on);
+    char *text = sentence(t, kind, runs_on), *said = reply->text;
 
+    reason = kind == COMMAND_WAIT ? said : reason;
     reply->code = P2P_ETIMEDOUT;
-    free(reply->text);
     reply->text =
         reason != NULL ? mem_printf("%s; %s", text, reason) : mem_strdup(text);
+    free(said);
     free(text);
 }
