@@ -198,6 +198,8 @@ static struct engine_setup engine_setup_of(const struct options *o)
         .tracker_count = o->tracker_count,
         .reserve = (uint64_t)settings_number(&o->settings, SETTING_RESERVE)
                    << 20,
+        .check_days =
+            (unsigned)settings_number(&o->settings, SETTING_CHECK_DAYS),
         .listen_host = o->listen.host,
         .listen_port = o->listen.port,
         .relay = (uint64_t)settings_number(&o->settings, SETTING_RELAY) << 10,

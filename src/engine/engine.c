@@ -92,6 +92,7 @@ struct engine {
     struct trackernews *news;
     struct crier *crier;
     struct places *places;
+    unsigned check_days;
     struct restore *restore;
     struct netwatch *netwatch;
     char *served_by;  /* address of the last primary, or NULL */
@@ -754,7 +755,7 @@ static void *engine_thread(void *arg)
     }
     group_load_all(&e->core);
     transfer_pool_load(&e->core);
-    e->places = places_open(&e->core);
+    e->places = places_open(&e->core, e->check_days);
     orders_load(&e->core);
     follows_open(&e->core, show_lists);
     mirrors_load(e->core.mirrors);
@@ -795,6 +796,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     saves_open(c);
     make_peer_id(c->peer_id);
     c->reserve = setup->reserve > 0 ? setup->reserve : 1;
+    e->check_days = setup->check_days;
     c->asks_router = setup->asks_router;
     timeout_set(TIMEOUT_CONNECT, setup->connect_s);
     timeout_set(TIMEOUT_REQUEST, setup->request_s);

@@ -29,10 +29,11 @@ struct engine_setup {
     size_t tracker_count;    /* 0: those of the last login */
     const char *listen_host; /* "" = all addresses */
     uint16_t listen_port;    /* 0 = the one of the last run, or a free one */
-    bool asks_router; /* for ports; main() must call router_take_over() */
-    uint64_t relay;   /* bytes a second that are carried for other members */
-    uint64_t reserve; /* bytes that downloads leave free on a disk */
-    bool seeks_lan;   /* for members, while a tracker is away */
+    bool asks_router;    /* for ports; main() must call router_take_over() */
+    uint64_t relay;      /* bytes a second that are carried for other members */
+    uint64_t reserve;    /* bytes that downloads leave free on a disk */
+    unsigned check_days; /* between background checks; 0: none */
+    bool seeks_lan;      /* for members, while a tracker is away */
     unsigned disk_threads; /* 0 = by the processors */
     size_t disk_memory;    /* bytes that may wait for the disk; 0 = default */
     struct limits_settings limits;

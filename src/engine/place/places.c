@@ -13,6 +13,7 @@
 #include "engine/disk/mounts.h"
 #include "engine/index/index.h"
 #include "engine/place/placeprobe.h"
+#include "engine/place/scrub.h"
 #include "engine/tracker/profile.h"
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_pool.h"
@@ -74,6 +75,7 @@ struct place_wait {
 };
 
 struct places {
+    struct scrub *scrub;
     struct core *core;
     struct mounts_watch *mounts;
     void (*on_mounts)(void *arg);
@@ -534,12 +536,13 @@ void places_observe(struct core *c, void (*cb)(void *arg), void *arg)
     places_of(c)->arg = arg;
 }
 
-struct places *places_open(struct core *c)
+struct places *places_open(struct core *c, unsigned check_days)
 {
     struct places *p = mem_calloc(1, sizeof *p);
 
     *transfer_pool_places(c) = p;
     p->core = c;
+    p->scrub = scrub_open(c, check_days);
     p->mounts = mounts_watch_new(c->loop, on_mount, p);
     p->step = timer_new(c->loop, on_step, p);
     p->poll = timer_new(c->loop, on_poll, p);
@@ -560,6 +563,7 @@ void places_close(struct places *p)
     }
     end_waits(p);
     index_unobserve(p->core->index, p);
+    scrub_close(p->scrub);
     mounts_watch_free(p->mounts);
     timer_free(p->step);
     timer_free(p->poll);

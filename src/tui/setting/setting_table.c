@@ -172,6 +172,10 @@ static const struct setting table[SETTING_COUNT] = {
         "download.reserve", NULL, "256", N_("Leave free"), N_("MiB of the disk"),
         N_("Downloads leave this much free, and pause otherwise. On a small disk: a twentieth of it."),
         NULL, SECTION_DOWNLOADS, SETTING_NUMBER, 0, 1048576, false},
+    [SETTING_CHECK_DAYS] = {
+        "download.check-days", NULL, "30", N_("Check for decay"), N_("days between checks"),
+        N_("All files are slowly read again in the background, and damaged downloads are repaired. 0 is never."),
+        NULL, SECTION_DOWNLOADS, SETTING_NUMBER, 0, 3650, false},
     [SETTING_ASK_REMOVE] = {
         "download.ask-remove", NULL, "on", N_("Ask before removing"), "",
         N_("Asks before a file is deleted from this computer."),

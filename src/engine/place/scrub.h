@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: MIT */
+/* scrub: the background check for decay. Every complete item is hashed once in
+ * a period, at a time that follows from its hash, so the work is spread evenly
+ * and only the position is stored. One item at a time, in short steps, without
+ * a transfer; a mismatch starts the usual check (transfer_check.h).
+ */
+#ifndef P2P_ENGINE_SCRUB_H
+#define P2P_ENGINE_SCRUB_H
+
+struct core;
+struct scrub;
+
+/* NULL for 0 days. Closed after the disk port. */
+struct scrub *scrub_open(struct core *c, unsigned days);
+void scrub_close(struct scrub *s); /* NULL is allowed */
+
+#endif /* P2P_ENGINE_SCRUB_H */
