@@ -128,7 +128,9 @@ static void on_unpublished(struct core *c, json_t *params)
         orders_unpublished(c, hash);
         if (!sharing_is_replaced(c, hash) &&
             !mirrors_unpublished(c->mirrors, hash)) {
-            transfer_unpublished(c, hash, text_of(params, "by"));
+            transfer_unpublished(c, hash, text_of(params, "by"),
+                                 json_object_get(params, "replaced_by") !=
+                                     NULL);
         }
     }
     filelist_push(c->files, "item.unpublished", params);

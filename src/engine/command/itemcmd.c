@@ -28,6 +28,7 @@
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_receipt.h"
 #include "engine/transfer/transfer_row.h"
+#include "engine/transfer/transfer_update.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/undo.h"
 #include "msgq/leftout.h"
@@ -119,7 +120,8 @@ static void on_numbers(void *arg, const struct server_item_stats *items,
     transfer_tick_all(l->core, items, count);
     rows_init(&rows, ROWS_TRANSFERS);
     while ((row = index_next(l->core->index, NULL, &cursor)) != NULL) {
-        if (!l->shared || is_shared(l->core, row)) {
+        if ((!l->shared || is_shared(l->core, row)) &&
+            !transfer_update_hides(l->core, row)) {
             transfer_row_fill(l->core, row, rows_add(&rows));
         }
     }

@@ -22,6 +22,7 @@
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_row.h"
+#include "engine/transfer/transfer_update.h"
 #include "engine/transfer/transfer_view.h"
 #include "msgq/rowfeed.h"
 #include "net/loop.h"
@@ -293,7 +294,8 @@ static void add_transfer(void *arg, const char *key, struct rows *rows)
 
     if (hex_decode(key, hash, sizeof hash) != 0) {
         add_share(f, key, rows);
-    } else if ((row = index_get(f->core->index, hash)) != NULL) {
+    } else if ((row = index_get(f->core->index, hash)) != NULL &&
+               !transfer_update_hides(f->core, row)) {
         struct row_transfer *t = rows_add(rows);
 
         transfer_row_fill(f->core, row, t);

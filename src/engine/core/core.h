@@ -24,6 +24,7 @@ struct timer;
 struct profile;
 struct rowfeed;
 struct session;
+struct catalog_file;
 struct disk;
 struct disk_port;
 struct server;
@@ -84,6 +85,9 @@ struct core_orders {
                                 struct row_transfer *row);
     /* Sees each event for a request first. True: it is not to be posted. */
     bool (*take_event)(struct core *c, struct event *e);
+    /* newer_note() */
+    void (*note_file)(struct core *c, const char *group,
+                      const struct catalog_file *f, struct row_file *row);
 };
 
 struct core {

@@ -205,6 +205,9 @@ void groupfiles_tell(struct groupfiles *s)
         if (!s->may_have_older && f->publisher != NULL) {
             s->may_have_older = catalog_file_is_older(f);
         }
+        if (s->core->orders != NULL) {
+            s->core->orders->note_file(s->core, s->group, f, NULL);
+        }
         core_touch_file(s->core, s->group, f->hash);
         if (s->core->is_watched && is_held(s, f)) {
             core_touch_transfer(s->core, f->hash);

@@ -50,6 +50,7 @@ struct order_attempt {
     bool asks_tracker;             /* for that */
     bool is_listed;                /* `listing` is set */
     bool is_new;                   /* its transfer was made for it */
+    bool is_update;                /* of an older version at its target */
     bool is_stalled;
     char *words;                 /* as typed */
     char *directory, *file_name; /* as its follower has admitted it */
@@ -94,6 +95,7 @@ struct orders {
     struct map *by_hash;    /* stored orders */
     struct map *by_request; /* running ones */
     struct order_targets targets;
+    struct newer *newer;
     struct map *stalled; /* `by` -> its stalled transfers, as size_t */
     uint32_t first_rank, last_rank;
     uint64_t requests; /* made by ourselves */

@@ -17,7 +17,13 @@ static bool is_wanted_elsewhere(const struct order_facts *f)
 
 enum order_verdict order_decide(const struct order_facts *f)
 {
+    if (f->held != NULL && f->place == PLACE_MISSING && f->is_followed) {
+        return ORDER_REFUSE;
+    }
     if (f->held != NULL && f->place != PLACE_MISSING) {
+        if (f->is_older) {
+            return f->held->is_original ? ORDER_REFUSE : ORDER_UPDATE;
+        }
         if (!is_wanted_elsewhere(f)) {
             return ORDER_LEAVE;
         }

@@ -17,12 +17,15 @@ struct order_facts {
     const char *directory;        /* that the user named; NULL: any */
     const char *file_name;        /* NULL: any */
     bool is_changed;              /* `held` is a download that was changed */
+    bool is_older;    /* `held` is an older version, where this one is wanted */
+    bool is_followed; /* what the user has deleted stays so */
 };
 
 enum order_verdict {
     ORDER_DOWNLOAD, /* a held row is forgotten first */
     ORDER_LEAVE,    /* it is, or will be, where it is wanted */
     ORDER_COPY,
+    ORDER_UPDATE,
     ORDER_REFUSE,
 };
 

@@ -13,6 +13,7 @@
 #include "engine/index/index.h"
 #include "engine/order/inquiry.h"
 #include "engine/order/order_decide.h"
+#include "engine/order/order_older.h"
 #include "engine/order/order_search.h"
 #include "engine/order/order_target.h"
 #include "engine/place/places.h"
@@ -25,6 +26,7 @@
 #include "engine/transfer/transfer_names.h"
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_row.h"
+#include "engine/transfer/transfer_update.h"
 #include "engine/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
@@ -37,10 +39,12 @@
 enum {
     LOOK_VALID_MS = 1000, /* a look at the target, for orders of a batch */
     REFUSAL_MS = 10000,   /* after which a full target is tried again */
+    SUCCESSOR_MS = 3000,  /* from a withdrawal to the next version */
 };
 
 static void examine(struct order *o);
 static void after_check(struct order *o);
+static bool take_withdrawal(struct order *o, bool is_own);
 
 static struct core *core_of(const struct order *o)
 {
@@ -114,8 +118,9 @@ enum order_cause order_run_disk_cause(const struct order *o)
         loop_now_ms(core_of(o)->loop) - t->refused_ms < REFUSAL_MS) {
         return t->refusal.code == P2P_EDQUOT ? ORDER_NO_QUOTA : ORDER_NO_ROOM;
     }
-    return o->only == NULL && o->size > t->room ? ORDER_NO_ROOM
-                                                : ORDER_NO_CAUSE;
+    return o->only == NULL && o->size > t->room && order_older(o) == NULL
+               ? ORDER_NO_ROOM
+               : ORDER_NO_CAUSE;
 }
 
 /* A command gets the refusal. Without one the row stays, and shows it. */
@@ -248,6 +253,9 @@ static void after_failure(struct order *o)
 static bool take_answer(struct order *o, const struct event *e, bool is_own)
 {
     timer_start(o->all->soon, 0);
+    if (e->code == P2P_ECANCELED && take_withdrawal(o, is_own)) {
+        return true;
+    }
     if (e->code == 0 || e->code == P2P_ECANCELED ||
         (!is_own && !err_is_no_room(e->code))) {
         if (is_own && e->code == 0) {
@@ -329,17 +337,26 @@ static int choose_files(struct order *o, struct bitfield **out)
     return 0;
 }
 
-static void adopt(struct order *o, struct bitfield *chosen)
+static void adopt(struct order *o, struct bitfield *chosen,
+                  struct transfer *older)
 {
     struct order_attempt *a = o->attempt;
     struct core *c = core_of(o);
     struct item_record *r = mem_calloc(1, sizeof *r);
 
+    if (older != NULL && !transfer_update_prepare(older, r)) {
+        bitfield_free(chosen);
+        free(r);
+        a->poll = examine;
+        return;
+    }
+    r->keeps_deleted = r->has_base && o->is_followed;
     r->chosen = chosen;
-    r->directory =
-        mem_strdup(o->is_followed ? a->directory : o->target->directory);
-    r->file_name =
-        o->is_followed ? mem_strdup(a->file_name) : choose_name(o, a->manifest);
+    r->directory = mem_strdup(
+        o->is_followed && !r->has_base ? a->directory : o->target->directory);
+    r->file_name = r->has_base      ? mem_strdup(o->file_name)
+                   : o->is_followed ? mem_strdup(a->file_name)
+                                    : choose_name(o, a->manifest);
     r->is_sequential = o->is_sequential;
     r->group = mem_strdup(o->group);
     r->name = mem_strdup(a->manifest->name);
@@ -417,21 +434,29 @@ static void on_group(void *arg, int code, const char *text, struct group *g)
 {
     struct order *o = resume(arg);
     struct bitfield *chosen = NULL;
+    struct index_row *row;
+    struct transfer *older;
 
     if (o == NULL) {
         return;
     }
+    row = o->attempt->is_update ? order_older(o) : NULL;
+    older =
+        row != NULL && !row->is_original ? transfer_of(core_of(o), row) : NULL;
     if (code != 0) {
         fail(o, code, text);
-    } else if (held_version(o) != NULL) {
+    } else if (held_version(o) != NULL ||
+               (o->attempt->is_update &&
+                (older == NULL || transfer_is_going(older)))) {
         examine(o); /* another command was faster */
-    } else if (check_manifest(o, g) < 0 || choose_files(o, &chosen) < 0) {
+    } else if ((older != NULL && order_older_check(o, older, g) < 0) ||
+               check_manifest(o, g) < 0 || choose_files(o, &chosen) < 0) {
         refuse(o);
     } else if (o->is_followed && o->attempt->directory == NULL) {
         bitfield_free(chosen);
         ask_follower(o);
     } else {
-        adopt(o, chosen);
+        adopt(o, chosen, older);
     }
 }
 
@@ -503,8 +528,15 @@ static struct index_row *find_held(const struct order *o)
 {
     const struct order_attempt *a = o->attempt;
     struct index_row *row = a->is_listed ? held_version(o) : NULL;
+    struct index_row *older = a->is_listed ? order_older(o) : NULL;
     const struct group *g;
 
+    if (older != NULL &&
+        (row == NULL ||
+         (!o->is_usual && row->state == INDEX_COMPLETE && !row->is_original &&
+          !order_older_is_at(older, row)))) {
+        return older;
+    }
     if (row != NULL || a->err.code == 0 || a->err.code == P2P_ECANCELED ||
         a->err.code == P2P_EINVAL || (o->request == 0 && o->by != NULL)) {
         return row;
@@ -545,11 +577,48 @@ static void wait_for(struct order *o, struct transfer *t, const char *copy)
             transfer_choice_in_order(t, 0);
         }
         order_book_hide(o);
-        transfer_wait_for(t, files, directory, file_name, hand_over(o));
+        if (o->is_followed || (o->only == NULL && transfer_is_update(t))) {
+            transfer_wait_at(t, directory, file_name,
+                             hand_over(o)); /* its choice stays */
+        } else {
+            transfer_wait_for(t, files, directory, file_name, hand_over(o));
+        }
     }
     bitfield_free(files);
     free(directory);
     free(file_name);
+}
+
+/* One version has one row, so a copy of it elsewhere is forgotten. */
+static void update(struct order *o, const struct index_row *older)
+{
+    struct index_row *elsewhere = held_version(o);
+    struct order_target *target =
+        order_target_get(&o->all->targets, older->directory);
+
+    o->is_usual &= target == o->target;
+    order_target_unref(o->target);
+    o->target = target;
+    mem_set_string(&o->file_name, older->file_name);
+    o->attempt->is_update = true;
+    if (elsewhere != NULL && !is_going(elsewhere)) {
+        transfer_pool_forget(core_of(o), elsewhere, 0);
+    }
+    download(o);
+}
+
+static void explain_refusal(struct order *o, const struct order_facts *f)
+{
+    if (f->held != NULL && f->place == PLACE_MISSING && f->is_followed) {
+        err_set(&o->attempt->err, P2P_ENOENT,
+                _("%s/%s was deleted or moved; 'download_file' brings it back"),
+                f->held->directory, f->held->file_name);
+    } else if (f->is_older) {
+        err_set(&o->attempt->err, P2P_EEXIST,
+                _("%s/%s is an original, not a download, and is never updated; "
+                  "download the new version to another place"),
+                f->held->directory, f->held->file_name);
+    }
 }
 
 static void decide(struct order *o, struct index_row *row,
@@ -565,14 +634,25 @@ static void decide(struct order *o, struct index_row *row,
         .file_name = t != NULL ? wanted_name(o, t) : NULL,
         .is_changed = t != NULL && !row->is_original &&
                       transfer_was_complete(t) && !transfer_is_complete(t),
+        .is_older = row != NULL && o->attempt->is_listed &&
+                    row != held_version(o) && row == order_older(o),
+        .is_followed = o->is_followed,
     };
 
+    o->attempt->is_update = false;
     switch (order_decide(&facts)) {
     case ORDER_DOWNLOAD:
         if (row != NULL) {
             transfer_pool_forget(core_of(o), row, 0);
         }
-        download(o);
+        if (facts.is_older) {
+            examine(o);
+        } else {
+            download(o);
+        }
+        break;
+    case ORDER_UPDATE:
+        update(o, row);
         break;
     case ORDER_LEAVE:
         wait_for(o, t, NULL);
@@ -585,6 +665,7 @@ static void decide(struct order *o, struct index_row *row,
         }
         break;
     case ORDER_REFUSE:
+        explain_refusal(o, &facts);
         give_up(o);
         break;
     }
@@ -662,6 +743,7 @@ static void set_version(struct order *o, const struct listing *l,
     snprintf(a->publisher, sizeof a->publisher, "%s", publisher);
     order_book_bind(o, l);
     order_book_inherit_place(o);
+    order_older_fix_target(o);
 }
 
 static void take_list(struct order *o, const struct catalog *k, struct err *e)
@@ -765,4 +847,50 @@ void order_run_known(struct order *o, const struct listing *l,
     o->attempt->manifest = m;
     set_version(o, l, publisher);
     examine(o);
+}
+
+/* ---- A withdrawal, which a new version may follow ------------------------ */
+
+static void await_successor(struct order *o)
+{
+    const struct catalog *k = filelist_loaded(core_of(o)->files, o->group);
+    const struct catalog_file *f = k != NULL ? catalog_named(k, o->name) : NULL;
+
+    while (f != NULL && (strcmp(f->by, o->by) != 0 || f->serial <= o->serial)) {
+        f = catalog_next_named(f);
+    }
+    if (f != NULL && o->cause == ORDER_PAUSED) {
+        (void)order_book_hold(o, ORDER_PAUSED, NULL);
+    } else if (f != NULL) {
+        ask_list(o);
+    } else if (loop_now_ms(core_of(o)->loop) - o->attempt->begun_ms <
+               SUCCESSOR_MS) {
+        o->attempt->poll = await_successor;
+    } else {
+        set_error(o, P2P_ENOENT, _("it was withdrawn from its group"));
+        refuse(o);
+    }
+}
+
+bool order_run_withdrawn(struct order *o)
+{
+    if (o->is_pinned || o->is_followed || o->by == NULL ||
+        o->cause == ORDER_FAILED) {
+        return false;
+    }
+    order_book_move(o, ORDERS_HELD); /* that ends its attempt */
+    begin_attempt(o);
+    o->attempt->poll = await_successor;
+    return true;
+}
+
+static bool take_withdrawal(struct order *o, bool is_own)
+{
+    const struct index_row *row = held_version(o);
+
+    if (row == NULL || row->wish == INDEX_THIS_VERSION || is_going(row)) {
+        return false;
+    }
+    o->request = is_own ? 0 : o->request;
+    return order_run_withdrawn(o);
 }

@@ -33,4 +33,7 @@ void order_run_cancel_all(struct core *c);
 /* The hook of struct core_orders. */
 bool order_run_take_event(struct core *c, struct event *e);
 
+/* Its version is withdrawn. True when it waits a moment for the next. */
+bool order_run_withdrawn(struct order *o);
+
 #endif /* P2P_ENGINE_ORDER_RUN_H */

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/order/newer.h"
 #include "engine/order/order_run.h"
 #include "engine/order/order_target.h"
 #include "engine/order/order_window.h"
@@ -121,7 +122,7 @@ void orders_unpublished(struct core *c, const uint8_t hash[32])
 {
     struct order *o = map_get(order_book_of(c)->by_hash, hash, INDEX_HASH);
 
-    if (o != NULL && o->list != ORDERS_RUNNING) {
+    if (o != NULL && o->list != ORDERS_RUNNING && !order_run_withdrawn(o)) {
         end(o, P2P_ENOENT, _("it was withdrawn from its group"));
     }
 }
@@ -167,13 +168,21 @@ void orders_user_changed(struct core *c)
 
 /* ---- Life --------------------------------------------------------------- */
 
+static void note_file(struct core *c, const char *group,
+                      const struct catalog_file *f, struct row_file *row)
+{
+    newer_note(order_book_of(c)->newer, group, f, row);
+}
+
 void orders_open(struct core *c)
 {
     struct orders *all = mem_calloc(1, sizeof *all);
 
     all->hooks.fill = order_book_fill;
     all->hooks.take_event = order_run_take_event;
+    all->hooks.note_file = note_file;
     all->core = c;
+    all->newer = newer_new(c);
     for (int list = 0; list < ORDERS_LISTS; list++) {
         TAILQ_INIT(&all->lists[list]);
     }
@@ -238,6 +247,7 @@ void orders_close(struct core *c)
             order_book_free(o);
         }
     }
+    newer_free(all->newer);
     map_free(all->by_hash, NULL);
     map_free(all->by_request, NULL);
     map_free(all->targets.by_directory, NULL);

@@ -19,7 +19,6 @@
 #include "engine/store/item.h"
 #include "engine/store/journal.h"
 #include "engine/store/leaves.h"
-#include "engine/store/removal.h"
 #include "engine/store/storage.h"
 #include "engine/store/storage_choice.h"
 #include "engine/store/storage_sync.h"
@@ -44,6 +43,7 @@ struct filejob_opening {
     struct profiledb *db;
     const struct bitfield *wanted; /* borrowed */
     struct bitfield *before;       /* the choice before it grew; or NULL */
+    filejob_opener opener;         /* of an update; or NULL */
     char *leaves_path;
     enum filejob_origin origin;
     struct filejob_opened result;
@@ -149,10 +149,15 @@ static int check_doubtful(struct filejob_opening *o,
 /* A download that was forgotten half way has no journal any more. */
 static int check_all(struct filejob_opening *o)
 {
+    const struct bitfield *skipped = storage_skipped(o->result.storage);
     struct bitfield *all = bitfield_new(o->record->manifest->piece_count);
     int rv;
 
-    bitfield_set_all(all);
+    for (uint32_t i = 0; i < bitfield_size(all); i++) {
+        if (skipped == NULL || !bitfield_test(skipped, i)) {
+            (void)bitfield_set(all, i);
+        }
+    }
     rv = check_doubtful(o, all, false);
     bitfield_free(all);
     return rv;
@@ -462,6 +467,27 @@ static int open_remembered(struct filejob_opening *o)
     return rv;
 }
 
+static int open_update(struct filejob_opening *o)
+{
+    struct filejob_opened *out = &o->result;
+    struct item_record *r = o->record;
+    bool is_new = o->origin != FILEJOB_DISK, has_choice = r->chosen != NULL;
+    int rv = o->opener(o->db, r, is_new, &out->storage, &out->err);
+
+    o->all = has_choice ? NULL : r->chosen;
+    if (rv == 0 && (!is_new || storage_was_begun(out->storage))) {
+        rv = is_new ? check_all(o) : read_journal(o);
+    }
+    if (rv < 0) {
+        return rv;
+    }
+    storage_choice_fill(out->storage, out->verified);
+    if (!is_new) {
+        item_update(o->db, r);
+    }
+    return is_new ? save_new(o, r) : 0;
+}
+
 /* The journal of an item that was lost must not vouch for a new one. */
 static int open_by_origin(struct filejob_opening *o)
 {
@@ -472,17 +498,20 @@ static int open_by_origin(struct filejob_opening *o)
     if (rv < 0) {
         return rv;
     }
-    if (o->origin == FILEJOB_DISK) {
+    if (o->origin == FILEJOB_DISK && o->opener == NULL) {
         return r->chosen != NULL && !r->complete ? reopen_chosen(o)
                                                  : open_remembered(o);
     }
-    if (r->manifest->piece_count > JOURNAL_NEEDLESS) {
+    if (o->origin != FILEJOB_DISK &&
+        r->manifest->piece_count > JOURNAL_NEEDLESS) {
         char *journal = item_file(state_dir, r->manifest->hash, "journal");
 
         (void)unlink(journal);
         free(journal);
     }
-    return o->origin == FILEJOB_SHARE ? open_shared(o) : open_download(o);
+    return o->opener != NULL            ? open_update(o)
+           : o->origin == FILEJOB_SHARE ? open_shared(o)
+                                        : open_download(o);
 }
 
 /* Nothing is made in the mount point of a disk that is gone. */
@@ -581,6 +610,18 @@ void filejob_open(struct disk_port *port, struct profiledb *db,
                                 .arg = arg};
 
     submit_opening(port, &o);
+}
+
+void filejob_open_update(struct disk_port *port, struct profiledb *db,
+                         struct item_record *r, enum filejob_origin origin,
+                         filejob_opener opener, filejob_opened_cb cb, void *arg)
+{
+    submit_opening(port, &(struct filejob_opening){.record = r,
+                                                   .db = db,
+                                                   .origin = origin,
+                                                   .opener = opener,
+                                                   .cb = cb,
+                                                   .arg = arg});
 }
 
 void filejob_reopen(struct disk_port *port, struct profiledb *db,
@@ -891,80 +932,4 @@ filejob_verify_start(struct disk_port *port, struct content *content,
 void filejob_verify_cancel(struct filejob_verify *v)
 {
     v->ops = NULL;
-}
-
-/* ---- Forgetting -------------------------------------------------------- */
-
-struct forgetting {
-    struct content *content;
-    const struct item_record *record; /* borrowed */
-    bool delete_data;
-    char *changed; /* what stays for that reason, or NULL */
-    struct err err;
-    filejob_done_cb cb;
-    void *arg;
-};
-
-static void forgetting_free(void *arg)
-{
-    struct forgetting *f = arg;
-
-    content_unref(f->content);
-    free(f->changed);
-    free(f);
-}
-
-static void forget_work(void *arg)
-{
-    struct forgetting *f = arg;
-    const struct item_record *r = f->record;
-    struct profiledb *db = content_db(f->content);
-    const struct storage *s = content_storage(f->content);
-    const struct bitfield *files =
-        storage_is_complete(s) ? r->chosen : storage_choice_placed(s);
-    struct bitfield *ours = NULL;
-    char *top;
-
-    if (!f->delete_data) {
-        item_forget(db, content_manifest(f->content)->hash);
-        return;
-    }
-    if (!r->is_original && (storage_is_complete(s) || r->chosen != NULL)) {
-        files = ours = removal_unchanged(r, files, &f->changed);
-    }
-    top = storage_top(s);
-    f->err.code = removal_take(db, r, top, files, &f->err);
-    bitfield_free(ours);
-    free(top);
-}
-
-static void forget_done(void *arg)
-{
-    struct forgetting *f = arg;
-
-    /* On success the text is the path of what stays, or NULL. */
-    f->cb(f->arg, f->err.code, f->err.code < 0 ? f->err.text : f->changed);
-    forgetting_free(f);
-}
-
-void filejob_forget(struct disk_port *port, struct content *content,
-                    const struct item_record *r, bool delete_data,
-                    filejob_done_cb cb, void *arg)
-{
-    struct forgetting *f = mem_calloc(1, sizeof *f);
-    struct disk_job job = {
-        .work = forget_work,
-        .done = forget_done,
-        .drop = forgetting_free,
-        .arg = f,
-        .lane = removal_lane(),
-        .class = DISK_NORMAL,
-    };
-
-    f->content = content_ref(content);
-    f->record = r;
-    f->delete_data = delete_data;
-    f->cb = cb;
-    f->arg = arg;
-    disk_submit(port, &job);
 }

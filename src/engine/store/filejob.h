@@ -46,7 +46,16 @@ void filejob_open(struct disk_port *port, struct profiledb *db,
                   struct item_record *r, enum filejob_origin origin,
                   const char *leaves_path, filejob_opened_cb cb, void *arg);
 
-/* The same once more, after r->chosen has grown; nothing loads meanwhile.
+/* The same for an unfinished record with a base, whose storage `opener` makes
+ * on the worker. Pieces that it skips are there if their file is placed. */
+typedef int (*filejob_opener)(struct profiledb *db, struct item_record *r,
+                              bool is_new, struct storage **out, struct err *e);
+void filejob_open_update(struct disk_port *port, struct profiledb *db,
+                         struct item_record *r, enum filejob_origin origin,
+                         filejob_opener opener, filejob_opened_cb cb,
+                         void *arg);
+
+/* filejob_open() once more, after r->chosen has grown; nothing loads meanwhile.
  * `wanted` is borrowed: see storage_choice_settle(). The choice `before` is
  * handed over; it returns if a file is too big for the disk. */
 void filejob_reopen(struct disk_port *port, struct profiledb *db,

@@ -305,27 +305,41 @@ static void note_placed(struct storage *s, struct profiledb *db)
             stamps[i] = (struct storage_stamp){0};
         }
     }
-    item_save_stamps(db, s->m, stamps);
+    if (s->base == NULL) { /* an update keeps its own account */
+        item_save_stamps(db, s->m, stamps);
+    }
     free(stamps);
 }
 
 int storage_choice_place(struct storage *s, struct profiledb *db,
                          const struct bitfield *files, struct err *e)
 {
-    int dir, rv;
+    int rv;
 
     if (storage_is_complete(s)) {
         return 0;
     }
     rv = s->chosen == NULL ? choose_all(s, db, e) : 0;
-    dir = rv == 0 ? make_tops(s, true, true, e) : rv;
-    if (dir < 0) {
-        return dir;
+    if (rv == 0 && s->base == NULL) {
+        rv = make_tops(s, true, true, e);
+        fd_close(rv);
     }
-    close(dir);
+    if (rv < 0) {
+        return rv;
+    }
     rv = storage_finish_some(s, files, e);
     note_placed(s, db);
     return rv;
+}
+
+void storage_choice_fill(const struct storage *s, struct bitfield *verified)
+{
+    for (uint32_t i = 0; i < s->m->file_count; i++) {
+        if (!storage_is_pending(s, i)) {
+            choice_put_pieces(&s->m->files[i], verified,
+                              bitfield_test(s->placed, i));
+        }
+    }
 }
 
 const struct bitfield *storage_choice_placed(const struct storage *s)

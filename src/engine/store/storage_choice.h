@@ -48,6 +48,9 @@ int storage_choice_settle(struct storage *s, struct item_record *r,
 int storage_choice_place(struct storage *s, struct profiledb *db,
                          const struct bitfield *files, struct err *e);
 
+/* Of all files that are not downloaded, only placed ones are `verified`. */
+void storage_choice_fill(const struct storage *s, struct bitfield *verified);
+
 /* The files of the item that have their final name; NULL without a choice. */
 const struct bitfield *storage_choice_placed(const struct storage *s);
 

@@ -81,6 +81,8 @@ void storage_free(struct storage *s)
         item_record_free(s->base->record);
         free(s->base->files);
         free(s->base);
+        bitfield_free(s->update.wanted);
+        free(s->update.notice);
     }
     free(s->writers);
     free(s->stamps);
@@ -123,16 +125,7 @@ char *storage_final_path(const struct storage *s, size_t file)
 
 char *storage_relative_path(const struct storage *s, size_t file)
 {
-    bool is_placed = storage_is_placed(s, file);
-    const struct item_record *old = s->base != NULL ? s->base->record : NULL;
-
-    if (is_placed && old != NULL && old->manifest->is_directory &&
-        s->base->files[file] != UINT32_MAX) {
-        return mem_printf(
-            "%s/%s", s->name,
-            layout_file(old->layout, old->manifest, s->base->files[file]));
-    }
-    return path_below(s, is_placed ? s->name : s->part, file);
+    return path_below(s, storage_is_placed(s, file) ? s->name : s->part, file);
 }
 
 char *storage_part_name(const struct storage *s)

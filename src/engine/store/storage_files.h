@@ -30,6 +30,7 @@ struct bitfield;
 struct err;
 struct item_layout;
 struct manifest;
+struct profiledb;
 struct stat;
 struct storage_base;
 struct storage_site;
@@ -55,6 +56,14 @@ struct storage {
     bool is_scratch; /* it never gets a final name */
 
     struct storage_base *base; /* of an update; or NULL */
+    struct storage_update {    /* update/storage_update.c */
+        int (*apply)(struct storage *s, struct err *e); /* gives the names */
+        struct profiledb *db;
+        struct manifest *manifest; /* `m` */
+        struct bitfield *wanted;   /* files; NULL: all */
+        char *notice;              /* under the lock */
+        bool brings_back, is_done;
+    } update;
 
     pthread_mutex_t lock;
     struct storage_stamp *stamps; /* what files must look like, or NULL */

@@ -465,7 +465,9 @@ static int sync_and_place(struct storage *s, struct err *e)
     if (dir < 0) {
         return dir;
     }
-    rv = s->chosen != NULL ? place_chosen(s, dir, e) : place_whole(s, dir, e);
+    rv = s->base != NULL     ? s->update.apply(s, e)
+         : s->chosen != NULL ? place_chosen(s, dir, e)
+                             : place_whole(s, dir, e);
     close(dir);
     return rv;
 }
@@ -525,6 +527,11 @@ int storage_finish_some(struct storage *s, const struct bitfield *files,
 
     s->chosen = choice_copy(files);
     choice_add(s->chosen, s->placed); /* they keep their stamps */
+    for (uint32_t i = 0; i < s->m->file_count; i++) {
+        if (!bitfield_test(all, i)) {
+            bitfield_clear(s->chosen, i);
+        }
+    }
     rv = complete_files(s, e);
     for (uint32_t i = 0; i < s->m->file_count; i++) {
         const struct manifest_file *f = &s->m->files[i];

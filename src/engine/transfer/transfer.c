@@ -29,8 +29,10 @@
 #include "engine/transfer/transfer_receipt.h"
 #include "engine/transfer/transfer_queue.h"
 #include "engine/transfer/transfer_stage.h"
+#include "engine/transfer/transfer_update.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/transfer_wait.h"
+#include "engine/update/storage_update.h"
 #include "net/conn.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
@@ -41,6 +43,7 @@
 #include "wire/manifest.h"
 
 static void on_opened(void *arg, const struct filejob_opened *result);
+static void on_complete(void *arg);
 
 void transfer_announce(struct transfer *t, const char *event)
 {
@@ -60,6 +63,11 @@ static void on_swarm_stopped(void *arg)
     struct transfer *t = arg;
 
     transfer_swarm_ended(t);
+    if (t->record->has_base && !t->record->complete && !t->core->is_stopping &&
+        !transfer_is_lost(t) &&
+        storage_update_is_done(content_storage(t->content))) {
+        on_complete(t); /* its renames could not be stopped any more */
+    }
     transfer_receipt_save(t);
     if (transfer_is_in(t, STAGE_LOST)) {
         transfer_close_files(t);
@@ -107,6 +115,7 @@ static void on_stamped(void *arg, int code, const char *why,
     if (code == 0) {
         free(t->record->stamps);
         t->record->stamps = stamps;
+        transfer_update_end(t);
         transfer_update_row(t);
     } else {
         core_warn(t->core, 0, "not_stored", t->record->group, "%s: %s",
@@ -133,9 +142,15 @@ static void on_complete(void *arg)
     struct transfer *t = arg;
     const struct group *g = group_find(t->core, t->record->group);
 
+    if (t->record->has_base && !transfer_update_finish(t)) {
+        return;
+    }
     t->record->complete = true;
     transfer_receipt_finish(t);
     transfer_choice_finish(t);
+    if (t->record->has_base && t->is_damaged) {
+        t->record->good = choice_copy(content_verified(t->content));
+    }
     transfer_take_stamps(t, FILEJOB_STAMPS_HASHED);
     if (g != NULL &&
         listing_state(&t->record->listing, group_roster(g)) != LISTING_COUNTS) {
@@ -505,6 +520,21 @@ bool transfer_go_away(struct transfer *t, enum place_state state,
     return true;
 }
 
+static void open_files(struct transfer *t, enum filejob_origin origin,
+                       const char *leaves_path)
+{
+    struct profiledb *db = profile_db(t->core->profile);
+
+    t->jobs++;
+    if (t->record->has_base && !t->record->complete) {
+        filejob_open_update(t->core->port, db, t->record, origin,
+                            storage_update_open, on_opened, t);
+    } else {
+        filejob_open(t->core->port, db, t->record, origin, leaves_path,
+                     on_opened, t);
+    }
+}
+
 void transfer_come_back(struct transfer *t)
 {
     if (!transfer_is_lost(t) || t->core->is_stopping) {
@@ -521,9 +551,7 @@ void transfer_come_back(struct transfer *t)
         return;
     }
     transfer_move(t, STAGE_OPENING, NULL);
-    t->jobs++;
-    filejob_open(t->core->port, profile_db(t->core->profile), t->record,
-                 FILEJOB_DISK, NULL, on_opened, t);
+    open_files(t, FILEJOB_DISK, NULL);
 }
 
 /* ---- Opening ------------------------------------------------------------ */
@@ -571,6 +599,7 @@ static void take_files(struct transfer *t, const struct filejob_opened *result)
     if (t->origin == FILEJOB_DISK && t->record->complete) {
         t->record->wish = t->row->run == INDEX_RUN ? ITEM_RUN : ITEM_STOPPED;
     }
+    t->record->is_withdrawn |= t->row->wish != INDEX_THIS_VERSION;
     setup.verified = result->verified;
     t->content = content_new(&setup);
     content_set_origin(t->content, t->is_origin);
@@ -584,6 +613,9 @@ static void take_files(struct transfer *t, const struct filejob_opened *result)
     if (transfer_is_going(t)) {
         transfer_try_remove(t);
         return;
+    }
+    if (t->record->complete) {
+        transfer_update_end(t); /* a kill may have come before it */
     }
     if (result->was_there) {
         transfer_move(t, STAGE_QUEUED, NULL);
@@ -650,7 +682,9 @@ void transfer_adopt(struct core *c, struct item_record *r,
     t->core = c;
     t->record = r;
     t->origin = origin;
-    t->asked = origin == FILEJOB_DOWNLOAD ? choice_copy(r->chosen) : NULL;
+    t->asked = origin == FILEJOB_DOWNLOAD && !r->has_base
+                   ? choice_copy(r->chosen)
+                   : NULL;
     r->is_original = r->is_original || origin == FILEJOB_SHARE;
     memcpy(t->hash, r->manifest->hash, MANIFEST_HASH);
     hex_encode(t->hash, MANIFEST_HASH, t->hex);
@@ -660,7 +694,5 @@ void transfer_adopt(struct core *c, struct item_record *r,
     transfer_receipt_open(t);
     enter_index(t);
     transfer_answer_later(t, request, NULL, NULL);
-    t->jobs++;
-    filejob_open(c->port, profile_db(c->profile), r, origin, leaves_path,
-                 on_opened, t);
+    open_files(t, origin, leaves_path);
 }

@@ -117,7 +117,7 @@ void transfer_incoming(struct core *c, const uint8_t hash[32],
 void transfer_changed_on_disk(struct core *c, const uint8_t hash[32],
                               const char *why);
 void transfer_unpublished(struct core *c, const uint8_t hash[32],
-                          const char *by);
+                          const char *by, bool is_replaced);
 /* Stop all of a group (NULL: of every group); `why` is shown and answered. */
 void transfer_enter_group(struct core *c, const char *group);
 void transfer_leave_group(struct core *c, const char *group, const char *why);

@@ -15,6 +15,7 @@
 #include "engine/transfer/transfer_stage.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/transfer_wait.h"
+#include "engine/update/storage_update.h"
 #include "util/bitfield.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -86,10 +87,18 @@ void transfer_choice_reopen(struct transfer *t, filejob_opened_cb on_opened)
     t->asked = t->more;
     t->more = NULL;
     before = choice_copy(r->chosen);
-    choice_add(r->chosen, t->asked);
+    if (r->chosen != NULL) {
+        choice_add(r->chosen, t->asked);
+    }
     r->complete = false;
     r->wish = ITEM_RUN;
     t->jobs++;
+    if (r->has_base) {
+        bitfield_free(before);
+        filejob_open_update(t->core->port, profile_db(t->core->profile), r,
+                            FILEJOB_DISK, storage_update_open, on_opened, t);
+        return;
+    }
     filejob_reopen(t->core->port, profile_db(t->core->profile), r,
                    was_complete ? t->asked : NULL, before, on_opened, t);
 }
@@ -127,7 +136,7 @@ void transfer_choice_opened(struct transfer *t,
         t->sum = choice_tally_new();
     }
     if (t->origin == FILEJOB_DOWNLOAD && t->asked == NULL &&
-        r->chosen != NULL) {
+        r->chosen != NULL && !r->has_base) {
         t->asked = bitfield_new(bitfield_size(r->chosen)); /* begun earlier */
         bitfield_set_all(t->asked);
     }
@@ -140,7 +149,7 @@ void transfer_choice_opened(struct transfer *t,
         core_notice(t->core, NOTICE_ERROR, r->group, r->name, "%s: %s", r->name,
                     result->refusal.text);
         transfer_answer_waiters(t, result->refusal.code, result->refusal.text);
-    } else if (t->asked != NULL) {
+    } else if (t->asked != NULL && !r->has_base) {
         tell_in_the_way(t);
     }
     bitfield_free(t->asked);
@@ -165,8 +174,9 @@ void transfer_choice_finish(struct transfer *t)
     } else if (STAILQ_EMPTY(&t->waiters) || transfer_has_command(t)) {
         /* Orders without a command are told together. */
         core_notice(t->core, NOTICE_DONE, r->group, r->name,
-                    _("%s is verified: %s/%s"), r->name, r->directory,
-                    r->file_name);
+                    r->has_base ? _("%s is up to date: %s/%s")
+                                : _("%s is verified: %s/%s"),
+                    r->name, r->directory, r->file_name);
     }
     transfer_names_tell(t);
 }

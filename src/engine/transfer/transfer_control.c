@@ -13,6 +13,7 @@
 #include "engine/store/content.h"
 #include "engine/store/item.h"
 #include "engine/tracker/membership.h"
+#include "engine/tracker/profile.h"
 #include "engine/transfer/announce.h"
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_check.h"
@@ -20,6 +21,7 @@
 #include "engine/transfer/transfer_internal.h"
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_stage.h"
+#include "engine/transfer/transfer_update.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/transfer_wait.h"
 #include "net/conn.h"
@@ -28,6 +30,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 /* Not for those that members ask for, which may never end. */
 bool transfer_wait_opened(struct core *c, uint64_t request,
@@ -262,6 +265,7 @@ void transfer_set_listing(struct transfer *t, const struct listing *l,
     }
     r->listing = *l;
     r->is_withdrawn = false;
+    t->row->wish = INDEX_THIS_VERSION;
     snprintf(r->publisher, sizeof r->publisher, "%s", publisher);
     if (t->core->on_item != NULL) {
         t->core->on_item(t->core, t->hash);
@@ -354,19 +358,27 @@ void transfer_incoming(struct core *c, const uint8_t hash[32],
 }
 
 void transfer_unpublished(struct core *c, const uint8_t hash[32],
-                          const char *by)
+                          const char *by, bool is_replaced)
 {
     struct index_row *row = index_get(c->index, hash);
 
     if (row == NULL || row->state == INDEX_ORDERED ||
+        row->wish != INDEX_THIS_VERSION ||
         (row->transfer != NULL && transfer_is_going(row->transfer))) {
         return;
     }
-    core_notice(c, NOTICE_INFO, row->group, row->name,
-                _("%s was withdrawn from %s by %s, says the tracker; your copy "
-                  "stays on disk"),
-                row->name, row->group, by);
-    transfer_pool_forget(c, row, 0);
+    if (!is_replaced) {
+        core_notice(
+            c, NOTICE_INFO, row->group, row->name,
+            _("%s was withdrawn from %s by %s, says the tracker; your copy "
+              "stays on disk"),
+            row->name, row->group, by);
+    }
+    if (row->is_original && text_equal(row->by, profile_user_id(c->profile))) {
+        transfer_pool_forget(c, row, 0);
+    } else {
+        transfer_update_retire(c, row, is_replaced);
+    }
 }
 
 void transfer_enter_group(struct core *c, const char *group)

@@ -75,7 +75,11 @@ static void tell_removed(struct transfer *t, const char *changed)
     const struct item_record *r = t->record;
     char *name = spelling_shown(r->name), *text = NULL;
 
-    if (t->data == TRANSFER_DATA_GOES && changed != NULL) {
+    if (r->has_base) {
+        text =
+            mem_printf(_("the update of %s is ended; what is in %s/%s stays"),
+                       name, r->directory, r->file_name);
+    } else if (t->data == TRANSFER_DATA_GOES && changed != NULL) {
         text = mem_printf(
             _("%s is removed, but what has changed on disk stays: %s"), name,
             changed);
@@ -186,8 +190,8 @@ static bool is_used_by_other(const struct transfer *t)
 void transfer_remove_data(struct transfer *t, bool with_original,
                           uint64_t request)
 {
-    bool keeps =
-        !with_original && (t->record->is_original || is_used_by_other(t));
+    bool keeps = !with_original && !t->record->has_base &&
+                 (t->record->is_original || is_used_by_other(t));
 
     remove_as(t, keeps ? TRANSFER_DATA_KEPT : TRANSFER_DATA_GOES, request);
 }

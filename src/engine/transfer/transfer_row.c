@@ -30,6 +30,7 @@ static bool is_called(const struct index_row *row, const char *group,
     struct listing l;
 
     if (row->state == INDEX_ORDERED ||
+        (row->wish == INDEX_NOT_WANTED && row->run != INDEX_RUN) ||
         (group != NULL && strcmp(row->group, group) != 0)) {
         return false;
     }

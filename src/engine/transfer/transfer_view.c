@@ -306,7 +306,7 @@ uint8_t *transfer_bitmap(const struct transfer *t, size_t *size)
     const struct bitfield *have;
     uint8_t *bits;
 
-    if (t->content == NULL) {
+    if (t->content == NULL || t->record->has_base) { /* nearly all is there */
         return NULL;
     }
     have = content_verified(t->content);

@@ -1,0 +1,105 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/order/order_older.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/group/group.h"
+#include "engine/index/index.h"
+#include "engine/order/order_book.h"
+#include "engine/transfer/transfer_view.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+static struct index_row *next_version(const struct order *o,
+                                      struct index_row *row)
+{
+    do {
+        row = o->by != NULL ? index_named(o->all->core->index, o->name, row)
+                            : NULL;
+    } while (row != NULL &&
+             (row->state == INDEX_ORDERED || strcmp(row->by, o->by) != 0 ||
+              strcmp(row->group_id, o->group_id) != 0));
+    return row;
+}
+
+static bool is_at_target(const struct order *o, const struct index_row *row)
+{
+    return strcmp(row->directory, o->target->directory) == 0 &&
+           (o->file_name == NULL || strcmp(row->file_name, o->file_name) == 0);
+}
+
+struct index_row *order_older(const struct order *o)
+{
+    struct index_row *row = NULL, *best = NULL;
+
+    while ((row = next_version(o, row)) != NULL) {
+        if (memcmp(row->hash, o->hash, INDEX_HASH) != 0 &&
+            (is_at_target(o, row) || (o->is_usual && !o->is_pinned)) &&
+            (best == NULL || (best->is_original != row->is_original
+                                  ? best->is_original
+                                  : row->serial > best->serial))) {
+            best = row;
+        }
+    }
+    return best != NULL && (!o->is_pinned || best->serial < o->serial) ? best
+                                                                       : NULL;
+}
+
+bool order_older_is_at(const struct index_row *a, const struct index_row *b)
+{
+    return strcmp(a->directory, b->directory) == 0 &&
+           strcmp(a->file_name, b->file_name) == 0;
+}
+
+void order_older_fix_target(struct order *o)
+{
+    struct index_row *row = NULL;
+    bool is_found = o->is_usual || o->file_name != NULL;
+
+    while (!is_found && (row = next_version(o, row)) != NULL) {
+        char *path = mem_printf("%s/%s", row->directory, row->file_name);
+
+        is_found = row->is_directory && strcmp(path, o->target->directory) == 0;
+        if (is_found) {
+            order_target_unref(o->target);
+            o->target = order_target_get(&o->all->targets, row->directory);
+            o->file_name = mem_strdup(row->file_name);
+        }
+        free(path);
+    }
+}
+
+int order_older_check(struct order *o, const struct transfer *older,
+                      const struct group *g)
+{
+    struct order_attempt *a = o->attempt;
+    const struct manifest *old = transfer_manifest(older);
+
+    if (!listing_is_by_author(&a->listing, group_roster(g))) {
+        return err_set(&a->err, P2P_EVERIFY,
+                       _("the new version of %s is signed by %s, not by who "
+                         "shared it, and so does not change your copy"),
+                       o->name, a->publisher);
+    }
+    if (listing_is_by_author(transfer_listing(older), group_roster(g)) &&
+        transfer_listing(older)->serial >= a->listing.serial) {
+        return err_set(&a->err, P2P_EVERIFY,
+                       _("your copy of %s is newer than what the tracker "
+                         "lists, and stays"),
+                       o->name);
+    }
+    if (old->has_base && a->manifest->has_base &&
+        memcmp(old->base, a->manifest->base, sizeof old->base) == 0) {
+        return err_set(&a->err, P2P_EEXIST,
+                       _("the new version of %s and your copy were both made "
+                         "from one earlier version, so yours stays; download "
+                         "the new one to another place"),
+                       o->name);
+    }
+    o->is_usual &= !old->has_hidden; /* they were asked for */
+    return 0;
+}

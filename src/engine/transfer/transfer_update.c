@@ -1,0 +1,196 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/transfer/transfer_update.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/core.h"
+#include "engine/index/index.h"
+#include "engine/store/content.h"
+#include "engine/store/item.h"
+#include "engine/store/storage.h"
+#include "engine/store/storage_choice.h"
+#include "engine/tracker/profile.h"
+#include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_internal.h"
+#include "engine/transfer/transfer_pool.h"
+#include "engine/transfer/transfer_stage.h"
+#include "engine/transfer/transfer_view.h"
+#include "engine/transfer/transfer_wait.h"
+#include "engine/update/storage_update.h"
+#include "util/bitfield.h"
+#include "util/intl.h"
+
+/* ---- The older version -------------------------------------------------- */
+
+static bool is_at_place_of(const struct index_row *a, const struct index_row *b)
+{
+    return strcmp(a->directory, b->directory) == 0 &&
+           strcmp(a->file_name, b->file_name) == 0;
+}
+
+static void halt(struct transfer *t, uint64_t request)
+{
+    struct item_record *r = t->record;
+
+    if (transfer_is_in(t, STAGE_OPENING)) {
+        transfer_postpone(t, request, halt);
+        return;
+    }
+    r->wish = r->complete ? ITEM_STOPPED : ITEM_PAUSED;
+    r->is_withdrawn = true;
+    transfer_remember(t);
+    transfer_withdraw(t);
+    transfer_end_swarm(t);
+    if (!transfer_is_lost(t) && !transfer_is_checking(t)) {
+        transfer_move(t, r->complete ? STAGE_STOPPED : STAGE_PAUSED, NULL);
+    }
+    transfer_answer_waiters(t, P2P_ECANCELED,
+                            _("it was withdrawn from its group"));
+}
+
+void transfer_update_retire(struct core *c, struct index_row *row,
+                            bool is_replaced)
+{
+    row->wish = is_replaced ? INDEX_NEWEST : INDEX_NOT_WANTED;
+    row->is_withdrawn = true;
+    transfer_pool_set_running(c, row, false);
+    if (row->transfer != NULL && !transfer_is_going(row->transfer)) {
+        halt(row->transfer, 0);
+    }
+    item_save_row(profile_db(c->profile), row);
+    index_changed(c->index, row);
+    core_stir(c);
+}
+
+bool transfer_update_hides(struct core *c, const struct index_row *row)
+{
+    const struct index_row *other = NULL;
+
+    if (row->wish == INDEX_NOT_WANTED && row->run != INDEX_RUN) {
+        return true;
+    }
+    while (row->state != INDEX_ORDERED && !row->is_original &&
+           (other = index_named(c->index, row->name, other)) != NULL) {
+        if (other->serial > row->serial && strcmp(other->by, row->by) == 0 &&
+            strcmp(other->group_id, row->group_id) == 0 &&
+            is_at_place_of(other, row)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool transfer_is_update(const struct transfer *t)
+{
+    return t->record->has_base;
+}
+
+static bool is_repair(const struct transfer *t)
+{
+    return t->record->has_base &&
+           memcmp(t->record->base, t->hash, sizeof t->hash) == 0;
+}
+
+bool transfer_update_prepare(struct transfer *older, struct item_record *r)
+{
+    const struct item_record *old = older->record;
+    bool is_update;
+
+    if (transfer_is_in(older, STAGE_OPENING)) {
+        return false;
+    }
+    if (older->row->wish == INDEX_NOT_WANTED ||
+        (!old->complete && (old->wish == ITEM_RUN || older->swarm != NULL))) {
+        transfer_update_retire(older->core, older->row, true);
+    }
+    if (old->complete ? old->has_base && older->jobs > 0
+                      : older->ending != NULL ||
+                            older->jobs > (unsigned)older->waits_for_group) {
+        return false;
+    }
+    is_update = !old->complete && old->has_base && !is_repair(older);
+    r->has_base = true;
+    r->inherits_part = !old->complete;
+    memcpy(r->base, is_update ? old->base : older->hash, sizeof r->base);
+    if (is_update) {
+        transfer_remove(older, false, 0);
+    }
+    return true;
+}
+
+/* ---- The end ------------------------------------------------------------ */
+
+static void open_anew(struct transfer *t)
+{
+    if (t->more == NULL) {
+        t->more = bitfield_new((uint32_t)t->record->manifest->file_count);
+    }
+    transfer_move(t, STAGE_QUEUED, NULL);
+    transfer_run(t);
+}
+
+/* Moved files were not among the verified, and the user's own are not. */
+static void take_placed(struct transfer *t, const struct bitfield *placed)
+{
+    struct item_record *r = t->record;
+    struct bitfield *verified = content_verified(t->content);
+
+    for (uint32_t i = 0; i < r->manifest->file_count; i++) {
+        bool is_placed = bitfield_test(placed, i);
+
+        choice_put_pieces(&r->manifest->files[i], verified, is_placed);
+        t->is_damaged |= !is_placed && choice_has(r->chosen, i) &&
+                         r->manifest->files[i].size > 0;
+    }
+}
+
+bool transfer_update_finish(struct transfer *t)
+{
+    struct storage *s = content_storage(t->content);
+    char *notice = storage_update_take_notice(s);
+
+    if (notice != NULL) {
+        core_notice(t->core, NOTICE_WARNING, t->record->group, t->record->name,
+                    "%s", notice);
+        free(notice);
+    }
+    if (!storage_update_is_done(s)) {
+        open_anew(t);
+        return false;
+    }
+    take_placed(t, storage_choice_placed(s));
+    return true;
+}
+
+void transfer_update_end(struct transfer *t)
+{
+    struct index_row *base = index_get(t->core->index, t->record->base);
+
+    if (!t->record->has_base) {
+        return;
+    }
+    if (base != NULL && base != t->row && base->state != INDEX_ORDERED &&
+        is_at_place_of(base, t->row)) {
+        transfer_pool_forget(t->core, base, 0);
+    }
+    t->record->has_base = t->record->keeps_deleted = false;
+    transfer_remember(t);
+}
+
+/* ---- Repairing ---------------------------------------------------------- */
+
+void transfer_update_repair(struct transfer *t, uint64_t request)
+{
+    struct item_record *r = t->record;
+
+    transfer_answer_later(t, request, NULL, NULL);
+    if (r->complete) {
+        transfer_update_end(t);
+        r->has_base = true;
+        memcpy(r->base, t->hash, sizeof r->base);
+        open_anew(t);
+    }
+}

@@ -1,0 +1,219 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Downloading again updates the copy where it lies, whatever comes between."""
+import os
+import shutil
+
+from clientlib import Lab, check, make_file, run, sha256, wait_for
+
+
+def tree(top):
+    paths = [os.path.join(folder, name) for folder, _, names in os.walk(top) for name in names]
+    return {os.path.relpath(path, top): sha256(path) for path in paths}
+
+
+class Folder:
+    """Shared by anna, and downloaded by bob."""
+
+    def __init__(self, lab, anna, bob, name, words=''):
+        self.anna, self.bob, self.name = anna, bob, name
+        self.source, self.copy = lab.path(name), lab.path('got', name)
+        self.seed = 0
+        self.write('a', 'b', 'sub/c', 'sub/d')
+        self.share()
+        bob.do('download_file club %s %s/ %s' % (name, lab.path('got'), words))
+        self.first = tree(self.copy)
+
+    def write(self, *paths, size=50000):
+        for path in paths:
+            self.seed += 1
+            os.makedirs(os.path.dirname(self.source + '/' + path), exist_ok=True)
+            make_file(self.source + '/' + path, size, self.name + str(self.seed))
+
+    def share(self):
+        self.anna.do('upload_file %s club' % self.source)
+
+    def update(self, words=''):
+        return self.bob.do('download_file club %s %s' % (self.name, words))
+
+    def rows(self):
+        return [row for row in self.bob.do('show_downloads') if row['name'] == self.name]
+
+    def is_current(self):
+        return tree(self.copy) == tree(self.source) and not os.path.exists(self.copy + '.part')
+
+    def begin_slowly(self):
+        """An update that has some of its files, and no command that waits."""
+        self.write('a', *['new/%d' % i for i in range(30)], size=16000)
+        self.share()
+        self.bob.do('limit down 32K')
+        self.bob.send('download_file club ' + self.name)
+        wait_for(lambda: len(tree(self.copy + '.part')) >= 3, 'the first files')
+        self.bob.kill()
+        self.bob.start()
+        check(tree(self.copy) == self.first, 'the old copy is whole meanwhile')
+        check(len(self.rows()) == 1, 'an update is one row')
+
+
+def in_place(lab, anna, bob):
+    f = Folder(lab, anna, bob, 'plain')
+    before = os.stat(f.copy + '/b')
+    f.write('a', 'e')
+    f.share()
+    os.rename(f.source + '/sub/c', f.source + '/moved')
+    os.remove(f.source + '/sub/d')
+    f.share()
+    f.update()
+    check(f.is_current(), 'a version is skipped')
+    after = os.stat(f.copy + '/b')
+    check((before.st_ino, before.st_ctime_ns) == (after.st_ino, after.st_ctime_ns),
+          'an unchanged file is not touched')
+    row, = f.rows()
+    check(row['total_down'] < 110000 and row['have'] == row['size'], 'only two files came')
+    os.remove(f.copy + '/b')
+    f.write('e')
+    f.share()
+    f.update(f.copy)
+    check(f.is_current(), 'by its own path; and what was deleted is back')
+    second = tree(f.copy)
+    f.write('a')
+    f.share()
+    f.update(lab.path('other') + '/')
+    check(tree(f.copy) == second and tree(lab.path('other', 'plain')) == tree(f.source),
+          'another place makes a new copy')
+    f.update(lab.path('got') + '/')
+    check(f.is_current(), 'and the old one can still be updated')
+
+
+def single_file(lab, anna, bob):
+    for size in 900000, 1500000, 10, 0, 70000:
+        anna.do('upload_file %s club' % make_file(lab.path('film'), size, size))
+        bob.do('download_file club film %s' % lab.path('got', 'mine'))
+        check(sha256(lab.path('got', 'mine')) == sha256(lab.path('film')), '%d bytes' % size)
+        check(not os.path.exists(lab.path('got', 'mine.part')), 'nothing is left')
+
+
+def choice(lab, anna, bob):
+    f = Folder(lab, anna, bob, 'part', '--only sub')
+    f.write('a', 'e', 'sub/c', 'sub/deep/f')
+    f.share()
+    f.update()
+    check(tree(f.copy) == {k: v for k, v in tree(f.source).items() if k.startswith('sub/')},
+          'the choice carries over, with what is new in its directory')
+
+
+def own_changes(lab, anna, bob):
+    f = Folder(lab, anna, bob, 'edited')
+    mine = sha256(make_file(f.copy + '/b', 100, 'mine'))
+    f.write('a')
+    f.share()
+    f.update()
+    check(tree(f.copy) == dict(tree(f.source), b=mine), 'a changed file stays')
+    f.write('sub/c')
+    f.share()
+    f.update()
+    check(tree(f.copy) == dict(tree(f.source), b=mine), 'also the next time')
+
+
+def original(lab, anna, bob):
+    os.mkdir(lab.path('bobs'))
+    anna.do('upload_file %s club' % make_file(lab.path('same'), 5000))
+    bob.do('upload_file %s club' % shutil.copy2(lab.path('same'), lab.path('bobs')))
+    before = sha256(lab.path('same'))
+    anna.do('upload_file %s club' % make_file(lab.path('same'), 6000, 2))
+    answer = bob.ask('download_file club same %s/' % lab.path('bobs'))
+    check(not answer['ok'] and 'is an original' in answer['error']['message'], str(answer))
+    check(sha256(lab.path('bobs', 'same')) == before, 'an original stays')
+
+
+def rule_2_a_withdrawal_removes_nothing(lab, anna, bob):
+    f = Folder(lab, anna, bob, 'withdrawn')
+    anna.do('unpublish club withdrawn')
+    wait_for(lambda: f.rows() == [], 'the withdrawal')
+    bob.stop()
+    bob.start()
+    check(f.rows() == [] and not bob.ask('download_file club withdrawn')['ok'], 'it is not listed')
+    bob.do('leave_group club')
+    bob.do('join_group club')
+    anna.do('accept_request club bob')
+    check(tree(f.copy) == f.first, 'neither that nor leaving removes a file')
+    f.write('a')
+    f.share()
+    wait_for(lambda: bob.ask('download_file club withdrawn')['ok'], 'the membership')
+    check(f.is_current() and len(f.rows()) == 1, 'and a later version updates the copy')
+
+
+def interrupted(lab, anna, bob):
+    f = Folder(lab, anna, bob, 'ended')
+    f.begin_slowly()
+    bob.do('pause ended')
+    bob.do('remove club ended')
+    check(tree(f.copy) == f.first and not os.path.exists(f.copy + '.part') and len(f.rows()) == 1,
+          'removing an update leaves the old copy, and its row')
+    bob.do('undo')
+    bob.do('forget club ended')
+    check(tree(f.copy) == f.first and tree(f.copy + '.part'), 'undo and forget keep what came')
+    bob.do('limit down off')
+    f.update()
+    check(f.is_current(), 'and it can be taken up')
+
+
+def newer_meanwhile(lab, anna, bob):
+    f = Folder(lab, anna, bob, 'overtaken')
+    f.begin_slowly()
+    bob.send('download_file club overtaken')
+    wait_for(lambda: len(tree(f.copy + '.part')) >= 8, 'more files')
+    came = {path: os.stat(f.copy + '.part/' + path).st_ino for path in tree(f.copy + '.part')}
+    swapped = max(came)
+    os.remove(f.source + '/' + swapped)
+    f.write(swapped + '/inside', size=100)
+    del came[swapped]
+    f.share()
+    check(bob.answer(60)['ok'] and f.is_current(), 'the command ends with the newest version')
+    check(all(os.stat(f.copy + '/' + path).st_ino == came[path] for path in came),
+          'what was verified is kept')
+    bob.do('limit down off')
+
+
+def rest_is_missing(lab, anna, bob):
+    f = Folder(lab, anna, bob, 'stalled')
+    f.begin_slowly()
+    anna.kill()
+    wait_for(lambda: 'files are in ' + f.copy in bob.log(), 'the notice')
+    now, wanted = tree(f.copy), tree(f.source)
+    check(len(now) > len(f.first) and f.rows()[0]['missing'], 'complete files have their names')
+    check(all(now[path] in (wanted[path], f.first.get(path)) for path in now), 'and each is whole')
+    bob.kill()
+    bob.start()
+    bob.do('limit down off')
+    anna.start()
+    wait_for(f.is_current, 'the rest, with no command')
+
+
+def kept_order(lab, anna, bob):
+    f = Folder(lab, anna, bob, 'kept')
+    f.write('a')
+    f.share()
+    wait_for(lambda: any(row['name'] == 'kept' and row['update_bytes'] == 50000
+                         for row in bob.do('list_files club')), 'the size of the update')
+    lab.tracker.stop()
+    check(not bob.ask('download_file club kept')['ok'] and len(f.rows()) == 1, 'it must wait')
+    bob.kill()
+    bob.start()
+    lab.tracker.start()
+    wait_for(f.is_current, 'a kept order updates')
+    check(not any(row['update'] for row in bob.do('list_files club') if row['name'] == 'kept'),
+          'and no update is left')
+
+
+def main():
+    with Lab() as lab:
+        anna = lab.member('anna', 'club')
+        bob = lab.member('bob', 'club', anna)
+        for part in (in_place, single_file, choice, own_changes, original, interrupted,
+                     newer_meanwhile, rule_2_a_withdrawal_removes_nothing, rest_is_missing,
+                     kept_order):
+            part(lab, anna, bob)
+
+
+run(main)
