@@ -200,6 +200,9 @@ static struct engine_setup engine_setup_of(const struct options *o)
                    << 20,
         .check_days =
             (unsigned)settings_number(&o->settings, SETTING_CHECK_DAYS),
+        .trash_days =
+            (unsigned)settings_number(&o->settings, SETTING_TRASH_DAYS),
+        .trash_yields = settings_on(&o->settings, SETTING_TRASH_YIELDS),
         .listen_host = o->listen.host,
         .listen_port = o->listen.port,
         .relay = (uint64_t)settings_number(&o->settings, SETTING_RELAY) << 10,

@@ -3,6 +3,7 @@
 
 #include "engine/command/frontcmd.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "engine/command/trackercmd.h"
@@ -10,12 +11,14 @@
 #include "engine/core/core.h"
 #include "engine/core/limits.h"
 #include "engine/tracker/session.h"
+#include "engine/update/trash.h"
 #include "util/contact.h"
 #include "util/err.h"
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/log.h"
 #include "util/mem.h"
+#include "util/spelling.h"
 #include "util/text.h"
 #include "util/units.h"
 
@@ -106,6 +109,10 @@ void frontcmd_setting(struct core *c, const struct command *command)
                                                 : LOG_LEVEL_WARN);
     } else if (text_equal(key, "look.units")) {
         units_use_decimal(text_equal(value, "decimal"));
+    } else if (text_equal(key, "download.trash-days") && value != NULL) {
+        trash_set_days((unsigned)strtoul(value, NULL, 10));
+    } else if (text_equal(key, "download.trash-yields") && value != NULL) {
+        trash_set_yielding(spelling_switch(value) == 1);
     } else if (key != NULL && value != NULL) {
         limits_setting(c->limits, key, value);
     }

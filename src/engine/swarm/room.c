@@ -14,6 +14,7 @@
 #include "engine/store/storage.h"
 #include "engine/store/storage_room.h"
 #include "engine/swarm/swarm_parts.h"
+#include "engine/update/trash.h"
 #include "net/loop.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -32,7 +33,7 @@ struct look {
     struct swarm *swarm; /* NULL: stopped */
     struct content *content;
     uint64_t wanted, reserve; /* bytes */
-    uint64_t free;
+    uint64_t free, trash;
     bool is_parked;
     bool holds_requests; /* only touched on the loop */
 };
@@ -76,6 +77,13 @@ static void look_work(void *arg)
                           storage_directory(content_storage(l->content)));
         measure(l);
     }
+    if (l->free < l->wanted + l->reserve && content_db(l->content) != NULL) {
+        l->trash =
+            trash_make_room(content_db(l->content), NULL,
+                            storage_directory(content_storage(l->content)),
+                            l->wanted + l->reserve - l->free);
+        measure(l);
+    }
 }
 
 static void look_drop(void *arg)
@@ -101,6 +109,12 @@ static void park(struct swarm *s, const struct look *l)
     } else {
         (void)err_set(&e, P2P_ENOSPC, _("%s is free, %s is kept free"),
                       units_size(l->free, left), units_size(l->reserve, kept));
+    }
+    if (l->trash > 0) {
+        (void)err_set(&e, P2P_ENOSPC,
+                      _("%s; the trash holds %s, which the setting "
+                        "download.trash-yields would free"),
+                      e.text, units_size(l->trash, kept));
     }
     s->above->park(s, P2P_ENOSPC, e.text);
 }

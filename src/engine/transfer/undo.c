@@ -12,17 +12,21 @@
 #include "engine/tracker/profile.h"
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_view.h"
+#include "engine/update/plan.h"
+#include "engine/update/trash.h"
 #include "net/loop.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
+enum { TRASH_CHECK_MS = 3600 * 1000 };
+
 struct clearing;
 
 struct undo {
     struct core *core;
-    struct timer *timer;
+    struct timer *timer, *trash_timer;
     struct clearing *clearing; /* under way */
 };
 
@@ -81,6 +85,30 @@ static void on_timer(void *arg)
     disk_submit(u->core->port, &job);
 }
 
+/* A plan does not wait for a login: its folder is between two versions. */
+static void expire_work(void *db)
+{
+    plan_resume_all(db);
+    trash_expire(db);
+}
+
+static void expire_done(void *db)
+{
+    (void)db;
+}
+
+static void on_trash_timer(void *arg)
+{
+    struct undo *u = arg;
+
+    disk_submit(u->core->port,
+                &(struct disk_job){.work = expire_work,
+                                   .done = expire_done,
+                                   .arg = profile_db(u->core->profile),
+                                   .class = DISK_NORMAL});
+    timer_start(u->trash_timer, TRASH_CHECK_MS);
+}
+
 struct undo *undo_new(struct core *c)
 {
     struct undo *u = mem_calloc(1, sizeof *u);
@@ -88,6 +116,8 @@ struct undo *undo_new(struct core *c)
     u->core = c;
     u->timer = timer_new(c->loop, on_timer, u);
     timer_start(u->timer, 0); /* what the last run left */
+    u->trash_timer = timer_new(c->loop, on_trash_timer, u);
+    timer_start(u->trash_timer, 0);
     return u;
 }
 
@@ -100,6 +130,7 @@ void undo_free(struct undo *u)
         u->clearing->undo = NULL;
     }
     timer_free(u->timer);
+    timer_free(u->trash_timer);
     free(u);
 }
 
@@ -109,6 +140,78 @@ void undo_soon(struct undo *u)
         timer_start(u->timer, (int64_t)REMOVAL_KEEP_S * 1000);
     }
     set_can_undo(u->core, true);
+}
+
+/* ---- The trash ---------------------------------------------------------- */
+
+struct trash_job {
+    struct core *core;
+    uint64_t request;
+    struct profiledb *db;
+    char *path, *to; /* of 'restore' */
+    struct rows rows;
+    struct err err;
+};
+
+static void trash_work(void *arg)
+{
+    struct trash_job *j = arg;
+    char *where;
+
+    if (j->path == NULL) {
+        trash_list(j->db, &j->rows);
+        return;
+    }
+    j->err.code = trash_restore(j->db, j->path, j->to, &where, &j->err);
+    core_add_field(&j->rows, "path", _("Path"), where != NULL ? where : "");
+    free(where);
+}
+
+static void trash_drop(void *arg)
+{
+    struct trash_job *j = arg;
+
+    rows_close(&j->rows);
+    free(j->path);
+    free(j->to);
+    free(j);
+}
+
+static void trash_done(void *arg)
+{
+    struct trash_job *j = arg;
+
+    if (j->err.code < 0) {
+        core_reply(j->core, j->request, j->err.code, j->err.text);
+    } else {
+        core_reply_rows(j->core, j->request, &j->rows);
+    }
+    trash_drop(j);
+}
+
+void undo_trash_command(struct core *c, const struct command *command)
+{
+    struct trash_job *j;
+
+    if (command->kind == COMMAND_RESTORE &&
+        (command->path == NULL || command->path[0] != '/' ||
+         (command->text != NULL && command->text[0] != '/'))) {
+        core_reply(c, command->request, P2P_EINVAL, NULL);
+        return;
+    }
+    j = mem_calloc(1, sizeof *j);
+    *j = (struct trash_job){
+        .core = c, .request = command->request, .db = profile_db(c->profile)};
+    rows_init(&j->rows, ROWS_FIELDS);
+    if (command->kind == COMMAND_RESTORE) {
+        j->path = mem_strdup(command->path);
+        j->to = mem_strdup(command->text);
+    }
+    disk_submit(c->port, &(struct disk_job){.work = trash_work,
+                                            .done = trash_done,
+                                            .drop = trash_drop,
+                                            .arg = j,
+                                            .class = DISK_NORMAL});
 }
 
 /* ---- Back --------------------------------------------------------------- */

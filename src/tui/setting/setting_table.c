@@ -180,6 +180,14 @@ static const struct setting table[SETTING_COUNT] = {
         "download.ask-remove", NULL, "on", N_("Ask before removing"), "",
         N_("Asks before a file is deleted from this computer."),
         NULL, SECTION_DOWNLOADS, SETTING_BOOL, 0, 0, true},
+    [SETTING_TRASH_DAYS] = {
+        "download.trash-days", NULL, "30", N_("Keep the trash"), N_("days"),
+        N_("What an update replaces or removes stays in the trash this long."),
+        NULL, SECTION_DOWNLOADS, SETTING_NUMBER, 0, 3650, true},
+    [SETTING_TRASH_YIELDS] = {
+        "download.trash-yields", NULL, "off", N_("Trash makes room"), "",
+        N_("Deletes the oldest trash when a download needs the room. Otherwise the download pauses."),
+        NULL, SECTION_DOWNLOADS, SETTING_BOOL, 0, 0, true},
 
     /* ---- Speed limits ---- */
     [SETTING_LIMIT_DOWN] = {

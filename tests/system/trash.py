@@ -1,0 +1,71 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""The trash of updates, also on a small disk of its own, which needs root."""
+import os
+import subprocess
+import sys
+
+from clientlib import Lab, check, make_file, run, sha256, wait_for
+
+MIB = 1 << 20
+
+
+def rule_3_trash_and_restore(lab, anna, bob, directory, name):
+    source, copy = lab.path(name), os.path.join(directory, name)
+    os.mkdir(source)
+    old = [sha256(make_file(source + '/' + one, 40000, one)) for one in 'abc']
+    anna.do('upload_file %s club' % source)
+    bob.do('download_file club %s %s' % (name, copy))
+    make_file(source + '/a', 40000, 'new')
+    os.remove(source + '/b')
+    anna.do('upload_file %s club' % source)
+    bob.do('download_file club ' + name)
+    rows = bob.do('trash')
+    check([row['path'] for row in rows] == [copy + '/a', copy + '/b'], 'both are in the trash')
+    check(all(os.stat(row['place']).st_dev == os.stat(copy).st_dev
+              and not row['place'].startswith(copy + '/') for row in rows),
+          'on the same file system, outside the item')
+    check(not bob.ask('upload_file %s club' % rows[0]['place'])['ok'], 'it cannot be shared')
+    check(not bob.ask('restore %s/a' % copy)['ok'], 'restore overwrites nothing')
+    bob.do('restore %s/a %s' % (copy, lab.path(name + '-a')))
+    bob.do('restore %s/b' % copy)
+    check([sha256(lab.path(name + '-a')), sha256(copy + '/b')] == old[:2], 'both are back')
+    check(bob.do('trash') == [], 'and have left the trash')
+
+
+def rule_3_no_room(lab, anna, bob, small):
+    def publish(seed):
+        anna.do('upload_file %s club' % make_file(lab.path('film'), 3 * MIB, seed))
+    for seed in 1, 2:
+        publish(seed)
+        bob.do('download_file club film %s/' % small)
+    publish(3)
+    bob.send('download_file club film')
+    wait_for(lambda: 'the trash holds' in bob.log(), 'the update pauses and says why')
+    bob.kill()
+    bob.options = [*bob.options, '--set', 'download.trash-yields=on']
+    bob.start()
+    check(len(bob.do('trash')) == 1, 'the trash is still there')
+    bob.do('login bob')
+    bob.do('download_file club film')
+    check(sha256(small + '/film') == sha256(lab.path('film')), 'the oldest trash makes room')
+
+
+def main():
+    with Lab() as lab:
+        anna = lab.member('anna', 'club')
+        bob = lab.member('bob', 'club', anna)
+        rule_3_trash_and_restore(lab, anna, bob, lab.path('got'), 'near')
+        small = lab.path('small')
+        os.mkdir(small)
+        if subprocess.call(['mount', '-t', 'tmpfs', '-o', 'size=8m', 'tmpfs', small]):
+            print('no file system of its own is to be had')
+            sys.exit(77)
+        try:
+            rule_3_trash_and_restore(lab, anna, bob, small, 'far')
+            rule_3_no_room(lab, anna, bob, small)
+        finally:
+            subprocess.call(['umount', '-l', small])
+
+
+run(main)
