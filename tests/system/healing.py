@@ -1,10 +1,16 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""A damaged copy gives its intact pieces."""
+"""A damaged copy gives its intact pieces, and is repaired from only the blocks that differ.
+With the argument "full" the file with flipped bytes has 2 GiB."""
 import os
-from typing import Iterable
+import random
+import sys
+from typing import Iterable, List
 
-from clientlib import Client, Lab, check, make_file, run, sha256
+from clientlib import Client, Lab, check, make_file, run, sha256, wait_for
+from placelib import fill, tree
+from profilelib import rows
+from samplelib import preload
 
 MIB = 1 << 20
 BLOCK = 16384
@@ -32,12 +38,122 @@ def intact_pieces_are_given(lab: Lab, alice: Client, bob: Client, carol: Client)
     check('bad data' not in carol.log(), 'and no bad byte')
 
 
+def flipped_bytes(lab: Lab, alice: Client, bob: Client, carol: Client) -> None:
+    size = 2048 * MIB if sys.argv[1:] == ['full'] else 32 * MIB
+    source = make_file(lab.path('image'), size, 2)
+    right = sha256(source)
+    alice.do('upload_file %s club' % source)
+    bob.do('download_file club image')
+    copy = bob.home + '/image'
+    dice = random.Random(1)
+    flip(copy, [n * BLOCK + dice.randrange(BLOCK) for n in dice.sample(range(size // BLOCK), 100)])
+    damaged = sha256(copy)
+    carol.do('download_file club image')
+    check(sha256(carol.home + '/image') == right, 'no receiver takes a flipped byte')
+    bob.refused('verify club image', 'verify')
+    check(sha256(copy) == damaged, 'a change with a new stamp is not repaired unasked')
+    bob.do('verify club image --repair')
+    check(sha256(copy) == right, 'the repair finds all')
+    fetched = size - bob.transfer('image')['reused']
+    check(fetched == 100 * BLOCK, '100 blocks are fetched: %d bytes' % fetched)
+    check(damaged in trashed(bob), 'the old content is in the trash')
+    flip(source, [0])
+    alice.refused('verify club image --repair', 'invalid')
+    os.remove(copy)
+    bob.do('verify club image --repair')
+    check(sha256(copy) == right, 'a copy that is gone is downloaded again')
+
+
+def trashed(client: Client) -> List[str]:
+    return [sha256(row['place']) for row in client.do('trash')]
+
+
+def changed_folder(lab: Lab, alice: Client, bob: Client) -> None:
+    source = fill(lab.path('album'), {'cut': MIB, 'grown': 70000, 'sub/gone': 500, 'empty': 0,
+                                      'same': 9000})
+    alice.do('upload_file %s club' % source)
+    bob.do('download_file club album')
+    top = bob.home + '/album'
+    os.truncate(top + '/cut', MIB // 2 + 5)
+    os.truncate(top + '/grown', 80000)
+    os.remove(top + '/sub/gone')
+    os.remove(top + '/empty')
+    make_file(top + '/own', 10)
+    same = os.stat(top + '/same')
+    bob.do('verify club album --repair')
+    os.remove(top + '/own')
+    check(tree(top) == tree(source), 'cut, grown and deleted files are right again')
+    check(os.stat(top + '/same').st_ctime_ns == same.st_ctime_ns, 'an intact file is not touched')
+    check(bob.transfer('album')['reused'] == MIB // 2 + 70000, 'what was left of them is reused')
+    bob.do('verify club album --repair')
+    bob.do('verify club album')
+
+
+def changed_blocks_travel(lab: Lab, alice: Client, bob: Client) -> None:
+    source = make_file(lab.path('disk'), 8 * MIB + 100, 3)
+    alice.do('upload_file %s club' % source)
+    bob.do('download_file club disk')
+    flip(source, [0, 5 * BLOCK, 3 * MIB])
+    os.truncate(source, 9 * MIB)
+    flip(source, [8 * MIB + 200])
+    alice.do('upload_file %s club' % source)
+    bob.do('download_file club disk')
+    check(sha256(bob.home + '/disk') == sha256(source), 'the next version is right')
+    check(bob.transfer('disk')['reused'] == 8 * MIB - 3 * BLOCK, 'only changed blocks travel')
+
+
+def restart(lab: Lab, client: Client, days: int) -> None:
+    """On a disk that misreads the file to which NAME.rot points, so many days later."""
+    client.do('list')
+    client.stop()
+    client.prefix = [
+        'env', 'BITROT=' + lab.path(client.name + '.rot'), 'CLOCKSHIFT=%d' % (days * 86400),
+        'LD_PRELOAD=%s %s %s' % (preload(lab, 'bitrot'), preload(lab, 'clockshift'),
+                                 os.environ.get('LD_PRELOAD', '')),
+        'ASAN_OPTIONS=%s:verify_asan_link_order=0' % os.environ.get('ASAN_OPTIONS', '')]
+    client.start()
+
+
+def rule_10_decay(lab: Lab, alice: Client) -> None:
+    dora = lab.member('dora', 'club', alice)
+    erin = lab.member('erin', 'club', alice)
+    source = fill(lab.path('letters'), {'rots': 300000, 'edited': 100, 'deleted': 100})
+    erin.do('upload_file %s club' % source)
+    dora.do('download_file club letters')
+    top = dora.home + '/letters'
+    mine = sha256(make_file(top + '/edited', 100, 9))
+    os.remove(top + '/deleted')
+    dora.refused('verify club letters', 'verify')
+    wait_for(lambda: b'scrub' in rows(dora, 'meta'), 'the first look')
+    inode = os.stat(top + '/rots').st_ino
+    os.symlink(top + '/rots', lab.path('dora.rot'))
+    restart(lab, dora, 31)
+    wait_for(lambda: os.stat(top + '/rots').st_ino != inode, 'the background check and repair')
+    os.remove(lab.path('dora.rot'))
+    check(sha256(top + '/rots') == sha256(source + '/rots'), 'decay is repaired unasked')
+    wait_for(lambda: [row['path'] for row in dora.do('trash')] == [top + '/rots'], 'the trash')
+    check(sha256(top + '/edited') == mine and sorted(os.listdir(top)) == ['edited', 'rots'],
+          'what the user changed or deleted stays so')
+
+    restart(lab, erin, 0)
+    os.symlink(source + '/rots', lab.path('erin.rot'))
+    inode = os.stat(source + '/rots').st_ino
+    erin.refused('verify club letters', 'verify')
+    wait_for(lambda: 'has decayed' in erin.log(), 'the owner of an original to be told')
+    check(erin.transfer('letters')['have'] == 200, 'the decayed file is not offered')
+    check(os.stat(source + '/rots').st_ino == inode, 'and not replaced')
+
+
 def main() -> None:
     with Lab() as lab:
         alice = lab.member('alice', 'club')
         bob = lab.member('bob', 'club', alice)
         carol = lab.member('carol', 'club', alice)
         intact_pieces_are_given(lab, alice, bob, carol)
+        changed_blocks_travel(lab, alice, bob)
+        flipped_bytes(lab, alice, bob, carol)
+        changed_folder(lab, alice, bob)
+        rule_10_decay(lab, alice)
 
 
 run(main)
