@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/command/downloadcmd.h"
 #include "engine/command/sharecmd.h"
 #include "engine/core/core.h"
 #include "engine/core/inflight.h"
@@ -24,6 +25,7 @@
 #include "engine/transfer/publication.h"
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_choice.h"
+#include "engine/transfer/transfer_heal.h"
 #include "engine/transfer/transfer_names.h"
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_receipt.h"
@@ -434,12 +436,38 @@ void itemcmd_sequential(struct core *c, const struct command *command)
                                               : transfer_choice_in_order);
 }
 
+/* Of a copy that is gone there is nothing to repair from. */
+static bool download_again(struct core *c, const struct transfer *t,
+                           uint64_t request)
+{
+    const struct index_row *row = index_get(c->index, transfer_hash(t));
+    struct command *again;
+
+    if (!row->is_away || row->is_unmounted || row->is_original) {
+        return false;
+    }
+    again = command_new(COMMAND_DOWNLOAD_FILE, request);
+    again->group = mem_strdup(row->group);
+    again->name = mem_strdup(row->name);
+    again->path = mem_printf(
+        "%s/%s", row->directory,
+        strcmp(row->file_name, row->name) != 0 ? row->file_name : "");
+    downloadcmd_run(c, again);
+    command_free(again);
+    return true;
+}
+
 void itemcmd_verify(struct core *c, const struct command *command)
 {
     struct transfer *t = find(c, command);
 
-    if (t != NULL) {
+    if (t == NULL) {
+        return;
+    }
+    if ((command->options & COMMAND_OPTION_REPAIR) == 0) {
         transfer_verify(t, command->request);
+    } else if (!download_again(c, t, command->request)) {
+        transfer_repair(t, command->request);
     }
 }
 

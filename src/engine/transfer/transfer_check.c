@@ -147,6 +147,30 @@ static void keep_verdict(struct item_record *r, const struct bitfield *good)
     }
 }
 
+/* Files that were whole under the stamp that they still have, and are not. */
+static void find_decayed(struct transfer *t, const struct bitfield *good)
+{
+    const struct item_record *r = t->record;
+    struct storage_stamp *now = storage_expected(content_storage(t->content));
+
+    bitfield_free(t->decayed);
+    t->decayed = bitfield_new((uint32_t)r->manifest->file_count);
+    for (uint32_t i = 0;
+         r->stamps != NULL && now != NULL && i < r->manifest->file_count; i++) {
+        const struct manifest_file *f = &r->manifest->files[i];
+
+        if (choice_has(r->chosen, i) && !choice_is_whole(f, good) &&
+            (r->good == NULL || choice_is_whole(f, r->good)) &&
+            storage_stamp_compare(&r->stamps[i], &now[i]) == STAMP_PROVEN) {
+            (void)bitfield_set(t->decayed, i);
+        }
+    }
+    free(now);
+    if (bitfield_count(t->decayed) > 0) {
+        transfer_postpone(t, 0, t->core->pool->heal);
+    }
+}
+
 static void refuse_blocked(struct transfer *t)
 {
     char *names = transfer_missing_text(t, MISSING_IN_SENTENCE);
@@ -168,9 +192,13 @@ static void answer(struct transfer *t, uint32_t bad, bool is_blocked)
     } else if (t->unreadable != NULL) {
         transfer_refuse_damaged(t, t->verify_request);
     } else {
-        core_reply(t->core, t->verify_request, P2P_EVERIFY,
-                   _("some pieces on disk no longer match; put the file back, "
-                     "share it again, or move it away and download it"));
+        core_reply(
+            t->core, t->verify_request, P2P_EVERIFY,
+            t->record->is_original
+                ? _("some pieces on disk no longer match; put the file "
+                    "back, share it again, or move it away and download it")
+                : _("some pieces on disk no longer match; 'verify "
+                    "--repair' downloads them again"));
     }
     t->verify_request = 0;
 }
@@ -179,6 +207,8 @@ static void on_hashed(void *arg, int code, const char *why,
                       struct bitfield *good)
 {
     struct transfer *t = arg;
+    bool repairs =
+        t->verify_request != 0 && t->verify_request == t->repair_request;
     uint32_t bad;
     bool is_blocked;
 
@@ -193,17 +223,27 @@ static void on_hashed(void *arg, int code, const char *why,
     content_doubt(t->content, NULL);
     bad = transfer_sum(t).pieces - transfer_sum(t).pieces_here +
           transfer_missing_count_grown(t);
-    if (code == 0) {
+    if (code == 0 && bad > 0 && !repairs) {
+        find_decayed(t, good);
+    }
+    if (code == 0 || repairs) {
         keep_verdict(t->record, good);
     }
     bitfield_free(good);
     note_damage(t, bad, code, why);
     is_blocked =
         bad > 0 ? transfer_has_blocked(t) : !transfer_choice_unblock(t);
-    if (bad > 0 || !is_blocked) {
-        tell_checked(t, bad);
+    if (repairs &&
+        (bad > 0 || is_blocked || t->record->manifest->is_directory)) {
+        /* A folder may lack links and empty files, which have no pieces. */
+        transfer_postpone(t, t->verify_request, t->core->pool->heal);
+        t->verify_request = 0;
+    } else {
+        if (bad > 0 || !is_blocked) {
+            tell_checked(t, bad);
+        }
+        answer(t, bad, is_blocked);
     }
-    answer(t, bad, is_blocked);
     transfer_move(t, STAGE_QUEUED, NULL);
     t->on_checked(t);
 }

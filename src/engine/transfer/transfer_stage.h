@@ -121,6 +121,7 @@ struct transfer_pool {
     size_t waking;
     bool is_pressed;
     struct places *places;
+    void (*heal)(struct transfer *t, uint64_t request); /* transfer_heal.h */
     uint64_t large_drops;
     struct map *reading; /* hash -> struct record_job */
     bool has_failed;     /* the last of those */
@@ -171,6 +172,8 @@ struct transfer {
     struct filejob_verify *verify;
     uint64_t verify_done;
     uint64_t verify_request;
+    uint64_t repair_request;  /* if that is it, a repair follows */
+    struct bitfield *decayed; /* files that may have; or NULL */
     void (*on_checked)(struct transfer *t);
     bool is_damaged;  /* complete once, but not every piece fits */
     char *unreadable; /* why: pieces could not be read; NULL: changed */

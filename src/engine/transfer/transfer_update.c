@@ -190,6 +190,7 @@ void transfer_update_repair(struct transfer *t, uint64_t request)
     if (r->complete) {
         transfer_update_end(t);
         r->has_base = true;
+        r->keeps_deleted = request == 0; /* only decay, then */
         memcpy(r->base, t->hash, sizeof r->base);
         open_anew(t);
     }

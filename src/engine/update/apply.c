@@ -137,6 +137,13 @@ static void hold(struct planner *p, const struct planfile *f)
     map_put_text(p->paths, f->path, h);
 }
 
+/* Then a stamp of a file that does not fit says that it has decayed. */
+static bool mends_decay(const struct apply_task *t)
+{
+    return !t->is_repair && memcmp(t->old->manifest->hash,
+                                   t->new->manifest->hash, MANIFEST_HASH) == 0;
+}
+
 /* Stamps are taken anew after a change, so they prove nothing without `good`.
  */
 static void load_held(struct planner *p)
@@ -157,6 +164,10 @@ static void load_held(struct planner *p)
         if (i < m->file_count && r->stamps != NULL &&
             (r->good == NULL || choice_is_whole(&m->files[i], r->good))) {
             f.stamp = r->stamps[i];
+        } else if (i < m->file_count && r->stamps != NULL &&
+                   r->stamps[i].inode != 0 && mends_decay(p->t)) {
+            f.stamp = r->stamps[i];
+            memset(f.root, 0, sizeof f.root); /* as an older content */
         }
         if (is_chosen(r, &f, i)) {
             hold(p, &f);
@@ -570,7 +581,8 @@ static int begin(struct planner *p)
         .in_place = bitfield_new(files),
         .stamps = mem_calloc(files + 1, sizeof *p->out->stamps)};
     p->home.fd = -1;
-    p->brings_back = t->brings_back || t->is_repair || !t->old->complete;
+    p->brings_back = t->brings_back || t->is_repair ||
+                     (!t->old->complete && !mends_decay(t));
     p->paths = map_new();
     p->taken = map_new();
     buf_init(&p->done, PACK_MAX);

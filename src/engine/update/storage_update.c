@@ -14,6 +14,7 @@
 #include "engine/disk/filecache.h"
 #include "engine/disk/layout.h"
 #include "engine/disk/naming.h"
+#include "engine/index/profiledb.h"
 #include "engine/store/choice.h"
 #include "engine/store/item.h"
 #include "engine/store/storage.h"
@@ -146,6 +147,24 @@ static bool find_part(const struct storage *s, const struct manifest *mark,
             (is_expected || part_adopt(mark, dir, s->part)));
 }
 
+/* It must not vouch for a new NAME.part, also after a power cut. */
+static int drop_journal(const struct storage *s, struct err *e)
+{
+    char *path = item_file(profiledb_dir(s->update.db), s->m->hash, "journal");
+    int rv = unlink(path) == 0 ? 1
+             : errno == ENOENT ? 0
+                               : err_from_errno(errno);
+
+    *strrchr(path, '/') = '\0';
+    rv = rv > 0 ? fd_sync_dir(path) : rv;
+    if (rv < 0) {
+        (void)err_set(e, rv, _("cannot write %s%s: %s"), path, "",
+                      _(err_text(rv)));
+    }
+    free(path);
+    return rv;
+}
+
 static int make_part(struct storage *s, const struct item_record *r,
                      bool is_new, struct err *e)
 {
@@ -164,7 +183,8 @@ static int make_part(struct storage *s, const struct item_record *r,
                 (void)bitfield_set(s->dirty, i);
             }
         }
-    } else if (rv == 0 && part_make(&mark, dir, s->part) < 0) {
+    } else if (rv == 0 && (rv = drop_journal(s, e)) == 0 &&
+               part_make(&mark, dir, s->part) < 0) {
         rv = errno == EEXIST ? err_set(e, P2P_EEXIST, _("%s%s exists already"),
                                        s->path, PART_SUFFIX)
                              : storage_refuse_top(s, s->part, e);
@@ -175,6 +195,12 @@ static int make_part(struct storage *s, const struct item_record *r,
 }
 
 /* ---- Applying ----------------------------------------------------------- */
+
+static bool is_own_base(const struct storage *s)
+{
+    return memcmp(s->base->record->manifest->hash, s->m->hash, MANIFEST_HASH) ==
+           0;
+}
 
 /* `new` is filled with borrowed members. */
 static struct apply_task task_of(const struct storage *s,
@@ -190,13 +216,12 @@ static struct apply_task task_of(const struct storage *s,
                                 .manifest = s->update.manifest,
                                 .layout = s->layout,
                                 .chosen = s->update.wanted};
-    return (struct apply_task){
-        .db = s->update.db,
-        .old = old,
-        .new = new,
-        .brings_back = s->update.brings_back,
-        .is_repair =
-            memcmp(old->manifest->hash, s->m->hash, MANIFEST_HASH) == 0};
+    return (struct apply_task){.db = s->update.db,
+                               .old = old,
+                               .new = new,
+                               .brings_back = s->update.brings_back,
+                               .is_repair =
+                                   s->update.brings_back &&is_own_base(s)};
 }
 
 static void take_result(struct storage *s, struct apply_result *result)
@@ -298,7 +323,8 @@ static struct storage *make_storage(struct profiledb *db,
     s->update.db = db;
     s->update.manifest = r->manifest;
     s->update.wanted = choice_copy(r->chosen);
-    s->update.brings_back = !r->keeps_deleted || !old->complete;
+    s->update.brings_back =
+        !r->keeps_deleted || (!old->complete && !is_own_base(s));
     s->placed = bitfield_new((uint32_t)count);
     s->skipped = bitfield_new(r->manifest->piece_count);
     s->stamps = mem_calloc(count + 1, sizeof *s->stamps);
