@@ -94,8 +94,8 @@ def changed_blocks_travel(lab: Lab, alice: Client, bob: Client) -> None:
     alice.do('upload_file %s club' % source)
     bob.do('download_file club disk')
     flip(source, [0, 5 * BLOCK, 3 * MIB])
-    os.truncate(source, 9 * MIB)
-    flip(source, [8 * MIB + 200])
+    with open(source, 'ab') as f:
+        f.write(b'x' * MIB)
     alice.do('upload_file %s club' % source)
     bob.do('download_file club disk')
     check(sha256(bob.home + '/disk') == sha256(source), 'the next version is right')
