@@ -12,7 +12,7 @@
 #include "engine/core/inflight.h"
 #include "engine/disk/disk.h"
 #include "engine/index/index.h"
-#include "engine/mirror/mirrors.h"
+#include "engine/mirror/mirrors_parts.h"
 #include "engine/mirror/survey.h"
 #include "engine/order/inquiry.h"
 #include "engine/place/placerow.h"
@@ -401,7 +401,7 @@ static void on_timer(void *arg)
 /* A disk that does not answer keeps one worker, and no more. */
 void changes_list_files(struct core *c, const struct command *command)
 {
-    struct changes *all = mirrors_changes(c->mirrors);
+    struct changes *all = c->mirrors->changes;
     struct count *n = command->group != NULL && LIST_EMPTY(&all->counts) &&
                               !core_is_of_screen(all->core, command->request)
                           ? start_count(all, command->group)

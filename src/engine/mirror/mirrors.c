@@ -15,6 +15,7 @@
 #include "engine/mirror/mirror.h"
 #include "engine/mirror/mirrorlist.h"
 #include "engine/mirror/mirrorplan.h"
+#include "engine/mirror/mirrors_parts.h"
 #include "engine/mirror/watches.h"
 #include "engine/place/placerow.h"
 #include "engine/tracker/profile.h"
@@ -23,14 +24,6 @@
 #include "util/log.h"
 #include "util/mem.h"
 #include "util/text.h"
-
-struct mirrors {
-    struct core *core;
-    struct mirror **all;
-    size_t count;
-    struct watches *watches;
-    struct changes *changes;
-};
 
 /* ---- The list ---------------------------------------------------------- */
 
@@ -57,16 +50,6 @@ struct mirrors *mirrors_new(struct core *c)
     v->watches = watches_new(c);
     v->changes = changes_new(c);
     return v;
-}
-
-struct watches *mirrors_watches(const struct mirrors *v)
-{
-    return v->watches;
-}
-
-struct changes *mirrors_changes(const struct mirrors *v)
-{
-    return v->changes;
 }
 
 /* Only those behind it move: who walks from the end misses none. */

@@ -17,18 +17,12 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-struct changes;
 struct core;
 struct command;
 struct mirrors;
-struct watches;
 
 struct mirrors *mirrors_new(struct core *c);
 void mirrors_free(struct mirrors *v); /* NULL is allowed */
-
-/* What follows the disk for other items; it lives and ends with `v`. */
-struct watches *mirrors_watches(const struct mirrors *v);
-struct changes *mirrors_changes(const struct mirrors *v);
 
 /* Go on with what was served before. After the items are loaded. */
 void mirrors_load(struct mirrors *v);

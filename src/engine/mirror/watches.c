@@ -12,7 +12,7 @@
 #include "engine/index/index.h"
 #include "engine/index/profiledb.h"
 #include "engine/mirror/dirscan.h"
-#include "engine/mirror/mirrors.h"
+#include "engine/mirror/mirrors_parts.h"
 #include "engine/mirror/treewatch.h"
 #include "engine/share/sharing.h"
 #include "engine/share/sharing_version.h"
@@ -434,7 +434,7 @@ void watches_load(struct watches *all)
 /* It begins anew, since the user has agreed to what is there now. */
 static void on_shared(const struct sharecmd *s)
 {
-    struct watches *all = mirrors_watches(s->core->mirrors);
+    struct watches *all = s->core->mirrors->watches;
     struct watch *old = find(all, s->group, s->name);
     bool goes_on = old != NULL && (s->has_old || s->takes_over ||
                                    strcmp(old->path, s->path) != 0);
@@ -471,7 +471,7 @@ void watches_share(struct core *c, const struct command *command)
 
 void watches_unwatch(struct core *c, const struct command *command)
 {
-    struct watches *all = mirrors_watches(c->mirrors);
+    struct watches *all = c->mirrors->watches;
     struct index_row *row = NULL;
     struct watch *w = NULL;
     struct err e = {0};

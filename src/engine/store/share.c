@@ -24,7 +24,6 @@
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "crypto/merkle.h"
@@ -217,11 +216,8 @@ static bool is_piece_length(uint32_t length)
 /* A file that was only renamed is as quiet as its content. */
 static bool is_fresh(const struct share *s, const struct storage_stamp *stamp)
 {
-    struct timespec now;
-    int64_t age_ms;
+    int64_t age_ms = clock_wall_ms() - stamp->ctime_ns / 1000000;
 
-    (void)clock_gettime(CLOCK_REALTIME, &now);
-    age_ms = now.tv_sec * 1000 + (now.tv_nsec - stamp->ctime_ns) / 1000000;
     return age_ms >= 0 && age_ms < SHARE_QUIET_MS &&
            carry_find(s->known, stamp) == 0;
 }
