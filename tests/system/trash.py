@@ -31,6 +31,10 @@ def rule_3_trash_and_restore(lab, anna, bob, directory, name):
     bob.do('restore %s/b' % copy)
     check([sha256(lab.path(name + '-a')), sha256(copy + '/b')] == old[:2], 'both are back')
     check(bob.do('trash') == [], 'and have left the trash')
+    os.rename(source + '/c', source + '/d')
+    anna.do('upload_file %s club' % source)
+    bob.do('download_file club ' + name)
+    check(bob.do('trash') == [] and not os.path.exists(copy + '.part'), 'a rename leaves nothing')
 
 
 def rule_3_no_room(lab, anna, bob, small):

@@ -511,13 +511,14 @@ static int take_results(struct planner *p)
     return rv;
 }
 
-/* Mostly only the directories of the built files are left of NAME.part. */
+/* NAME.part has the mark of the old version. Mostly only the directories of the
+ * built files are left in it. */
 static void clean_up(const struct planner *p, const char *part)
 {
     const struct item_record *r = p->t->new;
     int fd = part_open(r->manifest, p->home.fd, part);
     enum part_owner owner =
-        fd >= 0 ? part_owner(r->manifest, fd) : PART_FOREIGN;
+        fd >= 0 ? part_owner(p->t->old->manifest, fd) : PART_FOREIGN;
     bool is_ours = owner == PART_OURS;
 
     fd_close(fd);
