@@ -34,7 +34,7 @@ def story(lab, alice, screen):
     screen.type('/norw')
     screen.wait('Enter looks in all groups')
     screen.keys('Enter')
-    screen.wait('in all groups / norw', 'Norway.mkv .* films +✓')
+    screen.wait('in all groups / norw', r'Norway.mkv .* films +\d!? +✓')
     screen.wait('1 new', gone=True)
     print('ok: found in another group, and the one that was left is seen')
     screen.type(':members choir\n')

@@ -210,6 +210,8 @@ static void draw_here(const struct spot *s)
                                                            : _("nobody"));
     } else if (is_away(item)) {
         canvas_sign(s->c, s->x, s->y, GLYPH_NONE, ROLE_RULE);
+    } else if (version_has_update(item)) {
+        columns_put(s, ROLE_FRAME, _("old"));
     } else if (percent == 100 && main_item_is_complete(item) &&
                !is_heard(s->ui)) {
         canvas_sign(s->c, s->right ? s->x + s->width - 1 : s->x, s->y,

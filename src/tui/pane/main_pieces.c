@@ -12,6 +12,7 @@
 #include "tui/ui/band.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
+#include "tui/ui/version.h"
 #include "tui/ui/wording.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -29,6 +30,10 @@ static void say_done(const struct main_item *item, struct phrase *p)
 {
     const struct row_transfer *t = item->transfer;
 
+    if (version_has_update(item)) {
+        phrase_add(p, ROLE_FRAME, "%s", _("old version here"));
+        return;
+    }
     phrase_sign(p, ROLE_HAVE, GLYPH_DONE);
     if (t != NULL && t->is_partial) {
         phrase_add(p, ROLE_FRAME, _(" %u of %u files here"), t->files_here,

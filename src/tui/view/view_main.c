@@ -124,6 +124,9 @@ static const char *keys_of_files(const struct ui *ui)
     if (version_has_changes(item)) {
         return "S Enter s Space /";
     }
+    if (version_has_update(item)) {
+        return "d Enter F s Space / t z";
+    }
     if (state == TRANSFER_WAITING && item->transfer != NULL &&
         !text_equal(item->transfer->cause, "away") && !ui->main->t.wide) {
         return "Enter x C s Space / p t z";
