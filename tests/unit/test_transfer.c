@@ -100,6 +100,14 @@ void filejob_open(struct disk_port *port, struct profiledb *db,
     f.opened_arg = arg;
 }
 
+void filejob_open_update(struct disk_port *port, struct profiledb *db,
+                         struct item_record *r, enum filejob_origin origin,
+                         filejob_opener opener, filejob_opened_cb cb, void *arg)
+{
+    (void)opener;
+    filejob_open(port, db, r, origin, NULL, cb, arg);
+}
+
 void filejob_reopen(struct disk_port *port, struct profiledb *db,
                     struct item_record *r, const struct bitfield *wanted,
                     struct bitfield *before, filejob_opened_cb cb, void *arg)

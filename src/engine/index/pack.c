@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "util/bitfield.h"
 #include "util/buf.h"
 
 void pack_number(struct buf *out, uint64_t number)
@@ -81,4 +82,29 @@ const char *unpack_text(struct unpack *u)
         fail(u);
     }
     return size > 0 && !u->has_failed ? (const char *)bytes : NULL;
+}
+
+void pack_bits(struct buf *out, const struct bitfield *bits)
+{
+    size_t size = bits != NULL ? bitfield_wire_size(bits) : 0;
+
+    pack_number(out, size);
+    if (size > 0) {
+        bitfield_to_wire(bits, buf_reserve(out, size));
+        buf_commit(out, size);
+    }
+}
+
+struct bitfield *unpack_bits(struct unpack *u, size_t count)
+{
+    size_t size;
+    const uint8_t *wire = unpack_bytes(u, &size);
+    struct bitfield *bits = size > 0 ? bitfield_new((uint32_t)count) : NULL;
+
+    if (bits != NULL && bitfield_from_wire(bits, wire, size) < 0) {
+        bitfield_free(bits);
+        u->has_failed = true;
+        return NULL;
+    }
+    return bits;
 }

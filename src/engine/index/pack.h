@@ -9,6 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+struct bitfield;
 struct buf;
 
 enum { PACK_MAX = 1000 * 1000 * 1000 /* bytes: SQLite's limit for a value */ };
@@ -16,6 +17,7 @@ enum { PACK_MAX = 1000 * 1000 * 1000 /* bytes: SQLite's limit for a value */ };
 void pack_number(struct buf *out, uint64_t number);
 void pack_bytes(struct buf *out, const void *data, size_t size);
 void pack_text(struct buf *out, const char *text);
+void pack_bits(struct buf *out, const struct bitfield *bits); /* or NULL */
 
 /* After a field that does not fit, `has_failed` is set and all are empty. */
 struct unpack {
@@ -27,5 +29,8 @@ struct unpack {
 uint64_t unpack_number(struct unpack *u);
 const uint8_t *unpack_bytes(struct unpack *u, size_t *size); /* borrowed */
 const char *unpack_text(struct unpack *u);                   /* borrowed */
+
+/* NULL for none, and after a failure; bitfield_free(). */
+struct bitfield *unpack_bits(struct unpack *u, size_t count);
 
 #endif /* P2P_ENGINE_PACK_H */

@@ -10,7 +10,7 @@
 #include "engine/core/core.h"
 #include "engine/index/indexrow.h"
 #include "engine/order/order_target.h"
-#include "engine/order/orders.h"
+#include "engine/order/order_wish.h"
 #include "trust/listing.h"
 #include "util/err.h"
 

@@ -9,26 +9,13 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "engine/order/order_wish.h"
+
 struct catalog_file;
 struct core;
 struct err;
 struct listing;
 struct manifest;
-
-/* All borrowed. */
-struct order_wish {
-    const char *group; /* NULL: whichever of mine has it */
-    const char *words; /* the file, as typed */
-    const char *directory;
-    const char *file_name; /* NULL: its own */
-    const char *only;      /* paths in a folder, one a line; NULL: all */
-    bool is_usual;         /* nobody asked for this place */
-    bool is_sequential;
-    /* For orders_enqueue(). A follower's order brings back no file that the
-     * user has deleted. It is for one version, is not stored, and its end is
-     * told in no notice. */
-    bool is_followed;
-};
 
 /* c->orders: make it, read it after the items, and release it after the
  * workers. */
@@ -55,21 +42,6 @@ void orders_place_known(struct core *c, const struct order_wish *w,
 int orders_enqueue(struct core *c, const struct order_wish *w,
                    const struct catalog_file *f, struct err *e);
 
-/* `e` has code 0 when the item may go to this place. NULL: the engine ends. */
-typedef void (*orders_admitted_cb)(void *arg, const struct err *e,
-                                   const char *directory,
-                                   const char *file_name);
-
-struct orders_follower {
-    /* The manifest is known, and nothing is written yet. `w` has the place. */
-    void (*admit)(void *arg, const struct order_wish *w,
-                  const struct listing *l, const struct manifest *m,
-                  orders_admitted_cb cb, void *cb_arg);
-    /* `code` 0: it is here; P2P_ECANCELED: the user has removed it, or a
-     * command or a newer version has taken its place. Only takes a note. */
-    void (*on_end)(void *arg, const uint8_t hash[32], int code,
-                   const char *why);
-};
 void orders_set_follower(struct core *c, const struct orders_follower *f,
                          void *arg);
 void *orders_follower_arg(const struct core *c);

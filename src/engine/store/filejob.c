@@ -3,8 +3,6 @@
 
 #include "engine/store/filejob.h"
 
-#include <errno.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -13,18 +11,19 @@
 #include "engine/disk/disk.h"
 #include "engine/disk/layout.h"
 #include "engine/disk/naming.h"
+#include "engine/disk/part.h"
 #include "engine/index/profiledb.h"
 #include "engine/store/choice.h"
 #include "engine/store/content.h"
 #include "engine/store/item.h"
 #include "engine/store/journal.h"
 #include "engine/store/leaves.h"
+#include "engine/store/removal.h"
 #include "engine/store/storage.h"
 #include "engine/store/storage_choice.h"
 #include "engine/store/storage_sync.h"
 #include "util/bitfield.h"
 #include "util/fd.h"
-#include "util/log.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
@@ -73,22 +72,6 @@ static void opening_drop(void *arg)
     opening_free(o);
 }
 
-/* The item is saved by now. Without leaves they are made when a peer asks. */
-static void keep_leaves(const struct filejob_opening *o)
-{
-    char *to =
-        item_file(profiledb_dir(o->db), o->record->manifest->hash, "leaves");
-
-    if (o->record->manifest->piece_count <= JOURNAL_NEEDLESS) {
-        (void)unlink(o->leaves_path);
-    } else if (rename(o->leaves_path, to) != 0) {
-        log_warn("item", "cannot keep %s: %s", to,
-                 err_text(err_from_errno(errno)));
-        (void)unlink(o->leaves_path);
-    }
-    free(to);
-}
-
 /* A new item is refused when it cannot be stored. Of the many that a served
  * directory or an order would bring again, none waits for a commit. */
 static int save_new(struct filejob_opening *o, const struct item_record *r)
@@ -117,7 +100,7 @@ static int open_shared(struct filejob_opening *o)
         rv = save_new(o, r);
     }
     if (rv == 0 && o->leaves_path != NULL) {
-        keep_leaves(o);
+        leaves_keep(profiledb_dir(o->db), r->manifest, o->leaves_path);
     }
     return rv;
 }
@@ -932,4 +915,83 @@ filejob_verify_start(struct disk_port *port, struct content *content,
 void filejob_verify_cancel(struct filejob_verify *v)
 {
     v->ops = NULL;
+}
+
+/* ---- Forgetting -------------------------------------------------------- */
+
+struct forgetting {
+    struct content *content;
+    const struct item_record *record; /* borrowed */
+    bool delete_data;
+    char *changed; /* what stays for that reason, or NULL */
+    struct err err;
+    filejob_done_cb cb;
+    void *arg;
+};
+
+static void forgetting_free(void *arg)
+{
+    struct forgetting *f = arg;
+
+    content_unref(f->content);
+    free(f->changed);
+    free(f);
+}
+
+static void forget_work(void *arg)
+{
+    struct forgetting *f = arg;
+    const struct item_record *r = f->record;
+    struct profiledb *db = content_db(f->content);
+    const struct storage *s = content_storage(f->content);
+    const struct bitfield *files =
+        storage_is_complete(s) ? r->chosen : storage_choice_placed(s);
+    struct bitfield *ours = NULL;
+    char *top;
+
+    if (!f->delete_data) {
+        item_forget(db, content_manifest(f->content)->hash);
+        return;
+    }
+    if (r->has_base) { /* only NAME.part is its own */
+        files = ours = bitfield_new((uint32_t)r->manifest->file_count);
+    } else if (!r->is_original &&
+               (storage_is_complete(s) || r->chosen != NULL)) {
+        files = ours = removal_unchanged(r, files, &f->changed);
+    }
+    top = r->has_base ? part_name(r->file_name) : storage_top(s);
+    f->err.code = removal_take(db, r, top, files, &f->err);
+    bitfield_free(ours);
+    free(top);
+}
+
+static void forget_done(void *arg)
+{
+    struct forgetting *f = arg;
+
+    /* On success the text is the path of what stays, or NULL. */
+    f->cb(f->arg, f->err.code, f->err.code < 0 ? f->err.text : f->changed);
+    forgetting_free(f);
+}
+
+void filejob_forget(struct disk_port *port, struct content *content,
+                    const struct item_record *r, bool delete_data,
+                    filejob_done_cb cb, void *arg)
+{
+    struct forgetting *f = mem_calloc(1, sizeof *f);
+    struct disk_job job = {
+        .work = forget_work,
+        .done = forget_done,
+        .drop = forgetting_free,
+        .arg = f,
+        .lane = removal_lane(),
+        .class = DISK_NORMAL,
+    };
+
+    f->content = content_ref(content);
+    f->record = r;
+    f->delete_data = delete_data;
+    f->cb = cb;
+    f->arg = arg;
+    disk_submit(port, &job);
 }

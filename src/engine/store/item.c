@@ -303,17 +303,6 @@ static void put_details(const struct stored *s, const struct item_record *r,
     free(encoded);
 }
 
-static void pack_bits(struct buf *out, const struct bitfield *bits)
-{
-    size_t size = bits != NULL ? bitfield_wire_size(bits) : 0;
-
-    pack_number(out, size);
-    if (size > 0) {
-        bitfield_to_wire(bits, buf_reserve(out, size));
-        buf_commit(out, size);
-    }
-}
-
 static void put_bits(const struct stored *s, enum item_part part,
                      const struct bitfield *bits)
 {
@@ -665,21 +654,6 @@ static int read_names(const struct stored *s, struct item_record *r,
     }
     free(value);
     return rv == P2P_ENOENT && !is_needed ? 0 : rv;
-}
-
-/* NULL for none, and after a failure. */
-static struct bitfield *unpack_bits(struct unpack *u, size_t count)
-{
-    size_t size;
-    const uint8_t *wire = unpack_bytes(u, &size);
-    struct bitfield *bits = size > 0 ? bitfield_new((uint32_t)count) : NULL;
-
-    if (bits != NULL && bitfield_from_wire(bits, wire, size) < 0) {
-        bitfield_free(bits);
-        u->has_failed = true;
-        return NULL;
-    }
-    return bits;
 }
 
 static int read_bits(const struct stored *s, enum item_part part, size_t count,

@@ -6,6 +6,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdbool.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/uio.h>
@@ -17,6 +18,7 @@
 #include "engine/store/journal.h"
 #include "util/err.h"
 #include "util/fd.h"
+#include "util/log.h"
 #include "wire/manifest.h"
 
 /* Every piece has room for a full set. */
@@ -141,4 +143,19 @@ int leaves_write(int fd, const struct manifest *m, uint32_t piece,
     }
     return fd_pwrite_all(fd, leaves, (size_t)count * SHA256_SIZE,
                          offset_of(m, piece));
+}
+
+void leaves_keep(const char *state_dir, const struct manifest *m,
+                 const char *path)
+{
+    char *to = item_file(state_dir, m->hash, "leaves");
+
+    if (m->piece_count <= JOURNAL_NEEDLESS) {
+        (void)unlink(path);
+    } else if (rename(path, to) != 0) {
+        log_warn("item", "cannot keep %s: %s", to,
+                 err_text(err_from_errno(errno)));
+        (void)unlink(path);
+    }
+    free(to);
 }

@@ -18,6 +18,10 @@ bool leaves_are_kept(uint64_t file_size);
  * An item of one piece has none: P2P_ENOENT. Worker. */
 int leaves_open(const char *state_dir, const struct manifest *m);
 
+/* The file `path` becomes it; failing that, they are made when a peer asks. */
+void leaves_keep(const char *state_dir, const struct manifest *m,
+                 const char *path);
+
 /* Leaves of one piece. P2P_ENOENT when they were never stored, P2P_EVERIFY
  * when they are wrong or the file is empty. Worker. */
 int leaves_read(int fd, const struct manifest *m, uint32_t piece,

@@ -12,17 +12,13 @@
 #include <unistd.h>
 
 #include "engine/disk/beneath.h"
-#include "engine/disk/disk.h"
 #include "engine/disk/extras.h"
 #include "engine/disk/layout.h"
 #include "engine/disk/part.h"
 #include "engine/index/profiledb.h"
 #include "engine/store/choice.h"
-#include "engine/store/content.h"
-#include "engine/store/filejob.h"
 #include "engine/store/item.h"
 #include "engine/store/storage.h"
-#include "engine/store/storage_choice.h"
 #include "engine/store/storage_stamp.h"
 #include "util/bitfield.h"
 #include "util/clock.h"
@@ -675,83 +671,4 @@ void removal_make_room(struct profiledb *db, const char *directory)
         }
     }
     free(list);
-}
-
-/* ---- The job of filejob_forget() --------------------------------------- */
-
-struct forgetting {
-    struct content *content;
-    const struct item_record *record; /* borrowed */
-    bool delete_data;
-    char *changed; /* what stays for that reason, or NULL */
-    struct err err;
-    filejob_done_cb cb;
-    void *arg;
-};
-
-static void forgetting_free(void *arg)
-{
-    struct forgetting *f = arg;
-
-    content_unref(f->content);
-    free(f->changed);
-    free(f);
-}
-
-static void forget_work(void *arg)
-{
-    struct forgetting *f = arg;
-    const struct item_record *r = f->record;
-    struct profiledb *db = content_db(f->content);
-    const struct storage *s = content_storage(f->content);
-    const struct bitfield *files =
-        storage_is_complete(s) ? r->chosen : storage_choice_placed(s);
-    struct bitfield *ours = NULL;
-    char *top;
-
-    if (!f->delete_data) {
-        item_forget(db, content_manifest(f->content)->hash);
-        return;
-    }
-    if (r->has_base) { /* only NAME.part is its own */
-        files = ours = bitfield_new((uint32_t)r->manifest->file_count);
-    } else if (!r->is_original &&
-               (storage_is_complete(s) || r->chosen != NULL)) {
-        files = ours = removal_unchanged(r, files, &f->changed);
-    }
-    top = r->has_base ? part_name(r->file_name) : storage_top(s);
-    f->err.code = removal_take(db, r, top, files, &f->err);
-    bitfield_free(ours);
-    free(top);
-}
-
-static void forget_done(void *arg)
-{
-    struct forgetting *f = arg;
-
-    /* On success the text is the path of what stays, or NULL. */
-    f->cb(f->arg, f->err.code, f->err.code < 0 ? f->err.text : f->changed);
-    forgetting_free(f);
-}
-
-void filejob_forget(struct disk_port *port, struct content *content,
-                    const struct item_record *r, bool delete_data,
-                    filejob_done_cb cb, void *arg)
-{
-    struct forgetting *f = mem_calloc(1, sizeof *f);
-    struct disk_job job = {
-        .work = forget_work,
-        .done = forget_done,
-        .drop = forgetting_free,
-        .arg = f,
-        .lane = removal_lane(),
-        .class = DISK_NORMAL,
-    };
-
-    f->content = content_ref(content);
-    f->record = r;
-    f->delete_data = delete_data;
-    f->cb = cb;
-    f->arg = arg;
-    disk_submit(port, &job);
 }

@@ -622,6 +622,11 @@ char *storage_top(const struct storage *s)
                                         : storage_part_name(s);
 }
 
+const struct storage_base *storage_base(const struct storage *s)
+{
+    return s->base;
+}
+
 const struct bitfield *storage_skipped(const struct storage *s)
 {
     return s->skipped;

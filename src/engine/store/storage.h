@@ -61,13 +61,6 @@ const struct item_layout *storage_layout(const struct storage *s);
 char *storage_top(const struct storage *s); /* "NAME.part" or "NAME"; free() */
 bool storage_is_complete(const struct storage *s);
 
-/* What an update starts from. It never changes, so any thread may read it. */
-struct storage_base {
-    struct item_record *record; /* a copy of the stored one */
-    /* For each file, one of the base or UINT32_MAX. A placed file lies at the
-     * path of that one. Any other is built in NAME.part, and replaces it. */
-    uint32_t *files;
-};
 const struct storage_base *storage_base(const struct storage *s); /* or NULL */
 
 /* Pieces that are not to be loaded (NULL: none), and the bytes of the others.

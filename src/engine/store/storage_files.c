@@ -15,7 +15,7 @@
 #include "engine/disk/layout.h"
 #include "engine/store/choice.h"
 #include "engine/store/item.h"
-#include "engine/store/storage.h"
+#include "engine/store/storage_site.h"
 #include "engine/store/storage_stamp.h"
 #include "util/bitfield.h"
 #include "util/clock.h"
@@ -91,11 +91,6 @@ void storage_free(struct storage *s)
     free(s->name);
     free(s->directory);
     free(s);
-}
-
-const struct storage_base *storage_base(const struct storage *s)
-{
-    return s->base;
 }
 
 /* ---- Names -------------------------------------------------------------- */

@@ -29,7 +29,6 @@
 #include "engine/transfer/transfer_receipt.h"
 #include "engine/transfer/transfer_queue.h"
 #include "engine/transfer/transfer_stage.h"
-#include "engine/transfer/transfer_update.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/transfer_wait.h"
 #include "engine/update/storage_update.h"
@@ -115,7 +114,7 @@ static void on_stamped(void *arg, int code, const char *why,
     if (code == 0) {
         free(t->record->stamps);
         t->record->stamps = stamps;
-        transfer_update_end(t);
+        transfer_choice_end_update(t);
         transfer_update_row(t);
     } else {
         core_warn(t->core, 0, "not_stored", t->record->group, "%s: %s",
@@ -142,7 +141,8 @@ static void on_complete(void *arg)
     struct transfer *t = arg;
     const struct group *g = group_find(t->core, t->record->group);
 
-    if (t->record->has_base && !transfer_update_finish(t)) {
+    if (t->record->has_base && !transfer_choice_applied(t)) {
+        transfer_run(t);
         return;
     }
     t->record->complete = true;
@@ -615,7 +615,7 @@ static void take_files(struct transfer *t, const struct filejob_opened *result)
         return;
     }
     if (t->record->complete) {
-        transfer_update_end(t); /* a kill may have come before it */
+        transfer_choice_end_update(t); /* a kill may have come before it */
     }
     if (result->was_there) {
         transfer_move(t, STAGE_QUEUED, NULL);

@@ -4,12 +4,15 @@
 #include "engine/transfer/transfer_choice.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "engine/core/core.h"
 #include "engine/disk/layout.h"
+#include "engine/index/index.h"
 #include "engine/store/choice.h"
 #include "engine/store/content.h"
 #include "engine/store/item.h"
+#include "engine/store/storage_choice.h"
 #include "engine/tracker/profile.h"
 #include "engine/transfer/transfer_names.h"
 #include "engine/transfer/transfer_stage.h"
@@ -19,6 +22,8 @@
 #include "util/bitfield.h"
 #include "util/intl.h"
 #include "util/mem.h"
+
+enum { RENEWALS_MAX = 3 };
 
 static void set_order(struct transfer *t, bool is_sequential, uint64_t request)
 {
@@ -211,4 +216,73 @@ bool transfer_choice_unblock(struct transfer *t)
     }
     bitfield_free(back);
     return are_all_back;
+}
+
+/* ---- Updates ------------------------------------------------------------ */
+
+void transfer_choice_renew(struct transfer *t)
+{
+    if (t->more == NULL) {
+        t->more = bitfield_new((uint32_t)t->record->manifest->file_count);
+    }
+    transfer_move(t, STAGE_QUEUED, NULL);
+}
+
+/* Moved files were not among the verified, and the user's own are not. */
+static void take_placed(struct transfer *t, const struct bitfield *placed)
+{
+    const struct item_record *r = t->record;
+    struct bitfield *verified = content_verified(t->content);
+
+    for (uint32_t i = 0; i < r->manifest->file_count; i++) {
+        bool is_placed = bitfield_test(placed, i);
+
+        choice_put_pieces(&r->manifest->files[i], verified, is_placed);
+        t->is_damaged |= !is_placed && choice_has(r->chosen, i) &&
+                         r->manifest->files[i].size > 0;
+    }
+}
+
+bool transfer_choice_applied(struct transfer *t)
+{
+    const struct item_record *r = t->record;
+    struct storage *s = content_storage(t->content);
+    char *notice = storage_update_take_notice(s);
+
+    if (notice != NULL) {
+        core_notice(t->core, NOTICE_WARNING, r->group, r->name, "%s", notice);
+        free(notice);
+    }
+    if (storage_update_is_done(s)) {
+        t->renewals = 0;
+        take_placed(t, storage_choice_placed(s));
+        return true;
+    }
+    transfer_choice_renew(t);
+    if (++t->renewals % RENEWALS_MAX == 0) {
+        transfer_move(t, STAGE_FAILED,
+                      _("another program keeps changing its files; end it, "
+                        "then 'resume'"));
+        core_notice(t->core, NOTICE_ERROR, r->group, r->name, "%s: %s", r->name,
+                    t->reason);
+        transfer_answer_waiters(t, P2P_EVERIFY, t->reason);
+    }
+    return false;
+}
+
+void transfer_choice_end_update(struct transfer *t)
+{
+    struct item_record *r = t->record;
+    struct index_row *base = index_get(t->core->index, r->base);
+
+    if (!r->has_base) {
+        return;
+    }
+    if (base != NULL && base != t->row && base->state != INDEX_ORDERED &&
+        strcmp(base->directory, r->directory) == 0 &&
+        strcmp(base->file_name, r->file_name) == 0) {
+        t->core->pool->forget(t->core, base, 0);
+    }
+    r->has_base = r->keeps_deleted = false;
+    transfer_remember(t);
 }

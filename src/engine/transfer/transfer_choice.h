@@ -28,6 +28,17 @@ void transfer_choice_opened(struct transfer *t,
                             const struct filejob_opened *result);
 void transfer_choice_finish(struct transfer *t);
 
+/* An update is such a choice. Have it opened anew at the next transfer_run().
+ */
+void transfer_choice_renew(struct transfer *t);
+
+/* Its swarm has finished. False when the disk has changed meanwhile: it is
+ * renewed then, or has failed. */
+bool transfer_choice_applied(struct transfer *t);
+
+/* Its record is stored as complete: the base goes. */
+void transfer_choice_end_update(struct transfer *t);
+
 /* After hashing: choose again those that fit now. False when any other stays.
  */
 bool transfer_choice_unblock(struct transfer *t);

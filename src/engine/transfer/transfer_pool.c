@@ -623,6 +623,7 @@ static void on_change(void *arg, const struct index_row *row, bool is_removed)
 void transfer_pool_open(struct core *c)
 {
     c->pool = mem_calloc(1, sizeof *c->pool);
+    c->pool->forget = transfer_pool_forget;
     c->pool->groups = map_new();
     c->pool->reading = map_new();
     c->pool->heal = transfer_heal;

@@ -122,6 +122,7 @@ struct transfer_pool {
     bool is_pressed;
     struct places *places;
     void (*heal)(struct transfer *t, uint64_t request); /* transfer_heal.h */
+    void (*forget)(struct core *c, struct index_row *row, uint64_t request);
     uint64_t large_drops;
     struct map *reading; /* hash -> struct record_job */
     bool has_failed;     /* the last of those */
@@ -165,6 +166,7 @@ struct transfer {
     struct bitfield *more;    /* files to be added once nothing runs; or NULL */
     struct bitfield *asked;   /* those that it is being opened for */
     struct choice_tally *sum; /* of a folder whose files are open */
+    unsigned renewals;        /* of an update, in a row */
 
     /* transfer_check.c */
     struct bitfield *known; /* pieces that need not be hashed; NULL when no

@@ -8,19 +8,15 @@
 
 #include "engine/core/core.h"
 #include "engine/index/index.h"
-#include "engine/store/content.h"
 #include "engine/store/item.h"
-#include "engine/store/storage.h"
-#include "engine/store/storage_choice.h"
 #include "engine/tracker/profile.h"
 #include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_choice.h"
 #include "engine/transfer/transfer_internal.h"
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_stage.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/transfer_wait.h"
-#include "engine/update/storage_update.h"
-#include "util/bitfield.h"
 #include "util/intl.h"
 
 /* ---- The older version -------------------------------------------------- */
@@ -121,65 +117,6 @@ bool transfer_update_prepare(struct transfer *older, struct item_record *r)
     return true;
 }
 
-/* ---- The end ------------------------------------------------------------ */
-
-static void open_anew(struct transfer *t)
-{
-    if (t->more == NULL) {
-        t->more = bitfield_new((uint32_t)t->record->manifest->file_count);
-    }
-    transfer_move(t, STAGE_QUEUED, NULL);
-    transfer_run(t);
-}
-
-/* Moved files were not among the verified, and the user's own are not. */
-static void take_placed(struct transfer *t, const struct bitfield *placed)
-{
-    struct item_record *r = t->record;
-    struct bitfield *verified = content_verified(t->content);
-
-    for (uint32_t i = 0; i < r->manifest->file_count; i++) {
-        bool is_placed = bitfield_test(placed, i);
-
-        choice_put_pieces(&r->manifest->files[i], verified, is_placed);
-        t->is_damaged |= !is_placed && choice_has(r->chosen, i) &&
-                         r->manifest->files[i].size > 0;
-    }
-}
-
-bool transfer_update_finish(struct transfer *t)
-{
-    struct storage *s = content_storage(t->content);
-    char *notice = storage_update_take_notice(s);
-
-    if (notice != NULL) {
-        core_notice(t->core, NOTICE_WARNING, t->record->group, t->record->name,
-                    "%s", notice);
-        free(notice);
-    }
-    if (!storage_update_is_done(s)) {
-        open_anew(t);
-        return false;
-    }
-    take_placed(t, storage_choice_placed(s));
-    return true;
-}
-
-void transfer_update_end(struct transfer *t)
-{
-    struct index_row *base = index_get(t->core->index, t->record->base);
-
-    if (!t->record->has_base) {
-        return;
-    }
-    if (base != NULL && base != t->row && base->state != INDEX_ORDERED &&
-        is_at_place_of(base, t->row)) {
-        transfer_pool_forget(t->core, base, 0);
-    }
-    t->record->has_base = t->record->keeps_deleted = false;
-    transfer_remember(t);
-}
-
 /* ---- Repairing ---------------------------------------------------------- */
 
 void transfer_update_repair(struct transfer *t, uint64_t request)
@@ -188,10 +125,11 @@ void transfer_update_repair(struct transfer *t, uint64_t request)
 
     transfer_answer_later(t, request, NULL, NULL);
     if (r->complete) {
-        transfer_update_end(t);
+        transfer_choice_end_update(t);
         r->has_base = true;
         r->keeps_deleted = request == 0; /* only decay, then */
         memcpy(r->base, t->hash, sizeof r->base);
-        open_anew(t);
+        transfer_choice_renew(t);
+        transfer_run(t);
     }
 }

@@ -31,11 +31,4 @@ void transfer_update_repair(struct transfer *t, uint64_t request);
 void transfer_update_retire(struct core *c, struct index_row *row,
                             bool is_replaced);
 
-/* For transfer*.c. The swarm has finished: false when it must be opened anew.
- */
-bool transfer_update_finish(struct transfer *t);
-
-/* Its record is stored as complete, or goes: the base goes too. */
-void transfer_update_end(struct transfer *t);
-
 #endif /* P2P_ENGINE_TRANSFER_UPDATE_H */

@@ -1,0 +1,44 @@
+/* SPDX-License-Identifier: MIT */
+/* order_wish: what is ordered, and what a follower hears of its orders. */
+#ifndef P2P_ENGINE_ORDER_WISH_H
+#define P2P_ENGINE_ORDER_WISH_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct err;
+struct listing;
+struct manifest;
+
+/* All borrowed. */
+struct order_wish {
+    const char *group; /* NULL: whichever of mine has it */
+    const char *words; /* the file, as typed */
+    const char *directory;
+    const char *file_name; /* NULL: its own */
+    const char *only;      /* paths in a folder, one a line; NULL: all */
+    bool is_usual;         /* nobody asked for this place */
+    bool is_sequential;
+    /* For orders_enqueue(). A follower's order brings back no file that the
+     * user has deleted. It is for one version, is not stored, and its end is
+     * told in no notice. */
+    bool is_followed;
+};
+
+/* `e` has code 0 when the item may go to this place. NULL: the engine ends. */
+typedef void (*orders_admitted_cb)(void *arg, const struct err *e,
+                                   const char *directory,
+                                   const char *file_name);
+
+struct orders_follower {
+    /* The manifest is known, and nothing is written yet. `w` has the place. */
+    void (*admit)(void *arg, const struct order_wish *w,
+                  const struct listing *l, const struct manifest *m,
+                  orders_admitted_cb cb, void *cb_arg);
+    /* `code` 0: it is here; P2P_ECANCELED: the user has removed it, or a
+     * command or a newer version has taken its place. Only takes a note. */
+    void (*on_end)(void *arg, const uint8_t hash[32], int code,
+                   const char *why);
+};
+
+#endif /* P2P_ENGINE_ORDER_WISH_H */
