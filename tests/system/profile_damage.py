@@ -42,6 +42,11 @@ def fetch_all(lab, taker, what):
         taker.do('remove club ' + name)
 
 
+def read(path):
+    with open(path, 'rb') as f:
+        return f.read()
+
+
 def flip(path, at):
     with open(path, 'r+b') as f:
         f.seek(at)
@@ -63,8 +68,7 @@ def outcome(anna):
 
 def spoil(path, how):
     """In a database the bit is one of a name: free space is never read."""
-    with open(path, 'rb') as f:
-        data = f.read()
+    data = read(path)
     if how == 'emptied':
         os.truncate(path, 0)
     elif path.endswith('.db'):
@@ -85,8 +89,7 @@ def one_file(lab, anna, bob, path, how):
     what = '%s %s' % (path, how)
     name = os.path.basename(path)
     full = os.path.join(anna.state, path)
-    with open(full, 'rb') as f:
-        before = f.read()
+    before = read(full)
     if (name, how) == ('profile.db', 'flipped'):  # else the WAL has newer pages
         change(anna, 'PRAGMA user_version')
     spoil(full, how)
@@ -100,13 +103,14 @@ def one_file(lab, anna, bob, path, how):
         wait_for(lambda: SAYS.search(anna.log()), 'the warning: ' + what, 30)
         return
     use_everything(lab, anna, bob, what)
+    if name.endswith('.leaves'):  # each is rebuilt when a peer asks for it, which it need not
+        wait_for(lambda: read(full) == before or fetch_all(lab, bob, what), what + ': healed')
     word = 'leaves file' if name.endswith('.leaves') else name
     check(any(word in line and SAYS.search(line) for line in anna.log().splitlines()),
           what + ': said')
     anna.stop()
     if name != 'profile.db-commits' and not name.endswith('.journal'):
-        with open(full, 'rb') as f:
-            check(f.read() == before, what + ': healed')
+        check(read(full) == before, what + ': healed')
 
 
 def each_file(lab, anna, bob, copy, home):
