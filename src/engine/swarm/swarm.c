@@ -13,6 +13,7 @@
 #include "engine/policy/book.h"
 #include "engine/policy/picker.h"
 #include "engine/store/content.h"
+#include "engine/store/storage.h"
 #include "engine/swarm/busy.h"
 #include "engine/swarm/choke.h"
 #include "engine/swarm/fetch.h"
@@ -74,6 +75,7 @@ struct swarm *swarm_new(const struct swarm_setup *setup)
 {
     struct swarm *s = mem_calloc(1, sizeof *s);
     const struct bitfield *verified = content_verified(setup->content);
+    uint8_t held;
 
     s->loop = setup->loop;
     s->port = setup->port;
@@ -105,8 +107,10 @@ struct swarm *swarm_new(const struct swarm_setup *setup)
     s->held_ms = loop_now_ms(s->loop);
     s->hungry_ms = INT64_MIN / 2;
     s->sources = mem_calloc(s->m->piece_count + 1, 1);
+    /* The unchanged files of an update are reused too. */
+    held = storage_base(content_storage(s->content)) != NULL ? '=' : '.';
     for (uint32_t i = 0; i < s->m->piece_count; i++) {
-        s->sources[i] = bitfield_test(verified, i) ? '.' : '\0';
+        s->sources[i] = bitfield_test(verified, i) ? held : '\0';
     }
     state_init(&s->state, swarm_rules, "swarm",
                s->load ? SWARM_LOADING : SWARM_SERVING);

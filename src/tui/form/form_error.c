@@ -53,7 +53,8 @@ static const char *advice(enum command_kind kind, int code)
     case P2P_EAGAIN:
         return _("Wait a moment and try again.");
     case P2P_EVERIFY:
-        return _("The data has changed: share it again, or download it again.");
+        return _("The data has changed: share an original again, or repair a "
+                 "downloaded copy.");
     case P2P_EPIN:
         return _("Ask whoever runs the tracker whether it has a new "
                  "certificate. Until then give it no password.");

@@ -217,15 +217,18 @@ static void draw_with_note(struct ui *ui, const char *reason, bool focused,
 /* Of an update, in the last row; returns the rows that it took. */
 static int draw_reuse(const struct row_transfer *t, struct canvas *c)
 {
-    char reused[UNITS_TEXT], rest[UNITS_TEXT];
+    char size[UNITS_TEXT];
+    struct phrase p = {0};
 
     if (t == NULL || t->reused == 0 || c->height < PIECES_NOTE) {
         return 0;
     }
-    draw_format(
-        c, 1, c->height - 1, c->width - 2, ROLE_TEXT, _("%s reused, %s new"),
-        units_size(t->reused, reused),
-        units_size(t->size > t->reused ? t->size - t->reused : 0, rest));
+    phrase_add(&p, ROLE_TEXT, _("%s reused"), units_size(t->reused, size));
+    if (t->total_down > 0) {
+        phrase_add(&p, ROLE_TEXT, _(", %s downloaded"),
+                   units_size(t->total_down, size));
+    }
+    phrase_draw(&p, c, 1, c->height - 1, c->width - 2);
     return 1;
 }
 
