@@ -64,8 +64,8 @@ def old_version_stays(lab, anna, bob, evil):
     make_file(lab.path('photos', 'a-fifth'), 100)
     evil.heard.clear()
     anna.refused('upload_file %s lab' % lab.path('photos'), 'full')
-    order = [m for who, m, _ in evil.heard if who == 'anna' and m in ('item.put_part',
-                                                                    'item.unpublish')]
+    order = [m for who, m, _ in evil.heard
+             if who == 'anna' and m in ('item.put_part', 'item.unpublish')]
     check(order[:3] == ['item.put_part'] * 2 + ['item.unpublish'], 'the parts go first')
     check([r['hash'] for r in bob.do('list_files lab')] == [before['hash']], 'it is back')
     check(has(lab, bob, 'a-fourth'), 'and is served')
