@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: MIT
 """Make data/demo.tape anew: six people share files, and bob's screen is
-recorded while he loads a film from three of them and gives it to a fourth.
+recorded while he loads a film from three of them and gives it to a fourth,
+and then updates another film.
 
     builddir=build srcdir=. python3 tests/tui/record_demo.py [TAPE]
 
@@ -21,6 +22,7 @@ import netlab  # noqa: E402
 
 GROUP = 'holiday films'
 FILM = 'Summer 2026 in Norway.mkv'
+OLD_FILM = 'Winter 2025, long cut.mkv'
 LINES = {'alice': dict(up=20000, delay=4), 'carol': dict(up=24000, delay=2),
          'dave': dict(up=8000, delay=18)}
 EVERY = 700  # milliseconds between two tables of a kind that are kept
@@ -38,7 +40,7 @@ OLD = (('route.gpx', 1230, 2 * DAY, 'bob', True),
        ('IMG_10.JPG', 4500, 19 * DAY, 'dave', False),
        ('IMG_102.JPG', 3990, 19 * DAY, 'dave', False),
        ('subtitles/6', 15, 20 * DAY, 'dave', True),
-       ('Winter 2025, long cut.mkv', 39 << 10, 24 * DAY, 'alice', True),
+       (OLD_FILM, 39 << 10, 24 * DAY, 'alice', True),
        ('sound of the lake.flac', 21 << 10, 27 * DAY, 'erin', False),
        ('map of huts.pdf', 1800, 28 * DAY, 'bob', True),
        ('Autumn walk.mp4', 13 << 10, 52 * DAY, 'dave', True),
@@ -130,6 +132,25 @@ def prepare(lab, hosts):
     return people
 
 
+def update_film(bob, alice, host):
+    """She cuts three scenes anew, and only those travel."""
+    time.sleep(8)
+    with open(os.path.join(alice.home, OLD_FILM), 'r+b') as film:
+        for mib, kib in (4, 1500), (17, 3000), (30, 2000):
+            film.seek(mib << 20)
+            film.write(os.urandom(kib << 10))
+    alice.do('upload_file "%s" "%s"' % (film.name, GROUP))
+    host.cable(up=5000, delay=4)
+    bob.wait('update: ')
+    bob.type(':changes "%s"\n' % OLD_FILM)
+    bob.wait('Changes of')
+    time.sleep(5)
+    steps.press_until_gone(bob, 'd', 'Changes of')
+    bob.wait('reused')
+    bob.wait('Winter.*✓')
+    time.sleep(5)
+
+
 def tell_story(bob, people, hosts):
     bob.wait(FILM)
     bob.keys(':list_files "%s"' % GROUP, 'Enter')
@@ -147,6 +168,7 @@ def tell_story(bob, people, hosts):
     hosts['alice'].cable(up=0)
     people['dora'].answer()
     bob.wait('all here since')
+    update_film(bob, people['alice'], hosts['alice'])
     bob.keys('Down', 'Down', 'Enter')
     bob.wait('fjord 1.jpg')
     for key, sight in ('3', 'Members'), ('4', 'Users +[0-9]'):
@@ -184,8 +206,10 @@ def tidy(lab, text):
     now = int(re.search(r'now=(\d+)', text)[1])
     inside = (r'(?:fjord \d+.jpg|%s)' % NOTE,) + NEW[2][1:]
     for name, _, hours, _, _ in NEW + OLD + (SONG, inside):
-        text = re.sub(r'( name="?%s"? .* time=)\d+' % name.split('/')[0],
-                      r'\g<1>%d' % (now - 3600 * hours), text)
+        text = re.sub(  # a version that came during the recording stays new
+            r'( name="?%s"? .* time=)(\d+)' % name.split('/')[0],
+            lambda m: m[0] if int(m[2]) > now
+            else m[1] + str(now - 3600 * hours), text)
     return text.replace('11.78.0.', '192.0.2.')
 
 

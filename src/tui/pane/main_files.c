@@ -24,6 +24,7 @@ enum {
     FILES_BAR = 10,     /* columns of a bar, */
     FILES_PERSON = 12,  /* of the sharer at most, */
     FILES_COUNTED = 30, /* of names from which a folder's files are counted, */
+    FILES_AGED = 70,    /* of a list that has both ages and copies, */
     FILES_RATE = 6,     /* and of a rate with its arrow */
 };
 
@@ -549,6 +550,10 @@ void main_files_draw(struct ui *ui, int pane, struct canvas *c)
         if (a->draw == draw_now || a->draw == draw_person ||
             a->draw == draw_copies) {
             fit_column(ui, a, k.look, lines);
+        }
+        if (a->draw == draw_copies && a->look[0].width > 0 && top > 0 &&
+            c->width < FILES_AGED) {
+            fitted[MAIN_BY_AGE].look[0].width = 0; /* names need the room */
         }
     }
     columns_place(&k, c->width - 1);

@@ -9,7 +9,9 @@
 #include "msgq/event.h"
 #include "msgq/leftout.h"
 #include "msgq/rowfield.h"
+#include "tui/ui/main_state.h"
 #include "tui/ui/rowtext.h"
+#include "tui/ui/version.h"
 #include "tui/ui/wording.h"
 #include "tui/widget/qr.h"
 #include "util/buf.h"
@@ -31,7 +33,7 @@ static const char *const tables[ROWS_FIELDS][PLAINOUT_COLUMNS + 1] = {
     [ROWS_MEMBERS] = {"user", "role", "online", "since", "numbers",
                       "is_compared"},
     [ROWS_FILES] = {"name", "size", "have", "seeders", "publisher", "time",
-                    "state"},
+                    "state", "copies"},
     [ROWS_CONTENTS] = {"name", "files", "size", "have", "state"},
     [ROWS_TRANSFERS] = {"group", "name", "size", "have", "rate_down", "rate_up",
                         "peers", "state"},
@@ -64,6 +66,15 @@ static void pad(struct buf *out, int columns)
 
 /* Cells are made first, so that columns get the width of their widest. The
  * first row is the header. */
+/* In a follow rule 0 is no limit. */
+static bool is_unlimited(const struct rows *r, const struct rowfield *f,
+                         size_t i)
+{
+    return r->kind == ROWS_FOLLOWS &&
+           (text_equal(f->key, "max") || text_equal(f->key, "copies")) &&
+           rows_number(f, rows_at(r, i)) == 0;
+}
+
 static void rows_table(struct buf *out, const struct rows *r)
 {
     const struct rowfield *columns[PLAINOUT_COLUMNS];
@@ -79,7 +90,9 @@ static void rows_table(struct buf *out, const struct rows *r)
         for (k = 0; k < count; k++) {
             cells[i * count + k] =
                 i == 0 ? mem_strdup(_(columns[k]->heading))
-                       : rowtext_full(columns[k], rows_at(r, i - 1));
+                : is_unlimited(r, columns[k], i - 1)
+                    ? mem_strdup("-")
+                    : rowtext_full(columns[k], rows_at(r, i - 1));
             width = text_width(cells[i * count + k]);
             widths[k] = width > widths[k] ? width : widths[k];
         }
@@ -182,6 +195,22 @@ static void put_lines(struct buf *out, const char *lines)
     }
 }
 
+/* Below the table: "photos: 20 new, 1 changed". */
+static void put_versions(struct buf *out, const struct rows *r)
+{
+    for (size_t i = 0; r->kind == ROWS_FILES && i < r->count; i++) {
+        const struct main_item item = {.file = &r->files[i]};
+        char text[WORDING_SENTENCE];
+
+        if (version_summary(&item, false, text, sizeof(text))[0] != '\0') {
+            char *name = rowtext_full(rows_field(r->kind, "name"), item.file);
+
+            buf_printf(out, "%s: %s\n", name, text);
+            free(name);
+        }
+    }
+}
+
 void plainout_table(struct buf *out, const struct rows *rows)
 {
     if (lone_value(rows) != NULL) {
@@ -199,6 +228,7 @@ void plainout_table(struct buf *out, const struct rows *rows)
         put_lines(out, _("Nothing is new."));
     } else if (tables[rows->kind][0] != NULL) {
         rows_table(out, rows);
+        put_versions(out, rows);
     }
     if (rows->kind == ROWS_TRANSFERS && rows->count == 1) {
         put_report(out, &rows->transfers[0]);
