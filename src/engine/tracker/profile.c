@@ -90,6 +90,8 @@ static int save_small(const struct profile *p, const char *name,
         err_set(e, rv, _("cannot write %s: %s"), path, _(err_text(rv)));
     } else if (rv == 0) {
         profiledb_put(p->db, PROFILEDB_FILES, name, strlen(name), data, size);
+        (void)profiledb_flush(p->db,
+                              &(struct err){0}); /* else it is repeated */
     }
     free(path);
     return rv;
