@@ -93,6 +93,17 @@ def rule_9_served_tree(lab, anna, bob, into):
         arrives(into + '/' + path, write(top, path, 6))
 
 
+def replaced_while_it_comes(lab, anna, bob, into):
+    top = lab.path('slow')
+    bob.do('limit down 20K')
+    write(top, 'a', 1, 2000000)
+    anna.do('upload_file %s club' % top)
+    wait_for(lambda: os.path.exists(into + '/slow.part'), 'the download to begin')
+    write(top, 'a', 2)
+    anna.do('upload_file %s club' % top)
+    arrives(into + '/slow/a', top + '/a')
+
+
 def main():
     with Lab() as lab:
         anna = lab.member('anna', 'club')
@@ -100,6 +111,7 @@ def main():
         once_updates_where_it_lies(lab, anna, bob)
         rule_9_later_versions(lab, anna, bob, lab.path('into'))
         rule_9_served_tree(lab, anna, bob, lab.path('into'))
+        replaced_while_it_comes(lab, anna, bob, lab.path('into'))
 
 
 run(main)

@@ -14,6 +14,8 @@ static const struct index_row whole = {.state = INDEX_COMPLETE};
 static const struct index_row half = {.state = INDEX_INCOMPLETE};
 static const struct index_row changed = {.state = INDEX_DAMAGED};
 static const struct index_row paused = {.run = INDEX_PAUSED};
+static const struct index_row replaced = {.run = INDEX_PAUSED,
+                                          .is_withdrawn = true};
 static const struct index_row original = {.is_original = true};
 static const struct index_row deleted = {.is_away = true};
 static const struct index_row unplugged = {.is_away = true,
@@ -38,6 +40,7 @@ static void follow_decide_table(void **state)
         {{.held = &half, .is_newest = true}, FOLLOW_COMING},
         {{.held = &half}, FOLLOW_WANTED},
         {{.held = &paused}, FOLLOW_COMING},
+        {{.held = &replaced}, FOLLOW_WANTED},
         {{.held = &original}, FOLLOW_DONE},
         {{.held = &deleted}, FOLLOW_REMOVED},
         {{.held = &unplugged, .is_newest = true}, FOLLOW_AWAY},

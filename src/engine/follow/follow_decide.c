@@ -15,10 +15,12 @@ enum follow_state follow_decide(const struct follow_facts *f)
     if (held != NULL && held->is_away) {
         return held->is_unmounted ? FOLLOW_AWAY : FOLLOW_REMOVED;
     }
-    if (held != NULL && f->is_newest) {
-        return held->state == INDEX_INCOMPLETE ? FOLLOW_COMING : FOLLOW_DONE;
+    if (held != NULL && f->is_newest && held->state != INDEX_INCOMPLETE) {
+        return FOLLOW_DONE;
     }
-    if (f->is_ordered || (held != NULL && held->run == INDEX_PAUSED)) {
+    /* A withdrawal pauses a download, too. */
+    if (f->is_ordered || (held != NULL && !held->is_withdrawn &&
+                          (f->is_newest || held->run == INDEX_PAUSED))) {
         return FOLLOW_COMING;
     }
     if (held == NULL && f->is_declined) {

@@ -40,7 +40,8 @@ struct follow_rule {
 
     struct map *items; /* `by` and name, joined -> follow_item */
     TAILQ_HEAD(, follow_item) dirty;
-    uint64_t used; /* at least what follow_run_count() would find */
+    uint64_t used;  /* at least what follow_run_count() would find */
+    uint64_t trash; /* of that, when it was counted */
     bool is_counted, is_walked, is_asking;
     bool has_dropped; /* some file has left the catalog; it has no `by` then */
     bool is_listed;   /* the tracker has answered */

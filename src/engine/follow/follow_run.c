@@ -19,6 +19,7 @@
 #include "engine/transfer/transfer_row.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/update/diff.h"
+#include "engine/update/trash.h"
 #include "net/loop.h"
 #include "util/hex.h"
 #include "util/intl.h"
@@ -33,7 +34,7 @@ enum {
     COUNTED_MS = 5000, /* until the tracker counts who has just shared it */
     RETRY_MS = 2000,   /* doubled with each failure, */
     RETRY_DOUBLINGS = 10,
-    ROOM_MS = 10000, /* the trash may have shrunk */
+    ROOM_MS = 5000, /* the trash may have shrunk */
     /* Others see a download only once it runs, so a volunteer orders little. */
     VOLUNTEER_FILES = 32,
     VOLUNTEER_BYTES = 64 << 20,
@@ -97,7 +98,8 @@ uint64_t follow_run_count(struct follow_rule *r)
     const struct index_row *row;
     size_t cursor = 0;
 
-    r->used = 0;
+    r->used = r->trash =
+        trash_size(profile_db(core_of(r)->profile), r->directory);
     r->is_counted = true;
     while ((row = index_next(core_of(r)->index, r->group, &cursor)) != NULL) {
         if (!row->is_original && (!row->is_away || row->is_unmounted) &&
@@ -268,7 +270,7 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
     struct follow_facts facts = {.is_newest = is_here,
                                  .held =
                                      is_here ? same : find_held(c->index, l),
-                                 .is_ordered = same != NULL,
+                                 .is_ordered = same != NULL && !is_here,
                                  .goal = r->goal,
                                  .copies = copies_of(f)};
     enum follow_state state;
@@ -428,12 +430,45 @@ bool follow_run_is_moving(const struct follow_item *i)
     return row != NULL && transfer_row_state(c, row) == TRANSFER_QUEUED;
 }
 
+struct eviction {
+    struct profiledb *db;
+    uint64_t bytes;
+    char directory[];
+};
+
+static void evict_work(void *arg)
+{
+    const struct eviction *e = arg;
+
+    (void)trash_make_room(e->db, e->directory, NULL, e->bytes);
+}
+
+/* Where the setting allows it, and only if that is enough for `cost`. */
+static void evict_trash(struct follow_rule *r, uint64_t cost)
+{
+    const uint64_t needed = follow_run_count(r) + cost;
+    struct eviction *e;
+
+    if (needed > r->max && needed - r->max <= r->trash) {
+        e = mem_alloc(sizeof *e + strlen(r->directory) + 1);
+        e->db = profile_db(core_of(r)->profile);
+        e->bytes = needed - r->max;
+        memcpy(e->directory, r->directory, strlen(r->directory) + 1);
+        disk_submit(core_of(r)->port, &(struct disk_job){.work = evict_work,
+                                                         .done = free,
+                                                         .drop = free,
+                                                         .arg = e,
+                                                         .lane = r->all,
+                                                         .class = DISK_NORMAL});
+    }
+}
+
 void follow_run_due(struct follow_rule *r)
 {
     struct follow_item *i, **due = mem_calloc(map_count(r->items) + 1,
                                               sizeof(struct follow_item *));
     size_t cursor = 0, count = 0, files = 0;
-    uint64_t bytes = 0;
+    uint64_t bytes = 0, least = UINT64_MAX;
 
     r->has_wanted = false;
     while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
@@ -447,7 +482,8 @@ void follow_run_due(struct follow_rule *r)
         } else if (is_due && i->state == FOLLOW_WANTED && i->urgency != 0) {
             due[count++] = i;
         } else if (is_due) {
-            r->is_counted &= i->state != FOLLOW_NO_ROOM;
+            least =
+                i->state == FOLLOW_NO_ROOM && i->cost < least ? i->cost : least;
             follow_rule_touch(i);
         }
         r->has_wanted |= i->state == FOLLOW_WANTED;
@@ -458,6 +494,9 @@ void follow_run_due(struct follow_rule *r)
     count = r->is_fresh ? count : 0;
     r->is_fresh = false;
     r->has_dropped = false;
+    if (least != UINT64_MAX) {
+        evict_trash(r, least);
+    }
     qsort(due, count, sizeof(struct follow_item *), compare_urgency);
     for (size_t n = 0;
          n < count && files++ < VOLUNTEER_FILES + count / VOLUNTEER_FILES &&
