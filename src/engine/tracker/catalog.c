@@ -666,13 +666,11 @@ static uint16_t count_at(json_t *list, size_t at, json_int_t fallback)
     return count < 0 ? 0 : count > UINT16_MAX ? UINT16_MAX : (uint16_t)count;
 }
 
-/* A tracker of 0.1 knows only the seeders. */
-static struct catalog_copies read_copies(json_t *list, size_t at,
-                                         uint32_t seeders)
+/* Without a list, as from a tracker of 0.1, the copies are the seeders. */
+static struct catalog_copies read_copies(json_t *list, uint32_t seeders)
 {
-    return (struct catalog_copies){count_at(list, at, seeders),
-                                   count_at(list, at + 1, 0),
-                                   count_at(list, at + 2, 0)};
+    return (struct catalog_copies){count_at(list, 0, seeders),
+                                   count_at(list, 1, 0), count_at(list, 2, 0)};
 }
 
 static bool has_copies(const struct catalog_file *f,
@@ -699,7 +697,7 @@ static void read_row(const struct catalog *k, json_t *row,
     out->time = number_of(row, "time");
     out->seeders = (uint32_t)number_of(row, "seeders");
     out->leechers = (uint32_t)number_of(row, "leechers");
-    out->copies = read_copies(json_object_get(row, "copies"), 0, out->seeders);
+    out->copies = read_copies(json_object_get(row, "copies"), out->seeders);
     out->file.piece_count = (uint32_t)number_of(row, "pieces");
     out->file.piece_length = (uint32_t)number_of(row, "piece_length");
     out->file.files = (uint32_t)number_of(row, "files");
@@ -737,8 +735,10 @@ const struct catalog_file *catalog_put(struct catalog *k, json_t *json)
     return f;
 }
 
-void catalog_put_counts(struct catalog *k, json_t *counts)
+void catalog_put_counts(struct catalog *k, json_t *page_or_notice)
 {
+    json_t *counts = json_object_get(page_or_notice, "counts");
+    const json_t *differing = json_object_get(page_or_notice, "copies");
     const char *hash;
     json_t *pair;
 
@@ -746,7 +746,8 @@ void catalog_put_counts(struct catalog *k, json_t *counts)
     {
         uint32_t all = (uint32_t)json_integer_value(json_array_get(pair, 0));
         uint32_t some = (uint32_t)json_integer_value(json_array_get(pair, 1));
-        struct catalog_copies copies = read_copies(pair, 2, all);
+        struct catalog_copies copies =
+            read_copies(json_object_get(differing, hash), all);
         struct catalog_file *f = get(k, hash);
 
         if (f != NULL && (f->seeders != all || f->leechers != some ||
@@ -806,7 +807,7 @@ void catalog_take(struct catalog *k, json_t *page)
     for (size_t i = 0; i < json_array_size(rows); i++) {
         (void)catalog_put(k, json_array_get(rows, i));
     }
-    catalog_put_counts(k, json_object_get(page, "counts"));
+    catalog_put_counts(k, page);
     if (k->is_in_whole_list && !json_is_string(json_object_get(page, "next"))) {
         end_whole_list(k);
     }

@@ -117,7 +117,7 @@ void catalog_set_roster(struct catalog *k, const struct roster *r);
 void catalog_take(struct catalog *k, json_t *page);
 const struct catalog_file *catalog_put(struct catalog *k, json_t *row);
 void catalog_drop(struct catalog *k, const char *hash);
-void catalog_put_counts(struct catalog *k, json_t *counts);
+void catalog_put_counts(struct catalog *k, json_t *page_or_notice);
 
 /* What it said before the start: so many files, each once. False when one is
  * not taken. */

@@ -355,12 +355,13 @@ void filelist_note(struct filelist *f, const char *group,
     }
 }
 
-static void take_counts(struct group_list *s, json_t *counts)
+static void take_counts(struct group_list *s, json_t *notice)
 {
+    json_t *counts = json_object_get(notice, "counts");
     const char *hash;
     json_t *pair;
 
-    catalog_put_counts(s->files.catalog, counts);
+    catalog_put_counts(s->files.catalog, notice);
     json_object_foreach(counts, hash, pair)
     {
         if (json_object_del(s->fresh, hash) +
@@ -412,7 +413,7 @@ void filelist_push(struct filelist *f, const char *method, json_t *params)
         s->files.has_gap = true;
     }
     if (is_counts) {
-        take_counts(s, json_object_get(params, "counts"));
+        take_counts(s, params);
         groupfiles_save_soon(&s->files);
     } else if (strcmp(method, "item.published") == 0) {
         take_published(s, g, params);

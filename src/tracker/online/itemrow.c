@@ -64,13 +64,26 @@ static struct item_counts count(const struct swarmdb *db,
 }
 
 void itemrow_write_counts(const struct swarmdb *db, const struct record_item *i,
-                          struct buf *out)
+                          struct buf *out, struct buf *copies)
 {
     const struct item_counts n = count(db, i);
 
-    buf_printf(out, "%s\"%s\":[%u,%u,%u,%u,%u]",
-               buf_length(out) == 0 ? "" : ",", i->hash, n.seeders, n.leechers,
-               n.online, n.off, n.recent);
+    buf_printf(out, "%s\"%s\":[%u,%u]", buf_length(out) == 0 ? "" : ",",
+               i->hash, n.seeders, n.leechers);
+    if (n.online != n.seeders || n.off > 0) {
+        buf_printf(copies, "%s\"%s\":[%u,%u,%u]",
+                   buf_length(copies) == 0 ? "" : ",", i->hash, n.online, n.off,
+                   n.recent);
+    }
+}
+
+void itemrow_write_copies(const struct buf *copies, struct buf *out)
+{
+    if (buf_length(copies) > 0) {
+        buf_append_text(out, ",\"copies\":{");
+        buf_append(out, buf_head(copies), buf_length(copies));
+        buf_append_text(out, "}");
+    }
 }
 
 void itemrow_write(const struct registry *r, const struct swarmdb *db,

@@ -13,10 +13,13 @@ struct swarmdb;
 /* Add a string in quotes. */
 void itemrow_write_text(const char *text, struct buf *out);
 
-/* Add "hash":[seeders,leechers,online,off,recent] to the members of an object.
- */
+/* Add "hash":[seeders,leechers] to the members of an object, and
+ * "hash":[online,off,recent] to another unless the copies are the seeders. */
 void itemrow_write_counts(const struct swarmdb *db, const struct record_item *i,
-                          struct buf *out);
+                          struct buf *out, struct buf *copies);
+
+/* Add the second as a further member "copies", if it is not empty. */
+void itemrow_write_copies(const struct buf *copies, struct buf *out);
 
 /* Add the members "name" to "leechers", without braces. */
 void itemrow_write(const struct registry *r, const struct swarmdb *db,

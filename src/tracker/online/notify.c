@@ -51,7 +51,7 @@ struct notify {
 enum {
     NOTICE_MAX = 4 * 1024 * 1024, /* more goes into the next one */
     UNREAD_MAX = 1024 * 1024,     /* above, a session misses changes of lists */
-    COUNTS_MAX = RECORD_HASH + 64 /* bytes of one */
+    COUNTS_MAX = 2 * (RECORD_HASH + 40) /* bytes of one, with its copies */
 };
 
 struct notify *notify_new(struct registry *r, struct sessions *sessions,
@@ -585,7 +585,7 @@ static json_t *presence_json(const struct notify *n,
 /* New counts of a group's items, for those who look at its list. */
 struct recount {
     uint64_t since;
-    struct buf text;
+    struct buf text, copies;
 };
 
 /* Counts that changed, by group. */
@@ -606,11 +606,14 @@ static void tell_counts(struct notify *n, const char *group_id,
     begin_change(g, r->since, itemlog_revision(n->items, g->id), &text);
     buf_append_text(&text, "\"counts\":{");
     buf_append(&text, buf_head(&r->text), buf_length(&r->text));
-    buf_append_text(&text, "}}");
+    buf_append_text(&text, "}");
+    itemrow_write_copies(&r->copies, &text);
+    buf_append_text(&text, "}");
     line = jsonrpc_write_notification_text("item.counts", &text, &length);
     tell_change(n, g->id, true, line, length);
     buf_close(&text);
     buf_clear(&r->text);
+    buf_clear(&r->copies);
 }
 
 static void add_counts(void *arg, const uint8_t hash[SWARMDB_HASH])
@@ -630,15 +633,17 @@ static void add_counts(void *arg, const uint8_t hash[SWARMDB_HASH])
     if (r == NULL) {
         r = mem_calloc(1, sizeof(*r));
         buf_init(&r->text, NOTICE_MAX);
+        buf_init(&r->copies, NOTICE_MAX);
         map_put_text(all->groups, i->group_id, r);
-    } else if (buf_length(&r->text) > NOTICE_MAX - COUNTS_MAX) {
+    } else if (buf_length(&r->text) + buf_length(&r->copies) >
+               NOTICE_MAX - COUNTS_MAX) {
         tell_counts(n, i->group_id, r);
     }
     if (buf_length(&r->text) == 0) {
         r->since = revision_of(n, i->group_id);
     }
     itemlog_note(n->items, i->group_id, i->hash, ITEMLOG_COUNTS);
-    itemrow_write_counts(n->swarmdb, i, &r->text);
+    itemrow_write_counts(n->swarmdb, i, &r->text, &r->copies);
 }
 
 static void flush_counts(struct notify *n)
@@ -655,6 +660,7 @@ static void flush_counts(struct notify *n)
         memcpy(group_id, id, sizeof(group_id) - 1);
         tell_counts(n, group_id, r);
         buf_close(&r->text);
+        buf_close(&r->copies);
     }
     map_free(all.groups, free);
 }

@@ -12,8 +12,7 @@
 #include "crypto/random.h"
 #include "tracker/online/copydb.h"
 #include "tracker/online/holders.h"
-#include "tracker/online/joined.h"
-#include "tracker/online/peercard.h"
+#include "tracker/online/swarmdb_parts.h"
 #include "util/err.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -23,78 +22,6 @@ enum {
     REFUSED_MAX = 256  /* members that an answer passes over: bounds its time */
 };
 #define ANY_PIECE UINT32_MAX
-
-/* A session. */
-struct owner {
-    uint64_t session;
-    struct peercard card;
-    struct joined joined; /* its swarms */
-    size_t bitmap_bytes;  /* in all of them */
-    struct holder *holder;
-    struct copydb_computer *computer; /* NULL: it holds no copies */
-    LIST_ENTRY(owner) of_holder;
-    LIST_ENTRY(owner) twin;
-};
-
-/* The sessions that run as one id. */
-LIST_HEAD(run, owner);
-
-/* One session in one swarm. */
-struct swarmdb_member {
-    struct owner *owner;
-    uint8_t *bitmap; /* NULL: none or all, or not told */
-    uint32_t have;
-};
-
-/* Somebody came or went; which of the two, the swarm itself knows. */
-struct change {
-    uint64_t session;
-    struct swarmdb_left who;
-};
-
-/* When a swarm is told of its changes: at once, then not for a second.
- *
- *     CALM --change--> DUE --told--> RESTING --a second, changes--> DUE
- *       ^               |               |
- *       +----to nobody--+--second, none-+
- */
-enum stage { SWARM_CALM, SWARM_DUE, SWARM_RESTING };
-
-/* Invariant: joined_get() of members[i].owner says i, and seeds counts those
- * who have all pieces. */
-struct swarmdb_swarm {
-    uint8_t hash[SWARMDB_HASH];
-    uint32_t pieces;
-    uint32_t count;
-    uint32_t capacity;
-    uint32_t seeds;
-    struct swarmdb_member *members;
-    struct change *changes; /* not told yet */
-    size_t change_count;
-    bool is_recounted; /* in db->recounted */
-    enum stage stage;
-    int64_t rested_ms; /* when RESTING ends */
-    TAILQ_ENTRY(swarmdb_swarm)
-    link; /* in the queue of its stage, unless CALM */
-};
-TAILQ_HEAD(swarms, swarmdb_swarm);
-
-struct swarmdb {
-    struct map *swarms;    /* hash -> struct swarmdb_swarm */
-    struct map *owners;    /* session, 8 bytes -> struct owner */
-    struct map *runs;      /* id, 8 bytes -> struct run */
-    struct map *recounted; /* hashes of swarms with other counts -> db */
-    struct map *downloads; /* hash -> uint64_t; it outlasts the swarm */
-    struct holders *holders;
-    struct copydb *copies;
-    uint64_t memory; /* bytes for all entries */
-    size_t peers;
-    size_t bitmap_bytes; /* of all owners */
-    struct swarms due;
-    struct swarms resting;        /* who rests longest comes first */
-    size_t waiting;               /* those RESTING with changes */
-    struct swarmdb_notice notice; /* the one that is made; too big a stack */
-};
 
 static void on_copies(void *arg, const uint8_t *hash)
 {
@@ -156,39 +83,11 @@ void swarmdb_free(struct swarmdb *db)
     free(db);
 }
 
-static struct owner *owner_of(const struct swarmdb *db, uint64_t session)
-{
-    return map_get(db->owners, &session, sizeof(session));
-}
-
-static struct swarmdb_swarm *swarm_of(const struct swarmdb *db,
-                                      const uint8_t hash[SWARMDB_HASH])
-{
-    return map_get(db->swarms, hash, SWARMDB_HASH);
-}
-
-static struct swarmdb_member *member_in(const struct swarmdb_swarm *s,
-                                        const struct owner *o)
-{
-    uint32_t at;
-
-    if (s == NULL || o == NULL || !joined_get(&o->joined, s, &at)) {
-        return NULL;
-    }
-    return &s->members[at];
-}
-
 static struct swarmdb_member *member_of(const struct swarmdb *db,
                                         uint64_t session,
                                         const uint8_t hash[SWARMDB_HASH])
 {
     return member_in(swarm_of(db, hash), owner_of(db, session));
-}
-
-static bool is_seed(const struct swarmdb_swarm *s,
-                    const struct swarmdb_member *m)
-{
-    return m->have == s->pieces;
 }
 
 /* ---- Runs --------------------------------------------------------------- */
@@ -770,70 +669,6 @@ void swarmdb_drop_swarm(struct swarmdb *db, const uint8_t hash[SWARMDB_HASH])
     copydb_drop_item(db->copies, hash);
     while (left-- > 0) { /* the last one frees the swarm */
         leave(db, s->members[left].owner, s, left, false);
-    }
-}
-
-/* ---- Copies ------------------------------------------------------------- */
-
-struct copydb *swarmdb_copydb(struct swarmdb *db)
-{
-    return db->copies;
-}
-
-uint64_t swarmdb_computer(const struct swarmdb *db, uint64_t session)
-{
-    const struct owner *o = owner_of(db, session);
-
-    return o != NULL && o->computer != NULL ? o->computer->id : 0;
-}
-
-struct settling {
-    const struct swarmdb *db;
-    const struct owner *owner;
-};
-
-static bool is_announced(void *arg, const struct copydb_computer *c,
-                         const uint8_t *hash)
-{
-    const struct settling *s = arg;
-
-    (void)c;
-    return member_in(swarm_of(s->db, hash), s->owner) != NULL;
-}
-
-void swarmdb_settle(struct swarmdb *db, uint64_t session, const char *user_id,
-                    uint64_t computer)
-{
-    struct copydb_computer *slots = copydb_slots(db->copies, user_id, false);
-    struct settling s = {db, owner_of(db, session)};
-
-    for (size_t k = 0; slots != NULL && k < COPYDB_COMPUTERS; k++) {
-        if (slots[k].id == computer) {
-            copydb_prune(db->copies, &slots[k], is_announced, &s);
-        }
-    }
-}
-
-void swarmdb_copies(const struct swarmdb *db, const uint8_t hash[SWARMDB_HASH],
-                    swarmdb_copy_cb cb, void *arg)
-{
-    const struct copydb_item *i = copydb_get(db->copies, hash);
-    const struct swarmdb_swarm *s = swarm_of(db, hash);
-    const uint64_t mark = copydb_new_mark(db->copies);
-
-    for (uint32_t k = 0; s != NULL && k < s->count; k++) {
-        const struct owner *o = s->members[k].owner;
-
-        if (is_seed(s, &s->members[k]) && o->computer != NULL) {
-            cb(arg, &(struct swarmdb_copy){o->computer, o->session,
-                                           o->computer->mark == mark});
-            o->computer->mark = mark;
-        }
-    }
-    for (uint32_t k = 0; i != NULL && k < i->count; k++) {
-        if (i->holders[k]->mark != mark) {
-            cb(arg, &(struct swarmdb_copy){.computer = i->holders[k]});
-        }
     }
 }
 

@@ -38,8 +38,8 @@ struct item_rows {
     struct call *call;
     bool is_paged;
     unsigned count;
-    struct buf removed; /* hashes, as members of a list */
-    struct buf counts;  /* as members of an object */
+    struct buf removed;        /* hashes, as members of a list */
+    struct buf counts, copies; /* as members of an object */
 };
 
 static void add_changed(void *arg, const char *hash, enum itemlog_change change)
@@ -52,7 +52,7 @@ static void add_changed(void *arg, const char *hash, enum itemlog_change change)
         buf_append_text(&r->removed, buf_length(&r->removed) == 0 ? "" : ",");
         itemrow_write_text(hash, &r->removed);
     } else if (change == ITEMLOG_COUNTS && r->is_paged) {
-        itemrow_write_counts(rpc->swarmdb, i, &r->counts);
+        itemrow_write_counts(rpc->swarmdb, i, &r->counts, &r->copies);
     } else {
         buf_append_text(r->call->text, r->count++ == 0 ? "{" : ",{");
         itemrow_write(rpc->registry, rpc->swarmdb, i, r->call->text);
@@ -71,6 +71,7 @@ static bool write_page(struct call *c, struct itemlog_cursor at, size_t limit)
 
     buf_init(&r.removed, JSONRPC_ANSWER_MAX);
     buf_init(&r.counts, JSONRPC_ANSWER_MAX);
+    buf_init(&r.copies, JSONRPC_ANSWER_MAX);
     buf_append_text(c->text, "{\"items\":[");
     has_more = itemlog_page(log, id, &at, limit > 0 ? limit : UNPAGED_MAX,
                             add_changed, &r);
@@ -82,6 +83,7 @@ static bool write_page(struct call *c, struct itemlog_cursor at, size_t limit)
     if (buf_length(&r.counts) > 0) {
         buf_printf(c->text, ",\"counts\":{%.*s}", (int)buf_length(&r.counts),
                    (const char *)buf_head(&r.counts));
+        itemrow_write_copies(&r.copies, c->text);
     }
     if (has_more) {
         buf_printf(c->text, ",\"next\":\"%016" PRIx64 "%016" PRIx64 "%d\"}",
@@ -92,6 +94,7 @@ static bool write_page(struct call *c, struct itemlog_cursor at, size_t limit)
     }
     buf_close(&r.removed);
     buf_close(&r.counts);
+    buf_close(&r.copies);
     return has_more;
 }
 
