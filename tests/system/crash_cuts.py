@@ -1,14 +1,15 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Power cuts at the points of a recorded trace (tracelib.py), during the story of crashlib.py and
-during the upgrade of a profile of release 0.1. A seeded choice of them; with "full", all."""
+"""Power cuts at the points of a recorded trace (tracelib.py), during the story of crashlib.py, an
+update, and the upgrade of a profile of release 0.1. A seeded choice of them; with "full", all."""
+import os
 import shutil
 import subprocess
 import sys
 
 import crashlib
 import tracelib
-from clientlib import DEADLINE, Failure, Lab, check, run
+from clientlib import DEADLINE, Failure, Lab, check, make_file, run
 from samplelib import SampleLab, expect, unpack
 
 SHORT = 25  # images of each trace
@@ -65,6 +66,59 @@ def story():
         try_cuts(trace, victim, lambda answered: crashlib.verify(lab, victim, answered), 'story')
 
 
+def files_below(top, image):
+    return {os.path.relpath(path, top): data for path, (data, _) in image.items()
+            if data is not None and path.startswith(top + '/')}
+
+
+def write_version(top, seeds):
+    shutil.rmtree(top, ignore_errors=True)
+    for path, seed in seeds.items():
+        os.makedirs(os.path.dirname(os.path.join(top, path)), exist_ok=True)
+        make_file(os.path.join(top, path), 20000, seed)
+    return files_below(top, tracelib.Trace([top]).image(0))
+
+
+def update():
+    with Lab() as lab:
+        giver = lab.member('giver', 'lab')
+        victim = lab.member('victim', 'lab', giver)
+        source, copy = lab.path('album'), os.path.join(victim.home, 'album')
+        share, download = 'upload_file %s lab 16K' % source, 'download_file lab album ' + copy
+        old = write_version(source, dict(same=1, changed=2, left=3, right=4, gone=5, file=6,
+                                         edited=7, **{'dir/a': 8, 'dir/b': 9}))
+        giver.do(share)
+        victim.do(download)
+        victim.stop()
+        mine = crashlib.read(make_file(copy + '/edited', 500, 'mine'))
+        new = write_version(source, dict(same=1, changed=12, left=4, right=3, dir=13, edited=14,
+                                         moved=8, **{'file/c': 15}))
+        giver.do(share)
+        trace = record(lab, victim, lambda: victim.do(download))
+        random = crashlib.seeded()
+        for cut in range(len(trace.events) + 1):
+            for loss in tracelib.LOSSES:
+                found = files_below(copy, trace.image(cut, loss, random))
+                if (any(data not in (old.get(path), new.get(path), mine)
+                        for path, data in found.items())
+                        or mine not in found.values() or not {'same', 'changed'} <= set(found)):
+                    raise Failure('cut %d, loss of %s: a file is not whole' % (cut, loss))
+
+        def verify(answered):
+            def wrong():
+                found = files_below(copy, tracelib.Trace([copy]).image(0))
+                kept = [found.pop(path) for path in list(found) if 'my changes' in path]
+                return ([path for path in {*found, *new} if found.get(path) != new.get(path)]
+                        + ['my changes'] * (kept != [mine]))
+            if answered and wrong():
+                raise Failure('an acknowledged update has lost %s' % wrong())
+            victim.do('login victim')
+            victim.do(download)
+            if wrong() or os.path.exists(copy + '.part'):
+                raise Failure('the update has left album.part, or %s' % wrong())
+        try_cuts(trace, victim, verify, 'update')
+
+
 def upgrade(name):
     with SampleLab() as lab:
         client = lab.person(name)
@@ -85,6 +139,7 @@ def main():
     if not shutil.which('strace') or subprocess.call(tracelib.recorder('/dev/null') + ['true']):
         print('strace is not installed, or not allowed')
         sys.exit(77)
+    update()
     story()
     for name in ('bob', 'carol', 'alice') if crashlib.IS_FULL else ('bob',):
         upgrade(name)

@@ -116,6 +116,8 @@ class Trace:
             (path, *first), *second = self.places(arguments)
             node = Node(True) if call.startswith('mkdir') else self.find(path)
             names = [(*first, node if call.startswith(('mkdir', 'link')) else None)]
+            if 'RENAME_EXCHANGE' in arguments:
+                names = [(*first, self.find(second[0][0]))]
             self.set_names(node, *names, *((*one[1:], node) for one in second))
         elif call == 'syncfs':
             self.sync(None, start)

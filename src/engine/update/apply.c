@@ -517,24 +517,23 @@ static void clean_up(const struct planner *p, const char *part)
 {
     const struct item_record *r = p->t->new;
     int fd = part_open(r->manifest, p->home.fd, part);
-    enum part_owner owner =
-        fd >= 0 ? part_owner(p->t->old->manifest, fd) : PART_FOREIGN;
-    bool is_ours = owner == PART_OURS;
+    bool is_ours =
+        fd >= 0 && part_owner(p->t->old->manifest, fd) != PART_FOREIGN;
 
     fd_close(fd);
     for (size_t i = 0; i < r->manifest->file_count; i++) {
         if (is_built(p, i)) {
             struct planfile f = describe(r, part, i);
 
-            is_ours |= owner == PART_UNKNOWN;
             beneath_remove_parents(p->home.fd, f.own_path);
             free_texts(&f);
         }
     }
-    if (owner != PART_FOREIGN && unlinkat(p->home.fd, part, AT_REMOVEDIR) < 0 &&
-        errno != ENOENT && is_ours) {
+    if (is_ours && unlinkat(p->home.fd, part, AT_REMOVEDIR) < 0 &&
+        errno != ENOENT) {
         (void)removal_delete(r->manifest, r->layout, p->home.fd, part);
     }
+    (void)fd_sync_dir(r->directory); /* or a power cut brings it back */
     if (r->manifest->is_directory) {
         part_mark(r->manifest, p->home.fd, r->file_name);
     }
