@@ -59,6 +59,9 @@ static int open_file(struct storage *s, size_t file, bool writable,
         filecache_close_idle(0);
         fd = storage_open_beneath(s, dir, file, writable, path);
     }
+    if (fd < 0 && !writable && (errno == EINVAL || errno == ELOOP)) {
+        errno = ENOENT; /* a directory or a link has taken its place */
+    }
     if (fd < 0) {
         rv = STORAGE_FAIL(s, _("cannot open %s/%s"), path, e);
     } else {
