@@ -136,7 +136,10 @@ def rule_2_a_withdrawal_removes_nothing(lab, anna, bob):
     bob.do('leave_group club')
     bob.do('join_group club')
     anna.do('accept_request club bob')
-    check(tree(f.copy) == f.first, 'neither that nor leaving removes a file')
+    anna.do('remove_member club bob')
+    wait_for(lambda: bob.ask('join_group club')['ok'], 'the removal')
+    anna.do('accept_request club bob')
+    check(tree(f.copy) == f.first, 'neither that, nor leaving, nor a removal takes a file')
     f.write('a')
     f.share()
     wait_for(lambda: bob.ask('download_file club withdrawn')['ok'], 'the membership')
@@ -206,13 +209,55 @@ def kept_order(lab, anna, bob):
           'and no update is left')
 
 
+def shared_again(lab, anna, bob):
+    f = Folder(lab, anna, bob, 'again')
+    anna.do('unpublish club again')
+    wait_for(lambda: f.rows() == [], 'the withdrawal')
+    bob.do('pause')
+    bob.do('resume')
+    check(f.rows() == [], 'resuming all does not offer what is withdrawn')
+    bob.do('upload_file %s club' % f.copy)
+    check([row['state'] for row in f.rows()] == ['sharing'], 'its holder may share it himself')
+    anna.do('download_file club again %s/' % lab.path('back'))
+    check(tree(lab.path('back', 'again')) == f.first, 'and gives it')
+
+
+def two_versions_of_one_base(lab, anna, bob):
+    def with_all_stopped(step):
+        for program in bob, anna, lab.tracker:
+            program.stop()
+        for directory in anna.state, lab.tracker.data:
+            step(directory)
+        lab.tracker.start()
+        anna.start()
+
+    def restore(directory):
+        shutil.rmtree(directory)
+        os.rename(directory + '.backup', directory)
+
+    f = Folder(lab, anna, bob, 'forked')
+    with_all_stopped(lambda directory: shutil.copytree(directory, directory + '.backup'))
+    bob.start()
+    f.write('a')
+    f.share()
+    f.update()
+    mine = tree(f.copy)
+    with_all_stopped(restore)
+    f.write('a')
+    f.share()
+    bob.start()
+    answer = bob.ask('download_file club forked')
+    check(not answer['ok'] and 'one earlier version' in answer['error']['message'], str(answer))
+    check(tree(f.copy) == mine, 'a conflict is reported, not applied')
+
+
 def main():
     with Lab() as lab:
         anna = lab.member('anna', 'club')
         bob = lab.member('bob', 'club', anna)
         for part in (in_place, single_file, choice, own_changes, original, interrupted,
                      newer_meanwhile, rule_2_a_withdrawal_removes_nothing, rest_is_missing,
-                     kept_order):
+                     kept_order, shared_again, two_versions_of_one_base):
             part(lab, anna, bob)
 
 

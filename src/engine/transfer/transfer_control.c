@@ -97,6 +97,12 @@ void transfer_resume(struct transfer *t, uint64_t request)
     if (refuse_busy(t, request, transfer_resume)) {
         return;
     }
+    if (t->row->wish != INDEX_THIS_VERSION && STAILQ_EMPTY(&t->waiters)) {
+        core_reply(t->core, request, P2P_ENOENT,
+                   _("this version is no longer shared; 'download_file' "
+                     "brings the newest"));
+        return;
+    }
     t->record->wish = ITEM_RUN;
     transfer_remember(t);
     if (transfer_is_in(t, STAGE_FAILED) || transfer_is_in(t, STAGE_WAITING)) {
