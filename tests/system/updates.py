@@ -248,7 +248,7 @@ def two_versions_of_one_base(lab, anna, bob):
     bob.start()
     answer = bob.ask('download_file club forked')
     check(not answer['ok'] and 'one earlier version' in answer['error']['message'], str(answer))
-    check(tree(f.copy) == mine, 'a conflict is reported, not applied')
+    check(tree(f.copy) == mine and len(f.rows()) == 1, 'a conflict is reported, not applied')
 
 
 def main():
