@@ -152,8 +152,9 @@ static void on_looked(void *arg, enum place_state state, const char *why)
     struct typedname *n = arg;
     const struct command *command = n->command;
 
-    (void)state;
-    if (why != NULL && needs_files(command)) {
+    if (why != NULL && needs_files(command) &&
+        (state == PLACE_UNMOUNTED ||
+         (command->options & COMMAND_OPTION_REPAIR) == 0)) {
         core_reply(n->core, command->request, away_code(n->core, command), why);
         end(n);
     } else {
