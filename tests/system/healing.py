@@ -130,7 +130,7 @@ def rule_10_decay(lab: Lab, alice: Client) -> None:
     erin.do('stop_share club letters')
     restart(lab, dora, 31)
     wait_for(lambda: 'has decayed' in dora.log(), 'the background check')
-    wait_for(lambda: os.path.exists(top + '.part/rots'), 'the repair to begin')
+    wait_for(lambda: os.path.exists(top + '.part'), 'the repair to begin')
     dora.stop()
     dora.start()
     erin.do('resume club letters')

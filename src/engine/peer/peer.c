@@ -306,6 +306,16 @@ void peer_send_have(struct peer *p, uint32_t piece)
     }
 }
 
+void peer_queue_have(struct peer *p, uint32_t piece)
+{
+    if (p->state.now == PEER_ACTIVE && p->has_told_pieces) {
+        peermsg_put_have(&p->out, piece);
+        if (buf_length(&p->out) >= PEERMSG_BLOCK) {
+            flush(p);
+        }
+    }
+}
+
 void peer_send_suggest(struct peer *p, uint32_t piece)
 {
     if (p->state.now == PEER_ACTIVE && p->fast) {

@@ -627,9 +627,14 @@ static void on_piece(void *arg, uint32_t piece)
         }
     }
     for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
-        if (s->members[i] != NULL) {
+        if (s->members[i] != NULL && s->sources[piece] == '=') {
+            peer_queue_have(s->members[i]->peer, piece); /* one of very many */
+        } else if (s->members[i] != NULL) {
             peer_send_have(s->members[i]->peer, piece);
         }
+    }
+    if (reused > 0 && is_loading(s)) {
+        swarm_wake_tick(s);
     }
     if (s->ops->on_piece != NULL) {
         s->ops->on_piece(s->arg, piece);
