@@ -97,6 +97,7 @@ uint64_t follow_run_count(struct follow_rule *r)
 {
     const struct index_row *row;
     size_t cursor = 0;
+    uint64_t updates = 0;
 
     r->used = r->trash =
         trash_size(profile_db(core_of(r)->profile), r->directory);
@@ -108,12 +109,15 @@ uint64_t follow_run_count(struct follow_rule *r)
             const struct follow_item *i =
                 map_get(r->all->ordered, row->hash, INDEX_HASH);
 
-            r->used += i != NULL && row->state < INDEX_COMPLETE
-                           ? i->cost
-                           : row->chosen_size;
+            const uint64_t size = i != NULL && row->state < INDEX_COMPLETE
+                                      ? i->cost
+                                      : row->chosen_size;
+
+            r->used += size;
+            updates += i != NULL && i->is_update ? size : 0;
         }
     }
-    return r->used;
+    return r->used - updates;
 }
 
 /* The rows are counted again only when the running sum leaves too little. */
@@ -446,9 +450,11 @@ static void evict_work(void *arg)
 /* Where the setting allows it, and only if that is enough for `cost`. */
 static void evict_trash(struct follow_rule *r, uint64_t cost)
 {
-    const uint64_t needed = follow_run_count(r) + cost;
     struct eviction *e;
+    uint64_t needed;
 
+    (void)follow_run_count(r);
+    needed = r->used + cost;
     if (needed > r->max && needed - r->max <= r->trash) {
         e = mem_alloc(sizeof *e + strlen(r->directory) + 1);
         e->db = profile_db(core_of(r)->profile);

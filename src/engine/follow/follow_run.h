@@ -25,7 +25,8 @@ void follow_run_due(struct follow_rule *r);
 /* Of FOLLOW_COMING: does its download run, or wait only for its turn? */
 bool follow_run_is_moving(const struct follow_item *i);
 
-/* Bytes below its directory, those on their way, and their trash. */
+/* Sets `used`: bytes below its directory, those on their way, and their trash.
+ * The result leaves out running updates, whose old files may count twice. */
 uint64_t follow_run_count(struct follow_rule *r);
 
 #endif /* P2P_ENGINE_FOLLOW_RUN_H */
