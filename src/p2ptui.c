@@ -16,6 +16,7 @@
 #include "attach/background.h"
 #include "attach/channel.h"
 #include "engine/engine.h"
+#include "engine/update/trash.h"
 #include "engine/upgrade/upgrade.h"
 #include "msgq/command.h"
 #include "msgq/event.h"
@@ -200,9 +201,6 @@ static struct engine_setup engine_setup_of(const struct options *o)
                    << 20,
         .check_days =
             (unsigned)settings_number(&o->settings, SETTING_CHECK_DAYS),
-        .trash_days =
-            (unsigned)settings_number(&o->settings, SETTING_TRASH_DAYS),
-        .trash_yields = settings_on(&o->settings, SETTING_TRASH_YIELDS),
         .listen_host = o->listen.host,
         .listen_port = o->listen.port,
         .relay = (uint64_t)settings_number(&o->settings, SETTING_RELAY) << 10,
@@ -219,6 +217,8 @@ static struct engine_setup engine_setup_of(const struct options *o)
         .tracker_s = settings_number(&o->settings, SETTING_TIMEOUT_TRACKER),
     };
 
+    trash_set_days((unsigned)settings_number(&o->settings, SETTING_TRASH_DAYS));
+    trash_set_yielding(settings_on(&o->settings, SETTING_TRASH_YIELDS));
     return setup;
 }
 

@@ -59,7 +59,6 @@
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/transfer_wait.h"
 #include "engine/transfer/undo.h"
-#include "engine/update/trash.h"
 #include "engine/transfer/upkeep.h"
 #include "engine/transfer/ways.h"
 #include "engine/trunk/dialer.h"
@@ -798,8 +797,6 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     make_peer_id(c->peer_id);
     c->reserve = setup->reserve > 0 ? setup->reserve : 1;
     e->check_days = setup->check_days;
-    trash_set_days(setup->trash_days);
-    trash_set_yielding(setup->trash_yields);
     c->asks_router = setup->asks_router;
     timeout_set(TIMEOUT_CONNECT, setup->connect_s);
     timeout_set(TIMEOUT_REQUEST, setup->request_s);

@@ -34,8 +34,6 @@ struct engine_setup {
     uint64_t reserve;    /* bytes that downloads leave free on a disk */
     unsigned check_days; /* between background checks; 0: none */
     bool seeks_lan;      /* for members, while a tracker is away */
-    unsigned trash_days;
-    bool trash_yields;     /* to downloads that need the room */
     unsigned disk_threads; /* 0 = by the processors */
     size_t disk_memory;    /* bytes that may wait for the disk; 0 = default */
     struct limits_settings limits;
