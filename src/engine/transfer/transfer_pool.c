@@ -608,6 +608,16 @@ static void on_trim(void *arg)
 #endif
 }
 
+/* After a long manifest glibc keeps up to 64 MiB at the top of each worker's
+ * arena, where malloc_trim() does not reach. */
+static void limit_spare_memory(void)
+{
+#ifdef __GLIBC__
+    (void)mallopt(M_MMAP_THRESHOLD, 16 << 20); /* it no longer adapts */
+    (void)mallopt(M_TRIM_THRESHOLD, 2 << 20);
+#endif
+}
+
 static void on_change(void *arg, const struct index_row *row, bool is_removed)
 {
     struct transfer_pool *p = arg;
@@ -617,6 +627,9 @@ static void on_change(void *arg, const struct index_row *row, bool is_removed)
         (is_large(row) && !timer_is_running(p->trim))) {
         p->changes = 0;
         timer_start(p->trim, POOL_TRIM_MS);
+        if (row->files > POOL_LARGE) {
+            limit_spare_memory();
+        }
     }
 }
 
