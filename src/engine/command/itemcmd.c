@@ -545,6 +545,10 @@ void itemcmd_forget(struct core *c, const struct command *command)
 
 static bool is_finished(struct core *c, const struct index_row *row)
 {
+    if (row->wish != INDEX_NOT_WANTED && !row->is_away &&
+        (row->wish == INDEX_NEWEST || transfer_update_hides(c, row))) {
+        return false; /* an update needs it */
+    }
     return (row->is_away && !row->is_unmounted) ||
            transfer_row_is_unreadable(row) ||
            (row->state == INDEX_COMPLETE &&

@@ -343,11 +343,13 @@ static int load_base(struct profiledb *db, const struct item_record *r,
         item_record_free(*out);
         rv = P2P_ENOENT;
     }
-    return rv != P2P_ENOENT
-               ? rv
-               : err_set(e, P2P_EINVAL,
-                         _("the copy that it was to update is no longer known; "
-                           "'remove' it and download it again"));
+    if (rv == P2P_ENOENT) {
+        (void)err_set(e, P2P_EINVAL,
+                      _("the copy that it was to update is no longer known; "
+                        "'remove' it and download it again"));
+        return P2P_EINVAL;
+    }
+    return rv;
 }
 
 int storage_update_open(struct profiledb *db, struct item_record *r,
