@@ -98,11 +98,20 @@ char *sharing_describe_changes(const struct sharecmd *s)
     for (size_t i = 0; i < DIFF_KINDS; i++) {
         n[i] = d->files[i] + d->extras[i];
     }
-    add_part(&text, mem_printf(_("%u new"), n[DIFF_NEW]), n[DIFF_NEW]);
-    add_part(&text, mem_printf(_("%u changed"), n[DIFF_CHANGED]),
+    add_part(&text,
+             mem_printf(ngettext("%u new", "%u new", n[DIFF_NEW]), n[DIFF_NEW]),
+             n[DIFF_NEW]);
+    add_part(&text,
+             mem_printf(ngettext("%u changed", "%u changed", n[DIFF_CHANGED]),
+                        n[DIFF_CHANGED]),
              n[DIFF_CHANGED]);
-    add_part(&text, mem_printf(_("%u renamed"), n[DIFF_MOVED]), n[DIFF_MOVED]);
-    add_part(&text, mem_printf(_("%u removed"), n[DIFF_REMOVED]),
+    add_part(&text,
+             mem_printf(ngettext("%u renamed", "%u renamed", n[DIFF_MOVED]),
+                        n[DIFF_MOVED]),
+             n[DIFF_MOVED]);
+    add_part(&text,
+             mem_printf(ngettext("%u removed", "%u removed", n[DIFF_REMOVED]),
+                        n[DIFF_REMOVED]),
              n[DIFF_REMOVED]);
     diff_free(d);
     return text != NULL ? text : mem_strdup(_("the same content"));
