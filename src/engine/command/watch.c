@@ -299,6 +299,7 @@ static void add_transfer(void *arg, const char *key, struct rows *rows)
         struct row_transfer *t = rows_add(rows);
 
         transfer_row_fill(f->core, row, t);
+        t->is_only_here = filelist_is_only_here(f->core->files, row);
         /* Scripts know it as failed; it continues without the user. */
         if (t->state == TRANSFER_FAILED && text_equal(t->cause, "away")) {
             t->state = TRANSFER_WAITING;

@@ -24,9 +24,9 @@ enum index_table { BY_HASH, BY_NAME, BY_PLACE, BY_SPELLING, TABLES };
 enum index_list { OF_ALL, OF_GROUP, OF_LIVE, LISTS };
 enum { TEXTS = 9, FIRST_BUCKETS = 64, BUILD_BATCH = 64, WALK_AHEAD = 16 };
 
-struct node {
+struct index_node {
     struct index_row row; /* first, so that a row finds its node */
-    struct node *next[TABLES];
+    struct index_node *next[TABLES];
     uint32_t code; /* of its hash, for growing */
     uint32_t slot[LISTS];
     bool is_in_block;
@@ -39,17 +39,17 @@ enum { BLOCK_AFTER = 4096 /* rows */, BLOCK_BYTES = 512 << 10 };
 struct node_block {
     struct node_block *older;
     size_t used;
-    _Alignas(struct node) uint8_t bytes[BLOCK_BYTES];
+    _Alignas(struct index_node) uint8_t bytes[BLOCK_BYTES];
 };
 
 struct buckets {
-    struct node **heads; /* NULL: not built */
-    size_t count;        /* a power of two */
+    struct index_node **heads; /* NULL: not built */
+    size_t count;              /* a power of two */
 };
 
 /* A node keeps its slot, so a cursor is a number. */
 struct slots {
-    struct node **nodes; /* NULL: free */
+    struct index_node **nodes; /* NULL: free */
     size_t room, end, count;
     size_t hole; /* no slot before it is free */
 };
@@ -70,21 +70,22 @@ struct index {
     uint64_t secret[2];
     struct buckets tables[TABLES];
     struct slots all, live;
-    struct map *groups; /* name -> struct slots */
-    struct map *texts;  /* text -> struct shared_text */
-    struct node *last;  /* put last, as the next may have its texts */
+    struct map *groups;      /* name -> struct slots */
+    struct map *texts;       /* text -> struct shared_text */
+    struct index_node *last; /* put last, as the next may have its texts */
     struct node_block *block;
     SLIST_HEAD(, observer) observers;
 };
 
-static struct node *node_of(const struct index_row *row)
+static struct index_node *node_of(const struct index_row *row)
 {
-    return (struct node *)(uintptr_t)row;
+    return (struct index_node *)(uintptr_t)row;
 }
 
 /* ---- Lists -------------------------------------------------------------- */
 
-static void slots_add(struct slots *s, struct node *n, enum index_list list)
+static void slots_add(struct slots *s, struct index_node *n,
+                      enum index_list list)
 {
     s->hole = s->count == s->end ? s->end : s->hole;
     while (s->hole < s->end && s->nodes[s->hole] != NULL) {
@@ -92,7 +93,7 @@ static void slots_add(struct slots *s, struct node *n, enum index_list list)
     }
     if (s->hole == s->room) {
         s->room = 2 * s->room + 1;
-        s->nodes = mem_resize(s->nodes, s->room, sizeof(struct node *));
+        s->nodes = mem_resize(s->nodes, s->room, sizeof(struct index_node *));
     }
     s->end += s->hole == s->end;
     s->nodes[s->hole] = n;
@@ -113,7 +114,7 @@ static void slots_remove(struct slots *s, size_t slot)
 static struct index_row *slots_next(const struct slots *s, size_t *cursor)
 {
     while (s != NULL && *cursor < s->end) {
-        struct node *n = s->nodes[(*cursor)++];
+        struct index_node *n = s->nodes[(*cursor)++];
         size_t ahead = *cursor + WALK_AHEAD;
 
         if (ahead < s->end && s->nodes[ahead] != NULL) { /* walks test flags */
@@ -140,7 +141,7 @@ static const struct slots *slots_of(const struct index *x, const char *group)
     return group != NULL ? map_get_text(x->groups, group) : &x->all;
 }
 
-static void enter_group(struct index *x, struct node *n)
+static void enter_group(struct index *x, struct index_node *n)
 {
     struct slots *s = map_get_text(x->groups, n->row.group);
 
@@ -151,7 +152,7 @@ static void enter_group(struct index *x, struct node *n)
     slots_add(s, n, OF_GROUP);
 }
 
-static void leave_group(struct index *x, const struct node *n)
+static void leave_group(struct index *x, const struct index_node *n)
 {
     struct slots *s = map_get_text(x->groups, n->row.group);
 
@@ -219,7 +220,7 @@ static uint64_t code_of_place(const struct index *x, const char *directory,
 }
 
 static uint64_t code_of(const struct index *x, enum index_table table,
-                        const struct node *n)
+                        const struct index_node *n)
 {
     uint64_t code;
     char *key;
@@ -239,13 +240,14 @@ static uint64_t code_of(const struct index *x, enum index_table table,
     return code;
 }
 
-static struct node **bucket(const struct index *x, enum index_table table,
-                            uint64_t code)
+static struct index_node **bucket(const struct index *x, enum index_table table,
+                                  uint64_t code)
 {
     return &x->tables[table].heads[code & (x->tables[table].count - 1)];
 }
 
-static void chain(struct node **head, enum index_table table, struct node *n)
+static void chain(struct index_node **head, enum index_table table,
+                  struct index_node *n)
 {
     n->next[table] = *head;
     *head = n;
@@ -255,14 +257,14 @@ static void chain(struct node **head, enum index_table table, struct node *n)
 static void build(struct index *x, enum index_table table)
 {
     struct buckets *b = &x->tables[table];
-    struct node *nodes[BUILD_BATCH], **heads[BUILD_BATCH];
+    struct index_node *nodes[BUILD_BATCH], **heads[BUILD_BATCH];
     size_t cursor = 0, count;
 
     free(b->heads);
     for (b->count = FIRST_BUCKETS; b->count < x->all.count;) {
         b->count *= 2;
     }
-    b->heads = mem_calloc(b->count, sizeof(struct node *));
+    b->heads = mem_calloc(b->count, sizeof(struct index_node *));
     do {
         for (count = 0; count < BUILD_BATCH && cursor < x->all.end; cursor++) {
             nodes[count] = x->all.nodes[cursor];
@@ -283,7 +285,7 @@ static void build(struct index *x, enum index_table table)
 }
 
 /* `n` is in the list of all already. */
-static void enter_tables(struct index *x, struct node *n)
+static void enter_tables(struct index *x, struct index_node *n)
 {
     for (enum index_table table = 0; table < TABLES; table++) {
         if (x->tables[table].heads == NULL) {
@@ -297,11 +299,11 @@ static void enter_tables(struct index *x, struct node *n)
     }
 }
 
-static void leave_tables(struct index *x, const struct node *n)
+static void leave_tables(struct index *x, const struct index_node *n)
 {
     for (enum index_table table = 0; table < TABLES; table++) {
         if (x->tables[table].heads != NULL) {
-            struct node **at = bucket(x, table, code_of(x, table, n));
+            struct index_node **at = bucket(x, table, code_of(x, table, n));
 
             while (*at != n) {
                 at = &(*at)->next[table];
@@ -312,8 +314,9 @@ static void leave_tables(struct index *x, const struct node *n)
 }
 
 /* The next candidate; the caller compares. */
-static struct node *candidate(struct index *x, enum index_table table,
-                              uint64_t code, const struct index_row *after)
+static struct index_node *candidate(struct index *x, enum index_table table,
+                                    uint64_t code,
+                                    const struct index_row *after)
 {
     if (x->tables[table].heads == NULL) {
         build(x, table);
@@ -322,15 +325,15 @@ static struct node *candidate(struct index *x, enum index_table table,
                          : *bucket(x, table, code);
 }
 
-static struct node *first_by_hash(const struct index *x, uint64_t code)
+static struct index_node *first_by_hash(const struct index *x, uint64_t code)
 {
     return x->tables[BY_HASH].heads != NULL ? *bucket(x, BY_HASH, code) : NULL;
 }
 
-static struct node *find(const struct index *x, const uint8_t hash[INDEX_HASH],
-                         uint32_t code)
+static struct index_node *find(const struct index *x,
+                               const uint8_t hash[INDEX_HASH], uint32_t code)
 {
-    struct node *n = first_by_hash(x, code);
+    struct index_node *n = first_by_hash(x, code);
 
     while (n != NULL &&
            (n->code != code || memcmp(n->row.hash, hash, INDEX_HASH) != 0)) {
@@ -349,7 +352,7 @@ struct index_row *index_get(const struct index *x,
 char *index_find_offered(struct index *x, const uint8_t id[INDEX_ID],
                          uint8_t hash[INDEX_HASH])
 {
-    const struct node *n;
+    const struct index_node *n;
     char *group = NULL;
 
     pthread_mutex_lock(&x->lock);
@@ -387,7 +390,7 @@ struct index_row *index_listed(const struct index *x, const struct listing *l)
 struct index_row *index_named(struct index *x, const char *name,
                               const struct index_row *after)
 {
-    struct node *n = candidate(x, BY_NAME, code_of_text(x, name), after);
+    struct index_node *n = candidate(x, BY_NAME, code_of_text(x, name), after);
 
     while (n != NULL && strcmp(n->row.name, name) != 0) {
         n = n->next[BY_NAME];
@@ -398,7 +401,7 @@ struct index_row *index_named(struct index *x, const char *name,
 struct index_row *index_at(struct index *x, const char *directory,
                            const char *file_name, const struct index_row *after)
 {
-    struct node *n =
+    struct index_node *n =
         candidate(x, BY_PLACE, code_of_place(x, directory, file_name), after);
 
     while (n != NULL && (strcmp(n->row.file_name, file_name) != 0 ||
@@ -408,7 +411,7 @@ struct index_row *index_at(struct index *x, const char *directory,
     return (struct index_row *)n;
 }
 
-static bool is_spelled(const struct node *n, const char *key)
+static bool is_spelled(const struct index_node *n, const char *key)
 {
     char *own = spelling_name_key(n->row.name);
     bool is_same = strcmp(own, key) == 0;
@@ -420,7 +423,8 @@ static bool is_spelled(const struct node *n, const char *key)
 struct index_row *index_spelled(struct index *x, const char *key,
                                 const struct index_row *after)
 {
-    struct node *n = candidate(x, BY_SPELLING, code_of_text(x, key), after);
+    struct index_node *n =
+        candidate(x, BY_SPELLING, code_of_text(x, key), after);
 
     while (n != NULL && !is_spelled(n, key)) {
         n = n->next[BY_SPELLING];
@@ -447,7 +451,7 @@ static struct shared_text *shared_of(const char *text)
 }
 
 /* `likely` is a shared text, or NULL. */
-static const char *take_text(struct index *x, const struct node *n,
+static const char *take_text(struct index *x, const struct index_node *n,
                              const char *text, const char *likely)
 {
     struct shared_text *s;
@@ -474,7 +478,7 @@ static const char *take_text(struct index *x, const struct node *n,
     return s->text;
 }
 
-static void take_texts(struct index *x, struct node *n)
+static void take_texts(struct index *x, struct index_node *n)
 {
     for (size_t i = 0; i < TEXTS; i++) {
         const char **text = text_at(&n->row, i);
@@ -489,7 +493,7 @@ static void take_texts(struct index *x, struct node *n)
 }
 
 /* `texts` is the row of `n`, or an earlier copy of it. */
-static void drop_texts(struct index *x, const struct node *n,
+static void drop_texts(struct index *x, const struct index_node *n,
                        struct index_row *texts)
 {
     for (size_t i = 0; i < TEXTS; i++) {
@@ -519,13 +523,14 @@ void index_changed(struct index *x, const struct index_row *row)
     tell(x, row, false);
 }
 
-static struct node *node_new(struct index *x, size_t name_size)
+static struct index_node *node_new(struct index *x, size_t name_size)
 {
-    size_t size = (offsetof(struct node, name) + name_size + 7) & ~(size_t)7;
+    size_t size =
+        (offsetof(struct index_node, name) + name_size + 7) & ~(size_t)7;
     bool is_in_block = x->tables[BY_HASH].heads == NULL &&
                        x->all.count >= BLOCK_AFTER && size <= BLOCK_BYTES;
     struct node_block *b = x->block;
-    struct node *n;
+    struct index_node *n;
 
     if (is_in_block && (b == NULL || b->used + size > BLOCK_BYTES)) {
         b = mem_alloc(sizeof *b);
@@ -547,18 +552,18 @@ static struct node *node_new(struct index *x, size_t name_size)
     return n;
 }
 
-static void node_free(struct node *n)
+static void node_free(struct index_node *n)
 {
     if (n != NULL && !n->is_in_block) {
         free(n);
     }
 }
 
-static struct node *add(struct index *x, const struct index_row *row,
-                        uint32_t code)
+static struct index_node *add(struct index *x, const struct index_row *row,
+                              uint32_t code)
 {
     size_t size = strlen(row->name) + 1;
-    struct node *n = node_new(x, size);
+    struct index_node *n = node_new(x, size);
 
     n->row = *row;
     n->row.transfer = NULL;
@@ -572,7 +577,7 @@ static struct node *add(struct index *x, const struct index_row *row,
     return n;
 }
 
-static void change(struct index *x, struct node *n, struct index_row row)
+static void change(struct index *x, struct index_node *n, struct index_row row)
 {
     struct index_row old = n->row;
     bool moves = strcmp(old.name, row.name) != 0 ||
@@ -600,7 +605,7 @@ static void change(struct index *x, struct node *n, struct index_row row)
 struct index_row *index_put(struct index *x, const struct index_row *row)
 {
     uint32_t code = (uint32_t)siphash(x->secret, row->hash, INDEX_ID);
-    struct node *n = find(x, row->hash, code);
+    struct index_node *n = find(x, row->hash, code);
 
     pthread_mutex_lock(&x->lock);
     if (n == NULL) {
@@ -632,7 +637,7 @@ void index_end_load(struct index *x)
 
 void index_remove(struct index *x, struct index_row *row)
 {
-    struct node *n = node_of(row);
+    struct index_node *n = node_of(row);
 
     index_set_transfer(x, row, NULL);
     tell(x, row, true);

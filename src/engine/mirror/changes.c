@@ -39,7 +39,7 @@ enum {
 
 /* ---- The command --------------------------------------------------------- */
 
-struct question {
+struct changes_query {
     struct core *core;
     struct profiledb *db;
     struct command *command;
@@ -52,7 +52,7 @@ struct question {
 
 static void question_free(void *question)
 {
-    struct question *q = question;
+    struct changes_query *q = question;
 
     manifest_free(q->newest);
     command_free(q->command);
@@ -62,7 +62,7 @@ static void question_free(void *question)
 
 static void answer(void *question)
 {
-    struct question *q = question;
+    struct changes_query *q = question;
 
     if (atomic_load(&q->is_canceled)) {
         core_reply(q->core, q->command->request, P2P_ECANCELED, _("canceled"));
@@ -114,9 +114,9 @@ static void add_difference(struct rows *rows, const struct manifest *old,
 
 static void question_work(void *question)
 {
-    struct question *q = question;
+    struct changes_query *q = question;
     struct carry *item = carry_load(q->db, q->hash);
-    struct survey s = {.cancel = &q->is_canceled, .rows = &q->rows};
+    struct survey_job s = {.cancel = &q->is_canceled, .rows = &q->rows};
 
     if (item == NULL) {
         (void)err_set(&q->err, P2P_ENOENT,
@@ -130,14 +130,14 @@ static void question_work(void *question)
 
 static void cancel(void *question)
 {
-    struct question *q = question;
+    struct changes_query *q = question;
 
     atomic_store(&q->is_canceled, true);
 }
 
 static void on_newest(void *arg, int code, const char *text, struct manifest *m)
 {
-    struct question *q = arg;
+    struct changes_query *q = arg;
 
     q->newest = m;
     if (code != 0 || q->core->is_stopping) {
@@ -155,7 +155,7 @@ static void on_newest(void *arg, int code, const char *text, struct manifest *m)
 }
 
 /* The newest complete version of a listed item that is here, or NULL. */
-static struct index_row *find_held(const struct question *q,
+static struct index_row *find_held(const struct changes_query *q,
                                    const struct catalog_file *f)
 {
     struct index_row *row = NULL, *best = NULL;
@@ -173,7 +173,7 @@ static struct index_row *find_held(const struct question *q,
 static void on_listed(void *arg, int code, const char *text,
                       const struct catalog *k)
 {
-    struct question *q = arg;
+    struct changes_query *q = arg;
     const struct catalog_file *f =
         k != NULL ? catalog_choose(k, q->command->name, &(struct err){0})
                   : NULL;
@@ -202,7 +202,7 @@ static void on_listed(void *arg, int code, const char *text,
 
 void changes_command(struct core *c, const struct command *command)
 {
-    struct question *q;
+    struct changes_query *q;
 
     if (command->group == NULL || command->name == NULL) {
         core_reply(c, command->request, P2P_EUSAGE,
@@ -228,7 +228,7 @@ struct original {
     uint8_t hash[INDEX_HASH];
     char *path; /* of a single file, else NULL */
     struct storage_stamp stamp;
-    struct survey survey;
+    struct survey_job survey;
 };
 
 /* One pass over the originals of a group. */

@@ -27,7 +27,7 @@ void survey_add_row(struct rows *rows, enum change_source source,
                                size};
 }
 
-static void add(struct survey *s, enum change_kind kind, const char *path,
+static void add(struct survey_job *s, enum change_kind kind, const char *path,
                 const char *from, uint64_t size)
 {
     s->counts[kind]++;
@@ -36,7 +36,7 @@ static void add(struct survey *s, enum change_kind kind, const char *path,
     }
 }
 
-static bool has_old_content(const struct survey *s, struct storage *storage,
+static bool has_old_content(const struct survey_job *s, struct storage *storage,
                             const struct manifest *m, uint32_t file)
 {
     const struct manifest_file *f = &m->files[file];
@@ -55,7 +55,7 @@ static bool has_old_content(const struct survey *s, struct storage *storage,
     return matches;
 }
 
-static bool is_same(const struct survey *s, struct storage *storage,
+static bool is_same(const struct survey_job *s, struct storage *storage,
                     const struct item_record *r, const struct tree_file *f,
                     uint32_t file)
 {
@@ -71,7 +71,7 @@ static bool is_same(const struct survey *s, struct storage *storage,
 }
 
 /* `met` gets the numbers of the item's files that were found, plus 1. */
-static void compare_files(struct survey *s, const struct carry *c,
+static void compare_files(struct survey_job *s, const struct carry *c,
                           const struct tree *t, struct bitfield *met)
 {
     const struct item_record *r = c->record;
@@ -103,7 +103,7 @@ static void compare_files(struct survey *s, const struct carry *c,
     }
 }
 
-static void compare_extras(struct survey *s, const struct carry *c,
+static void compare_extras(struct survey_job *s, const struct carry *c,
                            const struct tree *t)
 {
     const struct item_record *r = c->record;
@@ -125,7 +125,7 @@ static void compare_extras(struct survey *s, const struct carry *c,
     }
 }
 
-int survey_run(struct survey *s, const struct carry *item, struct err *e)
+int survey_run(struct survey_job *s, const struct carry *item, struct err *e)
 {
     const struct item_record *r = item->record;
     const struct manifest *m = r->manifest;

@@ -11,7 +11,7 @@
 struct carry;
 struct err;
 
-struct survey {
+struct survey_job {
     const atomic_bool *cancel;
     /* Gets a row for each change, and then a file of the old size is hashed.
      * NULL: only stamps are compared. */
@@ -19,7 +19,7 @@ struct survey {
     uint32_t counts[CHANGE_REMOVED + 1];
 };
 
-int survey_run(struct survey *s, const struct carry *item, struct err *e);
+int survey_run(struct survey_job *s, const struct carry *item, struct err *e);
 
 /* `from` may be NULL. */
 void survey_add_row(struct rows *rows, enum change_source source,

@@ -37,7 +37,7 @@ enum {
     TOLD_MAX = 100,
 };
 
-struct watch {
+struct item_watch {
     struct core *core;
     /* Stored. */
     char *key; /* "USER_ID/GROUP/NAME" */
@@ -65,7 +65,7 @@ struct watches {
     struct map *by_key;
 };
 
-static const char *name_of(const struct watch *w)
+static const char *name_of(const struct item_watch *w)
 {
     return strrchr(w->path, '/') + 1;
 }
@@ -77,17 +77,17 @@ static char *key_of(const struct core *c, const char *group, const char *name)
     return mem_printf("%s/%s/%s", user != NULL ? user : "", group, name);
 }
 
-static struct watch *find(const struct watches *all, const char *group,
-                          const char *name)
+static struct item_watch *find(const struct watches *all, const char *group,
+                               const char *name)
 {
     char *key = key_of(all->core, group, name);
-    struct watch *w = map_get_text(all->by_key, key);
+    struct item_watch *w = map_get_text(all->by_key, key);
 
     free(key);
     return w;
 }
 
-static void save(const struct watch *w)
+static void save(const struct item_watch *w)
 {
     char *value = mem_printf("%d%d%d %" PRIx64 " %s", w->is_directory,
                              w->keeps_litter, w->is_blocked, w->disk, w->path);
@@ -98,7 +98,7 @@ static void save(const struct watch *w)
 }
 
 /* Its row, which shows the watch from now on; or NULL. */
-static struct index_row *mark_row(const struct watch *w)
+static struct index_row *mark_row(const struct item_watch *w)
 {
     struct index_row *row =
         sharing_find_own(w->core, w->group, name_of(w), w->path);
@@ -116,7 +116,7 @@ static struct index_row *mark_row(const struct watch *w)
 
 static void watch_free(void *watch)
 {
-    struct watch *w = watch;
+    struct item_watch *w = watch;
 
     sharecmd_abandon(w->core, w->order);
     treewatch_free(w->tree);
@@ -131,7 +131,7 @@ static void watch_free(void *watch)
     free(w);
 }
 
-static void end(struct watch *w)
+static void end(struct item_watch *w)
 {
     w->is_ended = true;
     (void)mark_row(w);
@@ -142,7 +142,7 @@ static void end(struct watch *w)
 }
 
 /* NULL: there is none any more. */
-static void set_problem(struct watch *w, const char *text)
+static void set_problem(struct item_watch *w, const char *text)
 {
     if (text != NULL && !text_equal(text, w->problem)) {
         core_notice(w->core, NOTICE_WARNING, w->group, name_of(w),
@@ -154,7 +154,7 @@ static void set_problem(struct watch *w, const char *text)
 
 /* ---- Publishing ---------------------------------------------------------- */
 
-static void note_change(struct watch *w, const char *path)
+static void note_change(struct item_watch *w, const char *path)
 {
     int64_t now = loop_now_ms(w->core->loop);
 
@@ -164,14 +164,14 @@ static void note_change(struct watch *w, const char *path)
     }
 }
 
-static void look_in(struct watch *w, int64_t delay_ms)
+static void look_in(struct item_watch *w, int64_t delay_ms)
 {
     w->is_due = true;
     w->resume_ms = loop_now_ms(w->core->loop) + delay_ms;
     timer_start(w->timer, delay_ms);
 }
 
-static void retry(struct watch *w)
+static void retry(struct item_watch *w)
 {
     w->retry_ms =
         w->retry_ms < RETRY_MAX_MS / 2 ? w->retry_ms * 2 + 1000 : RETRY_MAX_MS;
@@ -179,7 +179,7 @@ static void retry(struct watch *w)
 }
 
 /* The tracker handles the whole manifest of each version. */
-static void pause_after(struct watch *w, const struct index_row *row)
+static void pause_after(struct item_watch *w, const struct index_row *row)
 {
     int64_t now = loop_now_ms(w->core->loop);
 
@@ -193,7 +193,7 @@ static void pause_after(struct watch *w, const struct index_row *row)
 
 static void on_end(void *arg, int code, const char *text)
 {
-    struct watch *w = arg;
+    struct item_watch *w = arg;
     const struct index_row *row;
 
     w->order = 0;
@@ -217,7 +217,7 @@ static void on_end(void *arg, int code, const char *text)
 
 static void on_left_out(void *arg, const struct leftout *l)
 {
-    struct watch *w = arg;
+    struct item_watch *w = arg;
 
     for (size_t i = 0; i < l->count; i++) {
         const struct leftout_entry *x = &l->entries[i];
@@ -240,7 +240,7 @@ static void on_left_out(void *arg, const struct leftout *l)
     }
 }
 
-static void publish(struct watch *w, const struct index_row *row)
+static void publish(struct item_watch *w, const struct index_row *row)
 {
     const struct sharecmd_order order = {.group = w->group,
                                          .path = w->path,
@@ -260,7 +260,7 @@ static void publish(struct watch *w, const struct index_row *row)
 }
 
 /* Forget the paths that are quiet; when will the next one be? */
-static int64_t settle(struct watch *w, int64_t now)
+static int64_t settle(struct item_watch *w, int64_t now)
 {
     int64_t next = INT64_MAX, *changed;
     size_t cursor = 0, size;
@@ -279,7 +279,7 @@ static int64_t settle(struct watch *w, int64_t now)
 
 static void on_timer(void *arg)
 {
-    struct watch *w = arg;
+    struct item_watch *w = arg;
     int64_t now = loop_now_ms(w->core->loop), next = settle(w, now);
     const struct index_row *row;
 
@@ -312,7 +312,7 @@ static void on_timer(void *arg)
 
 static void on_change(void *arg, const char *path)
 {
-    struct watch *w = arg;
+    struct item_watch *w = arg;
 
     if (w->is_directory || strcmp(path, name_of(w)) == 0) {
         note_change(w, path);
@@ -326,7 +326,7 @@ static void on_change(void *arg, const char *path)
 /* After a scan of all, changes may have been missed, and may go on. */
 static void on_scan(void *arg, struct dirscan *found)
 {
-    struct watch *w = arg;
+    struct item_watch *w = arg;
     uint64_t disk = found->mounts[0].identity;
 
     if (w->disk == 0) {
@@ -345,17 +345,18 @@ static void on_scan(void *arg, struct dirscan *found)
 
 static void on_failure(void *arg, const struct err *e)
 {
-    struct watch *w = arg;
+    struct item_watch *w = arg;
 
     w->is_away = true;
     set_problem(w, e->text);
 }
 
 /* `from` has the stored fields; its key is taken. */
-static struct watch *begin(struct watches *all, const struct watch *from)
+static struct item_watch *begin(struct watches *all,
+                                const struct item_watch *from)
 {
     struct core *c = all->core;
-    struct watch *w = mem_dup(from, sizeof *w);
+    struct item_watch *w = mem_dup(from, sizeof *w);
     size_t parent = (size_t)(strrchr(from->path, '/') - from->path);
 
     w->core = c;
@@ -407,7 +408,7 @@ static void on_stored(void *arg, const struct profiledb_row *row)
     struct profiledb *db = profile_db(all->core->profile);
     const char *key = (const char *)row->key, *value = (const char *)row->value;
     const char *group = strchr(key, '/'), *name = strrchr(key, '/');
-    struct watch w = {.path = strchr(value, '/')};
+    struct item_watch w = {.path = strchr(value, '/')};
 
     if (row->is_damaged || group == name || w.path == NULL || row->size < 4) {
         profiledb_report(db, _("the record of a watch is damaged; repeat "
@@ -435,7 +436,7 @@ void watches_load(struct watches *all)
 static void on_shared(const struct sharecmd *s)
 {
     struct watches *all = s->core->mirrors->watches;
-    struct watch *old = find(all, s->group, s->name);
+    struct item_watch *old = find(all, s->group, s->name);
     bool goes_on = old != NULL && (s->has_old || s->takes_over ||
                                    strcmp(old->path, s->path) != 0);
     const struct index_row *row = index_listed(all->core->index, &s->listing);
@@ -455,12 +456,12 @@ static void on_shared(const struct sharecmd *s)
         end(old);
     }
     if (s->watches || goes_on) {
-        save(begin(all,
-                   &(struct watch){.key = key_of(all->core, s->group, s->name),
-                                   .group = s->group,
-                                   .path = s->path,
-                                   .is_directory = row->is_directory,
-                                   .keeps_litter = s->keeps_litter}));
+        save(begin(all, &(struct item_watch){
+                            .key = key_of(all->core, s->group, s->name),
+                            .group = s->group,
+                            .path = s->path,
+                            .is_directory = row->is_directory,
+                            .keeps_litter = s->keeps_litter}));
     }
 }
 
@@ -473,7 +474,7 @@ void watches_unwatch(struct core *c, const struct command *command)
 {
     struct watches *all = c->mirrors->watches;
     struct index_row *row = NULL;
-    struct watch *w = NULL;
+    struct item_watch *w = NULL;
     struct err e = {0};
 
     if (command->group != NULL && command->name != NULL) {
@@ -497,7 +498,7 @@ void watches_unwatch(struct core *c, const struct command *command)
 
 void watches_wake(struct watches *all)
 {
-    struct watch *w;
+    struct item_watch *w;
     size_t cursor = 0;
 
     while ((w = map_next(all->by_key, &cursor, NULL, NULL)) != NULL) {

@@ -16,6 +16,7 @@
 #include "engine/place/scrub.h"
 #include "engine/tracker/profile.h"
 #include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_heal.h"
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_view.h"
 #include "msgq/rows.h"
@@ -542,6 +543,7 @@ struct places *places_open(struct core *c, unsigned check_days)
 
     *transfer_pool_places(c) = p;
     p->core = c;
+    transfer_heal_open(c);
     p->scrub = scrub_open(c, check_days);
     p->mounts = mounts_watch_new(c->loop, on_mount, p);
     p->step = timer_new(c->loop, on_step, p);

@@ -106,7 +106,8 @@ static void on_looked(void *arg, int code, const char *why,
     transfer_on_looked(t, false);
 }
 
-void transfer_heal(struct transfer *t, uint64_t request)
+/* After the check: for that request, or with 0 for t->decayed. */
+static void transfer_heal(struct transfer *t, uint64_t request)
 {
     if (!is_at_hand(t)) {
         core_reply(t->core, request, P2P_EBUSY,
@@ -119,4 +120,9 @@ void transfer_heal(struct transfer *t, uint64_t request)
         filejob_stamp(t->core->port, t->content, t->record, FILEJOB_STAMPS_LOOK,
                       on_looked, t);
     }
+}
+
+void transfer_heal_open(struct core *c)
+{
+    c->pool->heal = transfer_heal;
 }

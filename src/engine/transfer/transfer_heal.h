@@ -8,12 +8,13 @@
 
 #include <stdint.h>
 
+struct core;
 struct transfer;
 
 /* `verify --repair`; never of an original. */
 void transfer_repair(struct transfer *t, uint64_t request);
 
-/* After the check: for that request, or with 0 for t->decayed. */
-void transfer_heal(struct transfer *t, uint64_t request);
+/* From now on a check that finds decay is followed by a repair. */
+void transfer_heal_open(struct core *c);
 
 #endif /* P2P_ENGINE_TRANSFER_HEAL_H */

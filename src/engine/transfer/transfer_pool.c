@@ -17,7 +17,6 @@
 #include "engine/tracker/profile.h"
 #include "engine/transfer/announce.h"
 #include "engine/transfer/transfer.h"
-#include "engine/transfer/transfer_heal.h"
 #include "engine/transfer/transfer_internal.h"
 #include "engine/transfer/transfer_row.h"
 #include "engine/transfer/transfer_stage.h"
@@ -639,7 +638,6 @@ void transfer_pool_open(struct core *c)
     c->pool->forget = transfer_pool_forget;
     c->pool->groups = map_new();
     c->pool->reading = map_new();
-    c->pool->heal = transfer_heal;
     c->pool->sweep = timer_new(c->loop, on_sweep, c);
     c->pool->trim = timer_new(c->loop, on_trim, NULL);
     index_observe(c->index, on_change, c->pool);

@@ -13,7 +13,6 @@
 #include "engine/policy/budget.h"
 #include "engine/store/item.h"
 #include "engine/tracker/profile.h"
-#include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer_stage.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/transfer_why.h"
@@ -266,7 +265,6 @@ void transfer_row_fill(struct core *c, const struct index_row *row,
     } else {
         fill_idle(c, row, out);
     }
-    out->is_only_here = c->is_watched && filelist_is_only_here(c->files, row);
     while ((other = index_named(c->index, row->name, other)) != NULL) {
         if (strcmp(other->group, row->group) == 0 && row->by[0] != '\0' &&
             other->by[0] != '\0' && strcmp(other->by, row->by) != 0) {

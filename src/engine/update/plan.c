@@ -31,7 +31,7 @@
 
 enum { KEY = MANIFEST_HASH + 1, EXTENSION_MAX = 32, KEPT_TRIES = 10000 };
 
-struct run {
+struct execution {
     struct plan_top home, trash;
     const char *date;
     struct buf done;
@@ -90,7 +90,7 @@ static char *kept_path(const char *path, bool is_directory, const char *date,
 }
 
 /* Give what the user has at `path` another name. */
-static int keep(struct run *r, const char *path, bool is_directory)
+static int keep(struct execution *r, const char *path, bool is_directory)
 {
     int rv = -1, number = EEXIST;
 
@@ -111,7 +111,7 @@ static int keep(struct run *r, const char *path, bool is_directory)
 
 /* Whatever still stands at `path`, or in place of one of its directories, is
  * the user's. */
-static int clear_way(struct run *r, const char *path)
+static int clear_way(struct execution *r, const char *path)
 {
     char *part = mem_strdup(path), *slash;
     struct stat status;
@@ -131,7 +131,7 @@ static int clear_way(struct run *r, const char *path)
 
 /* ---- Steps: 1 when done, 0 when its file is gone, or -1 with errno ------- */
 
-static int remove_old(const struct run *r, const struct plan_step *s)
+static int remove_old(const struct execution *r, const struct plan_step *s)
 {
     struct storage_stamp now;
     int state =
@@ -158,7 +158,7 @@ static int remove_old(const struct run *r, const struct plan_step *s)
 }
 
 /* Where a file cannot be changed it stays as it is, as at a download. */
-static void set_attributes(const struct run *r, const struct plan_step *s,
+static void set_attributes(const struct execution *r, const struct plan_step *s,
                            struct storage_stamp *stamp)
 {
     const struct timespec times[] = {{.tv_nsec = UTIME_OMIT},
@@ -182,7 +182,7 @@ static void set_attributes(const struct run *r, const struct plan_step *s,
     fd_close(fd);
 }
 
-static int adjust(const struct run *r, struct plan_step *s,
+static int adjust(const struct execution *r, struct plan_step *s,
                   enum storage_likeness enough)
 {
     struct storage_stamp now;
@@ -199,7 +199,8 @@ static int adjust(const struct run *r, struct plan_step *s,
 }
 
 /* Without an exchange the name is free between two renames. */
-static int replace(const struct run *r, int dir, const struct plan_step *s)
+static int replace(const struct execution *r, int dir,
+                   const struct plan_step *s)
 {
     const char *path = s->new.path;
 
@@ -211,7 +212,7 @@ static int replace(const struct run *r, int dir, const struct plan_step *s)
                : move(dir, s->from, r->home.fd, path, false);
 }
 
-static bool is_replaceable(const struct run *r, const struct plan_step *s)
+static bool is_replaceable(const struct execution *r, const struct plan_step *s)
 {
     struct storage_stamp now;
     struct stat status;
@@ -225,7 +226,7 @@ static bool is_replaceable(const struct run *r, const struct plan_step *s)
                             &now) == PLANFILE_FITS;
 }
 
-static int place(struct run *r, struct plan_step *s)
+static int place(struct execution *r, struct plan_step *s)
 {
     const struct plan_top *top = s->action == PLAN_MOVE ? &r->trash : &r->home;
     const char *path = s->new.path;
@@ -257,7 +258,7 @@ static int place(struct run *r, struct plan_step *s)
                : adjust(r, s, STAMP_CHANGED);
 }
 
-static int make(struct run *r, struct plan_step *s)
+static int make(struct execution *r, struct plan_step *s)
 {
     int rv = adjust(r, s, STAMP_PROVEN);
 
@@ -277,7 +278,7 @@ static const char *path_of(const struct plan_step *s)
     return s->new.path != NULL ? s->new.path : s->old.path;
 }
 
-static int run_steps(struct run *r, const char *home, struct unpack u,
+static int run_steps(struct execution *r, const char *home, struct unpack u,
                      struct err *e)
 {
     struct plan_step s;
@@ -385,7 +386,7 @@ static int carry_out(struct profiledb *db, const uint8_t hash[32],
 {
     struct unpack u = {buf_head(plan), buf_length(plan), false};
     const char *home = unpack_text(&u), *trash = unpack_text(&u);
-    struct run r = {.date = unpack_text(&u)};
+    struct execution r = {.date = unpack_text(&u)};
     int rv;
 
     r.home.fd = open(home, O_PATH | O_DIRECTORY | O_CLOEXEC);

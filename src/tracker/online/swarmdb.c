@@ -12,7 +12,7 @@
 #include "crypto/random.h"
 #include "tracker/online/copydb.h"
 #include "tracker/online/holders.h"
-#include "tracker/online/swarmdb_parts.h"
+#include "tracker/online/swarmdb_internal.h"
 #include "util/err.h"
 #include "util/map.h"
 #include "util/mem.h"

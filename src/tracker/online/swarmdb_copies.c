@@ -3,7 +3,7 @@
 #include "config.h"
 
 #include "tracker/online/copydb.h"
-#include "tracker/online/swarmdb_parts.h"
+#include "tracker/online/swarmdb_internal.h"
 
 struct copydb *swarmdb_copydb(struct swarmdb *db)
 {

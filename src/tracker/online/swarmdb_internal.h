@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* swarmdb_parts: what swarmdb.c and swarmdb_copies.c share. */
-#ifndef P2P_TRACKER_SWARMDB_PARTS_H
-#define P2P_TRACKER_SWARMDB_PARTS_H
+/* swarmdb_internal: what swarmdb.c and swarmdb_copies.c share. */
+#ifndef P2P_TRACKER_SWARMDB_INTERNAL_H
+#define P2P_TRACKER_SWARMDB_INTERNAL_H
 
 #include <sys/queue.h>
 
@@ -110,4 +110,4 @@ static inline bool is_seed(const struct swarmdb_swarm *s,
     return m->have == s->pieces;
 }
 
-#endif /* P2P_TRACKER_SWARMDB_PARTS_H */
+#endif /* P2P_TRACKER_SWARMDB_INTERNAL_H */
