@@ -27,8 +27,8 @@ static const struct {
     [LEFTOUT_TOO_LONG] = {"path_too_long",
                           N_("path longer than 3840 bytes; share a subfolder")},
     [LEFTOUT_TOO_BIG] = {"too_big", N_("larger than 16 TiB; split it")},
-    [LEFTOUT_TOO_MANY] =
-        {"too_many", N_("past the limit of items; use upload_file")},
+    [LEFTOUT_TOO_MANY] = {"too_many",
+                          N_("past the limit of items; use upload_file")},
     [LEFTOUT_REFUSED] = {"refused", N_("it could not be published")},
     [LEFTOUT_KEYS] = {"keys", N_("it holds the keys of a profile or tracker")},
     [LEFTOUT_OUTWARD_LINK] = {"outward_link",

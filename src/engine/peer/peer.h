@@ -131,7 +131,7 @@ bool peer_is_stranded(const struct peer *p);      /* see conn_is_stranded() */
 /* Say. */
 void peer_send_pieces(struct peer *p, const struct bitfield *verified);
 void peer_send_have(struct peer *p, uint32_t piece);
-void peer_queue_have(struct peer *p, uint32_t piece); /* by the next tick */
+void peer_queue_have(struct peer *p, uint32_t piece);   /* by the next tick */
 void peer_send_suggest(struct peer *p, uint32_t piece); /* ask for it next */
 void peer_send_donthave(struct peer *p, uint32_t piece);
 void peer_send_peers(struct peer *p, const struct peermsg_peers *list);
