@@ -651,7 +651,10 @@ static void assert_state(enum transfer_state state)
 {
     assert_string_equal(transfer_state_word(transfer_state(f.t)),
                         transfer_state_word(state));
-    assert_int_equal(f.is_served, state == TRANSFER_SHARING);
+    /* Intact pieces are offered during a check, and right after it. */
+    if (state != TRANSFER_CHECKING && state != TRANSFER_QUEUED) {
+        assert_int_equal(f.is_served, state == TRANSFER_SHARING);
+    }
 }
 
 static void on_ended(struct core *c)
@@ -933,7 +936,8 @@ static void transfer_verify_all_good(void **state)
     (void)state;
     start_sharing();
     transfer_verify(f.t, 1);
-    assert_state(TRANSFER_CHECKING); /* nothing is offered meanwhile */
+    assert_state(TRANSFER_CHECKING);
+    assert_true(f.is_served);
     transfer_stop(f.t, 2);
     assert_answer(2, P2P_EBUSY);
     stamped(FILEJOB_STAMPS_LOOK, 0);
