@@ -115,6 +115,22 @@ def own_changes(lab, anna, bob):
     check(tree(f.copy) == dict(tree(f.source), b=mine), 'also the next time')
 
 
+def own_part(lab, anna, bob):
+    anna.do('upload_file %s club' % make_file(lab.path('talk'), 50000))
+    copy = lab.path('got', 'talk')
+    bob.do('download_file club talk %s' % copy)
+    make_file(copy, 50000, 'damage')
+    mine = sha256(make_file(copy + '.part', 70000, 'mine'))
+    for command in 'verify club talk --repair', 'download_file club talk':
+        answer = bob.ask(command)
+        check(os.path.exists(copy + '.part') and sha256(copy + '.part') == mine,
+              "the user's own NAME.part stays")
+        check(not answer['ok'] and 'exists already' in answer['error']['message'], str(answer))
+    os.remove(copy + '.part')
+    bob.do('download_file club talk')
+    check(sha256(copy) == sha256(lab.path('talk')), 'without it the repair goes on')
+
+
 def original(lab, anna, bob):
     os.mkdir(lab.path('bobs'))
     anna.do('upload_file %s club' % make_file(lab.path('same'), 5000))
@@ -255,7 +271,7 @@ def main():
     with Lab() as lab:
         anna = lab.member('anna', 'club')
         bob = lab.member('bob', 'club', anna)
-        for part in (in_place, single_file, choice, own_changes, original, interrupted,
+        for part in (in_place, single_file, choice, own_changes, own_part, original, interrupted,
                      newer_meanwhile, rule_2_a_withdrawal_removes_nothing, rest_is_missing,
                      kept_order, shared_again, two_versions_of_one_base):
             part(lab, anna, bob)

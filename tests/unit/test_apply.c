@@ -395,6 +395,19 @@ static void rule_4_only_our_files(void **unused)
     assert_int_equal(stamp_of("top/k").ctime_ns, before.ctime_ns);
 }
 
+static void rule_4_own_file_with_the_name_of_the_part(void **unused)
+{
+    (void)unused;
+    download("a=1 b=2");
+    write_file("top.part/b", "my");
+    assert_int_equal(update("b=2", 0), 0);
+    assert_string_equal(tree_at(home), "top.part/b=my top/b=2");
+    download("=1");
+    write_file("top.part", "my");
+    assert_int_equal(update("=!1", 0), 0);
+    assert_string_equal(tree_at(home), "top.part=my top=1");
+}
+
 static void rule_5_changed_files_stay(void **unused)
 {
     (void)unused;
@@ -563,6 +576,7 @@ int main(void)
         TEST(rule_3_replaced_files_go_to_the_trash),
         TEST(rule_3_trash_is_never_shared),
         TEST(rule_4_only_our_files),
+        TEST(rule_4_own_file_with_the_name_of_the_part),
         TEST(rule_5_changed_files_stay),
         TEST(rule_8_nothing_through_a_link),
         TEST(update_sets_dates_and_modes),

@@ -137,11 +137,16 @@ static void hold(struct planner *p, const struct planfile *f)
     map_put_text(p->paths, f->path, h);
 }
 
+static bool is_one_version(const struct apply_task *t)
+{
+    return memcmp(t->old->manifest->hash, t->new->manifest->hash,
+                  MANIFEST_HASH) == 0;
+}
+
 /* Then a stamp of a file that does not fit says that it has decayed. */
 static bool mends_decay(const struct apply_task *t)
 {
-    return !t->is_repair && memcmp(t->old->manifest->hash,
-                                   t->new->manifest->hash, MANIFEST_HASH) == 0;
+    return !t->is_repair && is_one_version(t);
 }
 
 /* Stamps are taken anew after a change, so they prove nothing without `good`.
@@ -511,16 +516,31 @@ static int take_results(struct planner *p)
     return rv;
 }
 
-/* NAME.part has the mark of the old version. Mostly only the directories of the
- * built files are left in it. */
+/* NAME.part has the mark of the old version. One without a mark is the user's,
+ * unless files have come from it or the old version was still in it. */
+static bool owns_part(const struct planner *p, const char *part)
+{
+    const struct item_record *old = p->t->old, *new = p->t->new;
+    struct unpack u = {buf_head(&p->done), buf_length(&p->done), false};
+    int fd = part_open(new->manifest, p->home.fd, part);
+    enum part_owner owner =
+        fd >= 0 ? part_owner(old->manifest, fd) : PART_FOREIGN;
+    bool is_used = !old->complete && !is_one_version(p->t);
+    struct plan_step s;
+
+    fd_close(fd);
+    while (!is_used && planfile_unpack(&u, &s)) {
+        is_used = s.action == PLAN_PLACE;
+    }
+    return owner == PART_OURS || (owner == PART_UNKNOWN && is_used);
+}
+
+/* Mostly only the directories of the built files are left in NAME.part. */
 static void clean_up(const struct planner *p, const char *part)
 {
     const struct item_record *r = p->t->new;
-    int fd = part_open(r->manifest, p->home.fd, part);
-    bool is_ours =
-        fd >= 0 && part_owner(p->t->old->manifest, fd) != PART_FOREIGN;
+    bool is_ours = owns_part(p, part);
 
-    fd_close(fd);
     for (size_t i = 0; i < r->manifest->file_count; i++) {
         if (is_built(p, i)) {
             struct planfile f = describe(r, part, i);
@@ -537,8 +557,7 @@ static void clean_up(const struct planner *p, const char *part)
     if (r->manifest->is_directory) {
         part_mark(r->manifest, p->home.fd, r->file_name);
     }
-    if (memcmp(r->manifest->hash, p->t->old->manifest->hash, MANIFEST_HASH) ==
-        0) {
+    if (is_one_version(p->t)) {
         plan_save_done(p->t->db, r->manifest->hash, NULL);
     }
 }
