@@ -121,14 +121,14 @@ def own_part(lab, anna, bob):
     bob.do('download_file club talk %s' % copy)
     make_file(copy, 50000, 'damage')
     mine = sha256(make_file(copy + '.part', 70000, 'mine'))
-    for command in 'verify club talk --repair', 'download_file club talk':
-        answer = bob.ask(command)
+    for _ in range(2):
+        answer = bob.ask('verify club talk --repair')
         check(os.path.exists(copy + '.part') and sha256(copy + '.part') == mine,
               "the user's own NAME.part stays")
-        check(not answer['ok'] and 'exists already' in answer['error']['message'], str(answer))
+        check(not answer['ok'] and '.part exists' in answer['error']['message'], str(answer))
     os.remove(copy + '.part')
-    bob.do('download_file club talk')
-    check(sha256(copy) == sha256(lab.path('talk')), 'without it the repair goes on')
+    bob.do('verify club talk --repair')
+    check(sha256(copy) == sha256(lab.path('talk')), 'without it the copy is repaired')
 
 
 def original(lab, anna, bob):

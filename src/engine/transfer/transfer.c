@@ -556,6 +556,20 @@ void transfer_come_back(struct transfer *t)
 
 /* ---- Opening ------------------------------------------------------------ */
 
+/* A repair that cannot begin leaves the copy as it was. */
+static void cancel_repair(struct transfer *t)
+{
+    struct item_record *r = t->record;
+
+    if (t->asked != NULL && r->has_base && r->stamps != NULL &&
+        memcmp(r->base, t->hash, sizeof t->hash) == 0) {
+        bitfield_free(t->asked);
+        t->asked = NULL;
+        r->has_base = r->keeps_deleted = false;
+        r->complete = true;
+    }
+}
+
 /* Opening failed: a new item is not here, a remembered one is away. */
 static void fail(struct transfer *t, const struct filejob_opened *result)
 {
@@ -575,6 +589,7 @@ static void fail(struct transfer *t, const struct filejob_opened *result)
         transfer_try_remove(t);
         return;
     }
+    cancel_repair(t);
     mark_away(t, result->place, code, why);
 }
 

@@ -130,14 +130,25 @@ static void take_over(struct storage *s, int dir)
     s->was_begun = true;
 }
 
+static bool is_own_base(const struct storage *s)
+{
+    return memcmp(s->base->record->manifest->hash, s->m->hash, MANIFEST_HASH) ==
+           0;
+}
+
 /* Without its mark, which 'undo' or the disk may have lost, only the records
- * know whose it is. */
+ * know whose it is. That of a repair is never new, so it counts only once the
+ * repair has begun, and on a disk without marks. */
 static bool find_part(const struct storage *s, const struct manifest *mark,
                       int dir, bool is_expected)
 {
     int fd = part_open(mark, dir, s->part);
     enum part_owner owner = fd >= 0 ? part_owner(mark, fd) : PART_FOREIGN;
 
+    if (owner == PART_UNKNOWN &&
+        (errno == ENODATA || s->base->record->complete) && is_own_base(s)) {
+        is_expected = false;
+    }
     fd_close(fd);
     if (owner == PART_UNKNOWN && is_expected && mark->is_directory) {
         part_mark(mark, dir, s->part);
@@ -195,12 +206,6 @@ static int make_part(struct storage *s, const struct item_record *r,
 }
 
 /* ---- Applying ----------------------------------------------------------- */
-
-static bool is_own_base(const struct storage *s)
-{
-    return memcmp(s->base->record->manifest->hash, s->m->hash, MANIFEST_HASH) ==
-           0;
-}
 
 /* `new` is filled with borrowed members. */
 static struct apply_task task_of(const struct storage *s,
