@@ -99,7 +99,7 @@ def tracker_emptied(lab, anna, carl):
     check(set(signers(carl)) == {'two', 'four'}, 'an empty tracker is whole')
 
 
-def same_name_again(lab, carl):
+def same_name_again(lab, anna, carl):
     os.mkdir(lab.path('top'))
     make_file(lab.path('top', 'served'), 100)
     carl.do('create_group lab')
@@ -111,13 +111,20 @@ def same_name_again(lab, carl):
     carl.do('serve %s lab' % lab.path('top'))
     check([row['name'] for row in carl.do('list_files lab')] == ['served'],
           'a new group of an old name gets only what it is given')
+    carl.do('upload_file %s lab' % lab.path('old'))
+    anna.do('join_group lab')
+    carl.do('accept_request lab anna')
+    wait_for(lambda: anna.ask('list_files lab')['ok'], 'the membership')
+    for name in 'old', 'served':
+        anna.do('download_file lab ' + name)
+    anna.do('leave_group lab')
 
 
 def main():
     with Lab() as lab:
         anna = lab.member('anna', 'club')
         carl = lab.member('carl', 'club', anna)
-        same_name_again(lab, carl)
+        same_name_again(lab, anna, carl)
         for step in signer_goes, new_password, backup_restored, tracker_emptied:
             step(lab, anna, carl)
 

@@ -265,6 +265,10 @@ static const uint8_t *find_base(void *arg, const char *path)
             memcpy(s->replaces, row->hash, sizeof s->replaces);
         }
     }
+    row = s->has_old ? index_get(s->core->index, s->replaces) : NULL;
+    if (row != NULL && !sharing_is_of_group(s->core, row)) {
+        return NULL;
+    }
     s->is_former = false;
     memcpy(s->former, s->replaces, sizeof s->former);
     return s->has_old ? s->replaces : NULL;

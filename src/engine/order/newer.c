@@ -201,7 +201,8 @@ static struct index_row *find_held(struct index *x, const char *group,
 
     while ((row = index_named(x, f->name, row)) != NULL) {
         if (row->state == INDEX_ORDERED || strcmp(row->by, f->by) != 0 ||
-            strcmp(row->group, group) != 0) {
+            strcmp(row->group, group) != 0 ||
+            strcmp(row->group_id, catalog_listing(f).group) != 0) {
             continue;
         }
         if (row->serial >= f->serial && row->state != INDEX_INCOMPLETE) {

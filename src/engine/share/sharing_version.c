@@ -8,6 +8,7 @@
 
 #include "engine/core/core.h"
 #include "engine/disk/disk.h"
+#include "engine/group/group.h"
 #include "engine/index/index.h"
 #include "engine/index/profiledb.h"
 #include "engine/share/sharing.h"
@@ -43,6 +44,13 @@ static bool is_own(const struct core *c, const struct index_row *row,
            (row->transfer == NULL || !transfer_is_going(row->transfer));
 }
 
+bool sharing_is_of_group(struct core *c, const struct index_row *row)
+{
+    const struct group *g = group_find(c, row->group);
+
+    return g != NULL && strcmp(row->group_id, group_roster(g)->group) == 0;
+}
+
 struct index_row *sharing_find_own(struct core *c, const char *group,
                                    const char *name, const char *path)
 {
@@ -51,6 +59,7 @@ struct index_row *sharing_find_own(struct core *c, const char *group,
 
     while ((row = index_named(c->index, listed, row)) != NULL) {
         if (is_own(c, row, group) && !row->is_origin &&
+            sharing_is_of_group(c, row) &&
             (path == NULL || (lies_at(row, path) && !row->is_partial)) &&
             (best == NULL || row->serial > best->serial)) {
             best = row;

@@ -15,6 +15,9 @@ struct index_row;
 struct manifest;
 struct sharecmd;
 
+/* False for a row of an earlier group of the same name. */
+bool sharing_is_of_group(struct core *c, const struct index_row *row);
+
 /* The newest complete version of my item with this true name, at `path` or
  * (NULL) anywhere; or NULL. */
 struct index_row *sharing_find_own(struct core *c, const char *group,
