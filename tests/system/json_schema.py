@@ -12,7 +12,7 @@ PAGE = os.path.join(os.environ.get('srcdir', '.'), 'man/p2ptui.1')
 SIZE = 3 * 1024 * 1024
 
 NUMBERS = set('''members online files requests created bytes time since seen
-    copies copies_off heard
+    copies copies_off heard update_bytes files_new files_changed files_removed
     takers finished took_ms slots slot_seconds piece files_here
     size seeders leechers pieces piece_length have pieces_have rate_down rate_up
     total_down total_up eta peers bad_blocks load queue rtt_ms delay_ms
@@ -24,7 +24,7 @@ NUMBERS = set('''members online files requests created bytes time since seen
 FLAGS = set('''new here partial sequential
     directory origin original seed incoming chokes_us banned connected primary
     logged_in hidden away two_histories compared unchecked own
-    damaged_history'''.split())
+    damaged_history update followed watched'''.split())
 LISTS = {'missing', 'changed', 'renamed', 'skipped_links'}
 # The same word is a count in one list and something else in another.
 OTHER = {('upload_file', 'left_out'): list,
