@@ -55,6 +55,21 @@ class Folder:
         check(len(self.rows()) == 1, 'an update is one row')
 
 
+def removed_without_part(lab, anna, bob):
+    """It comes first, so that a file can be in the place of the trash."""
+    f = Folder(lab, anna, bob, 'shrunk')
+    os.remove(f.source + '/a')
+    f.share()
+    os.mkdir(f.copy + '.part')
+    make_file(f.copy + '.part/b', 100)
+    make_file(bob.state + '/trash', 1)
+    check(not bob.ask('download_file club shrunk')['ok'], 'no update without a trash')
+    bob.do('remove club shrunk')
+    check(list(tree(f.copy + '.part')) == ['b'], "removing it leaves the user's own NAME.part")
+    check(tree(f.copy) == f.first, 'and the copy')
+    os.remove(bob.state + '/trash')
+
+
 def in_place(lab, anna, bob):
     f = Folder(lab, anna, bob, 'plain')
     before = os.stat(f.copy + '/b')
@@ -271,9 +286,10 @@ def main():
     with Lab() as lab:
         anna = lab.member('anna', 'club')
         bob = lab.member('bob', 'club', anna)
-        for part in (in_place, single_file, choice, own_changes, own_part, original, interrupted,
-                     newer_meanwhile, rule_2_a_withdrawal_removes_nothing, rest_is_missing,
-                     kept_order, shared_again, two_versions_of_one_base):
+        for part in (removed_without_part, in_place, single_file, choice, own_changes, own_part,
+                     original, interrupted, newer_meanwhile,
+                     rule_2_a_withdrawal_removes_nothing, rest_is_missing, kept_order,
+                     shared_again, two_versions_of_one_base):
             part(lab, anna, bob)
 
 

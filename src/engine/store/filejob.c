@@ -949,7 +949,8 @@ static void forget_work(void *arg)
     struct bitfield *ours = NULL;
     char *top;
 
-    if (!f->delete_data) {
+    /* An update with nothing to download has made no NAME.part. */
+    if (!f->delete_data || (r->has_base && storage_wanted_bytes(s) == 0)) {
         item_forget(db, content_manifest(f->content)->hash);
         return;
     }
