@@ -87,7 +87,8 @@ void itemrow_write_copies(const struct buf *copies, struct buf *out)
 }
 
 void itemrow_write(const struct registry *r, const struct swarmdb *db,
-                   const struct record_item *i, struct buf *out)
+                   const struct record_item *i, bool has_copies,
+                   struct buf *out)
 {
     const struct record_user *publisher = registry_user(r, i->publisher_id);
     const struct item_counts n = count(db, i);
@@ -96,14 +97,16 @@ void itemrow_write(const struct registry *r, const struct swarmdb *db,
     itemrow_write_text(i->name, out);
     buf_append_text(out, ",\"publisher\":");
     itemrow_write_text(publisher == NULL ? "" : publisher->name, out);
-    buf_printf(
-        out,
-        ",\"hash\":\"%s\",\"size\":%" PRId64 ",\"time\":%" PRId64
-        ",\"directory\":%s,\"piece_length\":%" PRId64 ",\"pieces\":%" PRId64
-        ",\"seeders\":%u,\"leechers\":%u,\"copies\":[%u,%u,%u]",
-        i->hash, (int64_t)i->size, (int64_t)i->time,
-        i->is_directory ? "true" : "false", (int64_t)i->piece_length,
-        (int64_t)i->pieces, n.seeders, n.leechers, n.online, n.off, n.recent);
+    buf_printf(out,
+               ",\"hash\":\"%s\",\"size\":%" PRId64 ",\"time\":%" PRId64
+               ",\"directory\":%s,\"piece_length\":%" PRId64
+               ",\"pieces\":%" PRId64 ",\"seeders\":%u,\"leechers\":%u",
+               i->hash, (int64_t)i->size, (int64_t)i->time,
+               i->is_directory ? "true" : "false", (int64_t)i->piece_length,
+               (int64_t)i->pieces, n.seeders, n.leechers);
+    if (has_copies) {
+        buf_printf(out, ",\"copies\":[%u,%u,%u]", n.online, n.off, n.recent);
+    }
     if (i->is_directory) {
         buf_printf(out, ",\"files\":%" PRId64, i->files);
     }

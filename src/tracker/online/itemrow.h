@@ -5,6 +5,8 @@
 #ifndef P2P_TRACKER_ITEMROW_H
 #define P2P_TRACKER_ITEMROW_H
 
+#include <stdbool.h>
+
 struct buf;
 struct record_item;
 struct registry;
@@ -23,6 +25,7 @@ void itemrow_write_copies(const struct buf *copies, struct buf *out);
 
 /* Add the members "name" to "leechers", without braces. */
 void itemrow_write(const struct registry *r, const struct swarmdb *db,
-                   const struct record_item *i, struct buf *out);
+                   const struct record_item *i, bool has_copies,
+                   struct buf *out);
 
 #endif /* P2P_TRACKER_ITEMROW_H */

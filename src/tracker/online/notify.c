@@ -435,7 +435,7 @@ static void on_publish(struct notify *n, const struct mutation *c,
     if (c->type == MUTATION_SIGN || c->is_restored) {
         buf_append_text(&text, "\"again\":true,");
     }
-    itemrow_write(n->registry, n->swarmdb, i, &text);
+    itemrow_write(n->registry, n->swarmdb, i, true, &text);
     buf_append_text(&text, "}");
     line = jsonrpc_write_notification_text("item.published", &text, &length);
     tell_change(n, g->id, false, line, length);

@@ -27,7 +27,8 @@ enum {
     PARTS_MAX = (MANIFEST_INFO_MAX + MANIFEST_LAYERS_MAX) / MANIFEST_PART,
     MORE_BYTES = 64 * 1024,   /* the longest manifest that goes along with */
     MORE_TOTAL = 1024 * 1024, /* another, and all of them together */
-    /* A row is up to 18 of the values that a client of 0.1 takes in a line. */
+    /* A row without its copies is up to 18 of the values that a client of 0.1
+     * takes in a line. */
     UNPAGED_MAX = JSONRPC_VALUES_MAX / 18 / 1000 * 1000,
     ROW_BYTES = 2048, /* more than the longest row */
     CURSOR_MAX = 2 * 16 + 1,
@@ -55,7 +56,8 @@ static void add_changed(void *arg, const char *hash, enum itemlog_change change)
         itemrow_write_counts(rpc->swarmdb, i, &r->counts, &r->copies);
     } else {
         buf_append_text(r->call->text, r->count++ == 0 ? "{" : ",{");
-        itemrow_write(rpc->registry, rpc->swarmdb, i, r->call->text);
+        itemrow_write(rpc->registry, rpc->swarmdb, i, r->is_paged,
+                      r->call->text);
         buf_append_text(r->call->text, "}");
     }
 }
