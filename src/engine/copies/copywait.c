@@ -192,7 +192,8 @@ static bool look(struct core *c, const char *hash, const char *ticket,
 void copywait_asked(struct core *c, json_t *params)
 {
     if (strlen(text_of(params, "ticket")) < TICKET_SIZE &&
-        strlen(text_of(params, "user_id")) < CARD_ID_SIZE) {
+        strlen(text_of(params, "user_id")) < CARD_ID_SIZE &&
+        places_count_looks(c, on_look) < COPYWAIT_LOOKS) {
         (void)look(c, text_of(params, "hash"), text_of(params, "ticket"),
                    text_of(params, "user_id"));
     }

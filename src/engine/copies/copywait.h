@@ -18,6 +18,7 @@ enum {
     COPYWAIT_FIRST_MS = 250,  /* between rounds; it doubles */
     COPYWAIT_PAUSE_MS = 2000, /* up to this */
     COPYWAIT_OF_USER = 8,     /* computers that count */
+    COPYWAIT_LOOKS = 16, /* at once; a further asker repeats its question */
 };
 
 void copywait_run(struct core *c, const struct command *command);

@@ -529,6 +529,18 @@ void places_look(struct core *c, struct index_row *row, places_look_cb cb,
     submit_look(w, row);
 }
 
+size_t places_count_looks(struct core *c, places_look_cb cb)
+{
+    const struct place_wait *w;
+    size_t count = 0;
+
+    LIST_FOREACH(w, &places_of(c)->looks, link)
+    {
+        count += w->on_look == cb;
+    }
+    return count;
+}
+
 /* ---- Life ---------------------------------------------------------------- */
 
 void places_observe(struct core *c, void (*cb)(void *arg), void *arg)

@@ -11,6 +11,7 @@
 #define P2P_ENGINE_PLACES_H
 
 #include <stdbool.h>
+#include <stddef.h>
 
 #include "engine/store/place.h"
 
@@ -32,6 +33,7 @@ typedef void (*places_look_cb)(void *arg, enum place_state state,
                                const char *why);
 void places_look(struct core *c, struct index_row *row, places_look_cb cb,
                  void *arg);
+size_t places_count_looks(struct core *c, places_look_cb cb); /* under way */
 
 /* Call `cb`, perhaps inside this call, when no look at many rows is under way.
  */
