@@ -58,6 +58,7 @@ def restarts(lab: Lab, alice: Client, bob: Client) -> None:
     check(row['computer'] == computer and before <= row['heard'] <= time.time(), 'last heard')
     bob.start()
     expect(alice, ['alice', 'bob'], 'it comes back as the same computer')
+    expect(bob, ['alice', 'bob'], 'and counts itself as online')
 
 
 def confirming(lab: Lab, alice: Client, bob: Client) -> None:

@@ -26,7 +26,17 @@ def hurried(lab):
     return out.name
 
 
+def check_counts():
+    with open(TAPE) as tape:
+        played = re.sub(r'(?m)^\d+ reply .*\n( .*\n)*', '', tape.read())
+    last = dict(re.findall(r'(?m)^ group="holiday films" name=("[^"]*"|\S+) (.* copies=.*)', played))
+    held = [row for row in last.values() if ' state=7 ' in row]
+    check(held and not any('copies_off' in row for row in held),
+          'the recording keeps the change that counts bob as online')
+
+
 def main():
+    check_counts()
     with Lab() as lab, screenlib.Stage(lab) as stage:
         hasty = stage.screen('hasty', (80, 24),
                              ('--config', lab.config, '--demo', TAPE))

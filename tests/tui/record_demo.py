@@ -214,14 +214,18 @@ def tidy(lab, text):
 
 
 def thin(text):
-    """Leave out figures that the next ones replace at once."""
-    events, next_at = [], {}
+    """Leave out figures that the next ones replace at once. A table of changes
+    replaces only the rows that it has."""
+    events, following = [], {}
     for event in reversed(re.split(r'(?m)^(?=\d)', text)):
         found = re.match(r'(\d+) (pieces|rates|rows.*)', event)
         if found:
-            if next_at.get(found[2], 1e9) - int(found[1]) < EVERY:
+            rows = set(re.findall(r' hash=(\S+)', event)
+                       if 'part=2' in found[2] else ())
+            next_at, replaced = following.get(found[2], (1e9, set()))
+            if next_at - int(found[1]) < EVERY and rows <= replaced:
                 continue
-            next_at[found[2]] = int(found[1])
+            following[found[2]] = int(found[1]), rows
         events.append(event)
     return ''.join(reversed(events))
 
