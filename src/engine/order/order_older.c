@@ -85,19 +85,19 @@ int order_older_check(struct order *o, const struct transfer *older,
                          "shared it, and so does not change your copy"),
                        o->name, a->publisher);
     }
-    if (listing_is_by_author(transfer_listing(older), group_roster(g)) &&
-        transfer_listing(older)->serial >= a->listing.serial) {
-        return err_set(&a->err, P2P_EVERIFY,
-                       _("your copy of %s is newer than what the tracker "
-                         "lists, and stays"),
-                       o->name);
-    }
     if (old->has_base && a->manifest->has_base &&
         memcmp(old->base, a->manifest->base, sizeof old->base) == 0) {
         return err_set(&a->err, P2P_EEXIST,
                        _("the new version of %s and your copy were both made "
                          "from one earlier version, so yours stays; download "
                          "the new one to another place"),
+                       o->name);
+    }
+    if (listing_is_by_author(transfer_listing(older), group_roster(g)) &&
+        transfer_listing(older)->serial >= a->listing.serial) {
+        return err_set(&a->err, P2P_EVERIFY,
+                       _("your copy of %s is newer than what the tracker "
+                         "lists, and stays"),
                        o->name);
     }
     o->is_usual &= !old->has_hidden; /* they were asked for */
