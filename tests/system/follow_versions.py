@@ -5,7 +5,8 @@ tree, within its directory and its limit."""
 import os
 import shutil
 
-from clientlib import Lab, check, make_file, run, sha256, wait_for
+from clientlib import (Lab, check, make_file, restart_without_privileges, run, sha256,
+                       wait_for)
 
 
 def write(top, path, seed, size=20000):
@@ -104,6 +105,24 @@ def replaced_while_it_comes(lab, anna, bob, into):
     arrives(into + '/slow/a', top + '/a')
 
 
+def failed_update_is_resumed(lab, anna, bob, into):
+    if not restart_without_privileges(bob):
+        return
+    top = lab.path('locked')
+    source = write(top, 'x/a', 1)
+    anna.do('upload_file %s club' % top)
+    arrives(into + '/locked/x/a', source)
+    os.chmod(into + '/locked/x', 0o555)
+    write(top, 'x/a', 2)
+    anna.do('upload_file %s club' % top)
+    wait_for(lambda: sum(line.startswith('*') and 'locked: cannot update' in line
+                         for line in bob.log().splitlines()) > 1, 'the update to fail again')
+    is_left(bob, 'Permission denied')
+    os.chmod(into + '/locked/x', 0o755)
+    bob.do('follow club locked --once')
+    check(sha256(into + '/locked/x/a') == sha256(source), 'the update goes on')
+
+
 def main():
     with Lab() as lab:
         anna = lab.member('anna', 'club')
@@ -112,6 +131,8 @@ def main():
         rule_9_later_versions(lab, anna, bob, lab.path('into'))
         rule_9_served_tree(lab, anna, bob, lab.path('into'))
         replaced_while_it_comes(lab, anna, bob, lab.path('into'))
+        bob.do('limit down off')
+        failed_update_is_resumed(lab, anna, bob, lab.path('into'))
 
 
 run(main)

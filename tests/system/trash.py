@@ -37,6 +37,25 @@ def rule_3_trash_and_restore(lab, anna, bob, directory, name):
     check(bob.do('trash') == [] and not os.path.exists(copy + '.part'), 'a rename leaves nothing')
 
 
+def names_as_people_type_them(lab, anna, bob):
+    source, copy = lab.path('names'), lab.path('got', 'names')
+    typed = {'Gr\udcfcn': 'Gr\xfcn', 'wei\udcdf': 'wei\ufffd', 'cafe\u0301': 'caf\xe9'}
+    os.mkdir(source)
+    for name in ['stays', *typed]:
+        make_file(source + '/' + name, 10, ascii(name))
+    anna.do('upload_file %s club' % source)
+    bob.do('download_file club names ' + copy)
+    for name in typed:
+        os.remove(source + '/' + name)
+    anna.do('upload_file %s club' % source)
+    bob.do('download_file club names')
+    check(copy + '/caf' in bob.refused('restore names/caf\xe9', 'not_found'),
+          'a path from another directory gets the right one named')
+    for name in typed:
+        bob.do('restore %s/%s' % (copy, typed[name]))
+        check(os.path.exists(copy + '/' + name), ascii(name) + ' is back')
+
+
 def rule_3_no_room(lab, anna, bob, small):
     def publish(seed):
         anna.do('upload_file %s club' % make_file(lab.path('film'), 3 * MIB, seed))
@@ -60,6 +79,7 @@ def main():
         anna = lab.member('anna', 'club')
         bob = lab.member('bob', 'club', anna)
         rule_3_trash_and_restore(lab, anna, bob, lab.path('got'), 'near')
+        names_as_people_type_them(lab, anna, bob)
         small = lab.path('small')
         os.mkdir(small)
         if subprocess.call(['mount', '-t', 'tmpfs', '-o', 'size=8m', 'tmpfs', small]):

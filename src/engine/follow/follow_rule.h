@@ -19,6 +19,7 @@ struct follow_item {
     uint8_t hash[INDEX_HASH]; /* the version that the rest is about */
     uint64_t cost;            /* bytes */
     int64_t since_ms, due_ms; /* wanted since; 0 or the next look */
+    int64_t resume_ms;        /* 0 or the next try of its failed transfer */
     uint64_t urgency;         /* for a volunteer: lowest first */
     unsigned failures;
     char *why; /* of the last failure */

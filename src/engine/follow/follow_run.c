@@ -14,6 +14,7 @@
 #include "engine/tracker/catalog.h"
 #include "engine/tracker/profile.h"
 #include "engine/transfer/filelist.h"
+#include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_queue.h"
 #include "engine/transfer/transfer_row.h"
@@ -34,6 +35,8 @@ enum {
     COUNTED_MS = 5000, /* until the tracker counts who has just shared it */
     RETRY_MS = 2000,   /* doubled with each failure, */
     RETRY_DOUBLINGS = 10,
+    RESUME_MS = 8000, /* of a failed transfer, doubled likewise */
+    RESUME_DOUBLINGS = 8,
     ROOM_MS = 5000, /* the trash may have shrunk */
     /* Others see a download only once it runs, so a volunteer orders little. */
     VOLUNTEER_FILES = 32,
@@ -245,6 +248,7 @@ static void begin_version(struct follow_item *i, const uint8_t hash[INDEX_HASH])
     memcpy(i->hash, hash, INDEX_HASH);
     i->state = FOLLOW_DONE;
     i->cost = i->failures = 0;
+    i->resume_ms = 0;
     i->is_told = false;
 }
 
@@ -434,6 +438,31 @@ bool follow_run_is_moving(const struct follow_item *i)
     return row != NULL && transfer_row_state(c, row) == TRANSFER_QUEUED;
 }
 
+/* Nobody watches a follower, so a failed transfer is resumed: after growing
+ * pauses, or a single time for --once. */
+static void resume_failed(struct follow_item *i)
+{
+    struct follow_rule *r = i->rule;
+    struct core *c = core_of(r);
+    struct index_row *row = index_get(c->index, i->hash);
+    const bool is_due = i->resume_ms != 0 || r->once != 0;
+    unsigned doublings =
+        i->failures < RESUME_DOUBLINGS ? i->failures : RESUME_DOUBLINGS;
+
+    if (i->resume_ms > now_of(r) || row == NULL || row->is_away ||
+        row->state != INDEX_INCOMPLETE || row->run == INDEX_PAUSED ||
+        transfer_row_state(c, row) != TRANSFER_FAILED) {
+        return;
+    }
+    i->resume_ms =
+        r->once != 0 ? INT64_MAX : now_of(r) + (RESUME_MS << doublings);
+    if (is_due && transfer_of(c, row) != NULL) {
+        i->failures++;
+        r->moved_ms = now_of(r);
+        transfer_resume(row->transfer, 0);
+    }
+}
+
 struct eviction {
     struct profiledb *db;
     uint64_t bytes;
@@ -485,6 +514,8 @@ void follow_run_due(struct follow_rule *r)
         } else if (i->state == FOLLOW_COMING && follow_run_is_moving(i)) {
             files++;
             bytes += i->cost;
+        } else if (i->state == FOLLOW_COMING) {
+            resume_failed(i);
         } else if (is_due && i->state == FOLLOW_WANTED && i->urgency != 0) {
             due[count++] = i;
         } else if (is_due) {

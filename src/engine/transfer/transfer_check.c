@@ -203,12 +203,21 @@ static void answer(struct transfer *t, uint32_t bad, bool is_blocked)
     t->verify_request = 0;
 }
 
+/* Has the last check found all of this, and does nobody ask? */
+static bool is_told(const struct transfer *t, const struct bitfield *good)
+{
+    return t->verify_request == 0 && t->is_damaged && t->unreadable == NULL &&
+           t->record->good != NULL && !bitfield_is_full(good) &&
+           bitfield_next_missing(good, t->record->good, 0) == BITFIELD_NONE;
+}
+
 static void on_hashed(void *arg, int code, const char *why,
                       struct bitfield *good)
 {
     struct transfer *t = arg;
     bool repairs =
         t->verify_request != 0 && t->verify_request == t->repair_request;
+    const bool is_news = code != 0 || !is_told(t, good);
     uint32_t bad;
     bool is_blocked;
 
@@ -239,7 +248,7 @@ static void on_hashed(void *arg, int code, const char *why,
         transfer_postpone(t, t->verify_request, t->core->pool->heal);
         t->verify_request = 0;
     } else {
-        if (bad > 0 || !is_blocked) {
+        if (is_news && (bad > 0 || !is_blocked)) {
             tell_checked(t, bad);
         }
         answer(t, bad, is_blocked);

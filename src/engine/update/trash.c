@@ -30,6 +30,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/spelling.h"
 #include "util/text.h"
 
 enum {
@@ -520,18 +521,73 @@ static char *destination(const char *path, const char *to)
                : mem_strdup(to);
 }
 
+/* Could `typed` be `path` as a terminal shows it, or as a keyboard gives it? */
+static bool is_spelled(const char *path, const char *typed)
+{
+    char *shown = text_safe_string(path);
+    bool result =
+        strcmp(shown, typed) == 0 || spelling_is_equivalent(path, typed);
+
+    free(shown);
+    return result;
+}
+
+/* The only file that is meant, else `typed`, which is taken over. */
+static char *respell(const struct rows *rows, char *typed)
+{
+    const char *found = NULL;
+
+    for (size_t i = 0; i < rows->count; i++) {
+        const struct row_trash *row = rows_at(rows, i);
+
+        if (below(row->path, typed) != NULL) {
+            return typed;
+        }
+        if (is_spelled(row->path, typed)) {
+            if (found != NULL && strcmp(found, row->path) != 0) {
+                return typed;
+            }
+            found = row->path;
+        }
+    }
+    if (found != NULL) {
+        mem_set_string(&typed, found);
+    }
+    return typed;
+}
+
+/* A relative path starts at the current directory, not at the item. */
+static int refuse_unknown(const struct rows *rows, const char *path,
+                          struct err *e)
+{
+    const char *name = strrchr(path, '/');
+
+    for (size_t i = 0; name != NULL && i < rows->count; i++) {
+        const struct row_trash *row = rows_at(rows, i);
+
+        if (is_spelled(strrchr(row->path, '/'), name)) {
+            return err_set(e, P2P_ENOENT,
+                           _("%s is not in the trash, but %s is"), path,
+                           row->path);
+        }
+    }
+    return err_set(e, P2P_ENOENT, _("%s is not in the trash"), path);
+}
+
 int trash_restore(struct profiledb *db, const char *path, const char *to,
                   char **where, struct err *e)
 {
     char *typed = mem_strndup(path, (size_t)(below(path, path) - path));
-    char *target = to != NULL && *typed != '\0' ? destination(typed, to) : NULL;
+    char *target;
     struct map *seen = map_new();
     struct bins list = load(db, "");
     struct rows rows;
     int rv = 0;
 
-    *where = mem_strdup(target);
     trash_list(db, &rows);
+    typed = respell(&rows, typed);
+    target = to != NULL && *typed != '\0' ? destination(typed, to) : NULL;
+    *where = mem_strdup(target);
     trash_lock();
     for (size_t i = 0; i < rows.count && *typed != '\0'; i++) {
         struct row_trash *row = rows_at(&rows, i);
@@ -553,7 +609,7 @@ int trash_restore(struct profiledb *db, const char *path, const char *to,
     }
     trash_unlock();
     if (map_count(seen) == 0) {
-        rv = err_set(e, P2P_ENOENT, _("%s is not in the trash"), path);
+        rv = refuse_unknown(&rows, path, e);
     }
     rows_close(&rows);
     free_bins(list);
