@@ -29,7 +29,8 @@ def hurried(lab):
 def check_counts():
     with open(TAPE) as tape:
         played = re.sub(r'(?m)^\d+ reply .*\n( .*\n)*', '', tape.read())
-    last = dict(re.findall(r'(?m)^ group="holiday films" name=("[^"]*"|\S+) (.* copies=.*)', played))
+    last = dict(re.findall(
+        r'(?m)^ group="holiday films" name=("[^"]*"|\S+) (.* copies=.*)', played))
     held = [row for row in last.values() if ' state=7 ' in row]
     check(held and not any('copies_off' in row for row in held),
           'the recording keeps the change that counts bob as online')
