@@ -236,8 +236,8 @@ def kept_order(lab, anna, bob):
     bob.start()
     lab.tracker.start()
     wait_for(f.is_current, 'a kept order updates')
-    check(not any(row['update'] for row in bob.do('list_files club') if row['name'] == 'kept'),
-          'and no update is left')
+    wait_for(lambda: [row['update'] for row in bob.do('list_files club')
+                      if row['name'] == 'kept'] == [False], 'no update to be left')
 
 
 def shared_again(lab, anna, bob):
