@@ -49,6 +49,7 @@ static const char *const sentences[] = {
     N_("the manifest is for an item of another name"),
     N_("the manifest is not private"),
     N_("the manifest does not carry the group's certificate"),
+    N_("parameter hashes must be a list of at most %d"),
     N_("parameter items must be a list of at most %d"),
     N_("announce the item first"),
     N_("the addresses are not valid"),
