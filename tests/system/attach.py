@@ -26,6 +26,7 @@ while True:
     guests[-1].send(b'p2ptui 99.0 0\\nstays\\n\\0')
 """
 started = []
+ROWS_FILES = 4  # in enum rows_kind
 
 
 class Profile:
@@ -66,6 +67,14 @@ def texts(line):
     while data := line.recv(65536):
         *whole, rest = (rest + data).split(b'\0')
         yield from whole
+
+
+def acknowledged(line):
+    """The same for a screen that watches: only two parts of a file list come unacknowledged."""
+    for request, text in enumerate(texts(line), 100):
+        if text.startswith(b'2 rows') and b'rows=files' in text:
+            line.sendall(b'%d ACK number=%d\0' % (request, ROWS_FILES))
+        yield text
 
 
 def as_service():
@@ -138,12 +147,13 @@ def two_groups(alice, bob):
     """The screen that came first is not forgotten by the tracker."""
     alice.run('-c', 'create_group other')
     with connect(alice.state) as first, connect(alice.state) as second:
+        heard = {line: acknowledged(line) for line in (first, second)}
         for line, group in (first, b'club'), (second, b'other'):
             line.sendall(b'1 ATTACH number=2\0' b'2 WATCH group="%s"\0'
                          b'3 LIST_FILES group="%s"\0' % (group, group))
-            next(text for text in texts(line) if text.startswith(b'3 reply'))
+            next(text for text in heard[line] if text.startswith(b'3 reply'))
         bob.do('download_file club c')
-        check(any(b'rows=files' in text and b'seeders=2' in text for text in texts(first)),
+        check(any(b'rows=files' in text and b'seeders=2' in text for text in heard[first]),
               'screens of two groups are both told who holds what')
 
 
