@@ -8,7 +8,7 @@
 #include "engine/tracker/catalog_store.h"
 #include "tests/fuzz/fuzz.h"
 
-enum { FIXED = 82 /* bytes */ };
+enum { FIXED = 93 /* bytes */ };
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

@@ -112,7 +112,7 @@ static void complete_line_settings(void **state)
     becomes("set look.th", "set look.theme ");
     becomes("set look.theme da", "set look.theme dark ");
     becomes("set keys.mouse of", "set keys.mouse off ");
-    complete_line(&ui, "set da", &k);
+    complete_line(&ui, "set dar", &k);
     assert_int_equal(k.count, 0);
     complete_close(&k);
     becomes("theme con", "theme contrast ");

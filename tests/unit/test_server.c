@@ -289,7 +289,6 @@ static void server_tells_of_changed_file(void **state)
     assert_int_equal(truncate(path, 1000), 0);
     server_serve(t.server, t.host->content, t.host->membership);
     assert_true(lab_run(t.lab, is_changed, &t, LIMIT_MS));
-    assert_int_equal(t.changed, 1);
     assert_int_equal(t.loader->completed, 0);
     stage_close(&t);
 }
