@@ -3,6 +3,7 @@
 """Each cause of a slow download is made on purpose, and "why" names it within
 five seconds; of two at once the larger, and none where the line is the limit."""
 import os
+import re
 import struct
 import subprocess
 import threading
@@ -60,17 +61,23 @@ class Holder(peerlib.Peer):
             pass
 
 
+def explanation(row):
+    """Without a measured share of time, which moves between two commands."""
+    return row['cause'], re.sub(r'\d+% of the time', 'N% of the time', row['reason'] or '')
+
+
 def expect(client, cause, words, name='a'):
     start = time.monotonic()
     while True:
         asked = time.monotonic()
         why, row = client.do('why lab ' + name), client.transfer(name)
         if (why['cause'] == cause and words in why['reason'] and
-                why == {'cause': row['cause'], 'reason': row['reason']}):
+                set(why) == {'cause', 'reason'} and explanation(why) == explanation(row)):
             print('ok: after %.1f s %s: %s' % (asked - start, cause, why['reason']))
             return
         if asked - start > SECONDS:
-            raise Failure('%s with "%s" was expected: %s' % (cause, words, why))
+            raise Failure('%s with "%s" was expected: %s; the row says %s'
+                          % (cause, words, why, explanation(row)))
         time.sleep(0.1)
 
 
