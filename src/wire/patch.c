@@ -13,6 +13,10 @@
 enum {
     RESULT_MAX = MANIFEST_INFO_MAX + MANIFEST_LAYERS_MAX,
     WINDOW_LOG_MIN = 17,
+    /* A renamed file's entry is short: zstd's defaults miss most of them. */
+    MATCH_MIN = 24,     /* bytes */
+    MATCH_RATE_LOG = 3, /* at most every 8th position is indexed */
+    MATCH_TABLE_LOG_MAX = 22,
 };
 
 struct patch_bytes patch_bytes_of(const struct manifest *m)
@@ -38,6 +42,8 @@ struct patch_bytes patch_make(struct patch_bytes base, struct patch_bytes next)
 {
     size_t bound = ZSTD_compressBound(next.size);
     size_t room = bound < PATCH_MAX ? bound : PATCH_MAX;
+    int window = window_log(base.size + next.size);
+    int table = window - 1 - MATCH_RATE_LOG;
     ZSTD_CCtx *z = ZSTD_createCCtx();
     struct patch_bytes patch = {NULL, 0};
 
@@ -47,8 +53,12 @@ struct patch_bytes patch_make(struct patch_bytes base, struct patch_bytes next)
     ZSTD_CCtx_setParameter(z, ZSTD_c_compressionLevel, 1);
     ZSTD_CCtx_setParameter(z, ZSTD_c_checksumFlag, 1);
     ZSTD_CCtx_setParameter(z, ZSTD_c_enableLongDistanceMatching, 1);
-    ZSTD_CCtx_setParameter(z, ZSTD_c_windowLog,
-                           window_log(base.size + next.size));
+    ZSTD_CCtx_setParameter(z, ZSTD_c_windowLog, window);
+    ZSTD_CCtx_setParameter(z, ZSTD_c_ldmMinMatch, MATCH_MIN);
+    table = table < MATCH_TABLE_LOG_MAX ? table : MATCH_TABLE_LOG_MAX;
+    ZSTD_CCtx_setParameter(z, ZSTD_c_ldmHashLog, table);
+    /* The table must span the whole base. */
+    ZSTD_CCtx_setParameter(z, ZSTD_c_ldmHashRateLog, window - 1 - table);
     ZSTD_CCtx_refPrefix(z, base.data, base.size);
     patch.data = mem_alloc(room);
     patch.size = ZSTD_compress2(z, patch.data, room, next.data, next.size);
