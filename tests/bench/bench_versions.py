@@ -169,8 +169,11 @@ def loopback_bytes() -> int:
 def has_arrived(pair: Pair, names: list[str]) -> bool:
     def is_same(name: str) -> bool:
         source, copy = (os.path.join(top, name) for top in (pair.source, pair.copy))
-        return os.path.exists(copy) and os.stat(copy).st_mtime // 1 == os.stat(
-            source).st_mtime // 1 and filecmp.cmp(source, copy, shallow=False)
+        if not os.path.exists(copy):
+            return False
+        if os.path.getsize(source) > MIB:  # too long to read at each look; carry() compares it
+            return os.path.getmtime(copy) // 1 == os.path.getmtime(source) // 1
+        return filecmp.cmp(source, copy, shallow=False)
     filecmp.clear_cache()
     while names and is_same(names[-1]):
         names.pop()
