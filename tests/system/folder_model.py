@@ -17,6 +17,7 @@ from clientlib import Failure, Lab, check, run
 from samplelib import killat
 
 SEEDS = 12
+GROWN_EMPTY_FILE = 224  # a seed with a check that has no piece to hash
 ROUNDS = 4
 NAMES = ['a', 'b', 'c', 'A', 'photo 1.jpg', 'café', 'x:y']
 DOWNLOAD, FOLLOW = 'download_file club %s %s/', 'follow club %s --once --into %s'
@@ -241,7 +242,7 @@ def main():
     with Lab() as lab:
         owner = lab.member('alice', 'club')
         alice, bob = Victim(lab, owner), Victim(lab, lab.member('bob', 'club', owner))
-        for seed in range(first, first + count):
+        for seed in sorted({*range(first, first + count), GROWN_EMPTY_FILE}):
             Story(lab, alice, bob, seed).play()
         check(count < SEEDS or alice.kills > 0 and bob.kills > 0,
               '%d seeds, with %d kills of the publisher and %d of the follower'

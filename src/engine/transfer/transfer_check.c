@@ -263,8 +263,9 @@ static void hash(struct transfer *t)
                                                   .on_done = on_hashed};
 
     t->verify_done = 0;
-    if (t->record->manifest->piece_count == 0) {
-        on_hashed(t, 0, NULL, bitfield_new(0));
+    /* Only an empty file may have changed, and that has no piece. */
+    if (bitfield_next_clear(t->known, 0) == BITFIELD_NONE) {
+        on_hashed(t, 0, NULL, choice_copy(t->known));
         return;
     }
     t->verify =
