@@ -1,0 +1,421 @@
+/* SPDX-License-Identifier: MIT */
+/* engine_hooks: passes the events of each part to the parts that they concern.
+ */
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/command/grouplist.h"
+#include "engine/command/itemcmd.h"
+#include "engine/command/lookcmd.h"
+#include "engine/command/newscmd.h"
+#include "engine/command/restore.h"
+#include "engine/command/trackercmd.h"
+#include "engine/core/trackernews.h"
+#include "engine/diary/diary.h"
+#include "engine/engine_internal.h"
+#include "engine/follow/follows.h"
+#include "engine/group/certify.h"
+#include "engine/group/gossip.h"
+#include "engine/group/group.h"
+#include "engine/host/hostcmd.h"
+#include "engine/host/hostfiles.h"
+#include "engine/index/index.h"
+#include "engine/lan/lan.h"
+#include "engine/mirror/mirrors.h"
+#include "engine/order/orders.h"
+#include "engine/push.h"
+#include "engine/reach/reach.h"
+#include "engine/reach/reach_give.h"
+#include "engine/reach/reach_self.h"
+#include "engine/server/server.h"
+#include "engine/tracker/identity.h"
+#include "engine/tracker/profile.h"
+#include "engine/tracker/session.h"
+#include "engine/transfer/announce.h"
+#include "engine/transfer/crier.h"
+#include "engine/transfer/filelist.h"
+#include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_pool.h"
+#include "engine/transfer/transfer_receipt.h"
+#include "engine/transfer/transfer_row.h"
+#include "engine/transfer/transfer_view.h"
+#include "engine/transfer/upkeep.h"
+#include "engine/trunk/dialer.h"
+#include "util/intl.h"
+#include "util/log.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+static void on_session_state(void *arg)
+{
+    struct engine *e = arg;
+    struct core *c = &e->core;
+
+    group_follow_all(c);
+    lan_look(c->lan);
+    grouplist_show(c->lists);
+    core_post_session(c);
+    trackernews_update(e->news);
+    trackercmd_update(c->trackers);
+    core_stir(c); /* downloads may wait for another reason now */
+    if (!session_is_connected(c->session) ||
+        !session_is_logged_in(c->session)) {
+        return;
+    }
+    if (e->served_by != NULL &&
+        strcmp(e->served_by, session_tracker(c->session)) != 0) {
+        core_notice(c, NOTICE_INFO, NULL, session_tracker(c->session),
+                    _("Tracker %s is used now"), session_tracker(c->session));
+    }
+    free(e->served_by);
+    e->served_by = mem_strdup(session_tracker(c->session));
+}
+
+static void on_login(void *arg, size_t n, bool serves)
+{
+    struct core *c = &((struct engine *)arg)->core;
+    const char *pin = uplink_known_pin(session_uplink(c->session, n));
+    struct err err = {0};
+
+    if (session_save_trackers(c->session, &err) < 0) {
+        log_warn("engine", "%s", err.text);
+    }
+    if (reach_is_relay(c->reach)) {
+        announce_moved(c->announce);
+    }
+    if (!serves) {
+        announce_all_to(c->announce, pin, n);
+        return;
+    }
+    filelist_doubt(c->files);
+    reach_renew(c->reach);
+    dialer_hurry(c->dialer);
+    group_session_ready(c, pin);
+    transfer_resume_all(c);
+    hostcmd_session_ready(c->host);
+    newscmd_greet(c->news);
+    orders_retry(c);
+    mirrors_session_ready(c->mirrors);
+    grouplist_refresh(c->lists);
+    itemcmd_refresh_files(c);
+}
+
+static void on_push(void *arg, const char *pin, const char *method,
+                    json_t *params)
+{
+    struct engine *e = arg;
+
+    push_handle(&e->core, &e->pushed_ms, pin, method, params);
+}
+
+static void on_new_pin(void *arg, const char *address, const char *pin_hex)
+{
+    struct engine *e = arg;
+
+    if (identity_find(profile_identity(e->core.profile), pin_hex) != NULL) {
+        return; /* only its address is new */
+    }
+    core_notice(&e->core, NOTICE_INFO, NULL, address,
+                _("First contact with %s; p2ptui remembers its certificate."),
+                address);
+}
+
+static void on_account(void *arg, const struct uplink *u,
+                       const struct greeting *g)
+{
+    struct engine *e = arg;
+
+    trackernews_account(e->news, u, g);
+    if (g->news == GREETING_OUTDATED) {
+        e->core.on_user_change(&e->core);
+    }
+}
+
+const struct session_ops engine_session_ops = {
+    .on_state = on_session_state,
+    .on_push = on_push,
+    .on_new_pin = on_new_pin,
+    .on_account = on_account,
+    .on_login = on_login,
+};
+
+static void on_incoming(void *arg, const uint8_t hash[32], struct conn *parcel,
+                        const uint8_t handshake[68])
+{
+    struct engine *e = arg;
+
+    transfer_incoming(&e->core, hash, parcel, handshake);
+}
+
+static void on_changed(void *arg, const uint8_t hash[32], const char *why)
+{
+    struct engine *e = arg;
+
+    transfer_changed_on_disk(&e->core, hash, why);
+}
+
+static void on_wanted(void *arg, const uint8_t hash[32])
+{
+    transfer_pool_wanted(arg, hash);
+}
+
+static void on_rested(void *arg, const uint8_t hash[32], bool is_busy,
+                      uint64_t total_up)
+{
+    transfer_pool_rested(arg, hash, is_busy, total_up);
+}
+
+static void on_busy(void *arg)
+{
+    struct engine *e = arg;
+
+    core_stir(&e->core);
+}
+
+static void on_stranger(void *arg, const char *group)
+{
+    struct engine *e = arg;
+
+    gossip_doubt(e->core.gossip, group);
+}
+
+static void answer_history(struct core *c, const struct gossip_way *way,
+                           const struct peermsg_history *h)
+{
+    server_answer_history(c->server, way->item, way->ticket, h);
+}
+
+static void on_history(void *arg, const char *group, const uint8_t hash[32],
+                       uint64_t ticket, const char *user,
+                       const struct peermsg_history *h)
+{
+    struct engine *e = arg;
+    struct gossip_way way = {.ticket = ticket, .send = answer_history};
+
+    memcpy(way.item, hash, sizeof way.item);
+    gossip_hear(e->core.gossip, group, user, &way, h);
+}
+
+static void on_tally(void *arg, const uint8_t hash[32],
+                     const struct swarm_tally *y)
+{
+    struct core *c = arg;
+    struct transfer *t = transfer_live(c, hash);
+
+    if (t != NULL) {
+        transfer_receipt_tally(t, y);
+    } else {
+        diary_count(c->diary, y);
+    }
+    core_stir(c);
+}
+
+static void on_opening(void *arg, int fd, const struct opening *o)
+{
+    reach_opened(((struct engine *)arg)->core.reach, fd, o);
+}
+
+const struct server_ops engine_server_ops = {
+    .on_opening = on_opening,
+    .on_tally = on_tally,
+    .on_stranger = on_stranger,
+    .on_history = on_history,
+    .on_incoming = on_incoming,
+    .on_changed = on_changed,
+    .on_busy = on_busy,
+    .on_wanted = on_wanted,
+    .on_rested = on_rested,
+};
+
+static void on_membership(struct core *c, struct membership *m)
+{
+    server_set_membership(c->server, m);
+    transfer_set_membership(c, m);
+    lookcmd_set_membership(c, m);
+    reach_follow_members(c->reach);
+    lan_look(c->lan);
+    grouplist_show(c->lists);
+}
+
+static void on_group(struct core *c, struct group *g)
+{
+    grouplist_changed(c->lists, g);
+    hostcmd_tell_group(c->host, g);
+    crier_look(((struct engine *)c)->crier, g);
+    restore_retry(((struct engine *)c)->restore);
+    certify_members(c, g, NULL, NULL);
+    filelist_follow(c->files, group_name(g));
+    upkeep_look(c->upkeep, group_name(g));
+    follows_wake(c);
+    mirrors_session_ready(c->mirrors);
+}
+
+static void on_files(struct core *c)
+{
+    newscmd_changed(c->news);
+    follows_wake(c);
+}
+
+void engine_show_lists(struct core *c)
+{
+    grouplist_show(c->lists);
+}
+
+static void on_item(struct core *c, const uint8_t hash[32])
+{
+    lan_item_changed(c->lan, hash);
+}
+
+static void on_unsigned(struct core *c, const char *group)
+{
+    upkeep_look(c->upkeep, group);
+}
+
+static void on_group_joined(struct core *c, const char *group)
+{
+    transfer_enter_group(c, group);
+    orders_retry(c);
+    if (core_watches(c, group)) {
+        itemcmd_refresh_files(c);
+    }
+}
+
+static void on_group_moved(struct core *c)
+{
+    transfer_resume_all(c);
+    grouplist_refresh(c->lists);
+}
+
+static void on_group_lost(struct core *c, const char *group)
+{
+    follows_group_lost(c, group);
+    orders_group_lost(c, group);
+    mirrors_group_lost(c->mirrors, group);
+    filelist_delete_lost(c->files);
+    newscmd_changed(c->news);
+    lookcmd_cancel_group(c, group);
+    lan_look(c->lan);
+    transfer_leave_group(c, group, _("you are not in its group"));
+    grouplist_refresh(c->lists);
+    itemcmd_refresh_files(c);
+}
+
+static void on_user_change(struct core *c)
+{
+    mirrors_user_changed(c->mirrors);
+    lookcmd_cancel_group(c, NULL);
+    transfer_leave_group(c, NULL, _("nobody who may download it is logged in"));
+    reach_renew(c->reach);
+    group_forget_all(c);
+    filelist_unload_lost(c->files);
+    group_load_all(c);
+    orders_user_changed(c);
+    lan_look(c->lan);
+}
+
+static bool describe_item(void *arg, const struct index_row *row,
+                          struct announce_item *out)
+{
+    struct engine *e = arg;
+    const struct transfer *t = row->transfer;
+    const struct group *g = group_find(&e->core, row->group);
+
+    if (g == NULL || !transfer_row_is_announced(row)) {
+        return false;
+    }
+    out->pin = group_pin(g);
+    out->have = t != NULL ? transfer_pieces_have(t) : row->pieces_have;
+    out->left = t != NULL ? transfer_bytes_left(t) : 0;
+    out->bitmap = t != NULL ? transfer_bitmap(t, &out->bitmap_size) : NULL;
+    return true;
+}
+
+static void add_peer(void *arg, const uint8_t hash[32],
+                     const struct endpoint *p)
+{
+    struct engine *e = arg;
+    struct transfer *t = transfer_live(&e->core, hash);
+
+    if (t != NULL) {
+        transfer_add_peer(t, p);
+        crier_note(e->crier, hash);
+        core_stir(&e->core);
+    }
+}
+
+static void drop_peer(void *arg, const uint8_t hash[32], const char *key)
+{
+    struct engine *e = arg;
+    struct transfer *t = transfer_live(&e->core, hash);
+
+    if (t != NULL) {
+        transfer_drop_peer(t, key);
+    }
+}
+
+static bool is_hosting(void *arg)
+{
+    const struct engine *e = arg;
+
+    return hostfiles_is_wanted(&e->core);
+}
+
+static void describe_place(void *arg, const char *pin, json_t *params)
+{
+    reach_describe(((struct engine *)arg)->core.reach, pin, params);
+}
+
+static bool is_relay(void *arg)
+{
+    return reach_is_relay(((struct engine *)arg)->core.reach);
+}
+
+void engine_on_reach(struct core *c)
+{
+    announce_moved(c->announce);
+}
+
+const struct announce_ops engine_announce_ops = {
+    .describe_place = describe_place,
+    .is_relay = is_relay,
+    .describe = describe_item,
+    .add_peer = add_peer,
+    .drop_peer = drop_peer,
+    .is_hosting = is_hosting,
+};
+
+/* Another network: what hangs on the old address would wait for its limits. */
+void engine_on_moved(void *arg)
+{
+    struct engine *e = arg;
+    struct core *c = &e->core;
+
+    if (c->is_stopping) {
+        return;
+    }
+    log_info("engine", "this computer has other addresses than before");
+    if (c->session != NULL) {
+        session_moved(c->session);
+    }
+    reach_doubt(c->reach);
+    announce_moved(c->announce);
+    server_moved(c->server);
+    dialer_moved(c->dialer);
+    transfer_moved_all(c);
+    lan_moved(c->lan);
+}
+
+void engine_set_hooks(struct core *c)
+{
+    c->on_membership = on_membership;
+    c->on_group = on_group;
+    c->on_group_joined = on_group_joined;
+    c->on_group_moved = on_group_moved;
+    c->on_group_lost = on_group_lost;
+    c->on_user_change = on_user_change;
+    c->on_files = on_files;
+    c->on_item = on_item;
+    c->on_unsigned = on_unsigned;
+}
