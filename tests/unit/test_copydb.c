@@ -8,7 +8,7 @@
 
 #include "tracker/online/copydb.h"
 
-enum { START = 1700000000, ITEMS = 1000 };
+enum { START = 1700000000, ITEMS = 1000, ENTRIES = 6 * ITEMS };
 
 static const uint8_t song[COPYDB_HASH] = {1};
 static struct copydb *db;
@@ -24,7 +24,7 @@ static void on_change(void *arg, const uint8_t *hash)
 static int set_up(void **state)
 {
     (void)state;
-    db = copydb_new(on_change, NULL);
+    db = copydb_new(ENTRIES, on_change, NULL);
     copydb_tick(db, START);
     return 0;
 }
@@ -113,6 +113,74 @@ static void copydb_prune_keeps_the_others(void **state)
     }
 }
 
+/* Each of `computers` says that it holds `count` items, and goes off. */
+static void fill(const char *user, uint64_t computers, unsigned count)
+{
+    for (uint64_t id = 1; id <= computers; id++) {
+        struct copydb_computer *c = copydb_enter(db, user, id);
+
+        for (unsigned n = 0; n < count; n++) {
+            copydb_set(db, c,
+                       (uint8_t[COPYDB_HASH]){(uint8_t)n, (uint8_t)(n >> 8)},
+                       true);
+        }
+        copydb_exit(db, c);
+    }
+}
+
+static size_t entries_of(const char *user)
+{
+    size_t sum = 0;
+
+    for (size_t k = 0; k < COPYDB_COMPUTERS; k++) {
+        sum += copydb_slots(db, user, false)[k].items.count;
+    }
+    return sum;
+}
+
+static void copydb_set_shares_a_full_table(void **state)
+{
+    static const char *const large[] = {"eve", "eva", "evo"};
+    const size_t share = (ENTRIES - ITEMS - 5) / 3;
+    size_t sum = 0;
+
+    (void)state;
+    fill("early", 1, 5);
+    for (int round = 0; round < 2; round++) {
+        for (size_t k = 0; k < 3; k++) {
+            fill(large[k], COPYDB_COMPUTERS, ITEMS);
+        }
+        if (round == 0) {
+            fill("late", 1, ITEMS);
+        }
+        assert_int_equal(entries_of("early"), 5);
+        assert_int_equal(entries_of("late"), ITEMS);
+    }
+    for (size_t k = 0; k < 3; k++) {
+        assert_in_range(entries_of(large[k]), share * 7 / 8, share * 9 / 8);
+        sum += entries_of(large[k]);
+    }
+    assert_int_equal(sum + ITEMS + 5, ENTRIES);
+}
+
+static void copydb_set_evicts_the_last_holder_of_its_item(void **state)
+{
+    (void)state;
+    copydb_free(db);
+    db = copydb_new(2, on_change, NULL);
+    for (uint8_t wanted = 0; wanted < 2; wanted++) {
+        const uint8_t hash[COPYDB_HASH] = {wanted};
+        struct copydb_computer *c = copydb_enter(db, "bob", 1);
+
+        fill("eve", 1, 2);
+        copydb_set(db, c, hash, true);
+        assert_int_equal(entries_of("eve"), 1);
+        assert_ptr_equal(
+            copydb_get(db, hash)->holders[copydb_get(db, hash)->count - 1], c);
+        copydb_prune(db, NULL, NULL, NULL);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -122,6 +190,10 @@ int main(void)
                                         set_up, tear_down),
         cmocka_unit_test_setup_teardown(copydb_prune_keeps_the_others, set_up,
                                         tear_down),
+        cmocka_unit_test_setup_teardown(copydb_set_shares_a_full_table, set_up,
+                                        tear_down),
+        cmocka_unit_test_setup_teardown(
+            copydb_set_evicts_the_last_holder_of_its_item, set_up, tear_down),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

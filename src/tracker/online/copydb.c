@@ -14,18 +14,23 @@ struct copydb {
     struct map *accounts; /* user id -> its slots */
     struct map *items;    /* hash -> struct copydb_item */
     struct map *changed;
-    size_t entries;
+    size_t entries, entries_max;
+    struct copydb_computer *largest; /* slots of the account with the most */
+    size_t largest_floor; /* below so many entries it is searched anew */
+    uint32_t cursor;      /* in its items: where the last one was evicted */
     int64_t now, aged;
     uint64_t mark;
     copydb_change_cb *on_change;
     void *arg;
 };
 
-struct copydb *copydb_new(copydb_change_cb *on_change, void *arg)
+struct copydb *copydb_new(size_t entries_max, copydb_change_cb *on_change,
+                          void *arg)
 {
     const struct copydb db = {.accounts = map_new(),
                               .items = map_new(),
                               .changed = map_new(),
+                              .entries_max = entries_max,
                               .on_change = on_change,
                               .arg = arg};
 
@@ -108,14 +113,78 @@ static void release_old_client(struct copydb *db, struct copydb_computer *c,
     }
 }
 
+static size_t entries_of(const struct copydb_computer *slots)
+{
+    size_t sum = 0;
+
+    for (size_t k = 0; slots != NULL && k < COPYDB_COMPUTERS; k++) {
+        sum += slots[k].items.count;
+    }
+    return sum;
+}
+
+static void note_size(struct copydb *db, struct copydb_computer *slots)
+{
+    const size_t size = entries_of(slots);
+
+    if (size >= entries_of(db->largest)) {
+        db->largest = slots;
+        db->largest_floor = size - size / 16;
+    }
+}
+
+/* The accounts are walked only after the largest has shrunk by a sixteenth. */
+static struct copydb_computer *find_largest(struct copydb *db)
+{
+    struct copydb_computer *slots;
+    size_t cursor = 0;
+
+    if (entries_of(db->largest) < db->largest_floor) {
+        while ((slots = map_next(db->accounts, &cursor, NULL, NULL)) != NULL) {
+            note_size(db, slots);
+        }
+    }
+    return db->largest;
+}
+
+/* Max-min fairness: the largest account loses an entry of the computer that it
+ * has not used for longest, unless the account of `c` would then be larger. */
+static bool make_room(struct copydb *db, const struct copydb_computer *c)
+{
+    struct copydb_computer *slots = find_largest(db), *oldest = NULL;
+    struct copydb_item *i;
+    uint32_t at;
+
+    for (size_t k = 0; k < COPYDB_COMPUTERS; k++) {
+        if (slots[k].items.count > 0 &&
+            (oldest == NULL || slots[k].heard < oldest->heard)) {
+            oldest = &slots[k];
+        }
+    }
+    if (oldest == NULL || entries_of(c - c->slot) + 1 >= entries_of(slots)) {
+        return false;
+    }
+    while ((i = joined_next(&oldest->items, &db->cursor, &at)) == NULL) {
+        db->cursor = 0;
+    }
+    release(db, oldest, i);
+    return true;
+}
+
 static void hold(struct copydb *db, struct copydb_computer *c,
                  struct copydb_item *i, const uint8_t *hash)
 {
     uint32_t at;
 
     if ((i != NULL && joined_get(&c->items, i, &at)) ||
-        c->items.count >= COPYDB_ITEMS || db->entries >= COPYDB_ENTRIES) {
+        c->items.count >= COPYDB_ITEMS) {
         return;
+    }
+    if (db->entries >= db->entries_max) {
+        if (!make_room(db, c)) {
+            return;
+        }
+        i = map_get(db->items, hash, COPYDB_HASH); /* it may have been freed */
     }
     if (i == NULL) {
         i = mem_calloc(1, sizeof *i);
@@ -129,6 +198,7 @@ static void hold(struct copydb *db, struct copydb_computer *c,
     joined_put(&c->items, i, i->count);
     i->holders[i->count++] = c;
     db->entries++;
+    note_size(db, c - c->slot);
     note_entry(db, c, i);
     if (c->sessions > 0) {
         release_old_client(db, c, i);

@@ -9,6 +9,7 @@
 #define P2P_TRACKER_COPYDB_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 #include "tracker/online/joined.h"
@@ -47,7 +48,8 @@ struct copydb_computer {
 
 /* `on_change` hears of each item whose holders have changed. */
 typedef void copydb_change_cb(void *arg, const uint8_t *hash);
-struct copydb *copydb_new(copydb_change_cb *on_change, void *arg);
+struct copydb *copydb_new(size_t entries_max, copydb_change_cb *on_change,
+                          void *arg);
 void copydb_free(struct copydb *db);
 
 /* Tell the time, first of all and then about once a second. */
@@ -64,7 +66,9 @@ void copydb_exit(struct copydb *db, struct copydb_computer *c);
 struct copydb_computer *copydb_slots(struct copydb *db, const char *user_id,
                                      bool adds);
 
-/* `c` may be NULL. Past a limit the item is not remembered. */
+/* `c` may be NULL. In a full table the item replaces one of the account that
+ * has the most; one of that account itself, or past COPYDB_ITEMS, is not
+ * remembered. */
 void copydb_set(struct copydb *db, struct copydb_computer *c,
                 const uint8_t *hash, bool holds);
 void copydb_drop_item(struct copydb *db, const uint8_t *hash);

@@ -39,7 +39,7 @@ struct swarmdb *swarmdb_new(void)
     db->runs = map_new();
     db->downloads = map_new();
     db->holders = holders_new();
-    db->copies = copydb_new(on_copies, db);
+    db->copies = copydb_new(COPYDB_ENTRIES, on_copies, db);
     db->memory = SWARMDB_MEMORY;
     db->recounted = map_new();
     TAILQ_INIT(&db->due);
