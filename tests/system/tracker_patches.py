@@ -4,7 +4,9 @@
 import base64
 import random
 import struct
+import time
 
+from clientlib import wait_for
 from patchlib import make_patch
 from trackerlib import PART, Tracker, check, manifest, publish_long, put_parts, read_long
 from trustlib import b64, sha256
@@ -59,6 +61,25 @@ def bad_patches(anna, root, base):
     check(listed(anna) == {'a': sha256(base)}, 'the base stays')
 
 
+def newcomer(tracker, anna, bob, root, base):
+    """A patch holds the new names of its version, which a later one may have dropped."""
+    secret, tidy, last = (manifest('a', text, root) for text in (b'6', b'7', b'8'))
+    anna.write('item.publish', **patched(anna, 'a', secret, 10, base))
+    anna.write('item.publish', **patched(anna, 'a', tidy, 11, secret))
+    published = time.time()
+    wait_for(lambda: time.time() > published + 1, "the next second of the tracker's clock")
+    carl = tracker.member('carl')
+    anna.add('g', carl.person)
+    anna.write('item.publish', **patched(anna, 'a', last, 12, tidy))
+
+    def get(member, base):
+        return member.call('item.get', hash=sha256(last), base=sha256(base))
+    check(len(get(bob, base)['patches']) == 3, 'an earlier member gets all patches')
+    check('patches' not in get(carl, base) and get(carl, base)['info'] == b64(last),
+          'a new member gets none from before')
+    check(len(get(carl, tidy)['patches']) == 1, 'but those since')
+
+
 def long_ones(tracker, anna, bob, root):
     """Each shifts all parts; the quota has room for two of them, and for no further item."""
     filler = random.Random(1).randbytes(5 * PART // 2)
@@ -85,7 +106,9 @@ def main():
         anna, bob = tracker.member('anna'), tracker.member('bob')
         root = anna.create('g').root
         anna.add('g', bob.person)
-        bad_patches(anna, root, only_the_newest(anna, bob, root))
+        base = only_the_newest(anna, bob, root)
+        bad_patches(anna, root, base)
+        newcomer(tracker, anna, bob, root, base)
         long_ones(tracker, anna, bob, root)
     finally:
         tracker.kill()

@@ -16,6 +16,7 @@
 struct kept_patch {
     TAILQ_ENTRY(kept_patch) link;
     char base[RECORD_HASH], hash[RECORD_HASH];
+    int64_t time;
     size_t size;
     uint8_t data[];
 };
@@ -63,6 +64,7 @@ void patches_add(struct patches *all, const struct mutation *c)
     p = mem_alloc(sizeof(*p) + c->patch.size);
     memcpy(p->base, c->replaces, RECORD_HASH);
     memcpy(p->hash, c->hash, RECORD_HASH);
+    p->time = c->time;
     p->size = c->patch.size;
     memcpy(p->data, c->patch.data, p->size);
     map_put_text(all->by_hash, p->hash, p);
@@ -74,7 +76,7 @@ void patches_add(struct patches *all, const struct mutation *c)
 }
 
 json_t *patches_between(const struct patches *all, const char *base,
-                        const char *hash)
+                        const char *hash, int64_t since)
 {
     const struct kept_patch *chain[PATCH_CHAIN_MAX];
     size_t count = 0, size = 0;
@@ -83,7 +85,7 @@ json_t *patches_between(const struct patches *all, const char *base,
     do {
         const struct kept_patch *p = map_get_text(all->by_hash, hash);
 
-        if (p == NULL || count == PATCH_CHAIN_MAX ||
+        if (p == NULL || p->time < since || count == PATCH_CHAIN_MAX ||
             size + p->size > PATCH_MAX) {
             return NULL;
         }

@@ -7,6 +7,7 @@
 #define P2P_TRACKER_PATCHES_H
 
 #include <jansson.h>
+#include <stdint.h>
 
 struct mutation;
 struct patches;
@@ -20,8 +21,10 @@ void patches_free(struct patches *all);
 void patches_add(struct patches *all, const struct mutation *c);
 
 /* A new array of those that lead from `base` to `hash`, in base64 and in that
- * order. NULL when one is missing, or they are too many or too long. */
+ * order. NULL when one is missing, or they are too many or too long, or one was
+ * published before `since`: it has names of a version that a member who came
+ * then never saw. */
 json_t *patches_between(const struct patches *all, const char *base,
-                        const char *hash);
+                        const char *hash, int64_t since);
 
 #endif /* P2P_TRACKER_PATCHES_H */

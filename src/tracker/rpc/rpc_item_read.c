@@ -314,6 +314,7 @@ int rpc_item_get(struct call *c, json_t **result)
 {
     const struct record_item *i;
     const char *base = json_string_value(json_object_get(c->params, "base"));
+    const struct record_member *m;
     json_t *answer, *patches;
     int rv = find_item(c, &i);
 
@@ -324,9 +325,11 @@ int rpc_item_get(struct call *c, json_t **result)
                        "name", i->name, "hash", i->hash, "publisher",
                        call_user_name(c->rpc, i->publisher_id), "time",
                        (json_int_t)i->time);
-    patches = base != NULL ? patches_between(notify_patches(c->rpc->notify),
-                                             base, i->hash)
-                           : NULL;
+    m = registry_member(c->rpc->registry, i->group_id, c->session->user_id);
+    patches = base != NULL && m != NULL
+                  ? patches_between(notify_patches(c->rpc->notify), base,
+                                    i->hash, m->since)
+                  : NULL;
     if (patches != NULL) {
         json_object_set_new(answer, "patches", patches);
     } else if (i->parts.size == 0) {
