@@ -31,6 +31,7 @@ struct person {
 struct dropped {
     uint64_t serial;
     uint32_t files;
+    uint32_t added; /* of which nobody was told */
 };
 
 /* Chained through the files, since entries of a map would double their size. */
@@ -381,6 +382,7 @@ static void tally(struct catalog *k, const struct catalog_file *f, int sign)
 void catalog_set_new(struct catalog *k, const struct catalog_file *f,
                      bool is_new)
 {
+    k->files[f->position]->is_noted = true;
     if (f->is_new != is_new) {
         k->totals.news += is_new ? 1 : UINT32_MAX;
         k->files[f->position]->is_new = is_new;
@@ -565,7 +567,7 @@ add_file(struct catalog *k, const struct catalog_row *row, bool is_nearby)
 static void note_dropped(struct catalog *k, const struct catalog_file *f)
 {
     char *key = mem_printf("%s%s", f->by, f->name);
-    const struct dropped d = {f->serial, f->files};
+    const struct dropped d = {f->serial, f->files, f->is_noted ? 0 : f->added};
 
     if (map_count(k->dropped) == DROPPED_MAX) {
         map_free(k->dropped, free);
@@ -593,8 +595,10 @@ static void find_predecessor(struct catalog *k, struct catalog_row *row)
     (void)stpcpy(stpcpy(key, l->by), l->name);
     d = map_remove_text(k->dropped, key);
     row->is_version = d != NULL && d->serial < l->serial;
-    if (row->is_version && row->file.files > d->files) {
-        row->added = row->file.files - d->files;
+    if (row->is_version) {
+        row->added =
+            d->added +
+            (row->file.files > d->files ? row->file.files - d->files : 0);
     }
     free(d);
 }
@@ -643,7 +647,12 @@ void catalog_reserve(struct catalog *k, uint64_t count)
 
 bool catalog_restore(struct catalog *k, const struct catalog_row *row)
 {
-    return add_file(k, row, false) != NULL;
+    struct catalog_file *f = add_file(k, row, false);
+
+    if (f != NULL) {
+        f->is_noted = true;
+    }
+    return f != NULL;
 }
 
 /* ---- What the tracker says ---------------------------------------------- */

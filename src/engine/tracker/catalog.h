@@ -50,7 +50,7 @@ struct catalog_file {
     /* Only the tracker says so. */
     int64_t time;
     uint32_t seeders, leechers, piece_count, piece_length, files;
-    uint32_t added; /* files more than the version that it replaced here */
+    uint32_t added; /* files more than the last version that was noted here */
     struct catalog_copies copies;
     uint16_t near_seeders, near_leechers; /* by the offers of the LAN */
     uint8_t check;                        /* enum catalog_check */
@@ -61,6 +61,7 @@ struct catalog_file {
     bool is_nearby : 1;   /* somebody in the LAN has it; no tracker said so */
     bool is_replaced : 1; /* by a newer version in the LAN */
     bool is_new : 1;      /* catalog_set_new() */
+    bool is_noted : 1;    /* catalog_set_new() was called, or it is restored */
     bool is_dropped : 1;  /* only queues still have it */
     char hash[CARD_HASH_SIZE];
     char name[];
