@@ -562,10 +562,14 @@ char *text_fold(const char *text)
 
     while (at < length) {
         uint32_t character = 0;
-        size_t size = text_decode(text + at, length - at, &character);
+        size_t size = (unsigned char)text[at] < 0x80
+                          ? 0
+                          : text_decode(text + at, length - at, &character);
 
-        if (size == 0) {
-            out[used++] = text[at++];
+        if (size == 0) { /* ASCII, or not a character */
+            char c = text[at++];
+
+            out[used++] = (char)(c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c);
             continue;
         }
         used += text_encode(text_fold_character(character), out + used);

@@ -4,7 +4,6 @@
 #include "wire/bencode.h"
 
 #include <assert.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "util/buf.h"
@@ -179,30 +178,29 @@ static int scan_step(struct scan *s)
 /* Where the checked value at `at` ends, or NULL. */
 static const uint8_t *skip_value(const uint8_t *at, const uint8_t *end)
 {
-    const uint8_t *text;
-    size_t length;
-    int64_t integer;
     size_t depth = 0;
 
     do {
-        if (at == end) {
+        size_t length = 0;
+
+        if (at == end || (*at == 'e' && depth == 0)) {
             return NULL;
         }
-        if (*at == 'l' || *at == 'd') {
-            depth++;
-            at++;
-        } else if (*at == 'e' && depth > 0) {
-            depth--;
-            at++;
-        } else if (*at == 'i') {
-            if (!scan_integer(at, end, &integer, &at)) {
-                return NULL;
+        if (*at == 'i') {
+            while (at < end && *at != 'e') {
+                at++;
             }
-        } else if (scan_string(at, end, &text, &length)) {
-            at = text + length;
+        } else if (*at > '9') {
+            depth = *at == 'e' ? depth - 1 : depth + 1;
         } else {
+            while (at < end && *at != ':') {
+                length = length * 10 + (size_t)(*at++ - '0');
+            }
+        }
+        if (length >= (size_t)(end - at)) {
             return NULL;
         }
+        at += length + 1;
     } while (depth > 0);
     return at;
 }
@@ -326,25 +324,38 @@ bool bencode_ascend(const struct bencode *top, struct bencode_cursor *at)
     return has_ended;
 }
 
+/* Keys are sorted, so the search ends at the first that is not smaller. */
 bool bencode_find(const struct bencode *dict, const char *key,
                   struct bencode *out)
 {
-    struct bencode_cursor at = {0};
-    struct bencode name;
-    struct bencode value;
-    size_t length = strlen(key);
+    const uint8_t *at, *end, *name;
+    size_t length = strlen(key), size;
+    int order = -1;
 
     if (dict->type != BENCODE_DICT) {
         return false;
     }
-    while (bencode_next(dict, &at, &name, &value)) {
-        assert(name.text != NULL);
-        if (name.length == length && memcmp(name.text, key, length) == 0) {
-            *out = value;
-            return true;
+    at = dict->start + 1;
+    end = dict->start + dict->size;
+    while (order < 0 && scan_string(at, end, &name, &size)) {
+        order = memcmp(name, key, size < length ? size : length);
+        order = order != 0 ? order : (size > length) - (size < length);
+        if (order > 0 || (at = skip_value(name + size, end)) == NULL) {
+            return false;
         }
     }
-    return false;
+    if (order == 0) {
+        view_value(name + size, at, out);
+    }
+    return order == 0;
+}
+
+void bencode_skip_to(struct bencode *dict, const struct bencode *value)
+{
+    const uint8_t *last = value->start + value->size - 1; /* read as the 'd' */
+
+    dict->size -= (size_t)(last - dict->start);
+    dict->start = last;
 }
 
 bool bencode_find_integer(const struct bencode *dict, const char *key,
@@ -372,26 +383,45 @@ bool bencode_find_string(const struct bencode *dict, const char *key,
     return true;
 }
 
+/* Write the digits of `n` before `end`, and return the first. */
+static char *put_digits(char *end, uint64_t n)
+{
+    do {
+        *--end = (char)('0' + n % 10);
+        n /= 10;
+    } while (n > 0);
+    return end;
+}
+
 void bencode_put_integer(struct buf *b, int64_t value)
 {
-    (void)buf_printf(b, "i%llde", (long long)value);
+    char text[24] = {[23] = 'e'};
+    char *at =
+        put_digits(&text[23], value < 0 ? -(uint64_t)value : (uint64_t)value);
+
+    if (value < 0) {
+        *--at = '-';
+    }
+    *--at = 'i';
+    (void)buf_append(b, at, (size_t)(text + sizeof text - at));
 }
 
 void bencode_put_string(struct buf *b, const void *text, size_t length)
 {
-    char head[24];
-    int n = snprintf(head, sizeof(head), "%zu:", length);
+    char room[24] = {[23] = ':'};
+    const char *head = put_digits(&room[23], length);
+    size_t n = (size_t)(room + sizeof room - head);
     size_t size;
     uint8_t *to;
 
-    if (__builtin_add_overflow(length, (size_t)n, &size)) {
+    if (__builtin_add_overflow(length, n, &size)) {
         return;
     }
     to = buf_reserve(b, size);
     if (to == NULL) {
         return;
     }
-    memcpy(to, head, (size_t)n);
+    memcpy(to, head, n);
     if (length > 0) {
         memcpy(to + n, text, length);
     }

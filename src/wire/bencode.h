@@ -50,6 +50,10 @@ bool bencode_find_integer(const struct bencode *dict, const char *key,
 bool bencode_find_string(const struct bencode *dict, const char *key,
                          const uint8_t **text, size_t *length);
 
+/* Narrow the view to the keys behind `value`, which is one of its own: later
+ * searches need not pass that. */
+void bencode_skip_to(struct bencode *dict, const struct bencode *value);
+
 /* Walk a list or dictionary. Start with a zeroed cursor; false at the end.
  * For dictionaries `key` is the key's string. */
 struct bencode_cursor {

@@ -579,25 +579,33 @@ static void name_item(struct manifest *m, const struct map *true_names)
     }
 }
 
-/* Fill the manifest from its info bytes. */
+static int refuse_bencode(struct err *e)
+{
+    return err_set(e, P2P_EINVAL, "the manifest is not canonical bencode");
+}
+
+/* Fill the manifest from its info bytes, which are canonical bencode. */
 static int read_info(struct manifest *m, struct err *e)
 {
-    struct bencode info;
-    struct bencode tree;
+    struct bencode info = {
+        .type = BENCODE_DICT, .start = m->info, .size = m->info_size};
+    struct bencode tree = {0};
     struct map *true_names;
     int rv;
 
     m->extent.info = m->info_size;
     m->extent.layers = m->layers_size;
-    if (bencode_parse(m->info, m->info_size, &info) < 0 ||
-        info.type != BENCODE_DICT) {
-        return err_set(e, P2P_EINVAL, "the manifest is not canonical bencode");
+    if (m->info[0] != 'd') {
+        return refuse_bencode(e);
+    }
+    if (bencode_find(&info, "file tree", &tree)) {
+        bencode_skip_to(&info, &tree); /* all other keys sort behind it */
     }
     rv = read_fields(m, &info, e);
     if (rv < 0) {
         return rv;
     }
-    if (!bencode_find(&info, "file tree", &tree) || tree.type != BENCODE_DICT) {
+    if (tree.type != BENCODE_DICT) {
         return err_set(e, P2P_EINVAL, "the manifest has no file tree");
     }
     rv = manifest_names_read(&info, m->name, &true_names, e);
@@ -745,7 +753,7 @@ static int parse(const uint8_t *info, size_t info_size, const uint8_t *layers,
     }
     m = mem_calloc(1, sizeof(*m));
     m->is_summary = is_summary;
-    m->info = hold(m, info != NULL ? info : (const uint8_t *)"", info_size);
+    m->info = hold(m, info, info_size);
     m->info_size = info_size;
     m->layers = hold(m, layers, layers_size);
     m->layers_size = layers != NULL ? layers_size : 0;
@@ -765,6 +773,11 @@ int manifest_parse(const uint8_t *info, size_t info_size, const uint8_t *layers,
                    size_t layers_size, const struct manifest_hasher *hasher,
                    struct manifest **out, struct err *e)
 {
+    if (info_size <= MANIFEST_INFO_MAX && layers_size <= MANIFEST_LAYERS_MAX &&
+        (info == NULL ||
+         bencode_parse(info, info_size, &(struct bencode){0}) < 0)) {
+        return refuse_bencode(e);
+    }
     return parse(info, info_size, layers, layers_size, hasher, false, out, e);
 }
 
@@ -776,7 +789,7 @@ static int parse_bytes(const uint8_t *data, size_t size,
     size_t used;
 
     if (bencode_parse_prefix(data, size, &info, &used) < 0) {
-        return err_set(e, P2P_EINVAL, "the manifest is not canonical bencode");
+        return refuse_bencode(e);
     }
     return parse(data, used, used < size ? data + used : NULL, size - used,
                  hasher, is_summary, out, e);
@@ -842,8 +855,8 @@ int manifest_parse_torrent(const uint8_t *data, size_t size,
     int rv = find_parts(data, size, &info, &layers, e);
 
     return rv < 0 ? rv
-                  : manifest_parse(info.start, info.size, layers.start,
-                                   layers.size, hasher, out, e);
+                  : parse(info.start, info.size, layers.start, layers.size,
+                          hasher, false, out, e);
 }
 
 int manifest_parse_foreign(const uint8_t *data, size_t size,

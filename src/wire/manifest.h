@@ -199,6 +199,9 @@ bool manifest_same_content(const struct manifest *a, const struct manifest *b);
  * paths may lead to one name; the second gets a hash. New memory. */
 char *manifest_served_name(const char *path, bool is_second);
 
+/* The order of a manifest's paths: by components, raw bytes. */
+int manifest_compare_paths(const char *a, const char *b);
+
 /* Is it private to the group with this root? */
 bool manifest_is_for(const struct manifest *m, const char *root_pem);
 void manifest_free(struct manifest *m); /* NULL is allowed. */

@@ -44,8 +44,7 @@ static int path_rank(char c)
     return c == '/' ? 1 : (unsigned char)c + 1;
 }
 
-/* Order of paths as bencode wants it: by components, raw bytes. */
-static int compare_paths(const char *a, const char *b)
+int manifest_compare_paths(const char *a, const char *b)
 {
     while (*a != '\0' && *a == *b) {
         a++;
@@ -59,7 +58,7 @@ static int compare_by_path(const void *a, const void *b)
     const struct manifest_source_file *const *left = a;
     const struct manifest_source_file *const *right = b;
 
-    return compare_paths((*left)->path, (*right)->path);
+    return manifest_compare_paths((*left)->path, (*right)->path);
 }
 
 static int compare_by_root(const void *a, const void *b)
@@ -271,21 +270,25 @@ static void put_info(struct buf *b, const struct manifest_source *s,
     bencode_put_end(b);
 }
 
-/* Write the piece layers; `files` are sorted by root, equal ones share an
- * entry. */
+/* Write the piece layers; equal files share an entry. `files` is overwritten.
+ */
 static int put_layers(struct buf *b, const struct manifest_source *s,
-                      const struct manifest_source_file *const *files,
-                      struct err *e)
+                      const struct manifest_source_file **files, struct err *e)
 {
     const uint8_t *before = NULL;
     uint64_t size = 0;
+    size_t layers = 0;
 
-    bencode_put_begin_dict(b);
     for (size_t i = 0; i < s->file_count; i++) {
+        files[layers] = files[i];
+        layers += pieces_of(s, files[i]) > 1;
+    }
+    qsort(files, layers, sizeof(*files), compare_by_root);
+    bencode_put_begin_dict(b);
+    for (size_t i = 0; i < layers; i++) {
         uint64_t count = pieces_of(s, files[i]);
 
-        if (count <= 1 ||
-            (before != NULL && memcmp(before, files[i]->root, HASH) == 0)) {
+        if (before != NULL && memcmp(before, files[i]->root, HASH) == 0) {
             continue;
         }
         before = files[i]->root;
@@ -357,7 +360,6 @@ int manifest_build(const struct manifest_source *source,
         source->file_count <= MANIFEST_OLD_FILES_MAX) {
         put_info(&undated, source, files, false);
     }
-    qsort(files, source->file_count, sizeof(*files), compare_by_root);
     rv = put_layers(&layers, source, files, e);
     if (rv < 0) {
         goto out;
