@@ -119,6 +119,17 @@ char *mem_printf(const char *format, ...)
     return text;
 }
 
+char *mem_join(const char *directory, const char *name)
+{
+    size_t head = strlen(directory), tail = strlen(name) + 1;
+    char *path = mem_alloc(head + 1 + tail);
+
+    memcpy(path, directory, head + 1);
+    path[head] = '/';
+    memcpy(path + head + 1, name, tail);
+    return path;
+}
+
 void mem_wipe(void *data, size_t size)
 {
     if (size > 0) {

@@ -38,6 +38,9 @@ void *mem_dup(const void *data, size_t size);
 /* printf into new memory; free() it. Never NULL. */
 char *mem_printf(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
+/* "DIRECTORY/NAME", several times faster than mem_printf(). */
+char *mem_join(const char *directory, const char *name);
+
 /* Overwrite `size` bytes at `data` in a way the compiler keeps. */
 void mem_wipe(void *data, size_t size);
 

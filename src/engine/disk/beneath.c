@@ -186,6 +186,33 @@ int beneath_stat(int dir, const char *path, struct stat *status)
     return rv;
 }
 
+void beneath_cache_close(struct beneath_cache *c)
+{
+    if (c->parent != NULL) {
+        fd_close(c->fd);
+    }
+    mem_set_string(&c->parent, NULL);
+}
+
+int beneath_stat_next(struct beneath_cache *c, int dir, const char *path,
+                      struct stat *status)
+{
+    const char *slash = c != NULL ? strrchr(path, '/') : NULL;
+    size_t length = slash != NULL ? (size_t)(slash - path) : 0;
+
+    if (length == 0) {
+        return beneath_stat(dir, path, status);
+    }
+    if (c->parent == NULL || strncmp(c->parent, path, length) != 0 ||
+        c->parent[length] != '\0') {
+        beneath_cache_close(c);
+        c->parent = mem_strndup(path, length);
+        c->fd = beneath_open(dir, c->parent, DIRECTORY, 0);
+    }
+    return c->fd >= 0 ? beneath_stat(c->fd, slash + 1, status)
+                      : beneath_stat(dir, path, status);
+}
+
 /* For file systems without RENAME_NOREPLACE: take the name with an empty file
  * or directory, which fails when somebody else has it, and replace that. */
 static int rename_the_old_way(int from_dir, const char *from, int to_dir,

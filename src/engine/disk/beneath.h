@@ -30,6 +30,16 @@ int beneath_open_parent(int dir, const char *path, bool make,
 /* stat() of `path` itself. */
 int beneath_stat(int dir, const char *path, struct stat *status);
 
+/* The same for many paths below one `dir`, among which the caller renames
+ * nothing: the last one's directory stays open. Begins as zeros; NULL: none. */
+struct beneath_cache {
+    char *parent; /* NULL: `fd` is not open */
+    int fd;
+};
+int beneath_stat_next(struct beneath_cache *c, int dir, const char *path,
+                      struct stat *status);
+void beneath_cache_close(struct beneath_cache *c);
+
 /* Rename, never over something that exists (EEXIST). The names have no slash.
  */
 int beneath_rename(int from_dir, const char *from, int to_dir, const char *to);

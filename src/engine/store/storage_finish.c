@@ -45,6 +45,7 @@ static bool is_missing(int number)
 int storage_look(struct storage *s, struct storage_stamp *out, size_t *missing,
                  struct err *e)
 {
+    struct beneath_cache cache = {0};
     int dir = storage_open_directory(s, e);
     int rv = 0;
     size_t i;
@@ -58,7 +59,7 @@ int storage_look(struct storage *s, struct storage_stamp *out, size_t *missing,
         struct stat status;
 
         memset(&out[i], 0, sizeof out[i]);
-        if (beneath_stat(dir, path, &status) < 0) {
+        if (beneath_stat_next(&cache, dir, path, &status) < 0) {
             rv = is_missing(errno)
                      ? 0
                      : STORAGE_FAIL(s, _("cannot examine %s/%s"), path, e);
@@ -70,6 +71,7 @@ int storage_look(struct storage *s, struct storage_stamp *out, size_t *missing,
         }
         free(path);
     }
+    beneath_cache_close(&cache);
     close(dir);
     return rv;
 }

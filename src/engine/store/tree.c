@@ -332,8 +332,7 @@ static int scan_name(struct tree_scan *s, const struct tree_level *l,
                      const char *name, struct err *e)
 {
     size_t before = s->t->count + s->t->extra_count;
-    char *path = *l->path == '\0' ? mem_strdup(name)
-                                  : mem_printf("%s/%s", l->path, name);
+    char *path = *l->path == '\0' ? mem_strdup(name) : mem_join(l->path, name);
     int rv = atomic_load(s->setup->cancel)
                  ? err_set(e, P2P_ECANCELED, _("canceled"))
                  : scan_entry(s, l, name, path, e);
@@ -522,24 +521,9 @@ static const char *listed_path(const struct tree_file *f)
     return f->standin != NULL ? f->standin : f->path;
 }
 
-/* '/' ends a component, so it sorts before every other byte. */
 static int compare_paths(const void *a, const void *b)
 {
-    const char *left = listed_path(a);
-    const char *right = listed_path(b);
-
-    while (*left != '\0' && *left == *right) {
-        left++;
-        right++;
-    }
-    {
-        int l = *left == '\0' ? 0 : *left == '/' ? 1 : (unsigned char)*left + 2;
-        int r = *right == '\0'  ? 0
-                : *right == '/' ? 1
-                                : (unsigned char)*right + 2;
-
-        return l - r;
-    }
+    return manifest_compare_paths(listed_path(a), listed_path(b));
 }
 
 static int arrange(struct tree *t, bool needs_standins, struct err *e)

@@ -85,7 +85,7 @@ static struct planfile describe(const struct item_record *r, const char *top,
             target != NULL ? extras_link_text(local, target) : NULL;
     }
     f.path = f.own_path =
-        m->is_directory ? mem_printf("%s/%s", top, local) : mem_strdup(top);
+        m->is_directory ? mem_join(top, local) : mem_strdup(top);
     return f;
 }
 
@@ -316,9 +316,11 @@ static int find_content(struct planner *p, struct map *roots, size_t i)
 static int survey(struct planner *p)
 {
     const struct item_record *r = p->t->new;
+    struct beneath_cache cache = {0};
     struct map *roots = map_new();
     int rv = 0;
 
+    p->home.cache = &cache;
     p->wanted_count = r->manifest->file_count + r->manifest->extra_count;
     p->wanted = mem_calloc(p->wanted_count + 1, sizeof *p->wanted);
     for (size_t i = 0; i < p->wanted_count && rv == 0; i++) {
@@ -337,6 +339,8 @@ static int survey(struct planner *p)
         rv = find_content(p, roots, i);
     }
     map_free(roots, NULL);
+    beneath_cache_close(&cache);
+    p->home.cache = NULL;
     return rv;
 }
 

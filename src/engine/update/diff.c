@@ -36,26 +36,48 @@ static void pair(struct diff *d, uint32_t old, uint32_t new,
     }
 }
 
+static void pair_at_path(struct diff *d, const struct manifest *old, uint32_t k,
+                         const struct manifest *new, uint32_t i)
+{
+    pair(d, k, i,
+         is_same(&old->files[k], &new->files[i]) ? DIFF_SAME : DIFF_CHANGED);
+}
+
+/* Both lists are sorted, but by stand-ins, which may change: those that the
+ * merge leaves are looked up. */
 static void match_paths(struct diff *d, const struct manifest *old,
                         const struct manifest *new)
 {
-    struct map *paths = map_new();
+    struct map *left = map_new();
 
-    for (uint32_t i = 0; i < old->file_count; i++) {
-        d->old_files[i] =
-            (struct diff_file){DIFF_REMOVED, DIFF_NONE, DIFF_NONE};
-        map_put_text(paths, path_of(old, i), &old->files[i]);
-    }
     for (uint32_t i = 0; i < new->file_count; i++) {
-        const struct manifest_file *f = map_get_text(paths, path_of(new, i));
-
         d->new_files[i] = (struct diff_file){DIFF_NEW, DIFF_NONE, DIFF_NONE};
-        if (f != NULL) {
-            pair(d, (uint32_t)(f - old->files), i,
-                 is_same(f, &new->files[i]) ? DIFF_SAME : DIFF_CHANGED);
+    }
+    for (uint32_t k = 0, i = 0; k < old->file_count; k++) {
+        while (i + 1 < new->file_count &&
+               manifest_compare_paths(new->files[i].path, old->files[k].path) <
+                   0) {
+            i++;
+        }
+        d->old_files[k] =
+            (struct diff_file){DIFF_REMOVED, DIFF_NONE, DIFF_NONE};
+        if (strcmp(path_of(old, k), path_of(new, i)) == 0) {
+            pair_at_path(d, old, k, new, i);
+        } else {
+            map_put_text(left, path_of(old, k), &old->files[k]);
         }
     }
-    map_free(paths, NULL);
+    for (uint32_t i = 0; i < new->file_count; i++) {
+        const struct manifest_file *f =
+            d->new_files[i].kind == DIFF_NEW
+                ? map_get_text(left, path_of(new, i))
+                : NULL;
+
+        if (f != NULL) {
+            pair_at_path(d, old, (uint32_t)(f - old->files), new, i);
+        }
+    }
+    map_free(left, NULL);
 }
 
 /* Files of equal content are paired in their order: `next` chains them. */

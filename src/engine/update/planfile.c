@@ -146,7 +146,7 @@ int planfile_examine(const struct plan_top *top, const char *path,
     bool fits;
 
     *now = (struct storage_stamp){0};
-    if (beneath_stat(top->fd, path, &status) < 0) {
+    if (beneath_stat_next(top->cache, top->fd, path, &status) < 0) {
         return errno == ENOENT || errno == ENOTDIR || errno == ELOOP
                    ? PLANFILE_ABSENT
                    : -1;

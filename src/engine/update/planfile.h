@@ -8,6 +8,7 @@
 
 #include "engine/store/storage_stamp.h"
 
+struct beneath_cache;
 struct buf;
 struct unpack;
 
@@ -49,7 +50,8 @@ bool planfile_unpack(struct unpack *u, struct plan_step *s);
 /* The directory of an item, or of its trash. */
 struct plan_top {
     int fd;
-    bool has_ctimes; /* guard_works() */
+    bool has_ctimes;             /* guard_works() */
+    struct beneath_cache *cache; /* while nothing is renamed; or NULL */
 };
 
 enum planfile_state { PLANFILE_ABSENT, PLANFILE_FITS, PLANFILE_OTHER };
