@@ -28,11 +28,7 @@ struct copy_query {
 
 struct index_row *copylist_own(struct core *c, const char *hash)
 {
-    uint8_t bytes[INDEX_HASH];
-    struct index_row *row =
-        hash != NULL && hex_decode(hash, bytes, INDEX_HASH) == 0
-            ? index_get(c->index, bytes)
-            : NULL;
+    struct index_row *row = hash != NULL ? index_get_hex(c->index, hash) : NULL;
 
     return row != NULL && transfer_row_is_whole(row) && row->run == INDEX_RUN
                ? row

@@ -379,12 +379,17 @@ void index_set_offered(struct index *x, struct index_row *row, bool is_offered)
     }
 }
 
+struct index_row *index_get_hex(const struct index *x, const char *hash)
+{
+    uint8_t bytes[INDEX_HASH];
+
+    return hex_decode(hash, bytes, sizeof bytes) == 0 ? index_get(x, bytes)
+                                                      : NULL;
+}
+
 struct index_row *index_listed(const struct index *x, const struct listing *l)
 {
-    uint8_t hash[INDEX_HASH];
-
-    return hex_decode(l->hash, hash, sizeof hash) == 0 ? index_get(x, hash)
-                                                       : NULL;
+    return index_get_hex(x, l->hash);
 }
 
 struct index_row *index_named(struct index *x, const char *name,
@@ -398,14 +403,34 @@ struct index_row *index_named(struct index *x, const char *name,
     return (struct index_row *)n;
 }
 
+struct index_row *index_version(struct index *x, const char *group_id,
+                                const char *by, const char *name,
+                                const struct index_row *after)
+{
+    struct index_row *row = index_named(x, name, after);
+
+    while (row != NULL &&
+           (row->state == INDEX_ORDERED || strcmp(row->by, by) != 0 ||
+            strcmp(row->group_id, group_id) != 0)) {
+        row = index_named(x, name, row);
+    }
+    return row;
+}
+
+bool index_is_at(const struct index_row *row, const char *directory,
+                 const char *file_name)
+{
+    return strcmp(row->file_name, file_name) == 0 &&
+           strcmp(row->directory, directory) == 0;
+}
+
 struct index_row *index_at(struct index *x, const char *directory,
                            const char *file_name, const struct index_row *after)
 {
     struct index_node *n =
         candidate(x, BY_PLACE, code_of_place(x, directory, file_name), after);
 
-    while (n != NULL && (strcmp(n->row.file_name, file_name) != 0 ||
-                         strcmp(n->row.directory, directory) != 0)) {
+    while (n != NULL && !index_is_at(&n->row, directory, file_name)) {
         n = n->next[BY_PLACE];
     }
     return (struct index_row *)n;
@@ -581,8 +606,7 @@ static void change(struct index *x, struct index_node *n, struct index_row row)
 {
     struct index_row old = n->row;
     bool moves = strcmp(old.name, row.name) != 0 ||
-                 strcmp(old.directory, row.directory) != 0 ||
-                 strcmp(old.file_name, row.file_name) != 0;
+                 !index_is_at(&old, row.directory, row.file_name);
     bool regroups = strcmp(old.group, row.group) != 0;
 
     if (moves) {

@@ -50,6 +50,7 @@ char *index_find_offered(struct index *x, const uint8_t id[INDEX_ID],
 
 struct index_row *index_get(const struct index *x,
                             const uint8_t hash[INDEX_HASH]);
+struct index_row *index_get_hex(const struct index *x, const char *hash);
 struct index_row *index_listed(const struct index *x, const struct listing *l);
 
 /* In any group. */
@@ -58,6 +59,14 @@ struct index_row *index_named(struct index *x, const char *name,
 struct index_row *index_at(struct index *x, const char *directory,
                            const char *file_name,
                            const struct index_row *after);
+
+bool index_is_at(const struct index_row *row, const char *directory,
+                 const char *file_name);
+
+/* The rows of one key, without those that are only ordered. */
+struct index_row *index_version(struct index *x, const char *group_id,
+                                const char *by, const char *name,
+                                const struct index_row *after);
 
 /* Rows whose name has this spelling_name_key(). */
 struct index_row *index_spelled(struct index *x, const char *key,

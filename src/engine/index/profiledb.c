@@ -300,16 +300,14 @@ void profiledb_report(struct profiledb *db, const char *format, ...)
 
 bool profiledb_take_repaired(struct profiledb *db)
 {
-    uint8_t *value = NULL;
     bool is_marked =
         profiledb_get(db, PROFILEDB_META, DBFILE_REPAIRED,
-                      strlen(DBFILE_REPAIRED), &value, NULL) != P2P_ENOENT;
+                      strlen(DBFILE_REPAIRED), NULL, NULL) != P2P_ENOENT;
 
     if (is_marked) {
         profiledb_delete(db, PROFILEDB_META, DBFILE_REPAIRED,
                          strlen(DBFILE_REPAIRED));
     }
-    free(value);
     return is_marked;
 }
 
@@ -653,7 +651,7 @@ int profiledb_get(struct profiledb *db, enum profiledb_table table,
         code = code < 0 ? code : P2P_ENOENT;
     } else if (c->row.is_damaged) {
         code = P2P_EVERIFY;
-    } else {
+    } else if (value != NULL) {
         *value = mem_dup(c->row.value, c->row.size + 1);
         if (size != NULL) {
             *size = c->row.size;

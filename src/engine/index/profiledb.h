@@ -80,8 +80,8 @@ void profiledb_watch(struct profiledb *db, void (*cb)(void *arg), void *arg);
 
 /* ---- Reading: never waits for a commit ---------------------------------- */
 
-/* The value, with a NUL behind it; free() it. `size` may be NULL. P2P_ENOENT,
- * P2P_EVERIFY for a wrong checksum, or P2P_EIO, which may pass. */
+/* The value, with a NUL behind it; free() it. `value` and `size` may be NULL.
+ * P2P_ENOENT, P2P_EVERIFY for a wrong checksum, or P2P_EIO, which may pass. */
 int profiledb_get(struct profiledb *db, enum profiledb_table table,
                   const void *key, size_t key_size, uint8_t **value,
                   size_t *size);

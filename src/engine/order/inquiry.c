@@ -439,10 +439,9 @@ static void find_base(struct inquiry *q)
     const struct index_row *row = NULL;
     uint64_t newest = 0;
 
-    while ((row = index_named(q->core->index, l->name, row)) != NULL) {
-        if (row->state != INDEX_ORDERED && row->serial < l->serial &&
-            row->serial >= newest && strcmp(row->by, l->by) == 0 &&
-            strcmp(row->group_id, l->group) == 0 &&
+    while ((row = index_version(q->core->index, l->group, l->by, l->name,
+                                row)) != NULL) {
+        if (row->serial < l->serial && row->serial >= newest &&
             row->piece_count + row->files >= INQUIRY_BASE_HASHES) {
             newest = row->serial;
             memcpy(q->base, row->hash, INDEX_HASH);

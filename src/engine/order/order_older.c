@@ -15,15 +15,11 @@
 #include "wire/manifest.h"
 
 static struct index_row *next_version(const struct order *o,
-                                      struct index_row *row)
+                                      const struct index_row *row)
 {
-    do {
-        row = o->by != NULL ? index_named(o->all->core->index, o->name, row)
-                            : NULL;
-    } while (row != NULL &&
-             (row->state == INDEX_ORDERED || strcmp(row->by, o->by) != 0 ||
-              strcmp(row->group_id, o->group_id) != 0));
-    return row;
+    return o->by != NULL ? index_version(o->all->core->index, o->group_id,
+                                         o->by, o->name, row)
+                         : NULL;
 }
 
 static bool is_at_target(const struct order *o, const struct index_row *row)
@@ -47,12 +43,6 @@ struct index_row *order_older(const struct order *o)
     }
     return best != NULL && (!o->is_pinned || best->serial < o->serial) ? best
                                                                        : NULL;
-}
-
-bool order_older_is_at(const struct index_row *a, const struct index_row *b)
-{
-    return strcmp(a->directory, b->directory) == 0 &&
-           strcmp(a->file_name, b->file_name) == 0;
 }
 
 void order_older_fix_target(struct order *o)

@@ -3,8 +3,6 @@
 #ifndef P2P_ENGINE_ORDER_OLDER_H
 #define P2P_ENGINE_ORDER_OLDER_H
 
-#include <stdbool.h>
-
 struct group;
 struct index_row;
 struct order;
@@ -14,7 +12,6 @@ struct transfer;
  * there, and a download rather than an original. NULL when there is none, or a
  * pinned order is for an older one. */
 struct index_row *order_older(const struct order *o);
-bool order_older_is_at(const struct index_row *a, const struct index_row *b);
 
 /* A target that is the folder itself means its place, not one inside it. */
 void order_older_fix_target(struct order *o);

@@ -534,7 +534,7 @@ static struct index_row *find_held(const struct order *o)
     if (older != NULL &&
         (row == NULL ||
          (!o->is_usual && row->state == INDEX_COMPLETE && !row->is_original &&
-          !order_older_is_at(older, row)))) {
+          !index_is_at(older, row->directory, row->file_name)))) {
         return older;
     }
     if (row != NULL || a->err.code == 0 || a->err.code == P2P_ECANCELED ||

@@ -117,8 +117,7 @@ struct index_row *placeprobe_row(const struct placeprobe *p, struct core *c)
     struct index_row *row = index_get(c->index, p->hash);
 
     return row != NULL && row->state != INDEX_ORDERED && !c->is_stopping &&
-                   strcmp(row->directory, p->directory) == 0 &&
-                   strcmp(row->file_name, p->name) == 0
+                   index_is_at(row, p->directory, p->name)
                ? row
                : NULL;
 }

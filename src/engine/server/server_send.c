@@ -13,24 +13,28 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
+static void post(struct server *s, struct letter *t)
+{
+    loop_assert_owner(s->loop);
+    mailbox_send(s->to_serve, t);
+}
+
 void server_take(struct server *s, int fd, bool is_relayed)
 {
     struct letter *t = letter_new(LETTER_TAKE, NULL);
 
-    loop_assert_owner(s->loop);
     t->fd = fd;
     t->is_relayed = is_relayed;
-    mailbox_send(s->to_serve, t);
+    post(s, t);
 }
 
 void server_serve(struct server *s, struct content *c, struct membership *m)
 {
     struct letter *t = letter_new(LETTER_SERVE, content_manifest(c)->hash);
 
-    loop_assert_owner(s->loop);
     t->content = content_ref(c);
     t->membership = membership_ref(m);
-    mailbox_send(s->to_serve, t);
+    post(s, t);
 }
 
 void server_expect(struct server *s, const uint8_t hash[32],
@@ -38,52 +42,45 @@ void server_expect(struct server *s, const uint8_t hash[32],
 {
     struct letter *t = letter_new(LETTER_EXPECT, hash);
 
-    loop_assert_owner(s->loop);
     t->membership = membership_ref(m);
-    mailbox_send(s->to_serve, t);
+    post(s, t);
 }
 
 void server_withdraw(struct server *s, const uint8_t hash[32])
 {
-    loop_assert_owner(s->loop);
-    mailbox_send(s->to_serve, letter_new(LETTER_WITHDRAW, hash));
+    post(s, letter_new(LETTER_WITHDRAW, hash));
 }
 
 void server_rest(struct server *s, const uint8_t hash[32])
 {
-    loop_assert_owner(s->loop);
-    mailbox_send(s->to_serve, letter_new(LETTER_REST, hash));
+    post(s, letter_new(LETTER_REST, hash));
 }
 
 void server_close_group(struct server *s, const char *group)
 {
     struct letter *t = letter_new(LETTER_CLOSE_GROUP, NULL);
 
-    loop_assert_owner(s->loop);
     t->why = mem_strdup(group);
-    mailbox_send(s->to_serve, t);
+    post(s, t);
 }
 
 void server_moved(struct server *s)
 {
-    loop_assert_owner(s->loop);
-    mailbox_send(s->to_serve, letter_new(LETTER_MOVED, NULL));
+    post(s, letter_new(LETTER_MOVED, NULL));
 }
 
 void server_set_membership(struct server *s, struct membership *m)
 {
     struct letter *t = letter_new(LETTER_MEMBERSHIP, NULL);
 
-    loop_assert_owner(s->loop);
     t->membership = membership_ref(m);
-    mailbox_send(s->to_serve, t);
+    post(s, t);
 }
 
 void server_answer_history(struct server *s, const uint8_t hash[32],
                            uint64_t ticket, const struct peermsg_history *h)
 {
-    loop_assert_owner(s->loop);
-    mailbox_send(s->to_serve, letter_of_history(hash, ticket, h));
+    post(s, letter_of_history(hash, ticket, h));
 }
 
 void server_ask_stats(struct server *s, const uint8_t *detail,
@@ -91,21 +88,19 @@ void server_ask_stats(struct server *s, const uint8_t *detail,
 {
     struct letter *t = letter_new(LETTER_ASK, detail);
 
-    loop_assert_owner(s->loop);
     t->has_detail = detail != NULL;
     t->cb = cb;
     t->arg = arg;
-    mailbox_send(s->to_serve, t);
+    post(s, t);
 }
 
 void server_ask_takers(struct server *s, server_takers_cb cb, void *arg)
 {
     struct letter *t = letter_new(LETTER_ASK_TAKERS, NULL);
 
-    loop_assert_owner(s->loop);
     t->takers_cb = cb;
     t->arg = arg;
-    mailbox_send(s->to_serve, t);
+    post(s, t);
 }
 
 void server_drop_user(struct server *s, const uint8_t hash[32],
@@ -113,9 +108,8 @@ void server_drop_user(struct server *s, const uint8_t hash[32],
 {
     struct letter *t = letter_new(LETTER_DROP, hash);
 
-    loop_assert_owner(s->loop);
     t->user = mem_strdup(user);
-    mailbox_send(s->to_serve, t);
+    post(s, t);
 }
 
 void server_call(struct server *s, const uint8_t hash[32],
@@ -123,7 +117,6 @@ void server_call(struct server *s, const uint8_t hash[32],
 {
     struct letter *t = letter_new(LETTER_CALL, hash);
 
-    loop_assert_owner(s->loop);
     t->endpoint = mem_dup(p, sizeof *p);
-    mailbox_send(s->to_serve, t);
+    post(s, t);
 }

@@ -150,11 +150,6 @@ static void flush_done(void *arg)
     }
 }
 
-static void flush_drop(void *arg)
-{
-    (void)arg; /* sharecmd_drop_all() frees it */
-}
-
 void sharing_note(struct sharecmd *s, void (*then)(struct sharecmd *s))
 {
     char *key = note_key(s, s->listing.hash);
@@ -166,7 +161,7 @@ void sharing_note(struct sharecmd *s, void (*then)(struct sharecmd *s))
     s->is_looking = true;
     disk_submit(s->core->port, &(struct disk_job){.work = flush_work,
                                                   .done = flush_done,
-                                                  .drop = flush_drop,
+
                                                   .arg = s,
                                                   .class = DISK_NORMAL});
 }

@@ -3,6 +3,7 @@
 
 #include "engine/upgrade/olditem.h"
 
+#include <endian.h>
 #include <errno.h>
 #include <jansson.h>
 #include <stdio.h>
@@ -13,7 +14,7 @@
 
 #include "crypto/sha256.h"
 #include "engine/disk/layout.h"
-#include "engine/index/indexrow.h"
+#include "engine/index/index.h"
 #include "engine/index/pack.h"
 #include "engine/index/profiledb.h"
 #include "engine/store/hasher.h"
@@ -59,13 +60,10 @@ enum { WISHES = sizeof wish_words / sizeof wish_words[0] };
 
 static uint64_t get64(const uint8_t *from)
 {
-    uint64_t value = 0;
-    int i;
+    uint64_t value;
 
-    for (i = 7; i >= 0; i--) {
-        value = value << 8 | from[i];
-    }
-    return value;
+    memcpy(&value, from, sizeof value);
+    return le64toh(value);
 }
 
 static int read_part(const char *directory, const char *name, size_t max,
@@ -455,8 +453,7 @@ static int check_place(struct profiledb *db, const struct item_record *r,
     uint8_t *value = load_row(db, r->manifest->hash, &row);
     int rv = 0;
 
-    if (value != NULL && (strcmp(row.directory, r->directory) != 0 ||
-                          strcmp(row.file_name, r->file_name) != 0)) {
+    if (value != NULL && !index_is_at(&row, r->directory, r->file_name)) {
         rv = err_set(e, P2P_EEXIST, _("the profile has it at %s/%s already"),
                      row.directory, row.file_name);
     }
