@@ -111,6 +111,47 @@ void tracker_setup_init(struct tracker_setup *s)
     s->clients.burst = 2000;
 }
 
+/* `path` is a cgroup below `top`, and is cut; its parents' limits hold too. */
+static void limit_by_cgroup(const char *top, char *path, const char *file,
+                            uint64_t *bytes)
+{
+    for (char *end = path + strlen(path); end != NULL;
+         end = strrchr(path, '/')) {
+        char *name, text[32] = "";
+        uint64_t limit;
+        FILE *f;
+
+        *end = '\0';
+        name = mem_printf("%s%s/%s", top, path, file);
+        if ((f = fopen(name, "re")) != NULL) {
+            limit = fgets(text, sizeof text, f) ? strtoull(text, NULL, 10) : 0;
+            *bytes = limit > 0 && limit < *bytes ? limit : *bytes; /* "max" */
+            (void)fclose(f);
+        }
+        free(name);
+    }
+}
+
+/* libuv knows version 2 of cgroups only from 1.45 on. */
+static void limit_by_cgroups(uint64_t *bytes)
+{
+    FILE *f = fopen("/proc/self/cgroup", "re");
+    char line[4096], *v1;
+
+    while (f != NULL && fgets(line, sizeof line, f) != NULL) {
+        line[strcspn(line, "\n")] = '\0';
+        if (strncmp(line, "0::", 3) == 0) {
+            limit_by_cgroup("/sys/fs/cgroup", line + 3, "memory.max", bytes);
+        } else if ((v1 = strstr(line, ":memory:")) != NULL) {
+            limit_by_cgroup("/sys/fs/cgroup/memory", v1 + strlen(":memory:"),
+                            "memory.limit_in_bytes", bytes);
+        }
+    }
+    if (f != NULL) {
+        (void)fclose(f);
+    }
+}
+
 static uint64_t memory_size(void)
 {
     uint64_t bytes =
@@ -120,6 +161,7 @@ static uint64_t memory_size(void)
     if (getrlimit(RLIMIT_AS, &limit) == 0 && limit.rlim_cur < bytes) {
         bytes = limit.rlim_cur;
     }
+    limit_by_cgroups(&bytes);
     return bytes;
 }
 

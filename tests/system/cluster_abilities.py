@@ -45,8 +45,8 @@ with Cluster() as cluster:
         check(False, "the limit of 0.1 holds")
     except Refused as e:
         check("64 groups" in str(e) and "0.1" in str(e), "and is named")
-    check("10000 items" in first.order("set-group-quota", "group 0", "default", "10001", status=1),
-          "a quota that would not hold is refused")
+    check("10000 items" in first.order("set-group-quota", "group 0", "default", "10001"),
+          "a quota past that limit is accepted, and the limit is named")
     cluster.whole()
 
     second.stop()

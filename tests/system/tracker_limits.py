@@ -72,8 +72,10 @@ def large_group(lab, alice):
     old.stop()
     alice.history('lab')
     said = operate(lab, 'set-group-quota', 'lab', 'default', '1000001')
-    check(said.returncode != 0 and '1000000' in said.stderr, 'a quota that cannot hold')
-    check(operate(lab, 'set-group-quota', 'lab', 'default', str(ITEMS)).returncode == 0, 'quota')
+    check(said.returncode == 0 and 'at most 1000000 items' in said.stdout,
+          'a quota past the limit is accepted, and the limit is named')
+    said = operate(lab, 'set-group-quota', 'lab', 'default', str(ITEMS))
+    check(said.returncode == 0 and said.stdout == '', 'quota')
     before = resident(lab)
     *taken, last = publish(alice, 'lab', 0, ITEMS + 1)
     check(not any(taken) and '(%d items)' % ITEMS in last['message'], 'the quota holds exactly')

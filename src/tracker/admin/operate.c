@@ -42,7 +42,7 @@ static const struct operate_order {
     {"set-account-quota", "operator.set_quota", " USER SIZE ITEMS", "user",
      true, NULL},
     {"set-group-quota", "operator.set_quota", " GROUP SIZE ITEMS", "group",
-     true, NULL},
+     true, "note"},
     {"state-hash", "operator.state_hash", "", NULL, false, "hash"},
     {"add-member", "operator.add_member", " HOST:PORT", "address", false,
      "line"},
@@ -346,7 +346,7 @@ static void print_answer(const struct operate_order *o, const json_t *answer,
 
     if (json_is_string(shown)) {
         fprintf(out, "%s\n", json_string_value(shown));
-    } else if (o->rows != NULL) {
+    } else if (o->rows != NULL && !o->has_quota) {
         print_rows(shown, strcmp(o->rows, "groups") == 0, out);
     }
 }

@@ -127,9 +127,22 @@ int rpc_operator_group(struct call *c, json_t **result)
     return call_submit(c, call_mutation(c));
 }
 
+static json_t *name_item_limit(struct call_later *later,
+                               struct client_session *s, const char *outcome)
+{
+    struct err e = {0};
+
+    (void)s;
+    (void)outcome;
+    (void)plan_check_item_count(
+        INT64_MAX, call_all_have(later->rpc, ABILITY_RAISED_LIMITS), &e);
+    return json_pack("{s:s+}", "note", "The quota is set, but ", e.text);
+}
+
 int rpc_operator_quota(struct call *c, json_t **result)
 {
     const struct record_user *u = NULL;
+    struct call_later *later;
     struct mutation *mutation;
     int64_t bytes = 0;
     int64_t items = 0;
@@ -147,11 +160,11 @@ int rpc_operator_quota(struct call *c, json_t **result)
                             &c->error) < 0) {
         return c->error.code;
     }
+    later = call_defer(c);
     if (c->group != NULL &&
-        plan_check_item_count(items,
-                              call_all_have(c->rpc, ABILITY_RAISED_LIMITS),
-                              &c->error) < 0) {
-        return c->error.code;
+        plan_check_item_count(
+            items, call_all_have(c->rpc, ABILITY_RAISED_LIMITS), NULL) < 0) {
+        later->finish = name_item_limit;
     }
     mutation = call_mutation(c);
     if (u != NULL) {
@@ -160,5 +173,6 @@ int rpc_operator_quota(struct call *c, json_t **result)
     note(mutation->type, u != NULL ? u->name : c->group->name);
     mutation->quota_bytes = bytes;
     mutation->quota_items = items;
-    return call_submit(c, mutation);
+    call_submit_later(later, mutation);
+    return CALL_LATER;
 }
