@@ -4,6 +4,8 @@
 foreign. Files that were really removed are withdrawn, however many."""
 import os
 import shutil
+import signal
+import subprocess
 
 from clientlib import Client, Lab, check, make_file, run, sha256, wait_for
 from placelib import (bytes_read, enter_namespace, fill, listed, plugged, wait_away,
@@ -82,6 +84,28 @@ def moved_and_back(lab: Lab, server: Client, member: Client) -> None:
     member.do('download_file club m')
 
 
+def table_stays(lab: Lab, server: Client, member: Client) -> None:
+    """Two changes that leave the mount table as it was. Only a scan of all finds what is written
+    through a link outside the directory."""
+    top = fill(lab.path('steady'), {'x': 10})
+    os.link(top + '/x', lab.path('x'))
+    with plugged(lab, 'bind', lab.path('far')) as far, plugged(lab, 'ext4', top + '/sub') as sub:
+        server.do('serve %s club' % top)
+        with open(lab.path('x'), 'ab') as f:
+            f.write(b'more')
+        subprocess.run(['mount', '-o', 'remount,bind,ro', far.point], check=True)
+        make_file(top + '/z', 10)
+        wait_for(lambda: 'z' in listed(member), 'a later change')
+        check(listed(member)['x']['size'] == 10, 'another mount causes no scan')
+        server.process.send_signal(signal.SIGSTOP)
+        sub.unplug()
+        sub.plug(top + '/sub')
+        make_file(top + '/sub/w', 10)
+        server.process.send_signal(signal.SIGCONT)
+        wait_for(lambda: 'sub--w' in listed(member), 'a remounted disk to be scanned')
+        server.do('unserve %s club' % top)
+
+
 def main() -> None:
     with Lab() as lab:
         server = lab.member('server', 'club')
@@ -90,6 +114,7 @@ def main() -> None:
             whole_disk(lab, server, member, kind)
         below_the_top(lab, server, member)
         moved_and_back(lab, server, member)
+        table_stays(lab, server, member)
 
 
 enter_namespace()

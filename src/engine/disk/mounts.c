@@ -167,7 +167,7 @@ static void on_change(void *arg)
     w->mounts = read_mounts();
     count = tell_missing(w, before, w->mounts);
     if (count + tell_missing(w, w->mounts, before) == 0) {
-        w->cb(w->arg, "/");
+        w->cb(w->arg, NULL);
     }
     map_free(before, free);
 }

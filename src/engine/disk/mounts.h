@@ -25,8 +25,9 @@ uint64_t mounts_identity(int dir);
 /* Is `path` the directory `top`, or below it? Only the texts are compared. */
 bool mounts_is_below(const char *path, const char *top);
 
-/* `cb` gets the mount point of each mount that came or went. NULL where the
- * system does not tell. */
+/* `cb` gets the mount point of each mount that came or went, or NULL after a
+ * change that left the table as it was. Returns NULL where the system does not
+ * tell. */
 struct mounts_watch *mounts_watch_new(struct loop *l,
                                       void (*cb)(void *arg, const char *point),
                                       void *arg);

@@ -49,6 +49,7 @@ static enum dirwatch_change change_of(uint32_t mask)
         enum dirwatch_change change;
     } changes[] = {
         {IN_Q_OVERFLOW, DIRWATCH_LOST},
+        {IN_UNMOUNT, DIRWATCH_UNMOUNTED},
         {IN_IGNORED, DIRWATCH_ENDED},
         {IN_MODIFY, DIRWATCH_WRITTEN},
         {IN_CREATE, DIRWATCH_CREATED},

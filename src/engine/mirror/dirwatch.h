@@ -15,6 +15,7 @@ enum dirwatch_change {
     DIRWATCH_GONE,
     DIRWATCH_TOUCHED, /* its rights, or the directory itself */
     DIRWATCH_ENDED,   /* this directory is not watched any more */
+    DIRWATCH_UNMOUNTED,
     DIRWATCH_LOST, /* there was too much to tell: anything may have changed */
 };
 

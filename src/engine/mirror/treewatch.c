@@ -77,12 +77,14 @@ static void on_look(void *arg)
     treewatch_scan(arg, NULL, 0);
 }
 
+/* Without a point, inotify tells whether a disk of this tree was unmounted. */
 static void on_mount(void *arg, const char *point)
 {
     struct treewatch *w = arg;
 
-    if (mounts_is_below(point, w->setup.top) ||
-        mounts_is_below(w->setup.top, point)) {
+    if (point == NULL ? w->notify < 0
+                      : mounts_is_below(point, w->setup.top) ||
+                            mounts_is_below(w->setup.top, point)) {
         w->is_remounted = true;
         treewatch_scan(w, NULL, 0);
     }
@@ -132,6 +134,8 @@ static void on_event(void *arg, const struct dirwatch_event *e)
         treewatch_scan(w, NULL, TREEWATCH_GATHER_MS);
     } else if (directory == NULL) {
         return;
+    } else if (e->change == DIRWATCH_UNMOUNTED) {
+        on_mount(w, w->setup.top);
     } else if (concerns_all(directory, e)) {
         treewatch_scan(w, NULL, TREEWATCH_GATHER_MS);
     } else if (e->name != NULL &&

@@ -51,7 +51,7 @@ enum sweep_kind {
 
 struct place_sweep {
     enum sweep_kind kind;
-    char *point; /* SWEEP_MOUNT: a directory above all that came or went */
+    struct map *points; /* SWEEP_MOUNT: of the mounts that came or went */
 };
 
 struct place_batch {
@@ -125,16 +125,21 @@ static size_t count_in_directory(struct places *p, const struct index_row *row)
     return (*count)++;
 }
 
-/* A path may lead there through a link: the first row of each directory is
- * looked at in any case, and if that is missing, all are. */
-static bool is_below_mount(struct places *p, const struct index_row *row)
+static bool is_below_mount(const struct places *p, const char *directory,
+                           bool or_above)
 {
-    return mounts_is_below(row->directory, p->now.point) ||
-           (row->is_directory &&
-            mounts_is_below(p->now.point, row->directory)) ||
-           count_in_directory(p, row) == 0;
+    const char *point;
+    size_t cursor = 0;
+
+    while ((point = map_next(p->now.points, &cursor, NULL, NULL)) != NULL &&
+           !mounts_is_below(directory, point) &&
+           !(or_above && mounts_is_below(point, directory))) {
+    }
+    return point != NULL;
 }
 
+/* A path may lead to a mount through a link: the first row of each directory is
+ * looked at in any case, and if that is missing, all are. */
 static bool is_swept(struct places *p, const struct index_row *row)
 {
     size_t nth;
@@ -147,7 +152,9 @@ static bool is_swept(struct places *p, const struct index_row *row)
         return nth < SAMPLE_FIRST || (nth + p->polls) % SAMPLE_STEP == 0;
     }
     return row->is_away || p->now.kind == SWEEP_ALL ||
-           (p->now.kind == SWEEP_MOUNT && is_below_mount(p, row));
+           (p->now.kind == SWEEP_MOUNT &&
+            (is_below_mount(p, row->directory, row->is_directory) ||
+             count_in_directory(p, row) == 0));
 }
 
 static void sweep_work(void *arg)
@@ -196,7 +203,7 @@ static void apply(struct places *p, const struct placeprobe *probe)
             p->why = mem_strdup(probe->why);
         }
         if (p->now.kind == SWEEP_MOUNT &&
-            !mounts_is_below(row->directory, p->now.point)) {
+            !is_below_mount(p, row->directory, false)) {
             ask_sweep(p, SWEEP_ALL, 0);
         }
     } else if (p->now.kind == SWEEP_ALL && row->is_directory && !row->is_away) {
@@ -226,7 +233,7 @@ static bool submit_rows(struct places *p)
 
     j->places = p;
     j->db = profile_db(p->core->profile);
-    j->closes_files = p->cursor == 0 && p->now.point != NULL;
+    j->closes_files = p->cursor == 0 && p->now.points != NULL;
     while (j->count < SWEEP_ROWS && folders < SWEEP_FOLDERS &&
            (row = index_next(p->core->index, NULL, &p->cursor)) != NULL) {
         if (is_swept(p, row)) {
@@ -277,7 +284,7 @@ static void end_sweep(struct places *p)
         timer_start(p->poll, p->poll_ms + (int64_t)(p->polled_files / 4));
     }
     map_free(p->directories, free);
-    free(p->now.point);
+    map_free(p->now.points, free);
     p->directories = NULL;
     p->now = (struct place_sweep){0};
     if (p->next.kind != SWEEP_NONE) {
@@ -327,11 +334,11 @@ static void on_mount(void *arg, const char *point)
 {
     struct places *p = arg;
 
-    if (p->next.point == NULL) {
-        p->next.point = mem_strdup(point);
+    if (p->next.points == NULL) {
+        p->next.points = map_new();
     }
-    while (!mounts_is_below(point, p->next.point) && p->next.point[0] == '/') {
-        *strrchr(p->next.point, '/') = '\0';
+    if (point != NULL) {
+        free(map_put_text(p->next.points, point, mem_strdup(point)));
     }
     ask_sweep(p, SWEEP_MOUNT, 0);
     if (p->on_mounts != NULL) {
@@ -583,8 +590,8 @@ void places_close(struct places *p)
     timer_free(p->poll);
     timer_free(p->tell);
     map_free(p->directories, free);
-    free(p->now.point);
-    free(p->next.point);
+    map_free(p->now.points, free);
+    map_free(p->next.points, free);
     free(p->why);
     free(p);
 }
