@@ -237,7 +237,8 @@ static bool needs_search(struct core *c, const struct command *command)
         transfer_row_named(c, command->group, command->name) != NULL) {
         return false; /* and no catalog is loaded for it */
     }
-    if (command->group != NULL && group_find(c, command->group) != NULL) {
+    if (command->group != NULL && group_find(c, command->group) != NULL &&
+        !filelist_must_wait(c->files, command->group)) {
         k = filelist_catalog(c->files, command->group);
     }
     return k == NULL ||

@@ -89,6 +89,34 @@ def nobody_elses(lab: Lab, alice: Client, bob: Client) -> None:
     check(not bob.ask('search alto').get('result'), 'the next user finds nothing')
 
 
+def large_list(lab: Lab, alice: Client) -> None:
+    """The loop never reads one of GROUPFILES_LARGE files, whatever needs it first."""
+    top = lab.path('many')
+    os.mkdir(top)
+    for number in range(5000):
+        make_file('%s/%d' % (top, number), 0)
+    alice.do('create_group large')
+    alice.do('serve %s large' % top, 600)
+    os.environ['P2P_TRACE'] = 'filelist'
+    carl = lab.member('carl', 'large', alice)
+    check(len(carl.do('list_files large', 600)) == 5000, 'a large list')
+    carl.stop()
+    carl.start()
+    wait_for(lambda: carl.fresh('list_groups')['ok'], 'the login')
+    share(lab, alice, 'late', 'large')
+    wait_for(lambda: 'alice shared late' in carl.log(), 'a notice that waited for the list')
+    for line in 'download_file large late', 'follow large 7', 'search late':
+        carl.stop()
+        carl.start()
+        carl.do(line, 600)
+    lab.tracker.stop()
+    carl.stop()
+    carl.start()
+    check(len(carl.do('list_files large', 600)) == 5001, 'it answers without a tracker')
+    check('read by the loop' not in carl.log(), 'a worker loads it')
+    lab.tracker.start()
+
+
 def main() -> None:
     with Lab() as lab:
         alice = lab.member('alice', 'club')
@@ -106,6 +134,8 @@ def main() -> None:
         silent_tracker(lab, bob)
         changes_meanwhile(lab, alice, bob)
         nobody_elses(lab, alice, bob)
+    with Lab() as lab:
+        large_list(lab, lab.member('alice', 'club'))
 
 
 run(main)

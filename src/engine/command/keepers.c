@@ -75,7 +75,7 @@ static void on_peers(void *arg, int code, const char *text, json_t *result)
 
 static void ask_for(struct core *c, const struct core_front *front)
 {
-    const struct catalog *k = filelist_catalog(c->files, front->group);
+    const struct catalog *k = filelist_loaded(c->files, front->group);
     json_t *known = filelist_holders(c->files, front->group);
     struct err e = {0};
     const struct catalog_file *f =

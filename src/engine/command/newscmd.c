@@ -352,9 +352,14 @@ static void fill(struct core *c, const char *part, bool is_for_screen,
         spelling_search_init(&h.whole, part);
     }
     while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
-        const struct catalog *k = filelist_catalog(c->files, group_name(g));
         struct news_count *count = map_get_text(c->news->counts, group_name(g));
+        const struct catalog *k;
 
+        if (part == NULL && is_for_screen &&
+            filelist_must_wait(c->files, group_name(g))) {
+            continue; /* its turn comes with newscmd_changed() */
+        }
+        k = filelist_catalog(c->files, group_name(g));
         if (part == NULL && is_for_screen && count != NULL) {
             find_newest(k, group_name(g), count, &h);
         } else {
@@ -428,8 +433,9 @@ static void on_soon(void *arg)
         return;
     }
     while ((g = map_next(n->core->groups, &cursor, NULL, NULL)) != NULL) {
-        if (n->core->is_watched ||
-            filelist_loaded(n->core->files, group_name(g)) != NULL) {
+        if (n->core->is_watched
+                ? !filelist_must_wait(n->core->files, group_name(g))
+                : filelist_loaded(n->core->files, group_name(g)) != NULL) {
             look_at(n, g, false);
         }
     }

@@ -328,7 +328,9 @@ static void touch_moving(struct core_front *f)
 static void list_files(void *arg, struct rowfeed *feed)
 {
     const struct core_front *f = arg;
-    const struct catalog *k = filelist_catalog(f->core->files, f->group);
+    const struct catalog *k = filelist_must_wait(f->core->files, f->group)
+                                  ? NULL
+                                  : filelist_catalog(f->core->files, f->group);
     const struct catalog_file *file;
     size_t cursor = 0;
 
@@ -340,7 +342,7 @@ static void list_files(void *arg, struct rowfeed *feed)
 static void add_file(void *arg, const char *hash, struct rows *rows)
 {
     const struct core_front *f = arg;
-    const struct catalog *k = filelist_catalog(f->core->files, f->group);
+    const struct catalog *k = filelist_loaded(f->core->files, f->group);
     const struct catalog_file *file = k != NULL ? catalog_get(k, hash) : NULL;
 
     if (file != NULL && file->publisher != NULL) {

@@ -325,7 +325,8 @@ static void run_rules(struct follows *all, bool is_tick)
         if (g == NULL && r->once != 0) {
             end_rule(r, P2P_EACCES, _("you are not in its group"));
         }
-        if (g == NULL) {
+        if (g == NULL || filelist_must_wait(all->core->files, r->group)) {
+            is_waiting |= g != NULL;
             continue;
         }
         is_waiting |= keep_list(r, g);

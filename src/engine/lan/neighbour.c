@@ -12,6 +12,7 @@
 #include "engine/index/index.h"
 #include "engine/lan/lanmsg.h"
 #include "engine/lan/talk.h"
+#include "engine/store/serials.h"
 #include "engine/tracker/catalog.h"
 #include "engine/tracker/membership.h"
 #include "engine/transfer/filelist.h"
@@ -62,7 +63,10 @@ static const struct group *group_of(const struct neighbour *n,
 static bool is_gone(const struct neighbour *n, const struct group *g,
                     const struct listing *l)
 {
-    return catalog_is_gone(filelist_catalog(n->core->files, group_name(g)), l);
+    const struct serials *seen = filelist_seen(n->core->files, group_name(g));
+
+    return l->serial < serials_newest(seen, l) ||
+           serials_is_withdrawn(seen, l) || serials_is_gone(seen, l);
 }
 
 static bool locate(const struct neighbour *n, const struct catalog_offer *o,

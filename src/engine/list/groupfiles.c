@@ -3,12 +3,14 @@
 
 #include "engine/list/groupfiles.h"
 
+#include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "engine/core/core.h"
 #include "engine/diary/visit.h"
+#include "engine/disk/disk.h"
 #include "engine/group/group.h"
 #include "engine/group/route.h"
 #include "engine/index/index.h"
@@ -19,6 +21,7 @@
 #include "util/err.h"
 #include "util/hex.h"
 #include "util/intl.h"
+#include "util/log.h"
 #include "util/mem.h"
 #include "util/text.h"
 #include "util/units.h"
@@ -57,8 +60,68 @@ static void on_saving(void *arg)
 
 /* ---- Loading ------------------------------------------------------------ */
 
+/* Worker and loop race for it: the first one loads, and the other waits. */
+struct groupfiles_job {
+    struct groupfiles *files; /* the loop's; NULL: it has taken the result */
+    bool is_done;             /* the loop's, too */
+    pthread_mutex_t lock;
+    struct catalog_store *store; /* NULL: done */
+    struct serials *seen;
+    struct catalog *catalog;
+    bool is_whole;
+};
+
+static void load_work(void *arg)
+{
+    struct groupfiles_job *j = arg;
+
+    pthread_mutex_lock(&j->lock);
+    if (j->store != NULL) {
+        j->is_whole = catalog_store_load(j->store, j->catalog);
+        j->store = NULL;
+    }
+    pthread_mutex_unlock(&j->lock);
+}
+
+/* False when the stored catalog is damaged. */
+static bool take_loaded(struct groupfiles *s)
+{
+    struct groupfiles_job *j = s->loading;
+
+    load_work(j);
+    serials_free(s->seen);
+    s->seen = j->seen;
+    s->catalog = j->catalog;
+    s->loading = NULL;
+    j->files = NULL;
+    timer_start(s->loaded, 0);
+    return j->is_whole;
+}
+
+static void load_drop(void *arg)
+{
+    struct groupfiles_job *j = arg;
+
+    pthread_mutex_destroy(&j->lock);
+    free(j);
+}
+
+static void load_done(void *arg)
+{
+    struct groupfiles_job *j = arg;
+
+    j->is_done = true;
+    if (j->files != NULL) {
+        (void)groupfiles_load(j->files);
+    }
+    load_drop(j);
+}
+
 static void unload(struct groupfiles *s)
 {
+    if (s->loading != NULL) {
+        (void)take_loaded(s);
+    }
     catalog_free(s->catalog);
     catalog_store_free(s->store);
     serials_free(s->seen);
@@ -72,7 +135,8 @@ static void unload(struct groupfiles *s)
                              .head.revision = -1,
                              .catalog_number = s->catalog_number + 1,
                              .holders = s->holders,
-                             .saving = s->saving};
+                             .saving = s->saving,
+                             .loaded = s->loaded};
 }
 
 struct group *groupfiles_open(struct groupfiles *s)
@@ -123,15 +187,56 @@ static void drop_withdrawn(struct groupfiles *s)
     }
 }
 
+bool groupfiles_is_slow(struct groupfiles *s)
+{
+    return groupfiles_open(s) != NULL && s->catalog == NULL &&
+           s->store != NULL &&
+           (s->loading != NULL ||
+            catalog_store_count(s->store) >= GROUPFILES_LARGE);
+}
+
+bool groupfiles_must_wait(struct groupfiles *s)
+{
+    struct groupfiles_job *j;
+
+    if (s->core->is_stopping || !groupfiles_is_slow(s)) {
+        return false;
+    }
+    if (s->loading == NULL) {
+        s->loading = j = mem_calloc(1, sizeof *j);
+        pthread_mutex_init(&j->lock, NULL);
+        j->files = s;
+        j->store = s->store;
+        j->seen = serials_open(profile_db(s->core->profile), s->key);
+        j->catalog = catalog_new(group_roster(groupfiles_open(s)), j->seen);
+        disk_submit(s->core->port, &(struct disk_job){.work = load_work,
+                                                      .done = load_done,
+                                                      .drop = load_drop,
+                                                      .arg = j,
+                                                      .class = DISK_NORMAL});
+    }
+    return true;
+}
+
 struct group *groupfiles_load(struct groupfiles *s)
 {
     struct group *g = groupfiles_open(s);
+    bool is_whole;
 
     if (g == NULL || s->catalog != NULL) {
         return g;
     }
-    s->catalog = catalog_new(group_roster(g), s->seen);
-    if (s->store != NULL && !catalog_store_load(s->store, s->catalog)) {
+    if (groupfiles_is_slow(s) && (s->loading == NULL || !s->loading->is_done)) {
+        log_trace("filelist", "%s: read by the loop", s->group);
+    }
+    if (s->loading != NULL) {
+        is_whole = take_loaded(s);
+        catalog_set_roster(s->catalog, group_roster(g));
+    } else {
+        s->catalog = catalog_new(group_roster(g), s->seen);
+        is_whole = s->store == NULL || catalog_store_load(s->store, s->catalog);
+    }
+    if (!is_whole) {
         core_notice(s->core, NOTICE_WARNING, s->group, NULL,
                     _("The stored list of files of %s is damaged; the tracker "
                       "is asked for it again"),

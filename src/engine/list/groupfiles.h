@@ -14,7 +14,10 @@
 struct core;
 struct group;
 
-enum { GROUPFILES_SAVE_MS = 5000 /* that changed counts wait to be stored */ };
+enum {
+    GROUPFILES_SAVE_MS = 5000, /* that changed counts wait to be stored */
+    GROUPFILES_LARGE = 5000,   /* stored files that a worker loads */
+};
 
 /* Members in the LAN stand in for a tracker that is away. */
 struct groupfiles_neighbours {
@@ -50,6 +53,8 @@ struct groupfiles {
     bool has_told_cut;
     json_t *holders;
     struct timer *saving;
+    struct timer *loaded; /* the owner's; runs when a worker has loaded it */
+    struct groupfiles_job *loading;
 };
 
 void groupfiles_init(struct groupfiles *s, struct core *c, const char *group,
@@ -60,6 +65,11 @@ void groupfiles_close(struct groupfiles *s);
  * second loads the catalog. */
 struct group *groupfiles_open(struct groupfiles *s);
 struct group *groupfiles_load(struct groupfiles *s);
+
+/* Is the catalog large, and not loaded? The second also has a worker load it,
+ * for which groupfiles_load() would wait. */
+bool groupfiles_is_slow(struct groupfiles *s);
+bool groupfiles_must_wait(struct groupfiles *s);
 
 /* Was a whole list ever taken, in this run or before? */
 bool groupfiles_has_list(struct groupfiles *s);

@@ -70,6 +70,7 @@ struct listround {
     struct state round;
     struct asks present, later; /* for this round, and for the next */
     struct asks stored;         /* these wait for signatures only */
+    struct asks early;          /* for the stored list, which is being loaded */
     bool is_for_command;        /* somebody wants the newest history */
     bool is_checking;           /* a job is under way */
     bool is_unanswered;         /* while CHECKING */
@@ -498,7 +499,8 @@ static void begin_round(struct listround *r)
 {
     const struct ask *a;
 
-    if (r->round.now != ROUND_IDLE || STAILQ_EMPTY(&r->later)) {
+    if (r->round.now != ROUND_IDLE || STAILQ_EMPTY(&r->later) ||
+        groupfiles_must_wait(r->files)) {
         return;
     }
     STAILQ_CONCAT(&r->present, &r->later);
@@ -514,10 +516,28 @@ static void begin_round(struct listround *r)
 
 /* ---- Questions ---------------------------------------------------------- */
 
-static bool is_slow_to_load(struct groupfiles *s)
+static void take_early(struct listround *r)
 {
-    return groupfiles_open(s) != NULL && s->catalog == NULL &&
-           s->store != NULL && catalog_store_count(s->store) >= LISTROUND_LARGE;
+    struct ask *a;
+
+    while ((a = STAILQ_FIRST(&r->early)) != NULL &&
+           !groupfiles_must_wait(r->files)) {
+        if (groupfiles_has_list(r->files) || r->files->is_nearby) {
+            STAILQ_REMOVE_HEAD(&r->early, link);
+            want(r, a);
+            STAILQ_INSERT_TAIL(&r->stored, a, link);
+            listround_check(r);
+        } else {
+            answer_first(r, &r->early, P2P_ENOTRACKER,
+                         _(err_text(P2P_ENOTRACKER)));
+        }
+    }
+}
+
+void listround_resume(struct listround *r)
+{
+    take_early(r);
+    begin_round(r);
 }
 
 /* A list from before our announces would count us as no holder: each file would
@@ -559,24 +579,20 @@ void listround_ask(struct listround *r, enum listround_need need,
         if (may_be_old(a) && has_waited_enough(r)) {
             stop_waiting(r);
         }
-        if (need != LISTROUND_ENGINE || !is_slow_to_load(r->files)) {
+        if (need != LISTROUND_ENGINE || !groupfiles_is_slow(r->files)) {
             begin_round(r);
         } else if (!timer_is_running(r->yielding)) {
             timer_start(r->yielding, LISTROUND_YIELD_MS);
         }
-    } else if (groupfiles_has_list(r->files) || r->files->is_nearby) {
-        want(r, a);
-        STAILQ_INSERT_TAIL(&r->stored, a, link);
-        listround_check(r);
     } else {
-        STAILQ_INSERT_TAIL(&refused, a, link);
-        answer_all(r, &refused, P2P_ENOTRACKER, _(err_text(P2P_ENOTRACKER)));
+        STAILQ_INSERT_TAIL(&r->early, a, link);
+        take_early(r);
     }
 }
 
 void listround_forget(struct listround *r, const void *arg)
 {
-    struct asks *const all[] = {&r->present, &r->later, &r->stored};
+    struct asks *const all[] = {&r->present, &r->later, &r->stored, &r->early};
     struct ask *a;
 
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
@@ -639,6 +655,7 @@ struct listround *listround_new(struct groupfiles *s)
     STAILQ_INIT(&r->present);
     STAILQ_INIT(&r->later);
     STAILQ_INIT(&r->stored);
+    STAILQ_INIT(&r->early);
     r->seeking = timer_new(s->core->loop, end_seeking, r);
     r->ticking = timer_new(s->core->loop, on_tick, r);
     r->yielding = timer_new(s->core->loop, on_yielded, r);
@@ -647,6 +664,7 @@ struct listround *listround_new(struct groupfiles *s)
 
 void listround_cancel(struct listround *r)
 {
+    answer_all(r, &r->early, P2P_ECANCELED, _("canceled"));
     answer_all(r, &r->stored, P2P_ECANCELED, _("canceled"));
     answer_all(r, &r->present, P2P_ECANCELED, _("canceled"));
     answer_all(r, &r->later, P2P_ECANCELED, _("canceled"));

@@ -16,8 +16,7 @@ enum {
     LISTROUND_SEEK_MS = 3000,   /* that a question waits for neighbours */
     LISTROUND_SILENT_MS = 2000, /* that a stored list waits for the tracker, */
     LISTROUND_GLANCE_MS = 1000, /* or once for neighbours */
-    LISTROUND_LARGE = 5000,     /* stored files: the engine's own questions */
-    LISTROUND_YIELD_MS = 1000,  /* wait so long, for the first commands */
+    LISTROUND_YIELD_MS = 1000,  /* that the engine leaves a large list unread */
 };
 
 enum listround_need {
@@ -44,6 +43,9 @@ void listround_free(struct listround *r);
 void listround_ask(struct listround *r, enum listround_need need,
                    const char *name, listround_cb cb, void *arg);
 void listround_forget(struct listround *r, const void *arg);
+
+/* Go on with the questions that waited for a worker to load the catalog. */
+void listround_resume(struct listround *r);
 
 /* Has `arg` asked for a round that has not begun? */
 bool listround_has_waiting(const struct listround *r, const void *arg);

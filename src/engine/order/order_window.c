@@ -92,7 +92,7 @@ static enum order_cause holder_cause(const struct order *o, const char *hex)
     if (stalled == NULL || *stalled < ORDER_STALLED_FEW) {
         return ORDER_NO_CAUSE;
     }
-    k = filelist_catalog(o->all->core->files, o->group);
+    k = filelist_loaded(o->all->core->files, o->group);
     f = k != NULL ? catalog_get(k, hex) : NULL;
     if (f != NULL && f->seeders + f->leechers == 0) {
         return ORDER_NO_HOLDER;

@@ -28,6 +28,8 @@
 #include "util/text.h"
 #include "util/units.h"
 
+enum { NOTICES_MAX = 1000 /* that wait for a worker; then the loop does */ };
+
 /* Of one name of a group; it stays until the end. */
 struct group_list {
     struct groupfiles files;
@@ -38,6 +40,7 @@ struct group_list {
     json_t *fresh;         /* by hash: just shared, and not counted since */
     struct timer *counted; /* by then they should be */
     struct timer *gathering;
+    json_t *notices; /* [method, params] that wait for the catalog */
     unsigned told_hidden, told_older;
     bool has_told_old;
 };
@@ -149,13 +152,17 @@ static void on_gathered(void *arg)
 {
     struct group_list *s = arg;
 
-    if (!listround_turn_to_neighbours(s->round) &&
-        (s->files.core->is_watched || map_count(s->news) > 0)) {
+    if (groupfiles_must_wait(&s->files)) {
+        timer_start(s->gathering, FILELIST_GATHER_MS);
+    } else if (!listround_turn_to_neighbours(s->round) &&
+               (s->files.core->is_watched || map_count(s->news) > 0)) {
         groupfiles_take_offers(&s->files);
     }
 }
 
 /* ---- Life --------------------------------------------------------------- */
+
+static void on_loaded(void *arg);
 
 static struct group_list *list_of(struct filelist *f, const char *group)
 {
@@ -164,6 +171,8 @@ static struct group_list *list_of(struct filelist *f, const char *group)
     if (s == NULL) {
         s = mem_calloc(1, sizeof *s);
         groupfiles_init(&s->files, f->core, group, &f->lan);
+        s->files.loaded = timer_new(f->core->loop, on_loaded, s);
+        s->notices = json_array();
         s->round = listround_new(&s->files);
         s->news = map_new();
         s->quiet = timer_new(f->core->loop, on_quiet, s);
@@ -186,6 +195,8 @@ static void list_free(void *value)
 
     listround_free(s->round);
     groupfiles_close(&s->files);
+    timer_free(s->files.loaded);
+    json_decref(s->notices);
     map_free(s->news, free);
     timer_free(s->quiet);
     json_decref(s->fresh);
@@ -293,7 +304,12 @@ bool filelist_set_old(struct filelist *f, const char *group)
     struct groupfiles *s = files_of(f, group);
 
     groupfiles_set_confirmed(s, false);
-    return groupfiles_has_list(s);
+    return groupfiles_is_slow(s) ? s->head.time != 0 : groupfiles_has_list(s);
+}
+
+bool filelist_must_wait(struct filelist *f, const char *group)
+{
+    return groupfiles_must_wait(files_of(f, group));
 }
 
 void filelist_warn_if_old(struct filelist *f, const char *group,
@@ -391,20 +407,18 @@ static void take_published(struct group_list *s, struct group *g, json_t *row)
 
 static void refresh(struct filelist *f, const char *group);
 
-void filelist_push(struct filelist *f, const char *method, json_t *params)
+static void take_notice(struct group_list *s, const char *method,
+                        json_t *params)
 {
-    const char *group = json_string_value(json_object_get(params, "group"));
+    struct filelist *f = s->files.core->files;
+    const char *group = s->files.group;
     const bool is_counts = strcmp(method, "item.counts") == 0;
-    struct catalog_head *head;
-    struct group_list *s;
-    struct group *g;
+    struct catalog_head *head = &s->files.head;
+    struct group *g = groupfiles_load(&s->files);
 
-    if (group == NULL || group_find(f->core, group) == NULL) {
+    if (g == NULL) {
         return;
     }
-    s = list_of(f, group);
-    g = groupfiles_load(&s->files);
-    head = &s->files.head;
     if (head->revision >= 0 &&
         head->revision == core_json_integer(params, "since")) {
         head->revision = core_json_integer(params, "revision");
@@ -429,6 +443,45 @@ void filelist_push(struct filelist *f, const char *method, json_t *params)
     } else if (listround_is_idle(s->round) && !is_watched(s) && is_counts) {
         filelist_ask(f, group, FILELIST_HELD, NULL, NULL); /* ends the watch */
     }
+}
+
+static void take_notices(struct group_list *s)
+{
+    for (size_t i = 0; i < json_array_size(s->notices); i++) {
+        json_t *one = json_array_get(s->notices, i);
+
+        take_notice(s, json_string_value(json_array_get(one, 0)),
+                    json_array_get(one, 1));
+    }
+    json_array_clear(s->notices);
+}
+
+void filelist_push(struct filelist *f, const char *method, json_t *params)
+{
+    const char *group = json_string_value(json_object_get(params, "group"));
+    struct group_list *s;
+
+    if (group == NULL || group_find(f->core, group) == NULL) {
+        return;
+    }
+    s = list_of(f, group);
+    json_array_append_new(s->notices, json_pack("[sO]", method, params));
+    if (json_array_size(s->notices) >= NOTICES_MAX ||
+        !groupfiles_must_wait(&s->files)) {
+        take_notices(s);
+    }
+}
+
+static void on_loaded(void *arg)
+{
+    struct group_list *s = arg;
+
+    if (!s->files.core->is_stopping) {
+        take_notices(s);
+        filelist_follow(s->files.core->files, s->files.group);
+        groupfiles_tell(&s->files);
+    }
+    listround_resume(s->round);
 }
 
 /* ---- Neighbours --------------------------------------------------------- */
@@ -463,8 +516,10 @@ void filelist_hear(struct filelist *f, const char *group,
     if (groupfiles_away(&s->files) == NULL) {
         return;
     }
-    if (fresh != NULL && groupfiles_load(&s->files) != NULL &&
-        catalog_get(s->files.catalog, fresh->hash) == NULL &&
+    if (fresh != NULL &&
+        (groupfiles_must_wait(&s->files) ||
+         (groupfiles_load(&s->files) != NULL &&
+          catalog_get(s->files.catalog, fresh->hash) == NULL)) &&
         fresh->serial > serials_newest(s->files.seen, fresh)) {
         add_news(s, fresh->hash);
     }
@@ -680,7 +735,8 @@ static void show(struct group_list *s)
 {
     struct groupfiles *files = &s->files;
 
-    if (!is_watched(s) || !(groupfiles_has_list(files) || files->is_nearby)) {
+    if (!is_watched(s) || groupfiles_must_wait(files) ||
+        !(groupfiles_has_list(files) || files->is_nearby)) {
         return;
     }
     if (!files->is_shown) {
@@ -720,8 +776,12 @@ static void on_refreshed(void *arg, int code, const char *text,
 static void refresh(struct filelist *f, const char *group)
 {
     struct group_list *s = list_of(f, group);
-    const bool has_list = groupfiles_has_list(&s->files);
+    bool has_list;
 
+    if (groupfiles_must_wait(&s->files)) {
+        return;
+    }
+    has_list = groupfiles_has_list(&s->files);
     if (has_list && !s->files.is_confirmed) {
         listround_ask(s->round, LISTROUND_STORED, NULL, on_stored, s);
     }

@@ -81,6 +81,9 @@ struct catalog *filelist_catalog(struct filelist *f, const char *group);
 struct catalog *filelist_loaded(struct filelist *f, const char *group);
 const struct serials *filelist_seen(struct filelist *f, const char *group);
 
+/* True while a worker loads a large stored catalog, which this starts. */
+bool filelist_must_wait(struct filelist *f, const char *group);
+
 /* Of a group that has a catalog, and borrowed like it: what was seen, the row
  * of a file that counts, and what such rows say of holders (hash -> text; it is
  * forgotten when they change). */
