@@ -51,15 +51,15 @@ def share_folder(carol):
 def follow(bob):
     bob.wait('photos/')
     bob.keys('F')
-    bob.wait('Follow photos', 'Most room')
+    bob.wait('Follow photos', 'Size limit')
     bob.keys('Enter')
     bob.wait(steps.row('photos/', '2 +✓ +↻'))
 
 
 def unfollow(bob):
     bob.keys('F')
-    bob.wait('Stop following')
-    bob.keys(*['Down'] * 4, 'Enter')
+    bob.wait('Unfollow')
+    bob.keys(*['Down'] * 6, 'Enter')
     bob.wait('↻', gone=True)
 
 

@@ -177,6 +177,28 @@ static void a_folder_is_followed_where_it_lies(void **state)
     assert_int_equal(strncmp(c->path, "/data", 5), 0);
     assert_int_equal(c->bytes, 2048LL * MIB);
     assert_int_equal(c->number, 3);
+    assert_int_equal(c->options, 0);
+    command_free(c);
+    stage_close(&s);
+}
+
+static void hidden_names_are_allowed_at_40_columns(void **state)
+{
+    struct command *c;
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    press_on(&s, "recipes", 'F');
+    assert_true(stage_shows_at(&s, 40, 24, "[Cancel]"));
+    for (int i = 0; i < 4; i++) {
+        stage_key(&s, KEY_ARROW_DOWN);
+    }
+    stage_key(&s, ' ');
+    assert_true(stage_shows_at(&s, 40, 24, "(o) download"));
+    stage_key(&s, KEY_RETURN);
+    c = stage_take(&s, COMMAND_FOLLOW);
+    assert_int_equal(c->options, COMMAND_OPTION_HIDDEN);
     command_free(c);
     stage_close(&s);
 }
@@ -195,10 +217,13 @@ static void a_rule_is_shown_and_stopped(void **state)
         (struct row_follow){.group = mem_strdup(GROUP),
                             .name = mem_strdup("songs"),
                             .path = mem_strdup("/data"),
-                            .max = 1500LL * MIB};
+                            .max = 1500LL * MIB,
+                            .takes_hidden = true};
     stage_post(&s, e);
     assert_true(stage_shows(&s, "1500M"));
-    for (int i = 0; i < 4; i++) {
+    assert_true(stage_shows(&s, "(o) download"));
+    assert_true(stage_shows_at(&s, 40, 24, "[Cancel]"));
+    for (int i = 0; i < 6; i++) {
         stage_key(&s, KEY_ARROW_DOWN);
     }
     stage_key(&s, KEY_RETURN);
@@ -300,6 +325,7 @@ int main(void)
         cmocka_unit_test(one_key_shares_the_changes),
         cmocka_unit_test(enter_lists_changes_and_d_takes_them),
         cmocka_unit_test(a_folder_is_followed_where_it_lies),
+        cmocka_unit_test(hidden_names_are_allowed_at_40_columns),
         cmocka_unit_test(a_rule_is_shown_and_stopped),
         cmocka_unit_test(following_is_offered_after_joining),
         cmocka_unit_test(the_last_copy_asks_despite_the_setting),

@@ -639,7 +639,8 @@ static void admit(void *follows, const struct order_wish *w,
     if (i == NULL || (m->has_hidden && !i->rule->takes_hidden)) {
         if (i != NULL) {
             fail(i, FOLLOW_HIDDEN,
-                 _("it has names that begin with a dot; --hidden takes it"));
+                 _("it has hidden names; allow them when you follow "
+                   "(--hidden)"));
         }
         cb(arg, &(struct err){.code = P2P_ECANCELED}, NULL, NULL);
         return;

@@ -265,8 +265,10 @@ void transfer_why(const struct transfer *t, const struct swarm_stats *loaded,
     } else if (has_changes(t) && (transfer_is_in(t, STAGE_STOPPED) ||
                                   transfer_is_in(t, STAGE_QUEUED))) {
         say(row, "damaged", "%s",
-            t->unreadable != NULL
-                ? t->unreadable
+            t->unreadable != NULL ? t->unreadable
+            : t->row->wish == INDEX_NEWEST && !t->row->is_original
+                ? _("you have changed this older version; an update keeps your "
+                    "changes")
                 : _("its files on this computer have changed; move "
                     "them away to download it again"));
     } else if (transfer_is_in(t, STAGE_PAUSED)) {

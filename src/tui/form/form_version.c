@@ -67,6 +67,7 @@ static bool read_limits(struct dialog *d, struct command *c)
         return refuse(d, "max", _("Type a size such as 20G, or nothing."));
     }
     c->bytes = (int64_t)bytes;
+    c->options = dialog_chosen(d, "hidden") == 1 ? COMMAND_OPTION_HIDDEN : 0;
     c->number = strtol(copies, NULL, 10);
     if (copies[strspn(copies, "0123456789")] != '\0' ||
         (copies[0] != '\0' && c->number == 0)) {
@@ -112,10 +113,14 @@ static void add_limits(struct dialog *d, const struct row_follow *rule)
     char *copies = mem_printf("%.0u", rule->copies);
 
     dialog_add_field(d, "PATH", _("Into"), path, 0);
-    dialog_add_field(d, "max", _("Most room"), max, FOLLOW_NUMBER_MAX);
+    dialog_add_field(d, "max", _("Size limit"), max, FOLLOW_NUMBER_MAX);
     dialog_add_field(d, "copies", _("Copies"), copies, 4);
+    dialog_add_text(d, _("Items with hidden names, such as .git"));
+    dialog_add_radio(d, "hidden", "no", _("skip"))->indent = 2;
+    dialog_add_radio(d, "hidden", "yes", _("download"))->beside = true;
+    dialog_choose(d, "hidden", rule->takes_hidden ? "yes" : "no");
     dialog_add_blank(d);
-    dialog_add_text(d, _("Most room is a size such as 20G. With a number of "
+    dialog_add_text(d, _("The limit is a size such as 20G. With a number of "
                          "copies, only files that have fewer are downloaded. "
                          "Empty fields set no limit."));
     free(path);
@@ -132,7 +137,6 @@ static struct dialog *follow_new(const struct row_follow *rule)
 
     c->group = mem_strdup(rule->group);
     c->name = mem_strdup(rule->name);
-    c->options = rule->takes_hidden ? COMMAND_OPTION_HIDDEN : 0;
     dialog_set_data(d, c, command_drop);
     d->width = FOLLOW_WIDTH;
     d->on_button = on_follow;
@@ -161,9 +165,9 @@ static void ask_to_follow(struct ui *ui, const struct row_follow *rule,
     add_limits(d, rule);
     dialog_add_button(d, FORM_SEND, _("Follow"), 0);
     if (exists) {
-        dialog_add_button(d, VERSION_OTHER, _("Stop following"), 0);
+        dialog_add_button(d, VERSION_OTHER, _("Unfollow"), 0);
     } else if (rule->name != NULL) {
-        dialog_add_button(d, FOLLOW_GROUP, _("The whole group"), 0);
+        dialog_add_button(d, FOLLOW_GROUP, _("The group"), 0);
     }
     dialog_add_button(d, FORM_BROWSE, _("Browse"), 0);
     dialog_add_button(d, FORM_CLOSE, _("Cancel"), 0);
