@@ -122,6 +122,41 @@ static void catalog_named_among_many_spellings(void **state)
     serials_free(seen);
 }
 
+static const struct catalog_file *put_version(struct catalog *k, int serial,
+                                              int files)
+{
+    struct listing l = club_listing(the_club.bob, "photos", (uint64_t)serial);
+    const struct catalog_file *f;
+    json_t *row;
+
+    snprintf(l.hash, sizeof l.hash, "%064d", serial - 1);
+    catalog_drop(k, l.hash);
+    snprintf(l.hash, sizeof l.hash, "%064d", serial);
+    row = club_row(l);
+    json_object_set_new(row, "files", json_integer(files));
+    f = catalog_put(k, row);
+    json_decref(row);
+    return f;
+}
+
+static void catalog_put_adds_up_versions_not_noted(void **state)
+{
+    struct serials *seen = serials_open(profile_db(lab.core.profile), "other");
+    struct catalog *k = catalog_new(the_club.history->roster, seen);
+    const struct catalog_file *f;
+
+    (void)state;
+    catalog_set_new(k, put_version(k, 1, 10), true);
+    assert_int_equal(put_version(k, 2, 28)->added, 18);
+    assert_int_equal(put_version(k, 3, 27)->added, 18);
+    f = put_version(k, 4, 29);
+    assert_int_equal(f->added, 20);
+    catalog_set_new(k, f, false);
+    assert_int_equal(put_version(k, 5, 30)->added, 1);
+    catalog_free(k);
+    serials_free(seen);
+}
+
 static void catalog_put_from_hostile_tracker(void **state)
 {
     struct serials *seen = serials_open(profile_db(lab.core.profile), "other");
@@ -294,6 +329,7 @@ int main(void)
         TEST(rule_1_no_serial_for_who_has_left),
         TEST(catalog_note_not_for_others),
         TEST(catalog_put_offer_not_what_is_gone),
+        TEST(catalog_put_adds_up_versions_not_noted),
         TEST(catalog_put_from_hostile_tracker),
         TEST(catalog_named_among_many_spellings),
         TEST(catalog_put_offer_newer_hides_listed),
