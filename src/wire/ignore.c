@@ -194,3 +194,14 @@ bool ignore_is_litter(const char *name)
     return strcasecmp(name, "Thumbs.db") == 0 ||
            strcasecmp(name, "desktop.ini") == 0;
 }
+
+bool ignore_lies_in_litter(const char *path)
+{
+    char *copy = mem_strdup(path), *rest = copy;
+    const char *name;
+
+    while ((name = strsep(&rest, "/")) != NULL && !ignore_is_litter(name)) {
+    }
+    free(copy);
+    return name != NULL;
+}

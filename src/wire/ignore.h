@@ -28,5 +28,6 @@ enum ignore_verdict ignore_match(const struct ignore *g, const char *path,
 
 /* Do file managers, editors or file systems leave files of this name? */
 bool ignore_is_litter(const char *name);
+bool ignore_lies_in_litter(const char *path); /* any of its components */
 
 #endif /* P2P_WIRE_IGNORE_H */

@@ -1,22 +1,30 @@
 /* SPDX-License-Identifier: MIT */
 /* clockshift: preloaded into a program, it sets the clock that the program sees
- * wrong by $CLOCKSHIFT seconds.
+ * wrong by $CLOCKSHIFT seconds. Its timers jump ahead by as many seconds as the
+ * file $CLOCKJUMP has bytes.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 #include <time.h>
 
 int clock_gettime(clockid_t id, struct timespec *out)
 {
     int (*real)(clockid_t, struct timespec *);
     const char *shift = getenv("CLOCKSHIFT");
+    const char *jump = getenv("CLOCKJUMP");
+    struct stat status;
     int rv;
 
     *(void **)&real = dlsym(RTLD_NEXT, "clock_gettime");
     rv = real(id, out);
     if (rv == 0 && id == CLOCK_REALTIME && shift != NULL) {
         out->tv_sec += strtol(shift, NULL, 10);
+    }
+    if (rv == 0 && (id == CLOCK_MONOTONIC || id == CLOCK_MONOTONIC_COARSE) &&
+        jump != NULL && stat(jump, &status) == 0) {
+        out->tv_sec += status.st_size;
     }
     return rv;
 }

@@ -41,17 +41,6 @@ static void finish(struct namesake *n)
     setup.on_done(setup.arg, best);
 }
 
-static bool lies_in_litter(const char *path)
-{
-    char *copy = mem_strdup(path), *rest = copy;
-    const char *name;
-
-    while ((name = strsep(&rest, "/")) != NULL && !ignore_is_litter(name)) {
-    }
-    free(copy);
-    return name != NULL;
-}
-
 /* Has `other` all our files, and only litter besides? Both are in one order. */
 static bool is_similar(const struct namesake_setup *s,
                        const struct manifest *other)
@@ -68,7 +57,7 @@ static bool is_similar(const struct namesake_setup *s,
             (f->size == 0 ||
              memcmp(f->root, mine->root, sizeof f->root) == 0)) {
             matched++;
-        } else if (!s->allows_litter || !lies_in_litter(f->true_path)) {
+        } else if (!s->allows_litter || !ignore_lies_in_litter(f->true_path)) {
             return false;
         }
     }

@@ -38,6 +38,7 @@ enum number {
     LEFT_OUT,
     LITTER,
     HIDDEN,
+    REUSED, /* only with HAS_REUSED */
     NUMBERS,
 };
 enum flag {
@@ -47,6 +48,7 @@ enum flag {
     IS_SEQUENTIAL = 8,
     IS_WITHDRAWN = 16,
     NEEDS_DETAILS = 32,
+    HAS_REUSED = 64,
 };
 enum { NUMBER_MAX = 10 /* bytes */, TEXTS = 9 };
 
@@ -57,7 +59,8 @@ static uint64_t flags_of(const struct index_row *r)
            (r->is_original ? IS_ORIGINAL : 0U) |
            (r->is_sequential ? IS_SEQUENTIAL : 0U) |
            (r->is_withdrawn ? IS_WITHDRAWN : 0U) |
-           (r->needs_details ? NEEDS_DETAILS : 0U);
+           (r->needs_details ? NEEDS_DETAILS : 0U) |
+           (r->reused > 0 ? HAS_REUSED : 0U);
 }
 
 static uint8_t *put_numbers(uint8_t *at, const struct index_row *r)
@@ -85,9 +88,10 @@ static uint8_t *put_numbers(uint8_t *at, const struct index_row *r)
                                        r->rank,
                                        r->left_out_count,
                                        r->litter,
-                                       r->hidden};
+                                       r->hidden,
+                                       r->reused};
 
-    for (size_t i = 0; i < NUMBERS; i++) {
+    for (size_t i = 0; i < (r->reused > 0 ? NUMBERS : REUSED); i++) {
         uint64_t n = numbers[i];
 
         for (; n >= 0x80; n >>= 7) {
@@ -129,7 +133,10 @@ uint8_t *indexrow_encode(const struct index_row *row, size_t *size)
 static const uint8_t *get_numbers(const uint8_t *at, const uint8_t *end,
                                   uint64_t numbers[NUMBERS])
 {
-    for (size_t i = 0; i < NUMBERS; i++) {
+    numbers[REUSED] = 0;
+    for (size_t i = 0;
+         i < REUSED || (i == REUSED && (numbers[FLAGS] & HAS_REUSED) != 0);
+         i++) {
         uint64_t n = 0;
         unsigned shift = 0;
 
@@ -188,6 +195,7 @@ static struct index_row row_of(const uint64_t n[NUMBERS])
         .chosen_size = n[CHOSEN_SIZE],
         .have = n[HAVE],
         .finished = (int64_t)n[FINISHED],
+        .reused = n[REUSED],
         .stamp = {(int64_t)n[MTIME], (int64_t)n[CTIME], n[INODE], n[DEVICE]},
         .took_ms = (uint32_t)n[TOOK],
         .piece_count = (uint32_t)n[PIECE_COUNT],

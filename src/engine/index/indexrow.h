@@ -42,6 +42,7 @@ struct index_row {
     uint64_t signature;         /* indexrow_signature() of its listing */
     uint64_t chosen_size, have; /* bytes of the files that are wanted */
     int64_t finished;           /* as in struct row_transfer */
+    uint64_t reused;            /* the same */
     struct index_stamp stamp;
     uint32_t took_ms;
     uint32_t piece_count, piece_length, pieces_have;

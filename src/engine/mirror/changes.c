@@ -16,6 +16,7 @@
 #include "engine/mirror/survey.h"
 #include "engine/order/inquiry.h"
 #include "engine/place/placerow.h"
+#include "engine/place/places.h"
 #include "engine/store/carry.h"
 #include "engine/store/item.h"
 #include "engine/tracker/catalog.h"
@@ -297,6 +298,14 @@ static void count_work(void *count)
     }
 }
 
+static void on_look(void *arg, enum place_state state, const char *why)
+{
+    (void)arg; /* the look has brought the row up to date */
+    (void)state;
+    (void)why;
+}
+
+/* An original that is shown as changed must not count as a copy. */
 static void set_counts(struct core *c, struct index_row *row, const uint32_t *n)
 {
     uint32_t changed = n[CHANGE_CHANGED] + n[CHANGE_RENAMED];
@@ -310,6 +319,9 @@ static void set_counts(struct core *c, struct index_row *row, const uint32_t *n)
         row->files_removed = n[CHANGE_REMOVED];
         hex_encode(row->hash, INDEX_HASH, hex);
         core_touch_file(c, row->group, hex);
+        if (changed + n[CHANGE_REMOVED] > 0 && row->state == INDEX_COMPLETE) {
+            places_look(c, row, on_look, NULL);
+        }
     }
 }
 

@@ -43,6 +43,7 @@
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/standin.h"
+#include "wire/ignore.h"
 #include "wire/manifest.h"
 
 enum {
@@ -250,6 +251,27 @@ static void on_mount(void *arg, const char *point)
     free(path);
 }
 
+/* Litter that --all has put into the last version stays in the next. */
+static bool is_in_base(void *arg, const char *path)
+{
+    const struct share *s = arg;
+
+    return s->is_base && s->known != NULL && carry_has(s->known, path);
+}
+
+static bool has_left_out_of_base(const struct share *s)
+{
+    const struct manifest *m = s->known->record->manifest;
+    bool has = false;
+
+    for (size_t i = 0; !has && s->tree.left_out.totals[LEFTOUT_LITTER] > 0 &&
+                       i < m->file_count;
+         i++) {
+        has = ignore_lies_in_litter(m->files[i].true_path);
+    }
+    return has;
+}
+
 static void scan_work(void *arg)
 {
     struct chunk *c = arg;
@@ -259,6 +281,7 @@ static void scan_work(void *arg)
         .top = s->top,
         .keeps_litter = s->keeps_litter,
         .model = s->model,
+        .keeps = is_in_base,
         .cancel = &s->is_cancelled,
         .filter = s->recent != NULL ? filter : NULL,
         .on_mount = s->db != NULL && s->top == NULL ? on_mount : NULL,
@@ -318,6 +341,13 @@ static void plan_work(void *arg)
 
     if (s->has_known && s->known == NULL) {
         s->known = carry_load(s->db, s->known_item);
+        if (s->is_base && s->known != NULL && has_left_out_of_base(s)) {
+            tree_close(&s->tree); /* the base was not known at the first scan */
+            scan_work(c);
+        }
+    }
+    if (c->err.code != 0) {
+        return;
     }
     if (s->piece_length == 0) {
         s->piece_length = choose_piece_length(s);

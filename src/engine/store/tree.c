@@ -275,6 +275,10 @@ static enum leftout_cause find_cause(const struct tree_scan *s,
     enum leftout_cause cause =
         exclusion_cause(&s->exclusion, path, is_directory);
 
+    if (cause == LEFTOUT_LITTER && s->setup->keeps != NULL &&
+        s->setup->keeps(s->setup->arg, path)) {
+        cause = LEFTOUT_NONE;
+    }
     if (cause != LEFTOUT_NONE &&
         (s->kept == NULL || map_get_text(s->kept, path) == NULL)) {
         return cause;

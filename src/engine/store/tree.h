@@ -59,7 +59,9 @@ struct tree_setup {
                          on the way from there. NULL: none */
     bool keeps_litter;
     const struct manifest *model; /* no rule leaves its paths out; or NULL */
-    const atomic_bool *cancel;    /* stops it early, with P2P_ECANCELED */
+    /* Is this litter shared all the same? Or NULL. */
+    bool (*keeps)(void *arg, const char *path);
+    const atomic_bool *cancel; /* stops it early, with P2P_ECANCELED */
     /* May leave out more; `stamp` is NULL unless it is a file. Or NULL. */
     enum leftout_cause (*filter)(void *arg, const char *path,
                                  const struct storage_stamp *stamp);

@@ -209,6 +209,7 @@ static void fill_counts(const struct index_row *row, struct row_transfer *out)
     out->bad_blocks = row->bad_blocks;
     out->eta = row->have < row->chosen_size ? -1 : 0;
     out->finished = row->finished;
+    out->reused = row->reused;
     out->took_ms = row->took_ms;
     out->left_out_count = row->left_out_count;
     out->litter = row->litter;

@@ -106,6 +106,7 @@ void transfer_update_row(struct transfer *t)
     receipt_fill_row(t->receipt, &kept);
     row.wish = t->row->wish;
     row.finished = kept.finished;
+    row.reused = kept.reused;
     row.took_ms =
         kept.took_ms < UINT32_MAX ? (uint32_t)kept.took_ms : UINT32_MAX;
     row.givers = kept.givers;
