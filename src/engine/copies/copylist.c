@@ -16,7 +16,6 @@
 #include "engine/transfer/transfer_row.h"
 #include "trust/lines.h"
 #include "util/clock.h"
-#include "util/hex.h"
 #include "util/mem.h"
 
 struct copy_query {

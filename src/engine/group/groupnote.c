@@ -4,7 +4,6 @@
 #include "engine/group/groupnote.h"
 
 #include <stdlib.h>
-#include <string.h>
 #include <unistd.h>
 
 #include "engine/core/core.h"

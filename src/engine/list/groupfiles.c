@@ -19,11 +19,9 @@
 #include "engine/tracker/profile.h"
 #include "net/loop.h"
 #include "util/err.h"
-#include "util/hex.h"
 #include "util/intl.h"
 #include "util/log.h"
 #include "util/mem.h"
-#include "util/text.h"
 #include "util/units.h"
 
 /* ---- Storing ------------------------------------------------------------ */
@@ -291,14 +289,6 @@ static void look_at_limit(struct groupfiles *s)
     }
 }
 
-static bool is_held(const struct groupfiles *s, const struct catalog_file *f)
-{
-    uint8_t hash[INDEX_HASH];
-
-    return hex_decode(f->hash, hash, sizeof hash) == 0 &&
-           index_get(s->core->index, hash) != NULL;
-}
-
 void groupfiles_tell(struct groupfiles *s)
 {
     const struct catalog_file *f;
@@ -314,7 +304,8 @@ void groupfiles_tell(struct groupfiles *s)
             s->core->orders->note_file(s->core, s->group, f, NULL);
         }
         core_touch_file(s->core, s->group, f->hash);
-        if (s->core->is_watched && is_held(s, f)) {
+        if (s->core->is_watched &&
+            index_get_hex(s->core->index, f->hash) != NULL) {
             core_touch_transfer(s->core, f->hash);
         }
     }

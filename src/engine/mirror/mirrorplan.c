@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "engine/disk/mounts.h"
-#include "util/mem.h"
 #include "util/standin.h"
 #include "wire/manifest.h"
 

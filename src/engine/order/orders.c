@@ -4,7 +4,6 @@
 #include "engine/order/orders.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "engine/order/newer.h"
 #include "engine/order/order_run.h"

@@ -549,10 +549,7 @@ void filelist_note_gone(struct filelist *f, const char *group,
 static const struct index_row *whole_row(const struct groupfiles *s,
                                          const struct catalog_file *f)
 {
-    uint8_t hash[INDEX_HASH];
-    const struct index_row *row = hex_decode(f->hash, hash, sizeof hash) == 0
-                                      ? index_get(s->core->index, hash)
-                                      : NULL;
+    const struct index_row *row = index_get_hex(s->core->index, f->hash);
 
     return row != NULL && transfer_row_is_whole(row) ? row : NULL;
 }

@@ -4,7 +4,6 @@
 #include "tracker/online/itemlog.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "crypto/sha256.h"
 #include "util/hex.h"
