@@ -486,6 +486,48 @@ static void peer_introduces_a_stranger(void **state)
     stage_close(&t);
 }
 
+static bool sees_seeder(void *node)
+{
+    return lab_stats(node).seeders == 1;
+}
+
+static bool has_no_holder(void *node)
+{
+    return lab_stats(node).reason == SWARM_REASON_NO_HOLDER;
+}
+
+/* As transfer_check.c does it; the first piece does not fit. */
+static void check_content(struct content *c)
+{
+    content_doubt(c, content_verified(c));
+    bitfield_clear(content_verified(c), 0);
+    content_doubt(c, NULL);
+}
+
+/* A lost piece is taken back however many checks have run since its offer. */
+static void peer_asks_after_two_checks(void **state)
+{
+    const struct lab_file files[] = {{"data.bin", PIECES * PIECE}, {NULL, 0}};
+    struct lab *l = lab_new();
+    struct lab_node *seeder, *loader;
+
+    (void)state;
+    lab_item(l, files, false, PIECE);
+    seeder = lab_seeder(l, "sam", NULL);
+    loader = lab_loader(l, "lena", NULL);
+    swarm_set_queued(loader->swarm, true);
+    lab_connect(loader, seeder);
+    assert_true(lab_run(l, sees_seeder, loader, 20000));
+    lab_corrupt(seeder, 0, PIECES * PIECE / BLOCK);
+    check_content(seeder->content);
+    check_content(seeder->content);
+    swarm_set_queued(loader->swarm, false);
+    assert_true(lab_run(l, has_no_holder, loader, 20000));
+    assert_int_equal(loader->pieces, PIECES - 1);
+    assert_int_equal(lab_stats(loader).peers, 1);
+    lab_free(l);
+}
+
 /* Is this message among what the actor heard after the handshake? */
 static unsigned heard(const struct actor *a, unsigned id)
 {
@@ -769,6 +811,7 @@ int main(void)
         cmocka_unit_test(peer_floods_with_addresses),
         cmocka_unit_test(peer_introduces_a_stranger),
         cmocka_unit_test(peer_hears_what_is_due),
+        cmocka_unit_test(peer_asks_after_two_checks),
         cmocka_unit_test(peer_stalls),
         cmocka_unit_test(peer_talks_and_brings_nothing),
         cmocka_unit_test(peer_tells_its_load),

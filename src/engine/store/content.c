@@ -16,7 +16,8 @@ struct content {
     struct manifest *manifest;
     struct storage *storage;
     struct bitfield *verified;
-    struct bitfield *doubted; /* offered during the last check */
+    struct bitfield *doubted;     /* offered during the last check */
+    struct bitfield *was_doubted; /* during any: peers may still ask for them */
     atomic_bool is_doubted;
     char *state_dir;
     struct profiledb *db;
@@ -34,6 +35,7 @@ struct content *content_new(const struct content_setup *setup)
     c->storage = setup->storage;
     c->verified = setup->verified;
     c->doubted = bitfield_new(c->manifest->piece_count);
+    c->was_doubted = bitfield_new(c->manifest->piece_count);
     c->state_dir = mem_strdup(setup->state_dir);
     c->db = setup->db;
     c->is_resumed = setup->is_resumed;
@@ -57,6 +59,7 @@ void content_unref(struct content *c)
     manifest_free(c->manifest);
     bitfield_free(c->verified);
     bitfield_free(c->doubted);
+    bitfield_free(c->was_doubted);
     free(c->state_dir);
     free(c->group);
     free(c);
@@ -81,6 +84,10 @@ void content_doubt(struct content *c, const struct bitfield *pieces)
 {
     if (pieces != NULL) {
         bitfield_copy(c->doubted, pieces);
+        for (uint32_t i = bitfield_next_set(pieces, 0); i != BITFIELD_NONE;
+             i = bitfield_next_set(pieces, i + 1)) {
+            (void)bitfield_set(c->was_doubted, i);
+        }
     }
     atomic_store(&c->is_doubted, pieces != NULL);
 }
@@ -93,7 +100,7 @@ const struct bitfield *content_offered(const struct content *c)
 bool content_was_offered(const struct content *c, uint32_t piece)
 {
     return bitfield_test(c->verified, piece) ||
-           bitfield_test(c->doubted, piece);
+           bitfield_test(c->was_doubted, piece);
 }
 
 const char *content_state_dir(const struct content *c)
