@@ -127,6 +127,15 @@ def each_file(lab, anna, bob, copy, home):
             one_file(lab, anna, bob, path, how)
 
 
+def login_writes_nothing(anna):
+    """A kill during the write would leave the file without its copy."""
+    path = anna.state + '/trackers'
+    os.link(path, anna.lab.path('trackers'))
+    anna.start()
+    anna.do('list_groups')
+    check(os.path.samefile(path, anna.lab.path('trackers')), 'an unchanged file is not replaced')
+
+
 def half_download(lab, anna, bob):
     """Paused, with a journal. Its leaves go: nobody asks anna for them."""
     others = set(os.listdir(anna.state + '/pieces'))
@@ -218,10 +227,11 @@ def main():
             make_file(lab.path(name), size, name)
         for name in NAMES:
             anna.do('upload_file %s club' % lab.path(name))
-        anna.do('tracker add localhost:%d' % lab.tracker.port)
+        # Nobody answers there, so no file changes at a moment that a kill could meet.
+        anna.do('tracker add 127.0.0.2:%d' % lab.tracker.port)
         anna.stop()
         stopped = keep_copy(anna, 'stopped')
-        anna.start()
+        login_writes_nothing(anna)
         half_download(lab, anna, bob)
         each_file(lab, anna, bob, keep_copy(anna, 'killed'),
                   shutil.copytree(anna.home, lab.path('home')))

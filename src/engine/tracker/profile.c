@@ -77,13 +77,36 @@ static bool has_file(const struct profile *p, const char *name)
     return is_there;
 }
 
-/* The copy goes first, so that no crash leaves an outdated one. */
+static bool is_saved(const struct profile *p, const char *name,
+                     const void *data, size_t size)
+{
+    char *path = path_of(p, name);
+    uint8_t *file = NULL, *copy = NULL;
+    size_t file_size = 0, copy_size = 0;
+    bool is_same = fd_read_file(path, size, &file, &file_size) == 0 &&
+                   profiledb_get(p->db, PROFILEDB_FILES, name, strlen(name),
+                                 &copy, &copy_size) == 0 &&
+                   file_size == size && memcmp(file, data, size) == 0 &&
+                   copy_size == size && memcmp(copy, data, size) == 0;
+
+    free(copy);
+    free(file);
+    free(path);
+    return is_same;
+}
+
+/* The copy goes first, so that no crash leaves an outdated one. Until it is
+ * back, damage would go unnoticed, so an unchanged file is left alone. */
 static int save_small(const struct profile *p, const char *name,
                       const void *data, size_t size, struct err *e)
 {
-    char *path = path_of(p, name);
+    char *path;
     int rv;
 
+    if (is_saved(p, name, data, size)) {
+        return 0;
+    }
+    path = path_of(p, name);
     profiledb_delete(p->db, PROFILEDB_FILES, name, strlen(name));
     rv = profiledb_flush(p->db, e);
     if (rv == 0 && (rv = fd_replace_file(path, data, size, 0600)) < 0) {
