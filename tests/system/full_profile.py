@@ -20,14 +20,14 @@ def read(path):
 
 
 def fill(client):
-    """The room that the WAL has already would last for many commits."""
+    """While the client is stopped: a WAL that has had a commit keeps its room for others."""
     client.do('list')  # its last command gives the exit status
     client.stop()
-    client.start()
-    client.do('show_downloads')
     with contextlib.suppress(OSError), open(client.state + '/fill', 'wb', 0) as f:
         while True:
             f.write(bytes(4096))
+    client.start()
+    client.do('show_downloads')
 
 
 def make_room(client):
@@ -136,6 +136,8 @@ def set_up(lab):
         alice.send('download_file lab ' + name)
         wait_for(lambda: name in stored_items(alice), name + ' to begin')
         restart(alice)
+        wait_for(lambda: alice.transfer(name)['state'] in ('loading', 'queued'),
+                 name + ' to take its place in the queue')
     return alice, bob
 
 
