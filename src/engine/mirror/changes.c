@@ -156,14 +156,14 @@ static void on_newest(void *arg, int code, const char *text, struct manifest *m)
 }
 
 /* The newest complete version of a listed item that is here, or NULL. */
-static struct index_row *find_held(const struct changes_query *q,
+static struct index_row *find_held(struct index *x,
                                    const struct catalog_file *f)
 {
+    const struct listing l = catalog_listing(f);
     struct index_row *row = NULL, *best = NULL;
 
-    while ((row = index_named(q->core->index, f->name, row)) != NULL) {
-        if (strcmp(row->group, q->command->group) == 0 &&
-            strcmp(row->by, f->by) == 0 && row->state >= INDEX_COMPLETE &&
+    while ((row = index_version(x, l.group, l.by, l.name, row)) != NULL) {
+        if (row->state >= INDEX_COMPLETE &&
             (best == NULL || row->serial > best->serial)) {
             best = row;
         }
@@ -178,7 +178,7 @@ static void on_listed(void *arg, int code, const char *text,
     const struct catalog_file *f =
         k != NULL ? catalog_choose(k, q->command->name, &(struct err){0})
                   : NULL;
-    struct index_row *row = f != NULL ? find_held(q, f) : NULL;
+    struct index_row *row = f != NULL ? find_held(q->core->index, f) : NULL;
 
     if (code == P2P_ECANCELED) {
         on_newest(q, code, text, NULL);
