@@ -148,8 +148,13 @@ static void enter_lists_changes_and_d_takes_them(void **state)
         (struct row_change){.path = mem_strdup("soups/pea.txt"),
                             .kind = CHANGE_RENAMED,
                             .source = CHANGE_IN_NEWEST};
+    for (int i = 0; i < 20; i++) {
+        *(struct row_change *)rows_add(&e->rows) =
+            (struct row_change){.path = mem_printf("%d", i)};
+    }
     stage_post(&s, e);
     assert_true(stage_shows(&s, "renamed    soups/pea.txt"));
+    assert_true(stage_shows(&s, "┃ │")); /* more rows follow */
     stage_key(&s, 'd');
     c = stage_take(&s, COMMAND_DOWNLOAD_FILE);
     assert_string_equal(c->name, "recipes");

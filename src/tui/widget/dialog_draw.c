@@ -149,13 +149,20 @@ static void draw_list(struct part *p, struct canvas *c, int y, int height,
     for (i = 0; i < height && p->row_top + i < p->row_count; i++) {
         bool here = p->row_top + i == p->row;
 
-        draw_cut(c, 1, y + i, c->width - 1, ROLE_TEXT, p->rows[p->row_top + i]);
+        draw_cut(c, 1, y + i, c->width - 1 - (p->row_count > height), ROLE_TEXT,
+                 p->rows[p->row_top + i]);
         if (here) {
             draw_chosen(c, y + i, focused);
         }
         if (here && focused) {
             canvas_cursor(c, 0, y + i, false);
         }
+    }
+    if (p->row_count > height) { /* or nothing shows that there are more */
+        draw_vertical(c, c->width - 1, y, height);
+        canvas_sign(c, c->width - 1,
+                    y + (int)((int64_t)p->row * height / p->row_count),
+                    GLYPH_THUMB, ROLE_FRAME);
     }
 }
 
