@@ -116,9 +116,14 @@ void receipt_pack(const struct receipt *r, struct buf *out)
     pack_number(out, r->reused);
 }
 
-void receipt_reuse(struct receipt *r, uint32_t bytes)
+void receipt_reuse(struct receipt *r, uint64_t bytes)
 {
     r->reused = (r->finished == 0 ? r->reused : 0) + bytes;
+}
+
+bool receipt_is_blank(const struct receipt *r)
+{
+    return r->reused == 0 && r->giver_count == 0 && r->finished == 0;
 }
 
 void receipt_piece(struct receipt *r, uint32_t piece, uint32_t bytes,

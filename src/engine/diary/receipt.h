@@ -4,6 +4,7 @@
 #ifndef P2P_ENGINE_RECEIPT_H
 #define P2P_ENGINE_RECEIPT_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -31,7 +32,9 @@ void receipt_pack(const struct receipt *r, struct buf *out);
 
 /* Before receipt_piece(): so much of it came from an older version. The count
  * begins anew after receipt_finish(). */
-void receipt_reuse(struct receipt *r, uint32_t bytes);
+void receipt_reuse(struct receipt *r, uint64_t bytes);
+
+bool receipt_is_blank(const struct receipt *r); /* nothing has come yet */
 
 /* A piece is verified; `user` may be NULL. */
 void receipt_piece(struct receipt *r, uint32_t piece, uint32_t bytes,

@@ -67,10 +67,22 @@ static void changed(struct transfer *t)
     }
 }
 
+/* All that an update has before its first piece, of `first` bytes, lies in
+ * unchanged files. */
+static void note_unchanged(struct transfer *t, uint32_t first)
+{
+    if (t->record->has_base && receipt_is_blank(t->receipt)) {
+        const uint64_t here = transfer_sum(t).bytes_here;
+
+        receipt_reuse(t->receipt, here > first ? here - first : 0);
+    }
+}
+
 void transfer_receipt_finish(struct transfer *t)
 {
     struct row_transfer row = {0};
 
+    note_unchanged(t, 0);
     receipt_finish(t->receipt, clock_wall());
     changed(t);
     transfer_receipt_save(t);
@@ -168,6 +180,7 @@ void transfer_receipt_given(void *transfer, uint32_t piece, const char *user,
     uint32_t length;
 
     manifest_piece(t->record->manifest, piece, &offset, &length);
+    note_unchanged(t, length);
     receipt_reuse(t->receipt, reused);
     receipt_piece(t->receipt, piece, length - reused, user);
     changed(t);
