@@ -35,6 +35,8 @@ enum {
     SAMPLE_STEP = 256, /* and of the others each so-manyth */
     POLL_MS = 500,
     POLL_MAX_MS = 8000,
+    ROUND_MS = 600000,  /* between sweeps of all rows, */
+    ROUND_FILE_MS = 10, /* and so much more for each file */
     TELL_MS = 200,      /* for one notice to cover many */
     CHECK_STEP_MS = 20, /* a command waits for a short check */
     CHECK_STEPS = 100,
@@ -89,7 +91,7 @@ struct places {
     bool is_working;
     struct timer *step;
 
-    struct timer *poll, *tell;
+    struct timer *poll, *tell, *round;
     int64_t poll_ms;
     unsigned polls;
     uint64_t
@@ -238,6 +240,8 @@ static bool submit_rows(struct places *p)
            (row = index_next(p->core->index, NULL, &p->cursor)) != NULL) {
         if (is_swept(p, row)) {
             placeprobe_init(&j->probes[j->count], row);
+            j->probes[j->count].looks_inside =
+                p->now.kind == SWEEP_ALL && row->is_directory;
             j->probes[j->count++].notes_mounts =
                 p->now.kind == SWEEP_ALL &&
                 (row->is_directory || count_in_directory(p, row) == 0);
@@ -282,6 +286,10 @@ static void end_sweep(struct places *p)
 {
     if (p->polled_files > 0 && p->now.kind == SWEEP_SAMPLE) {
         timer_start(p->poll, p->poll_ms + (int64_t)(p->polled_files / 4));
+    }
+    if (p->now.kind == SWEEP_ALL) {
+        timer_start(p->round,
+                    ROUND_MS + ROUND_FILE_MS * (int64_t)p->polled_files);
     }
     map_free(p->directories, free);
     map_free(p->now.points, free);
@@ -328,6 +336,12 @@ void places_when_seen(struct core *c, void (*cb)(void *arg), void *arg)
     w->arg = arg;
     LIST_INSERT_HEAD(&p->waits, w, link);
     ask_sweep(p, SWEEP_NONE, 0);
+}
+
+/* Or a copy that nobody asks for would count long after it was changed. */
+static void on_round(void *arg)
+{
+    ask_sweep(arg, SWEEP_ALL, 0);
 }
 
 static void on_mount(void *arg, const char *point)
@@ -567,6 +581,7 @@ struct places *places_open(struct core *c, unsigned check_days)
     p->mounts = mounts_watch_new(c->loop, on_mount, p);
     p->step = timer_new(c->loop, on_step, p);
     p->poll = timer_new(c->loop, on_poll, p);
+    p->round = timer_new(c->loop, on_round, p);
     p->tell = timer_new(c->loop, on_tell, p);
     index_observe(c->index, on_row, p);
     ask_sweep(p, SWEEP_ALL,
@@ -589,6 +604,7 @@ void places_close(struct places *p)
     timer_free(p->step);
     timer_free(p->poll);
     timer_free(p->tell);
+    timer_free(p->round);
     map_free(p->directories, free);
     map_free(p->now.points, free);
     map_free(p->next.points, free);

@@ -2,7 +2,7 @@
 /* places: no place is believed without a look. An item whose place is missing
  * is away: it stays listed and remembered, but is not offered.
  *
- *   all rows        after a start, in the background
+ *   all rows        after a start and every ten minutes, in the background
  *   below a mount   when that comes or goes
  *   away rows       a few of each directory, at growing pauses
  *   one row         before a command answers about it
