@@ -33,9 +33,13 @@ struct index_node {
     char name[];
 };
 
-/* The rows of a large load lie in blocks, which spares a system call and a page
- * fault for every dozen. The room of those that are removed stays unused. */
-enum { BLOCK_AFTER = 4096 /* rows */, BLOCK_BYTES = 512 << 10 };
+/* The rows of a large load lie in huge pages, which spares a system call and a
+ * page fault for every dozen. The room of removed ones stays unused. */
+enum {
+    BLOCK_AFTER = 4096 /* rows */,
+    HUGE_PAGE = 2 << 20,
+    BLOCK_BYTES = HUGE_PAGE - 64
+};
 struct node_block {
     struct node_block *older;
     size_t used;
@@ -52,6 +56,7 @@ struct slots {
     struct index_node **nodes; /* NULL: free */
     size_t room, end, count;
     size_t hole; /* no slot before it is free */
+    char *group; /* or NULL */
 };
 
 struct shared_text {
@@ -71,6 +76,7 @@ struct index {
     struct buckets tables[TABLES];
     struct slots all, live;
     struct map *groups;      /* name -> struct slots */
+    struct slots *largest;   /* of them, to spare lookups; or NULL */
     struct map *texts;       /* text -> struct shared_text */
     struct index_node *last; /* put last, as the next may have its texts */
     struct node_block *block;
@@ -133,21 +139,34 @@ static void slots_free(void *value)
     struct slots *s = value;
 
     free(s->nodes);
+    free(s->group);
     free(s);
+}
+
+/* A load and its walks ask for the same group with every row. */
+static struct slots *group_slots(const struct index *x, const char *group)
+{
+    return x->largest != NULL && strcmp(x->largest->group, group) == 0
+               ? x->largest
+               : map_get_text(x->groups, group);
 }
 
 static const struct slots *slots_of(const struct index *x, const char *group)
 {
-    return group != NULL ? map_get_text(x->groups, group) : &x->all;
+    return group != NULL ? group_slots(x, group) : &x->all;
 }
 
 static void enter_group(struct index *x, struct index_node *n)
 {
-    struct slots *s = map_get_text(x->groups, n->row.group);
+    struct slots *s = group_slots(x, n->row.group);
 
     if (s == NULL) {
         s = mem_calloc(1, sizeof *s);
+        s->group = mem_strdup(n->row.group);
         map_put_text(x->groups, n->row.group, s);
+    }
+    if (x->largest == NULL || s->count >= x->largest->count) {
+        x->largest = s;
     }
     slots_add(s, n, OF_GROUP);
 }
@@ -158,6 +177,7 @@ static void leave_group(struct index *x, const struct index_node *n)
 
     slots_remove(s, n->slot[OF_GROUP]);
     if (s->count == 0) {
+        x->largest = x->largest != s ? x->largest : NULL;
         slots_free(map_remove_text(x->groups, n->row.group));
     }
 }
@@ -558,10 +578,11 @@ static struct index_node *node_new(struct index *x, size_t name_size)
     struct index_node *n;
 
     if (is_in_block && (b == NULL || b->used + size > BLOCK_BYTES)) {
-        b = mem_alloc(sizeof *b);
+        b = aligned_alloc(HUGE_PAGE, HUGE_PAGE);
+        b = b != NULL ? b : mem_alloc(HUGE_PAGE);
+        (void)madvise(b, HUGE_PAGE, MADV_HUGEPAGE);
 #ifdef MADV_POPULATE_WRITE
-        (void)madvise((void *)((uintptr_t)b & ~(uintptr_t)4095), sizeof *b,
-                      MADV_POPULATE_WRITE);
+        (void)madvise(b, HUGE_PAGE, MADV_POPULATE_WRITE);
 #endif
         b->older = x->block;
         b->used = 0;

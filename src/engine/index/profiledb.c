@@ -82,14 +82,21 @@ struct profiledb {
 
 /* ---- The queue ---------------------------------------------------------- */
 
-static struct db_change *change_new(enum profiledb_table table,
+static size_t change_size(const struct profiledb_row *row)
+{
+    return (sizeof(struct db_change) + row->key_size + row->size + 2 + 7) &
+           ~(size_t)7;
+}
+
+/* In `room`, which its users never free; or with NULL in memory of its own. */
+static struct db_change *change_new(void *room, enum profiledb_table table,
                                     enum dbfile_action action,
                                     const struct profiledb_row *row)
 {
-    struct db_change *c = mem_alloc(sizeof *c + row->key_size + row->size + 2);
+    struct db_change *c = room != NULL ? room : mem_alloc(change_size(row));
     uint8_t *value = c->bytes + row->key_size + 1;
 
-    atomic_init(&c->users, 1);
+    atomic_init(&c->users, 1 + (room != NULL));
     c->number = 0;
     c->table = table;
     c->action = action;
@@ -169,7 +176,7 @@ void profiledb_batch_free(struct profiledb_batch *b)
 static void add(struct profiledb_batch *b, enum profiledb_table table,
                 enum dbfile_action action, const struct profiledb_row *row)
 {
-    struct db_change *c = change_new(table, action, row);
+    struct db_change *c = change_new(NULL, table, action, row);
 
     TAILQ_INSERT_TAIL(&b->changes, c, link);
 }
@@ -579,6 +586,7 @@ struct db_page {
     bool is_exact, has_more, is_disordered, has_damage;
     struct db_list rows;
     size_t bytes;
+    uint8_t *room; /* PAGE_BYTES for the rows of each page but the first */
 };
 
 static bool take_row(void *arg, const struct profiledb_row *row)
@@ -586,6 +594,7 @@ static bool take_row(void *arg, const struct profiledb_row *row)
     struct db_page *p = arg;
     const struct profiledb_row *last =
         p->rows.count > 0 ? &p->rows.at[p->rows.count - 1]->row : &p->from;
+    const size_t size = change_size(row);
 
     /* A damaged key may misdirect searches for its neighbours. */
     p->is_disordered = is_before(row, last);
@@ -593,8 +602,11 @@ static bool take_row(void *arg, const struct profiledb_row *row)
     if (p->is_disordered || !has_prefix(row, p->prefix)) {
         return false;
     }
-    list_add(&p->rows, change_new(p->table, DBFILE_PUT, row));
-    p->bytes += row->size;
+    p->bytes += size;
+    list_add(&p->rows, change_new(p->room != NULL && p->bytes <= PAGE_BYTES
+                                      ? p->room + p->bytes - size
+                                      : NULL,
+                                  p->table, DBFILE_PUT, row));
     p->has_more = !row->is_damaged &&
                   (p->rows.count >= PAGE_ROWS || p->bytes >= PAGE_BYTES);
     return !p->has_more;
@@ -702,7 +714,9 @@ int profiledb_each(struct profiledb *db, enum profiledb_table table,
         }
         if (p.has_more) {
             change_unref(last);
-            last = change_ref(p.rows.at[p.rows.count - 1]);
+            last = change_new(NULL, table, DBFILE_PUT,
+                              &p.rows.at[p.rows.count - 1]->row);
+            p.room = p.room != NULL ? p.room : mem_alloc(PAGE_BYTES);
             p.from = last->row;
             p.from.key_size++; /* with its NUL: the next possible key */
         }
@@ -716,6 +730,7 @@ int profiledb_each(struct profiledb *db, enum profiledb_table table,
     map_free(queued, NULL);
     change_unref(last);
     list_clear(&p.rows);
+    free(p.room);
     return code;
 }
 
