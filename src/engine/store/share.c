@@ -688,13 +688,41 @@ static int keep_entries(struct share *s, struct err *e)
     return rv;
 }
 
+/* Would the manifest have the entries of its base? */
+static bool is_unchanged(const struct share *s)
+{
+    const struct tree *t = &s->tree;
+    const struct manifest *m =
+        has_base(s) && s->is_all_known && s->parent == NULL
+            ? s->known->record->manifest
+            : NULL;
+    bool is_same = m != NULL && m->is_directory && m->file_count == t->count &&
+                   m->extra_count == t->extra_count;
+
+    for (size_t i = 0; is_same && i < t->count; i++) {
+        is_same = t->files[i].source == i + 1 &&
+                  t->files[i].is_executable == m->files[i].is_executable &&
+                  strcmp(t->files[i].path, m->files[i].true_path) == 0;
+    }
+    for (size_t i = 0; is_same && i < t->extra_count; i++) {
+        is_same = strcmp(t->extras[i].path, m->extras[i].true_path) == 0 &&
+                  strcmp(or_else(t->extras[i].target, ""),
+                         or_else(m->extras[i].true_target, "")) == 0;
+    }
+    return is_same;
+}
+
 static void finish_work(void *arg)
 {
     struct chunk *c = arg;
     struct share *s = c->s;
 
     if (tree_finish(&s->tree, &c->err) == 0 && keep_entries(s, &c->err) == 0) {
-        build_manifest(s, &c->err);
+        if (is_unchanged(s)) {
+            s->manifest = manifest_ref(s->known->record->manifest);
+        } else {
+            build_manifest(s, &c->err);
+        }
     }
     if (c->err.code == 0 &&
         (s->known != NULL || s->manifest->piece_count != s->piece_count)) {
