@@ -94,6 +94,21 @@ def main():
             giver.start()
             wait_for(lambda: giver.fresh('list_files club')['ok'], 'the tracker')
             giver.do(again)
+        os.rename(many, many + '2')
+        os.makedirs(lab.path('moved'))
+        os.rename(top, lab.path('moved', 'names'))
+        for path in many + '2', lab.path('moved', 'names'):
+            giver.stop()
+            giver.start()
+            wait_for(lambda: giver.fresh('list_files club')['ok'], 'the tracker')
+            giver.do("upload_file '%s' club" % path)
+        check(giver.transfer('many')['path'] == many + '2' and
+              giver.transfer('names')['path'] == path, 'closed items follow their files')
+        giver.stop()
+        with open(many + '2', 'r+b') as f:
+            f.write(b'other')
+        giver.start()
+        wait_for(lambda: giver.transfer('many2')['state'] != 'sharing', 'a change to be found')
         check('read by the loop' not in giver.log(), 'a worker reads its manifest')
         owner.close()
 

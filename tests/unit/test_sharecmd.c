@@ -141,13 +141,20 @@ bool filelist_seek(struct filelist *f, const char *group, int code)
     return filelist_has_neighbours(f, group);
 }
 
-struct transfer *transfer_find(struct core *c, const char *group,
-                               const char *name)
+bool transfer_read_first(struct core *c, const struct index_row *row,
+                         void (*cb)(void *arg), void *arg)
+{
+    (void)c, (void)row, (void)cb, (void)arg;
+    return false;
+}
+
+struct manifest *transfer_read_manifest(struct core *c,
+                                        const struct index_row *row)
 {
     (void)c;
-    assert_string_equal(group, club);
-    assert_string_equal(name, "song");
-    return NULL;
+    return row->transfer != NULL
+               ? manifest_ref(transfer_manifest(row->transfer))
+               : NULL;
 }
 
 const struct manifest *transfer_manifest(const struct transfer *t)

@@ -375,24 +375,6 @@ void itemcmd_locate(struct core *c, const struct command *command)
 
 /* ---- Pause, stop, remove ----------------------------------------------- */
 
-static void each_transfer(struct core *c,
-                          void (*act)(struct transfer *t, uint64_t request))
-{
-    struct index_row *row;
-    size_t cursor = 0;
-
-    while ((row = index_next(c->index, NULL, &cursor)) != NULL) {
-        bool is_done =
-            row->transfer == NULL &&
-            (row->state != INDEX_INCOMPLETE || act == transfer_pause);
-        struct transfer *t = is_done ? NULL : transfer_of(c, row);
-
-        if (t != NULL && !transfer_is_complete(t)) {
-            act(t, 0);
-        }
-    }
-}
-
 /* Items that are being opened act, and are stored, only afterwards. */
 static void reply_opened(struct transfer *t, uint64_t request)
 {
@@ -401,16 +383,53 @@ static void reply_opened(struct transfer *t, uint64_t request)
     }
 }
 
+/* A command for all downloads; it stops at each that a worker must read. */
+struct for_all {
+    struct core *core;
+    void (*act)(struct transfer *t, uint64_t request);
+    uint64_t request;
+    size_t cursor;
+};
+
+static void each_transfer(void *arg)
+{
+    struct for_all *a = arg;
+    struct core *c = a->core;
+    struct index_row *row;
+
+    while ((row = index_next(c->index, NULL, &a->cursor)) != NULL) {
+        struct transfer *t;
+
+        if (row->transfer == NULL &&
+            (row->state != INDEX_INCOMPLETE || a->act == transfer_pause)) {
+            continue;
+        }
+        if (transfer_must_wait(c, row)) {
+            a->cursor--;
+            transfer_when_open(c, row, each_transfer, a);
+            return;
+        }
+        if ((t = transfer_of(c, row)) != NULL && !transfer_is_complete(t)) {
+            a->act(t, 0);
+        }
+    }
+    if (c->is_stopping) {
+        core_reply(c, a->request, P2P_ECANCELED, _("p2ptui is stopping"));
+    } else if (!transfer_wait_opened(c, a->request, reply_opened)) {
+        core_reply(c, a->request, 0, NULL);
+    }
+    free(a);
+}
+
 static void one_or_all(struct core *c, const struct command *command,
                        void (*act)(struct transfer *t, uint64_t request))
 {
     struct transfer *t;
 
     if (command->name == NULL) {
-        each_transfer(c, act);
-        if (!transfer_wait_opened(c, command->request, reply_opened)) {
-            core_reply(c, command->request, 0, NULL);
-        }
+        const struct for_all all = {c, act, command->request, 0};
+
+        each_transfer(mem_dup(&all, sizeof all));
         return;
     }
     t = find(c, command);

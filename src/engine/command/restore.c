@@ -39,6 +39,22 @@ static bool is_lost(const struct index_row *row)
     return row != NULL && transfer_row_is_unreadable(row);
 }
 
+static void on_open(void *arg)
+{
+    struct lost *l = arg;
+    struct core *c = l->all->core;
+    const struct index_row *row =
+        c->is_stopping ? NULL : index_get(c->index, l->hash);
+
+    if (row != NULL && row->transfer != NULL) {
+        core_notice(c, NOTICE_DONE, row->group, row->name,
+                    _("The record of %s in group %s was damaged, and is "
+                      "restored"),
+                    row->name, row->group);
+        free(map_remove(l->all->lost, l->hash, sizeof l->hash));
+    }
+}
+
 /* Takes `m`. If that was not all that it lacked, it is not asked for again. */
 static void restore(struct lost *l, struct manifest *m)
 {
@@ -48,13 +64,7 @@ static void restore(struct lost *l, struct manifest *m)
     l->is_asked = m != NULL && memcmp(m->hash, l->hash, sizeof l->hash) == 0;
     if (l->is_asked && is_lost(row) && !c->is_stopping) {
         item_save_manifest(profile_db(c->profile), m);
-        if (transfer_of(c, row) != NULL) {
-            core_notice(c, NOTICE_DONE, row->group, row->name,
-                        _("The record of %s in group %s was damaged, and is "
-                          "restored"),
-                        row->name, row->group);
-            free(map_remove(l->all->lost, l->hash, sizeof l->hash));
-        }
+        transfer_when_open(c, row, on_open, l);
     }
     manifest_free(m);
 }

@@ -451,7 +451,8 @@ static void resume_failed(struct follow_item *i)
 
     if (i->resume_ms > now_of(r) || row == NULL || row->is_away ||
         row->state != INDEX_INCOMPLETE || row->run == INDEX_PAUSED ||
-        transfer_row_state(c, row) != TRANSFER_FAILED) {
+        transfer_row_state(c, row) != TRANSFER_FAILED ||
+        (is_due && transfer_must_wait(c, row))) {
         return;
     }
     i->resume_ms =

@@ -402,6 +402,7 @@ static int check_manifest(const struct order *o, const struct group *g)
 }
 
 static void on_group(void *arg, int code, const char *text, struct group *g);
+static void check_target(struct order *o);
 
 static void on_admitted(void *arg, const struct err *e, const char *directory,
                         const char *file_name)
@@ -441,8 +442,14 @@ static void on_group(void *arg, int code, const char *text, struct group *g)
         return;
     }
     row = o->attempt->is_update ? order_older(o) : NULL;
-    older =
-        row != NULL && !row->is_original ? transfer_of(core_of(o), row) : NULL;
+    if (code == 0 && row != NULL && !row->is_original &&
+        transfer_must_wait(core_of(o), row)) {
+        o->attempt->poll = check_target;
+        return;
+    }
+    older = code == 0 && row != NULL && !row->is_original
+                ? transfer_of(core_of(o), row)
+                : NULL;
     if (code != 0) {
         fail(o, code, text);
     } else if (held_version(o) != NULL ||
@@ -689,7 +696,10 @@ static void on_looked(void *arg, enum place_state place, const char *why)
     struct index_row *row = o != NULL ? find_held(o) : NULL;
 
     (void)why;
-    if (row != NULL && !is_going(row)) {
+    if (place != PLACE_MISSING && row != NULL &&
+        transfer_must_wait(core_of(o), row)) {
+        o->attempt->poll = examine;
+    } else if (row != NULL && !is_going(row)) {
         decide(o, row, place);
     } else if (o != NULL) {
         examine(o);

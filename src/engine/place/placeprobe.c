@@ -142,7 +142,7 @@ bool placeprobe_apply(const struct placeprobe *p, struct core *c)
     } else if (row->is_origin && !p->looks_inside) {
         return true;
     } else if (row->transfer == NULL) {
-        (void)transfer_of(c, row); /* opening looks, too */
+        transfer_when_open(c, row, NULL, NULL); /* opening looks, too */
     } else if (transfer_is_lost(row->transfer)) {
         transfer_come_back(row->transfer);
     } else {

@@ -77,7 +77,7 @@ void placerow_set_back(struct core *c, struct index_row *row)
     if (row->transfer != NULL) {
         transfer_come_back(row->transfer);
     } else if (row->is_directory || row->state != INDEX_COMPLETE) {
-        (void)transfer_of(c, row);
+        transfer_when_open(c, row, NULL, NULL);
     } else {
         transfer_pool_set_away(c, row, false);
     }
@@ -123,10 +123,9 @@ static bool move_idle(struct core *c, struct index_row *row,
 {
     struct profiledb *db = profile_db(c->profile);
     struct index_row moved = *row, fresh;
-    struct item_record *r;
-    struct err e = {0};
+    struct item_record *r = transfer_read(c, row);
 
-    if (item_load(db, row->hash, &r, &e) < 0) {
+    if (r == NULL) {
         return false;
     }
     set_place(r, directory, name, stamps);

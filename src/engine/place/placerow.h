@@ -30,7 +30,8 @@ bool placerow_set_away(struct core *c, struct index_row *row,
 void placerow_set_back(struct core *c, struct index_row *row);
 
 /* The whole item was found in this place, which may be its old one, with these
- * stamps and its true names. False when it is busy or unreadable. */
+ * stamps and its true names. False when it is busy or unreadable.
+ * transfer_read_first() comes before. */
 bool placerow_move(struct core *c, struct index_row *row, const char *directory,
                    const char *name, const struct storage_stamp *stamps);
 

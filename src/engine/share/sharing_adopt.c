@@ -142,20 +142,30 @@ static bool is_proven(const struct sharecmd *s, const struct index_row *row)
 }
 
 /* A rename changes the ctime of a single file, so its hash must tell. */
+static bool needs_root(const struct sharecmd *s, const struct index_row *row)
+{
+    return !is_proven(s, row) && !row->is_directory &&
+           !s->manifest->is_directory;
+}
+
 static bool has_same_content(const struct sharecmd *s,
                              const struct index_row *row)
 {
-    struct item_record *r = NULL;
-    struct err e = {0};
-    bool is_same = is_proven(s, row);
+    struct manifest *m =
+        needs_root(s, row) ? transfer_read_manifest(s->core, row) : NULL;
+    bool is_same = m != NULL ? memcmp(m->files->root, s->manifest->files->root,
+                                      MANIFEST_HASH) == 0
+                             : is_proven(s, row);
 
-    if (!is_same && !row->is_directory && !s->manifest->is_directory &&
-        item_load(profile_db(s->core->profile), row->hash, &r, &e) == 0) {
-        is_same = memcmp(r->manifest->files->root, s->manifest->files->root,
-                         MANIFEST_HASH) == 0;
-        item_record_free(r);
-    }
+    manifest_free(m);
     return is_same;
+}
+
+static bool read_first(struct sharecmd *s, const struct index_row *row,
+                       void (*then)(void *arg))
+{
+    s->is_looking = transfer_read_first(s->core, row, then, s);
+    return s->is_looking;
 }
 
 static void look(struct sharecmd *s, struct index_row *row, places_look_cb cb)
@@ -225,21 +235,32 @@ static void add_item(struct sharecmd *s)
 }
 
 /* Under its old name a renamed item is served from the new path, too. */
-static void on_former_looked(void *arg, enum place_state state, const char *why)
+static void move_former(void *arg)
 {
     struct sharecmd *s = arg;
-    struct index_row *row;
+    struct index_row *row =
+        s->has_former ? index_get(s->core->index, s->former) : NULL;
 
-    (void)why;
     if (!sharing_go_on(s)) {
         return;
     }
-    row = index_get(s->core->index, s->former);
-    if (row != NULL && state == PLACE_MISSING && !row->is_origin) {
+    if (row != NULL && !row->is_origin) {
+        if (read_first(s, row, move_former)) {
+            return;
+        }
         (void)placerow_move(s->core, row, s->directory, s->name, s->stamps);
     }
     s->has_former = false;
     sharing_adopt(s);
+}
+
+static void on_former_looked(void *arg, enum place_state state, const char *why)
+{
+    struct sharecmd *s = arg;
+
+    (void)why;
+    s->has_former = state == PLACE_MISSING;
+    move_former(s);
 }
 
 /* ---- An item that is known ------------------------------------------------
@@ -304,6 +325,23 @@ static void retry(struct sharecmd *s)
     timer_start(s->retry, BUSY_MS);
 }
 
+static void move_item(struct sharecmd *s, struct index_row *row);
+
+static void on_read(void *arg)
+{
+    struct sharecmd *s = arg;
+    struct index_row *row = index_get(s->core->index, s->manifest->hash);
+
+    if (!sharing_go_on(s)) {
+        return;
+    }
+    if (row != NULL && row->transfer == NULL && row->state != INDEX_ORDERED) {
+        move_item(s, row);
+    } else {
+        sharing_adopt(s);
+    }
+}
+
 static void move_item(struct sharecmd *s, struct index_row *row)
 {
     if (row->transfer != NULL && s->listing.hash[0] != '\0') {
@@ -312,6 +350,8 @@ static void move_item(struct sharecmd *s, struct index_row *row)
     if (s->has_standins_on_disk || row->state == INDEX_INCOMPLETE) {
         transfer_pool_forget(s->core, row, 0);
         retry(s);
+    } else if (read_first(s, row, on_read)) {
+        return;
     } else if (placerow_move(s->core, row, s->directory, s->name, s->stamps)) {
         keep_item(s, row);
     } else if (row->transfer == NULL) { /* its record is unreadable */
@@ -362,6 +402,10 @@ void sharing_adopt(struct sharecmd *s)
     struct index_row *former = s->has_former ? index_get(x, s->former) : NULL;
 
     if (row == NULL || row->state == INDEX_ORDERED) {
+        if (former != NULL && needs_root(s, former) &&
+            read_first(s, former, on_opened)) {
+            return;
+        }
         if (former != NULL && has_same_content(s, former)) {
             look(s, former, on_former_looked);
         } else {

@@ -21,7 +21,7 @@
 #include "engine/tracker/session.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/publication.h"
-#include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_row.h"
 #include "engine/transfer/transfer_view.h"
 #include "util/err.h"
 #include "util/hex.h"
@@ -212,7 +212,8 @@ static bool has_twin(const struct sharecmd *s)
     const struct catalog_file *f =
         catalog_named(filelist_catalog(s->core->files, s->group), l->name);
     char *words = mem_printf("%s/%s", s->publisher, l->name);
-    const struct transfer *t = transfer_find(s->core, s->group, words);
+    const struct index_row *row = transfer_row_named(s->core, s->group, words);
+    const struct transfer *t = row != NULL ? row->transfer : NULL;
 
     free(words);
     for (; f != NULL; f = catalog_next_named(f)) {
@@ -221,8 +222,10 @@ static bool has_twin(const struct sharecmd *s)
             return true;
         }
     }
-    return t != NULL && !transfer_is_going(t) && !transfer_is_withdrawn(t) &&
-           strcmp(transfer_listing(t)->hash, l->hash) != 0;
+    return row != NULL && row != index_listed(s->core->index, l) &&
+           (t != NULL ? !transfer_is_going(t) && !transfer_is_withdrawn(t)
+                      : row->state != INDEX_ORDERED && !row->is_withdrawn &&
+                            !transfer_row_is_unreadable(row));
 }
 
 /* Neighbours hear of all that is served, and upkeep.c brings to the tracker

@@ -319,7 +319,10 @@ void transfer_verify(struct transfer *t, uint64_t request)
 void transfer_changed_on_disk(struct core *c, const uint8_t hash[32],
                               const char *why)
 {
-    struct transfer *t = transfer_find_hash(c, hash); /* opening looks, too */
+    struct transfer *t = /* opening looks, too */
+        transfer_must_wait(c, index_get(c->index, hash))
+            ? NULL
+            : transfer_find_hash(c, hash);
 
     if (t != NULL) {
         transfer_changed(t, why);

@@ -68,16 +68,22 @@ static void stop_offering(struct core *c, struct index_row *row)
     }
 }
 
+static int load(struct core *c, const struct index_row *row,
+                struct item_record **out, struct err *e)
+{
+    if (is_large(row)) {
+        log_trace("transfer", "%s: read by the loop", row->name);
+    }
+    return item_load(profile_db(c->profile), row->hash, out, e);
+}
+
 static void wake(struct core *c, struct index_row *row)
 {
     struct profiledb *db = profile_db(c->profile);
     struct item_record *r;
     struct err e = {0};
-    int rv = item_load(db, row->hash, &r, &e);
+    int rv = load(c, row, &r, &e);
 
-    if (is_large(row)) {
-        log_trace("transfer", "%s: read by the loop", row->name);
-    }
     if (rv == 0) {
         transfer_adopt(c, r, FILEJOB_DISK, NULL, 0);
         return;
@@ -168,6 +174,79 @@ static bool needs_worker(const struct index_row *row)
            row->state != INDEX_ORDERED && is_large(row);
 }
 
+static struct record_job *job_new(struct core *c, const struct index_row *row,
+                                  void (*cb)(void *arg), void *arg)
+{
+    struct record_job *j = mem_alloc(sizeof *j);
+
+    *j = (struct record_job){.core = c,
+                             .db = profile_db(c->profile),
+                             .drops = c->pool->large_drops,
+                             .cb = cb,
+                             .arg = arg};
+    memcpy(j->hash, row->hash, sizeof j->hash);
+    return j;
+}
+
+static void lend(void *arg)
+{
+    struct record_job *j = arg;
+
+    j->core->pool->lent = j;
+    j->cb(j->arg);
+    j->core->pool->lent = NULL;
+    item_record_free(j->record);
+    free(j);
+}
+
+static bool is_lent(const struct core *c, const struct index_row *row)
+{
+    return c->pool->lent != NULL &&
+           memcmp(c->pool->lent->hash, row->hash, INDEX_HASH) == 0;
+}
+
+bool transfer_read_first(struct core *c, const struct index_row *row,
+                         void (*cb)(void *arg), void *arg)
+{
+    if (!needs_worker(row) || is_lent(c, row)) {
+        return false;
+    }
+    disk_submit(c->port, &(struct disk_job){.work = read_work,
+                                            .done = lend,
+                                            .drop = free,
+                                            .arg = job_new(c, row, cb, arg),
+                                            .class = DISK_NORMAL});
+    return true;
+}
+
+struct item_record *transfer_read(struct core *c, const struct index_row *row)
+{
+    struct record_job *j = c->pool->lent;
+    struct item_record *r = NULL;
+
+    if (is_lent(c, row) && j->record != NULL) {
+        r = j->record;
+        j->record = NULL;
+        return r;
+    }
+    return load(c, row, &r, &(struct err){0}) == 0 ? r : NULL;
+}
+
+struct manifest *transfer_read_manifest(struct core *c,
+                                        const struct index_row *row)
+{
+    struct item_record *r;
+    struct manifest *m;
+
+    if (row->transfer != NULL) {
+        return manifest_ref(transfer_manifest(row->transfer));
+    }
+    r = transfer_read(c, row);
+    m = r != NULL ? manifest_ref(r->manifest) : NULL;
+    item_record_free(r);
+    return m;
+}
+
 void transfer_when_open(struct core *c, struct index_row *row,
                         void (*cb)(void *arg), void *arg)
 {
@@ -177,13 +256,7 @@ void transfer_when_open(struct core *c, struct index_row *row,
         call_when_open(transfer_of(c, row), cb, arg);
         return;
     }
-    j = mem_alloc(sizeof *j);
-    *j = (struct record_job){.core = c,
-                             .db = profile_db(c->profile),
-                             .drops = c->pool->large_drops,
-                             .cb = cb,
-                             .arg = arg};
-    memcpy(j->hash, row->hash, sizeof j->hash);
+    j = job_new(c, row, cb, arg);
     first = map_get(c->pool->reading, j->hash, sizeof j->hash);
     if (first != NULL) {
         j->next = first->next;

@@ -18,6 +18,8 @@
 
 struct core;
 struct index_row;
+struct item_record;
+struct manifest;
 struct places;
 struct transfer;
 
@@ -44,6 +46,17 @@ void transfer_when_open(struct core *c, struct index_row *row,
 /* For who polls instead: true while a worker reads the manifest of `row` (or
  * NULL), which this starts. */
 bool transfer_must_wait(struct core *c, struct index_row *row);
+
+/* The record of an idle item, which stays closed; NULL when it is unreadable.
+ * Of a large item a worker reads it first: then the first call returns true,
+ * and `cb` runs later, inside which it returns false. */
+bool transfer_read_first(struct core *c, const struct index_row *row,
+                         void (*cb)(void *arg), void *arg);
+struct item_record *transfer_read(struct core *c, const struct index_row *row);
+
+/* The same for the manifest, also of an open item; manifest_free(). */
+struct manifest *transfer_read_manifest(struct core *c,
+                                        const struct index_row *row);
 
 /* Right after transfer_adopt(): `cb` runs later, when the record is queued for
  * the profile, or the item is gone because it could not be opened. */

@@ -124,8 +124,9 @@ struct transfer_pool {
     void (*heal)(struct transfer *t, uint64_t request); /* transfer_heal.h */
     void (*forget)(struct core *c, struct index_row *row, uint64_t request);
     uint64_t large_drops;
-    struct map *reading; /* hash -> struct record_job */
-    bool has_failed;     /* the last of those */
+    struct map *reading;     /* hash -> struct record_job */
+    bool has_failed;         /* the last of those */
+    struct record_job *lent; /* during a callback of transfer_read_first() */
 };
 
 struct transfer {

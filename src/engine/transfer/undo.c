@@ -7,10 +7,12 @@
 
 #include "engine/core/core.h"
 #include "engine/disk/disk.h"
+#include "engine/index/index.h"
 #include "engine/store/item.h"
 #include "engine/store/removal.h"
 #include "engine/tracker/profile.h"
 #include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_row.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/update/plan.h"
 #include "engine/update/trash.h"
@@ -243,6 +245,14 @@ static void return_drop(void *arg)
     free(r);
 }
 
+static bool is_here(const struct core *c, const uint8_t *hash)
+{
+    const struct index_row *row = index_get(c->index, hash);
+
+    return row != NULL && row->state != INDEX_ORDERED &&
+           !transfer_row_is_unreadable(row);
+}
+
 static void return_done(void *arg)
 {
     struct returning *r = arg;
@@ -252,7 +262,7 @@ static void return_done(void *arg)
     set_can_undo(c, r->has_more);
     if (r->err.code < 0) {
         core_reply(c, r->request, r->err.code, r->err.text);
-    } else if (transfer_find_hash(c, r->record->manifest->hash) != NULL) {
+    } else if (is_here(c, r->record->manifest->hash)) {
         core_reply(c, r->request, P2P_EEXIST, NULL);
     } else {
         text = mem_printf(_("%s is back"), r->record->name);
