@@ -9,6 +9,7 @@
 #include <inttypes.h>
 #include <limits.h>
 #include <mntent.h>
+#include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,6 +19,7 @@
 #include "engine/disk/part.h"
 #include "engine/index/profiledb.h"
 #include "engine/store/storage.h"
+#include "util/clock.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -29,7 +31,38 @@ struct point_search {
     const char *path;
     struct err *err;
     int code;
+    size_t directory; /* bytes of `path` before its last slash */
+    bool
+        is_for_name; /* the result may not hold for the rest of the directory */
 };
+
+static _Atomic uint64_t points_remembered;
+
+static size_t directory_length(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+
+    return slash != NULL ? (size_t)(slash - path) : 0;
+}
+
+/* Thousands of items go into one directory, and what was found out for one
+ * holds for the next while this stays the same: the profile, the directory, its
+ * mount, the remembered points and, for fstab, the second. 0: it is missing. */
+static uint64_t directory_state(const struct profiledb *db, const char *path,
+                                uint64_t *mount)
+{
+    char *directory = mem_strndup(path, directory_length(path));
+    uint64_t facts[] = {(uintptr_t)db, 0, atomic_load(&points_remembered),
+                        (uint64_t)clock_wall()};
+    uint64_t key[2] = {0};
+
+    facts[1] = *mount =
+        directory[0] != '\0' ? mounts_id(AT_FDCWD, directory) : 0;
+    key[0] = siphash(key, (const uint8_t *)facts, sizeof facts);
+    key[0] = siphash(key, (const uint8_t *)directory, strlen(directory));
+    free(directory);
+    return *mount != 0 ? key[0] | 1 : 0;
+}
 
 static bool has_entries(const char *path)
 {
@@ -61,8 +94,14 @@ static bool is_mounted(const char *point)
 
 static void check_point(struct point_search *s, const char *point)
 {
-    if (s->code == 0 && point[0] == '/' && mounts_is_below(s->path, point) &&
-        !is_mounted(point) && !has_entries(point)) {
+    s->is_for_name |= directory_length(point) == s->directory &&
+                      strncmp(point, s->path, s->directory) == 0;
+    if (s->code != 0 || point[0] != '/' || point[1] == '\0' ||
+        !mounts_is_below(s->path, point) || is_mounted(point)) {
+        return;
+    }
+    s->is_for_name = true;
+    if (!has_entries(point)) {
         s->code = err_set(s->err, P2P_ENOENT,
                           _("no disk is mounted at %s (if none belongs there, "
                             "put any file into that directory)"),
@@ -93,11 +132,17 @@ static void check_fstab(struct point_search *s)
 
 int place_check_mounted(struct profiledb *db, const char *path, struct err *e)
 {
-    struct point_search s = {path, e, 0};
+    static _Thread_local uint64_t passed;
+    struct point_search s = {path, e, 0, directory_length(path), false};
+    uint64_t mount, state = directory_state(db, path, &mount);
 
+    if (state != 0 && state == passed) {
+        return 0;
+    }
     (void)profiledb_each(db, PROFILEDB_META, KEY, strlen(KEY), on_remembered,
                          &s);
     check_fstab(&s);
+    passed = s.is_for_name ? 0 : state;
     return s.code;
 }
 
@@ -108,6 +153,7 @@ static void remember(struct profiledb *db, const char *point)
 
     if (profiledb_get(db, PROFILEDB_META, key, strlen(key), &value, NULL) < 0) {
         profiledb_put(db, PROFILEDB_META, key, strlen(key), "", 0);
+        atomic_fetch_add(&points_remembered, 1);
     }
     free(value);
     free(key);
@@ -115,10 +161,14 @@ static void remember(struct profiledb *db, const char *point)
 
 void place_note(struct profiledb *db, const char *path)
 {
+    static _Thread_local uint64_t noted;
     char *point = mem_strdup(path);
-    uint64_t above = mounts_id(AT_FDCWD, "/");
+    uint64_t above, state = directory_state(db, path, &above);
+    size_t end = state != 0 && state == noted ? directory_length(path) : 0;
 
-    for (size_t end = 0; path[end] != '\0';) {
+    noted = state;
+    above = end > 0 ? above : mounts_id(AT_FDCWD, "/");
+    while (path[end] != '\0') {
         uint64_t id;
 
         end += 1 + strcspn(path + end + 1, "/");
