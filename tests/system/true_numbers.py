@@ -1,6 +1,9 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """What is said of a transfer is what the line carries."""
+import itertools
+import re
+import select
 import struct
 import time
 
@@ -74,10 +77,29 @@ def hashes_count(lab, alice, bob):
     check(time.monotonic() - begun >= 1, 'hashes are no way around a limit')
 
 
+def tiny_files(alice, bob):
+    """Each is here before its transfer has a rate."""
+    for who, word in (bob, b'rate_down'), (alice, b'rate_up'):
+        heard, numbers = b'', itertools.count()
+        with connect(who.state) as line:
+            line.sendall(b'1 ATTACH number=2\0' b'2 WATCH group="lab"\0')
+
+            def has_rate():
+                nonlocal heard
+                name = '%s%d' % (word.decode(), next(numbers))
+                share(alice, name, 16 * K)
+                bob.do('download lab ' + name)
+                while select.select([line], [], [], 0)[0]:
+                    heard += line.recv(M)
+                return re.search(rb'\0\d+ rates[^\0]* ' + word + b'=[1-9]', heard)
+            check(wait_for(has_rate, 'a rate'), 'tiny files count for the total ' + word.decode())
+
+
 def main():
     with Lab() as lab:
         alice = lab.member('alice', 'lab')
         bob = lab.member('bob', 'lab', alice)
+        tiny_files(alice, bob)
         below_the_limit(alice, bob)
         larger_giver(lab, alice, bob)
         hashes_count(lab, alice, bob)

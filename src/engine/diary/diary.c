@@ -8,6 +8,7 @@
 #include "engine/core/core.h"
 #include "engine/diary/traffic.h"
 #include "engine/index/jsonrow.h"
+#include "engine/policy/speedometer.h"
 #include "engine/swarm/swarm_ops.h"
 #include "engine/tracker/profile.h"
 #include "net/loop.h"
@@ -28,6 +29,7 @@ struct diary {
     struct lately *lately;
     struct traffic *traffic;
     struct map *rates; /* user -> struct diary_rates, unless both are 0 */
+    struct speedometer brief_down, brief_up;
     struct timer *show, *save;
     bool has_news, has_moved; /* since it was shown */
     int64_t wall_ms; /* the time of day when the loop's clock was at 0 */
@@ -150,6 +152,22 @@ static void add_rates(struct diary *d, const struct swarm_tally *y)
     }
 }
 
+static void add_brief(struct diary *d, struct speedometer *s, uint64_t bytes)
+{
+    if (bytes > 0) {
+        speedometer_add(s, bytes, loop_now_ms(d->core->loop));
+        core_stir(d->core);
+    }
+}
+
+void diary_brief_rates(const struct diary *d, uint64_t *down, uint64_t *up)
+{
+    int64_t now = d != NULL ? loop_now_ms(d->core->loop) : 0;
+
+    *down = d != NULL ? speedometer_read(&d->brief_down, now) : 0;
+    *up = d != NULL ? speedometer_read(&d->brief_up, now) : 0;
+}
+
 void diary_count(struct diary *d, const struct swarm_tally *y)
 {
     if (d == NULL ||
@@ -157,6 +175,8 @@ void diary_count(struct diary *d, const struct swarm_tally *y)
         return;
     }
     add_rates(d, y);
+    add_brief(d, &d->brief_down, y->brief_down);
+    add_brief(d, &d->brief_up, y->brief_up);
     if (open_for_user(d)) {
         traffic_add(d->traffic, y->user, y->down, y->up, now_ms(d), y->ms);
         d->has_moved = true;

@@ -27,6 +27,8 @@ void diary_free(struct diary *d); /* keeps it; before the disk's port goes */
 void diary_add(struct diary *d, struct lately_news n);
 void diary_count(struct diary *d, const struct swarm_tally *y);
 void diary_fill_member(const struct diary *d, struct row_member *row);
+/* Bytes per second of transfers that were too brief for a rate of their own. */
+void diary_brief_rates(const struct diary *d, uint64_t *down, uint64_t *up);
 void diary_show(struct diary *d); /* both tables, at once */
 
 /* Answers with ROWS_LATELY or ROWS_TRAFFIC. */

@@ -25,6 +25,7 @@ struct swarm_tally {
     uint64_t down, up;              /* bytes of payload, */
     int64_t ms;                     /* in so long */
     int64_t faster_down, faster_up; /* its rates now, less those before */
+    uint64_t brief_down, brief_up;  /* of those bytes: too brief for a rate */
     bool has_all;                   /* the other side */
     bool is_last;                   /* it has ended, */
     uint64_t total_up;              /* and got this much in all */

@@ -8,6 +8,7 @@
 #include "engine/swarm/swarm_parts.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
+#include "wire/manifest.h"
 
 /* The tick is slow only while nothing moves, so a gap was nothing. */
 static void add_history(struct rate *r, int64_t ms)
@@ -36,6 +37,13 @@ static uint64_t settle(struct rate *r, bool is_last, int64_t *faster)
     return bytes;
 }
 
+/* A connection that ends, or carries the whole item, before its first tally
+ * never shows its bytes in a rate. */
+static uint64_t brief(const struct swarm *s, const struct rate *r, bool is_last)
+{
+    return r->told == 0 && (is_last || r->total >= s->m->size) ? r->total : 0;
+}
+
 void tally_member(struct swarm *s, struct member *m, bool is_last)
 {
     struct swarm_tally y = {.is_last = is_last};
@@ -52,6 +60,8 @@ void tally_member(struct swarm *s, struct member *m, bool is_last)
         y.ms = SWARM_TICK_MS; /* the first byte woke the tick */
     }
     y.total_up = m->up.total;
+    y.brief_down = brief(s, &m->down, is_last);
+    y.brief_up = brief(s, &m->up, is_last);
     y.down = settle(&m->down, is_last, &y.faster_down);
     y.up = settle(&m->up, is_last, &y.faster_up);
     y.has_all = bitfield_is_full(peer_have(m->peer));

@@ -8,6 +8,7 @@
 
 #include "engine/core/core.h"
 #include "engine/core/limits.h"
+#include "engine/diary/diary.h"
 #include "engine/diary/receipt.h"
 #include "engine/group/group.h"
 #include "engine/index/index.h"
@@ -124,7 +125,9 @@ static enum transfer_pace tick(struct transfer *t, int64_t now)
             t->verify != NULL || (t->swarm != NULL && t->record->complete);
     STAILQ_FOREACH(w, &t->waiters, link)
     {
-        post_progress(t, w->request);
+        if ((w->request & CORE_OWN_REQUEST) == 0) {
+            post_progress(t, w->request);
+        }
     }
     if (t->verify_request != 0) {
         post_progress(t, t->verify_request);
@@ -145,10 +148,10 @@ enum transfer_pace transfer_tick_all(struct core *c,
     int64_t now = loop_now_ms(c->loop);
     struct transfer *t;
     size_t cursor = 0, i;
-    enum transfer_pace pace = TRANSFER_STILL, one;
+    enum transfer_pace pace, one;
 
-    c->rate_down = 0;
-    c->rate_up = 0;
+    diary_brief_rates(c->diary, &c->rate_down, &c->rate_up);
+    pace = c->rate_down + c->rate_up > 0 ? TRANSFER_MOVING : TRANSFER_STILL;
     for (i = 0; i < count; i++) {
         t = transfer_live(c, served[i].hash);
         if (t != NULL && t->row->is_offered) {

@@ -64,7 +64,8 @@ const struct row_taker *transfers_taker(const struct ui *ui,
 
 /* ---- Titles ------------------------------------------------------------- */
 
-static void describe_moving(const struct table *list, struct pane_title *t)
+static void describe_moving(const struct table *list, const struct event *total,
+                            struct pane_title *t)
 {
     uint64_t down = 0, up = 0;
     unsigned in = 0, out = 0;
@@ -77,6 +78,10 @@ static void describe_moving(const struct table *list, struct pane_title *t)
         out += one->takers > 0;
         down += one->rate_down;
         up += one->rate_up;
+    }
+    if (total != NULL) { /* small files come and go between two rows */
+        down = total->rate_down > down ? total->rate_down : down;
+        up = total->rate_up > up ? total->rate_up : up;
     }
     phrase_add(&t->after, ROLE_FRAME, _("%u in, %u out"), in, out);
     phrase_sign(&t->figures, ROLE_HAVE, GLYPH_DOWN);
@@ -94,7 +99,7 @@ void transfers_describe(const struct ui *ui, int pane, struct pane_title *t)
     if (v->filter != NULL) {
         snprintf(t->right, sizeof(t->right), _("with \"%s\""), v->filter);
     } else if (count > 0 && pane == TRANSFERS_MOVING) {
-        describe_moving(&v->table[pane], t);
+        describe_moving(&v->table[pane], ui->model.rates, t);
     } else if (count > 0 && pane == TRANSFERS_NEXT) {
         phrase_add(&t->after, ROLE_FRAME,
                    ngettext("%s waits", "%s wait", count),
