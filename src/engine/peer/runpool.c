@@ -8,6 +8,9 @@
 
 #include "util/mem.h"
 
+/* Hundreds of tiny items at once would take a whole run each. */
+enum { UNPOOLED = RUN_BLOCK + RUN_GAP };
+
 struct runpool {
     uint8_t *free[RUNPOOL_KEPT];
     size_t count;
@@ -27,8 +30,11 @@ void runpool_free(struct runpool *p)
     free(p);
 }
 
-uint8_t *runpool_take(struct runpool *p)
+uint8_t *runpool_take(struct runpool *p, size_t size)
 {
+    if (size <= UNPOOLED) {
+        return mem_alloc(size);
+    }
     if (p->count > 0) {
         p->count--;
         return p->free[p->count];
@@ -36,9 +42,9 @@ uint8_t *runpool_take(struct runpool *p)
     return mem_alloc(RUN_ROOM);
 }
 
-void runpool_give(struct runpool *p, uint8_t *buffer)
+void runpool_give(struct runpool *p, uint8_t *buffer, size_t size)
 {
-    if (buffer != NULL && p->count < RUNPOOL_KEPT) {
+    if (buffer != NULL && size > UNPOOLED && p->count < RUNPOOL_KEPT) {
         p->free[p->count] = buffer;
         p->count++;
         return;

@@ -5,6 +5,7 @@
 #ifndef P2P_ENGINE_RUNPOOL_H
 #define P2P_ENGINE_RUNPOOL_H
 
+#include <stddef.h>
 #include <stdint.h>
 
 struct runpool;
@@ -22,9 +23,10 @@ enum {
 struct runpool *runpool_new(void);
 void runpool_free(struct runpool *p); /* NULL is allowed */
 
-/* A buffer of RUN_ROOM bytes; give it back, or free() it on any thread. */
-uint8_t *runpool_take(struct runpool *p);
-void runpool_give(struct runpool *p, uint8_t *buffer); /* NULL is allowed */
+/* A buffer of `size` bytes, at most RUN_ROOM. Give it back with the same size
+ * (NULL is allowed), or free() it on any thread. */
+uint8_t *runpool_take(struct runpool *p, size_t size);
+void runpool_give(struct runpool *p, uint8_t *buffer, size_t size);
 
 /* Release the free buffers: nothing is going on. */
 void runpool_trim(struct runpool *p);

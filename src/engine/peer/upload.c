@@ -354,7 +354,7 @@ static void run_released(void *arg)
         run_drop(s); /* the pool may be gone too */
         return;
     }
-    runpool_give(u->pool, s->buffer);
+    runpool_give(u->pool, s->buffer, s->size);
     forget_run(u, s);
     fit_runs(u, bytes);
     note_given(u, s);
@@ -385,7 +385,7 @@ static void refuse_run(struct upload *u, struct send *s)
     for (unsigned i = 0; i < s->count; i++) {
         reject(u, &s->asks[i]);
     }
-    runpool_give(u->pool, s->buffer);
+    runpool_give(u->pool, s->buffer, s->size);
     send_free(s);
     upload_pump(u);
 }
@@ -459,8 +459,8 @@ static void start_run(struct upload *u, unsigned slot, unsigned most)
     s->upload = u;
     s->content = content_ref(u->content);
     s->hashes = hashes_ref(u->hashes);
-    s->buffer = runpool_take(u->pool);
     gather(u, s, most);
+    s->buffer = runpool_take(u->pool, s->size);
     if (u->gate != NULL) {
         u->gate->spend(u->gate_arg, s->bytes);
     }

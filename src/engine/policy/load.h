@@ -14,8 +14,8 @@
 
 enum {
     LOAD_BLOCK = 16384,
-    LOAD_NOBODY = 1024, /* peers are numbers below it */
-    LOAD_SLOTS = 3,     /* two slow peers must not keep a block from a third */
+    LOAD_NOBODY = 208, /* peers are numbers below it */
+    LOAD_SLOTS = 3,    /* two slow peers must not keep a block from a third */
 };
 #define LOAD_NO_BLOCK UINT32_MAX
 

@@ -23,7 +23,7 @@ struct bitfield;
 struct picker;
 
 #define PICKER_BLOCK 16384u /* bytes; BEP 52 leaf size and request size */
-#define PICKER_PEERS 1024u  /* peer slots: 0 .. PICKER_PEERS-1 */
+#define PICKER_PEERS 208u   /* peer slots: 0 .. PICKER_PEERS-1 */
 #define PICKER_COPIES 2u    /* peers a block is asked of besides: slow ones */
 
 struct picker_block {

@@ -56,7 +56,7 @@ static void rank_own_limits(const struct swarm *s, struct swarm_stats *out)
     const struct budget_rule *rule = NULL;
     double all = 0, held = 0, most = 0;
 
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         double weight = weight_of(s->members[i]);
         const struct valve_account *a =
             weight > 0 ? throttle_tightest(s->members[i], SPEED_DOWN) : NULL;
@@ -81,7 +81,7 @@ static void rank_their_limits(const struct swarm *s, struct swarm_stats *out)
     const struct member *most = NULL;
     double all = 0, held = 0;
 
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         const struct member *m = s->members[i];
         double weight = weight_of(m);
 
@@ -101,7 +101,7 @@ static void rank_their_limits(const struct swarm *s, struct swarm_stats *out)
 
 static void rank_takers(const struct swarm *s, struct swarm_stats *out)
 {
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         const struct member *m = s->members[i];
         const struct budget_rule *r =
             m != NULL && m->was_active ? throttle_holds_taker(m) : NULL;
@@ -118,7 +118,7 @@ static void rank_silence(const struct swarm *s, struct swarm_stats *out)
     int64_t since = loop_now_ms(s->loop) - BOTTLENECK_SILENT_MS;
     const struct member *silent = NULL;
 
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         const struct member *m = s->members[i];
 
         if (m == NULL || !m->in_picker) {

@@ -54,7 +54,7 @@ static struct peermsg_load measure(struct swarm *s)
     struct peermsg_load l = {.slots = choke_free(s)};
     bool is_full;
 
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         const struct member *m = s->members[i];
 
         if (m != NULL && m->was_active) {
@@ -91,7 +91,7 @@ void busy_tick(struct swarm *s)
 {
     struct peermsg_load now = measure(s);
 
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         struct member *m = s->members[i];
 
         /* Who is not served has nothing to decide by it. */

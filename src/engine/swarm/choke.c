@@ -23,7 +23,7 @@ static uint64_t count_sent(const struct swarm *s)
 {
     uint64_t sent = 0;
 
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         const struct member *m = s->members[i];
         const struct upload *u = m != NULL ? peer_upload(m->peer) : NULL;
 
@@ -37,7 +37,7 @@ static uint64_t count_sent(const struct swarm *s)
 static void begin_count(struct swarm *s, int64_t now_ms)
 {
     s->counted_ms = now_ms;
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         struct member *m = s->members[i];
         const struct upload *u = m != NULL ? peer_upload(m->peer) : NULL;
 
@@ -96,7 +96,7 @@ static size_t list_takers(const struct swarm *s, struct turns_taker *takers,
 {
     size_t count = 0;
 
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         struct member *m = s->members[i];
         const struct upload *u = m != NULL ? peer_upload(m->peer) : NULL;
 

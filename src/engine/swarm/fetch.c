@@ -170,7 +170,7 @@ static void look_at_others(struct swarm *s, const struct member *origin,
 
     *out = (struct origin_others){.waited_ms = now - origin->joined_ms};
     out->are_connecting = book_count_state(s->book, BOOK_DIALING) > 0;
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         const struct member *m = s->members[i];
 
         if (m == NULL) {
@@ -199,7 +199,7 @@ static void make_offer(struct swarm *s, struct member *m)
     if (s->origin_use == ORIGIN_ALL) {
         return;
     }
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         if (s->members[i] != NULL && is_able(s, s->members[i])) {
             others[count++] = peer_have(s->members[i]->peer);
         }
@@ -230,7 +230,7 @@ static const struct bitfield *offer_of(struct swarm *s, struct member *m)
 void fetch_fill_origins(struct swarm *s)
 {
     s->others_changed++;
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         if (s->members[i] != NULL && s->members[i]->is_origin) {
             fetch_fill(s, s->members[i]);
         }
@@ -292,7 +292,7 @@ static struct member *find_last(const struct swarm *s, const struct member *but)
     struct member *last = NULL;
     double most = 0;
 
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         struct member *m = s->members[i];
 
         if (m != NULL && m != but && m->in_picker &&
@@ -405,7 +405,7 @@ void fetch_fill_all(struct swarm *s)
     if (s->reuse != NULL && !s->is_queued && !room_is_in_doubt(s)) {
         reuse_work(s);
     }
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         struct member *m = s->members[i];
 
         if (m != NULL && m->in_picker) {
@@ -558,7 +558,7 @@ static struct member *find_soonest(const struct swarm *s, uint32_t piece,
     struct member *best = NULL;
     double least = 0;
 
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         struct member *m = s->members[i];
         double due;
 
@@ -626,7 +626,7 @@ static void on_piece(void *arg, uint32_t piece)
             break;
         }
     }
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         if (s->members[i] != NULL && s->sources[piece] == '=') {
             peer_queue_have(s->members[i]->peer, piece); /* one of very many */
         } else if (s->members[i] != NULL) {
@@ -741,7 +741,7 @@ void fetch_lost(struct swarm *s, uint32_t piece)
     }
     bitfield_clear(verified, piece);
     s->sources[piece] = '\0';
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         if (s->members[i] != NULL) {
             peer_send_donthave(s->members[i]->peer, piece);
         }
@@ -921,14 +921,14 @@ void fetch_tick(struct swarm *s, int64_t now_ms)
     }
     leafask_expire(s, now_ms);
     s->others_changed++; /* rates and waiting times have */
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         struct member *m = s->members[i];
 
         if (m != NULL && m->in_picker) {
             judge(s, m, now_ms);
         }
     }
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         struct member *m = s->members[i];
 
         if (m != NULL && m->in_picker) {

@@ -3,9 +3,9 @@
 
 #include "engine/swarm/heads.h"
 
+#include <stdatomic.h>
 #include <string.h>
 
-#include "crypto/random.h"
 #include "engine/swarm/swarm_parts.h"
 #include "engine/tracker/membership.h"
 #include "net/loop.h"
@@ -13,11 +13,12 @@
 
 void heads_start(struct swarm *s, struct member *m)
 {
+    static _Atomic uint64_t tickets;
     struct heads *d = &m->heads;
     int64_t now = loop_now_ms(s->loop);
 
     d->heard_ms = now;
-    random_fill(&d->ticket, sizeof d->ticket);
+    d->ticket = atomic_fetch_add(&tickets, 1) + 1;
     ratelimit_init(&d->said, PEERMSG_HEADS_PER_SECOND, PEERMSG_HEADS_BURST,
                    now);
     ratelimit_init(&d->passed, PEERMSG_HEADS_PER_SECOND, PEERMSG_HEADS_BURST,

@@ -102,6 +102,12 @@ struct intake *intake_new(const struct intake_setup *setup)
 
 /* ---- Buffers ----------------------------------------------------------- */
 
+static size_t buffer_size(const struct intake *in)
+{
+    return in->m->size <= RUN_BLOCK && in->m->piece_count == 1 ? RUN_BLOCK
+                                                               : RUN_BYTES;
+}
+
 static void buffer_release(struct intake *in, struct intake_buffer *b)
 {
     if (b == NULL) {
@@ -113,7 +119,7 @@ static void buffer_release(struct intake *in, struct intake_buffer *b)
         b->holders = 0;
     }
     if (b->holders == 0) {
-        runpool_give(in->pool, b->data);
+        runpool_give(in->pool, b->data, buffer_size(in));
         free(b);
     }
 }
@@ -125,10 +131,10 @@ static uint8_t *take_room(struct intake *in, size_t size,
     struct intake_buffer *b = in->open;
     uint8_t *at;
 
-    if (b == NULL || size > RUN_BYTES - b->used) {
+    if (b == NULL || size > buffer_size(in) - b->used) {
         b = mem_calloc(1, sizeof *b);
-        b->data = runpool_take(in->pool);
-        if (size < RUN_BYTES) {
+        b->data = runpool_take(in->pool, buffer_size(in));
+        if (size < buffer_size(in)) {
             struct intake_buffer *old = in->open;
 
             in->open = b;

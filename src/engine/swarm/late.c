@@ -31,7 +31,7 @@ static bool is_outrun(const struct swarm *s, const struct member *m,
 {
     double waited = (double)(now_ms - m->pace.moved_ms);
 
-    for (uint32_t i = 0; i < MEMBERS_MAX && waited >= PACE_LATE_MS; i++) {
+    for (uint32_t i = 0; i < s->slots && waited >= PACE_LATE_MS; i++) {
         const struct member *o = s->members[i];
 
         if (is_free(o) && OUTRUN_TIMES * needs_ms(&o->pace, now_ms) < waited) {
@@ -43,7 +43,7 @@ static bool is_outrun(const struct swarm *s, const struct member *m,
 
 static bool stands_still(const struct swarm *s, int64_t now_ms)
 {
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         const struct member *m = s->members[i];
 
         if (m != NULL && m->in_picker &&
@@ -60,7 +60,7 @@ static bool is_jammed(const struct swarm *s, int64_t now_ms)
 {
     uint32_t asked = 0, slow = 0, heard = 0;
 
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         const struct member *m = s->members[i];
 
         if (m != NULL && m->in_picker && peer_requests(m->peer) > 0) {

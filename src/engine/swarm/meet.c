@@ -176,7 +176,7 @@ static bool leads_to(const struct swarm *s, const struct book_entry *e,
  * before it said who it is. */
 bool meet_is_still_here(struct swarm *s, struct book_entry *e)
 {
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         struct member *m = s->members[i];
 
         if (m != NULL && m->was_active && m->entry == NULL &&
@@ -292,7 +292,7 @@ static size_t list_live(const struct swarm *s, const struct member *to,
     if (!find_seat(to, &there)) {
         return 0;
     }
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         const struct member *m = s->members[i];
 
         if (m != NULL && m != to && m->was_active &&
@@ -324,7 +324,7 @@ void meet_tell(struct swarm *s, struct member *m, int64_t now_ms)
 
 void meet_tick(struct swarm *s, int64_t now_ms)
 {
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         if (s->members[i] != NULL) {
             meet_tell(s, s->members[i], now_ms);
         }

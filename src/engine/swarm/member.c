@@ -38,7 +38,7 @@ static char free_letter(const struct swarm *s)
     for (int c = 'a'; c <= 'z'; c++) {
         bool is_used = false;
 
-        for (uint32_t i = 0; i < SWARM_PEERS_MAX && !is_used; i++) {
+        for (uint32_t i = 0; i < s->slots && !is_used; i++) {
             is_used = s->members[i] != NULL && s->members[i]->letter == c;
         }
         if (!is_used) {
@@ -67,6 +67,7 @@ static struct member *new_member(struct swarm *s, const struct conn *c)
     m->way = *conn_way(c);
     heads_start(s, m);
     s->members[slot] = m;
+    s->slots += slot == s->slots;
     s->member_count++;
     return m;
 }
@@ -170,7 +171,7 @@ void member_accept(struct swarm *s, struct conn *parcel,
 void member_end_all(struct swarm *s)
 {
     swarm_end_dials(s);
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         if (s->members[i] != NULL) {
             member_end(s, s->members[i], false);
         }
@@ -189,7 +190,7 @@ static uint32_t party_of(struct swarm *s, const char *user, const char *user_id)
         return (uint32_t)(known - 1);
     }
     if (s->party_count == s->party_room) {
-        s->party_room = s->party_room == 0 ? 8 : s->party_room * 2;
+        s->party_room = 2 * s->party_room + 1;
         s->parties = mem_resize(s->parties, s->party_room, sizeof *s->parties);
     }
     y = &s->parties[s->party_count];
@@ -222,7 +223,7 @@ void member_blame(struct swarm *s, uint32_t party, uint32_t piece)
     y = s->parties[party];
     log_warn("swarm", "%s: %s at %s sent bad data for piece %u and is banned",
              s->m->name, y.user, y.address, piece);
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         if (s->members[i] != NULL && s->members[i]->party == party) {
             member_end(s, s->members[i], true);
         }
@@ -276,7 +277,7 @@ static uint32_t count_of_user(const struct swarm *s, uint32_t party)
 {
     uint32_t count = 0;
 
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         count += s->members[i] != NULL && s->members[i]->party == party;
     }
     return count;
@@ -285,7 +286,7 @@ static uint32_t count_of_user(const struct swarm *s, uint32_t party)
 /* Another connection of the same user and program, or NULL. */
 static struct member *find_twin(const struct swarm *s, const struct member *m)
 {
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         struct member *o = s->members[i];
 
         if (o != NULL && o != m && o->was_active && o->party == m->party &&

@@ -66,7 +66,7 @@ static bool is_of_use(struct swarm *s)
     if (s->spread == NULL) {
         s->spread = bitfield_new(s->m->piece_count);
         s->seen = bitfield_new(s->m->piece_count);
-        for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+        for (uint32_t i = 0; i < s->slots; i++) {
             if (s->members[i] != NULL) {
                 spread_note(s, s->members[i]);
             }
@@ -134,7 +134,7 @@ static struct member *find_free(const struct swarm *s)
 {
     struct member *best = NULL;
 
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         struct member *m = s->members[i];
 
         if (m != NULL && is_served(m) &&
@@ -155,7 +155,7 @@ void spread_tick(struct swarm *s, int64_t now_ms)
         !bitfield_is_full(s->spread) || bitfield_is_full(s->seen)) {
         return;
     }
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         struct member *m = s->members[i];
 
         for (uint32_t k = 0; m != NULL && k < kept(m); k++) {
@@ -197,7 +197,7 @@ void spread_left(struct swarm *s, const struct member *m)
             bitfield_clear(s->spread, m->suggestions[i]);
         }
     }
-    for (uint32_t i = 0; i < MEMBERS_MAX && m->suggested > 0; i++) {
+    for (uint32_t i = 0; i < s->slots && m->suggested > 0; i++) {
         if (s->members[i] != NULL && is_served(s->members[i])) {
             spread_suggest(s, s->members[i]);
         }

@@ -39,6 +39,7 @@
 
 _Static_assert((int)SWARM_REQUESTS_SERVED == (int)UPLOAD_QUEUE, "one limit");
 _Static_assert((int)SWARM_PEERS_MAX == (int)MEMBERS_MAX, "one limit");
+_Static_assert(MEMBERS_MAX <= PICKER_PEERS, "one numbering of slots");
 
 #define TO(s) STATE_BIT(SWARM_##s)
 static const struct state_rule swarm_rules[] = {
@@ -205,7 +206,7 @@ void swarm_set_membership(struct swarm *s, struct membership *m)
     membership_ref(m);
     membership_unref(s->membership);
     s->membership = m;
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         struct member *o = s->members[i];
 
         if (o == NULL || o->party == INTAKE_NOBODY) {
@@ -226,7 +227,7 @@ void swarm_answer_history(struct swarm *s, uint64_t ticket,
                           const struct peermsg_history *h)
 {
     loop_assert_owner(s->loop);
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         if (s->members[i] != NULL && s->members[i]->heads.ticket == ticket) {
             heads_answer(s->members[i], h);
         }
@@ -263,7 +264,7 @@ static void become_serving(struct swarm *s)
     if (s->state.now == SWARM_FINISHING) {
         state_move(&s->state, SWARM_SERVING);
         swarm_end_dials(s);
-        for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+        for (uint32_t i = 0; i < s->slots; i++) {
             struct member *m = s->members[i];
 
             if (m == NULL) {
@@ -280,7 +281,7 @@ static void become_serving(struct swarm *s)
         s->picker = NULL;
         s->leaf_count = 0;
         intake_flush(s->intake);
-        for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+        for (uint32_t i = 0; i < s->slots; i++) {
             if (s->members[i] != NULL) {
                 (void)member_end_seed(s, s->members[i]);
             }
@@ -306,7 +307,7 @@ static bool sample_all(struct swarm *s, int64_t now_ms)
     throttle_lap(s, s->sampled_ms, now_ms);
     stopwatch_lap(&s->disk_wait, s->sampled_ms, now_ms);
     s->sampled_ms = now_ms;
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         struct member *m = s->members[i];
         struct upload *u = m != NULL ? peer_upload(m->peer) : NULL;
 
@@ -327,7 +328,7 @@ static bool sample_all(struct swarm *s, int64_t now_ms)
 
 static int64_t next_tick(struct swarm *s, bool moves)
 {
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         const struct member *m = s->members[i];
 
         if (m != NULL && !m->was_active) {
@@ -343,7 +344,7 @@ static void on_tick(void *arg)
     int64_t now = loop_now_ms(s->loop);
     bool moves = sample_all(s, now);
 
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         struct member *m = s->members[i];
 
         if (m != NULL && peer_tick(m->peer, now)) {

@@ -154,7 +154,7 @@ static void be_hungry(struct swarm *s)
 /* Does anybody who is connected have what is missing? */
 static bool has_holder(const struct swarm *s)
 {
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         if (s->members[i] != NULL && peer_we_want(s->members[i]->peer)) {
             return true;
         }
@@ -243,7 +243,7 @@ void swarm_seek_holder(struct swarm *s)
 
 void swarm_complain(struct swarm *s)
 {
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         const struct member *m = s->members[i];
 
         if (m != NULL && m->in_picker && m->entry != NULL &&

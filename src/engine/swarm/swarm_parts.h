@@ -230,6 +230,7 @@ struct swarm {
     /* member.c: connections, and the users behind them. */
     struct member *members[MEMBERS_MAX];
     uint32_t member_count;
+    uint32_t slots; /* of `members`; those behind were never used */
     struct party *parties;
     uint32_t party_count, party_room;
     struct map *party_by_id; /* user id -> index + 1 */

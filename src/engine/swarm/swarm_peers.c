@@ -47,7 +47,7 @@ static void doubt(struct swarm *s, const struct endpoint *p)
     if (e == NULL || e->state != BOOK_CONNECTED || book_has_same(e, p)) {
         return;
     }
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         if (s->members[i] != NULL && s->members[i]->entry == e) {
             s->members[i]->has_moved = true;
         }
@@ -80,7 +80,7 @@ static void end_lost(struct swarm *s, const struct endpoint *p)
     int64_t before_ms = loop_now_ms(s->loop) - SWARM_LOST_MS;
     char key[ENDPOINT_KEY];
 
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         struct member *m = s->members[i];
 
         if (m != NULL && m->was_active &&
@@ -125,7 +125,7 @@ void swarm_hurry(struct swarm *s)
 void swarm_moved(struct swarm *s)
 {
     loop_assert_owner(s->loop);
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         struct member *m = s->members[i];
 
         if (m != NULL && peer_is_stranded(m->peer)) {
@@ -143,7 +143,7 @@ bool swarm_refuse_user(struct swarm *s, const char *user, int64_t until_ms)
     loop_assert_owner(s->loop);
     (void)map_put_text(s->refused, user,
                        (void *)(uintptr_t)(until_ms / 1000 + 1));
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         struct member *m = s->members[i];
 
         if (m == NULL || m->party >= s->party_count ||

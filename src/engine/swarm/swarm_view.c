@@ -55,7 +55,7 @@ static enum swarm_reason loading_reason(const struct swarm *s)
 {
     uint32_t holders = 0, choking = 0;
 
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         const struct member *m = s->members[i];
 
         if (m != NULL && m->was_active) {
@@ -122,7 +122,7 @@ static void find_relay(const struct swarm *s, struct swarm_stats *out)
 {
     const struct member *relayed = NULL;
 
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         const struct member *m = s->members[i];
 
         if (m != NULL && m->was_active && peer_we_want(m->peer)) {
@@ -162,7 +162,7 @@ void swarm_get_stats(const struct swarm *s, struct swarm_stats *out)
     out->wasted = s->wasted;
     out->bad_blocks = s->bad_blocks;
     out->unrecorded = s->intake == NULL ? 0 : intake_unrecorded(s->intake);
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         const struct member *m = s->members[i];
 
         if (m != NULL && m->was_active) {
@@ -261,7 +261,7 @@ static void fill_row(const struct swarm *s, const struct member *m,
 
 void swarm_get_peers(const struct swarm *s, struct rows *out)
 {
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         const struct member *m = s->members[i];
 
         if (m != NULL && m->was_active) {
@@ -330,7 +330,7 @@ static void fill_bad(const struct swarm *s, struct event_pieces *out)
 /* How many connected peers have each piece. */
 static void fill_copies(const struct swarm *s, uint8_t *copies)
 {
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         const struct bitfield *have;
         uint32_t piece;
 
@@ -349,7 +349,7 @@ static void fill_copies(const struct swarm *s, uint8_t *copies)
 
 void swarm_get_takers(const struct swarm *s, struct rows *out)
 {
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         const struct member *m = s->members[i];
         const struct upload *u = m != NULL ? peer_upload(m->peer) : NULL;
         struct row_taker *row;

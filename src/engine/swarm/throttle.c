@@ -91,7 +91,7 @@ static void go_on(struct swarm *s, enum speed_direction d)
     struct throttle_turn turns[MEMBERS_MAX];
     size_t count = 0;
 
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         const struct member *m = s->members[i];
 
         if (m != NULL && m->was_active) {
@@ -337,7 +337,7 @@ static void apply_budget(struct swarm *s)
         valve_close(&s->throttle.valves[d]);
         valve_init(&s->throttle.valves[d], b, d, group, s->m->name, s->m->size);
     }
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         if (s->members[i] != NULL && s->members[i]->was_active) {
             throttle_joined(s, s->members[i]);
             timer_start(s->throttle.timer, 0);
@@ -387,7 +387,7 @@ void throttle_lap(struct swarm *s, int64_t begin_ms, int64_t now_ms)
         s->parties[i].spent[SPEED_DOWN] /= 2;
         s->parties[i].spent[SPEED_UP] /= 2;
     }
-    for (uint32_t i = 0; i < MEMBERS_MAX; i++) {
+    for (uint32_t i = 0; i < s->slots; i++) {
         struct member *m = s->members[i];
 
         if (m == NULL || !m->was_active) {

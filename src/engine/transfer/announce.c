@@ -300,7 +300,8 @@ static json_t *pack_item(const uint8_t *hash, const struct announce_item *item,
     json_t *one;
 
     hex_encode(hash, ANNOUNCE_HASH, hex);
-    if (item->left == 0 && event == NULL) {
+    /* A hash alone says "completed" too, and is not answered. */
+    if (item->left == 0 && (event == NULL || strcmp(event, "completed") == 0)) {
         *size += sizeof hex + 2;
         return json_string(hex);
     }

@@ -231,6 +231,8 @@ void transfer_answer_waiters(struct transfer *t, int code, const char *why)
             refuse_copy(t, w->request);
         } else if (w->directory != NULL) {
             start_copy(t, w);
+        } else if ((w->request & CORE_OWN_REQUEST) != 0) {
+            core_reply(t->core, w->request, 0, NULL); /* nobody reads a row */
         } else {
             reply_row(t, w->request, true);
         }
