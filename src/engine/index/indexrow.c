@@ -8,10 +8,11 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "engine/index/pack.h"
 #include "trust/listing.h"
+#include "util/buf.h"
 #include "util/hex.h"
 #include "util/map.h"
-#include "util/mem.h"
 
 enum number {
     STATE,
@@ -50,7 +51,7 @@ enum flag {
     NEEDS_DETAILS = 32,
     HAS_REUSED = 64,
 };
-enum { NUMBER_MAX = 10 /* bytes */, TEXTS = 9 };
+enum { TEXTS = 9 };
 
 static uint64_t flags_of(const struct index_row *r)
 {
@@ -63,7 +64,7 @@ static uint64_t flags_of(const struct index_row *r)
            (r->reused > 0 ? HAS_REUSED : 0U);
 }
 
-static uint8_t *put_numbers(uint8_t *at, const struct index_row *r)
+static void put_numbers(struct buf *out, const struct index_row *r)
 {
     const uint64_t numbers[NUMBERS] = {r->state,
                                        r->run,
@@ -92,14 +93,8 @@ static uint8_t *put_numbers(uint8_t *at, const struct index_row *r)
                                        r->reused};
 
     for (size_t i = 0; i < (r->reused > 0 ? NUMBERS : REUSED); i++) {
-        uint64_t n = numbers[i];
-
-        for (; n >= 0x80; n >>= 7) {
-            *at++ = (uint8_t)(n | 0x80);
-        }
-        *at++ = (uint8_t)n;
+        pack_number(out, numbers[i]);
     }
-    return at;
 }
 
 uint8_t *indexrow_encode(const struct index_row *row, size_t *size)
@@ -114,42 +109,15 @@ uint8_t *indexrow_encode(const struct index_row *row, size_t *size)
         strcmp(row->file_name, row->name) != 0 ? row->file_name : "",
         row->givers != NULL ? row->givers : "",
         row->left_out_summary != NULL ? row->left_out_summary : ""};
-    size_t room = (size_t)NUMBERS * NUMBER_MAX;
-    uint8_t *value, *at;
+    struct buf value;
 
+    buf_init(&value, PACK_MAX);
+    put_numbers(&value, row);
     for (size_t i = 0; i < TEXTS; i++) {
-        room += strlen(texts[i]) + 1;
+        (void)buf_append(&value, texts[i], strlen(texts[i]) + 1);
     }
-    value = mem_alloc(room);
-    at = put_numbers(value, row);
-    for (size_t i = 0; i < TEXTS; i++) {
-        at = (uint8_t *)stpcpy((char *)at, texts[i]) + 1;
-    }
-    *size = (size_t)(at - value);
-    return value;
-}
-
-/* Returns where the texts begin, or NULL. */
-static const uint8_t *get_numbers(const uint8_t *at, const uint8_t *end,
-                                  uint64_t numbers[NUMBERS])
-{
-    numbers[REUSED] = 0;
-    for (size_t i = 0;
-         i < REUSED || (i == REUSED && (numbers[FLAGS] & HAS_REUSED) != 0);
-         i++) {
-        uint64_t n = 0;
-        unsigned shift = 0;
-
-        do {
-            if (at == end || shift >= 64) {
-                return NULL;
-            }
-            n |= (uint64_t)(*at & 0x7f) << shift;
-            shift += 7;
-        } while (*at++ >= 0x80);
-        numbers[i] = n;
-    }
-    return at;
+    *size = buf_length(&value);
+    return value.data;
 }
 
 static bool get_texts(const uint8_t *at, const uint8_t *end,
@@ -214,16 +182,19 @@ bool indexrow_decode(const uint8_t hash[INDEX_HASH], const uint8_t *value,
                      size_t size, struct index_row *out)
 {
     uint64_t n[NUMBERS];
-    const uint8_t *texts =
-        size > 0 ? get_numbers(value, value + size, n) : NULL;
+    struct unpack u = {.at = value, .left = size};
 
-    if (texts == NULL || n[STATE] > INDEX_DAMAGED || n[RUN] > INDEX_STOPPED ||
+    for (size_t i = 0; i < REUSED; i++) {
+        n[i] = unpack_number(&u);
+    }
+    n[REUSED] = (n[FLAGS] & HAS_REUSED) != 0 ? unpack_number(&u) : 0;
+    if (u.has_failed || n[STATE] > INDEX_DAMAGED || n[RUN] > INDEX_STOPPED ||
         n[WISH] > INDEX_NOT_WANTED) {
         return false;
     }
     *out = row_of(n);
     memcpy(out->hash, hash, INDEX_HASH);
-    return get_texts(texts, value + size, out);
+    return get_texts(u.at, value + size, out);
 }
 
 uint64_t indexrow_signature(const struct listing *l)
