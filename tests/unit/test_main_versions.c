@@ -310,15 +310,18 @@ static void a_file_comes_back_from_the_trash(void **state)
     open_items(&s, GLYPH_FULL);
     stage_type(&s, ":trash\r");
     e = reply_to(&s, COMMAND_TRASH, ROWS_TRASH);
-    *(struct row_trash *)rows_add(&e->rows) =
-        (struct row_trash){.name = mem_strdup("recipes"),
-                           .path = mem_strdup("/data/recipes/pea.txt")};
+    for (int day = 2; day > 0; day--) {
+        *(struct row_trash *)rows_add(&e->rows) = (struct row_trash){
+            .name = mem_strdup("recipes"),
+            .path = mem_strdup("/data/recipes/pea.txt"),
+            .place = mem_printf("/trash/%d/recipes/pea.txt", day)};
+    }
     stage_post(&s, e);
     assert_true(stage_shows_at(&s, 40, 12, "pea.txt"));
-    stage_key(&s, KEY_RETURN);
-    stage_key(&s, KEY_RETURN);
+    stage_type(&s, "j\r\r");
     c = stage_take(&s, COMMAND_RESTORE);
-    assert_string_equal(c->path, "/data/recipes/pea.txt");
+    assert_string_equal(c->path, "/trash/1/recipes/pea.txt");
+    assert_string_equal(c->text, "/data/recipes/pea.txt");
     command_free(c);
     stage_close(&s);
 }

@@ -347,7 +347,7 @@ static bool on_trash(struct ui *ui, struct dialog *d, int button)
     struct command c = {.kind = COMMAND_RESTORE};
 
     if (button == FORM_SEND) {
-        c.path = row->path;
+        c.path = row->place; /* its path may have several versions */
         c.text = wording_path(row->path);
         d = form_new(ui, &restore_form, &c);
         d->on_complete = form_complete_path;
