@@ -37,6 +37,18 @@ def folder(lab: Lab, anna: Client, bob: Client) -> None:
     check_download(bob, top)
 
 
+def modes_and_links(lab: Lab, anna: Client, bob: Client) -> None:
+    top = fill(lab.path('tools'), {'a': 1, 'b': 2})
+    os.symlink('a', top + '/link')
+    anna.do('upload_file %s club' % top)
+    os.chmod(top + '/b', 0o755)
+    os.remove(top + '/link')
+    os.symlink('b', top + '/link')
+    check(changes(anna, 'tools') == {('b', 'changed'), ('link', 'changed')}, 'they make a version')
+    anna.do('upload_file %s club' % top)
+    check(not changes(anna, 'tools'), 'and are no change after it')
+
+
 def newer_than_a_copy(lab: Lab, anna: Client, bob: Client) -> None:
     top = fill(lab.path('notes'), {'a': 10, 'b': 20})
     anna.do('upload_file %s club' % top)
@@ -139,7 +151,7 @@ def main() -> None:
     with Lab() as lab:
         anna = lab.member('anna', 'club')
         bob = lab.member('bob', 'club', anna)
-        for part in (folder, newer_than_a_copy, file_and_replace, changed_original,
+        for part in (folder, modes_and_links, newer_than_a_copy, file_and_replace, changed_original,
                      other_computer, killed, rule_6_unreadable_and_ignored):
             part(lab, anna, bob)
 

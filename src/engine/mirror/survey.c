@@ -15,7 +15,9 @@
 #include "engine/store/tree.h"
 #include "util/bitfield.h"
 #include "util/err.h"
+#include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 void survey_add_row(struct rows *rows, enum change_source source,
                     enum change_kind kind, const char *path, const char *from,
@@ -70,6 +72,14 @@ static bool is_same(const struct survey_job *s, struct storage *storage,
                      (r->good == NULL || choice_is_whole(old, r->good));
 }
 
+/* A copy may lie on a disk that has no modes. */
+static bool has_other_mode(const struct item_record *r,
+                           const struct tree_file *f, uint32_t file)
+{
+    return r->is_original &&
+           f->is_executable != r->manifest->files[file].is_executable;
+}
+
 /* `met` gets the numbers of the item's files that were found, plus 1. */
 static void compare_files(struct survey_job *s, const struct carry *c,
                           const struct tree *t, struct bitfield *met)
@@ -85,7 +95,8 @@ static void compare_files(struct survey_job *s, const struct carry *c,
         uint32_t at = carry_at(c, t, f->path);
 
         (void)bitfield_set(met, at);
-        if (at > 0 && !is_same(s, storage, r, f, at - 1)) {
+        if (at > 0 && (has_other_mode(r, f, at - 1) ||
+                       !is_same(s, storage, r, f, at - 1))) {
             add(s, CHANGE_CHANGED, f->path, NULL, f->stamp.size);
         }
     }
@@ -107,22 +118,29 @@ static void compare_extras(struct survey_job *s, const struct carry *c,
                            const struct tree *t)
 {
     const struct item_record *r = c->record;
+    struct map *found = map_new();
     struct stat status;
 
     for (size_t i = 0; i < t->extra_count; i++) {
+        (void)map_put_text(found, t->extras[i].path, &t->extras[i]);
         if (!carry_has(c, t->extras[i].path)) {
             add(s, CHANGE_NEW, t->extras[i].path, NULL, 0);
         }
     }
     for (size_t i = 0; i < r->manifest->extra_count; i++) {
         const char *path = layout_extra(r->layout, r->manifest, i);
+        const struct tree_extra *x = map_get_text(found, path);
 
-        if (r->chosen == NULL && !layout_omits_links(r->layout) &&
-            !tree_is_below(t->held, path) &&
-            beneath_stat(t->dir, path, &status) < 0) {
+        if (x != NULL &&
+            !text_equal(x->target, layout_target(r->layout, r->manifest, i))) {
+            add(s, CHANGE_CHANGED, path, NULL, 0);
+        } else if (r->chosen == NULL && !layout_omits_links(r->layout) &&
+                   !tree_is_below(t->held, path) &&
+                   beneath_stat(t->dir, path, &status) < 0) {
             add(s, CHANGE_REMOVED, path, NULL, 0);
         }
     }
+    map_free(found, NULL);
 }
 
 int survey_run(struct survey_job *s, const struct carry *item, struct err *e)
