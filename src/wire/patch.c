@@ -14,7 +14,7 @@ enum {
     RESULT_MAX = MANIFEST_INFO_MAX + MANIFEST_LAYERS_MAX,
     WINDOW_LOG_MIN = 17,
     /* A renamed file's entry is short: zstd's defaults miss most of them. */
-    MATCH_MIN = 24,     /* bytes */
+    MATCH_MIN = 20, /* bytes; fewer suit runs of renames, more scattered ones */
     MATCH_RATE_LOG = 3, /* at most every 8th position is indexed */
     MATCH_TABLE_LOG_MAX = 22,
 };
