@@ -11,6 +11,7 @@
 #include "engine/store/journal.h"
 #include "engine/store/leaves.h"
 #include "engine/store/storage.h"
+#include "engine/store/storage_choice.h"
 #include "engine/store/storage_sync.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
@@ -72,6 +73,21 @@ static void free_entries(struct logbook_entry *e)
 
 /* ---- On a worker ------------------------------------------------------- */
 
+/* Such a file, as most of an update, is found again without the journal. */
+static bool is_placed(const struct logbook_batch *b, uint32_t piece)
+{
+    const struct manifest *m = content_manifest(b->content);
+    const struct bitfield *placed =
+        storage_choice_placed(content_storage(b->content));
+    uint64_t offset;
+    uint32_t length;
+
+    return placed != NULL &&
+           bitfield_test(placed,
+                         (uint32_t)(manifest_piece(m, piece, &offset, &length) -
+                                    m->files));
+}
+
 /* Open the journal and bring it up to date with what is verified. */
 static int open_journal(struct logbook_batch *b)
 {
@@ -87,7 +103,7 @@ static int open_journal(struct logbook_batch *b)
                       &b->journal, &b->err);
     piece = bitfield_next_set(verified, 0);
     while (rv == 0 && piece != BITFIELD_NONE) {
-        if (!bitfield_test(trusted, piece)) {
+        if (!bitfield_test(trusted, piece) && !is_placed(b, piece)) {
             rv = journal_add(b->journal, piece, &b->err);
         }
         piece = bitfield_next_set(verified, piece + 1);
