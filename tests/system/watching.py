@@ -4,6 +4,8 @@
 each version waits for two quiet seconds."""
 import os
 import shutil
+import threading
+import time
 from concurrent.futures import ThreadPoolExecutor
 from typing import Callable
 
@@ -27,10 +29,20 @@ def wait_told(client: Client, words: str) -> None:
 
 def busy_and_hidden(lab: Lab, anna: Client, bob: Client) -> None:
     top = watch(lab, anna, {'log': 1, '.known/a': 1})
-    fill(top, {'new/dir/file': 5, '.secret': 1, '.known/b': 1})
-    with open(top + '/log', 'ab', buffering=0) as log:
-        wait_for(lambda: log.write(b'x') and 'new/dir/file' in contents(bob, 'top'), 'the new file')
-        check(contents(bob, 'top') == {'log': 1, '.known/a': 1, '.known/b': 1, 'new/dir/file': 5},
+    is_seen = threading.Event()
+    with open(top + '/log', 'ab', buffering=0) as log, ThreadPoolExecutor(1) as pool:
+        def write() -> None:
+            while not is_seen.wait(0.05):
+                log.write(b'x')
+        writer = pool.submit(write)
+        try:
+            fill(top, {'.secret': 1, '.known/b': 1, 'new/dir/file': 5})
+            wait_listed(bob, 'top', '.known/b')
+            seen = wait_listed(bob, 'top', 'new/dir/file')
+        finally:
+            is_seen.set()
+        writer.result()
+        check(seen == {'log': 1, '.known/a': 1, '.known/b': 1, 'new/dir/file': 5},
               'the busy file is as it was, and the new hidden name is left out')
         wait_for(lambda: contents(bob, 'top')['log'] == log.tell(), 'the file, quiet and open')
     wait_told(anna, '.secret')
@@ -97,6 +109,29 @@ def rule_7_mass_deletion_waits(lab: Lab, anna: Client, bob: Client) -> None:
     check(set(wait_listed(bob, 'top', 'c')) == {'a', 'b', 'c'}, 'until it is shared again')
 
 
+def large_folder(lab: Lab, anna: Client, bob: Client) -> None:
+    """It is scanned during the quiet period. The pauses aim at that time; any outcome must hold."""
+    sizes = {'many/%d' % i: 1 for i in range(1000)}
+    top = watch(lab, anna, dict(sizes, a=1))
+    fill(top, {'first': 1})
+    wait_listed(bob, 'top', 'first')
+    make_file(lab.path('outside'), 10)
+    began = time.monotonic()
+    os.link(lab.path('outside'), top + '/linked')
+    time.sleep(0.8)
+    make_file(lab.path('outside'), 20)  # no event tells this
+    was_in_time = time.monotonic() - began < 1.9
+    check(wait_listed(bob, 'top', 'linked')['linked'] == 20 or not was_in_time, 'only when quiet')
+    os.remove(top + '/a')
+    time.sleep(0.5)
+    fill(top, {'a': 2, 'new/dir/file': 3})
+    wait_for(lambda: {'a': 2, 'new/dir/file': 3}.items() <= contents(bob, 'top').items(),
+             'what came after the scan')
+    fill(top, {'last': 1})
+    time.sleep(0.5)
+    anna.stop()  # with status 0, while a scan waits
+
+
 def in_lab(part: Callable[[Lab, Client, Client], None]) -> None:
     with Lab() as lab:
         anna = lab.member('anna', 'club')
@@ -104,9 +139,9 @@ def in_lab(part: Callable[[Lab, Client, Client], None]) -> None:
 
 
 def main() -> None:
-    with ThreadPoolExecutor(4) as pool:
+    with ThreadPoolExecutor(5) as pool:
         list(pool.map(in_lab, [busy_and_hidden, restart_and_unwatch, rule_6_away_is_not_deleted,
-                               rule_7_mass_deletion_waits]))
+                               rule_7_mass_deletion_waits, large_folder]))
 
 
 enter_namespace()

@@ -317,6 +317,7 @@ static void start_hashing(struct sharecmd *s, const char *root_pem)
                       ? s->parent->hash
                       : NULL,
         .recent = s->recent,
+        .is_early = s->is_early,
         .is_private = s->is_private,
         .ops = &sharing_ops,
         .arg = s,
@@ -403,6 +404,7 @@ uint64_t sharecmd_order(struct core *c, const struct sharecmd_order *order)
     s->item_name = mem_strdup(order->name);
     s->is_served = order->top != NULL;
     s->recent = order->recent;
+    s->is_early = order->is_early;
     s->on_left_out = order->on_left_out;
     s->is_private = order->is_private;
     s->keeps_litter = order->keeps_litter;
@@ -521,6 +523,14 @@ bool sharecmd_cancel(struct core *c, uint64_t request)
     }
     cancel(s);
     return true;
+}
+
+void sharecmd_resume(struct core *c, uint64_t order)
+{
+    struct sharecmd *s = map_get(c->shares, &order, sizeof order);
+
+    s->is_early = false;
+    share_resume(s->share);
 }
 
 static void ignore_end(void *arg, int code, const char *text)

@@ -35,6 +35,7 @@ enum {
     STREAK_MAX = 16,       /* times the versions in a row; */
     STREAK_GAP_MS = 10000, /* such a gap ends the row */
     TOLD_MAX = 100,
+    EARLY_FILES = 1000, /* fewer are scanned in no time */
 };
 
 struct item_watch {
@@ -51,7 +52,10 @@ struct item_watch {
     struct map *recent; /* path -> time of its last change */
     struct map *told;   /* a set: paths that were left out */
     struct timer *timer;
+    struct timer
+        *early;     /* begins an order in the quiet period, and ends that */
     uint64_t order; /* under way, or 0 */
+    bool is_early;  /* it waits for the end of the quiet period */
     uint8_t version[INDEX_HASH];
     bool is_due, is_away, is_ended;
     int64_t resume_ms, retry_ms;
@@ -121,6 +125,7 @@ static void watch_free(void *watch)
     sharecmd_abandon(w->core, w->order);
     treewatch_free(w->tree);
     timer_free(w->timer);
+    timer_free(w->early);
     map_free(w->recent, free);
     map_free(w->told, NULL);
     free(w->problem);
@@ -154,10 +159,26 @@ static void set_problem(struct item_watch *w, const char *text)
 
 /* ---- Publishing ---------------------------------------------------------- */
 
+static void drop_early(struct item_watch *w)
+{
+    if (w->is_early) {
+        sharecmd_abandon(w->core, w->order);
+        timer_stop(w->early);
+        w->order = 0;
+        w->is_early = false;
+        timer_start(w->timer, 0);
+    }
+}
+
+/* A burst of changes gets one early order, in its first gap. */
 static void note_change(struct item_watch *w, const char *path)
 {
     int64_t now = loop_now_ms(w->core->loop);
 
+    drop_early(w);
+    if (map_count(w->recent) == 0 || timer_is_running(w->early)) {
+        timer_start(w->early, GATHER_MS);
+    }
     free(map_put_text(w->recent, path, mem_dup(&now, sizeof now)));
     if (!timer_is_running(w->timer)) {
         timer_start(w->timer, SHARE_QUIET_MS + GATHER_MS);
@@ -166,6 +187,7 @@ static void note_change(struct item_watch *w, const char *path)
 
 static void look_in(struct item_watch *w, int64_t delay_ms)
 {
+    drop_early(w);
     w->is_due = true;
     w->resume_ms = loop_now_ms(w->core->loop) + delay_ms;
     timer_start(w->timer, delay_ms);
@@ -197,6 +219,10 @@ static void on_end(void *arg, int code, const char *text)
     const struct index_row *row;
 
     w->order = 0;
+    if (w->is_early) { /* the folder may be in the middle of a change */
+        drop_early(w);
+        return;
+    }
     if (code != P2P_EVERIFY && code != P2P_EAGAIN && code != P2P_ECANCELED) {
         set_problem(w, code != 0 ? text : NULL);
     }
@@ -245,6 +271,7 @@ static void publish(struct item_watch *w, const struct index_row *row)
     const struct sharecmd_order order = {.group = w->group,
                                          .path = w->path,
                                          .recent = w->recent,
+                                         .is_early = w->is_early,
                                          .is_private = dirscan_is_ignored,
                                          .keeps_litter = w->keeps_litter,
                                          .on_left_out = on_left_out,
@@ -277,6 +304,40 @@ static int64_t settle(struct item_watch *w, int64_t now)
     return next;
 }
 
+static bool may_publish(const struct item_watch *w)
+{
+    return !w->is_away && !w->is_blocked && !w->core->is_stopping &&
+           find(w->all, w->group, name_of(w)) == w;
+}
+
+/* A large folder is scanned and hashed during the quiet period. Any further
+ * change drops that work, so at its end the order covers all of `recent`. */
+static void on_early(void *arg)
+{
+    struct item_watch *w = arg;
+    const struct index_row *row =
+        sharing_find_own(w->core, w->group, name_of(w), w->path);
+
+    if (row == NULL || row->files < EARLY_FILES || row->is_withdrawn ||
+        row->run != INDEX_RUN || !may_publish(w) ||
+        (w->is_early && memcmp(row->hash, w->version, INDEX_HASH) != 0)) {
+        drop_early(w);
+    } else if (treewatch_is_busy(
+                   w->tree)) { /* new directories are not heard yet */
+        drop_early(w);
+        timer_start(w->early, GATHER_MS);
+    } else if (w->is_early) {
+        (void)settle(w, INT64_MAX);
+        w->is_due = w->is_early = false;
+        sharecmd_resume(w->core, w->order);
+    } else if (w->order == 0 && !w->is_due && map_count(w->recent) > 0 &&
+               w->resume_ms <= loop_now_ms(w->core->loop) + SHARE_QUIET_MS) {
+        w->is_early = true;
+        timer_start(w->early, SHARE_QUIET_MS);
+        publish(w, row);
+    }
+}
+
 static void on_timer(void *arg)
 {
     struct item_watch *w = arg;
@@ -290,8 +351,7 @@ static void on_timer(void *arg)
     if (next != INT64_MAX) {
         timer_start(w->timer, next - now + GATHER_MS);
     }
-    if (!w->is_due || w->order != 0 || w->is_away || w->is_blocked ||
-        w->core->is_stopping || find(w->all, w->group, name_of(w)) != w ||
+    if (!w->is_due || w->order != 0 || !may_publish(w) ||
         (!w->is_directory && next != INT64_MAX)) {
         return;
     }
@@ -368,6 +428,7 @@ static struct item_watch *begin(struct watches *all,
     w->recent = map_new();
     w->told = map_new();
     w->timer = timer_new(c->loop, on_timer, w);
+    w->early = timer_new(c->loop, on_early, w);
     w->is_away = true; /* until it is seen */
     w->tree =
         treewatch_new(&(struct treewatch_setup){.loop = c->loop,

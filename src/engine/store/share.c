@@ -76,6 +76,7 @@ struct share {
     struct carry *known; /* or NULL */
     uint8_t *parent;
     struct map *recent;
+    int64_t quiet_ms; /* on the wall clock: when an early one goes on; or 0 */
     bool (*is_private)(const char *name);
 
     struct tree tree;
@@ -87,6 +88,7 @@ struct share {
     /* The loop's. */
     uint32_t next_piece;
     unsigned under_way;
+    bool is_early, is_waiting; /* the latter holds a reference */
     uint64_t done;
     int64_t told_ms; /* last on_progress */
     struct err err;  /* the first failure */
@@ -217,7 +219,9 @@ static bool is_piece_length(uint32_t length)
 /* A file that was only renamed is as quiet as its content. */
 static bool is_fresh(const struct share *s, const struct storage_stamp *stamp)
 {
-    int64_t age_ms = clock_wall_ms() - stamp->ctime_ns / 1000000;
+    int64_t now = clock_wall_ms();
+    int64_t age_ms =
+        (now > s->quiet_ms ? now : s->quiet_ms) - stamp->ctime_ns / 1000000;
 
     return age_ms >= 0 && age_ms < SHARE_QUIET_MS &&
            carry_find(s->known, stamp) == 0;
@@ -717,6 +721,9 @@ static void finish_work(void *arg)
     struct chunk *c = arg;
     struct share *s = c->s;
 
+    if (atomic_load(&s->is_cancelled)) {
+        return;
+    }
     if (tree_finish(&s->tree, &c->err) == 0 && keep_entries(s, &c->err) == 0) {
         if (is_unchanged(s)) {
             s->manifest = manifest_ref(s->known->record->manifest);
@@ -840,6 +847,10 @@ static void go_on(struct share *s)
     }
     if (has_ended(s)) {
         end_if_idle(s);
+    } else if (s->under_way == 0 && s->is_early) {
+        s->is_waiting = true;
+        atomic_fetch_add(&s->refs, 1);
+        s->ops->on_progress(s->arg, s->tree.size, s->tree.size);
     } else if (s->under_way == 0) {
         submit(s, mem_calloc(1, sizeof(struct chunk)), finish_work,
                finish_done);
@@ -898,7 +909,10 @@ static void take_watch(struct share *s, const struct share_setup *setup)
     size_t size, cursor = 0;
 
     s->recent = map_new();
-    while (map_next(setup->recent, &cursor, &path, &size) != NULL) {
+    s->is_early = setup->is_early;
+    s->quiet_ms = s->is_early ? clock_wall_ms() + SHARE_QUIET_MS : 0;
+    while (!s->is_early &&
+           map_next(setup->recent, &cursor, &path, &size) != NULL) {
         (void)map_put(s->recent, path, size, s);
     }
     s->is_private = setup->is_private;
@@ -934,7 +948,19 @@ struct share *share_start(const struct share_setup *setup)
     return s;
 }
 
+void share_resume(struct share *s)
+{
+    s->is_early = false;
+    if (s->is_waiting) {
+        s->is_waiting = false;
+        submit(s, mem_calloc(1, sizeof(struct chunk)), finish_work,
+               finish_done);
+        atomic_fetch_sub(&s->refs, 1);
+    }
+}
+
 void share_cancel(struct share *s)
 {
     atomic_store(&s->is_cancelled, true);
+    share_resume(s);
 }

@@ -68,6 +68,9 @@ struct share_setup {
      * are left out. */
     const struct map *recent;
     bool (*is_private)(const char *name);
+    /* The quiet period begins only now: `recent` counts as empty, and the share
+     * waits for share_resume() before it examines the hashed files again. */
+    bool is_early;
     const struct share_ops *ops;
     void *arg;
 };
@@ -77,6 +80,8 @@ struct share_setup {
  * Never NULL; errors come to on_done.
  * When the port is freed everything is released and on_done is not called. */
 struct share *share_start(const struct share_setup *setup);
+
+void share_resume(struct share *s);
 
 /* Give up: on_done(P2P_ECANCELED) follows from the loop. Not after on_done: the
  * share is gone then. */
