@@ -33,13 +33,9 @@ struct index_node {
     char name[];
 };
 
-/* The rows of a large load lie in huge pages, which spares a system call and a
- * page fault for every dozen. The room of removed ones stays unused. */
-enum {
-    BLOCK_AFTER = 4096 /* rows */,
-    HUGE_PAGE = 2 << 20,
-    BLOCK_BYTES = HUGE_PAGE - 64
-};
+/* The rows of a large load lie in blocks, which spares a system call and a page
+ * fault for every dozen. The room of those that are removed stays unused. */
+enum { BLOCK_AFTER = 4096 /* rows */, BLOCK_BYTES = 512 << 10 };
 struct node_block {
     struct node_block *older;
     size_t used;
@@ -578,11 +574,10 @@ static struct index_node *node_new(struct index *x, size_t name_size)
     struct index_node *n;
 
     if (is_in_block && (b == NULL || b->used + size > BLOCK_BYTES)) {
-        b = aligned_alloc(HUGE_PAGE, HUGE_PAGE);
-        b = b != NULL ? b : mem_alloc(HUGE_PAGE);
-        (void)madvise(b, HUGE_PAGE, MADV_HUGEPAGE);
+        b = mem_alloc(sizeof *b);
 #ifdef MADV_POPULATE_WRITE
-        (void)madvise(b, HUGE_PAGE, MADV_POPULATE_WRITE);
+        (void)madvise((void *)((uintptr_t)b & ~(uintptr_t)4095), sizeof *b,
+                      MADV_POPULATE_WRITE);
 #endif
         b->older = x->block;
         b->used = 0;
