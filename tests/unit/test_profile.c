@@ -22,6 +22,7 @@
 #include "lib/signin.h"
 #include "util/contact.h"
 #include "util/err.h"
+#include "util/fd.h"
 #include "util/mem.h"
 
 struct fixture {
@@ -263,6 +264,29 @@ static void profile_add_pin_replaces(void **state)
     free(path);
 }
 
+/* Both changes keep the size of the file. */
+static void profile_open_tells_edit_from_damage(void **state)
+{
+    static const struct {
+        const char *text;
+        unsigned port;
+    } cases[] = {{"7001\n", 7000},
+                 {"7\xff\xff"
+                  "0\n",
+                  7000},
+                 {"7003\n", 7003}};
+    struct fixture *f = *state;
+    char *path = mem_printf("%s/port", f->dir);
+
+    assert_int_equal(profile_save_port(f->p, 7000, &(struct err){0}), 0);
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        assert_int_equal(fd_replace_file(path, cases[i].text, 5, 0600), 0);
+        open_again(f);
+        assert_int_equal(profile_port(f->p), cases[i].port);
+    }
+    free(path);
+}
+
 /* The trackers of the last time come back in their order, with their pins. */
 static void profile_save_trackers_lasts(void **state)
 {
@@ -348,8 +372,9 @@ int main(void)
         T(profile_open_twice),          T(profile_open_impossible),
         T(profile_set_identity_lasts),  T(profile_log_out_after_the_note),
         T(profile_open_old_or_damaged), T(profile_set_identity_no_room),
-        T(profile_add_pin_replaces),    T(profile_save_trackers_lasts),
-        T(profile_added_trackers_last), T(profile_save_port_lasts),
+        T(profile_add_pin_replaces),    T(profile_open_tells_edit_from_damage),
+        T(profile_save_trackers_lasts), T(profile_added_trackers_last),
+        T(profile_save_port_lasts),
     };
 #undef T
 

@@ -120,8 +120,25 @@ static int save_small(const struct profile *p, const char *name,
     return rv;
 }
 
-/* Damage empties a file or keeps its size. Any other change is taken for an
- * edit, or for the work of release 0.1. */
+/* Damage empties a file, flips a bit, or leaves bytes that nobody types. Any
+ * other change is taken for an edit, or for the work of release 0.1. */
+static bool is_edited(const uint8_t *data, size_t size, const uint8_t *copy,
+                      size_t copy_size)
+{
+    int bits = 0;
+
+    if (size != copy_size) {
+        return size > 0;
+    }
+    for (size_t i = 0; i < size; i++) {
+        if (data[i] != '\n' && (data[i] < ' ' || data[i] > '~')) {
+            return false;
+        }
+        bits += __builtin_popcount(data[i] ^ copy[i]);
+    }
+    return bits > 1;
+}
+
 static void check_small(const struct profile *p, const char *name)
 {
     char *path = path_of(p, name);
@@ -130,8 +147,8 @@ static void check_small(const struct profile *p, const char *name)
 
     (void)profiledb_get(p->db, PROFILEDB_FILES, name, strlen(name), &copy,
                         &copy_size);
-    if (fd_read_file(path, PROFILE_FILE_MAX, &data, &size) == 0 && size > 0 &&
-        size != copy_size) {
+    if (fd_read_file(path, PROFILE_FILE_MAX, &data, &size) == 0 &&
+        is_edited(data, size, copy, copy_size)) {
         profiledb_put(p->db, PROFILEDB_FILES, name, strlen(name), data, size);
     } else if (data != NULL && copy == NULL) {
         profiledb_report(p->db, _("%s was damaged, and is deleted"), path);
