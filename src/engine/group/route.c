@@ -97,6 +97,20 @@ int64_t route_time(const struct core *c, const char *label)
     return session_time(c->session, r.pin);
 }
 
+bool route_lacks(const struct core *c, const char *pin, enum ability ability)
+{
+    for (size_t i = 0; c->session != NULL && i < session_count(c->session);
+         i++) {
+        const struct uplink *u = session_uplink(c->session, i);
+
+        if (u != NULL && text_equal(uplink_known_pin(u), pin) &&
+            uplink_lacks(u, ability)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 int64_t route_heard_ms(const struct core *c, const char *label)
 {
     struct route r = route_of(c, label);

@@ -10,6 +10,7 @@
 
 #include "engine/tracker/session.h"
 #include "util/text.h"
+#include "util/package.h"
 
 struct core;
 struct group;
@@ -36,6 +37,9 @@ int64_t route_time(const struct core *c, const char *label);
 
 /* uplink_heard_ms() of the address of that tracker that was heard last. */
 int64_t route_heard_ms(const struct core *c, const char *label);
+
+/* Is a tracker with this pin connected that lacks `ability`? */
+bool route_lacks(const struct core *c, const char *pin, enum ability ability);
 
 /* As session_call() and session_write(); a parameter "group" becomes the name.
  */

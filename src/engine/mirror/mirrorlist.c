@@ -95,12 +95,10 @@ void mirrorlist_delete(struct profiledb *db,
 
 bool mirrorlist_has(struct profiledb *db, const struct mirrorlist_entry *entry)
 {
-    uint8_t *value = NULL;
     size_t size;
     char *key = key_of(entry, &size);
-    int rv = profiledb_get(db, PROFILEDB_SERVED, key, size, &value, NULL);
+    int rv = profiledb_get(db, PROFILEDB_SERVED, key, size, NULL, NULL);
 
-    free(value);
     free(key);
     return rv == 0;
 }

@@ -149,13 +149,11 @@ int place_check_mounted(struct profiledb *db, const char *path, struct err *e)
 static void remember(struct profiledb *db, const char *point)
 {
     char *key = mem_printf(KEY "%s", point);
-    uint8_t *value = NULL;
 
-    if (profiledb_get(db, PROFILEDB_META, key, strlen(key), &value, NULL) < 0) {
+    if (profiledb_get(db, PROFILEDB_META, key, strlen(key), NULL, NULL) < 0) {
         profiledb_put(db, PROFILEDB_META, key, strlen(key), "", 0);
         atomic_fetch_add(&points_remembered, 1);
     }
-    free(value);
     free(key);
 }
 

@@ -4,7 +4,6 @@
 #include "engine/swarm/fetch.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #include "crypto/random.h"
 #include "engine/disk/disk.h"

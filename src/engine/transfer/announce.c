@@ -229,28 +229,14 @@ static void note_refusal(struct announce_tracker *k, const char *reason)
     }
 }
 
-static bool is_old(const struct announce_tracker *k)
-{
-    const struct session *s = k->announce->core->session;
-
-    for (size_t i = 0; i < session_count(s); i++) {
-        const struct uplink *u = session_uplink(s, i);
-
-        if (u != NULL && text_equal(uplink_known_pin(u), k->pin) &&
-            uplink_lacks(u, ABILITY_ITEM_PAGES)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* A tracker of 0.1 says nothing as long as it takes one item of a call. */
 static void check_refusal(struct announce_tracker *k, json_t *result)
 {
     const char *message = json_string_value(
         json_object_get(json_object_get(result, "refused"), "message"));
 
-    if (message == NULL && k->items > ANNOUNCE_OLD_LIMIT && is_old(k)) {
+    if (message == NULL && k->items > ANNOUNCE_OLD_LIMIT &&
+        route_lacks(k->announce->core, k->pin, ABILITY_ITEM_PAGES)) {
         message = "too many items are announced"; /* as when it takes none */
     }
     if (message != NULL) {

@@ -105,25 +105,9 @@ int publication_check(struct core *c, const char *group, struct err *e)
     return 0;
 }
 
-static bool lacks(const struct core *c, const char *group, enum ability ability)
-{
-    struct route r = route_of(c, group);
-
-    for (size_t n = 0; c->session != NULL && n < session_count(c->session);
-         n++) {
-        const struct uplink *u = session_uplink(c->session, n);
-
-        if (u != NULL && text_equal(uplink_known_pin(u), r.pin) &&
-            uplink_lacks(u, ability)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 bool publication_has_old_tracker(const struct core *c, const char *group)
 {
-    return lacks(c, group, ABILITY_LARGE_FOLDERS);
+    return route_lacks(c, route_of(c, group).pin, ABILITY_LARGE_FOLDERS);
 }
 
 int publication_sign(struct core *c, const char *group,
@@ -596,7 +580,8 @@ static struct publication *start(struct core *c, enum publication_kind kind,
     p->parts = json_array();
     if (base != NULL) {
         p->base = manifest_ref(base);
-        p->step = lacks(c, group, ABILITY_VERSIONS)   ? VERSION_STORING
+        p->step = route_lacks(c, route_of(c, group).pin, ABILITY_VERSIONS)
+                      ? VERSION_STORING
                   : manifest_size(base) >= PATCH_FROM ? VERSION_PATCH
                                                       : VERSION_WHOLE;
     }

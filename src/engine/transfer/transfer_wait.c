@@ -21,7 +21,6 @@
 #include "engine/tracker/session.h"
 #include "engine/transfer/announce.h"
 #include "engine/transfer/transfer_names.h"
-#include "engine/transfer/transfer_missing.h"
 #include "engine/transfer/transfer_stage.h"
 #include "engine/transfer/transfer_view.h"
 #include "net/loop.h"
