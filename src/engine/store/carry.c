@@ -37,6 +37,17 @@ struct carry *carry_load(struct profiledb *db, const uint8_t hash[32])
     c = mem_alloc(sizeof *c);
     *c = (struct carry){db, r, map_new(), map_new(),
                         tree_collect_paths(r->manifest, false)};
+    return c;
+}
+
+/* A tree that has not changed is compared in order, without the maps. */
+static const struct carry *mapped(const struct carry *c)
+{
+    const struct item_record *r = c->record;
+
+    if (map_count(c->paths) > 0) {
+        return c;
+    }
     for (size_t i = 0; i < r->manifest->file_count; i++) {
         struct manifest_file *f = &r->manifest->files[i];
 
@@ -64,7 +75,7 @@ static uint32_t source_of(const struct carry *c, const struct manifest_file *f)
 
 bool carry_has(const struct carry *c, const char *path)
 {
-    return map_get_text(c->paths, path) != NULL ||
+    return map_get_text(mapped(c)->paths, path) != NULL ||
            map_get_text(c->others, path) != NULL;
 }
 
@@ -73,13 +84,24 @@ uint32_t carry_at(const struct carry *c, const struct tree *t, const char *path)
     if (!t->is_directory || !c->record->manifest->is_directory) {
         return t->is_directory == c->record->manifest->is_directory;
     }
-    return source_of(c, map_get_text(c->paths, path));
+    return source_of(c, map_get_text(mapped(c)->paths, path));
+}
+
+static uint32_t source_at(const struct carry *c, const struct tree *t, size_t i)
+{
+    const struct manifest *m = c->record->manifest;
+
+    return t->is_directory && m->is_directory && i < m->file_count &&
+                   strcmp(layout_file(c->record->layout, m, i),
+                          t->files[i].path) == 0
+               ? (uint32_t)i + 1
+               : carry_at(c, t, t->files[i].path);
 }
 
 uint32_t carry_find(const struct carry *c, const struct storage_stamp *stamp)
 {
-    uint32_t n =
-        source_of(c, map_get(c->inodes, &stamp->inode, sizeof stamp->inode));
+    uint32_t n = source_of(
+        c, map_get(mapped(c)->inodes, &stamp->inode, sizeof stamp->inode));
 
     return n > 0 && storage_stamp_equal(&c->record->stamps[n - 1], stamp) ? n
                                                                           : 0;
@@ -99,7 +121,9 @@ bool carry_is_decayed(const struct carry *c, const char *path,
 {
     const struct item_record *r = c->record;
     const struct manifest_file *f =
-        r->good != NULL ? map_get_text(c->paths, path) : NULL;
+        r->good != NULL && !bitfield_is_full(r->good)
+            ? map_get_text(mapped(c)->paths, path)
+            : NULL;
 
     return f != NULL && !choice_is_whole(f, r->good) &&
            f->size == stamp->size && f->mtime == stamp->mtime_ns / NS_PER_S &&
@@ -112,9 +136,9 @@ static uint32_t find_source(const struct carry *c, const struct tree *t,
                             struct tree_file *f, bool has_inodes)
 {
     const struct item_record *r = c->record;
-    uint32_t at = carry_at(c, t, f->path);
+    uint32_t at = source_at(c, t, (size_t)(f - t->files));
     struct storage_stamp now = f->stamp;
-    uint32_t moved = has_inodes ? carry_find(c, &now) : 0;
+    uint32_t moved;
 
     now.ctime_ns = has_inodes ? now.ctime_ns : 0;
     if (at > 0 && is_intact(r, at - 1) &&
@@ -123,6 +147,7 @@ static uint32_t find_source(const struct carry *c, const struct tree *t,
         f->stamp = now;
         return at;
     }
+    moved = has_inodes ? carry_find(c, &now) : 0;
     return moved > 0 && is_intact(r, moved - 1) &&
                    (at == 0 || r->stamps[at - 1].inode != now.inode)
                ? moved
@@ -208,10 +233,11 @@ static void keep_files(struct absence *a)
     struct bitfield *moved = bitfield_new((uint32_t)m->file_count + 1);
 
     for (size_t i = 0; i < a->tree->count; i++) {
-        const struct tree_file *f = &a->tree->files[i];
-
-        (void)bitfield_set(here, carry_at(c, a->tree, f->path));
-        (void)bitfield_set(moved, carry_find(c, &f->stamp));
+        (void)bitfield_set(here, source_at(c, a->tree, i));
+    }
+    (void)bitfield_set(here, 0);
+    for (size_t i = 0; i < a->tree->count && !bitfield_is_full(here); i++) {
+        (void)bitfield_set(moved, carry_find(c, &a->tree->files[i].stamp));
     }
     for (uint32_t i = 0; i < m->file_count; i++) {
         if (bitfield_test(here, i + 1)) {

@@ -22,7 +22,7 @@ enum {
 struct carry {
     struct profiledb *db;
     struct item_record *record;
-    struct map *paths;  /* local path -> struct manifest_file */
+    struct map *paths;  /* local path -> struct manifest_file; filled at need */
     struct map *inodes; /* the same by inode */
     struct map *others; /* a set: links and directories */
 };
