@@ -28,6 +28,7 @@
 #include "engine/tracker/session.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/publication.h"
+#include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_row.h"
 #include "engine/transfer/transfer_view.h"
 #include "msgq/leftout.h"
@@ -111,31 +112,20 @@ static void on_hashed_again(struct sharecmd *s)
     offer(s, equal);
 }
 
-/* Of the item that is here under this name, or NULL; it is not opened. */
-static struct manifest *held_manifest(const struct sharecmd *s)
+/* The item that is here under this name, or NULL. */
+static const struct index_row *held_row(const struct sharecmd *s)
 {
-    const struct index_row *row =
-        !s->is_served ? transfer_row_named(s->core, s->group, s->manifest->name)
-        : s->has_old  ? index_get(s->core->index, s->replaces)
-                      : NULL;
-    struct manifest *m = NULL;
-    struct item_record *r;
-    struct err e = {0};
-
-    if (row != NULL && row->transfer != NULL) {
-        m = manifest_ref(transfer_manifest(row->transfer));
-    } else if (row != NULL && item_load(profile_db(s->core->profile), row->hash,
-                                        &r, &e) == 0) {
-        m = manifest_ref(r->manifest);
-        item_record_free(r);
-    }
-    return m;
+    return !s->is_served
+               ? transfer_row_named(s->core, s->group, s->manifest->name)
+           : s->has_old ? index_get(s->core->index, s->replaces)
+                        : NULL;
 }
 
-static void find_namesake(struct sharecmd *s)
+static void search_namesake(struct sharecmd *s, const struct index_row *row)
 {
     bool is_served = s->is_served;
-    struct manifest *held = held_manifest(s);
+    struct manifest *held =
+        row != NULL ? transfer_read_manifest(s->core, row) : NULL;
     struct namesake_setup setup = {
         .core = s->core,
         .group = s->group,
@@ -156,6 +146,20 @@ static void find_namesake(struct sharecmd *s)
         namesake_start(&setup, &s->search);
     }
     manifest_free(held);
+}
+
+static void find_namesake(void *arg)
+{
+    struct sharecmd *s = arg;
+    const struct index_row *row = held_row(s);
+
+    if (s->is_looking && !sharing_go_on(s)) {
+        return;
+    }
+    s->is_looking = transfer_read_first(s->core, row, find_namesake, s);
+    if (!s->is_looking) {
+        search_namesake(s, row);
+    }
 }
 
 /* A .torrent that was made for the group keeps its hash, so that the program
