@@ -982,6 +982,45 @@ static void picker_pick_two_million_pieces(void **state)
     bitfield_free(none);
 }
 
+static uint32_t size_of_small(const void *arg, uint32_t piece)
+{
+    (void)arg, (void)piece;
+    return 1000;
+}
+
+static void picker_pick_neighbours_unless_commoner(void **state)
+{
+    enum { FILES = 4096 };
+    struct bitfield *none = bitfield_new(FILES), *all = bitfield_new(FILES);
+    struct picker *p =
+        picker_new(&(struct picker_setup){.piece_count = FILES,
+                                          .piece_length = LENGTH,
+                                          .piece_size = size_of_small,
+                                          .have = none,
+                                          .seed = 1});
+    struct picker_block out[BATCH];
+    unsigned jumps = 0;
+    uint32_t common;
+
+    (void)state;
+    bitfield_set_all(all);
+    picker_add_peer(p, 0, all);
+    picker_add_peer(p, 1, none);
+    assert_int_equal(picker_pick(p, 0, all, 0, out, BATCH), BATCH);
+    for (size_t i = 1; i < BATCH; i++) {
+        jumps += out[i].piece != out[i - 1].piece + 1;
+    }
+    assert_in_range(jumps, 0, 1);
+    common = out[BATCH - 1].piece + 1;
+    picker_peer_has(p, 1, common);
+    assert_int_equal(picker_pick(p, 0, all, 0, out, 1), 1);
+    assert_int_not_equal(out[0].piece, common);
+    picker_check(p);
+    picker_free(p);
+    bitfield_free(all);
+    bitfield_free(none);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -989,6 +1028,7 @@ int main(void)
         cmocka_unit_test(picker_pick_rarest_first),
         cmocka_unit_test(picker_peer_has_changes_order),
         cmocka_unit_test(picker_pick_ties_are_random),
+        cmocka_unit_test(picker_pick_neighbours_unless_commoner),
         cmocka_unit_test(picker_pick_whole_pieces),
         cmocka_unit_test(picker_pick_sequential),
         cmocka_unit_test(picker_pick_short_tail),

@@ -29,7 +29,9 @@ enum {
      * because what is partly loaded costs memory and cannot be shared yet. */
     OPEN_BYTES = 64 * 1024 * 1024,
     OPEN_PIECES = 8,
-    SUGGESTED = 64, /* pieces that are remembered for a peer */
+    SUGGESTED = 64,   /* pieces that are remembered for a peer */
+    NEIGHBOURS = 128, /* small files that are requested together */
+    SMALL_FILE = 4 * PICKER_BLOCK,
 };
 #define NO_PIECE BITFIELD_NONE
 #define NO_BLOCK LOAD_NO_BLOCK
@@ -43,8 +45,9 @@ struct picker_peer {
     bool is_seed;     /* counted in picker.seeds */
     uint32_t current; /* piece it works on, or NO_PIECE */
     uint32_t requests;
-    uint64_t rate;            /* bytes per second at its last pick; 0 unknown */
-    uint32_t *suggested;      /* a ring of SUGGESTED; NULL: none yet */
+    uint32_t neighbour;  /* of the small file begun last, plus 1; 0: none */
+    uint64_t rate;       /* bytes per second at its last pick; 0 unknown */
+    uint32_t *suggested; /* a ring of SUGGESTED; NULL: none yet */
     uint32_t suggested_count; /* since ever */
 };
 
@@ -453,6 +456,23 @@ static bool is_idle(const struct picker *p)
     return i == p->load_count;
 }
 
+/* Among equally rare pieces a small file's neighbour goes first: files in
+ * random order miss every cache, on both disks and in memory. */
+static uint32_t find_rare(struct picker *p, const struct picker_peer *who,
+                          const struct bitfield *have, uint32_t lowest)
+{
+    uint32_t piece = rarity_find(p->rarity, have, lowest);
+    uint32_t next = who->neighbour - 1;
+
+    return piece != NO_PIECE && next < p->pieces &&
+                   rarity_is_candidate(p->rarity, next) &&
+                   bitfield_test(have, next) &&
+                   rarity_count(p->rarity, next) ==
+                       rarity_count(p->rarity, piece)
+               ? next
+               : piece;
+}
+
 static uint32_t find_beside_suggested(struct picker *p, uint32_t peer,
                                       const struct bitfield *have)
 {
@@ -465,9 +485,9 @@ static uint32_t find_beside_suggested(struct picker *p, uint32_t peer,
     if (picker_is_first_holder(p, peer)) {
         return is_idle(p) ? rarity_find(p->rarity, have, 0) : NO_PIECE;
     }
-    piece = rarity_find(p->rarity, have, 1); /* others bring the rarest */
+    piece = find_rare(p, who, have, 1); /* others bring the rarest */
     return piece != NO_PIECE || !who->is_seed ? piece
-                                              : rarity_find(p->rarity, have, 0);
+                                              : find_rare(p, who, have, 0);
 }
 
 static uint32_t find_new(struct picker *p, uint32_t peer,
@@ -484,7 +504,7 @@ static uint32_t find_new(struct picker *p, uint32_t peer,
     if (who->suggested != NULL) {
         return find_beside_suggested(p, peer, have);
     }
-    return rarity_find(p->rarity, have, who->is_seed ? 0 : 1);
+    return find_rare(p, who, have, who->is_seed ? 0 : 1);
 }
 
 static bool is_crowded(const struct picker *p)
@@ -523,7 +543,12 @@ static struct load *choose(struct picker *p, uint32_t peer,
         (l != NULL && p->is_sequential && l->piece < piece)) {
         return l;
     }
-    return load_start(p, piece);
+    l = load_start(p, piece);
+    p->peers[peer].neighbour =
+        l->size <= SMALL_FILE && l->size < p->piece_length
+            ? piece - piece % NEIGHBOURS + (piece + 1) % NEIGHBOURS + 1
+            : 0;
+    return l;
 }
 
 /* Where `peer` begins in a load: a helper leaves the front half to the one who
