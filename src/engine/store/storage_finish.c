@@ -278,15 +278,16 @@ static void renew_ctime(const struct storage *s, int dir, const char *path,
 }
 
 /* `stamp` is from before it is hashed: what comes later is noticed by it. */
-static int complete_file(struct storage *s, int dir, size_t file,
-                         struct storage_stamp *stamp, struct err *e)
+static int complete_file(struct storage *s, struct beneath_cache *cache,
+                         int dir, size_t file, struct storage_stamp *stamp,
+                         struct err *e)
 {
     const struct manifest_file *f = &s->m->files[file];
     char *path = storage_relative_path(s, file);
     struct stat status;
     int rv = f->size == 0 ? make_empty(s, dir, file, path, e) : 0;
 
-    if (rv == 0 && beneath_stat(dir, path, &status) < 0) {
+    if (rv == 0 && beneath_stat_next(cache, dir, path, &status) < 0) {
         rv = STORAGE_FAIL(s, _("cannot examine %s/%s"), path, e);
     }
     if (rv == 0) {
@@ -315,6 +316,7 @@ static int complete_files(struct storage *s, struct err *e)
 {
     struct storage_stamp *stamps =
         mem_calloc(s->m->file_count + 1, sizeof *stamps);
+    struct beneath_cache cache = {0};
     int dir = storage_open_directory(s, e);
     int rv = dir < 0 ? dir : 0;
     size_t i;
@@ -327,11 +329,12 @@ static int complete_files(struct storage *s, struct err *e)
     }
     for (i = 0; i < s->m->file_count && rv == 0; i++) {
         if (storage_is_pending(s, i)) {
-            rv = complete_file(s, dir, i, &stamps[i], e);
+            rv = complete_file(s, &cache, dir, i, &stamps[i], e);
         } else if (choice_has(s->chosen, i)) {
             stamps[i] = s->stamps[i];
         }
     }
+    beneath_cache_close(&cache);
     if (rv == 0 && s->m->extra_count > 0 && s->chosen == NULL) {
         char *part = storage_part_name(s);
 

@@ -855,17 +855,20 @@ int tree_open(struct tree *t, size_t file, int *fd, struct err *e)
 
 int tree_finish(struct tree *t, struct err *e)
 {
+    struct beneath_cache cache = {0};
     int rv = 0;
 
     for (size_t i = 0; i < t->count && rv == 0; i++) {
         struct stat status;
 
         if (!has_failed(t, i) && t->files[i].source == 0) {
-            rv = beneath_stat(t->dir, t->files[i].path, &status) < 0
-                     ? fail_call(t, i, e)
-                     : compare_stamp(t, i, &status, e);
+            rv =
+                beneath_stat_next(&cache, t->dir, t->files[i].path, &status) < 0
+                    ? fail_call(t, i, e)
+                    : compare_stamp(t, i, &status, e);
         }
     }
+    beneath_cache_close(&cache);
     return rv == 0 ? drop_failed_files(t, e) : rv;
 }
 
