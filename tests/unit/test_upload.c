@@ -193,11 +193,43 @@ static void upload_fills_a_fast_line_at_once(void **state)
     lab_free(l);
 }
 
+static bool has_sent_all(void *arg)
+{
+    struct taker *t = arg;
+
+    take(t, PIECE);
+    return upload_is_idle(t->upload);
+}
+
+/* More of them fit in a run than in one read. */
+static void upload_serves_many_short_adjacent_blocks(void **state)
+{
+    enum { SHORT = 100, COUNT = 3 * RUN_PARTS };
+    struct lab *l = lab_new();
+    struct taker t = {0};
+
+    (void)state;
+    start(l, &t);
+    upload_pump(t.upload);
+    assert_true(lab_run(l, has_sent_all, &t, 600000));
+    for (uint32_t i = 0; i < COUNT; i++) {
+        assert_int_equal(
+            upload_request(t.upload, 0, i * SHORT, SHORT, clock_now_ms()), 0);
+    }
+    upload_pump(t.upload);
+    assert_true(lab_run(l, has_sent_all, &t, 600000));
+    assert_int_equal(upload_total(t.upload),
+                     ASKED * PEERMSG_BLOCK + COUNT * SHORT);
+    stop(&t);
+    lab_free(l);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(upload_keeps_little_on_the_way),
         cmocka_unit_test(upload_fills_a_fast_line_at_once),
+        cmocka_unit_test(upload_serves_many_short_adjacent_blocks),
     };
 
     return cmocka_run_group_tests_name("engine/upload", tests, NULL, NULL);

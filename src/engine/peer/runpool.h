@@ -15,7 +15,8 @@ enum {
                           16-way hash */
     RUN_BLOCK = 16384, /* bytes of a block */
     RUN_BYTES = RUN_BLOCKS * RUN_BLOCK,
-    RUN_GAP = 13, /* bytes in front of a block on the wire */
+    RUN_PARTS = 64, /* short blocks in one job: those of small files */
+    RUN_GAP = 13,   /* bytes in front of a block on the wire */
     RUN_ROOM = RUN_BLOCKS * (RUN_BLOCK + RUN_GAP),
     RUNPOOL_KEPT = 64, /* most free buffers kept: 16 MiB */
 };

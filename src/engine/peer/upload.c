@@ -20,6 +20,7 @@
 #include "util/bitfield.h"
 #include "util/buf.h"
 #include "util/err.h"
+#include "util/fd.h"
 #include "util/mem.h"
 #include "util/ratelimit.h"
 #include "wire/manifest.h"
@@ -35,7 +36,8 @@ struct send {
     struct content *content; /* referenced */
     struct hashes *hashes;   /* referenced */
     uint8_t *buffer;
-    struct upload_ask asks[RUN_BLOCKS];
+    int dir; /* for storage_read_next() */
+    struct upload_ask asks[RUN_PARTS];
     unsigned count;
     size_t size;    /* bytes with headers */
     size_t bytes;   /* bytes of payload */
@@ -207,7 +209,8 @@ static unsigned stretch(const struct upload_ask *asks, unsigned first,
 {
     unsigned i = first + 1;
 
-    while (i < count && is_next(&asks[i - 1], &asks[i])) {
+    while (i < count && i - first < RUN_BLOCKS &&
+           is_next(&asks[i - 1], &asks[i])) {
         i++;
     }
     return i - first;
@@ -229,7 +232,8 @@ static int read_blocks(struct send *s, uint32_t begin, struct iovec *parts,
 
     if (is_verified(s->content, s->piece)) {
         rv = may_wait
-                 ? storage_read(from, s->piece, begin, parts, count, &e)
+                 ? storage_read_next(from, &s->dir, s->piece, begin, parts,
+                                     count, &e)
                  : storage_read_cached(from, s->piece, begin, parts, count);
     }
     if (rv == 0) {
@@ -272,10 +276,12 @@ static void read_run(struct send *s, bool may_wait)
     unsigned count;
 
     s->code = 0;
+    s->dir = -1;
     for (unsigned i = 0; i < s->count && s->code == 0; i += count) {
         count = stretch(s->asks, i, s->count);
         at = read_stretch(s, s->asks + i, count, at, may_wait);
     }
+    fd_close(s->dir);
 }
 
 static void run_work(void *arg)
@@ -369,7 +375,8 @@ static void run_released(void *arg)
     upload_pump(u);
 }
 
-/* The piece is taken back first, so that the rejections are no surprise. */
+/* A bad piece is taken back first, so that its rejections are no surprise. The
+ * other pieces of its run get another turn. */
 static void refuse_run(struct upload *u, struct send *s)
 {
     if (s->is_bad) {
@@ -383,7 +390,13 @@ static void refuse_run(struct upload *u, struct send *s)
     }
     forget_run(u, s);
     for (unsigned i = 0; i < s->count; i++) {
-        reject(u, &s->asks[i]);
+        if (s->is_bad && s->asks[i].piece != s->piece && !u->choked &&
+            u->count < UPLOAD_QUEUE) {
+            *queued(u, u->count) = s->asks[i];
+            u->count++;
+        } else {
+            reject(u, &s->asks[i]);
+        }
     }
     runpool_give(u->pool, s->buffer, s->size);
     send_free(s);
@@ -417,13 +430,16 @@ static void run_done(void *arg)
 static void gather(struct upload *u, struct send *s, unsigned most)
 {
     while (u->count > 0) {
+        size_t size = queued(u, 0)->length + PEERMSG_PIECE_HEADER;
         unsigned more = 1;
 
         while (more < most && more < u->count &&
                is_next(queued(u, more - 1), queued(u, more))) {
+            size += queued(u, more)->length + PEERMSG_PIECE_HEADER;
             more++;
         }
-        if (s->count + more > most ||
+        if (s->count + more > RUN_PARTS ||
+            s->size + size > (size_t)most * (RUN_BLOCK + RUN_GAP) ||
             (s->count > 0 && !(is_verified(u->content, u->last.piece) &&
                                is_verified(u->content, queued(u, 0)->piece)))) {
             return; /* a bad piece takes no other with it */

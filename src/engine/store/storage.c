@@ -350,6 +350,60 @@ int storage_read(struct storage *s, uint32_t piece, uint32_t offset,
     return read_parts(s, piece, offset, parts, count, READ_CHECKED, e);
 }
 
+static int keep_directory(const struct storage *s, int *dir)
+{
+    *dir = *dir >= 0 ? *dir : storage_open_directory(s, NULL);
+    return *dir;
+}
+
+static bool has_stamp(struct storage *s, size_t file, const struct stat *status)
+{
+    struct storage_stamp now;
+    bool is_same;
+
+    storage_stamp_of(s, status, &now);
+    pthread_mutex_lock(&s->lock);
+    is_same = s->stamps != NULL &&
+              storage_stamp_compare(&s->stamps[file], &now) != STAMP_CHANGED;
+    pthread_mutex_unlock(&s->lock);
+    return is_same;
+}
+
+/* A file of one block needs no place among the open files. False when in
+ * doubt: storage_read() says what is wrong. */
+static bool read_whole(struct storage *s, int *dir, size_t file,
+                       struct iovec part)
+{
+    struct stat status;
+    char *path;
+    bool is_read;
+    int fd;
+
+    if (!s->m->is_directory || !atomic_load(&s->is_complete) ||
+        part.iov_len != s->m->files[file].size || keep_directory(s, dir) < 0) {
+        return false;
+    }
+    path = storage_final_path(s, file);
+    fd = beneath_open_file(*dir, path, O_RDONLY, &status);
+    is_read = fd >= 0 && has_stamp(s, file, &status) &&
+              fd_preadv_all(fd, &part, 1, 0) == 0;
+    fd_close(fd);
+    free(path);
+    return is_read;
+}
+
+int storage_read_next(struct storage *s, int *dir, uint32_t piece,
+                      uint32_t offset, struct iovec *parts, int count,
+                      struct err *e)
+{
+    struct piece_place at;
+
+    return count == 1 && find_place(s, piece, offset, 0, &at) == 0 &&
+                   at.offset == 0 && read_whole(s, dir, at.file, parts[0])
+               ? 0
+               : storage_read(s, piece, offset, parts, count, e);
+}
+
 int storage_read_unchecked(struct storage *s, uint32_t piece, uint32_t offset,
                            struct iovec *parts, int count, struct err *e)
 {
@@ -442,12 +496,23 @@ static void end_write(struct storage *s, size_t file, struct filecache_file *f)
 
 /* A small file comes in one write. It needs no size beforehand and no place
  * among the open files, which saves two of three system calls. */
-static bool write_whole(struct storage *s, size_t file, const void *data,
-                        size_t size)
+static bool write_whole(struct storage *s, int *dir, size_t file,
+                        const void *data, size_t size)
 {
-    int fd = size == s->m->files[file].size ? storage_open_new(s, file) : -1;
+    char *path;
     bool is_written;
+    int fd;
 
+    pthread_mutex_lock(&s->lock);
+    is_written = bitfield_test(s->seen, (uint32_t)file);
+    pthread_mutex_unlock(&s->lock);
+    if (is_written || !s->m->is_directory || size != s->m->files[file].size ||
+        keep_directory(s, dir) < 0) {
+        return false;
+    }
+    path = storage_relative_path(s, file);
+    fd = beneath_open(*dir, path, O_WRONLY | O_CREAT | O_EXCL, 0666);
+    free(path);
     if (fd < 0) {
         return false;
     }
@@ -461,6 +526,17 @@ static bool write_whole(struct storage *s, size_t file, const void *data,
 int storage_write(struct storage *s, uint32_t piece, uint32_t offset,
                   const void *data, size_t size, struct err *e)
 {
+    int dir = -1;
+    int rv = storage_write_next(s, &dir, piece, offset, data, size, e);
+
+    fd_close(dir);
+    return rv;
+}
+
+int storage_write_next(struct storage *s, int *dir, uint32_t piece,
+                       uint32_t offset, const void *data, size_t size,
+                       struct err *e)
+{
     struct filecache_file *f;
     struct piece_place at;
     int rv;
@@ -472,7 +548,7 @@ int storage_write(struct storage *s, uint32_t piece, uint32_t offset,
     if (rv < 0 || size > at.rest || storage_is_placed(s, at.file)) {
         return err_set(e, P2P_ERANGE, "no such part of a piece");
     }
-    if (write_whole(s, at.file, data, size)) {
+    if (write_whole(s, dir, at.file, data, size)) {
         storage_note_piece(s, piece, at.file, size);
         return 0;
     }

@@ -88,6 +88,15 @@ int storage_read_unchecked(struct storage *s, uint32_t piece, uint32_t offset,
 int storage_write(struct storage *s, uint32_t piece, uint32_t offset,
                   const void *data, size_t size, struct err *e);
 
+/* storage_read() and storage_write() for the pieces of one job. `*dir` begins
+ * as -1 and keeps the item's directory open; the caller closes it. */
+int storage_read_next(struct storage *s, int *dir, uint32_t piece,
+                      uint32_t offset, struct iovec *parts, int count,
+                      struct err *e);
+int storage_write_next(struct storage *s, int *dir, uint32_t piece,
+                       uint32_t offset, const void *data, size_t size,
+                       struct err *e);
+
 /* Write the blocks of a piece that the base's file at its path has too, and set
  * them in `blocks`. Unless `leaves` are known that is all or none, and all sets
  * the leaves. 1, or 0 when the file has nothing there, or a code. Worker. */

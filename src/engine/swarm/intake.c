@@ -19,11 +19,13 @@
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/err.h"
+#include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
 enum {
+    CACHE_LINE = 64,   /* runs begin at one */
     GATHER_MS = 1,     /* how long a short run waits for others */
     IDLE_PIECES = 256, /* that keep their leaves until they are requested */
 };
@@ -143,17 +145,17 @@ static uint8_t *take_room(struct intake *in, size_t size,
         }
     }
     at = b->data + b->used;
-    b->used += size;
+    b->used += (size + CACHE_LINE - 1) / CACHE_LINE * CACHE_LINE;
     b->holders++;
     *out = b;
     return at;
 }
 
-static size_t run_room(const struct intake_piece *ld, uint32_t run)
+static uint32_t run_size(const struct intake_piece *ld, uint32_t run)
 {
-    uint32_t blocks = ld->blocks - run * RUN_BLOCKS;
+    uint32_t left = ld->size - run * RUN_BYTES;
 
-    return (size_t)(blocks < RUN_BLOCKS ? blocks : RUN_BLOCKS) * RUN_BLOCK;
+    return left < RUN_BYTES ? left : RUN_BYTES;
 }
 
 static void run_take_room(struct intake *in, struct intake_piece *ld,
@@ -161,7 +163,7 @@ static void run_take_room(struct intake *in, struct intake_piece *ld,
 {
     struct run *r = &ld->runs[run];
 
-    r->data = take_room(in, run_room(ld, run), &r->buffer);
+    r->data = take_room(in, run_size(ld, run), &r->buffer);
 }
 
 static void piece_free(struct intake *in, struct intake_piece *ld)
@@ -321,6 +323,7 @@ uint8_t *intake_land(struct intake *in, struct intake_landing *l,
     l->offset = offset;
     l->length = length;
     if (ld != NULL) {
+        assert(offset + length <= ld->size);
         r = &ld->runs[block / RUN_BLOCKS];
     }
     if (r == NULL || ((r->taken | r->here | r->good) & bit) != 0) {
@@ -355,7 +358,7 @@ static void evict_writers(struct intake *in, struct intake_piece *ld,
     const uint8_t *data = r->data;
 
     run_take_room(in, ld, run);
-    memcpy(r->data, data, run_room(ld, run));
+    memcpy(r->data, data, run_size(ld, run));
     buffer_release(in, old);
     r->taken = 0;
 }
@@ -455,13 +458,6 @@ bool intake_add_leaves(struct intake *in, uint32_t piece, uint32_t part,
 
 /* ---- Checks ------------------------------------------------------------ */
 
-static uint32_t run_size(const struct intake_piece *ld, uint32_t run)
-{
-    uint32_t left = ld->size - run * RUN_BYTES;
-
-    return left < RUN_BYTES ? left : RUN_BYTES;
-}
-
 /* Blocks [low, high) of a run that lie together. */
 static bool next_span(uint32_t mask, uint32_t *low, uint32_t *high)
 {
@@ -494,10 +490,10 @@ static int write_blocks(struct check *c, const struct intake_piece *ld,
     const uint8_t *data = ld->runs[run].data;
 
     while (next_span(mask, &low, &high)) {
-        int rv = storage_write(content_storage(c->content), ld->piece,
-                               run * RUN_BYTES + low * RUN_BLOCK,
-                               data + low * RUN_BLOCK,
-                               span_bytes(ld, run, low, high), &c->err);
+        int rv = storage_write_next(
+            content_storage(c->content), &c->dir, ld->piece,
+            run * RUN_BYTES + low * RUN_BLOCK, data + low * RUN_BLOCK,
+            span_bytes(ld, run, low, high), &c->err);
         if (rv < 0) {
             return rv;
         }
@@ -528,7 +524,7 @@ static void hash_parts(struct check *c)
     for (unsigned k = 0; k < c->part_count; k++) {
         struct check_part *p = &c->parts[k];
 
-        for (uint32_t i = 0; i < RUN_BLOCKS; i++) {
+        for (uint32_t i = 0; p->mask >> i != 0; i++) {
             const uint8_t *data = p->load->runs[p->run].data + i * RUN_BLOCK;
             uint8_t digest[32];
 
@@ -594,6 +590,7 @@ static void check_work(void *arg)
 {
     struct check *c = arg;
 
+    c->dir = -1;
     if (c->reused != NULL) {
         int rv = storage_reuse_piece(
             content_storage(c->content), c->whole->piece, c->whole->leaves,
@@ -606,6 +603,7 @@ static void check_work(void *arg)
     } else {
         check_parts(c);
     }
+    fd_close(c->dir);
 }
 
 /* A whole piece is verified and written. */
@@ -844,9 +842,11 @@ static void gather(struct intake *in, struct intake_piece *ld, uint32_t run)
 {
     uint32_t mask = ld->runs[run].here;
     unsigned blocks = (unsigned)__builtin_popcount(mask);
+    unsigned full = (unsigned)__builtin_popcount(
+        mask & ((UINT32_C(1) << (run_size(ld, run) / RUN_BLOCK)) - 1));
     struct check *c = in->gathered;
 
-    if (c != NULL && c->blocks + blocks > RUN_BLOCKS) {
+    if (c != NULL && c->blocks + full > RUN_BLOCKS) {
         submit_gathered(in);
         c = NULL;
     }
@@ -859,9 +859,9 @@ static void gather(struct intake *in, struct intake_piece *ld, uint32_t run)
     c->parts[c->part_count] =
         (struct check_part){.load = ld, .run = run, .mask = mask};
     c->part_count++;
-    c->blocks += blocks;
+    c->blocks += full;
     c->bytes += (size_t)blocks * RUN_BLOCK;
-    if (c->blocks == RUN_BLOCKS) {
+    if (c->blocks == RUN_BLOCKS || c->part_count == RUN_PARTS) {
         submit_gathered(in);
     }
 }

@@ -81,10 +81,11 @@ struct check_part {
 struct check {
     struct intake *in;
     struct content *content; /* referenced */
-    struct check_part parts[RUN_BLOCKS];
-    unsigned part_count, blocks;
-    struct intake_piece *whole; /* instead of parts */
-    bool matches;               /* result: the whole piece */
+    struct check_part parts[RUN_PARTS];
+    unsigned part_count, blocks; /* only full blocks count */
+    int dir;                     /* for storage_write_next() */
+    struct intake_piece *whole;  /* instead of parts */
+    bool matches;                /* result: the whole piece */
     struct bitfield *reused; /* blocks of `whole` from the old file; or NULL */
     bool has_old;            /* result: that file reaches so far */
     size_t bytes;
