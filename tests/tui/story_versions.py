@@ -48,6 +48,15 @@ def share_folder(carol):
     carol.wait(steps.row('photos/', '1! +✓ +↻'))
 
 
+def leaving_names_the_only_copy(carol):
+    def is_named():
+        carol.keys('q')
+        text = carol.wait('p2ptui keeps running', 'Esc Stay')
+        carol.leave_dialog('p2ptui keeps running')
+        return '1 file exists only on this computer' in text
+    wait_for(is_named, 'the page of leaving to count it')
+
+
 def follow(bob):
     bob.wait('photos/')
     bob.keys('F')
@@ -126,6 +135,7 @@ def main():
         clientlib.make_file(folder + '/film.mkv', 12 << 20, 'film')
         old_film = sha256(folder + '/film.mkv')
         share_folder(carol)
+        leaving_names_the_only_copy(carol)
         follow(bob)
         add_photos(folder, (4, 5))
         arrives('/beach 5.jpg')

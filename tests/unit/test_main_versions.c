@@ -155,6 +155,7 @@ static void enter_lists_changes_and_d_takes_them(void **state)
     stage_post(&s, e);
     assert_true(stage_shows(&s, "renamed    soups/pea.txt"));
     assert_true(stage_shows(&s, "┃ │")); /* more rows follow */
+    assert_false(stage_shows(&s, "…┃"));
     stage_key(&s, 'd');
     c = stage_take(&s, COMMAND_DOWNLOAD_FILE);
     assert_string_equal(c->name, "recipes");
@@ -200,7 +201,7 @@ static void hidden_names_are_allowed_at_40_columns(void **state)
         stage_key(&s, KEY_ARROW_DOWN);
     }
     stage_key(&s, ' ');
-    assert_true(stage_shows_at(&s, 40, 24, "(o) download"));
+    assert_true(stage_shows_at(&s, 40, 24, "skip  (o) download"));
     stage_key(&s, KEY_RETURN);
     c = stage_take(&s, COMMAND_FOLLOW);
     assert_int_equal(c->options, COMMAND_OPTION_HIDDEN);

@@ -355,7 +355,7 @@ struct dialog *form_table(const char *title, const char *about,
     char *line = rowtext_header(rows);
     struct part *list;
 
-    d->width = FORM_ROW + 5;
+    d->width = FORM_ROW + 5 + (rows->count > DIALOG_LIST_ROWS); /* scroll bar */
     d->copying = rows->kind == ROWS_FIELDS; /* fingerprints and paths */
     if (line != NULL && rows->count > 0) {
         dialog_add(d, PART_HEADER, line);

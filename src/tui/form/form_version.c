@@ -118,6 +118,7 @@ static void add_limits(struct dialog *d, const struct row_follow *rule)
     dialog_add_text(d, _("Items with hidden names, such as .git"));
     dialog_add_radio(d, "hidden", "no", _("skip"))->indent = 2;
     dialog_add_radio(d, "hidden", "yes", _("download"))->beside = true;
+    d->parts[d->part_count - 1].indent = 2;
     dialog_choose(d, "hidden", rule->takes_hidden ? "yes" : "no");
     dialog_add_blank(d);
     dialog_add_text(d, _("The limit is a size such as 20G. With a number of "

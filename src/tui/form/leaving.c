@@ -110,6 +110,7 @@ void leaving_begin(struct ui *ui)
 {
     char *mark = ui->setup->options != NULL ? mark_path(ui) : NULL;
     struct dialog *d;
+    char *only_here;
 
     if (mark == NULL || access(mark, F_OK) == 0) {
         free(mark);
@@ -121,6 +122,11 @@ void leaving_begin(struct ui *ui)
     dialog_add_text(
         d, _("It downloads and shares without a screen. That uses about 10 MiB "
              "of memory, and your network during transfers."));
+    only_here = version_only_here(&ui->model, NULL);
+    if (only_here != NULL) { /* one of the buttons ends it */
+        dialog_add_text(d, only_here);
+    }
+    free(only_here);
     dialog_add_blank(d);
     dialog_add_entry(d, "p2ptui", _("reopens it"), 16);
     dialog_add_entry(d, "p2ptui -c quit", _("ends it"), 16);
