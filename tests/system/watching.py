@@ -2,8 +2,10 @@
 # SPDX-License-Identifier: MIT
 """upload_file --watch publishes every change, and no accident. The parts run side by side, since
 each version waits for two quiet seconds."""
+import contextlib
 import os
 import shutil
+import socket
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -132,6 +134,40 @@ def large_folder(lab: Lab, anna: Client, bob: Client) -> None:
     anna.stop()  # with status 0, while a scan waits
 
 
+def unwatch_while_publishing(lab: Lab, anna: Client, bob: Client) -> None:
+    """A relay holds the publication, the only long request, back until the watch has ended."""
+    is_armed, is_held, may_pass = (threading.Event() for _ in range(3))
+    server, port = socket.create_server(('127.0.0.1', 0)), lab.tracker.port
+
+    def pump(source: socket.socket, sink: socket.socket, holds: bool) -> None:
+        with contextlib.suppress(OSError):
+            while data := source.recv(65536):
+                if holds and is_armed.is_set() and len(data) > 4000:
+                    is_held.set()
+                    may_pass.wait()
+                sink.sendall(data)
+            sink.shutdown(socket.SHUT_WR)
+
+    def relay() -> None:
+        while True:
+            near, far = server.accept()[0], socket.create_connection(('127.0.0.1', port))
+            for args in (near, far, True), (far, near, False):
+                threading.Thread(target=pump, args=args, daemon=True).start()
+    threading.Thread(target=relay, daemon=True).start()
+    lab.tracker.port = server.getsockname()[1]
+    carl = lab.member('carl', 'club', anna)
+    top = watch(lab, carl, {'a': 1})
+    names = fill(lab.path('new'), {'%0200d' % i: 1 for i in range(20)})
+    is_armed.set()
+    os.rename(names, top + '/new')
+    wait_for(is_held.is_set, 'the publication')
+    carl.do('unwatch club top')
+    may_pass.set()
+    wait_for(lambda: listed(bob)['top']['size'] == 21, 'the version')
+    wait_for(lambda: listed(bob)['top']['seeders'] == 1, 'its publisher to offer it')
+    check_download(bob, top)
+
+
 def in_lab(part: Callable[[Lab, Client, Client], None]) -> None:
     with Lab() as lab:
         anna = lab.member('anna', 'club')
@@ -139,9 +175,10 @@ def in_lab(part: Callable[[Lab, Client, Client], None]) -> None:
 
 
 def main() -> None:
-    with ThreadPoolExecutor(5) as pool:
+    with ThreadPoolExecutor(6) as pool:
         list(pool.map(in_lab, [busy_and_hidden, restart_and_unwatch, rule_6_away_is_not_deleted,
-                               rule_7_mass_deletion_waits, large_folder]))
+                               rule_7_mass_deletion_waits, large_folder,
+                               unwatch_while_publishing]))
 
 
 enter_namespace()

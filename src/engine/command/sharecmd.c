@@ -551,7 +551,11 @@ void sharecmd_abandon(struct core *c, uint64_t order)
 
     if (s != NULL) {
         s->on_end = ignore_end;
-        cancel(s);
+        /* What the tracker may list by now must be held. */
+        s->is_canceled = s->publication != NULL && !c->is_stopping;
+        if (!s->is_canceled) {
+            cancel(s);
+        }
     }
 }
 
