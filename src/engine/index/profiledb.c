@@ -411,6 +411,26 @@ void profiledb_watch(struct profiledb *db, void (*cb)(void *arg), void *arg)
 
 /* ---- The writer --------------------------------------------------------- */
 
+static bool is_before(const struct profiledb_row *a,
+                      const struct profiledb_row *b)
+{
+    int order = memcmp(a->key, b->key,
+                       a->key_size < b->key_size ? a->key_size : b->key_size);
+
+    return order != 0 ? order < 0 : a->key_size < b->key_size;
+}
+
+static int by_table_and_key(const void *x, const void *y)
+{
+    const struct db_change *a = *(struct db_change *const *)x;
+    const struct db_change *b = *(struct db_change *const *)y;
+
+    if (a->table != b->table) {
+        return a->table < b->table ? -1 : 1;
+    }
+    return is_before(&a->row, &b->row) ? -1 : is_before(&b->row, &a->row);
+}
+
 static int write_once(struct profiledb *db, const struct db_list *l,
                       struct err *e)
 {
@@ -455,6 +475,8 @@ static void commit(struct profiledb *db)
     db->is_burst = taken.count >= BURST_ROWS;
     db->begun++;
     pthread_mutex_unlock(&db->lock);
+    /* No row is in it twice. In order, each page is read and written once. */
+    qsort(taken.at, taken.count, sizeof(struct db_change *), by_table_and_key);
     e.code = write_changes(db, &taken, &e);
     list_clear(&taken);
     pthread_mutex_lock(&db->lock);
@@ -567,15 +589,6 @@ static bool has_prefix(const struct profiledb_row *row,
 {
     return row->key_size >= prefix->key_size &&
            memcmp(row->key, prefix->key, prefix->key_size) == 0;
-}
-
-static bool is_before(const struct profiledb_row *a,
-                      const struct profiledb_row *b)
-{
-    int order = memcmp(a->key, b->key,
-                       a->key_size < b->key_size ? a->key_size : b->key_size);
-
-    return order != 0 ? order < 0 : a->key_size < b->key_size;
 }
 
 /* Rows of the file, copied so that no lock is held while they are used. */
