@@ -38,9 +38,16 @@ struct tape_writer {
 #define PUT(w, ...) \
     ((w)->rv = (w)->rv != 0 ? (w)->rv : buf_printf((w)->b, __VA_ARGS__))
 
+static void put_plain(struct tape_writer *w, const char *text)
+{
+    w->rv = w->rv != 0 ? w->rv : buf_append_text(w->b, text);
+}
+
 static void put_text(struct tape_writer *w, const char *key, const char *text)
 {
-    PUT(w, " %s=\"", key);
+    put_plain(w, " ");
+    put_plain(w, key);
+    put_plain(w, "=\"");
     for (; *text != '\0' && w->rv == 0; text++) {
         unsigned char c = (unsigned char)*text;
 
@@ -59,7 +66,7 @@ static void put_text(struct tape_writer *w, const char *key, const char *text)
             text += plain - 1;
         }
     }
-    PUT(w, "\"");
+    put_plain(w, "\"");
 }
 
 /* Numbers as runs: "3*0,1,2*7". Without any the key is left out, too. */

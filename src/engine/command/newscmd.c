@@ -30,7 +30,7 @@
 enum {
     NEWS_COPIES_MS = 10000, /* between questions about groups out of sight */
     NEWS_FILES_PER_MS =
-        50, /* of the pause after a count of what is only here */
+        25, /* of the pause after a count of what is only here */
 };
 
 struct news_count {
