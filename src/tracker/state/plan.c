@@ -243,7 +243,7 @@ static struct map *used_parts(const struct plan *p,
     const struct record_item *item;
     size_t cursor = 0;
 
-    while ((item = registry_next(p->r, RECORD_ITEM, &cursor))) {
+    while ((item = registry_next_long(p->r, &cursor))) {
         if (item != except) {
             note_parts(used, &item->parts);
         }

@@ -44,6 +44,7 @@ struct registry {
     struct map *group_names;          /* folded name -> record_group */
     struct map *item_hashes;          /* hash -> record_item */
     struct map *item_shorts;          /* start of the hash -> record_item */
+    struct map *long_items;           /* hash -> record_item that has parts */
     struct map *withdrawn;   /* group id -> struct shelf, of listings */
     struct map *item_names;  /* group/name -> struct namesakes */
     struct map *invitations; /* half a hash, or group/key of one that is used up
@@ -120,6 +121,7 @@ struct registry *registry_new(void)
     r->group_names = map_new();
     r->item_hashes = map_new();
     r->item_shorts = map_new();
+    r->long_items = map_new();
     r->withdrawn = map_new();
     r->item_names = map_new();
     r->invitations = map_new();
@@ -164,6 +166,7 @@ void registry_free(struct registry *r)
     map_free(r->group_names, NULL);
     map_free(r->item_hashes, NULL);
     map_free(r->item_shorts, NULL);
+    map_free(r->long_items, NULL);
     map_free(r->withdrawn, shelf_free);
     map_free(r->item_names, free);
     map_free(r->invitations, NULL);
@@ -371,8 +374,12 @@ static void count_item(struct registry *r, const struct record_item *i,
     count_name(r, i, sign);
     if (sign < 0) {
         map_remove(r->item_shorts, i->hash, REGISTRY_SHORT_HASH);
+        map_remove_text(r->long_items, i->hash);
         group->newest = group->newest == i ? NULL : group->newest;
         return;
+    }
+    if (i->parts.size > 0) {
+        map_put_text(r->long_items, i->hash, (void *)(uintptr_t)i);
     }
     map_put(r->item_shorts, i->hash, REGISTRY_SHORT_HASH, (void *)(uintptr_t)i);
     if (group->newest != NULL && i->time >= group->newest->time) {
@@ -783,6 +790,12 @@ const struct record_part *registry_part(const struct registry *r,
                                         const char *hash)
 {
     return get(r, RECORD_PART, hash, NULL);
+}
+
+const struct record_item *registry_next_long(const struct registry *r,
+                                             size_t *cursor)
+{
+    return map_next(r->long_items, cursor, NULL, NULL);
 }
 
 const struct record_entry *registry_entry(const struct registry *r,

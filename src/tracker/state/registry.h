@@ -125,6 +125,9 @@ const struct record_listing *registry_listing(const struct registry *r,
 const struct record_ban *registry_ban(const struct registry *r, const char *id);
 const struct record_part *registry_part(const struct registry *r,
                                         const char *hash);
+/* As registry_next(), through the items that have parts. */
+const struct record_item *registry_next_long(const struct registry *r,
+                                             size_t *cursor);
 const struct record_entry *registry_entry(const struct registry *r,
                                           const char *group_id, int64_t number);
 /* The entry that made an invitation, by the first 32 digits of its hash. */
