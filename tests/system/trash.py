@@ -6,6 +6,7 @@ import subprocess
 import sys
 
 from clientlib import Lab, check, make_file, run, sha256, wait_for
+from placelib import tree
 
 MIB = 1 << 20
 
@@ -66,9 +67,9 @@ def rule_3_no_room(lab, anna, bob, small):
     bob.send('download_file club film')
     wait_for(lambda: 'the trash holds' in bob.log(), 'the update pauses and says why')
     bob.kill()
+    check(len(tree(small + '/.p2ptui-trash')) == 1, 'the trash is still there')
     bob.options = [*bob.options, '--set', 'download.trash-yields=on']
     bob.start()
-    check(len(bob.do('trash')) == 1, 'the trash is still there')
     bob.do('login bob')
     bob.do('download_file club film')
     check(sha256(small + '/film') == sha256(lab.path('film')), 'the oldest trash makes room')

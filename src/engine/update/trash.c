@@ -52,7 +52,7 @@ struct bin {
 
 struct bins {
     struct bin *all; /* oldest first */
-    size_t count;
+    size_t count, last;
 };
 
 void trash_set_days(unsigned days)
@@ -490,19 +490,27 @@ static int bring_back(const char *place, const char *top, const char *path,
     return rv;
 }
 
-static int restore_row(const struct bins *list, const struct row_trash *row,
+/* Rows come newest first, so the search goes on where the last one ended. */
+static size_t home_length(struct bins *list, const struct row_trash *row)
+{
+    for (size_t n = 0; n < list->count; n++) {
+        if (below(row->place, list->all[list->last].place) != NULL) {
+            return strlen(list->all[list->last].home);
+        }
+        list->last = (list->last > 0 ? list->last : list->count) - 1;
+    }
+    return 0;
+}
+
+static int restore_row(struct bins *list, const struct row_trash *row,
                        const char *to, const char *rest, struct err *e)
 {
     char *path =
         to != NULL ? mem_printf("%s%s", to, rest) : mem_strdup(row->path);
-    size_t cut = to != NULL ? (size_t)(strrchr(to, '/') - to) : 0;
+    size_t cut =
+        to != NULL ? (size_t)(strrchr(to, '/') - to) : home_length(list, row);
     int rv;
 
-    for (size_t i = 0; to == NULL && i < list->count; i++) {
-        if (below(row->place, list->all[i].place) != NULL) {
-            cut = strlen(list->all[i].home);
-        }
-    }
     path[cut] = '\0';
     rv = bring_back(row->place, cut > 0 ? path : "/", path + cut + 1, e);
     free(path);
