@@ -15,13 +15,13 @@ def tree(top):
 class Folder:
     """Shared by anna, and downloaded by bob."""
 
-    def __init__(self, lab, anna, bob, name, words=''):
+    def __init__(self, lab, anna, bob, name, words='', place='got'):
         self.anna, self.bob, self.name = anna, bob, name
-        self.source, self.copy = lab.path(name), lab.path('got', name)
+        self.source, self.copy = lab.path(name), lab.path(place, name)
         self.seed = 0
         self.write('a', 'b', 'sub/c', 'sub/d')
         self.share()
-        bob.do('download_file club %s %s/ %s' % (name, lab.path('got'), words))
+        bob.do('download_file club %s %s/ %s' % (name, lab.path(place), words))
         self.first = tree(self.copy)
 
     def write(self, *paths, size=50000):
@@ -68,6 +68,48 @@ def removed_without_part(lab, anna, bob):
     check(list(tree(f.copy + '.part')) == ['b'], "removing it leaves the user's own NAME.part")
     check(tree(f.copy) == f.first, 'and the copy')
     os.remove(bob.state + '/trash')
+
+
+def resumed_beside_own_part(lab, anna, bob, place='got'):
+    """The update needs a NAME.part only when it is resumed."""
+    f = Folder(lab, anna, bob, 'resumed', place=place)
+    os.remove(f.source + '/a')
+    f.share()
+    os.mkdir(f.copy + '.part')
+    mine = {'b': sha256(make_file(f.copy + '.part/b', 100))}
+    trash = bob.state + '/trash' if place == 'got' else lab.path(place, '.p2ptui-trash')
+    make_file(trash, 1)
+    check(not bob.ask('download_file club resumed')['ok'], 'no update without a trash')
+    bob.do('list')
+    bob.stop()
+    os.remove(trash)
+    os.remove(f.copy + '/b')
+    bob.start()
+    answer = bob.ask('download_file club resumed')
+    check(tree(f.copy + '.part') == mine, "the user's own NAME.part stays")
+    check(not answer['ok'] and '.part exists' in answer['error']['message'], str(answer))
+    shutil.rmtree(f.copy + '.part')
+    f.update()
+    check(f.is_current(), 'without it the update goes on')
+
+
+def part_replaced(lab, anna, bob):
+    f = Folder(lab, anna, bob, 'replaced')
+    f.begin_slowly()
+    bob.kill()
+    shutil.rmtree(f.copy + '.part')
+    os.mkdir(f.copy + '.part')
+    mine = {name: sha256(make_file(f.copy + '.part/' + name, 100)) for name in ('a', 'notes')}
+    bob.start()
+    bob.do('limit down off')
+    for _ in 'resumed', 'overtaken':
+        answer = bob.ask('download_file club replaced')
+        check(tree(f.copy + '.part') == mine and not answer['ok'], str(answer))
+        f.write('b')
+        f.share()
+    shutil.rmtree(f.copy + '.part')
+    f.update()
+    check(f.is_current(), "without the user's NAME.part the update goes on")
 
 
 def in_place(lab, anna, bob):
@@ -286,11 +328,13 @@ def main():
     with Lab() as lab:
         anna = lab.member('anna', 'club')
         bob = lab.member('bob', 'club', anna)
-        for part in (removed_without_part, in_place, single_file, choice, own_changes, own_part,
+        for part in (removed_without_part, resumed_beside_own_part, part_replaced, in_place,
+                     single_file, choice, own_changes, own_part,
                      original, interrupted, newer_meanwhile,
                      rule_2_a_withdrawal_removes_nothing, rest_is_missing, kept_order,
                      shared_again, two_versions_of_one_base):
             part(lab, anna, bob)
 
 
-run(main)
+if __name__ == '__main__':
+    run(main)

@@ -30,6 +30,7 @@
 #include "engine/update/trash.h"
 #include "msgq/rows.h"
 #include "util/bitfield.h"
+#include "util/buf.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -47,10 +48,16 @@ static char notice[TEXT];
 static size_t built_count;
 static int renames_left = -1; /* then all fail, as after a crash */
 static bool lacks_exchange;
+static int renames;        /* that were tried */
+static int failing_rename; /* this one fails, as on a full disk */
 
 int renameat2(int from_dir, const char *from, int to_dir, const char *to,
               unsigned flags)
 {
+    if (++renames == failing_rename) {
+        errno = ENOSPC;
+        return -1;
+    }
     if (renames_left == 0 || (lacks_exchange && flags == RENAME_EXCHANGE)) {
         errno = renames_left == 0 ? EIO : EINVAL;
         return -1;
@@ -309,6 +316,9 @@ static int set_up(void **unused)
 {
     (void)unused;
     setenv("TZ", "UTC", 1);
+    renames_left = -1;
+    failing_rename = 0;
+    lacks_exchange = false;
     state = sample_directory();
     home = sample_directory();
     return profiledb_open(state, &db, NULL);
@@ -406,6 +416,72 @@ static void rule_4_own_file_with_the_name_of_the_part(void **unused)
     write_file("top.part", "my");
     assert_int_equal(update("=!1", 0), 0);
     assert_string_equal(tree_at(home), "top.part=my top=1");
+}
+
+/* The first edit is in the trash, or in top.part, when the repair is cut. */
+static void rule_5_two_edits_around_a_cut_repair(void **unused)
+{
+    (void)unused;
+    for (int i = 0; i < 2; i++) {
+        set_day(40 * i);
+        lacks_exchange = i == 0;
+        download("a=1 b=2");
+        write_file("top/a", "first");
+        renames_left = 1;
+        assert_true(update("a=1 b=2", REPAIRS) < 0);
+        renames_left = -1;
+        write_file("top/a", "second");
+        clock_freeze(clock_now_us(), clock_wall() + 1);
+        assert_int_equal(update("a=1 b=2", REPAIRS), 0);
+        (void)rmdir(at("top.part")); /* it has no mark here */
+        assert_int_equal(restore("top/a", "was1"), 0);
+        assert_int_equal(restore("top/a", "was2"), i == 0 ? P2P_ENOENT : 0);
+        assert_string_equal(tree_at(home),
+                            i == 0 ? "top/a" KEPT "=second top/a=1 top/b=2 "
+                                     "was1=first"
+                                   : "top/a=1 top/b=2 was1=second was2=first");
+    }
+}
+
+/* Removing the update would delete top.part. */
+static void rule_5_edit_returns_when_the_trash_is_full(void **unused)
+{
+    (void)unused;
+    download("a=1");
+    write_file("top/a", "mine");
+    failing_rename = renames + 2;
+    assert_true(update("a=1", REPAIRS) < 0);
+    assert_string_equal(tree_at(home), "top.part/a=1 top/a=mine");
+}
+
+static void failed_plan_does_not_grow(void **unused)
+{
+    struct buf done;
+
+    (void)unused;
+    download("a=1 b=2");
+    renames_left = 1;
+    assert_true(update("a=1 b=2 c=3 d=4", 0) < 0);
+    buf_init(&done, 100 * TEXT);
+    for (int i = 0; i < 100; i++) {
+        plan_resume_all(db);
+    }
+    renames_left = -1;
+    plan_resume_all(db);
+    assert_tree("a=1 b=2 c=3 d=4");
+    assert_int_equal(plan_load_done(db, held->manifest->hash, &done, NULL), 0);
+    assert_in_range(buf_length(&done), 1, 400);
+    buf_close(&done);
+}
+
+static void move_and_swap_take_one_rename(void **unused)
+{
+    (void)unused;
+    download("a=1 b=2 d/c=3");
+    renames = 0;
+    assert_int_equal(update("a=2 b=1 e/f=3", FOLLOWS), 0);
+    assert_int_equal(renames, 2);
+    assert_tree("a=2 b=1 e/f=3");
 }
 
 static void rule_5_changed_files_stay(void **unused)
@@ -578,6 +654,10 @@ int main(void)
         TEST(rule_4_only_our_files),
         TEST(rule_4_own_file_with_the_name_of_the_part),
         TEST(rule_5_changed_files_stay),
+        TEST(rule_5_two_edits_around_a_cut_repair),
+        TEST(rule_5_edit_returns_when_the_trash_is_full),
+        TEST(failed_plan_does_not_grow),
+        TEST(move_and_swap_take_one_rename),
         TEST(rule_8_nothing_through_a_link),
         TEST(update_sets_dates_and_modes),
         TEST(update_between_file_and_folder),

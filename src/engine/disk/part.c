@@ -15,6 +15,7 @@
 
 #include "engine/disk/beneath.h"
 #include "engine/disk/guard.h"
+#include "util/fd.h"
 #include "util/hex.h"
 #include "util/mem.h"
 #include "util/standin.h"
@@ -152,6 +153,29 @@ bool part_adopt(const struct manifest *m, int dir, const char *part)
     }
     close(fd);
     return is_taken;
+}
+
+/* Replacing a mark that is not there fails on any disk, but says why. */
+bool part_is_ours(const struct manifest *m, int dir, const char *name,
+                  bool is_expected)
+{
+    int fd = part_open(m, dir, name);
+    enum part_owner owner = fd >= 0 ? part_owner(m, fd) : PART_FOREIGN;
+
+    if (owner == PART_UNKNOWN && is_expected &&
+        fsetxattr(fd, MARK, "", 0, XATTR_REPLACE) < 0 && errno != ENODATA) {
+        owner = PART_OURS;
+    }
+    fd_close(fd);
+    return owner == PART_OURS;
+}
+
+void part_make_directory(const uint8_t hash[32], int dir, const char *part)
+{
+    struct manifest mark = {.is_directory = true};
+
+    memcpy(mark.hash, hash, sizeof mark.hash);
+    (void)part_make(&mark, dir, part);
 }
 
 void part_mark(const struct manifest *m, int dir, const char *name)

@@ -9,6 +9,7 @@
 #define P2P_ENGINE_PART_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 struct manifest;
 
@@ -25,8 +26,15 @@ int part_open(const struct manifest *m, int dir, const char *name);
 /* Whose is what was opened? */
 enum part_owner part_owner(const struct manifest *m, int fd);
 
+/* Without a mark: only if it `is_expected`, and its disk takes none. */
+bool part_is_ours(const struct manifest *m, int dir, const char *name,
+                  bool is_expected);
+
 /* Make it: -1 with errno, EEXIST when something has its name. */
 int part_make(const struct manifest *m, int dir, const char *part);
+
+/* Make that of a folder again, if it is gone. */
+void part_make_directory(const uint8_t hash[32], int dir, const char *part);
 
 /* Take one that is there: when it is ours, or nobody's and nothing is in it. */
 bool part_adopt(const struct manifest *m, int dir, const char *part);

@@ -652,8 +652,8 @@ static void decide(struct order *o, struct index_row *row,
         if (row != NULL) {
             transfer_pool_forget(core_of(o), row, 0);
         }
-        if (facts.is_older) {
-            examine(o);
+        if (facts.is_older || (row != NULL && order_older(o) != NULL)) {
+            examine(o); /* an update that could not be opened leaves its base */
         } else {
             download(o);
         }

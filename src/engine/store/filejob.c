@@ -562,6 +562,7 @@ static void opening_done(void *arg)
     if (o->adopted != NULL) {
         set_names(o->adopted, layout_ref(o->named.layout), o->named.file_name);
         o->adopted->blocked = choice_copy(o->named.blocked);
+        o->adopted->has_part = o->named.has_part;
     }
     if (o->all != NULL) {
         o->adopted->chosen = choice_copy(o->all);

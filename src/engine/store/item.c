@@ -73,7 +73,8 @@ enum {
     HAS_CHOICE = 2,
     HAS_NAMES = 4,
     HAS_BASE = 8,
-    KEEPS_DELETED = 16
+    KEEPS_DELETED = 16,
+    HAS_PART = 32
 };
 
 /* ---- Rows and files of an item ------------------------------------------ */
@@ -292,7 +293,8 @@ static void put_details(const struct stored *s, const struct item_record *r,
                           (r->chosen != NULL ? HAS_CHOICE : 0U) |
                           (r->layout != NULL ? HAS_NAMES : 0U) |
                           (r->has_base ? HAS_BASE : 0U) |
-                          (r->keeps_deleted ? KEEPS_DELETED : 0U));
+                          (r->keeps_deleted ? KEEPS_DELETED : 0U) |
+                          (r->has_part ? HAS_PART : 0U));
     pack_number(&out, r->listing.entries);
     pack_text(&out, r->listing.signer);
     pack_text(&out, r->listing.signature);
@@ -535,6 +537,7 @@ static void unpack_base(struct unpack *u, unsigned flags, struct item_record *r)
         (flags & HAS_BASE) != 0 ? unpack_bytes(u, &size) : NULL;
 
     r->keeps_deleted = (flags & KEEPS_DELETED) != 0;
+    r->has_part = (flags & HAS_PART) != 0;
     r->has_base = size == sizeof r->base;
     if (r->has_base) {
         memcpy(r->base, base, size);

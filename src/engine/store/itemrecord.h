@@ -28,7 +28,7 @@ struct item_record {
      * this one is complete. It may be this version, which is then repaired. */
     bool has_base;
     bool keeps_deleted; /* files of the base that are missing stay so */
-    bool inherits_part; /* of an unfinished version; not kept */
+    bool has_part;      /* it has made a NAME.part, or inherits one */
     uint8_t base[32];
     struct bitfield
         *chosen; /* files that `complete` is about; NULL: all; owned */

@@ -521,6 +521,11 @@ static int bring_back_from(const struct item_record *r, const char *path,
     int dir = open_place(path);
     int rv = 0;
 
+    if (dir >= 0 && r->manifest->is_directory &&
+        faccessat(dir, part, F_OK, 0) == 0) {
+        part_make_directory(r->has_base ? r->base : r->manifest->hash, to,
+                            part);
+    }
     if (dir >= 0 &&
         (move_top(r->manifest, r->layout, r->chosen, dir, to, r->file_name) <
              0 ||

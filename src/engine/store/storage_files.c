@@ -17,6 +17,7 @@
 #include "engine/store/item.h"
 #include "engine/store/storage_site.h"
 #include "engine/store/storage_stamp.h"
+#include "engine/store/itemrecord.h"
 #include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -254,6 +255,9 @@ static int make_file(struct storage *s, int dir, size_t file, const char *path,
         errno = ENOENT;
         return -1;
     }
+    part_make_directory(s->base != NULL ? s->base->record->manifest->hash
+                                        : s->m->hash,
+                        dir, s->part);
     parent = beneath_open_parent(dir, path, true, &last);
     if (parent < 0) {
         return -1;

@@ -62,7 +62,7 @@ struct storage {
         struct manifest *manifest; /* `m` */
         struct bitfield *wanted;   /* files; NULL: all */
         char *notice;              /* under the lock */
-        bool brings_back, is_done;
+        bool brings_back, has_part, is_done;
     } update;
 
     pthread_mutex_t lock;

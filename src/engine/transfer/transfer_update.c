@@ -109,7 +109,7 @@ bool transfer_update_prepare(struct transfer *older, struct item_record *r)
     }
     is_update = !old->complete && old->has_base && !is_repair(older);
     r->has_base = true;
-    r->inherits_part = !old->complete;
+    r->has_part = !old->complete && (!old->has_base || old->has_part);
     memcpy(r->base, is_update ? old->base : older->hash, sizeof r->base);
     if (is_update) {
         transfer_remove(older, false, 0);
@@ -127,6 +127,7 @@ void transfer_update_repair(struct transfer *t, uint64_t request)
     if (r->complete) {
         transfer_choice_end_update(t);
         r->has_base = true;
+        r->has_part = false;
         r->keeps_deleted = request == 0; /* only decay, then */
         memcpy(r->base, t->hash, sizeof r->base);
         transfer_choice_renew(t);

@@ -38,6 +38,7 @@ struct node {
     struct node *twin; /* held: the next one with this root that may move */
     struct node *old;  /* wanted: what is held at its path */
     struct node *from; /* wanted: what moves there */
+    struct node *to;   /* held: where it moves */
     enum { FATE_OPEN, FATE_STAYS, FATE_MOVES, FATE_REPLACED } fate; /* held */
     bool is_settled; /* wanted: it needs no step, or gets none */
 };
@@ -181,7 +182,7 @@ static void load_held(struct planner *p)
         }
     }
     while (planfile_unpack(&u, &s)) {
-        if (s.action == PLAN_REMOVE) {
+        if (s.action == PLAN_REMOVE || s.action == PLAN_LEAVE) {
             let_go(p, s.old.path);
         } else if (s.action != PLAN_KEPT) {
             s.new.path = s.new.own_path = mem_strdup(s.new.path);
@@ -267,6 +268,7 @@ static int find_source(struct planner *p, struct map *roots, struct node *w)
         if (state == PLANFILE_FITS && h->f.size == w->f.size) {
             h->f.stamp = w->f.stamp;
             h->fate = FATE_MOVES;
+            h->to = w;
             w->from = h;
         } else if (state == PLANFILE_ABSENT && !p->brings_back &&
                    w->old == NULL) {
@@ -357,6 +359,14 @@ static void add_directories(struct map *to, const char *path, void *value)
     }
 }
 
+/* Do two files take each other's names? */
+static bool swaps(const struct node *h)
+{
+    const struct node *other = h->to != NULL ? h->to->old : NULL;
+
+    return other != NULL && other->to != NULL && other->to->old == h;
+}
+
 static void add_arrival(struct planner *p, size_t i, const char *part)
 {
     struct node *w = &p->wanted[i];
@@ -381,6 +391,8 @@ static void add_arrival(struct planner *p, size_t i, const char *part)
         w->old->fate == FATE_OPEN) {
         w->old->fate = FATE_REPLACED;
         s.old = w->old->f;
+    } else if (w->old != NULL && swaps(w->old)) {
+        s.old = w->old->f;
     }
     add_step(p, s, w, w->from);
     free_texts(&staged);
@@ -400,7 +412,8 @@ static bool is_in_the_way(const struct planner *p, const char *path)
     return result;
 }
 
-/* Those that must come first go to `first`, the others behind all steps. */
+/* Those that must come first go to `first`, the others behind all steps. A
+ * moved file that neither replaces one nor is in the way is gone by then. */
 static void add_removals(struct planner *p, struct buf *first, bool is_whole)
 {
     struct map *needed = map_new();
@@ -424,9 +437,12 @@ static void add_removals(struct planner *p, struct buf *first, bool is_whole)
                 s.stays = k;
             }
         }
-        if (h->fate == FATE_MOVES || is_in_the_way(p, h->f.path)) {
+        if ((h->to != NULL && h->to->old != NULL &&
+             h->to->old->fate == FATE_REPLACED) ||
+            is_in_the_way(p, h->f.path)) {
+            s.action = swaps(h) ? PLAN_LEAVE : PLAN_REMOVE;
             planfile_pack(first, &s);
-        } else if (is_whole) {
+        } else if (is_whole || h->to != NULL) {
             p->stay += planfile_examine(&p->home, h->f.path, &h->f,
                                         STAMP_ASSUMED, &now) == PLANFILE_OTHER;
             planfile_pack(&p->steps, &s);
@@ -507,8 +523,7 @@ static int take_results(struct planner *p)
             first = kept++ == 0 ? s.from : first;
             continue;
         }
-        if (s.action != PLAN_REMOVE &&
-            buf_length(&p->done) - u.left > earlier) {
+        if (s.new.path != NULL && buf_length(&p->done) - u.left > earlier) {
             put_in_place(p, s.file, &s.new.stamp);
         }
         planfile_pack(&p->steps, &s);
@@ -520,31 +535,15 @@ static int take_results(struct planner *p)
     return rv;
 }
 
-/* NAME.part has the mark of the old version. One without a mark is the user's,
- * unless files have come from it or the old version was still in it. */
-static bool owns_part(const struct planner *p, const char *part)
-{
-    const struct item_record *old = p->t->old, *new = p->t->new;
-    struct unpack u = {buf_head(&p->done), buf_length(&p->done), false};
-    int fd = part_open(new->manifest, p->home.fd, part);
-    enum part_owner owner =
-        fd >= 0 ? part_owner(old->manifest, fd) : PART_FOREIGN;
-    bool is_used = !old->complete && !is_one_version(p->t);
-    struct plan_step s;
-
-    fd_close(fd);
-    while (!is_used && planfile_unpack(&u, &s)) {
-        is_used = s.action == PLAN_PLACE;
-    }
-    return owner == PART_OURS || (owner == PART_UNKNOWN && is_used);
-}
-
 /* Mostly only the directories of the built files are left in NAME.part. */
 static void clean_up(const struct planner *p, const char *part)
 {
     const struct item_record *r = p->t->new;
-    bool is_ours = owns_part(p, part);
+    struct manifest mark = {.is_directory = r->manifest->is_directory};
+    bool is_ours;
 
+    memcpy(mark.hash, p->t->old->manifest->hash, sizeof mark.hash);
+    is_ours = part_is_ours(&mark, p->home.fd, part, r->has_part);
     for (size_t i = 0; i < r->manifest->file_count; i++) {
         if (is_built(p, i)) {
             struct planfile f = describe(r, part, i);
@@ -593,6 +592,32 @@ static int open_home(struct planner *p)
                : 0;
 }
 
+/* A directory with neither our mark nor one of our files is not the copy. Only
+ * a command for a complete one takes it for that. */
+static int check_top(struct planner *p)
+{
+    const struct item_record *r = p->t->old;
+    struct storage_stamp now;
+    struct stat status;
+    int state = PLANFILE_ABSENT;
+
+    if (!r->manifest->is_directory || is_one_version(p->t) ||
+        (p->t->brings_back && r->complete) ||
+        beneath_stat(p->home.fd, r->file_name, &status) < 0 ||
+        part_is_ours(r->manifest, p->home.fd, r->file_name, false)) {
+        return 0;
+    }
+    for (size_t i = 0; i < p->held_count && state != PLANFILE_FITS; i++) {
+        state = examine(p, &p->held[i].f, STAMP_ASSUMED, &now);
+    }
+    return state == PLANFILE_FITS
+               ? 0
+               : err_set(p->e, P2P_EEXIST,
+                         _("%s/%s exists already, and has none of the files "
+                           "that were downloaded there"),
+                         r->directory, r->file_name);
+}
+
 static int begin(struct planner *p)
 {
     const struct apply_task *t = p->t;
@@ -614,6 +639,7 @@ static int begin(struct planner *p)
                  : rv;
     rv = rv == 0 ? open_home(p) : rv;
     load_held(p);
+    rv = rv == 0 ? check_top(p) : rv;
     return rv == 0 ? survey(p) : rv;
 }
 

@@ -34,7 +34,7 @@ enum { KEY = MANIFEST_HASH + 1, EXTENSION_MAX = 32, KEPT_TRIES = 10000 };
 struct execution {
     struct plan_top home, trash;
     const char *date;
-    struct buf done;
+    struct buf done, steps; /* `steps` count only when all are done */
 };
 
 /* ---- Renames: all give -1 with errno ------------------------------------ */
@@ -198,18 +198,34 @@ static int adjust(const struct execution *r, struct plan_step *s,
     return 1;
 }
 
-/* Without an exchange the name is free between two renames. */
+/* Without an exchange the name is free between two renames. What the trash
+ * cannot take goes back, since NAME.part may be deleted. */
 static int replace(const struct execution *r, int dir,
                    const struct plan_step *s)
 {
     const char *path = s->new.path;
+    int number;
 
-    if (move(dir, s->from, r->home.fd, path, true) == 0) {
-        return move(dir, s->from, r->trash.fd, path, false);
+    if (move(dir, s->from, r->home.fd, path, true) < 0) {
+        return move(r->home.fd, path, r->trash.fd, path, false) < 0
+                   ? -1
+                   : move(dir, s->from, r->home.fd, path, false);
     }
-    return move(r->home.fd, path, r->trash.fd, path, false) < 0
-               ? -1
-               : move(dir, s->from, r->home.fd, path, false);
+    if ((s->action == PLAN_MOVE && dir == r->home.fd) || /* the two swap */
+        move(dir, s->from, r->trash.fd, path, false) == 0) {
+        return 0;
+    }
+    number = errno;
+    (void)move(dir, s->from, r->home.fd, path, true);
+    errno = number;
+    return -1;
+}
+
+static bool is_in_trash(const struct execution *r, const char *path)
+{
+    struct stat status;
+
+    return beneath_stat(r->trash.fd, path, &status) == 0;
 }
 
 static bool is_replaceable(const struct execution *r, const struct plan_step *s)
@@ -217,38 +233,41 @@ static bool is_replaceable(const struct execution *r, const struct plan_step *s)
     struct storage_stamp now;
     struct stat status;
 
-    if (s->replaces_any) {
-        return beneath_stat(r->home.fd, s->new.path, &status) == 0 &&
-               S_ISREG(status.st_mode);
-    }
-    return s->old.path != NULL &&
-           planfile_examine(&r->home, s->new.path, &s->old, STAMP_PROVEN,
-                            &now) == PLANFILE_FITS;
+    return s->replaces_any
+               ? beneath_stat(r->home.fd, s->new.path, &status) == 0 &&
+                     S_ISREG(status.st_mode)
+               : planfile_examine(&r->home, s->new.path, &s->old, STAMP_PROVEN,
+                                  &now) == PLANFILE_FITS;
 }
 
+/* Once the trash has the old file, another at its path is the user's. */
 static int place(struct execution *r, struct plan_step *s)
 {
-    const struct plan_top *top = s->action == PLAN_MOVE ? &r->trash : &r->home;
     const char *path = s->new.path;
+    const bool is_aside = s->action == PLAN_MOVE && is_in_trash(r, s->from);
+    const bool is_direct = s->action == PLAN_MOVE && !is_aside;
+    const bool replaces =
+        (s->replaces_any || s->old.path != NULL) && !is_in_trash(r, path);
+    const struct plan_top *top = is_aside ? &r->trash : &r->home;
     struct storage_stamp now;
-    int source = planfile_examine(top, s->from, &s->new, STAMP_CHANGED, &now);
+    int source = planfile_examine(
+        top, s->from, &s->new, is_direct ? STAMP_PROVEN : STAMP_CHANGED, &now);
     int rv;
 
     if (source == PLANFILE_FITS) {
         s->new.stamp = now;
-        if (is_replaceable(r, s)) {
+        if (replaces && is_replaceable(r, s)) {
             return replace(r, top->fd, s) < 0 ? -1
                                               : adjust(r, s, STAMP_CHANGED);
         }
     }
+    /* A crash came right after the exchange. */
+    if (source == PLANFILE_OTHER && replaces && !is_direct &&
+        move(top->fd, s->from, r->trash.fd, path, false) < 0) {
+        return -1;
+    }
     /* It is there after a crash, or when the user has the same. */
     rv = source < 0 ? -1 : adjust(r, s, STAMP_CHANGED);
-    if (rv == 1 && source == PLANFILE_OTHER) { /* exchanged, and no more */
-        return move(top->fd, s->from, r->trash.fd, path, false) < 0 &&
-                       errno != EEXIST
-                   ? -1
-                   : 1;
-    }
     if (rv != 0 || source != PLANFILE_FITS) {
         return rv;
     }
@@ -284,7 +303,8 @@ static int run_steps(struct execution *r, const char *home, struct unpack u,
     struct plan_step s;
 
     while (planfile_unpack(&u, &s)) {
-        int rv = s.action == PLAN_REMOVE   ? remove_old(r, &s)
+        int rv = s.action == PLAN_LEAVE    ? 1
+                 : s.action == PLAN_REMOVE ? remove_old(r, &s)
                  : s.action == PLAN_ADJUST ? adjust(r, &s, STAMP_PROVEN)
                  : s.action == PLAN_MAKE   ? make(r, &s)
                                            : place(r, &s);
@@ -294,7 +314,7 @@ static int run_steps(struct execution *r, const char *home, struct unpack u,
                                  path_of(&s));
         }
         if (rv > 0) {
-            planfile_pack(&r->done, &s);
+            planfile_pack(&r->steps, &s);
         }
     }
     return 0;
@@ -396,6 +416,7 @@ static int carry_out(struct profiledb *db, const uint8_t hash[32],
         r.trash.fd = trash_open(trash, home);
     }
     buf_init(&r.done, PACK_MAX);
+    buf_init(&r.steps, PACK_MAX);
     rv = r.trash.fd < 0 ? err_set_errno(e, errno, _("cannot open %s"),
                                         r.home.fd < 0 ? home : trash)
                         : plan_load_done(db, hash, &r.done, e);
@@ -403,6 +424,9 @@ static int carry_out(struct profiledb *db, const uint8_t hash[32],
         rv = run_steps(&r, home, u, e);
         rv = rv == 0 ? sync_steps(r.trash.fd, trash, u, e) : rv;
         rv = rv == 0 ? sync_steps(r.home.fd, home, u, e) : rv;
+        rv = rv == 0
+                 ? buf_append(&r.done, buf_head(&r.steps), buf_length(&r.steps))
+                 : rv;
         plan_save_done(db, hash, &r.done);
     }
     if (rv == 0) {
@@ -413,6 +437,7 @@ static int carry_out(struct profiledb *db, const uint8_t hash[32],
         trash_settle(db, trash);
     }
     buf_close(&r.done);
+    buf_close(&r.steps);
     fd_close(r.trash.fd);
     fd_close(r.home.fd);
     return rv;

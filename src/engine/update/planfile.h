@@ -26,10 +26,11 @@ struct planfile {
 enum plan_action {
     PLAN_REMOVE, /* `old` goes to the trash, if it is still that */
     PLAN_PLACE,  /* `new` comes from NAME.part, in place of `old` if any */
-    PLAN_MOVE,   /* the same from the trash, where a PLAN_REMOVE has put it */
+    PLAN_MOVE,   /* the same from its old name, or from that in the trash */
     PLAN_ADJUST, /* `new` only gets its date or mode */
     PLAN_MAKE,   /* a link or an empty directory */
     PLAN_KEPT,   /* no order but a result: the user's file is now `from` */
+    PLAN_LEAVE,  /* no order either: a PLAN_MOVE exchanges `old` */
 };
 
 struct plan_step {

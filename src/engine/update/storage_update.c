@@ -136,28 +136,6 @@ static bool is_own_base(const struct storage *s)
            0;
 }
 
-/* Without its mark, which 'undo' or the disk may have lost, only the records
- * know whose it is. That of a repair is never new, so it counts only once the
- * repair has begun, and on a disk without marks. */
-static bool find_part(const struct storage *s, const struct manifest *mark,
-                      int dir, bool is_expected)
-{
-    int fd = part_open(mark, dir, s->part);
-    enum part_owner owner = fd >= 0 ? part_owner(mark, fd) : PART_FOREIGN;
-
-    if (owner == PART_UNKNOWN &&
-        (errno == ENODATA || s->base->record->complete) && is_own_base(s)) {
-        is_expected = false;
-    }
-    fd_close(fd);
-    if (owner == PART_UNKNOWN && is_expected && mark->is_directory) {
-        part_mark(mark, dir, s->part);
-    }
-    return owner == PART_OURS ||
-           (owner == PART_UNKNOWN &&
-            (is_expected || part_adopt(mark, dir, s->part)));
-}
-
 /* It must not vouch for a new NAME.part, also after a power cut. */
 static int drop_journal(const struct storage *s, struct err *e)
 {
@@ -176,8 +154,8 @@ static int drop_journal(const struct storage *s, struct err *e)
     return rv;
 }
 
-static int make_part(struct storage *s, const struct item_record *r,
-                     bool is_new, struct err *e)
+static int make_part(struct storage *s, struct item_record *r, bool is_new,
+                     struct err *e)
 {
     struct manifest mark = {.is_directory = s->m->is_directory,
                             .size = s->m->size};
@@ -185,7 +163,8 @@ static int make_part(struct storage *s, const struct item_record *r,
     int rv = dir < 0 ? dir : 0;
 
     memcpy(mark.hash, r->base, sizeof mark.hash);
-    if (rv == 0 && find_part(s, &mark, dir, !is_new || r->inherits_part)) {
+    if (rv == 0 && (part_is_ours(&mark, dir, s->part, r->has_part) ||
+                    part_adopt(&mark, dir, s->part))) {
         if (is_new) {
             take_over(s, dir);
         }
@@ -199,6 +178,13 @@ static int make_part(struct storage *s, const struct item_record *r,
         rv = errno == EEXIST ? err_set(e, P2P_EEXIST, _("%s%s exists already"),
                                        s->path, PART_SUFFIX)
                              : storage_refuse_top(s, s->part, e);
+    }
+    if (rv == 0 && !r->has_part) { /* stored before anything is in it */
+        r->has_part = s->update.has_part = true;
+        if (!is_new) {
+            item_update(s->update.db, r);
+            (void)profiledb_flush(s->update.db, NULL);
+        }
     }
     rv = rv == 0 ? storage_check_size(s, dir, e) : rv;
     fd_close(dir);
@@ -220,6 +206,7 @@ static struct apply_task task_of(const struct storage *s,
                                 .listing = old->listing,
                                 .manifest = s->update.manifest,
                                 .layout = s->layout,
+                                .has_part = s->update.has_part,
                                 .chosen = s->update.wanted};
     return (struct apply_task){.db = s->update.db,
                                .old = old,
@@ -326,6 +313,7 @@ static struct storage *make_storage(struct profiledb *db,
         (struct storage_base){old, mem_calloc(count + 1, sizeof(uint32_t))};
     s->update.apply = apply;
     s->update.db = db;
+    s->update.has_part = r->has_part;
     s->update.manifest = r->manifest;
     s->update.wanted = choice_copy(r->chosen);
     s->update.brings_back =
