@@ -1,18 +1,25 @@
 /* SPDX-License-Identifier: MIT */
 /* Keys in the table "follows", each with a `by` as its value: "top PATH", the
  * owner of a top-level name, and "dir PATH", a directory that was made for it.
+ * "disk PATH" has the identity of the disk of a rule's directory.
  */
 #include "config.h"
 
 #include "engine/follow/follow_place.h"
 
 #include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
+#include "engine/disk/mounts.h"
 #include "engine/disk/naming.h"
+#include "engine/disk/part.h"
 #include "engine/index/profiledb.h"
+#include "engine/store/place.h"
 #include "util/fd.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -32,24 +39,115 @@ char *follow_place_component(const char *name)
     return out;
 }
 
-/* Is the key `by`'s? With `may_take`, one that nobody has becomes so. */
+/* Has `key`, which is taken, this value? With `may_take`, a new one gets it. */
+static bool has_value(struct profiledb *db, char *key, const char *value,
+                      bool may_take)
+{
+    uint8_t *found = NULL;
+    bool result = may_take;
+
+    if (profiledb_get(db, PROFILEDB_FOLLOWS, key, strlen(key), &found, NULL) ==
+        0) {
+        result = strcmp((char *)found, value) == 0;
+    } else if (may_take) {
+        profiledb_put(db, PROFILEDB_FOLLOWS, key, strlen(key), value,
+                      strlen(value));
+    }
+    free(found);
+    free(key);
+    return result;
+}
+
 static bool owns(struct profiledb *db, const char *kind, const char *name,
                  const struct follow_place *p, bool may_take)
 {
-    char *key = mem_printf("%s %s/%s", kind, p->directory, name);
-    uint8_t *by = NULL;
-    bool is_own = may_take;
+    return has_value(db, mem_printf("%s %s/%s", kind, p->directory, name),
+                     p->by, may_take);
+}
 
-    if (profiledb_get(db, PROFILEDB_FOLLOWS, key, strlen(key), &by, NULL) ==
-        0) {
-        is_own = strcmp((char *)by, p->by) == 0;
-    } else if (may_take) {
-        profiledb_put(db, PROFILEDB_FOLLOWS, key, strlen(key), p->by,
-                      strlen(p->by));
+/* The nearest directory that exists counts. The profile's own disk is never
+ * another, though some file systems get a new identity at each boot. */
+static bool is_on_its_disk(struct profiledb *db, const char *directory)
+{
+    char *path = mem_printf("/.%s", directory), disk[sizeof(uint64_t) * 2 + 1];
+    int fd;
+
+    while ((fd = open(path, O_PATH | O_CLOEXEC)) < 0 && strlen(path) > 2) {
+        *strrchr(path, '/') = '\0';
     }
-    free(by);
-    free(key);
-    return is_own;
+    snprintf(disk, sizeof disk, "%" PRIx64,
+             mounts_id(fd, "") == mounts_id(AT_FDCWD, profiledb_dir(db))
+                 ? 0
+                 : mounts_identity(fd));
+    fd_close(fd);
+    free(path);
+    return has_value(db, mem_printf("disk %s", directory), disk, true);
+}
+
+/* As with a NAME.part, an empty directory is taken; with `takes_any`, each. */
+static bool has_mark(const char *path, bool takes_any)
+{
+    static const struct manifest mark = {.is_directory = true,
+                                         .hash = "follow"};
+    const char *name = strrchr(path, '/') + 1;
+    char *parent = mem_strndup(path, (size_t)(name - path));
+    int dir = open(parent, O_PATH | O_CLOEXEC);
+    bool result =
+        part_is_ours(&mark, dir, name, true) || part_adopt(&mark, dir, name);
+
+    if (!result && takes_any) {
+        part_mark(&mark, dir, name);
+    }
+    fd_close(dir);
+    free(parent);
+    return result;
+}
+
+static void mark_again(void *unused, const struct profiledb_row *row)
+{
+    (void)unused;
+    (void)has_mark((const char *)row->key + strlen("dir "), true);
+}
+
+void follow_place_begin(struct profiledb *db, const char *directory,
+                        bool accepts)
+{
+    char *disk = mem_printf("disk %s", directory);
+    char *made = mem_printf("dir %s/", directory);
+
+    place_note(db, directory);
+    if (place_check_mounted(db, directory, &(struct err){0}) == 0 &&
+        !is_on_its_disk(db, directory) && accepts) {
+        profiledb_delete(db, PROFILEDB_FOLLOWS, disk, strlen(disk));
+        (void)is_on_its_disk(db, directory);
+        (void)profiledb_each(db, PROFILEDB_FOLLOWS, made, strlen(made),
+                             mark_again, NULL); /* a copy may lack the marks */
+    }
+    free(made);
+    free(disk);
+}
+
+static int refuse_foreign(const char *path, struct err *e)
+{
+    return err_set(e, P2P_EEXIST,
+                   _("%s exists already, and was not made by 'follow'"), path);
+}
+
+int follow_place_check(struct profiledb *db, const struct follow_place *p,
+                       struct err *e)
+{
+    if (mounts_is_below(p->directory, p->top) && !is_on_its_disk(db, p->top)) {
+        return err_set(e, P2P_ENOENT,
+                       _("%s is on another disk than before; 'follow' without "
+                         "--once accepts that"),
+                       p->top);
+    }
+    return strcmp(p->directory, p->top) != 0 &&
+                   has_value(db, mem_printf("dir %s", p->directory), p->by,
+                             false) &&
+                   !has_mark(p->directory, false)
+               ? refuse_foreign(p->directory, e)
+               : 0;
 }
 
 /* Replaces `*name` by "NAME (bob).EXT" if it is another member's. */
@@ -84,16 +182,15 @@ static int enter(struct profiledb *db, struct follow_place *p, const char *name,
     int rv = 0;
 
     if (!owns(db, "dir", name, p, is_new) ||
-        (!is_new && !S_ISDIR(st.st_mode))) {
-        rv =
-            err_set(e, P2P_EEXIST,
-                    _("%s exists already, and was not made by 'follow'"), path);
+        (!is_new && !has_mark(path, false))) {
+        rv = refuse_foreign(path, e);
     } else if (is_new && (rv = profiledb_flush(db, e)) == 0) {
         (void)fd_make_dirs(p->directory);
         if (mkdir(path, 0777) < 0) {
             rv = err_set_errno(e, errno, _("cannot make %s/%s"), p->directory,
                                name);
         }
+        (void)has_mark(path, false);
     }
     free(p->directory);
     p->directory = path;

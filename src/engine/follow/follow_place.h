@@ -10,10 +10,20 @@ struct manifest;
 struct profiledb;
 
 struct follow_place {
-    char *directory; /* the rule's; afterwards the item's. Both for free() */
+    char *top;       /* the rule's directory. All three for free() */
+    char *directory; /* the same for a new item; afterwards the item's */
     char *file_name; /* NULL: its own */
     char by[CARD_ID_SIZE], user[CARD_NAME_SIZE];
 };
+
+/* At the command: remembers the disk of `directory`; one that has replaced the
+ * known one only if it `accepts`. */
+void follow_place_begin(struct profiledb *db, const char *directory,
+                        bool accepts);
+
+/* A code when another disk or directory has taken the place. */
+int follow_place_check(struct profiledb *db, const struct follow_place *p,
+                       struct err *e);
 
 /* Claims the top-level name for `by`, and makes the directories of a served
  * file. P2P_EEXIST for one that is there and was not made so. Calls must not

@@ -292,6 +292,8 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
     state = follow_decide(&facts);
     if (state == FOLLOW_DONE) {
         follow_rule_drop_item(i);
+    } else if (i->state == FOLLOW_FAILED && facts.is_ordered) {
+        return; /* by another rule: the two would take turns without a pause */
     } else if (state != FOLLOW_WANTED) {
         i->state = state;
         i->due_ms = state == FOLLOW_NO_ROOM ? now_of(r) + ROOM_MS : 0;
@@ -566,6 +568,7 @@ static void admission_free(void *arg)
 
     manifest_free(a->manifest);
     manifest_free(a->base);
+    free(a->place.top);
     free(a->place.directory);
     free(a->place.file_name);
     free(a);
@@ -578,7 +581,7 @@ static void admission_work(void *arg)
 
     a->cost = d != NULL ? d->bytes : a->cost;
     diff_free(d);
-    if (!a->is_update) {
+    if (follow_place_check(a->db, &a->place, &a->err) == 0 && !a->is_update) {
         (void)follow_place_prepare(a->db, a->manifest, &a->place, &a->err);
     }
 }
@@ -650,6 +653,7 @@ static void admit(void *follows, const struct order_wish *w,
     *a = (struct admission){.all = all,
                             .db = profile_db(c->profile),
                             .manifest = manifest_ref(m),
+                            .place.top = mem_strdup(i->rule->directory),
                             .place.directory = mem_strdup(w->directory),
                             .place.file_name = mem_strdup(w->file_name),
                             .is_update = i->is_update,

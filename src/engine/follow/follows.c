@@ -8,6 +8,7 @@
 
 #include "engine/core/inflight.h"
 #include "engine/core/saves.h"
+#include "engine/disk/disk.h"
 #include "engine/follow/follow_place.h"
 #include "engine/follow/follow_run.h"
 #include "engine/group/group.h"
@@ -16,6 +17,7 @@
 #include "engine/order/order_control.h"
 #include "engine/place/places.h"
 #include "engine/tracker/catalog.h"
+#include "engine/tracker/profile.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer_row.h"
 #include "net/loop.h"
@@ -135,15 +137,6 @@ static void add_row(struct rows *rows, struct follow_rule *r)
         .takes_hidden = r->takes_hidden};
 }
 
-static void reply_row(struct follow_rule *r, uint64_t request)
-{
-    struct rows rows;
-
-    rows_init(&rows, ROWS_FOLLOWS);
-    add_row(&rows, r);
-    core_reply_rows(r->all->core, request, &rows);
-}
-
 /* One notice for all that was newly left out; a failure may pass at once. */
 static void tell_left(struct follow_rule *r)
 {
@@ -248,10 +241,13 @@ static bool is_settled(const struct follow_rule *r, int64_t now)
 static void end_once(struct follow_rule *r)
 {
     const uint32_t count = count_pending(r);
+    struct rows rows;
     char *reason, *text;
 
     if (count == 0) {
-        reply_row(r, r->once);
+        rows_init(&rows, ROWS_FOLLOWS);
+        add_row(&rows, r);
+        core_reply_rows(r->all->core, r->once, &rows);
         r->once = 0;
         end_rule(r, 0, NULL);
         return;
@@ -411,6 +407,55 @@ static char *choose_directory(const struct pending_follow *p,
     return path;
 }
 
+struct first_look {
+    struct core *core;
+    struct profiledb *db;
+    uint64_t request; /* is answered with `rows`; 0 for --once */
+    struct rows rows;
+};
+
+static void look_work(void *arg)
+{
+    const struct first_look *l = arg;
+    const struct row_follow *row = rows_at(&l->rows, 0);
+
+    follow_place_begin(l->db, row->path, l->request != 0);
+}
+
+static void look_drop(void *arg)
+{
+    rows_close(&((struct first_look *)arg)->rows);
+    free(arg);
+}
+
+static void look_done(void *arg)
+{
+    struct first_look *l = arg;
+
+    if (l->request != 0) {
+        core_reply_rows(l->core, l->request, &l->rows);
+    }
+    look_drop(l);
+}
+
+/* In the lane of the admissions, and so before them. */
+static void look_first(struct follow_rule *r, uint64_t request)
+{
+    struct core *c = r->all->core;
+    struct first_look *l = mem_alloc(sizeof *l);
+
+    *l = (struct first_look){
+        .core = c, .db = profile_db(c->profile), .request = request};
+    rows_init(&l->rows, ROWS_FOLLOWS);
+    add_row(&l->rows, r);
+    disk_submit(c->port, &(struct disk_job){.work = look_work,
+                                            .done = look_done,
+                                            .drop = look_drop,
+                                            .arg = l,
+                                            .lane = r->all,
+                                            .class = DISK_NORMAL});
+}
+
 static void begin_rule(const struct pending_follow *p, const struct group *g,
                        const struct catalog_file *f)
 {
@@ -434,6 +479,7 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
     if ((command->options & COMMAND_OPTION_ONCE) != 0) {
         r->once = command->request;
         inflight_own(c->inflight, r->once, cancel, r);
+        look_first(r, 0);
         return;
     }
     if (before != NULL) {
@@ -448,7 +494,7 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
     if (r->all->has_seen_places) {
         follow_run_changes(r);
     }
-    reply_row(r, command->request);
+    look_first(r, command->request);
 }
 
 /* A whole group can be followed while its tracker is away. */
