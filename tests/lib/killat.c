@@ -2,7 +2,8 @@
 /* killat: preloaded into a program, it ends it by SIGKILL just before its
  * change number $KILLAT to a regular file or a directory, counted over all
  * threads. Or $KILLAT_FILE holds that number as a countdown of 64 bits, which a
- * test sets while the program runs.
+ * test sets while the program runs; a second number there, unless 0, makes it
+ * SIGSTOP.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -28,17 +29,17 @@ int killat_renameat2(int from_dir, const char *from, int to_dir, const char *to,
 int killat_fsync(int fd) __asm__("fsync");
 int killat_fdatasync(int fd) __asm__("fdatasync");
 
-static _Atomic int64_t own_countdown;
-static _Atomic int64_t *countdown = &own_countdown;
+static _Atomic int64_t own_countdown[2];
+static _Atomic int64_t *countdown = own_countdown;
 
 __attribute__((constructor)) static void read_plan(void)
 {
     const char *number = getenv("KILLAT"), *path = getenv("KILLAT_FILE");
 
     if (number != NULL) {
-        own_countdown = strtol(number, NULL, 10);
+        own_countdown[0] = strtol(number, NULL, 10);
     } else if (path != NULL) {
-        countdown = mmap(NULL, sizeof *countdown, PROT_READ | PROT_WRITE,
+        countdown = mmap(NULL, sizeof own_countdown, PROT_READ | PROT_WRITE,
                          MAP_SHARED, open(path, O_RDWR | O_CLOEXEC), 0);
     }
 }
@@ -46,7 +47,7 @@ __attribute__((constructor)) static void read_plan(void)
 static void count_change(void)
 {
     if (--*countdown == 0) {
-        (void)raise(SIGKILL);
+        (void)raise(countdown[1] != 0 ? SIGSTOP : SIGKILL);
     }
 }
 

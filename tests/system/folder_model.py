@@ -1,24 +1,32 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """A folder lives through random changes at its publisher, while the follower's user edits and
-adds files, versions are skipped, and both programs are killed before random writes.
+adds files, versions are skipped, and both programs are killed before random writes. By its seed,
+the user also writes in the middle of an update or a repair, the follower has a standing rule, and
+the publisher a watch.
 
-Usage: folder_model.py [FIRST_SEED [COUNT]]
+Usage: folder_model.py [FIRST_SEED [COUNT [JOBS]]]
+Many seeds mostly wait, so they are quicker with 8 jobs and TMPDIR=/dev/shm.
 """
+import collections
 import contextlib
 import os
 import random
+import select
 import shutil
 import signal
-import subprocess
+import struct
 import sys
+from concurrent.futures import ThreadPoolExecutor
 
-from clientlib import Failure, Lab, check, run
+from clientlib import Failure, Lab, check, run, wait_for
 from samplelib import killat
 
 SEEDS = 12
+SEEDS_A_LAB = 50  # the trash grows with each
 GROWN_EMPTY_FILE = 224  # a seed with a check that has no piece to hash
-ROUNDS = 4
+ROUNDS, WATCHED_ROUNDS = 4, 2  # a watch waits for two quiet seconds
+RACING, STANDING, WATCHED = {1, 2, 3, 6, 7, 8}, {2, 3, 7}, {3}  # last digits of seeds
 NAMES = ['a', 'b', 'c', 'A', 'photo 1.jpg', 'café', 'x:y']
 DOWNLOAD, FOLLOW = 'download_file club %s %s/', 'follow club %s --once --into %s'
 SIZES = [0, 1, 300, 16384, 40000, 200000]
@@ -39,53 +47,94 @@ def contents(top):
 
 
 class Victim:
-    """A client that can be killed before its n-th write from now."""
+    """A client that can be killed, or stopped for a moment, before its n-th write from now.
+    `on_cut` runs while its files stand still."""
 
     def __init__(self, lab, client):
         self.client = client
         self.plan = open(lab.path(client.name + '.killat'), 'wb', 0)
-        self.kills = 0
-        self.kill_before(0)
+        self.cuts = collections.Counter()
+        self.on_cut = lambda how: None
+        self.cut_before(0)
         client.do('list')
         client.stop()
         client.prefix = killat(lab) + ['KILLAT_FILE=' + self.plan.name]
         client.start()
 
-    def kill_before(self, write):
-        os.pwrite(self.plan.fileno(), write.to_bytes(8, sys.byteorder), 0)
+    def cut_before(self, write, stops=False):
+        os.pwrite(self.plan.fileno(), struct.pack('qq', write, stops), 0)
 
-    def do(self, line, write=0, may_fail_with=None):
-        """False when it was killed; it runs again then."""
-        self.kill_before(write)
+    def cut(self, how):
+        self.cuts[self.client.name, how] += 1
+        self.on_cut(how)
+
+    def is_stopped(self):
+        """Once for each time that all its threads have stopped."""
+        with contextlib.suppress(ChildProcessError):  # it is killed
+            return os.waitid(os.P_PID, self.client.process.pid, os.WSTOPPED | os.WNOHANG)
+
+    def has_answer(self):
+        select.select([self.client.process.stdout], [], [], 0.02)
+        if self.is_stopped():
+            self.cut('stopped')
+            self.client.process.send_signal(signal.SIGCONT)
+        return self.client.has_answer()
+
+    def ask(self, line):
+        """None when it was killed; it runs again then."""
         try:
-            reply = self.client.ask(line)
-            if not reply['ok'] and reply['error']['code'] != may_fail_with:
-                raise Failure('%s: %s' % (line, reply['error']))
-            self.kill_before(0)
-            self.client.do('list')
-            return True
+            self.client.send(line)
+            wait_for(lambda: any(self.has_answer() for _ in range(50)), line)
+            return self.client.answer()
         except (Failure, BrokenPipeError):
-            with contextlib.suppress(subprocess.TimeoutExpired):
-                self.client.process.wait(5 if write else 0)
+            with contextlib.suppress(Failure):
+                wait_for(lambda: self.client.process.poll() is not None, 'its end', 5)
             if self.client.process.returncode != -signal.SIGKILL:
                 raise
-        self.kills += 1
-        self.kill_before(0)
+        self.cut_before(0)
+        self.cut('killed')
         self.client.start()
-        return False
+        return None
+
+    def do(self, line, may_fail_with=None):
+        """Its result; it is repeated after a kill."""
+        reply = self.ask(line) or self.ask(line)
+        if not reply['ok'] and reply['error']['code'] != may_fail_with:
+            raise Failure('%s: %s' % (line, reply['error']))
+        return reply.get('result')
+
+    def spare(self):
+        self.cut_before(0)
+        self.do('list')
+
+    @contextlib.contextmanager
+    def held(self):
+        """Stopped at whatever it does; or dead, which the next command finds."""
+        self.client.process.send_signal(signal.SIGSTOP)
+        wait_for(lambda: self.is_stopped() or self.client.process.poll() is not None, 'it to stop')
+        try:
+            yield
+        finally:
+            self.client.process.send_signal(signal.SIGCONT)
 
 
 class Story:
     def __init__(self, lab, alice, bob, seed):
         self.random = random.Random(seed)
+        self.races, self.stands, self.watches = (
+            seed % 10 in digits for digits in (RACING, STANDING, WATCHED))
         self.alice, self.bob = alice, bob
         self.name = 'folder%d' % seed
         self.source = lab.path(self.name)
         self.into = lab.path('into%d' % seed)
         self.copy = os.path.join(self.into, self.name)
-        self.published = set()  # every content that a version had
+        self.published = set()  # every content that a version may have had
+        self.version = None
         self.marks = []  # what bob wrote
+        self.raced = set()  # what he wrote during an update: it may be in the trash
         self.log = []
+        alice.on_cut = lambda how: self.log.append('alice is ' + how)
+        bob.on_cut = self.on_cut
 
     def data(self):
         return self.random.randbytes(self.random.choice(SIZES))
@@ -143,7 +192,7 @@ class Story:
                 other = self.add(path, self.data())
         return self.log.append((kind, path, other))
 
-    def change_copy(self):
+    def change_copy(self, races=False):
         mark = b'<bob %d>' % self.random.getrandbits(64)
         names = files(self.copy)
         if names and self.random.random() < 0.6:
@@ -154,30 +203,61 @@ class Story:
             path = self.add(self.copy, mark)
         if path:
             self.marks.append(mark)
+            self.raced |= {mark} if races else set()
             self.log.append(('bob writes', path))
 
-    def write_to_die_at(self):
-        return self.random.randint(1, 40) if self.random.random() < 0.3 else 0
+    def on_cut(self, how):
+        self.log.append('bob is ' + how)
+        self.expect_whole_files()
+        for _ in range(self.random.randint(1, 3) if self.races else 0):
+            self.change_copy(races=True)
 
-    def publish(self):
-        line = 'upload_file %s club' % self.source
+    def plan_cut(self, victim, is_likely=False):
+        is_cut = self.random.random() < (0.8 if is_likely else 0.3)
+        write = self.random.randint(1, 40) if is_cut else 0
+        stops = victim is self.bob and self.races and self.random.random() < 0.5
+        self.log.append((victim.client.name, 'stops' if stops else 'dies', write))
+        victim.cut_before(write, stops)
+
+    def publish(self, option=''):
         self.published.update(contents(self.source).values())
-        if not self.alice.do(line, self.write_to_die_at()):
-            self.log.append('alice is killed')
-            self.alice.do(line)
+        self.plan_cut(self.alice)
+        self.version = self.alice.do('upload_file %s club %s' % (self.source, option))[0]['hash']
+        self.alice.spare()
         self.log.append('published')
 
-    def take(self, write, ways=(DOWNLOAD, FOLLOW)):
-        """A copy that bob has changed is not called verified when no version is due."""
+    def take(self, is_cut=False, ways=(DOWNLOAD, FOLLOW)):
+        """False when bob was killed. A copy that he has changed is not called verified when no
+        version is due."""
+        if is_cut:
+            self.plan_cut(self.bob, self.races)
         line = self.random.choice(ways) % (self.name, self.into)
-        self.log.append((line, write))
-        if not self.bob.do(line, write, 'verify' if self.marks else None):
-            self.log.append('bob is killed')
-            self.bob.do('pause')  # so that the files stand still
-            self.expect_whole_files()
-            self.bob.do('resume')
-            return False
-        return True
+        self.log.append(line)
+        kills = self.bob.cuts['bob', 'killed']
+        reply = self.bob.ask(line)
+        self.bob.spare()
+        self.expect(not reply or reply['ok'] or self.marks and reply['error']['code'] == 'verify',
+                    str(reply))
+        return kills == self.bob.cuts['bob', 'killed']
+
+    def wait(self, condition, what):
+        """With no command that would help either program."""
+        def has_come():
+            self.alice.do('list')
+            self.bob.do('list')
+            return condition()
+        try:
+            wait_for(has_come, what)
+        except Failure as failure:
+            self.expect(False, '%s; %s' % (failure, self.bob.do('follows')))
+
+    def has_version(self):
+        return any(row['hash'] == self.version and row['state'] == 'sharing'
+                   for row in self.bob.do('show_downloads'))
+
+    def has_source(self):
+        with contextlib.suppress(FileNotFoundError, NotADirectoryError, IsADirectoryError):
+            return not self.differences()
 
     def expect(self, condition, what):
         if not condition:
@@ -192,26 +272,28 @@ class Story:
                 data = read(self.copy, name)
                 self.expect(data in self.published or self.is_bobs(data), name + ' is torn')
 
-    def expect_marks(self, places):
-        for mark in self.marks:
+    def trash(self):
+        return [read(row['place']) for row in self.bob.do('trash')
+                if row['name'] == self.name and os.path.isfile(row['place'])]
+
+    def expect_marks(self, places, marks):
+        for mark in marks:
             self.expect(any(mark in data for data in places), '%r is lost' % mark)
 
-    def expect_source(self):
+    def differences(self):
         """But for the files that hold what bob wrote."""
         source, copy = contents(self.source), contents(self.copy)
-        for name in source.keys() | copy.keys():
-            self.expect(copy.get(name) == source.get(name) or self.is_bobs(copy.get(name, b'')),
-                        name + ' differs')
-        self.expect_marks(copy.values())
+        return [name for name in source.keys() | copy.keys() if copy.get(name) != source.get(name)
+                and not self.is_bobs(copy.get(name, b''))]
 
-    def play(self):
-        os.mkdir(self.source)
-        with open(os.path.join(self.source, 'readme'), 'w') as f:
-            f.write(self.name)
-        for _ in range(6):
-            self.add(self.source, self.data())
-        self.publish()
-        is_at_rest = self.take(0)
+    def expect_source(self):
+        """An edit that goes to the trash takes the earlier ones of its file along."""
+        self.expect(not self.differences(), '%s differ' % self.differences())
+        raced = [data for data in self.trash() if any(mark in data for mark in self.raced)]
+        self.expect_marks([*contents(self.copy).values(), *raced], self.marks)
+
+    def by_commands(self):
+        is_at_rest = True
         for _ in range(ROUNDS):
             for _ in range(self.random.randint(1, 4)):
                 self.change_source()
@@ -219,34 +301,85 @@ class Story:
             for _ in range(self.random.randint(0, 2) if is_at_rest else 0):
                 self.change_copy()
             if self.random.random() < 0.7:
-                is_at_rest = self.take(self.write_to_die_at())
-        self.take(0, [DOWNLOAD])
+                is_at_rest = self.take(is_cut=True)
+        self.take(ways=[DOWNLOAD])
+
+    def by_rule(self):
+        self.bob.do('follow club %s --into %s' % (self.name, self.into))
+        for _ in range(WATCHED_ROUNDS if self.watches else ROUNDS):
+            with self.bob.held():
+                for _ in range(self.random.randint(0, 2)):
+                    self.change_copy(races=True)
+            self.plan_cut(self.bob, True)
+            for _ in range(self.random.randint(1, 4)):
+                with self.alice.held():
+                    self.change_source()
+                    self.published.update(contents(self.source).values())
+            if self.watches:
+                self.plan_cut(self.alice, True)
+                self.wait(self.has_source, 'the watched change')
+                self.alice.spare()
+            else:
+                self.publish()
+            if not self.watches and self.random.random() < 0.7:
+                self.wait(self.has_version, 'the version')
+            self.bob.spare()
+        if self.watches:
+            self.alice.do('unwatch club ' + self.name)
+            self.publish()
+        self.wait(self.has_version, 'the last version')
+        self.bob.do('unfollow club ' + self.name)
+
+    def play(self):
+        os.mkdir(self.source)
+        with open(os.path.join(self.source, 'readme'), 'w') as f:
+            f.write(self.name)
+        for _ in range(6):
+            self.add(self.source, self.data())
+        self.publish('--watch' if self.watches else '')
+        self.take()
+        (self.by_rule if self.stands else self.by_commands)()
         self.expect_source()
         self.repair()
 
     def repair(self):
-        self.bob.do('verify club %s --repair' % self.name)
+        line = 'verify club %s --repair' % self.name
+        self.log.append(line)
+        if self.races:
+            self.plan_cut(self.bob, True)
+            self.bob.do(line, 'verify')
+            self.bob.spare()
+            self.bob.do(line, 'verify')  # it may only join the one that was cut
+        self.bob.do(line)
         copy = contents(self.copy)
         self.expect(contents(self.source).items() <= copy.items(), 'the repair is not whole')
-        trash = [read(row['place']) for row in self.bob.client.do('trash')
-                 if row['name'] == self.name and os.path.isfile(row['place'])]
-        self.expect_marks([*copy.values(), *trash])
+        self.expect_marks([*copy.values(), *self.trash()], self.marks)
         self.expect(not os.path.exists(self.copy + '.part'), 'a .part is left')
         self.bob.do('forget club ' + self.name)
         self.alice.do('unpublish club ' + self.name)
 
 
-def main():
-    first = int(sys.argv[1]) if len(sys.argv) > 1 else 1
-    count = int(sys.argv[2]) if len(sys.argv) > 2 else SEEDS
+def play(seeds):
     with Lab() as lab:
         owner = lab.member('alice', 'club')
         alice, bob = Victim(lab, owner), Victim(lab, lab.member('bob', 'club', owner))
-        for seed in sorted({*range(first, first + count), GROWN_EMPTY_FILE}):
-            Story(lab, alice, bob, seed).play()
-        check(count < SEEDS or alice.kills > 0 and bob.kills > 0,
-              '%d seeds, with %d kills of the publisher and %d of the follower'
-              % (count, alice.kills, bob.kills))
+        for seed in seeds:
+            try:
+                Story(lab, alice, bob, seed).play()
+            except Failure as failure:
+                raise Failure('seed %d: %s' % (seed, failure))
+        return alice.cuts + bob.cuts
+
+
+def main():
+    first, count, jobs = [*map(int, sys.argv[1:]), *[1, SEEDS, 1][len(sys.argv) - 1:]]
+    seeds = sorted({*range(first, first + count), GROWN_EMPTY_FILE})
+    size = min(SEEDS_A_LAB, -(-len(seeds) // jobs))
+    with ThreadPoolExecutor(jobs) as pool:
+        cuts = sum(pool.map(play, [seeds[i:i + size] for i in range(0, len(seeds), size)]),
+                   collections.Counter())
+    check(count < SEEDS or len(cuts) == 3, '%d seeds: %s' % (count, ', '.join(
+        '%s %s %d times' % (*key, cuts[key]) for key in sorted(cuts))))
 
 
 if __name__ == '__main__':
