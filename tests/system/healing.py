@@ -4,12 +4,13 @@
 With the argument "full" the file with flipped bytes has 2 GiB."""
 import os
 import random
+import signal
 import sys
 from typing import Iterable, List
 
 from clientlib import Client, Lab, check, make_file, run, sha256, wait_for
 from placelib import fill, tree
-from profilelib import rows
+from profilelib import journal_size, rows
 from samplelib import preload
 
 MIB = 1 << 20
@@ -29,7 +30,11 @@ def intact_pieces_are_given(lab: Lab, alice: Client, bob: Client, carol: Client)
     alice.do('serve %s club' % lab.path('archive'))
     bob.do('download_file club film')
     flip(bob.home + '/film', range(MIB, 4 * MIB, BLOCK))
-    carol.do('download_file club film')
+    alice.process.send_signal(signal.SIGSTOP)  # an origin waits for a slow holder only briefly
+    carol.send('download_file club film')
+    wait_for(lambda: journal_size(carol) > 64, 'a piece of the damaged holder')
+    alice.process.send_signal(signal.SIGCONT)
+    check(carol.answer()['ok'], 'the download ends')
     check(sha256(carol.home + '/film') == sha256(source), 'the copy is right')
     givers = [row.get('from') for row in carol.do('pieces club film')]
     eighth = len(givers) // 8

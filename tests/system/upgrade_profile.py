@@ -7,6 +7,7 @@ import fcntl
 import glob
 import os
 import shutil
+import signal
 import subprocess
 import sys
 
@@ -35,10 +36,12 @@ def begin_download(giver, anna, name):
     giver.do('limit up 200K')
     anna.send('download_file lab ' + name)
     wait_for(lambda: giver.transfer(name)['total_up'] > 100000, 'some pieces')
+    giver.process.send_signal(signal.SIGSTOP)
     anna.process.terminate()
     anna.process.wait()
     anna.start()
     anna.do('pause lab ' + name)
+    giver.process.send_signal(signal.SIGCONT)
     giver.do('limit up none')
 
 
