@@ -12,7 +12,7 @@ import subprocess
 import time
 
 import trackerlib
-from clientlib import Failure, Lab, check, make_file, run, wait_for
+from clientlib import Failure, Lab, check, freeze, make_file, run, wait_for
 
 KILLS = int(os.environ.get('P2P_TEST_KILLS', 50))
 SIZE = int(os.environ.get('P2P_TEST_SIZE', 400 * 1000 * 1000))
@@ -118,7 +118,7 @@ def removal(lab, alice, bob, erin):
     bob.send('download_file lab big.bin')
     wait_for(lambda: os.path.exists(part) and os.stat(part).st_blocks > 8192,
              'the transfer to run')
-    os.kill(alice.process.pid, signal.SIGSTOP)
+    freeze(alice.process)
     try:
         check(os.path.exists(part), 'the transfer is in the middle')
         begin = time.monotonic()

@@ -8,7 +8,7 @@ import signal
 import subprocess
 import threading
 
-from clientlib import BUILD, DEADLINE, Lab, check, make_file, run, wait_for
+from clientlib import BUILD, DEADLINE, Lab, check, freeze, make_file, run, wait_for
 from evillib import Evil
 
 TIMED_OUT = 7
@@ -51,7 +51,7 @@ def outcome(process):
 
 
 def silent_tracker(lab, alice):
-    lab.tracker.process.send_signal(signal.SIGSTOP)
+    freeze(lab.tracker.process)
     try:
         running = {line: attach(lab, alice, line) for line in WAITING + EITHER}
         for line, process in running.items():
@@ -81,7 +81,7 @@ def frozen_engine(lab, alice):
         print('version\nlist', file=process.stdin, flush=True)
         return [json.loads(process.stdout.readline())['ok'] for _ in range(2)][1]
     wait_for(is_attached, 'the front end')
-    alice.process.send_signal(signal.SIGSTOP)
+    freeze(alice.process)
     try:
         print('list', file=process.stdin, flush=True)
         status, said = outcome(process)

@@ -100,6 +100,12 @@ def is_running(pid):
         return False
 
 
+def freeze(process):
+    """SIGSTOP. Other threads run on until one has taken the signal, so this waits for all."""
+    process.send_signal(signal.SIGSTOP)
+    os.waitid(os.P_PID, process.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
+
+
 def end_engines(top):
     """Those that screens have left running, with profiles below `top`."""
     for folder, _, names in os.walk(top):

@@ -8,7 +8,7 @@ import struct
 import subprocess
 import time
 
-from clientlib import BUILD, Client, Lab, check, make_file, run, wait_for
+from clientlib import BUILD, Client, Lab, check, freeze, make_file, run, wait_for
 
 DAY = 86400
 
@@ -65,7 +65,7 @@ def confirming(lab: Lab, alice: Client, bob: Client) -> None:
     check(confirmed(alice, 1) in (['alice'], ['bob']), 'one copy is confirmed at once')
     check(len(alice.do('wait lab a.bin')) == 2, 'the goal is 2 unless it is given')
     alice.refused('wait lab nothing', 'not_found')
-    bob.process.send_signal(signal.SIGSTOP)
+    freeze(bob.process)
     check(times_out(lab, alice, 2), 'a frozen holder does not confirm')
     alice.send('wait lab a.bin')
     bob.process.send_signal(signal.SIGCONT)

@@ -5,7 +5,7 @@ before it is called complete, and only what is bad is loaded again."""
 import os
 import signal
 
-from clientlib import Lab, check, make_file, run, sha256, wait_for
+from clientlib import Lab, check, freeze, make_file, run, sha256, wait_for
 
 SIZE = 64 * 1024 * 1024
 
@@ -23,7 +23,7 @@ def stop_in_the_middle(giver, taker, part):
     """The giver holds still with some of the file over there."""
     wait_for(lambda: first_data(part) >= 0 or taker.has_answer(),
              'the download to begin')
-    giver.process.send_signal(signal.SIGSTOP)
+    freeze(giver.process)
     seen = []
 
     def is_still():

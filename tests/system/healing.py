@@ -8,7 +8,7 @@ import signal
 import sys
 from typing import Iterable, List
 
-from clientlib import Client, Lab, check, make_file, run, sha256, wait_for
+from clientlib import Client, Lab, check, freeze, make_file, run, sha256, wait_for
 from placelib import fill, tree
 from profilelib import journal_size, rows
 from samplelib import preload
@@ -30,7 +30,7 @@ def intact_pieces_are_given(lab: Lab, alice: Client, bob: Client, carol: Client)
     alice.do('serve %s club' % lab.path('archive'))
     bob.do('download_file club film')
     flip(bob.home + '/film', range(MIB, 4 * MIB, BLOCK))
-    alice.process.send_signal(signal.SIGSTOP)  # an origin waits for a slow holder only briefly
+    freeze(alice.process)  # an origin waits for a slow holder only briefly
     carol.send('download_file club film')
     wait_for(lambda: journal_size(carol) > 64, 'a piece of the damaged holder')
     alice.process.send_signal(signal.SIGCONT)

@@ -13,8 +13,8 @@ import subprocess
 import threading
 import time
 
-from clientlib import (BUILD, DEADLINE, Failure, Lab, check, end_engines,
-                       make_file, run, wait_for)
+from clientlib import (BUILD, DEADLINE, Failure, Lab, check, end_engines, freeze, make_file, run,
+                       wait_for)
 
 STOPS = int(os.environ.get('P2P_TEST_STOPS', 40))
 
@@ -57,7 +57,7 @@ def loading(lab, name):
 
 def command_line(lab, alice):
     """bob loads while the only holder is frozen, so it cannot end by itself."""
-    os.kill(alice.process.pid, signal.SIGSTOP)
+    freeze(alice.process)
     try:
         for number, status in ((signal.SIGINT, 130), (signal.SIGTERM, 1)):
             if loading(lab, 'bob'):  # else nothing shows that the next began

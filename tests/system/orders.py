@@ -7,7 +7,7 @@ import shutil
 import signal
 import subprocess
 
-from clientlib import BUILD, Lab, check, make_file, run, sha256, skip_part, wait_for
+from clientlib import BUILD, Lab, check, freeze, make_file, run, sha256, skip_part, wait_for
 
 NAMES = 'song', 'paused', 'removed', 'withdrawn', 'replaced', 'anywhere', 'late'
 
@@ -93,7 +93,7 @@ def refusals(lab, anna, bob):
 
 
 def silent_tracker(lab, bob):
-    lab.tracker.process.send_signal(signal.SIGSTOP)
+    freeze(lab.tracker.process)
     try:
         done = subprocess.run(
             [BUILD + '/p2ptui', '--config', lab.config, '--state-dir', bob.state, '--timeout',

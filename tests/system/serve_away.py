@@ -7,7 +7,7 @@ import shutil
 import signal
 import subprocess
 
-from clientlib import Client, Lab, check, make_file, run, sha256, wait_for
+from clientlib import Client, Lab, check, freeze, make_file, run, sha256, wait_for
 from placelib import (bytes_read, enter_namespace, fill, listed, plugged, wait_away,
                       wait_sharing)
 
@@ -97,7 +97,7 @@ def table_stays(lab: Lab, server: Client, member: Client) -> None:
         make_file(top + '/z', 10)
         wait_for(lambda: 'z' in listed(member), 'a later change')
         check(listed(member)['x']['size'] == 10, 'another mount causes no scan')
-        server.process.send_signal(signal.SIGSTOP)
+        freeze(server.process)
         sub.unplug()
         sub.plug(top + '/sub')
         make_file(top + '/sub/w', 10)

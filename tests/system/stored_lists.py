@@ -6,7 +6,7 @@ import os
 import signal
 import sqlite3
 
-from clientlib import Client, Lab, check, make_file, run, wait_for
+from clientlib import Client, Lab, check, freeze, make_file, run, wait_for
 
 
 def share(lab: Lab, client: Client, name: str, group: str = 'club') -> None:
@@ -45,7 +45,7 @@ def from_the_store(bob: Client) -> None:
 
 
 def silent_tracker(lab: Lab, bob: Client) -> None:
-    lab.tracker.process.send_signal(signal.SIGSTOP)
+    freeze(lab.tracker.process)
     try:
         from_the_store(bob)
         bob.kill()

@@ -12,7 +12,7 @@ import os
 import signal
 import subprocess
 
-from clientlib import BUILD, Lab, check, make_file, run, sha256, wait_for
+from clientlib import BUILD, Lab, check, freeze, make_file, run, sha256, wait_for
 
 SIZE = 24 * 1024 * 1024 + 12345
 
@@ -30,7 +30,7 @@ def download_beside(server, holder, client):
     """
     before = given(holder)
     holder.do('limit up 2M')
-    server.process.send_signal(signal.SIGSTOP)
+    freeze(server.process)
     try:
         client.send('download_file club archive.bin')
         wait_for(lambda: given(holder) > before, 'the holder to send')

@@ -7,7 +7,7 @@ import signal
 import socket
 import time
 
-from clientlib import Lab, check, run
+from clientlib import Lab, check, freeze, run
 
 
 def count_workers(member):
@@ -35,7 +35,7 @@ def main():
             '--set', 'timeout.connect=3', '--set', 'timeout.tracker=20',
             '--set', 'disk.threads=19'])
         check(count_workers(member) == 19 + 2, '19 workers, and two spare')
-        lab.tracker.process.send_signal(signal.SIGSTOP)
+        freeze(lab.tracker.process)
         start = time.monotonic()
         member.send('join_group other')
         silent_caller(member)

@@ -11,7 +11,8 @@ import signal
 import subprocess
 import sys
 
-from clientlib import BUILD, DEADLINE, Lab, check, make_file, run, sha256, skip_part, wait_for
+from clientlib import (BUILD, DEADLINE, Lab, check, freeze, make_file, run, sha256, skip_part,
+                       wait_for)
 from releaselib import FORMAT_1, RELEASE_0_1, release_build
 from samplelib import expect, stored, tree
 
@@ -36,7 +37,7 @@ def begin_download(giver, anna, name):
     giver.do('limit up 200K')
     anna.send('download_file lab ' + name)
     wait_for(lambda: giver.transfer(name)['total_up'] > 100000, 'some pieces')
-    giver.process.send_signal(signal.SIGSTOP)
+    freeze(giver.process)
     anna.process.terminate()
     anna.process.wait()
     anna.start()
