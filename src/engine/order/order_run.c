@@ -716,7 +716,11 @@ static void examine(struct order *o)
                                transfer_is_being_created(row->transfer))) {
         decide(o, row, PLACE_HERE);
     } else {
-        places_look(core_of(o), row, on_looked, await(o, false));
+        /* An update examines each file itself. */
+        places_look_if(core_of(o), row,
+                       !o->is_followed || !o->attempt->is_listed ||
+                           row == held_version(o),
+                       on_looked, await(o, false));
     }
 }
 

@@ -72,6 +72,7 @@ struct place_wait {
     struct placeprobe probe;
     struct timer *timer;
     unsigned steps;
+    bool skips_files;
     places_look_cb on_look;
     void (*on_seen)(void *arg);
     void *arg;
@@ -464,7 +465,7 @@ static void judge(struct place_wait *w, struct index_row *row)
     bool lacks_files = is_lost ? transfer_is_emptied(t) : w->probe.lacks_files;
     char *why = is_lost ? mem_strdup(transfer_reason(t)) : NULL;
 
-    if (t != NULL) {
+    if (t != NULL && !w->skips_files) {
         transfer_set_lacking(t, lacks_files);
     }
     end_look(w,
@@ -528,7 +529,7 @@ static void submit_look(struct place_wait *w, const struct index_row *row)
 {
     placeprobe_close(&w->probe);
     placeprobe_init(&w->probe, row);
-    w->probe.looks_inside = true;
+    w->probe.looks_inside = !w->skips_files;
     disk_submit(w->places->core->port,
                 &(struct disk_job){.work = look_work,
                                    .done = look_done,
@@ -536,18 +537,25 @@ static void submit_look(struct place_wait *w, const struct index_row *row)
                                    .class = DISK_NORMAL});
 }
 
-void places_look(struct core *c, struct index_row *row, places_look_cb cb,
-                 void *arg)
+void places_look_if(struct core *c, struct index_row *row, bool looks_inside,
+                    places_look_cb cb, void *arg)
 {
     struct place_wait *w = mem_calloc(1, sizeof *w);
 
     w->places = places_of(c);
     w->db = profile_db(c->profile);
     w->timer = timer_new(c->loop, on_look_step, w);
+    w->skips_files = !looks_inside;
     w->on_look = cb;
     w->arg = arg;
     LIST_INSERT_HEAD(&w->places->looks, w, link);
     submit_look(w, row);
+}
+
+void places_look(struct core *c, struct index_row *row, places_look_cb cb,
+                 void *arg)
+{
+    places_look_if(c, row, true, cb, arg);
 }
 
 size_t places_count_looks(struct core *c, places_look_cb cb)

@@ -33,6 +33,8 @@ typedef void (*places_look_cb)(void *arg, enum place_state state,
                                const char *why);
 void places_look(struct core *c, struct index_row *row, places_look_cb cb,
                  void *arg);
+void places_look_if(struct core *c, struct index_row *row, bool looks_inside,
+                    places_look_cb cb, void *arg);
 size_t places_count_looks(struct core *c, places_look_cb cb); /* under way */
 
 /* Call `cb`, perhaps inside this call, when no look at many rows is under way.
