@@ -1059,7 +1059,7 @@ static void transfer_remove_while_loading(void **state)
     transfer_remove_data(f.t, false, 2);
     assert_answer(1, P2P_ECANCELED);
     assert_true(transfer_is_going(f.t));
-    transfer_remove(f.t, false, 3);
+    transfer_remove(f.t, 3);
     transfer_resume(f.t, 4);
     assert_answer(3, P2P_EBUSY);
     assert_answer(4, P2P_EBUSY);
@@ -1077,7 +1077,7 @@ static void transfer_remove_while_opening(void **state)
     (void)state;
     adopt(FILEJOB_DISK, false, 0);
     transfer_pause(f.t, 1);
-    transfer_remove(f.t, false, 2);
+    transfer_remove(f.t, 2);
     assert_answer(1, P2P_ECANCELED);
     opened(0, false);
     assert_false(f.deletes);
@@ -1091,7 +1091,7 @@ static void transfer_remove_while_checking(void **state)
     (void)state;
     start_sharing();
     transfer_verify(f.t, 1);
-    transfer_remove(f.t, false, 2);
+    transfer_remove(f.t, 2);
     assert_answer(1, P2P_ECANCELED);
     assert_null(f.on_forgotten); /* a worker still looks at the files */
     stamped(FILEJOB_STAMPS_LOOK, 0);
@@ -1149,7 +1149,7 @@ static void transfer_open_fails(void **state)
     assert_answer(3, P2P_EIO);
     transfer_resume(f.t, 4);
     assert_answer(4, P2P_EIO);
-    transfer_remove(f.t, false, 5);
+    transfer_remove(f.t, 5);
     assert_answer(5, 0);
     assert_gone();
 }
@@ -1318,14 +1318,14 @@ static void transfer_in_any_order(void **state)
             read_events();
         }
         if (f.t != NULL) {
-            transfer_remove(f.t, false, ++f.asked);
+            transfer_remove(f.t, ++f.asked);
         }
         for (unsigned i = 0; i < 1000; i++) {
             answer_something(0);
         }
         if (transfer_find(&f.core, "club", "song") != NULL) {
             f.t = transfer_find(&f.core, "club", "song");
-            transfer_remove(f.t, false, ++f.asked);
+            transfer_remove(f.t, ++f.asked);
             for (unsigned i = 0; i < 1000; i++) {
                 answer_something(0);
             }

@@ -24,7 +24,6 @@
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/standin.h"
-#include "util/text.h"
 #include "wire/manifest.h"
 
 char *follow_place_component(const char *name)

@@ -152,11 +152,9 @@ static void set(struct core *c, char *key, const void *value, size_t size)
 
 static bool has(struct core *c, char *key)
 {
-    uint8_t *value = NULL;
     int rv = profiledb_get(profile_db(c->profile), PROFILEDB_FOLLOWS, key,
-                           strlen(key), &value, NULL);
+                           strlen(key), NULL, NULL);
 
-    free(value);
     free(key);
     return rv == 0;
 }

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "engine/disk/disk.h"
+#include "engine/disk/mounts.h"
 #include "engine/follow/follow_place.h"
 #include "engine/group/group.h"
 #include "engine/index/index.h"
@@ -77,23 +78,13 @@ static struct index_row *find_held(struct index *x, const struct listing *l)
 {
     struct index_row *row = NULL, *best = NULL;
 
-    while ((row = index_named(x, l->name, row)) != NULL) {
-        if (row->state != INDEX_ORDERED && strcmp(row->by, l->by) == 0 &&
-            strcmp(row->group_id, l->group) == 0 &&
-            (best == NULL || row->is_original ||
-             (!best->is_original && row->serial > best->serial))) {
+    while ((row = index_version(x, l->group, l->by, l->name, row)) != NULL) {
+        if (best == NULL || row->is_original ||
+            (!best->is_original && row->serial > best->serial)) {
             best = row;
         }
     }
     return best;
-}
-
-static bool is_below(const struct follow_rule *r, const struct index_row *row)
-{
-    size_t length = strlen(r->directory);
-
-    return strncmp(row->directory, r->directory, length) == 0 &&
-           (row->directory[length] == '\0' || row->directory[length] == '/');
 }
 
 uint64_t follow_run_count(struct follow_rule *r)
@@ -107,7 +98,7 @@ uint64_t follow_run_count(struct follow_rule *r)
     r->is_counted = true;
     while ((row = index_next(core_of(r)->index, r->group, &cursor)) != NULL) {
         if (!row->is_original && (!row->is_away || row->is_unmounted) &&
-            is_below(r, row) &&
+            mounts_is_below(row->directory, r->directory) &&
             follow_rule_covers(r, row->group_id, row->by, row->name)) {
             const struct follow_item *i =
                 map_get(r->all->ordered, row->hash, INDEX_HASH);
@@ -283,7 +274,8 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
                                  .copies = copies_of(f)};
     enum follow_state state;
 
-    if (facts.held == NULL || !is_below(r, facts.held)) {
+    if (facts.held == NULL ||
+        !mounts_is_below(facts.held->directory, r->directory)) {
         i->cost = f->size; /* that of an update is known with its manifest */
     }
     facts.is_declined = facts.held == NULL && follow_rule_is_declined(c, l);
@@ -661,7 +653,7 @@ static void admit(void *follows, const struct order_wish *w,
                             .cb = cb,
                             .arg = arg};
     set_owner(&a->place, i->rule, l);
-    if (held != NULL && is_below(i->rule, held) &&
+    if (held != NULL && mounts_is_below(held->directory, i->rule->directory) &&
         transfer_of(c, held) != NULL) {
         a->base = manifest_ref(transfer_manifest(held->transfer));
     }

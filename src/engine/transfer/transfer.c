@@ -130,7 +130,7 @@ static void on_stamped(void *arg, int code, const char *why,
     transfer_do_postponed(t);
 }
 
-void transfer_take_stamps(struct transfer *t, enum filejob_stamps which)
+static void take_stamps(struct transfer *t, enum filejob_stamps which)
 {
     t->jobs++;
     filejob_stamp(t->core->port, t->content, t->record, which, on_stamped, t);
@@ -151,7 +151,7 @@ static void on_complete(void *arg)
     if (t->record->has_base && t->is_damaged) {
         t->record->good = choice_copy(content_verified(t->content));
     }
-    transfer_take_stamps(t, FILEJOB_STAMPS_HASHED);
+    take_stamps(t, FILEJOB_STAMPS_HASHED);
     if (g != NULL &&
         listing_state(&t->record->listing, group_roster(g)) != LISTING_COUNTS) {
         t->core->on_unsigned(t->core, t->record->group);
@@ -458,7 +458,7 @@ void transfer_on_checked(struct transfer *t)
         if (t->is_damaged) {
             transfer_refuse_damaged(t, 0);
         }
-        transfer_take_stamps(t, FILEJOB_STAMPS_HASHED);
+        take_stamps(t, FILEJOB_STAMPS_HASHED);
     }
 }
 

@@ -93,7 +93,7 @@ void transfer_pause(struct transfer *t, uint64_t request);
 void transfer_resume(struct transfer *t, uint64_t request);
 void transfer_stop(struct transfer *t, uint64_t request);
 void transfer_verify(struct transfer *t, uint64_t request);
-void transfer_remove(struct transfer *t, bool delete_data, uint64_t request);
+void transfer_remove(struct transfer *t, uint64_t request);
 
 /* Remove it with what was downloaded. An original that is shared from where it
  * lies is only deleted when `with_original` says so. */

@@ -279,8 +279,7 @@ void transfer_choice_end_update(struct transfer *t)
         return;
     }
     if (base != NULL && base != t->row && base->state != INDEX_ORDERED &&
-        strcmp(base->directory, r->directory) == 0 &&
-        strcmp(base->file_name, r->file_name) == 0) {
+        index_is_at(base, r->directory, r->file_name)) {
         t->core->pool->forget(t->core, base, 0);
     }
     r->has_base = r->keeps_deleted = false;

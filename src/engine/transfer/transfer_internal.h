@@ -13,7 +13,6 @@ struct transfer;
 /* Do what the user wished for, if its files are open. */
 void transfer_run(struct transfer *t);
 void transfer_announce(struct transfer *t, const char *event);
-void transfer_take_stamps(struct transfer *t, enum filejob_stamps which);
 
 /* The files of a complete item are no longer what was hashed. */
 void transfer_changed(struct transfer *t, const char *why);

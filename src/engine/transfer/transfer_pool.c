@@ -475,7 +475,7 @@ void transfer_pool_forget(struct core *c, struct index_row *row,
                           uint64_t request)
 {
     if (row->transfer != NULL) {
-        transfer_remove(row->transfer, false, request);
+        transfer_remove(row->transfer, request);
         return;
     }
     stop_offering(c, row);

@@ -166,10 +166,9 @@ static void remove_as(struct transfer *t, enum transfer_data data,
     transfer_try_remove(t);
 }
 
-void transfer_remove(struct transfer *t, bool delete_data, uint64_t request)
+void transfer_remove(struct transfer *t, uint64_t request)
 {
-    remove_as(t, delete_data ? TRANSFER_DATA_GOES : TRANSFER_DATA_STAYS,
-              request);
+    remove_as(t, TRANSFER_DATA_STAYS, request);
 }
 
 /* Is the same place shared or loaded as another item, too? */

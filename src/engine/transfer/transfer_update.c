@@ -21,12 +21,6 @@
 
 /* ---- The older version -------------------------------------------------- */
 
-static bool is_at_place_of(const struct index_row *a, const struct index_row *b)
-{
-    return strcmp(a->directory, b->directory) == 0 &&
-           strcmp(a->file_name, b->file_name) == 0;
-}
-
 static void halt(struct transfer *t, uint64_t request)
 {
     struct item_record *r = t->record;
@@ -72,7 +66,7 @@ bool transfer_update_hides(struct core *c, const struct index_row *row)
            (other = index_named(c->index, row->name, other)) != NULL) {
         if (other->serial > row->serial && strcmp(other->by, row->by) == 0 &&
             strcmp(other->group_id, row->group_id) == 0 &&
-            is_at_place_of(other, row)) {
+            index_is_at(other, row->directory, row->file_name)) {
             return true;
         }
     }
@@ -112,7 +106,7 @@ bool transfer_update_prepare(struct transfer *older, struct item_record *r)
     r->has_part = !old->complete && (!old->has_base || old->has_part);
     memcpy(r->base, is_update ? old->base : older->hash, sizeof r->base);
     if (is_update) {
-        transfer_remove(older, false, 0);
+        transfer_remove(older, 0);
     }
     return true;
 }

@@ -3,7 +3,6 @@
 
 #include "engine/update/storage_update.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
@@ -17,6 +16,7 @@
 #include "engine/index/profiledb.h"
 #include "engine/store/choice.h"
 #include "engine/store/item.h"
+#include "engine/store/removal.h"
 #include "engine/store/storage.h"
 #include "engine/store/storage_files.h"
 #include "engine/store/storage_room.h"
@@ -82,34 +82,6 @@ static void inherit_choice(struct item_record *r, const struct item_record *old,
 
 /* ---- NAME.part ---------------------------------------------------------- */
 
-/* Delete all below `path` but the files of `kept`. */
-static void prune(int parent, const char *name, const char *path,
-                  const struct map *kept, int depth)
-{
-    int fd = beneath_open(parent, name, O_RDONLY | O_DIRECTORY, 0);
-    DIR *dir = fd >= 0 ? fdopendir(fd) : NULL;
-    const struct dirent *entry;
-
-    while (dir != NULL && (entry = readdir(dir)) != NULL) {
-        const char *one = entry->d_name;
-        char *below = mem_printf("%s/%s", path, one);
-
-        if (layout_is_name(one) && depth <= MANIFEST_DEPTH_MAX) {
-            prune(fd, one, below, kept, depth + 1);
-        }
-        if (layout_is_name(one) && unlinkat(fd, one, AT_REMOVEDIR) < 0 &&
-            map_get_text(kept, below) == NULL) {
-            (void)unlinkat(fd, one, 0);
-        }
-        free(below);
-    }
-    if (dir != NULL) {
-        closedir(dir);
-    } else {
-        fd_close(fd);
-    }
-}
-
 /* What another version has left there may be in the way, or too long. */
 static void take_over(struct storage *s, int dir)
 {
@@ -125,7 +97,7 @@ static void take_over(struct storage *s, int dir)
         }
         free(path);
     }
-    prune(dir, s->part, s->part, kept, 0);
+    removal_prune(dir, s->part, kept);
     map_free(kept, NULL);
     s->was_begun = true;
 }
