@@ -562,6 +562,8 @@ static void opening_done(void *arg)
     if (o->adopted != NULL) {
         set_names(o->adopted, layout_ref(o->named.layout), o->named.file_name);
         o->adopted->blocked = choice_copy(o->named.blocked);
+        manifest_free(o->adopted->base_manifest);
+        o->adopted->base_manifest = NULL;
         o->adopted->has_part = o->named.has_part;
     }
     if (o->all != NULL) {

@@ -236,6 +236,7 @@ void item_record_free(struct item_record *r)
     free(r->directory);
     free(r->file_name);
     manifest_free(r->manifest);
+    manifest_free(r->base_manifest);
     layout_unref(r->layout);
     free(r->stamps);
     bitfield_free(r->chosen);
@@ -770,7 +771,8 @@ static int refuse(const struct stored *s, const struct item_record *r, int rv,
                    r->name, r->group, r->directory);
 }
 
-static int load(struct stored s, struct item_record **out, struct err *e)
+static int load(struct stored s, const struct manifest *known,
+                struct item_record **out, struct err *e)
 {
     struct item_record *r = mem_calloc(1, sizeof *r);
     bool has_failed = false, is_whole;
@@ -780,7 +782,8 @@ static int load(struct stored s, struct item_record **out, struct err *e)
     s.has_failed = &has_failed;
     is_whole = read_details(&s, r, &flags) == 0;
     rv = is_whole ? 0 : read_row_instead(&s, r, &flags);
-    rv = rv == 0 ? read_manifest(&s, r) : rv;
+    r->manifest = known != NULL ? manifest_ref(known) : NULL;
+    rv = rv == 0 && known == NULL ? read_manifest(&s, r) : rv;
     rv = rv == 0 ? read_names(&s, r, (flags & HAS_NAMES) != 0) : rv;
     if (rv == 0) {
         copy_text(r->listing.name, sizeof r->listing.name, r->manifest->name);
@@ -804,7 +807,13 @@ static int load(struct stored s, struct item_record **out, struct err *e)
 int item_load(struct profiledb *db, const uint8_t hash[32],
               struct item_record **out, struct err *e)
 {
-    return load((struct stored){.db = db, .hash = hash}, out, e);
+    return load((struct stored){.db = db, .hash = hash}, NULL, out, e);
+}
+
+int item_load_with(struct profiledb *db, const struct manifest *m,
+                   struct item_record **out, struct err *e)
+{
+    return load((struct stored){.db = db, .hash = m->hash}, m, out, e);
 }
 
 int item_load_listing(struct profiledb *db, const uint8_t hash[32],
@@ -987,5 +996,5 @@ size_t item_list_aside(struct profiledb *db, struct item_aside **out)
 int item_load_aside(struct profiledb *db, const uint8_t hash[32],
                     struct item_record **out, struct err *e)
 {
-    return load((struct stored){db, hash, true, NULL, NULL}, out, e);
+    return load((struct stored){db, hash, true, NULL, NULL}, NULL, out, e);
 }

@@ -80,6 +80,10 @@ int item_each_row(struct profiledb *db, item_row_cb found, void *arg,
 int item_load(struct profiledb *db, const uint8_t hash[32],
               struct item_record **out, struct err *e);
 
+/* The same when its manifest is in memory, and need not be parsed. */
+int item_load_with(struct profiledb *db, const struct manifest *m,
+                   struct item_record **out, struct err *e);
+
 /* Only its listing; 0 or a negative code. */
 int item_load_listing(struct profiledb *db, const uint8_t hash[32],
                       struct listing *out);

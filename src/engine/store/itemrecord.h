@@ -30,6 +30,7 @@ struct item_record {
     bool keeps_deleted; /* files of the base that are missing stay so */
     bool has_part;      /* it has made a NAME.part, or inherits one */
     uint8_t base[32];
+    struct manifest *base_manifest; /* until it is opened, or NULL; owned */
     struct bitfield
         *chosen; /* files that `complete` is about; NULL: all; owned */
     /* Wanted, but another file was in its place. Only the bits that are not in

@@ -18,6 +18,7 @@
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/transfer_wait.h"
 #include "util/intl.h"
+#include "wire/manifest.h"
 
 /* ---- The older version -------------------------------------------------- */
 
@@ -107,6 +108,8 @@ bool transfer_update_prepare(struct transfer *older, struct item_record *r)
     memcpy(r->base, is_update ? old->base : older->hash, sizeof r->base);
     if (is_update) {
         transfer_remove(older, 0);
+    } else {
+        r->base_manifest = manifest_ref(old->manifest);
     }
     return true;
 }

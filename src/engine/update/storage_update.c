@@ -300,8 +300,10 @@ static struct storage *make_storage(struct profiledb *db,
 static int load_base(struct profiledb *db, const struct item_record *r,
                      struct item_record **out, struct err *e)
 {
-    int rv =
-        item_exists(db, r->base) ? item_load(db, r->base, out, e) : P2P_ENOENT;
+    int rv = !item_exists(db, r->base) ? P2P_ENOENT
+             : r->base_manifest != NULL
+                 ? item_load_with(db, r->base_manifest, out, e)
+                 : item_load(db, r->base, out, e);
 
     if (rv == 0 && (strcmp((*out)->directory, r->directory) != 0 ||
                     strcmp((*out)->file_name, r->file_name) != 0)) {
