@@ -86,6 +86,14 @@ static void origin_leave_gaps_takes_all_others_out(void **state)
     bitfield_free(b);
 }
 
+static void origin_is_minor_below_a_third(void **state)
+{
+    (void)state;
+    assert_false(origin_is_minor(0, 0));
+    assert_false(origin_is_minor(MIB, 3 * MIB));
+    assert_true(origin_is_minor(MIB, 4 * MIB));
+}
+
 /* ---- Swarms ------------------------------------------------------------ */
 
 static struct lab *make_lab(uint64_t size)
@@ -247,6 +255,7 @@ int main(void)
         cmocka_unit_test(origin_decide_alone),
         cmocka_unit_test(origin_decide_by_rate),
         cmocka_unit_test(origin_leave_gaps_takes_all_others_out),
+        cmocka_unit_test(origin_is_minor_below_a_third),
         cmocka_unit_test(origin_gives_all_when_alone),
         cmocka_unit_test(origin_gives_nothing_beside_full_peer),
         cmocka_unit_test(origin_gives_what_others_lack),

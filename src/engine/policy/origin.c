@@ -18,6 +18,11 @@ enum origin_use origin_decide(const struct origin_others *others)
                : ORIGIN_GAPS;
 }
 
+bool origin_is_minor(uint64_t given, uint64_t all)
+{
+    return given < all / ORIGIN_MINOR;
+}
+
 void origin_leave_gaps(struct bitfield *offer,
                        const struct bitfield *const *others, size_t count)
 {

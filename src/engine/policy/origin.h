@@ -22,6 +22,7 @@ enum {
     ORIGIN_ENOUGH = 512 * 1024, /* bytes per second of all others together:
                                    films play, and who serves for everybody is
                                    left alone */
+    ORIGIN_MINOR = 3,           /* less than one byte in so many */
 };
 
 /* What is known of all who are not origins. */
@@ -39,6 +40,10 @@ enum origin_use {
     ORIGIN_ALL,
 };
 enum origin_use origin_decide(const struct origin_others *others);
+
+/* The publisher of a later version counts as an origin while this holds: it has
+ * given so little of `all` bytes that the download hardly depends on it. */
+bool origin_is_minor(uint64_t given, uint64_t all);
 
 /* Take the pieces of each of `others` out of `offer`, which holds those of the
  * origin. All have one size. */

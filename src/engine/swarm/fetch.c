@@ -152,12 +152,18 @@ static void note_block(struct swarm *s, struct member *m, uint32_t bytes)
 
 /* ---- Origins ----------------------------------------------------------- */
 
+static bool is_spared(const struct swarm *s, const struct member *m)
+{
+    return m->is_origin || (m->has_suggested && s->m->has_base &&
+                            origin_is_minor(m->down.total, s->down.total));
+}
+
 /* Can this one be asked now, or in a moment, and is it no origin? */
 static bool is_able(const struct swarm *s, const struct member *m)
 {
     int64_t now = loop_now_ms(s->loop);
 
-    return m->in_picker && !m->is_origin && !m->is_snubbed && !m->is_slow &&
+    return m->in_picker && !is_spared(s, m) && !m->is_snubbed && !m->is_slow &&
            now >= m->rest_until_ms &&
            (!peer_chokes_us(m->peer) || now - m->joined_ms < ORIGIN_WAIT_MS);
 }
@@ -211,7 +217,7 @@ static const struct bitfield *offer_of(struct swarm *s, struct member *m)
 {
     struct origin_others others;
 
-    if (!m->is_origin) {
+    if (!is_spared(s, m)) {
         return peer_have(m->peer);
     }
     if (m->offer == NULL || m->offer_at != s->others_changed) {
@@ -230,7 +236,7 @@ void fetch_fill_origins(struct swarm *s)
 {
     s->others_changed++;
     for (uint32_t i = 0; i < s->slots; i++) {
-        if (s->members[i] != NULL && s->members[i]->is_origin) {
+        if (s->members[i] != NULL && is_spared(s, s->members[i])) {
             fetch_fill(s, s->members[i]);
         }
     }
@@ -489,6 +495,7 @@ void fetch_lacks(struct swarm *s, struct member *m, uint32_t piece)
 void fetch_suggested(struct swarm *s, struct member *m, uint32_t piece)
 {
     if (s->picker != NULL && m->in_picker) {
+        m->has_suggested = true;
         picker_suggest(s->picker, m->slot, piece);
     }
 }

@@ -151,6 +151,7 @@ struct member {
     int64_t rest_until_ms; /* ask nothing before */
     int64_t joined_ms;     /* its pieces were known */
     bool is_origin;
+    bool has_suggested;     /* so it was the first holder */
     struct bitfield *offer; /* origins: what may be asked; or NULL */
     uint32_t offer_at;      /* value of others_changed it was made at */
     /* serving */
