@@ -126,7 +126,9 @@ struct core {
     struct groups *known; /* all of them; NULL while nobody is logged in */
     struct index *index;
     struct transfer_pool *pool;
-    struct map *shares; /* request number -> struct sharecmd */
+    struct places *places;
+    struct follows *follows; /* NULL until the engine runs */
+    struct map *shares;      /* request number -> struct sharecmd */
     struct inflight *inflight;
     struct core_orders *orders;
     TAILQ_HEAD(, inquiry) inquiries;
@@ -146,7 +148,7 @@ struct core {
     bool (*hold_reply)(struct core *c, struct event *e);
     /* Something that was under way has ended: perhaps the engine can stop. */
     void (*on_ended)(struct core *c);
-    /* A group has other members; set by engine.c so that group need not know
+    /* A group has other members; set from above, so that group need not know
      * who uses it. */
     void (*on_membership)(struct core *c, struct membership *m);
     /* The tracker has the same history as we, after a change or a new

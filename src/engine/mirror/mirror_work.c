@@ -42,7 +42,7 @@ bool mirror_work_path(const struct mirror *s, const struct index_row *row,
 {
     return row->state != INDEX_ORDERED && row->state != INDEX_INCOMPLETE &&
            !row->is_directory && strcmp(row->group, s->group) == 0 &&
-           (row->transfer == NULL || !transfer_is_going(row->transfer)) &&
+           !transfer_is_going(row->transfer) &&
            mirrorplan_path_in(s->directory, row->directory, row->file_name,
                               path) &&
            (mirrorplan_is_named(path, false, row->name) ||

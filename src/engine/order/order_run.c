@@ -427,7 +427,7 @@ static void ask_follower(struct order *o)
     const struct order_wish w = {.directory = o->target->directory,
                                  .file_name = o->file_name};
 
-    o->all->follower->admit(o->all->follower_arg, &w, &o->attempt->listing,
+    o->all->follower->admit(core_of(o)->follows, &w, &o->attempt->listing,
                             o->attempt->manifest, on_admitted, await(o, false));
 }
 
@@ -508,16 +508,11 @@ static void check_target(struct order *o)
     }
 }
 
-static bool is_going(const struct index_row *row)
-{
-    return row->transfer != NULL && transfer_is_going(row->transfer);
-}
-
 static void download(struct order *o)
 {
     const struct index_row *row = held_version(o);
 
-    if (row != NULL && is_going(row)) {
+    if (row != NULL && transfer_is_going(row->transfer)) {
         o->attempt->poll = download;
     } else if (row != NULL) {
         fail(o, P2P_EBUSY, _("its earlier copy could not be forgotten"));
@@ -608,7 +603,7 @@ static void update(struct order *o, const struct index_row *older)
     o->target = target;
     mem_set_string(&o->file_name, older->file_name);
     o->attempt->is_update = true;
-    if (elsewhere != NULL && !is_going(elsewhere)) {
+    if (elsewhere != NULL && !transfer_is_going(elsewhere->transfer)) {
         transfer_pool_forget(core_of(o), elsewhere, 0);
     }
     download(o);
@@ -683,7 +678,7 @@ static void after_check(struct order *o)
 {
     struct index_row *row = find_held(o);
 
-    if (row != NULL && !is_going(row) && !row->is_away) {
+    if (row != NULL && !transfer_is_going(row->transfer) && !row->is_away) {
         decide(o, row, PLACE_HERE);
     } else {
         examine(o);
@@ -699,7 +694,7 @@ static void on_looked(void *arg, enum place_state place, const char *why)
     if (place != PLACE_MISSING && row != NULL &&
         transfer_must_wait(core_of(o), row)) {
         o->attempt->poll = examine;
-    } else if (row != NULL && !is_going(row)) {
+    } else if (row != NULL && !transfer_is_going(row->transfer)) {
         decide(o, row, place);
     } else if (o != NULL) {
         examine(o);
@@ -710,7 +705,7 @@ static void examine(struct order *o)
 {
     struct index_row *row = find_held(o);
 
-    if (row != NULL && is_going(row)) {
+    if (row != NULL && transfer_is_going(row->transfer)) {
         o->attempt->poll = examine;
     } else if (row == NULL || (row->transfer != NULL &&
                                transfer_is_being_created(row->transfer))) {
@@ -902,7 +897,8 @@ static bool take_withdrawal(struct order *o, bool is_own)
 {
     const struct index_row *row = held_version(o);
 
-    if (row == NULL || row->wish == INDEX_THIS_VERSION || is_going(row)) {
+    if (row == NULL || row->wish == INDEX_THIS_VERSION ||
+        transfer_is_going(row->transfer)) {
         return false;
     }
     o->request = is_own ? 0 : o->request;

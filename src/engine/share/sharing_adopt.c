@@ -411,7 +411,7 @@ void sharing_adopt(struct sharecmd *s)
         } else {
             add_item(s);
         }
-    } else if (row->transfer != NULL && transfer_is_going(row->transfer)) {
+    } else if (transfer_is_going(row->transfer)) {
         retry(s);
     } else if (transfer_row_is_unreadable(row)) {
         transfer_pool_forget(s->core, row, 0);

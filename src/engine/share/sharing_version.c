@@ -40,8 +40,7 @@ static bool is_own(const struct core *c, const struct index_row *row,
 {
     return strcmp(row->group, group) == 0 &&
            text_equal(row->by, profile_user_id(c->profile)) &&
-           row->state >= INDEX_COMPLETE &&
-           (row->transfer == NULL || !transfer_is_going(row->transfer));
+           row->state >= INDEX_COMPLETE && !transfer_is_going(row->transfer);
 }
 
 bool sharing_is_of_group(struct core *c, const struct index_row *row)
@@ -217,8 +216,7 @@ static bool is_superseded(const struct sharecmd *s, const struct index_row *row,
 {
     bool is_old = s->has_old && memcmp(row->hash, s->replaces, INDEX_HASH) == 0;
 
-    return row != newest &&
-           (row->transfer == NULL || !transfer_is_going(row->transfer)) &&
+    return row != newest && !transfer_is_going(row->transfer) &&
            ((is_old && s->is_served) || (is_own(s->core, row, s->group) &&
                                          strcmp(row->by, s->listing.by) == 0 &&
                                          (is_old || lies_at(row, s->path))));

@@ -267,25 +267,6 @@ static int make_file(struct storage *s, int dir, size_t file, const char *path,
     return fd;
 }
 
-int storage_open_new(struct storage *s, size_t file)
-{
-    char *path;
-    int dir, fd;
-
-    if (!s->m->is_directory || is_seen(s, file)) {
-        return -1;
-    }
-    dir = storage_open_directory(s, NULL);
-    if (dir < 0) {
-        return -1;
-    }
-    path = storage_relative_path(s, file);
-    fd = beneath_open(dir, path, O_WRONLY | O_CREAT | O_EXCL, 0666);
-    free(path);
-    close(dir);
-    return fd;
-}
-
 void storage_note_written(struct storage *s, size_t file, uint64_t bytes)
 {
     pthread_mutex_lock(&s->lock);

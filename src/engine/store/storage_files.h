@@ -120,10 +120,6 @@ int storage_open_directory(const struct storage *s, struct err *e);
 int storage_open_beneath(struct storage *s, int dir, size_t file, bool writable,
                          const char *path);
 
-/* Make a file of a directory item, empty and open for writing. -1 whenever it
- * takes more than that, which storage_open_beneath() does or tells. */
-int storage_open_new(struct storage *s, size_t file);
-
 /* Give a file whose content is complete the date that the manifest has for it.
  * False when there is none, or the file system refuses. */
 bool storage_put_date(const struct storage *s, size_t file, int fd);

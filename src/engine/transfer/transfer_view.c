@@ -257,8 +257,8 @@ bool transfer_is_being_created(const struct transfer *t)
 
 bool transfer_is_going(const struct transfer *t)
 {
-    return transfer_is_in(t, STAGE_REMOVING) ||
-           transfer_is_in(t, STAGE_FORGETTING);
+    return t != NULL && (transfer_is_in(t, STAGE_REMOVING) ||
+                         transfer_is_in(t, STAGE_FORGETTING));
 }
 
 bool transfer_is_complete(const struct transfer *t)

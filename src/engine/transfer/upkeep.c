@@ -128,7 +128,7 @@ static bool is_held(const struct index_row *row)
 {
     return row != NULL && row->state != INDEX_ORDERED && !row->is_away &&
            !transfer_row_is_unreadable(row) &&
-           (row->transfer == NULL || !transfer_is_going(row->transfer));
+           !transfer_is_going(row->transfer);
 }
 
 /* Followers take only what its author has signed. He vouches for what he shared
