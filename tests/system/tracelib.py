@@ -3,7 +3,7 @@
 
 Data that its file's sync has not covered may be lost, in any part of 512 bytes. Changes of names
 reach the disk in their order, as on a journalling file system: a sync covers them up to the last
-one that concerns its file or directory.
+one that concerns its file or directory. A directory has the extended attributes that it got last.
 """
 import math
 import os
@@ -14,7 +14,7 @@ from clientlib import Failure
 
 CALLS = ('open,openat,openat2,write,writev,pwrite64,pwritev,lseek,ftruncate,fallocate,utimensat,'
          'fsync,fdatasync,syncfs,rename,renameat,renameat2,link,linkat,unlink,unlinkat,rmdir,'
-         'mkdir,mkdirat')
+         'mkdir,mkdirat,fsetxattr')
 SECTOR = 512
 LOSSES = ('all', 'data', 'some')  # of what is not synced
 PLACE = re.compile(r'(?:(?:\d+|AT_FDCWD)<([^>]*)>, )?"([^"]*)"')
@@ -38,7 +38,10 @@ class Node:
         self.data = b''
         self.mtime = None
         self.entries = {}
+        self.attributes = {}
         if path and is_directory:
+            self.attributes = {name: os.getxattr(path, name) for name in os.listxattr(path)
+                               if name.startswith('user.')}
             self.entries = {e.name: Node(e.is_dir(), e.path) for e in os.scandir(path)
                             if e.is_dir() or e.is_file()}
         elif path:
@@ -150,6 +153,9 @@ class Trace:
             node.size = max(node.size, offset + result)
             if call[0] != 'p' and file[1] is not None:
                 file[1] += result
+        elif call == 'fsetxattr':
+            name, value = (unhex(word.strip('"')) for word in words[1:3])
+            node.attributes[name.decode()] = value
         elif call == 'lseek':
             file[1] = result
         elif call == 'ftruncate':
@@ -190,7 +196,8 @@ class Trace:
                                else None)
 
     def image(self, cut, loss=None, random=None):
-        """Path -> (content or None for a directory, mtime), after the first `cut` events."""
+        """Path -> (content, mtime), or for a directory (None, attributes), after the first `cut`
+        events."""
         entries, contents, image = {}, {}, {}
         for change, sectors in self.survivors(cut, loss, random):
             for directory, name, target in change.names:
@@ -201,7 +208,7 @@ class Trace:
 
         def add(path, node):
             data = None if node.is_directory else bytes(contents.get(node, node.data))
-            image[path] = data, node.mtime
+            image[path] = data, tuple(node.attributes.items()) if data is None else node.mtime
             for name, below in entries.get(node, node.entries).items():
                 if below:
                     add(os.path.join(path, name), below)
@@ -221,14 +228,16 @@ class Trace:
     def restore(self, image):
         for top in self.tops:
             shutil.rmtree(top)
-        for path, (data, mtime) in image.items():
+        for path, (data, more) in image.items():
             if data is None:
                 os.mkdir(path, 0o700)
+                for name, value in more:
+                    os.setxattr(path, name, value)
                 continue
             with open(path, 'wb') as f:
                 f.write(data)
-            if mtime is not None:
-                os.utime(path, ns=(mtime, mtime))
+            if more is not None:
+                os.utime(path, ns=(more, more))
 
 
 def apply(content, change, sectors):
