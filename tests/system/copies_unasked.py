@@ -79,7 +79,6 @@ def remembered(lab: Lab, alice: Client, bob: Client) -> None:
     bob.start()
     bob.do('copies lab')
     check(bob.transfer('album')['reused'] == 1000100, 'what was reused outlasts a restart')
-    os.remove(top + '/.DS_Store')
     with open(top + '/.p2pignore', 'w') as f:
         f.write('Thumbs.db\n.p2pignore\n')
     check(alice.do('upload_file %s lab' % top)[0]['files'] == 2, '.p2pignore takes it out')

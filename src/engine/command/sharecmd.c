@@ -206,10 +206,8 @@ static void on_hashed(void *arg, int code, const char *why, struct manifest *m,
         follow_model(s);
     } else if (sharing_is_unchanged(s)) {
         offer(s, manifest_ref(sharing_base(s)));
-    } else if (sharing_base(s) != NULL && !s->is_served &&
-               (s->report.litter == 0 || s->on_end != NULL ||
-                sharing_base(s)->file_count <= m->file_count)) {
-        offer(s, NULL); /* else only litter may be missing */
+    } else if (sharing_base(s) != NULL && !s->is_served) {
+        offer(s, NULL);
     } else {
         find_namesake(s);
     }
