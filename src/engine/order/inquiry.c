@@ -477,6 +477,16 @@ void inquiry_start(struct core *c, const struct listing *l, inquiry_cb cb,
     inquiry_flush(c);
 }
 
+bool inquiry_is_running(const struct core *c, const char *hash)
+{
+    const struct inquiry *q = TAILQ_FIRST(&c->inquiries);
+
+    while (q != NULL && strcmp(q->listing.hash, hash) != 0) {
+        q = TAILQ_NEXT(q, link);
+    }
+    return q != NULL;
+}
+
 void inquiry_cancel_all(struct core *c)
 {
     while (!TAILQ_EMPTY(&c->inquiries)) {

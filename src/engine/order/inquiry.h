@@ -31,4 +31,6 @@ bool inquiry_fits(const struct listing *l, const struct manifest *m);
  * P2P_ECANCELED. */
 void inquiry_cancel_all(struct core *c);
 
+bool inquiry_is_running(const struct core *c, const char *hash);
+
 #endif /* P2P_ENGINE_INQUIRY_H */

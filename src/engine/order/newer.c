@@ -162,7 +162,8 @@ static void on_list(void *arg, int code, const char *text,
         return;
     }
     l = catalog_listing(f);
-    if (index_listed(n->core->index, &l) != NULL) { /* it is ordered */
+    if (index_listed(n->core->index, &l) != NULL ||
+        inquiry_is_running(n->core, l.hash)) { /* it is ordered, or followed */
         end_job(n, P2P_ENOENT);
     } else {
         inquiry_start(n->core, &l, on_manifest, n);

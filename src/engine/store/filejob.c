@@ -31,8 +31,6 @@ enum {
     FILEJOB_PARALLEL = 4, /* pieces hashed at once by a verification */
 };
 
-/* ---- Opening ----------------------------------------------------------- */
-
 struct filejob_opening {
     struct item_record *record; /* borrowed while the job runs */
     /* The loop reads the record of a new item, so its names are chosen in a
