@@ -52,10 +52,9 @@ struct item_watch {
     struct map *recent; /* path -> time of its last change */
     struct map *told;   /* a set: paths that were left out */
     struct timer *timer;
-    struct timer
-        *early;     /* begins an order in the quiet period, and ends that */
-    uint64_t order; /* under way, or 0 */
-    bool is_early;  /* it waits for the end of the quiet period */
+    struct timer *early; /* for on_early() */
+    uint64_t order;      /* under way, or 0 */
+    bool is_early;       /* it waits for the end of the quiet period */
     uint8_t version[INDEX_HASH];
     bool is_due, is_away, is_ended;
     int64_t resume_ms, retry_ms;
@@ -322,8 +321,7 @@ static void on_early(void *arg)
         row->run != INDEX_RUN || !may_publish(w) ||
         (w->is_early && memcmp(row->hash, w->version, INDEX_HASH) != 0)) {
         drop_early(w);
-    } else if (treewatch_is_busy(
-                   w->tree)) { /* new directories are not heard yet */
+    } else if (treewatch_is_busy(w->tree)) { /* events may be missing */
         drop_early(w);
         timer_start(w->early, GATHER_MS);
     } else if (w->is_early) {
