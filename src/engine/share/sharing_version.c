@@ -160,7 +160,6 @@ void sharing_note(struct sharecmd *s, void (*then)(struct sharecmd *s))
     s->is_looking = true;
     disk_submit(s->core->port, &(struct disk_job){.work = flush_work,
                                                   .done = flush_done,
-
                                                   .arg = s,
                                                   .class = DISK_NORMAL});
 }
