@@ -303,7 +303,14 @@ static const struct share_ops sharing_ops = {
 
 static void start_hashing(struct sharecmd *s, const char *root_pem)
 {
+    const struct index_row *own =
+        s->is_served || s->name == NULL
+            ? NULL
+            : sharing_find_own(s->core, s->group, s->name, s->path);
     struct share_setup setup = {
+        .parsed = own != NULL && own->transfer != NULL
+                      ? transfer_manifest(own->transfer)
+                      : NULL,
         .port = s->core->port,
         .db = profile_db(s->core->profile),
         .path = s->path,

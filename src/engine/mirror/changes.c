@@ -116,7 +116,7 @@ static void add_difference(struct rows *rows, const struct manifest *old,
 static void question_work(void *question)
 {
     struct changes_query *q = question;
-    struct carry *item = carry_load(q->db, q->hash);
+    struct carry *item = carry_load(q->db, q->hash, NULL);
     struct survey_job s = {.cancel = &q->is_canceled, .rows = &q->rows};
 
     if (item == NULL) {
@@ -283,7 +283,7 @@ static void count_work(void *count)
     for (size_t i = 0; i < n->size && !atomic_load(&n->is_canceled); i++) {
         struct original *o = &n->originals[i];
         struct carry *item =
-            o->path == NULL ? carry_load(n->db, o->hash) : NULL;
+            o->path == NULL ? carry_load(n->db, o->hash, NULL) : NULL;
         struct storage_stamp now;
         struct stat status;
 

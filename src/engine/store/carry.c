@@ -25,12 +25,17 @@ enum {
     NS_PER_S = 1000000000,
 };
 
-struct carry *carry_load(struct profiledb *db, const uint8_t hash[32])
+struct carry *carry_load(struct profiledb *db, const uint8_t hash[32],
+                         const struct manifest *parsed)
 {
     struct item_record *r = NULL;
+    struct err e = {0};
+    int rv = parsed != NULL && memcmp(parsed->hash, hash, MANIFEST_HASH) == 0
+                 ? item_load_with(db, parsed, &r, &e)
+                 : item_load(db, hash, &r, &e);
     struct carry *c;
 
-    if (item_load(db, hash, &r, &(struct err){0}) < 0 || r->stamps == NULL) {
+    if (rv < 0 || r->stamps == NULL) {
         item_record_free(r);
         return NULL;
     }

@@ -10,6 +10,7 @@
 
 struct err;
 struct item_record;
+struct manifest;
 struct map;
 struct profiledb;
 struct storage_stamp;
@@ -27,8 +28,10 @@ struct carry {
     struct map *others; /* a set: links and directories */
 };
 
-/* NULL when its record is unreadable, or it is not complete. */
-struct carry *carry_load(struct profiledb *db, const uint8_t hash[32]);
+/* NULL when its record is unreadable, or it is not complete. `parsed` (or NULL)
+ * spares parsing if it is the item's manifest. */
+struct carry *carry_load(struct profiledb *db, const uint8_t hash[32],
+                         const struct manifest *parsed);
 void carry_free(struct carry *c); /* NULL is allowed */
 
 /* Has it this path, as an entry or as a directory? */

@@ -66,7 +66,7 @@ struct share {
     char *leaves_path;
     uint32_t piece_length;
     bool keeps_litter, is_for_old_tracker;
-    struct manifest *model;
+    struct manifest *model, *parsed;
     const struct share_ops *ops;
     void *arg;
 
@@ -114,6 +114,7 @@ static void share_unref(struct share *s)
     tree_close(&s->tree);
     manifest_free(s->manifest);
     manifest_free(s->model);
+    manifest_free(s->parsed);
     carry_free(s->known);
     map_free(s->recent, NULL);
     free(s->parent);
@@ -293,7 +294,7 @@ static void scan_work(void *arg)
 
     if (s->recent != NULL &&
         (!s->is_base ||
-         (s->known = carry_load(s->db, s->known_item)) == NULL)) {
+         (s->known = carry_load(s->db, s->known_item, s->parsed)) == NULL)) {
         (void)err_set(&c->err, P2P_ENOENT,
                       _("its last version is not here; share it again"));
         return;
@@ -344,7 +345,7 @@ static void plan_work(void *arg)
     struct share *s = c->s;
 
     if (s->has_known && s->known == NULL) {
-        s->known = carry_load(s->db, s->known_item);
+        s->known = carry_load(s->db, s->known_item, s->parsed);
         if (s->is_base && s->known != NULL && has_left_out_of_base(s)) {
             tree_close(&s->tree); /* the base was not known at the first scan */
             scan_work(c);
@@ -934,6 +935,7 @@ struct share *share_start(const struct share_setup *setup)
     s->keeps_litter = setup->keeps_litter;
     s->is_for_old_tracker = setup->is_for_old_tracker;
     s->model = setup->model != NULL ? manifest_ref(setup->model) : NULL;
+    s->parsed = setup->parsed != NULL ? manifest_ref(setup->parsed) : NULL;
     s->ops = setup->ops;
     s->arg = setup->arg;
     s->leaves_fd = -1;

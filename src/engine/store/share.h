@@ -59,8 +59,9 @@ struct share_setup {
     uint32_t piece_length;   /* 0: chosen from the size */
     const char *leaves_path; /* file to write the leaves to; replaced */
     bool keeps_litter;
-    bool is_for_old_tracker;      /* refuse what tree_check_old() does */
-    const struct manifest *model; /* no rule leaves its paths out; or NULL */
+    bool is_for_old_tracker;       /* refuse what tree_check_old() does */
+    const struct manifest *model;  /* no rule leaves its paths out; or NULL */
+    const struct manifest *parsed; /* likely that of find_base; or NULL */
     const uint8_t *parent; /* the base that the manifest names, if that is not
                               the one of find_base; or NULL */
     /* Of a watch, else NULL: the set of paths that are not quiet yet, which is
