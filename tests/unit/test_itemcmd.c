@@ -97,6 +97,13 @@ void places_look(struct core *c, struct index_row *row, places_look_cb cb,
     cb(arg, PLACE_HERE, NULL);
 }
 
+void places_look_if(struct core *c, struct index_row *row, bool looks_inside,
+                    places_look_cb cb, void *arg)
+{
+    (void)looks_inside;
+    places_look(c, row, cb, arg);
+}
+
 void places_when_seen(struct core *c, void (*cb)(void *arg), void *arg)
 {
     (void)c;
