@@ -361,7 +361,7 @@ static void *engine_thread(void *arg)
     }
     group_load_all(&e->core);
     transfer_pool_load(&e->core);
-    places_open(&e->core, e->check_days);
+    e->places = places_open(&e->core, e->check_days);
     orders_load(&e->core);
     follows_open(&e->core, engine_show_lists);
     mirrors_load(e->core.mirrors);
@@ -482,7 +482,7 @@ static void close_core(struct engine *e)
     orders_close(c);
     lookcmd_free(c->looks);
     transfer_pool_close(c);
-    places_close(c->places);
+    places_close(e->places);
     sharecmd_drop_all(c);
     map_free(c->shares, NULL);
     limits_free(c->limits);

@@ -22,6 +22,7 @@ struct engine {
     size_t tracker_count;
     struct trackernews *news;
     struct crier *crier;
+    struct places *places;
     unsigned check_days;
     struct restore *restore;
     struct netwatch *netwatch;

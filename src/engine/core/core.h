@@ -126,9 +126,7 @@ struct core {
     struct groups *known; /* all of them; NULL while nobody is logged in */
     struct index *index;
     struct transfer_pool *pool;
-    struct places *places;
-    struct follows *follows; /* NULL until the engine runs */
-    struct map *shares;      /* request number -> struct sharecmd */
+    struct map *shares; /* request number -> struct sharecmd */
     struct inflight *inflight;
     struct core_orders *orders;
     TAILQ_HEAD(, inquiry) inquiries;

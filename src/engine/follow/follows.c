@@ -37,6 +37,11 @@ enum {
     NAMED_MAX = 10,      /* items in a reason */
 };
 
+static struct follows *follows_of(const struct core *c)
+{
+    return c->orders != NULL ? orders_follower_arg(c) : NULL;
+}
+
 /* ---- As people see it --------------------------------------------------- */
 
 static char *why_of(const struct follow_item *i)
@@ -350,8 +355,8 @@ static void on_tick(void *follows)
 
 void follows_wake(struct core *c)
 {
-    if (c->follows != NULL && !TAILQ_EMPTY(&c->follows->rules)) {
-        timer_start(c->follows->soon, 0);
+    if (follows_of(c) != NULL && !TAILQ_EMPTY(&follows_of(c)->rules)) {
+        timer_start(follows_of(c)->soon, 0);
     }
 }
 
@@ -362,7 +367,7 @@ static struct follow_rule *find(const struct core *c, const struct group *g,
 {
     struct follow_rule *r;
 
-    TAILQ_FOREACH(r, &c->follows->rules, link)
+    TAILQ_FOREACH(r, &follows_of(c)->rules, link)
     {
         if (g != NULL && r->once == 0 && strcmp(r->key, group_key(g)) == 0 &&
             text_equal(r->by, by) && text_equal(r->name, name)) {
@@ -374,7 +379,7 @@ static struct follow_rule *find(const struct core *c, const struct group *g,
 
 bool follows_has_group(const struct core *c, const struct group *g)
 {
-    return c->follows != NULL && find(c, g, NULL, NULL) != NULL;
+    return follows_of(c) != NULL && find(c, g, NULL, NULL) != NULL;
 }
 
 struct pending_follow {
@@ -462,7 +467,7 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
     char *directory =
         choose_directory(p, before != NULL ? before : find(c, g, NULL, NULL));
     struct follow_rule *r =
-        follow_rule_new(c->follows, group_key(g), group_name(g), by, name);
+        follow_rule_new(follows_of(c), group_key(g), group_name(g), by, name);
 
     r->directory = directory;
     r->max = (uint64_t)command->bytes;
@@ -560,7 +565,7 @@ static bool is_meant(struct follow_rule *r, const struct command *command)
 
 void follows_unfollow(struct core *c, const struct command *command)
 {
-    struct follow_rule *r, *next = TAILQ_FIRST(&c->follows->rules);
+    struct follow_rule *r, *next = TAILQ_FIRST(&follows_of(c)->rules);
     unsigned count = 0;
 
     while ((r = next) != NULL) {
@@ -586,7 +591,7 @@ void follows_list(struct core *c, const struct command *command)
     struct rows rows;
 
     rows_init(&rows, ROWS_FOLLOWS);
-    TAILQ_FOREACH(r, &c->follows->rules, link)
+    TAILQ_FOREACH(r, &follows_of(c)->rules, link)
     {
         if (r->once == 0 && follow_rule_group(r) != NULL) {
             add_row(&rows, r);
@@ -625,8 +630,8 @@ void follows_group_lost(struct core *c, const char *group)
 {
     struct follow_rule *r, *next = NULL;
 
-    if (c->follows != NULL) {
-        next = TAILQ_FIRST(&c->follows->rules);
+    if (follows_of(c) != NULL) {
+        next = TAILQ_FIRST(&follows_of(c)->rules);
     }
     while ((r = next) != NULL) {
         next = TAILQ_NEXT(r, link);
@@ -645,7 +650,7 @@ static void on_places_seen(void *core)
     struct core *c = core;
 
     if (!c->is_stopping) {
-        c->follows->has_seen_places = true;
+        follows_of(c)->has_seen_places = true;
         follows_wake(c);
     }
 }
@@ -660,8 +665,7 @@ void follows_open(struct core *c, void (*on_rules)(struct core *c))
     all->ordered = map_new();
     all->soon = timer_new(c->loop, on_soon, all);
     all->tick = timer_new(c->loop, on_tick, all);
-    c->follows = all;
-    orders_set_follower(c, &follow_run_follower);
+    orders_set_follower(c, &follow_run_follower, all);
     index_observe(c->index, follow_run_on_row, all);
     filelist_set_followed(c->files, is_followed, all);
     follow_rule_load_all(all);
@@ -670,20 +674,19 @@ void follows_open(struct core *c, void (*on_rules)(struct core *c))
 
 void follows_stop(struct core *c)
 {
-    while (!TAILQ_EMPTY(&c->follows->rules)) {
-        end_rule(TAILQ_FIRST(&c->follows->rules), P2P_ECANCELED,
+    while (!TAILQ_EMPTY(&follows_of(c)->rules)) {
+        end_rule(TAILQ_FIRST(&follows_of(c)->rules), P2P_ECANCELED,
                  _("p2ptui is stopping"));
     }
 }
 
 void follows_close(struct core *c)
 {
-    struct follows *all = c->follows;
+    struct follows *all = follows_of(c);
 
     if (all != NULL) {
         index_unobserve(c->index, all);
-        orders_set_follower(c, NULL);
-        c->follows = NULL;
+        orders_set_follower(c, NULL, NULL);
         map_free(all->ordered, NULL);
         timer_free(all->soon);
         timer_free(all->tick);

@@ -225,7 +225,7 @@ static void unstore(struct order *o)
 static void tell_follower(struct order *o, int code, const char *why)
 {
     if (o->is_followed && o->all->follower != NULL) {
-        o->all->follower->on_end(o->all->core->follows, o->hash, code, why);
+        o->all->follower->on_end(o->all->follower_arg, o->hash, code, why);
     }
     o->is_followed = false;
 }

@@ -106,6 +106,7 @@ struct orders {
     } done, failed;
     int64_t tallied_ms;
     const struct orders_follower *follower; /* or NULL */
+    void *follower_arg;
 };
 
 struct orders *order_book_of(const struct core *c);

@@ -427,7 +427,7 @@ static void ask_follower(struct order *o)
     const struct order_wish w = {.directory = o->target->directory,
                                  .file_name = o->file_name};
 
-    o->all->follower->admit(core_of(o)->follows, &w, &o->attempt->listing,
+    o->all->follower->admit(o->all->follower_arg, &w, &o->attempt->listing,
                             o->attempt->manifest, on_admitted, await(o, false));
 }
 

@@ -72,9 +72,16 @@ int orders_enqueue(struct core *c, const struct order_wish *w,
 
 /* ---- Events ------------------------------------------------------------- */
 
-void orders_set_follower(struct core *c, const struct orders_follower *f)
+void orders_set_follower(struct core *c, const struct orders_follower *f,
+                         void *arg)
 {
     order_book_of(c)->follower = f;
+    order_book_of(c)->follower_arg = arg;
+}
+
+void *orders_follower_arg(const struct core *c)
+{
+    return order_book_of(c)->follower_arg;
 }
 
 void orders_cancel_followed(struct core *c, const uint8_t hash[32])

@@ -42,7 +42,9 @@ void orders_place_known(struct core *c, const struct order_wish *w,
 int orders_enqueue(struct core *c, const struct order_wish *w,
                    const struct catalog_file *f, struct err *e);
 
-void orders_set_follower(struct core *c, const struct orders_follower *f);
+void orders_set_follower(struct core *c, const struct orders_follower *f,
+                         void *arg);
+void *orders_follower_arg(const struct core *c);
 
 /* One that has a transfer goes on. */
 void orders_cancel_followed(struct core *c, const uint8_t hash[32]);

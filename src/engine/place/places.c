@@ -101,6 +101,11 @@ struct places {
         why; /* the first reason that a sweep has found since the last notice */
 };
 
+static struct places *places_of(const struct core *c)
+{
+    return *transfer_pool_places(c);
+}
+
 /* ---- Sweeps -------------------------------------------------------------- */
 
 static void ask_sweep(struct places *p, enum sweep_kind kind, int64_t delay_ms)
@@ -320,7 +325,7 @@ static void on_step(void *arg)
 
 void places_when_seen(struct core *c, void (*cb)(void *arg), void *arg)
 {
-    struct places *p = c->places;
+    struct places *p = places_of(c);
     struct place_wait *w;
 
     if (p->now.kind < SWEEP_MOUNT && p->next.kind < SWEEP_MOUNT) {
@@ -537,7 +542,7 @@ void places_look_if(struct core *c, struct index_row *row, bool looks_inside,
 {
     struct place_wait *w = mem_calloc(1, sizeof *w);
 
-    w->places = c->places;
+    w->places = places_of(c);
     w->db = profile_db(c->profile);
     w->timer = timer_new(c->loop, on_look_step, w);
     w->skips_files = !looks_inside;
@@ -558,7 +563,7 @@ size_t places_count_looks(struct core *c, places_look_cb cb)
     const struct place_wait *w;
     size_t count = 0;
 
-    LIST_FOREACH(w, &c->places->looks, link)
+    LIST_FOREACH(w, &places_of(c)->looks, link)
     {
         count += w->on_look == cb;
     }
@@ -569,15 +574,15 @@ size_t places_count_looks(struct core *c, places_look_cb cb)
 
 void places_observe(struct core *c, void (*cb)(void *arg), void *arg)
 {
-    c->places->on_mounts = cb;
-    c->places->arg = arg;
+    places_of(c)->on_mounts = cb;
+    places_of(c)->arg = arg;
 }
 
-void places_open(struct core *c, unsigned check_days)
+struct places *places_open(struct core *c, unsigned check_days)
 {
     struct places *p = mem_calloc(1, sizeof *p);
 
-    c->places = p;
+    *transfer_pool_places(c) = p;
     p->core = c;
     transfer_heal_open(c);
     p->scrub = scrub_open(c, check_days);
@@ -589,6 +594,7 @@ void places_open(struct core *c, unsigned check_days)
     index_observe(c->index, on_row, p);
     ask_sweep(p, SWEEP_ALL,
               index_count(c->index, NULL) > SWEEP_ROWS ? SWEEP_START_MS : 0);
+    return p;
 }
 
 void places_close(struct places *p)

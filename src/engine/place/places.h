@@ -20,7 +20,7 @@ struct index_row;
 struct places;
 
 /* After the rows are loaded; closed after the disk port and the transfers. */
-void places_open(struct core *c, unsigned check_days /* scrub.h */);
+struct places *places_open(struct core *c, unsigned check_days /* scrub.h */);
 void places_close(struct places *p); /* NULL is allowed */
 
 /* `cb` runs after each change of the mounts. There is one observer. */

@@ -615,6 +615,11 @@ void transfer_pool_set_running(struct core *c, struct index_row *row,
     }
 }
 
+struct places **transfer_pool_places(const struct core *c)
+{
+    return &c->pool->places;
+}
+
 void transfer_pool_withdraw(struct core *c, const char *group, const char *why)
 {
     struct index_row *row;

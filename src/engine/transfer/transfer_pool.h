@@ -82,6 +82,9 @@ void transfer_pool_set_away(struct core *c, struct index_row *row,
 void transfer_pool_set_running(struct core *c, struct index_row *row,
                                bool is_running);
 
+/* Where place/places.c keeps itself. */
+struct places **transfer_pool_places(const struct core *c);
+
 /* As in struct server_ops. */
 void transfer_pool_wanted(struct core *c, const uint8_t hash[32]);
 void transfer_pool_rested(struct core *c, const uint8_t hash[32], bool is_busy,

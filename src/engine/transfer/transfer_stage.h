@@ -120,6 +120,7 @@ struct transfer_pool {
     size_t settled; /* transfers that came to rest since the last sweep */
     size_t waking;
     bool is_pressed;
+    struct places *places;
     void (*heal)(struct transfer *t, uint64_t request); /* transfer_heal.h */
     void (*forget)(struct core *c, struct index_row *row, uint64_t request);
     uint64_t large_drops;
