@@ -172,7 +172,9 @@ static bool may_call(struct punch *p, const struct sockaddr_storage *to,
     char address[ADDRESS_TEXT_MAX];
 
     address_format(plain(to), address);
-    return ration_take(p->setup.ration, address, member,
+    return (address_scope(plain(to)) == IPSCOPE_SELF &&
+            address_scope(plain(&p->tracker)) == IPSCOPE_SELF) ||
+           ration_take(p->setup.ration, address, member,
                        loop_now_ms(p->setup.loop));
 }
 

@@ -42,7 +42,7 @@ static int64_t *account_of(struct ration *r, const char *address,
 
     if (address_from_text(address, &to)) {
         if (address_scope((struct sockaddr *)&to) == IPSCOPE_SELF) {
-            return NULL;
+            (void)address_from_host("127.0.0.1", 0, &to);
         }
         address_host((struct sockaddr *)&to, host);
         address_block(host, 32, 64, block);
@@ -56,9 +56,6 @@ bool ration_take(struct ration *r, const char *address, const char *member,
 {
     int64_t *paid = account_of(r, address, member);
 
-    if (paid == NULL) {
-        return true;
-    }
     if (*paid - now_ms > (int64_t)(RATION_CALLS - 1) * RATION_EVERY_MS) {
         return false;
     }
@@ -68,9 +65,5 @@ bool ration_take(struct ration *r, const char *address, const char *member,
 
 void ration_give_back(struct ration *r, const char *address)
 {
-    int64_t *paid = account_of(r, address, NULL);
-
-    if (paid != NULL) {
-        *paid -= RATION_EVERY_MS;
-    }
+    *account_of(r, address, NULL) -= RATION_EVERY_MS;
 }

@@ -21,7 +21,8 @@ void ration_free(struct ration *r); /* NULL is allowed */
 
 /* May "ip:port" be called now? That counts against its host (in IPv6 its /64),
  * or against the `member` who named it, who so uses up nobody else's calls.
- * NULL: a tracker did. The loopback is not counted. */
+ * NULL: a tracker did. The whole loopback is one host; callers do not count it
+ * for a tracker that is there itself. */
 bool ration_take(struct ration *r, const char *address, const char *member,
                  int64_t now_ms);
 

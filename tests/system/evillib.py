@@ -66,7 +66,7 @@ class Evil:
     returns None; `changes[method](result)` alters what that has answered."""
 
     def __init__(self, lab, backup=None):
-        self.port = lab.tracker.port
+        self.ip, self.port = lab.tracker.ip, lab.tracker.port
         self.answers, self.changes, self.sessions = {}, {}, {}
         self.heard = []  # (user, method, params)
         self.loop = None
@@ -127,7 +127,7 @@ class Evil:
         context.load_cert_chain(self.file('tracker.crt'), self.file('tracker.key'))
         self.loop = asyncio.new_event_loop()
         self.server = self.loop.run_until_complete(asyncio.start_server(
-            self.serve, '127.0.0.1', self.port, ssl=context, limit=LINE))
+            self.serve, self.ip, self.port, ssl=context, limit=LINE))
         threading.Thread(target=self.loop.run_forever, daemon=True).start()
 
     def close(self):

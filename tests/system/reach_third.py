@@ -41,6 +41,18 @@ class Count:
         return calls <= RATION + seconds
 
 
+class LoopbackCount(Count):
+    """Calls to the shut port on the loopback of `host`."""
+
+    def __init__(self, host):
+        self.began, self.host = time.monotonic(), host
+        host.run('nft', '-f', '-', input='table inet calls { chain c {\n'
+                 'type filter hook input priority 0; iif lo tcp dport %d counter; }\n}\n' % SHUT)
+
+    def now(self):
+        return int(re.search(r'packets (\d+)', self.host.run('nft', 'list table inet calls'))[1])
+
+
 @contextlib.contextmanager
 def lying(lab, host, port):
     """Sessions stay with the real tracker, knocks come here.  Yields the words
@@ -164,6 +176,32 @@ def named(third):
             alice.kill()
 
 
+@contextlib.contextmanager
+def loopback_calls(tracker, home):
+    """A count at `home`, after its tracker has named 500 addresses of the loopback."""
+    tracker.enter()
+    with Lab(tracker) as lab:
+        if tracker is home:
+            lab.tracker.ip = '127.0.0.1'
+        alice = lab.member('alice', 'lab', host=home)
+        carol, bob = lab.member('carol', 'lab', alice, host=home), Player(lab, 'bob', alice)
+        carol.do('upload_file %s lab' % make_file(lab.path('plans'), 1000))
+        carol.stop()
+        item, = alice.do('list_files lab')
+        alice.send('download_file lab plans')
+        wait_for(lambda: os.path.exists(alice.home + '/plans.part'), 'the download')
+        with contextlib.closing(Evil(lab)) as evil:
+            evil.open()
+            evil.hear('alice', 'swarm.announce')
+            count = LoopbackCount(home)
+            evil.push('alice', 'swarm.changed', hash=item['hash'], joined=[
+                dict(user_id=bob.user_id, seed=True, id=secrets.token_hex(8),
+                     addresses=['127.0.%d.%d:%d' % (k, n + 1, SHUT) for n in range(10)])
+                for k in range(50)])
+            yield count
+            alice.kill()
+
+
 def main():
     os.environ['P2P_TRACE'] = 'reach'
     with netlab.Net() as net:
@@ -176,6 +214,11 @@ def main():
             known_addresses(net, lab, third)
             many_meetings(lab, third, unknown_addresses(net, lab, third))
         named(net.host('y'))
+        with loopback_calls(net.host('far'), net.host('home')) as count:
+            check(count.is_rationed(RATION + 1), 'so are calls to the loopback')
+        home = net.host('alone')
+        with loopback_calls(home, home) as count:
+            check(not count.is_rationed(3 * RATION), 'unless the tracker is there itself')
 
 
 clientlib.run(main)

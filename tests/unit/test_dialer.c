@@ -69,6 +69,13 @@ static bool is_hard(void *arg, const char *group, const struct endpoint *p)
     return p->callable == CALLABLE_STRICT;
 }
 
+static bool is_local(void *arg, const char *group)
+{
+    (void)arg;
+    (void)group;
+    return true;
+}
+
 static bool is_asked(void *ask)
 {
     return ((struct ask *)ask)->cb != NULL;
@@ -97,7 +104,8 @@ static void grant(struct scene *s, enum rung r, const struct lab_node *to)
 
 static void scene_open(struct scene *s, uint64_t size, bool is_single)
 {
-    static const struct dialer_help help = {on_ask, on_cancel, is_hard};
+    static const struct dialer_help help = {on_ask, on_cancel, is_hard,
+                                            is_local};
     const struct lab_file files[] = {{"data.bin", size}, {NULL, 0}};
 
     *s = (struct scene){.lab = lab_new()};

@@ -140,7 +140,9 @@ static bool may_call(struct reach *r, const char *tracker, const char *address)
            address_port(a) >= KNOCK_PORT_MIN &&
            address_scope(a) >=
                address_scope((const struct sockaddr *)&said_by) &&
-           ration_take(r->ration, address, NULL, loop_now_ms(r->core->loop));
+           (address_scope(a) ==
+                IPSCOPE_SELF || /* so the tracker is there too */
+            ration_take(r->ration, address, NULL, loop_now_ms(r->core->loop)));
 }
 
 /* The best address comes once more: TCP would repeat a lost SYN only after a

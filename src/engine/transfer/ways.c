@@ -3,9 +3,14 @@
 
 #include "engine/transfer/ways.h"
 
+#include <string.h>
+
 #include "engine/core/core.h"
+#include "engine/group/route.h"
 #include "engine/reach/reach_ask.h"
+#include "engine/tracker/uplink.h"
 #include "engine/trunk/dialer.h"
+#include "util/ipscope.h"
 
 static void *ask(void *arg, enum rung r, const char *group, const char *key,
                  dialer_helped_cb cb, void *cb_arg)
@@ -28,9 +33,33 @@ static bool is_hard(void *arg, const char *group, const struct endpoint *p)
     return reach_is_hard(c->reach, group, p);
 }
 
+/* At all of its addresses: a tracker elsewhere can add one to the list. */
+static bool is_local(void *arg, const char *group)
+{
+    const struct core *c = arg;
+    struct route route = route_of(c, group);
+    size_t count = c->session != NULL ? session_count(c->session) : 0;
+    bool is_known = false;
+
+    for (size_t i = 0; i < count; i++) {
+        const struct uplink *u = session_uplink(c->session, i);
+        const char *pin = uplink_known_pin(u), *host = uplink_contact(u)->host;
+
+        if (pin == NULL || strcmp(pin, route.pin) != 0) {
+            continue;
+        }
+        if (ipscope_text(host) != IPSCOPE_SELF &&
+            strcmp(host, "localhost") != 0) {
+            return false;
+        }
+        is_known = true;
+    }
+    return is_known;
+}
+
 struct dialer *ways_new_dialer(struct core *c, const char *from)
 {
-    static const struct dialer_help help = {ask, cancel, is_hard};
+    static const struct dialer_help help = {ask, cancel, is_hard, is_local};
     struct dialer_setup setup = {.loop = c->loop,
                                  .from = from,
                                  .peer_id = c->peer_id,

@@ -357,9 +357,16 @@ static void on_dialled(void *arg, int fd, const char *why);
 
 /* What a tracker names. Who knows no trunks has just answered there, and the
  * books limit what members name. */
-static bool is_rationed(const struct dialer_remote *r)
+static bool is_rationed(const struct dialer_remote *r, const char *address)
 {
-    return r->to.id[0] != '\0' && !r->is_single;
+    const struct dialer *d = r->dialer;
+    struct peermsg_address to;
+    bool is_free = introduce_from_text(address, &to) &&
+                   introduce_scope(&to) == IPSCOPE_SELF &&
+                   (d->help == NULL ||
+                    d->help->is_local(d->arg, membership_group(r->membership)));
+
+    return r->to.id[0] != '\0' && !r->is_single && !is_free;
 }
 
 /* False when no address is left. */
@@ -372,7 +379,7 @@ static bool call(struct dialer_attempt *a)
     for (size_t i = 0; i < r->to.count; i++) {
         if ((a->missed & 1U << i) == 0 &&
             find_tenant(r, r->to.addresses[i]) == NULL &&
-            (!is_rationed(r) ||
+            (!is_rationed(r, r->to.addresses[i]) ||
              ration_take(r->dialer->ration, r->to.addresses[i], NULL,
                          now_of(r)))) {
             addresses[count] = r->to.addresses[i];
@@ -474,7 +481,8 @@ static void on_open(void *arg)
         leaf != NULL ? membership_check(r->membership, leaf) : NULL;
 
     cert_free(leaf);
-    if (u != NULL && a->rung == RUNG_DIAL && is_rationed(r)) {
+    if (u != NULL && a->rung == RUNG_DIAL &&
+        is_rationed(r, conn_address(a->conn))) {
         ration_give_back(r->dialer->ration, conn_address(a->conn));
     }
     if (u == NULL) {

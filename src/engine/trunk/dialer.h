@@ -36,6 +36,8 @@ struct dialer_help {
                  dialer_helped_cb cb, void *cb_arg);
     void (*cancel)(void *ask);
     bool (*is_hard)(void *arg, const char *group, const struct endpoint *p);
+    /* The group's tracker is on the loopback, so calls there are free. */
+    bool (*is_local)(void *arg, const char *group);
 };
 
 struct dialer_setup {
