@@ -26,6 +26,7 @@ enum {
 /* What a giver does for a taker. */
 struct link {
     bool is_connected, is_served;
+    bool has_asked; /* in the last step */
     int64_t since_ms;
     unsigned piece; /* on its way, or NO_PIECE */
     double left;    /* bytes of it */
@@ -115,7 +116,9 @@ static void take_turns(struct lab *l, unsigned giver)
                      wants(&l->members[i], &l->members[giver]),
             .is_served = links[i].is_served,
             .is_between = links[i].piece == NO_PIECE,
-            .is_idle = links[i].piece == NO_PIECE,
+            .is_idle = !links[i].has_asked,
+            .has_choice = turns_has_choice(l->members[i].count,
+                                           l->members[giver].count, PIECES),
             .has_nothing = l->members[i].count == 0,
             .since_ms = links[i].since_ms};
     }
@@ -163,7 +166,8 @@ static void give(struct lab *l, unsigned giver)
                 l->left_first[k->piece] |= giver == 0;
             }
         }
-        busy += k->piece != NO_PIECE;
+        k->has_asked = k->piece != NO_PIECE;
+        busy += k->has_asked;
     }
     share = l->rate * STEP_MS / 1000.0 / (busy > 0 ? busy : 1);
     for (unsigned i = 0; i < l->count; i++) {
@@ -311,6 +315,70 @@ static void turns_pass_by_laggards(void **state)
     assert_int_equal(turns_next(t, ALL + 1, TURNS_LEAST, 10), TURNS_NOBODY);
 }
 
+enum { CROWD = 64 };
+
+static void settle(struct turns_taker *t, size_t count, int64_t now_ms)
+{
+    size_t k;
+
+    while ((k = turns_next(t, count, TURNS_LEAST, now_ms)) != TURNS_NOBODY) {
+        t[k].is_served = !t[k].is_served;
+        t[k].since_ms = now_ms;
+    }
+}
+
+/* The swarm looks once a second, and none of them asks for anything. */
+static void gather_crowd(struct turns_taker *t, int64_t until_ms)
+{
+    for (size_t i = 0; i < CROWD; i++) {
+        t[i] = (struct turns_taker){.wants = true,
+                                    .is_between = true,
+                                    .is_idle = true,
+                                    .has_choice = true,
+                                    .has_nothing = true};
+    }
+    for (int64_t ms = 0; ms <= until_ms; ms += 1000) {
+        settle(t, CROWD, ms);
+    }
+}
+
+/* Behind takers who limit themselves a newcomer is served at once, and stays
+ * so. */
+static void turns_pass_by_resting_takers(void **state)
+{
+    struct turns_taker t[CROWD + 1];
+
+    (void)state;
+    gather_crowd(t, 4000);
+    t[CROWD] = t[0];
+    t[CROWD].is_served = false;
+    t[CROWD].since_ms = 4001;
+    settle(t, CROWD + 1, 4001);
+    assert_true(t[CROWD].is_served);
+    t[CROWD].is_idle = t[CROWD].has_nothing = false;
+    assert_int_equal(turns_next(t, CROWD + 1, TURNS_LEAST, 60000),
+                     TURNS_NOBODY);
+}
+
+/* When they all ask again, they take turns again. */
+static void turns_resume_after_a_rest(void **state)
+{
+    struct turns_taker t[CROWD];
+    unsigned served = 0;
+
+    (void)state;
+    gather_crowd(t, 4000);
+    for (size_t i = 0; i < CROWD; i++) {
+        assert_true(t[i].is_served);
+        t[i].is_idle = false;
+    }
+    settle(t, CROWD, 60000);
+    for (size_t i = 0; i < CROWD; i++) {
+        served += t[i].is_served;
+    }
+    assert_int_equal(served, TURNS_LEAST);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -320,6 +388,8 @@ int main(void)
         cmocka_unit_test(turns_have_an_order),
         cmocka_unit_test(turns_end),
         cmocka_unit_test(turns_pass_by_laggards),
+        cmocka_unit_test(turns_pass_by_resting_takers),
+        cmocka_unit_test(turns_resume_after_a_rest),
         cmocka_unit_test(turns_wait_for_what_leaves),
     };
 

@@ -4,10 +4,12 @@
 #include "engine/swarm/choke.h"
 
 #include "engine/policy/turns.h"
+#include "engine/store/content.h"
 #include "engine/swarm/spread.h"
 #include "engine/swarm/swarm_parts.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
+#include "wire/manifest.h"
 
 enum {
     CHOKE_BUFFERED = 65536,      /* bytes that the kernel may still hold */
@@ -94,6 +96,7 @@ static bool is_leaving(const struct member *m, int64_t now_ms)
 static size_t list_takers(const struct swarm *s, struct turns_taker *takers,
                           struct member **members, int64_t now_ms)
 {
+    uint32_t ours = bitfield_count(content_verified(s->content));
     size_t count = 0;
 
     for (uint32_t i = 0; i < s->slots; i++) {
@@ -101,13 +104,16 @@ static size_t list_takers(const struct swarm *s, struct turns_taker *takers,
         const struct upload *u = m != NULL ? peer_upload(m->peer) : NULL;
 
         if (u != NULL) {
+            uint32_t its = bitfield_count(peer_have(m->peer));
+
             takers[count] = (struct turns_taker){
                 .wants = peer_wants_us(m->peer),
                 .is_served = !upload_is_choked(u),
                 .is_leaving = is_leaving(m, now_ms),
                 .is_between = upload_is_between(u),
                 .is_idle = upload_is_idle(u) && !upload_is_sending(u),
-                .has_nothing = bitfield_count(peer_have(m->peer)) == 0,
+                .has_choice = turns_has_choice(its, ours, s->m->piece_count),
+                .has_nothing = its == 0,
                 .since_ms = m->turn_ms};
             takers[count].lags =
                 (takers[count].is_served || takers[count].is_leaving) &&
