@@ -5,6 +5,8 @@
 
 #include <arpa/inet.h>
 #include <errno.h>
+#include <ifaddrs.h>
+#include <net/if.h>
 #include <netdb.h>
 #include <netinet/in.h>
 #include <stdbool.h>
@@ -94,6 +96,44 @@ size_t interfaces_list(const char *host, uint16_t port,
             add_family(&l, AF_INET6, port);
         }
     }
+    return l.count;
+}
+
+/* Tunnels are point-to-point; VPNs that act as Ethernet are known by name. */
+static bool is_vpn(const struct ifaddrs *a)
+{
+    static const char *const names[] = {"wg",        "tun", "tap", "zt",
+                                        "tailscale", "ham", "vpn"};
+
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        if (strncmp(a->ifa_name, names[i], strlen(names[i])) == 0) {
+            return true;
+        }
+    }
+    return (a->ifa_flags & IFF_POINTOPOINT) != 0 &&
+           strncmp(a->ifa_name, "ww", 2) != 0; /* a mobile modem */
+}
+
+size_t interfaces_of_vpns(uint16_t port, char (*out)[ADDRESS_TEXT_MAX],
+                          size_t max)
+{
+    struct interfaces_list l = {.out = out, .max = max};
+    struct ifaddrs *all;
+
+    if (getifaddrs(&all) != 0) {
+        return 0;
+    }
+    for (const struct ifaddrs *a = all; a != NULL; a = a->ifa_next) {
+        if (a->ifa_addr != NULL && a->ifa_addr->sa_family == AF_INET &&
+            (a->ifa_flags & IFF_UP) != 0 && is_vpn(a) &&
+            address_scope(a->ifa_addr) == IPSCOPE_HOME) {
+            struct sockaddr_in four;
+
+            memcpy(&four, a->ifa_addr, sizeof four);
+            add_v4(&l, four, port);
+        }
+    }
+    freeifaddrs(all);
     return l.count;
 }
 

@@ -15,6 +15,10 @@
 size_t interfaces_list(const char *host, uint16_t port,
                        char (*out)[ADDRESS_TEXT_MAX], size_t max);
 
+/* The same for the private IPv4 addresses of VPN interfaces. */
+size_t interfaces_of_vpns(uint16_t port, char (*out)[ADDRESS_TEXT_MAX],
+                          size_t max);
+
 /* Has this computer a network that leads to "ip:port"? Nothing is sent. */
 bool interfaces_lead_to(const char *address);
 

@@ -20,8 +20,8 @@ struct lease {
     struct pmp_answer got; /* as the router says it, whichever way */
 };
 
-/* Each returns 0, P2P_ETIMEDOUT for silence, P2P_EACCES for a no, or
- * P2P_EPROTO.
+/* Each returns 0, P2P_ETIMEDOUT for silence, P2P_EACCES for a no,
+ * P2P_ECONNECT from a router without a public address, or P2P_EPROTO.
  */
 struct lease_way {
     int (*find)(struct lease *l); /* changes nothing at the router */

@@ -24,10 +24,11 @@
 
 enum {
     ROUTER_MEMORY = 64 << 20,
-    ROUTER_TRY_S = 15,   /* then SIGALRM ends the process */
-    ROUTER_REST_S = 2,   /* between tries, whatever the router says */
-    ROUTER_RETRY_S = 15, /* after a failure; doubled each time */
-    ROUTER_LOOK_S = 300, /* few routers tell of a restart or a new address */
+    ROUTER_TRY_S = 15,     /* then SIGALRM ends the process */
+    ROUTER_REST_S = 2,     /* between tries, whatever the router says */
+    ROUTER_RETRY_S = 15,   /* after a failure; doubled each time */
+    ROUTER_LOOK_S = 300,   /* few routers tell of a restart or a new address */
+    ROUTER_ADDRESS_S = 10, /* between questions for the address by UPnP */
 };
 
 struct router {
@@ -52,7 +53,7 @@ static enum portmap_result judge(int rv, const struct pmp_answer *got)
 {
     enum ipscope scope = ipscope_v4(got->outside);
 
-    if (scope == IPSCOPE_HOME) {
+    if (scope == IPSCOPE_HOME || rv == P2P_ECONNECT) {
         return PORTMAP_HIDDEN;
     }
     if (rv == P2P_ETIMEDOUT) {
@@ -146,6 +147,12 @@ static enum portmap_result look_around(struct router *r)
     return PORTMAP_ASKING;
 }
 
+/* 100.64.0.0/10, the addresses behind carrier-grade NAT (RFC 6598). */
+static bool is_carriers(const uint8_t ip[4])
+{
+    return ip[0] == 100 && ipscope_v4(ip) == IPSCOPE_HOME;
+}
+
 /* NAT-PMP takes milliseconds where it is, UPnP a second. */
 static struct portmap_state ask(struct router *r)
 {
@@ -157,8 +164,22 @@ static struct portmap_state ask(struct router *r)
         if (s.result < PORTMAP_HIDDEN) {
             try_way(r, upnp_first ? &natpmp_way : &upnp_way, &s);
         }
+        if (s.result < PORTMAP_HIDDEN && is_carriers(r->lease.gateway.inside)) {
+            s.result = PORTMAP_HIDDEN;
+        }
     }
     return s;
+}
+
+/* NAT-PMP announces a new address; by UPnP it has to be asked for. */
+static bool has_new_address(const struct router *r)
+{
+    bool is_new;
+
+    alarm(ROUTER_TRY_S);
+    is_new = r->held != &natpmp_way && upnp_has_new_address(&r->lease);
+    alarm(0);
+    return is_new;
 }
 
 /* Until it is time, or there is a reason, to ask again. False: the input ended.
@@ -167,10 +188,15 @@ static bool rest(const struct router *r, uint32_t seconds)
 {
     struct pollfd p[] = {{.fd = STDIN_FILENO, .events = POLLIN},
                          {.fd = r->news, .events = POLLIN}};
+    int left = (int)MIN(seconds, ROUTER_LOOK_S) - ROUTER_REST_S;
     char byte;
 
-    if (poll(p, 1, ROUTER_REST_S * 1000) == 0 && seconds > ROUTER_REST_S) {
-        poll(p, 2, (int)(MIN(seconds, ROUTER_LOOK_S) - ROUTER_REST_S) * 1000);
+    if (poll(p, 1, ROUTER_REST_S * 1000) == 0) {
+        while (left > 0 &&
+               poll(p, 2, MIN(left, ROUTER_ADDRESS_S) * 1000) == 0 &&
+               !has_new_address(r)) {
+            left -= ROUTER_ADDRESS_S;
+        }
     }
     return p[0].revents == 0 || read(STDIN_FILENO, &byte, 1) == 1;
 }

@@ -25,6 +25,7 @@ enum {
 /* Of the router that was found last. */
 static struct UPNPUrls urls;
 static struct IGDdatas device;
+static uint8_t last_outside[4]; /* or zeros */
 
 /* Nobody in the network can make us talk to another machine than the router. */
 static bool is_at_router(const struct lease *l, const char *url)
@@ -44,37 +45,52 @@ static bool is_at_router(const struct lease *l, const char *url)
     return *url == '/';
 }
 
-static bool read_outside(struct lease *l)
+/* Behind carrier-grade NAT, miniupnpd answers with an empty address. */
+static int read_outside(struct lease *l)
 {
     char text[UPNP_TEXT] = "";
 
-    return is_at_router(l, urls.controlURL) &&
-           UPNP_GetExternalIPAddress(urls.controlURL, device.first.servicetype,
-                                     text) == 0 &&
-           inet_pton(AF_INET, text, l->got.outside) == 1 &&
-           l->got.outside[0] != 0;
+    memset(last_outside, 0, sizeof last_outside);
+    if (!is_at_router(l, urls.controlURL) ||
+        UPNP_GetExternalIPAddress(urls.controlURL, device.first.servicetype,
+                                  text) != 0 ||
+        (text[0] != '\0' && inet_pton(AF_INET, text, last_outside) != 1)) {
+        return P2P_EPROTO;
+    }
+    memcpy(l->got.outside, last_outside, sizeof last_outside);
+    return last_outside[0] != 0 ? 0 : P2P_ECONNECT;
+}
+
+bool upnp_has_new_address(const struct lease *l)
+{
+    struct lease copy = *l;
+    uint8_t before[sizeof last_outside];
+
+    memcpy(before, last_outside, sizeof before);
+    (void)read_outside(&copy);
+    return memcmp(before, last_outside, sizeof before) != 0;
 }
 
 /* Not UPNP_GetValidIGD(), which calls whatever the description names. */
-static bool read_device(struct lease *l, const char *url)
+static int read_device(struct lease *l, const char *url)
 {
     char own[UPNP_TEXT];
+    int first, second;
 
     FreeUPNPUrls(&urls);
     if (UPNP_GetIGDFromUrl(url, &urls, &device, own, sizeof own) != 1) {
-        return false;
+        return P2P_EPROTO;
     }
-    if (read_outside(l)) {
-        return true;
-    }
-    if (device.second.servicetype[0] == '\0') {
-        return false;
+    first = read_outside(l);
+    if (first == 0 || device.second.servicetype[0] == '\0') {
+        return first;
     }
     /* It has a service for cable and one for DSL, and uses the other. */
     device.first = device.second;
     FreeUPNPUrls(&urls);
     GetUPNPUrls(&urls, &device, url, 0);
-    return read_outside(l);
+    second = read_outside(l);
+    return second != P2P_EPROTO ? second : first;
 }
 
 static int find(struct lease *l)
@@ -86,7 +102,7 @@ static int find(struct lease *l)
     struct UPNPDev *all;
     int rv = P2P_ETIMEDOUT;
 
-    if (read_outside(l)) {
+    if (read_outside(l) == 0) {
         return 0;
     }
     inet_ntop(AF_INET, l->gateway.inside, own, sizeof own);
@@ -94,7 +110,7 @@ static int find(struct lease *l)
                               UPNP_LOCAL_PORT_ANY, 0, UPNP_HOPS, NULL, 0);
     for (const struct UPNPDev *d = all; d != NULL && rv < 0; d = d->pNext) {
         if (is_at_router(l, d->descURL)) {
-            rv = read_device(l, d->descURL) ? 0 : P2P_EPROTO;
+            rv = read_device(l, d->descURL);
         }
     }
     freeUPNPDevlist(all);

@@ -3,8 +3,14 @@
 #ifndef P2P_ROUTER_UPNP_H
 #define P2P_ROUTER_UPNP_H
 
+#include <stdbool.h>
+
 #include "router/lease.h"
 
 extern const struct lease_way upnp_way;
+
+/* Does the router that was found last name another address than before? It
+ * blocks for one request, and sends none where no router was found. */
+bool upnp_has_new_address(const struct lease *l);
 
 #endif /* P2P_ROUTER_UPNP_H */

@@ -101,13 +101,17 @@ static const char *gather(const struct signpost *s,
                           const struct signpost_own *own, struct invitation *i)
 {
     bool is_named = s->setup.address.host[0] != '\0';
+    bool is_named_far =
+        is_named && invitation_scope(s->setup.address.host) == IPSCOPE_FAR;
     bool is_public = ipscope_text(own->v4.host) == IPSCOPE_FAR;
 
     add(i, outside_of(s));
-    if (!is_named || !is_public) {
+    if (is_public ? !is_named_far
+                  : !contact_same_place(&own->v4, &s->setup.address)) {
         add(i, own->v4);
     }
-    if (is_named || is_public || portmap_state(s->portmap)->port != 0) {
+    if (is_named_far || is_public ||
+        (!is_named && portmap_state(s->portmap)->port != 0)) {
         return "everywhere";
     }
     add(i, own->v6); /* some routers let it through */

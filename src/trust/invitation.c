@@ -6,6 +6,7 @@
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "crypto/pubkey.h"
 #include "crypto/sha256.h"
@@ -81,6 +82,43 @@ void invitation_write(const struct invitation *i, char out[INVITATION_MAX])
     add_checksum(bytes, size);
     out[at++] = '/';
     write_code(bytes, size, out + at);
+}
+
+enum ipscope invitation_scope(const char *host)
+{
+    static const char *const local[] = {".local", ".lan", ".home.arpa",
+                                        ".internal", ".fritz.box"};
+    size_t length = strlen(host);
+
+    if (ipscope_text(host) != IPSCOPE_NONE) {
+        return ipscope_text(host);
+    }
+    if (strcasecmp(host, "localhost") == 0) {
+        return IPSCOPE_SELF;
+    }
+    for (size_t i = 0; i < sizeof local / sizeof local[0]; i++) {
+        if (length > strlen(local[i]) &&
+            strcasecmp(host + length - strlen(local[i]), local[i]) == 0) {
+            return IPSCOPE_HOME;
+        }
+    }
+    return strchr(host, '.') != NULL ? IPSCOPE_FAR : IPSCOPE_HOME;
+}
+
+enum ipscope invitation_reach(const struct invitation *i)
+{
+    enum ipscope widest = IPSCOPE_NONE;
+
+    for (int n = 0; n < i->tracker_count; n++) {
+        const char *host = i->trackers[n].host;
+        enum ipscope scope = invitation_scope(host);
+
+        if (n > 0 && scope == IPSCOPE_FAR && strchr(host, ':') != NULL) {
+            scope = IPSCOPE_HOME;
+        }
+        widest = scope > widest ? scope : widest;
+    }
+    return widest;
 }
 
 /* Mail breaks lines, and begins each with the sign of a quotation. */

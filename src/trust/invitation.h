@@ -16,6 +16,7 @@
 #include <stdint.h>
 
 #include "util/contact.h"
+#include "util/ipscope.h"
 
 struct err;
 struct key;
@@ -41,6 +42,14 @@ void invitation_write(const struct invitation *i, char out[INVITATION_MAX]);
  * signs. P2P_ENOENT: there is none. P2P_EVERIFY: it is not complete, or has a
  * wrong letter. */
 int invitation_find(const char *text, struct invitation *out, struct err *e);
+
+/* From how far a host of a line can be reached. A name is IPSCOPE_FAR, unless
+ * only a computer or a local network resolves it. */
+enum ipscope invitation_scope(const char *host);
+
+/* The widest scope in a line. An IPv6 address after the first counts as
+ * IPSCOPE_HOME: it is a fallback, which most home routers block. */
+enum ipscope invitation_reach(const struct invitation *i);
 
 /* The key whose public half is in the invite entry; key_free() it. */
 struct key *invitation_key(const uint8_t secret[INVITATION_HALF]);

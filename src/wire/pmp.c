@@ -14,6 +14,8 @@ enum {
     OP_MAP_TCP = 2,
     OP_ANSWER = 0x80,
     RESULT_VERSION = 1,
+    RESULT_NO_NETWORK = 3,     /* RFC 6886, 3.5 */
+    RESULT_PCP_NO_NETWORK = 7, /* RFC 6887, 7.4 */
     PROTOCOL_TCP = 6,
     HEAD = 4, /* version, operation and result, alike in both */
 };
@@ -106,6 +108,9 @@ int pmp_read(const struct pmp_request *r, const uint8_t *data, size_t size,
     if (data[0] != forms[r->kind].version ||
         data[1] != (OP_ANSWER | forms[r->kind].operation)) {
         return P2P_EPROTO;
+    }
+    if (result == (data[0] == 0 ? RESULT_NO_NETWORK : RESULT_PCP_NO_NETWORK)) {
+        return P2P_ECONNECT;
     }
     if (result != 0) {
         return P2P_EACCES;

@@ -40,8 +40,9 @@ struct pmp_answer {
 size_t pmp_write(const struct pmp_request *r, uint8_t out[PMP_SIZE_MAX]);
 
 /* Set those fields of `out` that the answer to `r` has. P2P_EACCES: the router
- * says no. P2P_ENOTSUP: it speaks another version. P2P_EPROTO: this is no
- * answer to `r`. */
+ * says no. P2P_ECONNECT: it has no outside address that it can use.
+ * P2P_ENOTSUP: it speaks another version. P2P_EPROTO: this is no answer to `r`.
+ */
 int pmp_read(const struct pmp_request *r, const uint8_t *data, size_t size,
              struct pmp_answer *out);
 

@@ -98,7 +98,8 @@ def objects(owner, asker, invited):
     has(asker, 'create_user carol', 'tracker user spare')
     has(asker, 'join_group lab "let me in"', 'group owner numbers')
     has(asker, 'numbers lab', 'numbers')
-    made = has(owner, 'invite lab --uses 2', 'line id group role uses until')
+    made = has(owner, 'invite lab --uses 2',
+               'line id group role uses until reach limit advice')
     has(invited, 'join %s dora' % made['line'], 'group tracker user spare')
 
 

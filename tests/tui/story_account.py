@@ -46,7 +46,7 @@ def start_at_home(laptop):
     laptop.keys(':wizard', 'Enter', 's', 'den', 'Tab', 'Tab', 'Enter')
     laptop.wait('This tracker is new to you')
     laptop.keys('password of bob', 'Enter')
-    laptop.wait('Invite a friend to den', 'Copied', 'o What to do')
+    laptop.wait('Invite a friend to den', 'Copied', 'o +What to do')
     laptop.keys('Enter')
     laptop.wait(steps.owns('den'))
 

@@ -51,6 +51,12 @@ static void pmp_read_only_the_whole_answer_to_us(void **state)
     assert_int_equal(pmp_read(&r, data, size, &a), P2P_ENOTSUP);
     data[3] = 2;
     assert_int_equal(pmp_read(&r, data, size, &a), P2P_EACCES);
+    data[3] = 3; /* in PCP a malformed request */
+    assert_int_equal(pmp_read(&r, data, size, &a),
+                     data[0] == 0 ? P2P_ECONNECT : P2P_EACCES);
+    data[3] = 7;
+    assert_int_equal(pmp_read(&r, data, size, &a),
+                     data[0] == 0 ? P2P_EACCES : P2P_ECONNECT);
 }
 
 int main(void)

@@ -22,6 +22,7 @@
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 enum {
     INVITE_USUAL = 7 * 24 * 3600, /* seconds that one is good for */
@@ -40,6 +41,55 @@ static void public_half(const struct invitation *line, char out[PUBKEY_SIZE])
 
 /* ---- Making ------------------------------------------------------------ */
 
+const char *invitecmd_ways_out(void)
+{
+    return _("You can also let a friend start the group, or move it to a "
+             "tracker elsewhere with 'move_group'.");
+}
+
+/* We may reach the tracker at a private address, while the group's history has
+ * one for everybody. */
+static void add_public_places(struct errand *e)
+{
+    char *const *known = group_roster(e->group)->place.addresses;
+    struct invitation *line = &e->line;
+
+    for (int i = 0; i < ROSTER_ADDRESSES_MAX && known[i] != NULL &&
+                    line->tracker_count < INVITATION_HOSTS;
+         i++) {
+        struct contact *next = &line->trackers[line->tracker_count];
+
+        line->tracker_count += contact_parse(known[i], next, NULL) == 0 &&
+                               invitation_scope(next->host) == IPSCOPE_FAR;
+    }
+}
+
+/* Of another computer's tracker only the addresses are known. */
+static void add_reach(struct errand *e)
+{
+    enum ipscope scope = invitation_reach(&e->line);
+    char *text;
+
+    core_add_field(&e->rows, "reach", _("Reach"),
+                   scope == IPSCOPE_FAR    ? "everywhere"
+                   : scope == IPSCOPE_SELF ? "computer"
+                                           : "home");
+    if (scope == IPSCOPE_FAR) {
+        return;
+    }
+    core_add_field(
+        &e->rows, "limit", _("Limit"),
+        scope == IPSCOPE_SELF
+            ? _("Only people at this computer can join yet.")
+            : _("This invitation works only in the tracker's own network."));
+    text = mem_printf(
+        _("%s is a private address. If the tracker has a public "
+          "one, switch to it with 'tracker add' and 'tracker use'. %s"),
+        e->line.trackers[0].host, invitecmd_ways_out());
+    core_add_field(&e->rows, "advice", _("What to do"), text);
+    free(text);
+}
+
 static void name_tracker(struct errand *e)
 {
     const struct session *s = e->core->session;
@@ -55,6 +105,13 @@ static void name_tracker(struct errand *e)
                         NULL);
     e->line.tracker_count = 1 + session_others(s, e->pin, e->line.trackers + 1,
                                                INVITATION_HOSTS - 1);
+    if (invitation_reach(&e->line) != IPSCOPE_FAR &&
+        text_equal(group_roster(e->group)->place.pin, e->pin)) {
+        add_public_places(e);
+    }
+    rows_close(&e->rows);
+    rows_init(&e->rows, ROWS_FIELDS);
+    add_reach(e);
 }
 
 static void tell_line(struct errand *e)
@@ -73,7 +130,6 @@ static void tell_line(struct errand *e)
     memcpy(e->line.entry, hash, sizeof e->line.entry);
     memcpy(id, d->entry->hash, INVITE_ID);
     invitation_write(&e->line, text);
-    rows_init(&e->rows, ROWS_FIELDS);
     core_add_field(&e->rows, "line", _("Invitation"), text);
     core_add_field(&e->rows, "id", _("Id"), id);
     core_add_field(&e->rows, "group", _("Group"), e->command->group);
@@ -116,13 +172,14 @@ static void make(struct errand *e)
 }
 
 void invitecmd_make(struct core *c, const struct command *command,
-                    const struct invitation *own)
+                    const struct invitation *own, const struct rows *reach)
 {
     struct errand *e = errand_about_group(c, command);
 
     if (e != NULL && own != NULL) {
         e->line = *own;
         e->line.is_tracker = false;
+        rows_copy(&e->rows, reach);
     }
     errand_open(e, make);
 }

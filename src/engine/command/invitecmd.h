@@ -8,11 +8,17 @@
 struct core;
 struct invitation;
 struct command;
+struct rows;
 
 /* `own` is the line of a tracker at this computer, or NULL: friends reach that
- * one at other addresses than we do. */
+ * one at other addresses than we do. `reach` has the fields that say who can.
+ */
 void invitecmd_make(struct core *c, const struct command *command,
-                    const struct invitation *own);
+                    const struct invitation *own, const struct rows *reach);
+
+/* The sentence that ends all advice about a tracker that friends cannot reach.
+ */
+const char *invitecmd_ways_out(void);
 
 void invitecmd_list(struct core *c, const struct command *command);
 void invitecmd_end(struct core *c, const struct command *command);

@@ -11,6 +11,7 @@
 #include "engine/core/core.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
+#include "net/interfaces.h"
 #include "net/loop.h"
 #include "trust/invitation.h"
 #include "util/contact.h"
@@ -48,7 +49,8 @@ struct approach {
     bool is_new[INVITATION_HOSTS]; /* in the list */
     int count;
     char half[2 * INVITATION_HALF + 1]; /* "": the address alone says it */
-    char *pin; /* where that of a visit goes, or NULL */
+    char *pin;         /* where that of a visit goes, or NULL */
+    const char *cause; /* likely, if nobody answers; or NULL */
     struct timer *end;
     trackercmd_reach_cb cb;
     void *arg;
@@ -682,8 +684,8 @@ static void on_approach_end(void *arg)
                   "names. Nothing was sent. Tell the friend who sent it."),
                 r->places[0].host);
     } else if (code != 0) {
-        err_set(&e, P2P_ENOTRACKER, _("%s does not answer."),
-                r->places[0].host);
+        err_set(&e, P2P_ENOTRACKER, _("%s does not answer.%s"),
+                r->places[0].host, r->cause != NULL ? r->cause : "");
     }
     approach_end(r, e.code, code != 0 ? e.text : NULL);
 }
@@ -716,6 +718,39 @@ static void approach_start(const struct approach *plan, const uint8_t *half)
     LIST_INSERT_HEAD(&c->trackers->approaches, r, link);
 }
 
+/* What an invited friend is told besides; NULL when this computer is offline.
+ */
+static const char *cause_of_silence(const struct invitation *line)
+{
+    bool has_route = false;
+
+    if (invitation_reach(line) == IPSCOPE_SELF) {
+        return _(" This invitation works only on the computer of the friend "
+                 "who sent it, while its tracker runs.");
+    }
+    for (int i = 0; i < line->tracker_count; i++) {
+        char address[CONTACT_HOST_MAX + 10];
+
+        contact_format(&line->trackers[i], address, sizeof address);
+        has_route |= interfaces_lead_to(address) ||
+                     ipscope_text(line->trackers[i].host) == IPSCOPE_NONE;
+    }
+    if (invitation_reach(line) != IPSCOPE_FAR) {
+        return _(
+            " That is a private address: this invitation works only in the "
+            "home network or VPN of the friend who sent it, while the "
+            "tracker there is on. If you are elsewhere, the cause is at "
+            "your friend's: ask for an invitation that works from outside, "
+            "or start the group yourself.");
+    }
+    return has_route
+               ? _(" If your internet connection works, the cause is at the "
+                   "other end: the tracker is off, its router does not let you "
+                   "in, or its address has changed. Tell the friend who "
+                   "invited you.")
+               : NULL;
+}
+
 void trackercmd_visit(struct core *c, const struct invitation *line, char *pin,
                       trackercmd_reach_cb cb, void *arg)
 {
@@ -723,6 +758,7 @@ void trackercmd_visit(struct core *c, const struct invitation *line, char *pin,
         .core = c, .count = line->tracker_count, .cb = cb, .arg = arg};
 
     r.pin = pin;
+    r.cause = line->is_tracker ? NULL : cause_of_silence(line);
     memcpy(r.places, line->trackers, sizeof r.places);
     approach_start(&r, line->pin);
 }

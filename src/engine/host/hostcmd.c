@@ -171,10 +171,12 @@ void hostcmd_tell_group(struct hostcmd *h, struct group *g)
     }
     /* A router that is away for a while makes nobody forget the way in. */
     if (!text_equal(group_pin(g), pin) ||
-        (is_public(before) && !is_public(order.argument[1]))) {
+        (is_public(before) && !is_public(order.argument[1]) &&
+         n->reach != HOSTNEWS_VPN)) {
         return;
     }
-    if (before != NULL && !text_equal(before, order.argument[1])) {
+    if (before != NULL && !text_equal(before, order.argument[1]) &&
+        n->reach != HOSTNEWS_VPN) {
         warn_of_change(h, n);
     }
     act_start(g, &order, NULL, NULL); /* unless it says so already */
@@ -330,8 +332,16 @@ void hostcmd_backup(struct core *c, const struct command *command)
 static void invite(struct hostjob *j)
 {
     const struct hostnews *n = hosting_news(j->core->host->hosting);
+    char *dir = hostfiles_dir(j->core);
+    struct rows reach;
 
-    invitecmd_make(j->core, j->command, n != NULL ? &n->line : NULL);
+    rows_init(&reach, ROWS_FIELDS);
+    if (n != NULL) {
+        hostnews_add_reach(n, dir, &reach);
+    }
+    invitecmd_make(j->core, j->command, n != NULL ? &n->line : NULL, &reach);
+    rows_close(&reach);
+    free(dir);
     job_free(j);
 }
 

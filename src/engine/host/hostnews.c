@@ -7,18 +7,38 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/command/invitecmd.h"
 #include "engine/core/core.h"
+#include "net/interfaces.h"
 #include "util/conf.h"
 #include "util/intl.h"
 #include "util/mem.h"
 
-static const char *const reaches[] = {"computer", "home", "everywhere"};
+static const char *const reaches[] = {"computer", "home", "vpn", "everywhere"};
 
 static const char *get(const struct conf *c, const char *key)
 {
     const char *value = conf_get(c, key);
 
     return value != NULL ? value : "";
+}
+
+/* The user has picked a VPN when the line begins with its address. */
+static void find_vpns(struct hostnews *n)
+{
+    char first[CONTACT_HOST_MAX + 10];
+
+    if (n->reach != HOSTNEWS_HOME ||
+        ipscope_text(n->local.host) != IPSCOPE_SELF) {
+        return; /* none is needed, or it listens at one address only */
+    }
+    n->vpn_count = interfaces_of_vpns(n->local.port, n->vpns, HOSTNEWS_VPNS);
+    contact_format(&n->line.trackers[0], first, sizeof first);
+    for (size_t i = 0; i < n->vpn_count; i++) {
+        if (strcmp(n->vpns[i], first) == 0) {
+            n->reach = HOSTNEWS_VPN;
+        }
+    }
 }
 
 bool hostnews_read(const char *text, struct hostnews *out)
@@ -44,7 +64,20 @@ bool hostnews_read(const char *text, struct hostnews *out)
     is_read = invitation_find(get(c, "line"), &out->line, NULL) == 0 &&
               contact_parse(get(c, "local"), &out->local, NULL) == 0;
     conf_free(c);
+    if (is_read) {
+        find_vpns(out);
+    }
     return is_read;
+}
+
+/* The public IPv6 address in the line, or NULL. */
+static const char *ipv6_of(const struct hostnews *n)
+{
+    const char *last = n->line.trackers[n->line.tracker_count - 1].host;
+
+    return strchr(last, ':') != NULL && ipscope_text(last) == IPSCOPE_FAR
+               ? last
+               : NULL;
 }
 
 static char *news_of(const struct hostnews *n)
@@ -57,6 +90,11 @@ static char *news_of(const struct hostnews *n)
     if (n->reach == HOSTNEWS_HOME) {
         return mem_strdup(_("Only people in your own network can join yet."));
     }
+    if (n->reach == HOSTNEWS_VPN) {
+        return mem_printf(
+            _("People in your own network or in your VPN (%s) can join."),
+            best->host);
+    }
     if (n->router == PORTMAP_OPEN) {
         return mem_printf(_("Your router has opened port %d for friends."),
                           best->port);
@@ -65,30 +103,64 @@ static char *news_of(const struct hostnews *n)
                       best->host, best->port);
 }
 
+/* Takes `more`. */
+static void append(char **text, char *more)
+{
+    char *before = *text;
+
+    *text = mem_printf("%s %s", before, more);
+    free(before);
+    free(more);
+}
+
+static char *router_advice(const struct hostnews *n)
+{
+    const char *first = n->line.trackers[0].host;
+
+    if (n->router == PORTMAP_HIDDEN || n->inside[0] == '\0') {
+        return mem_strdup(_("Your router has no public IPv4 address of its "
+                            "own. Your provider may give you one."));
+    }
+    if (ipscope_text(first) == IPSCOPE_FAR) {
+        return mem_printf(_("Your router did not open port %d. Open it by hand "
+                            "(TCP, to %s)."),
+                          n->local.port, n->inside);
+    }
+    if (strcmp(first, n->inside) != 0) {
+        return mem_printf(_("%s is a private address that you have named; "
+                            "'host start auto' undoes that."),
+                          first);
+    }
+    /* The line lacks the router's address, which may be a private one. */
+    return mem_printf(
+        _("Your router did not open port %d. If its status page shows a public "
+          "address, open the port by hand (TCP, to %s) and name that address "
+          "with 'host start ADDRESS:%d'."),
+        n->local.port, n->inside, n->local.port);
+}
+
 static char *advice_of(const struct hostnews *n, const char *dir)
 {
+    char *text;
+
     if (n->reach == HOSTNEWS_COMPUTER) {
         return mem_printf(_("This computer is in no network, or 'listen' in "
                             "%s/p2p-tracker.conf keeps others out."),
                           dir);
     }
-    if (n->router == PORTMAP_HIDDEN || n->inside[0] == '\0') {
-        return mem_strdup(
-            _("Your router has no public IPv4 address of its own. Ask your "
-              "provider for one, or use a tracker that a friend runs."));
+    text = router_advice(n);
+    if (ipv6_of(n) != NULL) {
+        append(&text,
+               mem_printf(_("Friends who have IPv6 can join if your router's "
+                            "firewall lets them reach %s, TCP port %d."),
+                          ipv6_of(n), n->local.port));
     }
-    if (strcmp(n->line.trackers[0].host, n->inside) != 0) {
-        return mem_printf(
-            _("Your router did not open port %d. Open it by hand (TCP, to %s), "
-              "or use a tracker that a friend runs."),
-            n->local.port, n->inside);
+    for (size_t i = 0; i < n->vpn_count; i++) {
+        append(&text, mem_printf(_("For friends in your VPN: 'host start %s'."),
+                                 n->vpns[i]));
     }
-    /* The line lacks the router's address. */
-    return mem_printf(
-        _("Your router did not open port %d. Open it by hand (TCP, to %s) and "
-          "name the router's public address with 'host start ADDRESS:%d', or "
-          "use a tracker that a friend runs."),
-        n->local.port, n->inside, n->local.port);
+    append(&text, mem_strdup(invitecmd_ways_out()));
+    return text;
 }
 
 static char *addresses_of(const struct invitation *line)
@@ -112,6 +184,39 @@ static void add(struct rows *rows, const char *key, const char *label,
     free(value);
 }
 
+static void add_advice(const struct hostnews *n, const char *dir,
+                       struct rows *rows)
+{
+    if (n->reach < HOSTNEWS_VPN) {
+        add(rows, "advice", _("What to do"), advice_of(n, dir));
+    }
+    if (n->reach == HOSTNEWS_HOME && n->vpn_count > 0) {
+        char *all = mem_strdup(n->vpns[0]);
+
+        for (size_t i = 1; i < n->vpn_count; i++) {
+            append(&all, mem_strdup(n->vpns[i]));
+        }
+        add(rows, "vpns", _("Your VPNs"), all);
+    }
+}
+
+void hostnews_add_reach(const struct hostnews *n, const char *dir,
+                        struct rows *rows)
+{
+    core_add_field(rows, "reach", _("Reach"), reaches[n->reach]);
+    if (n->reach == HOSTNEWS_HOME) {
+        core_add_field(
+            rows, "limit", _("Limit"),
+            ipv6_of(n) == NULL
+                ? _("This invitation works only in your own network.")
+                : _("This invitation works only in your own network, unless "
+                    "IPv6 gets through."));
+    } else if (n->reach != HOSTNEWS_EVERYWHERE) {
+        add(rows, "limit", _("Limit"), news_of(n));
+    }
+    add_advice(n, dir, rows);
+}
+
 void hostnews_describe(const struct hostnews *n, const char *dir,
                        struct rows *rows)
 {
@@ -126,9 +231,7 @@ void hostnews_describe(const struct hostnews *n, const char *dir,
             _("No tracker of yours runs here; 'host start' starts it."));
     } else {
         add(rows, "news", _("Now"), news_of(n));
-        if (n->reach != HOSTNEWS_EVERYWHERE) {
-            add(rows, "advice", _("What to do"), advice_of(n, dir));
-        }
+        add_advice(n, dir, rows);
         invitation_write(&n->line, text);
         core_add_field(rows, "line", _("Its line"), text);
         add(rows, "addresses", _("For friends"), addresses_of(&n->line));

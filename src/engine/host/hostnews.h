@@ -7,19 +7,29 @@
 
 #include <stdbool.h>
 
+#include "net/address.h"
 #include "net/portmap.h"
 #include "trust/invitation.h"
 
 struct rows;
 
-enum hostnews_reach { HOSTNEWS_COMPUTER, HOSTNEWS_HOME, HOSTNEWS_EVERYWHERE };
+enum { HOSTNEWS_VPNS = 3 /* that are offered */ };
+
+enum hostnews_reach {
+    HOSTNEWS_COMPUTER,
+    HOSTNEWS_HOME,
+    HOSTNEWS_VPN,
+    HOSTNEWS_EVERYWHERE
+};
 
 struct hostnews {
     struct invitation line; /* for friends */
     struct contact local;   /* for us, with the whole pin */
     enum portmap_result router;
     enum hostnews_reach reach;
-    char inside[sizeof "255.255.255.255"]; /* or "" */
+    char inside[sizeof "255.255.255.255"];      /* or "" */
+    char vpns[HOSTNEWS_VPNS][ADDRESS_TEXT_MAX]; /* at which it listens */
+    size_t vpn_count;
 };
 
 /* From a bulletin of the tracker. */
@@ -28,5 +38,9 @@ bool hostnews_read(const char *text, struct hostnews *out);
 /* Make ROWS_FIELDS. `n` is NULL when no tracker runs. */
 void hostnews_describe(const struct hostnews *n, const char *dir,
                        struct rows *rows);
+
+/* Add the fields that say whom an invitation to this tracker can reach. */
+void hostnews_add_reach(const struct hostnews *n, const char *dir,
+                        struct rows *rows);
 
 #endif /* P2P_ENGINE_HOSTNEWS_H */

@@ -33,11 +33,27 @@ enum {
 
 static void tell_news(struct page *p)
 {
-    if (page_has(p, "advice")) {
-        page_say(p, NOTICE_WARNING, _("%s  o What to do"), page_get(p, "news"));
-    } else {
-        page_say(p, NOTICE_DONE, "%s%s", page_get(p, "shared"),
-                 page_get(p, "news"));
+    page_say(p, NOTICE_DONE, "%s%s", page_get(p, "shared"),
+             page_has(p, "advice") || page_has(p, "limit")
+                 ? ""
+                 : page_get(p, "news"));
+}
+
+/* Of the keys 1 to 3; the engine separates the addresses by spaces. */
+static const char *const vpn_names[] = {"vpn1", "vpn2", "vpn3"};
+
+static void take_reach(struct page *p, const struct rows *invitation)
+{
+    const char *vpns = rows_value(invitation, "vpns");
+
+    page_set(p, "limit", rows_value(invitation, "limit"));
+    page_set(p, "advice", rows_value(invitation, "advice"));
+    vpns = vpns != NULL ? vpns : "";
+    for (size_t i = 0; i < sizeof vpn_names / sizeof vpn_names[0]; i++) {
+        size_t length = strcspn(vpns, " ");
+
+        page_give(p, vpn_names[i], mem_strndup(vpns, length));
+        vpns += length + (vpns[length] == ' ');
     }
 }
 
@@ -46,6 +62,7 @@ static void on_invited(struct page *p, const struct event *e)
     char *message;
 
     page_take(p, &e->rows);
+    take_reach(p, &e->rows);
     message = mem_printf(_("%s\n%s invites you to \"%s\". Install p2ptui, "
                            "start it and paste this message."),
                          page_get(p, "line"), page_get(p, "me"),
@@ -100,6 +117,21 @@ static void replace(struct page *p)
     } else {
         invite(p);
     }
+}
+
+static void on_vpn_picked(struct page *p, const struct event *e)
+{
+    (void)e;
+    replace(p);
+}
+
+static void pick_vpn(struct page *p, const char *address)
+{
+    struct command *c = command_new(COMMAND_HOST_START, 0);
+
+    c->text = mem_strdup(address);
+    p->due_ms = 0;
+    page_send(p, c, on_vpn_picked, NULL);
 }
 
 static void replace_soon(struct page *p)
@@ -188,14 +220,23 @@ static void show_alone(struct page *p, bool as_code)
 static const struct page_line invite_lines[] = {
     {.kind = PAGE_TEXT, N_("*Invite a friend to {group}*")},
     {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT, "^{limit}^", .when = "limit"},
+    {.kind = PAGE_TEXT, N_("What to do"), .keys = "*o*", .when = "advice"},
+    {.kind = PAGE_TEXT, N_("Use VPN {vpn1}"), .keys = "*1*", .when = "vpn1"},
+    {.kind = PAGE_TEXT, N_("Use VPN {vpn2}"), .keys = "*2*", .when = "vpn2"},
+    {.kind = PAGE_TEXT, N_("Use VPN {vpn3}"), .keys = "*3*", .when = "vpn3"},
+    {.kind = PAGE_BLANK, .when = "limit"},
     {.kind = PAGE_DONE,
      N_("Copied, if the terminal allows it; else press l. Paste it into a "
         "message to one friend."),
-     .when = "line !uncopied !several"},
+     .when = "line !uncopied !several !advice"},
     {.kind = PAGE_DONE,
      N_("Copied, if the terminal allows it; else press l. Paste it into a "
         "message to your friends."),
-     .when = "line !uncopied several"},
+     .when = "line !uncopied several !advice"},
+    {.kind = PAGE_TEXT,
+     N_("Copied for a friend there; if that failed, press l."),
+     .when = "line !uncopied advice"},
     {.kind = PAGE_TEXT,
      N_("This terminal cannot copy. Press l, select the line, and send it "
         "where you usually write to each other."),
@@ -207,9 +248,10 @@ static const struct page_line invite_lines[] = {
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
      N_("Your friend installs p2ptui, starts it and pastes the message."),
+     .when = "!limit",
      .width = 37,
      .flags = PAGE_EXTRA},
-    {.kind = PAGE_BLANK},
+    {.kind = PAGE_BLANK, .when = "!limit"},
     {.kind = PAGE_TEXT, "{people}", N_("~Good for~"), .keys = "*+ -*"},
     {.kind = PAGE_TEXT, "{day}", N_("~Until~"), .keys = "*{left} {right}*"},
     {.kind = PAGE_TEXT, "{may}", N_("~May~"), .keys = "*r*"},
@@ -324,6 +366,8 @@ static bool invite_key(struct page *p, int key)
         replace_soon(p);
     } else if (key == 'o' && page_has(p, "advice")) {
         form_message(p->ui, _("What to do"), page_get(p, "advice"));
+    } else if (key >= '1' && key <= '3' && page_has(p, vpn_names[key - '1'])) {
+        pick_vpn(p, page_get(p, vpn_names[key - '1']));
     } else {
         return page_has(p, "line") && line_key(p, key);
     }

@@ -342,6 +342,9 @@ static bool invite(struct guide_talk *t, char *group, const char *file)
     if (!CALL(t, COMMAND_INVITE, .group = group)) {
         return false;
     }
+    if (rows_value(&t->last->rows, "limit") != NULL) {
+        say("%s", field(&t->last->rows, "limit"));
+    }
     text = newcomer_day(strtoll(field(&t->last->rows, "until"), NULL, 10));
     say(_("Send this invitation to one friend; it is valid until %s:"), text);
     say("%s", field(&t->last->rows, "line"));

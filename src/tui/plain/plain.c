@@ -533,6 +533,24 @@ static bool go_on_with_password(struct plain *p, const struct event *e)
     return true;
 }
 
+static void warn_of_reach(struct plain *p, const struct rows *invitation)
+{
+    const char *advice = rows_value(invitation, "advice");
+    char *text, *safe;
+
+    if (advice == NULL) {
+        return;
+    }
+    plainout_add_warning(&p->warnings, "local_invitation");
+    text = mem_printf("%s %s", rows_value(invitation, "limit"), advice);
+    safe = text_safe_string(text);
+    if (!p->setup->quiet) {
+        say(p, 2, mem_printf(_("warning: %s%s\n"), safe, ""));
+    }
+    free(safe);
+    free(text);
+}
+
 static void finish(struct plain *p, struct event *e)
 {
     const struct command *c = p->typed;
@@ -541,6 +559,8 @@ static void finish(struct plain *p, struct event *e)
         askpass_done(&p->askpass, c, &e->rows);
         if (c->kind == COMMAND_JOIN) {
             use_group(p, rows_value(&e->rows, "group"));
+        } else if (c->kind == COMMAND_INVITE) {
+            warn_of_reach(p, &e->rows);
         } else if (c->kind == COMMAND_CREATE_GROUP ||
                    c->kind == COMMAND_LIST_FILES) {
             use_group(p, c->group);

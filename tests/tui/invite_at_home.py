@@ -1,0 +1,39 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""The invitation page behind a closed router: its warning, the ways out, a VPN."""
+from screenlib import Stage, clientlib, require_tmux
+from clientlib import HomeLab, check
+import netlab
+
+
+def main():
+    require_tmux()
+    with netlab.Net() as net, HomeLab() as lab, Stage(lab) as stage:
+        host = net.host('ann', behind=net.router('home')).without_ipv6()
+        host.ip('link', 'add', 'wg0', 'type', 'veth', 'peer', 'name', 'far')
+        host.ip('addr', 'add', '10.8.0.1/24', 'dev', 'wg0')
+        for device in 'wg0', 'far':
+            host.ip('link', 'set', device, 'up')
+        founder = lab.client('ann', host=host)
+        for line in 'host start', 'create_user ann', 'create_group lab':
+            founder.do(line)
+        founder.stop()
+        ann = stage.screen('ann', options=('--state-dir', founder.state), host=host)
+        ann.wait('lab')
+        ann.keys(':invite lab', 'Enter')
+        ann.wait('works only in your', 'o +What to do', '1 +Use VPN 10.8.0.1', 'Copied')
+        print(ann.text())
+        check('✓' not in ann.text(), 'an invitation for the home alone has no tick')
+        ann.keys('o')
+        ann.wait('status page', 'move_group')
+        print(ann.text())
+        ann.leave_dialog('status page')
+        ann.keys('1')
+        ann.wait(r'VPN \(10.8.0.1\)', '✓ Copied')
+        print(ann.text())
+        check('What to do' not in ann.text(), 'with the VPN the warning is gone')
+        ann.keys('l')
+        ann.wait('p2p:10.8.0.1,192.168')
+
+
+clientlib.run(main)
