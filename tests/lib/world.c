@@ -234,8 +234,21 @@ static struct world_node *node_at(const char *address)
     return &world.nodes[address[0] - 'a'];
 }
 
-static void post(struct world_node *to, const uint8_t *bytes, size_t size,
-                 enum packet_lane lane)
+/* As TCP: a loss holds up what follows, and each further one twice as long. */
+static int64_t stall(int64_t *until, int64_t at)
+{
+    if (at > *until) {
+        *until = at;
+        for (int ms = 200; ms <= 800 && world_roll(100) < world.stall;
+             ms *= 2) {
+            *until += ms;
+        }
+    }
+    return *until;
+}
+
+static void post(const struct world_node *from, struct world_node *to,
+                 const uint8_t *bytes, size_t size, enum packet_lane lane)
 {
     struct world_packet *p = mem_alloc(sizeof(*p) + size), **at = &to->inbox;
 
@@ -245,6 +258,9 @@ static void post(struct world_node *to, const uint8_t *bytes, size_t size,
     } else if (lane !=
                PACKET_URGENT) { /* in its order, and overtaken by the rest */
         p->at = world.now + world.delay_ms;
+    }
+    if (world.stall > 0) {
+        p->at = stall(&to->stalled_until[from - world.nodes][lane], p->at);
     }
     p->size = size;
     memcpy(p->bytes, bytes, size);
@@ -292,7 +308,7 @@ static void send_bytes(void *arg, const char *address, const uint8_t *bytes,
         return;
     }
     do {
-        post(to, bytes, size, lane);
+        post(from, to, bytes, size, lane);
     } while (world_roll(100) < world.twice);
 }
 

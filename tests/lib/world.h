@@ -20,7 +20,8 @@ struct world_node {
     struct registry *registry;
     int64_t due, frozen_until, full_until;
     bool is_cut_from[WORLD_NODES];
-    struct world_packet *inbox; /* by their time */
+    int64_t stalled_until[WORLD_NODES][PACKET_LANES]; /* by the sender */
+    struct world_packet *inbox;                       /* by their time */
     uint64_t applied;
     uint64_t stored; /* follows it, and reaches the disk with the next write */
     int64_t apply_at;
@@ -40,6 +41,7 @@ extern struct world {
     int64_t now;
     struct world_node nodes[WORLD_NODES];
     unsigned loss, twice, late; /* percent of the packets */
+    unsigned stall; /* percent that TCP has to repeat; then lanes keep order */
     unsigned delay_ms, sync_ms, keep;
     uint64_t told; /* the highest index that any client has heard of */
 } world;

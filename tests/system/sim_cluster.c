@@ -295,6 +295,79 @@ static void run_seed(unsigned seed)
     world_end();
 }
 
+/* ---- Time-outs that follow the path ------------------------------------- */
+
+static void pass(int64_t ms)
+{
+    for (int64_t end = world.now + ms; world.now < end;) {
+        world_tick();
+    }
+}
+
+static struct world_node *find_leader(void)
+{
+    for (int i = 0; i < WORLD_NODES; i++) {
+        struct replica_status s;
+
+        if (world.nodes[i].replica != NULL) {
+            replica_status(world.nodes[i].replica, &s);
+            if (s.is_leader) {
+                return &world.nodes[i];
+            }
+        }
+    }
+    return NULL;
+}
+
+static void write_through_loss(void)
+{
+    enum { WRITES = 60 };
+    struct world_totals before;
+
+    world.stall = 20;
+    pass(5000);
+    before = world_totals;
+    for (int i = 0; i < WRITES; i++) {
+        world_write(&world.nodes[i % 3], deeds[0]);
+        pass(1000);
+    }
+    world.stall = 0;
+    pass(5000);
+    world_check(world_totals.terms - before.terms <= 2,
+                "few elections at 20 % loss");
+    world_check(world_totals.acknowledged - before.acknowledged == WRITES,
+                "no write is refused at 20 % loss");
+}
+
+/* The path is good again, but for one outage just before the leader fails. */
+static void fail_over(void)
+{
+    struct world_node *leader;
+
+    pass(40000);
+    leader = find_leader();
+    world_check(leader != NULL, "a leader");
+    world.nodes[(leader - world.nodes + 1) % 3].frozen_until = world.now + 2000;
+    pass(2500);
+    world_crash(leader);
+    pass(1000);
+    world_check(find_leader() != NULL, "failover within a second");
+}
+
+static void run_bad_path(unsigned seed)
+{
+    world_begin(seed, first_state);
+    world.delay_ms = world.sync_ms = 4;
+    world.keep = 256;
+    for (int i = 0; i < 3; i++) {
+        world_wipe(&world.nodes[i]);
+    }
+    calm_down();
+    write_through_loss();
+    fail_over();
+    world_end();
+}
+
 int main(int argc, char **argv)
 {
     const struct world_totals *t = &world_totals;
@@ -317,5 +390,8 @@ int main(int argc, char **argv)
                      t->torn > 0 && t->by_hash > 0 && wiped > 0 && added > 0 &&
                      removed > 0),
                 "enough has happened");
+    for (unsigned i = 0; i < seeds; i += 10) {
+        run_bad_path(first + i);
+    }
     return EXIT_SUCCESS;
 }

@@ -258,6 +258,21 @@ static void time_out(struct consensus *c)
     }
 }
 
+/* A follower draws its own wait only when it begins to follow, and would keep
+ * that however the time-out changes. */
+void consensus_set_timeout(struct consensus *c, unsigned ms)
+{
+    struct raft *r = &c->raft;
+
+    if (ms != r->election_timeout && r->state == RAFT_FOLLOWER) {
+        unsigned share =
+            (unsigned)(raft_digest(r->address, r->id + r->current_term) % 256);
+
+        r->follower_state.randomized_election_timeout = ms + ms * share / 256;
+    }
+    r->election_timeout = ms;
+}
+
 void consensus_tick(struct consensus *c)
 {
     raft_index change = c->raft.configuration_uncommitted_index;

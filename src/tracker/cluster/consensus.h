@@ -36,6 +36,9 @@ void consensus_close(struct consensus *c);
 
 void consensus_receive(struct consensus *c, const struct packet *p);
 
+/* Of elections; a follower waits between once and twice as long. */
+void consensus_set_timeout(struct consensus *c, unsigned ms);
+
 /* Do what is due by now. */
 void consensus_tick(struct consensus *c);
 

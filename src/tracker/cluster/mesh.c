@@ -22,6 +22,14 @@
 #include "util/map.h"
 #include "util/mem.h"
 
+/* Of Linux 6.15; older kernels refuse them. */
+#ifndef TCP_RTO_MAX_MS
+#define TCP_RTO_MAX_MS 44
+#endif
+#ifndef TCP_RTO_MIN_US
+#define TCP_RTO_MIN_US 45
+#endif
+
 enum {
     LENGTH = 8, /* bytes before a packet */
     READ_SIZE = 64 * 1024,
@@ -30,6 +38,9 @@ enum {
     REDIAL_MS = 100,
     STRANGER_MS = 5000, /* the same after somebody else answered */
     DEAD_MS = 3000,     /* TCP alone would wait minutes after a cut is healed */
+    DEAD_CAPPED_MS = 10000, /* the same where it repeats each second */
+    REPEAT_MIN_MS = 50,     /* above the 40 ms of a delayed ACK */
+    REPEAT_MAX_MS = 1000,   /* the least that the kernel takes */
 };
 
 struct mesh_lane {
@@ -124,9 +135,27 @@ static const struct conn_ops lane_ops = {.on_open = on_lane_open,
                                          .on_readable = on_lane_readable,
                                          .on_close = on_lane_close};
 
+static bool set_option(int fd, int option, int value)
+{
+    return setsockopt(fd, IPPROTO_TCP, option, &value, sizeof(value)) == 0;
+}
+
+/* Heartbeats and commands are few and small, so TCP repeats a lost one only
+ * after a time-out: 200 ms or more, and twice as long each time. */
+static void tune(const struct mesh_lane *n, int fd)
+{
+    bool is_capped = set_option(fd, TCP_RTO_MAX_MS, REPEAT_MAX_MS);
+
+    (void)set_option(fd, TCP_USER_TIMEOUT,
+                     is_capped ? DEAD_CAPPED_MS : DEAD_MS);
+    if (n != &n->route->lanes[PACKET_BULK]) {
+        (void)set_option(fd, TCP_THIN_LINEAR_TIMEOUTS, 1);
+        (void)set_option(fd, TCP_RTO_MIN_US, REPEAT_MIN_MS * 1000);
+    }
+}
+
 static void on_dialled(void *arg, int fd, const char *why)
 {
-    static const unsigned dead_ms = DEAD_MS;
     struct mesh_lane *n = arg;
     const struct mesh *m = n->route->mesh;
 
@@ -135,8 +164,7 @@ static void on_dialled(void *arg, int fd, const char *why)
         log_trace("cluster", "%s", why);
         return;
     }
-    (void)setsockopt(fd, IPPROTO_TCP, TCP_USER_TIMEOUT, &dead_ms,
-                     sizeof(dead_ms));
+    tune(n, fd);
     n->conn = conn_new(&(struct conn_setup){
         .loop = m->loop, .fd = fd, .tls = m->tls, .ops = &lane_ops, .arg = n});
 }

@@ -228,10 +228,7 @@ void replica_written(struct replica *r, bool is_written)
     if (r->write.has_image) {
         end_install(r);
     } else if (r->is_open) {
-        /* An election takes two writes, and must not time out before them. */
-        r->core.raft.election_timeout =
-            CONSENSUS_ELECTION_MS +
-            2 * (unsigned)MIN(r->now - r->write_ms, SLOWEST_MS);
+        r->sync_ms = MIN(r->now - r->write_ms, SLOWEST_MS);
         consensus_written(&r->core, MIN(h->last, r->log.unwritten - 1));
     }
 }
@@ -281,6 +278,10 @@ static void run_core(struct replica *r)
         r->is_open = true;
     }
     if (replica_is_active(r)) {
+        /* An election takes two writes, and must not time out before them. */
+        consensus_set_timeout(
+            &r->core,
+            (unsigned)(CONSENSUS_ELECTION_MS + 2 * r->sync_ms + r->slack_ms));
         consensus_tick(&r->core);
         notice_leader(r);
         compact(r);

@@ -35,6 +35,7 @@ struct replica_peer {
     uint64_t id, cluster;
     struct packet_pong pong;
     int64_t heard_ms, delay_ms;
+    double peak_ms; /* the longest delay of late */
     /* What the leader has given it: */
     struct replica_feed {
         uint64_t sent, match, commit;
@@ -53,6 +54,8 @@ struct replica {
     uint64_t run; /* tells this start from all others */
     struct replica_peer peers[REPLICA_PEERS];
     struct raftlog_servers listed; /* what `peers` were made from */
+    int64_t slack_ms;              /* that elections get for a bad path */
+    int64_t patience_ms;           /* that silence gets, by the worst path */
     uint64_t sessions;
     struct buf out;
     struct err problem;
@@ -61,6 +64,7 @@ struct replica {
     struct raftlog_write write;
     bool is_writing, has_failed, can_apply;
     int64_t write_ms; /* when the last write began */
+    int64_t sync_ms;  /* how long the last good one took */
     uint64_t safe_id, safe_term, safe_vote;
     STAILQ_HEAD(, replica_held) held; /* packets that wait for those */
     uint64_t taken, shown, applied;

@@ -113,7 +113,8 @@ struct replica_peer *replica_leader(struct replica *r)
 
 bool replica_is_up(const struct replica *r, const struct replica_peer *p)
 {
-    return p->id != 0 && r->now - p->heard_ms < REPLICA_SILENT_MS;
+    return p->id != 0 &&
+           r->now - p->heard_ms < REPLICA_SILENT_MS + r->patience_ms;
 }
 
 /* It is the member that the log names, and does its work. */
@@ -158,7 +159,7 @@ bool replica_is_yielding(const struct replica *r)
 
 bool replica_is_cut_off(const struct replica *r)
 {
-    return r->now - r->confirmed_ms > REPLICA_PATIENCE_MS;
+    return r->now - r->confirmed_ms > REPLICA_PATIENCE_MS + r->patience_ms;
 }
 
 bool replica_is_empty(const struct replica *r)

@@ -18,8 +18,12 @@
  */
 enum {
     PING_MS = 200,
-    PING_AGAIN_MS = 50, /* while reads wait */
-    READ_MS = 10000,    /* for the state to catch up */
+    PING_AGAIN_MS = 50,   /* while reads wait */
+    READ_MS = 10000,      /* for the state to catch up */
+    PEAK_STEP_MS = 50,    /* that one late answer adds to a good path's peak */
+    PEAK_FADE_MS = 10000, /* in which a peak falls to about a third */
+    PEAK_TIMES = 4, /* TCP doubles its wait with each loss: room for two more */
+    SLACK_MAX_MS = 3000,
 };
 
 struct replica_wait {
@@ -29,6 +33,57 @@ struct replica_wait {
     uint64_t index; /* 0 until that is confirmed */
     int64_t since_ms;
 };
+
+/* ---- The path ----------------------------------------------------------- */
+
+/* A stall can only double the peak, and the answers that queued behind it do
+ * not count: one outage does not make a path bad. */
+static void note_delay(const struct replica *r, struct replica_peer *peer)
+{
+    double gap = (double)(r->now - peer->heard_ms);
+    double most = peer->peak_ms +
+                  (gap >= PEAK_STEP_MS ? peer->peak_ms + PEAK_STEP_MS : 0);
+
+    peer->peak_ms = MAX(peer->peak_ms * PEAK_FADE_MS / (PEAK_FADE_MS + gap),
+                        MIN((double)peer->delay_ms, most));
+}
+
+static bool is_measured(const struct replica *r, const struct replica_peer *p)
+{
+    return p->is_voter && p->id != 0 && r->now - p->heard_ms < PEAK_FADE_MS;
+}
+
+static int64_t slack_for(double peak_ms)
+{
+    double ms = PEAK_TIMES * peak_ms - CONSENSUS_ELECTION_MS;
+
+    return (int64_t)MIN(MAX(ms, 0), SLACK_MAX_MS);
+}
+
+/* Elections go by the peak within which a majority answers, we among them: one
+ * member on a bad line does not slow the failover of the others. */
+static void measure_paths(struct replica *r)
+{
+    double needed = -1, worst = 0;
+
+    REPLICA_EACH (p, r) {
+        unsigned voters = 0, within = 0;
+
+        if (!is_measured(r, p)) {
+            continue;
+        }
+        REPLICA_EACH (o, r) {
+            voters += o->is_voter;
+            within += is_measured(r, o) && o->peak_ms <= p->peak_ms;
+        }
+        if (within > voters / 2 && (needed < 0 || p->peak_ms < needed)) {
+            needed = p->peak_ms;
+        }
+        worst = MAX(worst, p->peak_ms);
+    }
+    r->slack_ms = slack_for(needed);
+    r->patience_ms = slack_for(worst);
+}
 
 /* ---- Pings -------------------------------------------------------------- */
 
@@ -106,8 +161,9 @@ bool replica_on_pong(struct replica *r, const struct packet *p)
     peer->id = p->from;
     peer->cluster = p->cluster;
     peer->pong = p->pong;
-    peer->heard_ms = r->now;
     peer->delay_ms = (int64_t)((uint64_t)r->now - p->pong.sent);
+    note_delay(r, peer);
+    peer->heard_ms = r->now;
     if (p->size > 0) {
         replica_meet(r, (const char *)p->data);
     }
@@ -118,6 +174,9 @@ static void begin_round(struct replica *r)
 {
     struct packet ping = {.kind = PACKET_PING};
 
+    if (r->now / PING_MS != r->round_ms / PING_MS) {
+        measure_paths(r);
+    }
     r->round_ms = r->now;
     ping.ping.round = ++r->round;
     ping.ping.sent = (uint64_t)r->now;
