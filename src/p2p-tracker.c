@@ -25,6 +25,7 @@
 #include "tracker/store/dbformat.h"
 #include "tracker/store/keys.h"
 #include "tracker/tracker.h"
+#include "trust/lines.h"
 #include "util/child.h"
 #include "util/conf.h"
 #include "util/err.h"
@@ -229,6 +230,7 @@ static const struct {
 } limits[] = {
     {"min-free", true, offsetof(struct tracker_setup, min_free)},
     {"relay", true, offsetof(struct tracker_setup, relay)},
+    {"owner-relay", true, offsetof(struct tracker_setup, owner_relay)},
     {"cluster-log-entries", false, offsetof(struct tracker_setup, log_entries)},
     {"max-anonymous", false, offsetof(struct tracker_setup, clients.anonymous)},
     {"max-per-address", false,
@@ -275,7 +277,8 @@ static int apply_limit(struct tracker_setup *s, const char *key,
         if (!spelling_is(key, limits[i].key)) {
             continue;
         }
-        if (at == &s->relay && spelling_switch(value) == 0) {
+        if ((at == &s->relay || at == &s->owner_relay) &&
+            spelling_switch(value) == 0) {
             value = "0";
         }
         return limits[i].is_size ? units_read_size(value, at, e)
@@ -302,6 +305,13 @@ static int apply_value(struct tracker_options *o, const char *key,
     }
     if (spelling_is(key, "router")) {
         return read_switch(value, &s->asks_router, e);
+    }
+    if (spelling_is(key, "owner")) {
+        snprintf(s->owner, sizeof(s->owner), "%s", value);
+        return lines_is_hex(value, sizeof(s->owner) - 1)
+                   ? 0
+                   : err_set(e, P2P_EINVAL, "%s",
+                             _("this is no id of an account"));
     }
     if (spelling_is(key, "log-level")) {
         return read_level(value, &o->level, e);

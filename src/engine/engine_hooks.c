@@ -21,6 +21,7 @@
 #include "engine/group/group.h"
 #include "engine/host/hostcmd.h"
 #include "engine/host/hostfiles.h"
+#include "engine/host/hostfiles.h"
 #include "engine/index/index.h"
 #include "engine/lan/lan.h"
 #include "engine/mirror/mirrors.h"
@@ -94,6 +95,7 @@ static void on_login(void *arg, size_t n, bool serves)
     dialer_hurry(c->dialer);
     group_session_ready(c, pin);
     transfer_resume_all(c);
+    hostfiles_update_owner(c);
     hostcmd_session_ready(c->host);
     newscmd_greet(c->news);
     orders_retry(c);

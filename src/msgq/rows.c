@@ -87,6 +87,7 @@ static const struct rowfield group_fields[] = {
     FIELD(BOOL, group, has_two_histories, "two_histories"),
     FIELD(TEXT, group, tracker, "tracker"),
     FIELD(BOOL, group, is_away, "away"),
+    FIELD(TEXT, group, absence, "away_reason"),
     FIELD(BOOL, group, is_followed, NULL),
     FIELD(BOOL, group, is_damaged, "damaged_history"),
     END,

@@ -35,6 +35,7 @@ struct row_group {
     bool is_hidden;         /* stands in no list of the tracker */
     bool has_two_histories; /* somebody shows another one than ours */
     bool is_damaged;        /* our copy of its history is: nothing is served */
+    char *absence;          /* why its tracker is away, or NULL */
     bool is_away;           /* its tracker is: it cannot be changed now */
     bool is_followed;       /* a follow rule covers all of it */
     char *tracker;          /* "host:port", or NULL */

@@ -186,7 +186,10 @@ static void set_limits(struct tracker *t)
     clients_set_limits(t->clients, &limits);
     attempts_set_accounts(t->rpc.attempts, limits.accounts);
     swarmdb_set_memory(t->rpc.swarmdb, limits.swarm_memory);
-    relay_set_rate(rendezvous_relay(t->rpc.rendezvous), t->setup.relay);
+    t->rpc.owner = t->setup.owner;
+    t->rpc.relays_for_owner_only = t->setup.relay == 0;
+    relay_set_rate(rendezvous_relay(t->rpc.rendezvous),
+                   t->setup.relay > 0 ? t->setup.relay : t->setup.owner_relay);
     store_set_min_free(t->rpc.store, t->setup.min_free);
 }
 
@@ -660,6 +663,8 @@ void tracker_reload(struct tracker *t, const struct tracker_setup *setup)
     t->setup.http = setup->http;
     t->setup.min_free = setup->min_free;
     t->setup.relay = setup->relay;
+    t->setup.owner_relay = setup->owner_relay;
+    memcpy(t->setup.owner, setup->owner, sizeof(t->setup.owner));
     t->setup.clients = setup->clients;
     set_limits(t);
     if (http_changed) {

@@ -12,6 +12,7 @@
 
 #include "tracker/client.h"
 #include "tracker/cluster/charter.h"
+#include "tracker/state/record.h"
 #include "util/contact.h"
 
 struct err;
@@ -29,8 +30,10 @@ struct tracker_setup {
     bool asks_router; /* for its port; main() must call router_take_over() */
     bool has_http;
     struct contact http;
-    uint64_t min_free; /* bytes that writes leave on the disk */
-    uint64_t relay;    /* bytes a second that it carries for members */
+    uint64_t min_free;     /* bytes that writes leave on the disk */
+    uint64_t relay;        /* bytes a second that it carries for members */
+    uint64_t owner_relay;  /* without `relay`: for the owner's groups only */
+    char owner[RECORD_ID]; /* id of the account whose computer this is, or "" */
     struct client_limits clients;
     struct charter charter; /* its secret is borrowed */
     bool has_listen;      /* else a member of a cluster takes its own address */

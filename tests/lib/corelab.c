@@ -194,6 +194,13 @@ const char *session_tracker(const struct session *s)
     return "localhost:1";
 }
 
+const char *session_absence(const struct session *s, const char *pin)
+{
+    (void)s;
+    (void)pin;
+    return NULL;
+}
+
 const char *session_problem(const struct session *s)
 {
     (void)s;

@@ -91,6 +91,8 @@ static void add_own_group(const struct core *c, struct rows *rows,
     row->owners = roster_owners(r);
     row->invites = (uint32_t)r->invite_count;
     row->is_away = !route_is_open(c, row->name);
+    row->absence =
+        row->is_away ? mem_strdup(route_absence(c, row->name)) : NULL;
     row->tracker =
         c->session != NULL
             ? mem_strdup(session_address_at(c->session, group_pin(g)))
@@ -273,8 +275,8 @@ static void tell_groups(struct errand *e)
                         row->name);
         } else if (row->is_away) {
             core_notice(e->core, NOTICE_WARNING, row->name, NULL,
-                        _("%s cannot be changed now: %s is unreachable"),
-                        row->name, row->tracker);
+                        _("%s cannot be changed now: %s"), row->name,
+                        row->absence);
         }
     }
     errand_done(e);

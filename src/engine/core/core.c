@@ -362,6 +362,9 @@ void core_post_session(struct core *c)
         s->tracker = mem_strdup(session_tracker(c->session));
         s->problem =
             s->connected ? NULL : mem_strdup(session_problem(c->session));
+        if (s->problem != NULL && session_absence(c->session, "") != NULL) {
+            mem_set_string(&s->problem, session_absence(c->session, ""));
+        }
         if (session_trouble(c->session, &trouble) < 0) {
             mem_set_string(&s->problem, trouble.text);
         }

@@ -85,6 +85,11 @@ static void tell_loss(const struct trackernews *n, const struct uplink *u)
 {
     const char *why = uplink_problem(u);
 
+    if (uplink_owner(u) != NULL && uplink_absence(u) != NULL) {
+        core_notice(n->core, NOTICE_WARNING, NULL, uplink_address(u),
+                    _("Transfers continue, but %s"), uplink_absence(u));
+        return;
+    }
     core_notice(n->core, NOTICE_WARNING, NULL, uplink_address(u),
                 session_connected(n->core->session) > 0
                     ? _("Tracker %s lost: %s")

@@ -129,7 +129,7 @@ static void add_row(struct rows *rows, struct follow_rule *r)
         .path = mem_strdup(r->directory),
         .reason = route_is_open(r->all->core, r->group)
                       ? reason_of(r, true)
-                      : mem_strdup(_(err_text(P2P_ENOTRACKER))),
+                      : mem_strdup(route_absence(r->all->core, r->group)),
         .max = r->max,
         .used = follow_run_count(r),
         .copies = r->goal,

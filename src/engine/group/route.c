@@ -10,6 +10,7 @@
 #include "engine/core/core.h"
 #include "engine/group/group_parts.h"
 #include "util/err.h"
+#include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
 
@@ -88,6 +89,15 @@ bool route_is_open(const struct core *c, const char *label)
     struct route r = route_of(c, label);
 
     return c->session != NULL && session_is_in_at(c->session, r.pin);
+}
+
+const char *route_absence(const struct core *c, const char *label)
+{
+    struct route r = route_of(c, label);
+    const char *text =
+        c->session != NULL ? session_absence(c->session, r.pin) : NULL;
+
+    return text != NULL ? text : _(err_text(P2P_ENOTRACKER));
 }
 
 int64_t route_time(const struct core *c, const char *label)

@@ -35,6 +35,9 @@ void route_relabel(const struct core *c, const char *pin, json_t *object);
 bool route_is_open(const struct core *c, const char *label);
 int64_t route_time(const struct core *c, const char *label);
 
+/* Why I am not: never NULL, and borrowed until the loop runs on. */
+const char *route_absence(const struct core *c, const char *label);
+
 /* uplink_heard_ms() of the address of that tracker that was heard last. */
 int64_t route_heard_ms(const struct core *c, const char *label);
 

@@ -4,6 +4,7 @@
 #include "engine/host/hostfiles.h"
 
 #include <errno.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,6 +12,8 @@
 
 #include "engine/core/core.h"
 #include "engine/server/server.h"
+#include "engine/tracker/profile.h"
+#include "net/bulletin.h"
 #include "net/listener.h"
 #include "util/child.h"
 #include "util/conf.h"
@@ -19,6 +22,7 @@
 #include "util/fd.h"
 #include "util/intl.h"
 #include "util/ipscope.h"
+#include "util/log.h"
 #include "util/mem.h"
 #include "util/text.h"
 #include "util/textfile.h"
@@ -192,6 +196,9 @@ static int configure(const struct core *c, const char *path,
     text = old != NULL ? mem_strdup(old) : new_config(c);
     raise_quotas(&text);
     set(&text, "router", c->asks_router ? "on" : "off");
+    if (profile_user_id(c->profile) != NULL) {
+        set(&text, "owner", profile_user_id(c->profile));
+    }
     rv = address != NULL ? set_address(&text, address, e) : 0;
     if (rv == 0 && !text_equal(text, old)) {
         rv = textfile_replace(path, text, &form, 0600);
@@ -200,6 +207,44 @@ static int configure(const struct core *c, const char *path,
     free(text);
     free(old);
     return rv;
+}
+
+/* Change one key of an existing file. A tracker that runs reads it again, which
+ * ends no session. */
+static int reconfigure(const struct core *c, const char *key, const char *value,
+                       struct err *e)
+{
+    struct textfile_form form = {0};
+    char *path = config_path(c), *dir = hostfiles_dir(c), *text = NULL;
+    int rv = textfile_read(path, CONF_FILE_MAX, &text, &form, e), fd = -1;
+    pid_t pid;
+
+    if (rv >= 0 && !has_only(text, key, value)) {
+        set(&text, key, value);
+        rv = complain(textfile_replace(path, text, &form, 0600), path, e);
+        fd = rv >= 0 ? bulletin_open(dir) : -1;
+    }
+    pid = fd >= 0 ? bulletin_author(fd) : 0;
+    if (fd >= 0 && (pid <= 0 || kill(pid, SIGHUP) != 0)) {
+        rv = err_set(e, P2P_EACCES, "%s",
+                     _("this takes effect when your tracker is started again"));
+    }
+    fd_close(fd);
+    free(text);
+    free(dir);
+    free(path);
+    return rv < 0 ? rv : 0;
+}
+
+void hostfiles_update_owner(const struct core *c)
+{
+    const char *id = profile_user_id(c->profile);
+    struct err e = {0};
+
+    if (id != NULL && hostfiles_is_wanted(c) &&
+        reconfigure(c, "owner", id, &e) < 0) {
+        log_warn("host", "%s", e.text);
+    }
 }
 
 /* ---- The program --------------------------------------------------------- */

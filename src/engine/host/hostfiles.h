@@ -28,6 +28,10 @@ int hostfiles_run(const struct core *c, const char *verb, const char *argument,
 int hostfiles_start(const struct core *c, const char *address,
                     struct child *out, struct err *e);
 
+/* Name the account that is logged in as the owner of a tracker that is wanted.
+ */
+void hostfiles_update_owner(const struct core *c);
+
 /* Wait for what was begun; `e` gets its complaint. */
 int hostfiles_finish(struct child *child, struct err *e);
 

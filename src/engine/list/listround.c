@@ -104,6 +104,7 @@ static void answer_first(struct listround *r, struct asks *asks, int code,
 {
     struct groupfiles *s = r->files;
     struct ask *a = STAILQ_FIRST(asks);
+    struct err e;
 
     STAILQ_REMOVE_HEAD(asks, link);
     if (code == 0 && groupfiles_load(s) == NULL) {
@@ -114,8 +115,10 @@ static void answer_first(struct listround *r, struct asks *asks, int code,
         (is_for_held(a) ||
          catalog_fit(s->catalog, a->name) == SPELLING_OTHER)) {
         code = P2P_ENOTRACKER;
-        text = _("the tracker is unreachable, and no member in this network "
-                 "has such a file");
+        err_set(&e, code,
+                _("no member in this network has such a file, and %s"),
+                route_absence(s->core, s->group));
+        text = e.text;
     }
     if (a->cb != NULL) {
         a->cb(a->arg, code, text, code == 0 ? s->catalog : NULL);
@@ -529,7 +532,7 @@ static void take_early(struct listround *r)
             listround_check(r);
         } else {
             answer_first(r, &r->early, P2P_ENOTRACKER,
-                         _(err_text(P2P_ENOTRACKER)));
+                         route_absence(r->files->core, r->files->group));
         }
     }
 }

@@ -11,6 +11,7 @@
 
 #include "crypto/sha256.h"
 #include "engine/group/group.h"
+#include "engine/group/route.h"
 #include "engine/index/index.h"
 #include "engine/index/pack.h"
 #include "engine/index/profiledb.h"
@@ -496,9 +497,7 @@ static const struct {
     [ORDER_SLOW_TRACKER] = {TRANSFER_WAITING, "no_tracker",
                             N_("the tracker has not answered yet; it begins "
                                "when it does")},
-    [ORDER_NO_TRACKER] = {TRANSFER_WAITING, "no_tracker",
-                          N_("no tracker can be reached; it begins when one "
-                             "answers")},
+    [ORDER_NO_TRACKER] = {TRANSFER_WAITING, "no_tracker", NULL},
     [ORDER_NO_HOLDER] = {TRANSFER_WAITING, "no_holder",
                          N_("nobody online has it; it begins when a holder "
                             "comes online")},
@@ -525,8 +524,14 @@ enum transfer_state order_book_fill(const struct order *o,
 {
     if (row != NULL) {
         row->cause = mem_strdup(shown[o->cause].word);
-        row->reason = mem_strdup(
-            o->cause == ORDER_FAILED ? o->detail : _(shown[o->cause].reason));
+        row->reason =
+            o->cause == ORDER_NO_TRACKER
+                ? mem_printf(_("%s; the download is kept, and begins when the "
+                               "tracker answers"),
+                             route_absence(o->all->core, o->group))
+                : mem_strdup(o->cause == ORDER_FAILED
+                                 ? o->detail
+                                 : _(shown[o->cause].reason));
     }
     return shown[o->cause].state;
 }

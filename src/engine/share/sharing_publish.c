@@ -237,8 +237,12 @@ static void share_nearby(struct sharecmd *s)
     if (listing_state(&s->listing, r) != LISTING_COUNTS) {
         sharing_end(s, P2P_EACCES, _(err_text(P2P_EACCES)));
     } else if (s->has_old && !is_manifest(s->base, s->listing.hash)) {
-        sharing_end(s, P2P_ENOTRACKER,
-                    _("a new version needs the tracker, which is away"));
+        struct err e;
+
+        err_set(&e, P2P_ENOTRACKER,
+                _("a new version needs the tracker, but %s"),
+                route_absence(s->core, s->group));
+        sharing_end(s, e.code, e.text);
     } else if (has_twin(s)) {
         refuse_twin(s);
     } else {

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "crypto/random.h"
+#include "engine/tracker/absence.h"
 #include "engine/tracker/identity.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/uplinks.h"
@@ -86,19 +87,9 @@ static void make_primary(struct session *s, size_t n)
 static void fail_calls(const struct session *s, struct uplink *u,
                        const struct uplink *cause)
 {
-    const char *why =
-        uplink_problem(cause) != NULL ? uplink_problem(cause) : _("no answer");
     struct err e;
 
-    if (uplink_problem_code(cause) == P2P_EPIN ||
-        uplink_problem_code(cause) == P2P_ENOTSUP) {
-        err_set(&e, uplink_problem_code(cause), "%s", why);
-    } else if (session_logins(s) > 0) {
-        err_set(&e, P2P_ENOTRACKER, _("%s cannot be reached: %s"),
-                uplink_address(cause), why);
-    } else {
-        err_set(&e, P2P_ENOTRACKER, _("no tracker can be reached: %s"), why);
-    }
+    uplinks_explain(&s->list, cause, &e);
     uplink_fail_calls(u, e.code, e.text);
 }
 
@@ -170,17 +161,11 @@ static bool are_gathered(const struct session *s)
     return true;
 }
 
-/* An address of this computer stays: it is right again with its tracker. */
 static void end_guesses(struct session *s, struct uplinks_place *winner)
 {
     for (size_t i = 0; i < s->list.count; i++) {
-        struct uplinks_place *p = &s->list.places[i];
-        bool is_old = winner->is_guess && !uplink_is_ready(p->uplink) &&
-                      strcmp(uplink_contact(p->uplink)->host, "127.0.0.1") != 0;
-
-        if (p != winner && (p->is_guess || is_old) &&
-            uplinks_has_pin(p->uplink, uplink_known_pin(winner->uplink))) {
-            p->is_spent = true;
+        if (uplinks_is_replaced(&s->list, i, winner)) {
+            s->list.places[i].is_spent = true;
             timer_start(s->tidy, 0);
         }
     }
@@ -272,6 +257,7 @@ static void look_again(struct session *s)
     for (size_t i = 0; i < s->list.count; i++) {
         follow_cluster(s, s->list.places[i].uplink);
     }
+    absence_update(&s->list);
     s->ops->on_state(s->arg);
     greet(s);
     pass_calls(s);
@@ -841,6 +827,7 @@ void session_start(struct session *s)
     for (i = 0; i < s->list.count; i++) {
         uplink_start(s->list.places[i].uplink);
     }
+    absence_update(&s->list);
 }
 
 void session_stop(struct session *s)
@@ -997,4 +984,11 @@ const char *session_refusal_at(const struct session *s, const char *pin)
     const struct uplink *u = uplinks_serving(&s->list, pin);
 
     return u != NULL ? uplink_refusal(u) : NULL;
+}
+
+const char *session_absence(const struct session *s, const char *pin)
+{
+    const struct uplink *u = uplinks_serving(&s->list, pin);
+
+    return u != NULL ? uplink_absence(u) : NULL;
 }

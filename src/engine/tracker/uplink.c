@@ -138,7 +138,9 @@ static void on_deadline(void *arg)
         } else {
             snprintf(text, sizeof text, _("no tracker can be reached: %s"),
                      u->problem != NULL ? u->problem : _("no answer"));
-            call_finish(u, c, P2P_ENOTRACKER, text, NULL);
+            call_finish(u, c, P2P_ENOTRACKER,
+                        uplink_absence(u) != NULL ? uplink_absence(u) : text,
+                        NULL);
         }
         next = TAILQ_FIRST(&u->calls); /* callbacks may have changed it */
     }
@@ -331,6 +333,7 @@ static void end_greeting(struct uplink *u)
 
 static int read_hello(struct uplink *u, json_t *result, struct err *e)
 {
+    const char *owner = json_string_value(json_object_get(result, "owner"));
     const char *version = NULL;
     int64_t time = 0;
 
@@ -340,6 +343,8 @@ static int read_hello(struct uplink *u, json_t *result, struct err *e)
     u->clock_ahead = time > 0 ? time - clock_wall() : 0;
     vigil_hear(&u->vigil, result);
     mem_set_string(&u->version, version);
+    snprintf(u->owner, sizeof u->owner, "%s",
+             owner != NULL && text_is_name(owner) ? owner : "");
     u->abilities = protocol_abilities(result);
     u->delay_ms = (int32_t)(loop_now_ms(u->loop) - u->asked_ms);
     if (json_integer_value(json_object_get(result, "protocol")) <= 0) {

@@ -145,6 +145,9 @@ bool uplink_lacks(const struct uplink *u, enum ability ability);
 const char *uplink_version(const struct uplink *u); /* or NULL */
 const char *uplink_problem(const struct uplink *u); /* or NULL */
 int uplink_problem_code(const struct uplink *u);
+/* Of its tracker, by absence.h; each may be NULL. */
+const char *uplink_absence(const struct uplink *u);
+const char *uplink_owner(const struct uplink *u);
 const char *uplink_refusal(const struct uplink *u); /* or NULL */
 /* Hex or NULL: the pin that it showed last, and the one that it must show. */
 const char *uplink_pin(const struct uplink *u);

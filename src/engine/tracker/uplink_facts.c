@@ -128,3 +128,13 @@ int64_t uplink_heard_ms(const struct uplink *u)
 {
     return u->heard_ms;
 }
+
+const char *uplink_absence(const struct uplink *u)
+{
+    return u->absence.text[0] != '\0' ? u->absence.text : NULL;
+}
+
+const char *uplink_owner(const struct uplink *u)
+{
+    return u->absence.owner[0] != '\0' ? u->absence.owner : NULL;
+}

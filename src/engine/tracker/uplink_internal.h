@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* uplink_internal: an uplink laid open to its own files: uplink.c acts, and
- * uplink_facts.c answers questions. */
+ * uplink_facts.c and absence.c answer questions. */
 #ifndef P2P_ENGINE_UPLINK_INTERNAL_H
 #define P2P_ENGINE_UPLINK_INTERNAL_H
 
@@ -9,9 +9,10 @@
 #include "crypto/pubkey.h"
 #include "engine/tracker/uplink.h"
 #include "util/buf.h"
+#include "util/contact.h"
+#include "util/err.h"
 #include "util/state.h"
-
-struct err;
+#include "util/text.h"
 
 enum uplink_state {
     UPLINK_IDLE,
@@ -40,6 +41,15 @@ struct uplink_call {
     char *tied;       /* the only pin that may get it, or NULL */
 };
 TAILQ_HEAD(call_list, uplink_call);
+
+/* Of absence.c; the same in all uplinks with one pin. */
+struct uplink_away {
+    char pin[2 * CONTACT_PIN_SIZE + 1]; /* whose row was read, or "" */
+    char owner[TEXT_NAME_MAX + 1];      /* or "" */
+    int64_t since;                      /* seconds since 1970; 0: it answers */
+    bool was_seen;           /* to go; else it may have gone earlier */
+    char text[ERR_TEXT_MAX]; /* or "" */
+};
 
 struct uplink {
     struct state state;
@@ -75,8 +85,10 @@ struct uplink {
     char pin[2 * CONTACT_PIN_SIZE + 1];
     int64_t cert_until;
     char *version;
-    uint64_t abilities;  /* ABILITY_BIT()s */
-    int64_t clock_ahead; /* seconds, of the tracker's clock */
+    uint64_t abilities;            /* ABILITY_BIT()s */
+    int64_t clock_ahead;           /* seconds, of the tracker's clock */
+    char owner[TEXT_NAME_MAX + 1]; /* as its hello names him, or "" */
+    struct uplink_away absence;
     char *problem;
     int problem_code;
     int32_t delay_ms;

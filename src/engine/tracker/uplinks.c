@@ -3,10 +3,12 @@
 
 #include "engine/tracker/uplinks.h"
 
+#include <string.h>
 #include <strings.h>
 
 #include "engine/tracker/uplink.h"
 #include "util/intl.h"
+#include "util/ipscope.h"
 #include "util/text.h"
 
 bool uplinks_is_in(const struct uplink *u)
@@ -127,6 +129,64 @@ const struct uplink *uplinks_failure(const struct uplinks *l, size_t n)
         }
     }
     return worst;
+}
+
+void uplinks_explain(const struct uplinks *l, const struct uplink *cause,
+                     struct err *e)
+{
+    const char *why =
+        uplink_problem(cause) != NULL ? uplink_problem(cause) : _("no answer");
+    const char *absence = uplink_absence(cause);
+    bool has_other = uplinks_count(l, uplinks_is_in) > 0;
+
+    if (uplink_problem_code(cause) == P2P_EPIN ||
+        uplink_problem_code(cause) == P2P_ENOTSUP) {
+        err_set(e, uplink_problem_code(cause), "%s", why);
+    } else if (absence != NULL && uplink_owner(cause) != NULL) {
+        err_set(e, P2P_ENOTRACKER, "%s", absence);
+    } else if (absence != NULL) {
+        err_set(e, P2P_ENOTRACKER,
+                has_other ? _("the tracker cannot be reached: %s")
+                          : _("no tracker can be reached: %s"),
+                absence);
+    } else if (has_other) {
+        err_set(e, P2P_ENOTRACKER, _("%s cannot be reached: %s"),
+                uplink_address(cause), why);
+    } else {
+        err_set(e, P2P_ENOTRACKER,
+                _("no tracker can be reached: %s; check the address"), why);
+    }
+}
+
+static bool is_loopback(const struct uplink *u)
+{
+    return strcmp(uplink_contact(u)->host, "127.0.0.1") == 0;
+}
+
+/* The loopback stays: it is right again with its tracker. A second session with
+ * that tracker, by another address, would count as another computer. */
+bool uplinks_is_replaced(const struct uplinks *l, size_t n,
+                         const struct uplinks_place *winner)
+{
+    const struct uplinks_place *p = &l->places[n];
+    const struct uplink *u = p->uplink, *w = winner->uplink;
+    bool is_far = ipscope_text(uplink_contact(u)->host) != IPSCOPE_SELF;
+
+    if (!uplinks_has_pin(u, uplink_known_pin(w))) {
+        return false;
+    }
+    for (size_t i = 0; is_far && i < l->count; i++) {
+        const struct uplink *own = l->places[i].uplink;
+
+        if (is_loopback(own) && uplinks_is_in(own) &&
+            uplinks_has_pin(own, uplink_known_pin(w)) &&
+            !uplink_vigil(own)->is_member) {
+            return true;
+        }
+    }
+    return p != winner &&
+           (p->is_guess ||
+            (winner->is_guess && !uplink_is_ready(u) && !is_loopback(u)));
 }
 
 bool uplinks_are_clear(const struct uplinks *l, const char *pin)

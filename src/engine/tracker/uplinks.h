@@ -48,6 +48,14 @@ size_t uplinks_choose(const struct uplinks *l);
  * says why. Else NULL. */
 const struct uplink *uplinks_failure(const struct uplinks *l, size_t n);
 
+/* That problem as P2P_ENOTRACKER, or as a code that says more. */
+void uplinks_explain(const struct uplinks *l, const struct uplink *cause,
+                     struct err *e);
+
+/* Is place `n` of no more use, now that we have logged in at `winner`? */
+bool uplinks_is_replaced(const struct uplinks *l, size_t n,
+                         const struct uplinks_place *winner);
+
 /* Has each address that is, or may be, of this tracker answered or failed? */
 bool uplinks_are_clear(const struct uplinks *l, const char *pin);
 

@@ -326,14 +326,15 @@ void filelist_warn_if_old(struct filelist *f, const char *group,
     if (s->head.time != 0) {
         core_warn(f->core, request, "old_list", group,
                   _("The tracker of %s does not answer; its list of files is "
-                    "the one stored on %s at %s"),
+                    "the one stored on %s at %s (%s)"),
                   group, moment_of(s->head.time, clock_wall()).day,
-                  moment_of(s->head.time, clock_wall()).hour);
+                  moment_of(s->head.time, clock_wall()).hour,
+                  route_absence(f->core, group));
     } else {
         core_warn(f->core, request, "old_list", group,
                   _("The tracker of %s is unreachable; files that nobody in "
-                    "this network has may be missing"),
-                  group);
+                    "this network has may be missing (%s)"),
+                  group, route_absence(f->core, group));
     }
 }
 

@@ -89,9 +89,10 @@ static void say_alone(const struct transfer *t, const struct swarm_stats *s,
     } else if (!route_is_open(t->core, t->record->group)) {
         /* Perhaps it is our own line: nothing is known of the others then. */
         say(row, "no_tracker",
-            _("neither a tracker nor a holder can be reached; the missing %s "
+            _("neither a tracker nor a holder can be reached: %s; the missing "
+              "%s "
               "arrive when one answers"),
-            missing(row, size));
+            route_absence(t->core, t->record->group), missing(row, size));
     } else if (next_obstacle(t, &cursor, text) != NULL) {
         say(row, "unreachable", "%s", text);
     } else if (s->reason == SWARM_REASON_NO_HOLDER) {

@@ -75,6 +75,8 @@ struct rpc {
     size_t rebuilding; /* bytes of manifests that patches lead to */
     struct delivery *deliveries[CALL_DELIVERIES]; /* that wait for a page */
     struct notify *notify;
+    const char *owner; /* as in struct tracker_setup; NULL is like "" */
+    bool relays_for_owner_only;
     char pin[65];       /* of the tracker, hex */
     int64_t started_ms; /* monotonic */
     int64_t cert_until; /* end of the own certificate, since 1970 */

@@ -288,10 +288,17 @@ static void relay_here(const struct wish *w, struct relay *own)
     buf_printf(c->text, "{\"pass\":\"%s\"}", t.proofs[0]);
 }
 
+/* Whoever finds a tracker at home can make a group there. */
+static bool relays_for(const struct rpc *r, const char *group_id)
+{
+    return !r->relays_for_owner_only ||
+           registry_role(r->registry, group_id, r->owner) >= ROLE_READER;
+}
+
 int rpc_reach_relay(struct call *c, json_t **result)
 {
     struct relay *own = rendezvous_relay(c->rpc->rendezvous);
-    bool is_on = relay_stats(own).rate > 0;
+    bool is_on = relay_stats(own).rate > 0 && relays_for(c->rpc, c->group->id);
     struct client_session *member;
     struct wish w;
 
@@ -311,13 +318,16 @@ int rpc_reach_relay(struct call *c, json_t **result)
     return 0;
 }
 
-static bool are_members(void *registry, const struct relay_ticket *t)
+static bool are_members(void *rpc, const struct relay_ticket *t)
 {
-    return registry_role(registry, t->group, t->asker) >= ROLE_READER &&
-           registry_role(registry, t->group, t->giver) >= ROLE_READER;
+    const struct rpc *r = rpc;
+
+    return relays_for(r, t->group) &&
+           registry_role(r->registry, t->group, t->asker) >= ROLE_READER &&
+           registry_role(r->registry, t->group, t->giver) >= ROLE_READER;
 }
 
 void rpc_reach_sweep(struct rpc *r)
 {
-    relay_keep_only(rendezvous_relay(r->rendezvous), are_members, r->registry);
+    relay_keep_only(rendezvous_relay(r->rendezvous), are_members, r);
 }

@@ -125,6 +125,14 @@ int rpc_server_hello(struct call *c, json_t **result)
                 ->box_spare.size == 0) {
             json_object_set_new(*result, "lacks_spare", json_true());
         }
+        const struct record_user *owner =
+            c->rpc->owner != NULL
+                ? registry_user(c->rpc->registry, c->rpc->owner)
+                : NULL;
+
+        if (owner != NULL) {
+            json_object_set_new(*result, "owner", json_string(owner->name));
+        }
         json_object_set_new(*result, "user", json_string(c->session->user));
         json_object_set_new(*result, "user_id",
                             json_string(c->session->user_id));

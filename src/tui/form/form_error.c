@@ -38,8 +38,8 @@ static const char *advice(enum command_kind kind, int code)
     case P2P_ECONNECT:
     case P2P_ECLOSED:
     case P2P_ETIMEDOUT:
-        return _("Check your network. Trackers are retried automatically, and "
-                 "running transfers continue.");
+        return _("Trackers are retried automatically, and running transfers "
+                 "continue.");
     case P2P_ENOMAJORITY:
         return _("Try again when more trackers are back. Files and downloads "
                  "continue.");

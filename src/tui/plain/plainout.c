@@ -468,7 +468,7 @@ const char *plainout_hint(int code)
 {
     switch (code) {
     case P2P_ENOTRACKER:
-        return _("check your network and the address");
+        return _("try again later");
     case P2P_ENOMAJORITY:
         return _("try again when more trackers are back");
     case P2P_EAUTH:

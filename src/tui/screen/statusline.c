@@ -251,7 +251,9 @@ static bool group_is_away(const struct ui *ui, char *out, size_t size)
         ui->model.session == NULL || !ui->model.session->session.connected) {
         return false;
     }
-    if (strchr(g->tracker, ':') != NULL) {
+    if (strchr(g->tracker, ':') != NULL && g->absence != NULL) {
+        snprintf(out, size, _("%s: %s"), g->name, g->absence);
+    } else if (strchr(g->tracker, ':') != NULL) {
         snprintf(out, size, _("%s cannot be changed now: %s is unreachable"),
                  g->name, g->tracker);
     } else { /* No address leads to it any more. */

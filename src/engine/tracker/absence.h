@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: MIT */
+/* absence: the sentence about a tracker that does not answer: on whose computer
+ * it runs, since when it is silent, or that this computer has no route to it.
+ *
+ * Owner and time are kept in profile.db, which is written only when they
+ * change. Nobody can know whether the other computer is off, so that is not
+ * said.
+ */
+#ifndef P2P_ENGINE_ABSENCE_H
+#define P2P_ENGINE_ABSENCE_H
+
+struct uplinks;
+
+/* After every change of state; uplink_absence() has the result. */
+void absence_update(const struct uplinks *l);
+
+#endif /* P2P_ENGINE_ABSENCE_H */
