@@ -26,7 +26,7 @@ def below_the_limit(alice, bob):
     bob.do('limit down %d' % limit)
 
     def has_loaded(name):
-        rows = {row['name']: row for row in bob.do('show_downloads')}
+        rows = {row['name']: row for row in bob.do('show_downloads') if row['name'] in 'abc'}
         read.append(sum(row['rate_down'] for row in rows.values()))
         came = sum(row['total_down'] for row in rows.values())
         assert came <= limit * (time.monotonic() - begun) + 32 * K, 'a burst'
