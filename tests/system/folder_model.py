@@ -20,6 +20,7 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 
 from clientlib import Failure, Lab, check, run, wait_for
+from profilelib import rows
 from samplelib import killat
 
 SEEDS = 12
@@ -368,6 +369,9 @@ def play(seeds):
                 Story(lab, alice, bob, seed).play()
             except Failure as failure:
                 raise Failure('seed %d: %s' % (seed, failure))
+        bob.client.stop()
+        if rows(bob.client, 'items'):
+            raise Failure('seeds %s: an older version is still in the profile' % seeds)
         return alice.cuts + bob.cuts
 
 

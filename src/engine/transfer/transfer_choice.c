@@ -270,17 +270,35 @@ bool transfer_choice_applied(struct transfer *t)
     return false;
 }
 
+/* The base, or an unfinished update whose removal a kill has cut short. */
+static struct index_row *find_superseded(const struct transfer *t)
+{
+    const struct item_record *r = t->record;
+    struct index_row *row = NULL;
+
+    while ((row = index_at(t->core->index, r->directory, r->file_name, row)) !=
+               NULL &&
+           (row == t->row || row->state == INDEX_ORDERED ||
+            transfer_is_going(row->transfer) ||
+            (memcmp(row->hash, r->base, INDEX_HASH) != 0 &&
+             (row->state != INDEX_INCOMPLETE || row->serial >= t->row->serial ||
+              strcmp(row->name, r->name) != 0)))) {
+    }
+    return row;
+}
+
 void transfer_choice_end_update(struct transfer *t)
 {
     struct item_record *r = t->record;
-    struct index_row *base = index_get(t->core->index, r->base);
+    struct index_row *row;
 
     if (!r->has_base) {
         return;
     }
-    if (base != NULL && base != t->row && base->state != INDEX_ORDERED &&
-        index_is_at(base, r->directory, r->file_name)) {
-        t->core->pool->forget(t->core, base, 0);
+    while ((row = find_superseded(t)) != NULL) {
+        /* Before the record drops its base: a transfer is forgotten later. */
+        item_forget(profile_db(t->core->profile), row->hash);
+        t->core->pool->forget(t->core, row, 0);
     }
     r->has_base = r->keeps_deleted = false;
     transfer_remember(t);

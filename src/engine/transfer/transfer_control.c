@@ -42,7 +42,7 @@ bool transfer_wait_opened(struct core *c, uint64_t request,
     while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
         if (t->origin == FILEJOB_DISK && transfer_is_in(t, STAGE_OPENING) &&
             !t->row->is_offered) {
-            transfer_postpone(t, request, act);
+            transfer_postpone(t, request, act)->is_for_all = true;
             return true;
         }
     }

@@ -158,10 +158,10 @@ static void remove_as(struct transfer *t, enum transfer_data data,
     t->remove_request = request;
     transfer_withdraw(t);
     transfer_answer_waiters(t, P2P_ECANCELED, _("it was removed"));
-    transfer_refuse_postponed(t, P2P_ECANCELED, _("it was removed"));
     transfer_check_end(t, _("it was removed"));
     transfer_forget_group_wait(t);
     transfer_move(t, STAGE_REMOVING, NULL);
+    transfer_refuse_postponed(t, P2P_ECANCELED, _("it was removed"));
     transfer_end_swarm(t);
     transfer_try_remove(t);
 }

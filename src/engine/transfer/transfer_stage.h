@@ -58,6 +58,7 @@ struct postponed {
     STAILQ_ENTRY(postponed) link;
     void (*act)(struct transfer *t, uint64_t request);
     uint64_t request;
+    bool is_for_all; /* of items: the removal of this one does not end it */
 };
 
 /* What becomes of the data when it is removed. */

@@ -307,14 +307,16 @@ void transfer_cancel_copies(struct core *c)
 
 /* ---- Asked too early ---------------------------------------------------- */
 
-void transfer_postpone(struct transfer *t, uint64_t request,
-                       void (*act)(struct transfer *t, uint64_t request))
+struct postponed *transfer_postpone(struct transfer *t, uint64_t request,
+                                    void (*act)(struct transfer *t,
+                                                uint64_t request))
 {
     struct postponed *p = mem_calloc(1, sizeof *p);
 
     p->act = act;
     p->request = request;
     STAILQ_INSERT_TAIL(&t->postponed, p, link);
+    return p;
 }
 
 /* What has to wait once more is put behind the last, and stays there. */
@@ -342,7 +344,11 @@ void transfer_refuse_postponed(struct transfer *t, int code, const char *why)
     while (!STAILQ_EMPTY(&t->postponed)) {
         p = STAILQ_FIRST(&t->postponed);
         STAILQ_REMOVE_HEAD(&t->postponed, link);
-        core_reply(t->core, p->request, code, why);
+        if (p->is_for_all && transfer_is_going(t)) {
+            p->act(t, p->request);
+        } else {
+            core_reply(t->core, p->request, code, why);
+        }
         free(p);
     }
 }

@@ -24,8 +24,9 @@ void transfer_cancel_copies(struct core *c);
 
 /* Do `act` with the next transfer_do_postponed(); or refuse all of them, since
  * the item goes away or could not be opened. */
-void transfer_postpone(struct transfer *t, uint64_t request,
-                       void (*act)(struct transfer *t, uint64_t request));
+struct postponed *transfer_postpone(struct transfer *t, uint64_t request,
+                                    void (*act)(struct transfer *t,
+                                                uint64_t request));
 void transfer_do_postponed(struct transfer *t);
 void transfer_refuse_postponed(struct transfer *t, int code, const char *why);
 
