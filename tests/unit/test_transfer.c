@@ -1072,13 +1072,21 @@ static void transfer_remove_while_loading(void **state)
     assert_gone();
 }
 
+static void answer_for_all(struct transfer *t, uint64_t request)
+{
+    assert_false(transfer_wait_opened(&f.core, request, answer_for_all));
+    core_reply(transfer_core(t), request, 0, NULL);
+}
+
 static void transfer_remove_while_opening(void **state)
 {
     (void)state;
     adopt(FILEJOB_DISK, false, 0);
     transfer_pause(f.t, 1);
+    assert_true(transfer_wait_opened(&f.core, 3, answer_for_all));
     transfer_remove(f.t, 2);
     assert_answer(1, P2P_ECANCELED);
+    assert_answer(3, 0);
     opened(0, false);
     assert_false(f.deletes);
     forgotten(0);
