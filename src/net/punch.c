@@ -4,7 +4,10 @@
 #include "net/punch.h"
 
 #include <errno.h>
+#include <linux/filter.h>
 #include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -37,6 +40,7 @@ struct punch_call {
     struct punch_socket socket;
     struct timer *again;
     unsigned count;
+    bool has_filter; /* until `again` */
 };
 
 struct punch {
@@ -49,7 +53,7 @@ struct punch {
     struct punch_socket listener, knock;
     struct punch_call calls[KNOCK_TARGETS];
     unsigned connections;
-    bool is_introduced, is_through;
+    bool is_introduced, is_through, wants_filter;
     struct timer *limit;
 };
 
@@ -178,6 +182,54 @@ static bool may_call(struct punch *p, const struct sockaddr_storage *to,
                        loop_now_ms(p->setup.loop));
 }
 
+/* ---- Crossing SYNs ------------------------------------------------------ */
+
+/* When the SYNs cross, Linux takes the time between the two SYN-ACKs for the
+ * round trip: about half of it. BBR sizes its window by that for 10 s, and
+ * starves. If the giver's socket drops the other's SYN, the handshake is an
+ * ordinary one, and the routers still see both calls. */
+static bool needs_filter(const struct punch *p)
+{
+    struct tcp_info info = {0};
+    char name[16] = "";
+    socklen_t size = sizeof info, length = sizeof name - 1;
+
+    (void)getsockopt(p->knock.fd, IPPROTO_TCP, TCP_INFO, &info, &size);
+    (void)getsockopt(p->knock.fd, IPPROTO_TCP, TCP_CONGESTION, name, &length);
+    return p->setup.knock.kind == OPENING_GIVE &&
+           strncmp(name, "bbr", 3) == 0 &&
+           info.tcpi_rtt / 1000 + 2 * p->go.delay_ms >= PUNCH_FILTER_RTT_MS;
+}
+
+static void attach_filter(struct punch_call *c)
+{
+    struct sock_filter code[] = {
+        BPF_STMT(BPF_LD | BPF_B | BPF_ABS, offsetof(struct tcphdr, th_flags)),
+        BPF_STMT(BPF_ALU | BPF_AND | BPF_K, TH_SYN | TH_ACK),
+        BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, TH_SYN, 0, 1),
+        BPF_STMT(BPF_RET | BPF_K, 0), BPF_STMT(BPF_RET | BPF_K, UINT32_MAX)};
+    struct sock_fprog program = {sizeof code / sizeof *code, code};
+
+    c->has_filter = setsockopt(c->socket.fd, SOL_SOCKET, SO_ATTACH_FILTER,
+                               &program, sizeof program) == 0;
+    if (c->has_filter) {
+        timer_start(c->again, PUNCH_FILTER_MS);
+    }
+}
+
+/* Our own SYN may never get through, and then the other's has to do. */
+static void detach_filter(struct punch_call *c)
+{
+    int none = 0;
+
+    if (c->has_filter) {
+        (void)setsockopt(c->socket.fd, SOL_SOCKET, SO_DETACH_FILTER, &none,
+                         sizeof none);
+        c->has_filter = false;
+        timer_stop(c->again);
+    }
+}
+
 /* ---- Calling ------------------------------------------------------------ */
 
 static void on_listener(void *arg, int events)
@@ -213,6 +265,7 @@ static void on_call(void *arg, int events)
     socklen_t size = sizeof peer;
     int fd = c->socket.fd;
 
+    detach_filter(c);
     back.kind = OPENING_BACK;
     if (events == WATCH_BROKEN ||
         getpeername(fd, (struct sockaddr *)&peer, &size) != 0 ||
@@ -233,11 +286,18 @@ static void on_again(void *arg)
     struct sockaddr_storage *all = p->go.to, *to = &all[c->target];
     bool is_hearsay = p->go.is_hearsay && c->target != KNOCK_SIX;
 
+    if (c->has_filter) {
+        detach_filter(c);
+        return;
+    }
     if (!may_call(p, to, is_hearsay ? NULL : p->member)) {
         timer_start(c->again, PUNCH_SLOW_MS);
         return;
     }
     if (call(p, &c->socket, to, on_call, c)) {
+        if (p->wants_filter && c->count == 0 && c->target != KNOCK_DOOR) {
+            attach_filter(c);
+        }
         return;
     }
     if (errno != ENETUNREACH && errno != EAFNOSUPPORT) {
@@ -266,6 +326,7 @@ static void hear_go(struct punch *p)
     address_format(plain(&p->go.to[KNOCK_HOST]), line);
     log_trace("reach", "introduced to %s", line);
     p->is_introduced = true;
+    p->wants_filter = needs_filter(p);
     if (strchr(p->setup.knock.place, ':') == NULL) {
         p->go.to[KNOCK_SIX].ss_family = AF_UNSPEC; /* we have no IPv6 */
     }

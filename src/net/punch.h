@@ -21,7 +21,10 @@ enum {
     PUNCH_QUICK_CALLS = 40, /* after so many: */
     PUNCH_SLOW_MS = 500,
     PUNCH_DETOUR_MS = 1500, /* for a knock in IPv4 to be accepted */
-    PUNCH_CONNECTIONS = 4,  /* then it ends */
+    PUNCH_FILTER_MS =
+        900, /* of the first call: until before SYNs are repeated */
+    PUNCH_FILTER_RTT_MS = 20, /* on shorter paths the calls often miss */
+    PUNCH_CONNECTIONS = 4,    /* then it ends */
 };
 
 /* `fd` >= 0: connected, non-blocking, taken. More may follow, and the other may

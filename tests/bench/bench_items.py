@@ -4,10 +4,6 @@
 an item, and all as one directory. Needs root for network namespaces.
 
     bench_items.py [KBIT...]     the giver's uplink (20000 100000)
-
-Where TCP uses BBR a run may take 10 s more: when the SYNs of a meeting cross, the
-kernel measures less than half the round trip (minrtt of "ss -ti"), and BBR keeps
-its window too small until that figure expires.
 """
 import filecmp
 import os
