@@ -251,6 +251,18 @@ def newer_meanwhile(lab, anna, bob):
     bob.do('limit down off')
 
 
+def change_taken_back(lab, anna, bob):
+    """The newer version has nothing to download."""
+    f = Folder(lab, anna, bob, 'reverted')
+    f.begin_slowly()
+    shutil.rmtree(f.source + '/new')
+    shutil.copy(f.copy + '/a', f.source + '/a')
+    f.share()
+    bob.do('limit down off')
+    f.update()
+    check(f.is_current(), "a skipped version's files do not stay in NAME.part")
+
+
 def rest_is_missing(lab, anna, bob):
     f = Folder(lab, anna, bob, 'stalled')
     f.begin_slowly()
@@ -330,7 +342,7 @@ def main():
         bob = lab.member('bob', 'club', anna)
         for part in (removed_without_part, resumed_beside_own_part, part_replaced, in_place,
                      single_file, choice, own_changes, own_part,
-                     original, interrupted, newer_meanwhile,
+                     original, interrupted, newer_meanwhile, change_taken_back,
                      rule_2_a_withdrawal_removes_nothing, rest_is_missing, kept_order,
                      shared_again, two_versions_of_one_base):
             part(lab, anna, bob)

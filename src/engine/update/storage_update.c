@@ -163,6 +163,19 @@ static int make_part(struct storage *s, struct item_record *r, bool is_new,
     return rv;
 }
 
+/* An update with nothing to download finds a skipped version's files there. */
+static void clear_part(struct storage *s, const struct item_record *r)
+{
+    struct manifest mark = {.is_directory = true};
+    int dir = s->m->is_directory ? storage_open_directory(s, NULL) : -1;
+
+    memcpy(mark.hash, r->base, sizeof mark.hash);
+    if (dir >= 0 && part_is_ours(&mark, dir, s->part, r->has_part)) {
+        take_over(s, dir);
+    }
+    fd_close(dir);
+}
+
 /* ---- Applying ----------------------------------------------------------- */
 
 /* `new` is filled with borrowed members. */
@@ -339,8 +352,12 @@ int storage_update_open(struct profiledb *db, struct item_record *r,
     *out = make_storage(db, r, old);
     rv = survey(*out, d, e);
     diff_free(d);
-    return rv == 0 && bitfield_count((*out)->chosen) >
-                          bitfield_count((*out)->placed)
-               ? make_part(*out, r, is_new, e)
-               : rv;
+    if (rv == 0 &&
+        bitfield_count((*out)->chosen) > bitfield_count((*out)->placed)) {
+        return make_part(*out, r, is_new, e);
+    }
+    if (rv == 0 && is_new) {
+        clear_part(*out, r);
+    }
+    return rv;
 }
