@@ -51,6 +51,7 @@ static const struct rowfield fields[] = {
     PART(BOOL, "runs_on", session.runs_on),
     PART(BOOL, "hosts", session.hosts),
     PART(BOOL, "can_undo", session.can_undo),
+    PART(BOOL, "double_nat", session.is_double_nat),
     PART(TEXT, "tracker", session.tracker),
     PART(TEXT, "user", session.user),
     PART(TEXT, "problem", session.problem),

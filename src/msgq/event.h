@@ -46,13 +46,14 @@ enum event_part {
 struct event_session {
     bool connected; /* to a tracker */
     bool logged_in;
-    bool has_note; /* a copy of the password waits to be written down */
-    bool runs_on;  /* the engine stays when this front end leaves */
-    bool hosts;    /* the profile's own tracker runs */
-    bool can_undo; /* removed data may still come back */
-    char *tracker; /* "host:port" in use or last tried; NULL without any */
-    char *user;    /* NULL when not logged in */
-    char *problem; /* sentence, NULL when all is well */
+    bool has_note;      /* a copy of the password waits to be written down */
+    bool runs_on;       /* the engine stays when this front end leaves */
+    bool hosts;         /* the profile's own tracker runs */
+    bool can_undo;      /* removed data may still come back */
+    bool is_double_nat; /* opening a port at the router would not help */
+    char *tracker;      /* "host:port" in use or last tried; NULL without any */
+    char *user;         /* NULL when not logged in */
+    char *problem;      /* sentence, NULL when all is well */
     uint32_t trackers_up, trackers_total;
     uint16_t listen_port;   /* of the peer server; 0 before it listens */
     enum callable callable; /* at that port */

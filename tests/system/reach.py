@@ -122,6 +122,24 @@ def tracker_at_home():
                   'and meets somebody in another home')
 
 
+def behind_carrier():
+    """No port is to be opened where that cannot help."""
+    with netlab.Net() as net:
+        tracker = net.host('t')
+        carrier = net.router('isp', 'symmetric', block='100.64')
+        with Lab(tracker) as lab:
+            alice = lab.member('alice', 'lab', host=net.host('alice', behind=net.router('home')))
+            bob = lab.member('bob', 'lab', alice, ['--set', 'net.router=on'],
+                             net.host('bob', behind=carrier).without_ipv6())
+            alice.do('upload_file %s lab' % make_file(os.path.join(alice.home, 'a.bin'), SIZE))
+            bob.send('download_file lab a.bin')
+            wait_for(lambda: 'not reachable' in bob.log(), 'a reason')
+            bob.kill()
+            bob.start()
+            wait_for(lambda: 'no public address' in str(bob.transfer('a.bin')), 'the reason')
+            print('ok: behind carrier-grade NAT nobody is told to open a port')
+
+
 def both_closed():
     """Nobody can call the other: that is what is said, not that nobody has it."""
     with netlab.Net() as net:
@@ -186,6 +204,7 @@ def main():
     giver_at_home()
     tracker_at_home()
     both_closed()
+    behind_carrier()
 
 
 clientlib.run(main)

@@ -63,6 +63,12 @@ static void main_view_tells_the_ways(void **state)
     assert_true(stage_shows_at(&s, 120, 36, "not reachable"));
     assert_true(stage_shows_at(&s, 120, 36, " direct "));
     toast_clear(&screen_ui(s.screen)->toast);
+    e = fixture_session(true);
+    e->session.callable = CALLABLE_STRICT;
+    e->session.is_double_nat = true;
+    stage_post(&s, e);
+    assert_true(stage_shows(&s, "no public address"));
+    assert_false(stage_shows(&s, "open TCP port"));
     for (enum callable c = CALLABLE_UNKNOWN; c <= CALLABLE_STRICT; c++) {
         e = fixture_session(true);
         e->session.callable = c;

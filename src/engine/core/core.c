@@ -376,6 +376,7 @@ void core_post_session(struct core *c)
     s->has_note = profile_note(c->profile) != NULL;
     s->hosts = c->hosts;
     s->can_undo = c->can_undo;
+    s->is_double_nat = c->is_double_nat;
     core_post(c, e);
 }
 

@@ -110,7 +110,7 @@ struct core {
     struct lan *lan; /* NULL: switched off */
     struct looks *looks;
     struct undo *undo;
-    bool hosts, can_undo; /* as in struct event_session */
+    bool hosts, can_undo, is_double_nat; /* as in struct event_session */
     struct diary *diary;
     struct newscmd *news;
     struct upkeep *upkeep;
@@ -244,7 +244,7 @@ void core_add_number(struct rows *rows, const char *key, const char *label,
 /* Post EVENT_SESSION from what the session and the profile know. */
 void core_post_session(struct core *c);
 
-/* Set `hosts` or `can_undo` of `c`; a change is posted. */
+/* Set a flag of `c` that struct event_session has; a change is posted. */
 void core_set_session_flag(struct core *c, bool *flag, bool value);
 
 /* The server has answered one of `asks`. */

@@ -30,6 +30,12 @@ const char *reach_explain(const struct reach *r, const char *group,
                  _("member %s is not reachable: one of you has only IPv4, the "
                    "other only IPv6; a tracker started with --relay can relay"),
                  who->name);
+    } else if (r->core->is_double_nat) {
+        snprintf(out, ERR_TEXT_MAX,
+                 _("member %s is not reachable: your router has no public "
+                   "address, and no relay works; ask a reachable member to "
+                   "set net.relay"),
+                 who->name);
     } else if (o->relayed != P2P_ENOTSUP) {
         snprintf(
             out, ERR_TEXT_MAX,

@@ -322,6 +322,8 @@ static void on_router(void *arg)
     struct announce *a = arg;
     uint16_t outside = portmap_state(a->portmap)->port;
 
+    core_set_session_flag(a->core, &a->core->is_double_nat,
+                          portmap_state(a->portmap)->result == PORTMAP_HIDDEN);
     if (outside != a->outside) {
         a->outside = outside;
         announce_moved(a);

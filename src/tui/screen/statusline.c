@@ -303,6 +303,10 @@ static bool reminds(const struct ui *ui, int room, char *out, size_t size)
 static void say_uncallable(const struct event_session *s, int room, char *out,
                            size_t size)
 {
+    if (s->is_double_nat) {
+        snprintf(out, size, "%s", _("Your router has no public address"));
+        return;
+    }
     snprintf(
         out, size,
         s->callable == CALLABLE_STRICT
