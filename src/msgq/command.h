@@ -136,6 +136,7 @@
     X(HOST_START)     /* text = its public name or NULL; answered as HOST */    \
     X(HOST_STOP)      /* it stays off until HOST_START */                       \
     X(HOST_BACKUP)    /* path: a new directory for its data and its key */      \
+    X(HOST_RELAY)     /* text = on, off or bytes a second; answered as HOST */  \
     X(WATCH_TRACKERS) /* number = 1: send ROWS_TRACKERS with figures every 2 s  \
                          from now on; 0: no more */                             \
     X(CANCEL)         /* number = request to give up; it fails ECANCELED */     \

@@ -14,6 +14,7 @@
 #include "net/loop.h"
 #include "net/netwatch.h"
 #include "net/portmap.h"
+#include "net/relay.h"
 #include "trust/invitation.h"
 #include "util/err.h"
 #include "util/hex.h"
@@ -28,6 +29,8 @@ struct signpost {
     struct portmap *portmap;
     struct netwatch *netwatch;
     struct timer *first;
+    struct relay_stats relay;
+    bool relays_for_owner;
     char line[INVITATION_MAX]; /* that was logged last */
 };
 
@@ -148,8 +151,24 @@ static void post(void *arg)
              "= %s\n",
              line, address, s->setup.pin, portmap_word(router), reach,
              own.v4.host);
+    snprintf(text + strlen(text), sizeof text - strlen(text),
+             "relay = %llu\nrelay-links = %u\nrelay-for = %s\n",
+             (unsigned long long)s->relay.rate, s->relay.links,
+             s->relays_for_owner ? "owner" : "all");
     if (s->bulletin != NULL) {
         bulletin_post(s->bulletin, text);
+    }
+}
+
+void signpost_set_relay(struct signpost *s, const struct relay_stats *relay,
+                        bool is_for_owner)
+{
+    if (s != NULL &&
+        (relay->rate != s->relay.rate || relay->links != s->relay.links ||
+         is_for_owner != s->relays_for_owner)) {
+        s->relay = *relay;
+        s->relays_for_owner = is_for_owner;
+        timer_start(s->first, 0);
     }
 }
 

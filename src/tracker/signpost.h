@@ -8,6 +8,8 @@
  *   router   a word of net/portmap.h
  *   reach    who can come: everywhere, home or computer
  *   inside   the address of this computer in the router's network
+ *   relay, relay-links   bytes a second that it may relay; connections now
+ *   relay-for            whose groups: owner or all
  */
 #ifndef P2P_TRACKER_SIGNPOST_H
 #define P2P_TRACKER_SIGNPOST_H
@@ -18,6 +20,7 @@
 #include "util/contact.h"
 
 struct loop;
+struct relay_stats;
 struct signpost;
 
 struct signpost_setup {
@@ -29,6 +32,10 @@ struct signpost_setup {
 
 struct signpost *signpost_new(struct loop *l,
                               const struct signpost_setup *setup);
+
+/* A change is posted. NULL is allowed for `s`. */
+void signpost_set_relay(struct signpost *s, const struct relay_stats *relay,
+                        bool is_for_owner);
 
 /* Readers take it for the end of the tracker: free it after all that another
  * one would need. NULL is allowed. */

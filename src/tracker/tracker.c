@@ -167,6 +167,13 @@ static uint64_t memory_size(void)
 
 /* Unless the operator says how much manifests may take in all, they get half of
  * what the disk has for them. */
+static void post_relay(const struct tracker *t)
+{
+    struct relay_stats relay = relay_stats(rendezvous_relay(t->rpc.rendezvous));
+
+    signpost_set_relay(t->signpost, &relay, t->rpc.relays_for_owner_only);
+}
+
 static void set_limits(struct tracker *t)
 {
     struct client_limits limits = t->setup.clients;
@@ -190,6 +197,7 @@ static void set_limits(struct tracker *t)
     t->rpc.relays_for_owner_only = t->setup.relay == 0;
     relay_set_rate(rendezvous_relay(t->rpc.rendezvous),
                    t->setup.relay > 0 ? t->setup.relay : t->setup.owner_relay);
+    post_relay(t);
     store_set_min_free(t->rpc.store, t->setup.min_free);
 }
 
@@ -264,6 +272,7 @@ static void on_tick(void *arg)
     copystore_tick(t->copies);
     clients_sweep(t->clients, loop_now_ms(t->loop));
     rpc_reach_sweep(&t->rpc);
+    post_relay(t);
     guests_sweep(t->guests, loop_now_ms(t->loop));
     flush_swarms(t);
     notify_flush(t->rpc.notify);
@@ -586,6 +595,7 @@ static void put_up_signpost(struct tracker *t)
     snprintf(setup.listen.host, sizeof(setup.listen.host), "%s",
              listener_host(t->listener));
     t->signpost = signpost_new(t->loop, &setup);
+    post_relay(t);
 }
 
 static int start(struct tracker *t, struct err *e)

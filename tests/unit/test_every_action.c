@@ -620,6 +620,7 @@ static const struct {
     {"THEME", "dark"},
     {"COMMAND", "login"},
     {"ADDRESS", "home.example"},
+    {"SPEED", "off"},
     {"HOST:PORT", "t9:7070"},
     {"HOST", "t9:7070"},
     {"--delete", "--delete"},

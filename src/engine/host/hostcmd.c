@@ -29,7 +29,10 @@
 #include "util/mem.h"
 #include "util/text.h"
 
-enum { HOSTCMD_NEWS_MS = 25000 /* more than a router is given */ };
+enum {
+    HOSTCMD_NEWS_MS = 25000, /* more than a router is given */
+    HOSTCMD_RELOAD_MS = 10000,
+};
 
 /* A command under way. It waits for p2p-tracker to end, or for the news. */
 struct hostjob {
@@ -40,12 +43,15 @@ struct hostjob {
     struct readable *output; /* while the child runs */
     struct timer *wait;      /* runs while the news are waited for */
     void (*next)(struct hostjob *j);
+    uint64_t relay; /* of 'host relay': the rate that is waited for, */
+    int64_t due_ms; /* and until when */
 };
 
 struct hostcmd {
     struct core *core;
     struct hosting *hosting;
     char warned[INVITATION_MAX]; /* the line of the last warning */
+    bool has_told_relay;
     LIST_HEAD(, hostjob) jobs;
 };
 
@@ -195,6 +201,22 @@ static void look(struct hostcmd *h)
     report_running(h);
 }
 
+/* Once in a run: connections come and go. */
+static void tell_relay(struct hostcmd *h)
+{
+    const struct hostnews *n = hosting_news(h->hosting);
+    char *text;
+
+    if (n == NULL || n->relay_links == 0 || h->has_told_relay) {
+        return;
+    }
+    h->has_told_relay = true;
+    text = hostnews_relay(n);
+    core_notice(h->core, NOTICE_INFO, NULL, NULL,
+                _("Members are connected through this computer. %s"), text);
+    free(text);
+}
+
 static void on_news(void *arg)
 {
     struct hostcmd *h = arg;
@@ -206,6 +228,7 @@ static void on_news(void *arg)
     if (hosting_is_asking(h->hosting)) {
         return;
     }
+    tell_relay(h);
     while ((g = map_next(h->core->groups, &cursor, NULL, NULL)) != NULL) {
         hostcmd_tell_group(h, g);
     }
@@ -308,6 +331,43 @@ void hostcmd_stop(struct core *c, const struct command *command)
         hostfiles_run(c, "stop", NULL, &j->child, &e);
     }
     after_child(j, &e, stopped);
+}
+
+static void await_relay(struct hostjob *j)
+{
+    const struct hostnews *n = hosting_news(j->core->host->hosting);
+    int64_t left = j->due_ms - loop_now_ms(j->core->loop);
+
+    if (n == NULL || (n->relay == j->relay && !n->relays_for_all)) {
+        describe(j);
+    } else if (left > 0) {
+        timer_start(j->wait, left);
+    } else {
+        job_end(j, P2P_ETIMEDOUT,
+                _("your tracker has not taken the change; 'host stop' and "
+                  "'host start' make it do so, or tell why not"));
+    }
+}
+
+static void confirm_relay(struct hostjob *j)
+{
+    j->due_ms = loop_now_ms(j->core->loop) + HOSTCMD_RELOAD_MS;
+    j->next = await_relay;
+    await_relay(j);
+}
+
+void hostcmd_relay(struct core *c, const struct command *command)
+{
+    struct hostjob *j = job_new(c, command);
+    struct err e = {0};
+
+    if (hostfiles_set_relay(c, command->text != NULL ? command->text : "",
+                            &j->relay, &e) < 0) {
+        job_end(j, e.code, e.text);
+        return;
+    }
+    look(c->host);
+    after_news(j, confirm_relay);
 }
 
 static void saved(struct hostjob *j)

@@ -24,10 +24,13 @@
 #include "util/ipscope.h"
 #include "util/log.h"
 #include "util/mem.h"
+#include "util/spelling.h"
 #include "util/text.h"
 #include "util/textfile.h"
+#include "util/units.h"
 
 #define HOSTFILES_PROGRAM "p2p-tracker"
+#define HOSTFILES_RELAY "1M" /* a second: a part of a home's uplink */
 
 enum {
     HOSTFILES_PORTS = 50, /* that are tried when others have the usual one */
@@ -196,6 +199,9 @@ static int configure(const struct core *c, const char *path,
     text = old != NULL ? mem_strdup(old) : new_config(c);
     raise_quotas(&text);
     set(&text, "router", c->asks_router ? "on" : "off");
+    if (has_only(text, "relay", NULL) && has_only(text, "owner-relay", NULL)) {
+        set(&text, "owner-relay", HOSTFILES_RELAY);
+    }
     if (profile_user_id(c->profile) != NULL) {
         set(&text, "owner", profile_user_id(c->profile));
     }
@@ -245,6 +251,28 @@ void hostfiles_update_owner(const struct core *c)
         reconfigure(c, "owner", id, &e) < 0) {
         log_warn("host", "%s", e.text);
     }
+}
+
+int hostfiles_set_relay(const struct core *c, const char *speed, uint64_t *rate,
+                        struct err *e)
+{
+    int is_on = spelling_switch(speed);
+    char text[UNITS_TEXT];
+    int rv = units_read_size(is_on < 0 ? speed
+                             : is_on   ? HOSTFILES_RELAY
+                                       : "0",
+                             rate, e);
+
+    if (rv < 0) {
+        return rv;
+    }
+    snprintf(text, sizeof text, "%llu", (unsigned long long)*rate);
+    rv = reconfigure(c, "owner-relay", text, e);
+    if (rv == P2P_ENOENT) {
+        return err_set(e, rv, "%s",
+                       _("you have no tracker; 'host start' starts one"));
+    }
+    return rv < 0 ? rv : reconfigure(c, "relay", NULL, e);
 }
 
 /* ---- The program --------------------------------------------------------- */

@@ -9,6 +9,7 @@
 #define P2P_ENGINE_HOSTFILES_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 struct child;
 struct core;
@@ -31,6 +32,11 @@ int hostfiles_start(const struct core *c, const char *address,
 /* Name the account that is logged in as the owner of a tracker that is wanted.
  */
 void hostfiles_update_owner(const struct core *c);
+
+/* Relay for the owner's groups only. `speed` is "on", "off" or a size, which
+ * `rate` gets. A tracker that runs follows soon. */
+int hostfiles_set_relay(const struct core *c, const char *speed, uint64_t *rate,
+                        struct err *e);
 
 /* Wait for what was begun; `e` gets its complaint. */
 int hostfiles_finish(struct child *child, struct err *e);

@@ -13,6 +13,7 @@
 #include "util/conf.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/units.h"
 
 static const char *const reaches[] = {"computer", "home", "vpn", "everywhere"};
 
@@ -61,6 +62,9 @@ bool hostnews_read(const char *text, struct hostnews *out)
         }
     }
     snprintf(out->inside, sizeof out->inside, "%s", get(c, "inside"));
+    out->relay = strtoull(get(c, "relay"), NULL, 10);
+    out->relay_links = (unsigned)strtoul(get(c, "relay-links"), NULL, 10);
+    out->relays_for_all = strcmp(get(c, "relay-for"), "all") == 0;
     is_read = invitation_find(get(c, "line"), &out->line, NULL) == 0 &&
               contact_parse(get(c, "local"), &out->local, NULL) == 0;
     conf_free(c);
@@ -217,6 +221,23 @@ void hostnews_add_reach(const struct hostnews *n, const char *dir,
     add_advice(n, dir, rows);
 }
 
+char *hostnews_relay(const struct hostnews *n)
+{
+    char rate[UNITS_TEXT];
+
+    if (n->relay == 0) {
+        return mem_strdup(_("Your tracker does not relay; 'host relay on' "
+                            "lets it."));
+    }
+    return mem_printf(
+        n->relays_for_all
+            ? _("Your tracker relays up to %s for anybody with an account; "
+                "'host relay off' stops that.")
+            : _("Your tracker relays up to %s for your groups; 'host relay "
+                "off' stops that."),
+        units_rate(n->relay, rate));
+}
+
 void hostnews_describe(const struct hostnews *n, const char *dir,
                        struct rows *rows)
 {
@@ -239,6 +260,9 @@ void hostnews_describe(const struct hostnews *n, const char *dir,
         core_add_field(rows, "tracker", _("For you"), text);
         core_add_field(rows, "reach", _("Reach"), reaches[n->reach]);
         core_add_field(rows, "router", _("Router"), portmap_word(n->router));
+        add(rows, "relay", _("Relay"), hostnews_relay(n));
+        core_add_number(rows, "relay_rate", _("Relay limit"), n->relay);
+        core_add_number(rows, "relay_links", _("Relayed now"), n->relay_links);
     }
     core_add_field(rows, "data", _("Its data"), dir);
 }

@@ -27,6 +27,9 @@ struct hostnews {
     struct contact local;   /* for us, with the whole pin */
     enum portmap_result router;
     enum hostnews_reach reach;
+    uint64_t relay; /* bytes a second at most; 0: it does not relay */
+    unsigned relay_links;
+    bool relays_for_all; /* else only for the owner's groups */
     char inside[sizeof "255.255.255.255"];      /* or "" */
     char vpns[HOSTNEWS_VPNS][ADDRESS_TEXT_MAX]; /* at which it listens */
     size_t vpn_count;
@@ -34,6 +37,9 @@ struct hostnews {
 
 /* From a bulletin of the tracker. */
 bool hostnews_read(const char *text, struct hostnews *out);
+
+/* A sentence about its relay; free() it. */
+char *hostnews_relay(const struct hostnews *n);
 
 /* Make ROWS_FIELDS. `n` is NULL when no tracker runs. */
 void hostnews_describe(const struct hostnews *n, const char *dir,
