@@ -64,6 +64,7 @@ def life(lab, alice):
         ends = list(pool.map(lambda _: lab.operate(
             alice, 'start', '--listen', said['tracker'], '--http', 'off').returncode, range(4)))
     check(ends == [0] * 4 and len(trackers(alice)) == 1, 'four starts at once make one')
+    alice.do('host stop')  # that one has not read her configuration
     alice.do('host start')
 
 
