@@ -25,7 +25,8 @@ from samplelib import killat
 
 SEEDS = 12
 SEEDS_A_LAB = 50  # the trash grows with each
-GROWN_EMPTY_FILE = 224  # a seed with a check that has no piece to hash
+# A check with no piece to hash; a name that the user takes just before its rename.
+RARE_SEEDS = 224, 506
 ROUNDS, WATCHED_ROUNDS = 4, 2  # a watch waits for two quiet seconds
 RACING, STANDING, WATCHED = {1, 2, 3, 6, 7, 8}, {2, 3, 7}, {3}  # last digits of seeds
 NAMES = ['a', 'b', 'c', 'A', 'photo 1.jpg', 'café', 'x:y']
@@ -377,7 +378,7 @@ def play(seeds):
 
 def main():
     first, count, jobs = [*map(int, sys.argv[1:]), *[1, SEEDS, 1][len(sys.argv) - 1:]]
-    seeds = sorted({*range(first, first + count), GROWN_EMPTY_FILE})
+    seeds = sorted({*range(first, first + count), *RARE_SEEDS})
     size = min(SEEDS_A_LAB, -(-len(seeds) // jobs))
     with ThreadPoolExecutor(jobs) as pool:
         cuts = sum(pool.map(play, [seeds[i:i + size] for i in range(0, len(seeds), size)]),

@@ -297,18 +297,27 @@ static const char *path_of(const struct plan_step *s)
     return s->new.path != NULL ? s->new.path : s->old.path;
 }
 
+static int run_step(struct execution *r, struct plan_step *s)
+{
+    return s->action == PLAN_LEAVE    ? 1
+           : s->action == PLAN_REMOVE ? remove_old(r, s)
+           : s->action == PLAN_ADJUST ? adjust(r, s, STAMP_PROVEN)
+           : s->action == PLAN_MAKE   ? make(r, s)
+                                      : place(r, s);
+}
+
 static int run_steps(struct execution *r, const char *home, struct unpack u,
                      struct err *e)
 {
     struct plan_step s;
 
     while (planfile_unpack(&u, &s)) {
-        int rv = s.action == PLAN_LEAVE    ? 1
-                 : s.action == PLAN_REMOVE ? remove_old(r, &s)
-                 : s.action == PLAN_ADJUST ? adjust(r, &s, STAMP_PROVEN)
-                 : s.action == PLAN_MAKE   ? make(r, &s)
-                                           : place(r, &s);
+        int rv = run_step(r, &s);
 
+        /* The user has taken the name between the look and the rename. */
+        if (rv < 0 && (errno == EEXIST || errno == ENOTDIR)) {
+            rv = run_step(r, &s);
+        }
         if (rv < 0) {
             return err_set_errno(e, errno, _("cannot update %s/%s"), home,
                                  path_of(&s));
