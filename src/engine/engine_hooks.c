@@ -21,7 +21,6 @@
 #include "engine/group/group.h"
 #include "engine/host/hostcmd.h"
 #include "engine/host/hostfiles.h"
-#include "engine/host/hostfiles.h"
 #include "engine/index/index.h"
 #include "engine/lan/lan.h"
 #include "engine/mirror/mirrors.h"

@@ -20,9 +20,8 @@ enum {
     PUNCH_AGAIN_MS = 20,    /* after a refusal: the calls have to cross */
     PUNCH_QUICK_CALLS = 40, /* after so many: */
     PUNCH_SLOW_MS = 500,
-    PUNCH_DETOUR_MS = 1500, /* for a knock in IPv4 to be accepted */
-    PUNCH_FILTER_MS =
-        900, /* of the first call: until before SYNs are repeated */
+    PUNCH_DETOUR_MS = 1500,   /* for a knock in IPv4 to be accepted */
+    PUNCH_FILTER_MS = 900,    /* of the first call; then SYNs are repeated */
     PUNCH_FILTER_RTT_MS = 20, /* on shorter paths the calls often miss */
     PUNCH_CONNECTIONS = 4,    /* then it ends */
 };

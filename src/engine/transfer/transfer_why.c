@@ -90,8 +90,7 @@ static void say_alone(const struct transfer *t, const struct swarm_stats *s,
         /* Perhaps it is our own line: nothing is known of the others then. */
         say(row, "no_tracker",
             _("neither a tracker nor a holder can be reached: %s; the missing "
-              "%s "
-              "arrive when one answers"),
+              "%s arrive when one answers"),
             route_absence(t->core, t->record->group), missing(row, size));
     } else if (next_obstacle(t, &cursor, text) != NULL) {
         say(row, "unreachable", "%s", text);
