@@ -78,8 +78,10 @@ class Victim:
     def has_answer(self):
         select.select([self.client.process.stdout], [], [], 0.02)
         if self.is_stopped():
-            self.cut('stopped')
-            self.client.process.send_signal(signal.SIGCONT)
+            try:
+                self.cut('stopped')
+            finally:
+                self.client.process.send_signal(signal.SIGCONT)
         return self.client.has_answer()
 
     def ask(self, line):
