@@ -25,8 +25,9 @@ from samplelib import killat
 
 SEEDS = 12
 SEEDS_A_LAB = 50  # the trash grows with each
-# A check with no piece to hash; a name that the user takes just before its rename.
-RARE_SEEDS = 224, 506
+# A check with no piece to hash; a name that the user takes just before its rename; a kill after
+# an update of a folder whose files he has all edited.
+RARE_SEEDS = 224, 506, 1247
 ROUNDS, WATCHED_ROUNDS = 4, 2  # a watch waits for two quiet seconds
 RACING, STANDING, WATCHED = {1, 2, 3, 6, 7, 8}, {2, 3, 7}, {3}  # last digits of seeds
 NAMES = ['a', 'b', 'c', 'A', 'photo 1.jpg', 'café', 'x:y']

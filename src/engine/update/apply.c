@@ -593,7 +593,8 @@ static int open_home(struct planner *p)
 }
 
 /* A directory with neither our mark nor one of our files is not the copy. Only
- * a command for a complete one takes it for that. */
+ * a command for a complete one takes it for that. After a kill the mark may be
+ * the new version's already. */
 static int check_top(struct planner *p)
 {
     const struct item_record *r = p->t->old;
@@ -604,7 +605,8 @@ static int check_top(struct planner *p)
     if (!r->manifest->is_directory || is_one_version(p->t) ||
         (p->t->brings_back && r->complete) ||
         beneath_stat(p->home.fd, r->file_name, &status) < 0 ||
-        part_is_ours(r->manifest, p->home.fd, r->file_name, false)) {
+        part_is_ours(r->manifest, p->home.fd, r->file_name, false) ||
+        part_is_ours(p->t->new->manifest, p->home.fd, r->file_name, false)) {
         return 0;
     }
     for (size_t i = 0; i < p->held_count && state != PLANFILE_FITS; i++) {
