@@ -46,7 +46,8 @@ static void plainout_json_success(void **state)
         "\"online\":0,\"files\":0,\"requests\":0,\"note\":null,"
         "\"created\":0,\"bytes\":0,\"key\":null,\"owners\":0,"
         "\"invites\":0,\"hidden\":false,\"two_histories\":false,"
-        "\"tracker\":null,\"away\":false,\"damaged_history\":false}]}\n");
+        "\"tracker\":null,\"away\":false,\"away_reason\":null,"
+        "\"damaged_history\":false}]}\n");
     buf_close(&b);
     event_free(e);
 }
