@@ -41,6 +41,7 @@ struct loop {
     struct loop_task ready;   /* list head: tasks for the next run */
     struct loop_task running; /* list head: tasks of the present run */
     uint64_t turn;            /* counts turns */
+    unsigned fired;           /* timers, in this turn */
     int64_t now_ms;           /* the time of this turn, when now_known */
     bool now_known;           /* read the clock once a turn, when asked */
     atomic_uintptr_t owner;   /* who runs it; 0 while it does not run */
@@ -109,6 +110,7 @@ static void on_prepare(uv_prepare_t *handle)
     struct loop *l = handle->data;
 
     l->turn++;
+    l->fired = 0;
     list_move(&l->ready, &l->running);
     while (l->running.next != &l->running) {
         struct loop_task *t = l->running.next;
@@ -321,10 +323,15 @@ void wake_free(struct wake *w)
 
 /* ---- timer ------------------------------------------------------------ */
 
+/* libuv runs a timer of 0 ms in the pass that started it, so one that restarts
+ * itself would keep the loop from all I/O. After so many it waits 1 ms. */
+enum { TIMER_BURST = 256 };
+
 static void on_timer(uv_timer_t *handle)
 {
     struct timer *t = handle->data;
 
+    t->loop->fired++;
     t->cb(t->arg);
 }
 
@@ -347,7 +354,10 @@ void timer_start(struct timer *t, int64_t delay_ms)
     if (atomic_load_explicit(&t->loop->owner, memory_order_relaxed) == 0) {
         uv_update_time(&t->loop->uv); /* else as old as the last turn */
     }
-    uv_timer_start(&t->uv, on_timer, delay_ms > 0 ? (uint64_t)delay_ms : 0, 0);
+    if (delay_ms <= 0) {
+        delay_ms = t->loop->fired >= TIMER_BURST ? 1 : 0;
+    }
+    uv_timer_start(&t->uv, on_timer, (uint64_t)delay_ms, 0);
 }
 
 void timer_stop(struct timer *t)

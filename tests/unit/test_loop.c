@@ -336,6 +336,27 @@ static void watch_new_regular_file(void **state)
     unlink(path);
 }
 
+static void start_again(void *arg)
+{
+    struct fixture *f = arg;
+
+    assert_true(++f->calls < 100000);
+    timer_start(f->timer, 0);
+}
+
+/* What it waits for may come only from another thread. */
+static void timer_restarted_at_once_starves_nothing(void **state)
+{
+    struct fixture *f = *state;
+
+    f->timer = timer_new(f->loop, start_again, f);
+    f->wake = wake_new(f->loop, stop, f);
+    timer_start(f->timer, 0);
+    wake_send(f->wake);
+    loop_run(f->loop, "test");
+    assert_string_equal(f->trace, "s");
+}
+
 int main(void)
 {
 #define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
@@ -344,6 +365,7 @@ int main(void)
         TEST(timer_stop_and_restart),
         TEST(timer_start_before_run_counts_from_now),
         TEST(timer_free_in_callback),
+        TEST(timer_restarted_at_once_starves_nothing),
         TEST(loop_defer_requeues),
         TEST(loop_task_cancel_in_same_run),
         TEST(loop_now_ms_constant_in_turn),
