@@ -10,10 +10,11 @@ def main():
     require_tmux()
     with netlab.Net() as net, HomeLab() as lab, Stage(lab) as stage:
         host = net.host('ann', behind=net.router('home')).without_ipv6()
-        host.ip('link', 'add', 'wg0', 'type', 'veth', 'peer', 'name', 'far')
-        host.ip('addr', 'add', '10.8.0.1/24', 'dev', 'wg0')
-        for device in 'wg0', 'far':
-            host.ip('link', 'set', device, 'up')
+        for n in range(3):
+            host.ip('link', 'add', 'wg%d' % n, 'type', 'veth', 'peer', 'name', 'far%d' % n)
+            host.ip('addr', 'add', '10.%d.0.1/24' % (8 + n), 'dev', 'wg%d' % n)
+            for device in 'wg%d', 'far%d':
+                host.ip('link', 'set', device % n, 'up')
         founder = lab.client('ann', host=host)
         for line in 'host start', 'create_user ann', 'create_group lab':
             founder.do(line)
@@ -21,7 +22,8 @@ def main():
         ann = stage.screen('ann', options=('--state-dir', founder.state), host=host)
         ann.wait('lab')
         ann.keys(':invite lab', 'Enter')
-        ann.wait('works only in your', 'o +What to do', '1 +Use VPN 10.8.0.1', 'Copied')
+        ann.wait('works only in your', 'o +What to do', '1 +Use VPN 10.8.0.1', 'Copied',
+                 '3 +Use VPN 10.10.0.1', 'r +May', '(?m)^p2p:192.168')
         print(ann.text())
         check('✓' not in ann.text(), 'an invitation for the home alone has no tick')
         ann.keys('o')
@@ -29,7 +31,7 @@ def main():
         print(ann.text())
         ann.leave_dialog('status page')
         ann.keys('1')
-        ann.wait(r'VPN \(10.8.0.1\)', '✓ Copied')
+        ann.wait(r'VPN \(10.8.0.1\)', '✓ Copied', '(?m)^p2p:10.8.0.1,192.168', 'c +Code')
         print(ann.text())
         check('What to do' not in ann.text(), 'with the VPN the warning is gone')
         ann.keys('l')

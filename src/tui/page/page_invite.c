@@ -27,6 +27,7 @@ enum {
     INVITE_PAUSE_MS = 600, /* after such a key, since more may follow */
     INVITE_TEXT = 38,      /* columns beside the code */
     INVITE_TEXT_MIN = 36,
+    INVITE_WIDE_ROWS = 17, /* of the text without the code, with three VPNs */
 };
 
 /* ---- Making it ---------------------------------------------------------- */
@@ -302,7 +303,8 @@ static void describe(struct page *p)
     page_set_flag(p, "uncopied", p->ui->cannot_copy);
 }
 
-/* The code comes first, and the line where rows are left. */
+/* The code comes first, and the line where rows are left. An invitation with a
+ * limit keeps the line, whose addresses are the limit. */
 static void draw_beside(struct page *p, struct canvas *body)
 {
     struct canvas all = canvas_all(body->cells, body->tier);
@@ -310,12 +312,17 @@ static void draw_beside(struct page *p, struct canvas *body)
     int x = body->x - 1, width = INVITE_TEXT, height = body->height;
     int rows = PAGE_ROWS - 5,
         left = q == NULL ? 0 : all.width - x - qr_columns(q) - 1;
+    int kept = page_has(p, "limit") ? line_rows(p, all.width) : 0;
 
-    page_set_flag(p, "code", left >= INVITE_TEXT_MIN && qr_rows(q) <= height);
+    page_set_flag(p, "code",
+                  left >= INVITE_TEXT_MIN && qr_rows(q) + kept <= height);
     if (page_has(p, "code")) {
         width = left < width ? left : width;
         rows = qr_rows(q);
         qr_draw(q, &all, x + width + (left > width ? 2 : 1), body->y);
+    } else if (kept > 0 && all.width >= PAGE_COLUMNS) {
+        width = body->width; /* so that the text needs fewer rows */
+        rows = INVITE_WIDE_ROWS;
     }
     if (rows + line_rows(p, all.width) <= height) {
         draw_line(p, &all,
