@@ -103,6 +103,10 @@ static void say_alone(const struct transfer *t, const struct swarm_stats *s,
         say(row, "unreachable",
             _("one of you has only IPv4, the other only IPv6; a member with "
               "both can relay"));
+    } else if (t->core->is_double_nat) {
+        say(row, "unreachable",
+            _("no holder can be reached, and your router has no public "
+              "address; a holder must open a port"));
     } else {
         say(row, "unreachable",
             _("no holder can be reached; one of you must open a port"));
@@ -144,22 +148,28 @@ static void say_queued(const struct transfer *t, struct row_transfer *row)
     }
 }
 
-static void say_relayed(const struct swarm_cause *c, struct row_transfer *row)
+static void say_relayed(const struct core *core, const struct swarm_cause *c,
+                        struct row_transfer *row)
 {
+    const char *cure =
+        core->is_double_nat
+            ? _("an open port at that member's router makes it direct")
+            : _("an open port at one of your two routers makes it direct");
+
     if (c->via[0] != '\0') {
         say(row, "relayed",
-            _("it comes from %s through %s, at that relay's speed; an open "
-              "port at one of your two routers makes it direct"),
-            c->user, c->via);
+            _("it comes from %s through %s, at that relay's speed; %s"),
+            c->user, c->via, cure);
     } else {
         say(row, "relayed",
-            _("it comes from %s through the tracker, at that relay's speed; an "
-              "open port at one of your two routers makes it direct"),
-            c->user);
+            _("it comes from %s through the tracker, at that relay's speed; "
+              "%s"),
+            c->user, cure);
     }
 }
 
-static void say_slow(const struct swarm_stats *s, struct row_transfer *row)
+static void say_slow(const struct core *core, const struct swarm_stats *s,
+                     struct row_transfer *row)
 {
     char rate[UNITS_TEXT], size[UNITS_TEXT];
 
@@ -170,7 +180,7 @@ static void say_slow(const struct swarm_stats *s, struct row_transfer *row)
             _("at the limit that %s has set, %s; other holders are asked too"),
             s->cause.user, units_rate(s->cause.limit.rate, rate));
     } else if (s->reason == SWARM_REASON_RELAYED) {
-        say_relayed(&s->cause, row);
+        say_relayed(core, &s->cause, row);
     } else if (s->reason == SWARM_REASON_SILENT) {
         say(row, "silent",
             _("member %s stopped sending, and will be reconnected for the "
@@ -274,7 +284,8 @@ void transfer_why(const struct transfer *t, const struct swarm_stats *loaded,
     } else if (transfer_is_in(t, STAGE_PAUSED)) {
         say_paused(row);
     } else if (transfer_is_in(t, STAGE_SHARING)) {
-        say_slow(t->served.reason != SWARM_REASON_NONE ? &t->served : loaded,
+        say_slow(t->core,
+                 t->served.reason != SWARM_REASON_NONE ? &t->served : loaded,
                  row);
     } else if (!transfer_is_in(t, STAGE_LOADING)) {
         return;
@@ -285,6 +296,6 @@ void transfer_why(const struct transfer *t, const struct swarm_stats *loaded,
     } else if (t->turn.is_queued) {
         say_queued(t, row);
     } else {
-        say_slow(loaded, row);
+        say_slow(t->core, loaded, row);
     }
 }
