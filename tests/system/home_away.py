@@ -8,8 +8,13 @@ import re
 import clientlib
 import netlab
 from clientlib import BUILD, HomeLab, check, make_file, wait_for
+from samplelib import preload
 
 AWAY = r"the tracker on alice's computer has not answered since [^;]*\d\d:\d\d"
+NEXT = ('; the download is kept, and begins when the tracker or a member who has the file '
+        'can be reached')
+ADVICE = ("If alice's computer is on, its address may have changed: ask for the line that "
+          "'host' shows there, and type 'tracker add LINE'")
 
 
 def end(client):
@@ -42,14 +47,36 @@ def told_who_is_away(alice, bob):
     alice.do('host stop')
     wait_for(lambda: 'has not answered' in bob.log(), 'the loss')
     said = bob.refused('download_file lab a.bin', 'no_tracker')
-    check(re.match(AWAY + '; the download is kept', said) and 'network' not in said, said)
+    check(re.fullmatch(AWAY + NEXT, said), said)
     since = re.match(AWAY, said)[0]
-    check(since in bob.transfer('a.bin')['reason'] and 'is kept' in str(bob.do('why lab a.bin')),
+    check(bob.transfer('a.bin')['reason'] == said and NEXT in str(bob.do('why lab a.bin')),
           'the row and why say the same')
     end(bob)
     bob.start()
     check(bob.refused('create_group other', 'no_tracker') == since + '; try again later',
           'a restart forgets neither name nor time')
+
+
+def told_to_ask_for_the_line(lab, alice, bob):
+    """An hour later, by the clocks of both."""
+    later = ['env', 'CLOCKSHIFT=3600',
+             'LD_PRELOAD=%s %s' % (preload(lab, 'clockshift'), os.environ.get('LD_PRELOAD', '')),
+             'ASAN_OPTIONS=%s:verify_asan_link_order=0' % os.environ.get('ASAN_OPTIONS', '')]
+    check(ADVICE not in bob.log(), 'a short absence needs no advice')
+    for one in alice, bob:
+        end(one)
+        usual, one.prefix = one.prefix, one.prefix + later
+        one.start()
+        one.prefix = usual
+    wait_for(lambda: ADVICE in bob.log(), 'the advice')
+    said = bob.refused('download_file lab a.bin', 'no_tracker')
+    check(said.endswith(NEXT + '. ' + ADVICE) and bob.transfer('a.bin')['reason'] == said,
+          'after a long one the command and the row say whom to ask for what')
+    check(bob.log().count(ADVICE) == 1, 'the notice comes once')
+    alice.refused('create_group other', 'no_tracker')
+    check('may have changed' not in alice.log(), 'alice is not sent to herself')
+    end(alice)
+    alice.start()
 
 
 def told_of_own_network(laptop, bob):
@@ -75,6 +102,7 @@ def main():
         bob.do('join %s bob' % alice.do('invite lab')['line'])
         wait_for(lambda: bob.do('list_files lab'), 'the list')
         told_who_is_away(alice, bob)
+        told_to_ask_for_the_line(lab, alice, bob)
         end(bob)
         alice.do('host start')
         bob.start()

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/tracker/absence.h"
 #include "engine/tracker/identity.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
@@ -27,6 +28,7 @@ struct seen {
     bool is_ready;
     bool is_lost;     /* it was ready once */
     bool is_doubtful; /* its certificate is not the pinned one */
+    bool is_advised;  /* in this absence */
 };
 
 struct trackernews {
@@ -97,6 +99,18 @@ static void tell_loss(const struct trackernews *n, const struct uplink *u)
                 uplink_address(u), why != NULL ? why : _("no answer"));
 }
 
+static bool tell_advice(struct core *c, const struct uplink *u)
+{
+    char *advice = absence_advice(u);
+
+    if (advice == NULL) {
+        return false;
+    }
+    core_notice(c, NOTICE_INFO, NULL, uplink_address(u), "%s", advice);
+    free(advice);
+    return true;
+}
+
 static void tell_clock(const struct trackernews *n, const struct uplink *u)
 {
     int64_t ahead = uplink_time(u) - clock_wall();
@@ -150,6 +164,7 @@ static void look(struct trackernews *n, const struct uplink *u)
     if (is_ready && !s->is_ready) {
         tell_clock(n, u);
     }
+    s->is_advised = !is_ready && (s->is_advised || tell_advice(n->core, u));
     s->is_lost = !is_ready && (s->is_lost || s->is_ready);
     s->is_doubtful = is_doubtful || (s->is_doubtful && !is_ready);
     s->is_ready = is_ready;

@@ -12,6 +12,7 @@
 #include "crypto/sha256.h"
 #include "engine/group/group.h"
 #include "engine/group/route.h"
+#include "engine/tracker/absence.h"
 #include "engine/index/index.h"
 #include "engine/index/pack.h"
 #include "engine/index/profiledb.h"
@@ -519,6 +520,28 @@ static const struct {
     [ORDER_FAILED] = {TRANSFER_FAILED, "failed", NULL},
 };
 
+char *order_book_awaits(const struct order *o, const char *why)
+{
+    const struct session *s = o->all->core->session;
+    struct route r = route_of(o->all->core, o->group);
+    char *advice = NULL, *text;
+
+    for (size_t i = 0; s != NULL && advice == NULL && i < session_count(s);
+         i++) {
+        const struct uplink *u = session_uplink(s, i);
+
+        if (u != NULL && text_equal(uplink_known_pin(u), r.pin)) {
+            advice = absence_advice(u);
+        }
+    }
+    text = mem_printf(_("%s; the download is kept, and begins when the tracker "
+                        "or a member who has the file can be reached%s%s"),
+                      why, advice != NULL ? ". " : "",
+                      advice != NULL ? advice : "");
+    free(advice);
+    return text;
+}
+
 enum transfer_state order_book_fill(const struct order *o,
                                     struct row_transfer *row)
 {
@@ -526,9 +549,7 @@ enum transfer_state order_book_fill(const struct order *o,
         row->cause = mem_strdup(shown[o->cause].word);
         row->reason =
             o->cause == ORDER_NO_TRACKER
-                ? mem_printf(_("%s; the download is kept, and begins when the "
-                               "tracker answers"),
-                             route_absence(o->all->core, o->group))
+                ? order_book_awaits(o, route_absence(o->all->core, o->group))
                 : mem_strdup(o->cause == ORDER_FAILED
                                  ? o->detail
                                  : _(shown[o->cause].reason));

@@ -148,6 +148,8 @@ void order_book_free_attempt(struct order_attempt *a);
 void order_book_tally(struct order *o, int code, const char *why);
 
 void order_book_load(struct orders *all);
+/* `why` a download waits for the tracker, and what comes next; to be freed. */
+char *order_book_awaits(const struct order *o, const char *why);
 enum transfer_state order_book_fill(const struct order *o,
                                     struct row_transfer *row);
 

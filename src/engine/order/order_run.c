@@ -153,9 +153,12 @@ static void defer(struct order *o, enum order_cause cause)
         order_run_release(o, e.code, e.text);
         order_book_drop(o);
     } else if (o->request != 0) {
-        text = mem_printf(_("%s; the download is kept, and begins by itself "
-                            "as soon as it can ('remove' ends it)"),
-                          e.text);
+        text =
+            cause == ORDER_NO_TRACKER
+                ? order_book_awaits(o, e.text)
+                : mem_printf(_("%s; the download is kept, and begins by itself "
+                               "as soon as it can ('remove' ends it)"),
+                             e.text);
         order_run_release(o, e.code, text);
         free(text);
     }

@@ -15,9 +15,12 @@
 #include "util/clock.h"
 #include "util/intl.h"
 #include "util/ipscope.h"
+#include "util/mem.h"
 #include "util/units.h"
 
 #define ABSENCE_KEY "absence/%s"
+
+enum { ABSENCE_LONG = 5 * 60 /* seconds; more than a restart takes */ };
 
 static void load(struct uplink_away *a, const struct uplink *u)
 {
@@ -86,6 +89,21 @@ static void describe(struct uplink_away *a, const struct uplink *u)
     }
 }
 
+/* Of a tracker in somebody else's home. */
+static bool may_have_moved(const struct uplink_away *a, const struct uplinks *l)
+{
+    for (size_t i = 0; i < l->count; i++) {
+        const struct uplink *u = l->places[i].uplink;
+
+        if (uplinks_has_pin(u, a->pin) &&
+            ipscope_text(u->tracker.host) == IPSCOPE_SELF) {
+            return false;
+        }
+    }
+    return a->owner[0] != '\0' && a->since != 0 &&
+           clock_wall() - a->since >= ABSENCE_LONG;
+}
+
 /* Other problems come from something that does answer. */
 static bool is_silent(const struct uplink *u)
 {
@@ -122,6 +140,7 @@ static void update(struct uplink_away *a, const struct uplinks *l,
     bool is_ours = profile_deposit(u->profile, u->known) != NULL;
 
     a->text[0] = '\0';
+    a->may_have_moved = false;
     if (is_ours) {
         track(a, u);
     }
@@ -135,6 +154,7 @@ static void update(struct uplink_away *a, const struct uplinks *l,
                  u->address);
     } else if (is_ours) {
         describe(a, u);
+        a->may_have_moved = may_have_moved(a, l);
     }
 }
 
@@ -158,8 +178,19 @@ void absence_update(const struct uplinks *l)
         }
         if (first != u) {
             u->absence = first->absence;
+            u->absence.may_have_moved = false;
         } else {
             update(&u->absence, l, best);
         }
     }
+}
+
+char *absence_advice(const struct uplink *u)
+{
+    return u->absence.may_have_moved
+               ? mem_printf(_("If %s's computer is on, its address may have "
+                              "changed: ask for the line that 'host' shows "
+                              "there, and type 'tracker add LINE'"),
+                            u->absence.owner)
+               : NULL;
 }

@@ -9,9 +9,14 @@
 #ifndef P2P_ENGINE_ABSENCE_H
 #define P2P_ENGINE_ABSENCE_H
 
+struct uplink;
 struct uplinks;
 
 /* After every change of state; uplink_absence() has the result. */
 void absence_update(const struct uplinks *l);
+
+/* What to do if a tracker at somebody's home stays away, to be freed. NULL
+ * otherwise, and for all of its addresses but the first. */
+char *absence_advice(const struct uplink *u);
 
 #endif /* P2P_ENGINE_ABSENCE_H */

@@ -48,6 +48,7 @@ struct uplink_away {
     char owner[TEXT_NAME_MAX + 1];      /* or "" */
     int64_t since;                      /* seconds since 1970; 0: it answers */
     bool was_seen;           /* to go; else it may have gone earlier */
+    bool may_have_moved;     /* set only in the first of them */
     char text[ERR_TEXT_MAX]; /* or "" */
 };
 

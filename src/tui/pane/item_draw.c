@@ -31,7 +31,7 @@ void item_draw_about(const struct ui *ui, const struct main_item *item,
         char reason[WORDING_SENTENCE];
 
         y += draw_wrapped(
-            c, 1, y, room, 0, 4,
+            c, 1, y, room, 0, c->height - y > 4 ? c->height - y : 4,
             state == TRANSFER_QUEUED ? ROLE_TEXT : ROLE_WARNING,
             wording_sentence(item->transfer->reason, reason, sizeof(reason)));
     }
