@@ -36,6 +36,7 @@
 #include "engine/order/orders.h"
 #include "engine/place/places.h"
 #include "engine/reach/reach.h"
+#include "engine/reach/reach_consent.h"
 #include "engine/server/server.h"
 #include "engine/store/sweep.h"
 #include "engine/swarm/swarm.h"
@@ -367,6 +368,7 @@ static void *engine_thread(void *arg)
     mirrors_load(e->core.mirrors);
     upgrade_finish(&e->core);
     core_post_session(&e->core);
+    reach_consent_remind(&e->core, 0);
     timer_start(e->certify, CERTIFY_LOOK_MS);
     on_commands(e);
     loop_run(e->core.loop, "p2p-dl");

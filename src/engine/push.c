@@ -18,6 +18,7 @@
 #include "engine/mirror/mirrors.h"
 #include "engine/order/orders.h"
 #include "engine/reach/reach.h"
+#include "engine/reach/reach_consent.h"
 #include "engine/share/sharing_version.h"
 #include "engine/tracker/endpoint.h"
 #include "engine/transfer/announce.h"
@@ -194,6 +195,36 @@ static bool is_meddling(struct core *c, const char *pin, json_t *params)
     return row != NULL && (g == NULL || strcmp(group_pin(g), pin) != 0);
 }
 
+/* A member has answered whether it relays: what waits tries again. */
+static void retry_downloads(struct core *c)
+{
+    size_t cursor = 0;
+    struct transfer *t;
+
+    while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
+        (void)transfer_call_peers(t);
+    }
+}
+
+static void on_reach(struct core *c, int64_t *spent_ms, const char *pin,
+                     const char *method, json_t *params)
+{
+    const struct group *g = group_find_id(c, text_of(params, "group_id"));
+    bool is_retry = strcmp(method, "reach.retry") == 0;
+
+    if (!is_retry && strcmp(method, "reach.wanted") != 0 &&
+        strcmp(method, "reach.asked") != 0) {
+        reach_push(c->reach, pin, method, params);
+    } else if (g == NULL || strcmp(group_pin(g), pin) != 0 ||
+               !may_cost(spent_ms)) {
+        return;
+    } else if (is_retry) {
+        retry_downloads(c);
+    } else {
+        reach_consent_push(c, g, method, params);
+    }
+}
+
 void push_handle(struct core *c, int64_t *spent_ms, const char *pin,
                  const char *method, json_t *params)
 {
@@ -204,7 +235,7 @@ void push_handle(struct core *c, int64_t *spent_ms, const char *pin,
         return;
     }
     if (strncmp(method, "reach.", 6) == 0) {
-        reach_push(c->reach, pin, method, params);
+        on_reach(c, spent_ms, pin, method, params);
         return;
     }
     if (is_meddling(c, pin, params)) {

@@ -10,7 +10,9 @@
 #include "engine/command/watch.h"
 #include "engine/core/core.h"
 #include "engine/core/limits.h"
+#include "engine/reach/reach_consent.h"
 #include "engine/tracker/session.h"
+#include "engine/transfer/announce.h"
 #include "engine/update/trash.h"
 #include "util/contact.h"
 #include "util/err.h"
@@ -86,6 +88,7 @@ void frontcmd_attach(struct core *c, const struct command *command)
         mem_set_string(&f->download_dir, command->path);
     }
     core_post_session(c);
+    reach_consent_remind(c, command->request);
     core_reply(c, command->request, rv, rv < 0 ? e.text : NULL);
 }
 
@@ -113,6 +116,9 @@ void frontcmd_setting(struct core *c, const struct command *command)
         trash_set_days((unsigned)strtoul(value, NULL, 10));
     } else if (text_equal(key, "download.trash-yields") && value != NULL) {
         trash_set_yielding(spelling_switch(value) == 1);
+    } else if (text_equal(key, "net.relay") && value != NULL) {
+        reach_consent_answer(c, (uint64_t)strtoull(value, NULL, 10) << 10);
+        announce_to_idle_too(c->announce);
     } else if (key != NULL && value != NULL) {
         limits_setting(c->limits, key, value);
     }

@@ -16,6 +16,7 @@
 #include "engine/core/limits.h"
 #include "engine/disk/disk.h"
 #include "engine/index/index.h"
+#include "engine/reach/reach_consent.h"
 #include "engine/server/server.h"
 #include "engine/tracker/catalog.h"
 #include "engine/transfer/filelist.h"
@@ -138,6 +139,7 @@ void watch_command(struct core *c, const struct command *command)
     if (first) {
         grouplist_refresh(c->lists);
         newscmd_greet(c->news);
+        reach_consent_remind(c, command->request);
     } else if (new_group) {
         grouplist_watch(c->lists, command->group);
     }

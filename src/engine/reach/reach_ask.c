@@ -203,10 +203,11 @@ static json_t *pack_wish(struct reach_ask *a, const char *group_name)
     if (loop_now_ms(r->core->loop) - o->relayed_ms > AVOID_MS) {
         json_array_clear(o->relays);
     }
-    return json_pack("{s:s,s:s,s:s,s:s,s:s,s:o*}", "group", group_name,
-                     "user_id", other->id, "id", slash + 1, "ticket",
-                     a->opening.ticket, "proof", proof, "avoid",
-                     a->way == REACH_RELAY ? json_copy(o->relays) : NULL);
+    return json_pack(
+        "{s:s,s:s,s:s,s:s,s:s,s:o*,s:o*}", "group", group_name, "user_id",
+        other->id, "id", slash + 1, "ticket", a->opening.ticket, "proof", proof,
+        "avoid", a->way == REACH_RELAY ? json_copy(o->relays) : NULL, "failed",
+        o->met != 0 && o->met != P2P_EAGAIN ? json_true() : NULL);
 }
 
 static void ask_next(void *arg)

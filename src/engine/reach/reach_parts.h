@@ -10,8 +10,8 @@
 
 #include "net/dial.h"
 #include "net/opening.h"
+#include "trust/card.h"
 
-struct card;
 struct core;
 struct group;
 struct map;
@@ -43,6 +43,7 @@ struct reach_outcome {
     int relayed;    /* P2P_ENOTSUP: nobody relays */
     json_t *relays; /* user ids of those it had, the latest first */
     int64_t relayed_ms;
+    char asked[CARD_ID_SIZE]; /* the member who was asked to relay, or "" */
 };
 
 /* Made when it is new; valid until the next call. */

@@ -20,12 +20,18 @@ const char *reach_explain(const struct reach *r, const char *group,
     const struct reach_outcome *o = map_get_text(r->outcomes, key);
     const struct group *g = group_find(r->core, group);
     const struct card *who = reach_member(g, key);
+    const struct card *asked = o != NULL ? reach_member(g, o->asked) : NULL;
     unsigned port = server_port(r->core->server);
 
     if (o == NULL || who == NULL || o->met == 0 || o->met == P2P_EAGAIN) {
         return NULL;
     }
-    if (o->met == P2P_ENOTSUP) {
+    if (asked != NULL && o->relayed == P2P_ENOTSUP) {
+        snprintf(out, ERR_TEXT_MAX,
+                 _("member %s is not reachable, and nobody relays yet; %s was "
+                   "asked to, and has not answered"),
+                 who->name, asked->name);
+    } else if (o->met == P2P_ENOTSUP) {
         snprintf(out, ERR_TEXT_MAX,
                  _("member %s is not reachable: one of you has only IPv4, the "
                    "other only IPv6; a tracker started with --relay can relay"),

@@ -40,6 +40,9 @@ struct client_session {
     bool is_ending;         /* sessions_trim() has chosen it */
     struct ratelimit meets; /* calls of reach.* */
     int64_t relay;          /* bytes a second that it offers to a new link */
+    bool may_ask;           /* its user has not said whether to relay */
+    bool lacks_relay;       /* it waits for a member's answer */
+    int64_t asked_ms;       /* of the last reach.wanted to it; 0: never */
     unsigned pending;       /* requests that are not answered yet */
     int64_t opened_ms;
     int64_t last_ms;   /* last line */

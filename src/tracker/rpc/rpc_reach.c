@@ -3,6 +3,7 @@
 
 #include "tracker/rpc/rpc_reach.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -288,6 +289,104 @@ static void relay_here(const struct wish *w, struct relay *own)
     buf_printf(c->text, "{\"pass\":\"%s\"}", t.proofs[0]);
 }
 
+/* ---- Asking a member to relay ------------------------------------------- */
+
+static bool may_ask(const struct wish *w, const struct client_session *s)
+{
+    const struct peercard *card = s->may_ask ? card_of(w->call, s) : NULL;
+
+    return card != NULL && card->place.callable == CALLABLE_OPEN &&
+           strcmp(s->user_id, w->call->session->user_id) != 0 &&
+           strcmp(s->user_id, w->giver->user_id) != 0;
+}
+
+static bool is_deciding(const struct client_session *s)
+{
+    return s->asked_ms != 0 && clock_now_ms() - s->asked_ms < RPC_REACH_ASK_MS;
+}
+
+/* One who was asked lately, else the one asked longest ago; or NULL. */
+static struct client_session *find_candidate(const struct wish *w)
+{
+    const struct rpc *r = w->call->rpc;
+    struct client_session *best = NULL, *s;
+    const struct record_member *m;
+    size_t cursor = 0;
+
+    while ((m = registry_group_next(r->registry, w->call->group->id,
+                                    RECORD_MEMBER, &cursor)) != NULL) {
+        for (s = sessions_of_user(r->sessions, m->user_id); s != NULL;
+             s = sessions_next_of_user(s)) {
+            if (may_ask(w, s) &&
+                (best == NULL || is_deciding(s) ||
+                 (!is_deciding(best) && s->asked_ms < best->asked_ms))) {
+                best = s;
+            }
+        }
+    }
+    return best;
+}
+
+static void ask_member(const struct wish *w)
+{
+    const struct call *c = w->call;
+    struct client_session *s = find_candidate(w);
+
+    if (s != NULL && !is_deciding(s)) {
+        s->asked_ms = clock_now_ms();
+        buf_printf(c->text,
+                   "{\"group_id\":\"%s\",\"user_id\":\"%s\",\"giver\":\"%s\"}",
+                   c->group->id, c->session->user_id, w->giver->user_id);
+        send_notice(c, "reach.wanted", s);
+    }
+    c->session->lacks_relay = true;
+    buf_printf(c->text,
+               "{\"group_id\":\"%s\",\"key\":\"%s/%016" PRIx64
+               "\",\"user_id\":\"%s\"}",
+               c->group->id, w->giver->user_id, card_of(c, w->giver)->id,
+               s != NULL ? s->user_id : "");
+    send_notice(c, "reach.asked", c->session);
+}
+
+static void wake_waiting(const struct call *c, const char *group_id)
+{
+    const struct record_member *m;
+    struct client_session *s;
+    size_t cursor = 0;
+
+    while ((m = registry_group_next(c->rpc->registry, group_id, RECORD_MEMBER,
+                                    &cursor)) != NULL) {
+        for (s = sessions_of_user(c->rpc->sessions, m->user_id); s != NULL;
+             s = sessions_next_of_user(s)) {
+            if (s->lacks_relay) {
+                s->lacks_relay = false;
+                buf_printf(c->text, "{\"group_id\":\"%s\"}", group_id);
+                send_notice(c, "reach.retry", s);
+            }
+        }
+    }
+}
+
+void rpc_reach_take_offer(struct call *c)
+{
+    struct client_session *s = c->session;
+    int64_t relay = json_integer_value(json_object_get(c->params, "relay"));
+    bool is_askable = json_is_true(json_object_get(c->params, "may_ask"));
+    bool has_answered =
+        (relay > 0 && s->relay <= 0) || (s->may_ask && !is_askable);
+    const struct record_member *m;
+    size_t cursor = 0;
+
+    s->relay = relay;
+    s->may_ask = is_askable;
+    while (has_answered &&
+           (m = registry_user_next(c->rpc->registry, s->user_id, RECORD_MEMBER,
+                                   &cursor)) != NULL &&
+           ratelimit_take(&s->meets, 1, clock_now_ms())) {
+        wake_waiting(c, m->group_id);
+    }
+}
+
 /* Whoever finds a tracker at home can make a group there. */
 static bool relays_for(const struct rpc *r, const char *group_id)
 {
@@ -313,6 +412,10 @@ int rpc_reach_relay(struct call *c, json_t **result)
     } else if (is_on) {
         relay_here(&w, own);
     } else {
+        /* A meeting that runs beside this request may still succeed. */
+        if (json_is_true(json_object_get(c->params, "failed"))) {
+            ask_member(&w);
+        }
         return call_refuse(c, P2P_ENOTSUP, "%s", err_text(P2P_ENOTSUP));
     }
     return 0;

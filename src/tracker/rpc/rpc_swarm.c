@@ -11,6 +11,7 @@
 #include "tracker/online/swarmdb.h"
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc_copy.h"
+#include "tracker/rpc/rpc_reach.h"
 #include "util/buf.h"
 #include "util/hex.h"
 #include "wire/jsonrpc.h"
@@ -171,7 +172,7 @@ static int put_session(struct call *c)
         return c->error.code;
     }
     swarmdb_put_session(c->rpc->swarmdb, s->id, &who);
-    c->session->relay = json_integer_value(json_object_get(c->params, "relay"));
+    rpc_reach_take_offer(c);
     c->session->has_announced = true;
     return 0;
 }

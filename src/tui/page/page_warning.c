@@ -9,6 +9,7 @@
 #include "tui/ui/argument.h"
 #include "tui/ui/ui.h"
 #include "tui/pane/groups_state.h"
+#include "tui/view/adopt.h"
 #include "tui/view/views.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -243,6 +244,32 @@ static bool owner_key(struct page *p, int key)
     return key == 'o';
 }
 
+/* ---- Two members need a relay ------------------------------------------- */
+
+static const struct page_line relay_lines[] = {
+    {.kind = PAGE_TEXT, "*{notice}*"},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("You cannot read the data, but it uses your line in both directions. "
+        "Your answer holds for all your groups; the setting net.relay changes "
+        "it.")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT, N_("Yes, relay"), .keys = "^y^"},
+    {.kind = PAGE_TEXT, N_("No, and do not ask again"), .keys = "^n^"},
+    {.kind = PAGE_KEYS, N_("Enter Later  y Yes  n No")},
+    {.kind = PAGE_END},
+};
+
+static bool relay_key(struct page *p, int key)
+{
+    if (key != 'y' && key != 'n') {
+        return false;
+    }
+    (void)adopt_change(p->ui, SETTING_RELAY, key == 'y' ? "1024" : "0");
+    page_close(p);
+    return true;
+}
+
 void page_concern(struct ui *ui)
 {
     static const struct page_table tables[] = {
@@ -252,6 +279,7 @@ void page_concern(struct ui *ui)
                              .key = invites_key},
         [CONCERN_FRIEND] = {friend_lines, .enter = page_close,
                             .key = friend_key},
+        [CONCERN_RELAY] = {relay_lines, .enter = page_close, .key = relay_key},
         [CONCERN_OWNER] = {owner_lines, .enter = page_close, .key = owner_key},
     };
     enum concern which = model_concern(&ui->model);
@@ -267,7 +295,7 @@ void page_concern(struct ui *ui)
     }
     if (which == CONCERN_TRACKER) {
         list_stranded(p, told->name);
-    } else {
+    } else if (which != CONCERN_RELAY) { /* the engine withdraws that one */
         model_end_concern(&ui->model, which);
     }
 }

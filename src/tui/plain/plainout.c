@@ -537,6 +537,9 @@ const char *plainout_advice(const char *warning)
         {"invitations_ended",
          N_(" The removed member may know these invitations. 'invite' makes "
             "new ones for friends who have not joined yet.")},
+        {"relay_wanted",
+         N_(" 'set net.relay 1024' says yes, for all your groups; 'set "
+            "net.relay 0' says no.")},
         {"password_changed",
          N_(" Was it not you? Then somebody knows it: 'login' with the five "
             "words on your recovery note, then 'replace_account'. If they "

@@ -284,6 +284,8 @@ static bool reminds(const struct ui *ui, int room, char *out, size_t size)
                  _("! Look"));
     } else if (which == CONCERN_FRIEND) {
         friend_came(ui, room, out, size);
+    } else if (which == CONCERN_RELAY) {
+        snprintf(out, size, "%s  %s", _("Relay for two members?"), _("! Look"));
     } else if (group_is_away(ui, out, size) ||
                (ui->first_file != NULL && first_file_waits(ui, out, size))) {
         return true;

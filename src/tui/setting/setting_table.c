@@ -223,7 +223,7 @@ static const struct setting table[SETTING_COUNT] = {
     [SETTING_RELAY] = {
         "net.relay", NULL, "0", N_("Relay for others"), N_("KiB/s; 0 is off"),
         N_("Relays data between members whose routers prevent a connection. You cannot read it."),
-        NULL, SECTION_NETWORK, SETTING_NUMBER, 0, 10485760, false},
+        NULL, SECTION_NETWORK, SETTING_NUMBER, 0, 10485760, true},
     [SETTING_LAN] = {
         "lan.discovery", NULL, "on", N_("Find neighbours"), N_("without a tracker"),
         N_("While a tracker is away, members in your network still see and download your files."),

@@ -231,6 +231,8 @@ static void keep_concern(struct model *m, struct event *e)
         replace(&m->concerns[CONCERN_INVITES], e);
     } else if (text_equal(e->warning, "password_changed")) {
         replace(&m->concerns[CONCERN_PASSWORD], e);
+    } else if (text_equal(e->warning, "relay_wanted")) {
+        replace(&m->concerns[CONCERN_RELAY], e);
     } else if (e->user != NULL) {
         add_friend(m, e);
     } else {
@@ -242,6 +244,9 @@ static bool is_over(const struct model *m, enum concern which)
 {
     const struct row_group *g = model_group(m, m->concerns[which]->group);
 
+    if (which == CONCERN_RELAY) {
+        return m->concerns[which]->level != NOTICE_ASK;
+    }
     if (which == CONCERN_TRACKER) {
         return m->session != NULL && m->session->session.trackers_up ==
                                          m->session->session.trackers_total;

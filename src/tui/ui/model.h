@@ -31,6 +31,7 @@ enum concern {
     CONCERN_TRACKER,   /* another one answers in its place */
     CONCERN_INVITES,   /* have ended with a removal */
     CONCERN_FRIEND,    /* came with an invitation of mine */
+    CONCERN_RELAY,     /* I am asked to relay */
     CONCERN_OWNER,     /* I am the only one */
     CONCERN_HISTORIES, /* only its words: the groups tell whether it is over */
     CONCERN_PASSWORD,  /* was changed elsewhere; only its words */

@@ -305,6 +305,7 @@ static void show_notice(struct ui *ui, const struct event *e)
             toast_clear(&ui->toast);
         }
     } else if (!text_equal(e->warning, "one_owner") &&
+               !text_equal(e->warning, "relay_wanted") &&
                !text_equal(e->warning, "invitations_ended")) {
         add_toast(ui, e);
     }
@@ -427,7 +428,10 @@ static bool batch_covers(const struct ui *ui, const struct event *e)
 
 static void take_notice(struct ui *ui, struct event *e)
 {
-    if (batch_covers(ui, e) || fold_notice(ui, e)) {
+    /* That warning is for scripts: a screen gets a question of its own. */
+    if ((text_equal(e->warning, "relay_wanted") &&
+         e->level == NOTICE_WARNING) ||
+        batch_covers(ui, e) || fold_notice(ui, e)) {
         event_free(e);
         return;
     }
