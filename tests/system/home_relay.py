@@ -7,10 +7,13 @@ import clientlib
 import netlab
 from clientlib import HomeLab, check, make_file, sha256, wait_for
 
+CARRIER = '100.64'
 
-def strict(net, lab, name, line):
-    router = net.router(name + '-home', 'symmetric')
-    client = lab.client(name, host=net.host(name, behind=router).without_ipv6())
+
+def strict(net, lab, name, line, block='192.168'):
+    router = net.router(name + '-home', 'symmetric', block=block)
+    client = lab.client(name, ['--set', 'net.router=on'] if block == CARRIER else [],
+                        net.host(name, behind=router).without_ipv6())
     client.do('join %s %s' % (line, name))
     return client
 
@@ -37,7 +40,7 @@ def main():
         alice.do('create_user alice')
         alice.do('create_group lab')
         line = alice.do('invite lab --uses 2')['line']
-        bob, carol = strict(net, lab, 'bob', line), strict(net, lab, 'carol', line)
+        bob, carol = strict(net, lab, 'bob', line), strict(net, lab, 'carol', line, CARRIER)
 
         bob.do('create_group theirs')
         carol.do('join ' + bob.do('invite theirs')['line'])
@@ -59,6 +62,8 @@ def main():
         carol.start()
         wait_for(lambda: int(alice.do('host')['relay_links']) > 0, 'host to show the link')
         wait_for(lambda: alice.do('host') and "'host relay off'" in alice.log(), 'the notice')
+        wait_for(lambda: "an open port at that member's router" in str(carol.transfer('ours.bin')),
+                 'advice that helps behind carrier-grade NAT')
         alice.do('host relay 100M')
         carol.do('download_file lab ours.bin')
         check(sha256(os.path.join(carol.home, 'ours.bin')) == sha256(path), 'the file arrives')
