@@ -81,7 +81,7 @@ def away(alice, bob, carol):
     wait_for(lambda: 'oops.bin' in files(alice), 'one more')
     bob.do('forget lab oops.bin')
     wait_for(lambda: 'oops.bin' not in files(alice), 'it to go with its only holder')
-    check('in this network' in alice.refused('download_file lab oops.bin', 'no_tracker'),
+    check('no reachable member' in alice.refused('download_file lab oops.bin', 'no_tracker'),
           'what nobody here has is not said to be nowhere')
 
 

@@ -184,8 +184,9 @@ static void catalog_put_from_hostile_tracker(void **state)
 
 static bool takes_offer(struct catalog *k, struct listing l)
 {
-    catalog_clear_offers(k);
+    catalog_begin_offers(k);
     catalog_put_offer(k, &(struct catalog_offer){.listing = l});
+    catalog_end_offers(k);
     return catalog_get(k, l.hash) != NULL;
 }
 
@@ -229,8 +230,38 @@ static void catalog_put_offer_newer_hides_listed(void **state)
     listing_sign(&false_one, the_club.anna->key);
     assert_true(takes_offer(k, false_one));
     assert_non_null(catalog_get(k, old.hash)->publisher);
-    catalog_clear_offers(k);
+    catalog_begin_offers(k);
+    catalog_end_offers(k);
     assert_string_equal(catalog_find(k, "song", NULL)->hash, old.hash);
+    assert_true(catalog_is_older(k, &old));
+}
+
+static void catalog_put_offer_newer_hides_offered(void **state)
+{
+    struct serials *seen = serials_open(profile_db(lab.core.profile), "third");
+    struct catalog *k = catalog_new(the_club.history->roster, seen);
+
+    (void)state;
+    catalog_add_reader(k, CATALOG_FOR_SCREEN);
+    for (unsigned first = 0; first < 2; first++) {
+        const char *name = first == 0 ? "song" : "poem";
+        const struct catalog_offer both[] = {
+            {.listing = club_listing(the_club.bob, name, 10)},
+            {.listing = club_listing(the_club.bob, name, 11)}};
+
+        catalog_begin_offers(k);
+        catalog_put_offer(k, &both[first]);
+        catalog_put_offer(k, &both[1 - first]);
+        catalog_end_offers(k);
+        assert_null(catalog_get(k, both[0].listing.hash));
+        while (catalog_next_changed(k, CATALOG_FOR_SCREEN) != NULL) {
+        }
+        assert_true(takes_offer(k, both[1].listing));
+        assert_null(catalog_next_changed(k, CATALOG_FOR_SCREEN));
+        assert_false(takes_offer(k, both[0].listing));
+    }
+    catalog_free(k);
+    serials_free(seen);
 }
 
 enum { SOME = 60 };
@@ -333,6 +364,7 @@ int main(void)
         TEST(catalog_put_from_hostile_tracker),
         TEST(catalog_named_among_many_spellings),
         TEST(catalog_put_offer_newer_hides_listed),
+        TEST(catalog_put_offer_newer_hides_offered),
         TEST(catalog_totals_and_changes_at_random),
     };
 

@@ -178,7 +178,11 @@ static uint64_t dice(const char *seed, const uint8_t hash[INDEX_HASH])
 
 static uint32_t copies_of(const struct catalog_file *f)
 {
-    return (uint32_t)f->copies.online + f->copies.recent + f->leechers;
+    const uint32_t listed =
+        (uint32_t)f->copies.online + f->copies.recent + f->leechers;
+    const uint32_t offered = (uint32_t)f->near_seeders + f->near_leechers;
+
+    return listed > offered ? listed : offered;
 }
 
 /* Rarest first; among equals each volunteer has another sequence. */
@@ -220,7 +224,8 @@ static void want(struct follow_item *i, const struct catalog_file *f,
         (held != NULL || roster_find(roster, i->by) != NULL)) {
         fail(i, FOLLOW_BLOCKED,
              _("its newest version is not signed by the member who shared it"));
-    } else if (r->goal > 0 && held == NULL && f->seeders == 0) {
+    } else if (r->goal > 0 && held == NULL &&
+               f->seeders + f->near_seeders == 0) {
         if (was_blocked || now - i->since_ms >= COUNTED_MS) {
             fail(i, FOLLOW_BLOCKED, _("nobody online has it"));
         }

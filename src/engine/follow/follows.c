@@ -127,7 +127,8 @@ static void add_row(struct rows *rows, struct follow_rule *r)
         .group = mem_strdup(r->group),
         .name = mem_strdup(r->name),
         .path = mem_strdup(r->directory),
-        .reason = route_is_open(r->all->core, r->group)
+        .reason = route_is_open(r->all->core, r->group) ||
+                          filelist_has_neighbours(r->all->core->files, r->group)
                       ? reason_of(r, true)
                       : mem_strdup(route_absence(r->all->core, r->group)),
         .max = r->max,
@@ -294,6 +295,9 @@ static bool keep_list(struct follow_rule *r, const struct group *g)
 
     if (r->is_asking || !route_is_open(c, r->group)) {
         r->ask_pause_ms *= r->is_asking;
+        /* Members tell who holds what without being asked. */
+        r->is_fresh |=
+            r->goal > 0 && filelist_has_neighbours(c->files, r->group);
         return false;
     }
     r->is_listed &= filelist_is_current(c->files, r->group);

@@ -372,8 +372,9 @@ void groupfiles_take_offers(struct groupfiles *s)
         s->is_nearby = true;
         groupfiles_set_confirmed(s, false);
         groupfiles_clear(s, s->holders);
-        catalog_clear_offers(s->catalog);
+        catalog_begin_offers(s->catalog);
         s->lan->ops->list(s->lan->arg, g, s->catalog);
+        catalog_end_offers(s->catalog);
         groupfiles_tell(s);
     }
 }

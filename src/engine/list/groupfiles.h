@@ -19,7 +19,7 @@ enum {
     GROUPFILES_LARGE = 5000,   /* stored files that a worker loads */
 };
 
-/* Members in the LAN stand in for a tracker that is away. */
+/* Members stand in for a tracker that is away. */
 struct groupfiles_neighbours {
     /* Look for some; false when there cannot be any. */
     bool (*seek)(void *arg, const struct group *g);

@@ -115,8 +115,7 @@ static void answer_first(struct listround *r, struct asks *asks, int code,
         (is_for_held(a) ||
          catalog_fit(s->catalog, a->name) == SPELLING_OTHER)) {
         code = P2P_ENOTRACKER;
-        err_set(&e, code,
-                _("no member in this network has such a file, and %s"),
+        err_set(&e, code, _("no reachable member has such a file, and %s"),
                 route_absence(s->core, s->group));
         text = e.text;
     }

@@ -73,6 +73,7 @@ struct sharecmd {
     struct manifest *parent;  /* the tracker's newest, if that is another */
     bool takes_over, watches; /* --replace, --watch */
     bool is_first;            /* the tracker lists none before it */
+    bool skips_versions;      /* it lacks the base, and lists an older one */
     unsigned rounds;
     void (*hash_again)(struct sharecmd *s);
     void (*after_note)(struct sharecmd *s);

@@ -147,14 +147,36 @@ static void tell(const struct sharecmd *s, char *text)
     free(text);
 }
 
-static void take_listed(struct sharecmd *s, const struct catalog_file *f)
+/* The version before, if it is signed as mine; else NULL. */
+static const struct index_row *own_old(const struct sharecmd *s)
 {
-    if (s->on_end == NULL && is_manifest(s->base, f->hash)) {
+    const struct index_row *old =
+        s->has_old ? index_get(s->core->index, s->replaces) : NULL;
+
+    return old != NULL && strcmp(old->by, s->listing.by) == 0 &&
+                   strcmp(old->group_id, s->listing.group) == 0 &&
+                   strcmp(old->publisher, profile_user(s->core->profile)) == 0
+               ? old
+               : NULL;
+}
+
+/* Is the version before newer than `f`, as one shared without the tracker? */
+static bool is_ahead_of(const struct sharecmd *s, const struct catalog_file *f)
+{
+    const struct index_row *old = own_old(s);
+
+    return old != NULL && s->parent == NULL && old->serial > f->serial;
+}
+
+static void keep_listing(struct sharecmd *s, const struct listing *l,
+                         const char *publisher)
+{
+    if (s->on_end == NULL && is_manifest(s->base, l->hash)) {
         tell(s, mem_printf(_("%s is up to date in %s: nothing has changed"),
                            s->manifest->name, s->group));
     }
-    s->listing = catalog_listing(f);
-    snprintf(s->publisher, sizeof s->publisher, "%s", f->publisher);
+    s->listing = *l;
+    snprintf(s->publisher, sizeof s->publisher, "%s", publisher);
     sharing_adopt(s);
 }
 
@@ -185,7 +207,8 @@ static void on_compared(void *arg, int code, const char *text,
     own = find_own(s, k);
     if (same != NULL && same->publisher != NULL &&
         inquiry_fits((struct listing[]){catalog_listing(same)}, s->manifest)) {
-        take_listed(s, same);
+        keep_listing(s, (struct listing[]){catalog_listing(same)},
+                     same->publisher);
     } else if (own == NULL && leaves_it_to_upkeep(s)) {
         sharing_end(s, P2P_EAGAIN, NULL);
     } else if (s->rounds++ == ROUNDS_MAX) {
@@ -194,6 +217,11 @@ static void on_compared(void *arg, int code, const char *text,
                (s->manifest->has_base &&
                 is_manifest(sharing_base(s), own->hash))) {
         s->is_first = own == NULL || own == same;
+        send_item(s);
+    } else if (s->base != NULL && is_ahead_of(s, own)) {
+        /* Made from `own`, it would not update the copies of its true base. */
+        s->is_first = false;
+        s->skips_versions = true;
         send_item(s);
     } else {
         follow_other(s, own);
@@ -205,27 +233,62 @@ static void compare(struct sharecmd *s)
     filelist_ask(s->core->files, s->group, s->listing.name, on_compared, s);
 }
 
-/* Have I shared something else under this name? */
+/* The newest of mine under its name, listed or offered. */
+static const struct catalog_file *find_newest(const struct sharecmd *s,
+                                              const struct catalog *k)
+{
+    const struct catalog_file *f = catalog_named(k, s->listing.name),
+                              *best = NULL;
+
+    for (; f != NULL; f = catalog_next_named(f)) {
+        if (strcmp(f->by, s->listing.by) == 0 &&
+            (!f->is_nearby || strcmp(f->signer, s->listing.signer) == 0) &&
+            (best == NULL || f->serial > best->serial)) {
+            best = f;
+        }
+    }
+    return best;
+}
+
+/* Have I shared something else under this name from here? */
 static bool has_twin(const struct sharecmd *s)
 {
-    const struct listing *l = &s->listing;
-    const struct catalog_file *f =
-        catalog_named(filelist_catalog(s->core->files, s->group), l->name);
-    char *words = mem_printf("%s/%s", s->publisher, l->name);
+    char *words = mem_printf("%s/%s", s->publisher, s->listing.name);
     const struct index_row *row = transfer_row_named(s->core, s->group, words);
     const struct transfer *t = row != NULL ? row->transfer : NULL;
 
     free(words);
-    for (; f != NULL; f = catalog_next_named(f)) {
-        if (!f->is_nearby && strcmp(f->by, l->by) == 0 &&
-            strcmp(f->hash, l->hash) != 0) {
-            return true;
-        }
-    }
-    return row != NULL && row != index_listed(s->core->index, l) &&
+    return row != NULL && row != index_listed(s->core->index, &s->listing) &&
            (t != NULL ? !transfer_is_going(t) && !transfer_is_withdrawn(t)
                       : row->state != INDEX_ORDERED && !row->is_withdrawn &&
                             !transfer_row_is_unreadable(row));
+}
+
+static void tell_published(const struct sharecmd *s);
+
+/* Two versions may be shared within a second, the unit of serials. */
+static void sign_after(struct sharecmd *s, uint64_t serial)
+{
+    if (s->listing.serial <= serial) {
+        s->listing.serial = serial + 1;
+        listing_sign(&s->listing, profile_key(s->core->profile));
+    }
+}
+
+static void adopt_nearby(struct sharecmd *s)
+{
+    if (s->on_end == NULL && sharing_base(s) != NULL) {
+        s->is_first = false;
+        tell_published(s);
+    }
+    if (s->on_end == NULL) {
+        core_notice(
+            s->core, NOTICE_WARNING, s->group, s->manifest->name,
+            _("%s is shared with the members you can reach; the rest of %s "
+              "sees it when the tracker is back"),
+            s->manifest->name, s->group);
+    }
+    sharing_adopt(s);
 }
 
 /* Neighbours hear of all that is served, and upkeep.c brings to the tracker
@@ -233,26 +296,35 @@ static bool has_twin(const struct sharecmd *s)
 static void share_nearby(struct sharecmd *s)
 {
     const struct roster *r = group_roster(group_find(s->core, s->group));
+    const struct catalog *k = filelist_catalog(s->core->files, s->group);
+    const struct catalog_file *f = find_newest(s, k);
+    const struct index_row *old =
+        s->has_old ? index_get(s->core->index, s->replaces) : NULL;
+    struct listing before;
+    const bool is_shared = old != NULL && !old->is_withdrawn &&
+                           transfer_row_listing(s->core, old, &before) &&
+                           !catalog_is_gone(k, &before);
 
     if (listing_state(&s->listing, r) != LISTING_COUNTS) {
         sharing_end(s, P2P_EACCES, _(err_text(P2P_EACCES)));
-    } else if (s->has_old && !is_manifest(s->base, s->listing.hash)) {
-        struct err e;
-
-        err_set(&e, P2P_ENOTRACKER,
-                _("a new version needs the tracker, but %s"),
-                route_absence(s->core, s->group));
-        sharing_end(s, e.code, e.text);
-    } else if (has_twin(s)) {
+    } else if (!is_shared && leaves_it_to_upkeep(s)) {
+        sharing_end(s, P2P_EAGAIN, NULL);
+    } else if (is_shared && is_manifest(s->manifest, before.hash) &&
+               listing_state(&before, r) == LISTING_COUNTS) {
+        /* A new serial would undo a withdrawal that was missed here. */
+        keep_listing(s, &before, old->publisher);
+    } else if (f != NULL && strcmp(f->hash, s->listing.hash) != 0 &&
+               !is_manifest(sharing_base(s), f->hash) && !is_ahead_of(s, f)) {
+        if (s->is_served || s->rounds++ >= ROUNDS_MAX) {
+            refuse_twin(s);
+        } else {
+            follow_other(s, f);
+        }
+    } else if (old == NULL && s->parent == NULL && has_twin(s)) {
         refuse_twin(s);
     } else {
-        if (s->on_end == NULL) {
-            core_notice(s->core, NOTICE_WARNING, s->group, s->manifest->name,
-                        _("%s is shared in this network; the rest of %s sees "
-                          "it when the tracker is back"),
-                        s->manifest->name, s->group);
-        }
-        sharing_adopt(s);
+        sign_after(s, f != NULL && f->is_nearby ? f->serial : 0);
+        adopt_nearby(s);
     }
 }
 
@@ -311,10 +383,12 @@ static void start_sending(struct sharecmd *s)
     struct err e = {0};
 
     s->publication =
-        s->is_first ? publication_start(s->core, PUBLICATION_NEW, s->group,
-                                        &s->listing, &ops, s, &e)
-                    : publication_start_version(s->core, s->group, &s->listing,
-                                                sharing_base(s), &ops, s, &e);
+        s->is_first || s->skips_versions
+            ? publication_start(
+                  s->core, s->is_first ? PUBLICATION_NEW : PUBLICATION_RESTORE,
+                  s->group, &s->listing, &ops, s, &e)
+            : publication_start_version(s->core, s->group, &s->listing,
+                                        sharing_base(s), &ops, s, &e);
     if (s->publication == NULL) {
         sharing_end(s, e.code, e.text);
     }
@@ -331,6 +405,7 @@ static bool sign(struct sharecmd *s)
     }
     snprintf(s->publisher, sizeof s->publisher, "%s",
              profile_user(s->core->profile));
+    sign_after(s, own_old(s) != NULL ? own_old(s)->serial : 0);
     return true;
 }
 

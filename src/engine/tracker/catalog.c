@@ -400,7 +400,8 @@ static void judge(struct catalog *k, struct catalog_file *f)
                         m->role >= ROSTER_MEMBER;
 
     f->publisher = counts ? m->card.name : NULL;
-    /* Not one of the LAN, or a list without it would mean that it is gone. */
+    /* Not one that is only offered, or a list without it would mean that it is
+     * gone. */
     if (counts && !f->is_nearby &&
         is_by_author(person_of(f->by)->member, f->signer)) {
         struct listing l = catalog_listing(f);
@@ -806,7 +807,8 @@ void catalog_take(struct catalog *k, json_t *page)
     json_t *removed = json_object_get(page, "removed");
     json_t *rows = json_object_get(page, "items");
 
-    catalog_clear_offers(k);
+    catalog_begin_offers(k);
+    catalog_end_offers(k);
     if (removed == NULL) {
         begin_whole_list(k);
     }
@@ -822,7 +824,7 @@ void catalog_take(struct catalog *k, json_t *page)
     }
 }
 
-/* ---- What the LAN holds ------------------------------------------------- */
+/* ---- What members hold -------------------------------------------------- */
 
 bool catalog_is_gone(const struct catalog *k, const struct listing *l)
 {
@@ -834,63 +836,106 @@ static void set_replaced(struct catalog *k, struct catalog_file *f, bool is)
 {
     tally(k, f, -1);
     f->is_replaced = is;
+    f->was_replaced = true;
     judge(k, f);
     tally(k, f, 1);
 }
 
-void catalog_clear_offers(struct catalog *k)
+void catalog_begin_offers(struct catalog *k)
 {
     for (size_t i = k->has_offers ? k->totals.files : 0; i-- > 0;) {
         struct catalog_file *f = k->files[i];
 
-        if (f->near_seeders > 0 || f->near_leechers > 0) {
-            f->near_seeders = f->near_leechers = 0;
-            enqueue(k, CATALOG_FOR_SCREEN, f);
-        }
-        if (f->is_nearby) {
-            drop_file(k, f);
-        } else if (f->is_replaced) {
-            set_replaced(k, f, false);
-        }
+        f->near_seeders = f->near_leechers = 0;
+        f->is_offered = f->is_outdated = false;
     }
-    k->has_offers = false;
 }
 
-/* The tracker's list may be from before its author shared a new version. */
-static void replace_older(struct catalog *k, const struct catalog_file *newer)
+void catalog_end_offers(struct catalog *k)
 {
-    if (!is_by_author(person_of(newer->by)->member, newer->signer)) {
-        return;
+    size_t i = k->has_offers ? k->totals.files : 0;
+
+    k->has_offers = false;
+    while (i-- > 0) {
+        struct catalog_file *f = k->files[i];
+
+        if (f->is_nearby && (!f->is_offered || f->is_outdated)) {
+            drop_file(k, f);
+            continue;
+        }
+        if (f->is_replaced != f->is_outdated) {
+            set_replaced(k, f, f->is_outdated);
+        }
+        if (f->told_seeders != f->near_seeders ||
+            f->told_leechers != f->near_leechers) {
+            f->told_seeders = f->near_seeders;
+            f->told_leechers = f->near_leechers;
+            enqueue(k, CATALOG_FOR_SCREEN, f);
+        }
+        k->has_offers |=
+            f->is_offered || f->near_seeders + f->near_leechers > 0;
     }
-    for (struct catalog_file *f = first_named(k, newer->name); f != NULL;
-         f = next_named(f)) {
-        if (!f->is_nearby && f->by == newer->by && f->serial < newer->serial) {
-            set_replaced(k, f, true);
+}
+
+/* The serial is remembered, so that the older version does not pass for the
+ * newest when the holders of this one go. */
+static void replace(struct catalog *k, struct catalog_file *older,
+                    const struct catalog_file *newer)
+{
+    if (older->by == newer->by && older->serial < newer->serial &&
+        newer->is_nearby && newer->is_offered &&
+        is_by_author(person_of(newer->by)->member, newer->signer)) {
+        const struct listing l = catalog_listing(newer);
+
+        older->is_outdated = true;
+        if (l.serial > serials_newest(k->seen, &l)) {
+            catalog_note(k, &l, false);
         }
     }
+}
+
+/* `f` has its hash, or is NULL. The first offer of a hash gives the listing. */
+static struct catalog_file *add_offer(struct catalog *k, struct catalog_file *f,
+                                      const struct catalog_offer *o)
+{
+    const struct listing *l = &o->listing;
+    struct catalog_row row = {.file = *o, .check = CATALOG_SIGNED};
+
+    if (listing_state(l, k->roster) != LISTING_COUNTS ||
+        catalog_is_gone(k, l)) {
+        return NULL;
+    }
+    if (f != NULL && !has_listing(f, l)) {
+        drop_file(k, f);
+        f = NULL;
+    }
+    if (f == NULL) {
+        row.time = l->serial <= UINT32_MAX ? (int64_t)l->serial : 0;
+        find_predecessor(k, &row);
+        f = add_file(k, &row, true);
+    }
+    for (struct catalog_file *other = first_named(k, l->name);
+         f != NULL && other != NULL; other = next_named(other)) {
+        f->is_offered = true;
+        replace(k, other, f);
+        replace(k, f, other);
+    }
+    return f;
 }
 
 void catalog_put_offer(struct catalog *k, const struct catalog_offer *o)
 {
-    const struct listing *l = &o->listing;
-    struct catalog_file *f = get(k, l->hash);
+    struct catalog_file *f = get(k, o->listing.hash);
 
     k->has_offers = true;
-    if (f == NULL && listing_state(l, k->roster) == LISTING_COUNTS &&
-        !catalog_is_gone(k, l)) {
-        struct catalog_row row = {.file = *o, .check = CATALOG_SIGNED};
-
-        row.time = l->serial <= UINT32_MAX ? (int64_t)l->serial : 0;
-        if ((f = add_file(k, &row, true)) != NULL) {
-            replace_older(k, f);
-        }
-    } else if (f != NULL) {
-        catalog_checked(k, l, true);
+    if (f == NULL || (f->is_nearby && !f->is_offered)) {
+        f = add_offer(k, f, o);
+    } else {
+        catalog_checked(k, &o->listing, true);
     }
     if (f != NULL) {
         f->near_seeders += o->has_all;
         f->near_leechers += !o->has_all;
-        enqueue(k, CATALOG_FOR_SCREEN, f);
     }
 }
 

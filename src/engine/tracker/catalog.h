@@ -52,17 +52,21 @@ struct catalog_file {
     uint32_t seeders, leechers, piece_count, piece_length, files;
     uint32_t added; /* files more than the last version that was noted here */
     struct catalog_copies copies;
-    uint16_t near_seeders, near_leechers; /* by the offers of the LAN */
+    uint16_t near_seeders, near_leechers; /* by the offers of members */
+    uint16_t told_seeders, told_leechers; /* the same, as readers know it */
     uint8_t check;                        /* enum catalog_check */
     uint8_t queues;                       /* a bit for each that it is in */
     bool is_directory : 1;
-    bool is_version : 1;  /* it replaced one that was listed here */
-    bool is_listed : 1;   /* while a whole list is taken */
-    bool is_nearby : 1;   /* somebody in the LAN has it; no tracker said so */
-    bool is_replaced : 1; /* by a newer version in the LAN */
-    bool is_new : 1;      /* catalog_set_new() */
-    bool is_noted : 1;    /* catalog_set_new() was called, or it is restored */
-    bool is_dropped : 1;  /* only queues still have it */
+    bool is_version : 1;   /* it replaced one that was listed here */
+    bool is_listed : 1;    /* while a whole list is taken */
+    bool is_nearby : 1;    /* a member offers it; no tracker said so */
+    bool is_replaced : 1;  /* by a newer version that is offered */
+    bool was_replaced : 1; /* since the catalog was loaded */
+    bool is_offered : 1;   /* since catalog_begin_offers(); */
+    bool is_outdated : 1;  /* a newer version is */
+    bool is_new : 1;       /* catalog_set_new() */
+    bool is_noted : 1;     /* catalog_set_new() was called, or it is restored */
+    bool is_dropped : 1;   /* only queues still have it */
     char hash[CARD_HASH_SIZE];
     char name[];
 };
@@ -86,7 +90,7 @@ enum catalog_reader {
     CATALOG_READERS
 };
 
-/* A file that a computer in the LAN holds. */
+/* A file that a member's computer holds. */
 struct catalog_offer {
     struct listing listing;
     uint32_t piece_count, piece_length, files;
@@ -125,9 +129,11 @@ void catalog_put_counts(struct catalog *k, json_t *page_or_notice);
 void catalog_reserve(struct catalog *k, uint64_t count);
 bool catalog_restore(struct catalog *k, const struct catalog_row *row);
 
-/* While the tracker is away: forget what the LAN held, and add what it holds
- * now, with signatures that are checked. The tracker's next list ends it. */
-void catalog_clear_offers(struct catalog *k);
+/* While the tracker is away: all that members hold now, with signatures that
+ * are checked. Readers get only what differs from the last time. The tracker's
+ * next list ends the offers. */
+void catalog_begin_offers(struct catalog *k);
+void catalog_end_offers(struct catalog *k);
 void catalog_put_offer(struct catalog *k, const struct catalog_offer *o);
 
 /* Is it known here to be withdrawn or replaced? No offer brings it back. */

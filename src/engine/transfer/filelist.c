@@ -28,7 +28,10 @@
 #include "util/text.h"
 #include "util/units.h"
 
-enum { NOTICES_MAX = 1000 /* that wait for a worker; then the loop does */ };
+enum {
+    NOTICES_MAX = 1000, /* that wait for a worker; then the loop does */
+    GATHER_PER_MS = 10, /* files that make the pause 1 ms longer */
+};
 
 /* Of one name of a group; it stays until the end. */
 struct group_list {
@@ -155,7 +158,8 @@ static void on_gathered(void *arg)
     if (groupfiles_must_wait(&s->files)) {
         timer_start(s->gathering, FILELIST_GATHER_MS);
     } else if (!listround_turn_to_neighbours(s->round) &&
-               (s->files.core->is_watched || map_count(s->news) > 0)) {
+               (s->files.core->is_watched || map_count(s->news) > 0 ||
+                s->files.is_nearby || groupfiles_has_neighbours(&s->files))) {
         groupfiles_take_offers(&s->files);
     }
 }
@@ -323,7 +327,7 @@ void filelist_warn_if_old(struct filelist *f, const char *group,
     if (s->is_confirmed) {
         return;
     }
-    if (s->head.time != 0) {
+    if (s->head.time != 0 && !(s->is_nearby && groupfiles_has_neighbours(s))) {
         core_warn(f->core, request, "old_list", group,
                   _("The tracker of %s does not answer; its list of files is "
                     "the one stored on %s at %s (%s)"),
@@ -332,8 +336,8 @@ void filelist_warn_if_old(struct filelist *f, const char *group,
                   route_absence(f->core, group));
     } else {
         core_warn(f->core, request, "old_list", group,
-                  _("The tracker of %s is unreachable; files that nobody in "
-                    "this network has may be missing (%s)"),
+                  _("The tracker of %s is unreachable; files that no reachable "
+                    "member has may be missing (%s)"),
                   group, route_absence(f->core, group));
     }
 }
@@ -525,7 +529,12 @@ void filelist_hear(struct filelist *f, const char *group,
         add_news(s, fresh->hash);
     }
     if (!timer_is_running(s->gathering)) {
-        timer_start(s->gathering, FILELIST_GATHER_MS);
+        const struct catalog *k = s->files.catalog;
+
+        timer_start(
+            s->gathering,
+            FILELIST_GATHER_MS +
+                (k != NULL ? catalog_totals(k)->files / GATHER_PER_MS : 0));
     }
 }
 
@@ -555,7 +564,7 @@ static const struct index_row *whole_row(const struct groupfiles *s,
     return row != NULL && transfer_row_is_whole(row) ? row : NULL;
 }
 
-/* Others are online only as far as the tracker or the LAN says so now. */
+/* Others are online only as far as the tracker or members say so now. */
 static uint32_t copies_online(const struct groupfiles *s,
                               const struct catalog_file *f)
 {
@@ -673,7 +682,8 @@ static unsigned count_older(struct group_list *s)
     size_t cursor = 0;
 
     while ((f = catalog_next(k, &cursor)) != NULL) {
-        count += f->publisher != NULL && catalog_file_is_older(f);
+        count += f->publisher != NULL && !f->was_replaced &&
+                 catalog_file_is_older(f);
     }
     s->files.may_have_older = false;
     return count;

@@ -125,7 +125,7 @@ void filelist_follow(struct filelist *f, const char *group);
 
 /* ---- While the tracker is away ------------------------------------------- */
 
-/* Members in the LAN stand in for it, for all questions but FILELIST_HELD. */
+/* Members stand in for it, for all questions but FILELIST_HELD. */
 void filelist_set_neighbours(struct filelist *f,
                              const struct groupfiles_neighbours *ops,
                              void *arg); /* NULL: none */
