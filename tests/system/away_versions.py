@@ -3,6 +3,7 @@
 """New versions and following go on while the tracker is away, and it catches up.
 Alice shares, Bob follows, Carol downloads by hand, and Dave is elsewhere."""
 import os
+import subprocess
 
 import clientlib
 import netlab
@@ -146,21 +147,35 @@ def back(lab, alice, bob, dave, kept):
           'versions go on through the tracker')
 
 
-def again(lab, alice, bob, dave):
+def again(lab, alice, bob, carol, dave):
     """Alice shares once more before the tracker has the version before."""
     dave.do('download_file lab notes')
     lab.tracker.kill()
     share(alice, 'album/a', 'away again')
     share(alice, 'notes', 3)
     follows(bob, alice, 'album/a', 'notes')
-    for one in alice, bob:
-        one.stop()
+    bob.stop()
+    share(alice, 'late', 1)
+    wait_for(lambda: 'late' in dict(listed(carol)), 'one more offer')
+    clientlib.freeze(alice.process)
+    with subprocess.Popen(carol.prefix + [
+            clientlib.BUILD + '/p2ptui', '--config', lab.config, '--state-dir', carol.state,
+            '-c', 'download_file lab late %s/' % carol.home]) as command:
+        try:
+            wait_for(lambda: carol.transfer('late'), 'the order to be kept')
+        finally:
+            alice.kill()
+    check(command.returncode != 0, 'the only holder goes before a download begins')
     lab.tracker.start()
-    wait_for(lambda: listed(dave, 'fresh'), 'Dave to be back')
+    wait_for(lambda: listed(dave, 'fresh') and listed(carol, 'fresh'), 'the tracker to be back')
+    wait_for(lambda: carol.transfer('late')['cause'] == 'no_holder',
+             'the order to wait for a holder')
     alice.start()
     share(alice, 'album/a', 'at once')
     bob.start()
     follows(bob, alice, 'album/a')
+    arrives(carol.home + '/late', alice.home + '/late')
+    print('ok: an order outlasts a list that lacks its file')
     agree(alice, dave)
     dave.do('download_file lab notes')
     check(sha256(dave.home + '/notes') == sha256(alice.home + '/notes') and
@@ -181,7 +196,7 @@ def main():
         kept = holder_goes(alice, bob, carol)
         dave.start()
         back(lab, alice, bob, dave, kept)
-        again(lab, alice, bob, dave)
+        again(lab, alice, bob, carol, dave)
 
 
 clientlib.run(main)

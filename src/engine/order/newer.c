@@ -8,15 +8,12 @@
 
 #include "engine/core/core.h"
 #include "engine/disk/disk.h"
-#include "engine/group/group.h"
 #include "engine/index/index.h"
 #include "engine/order/inquiry.h"
-#include "engine/order/orders.h"
 #include "engine/store/item.h"
 #include "engine/tracker/catalog.h"
 #include "engine/tracker/profile.h"
 #include "engine/transfer/filelist.h"
-#include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_update.h"
 #include "engine/update/diff.h"
 #include "net/loop.h"
@@ -220,39 +217,14 @@ static struct index_row *find_held(struct index *x, const char *group,
     return held;
 }
 
-/* What the tracker's notice of a new version does, for one that members tell.
- */
-static void end_older(struct core *c, const char *group,
-                      const struct catalog_file *f)
-{
-    const struct listing l = catalog_listing(f);
-    struct index_row *row, *next = index_named(c->index, l.name, NULL);
-    uint8_t hash[INDEX_HASH];
-
-    while ((row = next) != NULL) {
-        next = index_named(c->index, l.name, row);
-        if (row->serial < l.serial && !row->is_original &&
-            strcmp(row->by, l.by) == 0 && strcmp(row->group_id, l.group) == 0 &&
-            row != index_listed(c->index, &l) &&
-            listing_is_by_author(&l, group_roster(group_find(c, group)))) {
-            memcpy(hash, row->hash, sizeof hash);
-            orders_unpublished(c, hash);
-            transfer_unpublished(c, hash, NULL, true);
-        }
-    }
-}
-
 void newer_note(struct newer *n, const char *group,
                 const struct catalog_file *f, struct row_file *row)
 {
-    struct index_row *held;
-    struct estimate *e;
+    struct index_row *held =
+        f->is_dropped ? NULL : find_held(n->core->index, group, f);
+    struct estimate *e =
+        held != NULL ? map_get(n->by_held, held->hash, INDEX_HASH) : NULL;
 
-    if (row == NULL && f->is_nearby && f->publisher != NULL) {
-        end_older(n->core, group, f);
-    }
-    held = f->is_dropped ? NULL : find_held(n->core->index, group, f);
-    e = held != NULL ? map_get(n->by_held, held->hash, INDEX_HASH) : NULL;
     if (held == NULL) {
         return;
     }

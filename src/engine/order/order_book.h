@@ -79,8 +79,9 @@ struct order {
     char *detail;     /* of the cause, or NULL */
     uint64_t request; /* a command that waits; running: also our own; or 0 */
     struct order_attempt *attempt;
-    bool is_usual;  /* nobody asked for this place */
-    bool is_pinned; /* this version, not the newest */
+    bool is_usual;    /* nobody asked for this place */
+    bool is_pinned;   /* this version, not the newest */
+    bool is_unlisted; /* only members have told of it */
     bool is_sequential;
     bool is_followed; /* as in struct order_wish */
     bool is_stored;   /* in profile.db and `by_hash` */

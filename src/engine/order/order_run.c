@@ -10,6 +10,7 @@
 #include "engine/core/inflight.h"
 #include "engine/disk/naming.h"
 #include "engine/group/group.h"
+#include "engine/group/route.h"
 #include "engine/index/index.h"
 #include "engine/order/inquiry.h"
 #include "engine/order/order_decide.h"
@@ -767,7 +768,13 @@ static void take_list(struct order *o, const struct catalog *k, struct err *e)
 
         o->is_pinned |= listing_name_in(o->name) != o->name &&
                         strncmp(o->name, f->hash, LISTING_HASH_SHORT) == 0;
+        o->is_unlisted = f->is_nearby;
         set_version(o, &l, f->publisher);
+    } else if (k != NULL && o->by != NULL && o->request == 0 &&
+               (o->is_unlisted || !route_is_open(core_of(o), o->group))) {
+        /* It is not withdrawn: its holders are off, or have yet to list it. */
+        defer(o, o->is_unlisted ? ORDER_NO_HOLDER : ORDER_NO_TRACKER);
+        return;
     }
     examine(o);
 }
@@ -808,7 +815,9 @@ static void ask_list(struct order *o)
 {
     struct filelist *files = core_of(o)->files;
 
-    if (o->request == 0 && filelist_is_current(files, o->group)) {
+    if (o->request == 0 &&
+        (filelist_is_current(files, o->group) ||
+         (o->is_unlisted && filelist_has_neighbours(files, o->group)))) {
         filelist_ask_stored(files, o->group, o->name, on_list, await(o, false));
     } else {
         filelist_ask(files, o->group, o->name, on_list, await(o, true));

@@ -5,12 +5,15 @@
 
 #include <stdlib.h>
 
+#include "engine/group/group.h"
+#include "engine/index/index.h"
 #include "engine/order/newer.h"
 #include "engine/order/order_run.h"
 #include "engine/order/order_target.h"
 #include "engine/order/order_window.h"
 #include "engine/place/places.h"
 #include "engine/tracker/catalog.h"
+#include "engine/transfer/transfer.h"
 #include "net/loop.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -59,6 +62,7 @@ int orders_enqueue(struct core *c, const struct order_wish *w,
     struct order *o = order_of(c, w);
     struct listing l = catalog_listing(f);
 
+    o->is_unlisted = f->is_nearby;
     order_book_bind(o, &l);
     order_book_make_ready(o);
     if (!order_book_keep(o, e) && e->code != 0) {
@@ -167,9 +171,34 @@ void orders_user_changed(struct core *c)
 
 /* ---- Life --------------------------------------------------------------- */
 
+/* What the tracker's notice of a new version does, for one that members tell.
+ */
+static void end_older(struct core *c, const char *group,
+                      const struct catalog_file *f)
+{
+    const struct listing l = catalog_listing(f);
+    struct index_row *row, *next = index_named(c->index, l.name, NULL);
+    uint8_t hash[INDEX_HASH];
+
+    while ((row = next) != NULL) {
+        next = index_named(c->index, l.name, row);
+        if (row->serial < l.serial && !row->is_original &&
+            strcmp(row->by, l.by) == 0 && strcmp(row->group_id, l.group) == 0 &&
+            row != index_listed(c->index, &l) &&
+            listing_is_by_author(&l, group_roster(group_find(c, group)))) {
+            memcpy(hash, row->hash, sizeof hash);
+            orders_unpublished(c, hash);
+            transfer_unpublished(c, hash, NULL, true);
+        }
+    }
+}
+
 static void note_file(struct core *c, const char *group,
                       const struct catalog_file *f, struct row_file *row)
 {
+    if (row == NULL && f->is_nearby && f->publisher != NULL) {
+        end_older(c, group, f);
+    }
     newer_note(order_book_of(c)->newer, group, f, row);
 }
 
