@@ -14,6 +14,7 @@
 #include "engine/group/certify.h"
 #include "engine/group/group.h"
 #include "engine/group/route.h"
+#include "engine/host/hostcmd.h"
 #include "engine/index/index.h"
 #include "engine/mirror/mirrors.h"
 #include "engine/order/orders.h"
@@ -91,11 +92,18 @@ static void on_group_changed(struct core *c, json_t *params)
     grouplist_refresh(c->lists);
 }
 
+static void on_hosts(struct core *c, json_t *params)
+{
+    (void)params;
+    hostcmd_offers_changed(c->host);
+}
+
 /* Who came and left. */
 static void on_presence(struct core *c, json_t *params)
 {
     grouplist_presence(c->lists, params);
     newscmd_presence(c->news, params);
+    hostcmd_offers_changed(c->host);
 }
 
 /* By the operator, who can end what his tracker does for a group, but not the
@@ -165,6 +173,7 @@ static const struct {
     {"group.rejected", on_rejected},
     {"group.changed", on_group_changed},
     {"group.presence", on_presence}, /* of its members */
+    {"group.hosts", on_hosts},
     {"group.deleted", on_deleted},
     {"group.certified", on_certified},
     {"item.published", on_published},
@@ -177,7 +186,7 @@ static const struct {
 
 static bool is_costly(size_t i)
 {
-    return pushes[i].handle == on_requested ||
+    return pushes[i].handle == on_requested || pushes[i].handle == on_hosts ||
            pushes[i].handle == copywait_asked ||
            pushes[i].handle == on_rejected || pushes[i].handle == on_certified;
 }

@@ -145,6 +145,22 @@ class Host:
         self.has_ipv6 = False
         return self
 
+    def pretend(self, directory, battery=False, uptime=60, sleeps=0):
+        """What its programs read of power and uptime; `directory` takes the files."""
+        files = {'uptime': '%d.00 0.00' % uptime,
+                 'sys/power/suspend_stats/success': sleeps,
+                 'sys/class/power_supply/mouse/type': 'Battery',
+                 'sys/class/power_supply/mouse/scope': 'Device',
+                 'sys/class/power_supply/main/type': 'Battery' if battery else 'Mains',
+                 'run': 'mount --bind {0}/sys /sys && mount --bind {0}/uptime /proc/uptime'
+                        ' && exec "$@"'.format(directory)}
+        for name, text in files.items():
+            os.makedirs(os.path.dirname(os.path.join(directory, name)), exist_ok=True)
+            with open(os.path.join(directory, name), 'w') as f:
+                print(text, file=f)
+        self.prefix = ['ip', 'netns', 'exec', self.space, 'sh', os.path.join(directory, 'run')]
+        return self
+
     def move(self, number):
         """Another address in the same home, as routers give after a while."""
         net, _ = self.address.rsplit('.', 1)

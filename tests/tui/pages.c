@@ -48,6 +48,7 @@ static const struct scene {
     {"ended", MEMBER, "!", "invitations_ended"},
     {"changed", LOGGED_OUT, "", "password_changed"},
     {"changed-gone", LOGGED_OUT, "g", "password_changed"},
+    {"move", MEMBER, "!", "better_host"},
     {"owner", MEMBER, "!", "one_owner"},
     {NULL, NEW, NULL, NULL},
 };
@@ -77,7 +78,8 @@ static void warn(struct stage *s, const char *word)
     e = fixture_group_notice(NOTICE_WARNING, 0,
                              word[0] == '\0' ? "bob is in." : "t2.lab is new.");
     e->warning = mem_strdup(word);
-    e->user = mem_strdup(word[0] == '\0' ? "bob" : NULL);
+    e->user = mem_strdup(
+        word[0] == '\0' || strcmp(word, "better_host") == 0 ? "bob" : NULL);
     stage_post(s, e);
 }
 

@@ -90,6 +90,7 @@ static const struct {
     {"group.reject", "nnnnnnyyn", "\"user\":\"pending\""},
     {"group.leave", "nnynyyyyn", ""},
     {"group.members", "nnnnyyyyn", ""},
+    {"group.hosts", "nnnnyyyyn", "\"offer\":\"x\""},
     {"group.certificate", "nnnnyyyyn", ""},
     {"group.certify", "nnnnyyyyn", "\"certificates\":[]"},
     {"item.publish", "nnnnnyyyn", "\"name\":\"x\",\"info\":\"eA==\""},

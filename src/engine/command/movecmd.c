@@ -3,16 +3,94 @@
 
 #include "engine/command/movecmd.h"
 
+#include <stdlib.h>
 #include <string.h>
 
+#include "crypto/pubkey.h"
 #include "engine/command/errand.h"
 #include "engine/command/trackercmd.h"
 #include "engine/core/login.h"
 #include "engine/tracker/entries.h"
+#include "engine/tracker/profile.h"
 #include "engine/transfer/upkeep.h"
 #include "trust/history.h"
 #include "util/hex.h"
 #include "util/intl.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+/* ---- Trackers that members offer ----------------------------------------- */
+
+#define OFFER_TEXT "p2p host 1\n%s\n" /* what is signed, with the line */
+
+char *movecmd_sign_offer(const struct core *c, const struct invitation *own)
+{
+    char line[INVITATION_MAX], signature[PUBKEY_SIGNATURE_MAX];
+    char *text;
+
+    invitation_write(own, line);
+    text = mem_printf(OFFER_TEXT, line);
+    pubkey_sign(profile_key(c->profile), text, strlen(text), signature);
+    free(text);
+    return mem_printf("%s %s", line, signature);
+}
+
+static bool read_offer(const char *offer, const struct roster_member *by,
+                       char line[INVITATION_MAX])
+{
+    size_t length = strcspn(offer, " ");
+    bool is_signed;
+    char *text;
+
+    if (offer[length] != ' ' || length >= INVITATION_MAX) {
+        return false;
+    }
+    snprintf(line, INVITATION_MAX, "%.*s", (int)length, offer);
+    text = mem_printf(OFFER_TEXT, line);
+    is_signed =
+        pubkey_check(by->card.key, text, strlen(text), offer + length + 1);
+    free(text);
+    return is_signed;
+}
+
+/* Else the move would cut off the members who come from further away. */
+static bool reaches_members(const struct roster *r, const char *line)
+{
+    const char *address = r->place.addresses[0];
+    struct invitation to;
+    struct contact now;
+
+    return invitation_find(line, &to, NULL) == 0 && to.is_tracker &&
+           (address == NULL || contact_parse_tracker(address, &now, NULL) < 0 ||
+            invitation_reach(&to) >= invitation_scope(now.host));
+}
+
+const struct roster_member *movecmd_find_offer(const struct group *g,
+                                               json_t *answer, const char *name,
+                                               char line[INVITATION_MAX])
+{
+    const struct roster *r = group_roster(g);
+    json_t *offers = json_object_get(answer, "offers");
+
+    for (uint32_t i = 0; i < r->member_count; i++) {
+        const struct roster_member *m = &r->members[i];
+        const char *offer =
+            json_string_value(json_object_get(offers, m->card.id));
+
+        if (offer != NULL && (name == NULL || text_equal(name, m->card.name)) &&
+            read_offer(offer, m, line) && reaches_members(r, line)) {
+            return m;
+        }
+    }
+    return NULL;
+}
+
+bool movecmd_is_declined(const struct group *g)
+{
+    return group_note(g, "host", "declined") != NULL;
+}
+
+/* ---- The move ------------------------------------------------------------ */
 
 static void tell_moved(struct errand *e)
 {
@@ -55,16 +133,22 @@ static int read_target(const struct errand *e, struct invitation *out,
     return contact_parse_tracker(text, out->trackers, err);
 }
 
+static bool is_own(const struct errand *e, const char *pin)
+{
+    char own[2 * INVITATION_HALF + 1];
+
+    hex_encode(e->line.pin, sizeof e->line.pin, own);
+    return strncmp(pin, own, strlen(own)) == 0;
+}
+
 static void sign(struct errand *e)
 {
     char addresses[INVITATION_HOSTS][CONTACT_HOST_MAX + 16];
     struct act_order order = {.act = ENTRY_MEET,
                               .argument = {e->pin},
                               .refuge = e->trouble.code != 0 ? e->pin : NULL};
-    char own[2 * INVITATION_HALF + 1];
 
-    hex_encode(e->line.pin, sizeof e->line.pin, own);
-    if (strncmp(e->pin, own, strlen(own)) != 0) {
+    if (!is_own(e, e->pin)) {
         (void)read_target(e, &e->line, NULL);
     }
     for (int i = 0; i < e->line.tracker_count; i++) {
@@ -113,22 +197,71 @@ static void log_in(struct errand *e)
     login_ensure(e->core, e->pin, e->command, on_account, e);
 }
 
-static void find_tracker(struct errand *e)
+static void on_visited(void *arg, int code, const char *text)
+{
+    struct errand *e = arg;
+
+    if (code != 0 && code != P2P_ECANCELED && e->person.name[0] != '\0') {
+        errand_end(e, code,
+                   _("%s offers no tracker that the group can reach now, and "
+                     "no tracker of that name answers"),
+                   e->person.name);
+    } else {
+        errand_resume(e, code, text);
+    }
+}
+
+static void visit(struct errand *e)
 {
     struct invitation to;
     struct err err = {0};
 
-    if (!errand_may(e, ROSTER_ADMIN)) {
-        return;
-    }
     e->next = log_in;
     if (read_target(e, &to, &err) < 0) {
         errand_fail(e, err.code, err.text);
     } else if (contact_is_line(e->command->text)) {
         trackercmd_visit(e->core, &to, e->pin, errand_resume, e);
     } else {
-        trackercmd_visit_address(e->core, to.trackers, e->pin, errand_resume,
-                                 e);
+        trackercmd_visit_address(e->core, to.trackers, e->pin, on_visited, e);
+    }
+}
+
+/* Without an offer the name is that of a host, which may be the same. */
+static void on_offers(void *arg, int code, const char *text, json_t *result)
+{
+    struct errand *e = arg;
+    const struct group *g = group_find_id(e->core, e->group_id);
+    char line[INVITATION_MAX];
+
+    (void)text;
+    if (code == 0 && g != NULL &&
+        movecmd_find_offer(g, result, e->person.name, line) != NULL) {
+        mem_set_string(&e->command->text, line);
+    }
+    errand_go_on(e);
+}
+
+static void find_tracker(struct errand *e)
+{
+    const struct roster *r = group_roster(e->group);
+    const char *name = e->command->text;
+    const struct roster_member *m =
+        name != NULL ? roster_find_name(r, name) : NULL;
+
+    if (!errand_may(e, ROSTER_ADMIN)) {
+        return;
+    }
+    if (m == NULL || e->trouble.code != 0 ||
+        session_pin_of(e->core->session, name) != NULL) {
+        visit(e);
+    } else if (m == group_me(e->group) && is_own(e, group_pin(e->group))) {
+        group_set_note(e->group, "host", "declined", "yes");
+        errand_end(e, 0, _("%s stays on this computer."), e->command->group);
+    } else {
+        e->person = m->card;
+        e->next = visit;
+        session_call_to(e->core->session, e->pin, "group.hosts",
+                        json_pack("{s:s}", "group", r->name), on_offers, e);
     }
 }
 

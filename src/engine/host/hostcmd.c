@@ -16,6 +16,7 @@
 #include "engine/host/hostfiles.h"
 #include "engine/host/hosting.h"
 #include "engine/host/hostnews.h"
+#include "engine/host/hostoffer.h"
 #include "engine/tracker/session.h"
 #include "net/loop.h"
 #include "net/readable.h"
@@ -50,6 +51,7 @@ struct hostjob {
 struct hostcmd {
     struct core *core;
     struct hosting *hosting;
+    struct hostoffer *offer;
     char warned[INVITATION_MAX]; /* the line of the last warning */
     bool has_told_relay;
     LIST_HEAD(, hostjob) jobs;
@@ -166,6 +168,7 @@ void hostcmd_tell_group(struct hostcmd *h, struct group *g)
     char addresses[INVITATION_HOSTS][CONTACT_HOST_MAX + 16];
     struct act_order order = {.act = ENTRY_MEET, .argument = {pin}};
 
+    hostoffer_look(h->offer, g);
     if (n == NULL || hosting_is_asking(h->hosting) ||
         n->reach == HOSTNEWS_COMPUTER || group_me(g)->role < ROSTER_ADMIN) {
         return;
@@ -186,6 +189,11 @@ void hostcmd_tell_group(struct hostcmd *h, struct group *g)
         warn_of_change(h, n);
     }
     act_start(g, &order, NULL, NULL); /* unless it says so already */
+}
+
+void hostcmd_offers_changed(struct hostcmd *h)
+{
+    hostoffer_refresh(h->offer);
 }
 
 static void report_running(struct hostcmd *h)
@@ -254,6 +262,7 @@ static void describe(struct hostjob *j)
     }
     dir = hostfiles_dir(j->core);
     hostnews_describe(hosting_news(hosting), dir, &rows);
+    hostoffer_describe(j->core->host->offer, &rows);
     core_reply_rows(j->core, j->command->request, &rows);
     free(dir);
     job_free(j);
@@ -431,6 +440,7 @@ struct hostcmd *hostcmd_new(struct core *c)
 
     h->core = c;
     h->hosting = hosting_new(c, on_news, h);
+    h->offer = hostoffer_new(c, h->hosting);
     return h;
 }
 
@@ -468,6 +478,7 @@ void hostcmd_cancel_all(struct hostcmd *h)
 void hostcmd_free(struct hostcmd *h)
 {
     hostcmd_cancel_all(h);
+    hostoffer_free(h->offer);
     hosting_free(h->hosting);
     free(h);
 }

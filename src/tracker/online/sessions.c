@@ -176,6 +176,7 @@ bool sessions_log_out(struct sessions *t, struct client_session *s)
     s->is_logged_in = false;
     s->user_id[0] = '\0';
     s->user[0] = '\0';
+    mem_set_string(&s->offer, NULL);
     t->anonymous++;
     tell_login(t, s);
     return was_last;

@@ -36,6 +36,7 @@ struct client_session {
     char user[65];
     char key[PUBKEY_SIZE];                     /* of its certificate, or "" */
     char watched[SESSIONS_WATCHES][RECORD_ID]; /* the newest first; or "" */
+    char *offer; /* of group.hosts, owned; or NULL */
     bool has_announced;
     bool is_ending;         /* sessions_trim() has chosen it */
     struct ratelimit meets; /* calls of reach.* */

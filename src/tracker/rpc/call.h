@@ -77,6 +77,7 @@ struct rpc {
     struct notify *notify;
     const char *owner; /* as in struct tracker_setup; NULL is like "" */
     bool relays_for_owner_only;
+    bool is_on_laptop;  /* says the owner */
     char pin[65];       /* of the tracker, hex */
     int64_t started_ms; /* monotonic */
     int64_t cert_until; /* end of the own certificate, since 1970 */

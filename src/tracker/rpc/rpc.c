@@ -78,6 +78,7 @@ static const struct method methods[] = {
     WRITE("group.reject", GROUP, ADMIN, REJECT, rpc_group_reject),
     WRITE("group.leave", GROUP, PENDING, LEAVE, rpc_group_leave),
     READ("group.members", GROUP, READER, rpc_group_members),
+    READ("group.hosts", GROUP, READER, rpc_group_hosts),
     READ("group.certificate", GROUP, READER, rpc_certificate_get),
     WRITE("group.certify", GROUP, READER, CERTIFY, rpc_certificate_put),
     {{"item.publish", RPC_GROUP, ROLE_MEMBER, MUTATION_PUBLISH, true},

@@ -18,7 +18,9 @@
 #include "wire/jsonrpc.h"
 
 enum {
-    COMMON_MAX = 16, /* groups in common that are named */
+    COMMON_MAX = 16,  /* groups in common that are named */
+    OFFER_MAX = 1300, /* bytes of a tracker's line with its signature */
+    OFFERS_MAX = 16,  /* in an answer */
 };
 
 /* ---- Asking to join ----- ------------------------------------------------ */
@@ -236,6 +238,59 @@ int rpc_group_members(struct call *c, json_t **result)
         json_array_append_new(list, notify_member(c->rpc->notify, m));
     }
     *result = json_pack("{s:o}", "members", list);
+    return 0;
+}
+
+/* ---- Other hosts --------------------------------------------------------- */
+
+static void add_offers(const struct call *c, json_t *offers)
+{
+    const struct record_member *m;
+    size_t cursor = 0;
+
+    while (json_object_size(offers) < OFFERS_MAX &&
+           (m = registry_group_next(c->rpc->registry, c->group->id,
+                                    RECORD_MEMBER, &cursor))) {
+        const struct client_session *s =
+            sessions_of_user(c->rpc->sessions, m->user_id);
+
+        for (; s != NULL; s = sessions_next_of_user(s)) {
+            if (s->offer != NULL && s->offer[0] != '\0') {
+                json_object_set_new(offers, m->user_id, json_string(s->offer));
+            }
+        }
+    }
+}
+
+int rpc_group_hosts(struct call *c, json_t **result)
+{
+    static const char notice[] =
+        "{\"jsonrpc\":\"2.0\",\"method\":\"group.hosts\",\"params\":{}}\n";
+    struct rpc *r = c->rpc;
+    struct client_session *s = c->session;
+    const char *offer = NULL;
+    bool is_laptop = false;
+    json_t *offers;
+
+    if (jsonrpc_get_text(c->params, "offer", false, OFFER_MAX, &offer,
+                         &c->error) < 0 ||
+        jsonrpc_get_bool(c->params, "laptop", &is_laptop, &c->error) < 0) {
+        return c->error.code;
+    }
+    r->is_on_laptop |= is_laptop && text_equal(s->user_id, r->owner);
+    if (offer != NULL && !text_equal(offer, s->offer)) {
+        mem_set_string(&s->offer, offer);
+        if (r->owner != NULL &&
+            registry_member(r->registry, c->group->id, r->owner) != NULL) {
+            sessions_send_user(r->sessions, r->owner, notice, strlen(notice));
+        }
+    }
+    offers = json_object();
+    if (c->role >= ROLE_ADMIN) {
+        add_offers(c, offers);
+    }
+    *result = json_pack("{s:b, s:o}", "laptop", (int)r->is_on_laptop, "offers",
+                        offers);
     return 0;
 }
 

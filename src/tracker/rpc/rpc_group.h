@@ -11,6 +11,7 @@ struct call;
 int rpc_group_list(struct call *c, json_t **result);
 int rpc_group_join(struct call *c, json_t **result);
 int rpc_group_requests(struct call *c, json_t **result);
+int rpc_group_hosts(struct call *c, json_t **result);
 int rpc_group_reject(struct call *c, json_t **result);
 int rpc_group_leave(struct call *c, json_t **result);
 int rpc_group_members(struct call *c, json_t **result);

@@ -653,6 +653,12 @@ static void refresh_all(struct ui *ui, const struct ui_request *r)
     refresh_members(ui, r);
 }
 
+static void end_offer(struct ui *ui, const struct ui_request *r)
+{
+    model_end_concern(&ui->model, CONCERN_MOVE);
+    refresh_all(ui, r);
+}
+
 static void offer_invitations(struct ui *ui, const struct ui_request *r)
 {
     refresh_all(ui, r);
@@ -784,7 +790,7 @@ static const struct action rows[] = {
      N_("move a group to another tracker; its members follow"),
      ACTION_ANYWHERE, COMMAND_MOVE_GROUP, .group_in_use = true, .offline = true,
      .roles = DECIDES, .why_not = why_not_inside, .form = move_group,
-     .after = refresh_all},
+     .after = end_offer},
     {"group.history", ACTION_MENU_GROUP, N_("History"), "H", NULL,
      "history", NULL, "GROUP",
      N_("show who joined and left, and who decided it"),

@@ -270,6 +270,62 @@ static bool relay_key(struct page *p, int key)
     return true;
 }
 
+/* ---- A member could host the group -------------------------------------- */
+
+static const struct page_line move_lines[] = {
+    {.kind = PAGE_TEXT, N_("^Move {group} to {user}'s computer?^")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("Its tracker runs on this laptop. While the laptop is off, nobody can "
+        "join, and members may not find each other. {user}'s computer is "
+        "always on, and runs a tracker, too.")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("Move it. Members follow, and roles stay."),
+     .keys = "^m^",
+     .when = "!locked"},
+    {.kind = PAGE_TEXT,
+     N_("Keep it here, and do not ask again."),
+     .keys = "^k^",
+     .when = "!locked"},
+    PAGE_UNLOCK_LINE,
+    {.kind = PAGE_KEYS, N_("Enter Move  Esc Later"), .when = "locked"},
+    {.kind = PAGE_KEYS, N_("Enter Later  m Move  k Keep here")},
+    {.kind = PAGE_END},
+};
+
+static void on_decided(struct page *p, const struct event *e)
+{
+    ui_notice(p->ui, NOTICE_DONE, "%s", ui_reply_text(e));
+    ui_refresh(p->ui, COMMAND_LIST_GROUPS, NULL);
+    page_close(p);
+}
+
+/* A move to oneself declines. */
+static bool move_key(struct page *p, int key)
+{
+    struct command *c;
+
+    if (key != 'm' && key != 'k') {
+        return false;
+    }
+    c = page_command(p, COMMAND_MOVE_GROUP, NULL);
+    c->text = mem_strdup(page_get(p, key == 'm' ? "user" : "me"));
+    c->secret =
+        page_has(p, "present") ? mem_strdup(page_get(p, "present")) : NULL;
+    page_send(p, c, on_decided, page_account_failed);
+    return true;
+}
+
+static void move_enter(struct page *p)
+{
+    if (page_has(p, "locked")) {
+        move_key(p, 'm');
+    } else {
+        page_close(p);
+    }
+}
+
 void page_concern(struct ui *ui)
 {
     static const struct page_table tables[] = {
@@ -280,6 +336,7 @@ void page_concern(struct ui *ui)
         [CONCERN_FRIEND] = {friend_lines, .enter = page_close,
                             .key = friend_key},
         [CONCERN_RELAY] = {relay_lines, .enter = page_close, .key = relay_key},
+        [CONCERN_MOVE] = {move_lines, .enter = move_enter, .key = move_key},
         [CONCERN_OWNER] = {owner_lines, .enter = page_close, .key = owner_key},
     };
     enum concern which = model_concern(&ui->model);

@@ -289,6 +289,10 @@ static bool reminds(const struct ui *ui, int room, char *out, size_t size)
     } else if (group_is_away(ui, out, size) ||
                (ui->first_file != NULL && first_file_waits(ui, out, size))) {
         return true;
+    } else if (which == CONCERN_MOVE) {
+        snprintf(out, size, _("%s can host %s.  ! Look"),
+                 ui->model.concerns[which]->user,
+                 ui->model.concerns[which]->group);
     } else if (model_has_note(&ui->model) && w->kind == COMMAND_NOTE) {
         snprintf(out, size, "%s", _("Write down your recovery note: w"));
     } else if (which == CONCERN_OWNER) {

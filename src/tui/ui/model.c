@@ -225,6 +225,8 @@ static void keep_concern(struct model *m, struct event *e)
         replace(&m->concerns[CONCERN_TRACKER], e);
     } else if (text_equal(e->warning, "one_owner")) {
         replace(&m->concerns[CONCERN_OWNER], e);
+    } else if (text_equal(e->warning, "better_host")) {
+        replace(&m->concerns[CONCERN_MOVE], e);
     } else if (text_equal(e->warning, "two_histories")) {
         replace(&m->concerns[CONCERN_HISTORIES], e);
     } else if (text_equal(e->warning, "invitations_ended")) {

@@ -32,6 +32,7 @@ enum concern {
     CONCERN_INVITES,   /* have ended with a removal */
     CONCERN_FRIEND,    /* came with an invitation of mine */
     CONCERN_RELAY,     /* I am asked to relay */
+    CONCERN_MOVE,      /* a member who is always on can host my group */
     CONCERN_OWNER,     /* I am the only one */
     CONCERN_HISTORIES, /* only its words: the groups tell whether it is over */
     CONCERN_PASSWORD,  /* was changed elsewhere; only its words */
