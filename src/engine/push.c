@@ -95,7 +95,7 @@ static void on_group_changed(struct core *c, json_t *params)
 static void on_hosts(struct core *c, json_t *params)
 {
     (void)params;
-    hostcmd_offers_changed(c->host);
+    hostcmd_offers_changed(c->host, NULL);
 }
 
 /* Who came and left. */
@@ -103,7 +103,7 @@ static void on_presence(struct core *c, json_t *params)
 {
     grouplist_presence(c->lists, params);
     newscmd_presence(c->news, params);
-    hostcmd_offers_changed(c->host);
+    hostcmd_offers_changed(c->host, text_of(params, "group"));
 }
 
 /* By the operator, who can end what his tracker does for a group, but not the

@@ -23,8 +23,8 @@ def offer(client):
     return client.do('host').get('offer', '')
 
 
-def unfit_hosts(net, lab, alice, invitation):
-    """Each runs a tracker, and lacks one thing."""
+def unfit_hosts(net, lab, invitation):
+    """Each runs a tracker, and lacks one thing. An offer of theirs would precede carol's."""
     for name, facts, router in (('booted', {'uptime': DAY - 1}, None),
                                 ('sleeper', {'uptime': DAY, 'sleeps': 1}, None),
                                 ('mobile', {'uptime': DAY, 'battery': True}, None),
@@ -33,10 +33,6 @@ def unfit_hosts(net, lab, alice, invitation):
         member = lab.client(name, host=host.pretend(lab.path(name + '-facts'), **facts))
         member.do('join %s %s' % (invitation, name))
         member.do('host start')
-        member.do('members lab')
-        check('offers no tracker' in alice.ask('move_group lab ' + name)['error']['message'],
-              name + ' is not offered')
-        member.stop()
 
 
 def main():
@@ -53,7 +49,11 @@ def main():
         bob.do('join %s bob' % invitation)
         source = make_file(os.path.join(bob.home, 'a.bin'), 1000)
         bob.do('upload_file %s lab' % source)
-        unfit_hosts(net, lab, alice, invitation)
+        unfit_hosts(net, lab, invitation)
+        namesake = net.host('namesake')  # its address is a name that needs no DNS
+        lab.client('namesake', host=namesake).do('join %s %s' % (invitation, namesake.address))
+        said = alice.refused('move_group lab ' + namesake.address, 'no_tracker')
+        check('offers no tracker' in said, 'a member who offers nothing is refused')
 
         carol.do('join %s carol' % invitation)
         wait_for(lambda: HINT in carol.log(), 'the hint')

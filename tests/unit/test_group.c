@@ -14,6 +14,7 @@
 
 #include "engine/command/groupcmd.h"
 #include "engine/command/grouplist.h"
+#include "engine/command/movecmd.h"
 #include "engine/command/requestcmd.h"
 #include "engine/disk/disk.h"
 #include "engine/group/act.h"
@@ -514,6 +515,42 @@ static void grouplist_members_believes_only_who_is_online(void **state)
     grouplist_free(lab.core.lists);
 }
 
+static bool is_offered(const struct person *by, const char *offer)
+{
+    json_t *answer = json_pack("{s:{s:s}}", "offers", by->card.id, offer);
+    char line[INVITATION_MAX];
+    bool is_found = movecmd_find_offer(group, answer, NULL, line) != NULL;
+
+    json_decref(answer);
+    return is_found;
+}
+
+static void movecmd_find_offer_takes_only_what_that_member_signed(void **state)
+{
+    struct invitation own = {.tracker_count = 1, .is_tracker = true};
+    char *offer, *longer;
+
+    (void)state;
+    assert_int_equal(contact_parse_tracker("a.example", own.trackers, NULL), 0);
+    offer = movecmd_sign_offer(&lab.core, &own);
+    assert_true(is_offered(anna, offer));
+    assert_false(is_offered(bob, offer));
+    assert_false(is_offered(eve, offer));
+    longer = mem_printf("%0*d%s", INVITATION_MAX, 0, offer);
+    assert_false(is_offered(anna, longer));
+    for (char *at = offer, *space = strchr(offer, ' '); at <= space + 1; at++) {
+        char was = *at;
+
+        *at = '\0';
+        assert_false(is_offered(anna, offer));
+        *at = was == 'b' ? 'c' : 'b';
+        assert_false(is_offered(anna, offer));
+        *at = was;
+    }
+    free(longer);
+    free(offer);
+}
+
 #define IN_LAB(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
 
 static void assert_label(const char *pin, const char *said, const char *label)
@@ -570,6 +607,7 @@ int main(void)
         IN_LAB(act_start_is_not_sent_round_in_circles),
         IN_LAB(commands_refuse_before_they_sign),
         IN_LAB(requestcmd_join_consents_to_no_other_group),
+        IN_LAB(movecmd_find_offer_takes_only_what_that_member_signed),
         IN_LAB(grouplist_members_believes_only_who_is_online),
     };
 

@@ -191,9 +191,9 @@ void hostcmd_tell_group(struct hostcmd *h, struct group *g)
     act_start(g, &order, NULL, NULL); /* unless it says so already */
 }
 
-void hostcmd_offers_changed(struct hostcmd *h)
+void hostcmd_offers_changed(struct hostcmd *h, const char *group)
 {
-    hostoffer_refresh(h->offer);
+    hostoffer_refresh(h->offer, group);
 }
 
 static void report_running(struct hostcmd *h)

@@ -23,8 +23,8 @@ void hostcmd_session_ready(struct hostcmd *h);
 /* A group that meets here gets the addresses of now into its history. */
 void hostcmd_tell_group(struct hostcmd *h, struct group *g);
 
-/* Members may offer other trackers than before (hostoffer.h). */
-void hostcmd_offers_changed(struct hostcmd *h);
+/* As hostoffer_refresh(). */
+void hostcmd_offers_changed(struct hostcmd *h, const char *group);
 
 /* Answer who still waits; after trackercmd_stop(). */
 void hostcmd_cancel_all(struct hostcmd *h);

@@ -242,13 +242,14 @@ void hostoffer_look(struct hostoffer *o, struct group *g)
     session_call_to(s, group_pin(g), "group.hosts", params, on_hosts, call);
 }
 
-void hostoffer_refresh(struct hostoffer *o)
+void hostoffer_refresh(struct hostoffer *o, const char *group)
 {
     struct group *g;
     size_t cursor = 0;
 
     while ((g = map_next(o->core->groups, &cursor, NULL, NULL)) != NULL) {
-        if (meets_here(o, g)) {
+        if ((group == NULL || text_equal(group, group_name(g))) &&
+            meets_here(o, g)) {
             hostoffer_look(o, g);
         }
     }

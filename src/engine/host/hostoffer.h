@@ -20,8 +20,8 @@ void hostoffer_free(struct hostoffer *o); /* after the session */
 /* The group, its tracker or ours may have changed. */
 void hostoffer_look(struct hostoffer *o, struct group *g);
 
-/* Ask again for the groups that meet here. */
-void hostoffer_refresh(struct hostoffer *o);
+/* Ask again for the groups that meet here: that of this name, or all. */
+void hostoffer_refresh(struct hostoffer *o, const char *group);
 
 /* Add the field "offer", if there is something to say. */
 void hostoffer_describe(const struct hostoffer *o, struct rows *rows);

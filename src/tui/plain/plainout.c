@@ -540,6 +540,7 @@ const char *plainout_advice(const char *warning)
         {"relay_wanted",
          N_(" 'set net.relay 1024' says yes, for all your groups; 'set "
             "net.relay 0' says no.")},
+        {"better_host", N_(" With your own name instead, it stays here.")},
         {"password_changed",
          N_(" Was it not you? Then somebody knows it: 'login' with the five "
             "words on your recovery note, then 'replace_account'. If they "
