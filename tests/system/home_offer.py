@@ -8,7 +8,7 @@ import netlab
 from clientlib import HomeLab, check, make_file, sha256, wait_for
 
 DAY = 24 * 3600
-HINT = "'host start' offers this computer to lab"
+HINT = "lab is on a laptop. With 'host start' you offer"
 OFFER = "'move_group lab carol' moves it there"
 
 

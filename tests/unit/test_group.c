@@ -14,11 +14,11 @@
 
 #include "engine/command/groupcmd.h"
 #include "engine/command/grouplist.h"
-#include "engine/command/movecmd.h"
 #include "engine/command/requestcmd.h"
 #include "engine/disk/disk.h"
 #include "engine/group/act.h"
 #include "engine/group/group.h"
+#include "engine/group/hostline.h"
 #include "engine/group/route.h"
 #include "engine/index/profiledb.h"
 #include "engine/tracker/entries.h"
@@ -519,20 +519,20 @@ static bool is_offered(const struct person *by, const char *offer)
 {
     json_t *answer = json_pack("{s:{s:s}}", "offers", by->card.id, offer);
     char line[INVITATION_MAX];
-    bool is_found = movecmd_find_offer(group, answer, NULL, line) != NULL;
+    bool is_found = hostline_find(group, answer, NULL, line) != NULL;
 
     json_decref(answer);
     return is_found;
 }
 
-static void movecmd_find_offer_takes_only_what_that_member_signed(void **state)
+static void hostline_find_takes_only_what_that_member_signed(void **state)
 {
     struct invitation own = {.tracker_count = 1, .is_tracker = true};
     char *offer, *longer;
 
     (void)state;
     assert_int_equal(contact_parse_tracker("a.example", own.trackers, NULL), 0);
-    offer = movecmd_sign_offer(&lab.core, &own);
+    offer = hostline_sign(&lab.core, &own);
     assert_true(is_offered(anna, offer));
     assert_false(is_offered(bob, offer));
     assert_false(is_offered(eve, offer));
@@ -607,7 +607,7 @@ int main(void)
         IN_LAB(act_start_is_not_sent_round_in_circles),
         IN_LAB(commands_refuse_before_they_sign),
         IN_LAB(requestcmd_join_consents_to_no_other_group),
-        IN_LAB(movecmd_find_offer_takes_only_what_that_member_signed),
+        IN_LAB(hostline_find_takes_only_what_that_member_signed),
         IN_LAB(grouplist_members_believes_only_who_is_online),
     };
 

@@ -8,24 +8,12 @@
 #ifndef P2P_ENGINE_MOVECMD_H
 #define P2P_ENGINE_MOVECMD_H
 
-#include <jansson.h>
 #include <stdbool.h>
-
-#include "trust/invitation.h"
 
 struct command;
 struct core;
 struct group;
-struct roster_member;
-
-/* "LINE SIGNATURE": our tracker, as group.hosts passes it on; free() it. */
-char *movecmd_sign_offer(const struct core *c, const struct invitation *own);
-
-/* In an answer of group.hosts, the first member (of this name, unless NULL) who
- * has signed a line that reaches as far as the group's address; or NULL. */
-const struct roster_member *movecmd_find_offer(const struct group *g,
-                                               json_t *answer, const char *name,
-                                               char line[INVITATION_MAX]);
+struct invitation;
 
 /* The user wants the group to stay on this computer. */
 bool movecmd_is_declined(const struct group *g);

@@ -11,6 +11,7 @@
 #include "engine/command/movecmd.h"
 #include "engine/core/core.h"
 #include "engine/group/group.h"
+#include "engine/group/hostline.h"
 #include "engine/host/hosting.h"
 #include "engine/host/hostnews.h"
 #include "engine/tracker/session.h"
@@ -148,8 +149,8 @@ static void offer_move(struct hostoffer *o, const struct group *g,
 
 static void suggest_hosting(struct hostoffer *o, struct group *g)
 {
-    char *text = mem_printf(_("'host start' offers this computer to %s, whose "
-                              "tracker is on a laptop."),
+    char *text = mem_printf(_("The tracker of %s is on a laptop. With 'host "
+                              "start' you offer this computer instead."),
                             group_name(g));
 
     set_advice(o, g, text);
@@ -173,7 +174,7 @@ static void on_hosts(void *arg, int code, const char *text, json_t *result)
     if (g == NULL) {
         return;
     }
-    m = meets_here(o, g) ? movecmd_find_offer(g, result, NULL, line) : NULL;
+    m = meets_here(o, g) ? hostline_find(g, result, NULL, line) : NULL;
     if (m != NULL && o->has_battery) {
         offer_move(o, g, m->card.name);
     } else if (json_is_true(json_object_get(result, "laptop")) &&
@@ -215,7 +216,7 @@ static json_t *params_for(const struct hostoffer *o, const struct group *g)
     if (!meets_at_member(o->core->session, g) || !is_always_on(o)) {
         return NULL;
     }
-    offer = n != NULL ? movecmd_sign_offer(o->core, &n->line) : mem_strdup("");
+    offer = n != NULL ? hostline_sign(o->core, &n->line) : mem_strdup("");
     params = json_pack("{s:s}", "offer", offer);
     free(offer);
     return params;
