@@ -43,7 +43,6 @@
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
 #include "engine/transfer/announce.h"
-#include "engine/transfer/crier.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_pool.h"
@@ -124,9 +123,6 @@ static void on_stats(void *arg, const struct server_item_stats *items,
 
     if (c->is_stopping) {
         return;
-    }
-    for (size_t i = 0; i < count; i++) {
-        crier_served(e->crier, items[i].hash, items[i].stats->total_up);
     }
     pace = transfer_tick_all(c, items, count);
     transfer_queue_look(c);
@@ -422,7 +418,6 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->gossip = gossip_new(c);
     c->dialer = ways_new_dialer(c, setup->listen_host);
     c->mirrors = mirrors_new(c);
-    e->crier = crier_new(c);
     e->restore = restore_new(c);
     e->news = trackernews_new(c);
     c->trackers = trackercmd_new(c, setup->trackers, setup->tracker_count);
@@ -468,7 +463,6 @@ static void close_core(struct engine *e)
     inquiry_cancel_all(c);
     trackercmd_free(c->trackers);
     hostcmd_free(c->host);
-    crier_free(e->crier);
     restore_free(e->restore);
     trackernews_free(e->news);
     server_free(c->server);
@@ -573,10 +567,8 @@ int engine_new(const struct engine_setup *setup, struct engine **out,
     }
     e->core.limits = limits_new(&e->core, &setup->limits);
     open_session(e);
-    if (setup->seeks_lan) {
-        e->core.lan = lan_new(&e->core, server_host(e->core.server),
-                              server_port(e->core.server));
-    }
+    e->core.lan = lan_new(&e->core, server_host(e->core.server),
+                          server_port(e->core.server), setup->seeks_lan);
     link_set_engine_wake(setup->link, wake_for_commands, e);
     if (pthread_create(&e->thread, NULL, engine_thread, e) != 0) {
         link_set_engine_wake(setup->link, NULL, NULL);

@@ -22,6 +22,7 @@
 #include "engine/host/hostcmd.h"
 #include "engine/host/hostfiles.h"
 #include "engine/index/index.h"
+#include "engine/lan/addressbook.h"
 #include "engine/lan/lan.h"
 #include "engine/mirror/mirrors.h"
 #include "engine/order/orders.h"
@@ -30,11 +31,11 @@
 #include "engine/reach/reach_give.h"
 #include "engine/reach/reach_self.h"
 #include "engine/server/server.h"
+#include "engine/swarm/swarm_ops.h"
 #include "engine/tracker/identity.h"
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
 #include "engine/transfer/announce.h"
-#include "engine/transfer/crier.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_pool.h"
@@ -43,8 +44,13 @@
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/upkeep.h"
 #include "engine/trunk/dialer.h"
+#include "net/opening.h"
+#include "net/portmap.h"
+#include "trust/roster.h"
+#include "util/err.h"
 #include "util/intl.h"
 #include "util/log.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
@@ -199,12 +205,25 @@ static void on_history(void *arg, const char *group, const uint8_t hash[32],
     gossip_hear(e->core.gossip, group, user, &way, h);
 }
 
+static struct group *group_of_item(struct core *c, const uint8_t hash[32])
+{
+    const struct index_row *row = index_get(c->index, hash);
+
+    return row != NULL ? group_find(c, row->group) : NULL;
+}
+
 static void on_tally(void *arg, const uint8_t hash[32],
                      const struct swarm_tally *y)
 {
     struct core *c = arg;
     struct transfer *t = transfer_live(c, hash);
+    struct group *g = y->is_last ? group_of_item(c, hash) : NULL;
+    const struct roster_member *m =
+        g != NULL ? roster_find_name(group_roster(g), y->user) : NULL;
 
+    if (m != NULL) {
+        addressbook_put_item(c, g, m->card.id, hash);
+    }
     if (t != NULL) {
         transfer_receipt_tally(t, y);
     } else {
@@ -215,7 +234,13 @@ static void on_tally(void *arg, const uint8_t hash[32],
 
 static void on_opening(void *arg, int fd, const struct opening *o)
 {
-    reach_opened(((struct engine *)arg)->core.reach, fd, o);
+    const struct core *c = arg;
+
+    if (o->kind == OPENING_TALK) {
+        lan_opened(c->lan, fd, o);
+    } else {
+        reach_opened(c->reach, fd, o);
+    }
 }
 
 const struct server_ops engine_server_ops = {
@@ -244,7 +269,8 @@ static void on_group(struct core *c, struct group *g)
 {
     grouplist_changed(c->lists, g);
     hostcmd_tell_group(c->host, g);
-    crier_look(((struct engine *)c)->crier, g);
+    announce_moved(c->announce);
+    lan_synced(c->lan, g);
     restore_retry(((struct engine *)c)->restore);
     certify_members(c, g, NULL, NULL);
     filelist_follow(c->files, group_name(g));
@@ -340,8 +366,13 @@ static void add_peer(void *arg, const uint8_t hash[32],
     struct transfer *t = transfer_live(&e->core, hash);
 
     if (t != NULL) {
+        struct group *g = group_of_item(&e->core, hash);
+
         transfer_add_peer(t, p);
-        crier_note(e->crier, hash);
+        if (g != NULL) {
+            addressbook_put_peer(g, p);
+            addressbook_put_item(&e->core, g, p->key, hash);
+        }
         core_stir(&e->core);
     }
 }
@@ -368,9 +399,26 @@ static void describe_place(void *arg, const char *pin, json_t *params)
     reach_describe(((struct engine *)arg)->core.reach, pin, params);
 }
 
-static bool is_relay(void *arg)
+static bool helps_others(void *arg)
 {
-    return reach_is_relay(((struct engine *)arg)->core.reach);
+    const struct core *c = arg;
+
+    return reach_is_relay(c->reach) || map_count(c->groups) > 0;
+}
+
+static void on_router(void *arg, const struct portmap_state *state)
+{
+    const struct core *c = arg;
+
+    reach_set_outside(c->reach, state->port);
+    lan_set_router(c->lan, state);
+}
+
+static void on_hungry(void *arg, const struct index_row *row)
+{
+    const struct core *c = arg;
+
+    (void)filelist_seek(c->files, row->group, P2P_ENOTRACKER);
 }
 
 void engine_on_reach(struct core *c)
@@ -380,7 +428,9 @@ void engine_on_reach(struct core *c)
 
 const struct announce_ops engine_announce_ops = {
     .describe_place = describe_place,
-    .is_relay = is_relay,
+    .helps_others = helps_others,
+    .on_router = on_router,
+    .on_hungry = on_hungry,
     .describe = describe_item,
     .add_peer = add_peer,
     .drop_peer = drop_peer,

@@ -21,7 +21,6 @@ struct engine {
     struct contact trackers[CONTACT_LIST_MAX];
     size_t tracker_count;
     struct trackernews *news;
-    struct crier *crier;
     struct places *places;
     unsigned check_days;
     struct restore *restore;

@@ -16,6 +16,7 @@
 #include "engine/group/route.h"
 #include "engine/host/hostcmd.h"
 #include "engine/index/index.h"
+#include "engine/lan/lan.h"
 #include "engine/mirror/mirrors.h"
 #include "engine/order/orders.h"
 #include "engine/reach/reach.h"
@@ -241,6 +242,12 @@ void push_handle(struct core *c, int64_t *spent_ms, const char *pin,
 
     if (strcmp(method, "group.entry") == 0) {
         group_push(c, pin, params);
+        return;
+    }
+    if (strcmp(method, "group.peers") == 0) {
+        if (may_cost(spent_ms)) {
+            lan_hear_peers(c, pin, params);
+        }
         return;
     }
     if (strncmp(method, "reach.", 6) == 0) {

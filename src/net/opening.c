@@ -16,7 +16,7 @@ enum { OPENING_MAX = 80 + OPENING_PLACE, DIGITS = OPENING_TOKEN - 1 };
 static const char *const starts[] = {
     [OPENING_ASK] = "p2p ask ",     [OPENING_GIVE] = "p2p give ",
     [OPENING_BACK] = "p2p back ",   [OPENING_TEST] = "p2p test ",
-    [OPENING_RELAY] = "p2p relay ",
+    [OPENING_RELAY] = "p2p relay ", [OPENING_TALK] = "p2p talk ",
 };
 
 /* Returns what comes after the token and its `end`, or NULL. */
@@ -64,7 +64,7 @@ size_t opening_parse(const char *data, size_t size, struct opening *out)
 
     memset(out, 0, sizeof *out);
     memcpy(line, data, size < OPENING_MAX ? size : OPENING_MAX);
-    for (int i = 0; i <= OPENING_RELAY; i++) {
+    for (int i = 0; i <= OPENING_TALK; i++) {
         if (strncmp(line, starts[i], strlen(starts[i])) == 0) {
             out->kind = (enum opening_kind)i;
             at = line + strlen(starts[i]);
@@ -73,7 +73,7 @@ size_t opening_parse(const char *data, size_t size, struct opening *out)
     if (is_knock(out)) {
         at = read_token(read_token(at, ' ', out->ticket), ' ', out->proof);
         at = read_place(at, out->place);
-    } else if (out->kind == OPENING_RELAY) {
+    } else if (out->kind >= OPENING_RELAY) {
         at = read_token(read_token(at, ' ', out->ticket), '\n', out->proof);
     } else {
         at = read_token(at, '\n', out->ticket);
@@ -98,7 +98,7 @@ int opening_receive(int fd, struct opening *out)
 
 bool opening_send(int fd, const struct opening *o)
 {
-    bool has_proof = is_knock(o) || o->kind == OPENING_RELAY;
+    bool has_proof = is_knock(o) || o->kind >= OPENING_RELAY;
     char line[OPENING_MAX];
     int length =
         snprintf(line, sizeof line, "%s%s%s%s%s%s\n", starts[o->kind],

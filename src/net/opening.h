@@ -22,12 +22,13 @@ enum opening_kind {
     OPENING_BACK,  /* at who asked: the other calls back */
     OPENING_TEST,  /* at a member: the tracker tries its port */
     OPENING_RELAY, /* at a relay */
+    OPENING_TALK,  /* at a member: TLS of a talk follows */
 };
 
 struct opening {
     enum opening_kind kind;
     char ticket[OPENING_TOKEN];
-    char proof[OPENING_TOKEN]; /* at a relay, and of a knock */
+    char proof[OPENING_TOKEN]; /* at a relay, of a knock or talk */
     char place[OPENING_PLACE]; /* of a knock (knock.h) */
 };
 

@@ -9,6 +9,7 @@
 #include <netinet/tcp.h>
 #include <stdint.h>
 #include <stdlib.h>
+#include <stdatomic.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -17,7 +18,6 @@
 #include <openssl/ssl.h>
 
 #include "crypto/tlsctx.h"
-#include "net/dscp.h"
 #include "net/gather.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -25,6 +25,24 @@
 enum {
     STREAM_DISCARD = 65536, /* bytes thrown away in one call */
 };
+
+static atomic_uint chosen_dscp;
+
+void stream_set_dscp(unsigned dscp)
+{
+    atomic_store(&chosen_dscp, dscp);
+}
+
+/* A socket of IPv6 may carry IPv4, so both are set. */
+static void dscp_mark(int fd)
+{
+    int bits = (int)(atomic_load(&chosen_dscp) << 2);
+
+    if (bits != 0) {
+        (void)setsockopt(fd, IPPROTO_IP, IP_TOS, &bits, sizeof(bits));
+        (void)setsockopt(fd, IPPROTO_IPV6, IPV6_TCLASS, &bits, sizeof(bits));
+    }
+}
 
 void stream_open(struct stream *s, int fd, struct tlsctx *tls, bool is_server,
                  const char *sni)

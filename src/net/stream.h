@@ -76,4 +76,8 @@ void stream_rekey(struct stream *s);
 /* The code and sentence of the last STREAM_ERROR. Returns the code. */
 int stream_explain(struct stream *s, struct err *e);
 
+/* The class of service (RFC 2474, 0 to 63) of all that are opened from now on.
+ */
+void stream_set_dscp(unsigned dscp);
+
 #endif /* P2P_NET_STREAM_H */

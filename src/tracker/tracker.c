@@ -15,6 +15,7 @@
 #include "net/listener.h"
 #include "net/loop.h"
 #include "net/relay.h"
+#include "net/rendezvous.h"
 #include "tracker/admin/guests.h"
 #include "tracker/admin/http.h"
 #include "tracker/admin/metrics.h"
@@ -25,7 +26,6 @@
 #include "tracker/copystore.h"
 #include "tracker/online/attempts.h"
 #include "tracker/online/notify.h"
-#include "tracker/online/rendezvous.h"
 #include "tracker/online/swarmdb.h"
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc.h"
@@ -567,7 +567,7 @@ static int open_state(struct tracker *t, struct err *e)
                                r->registry);
     t->guests = guests_new(r->registry, r->swarmdb);
     t->clients = clients_new(t->loop, t->wake, r, t->tls, &t->setup.clients);
-    r->rendezvous = rendezvous_new(t->loop);
+    r->rendezvous = rendezvous_new(t->loop, RENDEZVOUS_LINKS, NULL, NULL);
     r->attempts = attempts_new();
     set_limits(t);
     r->notify = notify_new(r->registry, r->sessions, r->swarmdb);

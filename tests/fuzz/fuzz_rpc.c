@@ -8,13 +8,13 @@
 #include <string.h>
 
 #include "lib/deeds.h"
+#include "net/rendezvous.h"
 #include "tests/fuzz/fuzz.h"
 #include "tests/fuzz/rpc_fakes.h"
 #include "net/loop.h"
 #include "net/relay.h"
 #include "tracker/online/attempts.h"
 #include "tracker/online/notify.h"
-#include "tracker/online/rendezvous.h"
 #include "tracker/online/swarmdb.h"
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc.h"
@@ -119,7 +119,7 @@ static void begin(void)
     rpc.loader = worker_new(NULL, "", 1, SESSIONS);
     rpc.checker = worker_new(NULL, "", 1, SESSIONS);
     rpc.registry = registry_new();
-    rpc.rendezvous = rendezvous_new(loop_new());
+    rpc.rendezvous = rendezvous_new(loop_new(), RENDEZVOUS_LINKS, NULL, NULL);
     relay_set_rate(rendezvous_relay(rpc.rendezvous), 1);
     rpc.swarmdb = swarmdb_new();
     rpc.sessions = sessions_new(&session_ops, NULL);

@@ -15,10 +15,10 @@
 #include "lib/deeds.h"
 #include "net/loop.h"
 #include "net/relay.h"
+#include "net/rendezvous.h"
 #include "tests/lib/faultydisk.h"
 #include "tracker/online/attempts.h"
 #include "tracker/online/notify.h"
-#include "tracker/online/rendezvous.h"
 #include "tracker/online/swarmdb.h"
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc.h"
@@ -289,7 +289,7 @@ static int set_up(void **state)
     assert_int_equal(reader_open(f.dir, &r->part_reader, &e), 0);
     f.loop = loop_new();
     r->registry = registry_new();
-    r->rendezvous = rendezvous_new(f.loop);
+    r->rendezvous = rendezvous_new(f.loop, RENDEZVOUS_LINKS, NULL, NULL);
     r->swarmdb = swarmdb_new();
     r->sessions = sessions_new(&session_ops, &f);
     r->attempts = attempts_new();

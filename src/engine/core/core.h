@@ -107,7 +107,7 @@ struct core {
     struct gossip *gossip;
     struct mirrors *mirrors;
     struct hostcmd *host;
-    struct lan *lan; /* NULL: switched off */
+    struct lan *lan; /* NULL while the engine stops */
     struct looks *looks;
     struct undo *undo;
     bool hosts, can_undo, is_double_nat; /* as in struct event_session */

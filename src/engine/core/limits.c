@@ -12,8 +12,8 @@
 #include "engine/server/server.h"
 #include "engine/swarm/throttle.h"
 #include "engine/tracker/profile.h"
-#include "net/dscp.h"
 #include "net/loop.h"
+#include "net/stream.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -30,6 +30,7 @@ struct limits {
     struct budget_rule rules[LIMITS_MAX];
     size_t count;
     struct budget *budget;
+    bool holds_uploads;
     struct timer *timer; /* until hours begin or end */
     int minute;          /* of the day, that the budget is made for */
     uint64_t measured[SPEED_DIRECTIONS];
@@ -134,12 +135,19 @@ static void hand_out(void *arg)
     budget_unref(l->budget);
     l->budget = budget_new(now, count, loop_now_ms(c->loop));
     l->budget->exempts_lan = l->settings.exempts_lan;
+    l->budget->holds_uploads = l->holds_uploads;
     throttle_set_budget(c->throttle, l->budget);
     server_set_budget(c->server, l->budget);
     await_hours(l, second);
     c->seen.rates = 0; /* screens are told */
     core_touch_transfer(c, NULL);
     core_stir(c);
+}
+
+void limits_hold_uploads(struct limits *l, bool is_held)
+{
+    l->holds_uploads = is_held;
+    hand_out(l);
 }
 
 void limits_tick(struct limits *l)
@@ -259,7 +267,7 @@ struct limits *limits_new(struct core *c, const struct limits_settings *s)
     l->rules[SPEED_UP].direction = SPEED_UP;
     l->count = SPEED_DIRECTIONS;
     c->throttle = throttle_new(c->loop);
-    dscp_set(s->dscp);
+    stream_set_dscp(s->dscp);
     load(l);
     configure(l, s);
     return l;

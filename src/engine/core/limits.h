@@ -45,6 +45,9 @@ bool limits_have(const struct limits *l, const struct budget_rule *r);
 void limits_put(struct limits *l, const struct budget_rule *r, uint64_t request,
                 const char *sentence);
 
+/* Send no block to anybody, or do so again. */
+void limits_hold_uploads(struct limits *l, bool is_held);
+
 /* With each tick: notes the rates, and whether the clock was set. */
 void limits_tick(struct limits *l);
 

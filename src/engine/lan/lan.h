@@ -1,14 +1,17 @@
 /* SPDX-License-Identifier: MIT */
-/* lan: while the tracker of a group is away, its members on one cable or Wi-Fi
- * stand in for it.
+/* lan: while the tracker of a group is away, its members stand in for it: those
+ * in one LAN all with each other, the others through a few who can be called.
  *
- *   lan.c        when to call, and one talk with each computer
- *   neighbour.c  what is said there (lanmsg.c)
- *   talk.c       the connection
- *   discovery.c  beacons
- *   keyring.c    the secrets by which both know a member
+ *   lan.c          what the engine sees, and when beacons are sent
+ *   lan_dial.c     whom to call beyond the LAN (addressbook.c)
+ *   lan_line.c     one talk with each computer
+ *   lan_hub.c      what is passed on between two talks
+ *   neighbour.c    what is said in one (lanmsg.c)
+ *   talk.c         the connection
+ *   discovery.c    beacons
+ *   keyring.c      the secrets by which both know a member
  *
- * Everywhere `l` may be NULL: it is switched off.
+ * Everywhere `l` may be NULL: the engine stops.
  */
 #ifndef P2P_ENGINE_LAN_H
 #define P2P_ENGINE_LAN_H
@@ -20,19 +23,14 @@
 
 struct core;
 struct endpoint;
+struct group;
 struct lan;
-
-enum {
-    LAN_FIRST_MS = 1000,    /* that a tracker has before the first call; */
-    LAN_SELDOM_MS = 600000, /* then the pauses double, up to this */
-    LAN_PING_MS = 20000,    /* keeps a talk, while a tracker is away */
-    LAN_TALKS = 128,        /* with members, */
-    LAN_TALKS_EACH = 16,    /* with one of them, */
-    LAN_GUESTS = 32,        /* and with who has not proved to be one */
-};
+struct opening;
+struct portmap_state;
 
 /* `host` and `port`: where the server listens. */
-struct lan *lan_new(struct core *c, const char *host, uint16_t port);
+struct lan *lan_new(struct core *c, const char *host, uint16_t port,
+                    bool uses_beacons);
 void lan_free(struct lan *l);
 
 /* Is this computer in a LAN where members are looked for? */
@@ -42,13 +40,23 @@ bool lan_is_on(const struct lan *l);
 void lan_look(struct lan *l);
 void lan_moved(struct lan *l);
 void lan_item_changed(struct lan *l, const uint8_t hash[32]);
+void lan_set_router(struct lan *l, const struct portmap_state *router);
+
+/* The tracker has our history of this group. */
+void lan_synced(struct lan *l, const struct group *g);
+
+/* The push group.peers of the tracker with this pin. */
+void lan_hear_peers(struct core *c, const char *pin, json_t *params);
+
+/* A connection to our port that began with OPENING_TALK; `fd` is taken. */
+void lan_opened(struct lan *l, int fd, const struct opening *o);
 
 /* Up to `max` who hold an item whose tracker is away. Returns how many. */
 size_t lan_locate(const struct lan *l, const uint8_t hash[32],
                   struct endpoint *out, size_t max);
 
-/* The next neighbour after number `after` (at first 0) who holds an item; 0
- * when there is none. */
+/* The next neighbour after number `after` (at first 0) who holds an item, or
+ * talks with a holder; 0 when there is none. */
 uint64_t lan_next_holder(const struct lan *l, const char *hash, uint64_t after);
 
 /* Ask him for its manifest as a tracker is asked: at once, or inside his last

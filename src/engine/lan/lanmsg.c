@@ -3,12 +3,15 @@
 
 #include "engine/lan/lanmsg.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/tracker/catalog.h"
+#include "engine/tracker/introduce.h"
 #include "trust/lines.h"
 #include "util/err.h"
+#include "util/mem.h"
 #include "wire/peermsg.h"
 
 const char *lanmsg_text(json_t *object, const char *name)
@@ -108,4 +111,101 @@ bool lanmsg_read_offer(json_t *row, struct catalog_offer *out)
            listing_read_known(
                lanmsg_text(row, "listing"), lanmsg_text(row, "signer"),
                lanmsg_text(row, "signature"), &out->listing, &e) == 0;
+}
+
+json_t *lanmsg_write_forwarded(const struct lanmsg_forwarded *f)
+{
+    json_t *row = lanmsg_write_offer(&f->offer), *holders = json_array();
+
+    for (size_t i = 0; i < f->count; i++) {
+        const struct lanmsg_holder *h = &f->holders[i];
+
+        json_array_append_new(
+            holders, json_pack("[s,s,b]", h->user_id, h->id, h->has_all));
+    }
+    json_object_set_new(row, "holders", holders);
+    json_object_set_new(row, "seeders", json_integer(f->seeders));
+    json_object_set_new(row, "leechers", json_integer(f->leechers));
+    return row;
+}
+
+static bool read_holder(json_t *one, struct lanmsg_holder *out)
+{
+    const char *user_id, *id;
+    int has_all;
+
+    if (json_unpack(one, "[s,s,b]", &user_id, &id, &has_all) != 0 ||
+        !lines_is_hex(user_id, sizeof out->user_id - 1) ||
+        !lines_is_hex(id, sizeof out->id - 1)) {
+        return false;
+    }
+    memcpy(out->user_id, user_id, sizeof out->user_id);
+    memcpy(out->id, id, sizeof out->id);
+    out->has_all = has_all;
+    return true;
+}
+
+bool lanmsg_read_forwarded(json_t *row, struct lanmsg_forwarded *out)
+{
+    json_t *holders = json_object_get(row, "holders");
+    uint32_t seeders, leechers;
+
+    *out = (struct lanmsg_forwarded){.count = json_array_size(holders)};
+    if (out->count == 0 || out->count > LANMSG_HOLDERS ||
+        !read_number(row, "seeders", &seeders) ||
+        !read_number(row, "leechers", &leechers) ||
+        seeders + leechers > ROSTER_MEMBERS_MAX) {
+        return false;
+    }
+    out->seeders = (uint16_t)seeders;
+    out->leechers = (uint16_t)leechers;
+    for (size_t i = 0; i < out->count; i++) {
+        if (!read_holder(json_array_get(holders, i), &out->holders[i])) {
+            return false;
+        }
+    }
+    return lanmsg_read_offer(row, &out->offer);
+}
+
+static char *address_text(const char *address, int64_t time)
+{
+    return mem_printf("p2p address 1\n%s\n%" PRId64 "\n", address, time);
+}
+
+json_t *lanmsg_write_address(const char *address, int64_t time,
+                             const struct key *k)
+{
+    char signer[PUBKEY_SIZE], signature[PUBKEY_SIGNATURE_MAX];
+    char *text = address_text(address, time);
+
+    if (k != NULL) {
+        pubkey_of(k, signer);
+        pubkey_sign(k, text, strlen(text), signature);
+    }
+    free(text);
+    return json_pack("{s:s,s:I,s:s*,s:s*}", "address", address, "time",
+                     (json_int_t)time, "signer", k != NULL ? signer : NULL,
+                     "signature", k != NULL ? signature : NULL);
+}
+
+bool lanmsg_read_address(json_t *params, struct lanmsg_address *out)
+{
+    const char *signer = lanmsg_text(params, "signer");
+    struct peermsg_address a;
+    char *text;
+    bool is_good;
+
+    out->time = json_integer_value(json_object_get(params, "time"));
+    if (!introduce_from_text(lanmsg_text(params, "address"), &a) ||
+        out->time < 0 || strlen(signer) >= sizeof out->signer) {
+        return false;
+    }
+    introduce_to_text(&a, out->address);
+    snprintf(out->signer, sizeof out->signer, "%s", signer);
+    text = address_text(out->address, out->time);
+    is_good =
+        signer[0] == '\0' || pubkey_check(signer, text, strlen(text),
+                                          lanmsg_text(params, "signature"));
+    free(text);
+    return is_good;
 }

@@ -10,6 +10,7 @@
 #include "engine/group/group.h"
 #include "engine/group/route.h"
 #include "engine/index/index.h"
+#include "engine/lan/addressbook.h"
 #include "engine/lan/lanmsg.h"
 #include "engine/lan/talk.h"
 #include "engine/store/serials.h"
@@ -21,22 +22,36 @@
 #include "engine/transfer/transfer_row.h"
 #include "engine/transfer/transfer_view.h"
 #include "net/loop.h"
+#include "trust/history.h"
+#include "util/err.h"
 #include "util/hex.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 #include "wire/peermsg.h"
 
+enum { FORWARD_MS = 50 /* gathers what many holders report at once */ };
+
+/* The last heads that were told in a group, and whether its tracker was away.
+ */
+struct neighbour_group {
+    char our_head[ENTRY_HASH_SIZE], his_head[ENTRY_HASH_SIZE];
+    uint32_t his_length; /* 0: he has not named the group */
+    bool are_we_away, is_he_away;
+};
+
 /* Of the sets only the keys matter. */
 struct neighbour {
     struct neighbour_setup is;
     struct core *core;
-    struct map *groups; /* set of the ids that he has named */
-    struct map *offers; /* hash in hex -> struct catalog_offer, signed */
-    bool has_listed;    /* all that he held at the beginning is there */
-    struct map *told;   /* set of the hashes that we have offered */
-    struct map *due;    /* set of those that he is to hear of */
-    struct timer *soon; /* tells him */
+    struct map *groups;    /* id -> struct neighbour_group */
+    struct map *offers;    /* hash in hex -> struct catalog_offer, signed */
+    struct map *forwarded; /* the same -> struct lanmsg_forwarded */
+    bool has_listed;       /* all that he knew at the beginning is there */
+    struct map *told;      /* set of the hashes that we have offered */
+    struct map *passed;    /* set of those that we have forwarded */
+    struct map *due;       /* set of those that he is to hear of */
+    struct timer *soon;    /* tells him */
 };
 
 static const struct membership_user *member_in(const struct neighbour *n,
@@ -45,10 +60,18 @@ static const struct membership_user *member_in(const struct neighbour *n,
     return g != NULL ? membership_find(group_membership(g), n->is.key) : NULL;
 }
 
+static const struct neighbour_group *common(const struct neighbour *n,
+                                            const struct group *g)
+{
+    const struct neighbour_group *s =
+        member_in(n, g) != NULL ? map_get_text(n->groups, group_id(g)) : NULL;
+
+    return s != NULL && s->his_length > 0 ? s : NULL;
+}
+
 static bool is_common(const struct neighbour *n, const struct group *g)
 {
-    return member_in(n, g) != NULL &&
-           map_get_text(n->groups, group_id(g)) != NULL;
+    return common(n, g) != NULL;
 }
 
 /* The group of a file, if it is a common one. */
@@ -69,45 +92,87 @@ static bool is_gone(const struct neighbour *n, const struct group *g,
            serials_is_withdrawn(seen, l) || serials_is_gone(seen, l);
 }
 
+static const struct group *away_group(const struct neighbour *n,
+                                      const struct listing *l)
+{
+    const struct group *g = group_of(n, l);
+
+    return g != NULL && !route_is_open(n->core, group_name(g)) ? g : NULL;
+}
+
+/* Without an address he is met through a hub. */
+static bool place(const struct group *g, const struct lanmsg_holder *h,
+                  struct endpoint *out)
+{
+    struct addressbook_entry e;
+
+    (void)addressbook_get(g, h->user_id, &e);
+    *out = e.at;
+    out->has_all = h->has_all;
+    memcpy(out->id, h->id, sizeof out->id);
+    return roster_find(group_roster(g), h->user_id) != NULL &&
+           endpoint_key(h->user_id, h->id, out->key);
+}
+
 static bool locate(const struct neighbour *n, const struct catalog_offer *o,
                    struct endpoint *out)
 {
-    const struct group *g = group_of(n, &o->listing);
+    const struct group *g = away_group(n, &o->listing);
 
     *out = (struct endpoint){.has_all = o->has_all, .count = 1};
     memcpy(out->id, n->is.id, sizeof out->id);
     memcpy(out->addresses[0], n->is.address, sizeof out->addresses[0]);
-    return g != NULL && !route_is_open(n->core, group_name(g)) &&
-           endpoint_key(member_in(n, g)->id, n->is.id, out->key);
+    return g != NULL && endpoint_key(member_in(n, g)->id, n->is.id, out->key);
 }
 
-/* Tell the download of this file that he has it, or not any more. While the
- * tracker answers, that knows more of him. */
-static void introduce(const struct neighbour *n, const struct catalog_offer *o,
-                      bool is_there)
+size_t neighbour_locate(const struct neighbour *n, const char *hash,
+                        struct endpoint *out, size_t max)
 {
-    const struct index_row *row = index_listed(n->core->index, &o->listing);
+    const struct catalog_offer *o = map_get_text(n->offers, hash);
+    const struct lanmsg_forwarded *f = map_get_text(n->forwarded, hash);
+    const struct group *g = f != NULL ? away_group(n, &f->offer.listing) : NULL;
+    size_t count = max > 0 && o != NULL && locate(n, o, out);
+
+    for (size_t i = 0; g != NULL && i < f->count && count < max; i++) {
+        count += place(g, &f->holders[i], &out[count]);
+    }
+    return count;
+}
+
+static struct transfer *download_of(const struct neighbour *n,
+                                    const struct listing *l)
+{
+    const struct index_row *row =
+        l != NULL ? index_listed(n->core->index, l) : NULL;
     struct transfer *t = row != NULL ? row->transfer : NULL;
-    struct endpoint p;
 
-    if (t == NULL || transfer_was_complete(t) || !locate(n, o, &p)) {
-        return;
-    }
-    if (is_there) {
-        transfer_add_peer(t, &p);
-    } else {
-        transfer_drop_peer(t, p.key);
-    }
-    core_stir(n->core);
+    return t != NULL && !transfer_was_complete(t) ? t : NULL;
 }
 
-static void introduce_all(const struct neighbour *n, bool is_there)
+/* Tell the download of this file who has it. While the tracker answers, that
+ * knows more. */
+static void introduce(const struct neighbour *n, const char *hash)
 {
-    const struct catalog_offer *o;
+    struct transfer *t = download_of(n, neighbour_listing(n, hash));
+    struct endpoint holders[1 + LANMSG_HOLDERS];
+    size_t count =
+        t != NULL ? neighbour_locate(n, hash, holders, 1 + LANMSG_HOLDERS) : 0;
+
+    for (size_t i = 0; i < count; i++) {
+        transfer_add_peer(t, &holders[i]);
+        core_stir(n->core);
+    }
+}
+
+static void introduce_all(const struct neighbour *n)
+{
+    const struct transfer *t;
+    char hex[CARD_HASH_SIZE];
     size_t cursor = 0;
 
-    while ((o = map_next(n->offers, &cursor, NULL, NULL)) != NULL) {
-        introduce(n, o, is_there);
+    while ((t = index_next_transfer(n->core->index, &cursor)) != NULL) {
+        hex_encode(transfer_manifest(t)->hash, MANIFEST_HASH, hex);
+        introduce(n, hex);
     }
 }
 
@@ -156,9 +221,10 @@ static bool is_for_him(const struct neighbour *n, const struct index_row *row,
            !is_gone(n, group_find_id(n->core, row->group_id), &out->listing);
 }
 
-static void add_item(struct neighbour *n, const uint8_t *hash, json_t *rows)
+static void add_item(struct neighbour *n, const uint8_t *hash, json_t *rows,
+                     json_t *forwarded)
 {
-    const struct catalog_offer *his;
+    struct lanmsg_forwarded others;
     struct catalog_offer own;
     char hex[CARD_HASH_SIZE];
 
@@ -169,10 +235,13 @@ static void add_item(struct neighbour *n, const uint8_t *hash, json_t *rows)
     } else if (map_remove(n->told, hash, MANIFEST_HASH) != NULL) {
         json_array_append_new(rows, json_string(hex));
     }
-    his = map_get_text(n->offers, hex);
-    if (his != NULL) {
-        introduce(n, his, true);
+    if (n->is.ops->forward(n->is.line, hex, &others)) {
+        map_put(n->passed, hash, MANIFEST_HASH, n);
+        json_array_append_new(forwarded, lanmsg_write_forwarded(&others));
+    } else if (map_remove(n->passed, hash, MANIFEST_HASH) != NULL) {
+        json_array_append_new(forwarded, json_string(hex));
     }
+    introduce(n, hex);
 }
 
 static bool take_due(struct neighbour *n, size_t *cursor,
@@ -192,18 +261,18 @@ static void on_soon(void *arg)
 {
     struct neighbour *n = arg;
     uint8_t hashes[NEIGHBOUR_BATCH][MANIFEST_HASH];
-    json_t *rows = json_array();
+    json_t *rows = json_array(), *forwarded = json_array();
     size_t cursor = 0, count = 0;
 
     while (count < NEIGHBOUR_BATCH && take_due(n, &cursor, hashes[count])) {
         count++;
     }
     for (size_t i = 0; i < count; i++) {
-        add_item(n, hashes[i], rows);
+        add_item(n, hashes[i], rows, forwarded);
     }
-    talk_notify(
-        n->is.talk, "lan.items",
-        json_pack("{s:o,s:b}", "items", rows, "more", map_count(n->due) > 0));
+    talk_notify(n->is.talk, "lan.items",
+                json_pack("{s:o,s:o,s:b}", "items", rows, "forwarded",
+                          forwarded, "more", map_count(n->due) > 0));
     neighbour_go_on(n);
 }
 
@@ -219,19 +288,65 @@ void neighbour_go_on(struct neighbour *n)
 void neighbour_item_changed(struct neighbour *n, const uint8_t hash[32])
 {
     if (map_get(n->told, hash, MANIFEST_HASH) != NULL ||
+        map_get(n->passed, hash, MANIFEST_HASH) != NULL ||
         is_in_common_group(n, index_get(n->core->index, hash))) {
         map_put(n->due, hash, MANIFEST_HASH, n);
         neighbour_go_on(n);
     }
 }
 
+void neighbour_retell(struct neighbour *n, const char *hash)
+{
+    uint8_t bytes[MANIFEST_HASH];
+
+    if (hex_decode(hash, bytes, sizeof bytes) == 0) {
+        map_put(n->due, bytes, sizeof bytes, n);
+    }
+    if (talk_has_room(n->is.talk) && !timer_is_running(n->soon)) {
+        timer_start(n->soon, FORWARD_MS);
+    }
+}
+
+void neighbour_retell_all(struct neighbour *n, const struct neighbour *of,
+                          const struct group *g)
+{
+    const struct catalog_offer *o;
+    size_t cursor = 0;
+
+    while ((o = map_next(of->offers, &cursor, NULL, NULL)) != NULL) {
+        if (strcmp(o->listing.group, group_roster(g)->group) == 0) {
+            neighbour_retell(n, o->listing.hash);
+        }
+    }
+}
+
+static struct neighbour_group *state_in(struct neighbour *n,
+                                        const struct group *g)
+{
+    struct neighbour_group *s = map_get_text(n->groups, group_id(g));
+
+    if (s == NULL) {
+        s = mem_calloc(1, sizeof *s);
+        map_put_text(n->groups, group_id(g), s);
+    }
+    return s;
+}
+
 void neighbour_tell_history(struct neighbour *n, const struct group *g,
                             const struct peermsg_history *h)
 {
-    if (member_in(n, g) != NULL) {
-        talk_notify(n->is.talk, "lan.history",
-                    lanmsg_write_history(group_id(g), h));
+    struct neighbour_group *s;
+    json_t *params;
+
+    if (member_in(n, g) == NULL) {
+        return;
     }
+    s = state_in(n, g);
+    s->are_we_away = !route_is_open(n->core, group_name(g));
+    memcpy(s->our_head, h->head, sizeof s->our_head);
+    params = lanmsg_write_history(group_id(g), h);
+    json_object_set_new(params, "away", json_boolean(s->are_we_away));
+    talk_notify(n->is.talk, "lan.history", params);
 }
 
 static void tell_head(struct neighbour *n, const struct group *g)
@@ -243,22 +358,40 @@ static void tell_head(struct neighbour *n, const struct group *g)
     neighbour_tell_history(n, g, &h);
 }
 
+/* A difference is repeated, since gossip drops heads while it checks a page. */
+static bool is_head_due(const struct neighbour *n, const struct group *g)
+{
+    const struct neighbour_group *s = map_get_text(n->groups, group_id(g));
+    const char *head = group_roster(g)->head;
+
+    return s == NULL || strcmp(s->our_head, head) != 0 ||
+           (s->his_length > 0 && strcmp(s->his_head, head) != 0) ||
+           s->are_we_away == route_is_open(n->core, group_name(g));
+}
+
 void neighbour_look(struct neighbour *n)
 {
     const struct group *g;
     size_t cursor = 0;
 
-    show_groups(n);
     while ((g = map_next(n->core->groups, &cursor, NULL, NULL)) != NULL) {
-        tell_head(n, g);
         if (member_in(n, g) == NULL) {
-            map_remove_text(n->groups, group_id(g));
+            struct neighbour_group *s = map_remove_text(n->groups, group_id(g));
+
+            if (s != NULL) {
+                filelist_hear(n->core->files, group_name(g), NULL);
+            }
+            free(s);
+        } else if (is_head_due(n, g)) {
+            tell_head(n, g);
+            filelist_hear(n->core->files, group_name(g), NULL);
+            introduce_all(n);
         }
     }
-    introduce_all(n, true);
 }
 
-static json_t *pack_part(const struct manifest *m, size_t offset)
+static json_t *pack_part(const struct manifest *m, size_t offset,
+                         const char *name)
 {
     size_t left = manifest_size(m) - offset;
     size_t size = left < MANIFEST_PART ? left : MANIFEST_PART;
@@ -268,7 +401,7 @@ static json_t *pack_part(const struct manifest *m, size_t offset)
 
     manifest_copy(m, offset, size, data);
     text = base64_encode(data, size);
-    result = json_pack("{s:s}", "data", text);
+    result = json_pack("{s:s}", name, text);
     free(text);
     free(data);
     return result;
@@ -287,27 +420,31 @@ static struct index_row *find_offered(const struct neighbour *n, json_t *params,
     return is_for_him(n, row, own) ? row : NULL;
 }
 
-json_t *neighbour_answer(struct neighbour *n, const char *method,
-                         json_t *params)
+bool neighbour_answer(struct neighbour *n, const char *method, json_t *params)
 {
     struct catalog_offer own;
     struct index_row *row = find_offered(n, params, &own);
     bool is_coming = transfer_must_wait(n->core, row);
     const struct transfer *t = is_coming ? NULL : transfer_of(n->core, row);
-    int64_t part = core_json_integer(params, "part"), parts;
+    const struct manifest *m = t != NULL ? transfer_manifest(t) : NULL;
+    int64_t part = core_json_integer(params, "part");
+    int64_t parts =
+        m != NULL ? (int64_t)(manifest_size(m) - 1) / MANIFEST_PART + 1 : 0;
+    json_t *result = NULL;
 
-    if (t == NULL) {
-        return is_coming ? json_null() : NULL;
+    if (is_coming) {
+        return false;
     }
-    parts =
-        (int64_t)(manifest_size(transfer_manifest(t)) - 1) / MANIFEST_PART + 1;
-    if (strcmp(method, "item.get") == 0) {
-        return json_pack("{s:I}", "parts", (json_int_t)parts);
+    if (parts > 0 && strcmp(method, "item.get") == 0) {
+        result = parts == 1 && json_is_true(json_object_get(params, "inline"))
+                     ? pack_part(m, 0, "info")
+                     : json_pack("{s:I}", "parts", (json_int_t)parts);
+    } else if (strcmp(method, "item.get_part") == 0 && part >= 0 &&
+               part < parts) {
+        result = pack_part(m, (size_t)part * MANIFEST_PART, "data");
     }
-    if (strcmp(method, "item.get_part") == 0 && part >= 0 && part < parts) {
-        return pack_part(transfer_manifest(t), (size_t)part * MANIFEST_PART);
-    }
-    return NULL;
+    talk_reply(n->is.talk, result != NULL ? 0 : P2P_ENOENT, result);
+    return true;
 }
 
 /* ---- Hearing ------------------------------------------------------------ */
@@ -317,12 +454,28 @@ static void begin_group(struct neighbour *n, const struct group *g)
     const struct index_row *row;
     size_t cursor = 0;
 
-    map_put_text(n->groups, group_id(g), n);
     tell_head(n, g); /* at the last one he may not have known us there */
     while ((row = index_next(n->core->index, group_name(g), &cursor)) != NULL) {
         map_put(n->due, row->hash, MANIFEST_HASH, n);
     }
     timer_start(n->soon, 1); /* also to say that there is nothing */
+}
+
+static void take_state(struct neighbour *n, const struct group *g,
+                       const struct peermsg_history *h, bool is_away)
+{
+    struct neighbour_group *s = state_in(n, g);
+    bool is_first = s->his_length == 0, was_away = s->is_he_away;
+
+    s->his_length = h->length;
+    memcpy(s->his_head, h->head, sizeof s->his_head);
+    s->is_he_away = is_away;
+    if (is_first) {
+        begin_group(n, g);
+    }
+    if (is_first || is_away != was_away) {
+        n->is.ops->on_state(n->is.line, g);
+    }
 }
 
 static bool hear_history(struct neighbour *n, json_t *params)
@@ -337,9 +490,7 @@ static bool hear_history(struct neighbour *n, json_t *params)
         return false;
     }
     if (he != NULL) {
-        if (!is_common(n, g)) {
-            begin_group(n, g);
-        }
+        take_state(n, g, &h, json_is_true(json_object_get(params, "away")));
         (void)hex_decode(group_roster(g)->group, way.item, sizeof way.item);
         gossip_hear(n->core->gossip, group_name(g), he->name, &way, &h);
     }
@@ -349,40 +500,102 @@ static bool hear_history(struct neighbour *n, json_t *params)
 static void drop_offer(struct neighbour *n, const char *hash)
 {
     struct catalog_offer *o = map_remove_text(n->offers, hash);
+    struct transfer *t = o != NULL ? download_of(n, &o->listing) : NULL;
+    struct endpoint p;
 
+    if (t != NULL && locate(n, o, &p)) {
+        transfer_drop_peer(t, p.key);
+        core_stir(n->core);
+    }
     if (o != NULL) {
-        introduce(n, o, false);
+        n->is.ops->on_offer(n->is.line, &o->listing);
         --*n->is.total;
         free(o);
     }
 }
 
-/* The signature is checked here, or a false one could hide another's file. */
-static bool take_offer(struct neighbour *n, const struct catalog_offer *o)
+static bool has_room_for(const struct neighbour *n, const struct map *offers,
+                         const struct listing *l)
 {
-    const struct listing *l = &o->listing;
-    const struct catalog_offer *old = map_get_text(n->offers, l->hash);
-    const struct group *g = group_of(n, l);
+    return group_of(n, l) != NULL && (map_get_text(offers, l->hash) != NULL ||
+                                      (map_count(offers) < NEIGHBOUR_FILES &&
+                                       *n->is.total < NEIGHBOUR_TOTAL));
+}
 
-    if (g == NULL || (old == NULL && (map_count(n->offers) == NEIGHBOUR_FILES ||
-                                      *n->is.total == NEIGHBOUR_TOTAL))) {
+/* Checked on arrival, or a false one could hide another's file. */
+static bool is_signed(const struct neighbour *n, const struct listing *l)
+{
+    return n->is.ops->is_checked(n->is.line, l) || listing_is_signed(l);
+}
+
+/* `entry` begins with an offer, and is taken. */
+static void keep(struct neighbour *n, struct map *offers,
+                 struct catalog_offer *entry)
+{
+    const struct listing *l = &entry->listing;
+
+    *n->is.total += map_get_text(offers, l->hash) == NULL;
+    free(map_put_text(offers, l->hash, entry));
+    introduce(n, l->hash);
+    if (n->has_listed) {
+        filelist_hear(n->core->files, group_name(group_of(n, l)), l);
+    }
+}
+
+static bool take_offer(struct neighbour *n, json_t *row)
+{
+    struct catalog_offer o;
+    const struct listing *l = &o.listing;
+    const struct catalog_offer *old;
+    bool is_new;
+
+    if (json_is_string(row)) {
+        drop_offer(n, json_string_value(row));
         return true;
     }
-    if ((old == NULL || !listing_equal(&old->listing, l)) &&
-        !listing_is_signed(l)) {
+    if (!lanmsg_read_offer(row, &o)) {
         return false;
     }
-    if (is_gone(n, g, l)) {
+    if (!has_room_for(n, n->offers, l)) {
+        return true;
+    }
+    if (!is_signed(n, l)) {
+        return false;
+    }
+    if (is_gone(n, group_of(n, l), l)) {
         talk_notify(n->is.talk, "lan.gone",
                     json_pack("{s:s,s:I}", "hash", l->hash, "serial",
                               (json_int_t)l->serial));
         return true;
     }
-    *n->is.total += old == NULL;
-    free(map_put_text(n->offers, l->hash, mem_dup(o, sizeof *o)));
-    introduce(n, o, true);
-    if (n->has_listed) {
-        filelist_hear(n->core->files, group_name(g), l);
+    /* A repeated offer is not forwarded again, or two hubs would never end. */
+    old = map_get_text(n->offers, l->hash);
+    is_new = old == NULL || old->has_all != o.has_all ||
+             !listing_equal(&old->listing, l);
+    if (is_new) {
+        keep(n, n->offers, mem_dup(&o, sizeof o));
+        n->is.ops->on_offer(n->is.line, l);
+    }
+    return true;
+}
+
+static bool take_forwarded(struct neighbour *n, json_t *row)
+{
+    struct lanmsg_forwarded f, *old;
+    const struct listing *l = &f.offer.listing;
+
+    if (json_is_string(row)) {
+        old = map_remove_text(n->forwarded, json_string_value(row));
+        *n->is.total -= old != NULL;
+        free(old);
+        return true;
+    }
+    if (!lanmsg_read_forwarded(row, &f) || !is_signed(n, l)) {
+        return false;
+    }
+    if (has_room_for(n, n->forwarded, l) && !is_gone(n, group_of(n, l), l)) {
+        old = mem_dup(&f, sizeof f);
+        keep(n, n->forwarded, &old->offer);
     }
     return true;
 }
@@ -390,17 +603,19 @@ static bool take_offer(struct neighbour *n, const struct catalog_offer *o)
 static bool hear_items(struct neighbour *n, json_t *params)
 {
     json_t *rows = json_object_get(params, "items");
-    struct catalog_offer o;
+    json_t *forwarded = json_object_get(params, "forwarded");
 
-    if (json_array_size(rows) > NEIGHBOUR_BATCH) {
+    if (json_array_size(rows) > NEIGHBOUR_BATCH ||
+        json_array_size(forwarded) > NEIGHBOUR_BATCH) {
         return false;
     }
     for (size_t i = 0; i < json_array_size(rows); i++) {
-        json_t *row = json_array_get(rows, i);
-
-        if (json_is_string(row)) {
-            drop_offer(n, json_string_value(row));
-        } else if (!lanmsg_read_offer(row, &o) || !take_offer(n, &o)) {
+        if (!take_offer(n, json_array_get(rows, i))) {
+            return false;
+        }
+    }
+    for (size_t i = 0; i < json_array_size(forwarded); i++) {
+        if (!take_forwarded(n, json_array_get(forwarded, i))) {
             return false;
         }
     }
@@ -455,31 +670,68 @@ bool neighbour_is_in(const struct neighbour *n, const struct group *g)
     return n->has_listed && is_common(n, g);
 }
 
-bool neighbour_has(const struct neighbour *n, const char *hash)
+bool neighbour_is_away(const struct neighbour *n, const struct group *g)
 {
-    const struct catalog_offer *o = map_get_text(n->offers, hash);
-
-    return o != NULL && group_of(n, &o->listing) != NULL;
+    return is_common(n, g) && common(n, g)->is_he_away;
 }
 
-bool neighbour_locate(const struct neighbour *n, const char *hash,
-                      struct endpoint *out)
+bool neighbour_is_synced(const struct neighbour *n, const struct group *g)
+{
+    const struct neighbour_group *s = common(n, g);
+
+    return s != NULL &&
+           history_has(group_history(g), s->his_length - 1, s->his_head);
+}
+
+bool neighbour_is_current(const struct neighbour *n, const struct group *g)
+{
+    return is_common(n, g) &&
+           strcmp(common(n, g)->his_head, group_roster(g)->head) == 0;
+}
+
+const struct listing *neighbour_listing(const struct neighbour *n,
+                                        const char *hash)
 {
     const struct catalog_offer *o = map_get_text(n->offers, hash);
+    const struct lanmsg_forwarded *f = map_get_text(n->forwarded, hash);
 
-    return o != NULL && locate(n, o, out);
+    return o != NULL ? &o->listing : f != NULL ? &f->offer.listing : NULL;
+}
+
+bool neighbour_has(const struct neighbour *n, const char *hash)
+{
+    const struct listing *l = neighbour_listing(n, hash);
+
+    return l != NULL && group_of(n, l) != NULL;
+}
+
+const struct catalog_offer *neighbour_offer(const struct neighbour *n,
+                                            const char *hash)
+{
+    const struct catalog_offer *o = map_get_text(n->offers, hash);
+    const struct group *g = o != NULL ? group_of(n, &o->listing) : NULL;
+
+    return g != NULL && !is_gone(n, g, &o->listing) ? o : NULL;
 }
 
 void neighbour_list(const struct neighbour *n, const struct group *g,
-                    struct catalog *k)
+                    bool is_forwarded, struct catalog *k)
 {
+    const struct lanmsg_forwarded *f;
     const struct catalog_offer *o;
     size_t cursor = 0;
 
-    if (is_common(n, g)) {
-        while ((o = map_next(n->offers, &cursor, NULL, NULL)) != NULL) {
-            catalog_put_offer(k, o);
-        }
+    if (!is_common(n, g)) {
+        return;
+    }
+    while (!is_forwarded && (o = map_next(n->offers, &cursor, NULL, NULL))) {
+        catalog_put_offer(k, o);
+    }
+    while (is_forwarded && (f = map_next(n->forwarded, &cursor, NULL, NULL))) {
+        o = map_get_text(n->offers, f->offer.listing.hash);
+        catalog_put_forwarded(k, &f->offer,
+                              f->seeders + (o != NULL && o->has_all),
+                              f->leechers + (o != NULL && !o->has_all));
     }
 }
 
@@ -491,7 +743,9 @@ struct neighbour *neighbour_new(const struct neighbour_setup *setup)
     n->core = setup->core;
     n->groups = map_new();
     n->offers = map_new();
+    n->forwarded = map_new();
     n->told = map_new();
+    n->passed = map_new();
     n->due = map_new();
     n->soon = timer_new(n->core->loop, on_soon, n);
     neighbour_look(n);
@@ -500,15 +754,22 @@ struct neighbour *neighbour_new(const struct neighbour_setup *setup)
 
 void neighbour_free(struct neighbour *n)
 {
+    const struct catalog_offer *o;
+    size_t cursor = 0;
+
     if (n == NULL) {
         return;
     }
-    introduce_all(n, false);
+    while ((o = map_next(n->offers, &cursor, NULL, NULL)) != NULL) {
+        drop_offer(n, o->listing.hash);
+    }
     show_groups(n);
-    *n->is.total -= map_count(n->offers);
-    map_free(n->groups, NULL);
-    map_free(n->offers, free);
+    *n->is.total -= map_count(n->forwarded);
+    map_free(n->groups, free);
+    map_free(n->offers, NULL);
+    map_free(n->forwarded, free);
     map_free(n->told, NULL);
+    map_free(n->passed, NULL);
     map_free(n->due, NULL);
     timer_free(n->soon);
     free(n);

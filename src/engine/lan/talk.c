@@ -3,30 +3,38 @@
 
 #include "engine/lan/talk.h"
 
+#include <netinet/in.h>
+#include <netinet/tcp.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/queue.h>
+#include <sys/socket.h>
 
 #include "crypto/cert.h"
 #include "crypto/random.h"
 #include "crypto/tlsctx.h"
 #include "engine/lan/keyring.h"
+#include "net/address.h"
 #include "net/conn.h"
 #include "net/dial.h"
 #include "net/loop.h"
+#include "net/opening.h"
 #include "net/timeout.h"
 #include "util/buf.h"
 #include "util/clock.h"
 #include "util/err.h"
+#include "util/hex.h"
 #include "util/intl.h"
 #include "util/log.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/ratelimit.h"
+#include "util/text.h"
 #include "wire/jsonrpc.h"
 
 #define PURPOSE "p2p talk 1"
+#define OPENING_PURPOSE "p2p talk opening 1"
 
 enum { CLAIM_SIZE = 3 * PUBKEY_SIZE };
 
@@ -46,8 +54,11 @@ struct talk {
     struct conn *conn;
     char called[PUBKEY_SIZE]; /* whom; "" when he called us */
     char own_tls[PUBKEY_SIZE], other_tls[PUBKEY_SIZE];
-    bool is_open;
+    char own_host[ADDRESS_TEXT_MAX];
+    bool is_open, is_shared;
     bool is_deferred; /* the first line of `in` is to be taken again */
+    json_t *asked;    /* the id of the request that is not answered */
+    int64_t silence_ms;
     struct buf in;
     size_t searched;
     STAILQ_HEAD(, talk_call) calls; /* only the first is under way */
@@ -136,6 +147,47 @@ static void on_open(void *arg)
     cert_free(leaf);
 }
 
+static void send_opening(const struct talk *t, int fd)
+{
+    const struct keyring_person *p = map_get_text(t->ring->people, t->called);
+    struct opening o = {.kind = OPENING_TALK};
+    uint8_t proof[PAIR_PROOF];
+
+    if (p != NULL) {
+        random_hex(OPENING_RANDOM, o.ticket);
+        pair_prove(&p->pair, OPENING_PURPOSE, o.ticket, sizeof o.ticket - 1,
+                   proof);
+        hex_encode(proof, sizeof proof, o.proof);
+        (void)opening_send(fd, &o); /* else TLS fails */
+    }
+}
+
+bool talk_is_proven(const struct keyring *ring, const struct opening *o)
+{
+    const struct keyring_person *p;
+    uint8_t proof[PAIR_PROOF];
+    size_t cursor = 0;
+
+    if (hex_decode(o->proof, proof, sizeof proof) < 0) {
+        return false;
+    }
+    do {
+        p = map_next(ring->people, &cursor, NULL, NULL);
+    } while (p != NULL && !pair_check(&p->pair, OPENING_PURPOSE, o->ticket,
+                                      sizeof o->ticket - 1, proof));
+    return p != NULL;
+}
+
+bool talk_is_connected(const struct talk *t)
+{
+    return t->conn != NULL;
+}
+
+bool talk_is_from(const struct talk *t, const char *host)
+{
+    return strcmp(t->own_host, host) == 0;
+}
+
 /* ---- Writing ------------------------------------------------------------ */
 
 static void send_line(struct talk *t, char *line)
@@ -175,6 +227,27 @@ void talk_call(struct talk *t, const char *method, json_t *params,
     send_call(t);
 }
 
+void talk_forget(struct talk *t, const void *arg)
+{
+    struct talk_call *c;
+
+    STAILQ_FOREACH(c, &t->calls, link)
+    {
+        c->cb = c->arg == arg ? NULL : c->cb;
+    }
+}
+
+void talk_reply(struct talk *t, int code, json_t *result)
+{
+    json_t *id = t->asked;
+    size_t length;
+
+    t->asked = NULL;
+    send_line(t, code == 0
+                     ? jsonrpc_write_result(id, result, &length)
+                     : jsonrpc_write_error(id, code, err_text(code), &length));
+}
+
 bool talk_has_room(const struct talk *t)
 {
     return conn_queued(t->conn) < CONN_LOW_WATER;
@@ -188,26 +261,30 @@ static void end_call(struct talk *t, int code, json_t *result)
 
     STAILQ_REMOVE_HEAD(&t->calls, link);
     timer_stop(t->patience);
-    c->cb(c->arg, code, code != 0 ? _(err_text(code)) : NULL, result);
+    if (c->cb != NULL) {
+        c->cb(c->arg, code, code != 0 ? _(err_text(code)) : NULL, result);
+    }
     free(c->line);
     free(c);
 }
 
 static void answer(struct talk *t, const struct jsonrpc_message *m)
 {
-    json_t *result = t->ops->on_request(t->arg, m->method, m->params);
-    json_t *id;
-    size_t length;
-
-    t->is_deferred = json_is_null(result);
+    t->asked = json_incref(m->id);
+    t->is_deferred = !t->ops->on_request(t->arg, m->method, m->params);
     if (t->is_deferred) {
-        return;
+        json_decref(t->asked);
+        t->asked = NULL;
     }
-    id = json_incref(m->id);
-    send_line(t, result != NULL
-                     ? jsonrpc_write_result(id, result, &length)
-                     : jsonrpc_write_error(id, P2P_ENOENT, err_text(P2P_ENOENT),
-                                           &length));
+}
+
+static int code_of(const struct jsonrpc_message *m)
+{
+    if (m->kind == JSONRPC_RESULT) {
+        return 0;
+    }
+    return text_equal(m->error_word, err_word(P2P_ENOTSUP)) ? P2P_ENOTSUP
+                                                            : P2P_ENOENT;
 }
 
 static bool take_message(struct talk *t, const struct jsonrpc_message *m)
@@ -216,13 +293,16 @@ static bool take_message(struct talk *t, const struct jsonrpc_message *m)
         return t->ops->on_notice(t->arg, m->method, m->params);
     }
     if (m->kind == JSONRPC_REQUEST) {
+        if (t->asked != NULL) {
+            return false;
+        }
         answer(t, m);
         return true;
     }
     if (STAILQ_EMPTY(&t->calls)) {
         return false;
     }
-    end_call(t, m->kind == JSONRPC_RESULT ? 0 : P2P_ENOENT, m->result);
+    end_call(t, code_of(m), m->result);
     send_call(t);
     return true;
 }
@@ -259,6 +339,15 @@ static bool read_more(struct talk *t)
     return n > 0 && buf_append(&t->in, data, (size_t)n) == 0;
 }
 
+void talk_allow_silence(struct talk *t, int64_t ms)
+{
+    t->silence_ms = ms;
+    timer_stop(t->silence);
+    if (ms > 0) {
+        timer_start(t->silence, ms);
+    }
+}
+
 /* One message in a turn of the loop. */
 static void on_readable(void *arg)
 {
@@ -278,7 +367,7 @@ static void on_readable(void *arg)
         conn_pause(t->conn);
         timer_start(t->turn, ratelimit_wait_ms(&t->time, 1, now) +
                                  (t->is_deferred ? DEFER_MS : 1));
-        timer_start(t->silence, TALK_SILENCE_MS);
+        talk_allow_silence(t, t->silence_ms);
     }
 }
 
@@ -336,7 +425,14 @@ void talk_accept(struct talk *t, int fd)
                                .is_mostly_idle = true,
                                .ops = &ops,
                                .arg = t};
+    struct sockaddr_storage own = {0};
+    socklen_t size = sizeof own;
+    unsigned unacked = TALK_UNACKED_MS;
 
+    (void)getsockname(fd, (struct sockaddr *)&own, &size);
+    address_host((struct sockaddr *)&own, t->own_host);
+    (void)setsockopt(fd, IPPROTO_TCP, TCP_USER_TIMEOUT, &unacked,
+                     sizeof unacked);
     t->conn = conn_new(&setup);
     tlsctx_unref(setup.tls);
     timer_start(t->silence, timeout_ms(TIMEOUT_CONNECT));
@@ -349,14 +445,18 @@ static void on_dialled(void *arg, int fd, const char *why)
     t->dial = NULL;
     if (fd < 0) {
         on_close(t, fd, why);
-    } else {
-        talk_accept(t, fd);
+        return;
     }
+    if (t->is_shared) {
+        send_opening(t, fd);
+    }
+    talk_accept(t, fd);
 }
 
 void talk_dial(struct talk *t, const char *key, const char *host, uint16_t port,
-               const char *from)
+               const char *from, bool is_shared)
 {
+    t->is_shared = is_shared;
     snprintf(t->called, sizeof t->called, "%s", key);
     t->dial = dial_start(t->loop, host, port, from, on_dialled, t);
 }
@@ -368,6 +468,7 @@ struct talk *talk_new(struct loop *l, const struct keyring *ring,
 
     t->loop = l;
     t->ring = ring;
+    t->silence_ms = TALK_SILENCE_MS;
     t->ops = ops;
     t->arg = arg;
     buf_init(&t->in, JSONRPC_PUBLISH_MAX + 2 * CONN_RECORD);
@@ -389,6 +490,7 @@ void talk_free(struct talk *t)
     timer_free(t->turn);
     timer_free(t->silence);
     timer_free(t->patience);
+    json_decref(t->asked);
     buf_close(&t->in);
     free(t);
 }

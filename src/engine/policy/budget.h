@@ -41,7 +41,7 @@ struct budget_bucket {
 
 struct budget {
     atomic_uint refs;
-    bool exempts_lan;
+    bool exempts_lan, holds_uploads;
     size_t count;
     struct budget_bucket buckets[];
 };

@@ -14,6 +14,9 @@
 #include "engine/reach/reach_self.h"
 #include "net/ration.h"
 #include "net/relay.h"
+#include "net/rendezvous.h"
+#include "trust/card.h"
+#include "util/err.h"
 #include "util/map.h"
 #include "util/mem.h"
 
@@ -30,7 +33,8 @@ struct reach *reach_new(struct core *c, void (*on_change)(struct core *c))
 
     r->core = c;
     r->on_change = on_change;
-    r->relay = relay_new(c->loop, REACH_LINKS, on_links, r);
+    r->rendezvous = rendezvous_new(c->loop, REACH_LINKS, on_links, r);
+    r->relay = rendezvous_relay(r->rendezvous);
     r->ration = ration_new();
     r->asks = map_new();
     r->tickets = map_new();
@@ -46,7 +50,7 @@ void reach_free(struct reach *r)
         return;
     }
     reach_end_visits(r);
-    relay_free(r->relay);
+    rendezvous_free(r->rendezvous);
     ration_free(r->ration);
     map_free(r->asks, NULL);
     map_free(r->tickets, NULL);
@@ -91,11 +95,59 @@ void reach_push(struct reach *r, const char *pin, const char *method,
     }
 }
 
+void reach_set_hubs(struct reach *r, const struct reach_hubs *ops, void *arg)
+{
+    r->hubs = ops;
+    r->hubs_arg = arg;
+}
+
+void reach_set_outside(struct reach *r, uint16_t port)
+{
+    r->outside = port;
+}
+
+int reach_help(struct reach *r, const struct group *g, const char *method,
+               json_t *notice)
+{
+    const char *asker = reach_json_text(notice, "user_id");
+    char ticket[OPENING_TOKEN], proof[OPENING_TOKEN];
+
+    if (!opening_token(reach_json_text(notice, "ticket"), ticket) ||
+        !opening_token(reach_json_text(notice, "proof"), proof)) {
+        return P2P_EINVAL;
+    }
+    if (strcmp(method, "reach.meet") == 0) {
+        return rendezvous_expect(r->rendezvous, ticket, asker) ? 0 : P2P_EEXIST;
+    }
+    if (!reach_is_relay(r)) {
+        return P2P_ENOTSUP;
+    }
+    reach_expect(r, g, notice);
+    return 0;
+}
+
+void reach_hub_push(struct reach *r, struct group *g,
+                    const struct reach_hub *hub, const char *method,
+                    json_t *params)
+{
+    static const char *const kept[] = {"user_id", "ticket", "proof"};
+    json_t *told = reach_told_by(hub);
+
+    for (size_t i = 0; i < sizeof kept / sizeof kept[0]; i++) {
+        json_object_set(told, kept[i], json_object_get(params, kept[i]));
+    }
+    reach_give(r, strcmp(method, "reach.meet") == 0 ? REACH_MEET : REACH_RELAY,
+               g, told);
+    json_decref(told);
+}
+
 void reach_opened(struct reach *r, int fd, const struct opening *o)
 {
     switch (o->kind) {
+    case OPENING_ASK:
+    case OPENING_GIVE:
     case OPENING_RELAY:
-        relay_take(r->relay, fd, o);
+        rendezvous_take(r->rendezvous, fd, o);
         return;
     case OPENING_BACK:
         reach_called_back(r, fd, o->ticket);

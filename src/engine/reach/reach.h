@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: MIT */
 /* reach: connections to members who cannot be called, with the help of the
- * group's tracker. Who loads asks; who gives is told to come, and hands what
- * comes of it to its server. What results is a bare TCP connection: TLS has to
- * show who is at its end, and who asked is its client. Lives on p2p-dl.
+ * group's tracker or, while that is away, of a hub. Who loads asks; who gives
+ * is told to come, and hands what comes of it to its server. What results is a
+ * bare TCP connection: TLS has to show who is at its end, and who asked is its
+ * client. Lives on p2p-dl.
  *
  *   reach.c        the object, and what the trackers and the doorway bring
  *   reach_ask.c    the side that loads
@@ -18,9 +19,32 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "engine/tracker/endpoint.h"
+#include "engine/tracker/session.h"
+#include "trust/card.h"
+
 struct core;
+struct group;
 struct opening;
 struct reach;
+
+/* A member who can be called, and stands in for the tracker. */
+struct reach_hub {
+    char user_id[CARD_ID_SIZE];
+    char address[ENDPOINT_ADDRESS];
+};
+
+/* `wish` is borrowed: the parameters of reach.meet or reach.relay. */
+struct reach_hubs {
+    /* Be the hub of a meeting. P2P_ENOENT: the other has not called us. */
+    int (*ask_self)(void *arg, const struct group *g, json_t *wish,
+                    struct reach_hub *out);
+    /* Ask hub number `n`; false when there is none. */
+    bool (*ask)(void *arg, const struct group *g, size_t n, const char *method,
+                json_t *wish, struct reach_hub *out, session_answer_cb cb,
+                void *cb_arg);
+    void (*forget)(void *arg, const void *cb_arg);
+};
 
 /* `on_change`: reach_describe() would say something else now. */
 struct reach *reach_new(struct core *c, void (*on_change)(struct core *c));
@@ -36,6 +60,21 @@ void reach_renew(struct reach *r);
 /* A push "reach.*" of the tracker with this pin. */
 void reach_push(struct reach *r, const char *pin, const char *method,
                 json_t *params);
+
+/* `ops` may be NULL. */
+void reach_set_hubs(struct reach *r, const struct reach_hubs *ops, void *arg);
+
+/* The port that the router passes on, or 0. */
+void reach_set_outside(struct reach *r, uint16_t port);
+
+/* As a hub: expect the two of this notice. P2P_ENOTSUP: we do not relay. */
+int reach_help(struct reach *r, const struct group *g, const char *method,
+               json_t *notice);
+
+/* That notice, at the one who gives. */
+void reach_hub_push(struct reach *r, struct group *g,
+                    const struct reach_hub *hub, const char *method,
+                    json_t *params);
 
 /* A connection to our port that began with this line; `fd` is taken. */
 void reach_opened(struct reach *r, int fd, const struct opening *o);

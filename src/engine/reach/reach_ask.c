@@ -12,6 +12,7 @@
 #include "engine/core/core.h"
 #include "engine/group/group.h"
 #include "engine/group/route.h"
+#include "engine/reach/reach.h"
 #include "engine/reach/reach_parts.h"
 #include "engine/reach/reach_self.h"
 #include "engine/server/server.h"
@@ -26,7 +27,8 @@
 #include "util/mem.h"
 
 /* The trackers of a cluster are asked one after the other, until one has a
- * session of the other computer and, for a relay, somebody who relays.
+ * session of the other computer and, for a relay, somebody who relays. Hubs
+ * follow.
  */
 enum {
     ANSWER_MS = 3000, /* then the next tracker is asked, if there is one */
@@ -42,7 +44,8 @@ struct reach_ask {
     char key[ENDPOINT_KEY];
     struct opening opening;
     char tracker[ADDRESS_TEXT_MAX]; /* that was asked last */
-    size_t asked;                   /* trackers */
+    size_t asked;                   /* trackers and hubs */
+    struct reach_hub hub;           /* if it was one; else its address is "" */
     unsigned relays;
     int code; /* for when no tracker is left */
     char via[CARD_NAME_SIZE];
@@ -57,6 +60,9 @@ static void drop_ticket(struct reach_ask *a)
 {
     if (a->reach->core->session != NULL) {
         session_forget(a->reach->core->session, a);
+    }
+    if (a->reach->hubs != NULL) {
+        a->reach->hubs->forget(a->reach->hubs_arg, a);
     }
     (void)map_remove_text(a->reach->asks, a->opening.ticket);
 }
@@ -167,6 +173,8 @@ static void call_relay(struct reach_ask *a, json_t *told)
 static void on_answer(void *arg, int code, const char *text, json_t *result)
 {
     struct reach_ask *a = arg;
+    json_t *told = a->hub.address[0] != '\0' ? reach_told_by(&a->hub)
+                                             : json_incref(result);
 
     (void)text;
     timer_stop(a->next);
@@ -174,10 +182,11 @@ static void on_answer(void *arg, int code, const char *text, json_t *result)
         a->code = code == P2P_ENOTSUP && a->way == REACH_RELAY ? code : a->code;
         timer_start(a->next, 0);
     } else if (a->way == REACH_MEET) {
-        meet(a, result);
+        meet(a, told);
     } else {
-        call_relay(a, result);
+        call_relay(a, told);
     }
+    json_decref(told);
 }
 
 /* With a new ticket. NULL when it is no member's computer. The id is the
@@ -210,6 +219,30 @@ static json_t *pack_wish(struct reach_ask *a, const char *group_name)
         o->met != 0 && o->met != P2P_EAGAIN ? json_true() : NULL);
 }
 
+/* False when none is left. */
+static bool ask_hub(struct reach_ask *a, size_t n, json_t *wish)
+{
+    const struct reach *r = a->reach;
+    const struct group *g = group_find(r->core, a->group);
+    bool is_self;
+
+    json_object_set_new(wish, "group_id", json_string(group_id(g)));
+    is_self = n == 0 && a->way == REACH_MEET &&
+              r->hubs->ask_self(r->hubs_arg, g, wish, &a->hub) == 0;
+    if (!is_self &&
+        !r->hubs->ask(r->hubs_arg, g, n,
+                      a->way == REACH_MEET ? "reach.meet" : "reach.relay", wish,
+                      &a->hub, on_answer, a)) {
+        return false;
+    }
+    memcpy(a->tracker, a->hub.address, sizeof a->tracker);
+    timer_start(a->next, ANSWER_MS);
+    if (is_self) {
+        on_answer(a, 0, NULL, NULL);
+    }
+    return true;
+}
+
 static void ask_next(void *arg)
 {
     struct reach_ask *a = arg;
@@ -217,10 +250,15 @@ static void ask_next(void *arg)
     struct route route = route_of(c, a->group);
     size_t places[CONTACT_LIST_MAX], n;
     size_t count = reach_trackers(a->reach, route.pin, places);
-    json_t *params = a->asked < count ? pack_wish(a, route.name) : NULL;
+    json_t *params = pack_wish(a, route.name);
 
-    if (params == NULL) {
-        finish(a, a->code);
+    a->hub.address[0] = '\0';
+    if (params == NULL || a->asked >= count) {
+        if (params == NULL || a->reach->hubs == NULL ||
+            !ask_hub(a, a->asked++ - count, params)) {
+            finish(a, a->code);
+        }
+        json_decref(params);
         return;
     }
     n = places[a->asked++];

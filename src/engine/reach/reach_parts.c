@@ -10,6 +10,7 @@
 
 #include "engine/core/core.h"
 #include "engine/group/group.h"
+#include "engine/reach/reach.h"
 #include "engine/server/server.h"
 #include "engine/tracker/endpoint.h"
 #include "engine/tracker/profile.h"
@@ -112,6 +113,12 @@ bool reach_prove(struct reach *r, const struct card *other, const char *ticket,
     pair_prove(p, "p2p reach 1", text, strlen(text), proof);
     hex_encode(proof, sizeof proof, out);
     return true;
+}
+
+json_t *reach_told_by(const struct reach_hub *hub)
+{
+    return json_pack("{s:s,s:{s:s,s:[s]}}", "said_by", hub->address, "peer",
+                     "user_id", hub->user_id, "addresses", hub->address);
 }
 
 struct punch *reach_punch(struct reach *r, const struct card *other,

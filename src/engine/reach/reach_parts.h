@@ -17,6 +17,7 @@ struct group;
 struct map;
 struct punch;
 struct punch_setup;
+struct reach_hub;
 
 enum {
     REACH_REMEMBERED = 4096, /* entries of a map; then it begins anew */
@@ -26,7 +27,10 @@ enum {
 struct reach {
     struct core *core;
     void (*on_change)(struct core *c);
-    struct relay *relay;
+    struct rendezvous *rendezvous;
+    struct relay *relay;           /* of the rendezvous */
+    const struct reach_hubs *hubs; /* or NULL */
+    void *hubs_arg;
     struct ration *ration;
     uint16_t outside; /* the port that the router passes on, or 0 */
     struct map *asks; /* ticket -> struct reach_ask */
@@ -61,6 +65,10 @@ const struct card *reach_member(const struct group *g, const char *id);
  * that is to come; towards a relay "ask" or "give"; "key" is never sent. */
 bool reach_prove(struct reach *r, const struct card *other, const char *ticket,
                  const char *what, char out[OPENING_TOKEN]);
+
+/* What a tracker would have told of a wish. A hub names no address but its own.
+ */
+json_t *reach_told_by(const struct reach_hub *hub);
 
 /* Begin the meeting that a tracker has `told` of; `s` has the tracker, the
  * knock, the door and the callback. NULL when `other` is. */

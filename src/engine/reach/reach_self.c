@@ -144,7 +144,6 @@ void reach_describe(struct reach *r, const char *pin, json_t *params)
     struct reach_test *t = test_of(r, pin);
     size_t places[CONTACT_LIST_MAX];
 
-    r->outside = outside;
     if ((outside != t->outside || loop_now_ms(r->core->loop) >= t->due_ms) &&
         reach_trackers(r, pin, places) > 0) {
         t->outside = outside;

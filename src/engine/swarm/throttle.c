@@ -152,7 +152,11 @@ static void spend(struct member *m, enum speed_direction d, uint64_t bytes)
 static unsigned may_send(void *arg, unsigned blocks)
 {
     struct member *m = arg;
+    const struct throttle *t = m->swarm->throttle.owner;
 
+    if (t != NULL && t->budget->holds_uploads) {
+        return 0;
+    }
     blocks = (unsigned)allow(m, SPEED_UP, blocks);
     stopwatch_set(&m->throttle.held, blocks == 0, loop_now_ms(m->swarm->loop));
     return blocks;

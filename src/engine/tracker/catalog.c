@@ -939,6 +939,23 @@ void catalog_put_offer(struct catalog *k, const struct catalog_offer *o)
     }
 }
 
+void catalog_put_forwarded(struct catalog *k, const struct catalog_offer *o,
+                           unsigned seeders, unsigned leechers)
+{
+    struct catalog_file *f = get(k, o->listing.hash);
+
+    if (f != NULL) {
+        seeders = f->near_seeders > seeders ? f->near_seeders : seeders;
+        leechers = f->near_leechers > leechers ? f->near_leechers : leechers;
+    }
+    catalog_put_offer(k, o);
+    f = get(k, o->listing.hash);
+    if (f != NULL) {
+        f->near_seeders = (uint16_t)seeders;
+        f->near_leechers = (uint16_t)leechers;
+    }
+}
+
 /* ---- Life --------------------------------------------------------------- */
 
 struct catalog *catalog_new(const struct roster *r, struct serials *seen)

@@ -136,6 +136,10 @@ void catalog_begin_offers(struct catalog *k);
 void catalog_end_offers(struct catalog *k);
 void catalog_put_offer(struct catalog *k, const struct catalog_offer *o);
 
+/* The same for one that at least so many hold. */
+void catalog_put_forwarded(struct catalog *k, const struct catalog_offer *o,
+                           unsigned seeders, unsigned leechers);
+
 /* Is it known here to be withdrawn or replaced? No offer brings it back. */
 bool catalog_is_gone(const struct catalog *k, const struct listing *l);
 

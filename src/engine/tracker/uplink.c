@@ -721,12 +721,17 @@ void uplink_fail_calls(struct uplink *u, int code, const char *text)
 
 static int64_t next_delay(struct uplink *u, bool was_ready)
 {
-    int64_t most =
-        u->ops->is_spare(u->arg, u) ? UPLINK_SPARE_MAX_MS : UPLINK_RETRY_MAX_MS;
-    int64_t delay;
+    int64_t most = u->ops->is_spare(u->arg, u) ? UPLINK_SPARE_SOON_MS
+                                               : UPLINK_RETRY_SOON_MS;
+    int64_t delay, share, now = loop_now_ms(u->loop);
 
-    if (was_ready && loop_now_ms(u->loop) - u->ready_ms >= UPLINK_STABLE_MS) {
+    if (was_ready && now - u->ready_ms >= UPLINK_STABLE_MS) {
         u->retry_ms = UPLINK_RETRY_MIN_MS;
+    }
+    u->lost_ms = was_ready || u->lost_ms == 0 ? now : u->lost_ms;
+    share = (now - u->lost_ms) / UPLINK_RETRY_SHARE;
+    if (share > most) {
+        most = share < UPLINK_RETRY_MAX_MS ? share : UPLINK_RETRY_MAX_MS;
     }
     u->retry_ms = u->retry_ms < most ? u->retry_ms : most;
     delay = u->retry_ms / 2 + random_below((uint32_t)u->retry_ms / 2 + 1);

@@ -35,9 +35,10 @@ struct key;
 enum {
     UPLINK_RETRY_MIN_MS = 250,
     UPLINK_STABLE_MS = 5000, /* after so long the first retry is quick again */
-    UPLINK_RETRY_MAX_MS = 2000, /* so that a tracker that comes back is seen
-                                   within 2 s */
-    UPLINK_SPARE_MAX_MS = 5000, /* the same while another tracker serves us */
+    UPLINK_RETRY_SOON_MS = 2000,  /* the longest pause at first, */
+    UPLINK_SPARE_SOON_MS = 5000,  /* or while another tracker serves us; */
+    UPLINK_RETRY_SHARE = 4,       /* later this part of its absence, */
+    UPLINK_RETRY_MAX_MS = 120000, /* up to this */
 };
 
 struct uplink_ops {

@@ -61,6 +61,7 @@ struct uplink {
     struct contact tracker;
     bool is_vain; /* every try since the last success failed */
     int64_t retry_ms;
+    int64_t lost_ms;  /* since when it fails; 0: it never has */
     int64_t ready_ms; /* since when it is READY */
     struct tlsctx *tls;
     struct dial *dial;

@@ -324,6 +324,9 @@ static void on_router(void *arg)
 
     core_set_session_flag(a->core, &a->core->is_double_nat,
                           portmap_state(a->portmap)->result == PORTMAP_HIDDEN);
+    if (a->ops->on_router != NULL) {
+        a->ops->on_router(a->arg, portmap_state(a->portmap));
+    }
     if (outside != a->outside) {
         a->outside = outside;
         announce_moved(a);
@@ -343,9 +346,9 @@ static bool has_tracker_elsewhere(const struct session *s)
     return false;
 }
 
-static bool is_relay(const struct announce *a)
+static bool helps_others(const struct announce *a)
 {
-    return a->ops->is_relay != NULL && a->ops->is_relay(a->arg);
+    return a->ops->helps_others != NULL && a->ops->helps_others(a->arg);
 }
 
 /* Who tries p2ptui out on one computer wants no port opened to the world. */
@@ -353,7 +356,8 @@ static void ask_router(struct announce *a)
 {
     const struct core *c = a->core;
 
-    if (a->portmap == NULL && c->asks_router && (a->has_items || is_relay(a)) &&
+    if (a->portmap == NULL && c->asks_router &&
+        (a->has_items || helps_others(a)) &&
         (has_tracker_elsewhere(c->session) || a->ops->is_hosting(a->arg))) {
         a->portmap =
             portmap_new(c->loop, server_host(c->server), server_port(c->server),
@@ -696,8 +700,12 @@ const char *announce_refusal(const struct announce *a,
 
 static void ask_peers(struct announce *a, struct told *t)
 {
+    const struct index_row *row = index_get(a->core->index, t->hash);
     char hex[2 * ANNOUNCE_HASH + 1];
 
+    if (row != NULL && a->ops->on_hungry != NULL) {
+        a->ops->on_hungry(a->arg, row);
+    }
     t->asked_ms = loop_now_ms(a->core->loop);
     t->is_hungry = false;
     /* An announce is the question: its answer names the peers. */
@@ -733,19 +741,19 @@ static void tell_place(struct announce *a)
 {
     const struct session *s = a->core->session;
 
+    ask_router(a);
     if (!is_in(a)) {
         return;
     }
-    for (size_t i = 0; is_relay(a) && i < session_count(s); i++) {
+    for (size_t i = 0; helps_others(a) && i < session_count(s); i++) {
         const char *pin = uplink_known_pin(session_uplink(s, i));
 
-        ask_router(a);
         if (pin != NULL && pin[0] != '\0') {
             (void)meet_tracker(a, pin);
         }
     }
     for (size_t i = 0; i < a->tracker_count; i++) {
-        if (a->trackers[i]->items > 0 || is_relay(a)) {
+        if (a->trackers[i]->items > 0 || helps_others(a)) {
             call(a->trackers[i], to_all, json_array());
         }
     }

@@ -14,6 +14,7 @@ struct core;
 struct announce;
 struct endpoint;
 struct index_row;
+struct portmap_state;
 
 enum {
     ANNOUNCE_BATCH = 500,       /* items in a call; the tracker takes 1000 */
@@ -49,7 +50,10 @@ struct announce_ops {
     bool (*is_hosting)(void *arg); /* the profile runs a tracker of its own */
     /* Add to what that tracker is told of this computer. May be NULL. */
     void (*describe_place)(void *arg, const char *pin, json_t *params);
-    bool (*is_relay)(void *arg); /* so it is told without items; may be NULL */
+    /* These may be NULL, too. A relay or a hub is told without items. */
+    bool (*helps_others)(void *arg);
+    void (*on_router)(void *arg, const struct portmap_state *state);
+    void (*on_hungry)(void *arg, const struct index_row *row);
 };
 
 struct announce *announce_new(struct core *c, const struct announce_ops *ops,

@@ -11,8 +11,8 @@
 #include <unistd.h>
 
 #include "net/relay.h"
+#include "net/rendezvous.h"
 #include "tracker/cluster/cluster.h"
-#include "tracker/online/rendezvous.h"
 #include "tracker/online/swarmdb.h"
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc_status.h"

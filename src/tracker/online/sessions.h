@@ -38,6 +38,7 @@ struct client_session {
     char watched[SESSIONS_WATCHES][RECORD_ID]; /* the newest first; or "" */
     char *offer; /* of group.hosts, owned; or NULL */
     bool has_announced;
+    bool wants_peers;       /* has called group.peers */
     bool is_ending;         /* sessions_trim() has chosen it */
     struct ratelimit meets; /* calls of reach.* */
     int64_t relay;          /* bytes a second that it offers to a new link */

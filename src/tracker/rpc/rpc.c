@@ -19,6 +19,7 @@
 #include "tracker/rpc/rpc_history.h"
 #include "tracker/rpc/rpc_item.h"
 #include "tracker/rpc/rpc_operator.h"
+#include "tracker/rpc/rpc_peers.h"
 #include "tracker/rpc/rpc_reach.h"
 #include "tracker/rpc/rpc_status.h"
 #include "tracker/rpc/rpc_swarm.h"
@@ -108,6 +109,7 @@ static const struct method methods[] = {
     OPERATE("operator.remove_member", NONE, rpc_cluster_remove),
     OPERATE("operator.promote", NONE, rpc_cluster_promote),
     /* Checks the group of each of its items. */
+    READ("group.peers", GROUP, READER, rpc_peers_list),
     READ("swarm.announce", USER, NONE, rpc_swarm_announce),
     READ("swarm.peers", ITEM, READER, rpc_swarm_peers),
     READ("swarm.locate", ITEM, READER, rpc_swarm_locate),

@@ -10,8 +10,8 @@
 
 #include "crypto/random.h"
 #include "net/relay.h"
+#include "net/rendezvous.h"
 #include "tracker/online/peercard.h"
-#include "tracker/online/rendezvous.h"
 #include "tracker/online/swarmdb.h"
 #include "tracker/rpc/call.h"
 #include "util/buf.h"

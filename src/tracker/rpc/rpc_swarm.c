@@ -11,6 +11,7 @@
 #include "tracker/online/swarmdb.h"
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc_copy.h"
+#include "tracker/rpc/rpc_peers.h"
 #include "tracker/rpc/rpc_reach.h"
 #include "util/buf.h"
 #include "util/hex.h"
@@ -166,12 +167,18 @@ static int put_session(struct call *c)
     const struct client_session *s = c->session;
     struct swarmdb_who who = {
         .user = s->user, .user_id = s->user_id, .has_copies = true};
+    const struct peercard *old = swarmdb_card(c->rpc->swarmdb, s->id);
+    bool is_new;
 
     if (read_id(c, &who.id) < 0 || read_place(c, &who.place) < 0 ||
         rpc_copy_computer(c, &who.computer) < 0) {
         return c->error.code;
     }
+    is_new = old == NULL || !peercard_is(old, who.user_id, who.id, &who.place);
     swarmdb_put_session(c->rpc->swarmdb, s->id, &who);
+    if (is_new) {
+        rpc_peers_tell(c);
+    }
     rpc_reach_take_offer(c);
     c->session->has_announced = true;
     return 0;

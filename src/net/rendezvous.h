@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: MIT */
-/* rendezvous: what a tracker does outside of its sessions for members behind
+/* rendezvous: what a tracker or a hub does for members behind
  * routers: it pairs the two knocks of a ticket, tries ports, and may relay.
  * Each member of a cluster does so alone: clients have a session with all.
  */
-#ifndef P2P_TRACKER_RENDEZVOUS_H
-#define P2P_TRACKER_RENDEZVOUS_H
+#ifndef P2P_NET_RENDEZVOUS_H
+#define P2P_NET_RENDEZVOUS_H
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -19,10 +19,12 @@ enum {
     RENDEZVOUS_FEW = 16,       /* but who has so many loses his own oldest */
     RENDEZVOUS_TICKET_MS = 15000,
     RENDEZVOUS_TESTS = 256, /* at once */
-    RENDEZVOUS_LINKS = 64,  /* of its relay */
+    RENDEZVOUS_LINKS = 64,  /* of a tracker's relay */
 };
 
-struct rendezvous *rendezvous_new(struct loop *l);
+/* The rest is for relay_new(). */
+struct rendezvous *rendezvous_new(struct loop *l, unsigned links_max,
+                                  void (*on_links)(void *arg), void *arg);
 void rendezvous_free(struct rendezvous *r); /* NULL is allowed */
 struct relay *rendezvous_relay(const struct rendezvous *r);
 uint64_t rendezvous_meetings(const struct rendezvous *r); /* until now */
@@ -38,4 +40,4 @@ void rendezvous_take(struct rendezvous *r, int fd, const struct opening *o);
 bool rendezvous_test(struct rendezvous *r, const char *host, uint16_t port,
                      const char *ticket);
 
-#endif /* P2P_TRACKER_RENDEZVOUS_H */
+#endif /* P2P_NET_RENDEZVOUS_H */

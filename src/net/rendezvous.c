@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "tracker/online/rendezvous.h"
+#include "net/rendezvous.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -154,12 +154,13 @@ bool rendezvous_test(struct rendezvous *r, const char *host, uint16_t port,
     return true;
 }
 
-struct rendezvous *rendezvous_new(struct loop *l)
+struct rendezvous *rendezvous_new(struct loop *l, unsigned links_max,
+                                  void (*on_links)(void *arg), void *arg)
 {
     struct rendezvous *r = mem_calloc(1, sizeof(*r));
 
     r->loop = l;
-    r->relay = relay_new(l, RENDEZVOUS_LINKS, NULL, NULL);
+    r->relay = relay_new(l, links_max, on_links, arg);
     r->tickets = map_new();
     TAILQ_INIT(&r->by_age);
     return r;
