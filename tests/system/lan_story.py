@@ -90,9 +90,8 @@ def quiet(lab, client, host):
         client.stop()
         client.options = options
         client.start()
-        path = make_file(lab.path('no.bin'), 10)
-        check(not client.ask('upload_file %s lab' % path)['ok'] and
-              ':26667' not in host.run('ss', '-tuan', 'state', 'unconnected'),
+        files(client)
+        check(':26667' not in host.run('ss', '-tuan', 'state', 'unconnected'),
               'no LAN with ' + (' '.join(options) or 'the switch off'))
         client.kill()
 

@@ -16,6 +16,7 @@
 #include "engine/lan/lanmsg.h"
 #include "engine/lan/talk.h"
 #include "engine/reach/reach.h"
+#include "engine/reach/reach_consent.h"
 #include "engine/tracker/introduce.h"
 #include "engine/tracker/membership.h"
 #include "engine/tracker/profile.h"
@@ -356,6 +357,9 @@ static int introduce(struct lan *l, const struct group *g, const char *asker,
     rv = reach_help(l->core->reach, g, method, notice);
     if (rv == 0) {
         talk_notify(giver->other.talk, method, json_incref(notice));
+    } else if (rv == P2P_ENOTSUP &&
+               json_is_true(json_object_get(wish, "failed"))) {
+        reach_consent_ask(l->core, g, asker, user_in(giver, g));
     }
     json_decref(notice);
     return rv;

@@ -514,13 +514,20 @@ void session_call_at(struct session *s, size_t n, const char *method,
     uplink_call_now(s->list.places[n].uplink, method, params, cb, arg);
 }
 
+void session_drop_unheard(struct session *s, uint32_t ms)
+{
+    for (size_t i = 0; i < s->list.count; i++) {
+        uplink_drop_unheard(s->list.places[i].uplink, ms);
+    }
+}
+
 /* When none has answered it is our own line, and nobody is held up. */
 static void on_probed(void *arg)
 {
     struct session *s = arg;
 
-    for (size_t i = 0; s->is_line_up && i < s->list.count; i++) {
-        uplink_drop_unheard(s->list.places[i].uplink, SESSION_UNHEARD_MS);
+    if (s->is_line_up) {
+        session_drop_unheard(s, SESSION_UNHEARD_MS);
     }
     look_again(s);
 }
@@ -749,9 +756,7 @@ void session_use(struct session *s, size_t n)
 
 void session_retry(struct session *s)
 {
-    size_t i;
-
-    for (i = 0; i < s->list.count; i++) {
+    for (size_t i = 0; i < s->list.count; i++) {
         uplink_hurry(s->list.places[i].uplink);
     }
 }
