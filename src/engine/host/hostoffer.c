@@ -171,7 +171,7 @@ static void on_hosts(void *arg, int code, const char *text, json_t *result)
 
     (void)text;
     free(call);
-    if (g == NULL) {
+    if (g == NULL || hosting_is_asking(o->hosting)) { /* its news ask again */
         return;
     }
     m = meets_here(o, g) ? hostline_find(g, result, NULL, line) : NULL;
