@@ -237,10 +237,13 @@ void lan_look(struct lan *l)
 
 static void on_doubt(void *arg)
 {
-    const struct lan *l = arg;
+    struct lan *l = arg;
     const struct group *g;
     size_t cursor = 0;
 
+    if (l->doubts_again) {
+        lan_watch_trackers(l);
+    }
     while ((g = map_next(l->core->groups, &cursor, NULL, NULL)) != NULL) {
         if (route_is_open(l->core, group_name(g)) && addressbook_has_any(g)) {
             session_drop_unheard(l->core->session, LAN_UNHEARD_MS);
@@ -251,7 +254,11 @@ static void on_doubt(void *arg)
 
 void lan_watch_trackers(struct lan *l)
 {
-    if (l != NULL && !timer_is_running(l->doubt)) {
+    if (l == NULL) {
+        return;
+    }
+    l->doubts_again = timer_is_running(l->doubt);
+    if (!l->doubts_again) {
         timer_start(l->doubt, LAN_UNHEARD_MS);
     }
 }

@@ -17,6 +17,7 @@
 #include "engine/lan/talk.h"
 #include "engine/reach/reach.h"
 #include "engine/reach/reach_consent.h"
+#include "engine/reach/reach_hub.h"
 #include "engine/tracker/introduce.h"
 #include "engine/tracker/membership.h"
 #include "engine/tracker/profile.h"

@@ -65,6 +65,7 @@ struct lan {
     size_t files;
     unsigned away; /* groups whose tracker is */
     struct timer *look, *doubt;
+    bool doubts_again; /* a command came while `doubt` ran */
     /* Beacons: */
     bool uses_beacons;
     struct discovery *discovery; /* NULL: in no LAN, or no use for it */

@@ -19,32 +19,12 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "engine/tracker/endpoint.h"
-#include "engine/tracker/session.h"
-#include "trust/card.h"
-
 struct core;
 struct group;
 struct opening;
 struct reach;
-
-/* A member who can be called, and stands in for the tracker. */
-struct reach_hub {
-    char user_id[CARD_ID_SIZE];
-    char address[ENDPOINT_ADDRESS];
-};
-
-/* `wish` is borrowed: the parameters of reach.meet or reach.relay. */
-struct reach_hubs {
-    /* Be the hub of a meeting. P2P_ENOENT: the other has not called us. */
-    int (*ask_self)(void *arg, const struct group *g, json_t *wish,
-                    struct reach_hub *out);
-    /* Ask hub number `n`; false when there is none. */
-    bool (*ask)(void *arg, const struct group *g, size_t n, const char *method,
-                json_t *wish, struct reach_hub *out, session_answer_cb cb,
-                void *cb_arg);
-    void (*forget)(void *arg, const void *cb_arg);
-};
+struct reach_hub;
+struct reach_hubs;
 
 /* `on_change`: reach_describe() would say something else now. */
 struct reach *reach_new(struct core *c, void (*on_change)(struct core *c));

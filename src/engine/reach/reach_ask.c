@@ -12,7 +12,7 @@
 #include "engine/core/core.h"
 #include "engine/group/group.h"
 #include "engine/group/route.h"
-#include "engine/reach/reach.h"
+#include "engine/reach/reach_hub.h"
 #include "engine/reach/reach_parts.h"
 #include "engine/reach/reach_self.h"
 #include "engine/server/server.h"

@@ -10,7 +10,7 @@
 
 #include "engine/core/core.h"
 #include "engine/group/group.h"
-#include "engine/reach/reach.h"
+#include "engine/reach/reach_hub.h"
 #include "engine/server/server.h"
 #include "engine/tracker/endpoint.h"
 #include "engine/tracker/profile.h"
