@@ -9,9 +9,9 @@
 #include "engine/core/core.h"
 #include "engine/group/group.h"
 #include "engine/index/jsonrow.h"
-#include "engine/reach/reach.h"
 #include "engine/reach/reach_parts.h"
 #include "engine/tracker/profile.h"
+#include "net/relay.h"
 #include "trust/card.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -39,7 +39,7 @@ bool reach_consent_may_ask(struct core *c)
     bool is_answered = json_object_get(row, "answered") != NULL;
 
     json_decref(row);
-    return !is_answered && !reach_is_relay(c->reach);
+    return !is_answered && relay_stats(c->reach->relay).rate == 0;
 }
 
 /* False when no question is open. One lapses when either of the two leaves. */
@@ -88,7 +88,8 @@ void reach_consent_remind(struct core *c, uint64_t request)
     if (!word_question(c, text)) {
         return;
     }
-    if (reach_is_relay(c->reach)) { /* answered in the configuration file */
+    if (relay_stats(c->reach->relay).rate >
+        0) { /* answered in the configuration file */
         store(c, json_pack("{s:b}", "answered", 1));
     } else if (request != 0 && core_is_of_screen(c, request)) {
         tell_screens(c, core_front(c, request), NOTICE_ASK, text);
@@ -128,7 +129,7 @@ void reach_consent_answer(struct core *c, uint64_t rate)
                               : _("You do not relay for other members"));
     }
     store(c, json_pack("{s:b}", "answered", 1));
-    reach_set_relay(c->reach, rate);
+    relay_set_rate(c->reach->relay, rate);
 }
 
 void reach_consent_push(struct core *c, const struct group *g,
