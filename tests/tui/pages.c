@@ -50,6 +50,7 @@ static const struct scene {
     {"changed-gone", LOGGED_OUT, "g", "password_changed"},
     {"move", MEMBER, "!", "better_host"},
     {"owner", MEMBER, "!", "one_owner"},
+    {"relay", MEMBER, "!", "relay_wanted"},
     {NULL, NEW, NULL, NULL},
 };
 
@@ -78,6 +79,10 @@ static void warn(struct stage *s, const char *word)
     e = fixture_group_notice(NOTICE_WARNING, 0,
                              word[0] == '\0' ? "bob is in." : "t2.lab is new.");
     e->warning = mem_strdup(word);
+    if (strcmp(word, "relay_wanted") == 0) {
+        e->level = NOTICE_ASK;
+        mem_set_string(&e->text, "bob and dave cannot reach each other.");
+    }
     e->user = mem_strdup(
         word[0] == '\0' || strcmp(word, "better_host") == 0 ? "bob" : NULL);
     stage_post(s, e);
