@@ -28,6 +28,7 @@
 #include "engine/order/orders.h"
 #include "engine/push.h"
 #include "engine/reach/reach.h"
+#include "engine/reach/reach_consent.h"
 #include "engine/reach/reach_give.h"
 #include "engine/reach/reach_self.h"
 #include "engine/server/server.h"
@@ -396,7 +397,12 @@ static bool is_hosting(void *arg)
 
 static void describe_place(void *arg, const char *pin, json_t *params)
 {
-    reach_describe(((struct engine *)arg)->core.reach, pin, params);
+    struct core *c = arg;
+
+    reach_describe(c->reach, pin, params);
+    if (reach_consent_may_ask(c)) {
+        json_object_set_new(params, "may_ask", json_true());
+    }
 }
 
 static bool helps_others(void *arg)

@@ -154,6 +154,11 @@ const struct roster *group_roster(const struct group *g)
     return the_club.history->roster;
 }
 
+const char *group_id(const struct group *g)
+{
+    return group_roster(g)->group;
+}
+
 const char *group_key(const struct group *g)
 {
     (void)g;

@@ -296,6 +296,14 @@ struct index_row *transfer_row_named(struct core *c, const char *group,
     return NULL;
 }
 
+bool transfer_row_listing(struct core *c, const struct index_row *row,
+                          struct listing *out)
+{
+    (void)c, (void)row, (void)out;
+    fail_msg("the tracker answers in these tests");
+    return false;
+}
+
 bool transfer_row_is_unreadable(const struct index_row *row)
 {
     (void)row;

@@ -118,7 +118,7 @@ void frontcmd_setting(struct core *c, const struct command *command)
         trash_set_yielding(spelling_switch(value) == 1);
     } else if (text_equal(key, "net.relay") && value != NULL) {
         reach_consent_answer(c, (uint64_t)strtoull(value, NULL, 10) << 10);
-        announce_to_idle_too(c->announce);
+        announce_moved(c->announce);
     } else if (key != NULL && value != NULL) {
         limits_setting(c->limits, key, value);
     }

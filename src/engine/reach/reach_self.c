@@ -9,7 +9,6 @@
 
 #include "crypto/random.h"
 #include "engine/core/core.h"
-#include "engine/reach/reach_consent.h"
 #include "engine/reach/reach_parts.h"
 #include "engine/server/server.h"
 #include "engine/tracker/session.h"
@@ -155,8 +154,6 @@ void reach_describe(struct reach *r, const char *pin, json_t *params)
     }
     if (share > 0) {
         json_object_set_new(params, "relay", json_integer((json_int_t)share));
-    } else if (reach_consent_may_ask(r->core)) {
-        json_object_set_new(params, "may_ask", json_true());
     }
 }
 

@@ -768,14 +768,6 @@ static void on_again(void *arg)
     tell_place(a);
 }
 
-void announce_to_idle_too(struct announce *a)
-{
-    for (size_t i = 0; is_in(a) && i < a->tracker_count; i++) {
-        call(a->trackers[i], to_all, json_array());
-    }
-    announce_moved(a);
-}
-
 void announce_moved(struct announce *a)
 {
     timer_start(a->again, 0);

@@ -79,9 +79,6 @@ void announce_all_to(struct announce *a, const char *pin, size_t n);
 /* This computer has other addresses than before: tell where it is now. */
 void announce_moved(struct announce *a);
 
-/* The same, also to trackers where nothing is announced any more. */
-void announce_to_idle_too(struct announce *a);
-
 /* More peers are wanted for it; asks at most every ANNOUNCE_HUNGRY_MS. */
 void announce_hungry(struct announce *a, const uint8_t hash[32]);
 
