@@ -263,13 +263,33 @@ void lan_watch_trackers(struct lan *l)
     }
 }
 
+static void on_synced(void *arg, int code, const char *text, struct group *g)
+{
+    const struct core *c = arg;
+
+    (void)text;
+    if (code == 0 && c->lan != NULL) {
+        lan_dial_synced(c->lan, g);
+    }
+}
+
+/* A session that outlasts the change would not end the hold by itself. */
 void lan_moved(struct lan *l)
 {
-    if (l != NULL) {
-        hang_up(l);
-        lan_dial_hold(l);
-        l->away = 0;
-        lan_look(l);
+    struct group *g;
+    size_t cursor = 0;
+
+    if (l == NULL) {
+        return;
+    }
+    hang_up(l);
+    lan_dial_hold(l);
+    l->away = 0;
+    lan_look(l);
+    while ((g = map_next(l->core->groups, &cursor, NULL, NULL)) != NULL) {
+        if (route_is_open(l->core, group_name(g))) {
+            group_sync(g, on_synced, l->core);
+        }
     }
 }
 
@@ -455,8 +475,8 @@ void lan_free(struct lan *l)
         return;
     }
     filelist_set_neighbours(l->core->files, NULL, NULL);
-    reach_set_hubs(l->core->reach, NULL, NULL);
     hang_up(l);
+    reach_set_hubs(l->core->reach, NULL, NULL);
     lan_dial_close(l);
     keyring_close(&l->ring);
     timer_free(l->look);

@@ -328,7 +328,8 @@ void throttle_joined(struct swarm *s, struct member *m)
         .is_exempt = b->exempts_lan && b->count > 0 &&
                      m->way.kind != WAY_RELAY &&
                      interfaces_are_near(peer_address(m->peer))};
-    upload_set_gate(u, valve_of(m, SPEED_UP) != NULL ? &gate : NULL, m);
+    upload_set_gate(
+        u, b->holds_uploads || valve_of(m, SPEED_UP) != NULL ? &gate : NULL, m);
 }
 
 static void apply_budget(struct swarm *s)
