@@ -94,9 +94,18 @@ static void add_holder(struct lanmsg_forwarded *f, const struct lan_line *k,
     f->leechers += !o->has_all;
 }
 
+static bool counts(struct core *c, const struct listing *l)
+{
+    return listing_state(l, group_roster(group_find_id(c, l->group))) ==
+           LISTING_COUNTS;
+}
+
+/* Anybody can sign a listing that claims a later history, so that one yields.
+ */
 static bool forward(struct lan_line *to, const char *hash,
                     struct lanmsg_forwarded *out)
 {
+    struct core *c = to->lan->core;
     const struct lan_line *k;
 
     *out = (struct lanmsg_forwarded){.count = 0};
@@ -104,8 +113,9 @@ static bool forward(struct lan_line *to, const char *hash,
     {
         const struct catalog_offer *o = offer_for(to, k, hash);
 
-        if (o != NULL && out->count == 0) {
-            out->offer = *o;
+        if (o != NULL && (out->count == 0 || (!counts(c, &out->offer.listing) &&
+                                              counts(c, &o->listing)))) {
+            *out = (struct lanmsg_forwarded){.offer = *o};
         }
         if (o != NULL &&
             strcmp(o->listing.group, out->offer.listing.group) == 0) {

@@ -30,6 +30,7 @@
 
 enum {
     CROSSING_MS = 3000, /* within which both may have called each other */
+    LASTING_MS = 10000, /* longer than a needless talk lingers */
     WISHES_PER_SECOND = 10,
     WISHES_BURST = 64,
 };
@@ -290,6 +291,17 @@ static void call_about_items(const struct lan_line *k)
 
 /* ---- Life --------------------------------------------------------------- */
 
+/* A hub that has no use for us ends each talk soon: then the pauses grow. */
+static void call_again(const struct lan_line *k)
+{
+    struct lan *l = k->lan;
+
+    if (loop_now_ms(l->core->loop) - k->begun_ms >= LASTING_MS) {
+        l->round_pause_ms = LAN_FIRST_MS;
+        timer_start(l->next_round, LAN_FIRST_MS);
+    }
+}
+
 static void on_close(void *arg)
 {
     struct lan_line *k = arg;
@@ -299,8 +311,7 @@ static void on_close(void *arg)
         l->pause_ms = LAN_FIRST_MS;
         timer_start(l->call, LAN_FIRST_MS);
     } else if (k->neighbour != NULL && k->is_wanted) {
-        l->round_pause_ms = LAN_FIRST_MS;
-        timer_start(l->next_round, LAN_FIRST_MS);
+        call_again(k);
     } else if (k->target != NULL && k->ping_ms == 0 &&
                talk_is_connected(k->other.talk)) {
         call_about_items(k);

@@ -30,7 +30,10 @@
 #include "wire/manifest.h"
 #include "wire/peermsg.h"
 
-enum { FORWARD_MS = 50 /* gathers what many holders report at once */ };
+enum {
+    FORWARD_MS = 50, /* gathers what many holders report at once */
+    DUE_MAX = 2 * NEIGHBOUR_TOTAL, /* all files went, and as many others came */
+};
 
 /* The last heads that were told in a group, and whether its tracker was away.
  */
@@ -299,7 +302,9 @@ void neighbour_retell(struct neighbour *n, const char *hash)
 {
     uint8_t bytes[MANIFEST_HASH];
 
-    if (hex_decode(hash, bytes, sizeof bytes) == 0) {
+    /* Offers that come and go would pile up for one who reads slowly. */
+    if (map_count(n->due) < DUE_MAX &&
+        hex_decode(hash, bytes, sizeof bytes) == 0) {
         map_put(n->due, bytes, sizeof bytes, n);
     }
     if (talk_has_room(n->is.talk) && !timer_is_running(n->soon)) {
@@ -461,6 +466,18 @@ static void begin_group(struct neighbour *n, const struct group *g)
     timer_start(n->soon, 1); /* also to say that there is nothing */
 }
 
+/* He hears of no change while he has the tracker, so it would go stale. */
+static void recall_forwarded(struct neighbour *n)
+{
+    const void *hash;
+    size_t cursor = 0;
+
+    while (map_next(n->passed, &cursor, &hash, NULL) != NULL) {
+        map_put(n->due, hash, MANIFEST_HASH, n);
+    }
+    neighbour_go_on(n);
+}
+
 static void take_state(struct neighbour *n, const struct group *g,
                        const struct peermsg_history *h, bool is_away)
 {
@@ -472,6 +489,8 @@ static void take_state(struct neighbour *n, const struct group *g,
     s->is_he_away = is_away;
     if (is_first) {
         begin_group(n, g);
+    } else if (was_away && !is_away) {
+        recall_forwarded(n);
     }
     if (is_first || is_away != was_away) {
         n->is.ops->on_state(n->is.line, g);

@@ -108,8 +108,8 @@ static const struct method methods[] = {
     OPERATE("operator.add_member", NONE, rpc_cluster_add),
     OPERATE("operator.remove_member", NONE, rpc_cluster_remove),
     OPERATE("operator.promote", NONE, rpc_cluster_promote),
-    /* Checks the group of each of its items. */
     READ("group.peers", GROUP, READER, rpc_peers_list),
+    /* Checks the group of each of its items. */
     READ("swarm.announce", USER, NONE, rpc_swarm_announce),
     READ("swarm.peers", ITEM, READER, rpc_swarm_peers),
     READ("swarm.locate", ITEM, READER, rpc_swarm_locate),
