@@ -12,6 +12,7 @@
 #include "tests/tui/stage.h"
 #include "tui/page/page.h"
 #include "tui/screen/screen.h"
+#include "util/intl.h"
 #include "util/mem.h"
 
 enum begin { NEW, LOGGED_OUT, MEMBER, WORRIED };
@@ -81,7 +82,10 @@ static void warn(struct stage *s, const char *word)
     e->warning = mem_strdup(word);
     if (strcmp(word, "relay_wanted") == 0) {
         e->level = NOTICE_ASK;
-        mem_set_string(&e->text, "bob and dave cannot reach each other.");
+        free(e->text);
+        e->text = mem_printf(_("%s and %s cannot reach each other. Pass their "
+                               "encrypted data on, at up to 1 MiB/s?"),
+                             "bob", "dave");
     }
     e->user = mem_strdup(
         word[0] == '\0' || strcmp(word, "better_host") == 0 ? "bob" : NULL);
