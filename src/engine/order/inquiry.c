@@ -27,12 +27,14 @@
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
 #include "engine/transfer/transfer_view.h"
+#include "net/loop.h"
 #include "trust/listing.h"
 #include "util/buf.h"
 #include "util/err.h"
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "wire/jsonrpc.h"
 #include "wire/manifest.h"
 #include "wire/patch.h"
@@ -44,6 +46,8 @@ enum {
      * thousand of these the first download would wait for its peers. */
     INQUIRY_AT_ONCE = 8,
     INQUIRY_BASE_HASHES = 64, /* a base with fewer is worth no request alone */
+    INQUIRY_TICK_MS = 250,
+    INQUIRY_SILENT_TICKS = 16, /* for a holder or the tracker to turn up */
 };
 
 struct inquiry {
@@ -56,6 +60,8 @@ struct inquiry {
     int64_t parts, next;
     uint64_t holder; /* the neighbour who is asked; 0: the tracker */
     unsigned tries;
+    struct timer *watch; /* runs while the tracker has an item.get */
+    unsigned silent_ticks;
     uint8_t base[INDEX_HASH];
     bool has_base;      /* patches for it are asked for */
     bool is_waiting;    /* for its turn */
@@ -112,6 +118,42 @@ static json_t *board(struct inquiry *q)
     return hashes;
 }
 
+/* It has failed, and no new connection stands. */
+static bool is_tracker_silent(const struct inquiry *q)
+{
+    const struct session *s = q->core->session;
+    bool has_failed = false;
+
+    for (size_t i = 0; s != NULL && i < session_count(s); i++) {
+        const struct uplink *u = session_uplink(s, i);
+
+        if (u != NULL && text_equal(uplink_known_pin(u), q->pin)) {
+            if (uplink_is_open(u)) {
+                return false;
+            }
+            has_failed |= uplink_problem(u) != NULL;
+        }
+    }
+    return has_failed && session_absence(s, q->pin) != NULL;
+}
+
+/* A call to a computer that is off takes half a minute to fail. */
+static void on_watch(void *arg)
+{
+    struct inquiry *q = arg;
+
+    q->silent_ticks = is_tracker_silent(q) ? q->silent_ticks + 1 : 0;
+    if (q->silent_ticks >= INQUIRY_SILENT_TICKS ||
+        (q->silent_ticks > 0 &&
+         lan_next_holder(q->core->lan, q->listing.hash, 0) != 0)) {
+        session_forget(q->core->session, q);
+        on_item(q, P2P_ENOTRACKER, session_absence(q->core->session, q->pin),
+                NULL);
+    } else {
+        timer_start(q->watch, INQUIRY_TICK_MS);
+    }
+}
+
 static void begin(struct inquiry *q)
 {
     json_t *params = json_pack("{s:s}", "hash", q->listing.hash);
@@ -126,6 +168,11 @@ static void begin(struct inquiry *q)
     buf_close(&q->data);
     buf_init(&q->data, INQUIRY_MAX);
     q->parts = q->next = 0;
+    if (q->holder == 0) {
+        timer_start(q->watch, INQUIRY_TICK_MS);
+    } else {
+        timer_stop(q->watch);
+    }
     call(q, "item.get", params, on_item);
 }
 
@@ -195,6 +242,7 @@ static void end(struct inquiry *q, int code, const char *text,
         inquiry_flush(q->core);
     }
     buf_close(&q->data);
+    timer_free(q->watch);
     free(q);
     cb(arg, code, text, m);
 }
@@ -415,6 +463,7 @@ static void on_item(void *arg, int code, const char *text, json_t *result)
     struct inquiry *q = arg;
     struct err e = {0};
 
+    timer_stop(q->watch);
     alight(q, code, json_object_get(result, "more"));
     if (code == 0 && q->has_base &&
         json_object_get(result, "patches") != NULL) {
@@ -461,6 +510,7 @@ void inquiry_add(struct core *c, const struct listing *l, inquiry_cb cb,
     q->listing = *l;
     q->cb = cb;
     q->arg = arg;
+    q->watch = timer_new(c->loop, on_watch, q);
     q->is_waiting = true;
     STAILQ_INIT(&q->riders);
     find_base(q);
