@@ -45,6 +45,7 @@ def counted_once(desk, alice):
 
 def told_who_is_away(alice, bob):
     alice.do('host stop')
+    alice.stop()
     wait_for(lambda: 'has not answered' in bob.log(), 'the loss')
     said = bob.refused('download_file lab a.bin', 'no_tracker')
     check(re.fullmatch(AWAY + NEXT, said), said)
@@ -63,20 +64,23 @@ def told_to_ask_for_the_line(lab, alice, bob):
              'LD_PRELOAD=%s %s' % (preload(lab, 'clockshift'), os.environ.get('LD_PRELOAD', '')),
              'ASAN_OPTIONS=%s:verify_asan_link_order=0' % os.environ.get('ASAN_OPTIONS', '')]
     check(ADVICE not in bob.log(), 'a short absence needs no advice')
-    for one in alice, bob:
-        end(one)
+    end(bob)
+
+    def start_later(one):
         usual, one.prefix = one.prefix, one.prefix + later
         one.start()
         one.prefix = usual
+
+    start_later(alice)
+    alice.refused('create_group other', 'no_tracker')
+    check('may have changed' not in alice.log(), 'alice is not sent to herself')
+    end(alice)
+    start_later(bob)
     wait_for(lambda: ADVICE in bob.log(), 'the advice')
     said = bob.refused('download_file lab a.bin', 'no_tracker')
     check(said.endswith(NEXT + '. ' + ADVICE) and bob.transfer('a.bin')['reason'] == said,
           'after a long one the command and the row say whom to ask for what')
     check(bob.log().count(ADVICE) == 1, 'the notice comes once')
-    alice.refused('create_group other', 'no_tracker')
-    check('may have changed' not in alice.log(), 'alice is not sent to herself')
-    end(alice)
-    alice.start()
 
 
 def told_of_own_network(laptop, bob):
@@ -104,6 +108,7 @@ def main():
         told_who_is_away(alice, bob)
         told_to_ask_for_the_line(lab, alice, bob)
         end(bob)
+        alice.start()
         alice.do('host start')
         bob.start()
         wait_for(lambda: os.path.exists(os.path.join(bob.home, 'a.bin')), 'the kept download')

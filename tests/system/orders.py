@@ -51,10 +51,12 @@ def order_without_tracker(lab, bob):
 
 
 def without_tracker(lab, anna, bob):
+    anna.stop()  # or she would stand in for it
     lab.tracker.stop()
     order_without_tracker(lab, bob)
     bob.stop()
     lab.tracker.start()
+    anna.start()
     wait_for(lambda: anna.ask('unpublish club withdrawn')['ok'], 'the tracker')
     anna.do('unpublish club replaced')
     anna.do('upload_file %s club' % make_file(lab.path('replaced'), 7000, seed=99))
@@ -130,7 +132,8 @@ def without_room(lab, anna, bob):
         subprocess.run(['umount', '-l', disk])
 
 
-def logout_and_leave(lab, bob):
+def logout_and_leave(lab, anna, bob):
+    anna.stop()
     lab.tracker.stop()
     refuses_and_keeps(bob, 'club removed')
     bob.ask('logout')
@@ -160,7 +163,7 @@ def main():
         silent_tracker(lab, bob)
         gone_from_disk(lab, bob)
         without_room(lab, anna, bob)
-        logout_and_leave(lab, bob)
+        logout_and_leave(lab, anna, bob)
 
 
 run(main)
