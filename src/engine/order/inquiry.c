@@ -237,6 +237,11 @@ static void end(struct inquiry *q, int code, const char *text,
     if (code != 0 && ask_next_neighbour(q)) {
         return;
     }
+    /* A member who lacks it, or whose holder has left, proves no withdrawal. */
+    if (q->holder != 0 && (code == P2P_ENOENT || code == P2P_ENOTSUP)) {
+        code = P2P_ECLOSED;
+        text = _(err_text(code));
+    }
     TAILQ_REMOVE(&q->core->inquiries, q, link);
     if (!q->is_riding) {
         inquiry_flush(q->core);
