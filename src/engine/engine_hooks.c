@@ -282,6 +282,9 @@ static void on_group(struct core *c, struct group *g)
 
 static void on_files(struct core *c)
 {
+    if (lan_stands_in(c->lan)) {
+        grouplist_show(c->lists);
+    }
     newscmd_changed(c->news);
     follows_wake(c);
 }

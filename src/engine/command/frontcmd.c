@@ -10,6 +10,8 @@
 #include "engine/command/watch.h"
 #include "engine/core/core.h"
 #include "engine/core/limits.h"
+#include "engine/lan/lan.h"
+#include "engine/reach/reach.h"
 #include "engine/reach/reach_consent.h"
 #include "engine/tracker/session.h"
 #include "engine/transfer/announce.h"
@@ -119,6 +121,9 @@ void frontcmd_setting(struct core *c, const struct command *command)
     } else if (text_equal(key, "net.relay") && value != NULL) {
         reach_consent_answer(c, (uint64_t)strtoull(value, NULL, 10) << 10);
         announce_moved(c->announce);
+        if (reach_is_relay(c->reach)) {
+            lan_tell_relay(c->lan);
+        }
     } else if (key != NULL && value != NULL) {
         limits_setting(c->limits, key, value);
     }

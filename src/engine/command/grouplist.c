@@ -13,6 +13,7 @@
 #include "engine/group/groupdamage.h"
 #include "engine/group/presence.h"
 #include "engine/group/survey.h"
+#include "engine/lan/lan.h"
 #include "engine/tracker/session.h"
 #include "net/loop.h"
 #include "trust/chronicle.h"
@@ -232,7 +233,9 @@ static void fill_members(const struct core *c, const struct group *g,
         row->role = role_of(&r->members[i]);
         row->since =
             chronicle_arrival(group_chronicle(g), card->id)->entry->time;
-        row->online = json_is_true(json_object_get(presence, "online"));
+        row->online = result != NULL
+                          ? json_is_true(json_object_get(presence, "online"))
+                          : lan_talks_with(c->lan, g, card->id);
         row->seen = core_json_integer(presence, "seen");
         row->numbers = mem_strdup(group_note(g, "numbers", card->id));
         row->is_compared = group_note(g, "compared", card->id) != NULL;

@@ -46,6 +46,16 @@ void lan_set_router(struct lan *l, const struct portmap_state *router);
  * word is given up soon, if members can stand in. */
 void lan_watch_trackers(struct lan *l);
 
+/* Is the tracker of some group away? */
+bool lan_stands_in(const struct lan *l);
+
+/* Is a talk open with this member of `g`? With our own id: with any. */
+bool lan_talks_with(const struct lan *l, const struct group *g,
+                    const char *user_id);
+
+/* We relay from now on: those whom we have refused may try again. */
+void lan_tell_relay(const struct lan *l);
+
 /* The tracker has our history of this group. */
 void lan_synced(struct lan *l, const struct group *g);
 

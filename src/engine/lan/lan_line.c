@@ -11,9 +11,11 @@
 #include "engine/group/group.h"
 #include "engine/index/index.h"
 #include "engine/lan/addressbook.h"
+#include "engine/lan/lan.h"
 #include "engine/lan/lan_hub.h"
 #include "engine/lan/lanmsg.h"
 #include "engine/lan/talk.h"
+#include "engine/tracker/membership.h"
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_row.h"
@@ -27,6 +29,7 @@
 #include "util/log.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 enum {
     CROSSING_MS = 3000, /* within which both may have called each other */
@@ -142,6 +145,37 @@ static struct lan_line *find_twin(const struct lan_line *of)
     return k;
 }
 
+bool lan_stands_in(const struct lan *l)
+{
+    return l != NULL && l->away > 0;
+}
+
+bool lan_talks_with(const struct lan *l, const struct group *g,
+                    const char *user_id)
+{
+    const struct membership *m = group_membership(g);
+
+    for (const struct lan_line *k = l != NULL ? TAILQ_FIRST(&l->lines) : NULL;
+         k != NULL && m != NULL; k = TAILQ_NEXT(k, link)) {
+        const struct membership_user *u =
+            k->neighbour != NULL ? membership_find(m, k->key) : NULL;
+
+        if (u != NULL && (text_equal(user_id, u->id) ||
+                          text_equal(user_id, membership_own_user_id(m)))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A member comes or goes with its files, and the lists show both. */
+static void show_change(struct core *c)
+{
+    if (c->on_files != NULL) {
+        c->on_files(c);
+    }
+}
+
 static void welcome(struct lan_line *k)
 {
     struct lan_line *twin = find_twin(k);
@@ -151,6 +185,7 @@ static void welcome(struct lan_line *k)
     }
     log_info("lan", "a member is at %s", k->other.address);
     k->neighbour = neighbour_new(&k->other);
+    show_change(k->lan->core);
     if (k->ping_ms > 0) {
         talk_allow_silence(k->other.talk,
                            k->port != 0 ? 0 : k->ping_ms + LAN_PING_LATE_MS);
@@ -205,6 +240,29 @@ static bool hear_hello(struct lan_line *k, json_t *params)
 
 /* ---- Messages ----------------------------------------------------------- */
 
+void lan_tell_relay(const struct lan *l)
+{
+    for (const struct lan_line *k = l != NULL ? TAILQ_FIRST(&l->lines) : NULL;
+         k != NULL; k = TAILQ_NEXT(k, link)) {
+        if (k->neighbour != NULL && k->ping_ms > 0) {
+            talk_notify(k->other.talk, "lan.relay", NULL);
+        }
+    }
+}
+
+/* Once in a talk, since it costs a call for each download. */
+static void hear_relay(struct lan_line *k)
+{
+    size_t cursor = 0;
+    struct transfer *t;
+
+    while (!k->has_said_relay &&
+           (t = index_next_transfer(k->lan->core->index, &cursor)) != NULL) {
+        (void)transfer_call_peers(t);
+    }
+    k->has_said_relay = true;
+}
+
 static bool on_notice(void *arg, const char *method, json_t *params)
 {
     struct lan_line *k = arg;
@@ -217,6 +275,8 @@ static bool on_notice(void *arg, const char *method, json_t *params)
     }
     if (strcmp(method, "lan.history") == 0) {
         timer_start(k->lan->review, 0);
+    } else if (strcmp(method, "lan.relay") == 0) {
+        hear_relay(k);
     }
     return lan_hub_hear(k, method, params) &&
            neighbour_hear(k->neighbour, method, params);
@@ -315,6 +375,9 @@ static void on_close(void *arg)
     } else if (k->target != NULL && k->ping_ms == 0 &&
                talk_is_connected(k->other.talk)) {
         call_about_items(k);
+    }
+    if (k->neighbour != NULL) {
+        show_change(l->core);
     }
     lan_line_free(k);
     timer_start(l->review, 0);

@@ -45,6 +45,7 @@ struct lan_line {
     int64_t ping_ms; /* between the caller's signs of life; 0: no hub */
     struct timer *ping;
     bool is_wanted; /* by lan_dial.c */
+    bool has_said_relay;
     /* Of lan_hub.c: */
     char seen[ADDRESS_TEXT_MAX]; /* our host as he sees it */
     json_t *address;             /* his own, signed; or NULL */

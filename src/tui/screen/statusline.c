@@ -84,11 +84,13 @@ static void make_rates(const struct event *e, int columns, struct phrase *p)
     phrase_add(p, ROLE_TEXT, "%s", columns < STATUS_TIGHT ? "" : " ");
 }
 
+/* Members ask each other to relay just when the tracker is away. */
 static bool has_trouble(const struct ui *ui)
 {
     return ui->model.session != NULL &&
            ui->model.session->session.problem != NULL &&
-           model_concern(&ui->model) != CONCERN_TRACKER;
+           model_concern(&ui->model) != CONCERN_TRACKER &&
+           model_concern(&ui->model) != CONCERN_RELAY;
 }
 
 /* What is wrong with the session, and what is done about it. For free(). */
@@ -96,11 +98,11 @@ static char *trouble_text(const struct event *s)
 {
     char sentence[WORDING_SENTENCE];
 
+    (void)wording_sentence(s->session.problem, sentence, sizeof(sentence));
     return s->session.trackers_up == 0
                ? mem_printf(_("No tracker; retrying automatically. %s"),
-                            s->session.problem)
-               : mem_strdup(wording_sentence(s->session.problem, sentence,
-                                             sizeof(sentence)));
+                            sentence)
+               : mem_strdup(sentence);
 }
 
 /* Columns for a text behind its sign. */
