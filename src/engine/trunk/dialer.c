@@ -910,7 +910,7 @@ void dialer_hurry(struct dialer *d)
     LIST_FOREACH(r, &d->remotes, link)
     {
         ladder_renew(&r->ladder);
-        r->is_wanted |= r->doubted != NULL;
+        r->is_wanted |= r->doubted != NULL || r->wish_count > 0;
         settle_soon(r);
     }
 }
