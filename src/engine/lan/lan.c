@@ -21,12 +21,14 @@
 #include "engine/list/groupfiles.h"
 #include "engine/reach/reach.h"
 #include "engine/tracker/catalog.h"
+#include "engine/tracker/membership.h"
 #include "engine/transfer/filelist.h"
 #include "net/loop.h"
 #include "util/contact.h"
 #include "util/hex.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 /* ---- Beacons ------------------------------------------------------------ */
 
@@ -274,6 +276,39 @@ static void on_synced(void *arg, int code, const char *text, struct group *g)
 }
 
 /* A session that outlasts the change would not end the hold by itself. */
+bool lan_stands_in(const struct lan *l)
+{
+    return l != NULL && l->away > 0;
+}
+
+bool lan_talks_with(const struct lan *l, const struct group *g,
+                    const char *user_id)
+{
+    const struct membership *m = group_membership(g);
+
+    for (const struct lan_line *k = l != NULL ? TAILQ_FIRST(&l->lines) : NULL;
+         k != NULL && m != NULL; k = TAILQ_NEXT(k, link)) {
+        const struct membership_user *u =
+            k->neighbour != NULL ? membership_find(m, k->key) : NULL;
+
+        if (u != NULL && (text_equal(user_id, u->id) ||
+                          text_equal(user_id, membership_own_user_id(m)))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void lan_tell_relay(const struct lan *l)
+{
+    for (const struct lan_line *k = l != NULL ? TAILQ_FIRST(&l->lines) : NULL;
+         k != NULL; k = TAILQ_NEXT(k, link)) {
+        if (k->neighbour != NULL && k->ping_ms > 0) {
+            talk_notify(k->other.talk, "lan.relay", NULL);
+        }
+    }
+}
+
 void lan_moved(struct lan *l)
 {
     struct group *g;

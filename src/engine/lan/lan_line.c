@@ -11,11 +11,9 @@
 #include "engine/group/group.h"
 #include "engine/index/index.h"
 #include "engine/lan/addressbook.h"
-#include "engine/lan/lan.h"
 #include "engine/lan/lan_hub.h"
 #include "engine/lan/lanmsg.h"
 #include "engine/lan/talk.h"
-#include "engine/tracker/membership.h"
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_row.h"
@@ -29,7 +27,6 @@
 #include "util/log.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/text.h"
 
 enum {
     CROSSING_MS = 3000, /* within which both may have called each other */
@@ -145,29 +142,6 @@ static struct lan_line *find_twin(const struct lan_line *of)
     return k;
 }
 
-bool lan_stands_in(const struct lan *l)
-{
-    return l != NULL && l->away > 0;
-}
-
-bool lan_talks_with(const struct lan *l, const struct group *g,
-                    const char *user_id)
-{
-    const struct membership *m = group_membership(g);
-
-    for (const struct lan_line *k = l != NULL ? TAILQ_FIRST(&l->lines) : NULL;
-         k != NULL && m != NULL; k = TAILQ_NEXT(k, link)) {
-        const struct membership_user *u =
-            k->neighbour != NULL ? membership_find(m, k->key) : NULL;
-
-        if (u != NULL && (text_equal(user_id, u->id) ||
-                          text_equal(user_id, membership_own_user_id(m)))) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* A member comes or goes with its files, and the lists show both. */
 static void show_change(struct core *c)
 {
@@ -239,16 +213,6 @@ static bool hear_hello(struct lan_line *k, json_t *params)
 }
 
 /* ---- Messages ----------------------------------------------------------- */
-
-void lan_tell_relay(const struct lan *l)
-{
-    for (const struct lan_line *k = l != NULL ? TAILQ_FIRST(&l->lines) : NULL;
-         k != NULL; k = TAILQ_NEXT(k, link)) {
-        if (k->neighbour != NULL && k->ping_ms > 0) {
-            talk_notify(k->other.talk, "lan.relay", NULL);
-        }
-    }
-}
 
 /* Once in a talk, since it costs a call for each download. */
 static void hear_relay(struct lan_line *k)
