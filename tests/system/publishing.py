@@ -22,8 +22,12 @@ def folder(lab: Lab, anna: Client, bob: Client) -> None:
     fill(top, {'0new': 50000, 'a': 40001})
     os.rename(top + '/large', top + '/sub/moved')
     os.remove(top + '/b')
-    check(changes(anna, 'photos') == {('0new', 'new'), ('a', 'changed'), ('b', 'removed'),
-                                      ('sub/moved', 'renamed')}, 'the changes on the disk')
+    found = {('0new', 'new'), ('a', 'changed'), ('b', 'removed'), ('sub/moved', 'renamed')}
+    check(changes(anna, 'photos') == found, 'the changes on the disk')
+    for turn in 'one check', 'two checks':
+        anna.refused('verify club photos', 'verify')
+        wait_for(lambda: listed(anna)['photos']['state'] != 'checking', 'its end')
+        check(changes(anna, 'photos') == found, 'and the same after ' + turn)
     row = listed(anna)['photos']
     check([row['files_' + k] for k in ('new', 'changed', 'removed')] == [1, 2, 1], str(row))
     check(version(bob, 'photos') == first, 'nothing is published unasked')
@@ -34,6 +38,19 @@ def folder(lab: Lab, anna: Client, bob: Client) -> None:
     check(listed(bob)['photos']['piece_length'] == 32768, 'the piece length stays')
     wait_for(lambda: len(anna.do('show_downloads')) == 1, 'the old version to go')
     check(not changes(anna, 'photos') and 'withdrawn' not in anna.log(), 'all is published')
+    check_download(bob, top)
+
+
+def changed_then_renamed(lab: Lab, anna: Client, bob: Client) -> None:
+    top = fill(lab.path('drafts'), {'a': 40000, 'b': 10})
+    anna.do('upload_file %s club' % top)
+    make_file(top + '/a', 40000, 'other')
+    anna.refused('verify club drafts', 'verify')
+    os.rename(top + '/a', top + '/c')
+    anna.refused('verify club drafts', 'verify')
+    check(changes(anna, 'drafts') == {('a', 'removed'), ('c', 'new')},
+          'a file that changed before its rename is new')
+    anna.do('upload_file %s club' % top)
     check_download(bob, top)
 
 
@@ -151,7 +168,8 @@ def main() -> None:
     with Lab() as lab:
         anna = lab.member('anna', 'club')
         bob = lab.member('bob', 'club', anna)
-        for part in (folder, modes_and_links, newer_than_a_copy, file_and_replace, changed_original,
+        for part in (folder, changed_then_renamed, modes_and_links, newer_than_a_copy,
+                     file_and_replace, changed_original,
                      other_computer, killed, rule_6_unreadable_and_ignored):
             part(lab, anna, bob)
 

@@ -45,6 +45,11 @@ struct carry *carry_load(struct profiledb *db, const uint8_t hash[32],
     return c;
 }
 
+static bool is_gone(const struct storage_stamp *s)
+{
+    return s->inode == 0 && s->device != 0;
+}
+
 /* A tree that has not changed is compared in order, without the maps. */
 static const struct carry *mapped(const struct carry *c)
 {
@@ -55,9 +60,11 @@ static const struct carry *mapped(const struct carry *c)
     }
     for (size_t i = 0; i < r->manifest->file_count; i++) {
         struct manifest_file *f = &r->manifest->files[i];
+        const struct storage_stamp *s = &r->stamps[i];
 
         (void)map_put_text(c->paths, layout_file(r->layout, r->manifest, i), f);
-        (void)map_put(c->inodes, &r->stamps[i].inode, sizeof(uint64_t), f);
+        (void)map_put(c->inodes, is_gone(s) ? &s->device : &s->inode,
+                      sizeof s->inode, f);
     }
     return c;
 }
@@ -107,9 +114,15 @@ uint32_t carry_find(const struct carry *c, const struct storage_stamp *stamp)
 {
     uint32_t n = source_of(
         c, map_get(mapped(c)->inodes, &stamp->inode, sizeof stamp->inode));
+    const struct storage_stamp *s = n > 0 ? &c->record->stamps[n - 1] : NULL;
 
-    return n > 0 && storage_stamp_equal(&c->record->stamps[n - 1], stamp) ? n
-                                                                          : 0;
+    if (s != NULL && is_gone(s)) {
+        return s->ctime_ns == stamp->mtime_ns &&
+                       c->record->manifest->files[n - 1].size == stamp->size
+                   ? n
+                   : 0;
+    }
+    return s != NULL && storage_stamp_equal(s, stamp) ? n : 0;
 }
 
 /* A check stores the stamps of changed files, too. */
@@ -119,6 +132,21 @@ static bool is_intact(const struct item_record *r, uint32_t file)
 
     return choice_has(r->chosen, file) && f->size == r->stamps[file].size &&
            (r->good == NULL || choice_is_whole(f, r->good));
+}
+
+void carry_note_gone(const struct item_record *r, struct storage_stamp *now)
+{
+    for (uint32_t i = 0; r->stamps != NULL && i < r->manifest->file_count;
+         i++) {
+        const struct storage_stamp *was = &r->stamps[i];
+
+        if (now[i].inode == 0 && is_gone(was)) {
+            now[i] = *was;
+        } else if (now[i].inode == 0 && is_intact(r, i)) {
+            now[i] = (struct storage_stamp){.ctime_ns = was->mtime_ns,
+                                            .device = was->inode};
+        }
+    }
 }
 
 bool carry_is_decayed(const struct carry *c, const char *path,
@@ -153,6 +181,9 @@ static uint32_t find_source(const struct carry *c, const struct tree *t,
         return at;
     }
     moved = has_inodes ? carry_find(c, &now) : 0;
+    if (moved > 0 && is_gone(&r->stamps[moved - 1])) {
+        return moved != at ? moved : 0; /* one that is back is hashed */
+    }
     return moved > 0 && is_intact(r, moved - 1) &&
                    (at == 0 || r->stamps[at - 1].inode != now.inode)
                ? moved

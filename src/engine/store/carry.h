@@ -44,6 +44,11 @@ uint32_t carry_at(const struct carry *c, const struct tree *t,
 /* The number of the file with this inode, size and mtime, plus 1; or 0. */
 uint32_t carry_find(const struct carry *c, const struct storage_stamp *stamp);
 
+/* Before `now` replaces the stamps of `r`: the empty stamp of an intact file
+ * that is gone keeps its inode in `device` and its mtime in `ctime_ns`, so that
+ * it is still recognised under another name. */
+void carry_note_gone(const struct item_record *r, struct storage_stamp *now);
+
 /* Did a check find other content in a file that nobody has written to since the
  * version was published? */
 bool carry_is_decayed(const struct carry *c, const char *path,

@@ -16,7 +16,7 @@ struct stat;
 struct storage_stamp {
     uint64_t size;
     int64_t mtime_ns, ctime_ns;
-    uint64_t inode, device; /* inode 0: there is no such file */
+    uint64_t inode, device; /* inode 0: no such file; see carry_note_gone() */
 };
 
 enum storage_likeness {

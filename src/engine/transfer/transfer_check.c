@@ -12,6 +12,7 @@
 #include "engine/index/index.h"
 #include "engine/server/server.h"
 #include "engine/index/indexrow.h"
+#include "engine/store/carry.h"
 #include "engine/store/content.h"
 #include "engine/store/filejob.h"
 #include "engine/store/item.h"
@@ -171,6 +172,18 @@ static void find_decayed(struct transfer *t, const struct bitfield *good)
     }
 }
 
+static void note_gone(struct transfer *t)
+{
+    struct storage *s = content_storage(t->content);
+    struct storage_stamp *now = storage_expected(s);
+
+    if (now != NULL) {
+        carry_note_gone(t->record, now);
+        storage_expect(s, now);
+    }
+    free(now);
+}
+
 static void refuse_blocked(struct transfer *t)
 {
     char *names = transfer_missing_text(t, MISSING_IN_SENTENCE);
@@ -234,6 +247,7 @@ static void on_hashed(void *arg, int code, const char *why,
           transfer_missing_count_grown(t);
     if (code == 0 && bad > 0 && !repairs) {
         find_decayed(t, good);
+        note_gone(t);
     }
     if (code == 0 || repairs) {
         keep_verdict(t->record, good);
