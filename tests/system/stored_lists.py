@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """The lists of files outlive the client: they answer without a tracker and with a
-silent one, say that they are old, and are nobody else's."""
+silent one, say that they are old, and are nobody else's. The other member is off
+meanwhile, or she would stand in for the tracker."""
 import os
 import signal
 import sqlite3
@@ -44,7 +45,8 @@ def from_the_store(bob: Client) -> None:
     check(bob.ask('info club alto')['ok'], 'a typed name')
 
 
-def silent_tracker(lab: Lab, bob: Client) -> None:
+def silent_tracker(lab: Lab, alice: Client, bob: Client) -> None:
+    alice.stop()
     freeze(lab.tracker.process)
     try:
         from_the_store(bob)
@@ -53,6 +55,7 @@ def silent_tracker(lab: Lab, bob: Client) -> None:
         check(len(listed(bob, 'news', True)) == 2, 'also after a start')
     finally:
         lab.tracker.process.send_signal(signal.SIGCONT)
+    alice.start()
     wait_for(lambda: is_fresh(bob, [('Alto', 2), ('bass', 1)]), 'a fresh list')
 
 
@@ -64,11 +67,13 @@ def changes_meanwhile(lab: Lab, alice: Client, bob: Client) -> None:
     check([name for name, _ in listed(bob, 'list_files club', False)] == ['Alto', 'tenor'],
           'the first list after a start has what changed meanwhile')
     bob.kill()
+    alice.stop()
     lab.tracker.stop()
     bob.start()
     check(listed(bob, 'list_files club', True) == [('Alto', 0), ('tenor', 0)],
           'and a withdrawn file does not come back')
     lab.tracker.start()
+    alice.start()
     wait_for(lambda: is_fresh(bob, [('Alto', 2), ('tenor', 1)]), 'the restarted tracker')
 
 
@@ -109,6 +114,7 @@ def large_list(lab: Lab, alice: Client) -> None:
         carl.stop()
         carl.start()
         carl.do(line, 600)
+    alice.stop()
     lab.tracker.stop()
     carl.stop()
     carl.start()
@@ -126,12 +132,14 @@ def main() -> None:
         bob.do('download_file club Alto')
         wait_for(lambda: is_fresh(bob, [('Alto', 2), ('bass', 1)]), 'the list')
         bob.kill()
+        alice.stop()
         lab.tracker.stop()
         bob.start()
         from_the_store(bob)
         lab.tracker.start()
+        alice.start()
         wait_for(lambda: is_fresh(bob, [('Alto', 2), ('bass', 1)]), 'the tracker')
-        silent_tracker(lab, bob)
+        silent_tracker(lab, alice, bob)
         changes_meanwhile(lab, alice, bob)
         nobody_elses(lab, alice, bob)
     with Lab() as lab:

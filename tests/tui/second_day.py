@@ -47,7 +47,8 @@ def previewed_after_deletion(lab: Lab, bob: Client, screen: Screen) -> None:
     screen.keys('1')
 
 
-def tracker_off(lab: Lab, bob: Client, screen: Screen) -> None:
+def tracker_off(lab: Lab, anna: Client, bob: Client, screen: Screen) -> None:
+    anna.stop()  # or she would stand in for it
     lab.tracker.stop()
     screen.wait('offline')
     choose(screen, 'bass')
@@ -61,6 +62,7 @@ def tracker_off(lab: Lab, bob: Client, screen: Screen) -> None:
     screen.keys('*', 'd')
     screen.wait('9 files are downloaded; others are waiting')
     lab.tracker.start()
+    anna.start()
     wait_for(lambda: os.path.exists(os.path.join(bob.home, SONGS[0])), 'the kept download')
     choose(screen, 'bass')
     screen.wait(steps.row('bass', steps.HERE))
@@ -79,8 +81,9 @@ def main() -> None:
             '--config', lab.config, '--state-dir', bob.state, '--download-dir', bob.home,
             '-l', '127.0.0.1:0', *lab.tracker_options()))
         screen.wait(steps.ONLINE, '13 files')
-        for part in deleted_download, previewed_after_deletion, tracker_off:
+        for part in deleted_download, previewed_after_deletion:
             part(lab, bob, screen)
+        tracker_off(lab, anna, bob, screen)
         steps.quit_all(screen)
 
 
