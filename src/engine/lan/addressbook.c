@@ -14,6 +14,7 @@
 #include "engine/tracker/introduce.h"
 #include "engine/transfer/announce.h"
 #include "trust/roster.h"
+#include "util/clock.h"
 #include "util/hex.h"
 
 #define SUBJECT "met"
@@ -48,6 +49,7 @@ bool addressbook_get(const struct group *g, const char *user_id,
     json_t *addresses = json_object_get(note, "addresses");
 
     *out = (struct addressbook_entry){
+        .time = core_json_integer(note, "time"),
         .entries = (uint32_t)core_json_integer(note, "entries")};
     snprintf(out->item, sizeof out->item, "%s", lanmsg_text(note, "hash"));
     for (size_t i = 0; i < json_array_size(addresses); i++) {
@@ -78,8 +80,9 @@ static void store(struct group *g, const char *user_id,
     for (size_t i = 0; i < e->at.count; i++) {
         json_array_append_new(addresses, json_string(e->at.addresses[i]));
     }
-    note = json_pack("{s:o,s:I,s:s}", "addresses", addresses, "entries",
-                     (json_int_t)e->entries, "hash", e->item);
+    note = json_pack("{s:o,s:I,s:I,s:s}", "addresses", addresses, "time",
+                     (json_int_t)e->time, "entries", (json_int_t)e->entries,
+                     "hash", e->item);
     text = json_dumps(note, JSON_COMPACT);
     if (e->at.count > 0 && roster_find(group_roster(g), user_id) != NULL) {
         group_set_note(g, SUBJECT, user_id, text);
@@ -105,8 +108,10 @@ static bool is_replaced(const char *address, const struct endpoint *by)
 }
 
 /* The order stays while nothing is new: each change costs a write. */
-static void merge(struct endpoint *known, const struct endpoint *named)
+static void merge(struct addressbook_entry *e, const struct endpoint *named,
+                  int64_t time)
 {
+    const struct endpoint *known = &e->at;
     struct endpoint all = {.count = 0};
     bool is_new = false;
 
@@ -120,7 +125,8 @@ static void merge(struct endpoint *known, const struct endpoint *named)
         }
     }
     if (is_new) {
-        *known = all;
+        e->at = all;
+        e->time = time;
     }
 }
 
@@ -132,7 +138,7 @@ void addressbook_put_peer(struct group *g, const struct endpoint *p)
     snprintf(user_id, sizeof user_id, "%.*s", CARD_ID_SIZE - 1, p->key);
     (void)addressbook_get(g, user_id, &e);
     if (p->callable < CALLABLE_CLOSED) {
-        merge(&e.at, p);
+        merge(&e, p, clock_wall());
     }
     e.entries = group_roster(g)->count;
     store(g, user_id, &e);
@@ -151,15 +157,18 @@ void addressbook_put_peers(struct core *c, struct group *g, json_t *list)
 }
 
 void addressbook_put_address(struct group *g, const char *user_id,
-                             const char *address)
+                             const char *address, int64_t time)
 {
+    int64_t now = clock_wall();
     struct endpoint named = {.count = 0};
     struct addressbook_entry e;
 
     append(&named, address);
     (void)addressbook_get(g, user_id, &e);
-    merge(&e.at, &named);
-    store(g, user_id, &e);
+    if (time >= e.time || time >= now) { /* our clock may have been set back */
+        merge(&e, &named, time < now ? time : now);
+        store(g, user_id, &e);
+    }
 }
 
 void addressbook_put_item(struct core *c, struct group *g, const char *key,

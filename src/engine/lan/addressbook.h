@@ -19,6 +19,7 @@ enum { ADDRESSBOOK_EACH = 4 /* addresses of a member, the newest first */ };
 
 struct addressbook_entry {
     struct endpoint at;        /* only its addresses */
+    int64_t time;              /* of their last change; seconds since 1970 */
     uint32_t entries;          /* of the history that he is known to have */
     char item[CARD_HASH_SIZE]; /* that both hold, or "" */
 };
@@ -34,8 +35,9 @@ void addressbook_put_peer(struct group *g, const struct endpoint *p);
 /* The answer to group.peers, or the push of that name. */
 void addressbook_put_peers(struct core *c, struct group *g, json_t *list);
 
+/* He was there at `time`. Ignored if the book is newer: it may be a replay. */
 void addressbook_put_address(struct group *g, const char *user_id,
-                             const char *address);
+                             const char *address, int64_t time);
 
 /* He holds this one, too. `key` is his id, or that of endpoint.h. */
 void addressbook_put_item(struct core *c, struct group *g, const char *key,

@@ -291,7 +291,8 @@ static void take_address(struct lan_line *k, const struct lanmsg_address *a,
         if (u == NULL || user_in(k, g) == NULL) {
             continue;
         }
-        addressbook_put_address(g, u->id, a->address);
+        addressbook_put_address(g, u->id, a->address,
+                                is_own ? INT64_MAX : a->time);
         for (to = TAILQ_FIRST(&k->lan->lines); is_own && to != NULL;
              to = TAILQ_NEXT(to, link)) {
             pass_address(k, to, g);
