@@ -2,8 +2,6 @@
 # SPDX-License-Identifier: MIT
 """Bad neighbours, played from what p2p-protocol(7) says: Eve is a member, Mallory
 was one. Their computer has a second address, which stands for a third machine."""
-import hmac
-import json
 import os
 import select
 import socket
@@ -15,17 +13,12 @@ import clientlib
 import netlab
 import trustlib
 from clientlib import DEADLINE, Lab, check, make_file, wait_for
-from trustlib import Key, ec, x509
+from talklib import Talk, key_of, proof
+from trustlib import Key
 
 ON = ['--set', 'lan.discovery=on']
 GROUP = ('239.192.112.50', 26667)
 FLOOD = 30000  # datagrams
-
-
-def proof(own, other, purpose, data):
-    common = own.private.exchange(ec.ECDH(), other.private.public_key())
-    secret = trustlib.expand(common, 'p2p pair 1', 32)
-    return hmac.digest(secret, purpose + b'\0' + data, 'sha256')[:16]
 
 
 def tag(sender, reader, head, host):
@@ -75,38 +68,8 @@ def call(host, nonce):
         return wait_for(once, 'an answer')
 
 
-class Talk:
-    """`seen` is the key of TLS that the proof is made for, if not the true one."""
-
-    def __init__(self, host, own, other, seen=None):
-        context, mask = ssl._create_unverified_context(), Key()
-        mask.show(context)
-        self.socket = context.wrap_socket(socket.create_connection((host, GROUP[1]), DEADLINE))
-        self.certificate = self.socket.getpeercert(True)
-        self.shown = x509.load_der_x509_certificate(self.certificate).public_key().public_bytes(
-            trustlib.form.Encoding.X962, trustlib.form.PublicFormat.CompressedPoint).hex()
-        self.file = self.socket.makefile('rb')
-        self.socket.sendall(proof(own, other, b'p2p talk 1', (
-            '%s %s %s' % (own, mask, seen or self.shown)).encode()))
-        self.answer = self.file.read(16)
-        self.is_proven = self.answer == proof(own, other, b'p2p talk 1', (
-            '%s %s %s' % (other, self.shown, mask)).encode())
-        self.said = b''
-
-    def send(self, **message):
-        self.socket.sendall(json.dumps(dict(message, jsonrpc='2.0')).encode() + b'\n')
-
-    def until(self, method):
-        """The next such message (None: an answer); None when the talk ends."""
-        for line in self.file:
-            self.said += line
-            if json.loads(line).get('method') == method:
-                return json.loads(line)
-        return None
-
-    def ask(self, method, **params):
-        self.send(id=1, method=method, params=params)
-        return self.until(None).get('result')
+def dial(host, own, other, seen=None):
+    return Talk(socket.create_connection((host, GROUP[1]), DEADLINE), own, other, seen)
 
 
 def strangers(there, here, alice, eve, mallory):
@@ -116,7 +79,7 @@ def strangers(there, here, alice, eve, mallory):
     check(tag(alice, mallory, first[:32], there) not in tags(first), 'a former one does not')
     check(len(tags(first) | tags(second)) == 256 and first[:4] == b'\1\1\x68\x2b',
           'a repeated call shows nothing twice, nor how many people she knows')
-    talks = [Talk(there, mallory, alice), Talk(there, eve, alice, seen=Key())]
+    talks = [dial(there, mallory, alice), dial(there, eve, alice, seen=Key())]
     check(all(t.answer == b'' for t in talks),
           'not a byte for a former member, or for who passes on a proof')
     check(len({str(alice)} | {t.shown for t in talks}) == 3 and
@@ -176,7 +139,7 @@ def flood(client, here):
 
 
 def member(client, there, alice, eve, mallory, hidden):
-    talk = Talk(there, eve, alice)
+    talk = dial(there, eve, alice)
     check(talk.is_proven, 'a member gets a proof')
     talk.send(method='lan.hello', params={'id': 'f' * 16, 'port': 7003})
     head = talk.until('lan.history')['params']
@@ -209,12 +172,6 @@ def member(client, there, alice, eve, mallory, hidden):
     offer('forged', eve, alice)
     talk.socket.settimeout(15)  # sooner than a ping, or the end by silence
     check(talk.until('the end') is None, 'a false signature ends the talk')
-
-
-def key_of(client):
-    path = os.path.join(client.home, 'pems')
-    client.do('export_member lab ' + path)
-    return Key.read(os.path.join(path, 'key.pem'))
 
 
 def main():

@@ -23,6 +23,7 @@
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc.h"
 #include "tracker/rpc/rpc_card.h"
+#include "tracker/rpc/rpc_peers.h"
 #include "tracker/store/ledger.h"
 #include "tracker/store/reader.h"
 #include "tracker/store/store.h"
@@ -91,6 +92,7 @@ static const struct {
     {"group.leave", "nnynyyyyn", ""},
     {"group.members", "nnnnyyyyn", ""},
     {"group.hosts", "nnnnyyyyn", "\"offer\":\"x\""},
+    {"group.peers", "nnnnyyyyn", ""},
     {"group.certificate", "nnnnyyyyn", ""},
     {"group.certify", "nnnnyyyyn", "\"certificates\":[]"},
     {"item.publish", "nnnnnyyyn", "\"name\":\"x\",\"info\":\"eA==\""},
@@ -841,6 +843,81 @@ static void rpc_handle_names_neighbours_first(void **state)
     }
 }
 
+static const char *peer_id(json_t *message, const char *part, size_t n)
+{
+    json_t *peers = json_object_get(json_object_get(message, part), "peers");
+
+    return json_string_value(
+        json_object_get(json_array_get(peers, n), "user_id"));
+}
+
+static void rpc_peers_names_who_can_be_called(void **state)
+{
+    struct fixture *f = *state;
+
+    announce_from(f, READER, "11.0.0.1", "open", 0);
+    announce_from(f, OWNER, "11.0.0.2", "open", 0);
+    announce_from(f, ADMIN, "11.0.0.3", "closed", 0);
+    announce_from(f, OUTSIDER, "11.0.0.4", "open", 0);
+    assert_string_equal(call(f, READER, "group.peers", ""), "");
+    assert_string_equal(peer_id(f->answer, "result", 0),
+                        f->people[OWNER]->card.id);
+    assert_null(peer_id(f->answer, "result", 1));
+
+    /* Only who has asked hears of a new place, and only once. */
+    f->lines = 0;
+    announce_from(f, MEMBER, "11.0.0.5", "open", 0);
+    announce_from(f, MEMBER, "11.0.0.5", "open", 0);
+    assert_int_equal(f->lines, 3);
+    assert_ptr_equal(f->pushed, f->sessions[READER]);
+    assert_string_equal(peer_id(f->push, "params", 0),
+                        f->people[MEMBER]->card.id);
+}
+
+static void rpc_peers_keeps_the_lowest_ids(void **state)
+{
+    enum { CROWD = RPC_PEERS_MAX + 4 };
+    struct fixture *f = *state;
+    struct client_session *own = f->sessions[MEMBER], *sessions[CROWD];
+    struct person *crowd[CROWD];
+    uint32_t from = f->h->roster->count;
+
+    for (int i = 0; i < CROWD; i++) {
+        char name[16];
+
+        snprintf(name, sizeof name, "crowd%d", i);
+        crowd[i] = person_new(name);
+        put(f, deed_account(crowd[i], clock_wall()));
+        people_add(f->h, f->people[OWNER]->key, crowd[i], "member");
+        put(f, deed_entries(f->people[OWNER], f->h, from++, clock_wall()));
+        ledger_settle(f->rpc.ledger);
+        sessions[i] = sessions_add(f->rpc.sessions, "127.0.0.1", name, 0);
+        pubkey_of(crowd[i]->key, sessions[i]->key);
+        assert_true(rpc_card_greet(&f->rpc, sessions[i]));
+        f->sessions[MEMBER] = sessions[i];
+        announce_from(f, MEMBER, "11.0.0.1", "open", 0);
+    }
+    f->sessions[MEMBER] = own;
+    assert_string_equal(call(f, READER, "group.peers", ""), "");
+    assert_null(peer_id(f->answer, "result", RPC_PEERS_MAX));
+    for (int i = 0; i < CROWD; i++) {
+        size_t rank = 0;
+
+        for (int k = 0; k < CROWD; k++) {
+            rank += strcmp(crowd[k]->card.id, crowd[i]->card.id) < 0;
+        }
+        if (rank < RPC_PEERS_MAX) {
+            assert_string_equal(peer_id(f->answer, "result", rank),
+                                crowd[i]->card.id);
+        }
+    }
+    for (int i = 0; i < CROWD; i++) {
+        notify_log_out(f->rpc.notify, sessions[i]);
+        sessions_remove(f->rpc.sessions, sessions[i]);
+        person_free(crowd[i]);
+    }
+}
+
 static const char *relay_for_reader(struct fixture *f, int avoided)
 {
     const char *user = "tracker";
@@ -1141,6 +1218,8 @@ int main(void)
         TEST(rpc_group_join_has_a_limit),
         TEST(rpc_handle_meet),
         TEST(rpc_handle_names_neighbours_first),
+        TEST(rpc_peers_names_who_can_be_called),
+        TEST(rpc_peers_keeps_the_lowest_ids),
         TEST(rpc_handle_chooses_a_relay),
         TEST(rpc_handle_announce_checks_addresses),
         TEST(rpc_handle_notification),
