@@ -215,29 +215,32 @@ def floods(s: Scene) -> None:
         talk.close()
 
 
-def show_entry(s: Scene, claimed: str, signer: str) -> Talk:
+def show_entry(s: Scene, claimed: str, signer: str) -> None:
     """Bob's talk has a history that is longer by Eve's removal."""
-    talk = s.join('bob')
-    text = lines('p2p entry 1', s.head['head'], int(time.time()), s.keys[claimed], 'remove',
-                 s.ids['eve'])
-    longer = dict(s.head, head=sha256(text), length=s.head['length'] + 1)
-    talk.socket.settimeout(DEADLINE)
-    talk.tell('lan.history', **longer)
-    while 'from' not in (want := talk.until('lan.history')['params']):
-        talk.tell('lan.history', **longer)
-    talk.tell('lan.history', **longer, **{'from': want['from']},
-              page=[text, s.keys[signer].sign(text)])
-    talk.ask('item.get')
-    return talk
+    with contextlib.closing(s.join('bob')) as talk:
+        # A head that Bob has shown before is not asked for again, so the times differ.
+        when = int(time.time()) + (1 if claimed == signer else 0)
+        text = lines('p2p entry 1', s.head['head'], when, s.keys[claimed], 'remove', s.ids['eve'])
+        longer = dict(s.head, head=sha256(text), length=s.head['length'] + 1)
+
+        def is_wanted() -> bool:
+            """Heads are dropped while another page is checked."""
+            talk.tell('lan.history', **longer)
+            talk.ask('item.get')
+            return b'"from"' in talk.said
+        wait_for(is_wanted, 'Alice to ask for the entry')
+        talk.tell('lan.history', **longer, **{'from': s.head['length']},
+                  page=[text, s.keys[signer].sign(text)])
+        talk.ask('item.get')
 
 
 def histories(s: Scene) -> None:
     before = s.acts()
-    talks = [show_entry(s, *who) for who in (('bob', 'bob'), ('mallory', 'mallory'),
-                                             ('alice', 'bob'))]
+    for claimed, signer in ('bob', 'bob'), ('mallory', 'mallory'), ('alice', 'bob'):
+        show_entry(s, claimed, signer)
     check(s.acts() == before, 'no removal by a plain member, a former one or a false signature')
     with contextlib.closing(s.join('eve')) as eve:
-        talks.append(show_entry(s, 'alice', 'alice'))
+        show_entry(s, 'alice', 'alice')
         check(eve.until('the end') is None and len(s.acts()) == len(before) + 1,
               "the owner's is taken, and ends the talk with the removed")
 

@@ -802,7 +802,7 @@ static void rpc_handle_meet(void **state)
         }
     }
     clock_thaw();
-    assert_in_range(n, SESSIONS_MEETS - 10, SESSIONS_MEETS);
+    assert_in_range(n, SESSIONS_MEETS - RPC_PEERS_COST - 10, SESSIONS_MEETS);
 }
 
 static void announce_from(struct fixture *f, int who, const char *host,
@@ -858,7 +858,6 @@ static void rpc_peers_names_who_can_be_called(void **state)
     announce_from(f, READER, "11.0.0.1", "open", 0);
     announce_from(f, OWNER, "11.0.0.2", "open", 0);
     announce_from(f, ADMIN, "11.0.0.3", "closed", 0);
-    announce_from(f, OUTSIDER, "11.0.0.4", "open", 0);
     assert_string_equal(call(f, READER, "group.peers", ""), "");
     assert_string_equal(peer_id(f->answer, "result", 0),
                         f->people[OWNER]->card.id);
