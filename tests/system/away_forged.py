@@ -167,6 +167,27 @@ def as_hub(s: Scene) -> None:
               'and passes an address on only if its signer talks from there')
 
 
+def two_holders(s: Scene) -> None:
+    """The first has a listing by Mallory that claims a later history."""
+    true = s.row('wanted', 'eve')
+    text = lines(*true['listing'].splitlines()[:-1], 1000)
+    mallory = s.keys['mallory']
+    talks = [s.join('eve'), s.join('eve')]
+    for talk, row in zip(talks, (dict(true, listing=text, signer=str(mallory),
+                                      signature=mallory.sign(text)), true)):
+        talk.tell('lan.items', items=[row])
+        talk.ask('item.get')
+    with contextlib.closing(s.join('bob')) as bob:
+        while b'wanted' not in bob.said:
+            bob.until('lan.items')
+        check(true['signature'].encode() in bob.said, 'it does not hide the true listing')
+        bob.tell('lan.history', **dict(s.head, away=False))
+        wait_for(lambda: sha256('wanted') in bob.until('lan.items')['params']['forwarded'],
+                 'the holders to be taken back from one who has the tracker again')
+    for talk in talks:
+        talk.close()
+
+
 def addresses(s: Scene) -> None:
     traps = [socket.create_server((s.third, port)) for port in range(7200, 7206)]
     at = ['%s:%d' % trap.getsockname() for trap in traps]
@@ -258,6 +279,7 @@ def main() -> None:
             listings(s, s.join('eve'), 'items')
             outsiders(s)
             as_hub(s)
+            two_holders(s)
             addresses(s)
             floods(s)
             histories(s)
