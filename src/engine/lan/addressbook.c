@@ -13,13 +13,17 @@
 #include "engine/lan/lanmsg.h"
 #include "engine/tracker/introduce.h"
 #include "engine/transfer/announce.h"
+#include "trust/history.h"
 #include "trust/roster.h"
 #include "util/clock.h"
 #include "util/hex.h"
 
 #define SUBJECT "met"
 
-enum { PEERS_MAX = 64 /* of one message of a tracker */ };
+enum {
+    PEERS_MAX = 64,     /* of one message of a tracker */
+    STALE_SECONDS = 60, /* that it may name members whom it has lost */
+};
 
 static bool has(const struct endpoint *p, const char *address)
 {
@@ -130,17 +134,29 @@ static void merge(struct addressbook_entry *e, const struct endpoint *named,
     }
 }
 
+static bool has_just_moved(const struct group *g)
+{
+    const struct history *h = group_history(g);
+    uint32_t n = h->roster->count - 1;
+
+    while (n > 0 && h->entries[n]->act != ENTRY_MEET) {
+        n--;
+    }
+    return n > 0 && h->entries[n]->time > clock_wall() - STALE_SECONDS;
+}
+
 void addressbook_put_peer(struct group *g, const struct endpoint *p)
 {
     struct addressbook_entry e;
     char user_id[CARD_ID_SIZE];
 
     snprintf(user_id, sizeof user_id, "%.*s", CARD_ID_SIZE - 1, p->key);
-    (void)addressbook_get(g, user_id, &e);
+    if (!addressbook_get(g, user_id, &e) || !has_just_moved(g)) {
+        e.entries = group_roster(g)->count;
+    }
     if (p->callable < CALLABLE_CLOSED) {
         merge(&e, p, clock_wall());
     }
-    e.entries = group_roster(g)->count;
     store(g, user_id, &e);
 }
 

@@ -1,0 +1,73 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Four homes, and the founder's cable is pulled. Bob can be called; Carol and Dave are
+behind closed routers. The three go on, until the founder returns at another address."""
+import clientlib
+from awaylib import Homes, Member, homes, restart, wait_offline
+from clientlib import check, wait_for
+
+
+def go_on(bob: Member, carol: Member, dave: Member) -> None:
+    carol.load(bob, 'bob.bin')
+    bob.load(dave, 'dave.bin')
+    dave.load(carol, 'carol.bin')
+    print('ok: listed files are downloaded, also between the two closed routers')
+    check(carol.calls.read('packets') > 0, 'now members are called')
+
+    carol.share('new.bin')
+    dave.load(carol, 'new.bin')
+    bob.sees('new.bin')
+    print('ok: a new file is listed and downloaded')
+
+    carol.share('new.bin', 150000, 'second')
+    wait_for(lambda: dave.files().get('new.bin') == 150000, 'the new version')
+    dave.load(carol, 'new.bin')
+    print('ok: a new version updates the copy')
+
+
+def after_restarts(bob: Member, carol: Member, dave: Member) -> None:
+    restart(carol, dave, bob)
+    carol.do('follow lab')
+    dave.share('later.bin')
+    wait_for(lambda: carol.has_copy(dave, 'later.bin', 'lab'), 'carol to follow')
+    bob.load(carol, 'new.bin')
+    print('ok: after a restart of all three they share, follow and download')
+
+
+def new_address(story: Homes, friends: list[Member]) -> None:
+    router = story.alice.router
+    router.redial(200)
+    story.plug_cable()
+    for one in friends:
+        wait_for(lambda: router.address + ':16666' in one.trackers(),
+                 one.name + ' to find the new address')
+    print("ok: the founder's new address reaches the closed routers, too")
+
+
+def caught_up(story: Homes, friends: list[Member]) -> None:
+    """A newcomer has its list from the tracker alone."""
+    erin = story.friend('erin')
+    wait_for(lambda: erin.files().get('new.bin') == 150000 and 'later.bin' in erin.files(),
+             'the tracker to catch up')
+    erin.load(friends[2], 'later.bin')
+    print('ok: the tracker has what was shared without it')
+
+
+def main() -> None:
+    with homes() as story:
+        friends = [story.friend('bob', True), story.friend('carol'), story.friend('dave')]
+        for one in friends:
+            for other in friends:
+                one.sees(other.name + '.bin')
+        check([one.calls.read('packets') for one in friends] == [0, 0, 0],
+              'nobody calls a member while the tracker answers')
+        story.pull_cable()
+        wait_offline(*friends)
+        go_on(*friends)
+        after_restarts(*friends)
+        check(not any(one.trackers() for one in friends), 'all that without the tracker')
+        new_address(story, friends)
+        caught_up(story, friends)
+
+
+clientlib.run(main)
