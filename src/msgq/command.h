@@ -104,30 +104,38 @@
     X(TRASH)          /* ROWS_TRASH */                                          \
     X(RESTORE)        /* path, text = another place (absolute) or NULL;         \
                          ROWS_FIELDS path */                                    \
-    X(STOP_SHARE)     /* group, name: I stop serving it */                      \
-    X(UNPUBLISH)      /* group, name: removed for everyone */                   \
-    X(REMOVE)         /* group, name: forget it and delete what was loaded;     \
-                         number = COMMAND_DELETE_ORIGINAL: also an original     \
-                         that is shared from where it lies */                   \
-    X(UNDO)           /* bring back what was removed last */                    \
-    X(FORGET)         /* group, name: forget it, the local data stays */        \
-    X(CLEAR)          /* forget what is complete and not shared any more, and   \
-                         what lost its files; no data is deleted */             \
-    X(ANNOUNCE)       /* group, name: ask for peers and call them now */        \
-    X(DROP_PEER)      /* group, name, user: end its connections, refuse it for  \
-                         a while */                                             \
-    X(LIMITS)         /* ROWS_LIMITS */                                         \
-    X(LIMIT_DOWN)     /* number = bytes per second or 0; for a user, a group,   \
-                         a group's name, or all; text = hours or NULL */        \
-    X(LIMIT_UP)       /* the same */                                            \
-    X(PRIORITY)       /* group, name, number = 1 to ROWS_PRIORITY_MAX */        \
-    X(QUEUE)          /* group, name, number = its place among those that       \
-                         wait, from 1; 0: it loads now */                       \
-    X(WHY)            /* group, name; ROWS_FIELDS cause, reason */              \
-    X(EXPORT)         /* group, name, path: write the .torrent */               \
-    X(EXPORT_MEMBER)  /* group, path: directory for key, cert and root PEM */   \
-    X(TRACKERS)       /* ROWS_TRACKERS */                                       \
-    X(TRACKER_ADD)    /* text = HOST:PORT[,sha256:HEX] */                       \
+    X(LINK)           /* group, name or NULL, text = path in it or NULL,        \
+                         seconds or 0, COMMAND_LOCAL, COMMAND_PLAY;             \
+                         ROWS_FIELDS url, id, until, curl, group, name,         \
+                         message (for the friend), reach (anywhere, home,       \
+                         local), certificate (self-signed, own, proxy,          \
+                         none), note (for the maker, if any) */                 \
+    X(LINKS)          /* group or NULL for all; ROWS_LINKS */                   \
+    X(UNLINK)        /* group, text = id or NULL for all; ROWS_FIELDS ended */  \
+    X(STOP_SHARE)    /* group, name: I stop serving it */                       \
+    X(UNPUBLISH)     /* group, name: removed for everyone */                    \
+    X(REMOVE)        /* group, name: forget it and delete what was loaded;      \
+                        number = COMMAND_DELETE_ORIGINAL: also an original      \
+                        that is shared from where it lies */                    \
+    X(UNDO)          /* bring back what was removed last */                     \
+    X(FORGET)        /* group, name: forget it, the local data stays */         \
+    X(CLEAR)         /* forget what is complete and not shared any more, and    \
+                        what lost its files; no data is deleted */              \
+    X(ANNOUNCE)      /* group, name: ask for peers and call them now */         \
+    X(DROP_PEER)     /* group, name, user: end its connections, refuse it for   \
+                        a while */                                              \
+    X(LIMITS)        /* ROWS_LIMITS */                                          \
+    X(LIMIT_DOWN)    /* number = bytes per second or 0; for a user, a group,    \
+                        a group's name, or all; text = hours or NULL */         \
+    X(LIMIT_UP)      /* the same */                                             \
+    X(PRIORITY)      /* group, name, number = 1 to ROWS_PRIORITY_MAX */         \
+    X(QUEUE)         /* group, name, number = its place among those that        \
+                        wait, from 1; 0: it loads now */                        \
+    X(WHY)           /* group, name; ROWS_FIELDS cause, reason */               \
+    X(EXPORT)        /* group, name, path: write the .torrent */                \
+    X(EXPORT_MEMBER) /* group, path: directory for key, cert and root PEM */    \
+    X(TRACKERS)      /* ROWS_TRACKERS */                                        \
+    X(TRACKER_ADD)   /* text = HOST:PORT[,sha256:HEX] */                        \
     X(TRACKER_FORGET) /* text = HOST:PORT */                                    \
     X(TRACKER_USE)    /* text = HOST:PORT: our calls go there */                \
     X(TRACKER_RETRY)  /* dial all that are not connected, now */                \
@@ -174,6 +182,8 @@ enum {
     COMMAND_KEEP_COPY = 1, /* of the note, until it is written down */
     COMMAND_STOLEN = 2,    /* the spare password is made anew, too */
     COMMAND_HIDDEN = 1,    /* the group stands in no list */
+    COMMAND_LOCAL = 1,     /* LINK: plain HTTP, for this computer only */
+    COMMAND_PLAY = 2,      /* and for a player: not stored, not listed */
     COMMAND_AS_READER = 1  /* may load, but not share */
 };
 

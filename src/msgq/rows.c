@@ -141,6 +141,22 @@ static const struct rowfield invite_fields[] = {
     END,
 };
 
+static const char *const guest_words[] = {"address", "bytes", "time", NULL};
+
+static const struct rowfield link_fields[] = {
+    FIELD(TEXT, link, id, "id", SHOWN(TEXT, N_("ID"), N_("ID"))),
+    FIELD(TEXT, link, group, "group", SHOWN(NAME, N_("Group"), N_("GROUP"))),
+    FIELD(TEXT, link, name, "name", SHOWN(NAME, N_("Name"), N_("NAME"))),
+    FIELD(BOOL, link, is_local, "local", SHOWN(YES, N_("Local"), N_("LOCAL"))),
+    FIELD(I64, link, made, "made", SHOWN(TIME, N_("Since"), N_("SINCE"))),
+    FIELD(I64, link, until, "until", SHOWN(TIME, N_("Until"), N_("UNTIL"))),
+    FIELD(U64, link, sent, "sent", SHOWN(BYTES, N_("Sent"), N_("SENT"))),
+    FIELD(I64, link, fetched, "fetched", SHOWN(TIME, N_("When"), N_("WHEN"))),
+    FIELD(TEXT, link, guests, "guests", .lines = true, .words = guest_words),
+    FIELD(TEXT, link, reason, "reason"),
+    END,
+};
+
 static const struct rowfield history_fields[] = {
     FIELD(U32, history, number, "number"),
     FIELD(I64, history, time, "time", SHOWN(TIME, N_("When"), N_("WHEN"))),
@@ -499,6 +515,7 @@ static const struct {
     [ROWS_FOLLOWS] = {"follows", sizeof(struct row_follow), follow_fields},
     [ROWS_COPIES] = {"copies", sizeof(struct row_copy), copy_fields},
     [ROWS_TRASH] = {"trash", sizeof(struct row_trash), trash_fields},
+    [ROWS_LINKS] = {"links", sizeof(struct row_link), link_fields},
     [ROWS_FIELDS] = {"fields", sizeof(struct row_field), field_fields},
 };
 

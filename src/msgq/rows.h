@@ -43,6 +43,7 @@ enum rows_kind {
     ROWS_FOLLOWS,
     ROWS_COPIES,
     ROWS_TRASH,
+    ROWS_LINKS,
     ROWS_FIELDS,
 };
 
@@ -215,6 +216,7 @@ struct rows {
         struct row_follow *follows;
         struct row_copy *copies;
         struct row_trash *trash;
+        struct row_link *links;
         struct row_field *fields;
         void *any;
     };

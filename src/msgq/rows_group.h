@@ -79,6 +79,18 @@ struct row_invite {
     int64_t made, until; /* seconds since 1970 */
 };
 
+/* A link for browsers. Its address is kept nowhere. */
+struct row_link {
+    char *id;           /* 8 hex digits */
+    char *group, *name; /* with the path in it; NULL: the group */
+    char *reason;       /* why it does not work now: a sentence, or NULL */
+    char *guests;       /* lines of address, bytes, time (tabs); latest first */
+    uint64_t sent;      /* bytes, to all guests */
+    int64_t made, until; /* seconds since 1970 */
+    int64_t fetched;     /* last; 0: never */
+    bool is_local;
+};
+
 /* Something that was done to a group. */
 struct row_history {
     uint32_t number;

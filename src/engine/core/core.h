@@ -43,6 +43,7 @@ struct looks;
 struct order;
 struct undo;
 struct upkeep;
+struct weblinks;
 struct map;
 struct membership;
 struct err;
@@ -110,6 +111,7 @@ struct core {
     struct lan *lan; /* NULL while the engine stops */
     struct looks *looks;
     struct undo *undo;
+    struct weblinks *web;
     bool hosts, can_undo, is_double_nat; /* as in struct event_session */
     struct diary *diary;
     struct newscmd *news;

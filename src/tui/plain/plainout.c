@@ -54,6 +54,7 @@ static const char *const tables[ROWS_FIELDS][PLAINOUT_COLUMNS + 1] = {
     [ROWS_FOLLOWS] = {"group", "name", "path", "used", "max", "copies",
                       "pending", "reason"},
     [ROWS_COPIES] = {"name", "user", "is_own", "is_online", "heard"},
+    [ROWS_LINKS] = {"id", "group", "name", "is_local", "until", "sent"},
     [ROWS_TRASH] = {"path", "size", "time", "until"},
 };
 

@@ -256,6 +256,7 @@ static const struct line_column {
                      {"is_online", 8},
                      {"heard", 16}},
     [ROWS_TRASH] = {{"path", 42}, {"size", 9}, {"time", 16}},
+    [ROWS_LINKS] = {{"name", 26}, {"until", 16}, {"sent", 9}, {"fetched", 16}},
     [ROWS_HISTORY] = {{"time", ROWTEXT_VALUE - 2}, {"text", 0}},
 };
 
