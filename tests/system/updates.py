@@ -284,11 +284,15 @@ def kept_order(lab, anna, bob):
     f.share()
     wait_for(lambda: any(row['name'] == 'kept' and row['update_bytes'] == 50000
                          for row in bob.do('list_files club')), 'the size of the update')
+    anna.stop()  # or she would stand in for the tracker
     lab.tracker.stop()
-    check(not bob.ask('download_file club kept')['ok'] and len(f.rows()) == 1, 'it must wait')
+    bob.refused('download_file club kept', 'no_tracker')
+    check([(row['state'], row['path']) for row in f.rows()] == [('waiting', f.copy)],
+          'it must wait, in the place of the copy')
     bob.kill()
     bob.start()
     lab.tracker.start()
+    anna.start()
     wait_for(f.is_current, 'a kept order updates')
     wait_for(lambda: [row['update'] for row in bob.do('list_files club')
                       if row['name'] == 'kept'] == [False], 'no update to be left')

@@ -607,6 +607,9 @@ static void update(struct order *o, const struct index_row *older)
     o->target = target;
     mem_set_string(&o->file_name, older->file_name);
     o->attempt->is_update = true;
+    if (o->cause == ORDER_SLOW_TRACKER) { /* kept before its place was known */
+        (void)order_book_keep(o, NULL);
+    }
     if (elsewhere != NULL && !transfer_is_going(elsewhere->transfer)) {
         transfer_pool_forget(core_of(o), elsewhere, 0);
     }
