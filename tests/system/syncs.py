@@ -89,6 +89,9 @@ def main():
     with Lab() as lab:
         giver = lab.member('giver', 'club')
         taker = lab.member('taker', 'club', giver)
+        # The group's notes name a file that both hold, and are saved when it goes.
+        giver.do('upload_file %s club' % make_file(lab.path('kept'), 100))
+        taker.do('download_file club kept')
         path = make_file(lab.path('data'), 1 << 20)
         only_workers_sync(lab, giver, 'upload_file %s club' % path)
         only_workers_sync(lab, taker, 'download_file club data',
