@@ -38,6 +38,13 @@ int cert_make_tracker(const struct key *k, const char *name, int64_t now,
 struct cert *cert_make_root(const struct key *k, const char *random,
                             int64_t now);
 
+/* Self-signed, for browsers; it names nobody. Apple refuses a life of more than
+ * 825 days, so make a new one for the same key before cert_not_after(). */
+struct cert *cert_make_web(const struct key *k, int64_t now);
+
+/* "sha256//BASE64" of the public key, for curl --pinnedpubkey; free() it. */
+char *cert_key_pin(const struct cert *c);
+
 /* A certificate that a member makes for his own key. It says nothing but the
  * key; names come from those who know it. */
 struct cert *cert_make_member(const struct key *k, int64_t now);

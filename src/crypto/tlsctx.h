@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* tlsctx: TLS 1.3 contexts for the three kinds of connection.
+/* tlsctx: TLS contexts for each kind of connection.
  *
  * TLS 1.3 only, TLS_AES_128_GCM_SHA256 first, no tickets, no session cache, no
  * resumption, no early data; SSL_OP_IGNORE_UNEXPECTED_EOF because messages are
@@ -23,6 +23,7 @@
 struct tlsctx; /* Reference-counted; may be shared by threads. */
 struct key;
 struct cert;
+struct err;
 struct ssl_st; /* OpenSSL's SSL */
 
 struct tlsctx *tlsctx_new_tracker_server(const struct key *k,
@@ -44,6 +45,13 @@ struct tlsctx *tlsctx_new_group(const struct key *k, const struct cert *own);
  * unrecognized_name. */
 typedef struct tlsctx *(*tlsctx_find_cb)(void *arg, const char sni_hex[41]);
 struct tlsctx *tlsctx_new_peer_server(tlsctx_find_cb find, void *arg);
+
+/* For browsers: TLS 1.2 too, and no certificate is asked of them. The second
+ * reads a chain (the server's own first) and its key, of any kind, from PEM
+ * files; P2P_EINVAL with a reason. */
+struct tlsctx *tlsctx_new_web(const struct key *k, const struct cert *c);
+int tlsctx_load_web(const char *chain_path, const char *key_path,
+                    struct tlsctx **out, struct err *e);
 
 struct tlsctx *tlsctx_ref(struct tlsctx *t);
 void tlsctx_unref(struct tlsctx *t); /* NULL is allowed. */

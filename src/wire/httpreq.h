@@ -2,13 +2,14 @@
 /* httpreq: the head of an HTTP/1.1 request, and answers. No I/O.
  *
  * Strict: CRLF line ends, Host required in 1.1, no request body, limits on
- * everything (RFC 9112). The tracker serves /metrics and /healthz with it.
+ * everything (RFC 9112).
  */
 #ifndef P2P_WIRE_HTTPREQ_H
 #define P2P_WIRE_HTTPREQ_H
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 struct buf;
 
@@ -16,6 +17,8 @@ enum {
     HTTPREQ_HEAD_MAX = 8192, /* bytes of request line and fields */
     HTTPREQ_LINE_MAX = 4096, /* bytes of the request line */
     HTTPREQ_FIELDS_MAX = 32,
+    HTTPREQ_VALUE_MAX = 256, /* bytes that are kept of a field */
+    HTTPREQ_DATE_MAX = 40,   /* "Sun, 06 Nov 1994 08:49:37 GMT" and a NUL */
 };
 
 struct httpreq {
@@ -23,6 +26,12 @@ struct httpreq {
     char path[HTTPREQ_LINE_MAX];  /* percent-decoded, without the query */
     char query[HTTPREQ_LINE_MAX]; /* raw, "" when there is none */
     bool keep_alive;
+    /* For httpfield.h; "" when absent, cut when too long. */
+    char range[HTTPREQ_VALUE_MAX];
+    char if_range[HTTPREQ_VALUE_MAX];
+    char if_match[HTTPREQ_VALUE_MAX];
+    char if_none_match[HTTPREQ_VALUE_MAX];
+    char accept_language[HTTPREQ_VALUE_MAX];
 };
 
 /* Read one head from `data`. Returns the bytes used (> 0), 0 when more are
@@ -36,6 +45,15 @@ int httpreq_parse(const char *data, size_t size, struct httpreq *out);
  * it is malformed or too long. */
 int httpreq_parameter(const char **query, const char *name, char *out,
                       size_t size);
+
+/* Seconds since 1970 as RFC 9110 5.6.7 wants them, whatever the locale is. */
+void httpreq_date(int64_t seconds, char out[HTTPREQ_DATE_MAX]);
+
+/* Append the head of an answer: Date, Content-Type and Content-Length (neither
+ * with 304), `fields` (whole lines with CRLF, or ""), Connection. 0, or
+ * P2P_ETOOBIG with `out` unchanged. */
+int httpreq_head(struct buf *out, const struct httpreq *r, int status,
+                 const char *type, uint64_t length, const char *fields);
 
 /* Append an answer. `type` is the media type; for HEAD requests the body is
  * left out but its length told. 0, or P2P_ETOOBIG with `out` unchanged. */
