@@ -593,9 +593,9 @@ static void lose_blocks_of_others(struct picker *p, struct load *l,
     }
 }
 
-/* Ask the peer for up to `max` blocks of one load. */
+/* Ask the peer for up to `max` blocks of one load, at `from` or NO_BLOCK. */
 static size_t take(struct picker *p, struct load *l, uint32_t peer,
-                   struct picker_block *out, size_t max)
+                   uint32_t from, struct picker_block *out, size_t max)
 {
     uint32_t i;
     size_t n = 0;
@@ -603,7 +603,8 @@ static size_t take(struct picker *p, struct load *l, uint32_t peer,
     if (picker_is_alone(p, l->piece)) {
         lose_blocks_of_others(p, l, peer);
     }
-    i = load_next_free(l, first_for(p, l, peer, max), peer);
+    i = from != NO_BLOCK ? from
+                         : load_next_free(l, first_for(p, l, peer, max), peer);
     while (n < max && i != NO_BLOCK) {
         ask(p, l, i, peer);
         set_request(l, i, &out[n++]);
@@ -632,9 +633,27 @@ size_t picker_pick(struct picker *p, uint32_t peer, const struct bitfield *have,
         if (l == NULL) {
             break;
         }
-        n += take(p, l, peer, out + n, max - n);
+        n += take(p, l, peer, NO_BLOCK, out + n, max - n);
     }
     return n;
+}
+
+size_t picker_pick_in(struct picker *p, uint32_t peer, uint32_t piece,
+                      uint32_t from, uint32_t end, struct picker_block *out,
+                      size_t max)
+{
+    struct load *l = load_at(p, piece);
+
+    if (bitfield_test(p->complete, piece) ||
+        (uint64_t)from * PICKER_BLOCK >= p->piece_size(p->arg, piece)) {
+        return 0;
+    }
+    l = l != NULL ? l : load_start(p, piece);
+    from = load_next_free(l, from, peer);
+    if (from >= end || !may_join(p, l, peer) || load_is_banned(l, peer)) {
+        return 0;
+    }
+    return take(p, l, peer, from, out, max < end - from ? max : end - from);
 }
 
 bool picker_is_interesting(const struct picker *p, const struct bitfield *have)

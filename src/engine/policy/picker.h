@@ -80,6 +80,12 @@ bool picker_is_first_holder(const struct picker *p, uint32_t peer);
 size_t picker_pick(struct picker *p, uint32_t peer, const struct bitfield *have,
                    uint64_t rate, struct picker_block *out, size_t max);
 
+/* The same of blocks `from` to `end` (above `from`) of a piece that it holds.
+ */
+size_t picker_pick_in(struct picker *p, uint32_t peer, uint32_t piece,
+                      uint32_t from, uint32_t end, struct picker_block *out,
+                      size_t max);
+
 /* Would picker_pick() find something in `have`? (interest) */
 bool picker_is_interesting(const struct picker *p, const struct bitfield *have);
 

@@ -13,6 +13,7 @@
 #include "engine/store/storage.h"
 #include "engine/swarm/late.h"
 #include "engine/swarm/leafask.h"
+#include "engine/swarm/readers.h"
 #include "engine/swarm/reuse.h"
 #include "engine/swarm/room.h"
 #include "engine/swarm/swarm_parts.h"
@@ -82,6 +83,9 @@ void fetch_free(struct swarm *s)
     intake_free(s->intake);
     s->intake = NULL;
     reuse_free(s);
+    free(s->readers);
+    s->readers = NULL;
+    s->reader_count = 0;
     free(s->leaf_asks);
     s->leaf_asks = NULL;
     s->leaf_count = 0;
@@ -338,7 +342,7 @@ void fetch_fill(struct swarm *s, struct member *m)
 {
     struct picker_block blocks[PEER_REQUESTS];
     const struct bitfield *offer;
-    size_t under_way, want, step, count;
+    size_t under_way, want, step, count, first;
     uint64_t bytes = 0;
 
     if (!is_loading(s) || s->is_queued || room_is_in_doubt(s) ||
@@ -367,8 +371,10 @@ void fetch_fill(struct swarm *s, struct member *m)
         return;
     }
     offer = s->reuse != NULL ? reuse_mask(s, m, offer) : offer;
-    count = picker_pick(s->picker, m->slot, offer,
-                        (uint64_t)pace_rate(&m->pace), blocks, count);
+    first = readers_pick(s, m, offer, blocks, count);
+    count = first + picker_pick(s->picker, m->slot, offer,
+                                (uint64_t)pace_rate(&m->pace), blocks + first,
+                                count - first);
     if (count == 0) {
         if (!picker_is_first_holder(s->picker, m->slot)) {
             take_over(s, m, offer);
@@ -727,6 +733,15 @@ static void on_reused(void *arg, uint32_t piece, enum intake_reuse result)
     }
 }
 
+static void on_checked(void *arg)
+{
+    struct swarm *s = arg;
+
+    if (s->reader_count > 0 && s->ops->on_readable != NULL) {
+        s->ops->on_readable(s->arg);
+    }
+}
+
 static void on_room(void *arg)
 {
     struct swarm *s = arg;
@@ -847,6 +862,7 @@ static const struct intake_ops intake_calls = {
     .on_write_failed = on_write_failed,
     .on_lost = on_lost,
     .on_reused = on_reused,
+    .on_checked = on_checked,
     .on_room = on_room,
     .on_finished = on_finished,
     .on_flushed = on_flushed,

@@ -123,6 +123,7 @@ static void buffer_release(struct intake *in, struct intake_buffer *b)
     if (b->holders == 0) {
         runpool_give(in->pool, b->data, buffer_size(in));
         free(b);
+        in->buffers--;
     }
 }
 
@@ -135,6 +136,7 @@ static uint8_t *take_room(struct intake *in, size_t size,
 
     if (b == NULL || size > buffer_size(in) - b->used) {
         b = mem_calloc(1, sizeof *b);
+        in->buffers++;
         b->data = runpool_take(in->pool, buffer_size(in));
         if (size < buffer_size(in)) {
             struct intake_buffer *old = in->open;
@@ -764,6 +766,9 @@ static void check_done(void *arg)
     if (c->code < 0 && !in->flushing) {
         in->ops->on_write_failed(in->arg, c->code, c->err.text);
     }
+    if (in->ops->on_checked != NULL) {
+        in->ops->on_checked(in->arg);
+    }
     check_drop(c);
     close_when_flushed(in);
 }
@@ -829,6 +834,17 @@ bool intake_has_block(const struct intake *in, uint32_t piece, uint32_t block)
 
     return ld != NULL &&
            (ld->runs[block / RUN_BLOCKS].good >> (block % RUN_BLOCKS) & 1) != 0;
+}
+
+const uint8_t *intake_leaf(const struct intake *in, uint32_t piece,
+                           uint32_t block)
+{
+    const struct intake_piece *ld = find(in, piece);
+
+    return ld != NULL && block < ld->blocks &&
+                   intake_has_block(in, piece, block)
+               ? ld->leaves[block]
+               : NULL;
 }
 
 uint32_t intake_reused(const struct intake *in, uint32_t piece)
@@ -914,6 +930,11 @@ void intake_unrecord(struct intake *in, uint32_t piece)
 size_t intake_backlog(const struct intake *in)
 {
     return in->backlog;
+}
+
+size_t intake_buffers(const struct intake *in)
+{
+    return in->buffers;
 }
 
 bool intake_is_full(const struct intake *in)

@@ -45,7 +45,8 @@ struct intake_ops {
     void (*on_lost)(void *arg, uint32_t piece);
     /* After intake_reuse(), and after on_piece if all of it fitted. */
     void (*on_reused)(void *arg, uint32_t piece, enum intake_reuse result);
-    void (*on_room)(void *arg); /* after intake_await_room() */
+    void (*on_checked)(void *arg); /* more blocks may be good; may be NULL */
+    void (*on_room)(void *arg);    /* after intake_await_room() */
     /* After intake_finish() (code 0: files have their final names) or
      * intake_flush(). */
     void (*on_finished)(void *arg, int code, const char *why);
@@ -74,6 +75,11 @@ bool intake_has(const struct intake *in, uint32_t piece);
 void intake_reuse(struct intake *in, uint32_t piece);
 bool intake_has_block(const struct intake *in, uint32_t piece, uint32_t block);
 uint32_t intake_reused(const struct intake *in, uint32_t piece);
+
+/* The leaf of a block that is verified and written, of a piece that is not
+ * complete yet; else NULL. */
+const uint8_t *intake_leaf(const struct intake *in, uint32_t piece,
+                           uint32_t block);
 
 /* Drop what others than `giver` gave of a piece whose leaves are not known.
  * Returns bytes. */
@@ -116,6 +122,8 @@ void intake_unrecord(struct intake *in, uint32_t piece);
 size_t intake_backlog(const struct intake *in);
 bool intake_is_full(const struct intake *in);
 void intake_await_room(struct intake *in);
+
+size_t intake_buffers(const struct intake *in); /* of runs, in use */
 
 /* Who gave most of the piece that on_piece is called for. */
 uint32_t intake_main_giver(const struct intake *in, uint32_t piece);

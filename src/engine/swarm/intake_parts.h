@@ -58,7 +58,7 @@ struct intake {
     struct check *gathered;      /* not submitted yet; or NULL */
     struct timer *timer;         /* submits it */
     struct room_wait *room_wait; /* while the memory is full; or NULL */
-    size_t backlog, jobs;
+    size_t backlog, jobs, buffers;
     bool flushing, finishing;
 };
 

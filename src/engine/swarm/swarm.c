@@ -20,6 +20,7 @@
 #include "engine/swarm/heads.h"
 #include "engine/swarm/meet.h"
 #include "engine/swarm/member.h"
+#include "engine/swarm/readers.h"
 #include "engine/swarm/room.h"
 #include "engine/swarm/spread.h"
 #include "engine/swarm/swarm_dial.h"
@@ -190,6 +191,31 @@ void swarm_set_sequential(struct swarm *s, bool is_sequential)
     if (s->picker != NULL) {
         picker_set_sequential(s->picker, is_sequential);
     }
+}
+
+void swarm_read(struct swarm *s, const void *who, uint64_t from, uint64_t end)
+{
+    if (s->picker != NULL && readers_set(s, who, from, end)) {
+        fetch_fill_all(s);
+    }
+}
+
+bool swarm_is_read(const struct swarm *s)
+{
+    return s->reader_count > 0;
+}
+
+uint32_t swarm_leaves(const struct swarm *s, uint32_t piece, uint32_t block,
+                      uint8_t leaves[SWARM_LEAVES][32])
+{
+    const uint8_t *leaf;
+    uint32_t n = 0;
+
+    while (s->intake != NULL && n < SWARM_LEAVES &&
+           (leaf = intake_leaf(s->intake, piece, block + n)) != NULL) {
+        memcpy(leaves[n++], leaf, sizeof leaves[0]);
+    }
+    return n;
 }
 
 void swarm_retry(struct swarm *s)

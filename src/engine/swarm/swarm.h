@@ -96,6 +96,17 @@ void swarm_set_paused(struct swarm *s, bool paused);
 /* Ask for the first missing pieces from now on, or for the rarest. */
 void swarm_set_sequential(struct swarm *s, bool is_sequential);
 
+/* `who` reads bytes `from` to `end`, counted as if all pieces were full: they
+ * are requested first, in order. An empty range ends that. */
+void swarm_read(struct swarm *s, const void *who, uint64_t from, uint64_t end);
+bool swarm_is_read(const struct swarm *s);
+
+/* How many blocks from `block` on are verified and written, of a piece that is
+ * not complete yet, and their leaves. */
+enum { SWARM_LEAVES = 16 };
+uint32_t swarm_leaves(const struct swarm *s, uint32_t piece, uint32_t block,
+                      uint8_t leaves[SWARM_LEAVES][32]);
+
 /* It waits for its turn: connections stay, but nothing is asked for. */
 void swarm_set_queued(struct swarm *s, bool is_queued);
 

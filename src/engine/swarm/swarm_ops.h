@@ -47,7 +47,8 @@ struct swarm_ops {
     void (*on_given)(void *arg, uint32_t piece, const char *user,
                      uint32_t reused);
     void (*on_piece)(void *arg, uint32_t piece); /* verified and on disk */
-    void (*on_complete)(void *arg);              /* renamed; now serving */
+    void (*on_readable)(void *arg); /* more may be, for swarm_read() */
+    void (*on_complete)(void *arg); /* renamed; now serving */
     /* Loading stopped: P2P_ENOSPC (goes on by itself) or another code. code 0:
      * it goes on again. */
     void (*on_parked)(void *arg, int code, const char *why);

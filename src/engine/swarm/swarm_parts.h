@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: MIT */
 /* swarm_parts: what a swarm is made of; for the files that make it up alone.
- *
  * Calls go down: swarm (life), swarm_peers (whom the tracker names) and
  * swarm_view (numbers) > member (connections) > meet (who introduces whom) >
  * swarm_dial (whom to call) > fetch (what to ask whom) > reuse > leafask, room,
- * busy, heads > choke (whom we give something) > spread, throttle > this. The
- * other way go the calls of struct swarm_above.
+ * readers, busy, heads > choke (whom we give something) > spread, throttle >
+ * this. The other way go the calls of struct swarm_above.
  */
 #ifndef P2P_ENGINE_SWARM_PARTS_H
 #define P2P_ENGINE_SWARM_PARTS_H
@@ -264,7 +263,8 @@ struct swarm {
     struct reuse *reuse; /* NULL unless it is an update */
     bool is_flushed;     /* the journal is closed */
     struct leaf_ask *leaf_asks;
-    size_t leaf_count, leaf_room;
+    struct reader *readers;
+    size_t leaf_count, leaf_room, reader_count;
     enum origin_use origin_use;
     uint32_t others_changed; /* counts up */
     int64_t able_since_ms;   /* others can be asked since then; 0: nobody can */

@@ -291,6 +291,7 @@ static const struct swarm_ops transfer_swarm_ops = {
     .on_tally = transfer_receipt_tally,
     .on_given = transfer_receipt_given,
     .on_piece = on_piece,
+    .on_readable = transfer_tell_progress,
     .on_complete = on_complete,
     .on_parked = on_parked,
     .on_empty = on_empty,

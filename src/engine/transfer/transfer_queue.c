@@ -123,8 +123,8 @@ static void give_turns(const struct core *c, struct transfer **line,
         bool is_alone = transfer_why_is_alone(&t->loaded);
 
         t->turn.is_large = !is_small(t);
-        t->turn.is_queued =
-            t->turn.is_large && at_once > 0 && loading >= at_once;
+        t->turn.is_queued = t->turn.is_large && at_once > 0 &&
+                            loading >= at_once && !swarm_is_read(t->swarm);
         if (is_alone) {
             t->turn.place = ++waiting;
         } else if (t->turn.is_queued) {
@@ -169,6 +169,41 @@ void transfer_queue_note(struct transfer *t)
             transfer_pieces_have(t) + (missing(t) - TRANSFER_QUEUE_SMALL) /
                                           t->record->manifest->piece_length;
     }
+}
+
+void transfer_queue_read(struct transfer *t, const void *who, uint64_t from,
+                         uint64_t end)
+{
+    if (t->swarm != NULL) {
+        bool was_read = swarm_is_read(t->swarm);
+
+        swarm_read(t->swarm, who, from, end);
+        if (was_read != swarm_is_read(t->swarm) && t->turn.is_large) {
+            transfer_queue_look(t->core);
+        }
+    }
+}
+
+uint32_t transfer_queue_leaves(const struct transfer *t, uint32_t piece,
+                               uint32_t block, uint8_t (*leaves)[32])
+{
+    return t->swarm != NULL ? swarm_leaves(t->swarm, piece, block, leaves) : 0;
+}
+
+struct transfer_watcher *transfer_queue_watch(struct core *c,
+                                              struct timer *timer)
+{
+    struct transfer_watcher *w = mem_calloc(1, sizeof *w);
+
+    w->timer = timer;
+    LIST_INSERT_HEAD(&c->pool->watchers, w, link);
+    return w;
+}
+
+void transfer_queue_unwatch(struct transfer_watcher *w)
+{
+    LIST_REMOVE(w, link);
+    free(w);
 }
 
 static void move(struct transfer *t, uint64_t place)

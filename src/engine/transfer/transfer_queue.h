@@ -32,4 +32,17 @@ void transfer_queue_note(struct transfer *t);
 /* To this place among those that wait; 0: in front of all. Answers. */
 void transfer_queue_move(struct transfer *t, uint64_t place, uint64_t request);
 
+/* As swarm_read() and swarm_leaves(). What is being read waits in no queue. A
+ * new swarm knows no readers, so they say it again from time to time. */
+void transfer_queue_read(struct transfer *t, const void *who, uint64_t from,
+                         uint64_t end);
+uint32_t transfer_queue_leaves(const struct transfer *t, uint32_t piece,
+                               uint32_t block, uint8_t (*leaves)[32]);
+
+/* `timer` fires whenever a transfer has moved, or a reader can get more. */
+struct timer;
+struct transfer_watcher *transfer_queue_watch(struct core *c,
+                                              struct timer *timer);
+void transfer_queue_unwatch(struct transfer_watcher *w);
+
 #endif /* P2P_ENGINE_TRANSFER_QUEUE_H */

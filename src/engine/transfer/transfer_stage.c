@@ -159,6 +159,17 @@ void transfer_tell_opened(struct opening_waiter *list)
     }
 }
 
+void transfer_tell_progress(void *transfer)
+{
+    const struct transfer *t = transfer;
+    const struct transfer_watcher *w;
+
+    LIST_FOREACH(w, &t->core->pool->watchers, link)
+    {
+        timer_start(w->timer, 0);
+    }
+}
+
 void transfer_move(struct transfer *t, enum transfer_stage stage,
                    const char *reason)
 {
@@ -181,6 +192,7 @@ void transfer_move(struct transfer *t, enum transfer_stage stage,
     if (t->core->on_item != NULL) {
         t->core->on_item(t->core, t->hash);
     }
+    transfer_tell_progress(t);
     core_stir(t->core);
 }
 

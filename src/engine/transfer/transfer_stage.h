@@ -99,6 +99,12 @@ struct opening_waiter {
     void *arg;
 };
 
+/* Its timer is made to fire when a transfer has moved, or more can be read. */
+struct transfer_watcher {
+    LIST_ENTRY(transfer_watcher) link;
+    struct timer *timer;
+};
+
 enum {
     POOL_IDLE_MS = 20000,
     POOL_SPARE = 128, /* idle transfers, beyond which they go early */
@@ -124,6 +130,7 @@ struct transfer_pool {
     struct places *places;
     void (*heal)(struct transfer *t, uint64_t request); /* transfer_heal.h */
     void (*forget)(struct core *c, struct index_row *row, uint64_t request);
+    LIST_HEAD(, transfer_watcher) watchers;
     uint64_t large_drops;
     struct map *reading;     /* hash -> struct record_job */
     bool has_failed;         /* the last of those */
@@ -212,6 +219,9 @@ void transfer_stage_init(struct transfer *t);
 /* Go to `stage`, or stay there; `reason` (copied) is shown, or NULL. */
 void transfer_move(struct transfer *t, enum transfer_stage stage,
                    const char *reason);
+
+/* Readers may go on, or must end; `transfer` is one. */
+void transfer_tell_progress(void *transfer);
 
 /* Its row says what its record does, unless a worker has that. */
 void transfer_update_row(struct transfer *t);

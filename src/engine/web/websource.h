@@ -21,7 +21,8 @@ enum {
 };
 
 /* On p2p-dl, while `web` does not run: before its thread starts, and after it
- * has ended with all sources closed, but before loop_free(). */
+ * has ended with all sources closed, but before loop_free() and before the
+ * transfers' pool is closed. */
 struct websources *websources_new(struct core *c, struct loop *web);
 void websources_free(struct websources *all); /* NULL is allowed. */
 
