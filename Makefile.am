@@ -66,6 +66,7 @@ include src/wire/module.am
 include src/msgq/module.am
 include src/attach/module.am
 include src/net/module.am
+include src/http/module.am
 include src/router/module.am
 include src/engine/module.am
 include src/tracker/module.am

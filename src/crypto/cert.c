@@ -34,6 +34,7 @@ enum {
     SERIAL_SIZE = 16,            /* bytes; of 20 that RFC 5280 allows */
     NAME_SIZE = 65,              /* bytes of a common name with its NUL */
     YEARS_20 = 20 * 365 * 86400, /* seconds */
+    WEB_LIFE = 820 * 86400,      /* seconds */
     X509_V3 = 2,                 /* the number that means version 3 */
 };
 
@@ -299,6 +300,22 @@ void cert_pin(const struct cert *c, uint8_t out[CERT_PIN_SIZE])
          size == CERT_PIN_SIZE);
 }
 
+char *cert_key_pin(const struct cert *c)
+{
+    unsigned char *der = NULL;
+    int size = i2d_X509_PUBKEY(X509_get_X509_PUBKEY(c->x509), &der);
+    uint8_t hash[CERT_PIN_SIZE];
+    char *text, *pin;
+
+    must(size > 0 &&
+         EVP_Digest(der, (size_t)size, hash, NULL, EVP_sha256(), NULL) == 1);
+    OPENSSL_free(der);
+    text = base64_encode(hash, sizeof hash);
+    pin = mem_printf("sha256//%s", text);
+    free(text);
+    return pin;
+}
+
 /* Seconds since 1970 of an ASN.1 time, without the C library's time zones. */
 static int64_t seconds_of(const ASN1_TIME *t)
 {
@@ -433,6 +450,22 @@ struct cert *cert_make_member(const struct key *k, int64_t now)
 
     must(cert_make_tracker(k, "member", now, &c) == 0);
     return c;
+}
+
+struct cert *cert_make_web(const struct key *k, int64_t now)
+{
+    /* Browsers want some alternative name; the address changes too often. */
+    static const struct extension extensions[] = {
+        {NID_basic_constraints, "critical,CA:FALSE"},
+        {NID_key_usage, "critical,digitalSignature"},
+        {NID_ext_key_usage, "serverAuth"},
+        {NID_subject_alt_name, "DNS:p2ptui.invalid"},
+        {0, NULL},
+    };
+    X509 *x = NULL;
+
+    must(start(k, "p2ptui", now, WEB_LIFE, &x) == 0);
+    return finish(k, x, extensions);
 }
 
 struct cert *cert_make_root(const struct key *k, const char *random,

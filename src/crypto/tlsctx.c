@@ -18,6 +18,8 @@
 #include "crypto/cert.h"
 #include "crypto/cert_internal.h"
 #include "util/clock.h"
+#include "util/err.h"
+#include "util/intl.h"
 #include "util/mem.h"
 
 /* In its ex_data an SSL holds a reference to the tlsctx it was made from. So a
@@ -30,6 +32,7 @@ enum kind {
     CONTROL_CLIENT,
     GROUP,       /* peers, both roles */
     PEER_SERVER, /* has no group yet; SNI will choose one */
+    WEB_SERVER,
 };
 
 struct tlsctx {
@@ -315,6 +318,57 @@ struct tlsctx *tlsctx_new_peer_server(tlsctx_find_cb find, void *arg)
     SSL_CTX_set_tlsext_servername_callback(t->ssl_ctx, on_servername);
     SSL_CTX_set_tlsext_servername_arg(t->ssl_ctx, t);
     return t;
+}
+
+/* ---- Browsers ---------------------------------------------------------- */
+
+static struct tlsctx *new_web(void)
+{
+    struct tlsctx *t = new_tlsctx(WEB_SERVER);
+    char groups[] = "X25519:P-256:P-384"; /* TLS 1.2 needs the key's own */
+
+    must(SSL_CTX_set_min_proto_version(t->ssl_ctx, TLS1_2_VERSION) == 1 &&
+         SSL_CTX_set1_groups_list(t->ssl_ctx, groups) == 1 &&
+         SSL_CTX_set_cipher_list(t->ssl_ctx, "ECDHE+AES128+AESGCM:ECDHE+AESGCM:"
+                                             "ECDHE+CHACHA20") == 1);
+    return t;
+}
+
+struct tlsctx *tlsctx_new_web(const struct key *k, const struct cert *c)
+{
+    struct tlsctx *t = new_web();
+
+    must(use_identity(t->ssl_ctx, k, c));
+    return t;
+}
+
+int tlsctx_load_web(const char *chain_path, const char *key_path,
+                    struct tlsctx **out, struct err *e)
+{
+    struct tlsctx *t = new_web();
+    SSL_CTX *c = t->ssl_ctx;
+    char passphrase[] = ""; /* without one OpenSSL asks on the terminal */
+    int rv = 0;
+
+    SSL_CTX_set_default_passwd_cb_userdata(c, passphrase);
+    if (SSL_CTX_use_certificate_chain_file(c, chain_path) != 1) {
+        rv = err_set(e, P2P_EINVAL, _("%s: cannot read a PEM certificate"),
+                     chain_path);
+    } else if (SSL_CTX_use_PrivateKey_file(c, key_path, SSL_FILETYPE_PEM) !=
+                   1 ||
+               SSL_CTX_check_private_key(c) != 1) {
+        rv = err_set(e, P2P_EINVAL,
+                     _("%s: cannot read the certificate's unencrypted PEM key"),
+                     key_path);
+    }
+    SSL_CTX_set_default_passwd_cb_userdata(c, NULL);
+    ERR_clear_error();
+    if (rv < 0) {
+        tlsctx_unref(t);
+        return rv;
+    }
+    *out = t;
+    return 0;
 }
 
 /* ---- Connections ------------------------------------------------------- */

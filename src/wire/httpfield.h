@@ -35,7 +35,7 @@ size_t httpfield_language(const struct httpreq *r, const char *const *tags,
 int httpfield_add_file(struct buf *out, const struct httpfield_range *range,
                        const char *etag, uint64_t size, int64_t modified);
 
-/* Content-Disposition (RFC 6266, 8187); at most 64 + 4 * strlen(name) bytes. */
+/* Content-Disposition (RFC 6266, 8187); at most 80 + 4 * strlen(name) bytes. */
 int httpfield_add_disposition(struct buf *out, bool is_inline,
                               const char *name);
 

@@ -3,7 +3,7 @@
 
 #include "wire/httpreq.h"
 
-#include <stdint.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -22,8 +22,7 @@ enum {
     HEAD_TOO_LARGE = -431,
     NOT_IMPLEMENTED = -501,
     BAD_VERSION = -505,
-    DATE_MAX = 40,  /* bytes of "Sun, 06 Nov 1994 08:49:37 GMT" and a NUL */
-    HEAD_MAX = 512, /* bytes of the head of our answers but type and allow */
+    HEAD_MAX = 512, /* bytes of the head of our answers but type and fields */
 };
 
 /* A part of the request's bytes. */
@@ -259,9 +258,18 @@ static int check_host(struct span value, struct fields *f)
     return 0;
 }
 
+/* A field that comes twice is one list (RFC 9110 5.3). */
+static void keep(struct span value, char out[HTTPREQ_VALUE_MAX])
+{
+    size_t length = strlen(out);
+
+    (void)snprintf(out + length, HTTPREQ_VALUE_MAX - length, "%s%.*s",
+                   length > 0 ? "," : "", (int)value.length, value.text);
+}
+
 /* Read one field line. A line that begins with a blank (obsolete folding) has
  * no token as its name and is refused. */
-static int read_field(struct span line, struct fields *f)
+static int read_field(struct span line, struct fields *f, struct httpreq *r)
 {
     struct span name;
 
@@ -283,6 +291,16 @@ static int read_field(struct span line, struct fields *f)
         f->has_coding = true;
     } else if (span_is(name, "connection")) {
         read_connection(line, f);
+    } else if (span_is(name, "range")) {
+        keep(line, r->range);
+    } else if (span_is(name, "if-range")) {
+        keep(line, r->if_range);
+    } else if (span_is(name, "if-match")) {
+        keep(line, r->if_match);
+    } else if (span_is(name, "if-none-match")) {
+        keep(line, r->if_none_match);
+    } else if (span_is(name, "accept-language")) {
+        keep(line, r->accept_language);
     }
     return 0;
 }
@@ -354,7 +372,7 @@ int httpreq_parse(const char *data, size_t size, struct httpreq *out)
         if (line.length == 0) {
             break;
         }
-        bad = read_field(line, &f);
+        bad = read_field(line, &f, &r);
         if (bad < 0) {
             return bad;
         }
@@ -376,14 +394,20 @@ static const char *reason_of(int status)
         const char *reason;
     } reasons[] = {
         {200, "OK"},
+        {206, "Partial Content"},
+        {301, "Moved Permanently"},
+        {302, "Found"},
+        {304, "Not Modified"},
         {400, "Bad Request"},
         {403, "Forbidden"},
         {404, "Not Found"},
         {405, "Method Not Allowed"},
         {408, "Request Timeout"},
         {411, "Length Required"},
+        {412, "Precondition Failed"},
         {413, "Content Too Large"},
         {414, "URI Too Long"},
+        {416, "Range Not Satisfiable"},
         {429, "Too Many Requests"},
         {431, "Request Header Fields Too Large"},
         {500, "Internal Server Error"},
@@ -400,52 +424,47 @@ static const char *reason_of(int status)
     return "Unknown";
 }
 
-/* The time as RFC 9110 5.6.7 wants it, whatever the locale is. */
-static void format_date(char out[DATE_MAX])
+void httpreq_date(int64_t seconds, char out[HTTPREQ_DATE_MAX])
 {
     static const char days[] = "SunMonTueWedThuFriSat";
     static const char months[] = "JanFebMarAprMayJunJulAugSepOctNovDec";
-    time_t now = (time_t)clock_wall();
+    time_t when = (time_t)seconds;
     struct tm t = {0};
 
-    (void)gmtime_r(&now, &t);
-    (void)snprintf(out, DATE_MAX, "%.3s, %02d %.3s %04d %02d:%02d:%02d GMT",
+    (void)gmtime_r(&when, &t);
+    (void)snprintf(out, HTTPREQ_DATE_MAX,
+                   "%.3s, %02d %.3s %04d %02d:%02d:%02d GMT",
                    days + 3 * t.tm_wday, t.tm_mday, months + 3 * t.tm_mon,
                    t.tm_year + 1900, t.tm_hour, t.tm_min, t.tm_sec);
 }
 
-int httpreq_answer(struct buf *out, const struct httpreq *r, int status,
-                   const char *type, const void *body, size_t size)
+int httpreq_head(struct buf *out, const struct httpreq *r, int status,
+                 const char *type, uint64_t length, const char *fields)
 {
-    bool is_head = strcmp(r->method, "HEAD") == 0;
-    char date[DATE_MAX];
+    char date[HTTPREQ_DATE_MAX];
 
-    if (buf_reserve(out, HEAD_MAX + strlen(type) + size) == NULL) {
+    type = status == 304 ? "" : type;
+    if (buf_reserve(out, HEAD_MAX + strlen(type) + strlen(fields)) == NULL) {
         return P2P_ETOOBIG;
     }
-    format_date(date);
-    (void)buf_printf(out,
-                     "HTTP/1.1 %d %s\r\n"
-                     "Date: %s\r\n"
-                     "Content-Type: %s\r\n"
-                     "Content-Length: %zu\r\n"
-                     "Cache-Control: no-store\r\n"
-                     "X-Content-Type-Options: nosniff\r\n"
-                     "Connection: %s\r\n\r\n",
-                     status, reason_of(status), date, type, size,
-                     r->keep_alive ? "keep-alive" : "close");
-    if (!is_head && size > 0) {
-        (void)buf_append(out, body, size);
+    httpreq_date(clock_wall(), date);
+    (void)buf_printf(out, "HTTP/1.1 %d %s\r\nDate: %s\r\n", status,
+                     reason_of(status), date);
+    if (status != 304) {
+        (void)buf_printf(out,
+                         "Content-Type: %s\r\nContent-Length: %" PRIu64 "\r\n",
+                         type, length);
     }
-    return 0;
+    return buf_printf(out, "%sConnection: %s\r\n\r\n", fields,
+                      r->keep_alive ? "keep-alive" : "close");
 }
 
 int httpreq_answer_error(struct buf *out, int status, const char *allow)
 {
     const char *reason = reason_of(status);
-    char date[DATE_MAX];
+    char date[HTTPREQ_DATE_MAX];
 
-    format_date(date);
+    httpreq_date(clock_wall(), date);
     if (buf_reserve(out, HEAD_MAX + (allow != NULL ? strlen(allow) : 0)) ==
         NULL) {
         return P2P_ETOOBIG;

@@ -55,11 +55,6 @@ void httpreq_date(int64_t seconds, char out[HTTPREQ_DATE_MAX]);
 int httpreq_head(struct buf *out, const struct httpreq *r, int status,
                  const char *type, uint64_t length, const char *fields);
 
-/* Append an answer. `type` is the media type; for HEAD requests the body is
- * left out but its length told. 0, or P2P_ETOOBIG with `out` unchanged. */
-int httpreq_answer(struct buf *out, const struct httpreq *r, int status,
-                   const char *type, const void *body, size_t size);
-
 /* An error answer that closes the connection. `allow` (NULL allowed) fills the
  * Allow field of a 405. */
 int httpreq_answer_error(struct buf *out, int status, const char *allow);

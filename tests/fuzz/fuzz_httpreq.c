@@ -8,6 +8,7 @@
 #include "tests/fuzz/fuzz.h"
 #include "util/buf.h"
 #include "util/err.h"
+#include "wire/httpfield.h"
 #include "wire/httpreq.h"
 
 static struct httpreq request;
@@ -30,20 +31,45 @@ static void check_text(const char *text, size_t size)
     }
 }
 
-/* An answer is one head and one body. */
-static void check_answer(const struct httpreq *r)
+/* A range lies inside the file. */
+static void check_range(const struct httpreq *r, uint64_t size)
 {
-    struct buf b;
-    uint8_t *head_end;
+    struct httpfield_range range = httpfield_select(r, "\"a\"", size);
 
-    buf_init(&b, 4096);
-    REQUIRE(httpreq_answer(&b, r, 200, "text/plain", "body", 4) == 0);
-    head_end = memmem(buf_head(&b), buf_length(&b), "\r\n\r\n", 4);
-    REQUIRE(head_end != NULL);
-    REQUIRE((size_t)(head_end - buf_head(&b)) + 4 +
-                (strcmp(r->method, "HEAD") == 0 ? 0 : 4) ==
-            buf_length(&b));
+    REQUIRE(range.first <= size && range.length <= size - range.first);
+    REQUIRE(range.status == 200   ? range.length == size
+            : range.status == 206 ? range.length > 0
+                                  : range.length == 0);
+}
+
+/* Whatever bytes a name has, it stays inside its quotes and its line. */
+static void check_name(const uint8_t *data, size_t size)
+{
+    char name[256] = "";
+    size_t quotes = 0;
+    struct buf b;
+
+    memcpy(name, data, size < sizeof name ? size : sizeof name - 1);
+    buf_init(&b, 80 + 4 * strlen(name));
+    REQUIRE(httpfield_add_disposition(&b, false, name) == 0);
+    for (size_t i = 0; i < buf_length(&b) - 2; i++) {
+        uint8_t c = buf_head(&b)[i];
+
+        REQUIRE(c >= ' ' && c <= '~' && c != '\\');
+        quotes += c == '"';
+    }
+    REQUIRE(quotes == 2);
     buf_close(&b);
+}
+
+static void check_fields(const struct httpreq *r)
+{
+    static const char *const tags[] = {"en", "de", "zh_CN"};
+
+    check_range(r, 0);
+    check_range(r, 1000);
+    check_range(r, UINT64_MAX);
+    REQUIRE(httpfield_language(r, tags, 3) < 3);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -52,6 +78,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     size_t shorter = size < 64 ? 1 : size / 64;
     int rv = httpreq_parse(text, size, &request);
 
+    if (size > 0) {
+        check_name(data, size);
+    }
     if (rv < 0) {
         REQUIRE(is_status(rv));
         for (size_t n = 0; n < size; n += shorter) {
@@ -79,6 +108,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     check_text(request.method, sizeof(request.method));
     check_text(request.path, sizeof(request.path));
     check_text(request.query, sizeof(request.query));
-    check_answer(&request);
+    check_fields(&request);
     return 0;
 }

@@ -347,8 +347,8 @@ static void httpreq_parse_large_head(void **state)
     }
 }
 
-/* An answer byte for byte; the date does not depend on the locale. */
-static void httpreq_answer_golden(void **state)
+/* A head byte for byte; the date does not depend on the locale. */
+static void httpreq_head_golden(void **state)
 {
     struct buf b;
 
@@ -356,29 +356,21 @@ static void httpreq_answer_golden(void **state)
     clock_freeze(0, 784111777);
     buf_init(&b, 10000);
     assert_true(parse("GET / HTTP/1.1\r\nHost: x\r\n\r\n") > 0);
-    assert_int_equal(httpreq_answer(&b, &request, 200, "text/plain", "ok\n", 3),
+    assert_int_equal(httpreq_head(&b, &request, 200, "text/plain",
+                                  UINT64_C(1) << 32, "A: b\r\n"),
                      0);
+    assert_true(parse("HEAD / HTTP/1.0\r\n\r\n") > 0);
+    assert_int_equal(httpreq_head(&b, &request, 304, NULL, 3, ""), 0);
     assert_int_equal(buf_append(&b, "", 1), 0);
     assert_string_equal((char *)buf_head(&b),
                         "HTTP/1.1 200 OK\r\n"
                         "Date: Sun, 06 Nov 1994 08:49:37 GMT\r\n"
                         "Content-Type: text/plain\r\n"
-                        "Content-Length: 3\r\n"
-                        "Cache-Control: no-store\r\n"
-                        "X-Content-Type-Options: nosniff\r\n"
-                        "Connection: keep-alive\r\n\r\nok\n");
-    buf_clear(&b);
-    assert_true(parse("HEAD / HTTP/1.0\r\n\r\n") > 0);
-    assert_int_equal(httpreq_answer(&b, &request, 404, "text/plain", "no\n", 3),
-                     0);
-    assert_int_equal(buf_append(&b, "", 1), 0);
-    assert_string_equal((char *)buf_head(&b),
-                        "HTTP/1.1 404 Not Found\r\n"
+                        "Content-Length: 4294967296\r\n"
+                        "A: b\r\n"
+                        "Connection: keep-alive\r\n\r\n"
+                        "HTTP/1.1 304 Not Modified\r\n"
                         "Date: Sun, 06 Nov 1994 08:49:37 GMT\r\n"
-                        "Content-Type: text/plain\r\n"
-                        "Content-Length: 3\r\n"
-                        "Cache-Control: no-store\r\n"
-                        "X-Content-Type-Options: nosniff\r\n"
                         "Connection: close\r\n\r\n");
     buf_close(&b);
     clock_thaw();
@@ -420,10 +412,9 @@ static void httpreq_answer_full_buffer(void **state)
     struct buf b;
 
     (void)state;
-    buf_init(&b, 1000);
+    buf_init(&b, 100);
     assert_true(parse("GET / HTTP/1.0\r\n\r\n") > 0);
-    assert_int_equal(httpreq_answer(&b, &request, 200, "text/plain",
-                                    request.path, sizeof(request.path)),
+    assert_int_equal(httpreq_head(&b, &request, 200, "text/plain", 0, ""),
                      P2P_ETOOBIG);
     assert_int_equal(buf_length(&b), 0);
     buf_close(&b);
@@ -446,7 +437,7 @@ int main(void)
         cmocka_unit_test(httpreq_parse_raw_nul),
         cmocka_unit_test(httpreq_parse_long_line),
         cmocka_unit_test(httpreq_parse_large_head),
-        cmocka_unit_test(httpreq_answer_golden),
+        cmocka_unit_test(httpreq_head_golden),
         cmocka_unit_test(httpreq_answer_error_golden),
         cmocka_unit_test(httpreq_answer_full_buffer),
     };

@@ -10,13 +10,6 @@ struct err;
 struct http;
 struct loop;
 
-enum {
-    HTTP_CONNECTIONS = 64,     /* at once, then the oldest ends; monitoring
-                                  needs one or two */
-    HTTP_REQUEST_MS = 10000,   /* for a whole request: no slow loris */
-    HTTP_KEEP_ALIVE_MS = 60000 /* between two requests */
-};
-
 struct http_ops {
     /* Fill the answer to /metrics. */
     void (*write_metrics)(void *arg, struct buf *out);
