@@ -137,6 +137,8 @@ static void look_done(void *arg)
                 s->above->fill_all(s);
             }
         } else if (s->state.now == SWARM_PARKED && is_enough) {
+            /* Givers left if all was here before a failed sync. */
+            timer_start(s->dial_timer, 0);
             s->above->go_on(s);
         } else if (s->state.now == SWARM_PARKED) {
             timer_start(s->park_timer, SWARM_PARKED_MS);
