@@ -26,7 +26,7 @@
 #include <unistd.h>
 
 struct plan {
-    int64_t countdown; /* the call that takes it to 0 fails */
+    int64_t countdown; /* the call that takes it to 0 fails; -1: each one */
     int64_t error;
     int64_t effects; /* other calls are not counted */
     int64_t lasts;   /* all later calls fail too */
@@ -81,8 +81,9 @@ static bool is_in_area(int fd, const char *path)
 static bool fails(const char *call, enum effect effect, int fd,
                   const char *path)
 {
-    if (plan->countdown > 0 && (effect & plan->effects) != 0 &&
-        is_in_area(fd, path) && --plan->countdown == 0) {
+    if (plan->countdown != 0 && (effect & plan->effects) != 0 &&
+        is_in_area(fd, path) &&
+        (plan->countdown < 0 || --plan->countdown == 0)) {
         snprintf(plan->call, sizeof plan->call, "%s", call);
     } else if (!plan->lasts || plan->failures == 0) {
         return false;

@@ -16,6 +16,7 @@ from clientlib import Failure, Lab, check, make_file, run, sha256, wait_for
 HERE = os.path.dirname(os.path.abspath(__file__))
 PLAN = struct.Struct('5q24s256s')
 WRITE, TIMES, SYNC, CLOSE, OTHER = (1 << i for i in range(5))
+EVERY_TURN = -1
 SHAPES = {
     'piece': 10000,
     'file': 600000,
@@ -133,9 +134,10 @@ class Story:
         if contents(path) != contents(self.lab.path(name)):
             raise Failure('%s: success with wrong bytes after %s' % (name, what))
 
-    def in_turn(self, title, attempt, *must_fail, kinds=(WRITE, TIMES, SYNC | CLOSE | OTHER)):
+    def in_turn(self, title, attempt, *must_fail, kinds=(WRITE, TIMES, SYNC, CLOSE, OTHER)):
         """`attempt` returns the call that failed; '' when there were too few. The
-        number of writes varies from run to run, so they are counted apart."""
+        numbers of writes, syncs and closes vary from run to run, which would make
+        a turn skip a call of another kind, so each kind is counted apart."""
         calls = [call for effects in kinds for call in itertools.takewhile(
             bool, map(partial(attempt, effects), itertools.count(1)))]
         check(calls and set(must_fail) <= set(calls),
@@ -212,16 +214,9 @@ class Story:
     def syncs_keep_failing(self):
         """The disk shows free space all the while, as a thin volume does."""
         name = self.share('file')
-        fail = partial(self.disk.fail, 1, SYNC, name + '.part', errno.ENOSPC)
-
-        def has_longer_pause():
-            if self.disk.failed_call():
-                fail()
-            return name + ': next try in 10 s' in self.taker.log()
-
-        fail()
+        self.disk.fail(EVERY_TURN, SYNC, name + '.part', errno.ENOSPC)
         self.taker.send('download_file club ' + name)
-        wait_for(has_longer_pause, 'a longer pause')
+        wait_for(lambda: name + ': next try in 10 s' in self.taker.log(), 'a longer pause')
         self.taker.kill()
         self.disk.repair()
         self.taker.start()
