@@ -108,6 +108,9 @@ struct group *group_find(struct core *c, const char *name)
 
 struct group *group_find_id(struct core *c, const char *id)
 {
+    if (id[0] == '\0') {
+        return NULL;
+    }
     assert_string_equal(id, the_club.history->roster->group);
     return group_find(c, "club");
 }
