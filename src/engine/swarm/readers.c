@@ -17,7 +17,7 @@ enum { BUFFERS_MAX = 256 };
 
 /* Blocks, numbered as if all pieces were full; whole runs, since a run is
  * verified at once. */
-struct reader {
+struct swarm_reader {
     const void *who;
     uint64_t from, end;
     uint64_t asked; /* up to here */
@@ -60,7 +60,7 @@ static void withdraw_others(struct swarm *s)
 bool readers_set(struct swarm *s, const void *who, uint64_t from, uint64_t end)
 {
     uint64_t run = (uint64_t)per_run(s) * PICKER_BLOCK;
-    struct reader *r;
+    struct swarm_reader *r;
     size_t i = 0;
     bool has_jumped;
 
@@ -75,7 +75,7 @@ bool readers_set(struct swarm *s, const void *who, uint64_t from, uint64_t end)
     }
     if (i == s->reader_count) {
         s->readers = mem_resize(s->readers, ++s->reader_count, sizeof *r);
-        s->readers[i] = (struct reader){.who = who, .from = UINT64_MAX};
+        s->readers[i] = (struct swarm_reader){.who = who, .from = UINT64_MAX};
     }
     r = &s->readers[i];
     from = from / run * per_run(s);
@@ -127,7 +127,7 @@ size_t readers_pick(struct swarm *s, const struct member *m,
     for (uint64_t near = 0, far = per_run(s); has_more; near = far, far *= 2) {
         has_more = false;
         for (size_t i = 0; i < s->reader_count && n < max; i++) {
-            struct reader *r = &s->readers[i];
+            struct swarm_reader *r = &s->readers[i];
             uint64_t from = r->from + near;
             uint64_t end = r->from + far < r->end ? r->from + far : r->end;
 

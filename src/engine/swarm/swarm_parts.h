@@ -263,7 +263,7 @@ struct swarm {
     struct reuse *reuse; /* NULL unless it is an update */
     bool is_flushed;     /* the journal is closed */
     struct leaf_ask *leaf_asks;
-    struct reader *readers;
+    struct swarm_reader *readers;
     size_t leaf_count, leaf_room, reader_count;
     enum origin_use origin_use;
     uint32_t others_changed; /* counts up */

@@ -48,7 +48,7 @@ struct websources {
 };
 
 /* p2p-web's, but while `is_busy` they belong to p2p-dl or to a worker. */
-struct turn {
+struct websource_turn {
     const struct manifest_file *file;
     uint64_t offset, end;
     int64_t wanted_ms; /* no byte has come since; 0: one has */
@@ -69,7 +69,7 @@ struct websource {
     struct listing listing;
     struct manifest *m;
     uint32_t end_piece; /* of the files below `path` */
-    struct turn turn;
+    struct websource_turn turn;
 
     /* p2p-web */
     void (*on_ready)(void *arg); /* NULL: it is closed */
@@ -149,7 +149,7 @@ static int refusal_of(enum transfer_state state)
 /* Who reads a file to its end goes on with the next one below `path`. */
 static void prefer_range(struct websource *s, struct transfer *t)
 {
-    const struct turn *n = &s->turn;
+    const struct websource_turn *n = &s->turn;
     uint64_t base = (uint64_t)n->file->first_piece * s->m->piece_length;
 
     transfer_queue_read(t, s, base + n->offset,
@@ -173,7 +173,7 @@ static int await_piece(struct websource *s, const struct transfer *t)
 
 static int lend(struct websource *s, struct transfer *t)
 {
-    struct turn *n = &s->turn;
+    struct websource_turn *n = &s->turn;
     struct content *content = transfer_content(t);
 
     prefer_range(s, t);
@@ -313,7 +313,7 @@ static void on_close(void *arg, void *source)
 /* Nobody hashes after us, so the stamp must hold after the read as well. */
 static int read_verified(struct websource *s)
 {
-    struct turn *n = &s->turn;
+    struct websource_turn *n = &s->turn;
     struct storage *from = content_storage(n->content);
     uint8_t byte;
     struct iovec parts[] = {{n->data, n->size}, {&byte, 1}};
@@ -328,7 +328,7 @@ static int read_verified(struct websource *s)
 
 static int read_proved(struct websource *s)
 {
-    struct turn *n = &s->turn;
+    struct websource_turn *n = &s->turn;
     struct iovec part = {n->data, n->size};
     uint8_t leaves[SWARM_LEAVES][32];
     int rv = storage_read_unchecked(content_storage(n->content), piece_at(s),
@@ -347,7 +347,7 @@ static int read_proved(struct websource *s)
 static void read_work(void *source)
 {
     struct websource *s = source;
-    struct turn *n = &s->turn;
+    struct websource_turn *n = &s->turn;
 
     n->data = mem_alloc(n->size);
     n->failure.code = n->leaf_count > 0 ? read_proved(s) : read_verified(s);
@@ -393,7 +393,7 @@ static int submit(struct websource *s, size_t skip, size_t size)
     return P2P_EAGAIN;
 }
 
-static int take_data(struct turn *n, void *data, size_t size)
+static int take_data(struct websource_turn *n, void *data, size_t size)
 {
     size = least(n->size - n->skip, size);
     memcpy(data, n->data + n->skip, size);
@@ -407,7 +407,7 @@ static int take_data(struct turn *n, void *data, size_t size)
 
 static int read_next(struct websource *s, void *data, size_t size)
 {
-    struct turn *n = &s->turn;
+    struct websource_turn *n = &s->turn;
     size_t skip = n->offset % MANIFEST_BLOCK;
     struct iovec part = {data,
                          least(s->m->piece_length - offset_in_piece(s), size)};
@@ -436,7 +436,7 @@ static int read_next(struct websource *s, void *data, size_t size)
 
 int websource_read(struct websource *s, void *data, size_t size)
 {
-    struct turn *n = &s->turn;
+    struct websource_turn *n = &s->turn;
     int rv;
 
     if (s->is_busy) {
@@ -458,7 +458,7 @@ int websource_read(struct websource *s, void *data, size_t size)
 void websource_seek(struct websource *s, size_t file, uint64_t offset,
                     uint64_t length)
 {
-    struct turn *n = &s->turn;
+    struct websource_turn *n = &s->turn;
 
     assert(!s->is_busy && file < s->m->file_count);
     assert(offset + length <= s->m->files[file].size);
