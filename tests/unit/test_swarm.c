@@ -82,6 +82,55 @@ static void swarm_loads_again_what_is_gone(void **state)
     lab_free(l);
 }
 
+enum { MIB = KIB * KIB, READ_AT = 21 * MIB, READ_TOO = 5 * MIB };
+
+static bool is_readable(const struct lab_node *n, uint32_t offset)
+{
+    uint32_t length = n->lab->manifest->piece_length;
+    uint8_t leaves[SWARM_LEAVES][32];
+
+    return bitfield_test(content_verified(n->content), offset / length) ||
+           swarm_leaves(n->swarm, offset / length, offset % length / BLOCK,
+                        leaves) > 0;
+}
+
+static bool are_both_readable(void *node)
+{
+    return is_readable(node, READ_AT) && is_readable(node, READ_TOO);
+}
+
+static bool has_first_bytes(void *node)
+{
+    return lab_stats(node).total_down >= MIB;
+}
+
+/* The first reader wants all the rest, and does not keep the second waiting. */
+static void swarm_read_comes_first(void **state)
+{
+    static const uint32_t lengths[] = {BLOCK, 4 * PIECE, 16 * MIB};
+
+    for (size_t i = 0; i < sizeof lengths / sizeof *lengths; i++) {
+        struct lab *l = lab_new();
+        struct lab_node *seeder, *loader;
+
+        one_file(l, 40 * MIB + 1, lengths[i]);
+        seeder = lab_seeder(l, "sara", NULL);
+        loader = lab_loader(l, "lena", NULL);
+        swarm_read(loader->swarm, state, READ_TOO, 40 * MIB + 1);
+        swarm_read(loader->swarm, l, READ_AT + 1, READ_AT + 2);
+        swarm_set_sequential(loader->swarm, true);
+        lab_connect(loader, seeder);
+        assert_true(lab_run(l, has_first_bytes, loader, LIMIT_MS));
+        swarm_set_queued(loader->swarm, true);
+        assert_true(lab_run(l, are_both_readable, loader, LIMIT_MS));
+        assert_false(is_readable(loader, 0));
+        swarm_set_queued(loader->swarm, false);
+        assert_true(lab_run(l, lab_is_complete, loader, LIMIT_MS));
+        assert_true(lab_is_same(loader));
+        lab_free(l);
+    }
+}
+
 static bool has_rate_or_ended(void *node)
 {
     struct swarm_stats s = lab_stats(node);
@@ -559,6 +608,7 @@ int main(void)
         cmocka_unit_test(swarm_loads_edge_sizes),
         cmocka_unit_test(swarm_loads_edge_piece_lengths),
         cmocka_unit_test(swarm_loads_many_pieces),
+        cmocka_unit_test(swarm_read_comes_first),
         cmocka_unit_test(swarm_tells_rate_at_once),
         cmocka_unit_test(swarm_keeps_taker_between_requests),
         cmocka_unit_test(swarm_loads_again_what_is_gone),
