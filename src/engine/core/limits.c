@@ -273,7 +273,7 @@ struct limits *limits_new(struct core *c, const struct limits_settings *s)
     return l;
 }
 
-const struct budget *limits_budget(const struct limits *l)
+struct budget *limits_budget(const struct limits *l)
 {
     return l != NULL ? l->budget : NULL;
 }

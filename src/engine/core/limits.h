@@ -32,7 +32,7 @@ struct limits *limits_new(struct core *c, const struct limits_settings *s);
 void limits_free(struct limits *l); /* NULL is allowed. */
 
 /* What holds now. NULL is allowed: nothing is limited. */
-const struct budget *limits_budget(const struct limits *l);
+struct budget *limits_budget(const struct limits *l);
 unsigned limits_at_once(const struct limits *l);
 
 /* A setting was changed, which may be one of ours. */

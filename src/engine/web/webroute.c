@@ -1,0 +1,455 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/web/webroute.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/core.h"
+#include "engine/diary/diary.h"
+#include "engine/index/index.h"
+#include "engine/order/inquiry.h"
+#include "engine/swarm/swarm_ops.h"
+#include "engine/tracker/catalog.h"
+#include "engine/transfer/filelist.h"
+#include "engine/transfer/transfer_pool.h"
+#include "engine/web/webpage.h"
+#include "engine/web/webpath.h"
+#include "net/loop.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+enum {
+    CHECK_MS = 1000,
+    KEEP_MS = 30000,    /* a manifest that no request uses */
+    LOADS_AT_ONCE = 16, /* then the loop does other things */
+};
+
+struct kept {
+    struct webroute_item item;
+    struct webroutes *all; /* NULL: gone while this was loading */
+    unsigned users;
+    int64_t used_ms;
+    bool is_loading;
+};
+
+struct webroutes {
+    struct webserver_setup setup;
+    struct core *core;
+    const struct webroute_ops *ops;
+    void *arg;
+    LIST_HEAD(, webroute) routes;
+    struct map *kept; /* by hash and signature */
+    struct timer *tick, *step;
+};
+
+/* ---- Manifests ---------------------------------------------------------- */
+
+static void free_kept(void *arg)
+{
+    struct kept *k = arg;
+
+    k->all = NULL;
+    if (!k->is_loading) {
+        manifest_free(k->item.manifest);
+        free(k->item.publisher);
+        free(k);
+    }
+}
+
+static struct webroute_item *use(struct webroutes *all,
+                                 const struct catalog_file *f)
+{
+    const struct listing l = catalog_listing(f);
+    char *key = mem_join(l.hash, l.signature);
+    struct kept *k = map_get_text(all->kept, key);
+
+    if (k == NULL) {
+        k = mem_calloc(1, sizeof *k);
+        k->item =
+            (struct webroute_item){l, mem_strdup(f->publisher), f->time, NULL};
+        k->all = all;
+        map_put_text(all->kept, key, k);
+    }
+    k->users++;
+    free(key);
+    return &k->item;
+}
+
+static void answer(struct webroute *r, enum webroute_outcome outcome)
+{
+    r->outcome = outcome;
+    r->is_waiting = false;
+    r->is_answered = true;
+    r->all->ops->on_answer(r->all->arg, r);
+}
+
+static void refuse_users(const struct kept *k)
+{
+    for (struct webroute *r = LIST_FIRST(&k->all->routes); r != NULL;
+         r = LIST_NEXT(r, link)) {
+        for (size_t i = 0; r->is_waiting && i < r->item_count; i++) {
+            if (r->items[i] == &k->item) {
+                answer(r, WEBROUTE_UNAVAILABLE);
+            }
+        }
+    }
+}
+
+static void on_manifest(void *arg, int code, const char *text,
+                        struct manifest *m)
+{
+    struct kept *k = arg;
+
+    (void)code;
+    (void)text;
+    k->item.manifest = m;
+    k->is_loading = false;
+    if (k->all == NULL) {
+        free_kept(k);
+    } else if (m == NULL) {
+        refuse_users(k);
+    } else {
+        timer_start(k->all->step, 0);
+    }
+}
+
+static void load(void *arg)
+{
+    struct kept *k = arg;
+    struct core *c = k->all != NULL ? k->all->core : NULL;
+    const struct index_row *row;
+    struct manifest *m = NULL;
+
+    k->is_loading = true;
+    if (c == NULL || c->is_stopping) {
+        on_manifest(k, 0, NULL, NULL);
+        return;
+    }
+    row = index_get_hex(c->index, k->item.listing.hash);
+    if (row != NULL && row->order == NULL) {
+        if (row->transfer == NULL && transfer_read_first(c, row, load, k)) {
+            return;
+        }
+        m = transfer_read_manifest(c, row);
+    }
+    if (m != NULL) {
+        on_manifest(k, 0, NULL, m);
+    } else {
+        inquiry_start(c, &k->item.listing, on_manifest, k);
+    }
+}
+
+/* ---- What a link covers ------------------------------------------------- */
+
+static bool resolve(const struct webroute *r, struct webserver_scope *scope)
+{
+    const struct webserver_setup *s = &r->all->setup;
+
+    return s->ops->resolve(s->arg, r->token, s->is_local, scope);
+}
+
+static bool is_covered(const struct webroute *r, const struct catalog_file *f)
+{
+    const struct webserver_setup *s = &r->all->setup;
+
+    return f->publisher != NULL && !f->is_replaced &&
+           s->ops->covers(s->arg, r->id, f);
+}
+
+/* The first of that name; by anybody with NULL. */
+static const struct catalog_file *find_named(const struct webroute *r,
+                                             const struct catalog *k,
+                                             const char *name, const char *by)
+{
+    const struct catalog_file *f = catalog_named(k, name);
+
+    while (f != NULL &&
+           ((by != NULL && strcmp(f->by, by) != 0) || !is_covered(r, f))) {
+        f = catalog_next_named(f);
+    }
+    return f;
+}
+
+/* A response may end with the version that it began with. */
+static bool is_allowed(const struct webroute *r)
+{
+    struct webserver_scope scope;
+    const struct catalog *k;
+
+    if (!resolve(r, &scope) || scope.id != r->id) {
+        return false;
+    }
+    k = filelist_loaded(r->all->core->files, r->group);
+    for (size_t i = 0; k != NULL && i < r->item_count; i++) {
+        const struct listing *l = &r->items[i]->listing;
+
+        if (find_named(r, k, l->name, l->by) == NULL) {
+            return false;
+        }
+    }
+    return k != NULL;
+}
+
+static void advance(struct webroute *r)
+{
+    unsigned missing = 0;
+
+    for (size_t i = 0; i < r->item_count && missing < LOADS_AT_ONCE; i++) {
+        struct kept *k = (struct kept *)r->items[i];
+
+        missing += k->item.manifest == NULL;
+        if (k->item.manifest == NULL && !k->is_loading && r->is_waiting) {
+            load(k);
+        }
+    }
+    if (missing == 0) {
+        answer(r, is_allowed(r) ? r->outcome : WEBROUTE_NO_LINK);
+    }
+}
+
+static void on_step(void *arg)
+{
+    const struct webroutes *all = arg;
+
+    for (struct webroute *r = LIST_FIRST(&all->routes); r != NULL;
+         r = LIST_NEXT(r, link)) {
+        if (r->is_waiting) {
+            advance(r);
+        }
+    }
+}
+
+/* An item's name in a group's page and ZIP; free(). */
+static char *label(const struct webroute *r, const struct catalog *k,
+                   const struct catalog_file *f)
+{
+    for (const struct catalog_file *o = catalog_named(k, f->name); o != NULL;
+         o = catalog_next_named(o)) {
+        if (o != f && is_covered(r, o)) {
+            return mem_printf("%.8s %s", f->by, f->name);
+        }
+    }
+    return mem_strdup(f->name);
+}
+
+static const struct catalog_file *find_labelled(struct webroute *r,
+                                                const struct catalog *k)
+{
+    size_t length = strcspn(r->path + 1, "/");
+    char *wanted = mem_strndup(r->path + 1, length);
+    const char *space = strchr(wanted, ' ');
+    const char *names[] = {wanted, space != NULL ? space + 1 : wanted};
+    const struct catalog_file *found = NULL;
+
+    for (size_t i = 0; i < 2; i++) {
+        for (const struct catalog_file *f = catalog_named(k, names[i]);
+             f != NULL && found == NULL; f = catalog_next_named(f)) {
+            char *name = label(r, k, f);
+
+            found = strcmp(name, wanted) == 0 && is_covered(r, f) ? f : NULL;
+            free(name);
+        }
+    }
+    r->rest = r->path + 1 + length;
+    free(wanted);
+    return found;
+}
+
+static enum webroute_outcome list_group(struct webroute *r,
+                                        const struct catalog *k)
+{
+    const struct catalog_file *f;
+    size_t cursor = 0, most = catalog_totals(k)->files;
+
+    r->entries = mem_calloc(most, sizeof *r->entries);
+    r->items = mem_calloc(r->wants_zip ? most : 0, sizeof(void *));
+    while (r->entry_count < most && (f = catalog_next(k, &cursor)) != NULL) {
+        if (!is_covered(r, f)) {
+            continue;
+        }
+        r->entries[r->entry_count++] = (struct webpage_entry){
+            .name = label(r, k, f),
+            .type = f->is_directory ? NULL : webpath_type(f->name),
+            .size = f->size,
+            .file_count = f->files,
+            .mtime = f->time,
+            .is_folder = f->is_directory};
+        if (r->wants_zip && r->item_count == WEBROUTE_ITEMS_MAX) {
+            return WEBROUTE_TOO_MANY;
+        }
+        if (r->wants_zip) {
+            r->items[r->item_count++] = use(r->all, f);
+        }
+    }
+    return WEBROUTE_GROUP;
+}
+
+static enum webroute_outcome choose(struct webroute *r, const struct catalog *k)
+{
+    struct webserver_scope scope;
+    const struct catalog_file *f;
+
+    if (!resolve(r, &scope) || scope.id != r->id) {
+        return WEBROUTE_NO_LINK;
+    }
+    r->top = mem_strdup(scope.path != NULL ? scope.path : "");
+    r->rest = r->path;
+    r->until = scope.until;
+    r->is_of_group = scope.name == NULL;
+    if (r->is_of_group && strlen(r->path) <= 1) {
+        return list_group(r, k);
+    }
+    f = r->is_of_group ? find_labelled(r, k)
+                       : find_named(r, k, scope.name, NULL);
+    if (f == NULL) {
+        return r->is_of_group ? WEBROUTE_NO_FILE : WEBROUTE_NO_LINK;
+    }
+    r->items = mem_alloc(sizeof(void *));
+    r->items[r->item_count++] = use(r->all, f);
+    return WEBROUTE_ITEM;
+}
+
+static void on_catalog(void *arg, int code, const char *text,
+                       const struct catalog *k)
+{
+    struct webroute *r = arg;
+
+    (void)text;
+    r->outcome = code == 0 ? choose(r, k) : WEBROUTE_UNAVAILABLE;
+    r->is_waiting = r->outcome == WEBROUTE_GROUP || r->outcome == WEBROUTE_ITEM;
+    if (r->is_waiting) {
+        advance(r);
+    } else {
+        answer(r, r->outcome);
+    }
+}
+
+void webroute_start(struct webroutes *all, struct webroute *r)
+{
+    struct webserver_scope scope;
+
+    r->all = all;
+    r->counted_ms = loop_now_ms(all->core->loop);
+    LIST_INSERT_HEAD(&all->routes, r, link);
+    if (!resolve(r, &scope)) {
+        answer(r, WEBROUTE_NO_LINK);
+        return;
+    }
+    r->id = scope.id;
+    r->group = mem_strdup(scope.group);
+    if (!timer_is_running(all->tick)) {
+        timer_start(all->tick, CHECK_MS);
+    }
+    filelist_ask_stored(all->core->files, r->group, scope.name, on_catalog, r);
+}
+
+/* ---- While it is sent --------------------------------------------------- */
+
+static void count(struct webroute *r)
+{
+    const struct webserver_setup *s = &r->all->setup;
+    uint64_t bytes = atomic_exchange(&r->sent, 0);
+    int64_t now = loop_now_ms(s->core->loop);
+
+    if (bytes > 0) {
+        s->ops->on_sent(s->arg, r->id, r->address, bytes);
+    }
+    if (!s->is_local) {
+        diary_count(s->core->diary,
+                    &(struct swarm_tally){.user = "(links)",
+                                          .up = bytes,
+                                          .brief_up = bytes,
+                                          .ms = now - r->counted_ms});
+    }
+    r->counted_ms = now;
+}
+
+void webroutes_check(struct webroutes *all)
+{
+    for (struct webroute *r = LIST_FIRST(&all->routes); r != NULL;
+         r = LIST_NEXT(r, link)) {
+        if (r->is_answered && r->item_count > 0 && !is_allowed(r)) {
+            atomic_store(&r->is_cut, true);
+        }
+    }
+    all->ops->on_checked(all->arg);
+}
+
+static void on_tick(void *arg)
+{
+    struct webroutes *all = arg;
+    int64_t now = loop_now_ms(all->core->loop);
+    size_t cursor = 0, length;
+    const void *key;
+    struct kept *k;
+
+    for (struct webroute *r = LIST_FIRST(&all->routes); r != NULL;
+         r = LIST_NEXT(r, link)) {
+        count(r);
+    }
+    webroutes_check(all);
+    while ((k = map_next(all->kept, &cursor, &key, &length)) != NULL) {
+        if (k->users == 0 && !k->is_loading && now - k->used_ms > KEEP_MS) {
+            free_kept(map_remove(all->kept, key, length));
+        }
+    }
+    if (!LIST_EMPTY(&all->routes) || map_count(all->kept) > 0) {
+        timer_start(all->tick, CHECK_MS);
+    }
+}
+
+void webroute_end(struct webroute *r)
+{
+    if (r->all != NULL) {
+        count(r);
+        LIST_REMOVE(r, link);
+        if (!r->is_answered) {
+            filelist_forget(r->all->core->files, r);
+        }
+    }
+    for (size_t i = 0; i < r->item_count; i++) {
+        struct kept *k = (struct kept *)r->items[i];
+
+        k->users--;
+        k->used_ms = r->counted_ms;
+    }
+    webpath_free_list(r->entries, r->entry_count);
+    free(r->items);
+    free(r->path);
+    free(r->address);
+    free(r->group);
+    free(r->top);
+    free(r);
+}
+
+struct webroutes *webroutes_new(const struct webserver_setup *setup,
+                                const struct webroute_ops *ops, void *arg)
+{
+    struct webroutes *all = mem_alloc(sizeof *all);
+
+    *all =
+        (struct webroutes){.setup = *setup,
+                           .core = setup->core,
+                           .ops = ops,
+                           .arg = arg,
+                           .kept = map_new(),
+                           .tick = timer_new(setup->core->loop, on_tick, all),
+                           .step = timer_new(setup->core->loop, on_step, all)};
+    return all;
+}
+
+void webroutes_free(struct webroutes *all)
+{
+    for (struct webroute *r = LIST_FIRST(&all->routes), *next; r != NULL;
+         r = next) {
+        next = LIST_NEXT(r, link);
+        webroute_end(r);
+    }
+    map_free(all->kept, free_kept);
+    timer_free(all->tick);
+    timer_free(all->step);
+    free(all);
+}
