@@ -107,8 +107,8 @@
     X(LINK)           /* group, name or NULL, text = path in it or NULL,        \
                          seconds or 0, COMMAND_LOCAL, COMMAND_PLAY;             \
                          ROWS_FIELDS url, id, until, curl, group, name,         \
-                         message (for the friend), reach (anywhere, home,       \
-                         local), certificate (self-signed, own, proxy,          \
+                         message (for the friend), reach (everywhere, home,     \
+                         computer), certificate (self-signed, own, proxy,       \
                          none), note (for the maker, if any) */                 \
     X(LINKS)          /* group or NULL for all; ROWS_LINKS */                   \
     X(UNLINK)        /* group, text = id or NULL for all; ROWS_FIELDS ended */  \

@@ -12,9 +12,8 @@
 enum { ACTION_NEAR = 3 /* most edits a mistyped command may need */ };
 
 static const struct action_rows *const files[] = {
-    &action_account, &action_group,   &action_file,
-    &action_version, &action_news,    &action_speed,
-    &action_view,    &action_cluster, &action_help,
+    &action_account, &action_group, &action_file, &action_version, &action_link,
+    &action_news,    &action_speed, &action_view, &action_cluster, &action_help,
 };
 
 size_t action_count(void)

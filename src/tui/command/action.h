@@ -110,8 +110,8 @@ struct action_rows {
 };
 
 extern const struct action_rows action_account, action_group, action_file,
-    action_version, action_news, action_speed, action_view, action_cluster,
-    action_help;
+    action_version, action_link, action_news, action_speed, action_view,
+    action_cluster, action_help;
 
 size_t action_count(void);
 const struct action *action_at(size_t n); /* n < action_count() */

@@ -434,6 +434,7 @@ static void set_flag(struct command *c, const char *name)
         {"--hidden", COMMAND_HIDDEN, COMMAND_OPTION_HIDDEN},
         {"--stolen", COMMAND_STOLEN, 0},
         {"--sequential", COMMAND_IN_ORDER, 0},
+        {"--local", COMMAND_LOCAL, 0},
         {"--off", COMMAND_OFF, 0},
         {"--watch", 0, COMMAND_OPTION_WATCH},
         {"--replace", 0, COMMAND_OPTION_REPLACE},

@@ -533,22 +533,54 @@ static bool go_on_with_password(struct plain *p, const struct event *e)
     return true;
 }
 
-static void warn_of_reach(struct plain *p, const struct rows *invitation)
+static void add_warning(struct plain *p, const char *word, const char *text)
 {
-    const char *advice = rows_value(invitation, "advice");
-    char *text, *safe;
+    char *safe = text_safe_string(text);
 
-    if (advice == NULL) {
-        return;
-    }
-    plainout_add_warning(&p->warnings, "local_invitation");
-    text = mem_printf("%s %s", rows_value(invitation, "limit"), advice);
-    safe = text_safe_string(text);
+    plainout_add_warning(&p->warnings, word);
     if (!p->setup->quiet) {
         say(p, 2, mem_printf(_("warning: %s%s\n"), safe, ""));
     }
     free(safe);
-    free(text);
+}
+
+static void warn_of_reach(struct plain *p, const struct rows *invitation)
+{
+    const char *advice = rows_value(invitation, "advice");
+
+    if (advice != NULL) {
+        char *text =
+            mem_printf("%s %s", rows_value(invitation, "limit"), advice);
+
+        add_warning(p, "local_invitation", text);
+        free(text);
+    }
+}
+
+static void warn_of_link(struct plain *p, const struct rows *link)
+{
+    if (rows_value(link, "note") != NULL) {
+        add_warning(p, "home_link", rows_value(link, "note"));
+    }
+    if (!p->runs_on) {
+        add_warning(p, "not_running",
+                    _("The link works only while p2ptui runs. 'p2ptui "
+                      "--background' keeps it running."));
+    }
+}
+
+/* On standard error, so that a pipe gets the URL alone. */
+static void explain_link(struct plain *p, const struct rows *link)
+{
+    struct buf b;
+
+    buf_init(&b, PLAIN_OUTPUT_MAX);
+    if (!p->setup->quiet &&
+        !text_equal(rows_value(link, "certificate"), "none")) {
+        plainout_link(&b, link);
+    }
+    write_out(p, 2, &b);
+    buf_close(&b);
 }
 
 static void finish(struct plain *p, struct event *e)
@@ -561,14 +593,24 @@ static void finish(struct plain *p, struct event *e)
             use_group(p, rows_value(&e->rows, "group"));
         } else if (c->kind == COMMAND_INVITE) {
             warn_of_reach(p, &e->rows);
+        } else if (c->kind == COMMAND_LINK) {
+            warn_of_link(p, &e->rows);
         } else if (c->kind == COMMAND_CREATE_GROUP ||
                    c->kind == COMMAND_LIST_FILES) {
             use_group(p, c->group);
         }
     }
     print_event(p, p->command, e);
-    if (e->code == 0 && c != NULL && c->with_code && !p->setup->json) {
-        say(p, 1, plainout_code(rows_value(&e->rows, "line"), isatty(1)));
+    if (e->code != 0 || c == NULL || p->setup->json) {
+        return;
+    }
+    if (c->with_code) {
+        const char *key = c->kind == COMMAND_LINK ? "url" : "line";
+
+        say(p, 1, plainout_code(rows_value(&e->rows, key), isatty(1)));
+    }
+    if (c->kind == COMMAND_LINK) {
+        explain_link(p, &e->rows);
     }
 }
 

@@ -15,6 +15,7 @@
 #include "tui/ui/wording.h"
 #include "tui/widget/qr.h"
 #include "util/buf.h"
+#include "util/clock.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/jsonout.h"
@@ -175,6 +176,9 @@ static const char *lone_value(const struct rows *r)
 {
     const char *line = rows_value(r, "line");
 
+    if (rows_value(r, "curl") != NULL) {
+        return rows_value(r, "url");
+    }
     if (rows_value(r, "cause") != NULL) {
         return rows_value(r, "reason");
     }
@@ -212,6 +216,44 @@ static void put_versions(struct buf *out, const struct rows *r)
     }
 }
 
+/* Below the table: who fetched how much, and when. */
+static void put_guests(struct buf *out, const struct rows *r)
+{
+    for (size_t i = 0; r->kind == ROWS_LINKS && i < r->count; i++) {
+        const struct row_link *l = &r->links[i];
+        char *all = text_safe_string(l->reason), *rest, size[UNITS_TEXT];
+
+        if (l->reason != NULL) {
+            buf_printf(out, "%s: %s\n", l->id, all);
+        }
+        mem_set_string(&all, l->guests);
+        for (rest = all; rest != NULL;) {
+            char *line = strsep(&rest, "\n");
+            char *address = text_safe_string(strsep(&line, "\t"));
+            uint64_t bytes = line != NULL ? strtoull(line, &line, 10) : 0;
+            int64_t when = line != NULL ? strtoll(line, NULL, 10) : 0;
+
+            buf_printf(out, "%s: %s  %s  %s\n", l->id, address,
+                       units_size(bytes, size),
+                       moment_of(when, clock_wall()).brief);
+            free(address);
+        }
+        free(all);
+    }
+}
+
+void plainout_link(struct buf *out, const struct rows *link)
+{
+    buf_printf(out, "\n%s\n\n", _("For your friend:"));
+    put_lines(out, rows_value(link, "message"));
+    if (rows_value(link, "home_url") != NULL) {
+        buf_printf(out, "\n%s\n", _("In your own network:"));
+        put_lines(out, rows_value(link, "home_url"));
+    }
+    buf_printf(out, "\n%s\n", _("In a terminal:"));
+    put_lines(out, rows_value(link, "curl"));
+}
+
 void plainout_table(struct buf *out, const struct rows *rows)
 {
     if (lone_value(rows) != NULL) {
@@ -229,6 +271,7 @@ void plainout_table(struct buf *out, const struct rows *rows)
         put_lines(out, _("Nothing is new."));
     } else if (tables[rows->kind][0] != NULL) {
         rows_table(out, rows);
+        put_guests(out, rows);
         put_versions(out, rows);
     }
     if (rows->kind == ROWS_TRANSFERS && rows->count == 1) {

@@ -51,4 +51,7 @@ void plainout_add_settings(struct event *e, const struct settings *s,
 /* To the `warnings` of plainout_json(), which are NULL at first. */
 void plainout_add_warning(char **warnings, const char *word);
 
+/* What people read beside the URL of a new link. */
+void plainout_link(struct buf *out, const struct rows *link);
+
 #endif /* P2P_TUI_PLAINOUT_H */
