@@ -851,7 +851,7 @@ static const char *peer_id(json_t *message, const char *part, size_t n)
         json_object_get(json_array_get(peers, n), "user_id"));
 }
 
-static void rpc_peers_names_who_can_be_called(void **state)
+static void rpc_peers_names_the_callable_first(void **state)
 {
     struct fixture *f = *state;
 
@@ -861,7 +861,9 @@ static void rpc_peers_names_who_can_be_called(void **state)
     assert_string_equal(call(f, READER, "group.peers", ""), "");
     assert_string_equal(peer_id(f->answer, "result", 0),
                         f->people[OWNER]->card.id);
-    assert_null(peer_id(f->answer, "result", 1));
+    assert_string_equal(peer_id(f->answer, "result", 1),
+                        f->people[ADMIN]->card.id);
+    assert_null(peer_id(f->answer, "result", 2));
 
     /* Only who has asked hears of a new place, and only once. */
     f->lines = 0;
@@ -1217,7 +1219,7 @@ int main(void)
         TEST(rpc_group_join_has_a_limit),
         TEST(rpc_handle_meet),
         TEST(rpc_handle_names_neighbours_first),
-        TEST(rpc_peers_names_who_can_be_called),
+        TEST(rpc_peers_names_the_callable_first),
         TEST(rpc_peers_keeps_the_lowest_ids),
         TEST(rpc_handle_chooses_a_relay),
         TEST(rpc_handle_announce_checks_addresses),

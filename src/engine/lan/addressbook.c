@@ -45,22 +45,39 @@ static void append(struct endpoint *p, const char *address)
     }
 }
 
+static void read_list(json_t *note, const char *name, struct endpoint *out)
+{
+    json_t *list = json_object_get(note, name);
+
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        append(out, json_string_value(json_array_get(list, i)));
+    }
+}
+
+static json_t *write_list(const struct endpoint *p)
+{
+    json_t *list = json_array();
+
+    for (size_t i = 0; i < p->count && i < ADDRESSBOOK_EACH; i++) {
+        json_array_append_new(list, json_string(p->addresses[i]));
+    }
+    return list;
+}
+
 bool addressbook_get(const struct group *g, const char *user_id,
                      struct addressbook_entry *out)
 {
     const char *text = group_note(g, SUBJECT, user_id);
     json_t *note = text != NULL ? json_loads(text, 0, NULL) : NULL;
-    json_t *addresses = json_object_get(note, "addresses");
 
     *out = (struct addressbook_entry){
         .time = core_json_integer(note, "time"),
         .entries = (uint32_t)core_json_integer(note, "entries")};
     snprintf(out->item, sizeof out->item, "%s", lanmsg_text(note, "hash"));
-    for (size_t i = 0; i < json_array_size(addresses); i++) {
-        append(&out->at, json_string_value(json_array_get(addresses, i)));
-    }
+    read_list(note, "addresses", &out->at);
+    read_list(note, "closed", &out->closed);
     json_decref(note);
-    return out->at.count > 0;
+    return out->at.count + out->closed.count > 0;
 }
 
 bool addressbook_has_any(const struct group *g)
@@ -78,17 +95,14 @@ bool addressbook_has_any(const struct group *g)
 static void store(struct group *g, const char *user_id,
                   const struct addressbook_entry *e)
 {
-    json_t *addresses = json_array(), *note;
-    char *text;
+    json_t *note =
+        json_pack("{s:o,s:o,s:I,s:I,s:s}", "addresses", write_list(&e->at),
+                  "closed", write_list(&e->closed), "time", (json_int_t)e->time,
+                  "entries", (json_int_t)e->entries, "hash", e->item);
+    char *text = json_dumps(note, JSON_COMPACT);
 
-    for (size_t i = 0; i < e->at.count; i++) {
-        json_array_append_new(addresses, json_string(e->at.addresses[i]));
-    }
-    note = json_pack("{s:o,s:I,s:I,s:s}", "addresses", addresses, "time",
-                     (json_int_t)e->time, "entries", (json_int_t)e->entries,
-                     "hash", e->item);
-    text = json_dumps(note, JSON_COMPACT);
-    if (e->at.count > 0 && roster_find(group_roster(g), user_id) != NULL) {
+    if (e->at.count + e->closed.count > 0 &&
+        roster_find(group_roster(g), user_id) != NULL) {
         group_set_note(g, SUBJECT, user_id, text);
     }
     free(text);
@@ -145,6 +159,17 @@ static bool has_just_moved(const struct group *g)
     return n > 0 && h->entries[n]->time > clock_wall() - STALE_SECONDS;
 }
 
+/* Only public addresses are tested. */
+static bool is_open(const struct endpoint *p)
+{
+    struct peermsg_address a;
+
+    return p->callable == CALLABLE_OPEN ||
+           (p->callable == CALLABLE_UNKNOWN &&
+            introduce_from_text(p->addresses[0], &a) &&
+            introduce_scope(&a) != IPSCOPE_FAR);
+}
+
 void addressbook_put_peer(struct group *g, const struct endpoint *p)
 {
     struct addressbook_entry e;
@@ -154,8 +179,10 @@ void addressbook_put_peer(struct group *g, const struct endpoint *p)
     if (!addressbook_get(g, user_id, &e) || !has_just_moved(g)) {
         e.entries = group_roster(g)->count;
     }
-    if (p->callable < CALLABLE_CLOSED) {
+    if (is_open(p)) {
         merge(&e, p, clock_wall());
+    } else if (p->count > 0) {
+        e.closed = *p;
     }
     store(g, user_id, &e);
 }

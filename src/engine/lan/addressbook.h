@@ -19,6 +19,7 @@ enum { ADDRESSBOOK_EACH = 4 /* addresses of a member, the newest first */ };
 
 struct addressbook_entry {
     struct endpoint at;        /* only its addresses */
+    struct endpoint closed;    /* where no call is known to arrive */
     int64_t time;              /* of their last change; seconds since 1970 */
     uint32_t entries;          /* of the history that he is known to have */
     char item[CARD_HASH_SIZE]; /* that both hold, or "" */
@@ -29,7 +30,7 @@ bool addressbook_get(const struct group *g, const char *user_id,
                      struct addressbook_entry *out);
 bool addressbook_has_any(const struct group *g);
 
-/* A peer that the tracker names. One who cannot be called is ignored. */
+/* A peer that the tracker names. */
 void addressbook_put_peer(struct group *g, const struct endpoint *p);
 
 /* The answer to group.peers, or the push of that name. */

@@ -138,6 +138,26 @@ static uint32_t entries_of_news(const struct lan *l, const struct group *g)
                : 0;
 }
 
+/* When nobody else answers, or for news: a port may have been opened since. */
+static unsigned try_closed(struct lan *l, const struct group *g,
+                           const struct roster_member *const *order,
+                           unsigned hubs, uint32_t news)
+{
+    struct addressbook_entry e;
+    unsigned tried = 0;
+
+    for (uint32_t i = 0;
+         i < group_roster(g)->member_count && tried < LAN_CANDIDATES; i++) {
+        if (addressbook_get(g, order[i]->card.id, &e) && e.closed.count > 0 &&
+            (hubs > 0 || e.entries < news)) {
+            tried++;
+            hubs -= call_member(l, &order[i]->card, &e.closed, hubs > 0) &&
+                    hubs > 0;
+        }
+    }
+    return tried;
+}
+
 /* Admins make removals, so they are asked even when they are no hubs. Returns
  * whether a later round may have something to do. */
 static bool plan_group(struct lan *l, const struct group *g)
@@ -161,7 +181,7 @@ static bool plan_group(struct lan *l, const struct group *g)
         bool is_admin = admins > 0 && order[i]->role >= ROSTER_ADMIN;
 
         if ((hubs == 0 && news == 0 && !is_admin) ||
-            !addressbook_get(g, who->id, &e) ||
+            !addressbook_get(g, who->id, &e) || e.at.count == 0 ||
             (hubs == 0 && e.entries >= news && !is_admin)) {
             continue;
         }
@@ -170,6 +190,9 @@ static bool plan_group(struct lan *l, const struct group *g)
             hubs -= hubs > 0;
             admins -= is_admin;
         }
+    }
+    if (hubs == LAN_HUBS || news > 0) {
+        tried += try_closed(l, g, order, hubs == LAN_HUBS ? hubs : 0, news);
     }
     return tried > 0;
 }

@@ -33,16 +33,17 @@ static struct client_session *next_session(struct peers_walk *w)
     return w->session;
 }
 
-/* NULL unless calls arrive there. Nobody in our own network is tested. */
-static const struct peercard *open_card(const struct rpc *r,
-                                        const struct client_session *s)
+/* Nobody in our own network is tested. */
+static bool is_open(const struct peercard *card)
 {
-    const struct peercard *card = swarmdb_card(r->swarmdb, s->id);
+    return card->place.callable == CALLABLE_OPEN ||
+           card->place.scope != IPSCOPE_FAR;
+}
 
-    return card != NULL && (card->place.callable == CALLABLE_OPEN ||
-                            card->place.scope != IPSCOPE_FAR)
-               ? card
-               : NULL;
+static bool is_before(const struct peercard *a, const struct peercard *b)
+{
+    return is_open(a) != is_open(b) ? is_open(a)
+                                    : strcmp(a->user_id, b->user_id) < 0;
 }
 
 /* Of `cards`, which stay sorted; returns how many there are now. */
@@ -51,7 +52,7 @@ static size_t insert(const struct peercard **cards, size_t count,
 {
     size_t at = count;
 
-    for (; at > 0 && strcmp(cards[at - 1]->user_id, card->user_id) > 0; at--) {
+    for (; at > 0 && is_before(card, cards[at - 1]); at--) {
         cards[at] = cards[at - 1];
     }
     cards[at] = card;
@@ -68,7 +69,7 @@ int rpc_peers_list(struct call *c, json_t **result)
     (void)result; /* written as text */
     c->session->wants_peers = true;
     while ((s = next_session(&w)) != NULL) {
-        const struct peercard *card = open_card(c->rpc, s);
+        const struct peercard *card = swarmdb_card(c->rpc->swarmdb, s->id);
 
         if (card != NULL && s != c->session) {
             count = insert(cards, count, card);
@@ -83,15 +84,17 @@ int rpc_peers_list(struct call *c, json_t **result)
     return 0;
 }
 
-static bool is_named(const struct call *c, const char *group_id)
+static bool is_named(const struct call *c, const char *group_id,
+                     const struct peercard *card)
 {
     struct peers_walk w = {.rpc = c->rpc, .group_id = group_id};
     const struct client_session *s;
     unsigned before = 0;
 
     while (before < RPC_PEERS_MAX && (s = next_session(&w)) != NULL) {
-        before += strcmp(s->user_id, c->session->user_id) < 0 &&
-                  open_card(c->rpc, s) != NULL;
+        const struct peercard *other = swarmdb_card(c->rpc->swarmdb, s->id);
+
+        before += other != NULL && is_before(other, card);
     }
     return before < RPC_PEERS_MAX;
 }
@@ -120,7 +123,7 @@ static void tell_group(const struct call *c, const char *group_id,
 
 void rpc_peers_tell(const struct call *c)
 {
-    const struct peercard *card = open_card(c->rpc, c->session);
+    const struct peercard *card = swarmdb_card(c->rpc->swarmdb, c->session->id);
     const struct record_member *m;
     size_t cursor = 0;
 
@@ -130,7 +133,7 @@ void rpc_peers_tell(const struct call *c)
     }
     while ((m = registry_user_next(c->rpc->registry, c->session->user_id,
                                    RECORD_MEMBER, &cursor)) != NULL) {
-        if (is_named(c, m->group_id)) {
+        if (is_named(c, m->group_id, card)) {
             tell_group(c, m->group_id, card);
         }
     }

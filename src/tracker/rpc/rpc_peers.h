@@ -10,7 +10,7 @@
 struct call;
 
 enum {
-    RPC_PEERS_MAX = 32,  /* of a group are named: those with the lowest ids */
+    RPC_PEERS_MAX = 32,  /* of a group are named: the callable, by id */
     RPC_PEERS_COST = 10, /* telling a new place counts as so many meetings */
 };
 
