@@ -32,6 +32,8 @@ def founder_off(is_callable: bool) -> Iterator[tuple[Homes, list[Member]]]:
     """Carol and Dave are behind closed routers."""
     with homes() as story:
         friends = [story.friend('bob', is_callable), story.friend('carol'), story.friend('dave')]
+        story.alice.share('alice.bin')
+        friends[2].sees('alice.bin')
         friends[2].sees('carol.bin')
         story.pull_cable()
         yield story, friends
@@ -51,12 +53,14 @@ def one_callable(is_noticed: bool) -> None:
 def founder_returns(away_s: int) -> None:
     with founder_off(False) as (story, friends):
         wait_offline(*friends)
-        friends[2].refused('download_file lab carol.bin', 'no_tracker')
+        for name in 'alice.bin', 'carol.bin':
+            friends[2].refused('download_file lab ' + name, 'no_tracker')
         time.sleep(away_s)
         began = time.monotonic()
         story.plug_cable()
-        wait_begun(friends[2], 'carol.bin')
-        report("first piece after the founder's return (%d s of waiting)" % away_s, began, 10)
+        for name, holder in ('alice.bin', 'the founder'), ('carol.bin', 'an idle member'):
+            wait_begun(friends[2], name)
+            report('first piece from %s, founder back after %d s' % (holder, away_s), began, 10)
 
 
 def many(count: int, window_s: int) -> None:
