@@ -37,8 +37,8 @@ static const char style[] =
     "svg{flex:none;width:1.5rem;height:1.5rem;fill:none;stroke:currentColor;"
     "stroke-width:1.8;stroke-linecap:round;stroke-linejoin:round}"
     "nav{display:flex;flex-wrap:wrap;align-items:center}"
-    ".up a{display:flex;align-items:center;min-height:2.75rem;"
-    "padding-right:.6rem;font-weight:500}.up{margin:-.75rem 0 0 -.4rem}"
+    ".up a{display:flex;align-items:center;min-height:2.25rem;"
+    "padding-right:.6rem;font-weight:500}.up{margin:-.5rem 0 .4rem -.4rem}"
     ".do{gap:.6rem;margin:1.25rem 0}"
     ".do a{display:flex;flex:auto;gap:.5rem;align-items:center;"
     "justify-content:center;min-height:3.1rem;padding:.5rem 1.25rem;"
@@ -71,8 +71,9 @@ static const char style[] =
     "nav a:hover{text-decoration:underline}}"
     "@media(min-width:40rem){.do a{flex:none}.row>span{display:flex;gap:1rem;"
     "align-items:center;justify-content:space-between}"
-    ".row small{display:flex;flex:none;text-align:right}.row s{display:none}"
-    "time{width:8.5rem}}s{text-decoration:none}";
+    ".row small{display:flex;flex:none;text-align:right}small "
+    "span{display:none}"
+    "time{width:8.5rem}}";
 
 /* Paths of SVG, 24 units square. */
 #define SHEET "M14 3H7a2 2 0 0 0-2 2v14a2 2 0 0 0 2 2h10a2 2 0 0 0 2-2V8zv5h5"
@@ -266,8 +267,8 @@ static void put_row(const struct writer *w, const struct webpage_entry *e,
         put_files(w, e->file_count);
     }
     put_size(w, e->size);
-    put(w, e->mtime > 0 && !e->is_folder ? "<s> · </s><time>" : "<time>");
-    put_date(w, e->is_folder ? 0 : e->mtime);
+    put(w, e->mtime > 0 ? "<span> · </span><time>" : "<time>");
+    put_date(w, e->mtime);
     put(w, "</time></small></span>");
     if (e->is_folder) {
         put_icon(w, RIGHT);
@@ -398,7 +399,7 @@ static void put_header(const struct writer *w, const struct webpage *p,
         const char *rest = put_before(w, w->words->shared_by);
 
         put_name(w, p->maker, strlen(p->maker));
-        buf_printf(w->out, "%s · ", rest);
+        buf_printf(w->out, "%s</p><p>", rest);
     }
     put_files(w, v->files);
     put_size(w, v->size);

@@ -16,22 +16,23 @@
 struct buf;
 
 enum {
-    WEBPAGE_ROWS = 500,            /* entries on one page */
-    WEBPAGE_MAX = 8 * 1024 * 1024, /* bytes that `out` must be able to take */
+    WEBPAGE_ROWS = 500,             /* entries on one page */
+    WEBPAGE_NAME_MAX = 1024,        /* bytes */
+    WEBPAGE_MAX = 12 * 1024 * 1024, /* bytes that `out` must be able to take */
     WEBPAGE_LANGUAGES = 5,
 };
 
 /* The Content-Security-Policy of these pages. It has no "sandbox", under which
  * browsers load all photos at once. */
-#define WEBPAGE_POLICY                                                         \
-    "default-src 'none'; img-src 'self' data:; style-src 'unsafe-inline'; "    \
+#define WEBPAGE_POLICY                                                      \
+    "default-src 'none'; img-src 'self' data:; style-src 'unsafe-inline'; " \
     "base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 
 /* Primary tags for Accept-Language; the first is the default. */
 extern const char *const webpage_languages[WEBPAGE_LANGUAGES];
 
 struct webpage_entry {
-    const char *name;    /* any bytes, at most 1024; percent-encoded in URLs */
+    const char *name;    /* any bytes; percent-encoded in URLs */
     const char *type;    /* media type if it opens in the browser, else NULL */
     uint64_t size;       /* bytes; of a folder: all below it */
     uint64_t file_count; /* of a folder: all below it */

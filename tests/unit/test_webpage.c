@@ -1,0 +1,220 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include <stdarg.h>
+#include <stddef.h>
+#include <setjmp.h>
+#include <stdint.h>
+#include <cmocka.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/web/webpage.h"
+#include "util/buf.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+enum { NOON = 1772366400 /* 1 March 2026 */, MANY = 100001 };
+
+static char *html;
+
+static void keep(struct buf *out)
+{
+    free(html);
+    html = mem_strndup((const char *)buf_head(out), buf_length(out));
+    assert_true(text_is_utf8(html, buf_length(out)));
+    assert_string_equal(html + buf_length(out) - 8, "</html>\n");
+    buf_close(out);
+}
+
+static void render(struct webpage page)
+{
+    struct buf out;
+
+    page.title = page.title != NULL ? page.title : "choir";
+    page.path = page.path != NULL ? page.path : "";
+    buf_init(&out, WEBPAGE_MAX);
+    webpage_write(&page, &out);
+    keep(&out);
+}
+
+static size_t count(const char *part)
+{
+    size_t n = 0, length = strlen(part);
+
+    for (const char *at = html; *at != '\0'; at++) {
+        n += *at == *part && strncmp(at, part, length) == 0;
+    }
+    return n;
+}
+
+static void render_name(const char *name)
+{
+    struct webpage_entry entries[] = {{.name = name, .type = "image/png"},
+                                      {.name = name, .is_folder = true}};
+
+    render((struct webpage){.title = name,
+                            .path = "a",
+                            .maker = name,
+                            .entries = entries,
+                            .count = 2});
+}
+
+/* Whatever a name holds, the page has the markup that it has for "x". */
+static void webpage_write_names_stay_text(void **state)
+{
+    static const char *const parts[] = {
+        "<",  ">",    "\"",           "'", "&", "%s", "\n", "\xff", "\xc3",
+        "\\", "\x1b", "\u2066\u2069", " ", "=", "#",  "ü"};
+    static const char *const marks[] = {"<",  ">",    "\"",    "'",
+                                        "\n", "\x1b", "\u2066"};
+    size_t expected[7];
+    uint32_t seed = 1;
+
+    (void)state;
+    render_name("x");
+    for (size_t i = 0; i < 7; i++) {
+        expected[i] = count(marks[i]);
+    }
+    for (int round = 0; round < 300; round++) {
+        char name[64] = "";
+
+        for (size_t i = 0, used = 0; i < 6; i++) {
+            seed = seed * 1103515245 + 12345;
+            used += (size_t)snprintf(name + used, sizeof name - used, "%s",
+                                     parts[seed >> 28]);
+        }
+        render_name(name);
+        for (size_t i = 0; i < 7; i++) {
+            assert_int_equal(count(marks[i]), expected[i]);
+        }
+    }
+    render_name("a:<b> &lt;?#%\xff");
+    assert_int_equal(count("\"./a%3A%3Cb%3E%20%26lt%3B%3F%23%25%FF\""), 2);
+    assert_int_equal(count("<bdi>a:&#60;b&#62; &#38;lt;?#%\uFFFD</bdi>"), 4);
+}
+
+static void webpage_write_order(void **state)
+{
+    struct webpage_entry entries[] = {
+        {.name = "b10"}, {.name = "B9"},  {.name = "z", .is_folder = true},
+        {.name = "b"},   {.name = "b09"}, {.name = "a"},
+        {.name = "C"}};
+    static const char *const sorted[] = {"z",   "a",   "b", "B9",
+                                         "b09", "b10", "C"};
+
+    (void)state;
+    render((struct webpage){.entries = entries, .count = 7});
+    for (size_t i = 0; i < 7; i++) {
+        assert_string_equal(entries[i].name, sorted[i]);
+    }
+}
+
+static void webpage_write_parents(void **state)
+{
+    (void)state;
+    render((struct webpage){.path = "a/b/c"});
+    assert_int_equal(count("href=\"../../../\""), 1);
+    assert_int_equal(count("href=\"../../\""), 1);
+    assert_int_equal(count("href=\"../\""), 1);
+    assert_int_equal(count("<h1><bdi>c<"), 1);
+    assert_int_equal(count("This folder is empty."), 1);
+    assert_int_equal(count("?zip"), 0);
+}
+
+static void webpage_write_pages(void **state)
+{
+    static const struct {
+        const char *query, *shows;
+        size_t rows, photos;
+    } cases[] = {
+        {NULL, "<bdi>499<", 500, 0},
+        {"page=2", "<bdi>500<", 500, 0},
+        {"page=0", ">1 / 201<", 500, 0},
+        {"page=99999999999999999999999", "<bdi>100000<", 1, 0},
+        {"other=7", ">1 / 201<", 500, 0},
+        {"photos=2", "<bdi>24<", 0, 12},
+    };
+    struct webpage_entry *entries = mem_calloc(MANY, sizeof *entries);
+    char(*names)[8] = mem_calloc(MANY, sizeof *names);
+
+    (void)state;
+    for (unsigned i = 0; i < MANY; i++) {
+        snprintf(names[i], sizeof names[i], "%u", i);
+        entries[i] = (struct webpage_entry){
+            .name = names[i], .type = i % 2 ? NULL : "image/png", .size = 4e6};
+    }
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        render((struct webpage){
+            .query = cases[i].query, .entries = entries, .count = MANY});
+        assert_int_equal(count("<li>"), cases[i].rows);
+        assert_int_equal(count("<figure>"), cases[i].photos);
+        assert_true(count("<img") <= cases[i].photos + 1);
+        assert_int_equal(count(cases[i].shows), 1);
+        assert_int_equal(count("100,001 files · 400&nbsp;GB"), 1);
+    }
+    free(names);
+    free(entries);
+}
+
+static void webpage_write_longest_names(void **state)
+{
+    static struct webpage_entry entries[WEBPAGE_ROWS];
+    static char name[WEBPAGE_NAME_MAX + 1];
+
+    (void)state;
+    memset(name, '"', WEBPAGE_NAME_MAX);
+    for (size_t i = 0; i < WEBPAGE_ROWS; i++) {
+        entries[i] = (struct webpage_entry){.name = name, .type = "image/png"};
+    }
+    render((struct webpage){.entries = entries, .count = WEBPAGE_ROWS});
+    assert_int_equal(count("?download"), WEBPAGE_ROWS);
+}
+
+static void webpage_write_languages(void **state)
+{
+    static const char *const cases[][4] = {
+        {"fr", "\"en\"", "1,022 files · 1.0&nbsp;MB", "until 1 Mar 2026."},
+        {"de", "\"de\"", "1.022 Dateien · 1,0&nbsp;MB", "zum 1. März 2026."},
+        {"es", "\"es\"", "022 archivos · 1,0&nbsp;MB", "el 1 mar 2026."},
+        {"sr", "\"sr\"", "1.022 датотеке · 1,0&nbsp;MB", "до 1. 3. 2026.<"},
+        {"zh", "\"zh-CN\"", "1,022 个文件 · 1.0&nbsp;MB", "至2026年3月1日。"},
+    };
+    struct webpage_entry entry = {
+        .name = "a", .size = 999600, .file_count = 1022, .is_folder = true};
+
+    (void)state;
+    for (size_t i = 0; i < WEBPAGE_LANGUAGES; i++) {
+        render((struct webpage){.language = cases[i][0],
+                                .until = NOON,
+                                .entries = &entry,
+                                .count = 1});
+        assert_int_equal(count(cases[i][1]), 1);
+        assert_int_equal(count(cases[i][2]), 2);
+        assert_int_equal(count(cases[i][3]), 1);
+        for (int problem = 0; problem <= WEBPAGE_UNAVAILABLE; problem++) {
+            struct buf out;
+
+            buf_init(&out, WEBPAGE_MAX);
+            webpage_write_problem(problem, cases[i][0], &out);
+            keep(&out);
+            assert_int_equal(count(cases[i][1]), 1);
+        }
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(webpage_write_names_stay_text),
+        cmocka_unit_test(webpage_write_order),
+        cmocka_unit_test(webpage_write_parents),
+        cmocka_unit_test(webpage_write_pages),
+        cmocka_unit_test(webpage_write_longest_names),
+        cmocka_unit_test(webpage_write_languages),
+    };
+
+    setenv("TZ", "UTC", 1);
+    return cmocka_run_group_tests_name("engine/webpage", tests, NULL, NULL);
+}
