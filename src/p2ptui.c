@@ -188,6 +188,17 @@ struct parts {
     bool has_waited;       /* for an upgrade */
 };
 
+static struct weblisten_settings links_of(const struct settings *s)
+{
+    return (struct weblisten_settings){
+        .listen = mem_strdup(settings_value(s, SETTING_LINK_LISTEN)),
+        .address = mem_strdup(settings_value(s, SETTING_LINK_ADDRESS)),
+        .url = mem_strdup(settings_value(s, SETTING_LINK_URL)),
+        .certificate = settings_path(s, SETTING_LINK_CERTIFICATE),
+        .key = settings_path(s, SETTING_LINK_KEY),
+    };
+}
+
 static struct engine_setup engine_setup_of(const struct options *o)
 {
     struct engine_setup setup = {
@@ -211,6 +222,7 @@ static struct engine_setup engine_setup_of(const struct options *o)
         .disk_memory =
             (size_t)settings_number(&o->settings, SETTING_DISK_MEMORY) << 20,
         .limits = limits_of(&o->settings),
+        .links = links_of(&o->settings),
         .connect_s = settings_number(&o->settings, SETTING_TIMEOUT_CONNECT),
         .request_s = settings_number(&o->settings, SETTING_TIMEOUT_REQUEST),
         .idle_s = settings_number(&o->settings, SETTING_TIMEOUT_IDLE),
@@ -308,6 +320,7 @@ static void parts_close(struct parts *p)
 {
     link_free(p->link);
     launch_free_words(p->words);
+    weblisten_settings_close(&p->engine_setup.links);
     free(p->trackers);
     free(p->settings);
     free(p->wishes);

@@ -54,6 +54,8 @@
 #include "engine/transfer/ways.h"
 #include "engine/trunk/dialer.h"
 #include "engine/upgrade/upgrade.h"
+#include "engine/web/weblink.h"
+#include "engine/web/weblinkcmd.h"
 #include "msgq/link.h"
 #include "net/loop.h"
 #include "net/netwatch.h"
@@ -274,6 +276,8 @@ static void start_stop(struct engine *e, uint64_t request)
     }
     e->core.is_stopping = true;
     e->quit_request = request;
+    weblinkcmd_resume(&e->core);
+    weblinks_stop(&e->core);
     follows_stop(&e->core);
     orders_stop(&e->core);
     saves_stop(&e->core, request);
@@ -363,6 +367,7 @@ static void *engine_thread(void *arg)
     orders_load(&e->core);
     follows_open(&e->core, engine_show_lists);
     mirrors_load(e->core.mirrors);
+    weblinks_load(&e->core);
     upgrade_finish(&e->core);
     core_post_session(&e->core);
     reach_consent_remind(&e->core, 0);
@@ -419,6 +424,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->gossip = gossip_new(c);
     c->dialer = ways_new_dialer(c, setup->listen_host);
     c->mirrors = mirrors_new(c);
+    weblinks_open(c, &setup->links, weblinkcmd_resume);
     e->restore = restore_new(c);
     e->news = trackernews_new(c);
     c->trackers = trackercmd_new(c, setup->trackers, setup->tracker_count);
@@ -462,6 +468,7 @@ static void close_core(struct engine *e)
     upkeep_free(c->upkeep);
     filelist_free(c->files);
     inquiry_cancel_all(c);
+    weblinks_close(c);
     trackercmd_free(c->trackers);
     hostcmd_free(c->host);
     restore_free(e->restore);

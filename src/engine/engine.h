@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 #include "engine/core/limits.h"
+#include "engine/web/weblisten.h"
 
 struct engine;
 struct link;
@@ -37,6 +38,7 @@ struct engine_setup {
     unsigned disk_threads; /* 0 = by the processors */
     size_t disk_memory;    /* bytes that may wait for the disk; 0 = default */
     struct limits_settings limits;
+    struct weblisten_settings links;
     /* Seconds, for the whole process (net/timeout.h); 0 = default. */
     int64_t connect_s, request_s, idle_s, tracker_s;
 };

@@ -45,6 +45,7 @@
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/upkeep.h"
 #include "engine/trunk/dialer.h"
+#include "engine/web/weblink.h"
 #include "net/opening.h"
 #include "net/portmap.h"
 #include "trust/roster.h"
@@ -321,6 +322,7 @@ static void on_group_moved(struct core *c)
 
 static void on_group_lost(struct core *c, const char *group)
 {
+    weblinks_group_lost(c);
     follows_group_lost(c, group);
     orders_group_lost(c, group);
     mirrors_group_lost(c->mirrors, group);
@@ -342,6 +344,7 @@ static void on_user_change(struct core *c)
     group_forget_all(c);
     filelist_unload_lost(c->files);
     group_load_all(c);
+    weblinks_load(c);
     orders_user_changed(c);
     lan_look(c->lan);
 }

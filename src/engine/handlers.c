@@ -34,6 +34,7 @@
 #include "engine/order/order_control.h"
 #include "engine/transfer/undo.h"
 #include "engine/typedname.h"
+#include "engine/web/weblinkcmd.h"
 #include "util/err.h"
 #include "util/mem.h"
 
@@ -49,6 +50,12 @@ static void do_cancel(struct core *c, const struct command *command)
     }
     core_reply(c, command->request,
                outcome == INFLIGHT_UNKNOWN ? P2P_ENOENT : 0, NULL);
+}
+
+static void do_setting(struct core *c, const struct command *command)
+{
+    weblinkcmd_setting(c, command);
+    frontcmd_setting(c, command);
 }
 
 static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
@@ -114,6 +121,9 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_FOLLOW] = follows_follow,
     [COMMAND_UNFOLLOW] = follows_unfollow,
     [COMMAND_FOLLOWS] = follows_list,
+    [COMMAND_LINK] = weblinkcmd_make,
+    [COMMAND_LINKS] = weblinkcmd_list,
+    [COMMAND_UNLINK] = weblinkcmd_end,
     [COMMAND_STOP_SHARE] = itemcmd_stop_share,
     [COMMAND_UNPUBLISH] = itemcmd_unpublish,
     [COMMAND_REMOVE] = itemcmd_remove,
@@ -150,7 +160,7 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_ACK] = watch_ack,
     [COMMAND_ATTACH] = frontcmd_attach,
     [COMMAND_DETACH] = frontcmd_detach,
-    [COMMAND_SETTING] = frontcmd_setting,
+    [COMMAND_SETTING] = do_setting,
 };
 
 static void run_respelled(struct core *c, const struct command *command)

@@ -27,6 +27,7 @@ static const struct {
     [ABILITY_LARGE_FOLDERS] = {"large-folders", PACKAGE_TRACKER},
     [ABILITY_VERSIONS] = {"versions", PACKAGE_TRACKER},
     [ABILITY_COPIES] = {"copies", PACKAGE_TRACKER},
+    [ABILITY_LINKS] = {"links", PACKAGE_CLIENT},
 };
 
 uint64_t package_abilities(enum package_program program)

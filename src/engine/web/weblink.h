@@ -1,63 +1,90 @@
 /* SPDX-License-Identifier: MIT */
-/* weblink: the links for browsers, and what each lets a guest have. Lives on
- * thread p2p-dl, as `web` of struct core.
- *
- * A link is https://HOST:PORT/TOKEN/, followed by the name if it is to a file.
- * Only the SHA-256 of the token is kept.
+/* weblink: the links for browsers of who is logged in, and what each lets a
+ * guest have. Only the SHA-256 of a link's token is kept. Lives on p2p-dl.
  */
 #ifndef P2P_ENGINE_WEBLINK_H
 #define P2P_ENGINE_WEBLINK_H
 
+#include <jansson.h>
 #include <stdbool.h>
-#include <stddef.h>
 #include <stdint.h>
+#include <sys/queue.h>
+
+#include "crypto/sha256.h"
+#include "engine/web/weblisten.h"
 
 struct catalog_file;
 struct core;
-struct weblink;
+struct group;
 
 enum {
-    WEBLINK_TOKEN_SIZE = 33, /* 32 hex digits and a NUL */
-    WEBLINK_ID_SIZE = 9,     /* 8 hex digits and a NUL; no secret */
+    WEBLINK_RANDOM = 16, /* bytes of a token */
+    WEBLINK_TOKEN_SIZE = 2 * WEBLINK_RANDOM + 1,
+    WEBLINK_ID_SIZE = 9, /* 8 hex digits and a NUL */
+    WEBLINK_MAX = 1000,
+    WEBLINK_GUESTS = 32, /* addresses that a link remembers */
 };
 
-/* What a link covers now. Borrowed, until the callback returns. */
-struct weblink_scope {
-    struct core *core;
-    const struct weblink *link;
-    const char *id;
-    const char *group; /* its name here */
-    const char *maker;
-    /* In the one item: a file, a folder, or "" for all of it. NULL: the link is
-     * to the group, and has any number of items. */
-    const char *path;
-    int64_t until; /* seconds since 1970 */
+struct weblink {
+    TAILQ_ENTRY(weblink) entry;
+    uint32_t id; /* no secret */
+    uint8_t hash[SHA256_SIZE];
+    char *group_id;
+    char *name;     /* of its item; NULL: it is the group's link */
+    char *path;     /* inside that item, or NULL */
+    json_t *items;  /* that it covers, by "BY/NAME" */
+    json_t *guests; /* [address, bytes, time] each, the latest first */
+    int64_t made, until, sent;
     bool is_local;
+    bool is_for_player; /* neither stored nor listed */
+    bool is_changed;    /* since it was stored */
 };
 
-/* `scope` is NULL for a token that is wrong or has ended, whose maker may not
- * share any more, or whose one item is not listed any more or is stopped. */
-typedef void (*weblink_cb)(void *arg, const struct weblink_scope *scope);
+struct weblinks {
+    struct core *core;
+    TAILQ_HEAD(, weblink) list;
+    unsigned count;
+    char *user_id; /* whose they are, or NULL */
+    struct weblisten *listen;
+    LIST_HEAD(, weblinkcmd) commands; /* that wait for a listener */
+    struct timer *tick, *refresh;
+    int64_t refreshed_ms;
+};
 
-/* To be asked for each request. `cb` runs exactly once, perhaps inside this
- * call; it waits for no tracker. A local link counts only on the local listener
- * (`is_local`), and no other does there. */
-void weblink_resolve(struct core *c, const char *token, bool is_local,
-                     weblink_cb cb, void *arg);
+/* Make c->web; `on_listener` is that of weblisten_new(). */
+void weblinks_open(struct core *c, const struct weblisten_settings *settings,
+                   void (*on_listener)(struct core *c));
+void weblinks_close(struct core *c);
 
-/* The newest version of each item that is still listed and not stopped; NULL
- * after the last. `cursor` begins at 0. `label` (NULL allowed) gets its name in
- * URLs, pages and ZIP, which no other item of the link has. */
-const struct catalog_file *weblink_next(const struct weblink_scope *scope,
-                                        size_t *cursor, const char **label);
+/* At the start, and when somebody else or nobody is logged in. */
+void weblinks_load(struct core *c);
 
-/* The one with this label, or NULL. */
-const struct catalog_file *weblink_find(const struct weblink_scope *scope,
-                                        const char *label);
+/* The engine stops: store the counts, and close the listeners. */
+void weblinks_stop(struct core *c);
 
-/* `bytes` more have left for the guest at `address` (without a port). Nothing
- * happens when the link has ended. */
-void weblink_count(struct core *c, const char *id, const char *address,
-                   uint64_t bytes);
+/* End the links whose time is over, cut what ended ones were sending, and keep
+ * the listeners that the others need. */
+void weblinks_settle(struct core *c);
+
+/* I am out of some group: its links stay ended even if I come back. */
+void weblinks_group_lost(struct core *c);
+
+/* Takes `l`, which lacks only id and hash, and stores it. */
+void weblinks_add(struct weblinks *w, struct weblink *l,
+                  char token[WEBLINK_TOKEN_SIZE]);
+void weblinks_end(struct weblinks *w, struct weblink *l); /* then settle */
+
+struct weblink *weblink_new(void);
+void weblink_free(struct weblink *l); /* one that was not added; or NULL */
+void weblink_cover(struct weblink *l, const char *by, const char *name);
+const char *weblink_id(const struct weblink *l, char out[WEBLINK_ID_SIZE]);
+
+/* Why I may not have such a link in `g` (NULL: I am not in it), as a sentence;
+ * NULL when I may. */
+const char *weblink_refusal(const struct group *g, bool is_local);
+
+/* Why this item may not leave by the link now, or NULL. */
+const char *weblink_withholds(struct core *c, const struct weblink *l,
+                              const struct catalog_file *f);
 
 #endif /* P2P_ENGINE_WEBLINK_H */

@@ -121,6 +121,29 @@ static int check_listen(const char *text, struct err *e)
     return 0;
 }
 
+/* Both become part of a line for the shell. */
+static int check_link(enum setting_id id, const char *text, struct err *e)
+{
+    static const char scheme[] = "https://";
+    bool is_plain = strpbrk(text, " \"'`$!\\?#<>") == NULL;
+    struct contact c;
+
+    if (id == SETTING_LINK_URL) {
+        is_plain = is_plain && strncmp(text, scheme, strlen(scheme)) == 0 &&
+                   strchr("/", text[strlen(scheme)]) == NULL;
+    } else {
+        is_plain = is_plain &&
+                   contact_parse_listen_or(text, 1, &c, NULL) == 0 &&
+                   c.host[0] != '\0' && c.port != 0;
+    }
+    return is_plain
+               ? 0
+               : err_set(e, P2P_EUSAGE, _("%s must be like %s"),
+                         setting_at(id)->key,
+                         id == SETTING_LINK_URL ? "https://files.example.org"
+                                                : "files.example.org:8443");
+}
+
 /* The words of a list, one at a time, as the file has them. */
 static char *next_word(const char **rest)
 {
@@ -178,8 +201,11 @@ static int check_typed(enum setting_id id, const char *text, struct err *e)
     if (id == SETTING_LIMIT_DOWN || id == SETTING_LIMIT_UP) {
         return speed_parse(text, &(struct speed){0}, e);
     }
-    if (id == SETTING_LISTEN) {
+    if (id == SETTING_LISTEN || id == SETTING_LINK_LISTEN) {
         return check_listen(text, e);
+    }
+    if (id == SETTING_LINK_ADDRESS || id == SETTING_LINK_URL) {
+        return check_link(id, text, e);
     }
     return a->type == SETTING_LIST ? check_list(text, e) : 0;
 }

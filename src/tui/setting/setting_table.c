@@ -228,6 +228,26 @@ static const struct setting table[SETTING_COUNT] = {
         "lan.discovery", NULL, "on", N_("Find neighbours"), N_("without a tracker"),
         N_("While a tracker is away, members in your network still see and download your files."),
         NULL, SECTION_NETWORK, SETTING_BOOL, 0, 0, false},
+    [SETTING_LINK_LISTEN] = {
+        "link.listen", NULL, "", N_("Links listen on"), N_("[address:]port"),
+        N_("The port that browsers connect to. Empty is a port that is chosen once, and kept."),
+        NULL, SECTION_NETWORK, SETTING_TEXT, 0, 0, true},
+    [SETTING_LINK_ADDRESS] = {
+        "link.address", NULL, "", N_("Address in links"), N_("host[:port]"),
+        N_("The public name of this computer. Empty is the address that the router has now."),
+        NULL, SECTION_NETWORK, SETTING_TEXT, 0, 0, true},
+    [SETTING_LINK_CERTIFICATE] = {
+        "link.certificate", NULL, "", N_("Certificate for links"), "",
+        N_("A PEM file with the chain for that name. Without one, browsers warn once."),
+        NULL, SECTION_NETWORK, SETTING_PATH, 0, 0, true},
+    [SETTING_LINK_KEY] = {
+        "link.key", NULL, "", N_("Its private key"), "",
+        N_("A PEM file. Empty means that the key is in the file of the certificate."),
+        NULL, SECTION_NETWORK, SETTING_PATH, 0, 0, true},
+    [SETTING_LINK_URL] = {
+        "link.url", NULL, "", N_("URL of a proxy"), "",
+        N_("The https:// address of your reverse proxy, to which links then speak plain HTTP."),
+        NULL, SECTION_NETWORK, SETTING_TEXT, 0, 0, true},
 
     /* ---- Trackers ---- */
     [SETTING_TRACKER] = {

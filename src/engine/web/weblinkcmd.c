@@ -1,0 +1,538 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/web/weblinkcmd.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/core.h"
+#include "engine/core/inflight.h"
+#include "engine/core/saves.h"
+#include "engine/group/group.h"
+#include "engine/index/index.h"
+#include "engine/order/inquiry.h"
+#include "engine/store/choice.h"
+#include "engine/tracker/catalog.h"
+#include "engine/transfer/filelist.h"
+#include "engine/transfer/transfer_pool.h"
+#include "engine/web/weblink.h"
+#include "util/clock.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "util/units.h"
+#include "wire/manifest.h"
+
+enum {
+    USUAL_S = 7 * 24 * 3600,
+    PLAYER_S = 24 * 3600,
+    LONGEST_S = 3650 * 24 * 3600,
+};
+
+struct weblinkcmd {
+    LIST_ENTRY(weblinkcmd) entry; /* while it waits for the router */
+    struct core *core;
+    struct command *command;
+    struct weblink *link;
+    bool is_file;
+    bool is_answered; /* it was canceled, and ends at its next step */
+};
+
+/* Takes `more`. */
+static void append(char **text, const char *gap, char *more)
+{
+    char *before = *text;
+
+    *text = before != NULL ? mem_printf("%s%s%s", before, gap, more)
+                           : mem_strdup(more);
+    free(before);
+    free(more);
+}
+
+/* The item, with the path in it; NULL for a group's link. */
+static char *name_of(const struct weblink *l)
+{
+    return l->path != NULL ? mem_join(l->name, l->path) : mem_strdup(l->name);
+}
+
+static const char *title_of(const struct weblinkcmd *m)
+{
+    return m->link->path != NULL   ? listing_name_in(m->link->path)
+           : m->link->name != NULL ? m->link->name
+                                   : m->command->group;
+}
+
+/* ---- The answer --------------------------------------------------------- */
+
+static char *url_of(const struct weblinkcmd *m, const char *base,
+                    const char *token)
+{
+    char *url = mem_printf("%s/%s/", base, token);
+
+    for (const char *c = title_of(m); m->is_file && *c != '\0'; c++) {
+        append(&url, "",
+               mem_printf(strchr("abcdefghijklmnopqrstuvwxyz0123456789-_."
+                                 "ABCDEFGHIJKLMNOPQRSTUVWXYZ",
+                                 *c) != NULL
+                              ? "%c"
+                              : "%%%02X",
+                          (unsigned char)*c));
+    }
+    return url;
+}
+
+/* Takes `value`; NULL adds nothing. */
+static void add(struct rows *rows, const char *key, const char *label,
+                char *value)
+{
+    if (value != NULL) {
+        core_add_field(rows, key, label, value);
+    }
+    mem_free_secret(value);
+}
+
+static char *message_of(const struct weblinkcmd *m, const char *url,
+                        const struct weblisten_place *p)
+{
+    char *text = mem_printf(_("Here is %s:"), title_of(m));
+    char lasts[UNITS_TEXT];
+
+    append(&text, "\n", mem_strdup(url));
+    append(&text, "\n",
+           mem_printf(_("The link works for %s, while my computer is on."),
+                      units_duration(m->link->until - m->link->made, lasts)));
+    if (strcmp(p->reach, "home") == 0) {
+        append(&text, " ", mem_strdup(_("It works only in my home network.")));
+    }
+    if (p->pin != NULL) {
+        append(&text, " ",
+               mem_strdup(_("Your browser will warn once, because my computer "
+                            "made its own certificate: choose Advanced or Show "
+                            "Details, and continue.")));
+    }
+    return text;
+}
+
+static char *note_of(const struct weblinkcmd *m,
+                     const struct weblisten_place *p)
+{
+    if (m->link->is_local || strcmp(p->reach, "everywhere") == 0) {
+        return NULL;
+    }
+    if (strcmp(p->reach, "computer") == 0) {
+        return mem_strdup(_("This link works only on this computer, which "
+                            "listens in no network."));
+    }
+    return mem_printf(_("This link works at home only: this computer cannot be "
+                        "called from the internet. Forward TCP port %u in your "
+                        "router and set link.address, or ask a member who can "
+                        "be called for a link."),
+                      p->port);
+}
+
+static void answer(const struct weblinkcmd *m, const char *token)
+{
+    const struct weblink *l = m->link;
+    char id[WEBLINK_ID_SIZE], *url, *curl = mem_strdup("curl -fOJ");
+    struct weblisten_place p;
+    struct rows rows;
+
+    weblisten_place(m->core->web->listen, l->is_local, &p);
+    url = url_of(m, p.base, token);
+    if (p.pin != NULL) { /* -k drops the check of the issuer, not of the pin */
+        append(&curl, " ", mem_printf("-k --pinnedpubkey %s", p.pin));
+    }
+    append(&curl, " ", mem_printf("\"%s%s\"", url, m->is_file ? "" : "?zip"));
+    rows_init(&rows, ROWS_FIELDS);
+    core_add_field(&rows, "url", _("Link"), url);
+    core_add_field(&rows, "id", _("Id"), weblink_id(l, id));
+    core_add_number(&rows, "until", _("Until"), (uint64_t)l->until);
+    add(&rows, "curl", "curl", curl);
+    core_add_field(&rows, "group", _("Group"), m->command->group);
+    add(&rows, "name", _("Name"), name_of(l));
+    add(&rows, "message", _("Message"), message_of(m, url, &p));
+    core_add_field(&rows, "reach", _("Reach"), p.reach);
+    core_add_field(&rows, "certificate", _("Certificate"), p.certificate);
+    add(&rows, "note", _("Limit"), note_of(m, &p));
+    if (p.base_at_home != NULL) {
+        add(&rows, "home_url", _("At home"), url_of(m, p.base_at_home, token));
+    }
+    core_reply_rows(m->core, m->command->request, &rows);
+    weblisten_place_close(&p);
+    mem_free_secret(url);
+}
+
+/* ---- Making one --------------------------------------------------------- */
+
+static void finish(struct weblinkcmd *m, int code, const char *text)
+{
+    if (!m->is_answered) {
+        core_reply(m->core, m->command->request, code, text);
+    }
+    weblinks_settle(m->core);
+    weblink_free(m->link);
+    command_free(m->command);
+    free(m);
+}
+
+static void cancel(void *arg)
+{
+    struct weblinkcmd *m = arg;
+
+    m->is_answered = true;
+    core_reply(m->core, m->command->request, P2P_ECANCELED, _("canceled"));
+}
+
+/* Asked after each wait. False: it has ended. */
+static bool goes_on(struct weblinkcmd *m, int code, const char *text)
+{
+    struct core *c = m->core;
+    const char *refusal;
+
+    if (code != 0) {
+        finish(m, code, text);
+    } else if (m->is_answered || c->is_stopping) {
+        finish(m, P2P_ECANCELED, _("p2ptui is stopping"));
+    } else if ((refusal = weblink_refusal(group_find(c, m->command->group),
+                                          m->link->is_local)) != NULL) {
+        finish(m, P2P_EACCES, refusal);
+    } else {
+        return true;
+    }
+    return false;
+}
+
+static bool is_first(const struct weblinks *w, bool is_local)
+{
+    const struct weblink *l = TAILQ_FIRST(&w->list);
+
+    while (l != NULL && l->is_local != is_local) {
+        l = TAILQ_NEXT(l, entry);
+    }
+    return l == NULL;
+}
+
+static void make(struct weblinkcmd *m)
+{
+    struct weblinks *w = m->core->web;
+    struct weblink *l = m->link;
+    char token[WEBLINK_TOKEN_SIZE];
+    struct err e = {0};
+    int rv = w->count < WEBLINK_MAX
+                 ? weblisten_open(w->listen, l->is_local,
+                                  is_first(w, l->is_local), &e)
+                 : err_set(&e, P2P_ETOOBIG,
+                           _("at most %d links exist at once; 'unlink' ends "
+                             "some"),
+                           WEBLINK_MAX);
+
+    if (rv == 0 && !l->is_local && weblisten_is_asking(w->listen)) {
+        LIST_INSERT_HEAD(&w->commands, m, entry);
+        return;
+    }
+    if (rv == 0) {
+        l->made = clock_wall();
+        l->until = l->made + (m->command->seconds > 0 ? m->command->seconds
+                              : l->is_for_player      ? PLAYER_S
+                                                      : USUAL_S);
+        weblinks_add(w, l, token);
+        answer(m, token);
+        mem_wipe(token, sizeof token);
+        m->link = NULL;
+        m->is_answered = true;
+    }
+    finish(m, rv, e.text);
+}
+
+void weblinkcmd_resume(struct core *c)
+{
+    struct weblinkcmd *m;
+
+    while ((m = LIST_FIRST(&c->web->commands)) != NULL &&
+           (c->is_stopping || !weblisten_is_asking(c->web->listen))) {
+        LIST_REMOVE(m, entry);
+        if (goes_on(m, 0, NULL)) {
+            make(m);
+        }
+    }
+}
+
+static void on_manifest(void *arg, int code, const char *text,
+                        struct manifest *manifest)
+{
+    struct weblinkcmd *m = arg;
+    const char *typed = m->command->text;
+    struct err e = {0};
+    size_t first;
+
+    if (code == 0) {
+        code =
+            choice_resolve(manifest, typed, strlen(typed), &m->link->path, &e);
+        text = e.text;
+    }
+    if (code == 0) {
+        choice_find(manifest, m->link->path, strlen(m->link->path), &first);
+        m->is_file = strcmp(manifest->files[first].path, m->link->path) == 0;
+    }
+    manifest_free(manifest);
+    if (goes_on(m, code, text)) {
+        make(m);
+    }
+}
+
+/* FILE is an item, or an item and a path in it. */
+static const struct catalog_file *choose(const struct catalog *k,
+                                         struct command *command, struct err *e)
+{
+    const char *typed = command->name, *slash = strchr(typed, '/');
+    const struct catalog_file *f = catalog_choose(k, typed, e);
+
+    /* The item itself may be USER/NAME. */
+    for (int i = 0; i < 2 && f == NULL && e->code == P2P_ENOENT &&
+                    slash != NULL && command->text == NULL;
+         i++, slash = strchr(slash + 1, '/')) {
+        char *item = mem_strndup(typed, (size_t)(slash - typed));
+        struct err other = {0};
+
+        f = catalog_choose(k, item, &other);
+        if (f != NULL) {
+            command->text = mem_strdup(slash + 1);
+        } else if (other.code != P2P_ENOENT) {
+            *e = other;
+        }
+        free(item);
+    }
+    return f;
+}
+
+static void cover_item(struct weblinkcmd *m, const struct catalog_file *f)
+{
+    struct core *c = m->core;
+    const struct listing listing = catalog_listing(f);
+    const struct index_row *row = index_listed(c->index, &listing);
+    const char *inside = m->command->text, *why;
+    struct manifest *manifest;
+
+    m->link->name = mem_strdup(f->name);
+    weblink_cover(m->link, f->by, f->name);
+    if ((why = weblink_withholds(c, m->link, f)) != NULL) {
+        finish(m, P2P_EINVAL, why);
+    } else if (inside == NULL || inside[0] == '\0') {
+        m->is_file = !f->is_directory;
+        make(m);
+    } else if (!f->is_directory) {
+        finish(m, P2P_ENOENT, _("it is a file, and has nothing inside"));
+    } else if (row != NULL && row->state != INDEX_ORDERED &&
+               (manifest = transfer_read_manifest(c, row)) != NULL) {
+        on_manifest(m, 0, NULL, manifest);
+    } else {
+        inquiry_start(c, &listing, on_manifest, m);
+    }
+}
+
+static void cover_group(struct weblinkcmd *m)
+{
+    const struct index_row *row;
+    size_t cursor = 0;
+
+    while ((row = index_next(m->core->index, m->command->group, &cursor))) {
+        if (row->state == INDEX_COMPLETE && !row->is_partial &&
+            !row->is_withdrawn && row->run != INDEX_STOPPED) {
+            weblink_cover(m->link, row->by, row->name);
+        }
+    }
+    if (json_object_size(m->link->items) > 0) {
+        make(m);
+    } else {
+        finish(m, P2P_ENOENT,
+               _("a group's link covers what this computer holds and shares, "
+                 "which is nothing; download something first, or name a file"));
+    }
+}
+
+static void on_listed(void *arg, int code, const char *text,
+                      const struct catalog *k)
+{
+    struct weblinkcmd *m = arg;
+    const struct catalog_file *f;
+    struct err e = {0};
+
+    if (!goes_on(m, code, text)) {
+        return;
+    }
+    m->link->group_id =
+        mem_strdup(group_id(group_find(m->core, m->command->group)));
+    if (m->command->name == NULL) {
+        cover_group(m);
+    } else if ((f = choose(k, m->command, &e)) != NULL) {
+        cover_item(m, f);
+    } else {
+        finish(m, e.code, e.text);
+    }
+}
+
+/* True when it has answered. */
+static bool refuse(struct core *c, const struct command *command)
+{
+    if (c->web->user_id == NULL) {
+        core_reply(c, command->request, P2P_ENOTLOGIN, NULL);
+    } else if (command->group == NULL && command->kind != COMMAND_LINKS) {
+        core_reply(c, command->request, P2P_EUSAGE, _("name a group"));
+    } else if (command->seconds < 0 || command->seconds > LONGEST_S) {
+        core_reply(c, command->request, P2P_EINVAL,
+                   _("a link lasts ten years at most"));
+    } else if (command->kind != COMMAND_LINK && command->group != NULL &&
+               group_find(c, command->group) == NULL) {
+        core_reply(c, command->request, P2P_ENOENT,
+                   _("you are not in such a group"));
+    } else {
+        return false;
+    }
+    return true;
+}
+
+void weblinkcmd_make(struct core *c, const struct command *command)
+{
+    const char *name = command->name;
+    struct weblinkcmd *m;
+
+    if (refuse(c, command) ||
+        core_refuse_without_tracker(c, command->request)) {
+        return;
+    }
+    m = mem_calloc(1, sizeof *m);
+    m->core = c;
+    m->command = command_copy(command);
+    m->link = weblink_new();
+    m->link->is_for_player = (command->number & COMMAND_PLAY) != 0;
+    m->link->is_local = (command->number & (COMMAND_LOCAL | COMMAND_PLAY)) != 0;
+    if (!m->link->is_for_player) {
+        saves_require(c, command->request);
+    }
+    inflight_own(c->inflight, command->request, cancel, m);
+    filelist_ask_known(c->files, command->group,
+                       name != NULL && strchr(name, '/') == NULL ? name : NULL,
+                       on_listed, m);
+}
+
+/* ---- Those that exist --------------------------------------------------- */
+
+static const char *why_not(struct core *c, const struct weblink *l,
+                           const struct group *g)
+{
+    const struct catalog *k = filelist_loaded(c->files, group_name(g));
+    const char *why = weblink_refusal(g, l->is_local);
+
+    why = why != NULL ? why : weblisten_trouble(c->web->listen, l->is_local);
+    if (why != NULL || l->name == NULL || k == NULL) {
+        return why;
+    }
+    why = _("it is not in the group's list any more");
+    for (const struct catalog_file *f = catalog_named(k, l->name);
+         f != NULL && why != NULL; f = catalog_next_named(f)) {
+        /* An unchecked signature is no reason: a request checks it. */
+        why = f->check < CATALOG_SIGNED ? NULL : weblink_withholds(c, l, f);
+    }
+    return why;
+}
+
+static void fill_row(struct core *c, const struct weblink *l,
+                     const struct group *g, struct row_link *row)
+{
+    char id[WEBLINK_ID_SIZE];
+    json_t *guest;
+    size_t i;
+
+    *row = (struct row_link){.id = mem_strdup(weblink_id(l, id)),
+                             .group = mem_strdup(group_name(g)),
+                             .name = name_of(l),
+                             .reason = mem_strdup(why_not(c, l, g)),
+                             .sent = (uint64_t)l->sent,
+                             .made = l->made,
+                             .until = l->until,
+                             .is_local = l->is_local};
+    json_array_foreach(l->guests, i, guest)
+    {
+        const char *address;
+        json_int_t bytes, when;
+
+        if (json_unpack(guest, "[s,I,I]", &address, &bytes, &when) == 0) {
+            append(&row->guests, "\n",
+                   mem_printf("%s\t%" PRId64 "\t%" PRId64, address,
+                              (int64_t)bytes, (int64_t)when));
+            row->fetched = i == 0 ? when : row->fetched;
+        }
+    }
+}
+
+/* Its group, if the command is about that. */
+static const struct group *meant(struct core *c, const struct weblink *l,
+                                 const struct command *command)
+{
+    const struct group *g = group_find_id(c, l->group_id);
+
+    return command->group == NULL || g == group_find(c, command->group) ? g
+                                                                        : NULL;
+}
+
+void weblinkcmd_list(struct core *c, const struct command *command)
+{
+    const struct weblink *l;
+    const struct group *g;
+    struct rows rows;
+
+    if (refuse(c, command)) {
+        return;
+    }
+    weblinks_settle(c);
+    rows_init(&rows, ROWS_LINKS);
+    TAILQ_FOREACH(l, &c->web->list, entry)
+    {
+        if (!l->is_for_player && (g = meant(c, l, command)) != NULL) {
+            fill_row(c, l, g, rows_add(&rows));
+        }
+    }
+    core_reply_rows(c, command->request, &rows);
+}
+
+void weblinkcmd_end(struct core *c, const struct command *command)
+{
+    char id[WEBLINK_ID_SIZE];
+    struct weblink *next;
+    uint64_t ended = 0;
+    struct rows rows;
+
+    if (refuse(c, command)) {
+        return;
+    }
+    saves_require(c, command->request);
+    for (struct weblink *l = TAILQ_FIRST(&c->web->list); l != NULL; l = next) {
+        next = TAILQ_NEXT(l, entry);
+        if (meant(c, l, command) != NULL &&
+            (command->text == NULL ||
+             text_equal(command->text, weblink_id(l, id)))) {
+            ended += !l->is_for_player;
+            weblinks_end(c->web, l);
+        }
+    }
+    weblinks_settle(c);
+    if (ended == 0 && command->text != NULL) {
+        core_reply(c, command->request, P2P_ENOENT,
+                   _("this group has no such link; 'links' lists them"));
+        return;
+    }
+    rows_init(&rows, ROWS_FIELDS);
+    core_add_number(&rows, "ended", _("Links ended"), ended);
+    core_reply_rows(c, command->request, &rows);
+}
+
+void weblinkcmd_setting(struct core *c, const struct command *command)
+{
+    if (weblisten_set(c->web->listen, command->name,
+                      command->path != NULL ? command->path : command->text)) {
+        weblinks_settle(c);
+    }
+}
