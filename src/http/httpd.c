@@ -84,6 +84,14 @@ static void note_progress(struct httpd_exchange *x, int64_t patience_ms)
     timer_start(x->timer, patience_ms);
 }
 
+/* Who asks for more while an answer is stuck is no paused player. */
+static int64_t stall_ms(const struct httpd_exchange *x)
+{
+    return x->phase == SENDING && buf_length(&x->in) > 0
+               ? HTTPD_REQUEST_MS
+               : x->server->setup.stall_ms;
+}
+
 static void leave_handler(struct httpd_exchange *x, enum phase next)
 {
     x->server->answering--;
@@ -139,7 +147,7 @@ static void dispatch(struct httpd_exchange *x, const struct httpreq *r)
     *x->request = *r;
     h->answering++;
     conn_pause(x->conn);
-    note_progress(x, h->setup.stall_ms);
+    note_progress(x, stall_ms(x));
     if (x->lacks_tls) {
         x->request->keep_alive = false;
         httpd_answer(x, 400, "text/plain", "", hint, sizeof hint - 1);
@@ -212,7 +220,7 @@ static void on_drained(void *arg)
     if (x->phase == SENDING && conn_queued(x->conn) == 0) {
         after_answer(x);
     } else if (x->phase == SENDING || x->phase == ANSWERING) {
-        note_progress(x, x->server->setup.stall_ms);
+        note_progress(x, stall_ms(x));
         if (x->watch != NULL && x->watch->on_room != NULL &&
             httpd_has_room(x)) {
             x->watch->on_room(x->arg);
@@ -311,7 +319,10 @@ bool httpd_begin(struct httpd_exchange *x, int status, const char *type,
         httpreq_head(&out, x->request, status, type, length, fields) == 0;
     x->keep_alive = x->request->keep_alive;
     x->owed = x->has_head && has_body ? length : 0;
-    conn_set_unsent(x->conn, is_busy(x->server) ? LEAN_UNSENT : 0);
+    /* The kernel takes megabytes, which only pays for a few long answers. */
+    conn_set_unsent(x->conn, is_busy(x->server) || x->owed < CONN_LOW_WATER
+                                 ? LEAN_UNSENT
+                                 : 0);
     conn_write(x->conn, buf_head(&out), buf_length(&out));
     buf_close(&out);
     return x->owed > 0;
@@ -347,9 +358,9 @@ void httpd_end(struct httpd_exchange *x)
     if (!is_whole) {
         conn_cut(x->conn);
     }
-    if (conn_queued(x->conn) == 0 || !is_whole) {
-        timer_start(x->timer, 0); /* no on_drained will come */
-    }
+    /* With an empty queue no on_drained will come. */
+    timer_start(x->timer,
+                conn_queued(x->conn) == 0 || !is_whole ? 0 : stall_ms(x));
 }
 
 void httpd_answer(struct httpd_exchange *x, int status, const char *type,
