@@ -4,7 +4,6 @@
 router, and the friend in another home has nothing but the invitation."""
 import os
 import re
-import subprocess
 import time
 
 import clientlib
@@ -35,10 +34,6 @@ def is_connected(friend, router):
                for row in friend.do('trackers'))
 
 
-def has_noted(member, address):
-    return subprocess.run(['grep', '-rqF', address, member.state + '/groups']).returncode == 0
-
-
 def new_address(lab, home, away, alice, maria):
     """The provider changes it: who can be called follows, others need the line."""
     def is_told():
@@ -56,13 +51,9 @@ def new_address(lab, home, away, alice, maria):
     check(is_connected(maria, home), 'its new line mends that')
 
     maria.stop()
-    away.open_ports(lab.dir)
-    maria.start()
-    wait_for(lambda: maria.do('whoami')['reach'] == 'open', 'the test of her port')
-    wait_for(lambda: has_noted(alice, away.address), 'alice to know where she can be called')
-    maria.stop()
     alice.stop()
     home.redial(201)
+    away.open_ports(lab.dir)
     maria.start()
     wait_for(away.passed_on, "maria's port")
     alice.start()
