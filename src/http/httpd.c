@@ -299,7 +299,12 @@ void httpd_watch(struct httpd_exchange *x, const struct httpd_watch *w,
 
 const char *httpd_address(const struct httpd_exchange *x)
 {
-    return x->address;
+    struct sockaddr_storage parsed;
+
+    return x->server->setup.is_behind_proxy &&
+                   address_from_host(x->request->real_ip, 0, &parsed)
+               ? x->request->real_ip
+               : x->address;
 }
 
 static bool is_busy(const struct httpd *h)

@@ -37,6 +37,7 @@ struct httpd_setup {
     unsigned connections; /* at once; 0: HTTPD_CONNECTIONS, or a quarter of the
                              process's descriptors if that is less */
     int64_t stall_ms;     /* an answer may stand still; 0: HTTPD_STALL_MS */
+    bool is_behind_proxy; /* believe X-Real-IP */
     /* `r` lives as long as `x`. Clear r->keep_alive to close afterwards. */
     void (*on_request)(void *arg, struct httpd_exchange *x, struct httpreq *r);
     void *arg;
@@ -61,7 +62,7 @@ struct httpd_watch {
 void httpd_watch(struct httpd_exchange *x, const struct httpd_watch *w,
                  void *arg);
 
-/* The caller's address, without port. */
+/* The caller's address, without port; valid as long as `x`. */
 const char *httpd_address(const struct httpd_exchange *x);
 
 /* Send the head; arguments as for httpreq_head(). True when `length` bytes are

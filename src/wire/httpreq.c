@@ -301,6 +301,8 @@ static int read_field(struct span line, struct fields *f, struct httpreq *r)
         keep(line, r->if_none_match);
     } else if (span_is(name, "accept-language")) {
         keep(line, r->accept_language);
+    } else if (span_is(name, "x-real-ip")) {
+        keep(line, r->real_ip);
     }
     return 0;
 }

@@ -32,6 +32,7 @@ struct httpreq {
     char if_match[HTTPREQ_VALUE_MAX];
     char if_none_match[HTTPREQ_VALUE_MAX];
     char accept_language[HTTPREQ_VALUE_MAX];
+    char real_ip[HTTPREQ_VALUE_MAX]; /* X-Real-IP: anybody may claim one */
 };
 
 /* Read one head from `data`. Returns the bytes used (> 0), 0 when more are

@@ -3,7 +3,8 @@
  * for tests/system/http_server.py. It prints its port and its key's pin.
  *
  * /N is N bytes that count modulo 251, /N?cut ends halfway, /N?never sends no
- * answer. /open is the number of these that have not ended.
+ * answer. /open is the number of these that have not ended, /address the
+ * caller's. Without TLS it is behind a proxy.
  */
 #include "config.h"
 
@@ -67,6 +68,11 @@ static void on_request(void *arg, struct httpd_exchange *x, struct httpreq *r)
         httpd_answer(x, 200, "text/plain", "", text, strlen(text));
         return;
     }
+    if (strcmp(r->path, "/address") == 0) {
+        httpd_answer(x, 200, "text/plain", "", httpd_address(x),
+                     strlen(httpd_address(x)));
+        return;
+    }
     d = mem_calloc(1, sizeof *d);
     d->exchange = x;
     open_count++;
@@ -121,6 +127,7 @@ int main(int argc, char **argv)
     setup.connections = (unsigned)strtoul(argv[1], NULL, 10);
     setup.stall_ms = strtol(argv[2], NULL, 10);
     pin = argc == 4 ? sign_own(&setup.tls) : mem_strdup("-");
+    setup.is_behind_proxy = setup.tls == NULL;
     if (httpd_new(&setup, &h, &e) == 0 &&
         loop_on_signal(setup.loop, SIGTERM, on_signal, setup.loop) == 0) {
         printf("%u %s\n", (unsigned)httpd_port(h), pin);

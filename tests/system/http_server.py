@@ -120,6 +120,9 @@ def answers(*tls: str) -> None:
               and b'Content-Length: 7\r\n' in parts[0], 'pipelined, and HEAD has no body')
         check(rest(web.send(request('/1', method='DELETE'))).startswith(b'HTTP/1.1 405'), '405')
         check(rest(web.send(request('/1', 'A: ' + 'b' * 9000))).startswith(b'HTTP/1.1 431'), '431')
+        for claim, address in ('::5', '127.0.0.1' if tls else '::5'), ('me', '127.0.0.1'):
+            s.sendall(request('/address', f'X-Real-IP: {claim}\r\n'))
+            check(body(s).decode() == address, 'X-Real-IP counts behind a proxy, if an address')
         check(is_cut(web.send(request('/900000?cut'))), 'half an answer never looks whole')
         waiting, reading = web.send(request('/1?never')), web.pause()
         web.wait_open(2)
@@ -202,7 +205,7 @@ def own_certificate(top: str) -> None:
                 web.tls.maximum_version = version
                 check(web.get('/5') == pattern(5), f'a chain with {kind[1]} and {version.name}')
     locked = make('locked', *curve, '-passout', 'pass:secret')
-    for files, faulty in ((cert, root[1]), 1), (locked, 1), ((key, key), 0), ((top + '/no', key), 0):
+    for files, faulty in ((cert, root[1]), 1), (locked, 1), ((key, key), 0), ((top, key), 0):
         done = subprocess.run([TOOL, '1', '0', *files], capture_output=True, text=True,
                               timeout=DEADLINE)
         check(done.returncode == 1 and done.stdout.startswith(files[faulty]), done.stdout.strip())
