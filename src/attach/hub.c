@@ -130,16 +130,20 @@ static void tell_all(struct hub *h, struct event *e)
     }
 }
 
-/* Who asked has left, and trusts that it goes on. */
+/* Who asked has left, and trusts that it goes on. A refusal with the level of
+ * a warning says that it does, later. */
 static void tell_failure(struct hub *h, const struct event *reply)
 {
     struct event *e = event_new(EVENT_NOTICE);
+    const char *why =
+        reply->text != NULL ? reply->text : _(err_text(reply->code));
+    bool is_kept = reply->level == NOTICE_WARNING;
 
-    e->level = NOTICE_ERROR;
+    e->level = is_kept ? NOTICE_WARNING : NOTICE_ERROR;
     e->time = clock_wall();
-    e->text = mem_printf(_("The background p2ptui has failed: %s"),
-                         reply->text != NULL ? reply->text
-                                             : _(err_text(reply->code)));
+    e->text = is_kept
+                  ? mem_strdup(why)
+                  : mem_printf(_("The background p2ptui has failed: %s"), why);
     tell_all(h, e);
 }
 

@@ -5,11 +5,19 @@ are told so, and a download waits for the founder."""
 import re
 
 import clientlib
-from awaylib import AWAY, homes, wait_offline
-from clientlib import check, wait_for
+from awaylib import AWAY, Member, homes, wait_offline
+from clientlib import check, connect, wait_for
 
 NEXT = ('; the download is kept, and begins when the tracker or a member who has the file '
         'can be reached')
+
+
+def interrupted(bob: Member) -> None:
+    with connect(bob.state) as line:
+        line.sendall(b'1 ATTACH path="%s"\0' % bob.home.encode() +
+                     b'2 DOWNLOAD_FILE group="lab" name="dave.bin"\0' b'3 QUIT number=1\0')
+    wait_for(lambda: NEXT in bob.log(), 'a notice, since who asked has left')
+    check('has failed' not in bob.log(), 'a kept download has not failed')
 
 
 def main() -> None:
@@ -29,6 +37,7 @@ def main() -> None:
             check(re.search(AWAY + NEXT + '$', said) and 'network' not in said, said)
             wait_for(lambda: re.search(AWAY + NEXT, str(taker.do('why lab ' + name))),
                      "'why' to say the same")
+        interrupted(friends[0])
         story.plug_cable()
         for taker, giver in wishes:
             wait_for(lambda: taker.has_copy(giver, giver.name + '.bin'), 'the kept download')

@@ -165,6 +165,10 @@ def as_hub(s: Scene) -> None:
         check(s.files_with('passed') == {'lab.bin', 'passed', 'far'}, 'nothing false has stayed')
         check(b':7101' in bob.said and b':7100' not in bob.said,
               'and passes an address on only if its signer talks from there')
+        check(bob.ask('item.get', hash=sha256('passed'), forward=True) is None and
+              eve.until('item.get') is not None and
+              eve.ask('item.get', hash=s.rows['lab.bin']['listing'].splitlines()[4]) is not None,
+              'she answers for a silent holder before any talk times out')
 
 
 def two_holders(s: Scene) -> None:

@@ -2,9 +2,28 @@
 # SPDX-License-Identifier: MIT
 """Four homes, and the founder's cable is pulled. Bob can be called; Carol and Dave are
 behind closed routers. The three go on, until the founder returns at another address."""
+import time
+
 import clientlib
 from awaylib import Homes, Member, homes, restart, wait_offline
 from clientlib import check, wait_for
+
+
+def first_list(carol: Member) -> None:
+    """A slow machine may run out of the 5 s that are left to the members."""
+    began = time.monotonic()
+    seeders = {row['name']: row['seeders'] for row in carol.do('list_files lab')}
+    check(seeders['bob.bin'] == 1 or time.monotonic() - began > 4.5,
+          'the first list waits for the members: %s' % seeders)
+
+
+def lists(carol: Member) -> None:
+    wait_for(lambda: {row['user'] for row in carol.do('members lab') if row['online']}
+             == {'bob', 'carol', 'dave'}, 'the holder behind the hub to count as online')
+    reply = carol.ask('list_my_groups')
+    check(reply['ok'] and 'old_list' in reply['warnings'] and
+          [(row['group'], row['away']) for row in reply['result']] == [('lab', True)],
+          'her own groups are known without the tracker')
 
 
 def go_on(bob: Member, carol: Member, dave: Member) -> None:
@@ -62,7 +81,9 @@ def main() -> None:
         check([one.calls.read('packets') for one in friends] == [0, 0, 0],
               'nobody calls a member while the tracker answers')
         story.pull_cable()
+        first_list(friends[1])
         wait_offline(*friends)
+        lists(friends[1])
         go_on(*friends)
         after_restarts(*friends)
         check(not any(one.trackers() for one in friends), 'all that without the tracker')

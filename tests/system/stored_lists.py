@@ -78,7 +78,7 @@ def changes_meanwhile(lab: Lab, alice: Client, bob: Client) -> None:
 
 
 def nobody_elses(lab: Lab, alice: Client, bob: Client) -> None:
-    wait_for(lambda: alice.ask('list_my_groups')['ok'], 'the tracker')
+    wait_for(lambda: alice.fresh('list_my_groups')['ok'], 'the tracker')
     carl = lab.member('carl', 'club', alice)
     carl.do('list_files club')
     check(stored_rows(carl) == 3, 'two files and a head are stored')

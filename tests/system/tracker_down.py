@@ -38,8 +38,8 @@ def back_again(lab, giver, taker):
     time.sleep(3)  # long enough for the clients to have backed off
     lab.tracker.start()
     began = time.monotonic()
-    wait_for(lambda: giver.ask('list_my_groups')['ok'] and
-             taker.ask('list_my_groups')['ok'], 'the clients to be back')
+    wait_for(lambda: giver.fresh('list_my_groups')['ok'] and
+             taker.fresh('list_my_groups')['ok'], 'the clients to be back')
     took = time.monotonic() - began
     check(took < 2, 'the clients were back after %.2f s' % took)
     wait_for(lambda: is_listed(giver, 2), 'the swarm to be known again')
@@ -57,7 +57,7 @@ def started_before(lab, giver):
     wait_for(lambda: early.ask('create_user early')['ok'],
              'the early client to find it')
     print('found after %.2f s' % (time.monotonic() - began))
-    wait_for(lambda: giver.ask('list_my_groups')['ok'], 'the owner to be back')
+    wait_for(lambda: giver.fresh('list_my_groups')['ok'], 'the owner to be back')
     early.do('join_group club')
     giver.do('accept_request club early')
     return early
@@ -82,7 +82,7 @@ def flapping(lab, giver, early, source):
     check(sha256(early.home + '/data.bin') == sha256(source),
           'and is right')
     for client in lab.clients:
-        wait_for(lambda: client.ask('list_my_groups')['ok'],
+        wait_for(lambda: client.fresh('list_my_groups')['ok'],
                  client.name + ' to be back')
         check(client.process.poll() is None, client.name + ' is alive')
 

@@ -2,10 +2,20 @@
 # SPDX-License-Identifier: MIT
 """The screen of the one member who can be called, while the founder's computer is off."""
 import os
+import subprocess
 
 from screenlib import Stage, clientlib, require_tmux
 from clientlib import HomeLab, check, make_file, wait_for
 import netlab
+
+
+def why(client: clientlib.Client) -> str:
+    """Asked beside the command that waits."""
+    return subprocess.run(
+        client.prefix + [os.path.join(clientlib.BUILD, 'p2ptui'), '--config', client.lab.config,
+                         '--state-dir', client.state, '-c', 'why lab film'],
+        env=dict(os.environ, HOME=client.home, LC_ALL='C.UTF-8'), check=False,
+        capture_output=True, text=True, timeout=clientlib.DEADLINE).stdout
 
 
 def main():
@@ -39,6 +49,7 @@ def main():
 
         carol.send('download_file lab film')
         dave.wait(r'Relay for two members\?')
+        wait_for(lambda: 'dave was asked' in why(carol), 'her to be told why she waits')
         print(dave.text())
         dave.keys('!')
         dave.wait('y +Yes')

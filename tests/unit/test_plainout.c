@@ -198,11 +198,14 @@ static void plainout_table_is_for_people(void **state)
     rows_init(&rows, ROWS_FIELDS);
     *(struct row_field *)rows_add(&rows) = (struct row_field){
         mem_strdup("size"), mem_strdup("Size"), mem_strdup("2048")};
+    *(struct row_field *)rows_add(&rows) = (struct row_field){
+        mem_strdup("relay_rate"), mem_strdup("Rate"), mem_strdup("1048576")};
     plainout_table(&b, &rows);
     buf_append(&b, "", 1);
     assert_string_equal((char *)buf_head(&b),
                         "No file of your groups has such a name.\n"
-                        "Size  2.0 KiB (2,048 bytes)\n");
+                        "Size  2.0 KiB (2,048 bytes)\n"
+                        "Rate  1.0 MiB/s\n");
     rows_close(&rows);
     buf_close(&b);
 }

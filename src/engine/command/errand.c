@@ -24,6 +24,8 @@
 #include "util/mem.h"
 #include "util/text.h"
 
+enum { GLANCE_MS = 1000 /* for a tracker that has just come back */ };
+
 /* ---- Life -------------------------------------------------------------- */
 
 static void find_route(struct errand *e)
@@ -263,6 +265,38 @@ void errand_open(struct errand *e, errand_step next)
 void errand_view(struct errand *e, errand_step next)
 {
     find_group(e, next, on_viewed);
+}
+
+static void on_glanced(void *arg, int code, const char *text, struct group *g)
+{
+    struct errand *e = arg;
+
+    timer_stop(e->timer);
+    on_viewed(e, code, text, g);
+}
+
+static void on_glance_tick(void *arg)
+{
+    struct errand *e = arg;
+    const struct session *s = e->core->session;
+    struct group *g = group_find(e->core, e->command->group);
+
+    if (g == NULL || s == NULL || session_is_in_at(s, e->pin) ||
+        session_absence(s, e->pin) == NULL) {
+        timer_start(e->timer, GLANCE_MS);
+    } else {
+        group_forget_waiter(e->core, e);
+        on_viewed(e, P2P_ENOTRACKER, NULL, g);
+    }
+}
+
+void errand_glance(struct errand *e, errand_step next)
+{
+    if (e != NULL && group_find(e->core, e->command->group) != NULL) {
+        e->timer = timer_new(e->core->loop, on_glance_tick, e);
+        timer_start(e->timer, GLANCE_MS);
+    }
+    find_group(e, next, on_glanced);
 }
 
 bool errand_may(struct errand *e, enum roster_role least)

@@ -71,6 +71,9 @@ void errand_end(struct errand *e, int code, const char *format, ...)
 void errand_open(struct errand *e, errand_step next);
 void errand_view(struct errand *e, errand_step next);
 
+/* The same, but a tracker that is known to be away gets only a moment. */
+void errand_glance(struct errand *e, errand_step next);
+
 /* From now on it is about the group of `history`. False: it has ended. */
 bool errand_adopt(struct errand *e);
 

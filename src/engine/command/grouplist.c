@@ -235,7 +235,7 @@ static void fill_members(const struct core *c, const struct group *g,
             chronicle_arrival(group_chronicle(g), card->id)->entry->time;
         row->online = result != NULL
                           ? json_is_true(json_object_get(presence, "online"))
-                          : lan_talks_with(c->lan, g, card->id);
+                          : lan_is_online(c->lan, g, card->id);
         row->seen = core_json_integer(presence, "seen");
         row->numbers = mem_strdup(group_note(g, "numbers", card->id));
         row->is_compared = group_note(g, "compared", card->id) != NULL;
@@ -276,7 +276,7 @@ static void tell_groups(struct errand *e)
                           "one with 'move_group', and invite the members who "
                           "do not follow."),
                         row->name);
-        } else if (row->is_away) {
+        } else if (row->is_away && e->result != NULL) {
             core_notice(e->core, NOTICE_WARNING, row->name, NULL,
                         _("%s cannot be changed now: %s"), row->name,
                         row->absence);
@@ -301,15 +301,40 @@ static void sync_groups(struct errand *e)
     group_sync_all(e->core, errand_go_on, e);
 }
 
+/* My groups are known here, though not their figures. */
+static void on_pinged(void *arg, int code, const char *text, json_t *result)
+{
+    struct errand *e = arg;
+
+    if (code == P2P_ENOTRACKER && e->command->kind == COMMAND_LIST_MY_GROUPS &&
+        e->core->known != NULL && map_count(e->core->groups) > 0) {
+        core_warn(e->core, e->command->request, "old_list", NULL, "%s",
+                  text != NULL ? text : _(err_text(code)));
+        e->next = tell_groups;
+        code = 0;
+    }
+    errand_answered(e, code, text, result);
+}
+
 /* A tracker that is away is waited for once, not at each step. */
 void grouplist_groups(struct core *c, const struct command *command)
 {
-    if (!core_refuse_without_tracker(c, command->request)) {
-        struct errand *e = errand_new(c, command);
+    struct errand *e;
+    const char *absence;
 
-        e->next = sync_groups;
+    if (core_refuse_without_tracker(c, command->request)) {
+        return;
+    }
+    e = errand_new(c, command);
+    e->next = sync_groups;
+    absence = session_absence(c->session, e->pin);
+    if (command->kind == COMMAND_LIST_MY_GROUPS && absence != NULL &&
+        session_logins(c->session) == 0 && lan_stands_in(c->lan)) {
+        on_pinged(e, P2P_ENOTRACKER, absence, NULL);
+        session_retry(c->session);
+    } else {
         session_probe(c->session);
-        survey_start(c, "server.ping", json_object(), "", errand_answered, e);
+        survey_start(c, "server.ping", json_object(), "", on_pinged, e);
     }
 }
 
@@ -418,7 +443,7 @@ static void ask_members(struct errand *e)
 
 void grouplist_members(struct core *c, const struct command *command)
 {
-    errand_view(errand_about_group(c, command), ask_members);
+    errand_glance(errand_about_group(c, command), ask_members);
 }
 
 /* ---- The screen -------------------------------------------------------- */

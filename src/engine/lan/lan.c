@@ -275,14 +275,13 @@ static void on_synced(void *arg, int code, const char *text, struct group *g)
     }
 }
 
-/* A session that outlasts the change would not end the hold by itself. */
 bool lan_stands_in(const struct lan *l)
 {
     return l != NULL && l->away > 0;
 }
 
-bool lan_talks_with(const struct lan *l, const struct group *g,
-                    const char *user_id)
+bool lan_is_online(const struct lan *l, const struct group *g,
+                   const char *user_id)
 {
     const struct membership *m = group_membership(g);
 
@@ -292,6 +291,7 @@ bool lan_talks_with(const struct lan *l, const struct group *g,
             k->neighbour != NULL ? membership_find(m, k->key) : NULL;
 
         if (u != NULL && (text_equal(user_id, u->id) ||
+                          neighbour_names(k->neighbour, user_id) ||
                           text_equal(user_id, membership_own_user_id(m)))) {
             return true;
         }
@@ -309,6 +309,7 @@ void lan_tell_relay(const struct lan *l)
     }
 }
 
+/* A session that outlasts the change would not end the hold by itself. */
 void lan_moved(struct lan *l)
 {
     struct group *g;
@@ -484,8 +485,11 @@ void lan_call(struct lan *l, uint64_t holder, const char *method,
 struct lan *lan_new(struct core *c, const char *host, uint16_t port,
                     bool uses_beacons)
 {
-    static const struct groupfiles_neighbours ops = {
-        .seek = seek, .has_any = has_any, .list = list};
+    static const struct groupfiles_neighbours ops = {.seek = seek,
+                                                     .knows_any =
+                                                         addressbook_has_any,
+                                                     .has_any = has_any,
+                                                     .list = list};
     struct lan *l = mem_calloc(1, sizeof *l);
 
     l->core = c;

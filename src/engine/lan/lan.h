@@ -49,9 +49,10 @@ void lan_watch_trackers(struct lan *l);
 /* Is the tracker of some group away? */
 bool lan_stands_in(const struct lan *l);
 
-/* Is a talk open with this member of `g`? With our own id: with any. */
-bool lan_talks_with(const struct lan *l, const struct group *g,
-                    const char *user_id);
+/* Is a talk open with this member of `g`, or with a hub that names him as a
+ * holder? With our own id: with any. */
+bool lan_is_online(const struct lan *l, const struct group *g,
+                   const char *user_id);
 
 /* We relay from now on: those whom we have refused may try again. */
 void lan_tell_relay(const struct lan *l);

@@ -23,6 +23,7 @@
 #include "engine/tracker/profile.h"
 #include "engine/transfer/transfer_row.h"
 #include "net/loop.h"
+#include "net/timeout.h"
 #include "util/clock.h"
 #include "util/contact.h"
 #include "util/err.h"
@@ -158,18 +159,33 @@ static bool is_checked(struct lan_line *of, const struct listing *l)
 
 struct lan_proxy {
     struct core *core;
-    uint64_t asker;
+    uint64_t asker; /* 0: he has his answer */
+    struct timer *patience;
 };
+
+static void answer_asker(struct lan_proxy *p, int code, json_t *result)
+{
+    const struct lan_line *k = lan_hub_find(p->core->lan, p->asker);
+
+    if (k != NULL && p->asker != 0) {
+        talk_reply(k->other.talk, code, json_incref(result));
+    }
+    p->asker = 0;
+}
+
+/* Before the asker's own limit, which would end his talk with us. */
+static void on_silent_holder(void *arg)
+{
+    answer_asker(arg, P2P_ETIMEDOUT, NULL);
+}
 
 static void on_proxied(void *arg, int code, const char *text, json_t *result)
 {
     struct lan_proxy *p = arg;
-    const struct lan_line *k = lan_hub_find(p->core->lan, p->asker);
 
     (void)text;
-    if (k != NULL) {
-        talk_reply(k->other.talk, code, json_incref(result));
-    }
+    answer_asker(p, code, result);
+    timer_free(p->patience);
     free(p);
 }
 
@@ -180,7 +196,7 @@ static bool proxy(struct lan_line *asker, const char *method, json_t *params)
     const char *hash = lanmsg_text(params, "hash");
     const struct index_row *own = index_get_hex(c->index, hash);
     const struct lan_line *k, *holders[LAN_TALKS];
-    struct lan_proxy p = {c, asker->other.way.ticket};
+    struct lan_proxy *p;
     size_t count = 0;
 
     if (own != NULL && transfer_row_is_announced(own) && !own->is_withdrawn) {
@@ -195,12 +211,16 @@ static bool proxy(struct lan_line *asker, const char *method, json_t *params)
     if (count == 0) {
         return false;
     }
+    p = mem_alloc(sizeof *p);
+    *p = (struct lan_proxy){c, asker->other.way.ticket,
+                            timer_new(c->loop, on_silent_holder, p)};
+    timer_start(p->patience, timeout_ms(TIMEOUT_REQUEST) / 2);
     asker->turn += strcmp(method, "item.get") == 0;
     talk_call(holders[asker->turn % count]->other.talk, method,
               json_pack("{s:s,s:I,s:b}", "hash", hash, "part",
                         (json_int_t)core_json_integer(params, "part"), "inline",
                         true),
-              on_proxied, mem_dup(&p, sizeof p));
+              on_proxied, p);
     return true;
 }
 
@@ -402,6 +422,14 @@ bool lan_hub_answer(struct lan_line *k, const char *method, json_t *params)
     }
     rv = may_wish(k) ? introduce(k->lan, g, user_in(k, g), method, params)
                      : P2P_EBUSY;
+    if (rv == P2P_ENOTSUP && json_is_true(json_object_get(params, "failed")) &&
+        reach_consent_may_ask(k->lan->core)) {
+        talk_notify(k->other.talk, "reach.asked",
+                    json_pack("{s:s,s:s++,s:s}", "group_id", group_id(g), "key",
+                              lanmsg_text(params, "user_id"), "/",
+                              lanmsg_text(params, "id"), "user_id",
+                              membership_own_user_id(group_membership(g))));
+    }
     talk_reply(k->other.talk, rv, rv == 0 ? json_object() : NULL);
     return true;
 }
@@ -430,6 +458,9 @@ bool lan_hub_hear(struct lan_line *k, const char *method, json_t *params)
         if (may_wish(k)) { /* each may cost a write */
             take_address(k, &a, params);
         }
+    } else if (strcmp(method, "reach.asked") == 0 &&
+               text_equal(user_in(k, g), lanmsg_text(params, "user_id"))) {
+        reach_consent_push(k->lan->core, g, method, params);
     } else if (is_wish(method) && user_in(k, g) != NULL) {
         describe(k, g, &hub);
         reach_hub_push(k->lan->core->reach, g, &hub, method, params);

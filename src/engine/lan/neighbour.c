@@ -50,6 +50,7 @@ struct neighbour {
     struct map *groups;    /* id -> struct neighbour_group */
     struct map *offers;    /* hash in hex -> struct catalog_offer, signed */
     struct map *forwarded; /* the same -> struct lanmsg_forwarded */
+    json_t *named;         /* user id -> how often `forwarded` has it */
     bool has_listed;       /* all that he knew at the beginning is there */
     struct map *told;      /* set of the hashes that we have offered */
     struct map *passed;    /* set of those that we have forwarded */
@@ -598,6 +599,21 @@ static bool take_offer(struct neighbour *n, json_t *row)
     return true;
 }
 
+static void count_holders(struct neighbour *n, const struct lanmsg_forwarded *f,
+                          int step)
+{
+    for (size_t i = 0; f != NULL && i < f->count; i++) {
+        const char *id = f->holders[i].user_id;
+        int64_t count = core_json_integer(n->named, id) + step;
+
+        if (count > 0) {
+            json_object_set_new(n->named, id, json_integer(count));
+        } else {
+            json_object_del(n->named, id);
+        }
+    }
+}
+
 static bool take_forwarded(struct neighbour *n, json_t *row)
 {
     struct lanmsg_forwarded f, *old;
@@ -606,6 +622,7 @@ static bool take_forwarded(struct neighbour *n, json_t *row)
     if (json_is_string(row)) {
         old = map_remove_text(n->forwarded, json_string_value(row));
         *n->is.total -= old != NULL;
+        count_holders(n, old, -1);
         free(old);
         return true;
     }
@@ -613,6 +630,8 @@ static bool take_forwarded(struct neighbour *n, json_t *row)
         return false;
     }
     if (has_room_for(n, n->forwarded, l) && !is_gone(n, group_of(n, l), l)) {
+        count_holders(n, map_get_text(n->forwarded, l->hash), -1);
+        count_holders(n, &f, 1);
         old = mem_dup(&f, sizeof f);
         keep(n, n->forwarded, &old->offer);
     }
@@ -708,6 +727,11 @@ bool neighbour_is_current(const struct neighbour *n, const struct group *g)
            strcmp(common(n, g)->his_head, group_roster(g)->head) == 0;
 }
 
+bool neighbour_names(const struct neighbour *n, const char *user_id)
+{
+    return json_object_get(n->named, user_id) != NULL;
+}
+
 const struct listing *neighbour_listing(const struct neighbour *n,
                                         const char *hash)
 {
@@ -763,6 +787,7 @@ struct neighbour *neighbour_new(const struct neighbour_setup *setup)
     n->groups = map_new();
     n->offers = map_new();
     n->forwarded = map_new();
+    n->named = json_object();
     n->told = map_new();
     n->passed = map_new();
     n->due = map_new();
@@ -787,6 +812,7 @@ void neighbour_free(struct neighbour *n)
     map_free(n->groups, free);
     map_free(n->offers, NULL);
     map_free(n->forwarded, free);
+    json_decref(n->named);
     map_free(n->told, NULL);
     map_free(n->passed, NULL);
     map_free(n->due, NULL);

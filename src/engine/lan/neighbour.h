@@ -79,6 +79,9 @@ bool neighbour_is_away(const struct neighbour *n, const struct group *g);
 bool neighbour_is_synced(const struct neighbour *n, const struct group *g);
 bool neighbour_is_current(const struct neighbour *n, const struct group *g);
 
+/* As the holder of a file that he forwards. */
+bool neighbour_names(const struct neighbour *n, const char *user_id);
+
 /* Of files that he holds or forwards. */
 bool neighbour_has(const struct neighbour *n, const char *hash);
 const struct listing *neighbour_listing(const struct neighbour *n,

@@ -23,6 +23,7 @@ enum {
 struct groupfiles_neighbours {
     /* Look for some; false when there cannot be any. */
     bool (*seek)(void *arg, const struct group *g);
+    bool (*knows_any)(const struct group *g); /* who can be called */
     bool (*has_any)(void *arg, const struct group *g);
     /* catalog_put_offer() of all that they and this computer hold. */
     void (*list)(void *arg, const struct group *g, struct catalog *k);

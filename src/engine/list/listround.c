@@ -80,6 +80,7 @@ struct listround {
     bool has_sought; /* neighbours, since the tracker last answered */
     struct timer *seeking, *ticking, *yielding;
     size_t unannounced;         /* rows, when `yielding` last ended */
+    int64_t silent_ms;          /* that a stored list waits in this round */
     int64_t heard_ms, quiet_ms; /* the tracker's last sign, and time since */
 };
 
@@ -181,7 +182,7 @@ static bool has_waited_enough(const struct listround *r)
         return r->quiet_ms >= (r->has_sought ? 0 : LISTROUND_GLANCE_MS);
     }
     return r->round.now != ROUND_IDLE && r->round.now != ROUND_CHECKING &&
-           r->quiet_ms >= LISTROUND_SILENT_MS &&
+           r->quiet_ms >= r->silent_ms &&
            r->heard_ms == route_heard_ms(r->core, r->files->group);
 }
 
@@ -210,8 +211,17 @@ static void on_tick(void *arg)
     }
 }
 
+/* Members are called only once the tracker is given up, and know who holds. */
 static void start_ticking(struct listround *r)
 {
+    const struct groupfiles_neighbours *ops = r->files->lan->ops;
+    const struct group *g = group_find(r->core, r->files->group);
+
+    r->silent_ms = LISTROUND_SILENT_MS;
+    if (ops != NULL && g != NULL && groupfiles_away(r->files) == NULL &&
+        ops->knows_any(g)) {
+        r->silent_ms += LISTROUND_SEEK_MS;
+    }
     r->heard_ms = route_heard_ms(r->core, r->files->group);
     r->quiet_ms = 0;
     timer_start(r->ticking, TICK_MS);

@@ -145,6 +145,7 @@ static void refuse(struct order *o)
 static void defer(struct order *o, enum order_cause cause)
 {
     struct err e = o->attempt->err;
+    struct event *reply;
     char *text;
 
     if (!order_book_hold(o, cause, NULL)) {
@@ -160,8 +161,13 @@ static void defer(struct order *o, enum order_cause cause)
                 : mem_printf(_("%s; the download is kept, and begins by itself "
                                "as soon as it can ('remove' ends it)"),
                              e.text);
-        order_run_release(o, e.code, text);
-        free(text);
+        reply = event_new(EVENT_REPLY);
+        reply->request = o->request;
+        reply->code = e.code;
+        reply->level = NOTICE_WARNING;
+        reply->text = text;
+        o->request = 0;
+        core_post(core_of(o), reply);
     }
 }
 

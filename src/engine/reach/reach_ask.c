@@ -235,6 +235,9 @@ static bool ask_hub(struct reach_ask *a, size_t n, json_t *wish)
                       &a->hub, on_answer, a)) {
         return false;
     }
+    if (n == 0 && a->way == REACH_RELAY) { /* a hub that still asks says so */
+        reach_outcome(a->reach, a->key)->asked[0] = '\0';
+    }
     memcpy(a->tracker, a->hub.address, sizeof a->tracker);
     timer_start(a->next, ANSWER_MS);
     if (is_self) {

@@ -86,14 +86,14 @@ static void say_alone(const struct transfer *t, const struct swarm_stats *s,
             _("member %s sent bad data and is banned; the missing %s arrive "
               "when somebody else has them"),
             s->cause.user, missing(row, size));
+    } else if (next_obstacle(t, &cursor, text) != NULL) {
+        say(row, "unreachable", "%s", text);
     } else if (!route_is_open(t->core, t->record->group)) {
         /* Perhaps it is our own line: nothing is known of the others then. */
         say(row, "no_tracker",
             _("neither a tracker nor a holder can be reached: %s; the missing "
               "%s arrive when one answers"),
             route_absence(t->core, t->record->group), missing(row, size));
-    } else if (next_obstacle(t, &cursor, text) != NULL) {
-        say(row, "unreachable", "%s", text);
     } else if (s->reason == SWARM_REASON_NO_HOLDER) {
         say(row, "no_holder",
             _("nobody online has what is missing (%s); it continues when a "

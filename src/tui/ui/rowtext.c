@@ -387,6 +387,9 @@ char *rowtext_value(const struct row_field *f)
     if (text_equal(f->key, LEFTOUT_KEY)) {
         return left_out_value(f->value);
     }
+    if (text_equal(f->key, "relay_rate") && f->value != NULL) {
+        return mem_strdup(units_rate(strtoull(f->value, NULL, 10), size));
+    }
     return n >= 1024 ? mem_printf(_("%s (%s bytes)"), units_size(n, size),
                                   units_count(n, bytes))
                      : text_safe_string(wording_value(f));
