@@ -104,6 +104,7 @@ const char *weblink_refusal(const struct group *g, bool is_local)
 const char *weblink_withholds(struct core *c, const struct weblink *l,
                               const struct catalog_file *f)
 {
+    const char *group = group_roster(group_find_id(c, l->group_id))->group;
     const struct index_row *own = index_get_hex(c->index, f->hash), *row = NULL;
     bool is_held = false;
     char key[KEY_SIZE];
@@ -113,7 +114,7 @@ const char *weblink_withholds(struct core *c, const struct weblink *l,
         (own != NULL && own->is_withdrawn)) {
         return _("it is not in the group's list any more");
     }
-    while ((row = index_version(c->index, l->group_id, f->by, f->name, row))) {
+    while ((row = index_version(c->index, group, f->by, f->name, row))) {
         /* Who stopped a version does not want the next one handed out. */
         if (row->run == INDEX_STOPPED && (own == NULL || row == own)) {
             return _("you have stopped sharing it; 'resume' shares it again");

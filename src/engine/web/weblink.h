@@ -83,7 +83,7 @@ const char *weblink_id(const struct weblink *l, char out[WEBLINK_ID_SIZE]);
  * NULL when I may. */
 const char *weblink_refusal(const struct group *g, bool is_local);
 
-/* Why this item may not leave by the link now, or NULL. */
+/* Why this item may not leave by the link now, or NULL. I am in its group. */
 const char *weblink_withholds(struct core *c, const struct weblink *l,
                               const struct catalog_file *f);
 

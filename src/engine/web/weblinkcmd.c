@@ -27,9 +27,9 @@
 #include "wire/manifest.h"
 
 enum {
-    USUAL_S = 7 * 24 * 3600,
-    PLAYER_S = 24 * 3600,
-    LONGEST_S = 3650 * 24 * 3600,
+    WEBLINK_USUAL_S = 7 * 24 * 3600,
+    WEBLINK_PLAYER_S = 24 * 3600,
+    WEBLINK_LONGEST_S = 3650 * 24 * 3600,
 };
 
 struct weblinkcmd {
@@ -236,8 +236,8 @@ static void make(struct weblinkcmd *m)
     if (rv == 0) {
         l->made = clock_wall();
         l->until = l->made + (m->command->seconds > 0 ? m->command->seconds
-                              : l->is_for_player      ? PLAYER_S
-                                                      : USUAL_S);
+                              : l->is_for_player      ? WEBLINK_PLAYER_S
+                                                      : WEBLINK_USUAL_S);
         weblinks_add(w, l, token);
         answer(m, token);
         mem_wipe(token, sizeof token);
@@ -381,7 +381,7 @@ static bool refuse(struct core *c, const struct command *command)
         core_reply(c, command->request, P2P_ENOTLOGIN, NULL);
     } else if (command->group == NULL && command->kind != COMMAND_LINKS) {
         core_reply(c, command->request, P2P_EUSAGE, _("name a group"));
-    } else if (command->seconds < 0 || command->seconds > LONGEST_S) {
+    } else if (command->seconds < 0 || command->seconds > WEBLINK_LONGEST_S) {
         core_reply(c, command->request, P2P_EINVAL,
                    _("a link lasts ten years at most"));
     } else if (command->kind != COMMAND_LINK && command->group != NULL &&
