@@ -47,6 +47,9 @@ bob copies lab
 bob follow lab folder
 bob follows
 bob unfollow lab folder
+bob link lab data.bin
+bob links
+bob unlink lab
 bob limit up 100M
 bob limit
 bob search data

@@ -20,12 +20,12 @@ NUMBERS = set('''members online files requests created bytes time since seen
     renamed_count skipped_link_count undated
     cert_until users users_online groups items item_bytes join_requests swarms
     sessions database_bytes uptime refused latency_median_us latency_slow_us
-    term log_index behind owners invites uses made until number'''.split())
+    term log_index behind owners invites uses made until number sent fetched'''.split())
 FLAGS = set('''new here partial sequential
     directory origin original seed incoming chokes_us banned connected primary
     logged_in hidden away two_histories compared unchecked own
-    damaged_history update followed watched'''.split())
-LISTS = {'missing', 'changed', 'renamed', 'skipped_links'}
+    damaged_history update followed watched local'''.split())
+LISTS = {'missing', 'changed', 'renamed', 'skipped_links', 'guests'}
 # The same word is a count in one list and something else in another.
 OTHER = {('upload_file', 'left_out'): list,
          ('limit', 'holds'): bool,
@@ -127,7 +127,10 @@ def main():
         bob.do('download_file lab data.bin')
         wait_for(lambda: bob.do('locate lab data.bin 0'), 'a holder')
         bob.do('limit up 100M')
+        same_fields('link', texts(alice, 'link lab data.bin'),
+                    set('url id until curl group name message reach certificate note'.split()))
         asked = {
+            'links': (alice, 'links'),
             'limit': (bob, 'limit'),
             'list_groups': (carol, 'list_groups'),
             'list_my_groups': (alice, 'list_my_groups'),
