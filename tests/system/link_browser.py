@@ -1,0 +1,161 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""A friend opens a group's link in Chromium, on a phone and on a desktop.
+With P2P_TEST_PICTURES=DIRECTORY, screenshots are kept there."""
+import os
+import random
+import struct
+import subprocess
+import wave
+import zipfile
+import zlib
+from typing import Dict
+
+import browserlib
+import clientlib
+import netlab
+from browserlib import Browser
+from clientlib import check, wait_for
+
+SCRIPT = '<img src=x onerror=alert(1)><script>alert(2)'
+ODD = '50% "sure" #1 & more?.bin'
+FILES: Dict[str, bytes] = {
+    SCRIPT + '.txt': b'<script>alert(3)</script>',
+    'page.html': b'<script>alert(4)</script>',
+    'drawing.svg': b'<svg xmlns="http://www.w3.org/2000/svg" onload="alert(5)"/>',
+    ODD: random.Random(1).randbytes(700000),
+    'W' * 120 + '.dat': b'',
+    'برنامج الحفل.pdf': b'%PDF-1.4',
+}
+
+
+def png(width: int, height: int) -> bytes:
+    def chunk(data: bytes) -> bytes:
+        return struct.pack('>I', len(data) - 4) + data + struct.pack('>I', zlib.crc32(data))
+    rows = b''.join(b'\0' + bytes((width % 256, 80 + y // 4, 220 - y // 4)) * width
+                    for y in range(height))
+    return (b'\x89PNG\r\n\x1a\n' + chunk(b'IHDR' + struct.pack('>IIB4B', width, height, 8, 2, 0, 0, 0))
+            + chunk(b'IDAT' + zlib.compress(rows)) + chunk(b'IEND'))
+
+
+def read(path: str) -> bytes:
+    with open(path, 'rb') as f:
+        return f.read()
+
+
+def make_folder(top: str) -> None:
+    os.makedirs(top + '/Grüße 照片')
+    os.makedirs(top + '/empty')
+    FILES.update({'Grüße 照片/IMG_%d.png' % n: png(700 + 20 * n, 500) for n in range(1, 14)})
+    for name, data in FILES.items():
+        with open(os.path.join(top, name), 'wb') as f:
+            f.write(data)
+    with wave.open(top + '/tenor.wav', 'wb') as sound:
+        sound.setparams((1, 2, 8000, 0, 'NONE', ''))
+        sound.writeframes(bytes(48000))
+    FILES['tenor.wav'] = read(top + '/tenor.wav')
+
+
+def look(b: Browser, name: str, width: int) -> None:
+    check(b.value('document.documentElement.scrollWidth') <= width, name + ' fits the width')
+    if 'P2P_TEST_PICTURES' in os.environ:
+        b.screenshot('%s/%d-%s.png' % (os.environ['P2P_TEST_PICTURES'], width, name))
+
+
+def see_photos(b: Browser, width: int) -> None:
+    b.follow('.row', 'Grüße 照片')
+    look(b, 'photos', width)
+    b.follow('a[href*=photos]')
+    wait_for(lambda: b.value('document.images[0].naturalWidth') == 720, 'the first photo')
+    check(b.value('document.images.length') == 12, 'the gallery has 12 photos on a page')
+    look(b, 'gallery', width)
+    b.follow('a[rel=next]')
+    wait_for(lambda: b.value('document.images[0].naturalWidth') == 960, 'the last photo')
+    look(b, 'last-photo', width)
+    b.follow('figure a')
+    check(b.value('[document.contentType, document.images[0].naturalWidth]')
+          == ['image/png', 960], 'a photo opens in the browser')
+
+
+def check_zip(path: str) -> None:
+    check(subprocess.run(['unzip', '-tq', path]).returncode == 0, 'unzip accepts the ZIP')
+    with zipfile.ZipFile(path) as z:
+        found = {name: z.read(name) for name in z.namelist()}
+    check(found == {'Concert/' + name: data for name, data in {**FILES, 'empty/': b''}.items()},
+          'the ZIP holds the folder, byte for byte')
+
+
+def visit(b: Browser, url: str, width: int, words: str, is_dark: bool) -> None:
+    b.open(url)
+    check(words in b.value('document.body.innerText'), 'the page says ' + words)
+    red = int(b.value('getComputedStyle(document.body).backgroundColor')[4:].split(',')[0])
+    check((red < 128) == is_dark, 'it is as light or dark as the browser')
+    look(b, 'group', width)
+    b.follow('.row', 'Concert')
+    folder = b.value('location.href')
+    look(b, 'folder', width)
+    check(b.value('[...document.querySelectorAll("li bdi")].map(e => e.textContent).sort()')
+          == sorted({name.split('/')[0] for name in FILES}), 'every name is shown as text')
+    path = b.download('.get', ODD)
+    check(read(path) == FILES[ODD], 'a file arrives equal')
+    os.remove(path)
+    path = b.download('.main')
+    check_zip(path)
+    os.remove(path)
+    see_photos(b, width)
+    b.open(folder)
+    b.follow('.up a')
+    check(b.value('location.href') == url, 'the way back leads to the top')
+
+
+def open_others(b: Browser, folder: str) -> None:
+    b.open(folder)
+    for name in 'page.html', 'drawing.svg':
+        path = b.download('.row', name)
+        check((os.path.basename(path), read(path)) == (name, FILES[name]),
+              name + ' is saved, not shown')
+    b.follow('.row', SCRIPT)
+    check(b.value('document.body.innerText').encode() == FILES[SCRIPT + '.txt'],
+          'markup in a text file stays text')
+    b.open(folder)
+    b.follow('.row', 'tenor.wav')
+    wait_for(lambda: b.value('document.querySelector("video").duration') == 3,
+             'the recording to open in the player')
+
+
+def main() -> None:
+    if browserlib.find() is None:
+        netlab.skip('chromium is not installed')
+    with netlab.Net() as net:
+        home, friend = net.host('home'), net.host('friend')
+        with clientlib.Lab(home) as lab:
+            maria = lab.member('maria', 'choir', host=home)
+            make_folder(lab.path('Concert'))
+            maria.do('upload_file %s choir' % lab.path('Concert'))
+            url = maria.do('link choir')['url']
+            friend.enter()
+            with Browser(lab.path('browser')) as b:
+                b.open(url)
+                b.value('document.getElementById("details-button").click()')
+                b.follow('#proceed-link')
+                check(b.value('document.title') == 'choir', 'the warning can be clicked through')
+                since = len(b.events)
+                b.become(browserlib.PHONE, 'light', 'de-AT,en')
+                visit(b, url, browserlib.PHONE[0], 'Alles als ZIP', False)
+                b.become(browserlib.DESKTOP, 'dark', 'fr,zh-CN,en')
+                visit(b, url, browserlib.DESKTOP[0], '全部下载', True)
+                open_others(b, url + 'Concert/')
+                check(not b.seen('Page.javascriptDialogOpening'), 'no script has run')
+                asked = [e['request'] for e in b.seen('Network.requestWillBeSent', since)]
+                site = url[:url.index('/', 8) + 1]
+                check(all(r['url'].startswith((site, 'data:')) for r in asked)
+                      and not any(r['headers'].get('Referer') for r in asked),
+                      'nothing is loaded from elsewhere, and no referrer is sent')
+                b.become(browserlib.PHONE, 'dark', 'en')
+                b.open(site + 'wrong/')
+                check(b.value('document.title') == 'This link does not work',
+                      'a wrong link says so')
+                look(b, 'wrong', browserlib.PHONE[0])
+
+
+clientlib.run(main)

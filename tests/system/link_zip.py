@@ -1,0 +1,70 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""A folder as ZIP, read by unzip and by Python, and the memory that sending it takes.
+With the argument "full" one file is over 4 GiB, and the next one begins beyond that."""
+import os
+import shutil
+import subprocess
+import sys
+import urllib.request
+import zipfile
+
+import clientlib
+from clientlib import check
+
+LARGE = (4 << 30) + 12345 if sys.argv[1:] == ['full'] else 64 << 20
+MEMORY_MAX = 20e6
+CHUNK = 1 << 20
+DATE = 1700000000
+
+
+def kilobytes(pid: int, field: str) -> int:
+    with open('/proc/%d/status' % pid) as f:
+        return next(int(line.split()[1]) for line in f if line.startswith(field + ':'))
+
+
+def fetch(url: str, path: str, pid: int) -> int:
+    """Into a sparse file. Returns by how many bytes the sender grew at most."""
+    before = most = kilobytes(pid, 'VmRSS')
+    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+    with opener.open(url, timeout=clientlib.DEADLINE) as answer, open(path, 'wb') as out:
+        while data := answer.read(CHUNK):
+            if data == bytes(CHUNK):
+                out.seek(CHUNK, os.SEEK_CUR)
+            else:
+                out.write(data)
+            most = max(most, kilobytes(pid, 'VmRSS'))
+        check(out.tell() == int(answer.headers['Content-Length']) > LARGE,
+              'the length, %d, was known in advance' % out.tell())
+    return 1024 * (most - before)
+
+
+def main() -> None:
+    if shutil.which('unzip') is None:
+        return clientlib.skip_part('unzip is not installed')
+    with clientlib.Lab() as lab:
+        top, archive = lab.path('films'), lab.path('films.zip')
+        os.mkdir(top)
+        with open(clientlib.make_file(top + '/large', CHUNK), 'r+b') as f:
+            f.seek(LARGE - 3)
+            f.write(b'end')
+        os.chmod(clientlib.make_file(top + '/später.sh', 1000), 0o755)
+        os.utime(top + '/später.sh', (DATE, DATE))
+        maria = lab.member('maria', 'choir')
+        maria.do('upload_file %s choir' % top, 10 * clientlib.DEADLINE)
+        url = maria.do('link choir films --local')['url']
+        grown = fetch(url + '?zip', archive, maria.process.pid)
+        if os.environ.get('INSTRUMENTED', 'no'):  # sanitizers keep freed memory
+            check(grown < MEMORY_MAX, 'the sender grew by %.1f MB' % (grown / 1e6))
+        check(subprocess.run(['unzip', '-tq', archive]).returncode == 0, 'unzip accepts it')
+        with zipfile.ZipFile(archive) as z:
+            check(z.testzip() is None and [(i.filename, i.file_size) for i in z.infolist()]
+                  == [('films/large', LARGE), ('films/später.sh', 1000)], 'so does Python')
+        subprocess.run(['unzip', '-qj', archive, '*.sh', '-d', lab.path('out')], check=True)
+        small = lab.path('out', 'später.sh')
+        check(clientlib.sha256(small) == clientlib.sha256(top + '/später.sh')
+              and os.stat(small).st_mtime == DATE and os.access(small, os.X_OK),
+              'a file keeps its name, bytes, date and mode')
+
+
+clientlib.run(main)
