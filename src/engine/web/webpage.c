@@ -90,17 +90,17 @@ static const char style[] =
 #define RIGHT "M9 6l6 6-6 6"
 #define NOTICE "M12 3a9 9 0 1 0 .01 0M12 8v5m0 3v.1"
 
-struct writer {
+struct html {
     struct buf *out;
     const struct webpage_words *words;
 };
 
-static void put(const struct writer *w, const char *html)
+static void put(const struct html *w, const char *html)
 {
     buf_append_text(w->out, html);
 }
 
-static void put_text(const struct writer *w, const char *text, size_t length)
+static void put_text(const struct html *w, const char *text, size_t length)
 {
     char *safe = text_safe(text, length);
 
@@ -115,15 +115,15 @@ static void put_text(const struct writer *w, const char *text, size_t length)
 }
 
 /* Isolated, so that a name in Arabic does not reorder what is around it. */
-static void put_name(const struct writer *w, const char *name, size_t length)
+static void put_name(const struct html *w, const char *name, size_t length)
 {
     put(w, "<bdi>");
     put_text(w, name, length);
     put(w, "</bdi>");
 }
 
-static void put_url(const struct writer *w, const char *before,
-                    const char *name, const char *after)
+static void put_url(const struct html *w, const char *before, const char *name,
+                    const char *after)
 {
     buf_printf(w->out, "%s=\"./", before);
     for (const uint8_t *at = (const uint8_t *)name; *at != '\0'; at++) {
@@ -137,7 +137,7 @@ static void put_url(const struct writer *w, const char *before,
     buf_printf(w->out, "%s\"", after);
 }
 
-static void put_icon(const struct writer *w, const char *path)
+static void put_icon(const struct html *w, const char *path)
 {
     buf_printf(w->out,
                "<svg viewBox=\"0 0 24 24\" aria-hidden=\"true\">"
@@ -146,7 +146,7 @@ static void put_icon(const struct writer *w, const char *path)
 }
 
 /* Write `phrase` up to its '%', and return what follows that. */
-static const char *put_before(const struct writer *w, const char *phrase)
+static const char *put_before(const struct html *w, const char *phrase)
 {
     size_t length = strcspn(phrase, "%");
 
@@ -154,7 +154,7 @@ static const char *put_before(const struct writer *w, const char *phrase)
     return phrase + length + (phrase[length] != '\0');
 }
 
-static void put_files(const struct writer *w, uint64_t count)
+static void put_files(const struct html *w, uint64_t count)
 {
     const char *rest = put_before(w, webpage_words_files(w->words, count));
     uint64_t unit = 1;
@@ -171,7 +171,7 @@ static void put_files(const struct writer *w, uint64_t count)
 }
 
 /* In units of 1000, as phones show them. */
-static void put_size(const struct writer *w, uint64_t bytes)
+static void put_size(const struct html *w, uint64_t bytes)
 {
     static const char *const units[] = {"B",  "kB", "MB", "GB",
                                         "TB", "PB", "EB"};
@@ -191,7 +191,7 @@ static void put_size(const struct writer *w, uint64_t bytes)
     buf_printf(w->out, "&nbsp;%s", units[unit]);
 }
 
-static void put_date(const struct writer *w, int64_t seconds)
+static void put_date(const struct html *w, int64_t seconds)
 {
     time_t when = (time_t)seconds;
     struct tm t;
@@ -210,7 +210,7 @@ static void put_date(const struct writer *w, int64_t seconds)
     }
 }
 
-static void put_head(const struct writer *w, const char *title)
+static void put_head(const struct html *w, const char *title)
 {
     buf_printf(w->out,
                "<!DOCTYPE html>\n<html lang=\"%s\"><meta charset=\"utf-8\">"
@@ -234,7 +234,7 @@ static bool is_photo(const struct webpage_entry *e)
     return has_type(e, "image/");
 }
 
-static void put_download(const struct writer *w, const char *name)
+static void put_download(const struct html *w, const char *name)
 {
     put_url(w, "<a class=\"get\" href", name, "?download");
     buf_printf(w->out, " title=\"%s\" aria-label=\"%s: ", w->words->download,
@@ -245,7 +245,7 @@ static void put_download(const struct writer *w, const char *name)
     put(w, "</a>");
 }
 
-static void put_row(const struct writer *w, const struct webpage_entry *e,
+static void put_row(const struct html *w, const struct webpage_entry *e,
                     bool has_thumbnails)
 {
     put_url(w, "<li><a class=\"row\" href", e->name, e->is_folder ? "/" : "");
@@ -280,7 +280,7 @@ static void put_row(const struct writer *w, const struct webpage_entry *e,
     put(w, "\n");
 }
 
-static void put_photo(const struct writer *w, const struct webpage_entry *e)
+static void put_photo(const struct html *w, const struct webpage_entry *e)
 {
     put_url(w, "<figure><a href", e->name, "");
     put_url(w, "><img loading=\"lazy\" src", e->name, "");
@@ -349,7 +349,7 @@ static struct view view_of(const struct webpage *p)
 }
 
 /* A link to each folder above this one. */
-static void put_parents(const struct writer *w, const struct webpage *p)
+static void put_parents(const struct html *w, const struct webpage *p)
 {
     const char *name = p->title, *rest = p->path;
     size_t length = strlen(name);
@@ -371,7 +371,7 @@ static void put_parents(const struct writer *w, const struct webpage *p)
     put(w, "</nav>");
 }
 
-static void put_button(const struct writer *w, const char *attributes,
+static void put_button(const struct html *w, const char *attributes,
                        const char *icon, const char *label)
 {
     buf_printf(w->out, "<a %s>", attributes);
@@ -379,7 +379,7 @@ static void put_button(const struct writer *w, const char *attributes,
     buf_printf(w->out, "%s</a>", label);
 }
 
-static void put_header(const struct writer *w, const struct webpage *p,
+static void put_header(const struct html *w, const struct webpage *p,
                        const struct view *v)
 {
     const char *last = strrchr(p->path, '/');
@@ -415,8 +415,7 @@ static void put_header(const struct writer *w, const struct webpage *p,
     put(w, "</nav></header>\n");
 }
 
-static void put_list(const struct writer *w, const struct webpage *p,
-                     size_t page)
+static void put_list(const struct html *w, const struct webpage *p, size_t page)
 {
     size_t first = (page - 1) * WEBPAGE_ROWS, end = first + WEBPAGE_ROWS;
     uint64_t photo_bytes = 0;
@@ -432,7 +431,7 @@ static void put_list(const struct writer *w, const struct webpage *p,
     put(w, "</ul>");
 }
 
-static void put_pages(const struct writer *w, const struct view *v)
+static void put_pages(const struct html *w, const struct view *v)
 {
     const char *key = v->is_gallery ? "photos" : "page";
 
@@ -453,7 +452,7 @@ static void put_pages(const struct writer *w, const struct view *v)
 
 void webpage_write(const struct webpage *page, struct buf *out)
 {
-    const struct writer w = {out, webpage_words_of(page->language)};
+    const struct html w = {out, webpage_words_of(page->language)};
     const struct view v = view_of(page);
 
     put_header(&w, page, &v);
@@ -489,7 +488,7 @@ void webpage_write(const struct webpage *page, struct buf *out)
 void webpage_write_problem(enum webpage_problem problem, const char *language,
                            struct buf *out)
 {
-    const struct writer w = {out, webpage_words_of(language)};
+    const struct html w = {out, webpage_words_of(language)};
 
     put_head(&w, w.words->problems[problem].title);
     put(&w, "<main class=\"none\"><i>");
