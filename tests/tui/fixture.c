@@ -540,6 +540,40 @@ static struct event *two_rows(enum rows_kind kind)
     return e;
 }
 
+static struct event *made_link(const struct command *c)
+{
+    return (c->number & COMMAND_LOCAL) != 0
+               ? FIELDS("url", "http://127.0.0.1:7381" FIXTURE_PATH, "id",
+                        "5e1f0c22", "until", "1795874531", "reach", "computer",
+                        "certificate", "none")
+               : FIELDS("url", FIXTURE_URL, "id", "5e1f0c22", "until",
+                        "1795874531", "reach", "home", "certificate",
+                        "self-signed", "message", "Hello\n" FIXTURE_URL, "curl",
+                        "curl " FIXTURE_URL, "note", "Open port 7380.");
+}
+
+static struct event *links(void)
+{
+    struct event *e = event_new(EVENT_ROWS);
+
+    rows_init(&e->rows, ROWS_LINKS);
+    *(struct row_link *)rows_add(&e->rows) = (struct row_link){
+        .id = mem_strdup("5e1f0c20"),
+        .group = mem_strdup(GROUP),
+        .name = mem_strdup("design-notes.pdf"),
+        .guests = mem_printf("192.0.2.7\t5000000\t%lld\n2001:db8::9\t800\t%lld",
+                             (long long)FIXTURE_NOW - 600,
+                             (long long)FIXTURE_NOW - 7200),
+        .sent = 5000800,
+        .until = FIXTURE_NOW + 86400,
+        .fetched = FIXTURE_NOW - 600};
+    *(struct row_link *)rows_add(&e->rows) =
+        (struct row_link){.id = mem_strdup("5e1f0c21"),
+                          .group = mem_strdup(GROUP),
+                          .until = FIXTURE_NOW + 7 * 86400};
+    return e;
+}
+
 static struct event *rows_for(const struct command *c)
 {
     switch (c->kind) {
@@ -576,6 +610,10 @@ static struct event *rows_for(const struct command *c)
                       "design-notes.pdf", "newest_size", "5046586573");
     case COMMAND_INVITES:
         return two_rows(ROWS_INVITES);
+    case COMMAND_LINK:
+        return made_link(c);
+    case COMMAND_LINKS:
+        return links();
     case COMMAND_SESSIONS:
         return two_rows(ROWS_SESSIONS);
     case COMMAND_HISTORY:

@@ -14,6 +14,8 @@ struct link;
 enum { FIXTURE_NOW = 1795269731 /* 2026-11-21 14:02:11 UTC */ };
 
 #define FIXTURE_WORDS "lusab babad gutih tugad nofin"
+#define FIXTURE_PATH "/kq3v7d2m5xw6hn4tb7ycr2sfae/design-notes.pdf"
+#define FIXTURE_URL "https://192.0.2.4:7380" FIXTURE_PATH
 #define FIXTURE_NUMBERS "48213 90517 33846 07125 66190"
 #define FIXTURE_CODE                                                           \
     "e3dg22ii3s4eb5js65jl7hc2uz3q2fr4lz5oy6bv7id2se3ch4b2v27bf5o2hd6ox7a3ee56" \

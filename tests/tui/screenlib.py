@@ -200,3 +200,26 @@ class Screen:
         """The program ended by itself; its exit status."""
         clientlib.wait_for(self.has_ended, self.name + ' to end')
         return int(self.exit_status())
+
+
+def read_code(screen):
+    """What a camera reads in a picture of the cells, with their colours."""
+    rows, ink, paper = [], 200, 0
+    shown = screen.stage.tmux('capture-pane', '-epN', '-t', screen.pane)
+    for line in shown.splitlines():
+        halves = bytearray(), bytearray()
+        for style, sign in re.findall(r'\x1b\[([\d;]*)m|(.)', line):
+            for code in re.findall(r'[34]8;5;\d+|\d+', style):
+                if code[0] in '03':
+                    ink = 0 if code in ('30', '38;5;16') else 200
+                if code[0] in '04':
+                    paper = 255 if code in ('47', '48;5;231') else 0
+            for half, inked in zip(halves, ('▀█', '▄█') if sign else ()):
+                half += bytes([ink if sign in inked else paper]) * 8
+        rows += [half.ljust(screen.size[0] * 8, b'\0') * 8 for half in halves]
+    picture = screen.stage.lab.path('screen.pgm')
+    with open(picture, 'wb') as f:
+        f.write(b'P5 %d %d 255\n' % (screen.size[0] * 8, len(rows) * 8))
+        f.write(b''.join(rows))
+    return subprocess.run(['zbarimg', '-q', '--raw', picture], text=True,
+                          capture_output=True).stdout.strip()

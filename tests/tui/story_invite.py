@@ -9,10 +9,9 @@ Real programs, a real tracker, a terminal (tmux); see screenlib.
 import os
 import re
 import shutil
-import subprocess
 
 import steps
-from screenlib import Stage, clientlib, require_tmux
+from screenlib import Stage, clientlib, read_code, require_tmux
 from clientlib import check
 
 GROUP = 'attic'
@@ -21,29 +20,6 @@ GROUP = 'attic'
 def command(screen, line):
     screen.type(':' + line)
     screen.keys('Enter')
-
-
-def read_code(screen):
-    """What a camera reads in a picture of the cells, with their colours."""
-    rows, ink, paper = [], 200, 0
-    shown = screen.stage.tmux('capture-pane', '-epN', '-t', screen.pane)
-    for line in shown.splitlines():
-        halves = bytearray(), bytearray()
-        for style, sign in re.findall(r'\x1b\[([\d;]*)m|(.)', line):
-            for code in re.findall(r'[34]8;5;\d+|\d+', style):
-                if code[0] in '03':
-                    ink = 0 if code in ('30', '38;5;16') else 200
-                if code[0] in '04':
-                    paper = 255 if code in ('47', '48;5;231') else 0
-            for half, inked in zip(halves, ('▀█', '▄█') if sign else ()):
-                half += bytes([ink if sign in inked else paper]) * 8
-        rows += [half.ljust(screen.size[0] * 8, b'\0') * 8 for half in halves]
-    picture = screen.stage.lab.path('screen.pgm')
-    with open(picture, 'wb') as f:
-        f.write(b'P5 %d %d 255\n' % (screen.size[0] * 8, len(rows) * 8))
-        f.write(b''.join(rows))
-    return subprocess.run(['zbarimg', '-q', '--raw', picture], text=True,
-                          capture_output=True).stdout.strip()
 
 
 def invite(alice):

@@ -330,7 +330,8 @@ static bool is_heavy(enum command_kind kind)
         COMMAND_UNPUBLISH,      COMMAND_LEAVE_GROUP,   COMMAND_DELETE_GROUP,
         COMMAND_REJECT_REQUEST, COMMAND_REMOVE_MEMBER, COMMAND_TRANSFER_GROUP,
         COMMAND_DROP_PEER,      COMMAND_CLEAR,         COMMAND_SETTLE,
-        COMMAND_UNINVITE,       COMMAND_LOGOUT,        COMMAND_QUIT};
+        COMMAND_UNINVITE,       COMMAND_LOGOUT,        COMMAND_QUIT,
+        COMMAND_UNLINK};
     size_t i;
 
     for (i = 0; i < sizeof(heavy) / sizeof(heavy[0]); i++) {
@@ -412,6 +413,7 @@ static const struct {
     {"file.unpublish", "is a choice of \"Stop or remove...\""},
     {"file.unserve", "is a choice of \"Stop or remove...\""},
     {"file.unfollow", "\"Follow...\" has the button"},
+    {"link.end", "\"Links\" has the button"},
     {"file.restore", "\"Trash\" has the button"},
     {"file.wait", "is for scripts; the screen has the column Copies"},
     {"tracker.details", "opening a row is Enter everywhere"},
@@ -557,6 +559,7 @@ static const struct {
     {"file.download_to", "download_file dev_team team-offsite.mkv ./x", NULL},
     {"file.publish", "upload_file ./x dev_team", NULL},
     {"file.watch", "upload_file ./x dev_team --watch", NULL},
+    {"file.play", "link dev_team team-offsite.mkv --local", NULL},
     {"file.repair", "verify design-notes.pdf --repair", NULL},
     {"transfer.more", "priority design-notes.pdf 2", NULL},
     {"transfer.less", "priority design-notes.pdf 1", NULL},
@@ -640,6 +643,7 @@ static const struct {
     {"NEW_PATH", "./x"},
     {"--stolen", "--stolen"},
     {"--qr", "--qr"},
+    {"--local", "--local"},
     {"--role=ROLE", "--role reader"},
     {"--uses=N", "--uses 5"},
     {"--for=TIME", "--for=30d"},

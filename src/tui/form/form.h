@@ -17,7 +17,8 @@ struct ui_request;
 /* Send `c` again, with the password. */
 void form_unlock(struct ui *ui, const struct command *c, const char *title);
 
-/* The ui_reply_cb of COMMAND_INVITES. */
+/* The ui_reply_cb of COMMAND_INVITES, and of COMMAND_LINKS. */
+void form_links(struct ui *ui, struct ui_request *r, struct event *e);
 void form_invites(struct ui *ui, struct ui_request *r, struct event *e);
 
 /* ---- Files and answers -------------------------------------------------- */
@@ -58,6 +59,10 @@ void form_follows(struct ui *ui, struct ui_request *r, struct event *e);
 void form_changes(struct ui *ui, struct ui_request *r, struct event *e);
 void form_trash(struct ui *ui, struct ui_request *r, struct event *e);
 
+/* Give the film or recording that `about` names to a player, by a local link.
+ */
+void form_play(struct ui *ui, const struct command *about);
+
 /* Copy what is chosen; of an item its name, hash or place. */
 void form_copy(struct ui *ui);
 
@@ -73,6 +78,9 @@ void form_rows(struct ui *ui, const char *title, const char *about,
 /* A dialog with the rows as its list "row", still without buttons. */
 struct dialog *form_table(const char *title, const char *about,
                           const struct rows *rows);
+/* The same of the rows of `e`, which the dialog keeps as its data. */
+struct dialog *form_list(const char *title, const struct event *e,
+                         dialog_button_cb *on_button);
 /* A request failed while its user waits: say so in a dialog, unless a key was
  * pressed since, or much time has passed. */
 bool form_error_fits(const struct ui *ui, const struct ui_request *r);

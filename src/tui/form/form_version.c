@@ -34,9 +34,8 @@ static void free_rows(void *rows)
     free(rows);
 }
 
-/* A list of the rows of `e`, which the dialog keeps as its data. */
-static struct dialog *list_new(const char *title, const struct event *e,
-                               dialog_button_cb *on_button)
+struct dialog *form_list(const char *title, const struct event *e,
+                         dialog_button_cb *on_button)
 {
     struct dialog *d = form_table(title, NULL, &e->rows);
     struct rows *rows = mem_calloc(1, sizeof(*rows));
@@ -253,7 +252,7 @@ void form_follows(struct ui *ui, struct ui_request *r, struct event *e)
                      _("Nothing yet. F follows the chosen group or folder."));
         return;
     }
-    d = list_new(_("What I follow"), e, on_follows);
+    d = form_list(_("What I follow"), e, on_follows);
     dialog_add_button(d, FORM_SEND, _("Change or stop"), 0);
     dialog_add_button(d, FORM_CLOSE, _("Close"), 0);
     d->hint = _("Up Down Choose  Enter Change or stop  Esc Close");
@@ -369,7 +368,7 @@ void form_trash(struct ui *ui, struct ui_request *r, struct event *e)
                        "replace or remove."));
         return;
     }
-    d = list_new(_("Trash"), e, on_trash);
+    d = form_list(_("Trash"), e, on_trash);
     dialog_add_button(d, FORM_SEND, _("Restore"), 'r');
     dialog_add_button(d, FORM_CLOSE, _("Close"), 0);
     d->hint = _("Up Down Choose  Enter Restore  Esc Close");

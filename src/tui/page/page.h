@@ -212,6 +212,15 @@ struct page *page_gone(struct ui *ui);
 void page_invite(struct ui *ui, struct command *c);
 void page_turn_to_invite(struct page *p);
 
+/* The value "line", and its QR code beside the text where that fits, which sets
+ * "code". And one of the two on a page of its own. */
+void page_draw_line(struct page *p, struct canvas *body, bool has_code);
+void page_show_alone(struct page *p, bool as_code);
+
+/* Ask before a COMMAND_LINK is sent; and the ui_reply_cb of a typed one. */
+void page_link(struct ui *ui, struct command *c);
+void page_link_made(struct ui *ui, struct ui_request *r, struct event *e);
+
 /* The ui_reply_cb of what answers with five numbers; and where they are typed,
  * for a COMMAND_ACCEPT_REQUEST or COMMAND_COMPARE. */
 void page_numbers(struct ui *ui, struct ui_request *r, struct event *e);

@@ -204,7 +204,7 @@ static const struct page_line alone_lines[] = {
     {.kind = PAGE_END},
 };
 
-static void show_alone(struct page *p, bool as_code)
+void page_show_alone(struct page *p, bool as_code)
 {
     static const struct page_table line = {alone_lines, .is_copied_from = true,
                                            .enter = page_close,
@@ -305,10 +305,12 @@ static void describe(struct page *p)
 
 /* The code comes first, and the line where rows are left. An invitation with a
  * limit keeps the line, whose addresses are the limit. */
-static void draw_beside(struct page *p, struct canvas *body)
+void page_draw_line(struct page *p, struct canvas *body, bool has_code)
 {
     struct canvas all = canvas_all(body->cells, body->tier);
-    struct qr *q = all.tier == GLYPH_ASCII ? NULL : qr_new(page_get(p, "line"));
+    struct qr *q = all.tier == GLYPH_ASCII || !has_code
+                       ? NULL
+                       : qr_new(page_get(p, "line"));
     int x = body->x - 1, width = INVITE_TEXT, height = body->height;
     int rows = PAGE_ROWS - 5,
         left = q == NULL ? 0 : all.width - x - qr_columns(q) - 1;
@@ -337,6 +339,11 @@ static void draw_beside(struct page *p, struct canvas *body)
     qr_free(q);
 }
 
+static void draw_beside(struct page *p, struct canvas *body)
+{
+    page_draw_line(p, body, true);
+}
+
 static bool line_key(struct page *p, int key)
 {
     switch (key) {
@@ -347,7 +354,7 @@ static bool line_key(struct page *p, int key)
         return true;
     case 'l':
     case 'c':
-        show_alone(p, key == 'c');
+        page_show_alone(p, key == 'c');
         return true;
     case 'n':
         page_say(p, NOTICE_INFO, "%s",

@@ -40,8 +40,7 @@ static const struct {
     const char *key, *text;
 } moves[] = {
     {"Up Down", N_("one line; also j and k")},
-    {"PgUp PgDn", N_("one page")},
-    {"g G", N_("first, last line")},
+    {"PgUp PgDn", N_("one page; g G first, last")},
     {"Space", N_("mark; * all, u none")},
     {"1-6", N_("the tabs in the first row")},
     {"m F9", N_("menu; also Alt+letter")},
@@ -559,8 +558,6 @@ static void put_menu(struct sheet *k, enum action_menu menu)
     char label[WORDING_MAX];
     size_t i;
 
-    put_heading(k,
-                menu == ACTION_MENU_NONE ? _("Also") : action_menu_title(menu));
     for (i = 0; i < action_count(); i++) {
         const struct action *a = action_at(i);
 
@@ -585,10 +582,11 @@ static bool draw_columns(struct canvas *c, bool has_gaps)
     for (i = 0; i < sizeof(moves) / sizeof(moves[0]); i++) {
         put_line(&k, moves[i].key, _(moves[i].text), ROLE_TEXT);
     }
+    put_menu(&k, ACTION_MENU_NONE);
     for (menu = ACTION_MENU_ACCOUNT; menu < ACTION_MENU_COUNT; menu++) {
+        put_heading(&k, action_menu_title((enum action_menu)menu));
         put_menu(&k, (enum action_menu)menu);
     }
-    put_menu(&k, ACTION_MENU_NONE);
     return !k.is_full;
 }
 

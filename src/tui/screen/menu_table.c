@@ -43,13 +43,14 @@ static const struct menu_row rows[] = {
     {MORE(ACTION_MENU_GROUP), .joins = true},
 
     {ACTION_MENU_FILE, .ids = {"file.share", "file.download",
-     "file.download_to", "file.open", "file.look", "file.info", "file.stop"}},
-    {ACTION_MENU_FILE, .ids = {"news.search", "file.serve"}},
+     "file.download_to", "file.open", "file.play", "file.look", "file.info",
+     "file.stop"}},
+    {ACTION_MENU_FILE, .ids = {"link.make"}},
     {ACTION_MENU_FILE, N_("Versions and copies"), .ids = {"file.follow",
      "file.follows", "file.changes", "file.publish", "file.watch",
      "file.unwatch", "file.copies", "file.repair", "file.trash"}},
-    {ACTION_MENU_FILE, N_("Lists"), .ids = {"news.list", "file.list",
-     "file.mine", "news.lately", "file.hashing"}, .joins = true},
+    {ACTION_MENU_FILE, N_("Lists"), .ids = {"news.list", "news.search",
+     "file.list", "file.mine", "link.list", "news.lately", "file.hashing"}, .joins = true},
     {MORE(ACTION_MENU_FILE), .joins = true},
 
     {ACTION_MENU_TRANSFER, .ids = {"transfer.pause", "transfer.why",

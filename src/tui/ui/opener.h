@@ -6,9 +6,17 @@
 #ifndef P2P_TUI_OPENER_H
 #define P2P_TUI_OPENER_H
 
+#include <stdbool.h>
+
 struct event;
 
 /* `e` answers COMMAND_OPEN. It becomes an error when nothing can be started. */
 void opener_run(struct event *e);
+
+/* Has it the name of a film or a recording? */
+bool opener_is_playable(const char *name);
+
+/* Start a player on a local link. Returns its name, or NULL without one. */
+const char *opener_play(const char *url);
 
 #endif /* P2P_TUI_OPENER_H */

@@ -72,6 +72,7 @@ static bool holds_secret(const struct event *e)
     return e->rows.kind == ROWS_LOOKS ||
            rows_value(&e->rows, "password") != NULL ||
            rows_value(&e->rows, "spare") != NULL ||
+           rows_value(&e->rows, "url") != NULL ||
            rows_value(&e->rows, "line") != NULL;
 }
 

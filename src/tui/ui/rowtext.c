@@ -197,7 +197,7 @@ char *rowtext_full(const struct rowfield *f, const void *row)
     n = rows_number(f, row);
     switch (f->unit) {
     case UNIT_TIME:
-        return time_text(n);
+        return n == 0 ? mem_strdup("-") : time_text(n);
     case UNIT_ROLE:
         return mem_strdup(wording_word(f->words[n]));
     case UNIT_REASON:
@@ -256,7 +256,7 @@ static const struct line_column {
                      {"is_online", 8},
                      {"heard", 16}},
     [ROWS_TRASH] = {{"path", 42}, {"size", 9}, {"time", 16}},
-    [ROWS_LINKS] = {{"name", 26}, {"until", 16}, {"sent", 9}, {"fetched", 16}},
+    [ROWS_LINKS] = {{"name", 24}, {"until", 16}, {"sent", 9}, {"fetched", 16}},
     [ROWS_HISTORY] = {{"time", ROWTEXT_VALUE - 2}, {"text", 0}},
 };
 
@@ -305,7 +305,12 @@ static char *own_text(enum rows_kind kind, const struct rowfield *f,
                       const void *row, int width)
 {
     const struct row_trash *trash = row;
+    const struct row_link *link = row;
 
+    if (kind == ROWS_LINKS && text_equal(f->key, "name") &&
+        link->name == NULL) {
+        return mem_printf(_("group %s"), link->group);
+    }
     if (kind == ROWS_TRASH && text_equal(f->key, "path")) {
         const char *name = pathname_base(trash->path);
 

@@ -4,6 +4,7 @@
 #include "tui/widget/qr.h"
 
 #include <qrencode.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -19,13 +20,15 @@ struct qr {
     QRcode *code;
 };
 
-/* Capitals take fewer modules, and mean the same behind the slash. */
+/* Capitals take fewer modules, and mean the same behind an invitation's slash.
+ * A URL stays as it is. */
 struct qr *qr_new(const char *line)
 {
     char *text = mem_strdup(line);
+    bool is_url = strstr(text, "://") != NULL;
     struct qr q;
 
-    for (char *at = text + strcspn(text, "/"); *at != '\0'; at++) {
+    for (char *at = text + strcspn(text, "/"); !is_url && *at != '\0'; at++) {
         *at = (char)(*at >= 'a' && *at <= 'z' ? *at - 'a' + 'A' : *at);
     }
     q.code = QRcode_encodeString(text, 0, QR_ECLEVEL_L, QR_MODE_8, 1);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* qr: an invitation as a QR code of half blocks, with its light margin. */
+/* qr: an invitation or a link as a QR code of half blocks, with its margin. */
 #ifndef P2P_TUI_QR_H
 #define P2P_TUI_QR_H
 
