@@ -180,13 +180,16 @@ int webserver_new(const struct webserver_setup *setup, struct webserver **out,
     s->sources = websources_new(s->core, s->loop);
     s->bodies = webbodies_new(&(struct webbodies_setup){
         s->loop, s->sources, setup->tls != NULL, send_route, s});
-    rv = httpd_new(&(struct httpd_setup){.loop = s->loop,
-                                         .host = setup->host,
-                                         .port = setup->port,
-                                         .tls = setup->tls,
-                                         .on_request = webbody_request,
-                                         .arg = s->bodies},
-                   &s->httpd, e);
+    rv =
+        httpd_new(&(struct httpd_setup){.loop = s->loop,
+                                        .host = setup->host,
+                                        .port = setup->port,
+                                        .tls = setup->tls,
+                                        .is_behind_proxy = setup->tls == NULL &&
+                                                           !setup->is_local,
+                                        .on_request = webbody_request,
+                                        .arg = s->bodies},
+                  &s->httpd, e);
     if (rv == 0) {
         s->port = httpd_port(s->httpd);
         rv = start_thread(s, e);
