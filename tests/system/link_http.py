@@ -1,0 +1,181 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""What a guest gets by a link, and what he does not."""
+import io
+import os
+import shutil
+import subprocess
+import time
+import zipfile
+from pathlib import Path
+from urllib.parse import quote
+
+from clientlib import Client, Lab, check, make_file, run, skip_part, wait_for
+from linklib import begin, crowd, get, rest_of
+
+M = 1 << 20
+ODD = 'Grüße "<b>" 100%\\.txt'
+TREE = {'top.txt': b'top', 'empty': b'', 'in/a.jpg': b'a' * 70000, 'in/' + ODD: b'odd',
+        'in/deep/page.html': b'<script>1</script>', 'in/deep/logo.svg': b'<svg/>',
+        'inner/secret': b'secret'}
+
+
+def unzip(url: str) -> dict[str, bytes]:
+    with zipfile.ZipFile(io.BytesIO(get(url + '?zip').body)) as z:
+        return {name: z.read(name) for name in z.namelist()}
+
+
+def one_file(lab: Lab, alice: Client, film: bytes) -> None:
+    url = alice.do('link club film.mp4')['url']
+    whole = get(url)
+    check(whole.body == film and whole.fields['content-type'] == 'video/mp4', 'a link is its file')
+    check(whole.fields['last-modified'] == 'Sun, 09 Sep 2001 01:46:40 GMT', 'with its date')
+    check(get(url, method='HEAD') == whole._replace(body=b''), 'HEAD has the same fields')
+    tag = whole.fields['etag']
+    for fields, status, body in [({'Range': 'bytes=1000000-3000000'}, 206, film[1000000:3000001]),
+                                 ({'Range': 'bytes=-5', 'If-Range': tag}, 206, film[-5:]),
+                                 ({'Range': 'bytes=-5', 'If-Range': '"old"'}, 200, film),
+                                 ({'Range': 'bytes=%d-' % len(film)}, 416, b''),
+                                 ({'If-None-Match': tag}, 304, b'')]:
+        got = get(url, fields)
+        check((got.status, got.body) == (status, body), '%d for %s' % (status, fields))
+    check(get(url + '?download').fields['content-disposition'].startswith('attachment'),
+          'it can be saved instead of played')
+    if not shutil.which('curl'):
+        return skip_part('no curl')
+    part = Path(lab.path('part'))
+    part.write_bytes(film[:1234567])
+    size = subprocess.check_output(['curl', '-fsSk', '--noproxy', '*', '-C', '-', '-o', str(part),
+                                    '-w', '%{size_download}', url])
+    check(part.read_bytes() == film and int(size) == len(film) - 1234567, 'curl resumes')
+
+
+def folders(alice: Client) -> None:
+    url = alice.do('link club tree/in')['url']
+    check(quote(ODD).lower() in get(url).body.decode().lower(), 'a page has true names')
+    for path, body in TREE.items():
+        if path.startswith('in/'):
+            got = get(url + quote(path[3:]))
+            check(got.body == body and got.fields['x-content-type-options'] == 'nosniff'
+                  and got.fields['referrer-policy'] == 'no-referrer'
+                  and got.fields['content-security-policy'].startswith('sandbox')
+                  and got.fields['content-disposition'].startswith('attachment')
+                  == ('deep' in path), path)
+    check(get(url + 'deep').fields['location'] == './deep/', 'a folder gets its slash')
+    for path in ('../top.txt', '%2e%2e/inner/secret', '..%2Finner/secret', '/top.txt',
+                 'top.txt', 'a.jpg/', 'out', 'out/secret', '../?zip'):
+        check(get(url + path).status == 404, 'nothing at ' + path)
+    check(unzip(url + 'deep/') == {'deep/page.html': TREE['in/deep/page.html'],
+                                   'deep/logo.svg': b'<svg/>', 'deep/void/': b''},
+          'the ZIP of a sub-folder')
+    url = alice.do('link club tree/in/a.jpg')['url']
+    check(get(url).body == TREE['in/a.jpg']
+          and get(url.replace('a.jpg', quote(ODD))).status == 404, 'a file has no neighbours')
+
+
+def group(lab: Lab, alice: Client, bob: Client, film: bytes) -> None:
+    Path(bob.home, 'top.txt').write_bytes(b'of bob')
+    Path(alice.home, 'top.txt').write_bytes(b'of alice')
+    bob.do('upload_file %s/top.txt club' % bob.home)
+    alice.do('download club top.txt ' + lab.dir)
+    alice.do('upload_file %s/top.txt club' % alice.home)
+    url = alice.do('link club')['url']
+    bob.do('upload_file %s club' % make_file(lab.path('later'), 10))
+    wait_for(lambda: len(alice.do('list_files club')) == 5, 'the new item')
+    files = unzip(url)
+    twins = {body: name for name, body in files.items() if name.endswith(' top.txt')}
+    check(files['film.mp4'] == film and files['tree/empty'] == b''
+          and sorted(files.values()) == sorted([film, b'', b'of bob', b'of alice',
+                                                *TREE.values()]), "the group's ZIP")
+    check([get(url + quote(name)).body for name in twins.values()] == list(twins)
+          and len(twins) == 2, 'two items of one name are told apart')
+    check(b'later' not in get(url).body and get(url + 'later').status == 404,
+          'what is added later is not covered')
+    check(get(url + 'tree/inner/secret').body == b'secret', 'a file in a folder of the group')
+
+
+def limited(alice: Client, film: bytes) -> None:
+    made = alice.do('link club film.mp4')
+    alice.do('limit up 200K')
+    start = time.monotonic()
+    guests = [begin(made['url'], {'Range': 'bytes=0-204799'}) for _ in range(3)]
+    check([rest_of(one) for one in guests] == [film[:204800]] * 3
+          and time.monotonic() - start > 2, 'guests share one speed limit')
+    wait_for(lambda: any(row['id'] == made['id'] and row['sent'] == 3 * 204800
+                         for row in alice.do('links')), "the link's count")
+    check('(links)' in str(alice.do('traffic')), 'traffic counts them')
+    running = begin(made['url'])
+    alice.do('unlink club ' + made['id'])
+    check(len(rest_of(running)) < len(film), 'unlink cuts what is being sent')
+    wrong = made['url'].split('/')
+    wrong[3] = '0' * len(wrong[3])
+    check(get(made['url']) == get('/'.join(wrong)) == get('/'.join(wrong[:3]) + '/')
+          and get(made['url']).status == 404, 'ended and wrong links look alike')
+    running = begin(alice.do('link club film.mp4')['url'])
+    alice.do('limit up none')
+    check(rest_of(running) == film, 'a new limit holds for running responses')
+
+
+def crowded(alice: Client, bob: Client, film: bytes) -> None:
+    url = alice.do('link club film.mp4')['url']
+    held = crowd(url, 500)
+    check(get(url).body == film, 'a guest is served beside 500 idle and slow ones')
+    bob.do('download club film.mp4')
+    check(Path(bob.home, 'film.mp4').read_bytes() == film, 'and so is a member')
+    alice.stop()
+    alice.start()
+    alice.do('links')
+    check(get(url).body == film, 'they do not delay the end, and the link outlasts it')
+    for one in held:
+        one.close()
+
+
+def endings(lab: Lab, alice: Client, bob: Client, film: bytes) -> None:
+    url = bob.do('link club film.mp4')['url']
+    bob.do('limit up 100K')
+    running = begin(url)
+    bob.do('stop_share club film.mp4')
+    check(len(rest_of(running)) < len(film) and get(url).status == 404, 'stopping ends it')
+    bob.do('resume club film.mp4')
+    wait_for(lambda: get(url, {'Range': 'bytes=0-9'}).body == film[:10], 'the link again')
+    running = begin(url)
+    alice.do('remove_member club bob')
+    check(len(rest_of(running)) < len(film), "its maker's removal cuts it")
+
+    url = alice.do('link club tree')['url']
+    check(get(url + 'top.txt').body == b'top', 'a file of a folder')
+    alice.do('unshare club tree')
+    check(get(url + 'top.txt').status == 404, 'is gone when that is withdrawn')
+
+    url = alice.do('link club film.mp4')['url']
+    running = begin(url)
+    with open(lab.path('film.mp4'), 'r+b') as f:
+        f.seek(len(film) - 100)
+        f.write(b'edited')
+    got = rest_of(running)
+    check(film.startswith(got) and len(got) < len(film), 'an edit cuts the response')
+    check(get(url, {'Range': 'bytes=-100'}).status in (404, 503), 'and its bytes do not leave')
+
+
+def main() -> None:
+    with Lab() as lab:
+        alice = lab.member('alice', 'club')
+        bob = lab.member('bob', 'club', alice)
+        film = Path(make_file(lab.path('film.mp4'), 24 * M + 7)).read_bytes()
+        os.utime(lab.path('film.mp4'), (10**9, 10**9))
+        os.makedirs(lab.path('tree/in/deep/void'))
+        os.makedirs(lab.path('tree/inner'))
+        os.symlink('../inner', lab.path('tree/in/out'))
+        for path, body in TREE.items():
+            Path(lab.path('tree', path)).write_bytes(body)
+        for name in ('film.mp4', 'tree'):
+            alice.do('upload_file %s club' % lab.path(name))
+        one_file(lab, alice, film)
+        folders(alice)
+        group(lab, alice, bob, film)
+        limited(alice, film)
+        crowded(alice, bob, film)
+        endings(lab, alice, bob, film)
+
+
+run(main)

@@ -1,0 +1,73 @@
+# SPDX-License-Identifier: MIT
+"""A guest of a link, for tests and benchmarks."""
+import http.client
+import socket
+import ssl
+from typing import NamedTuple, Optional
+from urllib.parse import urlsplit
+
+from clientlib import DEADLINE
+
+
+class Answer(NamedTuple):
+    status: int
+    fields: dict[str, str]  # names in lower case
+    body: bytes
+
+
+def trusting() -> ssl.SSLContext:
+    """As a browser after its warning."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.check_hostname = False
+    context.verify_mode = ssl.CERT_NONE
+    return context
+
+
+def begin(url: str, fields: Optional[dict[str, str]] = None,
+          method: str = 'GET') -> http.client.HTTPResponse:
+    """The answer with its body still to be read. The path is sent as it is."""
+    parts = urlsplit(url)
+    conn = (http.client.HTTPSConnection(parts.netloc, timeout=DEADLINE, context=trusting())
+            if parts.scheme == 'https'
+            else http.client.HTTPConnection(parts.netloc, timeout=DEADLINE))
+    conn.request(method, url[url.index(parts.netloc) + len(parts.netloc):],
+                 headers={'Connection': 'close', **(fields or {})})
+    return conn.getresponse()
+
+
+def get(url: str, fields: Optional[dict[str, str]] = None, method: str = 'GET') -> Answer:
+    with begin(url, fields, method) as r:
+        return Answer(r.status, {name.lower(): value for name, value in r.getheaders()
+                                 if name != 'Date'}, r.read())
+
+
+def rest_of(response: http.client.HTTPResponse) -> bytes:
+    """What still comes, until the end or until it is cut."""
+    got = bytearray()
+    try:
+        while block := response.read1(1 << 20):
+            got += block
+    except (ConnectionError, ssl.SSLError, http.client.IncompleteRead):
+        pass
+    response.close()
+    return bytes(got)
+
+
+def crowd(url: str, count: int) -> list[socket.socket]:
+    """Connections of four kinds: silent ones, idle ones after the handshake, those
+    with half a request, and those that ask for `url` and read nothing."""
+    parts = urlsplit(url)
+    context = trusting()
+    head = ('GET %s HTTP/1.1\r\nHost: %s\r\n\r\n' % (parts.path, parts.netloc)).encode()
+    held = []
+    for i in range(count):
+        s = socket.socket()
+        s.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 4096)
+        s.settimeout(DEADLINE)
+        s.connect((parts.hostname, parts.port))
+        if i % 4 > 0:
+            s = context.wrap_socket(s)
+        if i % 4 > 1:
+            s.sendall(head if i % 4 == 3 else head[:20])
+        held.append(s)
+    return held
