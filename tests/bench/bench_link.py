@@ -20,7 +20,7 @@ from linklib import crowd, get
 
 SIZE = (int(sys.argv[1]) if len(sys.argv) > 1 else 1024) << 20
 ROUNDS = int(sys.argv[2]) if len(sys.argv) > 2 else 5
-NGINX = shutil.which('nginx', path=os.environ['PATH'] + ':/usr/sbin')
+NGINX = shutil.which('nginx')
 CONFIG = '''daemon off; master_process off; pid nginx.pid; events {}
 http {
     access_log off; sendfile on;
@@ -77,7 +77,7 @@ def waits(url: str, bob: Client, name: str) -> tuple[float, float]:
     start = time.monotonic()
     assert get(url, {'Range': 'bytes=0-65535'}).status == 206
     middle = time.monotonic()
-    bob.do('download club ' + name)
+    bob.do('download_file club ' + name)
     return middle - start, time.monotonic() - middle
 
 

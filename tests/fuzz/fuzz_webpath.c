@@ -30,12 +30,12 @@ static struct manifest *make_manifest(void)
         {.path = "ab"},
         {.path = "secret", .size = 1, .piece_count = 1, .root = {1}},
     };
-    const struct manifest_source source = {
-        .name = "item",
-        .is_directory = true,
-        .piece_length = MANIFEST_PIECE_MIN,
-        .files = files,
-        .file_count = sizeof files / sizeof *files};
+    const struct manifest_source source = {.name = "item",
+                                           .is_directory = true,
+                                           .piece_length = MANIFEST_PIECE_MIN,
+                                           .files = files,
+                                           .file_count =
+                                               sizeof files / sizeof *files};
     struct manifest *m;
 
     REQUIRE(manifest_build(&source, &hasher, &m, &(struct err){0}) == 0);

@@ -77,7 +77,7 @@ def group(lab: Lab, alice: Client, bob: Client, film: bytes) -> None:
     Path(bob.home, 'top.txt').write_bytes(b'of bob')
     Path(alice.home, 'top.txt').write_bytes(b'of alice')
     bob.do('upload_file %s/top.txt club' % bob.home)
-    alice.do('download club top.txt ' + lab.dir)
+    alice.do('download_file club top.txt ' + lab.dir)
     alice.do('upload_file %s/top.txt club' % alice.home)
     url = alice.do('link club')['url']
     bob.do('upload_file %s club' % make_file(lab.path('later'), 10))
@@ -120,7 +120,7 @@ def crowded(alice: Client, bob: Client, film: bytes) -> None:
     url = alice.do('link club film.mp4')['url']
     held = crowd(url, 500)
     check(get(url).body == film, 'a guest is served beside 500 idle and slow ones')
-    bob.do('download club film.mp4')
+    bob.do('download_file club film.mp4')
     check(Path(bob.home, 'film.mp4').read_bytes() == film, 'and so is a member')
     alice.stop()
     alice.start()

@@ -17,6 +17,7 @@
 #include "engine/web/webpage.h"
 #include "engine/web/webpath.h"
 #include "net/loop.h"
+#include "util/clock.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
@@ -25,6 +26,8 @@ enum {
     CHECK_MS = 1000,
     KEEP_MS = 30000,    /* a manifest that no request uses */
     LOADS_AT_ONCE = 16, /* then the loop does other things */
+    REST_FACTOR = 4,    /* after listing a group, in times of what that took */
+    ZIPPED_MAX = 4 * WEBROUTE_ITEMS_MAX, /* items of all that are being sent */
 };
 
 struct kept {
@@ -40,9 +43,11 @@ struct webroutes {
     struct core *core;
     const struct webroute_ops *ops;
     void *arg;
-    LIST_HEAD(, webroute) routes;
+    TAILQ_HEAD(, webroute) routes;
     struct map *kept; /* by hash and signature */
+    size_t uses;      /* of those */
     struct timer *tick, *step;
+    struct timer *rest; /* a large group must not keep p2p-dl from members */
 };
 
 /* ---- Manifests ---------------------------------------------------------- */
@@ -74,6 +79,7 @@ static struct webroute_item *use(struct webroutes *all,
         map_put_text(all->kept, key, k);
     }
     k->users++;
+    all->uses++;
     free(key);
     return &k->item;
 }
@@ -88,8 +94,8 @@ static void answer(struct webroute *r, enum webroute_outcome outcome)
 
 static void refuse_users(const struct kept *k)
 {
-    for (struct webroute *r = LIST_FIRST(&k->all->routes); r != NULL;
-         r = LIST_NEXT(r, link)) {
+    for (struct webroute *r = TAILQ_FIRST(&k->all->routes); r != NULL;
+         r = TAILQ_NEXT(r, link)) {
         for (size_t i = 0; r->is_waiting && i < r->item_count; i++) {
             if (r->items[i] == &k->item) {
                 answer(r, WEBROUTE_UNAVAILABLE);
@@ -214,8 +220,8 @@ static void on_step(void *arg)
 {
     const struct webroutes *all = arg;
 
-    for (struct webroute *r = LIST_FIRST(&all->routes); r != NULL;
-         r = LIST_NEXT(r, link)) {
+    for (struct webroute *r = TAILQ_FIRST(&all->routes); r != NULL;
+         r = TAILQ_NEXT(r, link)) {
         if (r->is_waiting) {
             advance(r);
         }
@@ -264,6 +270,9 @@ static enum webroute_outcome list_group(struct webroute *r,
     const struct catalog_file *f;
     size_t cursor = 0, most = catalog_totals(k)->files;
 
+    if (r->wants_zip && r->all->uses > ZIPPED_MAX) {
+        return WEBROUTE_UNAVAILABLE;
+    }
     r->entries = mem_calloc(most, sizeof *r->entries);
     r->items = mem_calloc(r->wants_zip ? most : 0, sizeof(void *));
     while (r->entry_count < most && (f = catalog_next(k, &cursor)) != NULL) {
@@ -316,9 +325,14 @@ static void on_catalog(void *arg, int code, const char *text,
                        const struct catalog *k)
 {
     struct webroute *r = arg;
+    int64_t start_ms = clock_now_ms(), took_ms;
 
     (void)text;
     r->outcome = code == 0 ? choose(r, k) : WEBROUTE_UNAVAILABLE;
+    took_ms = clock_now_ms() - start_ms;
+    if (r->entries != NULL && took_ms > 1) {
+        timer_start(r->all->rest, (1 + REST_FACTOR) * took_ms);
+    }
     r->is_waiting = r->outcome == WEBROUTE_GROUP || r->outcome == WEBROUTE_ITEM;
     if (r->is_waiting) {
         advance(r);
@@ -327,23 +341,45 @@ static void on_catalog(void *arg, int code, const char *text,
     }
 }
 
-void webroute_start(struct webroutes *all, struct webroute *r)
+static void ask(struct webroute *r)
 {
     struct webserver_scope scope;
 
-    r->all = all;
-    r->counted_ms = loop_now_ms(all->core->loop);
-    LIST_INSERT_HEAD(&all->routes, r, link);
+    r->is_put_off = false;
     if (!resolve(r, &scope)) {
         answer(r, WEBROUTE_NO_LINK);
-        return;
+    } else if (scope.name == NULL && strlen(r->path) <= 1 &&
+               timer_is_running(r->all->rest)) {
+        r->is_put_off = true;
+    } else {
+        r->id = scope.id;
+        r->group = mem_strdup(scope.group);
+        filelist_ask_stored(r->all->core->files, r->group, scope.name,
+                            on_catalog, r);
     }
-    r->id = scope.id;
-    r->group = mem_strdup(scope.group);
+}
+
+static void on_rested(void *arg)
+{
+    const struct webroutes *all = arg;
+
+    for (struct webroute *r = TAILQ_FIRST(&all->routes); r != NULL;
+         r = TAILQ_NEXT(r, link)) {
+        if (r->is_put_off) {
+            ask(r);
+        }
+    }
+}
+
+void webroute_start(struct webroutes *all, struct webroute *r)
+{
+    r->all = all;
+    r->counted_ms = loop_now_ms(all->core->loop);
+    TAILQ_INSERT_TAIL(&all->routes, r, link);
     if (!timer_is_running(all->tick)) {
         timer_start(all->tick, CHECK_MS);
     }
-    filelist_ask_stored(all->core->files, r->group, scope.name, on_catalog, r);
+    ask(r);
 }
 
 /* ---- While it is sent --------------------------------------------------- */
@@ -369,8 +405,8 @@ static void count(struct webroute *r)
 
 void webroutes_check(struct webroutes *all)
 {
-    for (struct webroute *r = LIST_FIRST(&all->routes); r != NULL;
-         r = LIST_NEXT(r, link)) {
+    for (struct webroute *r = TAILQ_FIRST(&all->routes); r != NULL;
+         r = TAILQ_NEXT(r, link)) {
         if (r->is_answered && r->item_count > 0 && !is_allowed(r)) {
             atomic_store(&r->is_cut, true);
         }
@@ -386,8 +422,8 @@ static void on_tick(void *arg)
     const void *key;
     struct kept *k;
 
-    for (struct webroute *r = LIST_FIRST(&all->routes); r != NULL;
-         r = LIST_NEXT(r, link)) {
+    for (struct webroute *r = TAILQ_FIRST(&all->routes); r != NULL;
+         r = TAILQ_NEXT(r, link)) {
         count(r);
     }
     webroutes_check(all);
@@ -396,7 +432,7 @@ static void on_tick(void *arg)
             free_kept(map_remove(all->kept, key, length));
         }
     }
-    if (!LIST_EMPTY(&all->routes) || map_count(all->kept) > 0) {
+    if (!TAILQ_EMPTY(&all->routes) || map_count(all->kept) > 0) {
         timer_start(all->tick, CHECK_MS);
     }
 }
@@ -405,7 +441,8 @@ void webroute_end(struct webroute *r)
 {
     if (r->all != NULL) {
         count(r);
-        LIST_REMOVE(r, link);
+        r->all->uses -= r->item_count;
+        TAILQ_REMOVE(&r->all->routes, r, link);
         if (!r->is_answered) {
             filelist_forget(r->all->core->files, r);
         }
@@ -430,26 +467,29 @@ struct webroutes *webroutes_new(const struct webserver_setup *setup,
 {
     struct webroutes *all = mem_alloc(sizeof *all);
 
-    *all =
-        (struct webroutes){.setup = *setup,
-                           .core = setup->core,
-                           .ops = ops,
-                           .arg = arg,
-                           .kept = map_new(),
-                           .tick = timer_new(setup->core->loop, on_tick, all),
-                           .step = timer_new(setup->core->loop, on_step, all)};
+    *all = (struct webroutes){
+        .setup = *setup,
+        .core = setup->core,
+        .ops = ops,
+        .arg = arg,
+        .kept = map_new(),
+        .tick = timer_new(setup->core->loop, on_tick, all),
+        .step = timer_new(setup->core->loop, on_step, all),
+        .rest = timer_new(setup->core->loop, on_rested, all)};
+    TAILQ_INIT(&all->routes);
     return all;
 }
 
 void webroutes_free(struct webroutes *all)
 {
-    for (struct webroute *r = LIST_FIRST(&all->routes), *next; r != NULL;
+    for (struct webroute *r = TAILQ_FIRST(&all->routes), *next; r != NULL;
          r = next) {
-        next = LIST_NEXT(r, link);
+        next = TAILQ_NEXT(r, link);
         webroute_end(r);
     }
     map_free(all->kept, free_kept);
     timer_free(all->tick);
     timer_free(all->step);
+    timer_free(all->rest);
     free(all);
 }

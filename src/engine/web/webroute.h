@@ -61,9 +61,10 @@ struct webroute {
 
     /* p2p-dl's own. */
     struct webroutes *all; /* NULL before webroute_start() */
-    LIST_ENTRY(webroute) link;
+    TAILQ_ENTRY(webroute) link;
     uint64_t id;
     int64_t counted_ms;
+    bool is_put_off;
     bool is_waiting; /* for manifests */
     bool is_answered;
 };
