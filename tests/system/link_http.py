@@ -123,9 +123,12 @@ def crowded(alice: Client, bob: Client, film: bytes) -> None:
     bob.do('download_file club film.mp4')
     check(Path(bob.home, 'film.mp4').read_bytes() == film, 'and so is a member')
     alice.stop()
+    lab.tracker.stop()
     alice.start()
     alice.do('links')
-    check(get(url).body == film, 'they do not delay the end, and the link outlasts it')
+    check(get(url).body == film, 'the link outlasts a restart, and needs no tracker')
+    lab.tracker.start()
+    wait_for(lambda: all(one.fresh('list_files club')['ok'] for one in (alice, bob)), 'the tracker')
     for one in held:
         one.close()
 
@@ -143,9 +146,14 @@ def endings(lab: Lab, alice: Client, bob: Client, film: bytes) -> None:
     check(len(rest_of(running)) < len(film), "its maker's removal cuts it")
 
     url = alice.do('link club tree')['url']
-    check(get(url + 'top.txt').body == b'top', 'a file of a folder')
+    before = get(url + 'top.txt')
+    Path(lab.path('tree/top.txt')).write_bytes(b'second')
+    alice.do('update club tree')
+    wait_for(lambda: get(url + 'top.txt').body == b'second', 'the newest version')
+    check(get(url + 'top.txt', {'Range': 'bytes=2-', 'If-Range': before.fields['etag']}).body
+          == b'second', 'no download goes on with the bytes of another version')
     alice.do('unshare club tree')
-    check(get(url + 'top.txt').status == 404, 'is gone when that is withdrawn')
+    check(get(url + 'top.txt').status == 404, 'what is withdrawn is gone')
 
     url = alice.do('link club film.mp4')['url']
     running = begin(url)
