@@ -116,7 +116,7 @@ def limited(alice: Client, film: bytes) -> None:
     check(rest_of(running) == film, 'a new limit holds for running responses')
 
 
-def crowded(alice: Client, bob: Client, film: bytes) -> None:
+def crowded(lab: Lab, alice: Client, bob: Client, film: bytes) -> None:
     url = alice.do('link club film.mp4')['url']
     held = crowd(url, 500)
     check(get(url).body == film, 'a guest is served beside 500 idle and slow ones')
@@ -148,7 +148,7 @@ def endings(lab: Lab, alice: Client, bob: Client, film: bytes) -> None:
     url = alice.do('link club tree')['url']
     before = get(url + 'top.txt')
     Path(lab.path('tree/top.txt')).write_bytes(b'second')
-    alice.do('update club tree')
+    alice.do('upload_file %s club' % lab.path('tree'))
     wait_for(lambda: get(url + 'top.txt').body == b'second', 'the newest version')
     check(get(url + 'top.txt', {'Range': 'bytes=2-', 'If-Range': before.fields['etag']}).body
           == b'second', 'no download goes on with the bytes of another version')
@@ -182,7 +182,7 @@ def main() -> None:
         folders(alice)
         group(lab, alice, bob, film)
         limited(alice, film)
-        crowded(alice, bob, film)
+        crowded(lab, alice, bob, film)
         endings(lab, alice, bob, film)
 
 
