@@ -64,6 +64,7 @@ class Server:
         s = self.stack.enter_context(socket.socket())
         s.settimeout(DEADLINE)
         s.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 65536)
+        s.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         s.bind((source, 0))
         s.connect(('127.0.0.1', self.port))
         return s
