@@ -6,6 +6,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 #include "engine/core/core.h"
 #include "engine/core/inflight.h"
@@ -23,7 +24,6 @@
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
-#include "util/units.h"
 #include "wire/manifest.h"
 
 enum {
@@ -98,12 +98,17 @@ static char *message_of(const struct weblinkcmd *m, const char *url,
                         const struct weblisten_place *p)
 {
     char *text = mem_printf(_("Here is %s:"), title_of(m));
-    char lasts[UNITS_TEXT];
+    const time_t until = (time_t)m->link->until;
+    char end[sizeof "2026-12-31 23:59"] = "";
+    struct tm tm;
 
+    if (localtime_r(&until, &tm) != NULL) {
+        strftime(end, sizeof end, "%Y-%m-%d %H:%M", &tm);
+    }
     append(&text, "\n", mem_strdup(url));
     append(&text, "\n",
-           mem_printf(_("The link works for %s, while my computer is on."),
-                      units_duration(m->link->until - m->link->made, lasts)));
+           mem_printf(_("The link works until %s, while my computer is on."),
+                      end));
     if (strcmp(p->reach, "home") == 0) {
         append(&text, " ", mem_strdup(_("It works only in my home network.")));
     }
