@@ -278,7 +278,8 @@ static void on_ask(void *arg, void *source)
     if (!s->is_closed) {
         if (!s->is_known) {
             s->is_known = true;
-            LIST_INSERT_HEAD(&all->known, ref(s), link);
+            ref(s);
+            LIST_INSERT_HEAD(&all->known, s, link);
         }
         try_answer(s);
     }
