@@ -100,6 +100,14 @@ def one_file(lab, alice):
     check(alice.do('links') == [], 'ended links stay ended')
 
 
+def other_alphabets(lab, alice):
+    path = share(alice, 'Ölé 日本')
+    words = shlex.split(alice.do('link lab "Ölé 日本"')['curl'])[1:]
+    check(curl(*words, cwd=lab.dir).returncode == 0
+          and sha256(lab.path('Ölé 日本')) == sha256(path), 'curl saves under the true name')
+    alice.do('unlink lab')
+
+
 def inside(alice):
     os.makedirs(os.path.join(alice.home, 'photos/2024'))
     for name in 'photos/2024/a.bin', 'photos/other.bin':
@@ -229,6 +237,7 @@ def main():
     with Lab() as lab:
         alice = lab.member('alice', 'lab')
         one_file(lab, alice)
+        other_alphabets(lab, alice)
         inside(alice)
         rights(lab, alice)
         own_certificate(lab, alice)

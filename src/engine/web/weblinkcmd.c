@@ -138,24 +138,42 @@ static char *note_of(const struct weblinkcmd *m,
                       p->port);
 }
 
+/* curl -OJ overwrites nothing, but knows only ASCII names. Others are written
+ * out, unless a shell would read something into them. */
+static char *curl_of(const struct weblinkcmd *m, const char *url,
+                     const char *pin)
+{
+    const char *title = title_of(m), *c = title;
+    char *line;
+
+    while (*c != '\0' && (unsigned char)*c < 0x80) {
+        c++;
+    }
+    line = *c == '\0' || strpbrk(title, "\"$`!%#/\\") != NULL
+               ? mem_strdup("curl -fOJ")
+               : mem_printf("curl -fo \"./%s%s\"", title,
+                            m->is_file ? "" : ".zip");
+    if (pin != NULL) { /* -k drops the check of the issuer, not of the pin */
+        append(&line, " ", mem_printf("-k --pinnedpubkey %s", pin));
+    }
+    append(&line, " ", mem_printf("\"%s%s\"", url, m->is_file ? "" : "?zip"));
+    return line;
+}
+
 static void answer(const struct weblinkcmd *m, const char *token)
 {
     const struct weblink *l = m->link;
-    char id[WEBLINK_ID_SIZE], *url, *curl = mem_strdup("curl -fOJ");
+    char id[WEBLINK_ID_SIZE], *url;
     struct weblisten_place p;
     struct rows rows;
 
     weblisten_place(m->core->web->listen, l->is_local, &p);
     url = url_of(m, p.base, token);
-    if (p.pin != NULL) { /* -k drops the check of the issuer, not of the pin */
-        append(&curl, " ", mem_printf("-k --pinnedpubkey %s", p.pin));
-    }
-    append(&curl, " ", mem_printf("\"%s%s\"", url, m->is_file ? "" : "?zip"));
     rows_init(&rows, ROWS_FIELDS);
     core_add_field(&rows, "url", _("Link"), url);
     core_add_field(&rows, "id", _("Id"), weblink_id(l, id));
     core_add_number(&rows, "until", _("Until"), (uint64_t)l->until);
-    add(&rows, "curl", "curl", curl);
+    add(&rows, "curl", "curl", curl_of(m, url, p.pin));
     core_add_field(&rows, "group", _("Group"), m->command->group);
     add(&rows, "name", _("Name"), name_of(l));
     add(&rows, "message", _("Message"), message_of(m, url, &p));
