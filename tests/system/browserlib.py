@@ -128,7 +128,7 @@ class Browser:
     def value(self, expression: str) -> Any:
         """DevTools can evaluate this also where the page may run no script."""
         answer = self.call("Runtime.evaluate", expression=expression,
-                           returnByValue=True, awaitPromise=True)
+                           returnByValue=True, userGesture=True)
         assert "exceptionDetails" not in answer, (expression, answer)
         return answer["result"].get("value")
 
@@ -138,17 +138,16 @@ class Browser:
         self.wait("Page.loadEventFired", since)
 
     def _tap(self, selector: str, text: str) -> int:
-        x, y = self.value(
+        """In one step, because a photo that arrives moves what is below it."""
+        since = len(self.events)
+        assert self.value(
             "(a => { a.scrollIntoView({block: 'center'});"
             " const r = a.getBoundingClientRect();"
-            " return [r.x + r.width / 2, r.y + r.height / 2] })"
+            " const hit = document.elementFromPoint(r.x + r.width / 2, r.y + r.height / 2);"
+            " return a.contains(hit) && !a.click() })"
             "([...document.querySelectorAll(%s)].find(a =>"
             " (a.ariaLabel || a.textContent).includes(%s)))"
-            % (json.dumps(selector), json.dumps(text)))
-        since = len(self.events)
-        for kind in "mousePressed", "mouseReleased":
-            self.call("Input.dispatchMouseEvent", type=kind, x=x, y=y,
-                      button="left", clickCount=1)
+            % (json.dumps(selector), json.dumps(text))), selector + " is hidden"
         return since
 
     def follow(self, selector: str, text: str = "") -> None:

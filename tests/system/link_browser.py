@@ -64,6 +64,7 @@ def look(b: Browser, name: str, width: int) -> None:
 
 def see_photos(b: Browser, width: int) -> None:
     b.follow('.row', 'Grüße 照片')
+    wait_for(lambda: b.value('document.images[0].naturalWidth') == 720, 'a thumbnail')
     look(b, 'photos', width)
     b.follow('a[href*=photos]')
     wait_for(lambda: b.value('document.images[0].naturalWidth') == 720, 'the first photo')

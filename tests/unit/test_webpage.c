@@ -54,11 +54,8 @@ static void render_name(const char *name)
     struct webpage_entry entries[] = {{.name = name, .type = "image/png"},
                                       {.name = name, .is_folder = true}};
 
-    render((struct webpage){.title = name,
-                            .path = "a",
-                            .maker = name,
-                            .entries = entries,
-                            .count = 2});
+    render((struct webpage){
+        .title = name, .path = "a", .entries = entries, .count = 2});
 }
 
 /* Whatever a name holds, the page has the markup that it has for "x". */
@@ -92,7 +89,7 @@ static void webpage_write_names_stay_text(void **state)
     }
     render_name("a:<b> &lt;?#%\xff");
     assert_int_equal(count("\"./a%3A%3Cb%3E%20%26lt%3B%3F%23%25%FF\""), 2);
-    assert_int_equal(count("<bdi>a:&#60;b&#62; &#38;lt;?#%\uFFFD</bdi>"), 4);
+    assert_int_equal(count("<bdi>a:&#60;b&#62; &#38;lt;?#%\uFFFD</bdi>"), 3);
 }
 
 static void webpage_write_order(void **state)

@@ -66,7 +66,9 @@ static const char style[] =
     "justify-content:space-between}figure .get{display:flex;padding:.8rem 1rem}"
     ".none{padding:3rem 1.5rem;margin-top:1.25rem;text-align:center}"
     ".none i{margin:0 auto 1rem}.none h1{font-size:1.5rem;margin-bottom:.6rem}"
-    "footer{margin-top:1.5rem;text-align:center}"
+    "footer{margin-top:1.5rem;text-align:center}footer p{margin:.3rem 0}"
+    "footer p,.none *{text-wrap:balance}"
+    "@media(max-width:39.99rem){.folder+span small *{display:none}}"
     "@media(hover:hover){li>a:hover{background:var(--tint)}"
     "nav a:hover{text-decoration:underline}}"
     "@media(min-width:40rem){.do a{flex:none}.row>span{display:flex;gap:1rem;"
@@ -395,12 +397,6 @@ static void put_header(const struct html *w, const struct webpage *p,
     put(w, "<h1>");
     put_name(w, title, strlen(title));
     put(w, "</h1><p>");
-    if (p->maker != NULL) {
-        const char *rest = put_before(w, w->words->shared_by);
-
-        put_name(w, p->maker, strlen(p->maker));
-        buf_printf(w->out, "%s</p><p>", rest);
-    }
     put_files(w, v->files);
     put_size(w, v->size);
     put(w, "</p><nav class=\"do\">");
@@ -477,12 +473,14 @@ void webpage_write(const struct webpage *page, struct buf *out)
     }
     put(&w, "</main>\n<footer>");
     if (page->until > 0) {
-        const char *rest = put_before(&w, w.words->until);
+        const char *rest;
 
+        put(&w, "<p>");
+        rest = put_before(&w, w.words->until);
         put_date(&w, page->until);
-        buf_printf(out, "%s<br>", rest);
+        buf_printf(out, "%s</p>", rest);
     }
-    buf_printf(out, "%s</footer></html>\n", w.words->origin);
+    buf_printf(out, "<p>%s</p></footer></html>\n", w.words->origin);
 }
 
 void webpage_write_problem(enum webpage_problem problem, const char *language,

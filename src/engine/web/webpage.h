@@ -44,7 +44,6 @@ struct webpage {
     const char *language; /* one of webpage_languages, or NULL */
     const char *title;    /* the name of what the link's top stands for */
     const char *path;     /* from there to this folder, '/'-joined; or "" */
-    const char *maker;    /* who made the link, or NULL */
     int64_t until;        /* seconds since 1970; 0 when it has no end */
     const char *query;    /* of the request, after '?'; or NULL */
     struct webpage_entry *entries; /* all of the folder; this sorts them */

@@ -16,7 +16,7 @@ struct webpage_words {
     const char *date; /* with %d, %m, %Y */
     const char *months[12];
     const char *files[3]; /* one, few, many */
-    const char *shared_by, *download, *zip, *see_photos, *see_list;
+    const char *download, *zip, *see_photos, *see_list;
     const char *previous, *next, *empty, *until, *origin;
     struct {
         const char *title, *text;
