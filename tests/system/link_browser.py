@@ -34,7 +34,8 @@ def png(width: int, height: int) -> bytes:
         return struct.pack('>I', len(data) - 4) + data + struct.pack('>I', zlib.crc32(data))
     rows = b''.join(b'\0' + bytes((width % 256, 80 + y // 4, 220 - y // 4)) * width
                     for y in range(height))
-    return (b'\x89PNG\r\n\x1a\n' + chunk(b'IHDR' + struct.pack('>IIB4B', width, height, 8, 2, 0, 0, 0))
+    head = struct.pack('>II5B', width, height, 8, 2, 0, 0, 0)
+    return (b'\x89PNG\r\n\x1a\n' + chunk(b'IHDR' + head)
             + chunk(b'IDAT' + zlib.compress(rows)) + chunk(b'IEND'))
 
 

@@ -10,7 +10,6 @@
 #include <strings.h>
 #include <time.h>
 
-#include "engine/web/webpage_words.h"
 #include "util/buf.h"
 #include "util/text.h"
 

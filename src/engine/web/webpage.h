@@ -13,13 +13,14 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "engine/web/webpage_words.h"
+
 struct buf;
 
 enum {
     WEBPAGE_ROWS = 500,             /* entries on one page */
     WEBPAGE_NAME_MAX = 1024,        /* bytes */
     WEBPAGE_MAX = 12 * 1024 * 1024, /* bytes that `out` must be able to take */
-    WEBPAGE_LANGUAGES = 5,
 };
 
 /* The Content-Security-Policy of these pages. It has no "sandbox", under which
@@ -27,9 +28,6 @@ enum {
 #define WEBPAGE_POLICY                                                      \
     "default-src 'none'; img-src 'self' data:; style-src 'unsafe-inline'; " \
     "base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
-
-/* Primary tags for Accept-Language; the first is the default. */
-extern const char *const webpage_languages[WEBPAGE_LANGUAGES];
 
 struct webpage_entry {
     const char *name;    /* any bytes; percent-encoded in URLs */

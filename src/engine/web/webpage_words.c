@@ -3,7 +3,6 @@
 
 #include "engine/web/webpage_words.h"
 
-#include "engine/web/webpage.h"
 #include "util/text.h"
 
 enum { EN, DE, ES, SR, ZH };

@@ -9,6 +9,11 @@
 
 #include <stdint.h>
 
+enum { WEBPAGE_LANGUAGES = 5 };
+
+/* Primary tags for Accept-Language; the first is the default. */
+extern const char *const webpage_languages[WEBPAGE_LANGUAGES];
+
 struct webpage_words {
     const char *tag; /* for <html lang> */
     char point;      /* of decimals */
