@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "engine/web/webserver.h"
+#include "engine/web/webscope.h"
 
 struct manifest;
 struct webpage_entry;

@@ -13,7 +13,7 @@
 #include <stdint.h>
 #include <sys/queue.h>
 
-#include "engine/web/webserver.h"
+#include "engine/web/webscope.h"
 #include "trust/listing.h"
 
 struct manifest;
