@@ -222,6 +222,8 @@ static void on_gone(void *arg)
     b->x = NULL;
     if (b->is_answered) {
         free_body(b);
+    } else {
+        atomic_store(&b->route->is_cut, true);
     }
 }
 

@@ -346,7 +346,7 @@ static void ask(struct webroute *r)
     struct webserver_scope scope;
 
     r->is_put_off = false;
-    if (!resolve(r, &scope)) {
+    if (atomic_load(&r->is_cut) || !resolve(r, &scope)) {
         answer(r, WEBROUTE_NO_LINK);
     } else if (scope.name == NULL && strlen(r->path) <= 1 &&
                timer_is_running(r->all->rest)) {
@@ -407,7 +407,9 @@ void webroutes_check(struct webroutes *all)
 {
     for (struct webroute *r = TAILQ_FIRST(&all->routes); r != NULL;
          r = TAILQ_NEXT(r, link)) {
-        if (r->is_answered && r->item_count > 0 && !is_allowed(r)) {
+        if (r->is_waiting && atomic_load(&r->is_cut)) {
+            answer(r, WEBROUTE_UNAVAILABLE);
+        } else if (r->is_answered && r->item_count > 0 && !is_allowed(r)) {
             atomic_store(&r->is_cut, true);
         }
     }

@@ -57,7 +57,7 @@ struct webroute {
     size_t entry_count, item_count;
 
     _Atomic uint64_t sent; /* bytes that p2p-dl has not counted yet */
-    atomic_bool is_cut;
+    atomic_bool is_cut;    /* it may not go on, or the guest has gone */
 
     /* p2p-dl's own. */
     struct webroutes *all; /* NULL before webroute_start() */
