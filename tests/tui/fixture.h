@@ -14,7 +14,7 @@ struct link;
 enum { FIXTURE_NOW = 1795269731 /* 2026-11-21 14:02:11 UTC */ };
 
 #define FIXTURE_WORDS "lusab babad gutih tugad nofin"
-#define FIXTURE_PATH "/kq3v7d2m5xw6hn4tb7ycr2sfae/design-notes.pdf"
+#define FIXTURE_PATH "/3d07d6e9e85f17d7496b63f0d60322c5/design-notes.pdf"
 #define FIXTURE_URL "https://192.0.2.4:7380" FIXTURE_PATH
 #define FIXTURE_NUMBERS "48213 90517 33846 07125 66190"
 #define FIXTURE_CODE                                                           \

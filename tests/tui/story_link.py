@@ -56,7 +56,7 @@ def play(bob: Screen, film: bytes) -> None:
     bob.leave_dialog('No link exists')
 
 
-def make_link(bob: Screen) -> str:
+def make_link(bob: Screen, film: bytes) -> str:
     bob.keys('B')
     bob.wait('A link to ' + FILM, 'whoever has the link')
     bob.keys('Enter')
@@ -68,7 +68,9 @@ def make_link(bob: Screen) -> str:
         clientlib.skip_part('zbarimg is not installed')
     bob.keys('l')
     url = ''.join(bob.wait('Enter Back').split('\n')[1:-2]).strip()
-    check(scanned in (None, url), 'the QR code is the link')
+    if scanned is not None:
+        check(scanned == url[:url.rindex('/') + 1], 'the QR code is the link')
+        check(fetch(scanned) == film, 'which needs no name at its end')
     bob.keys('Enter')
     bob.wait('will warn once')
     bob.leave_dialog('will warn once')
@@ -109,7 +111,7 @@ def main() -> None:
             lab.path('tape'), '--set', 'link.address=films.example',
             *lab.tracker_options()))
         play(bob, film)
-        url = make_link(bob)
+        url = make_link(bob, film)
         check(fetch(url) == film, 'the link is the file')
         end_link(bob)
         check(fetch(url) == b'', 'an ended link gives nothing')

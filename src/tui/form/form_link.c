@@ -104,7 +104,7 @@ void form_links(struct ui *ui, struct ui_request *r, struct event *e)
 static void on_playable(struct ui *ui, struct ui_request *r, struct event *e)
 {
     const char *url = rows_value(&e->rows, "url"), *player;
-    char *text;
+    char *text, *address;
 
     if (e->code != 0 || url == NULL) {
         ui->refuse(ui, r, e, _("That did not work"));
@@ -115,12 +115,14 @@ static void on_playable(struct ui *ui, struct ui_request *r, struct event *e)
         ui_notice(ui, NOTICE_INFO, _("It is opened with %s."), player);
         return;
     }
+    address = opener_short_link(url);
     text = mem_printf("%s\n\n%s",
                       _("No desktop or player was found. A player on this "
                         "computer can open this address:"),
-                      url);
+                      address);
     form_message(ui, _("Play"), text);
     mem_free_secret(text);
+    mem_free_secret(address);
 }
 
 void form_play(struct ui *ui, const struct command *about)

@@ -213,7 +213,8 @@ void page_invite(struct ui *ui, struct command *c);
 void page_turn_to_invite(struct page *p);
 
 /* The value "line", and its QR code beside the text where that fits, which sets
- * "code". And one of the two on a page of its own. */
+ * "code"; the code has "short" if that is set. And one of the two on a page of
+ * its own. */
 void page_draw_line(struct page *p, struct canvas *body, bool has_code);
 void page_show_alone(struct page *p, bool as_code);
 

@@ -153,6 +153,11 @@ static void adjust(struct page *p, const char *name, int64_t unit, bool more)
 
 /* ---- The line or the code alone ----------------------------------------- */
 
+static const char *code_text(struct page *p)
+{
+    return page_get(p, page_has(p, "short") ? "short" : "line");
+}
+
 static int line_rows(struct page *p, int width)
 {
     return ((int)page_edit(p, "line")->length + width - 1) / width;
@@ -180,7 +185,7 @@ static void draw_line_alone(struct page *p, struct canvas *body)
 static void draw_code_alone(struct page *p, struct canvas *body)
 {
     struct canvas all = canvas_all(body->cells, body->tier);
-    struct qr *q = qr_new(page_get(p, "line"));
+    struct qr *q = qr_new(code_text(p));
 
     page_set(p, "why", "");
     if (q == NULL || all.tier == GLYPH_ASCII) {
@@ -213,7 +218,7 @@ void page_show_alone(struct page *p, bool as_code)
                                            .draw = draw_code_alone};
 
     page_set(page_open(p->ui, as_code ? &code : &line), "line",
-             page_get(p, "line"));
+             as_code ? code_text(p) : page_get(p, "line"));
 }
 
 /* ---- The page ----------------------------------------------------------- */
@@ -308,9 +313,8 @@ static void describe(struct page *p)
 void page_draw_line(struct page *p, struct canvas *body, bool has_code)
 {
     struct canvas all = canvas_all(body->cells, body->tier);
-    struct qr *q = all.tier == GLYPH_ASCII || !has_code
-                       ? NULL
-                       : qr_new(page_get(p, "line"));
+    struct qr *q =
+        all.tier == GLYPH_ASCII || !has_code ? NULL : qr_new(code_text(p));
     int x = body->x - 1, width = INVITE_TEXT, height = body->height;
     int rows = PAGE_ROWS - 5,
         left = q == NULL ? 0 : all.width - x - qr_columns(q) - 1;

@@ -12,6 +12,7 @@
 #include "tui/terminal/key.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/newcomer.h"
+#include "tui/ui/opener.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
 #include "util/intl.h"
@@ -168,6 +169,7 @@ static void on_made(struct page *p, const struct event *e)
 
     page_take(p, &e->rows);
     page_set(p, "line", page_get(p, "url"));
+    page_give(p, "short", opener_short_link(page_get(p, "url")));
     page_set_flag(p, "computer", text_equal(reach, "computer"));
     page_set_flag(p, "home", text_equal(reach, "home"));
     page_set(p, "reach", ""); /* the first row would take it for a tracker's */

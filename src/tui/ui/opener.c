@@ -48,6 +48,13 @@ bool opener_is_playable(const char *name)
            strcasestr(endings, word) != NULL;
 }
 
+char *opener_short_link(const char *url)
+{
+    const char *slash = strrchr(url, '/');
+
+    return mem_strndup(url, slash != NULL ? (size_t)(slash + 1 - url) : 0);
+}
+
 /* xdg-open gives an address to the browser, which knows fewer formats. mpv
  * reads the address from its input, where other users cannot see it, and needs
  * a window by which a recording can be stopped. */

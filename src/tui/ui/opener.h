@@ -16,6 +16,10 @@ void opener_run(struct event *e);
 /* Has it the name of a film or a recording? */
 bool opener_is_playable(const char *name);
 
+/* A link works without the file's name at its end, which can be too long for a
+ * QR code or a dialog's row. For free(). */
+char *opener_short_link(const char *url);
+
 /* Start a player on a local link. Returns its name, or NULL without one. */
 const char *opener_play(const char *url);
 

@@ -119,7 +119,7 @@ static const char *keys_of_files(const struct ui *ui)
         return "J c";
     }
     if (main_state_is_inside(ui) || ui->main->look.is_open) {
-        return "Space d Backspace e / Enter";
+        return "Space d E Backspace e / Enter";
     }
     if (version_has_changes(item)) {
         return "S Enter s Space /";
@@ -177,7 +177,7 @@ static const struct pane panes[MAIN_PANES] = {
                    .least = LAYOUT_STACK,
                    .contexts = ACTION_IN_FILES,
                    .is_away = is_look_away,
-                   .keys = "Backspace d e z",
+                   .keys = "Backspace d E e z",
                    .draw = main_look_draw,
                    .describe = main_look_describe,
                    .press = main_look_press},
