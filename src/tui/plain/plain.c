@@ -533,54 +533,13 @@ static bool go_on_with_password(struct plain *p, const struct event *e)
     return true;
 }
 
-static void add_warning(struct plain *p, const char *word, const char *text)
+static void say_unless_quiet(struct plain *p, char *text)
 {
-    char *safe = text_safe_string(text);
-
-    plainout_add_warning(&p->warnings, word);
     if (!p->setup->quiet) {
-        say(p, 2, mem_printf(_("warning: %s%s\n"), safe, ""));
-    }
-    free(safe);
-}
-
-static void warn_of_reach(struct plain *p, const struct rows *invitation)
-{
-    const char *advice = rows_value(invitation, "advice");
-
-    if (advice != NULL) {
-        char *text =
-            mem_printf("%s %s", rows_value(invitation, "limit"), advice);
-
-        add_warning(p, "local_invitation", text);
+        say(p, 2, text);
+    } else {
         free(text);
     }
-}
-
-static void warn_of_link(struct plain *p, const struct rows *link)
-{
-    if (rows_value(link, "note") != NULL) {
-        add_warning(p, "home_link", rows_value(link, "note"));
-    }
-    if (!p->runs_on) {
-        add_warning(p, "not_running",
-                    _("The link works only while p2ptui runs. 'p2ptui "
-                      "--background' keeps it running."));
-    }
-}
-
-/* On standard error, so that a pipe gets the URL alone. */
-static void explain_link(struct plain *p, const struct rows *link)
-{
-    struct buf b;
-
-    buf_init(&b, PLAIN_OUTPUT_MAX);
-    if (!p->setup->quiet &&
-        !text_equal(rows_value(link, "certificate"), "none")) {
-        plainout_link(&b, link);
-    }
-    write_out(p, 2, &b);
-    buf_close(&b);
 }
 
 static void finish(struct plain *p, struct event *e)
@@ -591,10 +550,9 @@ static void finish(struct plain *p, struct event *e)
         askpass_done(&p->askpass, c, &e->rows);
         if (c->kind == COMMAND_JOIN) {
             use_group(p, rows_value(&e->rows, "group"));
-        } else if (c->kind == COMMAND_INVITE) {
-            warn_of_reach(p, &e->rows);
-        } else if (c->kind == COMMAND_LINK) {
-            warn_of_link(p, &e->rows);
+        } else if (c->kind == COMMAND_INVITE || c->kind == COMMAND_LINK) {
+            say_unless_quiet(
+                p, plainout_reach(&e->rows, p->runs_on, &p->warnings));
         } else if (c->kind == COMMAND_CREATE_GROUP ||
                    c->kind == COMMAND_LIST_FILES) {
             use_group(p, c->group);
@@ -610,7 +568,7 @@ static void finish(struct plain *p, struct event *e)
         say(p, 1, plainout_code(rows_value(&e->rows, key), isatty(1)));
     }
     if (c->kind == COMMAND_LINK) {
-        explain_link(p, &e->rows);
+        say_unless_quiet(p, plainout_link(&e->rows));
     }
 }
 

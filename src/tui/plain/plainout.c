@@ -242,18 +242,6 @@ static void put_guests(struct buf *out, const struct rows *r)
     }
 }
 
-void plainout_link(struct buf *out, const struct rows *link)
-{
-    buf_printf(out, "\n%s\n\n", _("For your friend:"));
-    put_lines(out, rows_value(link, "message"));
-    if (rows_value(link, "home_url") != NULL) {
-        buf_printf(out, "\n%s\n", _("In your own network:"));
-        put_lines(out, rows_value(link, "home_url"));
-    }
-    buf_printf(out, "\n%s\n", _("In a terminal:"));
-    put_lines(out, rows_value(link, "curl"));
-}
-
 void plainout_table(struct buf *out, const struct rows *rows)
 {
     if (lone_value(rows) != NULL) {
@@ -553,22 +541,80 @@ void plainout_progress(struct buf *out, const struct event *e)
     }
 }
 
+static char *take_text(struct buf *b)
+{
+    char *text;
+
+    buf_append(b, "", 1);
+    text = mem_strdup((const char *)buf_head(b));
+    buf_close(b);
+    return text;
+}
+
 char *plainout_code(const char *line, bool is_terminal)
 {
     struct qr *q = qr_new(line);
     struct buf b;
-    char *text;
 
     buf_init(&b, (size_t)1 << 20);
     if (q != NULL) {
         qr_print(q, &b, is_terminal ? "\033[30;107m" : "",
                  is_terminal ? "\033[m" : "");
     }
-    buf_append(&b, "", 1);
-    text = mem_strdup((const char *)buf_head(&b));
-    buf_close(&b);
     qr_free(q);
-    return text;
+    return take_text(&b);
+}
+
+char *plainout_link(const struct rows *link)
+{
+    struct buf b;
+
+    if (text_equal(rows_value(link, "certificate"), "none")) {
+        return mem_strdup(""); /* a local one is for no friend */
+    }
+    buf_init(&b, (size_t)1 << 20);
+    buf_printf(&b, "\n%s\n\n", _("For your friend:"));
+    put_lines(&b, rows_value(link, "message"));
+    if (rows_value(link, "home_url") != NULL) {
+        buf_printf(&b, "\n%s\n", _("In your own network:"));
+        put_lines(&b, rows_value(link, "home_url"));
+    }
+    buf_printf(&b, "\n%s\n", _("In a terminal:"));
+    put_lines(&b, rows_value(link, "curl"));
+    return take_text(&b);
+}
+
+static void put_warning(struct buf *out, char **warnings, const char *word,
+                        const char *text)
+{
+    char *safe = text_safe_string(text);
+
+    plainout_add_warning(warnings, word);
+    buf_printf(out, _("warning: %s%s\n"), safe, "");
+    free(safe);
+}
+
+char *plainout_reach(const struct rows *r, bool runs_on, char **warnings)
+{
+    struct buf b;
+
+    buf_init(&b, (size_t)1 << 20);
+    if (rows_value(r, "advice") != NULL) {
+        char *text = mem_printf("%s %s", rows_value(r, "limit"),
+                                rows_value(r, "advice"));
+
+        put_warning(&b, warnings, "local_invitation", text);
+        free(text);
+    }
+    if (rows_value(r, "note") != NULL) {
+        put_warning(&b, warnings, "home_link", rows_value(r, "note"));
+    }
+    if (rows_value(r, "url") != NULL && !runs_on) {
+        put_warning(&b, warnings, "not_running",
+                    _("The link works only while p2ptui runs. 'p2ptui "
+                      "--background' keeps it running."));
+    }
+    return take_text(&b);
 }
 
 const char *plainout_advice(const char *warning)

@@ -51,7 +51,11 @@ void plainout_add_settings(struct event *e, const struct settings *s,
 /* To the `warnings` of plainout_json(), which are NULL at first. */
 void plainout_add_warning(char **warnings, const char *word);
 
-/* What people read beside the URL of a new link. */
-void plainout_link(struct buf *out, const struct rows *link);
+/* What people read beside the URL of a new link; free(). */
+char *plainout_link(const struct rows *link);
+
+/* Warnings that a new invitation or link does not work everywhere or always;
+ * free(). Their words are added to `warnings`. `runs_on`: the engine stays. */
+char *plainout_reach(const struct rows *r, bool runs_on, char **warnings);
 
 #endif /* P2P_TUI_PLAINOUT_H */
