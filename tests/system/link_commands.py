@@ -139,7 +139,8 @@ def rights(lab, alice):
 
     alice.do('set_role lab bob reader')
     wait_for(lambda: not works(link, 'held'), "a reader's link to stop")
-    check('--local' in bob.refused('link lab held', 'not_authorised'), 'readers get only local links')
+    check('--local' in bob.refused('link lab held', 'not_authorised'),
+          'readers get only local links')
     local = bob.do('link lab held --local')
     check(local['url'].startswith('http://127.0.0.1:') and works(local), 'which are plain HTTP')
     alice.do('set_role lab bob member')
@@ -221,16 +222,21 @@ def behind_nginx(lab, alice):
 
 
 def one_shot(lab, alice):
+    def run(*words):
+        return subprocess.run(
+            [os.path.join(BUILD, 'p2ptui'), '--state-dir', alice.state, '--no-config',
+             *alice.listen, *words], env=dict(os.environ, HOME=alice.home, LC_ALL='C.UTF-8'),
+            check=True, capture_output=True, text=True, timeout=DEADLINE)
+
     alice.do('links')
     alice.stop()
-    said = subprocess.run(
-        [os.path.join(BUILD, 'p2ptui'), '--state-dir', alice.state, '--no-config',
-         *alice.listen, '-c', 'link lab held --qr'],
-        env=dict(os.environ, HOME=alice.home, LC_ALL='C.UTF-8'), check=True,
-        capture_output=True, text=True, timeout=DEADLINE)
+    said = run('-c', 'link lab held --qr')
     check(said.stdout.startswith('https://127.0.0.1:') and '█' in said.stdout
           and 'warn once' in said.stderr, 'a pipe gets the URL, and people the message')
     check('only while p2ptui runs' in said.stderr, 'a script is told that p2ptui must run')
+    run('--background')
+    wait_for(lambda: works({'url': said.stdout.split()[0]}), 'the link to work then')
+    check('p2ptui runs' not in run('-c', 'link lab held').stderr, 'and not when it does')
 
 
 def main():
