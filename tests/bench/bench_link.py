@@ -14,9 +14,9 @@ import time
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)),
                                 '..', 'system'))
-import goals
-from clientlib import Client, Lab, check, make_file, run, skip_part, wait_for
-from linklib import crowd, get
+import goals  # noqa: E402
+from clientlib import Client, Lab, check, make_file, run, skip_part, wait_for  # noqa: E402
+from linklib import crowd, get  # noqa: E402
 
 SIZE = (int(sys.argv[1]) if len(sys.argv) > 1 else 1024) << 20
 ROUNDS = int(sys.argv[2]) if len(sys.argv) > 2 else 5
