@@ -44,7 +44,7 @@ enum { PIECE = 64 * 1024, FIELDS_MAX = 32 * 1024 };
 
 /* All guests of an item take turns at one valve, so that many connections get
  * no more of a speed limit than one member's swarm. */
-struct share {
+struct guest_valve {
     struct webbodies *all;
     const struct webroute_item *item;
     char *group;
@@ -55,7 +55,7 @@ struct share {
 };
 
 /* The entries of a ZIP that come from one item: files, then empty folders. */
-struct span {
+struct zip_span {
     size_t end; /* the number of the first entry after them */
     struct webpath files;
     const char *name;
@@ -79,13 +79,13 @@ struct webbody {
     const struct webroute_item *item; /* that is being read */
     struct websource *source;
     uint64_t left; /* bytes of its file */
-    struct share *share;
+    struct guest_valve *share;
     TAILQ_ENTRY(webbody) turn;
     bool is_queued;
 
     struct zip *zip;
-    struct span *spans; /* one for each item */
-    char *folder;       /* the name of the only span */
+    struct zip_span *spans; /* one for each item */
+    char *folder;           /* the name of the only span */
 };
 
 struct webbodies {
@@ -99,7 +99,7 @@ static void pump(void *arg);
 
 /* ---- Speed limits ------------------------------------------------------- */
 
-static void open_valve(struct share *s)
+static void open_valve(struct guest_valve *s)
 {
     if (s->all->budget != NULL) {
         valve_init(&s->valve, s->all->budget, SPEED_UP, s->group,
@@ -108,7 +108,7 @@ static void open_valve(struct share *s)
 }
 
 /* Bytes that may go now. If none, the timer or a new budget will bring some. */
-static size_t allowance(struct share *s)
+static size_t allowance(struct guest_valve *s)
 {
     int64_t now = loop_now_ms(s->all->setup.loop);
     size_t blocks;
@@ -125,7 +125,7 @@ static size_t allowance(struct share *s)
     return blocks * (size_t)s->valve.block;
 }
 
-static void release_share(struct share *s)
+static void release_share(struct guest_valve *s)
 {
     if (s != NULL && --s->users == 0) {
         map_remove(s->all->shares, (const void *)&s->item, sizeof(void *));
@@ -146,7 +146,7 @@ static void dequeue(struct webbody *b)
 
 static void on_portion(void *arg)
 {
-    struct share *s = arg;
+    struct guest_valve *s = arg;
     struct webbody *b;
 
     s->users++;
@@ -158,18 +158,19 @@ static void on_portion(void *arg)
     release_share(s);
 }
 
-static struct share *use_share(struct webbody *b)
+static struct guest_valve *use_share(struct webbody *b)
 {
     struct webbodies *all = b->all;
-    struct share *s =
+    struct guest_valve *s =
         map_get(all->shares, (const void *)&b->item, sizeof(void *));
 
     if (s == NULL) {
         s = mem_alloc(sizeof *s);
-        *s = (struct share){.all = all,
-                            .item = b->item,
-                            .group = mem_strdup(b->route->group),
-                            .timer = timer_new(all->setup.loop, on_portion, s)};
+        *s = (struct guest_valve){
+            .all = all,
+            .item = b->item,
+            .group = mem_strdup(b->route->group),
+            .timer = timer_new(all->setup.loop, on_portion, s)};
         TAILQ_INIT(&s->waiting);
         open_valve(s);
         map_put(all->shares, (const void *)&s->item, sizeof(void *), s);
@@ -367,7 +368,7 @@ static void describe(void *arg, size_t entry, struct zip_entry *out)
     size_t i = span_of(b, &entry);
     const struct webroute_item *item = b->route->items[i];
     const struct manifest *m = item->manifest;
-    const struct span *s = &b->spans[i];
+    const struct zip_span *s = &b->spans[i];
     size_t skip = s->files.length + (s->files.length > 0);
 
     out->folder = m->is_directory ? s->name : NULL;
@@ -402,8 +403,8 @@ static void add_span(struct webbody *b, size_t i, const struct webpath *p,
         }
     }
     b->spans[i] =
-        (struct span){(i > 0 ? b->spans[i - 1].end : 0) + p->count + count, *p,
-                      name, folders};
+        (struct zip_span){(i > 0 ? b->spans[i - 1].end : 0) + p->count + count,
+                          *p, name, folders};
 }
 
 /* What lies between two files. False after the last. */
@@ -663,7 +664,7 @@ void webbodies_check(struct webbodies *all, struct budget *budget)
 {
     struct budget *before = all->budget;
     size_t cursor = 0;
-    struct share *s;
+    struct guest_valve *s;
 
     for (struct webbody *b = LIST_FIRST(&all->bodies), *next; b != NULL;
          b = next) {
