@@ -3,6 +3,8 @@
 
 #include "engine/swarm/readers.h"
 
+#include <string.h>
+
 #include "engine/peer/runpool.h"
 #include "engine/policy/picker.h"
 #include "engine/store/content.h"
@@ -57,34 +59,38 @@ static void withdraw_others(struct swarm *s)
     }
 }
 
+/* Who has moved on goes last, or one who keeps up would starve the others. */
 bool readers_set(struct swarm *s, const void *who, uint64_t from, uint64_t end)
 {
     uint64_t run = (uint64_t)per_run(s) * PICKER_BLOCK;
-    struct swarm_reader *r;
-    size_t i = 0;
+    struct swarm_reader old = {.from = UINT64_MAX};
+    struct swarm_reader r = {.who = who,
+                             .from = from / run * per_run(s),
+                             .end = (end + run - 1) / run * per_run(s)};
     bool has_jumped;
+    size_t i = 0;
 
     while (i < s->reader_count && s->readers[i].who != who) {
         i++;
     }
-    if (from >= end) {
-        if (i < s->reader_count) {
-            s->readers[i] = s->readers[--s->reader_count];
+    if (i < s->reader_count) {
+        old = s->readers[i];
+        if (old.from == r.from && old.end == r.end) {
+            return false;
         }
+        s->reader_count--;
+        memmove(&s->readers[i], &s->readers[i + 1],
+                (s->reader_count - i) * sizeof r);
+    }
+    if (from >= end) {
         return false;
     }
-    if (i == s->reader_count) {
-        s->readers = mem_resize(s->readers, ++s->reader_count, sizeof *r);
-        s->readers[i] = (struct swarm_reader){.who = who, .from = UINT64_MAX};
-    }
-    r = &s->readers[i];
-    from = from / run * per_run(s);
-    has_jumped = from < r->from || from > r->asked;
-    r->from = from;
-    r->end = (end + run - 1) / run * per_run(s);
-    r->asked = has_jumped ? from : r->asked;
+    has_jumped = r.from < old.from || r.from > old.asked;
+    r.asked = has_jumped ? r.from : old.asked;
+    s->readers = mem_resize(s->readers, s->reader_count + 1, sizeof r);
+    s->readers[s->reader_count++] = r;
     if (has_jumped && !bitfield_test(content_verified(s->content),
-                                     (uint32_t)(from / per_piece(s)))) {
+                                     (uint32_t)(r.from / per_piece(s)))) {
         withdraw_others(s);
     }
     return has_jumped;

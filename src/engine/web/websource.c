@@ -78,7 +78,7 @@ struct websource {
 
     /* p2p-dl */
     LIST_ENTRY(websource) link;
-    bool is_known, is_closed, is_waiting, has_ordered, was_held;
+    bool is_known, is_closed, is_waiting, has_ordered, was_held, saw_complete;
 };
 
 static struct websource *ref(struct websource *s)
@@ -121,15 +121,34 @@ static size_t least(uint64_t a, size_t b)
 
 /* ---- On p2p-dl ---------------------------------------------------------- */
 
+/* The copy that this version replaces, wherever it lies; or NULL. */
+static const struct index_row *find_older(const struct websource *s)
+{
+    const struct listing *l = &s->listing;
+    const struct index_row *row = NULL, *best = NULL;
+
+    while ((row = index_version(s->all->core->index, l->group, l->by, l->name,
+                                row)) != NULL) {
+        if (!row->is_original && row->serial < l->serial &&
+            (best == NULL || row->serial > best->serial)) {
+            best = row;
+        }
+    }
+    return best;
+}
+
 /* Once: what the user removes meanwhile stays removed. */
 static int order(struct websource *s)
 {
     struct core *c = s->all->core;
-    const struct order_wish w = {.group = s->group,
-                                 .words = s->listing.name,
-                                 .directory = c->download_dir,
-                                 .only = *s->path != '\0' ? s->path : NULL,
-                                 .is_usual = true};
+    const struct index_row *older = s->has_ordered ? NULL : find_older(s);
+    const struct order_wish w = {
+        .group = s->group,
+        .words = s->listing.name,
+        .directory = older != NULL ? older->directory : c->download_dir,
+        .file_name = older != NULL ? older->file_name : NULL,
+        .only = *s->path != '\0' ? s->path : NULL,
+        .is_usual = true};
 
     if (!s->has_ordered) {
         s->has_ordered = true;
@@ -166,6 +185,11 @@ static int await_piece(struct websource *s, const struct transfer *t)
         return refusal;
     }
     if (!choice_has(transfer_chosen(t), (size_t)(s->turn.file - s->m->files))) {
+        /* An update may have kept the choice of the version before. */
+        if (transfer_was_complete(t) && !s->saw_complete) {
+            s->saw_complete = true;
+            s->has_ordered = false;
+        }
         return order(s);
     }
     return transfer_was_complete(t) ? P2P_EVERIFY : P2P_EAGAIN;
