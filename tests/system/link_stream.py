@@ -106,6 +106,7 @@ def folder(alice: Client, bob: Client) -> None:
           'what nobody has read is not downloaded')
     files['a/00.jpg'] = write(alice.lab.path('album', 'a/00.jpg'), M)
     alice.do('share %s lab' % alice.lab.path('album'))
+    wait_for(lambda: state(bob, 'album') == 'stopped', 'the old version to be withdrawn')
     wait_for(lambda: arrives(request(url + 'a/00.jpg')) == files['a/00.jpg'], 'the new version')
     for name in 'a/01.jpg', 'b/01.jpg', 'c/01.jpg':
         check(arrives(request(url + name)) == files[name], 'after an update: ' + name)
@@ -117,6 +118,13 @@ def folder(alice: Client, bob: Client) -> None:
     with zipfile.ZipFile(io.BytesIO(arrives(request(url + '?zip')))) as packed:
         got = [packed.read(name) for name in sorted(packed.namelist()) if name[-1] != '/']
     check(got == list(files.values()), 'a ZIP of all, of which an older part is here')
+    wait_for(lambda: state(bob, 'album') == 'sharing', 'the album to be complete')
+    bob.do('stop_share lab album')
+    write(alice.lab.path('album', 'e.jpg'), K)
+    alice.do('share %s lab' % alice.lab.path('album'))
+    size = alice.transfer('album')['size']
+    wait_for(lambda: size in [row['size'] for row in bob.do('list_files lab')], 'the last version')
+    check(request(url + 'e.jpg').status == 404, 'who has stopped it hands out no newer version')
 
 
 def holder_off(alice: Client, bob: Client) -> None:

@@ -50,6 +50,7 @@ enum flag {
     IS_WITHDRAWN = 16,
     NEEDS_DETAILS = 32,
     HAS_REUSED = 64,
+    IS_RETIRED = 128,
 };
 enum { TEXTS = 9 };
 
@@ -60,6 +61,7 @@ static uint64_t flags_of(const struct index_row *r)
            (r->is_original ? IS_ORIGINAL : 0U) |
            (r->is_sequential ? IS_SEQUENTIAL : 0U) |
            (r->is_withdrawn ? IS_WITHDRAWN : 0U) |
+           (r->is_retired ? IS_RETIRED : 0U) |
            (r->needs_details ? NEEDS_DETAILS : 0U) |
            (r->reused > 0 ? HAS_REUSED : 0U);
 }
@@ -155,6 +157,7 @@ static struct index_row row_of(const uint64_t n[NUMBERS])
         .is_partial = (n[FLAGS] & IS_PARTIAL) != 0,
         .is_original = (n[FLAGS] & IS_ORIGINAL) != 0,
         .is_sequential = (n[FLAGS] & IS_SEQUENTIAL) != 0,
+        .is_retired = (n[FLAGS] & IS_RETIRED) != 0,
         .is_withdrawn = (n[FLAGS] & IS_WITHDRAWN) != 0,
         .needs_details = (n[FLAGS] & NEEDS_DETAILS) != 0,
         .serial = n[SERIAL],

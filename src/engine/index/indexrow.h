@@ -55,6 +55,7 @@ struct index_row {
     bool is_original : 1; /* shared from where it lies */
     bool is_sequential : 1;
     bool is_withdrawn : 1;  /* from its group, while we were away */
+    bool is_retired : 1;    /* stopped by that, and not by the user */
     bool needs_details : 1; /* the row does not say all, so it is never idle */
 
     /* Not stored, and kept by index_put(). */

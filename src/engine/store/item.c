@@ -432,13 +432,13 @@ int item_save(struct profiledb *db, const struct item_record *r, struct err *e)
     return 0;
 }
 
-/* What only a transfer knows stays as it has stored it. */
 static void keep_progress(struct index_row *row, const struct index_row *old)
 {
     row->finished = old->finished;
     row->took_ms = old->took_ms;
     row->givers = old->givers;
     row->wish = old->wish;
+    row->is_retired = old->is_retired;
     if (row->state == INDEX_INCOMPLETE) {
         row->chosen_size = old->chosen_size;
         row->have = old->have;

@@ -272,6 +272,7 @@ void transfer_set_listing(struct transfer *t, const struct listing *l,
     r->listing = *l;
     r->is_withdrawn = false;
     t->row->wish = INDEX_THIS_VERSION;
+    t->row->is_retired = false;
     snprintf(r->publisher, sizeof r->publisher, "%s", publisher);
     if (t->core->on_item != NULL) {
         t->core->on_item(t->core, t->hash);

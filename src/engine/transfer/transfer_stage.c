@@ -105,6 +105,7 @@ void transfer_update_row(struct transfer *t)
     add_progress(t, &row);
     receipt_fill_row(t->receipt, &kept);
     row.wish = t->row->wish;
+    row.is_retired = t->row->is_retired;
     row.finished = kept.finished;
     row.reused = kept.reused;
     row.took_ms =

@@ -45,6 +45,7 @@ static void halt(struct transfer *t, uint64_t request)
 void transfer_update_retire(struct core *c, struct index_row *row,
                             bool is_replaced)
 {
+    row->is_retired |= row->run == INDEX_RUN;
     row->wish = is_replaced ? INDEX_NEWEST : INDEX_NOT_WANTED;
     row->is_withdrawn = true;
     transfer_pool_set_running(c, row, false);

@@ -116,7 +116,8 @@ const char *weblink_withholds(struct core *c, const struct weblink *l,
     }
     while ((row = index_version(c->index, group, f->by, f->name, row))) {
         /* Who stopped a version does not want the next one handed out. */
-        if (row->run == INDEX_STOPPED && (own == NULL || row == own)) {
+        if (row->run == INDEX_STOPPED && !row->is_retired &&
+            (own == NULL || row == own)) {
             return _("you have stopped sharing it; 'resume' shares it again");
         }
         is_held = true;

@@ -150,6 +150,9 @@ static int order(struct websource *s)
         .only = *s->path != '\0' ? s->path : NULL,
         .is_usual = true};
 
+    if (older != NULL && older->run != INDEX_RUN && !older->is_retired) {
+        return P2P_EBUSY;
+    }
     if (!s->has_ordered) {
         s->has_ordered = true;
         orders_place_known(c, &w, &s->listing, s->publisher, manifest_ref(s->m),
