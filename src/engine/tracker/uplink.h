@@ -37,7 +37,7 @@ enum {
     UPLINK_STABLE_MS = 5000, /* after so long the first retry is quick again */
     UPLINK_RETRY_SOON_MS = 2000,  /* the longest pause at first, */
     UPLINK_SPARE_SOON_MS = 5000,  /* or while another tracker serves us; */
-    UPLINK_RETRY_SHARE = 4,       /* later this part of its absence, */
+    UPLINK_RETRY_SHARE = 8,       /* later this part of its absence, */
     UPLINK_RETRY_MAX_MS = 120000, /* up to this */
 };
 
