@@ -108,6 +108,23 @@ def other_alphabets(lab, alice):
     alice.do('unlink lab')
 
 
+def spoiled(alice):
+    path = share(alice, 'draft.bin')
+    link = alice.do('link lab draft.bin')
+
+    def told(words):
+        return not works(link) and words in (alice.do('links')[0]['reason'] or '')
+    make_file(path, SIZE + 1)
+    wait_for(lambda: told('share it again'), 'links to say that the file was edited')
+    alice.do('upload_file "%s" lab' % path)
+    wait_for(lambda: works(link), 'the new version')
+    check(alice.do('links')[0]['reason'] is None, 'a new version mends the link')
+    os.remove(path)
+    wait_for(lambda: told('is missing'), 'links to say that the file is away')
+    alice.do('unpublish lab draft.bin')
+    alice.do('unlink lab')
+
+
 def inside(alice):
     os.makedirs(os.path.join(alice.home, 'photos/2024'))
     for name in 'photos/2024/a.bin', 'photos/other.bin':
@@ -244,6 +261,7 @@ def main():
         alice = lab.member('alice', 'lab')
         one_file(lab, alice)
         other_alphabets(lab, alice)
+        spoiled(alice)
         inside(alice)
         rights(lab, alice)
         own_certificate(lab, alice)

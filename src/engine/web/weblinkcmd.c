@@ -18,6 +18,7 @@
 #include "engine/tracker/catalog.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer_pool.h"
+#include "engine/transfer/transfer_view.h"
 #include "engine/web/weblink.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -443,23 +444,49 @@ void weblinkcmd_make(struct core *c, const struct command *command)
 
 /* ---- Those that exist --------------------------------------------------- */
 
-static const char *why_not(struct core *c, const struct weblink *l,
-                           const struct group *g)
+/* Why guests get "try again later" for an item, or NULL; free(). */
+static char *trouble_of(const struct core *c, const struct catalog_file *f)
+{
+    const struct index_row *held = index_get_hex(c->index, f->hash);
+    const struct transfer *t = held != NULL ? held->transfer : NULL;
+    struct row_transfer *row;
+    struct rows rows;
+    char *why = NULL;
+
+    if (t == NULL) {
+        return NULL;
+    }
+    rows_init(&rows, ROWS_TRANSFERS);
+    row = rows_add(&rows);
+    transfer_fill_row(t, row);
+    if (row->state == TRANSFER_FAILED || row->state == TRANSFER_WAITING ||
+        (transfer_was_complete(t) && row->have < row->size)) {
+        why = mem_strdup(row->reason);
+    }
+    rows_close(&rows);
+    return why;
+}
+
+static char *why_not(struct core *c, const struct weblink *l,
+                     const struct group *g)
 {
     const struct catalog *k = filelist_loaded(c->files, group_name(g));
     const char *why = weblink_refusal(g, l->is_local);
 
     why = why != NULL ? why : weblisten_trouble(c->web->listen, l->is_local);
     if (why != NULL || l->name == NULL || k == NULL) {
-        return why;
+        return mem_strdup(why);
     }
     why = _("it is not in the group's list any more");
     for (const struct catalog_file *f = catalog_named(k, l->name);
          f != NULL && why != NULL; f = catalog_next_named(f)) {
         /* An unchecked signature is no reason: a request checks it. */
         why = f->check < CATALOG_SIGNED ? NULL : weblink_withholds(c, l, f);
+        if (why == NULL && f->check >= CATALOG_SIGNED) {
+            return trouble_of(c, f);
+        }
     }
-    return why;
+    return mem_strdup(why);
 }
 
 static void fill_row(struct core *c, const struct weblink *l,
@@ -472,7 +499,7 @@ static void fill_row(struct core *c, const struct weblink *l,
     *row = (struct row_link){.id = mem_strdup(weblink_id(l, id)),
                              .group = mem_strdup(group_name(g)),
                              .name = name_of(l),
-                             .reason = mem_strdup(why_not(c, l, g)),
+                             .reason = why_not(c, l, g),
                              .sent = (uint64_t)l->sent,
                              .made = l->made,
                              .until = l->until,
