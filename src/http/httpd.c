@@ -69,7 +69,8 @@ struct httpd_exchange {
 struct httpd {
     struct httpd_setup setup;
     struct listener *listener;
-    TAILQ_HEAD(, httpd_exchange) all; /* longest without progress first */
+    /* Longest without progress first. */
+    TAILQ_HEAD(httpd_exchanges, httpd_exchange) all;
     struct map *origins;
     unsigned count;
     unsigned answering;
@@ -354,6 +355,24 @@ void httpd_write_take(struct httpd_exchange *x, const void *data, size_t size,
     conn_write_take(x->conn, data, size, release, arg);
 }
 
+/* An answer that was written at once, as a page is, waits in memory. */
+static void cut_unread(const struct httpd_exchange *newest)
+{
+    struct httpd_exchange *x;
+    size_t sum = 0;
+
+    TAILQ_FOREACH_REVERSE(x, &newest->server->all, httpd_exchanges, link)
+    {
+        if (x != newest && x->phase == SENDING &&
+            conn_queued(x->conn) > LEAN_UNSENT &&
+            (sum += conn_queued(x->conn)) > HTTPD_UNREAD_MAX) {
+            x->phase = CLOSING;
+            conn_cut(x->conn);
+            timer_start(x->timer, 0);
+        }
+    }
+}
+
 void httpd_end(struct httpd_exchange *x)
 {
     bool is_whole = x->has_head && x->owed == 0;
@@ -362,6 +381,8 @@ void httpd_end(struct httpd_exchange *x)
     leave_handler(x, is_whole ? SENDING : CLOSING);
     if (!is_whole) {
         conn_cut(x->conn);
+    } else if (conn_queued(x->conn) > LEAN_UNSENT) {
+        cut_unread(x);
     }
     /* With an empty queue no on_drained will come. */
     timer_start(x->timer,

@@ -27,6 +27,7 @@ enum {
     HTTPD_REQUEST_MS = 10000,    /* for a whole request: no slow loris */
     HTTPD_KEEP_ALIVE_MS = 60000, /* between two requests */
     HTTPD_STALL_MS = 3600000,    /* a player may pause so long */
+    HTTPD_UNREAD_MAX = 32 * 1024 * 1024, /* of long answers that have ended */
 };
 
 struct httpd_setup {

@@ -28,6 +28,7 @@ enum { PIECE = 251 * 256 };
 struct download {
     struct httpd_exchange *exchange;
     uint64_t left;
+    bool is_at_once;
 };
 
 static uint8_t piece[PIECE];
@@ -43,7 +44,7 @@ static void on_room(void *arg)
 {
     struct download *d = arg;
 
-    while (d->left > 0 && httpd_has_room(d->exchange)) {
+    while (d->left > 0 && (d->is_at_once || httpd_has_room(d->exchange))) {
         size_t size = d->left < PIECE ? (size_t)d->left : PIECE;
 
         httpd_write_take(d->exchange, piece, size, NULL, NULL);
@@ -75,6 +76,7 @@ static void on_request(void *arg, struct httpd_exchange *x, struct httpreq *r)
     }
     d = mem_calloc(1, sizeof *d);
     d->exchange = x;
+    d->is_at_once = strcmp(r->query, "once") == 0;
     open_count++;
     httpd_watch(x, &watch, d);
     if (strcmp(r->query, "never") == 0) {

@@ -142,6 +142,13 @@ def crowds() -> None:
         check(not any(map(has_ended, slow)), 'and no download had to end for it')
         wait_for(lambda: all(map(has_ended, idle + senders)), 'those without a request end')
         check(goes_on(paused), 'a player that paused for longer goes on')
+    with server() as web:
+        pages = []
+        for _ in range(5):
+            pages.append(web.send(request(f'/{LARGE}?once')))
+            pages[-1].recv(1)
+        wait_for(lambda: sum(map(has_ended, pages)) >= 2, 'unread answers not to pile up')
+        check(goes_on(pages[-1]), 'the latest of them is kept')
     with server(stall_ms=200) as web:
         paused = web.pause()
         wait_for(lambda: has_ended(paused), 'a pause has its limit')
