@@ -26,7 +26,7 @@ enum {
     CHECK_MS = 1000,
     KEEP_MS = 30000,    /* a manifest that no request uses */
     LOADS_AT_ONCE = 16, /* then the loop does other things */
-    REST_FACTOR = 4,    /* after listing a group, in times of what that took */
+    REST_FACTOR = 4,    /* after a request, in times of what it took */
     ZIPPED_MAX = 4 * WEBROUTE_ITEMS_MAX, /* items of all that are being sent */
 };
 
@@ -47,7 +47,7 @@ struct webroutes {
     struct map *kept; /* by hash and signature */
     size_t uses;      /* of those */
     struct timer *tick, *step;
-    struct timer *rest; /* a large group must not keep p2p-dl from members */
+    struct timer *rest; /* guests must not keep p2p-dl from members */
 };
 
 /* ---- Manifests ---------------------------------------------------------- */
@@ -161,8 +161,7 @@ static bool is_covered(const struct webroute *r, const struct catalog_file *f)
 {
     const struct webserver_setup *s = &r->all->setup;
 
-    return f->publisher != NULL && !f->is_replaced &&
-           s->ops->covers(s->arg, r->id, f);
+    return s->ops->covers(s->arg, r->id, f);
 }
 
 /* The first of that name; by anybody with NULL. */
@@ -321,18 +320,30 @@ static enum webroute_outcome choose(struct webroute *r, const struct catalog *k)
     return WEBROUTE_ITEM;
 }
 
+/* Short work seldom spans a tick of the clock, but many of them do. */
+static void rest_after(struct webroutes *all, int64_t start_ms)
+{
+    int64_t took_ms = clock_now_ms() - start_ms;
+
+    if (took_ms > 0) {
+        timer_start(all->rest, (1 + REST_FACTOR) * took_ms);
+    }
+}
+
 static void on_catalog(void *arg, int code, const char *text,
                        const struct catalog *k)
 {
     struct webroute *r = arg;
-    int64_t start_ms = clock_now_ms(), took_ms;
+    int64_t start_ms = clock_now_ms();
 
     (void)text;
-    r->outcome = code == 0 ? choose(r, k) : WEBROUTE_UNAVAILABLE;
-    took_ms = clock_now_ms() - start_ms;
-    if (r->entries != NULL && took_ms > 1) {
-        timer_start(r->all->rest, (1 + REST_FACTOR) * took_ms);
+    /* All who have waited for the catalog get it in one turn. */
+    r->is_put_off = timer_is_running(r->all->rest);
+    if (r->is_put_off) {
+        return;
     }
+    r->outcome = code == 0 ? choose(r, k) : WEBROUTE_UNAVAILABLE;
+    rest_after(r->all, start_ms);
     r->is_waiting = r->outcome == WEBROUTE_GROUP || r->outcome == WEBROUTE_ITEM;
     if (r->is_waiting) {
         advance(r);
@@ -348,14 +359,16 @@ static void ask(struct webroute *r)
     r->is_put_off = false;
     if (atomic_load(&r->is_cut) || !resolve(r, &scope)) {
         answer(r, WEBROUTE_NO_LINK);
-    } else if (scope.name == NULL && strlen(r->path) <= 1 &&
-               timer_is_running(r->all->rest)) {
+    } else if (timer_is_running(r->all->rest)) {
         r->is_put_off = true;
     } else {
+        int64_t start_ms = clock_now_ms();
+
         r->id = scope.id;
-        r->group = mem_strdup(scope.group);
+        mem_set_string(&r->group, scope.group);
         filelist_ask_stored(r->all->core->files, r->group, scope.name,
                             on_catalog, r);
+        rest_after(r->all, start_ms);
     }
 }
 
@@ -365,7 +378,8 @@ static void on_rested(void *arg)
 
     for (struct webroute *r = TAILQ_FIRST(&all->routes); r != NULL;
          r = TAILQ_NEXT(r, link)) {
-        if (r->is_put_off) {
+        if (r->is_put_off &&
+            (!timer_is_running(all->rest) || atomic_load(&r->is_cut))) {
             ask(r);
         }
     }
