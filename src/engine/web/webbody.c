@@ -306,7 +306,8 @@ static void read_file(struct webbody *b, const struct webroute_item *item,
 static int send_piece(struct webbody *b)
 {
     const struct budget *budget = b->all->budget;
-    bool is_exempt = b->is_near && budget != NULL && budget->exempts_lan;
+    bool is_exempt = b->is_near && budget != NULL && budget->exempts_lan &&
+                     !budget->holds_uploads;
     size_t size = is_exempt ? PIECE : allowance(b->share);
     void *data;
     int got;
