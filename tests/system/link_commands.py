@@ -105,6 +105,8 @@ def other_alphabets(lab, alice):
     words = shlex.split(alice.do('link lab "Ölé 日本"')['curl'])[1:]
     check(curl(*words, cwd=lab.dir).returncode == 0
           and sha256(lab.path('Ölé 日本')) == sha256(path), 'curl saves under the true name')
+    share(alice, 'a”;b')
+    check(alice.do('link lab "a”;b"')['curl'].isascii(), "PowerShell's quotes are not written out")
     alice.do('unlink lab')
 
 
@@ -137,9 +139,26 @@ def inside(alice):
     check(alice.do('unlink lab') == {'ended': '2'}, 'unlink without an id ends all')
 
 
+def updated_and_partial(alice, bob):
+    bob.do('download_file lab photos')
+    link = bob.do('link lab')
+    for name in 'new1.bin', 'new2.bin':
+        make_file(os.path.join(alice.home, 'photos', name), 1000, name)
+    alice.do('upload_file %s/photos lab' % alice.home)
+    wait_for(lambda: works(link, 'photos/new1.bin'), "the newest version by a group's link")
+    wait_for(lambda: works(link, 'photos/new2.bin'), 'all of it')
+    wait_for(lambda: bob.transfer('photos')['state'] == 'sharing', 'the update')
+    bob.do('remove lab photos')
+    os.mkdir(os.path.join(bob.home, 'part'))
+    bob.do('download_file lab photos %s/part/ --only other.bin' % bob.home)
+    check(not works(link, 'photos/2024/a.bin'), 'its guest does not complete what is held in part')
+    bob.do('unlink lab')
+
+
 def rights(lab, alice):
     bob = lab.member('bob', 'lab', alice)
     bob.refused('link lab', 'not_found')
+    updated_and_partial(alice, bob)
     for name in 'held', 'removed', 'left':
         share(alice, name)
     bob.do('download_file lab held')

@@ -120,7 +120,7 @@ const char *weblink_withholds(struct core *c, const struct weblink *l,
             (own == NULL || row == own)) {
             return _("you have stopped sharing it; 'resume' shares it again");
         }
-        is_held = true;
+        is_held |= !row->is_partial && !row->is_away;
     }
     /* No guest of a group brings back what was removed from this disk. */
     return is_held || l->name != NULL ? NULL : _("it is not on this computer");
