@@ -140,7 +140,8 @@ static char *note_of(const struct weblinkcmd *m,
 }
 
 /* curl -OJ overwrites nothing, but knows only ASCII names. Others are written
- * out, unless a shell would read something into them. */
+ * out, unless a shell would read something into them: for PowerShell, curly
+ * quotes end a string, too. */
 static char *curl_of(const struct weblinkcmd *m, const char *url,
                      const char *pin)
 {
@@ -150,7 +151,9 @@ static char *curl_of(const struct weblinkcmd *m, const char *url,
     while (*c != '\0' && (unsigned char)*c < 0x80) {
         c++;
     }
-    line = *c == '\0' || strpbrk(title, "\"$`!%#/\\") != NULL
+    line = *c == '\0' || strpbrk(title, "\"$`!%#/\\") != NULL ||
+                   strstr(title, "“") != NULL || strstr(title, "”") != NULL ||
+                   strstr(title, "„") != NULL
                ? mem_strdup("curl -fOJ")
                : mem_printf("curl -fo \"./%s%s\"", title,
                             m->is_file ? "" : ".zip");
