@@ -151,10 +151,19 @@ int httpfield_add_file(struct buf *out, const struct httpfield_range *range,
         etag, date, line);
 }
 
-static bool is_attr_char(unsigned char c)
+char *httpfield_encode(const char *name)
 {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
-           (c >= '0' && c <= '9') || strchr("!#$&+-.^_`|~", c) != NULL;
+    char *encoded = mem_calloc(3 * strlen(name) + 1, 1), *to = encoded;
+
+    for (const uint8_t *at = (const uint8_t *)name; *at != '\0'; at++) {
+        if (((*at | 0x20) >= 'a' && (*at | 0x20) <= 'z') ||
+            strchr("0123456789-._~", *at) != NULL) {
+            *to++ = (char)*at;
+        } else {
+            to += snprintf(to, 4, "%%%02X", *at);
+        }
+    }
+    return encoded;
 }
 
 /* RFC 6266 appendix D: first a stand-in in ASCII, without what some clients
@@ -162,8 +171,7 @@ static bool is_attr_char(unsigned char c)
 int httpfield_add_disposition(struct buf *out, bool is_inline, const char *name)
 {
     char *plain = mem_strdup(name);
-    char *encoded = mem_calloc(3 * strlen(name) + 1, 1);
-    size_t length = 0;
+    char *encoded = httpfield_encode(name);
     int rv;
 
     for (size_t i = 0; name[i] != '\0'; i++) {
@@ -171,11 +179,6 @@ int httpfield_add_disposition(struct buf *out, bool is_inline, const char *name)
 
         if (c < ' ' || c > '~' || strchr("\"\\%/;", c) != NULL) {
             plain[i] = '_';
-        }
-        if (is_attr_char(c)) {
-            encoded[length++] = name[i];
-        } else {
-            length += (size_t)snprintf(encoded + length, 4, "%%%02X", c);
         }
     }
     rv = buf_printf(out,

@@ -39,4 +39,7 @@ int httpfield_add_file(struct buf *out, const struct httpfield_range *range,
 int httpfield_add_disposition(struct buf *out, bool is_inline,
                               const char *name);
 
+/* Percent-encoded, for a segment of a URL's path; free(). */
+char *httpfield_encode(const char *name);
+
 #endif /* P2P_WIRE_HTTPFIELD_H */

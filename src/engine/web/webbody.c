@@ -3,7 +3,6 @@
 
 #include "engine/web/webbody.h"
 
-#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -551,13 +550,10 @@ static void send_page(struct webbody *b, const char *title,
 /* Relative, because a proxy may have put a prefix before the token. */
 static void add_slash(struct webbody *b)
 {
-    (void)buf_append_text(&b->fields, PAGE_FIELDS "Location: ./");
-    for (const char *c = strrchr(b->request->path, '/') + 1; *c != '\0'; c++) {
-        (void)buf_printf(&b->fields,
-                         *c > 0 && isalnum((unsigned char)*c) ? "%c" : "%%%02X",
-                         (unsigned char)*c);
-    }
-    (void)buf_append_text(&b->fields, "/\r\n");
+    char *name = httpfield_encode(strrchr(b->request->path, '/') + 1);
+
+    (void)buf_printf(&b->fields, PAGE_FIELDS "Location: ./%s/\r\n", name);
+    free(name);
     b->status = 302;
     b->type = PAGE_TYPE;
     (void)send_head(b);

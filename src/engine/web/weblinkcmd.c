@@ -25,6 +25,7 @@
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
+#include "wire/httpfield.h"
 #include "wire/manifest.h"
 
 enum {
@@ -71,17 +72,10 @@ static const char *title_of(const struct weblinkcmd *m)
 static char *url_of(const struct weblinkcmd *m, const char *base,
                     const char *token)
 {
-    char *url = mem_printf("%s/%s/", base, token);
+    char *name = httpfield_encode(m->is_file ? title_of(m) : "");
+    char *url = mem_printf("%s/%s/%s", base, token, name);
 
-    for (const char *c = title_of(m); m->is_file && *c != '\0'; c++) {
-        append(&url, "",
-               mem_printf(strchr("abcdefghijklmnopqrstuvwxyz0123456789-_."
-                                 "ABCDEFGHIJKLMNOPQRSTUVWXYZ",
-                                 *c) != NULL
-                              ? "%c"
-                              : "%%%02X",
-                          (unsigned char)*c));
-    }
+    free(name);
     return url;
 }
 

@@ -12,6 +12,7 @@
 
 #include "util/buf.h"
 #include "util/text.h"
+#include "wire/httpfield.h"
 
 /* We cannot scale photos down, so a phone gets only a few at a time. */
 enum {
@@ -126,16 +127,10 @@ static void put_name(const struct html *w, const char *name, size_t length)
 static void put_url(const struct html *w, const char *before, const char *name,
                     const char *after)
 {
-    buf_printf(w->out, "%s=\"./", before);
-    for (const uint8_t *at = (const uint8_t *)name; *at != '\0'; at++) {
-        if (((*at | 0x20) >= 'a' && (*at | 0x20) <= 'z') ||
-            strchr("0123456789-._~", *at) != NULL) {
-            buf_append(w->out, at, 1);
-        } else {
-            buf_printf(w->out, "%%%02X", *at);
-        }
-    }
-    buf_printf(w->out, "%s\"", after);
+    char *encoded = httpfield_encode(name);
+
+    buf_printf(w->out, "%s=\"./%s%s\"", before, encoded, after);
+    free(encoded);
 }
 
 static void put_icon(const struct html *w, const char *path)
