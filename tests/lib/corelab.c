@@ -113,6 +113,18 @@ bool lan_is_on(const struct lan *l)
     return l != NULL;
 }
 
+bool lan_stands_in(const struct lan *l)
+{
+    return l != NULL;
+}
+
+bool lan_is_online(const struct lan *l, const struct group *g,
+                   const char *user_id)
+{
+    (void)g, (void)user_id;
+    return l != NULL;
+}
+
 uint64_t lan_next_holder(const struct lan *l, const char *hash, uint64_t after)
 {
     (void)l, (void)hash, (void)after;

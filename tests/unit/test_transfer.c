@@ -503,6 +503,27 @@ void swarm_set_queued(struct swarm *s, bool is_queued)
     (void)is_queued;
 }
 
+/* Nobody reads through a link here. */
+void swarm_read(struct swarm *s, const void *who, uint64_t from, uint64_t end)
+{
+    (void)s, (void)who;
+    assert_int_equal(from, end);
+}
+
+bool swarm_is_read(const struct swarm *s)
+{
+    (void)s;
+    return false;
+}
+
+uint32_t swarm_leaves(const struct swarm *s, uint32_t piece, uint32_t block,
+                      uint8_t leaves[SWARM_LEAVES][32])
+{
+    (void)s, (void)piece, (void)block;
+    memset(leaves, 0, SWARM_LEAVES * sizeof *leaves);
+    return 0;
+}
+
 void swarm_retry(struct swarm *s)
 {
     assert_false(s->is_stopping);
