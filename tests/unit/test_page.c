@@ -185,6 +185,7 @@ static void page_invite_replaces_its_line(void **state)
     pages_open(&s, "invite");
     assert_non_null(strstr(screen_ui(s.screen)->wants_copy,
                            FIXTURE_LINE "\nalice invites you to \"dev_team\""));
+    assert_non_null(strstr(screen_ui(s.screen)->wants_copy, "it needs Linux"));
     pages_press(&s, "y");
     assert_string_equal(screen_ui(s.screen)->wants_copy, FIXTURE_LINE);
     pages_press(&s, "-++r");

@@ -4,6 +4,7 @@
 
 #include "tui/page/page.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "msgq/command.h"
@@ -18,6 +19,7 @@
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/package.h"
 #include "util/text.h"
 
 enum {
@@ -60,14 +62,17 @@ static void take_reach(struct page *p, const struct rows *invitation)
 
 static void on_invited(struct page *p, const struct event *e)
 {
-    char *message;
+    const char *download = package_download_page();
+    char *words, *message;
 
     page_take(p, &e->rows);
     take_reach(p, &e->rows);
-    message = mem_printf(_("%s\n%s invites you to \"%s\". Install p2ptui, "
-                           "start it and paste this message."),
-                         page_get(p, "line"), page_get(p, "me"),
-                         page_get(p, "group"));
+    words = mem_printf(_("%s invites you to \"%s\". Install p2ptui (it needs "
+                         "Linux), start it and paste this message."),
+                       page_get(p, "me"), page_get(p, "group"));
+    message = mem_printf("%s\n%s%s%s", page_get(p, "line"), words,
+                         download[0] != '\0' ? "\n" : "", download);
+    free(words);
     ui_copy(p->ui, message);
     mem_free_secret(message);
     if (!page_has(p, "said")) {
