@@ -6,6 +6,7 @@ told that nobody is there.
 """
 import os
 import re
+import shutil
 import sys
 
 os.environ.setdefault('LC_ALL', 'C.UTF-8')
@@ -34,6 +35,27 @@ def check_counts():
     held = [row for row in last.values() if ' state=7 ' in row]
     check(held and not any('copies_off' in row for row in held),
           'the recording keeps the change that counts bob as online')
+
+
+def check_manual():
+    """Under a prefix that man does not search."""
+    with Lab() as lab:
+        for folder in 'my prefix/bin', 'my prefix/share/man/man1', 'tools':
+            os.makedirs(lab.path(folder))
+        with open(lab.path('my prefix/share/man/man1/p2ptui.1'), 'w') as page:
+            page.write('the page beside the program\n')
+        with open(lab.path('tools/man'), 'w') as man:
+            man.write('#!/bin/sh\n[ "$1" = -l ] && cat "$2" && read -r key\n')
+        os.chmod(man.name, 0o755)
+        os.environ['PATH'] = lab.path('tools') + ':' + os.environ['PATH']
+        shutil.copy(os.path.join(screenlib.BUILD, 'p2ptui'), lab.path('my prefix/bin'))
+        screenlib.BUILD = lab.path('my prefix/bin')
+        with screenlib.Stage(lab) as stage:
+            screen = stage.screen('reader', options=('--config', lab.config, '--demo', TAPE))
+            screen.wait('holiday films')
+            screen.keys('F1')
+            screen.wait('the page beside the program')
+            print('ok: the manual is found under any prefix')
 
 
 def main():
@@ -78,6 +100,7 @@ def main():
         check(screen.wait_end() == 0, 'it ends when asked to')
         check(os.listdir(screen.home) == [] and os.path.getsize(lab.config) == 0,
               'it has written nothing')
+    check_manual()
 
 
 if __name__ == '__main__':

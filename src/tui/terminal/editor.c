@@ -10,6 +10,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "util/child.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -103,10 +104,18 @@ int editor_run(const char *path, struct err *e)
     return status < 0 ? e->code : 0;
 }
 
+/* The page of this very program comes first: under its prefix, which man may
+ * not search, or in the sources that it was built below. */
 int editor_manual(struct err *e)
 {
-    int status = run("exec man \"$1\"", "p2ptui", e);
+    char *self = realpath(CHILD_SELF, NULL);
+    int status = run("for dir in share/man/man1 man; do "
+                     "page=${1%/*}/../$dir/p2ptui.1; "
+                     "[ ! -r \"$page\" ] || exec man -l \"$page\"; "
+                     "done; exec man p2ptui",
+                     self != NULL ? self : "", e);
 
+    free(self);
     if (status > 0) {
         return err_set(e, P2P_ENOENT,
                        _("The manual is not installed here; ? explains keys "
