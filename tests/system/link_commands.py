@@ -116,12 +116,15 @@ def spoiled(alice):
 
     def told(words):
         return not works(link) and words in (alice.do('links')[0]['reason'] or '')
+    check('trouble' not in link, 'a sound file brings no warning')
     make_file(path, SIZE + 1)
+    check('link_trouble' in alice.ask('link lab draft.bin')['warnings'], 'an edited one does')
     wait_for(lambda: told('share it again'), 'links to say that the file was edited')
     alice.do('upload_file "%s" lab' % path)
     wait_for(lambda: works(link), 'the new version')
     check(alice.do('links')[0]['reason'] is None, 'a new version mends the link')
     os.remove(path)
+    check('is missing' in alice.do('link lab draft.bin')['trouble'], 'so does one that is away')
     wait_for(lambda: told('is missing'), 'links to say that the file is away')
     alice.do('unpublish lab draft.bin')
     alice.do('unlink lab')
@@ -136,7 +139,12 @@ def inside(alice):
     check(works(folder, 'a.bin') and not works(folder, 'other.bin')
           and file['url'].endswith('/a.bin') and works(file), 'FILE may be inside a folder')
     alice.refused('link lab photos/2025', 'not_found')
-    check(alice.do('unlink lab') == {'ended': '2'}, 'unlink without an id ends all')
+    more = [alice.do('link lab photos') for _ in range(6)]
+    check(alice.do('unlink lab ' + more.pop()['url']) == {'ended': '1'}, 'unlink takes a URL')
+    restart(alice)
+    check([row['id'] for row in alice.do('links')] == [one['id'] for one in (folder, file, *more)],
+          'links keep their order')
+    check(alice.do('unlink lab') == {'ended': '7'}, 'unlink without an id ends all')
 
 
 def updated_and_partial(alice, bob):

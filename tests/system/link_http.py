@@ -83,15 +83,54 @@ def group(lab: Lab, alice: Client, bob: Client, film: bytes) -> None:
     bob.do('upload_file %s club' % make_file(lab.path('later'), 10))
     wait_for(lambda: len(alice.do('list_files club')) == 5, 'the new item')
     files = unzip(url)
-    twins = {body: name for name, body in files.items() if name.endswith(' top.txt')}
+    twins = {body: name for name, body in files.items() if name.startswith('top (')}
     check(files['film.mp4'] == film and files['tree/empty'] == b''
           and sorted(files.values()) == sorted([film, b'', b'of bob', b'of alice',
                                                 *TREE.values()]), "the group's ZIP")
     check([get(url + quote(name)).body for name in twins.values()] == list(twins)
-          and len(twins) == 2, 'two items of one name are told apart')
+          and twins == {b'of bob': 'top (bob).txt', b'of alice': 'top (alice).txt'},
+          'two items of one name are told apart')
+    alice.do('link club bob/top.txt')
+    check(alice.do('links')[-1]['name'] == 'bob/top.txt', 'also by links')
     check(b'later' not in get(url).body and get(url + 'later').status == 404,
           'what is added later is not covered')
     check(get(url + 'tree/inner/secret').body == b'secret', 'a file in a folder of the group')
+
+
+def names(lab: Lab, alice: Client) -> None:
+    alice.do('create_group names')
+    latin = os.fsdecode('Grüße.txt'.encode('latin-1'))
+    os.makedirs(lab.path('old/twins'))
+    for path in ('a.txt', 'A.txt', latin, 'old/' + latin, 'old/twins/' + latin,
+                 'old/twins/Grüße.txt'):
+        Path(lab.path(path)).write_bytes(os.fsencode(path))
+    for name in 'a.txt', 'A.txt', 'Grüße.txt', 'old':
+        alice.do('upload_file %s names' % lab.path(name))
+    url = alice.do('link names')['url']
+    files = unzip(url)
+    check(len({name.lower() for name in files}) == 6, 'no names of a ZIP differ only in case')
+    check({'Grüße.txt', 'old/Grüße.txt', 'old/twins/Gr%FC%DFe.txt'} < set(files),
+          'Latin-1 is readable, unless a neighbour has that name')
+    check(all(get(url + quote(name)).body == body for name, body in files.items()),
+          'the pages know the same names')
+    url = alice.do('link names Grüße.txt')['url']
+    check(url.endswith(quote('Grüße.txt'))
+          and quote('Grüße.txt') in get(url).fields['content-disposition'], 'and so does a file')
+
+
+def spoiled(lab: Lab, alice: Client) -> None:
+    url, folder = alice.do('link names')['url'], alice.do('link names old')['url']
+    Path(lab.path('old/twins/Grüße.txt')).write_bytes(b'edited')
+    check([get(folder + '?zip').status for _ in range(2)] == [503] * 2,
+          'a ZIP that cannot be whole is refused')
+    os.remove(lab.path('A.txt'))
+    check(get(url + '?zip').status in (200, 503), "so is a group's, or it is whole")
+    wait_for(lambda: b'the ZIP: 2' in get(url).body, 'the page to say what it leaves out')
+    check(b'old' not in get(url).body.split(b'<main>')[1].replace(b'folder', b'')
+          and sorted(unzip(url).values()) == ['Grüße.txt'.encode('latin-1'), b'a.txt'],
+          'page and ZIP have the rest')
+    reason = [row['reason'] for row in alice.do('links') if row['group'] == 'names'][0]
+    check(reason.startswith(('old: ', 'A.txt: ')), 'links names one that is left out')
 
 
 def limited(alice: Client, film: bytes) -> None:
@@ -181,6 +220,8 @@ def main() -> None:
         one_file(lab, alice, film)
         folders(alice)
         group(lab, alice, bob, film)
+        names(lab, alice)
+        spoiled(lab, alice)
         limited(alice, film)
         crowded(lab, alice, bob, film)
         endings(lab, alice, bob, film)

@@ -5,6 +5,7 @@ import concurrent.futures
 import io
 import os
 import random
+import time
 import zipfile
 
 from clientlib import Client, Lab, check, run, wait_for
@@ -12,6 +13,7 @@ from streamlib import arrives, request
 
 K = 1024
 M = 1024 * K
+STALL_S = 60  # WEBSOURCE_STALL_MS
 dice = random.Random(1)
 
 
@@ -127,17 +129,30 @@ def folder(alice: Client, bob: Client) -> None:
     check(request(url + 'e.jpg').status == 404, 'who has stopped it hands out no newer version')
 
 
+def is_refused_early(url: str) -> bool:
+    start = time.monotonic()
+    return request(url).status == 503 and time.monotonic() - start < STALL_S
+
+
+def in_the_way(alice: Client, bob: Client) -> None:
+    _, url = offer(alice, bob, 'mine.mkv', M)
+    write(os.path.join(bob.home, 'mine.mkv'), K)
+    check(is_refused_early(url), 'nobody waits for a download whose place is taken')
+
+
 def holder_off(alice: Client, bob: Client) -> None:
     data, url = offer(alice, bob, 'late.mkv', M)
     _, never = offer(alice, bob, 'never.mkv', M)
     alice.do('stop_share lab never.mkv')
     alice.stop()
-    with concurrent.futures.ThreadPoolExecutor(2) as pool:
-        late = pool.submit(lambda: arrives(request(url)))
+    wait_for(lambda: 'nobody online' in bob.do('link lab late.mkv --local').get('trouble', ''),
+             'link to warn that no holder is online')
+    check(is_refused_early(url), 'a guest is told so')
+    alice.start()
+    wait_for(lambda: arrives(request(url)) == data, 'the file from a holder who comes back')
+    with concurrent.futures.ThreadPoolExecutor(1) as pool:
         waiting = pool.submit(lambda: arrives(request(never)))
-        wait_for(lambda: bob.transfer('late.mkv'), 'the download to be ordered')
-        alice.start()
-        check(late.result() == data, 'a request waits for a holder who comes back')
+        wait_for(lambda: bob.transfer('never.mkv'), 'the download to be ordered')
         bob.stop()
         check(waiting.exception() is not None or waiting.result() == b'',
               'the engine ends while a request waits')
@@ -147,7 +162,7 @@ def main() -> None:
     with Lab() as lab:
         alice = lab.member('alice', 'lab')
         bob = lab.member('bob', 'lab', alice)
-        for story in seeks, removal, edit, folder, holder_off:
+        for story in seeks, removal, edit, folder, in_the_way, holder_off:
             story(alice, bob)
 
 

@@ -190,7 +190,7 @@ static void webpage_write_languages(void **state)
         assert_int_equal(count(cases[i][1]), 1);
         assert_int_equal(count(cases[i][2]), 2);
         assert_int_equal(count(cases[i][3]), 1);
-        for (int problem = 0; problem <= WEBPAGE_UNAVAILABLE; problem++) {
+        for (int problem = 0; problem <= WEBPAGE_TOO_MANY; problem++) {
             struct buf out;
 
             buf_init(&out, WEBPAGE_MAX);

@@ -24,7 +24,12 @@
 #include "wire/manifest.h"
 #include "wire/zip.h"
 
-enum { PIECE = 64 * 1024, FIELDS_MAX = 32 * 1024 };
+enum {
+    PIECE = 64 * 1024,
+    FIELDS_MAX = 32 * 1024,
+    LOOK_MS = 10000, /* then a ZIP begins without a look at further items */
+};
+_Static_assert(WEBROUTE_ITEMS_MAX == 10000, "webpage_words.c names it");
 
 /* no-cache: a browser asks again, so an ended link shows nothing more. */
 #define FIELDS                             \
@@ -85,6 +90,9 @@ struct webbody {
     struct zip *zip;
     struct zip_span *spans; /* one for each item */
     char *folder;           /* the name of the only span */
+    char *entry;            /* the path that describe() gave last */
+    size_t looked;          /* items that were looked at before the head */
+    int64_t look_until_ms;
 };
 
 struct webbodies {
@@ -196,6 +204,9 @@ static void close_item(struct webbody *b)
     dequeue(b);
     release_share(b->share);
     websource_close(b->source);
+    b->item = NULL;
+    b->share = NULL;
+    b->source = NULL;
 }
 
 static void free_body(struct webbody *b)
@@ -212,6 +223,7 @@ static void free_body(struct webbody *b)
     buf_close(&b->fields);
     free(b->spans);
     free(b->folder);
+    free(b->entry);
     free(b);
 }
 
@@ -246,8 +258,11 @@ static void send_problem(struct httpd_exchange *x, const struct httpreq *r,
 
     buf_init(&page, WEBPAGE_MAX);
     webpage_write_problem(problem, language(r), &page);
-    httpd_answer(x, problem == WEBPAGE_UNAVAILABLE ? 503 : 404, PAGE_TYPE,
-                 PAGE_FIELDS, buf_head(&page), buf_length(&page));
+    httpd_answer(x,
+                 problem == WEBPAGE_UNAVAILABLE ? 503
+                 : problem == WEBPAGE_TOO_MANY  ? 403
+                                                : 404,
+                 PAGE_TYPE, PAGE_FIELDS, buf_head(&page), buf_length(&page));
     buf_close(&page);
 }
 
@@ -275,14 +290,15 @@ static bool send_head(struct webbody *b)
 }
 
 /* `p` is all that this response may cause to be downloaded. */
-static void read_file(struct webbody *b, const struct webroute_item *item,
-                      const struct webpath *p, size_t file, uint64_t offset)
+static void open_item(struct webbody *b, const struct webroute_item *item,
+                      const struct webpath *p)
 {
     const struct manifest *m = item->manifest;
 
     if (item != b->item) {
-        char *path =
-            mem_strndup(m->files[file].path, m->is_directory ? p->length : 0);
+        char *path = m->is_directory && p->length > 0
+                         ? mem_strndup(m->files[p->first].path, p->length)
+                         : NULL;
 
         close_item(b);
         b->item = item;
@@ -294,11 +310,11 @@ static void read_file(struct webbody *b, const struct webroute_item *item,
                                       .publisher = item->publisher,
                                       .manifest = m,
                                       .path = path,
+                                      .is_patient = b->status == 0,
                                       .on_ready = pump,
                                       .arg = b});
         free(path);
     }
-    websource_seek(b->source, file, offset, b->left);
 }
 
 /* As websource_read(). */
@@ -364,7 +380,7 @@ static int64_t time_of(const struct webroute_item *item,
 
 static void describe(void *arg, size_t entry, struct zip_entry *out)
 {
-    const struct webbody *b = arg;
+    struct webbody *b = arg;
     size_t i = span_of(b, &entry);
     const struct webroute_item *item = b->route->items[i];
     const struct manifest *m = item->manifest;
@@ -383,6 +399,12 @@ static void describe(void *arg, size_t entry, struct zip_entry *out)
         out->size = f->size;
         out->mtime = time_of(item, f);
         out->is_executable = f->is_executable;
+    }
+    if (m->is_directory && strchr(out->path, '%') != NULL) {
+        free(b->entry);
+        b->entry = webpath_readable(m, out->path - skip, skip,
+                                    skip + strlen(out->path));
+        out->path = b->entry;
     }
 }
 
@@ -423,15 +445,41 @@ static bool send_records(struct webbody *b)
         size_t i = span_of(b, &entry), file = b->spans[i].files.first + entry;
 
         b->left = b->route->items[i]->manifest->files[file].size;
-        read_file(b, b->route->items[i], &b->spans[i].files, file, 0);
+        open_item(b, b->route->items[i], &b->spans[i].files);
+        websource_seek(b->source, file, 0, b->left);
     }
     return step != ZIP_END;
+}
+
+/* Send the head if it may become whole. False: not yet, or `b` is gone. */
+static bool begin_zip(struct webbody *b)
+{
+    while (b->looked < b->route->item_count &&
+           (b->source != NULL ||
+            loop_now_ms(b->all->setup.loop) < b->look_until_ms)) {
+        int rv;
+
+        open_item(b, b->route->items[b->looked], &b->spans[b->looked].files);
+        rv = websource_look(b->source);
+        if (rv < 0) {
+            if (rv != P2P_EAGAIN) {
+                fail(b, WEBPAGE_UNAVAILABLE);
+            }
+            return false;
+        }
+        close_item(b);
+        b->looked++;
+    }
+    return send_head(b);
 }
 
 static void pump(void *arg)
 {
     struct webbody *b = arg;
 
+    if (b->zip != NULL && b->status != 0 && !begin_zip(b)) {
+        return;
+    }
     while (b->is_answered && !b->is_queued && httpd_has_room(b->x)) {
         int got = b->left > 0 ? send_piece(b) : 1;
 
@@ -463,14 +511,15 @@ static void send_zip(struct webbody *b, const struct webpath *p,
         if (p == NULL) {
             add_span(b, i, &(struct webpath){.count = m->file_count},
                      r->entries[i].name);
-        } else if (p->length == 0) {
-            add_span(b, i, p, m->name);
         } else {
-            b->folder = mem_strndup(m->files[p->first].path, p->length);
+            const char *path =
+                p->length > 0 ? m->files[p->first].path : m->name;
+            char *all = webpath_readable(
+                NULL, path, 0, p->length > 0 ? p->length : strlen(path));
+
+            b->folder = all;
             add_span(b, i, p,
-                     strrchr(b->folder, '/') != NULL
-                         ? strrchr(b->folder, '/') + 1
-                         : b->folder);
+                     strrchr(all, '/') != NULL ? strrchr(all, '/') + 1 : all);
         }
     }
     b->zip = zip_new(r->item_count > 0 ? b->spans[r->item_count - 1].end : 0,
@@ -480,9 +529,11 @@ static void send_zip(struct webbody *b, const struct webpath *p,
     (void)buf_append_text(&b->fields, ATTACHMENT_FIELDS);
     (void)httpfield_add_disposition(&b->fields, false, name);
     free(name);
-    if (send_head(b)) {
+    if (strcmp(b->request->method, "HEAD") != 0) {
+        b->look_until_ms = loop_now_ms(b->all->setup.loop) + LOOK_MS;
         pump(b);
     } else {
+        (void)send_head(b);
         finish(b);
     }
 }
@@ -517,7 +568,8 @@ static void send_file(struct webbody *b, const struct webpath *p)
         (void)send_head(b);
         finish(b);
     } else {
-        read_file(b, item, p, p->first, range.first);
+        open_item(b, item, p);
+        websource_seek(b->source, p->first, range.first, b->left);
         pump(b);
     }
 }
@@ -536,7 +588,8 @@ static void send_page(struct webbody *b, const char *title,
                                     .until = b->route->until,
                                     .query = b->request->query,
                                     .entries = entries,
-                                    .count = count},
+                                    .count = count,
+                                    .left_out = b->route->left_out},
                   &page);
     if (httpd_begin(b->x, 200, PAGE_TYPE, buf_length(&page), PAGE_FIELDS)) {
         httpd_write(b->x, buf_head(&page), buf_length(&page));
@@ -593,17 +646,6 @@ static void send_folder(struct webbody *b, const struct webpath *p)
     free(title);
 }
 
-static void refuse_zip(struct webbody *b)
-{
-    char *text = mem_printf("A ZIP holds at most %d items of a group. "
-                            "Download them one by one.\n",
-                            WEBROUTE_ITEMS_MAX);
-
-    httpd_answer(b->x, 403, "text/plain", PAGE_FIELDS, text, strlen(text));
-    free(text);
-    free_body(b);
-}
-
 void webbody_answer(struct webroute *r)
 {
     struct webbody *b = r->response;
@@ -618,7 +660,7 @@ void webbody_answer(struct webroute *r)
     } else if (r->outcome == WEBROUTE_UNAVAILABLE) {
         fail(b, WEBPAGE_UNAVAILABLE);
     } else if (r->outcome == WEBROUTE_TOO_MANY) {
-        refuse_zip(b);
+        fail(b, WEBPAGE_TOO_MANY);
     } else if (r->outcome == WEBROUTE_GROUP) {
         send_folder(b, NULL);
     } else if (r->outcome == WEBROUTE_NO_FILE ||

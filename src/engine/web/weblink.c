@@ -120,7 +120,7 @@ const char *weblink_withholds(struct core *c, const struct weblink *l,
             (own == NULL || row == own)) {
             return _("you have stopped sharing it; 'resume' shares it again");
         }
-        is_held |= !row->is_partial && !row->is_away;
+        is_held |= !row->is_partial && (!row->is_away || row == own);
     }
     /* No guest of a group brings back what was removed from this disk. */
     return is_held || l->name != NULL ? NULL : _("it is not on this computer");
@@ -136,7 +136,8 @@ static const struct group *usable_group(struct core *c, const struct weblink *l)
 }
 
 /* The time that it takes depends on the number of links alone. */
-static const struct weblink *match(const struct weblinks *w, const char *token)
+const struct weblink *weblinks_match(const struct weblinks *w,
+                                     const char *token)
 {
     const struct weblink *l, *found = NULL;
     uint8_t hash[SHA256_SIZE];
@@ -158,7 +159,7 @@ static bool resolve(void *arg, const char *token, bool is_local,
                     struct webserver_scope *out)
 {
     struct weblinks *w = arg;
-    const struct weblink *l = match(w, token);
+    const struct weblink *l = weblinks_match(w, token);
     const struct group *g = l != NULL ? usable_group(w->core, l) : NULL;
 
     if (g == NULL || l->is_local != is_local) {
@@ -279,7 +280,7 @@ static void insert(struct weblinks *w, struct weblink *l)
 {
     struct weblink *later = TAILQ_FIRST(&w->list);
 
-    while (later != NULL && later->made <= l->made) {
+    while (later != NULL && later->number <= l->number) {
         later = TAILQ_NEXT(later, entry);
     }
     if (later != NULL) {
@@ -316,6 +317,7 @@ static void on_row(void *arg, const struct profiledb_row *row)
     l->path = core_json_text(j, "path");
     l->made = core_json_integer(j, "made");
     l->until = core_json_integer(j, "until");
+    l->number = core_json_integer(j, "number");
     l->is_local = json_is_true(json_object_get(j, "local"));
     if (row->is_damaged || hash == NULL || l->group_id == NULL ||
         hex_decode(hash, l->hash, sizeof l->hash) < 0 ||
@@ -335,6 +337,10 @@ void weblinks_add(struct weblinks *w, struct weblink *l,
 {
     char hash[2 * SHA256_SIZE + 1];
 
+    for (const struct weblink *o = TAILQ_FIRST(&w->list); o != NULL;
+         o = TAILQ_NEXT(o, entry)) {
+        l->number = o->number + 1;
+    }
     do {
         random_fill(&l->id, sizeof l->id);
     } while (l->id == 0 || find(w, l->id) != NULL);
@@ -343,11 +349,11 @@ void weblinks_add(struct weblinks *w, struct weblink *l,
     hex_encode(l->hash, sizeof l->hash, hash);
     insert(w, l);
     put(w, link_rows, l,
-        json_pack("{s:I,s:s,s:s,s:s*,s:s*,s:I,s:I,s:b,s:O}", "id",
+        json_pack("{s:I,s:s,s:s,s:s*,s:s*,s:I,s:I,s:b,s:O,s:I}", "id",
                   (json_int_t)l->id, "hash", hash, "group", l->group_id, "name",
                   l->name, "path", l->path, "made", (json_int_t)l->made,
                   "until", (json_int_t)l->until, "local", l->is_local, "items",
-                  l->items));
+                  l->items, "number", (json_int_t)l->number));
 }
 
 static void drop(struct weblinks *w, struct weblink *l)

@@ -35,6 +35,7 @@ struct weblink {
     json_t *items;  /* that it covers, by "BY/NAME" */
     json_t *guests; /* [address, bytes, time] each, the latest first */
     int64_t made, until, sent;
+    int64_t number; /* rises in the order of their making */
     bool is_local;
     bool is_for_player; /* neither stored nor listed */
     bool is_changed;    /* since it was stored */
@@ -73,6 +74,9 @@ void weblinks_group_lost(struct core *c);
 void weblinks_add(struct weblinks *w, struct weblink *l,
                   char token[WEBLINK_TOKEN_SIZE]);
 void weblinks_end(struct weblinks *w, struct weblink *l); /* then settle */
+
+const struct weblink *weblinks_match(const struct weblinks *w,
+                                     const char *token); /* or NULL */
 
 struct weblink *weblink_new(void);
 void weblink_free(struct weblink *l); /* one that was not added; or NULL */

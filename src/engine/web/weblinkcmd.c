@@ -14,12 +14,15 @@
 #include "engine/group/group.h"
 #include "engine/index/index.h"
 #include "engine/order/inquiry.h"
+#include "engine/place/places.h"
 #include "engine/store/choice.h"
 #include "engine/tracker/catalog.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer_pool.h"
-#include "engine/transfer/transfer_view.h"
+#include "engine/transfer/transfer_row.h"
 #include "engine/web/weblink.h"
+#include "engine/web/webpath.h"
+#include "engine/web/webroute.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -39,9 +42,14 @@ struct weblinkcmd {
     struct core *core;
     struct command *command;
     struct weblink *link;
+    char *title;               /* of its file or folder, for people */
+    char hash[CARD_HASH_SIZE]; /* of its item */
     bool is_file;
     bool is_answered; /* it was canceled, and ends at its next step */
 };
+
+static char *why_not(struct core *c, const struct weblink *l,
+                     const struct group *g);
 
 /* Takes `more`. */
 static void append(char **text, const char *gap, char *more)
@@ -62,9 +70,7 @@ static char *name_of(const struct weblink *l)
 
 static const char *title_of(const struct weblinkcmd *m)
 {
-    return m->link->path != NULL   ? listing_name_in(m->link->path)
-           : m->link->name != NULL ? m->link->name
-                                   : m->command->group;
+    return m->title != NULL ? m->title : m->command->group;
 }
 
 /* ---- The answer --------------------------------------------------------- */
@@ -178,6 +184,8 @@ static void answer(const struct weblinkcmd *m, const char *token)
     core_add_field(&rows, "reach", _("Reach"), p.reach);
     core_add_field(&rows, "certificate", _("Certificate"), p.certificate);
     add(&rows, "note", _("Limit"), note_of(m, &p));
+    add(&rows, "trouble", _("Reason"),
+        why_not(m->core, l, group_find_id(m->core, l->group_id)));
     if (p.base_at_home != NULL) {
         add(&rows, "home_url", _("At home"), url_of(m, p.base_at_home, token));
     }
@@ -196,6 +204,7 @@ static void finish(struct weblinkcmd *m, int code, const char *text)
     weblinks_settle(m->core);
     weblink_free(m->link);
     command_free(m->command);
+    free(m->title);
     free(m);
 }
 
@@ -281,6 +290,27 @@ void weblinkcmd_resume(struct core *c)
     }
 }
 
+static void on_looked(void *arg, enum place_state state, const char *why)
+{
+    (void)state;
+    (void)why;
+    if (goes_on(arg, 0, NULL)) {
+        make(arg);
+    }
+}
+
+/* So that the answer can warn of a copy that is changed or away. */
+static void look_and_make(struct weblinkcmd *m)
+{
+    struct index_row *row = index_get_hex(m->core->index, m->hash);
+
+    if (row != NULL && row->state >= INDEX_COMPLETE) {
+        places_look(m->core, row, on_looked, m);
+    } else {
+        make(m);
+    }
+}
+
 static void on_manifest(void *arg, int code, const char *text,
                         struct manifest *manifest)
 {
@@ -297,10 +327,15 @@ static void on_manifest(void *arg, int code, const char *text,
     if (code == 0) {
         choice_find(manifest, m->link->path, strlen(m->link->path), &first);
         m->is_file = strcmp(manifest->files[first].path, m->link->path) == 0;
+        free(m->title);
+        m->title = webpath_readable(
+            manifest, m->link->path,
+            (size_t)(listing_name_in(m->link->path) - m->link->path),
+            strlen(m->link->path));
     }
     manifest_free(manifest);
     if (goes_on(m, code, text)) {
-        make(m);
+        look_and_make(m);
     }
 }
 
@@ -338,12 +373,14 @@ static void cover_item(struct weblinkcmd *m, const struct catalog_file *f)
     struct manifest *manifest;
 
     m->link->name = mem_strdup(f->name);
+    m->title = webpath_readable(NULL, f->name, 0, strlen(f->name));
+    memcpy(m->hash, f->hash, sizeof m->hash);
     weblink_cover(m->link, f->by, f->name);
     if ((why = weblink_withholds(c, m->link, f)) != NULL) {
         finish(m, P2P_EINVAL, why);
     } else if (inside == NULL || inside[0] == '\0') {
         m->is_file = !f->is_directory;
-        make(m);
+        look_and_make(m);
     } else if (!f->is_directory) {
         finish(m, P2P_ENOENT, _("it is a file, and has nothing inside"));
     } else if (row != NULL && row->state != INDEX_ORDERED &&
@@ -442,26 +479,50 @@ void weblinkcmd_make(struct core *c, const struct command *command)
 /* ---- Those that exist --------------------------------------------------- */
 
 /* Why guests get "try again later" for an item, or NULL; free(). */
-static char *trouble_of(const struct core *c, const struct catalog_file *f)
+static char *trouble_of(struct core *c, const struct catalog_file *f)
 {
     const struct index_row *held = index_get_hex(c->index, f->hash);
-    const struct transfer *t = held != NULL ? held->transfer : NULL;
     struct row_transfer *row;
     struct rows rows;
     char *why = NULL;
 
-    if (t == NULL) {
-        return NULL;
+    if (held != NULL) {
+        rows_init(&rows, ROWS_TRANSFERS);
+        row = rows_add(&rows);
+        transfer_row_fill(c, held, row);
+        if (row->state == TRANSFER_CHECKING) {
+            why = mem_strdup(_("it may have changed, and is being checked"));
+        } else if (row->state == TRANSFER_FAILED ||
+                   row->state == TRANSFER_WAITING ||
+                   webroute_is_spoiled(held)) {
+            why = mem_strdup(row->reason);
+        }
+        rows_close(&rows);
     }
-    rows_init(&rows, ROWS_TRANSFERS);
-    row = rows_add(&rows);
-    transfer_fill_row(t, row);
-    if (row->state == TRANSFER_FAILED || row->state == TRANSFER_WAITING ||
-        (transfer_was_complete(t) && row->have < row->size)) {
-        why = mem_strdup(row->reason);
+    if (why == NULL && (held == NULL || held->state < INDEX_COMPLETE) &&
+        f->seeders + f->near_seeders == 0) {
+        why = mem_strdup(_("it is not here, and nobody online has all of it"));
     }
-    rows_close(&rows);
     return why;
+}
+
+/* The first item that a group's page leaves out, and why; free(). */
+static char *trouble_in(struct core *c, const struct weblink *l,
+                        const struct catalog *k)
+{
+    const struct catalog_file *f;
+    size_t cursor = 0;
+    char *text = NULL, *why;
+
+    while (text == NULL && (f = catalog_next(k, &cursor)) != NULL) {
+        if (webroute_is_spoiled(index_get_hex(c->index, f->hash)) &&
+            weblink_withholds(c, l, f) == NULL &&
+            (why = trouble_of(c, f)) != NULL) {
+            text = catalog_label(k, f);
+            append(&text, ": ", why);
+        }
+    }
+    return text;
 }
 
 static char *why_not(struct core *c, const struct weblink *l,
@@ -471,8 +532,11 @@ static char *why_not(struct core *c, const struct weblink *l,
     const char *why = weblink_refusal(g, l->is_local);
 
     why = why != NULL ? why : weblisten_trouble(c->web->listen, l->is_local);
-    if (why != NULL || l->name == NULL || k == NULL) {
+    if (why != NULL || k == NULL) {
         return mem_strdup(why);
+    }
+    if (l->name == NULL) {
+        return trouble_in(c, l, k);
     }
     why = _("it is not in the group's list any more");
     for (const struct catalog_file *f = catalog_named(k, l->name);
@@ -486,6 +550,24 @@ static char *why_not(struct core *c, const struct weblink *l,
     return mem_strdup(why);
 }
 
+/* As name_of(), but USER/NAME where others have shared that name too. */
+static char *label_of(struct core *c, const struct weblink *l,
+                      const struct group *g)
+{
+    const struct catalog *k = filelist_loaded(c->files, group_name(g));
+    char *name = NULL;
+
+    for (const struct catalog_file *f =
+             k != NULL && l->name != NULL ? catalog_named(k, l->name) : NULL;
+         f != NULL && name == NULL; f = catalog_next_named(f)) {
+        name = weblink_withholds(c, l, f) == NULL ? catalog_label(k, f) : NULL;
+    }
+    if (name != NULL && l->path != NULL) {
+        append(&name, "/", mem_strdup(l->path));
+    }
+    return name != NULL ? name : name_of(l);
+}
+
 static void fill_row(struct core *c, const struct weblink *l,
                      const struct group *g, struct row_link *row)
 {
@@ -495,7 +577,7 @@ static void fill_row(struct core *c, const struct weblink *l,
 
     *row = (struct row_link){.id = mem_strdup(weblink_id(l, id)),
                              .group = mem_strdup(group_name(g)),
-                             .name = name_of(l),
+                             .name = label_of(c, l, g),
                              .reason = why_not(c, l, g),
                              .sent = (uint64_t)l->sent,
                              .made = l->made,
@@ -545,9 +627,24 @@ void weblinkcmd_list(struct core *c, const struct command *command)
     core_reply_rows(c, command->request, &rows);
 }
 
+static const struct weblink *find_by_url(const struct weblinks *w,
+                                         const char *url)
+{
+    const struct weblink *l = NULL;
+
+    while (l == NULL && url != NULL && (url = strchr(url, '/')) != NULL) {
+        char token[WEBSERVER_TOKEN_MAX + 1];
+
+        l = webpath_split(url++, token) != NULL ? weblinks_match(w, token)
+                                                : NULL;
+    }
+    return l;
+}
+
 void weblinkcmd_end(struct core *c, const struct command *command)
 {
     char id[WEBLINK_ID_SIZE];
+    const struct weblink *by_url = find_by_url(c->web, command->text);
     struct weblink *next;
     uint64_t ended = 0;
     struct rows rows;
@@ -559,7 +656,7 @@ void weblinkcmd_end(struct core *c, const struct command *command)
     for (struct weblink *l = TAILQ_FIRST(&c->web->list); l != NULL; l = next) {
         next = TAILQ_NEXT(l, entry);
         if (meant(c, l, command) != NULL &&
-            (command->text == NULL ||
+            (command->text == NULL || l == by_url ||
              text_equal(command->text, weblink_id(l, id)))) {
             ended += !l->is_for_player;
             weblinks_end(c->web, l);

@@ -393,6 +393,11 @@ static void put_header(const struct html *w, const struct webpage *p,
     put(w, "</h1><p>");
     put_files(w, v->files);
     put_size(w, v->size);
+    if (p->left_out > 0) {
+        put(w, "</p><p><strong>");
+        (void)put_before(w, w->words->left_out);
+        buf_printf(w->out, "%zu</strong>", p->left_out);
+    }
     put(w, "</p><nav class=\"do\">");
     if (v->is_gallery) {
         put_button(w, "href=\"./\"", LEFT, w->words->see_list);

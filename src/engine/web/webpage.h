@@ -46,6 +46,7 @@ struct webpage {
     const char *query;    /* of the request, after '?'; or NULL */
     struct webpage_entry *entries; /* all of the folder; this sorts them */
     size_t count;
+    size_t left_out; /* items of a group that are changed or away */
 };
 
 void webpage_write(const struct webpage *page, struct buf *out);
@@ -54,6 +55,7 @@ enum webpage_problem {
     WEBPAGE_NO_LINK,     /* wrong or ended */
     WEBPAGE_NO_FILE,     /* the link is good, the path is not */
     WEBPAGE_UNAVAILABLE, /* not now: nobody who has it is online, or busy */
+    WEBPAGE_TOO_MANY,    /* items for one ZIP */
 };
 
 /* The bytes depend on the arguments alone. */

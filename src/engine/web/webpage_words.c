@@ -27,7 +27,12 @@ static const struct webpage_words words[WEBPAGE_LANGUAGES] = {
          {"This file is not here",
           "It may have been renamed or removed. "
           "Open the link that you were sent again."},
-         {"Not available right now", "Please try again later."}}},
+         {"Not available right now", "Please try again later."},
+         {"Too many for one ZIP",
+          "A ZIP holds at most 10,000 items of a group. "
+          "Download them one by one."}},
+        "Items that are not available right now, "
+        "and are left out of this list and the ZIP: %"},
     [DE] = {
         "de", ',', ".", "%d. %m %Y",
         {"Jan.", "Feb.", "März", "Apr.", "Mai", "Juni",
@@ -44,7 +49,12 @@ static const struct webpage_words words[WEBPAGE_LANGUAGES] = {
           "Vielleicht wurde sie umbenannt oder entfernt. "
           "Öffne den erhaltenen Link noch einmal."},
          {"Gerade nicht verfügbar",
-          "Bitte versuche es später noch einmal."}}},
+          "Bitte versuche es später noch einmal."},
+         {"Zu viele für ein ZIP",
+          "Ein ZIP fasst höchstens 10.000 Einträge einer Gruppe. "
+          "Lade sie einzeln herunter."}},
+        "Einträge, die gerade nicht verfügbar sind "
+        "und in dieser Liste und im ZIP fehlen: %"},
     [ES] = {
         "es", ',', "&#8239;", "%d %m %Y",
         {"ene", "feb", "mar", "abr", "may", "jun",
@@ -59,7 +69,12 @@ static const struct webpage_words words[WEBPAGE_LANGUAGES] = {
          {"Este archivo no está aquí",
           "Puede que se haya renombrado o eliminado. "
           "Abre de nuevo el enlace que recibiste."},
-         {"No disponible por ahora", "Vuelve a intentarlo más tarde."}}},
+         {"No disponible por ahora", "Vuelve a intentarlo más tarde."},
+         {"Demasiados para un ZIP",
+          "Un ZIP admite como máximo 10&#8239;000 elementos de un grupo. "
+          "Descárgalos uno por uno."}},
+        "Elementos que no están disponibles por ahora "
+        "y faltan en esta lista y en el ZIP: %"},
     [SR] = {
         "sr", ',', ".", "%d. %m %Y.",
         {"1.", "2.", "3.", "4.", "5.", "6.",
@@ -74,7 +89,12 @@ static const struct webpage_words words[WEBPAGE_LANGUAGES] = {
          {"Ове датотеке нема",
           "Можда је преименована или уклоњена. "
           "Поново отворите линк који сте добили."},
-         {"Тренутно није доступно", "Покушајте поново касније."}}},
+         {"Тренутно није доступно", "Покушајте поново касније."},
+         {"Превише за један ZIP",
+          "У ZIP стаје највише 10.000 ставки групе. "
+          "Преузмите их једну по једну."}},
+        "Ставке које тренутно нису доступне, "
+        "па их нема на овом списку ни у ZIP-у: %"},
     [ZH] = {
         "zh-CN", '.', ",", "%Y年%m月%d日",
         {"1", "2", "3", "4", "5", "6", "7", "8", "9", "10", "11", "12"},
@@ -85,7 +105,10 @@ static const struct webpage_words words[WEBPAGE_LANGUAGES] = {
         "文件直接来自发送者的电脑。",
         {{"此链接无效", "链接已过期或不完整。请向发送者索取新链接。"},
          {"找不到此文件", "它可能已被重命名或移除。请重新打开您收到的链接。"},
-         {"暂时无法获取", "请稍后再试。"}}},
+         {"暂时无法获取", "请稍后再试。"},
+         {"项目太多，无法打包",
+          "一个 ZIP 最多包含群组的 10,000 个项目。请逐个下载。"}},
+        "暂时无法获取、未包含在此列表和 ZIP 中的项目：%"},
 };
 /* clang-format on */
 

@@ -25,7 +25,8 @@ struct webpage_words {
     const char *previous, *next, *empty, *until, *origin;
     struct {
         const char *title, *text;
-    } problems[3]; /* by enum webpage_problem */
+    } problems[4]; /* by enum webpage_problem */
+    const char *left_out;
 };
 
 /* English for NULL and for other languages than ours. */

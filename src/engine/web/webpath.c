@@ -10,6 +10,8 @@
 #include "engine/store/choice.h"
 #include "engine/web/webpage.h"
 #include "util/mem.h"
+#include "util/spelling.h"
+#include "util/standin.h"
 #include "wire/manifest.h"
 
 const char *webpath_split(const char *path, char token[WEBSERVER_TOKEN_MAX + 1])
@@ -46,19 +48,48 @@ static struct webpath entry_at(const struct manifest *m,
     return entry;
 }
 
+char *webpath_readable(const struct manifest *m, const char *path, size_t from,
+                       size_t to)
+{
+    size_t length = strcspn(path + from, "/"), first;
+    char *name = mem_strndup(path + from, length),
+         *shown = spelling_shown(name);
+    char *twin = mem_printf("%.*s%s", (int)from, path, shown);
+    char *rest = from + length < to
+                     ? webpath_readable(m, path, from + length + 1, to)
+                     : NULL;
+    bool is_fit =
+        standin_is_portable(shown, strlen(shown)) &&
+        standin_is_harmless(shown) &&
+        (m == NULL || choice_find(m, twin, strlen(twin), &first) == 0);
+    char *out = mem_printf("%s%s%s", is_fit ? shown : name,
+                           rest != NULL ? "/" : "", rest != NULL ? rest : "");
+
+    free(name);
+    free(shown);
+    free(twin);
+    free(rest);
+    return out;
+}
+
 char *webpath_name(const struct manifest *m, const struct webpath *p)
 {
     const struct manifest_file top = {.path = m->name,
                                       .true_path = m->true_name};
-    size_t from = p->length;
+    const struct manifest_file *f = p->length > 0 ? &m->files[p->first] : &top;
+    size_t to = p->length > 0 ? p->length : strlen(m->name), from = to;
+    char *name;
 
-    if (p->length == 0) {
-        return choice_shown(&top, 0, strlen(m->name));
-    }
-    while (from > 0 && m->files[p->first].path[from - 1] != '/') {
+    while (from > 0 && f->path[from - 1] != '/') {
         from--;
     }
-    return choice_shown(&m->files[p->first], from, p->length);
+    name = choice_shown(f, from, to);
+    if (strchr(name, '%') != NULL &&
+        strncmp(name, f->path + from, to - from) == 0) {
+        free(name);
+        name = webpath_readable(f != &top ? m : NULL, f->path, from, to);
+    }
+    return name;
 }
 
 static bool is_called(const struct manifest *m, const struct webpath *p,

@@ -30,6 +30,11 @@ const char *webpath_split(const char *path,
 bool webpath_find(const struct manifest *m, const char *top, const char *rest,
                   struct webpath *out);
 
+/* The names in [from, to) of a path, those in Latin-1 as the screen shows them,
+ * unless a neighbour in `m` (or NULL) is called so; free(). */
+char *webpath_readable(const struct manifest *m, const char *path, size_t from,
+                       size_t to);
+
 /* Its name for people, which `rest` may use; free(). */
 char *webpath_name(const struct manifest *m, const struct webpath *p);
 

@@ -20,6 +20,7 @@
 #include "util/clock.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/spelling.h"
 #include "wire/manifest.h"
 
 enum {
@@ -227,17 +228,76 @@ static void on_step(void *arg)
     }
 }
 
-/* An item's name in a group's page and ZIP; free(). */
+bool webroute_is_spoiled(const struct index_row *row)
+{
+    return row != NULL && (row->is_away || row->state == INDEX_DAMAGED);
+}
+
+struct namesakes {
+    const struct webroute *route;
+    const struct catalog *catalog;
+    const char *wanted;
+    const struct catalog_file *file;
+    bool has_any, has_own; /* by the same publisher */
+};
+
+/* Also those in another case, which many disks take for the same file. */
+static void visit_namesakes(struct namesakes *n, const char *name,
+                            catalog_visitor *visit)
+{
+    char *key = spelling_name_key(name);
+
+    catalog_visit_alike(
+        n->catalog, &(struct spelling_search){.keys = {key, key}}, visit, n);
+    free(key);
+}
+
+static void note_namesake(void *arg, struct catalog_file *o)
+{
+    struct namesakes *n = arg;
+
+    if (o != n->file && is_covered(n->route, o)) {
+        n->has_any = true;
+        n->has_own |= strcmp(o->publisher, n->file->publisher) == 0;
+    }
+}
+
+/* An item's name in a group's page and ZIP: "zero (alice).txt"; free(). */
 static char *label(const struct webroute *r, const struct catalog *k,
                    const struct catalog_file *f)
 {
-    for (const struct catalog_file *o = catalog_named(k, f->name); o != NULL;
-         o = catalog_next_named(o)) {
-        if (o != f && is_covered(r, o)) {
-            return mem_printf("%.8s %s", f->by, f->name);
-        }
+    struct namesakes n = {r, k, .file = f};
+    char *name = webpath_readable(NULL, f->name, 0, strlen(f->name)), *out;
+    const char *dot = strrchr(name, '.');
+
+    visit_namesakes(&n, f->name, note_namesake);
+    if (!n.has_any) {
+        return name;
     }
-    return mem_strdup(f->name);
+    if (dot == NULL || dot == name || f->is_directory ||
+        strchr(dot, '(') != NULL) {
+        dot = name + strlen(name);
+    }
+    out = mem_printf("%.*s (%s)%s", (int)(dot - name), name, f->publisher, dot);
+    if (n.has_own || catalog_named(k, out) != NULL) {
+        free(out);
+        out = mem_printf("%.*s (%s %.8s)%s", (int)(dot - name), name,
+                         f->publisher, f->hash, dot);
+    }
+    free(name);
+    return out;
+}
+
+static void note_labelled(void *arg, struct catalog_file *f)
+{
+    struct namesakes *n = arg;
+
+    if (n->file == NULL && is_covered(n->route, f)) {
+        char *name = label(n->route, n->catalog, f);
+
+        n->file = strcmp(name, n->wanted) == 0 ? f : NULL;
+        free(name);
+    }
 }
 
 static const struct catalog_file *find_labelled(struct webroute *r,
@@ -245,22 +305,20 @@ static const struct catalog_file *find_labelled(struct webroute *r,
 {
     size_t length = strcspn(r->path + 1, "/");
     char *wanted = mem_strndup(r->path + 1, length);
-    const char *space = strchr(wanted, ' ');
-    const char *names[] = {wanted, space != NULL ? space + 1 : wanted};
-    const struct catalog_file *found = NULL;
+    const char *open = strrchr(wanted, '(');
+    struct namesakes n = {r, k, .wanted = wanted};
 
-    for (size_t i = 0; i < 2; i++) {
-        for (const struct catalog_file *f = catalog_named(k, names[i]);
-             f != NULL && found == NULL; f = catalog_next_named(f)) {
-            char *name = label(r, k, f);
+    visit_namesakes(&n, wanted, note_labelled);
+    if (open != NULL && open > wanted && strchr(open, ')') != NULL) {
+        char *name = mem_printf("%.*s%s", (int)(open - 1 - wanted), wanted,
+                                strchr(open, ')') + 1);
 
-            found = strcmp(name, wanted) == 0 && is_covered(r, f) ? f : NULL;
-            free(name);
-        }
+        visit_namesakes(&n, name, note_labelled);
+        free(name);
     }
     r->rest = r->path + 1 + length;
     free(wanted);
-    return found;
+    return n.file;
 }
 
 static enum webroute_outcome list_group(struct webroute *r,
@@ -278,6 +336,10 @@ static enum webroute_outcome list_group(struct webroute *r,
         if (!is_covered(r, f)) {
             continue;
         }
+        if (webroute_is_spoiled(index_get_hex(r->all->core->index, f->hash))) {
+            r->left_out++;
+            continue;
+        }
         r->entries[r->entry_count++] = (struct webpage_entry){
             .name = label(r, k, f),
             .type = f->is_directory ? NULL : webpath_type(f->name),
@@ -292,7 +354,8 @@ static enum webroute_outcome list_group(struct webroute *r,
             r->items[r->item_count++] = use(r->all, f);
         }
     }
-    return WEBROUTE_GROUP;
+    return r->entry_count == 0 && r->left_out > 0 ? WEBROUTE_UNAVAILABLE
+                                                  : WEBROUTE_GROUP;
 }
 
 static enum webroute_outcome choose(struct webroute *r, const struct catalog *k)

@@ -16,6 +16,7 @@
 #include "engine/web/webscope.h"
 #include "trust/listing.h"
 
+struct index_row;
 struct manifest;
 struct webpage_entry;
 struct webroutes;
@@ -55,6 +56,7 @@ struct webroute {
     struct webpage_entry *entries;
     struct webroute_item **items;
     size_t entry_count, item_count;
+    size_t left_out; /* of `entries`: spoiled items */
 
     _Atomic uint64_t sent; /* bytes that p2p-dl has not counted yet */
     atomic_bool is_cut;    /* it may not go on, or the guest has gone */
@@ -78,6 +80,9 @@ struct webroutes *webroutes_new(const struct webserver_setup *setup,
                                 const struct webroute_ops *ops, void *arg);
 void webroutes_free(struct webroutes *all); /* ends those that are left */
 void webroutes_check(struct webroutes *all);
+
+/* It is known to be changed or away. NULL is not. */
+bool webroute_is_spoiled(const struct index_row *row);
 
 void webroute_start(struct webroutes *all, struct webroute *r);
 void webroute_end(struct webroute *r); /* frees it, also if it never started */

@@ -24,9 +24,12 @@
 #include "engine/store/content.h"
 #include "engine/store/storage.h"
 #include "engine/swarm/swarm.h"
+#include "engine/tracker/catalog.h"
+#include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_queue.h"
+#include "engine/transfer/transfer_row.h"
 #include "engine/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "trust/listing.h"
@@ -34,6 +37,7 @@
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "wire/manifest.h"
 
 enum { LEASE_MS = 1000 };
@@ -60,6 +64,7 @@ struct websource_turn {
     size_t skip, size;
     struct err failure; /* of that read */
     int code;           /* final */
+    bool is_patient, has_looked;
 };
 
 struct websource {
@@ -68,7 +73,8 @@ struct websource {
     char *group, *publisher, *path;
     struct listing listing;
     struct manifest *m;
-    uint32_t end_piece; /* of the files below `path` */
+    const struct manifest_file *first; /* that is not empty, or NULL */
+    uint32_t end_piece;                /* of the files below `path` */
     struct websource_turn turn;
 
     /* p2p-web */
@@ -267,12 +273,40 @@ static int examine(struct websource *s)
     return rv < 0 ? rv : lend(s, t);
 }
 
+/* Its order has failed or is held up here, or nobody online has it. */
+static bool is_futile(const struct websource *s)
+{
+    struct core *c = s->all->core;
+    const struct index_row *held = index_get(c->index, s->m->hash);
+    const struct catalog *k = filelist_loaded(c->files, s->group);
+    const struct catalog_file *f =
+        k != NULL ? catalog_get(k, s->listing.hash) : NULL;
+    struct row_transfer *row;
+    struct rows rows;
+    bool is_it;
+
+    if (held == NULL) {
+        return s->has_ordered;
+    }
+    rows_init(&rows, ROWS_TRANSFERS);
+    row = rows_add(&rows);
+    transfer_row_fill(c, held, row);
+    is_it = text_equal(row->cause, "waiting") ||
+            text_equal(row->cause, "damaged") ||
+            (text_equal(row->cause, "no_holder") &&
+             (f == NULL || f->seeders + f->near_seeders == 0));
+    rows_close(&rows);
+    return is_it;
+}
+
 static void try_answer(struct websource *s)
 {
     int rv = examine(s);
+    int64_t waited_ms = clock_now_ms() - s->turn.wanted_ms;
 
-    if (rv == P2P_EAGAIN &&
-        clock_now_ms() - s->turn.wanted_ms >= WEBSOURCE_STALL_MS) {
+    if (rv == P2P_EAGAIN && (waited_ms >= WEBSOURCE_STALL_MS ||
+                             (waited_ms >= WEBSOURCE_FUTILE_MS &&
+                              !s->turn.is_patient && is_futile(s)))) {
         rv = P2P_ETIMEDOUT;
     }
     s->is_waiting = rv == P2P_EAGAIN;
@@ -386,6 +420,43 @@ static void read_work(void *source)
     }
 }
 
+/* Go to the first byte that is in doubt; reading it settles that. */
+static void look_work(void *source)
+{
+    struct websource *s = source;
+    struct websource_turn *n = &s->turn;
+    struct storage *from = content_storage(n->content);
+    struct storage_stamp *hashed =
+        storage_is_complete(from) ? storage_expected(from) : NULL;
+    struct storage_stamp *now = mem_calloc(s->m->file_count, sizeof *now);
+    const struct bitfield *good = content_verified(n->content);
+    size_t first, missing,
+        count = choice_find(s->m, s->path, strlen(s->path), &first);
+    struct err e = {0};
+
+    if (hashed == NULL || storage_look(from, now, &missing, &e) < 0) {
+        count = 0;
+    }
+    for (size_t i = first; i < first + count && n->offset == n->end; i++) {
+        const struct manifest_file *f = &s->m->files[i];
+        uint32_t piece = 0;
+
+        while (piece < f->piece_count &&
+               bitfield_test(good, f->first_piece + piece)) {
+            piece++;
+        }
+        if (f->size > 0 &&
+            (piece < f->piece_count ||
+             storage_stamp_compare(&hashed[i], &now[i]) == STAMP_CHANGED)) {
+            n->file = f;
+            n->offset = (uint64_t)(piece % f->piece_count) * s->m->piece_length;
+            n->end = n->offset + 1;
+        }
+    }
+    free(hashed);
+    free(now);
+}
+
 /* ---- On p2p-web --------------------------------------------------------- */
 
 static void on_turn(void *source)
@@ -408,12 +479,13 @@ static void on_answer(void *arg, void *source)
     on_turn(s);
 }
 
-static int submit(struct websource *s, size_t skip, size_t size)
+static int submit(struct websource *s, void (*work)(void *source), size_t skip,
+                  size_t size)
 {
     s->turn.skip = skip;
     s->turn.size = size;
     s->is_busy = true;
-    disk_submit(s->all->port, &(struct disk_job){.work = read_work,
+    disk_submit(s->all->port, &(struct disk_job){.work = work,
                                                  .done = on_turn,
                                                  .drop = unref,
                                                  .arg = ref(s),
@@ -444,7 +516,7 @@ static int read_next(struct websource *s, void *data, size_t size)
         return take_data(n, data, size);
     }
     if (n->leaf_count > 0) {
-        return submit(s, skip,
+        return submit(s, read_work, skip,
                       least(n->file->size - (n->offset - skip),
                             (size_t)n->leaf_count * MANIFEST_BLOCK));
     }
@@ -459,7 +531,7 @@ static int read_next(struct websource *s, void *data, size_t size)
     return storage_read_cached(content_storage(n->content), piece_at(s),
                                offset_in_piece(s), &part, 1) == 0
                ? (int)part.iov_len
-               : submit(s, 0, part.iov_len);
+               : submit(s, read_work, 0, part.iov_len);
 }
 
 int websource_read(struct websource *s, void *data, size_t size)
@@ -479,6 +551,7 @@ int websource_read(struct websource *s, void *data, size_t size)
     if (rv > 0) {
         n->offset += (unsigned)rv;
         n->wanted_ms = 0;
+        n->is_patient = true;
     }
     return rv;
 }
@@ -498,6 +571,26 @@ void websource_seek(struct websource *s, size_t file, uint64_t offset,
     n->end = offset + length;
 }
 
+int websource_look(struct websource *s)
+{
+    uint8_t byte;
+    int rv;
+
+    if (s->first == NULL) {
+        return 0;
+    }
+    if (!s->is_busy && s->turn.file == NULL) {
+        websource_seek(s, (size_t)(s->first - s->m->files), 0, 1);
+    }
+    rv = websource_read(s, &byte, 1);
+    if (rv < 0 || s->turn.has_looked) {
+        return rv < 0 ? rv : 0;
+    }
+    websource_seek(s, (size_t)(s->first - s->m->files), 0, 0);
+    s->turn.has_looked = true;
+    return submit(s, look_work, 0, 0);
+}
+
 struct websource *websource_open(struct websources *all,
                                  const struct websource_setup *setup)
 {
@@ -514,11 +607,14 @@ struct websource *websource_open(struct websources *all,
                                                                    : "");
     s->on_ready = setup->on_ready;
     s->arg = setup->arg;
+    s->turn.is_patient = setup->is_patient;
     count = choice_find(s->m, s->path, strlen(s->path), &first);
-    for (; count > 0 && s->end_piece == 0; count--) {
-        const struct manifest_file *f = &s->m->files[first + count - 1];
-
-        s->end_piece = f->size > 0 ? f->first_piece + f->piece_count : 0;
+    for (const struct manifest_file *f = &s->m->files[first]; count > 0;
+         count--, f++) {
+        if (f->size > 0) {
+            s->first = s->first != NULL ? s->first : f;
+            s->end_piece = f->first_piece + f->piece_count;
+        }
     }
     return s;
 }

@@ -5,6 +5,7 @@
 #ifndef P2P_ENGINE_WEBSOURCE_H
 #define P2P_ENGINE_WEBSOURCE_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -18,6 +19,7 @@ struct websources;
 enum {
     WEBSOURCE_READ_MAX = 256 * 1024, /* bytes of one read */
     WEBSOURCE_STALL_MS = 60000,      /* without a byte: P2P_ETIMEDOUT */
+    WEBSOURCE_FUTILE_MS = 4000,      /* the same, when none can come */
 };
 
 /* On p2p-dl, while `web` does not run: before its thread starts, and after it
@@ -35,6 +37,7 @@ struct websource_setup {
     /* The file or sub-folder that may be downloaded, as the manifest spells it,
      * without a last slash. NULL or "": the whole item. */
     const char *path;
+    bool is_patient; /* a response has begun: no WEBSOURCE_FUTILE_MS */
     /* After P2P_EAGAIN: read again. Never inside another call of these. */
     void (*on_ready)(void *arg);
     void *arg;
@@ -53,5 +56,9 @@ void websource_seek(struct websource *s, size_t file, uint64_t offset,
  * P2P_EVERIFY when the file has changed, P2P_EBUSY when the user has paused or
  * stopped it, P2P_ETIMEDOUT when nobody sends it. */
 int websource_read(struct websource *s, void *data, size_t size);
+
+/* Instead of seeking and reading: can all below `path` be read, as far as its
+ * first byte and the stamps tell? 0, or a code as above. */
+int websource_look(struct websource *s);
 
 #endif /* P2P_ENGINE_WEBSOURCE_H */

@@ -71,6 +71,8 @@ static const struct page_line made_lines[] = {
      N_("^It works only on this computer.^"),
      .when = "computer !local"},
     {.kind = PAGE_BLANK, .when = "note"},
+    {.kind = PAGE_TEXT, "^{trouble}^", .when = "trouble"},
+    {.kind = PAGE_BLANK, .when = "trouble"},
     {.kind = PAGE_DONE,
      N_("Copied, if the terminal allows it; else press l."),
      .when = "!uncopied"},

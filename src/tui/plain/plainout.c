@@ -609,6 +609,9 @@ char *plainout_reach(const struct rows *r, bool runs_on, char **warnings)
     if (rows_value(r, "note") != NULL) {
         put_warning(&b, warnings, "home_link", rows_value(r, "note"));
     }
+    if (rows_value(r, "url") != NULL && rows_value(r, "trouble") != NULL) {
+        put_warning(&b, warnings, "link_trouble", rows_value(r, "trouble"));
+    }
     if (rows_value(r, "url") != NULL && !runs_on) {
         put_warning(&b, warnings, "not_running",
                     _("The link works only while p2ptui runs. 'p2ptui "
