@@ -233,7 +233,7 @@ bool webroute_is_spoiled(const struct index_row *row)
     return row != NULL && (row->is_away || row->state == INDEX_DAMAGED);
 }
 
-struct namesakes {
+struct label_search {
     const struct webroute *route;
     const struct catalog *catalog;
     const char *wanted;
@@ -242,7 +242,7 @@ struct namesakes {
 };
 
 /* Also those in another case, which many disks take for the same file. */
-static void visit_namesakes(struct namesakes *n, const char *name,
+static void visit_namesakes(struct label_search *n, const char *name,
                             catalog_visitor *visit)
 {
     char *key = spelling_name_key(name);
@@ -254,7 +254,7 @@ static void visit_namesakes(struct namesakes *n, const char *name,
 
 static void note_namesake(void *arg, struct catalog_file *o)
 {
-    struct namesakes *n = arg;
+    struct label_search *n = arg;
 
     if (o != n->file && is_covered(n->route, o)) {
         n->has_any = true;
@@ -266,7 +266,7 @@ static void note_namesake(void *arg, struct catalog_file *o)
 static char *label(const struct webroute *r, const struct catalog *k,
                    const struct catalog_file *f)
 {
-    struct namesakes n = {r, k, .file = f};
+    struct label_search n = {r, k, .file = f};
     char *name = webpath_readable(NULL, f->name, 0, strlen(f->name)), *out;
     const char *dot = strrchr(name, '.');
 
@@ -290,7 +290,7 @@ static char *label(const struct webroute *r, const struct catalog *k,
 
 static void note_labelled(void *arg, struct catalog_file *f)
 {
-    struct namesakes *n = arg;
+    struct label_search *n = arg;
 
     if (n->file == NULL && is_covered(n->route, f)) {
         char *name = label(n->route, n->catalog, f);
@@ -306,7 +306,7 @@ static const struct catalog_file *find_labelled(struct webroute *r,
     size_t length = strcspn(r->path + 1, "/");
     char *wanted = mem_strndup(r->path + 1, length);
     const char *open = strrchr(wanted, '(');
-    struct namesakes n = {r, k, .wanted = wanted};
+    struct label_search n = {r, k, .wanted = wanted};
 
     visit_namesakes(&n, wanted, note_labelled);
     if (open != NULL && open > wanted && strchr(open, ')') != NULL) {
