@@ -6,6 +6,7 @@ cp; and nobody waits for members who are away without a word. What a one-shot
 command lists and verifies is all that is here."""
 import json
 import os
+import pathlib
 import shutil
 import subprocess
 
@@ -80,6 +81,47 @@ def there_already(lab, giver, taker):
     check(os.path.exists(here), 'it is an original, which stays')
 
 
+def parts_there(lab, giver, taker):
+    """A NAME.part that p2ptui did not make."""
+    path = make_file(lab.path('half.bin'), SIZE, 8)
+    data = pathlib.Path(path).read_bytes()
+    here = taker.home + '/half.bin'
+    part = pathlib.Path(here + '.part')
+    giver.do('upload_file %s club' % path)
+    half = data[:SIZE // 2]
+    for own in b'mine', data[::-1], data + b'more', data[:SIZE // 3] + data[:SIZE // 3:-1]:
+        part.write_bytes(own)
+        taker.refused('download_file club half.bin', 'exists')
+        check(part.read_bytes() == own, 'a file of my own is left as it is')
+    for begun in half + b'cut', half + bytes(SIZE // 2), data[:-1] + b'!':
+        part.unlink(missing_ok=True)
+        part.write_bytes(begun)
+        with open(part, 'rb') as same:
+            taker.do('download_file club half.bin')
+            check(same.read() == data and sha256(here) == sha256(path), 'it is completed')
+        taker.do('remove club half.bin')
+
+    os.makedirs(lab.path('box', 'in'))
+    first = make_file(lab.path('box', 'in', 'first'), SIZE, 9)
+    second = make_file(lab.path('box', 'second'), 100, 10)
+    giver.do('upload_file %s club' % lab.path('box'))
+    box = taker.home + '/box'
+    os.makedirs(box + '.part/in')
+    shutil.copyfile(first, box + '.part/in/first')
+    for name in 'in/notes', 'second':
+        own = pathlib.Path(box + '.part', name)
+        own.write_text('mine')
+        taker.refused('download_file club box', 'exists')
+        check(own.read_text() == 'mine', 'a folder with a file of my own is left')
+        own.unlink()
+    pathlib.Path(first).write_bytes(b'')  # so that it cannot be downloaded
+    taker.do('download_file club box')
+    check(os.path.getsize(box + '/in/first') == SIZE and
+          sha256(box + '/second') == sha256(second), 'only what it lacks is downloaded')
+    for who in giver, taker:
+        who.do('forget club box')
+
+
 def one_shots(lab, taker, expected):
     taker.do('list')  # its last command gives the exit status
     taker.stop()
@@ -142,6 +184,7 @@ def main():
         giver.do('upload_file %s club' % path)
         copies(lab, giver, taker, sha256(path))
         there_already(lab, giver, taker)
+        parts_there(lab, giver, taker)
         one_shots(lab, taker, sha256(path))
         checks_at_start(lab, taker)
         holders_away(lab, giver, taker)

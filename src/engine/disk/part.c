@@ -90,6 +90,27 @@ static bool directory_is_empty(int fd)
     return is_empty;
 }
 
+size_t part_count_files(int dir, const char *name, unsigned depth)
+{
+    int fd = beneath_open(dir, name, O_RDONLY | O_DIRECTORY, 0);
+    DIR *list = fd < 0 || depth > MANIFEST_DEPTH_MAX ? NULL : fdopendir(fd);
+    const struct dirent *entry;
+    size_t count = 0;
+
+    if (list == NULL) {
+        fd_close(fd);
+        return 1;
+    }
+    while ((entry = readdir(list)) != NULL) {
+        if (strcmp(entry->d_name, ".") != 0 &&
+            strcmp(entry->d_name, "..") != 0) {
+            count += part_count_files(fd, entry->d_name, depth + 1);
+        }
+    }
+    closedir(list);
+    return count;
+}
+
 static bool holds_nothing(const struct manifest *m, int fd)
 {
     struct stat status;

@@ -9,6 +9,7 @@
 #define P2P_ENGINE_PART_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 struct manifest;
@@ -39,7 +40,10 @@ void part_make_directory(const uint8_t hash[32], int dir, const char *part);
 /* Take one that is there: when it is ours, or nobody's and nothing is in it. */
 bool part_adopt(const struct manifest *m, int dir, const char *part);
 
-/* An update has made the directory `name` that of this version. */
+/* All at and below `name` but readable directories; `depth` begins as 0. */
+size_t part_count_files(int dir, const char *name, unsigned depth);
+
+/* `name` has become that of this item. */
 void part_mark(const struct manifest *m, int dir, const char *name);
 
 #endif /* P2P_ENGINE_PART_H */

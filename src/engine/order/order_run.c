@@ -367,6 +367,7 @@ static void adopt(struct order *o, struct bitfield *chosen,
     r->file_name = r->has_base      ? mem_strdup(o->file_name)
                    : o->is_followed ? mem_strdup(a->file_name)
                                     : choose_name(o, a->manifest);
+    r->is_alone = held_at(c, r->directory, r->file_name) == NULL;
     r->is_sequential = o->is_sequential;
     r->group = mem_strdup(o->group);
     r->name = mem_strdup(a->manifest->name);

@@ -305,13 +305,14 @@ static int reopen_chosen(struct filejob_opening *o)
 static int begin_download(struct filejob_opening *o)
 {
     struct item_record *r = o->record;
-    int rv = save_new(o, r);
+    struct filejob_opened *out = &o->result;
+    int rv = storage_take_part(r, &out->storage, &out->err);
 
-    if (rv < 0) {
-        return rv;
+    rv = rv == 0 ? save_new(o, r) : rv;
+    if (rv == 0 && out->storage == NULL) {
+        rv = storage_create_at(ITEM_SITE(r), &out->storage, &out->err);
     }
-    rv = storage_create_at(ITEM_SITE(r), &o->result.storage, &o->result.err);
-    if (rv == 0 && storage_was_begun(o->result.storage)) {
+    if (rv == 0 && storage_was_begun(out->storage)) {
         rv = check_all(o);
     }
     if (rv < 0) {

@@ -20,6 +20,7 @@ struct item_record {
     bool is_withdrawn;              /* from its group, while we were away */
     bool is_served;  /* of a directory, which gives it again; not kept */
     bool is_ordered; /* by an order that no command waits for; not kept */
+    bool is_alone;   /* no other item has its place; not kept */
     enum item_wish wish;
     bool complete;    /* all verified, under its final name */
     bool is_original; /* shared from where it lies, not loaded */

@@ -8,14 +8,18 @@
 #include <fcntl.h>
 #include <stdatomic.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "crypto/merkle.h"
+#include "crypto/sha256.h"
+#include "engine/disk/beneath.h"
 #include "engine/disk/extras.h"
 #include "engine/disk/filecache.h"
 #include "engine/disk/layout.h"
 #include "engine/disk/part.h"
+#include "engine/store/item.h"
 #include "engine/store/storage_files.h"
 #include "engine/store/storage_room.h"
 #include "util/bitfield.h"
@@ -36,6 +40,107 @@ static int check_arguments(const char *directory, const char *name,
         return err_set(e, P2P_EINVAL, _("this cannot be the name of a file"));
     }
     return 0;
+}
+
+/* A block of zeros is one that was never written. */
+static bool has_gap(uint8_t (*leaves)[32], uint32_t length)
+{
+    static const uint8_t zeros[MERKLE_BLOCK];
+    uint32_t last = (length - 1) / MERKLE_BLOCK;
+    uint8_t empty[32];
+
+    for (uint32_t i = 0; i <= last; i++) {
+        if (i == 0 || i == last) {
+            sha256_digest(zeros,
+                          i < last ? MERKLE_BLOCK : length - i * MERKLE_BLOCK,
+                          empty);
+        }
+        if (memcmp(leaves[i], empty, sizeof empty) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* How many more of its pieces match than hold other data, up to `size`. It
+ * stops when the rest cannot change the sign. Unreadable counts as other. */
+static int64_t weigh_file(struct storage *s, const struct manifest_file *f,
+                          uint64_t size, bool *has_match)
+{
+    size_t room = s->m->piece_length / MERKLE_BLOCK;
+    uint8_t(*leaves)[32] = mem_calloc(room, sizeof *leaves);
+    int64_t count =
+        (int64_t)((size + s->m->piece_length - 1) / s->m->piece_length);
+    int64_t lead = 0;
+
+    for (uint32_t i = 0; i < count && llabs(lead) <= count - i; i++) {
+        uint64_t offset;
+        uint32_t length;
+        bool matches;
+
+        memset(leaves, 0, room * sizeof *leaves);
+        (void)manifest_piece(s->m, f->first_piece + i, &offset, &length);
+        (void)storage_hash_piece(s, f->first_piece + i, leaves, &matches, NULL);
+        lead += matches                                      ? 1
+                : has_gap(leaves, length) && size == f->size ? 0
+                                                             : -1;
+        *has_match |= matches;
+    }
+    free(leaves);
+    return lead;
+}
+
+/* Is a .part without our mark an unfinished copy of the item? Else it is
+ * somebody's own: it holds another file, or one that is mostly different. */
+static bool is_unfinished_copy(struct storage *s, int dir, const char *part)
+{
+    bool has_match = false, fits = true;
+    size_t found = 0;
+
+    for (size_t i = 0; i < s->m->file_count && fits; i++) {
+        char *path = storage_relative_path(s, i);
+        struct stat status;
+
+        if (beneath_stat(dir, path, &status) == 0) {
+            found++;
+            fits = S_ISREG(status.st_mode) && status.st_nlink == 1 &&
+                   (uint64_t)status.st_size <= s->m->files[i].size &&
+                   weigh_file(s, &s->m->files[i], (uint64_t)status.st_size,
+                              &has_match) >= 0;
+        }
+        free(path);
+    }
+    filecache_forget(s);
+    return fits && has_match &&
+           (!s->m->is_directory || part_count_files(dir, part, 0) == found);
+}
+
+int storage_take_part(const struct item_record *r, struct storage **out,
+                      struct err *e)
+{
+    struct storage *s = storage_new(ITEM_SITE(r));
+    int dir = r->is_alone && layout_is_name(s->name)
+                  ? storage_open_directory(s, NULL)
+                  : -1;
+    struct stat status;
+    int rv = 0;
+
+    if (dir >= 0 && beneath_stat(dir, s->part, &status) == 0 &&
+        beneath_stat(dir, s->name, &status) < 0 &&
+        !part_adopt(s->m, dir, s->part)) {
+        if (is_unfinished_copy(s, dir, s->part)) {
+            part_mark(s->m, dir, s->part);
+            s->was_begun = true;
+            bitfield_set_all(s->dirty);
+            *out = storage_ref(s);
+        } else {
+            rv = err_set(e, P2P_EEXIST, _("%s%s exists already"), s->path,
+                         PART_SUFFIX);
+        }
+    }
+    fd_close(dir);
+    storage_unref(s);
+    return rv;
 }
 
 static int begin_part(struct storage *s, int dir, struct err *e)
