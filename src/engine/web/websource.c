@@ -449,7 +449,9 @@ static void look_work(void *source)
             (piece < f->piece_count ||
              storage_stamp_compare(&hashed[i], &now[i]) == STAMP_CHANGED)) {
             n->file = f;
-            n->offset = (uint64_t)(piece % f->piece_count) * s->m->piece_length;
+            n->offset = piece < f->piece_count
+                            ? (uint64_t)piece * s->m->piece_length
+                            : 0;
             n->end = n->offset + 1;
         }
     }
