@@ -47,7 +47,7 @@ static bool has_gap(uint8_t (*leaves)[32], uint32_t length)
 {
     static const uint8_t zeros[MERKLE_BLOCK];
     uint32_t last = (length - 1) / MERKLE_BLOCK;
-    uint8_t empty[32];
+    uint8_t empty[32] = {0};
 
     for (uint32_t i = 0; i <= last; i++) {
         if (i == 0 || i == last) {
