@@ -365,11 +365,19 @@ static bool set_serial(X509 *x, const uint8_t bytes[SERIAL_SIZE])
     return ok;
 }
 
+/* As days since 1970, because a time_t of 32 bits ends in 2038. */
+static bool set_time(ASN1_TIME *t, int64_t seconds)
+{
+    return seconds / 86400 < INT32_MAX &&
+           ASN1_TIME_adj(t, 0, (int)(seconds / 86400),
+                         (long)(seconds % 86400)) != NULL;
+}
+
 static bool set_life(X509 *x, int64_t not_before, int64_t not_after)
 {
     return not_before < not_after &&
-           ASN1_TIME_set(X509_getm_notBefore(x), (time_t)not_before) != NULL &&
-           ASN1_TIME_set(X509_getm_notAfter(x), (time_t)not_after) != NULL;
+           set_time(X509_getm_notBefore(x), not_before) &&
+           set_time(X509_getm_notAfter(x), not_after);
 }
 
 /* Add extensions up to the entry with value NULL; `issuer` for the key ids. */
