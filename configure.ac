@@ -162,6 +162,14 @@ AC_COMPILE_IFELSE([AC_LANG_PROGRAM([[#include <stdatomic.h>
 ]], [[]])], [AC_MSG_RESULT([yes])],
   [AC_MSG_ERROR([the message queue needs lock-free atomic pointers])])
 
+dnl Some 32-bit processors leave 64-bit atomics to a library.
+AC_MSG_CHECKING([whether 64-bit atomics need libatomic])
+AC_LINK_IFELSE([AC_LANG_PROGRAM([[#include <stdatomic.h>
+_Atomic long long n;
+]], [[return atomic_fetch_add(&n, 1) == atomic_load(&n);]])], [AC_MSG_RESULT([no])],
+  [AC_MSG_RESULT([yes])
+   LIBS="$LIBS -latomic"])
+
 dnl ---- Translations ------------------------------------------------------
 AM_GNU_GETTEXT_REQUIRE_VERSION([0.21])
 AM_GNU_GETTEXT([external])
