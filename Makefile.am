@@ -117,8 +117,22 @@ check-tsan:
 	cd tsan && '$(abs_top_srcdir)/configure' --quiet --enable-sanitizers=thread CFLAGS='-O1 -g'
 	$(MAKE) $(AM_MAKEFLAGS) -C tsan check
 
+# The portable archive in an empty root, and ARM under qemu-user.
+EXTRA_DIST += build-aux/build-static build-aux/get-sysroot build-aux/portable.c \
+	build-aux/install-portable build-aux/make-portable \
+	tests/system/portable.py tests/system/portable_arm.py
+check-portable: all
+	for arch in amd64 arm64 armhf; do \
+		$(SHELL) $(srcdir)/build-aux/make-portable $$arch . || exit 1; \
+	done
+	for name in portable portable_arm; do \
+		srcdir='$(abs_top_srcdir)' builddir='$(abs_top_builddir)' \
+			$(SHELL) $(srcdir)/tests/run-python \
+			$(srcdir)/tests/system/$$name.py || test $$? = 77 || exit 1; \
+	done
+
 distclean-local:
-	rm -rf clang tsan sanitize releases
+	rm -rf clang tsan sanitize releases portable
 
 # One after the other: each part needs the whole machine.
 CHAOS_SECONDS = 3600
@@ -140,4 +154,4 @@ check-long: all tests/lib/netswitch
 		$(SHELL) $(srcdir)/tests/run-python \
 		$(srcdir)/tests/chaos/chaos.py $(CHAOS_SECONDS)
 
-.PHONY: check-clang check-tsan check-long format bench lint fuzz
+.PHONY: check-portable check-clang check-tsan check-long format bench lint fuzz

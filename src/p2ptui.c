@@ -385,14 +385,16 @@ static char *last_user(const struct parts *p)
     return name;
 }
 
-/* Where it is installed, or in the sources that this was built in or below. */
+/* Where it is installed, in the sources that this was built in or below, or in
+ * the portable archive. */
 static char *find_demo(void)
 {
-    static const char *const places[] = {"data", "../data"};
+    static const char *const places[] = {"data", "../data",
+                                         "../share/doc/p2ptui/examples"};
     char *self = realpath("/proc/self/exe", NULL);
     char *path = mem_strdup(EXAMPLESDIR "/demo.tape");
 
-    for (size_t i = 0; self != NULL && i < 2 && access(path, R_OK) != 0; i++) {
+    for (size_t i = 0; self != NULL && i < 3 && access(path, R_OK) != 0; i++) {
         free(path);
         path = mem_printf("%.*s/%s/demo.tape", (int)(strrchr(self, '/') - self),
                           self, places[i]);
