@@ -140,6 +140,7 @@ check-long: all tests/lib/netswitch
 	$(MAKE) $(AM_MAKEFLAGS) check-clang
 	$(MAKE) $(AM_MAKEFLAGS) check-tsan
 	$(MAKE) $(AM_MAKEFLAGS) distcheck
+	$(MAKE) $(AM_MAKEFLAGS) check-debs
 	srcdir='$(abs_top_srcdir)' builddir='$(abs_top_builddir)' \
 		$(SHELL) $(srcdir)/tests/run-python \
 		$(srcdir)/tests/system/reach_matrix.py full || test $$? = 77
