@@ -191,11 +191,12 @@ static bool is_full(const struct usage *u, const struct usage_part *p)
 bool usage_set_unread(struct usage *u, struct usage_part *p, size_t bytes)
 {
     bool was_full = is_full(u, p);
+    uint64_t more = (uint64_t)bytes - p->unread; /* modulo 2^64, as the sums */
 
-    u->unread += bytes - p->unread; /* modulo 2^64, as are the others */
-    p->address->unread += bytes - p->unread;
+    u->unread += more;
+    p->address->unread += more;
     if (p->account != NULL) {
-        p->account->unread += bytes - p->unread;
+        p->account->unread += more;
     }
     p->unread = bytes;
     return was_full && !is_full(u, p);
