@@ -141,6 +141,7 @@ check-long: all tests/lib/netswitch
 	$(MAKE) $(AM_MAKEFLAGS) check-tsan
 	$(MAKE) $(AM_MAKEFLAGS) distcheck
 	$(MAKE) $(AM_MAKEFLAGS) check-debs
+	$(MAKE) $(AM_MAKEFLAGS) check-portable
 	srcdir='$(abs_top_srcdir)' builddir='$(abs_top_builddir)' \
 		$(SHELL) $(srcdir)/tests/run-python \
 		$(srcdir)/tests/system/reach_matrix.py full || test $$? = 77

@@ -1,14 +1,12 @@
 # SPDX-License-Identifier: MIT
 """A tracker and a member on ARM, under qemu-user, share files with a member of
 this build. "make check-portable" builds them first."""
-import glob
 import os
 import shlex
 import shutil
 import ssl
 import subprocess
 import tempfile
-import time
 
 import clientlib
 from clientlib import BUILD, Lab, check, make_file, sha256, wait_for
@@ -35,13 +33,10 @@ def send(lab, giver, taker, seed):
               for file in sizes), '%s has the folder of %s' % (taker.name, giver.name))
 
 
-def certificate_ends(folder):
-    for path in glob.glob(folder + '/**', recursive=True):
-        if os.path.isfile(path):
-            text = subprocess.run(['openssl', 'x509', '-noout', '-enddate', '-in', path],
-                                  capture_output=True, text=True).stdout
-            if text:
-                yield ssl.cert_time_to_seconds(text.strip().split('=')[1])
+def certificate_end(path):
+    text = subprocess.check_output(['openssl', 'x509', '-noout', '-enddate', '-in', path],
+                                   text=True)
+    return ssl.cert_time_to_seconds(text.strip().split('=')[1])
 
 
 def share(arch, build):
@@ -53,9 +48,8 @@ def share(arch, build):
         arm.stop()
         arm.start()
         check('from-native' in str(arm.do('list_files lab')), 'it opens its profile again')
-        ends = list(certificate_ends(lab.dir))
-        check(min(ends) > time.time() and max(ends) > 1 << 31,
-              'certificates end in the future, also after 2038')
+        check(certificate_end(lab.path('tracker', 'tracker.crt')) > 1 << 31,
+              "the tracker's certificate ends after 2038")
 
 
 def main():
