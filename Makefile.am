@@ -146,7 +146,7 @@ check-long: all tests/lib/netswitch
 		$(SHELL) $(srcdir)/tests/run-python \
 		$(srcdir)/tests/system/reach_matrix.py full || test $$? = 77
 	for name in healing crash_kills crash_cuts migration_kill upgrade_profile \
-			away_many link_zip; do \
+			away_many link_zip first_kill; do \
 		srcdir='$(abs_top_srcdir)' builddir='$(abs_top_builddir)' \
 			$(SHELL) $(srcdir)/tests/run-python \
 			$(srcdir)/tests/system/$$name.py full || \

@@ -17,6 +17,7 @@
 #include "attach/channel.h"
 #include "engine/engine.h"
 #include "engine/update/trash.h"
+#include "engine/upgrade/firstprofile.h"
 #include "engine/upgrade/upgrade.h"
 #include "msgq/command.h"
 #include "msgq/event.h"
@@ -331,7 +332,8 @@ static void parts_close(struct parts *p)
 static bool is_first_run(const struct options *o)
 {
     char *path = mem_printf("%s/account", o->state_dir);
-    bool is_first = access(path, F_OK) != 0;
+    bool is_first =
+        access(path, F_OK) != 0 && !firstprofile_exists(o->state_dir);
 
     free(path);
     return is_first;
@@ -474,7 +476,8 @@ static int run_screen(struct options *o)
     struct parts p = {.options = o};
     char *demo = find_demo();
     char *kept = state_file(&p, "invitation");
-    char *user = last_user(&p);
+    char *old_user = firstprofile_user(p.options->state_dir);
+    char *user = old_user != NULL ? old_user : last_user(&p);
     struct tui_setup setup = {
         .first_run = o->demo == NULL && is_first_run(o),
         .is_demo = o->demo != NULL,

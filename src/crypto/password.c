@@ -26,3 +26,8 @@ int password_stretch(const char *password, const uint8_t salt[PASSWORD_SALT],
                ? 0
                : P2P_EINTERNAL;
 }
+
+bool password_fits(const char *password, const char *hash)
+{
+    return argon2id_verify(hash, password, strlen(password)) == ARGON2_OK;
+}

@@ -4,6 +4,7 @@
 #ifndef P2P_CRYPTO_PASSWORD_H
 #define P2P_CRYPTO_PASSWORD_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -17,5 +18,8 @@ enum {
  * lane. The cost is part of the format. 0, P2P_EINVAL or P2P_EINTERNAL. */
 int password_stretch(const char *password, const uint8_t salt[PASSWORD_SALT],
                      void *out, size_t size);
+
+/* Is `hash`, Argon2id in the PHC string form, that of `password`? */
+bool password_fits(const char *password, const char *hash);
 
 #endif /* P2P_CRYPTO_PASSWORD_H */

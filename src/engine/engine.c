@@ -53,6 +53,7 @@
 #include "engine/transfer/upkeep.h"
 #include "engine/transfer/ways.h"
 #include "engine/trunk/dialer.h"
+#include "engine/upgrade/firstlogin.h"
 #include "engine/upgrade/upgrade.h"
 #include "engine/web/weblink.h"
 #include "engine/web/weblinkcmd.h"
@@ -369,6 +370,7 @@ static void *engine_thread(void *arg)
     mirrors_load(e->core.mirrors);
     weblinks_load(&e->core);
     upgrade_finish(&e->core);
+    firstlogin_remind(&e->core);
     core_post_session(&e->core);
     reach_consent_remind(&e->core, 0);
     timer_start(e->certify, CERTIFY_LOOK_MS);

@@ -45,6 +45,7 @@
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/upkeep.h"
 #include "engine/trunk/dialer.h"
+#include "engine/upgrade/firstgroups.h"
 #include "engine/web/weblink.h"
 #include "net/opening.h"
 #include "net/portmap.h"
@@ -101,6 +102,7 @@ static void on_login(void *arg, size_t n, bool serves)
     reach_renew(c->reach);
     dialer_hurry(c->dialer);
     group_session_ready(c, pin);
+    firstgroups_run(c, pin, NULL, NULL);
     transfer_resume_all(c);
     hostfiles_update_owner(c);
     hostcmd_session_ready(c->host);
@@ -117,6 +119,10 @@ static void on_push(void *arg, const char *pin, const char *method,
     struct engine *e = arg;
 
     push_handle(&e->core, &e->pushed_ms, pin, method, params);
+    if (strcmp(method, "group.requested") == 0 ||
+        strcmp(method, "upgrade.changed") == 0) {
+        firstgroups_run(&e->core, pin, NULL, NULL);
+    }
 }
 
 static void on_new_pin(void *arg, const char *address, const char *pin_hex)
@@ -276,6 +282,7 @@ static void on_group(struct core *c, struct group *g)
     restore_retry(((struct engine *)c)->restore);
     certify_members(c, g, NULL, NULL);
     filelist_follow(c->files, group_name(g));
+    firstgroups_carry(c, g);
     upkeep_look(c->upkeep, group_name(g));
     follows_wake(c);
     mirrors_session_ready(c->mirrors);

@@ -34,6 +34,7 @@
 #include "engine/order/order_control.h"
 #include "engine/transfer/undo.h"
 #include "engine/typedname.h"
+#include "engine/upgrade/firstlogin.h"
 #include "engine/web/weblinkcmd.h"
 #include "util/err.h"
 #include "util/mem.h"
@@ -64,7 +65,7 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_MAKE_PASSWORD] = accountcmd_make_password,
     [COMMAND_NOTE] = accountcmd_note,
     [COMMAND_SESSIONS] = accountcmd_sessions,
-    [COMMAND_LOGIN] = accountcmd_login,
+    [COMMAND_LOGIN] = firstlogin_run,
     [COMMAND_LOGOUT] = accountcmd_logout,
     [COMMAND_WHOAMI] = accountcmd_whoami,
     [COMMAND_PASSWD] = accountcmd_passwd,

@@ -181,6 +181,7 @@ enum {
         1, /* QUIT: others go on, and so does an engine that stays */
     COMMAND_KEEP_COPY = 1, /* of the note, until it is written down */
     COMMAND_STOLEN = 2,    /* the spare password is made anew, too */
+    COMMAND_UPGRADE = 4,   /* LOGIN: may claim an account from before 0.1 */
     COMMAND_HIDDEN = 1,    /* the group stands in no list */
     COMMAND_LOCAL = 1,     /* LINK: plain HTTP, for this computer only */
     COMMAND_PLAY = 2,      /* and for a player: not stored, not listed */

@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 #include "tracker/cluster/logstore.h"
+#include "tracker/upgrade/olddb.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
@@ -82,14 +83,18 @@ static int copy_if_there(const char *from, const char *to, struct err *e)
     return access(from, F_OK) == 0 ? copy_text(from, to, e) : 0;
 }
 
+static int copy_old_accounts(const char *from, const char *to, struct err *e)
+{
+    return access(from, F_OK) == 0 ? copy_database(from, to, e) : 0;
+}
+
 static const struct {
     const char *name;
     int (*copy)(const char *from, const char *to, struct err *e);
 } files[] = {
-    {"tracker.db", copy_database},
-    {"tracker.key", copy_text},
-    {"tracker.crt", copy_text},
-    {"p2p-tracker.conf", copy_if_there},
+    {"tracker.db", copy_database},   {"tracker.key", copy_text},
+    {"tracker.crt", copy_text},      {"p2p-tracker.conf", copy_if_there},
+    {OLDDB_FILE, copy_old_accounts},
 };
 
 static int copy_all(const char *data_dir, const char *part, struct err *e)

@@ -41,6 +41,7 @@
 #include "tracker/store/store.h"
 #include "tracker/store/worker.h"
 #include "tracker/store/writer.h"
+#include "tracker/upgrade/olddb.h"
 #include "util/buf.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -521,6 +522,7 @@ static int load_or_replace(struct tracker *t, struct err *e)
     int rv = load_state(r, e);
 
     if (rv == 0 && store_is_new(r->store) && !t->keys.is_new &&
+        !olddb_is_new(r->old) &&
         (t->setup.charter.count <= 1 || has_mark(r->data_dir))) {
         log_warn("tracker",
                  "%s was missing or empty beside an existing key: starting "
@@ -551,8 +553,9 @@ static int load_or_replace(struct tracker *t, struct err *e)
 static int open_state(struct tracker *t, struct err *e)
 {
     struct rpc *r = &t->rpc;
-    int rv = load_or_replace(t, e);
+    int rv = olddb_open(r->data_dir, &r->old, e);
 
+    rv = rv < 0 ? rv : load_or_replace(t, e);
     if (rv == 0) {
         rv = reader_open(t->setup.data_dir, &r->reader, e);
     }
@@ -756,6 +759,7 @@ void tracker_free(struct tracker *t)
     registry_free(r->registry);
     reader_close(r->reader);
     reader_close(r->part_reader);
+    olddb_close(r->old);
     store_close(r->store);
     tlsctx_unref(t->tls);
     keys_close(&t->keys);

@@ -19,6 +19,10 @@ enum {
     LISTING_TEXT_MAX = 1024, /* bytes of the text */
 };
 
+/* As `by`: a holder listed it without knowing who shared it first. The one who
+ * did may take it over. */
+#define LISTING_NOBODY "00000000000000000000000000000000"
+
 struct listing {
     char group[ENTRY_HASH_SIZE];
     char by[CARD_ID_SIZE]; /* who shared it first; signing anew keeps it */

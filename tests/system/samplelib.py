@@ -21,8 +21,10 @@ from clientlib import BUILD, Client, HomeLab, check, wait_for
 
 TESTS = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 SAMPLE = os.path.join(TESTS, 'data', 'release-0.1.tar.xz')
+FIRST_SAMPLE = os.path.join(TESTS, 'data', 'release-81ff322.tar.xz')
 MEMBERS = ('member1', 'member2', 'member3')
-NAMES = ('tracker', *MEMBERS, 'alice', 'bob', 'carol', 'dave', 'erin', 'hana', 'cora', 'guest')
+NAMES = ('tracker', *MEMBERS, 'alice', 'bob', 'carol', 'dave', 'erin', 'hana', 'cora', 'guest',
+         'frank', 'gina')
 NAMING_PATHS = ('item', 'served', 'diary')  # the files that hold absolute paths
 XATTR = 'SCHILY.xattr.'
 BLOCK = 4096
@@ -107,9 +109,9 @@ def write_sparse(path, data):
         f.truncate(len(data))
 
 
-def unpack(top, only=None):
-    """All of the sample, or the directories `only`; returns what 0.1 said of it."""
-    with tarfile.open(SAMPLE) as tar:
+def unpack(top, only=None, archive=SAMPLE):
+    """All of the sample, or the directories `only`; returns what its release said of it."""
+    with tarfile.open(archive) as tar:
         facts = tar.extractfile('facts.json').read()
         old = json.loads(facts)['top'].encode()
         entries = [e for e in tar if only is None or e.name.split('/')[0] in only]

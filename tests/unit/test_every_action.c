@@ -642,6 +642,7 @@ static const struct {
     {"--copies=N", "--copies 3"},
     {"NEW_PATH", "./x"},
     {"--stolen", "--stolen"},
+    {"--upgrade", "--upgrade"},
     {"--qr", "--qr"},
     {"--local", "--local"},
     {"--role=ROLE", "--role reader"},

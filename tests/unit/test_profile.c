@@ -214,11 +214,10 @@ static void assert_refused_with(struct fixture *f, const char *name,
     free(path);
 }
 
-static void profile_open_old_or_damaged(void **state)
+static void profile_open_damaged(void **state)
 {
     struct fixture *f = *state;
 
-    assert_refused_with(f, "session", "user = a\n", "earlier p2ptui");
     assert_refused_with(f, "account", "", "damaged");
     assert_refused_with(f, "account", "{\"keys\":[1]}", "damaged");
     assert_refused_with(f, "account", "{\"trackers\":{\"a\":{}}}", "damaged");
@@ -371,7 +370,7 @@ int main(void)
         T(profile_open_private),        T(profile_open_loose_directory),
         T(profile_open_twice),          T(profile_open_impossible),
         T(profile_set_identity_lasts),  T(profile_log_out_after_the_note),
-        T(profile_open_old_or_damaged), T(profile_set_identity_no_room),
+        T(profile_open_damaged),        T(profile_set_identity_no_room),
         T(profile_add_pin_replaces),    T(profile_open_tells_edit_from_damage),
         T(profile_save_trackers_lasts), T(profile_added_trackers_last),
         T(profile_save_port_lasts),

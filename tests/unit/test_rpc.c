@@ -129,6 +129,8 @@ static const struct {
     {"reach.test", "nyyyyyyyy", TICKET "\"port\":1"},
     {"reach.meet", "nnnnyyyyn", RUN TICKET "\"user_id\":\"7\""},
     {"reach.relay", "nnnnyyyyn", RUN TICKET "\"user_id\":\"7\""},
+    {"upgrade.claim", "yyyyyyyyy", ""},
+    {"upgrade.groups", "nyyyyyyyy", ""},
 };
 
 enum { ITEM_SIZE = 123456789 };

@@ -134,6 +134,12 @@ static void on_done(void *arg, int code, const char *text, struct rows *fields)
     group_sync_all(a->core, on_synced, a);
 }
 
+void accountcmd_answer(struct core *c, const struct command *command, int code,
+                       const char *text, struct rows *fields)
+{
+    on_done(answer_new(c, command), code, text, fields);
+}
+
 void accountcmd_create(struct core *c, const struct command *command)
 {
     login_create(c, command, on_done, answer_new(c, command));

@@ -27,25 +27,33 @@ enum {
 
 /* ---- A new group ------------------------------------------------------- */
 
-static int sign_first_entry(struct errand *e, struct err *err)
+int groupcmd_sign_first(struct core *c, const char *pin, const char *name,
+                        const char *random, struct history *h, struct err *err)
 {
-    const struct profile *p = e->core->profile;
-    int64_t now = session_time(e->core->session, e->pin);
-    char random[ROSTER_RANDOM_SIZE], *card = card_pack(profile_card(p)), *root;
+    const struct profile *p = c->profile;
+    int64_t now = session_time(c->session, pin);
+    char *card = card_pack(profile_card(p));
+    char *root = root_make(profile_key(p), random, now);
     struct entry *entry;
-    int rv;
+    int rv =
+        entry_make(profile_key(p), ENTRY_NONE, now, ENTRY_CREATE,
+                   (const char *const[]){name, card, profile_card_signature(p),
+                                         root, random, NULL},
+                   &entry, err);
 
-    random_hex(sizeof random / 2, random);
-    root = root_make(profile_key(p), random, now);
-    rv = entry_make(profile_key(p), ENTRY_NONE, now, ENTRY_CREATE,
-                    (const char *const[]){e->name, card,
-                                          profile_card_signature(p), root,
-                                          random, NULL},
-                    &entry, err);
     free(root);
     free(card);
+    return rv < 0 ? rv : history_add(h, entry, err);
+}
+
+static int sign_first_entry(struct errand *e, struct err *err)
+{
+    char random[ROSTER_RANDOM_SIZE];
+
+    random_hex(sizeof random / 2, random);
     e->history = history_new();
-    return rv < 0 ? rv : history_add(e->history, entry, err);
+    return groupcmd_sign_first(e->core, e->pin, e->name, random, e->history,
+                               err);
 }
 
 static void keep_new_group(struct errand *e)

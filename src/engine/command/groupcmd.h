@@ -4,6 +4,8 @@
 #define P2P_ENGINE_GROUPCMD_H
 
 struct core;
+struct err;
+struct history;
 struct command;
 
 void groupcmd_create(struct core *c, const struct command *command);
@@ -14,5 +16,9 @@ void groupcmd_set_role(struct core *c, const struct command *command);
 void groupcmd_remove_member(struct core *c, const struct command *command);
 void groupcmd_settle(struct core *c, const struct command *command);
 void groupcmd_history(struct core *c, const struct command *command);
+
+/* Put the first entry of a group of mine into the empty history `h`. */
+int groupcmd_sign_first(struct core *c, const char *pin, const char *name,
+                        const char *random, struct history *h, struct err *err);
 
 #endif /* P2P_ENGINE_GROUPCMD_H */

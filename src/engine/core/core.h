@@ -118,8 +118,9 @@ struct core {
     struct upkeep *upkeep;
     struct saves *saves;
     LIST_HEAD(, publications) publications; /* under way, for each group */
-    struct login *logins;      /* the one under way, then those that wait */
-    struct trackers *trackers; /* what is known of each, and who waits */
+    struct login *logins; /* the one under way, then those that wait */
+    struct firstround *first_rounds; /* the same: upgrade/firstgroups.h */
+    struct trackers *trackers;       /* what is known of each, and who waits */
     char *state_dir;
     char *download_dir; /* where downloads go that name no place */
     bool is_dir_named;  /* by an option, which a script's directory yields to */

@@ -903,6 +903,34 @@ void login_ensure(struct core *c, const char *pin,
     enqueue(c, l, steps);
 }
 
+static void on_claimed(void *arg, int code, const char *text, json_t *result)
+{
+    (void)result;
+    proceed(arg, code, text);
+}
+
+static void claim(struct login *l)
+{
+    session_call_to(l->core->session, l->target, "upgrade.claim",
+                    json_pack("{s:s,s:s,s:s}", "user", l->user, "password",
+                              l->typed.forms[0], "user_id",
+                              identity_find(l->next, l->target)->card.id),
+                    on_claimed, l);
+}
+
+void login_claim(struct core *c, const char *pin, const struct command *command,
+                 login_cb cb, void *arg)
+{
+    static const login_step steps[] = {check_name, check_fresh, plan_new,
+                                       seal,       claim,       apply,
+                                       commit,     greet,       NULL};
+    struct login *l = login_new(command, command->secret, cb, arg);
+
+    snprintf(l->target, sizeof l->target, "%s", pin);
+    l->keeps_spare = true; /* a login shows none; the next passwd makes one */
+    enqueue(c, l, steps);
+}
+
 void login_passwd(struct core *c, const struct command *command, login_cb cb,
                   void *arg)
 {

@@ -44,6 +44,11 @@ void login_passwd(struct core *c, const struct command *command, login_cb cb,
 void login_ensure(struct core *c, const char *pin,
                   const struct command *command, login_cb cb, void *arg);
 
+/* A new account under a name that this tracker has reserved since before
+ * release 0.1. The tracker is shown the password. */
+void login_claim(struct core *c, const char *pin, const struct command *command,
+                 login_cb cb, void *arg);
+
 /* The master key, which ends with the callback. P2P_EPASSWORD for NULL. */
 typedef void (*login_unlock_cb)(void *arg, int code, const char *text,
                                 const struct key *master);

@@ -207,7 +207,8 @@ bool neighbour_describe(struct core *c, const struct index_row *row,
                                   .has_all =
                                       row->transfer == NULL ||
                                       transfer_bytes_left(row->transfer) == 0};
-    return transfer_row_listing(c, row, &out->listing);
+    return transfer_row_listing(c, row, &out->listing) &&
+           out->listing.signature[0] != '\0';
 }
 
 static bool is_in_common_group(const struct neighbour *n,

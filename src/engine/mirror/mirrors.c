@@ -136,16 +136,25 @@ static void mark_origin(struct core *c, struct index_row *row)
 
 static void on_stored(void *arg, const struct mirrorlist_entry *entry)
 {
-    struct mirror *s = add(arg, entry->user_id, entry->group, entry->directory);
+    struct mirror *s;
 
+    if (find(arg, entry->user_id, entry->group, entry->directory) != NULL) {
+        return;
+    }
+    s = add(arg, entry->user_id, entry->group, entry->directory);
     mirror_set_keeps_litter(s, entry->keeps_litter);
     mirror_each_item(s, mark_origin);
     mirror_wake(s);
 }
 
-void mirrors_load(struct mirrors *v)
+void mirrors_load_new(struct mirrors *v)
 {
     mirrorlist_load(profile_db(v->core->profile), on_stored, v);
+}
+
+void mirrors_load(struct mirrors *v)
+{
+    mirrors_load_new(v);
     watches_load(v->watches);
 }
 

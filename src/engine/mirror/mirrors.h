@@ -26,6 +26,7 @@ void mirrors_free(struct mirrors *v); /* NULL is allowed */
 
 /* Go on with what was served before. After the items are loaded. */
 void mirrors_load(struct mirrors *v);
+void mirrors_load_new(struct mirrors *v); /* what was stored since */
 
 void mirrors_command(struct core *c, const struct command *command);
 void mirrors_end_command(struct core *c, const struct command *command);

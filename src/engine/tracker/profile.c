@@ -257,12 +257,6 @@ static int load_identity(struct profile *p, struct err *e)
         }
     } else if (rv != P2P_ENOENT) {
         err_set(e, rv, _("cannot read %s: %s"), path, _(err_text(rv)));
-    } else if (has_file(p, "session") || has_file(p, "keys")) {
-        rv = err_set(e, P2P_ENOTSUP,
-                     _("the profile in %s is from an earlier p2ptui, whose "
-                       "accounts no longer work; move it away and create a new "
-                       "account (your files stay where they are)"),
-                     p->dir);
     } else {
         rv = 0;
     }

@@ -34,6 +34,9 @@ static const char *const sentences[] = {
     N_("the file was withdrawn or replaced"),
     N_("a newer version was published meanwhile"),
     N_("the account is locked"),
+    N_("this account is from before version 0.1. If you used it "
+       "then, log in with --upgrade, which shows the tracker your "
+       "old password"),
     N_("a part of the manifest is missing"),
     N_("no such item"),
     N_("only the publisher, an admin or the owner may do this"),

@@ -82,6 +82,13 @@ static bool is_only_said_mine(const struct core *c, const struct index_row *row)
            strcmp(row->publisher, profile_user(c->profile)) != 0;
 }
 
+static bool is_mine_unclaimed(const struct core *c, const struct index_row *row,
+                              const struct catalog_file *f)
+{
+    return row->is_original && strcmp(f->by, LISTING_NOBODY) == 0 &&
+           strcmp(row->by, profile_user_id(c->profile)) == 0;
+}
+
 static void wait_for_others(struct upkeep_group *k, const struct roster *r)
 {
     uint32_t most = r->member_count * UPKEEP_MEMBER_MS;
@@ -204,7 +211,11 @@ static bool plan(struct upkeep_step *s, const uint8_t hash[INDEX_HASH],
     if (!is_held(row)) {
         return false;
     }
-    if (f != NULL && f->publisher != NULL) {
+    if (f == NULL && strcmp(row->by, LISTING_NOBODY) == 0 &&
+        catalog_named(list, row->name) != NULL) {
+        return false; /* most likely a newer version */
+    }
+    if (f != NULL && f->publisher != NULL && !is_mine_unclaimed(c, row, f)) {
         if (plan_signing_again(s, row, f)) {
             return !(*is_early = transfer_must_wait(c, row));
         }

@@ -46,8 +46,8 @@ enum {
     NAMES_MAX = 256 << 20,
     TEXT_MAX = 16 << 20,
 };
-#define STAMPS_MAGIC "p2pstmp2"
-#define NO_LAYERS "de" /* of an item of small files; it took no file */
+#define STAMPS_MAGIC "p2pstmp" /* and 2; before 0.1 it was 1 */
+#define NO_LAYERS "de"         /* of an item of small files; it took no file */
 
 static const char *const wish_words[] = {
     [ITEM_RUN] = "run",
@@ -304,7 +304,7 @@ static void read_stamps(const char *directory, struct item_record *r)
     if (read_part(directory, "stamps", STAMPS_MAX, &data, &size, NULL) < 0) {
         return;
     }
-    if (size >= least && memcmp(data, STAMPS_MAGIC, 8) == 0 &&
+    if (size >= least && memcmp(data, STAMPS_MAGIC, 7) == 0 &&
         get64(data + 8) == count) {
         sha256_digest(data, size - SHA256_SIZE, digest);
         if (memcmp(digest, data + size - SHA256_SIZE, SHA256_SIZE) == 0 &&
@@ -325,8 +325,8 @@ static void read_stamps(const char *directory, struct item_record *r)
     free(data);
 }
 
-static int read_item(const char *directory, const uint8_t hash[32],
-                     struct item_record *r, struct err *e)
+int olditem_read(const char *directory, const uint8_t hash[32],
+                 struct item_record *r, struct err *e)
 {
     int rv = read_record(directory, r, e);
 
@@ -487,7 +487,7 @@ static bool is_aside(struct profiledb *db, const uint8_t hash[32],
 
 /* A bind mount has the device of its mount point, so for a file of a served
  * subdirectory ("sub--file"), which would be withdrawn, none is trusted. */
-static void infer_mount(struct profiledb *db, const struct item_record *r)
+void olditem_infer_mount(struct profiledb *db, const struct item_record *r)
 {
     place_infer(db, r->directory, r->file_name,
                 r->stamps != NULL ? r->stamps->device : 0,
@@ -525,12 +525,12 @@ int olditem_import(struct profiledb *db, const char *path,
         return 0; /* by an interrupted upgrade; the row is of a later copy */
     }
     r = mem_calloc(1, sizeof *r);
-    rv = read_item(path, hash, r, &why);
+    rv = olditem_read(path, hash, r, &why);
     rv = rv == 0 ? import(db, path, r, &why) : rv;
     if (rv == 0 && is_removed) {
         item_put_aside(db, hash, since_ms);
     } else if (rv == 0) {
-        infer_mount(db, r);
+        olditem_infer_mount(db, r);
     } else if (rv < 0 && r->name != NULL) {
         err_set(e, rv, _("%s in group %s: %s"), r->name, r->group, why.text);
     } else if (rv < 0) {

@@ -16,8 +16,18 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#define OLDITEM_KEPT "not-upgraded" /* each start warns while it is there */
+
 struct err;
+struct item_record;
 struct profiledb;
+
+/* Fill the zeroed `r`; after a failure it has what could be read. */
+int olditem_read(const char *directory, const uint8_t hash[32],
+                 struct item_record *r, struct err *e);
+
+/* If it is missing, remember the likely mount point of its disk. */
+void olditem_infer_mount(struct profiledb *db, const struct item_record *r);
 
 /* Queue its rows; no file is changed. `e` names the item if that is possible.
  * Removed items must come first: one may have been downloaded again. */

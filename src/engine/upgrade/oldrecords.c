@@ -83,6 +83,18 @@ static char *served_directory(const json_t *one)
     return path;
 }
 
+void oldrecords_add_served(struct profiledb *db,
+                           const struct mirrorlist_entry *entry)
+{
+    if (!mirrorlist_has(db, entry)) {
+        char *prefix = place_served_prefix(entry->group, entry->directory);
+
+        mirrorlist_put(db, entry);
+        place_served_store(db, prefix, "", PLACE_UNSEEN);
+        free(prefix);
+    }
+}
+
 static bool import_served(const struct old_file *f)
 {
     bool is_whole = json_is_array(f->json);
@@ -101,12 +113,8 @@ static bool import_served(const struct old_file *f)
                         &entry.group) < 0 ||
             directory == NULL || directory[0] != '/') {
             is_whole = false;
-        } else if (!mirrorlist_has(f->db, &entry)) {
-            char *prefix = place_served_prefix(entry.group, entry.directory);
-
-            mirrorlist_put(f->db, &entry);
-            place_served_store(f->db, prefix, "", PLACE_UNSEEN);
-            free(prefix);
+        } else {
+            oldrecords_add_served(f->db, &entry);
         }
         free(directory);
     }

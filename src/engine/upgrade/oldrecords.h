@@ -5,7 +5,12 @@
 #ifndef P2P_ENGINE_OLDRECORDS_H
 #define P2P_ENGINE_OLDRECORDS_H
 
+struct mirrorlist_entry;
 struct profiledb;
+
+/* Queue a served directory whose disks were never noted. */
+void oldrecords_add_served(struct profiledb *db,
+                           const struct mirrorlist_entry *entry);
 
 /* Queue their rows; no file is changed. `done` gets the path of each, and why
  * it could not be read whole, or NULL. */

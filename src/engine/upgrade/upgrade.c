@@ -25,6 +25,7 @@
 #include "engine/disk/disk.h"
 #include "engine/index/profiledb.h"
 #include "engine/tracker/profile.h"
+#include "engine/upgrade/firstprofile.h"
 #include "engine/upgrade/olditem.h"
 #include "engine/upgrade/oldrecords.h"
 #include "util/clock.h"
@@ -39,7 +40,7 @@
 #define ITEMS "items"
 #define IMPORTED "items.upgraded"
 #define OBSOLETE "items.obsolete"
-#define KEPT "not-upgraded"
+#define KEPT OLDITEM_KEPT
 #define BEGUN "upgrading"
 #define REMOVED_PREFIX ".gone-"
 
@@ -343,9 +344,10 @@ int upgrade_open_profile(const char *state_dir, struct profile **out,
                          struct err *e)
 {
     struct upgrade u = {.dir = state_dir, .say_ms = clock_now_ms() + QUIET_MS};
-    int rv = profile_open(state_dir, &u.profile, e);
+    int rv = firstprofile_set_aside(state_dir, e);
     char *begun;
 
+    rv = rv < 0 ? rv : profile_open(state_dir, &u.profile, e);
     if (rv < 0) {
         return rv;
     }

@@ -27,6 +27,7 @@ struct buf;
 struct cluster;
 struct delivery;
 struct notify;
+struct olddb;
 struct reader;
 struct rendezvous;
 struct store;
@@ -60,6 +61,7 @@ struct rpc {
     struct writer *writer;
     struct ledger *ledger;
     struct cluster *cluster; /* NULL: it stands alone */
+    struct olddb *old;       /* NULL: no accounts from before 0.1 */
     const char *data_dir;
     uint64_t memory; /* bytes that the process can get */
     struct swarmdb *swarmdb;

@@ -23,6 +23,7 @@
 #include "tracker/rpc/rpc_reach.h"
 #include "tracker/rpc/rpc_status.h"
 #include "tracker/rpc/rpc_swarm.h"
+#include "tracker/rpc/rpc_upgrade.h"
 #include "tracker/rpc/rpc_version.h"
 #include "tracker/rpc/rpc_write.h"
 #include "tracker/store/worker.h"
@@ -122,6 +123,8 @@ static const struct method methods[] = {
     READ("reach.test", USER, NONE, rpc_reach_test),
     READ("reach.meet", GROUP, READER, rpc_reach_meet),
     READ("reach.relay", GROUP, READER, rpc_reach_relay),
+    READ("upgrade.claim", ANY, NONE, rpc_upgrade_claim),
+    READ("upgrade.groups", USER, NONE, rpc_upgrade_groups),
 };
 
 enum { METHODS = sizeof(methods) / sizeof(methods[0]) };

@@ -9,6 +9,7 @@
 #include "tracker/online/attempts.h"
 #include "tracker/online/notify.h"
 #include "tracker/rpc/call.h"
+#include "tracker/upgrade/olddb.h"
 #include "trust/account.h"
 #include "util/clock.h"
 #include "util/hex.h"
@@ -105,7 +106,8 @@ static int check_card(struct call *c, const char *text, const char *signature)
         c->rpc->throttled++;
         return call_refuse_for_now(c, wait);
     }
-    return 0;
+    return olddb_admit_user(c->rpc->old, c->rpc->registry, card.name, card.id,
+                            &c->error);
 }
 
 int rpc_card_put(struct call *c, json_t **result)
@@ -185,6 +187,13 @@ int rpc_card_get(struct call *c, json_t **result)
         jsonrpc_get_text(c->params, "login", true, CARD_HASH_SIZE, &login,
                          &c->error) < 0) {
         return c->error.code;
+    }
+    if (olddb_is_awaited(r->old, r->registry, name)) {
+        return call_refuse(
+            c, P2P_EACCES,
+            "this account is from before version 0.1. If you used it "
+            "then, log in with --upgrade, which shows the tracker your "
+            "old password");
     }
     wait = attempts_login(r->attempts, name, s->host, clock_now_ms());
     if (wait > 0) {

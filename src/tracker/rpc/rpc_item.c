@@ -15,6 +15,7 @@
 #include "tracker/state/quota.h"
 #include "tracker/store/reader.h"
 #include "tracker/store/worker.h"
+#include "tracker/upgrade/olddb.h"
 #include "trust/listing.h"
 #include "util/hex.h"
 #include "util/mem.h"
@@ -190,6 +191,20 @@ static int take_replaces(struct call *c, struct mutation *mutation)
     return 0;
 }
 
+/* Only after an upgrade: older members of a cluster stop at that field. */
+static bool may_take_over(const struct call *c, const struct listing *l)
+{
+    const struct record_item *same =
+        registry_item_hashed(c->rpc->registry, l->hash);
+    char old_id[RECORD_ID];
+
+    return c->rpc->old != NULL && same != NULL &&
+           strcmp(same->by_id, LISTING_NOBODY) == 0 &&
+           strcmp(l->by, c->session->user_id) == 0 &&
+           olddb_predecessor(c->rpc->old,
+                             registry_user(c->rpc->registry, l->by), old_id);
+}
+
 /* The signature of a member makes it an item. */
 static int take_listing(struct call *c, struct mutation *mutation)
 {
@@ -213,6 +228,8 @@ static int take_listing(struct call *c, struct mutation *mutation)
         return call_refuse(c, P2P_EFULL, "the group has %d items of this name",
                            ROSTER_MEMBERS_MAX);
     }
+    mutation->takes_over =
+        mutation->type == MUTATION_PUBLISH && may_take_over(c, &listing);
     mutation->text = mem_strdup(text);
     mutation->signer = mem_strdup(signer);
     mutation->signature = mem_strdup(signature);

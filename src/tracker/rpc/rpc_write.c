@@ -11,6 +11,7 @@
 #include "tracker/rpc/rpc_version.h"
 #include "tracker/store/reader.h"
 #include "tracker/store/worker.h"
+#include "tracker/upgrade/olddb.h"
 #include "trust/history.h"
 #include "trust/lines.h"
 #include "util/buf.h"
@@ -229,6 +230,24 @@ static int add_page(struct call *c, struct delivery **d)
 
 /* ---- Methods ------------------------------------------------------------ */
 
+/* The check refuses what is no first entry. */
+static int admit_name(struct call *c, const struct delivery *d)
+{
+    const char *text = (const char *)buf_head(&d->entries);
+    struct entry *first = NULL;
+    int rv = 0;
+
+    if (c->rpc->old != NULL &&
+        entry_read_known(text, text + strlen(text) + 1, &first, NULL) == 0 &&
+        first->act == ENTRY_CREATE) {
+        rv =
+            olddb_admit_group(c->rpc->old, c->rpc->registry, first->argument[0],
+                              d->group_id, c->session->user_id, &c->error);
+    }
+    entry_free(first);
+    return rv;
+}
+
 /* Is it worth checking, and may the caller have that much work done? */
 static int admit(struct call *c, struct delivery *d, bool may_part)
 {
@@ -253,7 +272,7 @@ static int admit(struct call *c, struct delivery *d, bool may_part)
         c->rpc->throttled++;
         return call_refuse_for_now(c, wait);
     }
-    return 0;
+    return g == NULL ? admit_name(c, d) : 0;
 }
 
 static void start_check(struct call *c, struct delivery *d, bool is_hidden)

@@ -62,6 +62,7 @@ static const struct field fields[] = {
     FIELD(42, INT, has_raised_limits, 8),
     FIELD(43, HASH, replaces, 64),
     FIELD(44, BLOB, patch, MUTATION_BLOB_MAX),
+    FIELD(45, INT, takes_over, 8),
 };
 
 enum { FIELDS = sizeof(fields) / sizeof(fields[0]) };

@@ -72,6 +72,7 @@ struct mutation {
     int64_t pieces;
     int64_t is_directory, files;
     int64_t is_restored; /* the item is brought back by a holder */
+    int64_t takes_over;  /* it is listed, but as by LISTING_NOBODY */
     int64_t quota_bytes; /* new quota; with a new item: that of its publisher */
     int64_t quota_items;
     int64_t group_bytes; /* with a new item: the quota of its group */

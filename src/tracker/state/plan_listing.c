@@ -160,8 +160,10 @@ int plan_listing_put(const struct registry *r, struct record_item *i,
     if (rv < 0) {
         return rv;
     }
-    if (same != NULL && (strcmp(same->group_id, i->group_id) != 0 ||
-                         counts(r, listing_of(r, same)))) {
+    if (same != NULL &&
+        (strcmp(same->group_id, i->group_id) != 0 ||
+         (counts(r, listing_of(r, same)) &&
+          !(c->takes_over && strcmp(same->by_id, LISTING_NOBODY) == 0)))) {
         return err_set(e, P2P_EEXIST, "this item is published already");
     }
     if (known != NULL && known->withdrawn == 0 &&

@@ -45,7 +45,7 @@ static char *read_only_uri(const char *path)
     return sqlite3_str_finish(uri);
 }
 
-static int64_t peek_version(const char *path)
+int64_t dbformat_peek(const char *path)
 {
     char *uri = read_only_uri(path);
     sqlite3_stmt *q = NULL;
@@ -76,7 +76,7 @@ int dbformat_check_dir(const char *dir, struct err *e)
 
     /* Counting takes a lock for each allocation. Only the first call counts. */
     (void)sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
-    rv = dbformat_check(path, peek_version(path), e);
+    rv = dbformat_check(path, dbformat_peek(path), e);
     free(path);
     return rv;
 }

@@ -17,8 +17,11 @@ enum {
 /* P2P_ENOTSUP when `version`, that of the database `path`, is a newer one. */
 int dbformat_check(const char *path, int64_t version, struct err *e);
 
-/* The same for DIR/tracker.db, without writing to `dir`. A database that is
- * missing or unreadable passes. */
+/* The version of a database, without writing; 0 when it cannot be read. */
+int64_t dbformat_peek(const char *path);
+
+/* dbformat_check() for DIR/tracker.db, without writing to `dir`. A database
+ * that is missing or unreadable passes. */
 int dbformat_check_dir(const char *dir, struct err *e);
 
 /* Copy `db` to DIR/tracker.db.before-upgrade, which appears whole or not at

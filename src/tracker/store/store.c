@@ -335,7 +335,7 @@ static int check_schema(struct store *s, struct err *e)
     }
     if (version < DBFORMAT_VERSION) {
         return err_set(e, P2P_ENOTSUP,
-                       "%s is from a version before the first release: "
+                       "%s is from a version that was never released: "
                        "move it away, then make accounts and groups anew",
                        s->path);
     }

@@ -297,7 +297,7 @@ static void autostart(struct ui *ui, const struct command *c)
 /* clang-format off */
 static const struct action rows[] = {
     {"account.login", ACTION_MENU_ACCOUNT, N_("Log in..."), NULL, NULL,
-     "login", NULL, "USER [PASSWORD]",
+     "login", NULL, "USER [PASSWORD] [--upgrade]",
      N_("log in; the login lasts until you log out"),
      ACTION_ANYWHERE, COMMAND_LOGIN, .offline = true, .form = log_in,
      .done = N_("Logged in as %s"), .failed = N_("Cannot log in as %s")},

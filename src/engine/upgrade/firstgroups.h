@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: MIT */
+/* firstgroups: makes the groups from before release 0.1 anew. The owner's
+ * client writes a first entry, the others ask to join, and the client of the
+ * owner or of an admin adds those who were members.
+ *
+ * Who was a member is only the tracker's word. So the list is taken once, kept
+ * in before-0.1/carried-USER_ID and shown, and only the computer that claimed
+ * the account adds people. The random value of the first entry is a hash of the
+ * old group's id: so nobody is added to a group that was not made for it.
+ *
+ * Each step follows from the histories, so a round may be cut off anywhere.
+ */
+#ifndef P2P_ENGINE_FIRSTGROUPS_H
+#define P2P_ENGINE_FIRSTGROUPS_H
+
+#include <stdbool.h>
+
+struct core;
+struct err;
+struct group;
+
+/* Has anybody logged in here since the upgrade? */
+bool firstgroups_has_had_account(const struct core *c);
+
+/* This computer is about to claim an account at that tracker. */
+int firstgroups_note_claim(struct core *c, const char *pin, struct err *e);
+
+/* Do what is due at that tracker. `cb` (NULL allowed) comes once, perhaps
+ * inside this call. */
+void firstgroups_run(struct core *c, const char *pin, void (*cb)(void *arg),
+                     void *arg);
+
+/* I am in `g`, and the tracker has its history: bring the old items. */
+void firstgroups_carry(struct core *c, struct group *g);
+
+#endif /* P2P_ENGINE_FIRSTGROUPS_H */

@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: MIT */
+/* firstitems: the items and served directories of the release before 0.1.
+ *
+ * A manifest holds its group's root, so each item gets a new hash. Nothing else
+ * in it changes, and so all holders arrive at the same one. Its listing is left
+ * for upkeep.c to sign and publish.
+ */
+#ifndef P2P_ENGINE_FIRSTITEMS_H
+#define P2P_ENGINE_FIRSTITEMS_H
+
+struct core;
+struct group;
+
+/* Let a worker bring those of an old group into `g`, its successor, of which I
+ * am a member. Call it at each start: it goes on with what is left. In
+ * `old_dir` it only adds marks, named carried-*. */
+void firstitems_carry(struct core *c, const char *old_dir,
+                      const char *old_user_id, const char *old_group_id,
+                      struct group *g);
+
+#endif /* P2P_ENGINE_FIRSTITEMS_H */

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: MIT */
+/* firstlogin: the command `login`, which also claims an account from before
+ * release 0.1.
+ *
+ * That shows the tracker the password. So it is done only in a profile that
+ * has shown it to this tracker before and has had no account since, or when the
+ * user asks for it.
+ */
+#ifndef P2P_ENGINE_FIRSTLOGIN_H
+#define P2P_ENGINE_FIRSTLOGIN_H
+
+struct command;
+struct core;
+
+void firstlogin_run(struct core *c, const struct command *command);
+
+/* At the start: tell the user of an old profile to log in. */
+void firstlogin_remind(struct core *c);
+
+#endif /* P2P_ENGINE_FIRSTLOGIN_H */
