@@ -12,6 +12,8 @@
 #include <string.h>
 #include <unistd.h>
 
+/* The linker chooses these names.
+ * NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
 char *__real_setlocale(int category, const char *name);
 char *__real_bindtextdomain(const char *domain, const char *folder);
 
@@ -112,3 +114,4 @@ char *__wrap_setlocale(int category, const char *name)
     unsetenv("LOCPATH");
     return result;
 }
+/* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
