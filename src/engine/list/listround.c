@@ -179,7 +179,8 @@ static void take_patient(struct listround *r, struct asks *from)
 static bool has_waited_enough(const struct listround *r)
 {
     if (r->round.now == ROUND_SEEKING) {
-        return r->quiet_ms >= (r->has_sought ? 0 : LISTROUND_GLANCE_MS);
+        return !route_is_open(r->core, r->files->group) &&
+               r->quiet_ms >= (r->has_sought ? 0 : LISTROUND_GLANCE_MS);
     }
     return r->round.now != ROUND_IDLE && r->round.now != ROUND_CHECKING &&
            r->quiet_ms >= r->silent_ms &&
@@ -368,6 +369,12 @@ static void end_seeking(void *arg)
     if (groupfiles_has_neighbours(r->files)) {
         groupfiles_take_offers(r->files);
         begin_checking(r);
+    } else if (!r->core->is_stopping &&
+               route_is_open(r->core, r->files->group)) {
+        state_move(&r->round, ROUND_IDLE); /* the tracker is back: ask it */
+        STAILQ_CONCAT(&r->present, &r->later);
+        STAILQ_CONCAT(&r->later, &r->present);
+        begin_round(r);
     } else {
         end_round(r, r->away.code, r->away.text);
     }

@@ -817,6 +817,9 @@ void filelist_doubt(struct filelist *f)
 
     while ((s = map_next(f->groups, &cursor, NULL, NULL)) != NULL) {
         s->files.has_gap = true;
+        if (route_is_open(f->core, s->files.group)) {
+            listround_stop_seeking(s->round);
+        }
     }
 }
 
