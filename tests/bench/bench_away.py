@@ -15,8 +15,8 @@ import time
 from collections.abc import Iterator
 
 sys.path.insert(0, os.path.join(os.path.dirname(__file__), '..', 'system'))
-from awaylib import Counter, Homes, Member, crowd, homes, wait_offline
-from clientlib import run, wait_for
+from awaylib import Counter, Homes, Member, crowd, homes, wait_offline  # noqa: E402
+from clientlib import run, wait_for  # noqa: E402
 
 
 def report(what: str, began: float, goal: int) -> None:

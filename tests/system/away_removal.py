@@ -39,7 +39,8 @@ def main() -> None:
         dave.start()
         dave.do('limit down none')
         before = wait_for(lambda: have(dave), 'what dave has')
-        check(before < SIZE and not knows(dave), 'dave lacks a part, and takes himself for a member')
+        check(before < SIZE and not knows(dave),
+              'dave lacks a part, and takes himself for a member')
         dave.stop()
         calls = dave.calls.read('packets')
         carol.start()
