@@ -276,12 +276,25 @@ static void book_next_without_address(void **state)
     assert_int_equal(wait, BOOK_MISSED_MS);
 }
 
+static void book_add_without_key(void **state)
+{
+    const struct endpoint a = {.addresses = {"10.0.0.1:7000"}, .count = 1};
+    const struct endpoint b = {.addresses = {"10.0.0.2:7000"}, .count = 1};
+    struct book_entry *e = book_add(*state, &a);
+
+    assert_ptr_not_equal(book_add(*state, &b), e);
+    assert_ptr_equal(book_add(*state, &a), e);
+    book_drop(*state, e);
+    assert_null(book_find_key(*state, ""));
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(book_refuses_what_is_no_address),
+        TEST(book_add_without_key),
         TEST(book_flood_takes_no_place_of_others),
         TEST(book_introduce_replaces_worst),
         TEST(book_add_address_raises_introduced),

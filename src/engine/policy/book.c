@@ -82,7 +82,9 @@ static void set_key(struct book *b, struct book_entry *e, const char *key)
         (void)map_remove_text(b->by_key, e->key);
     }
     (void)snprintf(e->key, sizeof e->key, "%s", key);
-    (void)map_put_text(b->by_key, e->key, e);
+    if (e->key[0] != '\0') {
+        (void)map_put_text(b->by_key, e->key, e);
+    }
 }
 
 static size_t find_address(const struct book_entry *e, const char *address)

@@ -60,7 +60,7 @@ struct book *book_new(void);
 void book_free(struct book *b); /* NULL is allowed */
 
 /* The entry of a computer that a tracker names (made when new), with what is
- * told of it now. NULL when the book is full. */
+ * told of it now; its key may be "". NULL when the book is full. */
 struct book_entry *book_add(struct book *b, const struct endpoint *p);
 
 /* The entry for an address "ip:port", NULL when it is refused: no port, a group
