@@ -294,8 +294,11 @@ static void take_stamps(struct transfer *t, struct storage_stamp *stamps)
 {
     struct storage *s = content_storage(t->content);
     struct storage_stamp *before = storage_expected(s);
-    bool is_remounted = before != NULL && (before->inode != stamps->inode ||
-                                           before->device != stamps->device);
+    /* A file that is gone has no device; see carry_note_gone(). */
+    bool is_remounted =
+        before != NULL &&
+        (before->inode != stamps->inode ||
+         (stamps->inode != 0 && before->device != stamps->device));
 
     if (!storage_keep_unchanged(t->record->manifest, before, stamps,
                                 t->known) &&
