@@ -62,18 +62,20 @@ def main():
             client.start()
         wait_for(lambda: giver.transfer('data.bin')['state'] == 'sharing',
                  'the giver to share without a tracker')
+        giver.do('limit up 256K')  # who has everything looks for nobody
         for client in (taker, third):
             client.start()
+        for client in (taker, third):
+            wait_for(lambda: len(met(client)) == 2, 'the other one to be met')
+            check(address in met(client),
+                  '%s was introduced to one it never met' % client.name)
+        giver.do('limit up none')
         for client in (taker, third):
             wait_for(lambda: (client.transfer('data.bin') or {}).get('state') ==
                      'sharing', client.name + ' to complete')
             check(sha256(client.home + '/data.bin') == expected,
                   '%s completes without a tracker, and right'
                   % client.name)
-        for client in (taker, third):
-            wait_for(lambda: len(met(client)) == 2, 'the other one to be met')
-            check(address in met(client),
-                  '%s was introduced to one it never met' % client.name)
         row = wait_for(lambda: eve.transfer('data.bin'), 'her item')
         check(row['pieces_have'] == had,
               'who was removed got nothing from a giver that was started later')
