@@ -17,6 +17,14 @@ def files(client):
     return {row['name']: row['seeders'] for row in reply.get('result') or []}
 
 
+def tracker_list(client):
+    """None while members stand in for it."""
+    reply = client.ask('list_files lab')
+    if reply['ok'] and 'old_list' not in reply.get('warnings', ()):
+        return {row['name'] for row in reply['result']}
+    return None
+
+
 def share(client, name, size=300000):
     path = make_file(os.path.join(client.home, name), size, seed=name)
     client.do('upload_file %s lab' % path)
@@ -110,7 +118,7 @@ def main():
         away(alice, bob, carol)
         quiet(lab, carol, six)
         lab.tracker.start()
-        wait_for(lambda: all([set(files(one)) == {'kept.bin', 'alone.bin', 'new.bin'}
+        wait_for(lambda: all([tracker_list(one) == {'kept.bin', 'alone.bin', 'new.bin'}
                               for one in (alice, bob, dave)]), 'the tracker to get them')
         check(load(dave, bob, 'new.bin'), 'later everybody gets them, and nothing withdrawn')
 

@@ -237,6 +237,13 @@ static void end(struct inquiry *q, int code, const char *text,
     if (code != 0 && ask_next_neighbour(q)) {
         return;
     }
+    /* Talks end when the tracker is back. */
+    if (code != 0 && q->holder != 0 && q->core->lan != NULL &&
+        session_is_in_at(q->core->session, q->pin)) {
+        q->holder = 0;
+        begin(q);
+        return;
+    }
     /* A member who lacks it, or whose holder has left, proves no withdrawal. */
     if (q->holder != 0 && (code == P2P_ENOENT || code == P2P_ENOTSUP)) {
         code = P2P_ECLOSED;
