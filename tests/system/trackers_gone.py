@@ -25,6 +25,11 @@ def recorded(client):
     return len(pieces)
 
 
+def address_of(client):
+    with open(client.state + '/port') as f:
+        return '127.0.0.1:' + f.read().strip()
+
+
 def begin(client):
     """Start the download; the member is killed in the middle of it."""
     client.do('limit down 64M')  # where it met somebody is committed a moment later
@@ -45,8 +50,7 @@ def main():
         third = lab.member('third', 'club', giver)
         eve = lab.member('eve', 'club', giver)
         giver.do('upload_file %s club' % source)
-        with open(giver.state + '/port') as f:
-            address = '127.0.0.1:' + f.read().strip()
+        address = address_of(giver)
 
         # One after the other, so that none of them meets another one.
         for client in (eve, third, taker):
@@ -65,8 +69,9 @@ def main():
         giver.do('limit up 256K')  # who has everything looks for nobody
         for client in (taker, third):
             client.start()
-        for client in (taker, third):
-            wait_for(lambda: len(met(client)) == 2, 'the other one to be met')
+        # They may meet eve too, before they hear of her removal.
+        for client, other in (taker, third), (third, taker):
+            wait_for(lambda: address_of(other) in met(client), 'the other one to be met')
             check(address in met(client),
                   '%s was introduced to one it never met' % client.name)
         giver.do('limit up none')
