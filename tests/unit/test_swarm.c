@@ -570,7 +570,9 @@ static void swarm_tells_peers_and_pieces(void **state)
     seeder = lab_seeder(l, "sara", NULL);
     loader = lab_loader(l, "lena", NULL);
     lab_connect(loader, seeder);
-    assert_true(lab_run(l, is_inside_piece, loader, LIMIT_MS));
+    while (!is_inside_piece(loader)) { /* the loop's last turn may end it */
+        assert_true(lab_run(l, is_inside_piece, loader, LIMIT_MS));
+    }
     rows_init(&rows, ROWS_PEERS);
     swarm_get_peers(loader->swarm, &rows);
     assert_int_equal(rows.count, 1);
