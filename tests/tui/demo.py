@@ -40,22 +40,39 @@ def check_counts():
 def check_manual():
     """Under a prefix that man does not search."""
     with Lab() as lab:
-        for folder in 'my prefix/bin', 'my prefix/share/man/man1', 'tools':
+        docs = 'my prefix/share/doc/p2ptui/docs'
+        for folder in 'my prefix/bin', 'my prefix/share/man/man1', docs, 'tools':
             os.makedirs(lab.path(folder))
         with open(lab.path('my prefix/share/man/man1/p2ptui.1'), 'w') as page:
             page.write('the page beside the program\n')
         with open(lab.path('tools/man'), 'w') as man:
             man.write('#!/bin/sh\n[ "$1" = -l ] && cat "$2" && read -r key\n')
         os.chmod(man.name, 0o755)
+        with open(lab.path(docs, 'guide.md'), 'w') as guide:
+            guide.write('the guide beside the program\n')
+        with open(lab.path('tools/pager'), 'w') as pager:
+            pager.write('#!/bin/sh\ncat "$1" && read -r key\n')
+        os.chmod(pager.name, 0o755)
+        os.environ['PAGER'] = 'pager'
         os.environ['PATH'] = lab.path('tools') + ':' + os.environ['PATH']
-        shutil.copy(os.path.join(screenlib.BUILD, 'p2ptui'), lab.path('my prefix/bin'))
+        built = os.path.join(screenlib.BUILD, 'p2ptui')
+        shutil.copy(built, lab.path('my prefix/bin'))
         screenlib.BUILD = lab.path('my prefix/bin')
         with screenlib.Stage(lab) as stage:
             screen = stage.screen('reader', options=('--config', lab.config, '--demo', TAPE))
             screen.wait('holiday films')
+            os.unlink(lab.path('my prefix/bin/p2ptui'))  # as an upgrade does
+            shutil.copy(built, lab.path('my prefix/bin'))
             screen.keys('F1')
             screen.wait('the page beside the program')
             print('ok: the manual is found under any prefix')
+            screen.keys('Enter')
+            screen.wait('holiday films')
+            with open(man.name, 'w') as broken:
+                broken.write('#!/bin/sh\nexit 127\n')
+            screen.keys('F1')
+            screen.wait('the guide beside the program')
+            print('ok: without man, the guide is shown')
 
 
 def main():

@@ -105,15 +105,24 @@ int editor_run(const char *path, struct err *e)
 }
 
 /* The page of this very program comes first: under its prefix, which man may
- * not search, or in the sources that it was built below. */
+ * not search, or in the sources that it was built below. Without man, the guide
+ * stands in. The trap keeps Ctrl-C in a pager from ending the shell. */
 int editor_manual(struct err *e)
 {
-    char *self = realpath(CHILD_SELF, NULL);
-    int status = run("for dir in share/man/man1 man; do "
-                     "page=${1%/*}/../$dir/p2ptui.1; "
-                     "[ ! -r \"$page\" ] || exec man -l \"$page\"; "
-                     "done; exec man p2ptui",
-                     self != NULL ? self : "", e);
+    char *self = child_beside("p2ptui");
+    int status =
+        run("trap : INT QUIT; top=${1%/*}/..; "
+            "if command -v man >/dev/null; then "
+            "for dir in share/man/man1 man; do "
+            "page=$top/$dir/p2ptui.1; "
+            "[ -r \"$page\" ] && man -l \"$page\" && exit; "
+            "done; man p2ptui && exit; fi; "
+            "for dir in share/doc/p2ptui/docs docs; do "
+            "page=$top/$dir/guide.md; "
+            "[ ! -r \"$page\" ] || "
+            "exec ${PAGER:-$(command -v less || echo more)} \"$page\"; "
+            "done; exit 1",
+            self, e);
 
     free(self);
     if (status > 0) {

@@ -12,7 +12,7 @@ struct err;
  * code with a sentence when it could not be started. */
 int editor_run(const char *path, struct err *e);
 
-/* The same for man(1) with the page of p2ptui. */
+/* The same for man(1) with the page of p2ptui, or a pager with the guide. */
 int editor_manual(struct err *e);
 
 #endif /* P2P_TUI_EDITOR_H */
