@@ -78,39 +78,20 @@ char *__wrap_bindtextdomain(const char *domain, const char *folder)
     return __real_bindtextdomain(domain, own);
 }
 
-static const char *locale_named_for(const char *category)
-{
-    const char *const variables[] = {"LC_ALL", category, "LANG"};
-
-    for (size_t i = 0; i < sizeof variables / sizeof *variables; i++) {
-        const char *value = getenv(variables[i]);
-
-        if (value != NULL && value[0] != '\0') {
-            return value;
-        }
-    }
-    return "C";
-}
-
-/* A system with another C library has no locales that this one can read. The
- * archive's C.UTF-8 stands in then, with the language that was asked for. */
+/* A system with another C library has no locales that this one can read, so
+ * the one that package_use_locale() falls back to is the archive's. */
 char *__wrap_setlocale(int category, const char *name)
 {
-    char *result = __real_setlocale(category, name);
     char own[PATH_MAX + 32];
-    const char *wanted;
+    char *result;
 
-    if (result != NULL || category != LC_ALL || name == NULL || *name != '\0') {
-        return result;
+    if (name == NULL || strcmp(name, "C.UTF-8") != 0 ||
+        getenv("LOCPATH") != NULL) {
+        return __real_setlocale(category, name);
     }
-    wanted = locale_named_for("LC_CTYPE");
-    if (strcasestr(wanted, ".utf") == NULL || getenv("LOCPATH") != NULL) {
-        return NULL;
-    }
-    setenv("LANGUAGE", locale_named_for("LC_MESSAGES"), 0);
     snprintf(own, sizeof own, "%s/share/p2ptui/locale", prefix);
     setenv("LOCPATH", own, 1);
-    result = __real_setlocale(LC_ALL, "C.UTF-8");
+    result = __real_setlocale(category, name);
     unsetenv("LOCPATH");
     return result;
 }

@@ -4,7 +4,6 @@
 #include <errno.h>
 #include <getopt.h>
 #include <inttypes.h>
-#include <locale.h>
 #include <signal.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -971,9 +970,7 @@ int main(int argc, char **argv)
     int status;
 
     router_take_over(argc, argv);
-    setlocale(LC_ALL, "");
-    bindtextdomain(PACKAGE, LOCALEDIR);
-    textdomain(PACKAGE);
+    package_use_locale();
     harden();
     tracker_setup_init(&o.setup);
     o.config = mem_strdup(SYSCONFDIR "/p2p/p2p-tracker.conf");

@@ -41,6 +41,7 @@
 #include "util/intl.h"
 #include "util/log.h"
 #include "util/mem.h"
+#include "util/package.h"
 #include "util/text.h"
 
 /* It did not even start: say why, with --json as commands would. */
@@ -67,11 +68,9 @@ static int complain(const struct options *o, const struct err *e)
 /* What every thread inherits, so it comes before the first of them. */
 static void prepare_process(void)
 {
-    setlocale(LC_ALL, "");
+    package_use_locale();
     setlocale(LC_NUMERIC, "C"); /* files and protocols are not localised */
-    bindtextdomain(PACKAGE, LOCALEDIR);
-    textdomain(PACKAGE);
-    prctl(PR_SET_DUMPABLE, 0); /* keys and passwords are in memory */
+    prctl(PR_SET_DUMPABLE, 0);  /* keys and passwords are in memory */
     signal(SIGPIPE, SIG_IGN);
     signal(SIGXFSZ, SIG_IGN);
     fd_raise_limit();
@@ -95,7 +94,7 @@ static void use_language(const struct options *o)
 
     if (strcmp(language, "auto") != 0) {
         setenv("LANGUAGE", language, 1);
-        setlocale(LC_ALL, "");
+        package_use_locale();
         setlocale(LC_NUMERIC, "C");
     }
 }

@@ -3,6 +3,7 @@
 
 #include "util/package.h"
 
+#include <locale.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -104,6 +105,33 @@ const char *package_bug_report(void)
 const char *package_download_page(void)
 {
     return P2P_DOWNLOAD_PAGE;
+}
+
+static const char *locale_named_for(const char *category)
+{
+    const char *const variables[] = {"LC_ALL", category, "LANG"};
+
+    for (size_t i = 0; i < sizeof variables / sizeof *variables; i++) {
+        const char *value = getenv(variables[i]);
+
+        if (value != NULL && value[0] != '\0') {
+            return value;
+        }
+    }
+    return "C";
+}
+
+/* ssh passes on the names of locales that this computer may lack. C.UTF-8
+ * stands in then, with the language that was asked for. */
+void package_use_locale(void)
+{
+    if (setlocale(LC_ALL, "") == NULL &&
+        strcasestr(locale_named_for("LC_CTYPE"), "utf") != NULL) {
+        setenv("LANGUAGE", locale_named_for("LC_MESSAGES"), 0);
+        setlocale(LC_ALL, "C.UTF-8");
+    }
+    bindtextdomain(PACKAGE, LOCALEDIR);
+    textdomain(PACKAGE);
 }
 
 void package_print_links(void)

@@ -54,6 +54,9 @@ const char *package_bug_report(void);
 /* The address of --with-download-page, or "". */
 const char *package_download_page(void);
 
+/* Set the locale from the environment, and find the translations. */
+void package_use_locale(void);
+
 /* The last lines of --help, on standard output. */
 void package_print_links(void);
 

@@ -308,6 +308,14 @@ static void ascii_in_locale_c(void **state)
     }
 }
 
+/* As after ssh from a computer that has a terminal and a locale of its own. */
+static void unknown_xterm_and_locale(void **state)
+{
+    (void)state;
+    start("xterm-unheard-of", "en_XX.UTF-8", NULL, "look.color=auto");
+    assert_true(pty_sent(&pty, "\xe2\x94\x80"));
+}
+
 /* Refused with one sentence that names --plain, and status 2. */
 static void refused_terminals(void **state)
 {
@@ -364,6 +372,7 @@ int main(void)
         TEST(looks_the_same_everywhere),
         TEST(linux_console),
         TEST(ascii_in_locale_c),
+        TEST(unknown_xterm_and_locale),
         TEST(refused_terminals),
         TEST(colors_follow_the_background),
     };

@@ -7,7 +7,6 @@
  */
 #include "config.h"
 
-#include <locale.h>
 #include <poll.h>
 #include <pthread.h>
 #include <signal.h>
@@ -28,6 +27,7 @@
 #include "tui/screen/tui.h"
 #include "util/err.h"
 #include "util/mem.h"
+#include "util/package.h"
 
 struct demo {
     struct link *link;
@@ -235,7 +235,7 @@ int main(int argc, char **argv)
     sigset_t all;
     int i, rv;
 
-    setlocale(LC_ALL, "");
+    package_use_locale();
     for (i = 1; i < argc; i++) {
         d.huge = d.huge || strcmp(argv[i], "--huge") == 0;
         d.many = d.many || d.huge || strcmp(argv[i], "--many") == 0;

@@ -228,11 +228,32 @@ static void forget_terminal(void)
     }
 }
 
-static int check_terminal(struct err *e)
+/* These bring their terminfo entry along, so the other end of ssh lacks it. */
+static bool is_like_xterm(const char *name)
+{
+    static const char *const starts[] = {"xterm", "alacritty", "contour",
+                                         "foot",  "rio",       "wezterm"};
+
+    for (size_t i = 0; name != NULL && i < sizeof starts / sizeof *starts;
+         i++) {
+        if (strncmp(name, starts[i], strlen(starts[i])) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* `type` stays NULL when TERM itself is known. */
+static int check_terminal(const char **type, struct err *e)
 {
     int problem = 0;
+    int rv = setupterm(NULL, STDOUT_FILENO, &problem);
 
-    if (setupterm(NULL, STDOUT_FILENO, &problem) != OK) {
+    if (rv != OK && is_like_xterm(getenv("TERM"))) {
+        *type = "xterm-256color";
+        rv = setupterm(*type, STDOUT_FILENO, &problem);
+    }
+    if (rv != OK) {
         return err_set(e, P2P_ENOTSUP,
                        _("the terminal type in TERM is not known here; "
                          "p2ptui --plain works without it"));
@@ -452,7 +473,8 @@ static int open_pipe(struct err *e)
 int term_open(bool mouse, struct terminal **out, struct err *e)
 {
     struct terminal *t;
-    int rv = check_terminal(e);
+    const char *type = NULL;
+    int rv = check_terminal(&type, e);
 
     if (rv < 0) {
         return rv;
@@ -472,7 +494,7 @@ int term_open(bool mouse, struct terminal **out, struct err *e)
         set_escdelay(TERM_ESCAPE_MS);
     }
     t = mem_calloc(1, sizeof(*t));
-    t->screen = newterm(NULL, stdout, stdin);
+    t->screen = newterm(type, stdout, stdin);
     if (t->screen == NULL) {
         release_signals();
         free(t);
