@@ -10,6 +10,7 @@
 
 #include <fcntl.h>
 #include <ftw.h>
+#include <pwd.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -237,6 +238,27 @@ static void options_read_nothing(void **state)
     free(expected);
     expected = mem_printf("%s/.local/state/p2ptui/work", f->dir);
     assert_int_equal(read_words(f, "-p work"), 0);
+    assert_string_equal(f->o.state_dir, expected);
+    free(expected);
+}
+
+/* As in a system service. */
+static void options_read_without_home(void **state)
+{
+    const struct passwd *user = getpwuid(getuid());
+    struct fixture *f = *state;
+    char *expected;
+
+    if (user == NULL || access("/.local/state/p2ptui", W_OK) == 0) {
+        skip();
+        return;
+    }
+    expected = mem_printf("%s/.local/state/p2ptui/default", user->pw_dir);
+    setenv("HOME", "", 1);
+    assert_int_equal(read_words(f, ""), 0);
+    assert_string_equal(f->o.state_dir, expected);
+    unsetenv("HOME");
+    assert_int_equal(read_words(f, ""), 0);
     assert_string_equal(f->o.state_dir, expected);
     free(expected);
 }
@@ -479,6 +501,7 @@ int main(void)
         T(options_read_mixed),
         T(options_read_file_and_tracker),
         T(options_read_nothing),
+        T(options_read_without_home),
         T(options_read_from_file),
         T(options_read_environment_over_file),
         T(options_read_line_over_all),

@@ -5,6 +5,7 @@
 
 #include <errno.h>
 #include <getopt.h>
+#include <pwd.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -506,16 +507,30 @@ static int read_file(struct reading *r, const char *path,
     return rv;
 }
 
+/* A service may have no HOME. Earlier releases then put its profile below "/",
+ * where it stays. */
+static const char *home_directory(void)
+{
+    const char *home = getenv("HOME");
+    const struct passwd *user;
+
+    if (home != NULL && home[0] != '\0') {
+        return home;
+    }
+    user =
+        access("/.local/state/p2ptui", W_OK) != 0 ? getpwuid(getuid()) : NULL;
+    return user != NULL ? user->pw_dir : "";
+}
+
 /* XDG: relative values of the variables are ignored. */
 static char *xdg(const char *variable, const char *fallback)
 {
     const char *value = getenv(variable);
-    const char *home = getenv("HOME");
 
     if (value != NULL && value[0] == '/') {
         return mem_strdup(value);
     }
-    return mem_printf("%s/%s", home != NULL ? home : "", fallback);
+    return mem_printf("%s/%s", home_directory(), fallback);
 }
 
 /* Of the directories of XDG_CONFIG_DIRS the first counts most, so it is read
