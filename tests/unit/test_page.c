@@ -27,12 +27,20 @@
 
 static struct stage s;
 static struct command *taken;
+static const char *download_page = "";
+
+const char *__wrap_package_download_page(void);
+const char *__wrap_package_download_page(void)
+{
+    return download_page;
+}
 
 static int close_stage(void **state)
 {
     (void)state;
     command_free(taken);
     taken = NULL;
+    download_page = "";
     stage_close(&s);
     return 0;
 }
@@ -177,6 +185,15 @@ static void page_start_checks_before_it_sends(void **state)
     assert_string_equal(sent(COMMAND_UPLOAD_FILE)->path, "/");
     pages_press(&s, "\n");
     assert_null(ui_dialog(screen_ui(s.screen)));
+}
+
+static void page_invite_names_the_download_page(void **state)
+{
+    (void)state;
+    download_page = "https://example.org/p2ptui";
+    pages_open(&s, "invite");
+    assert_non_null(strstr(screen_ui(s.screen)->wants_copy,
+                           "paste this message.\nhttps://example.org/p2ptui"));
 }
 
 static void page_invite_replaces_its_line(void **state)
@@ -346,6 +363,7 @@ int main(void)
         TEST(page_values_are_no_markup),
         TEST(page_start_checks_before_it_sends),
         TEST(page_invite_replaces_its_line),
+        TEST(page_invite_names_the_download_page),
         TEST(page_note_comes_before_logout),
         TEST(page_login_reads_the_copied_note),
         TEST(page_gone_needs_an_answer),
