@@ -125,11 +125,14 @@ def share_a_file(root, stage):
 def finds_its_data(root, stage):
     check('Aufruf' in root.run('bob', 'LANG=de_DE.UTF-8 .local/bin/p2ptui --help'),
           'translations are found, on a system without locales')
-    demo = root.screen(stage, 'tracker', 'export TERM=xterm-256color LANG=zh_CN.UTF-8; '
+    demo = root.screen(stage, 'tracker', 'export TERM=xterm-kitty LANG=zh_CN.UTF-8; '
                        'exec any*/bin/p2ptui')
     demo.wait('[\u4e00-\u9fff]')
     demo.keys('d')  # look around
     print(demo.wait('菜单', 'holiday'))
+    demo.keys('F1')
+    demo.wait('# Guide')
+    print('ok: the guide is shown without man(1)')
 
 
 def looks_up_names(root):
@@ -144,11 +147,40 @@ def looks_up_names(root):
         'hosts and users are found in /etc')
 
 
-def installs_and_removes(root):
-    root.run('bob', 'unpacked/install')
-    check(root.run('bob', '.local/bin/p2ptui -c list_groups').count('lab') > 0,
-          'it can be installed over a program that runs')
-    root.run('bob', '.local/bin/p2ptui -c quit; unpacked/install --remove')
+def upgrades(root):
+    """To a release that has one file less."""
+    root.run('bob', 'sed -i /HACKING/d unpacked/SHA256SUMS; '
+             'rm unpacked/share/doc/p2ptui/HACKING; ln -s unpacked/install link')
+    check('-c quit' in root.run('bob', './link') and
+          'lab' in root.run('bob', '.local/bin/p2ptui -c list_groups'),
+          'it can be installed over a program that runs, and says how to end that')
+    check(not os.path.exists(root.at('home/bob/.local/share/doc/p2ptui/HACKING')),
+          'nothing stays of the earlier release')
+
+
+def installs_anywhere(root):
+    check('name a folder' in root.run('bob', 'unset HOME; unpacked/install', 1) and
+          'cannot write' in root.run('bob', 'unpacked/install /bin', 1),
+          'without a place to install to, it asks for one')
+    command = root.run('bob', 'unpacked/install "my prögrams"').split('with: ')[1].strip()
+    check('Abilities' in root.run('bob', command + ' --version'),
+          'the command that it names can be pasted')
+    check(root.run('bob', 'my*/share/p2ptui/uninstall >/dev/null; find my* -type f') == '',
+          'it can be removed without the archive')
+
+
+def removes(root):
+    check('-c quit' in root.run('bob', 'p=.local/bin/p2ptui; $p -c quit; $p --background -q; '
+                                'unpacked/install --remove', 1),
+          'a program that runs is not removed')
+    root.run('bob', '.local/bin/p2ptui -c quit')
+    unit = '.local/state/p2ptui/default/p2ptui-0.service'
+    check('autostart off' in root.run(
+        'bob', 'echo ExecStart=$HOME/.local/bin/p2ptui >%s; unpacked/install --remove' % unit, 1),
+        'nor one that starts with the computer')
+    os.unlink(root.at('home/bob', unit))
+    wait_for(lambda: 'is removed' in root.run('bob', 'unpacked/install --remove || :'),
+             'the end of the program')
     check(root.run('bob', 'find .local/bin .local/share -type f') == '' and
           os.listdir(root.at('home/bob/.local/state/p2ptui/default')),
           'removing takes all of the program and leaves the data')
@@ -170,7 +202,9 @@ def main():
             share_a_file(root, stage)
             finds_its_data(root, stage)
             looks_up_names(root)
-            installs_and_removes(root)
+            upgrades(root)
+            installs_anywhere(root)
+            removes(root)
         finally:
             root.close()
 
