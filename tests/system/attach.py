@@ -274,8 +274,9 @@ def other_version(lab):
 
 def autostart(lab, alice):
     """systemctl and loginctl only write down what they are asked."""
-    check('crontab' in alice.run('-c', 'autostart on')[1]['error']['message'],
-          'without systemd autostart says another way')
+    advice = alice.run('-c', 'autostart on')[1]['error']['message']
+    check('crontab' in advice and '@reboot "/' in advice,
+          'without systemd autostart says another way, which needs no PATH')
     os.makedirs(lab.path('run', 'systemd', 'private'))
     for name in 'systemctl', 'loginctl':
         with open(lab.path('run', name), 'w') as f:

@@ -191,15 +191,24 @@ struct command *launch_change(const struct settings *s, enum setting_id id)
     return c;
 }
 
-static bool add_unit(const struct options *o, const char *directory)
+/* The advice has the whole path, since cron's PATH is /usr/bin and /bin. */
+static int add_unit(const struct options *o, const char *directory,
+                    struct err *e)
 {
     char *self = child_beside("p2ptui");
     char **words = launch_words(o, self, "--headless");
-    bool is_added = userunit_add(&unit, directory, (const char *const *)words);
+    int rv = 0;
 
+    if (directory == NULL ||
+        !userunit_add(&unit, directory, (const char *const *)words)) {
+        rv = err_set(e, P2P_ENOTSUP,
+                     _("systemd cannot start it for you here; put '@reboot "
+                       "\"%s\" --background' into 'crontab -e'"),
+                     self);
+    }
     launch_free_words(words);
     free(self);
-    return is_added;
+    return rv;
 }
 
 int launch_at_boot(const struct options *o, const char *word, struct err *said)
@@ -208,11 +217,7 @@ int launch_at_boot(const struct options *o, const char *word, struct err *said)
     int rv = 0;
 
     if (text_equal(word, "on")) {
-        if (directory == NULL || !add_unit(o, directory)) {
-            rv = err_set(said, P2P_ENOTSUP, "%s",
-                         _("systemd cannot start it for you here; put '@reboot "
-                           "p2ptui --background' into 'crontab -e'"));
-        }
+        rv = add_unit(o, directory, said);
     } else if (word != NULL && strcmp(word, "off") != 0) {
         rv = err_set(said, P2P_EUSAGE, "%s", _("autostart takes on or off"));
     } else if (word != NULL && directory != NULL) {
