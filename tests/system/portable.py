@@ -170,9 +170,8 @@ def installs_anywhere(root):
 
 
 def removes(root):
-    check('-c quit' in root.run('bob', 'p=.local/bin/p2ptui; $p -c quit; $p --background -q; '
-                                'unpacked/install --remove', 1),
-          'a program that runs is not removed')
+    check('-c quit' in root.run('bob', 'unpacked/install --remove', 1),
+          'a program that runs is not removed, also when it is the earlier release')
     root.run('bob', '.local/bin/p2ptui -c quit')
     unit = '.local/state/p2ptui/default/p2ptui-0.service'
     check('autostart off' in root.run(
