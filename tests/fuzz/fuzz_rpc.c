@@ -2,7 +2,8 @@
 /* A tracker without sockets, threads and disk (rpc_fakes.c) takes lines of four
  * sessions: the first byte of a line says whose (anonymous, outsider, member,
  * owner). It answers each request once, in valid lines, and what was written is
- * what memory holds at the end. */
+ * what memory holds at the end. An old account (rpc_old.h) returns only with
+ * its password. */
 #include "config.h"
 
 #include <string.h>
@@ -11,6 +12,7 @@
 #include "net/rendezvous.h"
 #include "tests/fuzz/fuzz.h"
 #include "tests/fuzz/rpc_fakes.h"
+#include "tests/fuzz/rpc_old.h"
 #include "net/loop.h"
 #include "net/relay.h"
 #include "tracker/online/attempts.h"
@@ -34,6 +36,7 @@ static struct rpc rpc;
 static struct client_session *sessions[SESSIONS];
 static struct client_session *operating; /* says the lines that begin with P */
 static uint8_t as_made[32];              /* registry_hash() of the start */
+static char group_id[RECORD_ID];
 static unsigned answers;
 
 static void on_send(void *arg, struct client_session *s, char *line,
@@ -95,6 +98,7 @@ static void put_group(void)
     record_set_blob(&c->blob, "x", 1);
     c->pieces = 9;
     ledger_submit(rpc.ledger, deed_sign(c, people[OWNER], h), NULL, NULL);
+    memcpy(group_id, h->roster->group, RECORD_ID - 1);
     history_free(h);
 }
 
@@ -140,6 +144,8 @@ static void begin(void)
     put_group();
     ledger_settle(rpc.ledger);
     REQUIRE(registry_count(rpc.registry, RECORD_ITEM) == 1);
+    rpc.old = old_open(people[OWNER]->card.id, people[MEMBER]->card.id,
+                       people[OUTSIDER]->card.id, group_id);
     operating = sessions_add(rpc.sessions, "?", "?", 0);
     operating->is_operator = true;
     fakes_keep();
@@ -167,6 +173,9 @@ static void take_back(void)
     swarmdb_flush(rpc.swarmdb, INT64_MAX / 2, notify_swarm, rpc.notify);
     attempts_free(rpc.attempts);
     rpc.attempts = attempts_new();
+    REQUIRE(old_has_seen_password() ||
+            registry_user_twin(rpc.registry, OLD_AWAITED) == NULL);
+    old_undo();
     if (!fakes_has_changed()) {
         return;
     }

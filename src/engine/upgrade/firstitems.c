@@ -107,8 +107,8 @@ static bool is_of_group(const struct manifest *m, const char *id)
     return result;
 }
 
-static int replace_root(const struct manifest *m, const char *root_pem,
-                        struct manifest **out, struct err *e)
+int firstitems_replace_root(const struct manifest *m, const char *root_pem,
+                            struct manifest **out, struct err *e)
 {
     struct bencode info, root;
     const uint8_t *rest;
@@ -357,7 +357,7 @@ static int convert(const struct carrying *k, const char *path,
         return err_set(e, P2P_EACCES, "%s",
                        _("it belongs to another group of this name"));
     }
-    rv = replace_root(old, k->root_pem, &new, e);
+    rv = firstitems_replace_root(old, k->root_pem, &new, e);
     if (new == NULL) {
         return rv;
     }

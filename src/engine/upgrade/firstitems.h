@@ -9,7 +9,9 @@
 #define P2P_ENGINE_FIRSTITEMS_H
 
 struct core;
+struct err;
 struct group;
+struct manifest;
 
 /* Let a worker bring those of an old group into `g`, its successor, of which I
  * am a member. Call it at each start: it goes on with what is left. In
@@ -17,5 +19,9 @@ struct group;
 void firstitems_carry(struct core *c, const char *old_dir,
                       const char *old_user_id, const char *old_group_id,
                       struct group *g);
+
+/* The manifest with another root, and no other byte changed. */
+int firstitems_replace_root(const struct manifest *m, const char *root_pem,
+                            struct manifest **out, struct err *e);
 
 #endif /* P2P_ENGINE_FIRSTITEMS_H */
