@@ -10,6 +10,9 @@ import trackerlib
 from clientlib import Lab, check, run, wait_for
 from evillib import Evil
 from firstlib import PATIENCE, FirstLab, comes_to, unpack_first
+from trustlib import History, Person
+
+NOBODY = '0' * 32  # the sharer of an item that only a holder has brought back
 
 
 def is_refused(client, line):
@@ -70,6 +73,42 @@ def guesses(tracker):
         words.append(session.refused('upgrade.claim', user='frank', user_id='0' * 32,
                                      password='guess number %d' % len(words)))
     check(len(set(words)) == 2, 'guesses are limited: %s' % words)
+
+
+def returns(tracker, name):
+    """The session of an old account that is claimed with its password."""
+    member = trackerlib.Member(26660, Person(name), host=tracker.host)
+    member.call('upgrade.claim', user=name, user_id=member.person.id,
+                password='password of ' + name)
+    return member.put_account()
+
+
+def takeovers(lab):
+    """A new account gets no old group, even by a claim in its favor, and no item without a
+    known sharer."""
+    lab.renew()
+    tracker = lab.server('tracker').start()
+    guest = trackerlib.register(26660, 'guest', host=tracker.host)
+    guest.call('upgrade.claim', user='alice', user_id=guest.person.id, password='password of alice')
+    alice, bob = returns(tracker, 'alice'), returns(tracker, 'bob')
+    for other in guest, bob:
+        word = other.refused_write('group.write', **History.create(other.person, 'lab').page(0))
+        check(word == 'exists', '%s cannot take over lab: %s' % (other.person.name, word))
+    root = alice.create('lab').root
+    for other in guest, bob:
+        other.join('lab')
+        alice.accept('lab', other.person.name)
+        other.history('lab')
+
+    info = trackerlib.manifest('plan', b'plan', root)
+
+    def sharers():
+        return [row['by_id'] for row in alice.call('item.list', group='lab')['items']]
+    bob.write('item.publish', restore=True, **bob.item('lab', 'plan', info, by=NOBODY))
+    word = guest.refused_write('item.publish', **guest.item('lab', 'plan', info))
+    check(word == 'exists' and sharers() == [NOBODY], 'guest cannot take over an item: ' + word)
+    alice.write('item.publish', **alice.item('lab', 'plan', info))
+    check(sharers() == [alice.person.id], 'but an old account can')
 
 
 def beg(lab):
@@ -133,6 +172,7 @@ def main():
         tracker = lab.server('tracker').start()
         removal_lasts(lab, *places(lab, *names(lab)))
         guesses(tracker)
+        takeovers(lab)
         the_old_tracker(lab)
         lab.renew()
     another_tracker()
