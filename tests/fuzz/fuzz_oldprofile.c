@@ -44,6 +44,7 @@ static char *dir;
 static const uint8_t *input;
 static size_t input_size;
 
+// NOLINTNEXTLINE(*-reserved-identifier,cert-dcl*): the linker wants the name
 int __wrap_fsync(int fd);
 int __wrap_fsync(int fd)
 {

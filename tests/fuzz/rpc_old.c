@@ -30,6 +30,7 @@ static const char tables[] =
 static sqlite3 *last_opened;
 static bool has_seen_password;
 
+// NOLINTNEXTLINE(*-reserved-identifier,cert-dcl*): the linker wants the name
 bool __wrap_password_fits(const char *password, const char *hash);
 bool __wrap_password_fits(const char *password, const char *hash)
 {

@@ -31,6 +31,7 @@ static struct person *anna, *eve;
 static struct group *group;
 static unsigned carried;
 
+// NOLINTNEXTLINE(*-reserved-identifier,cert-dcl*): the linker wants the name
 void __wrap_firstitems_carry(struct core *c, const char *old_dir,
                              const char *old_user_id, const char *old_group_id,
                              struct group *g);
