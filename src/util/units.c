@@ -149,6 +149,24 @@ const char *units_duration(int64_t seconds, char out[UNITS_TEXT])
     return out;
 }
 
+/* Years begin in March here, so that a leap day is the last of its year. */
+const char *units_date(int64_t seconds, char out[UNITS_TEXT])
+{
+    out[0] = '\0';
+    if (seconds > 0 && seconds < INT64_C(253402300800)) {
+        int day = (int)(seconds / 86400) + 719468; /* since 0000-03-01 */
+        int century = (4 * day + 3) / 146097;
+        int in_century = (4 * day + 3) % 146097 | 3; /* in quarter days */
+        int in_year = in_century % 1461 / 4 * 5 + 2; /* in fifths of a day */
+        int month = in_year / 153 + 2;
+
+        snprintf(out, UNITS_TEXT, "%d-%02d-%02d",
+                 100 * century + in_century / 1461 + month / 12, month % 12 + 1,
+                 in_year % 153 / 5 + 1);
+    }
+    return out;
+}
+
 enum { MOMENT_WEEK = 6 * 86400 /* seconds back in which no weekday repeats */ };
 
 struct moment moment_of(int64_t then, int64_t now)

@@ -31,6 +31,10 @@ const char *units_round(char text[UNITS_TEXT]);
  */
 const char *units_duration(int64_t seconds, char out[UNITS_TEXT]);
 
+/* "2046-12-26" in UTC, also where time_t ends in 2038; "" for 0, and outside
+ * the years 1970 to 9999. */
+const char *units_date(int64_t seconds, char out[UNITS_TEXT]);
+
 /* A time in the past, as people say it in a sentence. Each is "?" for a time
  * that is unknown or in no calendar. */
 struct moment {

@@ -7,6 +7,7 @@ import shutil
 import ssl
 import subprocess
 import tempfile
+import time
 
 import clientlib
 from clientlib import BUILD, Lab, check, make_file, sha256, wait_for
@@ -48,8 +49,10 @@ def share(arch, build):
         arm.stop()
         arm.start()
         check('from-native' in str(arm.do('list_files lab')), 'it opens its profile again')
-        check(certificate_end(lab.path('tracker', 'tracker.crt')) > 1 << 31,
-              "the tracker's certificate ends after 2038")
+        end = certificate_end(lab.path('tracker', 'tracker.crt'))
+        check(end > 1 << 31, "the tracker's certificate ends after 2038")
+        shown = arm.do('tracker cert')['valid_until']
+        check(shown == time.strftime('%Y-%m-%d', time.gmtime(end)), 'and is shown so: ' + shown)
 
 
 def main():

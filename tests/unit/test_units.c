@@ -11,6 +11,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 #include <cmocka.h>
 
@@ -197,6 +198,22 @@ static void moment_names_only_recent_days(void **state)
     assert_string_equal(moment_of(INT64_MAX, then).brief, "?");
 }
 
+static void date_agrees_with_the_c_library(void **state)
+{
+    char text[UNITS_TEXT], expected[UNITS_TEXT];
+
+    (void)state;
+    for (int64_t s = 1; s < INT64_C(20000000000) && (time_t)s == s;
+         s += 86399) {
+        strftime(expected, sizeof expected, "%Y-%m-%d",
+                 gmtime(&(time_t){(time_t)s}));
+        assert_string_equal(units_date(s, text), expected);
+    }
+    assert_string_equal(units_date(INT64_C(253402300799), text), "9999-12-31");
+    assert_string_equal(units_date(INT64_C(253402300800), text), "");
+    assert_string_equal(units_date(0, text), "");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -204,6 +221,7 @@ int main(void)
         cmocka_unit_test(units_short_never_long),
         cmocka_unit_test(units_duration_cases),
         cmocka_unit_test(moment_names_only_recent_days),
+        cmocka_unit_test(date_agrees_with_the_c_library),
         cmocka_unit_test(units_count_commas),
         cmocka_unit_test(units_parse_size_accepts),
         cmocka_unit_test(units_parse_size_refuses),

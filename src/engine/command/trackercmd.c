@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/queue.h>
-#include <time.h>
 
 #include "engine/core/core.h"
 #include "engine/tracker/profile.h"
@@ -20,6 +19,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/units.h"
 
 /* What a tracker said of itself last. */
 struct known {
@@ -553,11 +553,9 @@ static void finish_cert(struct question *q)
     struct core *c = q->trackers->core;
     size_t n = q->has_contact ? session_find(c->session, &q->contact)
                               : session_primary(c->session);
-    char date[32] = "-", pin[8 + 2 * CONTACT_PIN_SIZE];
+    char date[UNITS_TEXT], pin[8 + 2 * CONTACT_PIN_SIZE];
     const struct uplink *u;
     struct rows rows;
-    struct tm tm;
-    time_t until;
 
     if (n == session_count(c->session)) {
         core_reply(c, q->request, P2P_ENOENT,
@@ -571,15 +569,12 @@ static void finish_cert(struct question *q)
                                              : _("no answer"));
         return;
     }
-    until = (time_t)uplink_cert_until(u);
-    if (gmtime_r(&until, &tm) != NULL) {
-        strftime(date, sizeof date, "%Y-%m-%d", &tm);
-    }
     snprintf(pin, sizeof pin, "sha256:%s", uplink_pin(u));
     rows_init(&rows, ROWS_FIELDS);
     core_add_field(&rows, "tracker", _("Tracker"), uplink_address(u));
     core_add_field(&rows, "tracker_pin", _("Tracker's pin"), pin);
-    core_add_field(&rows, "valid_until", _("Valid until"), date);
+    core_add_field(&rows, "valid_until", _("Valid until"),
+                   units_date(uplink_cert_until(u), date));
     if (uplink_problem(u) != NULL) {
         core_add_field(&rows, "problem", _("Problem"), uplink_problem(u));
     }

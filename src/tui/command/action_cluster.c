@@ -96,7 +96,7 @@ static void add_certificate(struct rows *rows, const struct row_tracker *t)
         snprintf(text, sizeof(text), "sha256:%.128s", t->pin);
         add(rows, _("Certificate"), text);
     }
-    add(rows, _("Valid until"), wording_date(t->cert_until, date));
+    add(rows, _("Valid until"), units_date(t->cert_until, date));
 }
 
 static void add_figures(struct rows *rows, const struct row_tracker *t)

@@ -19,6 +19,7 @@
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
+#include "util/units.h"
 
 enum { NUMBERS = 5, DIGITS = 5, ALL_DIGITS = NUMBERS * DIGITS };
 
@@ -357,7 +358,7 @@ static void describe_request(struct page *p, const struct row_request *q)
                     ui_wall(p->ui) - q->created < 2 * 24 * 3600L;
 
     page_set(p, "message", q->message);
-    page_set(p, "made", is_today ? _("today") : wording_date(q->created, date));
+    page_set(p, "made", is_today ? _("today") : units_date(q->created, date));
     while (rest != NULL && *rest != '\0') {
         edit_insert(page_edit(p, "common"), rest != all ? ", " : "");
         edit_insert(page_edit(p, "common"), strsep(&rest, "\n"));

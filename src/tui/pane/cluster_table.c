@@ -13,6 +13,7 @@
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
 #include "util/intl.h"
+#include "util/units.h"
 
 enum {
     TABLE_WIDE = 108,        /* columns from which everything is shown */
@@ -90,7 +91,7 @@ static void draw_until(const struct spot *s)
     char text[WORDING_MAX];
 
     columns_put(s, soon ? ROLE_WARNING : ROLE_TEXT,
-                until == 0 ? "?" : wording_date(until, text));
+                until == 0 ? "?" : units_date(until, text));
 }
 
 static const struct column columns[] = {

@@ -144,11 +144,11 @@ static char *time_text(int64_t seconds)
 {
     time_t when = (time_t)seconds;
     struct tm tm;
-    char text[32];
+    char text[UNITS_TEXT];
 
-    if (localtime_r(&when, &tm) == NULL ||
+    if (when != seconds || localtime_r(&when, &tm) == NULL ||
         strftime(text, sizeof text, "%Y-%m-%d %H:%M", &tm) == 0) {
-        text[0] = '\0';
+        units_date(seconds, text);
     }
     return mem_strdup(text);
 }

@@ -365,18 +365,6 @@ const char *wording_when(int64_t seconds, int64_t now, char out[WORDING_MAX])
     return wording_age(seconds, now - 86400 < seconds ? now + 86400 : now, out);
 }
 
-const char *wording_date(int64_t seconds, char out[WORDING_MAX])
-{
-    time_t t = (time_t)seconds;
-    struct tm tm;
-
-    if (seconds == 0 || gmtime_r(&t, &tm) == NULL ||
-        strftime(out, WORDING_MAX, "%Y-%m-%d", &tm) == 0) {
-        out[0] = '\0';
-    }
-    return out;
-}
-
 const char *wording_moment(int64_t seconds, int64_t now, bool full,
                            char out[WORDING_MAX])
 {

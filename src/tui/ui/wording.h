@@ -71,9 +71,6 @@ const char *wording_age(int64_t seconds, int64_t now, char out[WORDING_MAX]);
 /* The same, but the clock for what was today. */
 const char *wording_when(int64_t seconds, int64_t now, char out[WORDING_MAX]);
 
-/* "2028-01-02" in UTC; "" of 0. */
-const char *wording_date(int64_t seconds, char out[WORDING_MAX]);
-
 /* The clock of today, else "11-20", and with `full` "11-20 09:12". */
 const char *wording_moment(int64_t seconds, int64_t now, bool full,
                            char out[WORDING_MAX]);
