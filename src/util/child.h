@@ -5,6 +5,7 @@
 #ifndef P2P_UTIL_CHILD_H
 #define P2P_UTIL_CHILD_H
 
+#include <pthread.h>
 #include <stddef.h>
 #include <sys/types.h>
 
@@ -31,5 +32,9 @@ int child_end(struct child *c, int ms);
 /* The path of `name` in the directory of this program, or `name` itself when it
  * is not there; free() it. */
 char *child_beside(const char *name);
+
+/* pthread_create() with all signals blocked in the new thread: they are for the
+ * thread that watches them. */
+int child_thread(pthread_t *thread, void *(*run)(void *), void *arg);
 
 #endif /* P2P_UTIL_CHILD_H */

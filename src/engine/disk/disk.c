@@ -13,7 +13,6 @@
 
 #include <assert.h>
 #include <pthread.h>
-#include <signal.h>
 #include <stdatomic.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -21,6 +20,7 @@
 #include <unistd.h>
 
 #include "net/loop.h"
+#include "util/child.h"
 #include "util/map.h"
 #include "util/mem.h"
 
@@ -321,25 +321,18 @@ static unsigned choose_threads(void)
     return n > THREADS_AUTO ? THREADS_AUTO : (unsigned)n;
 }
 
-/* Signals belong to the threads with a loop or a terminal. */
 static void start_workers(struct disk *d, unsigned count)
 {
-    sigset_t all;
-    sigset_t before;
-
-    sigfillset(&all);
-    pthread_sigmask(SIG_BLOCK, &all, &before);
     while (d->thread_count < count) {
         pthread_t *thread = &d->threads[d->thread_count];
         char name[24]; /* 15 are used: threads are few */
 
-        if (pthread_create(thread, NULL, worker, d) != 0) {
+        if (child_thread(thread, worker, d) != 0) {
             break;
         }
         (void)snprintf(name, sizeof name, "p2p-disk-%u", ++d->thread_count);
         pthread_setname_np(*thread, name);
     }
-    pthread_sigmask(SIG_SETMASK, &before, NULL);
     if (d->thread_count == 0) {
         abort(); /* no thread at all: as bad as no memory */
     }

@@ -5,7 +5,6 @@
 
 #include <assert.h>
 #include <pthread.h>
-#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -31,6 +30,7 @@
 #include "net/loop.h"
 #include "net/opening.h"
 #include "net/timeout.h"
+#include "util/child.h"
 #include "util/err.h"
 #include "util/hex.h"
 #include "util/log.h"
@@ -803,19 +803,6 @@ static void on_dl_mail(void *arg, void *message)
     letter_free(t);
 }
 
-static int start_thread(struct server *s)
-{
-    sigset_t all, old;
-    int rv;
-
-    /* Signals are for the thread that watches them. */
-    sigfillset(&all);
-    pthread_sigmask(SIG_SETMASK, &all, &old);
-    rv = pthread_create(&s->thread, NULL, serve_thread, s);
-    pthread_sigmask(SIG_SETMASK, &old, NULL);
-    return rv;
-}
-
 int server_new(const struct server_setup *setup, struct server **out,
                struct err *e)
 {
@@ -849,7 +836,7 @@ int server_new(const struct server_setup *setup, struct server **out,
     s->to_serve = mailbox_new(s->loop, s->serve_loop, on_serve_mail, s);
     s->to_dl = mailbox_new(s->serve_loop, s->loop, on_dl_mail, s);
     s->throttle = throttle_new(s->serve_loop);
-    rv = start_thread(s);
+    rv = child_thread(&s->thread, serve_thread, s);
     if (rv != 0) {
         rv = err_set_errno(e, rv, "cannot start a thread");
         goto err_after_boxes;

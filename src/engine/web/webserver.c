@@ -4,7 +4,6 @@
 #include "engine/web/webserver.h"
 
 #include <pthread.h>
-#include <signal.h>
 #include <stdlib.h>
 
 #include "crypto/tlsctx.h"
@@ -16,6 +15,7 @@
 #include "engine/web/websource.h"
 #include "http/httpd.h"
 #include "net/loop.h"
+#include "util/child.h"
 #include "util/err.h"
 #include "util/mem.h"
 
@@ -153,14 +153,8 @@ static void release(struct webserver *s)
 
 static int start_thread(struct webserver *s, struct err *e)
 {
-    sigset_t all, old;
-    int rv;
+    int rv = child_thread(&s->thread, run, s);
 
-    /* Signals are for the thread that watches them. */
-    sigfillset(&all);
-    pthread_sigmask(SIG_SETMASK, &all, &old);
-    rv = pthread_create(&s->thread, NULL, run, s);
-    pthread_sigmask(SIG_SETMASK, &old, NULL);
     return rv == 0 ? 0 : err_set_errno(e, rv, "cannot start a thread");
 }
 

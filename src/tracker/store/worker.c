@@ -4,11 +4,11 @@
 #include "tracker/store/worker.h"
 
 #include <pthread.h>
-#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 
 #include "net/loop.h"
+#include "util/child.h"
 #include "util/err.h"
 #include "util/mem.h"
 
@@ -90,8 +90,6 @@ struct worker *worker_new(struct loop *l, const char *name, unsigned threads,
 {
     struct worker *w =
         mem_calloc(1, sizeof(*w) + threads * sizeof(w->threads[0]));
-    sigset_t all;
-    sigset_t before;
     unsigned i;
 
     STAILQ_INIT(&w->waiting);
@@ -102,19 +100,15 @@ struct worker *worker_new(struct loop *l, const char *name, unsigned threads,
     w->wake = wake_new(l, on_wake, w);
     w->queue_max = queue;
     w->thread_count = threads;
-    /* Signals belong to the loop's thread. */
-    sigfillset(&all);
-    pthread_sigmask(SIG_SETMASK, &all, &before);
     for (i = 0; i < threads; i++) {
         char text[32];
 
-        if (pthread_create(&w->threads[i], NULL, run_thread, w) != 0) {
+        if (child_thread(&w->threads[i], run_thread, w) != 0) {
             abort(); /* at start, without threads nothing works */
         }
         snprintf(text, sizeof(text), "%s-%u", name, i);
         pthread_setname_np(w->threads[i], text);
     }
-    pthread_sigmask(SIG_SETMASK, &before, NULL);
     return w;
 }
 
