@@ -10,6 +10,7 @@
 #include "tracker/online/attempts.h"
 #include "tracker/online/notify.h"
 #include "tracker/rpc/call.h"
+#include "tracker/rpc/rpc_peers.h"
 #include "tracker/state/plan.h"
 #include "tracker/state/plan_history.h"
 #include "util/clock.h"
@@ -245,19 +246,13 @@ int rpc_group_members(struct call *c, json_t **result)
 
 static void add_offers(const struct call *c, json_t *offers)
 {
-    const struct record_member *m;
-    size_t cursor = 0;
+    struct peers_walk all = {.rpc = c->rpc, .group_id = c->group->id};
+    const struct client_session *s;
 
     while (json_object_size(offers) < OFFERS_MAX &&
-           (m = registry_group_next(c->rpc->registry, c->group->id,
-                                    RECORD_MEMBER, &cursor))) {
-        const struct client_session *s =
-            sessions_of_user(c->rpc->sessions, m->user_id);
-
-        for (; s != NULL; s = sessions_next_of_user(s)) {
-            if (s->offer != NULL && s->offer[0] != '\0') {
-                json_object_set_new(offers, m->user_id, json_string(s->offer));
-            }
+           (s = rpc_peers_next(&all)) != NULL) {
+        if (s->offer != NULL && s->offer[0] != '\0') {
+            json_object_set_new(offers, s->user_id, json_string(s->offer));
         }
     }
 }

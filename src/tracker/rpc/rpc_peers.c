@@ -12,23 +12,13 @@
 #include "util/clock.h"
 #include "wire/jsonrpc.h"
 
-struct peers_walk {
-    const struct rpc *rpc;
-    const char *group_id;
-    size_t cursor;
-    struct client_session *session;
-};
-
-/* The next session of a member, or NULL. */
-static struct client_session *next_session(struct peers_walk *w)
+struct client_session *rpc_peers_next(struct peers_walk *w)
 {
-    const struct record_member *m;
-
     w->session = w->session != NULL ? sessions_next_of_user(w->session) : NULL;
-    while (w->session == NULL &&
-           (m = registry_group_next(w->rpc->registry, w->group_id,
-                                    RECORD_MEMBER, &w->cursor)) != NULL) {
-        w->session = sessions_of_user(w->rpc->sessions, m->user_id);
+    while (w->session == NULL && (w->member = registry_group_next(
+                                      w->rpc->registry, w->group_id,
+                                      RECORD_MEMBER, &w->cursor)) != NULL) {
+        w->session = sessions_of_user(w->rpc->sessions, w->member->user_id);
     }
     return w->session;
 }
@@ -68,7 +58,7 @@ int rpc_peers_list(struct call *c, json_t **result)
 
     (void)result; /* written as text */
     c->session->wants_peers = true;
-    while ((s = next_session(&w)) != NULL) {
+    while ((s = rpc_peers_next(&w)) != NULL) {
         const struct peercard *card = swarmdb_card(c->rpc->swarmdb, s->id);
 
         if (card != NULL && s != c->session) {
@@ -91,7 +81,7 @@ static bool is_named(const struct call *c, const char *group_id,
     const struct client_session *s;
     unsigned before = 0;
 
-    while (before < RPC_PEERS_MAX && (s = next_session(&w)) != NULL) {
+    while (before < RPC_PEERS_MAX && (s = rpc_peers_next(&w)) != NULL) {
         const struct peercard *other = swarmdb_card(c->rpc->swarmdb, s->id);
 
         before += other != NULL && is_before(other, card);
@@ -106,7 +96,7 @@ static void tell_group(const struct call *c, const char *group_id,
     struct client_session *s;
     size_t length;
 
-    while ((s = next_session(&w)) != NULL) {
+    while ((s = rpc_peers_next(&w)) != NULL) {
         char *line;
 
         if (!s->wants_peers || s == c->session) {

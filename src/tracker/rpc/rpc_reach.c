@@ -14,6 +14,7 @@
 #include "tracker/online/peercard.h"
 #include "tracker/online/swarmdb.h"
 #include "tracker/rpc/call.h"
+#include "tracker/rpc/rpc_peers.h"
 #include "util/buf.h"
 #include "util/clock.h"
 #include "util/hex.h"
@@ -227,23 +228,18 @@ static int rank_of(const struct wish *w, const struct client_session *s)
 /* A member above `rank`, of equals the one with most to spare; or NULL. */
 static struct client_session *find_relay(const struct wish *w, int rank)
 {
-    const struct rpc *r = w->call->rpc;
+    struct peers_walk all = {.rpc = w->call->rpc,
+                             .group_id = w->call->group->id};
     struct client_session *best = NULL, *s;
-    const struct record_member *m;
-    size_t cursor = 0;
 
-    while ((m = registry_group_next(r->registry, w->call->group->id,
-                                    RECORD_MEMBER, &cursor)) != NULL) {
-        for (s = sessions_of_user(r->sessions, m->user_id); s != NULL;
-             s = sessions_next_of_user(s)) {
-            int own =
-                (enum role)m->role >= ROLE_READER ? rank_of(w, s) : RANK_NONE;
+    while ((s = rpc_peers_next(&all)) != NULL) {
+        int own = (enum role)all.member->role >= ROLE_READER ? rank_of(w, s)
+                                                             : RANK_NONE;
 
-            if (own > rank ||
-                (own == rank && best != NULL && s->relay > best->relay)) {
-                best = s;
-                rank = own;
-            }
+        if (own > rank ||
+            (own == rank && best != NULL && s->relay > best->relay)) {
+            best = s;
+            rank = own;
         }
     }
     return best;
@@ -308,20 +304,15 @@ static bool is_deciding(const struct client_session *s)
 /* One who was asked lately, else the one asked longest ago; or NULL. */
 static struct client_session *find_candidate(const struct wish *w)
 {
-    const struct rpc *r = w->call->rpc;
+    struct peers_walk all = {.rpc = w->call->rpc,
+                             .group_id = w->call->group->id};
     struct client_session *best = NULL, *s;
-    const struct record_member *m;
-    size_t cursor = 0;
 
-    while ((m = registry_group_next(r->registry, w->call->group->id,
-                                    RECORD_MEMBER, &cursor)) != NULL) {
-        for (s = sessions_of_user(r->sessions, m->user_id); s != NULL;
-             s = sessions_next_of_user(s)) {
-            if (may_ask(w, s) &&
-                (best == NULL || is_deciding(s) ||
-                 (!is_deciding(best) && s->asked_ms < best->asked_ms))) {
-                best = s;
-            }
+    while ((s = rpc_peers_next(&all)) != NULL) {
+        if (may_ask(w, s) &&
+            (best == NULL || is_deciding(s) ||
+             (!is_deciding(best) && s->asked_ms < best->asked_ms))) {
+            best = s;
         }
     }
     return best;
@@ -350,19 +341,14 @@ static void ask_member(const struct wish *w)
 
 static void wake_waiting(const struct call *c, const char *group_id)
 {
-    const struct record_member *m;
+    struct peers_walk all = {.rpc = c->rpc, .group_id = group_id};
     struct client_session *s;
-    size_t cursor = 0;
 
-    while ((m = registry_group_next(c->rpc->registry, group_id, RECORD_MEMBER,
-                                    &cursor)) != NULL) {
-        for (s = sessions_of_user(c->rpc->sessions, m->user_id); s != NULL;
-             s = sessions_next_of_user(s)) {
-            if (s->lacks_relay) {
-                s->lacks_relay = false;
-                buf_printf(c->text, "{\"group_id\":\"%s\"}", group_id);
-                send_notice(c, "reach.retry", s);
-            }
+    while ((s = rpc_peers_next(&all)) != NULL) {
+        if (s->lacks_relay) {
+            s->lacks_relay = false;
+            buf_printf(c->text, "{\"group_id\":\"%s\"}", group_id);
+            send_notice(c, "reach.retry", s);
         }
     }
 }
