@@ -29,11 +29,14 @@ static struct stage s;
 static struct command *taken;
 static const char *download_page = "";
 
+/* The linker chooses this name.
+ * NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
 const char *__wrap_package_download_page(void);
 const char *__wrap_package_download_page(void)
 {
     return download_page;
 }
+/* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
 
 static int close_stage(void **state)
 {
