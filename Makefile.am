@@ -12,7 +12,7 @@ AM_CFLAGS = $(P2P_CFLAGS) $(library_cflags)
 AM_LDFLAGS = $(P2P_LDFLAGS)
 
 EXTRA_DIST = .clang-format .clang-tidy .flake8 autogen.sh quickstart HACKING SECURITY \
-	build-aux/get-libraft build-aux/tap-driver.sh \
+	build-aux/get-libraft \
 	src/layers tests/check-layers tests/check-circles tests/check-source \
 	tests/check-format tests/check-hardening tests/check-po \
 	tests/run-python tests/run-test tests/lint \
@@ -117,7 +117,11 @@ check-tsan:
 	cd tsan && '$(abs_top_srcdir)/configure' --quiet --enable-sanitizers=thread CFLAGS='-O1 -g'
 	$(MAKE) $(AM_MAKEFLAGS) -C tsan check
 
-# The portable archive in an empty root, and ARM under qemu-user.
+run_python = srcdir='$(abs_top_srcdir)' builddir='$(abs_top_builddir)' \
+	$(SHELL) $(srcdir)/tests/run-python
+
+# The portable archive in an empty root, and ARM under qemu-user. A second build
+# in another folder must give the same bytes.
 EXTRA_DIST += build-aux/build-static build-aux/get-sysroot build-aux/portable.c \
 	build-aux/install-portable build-aux/make-portable \
 	tests/system/portable.py tests/system/portable_arm.py
@@ -126,34 +130,37 @@ check-portable: all
 		$(SHELL) $(srcdir)/build-aux/make-portable $$arch . || exit 1; \
 	done
 	for name in portable portable_arm; do \
-		srcdir='$(abs_top_srcdir)' builddir='$(abs_top_builddir)' \
-			$(SHELL) $(srcdir)/tests/run-python \
-			$(srcdir)/tests/system/$$name.py || test $$? = 77 || exit 1; \
+		$(run_python) $(srcdir)/tests/system/$$name.py || test $$? = 77 || exit 1; \
 	done
+	rm -rf again
+	CCACHE_DISABLE=1 $(SHELL) $(srcdir)/build-aux/make-portable amd64 again
+	cmp again/packages/*.tar.gz packages/$(distdir)-linux-x86_64.tar.gz
+	rm -rf again
+
+EXTRA_DIST += tests/bareroot.sh tests/check-quickstart
+check-quickstart: dist
+	$(SHELL) $(srcdir)/tests/check-quickstart $(distdir).tar.xz || test $$? = 77
+
+# The tests that "make check" runs in a short form.
+full_tests = reach_matrix healing crash_kills crash_cuts migration_kill \
+	upgrade_profile away_many link_zip first_kill
+check-full: all tests/lib/netswitch
+	for name in $(full_tests); do \
+		$(run_python) $(srcdir)/tests/system/$$name.py full || test $$? = 77 || exit 1; \
+	done
+
+CHAOS_SECONDS = 3600
+check-chaos: all tests/lib/netswitch
+	$(run_python) $(srcdir)/tests/chaos/chaos.py $(CHAOS_SECONDS)
 
 distclean-local:
-	rm -rf clang tsan sanitize releases portable
+	rm -rf clang tsan sanitize releases portable again
 
 # One after the other: each part needs the whole machine.
-CHAOS_SECONDS = 3600
-check-long: all tests/lib/netswitch
-	$(MAKE) $(AM_MAKEFLAGS) check-clang
-	$(MAKE) $(AM_MAKEFLAGS) check-tsan
-	$(MAKE) $(AM_MAKEFLAGS) distcheck
-	$(MAKE) $(AM_MAKEFLAGS) check-debs
-	$(MAKE) $(AM_MAKEFLAGS) check-portable
-	srcdir='$(abs_top_srcdir)' builddir='$(abs_top_builddir)' \
-		$(SHELL) $(srcdir)/tests/run-python \
-		$(srcdir)/tests/system/reach_matrix.py full || test $$? = 77
-	for name in healing crash_kills crash_cuts migration_kill upgrade_profile \
-			away_many link_zip first_kill; do \
-		srcdir='$(abs_top_srcdir)' builddir='$(abs_top_builddir)' \
-			$(SHELL) $(srcdir)/tests/run-python \
-			$(srcdir)/tests/system/$$name.py full || \
-			test $$? = 77 || exit 1; \
-	done
-	srcdir='$(abs_top_srcdir)' builddir='$(abs_top_builddir)' \
-		$(SHELL) $(srcdir)/tests/run-python \
-		$(srcdir)/tests/chaos/chaos.py $(CHAOS_SECONDS)
+long_checks = check-clang check-tsan distcheck check-debs check-portable \
+	check-quickstart check-full check-chaos
+check-long:
+	for part in $(long_checks); do $(MAKE) $(AM_MAKEFLAGS) $$part || exit 1; done
 
-.PHONY: check-portable check-clang check-tsan check-long format bench lint fuzz
+.PHONY: check-clang check-tsan check-portable check-quickstart check-full check-chaos \
+	check-long format bench lint fuzz
