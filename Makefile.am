@@ -94,7 +94,7 @@ FUZZ_SECONDS = 10
 fuzz: $(fuzz_targets) $(tracker_fuzz)
 	@for t in $(fuzz_targets) $(tracker_fuzz); do \
 		name=$${t##*/fuzz_}; \
-		length=; test $$name != rpc || length=-max_len=512; \
+		length=; test $$name != rpc || length=-max_len=2048; \
 		$(MKDIR_P) fuzz/$$name && echo "fuzz $$name" && \
 		./$$t -max_total_time=$(FUZZ_SECONDS) -verbosity=0 $$length \
 			-artifact_prefix=fuzz/$$name- fuzz/$$name \
