@@ -81,6 +81,20 @@ def there_already(lab, giver, taker):
     check(os.path.exists(here), 'it is an original, which stays')
 
 
+def with_a_choice(taker, box, first, second):
+    """Nobody offers in/first."""
+    os.makedirs(box + '.part/in')
+    pathlib.Path(box + '.part/in/first').write_bytes(first)
+    own = pathlib.Path(box + '.part/second')
+    own.write_text('mine')
+    taker.refused('download_file club box --only in', 'exists')
+    check(own.read_text() == 'mine' and not os.path.exists(box), '--only leaves my own, too')
+    shutil.copyfile(second, own)
+    taker.do('download_file club box --only in')
+    check(pathlib.Path(box + '/in/first').read_bytes() == first, '--only uses what is there')
+    check(sha256(own) == sha256(second), 'and keeps what is not selected')
+
+
 def parts_there(lab, giver, taker):
     """A NAME.part that p2ptui did not make."""
     path = make_file(lab.path('half.bin'), SIZE, 8)
@@ -114,10 +128,13 @@ def parts_there(lab, giver, taker):
         taker.refused('download_file club box', 'exists')
         check(own.read_text() == 'mine', 'a folder with a file of my own is left')
         own.unlink()
+    kept = pathlib.Path(first).read_bytes()
     pathlib.Path(first).write_bytes(b'')  # so that it cannot be downloaded
     taker.do('download_file club box')
     check(os.path.getsize(box + '/in/first') == SIZE and
           sha256(box + '/second') == sha256(second), 'only what it lacks is downloaded')
+    taker.do('remove club box')
+    with_a_choice(taker, box, kept, second)
     for who in giver, taker:
         who.do('forget club box')
 

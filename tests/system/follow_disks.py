@@ -8,7 +8,7 @@ import shutil
 from clientlib import Client, Lab, check, make_file, run, wait_for
 from folderlib import disk
 from placelib import enter_namespace, fill, plugged, tree
-from updates import Folder, resumed_beside_own_part
+from updates import Folder, begun_elsewhere, resumed_beside_own_part
 
 
 def is_left(bob: Client, words: str, count: int = 1) -> None:
@@ -72,6 +72,7 @@ def another_directory(lab: Lab, anna: Client, bob: Client) -> None:
 def part_without_marks(lab: Lab, anna: Client, bob: Client) -> None:
     with disk(lab, 'ramfs'):
         resumed_beside_own_part(lab, anna, bob, 'ramfs')
+        begun_elsewhere(lab, anna, bob, 'ramfs')
         f = Folder(lab, anna, bob, 'ours', place='ramfs')
         f.begin_slowly()
         f.write('b')

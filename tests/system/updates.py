@@ -93,6 +93,31 @@ def resumed_beside_own_part(lab, anna, bob, place='got'):
     check(f.is_current(), 'without it the update goes on')
 
 
+def begun_elsewhere(lab, anna, bob, place='got'):
+    """NAME.part has a piece of the new version, but no mark."""
+    f = Folder(lab, anna, bob, 'begun', '--only sub', place)
+    f.write('a', 'sub/c', 'sub/d')
+    f.share()
+    os.makedirs(f.copy + '.part/sub')
+    for path in 'a', 'sub/c':
+        shutil.copyfile(f.source + '/' + path, f.copy + '.part/' + path)
+    bob.refused('download_file club begun', 'exists')
+    check(len(tree(f.copy + '.part')) == 2, 'a file that is not selected would be lost')
+    os.remove(f.copy + '.part/a')
+    row, = f.update()
+    check(tree(f.copy + '/sub') == tree(f.source + '/sub') and row['total_down'] == 50000 and
+          not os.path.exists(f.copy + '.part'), 'the update downloads only the rest')
+
+    source, copy = make_file(lab.path('speech'), 200000), lab.path(place, 'speech')
+    anna.do('upload_file %s club' % source)
+    bob.do('download_file club speech ' + copy)
+    anna.do('upload_file %s club' % make_file(source, 1 << 18, 'second'))
+    shutil.copyfile(source, copy + '.part')
+    os.truncate(copy + '.part', 1 << 17)
+    row, = bob.do('download_file club speech')
+    check(sha256(copy) == sha256(source) and row['total_down'] == 1 << 17, 'also of one file')
+
+
 def part_replaced(lab, anna, bob):
     f = Folder(lab, anna, bob, 'replaced')
     f.begin_slowly()
@@ -345,7 +370,7 @@ def main():
         anna = lab.member('anna', 'club')
         bob = lab.member('bob', 'club', anna)
         for part in (removed_without_part, resumed_beside_own_part, part_replaced, in_place,
-                     single_file, choice, own_changes, own_part,
+                     single_file, choice, own_changes, own_part, begun_elsewhere,
                      original, interrupted, newer_meanwhile, change_taken_back,
                      rule_2_a_withdrawal_removes_nothing, rest_is_missing, kept_order,
                      shared_again, two_versions_of_one_base):

@@ -243,12 +243,8 @@ static int read_journal(struct filejob_opening *o)
     if (rv == 0) {
         rv = doubt_damaged(o, written_ns, doubtful);
     }
-    if (rv == 0) {
-        rv = check_doubtful(o, doubtful, true);
-    }
-    if (rv == 0) {
-        rv = check_doubtful(o, unsynced, false);
-    }
+    rv = rv == 0 ? check_doubtful(o, doubtful, true) : rv;
+    rv = rv == 0 ? check_doubtful(o, unsynced, false) : rv;
     if (rv == 0 && j != NULL) {
         rv = unrecord_bad(o, j, doubtful);
     }
@@ -262,7 +258,7 @@ static int read_journal(struct filejob_opening *o)
     return rv;
 }
 
-static int open_chosen(struct filejob_opening *o)
+static int open_chosen(struct filejob_opening *o, bool has_found_part)
 {
     struct filejob_opened *out = &o->result;
     int rv = storage_choice_open(o->record, o->wanted != NULL, &out->storage,
@@ -275,6 +271,7 @@ static int open_chosen(struct filejob_opening *o)
         rv = storage_choice_settle(out->storage, o->record, o->wanted,
                                    o->before, out->verified, &out->err);
     }
+    rv = rv == 0 && has_found_part ? check_all(o) : rv;
     if (rv < 0) {
         return rv;
     }
@@ -287,7 +284,7 @@ static int open_chosen(struct filejob_opening *o)
 
 static int reopen_chosen(struct filejob_opening *o)
 {
-    int rv = open_chosen(o);
+    int rv = open_chosen(o, false);
 
     if (rv != P2P_ETOOBIG || o->before == NULL) {
         return rv;
@@ -297,7 +294,7 @@ static int reopen_chosen(struct filejob_opening *o)
     o->result.storage = NULL;
     bitfield_copy(o->record->chosen, o->before);
     bitfield_clear_all(o->result.verified);
-    return open_chosen(o);
+    return open_chosen(o, false);
 }
 
 /* First the item, then its files: a kill between the two leaves no file that
@@ -394,7 +391,7 @@ static int open_download(struct filejob_opening *o)
     }
     if (rv == P2P_ENOENT && r.chosen != NULL) {
         rv = storage_choice_claim(&r, &o->result.err);
-        return rv < 0 ? rv : open_chosen(o);
+        return rv < 0 ? rv : open_chosen(o, rv > 0);
     }
     if (rv < 0) {
         return rv == P2P_ENOENT ? begin_download(o) : rv;
@@ -458,7 +455,7 @@ static int open_update(struct filejob_opening *o)
 
     o->all = has_choice ? NULL : r->chosen;
     if (rv == 0 && (!is_new || storage_was_begun(out->storage))) {
-        rv = is_new ? check_all(o) : read_journal(o);
+        rv = storage_was_begun(out->storage) ? check_all(o) : read_journal(o);
     }
     if (rv < 0) {
         return rv;

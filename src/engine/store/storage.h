@@ -40,6 +40,12 @@ int storage_create_at(const struct storage_site *at, struct storage **out,
 int storage_take_part(const struct item_record *r, struct storage **out,
                       struct err *e);
 
+/* Is the .part in `dir` an unfinished copy of the item, with none but `files`
+ * (NULL: all)? Else it is somebody's own: it holds another file, or one that is
+ * mostly different. */
+bool storage_part_is_copy(const struct item_record *r, int dir,
+                          const struct bitfield *files);
+
 /* Does its path still lead to the directory that it writes to? Worker. */
 bool storage_has_directory(const struct storage *s);
 

@@ -66,21 +66,28 @@ static int make_tops(const struct storage *s, bool has_name, bool has_part,
 
 int storage_choice_claim(const struct item_record *r, struct err *e)
 {
-    struct storage *s;
+    struct storage *s, *taken = NULL;
+    bool has_part;
+    char *part;
     int rv;
 
     if (!layout_is_name(r->file_name)) {
         return err_set(e, P2P_EINVAL, _("this cannot be the name of a file"));
     }
     rv = storage_make_directory(r->directory, e);
+    rv = rv == 0 ? storage_take_part(r, &taken, e) : rv;
     if (rv < 0) {
         return rv;
     }
     s = storage_new(ITEM_SITE(r));
-    rv = make_tops(s, false, false, e);
+    part = mem_join(s->directory, s->part);
+    has_part = access(part, F_OK) == 0;
+    rv = make_tops(s, false, taken != NULL, e);
     fd_close(rv);
+    free(part);
+    storage_unref(taken);
     storage_unref(s);
-    return rv < 0 ? rv : 0;
+    return rv < 0 ? rv : has_part;
 }
 
 /* `name` in the item's directory, if a download of it has made that; or -1. */

@@ -17,7 +17,8 @@ struct manifest;
 struct profiledb;
 struct storage;
 
-/* Before the first choice: P2P_EEXIST when something else has its names. */
+/* Before the first choice: P2P_EEXIST when something else has its names, and 1
+ * when a NAME.part was there, which may hold pieces. */
 int storage_choice_claim(const struct item_record *r, struct err *e);
 
 /* Has an earlier download of this folder, forgotten since, made NAME? */

@@ -19,6 +19,7 @@
 #include "engine/disk/filecache.h"
 #include "engine/disk/layout.h"
 #include "engine/disk/part.h"
+#include "engine/store/choice.h"
 #include "engine/store/item.h"
 #include "engine/store/storage_files.h"
 #include "engine/store/storage_room.h"
@@ -90,10 +91,10 @@ static int64_t weigh_file(struct storage *s, const struct manifest_file *f,
     return lead;
 }
 
-/* Is a .part without our mark an unfinished copy of the item? Else it is
- * somebody's own: it holds another file, or one that is mostly different. */
-static bool is_unfinished_copy(struct storage *s, int dir, const char *part)
+bool storage_part_is_copy(const struct item_record *r, int dir,
+                          const struct bitfield *files)
 {
+    struct storage *s = storage_new(ITEM_SITE(r));
     bool has_match = false, fits = true;
     size_t found = 0;
 
@@ -103,16 +104,18 @@ static bool is_unfinished_copy(struct storage *s, int dir, const char *part)
 
         if (beneath_stat(dir, path, &status) == 0) {
             found++;
-            fits = S_ISREG(status.st_mode) && status.st_nlink == 1 &&
+            fits = choice_has(files, i) && S_ISREG(status.st_mode) &&
+                   status.st_nlink == 1 &&
                    (uint64_t)status.st_size <= s->m->files[i].size &&
                    weigh_file(s, &s->m->files[i], (uint64_t)status.st_size,
                               &has_match) >= 0;
         }
         free(path);
     }
-    filecache_forget(s);
-    return fits && has_match &&
-           (!s->m->is_directory || part_count_files(dir, part, 0) == found);
+    fits = fits && has_match &&
+           (!s->m->is_directory || part_count_files(dir, s->part, 0) == found);
+    storage_unref(s);
+    return fits;
 }
 
 int storage_take_part(const struct item_record *r, struct storage **out,
@@ -126,9 +129,10 @@ int storage_take_part(const struct item_record *r, struct storage **out,
     int rv = 0;
 
     if (dir >= 0 && beneath_stat(dir, s->part, &status) == 0 &&
-        beneath_stat(dir, s->name, &status) < 0 &&
+        (beneath_stat(dir, s->name, &status) < 0 ||
+         (r->chosen != NULL && part_adopt(s->m, dir, s->name))) &&
         !part_adopt(s->m, dir, s->part)) {
-        if (is_unfinished_copy(s, dir, s->part)) {
+        if (storage_part_is_copy(r, dir, NULL)) {
             part_mark(s->m, dir, s->part);
             s->was_begun = true;
             bitfield_set_all(s->dirty);

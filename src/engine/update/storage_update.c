@@ -102,6 +102,16 @@ static void take_over(struct storage *s, int dir)
     s->was_begun = true;
 }
 
+/* What is there may never have been synced. */
+static void mark_dirty(struct storage *s)
+{
+    for (uint32_t i = 0; i < s->m->file_count; i++) {
+        if (storage_is_pending(s, i)) {
+            (void)bitfield_set(s->dirty, i);
+        }
+    }
+}
+
 static bool is_own_base(const struct storage *s)
 {
     return memcmp(s->base->record->manifest->hash, s->m->hash, MANIFEST_HASH) ==
@@ -126,6 +136,17 @@ static int drop_journal(const struct storage *s, struct err *e)
     return rv;
 }
 
+/* Is an unfinished copy of the new version there, and no other item's mark? */
+static bool has_copy(const struct storage *s, const struct item_record *r,
+                     int dir)
+{
+    int fd = part_open(s->m, dir, s->part);
+    bool is_free = fd >= 0 && part_owner(s->m, fd) != PART_FOREIGN;
+
+    fd_close(fd);
+    return is_free && storage_part_is_copy(r, dir, s->chosen);
+}
+
 static int make_part(struct storage *s, struct item_record *r, bool is_new,
                      struct err *e)
 {
@@ -140,13 +161,13 @@ static int make_part(struct storage *s, struct item_record *r, bool is_new,
         if (is_new) {
             take_over(s, dir);
         }
-        for (uint32_t i = 0; i < s->m->file_count; i++) {
-            if (storage_is_pending(s, i)) { /* it may never have been synced */
-                (void)bitfield_set(s->dirty, i);
-            }
-        }
+        mark_dirty(s);
     } else if (rv == 0 && (rv = drop_journal(s, e)) == 0 &&
-               part_make(&mark, dir, s->part) < 0) {
+               has_copy(s, r, dir)) {
+        part_mark(&mark, dir, s->part);
+        take_over(s, dir);
+        mark_dirty(s);
+    } else if (rv == 0 && part_make(&mark, dir, s->part) < 0) {
         rv = errno == EEXIST ? err_set(e, P2P_EEXIST, _("%s%s exists already"),
                                        s->path, PART_SUFFIX)
                              : storage_refuse_top(s, s->part, e);
