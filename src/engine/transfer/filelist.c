@@ -698,10 +698,10 @@ static void tell_doubts(struct group_list *s, bool always)
 
     if (hidden > (always ? 0 : s->told_hidden)) {
         core_notice(s->files.core, NOTICE_WARNING, group, NULL,
-                    ngettext("%u file of %s is not shown: its publisher left, "
-                             "or it is forged",
+                    ngettext("%u file of %s is not shown: its publisher left "
+                             "or has a new password, or it is forged",
                              "%u files of %s are not shown: their publishers "
-                             "left, or they are forged",
+                             "left or have new passwords, or they are forged",
                              hidden),
                     hidden, group);
     }
