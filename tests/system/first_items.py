@@ -61,13 +61,22 @@ def changed_meanwhile(lab):
     os.rename(lab.path('unplugged'), lab.path('carol-home/season.part'))
     carol.start()
     lab.transfers_are_whole(carol)
+    wait_for(lambda: not os.path.exists(lab.path('carol/not-upgraded')),
+             'its failure to be forgotten', PATIENCE)
     alice.stop()
+
+
+def wrong_password(lab):
+    guest = lab.stranger()
+    guest.refused('login frank "not his password" --upgrade', 'bad_password')
+    check(not os.path.exists(guest.state + '/before-0.1'), 'a refused upgrade leaves nothing')
 
 
 def main():
     with FirstLab() as lab:
         holder_first(lab)
         changed_meanwhile(lab)
+        wrong_password(lab)
         lab.renew()
 
 

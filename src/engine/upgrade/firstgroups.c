@@ -45,6 +45,7 @@ struct firstround {
     char pin[SESSION_PIN_SIZE], user_id[CARD_ID_SIZE];
     json_t *kept;         /* the first answer to upgrade.groups */
     json_t *now;          /* the last one */
+    bool is_first;        /* this round has fetched `kept` */
     size_t group, member; /* the next ones in `kept` */
     struct history *made; /* while the tracker takes a first entry */
     void (*cb)(void *arg);
@@ -113,10 +114,23 @@ static int save(const struct core *c, const char *name, const json_t *value,
 int firstgroups_note_claim(struct core *c, const char *pin, struct err *e)
 {
     json_t *claim = json_pack("{s:s}", "pin", pin);
+    json_t *before = load(c, CLAIM);
     int rv = save(c, CLAIM, claim, e);
 
+    rv = rv < 0 ? rv : before == NULL;
+    json_decref(before);
     json_decref(claim);
     return rv;
+}
+
+void firstgroups_drop_claim(const struct core *c)
+{
+    char *dir = path_of(c, NULL), *path = path_of(c, CLAIM);
+
+    (void)unlink(path);
+    (void)rmdir(dir); /* unless an old profile is in it */
+    free(path);
+    free(dir);
 }
 
 bool firstgroups_has_had_account(const struct core *c)
@@ -383,13 +397,20 @@ static bool enter(struct firstround *r, const json_t *now)
         return create(r);
     }
     if (first_entry[0] == '\0' && r->cb != NULL) {
-        core_notice(r->core, NOTICE_INFO, NULL, NULL,
+        core_notice(r->core, NOTICE_WARNING, NULL, NULL,
                     _("%s and its files come back after its owner %s has "
                       "logged in with this version."),
                     field(old, "group"), field(old, "owner"));
     }
     if (json_is_true(json_object_get(now, "may_ask")) &&
         json_object_get(old, "has_asked") == NULL) {
+        if (r->is_first &&
+            roster_role_from(field(old, "role")) != ROSTER_NOBODY) {
+            core_notice(r->core, NOTICE_WARNING, NULL, NULL,
+                        _("%s and its files come back as soon as its owner %s "
+                          "or an admin is online."),
+                        field(old, "group"), field(old, "owner"));
+        }
         ask(r, first_entry);
         return true;
     }
@@ -549,6 +570,7 @@ static void on_fetched(void *arg, int code, const char *text, json_t *result)
     r->now = json_incref(result);
     if (r->kept == NULL && (r->kept = load(r->core, r->user_id)) == NULL) {
         r->kept = json_deep_copy(result);
+        r->is_first = true;
         json_object_set_new(r->kept, "pin", json_string(r->pin));
         report(r, save(r->core, r->user_id, r->kept, &e), e.text);
         show_lost_groups(r);

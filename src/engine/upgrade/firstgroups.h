@@ -22,8 +22,10 @@ struct group;
 /* Has anybody logged in here since the upgrade? */
 bool firstgroups_has_had_account(const struct core *c);
 
-/* This computer is about to claim an account at that tracker. */
+/* This computer is about to claim an account at that tracker. 1 for its first
+ * claim, which may be dropped again; else 0 or a code. */
 int firstgroups_note_claim(struct core *c, const char *pin, struct err *e);
+void firstgroups_drop_claim(const struct core *c);
 
 /* Do what is due at that tracker. `cb` (NULL allowed) comes once, perhaps
  * inside this call. */

@@ -51,6 +51,7 @@
 
 #define DONE "carried-done"
 #define TOLD "carried-told" /* it is tried again, but without a word */
+#define FAILURES OLDITEM_KEPT "/before-0.1.txt"
 
 enum {
     COPY_MAX = 256 << 20, /* bytes of a journal, or of leaves */
@@ -62,7 +63,8 @@ struct carried_item {
     uint8_t hash[MANIFEST_HASH];
     uint8_t *row; /* encoded; NULL: the profile had it */
     size_t row_size;
-    char *why; /* NULL, or it is not carried */
+    char *why;  /* NULL, or it is not carried */
+    char *told; /* the mark of an earlier failure, which holds its line */
 };
 
 struct carrying {
@@ -252,17 +254,17 @@ static int carry_part(const struct carrying *k, const char *journal,
                       struct err *e)
 {
     const struct manifest *m = r->manifest;
-    int dir = open(r->directory, O_PATH | O_DIRECTORY | O_CLOEXEC);
     char *to = item_file(profiledb_dir(k->db), m->hash, "journal");
     char *top = part_name(r->file_name);
-    int fd = part_open(m, dir, top), rv = 0;
+    int dir = open(r->directory, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    int fd = dir < 0 ? -1 : part_open(m, dir, top), cause = errno, rv = 0;
 
     if (fd < 0 && part_is_ours(old, dir, r->file_name, true)) {
         mem_set_string(&top, r->file_name); /* killed right after the rename */
         fd = part_open(m, dir, top);
     }
     if (fd < 0 && !part_is_ours(m, dir, r->file_name, false)) {
-        rv = err_set_errno(e, errno, _("cannot open %s/%s"), r->directory, top);
+        rv = err_set_errno(e, cause, _("cannot open %s/%s"), r->directory, top);
     } else if (fd >= 0 && part_owner(old, fd) == PART_FOREIGN &&
                part_owner(m, fd) == PART_FOREIGN) {
         rv = err_set(e, P2P_EEXIST, _("%s/%s exists already"), r->directory,
@@ -400,6 +402,7 @@ static void carry_item(struct carrying *k, const char *path,
     if (is_due && (r->group == NULL || strcmp(r->group, k->old_name) == 0)) {
         rv = rv == 0 ? convert(k, path, r, &one, &e) : rv;
         if (rv == 0) {
+            one.told = mem_printf("%s/" TOLD, path);
             note(k, &one);
             one.mark = NULL;
         } else {
@@ -473,18 +476,46 @@ static void carry_served(struct carrying *k)
 
 /* ---- The job ------------------------------------------------------------ */
 
-static void write_failure(const struct carrying *k, const char *why)
+static void write_failure(const struct carrying *k,
+                          const struct carried_item *one)
 {
     char *dir = mem_printf("%s/" OLDITEM_KEPT, profiledb_dir(k->db));
-    char *path = mem_printf("%s/before-0.1.txt", dir);
+    char *path = mem_printf("%s/" FAILURES, profiledb_dir(k->db));
+    char *line = mem_printf("%s: %s\n", k->group, one->why);
     FILE *file = fd_make_dirs(dir) == 0 ? fopen(path, "ae") : NULL;
 
     if (file != NULL) {
-        (void)fprintf(file, "%s: %s\n", k->group, why);
+        (void)fputs(line, file);
         (void)fclose(file);
     }
+    (void)fd_replace_file(one->mark, line, strlen(line), 0600);
+    free(line);
     free(path);
     free(dir);
+}
+
+/* Every start warns while that directory is there. */
+static void erase_failure(const struct carrying *k, const char *told)
+{
+    char *path = mem_printf("%s/" FAILURES, profiledb_dir(k->db)), *at;
+    uint8_t *line = NULL, *all = NULL;
+    size_t length = 0, size = 0;
+
+    if (fd_read_file(told, COPY_MAX, &line, &length) == 0 &&
+        fd_read_file(path, COPY_MAX, &all, &size) == 0 &&
+        (at = memmem(all, size, line, length)) != NULL) {
+        memmove(at, at + length, size - length - (size_t)(at - (char *)all));
+        if (size > length) {
+            (void)fd_replace_file(path, all, size - length, 0600);
+        } else {
+            (void)unlink(path);
+            *strrchr(path, '/') = '\0';
+            (void)rmdir(path);
+        }
+    }
+    free(all);
+    free(line);
+    free(path);
 }
 
 /* A served directory would hash again the files whose items are not there. */
@@ -505,7 +536,9 @@ static void carry(void *arg)
         const struct carried_item *one = &k->items[i];
 
         if (one->why != NULL) {
-            write_failure(k, one->why);
+            write_failure(k, one);
+        } else if (one->told != NULL) {
+            erase_failure(k, one->told);
         }
         fd_close(open(one->mark, O_WRONLY | O_CREAT | O_CLOEXEC, 0600));
     }
@@ -520,6 +553,7 @@ static void carrying_free(void *arg)
         free(k->items[i].mark);
         free(k->items[i].row);
         free(k->items[i].why);
+        free(k->items[i].told);
     }
     free(k->items);
     free(k->old_dir);
@@ -552,10 +586,10 @@ static void on_carried(void *arg)
     for (size_t i = 0; i < k->count && !c->is_stopping; i++) {
         start_item(c, &k->items[i]);
         if (k->items[i].why != NULL) {
-            core_notice(
-                c, NOTICE_WARNING, k->group, NULL,
-                _("Not carried over from the older version into %s: %s"),
-                k->group, k->items[i].why);
+            core_notice(c, NOTICE_WARNING, k->group, NULL,
+                        _("Not carried over from the older version into %s: "
+                          "%s. It is tried again at each start."),
+                        k->group, k->items[i].why);
         }
     }
     if (k->err.code < 0) {

@@ -23,6 +23,7 @@ struct firstlogin {
     struct command *command;
     char pin[SESSION_PIN_SIZE];
     struct rows fields;
+    int noted; /* by firstgroups_note_claim() */
 };
 
 static void end(struct firstlogin *f, int code, const char *text)
@@ -61,6 +62,10 @@ static void on_claimed(void *arg, int code, const char *text,
         core_warn(f->core, f->command->request, "weak_password", NULL,
                   _("Your account is upgraded. The tracker has seen this "
                     "password; choose a new one with 'passwd'."));
+    } else if (f->noted > 0 && (code == P2P_EAUTH || code == P2P_EBUSY) &&
+               !firstgroups_has_had_account(f->core)) {
+        /* After other failures the tracker may have made the account. */
+        firstgroups_drop_claim(f->core);
     }
     on_entered(f, code, text, fields);
 }
@@ -77,7 +82,7 @@ static void on_probed(void *arg, int code, const char *text, json_t *result)
         end(f, code, text);
     } else if (inflight_is_canceled(f->core->inflight, f->command->request)) {
         end(f, P2P_ECANCELED, NULL);
-    } else if (firstgroups_note_claim(f->core, f->pin, &e) < 0) {
+    } else if ((f->noted = firstgroups_note_claim(f->core, f->pin, &e)) < 0) {
         end(f, e.code, e.text);
     } else {
         login_claim(f->core, f->pin, f->command, on_claimed, f);

@@ -37,7 +37,11 @@ static bool is_first_profile(const char *dir)
 
 bool firstprofile_exists(const char *state_dir)
 {
-    return is_first_profile(state_dir) || exists(state_dir, FIRSTPROFILE_DIR);
+    char *old_dir = mem_printf("%s/" FIRSTPROFILE_DIR, state_dir);
+    bool is_there = is_first_profile(state_dir) || is_first_profile(old_dir);
+
+    free(old_dir);
+    return is_there;
 }
 
 /* NULL when it cannot be read; free() it. */

@@ -16,7 +16,7 @@ struct err;
 /* Before profile_open(). After a failure or a crash the next call finishes. */
 int firstprofile_set_aside(const char *state_dir, struct err *e);
 
-/* Set aside or not. */
+/* Set aside or not. The marks of a `login --upgrade` alone are none. */
 bool firstprofile_exists(const char *state_dir);
 
 /* Who was logged in there, or NULL; free() it. */
