@@ -328,14 +328,18 @@ static void parts_close(struct parts *p)
 
 /* Who never had an account here is led to one. Who logged out still has the
  * card of it. */
-static bool is_first_run(const struct options *o)
+static bool has_had_account(const struct options *o)
 {
     char *path = mem_printf("%s/account", o->state_dir);
-    bool is_first =
-        access(path, F_OK) != 0 && !firstprofile_exists(o->state_dir);
+    bool has = access(path, F_OK) == 0;
 
     free(path);
-    return is_first;
+    return has;
+}
+
+static bool is_first_run(const struct options *o)
+{
+    return !has_had_account(o) && !firstprofile_exists(o->state_dir);
 }
 
 static int run_plain(struct options *o, struct link *link)
@@ -479,6 +483,7 @@ static int run_screen(struct options *o)
     char *user = old_user != NULL ? old_user : last_user(&p);
     struct tui_setup setup = {
         .first_run = o->demo == NULL && is_first_run(o),
+        .is_old_profile = !has_had_account(o) && !is_first_run(o),
         .is_demo = o->demo != NULL,
         .has_demo = demo != NULL,
         .user = user,

@@ -204,8 +204,8 @@ void page_login(struct ui *ui, const char *user);
 void page_register(struct ui *ui, const char *user, bool then_ask);
 
 void page_note(struct ui *ui, bool then_log_out);
-void page_password(struct ui *ui, int64_t bits); /* of COMMAND_PASSWD */
-void page_after_spare(struct page *p);           /* it is the value "present" */
+struct page *page_password(struct ui *ui, int64_t bits); /* of COMMAND_PASSWD */
+void page_after_spare(struct page *p); /* it is the value "present" */
 struct page *page_gone(struct ui *ui);
 
 /* `c` is a COMMAND_INVITE. The second turns a page that knows its "group". */

@@ -281,13 +281,14 @@ static void change(struct page *p)
     }
 }
 
-void page_password(struct ui *ui, int64_t bits)
+struct page *page_password(struct ui *ui, int64_t bits)
 {
     static const struct page_table table = {change_lines, .enter = change};
     struct page *p = page_open(ui, &table);
 
     page_set_number(p, "bits", bits);
     page_fetch(p, command_new(COMMAND_MAKE_PASSWORD, 0));
+    return p;
 }
 
 static const struct page_line spare_lines[] = {

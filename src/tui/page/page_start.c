@@ -303,8 +303,11 @@ static const struct page_line login_lines[] = {
      .when = "gone"},
     {.kind = PAGE_TEXT,
      N_("~All three are on your recovery note. Pasting it fills them in.~"),
-     .when = "!gone",
+     .when = "!gone !old",
      .flags = PAGE_EXTRA},
+    {.kind = PAGE_TEXT,
+     N_("Your old password brings your groups and files back."),
+     .when = "old"},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_FIELD,
      N_("~where your groups meet~"),
@@ -336,13 +339,67 @@ static const struct page_line login_lines[] = {
      .name = "lost",
      .keys = "^F3^",
      .key = KEY_F1 + 2},
-    {.kind = PAGE_SAYS, N_("The tracker never learns your password.")},
+    {.kind = PAGE_CHOICE,
+     N_("~shows the tracker your old password~"),
+     N_("Upgrade"),
+     .name = "upgrade",
+     .when = "awaited",
+     .keys = "^F4^",
+     .key = KEY_F1 + 3},
+    {.kind = PAGE_SAYS,
+     N_("The tracker sees this password; you choose a new one next."),
+     .when = "old"},
+    {.kind = PAGE_SAYS,
+     N_("The tracker never learns your password."),
+     .when = "!was_old"},
     {.kind = PAGE_KEYS, N_("Enter Log in  Tab Next  Esc Back")},
     {.kind = PAGE_END},
 };
 
+/* Without it these warnings would be gone before anybody has read them. */
+static const struct page_line upgraded_lines[] = {
+    {.kind = PAGE_TEXT, N_("*Your account is upgraded*")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("The tracker has seen your password, so choose a new one. If you have "
+        "other computers, log in on them first.")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT, "{first}", .when = "first"},
+    {.kind = PAGE_BLANK, .when = "second"},
+    {.kind = PAGE_TEXT, "{second}", .when = "second"},
+    {.kind = PAGE_BLANK, .when = "third"},
+    {.kind = PAGE_TEXT, "{third}", .when = "third"},
+    {.kind = PAGE_SAYS, N_("The log has all that the upgrade reports.")},
+    {.kind = PAGE_KEYS, N_("Enter Change the password  Esc Later")},
+    {.kind = PAGE_END},
+};
+
+static void ask_for_password(struct page *p)
+{
+    page_set(page_password(p->ui, 0), "present", page_get(p, "present"));
+    page_close(p);
+}
+
+/* A login warns of the password only when it has upgraded the account. */
+static void hear_upgrade(struct page *p, const struct event *e)
+{
+    if (text_equal(e->warning, "weak_password")) {
+        page_set_flag(p, "upgraded", true);
+    } else if (e->kind == EVENT_NOTICE && e->level == NOTICE_WARNING &&
+               e->group == NULL && !page_has(p, "third")) {
+        page_set(p,
+                 !page_has(p, "first")    ? "first"
+                 : !page_has(p, "second") ? "second"
+                                          : "third",
+                 e->text);
+    }
+}
+
 static void on_logged_in(struct page *p, const struct event *e)
 {
+    static const struct page_table upgraded_page = {upgraded_lines,
+                                                    .enter = ask_for_password};
+
     ui_notice(p->ui, NOTICE_DONE, _("%s d downloads a file."),
               ui_reply_text(e));
     page_close_below(p);
@@ -353,24 +410,51 @@ static void on_logged_in(struct page *p, const struct event *e)
         page_close(p);
     } else if (rows_value(&e->rows, "opened_by") != NULL) {
         page_after_spare(p);
+    } else if (page_has(p, "upgraded")) {
+        page_turn(p, &upgraded_page);
     } else {
         page_close(p);
     }
 }
 
-static void log_in(struct page *p)
+static void on_not_logged_in(struct page *p, const struct event *e)
+{
+    page_complain(p, e);
+    if (e->code == P2P_EACCES &&
+        strstr(ui_reply_text(e), "--upgrade") != NULL) {
+        /* That sentence is for the command line. */
+        page_set_flag(p, "awaited", true);
+        page_say(
+            p, NOTICE_WARNING, "%s",
+            _("This account is from before version 0.1. If you used it "
+              "then, press F4, which shows the tracker your old password."));
+    }
+}
+
+static void send_login(struct page *p, int64_t bits)
 {
     if (page_needs(p, "user", _("Type your name.")) &&
         page_needs(p, "present", _("Type the password.")) && is_at_tracker(p)) {
         struct command *c = page_command(p, COMMAND_LOGIN, "user");
 
         c->secret = mem_strdup(page_get(p, "present"));
-        page_send(p, c, on_logged_in, NULL);
+        c->number = bits;
+        page_send(p, c, on_logged_in, on_not_logged_in);
     }
+}
+
+static void log_in(struct page *p)
+{
+    send_login(p, 0);
 }
 
 static bool login_key(struct page *p, int key)
 {
+    if (key == KEY_F1 + 3 && page_has(p, "awaited")) {
+        page_set_flag(p, "old", true);
+        send_login(p, COMMAND_UPGRADE);
+        return true;
+    }
     if (key != KEY_F1 + 1 && key != KEY_F1 + 2) {
         return false;
     }
@@ -457,6 +541,7 @@ static void turn_to_changed(struct page *p, const struct event *told)
 static void hear_login(struct page *p, const struct event *e)
 {
     if (p->dialog->busy) {
+        hear_upgrade(p, e);
         return;
     }
     if (text_equal(e->warning, "password_changed") && !page_has(p, "present")) {
@@ -476,6 +561,8 @@ void page_login(struct ui *ui, const char *user)
 
     page_set(p, "address", page_get(p, "host"));
     page_set(p, "user", user != NULL ? user : ui->setup->user);
+    page_set_flag(p, "was_old", ui->setup->is_old_profile);
+    page_set_flag(p, "old", page_has(p, "was_old") && user == NULL);
     turn_to_login(p);
     if (changed != NULL && !page_has(p, "me")) {
         turn_to_changed(p, changed);

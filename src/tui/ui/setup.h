@@ -15,6 +15,7 @@ struct settings;
 /* Strings are borrowed for as long as the screen runs; NULL means "not set". */
 struct tui_setup {
     bool first_run;              /* no account yet: begin with the first page */
+    bool is_old_profile;         /* from before 0.1; no login until the start */
     bool is_demo;                /* a recording plays: nothing is really done */
     bool has_demo;               /* the first page can offer one */
     const char *user;            /* who logged in last, offered in the dialog */

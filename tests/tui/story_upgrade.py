@@ -1,0 +1,57 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Accounts of 81ff322, the release before 0.1, return on the full screen: from
+the old profile, and on a new computer."""
+import subprocess
+
+import steps
+from screenlib import BUILD, Stage, clientlib, require_tmux
+from clientlib import check
+from firstlib import PATIENCE, FirstLab
+from samplelib import address
+
+
+def old_profile(stage, lab):
+    alice = stage.screen('alice', options=(
+        '-l', '127.0.0.1:0', '--state-dir', lab.path('alice')))
+    alice.wait('Your old password brings', 'Name +.alice')
+    alice.keys('password of alice', 'Enter')
+    alice.wait('Your account is upgraded', 'lab is back', r'bob\s+\(admin\)')
+    alice.keys('Enter')
+    alice.wait('Change your password', steps.WORDS)
+    alice.keys('Enter')
+    alice.wait('Recovery note')
+
+
+def new_computer(stage):
+    frank = stage.screen('newcomer', options=('-l', '127.0.0.1:0'))
+    frank.wait('No invitation')
+    frank.keys('l', address('tracker'), 'Tab', 'frank', 'Tab',
+               'password of frank', 'Enter')
+    frank.wait('press F4', 'F4 +Upgrade')
+    frank.keys('F4')
+    frank.wait('Your account is upgraded', 'Esc Later')
+
+
+def by_command(lab, name, words):
+    """It prints only warnings."""
+    done = subprocess.run(
+        [BUILD + '/p2ptui', '-l', '127.0.0.1:0', '--state-dir', lab.path(name),
+         '-c', 'login %s "password of %s"' % (name, name)],
+        capture_output=True, text=True, check=True, timeout=PATIENCE)
+    check(words in done.stderr, name + ' hears where the groups are')
+
+
+def main():
+    with FirstLab() as lab, Stage(lab) as stage:
+        lab.renew()
+        lab.server('tracker').start()
+        by_command(lab, 'bob', 'after its owner alice has logged in')
+        old_profile(stage, lab)
+        by_command(lab, 'gina', 'as soon as its owner alice')
+        new_computer(stage)
+
+
+if __name__ == '__main__':
+    require_tmux()
+    clientlib.run(main)
