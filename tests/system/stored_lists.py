@@ -37,6 +37,11 @@ def stored_rows(client: Client) -> int:
     return count
 
 
+def figures(client: Client, group: str) -> list:
+    return [(row['files'], row['bytes']) for row in client.do('list_my_groups', 600)
+            if row['group'] == group]
+
+
 def from_the_store(bob: Client) -> None:
     both = [('Alto', 0), ('bass', 0)]  # nobody is known to have them now
     check(listed(bob, 'list_files club', True) == both, 'the files')
@@ -118,6 +123,7 @@ def large_list(lab: Lab, alice: Client) -> None:
     lab.tracker.stop()
     carl.stop()
     carl.start()
+    check(figures(carl, 'large') == [(5001, 100)], 'also those of a large one')
     check(len(carl.do('list_files large', 600)) == 5001, 'it answers without a tracker')
     check('read by the loop' not in carl.log(), 'a worker loads it')
     lab.tracker.start()
@@ -135,6 +141,7 @@ def main() -> None:
         alice.stop()
         lab.tracker.stop()
         bob.start()
+        check(figures(bob, 'club') == [(2, 200)], 'a group has the figures of its stored list')
         from_the_store(bob)
         lab.tracker.start()
         alice.start()

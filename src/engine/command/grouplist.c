@@ -14,7 +14,9 @@
 #include "engine/group/presence.h"
 #include "engine/group/survey.h"
 #include "engine/lan/lan.h"
+#include "engine/tracker/catalog.h"
 #include "engine/tracker/session.h"
+#include "engine/transfer/filelist.h"
 #include "net/loop.h"
 #include "trust/chronicle.h"
 #include "trust/lines.h"
@@ -81,7 +83,13 @@ static void add_own_group(const struct core *c, struct rows *rows,
 {
     struct row_group *row = add_figures(rows, told);
     const struct roster *r = group_roster(g);
+    const struct catalog *k =
+        told == NULL ? filelist_loaded(c->files, group_name(g)) : NULL;
 
+    if (k != NULL) {
+        row->items = catalog_totals(k)->files;
+        row->bytes = catalog_totals(k)->bytes;
+    }
     row->name = mem_strdup(group_name(g));
     row->owner = mem_strdup(roster_first_owner(r)->card.name);
     row->key = mem_strdup(r->group);
@@ -253,10 +261,44 @@ static void keep_groups(struct grouplist *l, json_t *result)
     l->groups = json_incref(result);
 }
 
+static void on_stored(void *errand, int code, const char *text,
+                      const struct catalog *k)
+{
+    (void)code;
+    (void)text;
+    (void)k;
+    errand_go_on(errand);
+}
+
+/* The stored lists have the figures that no tracker told. False while a worker
+ * loads one; the step is repeated then. */
+static bool load_lists(struct errand *e)
+{
+    struct core *c = e->core;
+    const struct group *g;
+    size_t cursor = 0;
+
+    while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
+        if (e->result != NULL && route_is_open(c, group_name(g))) {
+            continue;
+        }
+        if (filelist_must_wait(c->files, group_name(g))) {
+            filelist_ask_stored(c->files, group_name(g), FILELIST_HELD,
+                                on_stored, e);
+            return false;
+        }
+        (void)filelist_catalog(c->files, group_name(g));
+    }
+    return true;
+}
+
 static void tell_groups(struct errand *e)
 {
     bool only_mine = e->command->kind == COMMAND_LIST_MY_GROUPS;
 
+    if (!load_lists(e)) {
+        return;
+    }
     if (!only_mine) {
         keep_groups(e->core->lists, e->result);
     }
@@ -301,7 +343,7 @@ static void sync_groups(struct errand *e)
     group_sync_all(e->core, errand_go_on, e);
 }
 
-/* My groups are known here, though not their figures. */
+/* My groups are known here, though not who is online or waits. */
 static void on_pinged(void *arg, int code, const char *text, json_t *result)
 {
     struct errand *e = arg;
