@@ -4,6 +4,7 @@
 nothing back that the user has removed."""
 import os
 import subprocess
+import time
 
 from clientlib import BUILD, Lab, check, make_file, run, sha256, wait_for
 
@@ -51,6 +52,25 @@ def by_itself(lab, anna, bob, into):
     wait_for(lambda: rule(bob)['pending'] == 0, 'nothing to be pending')
     check(not os.path.exists(into + '/own') and bob.transfer('own')['path'] == own,
           'an own item is left alone')
+
+
+def no_false_alarm(lab, anna, bob, into):
+    """Not while the tracker is asked, the holder is greeted, or has only just shared it."""
+    def said(name, line):
+        reasons = set()
+        end = time.monotonic() + 60
+        while not os.path.exists(into + '/' + name) and time.monotonic() < end:
+            reasons |= {row['reason'] or '' for row in bob.do(line)}
+        check(os.path.exists(into + '/' + name) and 'nobody online' not in ''.join(reasons),
+              '%s does not deny a holder who is online: %s' % (line, reasons))
+    for name in 'soon1', 'soon2', 'soon3':
+        share(lab, anna, name)
+        said(name, 'follows')
+    bob.do('unfollow club')
+    share(lab, anna, 'counted')
+    wait_for(lambda: bob.do('copies club counted'), 'the tracker to count the holder')
+    bob.do('follow club --into %s' % into)
+    said('counted', 'show_downloads')
 
 
 def rule_5_removed_stays_removed(lab, anna, bob, into):
@@ -135,8 +155,8 @@ def main():
     with Lab() as lab:
         anna = lab.member('anna', 'club')
         bob = lab.member('bob', 'club', anna)
-        for part in (by_itself, rule_5_removed_stays_removed, rule_9_only_its_own_places,
-                     rule_2_unfollow_removes_nothing):
+        for part in (by_itself, no_false_alarm, rule_5_removed_stays_removed,
+                     rule_9_only_its_own_places, rule_2_unfollow_removes_nothing):
             part(lab, anna, bob, lab.path('into'))
         rule_9_max_and_once(lab, anna)
 

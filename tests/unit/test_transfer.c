@@ -389,6 +389,13 @@ void announce_row(struct announce *a, struct index_row *row)
     announce_item(a, row->hash, NULL);
 }
 
+bool announce_is_unanswered(const struct announce *a, const uint8_t hash[32])
+{
+    (void)a;
+    (void)hash;
+    return false;
+}
+
 const char *announce_refusal(const struct announce *a,
                              const struct index_row *row)
 {

@@ -44,11 +44,32 @@ static struct follows *follows_of(const struct core *c)
 
 /* ---- As people see it --------------------------------------------------- */
 
+/* Who has just shared it tells the tracker only next that he holds it. */
+static char *why_stalled(const struct follow_item *i,
+                         const struct index_row *row)
+{
+    struct core *c = i->rule->all->core;
+    struct rows rows;
+    struct row_transfer *t;
+    char *why = NULL;
+
+    rows_init(&rows, ROWS_TRANSFERS);
+    t = rows_add(&rows);
+    transfer_row_fill(c, row, t);
+    if (t->reason == NULL && t->have < t->size) {
+        why = mem_strdup(_("its download is not moving"));
+    } else if (!text_equal(t->cause, "no_holder") ||
+               loop_now_ms(c->loop) - i->since_ms >= FILELIST_FRESH_MS) {
+        why = mem_strdup(t->reason);
+    }
+    rows_close(&rows);
+    return why;
+}
+
 static char *why_of(const struct follow_item *i)
 {
     struct core *c = i->rule->all->core;
     const struct index_row *row = index_get(c->index, i->hash);
-    struct rows rows;
     char size[UNITS_TEXT], max[UNITS_TEXT], *why = NULL;
 
     switch (i->state) {
@@ -70,12 +91,7 @@ static char *why_of(const struct follow_item *i)
     if (i->state == FOLLOW_COMING && row == NULL) {
         why = mem_strdup(_("you paused it"));
     } else if (i->state == FOLLOW_COMING && !follow_run_is_moving(i)) {
-        rows_init(&rows, ROWS_TRANSFERS);
-        transfer_row_fill(c, row, rows_add(&rows));
-        why = mem_strdup(rows.transfers[0].reason != NULL
-                             ? rows.transfers[0].reason
-                             : _("its download is not moving"));
-        rows_close(&rows);
+        why = why_stalled(i, row);
     }
     return why;
 }

@@ -356,7 +356,7 @@ static void on_active(void *arg, struct peer *p)
     struct swarm *s = m->swarm;
 
     m->was_active = true;
-    m->tally_ms = loop_now_ms(s->loop);
+    m->tally_ms = m->joined_ms = loop_now_ms(s->loop);
     m->letter = free_letter(s);
     s->parties[m->party].letter = m->letter;
     peer_send_pieces(p, content_offered(s->content));

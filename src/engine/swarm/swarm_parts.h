@@ -148,7 +148,7 @@ struct member {
     int64_t rtt_at_ms;     /* 0: never looked at */
     uint32_t rejects;      /* since the last block */
     int64_t rest_until_ms; /* ask nothing before */
-    int64_t joined_ms;     /* its pieces were known */
+    int64_t joined_ms;     /* it got active; then: its pieces were known */
     bool is_origin;
     bool has_suggested;     /* so it was the first holder */
     struct bitfield *offer; /* origins: what may be asked; or NULL */

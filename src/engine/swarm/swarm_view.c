@@ -23,6 +23,8 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
+enum { JOINING_MS = 5000 };
+
 /* Nobody who is connected has what is missing. The tracker may have named
  * others; the first call of each takes a moment. */
 static enum swarm_reason absence_reason(const struct swarm *s)
@@ -51,13 +53,24 @@ static enum swarm_reason absence_reason(const struct swarm *s)
                       : SWARM_REASON_UNREACHED;
 }
 
+/* A holder by the tracker's word, that is connected and has yet to say what it
+ * has. One that never says so does not count for long. */
+static bool is_joining(const struct swarm *s, const struct member *m)
+{
+    return m != NULL && !m->in_picker && m->entry != NULL &&
+           m->entry->failures == 0 &&
+           (m->entry->has_all || s->member_count == 1) &&
+           (!m->was_active || loop_now_ms(s->loop) - m->joined_ms < JOINING_MS);
+}
+
 static enum swarm_reason loading_reason(const struct swarm *s)
 {
-    uint32_t holders = 0, choking = 0;
+    uint32_t holders = 0, choking = 0, joining = 0;
 
     for (uint32_t i = 0; i < s->slots; i++) {
         const struct member *m = s->members[i];
 
+        joining += is_joining(s, m);
         if (m != NULL && m->was_active) {
             bool wanted = peer_we_want(m->peer);
 
@@ -70,7 +83,7 @@ static enum swarm_reason loading_reason(const struct swarm *s)
         return SWARM_REASON_NONE; /* what is being checked is missing nowhere */
     }
     if (holders == 0) {
-        return absence_reason(s);
+        return joining > 0 ? SWARM_REASON_NONE : absence_reason(s);
     }
     return choking == holders ? SWARM_REASON_CHOKED : SWARM_REASON_NONE;
 }

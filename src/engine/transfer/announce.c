@@ -44,6 +44,7 @@ struct told {
     const char *event; /* static word or NULL */
     bool is_dirty;
     bool is_hungry;
+    bool is_answered; /* since its last event */
     int64_t asked_ms; /* for more peers */
 };
 
@@ -272,6 +273,11 @@ static void on_announced(void *arg, int code, const char *text, json_t *result)
     json_object_foreach(swarms, key, swarm)
     {
         if (hex_decode(key, hash, sizeof hash) == 0) {
+            struct told *t = map_get(a->items, hash, ANNOUNCE_HASH);
+
+            if (t != NULL) {
+                t->is_answered = true;
+            }
             add_peers(a, hash, json_object_get(swarm, "peers"));
         }
     }
@@ -698,6 +704,13 @@ const char *announce_refusal(const struct announce *a,
     return row->tracker != 0 ? a->trackers[row->tracker - 1]->refusal : NULL;
 }
 
+bool announce_is_unanswered(const struct announce *a, const uint8_t hash[32])
+{
+    const struct told *t = map_get(a->items, hash, ANNOUNCE_HASH);
+
+    return t != NULL && !t->is_answered && (t->is_dirty || a->calls > 0);
+}
+
 static void ask_peers(struct announce *a, struct told *t)
 {
     const struct index_row *row = index_get(a->core->index, t->hash);
@@ -828,6 +841,7 @@ void announce_item(struct announce *a, const uint8_t hash[32],
     t->is_dirty = true;
     if (event != NULL) {
         t->event = event;
+        t->is_answered = false;
     }
     soon(a);
 }

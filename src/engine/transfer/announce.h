@@ -73,6 +73,9 @@ void announce_all(struct announce *a);
 const char *announce_refusal(const struct announce *a,
                              const struct index_row *row);
 
+/* Is the tracker's first word on who has this download still to come? */
+bool announce_is_unanswered(const struct announce *a, const uint8_t hash[32]);
+
 /* Address `n` of this tracker knows nothing of us: tell it everything. */
 void announce_all_to(struct announce *a, const char *pin, size_t n);
 

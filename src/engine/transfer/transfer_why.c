@@ -94,6 +94,9 @@ static void say_alone(const struct transfer *t, const struct swarm_stats *s,
             _("neither a tracker nor a holder can be reached: %s; the missing "
               "%s arrive when one answers"),
             route_absence(t->core, t->record->group), missing(row, size));
+    } else if (announce_is_unanswered(t->core->announce, t->hash)) {
+        say(row, "no_tracker",
+            _("the tracker has not answered yet; it begins when it does"));
     } else if (s->reason == SWARM_REASON_NO_HOLDER) {
         say(row, "no_holder",
             _("nobody online has what is missing (%s); it continues when a "
