@@ -59,7 +59,8 @@ struct typedname {
     struct command *command;
     errand_handler handler;
     struct spelling_search search;
-    char *group; /* of the best file here */
+    char *group;              /* of the best file here */
+    uint8_t hash[INDEX_HASH]; /* of what is looked at */
 };
 
 static void offer(struct typedname *n, const struct index_row *row)
@@ -152,6 +153,9 @@ static void on_looked(void *arg, enum place_state state, const char *why)
     struct typedname *n = arg;
     const struct command *command = n->command;
 
+    if (command->kind == COMMAND_VERIFY && !n->core->is_stopping) {
+        transfer_pool_expect(n->core, n->hash, 0);
+    }
     if (why != NULL && needs_files(command) &&
         (state == PLACE_UNMOUNTED ||
          (command->options & COMMAND_OPTION_REPAIR) == 0)) {
@@ -177,6 +181,10 @@ static void run(struct typedname *n)
     if (looks && command->name != NULL &&
         transfer_row_choose(n->core, command->group, command->name, &row, &e) ==
             0) {
+        if (kind == COMMAND_VERIFY) {
+            memcpy(n->hash, row->hash, INDEX_HASH);
+            transfer_pool_expect(n->core, n->hash, command->request);
+        }
         places_look(n->core, row, on_looked, n);
     } else {
         open_item(n, command->name != NULL && kind != COMMAND_WATCH &&

@@ -69,6 +69,17 @@ def flipped_bytes(lab: Lab, alice: Client, bob: Client, carol: Client) -> None:
     check(sha256(copy) == right, 'a copy that is gone is downloaded again')
 
 
+def told_once(lab: Lab, alice: Client) -> None:
+    """An idle item is checked as it is opened, and then again for `verify`."""
+    for name, notice in ('edited', 'edited: 1 piece on disk'), ('touched', 'touched is verified'):
+        path = make_file(lab.path(name), 3 * BLOCK, name)
+        alice.do('upload_file %s club' % path)
+        flip(path, [0] if name == 'edited' else [0, 0])
+        alice.ask('verify club ' + name)
+        alice.do('whoami')
+        check(alice.log().count(notice) == 1, 'verify says once: ' + notice)
+
+
 def trashed(client: Client) -> List[str]:
     return [sha256(row['place']) for row in client.do('trash')]
 
@@ -160,6 +171,7 @@ def main() -> None:
         alice = lab.member('alice', 'club')
         bob = lab.member('bob', 'club', alice)
         carol = lab.member('carol', 'club', alice)
+        told_once(lab, alice)
         intact_pieces_are_given(lab, alice, bob, carol)
         changed_blocks_travel(lab, alice, bob)
         flipped_bytes(lab, alice, bob, carol)

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/core/inflight.h"
 #include "engine/group/group.h"
 #include "engine/index/index.h"
 #include "engine/server/server.h"
@@ -26,6 +27,7 @@
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
 
@@ -224,13 +226,23 @@ static bool is_told(const struct transfer *t, const struct bitfield *good)
            bitfield_next_missing(good, t->record->good, 0) == BITFIELD_NONE;
 }
 
+static bool is_verified_next(const struct transfer *t)
+{
+    const uint64_t *request =
+        map_get(t->core->pool->verifying, t->hash, INDEX_HASH);
+
+    return t->verify_request == 0 && request != NULL &&
+           !inflight_is_canceled(t->core->inflight, *request);
+}
+
 static void on_hashed(void *arg, int code, const char *why,
                       struct bitfield *good)
 {
     struct transfer *t = arg;
     bool repairs =
         t->verify_request != 0 && t->verify_request == t->repair_request;
-    const bool is_news = code != 0 || !is_told(t, good);
+    const bool is_news =
+        (code != 0 || !is_told(t, good)) && !is_verified_next(t);
     uint32_t bad;
     bool is_blocked;
 

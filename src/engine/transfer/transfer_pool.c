@@ -710,6 +710,7 @@ void transfer_pool_open(struct core *c)
     c->pool = mem_calloc(1, sizeof *c->pool);
     c->pool->forget = transfer_pool_forget;
     c->pool->groups = map_new();
+    c->pool->verifying = map_new();
     c->pool->reading = map_new();
     c->pool->sweep = timer_new(c->loop, on_sweep, c);
     c->pool->trim = timer_new(c->loop, on_trim, NULL);
@@ -745,9 +746,18 @@ void transfer_pool_close(struct core *c)
     }
     map_free(c->pool->groups, group_drop);
     map_free(c->pool->reading, NULL);
+    map_free(c->pool->verifying, free);
     index_unobserve(c->index, c->pool);
     timer_free(c->pool->sweep);
     timer_free(c->pool->trim);
     free(c->pool);
     c->pool = NULL;
+}
+
+void transfer_pool_expect(struct core *c, const uint8_t hash[32],
+                          uint64_t request)
+{
+    free(request != 0 ? map_put(c->pool->verifying, hash, INDEX_HASH,
+                                mem_dup(&request, sizeof request))
+                      : map_remove(c->pool->verifying, hash, INDEX_HASH));
 }

@@ -90,4 +90,9 @@ void transfer_pool_wanted(struct core *c, const uint8_t hash[32]);
 void transfer_pool_rested(struct core *c, const uint8_t hash[32], bool is_busy,
                           uint64_t total_up);
 
+/* A `verify` of this item waits for a look at its place, and will tell what a
+ * check finds meanwhile. `request` 0: no longer. */
+void transfer_pool_expect(struct core *c, const uint8_t hash[32],
+                          uint64_t request);
+
 #endif /* P2P_ENGINE_TRANSFER_POOL_H */

@@ -133,6 +133,7 @@ struct transfer_pool {
     LIST_HEAD(, transfer_watcher) watchers;
     uint64_t large_drops;
     struct map *reading;     /* hash -> struct record_job */
+    struct map *verifying;   /* hash -> request, see transfer_pool_expect() */
     bool has_failed;         /* the last of those */
     struct record_job *lent; /* during a callback of transfer_read_first() */
 };
