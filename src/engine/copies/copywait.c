@@ -35,7 +35,7 @@ struct copywait {
     struct rows rows;          /* of these */
     struct timer *timer;
     int64_t pause_ms;
-    bool is_looking, is_asking;
+    bool is_looking, is_asking, has_told_absence;
 };
 
 /* A look at the disk, for a ticket of this computer or another. */
@@ -231,6 +231,24 @@ static void start_over(struct copywait *w, const char *hash)
     w->is_looking = false;
 }
 
+/* Once for each absence; this computer's own copy needs no tracker. */
+static void tell_absence(struct copywait *w)
+{
+    struct core *c = w->core;
+    const char *group = w->command->group;
+    const bool is_absent =
+        !route_is_open(c, group) || filelist_is_old(c->files, group);
+
+    if (is_absent && !w->has_told_absence &&
+        (goal_of(w) > 1 || !copylist_own(c, w->hash))) {
+        core_notice(c, NOTICE_WARNING, group, w->command->name,
+                    _("Waiting for the tracker to have the copies of %s "
+                      "confirmed: %s"),
+                    w->command->name, route_absence(c, group));
+    }
+    w->has_told_absence = is_absent;
+}
+
 static void on_listed(void *arg, int code, const char *text,
                       const struct catalog *k)
 {
@@ -246,6 +264,7 @@ static void on_listed(void *arg, int code, const char *text,
     if (strcmp(w->hash, f->hash) != 0) {
         start_over(w, f->hash);
     }
+    tell_absence(w);
     if (!w->is_looking && json_object_get(w->known, "") == NULL) {
         w->is_looking = look(w->core, w->hash, w->ticket, NULL);
     }
