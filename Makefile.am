@@ -114,6 +114,7 @@ check-clang:
 # All tests under ThreadSanitizer.
 check-tsan:
 	$(MKDIR_P) tsan
+	ln -sfn ../nginx tsan/nginx
 	cd tsan && '$(abs_top_srcdir)/configure' --quiet --enable-sanitizers=thread CFLAGS='-O1 -g'
 	$(MAKE) $(AM_MAKEFLAGS) -C tsan check
 

@@ -23,6 +23,8 @@ MANIFEST = 9 << 20
 PART = 1 << 20
 PARTS = 10
 SOON = 60  # seconds, on a busy machine; what is kept waiting is so for minutes
+if os.environ.get("INSTRUMENTED") == "":
+    SOON *= 5
 
 resource.setrlimit(resource.RLIMIT_NOFILE,
                    (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
