@@ -513,12 +513,15 @@ struct item_record *transfer_close(struct transfer *t)
 bool transfer_go_away(struct transfer *t, enum place_state state,
                       const char *why)
 {
-    if (transfer_close(t) == NULL) {
-        return transfer_is_going(t);
+    char *text = mem_strdup(why); /* it may be t->reason, which closing frees */
+    const bool is_closed = transfer_close(t) != NULL;
+
+    if (is_closed) {
+        t->comes_back = false;
+        mark_away(t, state, P2P_ENOENT, text);
     }
-    t->comes_back = false;
-    mark_away(t, state, P2P_ENOENT, why);
-    return true;
+    free(text);
+    return is_closed || transfer_is_going(t);
 }
 
 static void open_files(struct transfer *t, enum filejob_origin origin,
