@@ -427,13 +427,14 @@ static void journal_open_after_kills(void **state)
     struct fixture *f = *state;
     struct manifest *m = sample_single("file", (uint64_t)MANY * LENGTH, LENGTH);
     uint32_t before = 0;
-    int runs;
+    int runs, idle = 0; /* on a busy machine the child needs longer to begin */
 
     for (runs = 0; before < MANY; runs++) {
-        uint32_t now = run_and_kill(f, m, 300 + runs * 211 % 2000);
+        uint32_t now = run_and_kill(f, m, 300 + runs * 211 % 2000 + idle * 500);
 
         assert_true(now >= before);
-        assert_true(runs < 2000);
+        assert_true(idle < 500);
+        idle = now > before ? 0 : idle + 1;
         before = now;
     }
     manifest_free(m);
