@@ -20,7 +20,8 @@ NUMBERS = set('''members online files requests created bytes time since seen
     renamed_count skipped_link_count undated
     cert_until users users_online groups items item_bytes join_requests swarms
     sessions database_bytes uptime refused latency_median_us latency_slow_us
-    term log_index behind owners invites uses made until number sent fetched'''.split())
+    term log_index behind owners invites uses made until number sent fetched
+    used max pending'''.split())
 FLAGS = set('''new here partial sequential
     directory origin original seed incoming chokes_us banned connected primary
     logged_in hidden away two_histories compared unchecked own
@@ -32,7 +33,7 @@ OTHER = {('upload_file', 'left_out'): list,
          ('copies', 'online'): bool, ('wait', 'online'): bool,
          ('members', 'online'): bool, ('trackers', 'requests'): list,
          ('traffic', 'down'): list, ('traffic', 'up'): list,
-         ('look', 'lines'): list,
+         ('look', 'lines'): list, ('trash', 'place'): str,
          ('list_requests', 'common'): list}
 
 
@@ -114,6 +115,22 @@ def loading(lab, giver, member):
     return peer
 
 
+def versions(lab, alice, bob, pages):
+    """A second version, which bob takes by following it."""
+    share = 'upload_file %s lab' % lab.path('notes')
+    os.mkdir(lab.path('notes'))
+    make_file(lab.path('notes/a'), 100)
+    alice.do(share)
+    bob.do('download_file lab notes')
+    make_file(lab.path('notes/a'), 200)
+    alice.do(share)
+    compare('changes', wait_for(lambda: bob.ask('changes lab notes').get('result'),
+                                'the second version'), pages['changes'])
+    compare('follow', bob.do('follow lab notes'), pages['follow'])
+    compare('follows', bob.do('follows'), pages['follows'])
+    compare('trash', wait_for(lambda: bob.do('trash'), 'the update'), pages['trash'])
+
+
 def main():
     pages = documented()
     with Lab() as lab:
@@ -154,7 +171,8 @@ def main():
             'locate': (bob, 'locate lab data.bin 0'),
             'trackers': (bob, 'trackers'),
         }
-        check(set(asked) | {'peers', 'serve'} == set(pages),
+        later = {'peers', 'serve', 'changes', 'follow', 'follows', 'trash'}
+        check(set(asked) | later == set(pages),
               'the page has these lists: %s' % sorted(pages))
         for command, (who, line) in asked.items():
             compare(command, who.do(line), pages[command])
@@ -170,6 +188,7 @@ def main():
         check(served.pop('left_out') == [] and
               all(isinstance(v, str) for v in served.values()),
               'serve is an object of strings, but for left_out')
+        versions(lab, alice, bob, pages)
         for line in ('whoami', 'info lab data.bin', 'tracker cert', 'version',
                      'help', 'set'):
             texts(bob, line)
