@@ -3,6 +3,7 @@
 """A tracker that is not there: running swarms do without, clients come back to
 it by themselves, and may be started before it."""
 import os
+import signal
 import time
 
 from clientlib import Lab, check, make_file, run, sha256, wait_for
@@ -45,6 +46,21 @@ def back_again(lab, giver, taker):
     wait_for(lambda: is_listed(giver, 2), 'the swarm to be known again')
     took = time.monotonic() - began
     check(took < 4, 'and told what they hold: after %.2f s' % took)
+
+
+def slow_to_greet(lab, taker):
+    """The first command after a start may come before the tracker's greeting."""
+    taker.stop()
+    lab.tracker.process.send_signal(signal.SIGSTOP)
+    try:
+        taker.start()
+        taker.do('show_downloads')
+        taker.send('list_my_groups')
+    finally:
+        lab.tracker.process.send_signal(signal.SIGCONT)
+    reply = taker.answer()
+    check(reply['ok'] and not reply.get('warnings') and not reply['result'][0]['away'],
+          'a tracker that is still being called is not called away: %s' % reply)
 
 
 def started_before(lab, giver):
@@ -95,6 +111,7 @@ def main():
         giver.do('upload_file %s club' % source)
         killed_in_the_middle(lab, giver, taker, source)
         back_again(lab, giver, taker)
+        slow_to_greet(lab, taker)
         early = started_before(lab, giver)
         flapping(lab, giver, early, source)
 

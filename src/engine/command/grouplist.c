@@ -358,25 +358,63 @@ static void on_pinged(void *arg, int code, const char *text, json_t *result)
     errand_answered(e, code, text, result);
 }
 
+static bool is_cut_off(const struct errand *e)
+{
+    const struct core *c = e->core;
+
+    return e->command->kind == COMMAND_LIST_MY_GROUPS &&
+           session_absence(c->session, e->pin) != NULL &&
+           session_logins(c->session) == 0 && lan_stands_in(c->lan);
+}
+
 /* A tracker that is away is waited for once, not at each step. */
+static void ping_trackers(void *arg)
+{
+    struct errand *e = arg;
+    struct session *s = e->core->session;
+
+    session_forget(s, e);
+    if (is_cut_off(e)) {
+        on_pinged(e, P2P_ENOTRACKER, session_absence(s, e->pin), NULL);
+        session_retry(s);
+    } else {
+        session_probe(s);
+        survey_start(e->core, "server.ping", json_object(), "", on_pinged, e);
+    }
+}
+
+static void on_first_contact(void *arg, int code, const char *text,
+                             json_t *result)
+{
+    struct errand *e = arg;
+
+    (void)result;
+    if (code == P2P_ECANCELED) {
+        errand_fail(e, code, text);
+    } else {
+        timer_stop(e->timer);
+        ping_trackers(e);
+    }
+}
+
 void grouplist_groups(struct core *c, const struct command *command)
 {
+    struct session *s = c->session;
     struct errand *e;
-    const char *absence;
 
     if (core_refuse_without_tracker(c, command->request)) {
         return;
     }
     e = errand_new(c, command);
     e->next = sync_groups;
-    absence = session_absence(c->session, e->pin);
-    if (command->kind == COMMAND_LIST_MY_GROUPS && absence != NULL &&
-        session_logins(c->session) == 0 && lan_stands_in(c->lan)) {
-        on_pinged(e, P2P_ENOTRACKER, absence, NULL);
-        session_retry(c->session);
+    /* After a start, no attempt has failed yet. */
+    if (is_cut_off(e) &&
+        uplink_problem(session_uplink(s, session_primary(s))) == NULL) {
+        e->timer = timer_new(c->loop, ping_trackers, e);
+        timer_start(e->timer, SESSION_GATHER_MS);
+        session_call_to(s, e->pin, "server.ping", NULL, on_first_contact, e);
     } else {
-        session_probe(c->session);
-        survey_start(c, "server.ping", json_object(), "", on_pinged, e);
+        ping_trackers(e);
     }
 }
 
