@@ -8,6 +8,7 @@ import subprocess
 
 from clientlib import (BUILD, DEADLINE, Lab, check, make_file, run, sha256,
                        wait_for)
+from placelib import wait_away
 from profilelib import WITHDRAWN, has_flag
 
 
@@ -54,6 +55,21 @@ def new_password(lab, anna, carl):
     check(signers(carl) == dict.fromkeys(('one', 'two', 'three'), 'anna'),
           'her files are signed with it when the command ends')
     anna.start()
+
+
+def away_meanwhile(lab, anna, carl):
+    share(lab, anna, 'late')
+    os.rename(lab.path('late'), lab.path('elsewhere'))
+    anna.ask('verify club late')
+    wait_away(anna, 'late')
+    anna.do('passwd "another password of anna" a-third-long-password')
+    wait_for(lambda: sorted(signers(carl) or ()) == ['one', 'three', 'two'],
+             'only the files that are here to be signed')
+    os.rename(lab.path('elsewhere'), lab.path('late'))
+    anna.do('verify club late')
+    wait_for(lambda: (signers(carl) or {}).get('late') == 'anna',
+             'the file to be signed when it is back')
+    anna.do('unpublish club late')
 
 
 def backup_restored(lab, anna, carl):
@@ -125,7 +141,8 @@ def main():
         anna = lab.member('anna', 'club')
         carl = lab.member('carl', 'club', anna)
         same_name_again(lab, anna, carl)
-        for step in signer_goes, new_password, backup_restored, tracker_emptied:
+        for step in (signer_goes, new_password, away_meanwhile, backup_restored,
+                     tracker_emptied):
             step(lab, anna, carl)
 
 

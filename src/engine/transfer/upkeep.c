@@ -26,7 +26,10 @@
 #include "util/map.h"
 #include "util/mem.h"
 
-enum { UPKEEP_PAUSE_MS = 10 };
+enum {
+    UPKEEP_PAUSE_MS = 10,
+    UPKEEP_RETURN_MS = 500, /* gathers the items of one disk */
+};
 
 /* One write under way. */
 struct upkeep_step {
@@ -59,8 +62,9 @@ struct upkeep_waiter {
 
 struct upkeep {
     struct core *core;
-    struct map *groups; /* name -> struct upkeep_group */
-    unsigned busy;      /* how many of them are */
+    struct map *groups;  /* name -> struct upkeep_group */
+    unsigned busy;       /* how many of them are */
+    struct map *skipped; /* hash of an item that was not held -> its group */
     SLIST_HEAD(, upkeep_waiter) waiters;
 };
 
@@ -209,6 +213,9 @@ static bool plan(struct upkeep_step *s, const uint8_t hash[INDEX_HASH],
         return true;
     }
     if (!is_held(row)) {
+        if (row != NULL && row->state != INDEX_ORDERED) {
+            map_put(c->upkeep->skipped, hash, INDEX_HASH, s->group);
+        }
         return false;
     }
     if (f == NULL && strcmp(row->by, LISTING_NOBODY) == 0 &&
@@ -399,6 +406,20 @@ static void on_waited(void *arg)
     upkeep_look(k->core->upkeep, k->name);
 }
 
+static void on_row(void *arg, const struct index_row *row, bool is_removed)
+{
+    struct upkeep *u = arg;
+    struct upkeep_group *k = map_get(u->skipped, row->hash, INDEX_HASH);
+
+    if (k == NULL || (!is_removed && !is_held(row))) {
+        return;
+    }
+    (void)map_remove(u->skipped, row->hash, INDEX_HASH);
+    if (!is_removed) {
+        timer_start(k->wait, UPKEEP_RETURN_MS);
+    }
+}
+
 /* Who has nothing to do with its files need not load a group's list. */
 static bool has_a_part(struct core *c, const char *group)
 {
@@ -446,6 +467,8 @@ struct upkeep *upkeep_new(struct core *c)
 
     u->core = c;
     u->groups = map_new();
+    u->skipped = map_new();
+    index_observe(c->index, on_row, u);
     return u;
 }
 
@@ -467,6 +490,8 @@ static void drop_group(void *value)
 void upkeep_free(struct upkeep *u)
 {
     if (u != NULL) {
+        index_unobserve(u->core->index, u);
+        map_free(u->skipped, NULL);
         map_free(u->groups, drop_group);
         u->busy = 0;
         tell_waiters(u);

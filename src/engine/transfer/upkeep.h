@@ -4,6 +4,7 @@
  * A complete copy is signed anew when its signer has left or has another key,
  * and what a tracker has lost is brought back. Own files are seen to at once,
  * those of others after a random wait, so that mostly one holder does it.
+ * Items that are away get their turn when they are back.
  */
 #ifndef P2P_ENGINE_UPKEEP_H
 #define P2P_ENGINE_UPKEEP_H
