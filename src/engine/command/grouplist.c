@@ -408,8 +408,7 @@ void grouplist_groups(struct core *c, const struct command *command)
     e = errand_new(c, command);
     e->next = sync_groups;
     /* After a start, no attempt has failed yet. */
-    if (is_cut_off(e) &&
-        uplink_problem(session_uplink(s, session_primary(s))) == NULL) {
+    if (is_cut_off(e) && session_problem(s) == NULL) {
         e->timer = timer_new(c->loop, ping_trackers, e);
         timer_start(e->timer, SESSION_GATHER_MS);
         session_call_to(s, e->pin, "server.ping", NULL, on_first_contact, e);
