@@ -10,6 +10,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <pthread.h>
 #include <stdatomic.h>
 #include <stdio.h>
@@ -820,6 +821,21 @@ static void storage_keeps_few_files_open(void **state)
     assert_int_equal(open_data_files(f), 0);
 }
 
+/* Two workers open one file at once. close() fails for the descriptor that is
+ * not kept, here because there is no such descriptor. */
+static void filecache_reports_close_of_second_opener(void **state)
+{
+    int fd = open("/dev/null", O_RDWR | O_CLOEXEC);
+    struct filecache_file *kept = filecache_add(state, 0, true, fd);
+
+    assert_ptr_equal(filecache_add(state, 0, true, INT_MAX), kept);
+    filecache_release(kept);
+    filecache_release(kept);
+    filecache_forget(state);
+    assert_int_equal(filecache_take_error(state), EBADF);
+    assert_int_equal(filecache_take_error(state), 0);
+}
+
 struct writer {
     struct fixture *f;
     unsigned first, step;
@@ -1037,6 +1053,7 @@ int main(void)
         TEST(storage_create_bad_names),
         TEST(beneath_open_stays_inside),
         TEST(storage_keeps_few_files_open),
+        TEST(filecache_reports_close_of_second_opener),
         TEST(storage_write_from_many_threads),
         TEST(storage_write_symlink_race),
         TEST(storage_write_symlink_race_old_kernel),

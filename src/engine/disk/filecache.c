@@ -172,28 +172,27 @@ struct filecache_file *filecache_find(const void *owner, size_t number,
 struct filecache_file *filecache_add(const void *owner, size_t number,
                                      bool writable, int fd)
 {
-    struct filecache_file *chain = NULL;
+    struct filecache_file *own = mem_calloc(1, sizeof *own);
+    struct filecache_file *chain = own;
     struct filecache_file *f;
 
+    own->fd = fd;
+    own->is_writable = writable;
+    own->owner = owner;
+    own->number = number;
     pthread_mutex_lock(&cache.lock);
     f = find(owner, number, writable);
     if (f == NULL) {
-        f = mem_calloc(1, sizeof *f);
-        f->fd = fd;
-        f->is_writable = writable;
-        f->owner = owner;
-        f->number = number;
+        f = own;
         f->users = 1;
         f->used_ms = clock_now_ms();
         atomic_init(&f->checked_ms, f->used_ms); /* it was found by its name */
         link_first(f);
         chain = evict(FILECACHE_MAX, INT64_MIN);
-        fd = -1;
+    } else {
+        begin_close(own); /* its close() may report the other's failed writes */
     }
     pthread_mutex_unlock(&cache.lock);
-    if (fd >= 0) {
-        close(fd);
-    }
     close_chain(chain);
     return f;
 }
