@@ -5,6 +5,7 @@ what the client holds, and one takes over when another dies; a tracker
 that stands alone neither ends the login nor learns of it."""
 import os
 import shutil
+import signal
 
 from clientlib import (Lab, Tracker, check, make_file, run, sha256,
                        wait_for)
@@ -86,6 +87,25 @@ def takes_over(lab, giver, taker, twin, source):
     second.start()
 
 
+def slow_to_greet(lab, taker, twin):
+    """After a start, the address in use refuses and the other has not greeted yet."""
+    wait_for(lambda: is_in(taker, lab.tracker) and is_in(taker, twin), 'both logins')
+    taker.do('tracker use ' + twin.address())
+    taker.stop()
+    twin.kill()
+    lab.tracker.process.send_signal(signal.SIGSTOP)
+    try:
+        taker.start()
+        wait_for(lambda: row(taker, twin)['problem'], 'the refusal')
+        taker.send('list_my_groups')
+    finally:
+        lab.tracker.process.send_signal(signal.SIGCONT)
+    reply = taker.answer()
+    check(reply['ok'] and not reply.get('warnings') and not reply['result'][0]['away'],
+          'the tracker is not called away: %s' % reply)
+    twin.start()
+
+
 def lone(lab, taker):
     """It knows nothing of the account."""
     alone = Second(lab, 'alone')
@@ -120,6 +140,7 @@ def main():
         try:
             giver, taker, twin, source = replicated(lab)
             takes_over(lab, giver, taker, twin, source)
+            slow_to_greet(lab, taker, twin)
             lone(lab, taker)
         finally:
             for one in lab.others:

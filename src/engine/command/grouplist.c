@@ -16,6 +16,7 @@
 #include "engine/lan/lan.h"
 #include "engine/tracker/catalog.h"
 #include "engine/tracker/session.h"
+#include "engine/tracker/uplinks.h"
 #include "engine/transfer/filelist.h"
 #include "net/loop.h"
 #include "trust/chronicle.h"
@@ -383,6 +384,17 @@ static void ping_trackers(void *arg)
     }
 }
 
+/* After a start: an address that has neither answered nor failed. */
+static bool has_first_attempt(const struct session *s)
+{
+    for (size_t i = 0; i < session_count(s); i++) {
+        if (!uplinks_is_clear(session_uplink(s, i))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void on_first_contact(void *arg, int code, const char *text,
                              json_t *result)
 {
@@ -391,7 +403,7 @@ static void on_first_contact(void *arg, int code, const char *text,
     (void)result;
     if (code == P2P_ECANCELED) {
         errand_fail(e, code, text);
-    } else {
+    } else if (!is_cut_off(e) || !has_first_attempt(e->core->session)) {
         timer_stop(e->timer);
         ping_trackers(e);
     }
@@ -407,13 +419,19 @@ void grouplist_groups(struct core *c, const struct command *command)
     }
     e = errand_new(c, command);
     e->next = sync_groups;
-    /* After a start, no attempt has failed yet. */
-    if (is_cut_off(e) && session_problem(s) == NULL) {
-        e->timer = timer_new(c->loop, ping_trackers, e);
-        timer_start(e->timer, SESSION_GATHER_MS);
-        session_call_to(s, e->pin, "server.ping", NULL, on_first_contact, e);
-    } else {
+    if (!is_cut_off(e) || !has_first_attempt(s)) {
         ping_trackers(e);
+        return;
+    }
+    e->timer = timer_new(c->loop, ping_trackers, e);
+    timer_start(e->timer, SESSION_GATHER_MS);
+    for (size_t i = 0; i < session_count(s); i++) {
+        const struct uplink *u = session_uplink(s, i);
+
+        if (!uplinks_is_clear(u)) {
+            session_call_to(s, uplink_known_pin(u), "server.ping", NULL,
+                            on_first_contact, e);
+        }
     }
 }
 
