@@ -52,6 +52,7 @@ struct upkeep_group {
     struct timer *pause; /* while too many items are being opened */
     struct upkeep_step steps[UPKEEP_PARALLEL];
     struct timer *wait;
+    struct timer *returned; /* after a skipped item is held again */
 };
 
 struct upkeep_waiter {
@@ -406,6 +407,13 @@ static void on_waited(void *arg)
     upkeep_look(k->core->upkeep, k->name);
 }
 
+static void on_returned(void *arg)
+{
+    struct upkeep_group *k = arg;
+
+    upkeep_look(k->core->upkeep, k->name);
+}
+
 static void on_row(void *arg, const struct index_row *row, bool is_removed)
 {
     struct upkeep *u = arg;
@@ -416,7 +424,7 @@ static void on_row(void *arg, const struct index_row *row, bool is_removed)
     }
     (void)map_remove(u->skipped, row->hash, INDEX_HASH);
     if (!is_removed) {
-        timer_start(k->wait, UPKEEP_RETURN_MS);
+        timer_start(k->returned, UPKEEP_RETURN_MS);
     }
 }
 
@@ -440,6 +448,7 @@ void upkeep_look(struct upkeep *u, const char *group)
         k->core = u->core;
         k->name = mem_strdup(group);
         k->wait = timer_new(u->core->loop, on_waited, k);
+        k->returned = timer_new(u->core->loop, on_returned, k);
         k->pause = timer_new(u->core->loop, on_paused, k);
         map_put_text(u->groups, group, k);
     }
@@ -481,6 +490,7 @@ static void drop_group(void *value)
         publication_cancel(k->steps[i].publication);
     }
     timer_free(k->wait);
+    timer_free(k->returned);
     timer_free(k->pause);
     free(k->todo);
     free(k->name);
