@@ -15,12 +15,13 @@ import time
 from collections.abc import Iterator
 
 sys.path.insert(0, os.path.join(os.path.dirname(__file__), '..', 'system'))
+import goals  # noqa: E402
 from awaylib import Counter, Homes, Member, crowd, homes, wait_offline  # noqa: E402
 from clientlib import run, wait_for  # noqa: E402
 
 
 def report(what: str, began: float, goal: int) -> None:
-    print('%-62s %5.1f s (goal %d)' % (what, time.monotonic() - began, goal), flush=True)
+    goals.at_most(what + ', in seconds', time.monotonic() - began, goal)
 
 
 def wait_begun(taker: Member, name: str) -> None:
@@ -78,9 +79,10 @@ def many(count: int, window_s: int) -> None:
         time.sleep(window_s)
         rates = [(counter.read('bytes') - start) * 60 / window_s
                  for counter, start in zip(counters, before)]
-        print('bytes a minute that each sends at rest: median %d, maximum %d (goal under 1000)\n'
+        print('bytes a minute that each sends at rest: median %d, maximum %d\n'
               '  IP packets with their headers, over %d s that begin %d s after the last command'
               % (statistics.median(rates), max(rates), window_s, window_s / 2))
+        goals.at_most('bytes a minute at rest', max(rates), 1000)
 
 
 def main() -> None:
@@ -90,6 +92,7 @@ def main() -> None:
     one_callable(False)
     founder_returns(window_s // 2)
     many(count, window_s)
+    goals.finish()
 
 
 try:
