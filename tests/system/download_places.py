@@ -90,9 +90,13 @@ def with_a_choice(taker, box, first, second):
     taker.refused('download_file club box --only in', 'exists')
     check(own.read_text() == 'mine' and not os.path.exists(box), '--only leaves my own, too')
     shutil.copyfile(second, own)
+    os.symlink('in/first', box + '.part/link')
     taker.do('download_file club box --only in')
     check(pathlib.Path(box + '/in/first').read_bytes() == first, '--only uses what is there')
     check(sha256(own) == sha256(second), 'and keeps what is not selected')
+    taker.do('download_file club box')
+    check(os.readlink(box + '/link') == 'in/first' and not os.path.exists(box + '.part'),
+          'the rest leaves no .part')
 
 
 def parts_there(lab, giver, taker):
@@ -103,9 +107,12 @@ def parts_there(lab, giver, taker):
     part = pathlib.Path(here + '.part')
     giver.do('upload_file %s club' % path)
     half = data[:SIZE // 2]
-    for own in b'mine', data[::-1], data + b'more', data[:SIZE // 3] + data[:SIZE // 3:-1]:
+    for own, cause in ((b'mine', 'other content'), (data[::-1], 'other content'),
+                       (bytes(SIZE), 'no piece'), (data + b'more', 'is longer'),
+                       (data[:SIZE // 3] + data[:SIZE // 3:-1], 'other content')):
         part.write_bytes(own)
-        taker.refused('download_file club half.bin', 'exists')
+        said = taker.refused('download_file club half.bin', 'exists')
+        check(cause in said, 'the refusal names its cause: ' + said)
         check(part.read_bytes() == own, 'a file of my own is left as it is')
     for begun in half + b'cut', half + bytes(SIZE // 2), data[:-1] + b'!':
         part.unlink(missing_ok=True)
@@ -118,21 +125,26 @@ def parts_there(lab, giver, taker):
     os.makedirs(lab.path('box', 'in'))
     first = make_file(lab.path('box', 'in', 'first'), SIZE, 9)
     second = make_file(lab.path('box', 'second'), 100, 10)
+    os.symlink('in/first', lab.path('box', 'link'))
     giver.do('upload_file %s club' % lab.path('box'))
     box = taker.home + '/box'
     os.makedirs(box + '.part/in')
     shutil.copyfile(first, box + '.part/in/first')
-    for name in 'in/notes', 'second':
+    for name, cause in (('in/notes', 'not in the item'), ('link', 'not in the item'),
+                        ('second', 'box.part/second has other content')):
         own = pathlib.Path(box + '.part', name)
         own.write_text('mine')
-        taker.refused('download_file club box', 'exists')
+        said = taker.refused('download_file club box', 'exists')
+        check(cause in said, 'the refusal names its cause: ' + said)
         check(own.read_text() == 'mine', 'a folder with a file of my own is left')
         own.unlink()
+    os.symlink('in/first', box + '.part/link')
     kept = pathlib.Path(first).read_bytes()
     pathlib.Path(first).write_bytes(b'')  # so that it cannot be downloaded
     taker.do('download_file club box')
     check(os.path.getsize(box + '/in/first') == SIZE and
           sha256(box + '/second') == sha256(second), 'only what it lacks is downloaded')
+    check(os.readlink(box + '/link') == 'in/first', "the item's own link is no obstacle")
     taker.do('remove club box')
     with_a_choice(taker, box, kept, second)
     for who in giver, taker:

@@ -7,6 +7,7 @@
 #define P2P_ENGINE_EXTRAS_H
 
 #include <stdbool.h>
+#include <stddef.h>
 
 struct item_layout;
 struct manifest;
@@ -23,6 +24,10 @@ char *extras_link_text(const char *path, const char *target);
 /* A link with this text, or a directory for NULL; not synced. -1 with errno. */
 int extras_make_one(int dir, const char *path, const char *link);
 bool extras_is_link(int dir, const char *path, const char *text);
+
+/* How many of the item's links are there, with their own text. */
+size_t extras_count_links(const struct manifest *m, const struct item_layout *l,
+                          int dir, const char *top);
 
 /* Delete links, and directories that are empty. What has taken the place of
  * one stays. */

@@ -41,10 +41,9 @@ int storage_take_part(const struct item_record *r, struct storage **out,
                       struct err *e);
 
 /* Is the .part in `dir` an unfinished copy of the item, with none but `files`
- * (NULL: all)? Else it is somebody's own: it holds another file, or one that is
- * mostly different. */
-bool storage_part_is_copy(const struct item_record *r, int dir,
-                          const struct bitfield *files);
+ * (NULL: all)? Else it may be somebody's own: P2P_EEXIST with the cause. */
+int storage_check_part(const struct item_record *r, int dir,
+                       const struct bitfield *files, struct err *e);
 
 /* Does its path still lead to the directory that it writes to? Worker. */
 bool storage_has_directory(const struct storage *s);

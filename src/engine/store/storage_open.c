@@ -91,31 +91,60 @@ static int64_t weigh_file(struct storage *s, const struct manifest_file *f,
     return lead;
 }
 
-bool storage_part_is_copy(const struct item_record *r, int dir,
-                          const struct bitfield *files)
+/* Why the file at `path` is no unfinished copy, to be freed; or NULL. */
+static char *find_misfit(struct storage *s, size_t file, const char *path,
+                         const struct stat *status, bool *has_match)
+{
+    const struct manifest_file *f = &s->m->files[file];
+
+    if (!S_ISREG(status->st_mode) || status->st_nlink != 1) {
+        return mem_printf(_("%s is no regular file, or has hard links"), path);
+    }
+    if ((uint64_t)status->st_size > f->size) {
+        return mem_printf(_("%s is longer than the shared file"), path);
+    }
+    if (weigh_file(s, f, (uint64_t)status->st_size, has_match) < 0) {
+        return mem_printf(_("%s has other content, or is too short to compare"),
+                          path);
+    }
+    return NULL;
+}
+
+int storage_check_part(const struct item_record *r, int dir,
+                       const struct bitfield *files, struct err *e)
 {
     struct storage *s = storage_new(ITEM_SITE(r));
-    bool has_match = false, fits = true;
-    size_t found = 0;
+    size_t found = extras_count_links(s->m, s->layout, dir, s->part);
+    bool has_match = false;
+    char *cause = NULL;
+    int rv = 0;
 
-    for (size_t i = 0; i < s->m->file_count && fits; i++) {
+    for (size_t i = 0; i < s->m->file_count && cause == NULL; i++) {
         char *path = storage_relative_path(s, i);
         struct stat status;
 
         if (beneath_stat(dir, path, &status) == 0) {
             found++;
-            fits = choice_has(files, i) && S_ISREG(status.st_mode) &&
-                   status.st_nlink == 1 &&
-                   (uint64_t)status.st_size <= s->m->files[i].size &&
-                   weigh_file(s, &s->m->files[i], (uint64_t)status.st_size,
-                              &has_match) >= 0;
+            cause = choice_has(files, i)
+                        ? find_misfit(s, i, path, &status, &has_match)
+                        : mem_printf(_("%s is not selected"), path);
         }
         free(path);
     }
-    fits = fits && has_match &&
-           (!s->m->is_directory || part_count_files(dir, s->part, 0) == found);
+    if (cause == NULL && !has_match) {
+        cause = mem_strdup(_("no piece of it matches"));
+    } else if (cause == NULL && s->m->is_directory &&
+               part_count_files(dir, s->part, 0) != found) {
+        cause = mem_strdup(_("it holds a file that is not in the item"));
+    }
+    if (cause != NULL) {
+        rv = err_set(e, P2P_EEXIST,
+                     _("%s%s exists already, and cannot be continued: %s"),
+                     s->path, PART_SUFFIX, cause);
+    }
+    free(cause);
     storage_unref(s);
-    return fits;
+    return rv;
 }
 
 int storage_take_part(const struct item_record *r, struct storage **out,
@@ -132,14 +161,14 @@ int storage_take_part(const struct item_record *r, struct storage **out,
         (beneath_stat(dir, s->name, &status) < 0 ||
          (r->chosen != NULL && part_adopt(s->m, dir, s->name))) &&
         !part_adopt(s->m, dir, s->part)) {
-        if (storage_part_is_copy(r, dir, NULL)) {
+        rv = storage_check_part(r, dir, NULL, e);
+        if (rv == 0) {
             part_mark(s->m, dir, s->part);
+            /* Links come with the last file. */
+            extras_delete(s->m, s->layout, dir, s->part);
             s->was_begun = true;
             bitfield_set_all(s->dirty);
             *out = storage_ref(s);
-        } else {
-            rv = err_set(e, P2P_EEXIST, _("%s%s exists already"), s->path,
-                         PART_SUFFIX);
         }
     }
     fd_close(dir);

@@ -136,15 +136,14 @@ static int drop_journal(const struct storage *s, struct err *e)
     return rv;
 }
 
-/* Is an unfinished copy of the new version there, and no other item's mark? */
-static bool has_copy(const struct storage *s, const struct item_record *r,
-                     int dir)
+/* Is something there, without another item's mark? */
+static bool has_free_part(const struct storage *s, int dir)
 {
     int fd = part_open(s->m, dir, s->part);
     bool is_free = fd >= 0 && part_owner(s->m, fd) != PART_FOREIGN;
 
     fd_close(fd);
-    return is_free && storage_part_is_copy(r, dir, s->chosen);
+    return is_free;
 }
 
 static int make_part(struct storage *s, struct item_record *r, bool is_new,
@@ -163,7 +162,8 @@ static int make_part(struct storage *s, struct item_record *r, bool is_new,
         }
         mark_dirty(s);
     } else if (rv == 0 && (rv = drop_journal(s, e)) == 0 &&
-               has_copy(s, r, dir)) {
+               has_free_part(s, dir) &&
+               (rv = storage_check_part(r, dir, s->chosen, e)) == 0) {
         part_mark(&mark, dir, s->part);
         take_over(s, dir);
         mark_dirty(s);
