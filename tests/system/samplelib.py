@@ -43,6 +43,8 @@ STORED = {
                       'sequential priority limit_down limit_up original finished givers',
 }
 OF_TRACKER = ('list_requests', 'list_files', 'list_my_groups')
+# A served file with a new inode is hashed again, and has a second row meanwhile.
+TRANSIENT = ('hashing', 'publishing')
 
 
 def address(name, port=26660):
@@ -55,7 +57,7 @@ def stored(client, line):
     result = client.do(line)
     rows = [{key: row[key] for key in STORED[line.split()[0]].split()}
             for row in (result if isinstance(result, list) else [result])
-            if row.get('act') != 'uninvite']
+            if row.get('act') != 'uninvite' and row.get('state') not in TRANSIENT]
     return sorted(rows, key=json.dumps)
 
 
