@@ -15,6 +15,7 @@
 #include "engine/tracker/profile.h"
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_view.h"
+#include "engine/transfer/transfer_wait.h"
 #include "engine/update/diff.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -210,31 +211,36 @@ void sharing_forget_note(const struct sharecmd *s)
 
 /* ---- Older versions ------------------------------------------------------ */
 
+/* A later version may have been stored first. */
 static bool is_superseded(const struct sharecmd *s, const struct index_row *row,
-                          const struct index_row *newest)
+                          const struct index_row *shared)
 {
     bool is_old = s->has_old && memcmp(row->hash, s->replaces, INDEX_HASH) == 0;
+    bool is_earlier = lies_at(row, s->path) && row->serial <= shared->serial;
 
-    return row != newest && !transfer_is_going(row->transfer) &&
-           ((is_old && s->is_served) || (is_own(s->core, row, s->group) &&
-                                         strcmp(row->by, s->listing.by) == 0 &&
-                                         (is_old || lies_at(row, s->path))));
+    return row != shared && !transfer_is_going(row->transfer) &&
+           ((is_old && s->is_served) ||
+            (is_own(s->core, row, s->group) &&
+             strcmp(row->by, s->listing.by) == 0 && (is_old || is_earlier)));
 }
 
 void sharing_retire(const struct sharecmd *s)
 {
     struct index *x = s->core->index;
-    const struct index_row *newest = index_listed(x, &s->listing);
+    const struct index_row *shared = index_listed(x, &s->listing);
     struct index_row *row = NULL;
 
-    while (newest != NULL &&
-           (row = index_named(x, s->listing.name, row)) != NULL) {
-        if (is_superseded(s, row, newest)) {
+    if (shared == NULL) {
+        return;
+    }
+    while ((row = index_named(x, s->listing.name, row)) != NULL) {
+        if (is_superseded(s, row, shared)) {
+            transfer_pass_waiters(row->transfer, shared->transfer);
             transfer_pool_forget(s->core, row, 0);
             row = NULL;
         }
     }
-    if (newest != NULL && !s->is_served) {
+    if (!s->is_served) {
         forget_notes(s, "");
     }
 }

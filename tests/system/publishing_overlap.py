@@ -1,0 +1,80 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""A version is shared while the one before is still being stored: the newer one stays."""
+import contextlib
+import os
+import subprocess
+from typing import Iterator
+
+from clientlib import Client, Lab, check, make_file, run, wait_for
+from placelib import fill
+from publishlib import check_download, contents, version
+
+HERE = os.path.dirname(os.path.abspath(__file__))
+
+
+@contextlib.contextmanager
+def next_version_held(lab: Lab) -> Iterator[None]:
+    with contextlib.suppress(FileNotFoundError):
+        os.remove(lab.path('end'))
+    make_file(lab.path('hold'), 0)
+    yield
+    make_file(lab.path('end'), 0)
+
+
+def overtake(lab: Lab, anna: Client, top: str) -> None:
+    wait_for(lambda: not os.path.exists(lab.path('hold')), 'the version to be held')
+    fill(top, {'newest': 3})
+    anna.do('upload_file %s club' % top)
+
+
+def check_newest_stays(anna: Client, bob: Client, top: str) -> None:
+    name = os.path.basename(top)
+
+    def rows() -> list:
+        return [row for row in anna.do('show_downloads') if row['name'].endswith(name)]
+    wait_for(lambda: len(rows()) < 2, 'the older version to go')
+    check([(row['hash'], row['state']) for row in rows()] == [(version(bob, name), 'sharing')],
+          'the listed version is shared')
+    check('newest' in contents(bob, name), 'and it is the newest')
+    check_download(bob, top)
+
+
+def after_a_watch(lab: Lab, anna: Client, bob: Client) -> None:
+    top = fill(lab.path('watched'), {'a': 70000})
+    anna.do('upload_file %s club 16K --watch' % top)
+    with next_version_held(lab):
+        fill(top, {'b': 2})
+        overtake(lab, anna, top)
+    check_newest_stays(anna, bob, top)
+
+
+def after_a_command(lab: Lab, anna: Client, bob: Client) -> None:
+    top, second = fill(lab.path('typed'), {'a': 70000}), Client(lab, 'anna')
+    lab.clients.insert(0, second)  # attached to the engine of the first, so it ends before that
+    anna.do('upload_file %s club 16K' % top)
+    with next_version_held(lab):
+        fill(top, {'b': 2})
+        second.send('upload_file %s club' % top)
+        overtake(lab, anna, top)
+    answer = second.answer()
+    check(answer['ok'], 'the first command succeeds: %s' % answer.get('error', 'yes'))
+    check_newest_stays(anna, bob, top)
+
+
+def main() -> None:
+    with Lab() as lab:
+        subprocess.run([os.environ.get('CC', 'cc'), '-shared', '-fPIC', '-o', lab.path('held.so'),
+                        HERE + '/../lib/heldrename.c'], check=True)
+        anna = lab.member('anna', 'club', options=['--set', 'disk.threads=2'])
+        bob = lab.member('bob', 'club', anna)
+        anna.stop()
+        anna.prefix = ['env', 'LD_PRELOAD=' + lab.path('held.so'), 'HELDRENAME=' + lab.path('hold'),
+                       'HELDRENAME_END=' + lab.path('end'), 'ASAN_OPTIONS='
+                       'verify_asan_link_order=0:' + os.environ.get('ASAN_OPTIONS', '')]
+        anna.start()
+        after_a_watch(lab, anna, bob)
+        after_a_command(lab, anna, bob)
+
+
+run(main)
