@@ -48,7 +48,8 @@ def shares(lab: Lab, alice: Client, bob: Client, kind: str) -> None:
         check(sha256(os.path.join(bob.home, film)) == want, 'it is served again')
 
 
-def downloads(lab: Lab, alice: Client, bob: Client, name: str, words: str = '') -> None:
+def downloads(lab: Lab, alice: Client, bob: Client, name: str, words: str = '',
+              is_killed: bool = True) -> None:
     point = lab.path('target-' + name)
     source = fill(lab.path(name), {'d%d/f%d' % (i % 5, i): 100000 for i in range(30)})
     alice.do('upload_file %s club' % source)
@@ -58,7 +59,13 @@ def downloads(lab: Lab, alice: Client, bob: Client, name: str, words: str = '') 
         wait_for(lambda: len(tree(point)) > 1, 'the download to begin')
         disk.unplug()
         wait_for(lambda: name + ' is away' in bob.log(), 'the notice')
-        bob.kill()
+        if is_killed:
+            bob.kill()
+        else:
+            bob.process.terminate()
+            message = bob.answer()['error']['message']
+            check(point in message and 'it continues' in message, 'stopped: ' + message)
+            bob.process.wait()
         bob.start()
         bob.do('limit down off')
         wait_away(bob, name)
@@ -90,6 +97,7 @@ def main() -> None:
         shares(lab, alice, bob, 'bind')
         downloads(lab, alice, bob, 'whole')
         downloads(lab, alice, bob, 'part', '--only d1 --only d2')
+        downloads(lab, alice, bob, 'stopped', is_killed=False)
         sent_elsewhere(lab, alice, bob)
         shares(lab, alice, bob, 'exfat')
 

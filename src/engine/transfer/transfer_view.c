@@ -346,6 +346,10 @@ char *transfer_stopped_text(const struct transfer *t)
     const struct item_record *r = t->record;
     struct choice_sum sum = transfer_sum(t);
 
+    if (!r->complete && t->row->is_away && t->reason != NULL) {
+        return mem_printf(_("away: %s; it continues when that is back"),
+                          t->reason);
+    }
     if (r->complete || t->content == NULL || sum.bytes == 0) {
         return mem_strdup(_("canceled"));
     }
