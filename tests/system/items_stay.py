@@ -62,7 +62,9 @@ def away_meanwhile(lab, anna, carl):
     os.rename(lab.path('late'), lab.path('elsewhere'))
     anna.ask('verify club late')
     wait_away(anna, 'late')
-    anna.do('passwd "another password of anna" a-third-long-password')
+    answer = anna.ask('passwd "another password of anna" a-third-long-password')
+    check(answer['ok'] and 'not_signed' in answer.get('warnings', ()) and
+          '1 item of club is away' in anna.log(), 'passwd says what it could not sign')
     wait_for(lambda: sorted(signers(carl) or ()) == ['one', 'three', 'two'],
              'only the files that are here to be signed')
     os.rename(lab.path('elsewhere'), lab.path('late'))

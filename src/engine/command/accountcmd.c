@@ -14,6 +14,7 @@
 #include "engine/core/login.h"
 #include "engine/group/group.h"
 #include "engine/group/survey.h"
+#include "engine/index/index.h"
 #include "engine/server/server.h"
 #include "engine/tracker/identity.h"
 #include "engine/tracker/profile.h"
@@ -25,6 +26,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 enum {
     ACCOUNT_WORD = 5,            /* letters of a made-up word */
@@ -51,6 +53,39 @@ static struct account_answer *answer_new(struct core *c,
     return a;
 }
 
+static unsigned count_away(const struct core *c, const char *group)
+{
+    const struct index_row *row;
+    unsigned count = 0;
+    size_t cursor = 0;
+
+    while ((row = index_next(c->index, group, &cursor)) != NULL) {
+        count += row->is_away && !row->is_withdrawn &&
+                 text_equal(row->publisher, profile_user(c->profile));
+    }
+    return count;
+}
+
+static void warn_of_away_items(struct core *c, uint64_t request)
+{
+    const struct group *g;
+    size_t cursor = 0;
+
+    while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
+        unsigned count = count_away(c, group_name(g));
+
+        if (count > 0) {
+            core_warn(c, request, "not_signed", group_name(g),
+                      ngettext("%u item of %s is away; with the new password "
+                               "it may be unlisted until it is back",
+                               "%u items of %s are away; with the new password "
+                               "they may be unlisted until they are back",
+                               count),
+                      count, group_name(g));
+        }
+    }
+}
+
 static void post_answer(void *arg)
 {
     struct account_answer *a = arg;
@@ -58,6 +93,7 @@ static void post_answer(void *arg)
     size_t count = map_count(a->core->groups);
 
     if (a->kind == COMMAND_PASSWD) {
+        warn_of_away_items(a->core, a->reply->request);
         a->reply->text =
             mem_strdup(_("Done. All other computers must log in again."));
     } else if (a->kind == COMMAND_LOGIN && user != NULL) {
