@@ -22,8 +22,11 @@ def next_version_held(lab: Lab) -> Iterator[None]:
     make_file(lab.path('end'), 0)
 
 
-def overtake(lab: Lab, anna: Client, top: str) -> None:
+def wait_held(lab: Lab) -> None:
     wait_for(lambda: not os.path.exists(lab.path('hold')), 'the version to be held')
+
+
+def overtake(anna: Client, top: str) -> None:
     fill(top, {'newest': 3})
     anna.do('upload_file %s club' % top)
 
@@ -45,20 +48,26 @@ def after_a_watch(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do('upload_file %s club 16K --watch' % top)
     with next_version_held(lab):
         fill(top, {'b': 2})
-        overtake(lab, anna, top)
+        wait_held(lab)
+        overtake(anna, top)
     check_newest_stays(anna, bob, top)
 
 
-def after_a_command(lab: Lab, anna: Client, bob: Client) -> None:
-    top, second = fill(lab.path('typed'), {'a': 70000}), Client(lab, 'anna')
-    lab.clients.insert(0, second)  # attached to the engine of the first, so it ends before that
+def after_commands(lab: Lab, anna: Client, bob: Client) -> None:
+    """The first publishes the held version, and the second finds it unchanged."""
+    top = fill(lab.path('typed'), {'a': 70000})
     anna.do('upload_file %s club 16K' % top)
+    first, second = Client(lab, 'anna'), Client(lab, 'anna')
+    lab.clients[:0] = first, second  # attached to the running engine, so they end before it
     with next_version_held(lab):
         fill(top, {'b': 2})
+        first.send('upload_file %s club' % top)
+        wait_held(lab)
         second.send('upload_file %s club' % top)
-        overtake(lab, anna, top)
-    answer = second.answer()
-    check(answer['ok'], 'the first command succeeds: %s' % answer.get('error', 'yes'))
+        wait_for(lambda: 'typed is up to date' in second.log(), 'the second command')
+        overtake(anna, top)
+    for answer in first.answer(), second.answer():
+        check(answer['ok'], 'an overtaken command succeeds: %s' % answer.get('error', 'yes'))
     check_newest_stays(anna, bob, top)
 
 
@@ -74,7 +83,7 @@ def main() -> None:
                        'verify_asan_link_order=0:' + os.environ.get('ASAN_OPTIONS', '')]
         anna.start()
         after_a_watch(lab, anna, bob)
-        after_a_command(lab, anna, bob)
+        after_commands(lab, anna, bob)
 
 
 run(main)

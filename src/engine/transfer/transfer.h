@@ -95,6 +95,10 @@ void transfer_stop(struct transfer *t, uint64_t request);
 void transfer_verify(struct transfer *t, uint64_t request);
 void transfer_remove(struct transfer *t, uint64_t request);
 
+/* Before the removal of a replaced version: those who wait for it to be shared
+ * get the answer of `next`, if that is. Either may be NULL. */
+void transfer_pass_waiters(struct transfer *t, struct transfer *next);
+
 /* Remove it with what was downloaded. An original that is shared from where it
  * lies is only deleted when `with_original` says so. */
 void transfer_remove_data(struct transfer *t, bool with_original,

@@ -120,6 +120,29 @@ void transfer_resume(struct transfer *t, uint64_t request)
     transfer_reply_row(t, request);
 }
 
+void transfer_pass_waiters(struct transfer *t, struct transfer *next)
+{
+    struct waiting *w;
+    struct postponed *p;
+
+    if (t == NULL || next == NULL || !transfer_is_in(next, STAGE_SHARING)) {
+        return;
+    }
+    while ((w = STAILQ_FIRST(&t->waiters)) != NULL) {
+        STAILQ_REMOVE_HEAD(&t->waiters, link);
+        w->transfer = next;
+        STAILQ_INSERT_TAIL(&next->waiters, w, link);
+        transfer_answer_waiters(next, 0, NULL);
+    }
+    STAILQ_FOREACH(p, &t->postponed, link)
+    {
+        if (p->act == transfer_resume) {
+            transfer_reply_row(next, p->request);
+            p->request = 0;
+        }
+    }
+}
+
 void transfer_stop(struct transfer *t, uint64_t request)
 {
     if (refuse_busy(t, request, transfer_stop)) {

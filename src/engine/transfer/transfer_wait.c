@@ -244,22 +244,6 @@ void transfer_answer_waiters(struct transfer *t, int code, const char *why)
     }
 }
 
-void transfer_pass_waiters(struct transfer *t, struct transfer *next)
-{
-    struct waiting *w;
-
-    if (t == NULL || STAILQ_EMPTY(&t->waiters) || next == NULL ||
-        !transfer_is_in(next, STAGE_SHARING)) {
-        return;
-    }
-    STAILQ_FOREACH(w, &t->waiters, link)
-    {
-        w->transfer = next;
-    }
-    STAILQ_CONCAT(&next->waiters, &t->waiters);
-    transfer_answer_waiters(next, 0, NULL);
-}
-
 static bool is_elsewhere(const struct transfer *t, const char *directory,
                          const char *file_name)
 {

@@ -20,9 +20,6 @@ void transfer_reply_row(struct transfer *t, uint64_t request);
 void transfer_answer_later(struct transfer *t, uint64_t request,
                            const char *directory, const char *file_name);
 void transfer_answer_waiters(struct transfer *t, int code, const char *why);
-/* Answer those who wait for a replaced version with `next`, if that is being
- * shared. Either may be NULL. */
-void transfer_pass_waiters(struct transfer *t, struct transfer *next);
 void transfer_cancel_copies(struct core *c);
 
 /* Do `act` with the next transfer_do_postponed(); or refuse all of them, since
