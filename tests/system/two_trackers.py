@@ -4,10 +4,12 @@
 what the client holds, and one takes over when another dies; a tracker
 that stands alone neither ends the login nor learns of it."""
 import os
+import select
 import shutil
 import signal
+import socket
 
-from clientlib import (Lab, Tracker, check, make_file, run, sha256,
+from clientlib import (Lab, Tracker, check, freeze, make_file, run, sha256,
                        wait_for)
 
 
@@ -93,17 +95,35 @@ def slow_to_greet(lab, taker, twin):
     taker.do('tracker use ' + twin.address())
     taker.stop()
     twin.kill()
-    lab.tracker.process.send_signal(signal.SIGSTOP)
+    freeze(lab.tracker.process)
     try:
         taker.start()
         wait_for(lambda: row(taker, twin)['problem'], 'the refusal')
         taker.send('list_my_groups')
+        select.select([taker.process.stdout], [], [], 0.2)  # room for a hasty answer
     finally:
         lab.tracker.process.send_signal(signal.SIGCONT)
     reply = taker.answer()
     check(reply['ok'] and not reply.get('warnings') and not reply['result'][0]['away'],
           'the tracker is not called away: %s' % reply)
     twin.start()
+
+
+def never_met(lab, taker, twin):
+    """After a start, the known addresses refuse and a new one is silent."""
+    with socket.create_server(('127.0.0.1', 0)) as silent:
+        address = '127.0.0.1:%d' % silent.getsockname()[1]
+        taker.do('tracker add ' + address)
+        taker.stop()
+        for tracker in lab.tracker, twin:
+            tracker.kill()
+        taker.start()
+        check(taker.do('list_my_groups')[0]['away'], 'the stored groups are listed')
+        taker.do('tracker forget ' + address)
+    for tracker in lab.tracker, twin:
+        tracker.start()
+    taker.do('tracker retry')
+    wait_for(lambda: is_in(taker, lab.tracker) and is_in(taker, twin), 'both logins')
 
 
 def lone(lab, taker):
@@ -141,6 +161,7 @@ def main():
             giver, taker, twin, source = replicated(lab)
             takes_over(lab, giver, taker, twin, source)
             slow_to_greet(lab, taker, twin)
+            never_met(lab, taker, twin)
             lone(lab, taker)
         finally:
             for one in lab.others:

@@ -427,9 +427,10 @@ void grouplist_groups(struct core *c, const struct command *command)
     timer_start(e->timer, SESSION_GATHER_MS);
     for (size_t i = 0; i < session_count(s); i++) {
         const struct uplink *u = session_uplink(s, i);
+        const char *pin = uplink_known_pin(u); /* NULL: never met */
 
         if (!uplinks_is_clear(u)) {
-            session_call_to(s, uplink_known_pin(u), "server.ping", NULL,
+            session_call_to(s, pin != NULL ? pin : "", "server.ping", NULL,
                             on_first_contact, e);
         }
     }
