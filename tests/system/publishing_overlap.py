@@ -14,10 +14,9 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 
 
 @contextlib.contextmanager
-def next_version_held(lab: Lab) -> Iterator[None]:
+def holding(lab: Lab) -> Iterator[None]:
     with contextlib.suppress(FileNotFoundError):
         os.remove(lab.path('end'))
-    make_file(lab.path('hold'), 0)
     yield
     make_file(lab.path('end'), 0)
 
@@ -46,28 +45,55 @@ def check_newest_stays(anna: Client, bob: Client, top: str) -> None:
 def after_a_watch(lab: Lab, anna: Client, bob: Client) -> None:
     top = fill(lab.path('watched'), {'a': 70000})
     anna.do('upload_file %s club 16K --watch' % top)
-    with next_version_held(lab):
+    with holding(lab):
+        make_file(lab.path('hold'), 0)
         fill(top, {'b': 2})
         wait_held(lab)
         overtake(anna, top)
     check_newest_stays(anna, bob, top)
 
 
-def after_commands(lab: Lab, anna: Client, bob: Client) -> None:
-    """The first publishes the held version, and the second finds it unchanged."""
-    top = fill(lab.path('typed'), {'a': 70000})
+def send_held(lab: Lab, client: Client, top: str, new_file: str) -> None:
+    make_file(lab.path('hold'), 0)
+    fill(top, {new_file: 2})
+    client.send('upload_file %s club' % top)
+    wait_held(lab)
+
+
+def send_unchanged(client: Client, top: str) -> None:
+    client.send('upload_file %s club' % top)
+    wait_for(lambda: os.path.basename(top) + ' is up to date' in client.log(), 'the comparison')
+
+
+def check_answers(*clients: Client) -> None:
+    for client in clients:
+        answer = client.answer()
+        check(answer['ok'], 'an overlapping command succeeds: %s' % answer.get('error', 'yes'))
+
+
+def after_commands(lab: Lab, anna: Client, bob: Client, others: list, name: str) -> None:
+    """One publishes the held version, and another finds its content unchanged."""
+    top = fill(lab.path(name), {'a': 70000})
     anna.do('upload_file %s club 16K' % top)
-    first, second = Client(lab, 'anna'), Client(lab, 'anna')
-    lab.clients[:0] = first, second  # attached to the running engine, so they end before it
-    with next_version_held(lab):
-        fill(top, {'b': 2})
-        first.send('upload_file %s club' % top)
-        wait_held(lab)
-        second.send('upload_file %s club' % top)
-        wait_for(lambda: 'typed is up to date' in second.log(), 'the second command')
+    with holding(lab):
+        send_held(lab, others[0], top, 'b')
+        if name == 'touched':
+            os.utime(top + '/a', (1, 1))
+        send_unchanged(others[1], top)
         overtake(anna, top)
-    for answer in first.answer(), second.answer():
-        check(answer['ok'], 'an overtaken command succeeds: %s' % answer.get('error', 'yes'))
+    check_answers(*others)
+    check_newest_stays(anna, bob, top)
+
+
+def both_held(lab: Lab, anna: Client, bob: Client, others: list) -> None:
+    """Nothing is retired for a version that is not stored yet."""
+    top = fill(lab.path('both'), {'a': 70000})
+    anna.do('upload_file %s club 16K' % top)
+    with holding(lab):
+        send_held(lab, others[0], top, 'b')
+        send_held(lab, others[1], top, 'newest')
+        send_unchanged(anna, top)
+    check_answers(anna, *others)
     check_newest_stays(anna, bob, top)
 
 
@@ -75,7 +101,7 @@ def main() -> None:
     with Lab() as lab:
         subprocess.run([os.environ.get('CC', 'cc'), '-shared', '-fPIC', '-o', lab.path('held.so'),
                         HERE + '/../lib/heldrename.c'], check=True)
-        anna = lab.member('anna', 'club', options=['--set', 'disk.threads=2'])
+        anna = lab.member('anna', 'club', options=['--set', 'disk.threads=4'])
         bob = lab.member('bob', 'club', anna)
         anna.stop()
         anna.prefix = ['env', 'LD_PRELOAD=' + lab.path('held.so'), 'HELDRENAME=' + lab.path('hold'),
@@ -83,7 +109,11 @@ def main() -> None:
                        'verify_asan_link_order=0:' + os.environ.get('ASAN_OPTIONS', '')]
         anna.start()
         after_a_watch(lab, anna, bob)
-        after_commands(lab, anna, bob)
+        others = [Client(lab, 'anna') for _ in range(2)]
+        lab.clients[:0] = others  # attached to the running engine, so they end before it
+        for name in 'unchanged', 'touched':
+            after_commands(lab, anna, bob, others, name)
+        both_held(lab, anna, bob, others)
 
 
 run(main)

@@ -212,6 +212,18 @@ void transfer_set_listing(struct transfer *t, const struct listing *l,
     assert_string_equal(publisher, "anna");
 }
 
+bool transfer_is_being_stored(const struct transfer *t)
+{
+    (void)t;
+    return false;
+}
+
+void transfer_pass_waiters(struct transfer *t, struct transfer *next)
+{
+    (void)t;
+    (void)next;
+}
+
 bool transfer_is_going(const struct transfer *t)
 {
     (void)t;

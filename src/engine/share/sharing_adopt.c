@@ -289,7 +289,9 @@ static void keep_item(struct sharecmd *s, struct index_row *row)
     if (t != NULL) {
         transfer_set_listing(t, &s->listing, s->publisher);
     }
-    sharing_retire(s);
+    if (t == NULL || !transfer_is_being_stored(t)) { /* else on_stored() does */
+        sharing_retire(s);
+    }
     if (s->on_end != NULL) {
         placerow_set_origin(row, s->is_served);
         sharing_end(s, 0, NULL);
@@ -400,8 +402,11 @@ void sharing_adopt(struct sharecmd *s)
     struct index *x = s->core->index;
     struct index_row *row = index_get(x, s->manifest->hash);
     struct index_row *former = s->has_former ? index_get(x, s->former) : NULL;
+    struct index_row *later = row == NULL ? sharing_find_later(s) : NULL;
 
-    if (row == NULL || row->state == INDEX_ORDERED) {
+    if (later != NULL && transfer_row_listing(s->core, later, &s->listing)) {
+        keep_item(s, later);
+    } else if (row == NULL || row->state == INDEX_ORDERED) {
         if (former != NULL && needs_root(s, former) &&
             read_first(s, former, on_opened)) {
             return;

@@ -211,11 +211,33 @@ void sharing_forget_note(const struct sharecmd *s)
 
 /* ---- Older versions ------------------------------------------------------ */
 
+static bool is_base(const struct sharecmd *s, const struct index_row *row)
+{
+    return s->has_old && memcmp(row->hash, s->replaces, INDEX_HASH) == 0;
+}
+
+struct index_row *sharing_find_later(const struct sharecmd *s)
+{
+    struct index_row *row =
+        s->is_served || s->model != NULL
+            ? NULL
+            : sharing_find_own(s->core, s->group, s->name, s->path);
+
+    if (row == NULL || is_base(s, row) || strcmp(row->by, s->listing.by) != 0) {
+        return NULL;
+    }
+    /* After a wait, `s` already has the listing of that row. */
+    return row->serial > s->listing.serial ||
+                   row == index_listed(s->core->index, &s->listing)
+               ? row
+               : NULL;
+}
+
 /* A later version may have been stored first. */
 static bool is_superseded(const struct sharecmd *s, const struct index_row *row,
                           const struct index_row *shared)
 {
-    bool is_old = s->has_old && memcmp(row->hash, s->replaces, INDEX_HASH) == 0;
+    bool is_old = is_base(s, row);
     bool is_earlier = lies_at(row, s->path) && row->serial <= shared->serial;
 
     return row != shared && !transfer_is_going(row->transfer) &&

@@ -38,6 +38,9 @@ bool sharing_is_noted(const struct sharecmd *s, const char *hash);
 bool sharing_has_notes(struct core *c, const struct index_row *row);
 void sharing_forget_note(const struct sharecmd *s);
 
+/* The version that has overtaken s->manifest at its path, or NULL. */
+struct index_row *sharing_find_later(const struct sharecmd *s);
+
 /* s->listing is stored: forget the versions before it, and all notes. */
 void sharing_retire(const struct sharecmd *s);
 

@@ -210,6 +210,12 @@ bool transfer_is_opening(const struct transfer *t)
     return transfer_is_in(t, STAGE_OPENING) || t->comes_back;
 }
 
+bool transfer_is_being_stored(const struct transfer *t)
+{
+    return transfer_is_in(t, STAGE_OPENING) && t->origin == FILEJOB_SHARE &&
+           !t->row->was_here;
+}
+
 bool transfer_is_being_looked_at(const struct transfer *t)
 {
     return transfer_is_checking(t) || t->jobs > (unsigned)t->waits_for_group;

@@ -40,6 +40,8 @@ bool transfer_is_lost(const struct transfer *t);
 bool transfer_is_emptied(const struct transfer *t); /* lost, but for its top */
 bool transfer_is_being_looked_at(const struct transfer *t);
 bool transfer_is_opening(const struct transfer *t); /* or soon will be */
+/* Is it a new share that is not in the profile yet? */
+bool transfer_is_being_stored(const struct transfer *t);
 const char *
 transfer_reason(const struct transfer *t); /* of its stage, or NULL */
 
