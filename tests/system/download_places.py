@@ -130,7 +130,7 @@ def parts_there(lab, giver, taker):
     box = taker.home + '/box'
     os.makedirs(box + '.part/in')
     shutil.copyfile(first, box + '.part/in/first')
-    for name, cause in (('in/notes', 'not in the item'), ('link', 'not in the item'),
+    for name, cause in (('in/notes', 'in/notes is not in'), ('link', 'part/link is not in'),
                         ('second', 'box.part/second has other content')):
         own = pathlib.Path(box + '.part', name)
         own.write_text('mine')

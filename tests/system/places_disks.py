@@ -64,7 +64,7 @@ def downloads(lab: Lab, alice: Client, bob: Client, name: str, words: str = '',
         else:
             bob.process.terminate()
             message = bob.answer()['error']['message']
-            check(point in message and 'it continues' in message, 'stopped: ' + message)
+            check(point in message and 'the same command' in message, 'stopped: ' + message)
             bob.process.wait()
         bob.start()
         bob.do('limit down off')

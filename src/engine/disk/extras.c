@@ -17,6 +17,7 @@
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/log.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
@@ -145,23 +146,22 @@ bool extras_is_link(int dir, const char *path, const char *text)
            memcmp(now, text, (size_t)size) == 0;
 }
 
-size_t extras_count_links(const struct manifest *m, const struct item_layout *l,
-                          int dir, const char *top)
+void extras_list_links(const struct manifest *m, const struct item_layout *l,
+                       int dir, const char *top, struct map *paths)
 {
-    size_t count = 0;
-
     for (size_t i = 0; i < m->extra_count; i++) {
         if (m->extras[i].target != NULL) {
             const char *local = layout_extra(l, m, i);
             char *path = mem_printf("%s/%s", top, local);
             char *text = extras_link_text(local, layout_target(l, m, i));
 
-            count += extras_is_link(dir, path, text);
+            if (extras_is_link(dir, path, text)) {
+                (void)map_put_text(paths, path, paths);
+            }
             free(text);
             free(path);
         }
     }
-    return count;
 }
 
 void extras_delete(const struct manifest *m, const struct item_layout *l,

@@ -17,6 +17,7 @@
 #include "engine/disk/guard.h"
 #include "util/fd.h"
 #include "util/hex.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "util/standin.h"
 #include "wire/manifest.h"
@@ -24,7 +25,10 @@
 /* The item's hash. Release 0.1 wrote it in hex, which does not fit into an
  * inode of ext4 and takes a block of its own. */
 #define MARK "user.p2ptui.item"
-enum { MARK_LENGTH = 2 * MANIFEST_HASH };
+enum {
+    MARK_LENGTH = 2 * MANIFEST_HASH,
+    UPDATE_MARK_LENGTH = MANIFEST_HASH + 1, /* the base's hash, and a zero */
+};
 
 char *part_name(const char *name)
 {
@@ -61,7 +65,7 @@ enum part_owner part_owner(const struct manifest *m, int fd)
         return errno == ERANGE ? PART_FOREIGN : PART_UNKNOWN;
     }
     hex_encode(m->hash, MANIFEST_HASH, hex);
-    return (length == MANIFEST_HASH &&
+    return ((length == MANIFEST_HASH || length == UPDATE_MARK_LENGTH) &&
             memcmp(found, m->hash, MANIFEST_HASH) == 0) ||
                    (length == MARK_LENGTH &&
                     memcmp(found, hex, MARK_LENGTH) == 0)
@@ -90,25 +94,30 @@ static bool directory_is_empty(int fd)
     return is_empty;
 }
 
-size_t part_count_files(int dir, const char *name, unsigned depth)
+char *part_find_other(int dir, const char *path, const struct map *known,
+                      unsigned depth)
 {
-    int fd = beneath_open(dir, name, O_RDONLY | O_DIRECTORY, 0);
+    int fd = beneath_open(dir, path, O_RDONLY | O_DIRECTORY, 0);
     DIR *list = fd < 0 || depth > MANIFEST_DEPTH_MAX ? NULL : fdopendir(fd);
     const struct dirent *entry;
-    size_t count = 0;
+    char *other = NULL;
 
     if (list == NULL) {
         fd_close(fd);
-        return 1;
+        return mem_strdup(path);
     }
-    while ((entry = readdir(list)) != NULL) {
+    while (other == NULL && (entry = readdir(list)) != NULL) {
+        char *below = mem_join(path, entry->d_name);
+
         if (strcmp(entry->d_name, ".") != 0 &&
-            strcmp(entry->d_name, "..") != 0) {
-            count += part_count_files(fd, entry->d_name, depth + 1);
+            strcmp(entry->d_name, "..") != 0 &&
+            map_get_text(known, below) == NULL) {
+            other = part_find_other(dir, below, known, depth + 1);
         }
+        free(below);
     }
     closedir(list);
-    return count;
+    return other;
 }
 
 static bool holds_nothing(const struct manifest *m, int fd)
@@ -191,12 +200,59 @@ bool part_is_ours(const struct manifest *m, int dir, const char *name,
     return owner == PART_OURS;
 }
 
-void part_make_directory(const uint8_t hash[32], int dir, const char *part)
+/* A finished file has lost the guard's sign, or holds nothing of the user's. */
+static bool has_update_mark(const struct manifest *base, int fd)
+{
+    struct stat status;
+
+    return part_owner(base, fd) == PART_OURS &&
+           fgetxattr(fd, MARK, NULL, 0) == UPDATE_MARK_LENGTH &&
+           (base->is_directory ||
+            (fstat(fd, &status) == 0 &&
+             guard_get(status.st_mtim.tv_nsec) == GUARD_OURS));
+}
+
+bool part_is_of_update(const struct manifest *base, int dir, const char *part,
+                       bool is_expected)
+{
+    int fd = part_open(base, dir, part);
+    bool result = fd >= 0 && has_update_mark(base, fd);
+
+    fd_close(fd);
+    return result || (is_expected && part_is_ours(base, dir, part, true));
+}
+
+bool part_is_unused(const struct manifest *m, int dir, const char *part)
+{
+    int fd = part_open(m, dir, part);
+    bool result =
+        fd >= 0 && part_owner(m, fd) != PART_FOREIGN && holds_nothing(m, fd);
+
+    fd_close(fd);
+    return result;
+}
+
+void part_mark_update(const struct manifest *base, int dir, const char *part)
+{
+    uint8_t mark[UPDATE_MARK_LENGTH] = {0};
+    int fd = part_open(base, dir, part);
+
+    memcpy(mark, base->hash, MANIFEST_HASH);
+    if (fd >= 0) {
+        (void)fsetxattr(fd, MARK, mark, sizeof mark, 0);
+        close(fd);
+    }
+}
+
+void part_make_directory(const uint8_t hash[32], bool is_update, int dir,
+                         const char *part)
 {
     struct manifest mark = {.is_directory = true};
 
     memcpy(mark.hash, hash, sizeof mark.hash);
-    (void)part_make(&mark, dir, part);
+    if (part_make(&mark, dir, part) == 0 && is_update) {
+        part_mark_update(&mark, dir, part);
+    }
 }
 
 void part_mark(const struct manifest *m, int dir, const char *name)

@@ -535,8 +535,8 @@ static int bring_back_from(const struct item_record *r, const char *path,
 
     if (dir >= 0 && r->manifest->is_directory &&
         faccessat(dir, part, F_OK, 0) == 0) {
-        part_make_directory(r->has_base ? r->base : r->manifest->hash, to,
-                            part);
+        part_make_directory(r->has_base ? r->base : r->manifest->hash,
+                            r->has_base, to, part);
     }
     if (dir >= 0 &&
         (move_top(r->manifest, r->layout, r->chosen, dir, to, r->file_name) <

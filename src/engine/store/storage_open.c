@@ -27,6 +27,7 @@
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
@@ -110,32 +111,49 @@ static char *find_misfit(struct storage *s, size_t file, const char *path,
     return NULL;
 }
 
-int storage_check_part(const struct item_record *r, int dir,
-                       const struct bitfield *files, struct err *e)
+static bool is_unedited(const struct storage *s, size_t file,
+                        const struct stat *status)
+{
+    struct storage_stamp stamp;
+
+    storage_make_stamp(status, &stamp);
+    return storage_is_our_time(s, file, stamp.mtime_ns);
+}
+
+/* One that `is_marked` is ours, or a copy of the finished download: only what
+ * the user has added or edited counts against it. */
+static int check_part(const struct item_record *r, int dir,
+                      const struct bitfield *files, bool is_marked,
+                      struct err *e)
 {
     struct storage *s = storage_new(ITEM_SITE(r));
-    size_t found = extras_count_links(s->m, s->layout, dir, s->part);
-    bool has_match = false;
-    char *cause = NULL;
+    struct map *found = map_new();
+    bool has_match = is_marked;
+    char *cause = NULL, *other = NULL;
     int rv = 0;
 
+    extras_list_links(s->m, s->layout, dir, s->part, found);
     for (size_t i = 0; i < s->m->file_count && cause == NULL; i++) {
         char *path = storage_relative_path(s, i);
         struct stat status;
 
         if (beneath_stat(dir, path, &status) == 0) {
-            found++;
-            cause = choice_has(files, i)
-                        ? find_misfit(s, i, path, &status, &has_match)
-                        : mem_printf(_("%s is not selected"), path);
+            (void)map_put_text(found, path, found);
+            if (!choice_has(files, i)) {
+                cause = mem_printf(_("%s is not selected"), path);
+            } else if (!is_marked || !is_unedited(s, i, &status)) {
+                cause = find_misfit(s, i, path, &status, &has_match);
+            }
         }
         free(path);
     }
     if (cause == NULL && !has_match) {
         cause = mem_strdup(_("no piece of it matches"));
     } else if (cause == NULL && s->m->is_directory &&
-               part_count_files(dir, s->part, 0) != found) {
-        cause = mem_strdup(_("it holds a file that is not in the item"));
+               (other = part_find_other(dir, s->part, found, 0)) != NULL) {
+        cause = mem_printf(
+            _("%s is not in the item, or is a link with another target"),
+            other);
     }
     if (cause != NULL) {
         rv = err_set(e, P2P_EEXIST,
@@ -143,24 +161,33 @@ int storage_check_part(const struct item_record *r, int dir,
                      s->path, PART_SUFFIX, cause);
     }
     free(cause);
+    free(other);
+    map_free(found, NULL);
     storage_unref(s);
     return rv;
+}
+
+int storage_check_part(const struct item_record *r, int dir,
+                       const struct bitfield *files, struct err *e)
+{
+    return check_part(r, dir, files, false, e);
 }
 
 int storage_take_part(const struct item_record *r, struct storage **out,
                       struct err *e)
 {
     struct storage *s = storage_new(ITEM_SITE(r));
-    int dir = r->is_alone && layout_is_name(s->name)
-                  ? storage_open_directory(s, NULL)
-                  : -1;
+    int dir = layout_is_name(s->name) ? storage_open_directory(s, NULL) : -1;
     struct stat status;
+    bool is_there = dir >= 0 && beneath_stat(dir, s->part, &status) == 0;
     int rv = 0;
 
-    if (dir >= 0 && beneath_stat(dir, s->part, &status) == 0 &&
-        (beneath_stat(dir, s->name, &status) < 0 ||
-         (r->chosen != NULL && part_adopt(s->m, dir, s->name))) &&
-        !part_adopt(s->m, dir, s->part)) {
+    if (is_there && part_is_ours(s->m, dir, s->part, false)) {
+        rv = check_part(r, dir, NULL, true, e);
+    } else if (is_there && r->is_alone &&
+               (beneath_stat(dir, s->name, &status) < 0 ||
+                (r->chosen != NULL && part_adopt(s->m, dir, s->name))) &&
+               !part_adopt(s->m, dir, s->part)) {
         rv = storage_check_part(r, dir, NULL, e);
         if (rv == 0) {
             part_mark(s->m, dir, s->part);

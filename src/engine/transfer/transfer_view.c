@@ -353,8 +353,9 @@ char *transfer_stopped_text(const struct transfer *t)
     struct choice_sum sum = transfer_sum(t);
 
     if (!r->complete && t->row->is_away && t->reason != NULL) {
-        return mem_printf(_("away: %s; it continues when that is back"),
-                          t->reason);
+        return mem_printf(
+            _("away: %s; the same command continues when that is back"),
+            t->reason);
     }
     if (r->complete || t->content == NULL || sum.bytes == 0) {
         return mem_strdup(_("canceled"));

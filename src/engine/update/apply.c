@@ -543,7 +543,7 @@ static void clean_up(const struct planner *p, const char *part)
     bool is_ours;
 
     memcpy(mark.hash, p->t->old->manifest->hash, sizeof mark.hash);
-    is_ours = part_is_ours(&mark, p->home.fd, part, r->has_part);
+    is_ours = part_is_of_update(&mark, p->home.fd, part, r->has_part);
     for (size_t i = 0; i < r->manifest->file_count; i++) {
         if (is_built(p, i)) {
             struct planfile f = describe(r, part, i);

@@ -1,0 +1,90 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""A copy of a finished download has its mark, too. Named NAME.part, it is still the user's own."""
+import os
+import subprocess
+
+from clientlib import Client, Lab, check, make_file, run, sha256
+from updates import Folder, tree
+
+
+def copy_as_part(source: str, place: str) -> str:
+    os.makedirs(os.path.dirname(place), exist_ok=True)
+    subprocess.run(['cp', '-a', source, place + '.part'], check=True)
+    return place + '.part'
+
+
+def beside_an_update(lab: Lab, anna: Client, bob: Client) -> None:
+    f = Folder(lab, anna, bob, 'grown')
+    part = copy_as_part(f.copy, f.copy)
+    make_file(part + '/sub/thesis', 100)
+    mine = tree(part)
+    f.write('new')
+    f.share()
+    for _ in range(2):
+        answer = bob.ask('download_file club grown')
+        check(tree(part) == mine, 'an update leaves the copy')
+        check('grown.part exists already' in answer['error']['message'], str(answer))
+    os.rename(part, lab.path('aside'))
+    f.update()
+    check(f.is_current(), 'without it the update goes on')
+
+
+def beside_a_rename(lab: Lab, anna: Client, bob: Client) -> None:
+    """This update needs no NAME.part."""
+    f = Folder(lab, anna, bob, 'renamed')
+    part = copy_as_part(f.copy, f.copy)
+    for name in 'b', 'thesis':
+        make_file(part + '/' + name, 100)
+    mine = tree(part)
+    os.rename(f.source + '/a', f.source + '/z')
+    f.share()
+    f.update()
+    check(tree(f.copy) == tree(f.source) and tree(part) == mine, 'the update passes the copy by')
+
+
+def at_another_place(lab: Lab, anna: Client, bob: Client) -> None:
+    f = Folder(lab, anna, bob, 'again')
+    part = copy_as_part(f.copy, lab.path('other', 'again'))
+    mine = sha256(make_file(part + '/b', 50000, 'edited'))
+    bob.do('forget club again')
+    command = 'download_file club again %s/' % lab.path('other')
+    answer = bob.ask(command)
+    check(tree(part).get('b') == mine, 'a download leaves an edited file')
+    check('again.part/b has other content' in answer['error']['message'], str(answer))
+    os.rename(part + '/b', part + '/thesis')
+    check('again.part/thesis is not in the item' in bob.refused(command, 'exists'), 'and a new one')
+    os.remove(part + '/thesis')
+    bob.do(command)
+    check(tree(lab.path('other', 'again')) == tree(f.source), 'and uses the others')
+
+
+def single_file(lab: Lab, anna: Client, bob: Client) -> None:
+    source, copy = make_file(lab.path('talk'), 50000), lab.path('got', 'talk')
+    anna.do('upload_file %s club' % source)
+    bob.do('download_file club talk ' + copy)
+    parts = [copy_as_part(copy, place) for place in (copy, lab.path('other', 'talk'))]
+    for part in parts:
+        with open(part, 'ab') as f:
+            f.write(b'my ending')
+    mine = sha256(parts[0])
+    bob.do('forget club talk')
+    bob.refused('download_file club talk %s/' % lab.path('other'), 'exists')
+    bob.do('download_file club talk ' + copy)
+    anna.do('upload_file %s club' % make_file(source, 40000, 'next'))
+    bob.refused('download_file club talk', 'exists')
+    check(all(sha256(part) == mine for part in parts), 'neither a download nor an update takes it')
+    os.remove(parts[0])
+    bob.do('download_file club talk')
+    check(sha256(copy) == sha256(source), 'without it the file is updated')
+
+
+def main() -> None:
+    with Lab() as lab:
+        anna = lab.member('anna', 'club')
+        bob = lab.member('bob', 'club', anna)
+        for part in beside_an_update, beside_a_rename, at_another_place, single_file:
+            part(lab, anna, bob)
+
+
+run(main)
