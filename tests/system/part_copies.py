@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""A copy of a finished download has its mark, too. Named NAME.part, it is still the user's own."""
+"""cp -a copies the attributes of a download. Named NAME.part, the copy is still the user's own."""
 import os
 import subprocess
 
@@ -47,8 +47,10 @@ def at_another_place(lab: Lab, anna: Client, bob: Client) -> None:
     f = Folder(lab, anna, bob, 'again')
     part = copy_as_part(f.copy, lab.path('other', 'again'))
     mine = sha256(make_file(part + '/b', 50000, 'edited'))
-    bob.do('forget club again')
     command = 'download_file club again %s/' % lab.path('other')
+    bob.refused(command, 'exists')
+    check(tree(part).get('b') == mine, 'a second copy is not made over it')
+    bob.do('forget club again')
     answer = bob.ask(command)
     check(tree(part).get('b') == mine, 'a download leaves an edited file')
     check('again.part/b has other content' in answer['error']['message'], str(answer))
@@ -57,6 +59,47 @@ def at_another_place(lab: Lab, anna: Client, bob: Client) -> None:
     os.remove(part + '/thesis')
     bob.do(command)
     check(tree(lab.path('other', 'again')) == tree(f.source), 'and uses the others')
+
+
+def beside_a_choice(lab: Lab, anna: Client, bob: Client) -> None:
+    f = Folder(lab, anna, bob, 'chosen', '--only sub')
+    part = copy_as_part(f.copy, f.copy)
+    make_file(part + '/a', 100)
+    mine = tree(part)
+    for _ in range(2):
+        bob.refused('download_file club chosen --only a', 'exists')
+        check(tree(part) == mine, 'a further choice leaves the copy')
+    check(f.rows()[0]['state'] == 'sharing', 'and the first choice is still shared')
+    os.rename(part, lab.path('chosen-aside'))
+    f.update('--only a')
+    check(set(tree(f.copy)) == {'a', 'sub/c', 'sub/d'}, 'without it the file comes')
+
+
+def before_undo(lab: Lab, anna: Client, bob: Client) -> None:
+    f = Folder(lab, anna, bob, 'undone')
+    f.begin_slowly()
+    bob.do('remove club undone')
+    bob.do('limit down off')
+    part = copy_as_part(f.copy, f.copy)
+    bob.refused('undo', 'exists')
+    check(tree(part) == f.first, 'undo puts nothing into the copy')
+    os.rename(part, lab.path('undone-aside'))
+    bob.do('undo')
+    f.update()
+    check(f.is_current(), 'without it the update is back')
+
+
+def moved_and_edited(lab: Lab, anna: Client, bob: Client) -> None:
+    """The edit is small beside the pieces that match."""
+    anna.do('upload_file %s club 16K' % make_file(lab.path('film'), 200000))
+    copy = lab.path('got', 'film')
+    bob.do('download_file club film ' + copy)
+    os.rename(copy, copy + '.part')
+    with open(copy + '.part', 'r+b') as f:
+        f.write(b'my title')
+    mine = sha256(copy + '.part')
+    bob.refused('download_file club film ' + copy, 'exists')
+    check(sha256(copy + '.part') == mine, 'it counts neither as the file nor as its beginning')
 
 
 def single_file(lab: Lab, anna: Client, bob: Client) -> None:
@@ -83,7 +126,8 @@ def main() -> None:
     with Lab() as lab:
         anna = lab.member('anna', 'club')
         bob = lab.member('bob', 'club', anna)
-        for part in beside_an_update, beside_a_rename, at_another_place, single_file:
+        for part in (beside_an_update, beside_a_rename, at_another_place, beside_a_choice,
+                     before_undo, moved_and_edited, single_file):
             part(lab, anna, bob)
 
 

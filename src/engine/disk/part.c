@@ -27,7 +27,7 @@
 #define MARK "user.p2ptui.item"
 enum {
     MARK_LENGTH = 2 * MANIFEST_HASH,
-    UPDATE_MARK_LENGTH = MANIFEST_HASH + 1, /* the base's hash, and a zero */
+    UNFINISHED_LENGTH = MANIFEST_HASH + 1, /* the hash, and a zero */
 };
 
 char *part_name(const char *name)
@@ -49,10 +49,19 @@ int part_open(const struct manifest *m, int dir, const char *name)
                            : beneath_open_file(dir, name, O_RDONLY, &status);
 }
 
-static void put_mark(const struct manifest *m, int fd)
+static void put_mark(const struct manifest *m, int fd, enum part_stage stage)
 {
-    (void)fsetxattr(fd, MARK, m->hash, MANIFEST_HASH, 0); /* not everywhere */
+    uint8_t mark[UNFINISHED_LENGTH] = {0};
+    size_t length = stage == PART_UNFINISHED ? sizeof mark : MANIFEST_HASH;
+
+    memcpy(mark, m->hash, MANIFEST_HASH);
+    (void)fsetxattr(fd, MARK, mark, length, 0); /* not everywhere */
     guard_put(fd, GUARD_OURS);
+}
+
+static bool is_unfinished(int fd)
+{
+    return fgetxattr(fd, MARK, NULL, 0) == UNFINISHED_LENGTH;
 }
 
 enum part_owner part_owner(const struct manifest *m, int fd)
@@ -65,7 +74,7 @@ enum part_owner part_owner(const struct manifest *m, int fd)
         return errno == ERANGE ? PART_FOREIGN : PART_UNKNOWN;
     }
     hex_encode(m->hash, MANIFEST_HASH, hex);
-    return ((length == MANIFEST_HASH || length == UPDATE_MARK_LENGTH) &&
+    return ((length == MANIFEST_HASH || length == UNFINISHED_LENGTH) &&
             memcmp(found, m->hash, MANIFEST_HASH) == 0) ||
                    (length == MARK_LENGTH &&
                     memcmp(found, hex, MARK_LENGTH) == 0)
@@ -149,7 +158,8 @@ static int make_file(const struct manifest *m, int dir, const char *part)
     return fd;
 }
 
-int part_make(const struct manifest *m, int dir, const char *part)
+int part_make(const struct manifest *m, int dir, const char *part,
+              enum part_stage stage)
 {
     int fd;
 
@@ -161,12 +171,13 @@ int part_make(const struct manifest *m, int dir, const char *part)
     if (fd < 0) {
         return -1;
     }
-    put_mark(m, fd);
+    put_mark(m, fd, stage);
     close(fd);
     return 0;
 }
 
-bool part_adopt(const struct manifest *m, int dir, const char *part)
+bool part_adopt(const struct manifest *m, int dir, const char *part,
+                enum part_stage stage)
 {
     int fd = part_open(m, dir, part);
     enum part_owner owner;
@@ -177,9 +188,10 @@ bool part_adopt(const struct manifest *m, int dir, const char *part)
     }
     owner = part_owner(m, fd);
     is_taken =
-        owner == PART_OURS || (owner == PART_UNKNOWN && holds_nothing(m, fd));
+        (owner == PART_OURS && (stage == PART_FINAL || is_unfinished(fd))) ||
+        (owner != PART_FOREIGN && holds_nothing(m, fd));
     if (is_taken) {
-        put_mark(m, fd);
+        put_mark(m, fd, stage);
     }
     close(fd);
     return is_taken;
@@ -200,67 +212,51 @@ bool part_is_ours(const struct manifest *m, int dir, const char *name,
     return owner == PART_OURS;
 }
 
-/* A finished file has lost the guard's sign, or holds nothing of the user's. */
-static bool has_update_mark(const struct manifest *base, int fd)
-{
-    struct stat status;
-
-    return part_owner(base, fd) == PART_OURS &&
-           fgetxattr(fd, MARK, NULL, 0) == UPDATE_MARK_LENGTH &&
-           (base->is_directory ||
-            (fstat(fd, &status) == 0 &&
-             guard_get(status.st_mtim.tv_nsec) == GUARD_OURS));
-}
-
-bool part_is_of_update(const struct manifest *base, int dir, const char *part,
-                       bool is_expected)
-{
-    int fd = part_open(base, dir, part);
-    bool result = fd >= 0 && has_update_mark(base, fd);
-
-    fd_close(fd);
-    return result || (is_expected && part_is_ours(base, dir, part, true));
-}
-
-bool part_is_unused(const struct manifest *m, int dir, const char *part)
+bool part_is_copy(const struct manifest *m, int dir, const char *part)
 {
     int fd = part_open(m, dir, part);
     bool result =
-        fd >= 0 && part_owner(m, fd) != PART_FOREIGN && holds_nothing(m, fd);
+        fd >= 0 && part_owner(m, fd) == PART_OURS && !is_unfinished(fd);
 
     fd_close(fd);
     return result;
 }
 
-void part_mark_update(const struct manifest *base, int dir, const char *part)
+bool part_is_unfinished(const struct manifest *m, int dir, const char *part,
+                        bool is_expected)
 {
-    uint8_t mark[UPDATE_MARK_LENGTH] = {0};
-    int fd = part_open(base, dir, part);
-
-    memcpy(mark, base->hash, MANIFEST_HASH);
-    if (fd >= 0) {
-        (void)fsetxattr(fd, MARK, mark, sizeof mark, 0);
-        close(fd);
-    }
+    return part_is_ours(m, dir, part, is_expected) &&
+           (is_expected || !part_is_copy(m, dir, part));
 }
 
-void part_make_directory(const uint8_t hash[32], bool is_update, int dir,
-                         const char *part)
+bool part_make_directory(const uint8_t hash[32], int dir, const char *part)
 {
     struct manifest mark = {.is_directory = true};
 
     memcpy(mark.hash, hash, sizeof mark.hash);
-    if (part_make(&mark, dir, part) == 0 && is_update) {
-        part_mark_update(&mark, dir, part);
-    }
+    return part_make(&mark, dir, part, PART_UNFINISHED) == 0 ||
+           !part_is_copy(&mark, dir, part);
 }
 
-void part_mark(const struct manifest *m, int dir, const char *name)
+void part_mark(const struct manifest *m, int dir, const char *name,
+               enum part_stage stage)
 {
     int fd = part_open(m, dir, name);
 
     if (fd >= 0) {
-        put_mark(m, fd);
+        put_mark(m, fd, stage);
         close(fd);
     }
+}
+
+void part_finish(const struct manifest *m, int dir, const char *part)
+{
+    uint8_t mark[UNFINISHED_LENGTH];
+    int fd = part_open(m, dir, part);
+
+    if (fd >= 0 &&
+        fgetxattr(fd, MARK, mark, sizeof mark) == UNFINISHED_LENGTH) {
+        (void)fsetxattr(fd, MARK, mark, MANIFEST_HASH, 0);
+    }
+    fd_close(fd);
 }

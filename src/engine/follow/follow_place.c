@@ -91,11 +91,11 @@ static bool has_mark(const char *path, bool takes_any)
     const char *name = strrchr(path, '/') + 1;
     char *parent = mem_strndup(path, (size_t)(name - path));
     int dir = open(parent, O_PATH | O_CLOEXEC);
-    bool result =
-        part_is_ours(&mark, dir, name, true) || part_adopt(&mark, dir, name);
+    bool result = part_is_ours(&mark, dir, name, true) ||
+                  part_adopt(&mark, dir, name, PART_FINAL);
 
     if (!result && takes_any) {
-        part_mark(&mark, dir, name);
+        part_mark(&mark, dir, name, PART_FINAL);
     }
     fd_close(dir);
     free(parent);

@@ -96,7 +96,8 @@ void placeprobe_take(struct placeprobe *p, struct profiledb *db)
     struct err e = {0};
 
     if (!compare_file(p, path)) {
-        p->state = place_look_at(db, p->directory, p->name, s, &e);
+        p->state =
+            place_look_at(db, p->directory, p->name, p->is_complete, s, &e);
     }
     if (p->state != PLACE_HERE) {
         p->why = mem_strdup(e.text);

@@ -220,6 +220,17 @@ static uint32_t count_pieces(const struct manifest_file *f,
                                       f->first_piece + f->piece_count);
 }
 
+void choice_put_chosen(const struct manifest *m, const struct bitfield *chosen,
+                       struct bitfield *pieces)
+{
+    bitfield_set_all(pieces);
+    for (size_t i = 0; chosen != NULL && i < m->file_count; i++) {
+        if (!choice_has(chosen, i)) {
+            choice_put_pieces(&m->files[i], pieces, false);
+        }
+    }
+}
+
 bool choice_is_whole(const struct manifest_file *f,
                      const struct bitfield *pieces)
 {

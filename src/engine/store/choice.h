@@ -44,6 +44,10 @@ void choice_put_pieces(const struct manifest_file *f, struct bitfield *pieces,
 bool choice_is_whole(const struct manifest_file *f,
                      const struct bitfield *pieces);
 
+/* Set the pieces of the chosen files, and clear all others. */
+void choice_put_chosen(const struct manifest *m, const struct bitfield *chosen,
+                       struct bitfield *pieces);
+
 struct choice_sum {
     uint32_t files, files_here;
     uint32_t pieces, pieces_here;

@@ -282,21 +282,6 @@ static int open_chosen(struct filejob_opening *o, bool has_found_part)
     return profiledb_flush(o->db, &out->err);
 }
 
-static int reopen_chosen(struct filejob_opening *o)
-{
-    int rv = open_chosen(o, false);
-
-    if (rv != P2P_ETOOBIG || o->before == NULL) {
-        return rv;
-    }
-    o->result.refusal = o->result.err;
-    storage_unref(o->result.storage);
-    o->result.storage = NULL;
-    bitfield_copy(o->record->chosen, o->before);
-    bitfield_clear_all(o->result.verified);
-    return open_chosen(o, false);
-}
-
 /* First the item, then its files: a kill between the two leaves no file that
  * nobody knows of, and open_remembered() makes what is missing. */
 static int begin_download(struct filejob_opening *o)
@@ -446,6 +431,27 @@ static int open_remembered(struct filejob_opening *o)
     return rv;
 }
 
+static int reopen_chosen(struct filejob_opening *o)
+{
+    int rv = open_chosen(o, false);
+    const bool is_blocked = rv == P2P_EEXIST && o->wanted != NULL;
+
+    if ((rv != P2P_ETOOBIG && !is_blocked) || o->before == NULL) {
+        return rv;
+    }
+    o->result.refusal = o->result.err;
+    storage_unref(o->result.storage);
+    o->result.storage = NULL;
+    bitfield_copy(o->record->chosen, o->before);
+    if (is_blocked) { /* complete as before, which needs no NAME.part */
+        o->record->complete = true;
+        choice_put_chosen(o->record->manifest, o->before, o->result.verified);
+        return open_remembered(o);
+    }
+    bitfield_clear_all(o->result.verified);
+    return open_chosen(o, false);
+}
+
 static int open_update(struct filejob_opening *o)
 {
     struct filejob_opened *out = &o->result;
@@ -507,7 +513,8 @@ static int open_in_place(struct filejob_opening *o)
     if (rv == 0 && o->origin != FILEJOB_DISK) {
         place_note(o->db, path);
     } else if (rv < 0 && o->origin == FILEJOB_DISK) {
-        out->place = place_look(o->db, r->directory, r->file_name, &why);
+        out->place =
+            place_look(o->db, r->directory, r->file_name, r->complete, &why);
         if (out->place != PLACE_HERE) {
             out->err = why;
             rv = why.code;
@@ -532,14 +539,8 @@ static void opening_work(void *arg)
         o->record = &o->named;
     }
     o->result.verified = bitfield_new(o->record->manifest->piece_count);
-    if (o->record->complete) {
-        bitfield_set_all(o->result.verified);
-    }
-    for (size_t i = 0; r->chosen != NULL && i < r->manifest->file_count; i++) {
-        if (!choice_has(r->chosen, i)) {
-            choice_put_pieces(&r->manifest->files[i], o->result.verified,
-                              false);
-        }
+    if (r->complete) {
+        choice_put_chosen(r->manifest, r->chosen, o->result.verified);
     }
     rv = open_in_place(o);
     o->result.err.code = rv;
@@ -710,7 +711,7 @@ static void place_work(void *arg)
     const struct storage *s = content_storage(j->content);
 
     j->state = place_look_at(content_db(j->content), storage_directory(s),
-                             j->name, s, &j->err);
+                             j->name, storage_is_complete(s), s, &j->err);
 }
 
 static void place_drop(void *arg)

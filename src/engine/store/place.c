@@ -272,7 +272,8 @@ void place_served_store(struct profiledb *db, const char *prefix,
 }
 
 /* 0 or an errno. */
-static int find(const char *path, const char *directory, const char *name)
+static int find(const char *path, const char *directory, const char *name,
+                bool is_complete)
 {
     char *part = part_name(name);
     char *other = mem_printf("%s/%s", directory, part);
@@ -280,7 +281,7 @@ static int find(const char *path, const char *directory, const char *name)
     int number = lstat(path, &status) == 0 ? 0 : errno;
 
     /* It may have got its final name between the two. */
-    if (number == ENOENT &&
+    if (number == ENOENT && !is_complete &&
         (lstat(other, &status) == 0 || lstat(path, &status) == 0)) {
         number = 0;
     }
@@ -297,11 +298,11 @@ char *place_missing_text(const char *directory, const char *name)
 }
 
 enum place_state place_look(struct profiledb *db, const char *directory,
-                            const char *name, struct err *e)
+                            const char *name, bool is_complete, struct err *e)
 {
     char *path =
         mem_printf("%s/%s", directory[1] != '\0' ? directory : "", name);
-    int number = find(path, directory, name);
+    int number = find(path, directory, name, is_complete);
     enum place_state state = number == 0 ? PLACE_HERE : PLACE_MISSING;
 
     if (place_check_mounted(db, path, e) < 0) {
@@ -317,10 +318,10 @@ enum place_state place_look(struct profiledb *db, const char *directory,
 }
 
 enum place_state place_look_at(struct profiledb *db, const char *directory,
-                               const char *name, const struct storage *s,
-                               struct err *e)
+                               const char *name, bool is_complete,
+                               const struct storage *s, struct err *e)
 {
-    enum place_state state = place_look(db, directory, name, e);
+    enum place_state state = place_look(db, directory, name, is_complete, e);
 
     if (state == PLACE_HERE && s != NULL && !storage_has_directory(s)) {
         (void)err_set(e, P2P_ENOENT, _("%s was mounted anew"), directory);

@@ -21,16 +21,17 @@ enum place_state {
     PLACE_PARTLY,    /* a folder that lacks files; only from places.h */
 };
 
-/* Is DIRECTORY/NAME or its .part there? `e` gets the reason if not. */
+/* Is DIRECTORY/NAME there, or the .part of one that is not complete? `e` gets
+ * the reason if not. */
 enum place_state place_look(struct profiledb *db, const char *directory,
-                            const char *name, struct err *e);
+                            const char *name, bool is_complete, struct err *e);
 
 /* The same for an open storage (NULL: none). A download whose directory has
  * been replaced, as by a remount, counts as unmounted: it must be opened anew.
  */
 enum place_state place_look_at(struct profiledb *db, const char *directory,
-                               const char *name, const struct storage *s,
-                               struct err *e);
+                               const char *name, bool is_complete,
+                               const struct storage *s, struct err *e);
 
 /* The reason where nothing more is known; free(). Does not block. */
 char *place_missing_text(const char *directory, const char *name);

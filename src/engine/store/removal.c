@@ -534,14 +534,15 @@ static int bring_back_from(const struct item_record *r, const char *path,
     int rv = 0;
 
     if (dir >= 0 && r->manifest->is_directory &&
-        faccessat(dir, part, F_OK, 0) == 0) {
-        part_make_directory(r->has_base ? r->base : r->manifest->hash,
-                            r->has_base, to, part);
-    }
-    if (dir >= 0 &&
-        (move_top(r->manifest, r->layout, r->chosen, dir, to, r->file_name) <
-             0 ||
-         move_top(r->manifest, r->layout, r->chosen, dir, to, part) < 0)) {
+        faccessat(dir, part, F_OK, 0) == 0 &&
+        !part_make_directory(r->has_base ? r->base : r->manifest->hash, to,
+                             part)) {
+        rv = err_set(e, P2P_EEXIST, _("%s/%s exists already"), r->directory,
+                     part);
+    } else if (dir >= 0 && (move_top(r->manifest, r->layout, r->chosen, dir, to,
+                                     r->file_name) < 0 ||
+                            move_top(r->manifest, r->layout, r->chosen, dir, to,
+                                     part) < 0)) {
         rv = err_set_errno(e, errno, _("cannot put %s/%s back"), r->directory,
                            r->file_name);
     }

@@ -36,8 +36,7 @@ int storage_create_at(const struct storage_site *at, struct storage **out,
                       struct err *e);
 
 /* Before that, for a .part that is not ours: set `*out` if it is an unfinished
- * copy of the item, else P2P_EEXIST. 0 also when there is none, or when it is
- * ours and has no file with the user's own content. Worker. */
+ * copy of the item, else P2P_EEXIST. 0 also when there is none. Worker. */
 int storage_take_part(const struct item_record *r, struct storage **out,
                       struct err *e);
 

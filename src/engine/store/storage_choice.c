@@ -25,22 +25,24 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-/* Without attributes only the record knows whose it is, so a directory without
- * one is taken where one `is_expected`. */
-static int make_top(const struct storage *s, int dir, const char *name,
+/* Without attributes, or from an older release, only the record knows whose it
+ * is, so such a directory is taken where one `is_expected`. */
+static int make_top(const struct storage *s, int dir, enum part_stage stage,
                     bool is_expected, struct err *e)
 {
+    const char *name = stage == PART_FINAL ? s->name : s->part;
     bool is_ours;
     int fd;
 
-    if (part_adopt(s->m, dir, name) || part_make(s->m, dir, name) == 0) {
+    if (part_adopt(s->m, dir, name, stage) ||
+        part_make(s->m, dir, name, stage) == 0) {
         return 0;
     }
     if (errno != EEXIST) {
         return storage_refuse_top(s, name, e);
     }
     fd = part_open(s->m, dir, name);
-    is_ours = is_expected && fd >= 0 && part_owner(s->m, fd) == PART_UNKNOWN;
+    is_ours = is_expected && fd >= 0 && part_owner(s->m, fd) != PART_FOREIGN;
     fd_close(fd);
     return is_ours ? 0
                    : err_set(e, P2P_EEXIST, _("%s/%s exists already"),
@@ -51,12 +53,10 @@ static int make_top(const struct storage *s, int dir, const char *name,
 static int make_tops(const struct storage *s, bool has_name, bool has_part,
                      struct err *e)
 {
-    char *part = storage_part_name(s);
     int dir = storage_open_directory(s, e);
-    int rv = dir < 0 ? dir : make_top(s, dir, s->name, has_name, e);
+    int rv = dir < 0 ? dir : make_top(s, dir, PART_FINAL, has_name, e);
 
-    rv = rv == 0 ? make_top(s, dir, part, has_part, e) : rv;
-    free(part);
+    rv = rv == 0 ? make_top(s, dir, PART_UNFINISHED, has_part, e) : rv;
     if (rv < 0) {
         fd_close(dir);
         return rv;

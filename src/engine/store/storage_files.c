@@ -255,9 +255,9 @@ static int make_file(struct storage *s, int dir, size_t file, const char *path,
         errno = ENOENT;
         return -1;
     }
-    part_make_directory(s->base != NULL ? s->base->record->manifest->hash
-                                        : s->m->hash,
-                        s->base != NULL, dir, s->part);
+    (void)part_make_directory(s->base != NULL ? s->base->record->manifest->hash
+                                              : s->m->hash,
+                              dir, s->part);
     parent = beneath_open_parent(dir, path, true, &last);
     if (parent < 0) {
         return -1;

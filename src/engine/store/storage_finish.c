@@ -19,6 +19,7 @@
 #include "engine/disk/extras.h"
 #include "engine/disk/filecache.h"
 #include "engine/disk/guard.h"
+#include "engine/disk/part.h"
 #include "engine/store/choice.h"
 #include "engine/store/storage_files.h"
 #include "engine/store/storage_sync.h"
@@ -326,6 +327,10 @@ static int complete_files(struct storage *s, struct err *e)
     atomic_store(&s->undated, 0);
     if (!s->is_guarded) { /* closing a remote file may set its time */
         filecache_forget(s);
+    }
+    /* If NAME.part itself is renamed; before the stamps, for their ctime. */
+    if (rv == 0 && (!s->m->is_directory || s->chosen == NULL)) {
+        part_finish(s->m, dir, s->part);
     }
     for (i = 0; i < s->m->file_count && rv == 0; i++) {
         if (storage_is_pending(s, i)) {

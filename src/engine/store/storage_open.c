@@ -17,6 +17,7 @@
 #include "engine/disk/beneath.h"
 #include "engine/disk/extras.h"
 #include "engine/disk/filecache.h"
+#include "engine/disk/guard.h"
 #include "engine/disk/layout.h"
 #include "engine/disk/part.h"
 #include "engine/store/choice.h"
@@ -111,24 +112,38 @@ static char *find_misfit(struct storage *s, size_t file, const char *path,
     return NULL;
 }
 
-static bool is_unedited(const struct storage *s, size_t file,
-                        const struct stat *status)
+/* In a copy of the finished download, any difference is the user's edit. A file
+ * with the guard's sign was last written by an older release. */
+static char *find_edit(struct storage *s, size_t file, const char *path,
+                       const struct stat *status)
 {
-    struct storage_stamp stamp;
+    const struct manifest_file *f = &s->m->files[file];
+    uint8_t(*leaves)[32] =
+        mem_calloc(s->m->piece_length / MERKLE_BLOCK, sizeof *leaves);
+    bool is_signed = guard_get(status->st_mtim.tv_nsec) == GUARD_OURS;
+    bool matches = S_ISREG(status->st_mode) && status->st_nlink == 1 &&
+                   (uint64_t)status->st_size == f->size;
 
-    storage_make_stamp(status, &stamp);
-    return storage_is_our_time(s, file, stamp.mtime_ns);
+    for (uint32_t i = 0; matches && !is_signed && i < f->piece_count; i++) {
+        if (storage_hash_piece(s, f->first_piece + i, leaves, &matches, NULL) <
+            0) {
+            matches = false;
+        }
+    }
+    free(leaves);
+    return matches ? NULL
+                   : mem_printf(
+                         _("%s has other content, or is too short to compare"),
+                         path);
 }
 
-/* One that `is_marked` is ours, or a copy of the finished download: only what
- * the user has added or edited counts against it. */
-static int check_part(const struct item_record *r, int dir,
-                      const struct bitfield *files, bool is_marked,
-                      struct err *e)
+int storage_check_part(const struct item_record *r, int dir,
+                       const struct bitfield *files, struct err *e)
 {
     struct storage *s = storage_new(ITEM_SITE(r));
     struct map *found = map_new();
-    bool has_match = is_marked;
+    const bool is_copy = part_is_copy(s->m, dir, s->part);
+    bool has_match = is_copy;
     char *cause = NULL, *other = NULL;
     int rv = 0;
 
@@ -141,7 +156,9 @@ static int check_part(const struct item_record *r, int dir,
             (void)map_put_text(found, path, found);
             if (!choice_has(files, i)) {
                 cause = mem_printf(_("%s is not selected"), path);
-            } else if (!is_marked || !is_unedited(s, i, &status)) {
+            } else if (is_copy) {
+                cause = find_edit(s, i, path, &status);
+            } else {
                 cause = find_misfit(s, i, path, &status, &has_match);
             }
         }
@@ -167,30 +184,23 @@ static int check_part(const struct item_record *r, int dir,
     return rv;
 }
 
-int storage_check_part(const struct item_record *r, int dir,
-                       const struct bitfield *files, struct err *e)
-{
-    return check_part(r, dir, files, false, e);
-}
-
 int storage_take_part(const struct item_record *r, struct storage **out,
                       struct err *e)
 {
     struct storage *s = storage_new(ITEM_SITE(r));
-    int dir = layout_is_name(s->name) ? storage_open_directory(s, NULL) : -1;
+    int dir = r->is_alone && layout_is_name(s->name)
+                  ? storage_open_directory(s, NULL)
+                  : -1;
     struct stat status;
-    bool is_there = dir >= 0 && beneath_stat(dir, s->part, &status) == 0;
     int rv = 0;
 
-    if (is_there && part_is_ours(s->m, dir, s->part, false)) {
-        rv = check_part(r, dir, NULL, true, e);
-    } else if (is_there && r->is_alone &&
-               (beneath_stat(dir, s->name, &status) < 0 ||
-                (r->chosen != NULL && part_adopt(s->m, dir, s->name))) &&
-               !part_adopt(s->m, dir, s->part)) {
+    if (dir >= 0 && beneath_stat(dir, s->part, &status) == 0 &&
+        (beneath_stat(dir, s->name, &status) < 0 ||
+         (r->chosen != NULL && part_adopt(s->m, dir, s->name, PART_FINAL))) &&
+        !part_adopt(s->m, dir, s->part, PART_UNFINISHED)) {
         rv = storage_check_part(r, dir, NULL, e);
         if (rv == 0) {
-            part_mark(s->m, dir, s->part);
+            part_mark(s->m, dir, s->part, PART_UNFINISHED);
             /* Links come with the last file. */
             extras_delete(s->m, s->layout, dir, s->part);
             s->was_begun = true;
@@ -209,14 +219,14 @@ static int begin_part(struct storage *s, int dir, struct err *e)
     struct stat status;
     int rv = 0;
 
-    if (part_adopt(s->m, dir, part)) {
+    if (part_adopt(s->m, dir, part, PART_UNFINISHED)) {
         s->was_begun = true;
         bitfield_set_all(s->dirty); /* it may never have been synced */
         goto out;
     }
     if (fstatat(dir, s->name, &status, AT_SYMLINK_NOFOLLOW) == 0) {
         rv = err_set(e, P2P_EEXIST, _("%s exists already"), s->path);
-    } else if (part_make(s->m, dir, part) < 0) {
+    } else if (part_make(s->m, dir, part, PART_UNFINISHED) < 0) {
         rv = errno == EEXIST ? err_set(e, P2P_EEXIST, _("%s%s exists already"),
                                        s->path, PART_SUFFIX)
              : errno == EFBIG && !s->m->is_directory

@@ -353,10 +353,7 @@ static void offer_doubted(struct transfer *t)
     const struct group *g = group_find(t->core, r->group);
     struct bitfield *pieces = bitfield_new(r->manifest->piece_count);
 
-    for (size_t i = 0; i < r->manifest->file_count; i++) {
-        choice_put_pieces(&r->manifest->files[i], pieces,
-                          choice_has(r->chosen, i));
-    }
+    choice_put_chosen(r->manifest, r->chosen, pieces);
     for (uint32_t i = 0; r->good != NULL && i < bitfield_size(pieces); i++) {
         if (!bitfield_test(r->good, i)) {
             bitfield_clear(pieces, i);

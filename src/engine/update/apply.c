@@ -543,7 +543,7 @@ static void clean_up(const struct planner *p, const char *part)
     bool is_ours;
 
     memcpy(mark.hash, p->t->old->manifest->hash, sizeof mark.hash);
-    is_ours = part_is_of_update(&mark, p->home.fd, part, r->has_part);
+    is_ours = part_is_unfinished(&mark, p->home.fd, part, r->has_part);
     for (size_t i = 0; i < r->manifest->file_count; i++) {
         if (is_built(p, i)) {
             struct planfile f = describe(r, part, i);
@@ -558,7 +558,7 @@ static void clean_up(const struct planner *p, const char *part)
     }
     (void)fd_sync_dir(r->directory); /* or a power cut brings it back */
     if (r->manifest->is_directory) {
-        part_mark(r->manifest, p->home.fd, r->file_name);
+        part_mark(r->manifest, p->home.fd, r->file_name, PART_FINAL);
     }
     if (is_one_version(p->t)) {
         plan_save_done(p->t->db, r->manifest->hash, NULL);

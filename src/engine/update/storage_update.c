@@ -136,13 +136,11 @@ static int drop_journal(const struct storage *s, struct err *e)
     return rv;
 }
 
-/* Is something there, with no mark but that of the old or the new version? */
-static bool has_free_part(const struct storage *s, const struct manifest *base,
-                          int dir)
+/* Is something there, without another item's mark? */
+static bool has_free_part(const struct storage *s, int dir)
 {
     int fd = part_open(s->m, dir, s->part);
-    bool is_free = fd >= 0 && (part_owner(s->m, fd) != PART_FOREIGN ||
-                               part_owner(base, fd) == PART_OURS);
+    bool is_free = fd >= 0 && part_owner(s->m, fd) != PART_FOREIGN;
 
     fd_close(fd);
     return is_free;
@@ -157,26 +155,22 @@ static int make_part(struct storage *s, struct item_record *r, bool is_new,
     int rv = dir < 0 ? dir : 0;
 
     memcpy(mark.hash, r->base, sizeof mark.hash);
-    if (rv == 0 && (part_is_of_update(&mark, dir, s->part, r->has_part) ||
-                    (part_is_unused(&mark, dir, s->part) &&
-                     part_adopt(&mark, dir, s->part)))) {
+    if (rv == 0 && (part_is_unfinished(&mark, dir, s->part, r->has_part) ||
+                    part_adopt(&mark, dir, s->part, PART_UNFINISHED))) {
         if (is_new) {
             take_over(s, dir);
         }
         mark_dirty(s);
     } else if (rv == 0 && (rv = drop_journal(s, e)) == 0 &&
-               has_free_part(s, &mark, dir) &&
+               has_free_part(s, dir) &&
                (rv = storage_check_part(r, dir, s->chosen, e)) == 0) {
-        part_mark(&mark, dir, s->part);
+        part_mark(&mark, dir, s->part, PART_UNFINISHED);
         take_over(s, dir);
         mark_dirty(s);
-    } else if (rv == 0 && part_make(&mark, dir, s->part) < 0) {
+    } else if (rv == 0 && part_make(&mark, dir, s->part, PART_UNFINISHED) < 0) {
         rv = errno == EEXIST ? err_set(e, P2P_EEXIST, _("%s%s exists already"),
                                        s->path, PART_SUFFIX)
                              : storage_refuse_top(s, s->part, e);
-    }
-    if (rv == 0) {
-        part_mark_update(&mark, dir, s->part);
     }
     if (rv == 0 && !r->has_part) { /* stored before anything is in it */
         r->has_part = s->update.has_part = true;
@@ -197,7 +191,7 @@ static void clear_part(struct storage *s, const struct item_record *r)
     int dir = s->m->is_directory ? storage_open_directory(s, NULL) : -1;
 
     memcpy(mark.hash, r->base, sizeof mark.hash);
-    if (dir >= 0 && part_is_of_update(&mark, dir, s->part, r->has_part)) {
+    if (dir >= 0 && part_is_unfinished(&mark, dir, s->part, r->has_part)) {
         take_over(s, dir);
     }
     fd_close(dir);

@@ -232,7 +232,8 @@ static int write_journal(const char *from, const char *to,
     return rv;
 }
 
-static void mark_part(const struct manifest *m, int dir, const char *top)
+static void mark_part(const struct manifest *m, int dir, const char *top,
+                      enum part_stage stage)
 {
     struct stat status;
 
@@ -244,7 +245,7 @@ static void mark_part(const struct manifest *m, int dir, const char *top)
             close(fd);
         }
     }
-    part_mark(m, dir, top);
+    part_mark(m, dir, top, stage);
 }
 
 /* Marking changes the times that the journal is judged by, so one that an
@@ -274,7 +275,9 @@ static int carry_part(const struct carrying *k, const char *journal,
             rv = write_journal(journal, to, old, m, dir, top, e);
         }
         if (rv == 0) {
-            mark_part(m, dir, top);
+            mark_part(m, dir, top,
+                      strcmp(top, r->file_name) == 0 ? PART_FINAL
+                                                     : PART_UNFINISHED);
         }
     }
     fd_close(fd);
