@@ -128,8 +128,9 @@ struct event *link_receive(struct link *l)
      * between the two is found, one that comes later wakes again. */
     clear_wake(l);
     e = queue_pop(l->events);
-    if (e == NULL && atomic_exchange(&l->wants_room, false) &&
-        l->wake != NULL) {
+    if (e != NULL) {
+        wake_screen(l); /* more may wait, and the caller may stop here */
+    } else if (atomic_exchange(&l->wants_room, false) && l->wake != NULL) {
         l->wake(l->wake_arg);
     }
     return e;

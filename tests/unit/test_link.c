@@ -14,6 +14,7 @@
 #include <stdint.h>
 #include <stdlib.h>
 #include <time.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
@@ -199,6 +200,38 @@ static void link_receive_two_threads(void **state)
     pthread_join(engine, NULL);
 }
 
+static struct link *posts_at_read; /* two events, at the next read() */
+
+ssize_t __real_read(int fd, void *data, size_t size);
+ssize_t __wrap_read(int fd, void *data, size_t size);
+
+ssize_t __wrap_read(int fd, void *data, size_t size)
+{
+    for (int i = 0; i < 2 && posts_at_read != NULL; i++) {
+        assert_true(link_post(posts_at_read, event_new(EVENT_NOTICE)));
+    }
+    posts_at_read = NULL;
+    return __real_read(fd, data, size);
+}
+
+/* A screen that takes only some events is woken for the rest, also when they
+ * came just before the descriptor was cleared. */
+static void link_receive_leaves_a_wake_for_the_rest(void **state)
+{
+    struct link *l = *state;
+
+    posts_at_read = l;
+    for (int i = 0; i < 2; i++) {
+        struct event *e = link_receive(l);
+
+        assert_non_null(e);
+        event_free(e);
+        assert_true(is_readable(l, 0));
+    }
+    assert_null(link_receive(l));
+    assert_false(is_readable(l, 0));
+}
+
 #define LINK_TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
 
 struct poster {
@@ -271,6 +304,7 @@ int main(void)
         LINK_TEST(link_receive_clears_the_descriptor),
         LINK_TEST(link_post_full),
         LINK_TEST(link_receive_two_threads),
+        LINK_TEST(link_receive_leaves_a_wake_for_the_rest),
         LINK_TEST(link_receive_tells_of_room),
         LINK_TEST(link_post_is_told_in_another_thread),
     };
