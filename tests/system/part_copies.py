@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 """cp -a copies the attributes of a download. Named NAME.part, the copy is still the user's own."""
 import os
+import shutil
 import subprocess
 
 from clientlib import Client, Lab, check, make_file, run, sha256
@@ -102,6 +103,35 @@ def moved_and_edited(lab: Lab, anna: Client, bob: Client) -> None:
     check(sha256(copy + '.part') == mine, 'it counts neither as the file nor as its beginning')
 
 
+def left_by_an_older_release(lab: Lab, anna: Client, bob: Client) -> None:
+    """Its NAME.part has the mark of a finished download, and the files that were not chosen."""
+    for name, words in ('more', '--only a'), ('newer', ''):
+        f = Folder(lab, anna, bob, name, '--only sub')
+        part = copy_as_part(f.copy, f.copy)
+        shutil.rmtree(part + '/sub')
+        shutil.copyfile(f.source + '/b', part + '/b')
+        if not words:
+            f.write('sub/c')
+            f.share()
+        f.update(words)
+        check(tree(f.copy).items() <= tree(f.source).items() and tree(f.copy) != f.first,
+              'it is no obstacle: ' + name)
+
+
+def last_step_failed(lab: Lab, anna: Client, bob: Client) -> None:
+    """It comes first, so that a file can be in the place of the trash."""
+    source, copy = make_file(lab.path('song'), 50000), lab.path('got', 'song')
+    anna.do('upload_file %s club' % source)
+    bob.do('download_file club song ' + copy)
+    anna.do('upload_file %s club' % make_file(source, 40000, 'next'))
+    make_file(bob.state + '/trash', 1)
+    check(not bob.ask('download_file club song')['ok'], 'no update without a trash')
+    bob.do('forget club song')
+    os.remove(bob.state + '/trash')
+    bob.do('download_file club song')
+    check(sha256(copy) == sha256(source), 'its own NAME.part is still unfinished')
+
+
 def single_file(lab: Lab, anna: Client, bob: Client) -> None:
     source, copy = make_file(lab.path('talk'), 50000), lab.path('got', 'talk')
     anna.do('upload_file %s club' % source)
@@ -126,8 +156,9 @@ def main() -> None:
     with Lab() as lab:
         anna = lab.member('anna', 'club')
         bob = lab.member('bob', 'club', anna)
-        for part in (beside_an_update, beside_a_rename, at_another_place, beside_a_choice,
-                     before_undo, moved_and_edited, single_file):
+        for part in (last_step_failed, beside_an_update, beside_a_rename, at_another_place,
+                     beside_a_choice, before_undo, moved_and_edited, left_by_an_older_release,
+                     single_file):
             part(lab, anna, bob)
 
 

@@ -49,13 +49,18 @@ int part_open(const struct manifest *m, int dir, const char *name)
                            : beneath_open_file(dir, name, O_RDONLY, &status);
 }
 
-static void put_mark(const struct manifest *m, int fd, enum part_stage stage)
+static void write_mark(const struct manifest *m, int fd, enum part_stage stage)
 {
     uint8_t mark[UNFINISHED_LENGTH] = {0};
     size_t length = stage == PART_UNFINISHED ? sizeof mark : MANIFEST_HASH;
 
     memcpy(mark, m->hash, MANIFEST_HASH);
     (void)fsetxattr(fd, MARK, mark, length, 0); /* not everywhere */
+}
+
+static void put_mark(const struct manifest *m, int fd, enum part_stage stage)
+{
+    write_mark(m, fd, stage);
     guard_put(fd, GUARD_OURS);
 }
 
@@ -249,14 +254,14 @@ void part_mark(const struct manifest *m, int dir, const char *name,
     }
 }
 
-void part_finish(const struct manifest *m, int dir, const char *part)
+void part_set_stage(const struct manifest *m, int dir, const char *part,
+                    enum part_stage stage)
 {
-    uint8_t mark[UNFINISHED_LENGTH];
     int fd = part_open(m, dir, part);
 
-    if (fd >= 0 &&
-        fgetxattr(fd, MARK, mark, sizeof mark) == UNFINISHED_LENGTH) {
-        (void)fsetxattr(fd, MARK, mark, MANIFEST_HASH, 0);
+    if (fd >= 0 && part_owner(m, fd) == PART_OURS &&
+        is_unfinished(fd) != (stage == PART_UNFINISHED)) {
+        write_mark(m, fd, stage);
     }
     fd_close(fd);
 }

@@ -65,7 +65,8 @@ char *part_find_other(int dir, const char *path, const struct map *known,
 void part_mark(const struct manifest *m, int dir, const char *name,
                enum part_stage stage);
 
-/* Before it gets its final name. This changes its ctime. */
-void part_finish(const struct manifest *m, int dir, const char *part);
+/* Of one that is ours. The guard's sign stays, but the ctime may change. */
+void part_set_stage(const struct manifest *m, int dir, const char *part,
+                    enum part_stage stage);
 
 #endif /* P2P_ENGINE_PART_H */

@@ -160,10 +160,11 @@ static bool was_begun(const struct filejob_opening *o)
 static int open_files(struct filejob_opening *o)
 {
     struct item_record *r = o->record;
-    int rv = storage_open_at(ITEM_SITE(r), r->complete, &o->result.storage,
+    const bool is_complete = r->complete || o->result.is_complete_again;
+    int rv = storage_open_at(ITEM_SITE(r), is_complete, &o->result.storage,
                              &o->result.err);
 
-    if (rv == P2P_ENOENT && !r->complete && !was_begun(o)) {
+    if (rv == P2P_ENOENT && !is_complete && !was_begun(o)) {
         rv =
             storage_create_at(ITEM_SITE(r), &o->result.storage, &o->result.err);
     }
@@ -416,7 +417,7 @@ static int open_remembered(struct filejob_opening *o)
     if (rv < 0) {
         return rv;
     }
-    if (!r->complete) {
+    if (!r->complete && !o->result.is_complete_again) {
         return read_journal(o);
     }
     now = mem_calloc(count + 1, sizeof *now);
@@ -433,6 +434,7 @@ static int open_remembered(struct filejob_opening *o)
 
 static int reopen_chosen(struct filejob_opening *o)
 {
+    struct item_record *r = o->record;
     int rv = open_chosen(o, false);
     const bool is_blocked = rv == P2P_EEXIST && o->wanted != NULL;
 
@@ -440,12 +442,12 @@ static int reopen_chosen(struct filejob_opening *o)
         return rv;
     }
     o->result.refusal = o->result.err;
+    o->result.is_complete_again = is_blocked; /* that needs no NAME.part */
     storage_unref(o->result.storage);
     o->result.storage = NULL;
-    bitfield_copy(o->record->chosen, o->before);
-    if (is_blocked) { /* complete as before, which needs no NAME.part */
-        o->record->complete = true;
-        choice_put_chosen(o->record->manifest, o->before, o->result.verified);
+    bitfield_copy(r->chosen, o->before);
+    if (is_blocked) {
+        choice_put_chosen(r->manifest, r->chosen, o->result.verified);
         return open_remembered(o);
     }
     bitfield_clear_all(o->result.verified);

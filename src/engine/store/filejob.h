@@ -30,6 +30,7 @@ struct filejob_opened {
     struct err err;
     enum place_state place;  /* after a failure */
     struct err refusal;      /* of a further choice; the earlier one is open */
+    bool is_complete_again;  /* after that refusal; not yet in the record */
     struct storage *storage; /* reference handed over */
     struct bitfield *verified; /* pieces that are there; handed over */
     bool has_changed; /* complete once, but some files are not what was hashed:
@@ -57,7 +58,8 @@ void filejob_open_update(struct disk_port *port, struct profiledb *db,
 
 /* filejob_open() once more, after r->chosen has grown; nothing loads meanwhile.
  * `wanted` is borrowed: see storage_choice_settle(). The choice `before` is
- * handed over; it returns if a file is too big for the disk. */
+ * handed over; it returns if a file is too big for the disk, or a foreign
+ * NAME.part is in the way. */
 void filejob_reopen(struct disk_port *port, struct profiledb *db,
                     struct item_record *r, const struct bitfield *wanted,
                     struct bitfield *before, filejob_opened_cb cb, void *arg);

@@ -159,11 +159,28 @@ static void find_placed(struct storage *s, int dir, uint32_t file)
     free(path);
 }
 
+/* A finished choice may have left other files in NAME.part. If no mark says so,
+ * they must be the item's. */
+static int check_leftover(const struct storage *s, const struct item_record *r,
+                          struct err *e)
+{
+    int dir = storage_open_directory(s, NULL);
+    struct stat status;
+    int rv = dir >= 0 && beneath_stat(dir, s->part, &status) == 0 &&
+                     !part_adopt(s->m, dir, s->part, PART_UNFINISHED)
+                 ? storage_check_part(r, dir, NULL, e)
+                 : 0;
+
+    fd_close(dir);
+    return rv;
+}
+
 int storage_choice_open(const struct item_record *r, bool was_complete,
                         struct storage **out, struct err *e)
 {
     struct storage *s = storage_new(ITEM_SITE(r));
-    int dir = make_tops(s, true, !was_complete, e);
+    int rv = was_complete ? check_leftover(s, r, e) : 0;
+    int dir = rv < 0 ? rv : make_tops(s, true, true, e);
 
     if (dir < 0) {
         storage_unref(s);

@@ -21,6 +21,7 @@
 #include "engine/disk/guard.h"
 #include "engine/disk/part.h"
 #include "engine/store/choice.h"
+#include "engine/store/itemrecord.h"
 #include "engine/store/storage_files.h"
 #include "engine/store/storage_sync.h"
 #include "util/bitfield.h"
@@ -136,6 +137,9 @@ void storage_trust(struct storage *s)
     int dir = storage_open_directory(s, NULL);
     uint32_t i;
 
+    if (dir >= 0 && s->base == NULL) { /* after an older release, or a kill */
+        part_set_stage(s->m, dir, s->part, PART_UNFINISHED);
+    }
     for (i = 0; i < bitfield_size(s->touched) && dir >= 0; i++) {
         char *path;
         int fd;
@@ -328,10 +332,6 @@ static int complete_files(struct storage *s, struct err *e)
     if (!s->is_guarded) { /* closing a remote file may set its time */
         filecache_forget(s);
     }
-    /* If NAME.part itself is renamed; before the stamps, for their ctime. */
-    if (rv == 0 && (!s->m->is_directory || s->chosen == NULL)) {
-        part_finish(s->m, dir, s->part);
-    }
     for (i = 0; i < s->m->file_count && rv == 0; i++) {
         if (storage_is_pending(s, i)) {
             rv = complete_file(s, &cache, dir, i, &stamps[i], e);
@@ -482,14 +482,33 @@ static int sync_and_place(struct storage *s, struct err *e)
     return rv;
 }
 
+/* Of a NAME.part that is itself renamed. */
+static void set_stage(const struct storage *s, enum part_stage stage)
+{
+    const struct manifest *m =
+        s->base != NULL ? s->base->record->manifest : s->m;
+    int dir = !s->m->is_directory || s->chosen == NULL
+                  ? storage_open_directory(s, NULL)
+                  : -1;
+
+    if (dir >= 0) {
+        part_set_stage(m, dir, s->part, stage);
+        close(dir);
+    }
+}
+
 static int give_name(struct storage *s, struct err *e)
 {
     int rv = 0;
 
     if (!atomic_load(&s->is_complete)) { /* or only the last sync failed */
+        set_stage(s, PART_FINAL); /* before the stamps, for their ctime */
         rv = complete_files(s, e);
         rv = rv == 0 ? tell_bad(s, e) : rv;
         rv = rv == 0 ? sync_and_place(s, e) : rv;
+        if (rv != 0) {
+            set_stage(s, PART_UNFINISHED);
+        }
         atomic_store(&s->is_complete, rv == 0);
     }
     return rv;

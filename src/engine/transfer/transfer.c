@@ -609,6 +609,7 @@ static void take_files(struct transfer *t, const struct filejob_opened *result)
     };
 
     t->jobs--;
+    t->record->complete |= result->is_complete_again;
     if (result->err.code != 0) {
         fail(t, result);
         return;

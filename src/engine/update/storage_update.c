@@ -146,6 +146,15 @@ static bool has_free_part(const struct storage *s, int dir)
     return is_free;
 }
 
+/* What a finished choice of an older release has left of the base's files. */
+static bool is_leftover(const struct storage *s, int dir)
+{
+    const struct item_record *old = s->base->record;
+
+    return old->chosen != NULL && part_is_copy(old->manifest, dir, s->part) &&
+           storage_check_part(old, dir, NULL, NULL) == 0;
+}
+
 static int make_part(struct storage *s, struct item_record *r, bool is_new,
                      struct err *e)
 {
@@ -156,7 +165,9 @@ static int make_part(struct storage *s, struct item_record *r, bool is_new,
 
     memcpy(mark.hash, r->base, sizeof mark.hash);
     if (rv == 0 && (part_is_unfinished(&mark, dir, s->part, r->has_part) ||
-                    part_adopt(&mark, dir, s->part, PART_UNFINISHED))) {
+                    part_adopt(&mark, dir, s->part, PART_UNFINISHED) ||
+                    is_leftover(s, dir))) {
+        part_set_stage(&mark, dir, s->part, PART_UNFINISHED);
         if (is_new) {
             take_over(s, dir);
         }
