@@ -98,6 +98,20 @@ static void book_add_address_raises_introduced(void **state)
     assert_null(book_introduce(b, "10.9.0.2:1", 4));
 }
 
+/* Else a newcomer may fill its connections with members who have nothing. */
+static void book_next_takes_seeds_first(void **state)
+{
+    struct book *b = *state;
+    struct book_entry *seed = book_add_address(b, "10.2.0.1:1");
+    int64_t wait;
+
+    (void)book_add_address(b, "10.2.0.2:1");
+    seed->has_all = true;
+    seed->next_ms = 900;
+    assert_ptr_equal(book_next(b, 1000, &wait), seed);
+    assert_ptr_not_equal(book_next(b, 800, &wait), seed);
+}
+
 /* Strangers are dialled after all others, and few at once. */
 static void book_next_takes_strangers_last(void **state)
 {
@@ -307,6 +321,7 @@ int main(void)
         TEST(book_know_finds_neighbour),
         TEST(book_know_joins_entries),
         TEST(book_next_without_address),
+        TEST(book_next_takes_seeds_first),
     };
 
     return cmocka_run_group_tests_name("engine/book", tests, NULL, NULL);

@@ -620,6 +620,19 @@ static void swarmdb_peers_near_and_callable(void **state)
     }
 }
 
+static void swarmdb_peers_name_the_only_seed(void **state)
+{
+    unsigned named[201] = {0};
+
+    for (uint64_t i = 1; i <= 200; i++) {
+        assert_int_equal(announce(*state, i, hash_a, i == 7 ? 10 : 0, NULL), 0);
+    }
+    for (int i = 0; i < 20; i++) {
+        swarmdb_peers(*state, hash_a, 1, 50, count_each, named);
+    }
+    assert_int_equal(named[7], 20);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -629,6 +642,7 @@ int main(void)
         TEST(swarmdb_announce_refuses_wrong_bitmaps),
         TEST(swarmdb_peers_random),
         TEST(swarmdb_peers_near_and_callable),
+        TEST(swarmdb_peers_name_the_only_seed),
         TEST(swarmdb_peers_of_thousands),
 #ifdef HAS_MALLINFO2
         TEST(swarmdb_peer_takes_little),

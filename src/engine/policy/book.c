@@ -440,9 +440,13 @@ static bool are_strangers_enough(const struct book *b)
 static bool goes_before(const struct book_entry *a, const struct book_entry *b,
                         int64_t now_ms)
 {
-    if (a->next_ms <= now_ms && b->next_ms <= now_ms &&
-        is_stranger(a) != is_stranger(b)) {
+    bool are_due = a->next_ms <= now_ms && b->next_ms <= now_ms;
+
+    if (are_due && is_stranger(a) != is_stranger(b)) {
         return is_stranger(b);
+    }
+    if (are_due && a->has_all != b->has_all) {
+        return a->has_all;
     }
     return a->next_ms < b->next_ms;
 }

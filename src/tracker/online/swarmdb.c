@@ -821,6 +821,13 @@ static bool is_callable(const struct choice *c, const struct place *p)
     return p->callable < CALLABLE_CLOSED;
 }
 
+static bool is_anywhere(const struct choice *c, const struct place *p)
+{
+    (void)c;
+    (void)p;
+    return true;
+}
+
 /* Name members until there are `want`: those who fit, or with NULL any. */
 static void choose(const struct swarmdb_swarm *s, struct choice *c,
                    choice_filter *fits, uint32_t want, swarmdb_peer_cb cb,
@@ -864,8 +871,12 @@ static void name_some(const struct swarmdb *db,
     if (s == NULL || want == 0) {
         return;
     }
-    /* Half is left to chance: who cannot be called may be the only seed. */
+    /* A few seeds come first, or an answer may name nobody with any data. Half
+     * is left to chance: who cannot be called may be the only holder. */
     if (c.asker != NULL && s->count > c.want) {
+        c.piece = s->pieces; /* past the last: only seeds hold it */
+        choose(s, &c, is_anywhere, c.want / 10, cb, arg);
+        c.piece = piece;
         c.reader = (struct place_reader){.seen = c.asker->card.place.seen,
                                          .scope = c.asker->card.place.scope};
         choose(s, &c, is_near, c.want / 2, cb, arg);
