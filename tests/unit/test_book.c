@@ -110,6 +110,29 @@ static void book_next_takes_seeds_first(void **state)
     seed->next_ms = 900;
     assert_ptr_equal(book_next(b, 1000, &wait), seed);
     assert_ptr_not_equal(book_next(b, 800, &wait), seed);
+    seed->failures = 1;
+    assert_ptr_not_equal(book_next(b, 1000, &wait), seed);
+}
+
+/* Else members who download together would never call each other. */
+static void book_next_prefers_few_seeds(void **state)
+{
+    struct book *b = *state;
+    struct book_entry *other = book_add_address(b, "10.2.1.1:1"), *seed = NULL;
+    char address[32];
+    int64_t wait;
+
+    for (int i = 1; i <= BOOK_SEEDS_FIRST + 1; i++) {
+        if (seed != NULL) {
+            assert_ptr_equal(book_next(b, 1000, &wait), seed);
+            seed->state = i % 2 == 0 ? BOOK_DIALING : BOOK_CONNECTED;
+        }
+        snprintf(address, sizeof address, "10.2.0.%d:1", i);
+        seed = book_add_address(b, address);
+        seed->has_all = true;
+        seed->next_ms = 900;
+    }
+    assert_ptr_equal(book_next(b, 1000, &wait), other);
 }
 
 /* Strangers are dialled after all others, and few at once. */
@@ -322,6 +345,7 @@ int main(void)
         TEST(book_know_joins_entries),
         TEST(book_next_without_address),
         TEST(book_next_takes_seeds_first),
+        TEST(book_next_prefers_few_seeds),
     };
 
     return cmocka_run_group_tests_name("engine/book", tests, NULL, NULL);

@@ -423,30 +423,36 @@ struct book_entry *book_walk(const struct book *b, size_t *cursor)
     return map_next(b->entries, cursor, NULL, NULL);
 }
 
-/* Strangers are called now: as many as may be? */
-static bool are_strangers_enough(const struct book *b)
+static bool is_likely_seed(const struct book_entry *e)
+{
+    return e->has_all && (e->failures == 0 || e->state == BOOK_CONNECTED);
+}
+
+/* How many of this kind are being called, or are connected. */
+static size_t count_busy(const struct book *b,
+                         bool (*is_kind)(const struct book_entry *e))
 {
     size_t cursor = 0, count = 0;
     struct book_entry *e = book_walk(b, &cursor);
 
     while (e != NULL) {
-        count += is_stranger(e) &&
+        count += is_kind(e) &&
                  (e->state == BOOK_DIALING || e->state == BOOK_CONNECTED);
         e = book_walk(b, &cursor);
     }
-    return count >= BOOK_INTRODUCED_AT_ONCE;
+    return count;
 }
 
 static bool goes_before(const struct book_entry *a, const struct book_entry *b,
-                        int64_t now_ms)
+                        bool wants_seed, int64_t now_ms)
 {
     bool are_due = a->next_ms <= now_ms && b->next_ms <= now_ms;
 
     if (are_due && is_stranger(a) != is_stranger(b)) {
         return is_stranger(b);
     }
-    if (are_due && a->has_all != b->has_all) {
-        return a->has_all;
+    if (are_due && wants_seed && is_likely_seed(a) != is_likely_seed(b)) {
+        return is_likely_seed(a);
     }
     return a->next_ms < b->next_ms;
 }
@@ -455,14 +461,15 @@ struct book_entry *book_next(const struct book *b, int64_t now_ms,
                              int64_t *wait_ms)
 {
     size_t cursor = 0;
-    bool no_strangers = are_strangers_enough(b);
+    bool no_strangers = count_busy(b, is_stranger) >= BOOK_INTRODUCED_AT_ONCE;
+    bool wants_seed = count_busy(b, is_likely_seed) < BOOK_SEEDS_FIRST;
     struct book_entry *best = NULL;
     struct book_entry *e = book_walk(b, &cursor);
 
     while (e != NULL) {
         if (e->state == BOOK_IDLE && (e->count > 0 || e->id[0] != '\0') &&
             !(no_strangers && is_stranger(e)) &&
-            (best == NULL || goes_before(e, best, now_ms))) {
+            (best == NULL || goes_before(e, best, wants_seed, now_ms))) {
             best = e;
         }
         e = book_walk(b, &cursor);

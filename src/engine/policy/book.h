@@ -28,6 +28,7 @@ enum {
     BOOK_INTRODUCED = 500,
     BOOK_INTRODUCED_AT_ONCE = 10,
     BOOK_INTRODUCED_TRIES = 3,
+    BOOK_SEEDS_FIRST = 4, /* more would keep downloaders from each other */
 };
 
 enum book_state {
@@ -99,8 +100,8 @@ void book_refused(struct book *b, struct book_entry *e, int64_t now_ms);
 void book_missed(struct book *b, struct book_entry *e, const char *address,
                  int64_t now_ms);
 
-/* The entry to dial now (those named by members after the others), or NULL and
- * in *wait_ms how long until one is due (-1: there is none). */
+/* The entry to dial now (a few seeds first, those named by members last), or
+ * NULL and in *wait_ms how long until one is due (-1: there is none). */
 struct book_entry *book_next(const struct book *b, int64_t now_ms,
                              int64_t *wait_ms);
 

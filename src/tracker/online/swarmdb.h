@@ -143,8 +143,9 @@ void swarmdb_recounted(struct swarmdb *db,
                        void (*cb)(void *arg, const uint8_t hash[SWARMDB_HASH]),
                        void *arg);
 
-/* Show up to `want` peers, chosen at random, without `except`. Its neighbours,
- * then those who can be called, are preferred for half of them. */
+/* Show up to `want` peers, chosen at random, without `except`. Seeds (a tenth),
+ * its neighbours, then those who can be called, are preferred for half of them.
+ */
 void swarmdb_peers(const struct swarmdb *db, const uint8_t hash[SWARMDB_HASH],
                    uint64_t except, uint32_t want, swarmdb_peer_cb cb,
                    void *arg);
