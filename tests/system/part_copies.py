@@ -76,6 +76,17 @@ def beside_a_choice(lab: Lab, anna: Client, bob: Client) -> None:
     check(set(tree(f.copy)) == {'a', 'sub/c', 'sub/d'}, 'without it the file comes')
 
 
+def unedited_beside_a_choice(lab: Lab, anna: Client, bob: Client) -> None:
+    """Unlike what a choice has left, it holds the chosen files."""
+    f = Folder(lab, anna, bob, 'backup', '--only sub')
+    part = copy_as_part(f.copy, f.copy)
+    check('is a copy' in bob.refused('download_file club backup --only a', 'exists'), 'a choice')
+    f.write('sub/c')
+    f.share()
+    bob.refused('download_file club backup', 'exists')
+    check(tree(part) == f.first, 'neither a further choice nor an update takes it')
+
+
 def before_undo(lab: Lab, anna: Client, bob: Client) -> None:
     f = Folder(lab, anna, bob, 'undone')
     f.begin_slowly()
@@ -132,6 +143,24 @@ def last_step_failed(lab: Lab, anna: Client, bob: Client) -> None:
     check(sha256(copy) == sha256(source), 'its own NAME.part is still unfinished')
 
 
+def failed_without_part(lab: Lab, anna: Client, bob: Client) -> None:
+    """The update that fails has nothing to download."""
+    source, copy = make_file(lab.path('tool'), 50000, 'tool'), lab.path('got', 'tool')
+    anna.do('upload_file %s club' % source)
+    bob.do('download_file club tool ' + copy)
+    part, mine = copy_as_part(copy, copy), sha256(copy)
+    os.chmod(source, 0o755)
+    anna.do('upload_file %s club' % source)
+    shutil.rmtree(bob.state + '/trash')
+    make_file(bob.state + '/trash', 1)
+    check(not bob.ask('download_file club tool')['ok'], 'no update without a trash')
+    bob.do('forget club tool')
+    os.remove(bob.state + '/trash')
+    anna.do('upload_file %s club' % make_file(source, 40000, 'third'))
+    bob.refused('download_file club tool', 'exists')
+    check(sha256(part) == mine, 'a copy has not become its own')
+
+
 def single_file(lab: Lab, anna: Client, bob: Client) -> None:
     source, copy = make_file(lab.path('talk'), 50000), lab.path('got', 'talk')
     anna.do('upload_file %s club' % source)
@@ -156,9 +185,9 @@ def main() -> None:
     with Lab() as lab:
         anna = lab.member('anna', 'club')
         bob = lab.member('bob', 'club', anna)
-        for part in (last_step_failed, beside_an_update, beside_a_rename, at_another_place,
-                     beside_a_choice, before_undo, moved_and_edited, left_by_an_older_release,
-                     single_file):
+        for part in (last_step_failed, failed_without_part, beside_an_update, beside_a_rename,
+                     at_another_place, beside_a_choice, unedited_beside_a_choice, before_undo,
+                     moved_and_edited, left_by_an_older_release, single_file):
             part(lab, anna, bob)
 
 

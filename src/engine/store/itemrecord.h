@@ -32,6 +32,9 @@ struct item_record {
     bool has_part;      /* it has made a NAME.part, or inherits one */
     uint8_t base[32];
     struct manifest *base_manifest; /* until it is opened, or NULL; owned */
+    /* Until then too: manifest and layout of the update that it has overtaken,
+     * or NULL. Its transfer frees it. */
+    struct item_record *skipped;
     struct bitfield
         *chosen; /* files that `complete` is about; NULL: all; owned */
     /* Wanted, but another file was in its place. Only the bits that are not in

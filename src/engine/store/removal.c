@@ -27,7 +27,6 @@
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/log.h"
-#include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 #include "crypto/merkle.h"
@@ -251,10 +250,9 @@ static bool is_away(struct profiledb *db, const struct item_record *r)
     return result;
 }
 
-/* Delete a directory of ours with all that is in it, but for the paths in
- * `kept` (or NULL); links are not followed. False when it is not there. */
-static bool delete_tree(int parent, const char *name, const char *path,
-                        const struct map *kept, int depth)
+/* Delete a directory of ours with all that is in it; links are not followed.
+ * False when it is not there. */
+static bool delete_tree(int parent, const char *name, int depth)
 {
     int fd =
         openat(parent, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
@@ -267,30 +265,20 @@ static bool delete_tree(int parent, const char *name, const char *path,
     }
     while ((entry = readdir(dir)) != NULL) {
         const char *one = entry->d_name;
-        char *below = mem_printf("%s/%s", path, one);
-        bool stays = kept != NULL && map_get_text(kept, below) != NULL;
 
         if (strcmp(one, ".") != 0 && strcmp(one, "..") != 0 &&
-            (stays || unlinkat(fd, one, 0) < 0) && depth < DEPTH_MAX) {
-            (void)delete_tree(fd, one, below, kept, depth + 1);
+            unlinkat(fd, one, 0) < 0 && depth < DEPTH_MAX) {
+            (void)delete_tree(fd, one, depth + 1);
         }
-        free(below);
     }
     closedir(dir);
-    if (kept == NULL || depth > 0) {
-        (void)unlinkat(parent, name, AT_REMOVEDIR);
-    }
+    (void)unlinkat(parent, name, AT_REMOVEDIR);
     return true;
 }
 
 void removal_delete_scratch(const char *path)
 {
-    (void)delete_tree(AT_FDCWD, path, "", NULL, 0);
-}
-
-void removal_prune(int dir, const char *top, const struct map *kept)
-{
-    (void)delete_tree(dir, top, top, kept, 0);
+    (void)delete_tree(AT_FDCWD, path, 0);
 }
 
 /* Its record is damaged, so nobody knows its files any more. Only
@@ -302,7 +290,7 @@ static void drop_unknown(struct profiledb *db, const uint8_t hash[32],
 {
     char *data = item_aside_file(profiledb_dir(db), hash, "data");
 
-    if (delete_tree(AT_FDCWD, data, "", NULL, 0)) {
+    if (delete_tree(AT_FDCWD, data, 0)) {
         log_warn("removal", "%s; what was removed is deleted", why->text);
     } else if (why->code != P2P_ENOENT) {
         log_warn(

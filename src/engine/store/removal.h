@@ -19,7 +19,6 @@
 struct bitfield;
 struct item_layout;
 struct manifest;
-struct map;
 struct item_record;
 struct profiledb;
 struct err;
@@ -37,9 +36,6 @@ int removal_delete(const struct manifest *m, const struct item_layout *l,
 
 /* Delete a directory that nobody else writes to, with all that is in it. */
 void removal_delete_scratch(const char *path);
-
-/* Empty such a directory, but for the files of `kept`: "TOP/..." as text. */
-void removal_prune(int dir, const char *top, const struct map *kept);
 
 /* Those of `files` (NULL: all) under the item's final name that are still as
  * they were downloaded, or gone; bitfield_free(). `changed`: the path of the

@@ -487,7 +487,8 @@ static void set_stage(const struct storage *s, enum part_stage stage)
 {
     const struct manifest *m =
         s->base != NULL ? s->base->record->manifest : s->m;
-    int dir = !s->m->is_directory || s->chosen == NULL
+    const bool is_used = s->base == NULL || s->update.has_part;
+    int dir = is_used && (!s->m->is_directory || s->chosen == NULL)
                   ? storage_open_directory(s, NULL)
                   : -1;
 

@@ -137,6 +137,18 @@ static char *find_edit(struct storage *s, size_t file, const char *path,
                          path);
 }
 
+/* A file leaves our NAME.part when it gets its name. */
+static bool is_placed_too(const struct storage *s, int dir, size_t file)
+{
+    char *path = storage_final_path(s, file);
+    struct stat status;
+    bool result = s->m->is_directory && beneath_stat(dir, path, &status) == 0 &&
+                  part_is_ours(s->m, dir, s->name, false);
+
+    free(path);
+    return result;
+}
+
 int storage_check_part(const struct item_record *r, int dir,
                        const struct bitfield *files, struct err *e)
 {
@@ -156,6 +168,8 @@ int storage_check_part(const struct item_record *r, int dir,
             (void)map_put_text(found, path, found);
             if (!choice_has(files, i)) {
                 cause = mem_printf(_("%s is not selected"), path);
+            } else if (is_copy && is_placed_too(s, dir, i)) {
+                cause = mem_strdup(_("it is a copy of the finished download"));
             } else if (is_copy) {
                 cause = find_edit(s, i, path, &status);
             } else {

@@ -166,6 +166,16 @@ static void on_empty(void *arg)
     core_stir(t->core);
 }
 
+/* Only an opening finds out which files have left NAME.part. */
+static bool close_if_files_gone(struct transfer *t)
+{
+    if (t->failure == P2P_ENOENT && !t->record->complete &&
+        ++t->renewals % RENEWALS_MAX != 0) {
+        (void)transfer_close(t);
+    }
+    return transfer_is_lost(t);
+}
+
 static void on_place(void *arg, enum place_state state, const char *why)
 {
     struct transfer *t = arg;
@@ -179,6 +189,8 @@ static void on_place(void *arg, enum place_state state, const char *why)
     } else if (transfer_check_is_due(t)) {
         transfer_check_watch(t, transfer_on_looked);
         transfer_do_postponed(t);
+    } else if (close_if_files_gone(t)) {
+        transfer_come_back(t);
     } else {
         core_notice(t->core, NOTICE_ERROR, t->record->group, t->record->name,
                     "%s: %s", t->record->name, t->reason);

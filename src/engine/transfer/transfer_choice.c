@@ -23,8 +23,6 @@
 #include "util/intl.h"
 #include "util/mem.h"
 
-enum { RENEWALS_MAX = 3 };
-
 static void set_order(struct transfer *t, bool is_sequential, uint64_t request)
 {
     if (transfer_is_in(t, STAGE_OPENING)) { /* a worker has the record */
@@ -132,11 +130,25 @@ static void tell_in_the_way(struct transfer *t)
     }
 }
 
+static void tell_of_own_files(struct transfer *t)
+{
+    const struct item_record *r = t->record;
+    char *notice = storage_update_take_notice(content_storage(t->content));
+
+    if (notice != NULL) {
+        core_notice(t->core, NOTICE_WARNING, r->group, r->name, "%s", notice);
+        free(notice);
+    }
+}
+
 void transfer_choice_opened(struct transfer *t,
                             const struct filejob_opened *result)
 {
     struct item_record *r = t->record;
 
+    item_record_free(r->skipped);
+    r->skipped = NULL;
+    tell_of_own_files(t);
     if (r->manifest->is_directory) {
         t->sum = choice_tally_new();
     }
@@ -247,12 +259,8 @@ bool transfer_choice_applied(struct transfer *t)
 {
     const struct item_record *r = t->record;
     struct storage *s = content_storage(t->content);
-    char *notice = storage_update_take_notice(s);
 
-    if (notice != NULL) {
-        core_notice(t->core, NOTICE_WARNING, r->group, r->name, "%s", notice);
-        free(notice);
-    }
+    tell_of_own_files(t);
     if (storage_update_is_done(s)) {
         t->renewals = 0;
         take_placed(t, storage_choice_placed(s));

@@ -44,6 +44,7 @@ void transfer_drop(struct transfer *t)
         t->record->manifest = NULL; /* goes with the content */
     }
     content_unref(t->content);
+    item_record_free(t->record->skipped);
     item_record_free(t->record);
     bitfield_free(t->known);
     receipt_free(t->receipt);

@@ -106,6 +106,7 @@ struct transfer_watcher {
 };
 
 enum {
+    RENEWALS_MAX = 3, /* openings in a row for files that keep changing */
     POOL_IDLE_MS = 20000,
     POOL_SPARE = 128, /* idle transfers, beyond which they go early */
 };
@@ -176,7 +177,7 @@ struct transfer {
     struct bitfield *more;    /* files to be added once nothing runs; or NULL */
     struct bitfield *asked;   /* those that it is being opened for */
     struct choice_tally *sum; /* of a folder whose files are open */
-    unsigned renewals;        /* of an update, in a row */
+    unsigned renewals;        /* since an update last ended */
 
     /* transfer_check.c */
     struct bitfield *known; /* pieces that need not be hashed; NULL when no

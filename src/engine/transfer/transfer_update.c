@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/disk/layout.h"
 #include "engine/index/index.h"
 #include "engine/store/item.h"
 #include "engine/tracker/profile.h"
@@ -18,6 +19,7 @@
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/transfer_wait.h"
 #include "util/intl.h"
+#include "util/mem.h"
 #include "wire/manifest.h"
 
 /* ---- The older version -------------------------------------------------- */
@@ -108,6 +110,9 @@ bool transfer_update_prepare(struct transfer *older, struct item_record *r)
     r->has_part = !old->complete && (!old->has_base || old->has_part);
     memcpy(r->base, is_update ? old->base : older->hash, sizeof r->base);
     if (is_update) {
+        r->skipped = mem_calloc(1, sizeof *r->skipped);
+        r->skipped->manifest = manifest_ref(old->manifest);
+        r->skipped->layout = layout_ref(old->layout);
         transfer_remove(older, 0);
     } else {
         r->base_manifest = manifest_ref(old->manifest);

@@ -19,7 +19,7 @@
 #include "engine/index/pack.h"
 #include "engine/store/choice.h"
 #include "engine/store/itemrecord.h"
-#include "engine/store/removal.h"
+#include "engine/update/leftovers.h"
 #include "engine/update/plan.h"
 #include "engine/update/planfile.h"
 #include "util/bitfield.h"
@@ -535,6 +535,26 @@ static int take_results(struct planner *p)
     return rv;
 }
 
+/* Whatever stayed there would be in the way of the next update. */
+static void remove_part(const struct planner *p, const char *part)
+{
+    const struct item_record *r = p->t->new;
+    struct leftovers *l = leftovers_new(p->t->db, r, p->home.fd, part);
+    char *earlier = p->out->notice, *notice;
+
+    leftovers_find(l, r->manifest, r->layout);
+    notice = leftovers_clear(l);
+    (void)unlinkat(p->home.fd, part,
+                   r->manifest->is_directory ? AT_REMOVEDIR : 0);
+    if (notice != NULL) {
+        p->out->notice = earlier == NULL
+                             ? mem_strdup(notice)
+                             : mem_printf("%s; %s", earlier, notice);
+        free(earlier);
+        free(notice);
+    }
+}
+
 /* Mostly only the directories of the built files are left in NAME.part. */
 static void clean_up(const struct planner *p, const char *part)
 {
@@ -554,7 +574,7 @@ static void clean_up(const struct planner *p, const char *part)
     }
     if (is_ours && unlinkat(p->home.fd, part, AT_REMOVEDIR) < 0 &&
         errno != ENOENT) {
-        (void)removal_delete(r->manifest, r->layout, p->home.fd, part);
+        remove_part(p, part);
     }
     (void)fd_sync_dir(r->directory); /* or a power cut brings it back */
     if (r->manifest->is_directory) {

@@ -21,7 +21,6 @@
 #include "engine/update/planfile.h"
 #include "engine/update/trash.h"
 #include "util/buf.h"
-#include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
@@ -455,15 +454,10 @@ static int carry_out(struct profiledb *db, const uint8_t hash[32],
 int plan_run(struct profiledb *db, const struct item_record *old,
              const struct buf *steps, struct err *e)
 {
-    time_t now = (time_t)clock_wall();
-    char date[16] = "", *trash;
+    char date[TRASH_DATE_MAX], *trash;
     struct buf plan;
-    struct tm local;
     int rv;
 
-    if (localtime_r(&now, &local) != NULL) {
-        (void)strftime(date, sizeof date, "%Y-%m-%d", &local);
-    }
     trash_lock();
     rv = trash_make(db, old, date, &trash, e);
     buf_init(&plan, PACK_MAX);

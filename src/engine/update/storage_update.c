@@ -16,17 +16,16 @@
 #include "engine/index/profiledb.h"
 #include "engine/store/choice.h"
 #include "engine/store/item.h"
-#include "engine/store/removal.h"
 #include "engine/store/storage.h"
 #include "engine/store/storage_files.h"
 #include "engine/store/storage_room.h"
 #include "engine/update/apply.h"
 #include "engine/update/diff.h"
+#include "engine/update/leftovers.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
-#include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
@@ -82,23 +81,33 @@ static void inherit_choice(struct item_record *r, const struct item_record *old,
 
 /* ---- NAME.part ---------------------------------------------------------- */
 
-/* What another version has left there may be in the way, or too long. */
-static void take_over(struct storage *s, int dir)
+/* What another version has left there may be in the way, or too long. Only if
+ * it `is_checked` is every file with a needed name taken for a download. */
+static void take_over(struct storage *s, const struct item_record *r, int dir,
+                      bool is_checked)
 {
-    struct map *kept = map_new();
+    const struct item_record *old = s->base->record;
+    struct leftovers *l = leftovers_new(s->update.db, r, dir, s->part);
 
+    leftovers_find(l, s->m, s->layout);
+    leftovers_find(l, old->manifest, old->layout);
+    if (r->skipped != NULL) {
+        leftovers_find(l, r->skipped->manifest, r->skipped->layout);
+    }
     for (size_t i = 0; i < s->m->file_count; i++) {
         char *path = storage_relative_path(s, i);
         struct stat status;
 
-        if (storage_is_pending(s, i) && beneath_stat(dir, path, &status) == 0) {
+        if (storage_is_pending(s, i) &&
+            (is_checked || !s->m->is_directory
+                 ? beneath_stat(dir, path, &status) == 0
+                 : leftovers_is_downloaded(l, path))) {
             fd_close(storage_open_beneath(s, dir, i, true, path));
-            map_put_text(kept, path, s);
+            leftovers_keep(l, path);
         }
         free(path);
     }
-    removal_prune(dir, s->part, kept);
-    map_free(kept, NULL);
+    s->update.notice = leftovers_clear(l);
     s->was_begun = true;
 }
 
@@ -169,14 +178,14 @@ static int make_part(struct storage *s, struct item_record *r, bool is_new,
                     is_leftover(s, dir))) {
         part_set_stage(&mark, dir, s->part, PART_UNFINISHED);
         if (is_new) {
-            take_over(s, dir);
+            take_over(s, r, dir, false);
         }
         mark_dirty(s);
     } else if (rv == 0 && (rv = drop_journal(s, e)) == 0 &&
                has_free_part(s, dir) &&
                (rv = storage_check_part(r, dir, s->chosen, e)) == 0) {
         part_mark(&mark, dir, s->part, PART_UNFINISHED);
-        take_over(s, dir);
+        take_over(s, r, dir, true);
         mark_dirty(s);
     } else if (rv == 0 && part_make(&mark, dir, s->part, PART_UNFINISHED) < 0) {
         rv = errno == EEXIST ? err_set(e, P2P_EEXIST, _("%s%s exists already"),
@@ -203,7 +212,7 @@ static void clear_part(struct storage *s, const struct item_record *r)
 
     memcpy(mark.hash, r->base, sizeof mark.hash);
     if (dir >= 0 && part_is_unfinished(&mark, dir, s->part, r->has_part)) {
-        take_over(s, dir);
+        take_over(s, r, dir, false);
     }
     fd_close(dir);
 }

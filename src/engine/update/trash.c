@@ -12,6 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/sendfile.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "crypto/random.h"
@@ -201,15 +202,21 @@ int trash_open(const char *place, const char *home)
 }
 
 int trash_make(struct profiledb *db, const struct item_record *r,
-               const char *date, char **place, struct err *e)
+               char date[TRASH_DATE_MAX], char **place, struct err *e)
 {
     bool is_near = is_one_disk(profiledb_dir(db), r->directory);
     const char *base = is_near ? profiledb_dir(db) : r->directory;
     char *top = mem_printf("%s/%s", base, is_near ? "trash" : EXCLUSION_TRASH);
+    time_t now = (time_t)clock_wall();
     struct stat status;
+    struct tm local;
     uint32_t random;
     int rv;
 
+    if (localtime_r(&now, &local) == NULL ||
+        strftime(date, TRASH_DATE_MAX, "%Y-%m-%d", &local) == 0) {
+        date[0] = '\0';
+    }
     random_fill(&random, sizeof random);
     *place = mem_printf("%s/%s-%08x", top, date, (unsigned)random);
     if ((mkdir(top, 0700) < 0 && errno != EEXIST) || lstat(top, &status) < 0) {

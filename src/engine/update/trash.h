@@ -40,14 +40,17 @@ void trash_list(struct profiledb *db, struct rows *out);
 int trash_restore(struct profiledb *db, const char *path, const char *to,
                   char **where, struct err *e);
 
-/* ---- For plan.c, between trash_lock() and trash_unlock() ----------------- */
+/* ---- Filling it, between trash_lock() and trash_unlock() ----------------- */
 
 void trash_lock(void);
 void trash_unlock(void);
 
-/* A new directory; free() `*place`, also after an error. */
+enum { TRASH_DATE_MAX = 16 };
+
+/* A new directory, with today's `date` in its name; free() `*place`, also after
+ * an error. */
 int trash_make(struct profiledb *db, const struct item_record *r,
-               const char *date, char **place, struct err *e);
+               char date[TRASH_DATE_MAX], char **place, struct err *e);
 
 /* -1 with errno, also while the disk of `home` is away. */
 int trash_open(const char *place, const char *home);
