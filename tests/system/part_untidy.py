@@ -81,6 +81,41 @@ def files_deleted(lab: Lab, anna: Client, bob: Client) -> None:
     bob.do('limit down off')
 
 
+def stop_half_way(bob: Client, words: str, path: str) -> None:
+    """After a restart only the journal knows of the pieces in `path`."""
+    bob.do('limit down 512K')
+    bob.send('download_file club ' + words)
+    wait_for(lambda: os.path.exists(path) and os.stat(path).st_blocks * 512 > 600000, 'pieces')
+    bob.process.terminate()
+    bob.process.wait()
+    bob.start()
+    bob.do('pause ' + words.split()[0])
+    bob.do('limit down off')
+
+
+def deleted_after_a_restart(lab: Lab, anna: Client, bob: Client) -> None:
+    f = Folder(lab, anna, bob, 'holes')
+    f.write('big', size=6 << 20)
+    f.share()
+    stop_half_way(bob, 'holes', f.copy + '.part/big')
+    os.remove(f.copy + '.part/big')
+    f.update()
+    check(f.is_current(), 'zeros do not pass for the pieces of a deleted file')
+
+
+def renamed_too_early(lab: Lab, anna: Client, bob: Client) -> None:
+    source, copy = make_file(lab.path('film'), 6 << 20), lab.path('got', 'film')
+    anna.do('upload_file %s club' % source)
+    stop_half_way(bob, 'film ' + copy, copy + '.part')
+    bob.stop()
+    os.rename(copy + '.part', copy)
+    bob.start()
+    bob.refused('download_file club film ' + copy, 'exists')
+    os.rename(copy, copy + '.part')
+    bob.do('download_file club film ' + copy)
+    check(sha256(copy) == sha256(source), 'half a file is not taken as finished by its name')
+
+
 def read_only(lab: Lab, anna: Client, bob: Client) -> None:
     if not restart_without_privileges(bob):
         return
@@ -110,7 +145,8 @@ def main() -> None:
     with Lab() as lab:
         anna = lab.member('anna', 'club')
         bob = lab.member('bob', 'club', anna)
-        for part in same_version, newer_version, nothing_to_download, files_deleted, read_only:
+        for part in (same_version, newer_version, nothing_to_download, files_deleted,
+                     deleted_after_a_restart, renamed_too_early, read_only):
             part(lab, anna, bob)
 
 

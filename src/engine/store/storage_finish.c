@@ -115,6 +115,9 @@ int storage_find_damaged(struct storage *s, int64_t written_ns,
         if (s->placed != NULL && storage_is_placed(s, i)) {
             continue;
         }
+        if (now[i].inode != 0) { /* a new one would lack its pieces */
+            bitfield_set(s->seen, (uint32_t)i);
+        }
         if (now[i].inode != 0 && !storage_is_our_time(s, i, now[i].mtime_ns)) {
             bitfield_set(s->touched, (uint32_t)i);
         }

@@ -332,7 +332,9 @@ static int was_finished(struct storage *s, int dir, struct err *e)
     close(fd);
     atomic_store(&s->is_complete, true);
     rv = owner == PART_FOREIGN ? 0 : 1;
-    if (owner == PART_UNKNOWN || (rv > 0 && !storage_is_ours(s))) {
+    if (owner == PART_UNKNOWN ||
+        (rv > 0 && (part_is_unfinished(s->m, dir, s->name, false) ||
+                    !storage_is_ours(s)))) {
         rv = everything_matches(s, e);
     }
     if (rv <= 0) {
