@@ -76,10 +76,12 @@ def right_bytes(lab, client, item):
     """Of a download, in whole pieces. A file under its final name must be whole."""
     count = 0
     for name in (name for name in THEIRS if name.split('/')[0] == item):
+        # NAME.part first: the client may rename it between the two reads.
+        part = read(os.path.join(client.home, name.replace(item, item + '.part', 1)))
         source, final = read(lab.path('files', name)), read(os.path.join(client.home, name))
         if final not in (None, source):
             raise Failure('%s has its name, but not its content' % name)
-        data = final or read(os.path.join(client.home, name.replace(item, item + '.part', 1)))
+        data = final or part
         count += sum(len(source[at:at + PIECE]) for at in range(0, len(source), PIECE)
                      if data and data[at:at + PIECE] == source[at:at + PIECE])
     return count
