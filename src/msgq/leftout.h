@@ -19,6 +19,7 @@ enum leftout_cause {
     LEFTOUT_NONE,
     LEFTOUT_PERMISSION,
     LEFTOUT_UNREADABLE,
+    LEFTOUT_DECAYED,
     LEFTOUT_CHANGED,
     LEFTOUT_VANISHED,
     LEFTOUT_TOO_DEEP,
@@ -30,6 +31,7 @@ enum leftout_cause {
     LEFTOUT_OUTWARD_LINK,
     LEFTOUT_LINK,
     LEFTOUT_SPECIAL,
+    LEFTOUT_DOWNLOAD,
     LEFTOUT_IGNORED, /* from here on they are left out on purpose */
     LEFTOUT_TEMPORARY,
     LEFTOUT_LITTER,

@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: MIT */
+/* sidecar: files that are valid only together, such as an SQLite database and
+ * its journals. They share a stem. No I/O. */
+#ifndef P2P_ENGINE_SIDECAR_H
+#define P2P_ENGINE_SIDECAR_H
+
+#include <stddef.h>
+
+/* The length of `path` without a suffix -wal, -shm or -journal. */
+size_t sidecar_stem(const char *path);
+
+#endif /* P2P_ENGINE_SIDECAR_H */
