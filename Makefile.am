@@ -14,7 +14,7 @@ AM_LDFLAGS = $(P2P_LDFLAGS)
 EXTRA_DIST = .clang-format .clang-tidy .flake8 autogen.sh quickstart HACKING SECURITY \
 	build-aux/get-libraft \
 	src/layers tests/check-layers tests/check-circles tests/check-source \
-	tests/check-format tests/check-hardening tests/check-po \
+	tests/check-format tests/check-hardening tests/check-po tests/check-needs \
 	tests/run-python tests/run-test tests/lint \
 	tests/build-release tests/system/releaselib.py
 noinst_LIBRARIES =
@@ -33,7 +33,7 @@ check_DATA =
 unit_tests =
 fuzz_tests =
 script_tests = tests/check-layers tests/check-circles tests/check-source \
-	tests/check-format tests/check-hardening tests/check-po
+	tests/check-format tests/check-hardening tests/check-po tests/check-needs
 TEST_EXTENSIONS = .py
 LOG_COMPILER = $(SHELL) $(srcdir)/tests/run-test
 PY_LOG_COMPILER = $(LOG_COMPILER) $(SHELL) $(srcdir)/tests/run-python
