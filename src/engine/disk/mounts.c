@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
 #include <sys/vfs.h>
@@ -24,8 +25,17 @@
 enum {
     EXFAT_TYPE = 0x2011bab0,
     FUSE_TYPE = 0x65735546,
-    NTFS_TYPE = 0x7366746e
+    NTFS_TYPE = 0x7366746e,
+    XFS_TYPE = 0x58465342,
+    UUID_SIZE = 16,
+    XFS_GEOMETRY_SIZE = 112,
+    XFS_GEOMETRY_UUID = 64, /* offset */
 };
+#define GET_XFS_GEOMETRY _IOR('X', 124, uint8_t[XFS_GEOMETRY_SIZE])
+#define GET_UUID _IOR(0x15, 0, uint8_t[1 + UUID_SIZE]) /* since Linux 6.9 */
+
+/* The last two bits of an identity: what it is made of. */
+enum { KIND_MASK = 3, KIND_UUID = 0, KIND_FSID = 2 };
 
 struct mounts_watch {
     int fd;
@@ -71,12 +81,27 @@ static uint64_t root_inode(int dir)
     return inode;
 }
 
+/* `dir` may be an O_PATH descriptor, which takes no ioctl. */
+static bool read_uuid(int dir, bool is_xfs, uint64_t uuid[2])
+{
+    uint8_t answer[XFS_GEOMETRY_SIZE] = {0};
+    int fd = openat(dir, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    bool is_read =
+        fd >= 0 && ioctl(fd, is_xfs ? GET_XFS_GEOMETRY : GET_UUID, answer) == 0;
+
+    fd_close(fd);
+    memcpy(uuid, answer + (is_xfs ? XFS_GEOMETRY_UUID : 1), UUID_SIZE);
+    return is_read && (uuid[0] | uuid[1]) != 0;
+}
+
+/* The fsid of XFS and F2FS is only the device number, so the upper half comes
+ * from the UUID. The lower half stays as release 0.2 stored it. */
 uint64_t mounts_identity(int dir)
 {
     const uint64_t prime = UINT64_C(0x100000001b3);
     struct statfs disk;
     struct stat status;
-    uint64_t id;
+    uint64_t fsid, root, id, uuid[2];
 
     if (fstatfs(dir, &disk) < 0 || fstat(dir, &status) < 0 ||
         disk.f_type == MSDOS_SUPER_MAGIC || disk.f_type == EXFAT_TYPE ||
@@ -84,10 +109,26 @@ uint64_t mounts_identity(int dir)
         (disk.f_type == FUSE_TYPE && major(status.st_dev) != 0)) {
         return MOUNTS_ANONYMOUS;
     }
-    memcpy(&id, &disk.f_fsid, sizeof id);
-    return ((id * prime + (uint64_t)disk.f_type) * prime + root_inode(dir))
-               << 2 |
-           2;
+    memcpy(&fsid, &disk.f_fsid, sizeof fsid);
+    root = root_inode(dir);
+    id = ((fsid * prime + (uint64_t)disk.f_type) * prime + root) << 2;
+    if (memcmp(&disk.f_fsid, (uint32_t[2]){(uint32_t)status.st_dev},
+               sizeof fsid) != 0 ||
+        !read_uuid(dir, disk.f_type == XFS_TYPE, uuid)) {
+        return id | KIND_FSID;
+    }
+    return (siphash(uuid, (const uint8_t *)&root, sizeof root) | 1) << 32 |
+           (uint32_t)id | KIND_UUID;
+}
+
+bool mounts_is_same(uint64_t stored, uint64_t now)
+{
+    if (now == 0 || (now & KIND_MASK) != KIND_UUID) {
+        return stored == now;
+    }
+    return (stored & KIND_MASK) == KIND_UUID
+               ? stored >> 32 == now >> 32
+               : (uint32_t)stored == ((uint32_t)now | KIND_FSID);
 }
 
 bool mounts_is_below(const char *path, const char *top)

@@ -18,9 +18,11 @@ struct mounts_watch;
  * until it is unmounted; 0 with errno. Blocks. */
 uint64_t mounts_id(int dir, const char *path);
 
-/* A number that is the same each time that the same disk or directory is
- * mounted; never 0. Blocks. */
+/* A number for the disk or directory that is mounted; never 0. Blocks. */
 uint64_t mounts_identity(int dir);
+
+/* Is `now` the disk that was `stored`? If the numbers differ, store `now`. */
+bool mounts_is_same(uint64_t stored, uint64_t now);
 
 /* Is `path` the directory `top`, or below it? Only the texts are compared. */
 bool mounts_is_below(const char *path, const char *top);

@@ -10,7 +10,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -24,6 +23,7 @@
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/standin.h"
+#include "util/text.h"
 #include "wire/manifest.h"
 
 char *follow_place_component(const char *name)
@@ -66,21 +66,42 @@ static bool owns(struct profiledb *db, const char *kind, const char *name,
 
 /* The nearest directory that exists counts. The profile's own disk is never
  * another, though some file systems get a new identity at each boot. */
-static bool is_on_its_disk(struct profiledb *db, const char *directory)
+static uint64_t disk_of(struct profiledb *db, const char *directory)
 {
-    char *path = mem_printf("/.%s", directory), disk[sizeof(uint64_t) * 2 + 1];
+    char *path = mem_printf("/.%s", directory);
+    uint64_t disk;
     int fd;
 
     while ((fd = open(path, O_PATH | O_CLOEXEC)) < 0 && strlen(path) > 2) {
         *strrchr(path, '/') = '\0';
     }
-    snprintf(disk, sizeof disk, "%" PRIx64,
-             mounts_id(fd, "") == mounts_id(AT_FDCWD, profiledb_dir(db))
-                 ? 0
-                 : mounts_identity(fd));
+    disk = mounts_id(fd, "") == mounts_id(AT_FDCWD, profiledb_dir(db))
+               ? 0
+               : mounts_identity(fd);
     fd_close(fd);
     free(path);
-    return has_value(db, mem_printf("disk %s", directory), disk, true);
+    return disk;
+}
+
+static bool is_on_its_disk(struct profiledb *db, const char *directory)
+{
+    const uint64_t disk = disk_of(db, directory);
+    char *key = mem_printf("disk %s", directory);
+    char *value = mem_printf("%" PRIx64, disk);
+    uint8_t *stored = NULL;
+    const bool is_same =
+        profiledb_get(db, PROFILEDB_FOLLOWS, key, strlen(key), &stored, NULL) <
+            0 ||
+        mounts_is_same(strtoull((char *)stored, NULL, 16), disk);
+
+    if (is_same && !text_equal((char *)stored, value)) {
+        profiledb_put(db, PROFILEDB_FOLLOWS, key, strlen(key), value,
+                      strlen(value));
+    }
+    free(stored);
+    free(value);
+    free(key);
+    return is_same;
 }
 
 /* As with a NAME.part, an empty directory is taken; with `takes_any`, each. */
