@@ -65,6 +65,13 @@ bob verify lab data.bin
 bob stop_share lab data.bin
 bob resume lab data.bin
 bob export lab data.bin {}/data.torrent
+alice upload_file {}/next/folder lab --replace --watch
+alice unwatch lab folder
+bob list_files lab
+bob changes lab folder
+bob download_file lab folder
+bob trash
+bob restore {}/bob-home/folder/b
 bob trackers
 bob tracker cert
 bob whoami
@@ -157,7 +164,7 @@ def exit_statuses(lab: Lab, client: List[str]) -> Iterator[str]:
 def story(lab: Lab, build: str) -> Iterator[str]:
     members = {name: lab.client(name, build=build) for name in ('alice', 'bob')}
     make_file(lab.path('data.bin'), 100000)
-    for seed, name in enumerate(('folder/a', 'folder/b', 'served/c'), 2):
+    for seed, name in enumerate(('folder/a', 'folder/b', 'served/c', 'next/folder/a'), 2):
         os.makedirs(os.path.dirname(lab.path(name)), exist_ok=True)
         make_file(lab.path(name), 1000, seed)
     for step in STORY.splitlines():
