@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Trackers of release 0.1 and of this tree: each goes on with the other's
+"""Trackers of each release and of this tree: each goes on with the other's
 database, a mixed cluster has one state, and a cluster is upgraded member by
 member under writes."""
 import itertools
@@ -8,10 +8,10 @@ import os
 import threading
 
 from clusterlib import Cluster, names, until
-from releaselib import release_build
+from releaselib import RELEASES, release_build
 from trackerlib import PROGRAM, Refused, check, publish
 
-OLD = os.path.join(release_build(), "p2p-tracker")
+alice = root = None  # of the present cluster
 files = set()
 
 
@@ -61,62 +61,74 @@ class Writer(threading.Thread):
         until("writes at " + self.node.address, lambda: len(self.acknowledged) >= goal)
 
 
-with Cluster(config="cluster-log-entries = 16\n") as cluster:
-    first, second, third = cluster.nodes
-    first.options = ["--listen", first.address]
-    alice = use(first, OLD).start().member("alice")
-    root = alice.create("lab").root
-    share(first, 30)
-    restart(first, PROGRAM)
+def mixed(old):
+    global alice, root
+    files.clear()
+    with Cluster(config="cluster-log-entries = 16\n") as cluster:
+        first, second, third = cluster.nodes
+        first.options = ["--listen", first.address]
+        alice = use(first, old).start().member("alice")
+        root = alice.create("lab").root
+        share(first, 30)
+        restart(first, PROGRAM)
 
-    print("back and forth")
-    for program in OLD, PROGRAM:
-        share(first, 2)
-        restart(first, program)
-    first.stop()
+        print("back and forth")
+        for program in old, PROGRAM:
+            share(first, 2)
+            restart(first, program)
+        first.stop()
 
-    print("a mixed cluster hands on copies in both directions")
-    use(second, OLD)
-    use(third, OLD)
-    cluster.found(first)
-    for away, program in (first, PROGRAM), (third, PROGRAM), (second, OLD):
-        away.kill()
-        share(cluster.leader(), 40)
-        use(away, program).start()
-        cluster.whole()
-        check(names(alice.again(away.port), "lab") == files, "all files")
-        check(away.metric("p2p_tracker_cluster_images_total") == 1, "by a copy")
-    for node in cluster.nodes:
-        with open(node.log) as log:
-            check("damaged" not in log.read().replace("damaged or was cut off", ""),
-                  "nothing is taken for damage")
+        print("a mixed cluster hands on copies in both directions")
+        use(second, old)
+        use(third, old)
+        cluster.found(first)
+        for away, program in (first, PROGRAM), (third, PROGRAM), (second, old):
+            away.kill()
+            share(cluster.leader(), 40)
+            use(away, program).start()
+            cluster.whole()
+            check(names(alice.again(away.port), "lab") == files, "all files")
+            check(away.metric("p2p_tracker_cluster_images_total") == 1, "by a copy")
+        for node in cluster.nodes:
+            with open(node.log) as log:
+                check("damaged" not in log.read().replace("damaged or was cut off", ""),
+                      "nothing is taken for damage")
 
-print("member by member under writes")
-with Cluster() as cluster:
-    for node in cluster.nodes:
-        use(node, OLD)
-    alice = cluster.found()[0].member("alice")
-    root = alice.create("lab").root
-    writers = [Writer(node) for node in cluster.nodes]
-    # The leader is second, so that a mixed cluster holds an election.
-    leader, one, other = cluster.by_role()
-    for number, node in enumerate((one, leader, other)):
+
+def rolling(old):
+    global alice, root
+    print("member by member under writes")
+    with Cluster() as cluster:
+        for node in cluster.nodes:
+            use(node, old)
+        alice = cluster.found()[0].member("alice")
+        root = alice.create("lab").root
+        writers = [Writer(node) for node in cluster.nodes]
+        # The leader is second, so that a mixed cluster holds an election.
+        leader, one, other = cluster.by_role()
+        for number, node in enumerate((one, leader, other)):
+            for writer in writers:
+                writer.goes_on()
+            check(node.stop() == 0, "the old one ends")
+            for writer in writers:
+                if writer.node is not node:
+                    writer.goes_on()
+            use(node, PROGRAM).start()
+            until("all are members", cluster.is_whole)
+            node.member("user%d" % number)
         for writer in writers:
             writer.goes_on()
-        check(node.stop() == 0, "0.1 ends")
+            writer.end.set()
         for writer in writers:
-            if writer.node is not node:
-                writer.goes_on()
-        use(node, PROGRAM).start()
-        until("all are members", cluster.is_whole)
-        node.member("user%d" % number)
-    for writer in writers:
-        writer.goes_on()
-        writer.end.set()
-    for writer in writers:
-        writer.join()
-    cluster.whole()
-    for node in cluster.nodes:
-        lost = set.union(*(w.acknowledged for w in writers)) - names(alice.again(node.port), "lab")
-        check(not lost, "acknowledged and lost: %r" % lost)
-        check(node.status()["users"] == 4, "all accounts")
+            writer.join()
+        cluster.whole()
+        for node in cluster.nodes:
+            listed = names(alice.again(node.port), "lab")
+            lost = set.union(*(w.acknowledged for w in writers)) - listed
+            check(not lost, "acknowledged and lost: %r" % lost)
+            check(node.status()["users"] == 4, "all accounts")
+
+
+for release in RELEASES:
+    for part in mixed, rolling:
+        part(os.path.join(release_build(release), "p2p-tracker"))

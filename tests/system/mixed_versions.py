@@ -1,13 +1,14 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The main story with clients of release 0.1 and of this tree in one group: an old owner at a new
-tracker, and a new owner at an old one. At the end the old programs are upgraded."""
+"""The main story with clients of a release and of this tree in one group: an old owner at a new
+tracker, and a new owner at an old one. From 0.2 on, each also follows what the other watches and
+serves. At the end the old programs are upgraded."""
+import contextlib
 import os
 
 from clientlib import BUILD, Lab, check, make_file, run, sha256, wait_for
-from releaselib import release_build
+from releaselib import RELEASE_0_1, RELEASES, release_build
 
-OLD = release_build()
 FOLDER = {'a.bin': 200000, 'Grüße.txt': 10, 'sub/b c.bin': 70000, 'sub/empty': 0}
 
 
@@ -102,7 +103,59 @@ def upgrade(lab, old, new):
     download(lab, new, old.name + '-folder')
 
 
-def story(own, other):
+class Followed:
+    """A watched folder and a served directory of `giver`, and the copies of `taker`."""
+
+    def __init__(self, lab, giver, taker):
+        self.giver, self.taker = giver, taker
+        self.name, self.file = giver.name + '-album', giver.name + '-served.bin'
+        self.top, self.served = lab.path(self.name), lab.path(giver.name + '-public')
+        self.into = lab.path(taker.name + '-into')
+        self.round = 0
+        for folder in self.top, self.served:
+            os.mkdir(folder)
+        make_file(self.top + '/moved-0', 300000, self.name)
+        self.write()
+        giver.do('upload_file %s lab --watch' % self.top)
+        giver.do('serve %s lab' % self.served)
+        for name in self.name, self.file:
+            taker.do('follow lab %s --into %s' % (name, self.into))
+
+    def write(self):
+        for path in self.top + '/edited', os.path.join(self.served, self.file):
+            make_file(path, 20000, path + str(self.round))
+        make_file('%s/new-%d' % (self.top, self.round), 100, self.round)
+
+    def change(self):
+        self.replaced = {sha256('%s/%s' % (self.top, name))
+                         for name in ('edited', 'new-%d' % self.round)}
+        os.remove('%s/new-%d' % (self.top, self.round))
+        self.round += 1
+        os.rename('%s/moved-%d' % (self.top, self.round - 1),
+                  '%s/moved-%d' % (self.top, self.round))
+        self.write()
+
+    def has_arrived(self):
+        with contextlib.suppress(FileNotFoundError):  # an update is under way
+            return contents(self.into) == {self.name: contents(self.top), **contents(self.served)}
+        return False
+
+    def arrives(self):
+        wait_for(self.has_arrived, '%s to follow %s' % (self.taker.name, self.giver.name))
+        users = {row['user'] for row in self.giver.do('wait lab ' + self.name)}
+        check(users == {self.giver.name, self.taker.name}, 'both confirm ' + self.name)
+
+
+def next_versions(followed):
+    for one in followed:
+        one.change()
+    for one in followed:
+        one.arrives()
+        check(one.replaced <= {sha256(row['place']) for row in one.taker.do('trash')},
+              'what was replaced or removed is in the trash')
+
+
+def story(own, other, has_versions):
     with Lab(build=other) as lab:
         owner, guest, asker, late = gather(lab, own, other)
         for giver, taker in (owner, guest), (guest, owner):
@@ -115,12 +168,21 @@ def story(own, other):
         removal(lab, guest, owner, late)
         wait_for(lambda: len({str([(r['act'], r['by']) for r in c.do('history lab')])
                               for c in (owner, guest)}) == 1, 'one history')
-        upgrade(lab, *((owner, guest) if own == OLD else (guest, owner)))
+        pairs = ((owner, guest), (guest, owner)) if has_versions else ()
+        followed = [Followed(lab, giver, taker) for giver, taker in pairs]
+        for one in followed:
+            one.arrives()
+        next_versions(followed)
+        upgrade(lab, *((guest, owner) if own == BUILD else (owner, guest)))
+        next_versions(followed)
 
 
 def main():
-    story(OLD, BUILD)
-    story(BUILD, OLD)
+    for release in RELEASES:
+        old = release_build(release)
+        for builds in (old, BUILD), (BUILD, old):
+            print('the owner runs %s, the tracker %s' % builds)
+            story(*builds, has_versions=release != RELEASE_0_1)
 
 
 run(main)
