@@ -5,23 +5,30 @@ An archive keeps what git does not: modes, times in nanoseconds and extended att
 makes holes again and puts the new directory into the text files that name the old one. Inode
 numbers change, as after a restore from a backup.
 
+The sample of 0.2 is the image of a disk, since that release remembers inodes, change times and
+disks. Its paths are in checksummed rows, so it is always mounted at DISK_TOP.
+
 Addresses are part of signed and checksummed data, so they are fixed: each program has its own
 loopback address, and one test at a time uses them.
 """
 import contextlib
 import json
 import os
+import shutil
 import socket
 import subprocess
 import tarfile
 
 import clusterlib
+import placelib
 import trackerlib
 from clientlib import BUILD, Client, HomeLab, check, wait_for
 
 TESTS = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 SAMPLE = os.path.join(TESTS, 'data', 'release-0.1.tar.xz')
 FIRST_SAMPLE = os.path.join(TESTS, 'data', 'release-81ff322.tar.xz')
+DISK_SAMPLE = os.path.join(TESTS, 'data', 'release-0.2.tar.xz')
+DISK_TOP = '/tmp/p2ptui-sample'
 MEMBERS = ('member1', 'member2', 'member3')
 NAMES = ('tracker', *MEMBERS, 'alice', 'bob', 'carol', 'dave', 'erin', 'hana', 'cora', 'guest',
          'frank', 'gina')
@@ -41,6 +48,9 @@ STORED = {
     'limit': 'direction rate group name user hours',
     'show_downloads': 'group name hash path size have pieces_have files files_here partial '
                       'sequential priority limit_down limit_up original finished givers',
+    'follows': 'group name into max copies hidden',
+    'trash': 'group name path place size time until',
+    'links': 'id group name local made until sent fetched guests',
 }
 OF_TRACKER = ('list_requests', 'list_files', 'list_my_groups')
 # A served file with a new inode is hashed again, and has a second row meanwhile.
@@ -62,14 +72,14 @@ def stored(client, line):
 
 
 def expect(client, answers, is_alone=False):
-    """It answers as 0.1 did. `is_alone`: what takes a tracker is not asked."""
+    """It answers as the release did. `is_alone`: what takes a tracker is not asked."""
     wait_for(lambda: all(row['state'] != 'checking' for row in client.do('show_downloads')),
              'the files to be hashed')
     for line, rows in answers.items():
         if not is_alone or line.split()[0] not in OF_TRACKER:
             found = stored(client, line)
             if found != rows:
-                print('0.1 said:', [row for row in rows if row not in found])
+                print('before:  ', [row for row in rows if row not in found])
                 print('now:     ', [row for row in found if row not in rows])
             check(found == rows, '%s: %s' % (client.name, line))
 
@@ -198,8 +208,14 @@ class SampleLab(HomeLab):
             if kind is not None and server.process:
                 with open(server.log) as log:
                     print('--- log of %s ---\n%s' % (server.address, log.read()[-2000:]))
-        super().__exit__(kind, value, trace)
-        self.turn.close()
+        try:
+            super().__exit__(kind, value, trace)
+        finally:
+            self.clean_up()
+            self.turn.close()
+
+    def clean_up(self):
+        """All programs have ended, and no other test has its turn yet."""
 
     def server(self, name):
         self.servers.append(Server(self, name))
@@ -209,6 +225,41 @@ class SampleLab(HomeLab):
         self.clients.append(Client(self, name, ['-l', address(name, 26661), *options],
                                    Place(prefix), self.build))
         return self.clients[-1]
+
+
+class DiskLab(SampleLab):
+    """Profiles, files and the tracker lie on a disk at DISK_TOP: a new one, or that of `archive`.
+    Call placelib.enter_namespace() first."""
+
+    def __init__(self, archive=None, build=None):
+        super().__init__(build=build)
+        self.archive = archive
+        self.scratch = self.dir
+        self.disk = placelib.Disk(self, 'ext4', 'sample')
+
+    def __enter__(self):
+        super().__enter__()
+        if self.archive:
+            subprocess.run(['tar', '-xf', self.archive, '-C', self.scratch], check=True)
+        else:  # 0.2 follows nothing onto a small disk
+            subprocess.run(['mkfs.ext4', '-qF', '-N', '2048', '-J', 'size=4', self.disk.source,
+                            '2G'], check=True)
+        self.disk.plug(DISK_TOP)
+        # Access times tell which files were read.
+        subprocess.run(['mount', '-o', 'remount,strictatime', DISK_TOP], check=True)
+        self.dir = DISK_TOP
+        return self
+
+    def clean_up(self):
+        self.disk.unplug()
+        os.rmdir(DISK_TOP)
+        shutil.rmtree(self.scratch)
+
+    def person(self, name, *options, prefix=()):
+        """Nothing expires for ten years, and no background check reads the files."""
+        return super().person(
+            name, '--set', 'link.listen=' + address(name, 26662), '--set', 'download.check-days=0',
+            '--set', 'download.trash-days=3650', *options, prefix=prefix)
 
 
 def whole_cluster(members):
