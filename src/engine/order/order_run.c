@@ -119,7 +119,8 @@ enum order_cause order_run_disk_cause(const struct order *o)
         loop_now_ms(core_of(o)->loop) - t->refused_ms < REFUSAL_MS) {
         return t->refusal.code == P2P_EDQUOT ? ORDER_NO_QUOTA : ORDER_NO_ROOM;
     }
-    return o->only == NULL && o->size > t->room && order_older(o) == NULL
+    return o->only == NULL && t->too_large != 0 && o->size >= t->too_large &&
+                   order_older(o) == NULL
                ? ORDER_NO_ROOM
                : ORDER_NO_CAUSE;
 }

@@ -10,7 +10,6 @@
 #include "engine/store/place.h"
 #include "engine/tracker/profile.h"
 #include "net/loop.h"
-#include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"
 
@@ -19,7 +18,6 @@ struct target_look {
     struct profiledb *db;
     int64_t begun_ms;
     struct err mount;
-    uint64_t free_bytes;
 };
 
 struct order_target *order_target_get(struct order_targets *all,
@@ -32,7 +30,6 @@ struct order_target *order_target_get(struct order_targets *all,
         t->all = all;
         t->directory = mem_strdup(directory);
         t->looked_ms = -1;
-        t->room = UINT64_MAX;
         map_put_text(all->by_directory, directory, t);
     }
     t->refs++;
@@ -55,9 +52,6 @@ static void look_work(void *arg)
     if (place_check_mounted(l->db, l->target->directory, &l->mount) == 0) {
         place_note(l->db, l->target->directory); /* it may be unplugged */
     }
-    if (fd_free_space(l->target->directory, &l->free_bytes) < 0) {
-        l->free_bytes = UINT64_MAX;
-    }
 }
 
 static void look_free(void *arg)
@@ -72,16 +66,13 @@ static void look_done(void *arg)
 {
     struct target_look *l = arg;
     struct order_target *t = l->target;
-    uint64_t reserve = t->all->core->reserve;
-    uint64_t room = l->free_bytes > reserve ? l->free_bytes - reserve : 0;
 
-    if (t->mount.code != l->mount.code || room > t->room) {
+    if (t->mount.code != l->mount.code) {
         timer_start(t->all->on_changed, 0);
     }
     t->is_looking = false;
     t->looked_ms = l->begun_ms;
     t->mount = l->mount;
-    t->room = room;
     timer_start(t->all->on_looked, 0);
     look_free(l);
 }

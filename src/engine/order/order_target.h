@@ -24,7 +24,7 @@ struct order_target {
     bool is_looking;
     int64_t looked_ms;  /* when the last finished look began; -1: never */
     struct err mount;   /* set while its disk is not mounted */
-    uint64_t room;      /* bytes above the reserve */
+    uint64_t too_large; /* the least size that waits for room here; 0: none */
     struct err refusal; /* a file could not be created for lack of room, */
     int64_t refused_ms; /* and when */
 };

@@ -15,6 +15,7 @@
 #include "engine/tracker/catalog.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer_queue.h"
+#include "engine/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "util/hex.h"
 #include "util/intl.h"
@@ -43,10 +44,24 @@ static void count_stalled(struct orders *all, const char *by)
     ++*count;
 }
 
+/* Only a transfer judges room (swarm/room.c); larger orders wait behind it. */
+static void note_no_room(const struct order *o)
+{
+    if (o->target->too_large == 0 || o->size < o->target->too_large) {
+        o->target->too_large = o->size;
+    }
+}
+
 static void look_at_running(struct orders *all, int64_t now)
 {
+    struct order_target *target;
     struct order *o;
+    size_t cursor = 0;
 
+    while ((target = map_next(all->targets.by_directory, &cursor, NULL,
+                              NULL)) != NULL) {
+        target->too_large = 0;
+    }
     map_free(all->stalled, free);
     all->stalled = map_new();
     TAILQ_FOREACH(o, &all->lists[ORDERS_RUNNING], link)
@@ -60,7 +75,10 @@ static void look_at_running(struct orders *all, int64_t now)
         }
         o->attempt->is_stalled = now - o->attempt->begun_ms >= PATIENCE_MS &&
                                  (t == NULL || transfer_queue_is_stalled(t));
-        if (o->attempt->is_stalled && t != NULL && row->run == INDEX_RUN) {
+        if (t != NULL && transfer_state(t) == TRANSFER_WAITING) {
+            note_no_room(o);
+        } else if (o->attempt->is_stalled && t != NULL &&
+                   row->run == INDEX_RUN) {
             count_stalled(all, row->by);
         }
     }
@@ -125,7 +143,7 @@ static void refresh(const struct order *o, struct map *asked)
 {
     struct core *c = o->all->core;
 
-    if (o->cause == ORDER_NO_DISK || o->cause == ORDER_NO_ROOM) {
+    if (o->cause == ORDER_NO_DISK) {
         (void)order_target_is_fresh(o->target,
                                     loop_now_ms(c->loop) - RETRY_MS / 2);
     } else if (o->group == NULL || map_get_text(asked, o->group) != NULL) {
