@@ -7,6 +7,8 @@
 
 #include <stdbool.h>
 
+#define IGNORE_FILE ".p2pignore"
+
 struct ignore;
 
 enum { IGNORE_TEXT_MAX = 64 * 1024 /* bytes of all patterns */ };

@@ -14,6 +14,7 @@
 #include "util/standin.h"
 #include "util/text.h"
 #include "wire/bencode.h"
+#include "wire/ignore.h"
 #include "wire/manifest_internal.h"
 
 enum {
@@ -410,7 +411,8 @@ static int extend_path(struct manifest_walk *w,
                        "two names differ only in case: \"%s\"",
                        quote(name, key->length, quoted));
     }
-    if (name[0] == '.') {
+    if (name[0] == '.' && (key->length != strlen(IGNORE_FILE) ||
+                           memcmp(name, IGNORE_FILE, key->length) != 0)) {
         w->m->has_hidden = true;
     }
     memcpy(w->path + level->path_length, name, key->length);

@@ -109,16 +109,16 @@ struct manifest {
     uint8_t *info; /* exact bytes */
     size_t info_size;
     uint8_t hash[MANIFEST_HASH];
-    char *name;            /* the item's name, one safe component */
-    char *true_name;       /* `name` itself unless that is a stand-in */
-    bool has_standins;     /* some true name or path differs */
-    bool has_mtimes;       /* some file has one */
-    bool is_directory;     /* false: one file, in place, named `name` */
-    bool is_private;       /* "private" is 1 */
-    bool has_hidden;       /* a name begins with '.': ask before storing it */
-    uint32_t piece_length; /* bytes, a power of two */
-    uint32_t piece_count;  /* of all files */
-    uint64_t size;         /* bytes of all files */
+    char *name;        /* the item's name, one safe component */
+    char *true_name;   /* `name` itself unless that is a stand-in */
+    bool has_standins; /* some true name or path differs */
+    bool has_mtimes;   /* some file has one */
+    bool is_directory; /* false: one file, in place, named `name` */
+    bool is_private;   /* "private" is 1 */
+    bool has_hidden;   /* a dot name other than our IGNORE_FILE: ask first */
+    uint32_t piece_length;       /* bytes, a power of two */
+    uint32_t piece_count;        /* of all files */
+    uint64_t size;               /* bytes of all files */
     struct manifest_file *files; /* in bencode key order */
     size_t file_count;
     struct manifest_extra *extras; /* in the same order */

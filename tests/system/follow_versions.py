@@ -94,6 +94,19 @@ def rule_9_served_tree(lab, anna, bob, into):
         arrives(into + '/' + path, write(top, path, 6))
 
 
+def ignore_file_is_ours(lab, anna, bob, into):
+    top = lab.path('tidy')
+    write(top, 'a', 1)
+    with open(top + '/.p2pignore', 'w') as f:
+        f.write('*.xmp\n')
+    bob.do('follow club')
+    anna.do('upload_file %s club' % top)
+    arrives(into + '/tidy/.p2pignore', top + '/.p2pignore')
+    dora = lab.member('dora', 'club', anna)
+    dora.do('download_file club tidy')
+    dora.stop()
+
+
 def replaced_while_it_comes(lab, anna, bob, into):
     top = lab.path('slow')
     bob.do('limit down 20K')
@@ -130,6 +143,7 @@ def main():
         once_updates_where_it_lies(lab, anna, bob)
         rule_9_later_versions(lab, anna, bob, lab.path('into'))
         rule_9_served_tree(lab, anna, bob, lab.path('into'))
+        ignore_file_is_ours(lab, anna, bob, lab.path('into'))
         replaced_while_it_comes(lab, anna, bob, lab.path('into'))
         bob.do('limit down off')
         failed_update_is_resumed(lab, anna, bob, lab.path('into'))

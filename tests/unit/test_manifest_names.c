@@ -651,6 +651,12 @@ static void manifest_parse_flags(void **state)
         {"d9:file treed1:ad2:.bd0:d6:lengthi0eeeee12:meta "
          "versioni2e4:name1:n12:piece lengthi16384ee",
          false, true},
+        {"d9:file treed10:.p2pignored0:d6:lengthi0eeee12:meta "
+         "versioni2e4:name1:n12:piece lengthi16384ee",
+         false, false},
+        {"d9:file treed11:.p2pignoresd0:d6:lengthi0eeee12:meta "
+         "versioni2e4:name1:n12:piece lengthi16384ee",
+         false, true},
         {"d9:file treed2:.ad1:bd0:d6:lengthi0eeeee12:meta "
          "versioni2e4:name1:n12:piece lengthi16384ee",
          false, true},
