@@ -28,6 +28,9 @@ enum leftout_cause {
     LEFTOUT_TOO_MANY,
     LEFTOUT_REFUSED,
     LEFTOUT_KEYS,
+    LEFTOUT_STOPPED, /* these three are not published yet */
+    LEFTOUT_UNWATCHED,
+    LEFTOUT_BUSY,
     LEFTOUT_OUTWARD_LINK,
     LEFTOUT_LINK,
     LEFTOUT_SPECIAL,
