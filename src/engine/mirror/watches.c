@@ -70,7 +70,7 @@ struct watches {
 
 static const char *name_of(const struct item_watch *w)
 {
-    return strrchr(w->path, '/') + 1;
+    return strrchr(w->key, '/') + 1;
 }
 
 static char *key_of(const struct core *c, const char *group, const char *name)
@@ -87,6 +87,21 @@ static struct item_watch *find(const struct watches *all, const char *group,
     struct item_watch *w = map_get_text(all->by_key, key);
 
     free(key);
+    return w;
+}
+
+static struct item_watch *watch_of(const struct watches *all,
+                                   const struct index_row *row)
+{
+    struct item_watch *w;
+    size_t cursor = 0;
+
+    while ((w = map_next(all->by_key, &cursor, NULL, NULL)) != NULL) {
+        if (strcmp(strrchr(w->path, '/') + 1, row->file_name) == 0 &&
+            row == sharing_find_own(w->core, w->group, name_of(w), w->path)) {
+            break;
+        }
+    }
     return w;
 }
 
@@ -269,6 +284,7 @@ static void publish(struct item_watch *w, const struct index_row *row)
 {
     const struct sharecmd_order order = {.group = w->group,
                                          .path = w->path,
+                                         .name = name_of(w),
                                          .recent = w->recent,
                                          .is_early = w->is_early,
                                          .is_private = dirscan_is_ignored,
@@ -372,7 +388,7 @@ static void on_change(void *arg, const char *path)
 {
     struct item_watch *w = arg;
 
-    if (w->is_directory || strcmp(path, name_of(w)) == 0) {
+    if (w->is_directory || strcmp(path, strrchr(w->path, '/') + 1) == 0) {
         note_change(w, path);
         if (w->retry_ms > 0) { /* it may have mended what failed */
             w->retry_ms = 0;
@@ -495,19 +511,20 @@ void watches_load(struct watches *all)
 static void on_shared(const struct sharecmd *s)
 {
     struct watches *all = s->core->mirrors->watches;
-    struct item_watch *old = find(all, s->group, s->name);
+    const char *name = s->item_name != NULL ? s->item_name : s->name;
+    struct item_watch *old = find(all, s->group, name);
     bool goes_on = old != NULL && (s->has_old || s->takes_over ||
                                    strcmp(old->path, s->path) != 0);
     const struct index_row *row = index_listed(all->core->index, &s->listing);
-    bool is_own = row != NULL && row == sharing_find_own(all->core, s->group,
-                                                         s->name, s->path);
+    bool is_own = row != NULL &&
+                  row == sharing_find_own(all->core, s->group, name, s->path);
 
     if (!is_own) {
         if (s->watches) {
             core_warn(all->core, s->request, "not_watched", s->group,
                       _("%s is not kept up to date: it is a copy of what is "
                         "shared from elsewhere"),
-                      s->name);
+                      name);
         }
         return;
     }
@@ -515,12 +532,12 @@ static void on_shared(const struct sharecmd *s)
         end(old);
     }
     if (s->watches || goes_on) {
-        save(begin(all, &(struct item_watch){
-                            .key = key_of(all->core, s->group, s->name),
-                            .group = s->group,
-                            .path = s->path,
-                            .is_directory = row->is_directory,
-                            .keeps_litter = s->keeps_litter}));
+        save(begin(
+            all, &(struct item_watch){.key = key_of(all->core, s->group, name),
+                                      .group = s->group,
+                                      .path = s->path,
+                                      .is_directory = row->is_directory,
+                                      .keeps_litter = s->keeps_litter}));
     }
 }
 
@@ -540,7 +557,7 @@ void watches_unwatch(struct core *c, const struct command *command)
         w = find(all, command->group, command->name);
         if (w == NULL && transfer_row_choose(all->core, command->group,
                                              command->name, &row, &e) == 0) {
-            w = row->is_watched ? find(all, row->group, row->file_name) : NULL;
+            w = watch_of(all, row);
             (void)err_set(&e, P2P_ENOENT, _("%s is not kept up to date"),
                           command->name);
         }
