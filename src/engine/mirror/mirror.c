@@ -17,6 +17,8 @@
 #include "engine/mirror/mirror_parts.h"
 #include "engine/mirror/mirror_plan.h"
 #include "engine/mirror/mirror_work.h"
+#include "engine/mirror/mirrorplan.h"
+#include "engine/mirror/mirrors_parts.h"
 #include "engine/mirror/treewatch.h"
 #include "engine/place/placerow.h"
 #include "engine/tracker/profile.h"
@@ -74,11 +76,67 @@ bool mirror_unpublished(struct mirror *s, const struct index_row *row,
     return true;
 }
 
+/* The last scan of all has the rest of the list. */
+static void list_left_out(const struct mirror *s, struct leftout *out)
+{
+    const struct leftout *l = &s->answer.left_out;
+    const void *key;
+    size_t cursor = 0, length;
+
+    mirroranswer_list_held(&s->answer, out);
+    while (map_next(s->steps, &cursor, &key, &length) != NULL) {
+        char *path = mem_strndup(key, length);
+
+        leftout_add(out, path, LEFTOUT_BUSY);
+        free(path);
+    }
+    for (size_t i = 0; i < l->count; i++) {
+        leftout_add(out, l->entries[i].path, l->entries[i].cause);
+    }
+    out->total += l->total - (uint32_t)l->count;
+}
+
+bool mirror_get_backlog(const struct mirror *s, const struct index_row *row,
+                        struct backlog_state *out)
+{
+    char path[PATH_MAX];
+
+    if (row != NULL && !mirror_work_path(s, row, path)) {
+        return false;
+    }
+    if (s->away.code != 0) {
+        out->cause = s->away_cause;
+        out->reason = s->away.text;
+    } else if (s->problem.code != 0) {
+        out->cause = "error";
+        out->reason = s->problem.text;
+    } else if (row == NULL) {
+        list_left_out(s, &out->left_out);
+    } else if (map_get_text(s->held, path) != NULL) {
+        leftout_add(&out->left_out, row->file_name, LEFTOUT_BUSY);
+    }
+    return true;
+}
+
+bool mirror_flush(struct mirror *s, int64_t since_ms)
+{
+    if (s->state.now != MIRROR_ON) {
+        return s->state.now == MIRROR_OFF;
+    }
+    if (s->asked_ms < since_ms) {
+        s->asked_ms = since_ms;
+        treewatch_scan(s->watch, NULL, 0);
+    }
+    return mirror_work_is_flushed(s, since_ms) &&
+           (s->away.code != 0 || !mirrorplan_is_transient(s->problem.code));
+}
+
 /* ---- On and off -------------------------------------------------------- */
 
 void mirror_wait(struct mirror *s, uint64_t request)
 {
     mirroranswer_wait(&s->answer, request);
+    s->asked_ms = loop_now_ms(s->core->loop);
 }
 
 void mirror_stop(struct mirror *s, const char *why)
@@ -92,6 +150,7 @@ void mirror_stop(struct mirror *s, const char *why)
         state_move(&s->state, MIRROR_OFF);
     }
     timer_stop(s->retry);
+    timer_stop(s->release);
     timer_stop(s->plan.timer);
     bitfield_free(s->plan.known);
     s->plan = (struct mirror_plan){.timer = s->plan.timer};
@@ -197,14 +256,18 @@ struct mirror *mirror_new(const struct mirror_setup *setup)
     s->disks = place_served_load(profile_db(s->core->profile), s->disks_prefix,
                                  s->directory);
     s->refused = map_new();
+    s->held = map_new();
     s->steps = map_new();
     s->names = map_new();
     TAILQ_INIT(&s->queue);
     s->told = map_new();
-    s->answer = (struct mirroranswer){
-        .core = s->core, .group = s->group, .directory = s->directory};
+    s->answer = (struct mirroranswer){.core = s->core,
+                                      .group = s->group,
+                                      .directory = s->directory,
+                                      .held = s->held};
     STAILQ_INIT(&s->answer.waits);
     s->retry = timer_new(s->core->loop, on_retry, s);
+    s->release = timer_new(s->core->loop, mirror_work_on_release, s);
     s->trim = timer_new(s->core->loop, on_trim, s);
     s->plan.timer = timer_new(s->core->loop, mirror_plan_on_timer, s);
     return s;
@@ -220,11 +283,13 @@ void mirror_free(struct mirror *s)
 {
     mirror_stop(s, _("stopped"));
     timer_free(s->retry);
+    timer_free(s->release);
     timer_free(s->trim);
     timer_free(s->plan.timer);
     map_free(s->disks, free);
     free(s->disks_prefix);
     map_free(s->refused, free);
+    map_free(s->held, free);
     map_free(s->steps, NULL);
     map_free(s->names, NULL);
     map_free(s->told, NULL);

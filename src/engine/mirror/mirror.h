@@ -8,6 +8,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+struct backlog_state;
 struct core;
 struct index_row;
 struct mirror;
@@ -39,6 +40,12 @@ void mirror_stop(struct mirror *s, const char *why);
 
 /* Answer `request` when all that is there is shared, or cannot be. */
 void mirror_wait(struct mirror *s, uint64_t request);
+
+/* As in watches.h. Without `row` the backlog is that of the whole directory;
+ * false when `row` is none of its files. */
+bool mirror_get_backlog(const struct mirror *s, const struct index_row *row,
+                        struct backlog_state *out);
+bool mirror_flush(struct mirror *s, int64_t since_ms);
 
 /* Call `act` for each item that is a file of the directory. */
 void mirror_each_item(struct mirror *s,

@@ -22,6 +22,7 @@ enum {
     MIRROR_PROBLEM_MS = 60000, /* after a full disk, here or at the tracker */
     MIRROR_FULL_MS = 600000,   /* after a quota, which may be raised */
     MIRROR_TRIM_MS = 15000,    /* after work, when its transfers are gone too */
+    MIRROR_RELEASE_MS = 500,   /* between looks at the files that are held */
     MIRROR_PARALLEL = 8,       /* files hashed or published at once */
     MIRROR_SMALL =
         256 * 1024, /* bytes of files that mostly wait for the tracker */
@@ -57,14 +58,18 @@ struct mirror {
     char *disks_prefix;
     struct map *disks; /* place_served_load() */
     struct mirror_plan plan;
-    struct err away; /* why its top is; else the code is 0 */
+    struct err away;        /* why its top is; else the code is 0 */
+    const char *away_cause; /* the same as a word for scripts */
 
     struct map *refused; /* path -> struct mirror_refusal */
+    struct map *held;    /* path -> struct mirror_hold */
     struct map *steps;   /* path -> struct mirror_step, waiting or under way */
     struct map *names;   /* listed names of the shares under way */
     TAILQ_HEAD(, mirror_step) queue;
     unsigned running;
-    struct timer *retry, *trim;
+    struct timer *retry, *trim, *release;
+    int64_t planned_ms; /* when the last scan of all was compared */
+    int64_t asked_ms;   /* for the last scan of all that somebody waits for */
     struct err problem; /* keeps it from being settled, until it passes */
     struct err full;    /* a limit that no new file gets past */
 

@@ -53,7 +53,8 @@ static bool has_lost_all(const struct mirror *s, const char *top)
     return has_any;
 }
 
-static void set_away(struct mirror *s, int code, const char *why)
+static void set_away(struct mirror *s, int code, const char *cause,
+                     const char *why)
 {
     if (s->away.code == 0) {
         core_notice(s->core, NOTICE_WARNING, s->group, NULL,
@@ -62,7 +63,9 @@ static void set_away(struct mirror *s, int code, const char *why)
                     s->directory, why);
     }
     (void)err_set(&s->away, code, "%s", why);
+    s->away_cause = cause;
     s->is_settled = false;
+    core_touch_file(s->core, s->group, NULL);
 }
 
 static uint64_t identity_in(const struct dirscan *found, const char *path)
@@ -82,7 +85,7 @@ static bool is_doubtful(const struct place_mount *m, uint64_t now,
     if (m->path[0] == '\0' && m->identity == 0) {
         return found->file_count == 0;
     }
-    return now != m->identity ||
+    return !mounts_is_same(m->identity, now) ||
            (now == MOUNTS_ANONYMOUS && (found->is_remounted || m->is_away));
 }
 
@@ -159,7 +162,7 @@ static void check_disks(struct mirror *s)
         check_disk(s, m);
     }
     if (is_away(s, "")) {
-        set_away(s, P2P_ENOENT,
+        set_away(s, P2P_ENOENT, "other_disk",
                  _("its disk is not mounted, or is another one (to serve what "
                    "is there now, 'unserve' it first)"));
     } else {
@@ -180,19 +183,21 @@ static bool is_as_refused(const struct mirror_refusal *before,
             dirscan_same_rights(&before->rights, &now->rights));
 }
 
-/* Unless it is being written, or was refused as it is. */
+/* Unless it was refused as it is. */
 static void share(struct mirror *s, const struct dirscan_file *file,
                   const struct index_row *row)
 {
     const struct mirror_refusal *before = map_get_text(s->refused, file->path);
 
-    if (treewatch_is_open(s->watch, file->path, file->stamp.size)) {
-        mirror_work_drop(s, file->path);
-    } else if (before == NULL || !is_as_refused(before, file)) {
+    if (before == NULL || !is_as_refused(before, file)) {
         free(map_remove_text(s->refused, file->path));
-        s->is_count_stale |= s->plan.found->paths != NULL;
         mirror_work_add(s, file->path, file, row);
-    } else if (s->plan.found->paths == NULL) {
+        s->is_count_stale |= s->plan.found->paths != NULL &&
+                             map_get_text(s->held, file->path) == NULL;
+        return;
+    }
+    mirror_work_release(s, file->path);
+    if (s->plan.found->paths == NULL) {
         mirroranswer_refuse(&s->answer, file, before->cause);
     }
 }
@@ -246,6 +251,7 @@ static void compare_row(struct mirror *s, struct index_row *row)
     (void)bitfield_set(s->plan.known, (uint32_t)(file - found->files));
     if (is_unchanged(s, row, file)) {
         mirror_work_drop(s, path);
+        mirror_work_release(s, path);
         placerow_set_back(s->core, row);
     } else {
         share(s, file, row);
@@ -308,6 +314,23 @@ static bool compare_files(struct mirror *s)
 
 /* ---- Scans --------------------------------------------------------------- */
 
+/* Only a withdrawal stays held without its file. */
+static void release_gone(struct mirror *s)
+{
+    const struct dirscan *found = s->plan.found;
+    const struct mirror_hold *h;
+    size_t cursor = 0;
+
+    while ((h = map_next(s->held, &cursor, NULL, NULL)) != NULL) {
+        if (found == NULL || is_away(s, h->path) ||
+            (dirscan_covers(found, h->path) &&
+             dirscan_find(found, h->path) == NULL &&
+             (h->is_new || !treewatch_is_in_use(s->watch, h->path, 1)))) {
+            mirror_work_release(s, h->path);
+        }
+    }
+}
+
 void mirror_plan_on_timer(void *mirror)
 {
     struct mirror *s = mirror;
@@ -315,6 +338,10 @@ void mirror_plan_on_timer(void *mirror)
     if (!compare_rows(s) || !compare_files(s)) {
         timer_start(s->plan.timer, 1);
         return;
+    }
+    release_gone(s);
+    if (s->plan.found->paths == NULL) {
+        s->planned_ms = loop_now_ms(s->core->loop);
     }
     bitfield_free(s->plan.known);
     s->plan = (struct mirror_plan){.timer = s->plan.timer};
@@ -325,6 +352,9 @@ void mirror_plan_on_timer(void *mirror)
 /* The new plan holds all of the old one. */
 static void begin_whole(struct mirror *s, struct dirscan *found)
 {
+    if (s->problem.code != 0 || s->away.code != 0) {
+        core_touch_file(s->core, s->group, NULL);
+    }
     mirror_work_drop_all(s);
     timer_stop(s->retry);
     s->problem.code = s->full.code = 0;
@@ -380,11 +410,12 @@ void mirror_plan_on_failure(void *mirror, const struct err *e)
     size_t cursor = 0;
 
     mirror_work_drop_all(s);
+    release_gone(s);
     while (s->away.code == 0 &&
            (row = index_next(s->core->index, s->group, &cursor)) != NULL) {
         compare_row(s, row);
     }
-    set_away(s, e->code,
+    set_away(s, e->code, e->code == P2P_ENOENT ? "away" : "error",
              e->code == P2P_ENOENT
                  ? _("the directory is missing, or its disk is not mounted")
                  : e->text);

@@ -13,12 +13,14 @@
 #include "engine/mirror/mirror_parts.h"
 #include "engine/mirror/mirrorplan.h"
 #include "engine/mirror/treewatch.h"
+#include "engine/mirror/mirrors_parts.h"
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/publication.h"
 #include "engine/transfer/transfer_view.h"
 #include "msgq/rows.h"
 #include "net/loop.h"
 #include "trust/listing.h"
+#include "util/hex.h"
 #include "util/intl.h"
 #include "util/log.h"
 #include "util/map.h"
@@ -34,6 +36,7 @@ struct mirror_step {
     bool has_changed; /* again, while it was running */
     char *name;       /* as listed, while a new file is being shared */
     uint64_t order;   /* of sharecmd */
+    int64_t planned_ms;
     struct publication *withdrawal;
 };
 
@@ -93,18 +96,132 @@ void mirror_work_drop_all(struct mirror *s)
     }
 }
 
+/* ---- Files in use -------------------------------------------------------- */
+
+static void touch_row(const struct mirror *s, const struct index_row *row)
+{
+    char hex[2 * INDEX_HASH + 1];
+
+    if (row != NULL) {
+        hex_encode(row->hash, INDEX_HASH, hex);
+        core_touch_file(s->core, s->group, hex);
+    }
+}
+
+void mirror_work_hold(struct mirror *s, const char *path,
+                      const struct dirscan_file *file,
+                      const struct index_row *row)
+{
+    struct mirror_hold *h = map_get_text(s->held, path);
+
+    if (h == NULL) {
+        h = mem_calloc(1, sizeof *h + strlen(path) + 1);
+        h->since_ms = loop_now_ms(s->core->loop);
+        memcpy(h->path, path, strlen(path));
+        (void)map_put_text(s->held, path, h);
+        touch_row(s, row);
+    }
+    h->size = file != NULL ? file->stamp.size : 1;
+    h->is_new = row == NULL;
+    if (!timer_is_running(s->release)) {
+        timer_start(s->release, MIRROR_RELEASE_MS);
+    }
+}
+
+void mirror_work_release(struct mirror *s, const char *path)
+{
+    struct mirror_hold *h = map_remove_text(s->held, path);
+    char *name = h != NULL ? mirrorplan_listed_name(path, false) : NULL;
+    const struct index_row *row = NULL;
+
+    while (h != NULL &&
+           (row = index_named(s->core->index, name, row)) != NULL) {
+        touch_row(s, row);
+    }
+    free(name);
+    free(h);
+}
+
+/* Rest is no event, and the close of a file is none for its sidecars. */
+void mirror_work_on_release(void *mirror)
+{
+    struct mirror *s = mirror;
+    struct mirror_hold *h;
+    size_t cursor = 0;
+    unsigned told = 0;
+
+    while ((h = map_next(s->held, &cursor, NULL, NULL)) != NULL) {
+        if (!treewatch_is_in_use(s->watch, h->path, h->size)) {
+            treewatch_scan(s->watch, h->path, 0);
+        } else if (!h->is_told && h->since_ms + BACKLOG_NOTICE_MS <=
+                                      loop_now_ms(s->core->loop)) {
+            h->is_told = true;
+            if (told++ < MIRROR_NOTICES) {
+                core_notice(s->core, NOTICE_WARNING, s->group, NULL,
+                            _("%s is held back: %s"), h->path,
+                            leftout_reason(LEFTOUT_BUSY));
+            }
+        }
+    }
+    if (map_count(s->held) > 0) {
+        timer_start(s->release, MIRROR_RELEASE_MS);
+    }
+    if (mirroranswer_is_due(&s->answer)) {
+        mirror_work_run(s);
+    }
+}
+
+/* Later changes may never end, so after a while only the earlier steps count.
+ */
+bool mirror_work_is_flushed(const struct mirror *s, int64_t since_ms)
+{
+    int64_t late_ms = since_ms + BACKLOG_FLUSH_MS;
+    const struct mirror_step *w;
+    const struct mirror_hold *h;
+    size_t cursor = 0;
+
+    if (treewatch_scanned_ms(s->watch) < since_ms || s->plan.found != NULL) {
+        return false;
+    }
+    if (loop_now_ms(s->core->loop) < late_ms) {
+        return map_count(s->steps) + map_count(s->held) == 0 &&
+               !treewatch_is_busy(s->watch);
+    }
+    late_ms = late_ms > s->planned_ms ? late_ms : s->planned_ms;
+    while ((w = map_next(s->steps, &cursor, NULL, NULL)) != NULL) {
+        if (w->planned_ms <= late_ms) {
+            return false;
+        }
+    }
+    cursor = 0;
+    do {
+        h = map_next(s->held, &cursor, NULL, NULL);
+    } while (h != NULL && treewatch_is_in_use(s->watch, h->path, h->size));
+    return h == NULL;
+}
+
+/* ---- Steps --------------------------------------------------------------- */
+
 void mirror_work_add(struct mirror *s, const char *path,
                      const struct dirscan_file *file,
                      const struct index_row *row)
 {
-    struct mirror_step *w;
+    struct mirror_step *w = map_get_text(s->steps, path);
+    int64_t planned_ms = w != NULL ? w->planned_ms : loop_now_ms(s->core->loop);
 
     mirror_work_drop(s, path);
+    if (treewatch_is_in_use(s->watch, path,
+                            file != NULL ? file->stamp.size : 1)) {
+        mirror_work_hold(s, path, file, row);
+        return;
+    }
+    mirror_work_release(s, path);
     if (map_get_text(s->steps, path) != NULL) {
         return;
     }
     w = mem_calloc(1, sizeof *w);
     w->mirror = s;
+    w->planned_ms = planned_ms;
     w->has_file = file != NULL;
     w->has_old = row != NULL;
     if (file != NULL) {
@@ -187,19 +304,12 @@ static unsigned count_surplus_files(const struct mirror *s)
     return s->answer.left_out.totals[LEFTOUT_TOO_MANY];
 }
 
-/* Will it work later without any change of the file? */
-static bool is_passing(int code)
-{
-    return code == P2P_ENOTRACKER || code == P2P_ENOMAJORITY ||
-           code == P2P_EBUSY || code == P2P_ETIMEDOUT ||
-           code == P2P_ECANCELED || code == P2P_EPIN || code == P2P_ECLOSED ||
-           code == P2P_ENOTLOGIN ||
-           err_is_no_room(code); /* here, or at the tracker */
-}
-
 /* A new session wakes the mirror by itself. */
 static void note_problem(struct mirror *s, int code, const char *text)
 {
+    if (s->problem.code == 0) {
+        core_touch_file(s->core, s->group, NULL);
+    }
     (void)err_set(&s->problem, code, "%s",
                   text != NULL ? text : _(err_text(code)));
     if (code == P2P_EBUSY || code == P2P_ETIMEDOUT) {
@@ -216,6 +326,7 @@ static void step_end(struct mirror_step *w)
     if (s != NULL) {
         step_detach(w);
         if (w->has_changed) {
+            mirror_work_hold(s, w->file.path, &w->file, old_row(w));
             treewatch_scan(s->watch, w->file.path, TREEWATCH_GATHER_MS);
         }
     }
@@ -234,11 +345,11 @@ static void note_shared(struct mirror *s, struct mirror_step *w, int code,
         }
     } else if (code == P2P_EVERIFY || code == P2P_ENOENT) {
         s->is_count_stale = true; /* it changed while it was hashed */
-        treewatch_scan(s->watch, w->file.path, MIRROR_RETRY_MS);
+        mirror_work_hold(s, w->file.path, &w->file, old_row(w));
     } else if (code == P2P_EFULL) {
         (void)err_set(&s->full, code, "%s", text);
         mirroranswer_refuse(&s->answer, &w->file, LEFTOUT_TOO_MANY);
-    } else if (is_passing(code)) {
+    } else if (mirrorplan_is_transient(code) || err_is_no_room(code)) {
         note_problem(s, code, text);
         mirror_work_drop_all(s); /* each would be hashed in vain */
     } else {
@@ -282,7 +393,7 @@ static bool is_wanted(void *arg)
 
     w->is_hashed = true;
     return w->mirror != NULL &&
-           !treewatch_is_open(w->mirror->watch, w->file.path, 1);
+           !treewatch_is_in_use(w->mirror->watch, w->file.path, 1);
 }
 
 /* Two paths may give one name; false when the other was first. */
@@ -354,6 +465,10 @@ static bool start(struct mirror *s, struct mirror_step *w)
     if (publication_check(s->core, s->group, &s->problem) < 0) {
         return false;
     }
+    if (treewatch_is_in_use(s->watch, w->file.path, 1)) { /* since the plan */
+        mirror_work_hold(s, w->file.path, w->has_file ? &w->file : NULL, old);
+        return false;
+    }
     if (!w->has_file) {
         return start_withdrawal(s, w, old);
     }
@@ -388,10 +503,10 @@ static void tell_full(struct mirror *s)
     }
 }
 
-/* Nothing is left to do: that is what a "serve" waits for. */
+/* Nothing is left to do. */
 static void settle(struct mirror *s)
 {
-    unsigned served = s->answer.files - s->answer.refusals;
+    unsigned served = mirroranswer_count_served(&s->answer);
 
     mirrornews_tell(s->core, s->group, &s->shared, &s->withdrawn);
     if (s->away.code != 0 || s->problem.code != 0) {
@@ -413,7 +528,6 @@ static void settle(struct mirror *s)
                              "%u files of %s are served to %s", served),
                     served, s->directory, s->group);
     }
-    mirroranswer_send(&s->answer, 0, NULL);
 }
 
 /* A running step may have its row already, so near the limit of items a new
@@ -450,5 +564,14 @@ void mirror_work_run(struct mirror *s)
         s->steps = map_new();
         timer_start(s->trim, MIRROR_TRIM_MS);
         settle(s);
+    }
+    if (!mirroranswer_is_due(&s->answer) || s->away.code != 0 ||
+        s->problem.code != 0 || !mirror_work_is_flushed(s, s->asked_ms)) {
+        return;
+    }
+    if (s->is_count_stale) {
+        treewatch_scan(s->watch, NULL, 0);
+    } else {
+        mirroranswer_send(&s->answer, 0, NULL);
     }
 }

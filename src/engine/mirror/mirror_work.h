@@ -6,6 +6,7 @@
 #define P2P_ENGINE_MIRROR_WORK_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 struct dirscan_file;
 struct index_row;
@@ -15,6 +16,16 @@ struct mirror;
 void mirror_work_add(struct mirror *s, const char *path,
                      const struct dirscan_file *file,
                      const struct index_row *row);
+
+/* Hold the change of `path` back; `file` and `row` as above. Or no longer. */
+void mirror_work_hold(struct mirror *s, const char *path,
+                      const struct dirscan_file *file,
+                      const struct index_row *row);
+void mirror_work_release(struct mirror *s, const char *path);
+void mirror_work_on_release(void *mirror); /* of the timer */
+
+/* Is every change from before `since_ms` published, refused or held back? */
+bool mirror_work_is_flushed(const struct mirror *s, int64_t since_ms);
 
 /* Drop the step that waits for `path`, or all that wait. */
 void mirror_work_drop(struct mirror *s, const char *path);

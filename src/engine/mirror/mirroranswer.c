@@ -11,6 +11,7 @@
 #include "msgq/rows.h"
 #include "util/err.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 
 struct mirroranswer_wait {
@@ -61,25 +62,54 @@ bool mirroranswer_is_due(const struct mirroranswer *a)
     return !STAILQ_EMPTY(&a->waits);
 }
 
+unsigned mirroranswer_count_served(const struct mirroranswer *a)
+{
+    unsigned count = a->files - a->refusals;
+    const struct mirror_hold *h;
+    size_t cursor = 0;
+
+    while ((h = map_next(a->held, &cursor, NULL, NULL)) != NULL) {
+        count -= h->is_new && count > 0;
+    }
+    return count;
+}
+
+void mirroranswer_list_held(const struct mirroranswer *a, struct leftout *out)
+{
+    const struct mirror_hold *h;
+    size_t cursor = 0;
+
+    while ((h = map_next(a->held, &cursor, NULL, NULL)) != NULL) {
+        leftout_add(out, h->path, LEFTOUT_BUSY);
+    }
+}
+
 static void reply_figures(struct mirroranswer *a, uint64_t request)
 {
-    char *list = leftout_text(&a->left_out);
+    char *rest = leftout_text(&a->left_out), *first, *list;
+    struct leftout held = {0};
     struct rows rows;
 
+    mirroranswer_list_held(a, &held);
+    first = leftout_text(&held);
+    list = mem_printf("%s%s", first, rest);
     rows_init(&rows, ROWS_FIELDS);
     core_add_field(&rows, "directory", _("Directory"), a->directory);
     core_add_field(&rows, "group", _("Group"), a->group);
-    core_add_number(&rows, "files", _("Files"), a->files - a->refusals);
+    core_add_number(&rows, "files", _("Files"), mirroranswer_count_served(a));
     core_add_number(&rows, "size", _("Size"), a->bytes);
     core_add_number(&rows, "refused", _("Not shared"),
                     a->refusals + a->failures);
     core_add_number(&rows, "litter", _("Litter"),
                     a->left_out.totals[LEFTOUT_LITTER]);
     core_add_number(&rows, "left_out_count", _("Left out in all"),
-                    a->left_out.total);
+                    a->left_out.total + held.total);
     core_add_field(&rows, LEFTOUT_KEY, _("Left out"), list);
     core_reply_rows(a->core, request, &rows);
+    leftout_close(&held);
     free(list);
+    free(first);
+    free(rest);
 }
 
 void mirroranswer_send(struct mirroranswer *a, int code, const char *text)

@@ -14,10 +14,21 @@
 struct core;
 struct dirscan;
 struct dirscan_file;
+struct map;
+
+/* A change that waits until its file is closed and quiet. */
+struct mirror_hold {
+    int64_t since_ms;
+    uint64_t size;
+    bool is_new; /* the file has no item yet */
+    bool is_told;
+    char path[];
+};
 
 struct mirroranswer {
     struct core *core;
     const char *group, *directory; /* borrowed */
+    const struct map *held;        /* borrowed: path -> struct mirror_hold */
     STAILQ_HEAD(, mirroranswer_wait) waits;
     unsigned files;    /* of the last scan */
     unsigned refusals; /* how many of those are not shared */
@@ -35,6 +46,9 @@ void mirroranswer_refuse(struct mirroranswer *a,
 /* A file that is shared was among those past the limit of the scan. False when
  * there were none. */
 bool mirroranswer_count_unseen(struct mirroranswer *a, uint64_t size);
+
+unsigned mirroranswer_count_served(const struct mirroranswer *a);
+void mirroranswer_list_held(const struct mirroranswer *a, struct leftout *out);
 
 void mirroranswer_wait(struct mirroranswer *a, uint64_t request);
 bool mirroranswer_is_due(const struct mirroranswer *a); /* somebody waits */

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "engine/disk/mounts.h"
+#include "util/err.h"
 #include "util/standin.h"
 #include "wire/manifest.h"
 
@@ -61,6 +62,14 @@ bool mirrorplan_path_in(const char *top, const char *directory,
     }
     memcpy(out, file_name, strlen(file_name) + 1);
     return true;
+}
+
+bool mirrorplan_is_transient(int code)
+{
+    return code == P2P_ENOTRACKER || code == P2P_ENOMAJORITY ||
+           code == P2P_EBUSY || code == P2P_ETIMEDOUT ||
+           code == P2P_ECANCELED || code == P2P_EPIN || code == P2P_ECLOSED ||
+           code == P2P_ENOTLOGIN;
 }
 
 bool mirrorplan_holds_secrets(const char *state_dir, const char *directory)

@@ -21,4 +21,7 @@ bool mirrorplan_path_in(const char *top, const char *directory,
  * Both are paths without links. */
 bool mirrorplan_holds_secrets(const char *state_dir, const char *directory);
 
+/* Is this error the tracker's or the connection's, and not a file's? */
+bool mirrorplan_is_transient(int code);
+
 #endif /* P2P_ENGINE_MIRRORPLAN_H */

@@ -5,6 +5,19 @@
 
 #include <stddef.h>
 
+#include "msgq/leftout.h"
+
+enum {
+    BACKLOG_FLUSH_MS = 3000,  /* the time that a flush gives a file to rest */
+    BACKLOG_NOTICE_MS = 4000, /* a file is busy so long before a notice */
+};
+
+/* What a watch or a served directory does not publish. */
+struct backlog_state {
+    const char *cause, *reason; /* of a stop, borrowed; else NULL */
+    struct leftout left_out;    /* relative paths */
+};
+
 struct mirrors {
     struct core *core;
     struct mirror **all;

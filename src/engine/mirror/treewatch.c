@@ -11,14 +11,25 @@
 #include "engine/disk/disk.h"
 #include "engine/disk/exclusion.h"
 #include "engine/disk/mounts.h"
+#include "engine/disk/sidecar.h"
 #include "engine/mirror/dirscan.h"
 #include "engine/mirror/dirwatch.h"
+#include "engine/store/share.h"
 #include "net/loop.h"
 #include "net/readable.h"
+#include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"
+
+enum { RESTLESS_WRITES = 4 /* in a row, each within SHARE_QUIET_MS */ };
+
+/* Of a file and its sidecars, until they are quiet. */
+struct activity {
+    int64_t last_ms;
+    unsigned writes;
+};
 
 struct treewatch_job {
     struct treewatch *watch; /* NULL: nobody wants it any more */
@@ -26,6 +37,7 @@ struct treewatch_job {
     char *top;
     atomic_bool is_cancelled;
     bool is_done;
+    int64_t began_ms;
     struct dirscan found;
     struct err err;
 };
@@ -38,7 +50,9 @@ struct treewatch {
     struct mounts_watch *mounts;
     struct map *watched; /* watch number -> path of a directory */
     struct map *open;    /* path -> created or written */
-    struct timer *soon, *look;
+    struct map *active;  /* stem -> struct activity */
+    struct timer *soon, *look, *sweep;
+    int64_t scanned_ms;
     int64_t soon_ms; /* when that one ends */
     int64_t away_ms; /* the last pause for a missing top */
     struct treewatch_job *scan;
@@ -92,6 +106,59 @@ static void on_mount(void *arg, const char *point)
 
 /* ---- Events -------------------------------------------------------------- */
 
+static void on_sweep(void *arg)
+{
+    struct treewatch *w = arg;
+    const struct activity *a;
+    const void *stem;
+    size_t cursor = 0, size;
+
+    while ((a = map_next(w->active, &cursor, &stem, &size)) != NULL) {
+        if (a->last_ms + SHARE_QUIET_MS <= loop_now_ms(w->setup.loop)) {
+            free(map_remove(w->active, stem, size));
+        } else {
+            timer_start(w->sweep, SHARE_QUIET_MS);
+        }
+    }
+}
+
+/* A sidecar that changes shows a database in use at once. */
+static void note_activity(struct treewatch *w, const char *path)
+{
+    size_t stem = sidecar_stem(path);
+    struct activity *a = map_get(w->active, path, stem);
+    int64_t now = loop_now_ms(w->setup.loop);
+
+    if (a == NULL) {
+        a = mem_calloc(1, sizeof *a);
+        (void)map_put(w->active, path, stem, a);
+    }
+    a->writes = path[stem] != '\0' ? RESTLESS_WRITES
+                : a->last_ms + SHARE_QUIET_MS > now
+                    ? a->writes + (a->writes < RESTLESS_WRITES)
+                    : 1;
+    a->last_ms = now;
+    if (!timer_is_running(w->sweep)) {
+        timer_start(w->sweep, SHARE_QUIET_MS);
+    }
+}
+
+/* No event tells of writes from before a directory was watched. */
+static void note_fresh_sidecars(struct treewatch *w, const struct dirscan *d)
+{
+    int64_t now = clock_wall_ms();
+
+    for (size_t i = 0; d->has_directories && i < d->file_count; i++) {
+        const struct dirscan_file *f = &d->files[i];
+        int64_t age_ms = now - f->stamp.mtime_ns / 1000000;
+
+        if (age_ms >= 0 && age_ms < SHARE_QUIET_MS &&
+            f->path[sidecar_stem(f->path)] != '\0') {
+            note_activity(w, f->path);
+        }
+    }
+}
+
 static void on_entry_event(struct treewatch *w, const char *path,
                            const struct dirwatch_event *e)
 {
@@ -104,12 +171,14 @@ static void on_entry_event(struct treewatch *w, const char *path,
     if (e->is_directory) {
         w->has_directories = true;
     } else if (e->change == DIRWATCH_WRITTEN) {
-        (void)map_put_text(w->open, path, &written);
-        return;
+        if (map_put_text(w->open, path, &written) == &written) {
+            return;
+        }
     } else if (e->change == DIRWATCH_CREATED) {
         (void)map_put_text(w->open, path, &created);
     } else if (e->change != DIRWATCH_TOUCHED) {
         (void)map_remove_text(w->open, path);
+        note_activity(w, path);
     }
     treewatch_scan(w, path, TREEWATCH_GATHER_MS);
 }
@@ -230,9 +299,11 @@ static void scan_done(void *arg)
         return;
     }
     n->is_done = true;
+    w->scanned_ms = n->request.paths == NULL ? n->began_ms : w->scanned_ms;
     if (n->err.code == 0) {
         take_watches(w, &n->found);
         dirscan_forget_gone(&n->found, w->open, NULL);
+        note_fresh_sidecars(w, &n->found);
     }
     if (w->events != NULL) {
         readable_set(w->events, true);
@@ -283,6 +354,7 @@ static void on_soon(void *arg)
     }
     w->scan = mem_calloc(1, sizeof *w->scan);
     w->scan->watch = w;
+    w->scan->began_ms = loop_now_ms(w->setup.loop);
     fill_request(w, w->scan);
     if (w->events != NULL) {
         readable_set(w->events, false);
@@ -314,6 +386,8 @@ struct treewatch *treewatch_new(const struct treewatch_setup *setup)
     w->watched = map_new();
     w->open = map_new();
     w->paths = map_new();
+    w->active = map_new();
+    w->sweep = timer_new(setup->loop, on_sweep, w);
     w->soon = timer_new(setup->loop, on_soon, w);
     w->look = timer_new(setup->loop, on_look, w);
     w->mounts = mounts_watch_new(setup->loop, on_mount, w);
@@ -345,6 +419,8 @@ void treewatch_free(struct treewatch *w)
     fd_close(w->notify);
     timer_free(w->soon);
     timer_free(w->look);
+    timer_free(w->sweep);
+    map_free(w->active, free);
     map_free(w->watched, free);
     map_free(w->open, NULL);
     map_free(w->paths, NULL);
@@ -366,10 +442,28 @@ bool treewatch_is_busy(const struct treewatch *w)
     return w->scan != NULL || timer_is_running(w->soon);
 }
 
-bool treewatch_is_open(const struct treewatch *w, const char *path,
-                       uint64_t size)
+int64_t treewatch_scanned_ms(const struct treewatch *w)
 {
-    const char *why = map_get_text(w->open, path);
+    return w->scanned_ms;
+}
 
-    return why == &written || (why == &created && size == 0);
+bool treewatch_is_in_use(const struct treewatch *w, const char *path,
+                         uint64_t size)
+{
+    static const char *const suffixes[] = {"", "-wal", "-shm", "-journal"};
+    size_t stem = sidecar_stem(path);
+    const struct activity *a = map_get(w->active, path, stem);
+    bool is_used = (size == 0 && map_get_text(w->open, path) == &created) ||
+                   (a != NULL && a->writes == RESTLESS_WRITES &&
+                    a->last_ms + SHARE_QUIET_MS > loop_now_ms(w->setup.loop));
+
+    for (size_t i = 0; !is_used && map_count(w->open) > 0 &&
+                       i < sizeof suffixes / sizeof suffixes[0];
+         i++) {
+        char *member = mem_printf("%.*s%s", (int)stem, path, suffixes[i]);
+
+        is_used = map_get_text(w->open, member) == &written;
+        free(member);
+    }
+    return is_used;
 }

@@ -55,9 +55,13 @@ void treewatch_go_on(struct treewatch *w);
 /* Is a scan due, under way or in use? */
 bool treewatch_is_busy(const struct treewatch *w);
 
-/* Was the file written to and not yet closed? One of this `size` that was only
- * created counts when it is empty. */
-bool treewatch_is_open(const struct treewatch *w, const char *path,
-                       uint64_t size);
+/* When the last scan of all began that has ended; 0: none has. */
+int64_t treewatch_scanned_ms(const struct treewatch *w);
+
+/* Is the file, or one that belongs to it (sidecar.h), open for writing or
+ * changing again and again? One of this `size` that was only created counts
+ * when it is empty. */
+bool treewatch_is_in_use(const struct treewatch *w, const char *path,
+                         uint64_t size);
 
 #endif /* P2P_ENGINE_TREEWATCH_H */
