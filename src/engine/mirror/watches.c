@@ -9,9 +9,11 @@
 
 #include "engine/command/sharecmd.h"
 #include "engine/core/core.h"
+#include "engine/disk/mounts.h"
 #include "engine/index/index.h"
 #include "engine/index/profiledb.h"
 #include "engine/mirror/dirscan.h"
+#include "engine/mirror/mirrorplan.h"
 #include "engine/mirror/mirrors_parts.h"
 #include "engine/mirror/treewatch.h"
 #include "engine/share/sharing.h"
@@ -38,6 +40,20 @@ enum {
     EARLY_FILES = 1000, /* fewer are scanned in no time */
 };
 
+/* Why a watch waits until the user shares again. The letters are stored. */
+enum watch_block {
+    BLOCK_NONE = 0,
+    BLOCK_UNKNOWN = ' ', /* stored by release 0.2 */
+    BLOCK_VANISHED = 'v',
+    BLOCK_NEWER = 'n',
+};
+
+/* The changes of a path since it was last quiet. */
+struct burst {
+    int64_t first_ms, last_ms;
+    bool is_long; /* it has lasted BACKLOG_NOTICE_MS */
+};
+
 struct item_watch {
     struct core *core;
     /* Stored. */
@@ -45,11 +61,11 @@ struct item_watch {
     char *group, *path;
     uint64_t disk; /* mounts_identity() of `top`; 0: not seen yet */
     bool is_directory, keeps_litter;
-    bool is_blocked; /* until the user shares again */
+    enum watch_block block;
 
     char *top;
     struct treewatch *tree;
-    struct map *recent; /* path -> time of its last change */
+    struct map *recent; /* path -> struct burst */
     struct map *told;   /* a set: paths that were left out */
     struct timer *timer;
     struct timer *early; /* for on_early() */
@@ -59,7 +75,12 @@ struct item_watch {
     bool is_due, is_away, is_ended;
     int64_t resume_ms, retry_ms;
     unsigned streak;
-    char *problem; /* that was told last */
+    char *problem;           /* that was told last */
+    const char *cause;       /* the same as a word for scripts */
+    struct leftout left_out; /* by the last order */
+    int64_t began_ms;        /* the last order */
+    int64_t checked_ms;      /* the same, of the last one that had a result */
+    bool is_partial;         /* that order has passed over a change */
     struct watches *all;
 };
 
@@ -107,8 +128,10 @@ static struct item_watch *watch_of(const struct watches *all,
 
 static void save(const struct item_watch *w)
 {
-    char *value = mem_printf("%d%d%d %" PRIx64 " %s", w->is_directory,
-                             w->keeps_litter, w->is_blocked, w->disk, w->path);
+    char *value = mem_printf("%d%d%d%c%" PRIx64 " %s", w->is_directory,
+                             w->keeps_litter, w->block != BLOCK_NONE,
+                             w->block != BLOCK_NONE ? (int)w->block : ' ',
+                             w->disk, w->path);
 
     profiledb_put(profile_db(w->core->profile), PROFILEDB_WATCHED, w->key,
                   strlen(w->key), value, strlen(value));
@@ -142,6 +165,7 @@ static void watch_free(void *watch)
     timer_free(w->early);
     map_free(w->recent, free);
     map_free(w->told, NULL);
+    leftout_close(&w->left_out);
     free(w->problem);
     free(w->top);
     free(w->path);
@@ -161,14 +185,55 @@ static void end(struct item_watch *w)
 }
 
 /* NULL: there is none any more. */
-static void set_problem(struct item_watch *w, const char *text)
+static void set_problem(struct item_watch *w, const char *cause,
+                        const char *text)
 {
     if (text != NULL && !text_equal(text, w->problem)) {
         core_notice(w->core, NOTICE_WARNING, w->group, name_of(w),
                     _("Changes to %s are not published: %s"), name_of(w), text);
     }
     mem_set_string(&w->problem, text);
+    w->cause = text != NULL ? cause : NULL;
     (void)mark_row(w);
+}
+
+/* The problem that remains while its disk is here. `text` may be NULL. */
+static void show_block(struct item_watch *w, const char *text)
+{
+    if (w->block == BLOCK_VANISHED) {
+        set_problem(w, "vanished",
+                    text != NULL ? text
+                                 : _("most of its files have vanished; if that "
+                                     "is intended, share it again"));
+    } else if (w->block == BLOCK_NEWER) {
+        set_problem(
+            w, "newer_version",
+            text != NULL
+                ? text
+                : _("another computer of yours has published a newer version; "
+                    "'upload_file --replace' publishes this one over it"));
+    } else {
+        set_problem(w, "error",
+                    w->block != BLOCK_NONE
+                        ? _("it waits until you share it again")
+                        : NULL);
+    }
+}
+
+static void tell_left_out(struct item_watch *w, const struct leftout_entry *x)
+{
+    char *words;
+
+    if (map_count(w->told) < TOLD_MAX &&
+        map_put_text(w->told, x->path, w) == NULL) {
+        words = leftout_describe(x);
+        core_notice(w->core, NOTICE_WARNING, w->group, name_of(w),
+                    x->cause == LEFTOUT_TEMPORARY
+                        ? _("%s: %s is published only when you share again")
+                        : _("%s: %s is not updated"),
+                    name_of(w), words);
+        free(words);
+    }
 }
 
 /* ---- Publishing ---------------------------------------------------------- */
@@ -184,16 +249,38 @@ static void drop_early(struct item_watch *w)
     }
 }
 
+/* In a folder an order tells whether the path counts, and what goes with it. */
+static void name_busy(struct item_watch *w, const char *path)
+{
+    if (w->is_directory) {
+        w->is_due = true;
+        timer_start(w->timer, 0);
+    } else if (w->left_out.count == 0) {
+        leftout_add(&w->left_out, path, LEFTOUT_BUSY);
+        tell_left_out(w, w->left_out.entries);
+        (void)mark_row(w);
+    }
+}
+
 /* A burst of changes gets one early order, in its first gap. */
 static void note_change(struct item_watch *w, const char *path)
 {
     int64_t now = loop_now_ms(w->core->loop);
+    struct burst *b = map_get_text(w->recent, path);
 
     drop_early(w);
     if (map_count(w->recent) == 0 || timer_is_running(w->early)) {
         timer_start(w->early, GATHER_MS);
     }
-    free(map_put_text(w->recent, path, mem_dup(&now, sizeof now)));
+    if (b == NULL) {
+        b = mem_dup(&(struct burst){.first_ms = now}, sizeof *b);
+        (void)map_put_text(w->recent, path, b);
+    }
+    b->last_ms = now;
+    if (!b->is_long && now - b->first_ms >= BACKLOG_NOTICE_MS) {
+        b->is_long = true;
+        name_busy(w, path);
+    }
     if (!timer_is_running(w->timer)) {
         timer_start(w->timer, SHARE_QUIET_MS + GATHER_MS);
     }
@@ -237,13 +324,21 @@ static void on_end(void *arg, int code, const char *text)
         drop_early(w);
         return;
     }
-    if (code != P2P_EVERIFY && code != P2P_EAGAIN && code != P2P_ECANCELED) {
-        set_problem(w, code != 0 ? text : NULL);
+    if (code != P2P_EAGAIN && !mirrorplan_is_transient(code)) {
+        w->checked_ms = w->began_ms;
     }
+    w->is_partial |= code != 0;
     if (code == P2P_ERANGE || code == P2P_EEXIST) {
-        w->is_blocked = true;
+        w->block = code == P2P_ERANGE ? BLOCK_VANISHED : BLOCK_NEWER;
         save(w);
-    } else if (code != 0) {
+        show_block(w, text);
+        return;
+    }
+    if (code != P2P_EVERIFY && code != P2P_EAGAIN && code != P2P_ECANCELED &&
+        !w->is_away) {
+        set_problem(w, "error", code != 0 ? text : NULL);
+    }
+    if (code != 0) {
         retry(w);
     } else {
         row = mark_row(w);
@@ -259,23 +354,24 @@ static void on_left_out(void *arg, const struct leftout *l)
 {
     struct item_watch *w = arg;
 
+    leftout_close(&w->left_out);
     for (size_t i = 0; i < l->count; i++) {
-        const struct leftout_entry *x = &l->entries[i];
-        char *words;
+        struct leftout_entry x = l->entries[i];
+        const struct burst *b = map_get_text(w->recent, x.path);
+        bool is_news = x.cause != LEFTOUT_IGNORED &&
+                       x.cause != LEFTOUT_LITTER && x.cause != LEFTOUT_VANISHED;
 
-        if (x->cause == LEFTOUT_CHANGED) { /* perhaps without an event */
-            note_change(w, x->path);
-        } else if (x->cause != LEFTOUT_IGNORED && x->cause != LEFTOUT_LITTER &&
-                   x->cause != LEFTOUT_VANISHED &&
-                   map_count(w->told) < TOLD_MAX &&
-                   map_put_text(w->told, x->path, w) == NULL) {
-            words = leftout_describe(x);
-            core_notice(w->core, NOTICE_WARNING, w->group, name_of(w),
-                        x->cause == LEFTOUT_TEMPORARY
-                            ? _("%s: %s is published only when you share again")
-                            : _("%s: %s is not updated"),
-                        name_of(w), words);
-            free(words);
+        if (x.cause == LEFTOUT_CHANGED) {
+            x.cause = LEFTOUT_BUSY;
+            w->is_partial = true;
+            is_news = b != NULL && b->is_long;
+            if (b == NULL) { /* no event may follow; "" holds no file back */
+                note_change(w, "");
+            }
+        }
+        leftout_add(&w->left_out, x.path, x.cause);
+        if (is_news) {
+            tell_left_out(w, &x);
         }
     }
 }
@@ -298,22 +394,26 @@ static void publish(struct item_watch *w, const struct index_row *row)
     w->order = row->run == INDEX_RUN ? sharecmd_order(w->core, &order) : 0;
     if (w->order == 0) {
         retry(w);
+    } else {
+        w->began_ms = loop_now_ms(w->core->loop);
+        w->is_partial = map_count(w->recent) > 0;
     }
 }
 
 /* Forget the paths that are quiet; when will the next one be? */
 static int64_t settle(struct item_watch *w, int64_t now)
 {
-    int64_t next = INT64_MAX, *changed;
+    int64_t next = INT64_MAX;
+    const struct burst *b;
     size_t cursor = 0, size;
     const void *path;
 
-    while ((changed = map_next(w->recent, &cursor, &path, &size)) != NULL) {
-        if (*changed + SHARE_QUIET_MS <= now) {
+    while ((b = map_next(w->recent, &cursor, &path, &size)) != NULL) {
+        if (b->last_ms + SHARE_QUIET_MS <= now) {
             w->is_due = true;
             free(map_remove(w->recent, path, size));
-        } else if (*changed + SHARE_QUIET_MS < next) {
-            next = *changed + SHARE_QUIET_MS;
+        } else if (b->last_ms + SHARE_QUIET_MS < next) {
+            next = b->last_ms + SHARE_QUIET_MS;
         }
     }
     return next;
@@ -321,7 +421,7 @@ static int64_t settle(struct item_watch *w, int64_t now)
 
 static bool may_publish(const struct item_watch *w)
 {
-    return !w->is_away && !w->is_blocked && !w->core->is_stopping &&
+    return !w->is_away && w->block == BLOCK_NONE && !w->core->is_stopping &&
            find(w->all, w->group, name_of(w)) == w;
 }
 
@@ -402,17 +502,22 @@ static void on_scan(void *arg, struct dirscan *found)
 {
     struct item_watch *w = arg;
     uint64_t disk = found->mounts[0].identity;
+    bool was_away = w->is_away;
 
-    if (w->disk == 0) {
+    if (w->disk == 0 || (w->disk != disk && mounts_is_same(w->disk, disk))) {
         w->disk = disk;
         save(w);
     }
     w->is_away = disk != w->disk;
     if (w->is_away) {
-        set_problem(w, _("its disk is not mounted, or it is another one; if "
-                         "that is intended, share it again"));
+        set_problem(w, "other_disk",
+                    _("its disk is not mounted, or it is another one; if "
+                      "that is intended, repeat 'upload_file'"));
     } else if (found->paths == NULL) {
         look_in(w, SHARE_QUIET_MS);
+    }
+    if (was_away && !w->is_away) {
+        show_block(w, NULL);
     }
     treewatch_go_on(w->tree);
 }
@@ -422,7 +527,7 @@ static void on_failure(void *arg, const struct err *e)
     struct item_watch *w = arg;
 
     w->is_away = true;
-    set_problem(w, e->text);
+    set_problem(w, e->code == P2P_ENOENT ? "away" : "error", e->text);
 }
 
 /* `from` has the stored fields; its key is taken. */
@@ -456,8 +561,7 @@ static struct item_watch *begin(struct watches *all,
     treewatch_keep_litter(w->tree, w->keeps_litter);
     treewatch_scan(w->tree, NULL, 0);
     (void)map_put_text(all->by_key, w->key, w);
-    set_problem(w,
-                w->is_blocked ? _("it waits until you share it again") : NULL);
+    show_block(w, NULL);
     return w;
 }
 
@@ -495,7 +599,7 @@ static void on_stored(void *arg, const struct profiledb_row *row)
     w.group = mem_strndup(group + 1, (size_t)(name - group) - 1);
     w.is_directory = value[0] == '1';
     w.keeps_litter = value[1] == '1';
-    w.is_blocked = value[2] == '1';
+    w.block = value[2] == '1' ? (enum watch_block)value[3] : BLOCK_NONE;
     w.disk = strtoull(value + 4, NULL, 16);
     (void)begin(all, &w);
     free(w.group);
@@ -570,6 +674,51 @@ void watches_unwatch(struct core *c, const struct command *command)
                    e.code != 0 ? e.code : P2P_EUSAGE,
                    e.code != 0 ? e.text : _("name a group and a file"));
     }
+}
+
+bool watches_get_backlog(const struct watches *all, const struct index_row *row,
+                         struct backlog_state *out)
+{
+    const struct item_watch *w = watch_of(all, row);
+
+    if (w == NULL) {
+        return false;
+    }
+    out->cause = w->cause;
+    out->reason = w->problem;
+    for (size_t i = 0; w->cause == NULL && i < w->left_out.count; i++) {
+        leftout_add(&out->left_out, w->left_out.entries[i].path,
+                    w->left_out.entries[i].cause);
+    }
+    return true;
+}
+
+/* One order as soon as all is quiet, and one more for files that were not. */
+bool watches_flush(struct watches *all, const struct index_row *row,
+                   int64_t since_ms)
+{
+    struct item_watch *w = watch_of(all, row);
+    int64_t now = loop_now_ms(all->core->loop);
+    int64_t late_ms = since_ms + BACKLOG_FLUSH_MS;
+
+    if (w == NULL || w->block != BLOCK_NONE || row->run != INDEX_RUN ||
+        (w->is_away && w->problem != NULL) ||
+        w->checked_ms >=
+            (w->is_partial || w->order != 0 ? late_ms : since_ms)) {
+        return true;
+    }
+    if (w->order != 0) {
+        return false;
+    }
+    if (now >= late_ms && !w->is_directory && map_count(w->recent) > 0) {
+        name_busy(w, row->file_name);
+        return true;
+    }
+    if (now >= late_ms ? w->began_ms < late_ms
+                       : w->began_ms < since_ms && map_count(w->recent) == 0) {
+        look_in(w, 0);
+    }
+    return false;
 }
 
 void watches_wake(struct watches *all)

@@ -7,8 +7,13 @@
 #ifndef P2P_ENGINE_WATCHES_H
 #define P2P_ENGINE_WATCHES_H
 
+#include <stdbool.h>
+#include <stdint.h>
+
+struct backlog_state;
 struct command;
 struct core;
+struct index_row;
 struct watches;
 
 struct watches *watches_new(struct core *c);
@@ -20,6 +25,15 @@ void watches_load(struct watches *all);
 /* "upload_file", perhaps with --watch, and "unwatch". */
 void watches_share(struct core *c, const struct command *command);
 void watches_unwatch(struct core *c, const struct command *command);
+
+/* False when `row` has no watch. */
+bool watches_get_backlog(const struct watches *all, const struct index_row *row,
+                         struct backlog_state *out);
+
+/* Publish without a pause. True once every change from before `since_ms` is
+ * published or in the backlog; until then call it again. */
+bool watches_flush(struct watches *all, const struct index_row *row,
+                   int64_t since_ms);
 
 /* The tracker is there again. */
 void watches_wake(struct watches *all);
