@@ -24,6 +24,7 @@
 #include "engine/index/index.h"
 #include "engine/lan/addressbook.h"
 #include "engine/lan/lan.h"
+#include "engine/mirror/backlog.h"
 #include "engine/mirror/mirrors.h"
 #include "engine/order/orders.h"
 #include "engine/push.h"
@@ -488,4 +489,5 @@ void engine_set_hooks(struct core *c)
     c->on_files = on_files;
     c->on_item = on_item;
     c->on_unsigned = on_unsigned;
+    c->fill_backlog = backlog_fill_row;
 }

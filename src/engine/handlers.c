@@ -28,6 +28,7 @@
 #include "engine/core/inflight.h"
 #include "engine/follow/follows.h"
 #include "engine/host/hostcmd.h"
+#include "engine/mirror/backlog.h"
 #include "engine/mirror/changes.h"
 #include "engine/mirror/mirrors.h"
 #include "engine/mirror/watches.h"
@@ -113,7 +114,7 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_PEERS] = itemcmd_peers,
     [COMMAND_LOCATE] = itemcmd_locate,
     [COMMAND_COPIES] = copylist_run,
-    [COMMAND_WAIT] = copywait_run,
+    [COMMAND_WAIT] = backlog_wait,
     [COMMAND_PAUSE] = itemcmd_pause,
     [COMMAND_RESUME] = itemcmd_resume,
     [COMMAND_VERIFY] = itemcmd_verify,
@@ -209,5 +210,6 @@ void handlers_cancel_all(struct core *c)
 {
     sharecmd_cancel_all(c);
     lookcmd_cancel_group(c, NULL);
+    backlog_cancel_all(c);
     copywait_cancel_all(c);
 }

@@ -193,6 +193,9 @@ static const struct rowfield file_fields[] = {
     FIELD(U32, file, files_removed, "files_removed"),
     FIELD(BOOL, file, is_watched, "watched"),
     FIELD(BOOL, file, is_followed, "followed"),
+    FIELD(TEXT, file, held_back, "held_back", .lines = true),
+    FIELD(TEXT, file, cause, "cause"),
+    FIELD(TEXT, file, reason, "reason"),
     END,
 };
 
@@ -413,6 +416,7 @@ static const struct rowfield change_fields[] = {
     FIELD(TEXT, change, from, "from", SHOWN(NAME, N_("Before"), N_("BEFORE"))),
     ENUM(change, source, source_words, SHOWN(TEXT, N_("Where"), N_("WHERE"))),
     FIELD(U64, change, size, "size", SHOWN(BYTES, N_("Size"), N_("SIZE"))),
+    FIELD(BOOL, change, is_held_back, "held_back"),
     END,
 };
 

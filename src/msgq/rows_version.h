@@ -20,6 +20,7 @@ struct row_change {
     enum change_kind kind;
     enum change_source source;
     uint64_t size;
+    bool is_held_back; /* it is open or keeps changing */
 };
 
 struct row_follow {

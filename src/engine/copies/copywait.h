@@ -9,9 +9,11 @@
 #define P2P_ENGINE_COPYWAIT_H
 
 #include <jansson.h>
+#include <stdbool.h>
 
 struct command;
 struct core;
+struct index_row;
 
 enum {
     COPYWAIT_GOAL = 2,        /* without --copies */
@@ -21,7 +23,12 @@ enum {
     COPYWAIT_LOOKS = 16, /* at once; a further asker repeats its question */
 };
 
-void copywait_run(struct core *c, const struct command *command);
+/* Without a name it waits for each original of the group in turn. One that
+ * `is_ahead` of its version counts as a copy although it differs. */
+typedef bool (*copywait_ahead_fn)(struct core *c, const struct index_row *row);
+void copywait_run(struct core *c, const struct command *command,
+                  copywait_ahead_fn is_ahead);
+bool copywait_is_original(struct core *c, const struct index_row *row);
 void copywait_cancel_all(struct core *c);
 
 /* The two notices. */

@@ -15,6 +15,7 @@
 #include "engine/tracker/profile.h"
 #include "engine/tracker/session.h"
 #include "engine/tracker/trackertext.h"
+#include "msgq/leftout.h"
 #include "msgq/link.h"
 #include "msgq/rowfeed.h"
 #include "net/loop.h"
@@ -308,6 +309,34 @@ void core_warn(struct core *c, uint64_t request, const char *word,
     e->request = request;
     e->warning = mem_strdup(word);
     core_post(c, e);
+}
+
+void core_warn_left_out(struct core *c, uint64_t request, const char *group,
+                        struct leftout *l)
+{
+    struct event *e;
+    char *list, *first;
+
+    if (l->total == 0) {
+        return;
+    }
+    e = event_new(EVENT_NOTICE);
+    e->request = request;
+    e->level = NOTICE_WARNING;
+    e->time = clock_wall();
+    e->group = mem_strdup(group);
+    e->warning = mem_strdup("not_published");
+    list = leftout_text(l);
+    first = leftout_describe(l->entries);
+    e->text = l->total > 1
+                  ? mem_printf(_("Not published: %s and others, %u in all"),
+                               first, (unsigned)l->total)
+                  : mem_printf(_("Not published: %s"), first);
+    rows_init(&e->rows, ROWS_FIELDS);
+    core_add_field(&e->rows, LEFTOUT_KEY, _("Left out"), list);
+    core_post(c, e);
+    free(first);
+    free(list);
 }
 
 void core_post_rows(struct core *c, const char *group, const char *name,

@@ -14,6 +14,7 @@
 #include "msgq/command.h"
 #include "msgq/event.h"
 
+struct leftout;
 struct link;
 struct limits;
 struct throttle;
@@ -34,6 +35,7 @@ struct dialer;
 struct gossip;
 struct mirrors;
 struct contact;
+struct index_row;
 struct filelist;
 struct group;
 struct trackers;
@@ -168,6 +170,9 @@ struct core {
     void (*on_unsigned)(struct core *c, const char *group);
     /* An item is in another stage, or has another signature. May be NULL. */
     void (*on_item)(struct core *c, const uint8_t hash[32]);
+    /* backlog_fill_row(); may be NULL. */
+    void (*fill_backlog)(struct core *c, const struct index_row *row,
+                         struct row_file *out);
     /* There was no session yet: open one to this tracker. */
     void (*on_first_tracker)(struct core *c, const struct contact *tracker);
     uint64_t reserve;            /* bytes of a disk that downloads leave free */
@@ -222,6 +227,10 @@ void core_notice(struct core *c, enum notice_level level, const char *group,
 void core_warn(struct core *c, uint64_t request, const char *word,
                const char *group, const char *format, ...)
     __attribute__((format(printf, 5, 6)));
+
+/* The warning "not_published", with the list; nothing when that is empty. */
+void core_warn_left_out(struct core *c, uint64_t request, const char *group,
+                        struct leftout *l);
 
 /* Before an answer with such rows: how old it is, if the trackers have no
  * majority. A screen has that in its status line all the time. */

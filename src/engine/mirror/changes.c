@@ -12,6 +12,7 @@
 #include "engine/core/inflight.h"
 #include "engine/disk/disk.h"
 #include "engine/index/index.h"
+#include "engine/mirror/backlog.h"
 #include "engine/mirror/mirrors_parts.h"
 #include "engine/mirror/survey.h"
 #include "engine/order/inquiry.h"
@@ -70,6 +71,8 @@ static void answer(void *question)
     } else if (q->err.code != 0) {
         core_reply(q->core, q->command->request, q->err.code, q->err.text);
     } else {
+        backlog_mark_changes(q->core, index_get(q->core->index, q->hash),
+                             q->command->request, &q->rows);
         core_reply_rows(q->core, q->command->request, &q->rows);
     }
     question_free(q);

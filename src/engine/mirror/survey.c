@@ -25,8 +25,11 @@ void survey_add_row(struct rows *rows, enum change_source source,
 {
     struct row_change *row = rows_add(rows);
 
-    *row = (struct row_change){mem_strdup(path), mem_strdup(from), kind, source,
-                               size};
+    *row = (struct row_change){.path = mem_strdup(path),
+                               .from = mem_strdup(from),
+                               .kind = kind,
+                               .source = source,
+                               .size = size};
 }
 
 static void add(struct survey_job *s, enum change_kind kind, const char *path,
@@ -170,6 +173,10 @@ int survey_run(struct survey_job *s, const struct carry *item, struct err *e)
         }
     }
     compare_extras(s, item, &t);
+    if (s->left_out != NULL) {
+        *s->left_out = t.left_out;
+        t.left_out = (struct leftout){0};
+    }
     bitfield_free(met);
     tree_close(&t);
     return 0;

@@ -10,12 +10,14 @@
 
 struct carry;
 struct err;
+struct leftout;
 
 struct survey_job {
     const atomic_bool *cancel;
     /* Gets a row for each change, and then a file of the old size is hashed.
      * NULL: only stamps are compared. */
     struct rows *rows;
+    struct leftout *left_out; /* takes that of the scan; or NULL */
     uint32_t counts[CHANGE_REMOVED + 1];
 };
 

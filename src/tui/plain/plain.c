@@ -60,7 +60,7 @@ struct plain {
     bool is_new;          /* nothing is set up yet */
     struct event *answer; /* for the guide */
     uint64_t begun; /* by the guide, which did not wait for it; 0: nothing */
-    char *warnings; /* since the last answer, a word a line; or NULL */
+    struct plainout_warnings warnings;
     char *held, *held_at; /* a warning of another tracker, and its address */
     char *pin_error;      /* the last such error that was said; or NULL */
     int shown_percent;    /* of the progress line */
@@ -174,8 +174,8 @@ static void print_event(struct plain *p, const char *name, struct event *e)
     }
     say_held(p);
     if (p->setup->json) {
-        plainout_json(&b, name, e, p->warnings);
-        mem_set_string(&p->warnings, NULL);
+        plainout_json(&b, name, e, &p->warnings);
+        plainout_clear_warnings(&p->warnings);
     } else if (e->code != 0) {
         say(p, 2, mem_printf("p2ptui: %s\n", safe));
     } else {
@@ -552,7 +552,7 @@ static void finish(struct plain *p, struct event *e)
             use_group(p, rows_value(&e->rows, "group"));
         } else if (c->kind == COMMAND_INVITE || c->kind == COMMAND_LINK) {
             say_unless_quiet(
-                p, plainout_reach(&e->rows, p->runs_on, &p->warnings));
+                p, plainout_reach(&e->rows, p->runs_on, &p->warnings.words));
         } else if (c->kind == COMMAND_CREATE_GROUP ||
                    c->kind == COMMAND_LIST_FILES) {
             use_group(p, c->group);
@@ -633,9 +633,7 @@ static void on_notice(struct plain *p, const struct event *e)
     char when[WORDING_MAX];
     char *safe, *line;
 
-    if (e->warning != NULL) {
-        plainout_add_warning(&p->warnings, e->warning);
-    }
+    plainout_take_warning(&p->warnings, e);
     if (p->setup->quiet || (p->is_guided && e->level < NOTICE_WARNING) ||
         (!p->setup->reads_input && !p->setup->serves &&
          e->level < NOTICE_WARNING)) {
@@ -643,8 +641,7 @@ static void on_notice(struct plain *p, const struct event *e)
     }
     wording_clock(e->time, false, when);
     safe = text_safe_string(e->text);
-    line = e->warning != NULL ? mem_printf(_("warning: %s%s\n"), safe,
-                                           plainout_advice(e->warning))
+    line = e->warning != NULL ? plainout_warning(e)
                               : mem_printf("* %s %s\n", when, safe);
     if (text_equal(e->warning, "other_tracker") && !p->setup->reads_input &&
         !p->setup->serves) {
@@ -986,7 +983,7 @@ int plain_run(const struct plain_setup *setup)
     free(p.group);
     command_free(p.typed);
     mem_free_secret(p.askpass.given);
-    free(p.warnings);
+    plainout_clear_warnings(&p.warnings);
     free(p.to_accept);
     return p.interrupted ? PLAIN_INTERRUPTED : p.status;
 }

@@ -200,6 +200,15 @@ static void put_lines(struct buf *out, const char *lines)
     }
 }
 
+static void put_note(struct buf *out, const struct row_file *f,
+                     const char *text)
+{
+    char *name = rowtext_full(rows_field(ROWS_FILES, "name"), f);
+
+    buf_printf(out, "%s: %s\n", name, text);
+    free(name);
+}
+
 /* Below the table: "photos: 20 new, 1 changed". */
 static void put_versions(struct buf *out, const struct rows *r)
 {
@@ -207,11 +216,11 @@ static void put_versions(struct buf *out, const struct rows *r)
         const struct main_item item = {.file = &r->files[i]};
         char text[WORDING_SENTENCE];
 
-        if (version_summary(&item, false, text, sizeof(text))[0] != '\0') {
-            char *name = rowtext_full(rows_field(r->kind, "name"), item.file);
-
-            buf_printf(out, "%s: %s\n", name, text);
-            free(name);
+        if (version_backlog(item.file, text, sizeof(text))) {
+            put_note(out, item.file, text);
+        }
+        if (version_counts(&item, false, text, sizeof(text))[0] != '\0') {
+            put_note(out, item.file, text);
         }
     }
 }
@@ -431,8 +440,25 @@ void plainout_add_warning(char **warnings, const char *word)
     }
 }
 
+void plainout_take_warning(struct plainout_warnings *w, const struct event *e)
+{
+    if (e->warning != NULL) {
+        plainout_add_warning(&w->words, e->warning);
+    }
+    if (rows_value(&e->rows, LEFTOUT_KEY) != NULL) {
+        mem_set_string(&w->left_out, rows_value(&e->rows, LEFTOUT_KEY));
+    }
+}
+
+void plainout_clear_warnings(struct plainout_warnings *w)
+{
+    mem_set_string(&w->words, NULL);
+    mem_set_string(&w->left_out, NULL);
+}
+
 void plainout_json(struct buf *out, const char *command,
-                   const struct event *reply, const char *warnings)
+                   const struct event *reply,
+                   const struct plainout_warnings *warnings)
 {
     struct jsonout j;
 
@@ -455,9 +481,13 @@ void plainout_json(struct buf *out, const char *command,
         }
         jsonout_end_object(&j);
     }
-    if (warnings != NULL) {
+    if (warnings != NULL && warnings->words != NULL) {
         jsonout_key(&j, "warnings");
-        lines_json(&j, warnings, NULL);
+        lines_json(&j, warnings->words, NULL);
+    }
+    if (warnings != NULL && warnings->left_out != NULL) {
+        jsonout_key(&j, LEFTOUT_KEY);
+        left_out_json(&j, warnings->left_out);
     }
     jsonout_end_object(&j);
     buf_append(out, "\n", 1);
@@ -646,6 +676,27 @@ const char *plainout_advice(const char *warning)
         }
     }
     return "";
+}
+
+char *plainout_warning(const struct event *e)
+{
+    const char *list = rows_value(&e->rows, LEFTOUT_KEY);
+    char *safe = text_safe_string(e->text);
+    struct leftout_entry entry;
+    struct buf b;
+
+    buf_init(&b, (size_t)4 << 20);
+    buf_printf(&b, _("warning: %s%s\n"), safe, plainout_advice(e->warning));
+    for (bool is_first = true; leftout_next(&list, &entry); is_first = false) {
+        free(safe);
+        safe = text_safe_string(entry.path);
+        if (!is_first) { /* that one is in the sentence */
+            buf_printf(&b, "  %s (%s)\n", safe, leftout_reason(entry.cause));
+        }
+        free(entry.path);
+    }
+    free(safe);
+    return take_text(&b);
 }
 
 void plainout_add_hint(struct event *e)

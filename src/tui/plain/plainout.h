@@ -18,11 +18,23 @@ struct rows;
 /* Append a table with a header line and no frames (nothing for ROWS_NONE). */
 void plainout_table(struct buf *out, const struct rows *rows);
 
+/* Since the last answer. */
+struct plainout_warnings {
+    char *words;    /* fixed ones, one a line; or NULL */
+    char *left_out; /* the list that came with one (leftout.h); or NULL */
+};
+void plainout_take_warning(struct plainout_warnings *w, const struct event *e);
+void plainout_clear_warnings(struct plainout_warnings *w);
+
+/* The lines of a notice that is a warning; free(). */
+char *plainout_warning(const struct event *e);
+
 /* Append one line: {"command":...,"ok":true,"result":...} or "error".
- * `command` is NULL when it failed before there was one. `warnings` are
- * fixed words, one a line, or NULL. */
+ * `command` is NULL when it failed before there was one. `warnings` may be
+ * NULL. */
 void plainout_json(struct buf *out, const char *command,
-                   const struct event *reply, const char *warnings);
+                   const struct event *reply,
+                   const struct plainout_warnings *warnings);
 
 /* The exit status for a result code, as p2ptui(1) lists them. */
 int plainout_status(int code);
@@ -48,7 +60,7 @@ const char *plainout_advice(const char *warning);
 void plainout_add_settings(struct event *e, const struct settings *s,
                            enum setting_id only);
 
-/* To the `warnings` of plainout_json(), which are NULL at first. */
+/* To the words of struct plainout_warnings, which are NULL at first. */
 void plainout_add_warning(char **warnings, const char *word);
 
 /* What people read beside the URL of a new link; free(). */

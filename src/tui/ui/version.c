@@ -4,6 +4,7 @@
 #include "tui/ui/version.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "tui/ui/main_state.h"
@@ -64,8 +65,8 @@ static void list_changes(const struct row_file *f, bool is_brief, char *out,
     }
 }
 
-const char *version_summary(const struct main_item *item, bool is_brief,
-                            char *out, size_t size)
+const char *version_counts(const struct main_item *item, bool is_brief,
+                           char *out, size_t size)
 {
     char bytes[UNITS_TEXT];
 
@@ -83,6 +84,48 @@ const char *version_summary(const struct main_item *item, bool is_brief,
     return out;
 }
 
+const char *version_summary(const struct main_item *item, bool is_brief,
+                            char *out, size_t size)
+{
+    const struct row_file *f = item != NULL ? item->file : NULL;
+
+    if (f == NULL || (f->cause == NULL && f->held_back == NULL)) {
+        return version_counts(item, is_brief, out, size);
+    }
+    snprintf(out, size, "%s", f->cause != NULL ? _("stalled") : _("held back"));
+    return out;
+}
+
+bool version_backlog(const struct row_file *f, char *out, size_t size)
+{
+    char *text = NULL, *safe;
+
+    if (f->reason != NULL) {
+        text = mem_printf(_("Changes are not published: %s"), f->reason);
+    } else if (f->held_back != NULL) {
+        char *names = mem_strdup(""), *all = mem_strdup(f->held_back);
+
+        for (char *rest = all;
+             rest != NULL && *rest != '\0' && strlen(names) < size;) {
+            char *longer = mem_printf("%s%s%s", names, *names ? ", " : "",
+                                      strsep(&rest, "\n"));
+
+            free(names);
+            names = longer;
+        }
+        text = mem_printf(_("Held back while in use: %s"), names);
+        free(names);
+        free(all);
+    } else {
+        return false;
+    }
+    safe = text_safe_string(text);
+    (void)snprintf(out, size, "%s", safe);
+    free(safe);
+    free(text);
+    return true;
+}
+
 bool version_advice(const struct main_item *item, bool is_brief, char *out,
                     size_t size)
 {
@@ -94,6 +137,9 @@ bool version_advice(const struct main_item *item, bool is_brief, char *out,
                  is_brief ? _("This copy differs.  v Repair")
                           : _("This copy differs from what was shared.  "
                               "v Repair"));
+    } else if (item != NULL && item->file != NULL &&
+               version_backlog(item->file, out, size)) {
+        return true;
     } else if (summary[0] != '\0' && is_brief) {
         snprintf(out, size, "%s", summary);
     } else if (version_has_changes(item)) {

@@ -8,6 +8,7 @@
 
 struct main_item;
 struct model;
+struct row_file;
 
 /* Each is false for NULL. */
 bool version_has_changes(const struct main_item *item); /* not published yet */
@@ -16,8 +17,15 @@ bool version_is_damaged(const struct main_item *item);  /* a downloaded copy */
 
 /* "20 new, 1 changed" or "update: 2.1 MiB"; with `is_brief` "+20 ~1" or
  * "update". "" when there is neither. Returns `out`. */
+const char *version_counts(const struct main_item *item, bool is_brief,
+                           char *out, size_t size);
+
+/* The same, or a word for what keeps changes from being published. */
 const char *version_summary(const struct main_item *item, bool is_brief,
                             char *out, size_t size);
+
+/* A sentence on that, with the cause or the files; false when nothing does. */
+bool version_backlog(const struct row_file *f, char *out, size_t size);
 
 /* What needs the user, and the keys for it; false when nothing does. */
 bool version_advice(const struct main_item *item, bool is_brief, char *out,
