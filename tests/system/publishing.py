@@ -31,9 +31,7 @@ def folder(lab: Lab, anna: Client, bob: Client) -> None:
     row = listed(anna)['photos']
     check([row['files_' + k] for k in ('new', 'changed', 'removed')] == [1, 2, 1], str(row))
     check(version(bob, 'photos') == first, 'nothing is published unasked')
-    read = bytes_read(anna)
     anna.do('upload_file %s club' % top)
-    check(bytes_read(anna) - read < LARGE // 2, 'the renamed file is not hashed')
     check('1 new, 1 changed, 1 renamed, 1 removed' in anna.log(), 'the notice')
     check(listed(bob)['photos']['piece_length'] == 32768, 'the piece length stays')
     wait_for(lambda: len(anna.do('show_downloads')) == 1, 'the old version to go')
@@ -52,6 +50,29 @@ def changed_then_renamed(lab: Lab, anna: Client, bob: Client) -> None:
           'a file that changed before its rename is new')
     anna.do('upload_file %s club' % top)
     check_download(bob, top)
+
+
+def only_an_untouched_file_keeps_its_hash(lab: Lab, anna: Client, bob: Client) -> None:
+    for name, is_checked in ('music', False), ('songs', True):
+        top = fill(lab.path(name), {'dir/large': LARGE, 'tagged': 40000, 'reborn': 40000})
+        anna.do('upload_file %s club' % top)
+        for old, new in ('tagged', 'retagged'), ('reborn', 'newborn'):
+            status = os.stat(top + '/' + old)
+            if old == 'reborn':  # the next file usually gets its inode
+                os.remove(top + '/' + old)
+            else:
+                os.rename(top + '/' + old, top + '/' + new)
+            if is_checked:
+                anna.refused('verify club ' + name, 'verify')
+            make_file(top + '/' + new, 40000, new)
+            os.utime(top + '/' + new, ns=(status.st_atime_ns, status.st_mtime_ns))
+        os.rename(top + '/dir', top + '/folder')
+        if is_checked:
+            anna.refused('verify club ' + name, 'verify')
+        read = bytes_read(anna)
+        anna.do('upload_file %s club' % top)
+        check(bytes_read(anna) - read < LARGE // 2, 'a renamed folder is not hashed')
+        check_download(bob, top)
 
 
 def modes_and_links(lab: Lab, anna: Client, bob: Client) -> None:
@@ -168,7 +189,8 @@ def main() -> None:
     with Lab() as lab:
         anna = lab.member('anna', 'club')
         bob = lab.member('bob', 'club', anna)
-        for part in (folder, changed_then_renamed, modes_and_links, newer_than_a_copy,
+        for part in (folder, changed_then_renamed, only_an_untouched_file_keeps_its_hash,
+                     modes_and_links, newer_than_a_copy,
                      file_and_replace, changed_original,
                      other_computer, killed, rule_6_unreadable_and_ignored):
             part(lab, anna, bob)

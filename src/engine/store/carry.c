@@ -117,10 +117,7 @@ uint32_t carry_find(const struct carry *c, const struct storage_stamp *stamp)
     const struct storage_stamp *s = n > 0 ? &c->record->stamps[n - 1] : NULL;
 
     if (s != NULL && is_gone(s)) {
-        return s->ctime_ns == stamp->mtime_ns &&
-                       c->record->manifest->files[n - 1].size == stamp->size
-                   ? n
-                   : 0;
+        return c->record->manifest->files[n - 1].size == stamp->size ? n : 0;
     }
     return s != NULL && storage_stamp_equal(s, stamp) ? n : 0;
 }
@@ -142,26 +139,40 @@ void carry_note_gone(const struct item_record *r, struct storage_stamp *now)
 
         if (now[i].inode == 0 && is_gone(was)) {
             now[i] = *was;
-        } else if (now[i].inode == 0 && is_intact(r, i)) {
-            now[i] = (struct storage_stamp){.ctime_ns = was->mtime_ns,
-                                            .device = was->inode};
+        } else if (now[i].inode == 0) {
+            now[i] = (struct storage_stamp){
+                .ctime_ns = is_intact(r, i) ? was->ctime_ns : 0,
+                .device = was->inode};
         }
     }
 }
 
-bool carry_is_decayed(const struct carry *c, const char *path,
-                      const struct storage_stamp *stamp)
+uint32_t carry_guess_renamed(const struct carry *c,
+                             const struct storage_stamp *stamp)
 {
     const struct item_record *r = c->record;
-    const struct manifest_file *f =
-        r->good != NULL && !bitfield_is_full(r->good)
-            ? map_get_text(mapped(c)->paths, path)
-            : NULL;
+    uint32_t n = carry_find(c, stamp);
 
-    return f != NULL && !choice_is_whole(f, r->good) &&
-           f->size == stamp->size && f->mtime == stamp->mtime_ns / NS_PER_S &&
-           stamp->ctime_ns / NS_PER_S + CLOCK_SLACK_S <
-               (int64_t)r->listing.serial;
+    if (n > 0 && is_gone(&r->stamps[n - 1])) {
+        return r->stamps[n - 1].ctime_ns != 0 &&
+                       r->manifest->files[n - 1].mtime ==
+                           stamp->mtime_ns / 1000000000
+                   ? n
+                   : 0;
+    }
+    return n > 0 && is_intact(r, n - 1) ? n : 0;
+}
+
+/* Is this the very file that was hashed as `file`, and untouched since? */
+static bool is_proven(const struct item_record *r, uint32_t file,
+                      const struct storage_stamp *now)
+{
+    const struct storage_stamp *was = &r->stamps[file];
+
+    return is_gone(was)
+               ? was->device == now->inode && was->ctime_ns == now->ctime_ns
+               : is_intact(r, file) &&
+                     storage_stamp_compare(was, now) == STAMP_PROVEN;
 }
 
 /* A rename changes the ctime of a file, but not of those in a directory. */
@@ -170,24 +181,16 @@ static uint32_t find_source(const struct carry *c, const struct tree *t,
 {
     const struct item_record *r = c->record;
     uint32_t at = source_at(c, t, (size_t)(f - t->files));
-    struct storage_stamp now = f->stamp;
     uint32_t moved;
 
-    now.ctime_ns = has_inodes ? now.ctime_ns : 0;
+    f->stamp.ctime_ns = has_inodes ? f->stamp.ctime_ns : 0;
     if (at > 0 && is_intact(r, at - 1) &&
-        storage_stamp_compare(&r->stamps[at - 1], &now) ==
+        storage_stamp_compare(&r->stamps[at - 1], &f->stamp) ==
             (has_inodes ? STAMP_PROVEN : STAMP_ASSUMED)) {
-        f->stamp = now;
         return at;
     }
-    moved = has_inodes ? carry_find(c, &now) : 0;
-    if (moved > 0 && is_gone(&r->stamps[moved - 1])) {
-        return moved != at ? moved : 0; /* one that is back is hashed */
-    }
-    return moved > 0 && is_intact(r, moved - 1) &&
-                   (at == 0 || r->stamps[at - 1].inode != now.inode)
-               ? moved
-               : 0;
+    moved = has_inodes ? carry_find(c, &f->stamp) : 0;
+    return moved > 0 && is_proven(r, moved - 1, &f->stamp) ? moved : 0;
 }
 
 bool carry_match(const struct carry *c, struct tree *t)
@@ -207,6 +210,21 @@ bool carry_match(const struct carry *c, struct tree *t)
             (!t->is_directory || strcmp(m->files[i].true_path, f->path) == 0);
     }
     return is_all;
+}
+
+bool carry_is_decayed(const struct carry *c, const char *path,
+                      const struct storage_stamp *stamp)
+{
+    const struct item_record *r = c->record;
+    const struct manifest_file *f =
+        r->good != NULL && !bitfield_is_full(r->good)
+            ? map_get_text(mapped(c)->paths, path)
+            : NULL;
+
+    return f != NULL && !choice_is_whole(f, r->good) &&
+           f->size == stamp->size && f->mtime == stamp->mtime_ns / NS_PER_S &&
+           stamp->ctime_ns / NS_PER_S + CLOCK_SLACK_S <
+               (int64_t)r->listing.serial;
 }
 
 /* ---- Entries that are not in the tree ------------------------------------ */

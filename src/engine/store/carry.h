@@ -6,8 +6,10 @@
 #define P2P_ENGINE_CARRY_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
+struct bitfield;
 struct err;
 struct item_record;
 struct manifest;
@@ -41,22 +43,27 @@ bool carry_has(const struct carry *c, const char *path);
 uint32_t carry_at(const struct carry *c, const struct tree *t,
                   const char *path);
 
-/* The number of the file with this inode, size and mtime, plus 1; or 0. */
+/* The number of the file that this one may be under another name, plus 1; or 0.
+ * It is a hint: inodes are used again, and dates can be set. */
 uint32_t carry_find(const struct carry *c, const struct storage_stamp *stamp);
 
+/* The same, unless its content is known to differ; for reports only. */
+uint32_t carry_guess_renamed(const struct carry *c,
+                             const struct storage_stamp *stamp);
+
 /* Before `now` replaces the stamps of `r`: the empty stamp of an intact file
- * that is gone keeps its inode in `device` and its mtime in `ctime_ns`, so that
- * it is still recognised under another name. */
+ * that is gone keeps its ctime, and its inode in `device`, so that it is still
+ * recognised in a renamed directory. */
 void carry_note_gone(const struct item_record *r, struct storage_stamp *now);
+
+/* Set `source` in the files whose hashes are known. True when the tree has the
+ * item's files and no others, each with the stamp that is stored. */
+bool carry_match(const struct carry *c, struct tree *t);
 
 /* Did a check find other content in a file that nobody has written to since the
  * version was published? */
 bool carry_is_decayed(const struct carry *c, const char *path,
                       const struct storage_stamp *stamp);
-
-/* Set `source` in the files whose hashes are known. True when the tree has the
- * item's files and no others, each with the stamp that is stored. */
-bool carry_match(const struct carry *c, struct tree *t);
 
 /* After tree_finish(): put back what lies at t->held, below a mount point
  * without its disk, or at `recent`. With that set (else NULL) nobody asked for
