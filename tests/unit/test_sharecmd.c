@@ -365,13 +365,13 @@ void placerow_set_origin(struct index_row *row, bool is_origin)
     row->is_origin = is_origin;
 }
 
-bool placerow_move(struct core *c, struct index_row *row, const char *directory,
-                   const char *name, const struct storage_stamp *stamps)
+bool placerow_move(struct core *c, struct index_row *row,
+                   const struct placerow_files *at)
 {
     (void)c;
-    assert_string_equal(row->directory, directory);
-    assert_string_equal(row->file_name, name);
-    assert_non_null(stamps);
+    assert_string_equal(row->directory, at->directory);
+    assert_string_equal(row->file_name, at->name);
+    assert_non_null(at->stamps);
     here.is_restamped = true;
     return true;
 }

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "engine/command/downloadcmd.h"
+#include "engine/command/repair.h"
 #include "engine/command/sharecmd.h"
 #include "engine/core/core.h"
 #include "engine/core/inflight.h"
@@ -486,7 +487,7 @@ void itemcmd_verify(struct core *c, const struct command *command)
     if ((command->options & COMMAND_OPTION_REPAIR) == 0) {
         transfer_verify(t, command->request);
     } else if (!download_again(c, t, command->request)) {
-        transfer_repair(t, command->request);
+        transfer_repair(t, command->request, repair_start);
     }
 }
 

@@ -33,6 +33,7 @@
 #include "engine/transfer/transfer_view.h"
 #include "msgq/leftout.h"
 #include "net/loop.h"
+#include "util/bitfield.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -73,10 +74,12 @@ static void swap_first(struct sharecmd *s)
 {
     struct sharing_first aside = s->first;
 
-    s->first = (struct sharing_first){aside.namesake, s->manifest, s->stamps,
-                                      s->leaves_path, s->report};
+    s->first =
+        (struct sharing_first){aside.namesake, s->manifest,    s->stamps,
+                               s->good,        s->leaves_path, s->report};
     s->manifest = aside.manifest;
     s->stamps = aside.stamps;
+    s->good = aside.good;
     s->leaves_path = aside.leaves_path;
     s->report = aside.report;
 }
@@ -284,6 +287,14 @@ static void on_base(void *arg, const struct manifest *base)
     s->base = manifest_ref(base);
 }
 
+static void on_decay(void *arg, struct bitfield *good)
+{
+    struct sharecmd *s = arg;
+
+    bitfield_free(s->good);
+    s->good = good;
+}
+
 static void on_all_known(void *arg)
 {
     struct sharecmd *s = arg;
@@ -296,6 +307,7 @@ static const struct share_ops sharing_ops = {
     .on_all_known = on_all_known,
     .find_base = find_base,
     .on_base = on_base,
+    .on_decay = on_decay,
     .on_report = on_report,
     .on_progress = on_progress,
     .on_done = on_hashed,
@@ -320,6 +332,7 @@ static void start_hashing(struct sharecmd *s, const char *root_pem)
         .leaves_path = s->leaves_path,
         .root_pem = root_pem,
         .keeps_litter = s->keeps_litter,
+        .accepts_decay = s->takes_over,
         .is_for_old_tracker = publication_has_old_tracker(s->core, s->group),
         .model = s->model != NULL ? s->model : s->first.namesake,
         .parent = s->parent != NULL && s->first.namesake == NULL
@@ -341,9 +354,11 @@ static void hash_again(struct sharecmd *s)
     struct manifest *m = s->manifest;
 
     free(s->stamps);
+    bitfield_free(s->good);
     free(s->report.left_out);
     s->manifest = NULL;
     s->stamps = NULL;
+    s->good = NULL;
     s->report.left_out = NULL;
     s->phase = TRANSFER_HASHING;
     start_hashing(s, m->root_pem);

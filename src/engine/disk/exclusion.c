@@ -65,17 +65,17 @@ enum leftout_cause exclusion_cause(const struct exclusion *x, const char *path,
 {
     enum ignore_verdict verdict = ignore_match(x->patterns, path, is_directory);
     const char *slash = strrchr(path, '/');
+    const char *name = slash != NULL ? slash + 1 : path;
 
-    if (strcmp(slash != NULL ? slash + 1 : path, EXCLUSION_TRASH) == 0) {
+    if (strcmp(name, EXCLUSION_TRASH) == 0 ||
+        strncmp(name, EXCLUSION_REPAIR, strlen(EXCLUSION_REPAIR)) == 0) {
         return LEFTOUT_LITTER; /* whatever the patterns say */
     }
     if (verdict != IGNORE_NO_MATCH) {
         return verdict == IGNORE_EXCLUDED ? LEFTOUT_IGNORED : LEFTOUT_NONE;
     }
-    return !x->keeps_litter &&
-                   ignore_is_litter(slash != NULL ? slash + 1 : path)
-               ? LEFTOUT_LITTER
-               : LEFTOUT_NONE;
+    return !x->keeps_litter && ignore_is_litter(name) ? LEFTOUT_LITTER
+                                                      : LEFTOUT_NONE;
 }
 
 static bool has_file(int directory, const char *name)

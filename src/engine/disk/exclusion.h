@@ -11,7 +11,8 @@
 #include "msgq/leftout.h"
 
 #define EXCLUSION_FILE ".p2pignore"
-#define EXCLUSION_TRASH ".p2ptui-trash" /* update/trash.h */
+#define EXCLUSION_TRASH ".p2ptui-trash"    /* update/trash.h */
+#define EXCLUSION_REPAIR ".p2ptui-repair-" /* command/repairjob.h */
 
 struct err;
 struct ignore;

@@ -10,6 +10,7 @@
 #include "engine/disk/layout.h"
 #include "engine/index/index.h"
 #include "engine/index/profiledb.h"
+#include "engine/store/choice.h"
 #include "engine/store/item.h"
 #include "engine/store/itemrow.h"
 #include "engine/tracker/profile.h"
@@ -83,21 +84,22 @@ void placerow_set_back(struct core *c, struct index_row *row)
     }
 }
 
-static void set_place(struct item_record *r, const char *directory,
-                      const char *name, const struct storage_stamp *stamps)
+static void set_place(struct item_record *r, const struct placerow_files *at)
 {
-    r->is_original |=
-        strcmp(r->directory, directory) != 0 || strcmp(r->file_name, name) != 0;
-    mem_set_string(&r->directory, directory);
-    mem_set_string(&r->file_name, name);
+    r->is_original |= strcmp(r->directory, at->directory) != 0 ||
+                      strcmp(r->file_name, at->name) != 0;
+    mem_set_string(&r->directory, at->directory);
+    mem_set_string(&r->file_name, at->name);
     layout_unref(r->layout);
     r->layout = layout_original(r->manifest);
     free(r->stamps);
-    r->stamps = mem_dup(stamps, r->manifest->file_count * sizeof *stamps);
+    r->stamps =
+        mem_dup(at->stamps, r->manifest->file_count * sizeof *r->stamps);
     bitfield_free(r->good);
     bitfield_free(r->chosen);
     bitfield_free(r->blocked);
-    r->good = r->chosen = r->blocked = NULL;
+    r->good = choice_copy(at->good);
+    r->chosen = r->blocked = NULL;
 }
 
 /* item_save() begins anew, but who sent the item and when is still true. */
@@ -118,8 +120,7 @@ static void save_moved(struct core *c, const struct item_record *r)
 }
 
 static bool move_idle(struct core *c, struct index_row *row,
-                      const char *directory, const char *name,
-                      const struct storage_stamp *stamps)
+                      const struct placerow_files *at)
 {
     struct profiledb *db = profile_db(c->profile);
     struct index_row moved = *row, fresh;
@@ -128,7 +129,7 @@ static bool move_idle(struct core *c, struct index_row *row,
     if (r == NULL) {
         return false;
     }
-    set_place(r, directory, name, stamps);
+    set_place(r, at);
     r->wish = row->run == INDEX_RUN ? ITEM_RUN : ITEM_STOPPED;
     save_moved(c, r);
     itemrow_of(r, &fresh);
@@ -143,19 +144,19 @@ static bool move_idle(struct core *c, struct index_row *row,
     return true;
 }
 
-bool placerow_move(struct core *c, struct index_row *row, const char *directory,
-                   const char *name, const struct storage_stamp *stamps)
+bool placerow_move(struct core *c, struct index_row *row,
+                   const struct placerow_files *at)
 {
     struct item_record *r;
 
     if (row->transfer == NULL) {
-        return move_idle(c, row, directory, name, stamps);
+        return move_idle(c, row, at);
     }
     r = transfer_close(row->transfer);
     if (r == NULL) {
         return false;
     }
-    set_place(r, directory, name, stamps);
+    set_place(r, at);
     save_moved(c, r);
     transfer_come_back(row->transfer);
     return true;

@@ -10,6 +10,7 @@
 #include "engine/store/place.h"
 #include "engine/store/storage_stamp.h"
 
+struct bitfield;
 struct core;
 struct index_row;
 
@@ -29,10 +30,16 @@ bool placerow_set_away(struct core *c, struct index_row *row,
 /* Its place is there again, and a single file is unchanged. */
 void placerow_set_back(struct core *c, struct index_row *row);
 
-/* The whole item was found in this place, which may be its old one, with these
- * stamps and its true names. False when it is busy or unreadable.
- * transfer_read_first() comes before. */
-bool placerow_move(struct core *c, struct index_row *row, const char *directory,
-                   const char *name, const struct storage_stamp *stamps);
+struct placerow_files {
+    const char *directory, *name;
+    const struct storage_stamp *stamps;
+    const struct bitfield *good; /* as in struct item_record */
+};
+
+/* The whole item was found in this place, which may be its old one, with its
+ * true names. False when it is busy or unreadable. transfer_read_first() comes
+ * before. */
+bool placerow_move(struct core *c, struct index_row *row,
+                   const struct placerow_files *at);
 
 #endif /* P2P_ENGINE_PLACEROW_H */

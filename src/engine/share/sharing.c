@@ -11,6 +11,7 @@
 #include "engine/core/core.h"
 #include "engine/core/inflight.h"
 #include "net/loop.h"
+#include "util/bitfield.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -23,6 +24,7 @@ void sharing_close_first(struct sharing_first *first)
     manifest_free(first->namesake);
     manifest_free(first->manifest);
     free(first->stamps);
+    bitfield_free(first->good);
     free(first->leaves_path);
     free(first->report.left_out);
     memset(first, 0, sizeof *first);
@@ -43,6 +45,7 @@ void sharing_drop(struct sharecmd *s)
     manifest_free(s->base);
     manifest_free(s->parent);
     free(s->stamps);
+    bitfield_free(s->good);
     free(s->leaves_path);
     free(s->top);
     free(s->item_name);

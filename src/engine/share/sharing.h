@@ -22,6 +22,7 @@ struct sharing_first {
     struct manifest *namesake; /* NULL: there is no second hashing */
     struct manifest *manifest;
     struct storage_stamp *stamps;
+    struct bitfield *good;
     char *leaves_path;
     struct receipt_report report;
 };
@@ -51,6 +52,7 @@ struct sharecmd {
     struct manifest *model; /* of an import */
     struct manifest *manifest;
     struct storage_stamp *stamps;
+    struct bitfield *good; /* as in struct item_record */
     bool keeps_litter;
     bool has_standins_on_disk; /* an import of what libtorrent downloaded */
     struct manifest_extent extent;

@@ -14,6 +14,7 @@
 #include "engine/place/places.h"
 #include "engine/share/sharing.h"
 #include "engine/share/sharing_version.h"
+#include "engine/store/choice.h"
 #include "engine/store/item.h"
 #include "engine/store/tree.h"
 #include "engine/tracker/profile.h"
@@ -124,7 +125,7 @@ bool sharing_find_former(struct sharecmd *s, uint64_t size, size_t count,
         if (row->size == size &&
             (row->is_directory ? row->files == count
                                : is_same_file(row, first)) &&
-            row->state == INDEX_COMPLETE &&
+            row->state >= INDEX_COMPLETE &&
             (best == NULL || strcmp(row->file_name, s->name) == 0)) {
             best = row;
         }
@@ -159,6 +160,13 @@ static bool has_same_content(const struct sharecmd *s,
 
     manifest_free(m);
     return is_same;
+}
+
+static bool move_here(const struct sharecmd *s, struct index_row *row)
+{
+    return placerow_move(
+        s->core, row,
+        &(struct placerow_files){s->directory, s->name, s->stamps, s->good});
 }
 
 static bool read_first(struct sharecmd *s, const struct index_row *row,
@@ -210,6 +218,7 @@ static void add_item(struct sharecmd *s)
     r->manifest = s->manifest;
     r->layout = s->has_standins_on_disk ? NULL : layout_original(s->manifest);
     r->stamps = s->stamps;
+    r->good = choice_copy(s->good);
     s->manifest = NULL;
     s->stamps = NULL;
     transfer_adopt(s->core, r, FILEJOB_SHARE, s->leaves_path,
@@ -248,7 +257,7 @@ static void move_former(void *arg)
         if (read_first(s, row, move_former)) {
             return;
         }
-        (void)placerow_move(s->core, row, s->directory, s->name, s->stamps);
+        (void)move_here(s, row);
     }
     s->has_former = false;
     sharing_adopt(s);
@@ -354,7 +363,7 @@ static void move_item(struct sharecmd *s, struct index_row *row)
         retry(s);
     } else if (read_first(s, row, on_read)) {
         return;
-    } else if (placerow_move(s->core, row, s->directory, s->name, s->stamps)) {
+    } else if (move_here(s, row)) {
         keep_item(s, row);
     } else if (row->transfer == NULL) { /* its record is unreadable */
         transfer_pool_forget(s->core, row, 0);

@@ -8,6 +8,7 @@
 
 #include "engine/disk/guard.h"
 #include "engine/disk/layout.h"
+#include "engine/index/decay.h"
 #include "engine/store/choice.h"
 #include "engine/store/item.h"
 #include "engine/store/place.h"
@@ -19,11 +20,7 @@
 #include "util/mem.h"
 #include "util/text.h"
 
-enum {
-    FLAPPING_MAX = 2,   /* files that come and go, such as locks */
-    CLOCK_SLACK_S = 60, /* between a ctime and a serial, the tracker's time */
-    NS_PER_S = 1000000000,
-};
+enum { FLAPPING_MAX = 2 /* files that come and go, such as locks */ };
 
 struct carry *carry_load(struct profiledb *db, const uint8_t hash[32],
                          const struct manifest *parsed)
@@ -212,19 +209,89 @@ bool carry_match(const struct carry *c, struct tree *t)
     return is_all;
 }
 
-bool carry_is_decayed(const struct carry *c, const char *path,
-                      const struct storage_stamp *stamp)
+bool carry_is_same(const struct carry *c, const struct tree *t)
+{
+    const struct manifest *m = c->record->manifest;
+    bool is_same = m->is_directory && m->file_count == t->count &&
+                   m->extra_count == t->extra_count;
+
+    for (size_t i = 0; is_same && i < t->count; i++) {
+        is_same = t->files[i].source == i + 1 &&
+                  t->files[i].is_executable == m->files[i].is_executable &&
+                  strcmp(t->files[i].path, m->files[i].true_path) == 0;
+    }
+    for (size_t i = 0; is_same && i < t->extra_count; i++) {
+        const char *target = t->extras[i].target;
+
+        is_same = strcmp(t->extras[i].path, m->extras[i].true_path) == 0 &&
+                  (target != NULL ? text_equal(target, m->extras[i].true_target)
+                                  : m->extras[i].true_target == NULL);
+    }
+    return is_same;
+}
+
+/* ---- Decay --------------------------------------------------------------- */
+
+static bool is_decay_of(const struct carry *c, uint32_t source,
+                        const struct storage_stamp *stamp, const uint8_t *root)
+{
+    const struct manifest_file *old =
+        source > 0 ? &c->record->manifest->files[source - 1] : NULL;
+
+    if (old == NULL || old->size != stamp->size || old->size == 0) {
+        return false;
+    }
+    if (root == NULL) {
+        return stamp->ctime_ns != 0 &&
+               decay_has_file(c->db, old->root, INDEX_STAMP_OF(stamp));
+    }
+    if (!decay_has_root(c->db, old->root, root)) {
+        return false;
+    }
+    decay_note_file(c->db, old->root, INDEX_STAMP_OF(stamp), true);
+    return true;
+}
+
+bool carry_keep_decayed(const struct carry *c, struct tree *t, size_t file,
+                        const uint8_t *root)
+{
+    struct tree_file *f = &t->files[file];
+    uint32_t source = source_at(c, t, file);
+
+    if (!is_decay_of(c, source, &f->stamp, root) &&
+        !is_decay_of(c, source = carry_find(c, &f->stamp), &f->stamp, root)) {
+        return false;
+    }
+    f->source = source;
+    f->is_decayed = true;
+    leftout_add(&t->left_out, f->path, LEFTOUT_DECAYED);
+    return true;
+}
+
+/* The verdict of the last check holds if that saw the same bad content. */
+struct bitfield *carry_find_good(const struct carry *c, const struct tree *t,
+                                 const struct manifest *m)
 {
     const struct item_record *r = c->record;
-    const struct manifest_file *f =
-        r->good != NULL && !bitfield_is_full(r->good)
-            ? map_get_text(mapped(c)->paths, path)
-            : NULL;
+    struct bitfield *good = bitfield_new(m->piece_count);
 
-    return f != NULL && !choice_is_whole(f, r->good) &&
-           f->size == stamp->size && f->mtime == stamp->mtime_ns / NS_PER_S &&
-           stamp->ctime_ns / NS_PER_S + CLOCK_SLACK_S <
-               (int64_t)r->listing.serial;
+    bitfield_set_all(good);
+    for (size_t i = 0; i < t->count; i++) {
+        const struct manifest_file *old =
+            t->files[i].is_decayed ? &r->manifest->files[t->files[i].source - 1]
+                                   : NULL;
+        bool has_verdict =
+            old != NULL && r->good != NULL && !choice_is_whole(old, r->good) &&
+            storage_stamp_compare(&r->stamps[t->files[i].source - 1],
+                                  &t->files[i].stamp) == STAMP_PROVEN;
+
+        for (uint32_t k = 0; old != NULL && k < old->piece_count; k++) {
+            if (!has_verdict || !bitfield_test(r->good, old->first_piece + k)) {
+                bitfield_clear(good, m->files[i].first_piece + k);
+            }
+        }
+    }
+    return good;
 }
 
 /* ---- Entries that are not in the tree ------------------------------------ */

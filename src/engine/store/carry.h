@@ -60,10 +60,18 @@ void carry_note_gone(const struct item_record *r, struct storage_stamp *now);
  * item's files and no others, each with the stamp that is stored. */
 bool carry_match(const struct carry *c, struct tree *t);
 
-/* Did a check find other content in a file that nobody has written to since the
- * version was published? */
-bool carry_is_decayed(const struct carry *c, const char *path,
-                      const struct storage_stamp *stamp);
+/* After carry_keep(): would its manifest have the entries of the item's? */
+bool carry_is_same(const struct carry *c, const struct tree *t);
+
+/* If this file of `t` is recorded as the decay of one of the item's, it takes
+ * that one's hashes, and is named as left out. `root` is that of its content;
+ * with NULL only the stamp can tell. */
+bool carry_keep_decayed(const struct carry *c, struct tree *t, size_t file,
+                        const uint8_t *root);
+
+/* The pieces of `m`, the manifest of `t`, that fit; bitfield_free(). */
+struct bitfield *carry_find_good(const struct carry *c, const struct tree *t,
+                                 const struct manifest *m);
 
 /* After tree_finish(): put back what lies at t->held, below a mount point
  * without its disk, or at `recent`. With that set (else NULL) nobody asked for

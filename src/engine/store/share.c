@@ -65,14 +65,14 @@ struct share {
     char *root_pem;
     char *leaves_path;
     uint32_t piece_length;
-    bool keeps_litter, is_for_old_tracker;
+    bool keeps_litter, accepts_decay, is_for_old_tracker;
     struct manifest *model, *parsed;
     const struct share_ops *ops;
     void *arg;
 
     struct profiledb *db;
     uint8_t known_item[MANIFEST_HASH];
-    bool has_known, is_base, is_all_known;
+    bool has_known, is_base, is_all_known, guards_decay;
     struct carry *known; /* or NULL */
     uint8_t *parent;
     struct map *recent;
@@ -238,9 +238,6 @@ static enum leftout_cause filter(void *arg, const char *path,
         !carry_has(s->known, path)) {
         return LEFTOUT_TEMPORARY;
     }
-    if (stamp != NULL && carry_is_decayed(s->known, path, stamp)) {
-        return LEFTOUT_UNREADABLE;
-    }
     return map_get_text(s->recent, path) != NULL ||
                    (stamp != NULL && is_fresh(s, stamp))
                ? LEFTOUT_CHANGED
@@ -328,6 +325,30 @@ static bool has_known_pieces(const struct share *s)
            s->known->record->manifest->piece_length == s->piece_length;
 }
 
+/* What the item is called. */
+static const char *item_name(const struct share *s)
+{
+    return s->name != NULL && !s->tree.is_directory ? s->name : s->tree.name;
+}
+
+/* Could the result take the place of the known item's good copies? Taking over
+ * from another path is not meant to accept decay as well. */
+static bool guards_decay(const struct share *s)
+{
+    const struct item_record *r = s->known != NULL ? s->known->record : NULL;
+    char *place;
+    bool is_accepted;
+
+    if (r == NULL || strcmp(item_name(s), r->manifest->true_name) != 0) {
+        return false;
+    }
+    place = mem_join(strcmp(r->directory, "/") != 0 ? r->directory : "",
+                     r->file_name);
+    is_accepted = s->accepts_decay && strcmp(place, s->tree.path) == 0;
+    free(place);
+    return !is_accepted;
+}
+
 static int make_leaves(struct share *s, struct err *e)
 {
     (void)unlink(s->leaves_path);
@@ -364,7 +385,11 @@ static void plan_work(void *arg)
         return;
     }
     s->is_all_known = has_known_pieces(s) && carry_match(s->known, &s->tree);
+    s->guards_decay = guards_decay(s);
     for (size_t i = 0; i < s->tree.count; i++) {
+        if (s->tree.files[i].source == 0 && s->guards_decay) {
+            (void)carry_keep_decayed(s->known, &s->tree, i, NULL);
+        }
         c->bytes +=
             s->tree.files[i].source > 0 ? s->tree.files[i].stamp.size : 0;
     }
@@ -517,12 +542,6 @@ static void chunk_work(void *arg)
 }
 
 /* ---- On workers: the end ------------------------------------------------ */
-
-/* What the only file of an item that is no directory is called in it. */
-static const char *item_name(const struct share *s)
-{
-    return s->name != NULL && !s->tree.is_directory ? s->name : s->tree.name;
-}
 
 static const struct manifest_file *known_file(const struct share *s,
                                               const struct tree_file *f)
@@ -693,28 +712,27 @@ static int keep_entries(struct share *s, struct err *e)
     return rv;
 }
 
-/* Would the manifest have the entries of its base? */
-static bool is_unchanged(const struct share *s)
+/* A single file has nothing else to publish. */
+static int keep_decayed(struct share *s, struct err *e)
 {
-    const struct tree *t = &s->tree;
-    const struct manifest *m =
-        has_base(s) && s->is_all_known && s->parent == NULL
-            ? s->known->record->manifest
-            : NULL;
-    bool is_same = m != NULL && m->is_directory && m->file_count == t->count &&
-                   m->extra_count == t->extra_count;
+    for (size_t i = 0; s->guards_decay && i < s->tree.count; i++) {
+        const struct tree_file *f = &s->tree.files[i];
+        merkle_hash root;
 
-    for (size_t i = 0; is_same && i < t->count; i++) {
-        is_same = t->files[i].source == i + 1 &&
-                  t->files[i].is_executable == m->files[i].is_executable &&
-                  strcmp(t->files[i].path, m->files[i].true_path) == 0;
+        if (f->source == 0 && f->piece_count > 0) {
+            merkle_file_root((const merkle_hash *)s->hashes + f->first_piece,
+                             f->piece_count, f->stamp.size, s->piece_length,
+                             root);
+            (void)carry_keep_decayed(s->known, &s->tree, i, root);
+        }
     }
-    for (size_t i = 0; is_same && i < t->extra_count; i++) {
-        is_same = strcmp(t->extras[i].path, m->extras[i].true_path) == 0 &&
-                  strcmp(or_else(t->extras[i].target, ""),
-                         or_else(m->extras[i].true_target, "")) == 0;
-    }
-    return is_same;
+    return s->tree.is_directory || !s->tree.files->is_decayed
+               ? 0
+               : err_set(e, P2P_EIO,
+                         _("%s has decayed on disk; 'verify --repair' fetches "
+                           "the good content, and 'upload_file --replace' "
+                           "publishes this one"),
+                         s->tree.path);
 }
 
 static void finish_work(void *arg)
@@ -725,8 +743,10 @@ static void finish_work(void *arg)
     if (atomic_load(&s->is_cancelled)) {
         return;
     }
-    if (tree_finish(&s->tree, &c->err) == 0 && keep_entries(s, &c->err) == 0) {
-        if (is_unchanged(s)) {
+    if (tree_finish(&s->tree, &c->err) == 0 && keep_decayed(s, &c->err) == 0 &&
+        keep_entries(s, &c->err) == 0) {
+        if (has_base(s) && s->is_all_known && s->parent == NULL &&
+            carry_is_same(s->known, &s->tree)) {
             s->manifest = manifest_ref(s->known->record->manifest);
         } else {
             build_manifest(s, &c->err);
@@ -758,6 +778,9 @@ static void hand_over(struct share *s)
     s->manifest = NULL;
     if (has_base(s)) {
         s->ops->on_base(s->arg, s->known->record->manifest);
+    }
+    if (s->tree.left_out.totals[LEFTOUT_DECAYED] > 0) {
+        s->ops->on_decay(s->arg, carry_find_good(s->known, &s->tree, m));
     }
     if (s->is_all_known) {
         s->ops->on_all_known(s->arg);
@@ -933,6 +956,7 @@ struct share *share_start(const struct share_setup *setup)
     s->leaves_path = mem_strdup(setup->leaves_path);
     s->piece_length = setup->piece_length;
     s->keeps_litter = setup->keeps_litter;
+    s->accepts_decay = setup->accepts_decay;
     s->is_for_old_tracker = setup->is_for_old_tracker;
     s->model = setup->model != NULL ? manifest_ref(setup->model) : NULL;
     s->parsed = setup->parsed != NULL ? manifest_ref(setup->parsed) : NULL;

@@ -9,6 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+struct bitfield;
 struct share;
 struct disk_port;
 struct manifest;
@@ -46,6 +47,9 @@ struct share_ops {
      * (borrowed) before on_report. Both may be NULL. */
     const uint8_t *(*find_base)(void *arg, const char *path);
     void (*on_base)(void *arg, const struct manifest *base);
+    /* Then too, if decayed files keep their old entries: the pieces that fit,
+     * which are handed over. */
+    void (*on_decay)(void *arg, struct bitfield *good);
 };
 
 struct share_setup {
@@ -59,6 +63,7 @@ struct share_setup {
     uint32_t piece_length;   /* 0: chosen from the size */
     const char *leaves_path; /* file to write the leaves to; replaced */
     bool keeps_litter;
+    bool accepts_decay;            /* as a change (index/decay.h) */
     bool is_for_old_tracker;       /* refuse what tree_check_old() does */
     const struct manifest *model;  /* no rule leaves its paths out; or NULL */
     const struct manifest *parsed; /* likely that of find_base; or NULL */

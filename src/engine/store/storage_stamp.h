@@ -19,6 +19,11 @@ struct storage_stamp {
     uint64_t inode, device; /* inode 0: no such file; see carry_note_gone() */
 };
 
+/* The argument for index/decay.h. */
+#define INDEX_STAMP_OF(s)                                            \
+    (&(struct index_stamp){(s)->mtime_ns, (s)->ctime_ns, (s)->inode, \
+                           (s)->device})
+
 enum storage_likeness {
     STAMP_CHANGED, /* perhaps only its ctime: hashing tells */
     STAMP_ASSUMED, /* size and mtime are the same, and nothing more is known */

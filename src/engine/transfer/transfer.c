@@ -632,6 +632,9 @@ static void take_files(struct transfer *t, const struct filejob_opened *result)
         t->record->wish = t->row->run == INDEX_RUN ? ITEM_RUN : ITEM_STOPPED;
     }
     t->record->is_withdrawn |= t->row->wish != INDEX_THIS_VERSION;
+    if (t->origin == FILEJOB_SHARE && t->record->good != NULL) {
+        bitfield_copy(result->verified, t->record->good);
+    }
     setup.verified = result->verified;
     t->content = content_new(&setup);
     content_set_origin(t->content, t->is_origin);
@@ -663,7 +666,9 @@ static void take_files(struct transfer *t, const struct filejob_opened *result)
              transfer_sum(t).pieces || /* known from last time */
          transfer_missing_count_grown(t) > 0)) {
         t->is_damaged = true;
-        transfer_refuse_damaged(t, 0);
+        if (t->origin != FILEJOB_SHARE) { /* its answer names the decay */
+            transfer_refuse_damaged(t, 0);
+        }
     }
     if (result->has_changed && t->record->manifest->piece_count > 0) {
         transfer_check_opened(t, transfer_on_checked);

@@ -20,6 +20,7 @@
 #include "engine/store/storage.h"
 #include "engine/tracker/profile.h"
 #include "engine/transfer/transfer_choice.h"
+#include "engine/transfer/transfer_decay.h"
 #include "engine/transfer/transfer_missing.h"
 #include "engine/transfer/transfer_stage.h"
 #include "engine/transfer/transfer_wait.h"
@@ -49,9 +50,11 @@ void transfer_describe_damage(const struct transfer *t, char *out, size_t size)
 {
     struct choice_sum sum = transfer_sum(t);
     char *names = transfer_missing_text(t, MISSING_IN_SENTENCE);
+    char *decay = transfer_decay_text(t, false);
 
-    if (t->unreadable != NULL) {
-        snprintf(out, size, "%s", t->unreadable);
+    if (t->unreadable != NULL || decay != NULL) {
+        snprintf(out, size, "%s",
+                 t->unreadable != NULL ? t->unreadable : decay);
     } else if (names != NULL) {
         snprintf(out, size,
                  _("changed on disk: %s; the other files are still offered"),
@@ -62,12 +65,13 @@ void transfer_describe_damage(const struct transfer *t, char *out, size_t size)
                    "are offered"),
                  (unsigned)sum.pieces_here, (unsigned)sum.pieces);
     }
-    if (t->unreadable == NULL && is_own_original(t)) {
+    if (t->unreadable == NULL && decay == NULL && is_own_original(t)) {
         size_t length = strlen(out);
 
         snprintf(out + length, size - length, "; %s",
                  _("share it again to publish the changes"));
     }
+    free(decay);
     free(names);
 }
 
@@ -150,30 +154,6 @@ static void keep_verdict(struct item_record *r, const struct bitfield *good)
     }
 }
 
-/* Files that were whole under the stamp that they still have, and are not. */
-static void find_decayed(struct transfer *t, const struct bitfield *good)
-{
-    const struct item_record *r = t->record;
-    struct storage_stamp *now = storage_expected(content_storage(t->content));
-
-    bitfield_free(t->decayed);
-    t->decayed = bitfield_new((uint32_t)r->manifest->file_count);
-    for (uint32_t i = 0;
-         r->stamps != NULL && now != NULL && i < r->manifest->file_count; i++) {
-        const struct manifest_file *f = &r->manifest->files[i];
-
-        if (choice_has(r->chosen, i) && !choice_is_whole(f, good) &&
-            (r->good == NULL || choice_is_whole(f, r->good)) &&
-            storage_stamp_compare(&r->stamps[i], &now[i]) == STAMP_PROVEN) {
-            (void)bitfield_set(t->decayed, i);
-        }
-    }
-    free(now);
-    if (bitfield_count(t->decayed) > 0) {
-        transfer_postpone(t, 0, t->core->pool->heal);
-    }
-}
-
 static void note_gone(struct transfer *t)
 {
     struct storage *s = content_storage(t->content);
@@ -198,6 +178,25 @@ static void refuse_blocked(struct transfer *t)
     free(names);
 }
 
+void transfer_refuse_unfit(struct transfer *t, uint64_t request)
+{
+    char *decay = transfer_decay_text(t, false);
+
+    if (t->unreadable != NULL) {
+        core_reply(t->core, request, t->unreadable_code, t->unreadable);
+    } else {
+        core_reply(
+            t->core, request, P2P_EVERIFY,
+            decay != NULL ? decay
+            : t->record->is_original
+                ? _("some pieces on disk no longer match; put the file "
+                    "back, share it again, or move it away and download it")
+                : _("some pieces on disk no longer match; 'verify "
+                    "--repair' downloads them again"));
+    }
+    free(decay);
+}
+
 static void answer(struct transfer *t, uint32_t bad, bool is_blocked)
 {
     if (is_blocked && (bad == 0 || t->unreadable == NULL)) {
@@ -207,13 +206,7 @@ static void answer(struct transfer *t, uint32_t bad, bool is_blocked)
     } else if (t->unreadable != NULL) {
         transfer_refuse_damaged(t, t->verify_request);
     } else {
-        core_reply(
-            t->core, t->verify_request, P2P_EVERIFY,
-            t->record->is_original
-                ? _("some pieces on disk no longer match; put the file "
-                    "back, share it again, or move it away and download it")
-                : _("some pieces on disk no longer match; 'verify "
-                    "--repair' downloads them again"));
+        transfer_refuse_unfit(t, t->verify_request);
     }
     t->verify_request = 0;
 }
@@ -235,10 +228,9 @@ static bool is_verified_next(const struct transfer *t)
            !inflight_is_canceled(t->core->inflight, *request);
 }
 
-static void on_hashed(void *arg, int code, const char *why,
-                      struct bitfield *good)
+static void conclude(struct transfer *t, int code, const char *why,
+                     struct bitfield *good)
 {
-    struct transfer *t = arg;
     bool repairs =
         t->verify_request != 0 && t->verify_request == t->repair_request;
     const bool is_news =
@@ -246,7 +238,6 @@ static void on_hashed(void *arg, int code, const char *why,
     uint32_t bad;
     bool is_blocked;
 
-    t->verify = NULL;
     bitfield_free(t->known);
     t->known = NULL;
     if (bitfield_next_missing(content_offered(t->content), good, 0) !=
@@ -257,30 +248,57 @@ static void on_hashed(void *arg, int code, const char *why,
     content_doubt(t->content, NULL);
     bad = transfer_sum(t).pieces - transfer_sum(t).pieces_here +
           transfer_missing_count_grown(t);
-    if (code == 0 && bad > 0 && !repairs) {
-        find_decayed(t, good);
+    if (code == 0 && bad > 0) {
         note_gone(t);
     }
-    if (code == 0 || repairs) {
+    if (code == 0 || (repairs && !t->record->is_original)) {
         keep_verdict(t->record, good);
     }
     bitfield_free(good);
     note_damage(t, bad, code, why);
     is_blocked =
         bad > 0 ? transfer_has_blocked(t) : !transfer_choice_unblock(t);
+    /* A folder may lack links and empty files, which have no pieces. */
     if (repairs &&
-        (bad > 0 || is_blocked || t->record->manifest->is_directory)) {
-        /* A folder may lack links and empty files, which have no pieces. */
+        (t->record->is_original
+             ? bad > 0 && code == 0
+             : bad > 0 || is_blocked || t->record->manifest->is_directory)) {
         transfer_postpone(t, t->verify_request, t->core->pool->heal);
         t->verify_request = 0;
     } else {
         if (is_news && (bad > 0 || !is_blocked)) {
             tell_checked(t, bad);
         }
+        if (is_news && code == 0 && transfer_decay_has_any(t)) {
+            transfer_postpone(t, 0, t->core->pool->heal);
+        }
         answer(t, bad, is_blocked);
     }
     transfer_move(t, STAGE_QUEUED, NULL);
     t->on_checked(t);
+}
+
+static void on_decay_recorded(struct transfer *t, struct bitfield *good)
+{
+    if (transfer_is_in(t, STAGE_HASHING) && !t->core->is_stopping) {
+        conclude(t, 0, NULL, good);
+    } else {
+        bitfield_free(good);
+        t->on_checked(t);
+    }
+}
+
+static void on_hashed(void *arg, int code, const char *why,
+                      struct bitfield *good)
+{
+    struct transfer *t = arg;
+
+    t->verify = NULL;
+    if (code == 0 && !bitfield_is_full(good)) {
+        transfer_decay_record(t, good, on_decay_recorded);
+    } else {
+        conclude(t, code, why, good);
+    }
 }
 
 static void hash(struct transfer *t)

@@ -46,4 +46,7 @@ void transfer_check_end(struct transfer *t, const char *why);
 void transfer_describe_damage(const struct transfer *t, char *out, size_t size);
 void transfer_refuse_damaged(struct transfer *t, uint64_t request);
 
+/* The answer to a `verify` that found damage. */
+void transfer_refuse_unfit(struct transfer *t, uint64_t request);
+
 #endif /* P2P_ENGINE_TRANSFER_CHECK_H */

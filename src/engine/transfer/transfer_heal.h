@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* transfer_heal: what follows a check that found damage. A repair that the user
- * asks for replaces every file that does not fit. Without that only decay is
- * repaired: other content under the same stamp, ctime included.
+ * asks for replaces every file of a download that does not fit. Without that,
+ * and in an original, only decay is repaired (transfer_decay.h).
  */
 #ifndef P2P_ENGINE_TRANSFER_HEAL_H
 #define P2P_ENGINE_TRANSFER_HEAL_H
@@ -11,8 +11,15 @@
 struct core;
 struct transfer;
 
-/* `verify --repair`; never of an original. */
-void transfer_repair(struct transfer *t, uint64_t request);
+typedef void (*transfer_repair_fn)(struct core *c, const uint8_t hash[32],
+                                   uint64_t request);
+
+/* `verify --repair`. Decay in an original is left to `repair_original`. */
+void transfer_repair(struct transfer *t, uint64_t request,
+                     transfer_repair_fn repair_original);
+
+/* Check the files that have changed, and answer whether it is whole. */
+void transfer_confirm(struct transfer *t, uint64_t request);
 
 /* From now on a check that finds decay is followed by a repair. */
 void transfer_heal_open(struct core *c);

@@ -56,7 +56,6 @@ void transfer_drop(struct transfer *t)
     choice_tally_free(t->sum);
     free(t->reason);
     free(t->unreadable);
-    bitfield_free(t->decayed);
     free(t);
 }
 

@@ -273,11 +273,10 @@ void transfer_close_files(struct transfer *t)
         content_unref(t->content);
     }
     bitfield_free(t->known);
-    bitfield_free(t->decayed);
     choice_tally_free(t->sum);
     mem_set_string(&t->unreadable, NULL);
     t->content = NULL;
-    t->known = t->decayed = NULL;
+    t->known = NULL;
     t->sum = NULL;
     t->is_damaged = false;
     t->origin = FILEJOB_DISK;

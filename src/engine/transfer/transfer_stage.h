@@ -185,8 +185,9 @@ struct transfer {
     struct filejob_verify *verify;
     uint64_t verify_done;
     uint64_t verify_request;
-    uint64_t repair_request;  /* if that is it, a repair follows */
-    struct bitfield *decayed; /* files that may have; or NULL */
+    uint64_t repair_request; /* if that is it, a repair follows */
+    void (*repair_original)(struct core *c, const uint8_t hash[32],
+                            uint64_t request);
     void (*on_checked)(struct transfer *t);
     bool is_damaged;  /* complete once, but not every piece fits */
     char *unreadable; /* why: pieces could not be read; NULL: changed */

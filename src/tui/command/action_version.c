@@ -59,9 +59,8 @@ static const char *why_not_follow(const struct ui *ui,
 static const char *why_not_repair(const struct ui *ui,
                                   const struct selection *at)
 {
-    const struct row_transfer *t = item_at(ui, at).transfer;
-
-    return t == NULL || t->is_original ? _("only for a downloaded copy") : NULL;
+    return item_at(ui, at).transfer == NULL ? _("it is not on this computer")
+                                            : NULL;
 }
 
 /* ---- Doing it ----------------------------------------------------------- */
