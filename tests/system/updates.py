@@ -240,7 +240,7 @@ def rule_2_a_withdrawal_removes_nothing(lab, anna, bob):
     check(tree(f.copy) == f.first, 'neither that, nor leaving, nor a removal takes a file')
     f.write('a')
     f.share()
-    wait_for(lambda: bob.ask('download_file club withdrawn')['ok'], 'the membership')
+    wait_for(lambda: bob.ask('download_file club withdrawn ' + f.copy)['ok'], 'the membership')
     check(f.is_current() and len(f.rows()) == 1, 'and a later version updates the copy')
 
 

@@ -69,6 +69,7 @@ static char *read_wish(struct core *c, const struct command *command,
         .only = (command->number & COMMAND_ONLY) != 0 ? command->text : NULL,
         .is_usual = command->path == NULL ||
                     (command->number & COMMAND_USUAL_PLACE) != 0,
+        .is_of_script = !core_is_of_screen(c, command->request),
         .is_sequential = (command->number & COMMAND_IN_ORDER) != 0,
     };
     if (command->path != NULL && slash[1] != '\0' &&

@@ -131,6 +131,7 @@ void order_book_free(struct order *o)
     free(o->name);
     free(o->file_name);
     free(o->only);
+    free(o->anew_directory);
     free(o->detail);
     free(o);
 }
@@ -208,6 +209,7 @@ static void store(const struct order *o, const struct index_row *row)
     pack_text(&value, o->only);
     pack_text(&value, o->cause == ORDER_FAILED ? o->detail : NULL);
     pack_bytes(&value, encoded, size);
+    pack_text(&value, o->anew_directory);
     profiledb_put(db_of(o->all), PROFILEDB_ORDERS, o->hash, INDEX_HASH,
                   buf_head(&value), buf_length(&value));
     buf_close(&value);
@@ -256,6 +258,9 @@ void order_book_inherit_place(struct order *o)
         o->target = order_target_get(&o->all->targets, twin->target->directory);
         mem_set_string(&o->file_name, twin->file_name);
         o->is_usual = twin->is_usual;
+        if (twin->anew_directory == NULL) {
+            mem_set_string(&o->anew_directory, NULL);
+        }
     }
 }
 
@@ -368,7 +373,7 @@ void order_book_bind(struct order *o, const struct listing *l)
 
 struct stored_order {
     uint64_t flags;
-    const char *words, *only, *failure; /* or NULL */
+    const char *words, *only, *failure, *anew_directory; /* or NULL */
     struct index_row row;
 };
 
@@ -392,6 +397,7 @@ static void restore(struct orders *all, struct stored_order *s)
         o->file_name = mem_strdup(row->file_name);
     }
     o->only = mem_strdup(s->only);
+    o->anew_directory = mem_strdup(s->anew_directory);
     o->detail = mem_strdup(s->failure);
     o->cause = o->detail != NULL          ? ORDER_FAILED
                : row->run == INDEX_PAUSED ? ORDER_PAUSED
@@ -417,6 +423,7 @@ static bool read_order(struct orders *all, const struct profiledb_row *r)
     s.only = unpack_text(&u);
     s.failure = unpack_text(&u);
     encoded = unpack_bytes(&u, &size);
+    s.anew_directory = u.left > 0 ? unpack_text(&u) : NULL; /* since 0.3 */
     if (r->is_damaged || r->key_size != INDEX_HASH || u.has_failed ||
         !indexrow_decode(r->key, encoded, size, &s.row) ||
         s.row.state != INDEX_ORDERED) {

@@ -73,6 +73,8 @@ struct order {
     struct order_target *target;
     char *file_name; /* NULL: the item's own */
     char *only;      /* paths in a folder, one a line; NULL: all */
+    /* For an item whose manifest names no base; NULL: that updates too. */
+    char *anew_directory;
     uint32_t rank;
     uint32_t turn; /* 1 + the place in the queue that was asked for; or 0 */
     enum order_cause cause;
@@ -81,6 +83,7 @@ struct order {
     struct order_attempt *attempt;
     bool is_usual;    /* nobody asked for this place */
     bool is_pinned;   /* this version, not the newest */
+    bool is_anew;     /* it goes to `anew_directory` */
     bool is_unlisted; /* only members have told of it */
     bool is_sequential;
     bool is_followed; /* as in struct order_wish */

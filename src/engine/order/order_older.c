@@ -34,7 +34,8 @@ struct index_row *order_older(const struct order *o)
 
     while ((row = next_version(o, row)) != NULL) {
         if (memcmp(row->hash, o->hash, INDEX_HASH) != 0 &&
-            (is_at_target(o, row) || (o->is_usual && !o->is_pinned)) &&
+            (is_at_target(o, row) ||
+             (o->is_usual && !o->is_pinned && !o->is_anew)) &&
             (best == NULL || (best->is_original != row->is_original
                                   ? best->is_original
                                   : row->serial > best->serial))) {

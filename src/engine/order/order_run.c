@@ -34,6 +34,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/spelling.h"
 #include "util/text.h"
 #include "wire/manifest.h"
 
@@ -283,6 +284,20 @@ static bool take_answer(struct order *o, const struct event *e, bool is_own)
     return true;
 }
 
+/* The copy may lie anywhere, and a script sees no notices. */
+static void say_where(const struct order *o, struct event *e)
+{
+    char *name = spelling_shown(o->name), *more = e->text;
+    char *where = mem_printf(_("%s is up to date: %s/%s"), name,
+                             o->target->directory, o->file_name);
+
+    e->text =
+        more != NULL ? mem_printf("%s; %s", where, more) : mem_strdup(where);
+    free(where);
+    free(more);
+    free(name);
+}
+
 bool order_run_take_event(struct core *c, struct event *e)
 {
     bool is_own = (e->request & CORE_OWN_REQUEST) != 0;
@@ -291,6 +306,10 @@ bool order_run_take_event(struct core *c, struct event *e)
                                        &e->request, sizeof e->request)
                           : NULL;
 
+    if (o != NULL && e->code == 0 && o->attempt->is_update &&
+        o->anew_directory != NULL) {
+        say_where(o, e);
+    }
     return o != NULL ? take_answer(o, e, is_own) : is_own;
 }
 
@@ -716,11 +735,41 @@ static void on_looked(void *arg, enum place_state place, const char *why)
     }
 }
 
+/* Scripts of 0.1, which had no versions, expect each item where they run. */
+static void on_lineage(void *arg, int code, const char *text,
+                       struct manifest *m)
+{
+    struct order_attempt *a = arg;
+    struct order *o;
+
+    a->manifest = m;
+    o = resume(a);
+    if (o == NULL) {
+        return;
+    }
+    if (code != 0) {
+        fail(o, code, text);
+        return;
+    }
+    o->is_anew = !m->has_base;
+    if (o->is_anew) {
+        order_target_unref(o->target);
+        o->target = order_target_get(&o->all->targets, o->anew_directory);
+        mem_set_string(&o->file_name, NULL);
+        o->is_usual = true;
+    }
+    examine(o);
+}
+
 static void examine(struct order *o)
 {
+    struct order_attempt *a = o->attempt;
     struct index_row *row = find_held(o);
 
-    if (row != NULL && transfer_is_going(row->transfer)) {
+    if (o->anew_directory != NULL && a->manifest == NULL && a->err.code == 0 &&
+        row != NULL && held_version(o) == NULL) {
+        inquiry_start(core_of(o), &a->listing, on_lineage, await(o, true));
+    } else if (row != NULL && transfer_is_going(row->transfer)) {
         o->attempt->poll = examine;
     } else if (row == NULL || (row->transfer != NULL &&
                                transfer_is_being_created(row->transfer))) {
@@ -763,6 +812,7 @@ static void set_version(struct order *o, const struct listing *l,
     struct order_attempt *a = o->attempt;
 
     a->is_listed = true;
+    o->is_anew = false;
     a->listing = *l;
     snprintf(a->publisher, sizeof a->publisher, "%s", publisher);
     order_book_bind(o, l);

@@ -18,6 +18,8 @@ struct order_wish {
     const char *file_name; /* NULL: its own */
     const char *only;      /* paths in a folder, one a line; NULL: all */
     bool is_usual;         /* nobody asked for this place */
+    bool is_of_script; /* with is_usual: an item that was shared anew goes here
+                        */
     bool is_sequential;
     /* For orders_enqueue(). A follower's order brings back no file that the
      * user has deleted. It is for one version, is not stored, and its end is

@@ -30,6 +30,8 @@ static struct order *order_of(struct core *c, const struct order_wish *w)
     o->file_name = mem_strdup(w->file_name);
     o->only = mem_strdup(w->only);
     o->is_usual = w->is_usual;
+    o->anew_directory =
+        w->is_usual && w->is_of_script ? mem_strdup(w->directory) : NULL;
     o->is_sequential = w->is_sequential;
     o->is_followed = w->is_followed;
     o->is_pinned = w->is_followed;
