@@ -41,7 +41,12 @@ static void follow_decide_table(void **state)
         {{.held = &half}, FOLLOW_WANTED},
         {{.held = &paused}, FOLLOW_COMING},
         {{.held = &replaced}, FOLLOW_WANTED},
-        {{.held = &original}, FOLLOW_DONE},
+        {{.held = &changed, .is_newest = true, .is_damaged = true},
+         FOLLOW_DAMAGED},
+        {{.held = &whole, .is_newest = true, .is_checking = true},
+         FOLLOW_COMING},
+        {{.held = &original, .is_own = true}, FOLLOW_DONE},
+        {{.held = &original}, FOLLOW_ORIGINAL},
         {{.held = &deleted}, FOLLOW_REMOVED},
         {{.held = &unplugged, .is_newest = true}, FOLLOW_AWAY},
     };

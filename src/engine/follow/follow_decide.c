@@ -9,8 +9,11 @@ enum follow_state follow_decide(const struct follow_facts *f)
 {
     const struct index_row *held = f->held;
 
-    if (held != NULL && held->is_original) {
+    if (held != NULL && held->is_original && (f->is_own || held->is_away)) {
         return FOLLOW_DONE;
+    }
+    if (f->is_checking || f->is_damaged) {
+        return f->is_checking ? FOLLOW_COMING : FOLLOW_DAMAGED;
     }
     if (held != NULL && held->is_away) {
         return held->is_unmounted ? FOLLOW_AWAY : FOLLOW_REMOVED;
@@ -22,6 +25,9 @@ enum follow_state follow_decide(const struct follow_facts *f)
     if (f->is_ordered || (held != NULL && !held->is_withdrawn &&
                           (f->is_newest || held->run == INDEX_PAUSED))) {
         return FOLLOW_COMING;
+    }
+    if (held != NULL && held->is_original) {
+        return FOLLOW_ORIGINAL;
     }
     if (held == NULL && f->is_declined) {
         return FOLLOW_REMOVED;

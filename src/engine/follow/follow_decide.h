@@ -13,7 +13,9 @@ enum follow_state {
     FOLLOW_REMOVED, /* by the user */
     FOLLOW_WANTED,  /* to be ordered, at once or when it is due */
     FOLLOW_COMING,
-    FOLLOW_AWAY, /* the disk of its copy is not mounted */
+    FOLLOW_AWAY,     /* the disk of its copy is not mounted */
+    FOLLOW_DAMAGED,  /* its copy is not that version, or cannot be read */
+    FOLLOW_ORIGINAL, /* an older version is here, which is never updated */
     FOLLOW_NO_ROOM,
     /* Of one that is wanted: */
     FOLLOW_BLOCKED, /* until its listing or its holders change */
@@ -24,6 +26,8 @@ enum follow_state {
 struct follow_facts {
     const struct index_row *held; /* the newest that is here, or NULL */
     bool is_newest;               /* `held` is the listed version */
+    bool is_checking, is_damaged; /* of `held`, if it is the newest */
+    bool is_own;                  /* the user shared it */
     bool is_ordered, is_declined;
     uint64_t cost, room;   /* bytes that it needs, and that --max leaves */
     uint32_t goal, copies; /* with the downloads under way; goal 0: none */

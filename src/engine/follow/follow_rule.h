@@ -24,6 +24,7 @@ struct follow_item {
     unsigned failures;
     char *why; /* of the last failure */
     bool is_dirty, is_update, is_told;
+    bool needs_look; /* --once believes no copy without one */
     char by[CARD_ID_SIZE];
     char name[];
 };

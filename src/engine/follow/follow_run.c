@@ -12,10 +12,12 @@
 #include "engine/follow/follow_place.h"
 #include "engine/group/group.h"
 #include "engine/index/index.h"
+#include "engine/place/places.h"
 #include "engine/tracker/catalog.h"
 #include "engine/tracker/profile.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_missing.h"
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_queue.h"
 #include "engine/transfer/transfer_row.h"
@@ -32,6 +34,7 @@
 
 enum {
     BATCH = 2000,      /* items in a turn of the loop */
+    LOOKS_MAX = 64,    /* at once */
     OWN_MS = 2000,     /* my listing may come before its row does */
     COUNTED_MS = 5000, /* until the tracker counts who has just shared it */
     RETRY_MS = 2000,   /* doubled with each failure, */
@@ -161,6 +164,7 @@ static void order(struct follow_item *i, const struct catalog_file *f,
     }
     i->state = FOLLOW_COMING;
     i->is_update = held != NULL;
+    i->needs_look = false; /* the download examines each file */
     i->due_ms = 0;
     r->used += i->cost;
     r->moved_ms = now_of(r);
@@ -264,21 +268,70 @@ static bool yields(const struct follow_rule *r, const struct listing *l)
     return false;
 }
 
+/* What it finds changes the row, and so comes to follow_run_on_row(). */
+static void on_looked(void *core, enum place_state state, const char *why)
+{
+    struct core *c = core;
+
+    (void)state;
+    (void)why;
+    if (!c->is_stopping) {
+        timer_start(((struct follows *)orders_follower_arg(c))->soon, 0);
+    }
+}
+
+size_t follow_run_count_looks(struct core *c)
+{
+    return places_count_looks(c, on_looked);
+}
+
+static bool is_checking(const struct index_row *row)
+{
+    return row->transfer != NULL &&
+           transfer_state(row->transfer) == TRANSFER_CHECKING;
+}
+
+/* The facts about a copy of the newest version. */
+static void inspect(struct follow_item *i, struct index_row *row,
+                    struct follow_facts *facts)
+{
+    if (row->is_original && facts->is_own) {
+        return;
+    }
+    if (i->needs_look && row->state != INDEX_INCOMPLETE) {
+        places_look(core_of(i->rule), row, on_looked, core_of(i->rule));
+    }
+    i->needs_look = false;
+    facts->is_checking = is_checking(row);
+    free(i->why);
+    i->why = transfer_row_is_unreadable(row)
+                 ? mem_strdup(_("its record is damaged; share or download it "
+                                "again at its place, or 'forget' it"))
+             : row->transfer != NULL && !facts->is_checking
+                 ? transfer_missing_damage(row->transfer)
+                 : NULL;
+    facts->is_damaged = i->why != NULL;
+}
+
 static void decide(struct follow_item *i, const struct catalog_file *f,
                    const struct listing *l, bool has_turn)
 {
     struct follow_rule *r = i->rule;
     struct core *c = core_of(r);
-    const struct index_row *same = index_get(c->index, i->hash);
+    struct index_row *same = index_get(c->index, i->hash);
     const bool is_here = same != NULL && same->state != INDEX_ORDERED;
-    struct follow_facts facts = {.is_newest = is_here,
-                                 .held =
-                                     is_here ? same : find_held(c->index, l),
-                                 .is_ordered = same != NULL && !is_here,
-                                 .goal = r->goal,
-                                 .copies = copies_of(f)};
+    struct follow_facts facts = {
+        .is_newest = is_here,
+        .held = is_here ? same : find_held(c->index, l),
+        .is_ordered = same != NULL && !is_here,
+        .is_own = text_equal(i->by, profile_user_id(c->profile)),
+        .goal = r->goal,
+        .copies = copies_of(f)};
     enum follow_state state;
 
+    if (is_here) {
+        inspect(i, same, &facts);
+    }
     if (facts.held == NULL ||
         !mounts_is_below(facts.held->directory, r->directory)) {
         i->cost = f->size; /* that of an update is known with its manifest */
@@ -373,6 +426,9 @@ static void walk(struct follow_rule *r, const struct catalog *k)
     for (cursor = 0; (f = catalog_next(k, &cursor)) != NULL;) {
         touch_file(r, f);
     }
+    for (cursor = 0; (i = map_next(r->items, &cursor, NULL, NULL)) != NULL;) {
+        i->needs_look = r->once != 0;
+    }
 }
 
 void follow_run_changes(struct follow_rule *r)
@@ -385,6 +441,9 @@ void follow_run_changes(struct follow_rule *r)
         walk(r, k);
     }
     for (int n = 0; n < BATCH && (i = TAILQ_FIRST(&r->dirty)) != NULL; n++) {
+        if (i->needs_look && follow_run_count_looks(core_of(r)) >= LOOKS_MAX) {
+            return;
+        }
         TAILQ_REMOVE(&r->dirty, i, link);
         i->is_dirty = false;
         examine(i, false);
@@ -403,8 +462,9 @@ void follow_run_on_row(void *follows, const struct index_row *row,
     TAILQ_FOREACH(r, &((struct follows *)follows)->rules, link)
     {
         if (follow_rule_covers(r, row->group_id, row->by, row->name)) {
-            struct follow_item *i =
-                follow_rule_item(r, row->by, row->name, is_gone);
+            struct follow_item *i = follow_rule_item(
+                r, row->by, row->name,
+                is_gone || row->needs_details || is_checking(row));
 
             r->is_counted &= !is_gone || row->state == INDEX_ORDERED;
             if (i != NULL && i->state == FOLLOW_REMOVED && !is_gone) {

@@ -19,6 +19,9 @@ void follow_run_on_row(void *follows, const struct index_row *row,
 /* Look at some of what has changed; `soon` is started if more is left. */
 void follow_run_changes(struct follow_rule *r);
 
+/* How many copies are being looked at for --once. */
+size_t follow_run_count_looks(struct core *c);
+
 /* Look at what was put off. */
 void follow_run_due(struct follow_rule *r);
 

@@ -81,6 +81,10 @@ static char *why_of(const struct follow_item *i)
         return mem_printf(_("its %s would pass --max %s"),
                           units_size(i->cost, size),
                           units_size(i->rule->max, max));
+    case FOLLOW_ORIGINAL:
+        return mem_strdup(_("your copy is an original, and is never updated; "
+                            "download the new version to another place"));
+    case FOLLOW_DAMAGED:
     case FOLLOW_BLOCKED:
     case FOLLOW_HIDDEN:
     case FOLLOW_FAILED:
@@ -163,7 +167,7 @@ static void tell_left(struct follow_rule *r)
     char *name, *why;
 
     while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
-        if (!i->is_told && i->state >= FOLLOW_NO_ROOM &&
+        if (!i->is_told && i->state >= FOLLOW_ORIGINAL &&
             (i->state != FOLLOW_FAILED || i->failures > 1)) {
             i->is_told = true;
             first = count++ == 0 ? i : first;
@@ -252,7 +256,7 @@ static bool is_settled(const struct follow_rule *r, int64_t now)
             return false;
         }
     }
-    return r->is_walked;
+    return r->is_walked && follow_run_count_looks(r->all->core) == 0;
 }
 
 static void end_once(struct follow_rule *r)

@@ -14,6 +14,7 @@
 #include "engine/store/item.h"
 #include "engine/store/storage_choice.h"
 #include "engine/tracker/profile.h"
+#include "engine/transfer/transfer_missing.h"
 #include "engine/transfer/transfer_names.h"
 #include "engine/transfer/transfer_stage.h"
 #include "engine/transfer/transfer_view.h"
@@ -253,6 +254,7 @@ static void take_placed(struct transfer *t, const struct bitfield *placed)
         t->is_damaged |= !is_placed && choice_has(r->chosen, i) &&
                          r->manifest->files[i].size > 0;
     }
+    t->is_damaged |= transfer_missing_count_grown(t) > 0;
 }
 
 bool transfer_choice_applied(struct transfer *t)

@@ -63,7 +63,7 @@ uint32_t transfer_missing_count_grown(const struct transfer *t)
 
 /* Appends the first `most` names. Returns how many files there are. */
 static uint32_t list_missing(const struct transfer *t, const char *separator,
-                             uint32_t most, struct buf *out)
+                             uint32_t most, bool with_deleted, struct buf *out)
 {
     const struct manifest *m = t->record->manifest;
     const struct item_layout *layout =
@@ -78,9 +78,13 @@ static uint32_t list_missing(const struct transfer *t, const char *separator,
                               ? !choice_is_whole(&m->files[file], have) ||
                                     has_grown(t, stamps, file)
                               : transfer_is_blocked(t, file);
+        bool is_deleted =
+            stamps != NULL && stamps[file].inode == 0 && is_wanted(t, file);
 
-        if (is_missing && ++count <= most) {
-            char *name = text_safe_string(layout_file(layout, m, file));
+        if (is_missing && (with_deleted || !is_deleted) && ++count <= most) {
+            char *name =
+                text_safe_string(m->is_directory ? layout_file(layout, m, file)
+                                                 : t->record->file_name);
 
             (void)buf_printf(out, "%s%s", count > 1 ? separator : "", name);
             free(name);
@@ -91,17 +95,18 @@ static uint32_t list_missing(const struct transfer *t, const char *separator,
 }
 
 static char *join_missing(const struct transfer *t, const char *separator,
-                          uint32_t most, uint32_t *count)
+                          uint32_t most, bool with_deleted, uint32_t *count)
 {
     struct buf names;
     char *text = NULL;
 
     *count = 0;
-    if (t->content == NULL || !t->record->manifest->is_directory) {
+    if (t->content == NULL ||
+        (with_deleted && !t->record->manifest->is_directory)) {
         return NULL;
     }
     buf_init(&names, SIZE_MAX / 2);
-    *count = list_missing(t, separator, most, &names);
+    *count = list_missing(t, separator, most, with_deleted, &names);
     if (*count > 0) {
         text = mem_strndup((const char *)buf_head(&names), buf_length(&names));
     }
@@ -113,13 +118,14 @@ char *transfer_missing_lines(const struct transfer *t)
 {
     uint32_t count;
 
-    return join_missing(t, "\n", MISSING_IN_LIST, &count);
+    return join_missing(t, "\n", MISSING_IN_LIST, true, &count);
 }
 
-char *transfer_missing_text(const struct transfer *t, uint32_t most)
+static char *name_some(const struct transfer *t, uint32_t most,
+                       bool with_deleted)
 {
     uint32_t count;
-    char *names = join_missing(t, ", ", most, &count);
+    char *names = join_missing(t, ", ", most, with_deleted, &count);
     char *text;
 
     if (count <= most) {
@@ -128,6 +134,37 @@ char *transfer_missing_text(const struct transfer *t, uint32_t most)
     text =
         mem_printf(ngettext("%s and %u more", "%s and %u more", count - most),
                    names, (unsigned)(count - most));
+    free(names);
+    return text;
+}
+
+char *transfer_missing_text(const struct transfer *t, uint32_t most)
+{
+    return name_some(t, most, true);
+}
+
+char *transfer_missing_damage(const struct transfer *t)
+{
+    char *names, *text;
+
+    if (transfer_is_in(t, STAGE_LOST)) {
+        return t->failure != P2P_ENOENT ? mem_strdup(t->reason) : NULL;
+    }
+    if (t->unreadable != NULL) {
+        return mem_strdup(t->unreadable);
+    }
+    names = t->is_damaged || transfer_has_blocked(t)
+                ? name_some(t, MISSING_IN_SENTENCE, false)
+                : NULL;
+    text = names == NULL
+               ? NULL
+               : mem_printf(
+                     t->record->is_original
+                         ? _("changed on disk: %s; move your version away, "
+                             "then repeat 'download_file'")
+                         : _("changed on disk: %s; 'verify --repair' downloads "
+                             "it again, and moves yours to the trash"),
+                     names);
     free(names);
     return text;
 }

@@ -28,6 +28,10 @@ void transfer_missing_watch(struct transfer *t,
 char *transfer_missing_lines(const struct transfer *t);
 char *transfer_missing_text(const struct transfer *t, uint32_t most);
 
+/* Why a copy is not its version: files that were changed or cannot be read, and
+ * the way out; free(). NULL when it is whole but for deleted files. */
+char *transfer_missing_damage(const struct transfer *t);
+
 /* How many chosen files should be empty, and were not at the last look. They
  * have no piece that could show it. */
 uint32_t transfer_missing_count_grown(const struct transfer *t);

@@ -229,6 +229,19 @@ static void add_step(struct planner *p, struct plan_step s,
     }
 }
 
+/* Its stamp tells it from a deleted one. */
+static void note_changed(struct planner *p, size_t i)
+{
+    struct stat status;
+
+    p->stay++;
+    if (i < p->t->new->manifest->file_count &&
+        beneath_stat(p->home.fd, p->wanted[i].f.path, &status) == 0 &&
+        S_ISREG(status.st_mode)) {
+        storage_make_stamp(&status, &p->out->stamps[i]);
+    }
+}
+
 /* What is unchanged, unwanted or deleted by the user needs nothing. */
 static int settle_path(struct planner *p, size_t i)
 {
@@ -242,7 +255,9 @@ static int settle_path(struct planner *p, size_t i)
         w->is_settled = state == PLANFILE_ABSENT ? !p->brings_back
                         : state == PLANFILE_FITS ? same
                                                  : same && !p->t->is_repair;
-        p->stay += w->is_settled && state == PLANFILE_OTHER;
+        if (w->is_settled && state == PLANFILE_OTHER) {
+            note_changed(p, i);
+        }
     }
     if (w->is_settled && w->old != NULL) {
         w->old->fate = FATE_STAYS;

@@ -30,8 +30,8 @@ struct apply_task {
 struct apply_result {
     struct bitfield *missing;  /* must be built in NAME.part */
     struct bitfield *in_place; /* have their final name and content */
-    /* Of those in place. A wanted file in neither set is one that the user has
-     * changed or deleted, or, after apply_survey(), one that will be moved. */
+    /* A wanted file in neither set is one that the user has deleted (inode 0)
+     * or changed, or, after apply_survey(), one that will be moved. */
     struct storage_stamp *stamps;
     struct bitfield *good; /* the pieces of `in_place`; NULL: all */
     char *notice; /* about the user's own files, for core_notice(); or NULL */

@@ -249,8 +249,9 @@ static void take_result(struct storage *s, struct apply_result *result)
         if (bitfield_test(result->in_place, i)) {
             s->stamps[i] = result->stamps[i];
             (void)bitfield_set(s->placed, i);
-        } else if (bitfield_test(s->placed, i)) {
-            s->stamps[i] = (struct storage_stamp){0};
+        } else if (s->update.is_done || bitfield_test(s->placed, i)) {
+            s->stamps[i] = s->update.is_done ? result->stamps[i]
+                                             : (struct storage_stamp){0};
             bitfield_clear(s->placed, i);
         }
     }
@@ -276,8 +277,8 @@ static int apply(struct storage *s, struct err *e)
     filecache_forget(s); /* open for writing */
     rv = apply_update(&task, built, &result, e);
     if (rv == 0) {
-        take_result(s, &result);
         s->update.is_done = bitfield_count(result.missing) == 0;
+        take_result(s, &result);
     }
     filecache_forget(s);
     apply_result_free(&result);
