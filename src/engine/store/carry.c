@@ -19,6 +19,7 @@
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
+#include "wire/ignore.h"
 
 enum { FLAPPING_MAX = 2 /* files that come and go, such as locks */ };
 
@@ -86,6 +87,17 @@ bool carry_has(const struct carry *c, const char *path)
 {
     return map_get_text(mapped(c)->paths, path) != NULL ||
            map_get_text(c->others, path) != NULL;
+}
+
+bool carry_has_litter(const struct carry *c)
+{
+    const struct manifest *m = c->record->manifest;
+    bool has = false;
+
+    for (size_t i = 0; !has && i < m->file_count; i++) {
+        has = ignore_lies_in_litter(m->files[i].true_path);
+    }
+    return has;
 }
 
 uint32_t carry_at(const struct carry *c, const struct tree *t, const char *path)

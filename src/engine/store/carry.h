@@ -38,6 +38,7 @@ void carry_free(struct carry *c); /* NULL is allowed */
 
 /* Has it this path, as an entry or as a directory? */
 bool carry_has(const struct carry *c, const char *path);
+bool carry_has_litter(const struct carry *c);
 
 /* The number of the file at this path of `t`, plus 1; or 0. */
 uint32_t carry_at(const struct carry *c, const struct tree *t,

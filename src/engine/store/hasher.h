@@ -3,8 +3,13 @@
 #ifndef P2P_ENGINE_HASHER_H
 #define P2P_ENGINE_HASHER_H
 
-struct manifest_hasher;
+#include "crypto/merkle.h"
+#include "crypto/sha256.h"
+#include "wire/manifest.h"
 
-extern const struct manifest_hasher engine_hasher;
+static const struct manifest_hasher engine_hasher = {
+    .digest = sha256_digest,
+    .file_root = merkle_file_root,
+};
 
 #endif /* P2P_ENGINE_HASHER_H */

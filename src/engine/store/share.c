@@ -31,6 +31,7 @@
 #include "engine/disk/disk.h"
 #include "engine/index/profiledb.h"
 #include "engine/store/carry.h"
+#include "engine/store/family.h"
 #include "engine/store/hasher.h"
 #include "engine/store/item.h"
 #include "engine/store/leaves.h"
@@ -43,7 +44,6 @@
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/standin.h"
-#include "wire/ignore.h"
 #include "wire/manifest.h"
 
 enum {
@@ -261,19 +261,6 @@ static bool is_in_base(void *arg, const char *path)
     return s->is_base && s->known != NULL && carry_has(s->known, path);
 }
 
-static bool has_left_out_of_base(const struct share *s)
-{
-    const struct manifest *m = s->known->record->manifest;
-    bool has = false;
-
-    for (size_t i = 0; !has && s->tree.left_out.totals[LEFTOUT_LITTER] > 0 &&
-                       i < m->file_count;
-         i++) {
-        has = ignore_lies_in_litter(m->files[i].true_path);
-    }
-    return has;
-}
-
 static void scan_work(void *arg)
 {
     struct chunk *c = arg;
@@ -367,7 +354,9 @@ static void plan_work(void *arg)
 
     if (s->has_known && s->known == NULL) {
         s->known = carry_load(s->db, s->known_item, s->parsed);
-        if (s->is_base && s->known != NULL && has_left_out_of_base(s)) {
+        if (s->is_base && s->known != NULL &&
+            s->tree.left_out.totals[LEFTOUT_LITTER] > 0 &&
+            carry_has_litter(s->known)) {
             tree_close(&s->tree); /* the base was not known at the first scan */
             scan_work(c);
         }
@@ -699,8 +688,13 @@ static void build_manifest(struct share *s, struct err *e)
 
 static int keep_entries(struct share *s, struct err *e)
 {
-    int rv = has_base(s) ? carry_keep(s->known, &s->tree, s->recent, e) : 0;
+    int rv =
+        family_hold(&s->tree, has_base(s) ? s->known->record->manifest : NULL,
+                    s->recent, e);
 
+    if (rv == 0 && has_base(s)) {
+        rv = carry_keep(s->known, &s->tree, s->recent, e);
+    }
     for (size_t i = 0; i < s->tree.count && rv == 0; i++) {
         if (s->tree.files[i].source > 0 && !has_known_pieces(s)) {
             rv = err_set(e, P2P_EIO,

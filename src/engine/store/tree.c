@@ -15,6 +15,7 @@
 #include "engine/disk/beneath.h"
 #include "engine/disk/exclusion.h"
 #include "engine/disk/mounts.h"
+#include "engine/disk/sidecar.h"
 #include "engine/store/removal.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -45,12 +46,17 @@ struct tree_level {
 
 static char present; /* the value in a map that is a set */
 
+void tree_hold(struct tree *t, const char *path)
+{
+    t->held = t->held != NULL ? t->held : map_new();
+    (void)map_put_text(t->held, path, &present);
+}
+
 void tree_leave_out(struct tree *t, const char *path, enum leftout_cause cause)
 {
     leftout_add(&t->left_out, path, cause);
     if (cause <= LEFTOUT_CHANGED) {
-        t->held = t->held != NULL ? t->held : map_new();
-        (void)map_put_text(t->held, path, &present);
+        tree_hold(t, path);
     }
 }
 
@@ -844,6 +850,11 @@ int tree_open(struct tree *t, size_t file, int *fd, struct err *e)
     *fd = beneath_open_file(t->dir, t->files[file].path, O_RDONLY, &status);
     if (*fd < 0) {
         return fail_call(t, file, e);
+    }
+    /* A write through mmap() changes the stamp only if the page was clean. */
+    if (t->files[file].path[sidecar_stem(t->files[file].path)] != '\0') {
+        (void)sync_file_range(
+            *fd, 0, 0, SYNC_FILE_RANGE_WAIT_BEFORE | SYNC_FILE_RANGE_WRITE);
     }
     rv = compare_stamp(t, file, &status, e);
     if (rv < 0 || has_failed(t, file)) {

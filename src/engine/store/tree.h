@@ -76,6 +76,7 @@ struct tree_setup {
 int tree_scan(struct tree *t, const struct tree_setup *setup, struct err *e);
 void tree_close(struct tree *t);
 
+void tree_hold(struct tree *t, const char *path); /* add it to `held` */
 void tree_leave_out(struct tree *t, const char *path, enum leftout_cause cause);
 
 /* Entries that the scan did not find; `target` is taken. tree_rearrange()

@@ -1,0 +1,62 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""A database and its journals are published together, or not at all."""
+import contextlib
+import os
+import threading
+from typing import Iterator
+
+from clientlib import Client, Lab, check, make_file, run, wait_for
+from placelib import fill
+from publishlib import contents, wait_listed
+
+
+@contextlib.contextmanager
+def growing(path: str) -> Iterator[None]:
+    done = threading.Event()
+
+    def grow() -> None:
+        with open(path, 'ab', buffering=0) as f:
+            while not done.wait(0.01):
+                f.write(b'x')
+    with open(path, 'ab') as f:
+        f.write(b'x')
+    thread = threading.Thread(target=grow)
+    thread.start()
+    try:
+        yield
+    finally:
+        done.set()
+        thread.join()
+
+
+def sizes(top: str) -> dict:
+    return {name: os.path.getsize(top + '/' + name) for name in os.listdir(top)}
+
+
+def held_together(lab: Lab, anna: Client, bob: Client, name: str, first: dict, busy: str) -> None:
+    """Only `busy` keeps changing; the others change once, or go."""
+    top = fill(lab.path(name), dict(first, other=1))
+    anna.do('upload_file %s club --watch' % top)
+    with growing(top + '/' + busy):
+        for member in set(first) - {busy}:
+            if member == 'db':
+                make_file(top + '/db', 9000)
+            else:
+                os.remove(top + '/' + member)
+        fill(top, {'marker': 1})
+        check(wait_listed(bob, name, 'marker') == dict(first, other=1, marker=1),
+              name + ': the family keeps its old entries, and the rest goes ahead')
+    wait_for(lambda: contents(bob, name) == sizes(top), 'the family, once it rests')
+
+
+def main() -> None:
+    with Lab() as lab:
+        anna = lab.member('anna', 'club')
+        bob = lab.member('bob', 'club', anna)
+        held_together(lab, anna, bob, 'wal', {'db': 100, 'db-wal': 200, 'db-shm': 50}, 'db-wal')
+        held_together(lab, anna, bob, 'new-journal', {'db': 100}, 'db-journal')
+        held_together(lab, anna, bob, 'old-journal', {'db': 100, 'db-journal': 200}, 'db')
+
+
+run(main)
