@@ -86,8 +86,7 @@ void placerow_set_back(struct core *c, struct index_row *row)
 
 static void set_place(struct item_record *r, const struct placerow_files *at)
 {
-    r->is_original |= strcmp(r->directory, at->directory) != 0 ||
-                      strcmp(r->file_name, at->name) != 0;
+    r->is_original = true;
     mem_set_string(&r->directory, at->directory);
     mem_set_string(&r->file_name, at->name);
     layout_unref(r->layout);

@@ -36,9 +36,9 @@ struct placerow_files {
     const struct bitfield *good; /* as in struct item_record */
 };
 
-/* The whole item was found in this place, which may be its old one, with its
- * true names. False when it is busy or unreadable. transfer_read_first() comes
- * before. */
+/* The whole item is shared from this place, which may be its old one, with its
+ * true names. That makes it an original. False when it is busy or unreadable.
+ * transfer_read_first() comes before. */
 bool placerow_move(struct core *c, struct index_row *row,
                    const struct placerow_files *at);
 

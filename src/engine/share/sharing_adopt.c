@@ -433,8 +433,8 @@ void sharing_adopt(struct sharecmd *s)
     } else if (row->state == INDEX_INCOMPLETE ||
                !is_same_place(s, row->directory, row->file_name)) {
         look(s, row, on_looked);
-    } else if (is_proven(s, row) && !row->is_away && !row->is_partial &&
-               row->state == INDEX_COMPLETE) {
+    } else if (is_proven(s, row) && row->is_original && !row->is_away &&
+               !row->is_partial && row->state == INDEX_COMPLETE) {
         keep_item(s, row);
     } else {
         move_item(s, row);

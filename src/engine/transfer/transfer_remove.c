@@ -6,6 +6,7 @@
 
 #include "engine/core/core.h"
 #include "engine/diary/receipt.h"
+#include "engine/disk/mounts.h"
 #include "engine/group/group.h"
 #include "engine/index/index.h"
 #include "engine/store/content.h"
@@ -186,11 +187,27 @@ static bool is_used_by_other(const struct transfer *t)
     return false;
 }
 
+/* Is something inside the folder shared on its own? */
+static bool holds_original(const struct transfer *t)
+{
+    char *top = mem_join(t->record->directory, t->record->file_name);
+    const struct index_row *o = NULL;
+    size_t cursor = 0;
+
+    while (t->row->is_directory &&
+           (o = index_next(t->core->index, NULL, &cursor)) != NULL &&
+           !(o->is_original && mounts_is_below(o->directory, top))) {
+    }
+    free(top);
+    return o != NULL;
+}
+
 void transfer_remove_data(struct transfer *t, bool with_original,
                           uint64_t request)
 {
     bool keeps = !with_original && !t->record->has_base &&
-                 (t->record->is_original || is_used_by_other(t));
+                 (t->record->is_original || t->is_origin ||
+                  is_used_by_other(t) || holds_original(t));
 
     remove_as(t, keeps ? TRANSFER_DATA_KEPT : TRANSFER_DATA_GOES, request);
 }

@@ -1,0 +1,44 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Sharing a place makes it an original, which `remove` spares."""
+import os
+import shutil
+
+from clientlib import Client, Lab, check, run
+from placelib import fill, tree
+
+
+def fetched_back(lab: Lab, anna: Client, bob: Client, name: str, options: str) -> None:
+    top = fill(lab.path(name), {'a': 10, 'b': 20})
+    anna.do('upload_file %s club' % top)
+    bob.do('download_file club ' + name)
+    anna.do('forget club ' + name)
+    shutil.rmtree(top)
+    anna.do('download_file club %s %s' % (name, top))
+    anna.do('upload_file %s club %s' % (top, options))
+    anna.stop()
+    anna.start()
+    check(anna.transfer(name)['original'], name + ' is an original, also after a restart')
+    anna.do('remove club ' + name)
+    check(tree(top) == tree(bob.home + '/' + name), 'and stays')
+
+
+def shared_inside(lab: Lab, anna: Client, bob: Client) -> None:
+    top = fill(lab.path('trip'), {'best/a': 10, 'b': 20})
+    anna.do('upload_file %s club' % top)
+    bob.do('download_file club trip')
+    bob.do('upload_file %s/trip/best club' % bob.home)
+    bob.do('remove club trip')
+    check(os.path.exists(bob.home + '/trip/best/a'), 'what is shared from inside a download stays')
+
+
+def main() -> None:
+    with Lab() as lab:
+        anna = lab.member('anna', 'club')
+        bob = lab.member('bob', 'club', anna)
+        fetched_back(lab, anna, bob, 'shared', '')
+        fetched_back(lab, anna, bob, 'watched', '--watch')
+        shared_inside(lab, anna, bob)
+
+
+run(main)
