@@ -125,6 +125,25 @@ def rule_2_unfollow_removes_nothing(lab, anna, bob, into):
     check(bob.do('follows') == [] and sorted(os.listdir(into)) == before, 'all files stay')
 
 
+def without_its_group(lab, anna):
+    anna.do('create_group nest')
+    emil = lab.member('emil', 'nest', anna)
+    emil.do('follow nest')
+    for step in 'remove_member nest emil', 'delete_group nest':
+        anna.do(step)
+        wait_for(lambda: rule(emil)['reason'] == 'you are not in its group', 'the row to say so')
+        emil.stop()
+        emil.start()
+        check(rule(emil)['reason'] == 'you are not in its group', 'also after a restart')
+        if step.startswith('remove'):
+            wait_for(lambda: emil.ask('join_group nest')['ok'], 'the request')
+            anna.do('accept_request nest emil')
+            anna.do('upload_file %s nest' % make_file(lab.path('egg'), 100))
+            arrives(emil.home + '/nest/egg', lab.path('egg'))
+    emil.do('unfollow nest')
+    check(emil.do('follows') == [], 'unfollow ends it')
+
+
 def rule_9_max_and_once(lab, anna):
     anna.do('create_group den')
     dora = lab.member('dora', 'den', anna)
@@ -158,6 +177,7 @@ def main():
         for part in (by_itself, no_false_alarm, rule_5_removed_stays_removed,
                      rule_9_only_its_own_places, rule_2_unfollow_removes_nothing):
             part(lab, anna, bob, lab.path('into'))
+        without_its_group(lab, anna)
         rule_9_max_and_once(lab, anna)
 
 

@@ -4,7 +4,7 @@
 import os
 import subprocess
 
-from clientlib import Client, Lab, check, make_file, run, skip_part, wait_for
+from clientlib import Client, Lab, check, make_file, run, sha256, skip_part, wait_for
 from folderlib import works
 from placelib import enter_namespace, fill, plugged, tree
 
@@ -49,9 +49,52 @@ def device_number(lab: Lab, anna: Client, bob: Client) -> None:
         works('losetup', '-d', *devices)
 
 
+def restored(lab: Lab, anna: Client, bob: Client, command: str) -> None:
+    point, old = lab.path('point'), lab.path('old')
+    into, top, served = point + '/into', lab.path('all', 'top'), lab.path('served')
+    anna.do('upload_file %s club' % fill(top, {'a': 300000, 'sub/b': 300000, 'c': 10}))
+    anna.do('upload_file %s club' % make_file(lab.path('all', 'song'), 300000))
+    anna.do('serve %s club' % fill(served, {'trip/a': 300000, 'trip/b': 10}))
+
+    def is_current() -> bool:
+        return all(os.path.exists(into + '/' + path) and sha256(into + '/' + path) == digest
+                   for path, digest in {**tree(lab.path('all')), **tree(served)}.items()
+                   ) and bob.do('follows')[0]['pending'] == 0
+    with plugged(lab, 'ext4', point) as first:
+        bob.do('follow club --into ' + into)
+        wait_for(is_current, 'the downloads')
+        first.unplug()
+        wait_for(lambda: 'no disk is mounted' in reason(bob), 'the row to miss the disk')
+        first.plug(old)
+        with plugged(lab, 'ext4', point, 'second'):
+            check('another disk' in bob.refused('follow club --once', 'io'),
+                  'on an empty disk the files do not count as removed')
+            subprocess.run(command.format(old, point), shell=True, check=True)
+            wait_for(lambda: reason(bob).endswith("'follow' without --once accepts that"),
+                     'the row to name the way out, while nothing is behind')
+            check('another disk' not in str(bob.do('follow club')), 'one command accepts the disk')
+            anna.do('upload_file %s club' % fill(top, {'c': 11}))
+            fill(served, {'trip/b': 11, 'trip/c': 10})
+            wait_for(is_current, 'the next versions')
+            wait_for(lambda: {row['state'] for row in bob.do('show_downloads')} == {'sharing'},
+                     'all copies to be shared')
+            came, = [row['total_down'] for row in bob.do('traffic')
+                     if row['span'] == 'day' and not row['user']]
+            check(came < 1300000, 'nothing came twice after %s: %d bytes' % (command, came))
+            bob.stop()
+
+
+def restored_by_cp(lab: Lab, anna: Client, bob: Client) -> None:
+    restored(lab, anna, bob, 'cp -a {0}/into {1}')
+
+
+def restored_by_tar(lab: Lab, anna: Client, bob: Client) -> None:
+    restored(lab, anna, bob, 'tar -C {0} -c into | tar -C {1} -x')
+
+
 def main() -> None:
     enter_namespace()
-    for part in (device_number,):
+    for part in device_number, restored_by_cp, restored_by_tar:
         with Lab() as lab:
             anna = lab.member('anna', 'club')
             part(lab, anna, lab.member('bob', 'club', anna))

@@ -13,6 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "engine/disk/mounts.h"
 #include "engine/disk/naming.h"
@@ -153,14 +154,32 @@ static int refuse_foreign(const char *path, struct err *e)
                    _("%s exists already, and was not made by 'follow'"), path);
 }
 
-int follow_place_check(struct profiledb *db, const struct follow_place *p,
-                       struct err *e)
+int follow_place_check_top(struct profiledb *db, const char *directory,
+                           struct err *e)
 {
-    if (mounts_is_below(p->directory, p->top) && !is_on_its_disk(db, p->top)) {
+    if (place_check_mounted(db, directory, e) < 0) {
+        return P2P_ENOENT;
+    }
+    if (!is_on_its_disk(db, directory)) {
         return err_set(e, P2P_ENOENT,
                        _("%s is on another disk than before; 'follow' without "
                          "--once accepts that"),
-                       p->top);
+                       directory);
+    }
+    return access(directory, W_OK | X_OK) < 0 && errno != ENOENT
+               ? err_set_errno(e, errno, _("cannot write %s"), directory)
+               : 0;
+}
+
+int follow_place_check(struct profiledb *db, const struct follow_place *p,
+                       struct err *e)
+{
+    struct err top = {0};
+
+    if (mounts_is_below(p->directory, p->top) &&
+        follow_place_check_top(db, p->top, &top) == P2P_ENOENT) {
+        *e = top;
+        return P2P_ENOENT;
     }
     return strcmp(p->directory, p->top) != 0 &&
                    has_value(db, mem_printf("dir %s", p->directory), p->by,

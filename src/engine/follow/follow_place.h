@@ -21,6 +21,11 @@ struct follow_place {
 void follow_place_begin(struct profiledb *db, const char *directory,
                         bool accepts);
 
+/* A code when nothing can go into a rule's `directory`; P2P_ENOENT when its
+ * disk is not there. */
+int follow_place_check_top(struct profiledb *db, const char *directory,
+                           struct err *e);
+
 /* A code when another disk or directory has taken the place. */
 int follow_place_check(struct profiledb *db, const struct follow_place *p,
                        struct err *e);

@@ -43,6 +43,13 @@ struct group *follow_rule_group(struct follow_rule *r)
     return g;
 }
 
+bool follow_rule_is_mine(const struct follow_rule *r)
+{
+    const char *user = profile_user_id(r->all->core->profile);
+
+    return user != NULL && strncmp(r->key, user, strcspn(r->key, "/")) == 0;
+}
+
 bool follow_rule_covers(const struct follow_rule *r, const char *group_id,
                         const char *by, const char *name)
 {
@@ -117,15 +124,21 @@ struct follow_rule *follow_rule_new(struct follows *all, const char *key,
     return r;
 }
 
-void follow_rule_free(struct follow_rule *r)
+void follow_rule_drop_items(struct follow_rule *r)
 {
     struct follow_item *i;
     size_t cursor = 0;
 
-    TAILQ_REMOVE(&r->all->rules, r, link);
     while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
         follow_rule_drop_item(i);
     }
+    r->is_walked = false;
+}
+
+void follow_rule_free(struct follow_rule *r)
+{
+    TAILQ_REMOVE(&r->all->rules, r, link);
+    follow_rule_drop_items(r);
     map_free(r->items, NULL);
     free(r->key);
     free(r->group);

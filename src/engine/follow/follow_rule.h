@@ -38,7 +38,8 @@ struct follow_rule {
     uint64_t max; /* 0: none */
     uint32_t goal;
     bool takes_hidden;
-    uint64_t once; /* the command that it ends with; 0: it is stored */
+    bool is_leaving; /* the user has asked to leave or delete its group */
+    uint64_t once;   /* the command that it ends with; 0: it is stored */
 
     struct map *items; /* `by` and name, joined -> follow_item */
     TAILQ_HEAD(, follow_item) dirty;
@@ -72,6 +73,9 @@ void follow_rule_load_all(struct follows *all);
 /* NULL while the user is not in it, or another is logged in. */
 struct group *follow_rule_group(struct follow_rule *r);
 
+/* Was it made by the user who is logged in? */
+bool follow_rule_is_mine(const struct follow_rule *r);
+
 /* Does it name the item or its group? `group_id` as in a listing. */
 bool follow_rule_covers(const struct follow_rule *r, const char *group_id,
                         const char *by, const char *name);
@@ -87,5 +91,6 @@ struct follow_item *follow_rule_item(struct follow_rule *r, const char *by,
                                      const char *name, bool may_add);
 void follow_rule_touch(struct follow_item *i); /* NULL is allowed */
 void follow_rule_drop_item(struct follow_item *i);
+void follow_rule_drop_items(struct follow_rule *r);
 
 #endif /* P2P_ENGINE_FOLLOW_RULE_H */

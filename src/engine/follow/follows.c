@@ -147,7 +147,9 @@ static void add_row(struct rows *rows, struct follow_rule *r)
         .group = mem_strdup(r->group),
         .name = mem_strdup(r->name),
         .path = mem_strdup(r->directory),
-        .reason = route_is_open(r->all->core, r->group) ||
+        .reason = follow_rule_group(r) == NULL
+                      ? mem_strdup(_("you are not in its group"))
+                  : route_is_open(r->all->core, r->group) ||
                           filelist_has_neighbours(r->all->core->files, r->group)
                       ? reason_of(r, true)
                       : mem_strdup(route_absence(r->all->core, r->group)),
@@ -156,6 +158,78 @@ static void add_row(struct rows *rows, struct follow_rule *r)
         .copies = r->goal,
         .pending = count_pending(r),
         .takes_hidden = r->takes_hidden};
+}
+
+/* Rows on their way to a worker, which adds what stops a rule on its disk. */
+struct rule_look {
+    struct core *core;
+    struct profiledb *db;
+    uint64_t request; /* is answered with `rows`; or 0 */
+    struct rows rows;
+    bool begins;     /* at the command; with a request it accepts a disk */
+    bool needs_disk; /* without it, files only seem to be removed */
+    struct err err;
+};
+
+static void look_work(void *arg)
+{
+    struct rule_look *l = arg;
+
+    for (size_t n = 0; n < l->rows.count; n++) {
+        struct row_follow *row = rows_at(&l->rows, n);
+        char *others = row->reason;
+
+        if (l->begins) {
+            follow_place_begin(l->db, row->path, l->request != 0);
+        }
+        if (follow_place_check_top(l->db, row->path, &l->err) < 0) {
+            row->reason = others != NULL
+                              ? mem_printf("%s; %s", l->err.text, others)
+                              : mem_strdup(l->err.text);
+            free(others);
+        }
+    }
+}
+
+static void look_drop(void *arg)
+{
+    rows_close(&((struct rule_look *)arg)->rows);
+    free(arg);
+}
+
+static void look_done(void *arg)
+{
+    struct rule_look *l = arg;
+
+    if (l->needs_disk && l->err.code == P2P_ENOENT) {
+        core_reply(l->core, l->request, P2P_EIO, l->err.text);
+    } else if (l->request != 0) {
+        core_reply_rows(l->core, l->request, &l->rows);
+    }
+    look_drop(l);
+}
+
+/* At `only`, or with NULL at all of the user's rules. In the lane of the
+ * admissions, and so before them. */
+static void look(struct core *c, struct follow_rule *only, struct rule_look l)
+{
+    struct follow_rule *r;
+
+    l.core = c;
+    l.db = profile_db(c->profile);
+    rows_init(&l.rows, ROWS_FOLLOWS);
+    TAILQ_FOREACH(r, &follows_of(c)->rules, link)
+    {
+        if (only != NULL ? r == only : r->once == 0 && follow_rule_is_mine(r)) {
+            add_row(&l.rows, r);
+        }
+    }
+    disk_submit(c->port, &(struct disk_job){.work = look_work,
+                                            .done = look_done,
+                                            .drop = look_drop,
+                                            .arg = mem_dup(&l, sizeof l),
+                                            .lane = follows_of(c),
+                                            .class = DISK_NORMAL});
 }
 
 /* One notice for all that was newly left out; a failure may pass at once. */
@@ -262,13 +336,13 @@ static bool is_settled(const struct follow_rule *r, int64_t now)
 static void end_once(struct follow_rule *r)
 {
     const uint32_t count = count_pending(r);
-    struct rows rows;
     char *reason, *text;
 
     if (count == 0) {
-        rows_init(&rows, ROWS_FOLLOWS);
-        add_row(&rows, r);
-        core_reply_rows(r->all->core, r->once, &rows);
+        inflight_disown(r->all->core->inflight, r->once, r);
+        look(r->all->core, r,
+             (struct rule_look){.request = r->once,
+                                .needs_disk = map_count(r->items) > 0});
         r->once = 0;
         end_rule(r, 0, NULL);
         return;
@@ -431,55 +505,6 @@ static char *choose_directory(const struct pending_follow *p,
     return path;
 }
 
-struct first_look {
-    struct core *core;
-    struct profiledb *db;
-    uint64_t request; /* is answered with `rows`; 0 for --once */
-    struct rows rows;
-};
-
-static void look_work(void *arg)
-{
-    const struct first_look *l = arg;
-    const struct row_follow *row = rows_at(&l->rows, 0);
-
-    follow_place_begin(l->db, row->path, l->request != 0);
-}
-
-static void look_drop(void *arg)
-{
-    rows_close(&((struct first_look *)arg)->rows);
-    free(arg);
-}
-
-static void look_done(void *arg)
-{
-    struct first_look *l = arg;
-
-    if (l->request != 0) {
-        core_reply_rows(l->core, l->request, &l->rows);
-    }
-    look_drop(l);
-}
-
-/* In the lane of the admissions, and so before them. */
-static void look_first(struct follow_rule *r, uint64_t request)
-{
-    struct core *c = r->all->core;
-    struct first_look *l = mem_alloc(sizeof *l);
-
-    *l = (struct first_look){
-        .core = c, .db = profile_db(c->profile), .request = request};
-    rows_init(&l->rows, ROWS_FOLLOWS);
-    add_row(&l->rows, r);
-    disk_submit(c->port, &(struct disk_job){.work = look_work,
-                                            .done = look_done,
-                                            .drop = look_drop,
-                                            .arg = l,
-                                            .lane = r->all,
-                                            .class = DISK_NORMAL});
-}
-
 static void begin_rule(const struct pending_follow *p, const struct group *g,
                        const struct catalog_file *f)
 {
@@ -503,7 +528,7 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
     if ((command->options & COMMAND_OPTION_ONCE) != 0) {
         r->once = command->request;
         inflight_own(c->inflight, r->once, cancel, r);
-        look_first(r, 0);
+        look(c, r, (struct rule_look){.begins = true});
         return;
     }
     if (before != NULL) {
@@ -518,7 +543,7 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
     if (r->all->has_seen_places) {
         follow_run_changes(r);
     }
-    look_first(r, command->request);
+    look(c, r, (struct rule_look){.request = command->request, .begins = true});
 }
 
 /* A whole group can be followed while its tracker is away. */
@@ -571,17 +596,20 @@ void follows_follow(struct core *c, const struct command *command)
 /* The item may be listed no more, or be called by its label. */
 static bool is_meant(struct follow_rule *r, const struct command *command)
 {
+    const bool has_group = follow_rule_group(r) != NULL;
     const struct catalog_file *f;
 
-    if (r->once != 0 || follow_rule_group(r) == NULL ||
+    if (r->once != 0 || !follow_rule_is_mine(r) ||
         !text_equal(r->group, command->group)) {
         return false;
     }
     if (r->name == NULL || command->name == NULL) {
         return command->name == NULL;
     }
-    f = catalog_find(filelist_catalog(r->all->core->files, r->group),
-                     command->name, &(struct err){0});
+    f = has_group
+            ? catalog_find(filelist_catalog(r->all->core->files, r->group),
+                           command->name, &(struct err){0})
+            : NULL;
     return f != NULL
                ? strcmp(f->by, r->by) == 0 && strcmp(f->name, r->name) == 0
                : strcmp(r->name, command->name) == 0;
@@ -611,17 +639,7 @@ void follows_unfollow(struct core *c, const struct command *command)
 
 void follows_list(struct core *c, const struct command *command)
 {
-    struct follow_rule *r;
-    struct rows rows;
-
-    rows_init(&rows, ROWS_FOLLOWS);
-    TAILQ_FOREACH(r, &follows_of(c)->rules, link)
-    {
-        if (r->once == 0 && follow_rule_group(r) != NULL) {
-            add_row(&rows, r);
-        }
-    }
-    core_reply_rows(c, command->request, &rows);
+    look(c, NULL, (struct rule_look){.request = command->request});
 }
 
 static void decline(struct core *c, const struct index_row *row)
@@ -635,8 +653,17 @@ static void decline(struct core *c, const struct index_row *row)
 void follows_note_command(struct core *c, const struct command *command)
 {
     struct index_row *row = NULL;
+    struct follow_rule *r;
     size_t cursor = 0;
 
+    if (command->kind == COMMAND_LEAVE_GROUP ||
+        command->kind == COMMAND_DELETE_GROUP) {
+        TAILQ_FOREACH(r, &follows_of(c)->rules, link)
+        {
+            r->is_leaving |= follow_rule_group(r) != NULL &&
+                             text_equal(r->group, command->group);
+        }
+    }
     if ((command->kind == COMMAND_REMOVE || command->kind == COMMAND_FORGET) &&
         command->name != NULL) {
         (void)transfer_row_choose(c, command->group, command->name, &row,
@@ -659,10 +686,16 @@ void follows_group_lost(struct core *c, const char *group)
     }
     while ((r = next) != NULL) {
         next = TAILQ_NEXT(r, link);
-        if (r->once == 0 && text_equal(r->group, group) &&
-            follow_rule_group(r) == NULL) {
+        if (r->once != 0 || !text_equal(r->group, group) ||
+            follow_rule_group(r) != NULL) {
+            continue;
+        }
+        if (r->is_leaving) {
             follow_rule_delete(r);
             end_rule(r, 0, NULL);
+        } else {
+            follow_rule_drop_items(r);
+            show(r);
         }
     }
 }
@@ -675,6 +708,7 @@ static void on_places_seen(void *core)
 
     if (!c->is_stopping) {
         follows_of(c)->has_seen_places = true;
+        look(c, NULL, (struct rule_look){0}); /* it renews disk identities */
         follows_wake(c);
     }
 }
