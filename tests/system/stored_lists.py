@@ -77,9 +77,11 @@ def changes_meanwhile(lab: Lab, alice: Client, bob: Client) -> None:
     bob.start()
     check(listed(bob, 'list_files club', True) == [('Alto', 0), ('tenor', 0)],
           'and a withdrawn file does not come back')
+    bob.refused('list_files club --fresh', 'no_tracker')
     lab.tracker.start()
     alice.start()
     wait_for(lambda: is_fresh(bob, [('Alto', 2), ('tenor', 1)]), 'the restarted tracker')
+    check(len(listed(bob, 'list_files club --fresh', False)) == 2, '--fresh lists as usual')
 
 
 def nobody_elses(lab: Lab, alice: Client, bob: Client) -> None:

@@ -72,6 +72,19 @@ static void on_files(void *arg, int code, const char *text,
     core_request_free(r);
 }
 
+/* Members may have stood in for the tracker. */
+static void on_fresh_files(void *arg, int code, const char *text,
+                           const struct catalog *k)
+{
+    const struct core_request *r = arg;
+
+    if (k != NULL && filelist_is_old(r->core->files, r->group)) {
+        answer(arg, P2P_ENOTRACKER, NULL);
+    } else {
+        on_files(arg, code, text, k);
+    }
+}
+
 void itemcmd_list_files(struct core *c, const struct command *command)
 {
     if (command->group == NULL) {
@@ -79,7 +92,13 @@ void itemcmd_list_files(struct core *c, const struct command *command)
                    _("list_files needs a group"));
         return;
     }
-    if (!core_refuse_without_tracker(c, command->request)) {
+    if (core_refuse_without_tracker(c, command->request)) {
+        return;
+    }
+    if ((command->options & COMMAND_OPTION_FRESH) != 0) {
+        filelist_ask(c->files, command->group, NULL, on_fresh_files,
+                     core_request_new(c, command));
+    } else {
         filelist_ask_known(c->files, command->group, NULL, on_files,
                            core_request_new(c, command));
     }

@@ -285,7 +285,8 @@ static bool choose_place(struct ui *ui, struct command *c)
 
 static bool show_files(struct ui *ui, struct command *c)
 {
-    if (model_group(&ui->model, c->group) == NULL) {
+    if (model_group(&ui->model, c->group) == NULL ||
+        (c->options & COMMAND_OPTION_FRESH) != 0) {
         return false;
     }
     views_show(ui, VIEW_MAIN);
@@ -617,7 +618,7 @@ static const struct action rows[] = {
      ACTION_IN_FILES, COMMAND_OPEN, .group_in_use = true, .answer = open_outside,
      .why_not = why_not_open, .failed = N_("Cannot open %s")},
     {"file.list", ACTION_MENU_FILE, N_("Files of the group"), NULL, NULL,
-     "list_files", "files ls", "GROUP",
+     "list_files", "files ls", "GROUP [--fresh]",
      N_("list what members share in a group"),
      ACTION_ANYWHERE, COMMAND_LIST_FILES, .group_in_use = true,
      .show = show_files},

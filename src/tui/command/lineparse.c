@@ -441,6 +441,7 @@ static void set_flag(struct command *c, const char *name)
         {"--replace", 0, COMMAND_OPTION_REPLACE},
         {"--repair", 0, COMMAND_OPTION_REPAIR},
         {"--once", 0, COMMAND_OPTION_ONCE},
+        {"--fresh", 0, COMMAND_OPTION_FRESH},
     };
 
     for (size_t i = 0; i < sizeof flags / sizeof flags[0]; i++) {
