@@ -204,7 +204,8 @@ struct command {
     enum command_kind kind;
     uint64_t request; /* chosen by the sender, unique, not 0 */
     char *user, *group, *name, *path, *text; /* owned; NULL when not used */
-    char *secret, *secret2;                  /* owned; wiped when freed */
+    char *as;               /* UPLOAD_FILE: the name of the item; likewise */
+    char *secret, *secret2; /* owned; wiped when freed */
     int64_t number;
     int64_t seconds; /* how long something lasts */
     int64_t bytes;   /* 0: no limit */

@@ -28,8 +28,8 @@ def rename(screen, path):
     screen.wait('New name')
     screen.keys('C-u', 'second.txt', 'Enter')
     screen.wait('second.txt .*✓')
-    check(os.listdir(os.path.dirname(path)) == ['second.txt'],
-          'it is shared under another name')
+    check(os.listdir(os.path.dirname(path)) == [os.path.basename(path)],
+          'it is shared under another name, and keeps its own')
 
 
 def main():

@@ -5,6 +5,7 @@
 
 #include <dirent.h>
 #include <fnmatch.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -250,6 +251,16 @@ static const uint8_t *find_known(void *arg, uint64_t size, size_t count,
                : NULL;
 }
 
+static const char *find_name(void *arg, const char *path)
+{
+    struct sharecmd *s = arg;
+
+    if (s->item_name == NULL && s->model == NULL) {
+        s->item_name = sharing_find_alias(s, path);
+    }
+    return s->item_name;
+}
+
 static const uint8_t *find_base(void *arg, const char *path)
 {
     struct sharecmd *s = arg;
@@ -259,7 +270,8 @@ static const uint8_t *find_base(void *arg, const char *path)
         return NULL;
     }
     if (!s->is_served) {
-        const char *name = strrchr(path, '/') + 1;
+        const char *name =
+            s->item_name != NULL ? s->item_name : strrchr(path, '/') + 1;
 
         row = sharing_find_own(s->core, s->group, name, path);
         if (row == NULL && s->takes_over) {
@@ -306,6 +318,7 @@ static const struct share_ops sharing_ops = {
     .find_known = find_known,
     .on_all_known = on_all_known,
     .find_base = find_base,
+    .find_name = find_name,
     .on_base = on_base,
     .on_decay = on_decay,
     .on_report = on_report,
@@ -318,7 +331,7 @@ static void start_hashing(struct sharecmd *s, const char *root_pem)
     const struct index_row *own =
         s->is_served || s->name == NULL
             ? NULL
-            : sharing_find_own(s->core, s->group, s->name, s->path);
+            : sharing_find_own(s->core, s->group, sharing_name(s), s->path);
     struct share_setup setup = {
         .parsed = own != NULL && own->transfer != NULL
                       ? transfer_manifest(own->transfer)
@@ -453,6 +466,13 @@ static const char *only_group(struct core *c)
                : NULL;
 }
 
+static bool is_name(const char *name)
+{
+    return name[0] != '\0' && strlen(name) <= NAME_MAX &&
+           strchr(name, '/') == NULL && strcmp(name, ".") != 0 &&
+           strcmp(name, "..") != 0;
+}
+
 void sharecmd_run(struct core *c, const struct command *command,
                   sharing_cb on_shared)
 {
@@ -471,11 +491,18 @@ void sharecmd_run(struct core *c, const struct command *command,
     s = sharing_new(c, command->request, group);
     s->piece_length = (uint32_t)command->number;
     s->keeps_litter = text_equal(command->text, COMMAND_ALL);
+    s->item_name = mem_strdup(command->as);
     s->on_shared = on_shared;
     s->takes_over = (command->options & COMMAND_OPTION_REPLACE) != 0;
     s->watches = (command->options & COMMAND_OPTION_WATCH) != 0;
     if (!split_path(s, command->path)) {
         sharing_end(s, P2P_EINVAL, _("the root directory cannot be shared"));
+        return;
+    }
+    if (command->as != NULL && !is_name(command->as)) {
+        sharing_end(s, P2P_EINVAL,
+                    _("--as needs a name that a file could have: no slash, and "
+                      "255 bytes at most"));
         return;
     }
     if (command->number != 0 &&
@@ -488,7 +515,7 @@ void sharecmd_run(struct core *c, const struct command *command,
         return;
     }
     if (index_at(c->index, s->directory, s->name, NULL) == NULL &&
-        index_named(c->index, s->name, NULL) == NULL &&
+        index_named(c->index, sharing_name(s), NULL) == NULL &&
         index_check_room(c->index, 1, &e) < 0) {
         sharing_end(s, e.code, e.text);
         return;
@@ -504,7 +531,7 @@ void sharecmd_import(struct core *c, const struct command *command,
 
     s->model = model;
     s->piece_length = model->is_foreign ? 0 : model->piece_length;
-    s->item_name = mem_strdup(model->true_name);
+    s->item_name = model->is_directory ? NULL : mem_strdup(model->true_name);
     if (l != NULL) {
         s->listing = *l;
         snprintf(s->publisher, sizeof s->publisher, "%s", publisher);

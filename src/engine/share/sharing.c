@@ -16,6 +16,11 @@
 #include "util/intl.h"
 #include "util/map.h"
 
+const char *sharing_name(const struct sharecmd *s)
+{
+    return s->item_name != NULL ? s->item_name : s->name;
+}
+
 void sharing_close_first(struct sharing_first *first)
 {
     if (first->leaves_path != NULL) {

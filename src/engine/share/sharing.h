@@ -80,8 +80,9 @@ struct sharecmd {
     void (*hash_again)(struct sharecmd *s);
     void (*after_note)(struct sharecmd *s);
     sharing_cb on_shared; /* or NULL */
+    char *item_name;      /* or NULL: `name` */
     /* Of an order; NULL when a command asked for it. */
-    char *top, *item_name;
+    char *top;
     bool is_served, has_withdrawn;
     const struct map *recent; /* of a watch, as in struct share_setup */
     bool is_early;
@@ -92,6 +93,8 @@ struct sharecmd {
     void (*on_end)(void *arg, int code, const char *text);
     void *arg;
 };
+
+const char *sharing_name(const struct sharecmd *s); /* of the item */
 
 void sharing_close_first(struct sharing_first *first);
 void sharing_drop(struct sharecmd *s);

@@ -413,6 +413,7 @@ void sharing_adopt(struct sharecmd *s)
     struct index_row *former = s->has_former ? index_get(x, s->former) : NULL;
     struct index_row *later = row == NULL ? sharing_find_later(s) : NULL;
 
+    sharing_save_alias(s);
     if (later != NULL && transfer_row_listing(s->core, later, &s->listing)) {
         keep_item(s, later);
     } else if (row == NULL || row->state == INDEX_ORDERED) {

@@ -42,8 +42,9 @@ static void refuse_twin(struct sharecmd *s)
             ? _("%s has a newer version of %s, from another computer or "
                 "path of yours; 'upload_file --replace' publishes this one "
                 "over it")
-            : _("%s already holds another item called %s; rename yours, "
-                "or make it the next version with 'upload_file --replace'"),
+            : _("%s already holds another item called %s; share yours with "
+                "'upload_file --as NAME', or as its next version with "
+                "'--replace'"),
         s->group, s->manifest->name);
     sharing_forget_note(s);
     sharing_end(s, P2P_EEXIST, sentence);
@@ -121,7 +122,7 @@ static void follow_other(struct sharecmd *s, const struct catalog_file *f)
     const struct listing l = catalog_listing(f);
     const struct index_row *row = index_listed(s->core->index, &l);
     const struct index_row *here =
-        sharing_find_own(s->core, s->group, s->name, s->path);
+        sharing_find_own(s->core, s->group, sharing_name(s), s->path);
 
     if (s->is_served && !s->has_withdrawn &&
         (row == NULL ||

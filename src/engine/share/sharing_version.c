@@ -25,6 +25,7 @@
 #include "util/text.h"
 
 #define NOTE_KEY "sent %s/%s/%s" /* group id, name, hash; in the table meta */
+#define ALIAS_KEY "as %s %s"     /* group, path; likewise */
 
 static bool lies_at(const struct index_row *row, const char *path)
 {
@@ -209,6 +210,36 @@ void sharing_forget_note(const struct sharecmd *s)
     forget_notes(s, s->listing.hash);
 }
 
+/* ---- Names --------------------------------------------------------------- */
+
+char *sharing_find_alias(const struct sharecmd *s, const char *path)
+{
+    char *key = mem_printf(ALIAS_KEY, s->group, path);
+    uint8_t *name = NULL;
+
+    if (profiledb_get(profile_db(s->core->profile), PROFILEDB_META, key,
+                      strlen(key), &name, NULL) == 0 &&
+        (sharing_find_own(s->core, s->group, (char *)name, path) == NULL ||
+         sharing_find_own(s->core, s->group, strrchr(path, '/') + 1, path) !=
+             NULL)) {
+        free(name);
+        name = NULL;
+    }
+    free(key);
+    return (char *)name;
+}
+
+void sharing_save_alias(const struct sharecmd *s)
+{
+    char *key = mem_printf(ALIAS_KEY, s->group, s->path);
+
+    if (s->on_end == NULL && s->model == NULL && s->item_name != NULL) {
+        profiledb_put(profile_db(s->core->profile), PROFILEDB_META, key,
+                      strlen(key), s->item_name, strlen(s->item_name));
+    }
+    free(key);
+}
+
 /* ---- Older versions ------------------------------------------------------ */
 
 static bool is_base(const struct sharecmd *s, const struct index_row *row)
@@ -221,7 +252,7 @@ struct index_row *sharing_find_later(const struct sharecmd *s)
     struct index_row *row =
         s->is_served || s->model != NULL
             ? NULL
-            : sharing_find_own(s->core, s->group, s->name, s->path);
+            : sharing_find_own(s->core, s->group, sharing_name(s), s->path);
 
     if (row == NULL || is_base(s, row) || strcmp(row->by, s->listing.by) != 0) {
         return NULL;

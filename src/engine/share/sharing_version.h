@@ -23,6 +23,11 @@ bool sharing_is_of_group(struct core *c, const struct index_row *row);
 struct index_row *sharing_find_own(struct core *c, const char *group,
                                    const char *name, const char *path);
 
+/* Sharing a path again continues the item that --as has named, unless one with
+ * the path's own name lies there too. NULL: that name; free(). */
+char *sharing_find_alias(const struct sharecmd *s, const char *path);
+void sharing_save_alias(const struct sharecmd *s);
+
 /* The version that it follows, or NULL. */
 const struct manifest *sharing_base(const struct sharecmd *s);
 

@@ -312,10 +312,9 @@ static bool has_known_pieces(const struct share *s)
            s->known->record->manifest->piece_length == s->piece_length;
 }
 
-/* What the item is called. */
 static const char *item_name(const struct share *s)
 {
-    return s->name != NULL && !s->tree.is_directory ? s->name : s->tree.name;
+    return s->name != NULL ? s->name : s->tree.name;
 }
 
 /* Could the result take the place of the known item's good copies? Taking over
@@ -896,6 +895,9 @@ static void set_known(struct share *s, const uint8_t *hash)
 
 static void find_base(struct share *s, const char *path)
 {
+    if (s->ops->find_name != NULL) {
+        mem_set_string(&s->name, s->ops->find_name(s->arg, path));
+    }
     set_known(s, s->ops->find_base != NULL ? s->ops->find_base(s->arg, path)
                                            : NULL);
     s->is_base = s->has_known;

@@ -46,6 +46,8 @@ struct share_ops {
      * version, or NULL. If it can be read, on_base gets its manifest
      * (borrowed) before on_report. Both may be NULL. */
     const uint8_t *(*find_base)(void *arg, const char *path);
+    /* Right before it, in place of `name`; may be NULL. */
+    const char *(*find_name)(void *arg, const char *path);
     void (*on_base)(void *arg, const struct manifest *base);
     /* Then too, if decayed files keep their old entries: the pieces that fit,
      * which are handed over. */
@@ -58,7 +60,7 @@ struct share_setup {
     const char *path;        /* absolute; file or directory */
     const char *top;         /* `path` lies in this directory, and no symbolic
                                 link below it is followed; NULL: anywhere */
-    const char *name;        /* true name of a file's item; NULL: its own */
+    const char *name;        /* true name of the item; NULL: that of `path` */
     const char *root_pem;    /* group root, goes into the manifest */
     uint32_t piece_length;   /* 0: chosen from the size */
     const char *leaves_path; /* file to write the leaves to; replaced */

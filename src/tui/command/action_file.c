@@ -574,7 +574,7 @@ static const struct action rows[] = {
      ACTION_IN_GROUPS, COMMAND_EXPORT_MEMBER,
      .form = write_to},
     {"file.share", ACTION_MENU_FILE, N_("Share files..."), "s F7", N_("Share"),
-     "upload_file", "share", "PATH [GROUP] [PIECE_SIZE] [--all] [--watch] [--replace]",
+     "upload_file", "share", "PATH [GROUP] [PIECE_SIZE] [--all] [--watch] [--replace] [--as=NAME]",
      N_("share a file or a folder; it stays where it is"),
      ACTION_ANYWHERE, COMMAND_UPLOAD_FILE, .why_not = why_not_share,
      .form = share, .done = N_("%s is shared"), .failed = N_("Cannot share %s"),

@@ -3,9 +3,6 @@
 
 #include "tui/form/form_remedy.h"
 
-#include <errno.h>
-#include <fcntl.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -34,6 +31,7 @@ static void share_path(struct ui *ui, const char *path, const struct command *c)
                        S_ISDIR(st.st_mode));
     item->keeps_litter = text_equal(c->text, COMMAND_ALL);
     item->options = c->options;
+    item->as = mem_strdup(c->as);
     sharing_start(ui);
     form_hashing(ui);
 }
@@ -55,12 +53,15 @@ static void share_another(struct ui *ui, const struct command *c)
     form_share(ui, c->group);
 }
 
-static bool on_rename(struct ui *ui, struct dialog *d, int button)
+static const char *item_name(const struct command *c)
 {
-    const struct command *c = d->data;
+    return c->as != NULL ? c->as : pathname_base(c->path);
+}
+
+static bool on_name(struct ui *ui, struct dialog *d, int button)
+{
+    struct command *c = d->data;
     const char *name = dialog_text(d, "name");
-    char *path;
-    bool is_renamed;
 
     if (button != FORM_SEND) {
         return true;
@@ -69,34 +70,24 @@ static bool on_rename(struct ui *ui, struct dialog *d, int button)
         dialog_set_problem(d, _("Type a name without a slash."));
         return false;
     }
-    path = mem_printf("%.*s%s", (int)(pathname_base(c->path) - c->path),
-                      c->path, name);
-    is_renamed =
-        renameat2(AT_FDCWD, c->path, AT_FDCWD, path, RENAME_NOREPLACE) == 0;
-    if (is_renamed) {
-        share_path(ui, path, c);
-    } else {
-        dialog_set_problem(d, errno == EEXIST
-                                  ? _("A file of this name is there already.")
-                                  : strerror(errno));
-    }
-    free(path);
-    return is_renamed;
+    mem_set_string(&c->as, name);
+    share_path(ui, c->path, c);
+    return true;
 }
 
-/* An item has the name of its file. */
-static void rename_and_share(struct ui *ui, const struct command *c)
+static void share_as(struct ui *ui, const struct command *c)
 {
     struct dialog *d = dialog_new(_("Share under another name"), c->group);
 
     dialog_set_data(d, command_copy(c), command_drop);
     dialog_add_blank(d);
-    dialog_add_field(d, "name", _("New name"), pathname_base(c->path), 0);
+    dialog_add_field(d, "name", _("New name"), item_name(c), 0);
     dialog_add_blank(d);
-    dialog_add_text(d, _("This renames it on your disk, and then shares it."));
-    dialog_add_button(d, FORM_SEND, _("Rename and share"), 0);
+    dialog_add_text(
+        d, _("The group sees this name. On your disk it keeps its own."));
+    dialog_add_button(d, FORM_SEND, _("Share"), 0);
     dialog_add_button(d, FORM_CLOSE, _("Cancel"), 0);
-    d->on_button = on_rename;
+    d->on_button = on_name;
     ui_open(ui, d);
 }
 
@@ -105,7 +96,7 @@ static void unpublish_namesake(struct ui *ui, const struct command *c)
     struct command *other = command_new(COMMAND_UNPUBLISH, 0);
 
     other->group = mem_strdup(c->group);
-    other->name = mem_strdup(pathname_base(c->path));
+    other->name = mem_strdup(item_name(c));
     form_remove(ui, &other, 1);
 }
 
@@ -185,7 +176,7 @@ static const struct remedy again = {N_("Try again"), try_again},
                            reshare = {N_("Share again"), share_again},
                            repair = {N_("Repair"), repair_copy},
                            other_file = {N_("Another file"), share_another},
-                           renamed = {N_("Another name"), rename_and_share},
+                           renamed = {N_("Another name"), share_as},
                            unpublish = {N_("Unpublish the other"),
                                         unpublish_namesake},
                            other_name = {N_("Another name"), open_form},
@@ -235,7 +226,7 @@ static struct remedies for_name(const struct ui *ui, const struct command *c)
 static struct remedies for_share(const struct ui *ui, const struct command *c,
                                  const struct event *e)
 {
-    const char *name = pathname_base(c->path);
+    const char *name = item_name(c);
 
     if (e->code == P2P_EEXIST && strstr(ui_reply_text(e), name) != NULL) {
         return (struct remedies){

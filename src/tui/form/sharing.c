@@ -18,6 +18,7 @@ static void item_close(struct sharing_item *item)
 {
     free(item->path);
     free(item->group);
+    free(item->as);
     free(item->problem);
 }
 
@@ -183,6 +184,7 @@ static struct command *command_of(const struct sharing_item *item)
 
     c->path = mem_strdup(item->path);
     c->group = mem_strdup(item->group);
+    c->as = mem_strdup(item->as);
     c->number = item->piece_length;
     c->options = item->options;
     c->text = item->keeps_litter ? mem_strdup(COMMAND_ALL) : NULL;

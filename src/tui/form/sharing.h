@@ -31,6 +31,7 @@ enum sharing_state {
 
 struct sharing_item {
     char *path, *group; /* owned */
+    char *as;           /* owned; NULL: the name of its file */
     int64_t piece_length;
     uint64_t size; /* bytes; of a directory known once it is read */
     bool is_directory;

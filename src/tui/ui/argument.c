@@ -56,6 +56,7 @@ char **argument_field(struct command *c, const char *name)
         {"GROUP", &c->group},
         {"FILE", &c->name},
         {"KEY", &c->name},
+        {"NAME", c->kind == COMMAND_UPLOAD_FILE ? &c->as : &c->text},
         {"PATH", &c->path},
         {"TO", &c->path},
         {"DIRECTORY", &c->path},

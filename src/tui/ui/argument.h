@@ -4,6 +4,7 @@
  *
  *   USER GROUP FILE     user, group, name
  *   KEY                 name
+ *   NAME                as, of upload_file; else text
  *   PATH TO DIRECTORY   path (made absolute; "~/" is the home directory)
  *   PASSWORD NEW_PASSWORD  secret, secret2
  *   MESSAGE REASON ROLE TEXT COMMAND VALUE THEME PICTURE   text

@@ -149,8 +149,9 @@ struct ui_request *ui_send(struct ui *ui, struct command *c,
     r->kind = c->kind;
     r->user = mem_strdup(c->user);
     r->group = mem_strdup(c->group);
-    r->name = mem_strdup(c->kind == COMMAND_UPLOAD_FILE ? pathname_base(c->path)
-                                                        : c->name);
+    r->name = mem_strdup(c->kind != COMMAND_UPLOAD_FILE ? c->name
+                         : c->as != NULL                ? c->as
+                                         : pathname_base(c->path));
     r->again = c->secret == NULL ? command_copy(c) : NULL;
     r->keys = ui->keys;
     r->sent_ms = ui->now_ms;
