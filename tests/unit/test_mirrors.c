@@ -26,6 +26,7 @@
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/publication.h"
 #include "engine/transfer/transfer_pool.h"
+#include "engine/transfer/transfer_row.h"
 #include "engine/transfer/transfer_view.h"
 #include "lib/corelab.h"
 #include "lib/sample.h"
@@ -179,6 +180,22 @@ void transfer_pool_forget(struct core *c, struct index_row *row,
 {
     (void)request;
     index_remove(c->index, row);
+}
+
+bool transfer_row_listing(struct core *c, const struct index_row *row,
+                          struct listing *out)
+{
+    (void)c;
+    indexrow_listing(row, out);
+    return true;
+}
+
+struct manifest *transfer_read_manifest(struct core *c,
+                                        const struct index_row *row)
+{
+    (void)c;
+    (void)row;
+    return NULL;
 }
 
 void placerow_set_running(struct core *c, struct index_row *row,

@@ -16,6 +16,7 @@
 #include "engine/mirror/mirrors_parts.h"
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/publication.h"
+#include "engine/transfer/transfer_row.h"
 #include "engine/transfer/transfer_view.h"
 #include "msgq/rows.h"
 #include "net/loop.h"
@@ -38,6 +39,8 @@ struct mirror_step {
     uint64_t order;   /* of sharecmd */
     int64_t planned_ms;
     struct publication *withdrawal;
+    struct manifest *restored; /* the tracker lacked the version to withdraw */
+    bool is_unlisted;          /* and has refused it as withdrawn */
 };
 
 bool mirror_work_path(const struct mirror *s, const struct index_row *row,
@@ -58,6 +61,7 @@ static void step_free(struct mirror_step *w)
 {
     free(w->file.path);
     free(w->name);
+    manifest_free(w->restored);
     free(w);
 }
 
@@ -367,19 +371,70 @@ static void on_shared(void *arg, int code, const char *text)
     step_end(w);
 }
 
+static bool start_withdrawal(struct mirror *s, struct mirror_step *w,
+                             const struct index_row *old);
+
+static const struct manifest *manifest_of(void *arg)
+{
+    const struct mirror_step *w = arg;
+
+    return w->restored;
+}
+
+static void on_restored(void *arg, int code, const char *text)
+{
+    struct mirror_step *w = arg;
+
+    w->is_unlisted = code == P2P_EVERIFY;
+    if (mirrorplan_is_transient(code)) {
+        note_problem(w->mirror, code, text);
+    } else if (start_withdrawal(w->mirror, w, old_row(w))) {
+        return;
+    }
+    step_end(w);
+}
+
+/* The tracker may list the version before one that was shared without it, and
+ * holders would bring it the later one. So it gets that one to withdraw. */
+static bool start_restoring(struct mirror *s, struct mirror_step *w,
+                            const struct index_row *row)
+{
+    static const struct publication_ops ops = {.manifest = manifest_of,
+                                               .on_done = on_restored};
+    struct listing l;
+
+    if (w->restored != NULL || !transfer_row_listing(s->core, row, &l)) {
+        return false;
+    }
+    w->restored = transfer_read_manifest(s->core, row);
+    w->withdrawal = publication_start(s->core, PUBLICATION_RESTORE, s->group,
+                                      &l, &ops, w, NULL);
+    return w->withdrawal != NULL;
+}
+
 static void on_withdrawn(void *arg, int code, const char *text)
 {
     struct mirror_step *w = arg;
     struct mirror *s = w->mirror;
     struct index_row *row = old_row(w);
 
+    if (code == P2P_ENOENT && row != NULL && start_restoring(s, w, row)) {
+        return;
+    }
     /* Somebody else's item is only forgotten here. */
     if (code != 0 && code != P2P_ENOENT && code != P2P_EACCES) {
         note_problem(s, code, text);
     } else if (row != NULL) {
         transfer_pool_forget(s->core, row, 0);
-        mirrornews_add(&s->withdrawn, w->file.path);
         s->is_count_stale = true;
+        if (code == 0 || w->is_unlisted) {
+            mirrornews_add(&s->withdrawn, w->file.path);
+        } else if (s->notices < MIRROR_NOTICES) {
+            s->notices++;
+            core_notice(s->core, NOTICE_WARNING, s->group, NULL,
+                        _("%s is gone from here, but may stay listed in %s"),
+                        w->file.path, s->group);
+        }
     }
     step_end(w);
 }
@@ -449,6 +504,7 @@ static bool start_withdrawal(struct mirror *s, struct mirror_step *w,
     static const struct publication_ops ops = {.on_done = on_withdrawn};
     struct listing l;
 
+    w->withdrawal = NULL;
     if (old != NULL) {
         indexrow_listing(old, &l);
         w->withdrawal = publication_start(s->core, PUBLICATION_WITHDRAW,

@@ -1,0 +1,51 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""A served file that is deleted while the tracker is away leaves its list when it is back, whichever
+version it knows. "Withdrawn" is not said of one that stays."""
+import os
+
+from backloglib import run_parts
+from clientlib import Client, Lab, check, run, wait_for
+from placelib import fill, listed
+
+
+def delete_newer(lab: Lab, anna: Client, bob: Client, restarts: bool = False) -> None:
+    top = fill(lab.path('top'), {'a': 1, 'b': 1, 'stays': 1})
+    anna.do('serve %s club' % top)
+    bob.do('follow club --into ' + lab.path('copy'))
+    wait_for(lambda: bob.transfer('a'), 'the follower')
+    lab.tracker.stop()
+    fill(top, {'a': 2, 'c': 2})
+    wait_for(lambda: [(anna.transfer(x) or {}).get('size') for x in 'ac'] == [2, 2],
+             'versions without the tracker')
+    for name in 'abc':
+        os.remove(os.path.join(top, name))
+    wait_for(lambda: listed(anna)['stays']['cause'] == 'error', 'the row to tell')
+    check('withdrawn' not in anna.log(), 'nothing is claimed meanwhile')
+    if restarts:
+        anna.stop()
+    lab.tracker.start()
+    if restarts:
+        anna.start()
+    wait_for(lambda: listed(anna) and 'withdrawn from' in anna.log(), 'the notice')
+    anna.do('serve %s club' % top)
+    check(list(listed(anna)) == ['stays'] and not listed(anna)['stays']['cause'], 'it is true')
+
+
+def delete_newer_and_restart(lab: Lab, anna: Client, bob: Client) -> None:
+    delete_newer(lab, anna, bob, restarts=True)
+
+
+def item_of_another(lab: Lab, anna: Client, bob: Client) -> None:
+    top, own = fill(lab.path('top'), {'a': 1}), lab.path('own')
+    os.mkdir(own)
+    os.link(top + '/a', own + '/a')
+    anna.do('upload_file %s/a club' % own)
+    bob.do('serve %s club' % top)
+    os.remove(top + '/a')
+    bob.do('serve %s club' % top)
+    check('a' in listed(bob) and 'withdrawn' not in bob.log() and 'stay listed' in bob.log(),
+          'only its publisher withdraws an item')
+
+
+run(lambda: run_parts(delete_newer, delete_newer_and_restart, item_of_another))
