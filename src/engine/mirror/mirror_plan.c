@@ -28,7 +28,8 @@ enum { PLAN_SLICE = 4096 /* rows or files in one turn of the loop */ };
 
 /* ---- Away ---------------------------------------------------------------- */
 
-/* Do shared files lie below `top`, and was none found? */
+/* Do shared files lie below `top`, and was none found? A `serve` also accepts a
+ * restore that has not kept their times. */
 static bool has_lost_all(const struct mirror *s, const char *top)
 {
     const struct index_row *row;
@@ -45,7 +46,8 @@ static bool has_lost_all(const struct mirror *s, const char *top)
         }
         file = dirscan_find(s->plan.found, path);
         if (file != NULL && file->stamp.size == row->size &&
-            file->stamp.mtime_ns == row->stamp.mtime_ns) {
+            (file->stamp.mtime_ns == row->stamp.mtime_ns ||
+             mirroranswer_is_due(&s->answer))) {
             return false;
         }
         has_any = true;
@@ -162,9 +164,10 @@ static void check_disks(struct mirror *s)
         check_disk(s, m);
     }
     if (is_away(s, "")) {
-        set_away(s, P2P_ENOENT, "other_disk",
-                 _("its disk is not mounted, or is another one (to serve what "
-                   "is there now, 'unserve' it first)"));
+        set_away(
+            s, P2P_ENOENT, "other_disk",
+            _("its disk is not mounted, or is another one (after a restore, "
+              "'serve' it again; to serve other files, 'unserve' it first)"));
     } else {
         s->away.code = 0;
     }

@@ -1,0 +1,89 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""A watch or served directory that has stopped shows its cause until it goes on. After a restore to
+a new disk one command is enough."""
+import os
+import shutil
+from typing import Optional
+
+from backloglib import command, run_parts
+from clientlib import Client, Lab, check, run, wait_for
+from placelib import enter_namespace, fill, listed, plugged
+from publishlib import wait_listed
+
+
+def wait_cause(client: Client, name: str, cause: Optional[str]) -> str:
+    wait_for(lambda: listed(client)[name]['cause'] == cause, 'the cause %s' % cause)
+    return listed(client)[name]['reason']
+
+
+def restore(lab: Lab, anna: Client, line: str, name: str) -> None:
+    """The new disk has the same files, with other times."""
+    point, sizes = lab.path('disk'), {'top/a': 1, 'top/sub/b': 70000}
+    with plugged(lab, 'ext4', point, 'old') as old:
+        fill(point, sizes)
+        anna.do(line % (point + '/top'))
+        old.unplug()
+    wait_cause(anna, name, 'away')
+    with plugged(lab, 'ext4', lab.path('spare'), 'new') as new:
+        for path in sizes:
+            os.makedirs(os.path.dirname(lab.path('spare', path)), exist_ok=True)
+        new.unplug()
+        new.plug(point)
+        fill(point, sizes)
+        reason = wait_cause(anna, name, 'other_disk')
+        check("'%s'" % line.split()[0] in reason, 'the row names the command: ' + reason)
+        anna.do(line.replace(' --watch', '') % (point + '/top'))
+        wait_cause(anna, name, None)
+        fill(point, {'top/c': 3})
+        anna.do('wait club --copies 1')
+        anna.stop()
+
+
+def watch_restored(lab: Lab, anna: Client, bob: Client) -> None:
+    restore(lab, anna, 'upload_file %s club --watch', 'top')
+    check(listed(bob)['top']['files'] == 3, 'the watch goes on')
+
+
+def served_restored(lab: Lab, anna: Client, bob: Client) -> None:
+    restore(lab, anna, 'serve %s club', 'a')
+    check(set(listed(bob)) == {'a', 'sub--b', 'c'}, 'serving goes on')
+
+
+def vanished(lab: Lab, anna: Client, bob: Client) -> None:
+    top = fill(lab.path('top'), dict({'d/%d' % i: 1 for i in range(21)}, a=1))
+    anna.do('upload_file %s club --watch' % top)
+    shutil.rmtree(top + '/d')
+    wait_cause(anna, 'top', 'vanished')
+    os.rename(top, top + '-gone')
+    wait_cause(anna, 'top', 'away')
+    os.rename(top + '-gone', top)
+    wait_cause(anna, 'top', 'vanished')
+    anna.stop()
+    check('top: Changes are not published: most of its files have vanished' in
+          command(lab, anna, 'list_files club').stdout, 'after a restart, and as text')
+    anna.start()
+    anna.do('upload_file %s club' % top)
+    check(listed(anna)['top']['cause'] is None, 'until it is shared again')
+
+
+def newer_version(lab: Lab, anna: Client, bob: Client) -> None:
+    top = fill(lab.path('top'), {'a': 1})
+    anna.do('upload_file %s club --watch' % top)
+    anna.stop()
+    shutil.copytree(anna.state, lab.path('twin'))
+    os.rename(top, top + '-gone')
+    twin = lab.client('twin')
+    twin.do('upload_file %s club --replace' % fill(lab.path('other', 'top'), {'b': 1}))
+    twin.stop()
+    os.rename(top + '-gone', top)
+    fill(top, {'c': 1})
+    anna.start()
+    check('--replace' in wait_cause(anna, 'top', 'newer_version'), 'a newer version')
+    anna.do('upload_file %s club --replace' % top)
+    fill(top, {'d': 1})
+    wait_listed(bob, 'top', 'd')
+
+
+enter_namespace()
+run(lambda: run_parts(watch_restored, served_restored, vanished, newer_version))
