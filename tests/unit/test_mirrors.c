@@ -258,7 +258,8 @@ static void shared(unsigned n)
                             .publisher = "",
                             .directory = top,
                             .file_name = orders[n].name,
-                            .state = INDEX_COMPLETE};
+                            .state = INDEX_COMPLETE,
+                            .is_original = true};
     struct storage_stamp stamp;
     struct stat status;
 

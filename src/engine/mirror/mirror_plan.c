@@ -186,13 +186,36 @@ static bool is_as_refused(const struct mirror_refusal *before,
             dirscan_same_rights(&before->rights, &now->rights));
 }
 
-/* Unless it was refused as it is. */
+/* Is the file a download from this group, or in one? Served again, it would go
+ * back and forth between members who follow each other. */
+static bool is_download(const struct mirror *s, const char *relative)
+{
+    char *path = mem_printf("%s/%s", s->directory, relative), own[PATH_MAX];
+    const struct index_row *row = NULL;
+
+    while (row == NULL && strlen(path) > strlen(s->directory)) {
+        char *name = strrchr(path, '/');
+
+        *name++ = '\0';
+        do {
+            row = index_at(s->core->index, path, name, row);
+        } while (row != NULL &&
+                 (row->is_original || row->state == INDEX_ORDERED ||
+                  strcmp(row->group, s->group) != 0 ||
+                  mirror_work_path(s, row, own)));
+    }
+    free(path);
+    return row != NULL;
+}
+
+/* Unless it is a download, or was refused as it is. */
 static void share(struct mirror *s, const struct dirscan_file *file,
                   const struct index_row *row)
 {
     const struct mirror_refusal *before = map_get_text(s->refused, file->path);
+    bool is_foreign = is_download(s, file->path);
 
-    if (before == NULL || !is_as_refused(before, file)) {
+    if (!is_foreign && (before == NULL || !is_as_refused(before, file))) {
         free(map_remove_text(s->refused, file->path));
         mirror_work_add(s, file->path, file, row);
         s->is_count_stale |= s->plan.found->paths != NULL &&
@@ -201,7 +224,8 @@ static void share(struct mirror *s, const struct dirscan_file *file,
     }
     mirror_work_release(s, file->path);
     if (s->plan.found->paths == NULL) {
-        mirroranswer_refuse(&s->answer, file, before->cause);
+        mirroranswer_refuse(&s->answer, file,
+                            is_foreign ? LEFTOUT_DOWNLOAD : before->cause);
     }
 }
 

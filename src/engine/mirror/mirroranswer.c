@@ -99,7 +99,8 @@ static void reply_figures(struct mirroranswer *a, uint64_t request)
     core_add_number(&rows, "files", _("Files"), mirroranswer_count_served(a));
     core_add_number(&rows, "size", _("Size"), a->bytes);
     core_add_number(&rows, "refused", _("Not shared"),
-                    a->refusals + a->failures);
+                    a->refusals + a->failures -
+                        a->left_out.totals[LEFTOUT_DOWNLOAD]);
     core_add_number(&rows, "litter", _("Litter"),
                     a->left_out.totals[LEFTOUT_LITTER]);
     core_add_number(&rows, "left_out_count", _("Left out in all"),
