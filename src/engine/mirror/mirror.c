@@ -178,7 +178,8 @@ static void on_trim(void *arg)
 
 static void turn_on(struct mirror *s)
 {
-    const struct treewatch_setup setup = {.loop = s->core->loop,
+    const struct treewatch_setup setup = {.hub = s->core->mirrors->hub,
+                                          .loop = s->core->loop,
                                           .port = s->core->port,
                                           .top = s->directory,
                                           .on_scan = mirror_plan_on_scan,

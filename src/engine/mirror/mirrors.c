@@ -16,6 +16,7 @@
 #include "engine/mirror/mirrorlist.h"
 #include "engine/mirror/mirrorplan.h"
 #include "engine/mirror/mirrors_parts.h"
+#include "engine/mirror/treewatch.h"
 #include "engine/mirror/watches.h"
 #include "engine/place/placerow.h"
 #include "engine/tracker/profile.h"
@@ -47,6 +48,7 @@ struct mirrors *mirrors_new(struct core *c)
     struct mirrors *v = mem_calloc(1, sizeof *v);
 
     v->core = c;
+    v->hub = treewatch_hub_new();
     v->watches = watches_new(c);
     v->changes = changes_new(c);
     return v;
@@ -83,6 +85,7 @@ void mirrors_free(struct mirrors *v)
         drop(v, v->all[v->count - 1]);
     }
     watches_free(v->watches);
+    treewatch_hub_free(v->hub);
     changes_free(v->changes);
     free(v->all);
     free(v);

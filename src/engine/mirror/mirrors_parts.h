@@ -22,6 +22,7 @@ struct mirrors {
     struct core *core;
     struct mirror **all;
     size_t count;
+    struct treewatch_hub *hub;
     struct watches *watches;
     struct changes *changes;
 };

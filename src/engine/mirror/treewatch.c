@@ -7,6 +7,7 @@
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/queue.h>
 
 #include "engine/disk/disk.h"
 #include "engine/disk/exclusion.h"
@@ -23,7 +24,10 @@
 #include "util/map.h"
 #include "util/mem.h"
 
-enum { RESTLESS_WRITES = 4 /* in a row, each within SHARE_QUIET_MS */ };
+enum {
+    RESTLESS_WRITES = 4, /* in a row, each within SHARE_QUIET_MS */
+    QUEUE_MAX = 16384,   /* events; as many as the kernel keeps by default */
+};
 
 /* Of a file and its sidecars, until they are quiet. */
 struct activity {
@@ -33,6 +37,7 @@ struct activity {
 
 struct treewatch_job {
     struct treewatch *watch; /* NULL: nobody wants it any more */
+    struct treewatch_hub *hub;
     struct dirscan_request request;
     char *top;
     atomic_bool is_cancelled;
@@ -42,11 +47,25 @@ struct treewatch_job {
     struct err err;
 };
 
-struct treewatch {
-    struct treewatch_setup setup;
-    bool keeps_litter;
+/* An event that came during a scan. */
+struct queued_event {
+    STAILQ_ENTRY(queued_event) link;
+    struct dirwatch_event event;
+    char name[];
+};
+
+struct treewatch_hub {
     int notify; /* or a code */
     struct readable *events;
+    LIST_HEAD(, treewatch) watches;
+};
+
+struct treewatch {
+    LIST_ENTRY(treewatch) link;
+    struct treewatch_setup setup;
+    bool keeps_litter;
+    STAILQ_HEAD(, queued_event) queue;
+    size_t queued;
     struct mounts_watch *mounts;
     struct map *watched; /* watch number -> path of a directory */
     struct map *open;    /* path -> created or written */
@@ -96,7 +115,7 @@ static void on_mount(void *arg, const char *point)
 {
     struct treewatch *w = arg;
 
-    if (point == NULL ? w->notify < 0
+    if (point == NULL ? treewatch_problem(w) < 0
                       : mounts_is_below(point, w->setup.top) ||
                             mounts_is_below(w->setup.top, point)) {
         w->is_remounted = true;
@@ -207,6 +226,9 @@ static void on_event(void *arg, const struct dirwatch_event *e)
         on_mount(w, w->setup.top);
     } else if (concerns_all(directory, e)) {
         treewatch_scan(w, NULL, TREEWATCH_GATHER_MS);
+    } else if (e->change == DIRWATCH_ENDED) { /* perhaps by another watch */
+        w->has_directories = true;
+        treewatch_scan(w, directory, TREEWATCH_GATHER_MS);
     } else if (e->name != NULL &&
                (w->setup.on_change != NULL || !dirscan_is_ignored(e->name))) {
         path = mem_printf("%s%s%s", directory, *directory ? "/" : "", e->name);
@@ -218,11 +240,69 @@ static void on_event(void *arg, const struct dirwatch_event *e)
     }
 }
 
+/* Which directory a watch number stands for is known when the scan is done. */
+static void enqueue(struct treewatch *w, const struct dirwatch_event *e)
+{
+    size_t size = e->name != NULL ? strlen(e->name) + 1 : 0;
+    struct queued_event *q;
+
+    if (w->queued++ > QUEUE_MAX) {
+        return;
+    }
+    q = mem_alloc(sizeof *q + size);
+    q->event = *e;
+    q->event.name = e->name != NULL ? memcpy(q->name, e->name, size) : NULL;
+    q->event.change = w->queued > QUEUE_MAX ? DIRWATCH_LOST : e->change;
+    STAILQ_INSERT_TAIL(&w->queue, q, link);
+}
+
+static void drain_queue(struct treewatch *w, bool replays)
+{
+    struct queued_event *q;
+
+    while ((q = STAILQ_FIRST(&w->queue)) != NULL) {
+        STAILQ_REMOVE_HEAD(&w->queue, link);
+        if (replays) {
+            on_event(w, &q->event);
+        }
+        free(q);
+    }
+    w->queued = 0;
+}
+
+static void broadcast(void *arg, const struct dirwatch_event *e)
+{
+    const struct treewatch_hub *hub = arg;
+    struct treewatch *w;
+
+    LIST_FOREACH(w, &hub->watches, link)
+    {
+        if (w->scan != NULL && !w->scan->is_done) {
+            enqueue(w, e);
+        } else {
+            on_event(w, e);
+        }
+    }
+}
+
 static void on_events(void *arg)
 {
-    struct treewatch *w = arg;
+    struct treewatch_hub *hub = arg;
 
-    dirwatch_read(w->notify, on_event, w);
+    dirwatch_read(hub->notify, broadcast, hub);
+}
+
+/* Trees that overlap get the same number for a directory. */
+static void unwatch_if_unused(const struct treewatch_hub *hub, int number)
+{
+    const struct treewatch *w = LIST_FIRST(&hub->watches);
+
+    while (w != NULL && map_get(w->watched, &number, sizeof number) == NULL) {
+        w = LIST_NEXT(w, link);
+    }
+    if (w == NULL) {
+        dirwatch_remove(hub->notify, number);
+    }
 }
 
 /* ---- Scanning ------------------------------------------------------------ */
@@ -267,8 +347,8 @@ static void take_watches(struct treewatch *w, const struct dirscan *found)
         memcpy(&watch, key, sizeof watch);
         if (map_get(fresh, &watch, sizeof watch) == NULL &&
             dirscan_covers(found, path)) {
-            dirwatch_remove(w->notify, watch);
             free(map_remove(w->watched, &watch, sizeof watch));
+            unwatch_if_unused(w->setup.hub, watch);
         }
     }
     map_free(fresh, NULL);
@@ -295,6 +375,9 @@ static void scan_done(void *arg)
     struct treewatch *w = n->watch;
 
     if (w == NULL) {
+        for (size_t i = 0; i < n->found.dir_count; i++) {
+            unwatch_if_unused(n->hub, n->found.dirs[i].watch);
+        }
         scan_free(n);
         return;
     }
@@ -305,16 +388,16 @@ static void scan_done(void *arg)
         dirscan_forget_gone(&n->found, w->open, NULL);
         note_fresh_sidecars(w, &n->found);
     }
-    if (w->events != NULL) {
-        readable_set(w->events, true);
-        on_events(w); /* what came meanwhile: is anything being written? */
+    drain_queue(w, true); /* what came meanwhile: is anything being written? */
+    if (n->hub->events != NULL) {
+        on_events(n->hub);
     }
     if (n->err.code != 0) {
         on_failure(w, n);
         return;
     }
     w->away_ms = 0;
-    if (w->events == NULL || n->found.is_unwatched) {
+    if (n->request.notify < 0 || n->found.is_unwatched) {
         timer_start(w->look, TREEWATCH_LOOK_MS);
     }
     w->setup.on_scan(w->setup.arg, &n->found);
@@ -326,7 +409,9 @@ static void fill_request(struct treewatch *w, struct treewatch_job *n)
     n->request = (struct dirscan_request){
         .top = n->top,
         .keeps_litter = w->keeps_litter,
-        .notify = w->notify >= 0 ? fcntl(w->notify, F_DUPFD_CLOEXEC, 0) : -1,
+        .notify = n->hub->notify >= 0
+                      ? fcntl(n->hub->notify, F_DUPFD_CLOEXEC, 0)
+                      : -1,
         .cancel = &n->is_cancelled,
         .paths = w->needs_all ? NULL : w->paths,
         .has_directories = w->has_directories,
@@ -342,8 +427,6 @@ static void fill_request(struct treewatch *w, struct treewatch_job *n)
     w->is_due = w->needs_all = w->has_directories = w->is_remounted = false;
 }
 
-/* Events wait in the kernel meanwhile: which directory a watch belongs to is
- * known when the scan is done. */
 static void on_soon(void *arg)
 {
     struct treewatch *w = arg;
@@ -354,11 +437,9 @@ static void on_soon(void *arg)
     }
     w->scan = mem_calloc(1, sizeof *w->scan);
     w->scan->watch = w;
+    w->scan->hub = w->setup.hub;
     w->scan->began_ms = loop_now_ms(w->setup.loop);
     fill_request(w, w->scan);
-    if (w->events != NULL) {
-        readable_set(w->events, false);
-    }
     disk_submit(w->setup.port, &(struct disk_job){.work = scan_work,
                                                   .done = scan_done,
                                                   .drop = scan_free,
@@ -377,10 +458,36 @@ void treewatch_go_on(struct treewatch *w)
 
 /* ---- Life ---------------------------------------------------------------- */
 
+struct treewatch_hub *treewatch_hub_new(void)
+{
+    return mem_dup(&(struct treewatch_hub){.notify = P2P_ENOTSUP},
+                   sizeof(struct treewatch_hub));
+}
+
+void treewatch_hub_free(struct treewatch_hub *hub)
+{
+    readable_free(hub->events);
+    fd_close(hub->notify);
+    free(hub);
+}
+
+static void open_hub(struct treewatch_hub *hub, struct loop *loop)
+{
+    int rv;
+
+    hub->notify = dirwatch_open();
+    rv = hub->notify < 0
+             ? 0
+             : readable_new(loop, hub->notify, on_events, hub, &hub->events);
+    if (rv < 0) {
+        fd_close(hub->notify);
+        hub->notify = rv;
+    }
+}
+
 struct treewatch *treewatch_new(const struct treewatch_setup *setup)
 {
     struct treewatch *w = mem_calloc(1, sizeof *w);
-    int rv;
 
     w->setup = *setup;
     w->watched = map_new();
@@ -392,19 +499,20 @@ struct treewatch *treewatch_new(const struct treewatch_setup *setup)
     w->look = timer_new(setup->loop, on_look, w);
     w->mounts = mounts_watch_new(setup->loop, on_mount, w);
     w->needs_all = w->is_remounted = true;
-    w->notify = dirwatch_open();
-    rv = w->notify < 0
-             ? 0
-             : readable_new(setup->loop, w->notify, on_events, w, &w->events);
-    if (rv < 0) {
-        fd_close(w->notify);
-        w->notify = rv;
+    STAILQ_INIT(&w->queue);
+    LIST_INSERT_HEAD(&setup->hub->watches, w, link);
+    if (setup->hub->notify < 0) {
+        open_hub(setup->hub, setup->loop);
     }
     return w;
 }
 
 void treewatch_free(struct treewatch *w)
 {
+    const void *key;
+    size_t cursor = 0;
+    int number;
+
     if (w == NULL) {
         return;
     }
@@ -415,8 +523,12 @@ void treewatch_free(struct treewatch *w)
         w->scan->watch = NULL;
     }
     mounts_watch_free(w->mounts);
-    readable_free(w->events);
-    fd_close(w->notify);
+    LIST_REMOVE(w, link);
+    while (map_next(w->watched, &cursor, &key, NULL) != NULL) {
+        memcpy(&number, key, sizeof number);
+        unwatch_if_unused(w->setup.hub, number);
+    }
+    drain_queue(w, false);
     timer_free(w->soon);
     timer_free(w->look);
     timer_free(w->sweep);
@@ -429,7 +541,7 @@ void treewatch_free(struct treewatch *w)
 
 int treewatch_problem(const struct treewatch *w)
 {
-    return w->notify < 0 ? w->notify : 0;
+    return w->setup.hub->notify < 0 ? w->setup.hub->notify : 0;
 }
 
 void treewatch_keep_litter(struct treewatch *w, bool keeps_litter)

@@ -16,6 +16,7 @@ struct disk_port;
 struct err;
 struct loop;
 struct treewatch;
+struct treewatch_hub;
 
 enum {
     TREEWATCH_GATHER_MS = 100, /* between an event and the scan; more come */
@@ -24,7 +25,13 @@ enum {
     TREEWATCH_AWAY_MS = 8000, /* the longest pause for a missing top */
 };
 
+/* The one inotify instance of all watches, since a user has only 128. It is
+ * freed after them. */
+struct treewatch_hub *treewatch_hub_new(void);
+void treewatch_hub_free(struct treewatch_hub *hub);
+
 struct treewatch_setup {
+    struct treewatch_hub *hub;
     struct loop *loop;
     struct disk_port *port;
     const char *top; /* absolute and without links; borrowed */

@@ -550,7 +550,8 @@ static struct item_watch *begin(struct watches *all,
     w->early = timer_new(c->loop, on_early, w);
     w->is_away = true; /* until it is seen */
     w->tree =
-        treewatch_new(&(struct treewatch_setup){.loop = c->loop,
+        treewatch_new(&(struct treewatch_setup){.hub = c->mirrors->hub,
+                                                .loop = c->loop,
                                                 .port = c->port,
                                                 .top = w->top,
                                                 .on_change = on_change,
